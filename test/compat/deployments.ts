@@ -1,5 +1,5 @@
 /** What importers make of the corpus's deployment files: who runs where, and with which directives. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readerBeside } from '../../scenarios/cli/files.ts';
 import { type ClusterSetup, type ProcessSpec, importDeployment } from '../../sim/index.ts';
@@ -17,10 +17,13 @@ export interface Deployed {
 const TOGETHER: readonly (readonly string[])[] = [
   ['deployments/shop.compose.yaml'], ['deployments/shop.values.yaml'], ['deployments/alone.conf'],
   ['deployments/primary.conf', 'deployments/replica.conf', 'deployments/sentinel.conf'], ['data/nodes.conf'],
+  ['deployments/mixed.compose.yaml'], ['deployments/store.manifests.yaml'],
 ];
 
+const presentIn = (directory: string): typeof TOGETHER => TOGETHER.filter((paths) => paths.every((path) => existsSync(join(directory, path))));
+
 /** By the names of the files. */
-export const deployedIn = (directory: string): Readonly<Record<string, Deployed>> => Object.fromEntries(TOGETHER.map((paths) => {
+export const deployedIn = (directory: string): Readonly<Record<string, Deployed>> => Object.fromEntries(presentIn(directory).map((paths) => {
   const files = paths.map((path) => ({ file: path.slice(path.indexOf('/') + 1), text: readFileSync(join(directory, path), 'utf8') }));
   const { processes, machines, cluster = null } = importDeployment(files, readerBeside(join(directory, paths[0] ?? '', '..')));
   return [paths.join(' '), {

@@ -1,7 +1,8 @@
 /** Files of earlier builds, opened by this one: they mean what they meant, and runs of them come to the same verdicts. */
-import { readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { readCheckDocument } from '../../scenarios/check/checkDocument.ts';
 import { readerIn } from '../../scenarios/cli/files.ts';
 import { readSavedRun } from '../../scenarios/index.ts';
 import { failureClasses, runScenario, sameFailure, validateScenario } from '../../sim/index.ts';
@@ -23,20 +24,23 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
   const textOf = (file: string): string => readFileSync(join(directory, file), 'utf8');
   const read = <Value>(file: string): Value => JSON.parse(textOf(file)) as Value;
   const filesIn = (folder: string): readonly string[] =>
-    readdirSync(join(directory, folder)).filter((name) => name.endsWith('.json')).map((name) => `${folder}/${name}`);
+    (existsSync(join(directory, folder)) ? readdirSync(join(directory, folder)) : []).filter((name) => name.endsWith('.json')).map((name) => `${folder}/${name}`);
 
   test.each(filesIn('scenarios'))('%s says what it said', (file) => {
     expect(validateScenario(read(file), file)).toMatchObject(read<object>(file));
   });
 
   // Those of `failures/own` need modules, which a file alone never loads: installed.test.ts.
-  test.each([...filesIn('runs'), ...filesIn('failures')])('%s is judged as it was', (file) => {
+  test.each([...filesIn('runs'), ...filesIn('failures'), ...filesIn('failures/planted')])('%s is judged as it was', (file) => {
     const saved = readSavedRun(read(file), file);
     expect(saved).toMatchObject(JSON.parse(textOf(file), withoutLastingKills) as object);
     const { scenario, seed, planted = [], failure } = saved;
     const report = runScenario(scenario, seed, { bugs: planted });
     if (failure !== undefined) expect(failureClasses(report)).toSatisfy((classes: typeof failure[]) => classes.some((one) => sameFailure(one, failure)));
-    else if (planted.length === 0) expect(report.failures).toEqual([]);
+    // A search saves its notable runs without their failures, and every run of `compat/mistaken` fails.
+    else if (planted.length === 0) expect(report.ok, report.failures.join('\n')).toBe(scenario.name !== 'compat/mistaken');
+    // Recordings play to their end: the applications are not there.
+    if (file === 'runs/application.json') expect(report.apps?.map(({ writes, silentFromMs }) => (writes?.acknowledged ?? 0) > 0 && silentFromMs === undefined)).toEqual([true, true]);
   });
 
   test.each([...filesIn('reports'), ...filesIn('runs')])('the page opens %s', (file) => {
@@ -45,6 +49,10 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
     expect(seed).toBe(saved);
     if (plan !== undefined) expect(scenario?.plan).toEqual(plan);
   });
+
+  for (const file of filesIn('checks')) {
+    test(`the page opens ${file}`, () => expect(readCheckDocument(textOf(file))).toMatchObject(read<object>(file)));
+  }
 
   test('the page opens traces, to the last record', () => {
     const file = 'traces/short.jsonl';

@@ -1,7 +1,8 @@
 /** What people have of the page of earlier builds: links that they sent each other, and lessons that their browsers keep as done. */
 import { describe, expect, test, vi } from 'vitest';
 import { LessonProgress } from '../../viz/lessonProgress.ts';
-import { linkIn } from '../../viz/link.ts';
+import { lessonIn, linkIn } from '../../viz/link.ts';
+import { readOwnLessonFile } from '../../viz/model/ownLesson.ts';
 import { namedScenario, readSource } from '../../viz/model/source.ts';
 import { type RunView, Theatre } from '../../viz/model/theatre.ts';
 import { finished } from '../support/finished.ts';
@@ -13,6 +14,7 @@ interface KeptLink {
 }
 
 const generations = import.meta.glob<readonly KeptLink[]>('./v*/links.json', { eager: true, import: 'default' });
+const lessons = import.meta.glob<string>('./v*/lessons/*', { eager: true, query: '?raw', import: 'default' });
 const noFiles = (file: string): string => {
   throw new Error(`${file}: no link here needs a file`);
 };
@@ -32,6 +34,18 @@ describe('the page of earlier builds', () => {
     const views: RunView[] = [root];
     for (const { parent, change } of forks) views.push(finished(theatre.fork(views[parent]?.id ?? 0, change)));
     expect(views[shown]?.records).toBeGreaterThan(0);
+  });
+
+  test.each(Object.keys(lessons).filter((file) => file.endsWith('.lesson.json')))('%s opens with its run, as a file and as a link', async (file) => {
+    const [text = '', address = ''] = [lessons[file], lessons[file.replace('.lesson.json', '.link.txt')]?.trim()];
+    const { faultlineLesson, run, ...lesson } = JSON.parse(text) as { readonly faultlineLesson: number; readonly run: string };
+    expect(readOwnLessonFile(text)).toMatchObject({ faultlineLesson, run, ...lesson });
+    expect(await lessonIn(address)).toMatchObject(lesson);
+    for (const href of [address, new URL(run, address).href]) {
+      const opened = await linkIn(href);
+      if (opened === null || !('run' in opened.source)) throw new Error('the lesson has no run');
+      expect(finished(new Theatre().openSource(readSource(opened.source.run, file, opened.seed, noFiles))).records).toBeGreaterThan(0);
+    }
   });
 
   test('lessons stay done', () => {

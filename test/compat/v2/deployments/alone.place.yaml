@@ -1,0 +1,4 @@
+machines:
+  rack-1: [alone]
+zones:
+  hall-a: [rack-1]
