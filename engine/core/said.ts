@@ -1,11 +1,12 @@
 /**
- * A sentence for people, with its values apart, so that another language can put them where they belong in its own sentence. It is written
- * in English where it is said, and known by that in the tables of other languages: `'{0}' is not a name`.
+ * A message that is written where it is used. Its code is its English template, `'{0}' is not a name`, so a stored one can always be rendered.
+ * Use it for errors, warnings and labels. A message that programs compare needs a named code: see `sim/phrases/phrase.ts`.
  */
+import { type Phrase, render } from './message.ts';
 
 export type SaidValue = string | number | Said;
 
-export class Said {
+export class Said implements Phrase {
   /** The English sentence, with the numbers of its values in their places. */
   readonly code: string;
   readonly values: Readonly<Record<string, SaidValue>>;
@@ -17,7 +18,7 @@ export class Said {
 
   /** In English. */
   toString(): string {
-    return this.code.replace(/\{(\d+)\}/g, (place, name: string) => String(this.values[name] ?? place));
+    return render(this);
   }
 }
 

@@ -78,9 +78,3 @@ export const teachesText = ({ name, teaches }: Pick<ResolvedScenario, 'name' | '
 
 /** A state that a search looks for. */
 export const markText = (name: string, means: string): string => table[`mark.${name}`] ?? means;
-
-/** `3 writes`. English needs the noun alone, other languages have the whole. */
-export const counted = (count: string, isOne: boolean, noun: string, nouns: string = `${noun}s`): string => {
-  const code = `{0} ${noun}`;
-  return table[code] === undefined ? `${count} ${isOne ? noun : nouns}` : inWords({ code, values: { 0: count } }, table);
-};

@@ -4,7 +4,7 @@
  */
 import Table from 'cli-table3';
 import pico from 'picocolors';
-import { counted, say, worded } from './language.ts';
+import { say, worded } from './language.ts';
 
 export type Colours = ReturnType<typeof pico.createColors>;
 
@@ -90,4 +90,5 @@ export const grouped = (value: number): string => String(value).replace(/\B(?=(\
 /** Virtual milliseconds as seconds: `20.000 s`. */
 export const seconds = (ms: number): string => say`${(ms / 1000).toFixed(3)} s`;
 
-export const plural = (count: number, noun: string, nouns?: string): string => counted(grouped(count), count === 1, noun, nouns);
+/** `3 writes`. */
+export const plural = (count: number, noun: string, nouns: string = `${noun}s`): string => worded({ code: `{0,} {0|${noun}|${nouns}}`, values: { 0: count } });

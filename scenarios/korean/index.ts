@@ -1,6 +1,6 @@
 /** Korean: the words for every phrase, by its code. `test/unit/scenarios/korean.test.ts` holds it complete. */
+import { type PhraseTable, prefixed } from '../../engine/core/message.ts';
 import { causeTable } from '../../sim/check/causes/causeWords.ts';
-import type { PhraseTable } from '../../sim/phrases/phrase.ts';
 import { causesKorean } from './causes.ts';
 import { checksKorean } from './checks.ts';
 import { claimsKorean } from './claims.ts';
@@ -21,9 +21,6 @@ import { wordsKorean } from './words.ts';
 /** Sentences that are known by their English. */
 export const SENTENCES: readonly Readonly<Record<string, string>>[] = [wordsKorean, targetsKorean, reportsKorean, checksKorean, errorsKorean, deploymentsKorean, kubernetesKorean, helpKorean, faultsKorean, scenariosKorean, claimsKorean, pagesKorean];
 
-const named = (kind: string, table: Readonly<Record<string, string>>): PhraseTable =>
-  Object.fromEntries(Object.entries(table).map(([name, said]) => [`${kind}.${name}`, said]));
-
 export const korean: PhraseTable = {
-  ...phrasesKorean, ...causeTable(causesKorean), ...named('teaches', teachesKorean), ...named('mark', marksKorean), ...Object.assign({}, ...SENTENCES),
+  ...phrasesKorean, ...causeTable(causesKorean), ...prefixed('teaches', teachesKorean), ...prefixed('mark', marksKorean), ...Object.assign({}, ...SENTENCES),
 };

@@ -1,11 +1,10 @@
 /**
- * What is said to people is a phrase: a code and its values. It becomes words where somebody reads it, by the table of their language.
+ * Messages with named codes, and their English. Reports store them, and failures are identified by them.
  *
- * What reports say has a name for its code, and its English is in the tables here: reports are kept, and have their words in English too,
- * for whoever reads the JSON. Everything else is written where it is said, and its English is its code: see `engine/core/said.ts`.
+ * Always holds: a code and the names of its values never change; its English may.
  */
+import { type Phrase, type PhraseTable, type Wording, render } from '../../engine/core/message.ts';
 import { CAUSE_WORDS, causeTable } from '../check/causes/causeWords.ts';
-import { fill } from './fill.ts';
 import { COMPARED, FINDINGS } from './checkPhrases.ts';
 import { EXCUSES, FAILURES } from './judgementPhrases.ts';
 import { LOSS_CAUSES, LOSS_RULES, LOSS_STEPS } from './lossPhrases.ts';
@@ -23,19 +22,11 @@ export const ENGLISH: Phrases = {
 
 export type PhraseCode = keyof Phrases;
 
-export interface Phrase {
-  readonly code: string;
-  readonly values: Readonly<Record<string, string | number | Phrase>>;
-}
-
-/** A language: its words for each code. */
-export type PhraseTable = Readonly<Record<string, string | undefined>>;
-
-/** A phrase, or words that are the same in every language: a server's answer, what a user's own check says. */
-export type Wording = Phrase | string;
+export type { Phrase, PhraseTable, Wording };
 
 /** The names between braces. */
-type Places<Template extends string> = Template extends `${string}{${infer Name}}${infer Rest}` ? Name | Places<Rest> : never;
+type Places<Template extends string> = Template extends `${string}{${infer Name}}${infer Rest}` ? ValueOf<Name> | Places<Rest> : never;
+type ValueOf<Place extends string> = Place extends `${infer Name}|${string}` ? Name : Place extends `${infer Name},` ? Name : Place;
 type PlacesOf<Code extends PhraseCode> = Places<Phrases[Code]>;
 
 /** `phrase('cause.migrated', { cause })`: a value for each place of the template. */
@@ -46,9 +37,7 @@ export const phrase = <Code extends PhraseCode>(
 const IN_ENGLISH: PhraseTable = { ...ENGLISH, ...causeTable(CAUSE_WORDS) };
 
 /** In English, or by another language's table. */
-export const inWords = (said: Wording, table: PhraseTable = IN_ENGLISH): string =>
-  (typeof said === 'string' ? said : fill(table[said.code] ?? IN_ENGLISH[said.code] ?? said.code, Object.fromEntries(Object.entries(said.values).map(
-    ([name, value]) => [name, typeof value === 'number' ? value : inWords(value, table)]))));
+export const inWords = (message: Wording, table: PhraseTable = IN_ENGLISH): string => render(message, table, IN_ENGLISH);
 
 /** One behind the other, each once; `list` puts commas between them. */
 export const allOf = (said: readonly Wording[], join: 'both' | 'list' = 'both'): Wording => {

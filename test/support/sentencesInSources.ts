@@ -40,7 +40,7 @@ const codesIn = (node: Node, isCommand: boolean): readonly string[] => {
   const { tag, quasi, callee, arguments: given = [] } = node as { readonly tag?: Node; readonly quasi?: Node; readonly callee?: Node; readonly arguments?: readonly Node[] };
   const own = node.type === 'TaggedTemplateExpression' && TAGS.includes(String(nameOf(tag))) && quasi !== undefined ? [codeOf(quasi)]
     : !isCommand || node.type !== 'CallExpression' || given[1] === undefined ? []
-      : nameOf(callee) === 'plural' ? textsIn(given[1]).map((noun) => `{0} ${noun}`)
+      : nameOf(callee) === 'plural' ? textsIn(given[1]).map((noun) => `{0,} {0|${noun}|${given[2] === undefined ? `${noun}s` : textsIn(given[2]).join()}}`)
         : nameOf(callee) === 'table' ? textsIn(given[1]) : [];
   return [...own, ...childrenOf(node).flatMap((child) => codesIn(child, isCommand))];
 };

@@ -3,7 +3,8 @@
  * pattern; the rows that it leaves are kept for the next window.
  */
 import { KIND } from '../../sim/time/kinds.ts';
-import { SENTENCES, type Sentences } from '../texts/sentences.ts';
+import type { PhraseTable } from '../../engine/core/message.ts';
+import { SENTENCES } from '../texts/sentences.ts';
 import { NONE, type Recording } from './recording.ts';
 import { type Pattern, matcherOf } from './search.ts';
 import { describe } from './why.ts';
@@ -49,12 +50,12 @@ export interface WordCount {
 
 export class EventList {
   private readonly recording: Recording;
-  private readonly sentences: Sentences;
+  private readonly sentences: PhraseTable;
   private filter = '';
   /** Null: all rows. */
   private rows: Int32Array | null = null;
 
-  constructor(recording: Recording, sentences: Sentences = SENTENCES.en) {
+  constructor(recording: Recording, sentences: PhraseTable = SENTENCES.en) {
     this.recording = recording;
     this.sentences = sentences;
   }
@@ -110,7 +111,7 @@ export class EventList {
   }
 }
 
-export const eventRow = (recording: Recording, row: number, sentences: Sentences): EventRow => ({
+export const eventRow = (recording: Recording, row: number, sentences: PhraseTable): EventRow => ({
   row, at: recording.rows.at[row] as number, node: recording.nodeName(row), kind: recording.kindName(row), text: describe(recording, row, sentences),
 });
 

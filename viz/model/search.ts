@@ -10,7 +10,8 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { SENTENCES, type Sentences } from '../texts/sentences.ts';
+import type { PhraseTable } from '../../engine/core/message.ts';
+import { SENTENCES } from '../texts/sentences.ts';
 import type { Recording } from './recording.ts';
 import { describe } from './why.ts';
 
@@ -71,7 +72,7 @@ export const parsePattern = (text: string): Pattern => {
 
 /** True for the rows that a pattern means, whose texts are those of `sentences`. Names are looked up once. */
 export const matcherOf = (
-  recording: Recording, { node, kind, word, words }: Pattern, sentences: Sentences = SENTENCES.en,
+  recording: Recording, { node, kind, word, words }: Pattern, sentences: PhraseTable = SENTENCES.en,
 ): ((row: number) => boolean) => {
   const { rows } = recording;
   const nodes = recording.nodes.map((name) => node === '' || name.toLowerCase() === node);
@@ -82,7 +83,7 @@ export const matcherOf = (
 };
 
 /** What a person may look for in a record, in lower case. */
-const textOf = (recording: Recording, row: number, sentences: Sentences): string => {
+const textOf = (recording: Recording, row: number, sentences: PhraseTable): string => {
   const detail = recording.detail(row);
   const said = `${recording.kindName(row)} ${recording.word(row)} ${describe(recording, row, sentences)}`;
   return (detail === null ? said : `${said} ${JSON.stringify(detail)}`).toLowerCase();
@@ -90,7 +91,7 @@ const textOf = (recording: Recording, row: number, sentences: Sentences): string
 
 const includesAll = (text: string, words: readonly string[]): boolean => words.every((word) => text.includes(word));
 
-export const search = (recording: Recording, { find, absent }: Query, sentences: Sentences = SENTENCES.en): Matches => {
+export const search = (recording: Recording, { find, absent }: Query, sentences: PhraseTable = SENTENCES.en): Matches => {
   const isMatch = matcherOf(recording, find, sentences);
   const found: number[] = [];
   if (absent === null) {

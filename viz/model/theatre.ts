@@ -30,7 +30,8 @@ import { namesOf } from './processNames.ts';
 import { type Preset, presetsFor, withSetting } from './settings.ts';
 import { type Slice, type SliceRequest, sliceMessages, sliceOperations } from './slice.ts';
 import type { Source } from './source.ts';
-import { SENTENCES, type Sentences } from '../texts/sentences.ts';
+import type { PhraseTable } from '../../engine/core/message.ts';
+import { SENTENCES } from '../texts/sentences.ts';
 import { type TimerSpan, buildTimers } from './timers.ts';
 import { differenceFromFile, playedFromTrace } from './traceFile.ts';
 import { decisionsOf, describe, why } from './why.ts';
@@ -133,10 +134,10 @@ export class Theatre {
   /** Worlds along the run that was looked into last: of one run only, since they take room. */
   private parking: { readonly run: number; readonly worlds: Parking } | null = null;
   private opened = 0;
-  private sentences: Sentences = SENTENCES.en;
+  private sentences: PhraseTable = SENTENCES.en;
 
   /** What is said of records from now on is said so. */
-  speak(sentences: Sentences): void {
+  speak(sentences: PhraseTable): void {
     this.sentences = sentences;
     for (const run of this.runs.values()) Object.assign(run, { decisions: null, events: null });
   }
@@ -185,7 +186,7 @@ export class Theatre {
     const again = (): unknown => (opened.isTraceAlone || !recording.hasDropped(row) ? null : this.worldsOf(opened).detail(row));
     if (row < 0 || row >= recording.count) throw new RangeError(`the run has no record #${row + 1}`);
     opened.links ??= new Links(recording);
-    opened.decisions ??= decisionsOf(recording, this.sentences);
+    opened.decisions ??= decisionsOf(recording);
     return {
       row, at: recording.rows.at[row] as number, node: recording.nodeName(row), kind: recording.kindName(row),
       text: describe(recording, row, this.sentences), detail: JSON.stringify(recording.detail(row) ?? again(), null, 1),

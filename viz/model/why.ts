@@ -1,22 +1,23 @@
 /**
  * Why did this happen? One sentence for any record, and the chain of decisions behind it where it is one: made from parents,
- * messages and `because`, never from the scenario's intentions. In the language of the `Sentences` that are handed in.
+ * messages and `because`, never from the scenario's intentions. In the language of the given table.
  */
 import type { Note } from '../../engine/core/notes.ts';
 import { type CauseRecords, recordsOfTrace } from '../../sim/check/causes/causeRecord.ts';
-import { causeTable } from '../../sim/check/causes/causeWords.ts';
-import { explain } from '../../sim/check/causes/explain.ts';
+import { becauseOf } from '../../sim/check/causes/explain.ts';
 import { noteDetail } from '../../sim/check/causes/noteDetails.ts';
-import { inWords } from '../../sim/phrases/phrase.ts';
+import { type Phrase, type PhraseTable, inWords } from '../../sim/phrases/phrase.ts';
 import type { TraceDetail, TraceRecord } from '../../sim/trace/traceEvent.ts';
-import { SENTENCES, type SentenceKey, type Sentences, sentence } from '../texts/sentences.ts';
+import { SENTENCES, type SentenceKey } from '../texts/sentences.ts';
 import { NONE, type Recording } from './recording.ts';
 
 /** Exports, and whoever does not say otherwise. */
 const ENGLISH = SENTENCES.en;
 
+const sentence = (table: PhraseTable, key: SentenceKey, values: Phrase['values']): string => inWords({ code: `record.${key}`, values }, table);
+
 /** The decisions of a recording, for `why`. */
-export const decisionsOf = (recording: Recording, sentences: Sentences = ENGLISH): CauseRecords => {
+export const decisionsOf = (recording: Recording): CauseRecords => {
   const records: TraceRecord[] = [];
   for (const [row, detail] of recording.detailed()) {
     const { rows } = recording;
@@ -25,12 +26,12 @@ export const decisionsOf = (recording: Recording, sentences: Sentences = ENGLISH
       node: recording.nodeName(row), a: rows.a[row] as number, b: rows.b[row] as number, detail,
     });
   }
-  return recordsOfTrace(records, sentences.causes);
+  return recordsOfTrace(records);
 };
 
-/** The first line says what it is; each further one a link of the chain behind it. `decisions`: told in the same language. */
-export const why = (recording: Recording, decisions: CauseRecords, row: number, sentences: Sentences = ENGLISH): readonly string[] => {
-  const chain = explain(decisions, row + 1, sentences.causes);
+/** The first line says what it is; each further one a link of the chain behind it. */
+export const why = (recording: Recording, decisions: CauseRecords, row: number, sentences: PhraseTable = ENGLISH): readonly string[] => {
+  const chain = becauseOf(decisions, row + 1).becausePhrases.map((line) => inWords(line, sentences));
   if (chain.length > 0) return chain;
   const parent = (recording.rows.parent[row] as number) - 1;
   const what = describe(recording, row, sentences);
@@ -47,7 +48,7 @@ const PLAIN: Readonly<Record<string, SentenceKey>> = {
 };
 
 /** A record in a few words: who, what. */
-export const describe = (recording: Recording, row: number, sentences: Sentences = ENGLISH): string => {
+export const describe = (recording: Recording, row: number, sentences: PhraseTable = ENGLISH): string => {
   const node = recording.nodeName(row);
   const kind = recording.kindName(row);
   const detail = recording.detail(row);
@@ -56,7 +57,7 @@ export const describe = (recording: Recording, row: number, sentences: Sentences
   switch (kind) {
     case 'segment': return describeSegment(recording, row, said);
     case 'note': return describeNote(recording.word(row), detail?.['note'] as Note | undefined, said,
-      (event) => `${event}${sentences.events[event] ?? ''}`, (words) => inWords(noteDetail(words), causeTable(sentences.causes)));
+      (event) => `${event}${sentences[`event.${event}`] ?? ''}`, (words) => inWords(noteDetail(words), sentences));
     case 'complete': return said('complete', { operation: detail?.['operation'], outcome: detail?.['outcome'] });
     case 'fault':
     case 'action': return describeStrike(recording.rows.b[row] === ENDED, detail, said);

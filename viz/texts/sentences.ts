@@ -1,25 +1,18 @@
 /**
- * The sentences of the model, one table a language with the same keys. They are made in the worker, which searches them too; so they
- * are apart from the page's tables, and the page says once which language it speaks.
+ * The messages that describe records of a trace, a table for each language. The worker renders and searches them, so they are apart from the
+ * tables of the web UI.
  */
+import { type PhraseTable, prefixed } from '../../engine/core/message.ts';
 import { causesKorean } from '../../scenarios/korean/causes.ts';
-import { CAUSE_WORDS, type CauseWords } from '../../sim/check/causes/causeWords.ts';
-import { fill } from '../../sim/phrases/fill.ts';
+import { causeTable } from '../../sim/check/causes/causeWords.ts';
+import type { Language } from './language.ts';
 import { sentencesEnglish } from './sentencesEnglish.ts';
 import { eventsKorean, sentencesKorean } from './sentencesKorean.ts';
-import type { Language } from './language.ts';
 
 export type SentenceKey = keyof typeof sentencesEnglish;
 
-export interface Sentences {
-  readonly words: Readonly<Record<SentenceKey, string>>;
-  readonly causes: CauseWords;
-  /** What follows the name of an event, for readers who search in their language. */
-  readonly events: Readonly<Record<string, string>>;
-}
-
-export const SENTENCES: Readonly<Record<Language, Sentences>> = {
-  en: { words: sentencesEnglish, causes: CAUSE_WORDS, events: {} }, ko: { words: sentencesKorean, causes: causesKorean, events: eventsKorean },
+/** `event.NAME` follows the name of an event, for readers who search in their language. */
+export const SENTENCES: Readonly<Record<Language, PhraseTable>> = {
+  en: prefixed('record', sentencesEnglish),
+  ko: { ...prefixed('record', sentencesKorean), ...prefixed('event', eventsKorean), ...causeTable(causesKorean) },
 };
-
-export const sentence = ({ words }: Sentences, key: SentenceKey, values: Readonly<Record<string, string | number>>): string => fill(words[key], values);

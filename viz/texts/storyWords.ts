@@ -1,7 +1,7 @@
 /** A moment of a story in words: its sentence, and its reason. */
-import { type Phrase, inWords } from '../../sim/phrases/phrase.ts';
+import type { Phrase } from '../../sim/phrases/phrase.ts';
 import type { StoryMoment, StoryValue } from '../model/storyMoment.ts';
-import { PHRASES, language, number, text, textOf } from './text.ts';
+import { language, number, phrased, text, textOf } from './text.ts';
 
 export interface StoryWords {
   readonly title: string;
@@ -24,7 +24,7 @@ const countOf = (value: StoryValue | undefined): number => (Array.isArray(value)
 const wordsOf = (value: StoryValue): string => {
   if (typeof value === 'number') return number(value, Number.isInteger(value) ? 0 : 1);
   if (typeof value === 'string') return value;
-  return isNames(value) ? listed(value) : inWords(value, PHRASES[language]);
+  return isNames(value) ? listed(value) : phrased(value);
 };
 
 const isNames = (value: Phrase | readonly string[]): value is readonly string[] => Array.isArray(value);

@@ -9,8 +9,7 @@ import { causesKorean } from '../../scenarios/korean/causes.ts';
 import { phrasesKorean } from '../../scenarios/korean/phrases.ts';
 import { teachesKorean } from '../../scenarios/korean/teaches.ts';
 import { causeTable } from '../../sim/check/causes/causeWords.ts';
-import { fill } from '../../sim/phrases/fill.ts';
-import { ENGLISH, type PhraseCode, type Wording, inWords } from '../../sim/phrases/phrase.ts';
+import { type Phrase, type PhraseTable, type Wording, inWords } from '../../sim/phrases/phrase.ts';
 import { boardEnglish } from './boardEnglish.ts';
 import { boardKorean } from './boardKorean.ts';
 import { english } from './english.ts';
@@ -32,9 +31,6 @@ export const LANGUAGES: readonly (readonly [Language, string])[] = [['en', 'Engl
 export const TABLES: Readonly<Record<Language, Readonly<Record<TextKey, string>>>> = {
   en: { ...english, ...lessonsEnglish, ...useEnglish, ...storyEnglish, ...boardEnglish }, ko: { ...korean, ...lessonsKorean, ...useKorean, ...storyKorean, ...boardKorean },
 };
-
-/** What reports say. */
-export const PHRASES: Readonly<Record<Language, Readonly<Record<PhraseCode, string>>>> = { en: ENGLISH, ko: { ...phrasesKorean, ...causeTable(causesKorean) } };
 
 const REMEMBERED = 'faultline.language';
 
@@ -61,18 +57,19 @@ const chosenLanguage = (): Language => {
 
 export const language: Language = chosenLanguage();
 
-export const text = (key: TextKey, values: Readonly<Record<string, string | number>> = {}): string =>
-  fill(TABLES[language][key], values);
+/** The templates of the web UI and of reports, in the chosen language. */
+const TABLE: PhraseTable = language === 'ko' ? { ...phrasesKorean, ...causeTable(causesKorean), ...TABLES.ko } : TABLES.en;
+
+/** A message in the chosen language; `english` if there is none, as in a report of an earlier build. */
+export const phrased = (message: Wording | undefined, english: string = ''): string => inWords(message ?? english, TABLE);
+
+export const text = (code: TextKey, values: Phrase['values'] = {}): string => phrased({ code, values });
 
 /** For keys that are put together from data: lessons, names of states. Throws when no table has it. */
 export const textOf = (key: string, values: Readonly<Record<string, string | number>> = {}): string => {
   if (!Object.hasOwn(TABLES.en, key)) throw new Error(`no text is called ${key}`);
   return text(key as TextKey, values);
 };
-
-/** A phrase of a report in the page's language; `said` where there is none: a server's own words, or a report of an earlier build. */
-export const phrased = (phrase: Wording | undefined, said: string): string =>
-  (phrase === undefined ? said : inWords(phrase, PHRASES[language]));
 
 /** What a scenario teaches; `said` in its own words. */
 export const teachesOf = (name: string, said: string): string => (language === 'ko' ? teachesKorean[name] ?? said : said);

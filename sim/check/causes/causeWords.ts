@@ -3,7 +3,7 @@
  *
  * Always holds: each table has the same keys, with the same places for values.
  */
-import type { Phrase } from '../../phrases/phrase.ts';
+import { type Phrase, prefixed } from '../../../engine/core/message.ts';
 
 export const CAUSE_WORDS = {
   odown: '{node} found {name} to be objectively down: {agreeing} agree, the quorum is {quorum}',
@@ -51,5 +51,4 @@ const codeOf = (word: string): string => `why.${word}`;
 export const causePhrase = (word: CauseWord, values: Phrase['values']): Phrase => ({ code: codeOf(word), values });
 
 /** The table by the codes of these phrases. */
-export const causeTable = (words: CauseWords): Readonly<Record<string, string>> =>
-  Object.fromEntries(Object.entries(words).map(([word, sentence]) => [codeOf(word), sentence]));
+export const causeTable = (words: CauseWords): Readonly<Record<string, string>> => prefixed('why', words);

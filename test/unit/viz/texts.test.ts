@@ -7,9 +7,11 @@ import { scenarios } from '../../../scenarios/index.ts';
 import { lessons } from '../../../scenarios/lessons/index.ts';
 import { LESSON_FIGURES } from '../../../scenarios/lessons/lesson.ts';
 import { ENGLISH } from '../../../sim/phrases/phrase.ts';
-import { fill } from '../../../sim/phrases/fill.ts';
+import { causesKorean } from '../../../scenarios/korean/causes.ts';
+import { CAUSE_WORDS } from '../../../sim/check/causes/causeWords.ts';
 import { phrasesKorean } from '../../../scenarios/korean/phrases.ts';
-import { SENTENCES } from '../../../viz/texts/sentences.ts';
+import { sentencesEnglish } from '../../../viz/texts/sentencesEnglish.ts';
+import { sentencesKorean } from '../../../viz/texts/sentencesKorean.ts';
 import { teachesKorean } from '../../../scenarios/korean/teaches.ts';
 import { TABLES, textOf } from '../../../viz/texts/text.ts';
 
@@ -32,17 +34,11 @@ describe('the tables', () => {
     expect(sentences.length).toBeGreaterThan(100);
     expect(sentences.filter((key) => !/[가-힣]/.test(TABLES.ko[key as keyof typeof TABLES.ko]))).toEqual([]);
   });
-
-  test('values take their places; one that is missing leaves its name to be seen', () => {
-    expect(fill('{a} of {b}', { a: 1, b: 'two' })).toBe('1 of two');
-    expect(fill('{a} of {b}', { a: 1 })).toBe('1 of {b}');
-    expect(() => textOf('lesson.none.title')).toThrow(/no text is called/);
-  });
 });
 
 /** The tables that stand apart: sentences of the model, causes, phrases of reports; by name, English and Korean. */
 const APART: readonly (readonly [string, Readonly<Record<string, string>>, Readonly<Record<string, string>>])[] = [
-  ['sentences', SENTENCES.en.words, SENTENCES.ko.words], ['causes', SENTENCES.en.causes, SENTENCES.ko.causes],
+  ['sentences', sentencesEnglish, sentencesKorean], ['causes', CAUSE_WORDS, causesKorean],
   ['phrases', ENGLISH, phrasesKorean],
 ];
 /** Templates that are all places and signs. */

@@ -45,7 +45,7 @@ describe.each(RUNS)('%s', (name) => {
 
   test('each of its records is said in Korean, and why it came', () => {
     const ko = SENTENCES.ko;
-    const decisions = decisionsOf(recording, ko);
+    const decisions = decisionsOf(recording);
     const mute = new Set<string>();
     for (let row = 0; row < recording.count; row += row < 2000 ? 1 : 7) {
       const said = described(recording, row, ko);

@@ -1,7 +1,9 @@
-/** Korean particles behind names, numbers and Korean words, and in templates. */
+/** The renderer of messages: values, plurals, thousands and Korean particles. */
 import { describe, expect, test } from 'vitest';
-import { fill } from '../../../../sim/phrases/fill.ts';
-import { particleFor } from '../../../../sim/phrases/particle.ts';
+import { render } from '../../../../engine/core/message.ts';
+import { particleFor } from '../../../../engine/core/particle.ts';
+
+const fill = (code: string, values: Record<string, string | number>) => render({ code, values });
 
 /** As each is read aloud, by its last sound. */
 const OPEN = ['n2', 'C4', '10.0.0.1:6379', 'redis', 'replica-5', 'worker', 'zone-a', 'node', 'cache', 'test', 'port', '5%', '프라이머리', '마스터'];
@@ -39,4 +41,18 @@ test('a template asks for it behind the name of a value', () => {
 
 test('a template asks for commas between thousands', () => {
   expect(fill('{0,} {0} {1,} {2,:을}', { 0: 1_234_567, 1: 999, 2: '1000' })).toBe('1,234,567 1234567 999 1,000을');
+});
+
+test('a plural follows its value', () => {
+  expect([0, 1, 2, 1405].map((count) => fill('{count,} {count|write is|writes are} lost', { count })))
+    .toEqual(['0 writes are lost', '1 write is lost', '2 writes are lost', '1,405 writes are lost']);
+});
+
+test('a missing value leaves its place visible, and a value is never read as a template', () => {
+  expect(fill('{a} of {b} {constructor}', { a: '{c}', c: 1 })).toBe('{c} of {b} {constructor}');
+});
+
+test('the first table that has a code renders it, in nested messages too', () => {
+  const message = { code: 'outer', values: { inner: { code: 'inner', values: {} } } };
+  expect(render(message, { inner: '안' }, { outer: '[{inner}]', inner: 'in' })).toBe('[안]');
 });

@@ -1,0 +1,53 @@
+/**
+ * The one type for text that people read, and its one renderer. A message is a code and values; a language is a table of templates by code.
+ *
+ * | in a template | becomes |
+ * |---|---|
+ * | `{name}` | the value |
+ * | `{name,}` | the number, with commas between thousands |
+ * | `{name|write|writes}` | the first form if the value is 1, otherwise the second |
+ * | `{name:은}` | the value, and the Korean particle that fits its last sound |
+ * | `{:은}` | the particle that fits the text before it |
+ */
+import { particleFor } from './particle.ts';
+
+/** A message. It is plain data, so reports and files can store it. */
+export interface Phrase {
+  readonly code: string;
+  readonly values: Readonly<Record<string, string | number | Phrase>>;
+}
+
+/** A message, or text that is the same in every language: a server's reply, a path, the text of a custom check. */
+export type Wording = Phrase | string;
+
+/** A language: its template for each code. */
+export type PhraseTable = Readonly<Record<string, string | undefined>>;
+
+const PLACES = /\{(\w*)(,?)(?::([가-힣]+)|\|([^{}|]*)\|([^{}|]*))?\}/g;
+const THOUSANDS = /(?<=\d)(?=(?:\d{3})+$)/g;
+
+/** Uses the first of `tables` that has the code. A code that none has is its own template: see `said.ts`. */
+export const render = (message: Wording, ...tables: readonly PhraseTable[]): string => {
+  if (typeof message === 'string') return message;
+  const { code, values } = message;
+  const template = tables.find((table) => Object.hasOwn(table, code) && table[code] !== undefined)?.[code] ?? code;
+  let text = '';
+  let from = 0;
+  for (const { 0: place, 1: name = '', 2: comma, 3: particle, 4: one, 5: other, index } of template.matchAll(PLACES)) {
+    text += template.slice(from, index);
+    from = index + place.length;
+    const value = name === '' && particle !== undefined ? '' : Object.hasOwn(values, name) ? values[name] : undefined;
+    if (value === undefined) {
+      text += place;
+      continue;
+    }
+    const shown = typeof value === 'object' ? render(value, ...tables) : String(value);
+    text += one !== undefined ? shown === '1' ? one : other : comma === ',' ? shown.replace(THOUSANDS, ',') : shown;
+    if (particle !== undefined) text += particleFor(text, particle);
+  }
+  return text + template.slice(from);
+};
+
+/** A table whose codes all begin with `prefix` and a dot. */
+export const prefixed = (prefix: string, table: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
+  Object.fromEntries(Object.entries(table).map(([name, template]) => [`${prefix}.${name}`, template]));
