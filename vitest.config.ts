@@ -52,7 +52,7 @@ export default defineConfig({
       {
         test: {
           name: 'unit', setupFiles: SEED,
-          include: ['test/{unit,property,golden,simulation}/**/*.test.ts', 'test/compat/{files,page}.test.ts', 'test/tidy.test.ts'],
+          include: ['test/{unit,property,golden,simulation}/**/*.test.ts', 'test/compat/{files,page,reworded}.test.ts', 'test/tidy.test.ts'],
           exclude: [...BUILT, ...SLOW_HERE],
           testTimeout: 120_000,
           // Modules hold no state, so files may share them: loading them anew for each takes longer than most tests.

@@ -50,7 +50,7 @@ export const saveRun = (
   scenario: ResolvedScenario, seed: number, traceHash: string, { failure, planted = [], own = {} }: SavedExtras = {},
 ): SavedRun => ({
   faultline: SAVED_RUN_VERSION, seed, traceHash, ...(Array.isArray(scenario.plan) && scenario.plan.some(isLastingKill) ? { killsLast: true } : {}),
-  ...(failure === undefined ? {} : { failure: { check: failure.check, cause: failure.cause } }),
+  ...(failure === undefined ? {} : { failure: { check: failure.check, cause: failure.cause, ...(failure.code === undefined ? {} : { code: failure.code }) } }),
   ...(planted.length === 0 ? {} : { planted }),
   ...(Object.keys(own).length === 0 ? {} : { own }),
   scenario,
@@ -123,6 +123,6 @@ const readOwn = (value: unknown): OwnNames => {
 };
 
 const readFailure = (value: unknown): FailureClass => {
-  const fields = readObject(value, 'failure', ['check', 'cause']);
-  return { check: readText(fields, 'check'), cause: readText(fields, 'cause') };
+  const fields = readObject(value, 'failure', ['check', 'cause', 'code']);
+  return { check: readText(fields, 'check'), cause: readText(fields, 'cause'), ...(has(fields, 'code') ? { code: readText(fields, 'code') } : {}) };
 };

@@ -2,6 +2,8 @@
  * What the failures of a report are about: a check, a figure out of its bounds, an entry of the plan, or a user's property. Their codes
  * tell it. Reports of version 1 have only English lines; for these the lines are parsed.
  */
+import { RELEASED_FIGURES } from './explore/releasedWords.ts';
+import { FIGURES, type FigureName } from './figures.ts';
 import { PROPERTY_CHECK } from './own.ts';
 import type { Phrase } from './phrases/phrase.ts';
 import type { RunReport } from './report.ts';
@@ -14,6 +16,10 @@ export interface Failure {
   readonly about: string;
   /** Only for figures: the value is below its bounds, not above. */
   readonly isBelow?: boolean;
+  /** Only for figures. */
+  readonly figure?: FigureName;
+  /** Only for other failures: the text as a code with values. */
+  readonly message?: Phrase;
 }
 
 type Failed = Pick<RunReport, 'failures' | 'failurePhrases' | 'verdicts'>;
@@ -27,15 +33,22 @@ type Subject = Omit<Failure, 'text'>;
 
 const other = (text: string): Subject => ({ kind: 'other', about: text });
 
-const ofPhrase = ({ code, values }: Phrase, text: string): Subject => {
+/** A report names a figure in the words of the build that wrote it. */
+const ofFigure = (about: string, isBelow: boolean): Subject => {
+  const figure = FIGURES.find(({ what }) => what === about) ?? FIGURES.find(({ name }) => RELEASED_FIGURES[name] === about);
+  return { kind: 'figure', about, isBelow, ...(figure === undefined ? {} : { figure: figure.name }) };
+};
+
+const ofPhrase = (message: Phrase, text: string): Subject => {
+  const { code, values } = message;
   const value = (name: string): string => String(values[name]);
   switch (code) {
     case 'failure.unexpected': case 'failure.violated': case 'failure.unserved': return { kind: 'check', about: value('check') };
-    case 'failure.bound': return { kind: 'figure', about: value('what'), isBelow: Number(values['value']) < Number(values['min']) };
+    case 'failure.bound': return ofFigure(value('what'), Number(values['value']) < Number(values['min']));
     case 'failure.notExercised': case 'failure.refused': case 'failure.notDone': return { kind: 'entry', about: value('entry') };
     case 'failure.noFailover': return { kind: 'entry', about: 'kill' };
     case 'failure.property': return { kind: 'property', about: value('wrong') };
-    default: return other(text);
+    default: return { ...other(text), message };
   }
 };
 
@@ -44,7 +57,7 @@ const ofVersion1 = ({ verdicts }: Failed, text: string): Subject => {
   if (check !== undefined) return { kind: 'check', about: check.name };
   if (text.startsWith(`${PROPERTY_CHECK}: `)) return { kind: 'property', about: text.slice(PROPERTY_CHECK.length + 2) };
   const [, figure, value, min] = /^([^:]+): (\d+), expected (\d+) to /.exec(text) ?? [];
-  if (figure !== undefined) return { kind: 'figure', about: figure, isBelow: Number(value) < Number(min) };
+  if (figure !== undefined) return ofFigure(figure, Number(value) < Number(min));
   const entry = /^plan entry '([^']+)'/.exec(text)?.[1];
   return entry === undefined ? other(text) : { kind: 'entry', about: entry };
 };

@@ -33,6 +33,7 @@ import { type Bugs, serverProgram } from './node/serverProgram.ts';
 import { type NoteSink, type ProcessEnd, SimProcess } from './node/simProcess.ts';
 import { Observers } from './observers.ts';
 import type { AppWorkload, OwnKey, OwnParts, OwnWorkload, WorkloadFactory } from './own.ts';
+import type { Phrase } from './phrases/phrase.ts';
 import type { AppReport } from './report.ts';
 import type { ExpandedScenario, LogExpectation, ResolvedScenario, WriteKind } from './scenario.ts';
 import { Kernel } from './time/kernel.ts';
@@ -88,7 +89,7 @@ export class World {
   /** Clients that start when the cluster is up. */
   private waiting: SimProcess[] = [];
   /** Why the cluster has not been created yet; null: it has, or there is none to create. */
-  clusterWaitsFor: string | null = null;
+  clusterWaitsFor: Phrase | null = null;
 
   /** `sink` gets the trace from the first record on; `own`: the user's checks and workloads, and where tapes of them are kept. */
   constructor(resolved: ResolvedScenario, seed: number, bugs: Bugs, sink: TraceSink | null, own: OwnParts & { readonly tapes?: Tapes } = {}) {

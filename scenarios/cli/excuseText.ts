@@ -8,8 +8,8 @@ const SEEDS_SHOWN_MAX = 12;
 /** Empty where nothing was. */
 export const excuseText = (style: Style, excuses: readonly ExcuseGroup[]): string => (excuses.length === 0 ? '' : [
   style.colours.bold(say`Forgiven`),
-  ...excuses.flatMap(({ check, cause, detail, detailPhrase, count, seeds }) => [
-    indent(wrap(style, `${check}, ${plural(count, 'run')}${isEnglish() || detailPhrase === undefined ? `: ${cause}` : ''}`, 2)),
+  ...excuses.flatMap(({ check, cause, label = cause, detail, detailPhrase, count, seeds }) => [
+    indent(wrap(style, `${check}, ${plural(count, 'run')}${isEnglish() || detailPhrase === undefined ? `: ${label}` : ''}`, 2)),
     indent(indent(wrap(style, say`the first: ${worded(detailPhrase, detail)}`, 2))),
     indent(indent(seedsText(count, seeds))),
   ]),

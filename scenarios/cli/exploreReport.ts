@@ -3,7 +3,7 @@ import { type CampaignState, detailIn, tallyFrom } from '../../sim/explore/campa
 import { candidateOf } from '../../sim/explore/campaign.ts';
 import { expandedOf } from '../../sim/explore/candidate.ts';
 import { neverExercised } from '../../sim/explore/coverage.ts';
-import { type Detail, type FailureClass, INTERNAL_CHECK } from '../../sim/explore/failureClass.ts';
+import { type Detail, type FailureClass, INTERNAL_CHECK, classIn } from '../../sim/explore/failureClass.ts';
 import { type Distribution, distribution } from '../../sim/explore/histogram.ts';
 import { type Interesting, OBJECTIVES, type Objective, rarityOf } from '../../sim/explore/objectives.ts';
 import type { ShrinkStep } from '../../sim/explore/shrink.ts';
@@ -120,16 +120,16 @@ interface Writing {
 const failedRow = async (
   { input: { scenario } }: Explored, { group, shrunk }: ExploredFailure, { options, outputs, used }: Writing,
 ): Promise<FailedRow> => {
-  const { check, cause, smallest: run } = group;
+  const { check, smallest: run } = group;
   const said = detailIn(run);
   // Of an error in somebody's own code the search knows the place.
-  const saved = shrunk !== null ? { ...shrunk, ...(check === INTERNAL_CHECK ? said : {}) } : { scenario: expandedOf(scenario, candidateOf(run)), seed: run.seed, traceHash: run.traceHash, check, cause, ...said };
+  const saved = shrunk !== null ? { ...shrunk, ...(check === INTERNAL_CHECK ? said : {}) } : { scenario: expandedOf(scenario, candidateOf(run)), seed: run.seed, traceHash: run.traceHash, ...classIn(group), ...said };
   const key = `${check} ${run.seed}`;
   const ordinal = used.get(key) ?? 0;
   used.set(key, ordinal + 1);
   const files = await writeFailure(options.out, saved, options, outputs, ordinal);
   return {
-    seed: run.seed, check, cause, detail: saved.detail, ...(saved.detailPhrase === undefined ? {} : { detailPhrase: saved.detailPhrase }), runs: group.count, seeds: group.runs.map(({ seed }) => seed),
+    seed: run.seed, ...classIn(group), detail: saved.detail, ...(saved.detailPhrase === undefined ? {} : { detailPhrase: saved.detailPhrase }), runs: group.count, seeds: group.runs.map(({ seed }) => seed),
     shrunk: shrunk === null ? null : files.file, file: files.file, test: files.test, entries: saved.scenario.plan.length,
     entriesFound: run.entries, processes: saved.scenario.topology.processes.length, clients: saved.scenario.workload.clients.length,
     shrinkRuns: shrunk?.runs ?? 0, steps: shrunk?.steps ?? [], consequences: shrunk?.consequences ?? [], replay: files.replay,

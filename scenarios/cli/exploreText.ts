@@ -1,4 +1,5 @@
 /** What a search says, as text: failures by the way in which they fail, distributions, the most interesting runs, what was not tried. */
+import { labelsOf } from '../../sim/explore/failureClass.ts';
 import { tallyFrom } from '../../sim/explore/campaignState.ts';
 import { histogram } from '../../sim/explore/histogram.ts';
 import { OBJECTIVES, type Objective } from '../../sim/explore/objectives.ts';
@@ -46,12 +47,13 @@ export const exploreText = (style: Style, report: ExploreReport, { state, input:
 
 const failureText = (style: Style, row: FailedRow, apps: readonly string[]): string => {
   const { colours } = style;
+  const { check, cause } = labelsOf(row);
   const seeds = row.seeds.slice(0, SEEDS_SHOWN_MAX).join(', ');
   const size = [plural(row.entries, 'entry', 'entries'), plural(row.processes, 'process', 'processes'), plural(row.clients, 'client')].join(', ');
   return [
-    colours.red(`${row.check}  ${plural(row.runs, 'run')}`),
+    colours.red(`${check}  ${plural(row.runs, 'run')}`),
     // Elsewhere the line below says it, of one run.
-    ...(isEnglish() || row.detailPhrase === undefined ? [indent(wrap(style, row.cause))] : []),
+    ...(isEnglish() || row.detailPhrase === undefined ? [indent(wrap(style, cause))] : []),
     indent(wrap(style, say`the smallest: ${worded(row.detailPhrase, row.detail)}`, 2)),
     indent(say`seeds ${`${seeds}${row.runs > SEEDS_SHOWN_MAX ? ', …' : ''}`}`),
     indent(row.shrunk === null ? say`not shrunk: ${size}`

@@ -4,7 +4,7 @@
  */
 import { type Said, said } from '../../engine/core/said.ts';
 import type { RunReport } from '../../sim/report.ts';
-import { type FailureClass, errorClass, failureClasses, sameFailure } from '../../sim/explore/failureClass.ts';
+import { type FailureClass, errorClass, failureClasses, labelsOf, sameFailure } from '../../sim/explore/failureClass.ts';
 import type { SavedRun } from '../index.ts';
 import { type Input, checkInput, loadSavedRun, savedInput } from './inputs.ts';
 import { isEnglish, say, worded } from './language.ts';
@@ -54,12 +54,14 @@ const runAgain = async (
 };
 
 const failureLine = (saved: FailureClass, failures: readonly FailureClass[]): string => {
+  const same = failures.find((one) => sameFailure(one, saved));
+  const { check, cause } = labelsOf(same ?? saved);
   // The cause is a pattern over English words.
-  const then = isEnglish() ? `${saved.check} (${saved.cause})` : saved.check;
-  if (failures.some((one) => sameFailure(one, saved))) return say`fails in the same way as when it was saved: ${then}`;
-  const other = failures.find(({ check }) => check === saved.check);
+  const then = isEnglish() ? `${check} (${cause})` : check;
+  if (same !== undefined) return say`fails in the same way as when it was saved: ${then}`;
+  const other = failures.find((one) => one.check === saved.check);
   const gone = say`does not fail any more as it did when it was saved: ${then}`;
-  return other === undefined ? gone : say`${gone}; but it fails at ${other.check} (${other.cause})`;
+  return other === undefined ? gone : say`${gone}; but it fails at ${check} (${labelsOf(other).cause})`;
 };
 
 /** Whoever comes to the same events twice is another build; who does not is not deterministic, and that is a failure of its own. */

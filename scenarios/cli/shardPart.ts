@@ -5,7 +5,7 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { type CampaignState, checkLike, readState, setupDigest } from '../../sim/explore/campaignState.ts';
+import { type CampaignState, checkClass, readState, setupDigest } from '../../sim/explore/campaignState.ts';
 import type { CampaignSetup } from '../../sim/explore/campaign.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
 import { checkText, readInteger, readList, readObject, readRecord, readText, valueOf } from '../../sim/topology/fields.ts';
@@ -70,10 +70,10 @@ const read = (value: unknown): ShardPart => {
   };
 };
 
-const A_SHRUNK = { seed: 0, traceHash: '', check: '', cause: '', detail: '', runs: 0, steps: [], consequences: [], scenario: { plan: [] } };
+const A_SHRUNK = { seed: 0, traceHash: '', detail: '', runs: 0, steps: [], consequences: [], scenario: { plan: [] } };
 
 const readShrunk = (value: unknown, path: string): ShrunkFailure => {
-  checkLike(value, A_SHRUNK, path);
+  checkClass(value, A_SHRUNK, path);
   const shrunk = value as ShrunkFailure;
   const { scenario } = readSavedRun(saveRun(shrunk.scenario, shrunk.seed, shrunk.traceHash), path);
   return { ...shrunk, scenario: inOrderOf(shrunk.scenario, scenario as ExpandedScenario) };

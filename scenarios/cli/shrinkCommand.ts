@@ -6,7 +6,7 @@ import { ConfigError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { type AppFlags, appsOf, deploymentIn } from './app/appFlags.ts';
 import { type Consequence, consequencesOf } from '../../sim/explore/consequences.ts';
-import type { FailureClass } from '../../sim/explore/failureClass.ts';
+import { type FailureClass, classIn, labelsOf } from '../../sim/explore/failureClass.ts';
 import { SHRINK_PARTS, SHRINK_RUNS_MAX, type ShrinkPart, type ShrinkStep, type Shrunk, failuresOf, shrink } from '../../sim/explore/shrink.ts';
 import { expandScenario } from '../../sim/fault/expandPlan.ts';
 import { unknownName } from '../../sim/nearest.ts';
@@ -73,7 +73,7 @@ export const shrinkCommand = async (target: string, flags: ShrinkFlags): Promise
 /** The way in which it fails at this check. */
 const failureAt = (check: string, scenario: ExpandedScenario, seed: number, run: Runner): FailureClass => {
   const failures = failuresOf(run, scenario, seed);
-  const found = failures.find((failure) => failure.check === check);
+  const found = failures.find((failure) => failure.check === check || labelsOf(failure).check === check);
   if (found !== undefined) return found;
   const known = [...new Set(failures.map((failure) => failure.check))].join(', ');
   throw new ConfigError(known === '' ? said`--check: ${scenario.name} with seed ${seed} does not fail`
@@ -90,14 +90,14 @@ const stepText = ({ pass, runs, entries, processes, clients }: ShrinkStep): stri
   say`run ${runs}: ${worded(undefined, pass)}: ${entries} entries, ${processes} processes, ${clients} clients`;
 
 const document = ({ steps, ...result }: Shrunk, files: FailureFiles, entriesFound: number) => ({
-  seed: result.seed, check: result.check, cause: result.cause, detail: result.detail, shrunk: files.file, test: files.test,
+  seed: result.seed, ...classIn(result), detail: result.detail, shrunk: files.file, test: files.test,
   entries: result.scenario.plan.length, entriesFound, runs: result.runs, steps, traceHash: result.traceHash,
   scenario: result.scenario, replay: files.replay,
 });
 
-const text = (
-  { scenario, seed, check, cause, detail, detailPhrase, runs }: Shrunk, files: FailureFiles, entriesFound: number, consequences: readonly Consequence[],
-): string => {
+const text = (result: Shrunk, files: FailureFiles, entriesFound: number, consequences: readonly Consequence[]): string => {
+  const { scenario, seed, detail, detailPhrase, runs } = result;
+  const { check, cause } = labelsOf(result);
   const style = styleFor(process.stdout);
   const rows = scenario.plan.map((entry) => [
     'atMs' in entry.when ? seconds(entry.when.atMs) : 'atMicros' in entry.when ? seconds(entry.when.atMicros / 1000) : say`after ${entry.when.after.kind}`,

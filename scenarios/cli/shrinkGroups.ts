@@ -1,5 +1,6 @@
 /** Shrinks one run of each group of failures, on the workers of a search. */
 import type { CampaignState, FailureGroup } from '../../sim/explore/campaignState.ts';
+import { classIn } from '../../sim/explore/failureClass.ts';
 import type { Budget } from './budget.ts';
 import type { ExploreJob, ExploreResult, ShrunkFailure } from './exploreWorker.ts';
 import type { ExploreProgress } from './progress.ts';
@@ -30,8 +31,8 @@ export const shrinkGroups = async (
 ): Promise<readonly ExploredFailure[]> => {
   const found = groups.map((group, index) => (shrinks && index < SHRUNK_GROUPS_MAX ? known(group) : null));
   const missing = shrinks ? groups.slice(0, SHRUNK_GROUPS_MAX).filter((_, index) => found[index] === null) : [];
-  const jobs = missing.map(({ check, cause, smallest }): ExploreJob => (
-    { kind: 'shrink', scenario: place, candidate: smallest, failure: { check, cause }, endsAtWall: budget.endsAtWall }));
+  const jobs = missing.map((group): ExploreJob => (
+    { kind: 'shrink', scenario: place, candidate: group.smallest, failure: classIn(group), endsAtWall: budget.endsAtWall }));
   progress.startShrinking(jobs.length);
   let done = 0;
   const results = await pool.runSome(jobs, {

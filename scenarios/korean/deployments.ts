@@ -35,15 +35,6 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
     '{0}: 서로 모르는 프라이머리가 {1}개 있습니다. 이 실행은 {2}만 다룹니다. {3:은} 저마다 따로 파일로 주세요',
   'its sentinels watch {0} primaries; give each of these deployments alone': '센티널이 프라이머리 {0}개를 감시합니다. 배포를 하나씩 따로 주세요',
   '{0} primaries ({1}), and neither sentinels nor a cluster; give each of them in a file of its own': '프라이머리가 {0}개({1})인데 센티널도 클러스터도 없습니다. 하나씩 따로 파일로 주세요',
-  "{0} asks the sentinels for '{1}', and there are none": "{0:이} 센티널에 '{1}'{:을} 묻는데, 센티널이 없습니다",
-  "{0} asks the sentinels for '{1}', and they watch {2}": "{0:이} 센티널에 '{1}'{:을} 묻는데, 센티널이 감시하는 것은 {2}입니다",
-  '{0} looks for {1}, and there is {2}': '{0:이} {1:을} 찾는데, 있는 것은 {2}입니다',
-  '{0} looks for {1}, and there are {2}': '{0:이} {1:을} 찾는데, 있는 것은 {2}입니다',
-  '{0} listens on {1} alone (bind), where no other machine reaches it': '{0:이} {1}에서만 연결을 받습니다(bind). 다른 서버에서는 접속할 수 없습니다',
-  '{0} announces {1} (cluster-announce-ip), where every other machine finds itself': '{0:이} 알리는 {1}(cluster-announce-ip){:은} 다른 서버에서 보면 그 서버 자신입니다',
-  '{0} is in protected mode and has no password, so it takes nobody from another machine': '{0:은} 보호 모드인데 비밀번호가 없어서 다른 서버의 연결을 받지 않습니다',
-  '{0} wants a password (requirepass), and {1} gives none': '{0}에 비밀번호(requirepass)가 있는데 {1:은} 비밀번호를 보내지 않습니다',
-  '{0} wants a password (requirepass), and {1} gives another one': '{0}의 비밀번호(requirepass)와 {1:이} 보내는 비밀번호가 다릅니다',
 
   // Notes on the model.
   'everything runs as Redis 7.0.15, whatever the images say; --as has another version': '이미지 버전과 상관없이 모두 Redis 7.0.15로 실행합니다. --as로 다른 버전을 지정할 수 있습니다',

@@ -7,6 +7,7 @@
  */
 import { type Bytes, ErrorReply, type Host, type Reply, bytes, ms } from '../../engine/index.ts';
 import type { ClusterPart } from '../topology/topology.ts';
+import { type Phrase, type Wording, phrase } from '../phrases/phrase.ts';
 import { authGreetings } from './greetings.ts';
 import { describeReply } from './operator.ts';
 import { RedisClient, parseServerName } from './redisClient.ts';
@@ -24,7 +25,7 @@ export interface ClusterCreation {
   /** Every node says that the cluster is up. */
   created(): void;
   /** Called whenever it has to wait: with the nodes that are not ready, and what they answered. */
-  waits?(what: string): void;
+  waits?(what: Phrase): void;
 }
 
 /** A program for the Host. */
@@ -52,7 +53,7 @@ class ClusterCreator {
   }
 
   start(): void {
-    this.until('answers', () => words('PING'), isAccepted, () => this.assign());
+    this.until(phrase('creation.answers'), () => words('PING'), isAccepted, () => this.assign());
   }
 
   private assign(): void {
@@ -70,12 +71,12 @@ class ClusterCreator {
     const { port } = parseServerName(this.creation.nodes[0] ?? '');
     const address = first?.remoteAddress ?? null;
     if (address === null) {
-      this.later(() => this.until('answers', () => words('PING'), isAccepted, () => this.meet()));
+      this.later(() => this.until(phrase('creation.answers'), () => words('PING'), isAccepted, () => this.meet()));
       return;
     }
     this.askAll((index) => (index === 0 ? null : words('CLUSTER', 'MEET', address, port)), () => this.later(() => {
       const all = `cluster_known_nodes:${this.clients.length}\r`;
-      this.until(`knows all ${this.clients.length} nodes`, () => words('CLUSTER', 'INFO'), (reply) => typeof reply === 'string' && reply.includes(all), () => this.replicate());
+      this.until(phrase('creation.knowsAll', { count: this.clients.length }), () => words('CLUSTER', 'INFO'), (reply) => typeof reply === 'string' && reply.includes(all), () => this.replicate());
     }));
   }
 
@@ -88,7 +89,7 @@ class ClusterCreator {
       return true;
     };
     // A node that does not know its future primary yet refuses.
-    this.until('says its ID', () => words('CLUSTER', 'MYID'), isTold, () => this.until('follows its primary', (index) => {
+    this.until(phrase('creation.saysId'), () => words('CLUSTER', 'MYID'), isTold, () => this.until(phrase('creation.follows'), (index) => {
       const part = parts[index];
       const primary = part?.kind === 'replica' ? names[part.primary] : undefined;
       return primary === undefined ? null : words('CLUSTER', 'REPLICATE', primary);
@@ -96,7 +97,7 @@ class ClusterCreator {
   }
 
   private finish(): void {
-    this.until('says that the cluster is up', () => words('CLUSTER', 'INFO'), (reply) => typeof reply === 'string' && reply.includes('cluster_state:ok'), () => {
+    this.until(phrase('creation.isUp'), () => words('CLUSTER', 'INFO'), (reply) => typeof reply === 'string' && reply.includes('cluster_state:ok'), () => {
       for (const client of this.clients) client.close('created');
       this.creation.created();
     });
@@ -104,7 +105,7 @@ class ClusterCreator {
 
   /** Asks all nodes that `isDone` is not true for, until it is true for all. `what` describes that state. */
   private until(
-    what: string, argv: (index: number) => readonly Bytes[] | null, isDone: (reply: Reply | undefined, index: number) => boolean, done: () => void,
+    what: Phrase, argv: (index: number) => readonly Bytes[] | null, isDone: (reply: Reply | undefined, index: number) => boolean, done: () => void,
   ): void {
     const open = new Set(this.clients.keys());
     const round = (): void => this.askAll((index) => (open.has(index) ? argv(index) : null), (replies) => {
@@ -114,7 +115,7 @@ class ClusterCreator {
         done();
         return;
       }
-      this.creation.waits?.(`no sign that ${this.creation.nodes[late] ?? ''} ${what} (${this.saidBy(late, replies[late])})`);
+      this.creation.waits?.(phrase('creation.waits', { node: this.creation.nodes[late] ?? '', state: what, reply: this.saidBy(late, replies[late]) }));
       this.later(round);
     });
     round();
@@ -144,8 +145,8 @@ class ClusterCreator {
   }
 
   /** The answer of a node that is not ready yet. */
-  private saidBy(index: number, reply: Reply | undefined): string {
-    if (reply === undefined) return this.refusals[index] ?? 'no answer';
+  private saidBy(index: number, reply: Reply | undefined): Wording {
+    if (reply === undefined) return this.refusals[index] ?? phrase('creation.noAnswer');
     const known = typeof reply === 'string' ? /cluster_known_nodes:\d+|cluster_state:\w+/g.exec(reply) : null;
     return known?.[0] ?? describeReply(reply);
   }

@@ -11,7 +11,7 @@ import type { ResolvedScenario } from '../scenario.ts';
 import { type CampaignState, type ExcuseGroup, type FailureGroup, NEW_CAMPAIGN, type Tallies, detailIn, tallyFrom } from './campaignState.ts';
 import { type Candidate, expandedOf } from './candidate.ts';
 import { mergeCoverage } from './coverage.ts';
-import { type FailureClass, sameFailure } from './failureClass.ts';
+import { type FailureClass, classIn, sameFailure } from './failureClass.ts';
 import { mutatePlan } from './mutatePlan.ts';
 import { type Best, type Interesting, OBJECTIVES, type Objective, interestingOf, remember } from './objectives.ts';
 import type { Excuse, RunSummary } from './runSummary.ts';
@@ -159,7 +159,7 @@ const addToGroups = (
   const place = groups.findIndex((group) => sameFailure(group, failure));
   if (place < 0) {
     return groups.length >= GROUPS_MAX ? groups
-      : [...groups, { check: failure.check, cause: failure.cause, ...detailIn(run), count: 1, runs: [failed], smallest: { ...failed, ...detailIn(run) } }];
+      : [...groups, { ...classIn(failure), ...detailIn(run), count: 1, runs: [failed], smallest: { ...failed, ...detailIn(run) } }];
   }
   return groups.map((group, index) => (index !== place ? group : {
     ...group, count: group.count + 1, runs: group.runs.length >= GROUP_RUNS_MAX ? group.runs : [...group.runs, failed],

@@ -75,13 +75,17 @@ export const NEW_CAMPAIGN: CampaignState = {
 export const tallyFrom = (counts: Readonly<Record<string, number>>): Map<number, number> =>
   new Map(Object.entries(counts).map(([value, count]) => [Number(value), count]));
 
-/** A hash of the setup, 16 hex digits: also of the order of its fields, which is that of their descriptions. */
-export const setupDigest = (setup: CampaignSetup, more: readonly string[]): string => digestOf([JSON.stringify(setup), ...more]);
+/** A hash of the setup without its prose, 16 hex digits: also of the order of its fields, which is that of their descriptions. */
+export const setupDigest = (setup: CampaignSetup, more: readonly string[]): string => {
+  const { teaches: _teaches, topology: { name: _name, warnings: _warnings, notes: _notes, phrases: _phrases, ...topology }, ...scenario } = setup.scenario;
+  const processes = topology.processes.map(({ origin: _origin, ...process }) => process);
+  return digestOf([JSON.stringify({ ...setup, scenario: { ...scenario, topology: { ...topology, processes } } }), ...more]);
+};
 
 /** What importers of deployment files did not tell at first. */
 const TOLD_LATER: ReadonlySet<string> = new Set(['isContainer', 'phrases']);
 
-/** What importers say of versions, and what they said before. */
+/** Prose of scenarios and importers that was reworded, and what a release had in its place. */
 const WORDS: readonly (readonly [now: string, before: string])[] = [
   ['everything runs as Redis 7.0.15, whatever the images say; --as has another version', 'the engine is that of Redis 7.0.15, whatever the images say'],
   [' differs from it: ', ' differs from it, and is not modelled: '],
@@ -89,6 +93,8 @@ const WORDS: readonly (readonly [now: string, before: string])[] = [
 
 /** A state can be continued only with the setup that it was begun with. */
 export const isOfSetup = (digest: string, setup: CampaignSetup, more: readonly string[]): boolean => {
+  if (digest === setupDigest(setup, more)) return true;
+  // Releases 7248f32 and fa176cb hashed the prose too.
   const texts = [JSON.stringify(setup), JSON.stringify(setup, (name, value: unknown) => (TOLD_LATER.has(name) ? undefined : value))];
   const before = texts.map((text) => WORDS.reduce((changed, [now, then]) => changed.replaceAll(now, then), text));
   return [...texts, ...before].some((text) => digest === digestOf([text, ...more]));
@@ -160,7 +166,7 @@ export const readState = (value: unknown, path: string): CampaignState => {
   const groups = state.groups.map((group, index) => readGroup(group, `${path}.groups[${index}]`));
   const { sometimes } = state.coverage;
   for (const count of sometimes === undefined ? [] : Object.values(readRecord(sometimes, `${path}.coverage.sometimes`).values)) checkLike(count, 0, `${path}.coverage.sometimes`);
-  for (const [index, one] of state.excuses.entries()) checkLike(one, { check: '', cause: '', detail: '', count: 0, seeds: [] }, `${path}.excuses[${index}]`);
+  for (const [index, one] of state.excuses.entries()) checkClass(one, { detail: '', count: 0, seeds: [] }, `${path}.excuses[${index}]`);
   for (const [name, list] of [...Object.entries(state.best).map(([objective, best]) => [`best.${objective}`, best] as const), ['firsts', state.firsts] as const]) {
     for (const one of list) {
       checkCandidate(one, `${path}.${name}`);
@@ -175,7 +181,7 @@ const rareOf = (value: object): unknown => ('best' in value && typeof value.best
 
 /** Those of earlier builds do not say which run is the smallest: it is looked for among those that they kept. */
 const readGroup = (group: FailureGroup, path: string): FailureGroup => {
-  checkLike(group, { check: '', cause: '', detail: '', count: 0, runs: [] }, path);
+  checkClass(group, { detail: '', count: 0, runs: [] }, path);
   for (const run of group.runs) checkCandidate(run, `${path}.runs`);
   const [first] = group.runs;
   if (first === undefined) throw new ScenarioError(said`${`${path}.runs`}: must not be empty`);
@@ -190,6 +196,12 @@ const smallestOf = (runs: readonly FailedRun[], first: FailedRun): FailedRun => 
 
 /** Without what stands beside it. */
 export const detailIn = ({ detail, detailPhrase }: Detail): Detail => ({ detail, ...(detailPhrase === undefined ? {} : { detailPhrase }) });
+
+/** Checks a failure class with the further fields of `model`. Throws `ScenarioError`. */
+export const checkClass = (value: unknown, model: object, path: string): void => {
+  checkLike(value, { check: '', cause: '', ...model }, path);
+  checkLike({ code: '', label: '', ...value as object }, { code: '', label: '' }, path);
+};
 
 const checkCandidate = (value: unknown, path: string): void => {
   checkLike(value, { seed: 0, traceHash: '', entries: 0 }, path);

@@ -1,20 +1,33 @@
 /**
- * How a run failed: the check, and the kind of its cause. Two runs fail in the same way if these are equal. Names, numbers and places are
- * left out of the cause, since they differ from run to run.
+ * How a run failed: the check, and the kind of its cause. Two runs fail in the same way if these are equal.
+ *
+ * Always holds: rewording a message changes no comparison, and no file name that is made of `check`.
  */
 import { type Failure, failuresOf } from '../failures.ts';
+import { FIGURES, type FigureName } from '../figures.ts';
 import { PROPERTY_CHECK } from '../own.ts';
 import type { Wording } from '../phrases/phrase.ts';
-import type { RunReport, VerdictReport } from '../report.ts';
+import type { LostWrite, RunReport, VerdictReport } from '../report.ts';
+import { CAUSE_LENGTH_MAX, type Cause, causeOf, causeWith, lossCauseOf, lossKeyOf } from './cause.ts';
+import { RELEASED_FIGURES } from './releasedWords.ts';
 
-export interface FailureClass {
-  /** A check, a figure in words (`lost writes`), `property` for the user's own, or `plan` for an entry that did nothing. */
+export interface FailureClass extends Cause {
+  /** A check, a figure (`lost writes`), `property` for the user's own, or `plan` for an entry that did nothing. */
   readonly check: string;
-  readonly cause: string;
 }
 
+/** Compares codes. If one side has none, as in an older file or a `{ check, cause }` literal, it compares `cause`. */
 export const sameFailure = (left: FailureClass, right: FailureClass): boolean =>
-  left.check === right.check && left.cause === right.cause;
+  left.check === right.check && (left.code === undefined || right.code === undefined ? left.cause === right.cause : left.code === right.code);
+
+/** The class alone, without the other fields of the object. */
+export const classIn = ({ check, cause, code = '', label = cause }: FailureClass): FailureClass => ({ check, ...causeWith(cause, code, label) });
+
+/** The class in today's wording, for display. */
+export const labelsOf = ({ check, cause, label = cause }: FailureClass): Pick<FailureClass, 'check' | 'cause'> =>
+  ({ check: FIGURES.find(({ name }) => checkOf(name) === check)?.what ?? check, cause: label });
+
+const checkOf = (figure: FigureName): string => RELEASED_FIGURES[figure] ?? figure;
 
 /** The check's name for a run that ended in an internal error. */
 export const INTERNAL_CHECK = 'internal-error';
@@ -30,8 +43,7 @@ export const messageOf = (error: unknown): string =>
 /** The check's name for entries of the plan that did nothing. */
 export const PLAN_CHECK = 'plan';
 const LEDGER_CHECK = 'ledger-no-bugs';
-const CAUSE_LENGTH_MAX = 160;
-const LOSS_BOUNDS: readonly string[] = ['lost writes', 'lost writes that WAIT had acknowledged'];
+const LOSS_FIGURES: readonly FigureName[] = ['lost', 'waitedLost'];
 
 /**
  * All ways in which the run failed, each once. Violations come first, by the time of their event, since the earliest is mostly the cause
@@ -67,49 +79,60 @@ const verdictOf = ({ verdicts }: RunReport, { kind, about }: Failure): VerdictRe
   (kind === 'check' ? verdicts.find(({ name }) => name === about) : undefined);
 
 const classesOf = (report: RunReport, failure: Failure): readonly FailureClass[] => {
-  const { kind, about } = failure;
+  const { kind, about, message = about } = failure;
   switch (kind) {
     case 'check': return ofVerdict(report, verdictOf(report, failure));
-    case 'figure': {
-      const side = failure.isBelow === true ? 'fewer than expected' : 'more than expected';
-      return [{ check: about, cause: LOSS_BOUNDS.includes(about) ? `${side}${mostOf(report)}` : side }];
-    }
-    case 'entry': return [{ check: PLAN_CHECK, cause: `${about} was not exercised` }];
-    case 'property': return [{ check: PROPERTY_CHECK, cause: withoutNames(about, report) }];
-    case 'other': return [{ check: 'scenario', cause: withoutNames(about, report) }];
+    case 'figure': return [ofFigure(report, failure)];
+    case 'entry': return [{ check: PLAN_CHECK, cause: `${about} was not exercised`, code: `entry(${about})` }];
+    case 'property': return [{ check: PROPERTY_CHECK, ...causeOf(about, report) }];
+    case 'other': return [{ check: 'scenario', ...causeOf(message, report) }];
   }
 };
 
 const ofVerdict = (report: RunReport, found: VerdictReport | undefined): readonly FailureClass[] => {
   if (found === undefined) return [];
-  const { name: check, verdict, detail } = found;
+  const { name: check, verdict, detail, phrase: message = detail } = found;
   if (check === LEDGER_CHECK && report.ledger.bugs > 0) {
-    const bugs = new Set(report.ledger.lostWrites.filter(({ permitted }) => !permitted).map(({ cause }) => cause));
-    return [...bugs].sort().map((cause) => ({ check, cause: `bug: ${cause}` }));
+    return byFrequency(report.ledger.lostWrites.filter(({ permitted }) => !permitted)).sort(byKey)
+      .map(({ write }) => ({ check, ...within(lossCauseOf(write), (words) => `bug: ${words}`, 'bug') }));
   }
-  const what = withoutNames(detail, report);
-  return [{ check, cause: verdict === 'violated' ? what : `${verdict}: ${what}` }];
+  const cause = causeOf(message, report);
+  if (verdict === 'violated') return [{ check, ...cause }];
+  return [{ check, ...within(cause, (words) => `${verdict}: ${words}`, verdict) }];
 };
 
-/** The most frequent cause of lost writes, and whether it is permitted. */
-const mostOf = ({ ledger }: RunReport): string => {
-  const counts = new Map<string, number>();
-  for (const { cause, permitted } of ledger.lostWrites) {
-    const name = `${cause}, ${permitted ? 'permitted' : 'a bug'}`;
-    counts.set(name, (counts.get(name) ?? 0) + 1);
-  }
-  const [most] = [...counts].sort(([left, first], [right, second]) => second - first || (left < right ? -1 : 1));
-  return most === undefined ? '' : `: mostly ${most[0]}`;
+const ofFigure = ({ ledger }: RunReport, { about, figure, isBelow }: Failure): FailureClass => {
+  const check = figure === undefined ? about : checkOf(figure);
+  const [side, code] = isBelow === true ? ['fewer than expected', 'below'] : ['more than expected', 'above'];
+  const [most] = figure !== undefined && LOSS_FIGURES.includes(figure) ? byFrequency(ledger.lostWrites) : [];
+  if (most === undefined) return { check, cause: side, code };
+  const { write } = most;
+  return { check, ...within(lossCauseOf(write), (words) => `${side}: mostly ${words}, ${permission(write)}`, `${code}.${write.permitted ? 'permitted' : 'bug'}`) };
 };
 
-/**
- * The first statement of the detail, with `*` for names, numbers, identifiers, places, and lists of these. It works on any text, since a
- * user's own checks have no codes.
- */
-export const withoutNames = (detail: string, report: RunReport): string => {
-  const names = [...report.nodes, ...(report.sentinels ?? [])].map(({ name }) => name)
-    .sort((left, right) => right.length - left.length);
-  let text = detail.replace(/ \(and \d+ more\)$/, '').split('; ')[0] ?? '';
-  for (const name of names) text = text.split(new RegExp(`(?<![\\w.:-])${name.replaceAll('.', '\\.')}(?![\\w-])`)).join('*');
-  return text.replace(/[\w.:+-]*\d[\w.:+-]*/g, '*').replace(/\*(?:(?:, | and | )\*)+/g, '*').slice(0, CAUSE_LENGTH_MAX);
+/** A cause as part of a larger one. It gets no code if the part has none. */
+const within = ({ cause, code, label = cause }: Cause, text: (words: string) => string, outer: string): Cause =>
+  causeWith(text(cause), code === undefined ? '' : `${outer}(${code})`, text(label));
+
+/** Lost writes of one cause: the first of them, and how many there are. */
+interface Losses {
+  readonly key: string;
+  readonly write: LostWrite;
+  count: number;
+}
+
+const permission = ({ permitted }: LostWrite): string => (permitted ? 'permitted' : 'a bug');
+
+const byKey = (left: Losses, right: Losses): number => (left.key < right.key ? -1 : 1);
+
+/** The most frequent cause comes first. */
+const byFrequency = (writes: readonly LostWrite[]): Losses[] => {
+  const groups = new Map<string, Losses>();
+  for (const write of writes) {
+    const key = `${lossKeyOf(write)}, ${permission(write)}`;
+    const group = groups.get(key) ?? { key, write, count: 0 };
+    group.count++;
+    groups.set(key, group);
+  }
+  return [...groups.values()].sort((left, right) => right.count - left.count || byKey(left, right));
 };

@@ -6,8 +6,9 @@ import { allOf, inWords } from '../phrases/phrase.ts';
 import type { RunReport } from '../report.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { type Candidate, candidateFailures } from './candidate.ts';
+import { causeOf } from './cause.ts';
 import { type Coverage, NO_COVERAGE, addCoverage } from './coverage.ts';
-import { type Detail, type FailureClass, detailOf, errorClass, messageOf, withoutNames } from './failureClass.ts';
+import { type Detail, type FailureClass, detailOf, errorClass, messageOf } from './failureClass.ts';
 import { type Feature, featuresOf, signatureOf } from './signature.ts';
 
 /** A check that was violated, and why that was forgiven. */
@@ -39,7 +40,7 @@ export interface RunSummary extends Detail {
 export const excusesOf = (report: RunReport): readonly Excuse[] => report.verdicts.flatMap(({ name, detail, phrase = detail, excuse, excusePhrase = excuse }): readonly Excuse[] => {
   if (excuse === undefined || excusePhrase === undefined) return [];
   const detailPhrase = detail.includes(excuse) ? phrase : allOf([phrase, excusePhrase]);
-  return [{ check: name, cause: withoutNames(excuse, report), detail: inWords(detailPhrase), detailPhrase }];
+  return [{ check: name, ...causeOf(excusePhrase, report), detail: inWords(detailPhrase), detailPhrase }];
 });
 
 export const summaryOf = (scenario: ResolvedScenario, candidate: Candidate, report: RunReport): RunSummary => {

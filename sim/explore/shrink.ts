@@ -185,9 +185,9 @@ class Work implements Shrinking {
   }
 
   result(): Shrunk {
-    const { scenario, seed, target: { check, cause }, outcome: { report }, steps, runs } = this;
-    const detail = (report === null ? null : detailOf(report, this.target)) ?? { detail: `${check}: ${cause}` };
-    return { scenario, seed, check, cause, ...detail, traceHash: report?.traceHash ?? '', steps, runs };
+    const { scenario, seed, target, outcome: { report }, steps, runs } = this;
+    const detail = (report === null ? null : detailOf(report, target)) ?? { detail: `${target.check}: ${target.cause}` };
+    return { scenario, seed, ...target, ...detail, traceHash: report?.traceHash ?? '', steps, runs };
   }
 
   /** A scenario that cannot be set up does not count as failing: something that it needs was removed. */

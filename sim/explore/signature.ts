@@ -6,6 +6,7 @@
  */
 import { type Lanes, lanesHex, rollText } from '../../engine/core/hash.ts';
 import type { RunReport } from '../report.ts';
+import { lossKeyOf } from './cause.ts';
 
 /** One feature of a run: `mark:tilt~2`, `fired:power~1`, `verdict:convergence=violated`. */
 export type Feature = string;
@@ -18,7 +19,7 @@ export const featuresOf = (report: RunReport): readonly Feature[] => {
     ...counted('fired', report.fired),
     ...report.verdicts.filter(({ verdict }) => verdict !== 'holds' && verdict !== 'not exercised')
       .map(({ name, verdict }) => `verdict:${name}=${verdict}`),
-    ...ledger.lostWrites.map(({ cause, permitted }) => `lost:${cause}${permitted ? '' : ' (bug)'}`),
+    ...ledger.lostWrites.map((write) => `lost:${lossKeyOf(write)}${write.permitted ? '' : ' (bug)'}`),
     `losses~${magnitude(ledger.lost)}`,
     `full-syncs~${magnitude(syncs.full)}`, `partial-syncs~${magnitude(syncs.partialOk)}`, `refused-syncs~${magnitude(syncs.partialRefused)}`,
     `outage~${magnitude(Math.floor(report.unavailableMs / 1000))}`,

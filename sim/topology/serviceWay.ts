@@ -4,6 +4,7 @@
  */
 import { ScenarioError } from '../../engine/index.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
+import { type Wording, phrase } from '../phrases/phrase.ts';
 import type { ClientSpec, Locator } from '../scenario.ts';
 import { clusterPlaces } from './clusterSetup.ts';
 import { sentinelServices } from './sentinelService.ts';
@@ -31,14 +32,14 @@ export const serviceWay = (topology: Topology): Locator | ScenarioError => {
 const placeOf = ({ name, aliases, port }: ProcessSpec): string => `${aliases[0] ?? name}:${port}`;
 
 /** Why the client's way leads to no server of this deployment; null: the configuration shows no error. */
-export const wrongWay = (topology: Topology, client: Pick<ClientSpec, 'name'> & Locator): Sentence | null => {
+export const wrongWay = (topology: Topology, client: Pick<ClientSpec, 'name'> & Locator): Wording | null => {
   const { name, sentinel, sentinelOnce, cluster, server } = client;
   const service = sentinel ?? sentinelOnce;
   if (service !== undefined) {
     const known = sentinelServices(topology).map((one) => one.name);
     if (!known.includes(service.name)) {
-      return known.length === 0 ? said`${name} asks the sentinels for '${service.name}', and there are none`
-        : said`${name} asks the sentinels for '${service.name}', and they watch ${listed(known)}`;
+      return known.length === 0 ? phrase('way.noSentinels', { client: name, name: service.name })
+        : phrase('way.notWatched', { client: name, name: service.name, watched: listed(known) });
     }
     return strangers(topology, 'sentinel', name, service.sentinels);
   }
@@ -53,31 +54,31 @@ const placesOf = ({ machines }: Topology, { name, aliases, machine, port }: Proc
 };
 
 /** A client tries several places in turn, so it is an error only if none of them exists. */
-const strangers = (topology: Topology, kind: ProcessSpec['kind'], client: string, places: readonly string[]): Sentence | null => {
+const strangers = (topology: Topology, kind: ProcessSpec['kind'], client: string, places: readonly string[]): Wording | null => {
   const processes = topology.processes.filter((process) => process.kind === kind);
   const known = new Set(processes.flatMap((process) => placesOf(topology, process)));
   return places.some((place) => known.has(place)) ? null
-    : processes.length === 1 ? said`${client} looks for ${listed(places)}, and there is ${listed(processes.map(placeOf))}`
-      : said`${client} looks for ${listed(places)}, and there are ${listed(processes.map(placeOf))}`;
+    : processes.length === 1 ? phrase('way.otherPlace', { client, places: listed(places), known: listed(processes.map(placeOf)) })
+      : phrase('way.otherPlaces', { client, places: listed(places), known: listed(processes.map(placeOf)) });
 };
 
 /**
  * Why a server cannot be reached from another machine, or refuses clients from there; null: it can, and accepts them. Source: bind,
  * protected-mode and cluster-announce-ip of Redis 7.0's redis.conf.
  */
-const whyClosed = (topology: Topology, places: readonly string[]): Sentence | null => {
+const whyClosed = (topology: Topology, places: readonly string[]): Wording | null => {
   const process = processAt(topology, places);
   if (process === undefined) return null;
   const addresses = directiveOf(process, 'bind')?.flatMap((words) => words.split(' ')) ?? [];
   if (addresses.length > 0 && addresses.every((address) => LOOPBACK.test(address))) {
-    return said`${process.name} listens on ${addresses.join(', ')} alone (bind), where no other machine reaches it`;
+    return phrase('way.bound', { node: process.name, addresses: addresses.join(', ') });
   }
   const announced = directiveOf(process, 'cluster-announce-ip')?.[0];
   if (announced !== undefined && LOOPBACK.test(announced) && topology.processes.some(({ machine }) => machine !== process.machine)) {
-    return said`${process.name} announces ${announced} (cluster-announce-ip), where every other machine finds itself`;
+    return phrase('way.announced', { node: process.name, address: announced });
   }
   const isProtected = directiveOf(process, 'protected-mode')?.[0] === 'yes' && passwordOf(process) === null;
-  return isProtected ? said`${process.name} is in protected mode and has no password, so it takes nobody from another machine` : null;
+  return isProtected ? phrase('way.protected', { node: process.name }) : null;
 };
 
 const LOOPBACK = /^-?(?:127\.|::1$|localhost$)/;
@@ -85,18 +86,18 @@ const LOOPBACK = /^-?(?:127\.|::1$|localhost$)/;
 const processAt = (topology: Topology, places: readonly string[]): ProcessSpec | undefined =>
   topology.processes.find((one) => one.kind === 'redis' && placesOf(topology, one).some((place) => places.includes(place)));
 
-const wrongPassword = (topology: Topology, { name, password }: Pick<ClientSpec, 'name'> & Locator, places: readonly string[]): Sentence | null => {
+const wrongPassword = (topology: Topology, { name, password }: Pick<ClientSpec, 'name'> & Locator, places: readonly string[]): Wording | null => {
   const process = processAt(topology, places);
   const wanted = process === undefined ? null : passwordOf(process);
   if (process === undefined || wanted === null || password === wanted) return null;
-  return password === undefined ? said`${process.name} wants a password (requirepass), and ${name} gives none`
-    : said`${process.name} wants a password (requirepass), and ${name} gives another one`;
+  return password === undefined ? phrase('way.noPassword', { node: process.name, client: name })
+    : phrase('way.wrongPassword', { node: process.name, client: name });
 };
 
-const listed = (names: readonly string[]): Sentence => {
-  if (names.length === 0) return said`none`;
+const listed = (names: readonly string[]): Wording => {
+  if (names.length === 0) return phrase('way.none');
   const more = names.length - NAMES_SHOWN_MAX;
   const shown = names.slice(0, NAMES_SHOWN_MAX).join(', ');
-  return more > 0 ? said`${shown} and ${more} more` : shown;
+  return more > 0 ? phrase('way.more', { names: shown, count: more }) : shown;
 };
 

@@ -12,8 +12,8 @@ const CASES: readonly (readonly [Phrase, Omit<Failure, 'text'>])[] = [
   [phrase('failure.unexpected', {
     check: 'convergence', verdict: phrase('verdict.violated'), expected: phrase('verdict.holds'), detail: 'apart' }), { kind: 'check', about: 'convergence' }],
   [phrase('failure.violated', { check: 'convergence', detail: 'apart' }), { kind: 'check', about: 'convergence' }],
-  [phrase('failure.bound', { what: 'lost writes', value: 3, min: 0, max: 2 }), { kind: 'figure', about: 'lost writes', isBelow: false }],
-  [phrase('failure.bound', { what: 'failovers', value: 0, min: 1, max: phrase('failure.any') }), { kind: 'figure', about: 'failovers', isBelow: true }],
+  [phrase('failure.bound', { what: 'lost writes', value: 3, min: 0, max: 2 }), { kind: 'figure', about: 'lost writes', isBelow: false, figure: 'lost' }],
+  [phrase('failure.bound', { what: 'failovers', value: 0, min: 1, max: phrase('failure.any') }), { kind: 'figure', about: 'failovers', isBelow: true, figure: 'failovers' }],
   [phrase('failure.notExercised', { entry: 'cut', outcome: phrase('strike.noTarget') }), { kind: 'entry', about: 'cut' }],
   [phrase('failure.refused', { entry: 'command', node: 'n1', outcome: 'ERR' }), { kind: 'entry', about: 'command' }],
   [phrase('failure.notDone', { entry: 'drift', why: 'processes of one kernel share its clock' }), { kind: 'entry', about: 'drift' }],

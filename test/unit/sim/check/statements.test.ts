@@ -28,7 +28,7 @@ describe('always', () => {
     expect(report.ok).toBe(false);
     expect(report.failures[0]).toMatch(/^nobody is promoted: violated \(somebody was, at \d+ ms \(and \d+ more\)\)$/);
     expect(report.verdicts.find(({ name }) => name === 'nobody is promoted')).toMatchObject({ verdict: 'violated', event: expect.any(Number) as unknown });
-    expect(failureClasses(report)[0]).toEqual({ check: 'nobody is promoted', cause: 'somebody was, at * ms' });
+    expect(failureClasses(report)[0]).toEqual({ check: 'nobody is promoted', cause: 'somebody was, at * ms', code: 'stated.brokenBy(somebody was)' });
   });
 
   test('holds where it was true each time, and changes nothing of the run', () => {

@@ -1,6 +1,7 @@
 /** Two runs fail in the same way when check and cause are equal, whatever the names, places and numbers. */
 import { describe, expect, test } from 'vitest';
-import { failureClasses } from '../../../../sim/explore/failureClass.ts';
+import { type FailureClass, failureClasses, sameFailure } from '../../../../sim/explore/failureClass.ts';
+import { type Phrase, inWords, phrase } from '../../../../sim/phrases/phrase.ts';
 import type { LostWrite, VerdictReport } from '../../../../sim/report.ts';
 import { reportWith } from './reports.ts';
 
@@ -44,6 +45,37 @@ describe('failureClasses', () => {
 
   test('bounds say on which side', () => {
     expect(failureClasses(reportWith(['unavailable ms: 9, expected 10 to any', 'failovers: 3, expected 0 to 1']))).toEqual([
-      { check: 'unavailable ms', cause: 'fewer than expected' }, { check: 'failovers', cause: 'more than expected' }]);
+      { check: 'unavailable ms', cause: 'fewer than expected', code: 'below' }, { check: 'failovers', cause: 'more than expected', code: 'above' }]);
+  });
+});
+
+describe('codes', () => {
+  const classOf = (message: Phrase): FailureClass => classesOf([{ ...violated('some-check', inWords(message)), phrase: message }])[0] as FailureClass;
+  const voted = (node: string, name: string): Phrase => phrase('election.votedForTwoOf', { node, epoch: 3, name, first: 'a1', second: 'b2' });
+
+  test('keep the values that are the same in every run', () => {
+    expect(classOf(voted('n1', 'cart'))).toEqual({ check: 'some-check', cause: '* voted in epoch * of cart for * and for *', code: 'election.votedForTwoOf(cart)' });
+    expect(sameFailure(classOf(voted('n1', 'cart')), classOf(voted('n2', 'cart')))).toBe(true);
+    expect(sameFailure(classOf(voted('n1', 'cart')), classOf(voted('n1', 'shop')))).toBe(false);
+  });
+
+  test('only the first statement counts', () => {
+    const first = voted('n1', 'cart');
+    expect(classOf(phrase('found.more', { first, count: 2 }))).toEqual(classOf(first));
+    expect(classOf(phrase('both', { first, second: phrase('primary.none') }))).toEqual(classOf(first));
+    expect(classOf(phrase('primary.agreeDead', { count: 2, nodes: 'n3' }))).toEqual(classOf(phrase('primary.agree', { count: 3 })));
+  });
+
+  test('a message that no release had is identified by its code alone', () => {
+    const saved = { check: 'some-check', cause: 'an earlier wording', code: 'strike.podsReplaced' };
+    expect(sameFailure(classOf(phrase('strike.podsReplaced', { count: 2, seconds: 9 })), saved)).toBe(true);
+    expect(sameFailure(classOf(phrase('strike.reset', { count: 2 })), saved)).toBe(false);
+  });
+
+  test('a class without a code is compared by its cause', () => {
+    const found = classOf(voted('n1', 'cart'));
+    expect(sameFailure(found, { check: found.check, cause: found.cause })).toBe(true);
+    expect(sameFailure({ check: found.check, cause: 'another' }, found)).toBe(false);
+    expect(sameFailure(found, { ...found, check: 'another' })).toBe(false);
   });
 });

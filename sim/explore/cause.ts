@@ -1,0 +1,75 @@
+/**
+ * The kind of cause that a message describes, without the names, numbers and places of one run.
+ *
+ * Always holds: rewording a message changes neither its `code` nor, if it is in `releasedWords.ts`, its `cause`.
+ */
+import { type Phrase, type Wording, inWords } from '../phrases/phrase.ts';
+import type { LostWrite, RunReport } from '../report.ts';
+import { RELEASED_WORDS } from './releasedWords.ts';
+
+export interface Cause {
+  /** An English pattern: `* voted in epoch * for * and for *`. It identifies the cause where a code is missing. */
+  readonly cause: string;
+  /** Message codes, with the values that are the same in every run: `election.votedForTwoOf(mymain)`. Missing for custom checks and in older files. */
+  readonly code?: string;
+  /** The pattern in today's wording, for display. Missing where it equals `cause`. */
+  readonly label?: string;
+}
+
+/** Longer patterns are truncated. */
+export const CAUSE_LENGTH_MAX = 160;
+/** Saved runs hold no longer text. */
+const CODE_LENGTH_MAX = 400;
+const PLACES = /\{(\w+)\}/g;
+
+/** Omits the fields that say nothing. */
+export const causeWith = (cause: string, code: string, label: string): Cause =>
+  ({ cause, ...(code === '' ? {} : { code: code.slice(0, CODE_LENGTH_MAX) }), ...(label === cause ? {} : { label }) });
+
+/** The cause in the first statement of a message. Plain text, which is a user's own, gets no code. */
+export const causeOf = (message: Wording, report: RunReport): Cause => {
+  const mask = (text: string): string => withoutNames(text, report);
+  return causeWith(mask(releasedText(message)), typeof message === 'string' ? '' : codeOf(message, firstStatement, mask), mask(inWords(message)));
+};
+
+/** The cause of a lost write. All its statements count. */
+export const lossCauseOf = ({ cause, phrase }: LostWrite): Cause =>
+  (phrase === undefined ? { cause } : causeWith(releasedText(phrase), codeOf(phrase, whole, whole), cause));
+
+/** Text for a lost write that no rewording changes: the released English, or the code of a later message. */
+export const lossKeyOf = ({ cause, phrase }: LostWrite): string =>
+  (phrase === undefined ? cause : releasedText(phrase, (later) => codeOf(later, whole, whole)));
+
+/** The message as the releases rendered it. `later` renders messages that they did not have. */
+const releasedText = (message: Wording | number, later: (message: Phrase) => string = inWords): string => {
+  if (typeof message !== 'object') return String(message);
+  return RELEASED_WORDS[message.code]?.replace(PLACES, (place, name: string) => releasedText(message.values[name] ?? place, later)) ?? later(message);
+};
+
+/** `part` selects what counts of a released template; of a later message all values count. Empty: only names and numbers are left. */
+const codeOf = (message: Wording | number, part: (template: string) => string, mask: (text: string) => string): string => {
+  if (typeof message === 'number') return '';
+  if (typeof message === 'string') return mask(message).replace(/^\*$/, '');
+  const released = RELEASED_WORDS[message.code];
+  const template = released === undefined ? null : part(released);
+  const names = template === null ? Object.keys(message.values).sort() : [...template.matchAll(PLACES)].map(([, name = '']) => name);
+  const values = names.map((name) => codeOf(message.values[name] ?? '', part, mask)).filter((code) => code !== '').join(',');
+  // A message that only joins or extends others adds nothing.
+  if (template !== null && /^\{\w+\}(?:, \{\w+\})?$/.test(template)) return values;
+  // Messages that differ only in what does not count are one cause.
+  const code = Object.entries(RELEASED_WORDS).find(([, other]) => part(other) === template)?.[0] ?? message.code;
+  return values === '' ? code : `${code}(${values})`;
+};
+
+const whole = (text: string): string => text;
+
+const firstStatement = (text: string): string => text.replace(/ \(and (?:\d+|\{count\}) more\)$/, '').split('; ')[0] ?? '';
+
+/** The first statement of a text, with `*` for names, numbers, identifiers, places, and lists of these. */
+const withoutNames = (detail: string, report: RunReport): string => {
+  const names = [...report.nodes, ...(report.sentinels ?? [])].map(({ name }) => name)
+    .sort((left, right) => right.length - left.length);
+  let text = firstStatement(detail);
+  for (const name of names) text = text.split(new RegExp(`(?<![\\w.:-])${name.replaceAll('.', '\\.')}(?![\\w-])`)).join('*');
+  return text.replace(/[\w.:+-]*\d[\w.:+-]*/g, '*').replace(/\*(?:(?:, | and | )\*)+/g, '*').slice(0, CAUSE_LENGTH_MAX);
+};
