@@ -27,7 +27,7 @@ import { SyncCounts } from './check/watch/syncCounts.ts';
 import type { History } from './client/history.ts';
 import type { Hindrances } from './fault/hindrances.ts';
 import type { Names } from './net/names.ts';
-import type { ProcessEnd, SimProcess } from './node/simProcess.ts';
+import { type ProcessEnd, type SimProcess, endedByPlatform } from './node/simProcess.ts';
 import type { OwnParts } from './own.ts';
 import type { ExpandedScenario } from './scenario.ts';
 import type { Kernel } from './time/kernel.ts';
@@ -183,11 +183,10 @@ export class Observers {
   /** A process of the deployment has ended. */
   ended(process: SimProcess, end: ProcessEnd, view: NodeView | SentinelView | undefined): void {
     const { kernel } = this;
-    if (end.kind === 'exit') {
-      const { starts } = process;
-      this.hindrances.add(kernel.lastId, kernel.now, causePhrase('exit', { node: process.name, status: end.status }),
-        { processes: [process], stands: () => process.starts === starts }, false);
-    }
+    // What the plan does is a hindrance already.
+    const what = endedByPlatform(process.name, end) ?? (end.kind === 'exit' ? causePhrase('exit', { node: process.name, status: end.status }) : null);
+    const { starts } = process;
+    if (what !== null) this.hindrances.add(kernel.lastId, kernel.now, what, { processes: [process], stands: () => process.starts === starts }, false);
     this.chronicle.ended(process);
     if (view === undefined) return;
     if ('watched' in view) {
@@ -195,7 +194,7 @@ export class Observers {
       this.beliefs.delete(view.name);
       return;
     }
-    this.ledger.positions.ended(view, end.kind, kernel.lastId, micros(kernel.now));
+    this.ledger.positions.ended(view, end.kind, kernel.lastId, micros(kernel.now), end.why);
     view.ended();
     this.clusterWatch.ended(view);
     for (const check of this.checks) check.ended?.(view, end);

@@ -177,6 +177,10 @@ export interface ClusterFailoverReport {
   /** When the replica served the slots; null: it never came so far. And that without the time until the first PFAIL. */
   readonly switchedMs: number | null;
   readonly gapMs: number | null;
+  /** Only where the replica won with the votes and the epoch of its last election, as Redis does within two node timeouts of that. */
+  readonly reusesVotes?: true;
+  /** Only with `reusesVotes`: when it gave the slots back because its epoch was outdated; null: it did not. */
+  readonly steppedDownMs?: number | null;
   /** How it ended: `serves`, `not elected`, `overtaken` by another replica, `its node ended`, `unfinished`. */
   readonly outcome: string;
   /** Why it began: a line for each link of the chain, and the same as codes with values. */

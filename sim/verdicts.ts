@@ -13,6 +13,7 @@ import { type Inventory, NOTHING_MOVED, keysInPlace } from './check/ledger/keysI
 import { probeKey } from './client/probe.ts';
 import { keptKeys } from './client/work/keys.ts';
 import { EXCUSE_CHECK, SERVED_CHECK, SERVICE_CHECK, firstFaultMs } from './judge.ts';
+import { type SimProcess, endedByPlatform } from './node/simProcess.ts';
 import { type Phrase, type Wording, allOf, phrase } from './phrases/phrase.ts';
 import type { LedgerReport, StrikeReport } from './report.ts';
 import type { ExpandedScenario } from './scenario.ts';
@@ -31,12 +32,12 @@ export const verdictsOf = (
   strikes: readonly StrikeReport[],
 ): Verdicts => {
   const { scenario, history, probes, observers: { ledger, checks, loads, clusterWatch } } = world;
+  ledger.commands.finalValues = read.values;
   const surviving = ledger.surviving(state);
   const evicted = ledger.evictions.byLastRead;
   const checked = checks.map((check) => ({ name: check.name, isSafety: check.isSafety, ...check.finish(state) }));
-  const agreement = {
-    name: 'model-agrees', isSafety: true, ...unlessDamaged(modelAgrees(surviving, history, read, new Set([...judgedByOthers(scenario), ...evicted])), loads.damagedLoad),
-  };
+  const compared = modelAgrees(surviving, history, read, new Set([...judgedByOthers(scenario), ...evicted]), (key) => ledger.commands.hasChanged(key));
+  const agreement = { name: 'model-agrees', isSafety: true, ...unlessDamaged(compared, loads.damagedLoad) };
   const inPlace = inventory === null ? NOTHING_MOVED : keysInPlace(inventory, surviving.filter(({ operation: { key } }) => !evicted.has(key)), state.serving, ledger.moves.moved);
   const account = ledger.report(state, doubtsOf([...checked, agreement]));
   const isProbed = probes.some(({ write }) => write.successes > 0);
@@ -47,13 +48,20 @@ export const verdictsOf = (
     { name: SERVICE_CHECK, isSafety: false, ...serviceRestored(world, state) },
   ];
   judged.push(...world.statements.results(judged.map(({ name }) => name)));
-  return { results: withExcuses(judged, stalledWorld(world, strikes), state, EXCUSE_CHECK in scenario.expects.verdicts), ledger: account };
+  const { verdicts: expected } = scenario.expects;
+  const results = withExcuses(judged, stalledWorld(world, strikes), state, EXCUSE_CHECK in expected);
+  return { results: results.map((result) => unlessVacuous(result, expected[result.name] === 'holds')), ledger: account };
 };
 
-const noBugs = ({ acknowledged, bugs, lost }: LedgerReport): CheckResult => {
+/** An invariant that compared nothing was not exercised. A scenario that expects `holds` asks only that it is not violated, and gets that verdict. */
+const unlessVacuous = (result: NamedResult, isExpected: boolean): NamedResult =>
+  (result.verdict === 'holds' && result.comparisons === 0 && !isExpected ? { ...result, verdict: 'not exercised' } : result);
+
+const noBugs = ({ acknowledged, bugs, lost, unknown }: LedgerReport): CheckResult => {
   if (acknowledged === 0) return resultOf('not exercised', phrase('ledger.nothingAcknowledged'), 0);
+  if (unknown === acknowledged) return resultOf('holds', phrase('ledger.nothingVerified', { count: unknown }), 0);
   return bugs > 0 ? resultOf('violated', phrase('ledger.unexplained', { count: bugs }))
-    : resultOf('holds', phrase('ledger.explained', { count: lost }), acknowledged);
+    : resultOf('holds', phrase('ledger.explained', { count: lost }), acknowledged - unknown);
 };
 
 /**
@@ -77,14 +85,20 @@ const unlessDamaged = (result: CheckResult, damagedLoad: Phrase | null): CheckRe
   (result.verdict !== 'violated' || damagedLoad === null ? result
     : { ...resultOf('unknown', allOf([damagedLoad, result.phrase ?? result.detail])), excuse: damagedLoad });
 
+/** Adds why the platform ended the process, if it did. */
+const withReason = ({ name, lastEnd }: SimProcess, dead: Phrase | null): Phrase | null => {
+  const ended = lastEnd === null ? null : endedByPlatform(name, lastEnd);
+  return dead === null || ended === null ? dead : phrase('both', { first: dead, second: ended });
+};
+
 /** The input for excuses. */
 const stalledWorld = (world: World, strikes: readonly StrikeReport[]): StalledWorld => ({
   topology: world.scenario.topology, strikes, nowMs: world.kernel.now / MICROS_PER_MS,
   find: (place) => world.observers.places.node(place),
-  deadForGood: (process) => deadForGood(process, world.restarts.stateOf(process), () => {
+  deadForGood: (process) => withReason(process, deadForGood(process, world.restarts.stateOf(process), () => {
     const view = world.views.find((one) => one.process === process);
     return view === undefined ? null : refusedFile(world.scenario.topology, view);
-  }),
+  })),
   refusals: () => world.probes.flatMap(({ spec, write }) => (write.isOpen ? [{ key: probeKey(spec), refusal: write.refusal }] : [])),
   entries: () => world.scenario.workload.clients.flatMap(({ server }) => {
     const view = server === undefined ? null : world.observers.places.node(bytes(server));

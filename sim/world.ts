@@ -131,10 +131,12 @@ export class World {
   private partsFor(hindrances: Hindrances): WorldParts {
     const { scenario: { topology, workload }, observers } = this;
     const operator = new Operator();
+    const operatorProcess = this.addClientProcess(this.freeName('operator'), 'operator', operator.program);
+    observers.ledger.commands.sender = operatorProcess.machine.address;
     const passwords = new Map(topology.processes.map((spec) => [spec.name, passwordOf(spec)]));
     return {
       kernel: this.kernel, network: this.network, machines: this.machines, processes: this.processes, views: this.views,
-      sentinels: this.sentinels, operator, operatorProcess: this.addClientProcess(this.freeName('operator'), 'operator', operator.program),
+      sentinels: this.sentinels, operator, operatorProcess,
       beliefs: observers.beliefs, hindrances, sentinelLeader: () => observers.watch.leader, cluster: observers.clusterWatch,
       clients: new Set([...workload.clients, ...workload.probes].map(({ name }) => name)),
       bootedByItself: (machine) => this.restarts.booted(machine),

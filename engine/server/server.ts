@@ -329,6 +329,10 @@ class Server implements DataServerHandle {
     return this.memory.held();
   }
 
+  importingSlots(): readonly number[] {
+    return [...this.clusterMode?.cluster.state.importingFrom.keys() ?? []];
+  }
+
   logLevel(): LogLevel {
     return this.config.text('loglevel') as string as LogLevel;
   }

@@ -16,4 +16,6 @@ export interface ServerHandle {
 export interface DataServerHandle extends ServerHandle {
   /** What the process and its child take of the machine's memory; an estimate. */
   heldBytes(): number;
+  /** The slots that it imports as a node of a cluster. */
+  importingSlots(): readonly number[];
 }

@@ -1,4 +1,5 @@
 /** What a run's report says of one failover of a cluster: whose slots went to whom, with whose votes, how long that took, and why. */
+import { phrase } from '../../sim/phrases/phrase.ts';
 import type { ClusterFailoverReport } from '../../sim/report.ts';
 import { say, worded } from './language.ts';
 import { becauseLines } from './becauseText.ts';
@@ -14,7 +15,16 @@ export const clusterFailoverText = (style: Style, failover: ClusterFailoverRepor
     ...(votes !== null ? [say`${votes.given} of ${plural(votes.primaries, 'vote')}`] : isByHand && switchedMs !== null ? [say`no votes asked`] : []),
   ].join(', ');
   const done = switchedMs === null ? style.colours.yellow(worded(undefined, outcome)) : style.colours.green(servesText(failover, switchedMs));
-  return [indent(wrap(style, `${seconds(atMs)}  ${attempt}: ${done}`, 2)), ...becauseLines(style, failover)].join('\n');
+  return [indent(wrap(style, `${seconds(atMs)}  ${attempt}: ${done}`, 2)), ...reuseLines(style, failover), ...becauseLines(style, failover)].join('\n');
+};
+
+/** Why a failover without an election happened, and what came of it. */
+const reuseLines = (style: Style, { name, replica, epoch, reusesVotes, steppedDownMs = null }: ClusterFailoverReport): readonly string[] => {
+  if (reusesVotes !== true) return [];
+  const reused = phrase('failover.reusedVotes', { replica, epoch });
+  const all = steppedDownMs === null ? reused
+    : phrase('both', { first: reused, second: phrase('failover.steppedDown', { replica, at: seconds(steppedDownMs), primary: name }) });
+  return [indent(indent(style.colours.yellow(wrap(style, worded(all), 2))))];
 };
 
 const servesText = (failover: ClusterFailoverReport, switchedMs: number): string => {

@@ -8,6 +8,10 @@ import { authGreetings } from './greetings.ts';
 import { RedisClient } from './redisClient.ts';
 
 const TIMEOUT_MS = 5000;
+/** Commands that end the server when they succeed, so that the connection closes without a reply. */
+const ENDING = /^(?:shutdown(?!.* abort)|debug (?:segfault|panic|assert|oom|restart|crash-and-recover))(?: |$)/i;
+/** Commands that leave the connection open and never reply. */
+const SILENT = /^(?:client reply (?:off|skip)$|replconf (?:ack|getack) )/i;
 
 /** A reply in one line, with the members of a list one after the other. Kinds of replies that no such command has give `done`. */
 export const describeReply = (reply: Reply): string => {
@@ -38,8 +42,8 @@ export class Operator {
   };
 
   /**
-   * Sends one command. `done` gets one line: the server's answer, or why there is none. No answer counts as a refusal, as an error does.
-   * Call it inside a turn. `connectMs`: how long the server may take until it hears the command; 0: as long as the kernel tries. The result ends
+   * Sends one command. `done` gets one line: the server's answer, or why there is none. No answer counts as a refusal, as an error does,
+   * unless the command has none when it succeeds. Call it inside a turn. `connectMs`: how long the server may take until it hears the command; 0: as long as the kernel tries. The result ends
    * the question, and nobody hears of an answer.
    */
   run(
@@ -48,6 +52,7 @@ export class Operator {
     const { host } = this;
     if (host === null) return () => {};
     let answered = false;
+    let isSent = false;
     const end = (text: Wording, isRefused: boolean): void => {
       if (answered) return;
       answered = true;
@@ -55,11 +60,20 @@ export class Operator {
       client.close('done');
     };
     const client = new RedisClient(host, connectMs, {
-      opened: () => client.send(argv, (reply) => {
-        if (reply === undefined) end(phrase('strike.noAnswer'), true);
-        else end(describeReply(reply), reply instanceof ErrorReply);
-      }),
-      lost: (reason) => end(reason, true),
+      opened: () => {
+        const line = argv.join(' ');
+        isSent = true;
+        client.send(argv, (reply) => {
+          if (reply !== undefined) end(describeReply(reply), reply instanceof ErrorReply);
+          else if (ENDING.test(line)) end(phrase('strike.closed'), false);
+          else if (!SILENT.test(line)) end(phrase('strike.noAnswer'), true);
+        });
+        // An error, such as NOAUTH, may still follow.
+        if (SILENT.test(line)) done(phrase('strike.sent'), false);
+      },
+      lost: (reason) => {
+        if (!isSent) end(reason, true);
+      },
     }, authGreetings(password ?? undefined));
     client.open({ host: address, port });
     return () => {

@@ -3,6 +3,7 @@
  *
  * Always holds: rewording a message changes neither its `code` nor, if it is in `releasedWords.ts`, its `cause`.
  */
+import { lossClass } from '../check/ledger/lossExplanation.ts';
 import { type Phrase, type Wording, inWords } from '../phrases/phrase.ts';
 import type { LostWrite, RunReport } from '../report.ts';
 import { RELEASED_WORDS } from './releasedWords.ts';
@@ -32,13 +33,16 @@ export const causeOf = (message: Wording, report: RunReport): Cause => {
   return causeWith(mask(releasedText(message)), typeof message === 'string' ? '' : codeOf(message, firstStatement, mask), mask(inWords(message)));
 };
 
-/** The cause of a lost write. All its statements count. */
-export const lossCauseOf = ({ cause, phrase }: LostWrite): Cause =>
-  (phrase === undefined ? { cause } : causeWith(releasedText(phrase), codeOf(phrase, whole, whole), cause));
+/** The cause of a lost write. All its statements count, except why the platform ended a process. */
+export const lossCauseOf = ({ cause, phrase }: LostWrite): Cause => {
+  if (phrase === undefined) return { cause };
+  const kind = lossClass(phrase);
+  return causeWith(releasedText(kind), codeOf(kind, whole, whole), inWords(kind));
+};
 
 /** Text for a lost write that no rewording changes: the released English, or the code of a later message. */
 export const lossKeyOf = ({ cause, phrase }: LostWrite): string =>
-  (phrase === undefined ? cause : releasedText(phrase, (later) => codeOf(later, whole, whole)));
+  (phrase === undefined ? cause : releasedText(lossClass(phrase), (later) => codeOf(later, whole, whole)));
 
 /** The message as the releases rendered it. `later` renders messages that they did not have. */
 const releasedText = (message: Wording | number, later: (message: Phrase) => string = inWords): string => {

@@ -14,7 +14,7 @@ import { NAME_KINDS } from './nameKinds.ts';
 import { command, flag, number, target } from './parameters.ts';
 import { POD_KINDS } from './podKinds.ts';
 import { PlanError } from './planError.ts';
-import { type KindRow, MICROS_PER_MS, action, fault, isStranger, numberOf, onMachine, onProcess, textOf } from './strikes.ts';
+import { type KindRow, MICROS_PER_MS, type Report, action, fault, isStranger, numberOf, onMachine, onProcess, textOf } from './strikes.ts';
 import { resolveProcess } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
 
@@ -35,6 +35,17 @@ const startAll = (machine: SimProcess['machine']): number => {
   return started;
 };
 
+/** A connection that closes after SHUTDOWN counts as success only if the server exited: a kill or a reset closes it too. */
+const confirmingExit = (process: SimProcess, report: Report): Report => {
+  const before = process.lastEnd;
+  return (outcome, isRefused) => {
+    const end = process.lastEnd;
+    if (typeof outcome === 'string' || outcome.code !== 'strike.closed') report(outcome, isRefused);
+    else if (end !== before && end?.kind === 'exit') report(phrase('strike.exited', { status: end.status }));
+    else report(phrase('strike.noAnswer'), true);
+  };
+};
+
 /** Sends one command to the target as the operator, who knows its password. */
 const sent = (argv: (parts: WorldParts, entry: PlanEntry) => readonly string[] | null): KindRow['strike'] =>
   (parts, entry, report) => {
@@ -44,7 +55,7 @@ const sent = (argv: (parts: WorldParts, entry: PlanEntry) => readonly string[] |
     if (process === null || words === null || view === undefined) return null;
     const { operator, operatorProcess } = parts;
     const server = { address: process.machine.address, port: view.port, password: isStranger(entry) ? null : parts.passwordOf(process) };
-    operatorProcess.submit(() => operator.run(server, words.map((word) => bytes(word)), report));
+    operatorProcess.submit(() => operator.run(server, words.map((word) => bytes(word)), confirmingExit(process, report)));
     return { resolved: process.name, outcome: phrase('strike.unanswered', { command: words.join(' ') }), reach: { processes: [process] } };
   };
 

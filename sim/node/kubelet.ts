@@ -11,7 +11,7 @@
 import { type Host, bytes, ms } from '../../engine/index.ts';
 import { Operator } from '../client/operator.ts';
 import { parseServerName } from '../client/redisClient.ts';
-import { inWords } from '../phrases/phrase.ts';
+import { type Phrase, type Wording, inWords, phrase } from '../phrases/phrase.ts';
 import type { HealthProbe, HealthQuestion } from '../topology/platform.ts';
 import { type ProcessSpec, passwordOf } from '../topology/topology.ts';
 import { LOOPBACK } from '../net/netStack.ts';
@@ -35,6 +35,9 @@ interface Watched {
 }
 
 type ProbeKind = 'startup' | 'liveness' | 'readiness';
+
+/** As the agent logs it. */
+const timedOut = (timeoutMs: number): string => `no answer within ${timeoutMs} ms`;
 
 export class Kubelet {
   private readonly machine: Machine;
@@ -65,8 +68,8 @@ export class Kubelet {
     return process.state !== 'dead' && watched !== undefined && watched.start === process.starts && watched.isStarted && watched.isReady;
   }
 
-  /** Runs the container's hook, then SIGTERM, and SIGKILL when the grace period is over. `ended` is called when it is dead. */
-  end(process: SimProcess, ended: () => void): void {
+  /** Runs the container's hook, then SIGTERM, and SIGKILL when the grace period is over. `ended` is called when it is dead. `why`: the probe that failed. */
+  end(process: SimProcess, ended: () => void, why?: Phrase): void {
     const watched = this.containers.get(process);
     if (process.state === 'dead' || watched === undefined) return;
     process.whenEnded(ended);
@@ -79,7 +82,7 @@ export class Kubelet {
       if (isHookOver || !this.isCurrent(watched)) return;
       isHookOver = true;
       const leftMs = this.graceMs - (process.kernel.now - since) / MICROS_PER_MS;
-      process.terminateWithin(Math.max(SHUTDOWN_MS_MIN, leftMs), () => {});
+      process.terminateWithin(Math.max(SHUTDOWN_MS_MIN, leftMs), () => {}, why);
     };
     this.agent.submit(() => {
       if (this.host === null || watched.spec.preStop === undefined) {
@@ -126,7 +129,7 @@ export class Kubelet {
         failures = failure === null ? 0 : failures + 1;
         successes = failure === null ? successes + 1 : 0;
         if (successes >= probe.successes) this.succeeded(watched, kind);
-        else if (failure !== null && failures >= probe.failures) this.failed(watched, kind, failure);
+        else if (failure !== null && failures >= probe.failures) this.failed(watched, kind, failure, probe);
         // One that was due in the meantime is not left out.
         if (isDue && !isOver()) ask();
       });
@@ -148,7 +151,7 @@ export class Kubelet {
     else if (kind === 'readiness') watched.isReady = true;
   }
 
-  private failed(watched: Watched, kind: ProbeKind, failure: string): void {
+  private failed(watched: Watched, kind: ProbeKind, failure: string, { timeoutMs }: HealthProbe): void {
     const { process } = watched;
     if (kind === 'readiness') {
       if (watched.isReady) this.host?.log('warning', `${process.name} is not ready: ${failure}`);
@@ -156,7 +159,9 @@ export class Kubelet {
       return;
     }
     this.host?.log('warning', `${process.name} failed its ${kind} probe and will be restarted: ${failure}`);
-    this.end(process, () => {});
+    // A reply to INFO has many lines.
+    const shown: Wording = failure === timedOut(timeoutMs) ? phrase('end.probeTimeout', { ms: timeoutMs }) : failure.split(/\r?\n/, 1).join();
+    this.end(process, () => {}, phrase('end.probe', { probe: kind, failure: shown }));
   }
 
   /** `done` hears the first failure; null: all were answered as wanted. */
@@ -170,7 +175,7 @@ export class Kubelet {
       cancel();
       done(failure);
     };
-    const timer = this.host?.setTimer(ms(timeoutMs), () => over(`no answer within ${timeoutMs} ms`));
+    const timer = this.host?.setTimer(ms(timeoutMs), () => over(timedOut(timeoutMs)));
     const askNext = (index: number): void => {
       const question = asks[index];
       if (question === undefined) {

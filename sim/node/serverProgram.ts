@@ -70,8 +70,10 @@ const run = (host: Host, spec: ProcessSpec, process: SimProcess, given: Directiv
     process.startsWithAof = directives.findLast(({ name }) => name === 'appendonly')?.values[0]?.toLowerCase() === 'yes';
     const server = start(host, spec, directives, keeping === 'none' ? null : path, bugs);
     process.onTerminate(() => server.shutdown('SIGTERM'));
-    // A sentinel never needs more than at its start.
-    if (spec.memoryBytesMax !== undefined && 'heldBytes' in server) limitMemory(host, process, spec.memoryBytesMax, server);
+    // A sentinel has no slots, and never needs more memory than at its start.
+    if (!('heldBytes' in server)) return;
+    process.server = server;
+    if (spec.memoryBytesMax !== undefined) limitMemory(host, process, spec.memoryBytesMax, server);
   } catch (failure) {
     // Wrong directives in the topology end the run at the first start. A file that was damaged later ends only the process.
     if (!(failure instanceof ConfigError) || (isGiven && process.starts === 1)) throw failure;

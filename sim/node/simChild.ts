@@ -29,9 +29,9 @@ const REPORT_MICROS = 1_000_000;
 
 export class SimChild implements Child {
   readonly pid: number;
+  readonly target: ChildTarget;
   private readonly running: Running;
   private readonly chunks: Iterator<Bytes, void>;
-  private readonly target: ChildTarget;
   private readonly done: (result: ChildResult) => void;
   private readonly slice: Later;
   private readonly directory: DataDirectory;

@@ -7,15 +7,16 @@
 import type { Note } from '../../engine/core/notes.ts';
 import { type CauseId, micros } from '../../engine/core/units.ts';
 import { assert } from '../../engine/core/errors.ts';
-import type { Host } from '../../engine/host.ts';
+import type { ChildTarget, Host } from '../../engine/host.ts';
 import type { DataDirectory } from '../disk/dataDirectory.ts';
+import { type Phrase, phrase } from '../phrases/phrase.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
 import { Later } from '../time/simEvent.ts';
 import type { Machine } from './machine.ts';
 import { Callback, Running } from './running.ts';
 import { SimHost } from './simHost.ts';
-import type { VersionName } from '../../engine/index.ts';
+import type { DataServerHandle, VersionName } from '../../engine/index.ts';
 
 const MICROS_PER_MS = 1000;
 
@@ -24,10 +25,15 @@ export type Program = (host: Host) => void;
 /** The status that a shell gives a process which SIGTERM has ended. */
 export const TERMINATED = 143;
 
+/** How a process ended. `why`: the platform's reason for ending it, such as a memory limit, a failed probe or the end of a grace period. */
 export type ProcessEnd =
-  | { readonly kind: 'exit'; readonly status: number }
-  | { readonly kind: 'kill' }
-  | { readonly kind: 'power' };
+  | { readonly kind: 'exit'; readonly status: number; readonly why?: Phrase }
+  | { readonly kind: 'kill'; readonly why?: Phrase }
+  | { readonly kind: 'power'; readonly why?: undefined };
+
+/** A sentence that names the process and the platform's reason for ending it; null: the platform did not end it. */
+export const endedByPlatform = (node: string, { kind, why }: Pick<ProcessEnd, 'kind'> & { readonly why?: Phrase | undefined }): Phrase | null =>
+  (why === undefined ? null : phrase(kind === 'kill' ? 'end.killed' : 'end.terminated', { node, why }));
 
 /** Gets the notes of programs, in the order of events. */
 export interface NoteSink {
@@ -89,7 +95,11 @@ export class SimProcess {
   hasNewConfig = true;
   /** It was stopped or slowed at some time, so checks of its timing are skipped. */
   wasHindered = false;
+  /** The data server of the present start; null: it is dead, has not started one yet, or is something else. */
+  server: DataServerHandle | null = null;
   private running: Running | null = null;
+  /** The platform's reason for the SIGTERM that the present start has received; undefined: there is none. */
+  private terminatedFor: Phrase | undefined;
   private isStopped = false;
   /** What it is since it was upgraded; null: what the topology says. */
   version: VersionName | null = null;
@@ -122,6 +132,12 @@ export class SimProcess {
     return this.running === null ? null : this.running.pid;
   }
 
+  /** Where the child of the present start writes its snapshot; null: it has no child. */
+  get childTarget(): ChildTarget | null {
+    const [child] = this.running?.children ?? [];
+    return child?.target ?? null;
+  }
+
   /** Its files as the current or next start has them. */
   get directory(): DataDirectory {
     return this.machine.disk.directory(this.directoryName);
@@ -146,12 +162,12 @@ export class SimProcess {
 
   /**
    * SIGKILL. The kernel sends what was written, then FIN, or a RST if there is unread input. Peers of connections that a child holds hear of
-   * it when that has ended too.
+   * it when that has ended too. `why`: the platform's reason, if it is not the plan that kills.
    */
-  kill(): void {
+  kill(why?: Phrase): void {
     if (this.running === null) return;
     this.kernel.observe(KIND.kill, this.node, this.starts, 0, null);
-    this.end({ kind: 'kill' });
+    this.end({ kind: 'kill', ...(why === undefined ? {} : { why }) });
   }
 
   /** What the present start of the program does at SIGTERM. */
@@ -175,15 +191,20 @@ export class SimProcess {
     if (this.running !== null) this.awaitingEnd.push(ended);
   }
 
-  /** SIGTERM, and SIGKILL if it is still there after `graceMs`. `ended` hears which of them it was, unless the power went first. */
-  terminateWithin(graceMs: number, ended: (end: ProcessEnd, isOutOfTime: boolean) => void): void {
+  /**
+   * SIGTERM, and SIGKILL if it is still there after `graceMs`. `ended` hears which of them it was, unless the power went first. `why`: the
+   * platform's reason, if it is not the plan that asks.
+   */
+  terminateWithin(graceMs: number, ended: (end: ProcessEnd, isOutOfTime: boolean) => void, why?: Phrase): void {
     const { kernel, starts } = this;
     const isRunning = this.state !== 'dead';
     let isOutOfTime = false;
     const killing = new Later(KIND.plan, this.node, starts, 0, () => {
       isOutOfTime = true;
-      this.killWithChildren();
+      const ms = Math.round(graceMs);
+      this.killWithChildren(why === undefined ? phrase('end.grace', { ms }) : phrase('end.graceAfter', { why, ms }));
     });
+    if (isRunning) this.terminatedFor ??= why;
     this.terminate((end) => {
       kernel.cancel(killing);
       ended(end, isOutOfTime);
@@ -192,8 +213,8 @@ export class SimProcess {
   }
 
   /** The container runtime ends it with all of its children. */
-  killWithChildren(): void {
-    this.kill();
+  killWithChildren(why?: Phrase): void {
+    this.kill(why);
     for (const orphan of [...this.machine.orphans]) if (orphan.isOf(this)) orphan.end();
   }
 
@@ -245,7 +266,8 @@ export class SimProcess {
   /** Called by `Running` after the program's last turn. */
   exited(status: number): void {
     this.kernel.observe(KIND.exit, this.node, status, this.starts, this.kernel.tracing ? { status } : null);
-    this.end({ kind: 'exit', status });
+    const why = this.terminatedFor;
+    this.end({ kind: 'exit', status, ...(why === undefined ? {} : { why }) });
   }
 
   /** Numbers connections by destination, over all starts. */
@@ -261,6 +283,8 @@ export class SimProcess {
     this.running = null;
     this.isStopped = false;
     this.lastEnd = end;
+    this.terminatedFor = undefined;
+    this.server = null;
     running.die(end.kind !== 'power' && !this.isContainer);
     if (end.kind !== 'power') this.machine.stack.abandon(running, this.kernel.now);
     if (this.onExit !== null) this.onExit(this, end);

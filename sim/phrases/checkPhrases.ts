@@ -157,6 +157,7 @@ export const FINDINGS = {
   'ledger.holds': '{key} holds {element}, which the ledger says did not survive',
   'ledger.differs': '{key} is {value}, the ledger says {expected}',
   'ledger.nothingAcknowledged': 'nothing was acknowledged',
+  'ledger.nothingVerified': 'no acknowledged write could be read back: {count,} unknown',
   'ledger.unexplained': '{count} acknowledged writes lost without an explanation',
   'ledger.explained': '{count} lost, each explained',
 

@@ -21,6 +21,8 @@ export const EXCUSES = {
   'stall.oldData': '{node} was started when its primary was gone already: its data are too old to be elected',
   'stall.unclaimed':
     'no node claims slot {slot}: {node} was told to give it to {taker}, which had lost it to a newer epoch by then; redis-cli --cluster fix is needed',
+  'stall.importing': '{node} still imports slot {slot}, so it ignores that {owner} owns the slot now; redis-cli --cluster fix is needed',
+  'stall.outdatedWin': '{node} took over with the votes of the outdated epoch {epoch}, so the other nodes keep the slots with {owner}: {why}',
   'stall.dividedEpoch':
     '{first} holds {firstPrimary} to be the primary of {name} and {second} holds {secondPrimary}, both with configuration epoch {epoch}: a hello changes neither mind',
   'stall.isReplica': '{node} is a replica, though the sentinels hold it to be the primary',
@@ -83,4 +85,6 @@ export const FAILURES = {
   'verdict.unknown': 'unknown',
   'verdict.not exercised': 'not exercised',
   'verdict.not observable': 'not observable',
+  'failover.reusedVotes': '{replica} held no new election: it reused the votes of epoch {epoch}, as Redis does within two node timeouts of an election',
+  'failover.steppedDown': 'that epoch was outdated, so {replica} stepped down at {at} and {primary} kept the slots',
 } as const;

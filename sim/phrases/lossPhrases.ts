@@ -20,6 +20,8 @@ export const LOSS_CAUSES = {
   'cause.leftOut': 'left out by a replica whose memory was full, and that serves now',
   'cause.emptied': 'replicated, then removed by a replica for a snapshot that it never got whole',
   'cause.evicted': 'evicted, because the memory of its primary was full',
+  'cause.removed': 'removed by {command}, which the plan sent',
+  'cause.ended': '{cause}; {end}',
   'cause.unexplained': 'a copy disappeared without an explanation',
   'cause.neverExecuted': 'acknowledged without being executed',
   'cause.unseen': 'not in the final read; why is not to be seen from outside',
@@ -33,6 +35,8 @@ export const LOSS_STEPS = {
   'step.power': 'its machine lost power',
   'step.kill': 'it was killed',
   'step.exit': 'its process ended',
+  'step.killedFor': 'it was killed because {why}',
+  'step.terminatedFor': 'it was terminated because {why}',
   'step.containerReplaced': '{end}, and its container was replaced',
   'step.powerAfter': '{end}, and its machine then lost power',
   'step.snapshotHeld': '{end}; its snapshot held the write',
@@ -51,6 +55,7 @@ export const LOSS_STEPS = {
   'step.leftOut': 'it had no memory for the write when its primary sent it',
   'step.evicted': '{node} deleted the key to make room',
   'step.evictedOwn': 'it had deleted the key to make room, as a replica',
+  'step.removed': 'it executed {command}',
   'step.noEvent': 'it held the write, and then did not, without an event',
 } as const;
 
@@ -84,6 +89,8 @@ export const LOSS_RULES = {
   'rule.leftOut': 'replica-ignore-maxmemory no: a replica whose memory is full refuses what its primary writes, and counts it as applied',
   'rule.evicted': 'maxmemory-policy: a primary whose memory is full deletes keys, and its replicas follow',
   'rule.evictedOwn': 'replica-ignore-maxmemory no: a replica whose memory is full deletes keys that its primary has',
+  'rule.commanded': 'a command that deletes or overwrites data is replicated and persisted like any other write',
+  'rule.replacedWhileDown': 'a primary that is down can be replaced by a replica that lacks its last writes',
 } as const;
 
 /** A rule that permits a copy to disappear. */

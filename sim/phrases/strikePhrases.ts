@@ -1,4 +1,4 @@
-/** What became of the entries of a plan, in English: `strike.` for the entry itself, `admin.` for why a redis-cli gave up. */
+/** What became of the entries of a plan, in English: `strike.` for the entry itself, `admin.` for why a redis-cli gave up, `end.` for why the platform ended a process. */
 
 export const STRIKE_OUTCOMES = {
   'strike.neverCame': 'its time never came',
@@ -16,6 +16,9 @@ export const STRIKE_OUTCOMES = {
   'strike.healed': 'partitions and link faults ended',
   'strike.unanswered': '{command}: no answer yet',
   'strike.noAnswer': 'no answer',
+  'strike.closed': 'the server closed the connection: this command has no reply when it succeeds',
+  'strike.exited': 'the server exited with status {status}: this command has no reply when it succeeds',
+  'strike.sent': 'sent: this command has no reply',
   'strike.cut': 'links cut',
   'strike.links': 'links changed',
   'strike.reset': '{count} connections reset',
@@ -30,6 +33,16 @@ export const STRIKE_OUTCOMES = {
   'strike.terminating': 'asked to end by SIGTERM',
   'strike.endedInTime': 'ended {ms} ms after SIGTERM, with status {status}',
   'strike.outOfTime': 'still there {ms} ms after SIGTERM, and killed',
+  'end.killed': '{node} was killed because {why}',
+  'end.terminated': '{node} was terminated because {why}',
+  'end.memory': 'it exceeded its memory limit of {limit,} bytes',
+  'end.memoryInSync': 'it exceeded its memory limit of {limit,} bytes while it made a snapshot for a replica',
+  'end.memoryInSave': 'it exceeded its memory limit of {limit,} bytes while it wrote a snapshot to disk',
+  'end.memoryInRewrite': 'it exceeded its memory limit of {limit,} bytes while it rewrote its AOF',
+  'end.probe': 'it failed its {probe} probe ({failure})',
+  'end.probeTimeout': 'no answer within {ms,} ms',
+  'end.grace': 'it did not exit within the grace period of {ms,} ms after SIGTERM',
+  'end.graceAfter': '{why} and then did not exit within the grace period of {ms,} ms',
   'strike.replacedOnVolume': 'container replaced, its data are on a volume',
   'strike.replacedWithout': 'container replaced, its data are gone',
   'strike.newAddress': 'goes, and comes back as {address}',

@@ -7,6 +7,7 @@
 import { type Bytes, CLUSTER_BY_HAND, type CauseId, type ClusterNote, type Note } from '../../../engine/index.ts';
 import type { Hindrances } from '../../fault/hindrances.ts';
 import type { SimProcess } from '../../node/simProcess.ts';
+import { ElectionWins } from '../views/electionWins.ts';
 
 export interface ClusterCausesWorld {
   /** The process of the node with this ID; null: there is none. */
@@ -28,6 +29,7 @@ export class ClusterCauses {
   /** By candidate and epoch. */
   private readonly elections: Map<string, CauseId> = new Map();
   private readonly votes: Map<string, CauseId[]> = new Map();
+  private readonly wins: ElectionWins = new ElectionWins();
 
   constructor(world: ClusterCausesWorld) {
     this.world = world;
@@ -41,6 +43,10 @@ export class ClusterCauses {
       case 'vote': return beside(note.because, [this.elections.get(ballot(note.candidate, note.epoch))]);
       case 'leader':
         if (note.isForced) return this.told(process);
+        if (this.wins.isRepeated(note)) {
+          const failure = this.failures.get(note.name)?.get(process);
+          return failure === undefined ? this.told(process) : [failure];
+        }
         return beside(NOTHING, [this.elections.get(ballot(note.leader, note.epoch)), ...this.votes.get(ballot(note.leader, note.epoch)) ?? []]);
       default: return NOTHING;
     }
@@ -52,7 +58,8 @@ export class ClusterCauses {
     if (note.kind === 'vote') {
       const key = ballot(note.candidate, note.epoch);
       this.votes.set(key, [...this.votes.get(key) ?? [], event]);
-    } else if (note.kind === 'cluster') this.remember(process, note, event);
+    } else if (note.kind === 'leader') this.wins.add(note);
+    else if (note.kind === 'cluster') this.remember(process, note, event);
   }
 
   ended(process: SimProcess): void {

@@ -2,6 +2,7 @@
  * Checks the final values of keys against the clients' calls: every value and element was written by somebody, and no counter is higher
  * than all increments together.
  */
+import type { Bytes } from '../../../engine/index.ts';
 import type { Call } from '../../client/call.ts';
 import type { History } from '../../client/history.ts';
 import { type Phrase, phrase } from '../../phrases/phrase.ts';
@@ -9,13 +10,15 @@ import { FINAL_READER } from './keyHistories.ts';
 import { grouped } from './model.ts';
 import { elementOf, itemsOf, madeValue } from './models.ts';
 
-/** `problem`: the first value that nobody wrote. `compared`: the number of keys. Keys of the ledger are left out. */
-export const inventedValues = (history: History): { readonly problem: Phrase | null; readonly compared: number } => {
+/** `problem`: the first value that nobody wrote. `compared`: the number of keys. Keys of the ledger and keys that the plan changed are ignored. */
+export const inventedValues = (
+  history: History, isChanged: (key: Bytes) => boolean = () => false,
+): { readonly problem: Phrase | null; readonly compared: number } => {
   const followed = new Set(history.operations.filter(({ kind }) => kind !== 'command').map(({ key }) => key));
   let compared = 0;
   for (const [key, calls] of grouped(history.calls, (call) => call.key)) {
     const found = calls.find(({ client, what }) => client === FINAL_READER && what === 'read');
-    if (found === undefined || followed.has(key)) continue;
+    if (found === undefined || followed.has(key) || isChanged(key)) continue;
     compared++;
     const problem = problemOf(found, calls.filter(({ outcome }) => outcome !== 'failed'));
     if (problem !== null) return { problem, compared };

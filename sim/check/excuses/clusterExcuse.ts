@@ -1,7 +1,8 @@
 /**
  * Why a cluster could not serve all slots again: too few primaries with slots are left for a majority, a range of slots has lost its
- * primary and every replica that could be elected, a slot was given to a node that had lost it by then, a primary waits by a clock that
- * went back, or takes no writes without replicas that are dead.
+ * primary and every replica that could be elected, a slot was given to a node that had lost it by then, a node still imports a slot from a primary that was
+ * replaced, a replica took over with an outdated epoch, a primary waits by a clock that went back,
+ * or takes no writes without replicas that are dead.
  *
  * Source: Redis 7.0 cluster.c, clusterUpdateState and clusterHandleSlaveFailover.
  */
@@ -19,11 +20,14 @@ import { newerSnapshots } from './versionExcuse.ts';
 /** `config-epochs-unique` has no excuse: two living primaries always settle on different epochs. */
 export const clusterExcuse = (check: string, world: StalledWorld, state: FinalState): Wording | null =>
   (check === 'config-epochs-unique' ? null
-    : noMajority(world, state) ?? uncovered(world, state) ?? unclaimed(state) ?? (check === 'service-restored' ? rejoinsLate(world, state) ?? withoutReplicas(world, state) : null));
+    : noMajority(world, state) ?? outdatedWin(world, state) ?? uncovered(world, state) ?? stillImporting(check, state) ?? unclaimed(state)
+      ?? (check === 'service-restored' ? rejoinsLate(world, state) ?? withoutReplicas(world, state) : null));
 
 /** The owners by the slot map of a living node; dead nodes have no map. */
 const ownersOf = (clusterNodes: readonly ClusterView[]): readonly ClusterView[] => {
-  const witness = clusterNodes.find((view) => view.isAlive && view.slotOwners.size > 0);
+  const living = clusterNodes.filter((view) => view.isAlive && view.slotOwners.size > 0);
+  // The map of a node that imports a slot may be out of date.
+  const witness = living.find(({ importing }) => importing.length === 0) ?? living[0];
   if (witness === undefined) return [];
   const owners = witness.slotOwners;
   return clusterNodes.filter(({ id }) => id !== null && owners.has(id));
@@ -49,6 +53,35 @@ const uncovered = (world: StalledWorld, { clusterNodes }: FinalState): Wording |
   });
   const known = proofs.filter((proof) => proof !== null);
   return known.length === 0 ? null : allOf(known);
+};
+
+/** A replica that reused its votes has an older epoch than the dead primary that it replaced, so no other node accepts its claim. */
+const outdatedWin = (world: StalledWorld, { clusterNodes }: FinalState): Wording | null => {
+  for (const view of clusterNodes.filter(({ ownsSlots, reusedEpoch, configEpoch }) => ownsSlots && reusedEpoch === configEpoch)) {
+    const slot = view.owners.indexOf(view.id);
+    for (const { owners } of clusterNodes) {
+      const owner = clusterNodeCalled(clusterNodes, owners[slot] ?? null);
+      const why = owner === null || owner.configEpoch <= view.configEpoch ? null : world.deadForGood(owner.node.process);
+      if (owner !== null && why !== null) return phrase('stall.outdatedWin', { node: view.name, epoch: view.configEpoch, owner: owner.name, why });
+    }
+  }
+  return null;
+};
+
+/**
+ * A node ignores claims for a slot that it imports. If the source is replaced during the move, the target never learns of the new owner,
+ * and with full coverage required it stops serving its own slots.
+ */
+const stillImporting = (check: string, { clusterNodes }: FinalState): Phrase | null => {
+  const living = clusterNodes.filter(({ isAlive }) => isAlive);
+  for (const view of living) {
+    if (check !== 'slot-maps-agree' && (check !== 'service-restored' || view.isOk)) continue;
+    for (const slot of view.importing) {
+      const owner = living.find(({ id, owners }) => id !== null && owners[slot] === id);
+      if (owner !== undefined && view.owners[slot] !== owner.id) return phrase('stall.importing', { node: view.name, slot, owner: owner.name });
+    }
+  }
+  return null;
 };
 
 /**

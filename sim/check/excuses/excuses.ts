@@ -46,7 +46,7 @@ export const withExcuses = (results: readonly NamedResult[], world: StalledWorld
     const excused = phrase('stall.excused', { detail: one.phrase ?? one.detail, why: proof });
     return { name: one.name, isSafety: one.isSafety, excuse: proof, ...resultOf('not exercised', excused, 0) };
   });
-  return [...shown, { name: 'stall-is-excusable', isSafety: false, comparisons: results.length, ...result }];
+  return [...shown, { name: 'stall-is-excusable', isSafety: false, comparisons: stalls.length, ...result }];
 };
 
 const excuse = (check: string, world: StalledWorld, state: FinalState): Wording | null => versionExcuse(check, world, state) ?? memoryExcuse(check, world, state) ?? excuseByRoles(check, world, state);

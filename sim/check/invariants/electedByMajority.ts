@@ -2,11 +2,12 @@
  * Invariant: a replica of a cluster is elected only with the votes of a majority of the primaries that it knows. Both its own count and
  * the votes that the primaries noted must be enough.
  *
- * A takeover by hand needs no votes; its `leader` note is marked as forced.
+ * A takeover by hand needs no votes; its `leader` note is marked as forced. A repeated win is no new election.
  */
 import type { CauseId, Note } from '../../../engine/index.ts';
 import { phrase } from '../../phrases/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
+import { ElectionWins } from '../views/electionWins.ts';
 import type { NodeView } from '../views/nodeView.ts';
 
 export class ElectedByMajority implements Check {
@@ -15,6 +16,7 @@ export class ElectedByMajority implements Check {
   readonly hears: readonly Note['kind'][] = ['vote', 'leader'];
   /** Who voted, by `epoch candidate`. */
   private readonly voters: Map<string, Set<string>> = new Map();
+  private readonly wins: ElectionWins = new ElectionWins();
   private readonly violations: Violations = new Violations();
   private compared = 0;
 
@@ -24,7 +26,7 @@ export class ElectedByMajority implements Check {
       const voters = this.voters.get(ballot) ?? new Set<string>();
       voters.add(note.voter);
       this.voters.set(ballot, voters);
-    } else if (note.kind === 'leader' && !note.isForced) {
+    } else if (note.kind === 'leader' && !note.isForced && !this.wins.add(note)) {
       this.compared++;
       const given = this.voters.get(`${note.epoch} ${note.leader}`)?.size ?? 0;
       const needed = Math.floor(note.known / 2) + 1;

@@ -1,6 +1,7 @@
 /**
  * Invariant: two nodes at the same replication ID and offset have the same data, compared by digest. A node that goes on under a new ID
- * keeps its data. Nodes are not compared that had no memory for a part of the stream, nor what others have under an ID of theirs.
+ * keeps its data. Nodes are not compared that had no memory for a part of the stream, nor what others have under an ID of theirs,
+ * nor a node that has just loaded the snapshot of a FLUSHALL.
  */
 import type { Bytes, CauseId, HistoryNote, Note, StreamNote } from '../../../engine/index.ts';
 import { phrase } from '../../phrases/phrase.ts';
@@ -103,6 +104,7 @@ export class EqualOffsetEqualData implements Check {
   private compare(
     view: NodeView, note: HistoryNote | StreamNote, digests: Digests | undefined, id: Bytes, offset: number, cause: CauseId,
   ): void {
+    if (view.flushedAt !== null) return;
     const differs = digests?.differs(offset, note.digestLo, note.digestHi) ?? null;
     if (differs === null) return;
     this.compared++;

@@ -3,7 +3,8 @@
  * means that our model of histories is wrong, or that the engine lost data without a note.
  *
  * A request that its client gave up on may still be in the network, and be executed after the final read was sent: such a write may be
- * there or not. For keys that the ledger does not follow (`others`) the check is only that somebody wrote what they hold.
+ * there or not. For keys that the ledger does not follow (`others`) the check is only that somebody wrote what they hold. Keys whose values
+ * the plan has changed (`isChanged`) are not compared.
  */
 import type { Bytes } from '../../../engine/index.ts';
 import { type History, shownToken } from '../../client/history.ts';
@@ -15,6 +16,7 @@ import type { WriteRecord } from '../ledger/ledger.ts';
 
 export const modelAgrees = (
   surviving: readonly WriteRecord[], history: History, read: FinalReadResult, others: ReadonlySet<Bytes> = new Set(),
+  isChanged: (key: Bytes) => boolean = () => false,
 ): CheckResult => {
   if (!read.done || !read.isPrimary) return resultOf('unknown', phrase('ledger.noAnswer'));
   const keys = new Map<Bytes, Expected>();
@@ -25,11 +27,11 @@ export const modelAgrees = (
     if (executedAt < read.askedAt) expected?.sure.push(operation.token);
     else expected?.late.push(operation.token);
   }
-  const invented = inventedValues(history);
+  const invented = inventedValues(history, isChanged);
   if (invented.problem !== null) return resultOf('violated', invented.problem);
   let compared = invented.compared;
   for (const [key, value] of read.values) {
-    if (others.has(key)) continue;
+    if (others.has(key) || isChanged(key)) continue;
     const expected = keys.get(key) ?? NOTHING;
     const problem = value instanceof Set ? setDifference(key, value, expected)
       : registerDifference(key, value as Bytes | null, expected);

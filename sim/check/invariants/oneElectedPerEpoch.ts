@@ -1,4 +1,4 @@
-/** Invariant: at most one replica of the whole cluster is elected in each epoch. */
+/** Invariant: at most one replica of the whole cluster is elected in each epoch. That replica may use its votes twice: `electionWins.ts`. */
 import type { CauseId, Note } from '../../../engine/index.ts';
 import { phrase } from '../../phrases/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
@@ -15,6 +15,7 @@ export class OneElectedPerEpoch implements Check {
   note(view: NodeView, note: Note, cause: CauseId): void {
     if (note.kind !== 'leader' || note.isForced) return;
     const before = this.elected.get(note.epoch);
+    if (before === view) return;
     this.compared++;
     if (before === undefined) this.elected.set(note.epoch, view);
     else this.violations.add(phrase('election.twoOwners', { first: before.name, second: view.name, epoch: note.epoch }), cause);

@@ -5,7 +5,7 @@
 import { ErrorReply, type Host, type Reply, ms } from '../../../engine/index.ts';
 import { ClusterClient } from '../../client/clusterClient.ts';
 import type { ClusterService, Locator } from '../../scenario.ts';
-import { type FinalReadResult, type WantedKey, finalReader, readingOf, valueOf } from './finalRead.ts';
+import { type FinalReadResult, type WantedKey, finalReader, isAnswer, readingOf, valueOf } from './finalRead.ts';
 
 const CONNECT_TIMEOUT_MS = 1000;
 const RETRY_MS = 500;
@@ -58,7 +58,7 @@ export const clusterFinalReader = (
 /** Whoever answers serves the key: the owner of its slot, or during a move the node that ASK named. False: it was no answer. */
 const take = (client: ClusterClient, result: FinalReadResult, want: WantedKey, reply: Reply | undefined): boolean => {
   if (reply === undefined) return false;
-  if (reply instanceof ErrorReply) {
+  if (reply instanceof ErrorReply && !isAnswer(reply)) {
     result.refusal = reply.text;
     return false;
   }

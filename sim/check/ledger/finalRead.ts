@@ -63,7 +63,7 @@ export const finalReader = (
     for (const wanted of keys) {
       client.send(readingOf(wanted), (reply) => {
         if (reply instanceof ErrorReply) result.refusal = reply.text;
-        if (isAnswer(reply)) result.values.set(wanted.key, valueOf(reply, wanted));
+        if (reply !== undefined && isAnswer(reply)) result.values.set(wanted.key, valueOf(reply, wanted));
         else isWhole = false;
       });
     }
@@ -85,8 +85,9 @@ export const finalReader = (
   client.open();
 };
 
-/** A server that loads its data answers with errors. */
-const isAnswer = (reply: Reply | undefined): reply is Reply => reply !== undefined && !(reply instanceof ErrorReply);
+/** A server that is loading its data replies with errors. WRONGTYPE is an answer: the key no longer holds what was written. */
+export const isAnswer = (reply: Reply | undefined): boolean =>
+  reply !== undefined && (!(reply instanceof ErrorReply) || reply.text.startsWith('WRONGTYPE'));
 
 /** The answer in the form that results have. */
 export const valueOf = (reply: Reply, { isList = false }: WantedKey): ReadonlySet<Bytes> | readonly Bytes[] | Bytes | null => {

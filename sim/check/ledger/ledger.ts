@@ -16,6 +16,7 @@ import { KeyMoves, type Way } from './keyMoves.ts';
 import { Loss } from './loss.ts';
 import { type Explanation, explainLoss, reportLoss } from './lossExplanation.ts';
 import type { NodeView } from '../views/nodeView.ts';
+import { type PlanCommand, PlanCommands, type Removal, removedBy } from './planCommands.ts';
 import { PositionLog } from './positionLog.ts';
 
 /** Where a write was executed, and which nodes had it when it was acknowledged. */
@@ -64,6 +65,7 @@ export class Ledger {
   /** Keys that were moved between shards. */
   readonly moves: KeyMoves;
   readonly evictions: Evictions;
+  readonly commands: PlanCommands;
   private readonly history: History;
   private readonly tree: HistoryTree;
   private readonly views: readonly NodeView[];
@@ -80,6 +82,7 @@ export class Ledger {
     this.positions = new PositionLog();
     this.evictions = new Evictions(tree);
     this.moves = new KeyMoves(tree, this.evictions);
+    this.commands = new PlanCommands(this.moves);
     history.onCompleted((operation) => {
       if (operation.outcome === 'ok') this.acknowledged(operation);
     });
@@ -87,6 +90,7 @@ export class Ledger {
   }
 
   note(view: NodeView, note: Note, cause: CauseId, now: Micros): void {
+    if (note.kind === 'history') this.commands.historyBegan(view, note);
     if (note.kind === 'write') this.executed(view, note, cause, now);
     else if (note.kind === 'evicted') this.evictions.note(view, note, cause, now);
     else if (note.kind === 'moved') this.moves.note(view, note, cause, now, this.views);
@@ -99,8 +103,14 @@ export class Ledger {
   }
 
   /** The surviving writes in the order of their histories; empty if nobody serves. */
-  surviving({ serving }: FinalState): readonly WriteRecord[] {
-    const survivors: WriteRecord[] = [];
+  surviving(state: FinalState): readonly WriteRecord[] {
+    return this.inHistories(state).surviving;
+  }
+
+  /** The writes in the histories of the serving primaries: those that survive, and those that the plan removed. */
+  private inHistories({ serving }: FinalState): { readonly surviving: readonly WriteRecord[]; readonly removed: ReadonlyMap<Operation, Removal> } {
+    const surviving: WriteRecord[] = [];
+    const removed = new Map<Operation, Removal>();
     for (const primary of serving.primaries) {
       if (primary.id === null) continue;
       const depths = new DepthsOfPaths(this.tree);
@@ -113,14 +123,20 @@ export class Ledger {
       // What came by more moves is older.
       inside.sort((left, right) => right.moves - left.moves || left.depth - right.depth
         || left.write.offset - right.write.offset || left.write.operation.index - right.write.operation.index);
-      for (const { write } of inside) survivors.push(write);
+      const writes = inside.map(({ write }) => write);
+      const removals = this.commands.removals(primary, writes);
+      for (const write of writes) {
+        const removal = removals.get(write);
+        if (removal === undefined) surviving.push(write);
+        else removed.set(write.operation, removal);
+      }
     }
-    return survivors;
+    return { surviving, removed };
   }
 
   /** `doubts`: explanations that depend on these do not count. */
   report(state: FinalState, doubts: readonly Doubt[]): LedgerReport {
-    const surviving = this.surviving(state);
+    const { surviving, removed } = this.inHistories(state);
     const survivors = new Set(surviving.map((write) => write.operation));
     const current = new Set(lastOfEachRegister(surviving).values());
     const replaced = this.replacedBeforeEviction(state);
@@ -137,11 +153,12 @@ export class Ledger {
       }
       counts.acknowledged++;
       if (isWaited(operation)) waited.acknowledged++;
+      const removal = removed.get(operation);
       if (state.serving.of(operation.key) === null) counts.unknown++;
       else if (survives && (operation.kind !== 'register' || current.has(operation))) counts.survived++;
-      else if (survives || replaced.has(operation)) counts.superseded++;
+      else if (survives || removal === 'replaced' || replaced.has(operation)) counts.superseded++;
       else {
-        const lost = this.lostWrite(operation, state, doubts);
+        const lost = this.lostWrite(operation, removal, state, doubts);
         counts.lost++;
         if (isWaited(operation)) waited.lost++;
         if (lost.permitted) counts.permitted++;
@@ -172,11 +189,11 @@ export class Ledger {
     return replaced;
   }
 
-  private lostWrite(operation: Operation, state: FinalState, doubts: readonly Doubt[]): LostWrite {
+  private lostWrite(operation: Operation, removal: PlanCommand | undefined, state: FinalState, doubts: readonly Doubt[]): LostWrite {
     const write = this.write(operation);
     const explanation: Explanation = write === undefined
       ? { permitted: false, cause: phrase('cause.neverExecuted'), chain: [] }
-      : doubted(explainLoss(new Loss(write, { positions: this.positions, tree: this.tree, moves: this.moves, evictions: this.evictions }, state)), write, doubts);
+      : doubted(this.explain(write, removal, state), write, doubts);
     return {
       client: operation.client, operation: describeOperation(operation), acknowledgedBy: operation.acknowledgedBy,
       invokedMs: operation.invokedAt / MICROS_PER_MS, acknowledgedMs: (operation.completedAt ?? 0) / MICROS_PER_MS,
@@ -184,11 +201,20 @@ export class Ledger {
     };
   }
 
+  private explain(write: WriteRecord, removal: PlanCommand | undefined, state: FinalState): Explanation {
+    const command = removal ?? this.commands.deleterOn(state.views, write);
+    return command !== undefined ? removedBy(command)
+      : explainLoss(new Loss(write, { positions: this.positions, tree: this.tree, moves: this.moves, evictions: this.evictions }, state));
+  }
+
   /** The same as `note`, if the caller knows the kind already. */
   executed(view: NodeView, note: WriteNote, cause: CauseId, now: Micros): void {
     const { id, offset } = note;
     const operation = this.ofApplication(note, cause) ?? this.byToken(view, note, cause, now);
-    if (operation === null) return;
+    if (operation === null) {
+      this.commands.note(view, note, cause, now);
+      return;
+    }
     const known = this.writes[operation.index];
     // All that one request writes, as a script or an EXEC does, is one unit.
     if (known !== undefined && known.id === id && known.offset === offset) return;

@@ -2,6 +2,7 @@
  * A lost write, with everything that explains it: what became of its copies, and the promotions and resynchronisations of other nodes.
  */
 import { type Bytes, type Micros, micros } from '../../../engine/index.ts';
+import { endedByPlatform } from '../../node/simProcess.ts';
 import type { LossRule } from '../../phrases/lossPhrases.ts';
 import { type Phrase, phrase } from '../../phrases/phrase.ts';
 import type { FinalState } from '../check.ts';
@@ -10,7 +11,7 @@ import type { NodeView } from '../views/nodeView.ts';
 import type { Evictions } from './evictions.ts';
 import type { KeyMoves } from './keyMoves.ts';
 import type { WriteRecord } from './ledger.ts';
-import type { PositionChange, PositionLog } from './positionLog.ts';
+import type { Ended, PositionChange, PositionLog } from './positionLog.ts';
 
 /** The records that explanations are made from. */
 export interface Evidence {
@@ -79,6 +80,20 @@ export class Loss {
       this.state.clusterNodes.length > 0 ? 'rule.minority' : 'rule.notTold');
   }
 
+  /** The end of the node that executed the write, if the platform ended it between the write and `promotion`; null: that is not so. */
+  endBefore(promotion: LossStep): LossStep | null {
+    const { executedBy, executedIn } = this.write;
+    const end = this.changesOf(executedBy).findLast(({ event, what }) => what.kind === 'ended' && event > executedIn && event < promotion.event);
+    return end?.what.kind !== 'ended' || end.what.why === undefined ? null : stepOf(executedBy, end, endStep(end.what), 'rule.replacedWhileDown');
+  }
+
+  /** Why the platform ended the process, if that is what this step is about; null: it is about something else. */
+  platformEnd({ node, event }: LossStep): Phrase | null {
+    const view = this.state.views.find(({ name }) => name === node);
+    const what = view === undefined ? undefined : this.changesOf(view).find((change) => change.event === event && change.what.kind === 'ended')?.what;
+    return what?.kind === 'ended' ? endedByPlatform(node, { kind: what.how, why: what.why }) : null;
+  }
+
   /** The serving primary, or the node whose data it has, had no memory for the write or its key when it was a replica; null: that is not so. */
   leftOut(): LossStep | null {
     const unit = this.serving?.leftOut(this.write) ?? null;
@@ -104,6 +119,10 @@ export class Loss {
     return id !== null && this.evidence.tree.contains(id, offset, this.write.id, this.write.offset);
   }
 }
+
+/** How a process ended, as a step of an explanation. */
+export const endStep = ({ how, why }: Ended): Phrase =>
+  (why === undefined ? phrase(`step.${how}`) : phrase(how === 'kill' ? 'step.killedFor' : 'step.terminatedFor', { why }));
 
 export const stepOf = (
   { name }: NodeView, { event, at }: { readonly event: number; readonly at: Micros }, what: Phrase, rule: LossRule | null,

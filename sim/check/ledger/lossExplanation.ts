@@ -59,10 +59,26 @@ const explainHere = (loss: Loss, copies: readonly LostCopy[]): Explanation => {
   const laterDiscard = hasDied ? loss.laterDiscard() : null;
   const chain = copies.map(({ step }) => step);
   if (leftOut !== null) chain.push(leftOut);
+  const end = promotion === null ? null : loss.endBefore(promotion);
+  if (end !== null && chain.every(({ event }) => event !== end.event)) chain.unshift(end);
   if (promotion !== null) chain.push(promotion);
   if (laterDiscard !== null && chain.every(({ node, event }) => node !== laterDiscard.node || event !== laterDiscard.event)) chain.push(laterDiscard);
   return copies.some(({ fate }) => fate === 'unexplained') ? { permitted: false, cause: phrase('cause.unexplained'), chain }
-    : { permitted: true, cause: causeOf(loss, copies, { promotion, laterDiscard, leftOut }), chain };
+    : { permitted: true, cause: withPlatformEnd(loss, causeOf(loss, copies, { promotion, laterDiscard, leftOut }), chain), chain };
+};
+
+/** No step of the plan shows that the platform ended a process, so the cause does. The node that executed the write comes first. */
+const withPlatformEnd = (loss: Loss, cause: Phrase, chain: readonly LossStep[]): Phrase => {
+  const own = chain.filter(({ node }) => node === loss.write.executedBy.name);
+  const [end] = [...own, ...chain].flatMap((step) => loss.platformEnd(step) ?? []);
+  return end === undefined ? cause : phrase('cause.ended', { cause, end });
+};
+
+/** The class of a loss without the platform's reason for ending a process, which has names and numbers. */
+export const lossClass = (cause: Phrase): Phrase => {
+  const inner = cause.values['cause'];
+  if (typeof inner !== 'object') return cause;
+  return cause.code === 'cause.ended' ? lossClass(inner) : { ...cause, values: { ...cause.values, cause: lossClass(inner) } };
 };
 
 /** The explanation as reports have it. */

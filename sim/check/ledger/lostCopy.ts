@@ -5,8 +5,8 @@ import type { LossRule } from '../../phrases/lossPhrases.ts';
 import { type Phrase, phrase } from '../../phrases/phrase.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { KeyEdge } from './keyMoves.ts';
-import { type Loss, type LossStep, stepOf } from './loss.ts';
-import type { AofPosition, PositionChange } from './positionLog.ts';
+import { type Loss, type LossStep, endStep, stepOf } from './loss.ts';
+import type { AofPosition, Ended, PositionChange } from './positionLog.ts';
 
 /**
  * `died`: lost with the memory of its process; `discarded`: replaced by another node's data; `kept`: still there, but clients are not
@@ -20,8 +20,6 @@ export interface LostCopy {
   /** For a `moved` copy: where it arrived. */
   readonly arrival?: KeyEdge;
 }
-
-type Ended = Extract<PositionChange['what'], { readonly kind: 'ended' }>;
 
 export const lostCopy = (loss: Loss, holder: NodeView): LostCopy => new CopySearch(loss, holder).result();
 
@@ -118,9 +116,10 @@ class CopySearch {
   }
 
   /** The process ended with the write in memory, so only the disk could have kept it. */
-  private ended(end: PositionChange, { how, aof }: Ended): LostCopy {
+  private ended(end: PositionChange, ended: Ended): LostCopy {
     const { process } = this.holder;
-    const what = phrase(`step.${how}`);
+    const { how, aof } = ended;
+    const what = endStep(ended);
     if (this.isBeforeStart(process.erasures, end)) {
       return this.is('died', end, phrase('step.containerReplaced', { end: what }), 'rule.containerReplaced');
     }

@@ -4,6 +4,7 @@
  */
 import type { Bytes, CauseId, HistoryReason, LoggedNote, Micros, Note } from '../../../engine/index.ts';
 import type { ProcessEnd } from '../../node/simProcess.ts';
+import type { Phrase } from '../../phrases/phrase.ts';
 import type { NodeView } from '../views/nodeView.ts';
 
 export interface PositionChange {
@@ -12,6 +13,8 @@ export interface PositionChange {
   readonly what:
     | {
       readonly kind: 'ended'; readonly how: ProcessEnd['kind'];
+      /** The platform's reason for ending it; undefined: the platform did not. */
+      readonly why: Phrase | undefined;
       /** Its append-only file at that time; null: it had none. */
       readonly aof: AofPosition | null;
     }
@@ -23,6 +26,9 @@ export interface PositionChange {
   readonly toId: Bytes | null;
   readonly toOffset: number;
 }
+
+/** The end of a process among the changes. */
+export type Ended = Extract<PositionChange['what'], { readonly kind: 'ended' }>;
 
 export interface SavedPosition {
   readonly event: CauseId;
@@ -92,9 +98,9 @@ export class PositionLog {
   }
 
   /** `view` does not know of the end yet. */
-  ended(view: NodeView, how: ProcessEnd['kind'], event: CauseId, at: Micros): void {
+  ended(view: NodeView, how: ProcessEnd['kind'], event: CauseId, at: Micros, why?: Phrase): void {
     const log = this.log(view);
-    log.changes.push({ event, at, what: { kind: 'ended', how, aof: log.aof }, fromId: view.id, fromOffset: view.offset, toId: null, toOffset: 0 });
+    log.changes.push({ event, at, what: { kind: 'ended', how, why, aof: log.aof }, fromId: view.id, fromOffset: view.offset, toId: null, toOffset: 0 });
     log.aof = null;
   }
 

@@ -1,5 +1,6 @@
 /** What the simulator knows of a cluster's node from its notes: node ID, epochs, and slot map. */
 import { type Bytes, type Note, SLOTS } from '../../../engine/index.ts';
+import { ElectionWins } from './electionWins.ts';
 import type { NodeView } from './nodeView.ts';
 
 export class ClusterView {
@@ -17,6 +18,9 @@ export class ClusterView {
   readonly owners: (Bytes | null)[] = new Array<Bytes | null>(SLOTS).fill(null);
   /** Slots whose owner on this node's map was set by a command. */
   readonly commanded: Set<number> = new Set();
+  /** The epoch of its last win, if that reused the votes of an earlier one; otherwise null. */
+  reusedEpoch: number | null = null;
+  private readonly wins: ElectionWins = new ElectionWins();
   /** How many slots each owner has. Counted at each change, since checks ask at each write. */
   private readonly owned: Map<Bytes, number> = new Map();
 
@@ -42,6 +46,11 @@ export class ClusterView {
     return this.owned;
   }
 
+  /** The slots that it imports now. The server is asked: no note reports them. */
+  get importing(): readonly number[] {
+    return this.node.process.server?.importingSlots() ?? [];
+  }
+
   /** Applies a note. */
   note(note: Note): void {
     switch (note.kind) {
@@ -49,6 +58,9 @@ export class ClusterView {
         this.id = note.name;
         this.currentEpoch = note.current;
         this.configEpoch = note.config;
+        break;
+      case 'leader':
+        this.reusedEpoch = this.wins.add(note) ? note.epoch : null;
         break;
       case 'role':
         this.lastPrimary = note.primary;

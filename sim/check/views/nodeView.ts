@@ -21,6 +21,8 @@ interface KeyedWrite extends Place {
   readonly executedAt: number;
 }
 
+const FLUSHALL = /\$8\r\nflushall\r\n/i;
+
 const placeOf = ({ id, offset }: Place): string => `${id}:${offset}`;
 
 export class NodeView {
@@ -53,6 +55,13 @@ export class NodeView {
   digestHi = 0;
   /** Its data may differ from those of others at the same place: keys of a lost slot were deleted at the primary, not at its replicas. */
   mayDiffer = false;
+  /**
+   * FLUSHALL saves the empty data set with the offset before the command. If the node has loaded such a snapshot and has applied nothing
+   * since, this is that place: its data are ahead of it by the FLUSHALL. Otherwise null.
+   */
+  flushedAt: Place | null = null;
+  /** Its last snapshot, and whether FLUSHALL was next in its stream; null: nothing has followed yet. */
+  private snapshot: (Place & { isBeforeFlush: boolean | null }) | null = null;
   /** What its data lack of the history up to its place: by the end of each unit, or by the key that it deleted last. */
   private lacking: Map<string, LeftOut> = new Map();
 
@@ -105,6 +114,9 @@ export class NodeView {
       case 'history':
         this.take(note);
         break;
+      case 'saved':
+        this.snapshot = { id: note.id, offset: note.offset, isBeforeFlush: null };
+        break;
       case 'role':
         this.role = note.role;
         this.primary = note.primary;
@@ -132,6 +144,8 @@ export class NodeView {
 
   /** The most frequent note. Callers that know its kind save the time of looking it up. */
   streamed(note: StreamNote): void {
+    if (this.snapshot !== null) this.snapshot.isBeforeFlush ??= FLUSHALL.test(note.chunk);
+    this.flushedAt = null;
     this.id = note.id;
     this.offset = note.offset;
     this.digestLo = note.digestLo;
@@ -159,6 +173,11 @@ export class NodeView {
   }
 
   private take(note: HistoryNote): void {
+    const { snapshot } = this;
+    if (note.reason === 'load') {
+      const isFlushed = snapshot?.isBeforeFlush === true && snapshot.id === note.parent && snapshot.offset === note.parentOffset;
+      this.flushedAt = isFlushed && note.digestLo === 0 && note.digestHi === 0 ? snapshot : null;
+    } else if (note.reason === 'start' || note.reason === 'full-sync' || note.reason === 'emptied') this.flushedAt = null;
     this.hasRefusedFile = false;
     this.leave();
     this.id = note.id;

@@ -2,7 +2,7 @@
  * Every failover that a cluster's replica began, for the report: since when its primary was silent, who voted, which slots it got, and
  * when it served them.
  */
-import { type Bytes, CLUSTER_BY_HAND, type CauseId, type ClusterNote, type Note, type SlotsNote } from '../../../engine/index.ts';
+import { type Bytes, CLUSTER_BY_HAND, type CauseId, type ClusterNote, type LeaderNote, type Note, type SlotsNote } from '../../../engine/index.ts';
 import type { ClusterFailoverReport } from '../../report.ts';
 import type { CauseRecords } from '../causes/causeRecord.ts';
 import type { ClusterView } from '../views/clusterView.ts';
@@ -26,6 +26,9 @@ interface Attempt {
   slots: readonly number[];
   servesAt: number | null;
   outcome: string;
+  /** It won with the votes of an earlier election; and when it gave the slots back. */
+  reusesVotes: boolean;
+  steppedDownAt: number | null;
 }
 
 /** By silent or failed node: the nodes that found it so, and since when. */
@@ -45,7 +48,7 @@ export class ClusterFailoverLog {
         break;
       case 'leader':
         if (note.isForced) this.began(view, note.name, note.epoch, true, event, at);
-        else this.elected(view, { given: note.votes, needed: note.quorum, primaries: note.known });
+        else this.elected(view, note, event, at);
         break;
       case 'slots':
         this.took(view, note, at);
@@ -63,11 +66,11 @@ export class ClusterFailoverLog {
 
   /** `called` turns a node ID into the name of its process. */
   report(records: CauseRecords, called: (id: Bytes) => string): ClusterFailoverReport[] {
-    return this.attempts.map(({ view, primary, at, event, epoch, isByHand, silentAt, failedAt, votes, slots, servesAt, outcome }) => ({
+    return this.attempts.map(({ view, primary, at, event, epoch, isByHand, silentAt, failedAt, votes, slots, servesAt, outcome, reusesVotes, steppedDownAt }) => ({
       name: called(primary), replica: view.name, atMs: at / MICROS_PER_MS, event, epoch, isByHand, votes, slots: rangesOf(slots),
       silentMs: inMs(silentAt), failedMs: inMs(failedAt), switchedMs: inMs(servesAt),
       gapMs: silentAt === null || servesAt === null ? null : (servesAt - silentAt) / MICROS_PER_MS,
-      outcome, ...becauseOf(records, event),
+      outcome, ...(reusesVotes ? { reusesVotes, steppedDownMs: inMs(steppedDownAt) } : {}), ...becauseOf(records, event),
     }));
   }
 
@@ -76,17 +79,24 @@ export class ClusterFailoverLog {
     if (before !== undefined) before.outcome = 'not elected';
     this.attempts.push({
       view, primary, at, event, epoch, isByHand, silentAt: earliest(this.silent, primary), failedAt: earliest(this.failed, primary),
-      votes: null, slots: [], servesAt: null, outcome: UNFINISHED,
+      votes: null, slots: [], servesAt: null, outcome: UNFINISHED, reusesVotes: false, steppedDownAt: null,
     });
   }
 
-  private elected(view: ClusterView, votes: NonNullable<ClusterFailoverReport['votes']>): void {
+  private elected(view: ClusterView, note: LeaderNote, event: CauseId, at: number): void {
+    const isRepeated = view.reusedEpoch !== null;
+    // No election has begun. Only an operator starts a failover of a primary that has not failed.
+    if (isRepeated) this.began(view, note.name, note.epoch, this.failed.get(note.name)?.has(view) !== true, event, at);
     const attempt = this.open(view);
-    if (attempt !== undefined) attempt.votes = votes;
+    if (attempt === undefined) return;
+    attempt.votes = { given: note.votes, needed: note.quorum, primaries: note.known };
+    attempt.reusesVotes = isRepeated;
   }
 
   /** The replica that gets the slots has succeeded; other replicas of the same primary were too late. */
   private took(view: ClusterView, { owner, slots, byCommand }: SlotsNote, at: number): void {
+    const last = this.attempts.findLast((one) => one.view === view);
+    if (last?.reusesVotes === true && last.outcome === SERVES && owner === last.primary && !view.ownsSlots) last.steppedDownAt ??= at;
     const attempt = owner === view.id && !byCommand ? this.open(view) : undefined;
     if (attempt === undefined) return;
     attempt.slots = slots;

@@ -1,0 +1,140 @@
+/**
+ * Write commands that the plan sent, such as FLUSHALL or DEL, and the writes of clients that they removed. A command has its place in the
+ * replication stream, so it affects only the histories that contain it: a failover to a replica that never received it undoes it.
+ *
+ * What FLUSHALL, FLUSHDB, DEL, UNLINK and SREM remove is known. For a key that any other command names (RENAME, SET, EXPIRE and so on), the
+ * final read decides. Commands appear as they are replicated: GETDEL as DEL, SPOP as SREM, a script as its effects.
+ *
+ * Always holds: if the plan sends no write command, no write is looked at.
+ */
+import { type Bytes, type CauseId, type HistoryNote, type Micros, type WriteNote, lower } from '../../../engine/index.ts';
+import { phrase } from '../../phrases/phrase.ts';
+import type { NodeView } from '../views/nodeView.ts';
+import type { FinalReadResult } from './finalRead.ts';
+import type { KeyMoves } from './keyMoves.ts';
+import type { WriteRecord } from './ledger.ts';
+import { stepOf } from './loss.ts';
+import type { Explanation } from './lossExplanation.ts';
+
+/** A write command of the plan, where it was executed. */
+export interface PlanCommand extends Pick<WriteNote, 'id' | 'offset'> {
+  /** In lower case. */
+  readonly name: string;
+  readonly words: readonly Bytes[];
+  /** A place in the history just before it. */
+  readonly before: { readonly id: Bytes; readonly offset: number };
+  readonly node: NodeView;
+  readonly event: CauseId;
+  readonly at: Micros;
+}
+
+/** What became of a write that a history contains: a command removed it, or a later write that was removed had replaced it. */
+export type Removal = PlanCommand | 'replaced';
+
+const OF_ALL_KEYS: readonly string[] = ['flushall', 'flushdb', 'swapdb'];
+const OF_ALL_DATABASES: readonly string[] = ['flushall', 'swapdb', 'move', 'copy'];
+/** Their effect is known without a read. */
+const DELETING: readonly string[] = ['flushall', 'flushdb', 'del', 'unlink', 'srem'];
+/** They take their first key away, or all keys, but a later command can bring it back. */
+const MOVING: readonly string[] = ['swapdb', 'move', 'rename', 'renamenx'];
+
+/** The plan's write commands of one run. */
+export class PlanCommands {
+  /** The address that the plan sends its commands from. */
+  sender: Bytes | null = null;
+  /** What the final read found, once it is over. */
+  finalValues: FinalReadResult['values'] = new Map();
+  private readonly moves: KeyMoves;
+  private readonly commands: PlanCommand[] = [];
+
+  constructor(moves: KeyMoves) {
+    this.moves = moves;
+  }
+
+  /** Keeps the write if the plan sent it. */
+  note(node: NodeView, { address, database, argv, id, offset }: WriteNote, event: CauseId, at: Micros): void {
+    if (address !== this.sender) return;
+    const name = lower(argv[0] as Bytes);
+    // Clients write to the first database.
+    if (database !== 0 && !OF_ALL_DATABASES.includes(name)) return;
+    this.commands.push({ name, words: argv.slice(1), id, offset, before: { id, offset: offset - 1 }, node, event, at });
+  }
+
+  /** A history that begins with the snapshot of a FLUSHALL has the command's effect without containing it: `NodeView.flushedAt`. */
+  historyBegan({ flushedAt: before }: NodeView, { reason, id, offset, parent }: HistoryNote): void {
+    if (before === null || id === parent || (reason !== 'load' && reason !== 'promotion')) return;
+    const flush = this.commands.find((command) => command.name === 'flushall' && command.id === before.id && command.offset > before.offset);
+    if (flush !== undefined) this.commands.push({ ...flush, id, offset, before });
+  }
+
+  /** Whether a command may have put a value into this key that the ledger cannot predict. */
+  hasChanged(key: Bytes): boolean {
+    return this.commands.some((command) => !DELETING.includes(command.name) && names(command, key));
+  }
+
+  /** The writes that are gone from `primary` although its history contains them. `writes`: those that it contains, oldest first. */
+  removals(primary: NodeView, writes: readonly WriteRecord[]): ReadonlyMap<WriteRecord, Removal> {
+    const removals = new Map<WriteRecord, Removal>();
+    if (this.commands.length === 0) return removals;
+    /** By register: the next newer write. */
+    const newer = new Map<Bytes, WriteRecord>();
+    for (const write of writes.toReversed()) {
+      const { key, kind } = write.operation;
+      const next = newer.get(key);
+      const later = this.after(write, primary);
+      const removal = next === undefined ? this.remover(write, later)
+        : later.find((command) => deletes(command, write) && !this.finds(command, next)) ?? (removals.has(next) ? 'replaced' : undefined);
+      if (removal !== undefined) removals.set(write, removal);
+      if (kind === 'register') newer.set(key, write);
+    }
+    return removals;
+  }
+
+  /** The command that deleted the write on one of these nodes. A key that was deleted does not follow its slot to another shard. */
+  deleterOn(views: readonly NodeView[], write: WriteRecord): PlanCommand | undefined {
+    if (this.commands.length === 0) return undefined;
+    return views.flatMap((view) => this.after(write, view)).find((command) => deletes(command, write));
+  }
+
+  /** Of the commands after a write that no client has replaced, the one that removed it. */
+  private remover(write: WriteRecord, later: readonly PlanCommand[]): PlanCommand | undefined {
+    const { key, kind, token } = write.operation;
+    const taker = later.find((command) => deletes(command, write) || movesAway(command, key));
+    const value = this.finalValues.get(key);
+    if (kind === 'command' || value === undefined || !this.hasChanged(key)) return taker;
+    const isThere = value instanceof Set ? value.has(token) : value === token;
+    return isThere ? undefined : taker ?? later.find(({ name }) => name !== 'sadd' && name !== 'srem');
+  }
+
+  /** The commands on the write's key that came after it in the history of this node. */
+  private after(write: WriteRecord, { id, offset }: NodeView): readonly PlanCommand[] {
+    const { operation } = write;
+    return id === null ? [] : this.commands.filter((command) => names(command, operation.key) && this.finds(command, write)
+      && this.moves.holds(id, offset, { id: command.id, offset: command.offset, operation }));
+  }
+
+  /** Whether the write was in the history before the command. */
+  private finds({ before }: PlanCommand, write: WriteRecord): boolean {
+    return this.moves.holds(before.id, before.offset, write);
+  }
+}
+
+const names = ({ name, words }: PlanCommand, key: Bytes): boolean => {
+  if (name === 'swapdb') return words.some((word) => Number(word) === 0) && words[0] !== words[1];
+  return OF_ALL_KEYS.includes(name) || words.includes(key);
+};
+
+/** For a command that names the write's key. */
+const deletes = ({ name, words }: PlanCommand, { operation: { key, token } }: WriteRecord): boolean =>
+  DELETING.includes(name) && (name !== 'srem' || (words[0] === key && words.includes(token, 1)));
+
+const movesAway = ({ name, words }: PlanCommand, key: Bytes): boolean => MOVING.includes(name) && (name === 'swapdb' || words[0] === key);
+
+/** The explanation of a write that this command removed. */
+export const removedBy = (removal: PlanCommand): Explanation => {
+  const command = removal.name.toUpperCase();
+  return {
+    permitted: true, cause: phrase('cause.removed', { command }),
+    chain: [stepOf(removal.node, removal, phrase('step.removed', { command }), 'rule.commanded')],
+  };
+};
