@@ -5,7 +5,7 @@
  * |---|---|
  * | `{name}` | the value |
  * | `{name,}` | the number, with commas between thousands |
- * | `{name|write|writes}` | the first form if the value is 1, otherwise the second |
+ * | `{name|write|writes}` | the first form if the value is 1, otherwise the second, also if a stored message lacks the value |
  * | `{name:은}` | the value, and the Korean particle that fits its last sound |
  * | `{:은}` | the particle that fits the text before it |
  */
@@ -38,11 +38,11 @@ export const render = (message: Wording, ...tables: readonly PhraseTable[]): str
     from = index + place.length;
     const value = name === '' && particle !== undefined ? '' : Object.hasOwn(values, name) ? values[name] : undefined;
     if (value === undefined) {
-      text += place;
+      text += other ?? place;
       continue;
     }
     const shown = typeof value === 'object' ? render(value, ...tables) : String(value);
-    text += one !== undefined ? shown === '1' ? one : other : comma === ',' ? shown.replace(THOUSANDS, ',') : shown;
+    text += one !== undefined ? shown === '1' ? one : other : comma === ',' ? shown.replace(/^-?\d+/, (whole) => whole.replace(THOUSANDS, ',')) : shown;
     if (particle !== undefined) text += particleFor(text, particle);
   }
   return text + template.slice(from);

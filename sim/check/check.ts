@@ -79,10 +79,13 @@ export interface Doubt {
 export const resultOf = (verdict: Verdict, detail: Wording, comparisons?: number): CheckResult =>
   ({ verdict, detail: inWords(detail), ...phraseOf(detail), ...(comparisons === undefined ? {} : { comparisons }) });
 
+/** The things that were compared take their grammatical number from `count`. */
+const counting = (what: Wording, count: number): Wording => (typeof what === 'string' ? what : { ...what, values: { ...what.values, count } });
+
 /** The result of a check that found no violation: `holds`, or `not exercised` if nothing was compared. */
 export const comparedAll = (comparisons: number, what: Wording): CheckResult =>
   (comparisons === 0 ? resultOf('not exercised', phrase('found.none', { what }), 0)
-    : resultOf('holds', phrase('found', { count: comparisons, what }), comparisons));
+    : resultOf('holds', phrase('found', { count: comparisons, what: counting(what, comparisons) }), comparisons));
 
 /** The first of several violations, and how many there are. */
 export const violated = (first: Wording, count: number, comparisons: number): CheckResult =>

@@ -201,7 +201,7 @@ export class SimProcess {
     let isOutOfTime = false;
     const killing = new Later(KIND.plan, this.node, starts, 0, () => {
       isOutOfTime = true;
-      const ms = Math.round(graceMs);
+      const ms = Math.ceil(graceMs);
       this.killWithChildren(why === undefined ? phrase('end.grace', { ms }) : phrase('end.graceAfter', { why, ms }));
     });
     if (isRunning) this.terminatedFor ??= why;

@@ -1,8 +1,8 @@
 /** Marks on the lanes of the page, in English. */
 export const MOMENTS = {
   'moment.vote': 'vote in epoch {epoch} for {candidate}',
-  'moment.leader': 'leader of epoch {epoch}: {votes} of {known} votes',
-  'moment.odown': '+odown {name}: {agreeing} agree, quorum {quorum}',
+  'moment.leader': 'leader of epoch {epoch}: {votes} of {known} {known|vote|votes}',
+  'moment.odown': '+odown {name}: {agreeing} {agreeing|agrees|agree}, quorum {quorum}',
   'moment.epoch': 'epoch {current}, configuration of epoch {config}',
   'moment.promoted': 'became a primary',
   'moment.demoted': 'became a replica of {primary}',

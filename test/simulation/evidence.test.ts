@@ -76,7 +76,7 @@ describe('clients that nobody served', () => {
       },
     })] };
     const report = runScenario({ ...replicated, workload }, 1, own);
-    expect(report.failures[0]).toContain('clients-served: violated (none of 1 requests was served');
+    expect(report.failures[0]).toContain('clients-served: violated (none of 1 request was served');
     expect(report.verdicts.find(({ name }) => name === 'service-restored')).toMatchObject({ verdict: 'holds' });
   });
 });

@@ -1,4 +1,5 @@
 /** One setting that may have helped, from what went wrong and how the deployment is set. Only running it tells whether it does. */
+import { lossClass } from '../../sim/check/ledger/lossExplanation.ts';
 import type { BoardSource } from './boardState.ts';
 import { partitionSides } from './sides.ts';
 import type { Preset } from './settings.ts';
@@ -24,7 +25,7 @@ export const remedyFor = ({ report, ...source }: Pick<RunView, 'report'> & Board
   const preset = (label: string): Preset | undefined => presets.find((one) => one.label === label || one.label.startsWith(`${label} (`));
   const set = (code: Remedy['code'], found: Preset | undefined, value: string): Remedy | null => (found === undefined || found.value === value ? null : {
     code, directive: found.label, value, change: { kind: 'setting', process: found.process, directive: found.directive, value: `${found.lead}${value}` } });
-  const isAbout = (codes: (code: string) => boolean): boolean => lostWrites.filter(({ phrase }) => codes(phrase?.code ?? '')).length * 2 > lostWrites.length;
+  const isAbout = (codes: (code: string) => boolean): boolean => lostWrites.filter(({ phrase }) => phrase !== undefined && codes(lossClass(phrase).code)).length * 2 > lostWrites.length;
   if (isAbout((code) => ALONE.has(code))) {
     const beside = Math.max(0, partitionSides(source).find((side) => side.hadPrimary)?.replicas ?? 0);
     return set('minReplicas', preset('min-replicas-to-write'), String(beside + 1));

@@ -6,14 +6,14 @@
 import { type Phrase, prefixed } from '../../../engine/core/message.ts';
 
 export const CAUSE_WORDS = {
-  odown: '{node} found {name} to be objectively down: {agreeing} agree, the quorum is {quorum}',
+  odown: '{node} found {name} to be objectively down: {agreeing} {agreeing|agrees|agree}, the quorum is {quorum}',
   vote: '{node} voted for {candidate} in epoch {epoch} of {name}',
   forced: '{node} was told to fail {name} over',
-  elected: '{node} was elected in epoch {epoch} of {name} with {votes} of {known} votes',
+  elected: '{node} was elected in epoch {epoch} of {name} with {votes} of {known} {known|vote|votes}',
   selected: '{node} chose {replica} to be the primary of {name}',
   gaveUp: "{node} gave its primary's connection up: {detail}",
   lostReplica: '{node} lost its replica {replica}',
-  serves: '{node} serves {count} slots from now on, with epoch {epoch}',
+  serves: '{node} serves {count,} {count|slot|slots} from now on, with epoch {epoch}',
   pfail: '{node} had heard nothing of {other} for the node timeout',
   fail: '{node} found {other} to have failed: {detail} primaries say so',
   told: '{node} was told by {reporters} that {other} has failed',

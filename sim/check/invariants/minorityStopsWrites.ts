@@ -82,7 +82,7 @@ export class MinorityStopsWrites implements Check {
     this.look();
     const { afterMs, limitMs } = this.worst;
     return this.violations.result(this.judged, this.judged === 0 ? phrase('compared.minority')
-      : phrase('compared.minorityUntil', { afterMs: Math.floor(afterMs), limitMs }));
+      : phrase('compared.minorityUntil', { count: this.judged, afterMs: Math.floor(afterMs), limitMs }));
   }
 
   /** Reachability changes only with faults and when processes end or start. */

@@ -60,7 +60,7 @@ test('what the end must be', () => {
     verdicts: { 'service-restored': 'any', convergence: 'any', 'stall-is-excusable': 'any' }, primary: 'n2', follows: { n1: 'n2' }, logs: [{ text: 'Ready to accept', node: 'n1', times: { max: 0 } }, { text: 'no such line' }],
     clients: { C1: { outageMs: { max: 1000 }, errors: { NOREPLICAS: { max: 3 }, READONLY: { max: 0 } } } },
   } });
-  expect(report.failures.map((line) => line.replace(/\d{2,}/g, '*'))).toEqual([
+  expect(report.failures.map((line) => line.replace(/\d[\d,]*\d/g, '*'))).toEqual([
     'the primary at the end: n1, expected n2', 'n1 follows nobody at the end, expected n2', 'C1 had no answer for * ms, expected 0 to *', 'C1 got NOREPLICAS * times, expected 0 to 3',
     "lines with 'Ready to accept' in the logs: 1, expected 0 to 0", "lines with 'no such line' in the logs: 0, expected 1 to any",
   ]);

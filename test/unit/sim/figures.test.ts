@@ -21,7 +21,7 @@ test('a scenario may bound each figure, and hears of those that are beyond', () 
     { name: 'unknown', what: 'writes of unknown fate', value: 1, min: 1, max: 1 },
     { name: 'unavailableMs', what: 'unavailable ms', value: 1200, min: 2000, max: null },
   ]);
-  expect(boundFailures(bounds).map((failure) => inWords(failure))).toEqual(['lost writes: 3, expected 0 to 2', 'unavailable ms: 1200, expected 2000 to any']);
+  expect(boundFailures(bounds).map((failure) => inWords(failure))).toEqual(['lost writes: 3, expected 0 to 2', 'unavailable ms: 1,200, expected 2,000 to any']);
 });
 
 test('what there was nothing of is none of it', () => {

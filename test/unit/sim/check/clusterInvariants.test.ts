@@ -207,7 +207,7 @@ describe('minority-stops-writes', () => {
     at(10_000, false);
     write();
     at(11_801, false);
-    expect(write()).toMatchObject({ verdict: 'violated', detail: 'a took a write 1801 ms after it had lost the majority' });
+    expect(write()).toMatchObject({ verdict: 'violated', detail: 'a took a write 1,801 ms after it had lost the majority' });
   });
 
   test('one that belongs to no slot is', () => {
@@ -228,7 +228,7 @@ describe('minority-stops-writes', () => {
     all('dead');
     check.ended();
     at(10_500, true);
-    expect(write()).toMatchObject({ verdict: 'holds', detail: '1 writes of primaries without a majority, the last 500 ms after it was lost, 1800 at most' });
+    expect(write()).toMatchObject({ verdict: 'holds', detail: '1 write of a primary without a majority, the last 500 ms after it was lost, 1,800 at most' });
     all('running');
     at(90_000, true);
     expect(write().verdict).toBe('holds');

@@ -23,8 +23,8 @@ describe('a run', () => {
 
   test('says which came too early, which is missing, and since when it was waited for', () => {
     expect(failures([ODOWN, FOLLOWS])[0]).toMatch(
-      /^expected in order: note\.role of n2 \(role replica\) came too early, at \d+ ms; note\.odown came at 1[2-4]\d{3} ms$/);
-    expect(failures([PROMOTED, { kind: 'note.slots' }])[0]).toMatch(/^expected in order: note\.slots did not come after note\.role of n2 \(role primary\), which came at 1\d{4} ms$/);
+      /^expected in order: note\.role of n2 \(role replica\) came too early, at [\d,]+ ms; note\.odown came at 1[2-4],\d{3} ms$/);
+    expect(failures([PROMOTED, { kind: 'note.slots' }])[0]).toMatch(/^expected in order: note\.slots did not come after note\.role of n2 \(role primary\), which came at 1\d,\d{3} ms$/);
     expect(failures([{ kind: 'note.slots' }, ODOWN])).toEqual(['expected in order: note.slots never came']);
   });
 });

@@ -162,7 +162,7 @@ describe('failover-needs-quorum-and-majority', () => {
     verdictOf(new FailoverNeedsQuorum(), notes);
 
   test('enough agreed, enough voted', () => {
-    expect(verdict(...begun, ['s2', say.vote(1, A)], ['s1', say.leader(1, A, 2)])).toEqual(['holds', '1 elections counted']);
+    expect(verdict(...begun, ['s2', say.vote(1, A)], ['s1', say.leader(1, A, 2)])).toEqual(['holds', '1 election counted']);
   });
 
   test('the primary came back after the start: the election goes on', () => {
@@ -179,7 +179,7 @@ describe('failover-needs-quorum-and-majority', () => {
       ['s1', say.odown(3, 3)], ['s1', say.event(SENTINEL_EVENT.tryFailover)], ['s1', say.vote(1, A)], ['s2', say.vote(1, A)],
       ['s1', say.leader(1, A, 2, 3, 3)]], 's1 leads a failover of mymain in epoch 1 with 2 of the 3 votes that it needs'],
     ['votes that nobody gave', [...begun, ['s2', say.vote(1, B)], ['s1', say.leader(1, A, 2)]],
-      's1 leads a failover of mymain in epoch 1, but 1 sentinels voted for it and it needs 2'],
+      's1 leads a failover of mymain in epoch 1, but 1 sentinel voted for it and it needs 2'],
     ['a primary that nobody held to be down', [...begun.slice(1), ['s2', say.vote(1, A)], ['s1', say.leader(1, A, 2)]],
       's1 leads a failover of mymain in epoch 1 of a primary that was not objectively down'],
     ['a primary that was back before the start', [
@@ -194,7 +194,7 @@ describe('failover-needs-quorum-and-majority', () => {
 
 describe('priority-zero-never-promoted', () => {
   test('any other priority', () => {
-    expect(verdictOf(new PriorityZero(), [['s1', say.selected('10.0.0.2:6379', 1)]])).toEqual(['holds', '1 replicas chosen for promotion']);
+    expect(verdictOf(new PriorityZero(), [['s1', say.selected('10.0.0.2:6379', 1)]])).toEqual(['holds', '1 replica chosen for promotion']);
   });
   test('zero', () => {
     expect(verdictOf(new PriorityZero(), [['s1', say.selected('10.0.0.2:6379', 0)]]))

@@ -67,7 +67,7 @@ test('a property states things of the report, and of its own what is wrong', () 
     return 'wrong as well';
   };
   const report = withProperty(property, runScenario(scenario, 1));
-  expect(report.failures).toEqual([expect.stringMatching(/^few writes: violated \(\d+ writes, at \d+ ms\)$/), 'property: wrong as well']);
+  expect(report.failures).toEqual([expect.stringMatching(/^few writes: violated \(\d+ writes, at [\d,]+ ms\)$/), 'property: wrong as well']);
   expect(report.verdicts.at(-1)).toMatchObject({ name: 'writes', verdict: 'holds', isSometimes: true });
 });
 

@@ -96,7 +96,7 @@ describe('reshard', () => {
       'b: CLUSTER SETSLOT 7 NODE b0', 'a: CLUSTER SETSLOT 7 NODE b0', 'c: CLUSTER SETSLOT 7 NODE b0',
     ]);
     expect(told).toEqual(['importing', 'migrating', 'keys', 'keys', 'empty', 'target', 'source', 'others'].map((step) => `${step} 7`));
-    expect(outcome).toBe('1 slots and 3 keys moved');
+    expect(outcome).toBe('1 slot and 3 keys moved');
   });
 
   test('a count takes the first slots of the source', () => {
@@ -113,7 +113,7 @@ describe('reshard', () => {
     ['a dead node is no target', { ...three(), b: { slots: '', isDead: true }, c: { slots: '100-16383' } }, 'failed: the target is no primary'],
     ['open slots must be fixed first', { ...three(), c: { slots: '200-16383 [7-<-a0]' } }, 'failed: there are open slots'],
     ['the source does not have the slot', { ...three(), a: { slots: '8-99' }, b: { slots: '0-7 100-199' } }, 'failed: 10.0.0.1:6379 has none of these slots'],
-    ['slots without an owner must be fixed first', { ...three(), c: { slots: '', isDead: true } }, 'failed: 16184 slots have no owner'],
+    ['slots without an owner must be fixed first', { ...three(), c: { slots: '', isDead: true } }, 'failed: 16,184 slots have no owner'],
   ])('refused: %s', (_, nodes, text) => {
     const { asked, outcome } = move(nodes);
     expect([asked, outcome.startsWith(text)]).toEqual([[], true]);
@@ -133,7 +133,7 @@ describe('reshard', () => {
   test('a source that gave its last slot away is a replica by then, which is fine', () => {
     const { outcome } = move(three(), (name, words) => (
       name === 'a' && words[3] === 'NODE' ? error(`ERR Please use SETSLOT only with ${PRIMARY}s.`) : 'as usual'));
-    expect(outcome).toBe('1 slots and 3 keys moved');
+    expect(outcome).toBe('1 slot and 3 keys moved');
   });
 
   describe('a target that has the keys already', () => {
@@ -149,7 +149,7 @@ describe('reshard', () => {
         'a: MIGRATE 10.0.0.2 6379  0 60000 KEYS x', 'a: DEBUG DIGEST-VALUE x', 'b: DEBUG DIGEST-VALUE x',
         'a: MIGRATE 10.0.0.2 6379  0 60000 REPLACE KEYS x',
       ]);
-      expect(outcome).toBe('1 slots and 1 keys moved');
+      expect(outcome).toBe('1 slot and 1 key moved');
     });
 
     test('other values stop it', () => {
@@ -161,7 +161,7 @@ describe('reshard', () => {
     });
 
     test('whoever asks for it has them overwritten', () => {
-      expect(move(three(), busy(() => error('ERR')), { replaces: true }).outcome).toBe('1 slots and 3 keys moved');
+      expect(move(three(), busy(() => error('ERR')), { replaces: true }).outcome).toBe('1 slot and 3 keys moved');
     });
   });
 });
@@ -189,7 +189,7 @@ describe('fix', () => {
       'a: MIGRATE 10.0.0.2 6379  0 60000 KEYS x', 'a: CLUSTER SETSLOT 7 STABLE',
       'c: CLUSTER SETSLOT 7 NODE b0', 'a: CLUSTER SETSLOT 7 NODE b0',
     ]);
-    expect(played.outcome).toBe('1 open slots fixed');
+    expect(played.outcome).toBe('1 open slot fixed');
   });
 
   test('one imports without keys, nobody migrates: closed', () => {
@@ -205,12 +205,12 @@ describe('fix', () => {
     const played = fix({
       ...three(), a: { slots: '0-99 [7->-b0]', keys: ['x'] }, b: { slots: '100-199 [7-<-a0]' }, d: { slots: '[7-<-a0]' } });
     expect(changes(played).slice(-2)).toEqual(['d: CLUSTER SETSLOT 7 NODE b0', 'd: CLUSTER SETSLOT 7 STABLE']);
-    expect(played.outcome).toBe('1 open slots fixed');
+    expect(played.outcome).toBe('1 open slot fixed');
   });
 
   test('not while a primary does not answer, unless told to', () => {
     const nodes = { ...three(), a: { slots: '0-99 [7->-b0]' }, b: { slots: '100-102', isDead: true }, c: { slots: '103-16383' } };
-    expect(fix(nodes)).toMatchObject({ asked: [], outcome: 'failed: 1 primaries do not answer: fixing slots would be dangerous' });
+    expect(fix(nodes)).toMatchObject({ asked: [], outcome: 'failed: 1 primary does not answer: fixing slots would be dangerous' });
     expect(fix(nodes, true).outcome).toBe('3 slots without an owner got one');
   });
 
@@ -220,7 +220,7 @@ describe('fix', () => {
       'c: CLUSTER SETSLOT 7 STABLE', 'c: MULTI', 'c: CLUSTER DELSLOTS 7', 'c: CLUSTER ADDSLOTS 7', 'c: CLUSTER BUMPEPOCH', 'c: EXEC',
       'a: CLUSTER SETSLOT 7 STABLE', 'a: CLUSTER SETSLOT 7 NODE c0', 'b: CLUSTER SETSLOT 7 NODE c0',
     ]);
-    expect(played.outcome).toBe('1 open slots fixed');
+    expect(played.outcome).toBe('1 open slot fixed');
   });
 
   test('slots without an owner: to anybody, to who has keys, to who has most and gets the others', () => {
@@ -271,7 +271,7 @@ describe('members', () => {
   });
 
   test('nobody is added to a cluster that is not in order', () => {
-    expect(joining([], '0-16382')).toMatchObject({ asked: [], outcome: 'failed: 1 slots have no owner, which must be fixed first' });
+    expect(joining([], '0-16382')).toMatchObject({ asked: [], outcome: 'failed: 1 slot has no owner, which must be fixed first' });
   });
 
   test('a node that has slots is not added', () => {

@@ -46,7 +46,7 @@ describe('terminate', () => {
   test('one that stands still does not hear it, is killed, and only then replaced', () => {
     const pause = { when: { atMs: STRIKE_MS - 1000 }, do: 'pause', target: 'redis-replica-1', forMs: 5000 };
     const run = runFault([{ when: { atMs: STRIKE_MS }, ...replica, with: { graceMs: 3000 } }, pause]);
-    expect(run.strike.outcome).toBe('still there 3000 ms after SIGTERM, and killed');
+    expect(run.strike.outcome).toBe('still there 3,000 ms after SIGTERM, and killed');
     expect(run.between(STRIKE_MS, END_MS, 'start').map(({ at, node }) => `${at / 1000} ${node}`)).toEqual([`${STRIKE_MS + 3000} redis-replica-1`]);
   });
 

@@ -73,14 +73,14 @@ test('bandwidth: an answer waits for the line', () => {
 describe('reset', () => {
   test('the connections of the target end at both sides, and are made anew', () => {
     const run = runFault({ do: 'reset', target: 'C1' });
-    expect(run.strike.outcome).toBe('1 connections reset');
+    expect(run.strike.outcome).toBe('1 connection reset');
     expect(run.between(STRIKE_MS, STRIKE_MS + 2000, 'syn').filter(({ detail }) => String(detail?.['from']).startsWith('C1'))).toHaveLength(1);
     expect(completed(run, 'C1', STRIKE_MS + 2000, END_MS)).toBeGreaterThan(40);
   });
 
   test('from one side to another: only those', () => {
     const run = runFault({ do: 'reset', with: { from: 'the primary', to: 'redis-replica-1' } });
-    expect(run.strike.outcome).toBe('1 connections reset');
+    expect(run.strike.outcome).toBe('1 connection reset');
     expect(run.report.syncs.partialOk).toBe(1);
   });
 });

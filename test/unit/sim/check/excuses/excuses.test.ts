@@ -39,7 +39,7 @@ describe('without sentinels', () => {
     const away = ['redis-replica-1', 'redis-replica-2'].map((target): PlanEntry => ({ when: { atMs: 8000 }, do: 'command', target, with: { argv: ['REPLICAOF', 'NO', 'ONE'] } }));
     const careful = (topology: Topology): Topology => ({ ...topology, processes: topology.processes.map((process) => (
       { ...process, directives: [...process.directives, ['min-replicas-to-write', '1']] })) });
-    expect(stall(run(replicationChaos, away, [], careful))?.detail).toContain('redis-main takes no writes with fewer than 1 replicas: redis-replica-1 is a primary, as a human left it');
+    expect(stall(run(replicationChaos, away, [], careful))?.detail).toContain('redis-main takes no writes with fewer than 1 replica: redis-replica-1 is a primary, as a human left it');
   });
 
   test('where no scenario asks for the excuse, a stall stays a violation', () => {
@@ -53,7 +53,7 @@ describe('with sentinels', () => {
   test('too few of them are left', () => {
     const report = run(sentinelChaos, [stop('s1'), stop('s2'), stop('n1', 9000)]);
     expect(stall(report)).toMatchObject({ verdict: 'holds' });
-    expect(stall(report)?.detail).toContain('1 of 3 sentinels are left, and 2 are needed: s1 was stopped by hand');
+    expect(stall(report)?.detail).toContain('1 of 3 sentinels is left, and 2 are needed: s1 was stopped by hand');
   });
 
   test('nobody can be promoted', () => {
@@ -77,7 +77,7 @@ describe('with sentinels', () => {
   test('the primary misses its replicas, and takes no writes without them', () => {
     const report = run(sentinelChaos, [stop('n3'), stop('n2', 9000)], [], adding('redis', ['min-replicas-to-write', '1'], ['min-replicas-max-lag', '5']));
     expect(stall(report)).toMatchObject({ verdict: 'holds' });
-    expect(stall(report)?.detail).toContain('n1 takes no writes with fewer than 1 replicas: n2 was stopped by hand, and nobody started it again, n3 was');
+    expect(stall(report)?.detail).toContain('n1 takes no writes with fewer than 1 replica: n2 was stopped by hand, and nobody started it again, n3 was');
   });
 
   test('the data of the only replica are too old', () => {
@@ -145,7 +145,7 @@ describe('in a cluster', () => {
 
   test('no majority of the primaries is left', () => {
     const report = run(clusterChaos, [stop('n1'), stop('n2')]);
-    expect(stall(report)?.detail).toContain('1 of 3 primaries with slots are left, and 2 must agree: n1 was stopped by hand');
+    expect(stall(report)?.detail).toContain('1 of 3 primaries with slots is left, and 2 must agree: n1 was stopped by hand');
   });
 
   const withLine = (...line: readonly string[]) => (topology: Topology): Topology => (
@@ -153,7 +153,7 @@ describe('in a cluster', () => {
 
   test('a primary takes no writes without its replica, and that is dead', () => {
     const report = run(clusterChaos, [stop('n5')], [], withLine('min-replicas-to-write', '1'));
-    expect(stall(report)?.detail).toContain('n1 takes no writes with fewer than 1 replicas: n5 was stopped by hand');
+    expect(stall(report)?.detail).toContain('n1 takes no writes with fewer than 1 replica: n5 was stopped by hand');
   });
 
   test('a replica may not be elected', () => {
