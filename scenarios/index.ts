@@ -67,6 +67,12 @@ import { replicaPriorities, staleReplicaRefused } from './sentinel/whoIsPromoted
 import { mixedSentinels, slotsToOlderNode } from './upgrade/mixed.ts';
 import { backAgain, failoverTooEarly, replicasFirst } from './upgrade/rolling.ts';
 
+export { checkDeployment } from './check/checkDeployment.ts';
+export type { CheckDeploymentOptions, CheckJob, CheckPhase, CheckProgress, CheckRunner, DeploymentCheck } from './check/checkDeployment.ts';
+export type { CheckOutcome } from './check/checkOutcome.ts';
+export type { Finding } from './check/findings/finding.ts';
+export type { Judgement } from './check/requirements.ts';
+export type { CheckReport, CheckRow } from './check/table.ts';
 export { findLesson, lessons } from './lessons/index.ts';
 export type { Lesson, LessonAnchor, LessonClaim, LessonFigure, LessonStep } from './lessons/lesson.ts';
 export { incidents } from './incidents/index.ts';

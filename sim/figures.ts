@@ -2,14 +2,16 @@
  * The figures of a run, one row each. Reports, bounds and comparisons of worlds all use this table. A scenario's `expects` can set bounds
  * for each figure by its name.
  */
+import { worstGroup } from './outcome/availability.ts';
+import { lengthWithin } from './outcome/spans.ts';
 import { type RunReport, clusterFailovers, sentinelFailovers } from './report.ts';
 
 /** What figures are computed from: everything in a report that does not depend on expectations. */
-export type Measured = Pick<RunReport, 'ledger' | 'unavailableMs' | 'syncs' | 'staleness' | 'strikes' | 'verdicts' | 'failovers'>;
+export type Measured = Pick<RunReport, 'ledger' | 'unavailableMs' | 'syncs' | 'staleness' | 'strikes' | 'verdicts' | 'failovers' | 'outcome'>;
 
 export type FigureName =
   | 'acknowledged' | 'lost' | 'bugs' | 'unknown' | 'unavailableMs' | 'waitedLost' | 'fullSyncs'
-  | 'staleMs' | 'failovers' | 'failoverMs' | 'refused' | 'violated';
+  | 'staleMs' | 'failovers' | 'failoverMs' | 'refused' | 'violated' | 'downtimeMs';
 
 export interface Figure {
   readonly name: FigureName;
@@ -28,6 +30,12 @@ const switchTimes = (run: Measured): readonly number[] =>
 
 const greatest = (values: readonly number[]): number | null => (values.length === 0 ? null : Math.max(...values));
 
+/** The deployment's downtime as a length, for distributions and drawings. One that never ended counts up to the end of the run. */
+export const downtimeMsOf = ({ outcome }: Pick<RunReport, 'outcome'>): number | null => {
+  const worst = worstGroup(outcome?.availability.groups.filter(({ downtime }) => downtime.measured) ?? []);
+  return outcome === undefined || worst === undefined ? null : lengthWithin(worst.outages, 0, outcome.availability.endMs);
+};
+
 export const FIGURES: readonly Figure[] = [
   { name: 'acknowledged', what: 'writes acknowledged', isMs: false, isBad: false, of: ({ ledger }) => ledger.acknowledged },
   { name: 'lost', what: 'lost writes', isMs: false, isBad: true, of: ({ ledger }) => ledger.lost },
@@ -44,4 +52,5 @@ export const FIGURES: readonly Figure[] = [
     of: ({ strikes }) => strikes.filter(({ entry, refused }) => refused === true && entry.mayMiss !== true).length,
   },
   { name: 'violated', what: 'checks violated', isMs: false, isBad: true, of: ({ verdicts }) => verdicts.filter(({ verdict }) => verdict === 'violated').length },
+  { name: 'downtimeMs', what: 'downtime ms', isMs: true, isBad: true, of: downtimeMsOf },
 ];

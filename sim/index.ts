@@ -8,6 +8,9 @@
 import type { History as RunHistory } from './client/history.ts';
 
 export * from './own.ts';
+export type {
+  Availability, ClientGroup, DataLoss, Downtime, LossExtent, Measurement, NodeHistory, NodeState, Redundancy, RunOutcome, RunTopic, Scope, Span, Statement, SummaryLine,
+} from './outcome/outcome.ts';
 export * from './report.ts';
 export * from './scenario.ts';
 export type { ScenarioFile, Strike, Target } from './language/scenarioFile.ts';

@@ -30,9 +30,14 @@ export interface LastAnswers {
   readonly inventory: Inventory | null;
 }
 
-/** Runs the world while waiting for answers. */
-export const askLast = (world: World): LastAnswers => {
-  const read = readBack(world);
+/** Whether the final read found a primary for every key. */
+export const isAllServed = (world: World, read: FinalReadResult): boolean => {
+  const serving = servingAfter(world, read);
+  return serving.primaries.length > 0 && world.history.operations.every(({ key }) => serving.of(key) !== null);
+};
+
+/** The requests that follow the final read. Runs the world while waiting for replies. */
+export const askLast = (world: World, read: FinalReadResult): LastAnswers => {
   if (read.isPrimary) recordFinalReads(world.history, world.scenario.workload.clients, read, world.kernel.now);
   const serving = servingAfter(world, read);
   if (serving.primaries.length > 0) awaitAgreement(world, serving);
@@ -43,7 +48,7 @@ export const askLast = (world: World): LastAnswers => {
  * One more client reads everything that was written: from the primary that the living sentinels name, or else from the server or cluster
  * that the workload uses.
  */
-const readBack = (world: World): FinalReadResult => {
+export const readBack = (world: World): FinalReadResult => {
   const result = newFinalRead();
   const clients = world.scenario.workload.clients.filter(isWriter);
   // A user's own workloads have no fixed way, so the one that fits the deployment is used.

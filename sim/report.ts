@@ -1,4 +1,5 @@
 /** What a run says at its end: the JSON document of `faultline run`, with the names that others build on. */
+import type { NodeHistory, RunOutcome } from './outcome/outcome.ts';
 import type { Phrase, Wording } from './phrases/phrase.ts';
 import type { PlanEntry, Verdict } from './scenario.ts';
 
@@ -199,8 +200,11 @@ export interface ClientReport {
 
 export interface ZoneOutage {
   readonly zone: string;
+  /** For how long writes, and reads, were refused or unanswered. */
   readonly writeMs: number;
   readonly readMs: number;
+  /** For how much longer writes were acknowledged and later discarded; missing if none were. */
+  readonly discardedMs?: number;
 }
 
 /**
@@ -289,7 +293,10 @@ export interface AppLine {
 export interface RunReport {
   readonly scenario: string;
   readonly seed: number;
+  /** The run matches the scenario's expectations. A scenario may expect data loss: `outcome` has what happened. */
   readonly ok: boolean;
+  /** Missing in reports of real processes and of earlier versions. */
+  readonly outcome?: RunOutcome;
   readonly traceHash: string;
   readonly virtualMs: number;
   readonly wallMs: number;
@@ -305,11 +312,16 @@ export interface RunReport {
   readonly ledger: LedgerReport;
   readonly staleness: StalenessReport;
   readonly syncs: SyncsReport;
+  /** For how long writes were refused or unanswered in the least affected zone. It is not the downtime: see `outcome`. */
   readonly unavailableMs: number;
   readonly zones: readonly ZoneOutage[];
   /** One for each client of the scenario. */
   readonly clients?: readonly ClientReport[];
   readonly nodes: readonly NodeReport[];
+  /** The states of the data nodes over time. */
+  readonly nodeHistories?: readonly NodeHistory[];
+  /** The names of servers by `address:port`. An address that several have used is left out. */
+  readonly addresses?: Readonly<Record<string, string>>;
   /** Only of worlds with sentinels or a cluster: every failover that was begun, in the order of their beginnings. */
   readonly failovers?: readonly (FailoverReport | ClusterFailoverReport)[];
   /** Only of worlds with sentinels. */

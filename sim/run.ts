@@ -11,9 +11,10 @@ import type { FinalReadResult } from './check/ledger/finalRead.ts';
 import type { History } from './client/history.ts';
 import type { ProbeRecord } from './client/probe.ts';
 import { expandScenario } from './fault/expandPlan.ts';
-import { askLast } from './lastQuestions.ts';
+import { askLast, isAllServed, readBack } from './lastQuestions.ts';
 import { unknownName } from './nearest.ts';
 import { type Bugs, NO_ENGINE_BUGS } from './node/serverProgram.ts';
+import { SAMPLE_MS } from './outcome/nodeLog.ts';
 import type { OwnParts } from './own.ts';
 import type { RunReport } from './report.ts';
 import { reportOf } from './runReport.ts';
@@ -62,11 +63,17 @@ export function* runInSteps(resolved: ResolvedScenario, seed: number, options: R
   world.plan.settle();
   yield* advance(world, scenario.durationMs + scenario.settlingMs);
   const outageEnd = kernel.now;
-  const answers = askLast(world);
+  let read = readBack(world);
+  const restarted = scenario.restartsIfDown === true && !isAllServed(world, read) ? world.restartServers() : [];
+  if (restarted.length > 0) {
+    kernel.runUntil(micros(kernel.now + scenario.settlingMs * MICROS_PER_MS));
+    read = readBack(world);
+  }
+  const answers = askLast(world, read);
   const { views, sentinels, observers: { tree, clusterWatch } } = world;
   const state: FinalState = { tree, views, sentinels, clusterNodes: clusterWatch.views, serving: answers.serving, settledFrom, now: kernel.now };
   options.onEnd?.({ history: world.history, read: answers.read, probes: world.probes });
-  return reportOf(world, state, answers, { seed, outageEnd, replay: options.replay ?? `npx faultline run ${scenario.name} --seed ${seed}` });
+  return reportOf(world, state, answers, { seed, outageEnd, restarted, replay: options.replay ?? `npx faultline run ${scenario.name} --seed ${seed}` });
 }
 
 export type Verification =
@@ -122,10 +129,14 @@ const plantedBugs = (names: readonly string[]): Bugs => {
   return bugs;
 };
 
-function* advance({ kernel }: World, untilMs: number): Generator<number, void> {
+function* advance({ kernel, nodeLog }: World, untilMs: number): Generator<number, void> {
   const until = untilMs * MICROS_PER_MS;
   while (kernel.now < until) {
-    kernel.runUntil(micros(Math.min(until, kernel.now + PROGRESS_STEP_MS * MICROS_PER_MS)));
+    const stepEnd = Math.min(until, kernel.now + PROGRESS_STEP_MS * MICROS_PER_MS);
+    while (kernel.now < stepEnd) {
+      kernel.runUntil(micros(Math.min(stepEnd, kernel.now + SAMPLE_MS * MICROS_PER_MS)));
+      nodeLog.sample(kernel.now / MICROS_PER_MS);
+    }
     yield Math.floor(kernel.now / MICROS_PER_MS);
   }
 }

@@ -17,6 +17,9 @@ import type { Measured } from './figures.ts';
 import { boundFailures, boundsOf, endingFailures, expectedOf, firedKinds, judge, planFailures } from './judge.ts';
 import type { LastAnswers } from './lastQuestions.ts';
 import { unknownName } from './nearest.ts';
+import type { ClientGroup } from './outcome/outcome.ts';
+import { outcomeOf } from './outcome/runOutcome.ts';
+import { lengthWithin } from './outcome/spans.ts';
 import { type Wording, inWords } from './phrases/phrase.ts';
 import type { AppReport, ClientReport, EvidenceCall, LedgerReport, NodeReport, RunReport, SentinelReport, VerdictReport, ZoneOutage } from './report.ts';
 import type { Expectations, ExpandedScenario, LogExpectation } from './scenario.ts';
@@ -26,23 +29,34 @@ import type { World } from './world.ts';
 
 const MICROS_PER_MS = 1000;
 
-/** `outageEnd`: until when outages count, in virtual microseconds. `replay`: the command that repeats this run. */
-export const reportOf = (
-  world: World, state: FinalState, answers: LastAnswers, { seed, outageEnd, replay }: { readonly seed: number; readonly outageEnd: number; readonly replay: string },
-): RunReport => {
+interface RunFacts {
+  readonly seed: number;
+  /** Until when outages count, in virtual microseconds. */
+  readonly outageEnd: number;
+  /** Servers that were started for the final read. */
+  readonly restarted: readonly string[];
+  /** The command that repeats this run. */
+  readonly replay: string;
+}
+
+export const reportOf = (world: World, state: FinalState, answers: LastAnswers, { seed, outageEnd, restarted, replay }: RunFacts): RunReport => {
   const { scenario, kernel, sentinels, observers } = world;
   const strikes = world.plan.reports();
   const { results, ledger } = verdictsOf(world, state, answers, strikes);
-  const zones = zoneOutages(world.probes, outageEnd);
   const failovers = failoversOf(world);
+  const verdicts = results.map((result) => verdictReport(result, scenario.expects.verdicts));
+  const addresses = Object.fromEntries([...world.places].flatMap(([place, name]) => (name === null ? [] : [[place, name]])));
+  const clients = clientReports(world.history, scenario);
+  const endMs = outageEnd / MICROS_PER_MS;
+  const outcome = outcomeOf(world, { serving: state.serving, endMs, restarted }, { strikes, ledger, failovers, verdicts, addresses, clients });
+  const { groups } = outcome.availability;
+  const zones = zoneOutages(world.probes, outageEnd).map((zone) => withDiscarded(zone, groups, endMs));
   const measured: Measured = {
     ledger, strikes, failovers, staleness: staleness(judgeReads(world.history, observers.ledger.evictions)), syncs: observers.syncs.report(),
-    unavailableMs: zones.length === 0 ? 0 : Math.min(...zones.map((zone) => zone.writeMs)),
-    verdicts: results.map((result) => verdictReport(result, scenario.expects.verdicts)),
+    unavailableMs: zones.length === 0 ? 0 : Math.min(...zones.map((zone) => zone.writeMs)), verdicts, outcome,
   };
   const apps = appReports(world, state, ledger);
   const bounds = boundsOf({ ...measured, ledger: withoutApps(ledger, apps) }, scenario.expects);
-  const clients = clientReports(world.history, scenario);
   const ending = {
     primaries: state.serving.primaries.map(({ name }) => name), clients, order: world.order?.failure() ?? null, logged: (expected: LogExpectation) => world.logged.get(expected) ?? 0,
     follows: new Map(world.views.map(({ name, primary }) => [name, primary === null ? null : observers.places.node(primary)?.name ?? primary])),
@@ -50,10 +64,11 @@ export const reportOf = (
   const failures = [...failuresOf(world, measured, results), ...boundFailures(bounds), ...endingFailures(ending, scenario.expects)];
   kernel.observe(KIND.verdict, 0, ledger.acknowledged, ledger.lost, null);
   return {
-    scenario: scenario.name, seed, ok: failures.length === 0, traceHash: kernel.hash,
+    scenario: scenario.name, seed, ok: failures.length === 0, traceHash: kernel.hash, outcome,
     virtualMs: Math.floor(kernel.now / MICROS_PER_MS), wallMs: 0, events: kernel.events,
     eventsByKind: kernel.eventCounts(), plan: scenario.plan, strikes, fired: firedKinds(strikes), marks: observers.marks(), replay, ledger,
     staleness: measured.staleness, syncs: measured.syncs, unavailableMs: measured.unavailableMs, zones, clients, nodes: world.views.map(nodeReport),
+    nodeHistories: world.nodeLog.histories(), addresses,
     verdicts: measured.verdicts, ...(bounds.length === 0 ? {} : { bounds }),
     failures: failures.map((failure) => inWords(failure)), failurePhrases: failures,
     warnings: [...scenario.topology.warnings, ...neverServed(world.history)],
@@ -61,6 +76,11 @@ export const reportOf = (
     ...(sentinels.length === 0 && observers.clusterWatch.views.length === 0 ? {} : { failovers }),
     ...(sentinels.length === 0 ? {} : { sentinels: sentinels.map(sentinelReport) }),
   };
+};
+
+const withDiscarded = (zone: ZoneOutage, groups: readonly ClientGroup[], endMs: number): ZoneOutage => {
+  const group = groups.find(({ kind, name }) => kind === 'zone' && name === zone.zone);
+  return group === undefined || group.discarded.length === 0 ? zone : { ...zone, discardedMs: Math.max(0, lengthWithin(group.outages, 0, endMs) - zone.writeMs) };
 };
 
 /** One that never began had no answer in all its time. */

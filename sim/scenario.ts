@@ -276,6 +276,8 @@ export interface Scenario {
   readonly plan: Plan;
   readonly durationMs: number;
   readonly settlingMs: number;
+  /** If some data cannot be read back at the end, the servers that are down are started, and get `settlingMs` again. */
+  readonly restartsIfDown?: boolean;
   readonly expects: Expectations;
 }
 

@@ -1,6 +1,7 @@
 /** The verdicts of all checks at the end of a run, with the ledger and the excuses for stalls. */
 import { type Bytes, bytes } from '../engine/index.ts';
 import { type CheckResult, type FinalState, resultOf } from './check/check.ts';
+import { APPS_CHECK, appsServed } from './check/evidence/appsServed.ts';
 import { clientsServed } from './check/evidence/clientsServed.ts';
 import { deadForGood } from './check/excuses/deadForGood.ts';
 import { type NamedResult, withExcuses } from './check/excuses/excuses.ts';
@@ -43,6 +44,7 @@ export const verdictsOf = (
   const isProbed = probes.some(({ write }) => write.successes > 0);
   const judged: NamedResult[] = [
     { name: SERVED_CHECK, isSafety: true, ...clientsServed(history, firstFaultMs(strikes), isProbed, () => whyUnserved(world, read)) },
+    ...(world.apps.length === 0 ? [] : [{ name: APPS_CHECK, isSafety: true, ...appsServed(world.apps, state.now / MICROS_PER_MS) }]),
     ...checked, { name: 'ledger-no-bugs', isSafety: true, ...noBugs(account) }, agreement,
     ...(clusterWatch.views.length === 0 ? [] : [{ name: 'no-key-lost-or-doubled', isSafety: false, ...inPlace }]),
     { name: SERVICE_CHECK, isSafety: false, ...serviceRestored(world, state) },

@@ -32,6 +32,8 @@ import { RestartPolicies } from './node/restartPolicy.ts';
 import { type Bugs, serverProgram } from './node/serverProgram.ts';
 import { type NoteSink, type ProcessEnd, SimProcess } from './node/simProcess.ts';
 import { Observers } from './observers.ts';
+import { NodeLog } from './outcome/nodeLog.ts';
+import { ProbeWrites } from './outcome/probeWrites.ts';
 import type { AppWorkload, OwnKey, OwnParts, OwnWorkload, WorkloadFactory } from './own.ts';
 import type { Phrase } from './phrases/phrase.ts';
 import type { AppReport } from './report.ts';
@@ -64,6 +66,10 @@ export class World {
   readonly sentinels: readonly SentinelView[];
   readonly observers: Observers;
   readonly probes: readonly ProbeRecord[];
+  readonly probeWrites: ProbeWrites = new ProbeWrites();
+  readonly nodeLog: NodeLog;
+  /** The server at each `address:port` at which one has started; null if several have. */
+  readonly places: Map<string, string | null> = new Map();
   /** Of the user's own checks and workloads. */
   readonly statements: StatementBook;
   readonly plan: PlanRunner;
@@ -115,6 +121,7 @@ export class World {
     this.sentinels = views.filter((view) => view instanceof SentinelView);
     this.observers = new Observers(
       { scenario, kernel, history: this.history, views: this.views, sentinels: this.sentinels, names: this.network.names, hindrances, statements: this.statements }, own);
+    this.nodeLog = new NodeLog(scenario.topology, this.views, ({ process: one }, { process: other }) => one.machine.stack.isCutFrom(other.machine.stack));
     traceAnswers({
       kernel, history: this.history, processes: this.processes, silenced: (client, invokedAt) => this.observers.silenced(client, invokedAt),
     });
@@ -154,6 +161,17 @@ export class World {
     this.pods.begin();
     for (const { agent, isUp } of this.machines.values()) if (isUp) agent?.start();
     for (const process of this.processes.values()) if (!this.waiting.includes(process) && process.machine.isUp) process.start();
+  }
+
+  /** Starts the servers that are down, as an operator would, and returns their names. Pods that were scaled away stay away. */
+  restartServers(): readonly string[] {
+    const down = [...this.viewOf.keys()].filter((process) => process.state === 'dead' && (process.machine.isUp || !this.pods.isPod(process.machine)));
+    for (const process of down) {
+      if (!process.machine.isUp) process.machine.boot();
+      process.isStoppedByHand = false;
+      process.start();
+    }
+    return down.map(({ name }) => name);
   }
 
   /** For a client of the run's own: the scenario may call somebody so. */
@@ -244,6 +262,8 @@ export class World {
     const view = new NodeView(process, port);
     this.viewOf.set(process, view);
     return { note: (_, note, event) => {
+      if (note.kind === 'write') this.probeWrites.executed(view, note);
+      else if (note.kind === 'role') this.addPlace(view);
       this.observers.dataNote(view, note, event);
       this.happened(process, note);
     } };
@@ -253,9 +273,15 @@ export class World {
     const view = new SentinelView(process, port);
     this.viewOf.set(process, view);
     return { note: (_, note, event) => {
+      if (note.kind === 'belief') this.addPlace(view);
       this.observers.sentinelNote(view, note, event);
       this.happened(process, note);
     } };
+  }
+
+  private addPlace({ process: { name, machine }, port }: NodeView | SentinelView): void {
+    const place = `${machine.address}:${port}`;
+    this.places.set(place, this.places.has(place) && this.places.get(place) !== name ? null : name);
   }
 
   /** Causes are only in the trace, so they are computed only if there is one. */
@@ -270,7 +296,11 @@ export class World {
       history, probes, seed, now: () => kernel.now,
       phaseMs: ({ name, operationsPerSecond }) => kernel.streams.named(`phase/${name}`).below(Math.floor(1000 / operationsPerSecond) + 1),
     });
-    for (const user of users) this.addUser(user);
+    for (const user of users) {
+      const { machine } = this.addUser(user);
+      const probe = probes.find(({ spec }) => spec.name === user.name);
+      if (probe !== undefined) this.probeWrites.follow(probe, machine.address);
+    }
   }
 
   private get recorder(): Recorder {
@@ -340,7 +370,9 @@ export class World {
   }
 
   private ended(process: SimProcess, end: ProcessEnd): void {
-    this.observers.ended(process, end, this.viewOf.get(process));
+    const view = this.viewOf.get(process);
+    if (view instanceof NodeView) this.nodeLog.ended(view);
+    this.observers.ended(process, end, view);
     this.restarts.ended(process, end);
   }
 }

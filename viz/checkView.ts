@@ -7,34 +7,34 @@ import { cellScenario } from '../scenarios/check/cellScenario.ts';
 import type { CheckDocument } from '../scenarios/check/checkDocument.ts';
 import { type Cell, cellCalled } from '../scenarios/check/failures.ts';
 import type { Finding } from '../scenarios/check/findings/finding.ts';
-import { shareSaid } from '../scenarios/check/requirements.ts';
-import type { CheckReport, CheckRow, CheckVerdict } from '../scenarios/check/table.ts';
+import { NOTHING, SHOWN_VERDICTS, type ShownVerdict, downtimeLabel, lossLabel, redundancyLabel, shownVerdict, verdictLabel } from '../scenarios/check/rowLabels.ts';
+import type { CheckReport, CheckRow } from '../scenarios/check/table.ts';
+import { described, extentPhrase } from '../sim/outcome/wording.ts';
 import { type Child, element } from './dom.ts';
 import type { Speak } from './texts/spoken.ts';
-import { text } from './texts/text.ts';
+import { phrased, text } from './texts/text.ts';
+import { summaryView } from './view/summary.ts';
 
 /** Opens the run of a cell: its scenario as JSON. */
 export type OpenRun = (name: string, scenario: string, seed: number) => void;
 
 /** A sign for each verdict, beside its colour. */
-const SIGN: Readonly<Record<CheckVerdict, string>> = { 'serves on': '●', recovers: '◐', 'needs a hand': '▲', 'loses data': '✖' };
-const CLASS: Readonly<Record<CheckVerdict, string>> = {
-  'serves on': 'serves', recovers: 'recovers', 'needs a hand': 'hand', 'loses data': 'loses',
+const SIGN: Readonly<Record<ShownVerdict, string>> = { 'serves on': '●', recovers: '◐', 'not measured': '?', 'needs a hand': '▲', 'loses data': '✖' };
+const CLASS: Readonly<Record<ShownVerdict, string>> = {
+  'serves on': 'serves', recovers: 'recovers', 'not measured': 'hand', 'needs a hand': 'hand', 'loses data': 'loses',
 };
 
-const verdictText = (verdict: CheckVerdict): string => text(`check.${CLASS[verdict]}` as 'check.serves');
+const verdictText = (verdict: ShownVerdict): string => phrased(verdictLabel(verdict));
 
 const MS_PER_SECOND = 1000;
-const secondsOf = (ms: number): string => text('report.seconds', { seconds: (ms / MS_PER_SECOND).toFixed(1) });
 
-/** What stands in a cell, most important first. */
-const figures = (row: CheckRow, speak: Speak): string => [
-  ...(row.lostShare.max > 0 ? [speak(shareSaid(row.lostShare.max))] : []), ...(row.outageMs.max > 0 ? [secondsOf(row.outageMs.max)] : []),
-].join(' · ');
+/** What a cell shows, most important first. */
+const figures = ({ outcome: { data, downtime } }: CheckRow): string =>
+  [...new Set([lossLabel(data), downtimeLabel(downtime)].filter((label) => label !== NOTHING).map((label) => phrased(label)))].join(' · ');
 
-const describe = (row: CheckRow, speak: Speak): string => text('check.cell', {
-  failure: row.cell, verdict: verdictText(row.verdict), alive: row.recovered, runs: row.runs, lost: speak(shareSaid(row.lostShare.max)),
-  outage: secondsOf(row.outageMs.max), seed: row.seed,
+const describe = (row: CheckRow): string => text('check.cell', {
+  failure: row.cell, verdict: verdictLabel(shownVerdict(row)), recovered: row.recovered, runs: row.runs, loss: described(row.outcome.data, extentPhrase),
+  downtime: downtimeLabel(row.outcome.downtime), inSync: redundancyLabel(row.outcome.redundancy), seed: row.seed,
 });
 
 /** `speak`: for the sentences of importers and findings. `cells`: failures that are still to be run, beside those whose rows are there; none: the report is whole. */
@@ -43,9 +43,9 @@ export const checkView = (document: CheckDocument, open: OpenRun, speak: Speak, 
   const said = (english: string): string => speak((report.phrases?.[english] ?? english) as Sentence);
   const cell = (row: CheckRow, isShort = false): HTMLElement => {
     // The name begins with what is seen.
-    const made = element('button', { type: 'button', class: `cell ${CLASS[row.verdict]}`, title: describe(row, speak) },
-      element('span', { 'aria-hidden': 'true' }, SIGN[row.verdict]), ...(isShort || figures(row, speak) === '' ? [] : [` ${figures(row, speak)}`]),
-      element('span', { class: 'unseen' }, ` ${describe(row, speak)}`));
+    const made = element('button', { type: 'button', class: `cell ${CLASS[shownVerdict(row)]}`, title: describe(row) },
+      element('span', { 'aria-hidden': 'true' }, SIGN[shownVerdict(row)]), ...(isShort || figures(row) === '' ? [] : [` ${figures(row)}`]),
+      element('span', { class: 'unseen' }, ` ${describe(row)}`));
     made.addEventListener('click', () => open(
       `${row.cell}.json`, JSON.stringify(cellScenario(topology, cellCalled(topology, row.cell), report.withinMs)), row.seed));
     return made;
@@ -53,7 +53,7 @@ export const checkView = (document: CheckDocument, open: OpenRun, speak: Speak, 
   const pairs = report.faults.filter(({ kinds }) => kinds.length === 2);
   return [
     element('h2', {}, text('check.title', { topology: report.topology })),
-    ...(report.unserved === undefined ? [] : [element('p', { class: 'bad' }, text('check.unserved', { why: said(report.unserved) }))]),
+    summaryView(report.outcome.summary, speak),
     element('p', { class: 'quiet' }, text('check.explains', { seconds: report.withinMs / MS_PER_SECOND, runs: report.seeds.singles })),
     legend(),
     ...singlesMap(report, mended, cell, cells, speak),
@@ -64,7 +64,7 @@ export const checkView = (document: CheckDocument, open: OpenRun, speak: Speak, 
   ];
 };
 
-const legend = (): HTMLElement => element('ul', { class: 'check-legend' }, ...(Object.keys(SIGN) as CheckVerdict[]).map((verdict) =>
+const legend = (): HTMLElement => element('ul', { class: 'check-legend' }, ...SHOWN_VERDICTS.map((verdict) =>
   element('li', {}, element('span', { class: `cell ${CLASS[verdict]}`, 'aria-hidden': 'true' }, SIGN[verdict]), ` ${verdictText(verdict)}`)));
 
 /** Rows are components, columns what strikes them; mended tables have what became of the cell below it. */
@@ -77,9 +77,9 @@ const singlesMap = (report: CheckReport, mended: CheckReport | null, cell: (row:
   const after = (name: string): readonly Child[] => {
     const row = mended?.faults.find((one) => one.cell === name);
     const before = report.faults.find((one) => one.cell === name);
-    const isSame = row?.verdict === before?.verdict && (row === undefined || before === undefined || figures(row, speak) === figures(before, speak));
+    const isSame = row?.verdict === before?.verdict && (row === undefined || before === undefined || figures(row) === figures(before));
     return row === undefined || isSame ? [] : [element('div', { class: 'after' }, '→ ',
-      element('span', { class: `cell ${CLASS[row.verdict]}`, title: describe(row, speak) }, `${SIGN[row.verdict]} ${figures(row, speak)}`))];
+      element('span', { class: `cell ${CLASS[shownVerdict(row)]}`, title: describe(row) }, `${SIGN[shownVerdict(row)]} ${figures(row)}`))];
   };
   const map = (shown: readonly Place[]): HTMLElement => scrolled(element('table', { class: 'check-map' },
     element('thead', {}, element('tr', {}, element('th', { scope: 'col' }, text('check.component')),
@@ -94,7 +94,7 @@ const singlesMap = (report: CheckReport, mended: CheckReport | null, cell: (row:
       }))))), text('check.singles'));
   // Links that nobody misses are many.
   const idle = waiting.length > 0 ? [] : components.filter(({ component, kinds }) => kinds[0] === 'links'
-    && rows.every((row) => row.component !== component || row.kinds[0] !== 'links' || row.verdict === 'serves on'));
+    && rows.every((row) => row.component !== component || row.kinds[0] !== 'links' || shownVerdict(row) === 'serves on'));
   const folded = idle.length < FOLDED_MIN ? [] : idle;
   return [map(components.filter((row) => !folded.includes(row))), ...(folded.length === 0 ? [] : [
     element('details', {}, element('summary', {}, text('check.links', { count: folded.length })), map(folded))])];
@@ -103,7 +103,7 @@ const singlesMap = (report: CheckReport, mended: CheckReport | null, cell: (row:
 type Place = Pick<CheckRow, 'component' | 'kinds' | 'fault'>;
 
 /** In the order of the columns. */
-const FAULTS: readonly string[] = ['rolling update', 'drain', 'kill', 'pause', 'power', 'partition', 'partition with clients'];
+const FAULTS: readonly string[] = ['rolling update', 'drain', 'kill', 'pause', 'restart', 'replace', 'power', 'lag then crash', 'partition', 'partition with clients'];
 
 /** Fewer than this are shown as they are. */
 const FOLDED_MIN = 4;

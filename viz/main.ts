@@ -64,7 +64,7 @@ const greet = (recorded: Recorded): void => {
   dock.greet(welcome({
     lessons: () => openSheet('lessons'), explore: () => choice.open(), look: () => void look(), test: () => testing.ask(),
   }));
-  stage.top.show({ report: recorded.report, outageMs: recorded.board.outageMs, file: null, changes: '' });
+  stage.top.show({ report: recorded.report, file: null, changes: '' });
   stage.onRecordedAsked = () => void look();
   stage.play(recorded);
   player.isEndless = true;

@@ -3,6 +3,7 @@ import type { RunReport } from '../sim/report.ts';
 import { targetText } from './texts/actionTexts.ts';
 import { figureText } from './texts/figureTexts.ts';
 import { number, phrased, text } from './texts/text.ts';
+import { summaryView } from './view/summary.ts';
 
 type Cell = string | number;
 
@@ -10,8 +11,8 @@ type Cell = string | number;
 export const showReport = (section: HTMLElement, report: RunReport, isNamed: boolean): void => {
   section.replaceChildren();
   const outcome = element('p', report.ok ? text('report.ok') : text('report.notOk', { failures: report.failures.map((failure, index) => phrased(report.failurePhrases?.[index], failure)).join('; ') }));
-  outcome.className = report.ok ? 'good' : 'bad';
-  section.append(outcome);
+  outcome.className = report.ok ? '' : 'bad';
+  section.append(summaryView(report.outcome?.summary ?? []), outcome);
   section.append(
     heading(text('report.plan')),
     table([text('report.at'), text('report.do'), text('report.target'), text('report.was'), text('report.outcome')], report.strikes.map((strike) => [
@@ -20,8 +21,8 @@ export const showReport = (section: HTMLElement, report: RunReport, isNamed: boo
     ...ledger(report),
     ...readsAndSyncs(report),
     heading(text('report.notAvailable')),
-    table([text('report.zone'), text('report.noWrites'), text('report.noReads')], report.zones.map(
-      (zone) => [zone.zone, seconds(zone.writeMs), seconds(zone.readMs)])),
+    table([text('report.zone'), text('report.noWrites'), text('report.discarded'), text('report.noReads')], report.zones.map(
+      (zone) => [zone.zone, seconds(zone.writeMs), seconds(zone.discardedMs ?? 0), seconds(zone.readMs)])),
     heading(text('report.nodes')),
     table([text('report.node'), text('report.state'), text('report.role'), text('report.follows'), text('report.offset'), text('report.data')], report.nodes.map((node) => [
       node.name, text(`state.${node.state}`), node.role === null ? '' : text(`state.${node.role}`), node.primary ?? '', node.offset ?? '', node.digest ?? ''])),

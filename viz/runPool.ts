@@ -1,4 +1,4 @@
-/** Runs of a check on workers of the page: as many at once as the machine has cores to spare, whose results come back in their order. */
+/** Runs of a check on workers of the page: as many at once as the machine has cores to spare. */
 import type { CellOutcome } from '../scenarios/check/cellRun.ts';
 import type { ResolvedScenario } from '../sim/scenario.ts';
 import { TheatreClient } from './theatreClient.ts';
@@ -18,19 +18,15 @@ export class RunPool {
     this.clients = Array.from({ length: workers }, () => new TheatreClient());
   }
 
-  /** `done` hears of each outcome as it comes. Stops early, with what is known, when the pool is closed. Rejects with what a run failed of. */
-  async run(jobs: readonly PoolJob[], done: (index: number, outcome: CellOutcome) => void = () => undefined): Promise<readonly CellOutcome[]> {
-    const outcomes: CellOutcome[] = [];
+  /** `done` hears of each outcome as it comes. Stops early when the pool is closed. Rejects with what a run failed of. */
+  async run(jobs: readonly PoolJob[], done: (index: number, outcome: CellOutcome) => void): Promise<void> {
     let next = 0;
     await Promise.all(this.clients.map(async (client) => {
       while (next < jobs.length && !this.isClosed) {
         const index = next++;
-        const outcome = await client.ask('outcome', jobs[index] as PoolJob);
-        outcomes[index] = outcome;
-        done(index, outcome);
+        done(index, await client.ask('outcome', jobs[index] as PoolJob));
       }
     }));
-    return outcomes;
   }
 
   close(): void {

@@ -150,7 +150,7 @@ export class Stage {
     this.ledger.replaceChildren(...ledgerPanel(run, (row) => void this.explain(row)));
     this.listener.shown(run);
     const { current: branch, source } = this.session;
-    this.top.show({ report: run.report, outageMs: run.board.outageMs, file: source?.kind === 'text' ? source.name : null, changes: changesOf(branch) });
+    this.top.show({ report: run.report, file: source?.kind === 'text' ? source.name : null, changes: changesOf(branch) });
     showReport(this.report, run.report, branch?.parent === null && source?.kind === 'named');
     this.showViolation(run);
   }

@@ -10,8 +10,6 @@ const FOLDERS = /^\S*\/(?=[^/\s]*\.(?:ya?ml|conf|json)\b)/;
 
 export interface ShownRun {
   readonly report: RunReport;
-  /** See `model/outage.ts`. */
-  readonly outageMs: number;
   /** The file that was opened; null: one of our scenarios by its name. */
   readonly file: string | null;
   /** What a fork changed, in words; empty: nothing. */
@@ -25,12 +23,12 @@ export class TopBar {
   /** What a lesson is called stands in the place of what its run teaches: that would be the answer. */
   title: string | null = null;
 
-  show({ report, outageMs, file, changes }: ShownRun): void {
+  show({ report, file, changes }: ShownRun): void {
     this.say(this.title ?? sentenceOf(report, file));
     const run = text('top.source', { name: file ?? report.scenario, seed: report.seed });
     this.source.textContent = changes === '' ? run : text('top.changed', { run, changes });
     this.source.title = this.source.textContent;
-    this.verdict.replaceChildren(...verdictPills(report, outageMs, changes !== ''));
+    this.verdict.replaceChildren(...verdictPills(report, changes !== ''));
   }
 
   say(sentence: string): void {

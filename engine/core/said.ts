@@ -4,7 +4,7 @@
  */
 import { type Phrase, render } from './message.ts';
 
-export type SaidValue = string | number | Said;
+export type SaidValue = string | number | Phrase;
 
 export class Said implements Phrase {
   /** The English sentence, with the numbers of its values in their places. */

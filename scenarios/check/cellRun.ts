@@ -1,20 +1,32 @@
 /** One run of a cell, and what of it the table needs. */
+import { assert } from '../../engine/core/errors.ts';
 import { SERVED_CHECK, SERVICE_CHECK } from '../../sim/judge.ts';
 import { type RunReport, type WorkloadFactory, runScenario } from '../../sim/index.ts';
 import type { Operation } from '../../sim/client/history.ts';
 import type { ProbeRecord } from '../../sim/client/probe.ts';
+import { worstDowntime, worstGroup } from '../../sim/outcome/availability.ts';
+import type { ClientGroup, Downtime, Measurement, RunOutcome } from '../../sim/outcome/outcome.ts';
+import { LATE_MS, lengthWithin } from '../../sim/outcome/spans.ts';
 import type { Phrase, Wording } from '../../sim/phrases/phrase.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { STRIKE_MS } from './cellScenario.ts';
 
-/**
- * How writes fared in the best-placed zone: not a probe failed; back while the failure still stood; back when it was over; or not even
- * then.
- */
+/** The downtime as a value of JSON reports: none that an availability probe would notice; ended while the fault lasted; ended only after that; never ended. */
 export type Availability = 'serves on' | 'recovers' | 'when repaired' | 'not even repaired';
+
+/** The part of a run's outcome that rows show. */
+export interface RowOutcome extends Pick<RunOutcome, 'data' | 'redundancy' | 'restarted'> {
+  readonly downtime: Measurement<Downtime>;
+  /** The group of clients with that downtime, if it is an application. */
+  readonly application: string | null;
+  /** Clients that the fault cut off, and that did not recover while it lasted. */
+  readonly stranded: readonly string[];
+}
 
 export interface CellOutcome {
   readonly seed: number;
+  readonly outcome: RowOutcome;
+  /** Of the built-in clients, or of an application if its downtime is known to be worse. */
   readonly availability: Availability;
   readonly acknowledged: number;
   readonly lost: number;
@@ -22,7 +34,7 @@ export interface CellOutcome {
   readonly before: { readonly acknowledged: number; readonly lost: number };
   /** Acknowledged writes whose fate nobody knows, since nobody serves. */
   readonly unknown: number;
-  /** In the best-placed zone, from the strike to the end of the failure. Virtual ms. */
+  /** Of the built-in clients, from the injection to the end of the fault. Virtual ms. */
   readonly writeOutageMs: number;
   readonly readOutageMs: number;
   /** Failovers that came so far as to tell clients of another primary. */
@@ -51,7 +63,9 @@ export interface Unserved {
 export interface CellApp {
   readonly name: string;
   readonly outageMs: number;
-  readonly answered: number;
+  readonly downtime: Measurement<Downtime>;
+  /** At least one of its commands succeeded. */
+  readonly hasWorked: boolean;
   readonly writes: { readonly acknowledged: number; readonly lost: number };
   readonly executedTwice: number;
   /** The last line that it printed; '' without any. */
@@ -78,32 +92,39 @@ export const runCheckCell = (scenario: ResolvedScenario, seed: number, workloads
   const sum = (of: (writes: typeof NO_WRITES) => number): number => apps.reduce((total, { writes = NO_WRITES }) => total + of(writes), 0);
   return {
     ...outcome, acknowledged: ledger.acknowledged - sum(({ acknowledged }) => acknowledged), lost: ledger.lost - sum(({ lost }) => lost),
-    apps: apps.map(({ name, outageMs, answered, writes = NO_WRITES, executedTwice = 0, output }) => (
-      { name, outageMs, answered, writes, executedTwice, said: output.at(-1)?.text ?? '' })),
+    apps: apps.map(({ name, outageMs, answered, errors, writes = NO_WRITES, executedTwice = 0, output }) => ({
+      name, outageMs, downtime: worstDowntime(groupsOf(report).filter((group) => group.name === name).map((group) => ({ ...group, isCutOff: false }))),
+      hasWorked: answered > Object.values(errors).reduce((all, count) => all + count, 0), writes, executedTwice, said: output.at(-1)?.text ?? '',
+    })),
   };
 };
 
+const groupsOf = ({ outcome }: RunReport): readonly ClientGroup[] => outcome?.availability.groups ?? [];
+
+const AVAILABILITY: Readonly<Record<Downtime['recovery'], Availability>> = {
+  uninterrupted: 'serves on', recovered: 'recovers', afterRepair: 'when repaired', never: 'not even repaired',
+};
+
 const outcomeOf = ({ durationMs }: ResolvedScenario, report: RunReport, probes: readonly ProbeRecord[], before: CellOutcome['before']): CellOutcome => {
-  const from = STRIKE_MS * MICROS_PER_MS;
-  const over = durationMs * MICROS_PER_MS;
-  // A zone is as well off as the worst of its ranges of slots.
-  const zones = [...new Set(probes.map(({ spec: { zone } }) => zone))].map((zone) => {
-    const here = probes.filter((probe) => probe.spec.zone === zone);
-    return {
-      writeOutageMs: Math.ceil(Math.max(...here.map(({ write }) => write.within(from, over))) / MICROS_PER_MS),
-      readOutageMs: Math.ceil(Math.max(...here.map(({ read }) => read.within(from, over))) / MICROS_PER_MS),
-      isBack: here.every(({ write }) => !write.covers(over)),
-      isOpen: here.some(({ write }) => write.isOpen),
-    };
-  });
-  const best = (ms: (zone: (typeof zones)[number]) => number): number => Math.min(...zones.map(ms));
-  const writeOutageMs = best((zone) => zone.writeOutageMs);
-  const availability = writeOutageMs === 0 ? 'serves on' : zones.some(({ isBack }) => isBack) ? 'recovers'
-    : zones.some(({ isOpen }) => !isOpen) ? 'when repaired' : 'not even repaired';
-  const { ledger, seed, failures, failurePhrases = failures, verdicts, failovers = [] } = report;
+  const { outcome, ledger, seed, failures, failurePhrases = failures, verdicts, failovers = [] } = report;
+  assert(outcome !== undefined, 'a simulated run has an outcome');
+  const { data, redundancy, restarted, availability: { downtime, groups } } = outcome;
+  const builtIn = groups.filter(({ kind }) => kind !== 'application');
+  const known = downtime.measured ? downtime : worstDowntime(builtIn);
+  const worst = worstGroup(groups);
+  const counted = builtIn.filter(({ isCutOff }) => !isCutOff).flatMap(({ members }) => members);
+  const watching = probes.filter(({ spec }) => counted.includes(spec.name));
+  // A client that retries for a second does not notice a shorter interruption.
+  const isBrief = known.measured && 'totalMs' in known.value && known.value.totalMs < LATE_MS
+    && watching.every(({ write }) => write.within(STRIKE_MS * MICROS_PER_MS, durationMs * MICROS_PER_MS) === 0);
+  const readOutages = watching.map(({ read }) => read.within(STRIKE_MS * MICROS_PER_MS, durationMs * MICROS_PER_MS));
+  const stranded = groups.filter((group) => group.isCutOff && group.downtime.measured && !('totalMs' in group.downtime.value)).map(({ name }) => name);
   return {
-    seed, availability, acknowledged: ledger.acknowledged, lost: ledger.lost, before, unknown: ledger.unknown, writeOutageMs,
-    readOutageMs: best((zone) => zone.readOutageMs), problems: failurePhrases,
+    seed, outcome: { data, downtime, application: worst?.kind === 'application' ? worst.name : null, stranded, redundancy, restarted },
+    availability: isBrief ? 'serves on' : known.measured ? AVAILABILITY[known.value.recovery] : 'not even repaired',
+    acknowledged: ledger.acknowledged, lost: ledger.lost, before, unknown: ledger.unknown,
+    writeOutageMs: lengthWithin(worstGroup(builtIn)?.outages ?? [], STRIKE_MS, durationMs),
+    readOutageMs: Math.ceil(Math.max(0, ...readOutages) / MICROS_PER_MS), problems: failurePhrases,
     unserved: unservedIn(verdicts), primaries: report.nodes.filter(({ state, role }) => state === 'running' && role === 'primary').map(({ name }) => name),
     leftBehind: leftBehindIn(report),
     switches: failovers.filter(({ switchedMs }) => switchedMs !== null).length, strikes: report.strikes.map(({ outcome }) => outcome),

@@ -2,13 +2,13 @@
  * The scenario of a cell: the deployment with clients in every zone, the failure in mid-traffic, and as long a time with it as a
  * deployment of this configuration may need to recover by itself.
  */
+import { APPS_CHECK } from '../../sim/check/evidence/appsServed.ts';
 import { POD_START_MS } from '../../sim/fault/podKinds.ts';
 import { SERVICE_CHECK } from '../../sim/judge.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { patienceMs } from '../../sim/topology/platform.ts';
 import { type Topology, directiveOf } from '../../sim/topology/topology.ts';
 import { clientsFor, zonesOf } from '../clientsFor.ts';
-import { at } from '../plan.ts';
 import { type Cell, type PlacedApp, isUpkeep, planOf } from './failures.ts';
 
 /** By now sentinels know each other and the replicas, and a cluster is made. */
@@ -72,10 +72,10 @@ export const cellScenario = (topology: Topology, cell: Cell, withinMs: number, a
   };
   return {
     ...whole(topology), name: `${topology.name}: ${cell.name}`,
-    plan: planOf(cell, at(STRIKE_MS), bystanders, topology),
-    durationMs: STRIKE_MS + lastingMs(topology, cell, withinMs), settlingMs: SETTLING_MS,
+    plan: planOf(cell, STRIKE_MS, bystanders, topology),
+    durationMs: STRIKE_MS + lastingMs(topology, cell, withinMs), settlingMs: SETTLING_MS, restartsIfDown: true,
     // Who is replaced, and whether anybody serves in the end, is what the table tells.
-    expects: { verdicts: { [SERVICE_CHECK]: 'any' }, failovers: { min: 0 } },
+    expects: { verdicts: { [SERVICE_CHECK]: 'any', ...(apps.length === 0 ? {} : { [APPS_CHECK]: 'any' }) }, failovers: { min: 0 } },
   };
 };
 

@@ -7,6 +7,7 @@ import { said } from '../../engine/core/said.ts';
 import { validateTopology } from '../../sim/topology/validateTopology.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import type { Finding } from './findings/finding.ts';
+import { withOutcomes } from './olderReport.ts';
 import type { CheckReport } from './table.ts';
 
 /** Raised when an older document could no longer be read. */
@@ -37,5 +38,6 @@ export const readCheckDocument = (text: string): CheckDocument | null => {
   const { faultlineCheck, topology, report, findings, mended } = value as Partial<CheckDocument>;
   if (faultlineCheck !== CHECK_DOCUMENT_VERSION) throw new ScenarioError(said`a check of version ${String(faultlineCheck)}; this page reads ${CHECK_DOCUMENT_VERSION}`);
   if (!Array.isArray(report?.faults) || !Array.isArray(findings)) throw new ScenarioError(said`a check without its table`);
-  return { faultlineCheck, topology: validateTopology(topology, 'topology'), report, findings, mended: mended ?? null };
+  const valid = validateTopology(topology, 'topology');
+  return { faultlineCheck, topology: valid, report: withOutcomes(report, valid, findings), findings, mended: mended === undefined || mended === null ? null : withOutcomes(mended, valid, []) };
 };

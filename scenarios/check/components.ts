@@ -4,6 +4,7 @@
  * Always holds: no two components mean the same. A zone of one machine is that machine; a process alone on its machine still is
  * another thing than it, since a machine takes the process's restart policy along.
  */
+import { groupBy } from '../../sim/outcome/dataLoss.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 
 export type ComponentKind = 'set' | 'process' | 'machine' | 'zone' | 'links';
@@ -20,6 +21,8 @@ export interface Component {
   readonly others: readonly string[];
   /** Processes that go down with it; none of links. */
   readonly processes: readonly string[];
+  /** The Docker host that containers of one Compose project are assumed to share. Its kind is `machine`. */
+  readonly isSharedHost?: true;
 }
 
 /** Of more machines than this not every pair's link is a component of its own: their number grows with the square. */
@@ -41,11 +44,26 @@ export const componentsOf = (topology: Topology): readonly Component[] => {
     ...sets.map((name): Component => ({ kind: 'set', name, machines: inSet(name), others: [], processes: on(inSet(name)) })),
     ...processes.map(({ name, machine }): Component => ({ kind: 'process', name, machines: [machine], others: [], processes: [name] })),
     ...hosts.map((host): Component => ({ kind: 'machine', name: host.name, machines: host.machines, others: [], processes: on(host.machines) })),
+    ...sharedHosts(topology),
     ...(zones.length < 2 ? [] : zones.map((zone): Component => (
       { kind: 'zone', name: zone, machines: inZone(zone), others: [], processes: on(inZone(zone)) }))),
     ...links(zones, inZone, hosts),
   ];
 };
+
+/** One for each zone with several containers whose host nothing names. */
+export const sharedHosts = ({ machines, processes, unplaced = [] }: Topology): readonly Component[] => {
+  const zones = groupBy(machines.filter(({ name }) => unplaced.includes(name)), ({ zone }) => zone);
+  return zones.filter((here) => here.length > 1).map((here) => {
+    const names = here.map(({ name }) => name);
+    let name = zones.length === 1 ? SHARED_HOST : `${SHARED_HOST}-${here[0].zone}`;
+    while (machines.some((machine) => [machine.name, machine.host, machine.zone].includes(name))) name = `shared-${name}`;
+    const inside = processes.filter(({ machine }) => names.includes(machine)).map((process) => process.name);
+    return { kind: 'machine', name, machines: names, others: [], processes: inside, isSharedHost: true };
+  });
+};
+
+const SHARED_HOST = 'docker-host';
 
 const links = (
   zones: readonly string[], inZone: (zone: string) => readonly string[], hosts: readonly Pick<Component, 'name' | 'machines'>[],

@@ -7,12 +7,15 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
+import { GRACE_MS } from '../../sim/fault/containerKinds.ts';
 import { unknownName } from '../../sim/nearest.ts';
-import type { PlanEntry, PlanTime } from '../../sim/scenario.ts';
+import type { PlanEntry } from '../../sim/scenario.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
+import { at } from '../plan.ts';
 import { type Component, componentsOf, pairsOf } from './components.ts';
+import { type Replication, replicationsOf } from './replications.ts';
 
-export type FailureFault = 'rolling update' | 'drain' | 'kill' | 'pause' | 'power' | 'partition' | 'partition with clients';
+export type FailureFault = 'rolling update' | 'drain' | 'kill' | 'pause' | 'restart' | 'replace' | 'power' | 'lag then crash' | 'partition' | 'partition with clients';
 
 /** One component and what strikes it. */
 export interface Failure {
@@ -46,8 +49,8 @@ export interface PlacedApp {
 
 const FAULTS_OF: Readonly<Record<Component['kind'], readonly FailureFault[]>> = {
   set: ['rolling update'],
-  process: ['kill', 'pause'],
-  machine: ['drain', 'power', 'partition', 'partition with clients'],
+  process: ['kill', 'pause', 'restart', 'replace'],
+  machine: ['drain', 'power', 'lag then crash', 'partition', 'partition with clients'],
   zone: ['power', 'partition', 'partition with clients'],
   links: ['partition'],
 };
@@ -59,18 +62,40 @@ const cellOf = (failures: readonly Failure[]): Cell =>
 export const singleFailures = (topology: Topology): readonly Cell[] =>
   componentsOf(topology).flatMap((component) => faultsOf(component, topology).map((fault) => cellOf([{ component, fault }])));
 
-const faultsOf = (component: Component, { machines, processes }: Topology): readonly FailureFault[] => {
-  const hasData = processes.some(({ kind, machine }) => kind === 'redis' && component.machines.includes(machine));
-  const hasPods = machines.some(({ name, pod }) => pod !== undefined && component.machines.includes(name));
-  return FAULTS_OF[component.kind].filter((fault) => (fault !== 'partition with clients' || hasData) && (fault !== 'drain' || hasPods));
+const faultsOf = (component: Component, topology: Topology): readonly FailureFault[] =>
+  (component.isSharedHost === true ? ['power'] : FAULTS_OF[component.kind].filter((fault) => isPossible(fault, component, topology)));
+
+const isPossible = (fault: FailureFault, component: Component, topology: Topology): boolean => {
+  const nodes = topology.processes.filter(({ kind, name }) => kind === 'redis' && component.processes.includes(name));
+  switch (fault) {
+    case 'partition with clients': return nodes.length > 0;
+    case 'drain': return topology.machines.some(({ name, pod }) => pod !== undefined && component.machines.includes(name));
+    case 'replace': return nodes.some(({ isContainer }) => isContainer === true);
+    case 'restart': return replicationsOf(topology).some(({ primary }) => nodes.includes(primary));
+    case 'lag then crash': return laggingOf(component, topology).length > 0;
+    default: return true;
+  }
 };
 
+/** The replication links that lead from a primary in the component to a replica outside. */
+const laggingOf = ({ machines }: Component, topology: Topology): readonly Replication[] =>
+  replicationsOf(topology).filter(({ primary, replica }) => machines.includes(primary.machine) && !machines.includes(replica.machine));
+
+/** How far replicas are behind in `lag then crash`. */
+export const LAG_MS = 500;
+/** How long a server is down in `restart` and `replace`: too short for a failover. */
+const RESTART_MS = 500;
+
+/** Pairs leave out upkeep, the variants of a crash, and the shared host, which contains all the others. */
+const isPaired = ({ component, fault }: Failure): boolean =>
+  component.isSharedHost !== true && ['kill', 'pause', 'power', 'partition', 'partition with clients'].includes(fault);
+
 /** Somebody does it, and the platform repairs it by itself. */
-export const isUpkeep = ({ fault }: Failure): boolean => fault === 'rolling update' || fault === 'drain';
+export const isUpkeep = ({ fault }: Failure): boolean => fault === 'rolling update' || fault === 'drain' || fault === 'replace';
 
 /** Every two failures that can be at once, and of which neither contains the other. */
 export const pairedFailures = (topology: Topology): readonly Cell[] =>
-  pairsOf(singleFailures(topology).flatMap(({ failures }) => failures).filter((failure) => !isUpkeep(failure))).filter(([left, right]) => !overlap(left, right))
+  pairsOf(singleFailures(topology).flatMap(({ failures }) => failures).filter(isPaired)).filter(([left, right]) => !overlap(left, right))
     .map((failures) => cellOf(failures));
 
 const overlap = (left: Failure, right: Failure): boolean => {
@@ -102,18 +127,27 @@ export const cellCalled = (topology: Topology, name: string): Cell => {
 
 const FAILURES_MAX = 2;
 
-/** What strikes, all at the same time. */
-export const planOf = ({ failures }: Cell, when: PlanTime, bystanders: Bystanders, topology: Topology): readonly PlanEntry[] =>
-  failures.flatMap(({ component, fault }) => entriesOf(component, fault, bystanders, topology).map((entry) => ({ when, ...entry })));
+/** The steps that inject a cell's faults, all at `atMs`. Replication lag begins before that. */
+export const planOf = ({ failures }: Cell, atMs: number, bystanders: Bystanders, topology: Topology): readonly PlanEntry[] =>
+  failures.flatMap(({ component, fault }) => [
+    ...(fault === 'lag then crash' ? laggingOf(component, topology) : []).map(({ primary, replica }): PlanEntry => (
+      { when: at(atMs - LAG_MS), do: 'lossy', with: { from: primary.machine, to: replica.machine, percent: 100 }, forMs: LAG_MS })),
+    ...entriesOf(component, fault, bystanders, topology).map((entry) => ({ when: at(atMs), ...entry })),
+  ]);
 
-type Strike = Pick<PlanEntry, 'do' | 'target' | 'with'>;
+type Strike = Pick<PlanEntry, 'do' | 'target' | 'with' | 'forMs'>;
 
 const entriesOf = (component: Component, fault: FailureFault, bystanders: Bystanders, topology: Topology): readonly Strike[] => {
   const { machines, others, name } = component;
   if (fault === 'rolling update' || fault === 'drain') return machines.slice(0, 1).map((target) => ({ do: fault === 'drain' ? 'drain' : 'rollingUpdate', target }));
   if (fault === 'kill' || fault === 'pause') return [{ do: fault, target: name }];
+  if (fault === 'restart') return [{ do: 'kill', target: name, forMs: RESTART_MS }];
+  if (fault === 'replace') {
+    const isPod = topology.machines.some((machine) => machine.pod !== undefined && machines.includes(machine.name));
+    return [isPod ? { do: 'deletePod', target: name } : { do: 'recreate', target: name, with: { graceMs: GRACE_MS }, forMs: RESTART_MS }];
+  }
   const along = (side: readonly string[]): readonly string[] => appsOn(side, component, bystanders.apps ?? [], topology);
-  if (fault === 'power') return [...machines, ...along(machines)].map((target) => ({ do: 'power', target }));
+  if (fault === 'power' || fault === 'lag then crash') return [...machines, ...along(machines)].map((target) => ({ do: 'power', target }));
   const zones = new Set(topology.machines.filter((machine) => machines.includes(machine.name)).map(({ zone }) => zone));
   const beside = fault === 'partition' ? []
     : component.kind === 'zone' ? [...zones].flatMap((zone) => bystanders.inZone(zone)) : bystanders.beside;

@@ -1,77 +1,140 @@
 /**
- * What somebody requires of a deployment, in one line fit for continuous integration: `survives=1machine,lost<=0.1%,outage<=15s`.
+ * What a deployment must meet, in one line for continuous integration: `survives=1machine,rpo<=1s,rto<=15s`.
  *
- * `survives=1machine`: after any one failure of a machine writes go on, or come back while the failure stands; `survives=2machine`: also
- * after any two at once. `lost` and `outage` bound the worst run of these failures; without `survives`, of all that were run.
+ * `survives=1machine`: after any one fault of a machine, writes continue or recover while the fault lasts; `survives=2machine`: also after
+ * any two. `rpo`, `lost` and `rto` (or `outage`) bound the worst run of these faults; without `survives`, of all selected faults.
+ *
+ * Always holds: a requirement is met only by evidence. What was not measured, not run or not modelled does not meet it.
  */
 import { ConfigError } from '../../engine/core/errors.ts';
-import { type Said, said } from '../../engine/core/said.ts';
+import { said } from '../../engine/core/said.ts';
+import { groupBy } from '../../sim/outcome/dataLoss.ts';
+import { type Statement, statement } from '../../sim/outcome/outcome.ts';
+import { type Severity, compareSeverity, downtimeSeverity, lossSeverity } from '../../sim/outcome/severity.ts';
+import { extentPhrase, listed } from '../../sim/outcome/wording.ts';
+import { type Phrase, inWords, phrase } from '../../sim/phrases/phrase.ts';
+import type { OmissionName } from '../../sim/topology/topology.ts';
 import { COMPONENT_KINDS, type ComponentKind } from './components.ts';
-import { type CheckRow, lostOf, outageOf } from './table.ts';
+import type { Cell } from './failures.ts';
+import { type CheckReport, type CheckRow, isSurvived, lostOf } from './table.ts';
 
 export interface Requirements {
   readonly text: string;
   readonly survives: { readonly count: 1 | 2; readonly kind: ComponentKind | 'failure' } | null;
   /** Share of the acknowledged writes, 0 to 1. */
   readonly lostMax: number | null;
+  readonly rpoMsMax: number | null;
   readonly outageMsMax: number | null;
 }
 
+/** Whether the requirements are met. */
 export interface Judgement {
   readonly ok: boolean;
-  /** One line that says what was found. */
+  /** Begins with `met:` or `not met:`. */
   readonly line: string;
-  /** The same for other languages. */
-  readonly said: Said;
-  /** Rows that break it, worst first. */
-  readonly broken: readonly CheckRow[];
+  readonly phrase: Phrase;
+  /** Names of the faults that do not meet them. */
+  readonly broken: readonly string[];
+  /** Why they are not met, and how to proceed. */
+  readonly reasons: readonly Statement[];
 }
 
 const PER_CENT = 100;
-const MS_PER: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000 };
+const MS_PER_SECOND = 1000;
+const MS_PER: Readonly<Record<string, number>> = { ms: 1, s: MS_PER_SECOND, m: 60_000 };
 
 /** Throws `ConfigError` that names the part. */
 export const parseRequirements = (text: string): Requirements => {
   let survives: Requirements['survives'] = null;
   let lostMax: number | null = null;
+  let rpoMsMax: number | null = null;
   let outageMsMax: number | null = null;
   for (const part of text.split(',').map((word) => word.trim())) {
     const surviving = /^survives=([12])\s*(set|process|machine|zone|links|failure)e?s?$/.exec(part);
-    const lost = /^lost<=(\d+(?:\.\d+)?)%$/.exec(part);
-    const outage = /^outage<=(\d+(?:\.\d+)?)(ms|s|m)$/.exec(part);
-    if (surviving !== null && survives === null) {
-      survives = { count: surviving[1] === '2' ? 2 : 1, kind: surviving[2] as ComponentKind | 'failure' };
-    } else if (lost !== null && lostMax === null) lostMax = Number(lost[1]) / PER_CENT;
-    else if (outage !== null && outageMsMax === null) outageMsMax = Number(outage[1]) * (MS_PER[outage[2] ?? 's'] ?? 1);
+    const lost = /^lost\s*<=\s*(\d+(?:\.\d+)?)\s*%$/.exec(part);
+    const [, timed, amount, unit = ''] = /^(outage|rto|rpo)\s*<=\s*(\d+(?:\.\d+)?)\s*(ms|s|m)$/.exec(part.toLowerCase()) ?? [];
+    const ms = Number(amount) * (MS_PER[unit] ?? 1);
+    if (surviving !== null && survives === null) survives = { count: surviving[1] === '2' ? 2 : 1, kind: surviving[2] as ComponentKind | 'failure' };
+    else if (lost !== null && lostMax === null) lostMax = Number(lost[1]) / PER_CENT;
+    else if (timed === 'rpo' && rpoMsMax === null) rpoMsMax = ms;
+    else if (timed !== undefined && timed !== 'rpo' && outageMsMax === null) outageMsMax = ms;
     else {
-      throw new ConfigError(said`--require: '${part}' is none of survives=1machine (1 or 2 of ${COMPONENT_KINDS.join(', ')}, failure), lost<=0.1% and outage<=15s, each at most once`);
+      throw new ConfigError(said`--require: '${part}' is none of survives=1machine (1 or 2 of ${COMPONENT_KINDS.join(', ')}, failure), rpo<=1s, lost<=0.1% and rto<=15s (or outage<=15s), each at most once; quote the text, since a shell reads < as a redirection`);
     }
   }
-  return { text, survives, lostMax, outageMsMax };
+  return { text, survives, lostMax, rpoMsMax, outageMsMax };
 };
 
 /** Whether pairs of failures have to be run for it. */
 export const needsPairs = ({ survives }: Requirements): boolean => survives?.count === 2;
 
-/** The rows that a requirement is about. */
-const inScope = ({ survives }: Requirements, rows: readonly CheckRow[]): readonly CheckRow[] => rows.filter(({ kinds }) =>
-  survives === null || (kinds.length <= survives.count && kinds.every((kind) => survives.kind === 'failure' || kind === survives.kind)));
+type Fault = Pick<CheckRow, 'kinds' | 'isSharedHost'>;
 
-export const judgeRequirements = (requirements: Requirements, rows: readonly CheckRow[]): Judgement => {
-  const { survives, lostMax, outageMsMax } = requirements;
-  const scope = inScope(requirements, rows);
-  const broken = scope.filter((row) => (survives !== null && row.recovered < row.runs)
-    || (lostMax !== null && lostOf(row) > lostMax) || (outageMsMax !== null && outageOf(row) > outageMsMax));
-  const worst = (value: (row: CheckRow) => number): number => Math.max(0, ...scope.map(value));
-  const dead = scope.filter(({ recovered, runs }) => recovered < runs).length;
-  const found = scope.length === 0 ? said`no such failure was run`
-    : said`${scope.length - dead} of ${scope.length} failures survived, at most ${shareSaid(worst(lostOf))} of the acknowledged writes lost, at most ${(worst(outageOf) / 1000).toFixed(1)} s without writes`;
-  const ok = broken.length === 0 && scope.length > 0;
-  const line = ok ? said`met: ${requirements.text} (${found})` : said`not met: ${requirements.text} (${found})`;
-  return { ok, line: String(line), said: line, broken };
+/** The shared Docker host counts for `survives` and for loss. A bare bound on downtime is about the faults that a failover can answer. */
+const isInScope = ({ survives, lostMax, rpoMsMax }: Requirements, { kinds, isSharedHost }: Fault): boolean => (survives === null
+  ? isSharedHost !== true || lostMax !== null || rpoMsMax !== null
+  : kinds.length <= survives.count && kinds.every((kind) => survives.kind === 'failure' || kind === survives.kind));
+
+const faultOf = ({ failures }: Cell): Fault =>
+  ({ kinds: failures.map(({ component }) => component.kind), ...(failures.some(({ component }) => component.isSharedHost) ? { isSharedHost: true } : {}) });
+
+/** `selected`: the faults that were to be run. `accepted`: omissions that the user accepts. */
+export const judgeRequirements = (
+  requirements: Requirements, { faults, outcome, unserved }: CheckReport, selected: readonly Cell[], accepted: readonly OmissionName[] = [],
+): Judgement => {
+  const { coverage: { only, notRun, partlyRun }, scope: { omissions } } = outcome;
+  const rows = faults.filter((row) => isInScope(requirements, row));
+  const wanted = selected.filter((cell) => isInScope(requirements, faultOf(cell))).map(({ name }) => name);
+  const unfinished = wanted.filter((name) => notRun.includes(name) || partlyRun.includes(name));
+  const breaches = rows.flatMap((row) => breachesOf(requirements, row)).sort((left, right) => compareSeverity(right.severity, left.severity));
+  const omitted = [...new Set(omissions.map(({ name }) => name))];
+  const reasons = unserved !== undefined ? [phrase('require.unserved')] : [
+    ...(wanted.length === 0 ? [phrase('require.noFault')] : []),
+    ...groupBy(breaches, ({ reason }) => reason.code).map((same) => phrase('require.breach', { faults: listed(same.map(({ cell }) => cell)), reason: same[0].reason })),
+    ...(unfinished.length === 0 ? [] : [phrase('require.notRun', { count: unfinished.length })]),
+    ...omitted.filter((name) => !accepted.includes(name)).map((name) => phrase('require.omitted', { name })),
+  ];
+  const ok = reasons.length === 0;
+  const broken = rows.map(({ cell }) => cell).filter((name) => breaches.some(({ cell }) => cell === name));
+  const counted = phrase(only === null ? 'require.faults' : 'require.subset', { count: wanted.length, only: only ?? '' });
+  const evidence = ok ? phrase(omitted.length === 0 ? 'require.inAll' : 'require.inAllAccepting', { faults: counted, names: omitted.join(', ') })
+    : broken.length > 0 ? phrase('require.inSome', { count: broken.length, faults: counted }) : phrase('require.noEvidence');
+  const verdict = phrase(ok ? 'require.met' : 'require.notMet', { text: requirements.text, evidence });
+  return { ok, line: inWords(verdict), phrase: verdict, broken, reasons: reasons.map(statement) };
 };
 
-const SHARE_DIGITS = 2;
+interface Breach {
+  readonly cell: string;
+  readonly reason: Phrase;
+  readonly severity: Severity;
+}
 
-/** 0.0123 as `1.23 %`. */
-export const shareSaid = (share: number): Said => said`${(share * PER_CENT).toFixed(SHARE_DIGITS)} %`;
+const breachesOf = (requirements: Requirements, row: CheckRow): readonly Breach[] => {
+  const { cell, outcome: { data, downtime } } = row;
+  const [loss, outage] = [lossBreach(requirements, row), downtimeBreach(requirements, row)];
+  return [
+    ...(loss === null ? [] : [{ cell, reason: loss, severity: lossSeverity(data) }]),
+    ...(outage === null ? [] : [{ cell, reason: outage, severity: downtimeSeverity(downtime) }]),
+  ];
+};
+
+const lossBreach = ({ lostMax, rpoMsMax }: Requirements, row: CheckRow): Phrase | null => {
+  const { data } = row.outcome;
+  if (lostMax === null && rpoMsMax === null) return null;
+  if (!data.measured) return phrase('require.lossUnknown', { why: data.reason.phrase });
+  const { rpoMs } = data.value;
+  const extent = extentPhrase(data.value);
+  if (rpoMsMax !== null && rpoMs === null) return phrase('require.rpoUnbounded', { extent });
+  if (rpoMsMax !== null && rpoMs !== null && rpoMs > rpoMsMax) return phrase('require.rpo', { extent, seconds: rpoMs / MS_PER_SECOND });
+  return lostMax !== null && lostOf(row) > lostMax ? phrase('require.lost', { extent, percent: (lostOf(row) * PER_CENT).toFixed(2) }) : null;
+};
+
+const downtimeBreach = ({ survives, outageMsMax }: Requirements, row: CheckRow): Phrase | null => {
+  const { downtime, application } = row.outcome;
+  if (survives === null && (outageMsMax === null || row.isSharedHost === true)) return null;
+  if (!downtime.measured) return phrase('require.downtimeUnknown', { why: downtime.reason.phrase });
+  if (!('totalMs' in downtime.value) || !isSurvived(row)) {
+    return row.isSharedHost === true ? phrase('require.host') : application === null ? phrase('require.down') : phrase('require.appDown', { app: application });
+  }
+  return outageMsMax !== null && downtime.value.totalMs > outageMsMax ? phrase('require.rto', { seconds: downtime.value.totalMs / MS_PER_SECOND }) : null;
+};

@@ -3,9 +3,11 @@
  *
  * Always holds: a row is as bad as its worst run, and names the seed that shows it.
  */
-import type { Topology } from '../../sim/topology/topology.ts';
+import type { Downtime, Measurement } from '../../sim/outcome/outcome.ts';
+import { type Severity, compareSeverity, downtimeSeverity, lossSeverity, redundancySeverity, worstOf } from '../../sim/outcome/severity.ts';
 import { type Phrase, type Wording, inWords, phrase } from '../../sim/phrases/phrase.ts';
-import type { Availability, CellOutcome, Unserved } from './cellRun.ts';
+import type { Availability, CellOutcome, RowOutcome } from './cellRun.ts';
+import type { CheckOutcome } from './checkOutcome.ts';
 import type { ComponentKind } from './components.ts';
 import type { Cell } from './failures.ts';
 
@@ -22,6 +24,10 @@ export interface CheckRow {
   readonly component: string;
   readonly kinds: readonly ComponentKind[];
   readonly fault: string;
+  /** The component is a Docker host that containers are assumed to share. */
+  readonly isSharedHost?: true;
+  /** Each quantity is that of the run in which it was worst. */
+  readonly outcome: RowOutcome;
   /** The worst that can be said: lost data before an outage that does not end before a shorter one. */
   readonly verdict: CheckVerdict;
   /** The worst run's, whatever was lost. */
@@ -33,7 +39,7 @@ export interface CheckRow {
   readonly lostShare: Spread;
   /** Writes of unknown fate in the worst run: nobody serves them. */
   readonly unknownMax: number;
-  /** Virtual ms without writes, and without reads, in the best-placed zone while the failure stands. */
+  /** Virtual ms without writes, and without reads, while the fault lasts. `outcome.downtime` has whether that time ended. */
   readonly outageMs: Spread;
   readonly readOutageMs: Spread;
   /** Of applications that took part; missing: none did. */
@@ -47,11 +53,16 @@ export interface CheckRow {
   readonly problemPhrases?: readonly Wording[];
 }
 
-/** The worst of clients and applications: what is required holds for both. */
-export const lostOf = ({ lostShare, app }: CheckRow): number => Math.max(lostShare.max, app?.lostShare.max ?? 0);
-export const outageOf = ({ outageMs, app }: CheckRow): number => Math.max(outageMs.max, app?.outageMs.max ?? 0);
+/** The worst share of clients and applications. The whole dataset counts as all, however much was written after it was lost. */
+export const lostOf = ({ lostShare, app, outcome: { data } }: CheckRow): number =>
+  (data.measured && data.value.extent === 'dataset' ? 1 : Math.max(lostShare.max, app?.lostShare.max ?? 0));
+
+/** Writes continued, or recovered while the fault lasted, in every run. */
+export const isSurvived = ({ recovered, runs }: CheckRow): boolean => recovered === runs;
 
 export interface AppSpread {
+  /** Of the most affected instance in the worst run. */
+  readonly downtime: Measurement<Downtime>;
   /** Virtual ms for which nothing worked for the worst-off instance. */
   readonly outageMs: Spread;
   /** Of the writes that all its instances had acknowledged, 0 to 1. */
@@ -71,7 +82,8 @@ export const rowOf = ({ name, failures }: Cell, outcomes: readonly CellOutcome[]
   const problems = new Map(outcomes.flatMap(({ seed, problems }) => problems.map((failure) => phrase('failure.ofSeed', { seed, failure }))).map((said) => [inWords(said), said]));
   return {
     component: failures.map(({ component }) => component.name).join(' + '), kinds: failures.map(({ component }) => component.kind),
-    fault: failures.map(({ fault }) => fault).join(' + '), verdict, availability, runs: outcomes.length,
+    fault: failures.map(({ fault }) => fault).join(' + '), ...(failures.some(({ component }) => component.isSharedHost) ? { isSharedHost: true } : {}),
+    outcome: worstOutcome(outcomes.map(({ outcome }) => outcome), worst.outcome), verdict, availability, runs: outcomes.length,
     recovered: outcomes.filter(isRecovered).length,
     lostShare: spreadOf(outcomes.map(lostShareOf)), unknownMax: Math.max(...outcomes.map(({ unknown }) => unknown)),
     outageMs: spreadOf(outcomes.map(({ writeOutageMs }) => writeOutageMs)),
@@ -81,9 +93,23 @@ export const rowOf = ({ name, failures }: Cell, outcomes: readonly CellOutcome[]
   };
 };
 
+/** Of equals, that of `shown` counts. */
+const worstOutcome = (outcomes: readonly RowOutcome[], shown: RowOutcome): RowOutcome => {
+  const worst = (severityOf: (outcome: RowOutcome) => Severity): RowOutcome => worstOf([shown, ...outcomes], severityOf) ?? shown;
+  const { downtime, application } = worst((outcome) => downtimeSeverity(outcome.downtime));
+  return {
+    // Unverified writes must not disappear behind a known loss.
+    data: outcomes.find(({ data }) => !data.measured)?.data ?? worst(({ data }) => lossSeverity(data)).data,
+    downtime, application, stranded: [...new Set(outcomes.flatMap(({ stranded }) => stranded))],
+    redundancy: worst(({ redundancy }) => redundancySeverity(redundancy)).redundancy, restarted: [...new Set(outcomes.flatMap(({ restarted }) => restarted))],
+  };
+};
+
 const appSpreadOf = (outcomes: readonly CellOutcome[]): Pick<CheckRow, 'app'> => {
   const runs = outcomes.flatMap(({ apps }) => (apps === undefined ? [] : [apps]));
-  return runs.length === 0 ? {} : { app: {
+  const downtime = worstOf(runs.flat().map((app) => app.downtime), downtimeSeverity);
+  return downtime === undefined ? {} : { app: {
+    downtime,
     outageMs: spreadOf(outcomes.map(appOutageOf)),
     lostShare: spreadOf(runs.map((apps) => lostShareOf({
       acknowledged: apps.reduce((sum, { writes }) => sum + writes.acknowledged, 0), lost: apps.reduce((sum, { writes }) => sum + writes.lost, 0),
@@ -92,15 +118,14 @@ const appSpreadOf = (outcomes: readonly CellOutcome[]): Pick<CheckRow, 'app'> =>
   } };
 };
 
-const isRecovered = ({ availability }: CellOutcome): boolean => availability === 'serves on' || availability === 'recovers';
+const isRecovered = ({ outcome: { downtime } }: CellOutcome): boolean => downtime.measured && 'totalMs' in downtime.value;
 
 const lostShareOf = ({ acknowledged, lost }: Pick<CellOutcome, 'acknowledged' | 'lost'>): number => (acknowledged === 0 ? 0 : lost / acknowledged);
 
 /** What was lost counts most, then how long nothing could be written; of equals the first seed. */
 const byHarm = (left: CellOutcome, right: CellOutcome): number =>
-  lostShareOf(right) - lostShareOf(left)
-  || AVAILABILITIES.indexOf(right.availability) - AVAILABILITIES.indexOf(left.availability)
-  || right.writeOutageMs - left.writeOutageMs || appOutageOf(right) - appOutageOf(left) || left.seed - right.seed;
+  compareSeverity(lossSeverity(right.outcome.data), lossSeverity(left.outcome.data))
+  || compareSeverity(downtimeSeverity(right.outcome.downtime), downtimeSeverity(left.outcome.downtime)) || left.seed - right.seed;
 
 const appOutageOf = ({ apps = [] }: CellOutcome): number => Math.max(0, ...apps.map(({ outageMs }) => outageMs));
 
@@ -115,6 +140,8 @@ const spreadOf = (values: readonly number[]): Spread => {
 
 export interface CheckReport {
   readonly topology: string;
+  /** What the rows and findings add up to. */
+  readonly outcome: CheckOutcome;
   readonly warnings: readonly string[];
   /** What was assumed: the version that is modelled, where things run. */
   readonly notes: readonly string[];
@@ -129,14 +156,3 @@ export interface CheckReport {
   /** Its sentences for other languages, by their English words. */
   readonly phrases?: Readonly<Record<string, Phrase>>;
 }
-
-/** Of a deployment that serves nobody, for this reason. */
-export const unservedReport = (topology: Topology, withinMs: number, seeds: CheckReport['seeds'], unserved: Unserved): CheckReport => {
-  const report = checkReport(topology, withinMs, seeds, []);
-  return { ...report, unserved: unserved.text, phrases: { ...report.phrases, ...(unserved.phrase === undefined ? {} : { [unserved.text]: unserved.phrase }) } };
-};
-
-/** How many of a row's runs are needed so that its figures mean something is the caller's decision. */
-export const checkReport = (
-  topology: Topology, withinMs: number, seeds: CheckReport['seeds'], faults: readonly CheckRow[],
-): CheckReport => ({ topology: topology.name, warnings: topology.warnings, notes: topology.notes ?? [], phrases: topology.phrases ?? {}, withinMs, seeds, faults });

@@ -27,7 +27,7 @@ export interface UpgradeCourse {
   readonly scenario: ResolvedScenario;
 }
 
-export interface UpgradeRow extends Pick<CheckRow, 'verdict' | 'availability' | 'runs' | 'lostShare' | 'outageMs' | 'seed' | 'problems' | 'problemPhrases'> {
+export interface UpgradeRow extends Pick<CheckRow, 'outcome' | 'verdict' | 'availability' | 'runs' | 'lostShare' | 'outageMs' | 'seed' | 'problems' | 'problemPhrases'> {
   readonly name: string;
   readonly says: string;
   readonly phrase: Phrase;
@@ -43,7 +43,7 @@ export const upgradeCourses = (topology: Topology, to: VersionName, primaries: r
   const planTo = (count: number): readonly PlanEntry[] =>
     steps.slice(0, count).map((step, index) => (typeof step === 'string' ? upgrade(at(timeOf(index)), step, to) : { when: at(timeOf(index)), ...step }));
   const course = (name: string, says: Said, plan: readonly PlanEntry[], durationMs: number): UpgradeCourse => ({
-    name, says, scenario: { ...wholeScenario(topology), name: `${topology.name}: ${name}`, plan, durationMs, settlingMs: SETTLING_MS, expects: { verdicts: { 'service-restored': 'any' }, failovers: { min: 0 } } },
+    name, says, scenario: { ...wholeScenario(topology), name: `${topology.name}: ${name}`, plan, durationMs, settlingMs: SETTLING_MS, restartsIfDown: true, expects: { verdicts: { 'service-restored': 'any' }, failovers: { min: 0 } } },
   });
   const all = timeOf(steps.length);
   const upgraded = steps.flatMap((step, index) => (typeof step === 'string' ? [{ step, count: index + 1 }] : []));
@@ -84,9 +84,9 @@ const handOver = (topology: Topology, create: readonly string[]): readonly Omit<
 };
 
 export const upgradeRow = ({ name, says }: UpgradeCourse, outcomes: readonly CellOutcome[]): UpgradeRow => {
-  const { verdict, availability, runs, lostShare, outageMs, seed, problems, problemPhrases } = rowOf({ name, failures: [] }, outcomes);
+  const { outcome, verdict, availability, runs, lostShare, outageMs, seed, problems, problemPhrases } = rowOf({ name, failures: [] }, outcomes);
   return {
-    name, says: String(says), phrase: says, verdict, availability, runs, lostShare, outageMs, seed, problems, ...(problemPhrases === undefined ? {} : { problemPhrases }),
+    name, says: String(says), phrase: says, outcome, verdict, availability, runs, lostShare, outageMs, seed, problems, ...(problemPhrases === undefined ? {} : { problemPhrases }),
     leftBehind: [...new Set(outcomes.flatMap(({ leftBehind }) => leftBehind))],
   };
 };

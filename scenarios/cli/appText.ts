@@ -1,17 +1,23 @@
 /** The part of a report that says what applications did: a column for each instance, the errors that they got, and what they printed. */
+import { downtimePhrase } from '../../sim/outcome/wording.ts';
 import type { AppReport, RunReport } from '../../sim/report.ts';
 import { type Column, figureRows, sideBySide } from './app/appFigures.ts';
-import { say, shown } from './language.ts';
+import { say, shown, worded } from './language.ts';
 import { type Style, indent, plural, seconds, table, wrap } from './tables.ts';
 
 /** Lines of output that are shown of each instance; `--json` has more. */
 const LINES_SHOWN = 20;
 
-export const appsText = (style: Style, { apps = [] }: RunReport): string => {
+export const appsText = (style: Style, { apps = [], outcome }: RunReport): string => {
   if (apps.length === 0) return '';
   const tables = sideBySide(apps.length).map(([from, to]) => {
     const some = apps.slice(from, to);
-    return table(style, ['', ...some.map(({ name }) => name)], figureRows(some.map((app): Column => (figure) => figure.of(app))));
+    const groups = some.map(({ name }) => outcome?.availability.groups.find((group) => group.kind === 'application' && group.name === name));
+    const downtimes = groups.flatMap((group) => (group === undefined ? [] : [group.downtime.measured ? worded(downtimePhrase(group.downtime.value)) : say`not measured`]));
+    // Reports of real processes have no outcome, and keep the application's own figure.
+    const hasOutcome = downtimes.length === some.length;
+    const rows = figureRows(some.map((app): Column => (figure) => (hasOutcome && figure.key === 'outageMs' ? null : figure.of(app))));
+    return table(style, ['', ...some.map(({ name }) => name)], hasOutcome ? [[say`downtime`, ...downtimes], ...rows] : rows);
   });
   return [style.colours.bold(say`The application`), ...tables, ...apps.flatMap((app) => [...errorsOf(style, app), ...outputOf(style, app)])].join('\n');
 };

@@ -19,6 +19,9 @@ export interface CampaignSetup extends RunWith {
   readonly verify: boolean;
 }
 
+/** Data loss was not measured; the downtime of some clients was not measured; some clients never recovered. */
+export type Caveat = 'lossUnmeasured' | 'downtimeUnmeasured' | 'neverRecovered';
+
 /** One run of a campaign. */
 export interface CampaignRun {
   readonly seed: number;
@@ -28,6 +31,8 @@ export interface CampaignRun {
   readonly figures: Readonly<Partial<Record<FigureName, number>>>;
   /** Names of the checks that were violated, whether that was expected or not. */
   readonly violated: readonly string[];
+  /** What the figures do not show; missing in shard reports of earlier versions. */
+  readonly caveats?: readonly Caveat[];
   readonly traceHash: string;
   /** Why it is not ok, one line each. */
   readonly failures: readonly string[];

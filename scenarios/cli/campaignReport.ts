@@ -3,13 +3,13 @@ import { addExcuse } from '../../sim/explore/campaign.ts';
 import type { ExcuseGroup } from '../../sim/explore/campaignState.ts';
 import { type Distribution, distribution, histogram, tallyOf } from '../../sim/explore/histogram.ts';
 import { FIGURES, type FigureName } from '../../sim/figures.ts';
-import type { CampaignRun } from './campaign.ts';
+import type { CampaignRun, Caveat } from './campaign.ts';
 import { excuseText } from './excuseText.ts';
 import { say, shown, worded } from './language.ts';
 import { neverTrueText } from './neverTrueText.ts';
 import type { RunsPart } from './runsPart.ts';
 import type { Style } from './tables.ts';
-import { grouped, indent, plural, seconds, table } from './tables.ts';
+import { grouped, indent, plural, seconds, table, wrap } from './tables.ts';
 
 /** Most failed seeds that the text shows; the JSON document has them all. */
 const FAILED_SHOWN_MAX = 10;
@@ -42,6 +42,8 @@ export interface CampaignReport {
   readonly ok: boolean;
   readonly lost: Distribution;
   readonly unavailableMs: Distribution;
+  /** The runs that lost acknowledged writes, and those whose `lost` or `downtimeMs` is only a lower bound. */
+  readonly outcomes: Readonly<Record<'lostData' | Caveat, number>>;
   readonly failed: readonly number[];
   readonly figures: Readonly<Partial<Record<FigureName, FigureSpread>>>;
   /** The most often violated first, whether that was expected or not. */
@@ -63,12 +65,17 @@ export interface CampaignReport {
 export const campaignReport = (scenario: string, runs: readonly CampaignRun[], wallMs: number, isWhole: boolean = true): CampaignReport => {
   const sometimes = sometimesRows(runs);
   const untested = isWhole ? sometimes.filter((row) => row.runs === 0).map(({ name }) => name) : [];
+  const having = (caveat: Caveat): number => runs.filter(({ caveats = [] }) => caveats.includes(caveat)).length;
   return {
     scenario,
     runs: runs.length,
     ok: runs.every((run) => run.ok) && untested.length === 0,
     lost: distribution(tallyOf(runs.map((run) => run.figures.lost ?? 0))),
     unavailableMs: distribution(tallyOf(runs.map((run) => run.figures.unavailableMs ?? 0))),
+    outcomes: {
+      lostData: runs.filter(({ figures: { lost = 0 } }) => lost > 0).length,
+      lossUnmeasured: having('lossUnmeasured'), downtimeUnmeasured: having('downtimeUnmeasured'), neverRecovered: having('neverRecovered'),
+    },
     failed: runs.filter((run) => !run.ok).map((run) => run.seed),
     figures: Object.fromEntries(FIGURES.flatMap(({ name }) => {
       const spread = spreadOf(runs, name);
@@ -113,7 +120,7 @@ const violatedChecks = (runs: readonly CampaignRun[]): readonly ViolatedCheck[] 
 /** The rows of the table. */
 const ROWS: readonly (readonly [name: FigureName, title: () => string, format: (value: number) => string])[] = [
   ['lost', () => say`lost writes`, grouped],
-  ['unavailableMs', () => say`no writes for`, seconds],
+  ['downtimeMs', () => say`downtime`, seconds],
   ['failovers', () => say`failovers`, grouped],
   ['failoverMs', () => say`longest failover`, seconds],
   ['fullSyncs', () => say`full synchronisations`, grouped],
@@ -121,7 +128,7 @@ const ROWS: readonly (readonly [name: FigureName, title: () => string, format: (
 ];
 
 /** Shown even if they are 0 in all runs. */
-const SHOWN_ALWAYS: readonly FigureName[] = ['lost', 'unavailableMs'];
+const SHOWN_ALWAYS: readonly FigureName[] = ['lost', 'downtimeMs'];
 
 const figureRows = ({ figures }: CampaignReport): readonly (readonly string[])[] => ROWS.flatMap(([name, title, format]) => {
   const spread = figures[name];
@@ -131,6 +138,14 @@ const figureRows = ({ figures }: CampaignReport): readonly (readonly string[])[]
   return [[title(), format(median), format(p90), format(max), max === median ? '' : String(seed)]];
 });
 
+/** What the runs suffered, whether their scenario expects it or not. */
+export const campaignHarm = ({ runs, outcomes: { lostData, lossUnmeasured, downtimeUnmeasured, neverRecovered } }: CampaignReport): readonly string[] => [
+  ...(lostData === 0 ? [] : [say`acknowledged writes were lost in ${grouped(lostData)} of ${plural(runs, 'run')}`]),
+  ...(lossUnmeasured === 0 ? [] : [say`data loss was not fully measured in ${plural(lossUnmeasured, 'run')}`]),
+  ...(neverRecovered === 0 ? [] : [say`some clients never recovered in ${plural(neverRecovered, 'run')}`]),
+  ...(downtimeUnmeasured === 0 ? [] : [say`downtime was not fully measured in ${plural(downtimeUnmeasured, 'run')}`]),
+];
+
 export const campaignText = (
   style: Style, report: CampaignReport, runs: readonly CampaignRun[], replay: (seed: number) => string,
 ): string => {
@@ -138,6 +153,7 @@ export const campaignText = (
   const failed = runs.filter((run) => !run.ok);
   return [
     `${colours.bold(report.scenario)}  ${plural(report.runs, 'seed')}`,
+    ...campaignHarm(report).map(colours.yellow),
     table(style, ['', 'median', 'p90', 'max', 'seed of the max'], figureRows(report)),
     ...(report.violated.length === 0 ? [] : [table(style, ['violated check', 'runs', 'first seed'], report.violated.map(({ check, runs: times, seed }) =>
       [shown(check), grouped(times), String(seed)]))]),
@@ -145,15 +161,16 @@ export const campaignText = (
       [shown(name), grouped(times), seed === null ? colours.red(say`never`) : String(seed)]))]),
     colours.bold(say`Lost writes a run`),
     indent(histogram(tallyOf(runs.map((run) => run.figures.lost ?? 0))).join('\n')),
-    colours.bold(say`Milliseconds without writes`),
-    indent(histogram(tallyOf(runs.map((run) => run.figures.unavailableMs ?? 0))).join('\n')),
+    ...(report.figures.downtimeMs === undefined ? [] : [
+      colours.bold(say`Milliseconds of downtime`), indent(histogram(tallyOf(runs.flatMap((run) => run.figures.downtimeMs ?? []))).join('\n'))]),
     ...failed.slice(0, FAILED_SHOWN_MAX).map((run) => [
       colours.red(say`seed ${run.seed} failed`), ...run.failures.map((failure, index) => indent(worded(run.failurePhrases?.[index], failure))),
       indent(say`again: ${replay(run.seed)}`),
     ].join('\n')),
     ...(failed.length > FAILED_SHOWN_MAX ? [say`and ${failed.length - FAILED_SHOWN_MAX} more failed seeds`] : []),
     ...(report.excuses.length === 0 ? [] : [excuseText(style, report.excuses)]),
-    report.ok ? colours.green(say`OK: all ${plural(report.runs, 'run')} as expected, ${report.bugs} bugs`)
+    report.ok && campaignHarm(report).length > 0 ? colours.yellow(wrap(style, say`${campaignHarm(report).join('; ')}. The scenario's expectations allow this.`))
+      : report.ok ? colours.green(say`OK: all ${plural(report.runs, 'run')} as expected, ${report.bugs} bugs`)
       : failed.length === 0 ? '' : colours.red(say`NOT OK: ${failed.length} of ${plural(report.runs, 'run')} failed, ${plural(report.bugs, 'bug')}`),
     ...neverTrueText(report.runs, report.neverTrue).map(colours.red),
     say`${seconds(report.virtualMs)} of virtual time in ${seconds(report.wallMs)}`,

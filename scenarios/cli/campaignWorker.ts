@@ -4,8 +4,9 @@ import { runScenario, verifyScenario, withProperty } from '../../sim/index.ts';
 import { FIGURES } from '../../sim/figures.ts';
 import { sometimesOf } from '../../sim/explore/coverage.ts';
 import { excusesOf } from '../../sim/explore/runSummary.ts';
+import type { RunOutcome } from '../../sim/outcome/outcome.ts';
 import type { RunReport } from '../../sim/report.ts';
-import type { CampaignRun, CampaignSetup } from './campaign.ts';
+import type { CampaignRun, CampaignSetup, Caveat } from './campaign.ts';
 import { placedMessage } from './ownErrors.ts';
 import { type LoadedOwn, loadOwn } from './ownModules.ts';
 import { describeDifference } from './verify.ts';
@@ -19,6 +20,12 @@ const figuresOf = (report: RunReport): CampaignRun['figures'] => Object.fromEntr
   return value === null ? [] : [[name, Math.round(value * 1000) / 1000]];
 }));
 
+const caveatsOf = ({ data, availability: { groups } }: RunOutcome): readonly Caveat[] => [
+  ...(data.measured ? [] : ['lossUnmeasured' as const]),
+  ...(groups.length > 0 && groups.every(({ downtime }) => downtime.measured) ? [] : ['downtimeUnmeasured' as const]),
+  ...(groups.some(({ downtime }) => downtime.measured && downtime.value.recovery === 'never') ? ['neverRecovered' as const] : []),
+];
+
 const run = async ({ checks, workloads, property }: LoadedOwn, seed: number): Promise<CampaignRun> => {
   try {
     const report = withProperty(property, runScenario(setup.scenario, seed, { checks, workloads, bugs: setup.planted }));
@@ -30,7 +37,7 @@ const run = async ({ checks, workloads, property }: LoadedOwn, seed: number): Pr
       virtualMs: report.virtualMs,
       figures: figuresOf(report),
       violated: report.verdicts.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name),
-      traceHash: report.traceHash,
+      caveats: report.outcome === undefined ? [] : caveatsOf(report.outcome), traceHash: report.traceHash,
       failures: [...report.failures, ...differs.map(String)],
       failurePhrases: [...report.failurePhrases ?? report.failures, ...differs],
       excuses: excusesOf(report), sometimes: sometimesOf(report.verdicts),

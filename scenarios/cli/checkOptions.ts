@@ -2,7 +2,9 @@
 import { availableParallelism } from 'node:os';
 import { ConfigError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { type Requirements, needsPairs, parseRequirements } from '../check/requirements.ts';
+import type { OmissionName } from '../../sim/topology/topology.ts';
+import { type CheckDeploymentOptions, PAIR_SEEDS_DEFAULT } from '../check/checkDeployment.ts';
+import { parseRequirements } from '../check/requirements.ts';
 import type { AppFlags } from './app/appFlags.ts';
 import { parseBudget } from './exploreOptions.ts';
 import { WORKERS_MAX, parseCount, parseSeed } from './options.ts';
@@ -15,7 +17,9 @@ export interface CheckFlags extends AppFlags {
   readonly within?: string;
   readonly budget?: string;
   readonly require?: string;
+  readonly accept?: readonly string[];
   readonly place?: string;
+  readonly spread?: boolean;
   readonly only?: string;
   readonly show?: string;
   readonly upgradeTo?: string;
@@ -23,56 +27,48 @@ export interface CheckFlags extends AppFlags {
   readonly fix?: boolean;
   readonly workers?: string;
   readonly html?: string;
+  readonly junit?: string;
   readonly save?: string;
   readonly json?: boolean;
   readonly quiet?: boolean;
+  readonly verbose?: boolean;
 }
 
 export interface CheckOptions {
-  readonly firstSeed: number;
-  readonly seeds: number;
-  /** Of pairs of failures; 0: they are not run. */
-  readonly pairSeeds: number;
-  /** Null: as the deployment's configuration needs. */
-  readonly withinMs: number | null;
-  /** For the runs of the table; null: as long as they take. */
+  /** What `checkDeployment` is asked for. */
+  readonly asked: CheckDeploymentOptions & { readonly firstSeed: number };
+  /** For all runs, those of findings included; null: as long as they take. */
   readonly budgetMs: number | null;
-  readonly requirements: Requirements | null;
   readonly place: string | null;
-  /** Only cells in whose names this stands. */
-  readonly only: string | null;
-  /** Look for what is wrong, and prove it. */
-  readonly findings: boolean;
-  /** Write the mended files beside the originals. */
-  readonly fix: boolean;
   readonly workers: number;
   readonly html: string | null;
+  readonly junit: string | null;
   readonly json: boolean;
   readonly quiet: boolean;
 }
 
-const SEEDS_DEFAULT = 12;
-const PAIR_SEEDS_DEFAULT = 4;
 const SEEDS_MAX = 100_000;
 const WITHIN_MS_MAX = 3_600_000;
 const MS_PER: Readonly<Record<string, number>> = { s: 1000, m: 60_000 };
 
 /** Throws `ConfigError` that names the flag. */
 export const parseCheckFlags = (flags: CheckFlags): CheckOptions => {
-  const requirements = flags.require === undefined ? null : parseRequirements(flags.require);
-  const wantsPairs = flags.pairs === true || flags.pairSeeds !== undefined || (requirements !== null && needsPairs(requirements));
+  if (flags.require !== undefined) parseRequirements(flags.require);
   const firstSeed = flags.seed === undefined ? 1 : parseSeed(flags.seed);
-  const seeds = flags.seeds === undefined ? SEEDS_DEFAULT : parseCount(flags.seeds, '--seeds', SEEDS_MAX);
   if (!Number.isSafeInteger(firstSeed + SEEDS_MAX)) throw new ConfigError(said`--seed: ${firstSeed} leaves no room for more seeds`);
   if (flags.save !== undefined && flags.show === undefined) throw new ConfigError(said`--save: saves one run, so it goes with --show`);
-  if (flags.budget !== undefined && requirements !== null) throw new ConfigError(said`--require: is about every failure, so it does not go with --budget`);
+  if (flags.upgradeTo !== undefined && flags.require !== undefined) throw new ConfigError(said`--require: is about faults, so it does not go with --upgrade-to`);
   if (flags.fix === true && flags.findings === false) throw new ConfigError(said`--fix: mends what is found, so it does not go with --no-findings`);
+  const pairSeeds = flags.pairSeeds === undefined ? flags.pairs === true ? PAIR_SEEDS_DEFAULT : null : parseCount(flags.pairSeeds, '--pair-seeds', SEEDS_MAX);
   return {
-    firstSeed, seeds,
-    pairSeeds: wantsPairs ? flags.pairSeeds === undefined ? PAIR_SEEDS_DEFAULT : parseCount(flags.pairSeeds, '--pair-seeds', SEEDS_MAX) : 0,
-    withinMs: flags.within === undefined ? null : parseTime(flags.within, '--within'),
-    budgetMs: flags.budget === undefined ? null : parseBudget(flags.budget), requirements, place: flags.place ?? null, only: flags.only ?? null,
-    findings: flags.findings !== false, fix: flags.fix === true,
+    asked: {
+      firstSeed, findings: flags.findings !== false, fix: flags.fix === true,
+      accept: (flags.accept ?? []).flatMap((names) => names.split(',').map((name) => name.trim() as OmissionName)),
+      ...(flags.seeds === undefined ? {} : { seeds: parseCount(flags.seeds, '--seeds', SEEDS_MAX) }), ...(pairSeeds === null ? {} : { pairSeeds }),
+      ...(flags.within === undefined ? {} : { withinMs: parseTime(flags.within, '--within') }),
+      ...(flags.only === undefined ? {} : { only: flags.only }), ...(flags.require === undefined ? {} : { require: flags.require }),
+    },
+    budgetMs: flags.budget === undefined ? null : parseBudget(flags.budget), place: flags.place ?? null, junit: flags.junit ?? null,
     workers: flags.workers === undefined ? availableParallelism() : parseCount(flags.workers, '--workers', WORKERS_MAX),
     html: flags.html ?? null, json: flags.json === true, quiet: flags.quiet === true,
   };

@@ -1,56 +1,51 @@
-/** Runs of `faultline check` on worker threads: scenarios over seeds, in shares, whose results come back in their order. */
+/** Makes the runs of a check on worker threads, within a budget of time. */
 import { builtProgram } from '../../engine/node/packageRoot.ts';
-import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { CellOutcome } from '../check/cellRun.ts';
+import type { CheckJob, CheckPhase, CheckRunner } from '../check/checkDeployment.ts';
 import type { AppSpec } from './app/appSpec.ts';
 import { Budget } from './budget.ts';
-import type { CheckJob, CheckSetup } from './checkWorker.ts';
+import type { CheckSetup } from './checkWorker.ts';
 import { progressBar } from './progress.ts';
 import { WorkerPool } from './workerPool.ts';
 
-/** Small enough that no worker waits for another at the end. */
-const SEEDS_PER_JOB = 4;
-
-export interface Wanted {
-  readonly scenario: ResolvedScenario;
-  readonly seeds: number;
-  /** Without the applications: what a failure does to the deployment alone. */
-  readonly isAlone?: boolean;
+export interface CheckRunsOptions {
+  readonly workers: number;
+  /** No progress is shown. */
+  readonly quiet: boolean;
+  /** For all runs together; null: as long as they take. */
+  readonly budgetMs: number | null;
+  readonly apps?: readonly AppSpec[];
 }
 
+/** What the progress bar counts. */
+const NOUNS: Readonly<Record<CheckPhase, string>> = { baseline: 'runs with nothing broken', faults: 'runs', findings: 'runs of findings' };
+
 export class CheckRuns {
-  private readonly pool: WorkerPool<CheckJob, readonly CellOutcome[]>;
-  private readonly firstSeed: number;
+  private readonly pool: WorkerPool<CheckJob, CellOutcome>;
   private readonly quiet: boolean;
+  private readonly budget: Budget;
 
-  constructor(workers: number, firstSeed: number, quiet: boolean, apps: readonly AppSpec[] = []) {
+  constructor({ workers, quiet, budgetMs, apps = [] }: CheckRunsOptions) {
     this.pool = new WorkerPool({ program: builtProgram('checkWorker'), setup: { apps } satisfies CheckSetup, workers });
-    this.firstSeed = firstSeed;
     this.quiet = quiet;
+    this.budget = new Budget(budgetMs);
   }
 
-  /**
-   * The outcomes of each, by seed. `noun` is what the bar counts. With a budget there may be fewer, or none, for the last ones: each gets its
-   * first seeds before any gets more.
-   */
-  async run(wanted: readonly Wanted[], noun: string, budget: Budget = new Budget(null)): Promise<readonly (readonly CellOutcome[])[]> {
-    // Where time is short, what was done of a job must not be lost.
-    const perJob = budget.ms === null ? SEEDS_PER_JOB : 1;
-    const jobs = wanted.flatMap(({ scenario, seeds, isAlone = false }, owner) => Array.from({ length: Math.ceil(seeds / perJob) }, (_, share) => ({
-      owner, share, job: {
-        scenario, hasApps: !isAlone, firstSeed: this.firstSeed + share * perJob, seeds: Math.min(perJob, seeds - share * perJob),
+  /** However small the budget is, the baseline and one fault are run. */
+  readonly runner: CheckRunner = async (jobs, phase, done) => {
+    const { budget } = this;
+    const needsOne = phase !== 'findings';
+    const bar = progressBar(jobs.length, this.quiet, NOUNS[phase]);
+    let started = 0;
+    let finished = 0;
+    await this.pool.runSome(jobs, {
+      onResult: (outcome, index) => {
+        bar.update(++finished);
+        done(index, outcome);
       },
-    }))).sort((left, right) => left.share - right.share);
-    const total = wanted.reduce((sum, { seeds }) => sum + seeds, 0);
-    const bar = progressBar(total, this.quiet, noun);
-    let done = 0;
-    const results = await this.pool.runSome(jobs.map(({ job }) => job), {
-      onResult: () => bar.update(Math.min(total, ++done * perJob)), isOver: () => budget.isOver(), endsAt: budget.givenUpAt, needsOne: true,
+      isOver: () => !(needsOne && started++ === 0) && budget.isOver(), endsAt: budget.givenUpAt, needsOne,
     }).finally(() => bar.stop());
-    const outcomes = wanted.map((): CellOutcome[] => []);
-    for (const [index, { owner }] of jobs.entries()) outcomes[owner]?.push(...results[index] ?? []);
-    return outcomes;
-  }
+  };
 
   close(): Promise<void> {
     return this.pool.close();

@@ -5,6 +5,9 @@
  * Source: "Workflow commands for GitHub Actions" (escaping of messages and properties).
  */
 import builderOf, { type Builder } from 'junit-report-builder';
+import { described, downtimePhrase, extentPhrase } from '../../sim/outcome/wording.ts';
+import { inWords, phrase } from '../../sim/phrases/phrase.ts';
+import type { Printed } from './checkText.ts';
 import type { ExploreReport } from './exploreReport.ts';
 
 /** The package's module is a builder itself; its types say that it had one as `default`. */
@@ -23,6 +26,26 @@ export const junitText = (results: readonly ExploreReport[]): string => {
       ].join('\n'), check);
     }
   }
+  return builder.build();
+};
+
+/** The JUnit file of a check: a case for the requirements, and one for each fault. What was not run is skipped. */
+export const checkJunitText = ({ report: { topology, outcome: { summary }, faults, leftOut = [], unserved }, required, show }: Printed): string => {
+  const builder = module.newBuilder();
+  const suite = builder.testSuite().name(topology);
+  const add = (name: string): ReturnType<typeof suite.testCase> => suite.testCase().className(topology).name(name);
+  const whole = add(required === null ? 'summary' : 'requirements').standardOutput(summary.map(({ text }) => text).join('\n'));
+  if (required?.ok === false) whole.failure([required.line, ...required.reasons.map(({ text }) => text)].join('\n'), 'requirement');
+  else if (unserved !== undefined) whole.failure(unserved, 'unserved');
+  for (const { cell, seed, outcome: { data, downtime }, problems } of faults) {
+    const lines = [
+      inWords(phrase('summary.data', { loss: described(data, extentPhrase) })), inWords(phrase('summary.downtime', { downtime: described(downtime, downtimePhrase) })),
+      ...problems, `again: ${show(cell)} --seed ${seed}`,
+    ].join('\n');
+    if (problems.length > 0 || required?.broken.includes(cell) === true) add(cell).failure(lines, problems.length > 0 ? 'invariant' : 'requirement');
+    else add(cell).standardOutput(lines);
+  }
+  for (const cell of leftOut) add(cell).skipped();
   return builder.build();
 };
 

@@ -24,7 +24,7 @@ export const exploreText = (style: Style, report: ExploreReport, { state, input:
   const { colours } = style;
   const { lost, unavailableMs, failoverMs } = state.tallies;
   const charts: readonly (readonly [string, Readonly<Record<string, number>>])[] = [
-    [say`Lost writes a run`, lost], [say`Milliseconds without writes`, unavailableMs], [say`Milliseconds from the begin of a failover to its switch`, failoverMs],
+    [say`Lost writes a run`, lost], [say`Milliseconds in which the least affected zone had no write acknowledged`, unavailableMs], [say`Milliseconds from the begin of a failover to its switch`, failoverMs],
   ];
   return [
     `${colours.bold(report.scenario)}  ${say`${plural(report.runs, 'run')} in ${plural(report.rounds, 'round')}`}`,

@@ -38,6 +38,7 @@ export { chaosOn } from '../chaosOn.ts';
 export { clusterHolds, everythingHolds, sentinelsHold } from '../expectations.ts';
 export { clusterTopology, sentinelTopology, topologyOf } from '../topologies.ts';
 export type { AppOptions } from './app/loadApp.ts';
+export { type NodeCheckOptions, checkDeployment } from './libraryCheck.ts';
 export type { FailedRun } from './libraryFailure.ts';
 
 /** What to look for, and how hard. Exactly one of `scenario` and `topology`. */
@@ -191,7 +192,7 @@ const failedRun = async (scenario: ResolvedScenario, result: SeedResult, options
   // A workload that is a function is part of the run and of no file: without it, it would be another run.
   const isWhole = workloads.every((part) => part instanceof URL || part instanceof App);
   return {
-    seed, plan: expanded.plan, hasOwn, ...('report' in result ? { failures: result.report.failures, frames: [] }
+    seed, plan: expanded.plan, hasOwn, ...('report' in result ? { failures: result.report.failures, frames: [], ...(result.report.outcome === undefined ? {} : { outcome: result.report.outcome }) }
       : { failures: [result.error], frames: result.frames }),
     replay: saveTo === null || !isWhole ? null : await saveFailed(saveTo, expanded, result, { checks, workloads, property, apps }, bugs),
     appFlags: appFlags(apps),

@@ -1,5 +1,6 @@
 /** What a failed exploration says: enough to see what happened, and to see it again. */
 import type { NeverExercised } from '../../sim/explore/coverage.ts';
+import type { RunOutcome } from '../../sim/outcome/outcome.ts';
 import type { PlanEntry, PlanTime } from '../../sim/scenario.ts';
 import { describeTarget } from '../describeEntry.ts';
 import { shrinkLine } from './replayLine.ts';
@@ -11,6 +12,8 @@ export interface FailedRun {
   readonly plan: readonly PlanEntry[];
   /** What was wrong, one line each. */
   readonly failures: readonly string[];
+  /** What the run lost, and its downtime. Missing if it ended in an error. */
+  readonly outcome?: RunOutcome;
   /** Of a run that ended in an error of one's own code: where it was thrown, innermost first. */
   readonly frames: readonly string[];
   /** The command that runs it again; null: it was not saved. */
@@ -43,9 +46,10 @@ export const failureText = ({ scenario, runs, failed, notes, never: { sometimes 
   ].join('\n');
 };
 
-const runLines = ({ seed, plan, failures, frames, replay, hasOwn, appFlags }: FailedRun): readonly string[] => [
+const runLines = ({ seed, plan, failures, outcome, frames, replay, hasOwn, appFlags }: FailedRun): readonly string[] => [
   '', `seed ${seed}`,
   ...failures.map((failure) => `  ${failure}`), ...frames.map((frame) => `    at ${frame}`),
+  ...(outcome?.summary ?? []).filter(({ topic }) => topic === 'data' || topic === 'downtime').map(({ text }) => `  ${text}`),
   '  the plan:', ...plan.map((entry) => `    ${planLine(entry)}`),
   ...(replay === null ? [] : [`  again: ${replay}`]),
   // Without functions that took part nobody could say whether a smaller run still fails.

@@ -32,6 +32,7 @@ export interface RunFlags extends AppFlags {
   readonly inspect?: boolean;
   readonly json?: boolean;
   readonly quiet?: boolean;
+  readonly verbose?: boolean;
 }
 
 export interface Shard {
@@ -54,6 +55,7 @@ export interface RunOptions {
   readonly csv: string | null;
   readonly json: boolean;
   readonly quiet: boolean;
+  readonly verbose: boolean;
 }
 
 const DEFAULT_SEED = 1;
@@ -109,5 +111,6 @@ export const parseRunFlags = (flags: RunFlags): RunOptions => {
     csv: flags.csv ?? null,
     json: flags.json === true,
     quiet: flags.quiet === true,
+    verbose: flags.verbose === true,
   };
 };

@@ -15,6 +15,7 @@ import type { ClaimsFlags } from './claimsCommand.ts';
 import type { CompareFlags } from './compareCommand.ts';
 import { compileLightly } from './compiling.ts';
 import { nearest } from '../../sim/nearest.ts';
+import { OMISSION_NAMES } from '../../sim/topology/topology.ts';
 import { LANGUAGE_FLAG, say, worded } from './language.ts';
 import type { ListFlags } from './listCommand.ts';
 import type { MergeFlags } from './mergeCommand.ts';
@@ -28,9 +29,11 @@ import type { WorkerFlags } from './queue/workerCommand.ts';
 const BUILT: readonly string[] = ['run', 'list', 'new', 'schema', 'explore', 'merge', 'worker', 'replay', 'shrink', 'compare', 'quorum', 'check', 'claims', 'server', 'view', 'help'];
 
 const EXAMPLES = (): string => examples([
-  ['npx faultline run replication/primary-power-loss', say`the main job`],
-  ['npx faultline run replication/primary-power-loss --seed 7', say`another course of the same`],
-  ['npx faultline run my-compose.yaml', say`the main job, on your deployment`],
+  ['npx faultline check compose.yaml', say`find out which faults your deployment survives`],
+  ["npx faultline check compose.yaml --require 'rpo<=1s,rto<=15s'", say`gate it in CI`],
+  ['npx faultline run replication/primary-power-loss', say`run the default scenario`],
+  ['npx faultline run replication/primary-power-loss --seed 7', say`run the same scenario with another seed`],
+  ['npx faultline run my-compose.yaml', say`run the default scenario on your deployment`],
   ['npx faultline run replication/link-cut --seeds 200', say`a campaign, with distributions`],
   ['npx faultline run replication/link-cut --verify', say`run again, twice, and compare every event`],
   ['npx faultline explore sentinel/chaos --budget 60s', say`search for violations and the worst, shrink what is found`],
@@ -85,6 +88,7 @@ const buildProgram = (finish: (status: number) => void): Command => {
     // Whoever called prints the error, in one line.
     .configureOutput({ outputError: () => undefined })
     .addHelpText('after', EXAMPLES());
+  addCheck(program, finish);
   addRun(program, finish);
   program.command('list')
     .description(say`what there is`)
@@ -107,6 +111,7 @@ const buildProgram = (finish: (status: number) => void): Command => {
     .option('--module <files...>', say`modules with own checks and workloads that the run was made with`)
     .option('--property <file>', say`a module with the property that it was judged by`)
     .option('--json', say`one JSON document on standard output`)
+    .option('--verbose', say`print every table of the report`)
     .option('--quiet', say`one line`)
     .action(async (file: string, flags: RunFlags) => finish(await (await import('./replayCommand.ts')).replayCommand(file, flags)));
   addExplore(program, finish);
@@ -123,7 +128,6 @@ const buildProgram = (finish: (status: number) => void): Command => {
     .action(async (flags: QuorumFlags) => finish(await (await import('./quorumCommand.ts')).quorumCommand(flags)));
   addClaims(program, finish);
   addCompare(program, finish);
-  addCheck(program, finish);
   program.command('view')
     .description(say`the browser timeline on 127.0.0.1, until Ctrl-C`)
     .argument('[file]', say`opened at once: a saved run, a failure, a report, a trace, a scenario as JSON, or a compose file`)
@@ -150,7 +154,7 @@ const STAND_INS = () => ['--stand-ins <file>', say`with --app: a module that exp
 const addRun = (program: Command, finish: (status: number) => void): void => {
   program.command('run')
     .description(say`run and report`)
-    .argument('[targets...]', say`a scenario by name, a compose file, a scenario as JSON, or a saved run`)
+    .argument('[targets...]', say`a scenario by name or as JSON, a saved run, or a deployment: Compose file, Helm values, Kubernetes manifests, redis.conf`)
     .option('--seed <seed>', say`decimal seed of the run, or of the first one (default: 1)`)
     .option('--seeds <count>', say`run this many seeds and show distributions`)
     .option('--shard <i/n>', say`with --seeds: only the i-th of n shares`)
@@ -172,6 +176,7 @@ const addRun = (program: Command, finish: (status: number) => void): void => {
     .option('--vary <what=a,b>', say`one run for each value, side by side: as=VERSION,VERSION, or with --app env.NAME=a,b`)
     .option('--inspect', say`with --app: wait for a debugger, and stop at the program's first line`)
     .option('--json', say`one JSON document on standard output`)
+    .option('--verbose', say`print every table of the report`)
     .option('--quiet', say`one line a run`)
     .addHelpText('after', RUN_EXAMPLES())
     .action(async (targets: string[], flags: RunFlags) => finish(await (await import('./runCommand.ts')).runCommand(targets, flags)));
@@ -276,7 +281,7 @@ const CHECK_EXAMPLES = (): string => examples([
   ['npx faultline check -f compose.yaml -f compose.prod.yaml --env TAG=7.2', say`files that change one another, and variables`],
   ['npx faultline check host-1.yaml host-2.yaml host-3.yaml', say`a compose file for each machine`],
   ['npx faultline check redis.conf replica.conf sentinel.conf', say`plain configuration files, together one deployment`],
-  ["npx faultline check values.yaml --require 'survives=1machine,lost<=0.1%,outage<=15s'", say`exit status 1 where that is not so: for continuous integration`],
+  ["npx faultline check values.yaml --require 'survives=1machine,rpo<=1s,rto<=15s'", say`exit status 1 where that is not so: for continuous integration`],
   ['npx faultline check compose.yaml --app worker=src/worker.ts', say`and what each failure does to your own program`],
   ['npx faultline check compose.yaml --upgrade-to redis-8.2', say`which node first, and is there a way back?`],
   ['npx faultline check values.yaml --fix', say`mends what it can in a copy, and shows both tables side by side`],
@@ -291,11 +296,13 @@ const addCheck = (program: Command, finish: (status: number) => void): void => {
     .option('--seed <seed>', say`the first seed (default: 1)`)
     .option('--pairs', say`every two failures at once, too`)
     .option('--pair-seeds <count>', say`runs of each pair (default: 4)`)
-    .option('--budget <time>', say`how long to run failures, the likeliest first: 30s, 5m (default: until all are run)`)
+    .option('--budget <time>', say`stop after this time, findings included; likely faults run first: 30s, 5m (default: run all)`)
     .option('--within <time>', say`how long a failure stands: 90s, 5m (default: what this configuration needs to recover)`)
-    .option('--require <what>', say`set the exit status: survives=1machine,lost<=0.1%,outage<=15s`)
+    .option('--require <what>', say`set the exit status: 'survives=1machine,rpo<=1s,rto<=15s'; also lost<=0.1%, and outage for rto`)
+    .option('--accept <name>', say`judge --require without something that is not modelled: ${OMISSION_NAMES.join(', ')}`, collect)
+    .option('--spread', say`give each container of a Compose project a host of its own (default: they share one)`)
     .option('--place <file>', say`which process runs on which machine, and which machine stands in which zone (YAML)`)
-    .option('--only <text>', say`only failures in whose names this stands`)
+    .option('--only <text>', say`run only faults whose name contains this text`)
     .option('--upgrade-to <version>', say`in place of failures: the way to that version of Redis or Valkey, with a failure at each step`)
     .option('--no-findings', say`the table only: do not look for what is wrong`)
     .option('--fix', say`write the mended files beside the originals, and show both tables`)
@@ -303,7 +310,9 @@ const addCheck = (program: Command, finish: (status: number) => void): void => {
     .option(...FILE()).option(...PROFILE()).option(...AS())
     .option(...APP()).option(...INSTANCES()).option(...ENV()).option(...STAND_INS())
     .option('--save <file>', say`with --show: save the run for \`npx faultline replay\``)
+    .option('--verbose', say`with --show: print every table of the report`)
     .option('--html <file>', say`write one page of the table; with --show: of that run`)
+    .option('--junit <file>', say`write a JUnit report, with a case for each fault`)
     .option('--workers <count>', say`worker threads (default: the cores)`)
     .option('--json', say`one JSON document on standard output`)
     .option('--quiet', say`the verdict lines only`)

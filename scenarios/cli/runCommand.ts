@@ -29,7 +29,7 @@ import { parseRunFlags } from './options.ts';
 import { FileWriter, Outputs, checkOutput } from './outputs.ts';
 import { progressBar } from './progress.ts';
 import { quoteArgument, replayLine } from './replayLine.ts';
-import { runReportText } from './runReport.ts';
+import { harmOf, runReportText } from './runReport.ts';
 import { runsPart } from './runsPart.ts';
 import { namesFrom, ownFlags } from './savedOwn.ts';
 import { readSinglePage, withRun } from './singlePage.ts';
@@ -125,9 +125,9 @@ export const runOnce = async (input: Input, options: RunOptions, outputs: Output
     });
   }
   if (!options.json) {
-    const summary = `${ok ? say`ok` : say`FAILED`}  ${final.scenario}  ${say`seed ${seed}`}  ${final.traceHash}`;
+    const summary = [ok ? say`ok` : say`FAILED`, final.scenario, say`seed ${seed}`, final.traceHash, ...(final.outcome === undefined ? [] : harmOf(final.outcome))].join('  ');
     print(options.quiet ? [summary, ...failures.map((failure, index) => worded(final.failurePhrases?.[index], failure)), ...(ok ? [] : [say`again: ${final.replay}`])].join('\n')
-      : runReportText(styleFor(process.stdout), input.scenario, final));
+      : runReportText(styleFor(process.stdout), input.scenario, final, options.verbose));
     if (options.verify && ok) print(say`verified: two further runs gave the same trace`);
   }
   return { ok, json: final };

@@ -1,258 +1,106 @@
 /**
- * A run's report as text: what was deployed, what struck, what was lost and why, how long nothing could be written, how
- * the nodes ended, what the checks say, and the command that does it again.
+ * A run's report as text. It leads with the answer: at most six lines of summary, then a timeline, and the verdict at the end.
+ * `verbose` adds the tables of `runTables.ts`.
  */
-import { rateRange } from '../../sim/client/rates.ts';
-import { isWithin, untestedPhrases } from '../../sim/judge.ts';
-import { phrase } from '../../sim/phrases/phrase.ts';
-import type { LostWrite, RunReport } from '../../sim/report.ts';
-import type { ClientSpec, Locator, ResolvedScenario, Verdict } from '../../sim/scenario.ts';
-import { partsOf } from '../../sim/topology/clusterSetup.ts';
-import type { Topology } from '../../sim/topology/topology.ts';
+import { untestedPhrases } from '../../sim/judge.ts';
+import type { RunOutcome, RunTopic } from '../../sim/outcome/outcome.ts';
+import type { RunReport } from '../../sim/report.ts';
+import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { incidents } from '../incidents/index.ts';
 import { appsText } from './appText.ts';
-import { clientsText } from './clientText.ts';
-import { inTheirWords, say, targetText, teachesText, worded } from './language.ts';
-import type { Style } from './tables.ts';
-import { failoversText, sentinelsText, watchText } from './sentinelReport.ts';
-import { grouped, indent, plural, seconds, table, wrap } from './tables.ts';
+import { inTheirWords, say, shown, teachesText, worded } from './language.ts';
+import { withNodeNames } from './nodeNames.ts';
+import { evidenceText, runTables } from './runTables.ts';
+import { stepMark, timelineText } from './runTimeline.ts';
+import { type Style, grouped, indent, plural, seconds, toned, wrap } from './tables.ts';
 
-export const runReportText = (style: Style, scenario: ResolvedScenario, report: RunReport): string => [
-  header(style, scenario, report),
-  topology(style, scenario),
-  timeline(style, report),
-  failoversText(style, report),
-  ledger(style, report),
-  lostWrites(style, report),
-  staleReads(style, report),
-  availability(style, report),
-  clientsText(style, report),
-  appsText(style, report),
-  syncs(style, report),
-  nodes(style, scenario, report),
-  sentinelsText(style, report),
-  verdicts(style, report),
-  bounds(style, report),
-  evidence(style, report),
-  footer(style, scenario, report),
-].filter((section) => section !== '').join('\n\n');
+/** Steps and warnings that the short report lists. */
+const STEPS_MAX = 8;
+const WARNINGS_MAX = 3;
 
-const title = (style: Style, text: string): string => style.colours.bold(text);
-
-const header = (style: Style, scenario: ResolvedScenario, report: RunReport): string => [
-  ...untestedPhrases(report).slice(0, 1).map((line) => style.colours.red(wrap(style, worded(line)))),
-  `${title(style, report.scenario)}  ${say`seed ${report.seed}`}`, ...(scenario.teaches === '' ? [] : [wrap(style, teachesText(scenario))]), ...reportedAt(report.scenario),
-].join('\n');
-
-/** Where an incident was reported. */
-const reportedAt = (name: string): readonly string[] =>
-  incidents.filter(({ scenario }) => scenario.name === name).map(({ reports }) => say`Reported: ${reports.join('\n          ')}`);
-
-const topology = (style: Style, scenario: ResolvedScenario): string => {
-  const { name: file, machines, processes, warnings, notes = [], phrases = {} } = scenario.topology;
-  const rows = processes.map((process) => {
-    const machine = machines.find(({ name }) => name === process.machine);
-    const primary = process.directives.find(([name]) => name === 'replicaof');
-    return [
-      process.name, machine?.zone ?? '?', `${machine?.address ?? '?'}:${process.port}`,
-      process.kind === 'sentinel' ? watchText(process) : clusterText(scenario.topology, process.name)
-        ?? (primary === undefined ? say`primary` : say`replica of ${primary.slice(1).join(':')}`),
-    ];
-  });
-  const clients = scenario.workload.clients.map(
-    (client) => [client.name, client.zone, '', describeClient(client)]);
+/** A report without an outcome, which real processes give, always has the tables. */
+export const runReportText = (style: Style, scenario: ResolvedScenario, given: RunReport, verbose: boolean = false): string => {
+  const report = withNodeNames(given);
+  const hasTables = verbose || report.outcome === undefined;
+  const steps = report.strikes.filter(({ atMs, resolved }) => atMs !== null && resolved !== null).sort((left, right) => (left.atMs ?? 0) - (right.atMs ?? 0));
   return [
-    title(style, say`Deployed from ${inTheirWords(file, phrases)}`),
-    table(style, ['node', 'zone', 'address', 'starts as'], [...rows, ...clients]),
-    ...warnings.map((warning) => indent(style.colours.yellow(wrap(style, `! ${inTheirWords(warning, phrases)}`, 2)))),
-    ...notes.map((note) => indent(style.colours.dim(wrap(style, `- ${inTheirWords(note, phrases)}`, 2)))),
+    lead(style, report, hasTables),
+    report.outcome === undefined ? '' : timelineText(style, report, steps),
+    hasTables ? '' : stepsText(style, steps),
+    background(style, scenario, report, hasTables),
+    ...(hasTables ? runTables(style, scenario, report) : [appsText(style, report), evidenceText(style, report)]),
+    footer(style, scenario, report, hasTables),
+  ].filter((section) => section !== '').join('\n\n');
+};
+
+const linesOf = (style: Style, { outcome }: RunReport, topics: readonly RunTopic[]): readonly string[] =>
+  (outcome?.summary ?? []).filter(({ topic }) => topics.includes(topic)).map(({ tone, phrase }) => toned(style, tone, worded(phrase)));
+
+/** Its lines are not wrapped, so that there are six at most. A failure takes the place of the cause. */
+const lead = (style: Style, report: RunReport, hasTables: boolean): string => {
+  const { colours } = style;
+  const [untested] = untestedPhrases(report);
+  const [failure] = report.failures;
+  const failed = untested === undefined && failure !== undefined ? say`NOT OK: ${worded(report.failurePhrases?.[0], failure)}` : null;
+  return [
+    ...(untested === undefined ? [] : [colours.red(worded(untested))]), `${colours.bold(shown(report.scenario))}  ${say`seed ${report.seed}`}`,
+    ...linesOf(style, report, ['faults', 'data', 'downtime', ...(report.ok ? ['cause' as const] : [])]), ...(failed === null ? [] : [colours.red(failed.replaceAll('\n', ' '))]),
+    ...(report.outcome === undefined ? [] : [hasTables ? say`Next: ${report.replay} --html run.html` : say`Next: ${report.replay} --verbose`]),
   ].join('\n');
 };
 
-/** What a node of a cluster is made when that is created; null: it is in none. */
-const clusterText = (topology: Topology, name: string): string | null => {
-  const { cluster } = topology;
-  const place = cluster?.create.indexOf(name) ?? -1;
-  if (cluster === undefined || place < 0) return null;
-  const part = partsOf(topology)[place];
-  if (part?.kind !== 'primary') return say`replica of ${cluster.create[part?.primary ?? 0] ?? '?'}`;
-  return part.slots.length === 0 ? say`primary without slots` : say`primary of the slots ${part.slots.map(({ first, last }) => `${first}-${last}`).join(', ')}`;
-};
-
-const describeClient = (
-  { kind, operationsPerSecond, rates, loop, wait, valueBytes, servers, readsFrom, queue, lock, ...locator }: ClientSpec,
-): string => [
-  say`client: ${kind}`, loop === 'closed' ? say`one at a time` : rateText(rateRange({ operationsPerSecond, ...(rates === undefined ? {} : { rates }) })),
-  ...(queue === undefined ? [] : [queue.takesBy === undefined ? queue.side : say`${queue.side} by ${queue.takesBy}`]),
-  ...(lock === undefined ? [] : [say`for ${seconds(lock.holdMs)} of ${seconds(lock.leaseMs)}`]),
-  ...(kind === 'reader' || locator.server === undefined ? [wayText(kind === 'reader', readsFrom === 'replicas', servers?.join(', ') ?? locatorText(locator))] : []),
-  ...(valueBytes === undefined ? [] : [say`values of ${grouped(valueBytes)} bytes`]),
-  ...(wait === undefined ? [] : [`WAIT ${wait.replicas} ${wait.timeoutMs}`]),
-].join(', ');
-
-const rateText = ([least, most]: readonly [number, number]): string => (least === most ? say`${least} a second` : say`${least} to ${most} a second`);
-
-const wayText = (isReader: boolean, isOfReplicas: boolean, place: string): string => {
-  const whole = isOfReplicas ? say`the replicas of ${place}` : place;
-  return isReader ? say`of ${whole}` : say`to ${whole}`;
-};
-
-const locatorText = ({ server, sentinel, sentinelOnce, cluster }: Locator): string => {
-  if (server !== undefined) return server;
-  if (cluster !== undefined) return say`the cluster of ${cluster.nodes.join(', ')}`;
-  if (sentinel === undefined) return say`${sentinelOnce.name} by its sentinels, asked once`;
-  return sentinel.listens ? say`${sentinel.name} by its sentinels, listening` : say`${sentinel.name} by its sentinels`;
-};
-
-const timeline = (style: Style, report: RunReport): string => {
-  if (report.strikes.length === 0) return [title(style, say`The plan`), indent(say`nothing is done to it`)].join('\n');
-  const inOrder = [...report.strikes].sort((left, right) => (left.atMs ?? Infinity) - (right.atMs ?? Infinity));
-  return [
-    title(style, say`The plan, as it struck`),
-    table(style, ['at', 'do', 'target', 'resolved to', 'outcome'], inOrder.map((strike) => [
-      strike.atMs === null ? style.colours.yellow(say`never`) : seconds(strike.atMs),
-      strike.entry.do,
-      targetText(strike.entry),
-      strike.resolved ?? '-',
-      worded(strike.phrase, strike.outcome),
-    ])),
-  ].join('\n');
-};
-
-const ledger = (style: Style, report: RunReport): string => {
-  const { ledger: sums } = report;
-  const bugs = say`${grouped(sums.bugs)} bugs`;
-  return [
-    title(style, say`The write ledger`),
-    indent([
-      say`${grouped(sums.acknowledged)} acknowledged = ${grouped(sums.survived)} survived + ${grouped(sums.superseded)} superseded + ${grouped(sums.lost)} lost + ${grouped(sums.unknown)} unknown`,
-      say`${grouped(sums.lost)} lost = ${grouped(sums.permitted)} permitted + ${sums.bugs === 0 ? bugs : style.colours.red(bugs)}`,
-      say`${grouped(sums.unacknowledged)} not acknowledged, ${grouped(sums.unacknowledgedEffective)} of which took effect`,
-      ...(sums.waited.acknowledged === 0 ? [] : [
-        say`${grouped(sums.waited.acknowledged)} acknowledged by WAIT too, ${grouped(sums.waited.lost)} of which were lost`]),
-    ].join('\n')),
-  ].join('\n');
-};
-
-/** Only where there were readers. */
-const staleReads = (style: Style, { staleness }: RunReport): string => {
-  if (staleness.reads === 0) return '';
-  const stale = say`${grouped(staleness.stale)} of ${plural(staleness.reads, 'read')} were out of date`;
-  return [
-    title(style, say`What readers saw`),
-    indent(staleness.stale === 0 ? stale : say`${stale}: up to ${seconds(staleness.maxMs)}, in the median ${seconds(staleness.medianMs)}`),
-  ].join('\n');
-};
-
-/** Only where replicas asked for anything. */
-const syncs = (style: Style, { syncs: counts }: RunReport): string => {
-  if (counts.full + counts.partialOk + counts.partialRefused === 0) return '';
-  return [
-    title(style, say`Synchronisations`),
-    indent(say`${grouped(counts.full)} full, ${grouped(counts.partialOk)} partial, ${plural(counts.partialRefused, 'request')} to resume refused`),
-  ].join('\n');
-};
-
-/** Grouped by cause; bugs first, then the most frequent. The first write of each group stands for the others. */
-const lostWrites = (style: Style, report: RunReport): string => {
-  const groups = new Map<string, LostWrite[]>();
-  for (const write of report.ledger.lostWrites) {
-    const key = `${write.permitted ? 'permitted' : 'BUG'}|${write.cause}`;
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [write]);
-    else group.push(write);
-  }
-  const sorted = [...groups.values()].sort((left, right) =>
-    Number(left[0]?.permitted ?? true) - Number(right[0]?.permitted ?? true) || right.length - left.length);
-  if (sorted.length === 0) return '';
-  return [title(style, say`Lost, and why`), ...sorted.map((group) => lostGroup(style, group))].join('\n');
-};
-
-const lostGroup = (style: Style, group: readonly LostWrite[]): string => {
-  const [first] = group;
-  if (first === undefined) return '';
-  const word = first.permitted ? style.colours.green(say`permitted`) : style.colours.red(say`BUG`);
-  const chain = first.chain.map((step) => [
-    step.node, seconds(step.atMs), `#${step.event}`,
-    `${worded(step.phrase, step.what)} [${step.rule === null ? style.colours.red(say`no rule permits it`) : worded(step.rulePhrase, step.rule)}]`,
-  ]);
-  const write = say`${first.client} ${first.operation}, acknowledged at ${seconds(first.acknowledgedMs)}`;
-  const waited = first.acknowledgedBy === null ? write : say`${write}, by WAIT for ${plural(first.acknowledgedBy, 'replica')}`;
-  return [
-    indent(`${plural(group.length, 'write')}: ${worded(first.phrase, first.cause)}, ${word}`),
-    indent(indent(wrap(style, say`the first: ${waited} (${first.position ?? say`never executed`})`, 2))),
-    ...(chain.length === 0 ? [] : [indent(table(
-      { ...style, width: style.width - 2 }, ['copy', 'at', 'event', 'what became of it'], chain))]),
-  ].join('\n');
-};
-
-const availability = (style: Style, report: RunReport): string => [
-  title(style, say`Not available`),
-  indent(say`writes: ${seconds(report.unavailableMs)} in the best-placed zone`),
-  ...(report.zones.length === 0 ? [] : [table(style, ['zone', 'no writes for', 'no reads for'], report.zones.map(
-    (zone) => [zone.zone, seconds(zone.writeMs), seconds(zone.readMs)]))]),
-].join('\n');
-
-const nodes = (style: Style, scenario: ResolvedScenario, report: RunReport): string => {
-  const digests = new Set(report.nodes.map((node) => node.digest).filter((digest) => digest !== null));
-  const primaries = report.nodes.filter(({ role }) => role === 'primary').length;
-  return [
-    title(style, say`The nodes at the end`),
-    table(style, ['node', 'state', 'role', 'follows', 'replication ID', 'offset', 'data'], report.nodes.map((node) => [
-      node.name, worded(undefined, node.state), node.role === null ? '-' : worded(undefined, node.role), node.primary ?? '-', node.replicationId?.slice(0, 12) ?? '-',
-      node.offset === null ? '-' : grouped(node.offset), node.digest?.slice(0, 16) ?? '-',
-    ])),
-    indent(dataText(digests.size, primaries, scenario) ?? style.colours.yellow(say`${digests.size} different data sets`)),
-  ].join('\n');
-};
-
-/** Null: there are more data sets than there should be. */
-const dataText = (dataSets: number, primaries: number, { topology: { cluster } }: ResolvedScenario): string | null => {
-  if (dataSets <= 1) return say`all nodes that have data have the same`;
-  return cluster !== undefined && dataSets === primaries ? say`${dataSets} data sets, one for each primary` : null;
-};
-
-const verdicts = (style: Style, report: RunReport): string => [
-  title(style, say`What the checks say`),
-  table(style, ['', 'check', 'verdict', 'expected', 'detail'], report.verdicts.map((each) => {
-    // What a world cannot show is no failure of the scenario's.
-    const met = each.expected === null || each.verdict === 'not observable' ? each.verdict !== 'violated' : each.verdict === each.expected;
-    return [
-      markOf(style, met), each.name, verdictText(each.verdict), each.expected === null ? '-' : verdictText(each.expected), worded(each.phrase, each.detail),
-    ];
-  })),
-].join('\n');
-
-const verdictText = (verdict: Verdict): string => worded(phrase(`verdict.${verdict}`));
-
-/** Figures that the scenario bounds. */
-const bounds = (style: Style, { bounds: bounded = [] }: RunReport): string => (bounded.length === 0 ? '' : [
-  title(style, say`What the scenario expects of figures`),
-  table(style, ['', 'figure', 'value', 'at least', 'at most'], bounded.map((bound) => [
-    markOf(style, isWithin(bound)), worded(undefined, bound.what), grouped(bound.value), bound.min === null ? '-' : grouped(bound.min),
-    bound.max === null ? '-' : grouped(bound.max),
-  ])),
+const stepsText = (style: Style, steps: RunReport['strikes']): string => indent([
+  ...steps.slice(0, STEPS_MAX).map(({ entry, atMs, resolved, phrase, outcome }, index) =>
+    wrap(style, `${stepMark(index)}  ${seconds(atMs ?? 0)}  ${entry.do} ${shown(resolved ?? '')}: ${worded(phrase, outcome)}`, 3)),
+  ...(steps.length > STEPS_MAX ? [style.colours.dim(say`and ${plural(steps.length - STEPS_MAX, 'step')} more`)] : []),
 ].join('\n'));
 
-const markOf = (style: Style, isMet: boolean): string => (isMet ? style.colours.green('✓') : style.colours.red('✗'));
+const background = (style: Style, scenario: ResolvedScenario, report: RunReport, hasTables: boolean): string => {
+  const { warnings, phrases = {} } = scenario.topology;
+  const listed = hasTables ? [] : warnings.slice(0, WARNINGS_MAX);
+  return [
+    ...(scenario.teaches === '' ? [] : [wrap(style, teachesText(scenario))]),
+    ...incidents.filter((incident) => incident.scenario.name === report.scenario).map(({ reports }) => say`Reported: ${reports.join('\n          ')}`),
+    ...linesOf(style, report, [...(report.ok ? [] : ['cause' as const]), 'redundancy', 'scope']).map((line) => wrap(style, line, 2)),
+    ...listed.map((warning) => indent(style.colours.yellow(wrap(style, `! ${inTheirWords(warning, phrases)}`, 2)))),
+    ...(hasTables || warnings.length === listed.length ? [] : [indent(style.colours.dim(say`and ${plural(warnings.length - listed.length, 'warning')} more`))]),
+  ].join('\n');
+};
 
-/** The calls that show why a consistency check was violated. */
-const evidence = (style: Style, report: RunReport): string => report.verdicts.flatMap(({ name, evidence: calls = [] }) => (
-  calls.length === 0 ? [] : [[
-    title(style, say`What cannot all be right: ${name}`),
-    table(style, ['client', 'asked at', 'answered at', 'call', 'result'], calls.map((call) => [
-      call.process === 0 ? call.client : `${call.client}/${call.process}`, seconds(call.invokedMs),
-      call.completedMs === null ? say`never` : seconds(call.completedMs), call.call, call.result ?? '',
-    ])),
-  ].join('\n')])).join('\n\n');
+/** Invariants that were not exercised are counted apart: they show nothing. */
+const invariantsText = (style: Style, { verdicts }: RunReport): string => {
+  const holding = verdicts.filter(({ verdict }) => verdict === 'holds').length;
+  const violated = verdicts.filter(({ verdict }) => verdict === 'violated').map(({ name }) => shown(name));
+  const counts = say`Invariants: ${holding} hold, ${verdicts.length - holding - violated.length} not exercised or undecided, ${violated.length} violated`;
+  return wrap(style, violated.length === 0 ? counts : `${counts}: ${violated.join(', ')}`, 2);
+};
 
-const footer = (style: Style, scenario: ResolvedScenario, report: RunReport): string => {
+/** What a run that matches its expectations has suffered all the same; empty if nothing. */
+export const harmOf = ({ data, availability: { groups } }: RunOutcome): readonly string[] => {
+  const stranded = groups.filter(({ downtime }) => downtime.measured && downtime.value.recovery === 'never').map(({ kind, name }) => (kind === 'zone' ? say`clients in ${name}` : shown(name)));
+  const unknown = groups.filter(({ downtime }) => !downtime.measured).map(({ name }) => shown(name));
+  return [
+    ...(!data.measured ? [say`data loss not measured`] : data.value.writes === 0 ? [] : [say`${plural(data.value.writes, 'acknowledged write')} lost`]),
+    ...(stranded.length === 0 ? [] : [say`${stranded.join(', ')} never recovered`]),
+    ...(unknown.length === 0 ? [] : [say`downtime of ${unknown.join(', ')} not measured`]),
+  ];
+};
+
+const verdictText = (style: Style, { ok, outcome, ledger: { lost }, verdicts }: RunReport): string => {
+  const { colours } = style;
+  if (!ok) return colours.red(say`NOT OK`);
+  const harm = outcome !== undefined ? harmOf(outcome) : lost === 0 ? [] : [say`${plural(lost, 'acknowledged write')} lost`];
+  const violated = harm.length > 0 ? [] : verdicts.filter(({ verdict }) => verdict === 'violated').map(({ name }) => say`${shown(name)} violated`);
+  return harm.length + violated.length === 0 ? colours.green(say`OK: the run matches the scenario's expectations`)
+    : colours.yellow(wrap(style, say`${[...harm, ...violated].join('; ')}. The scenario's expectations allow this.`));
+};
+
+const footer = (style: Style, scenario: ResolvedScenario, report: RunReport, hasTables: boolean): string => {
   const { warnings: imported, phrases = {} } = scenario.topology;
-  // The importer's warnings stand with the topology already.
   const warnings = report.warnings.filter((warning) => !imported.includes(warning));
   const run = say`trace hash ${report.traceHash}, ${plural(report.events, 'event')}, ${seconds(report.virtualMs)} of virtual time in ${seconds(report.wallMs)}`;
   return [
-    report.ok ? style.colours.green(say`OK: everything is as the scenario expects`) : style.colours.red(say`NOT OK`),
+    ...(hasTables ? [] : [invariantsText(style, report)]), verdictText(style, report),
     ...report.failures.map((failure, index) => indent(style.colours.red(wrap(style, worded(report.failurePhrases?.[index], failure), 2)))),
     ...warnings.map((warning) => indent(style.colours.yellow(wrap(style, `! ${inTheirWords(warning, phrases)}`, 2)))),
     report.wallMs === 0 ? run : say`${run} (${grouped(Math.round(report.virtualMs / report.wallMs))} times real time)`,

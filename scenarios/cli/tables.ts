@@ -4,6 +4,7 @@
  */
 import Table from 'cli-table3';
 import pico from 'picocolors';
+import type { SummaryLine } from '../../sim/outcome/outcome.ts';
 import { say, worded } from './language.ts';
 
 export type Colours = ReturnType<typeof pico.createColors>;
@@ -67,14 +68,18 @@ const WIDE = /[\u1100-\u115f\u3000-\u303e\u3130-\u318f\uac00-\ud7a3\uff01-\uff60
 /** Columns of a terminal that a text takes. */
 export const displayWidth = (text: string): number => text.replace(/\u001b\[\d+m/g, '').replace(WIDE, '  ').length;
 
+/** Colours a line of a summary. */
+export const toned = ({ colours }: Style, tone: SummaryLine<string>['tone'], text: string): string =>
+  (tone === 'neutral' ? text : { good: colours.green, warning: colours.yellow, bad: colours.red }[tone](text));
+
 export const indent = (text: string): string =>
   text.split('\n').map((line) => (' '.repeat(INDENT) + line).trimEnd()).join('\n');
 
-/** Breaks a text at spaces so that no line is longer than the style's width. */
+/** Breaks a text at spaces so that no line is longer than the style's width. A unit stays with its number. */
 export const wrap = (style: Style, text: string, hanging: number = 0): string => {
   const lines: string[] = [];
   let line = '';
-  for (const word of text.split(' ')) {
+  for (const word of text.split(/ (?!(?:m?s|%)(?![\w'-]))/)) {
     const room = style.width - INDENT - (lines.length === 0 ? 0 : hanging);
     if (line !== '' && displayWidth(line) + 1 + displayWidth(word) > room) {
       lines.push(line);

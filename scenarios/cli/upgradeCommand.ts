@@ -4,14 +4,13 @@ import { said } from '../../engine/core/said.ts';
 import { unknownName } from '../../sim/nearest.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import { wholeScenario, withinOf } from '../check/cellScenario.ts';
+import { runSeeds } from '../check/checkDeployment.ts';
 import { type UpgradeCourse, type UpgradeRow, type VersionName, upgradeCourses, upgradeGist, upgradeRow } from '../check/upgrade.ts';
 import type { CheckFlags, CheckOptions } from './checkOptions.ts';
 import { CheckRuns } from './checkRuns.ts';
-import { lostText, outageText, verdictText } from './checkText.ts';
+import { showRun } from './checkShow.ts';
+import { downtimeText, lossText, verdictText } from './checkText.ts';
 import { inTheirWords, say, worded } from './language.ts';
-import { NOTHING_OWN } from './ownModules.ts';
-import { parseRunFlags } from './options.ts';
-import { runInputs } from './runCommand.ts';
 import { type Style, indent, plural, styleFor, table, wrap } from './tables.ts';
 import { versionNamed } from './versionFlag.ts';
 
@@ -21,16 +20,17 @@ const SEEDS_DEFAULT = 3;
 /** `again`: the command without `--show`. */
 export const upgradeCommand = async (topology: Topology, flags: CheckFlags, options: CheckOptions, again: string): Promise<number> => {
   const to = versionNamed('--upgrade-to', flags.upgradeTo ?? '');
-  const withinMs = options.withinMs ?? withinOf(topology);
-  const runs = new CheckRuns(options.workers, options.firstSeed, options.quiet);
+  const withinMs = options.asked.withinMs ?? withinOf(topology);
+  const runs = new CheckRuns({ ...options, budgetMs: null });
+  const how = { runner: runs.runner, firstSeed: options.asked.firstSeed };
   try {
-    const [[whole] = []] = await runs.run([{ scenario: wholeScenario(topology), seeds: 1 }], 'runs with nothing broken');
+    const [[whole] = []] = await runSeeds([{ scenario: wholeScenario(topology), seeds: 1 }], 'baseline', how);
     if (whole === undefined || whole.unserved !== null) throw new ScenarioError(said`${topology.name}: it serves no client, though nothing is broken: ${whole?.unserved?.text ?? ''}`);
     const courses = upgradeCourses(topology, to, whole.primaries, withinMs);
     const repeat = `${again} --upgrade-to ${to}`;
     if (flags.show !== undefined) return await show(courses, flags, repeat);
-    const seeds = flags.seeds === undefined ? SEEDS_DEFAULT : options.seeds;
-    const outcomes = await runs.run(courses.map(({ scenario }) => ({ scenario, seeds })), 'runs');
+    const seeds = options.asked.seeds ?? SEEDS_DEFAULT;
+    const outcomes = await runSeeds(courses.map(({ scenario }) => ({ scenario, seeds })), 'faults', how);
     const rows = courses.map((course, index) => upgradeRow(course, outcomes[index] ?? []));
     const ok = rows.every(({ problems }) => problems.length === 0);
     const replay = ({ name, seed }: Pick<UpgradeRow, 'name' | 'seed'>): string => `${repeat} --show '${name}' --seed ${seed}`;
@@ -43,13 +43,11 @@ export const upgradeCommand = async (topology: Topology, flags: CheckFlags, opti
   }
 };
 
-const show = (courses: readonly UpgradeCourse[], { show: name = '', seed, html, save, json, quiet }: CheckFlags, again: string): Promise<number> => {
+const show = (courses: readonly UpgradeCourse[], flags: CheckFlags, again: string): Promise<number> => {
+  const name = flags.show ?? '';
   const course = courses.find((one) => one.name === name);
   if (course === undefined) throw new ConfigError(said`--show: ${unknownName(said`step`, name, courses.map((one) => one.name))}`);
-  return runInputs([{ scenario: course.scenario, argument: course.name, seed: null, planted: [], failure: null, again: `${again} --show '${name}'`, own: NOTHING_OWN }], parseRunFlags({
-    ...(seed === undefined ? {} : { seed }), ...(html === undefined ? {} : { html }), ...(save === undefined ? {} : { save }),
-    ...(json === undefined ? {} : { json }), ...(quiet === undefined ? {} : { quiet }),
-  }));
+  return showRun(course.scenario, name, again, flags);
 };
 
 const upgradeText = (style: Style, { name, warnings, phrases = {} }: Topology, to: VersionName, seeds: number, rows: readonly UpgradeRow[], replay: (row: UpgradeRow) => string): string => {
@@ -59,8 +57,8 @@ const upgradeText = (style: Style, { name, warnings, phrases = {} }: Topology, t
     colours.bold(say`${name}, upgraded to ${to}`), ...upgradeGist(rows, to).map((sentence) => wrap(style, worded(typeof sentence === 'string' ? undefined : sentence, String(sentence)))),
     ...warnings.map((warning) => indent(wrap(style, `! ${inTheirWords(warning, phrases)}`, 2))), '',
     colours.bold(say`Node after node, ${plural(seeds, 'seed')} each`),
-    table(style, ['verdict', 'lost', 'no writes for', 'left behind', 'seed', 'while'], rows.map((row) => [
-      verdictText(colours, row.verdict), lostText(row), outageText(row), row.leftBehind.length === 0 ? '-' : colours.red(row.leftBehind.join(', ')), String(row.seed), worded(row.phrase),
+    table(style, ['verdict', 'data loss', 'downtime', 'left behind', 'seed', 'while'], rows.map((row) => [
+      verdictText(colours, row), lossText(row), downtimeText(row), row.leftBehind.length === 0 ? '-' : colours.red(row.leftBehind.join(', ')), String(row.seed), worded(row.phrase),
     ])),
     ...(worst === undefined ? [] : ['', colours.bold(say`The worst, in full`), `  ${replay(worst)}`]),
     ...rows.flatMap((row) => row.problems.map((problem, index) => say`PROBLEM  ${row.name}: ${worded(row.problemPhrases?.[index], problem)}`)),

@@ -60,8 +60,6 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   'what 8.0 brought, faster detection and elections when several primaries of a cluster fail at once':
     '8.0에서 바뀐 점, 클러스터의 프라이머리 여럿이 한꺼번에 죽을 때 더 빠른 감지와 선거',
   'what 8.1 brought, atomic slot migration, several databases in a cluster, expiry of hash fields': '8.1에서 바뀐 점, 원자적 슬롯 이동, 클러스터의 여러 데이터베이스, 해시 필드 만료',
-  'each container is taken to be a machine of its own, in one zone; labels faultline.machine and faultline.zone, or check --place, say otherwise':
-    '컨테이너마다 다른 서버에 있고 존은 하나라고 가정합니다. faultline.machine, faultline.zone 레이블이나 check --place로 바꿀 수 있습니다',
   "ports are published, and no address is announced: clients outside the containers' network will be told addresses inside it, and reach nobody (replica-announce-ip, sentinel announce-ip, cluster-announce-ip); this was not run: its clients are inside":
     '포트는 공개했지만 주소를 알리지 않습니다. 컨테이너 네트워크 밖의 클라이언트는 안쪽 주소를 받아서 접속하지 못합니다(replica-announce-ip, sentinel announce-ip, cluster-announce-ip). 여기서는 클라이언트가 네트워크 안에 있어서 이 문제는 실행해 보지 않았습니다',
   'nobody starts a server again that ended: the files name no service manager': '파일에 서비스 관리자가 없어서, 종료된 서버를 다시 시작하지 않습니다',
@@ -403,4 +401,5 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   'the slot {0} is given twice': '슬롯 {0:이} 두 번 나옵니다',
   "has 'sentinel' lines, but the kind is redis": "'sentinel' 줄이 있는데 kind가 redis입니다",
   'must not be none: a sentinel does not start without a configuration file': 'none이면 안 됩니다. 센티널은 설정 파일이 없으면 시작하지 않습니다',
+  'each container fails separately, and check also fails the Docker host that they share, unless the labels faultline.machine and faultline.zone, --place or --spread place them apart': '컨테이너는 각각 따로 장애를 겪고, check는 컨테이너가 공유하는 Docker 호스트의 장애도 실행합니다. faultline.machine, faultline.zone 레이블이나 --place, --spread로 나눠 배치할 수 있습니다',
 };

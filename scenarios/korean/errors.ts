@@ -1,7 +1,6 @@
 /** What the command line, scenarios and plans complain about, in Korean, by the English sentence: see `engine/core/said.ts`. */
 export const errorsKorean: Readonly<Record<string, string>> = {
   'killsLast: must be true, or not there': 'killsLast: true이거나 없어야 합니다',
-  '--require: is about every failure, so it does not go with --budget': '--require는 모든 장애를 대상으로 하므로 --budget과 함께 쓸 수 없습니다',
   '{0}: the page shows runs of up to {1} events, and this one has {2}; make it shorter, or its clients fewer or slower':
     '{0}: 페이지는 이벤트가 {1}개까지인 실행을 보여 주는데, 이 실행에는 {2}개가 있습니다. 시간을 줄이거나 클라이언트를 줄이거나 느리게 하세요',
   'the run needs more than the {0} MB that Node gives it: it came to {1} s of {2} s; make it shorter, or its clients fewer or slower, or give it more: NODE_OPTIONS=--max-old-space-size={3}':
@@ -320,4 +319,8 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   '--vary: changes the environment of an application: name one by --app': '--vary: 애플리케이션의 환경 변수를 바꿉니다. --app으로 애플리케이션을 지정하세요',
   '{0} for each value': '값마다 {0}',
   'runs that failed': '실패한 실행',
+  '{0}: must be a whole number from {1}': '{0}: {1} 이상의 정수여야 합니다',
+  '--accept: {0}': '--accept: {0}',
+  omission: '생략 항목',
+  option: '옵션',
 };

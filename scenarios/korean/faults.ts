@@ -127,4 +127,6 @@ export const faultsKorean: Readonly<Record<string, string>> = {
   syncs: '번',
   keys: '개',
   pods: '개',
+  'Each application completed commands, and did not stop working after an error.': '모든 애플리케이션이 명령을 완료했고, 오류 뒤에도 작업을 멈추지 않았습니다.',
+  'how long the old one may take to end after SIGTERM; without it, it is killed': 'SIGTERM 뒤 이전 컨테이너가 종료될 때까지 기다리는 시간. 없으면 바로 강제 종료',
 };

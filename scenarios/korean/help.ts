@@ -1,6 +1,5 @@
 /** What `--help` says, in Korean. */
 export const helpKorean: Readonly<Record<string, string>> = {
-  'how long to run failures, the likeliest first: 30s, 5m (default: until all are run)': '장애를 실행할 시간. 일어나기 쉬운 것부터 실행함: 30s, 5m(기본값: 모두 실행할 때까지)',
   'a variable for --app, and for deployment files; may be given several times': '--app과 배포 파일에서 쓸 변수. 여러 번 쓸 수 있음',
   'files of one deployment, as docker compose and helm take them: later ones change earlier ones': '배포 하나를 이루는 파일들. docker compose나 helm처럼 뒤의 파일이 앞의 파일을 바꿈',
   'a profile of the compose file whose services are started too': '함께 시작할 Compose 프로파일',
@@ -21,7 +20,6 @@ export const helpKorean: Readonly<Record<string, string>> = {
 
   // run
   'run and report': '실행하고 보고하기',
-  'a scenario by name, a compose file, a scenario as JSON, or a saved run': '시나리오 이름, Compose 파일, JSON 시나리오, 저장한 실행',
   'decimal seed of the run, or of the first one (default: 1)': '실행의 시드, 여러 번이면 첫 시드(10진수, 기본값: 1)',
   'run this many seeds and show distributions': '시드 여러 개로 실행하고 분포 보기',
   'with --seeds: only the i-th of n shares': '--seeds와 함께: n으로 나눈 것 중 i번째만',
@@ -46,9 +44,6 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'with --app: so many processes of it (default: 1)': '--app과 함께: 프로세스 수(기본값: 1)',
   "with --app: wait for a debugger, and stop at the program's first line": '--app과 함께: 디버거를 기다렸다가 프로그램의 첫 줄에서 멈춤',
   'with --app: a module that exports what the virtual world lacks: docs/applications.md': '--app과 함께: 가상 세계에 없는 것을 대신하는 모듈(docs/applications.md)',
-  'the main job': '기본 작업',
-  'another course of the same': '같은 시나리오의 다른 전개',
-  'the main job, on your deployment': '내 배포로 기본 작업',
   'a campaign, with distributions': '여러 시드로 실행하고 분포 보기',
   'run again, twice, and compare every event': '두 번 더 실행해서 모든 이벤트 비교',
   'search for violations and the worst, shrink what is found': '위반과 최악의 경우를 찾아서 줄이기',
@@ -153,9 +148,7 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'every two failures at once, too': '두 장애가 한꺼번에 일어나는 경우도 모두',
   'runs of each pair (default: 4)': '두 장애마다 실행 횟수(기본값: 4)',
   'how long a failure stands: 90s, 5m (default: what this configuration needs to recover)': '장애가 이어지는 시간: 90s, 5m(기본값: 이 설정이 복구하는 데 필요한 시간)',
-  'set the exit status: survives=1machine,lost<=0.1%,outage<=15s': '종료 상태를 정하는 요구 사항: survives=1machine,lost<=0.1%,outage<=15s',
   'which process runs on which machine, and which machine stands in which zone (YAML)': '어느 프로세스가 어느 서버에, 어느 서버가 어느 존에 있는지(YAML)',
-  'only failures in whose names this stands': '이름에 이 글자가 있는 장애만',
   'in place of failures: the way to that version of Redis or Valkey, with a failure at each step': '장애 대신 그 버전의 Redis나 Valkey로 업그레이드하는 과정을, 단계마다 장애를 넣어 실행',
   'which node first, and is there a way back?': '어느 노드부터 올리고, 되돌릴 수 있는지',
   'the table only: do not look for what is wrong': '표만 만들고 문제점은 찾지 않기',
@@ -201,4 +194,18 @@ export const helpKorean: Readonly<Record<string, string>> = {
   "a third column: Faultline's own server on real TCP": '셋째 열: 실제 TCP에서 실행한 Faultline 자체 서버',
   'worker threads for the virtual runs (default: the cores)': '가상 실행에 쓸 작업 스레드 수(기본값: 코어 수)',
   'a line for each, and what differs': '하나마다 한 줄과 다른 점만 출력',
+  'find out which faults your deployment survives': '내 배포가 어떤 장애를 견디는지 확인',
+  'gate it in CI': 'CI에서 통과 조건으로 사용',
+  'run the default scenario': '기본 시나리오 실행',
+  'run the same scenario with another seed': '같은 시나리오를 다른 시드로 실행',
+  'run the default scenario on your deployment': '내 배포로 기본 시나리오 실행',
+  'print every table of the report': '보고서의 모든 표를 출력',
+  'a scenario by name or as JSON, a saved run, or a deployment: Compose file, Helm values, Kubernetes manifests, redis.conf': '시나리오 이름이나 JSON, 저장한 실행, 또는 배포: Compose 파일, Helm 값, Kubernetes 매니페스트, redis.conf',
+  'stop after this time, findings included; likely faults run first: 30s, 5m (default: run all)': '문제점 조사를 포함해 이 시간이 지나면 멈춤. 일어나기 쉬운 장애부터 실행함: 30s, 5m(기본값: 모두 실행)',
+  "set the exit status: 'survives=1machine,rpo<=1s,rto<=15s'; also lost<=0.1%, and outage for rto": "종료 상태를 정하는 요구 사항: 'survives=1machine,rpo<=1s,rto<=15s'. lost<=0.1%도 되고, rto 대신 outage도 됨",
+  'judge --require without something that is not modelled: {0}': '모델링하지 않은 것을 빼고 --require를 판정함: {0}',
+  'give each container of a Compose project a host of its own (default: they share one)': 'Compose 프로젝트의 컨테이너마다 호스트가 따로 있다고 가정(기본값: 하나를 공유)',
+  'run only faults whose name contains this text': '이름에 이 글자가 있는 장애만 실행',
+  'with --show: print every table of the report': '--show와 함께: 보고서의 모든 표를 출력',
+  'write a JUnit report, with a case for each fault': '장애마다 케이스가 하나인 JUnit 보고서를 씀',
 };

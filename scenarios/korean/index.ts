@@ -13,6 +13,7 @@ import { marksKorean } from './marks.ts';
 import { pagesKorean } from './pages.ts';
 import { phrasesKorean } from './phrases.ts';
 import { reportsKorean } from './reports.ts';
+import { retiredKorean } from './retired.ts';
 import { scenariosKorean } from './scenarios.ts';
 import { targetsKorean } from './targets.ts';
 import { teachesKorean } from './teaches.ts';
@@ -22,5 +23,5 @@ import { wordsKorean } from './words.ts';
 export const SENTENCES: readonly Readonly<Record<string, string>>[] = [wordsKorean, targetsKorean, reportsKorean, checksKorean, errorsKorean, deploymentsKorean, kubernetesKorean, helpKorean, faultsKorean, scenariosKorean, claimsKorean, pagesKorean];
 
 export const korean: PhraseTable = {
-  ...phrasesKorean, ...causeTable(causesKorean), ...prefixed('teaches', teachesKorean), ...prefixed('mark', marksKorean), ...Object.assign({}, ...SENTENCES),
+  ...retiredKorean, ...phrasesKorean, ...causeTable(causesKorean), ...prefixed('teaches', teachesKorean), ...prefixed('mark', marksKorean), ...Object.assign({}, ...SENTENCES),
 };

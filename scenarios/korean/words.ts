@@ -34,10 +34,7 @@ export const wordsKorean: Readonly<Record<string, string>> = {
   // What a failure does to a deployment, and to a cluster.
   'left behind': '뒤처진 노드',
   while: '상황',
-  'serves on': '계속 서비스함',
   recovers: '스스로 복구함',
-  'needs a hand': '사람이 개입해야 함',
-  'loses data': '데이터 유실',
   'at once': '한꺼번에',
   'one by one': '차례로',
 
@@ -147,4 +144,8 @@ export const wordsKorean: Readonly<Record<string, string>> = {
   'Votes are given without an own SDOWN: quorum 1 of 5 needs one observer and three voters.': '스스로 SDOWN으로 보지 않아도 투표합니다. 5개 중 쿼럼 1이면 감지하는 하나와 투표하는 셋이 필요합니다.',
   'A second sentinel buys nothing: with quorum 1 of 2 one failure detects and cannot authorise.': '센티널을 둘로 늘려도 소용없습니다. 2개 중 쿼럼 1이면 하나가 죽었을 때 감지는 해도 페일오버를 승인하지 못합니다.',
   'A sentinel beside its Redis dies with it: count the machine that dies with the primary among the failed.': 'Redis 옆에 둔 센티널은 함께 죽습니다. 프라이머리와 함께 죽는 서버의 센티널도 장애에 넣어 세세요.',
+  restart: '재시작',
+  replace: '교체',
+  'lag then crash': '복제 지연 뒤 정지',
+  'downtime ms': '중단 시간(ms)',
 };

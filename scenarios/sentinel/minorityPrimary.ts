@@ -40,7 +40,7 @@ export const minorityPrimary: Scenario = {
     // Measured: 1402 to 1453, a third of everything that was acknowledged: two clients, ten a second each, for 60 s of
     // partition and the 10 to 13 s until the sentinels reach and demote their primary.
     lost: { min: 1300, max: 1600 },
-    // The clients beside it never notice: theirs is the best-placed zone.
+    // The clients beside it get no error, although their writes are discarded.
     unavailableMs: { max: 0 },
   },
 };

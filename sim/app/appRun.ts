@@ -6,7 +6,7 @@ import type { AppWorkload } from '../own.ts';
 import type { AppLine, AppReport, LedgerReport } from '../report.ts';
 import { AppCalls } from './appCalls.ts';
 import type { AppHost } from './appHost.ts';
-import { AppTraffic } from './appTraffic.ts';
+import { type AppActivity, AppTraffic } from './appTraffic.ts';
 import type { Jobs } from './jobs.ts';
 import type { AppTape } from './tape.ts';
 import { TapePlayer } from './tapePlayer.ts';
@@ -15,6 +15,8 @@ import { watchedHost } from './watchedHost.ts';
 
 /** Lines of output that are kept; the others are counted. */
 const LINES_MAX = 1000;
+/** Characters of a line that a verdict quotes. */
+const QUOTED_MAX = 200;
 const MICROS_PER_MS = 1000;
 
 /** What an application says when its tape does not go on. */
@@ -70,6 +72,25 @@ export class AppRun {
     const watched = watchedHost(host, { traffic: this.traffic, sentinels: this.sentinels, calls: this.calls, said: (text) => this.said(text), onTerminate });
     if (this.tape === null) this.begin(watched);
     else this.tape.start(watched, (taped) => this.begin(taped));
+  }
+
+  get name(): string {
+    return this.app.name;
+  }
+
+  /** It was played from a recording that no longer fits the run. */
+  get isRecordingOver(): boolean {
+    return this.silentFromMs !== null;
+  }
+
+  /** The last line of its output that names an error, or else the last line; null if it printed nothing. */
+  get lastError(): string | null {
+    const lines = this.output.flatMap(({ text }) => text.split('\n')).filter((line) => !/^\s+at /.test(line));
+    return (lines.findLast((line) => /error/i.test(line)) ?? lines.at(-1))?.trim().slice(0, QUOTED_MAX) ?? null;
+  }
+
+  activity(): AppActivity {
+    return this.traffic.activity();
   }
 
   report({ ledger, survives }: Outcome): AppReport {

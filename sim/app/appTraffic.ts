@@ -8,7 +8,7 @@
  * Always holds: commands by which a client library introduces itself or looks around are not counted.
  */
 import {
-  type Bytes, type CauseId, type Connection, ErrorReply, PushReply, type Reply, ReplyDecoder, RequestDecoder, lower, micros,
+  type Bytes, type CauseId, type Connection, ErrorReply, PushReply, type Reply, ReplyDecoder, RequestDecoder, SENTINEL_EVENT, bytes, lower, micros,
 } from '../../engine/index.ts';
 import { ErrorCounts } from '../client/errorCounts.ts';
 import type { History, Operation, Requests } from '../client/history.ts';
@@ -23,6 +23,9 @@ const TEXTS_MAX = 100_000;
 const MICROS_PER_MS = 1000;
 /** Whoever waited longer was not served meanwhile, even if an answer came in the end. As long as probes wait. */
 const LATE_MICROS = 1_000_000;
+
+/** Client libraries subscribe to it at sentinels. */
+const SWITCH_CHANNEL = bytes(SENTINEL_EVENT.switchPrimary);
 
 const REDIRECTION = /^(?:MOVED|ASK) \d/;
 
@@ -47,6 +50,20 @@ export interface AppPlace {
   cause(): CauseId;
 }
 
+/** When an application was served. Times are virtual ms; null: never. */
+export interface AppActivity {
+  readonly outage: Outage;
+  /** Of its own commands that succeeded; those of its client library do not count. */
+  readonly firstServedMs: number | null;
+  readonly lastServedMs: number | null;
+  /** When a command last failed, or a connection broke. */
+  readonly lastFailedMs: number | null;
+  /** When it sent the oldest command that is still unanswered and does not block by design. */
+  readonly waitingSinceMs: number | null;
+  /** It has subscribed to something, or waits in a blocking command. */
+  readonly isListening: boolean;
+}
+
 export class AppTraffic implements Requests {
   private readonly place: AppPlace;
   private readonly outage = new Outage();
@@ -64,6 +81,10 @@ export class AppTraffic implements Requests {
   private isOfCluster = false;
   /** When the last good answer came. */
   private workedAt = 0;
+  private firstServedAt: number | null = null;
+  private lastServedAt: number | null = null;
+  private lastFailedAt: number | null = null;
+  private hasSubscribed = false;
   private commands = 0;
   private writes = 0;
   private answered = 0;
@@ -114,9 +135,20 @@ export class AppTraffic implements Requests {
     };
   }
 
+  activity(): AppActivity {
+    const inMs = (time: number | null): number | null => (time === null ? null : time / MICROS_PER_MS);
+    const pending = [...this.connections.values()].flatMap((connection) => connection.pending());
+    const oldest = pending.reduce((since, { name, atMicros }) => (isWaiting(name) ? since : Math.min(since, atMicros)), Infinity);
+    return {
+      outage: this.outage, firstServedMs: inMs(this.firstServedAt), lastServedMs: inMs(this.lastServedAt), lastFailedMs: inMs(this.lastFailedAt),
+      waitingSinceMs: oldest === Infinity ? null : inMs(oldest), isListening: this.hasSubscribed || pending.some(({ name }) => isWaiting(name)),
+    };
+  }
+
   sent(argv: readonly Bytes[]): Sent {
     const name = (argv[0] ?? '').toLowerCase();
     const atMicros = this.place.now();
+    if (isListening(name) && !argv.includes(SWITCH_CHANNEL)) this.hasSubscribed = true;
     if (isOfLibrary(name)) return { atMicros, name, argv, text: '', repeats: null, isRepeat: false, operation: null, isOver: false };
     const text = argv.join(' ');
     this.commands++;
@@ -154,11 +186,13 @@ export class AppTraffic implements Requests {
     if (error === null) {
       if (!isWaiting(name) && now() - atMicros > LATE_MICROS && atMicros >= this.workedAt) this.outage.failed(atMicros);
       this.works(atMicros);
+      this.lastServedAt = now();
+      this.firstServedAt ??= now();
       jobs.answered(by, sent, reply, sent.operation);
       return;
     }
     this.errors.add(error);
-    if (!isWaiting(name)) this.outage.failed(atMicros);
+    if (!isWaiting(name)) this.fails(atMicros);
   }
 
   lost(sent: Sent): void {
@@ -168,13 +202,18 @@ export class AppTraffic implements Requests {
     if (text === '') return;
     this.unanswered++;
     if (this.known.get(text) === false) this.left.set(text, sent);
-    if (!isWaiting(name)) this.outage.failed(atMicros);
+    if (!isWaiting(name)) this.fails(atMicros);
   }
 
   /** A connection to a data node broke: what the application wants from now on has to wait. */
   broke(): void {
     this.isBroken = true;
-    this.outage.failed(this.place.now());
+    this.fails(this.place.now());
+  }
+
+  private fails(sinceMicros: number): void {
+    this.lastFailedAt = this.place.now();
+    this.outage.failed(sinceMicros);
   }
 
   private works(sinceMicros: number): void {
@@ -229,6 +268,11 @@ export class AppConnectionTraffic {
   /** The request with this number, unless it was answered. */
   request(number: number): Sent | null {
     return this.unanswered.get(number) ?? null;
+  }
+
+  /** The application's own commands that still wait for a reply. */
+  pending(): readonly Sent[] {
+    return this.isPaired ? [...this.unanswered.values()].filter(({ text, isOver }) => text !== '' && !isOver) : [];
   }
 
   wrote(chunk: Bytes): void {

@@ -13,6 +13,7 @@ const rows = (of: CheckRow['of'], named: Readonly<Record<string, string>>): read
 export const CHECKS: readonly CheckRow[] = [
   ...rows('every run', {
     'clients-served': 'Clients were served before the first fault; otherwise nothing was tested.',
+    'applications-served': 'Each application completed commands, and did not stop working after an error.',
     'service-restored': 'After the faults somebody takes writes for every key.',
     'ledger-no-bugs': 'Every acknowledged write that was lost has a cause that this configuration permits.',
     'model-agrees': 'What is read in the end is what the surviving writes have left.',

@@ -9,7 +9,7 @@ import type { ProbeSpec } from '../scenario.ts';
 import { locatedClient } from './locate.ts';
 import type { ServerClient } from './serverClient.ts';
 
-const PERIOD_MS = 100;
+export const PROBE_PERIOD_MS = 100;
 const TIMEOUT_MS = 1000;
 const MICROS_PER_MS = 1000;
 
@@ -58,6 +58,11 @@ export class Outage {
     return this.since !== null;
   }
 
+  /** When the current outage began; null: there is none. */
+  get openSince(): number | null {
+    return this.since;
+  }
+
   /** Whether there was an outage at that moment. */
   covers(micros: number): boolean {
     return (this.since !== null && this.since <= micros) || this.spans.some(([from, to]) => from <= micros && micros < to);
@@ -74,9 +79,11 @@ export interface ProbeRecord {
   readonly spec: ProbeSpec;
   readonly write: Outage;
   readonly read: Outage;
+  /** The writes that were acknowledged in time, each with the number that it wrote. */
+  readonly acknowledged: { readonly value: number; readonly invokedAt: number; readonly completedAt: number }[];
 }
 
-export const newProbeRecord = (spec: ProbeSpec): ProbeRecord => ({ spec, write: new Outage(), read: new Outage() });
+export const newProbeRecord = (spec: ProbeSpec): ProbeRecord => ({ spec, write: new Outage(), read: new Outage(), acknowledged: [] });
 
 /** The key that a probe writes and reads. */
 export const probeKey = ({ key, name }: ProbeSpec): Bytes => bytes(key ?? `probe:${name}`);
@@ -130,10 +137,10 @@ class Probe {
     this.giveUpOld();
     if (this.now() >= this.stopAtMicros) {
       if (this.pending.length === 0) this.client.end('probing over');
-      else this.host.setTimer(ms(PERIOD_MS), () => this.tick());
+      else this.host.setTimer(ms(PROBE_PERIOD_MS), () => this.tick());
       return;
     }
-    this.host.setTimer(ms(PERIOD_MS), () => this.tick());
+    this.host.setTimer(ms(PROBE_PERIOD_MS), () => this.tick());
     this.pending.push({ invokedAt: this.now(), connection: 0, written: false, read: false, isOver: false });
     if (this.client.isOpen) this.sendLatest();
     else this.client.open();
@@ -145,9 +152,11 @@ class Probe {
     if (probe === undefined || probe.isOver) return;
     const { key } = this;
     probe.connection = this.connections;
-    this.client.send([bytes('SET'), key, bytes(String(this.ordinal++))], (reply) => {
+    const value = this.ordinal++;
+    this.client.send([bytes('SET'), key, bytes(String(value))], (reply) => {
       if (!isRefusal(reply)) probe.written = true;
       if (probe.isOver) return;
+      if (!isRefusal(reply)) this.record.acknowledged.push({ value, invokedAt: probe.invokedAt, completedAt: this.now() });
       if (probe.written) this.record.write.succeeded(probe.invokedAt, this.now());
       else if (reply !== NOT_HEARD) this.record.write.failed(probe.invokedAt, reply);
     });

@@ -57,17 +57,28 @@ const terminateOne = (process: SimProcess, graceMs: number, ended: (outcome: Wor
   };
 };
 
-/** The container ends, and a new one starts when the fault is over. It has the old data only if these are on a volume. */
-const recreate = onProcess((process) => {
+/** The container ends, and a new one starts when the fault is over and the old one has ended. It has the old data only if these are on a volume. */
+const recreate = onProcess((process, entry) => {
   const { starts } = process;
   const wasStopped = process.isStoppedByHand;
+  const graceMs = numberOf(entry, 'graceMs', 0);
+  let awaited = 2;
+  const step = (): void => {
+    if (--awaited === 0) startAgain(process, wasStopped);
+  };
+  const removed = (): void => {
+    process.replace();
+    step();
+  };
   process.isStoppedByHand = true;
-  process.killWithChildren();
-  process.replace();
+  if (graceMs > 0 && process.state !== 'dead') process.terminateWithin(graceMs, removed);
+  else {
+    process.killWithChildren();
+    removed();
+  }
   return {
     outcome: phrase(process.keepsData ? 'strike.replacedOnVolume' : 'strike.replacedWithout'),
-    reach: { processes: [process], stands: () => process.starts === starts },
-    undo: () => startAgain(process, wasStopped),
+    reach: { processes: [process], stands: () => process.starts === starts }, undo: step,
   };
 });
 
@@ -133,7 +144,10 @@ const comeBack = (parts: WorldParts, machine: Machine, address: Bytes): boolean 
 };
 
 export const CONTAINER_KINDS: readonly KindRow[] = [
-  fault('recreate', recreate, { says: "The container is replaced by a new one, which starts after forMs. It has the old one's data only if these are on a volume." }),
+  fault('recreate', recreate, {
+    says: "The container is replaced by a new one, which starts after forMs. It has the old one's data only if these are on a volume.",
+    may: { graceMs: milliseconds('how long the old one may take to end after SIGTERM; without it, it is killed', GRACE_MS) },
+  }),
   fault('newAddress', newAddress, { says: 'The machine loses power, and comes back at another address.', needs: { address: text('the new address') }, example: { with: { address: '10.0.9.9' } } }),
   fault('terminate', terminate, {
     says: 'The process gets SIGTERM, and SIGKILL if it is still there after graceMs, as by docker stop or a rolling update. A new one starts after forMs.',

@@ -1,5 +1,5 @@
 /** The description of a whole scenario. */
-import { name, text, whole } from '../fault/parameters.ts';
+import { flag, name, text, whole } from '../fault/parameters.ts';
 import type { Expectations, Plan, Scenario } from '../scenario.ts';
 import { TOPOLOGY } from '../topology/topologyFields.ts';
 import { EXPECTS } from './expectFields.ts';
@@ -30,5 +30,6 @@ export const SCENARIO: ObjectField = object<WrittenScenario>('Scenario', 'a scen
   plan: PLAN,
   durationMs: or(60_000, whole('ms', 'how long clients work and the plan goes on', { min: 1, max: DURATION_MS_MAX })),
   settlingMs: or(60_000, whole('ms', 'that the deployment then has to recover, without faults', { max: DURATION_MS_MAX })),
+  restartsIfDown: flag('if some data cannot be read back at the end, the servers that are down are started first'),
   expects: EXPECTS,
 });

@@ -42,6 +42,8 @@ export interface ScenarioFile {
   readonly durationMs?: number;
   /** That the deployment then has to recover, without faults. */
   readonly settlingMs?: number;
+  /** If some data cannot be read back at the end, the servers that are down are started first. */
+  readonly restartsIfDown?: boolean;
   /** What must come out; safety checks must hold whether they are named or not. */
   readonly expects?: Expectations;
 }
@@ -66,6 +68,12 @@ interface Topology {
   readonly notes?: readonly string[];
   /** Services that an importer left out. */
   readonly leftOut?: readonly LeftOut[];
+  /** What an importer could not model. */
+  readonly omissions?: readonly Omission[];
+  /** The Helm chart whose behaviour is modelled. */
+  readonly chart?: string;
+  /** Containers of one Compose project whose host nothing names. */
+  readonly unplaced?: readonly string[];
   /** Of the run, when the certificates of TLS expire, by the clock of each machine; without it not in this run. */
   readonly tlsExpiresMs?: number;
 }
@@ -334,6 +342,14 @@ interface LeftOut {
   readonly kind: 'redis' | 'sentinel';
 }
 
+/** Something that is not modelled, and can change data loss or downtime. */
+interface Omission {
+  /** Its kind. */
+  readonly name: 'proxy' | 'operator' | 'patch' | 'sidecar' | 'service' | 'script' | 'setting' | 'file';
+  /** The warning that reports it. */
+  readonly text: string;
+}
+
 /** A deployment file beside the scenario. */
 interface File {
   /** A Compose file, Kubernetes manifests, Helm values, redis.conf or nodes.conf. */
@@ -510,7 +526,7 @@ export type Strike =
   | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'tornWrites'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
   | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'undoneRename'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
   | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'bitRot'; readonly target: Target; readonly with: { readonly file: string }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'recreate'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'recreate'; readonly target: Target; readonly forMs?: number; readonly with?: { readonly graceMs?: number }; readonly mayMiss?: boolean }
   | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'newAddress'; readonly target: Target; readonly forMs?: number; readonly with: { readonly address: string }; readonly mayMiss?: boolean }
   | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'terminate'; readonly target: Target; readonly forMs?: number; readonly with?: { readonly graceMs?: number }; readonly mayMiss?: boolean }
   | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'upgrade'; readonly target: Target; readonly with: { readonly to: 'redis-7.0' | 'redis-7.2' | 'redis-7.4' | 'redis-8.2' | 'redis-8.8' | 'valkey-8' | 'valkey-9'; readonly graceMs?: number }; readonly mayMiss?: boolean }
@@ -609,6 +625,8 @@ interface Expectations {
   readonly refused?: Bounds;
   /** Checks violated. */
   readonly violated?: Bounds;
+  /** Downtime ms. */
+  readonly downtimeMs?: Bounds;
   /** How far the medians of two worlds may be apart in `npx faultline compare`. */
   readonly tolerance?: Tolerance;
   /** Events that must come in this order, each behind the one before it; others may come between, and the same ones earlier. */

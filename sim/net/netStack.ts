@@ -67,6 +67,11 @@ export class NetStack {
     return link;
   }
 
+  /** Whether a partition cuts either direction now. */
+  isCutFrom(other: NetStack): boolean {
+    return (this.links[other.place]?.cuts ?? 0) + (other.links[this.place]?.cuts ?? 0) > 0;
+  }
+
   listenerAt(address: Bytes, port: number): SimListener | null {
     for (const listener of this.listeners) {
       if (listener.port === port && (listener.address === address || listener.address === allOf(address))) return listener;

@@ -6,18 +6,20 @@
 import { type Phrase, type PhraseTable, type Wording, render } from '../../engine/core/message.ts';
 import { CAUSE_WORDS, causeTable } from '../check/causes/causeWords.ts';
 import { COMPARED, FINDINGS } from './checkPhrases.ts';
+import { GATE } from './gatePhrases.ts';
 import { EXCUSES, FAILURES } from './judgementPhrases.ts';
 import { LOSS_CAUSES, LOSS_RULES, LOSS_STEPS } from './lossPhrases.ts';
 import { MOMENTS } from './momentPhrases.ts';
+import { OUTCOME } from './outcomePhrases.ts';
 import { STRIKE_OUTCOMES } from './strikePhrases.ts';
 
 type Phrases = typeof LOSS_CAUSES & typeof LOSS_STEPS & typeof LOSS_RULES & typeof STRIKE_OUTCOMES & typeof COMPARED & typeof FINDINGS
-  & typeof EXCUSES & typeof FAILURES & typeof MOMENTS & typeof JOINED;
+  & typeof EXCUSES & typeof FAILURES & typeof MOMENTS & typeof JOINED & typeof OUTCOME & typeof GATE;
 
 const JOINED = { both: '{first}; {second}', list: '{first}, {second}' } as const;
 
 export const ENGLISH: Phrases = {
-  ...LOSS_CAUSES, ...LOSS_STEPS, ...LOSS_RULES, ...STRIKE_OUTCOMES, ...COMPARED, ...FINDINGS, ...EXCUSES, ...FAILURES, ...MOMENTS, ...JOINED,
+  ...LOSS_CAUSES, ...LOSS_STEPS, ...LOSS_RULES, ...STRIKE_OUTCOMES, ...COMPARED, ...FINDINGS, ...EXCUSES, ...FAILURES, ...MOMENTS, ...JOINED, ...OUTCOME, ...GATE,
 };
 
 export type PhraseCode = keyof Phrases;

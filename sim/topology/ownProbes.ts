@@ -9,6 +9,7 @@ import { said } from '../../engine/core/said.ts';
 import type { ComposeReader } from './compose/composeReader.ts';
 import type { HealthProbe, HealthQuestion, PreStop } from './platform.ts';
 import { type YamlEntry, type YamlValue, entryAt, itemsAt, textAt } from './yamlTree.ts';
+import { omitted } from './omitted.ts';
 
 export const SECONDS_MAX = 3600;
 const FAILURES_MAX = 10_000;
@@ -28,7 +29,7 @@ export const readProbe = (reader: PlaceReader, entry: YamlEntry, path: string): 
   if (entry.value.kind !== 'map' || entryAt(entry.value, 'exec') === null) return undefined;
   const ping = pingIn(commandIn(entry.value));
   if (ping === null) {
-    reader.warn(entry.line, path, said`is not understood, and asks nobody here: only redis-cli ping is`);
+    reader.warn(entry.line, path, omitted('script', said`is not understood, and asks nobody here: only redis-cli ping is`));
     return undefined;
   }
   const seconds = (field: string, otherwise: number, min: number, max: number = SECONDS_MAX): number =>
@@ -47,7 +48,7 @@ export const readPreStop = (reader: PlaceReader, hook: YamlEntry, path: string):
   // The server saves and ends at SIGTERM too.
   if (/^(?:.* )?(?:redis|valkey)-cli\b[^|&;]*\b(?:shutdown|save)\b[^|&;]*$/i.test(command)) return null;
   if (/^\d{1,4}$/.test(slept)) return Number(slept) === 0 ? null : { sleepMs: Math.min(Number(slept), SECONDS_MAX) * 1000 };
-  reader.warn(hook.line, path, said`is not understood, and does nothing here`);
+  reader.warn(hook.line, path, omitted('script', said`is not understood, and does nothing here`));
   return null;
 };
 

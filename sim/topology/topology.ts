@@ -174,6 +174,21 @@ export interface LeftOut {
   readonly kind: ProcessKind;
 }
 
+/**
+ * Parts of a deployment that the simulation can leave out: a `proxy` in front of Redis, an `operator`, a Kustomize `patch`, a `sidecar` that
+ * restarts servers, a `service` that may run Redis, a `script` (start script, probe or hook), a `setting`, or a `file` that was not given.
+ */
+export const OMISSION_NAMES = ['proxy', 'operator', 'patch', 'sidecar', 'service', 'script', 'setting', 'file'] as const;
+
+export type OmissionName = typeof OMISSION_NAMES[number];
+
+/** Something that is not modelled, and can change data loss or downtime. */
+export interface Omission {
+  readonly name: OmissionName;
+  /** The warning or note that reports it. */
+  readonly text: string;
+}
+
 /** Between two zones, both ways. */
 export interface Distance {
   /** Two names. */
@@ -194,6 +209,14 @@ export interface Topology {
   /** What the importer assumed or ignored, a line each, with file and key. */
   readonly warnings: readonly string[];
   readonly leftOut?: readonly LeftOut[];
+  readonly omissions?: readonly Omission[];
+  /** The Helm chart whose behaviour is modelled. */
+  readonly chart?: string;
+  /**
+   * Machines that are containers of one Compose project, and whose host nothing names. Runs treat each as a computer of its own; `check` also
+   * fails those of a zone together, as one Docker host.
+   */
+  readonly unplaced?: readonly string[];
   /** What is true of the model for any file: its version of Redis, and the differences to that of the images. */
   readonly notes?: readonly string[];
   /** Name, warnings and notes for other languages, by their English words. */

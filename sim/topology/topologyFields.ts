@@ -11,7 +11,7 @@ import { LIMIT_BYTES_MAX } from './memorySizes.ts';
 import { POD, PRE_STOP, PROBES, RESTART_DELAYS } from './platformFields.ts';
 import { readPhrases } from './readPhrases.ts';
 import {
-  type AskSentinels, type AskedService, type ClusterPart, type ClusterSetup, type Distance, type Entrypoint, type LeftOut, type MachineSpec, type NodeNames, RESTART_POLICIES, type SlotRange, TOPOLOGY_MACHINES_MAX, TOPOLOGY_PROCESSES_MAX,
+  type AskSentinels, type AskedService, type ClusterPart, type ClusterSetup, type Distance, type Entrypoint, type LeftOut, type MachineSpec, type NodeNames, OMISSION_NAMES, type Omission, RESTART_POLICIES, type SlotRange, TOPOLOGY_MACHINES_MAX, TOPOLOGY_PROCESSES_MAX,
 } from './topology.ts';
 
 const ALIASES_MAX = 16;
@@ -154,6 +154,10 @@ const LEFT_OUT: ObjectField = object<LeftOut>('LeftOut', 'a service that was lef
   name: needed(text('its name')), kind: needed(text('what it may be', KINDS)),
 });
 
+const OMISSION: ObjectField = object<Omission>('Omission', 'something that is not modelled, and can change data loss or downtime', {
+  name: needed(text('its kind', OMISSION_NAMES)), text: needed(text('the warning that reports it')),
+});
+
 const FIELDS: Described<WrittenTopology> = {
   name: or('this scenario', text('what reports call the deployment')),
   processes: needed(list('the servers', TOPOLOGY_PROCESSES_MAX, PROCESS, 1)),
@@ -164,6 +168,9 @@ const FIELDS: Described<WrittenTopology> = {
   warnings: or([], list('what an importer assumed', WARNINGS_MAX, text('a line'))),
   notes: list('what is true of the model for any file', WARNINGS_MAX, text('a line')),
   leftOut: list('services that an importer left out', TOPOLOGY_PROCESSES_MAX, LEFT_OUT),
+  omissions: list('what an importer could not model', WARNINGS_MAX, OMISSION),
+  chart: text('the Helm chart whose behaviour is modelled'),
+  unplaced: list('containers of one Compose project whose host nothing names', TOPOLOGY_MACHINES_MAX, name('a machine')),
   phrases: made('name, warnings and notes for other languages', readPhrases),
   tlsExpiresMs: whole('ms', 'of the run, when the certificates of TLS expire, by the clock of each machine; without it not in this run', { min: 1, max: WATCH_MS_MAX }),
 };

@@ -1,16 +1,13 @@
-/** The README shows how the report of a check begins. */
+/** The README quotes how the report of a check begins. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { runCheckCell } from '../../scenarios/check/cellRun.ts';
-import { cellScenario, withinOf } from '../../scenarios/check/cellScenario.ts';
-import { singleFailures } from '../../scenarios/check/failures.ts';
-import { gistOf } from '../../scenarios/check/gist.ts';
-import { rowOf } from '../../scenarios/check/table.ts';
-import { resolvedScenario } from '../simulation/resolved.ts';
+import { checkDeployment } from '../../scenarios/check/checkDeployment.ts';
+import { readSeed } from '../simulation/resolved.ts';
 
-test('what the deployment of the README survives, and what it loses', () => {
-  const { topology } = resolvedScenario('replication/primary-power-loss');
-  const faults = singleFailures(topology).map((cell) => rowOf(cell, [runCheckCell(cellScenario(topology, cell, withinOf(topology)), 1)]));
+test('the summary in the README is that of its deployment', async () => {
+  const file = 'replication.compose.yaml';
   const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
-  expect(readme).toContain(`\nnpx faultline check scenarios/seeds/${topology.name}\n\n${gistOf({ faults })?.join('\n')}\n`);
+  const [, quoted = ''] = new RegExp(`npx faultline check scenarios/seeds/${file} --seeds 1\\n\\n([^\`]+)\`\`\``).exec(readme) ?? [];
+  const { report } = await checkDeployment([{ file, text: readSeed(file) }], { seeds: 1, findings: false });
+  expect(quoted.replace(/\s+/g, ' ').trim()).toBe(report.outcome.summary.map(({ text }) => text).join(' '));
 });

@@ -2,11 +2,11 @@
 import { type Flights, buildFlights } from './flights.ts';
 import type { OperationColumns } from './operations.ts';
 import { type OwnedSlots, buildOwnedSlots } from './ownedSlots.ts';
-import { lastingOutageMs } from './outage.ts';
 import type { Recording } from './recording.ts';
 import { buildStory } from './story.ts';
 import type { StoryMoment, StorySource } from './storyMoment.ts';
 import { type Told, buildTold, toldApp } from './told.ts';
+import { downtimeMsOf } from '../../sim/figures.ts';
 
 export interface BoardApp {
   readonly name: string;
@@ -37,7 +37,7 @@ export const buildBoard = (recording: Recording, columns: OperationColumns, sour
   // The history knows of some what became of each command; of the others the wire does.
   const further = apps.filter(({ name }) => told.every(({ client }) => client !== name)).map(({ name }) => toldApp(recording, name));
   return {
-    outageMs: lastingOutageMs(source.report, source.lanes), story: buildStory(source), told: [...told, ...further], apps, flights: buildFlights(recording, source.lanes),
+    outageMs: downtimeMsOf(source.report) ?? source.report.unavailableMs, story: buildStory(source), told: [...told, ...further], apps, flights: buildFlights(recording, source.lanes),
     slots: buildOwnedSlots(recording, new Map(source.names.filter(([place]) => CLUSTER_ID.test(place)).map(([id, node]) => [node, id]))),
   };
 };

@@ -28,7 +28,7 @@ export interface Comparison {
 
 /** What neither run has to show is left out. */
 export const compareReports = (left: RunReport, right: RunReport): Comparison => {
-  const figures = FIGURES.map(({ name, what, of, isMs, isBad }): FigurePair => {
+  const figures = FIGURES.filter(({ name }) => name !== 'unavailableMs').map(({ name, what, of, isMs, isBad }): FigurePair => {
     const [one, other] = [of(left), of(right)];
     return { name, what, left: one, right: other, isMs, better: betterOf(one, other, isBad) };
   }).filter((pair) => pair.left !== null || pair.right !== null);

@@ -4,10 +4,10 @@
  */
 import { faultCandidates } from './storyFaults.ts';
 import { type Candidate, type StoryMoment, type StorySource, stateOf } from './storyMoment.ts';
-import { lastingOutageMs } from './outage.ts';
 import { turnCandidates } from './storyTurns.ts';
 import { writeCandidates } from './storyWrites.ts';
 import { NONE } from './recording.ts';
+import { downtimeMsOf } from '../../sim/figures.ts';
 
 export const MOMENTS_MAX = 10;
 /** What weighs less is told only where little happens. */
@@ -63,9 +63,9 @@ const beginning = (source: StorySource, found: readonly Candidate[]): Candidate 
   };
 };
 
-const ending = ({ report, lanes, endAt }: StorySource): Candidate => {
+const ending = ({ report, endAt }: StorySource): Candidate => {
   const { ledger, verdicts } = report;
-  const outageMs = lastingOutageMs(report, lanes);
+  const outageMs = downtimeMsOf(report) ?? report.unavailableMs;
   const isDown = verdicts.some(({ name, verdict }) => name === 'service-restored' && verdict === 'violated');
   const code = isDown ? 'ends.down' : ledger.lost > 0 ? 'ends.lost' : outageMs >= 1000 ? 'ends.outage' : 'ends';
   return {

@@ -7,6 +7,7 @@ const KOREAN: Readonly<Record<string, string>> = {
   bugs: '허용된 원인 없는 유실',
   unknown: '결과를 모름',
   unavailableMs: '쓰기 중단',
+  downtimeMs: '중단 시간',
   failovers: '성공한 페일오버',
   failoverMs: '가장 긴 페일오버',
   fullSyncs: '전체 동기화',

@@ -3,10 +3,10 @@
  * loaded when the first such sentence is needed.
  */
 import type { Sentence } from '../../engine/core/said.ts';
-import { type PhraseTable, inWords } from '../../sim/phrases/phrase.ts';
+import { type PhraseTable, type Wording, inWords } from '../../sim/phrases/phrase.ts';
 import type { Language } from './language.ts';
 
-export type Speak = (said: Sentence) => string;
+export type Speak = (said: Wording) => string;
 
 /** Also of a sentence that came from a file or a worker, and is plain data. */
 export const inEnglish: Speak = (said) => inWords(said);

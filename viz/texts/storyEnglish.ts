@@ -129,8 +129,11 @@ export const storyEnglish = {
   'story.ends.down': 'It ends without service.',
   'story.ends.down.why': 'Nobody takes writes any more: it needs a hand.',
 
-  'verdict.lost': '{count} acknowledged writes lost',
-  'verdict.lostOne': '1 acknowledged write lost',
+  'verdict.lost': '{count,} acknowledged {count|write|writes} lost',
+  'verdict.lossUnknown': 'data loss not measured',
+  'verdict.downtimeUnknown': 'downtime not measured',
+  'verdict.untilRepaired': 'no writes until the faults ended',
+  'verdict.stranded': '{clients} never recovered',
   'verdict.outage': 'no writes for {seconds} s',
   'verdict.down': 'no service at the end',
   'verdict.broken': 'not as expected: {what}',

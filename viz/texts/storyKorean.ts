@@ -131,8 +131,11 @@ export const storyKorean: Readonly<Record<keyof typeof storyEnglish, string>> = 
   'story.ends.down': '서비스가 멈춘 채로 끝납니다.',
   'story.ends.down.why': '쓰기를 받는 노드가 없어 사람이 나서야 합니다.',
 
-  'verdict.lost': 'OK로 응답한 쓰기 {count}건 유실',
-  'verdict.lostOne': 'OK로 응답한 쓰기 1건 유실',
+  'verdict.lost': 'OK로 응답한 쓰기 {count,}건 유실',
+  'verdict.lossUnknown': '데이터 유실 측정 못 함',
+  'verdict.downtimeUnknown': '중단 시간 측정 못 함',
+  'verdict.untilRepaired': '장애가 끝날 때까지 쓰기 중단',
+  'verdict.stranded': '{clients} 복구되지 않음',
   'verdict.outage': '{seconds}초 동안 쓰기 중단',
   'verdict.down': '마지막에 서비스 중단',
   'verdict.broken': '예상과 다름: {what}',

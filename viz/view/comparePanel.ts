@@ -18,7 +18,7 @@ export interface Side {
 }
 
 export const comparePanel = (left: Side, right: Side, difference: Difference | null): readonly HTMLElement[] => {
-  const { figures, verdicts } = compareReports(measured(left), measured(right));
+  const { figures, verdicts } = compareReports(left.view.report, right.view.report);
   const head = (first: string): HTMLElement => element('thead', {}, element('tr', {},
     ...[first, left.letter, right.letter].map((name) => element('th', { scope: 'col' }, name))));
   const silent = [left, right].flatMap(({ letter, view: { board: { apps } } }) => apps.flatMap(({ name, silentFrom }) => (silentFrom === null ? []
@@ -33,9 +33,6 @@ export const comparePanel = (left: Side, right: Side, difference: Difference | n
     ...differenceRows(left, right, difference),
   ];
 };
-
-/** Of an outage what lasts counts: see `model/outage.ts`. */
-const measured = ({ view: { report, board } }: Side): RunView['report'] => ({ ...report, unavailableMs: board.outageMs });
 
 const verdictClass = (verdict: string): Readonly<Record<string, string>> => (verdict === 'violated' ? { class: 'bad' } : {});
 

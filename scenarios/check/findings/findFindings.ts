@@ -16,7 +16,7 @@ export interface Deployment {
 }
 
 export interface FindingsTools {
-  /** Runs every scenario over so many seeds. */
+  /** Runs every scenario over so many seeds; over fewer, or none, if time runs out. */
   readonly run: (proofs: readonly Proof[], seeds: number) => Promise<readonly (readonly CellOutcome[])[]>;
   /** Throws `ScenarioError`. */
   readonly load: (deployment: Deployment) => Topology;
@@ -26,6 +26,8 @@ export interface Found {
   readonly findings: readonly Finding[];
   /** The deployment with all verified mends in it; null where there is none. */
   readonly mended: Deployment | null;
+  /** Rules whose runs were not all made. */
+  readonly unfinished: readonly string[];
 }
 
 /** Of each proof. */
@@ -48,8 +50,9 @@ export const findFindings = async (deployment: Deployment, tools: FindingsTools)
   for (let round = 1; round < ROUNDS_MAX && found.mended !== null; round++) {
     const next = await oneRound(found.mended, tools);
     const fresh = next.findings.filter(({ id }) => found.findings.every((known) => known.id !== id));
-    if (fresh.length === 0) break;
-    found = { findings: [...found.findings, ...fresh.map((finding) => ({ ...finding, afterMends: true as const }))], mended: next.mended ?? found.mended };
+    const unfinished = [...new Set([...found.unfinished, ...next.unfinished])];
+    if (fresh.length === 0) return { ...found, unfinished };
+    found = { unfinished, findings: [...found.findings, ...fresh.map((finding) => ({ ...finding, afterMends: true as const }))], mended: next.mended ?? found.mended };
   }
   return found;
 };
@@ -65,7 +68,7 @@ const oneRound = async (deployment: Deployment, tools: FindingsTools): Promise<F
   const again = await tools.run(tried.flatMap(({ proof }) => (proof === null ? [] : [proof])), PROOF_SEEDS);
   const findings = mendings.map((mending): Finding => {
     const outcomes = again[tried.indexOf(mending)];
-    if (mending.mend === null || mending.deployment === null || outcomes === undefined) return { ...mending.finding, mend: null };
+    if (mending.mend === null || mending.deployment === null || outcomes === undefined || outcomes.length < PROOF_SEEDS) return { ...mending.finding, mend: null };
     const change = describeMend(mending.mend);
     const { verified: isVerified, evidence } = verified(mending.suspect, outcomes);
     return {
@@ -74,7 +77,9 @@ const oneRound = async (deployment: Deployment, tools: FindingsTools): Promise<F
     };
   });
   const good = mendings.filter((_, index) => findings[index]?.mend?.verified === true);
-  return { findings, mended: good.length === 0 ? null : withAll(deployment, good, tools) };
+  const isShort = (runs: readonly (readonly CellOutcome[])[]) => (_: unknown, index: number): boolean => (runs[index]?.length ?? 0) < PROOF_SEEDS;
+  const unfinished = [...new Set([...suspects.filter(isShort(shown)), ...tried.filter(isShort(again)).map(({ suspect }) => suspect)].map(({ id }) => id))];
+  return { unfinished, findings, mended: good.length === 0 ? null : withAll(deployment, good, tools) };
 };
 
 const mendingOf = (suspect: Suspect, finding: Mending['finding'], deployment: Deployment, { load }: FindingsTools): Mending => {

@@ -49,6 +49,8 @@ export interface Finding {
   readonly afterMends?: true;
   /** The run that proves it. */
   readonly proof: { readonly failure: string; readonly seed: number; readonly evidence: string; readonly runs: number; readonly bad: number };
+  /** What that run shows: acknowledged writes are lost; writes do not recover while the fault lasts. Missing in reports of earlier versions. */
+  readonly harm?: { readonly losesData: boolean; readonly staysDown: boolean };
   /** What to do by hand, where `mend` is null. */
   readonly advice?: string;
   /** Null: no change of these files is known to mend it. */

@@ -10,6 +10,7 @@ import type { Finding, FindingRule, Proof, Suspicion } from './finding.ts';
 import { MEMORY_RULES } from './memoryRules.ts';
 import { overtakenFailover } from './overtakenFailover.ts';
 import { POD_RULES } from './podRules.ts';
+import { isDown } from './proofs.ts';
 import { SENTINEL_RULES } from './sentinelRules.ts';
 
 export const FINDING_RULES: readonly FindingRule[] = [...SENTINEL_RULES, overtakenFailover, ...DATA_RULES, ...CLUSTER_RULES, ...POD_RULES, ...MEMORY_RULES];
@@ -39,6 +40,7 @@ export const findingOf = ({ id, suspicion, proof }: Suspect, outcomes: readonly 
   return {
     id, says: String(suspicion.says), where: suspicion.where, ...(advice === null ? {} : { advice: String(advice) }),
     proof: { failure: String(proof.name), seed: first.seed, evidence: String(evidence), runs: outcomes.length, bad: bad.length },
+    harm: { losesData: first.lost > 0, staysDown: isDown(first) },
     phrases: phrasesOf([suspicion.says, advice ?? '', proof.name, evidence]),
   };
 };

@@ -4,11 +4,11 @@ import type { PlanEntry } from '../../../sim/scenario.ts';
 import type { Mend } from '../../../sim/topology/mend/mend.ts';
 import { dataNodeAt } from '../../../sim/topology/services.ts';
 import { type ProcessSpec, type Topology, directiveOf, hostOf } from '../../../sim/topology/topology.ts';
+import { described, extentPhrase } from '../../../sim/outcome/wording.ts';
 import { at } from '../../plan.ts';
 import type { CellOutcome } from '../cellRun.ts';
 import { STRIKE_MS, cellScenario, withinOf } from '../cellScenario.ts';
 import { isUpkeep, pairedFailures, singleFailures } from '../failures.ts';
-import { shareSaid } from '../requirements.ts';
 import type { Proof } from './finding.ts';
 
 /** The run of that cell; null where the deployment has no such thing. */
@@ -49,8 +49,7 @@ export const showsOutage = ({ availability, writeOutageMs }: CellOutcome): Said 
 export const lostShareOf = ({ acknowledged, lost }: CellOutcome): number => (acknowledged === 0 ? 0 : lost / acknowledged);
 
 /** What was lost, in words. */
-export const showsLoss = (outcome: CellOutcome): Said =>
-  said`${outcome.lost} of ${outcome.acknowledged} acknowledged writes lost (${shareSaid(lostShareOf(outcome))})`;
+export const showsLoss = ({ lost, outcome: { data } }: CellOutcome): Said => said`${lost} acknowledged {0|write|writes} lost: ${described(data, extentPhrase)}`;
 
 export const showsSwitches = ({ switches, lost, writeOutageMs }: CellOutcome): Said =>
   said`${switches === 0 ? said`no failover` : switches === 1 ? said`one failover` : said`${switches} failovers`}, ${(writeOutageMs / MS_PER_SECOND).toFixed(1)} s without writes, ${lost} writes lost`;

@@ -26,7 +26,7 @@ const figure = (key: string, title: string, of: AppFigure['of'], usual: number =
 export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 export const APP_FIGURES: readonly AppFigure[] = [
-  figure('outageMs', 'nothing worked for', ({ outageMs }) => outageMs),
+  figure('outageMs', 'nothing worked for', ({ outageMs, answered }) => (answered === 0 ? null : outageMs)),
   figure('longestCallMs', 'longest call', ({ calls }) => calls?.longestMs ?? null),
   figure('callsFailed', 'calls that failed', ({ calls, errors }) => sum(Object.values(calls?.errors ?? errors))),
   figure('callsNeverSettled', 'calls that never ended', ({ calls }) => calls?.neverSettled ?? null),

@@ -114,7 +114,7 @@ export const realReport = (
 };
 
 /** Nobody hears of a failover from outside. */
-const UNSEEN: readonly string[] = ['failovers', 'failoverMs'] satisfies readonly FigureName[];
+const UNSEEN: readonly string[] = ['failovers', 'failoverMs', 'downtimeMs'] satisfies readonly FigureName[];
 const LOSSES: readonly string[] = ['lost', 'waitedLost'] satisfies readonly FigureName[];
 
 /** A register shows its last value only: what is superseded may have been lost first, so the true count lies between two. */

@@ -19,7 +19,7 @@ import { type Bystander, bystanderOf, leftOut, tellBystanders } from './composeB
 import { announceNotes, checkAgainstEachOther, checkNames } from './composeChecks.ts';
 import { clusterOf } from './composeCluster.ts';
 import { withExtended } from './composeExtends.ts';
-import { placeContainers, placementNotes } from './composeMachines.ts';
+import { placeContainers, placementNotes, unplacedMachines } from './composeMachines.ts';
 import {
   type ClusterTool, type ComposeNode, containerNames, isClusterMember, isDataNode, namesOf, readNode,
 } from './composeNode.ts';
@@ -48,9 +48,10 @@ export const importCompose = (project: ComposeProject, read: ReadText, applicati
   }
   const cluster = clusterOf(reader, nodes, tools);
   for (const name of applications) checkReached(reader, tree, name, nodes, read);
+  const unplaced = unplacedMachines(nodes, processes);
   return {
     name: file, machines, processes, ...(cluster === null ? {} : { cluster: withParts(cluster, processes) }),
-    ...(leftOut.length === 0 ? {} : { leftOut }),
+    ...(leftOut.length === 0 ? {} : { leftOut }), ...(unplaced.length < 2 ? {} : { unplaced }),
     ...told(reader.warnings, [...versions.notes, ...placementNotes(nodes), ...announceNotes(nodes, processes)]),
   };
 };

@@ -6,12 +6,13 @@
  * server or sentinel, nobody can claim that the deployment has none.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { isLikeRedis, isProxy, knownImage } from '../images/images.ts';
+import { isLikeRedis, isProxy, knownImage, mayProxyRedis } from '../images/images.ts';
 import type { LeftOut, ProcessKind, ReadText } from '../topology.ts';
 import type { YamlMap, YamlValue } from '../yamlTree.ts';
 import { contextOf, dockerfileOf, plainText } from './composeBuild.ts';
 import { interpolate } from './composeInterpolation.ts';
 import type { ComposeReader } from './composeReader.ts';
+import { omitted } from '../omitted.ts';
 
 export interface Bystander {
   readonly name: string;
@@ -45,8 +46,10 @@ export const bystanderOf = (reader: ComposeReader, name: string, line: number, m
     // In a file that changes another one, services say only what is new.
     const kind = isNamed || !isLikeRedis(name) ? null : isSentinel(name) ? 'sentinel' : 'redis';
     if (isNamed && !isProxy(shown)) return { name, leftOut: null, note: { line, runs: shown === '' ? image : shown } };
-    reader.warn(line, path, isNamed ? said`runs ${shown}, and is left out: if it stands between clients and Redis, note that clients connect to the servers themselves here`
-      : said`has no image, and is left out; if this file changes another one, give both: -f compose.yaml -f ${reader.file}`);
+    const warning = isNamed ? said`runs ${shown}, and is left out: if it stands between clients and Redis, note that clients connect to the servers themselves here`
+      : said`has no image, and is left out; if this file changes another one, give both: -f compose.yaml -f ${reader.file}`;
+    const omission = isNamed ? mayProxyRedis(shown, map) ? 'proxy' : null : kind === null ? null : 'service';
+    reader.warn(line, path, omission === null ? warning : omitted(omission, warning));
     return { name, leftOut: kind === null ? null : { name: path, kind } };
   }
   return leftOut(reader, name, line, map, build, read, null);
@@ -59,8 +62,8 @@ export const leftOut = (
   const path = `services.${name}`;
   const kind = builtKind(reader, name, map, build, read);
   const left = kind === null ? said`is built from sources, and is left out`
-    : kind === 'sentinel' ? said`is built from sources, and is left out; it may be a sentinel, and what is said here is of the deployment without it`
-      : said`is built from sources, and is left out; it may be a server, and what is said here is of the deployment without it`;
+    : kind === 'sentinel' ? omitted('service', said`is built from sources, and is left out; it may be a sentinel, and what is said here is of the deployment without it`)
+      : omitted('service', said`is built from sources, and is left out; it may be a server, and what is said here is of the deployment without it`);
   reader.warn(line, path, reason === null ? left : said`${left} (${reason})`);
   return { name, leftOut: kind === null ? null : { name: path, kind } };
 };

@@ -13,6 +13,7 @@ import type { ProcessSpec } from '../topology.ts';
 import type { YamlMap } from '../yamlTree.ts';
 import { deployOf } from './composeDeploy.ts';
 import type { ComposeReader } from './composeReader.ts';
+import { omitted } from '../omitted.ts';
 
 export type Care = Pick<ProcessSpec, 'memoryBytesMax' | 'probes' | 'restartDelays'>;
 
@@ -67,7 +68,7 @@ const readLiveness = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: 
   if (words.length === 0 || words[0] === 'NONE' || reader.optionalText(check, 'disable', at)?.text === 'true') return null;
   const ping = pingIn(words.join(' '));
   if (ping === null) {
-    reader.warn(entry.line, at, said`is not understood, and asks nobody here: only redis-cli ping is`);
+    reader.warn(entry.line, at, omitted('script', said`is not understood, and asks nobody here: only redis-cli ping is`));
     return null;
   }
   const everyMs = Math.max(MS_LEAST, durationAt(reader, check, 'interval', at, INTERVAL));

@@ -8,7 +8,7 @@
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { addressAt, isAddress } from '../addresses.ts';
 import type { Placed } from '../placed.ts';
-import { type MachineSpec, TOPOLOGY_MACHINES_MAX } from '../topology.ts';
+import { type MachineSpec, type ProcessSpec, TOPOLOGY_MACHINES_MAX } from '../topology.ts';
 import { type ComposeNode, containerNames, portOf } from './composeNode.ts';
 import { announcedPlace, servedPort } from './composeReach.ts';
 import type { ComposeReader } from './composeReader.ts';
@@ -139,9 +139,16 @@ const withAddresses = (drafts: readonly Draft[]): readonly MachineSpec[] => {
     { name, zone: zone ?? ZONE, address: address ?? next(), ...(host === null || host === name ? {} : { host }) }));
 };
 
+/** The machines of containers whose host no label or constraint names. */
+export const unplacedMachines = (nodes: readonly ComposeNode[], processes: readonly ProcessSpec[]): readonly string[] => {
+  const placed = nodes.filter(({ service }) => service.place.machine !== null).flatMap(({ service }) => containerNames(service));
+  const named = new Set(processes.filter(({ name }) => placed.includes(name)).map(({ machine }) => machine));
+  return [...new Set(processes.map(({ machine }) => machine))].filter((machine) => !named.has(machine));
+};
+
 /** The assumption about machines, if the file says nothing about them; none if there is a single container. */
 export const placementNotes = (nodes: readonly ComposeNode[]): readonly Sentence[] => {
   const isPlaced = nodes.some(({ service: { place } }) => place.machine !== null || place.zone !== null || place.isOnHost);
   if (isPlaced || nodes.reduce((sum, { service }) => sum + service.replicas, 0) < 2) return [];
-  return [said`each container is taken to be a machine of its own, in one zone; labels faultline.machine and faultline.zone, or check --place, say otherwise`];
+  return [said`each container fails separately, and check also fails the Docker host that they share, unless the labels faultline.machine and faultline.zone, --place or --spread place them apart`];
 };

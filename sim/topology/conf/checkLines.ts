@@ -11,6 +11,7 @@ import { type Placed, placeOf, placedError } from '../placed.ts';
 import { withKnownPassword } from './confPasswords.ts';
 import type { ConfLine } from './redisConf.ts';
 import { trySentinel } from './trialSentinel.ts';
+import { omitted } from '../omitted.ts';
 
 /** Longest word, and most words in a line: the limits of saved runs. */
 const WORD_MAX = 400;
@@ -27,6 +28,8 @@ const NEWER: RegExp = new RegExp(`^(?:${[
   'log-(?:format|timestamp-format)', 'lookahead', 'max-new-(?:tls-)?connections-per-cycle', 'prefetch-batch-max-size', 'replica-full-sync-buffer-limit',
   'set-max-listpack-(?:entries|value)', 'unixsocketgroup', '(?:bf|cf|search|ts)-.*',
 ].join('|')})$`);
+/** Those of them that change replication or failover. */
+const OF_REPLICATION = /^(?:dual-channel-replication-enabled|replica-full-sync-buffer-limit|cluster-ping-interval)$/;
 /** Directives that name the user's scripts, which are not available here. */
 const SCRIPTS: readonly string[] = ['notification-script', 'client-reconfig-script'];
 
@@ -58,7 +61,7 @@ const isKept = (
   if (name === 'sentinel') {
     if (kind === 'redis') throw placedError(at, mainFile, said`'sentinel' in the configuration of a server that is not started as a sentinel`);
     const script = SCRIPTS.find((word) => word === values[0]?.toLowerCase());
-    if (script !== undefined) warn(said`${placeOf(at, mainFile)}: ${script} is left out: no scripts are run here`);
+    if (script !== undefined) warn(omitted('script', said`${placeOf(at, mainFile)}: ${script} is left out: no scripts are run here`));
     return script === undefined;
   }
   const row = NOT_MODELLED.find((one) => one.name.test(name));
@@ -73,7 +76,8 @@ const isKept = (
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     if (!NEWER.test(name)) throw placedError(at, mainFile, `'${[name, ...values].join(' ')}': ${reasonOf(error)}`);
-    warn(said`${placeOf(at, mainFile)}: ${name} is left out: it is of a newer version than the one that runs here`);
+    const warning = said`${placeOf(at, mainFile)}: ${name} is left out: it is of a newer version than the one that runs here`;
+    warn(OF_REPLICATION.test(name) ? omitted('setting', warning) : warning);
     return false;
   }
 };

@@ -11,6 +11,7 @@ import type { ConfMachines } from './confMachines.ts';
 import { wantedPassword } from './confPasswords.ts';
 import type { ConfServer, Reference } from './confServer.ts';
 import { type ConfLine, lastValue } from './redisConf.ts';
+import { omitted } from '../omitted.ts';
 
 export const checkPlaces = (servers: readonly ConfServer[], { machineOf }: ConfMachines): void => {
   const taken = new Map<string, ConfServer>();
@@ -49,7 +50,7 @@ export const checkReference = (
   const { at, host, port, kind } = reference;
   const meant = meantBy.get(reference) ?? null;
   if (meant === null) {
-    warn(said`${placeOf(at, server.file)}: ${host}:${port} is none of the given files, and is left out`);
+    warn(omitted('file', said`${placeOf(at, server.file)}: ${host}:${port} is none of the given files, and is left out`));
     return;
   }
   if (kind === 'peer') return;

@@ -68,7 +68,9 @@ const withMachines = (topology: Topology, wanted: Lists, file: string): Topology
       hostOf.set(process.machine, { ...placed, text: host, process: process.name });
     }
   }
-  return { ...topology, machines: topology.machines.map((machine) => {
+  const { unplaced = [], ...rest } = topology;
+  const left = unplaced.filter((machine) => !hostOf.has(machine));
+  return { ...rest, ...(left.length === 0 ? {} : { unplaced: left }), machines: topology.machines.map((machine) => {
     const host = hostOf.get(machine.name)?.text;
     return host === undefined || host === machine.name ? machine : { ...machine, host };
   }) };

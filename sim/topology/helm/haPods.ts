@@ -23,6 +23,7 @@ import { memoryOf } from './helmMemory.ts';
 import { NAMESPACE, podZones, readName, readPassword } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
 import { MS_MAX, PODS_MAX, PORT_MAX } from './helmValues.ts';
+import { omitted } from '../omitted.ts';
 
 const KNOWN: readonly string[] = [
   'global', 'image', 'fullnameOverride', 'nameOverride', 'imagePullSecrets', 'replicas', 'podManagementPolicy', 'ro_replicas', 'priorityClassName', 'labels',
@@ -168,7 +169,7 @@ const checkSupported = (reader: HelmReader): void => {
     if (reader.texts(path).length > 0) throw reader.error(path, said`changes what starts, and is not built yet`);
   }
   if (reader.boolean('haproxy.enabled', false)) {
-    reader.warn('haproxy.enabled', said`is not modelled: clients here ask the sentinels, and nobody stands between them and Redis`);
+    reader.warn('haproxy.enabled', omitted('proxy', said`is not modelled: clients here ask the sentinels, and nobody stands between them and Redis`));
   }
   const unknown = reader.unknown('', KNOWN);
   const [first] = unknown;

@@ -18,11 +18,12 @@ import { olderPods } from './olderPods.ts';
 import { valkeyPods } from './valkeyPods.ts';
 import { readValues } from './valuesFiles.ts';
 import { withTls } from '../tlsLines.ts';
+import { omitted } from '../omitted.ts';
 
 /** Charts with another name than their product's. */
 const GUESSED: Readonly<Partial<Record<Chart['kind'], string>>> = { cluster: 'redis-cluster', older: 'redis 13' };
 
-const UNSPLIT = said`redis-ha looks each minute whether a Redis and the sentinels name the same primary, and starts it anew if not: that is not modelled`;
+const UNSPLIT = omitted('sidecar', said`redis-ha looks each minute whether a Redis and the sentinels name the same primary, and starts it anew if not: that is not modelled`);
 
 /** Several files are merged as Helm does it: later ones win. Throws `ScenarioError`. */
 export const importHelmValues = (files: readonly DeploymentFile[], versions: ImageVersions): Topology => importChart(chartOf(readValues(files)), [], versions);
@@ -37,10 +38,15 @@ export const importChart = (chart: Chart, warnings: readonly Sentence[], version
   const version = versions.of({ product: chart.product, tag: reader.text('image.tag', '') });
   const secured = reader.boolean('tls.enabled', false) ? processes.map(withTls) : processes;
   return {
-    name: reader.file, ...pods, processes: secured.map((process) => ({ ...process, isContainer: true, restartDelays: KUBERNETES_DELAYS, ...version })),
+    name: reader.file, chart: chartName(chart), ...pods, processes: secured.map((process) => ({ ...process, isContainer: true, restartDelays: KUBERNETES_DELAYS, ...version })),
     ...told([...warnings, ...reader.warnings], [...versions.notes, ...(chart.kind === 'ha' ? [UNSPLIT] : [])]),
   };
 };
+
+/** As its repository and name. */
+const chartName = ({ kind, product }: Chart): string => ({
+  redis: `bitnami/${product}`, older: 'bitnami/redis 13', cluster: `bitnami/${product}-cluster`, ha: 'dandydev/redis-ha', valkey: 'valkey/valkey',
+})[kind];
 
 const podsOf = (reader: HelmReader, chart: Chart): Pick<Topology, 'machines' | 'processes' | 'cluster'> => {
   switch (chart.kind) {

@@ -11,6 +11,7 @@ import type { Chart } from './helmChart.ts';
 import { confLines, extraFlags, readName, readPassword } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
 import type { YamlValue } from '../yamlTree.ts';
+import { omitted } from '../omitted.ts';
 
 export interface HelmValues {
   /** The chart's full name; pods are called `<name>-node-0` and so on. */
@@ -159,19 +160,19 @@ export const warnOfUnknown = (reader: HelmReader): void => {
   if (first !== undefined) reader.warn(first, said`ignored: ${unknown.join(', ')}`);
   if (!reader.boolean('enabled', true)) reader.warn('enabled', said`is false, so Helm would not install it; taken to be true`);
   if (reader.boolean('replica.autoscaling.enabled', false)) {
-    reader.warn('replica.autoscaling.enabled', said`is not modelled: there are as many pods as replicaCount says`);
+    reader.warn('replica.autoscaling.enabled', omitted('setting', said`is not modelled: there are as many pods as replicaCount says`));
   }
 };
 
 const warnOfUnmodelled = (reader: HelmReader): void => {
   for (const path of ['sentinel.service.createMaster', 'sentinel.masterService.enabled']) {
-    if (reader.boolean(path, false)) reader.warn(path, said`is not modelled: clients here ask the sentinels, and do not go by the label of the primary's pod`);
+    if (reader.boolean(path, false)) reader.warn(path, omitted('proxy', said`is not modelled: clients here ask the sentinels, and do not go by the label of the primary's pod`));
   }
   if (reader.boolean('sentinel.persistence.enabled', false)) {
-    reader.warn('sentinel.persistence.enabled', said`is not modelled: at each start a sentinel forgets what it wrote`);
+    reader.warn('sentinel.persistence.enabled', omitted('setting', said`is not modelled: at each start a sentinel forgets what it wrote`));
   }
   if (reader.boolean('sentinel.automateClusterRecovery', false)) {
-    reader.warn('sentinel.automateClusterRecovery', said`is not modelled: a starting node forces no failover`);
+    reader.warn('sentinel.automateClusterRecovery', omitted('setting', said`is not modelled: a starting node forces no failover`));
   }
   if (reader.text('replica.podManagementPolicy', 'OrderedReady') === 'Parallel') {
     reader.warn('replica.podManagementPolicy', said`is not modelled: the first roll-out is taken to be in order`);

@@ -13,6 +13,7 @@ import { type ConfLine, readConf } from '../conf/redisConf.ts';
 import { besideFile } from '../placed.ts';
 import type { ReadText } from '../topology.ts';
 import { findMounted } from './mounts.ts';
+import { omitted } from '../omitted.ts';
 
 export interface BitnamiConf {
   /** Null: the image's own file is used. */
@@ -28,7 +29,7 @@ export const readBitnamiConf = (reader: ComposeReader, service: ComposeService, 
   const overrides = firstMounted(reader, service, NAMES.map((name) => `/opt/bitnami/${name}/mounted-etc/overrides.conf`), read);
   for (const { target, line, key } of service.mounts) {
     if (/^\/opt\/bitnami\/(?:redis|valkey)\/(?!mounted-etc|secrets)/.test(target)) {
-      reader.warn(line, key, said`what is mounted at ${target} is not read`);
+      reader.warn(line, key, omitted('file', said`what is mounted at ${target} is not read`));
     }
   }
   return { replaced, overrides: overrides ?? [] };

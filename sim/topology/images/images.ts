@@ -5,6 +5,7 @@
  * other image (an application, an exporter) is left out with a note.
  * Source: the documentation of each image; Bitnami's older tags moved to `bitnamilegacy`.
  */
+import type { YamlValue } from '../yamlTree.ts';
 
 type ImageKind = 'bitnami' | 'bitnamiSentinel' | 'bitnamiCluster' | 'official';
 
@@ -52,6 +53,16 @@ export const isLikeRedis = (image: string): boolean => {
 
 /** Whether it stands between clients and Redis. */
 export const isProxy = (image: string): boolean => /haproxy|envoy|twemproxy|nutcracker|predixy|nginx|traefik|codis|camellia/.test(splitImage(image).name.split('/').at(-1) ?? '');
+
+/**
+ * Whether a container may stand between clients and Redis. `definition` is what the deployment file has for it. Web servers mostly serve
+ * something else, so they count only if that mentions Redis or plain TCP.
+ */
+export const mayProxyRedis = (image: string, definition: YamlValue): boolean =>
+  isProxy(image) && (!/nginx|traefik/.test(image) || mentions(definition, /redis|valkey|sentinel|6379|stream|tcp/i));
+
+const mentions = (value: YamlValue, words: RegExp): boolean => (value.kind === 'scalar' ? words.test(String(value.value))
+  : value.kind === 'list' ? value.items.some((item) => mentions(item, words)) : [...value.entries].some(([key, entry]) => key !== 'protocol' && (words.test(key) || mentions(entry.value, words))));
 
 const splitImage = (image: string): { readonly name: string; readonly tag: string } => {
   const [bare = ''] = image.split('@', 1);

@@ -27,6 +27,8 @@ import { memberOf, warnOfSharing, zonesOf } from './podPlacement.ts';
 import { checkNamed } from './podReach.ts';
 import { isSentinel, runsRedis, serversIn } from './podServers.ts';
 import { type Pod, type Workload, podsOf, workloadOf } from './workloads.ts';
+import { omitted } from '../omitted.ts';
+import { mayProxyRedis } from '../images/images.ts';
 
 /** A server in a pod. */
 interface PodNode {
@@ -70,7 +72,10 @@ export const importPods = (objects: Objects, read: ReadText, applications: reado
 const TOLD_MAX = 3;
 
 const tellOthers = (reader: ComposeReader, workloads: readonly Workload[], applications: readonly string[]): void => {
-  const others = workloads.flatMap(({ pod }) => itemsAt(pod, 'containers')).filter((container) => container.kind === 'map' && !runsRedis(container) && !applications.includes(textAt(container, 'name')));
+  const all = workloads.flatMap(({ pod }) => itemsAt(pod, 'containers')).filter((container) => container.kind === 'map' && !runsRedis(container) && !applications.includes(textAt(container, 'name')));
+  const proxies = all.filter((container) => mayProxyRedis(textAt(container, 'image'), container));
+  for (const proxy of proxies) reader.warn(proxy.line, `containers.${textAt(proxy, 'name')}`, omitted('proxy', said`runs ${textAt(proxy, 'image')}, and is left out`));
+  const others = all.filter((container) => !proxies.includes(container));
   const [first] = others;
   const images = [...new Set(others.map((container) => textAt(container, 'image')))];
   if (first !== undefined && images.length > TOLD_MAX) reader.warn(first.line, 'containers', said`${images.length} run no Redis, and are left out: ${images.join(', ')}`);
@@ -125,7 +130,7 @@ const readServer = (given: Omit<PodContainer, 'written' | 'answer'>, found: read
       }) }, read);
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
-      if (asked === null) objects.reader.warn(container.line, pathOf(container), said`asks others when it starts, and what it does with their answers is not followed: each start is like the first`);
+      if (asked === null) objects.reader.warn(container.line, pathOf(container), omitted('script', said`asks others when it starts, and what it does with their answers is not followed: each start is like the first`));
     }
   }
   return { node: first.node, workload, pod, container, isFromInit: first.isFromInit, asked, isToldByNodes: first.node.kind === 'sentinel' && heard.has(true) };

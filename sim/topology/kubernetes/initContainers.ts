@@ -13,6 +13,7 @@ import { type StartFile, followStart } from '../shell/startScript.ts';
 import { type YamlMap, itemsAt, textAt } from '../yamlTree.ts';
 import { type PodContainer, serviceOf } from './podContainer.ts';
 import type { Written } from './podMounts.ts';
+import { omitted } from '../omitted.ts';
 
 /** Adds to `written`. `servers`: the containers of the pod that run Redis. Throws `ScenarioError`. */
 export const runInitContainers = (pod: Omit<PodContainer, 'container'>, servers: readonly YamlMap[], read: ReadText): void => {
@@ -28,7 +29,7 @@ export const runInitContainers = (pod: Omit<PodContainer, 'container'>, servers:
     const words = [...service.entrypoint?.words ?? [], ...service.command?.words ?? []];
     const at = (service.command ?? service.entrypoint)?.at ?? { line: container.line, key, text: '' };
     if (words.length === 0) {
-      reader.warn(container.line, key, said`runs what its image has, and is not followed`);
+      reader.warn(container.line, key, omitted('script', said`runs what its image has, and is not followed`));
       continue;
     }
     try {

@@ -11,6 +11,7 @@ import { type Placed, besideFile, placeOf, placedError } from '../placed.ts';
 import type { ReadText } from '../topology.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, readYaml, textAt } from '../yamlTree.ts';
 import type { Manifest } from './manifests.ts';
+import { omitted } from '../omitted.ts';
 
 const NAMES: readonly string[] = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 const FILES_MAX = 300;
@@ -38,10 +39,10 @@ export const kustomized = (given: readonly DeploymentFile[], read: ReadText, war
     if (!isKustomization(one)) continue;
     const tree = readYaml(one.text, one.file);
     const patch = PATCHES.find((name) => entryAt(tree, name) !== null);
-    if (patch !== undefined) warn(said`${placeOf({ line: entryAt(tree, patch)?.line ?? 1, key: patch }, one.file)}: is not applied; what 'kubectl kustomize' makes has it`);
+    if (patch !== undefined) warn(omitted('patch', said`${placeOf({ line: entryAt(tree, patch)?.line ?? 1, key: patch }, one.file)}: is not applied; what 'kubectl kustomize' makes has it`));
     for (const item of [...itemsAt(tree, 'resources'), ...itemsAt(tree, 'bases')]) {
       const at = { file: one.file, line: item.line, key: 'resources', text: item.kind === 'scalar' ? String(item.value) : '' };
-      if (/^(?:https?:|git@|github\.com)/.test(at.text)) warn(said`${placeOf(at, one.file)}: '${at.text}' is not looked up, and missing here`);
+      if (/^(?:https?:|git@|github\.com)/.test(at.text)) warn(omitted('file', said`${placeOf(at, one.file)}: '${at.text}' is not looked up, and missing here`));
       else open.push(resource(at, read));
     }
     for (const kind of ['ConfigMap', 'Secret'] as const) {

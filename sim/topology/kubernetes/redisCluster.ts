@@ -13,11 +13,12 @@ import type { Objects } from './objects.ts';
 import { type OperatedSet, integerIn, processIn, setOf } from './operatorPods.ts';
 import { memoryMaxOf } from './podMemory.ts';
 import { budgetOf, serverLines } from './redisReplication.ts';
+import { omitted } from '../omitted.ts';
 
 const PODS_MAX = 50;
 const PORT_MAX = 65_535;
 
-export const CLUSTER_NOTE: Said = said`the redis-operator of OT-CONTAINER-KIT joins nodes anew that the cluster has lost: that is not modelled`;
+export const CLUSTER_NOTE: Said = omitted('operator', said`the redis-operator of OT-CONTAINER-KIT joins nodes anew that the cluster has lost: that is not modelled`);
 
 export const redisCluster = (objects: Objects, manifest: Manifest): Pick<Topology, 'machines' | 'processes' | 'cluster'> => {
   const { reader } = objects;

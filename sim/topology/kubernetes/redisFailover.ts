@@ -15,6 +15,7 @@ import { type Manifest, placeIn } from './manifests.ts';
 import type { Objects } from './objects.ts';
 import { integerIn, linesIn, passwordIn, processIn, refuseGiven, setOf } from './operatorPods.ts';
 import { memoryMaxOf } from './podMemory.ts';
+import { omitted } from '../omitted.ts';
 
 const PODS_MAX = 100;
 const PORT_MAX = 65_535;
@@ -23,7 +24,7 @@ const PRIMARY_NAME = 'mymaster';
 export const SENTINEL_CONFIG: readonly string[] = ['down-after-milliseconds 5000', 'failover-timeout 10000'];
 const PROBE = { delayMs: 30_000, timeoutMs: 5000, successes: 1 } as const;
 
-export const FAILOVER_NOTE: Said = said`the redis-operator of spotahome looks every 30 s, and makes the oldest pod the primary where the sentinels cannot: that is not modelled, nor is its order to fail over before a pod ends`;
+export const FAILOVER_NOTE: Said = omitted('operator', said`the redis-operator of spotahome looks every 30 s, and makes the oldest pod the primary where the sentinels cannot: that is not modelled, nor is its order to fail over before a pod ends`);
 
 export const redisFailover = (objects: Objects, manifest: Manifest): Pick<Topology, 'machines' | 'processes'> => {
   refuseGiven(objects, manifest, [['spec', 'bootstrapNode'], ['spec', 'redis', 'command'], ['spec', 'sentinel', 'command'], ['spec', 'redis', 'startupConfigMap'], ['spec', 'sentinel', 'startupConfigMap']]);

@@ -15,12 +15,13 @@ import type { Objects } from './objects.ts';
 import { type OperatedSet, confLinesOf, integerIn, linesIn, passwordIn, processIn, setOf } from './operatorPods.ts';
 import { memoryMaxOf } from './podMemory.ts';
 import { askOthers } from './redisFailover.ts';
+import { omitted } from '../omitted.ts';
 
 const PODS_MAX = 100;
 const PORT = 6379;
 const MS_MAX = 999_999_999;
 
-export const REPLICATION_NOTE: Said = said`the redis-operator of OT-CONTAINER-KIT looks every 30 s, links nodes that have lost their primary, and resets the sentinels when pods change: that is not modelled`;
+export const REPLICATION_NOTE: Said = omitted('operator', said`the redis-operator of OT-CONTAINER-KIT looks every 30 s, links nodes that have lost their primary, and resets the sentinels when pods change: that is not modelled`);
 
 /** `sentinel`: the RedisSentinel for it; null: none is given. */
 export const redisReplication = (objects: Objects, manifest: Manifest, sentinel: Manifest | null): Pick<Topology, 'machines' | 'processes'> => {

@@ -10,6 +10,7 @@ import { type Place, movedToLine, placeOf } from '../placed.ts';
 import { type YamlEntry, type YamlMap, type YamlValue, entryAt, itemsAt, readYaml, textAt } from '../yamlTree.ts';
 import { type Manifest, placeIn, refuse } from './manifests.ts';
 import { typed, valuesWith } from './setValues.ts';
+import { omitted } from '../omitted.ts';
 
 export interface Release {
   readonly manifest: Manifest;
@@ -72,7 +73,7 @@ const referredValues = (manifest: Manifest, reference: YamlValue, all: readonly 
   const owner = all.find((one) => one.kind === kind && one.name === name);
   const entry = entryAt(owner?.tree, 'data', key) ?? entryAt(owner?.tree, 'stringData', key);
   if (owner === undefined || entry === null || (kind === 'Secret' && entryAt(owner.tree, 'stringData', key) === null)) {
-    warn(said`${placeOf(at, at.file)}: ${kind} ${name} is not in these files, so what it says is missing here; give its file too`);
+    warn(omitted('file', said`${placeOf(at, at.file)}: ${kind} ${name} is not in these files, so what it says is missing here; give its file too`));
     return [];
   }
   const path = textAt(reference, 'targetPath');
@@ -98,7 +99,7 @@ const ofArgo = (manifest: Manifest, warn: Warn): Release | null => {
     const at = { file: manifest.file, line: files.line, key: 'valueFiles' };
     const names = itemsAt(helm, 'valueFiles').map((item) => (item.kind === 'scalar' ? String(item.value) : '')).join(', ');
     if (own.length === 0) throw refuse(at, said`the values are in ${names}, which is not read from here; give that file itself`);
-    warn(said`${placeOf(at, at.file)}: what ${names} says is missing here: only the values in this file are read`);
+    warn(omitted('file', said`${placeOf(at, at.file)}: what ${names} says is missing here: only the values in this file are read`));
   }
   const place = { file: manifest.file, line: (entryAt(source, isNamed ? 'chart' : 'path') ?? source).line, key: isNamed ? 'chart' : 'path' };
   return {
@@ -143,6 +144,6 @@ const mapOf = (value: YamlValue, at: Place & { readonly file: string }): YamlMap
 const single = (path: string, text: string, isText: boolean, at: Place & { readonly file: string }, warn: Warn): readonly Part[] => {
   const tree = valuesWith(path, { kind: 'scalar', line: at.line, value: isText ? text : typed(text) });
   if (tree !== null) return [{ file: at.file, tree }];
-  warn(said`${placeOf(at, at.file)}: '${path}' sets one item of a list, which is not read; write the list into the values`);
+  warn(omitted('setting', said`${placeOf(at, at.file)}: '${path}' sets one item of a list, which is not read; write the list into the values`));
   return [];
 };

@@ -43,7 +43,7 @@ export const editsOf = (before: readonly DeploymentFile[], after: readonly Deplo
     const bare = (all: string): readonly string[] => all.split('\n').map((line) => line.trim());
     const pairs = pairLines(bare(before[index]?.text ?? ''), bare(text));
     return lines.flatMap((line, number): readonly Edit[] => (
-      pairs[number] !== -1 || line.trim() === '' ? [] : [{ file, line: number + 1, text: line.trim() }]));
+      pairs[number] !== -1 || line.trim() === '' ? [] : [{ file, line: number + 1, text: line.trimEnd() }]));
   });
 
 /** The text of a placement file. */

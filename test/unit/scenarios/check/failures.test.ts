@@ -3,7 +3,6 @@ import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { cellScenario } from '../../../../scenarios/check/cellScenario.ts';
 import { componentsOf } from '../../../../scenarios/check/components.ts';
 import { cellCalled, pairedFailures, planOf, singleFailures } from '../../../../scenarios/check/failures.ts';
-import { at } from '../../../../scenarios/plan.ts';
 import { sentinelTopology } from '../../../../scenarios/topologies.ts';
 import type { Topology } from '../../../../sim/topology/topology.ts';
 
@@ -42,7 +41,7 @@ describe('failures', () => {
   });
 
   test('strike who they say; clients stay with a machine only where that is said', () => {
-    const plan = (name: string): unknown => planOf(cellCalled(zoned, name), at(1000), { inZone: (zone) => [`client-${zone}`], beside: ['C1'] }, zoned);
+    const plan = (name: string): unknown => planOf(cellCalled(zoned, name), 1000, { inZone: (zone) => [`client-${zone}`], beside: ['C1'] }, zoned);
     expect(plan('n1/kill')).toEqual([{ when: { atMs: 1000 }, do: 'kill', target: 'n1' }]);
     expect(plan('n1/partition')).toEqual([{ when: { atMs: 1000 }, do: 'partition', with: { groups: [['n1'], ['the others']] } }]);
     expect(plan('n1/partition-with-clients')).toEqual([{ when: { atMs: 1000 }, do: 'partition', with: { groups: [['n1', 'C1'], ['the others']] } }]);
@@ -57,7 +56,7 @@ describe('failures', () => {
     expect(names(pods).filter((name) => !names(beside).includes(name))).toEqual(['redis/rolling-update', 'n1/drain', 'n2/drain', 'n3/drain']);
     expect(names(pods)[0]).toBe('redis/rolling-update');
     expect(pairedFailures(pods)).toEqual(pairedFailures(beside));
-    const doneTo = (name: string): unknown => planOf(cellCalled(pods, name), at(1000), { inZone: () => [], beside: [] }, pods);
+    const doneTo = (name: string): unknown => planOf(cellCalled(pods, name), 1000, { inZone: () => [], beside: [] }, pods);
     expect([doneTo('redis/rolling-update'), doneTo('n2/drain')]).toEqual([
       [{ when: { atMs: 1000 }, do: 'rollingUpdate', target: 'n1' }], [{ when: { atMs: 1000 }, do: 'drain', target: 'n2' }]]);
     // Three grace periods, and what it takes to start.
@@ -67,7 +66,7 @@ describe('failures', () => {
   test('applications fail with their computer and their zone', () => {
     const apps = [{ name: 'worker-1', zone: 'zone-0', host: null }, { name: 'worker-2', zone: 'zone-1', host: 'n2' }];
     const struck = (name: string, topology: Topology = zoned): readonly unknown[] =>
-      planOf(cellCalled(topology, name), at(1000), { inZone: () => [], beside: [], apps }, topology).map((entry) => entry.target ?? entry.with?.groups);
+      planOf(cellCalled(topology, name), 1000, { inZone: () => [], beside: [], apps }, topology).map((entry) => entry.target ?? entry.with?.groups);
     expect(struck('n1/power')).toEqual(['n1']);
     expect(struck('n2/power')).toEqual(['n2', 'worker-2']);
     expect(struck('zone-0/power')).toEqual(['n1', 'worker-1']);

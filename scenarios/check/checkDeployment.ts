@@ -1,0 +1,254 @@
+/**
+ * Checks a deployment: injects each fault over several seeds, looks for findings, and judges the requirements. The command, the library and
+ * the web UI all call this; they differ only in the runner that makes the runs.
+ */
+import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
+import { said } from '../../engine/core/said.ts';
+import { unknownName } from '../../sim/nearest.ts';
+import type { ResolvedScenario } from '../../sim/scenario.ts';
+import { type DeploymentChoice, type DeploymentFile, importDeployment, noOtherFiles } from '../../sim/topology/deployment/importDeployment.ts';
+import { applyPlacement } from '../../sim/topology/deployment/placement.ts';
+import { OMISSION_NAMES, type OmissionName, type ReadText, type Topology } from '../../sim/topology/topology.ts';
+import { type CellOutcome, type Unserved, runCheckCell } from './cellRun.ts';
+import { cellScenario, wholeScenario, withinOf } from './cellScenario.ts';
+import { checkOutcomeOf } from './checkOutcome.ts';
+import { COMPONENT_KINDS } from './components.ts';
+import { type Cell, type PlacedApp, pairedFailures, singleFailures } from './failures.ts';
+import { type Deployment, type Found, findFindings } from './findings/findFindings.ts';
+import type { Finding } from './findings/finding.ts';
+import { type Judgement, judgeRequirements, needsPairs, parseRequirements } from './requirements.ts';
+import { type CheckReport, rowOf } from './table.ts';
+
+/** One run. */
+export interface CheckJob {
+  readonly scenario: ResolvedScenario;
+  readonly seed: number;
+  /** The applications run in it. */
+  readonly hasApps: boolean;
+}
+
+/** `baseline`: the run without faults. */
+export type CheckPhase = 'baseline' | 'faults' | 'findings';
+
+/**
+ * Makes runs, and calls `done` with the index and outcome of each. It may leave jobs out when its time is over, the last ones first; the
+ * result then reports what was not run.
+ */
+export type CheckRunner = (jobs: readonly CheckJob[], phase: CheckPhase, done: (index: number, outcome: CellOutcome) => void) => Promise<void>;
+
+/** How deployment files are read. */
+export interface LoadOptions extends DeploymentChoice {
+  /** Reads the files that the given ones refer to. Default: there are none. */
+  readonly read?: ReadText;
+  /** A placement file: which process runs on which machine, and in which zone. */
+  readonly place?: DeploymentFile;
+  /** Each container of a Compose project has a host of its own. Default: they share one. */
+  readonly spread?: boolean;
+  /** Services for which an application runs in the simulation. */
+  readonly services?: readonly string[];
+}
+
+/** What to check. All are optional. */
+export interface CheckDeploymentOptions extends LoadOptions {
+  /** Runs of each single fault. Default: 12. */
+  readonly seeds?: number;
+  /** The first seed. Default: 1. */
+  readonly firstSeed?: number;
+  /** Runs of each pair of faults. Default: 0, or 4 if the requirements need pairs. */
+  readonly pairSeeds?: number;
+  /** How long a fault lasts. Default: what the configuration needs to recover. */
+  readonly withinMs?: number;
+  /** Run only faults whose name contains this text. */
+  readonly only?: string;
+  /** Look for problems of the configuration, and prove them. Default: true. */
+  readonly findings?: boolean;
+  /** Also check the deployment with the verified fixes. Default: false. */
+  readonly fix?: boolean;
+  /** Requirements, such as `survives=1machine,rpo<=1s,rto<=15s`. */
+  readonly require?: string;
+  /** Omissions that do not keep the requirements from being met. */
+  readonly accept?: readonly OmissionName[];
+  /** Where the instances of applications run. The runner starts them. */
+  readonly apps?: readonly PlacedApp[];
+  /** Default: all runs are made on the calling thread. */
+  readonly runner?: CheckRunner;
+  /** Called after each run of a fault, and when the search for findings begins. */
+  readonly onProgress?: (progress: CheckProgress) => void;
+}
+
+export interface CheckProgress {
+  readonly phase: CheckPhase;
+  readonly topology: Topology;
+  /** The selected faults. */
+  readonly cells: readonly Cell[];
+  /** Runs of faults that are done, and planned. */
+  readonly runs: number;
+  readonly planned: number;
+  /** Builds the report of what is known so far. */
+  readonly report: () => CheckReport;
+}
+
+export interface DeploymentCheck {
+  /** The deployment serves its clients, no run violated a safety invariant, and the requirements are met. */
+  readonly ok: boolean;
+  readonly topology: Topology;
+  readonly report: CheckReport;
+  readonly findings: readonly Finding[];
+  /** Null if nothing was required. */
+  readonly required: Judgement | null;
+  /** With `fix`: the files with the verified fixes, and their report. Null if there is no such fix. */
+  readonly fixed: { readonly deployment: Deployment; readonly report: CheckReport } | null;
+}
+
+export const SEEDS_DEFAULT = 12;
+export const PAIR_SEEDS_DEFAULT = 4;
+
+/** Rejects with `ScenarioError` for files that cannot be used, and with `ConfigError` for such options; never for a deployment that fails. */
+export const checkDeployment = async (files: readonly DeploymentFile[], options: CheckDeploymentOptions = {}): Promise<DeploymentCheck> => {
+  const requirements = options.require === undefined ? null : parseRequirements(options.require);
+  const plan: Plan = {
+    ...options, seeds: options.seeds ?? SEEDS_DEFAULT, firstSeed: options.firstSeed ?? 1, runner: options.runner ?? runHere,
+    pairSeeds: options.pairSeeds ?? (requirements !== null && needsPairs(requirements) ? PAIR_SEEDS_DEFAULT : 0),
+  };
+  checkPlan(plan, requirements !== null && needsPairs(requirements));
+  const deployment: Deployment = { files, place: options.place?.text ?? null };
+  const load = (given: Deployment): Topology => loadDeployment(given, options);
+  const topology = load(deployment);
+  const table = new FaultTable(topology, plan);
+  await table.run();
+  const wantsFindings = options.findings !== false && table.unserved === null;
+  if (wantsFindings) table.notify('findings');
+  const found = !wantsFindings ? NOTHING_FOUND : await findFindings(deployment, {
+    load, run: (proofs, seeds) => runSeeds(proofs.map(({ scenario }) => ({ scenario, seeds })), 'findings', plan),
+  });
+  const report = table.report(found);
+  const required = requirements === null ? null : judgeRequirements(requirements, report, table.cells, options.accept);
+  const fixed = options.fix !== true || found.mended === null ? null
+    : { deployment: found.mended, report: await new FaultTable(load(found.mended), plan).run() };
+  const ok = table.unserved === null && required?.ok !== false && report.faults.every(({ problems }) => problems.length === 0);
+  return { ok, topology, report, findings: found.findings, required, fixed };
+};
+
+/** The topology that a check runs. Throws `ScenarioError`. */
+export const loadDeployment = ({ files, place }: Deployment, options: LoadOptions): Topology => {
+  const imported = importDeployment(files, options.read ?? noOtherFiles, options.services, options);
+  const placed = place === null ? imported : applyPlacement(imported, place, options.place?.file ?? 'placement');
+  const { unplaced: _unplaced, ...spread } = placed;
+  return options.spread === true ? spread : placed;
+};
+
+type Plan = CheckDeploymentOptions & Required<Pick<CheckDeploymentOptions, 'seeds' | 'firstSeed' | 'pairSeeds' | 'runner'>>;
+
+const NOTHING_FOUND: Found = { findings: [], mended: null, unfinished: [] };
+
+const checkPlan = ({ seeds, firstSeed, pairSeeds, withinMs = 1, accept = [] }: Plan, wantsPairs: boolean): void => {
+  for (const [name, value, min] of [['seeds', seeds, 1], ['firstSeed', firstSeed, 0], ['pairSeeds', pairSeeds, wantsPairs ? 1 : 0], ['withinMs', withinMs, 1]] as const) {
+    if (!Number.isSafeInteger(value) || value < min) throw new ConfigError(said`${name}: must be a whole number from ${min}`);
+  }
+  const wrong = accept.find((name) => !OMISSION_NAMES.includes(name));
+  if (wrong !== undefined) throw new ConfigError(said`--accept: ${unknownName(said`omission`, wrong, OMISSION_NAMES)}`);
+};
+
+const runHere: CheckRunner = (jobs, _phase, done) => {
+  for (const [index, { scenario, seed }] of jobs.entries()) done(index, runCheckCell(scenario, seed));
+  return Promise.resolve();
+};
+
+/** A scenario, and how many seeds it is run with. */
+export interface Wanted {
+  readonly scenario: ResolvedScenario;
+  readonly seeds: number;
+}
+
+/** The outcomes of each scenario, by seed. Each gets its first seed before any gets its second. `done` gets the index of the scenario. */
+export const runSeeds = async (
+  wanted: readonly Wanted[], phase: CheckPhase, { runner, firstSeed }: Pick<Plan, 'runner' | 'firstSeed'>, done?: (index: number, outcome: CellOutcome) => void,
+): Promise<readonly (readonly CellOutcome[])[]> => {
+  const jobs = wanted.flatMap(({ scenario, seeds }, owner) => Array.from({ length: seeds }, (_, round) => ({ owner, scenario, seed: firstSeed + round })))
+    .sort((left, right) => left.seed - right.seed);
+  const outcomes = wanted.map((): CellOutcome[] => []);
+  await runner(jobs.map(({ scenario, seed }) => ({ scenario, seed, hasApps: phase !== 'findings' })), phase, (index, outcome) => {
+    const owner = jobs[index]?.owner ?? 0;
+    outcomes[owner]?.push(outcome);
+    done?.(owner, outcome);
+  });
+  return outcomes.map(bySeed);
+};
+
+const bySeed = (outcomes: readonly CellOutcome[]): readonly CellOutcome[] => [...outcomes].sort((left, right) => left.seed - right.seed);
+
+/** Sets are updated each week. Processes fail more often than machines, and two faults at once are rarer than one. */
+const likeliness = ({ failures }: Cell): number => failures.reduce((sum, { component: { kind } }) => sum + COMPONENT_KINDS.indexOf(kind), 0);
+
+/** The selected faults of one topology, with the runs that are done. */
+class FaultTable {
+  readonly cells: readonly Cell[];
+  /** Why no client is served even without a fault. */
+  unserved: Unserved | null = null;
+  private readonly topology: Topology;
+  private readonly plan: Plan;
+  private readonly all: number;
+  private readonly withinMs: number;
+  private readonly outcomes: ReadonlyMap<Cell, CellOutcome[]>;
+  private runs = 0;
+
+  constructor(topology: Topology, plan: Plan) {
+    const all = [...singleFailures(topology), ...(plan.pairSeeds === 0 ? [] : pairedFailures(topology))];
+    this.topology = topology;
+    this.plan = plan;
+    this.all = all.length;
+    this.withinMs = plan.withinMs ?? withinOf(topology);
+    this.cells = all.filter(({ name }) => name.includes(plan.only ?? ''));
+    if (this.cells.length === 0) throw new ConfigError(said`--only: no failure's name has '${plan.only ?? ''}' in it`);
+    this.outcomes = new Map(this.cells.map((cell) => [cell, []]));
+  }
+
+  /** Rejects with `ScenarioError` for an application that does not work even without a fault. */
+  async run(): Promise<CheckReport> {
+    const { topology, plan, withinMs } = this;
+    this.notify('baseline');
+    const [[baseline] = []] = await runSeeds([{ scenario: wholeScenario(topology), seeds: 1 }], 'baseline', plan);
+    this.unserved = baseline?.unserved ?? null;
+    if (baseline === undefined || this.unserved !== null) return this.report();
+    checkApps(baseline);
+    const ordered = [...this.cells].sort((left, right) => likeliness(left) - likeliness(right));
+    await runSeeds(ordered.map((cell) => ({ scenario: cellScenario(topology, cell, withinMs, plan.apps), seeds: this.seedsOf(cell) })), 'faults', plan, (index, outcome) => {
+      this.outcomes.get(ordered[index] as Cell)?.push(outcome);
+      this.runs++;
+      this.notify('faults');
+    });
+    return this.report();
+  }
+
+  notify(phase: CheckPhase): void {
+    const { topology, cells, runs } = this;
+    this.plan.onProgress?.({ phase, topology, cells, runs, planned: cells.reduce((sum, cell) => sum + this.seedsOf(cell), 0), report: () => this.report() });
+  }
+
+  report({ findings, unfinished }: Found = NOTHING_FOUND): CheckReport {
+    const { topology, plan, cells, withinMs, unserved } = this;
+    const all = [...this.outcomes];
+    const rows = all.filter(([, outcomes]) => outcomes.length > 0).map(([cell, outcomes]) => rowOf(cell, bySeed(outcomes)));
+    const notRun = all.filter(([, outcomes]) => outcomes.length === 0).map(([{ name }]) => name);
+    const partlyRun = all.filter(([cell, { length }]) => length > 0 && length < this.seedsOf(cell)).map(([{ name }]) => name);
+    const coverage = { only: plan.only ?? null, all: this.all, selected: cells.length, notRun, partlyRun, unfinishedFindings: unfinished };
+    return {
+      topology: topology.name, outcome: checkOutcomeOf({ topology, rows, findings, coverage, withinMs, unserved: unserved?.phrase ?? unserved?.text ?? null }),
+      warnings: topology.warnings, notes: topology.notes ?? [],
+      phrases: { ...topology.phrases, ...(unserved?.phrase === undefined ? {} : { [unserved.text]: unserved.phrase }) },
+      withinMs, seeds: { singles: plan.seeds, pairs: plan.pairSeeds }, faults: rows,
+      ...(unserved !== null ? { unserved: unserved.text } : notRun.length === 0 ? {} : { leftOut: notRun }),
+    };
+  }
+
+  private seedsOf({ failures }: Cell): number {
+    return failures.length === 1 ? this.plan.seeds : this.plan.pairSeeds;
+  }
+}
+
+const checkApps = ({ apps = [] }: CellOutcome): void => {
+  const idle = apps.find(({ hasWorked }) => !hasWorked);
+  if (idle === undefined) return;
+  const silent = said`not one command of ${idle.name} succeeded, though nothing is broken`;
+  throw new ScenarioError(idle.said === '' ? silent : said`${silent}; it printed: ${idle.said}`);
+};

@@ -1,0 +1,72 @@
+/** The outcome of a run, in Korean. */
+import type { OUTCOME } from '../../sim/phrases/outcomePhrases.ts';
+
+export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
+  'unit.seconds': '{value}초',
+  'unit.ms': '{value}밀리초',
+  'list.more': '{names} 외 {count}개',
+  'group.zone': '{name}의 클라이언트',
+
+  'summary.faults': '주입한 장애: {steps}',
+  'summary.noFaults': '주입한 장애: 없음',
+  'summary.step': '{at}에 {what}({targets})',
+  'summary.data': '데이터 유실: {loss}',
+  'summary.downtime': '중단 시간: {downtime}',
+  'summary.cause': '원인: {cause}',
+  'summary.redundancy': '이중화: {state}',
+  'summary.scope': '전제: {scope}',
+  'summary.scopeOmitting': '전제: {scope}. 모델링하지 않음: {names}',
+
+  'loss.none': 'OK로 응답한 쓰기 {acknowledged,}건 중 없음',
+  'loss.some': 'OK로 응답한 쓰기 {acknowledged,}건 중 {count,}건: {extent}',
+  'loss.afterRestart': '{loss}(응답하는 서버가 없어 {nodes:을} 시작한 뒤 데이터를 읽음)',
+  'extent.none': '없음',
+  'extent.recent': '{node}의 마지막 {time} 동안의 쓰기',
+  'extent.isolated': '{clients:이} 고립된 {node}에 {time} 동안 쓴 모든 것',
+  'extent.isolatedThroughout': '{clients:이} 네트워크 단절이 끝날 때까지({time}) 고립된 {node}에 쓴 모든 것',
+  'extent.snapshot': '마지막 RDB 스냅샷 이후의 모든 것(이 쓰기 속도에서 최대 {time})',
+  'extent.scattered': '{time} 동안 쓴 것의 일부',
+  'extent.shard': '{node} 샤드의 모든 데이터',
+  'extent.dataset': '데이터 전체',
+
+  'downtime.none': '없음',
+  'downtime.afterRepair': '{since}부터 장애가 끝난 뒤({until})까지',
+  'downtime.never': '{since}부터 끝까지 복구되지 않음',
+  'downtime.discarded': '{time}, 버려진 쓰기 포함',
+  'downtime.ofGroups': '{time} ({groups})',
+  'downtime.others': '다른 클라이언트는 더 짧음',
+
+  'redundancy.none': '복제본이 없음',
+  'redundancy.kept': '모든 복제본이 동기화를 유지함',
+  'redundancy.restored': '{at}에 모든 복제본이 다시 동기화됨',
+  'redundancy.afterRepair': '장애가 끝난 뒤 {at}에 모든 복제본이 다시 동기화됨',
+  'redundancy.degraded': '회복되지 않음, 마지막에 복제본 {replicas}개 중 {inSync}개만 동기화됨',
+  'redundancy.missing': '{counted}(중지되었거나 동기화되지 않음: {nodes})',
+
+  scope: '{software}, {placement}, 작은 데이터에 초당 연산 {rate,}회',
+  'scope.chart': '{chart} 차트',
+  'scope.placement': '존 {zones}개에 서버 {machines}대',
+
+  'why.lost': '{cause}',
+  'why.mostlyLost': '대부분 {cause}',
+  'why.violated': '{check} 위반: {detail}',
+  'why.failover': '{began}에 페일오버가 시작되어 {at}에 {node:이} 승격됨',
+  'why.clientFails': '다른 클라이언트는 정상인데 {client}만 실패함. 주된 오류: {error}',
+  'why.noFailover': '완료된 자동 페일오버가 없음',
+
+  unmeasured: '측정하지 못함: {reason}',
+  'unmeasured.unread': '마지막에 응답하는 서버가 없어 OK로 응답한 쓰기 {acknowledged,}건 중 {count,}건을 읽어 확인하지 못함',
+  'unmeasured.unreadAndLost': 'OK로 응답한 쓰기 {acknowledged,}건 중 {lost,}건이 유실되었고 {count,}건은 읽어 확인하지 못함',
+  'unmeasured.unfollowed': '쓰기 장부가 {clients}의 쓰기를 추적하지 않음. 불변 조건을 참고',
+  'unmeasured.noWrites': 'OK로 응답한 쓰기가 없음',
+  'unmeasured.noClients': '쓰기를 보낸 클라이언트가 없음',
+  'unmeasured.tooShort': '실행이 너무 짧음',
+  'unmeasured.appIdle': '{app}의 명령이 한 번도 성공하지 않음',
+  'unmeasured.appListens': '{app:은} 구독만 하며 메시지는 세지 않음',
+  'unmeasured.appSilent': '{app:이} {at}의 장애 뒤로 명령을 하나도 완료하지 않음',
+  'unmeasured.appStopped': '{app:이} {at}의 실패 뒤로 명령을 하나도 완료하지 않음',
+  'unmeasured.older': '이전 버전의 보고서임',
+
+  'app.served': '모든 애플리케이션이 명령을 완료함',
+  'app.printed': '{what}. 출력: {line}',
+};

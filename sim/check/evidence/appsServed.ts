@@ -1,0 +1,34 @@
+/** Whether each application ever worked, and went on working after an error. A run with one that did not says nothing about it. */
+import type { AppRun } from '../../app/appRun.ts';
+import { instant } from '../../outcome/wording.ts';
+import { type Phrase, allOf, phrase } from '../../phrases/phrase.ts';
+import { type CheckResult, resultOf } from '../check.ts';
+
+export const APPS_CHECK = 'applications-served';
+
+/** An application that completed a command this shortly before a failure was still at work. */
+const ACTIVE_MS = 1000;
+/** One that could have sent a command for this long, and did not, has stopped. */
+const SILENT_MS = 10_000;
+
+export const appsServed = (apps: readonly AppRun[], nowMs: number): CheckResult => {
+  const problems = apps.flatMap((app) => {
+    const what = problemOf(app, nowMs);
+    if (what === null) return [];
+    return [app.lastError === null ? what : phrase('app.printed', { what, line: app.lastError })];
+  });
+  return problems.length === 0 ? resultOf('holds', phrase('app.served'), apps.length) : resultOf('violated', allOf(problems));
+};
+
+const problemOf = (app: AppRun, nowMs: number): Phrase | null => {
+  const { outage, lastServedMs, lastFailedMs, waitingSinceMs, isListening } = app.activity();
+  // A recording cannot react to a world that has changed.
+  if (app.isRecordingOver) return null;
+  if (lastServedMs === null) return isListening ? null : phrase('unmeasured.appIdle', { app: app.name });
+  const [fromMicros = 0, toMicros = 0] = outage.spans.find(([, to]) => to > lastServedMs * MICROS_PER_MS) ?? [];
+  const isReconnected = !outage.isOpen && waitingSinceMs === null && toMicros > 0 && nowMs - toMicros / MICROS_PER_MS > SILENT_MS;
+  const hasStopped = isReconnected && lastFailedMs !== null && lastFailedMs >= lastServedMs && fromMicros / MICROS_PER_MS - lastServedMs < ACTIVE_MS;
+  return hasStopped ? phrase('unmeasured.appStopped', { app: app.name, at: instant(fromMicros / MICROS_PER_MS) }) : null;
+};
+
+const MICROS_PER_MS = 1000;

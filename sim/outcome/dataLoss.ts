@@ -1,0 +1,120 @@
+/** Describes the lost writes of a run by their extent: the last 0.9 s, everything that isolated clients wrote, the whole dataset. */
+import type { NodeView } from '../check/views/nodeView.ts';
+import { phrase } from '../phrases/phrase.ts';
+import type { LedgerReport, LostWrite } from '../report.ts';
+import { type ProcessSpec, type Topology, directiveOf } from '../topology/topology.ts';
+import { type DataLoss, type Measurement, measured, notMeasured } from './outcome.ts';
+import { type Partition, separates } from './partitions.ts';
+import { lossSeverity, worstOf } from './severity.ts';
+import { LATE_MS } from './spans.ts';
+import { listed } from './wording.ts';
+
+/** An acknowledged write. */
+export interface AcknowledgedWrite {
+  readonly client: string;
+  readonly sentMs: number;
+  readonly acknowledgedMs: number;
+  /** The server that executed it, and the replication ID of that time; null if none did. */
+  readonly executed: { readonly executedBy: NodeView; readonly id: string } | null;
+  /** The primary that serves its key at the end; null if none does. */
+  readonly shard: NodeView | null;
+  /** Null if it survived, or if its fate is unknown. */
+  readonly lost: LostWrite | null;
+}
+
+export interface LossEvidence {
+  readonly ledger: Pick<LedgerReport, 'acknowledged' | 'lost' | 'unknown'>;
+  /** In the order of sending. */
+  readonly writes: readonly AcknowledgedWrite[];
+  /** Clients whose writes the ledger does not follow: those of queues, counters and locks. */
+  readonly unfollowed: readonly string[];
+  readonly partitions: readonly Partition[];
+  readonly topology: Topology;
+}
+
+const NOTHING_LOST: DataLoss = { extent: 'none', writes: 0, spanMs: 0, rpoMs: 0, node: null, clients: [] };
+const MS_PER_SECOND = 1000;
+
+export const dataLossOf = (evidence: LossEvidence): Measurement<DataLoss> => {
+  const { ledger: { acknowledged, lost, unknown }, writes, unfollowed } = evidence;
+  if (unknown > 0) return notMeasured(phrase(lost === 0 ? 'unmeasured.unread' : 'unmeasured.unreadAndLost', { count: unknown, acknowledged, lost }));
+  if (lost === 0 && unfollowed.length > 0) return notMeasured(phrase('unmeasured.unfollowed', { clients: listed(unfollowed) }));
+  if (acknowledged === 0) return notMeasured(phrase('unmeasured.noWrites'));
+  const shards = groupBy(writes, ({ shard }) => shard);
+  const losses = shards.flatMap((shard) => episodesOf(shard).map((episode) => lossOf(episode, shard, evidence)));
+  const worst = worstOf(losses, (loss) => lossSeverity(measured(loss))) ?? NOTHING_LOST;
+  const isAll = losses.filter(({ extent }) => extent === 'shard').length === shards.length;
+  return measured({ ...worst, extent: isAll ? 'dataset' : worst.extent, writes: lost });
+};
+
+/** The lost writes of one shard, split into separate losses: a new one begins with another replication history, after a write has survived. */
+const episodesOf = (shard: readonly AcknowledgedWrite[]): readonly (readonly AcknowledgedWrite[])[] => {
+  const episodes: AcknowledgedWrite[][] = [];
+  const byHistory = new Map<string | undefined, AcknowledgedWrite[]>();
+  let unbroken: AcknowledgedWrite[] | undefined;
+  for (const write of shard) {
+    if (write.lost === null) {
+      unbroken = undefined;
+      continue;
+    }
+    unbroken = byHistory.get(write.executed?.id) ?? unbroken ?? [];
+    if (unbroken.push(write) === 1) episodes.push(unbroken);
+    byHistory.set(write.executed?.id, unbroken);
+  }
+  return episodes;
+};
+
+const lossOf = (episode: readonly AcknowledgedWrite[], shard: readonly AcknowledgedWrite[], { partitions, topology }: LossEvidence): DataLoss => {
+  const first = episode[0] as AcknowledgedWrite;
+  const last = episode.reduce((latest, write) => (write.acknowledgedMs > latest.acknowledgedMs ? write : latest));
+  const server = last.executed?.executedBy;
+  const spanMs = Math.max(1, Math.ceil(last.acknowledgedMs - first.sentMs));
+  const known = { writes: episode.length, spanMs, node: server?.name ?? null, clients: [...new Set(episode.map(({ client }) => client))].sort() };
+  const spec = topology.processes.find(({ name }) => name === server?.name);
+  const snapshotMs = spec !== undefined && episode.some(isRolledBack) ? snapshotIntervalMs(spec, episode.length / spanMs) : null;
+  if (snapshotMs !== null) return { ...known, extent: 'snapshot', rpoMs: Math.max(snapshotMs, spanMs) };
+  if (shard.every(({ lost, acknowledgedMs }) => lost !== null || acknowledgedMs > last.acknowledgedMs)) return { ...known, extent: 'shard', rpoMs: null };
+  if (episode.some(({ lost }) => lost?.phrase?.code === 'cause.evicted') || hasSurvivorsInside(episode, shard)) return { ...known, extent: 'scattered', rpoMs: null };
+  const partition = server === undefined ? undefined : partitions.find((one) => one.fromMs < last.acknowledgedMs && first.sentMs < one.toMs
+    && separates(one, server.process.machine.name, last.shard?.process.machine.name ?? ''));
+  if (partition === undefined) return { ...known, extent: 'recent', rpoMs: spanMs };
+  // If the primary accepted writes until the partition ended, a longer partition loses more.
+  return { ...known, extent: 'isolated', rpoMs: last.acknowledgedMs > partition.toMs - LATE_MS ? null : spanMs };
+};
+
+/** The server restarted without the write, and the deployment went on from its disk. */
+const isRolledBack = ({ lost, executed }: AcknowledgedWrite): boolean =>
+  (lost?.phrase?.code === 'cause.diedAlone' || lost?.phrase?.code === 'cause.discarded')
+  && lost.chain.some(({ node, rulePhrase }) => node === executed?.executedBy.name && rulePhrase?.code === 'rule.memoryOnly');
+
+/** Whether the server that lost the writes kept others from the same period. */
+const hasSurvivorsInside = (episode: readonly AcknowledgedWrite[], shard: readonly AcknowledgedWrite[]): boolean => {
+  const [first, last] = [episode[0], episode.at(-1)] as [AcknowledgedWrite, AcknowledgedWrite];
+  return shard.some(({ lost, executed, sentMs, acknowledgedMs }) =>
+    lost === null && executed?.id === first.executed?.id && sentMs > first.acknowledgedMs && acknowledgedMs < last.sentMs);
+};
+
+/** Seconds and changes, as Redis has them if no `save` is given. */
+const SAVE_DEFAULT: readonly number[] = [3600, 1, 300, 100, 60, 10_000];
+
+/** The longest time between two snapshots at this write rate; null if the server takes none, or has an AOF. */
+const snapshotIntervalMs = (spec: ProcessSpec, writesPerMs: number): number | null => {
+  if (directiveOf(spec, 'appendonly')?.[0] === 'yes') return null;
+  const lines = spec.directives.filter(([name]) => name === 'save').map((words) => words.slice(1).join(' ').trim());
+  const points = lines.length === 0 ? SAVE_DEFAULT : lines.slice(lines.lastIndexOf('') + 1).flatMap((line) => line.split(/\s+/).map(Number));
+  // A save point is due when more than its whole seconds have passed.
+  const intervals = points.flatMap((seconds, index) => (index % 2 === 1 ? [] : [Math.max((seconds + 1) * MS_PER_SECOND, (points[index + 1] ?? 0) / writesPerMs)]));
+  return intervals.length === 0 ? null : Math.ceil(Math.min(...intervals));
+};
+
+/** The groups in the order of their first items. */
+export const groupBy = <Item>(items: readonly Item[], keyOf: (item: Item) => unknown): readonly (readonly [Item, ...Item[]])[] => {
+  const groups = new Map<unknown, [Item, ...Item[]]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
+  }
+  return [...groups.values()];
+};

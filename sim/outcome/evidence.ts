@@ -1,0 +1,126 @@
+/** Collects from a finished world what its outcome is computed from: each write with its fate, and the service that each client had. */
+import { type Phrase, phrase } from '../phrases/phrase.ts';
+import type { AppRun } from '../app/appRun.ts';
+import type { Serving } from '../check/views/serving.ts';
+import { type Operation, describeOperation } from '../client/history.ts';
+import { type Outage, PROBE_PERIOD_MS, type ProbeRecord } from '../client/probe.ts';
+import type { LedgerReport } from '../report.ts';
+import type { World } from '../world.ts';
+import type { AppService, ClientService, Service, ZonedService } from './availability.ts';
+import { type AcknowledgedWrite, groupBy } from './dataLoss.ts';
+import type { Span } from './outcome.ts';
+import { type Partition, separates } from './partitions.ts';
+import type { ExecutedWrite } from './probeWrites.ts';
+import { type Attempt, LATE_MS, after, covers, outagesOf, unionOf } from './spans.ts';
+import { instant } from './wording.ts';
+
+const MICROS_PER_MS = 1000;
+
+/** A world at the end of its run. */
+export interface Ended {
+  readonly world: World;
+  readonly serving: Serving;
+  readonly partitions: readonly Partition[];
+  /** When the first step of the plan took effect; Infinity if none did. */
+  readonly firstStepMs: number;
+  /** When the recovery phase ended. */
+  readonly endMs: number;
+}
+
+export const acknowledgedWrites = ({ world: { history, observers }, serving }: Ended, { lostWrites }: LedgerReport): readonly AcknowledgedWrite[] => {
+  const lost = new Map(lostWrites.map((write) => [`${write.client} ${write.operation}`, write]));
+  return history.operations.filter(({ outcome }) => outcome === 'ok').map((operation) => ({
+    client: operation.client, sentMs: operation.invokedAt / MICROS_PER_MS, acknowledgedMs: (operation.completedAt ?? 0) / MICROS_PER_MS,
+    executed: observers.ledger.write(operation) ?? null, shard: serving.of(operation.key),
+    lost: lost.size === 0 ? null : lost.get(`${operation.client} ${describeOperation(operation)}`) ?? null,
+  })).sort((left, right) => left.sentMs - right.sentMs);
+};
+
+/**
+ * Whether a write was acknowledged by a primary whose history was given up. Writes that a crash of their primary destroyed are data loss
+ * only, unless a partition had isolated that primary: it did serve until it crashed.
+ */
+const isDiscarded = ({ world, serving, partitions, firstStepMs }: Ended, write: ExecutedWrite | undefined, acknowledgedMs: number): boolean => {
+  const primary = write === undefined || acknowledgedMs < firstStepMs ? null : serving.of(write.operation.key);
+  if (write === undefined || primary === null || primary.id === null || world.observers.ledger.moves.passes(primary.id, primary.offset, write)) return false;
+  return !world.nodeLog.crashed.has(write.id)
+    || partitions.some((one) => covers(one, acknowledgedMs) && separates(one, write.executedBy.process.machine.name, primary.process.machine.name));
+};
+
+const spansOf = ({ spans, openSince }: Outage): readonly Span[] => [
+  ...spans.map(([from, to]) => ({ fromMs: from / MICROS_PER_MS, toMs: to / MICROS_PER_MS })),
+  ...(openSince === null ? [] : [{ fromMs: openSince / MICROS_PER_MS, toMs: null }]),
+];
+
+/** The time that a deployment takes to start is no downtime, unless the plan interferes with it. */
+const serviceOf = ({ firstStepMs }: Ended, name: string, failed: readonly Span[], discarded: readonly Span[], firstServedMs: number | undefined): Service => {
+  const fromMs = Math.min(firstStepMs, firstServedMs ?? 0);
+  return { name, outages: after(unionOf([...failed, ...discarded]), fromMs), discarded: unionOf(discarded) };
+};
+
+export const probeService = (ended: Ended, probe: ProbeRecord): ZonedService => {
+  const attempts = probe.acknowledged.map(({ value, invokedAt, completedAt }): Attempt => {
+    const servedMs = completedAt / MICROS_PER_MS;
+    return { sentMs: invokedAt / MICROS_PER_MS, servedMs: isDiscarded(ended, ended.world.probeWrites.find(probe, value), servedMs) ? null : servedMs };
+  });
+  // The probe's own record ignores an interruption that ends within its timeout.
+  const skipped = probe.acknowledged.flatMap(({ invokedAt, completedAt }, index): readonly Span[] => {
+    const dueMs = (probe.acknowledged[index - 1]?.invokedAt ?? invokedAt) / MICROS_PER_MS + PROBE_PERIOD_MS;
+    const lateMs = invokedAt / MICROS_PER_MS - dueMs;
+    return lateMs > PROBE_PERIOD_MS / 2 && lateMs <= LATE_MS ? [{ fromMs: dueMs, toMs: completedAt / MICROS_PER_MS }] : [];
+  });
+  const failed = [...spansOf(probe.write), ...skipped];
+  const first = probe.acknowledged[0]?.completedAt;
+  return { zone: probe.spec.zone, ...serviceOf(ended, probe.spec.name, failed, outagesOf(attempts, Infinity), first === undefined ? undefined : first / MICROS_PER_MS) };
+};
+
+const attemptOf = (ended: Ended, operation: Operation): Attempt => {
+  const servedMs = (operation.completedAt ?? 0) / MICROS_PER_MS;
+  const isServed = operation.outcome === 'ok' && !isDiscarded(ended, ended.world.observers.ledger.write(operation), servedMs);
+  return { sentMs: operation.invokedAt / MICROS_PER_MS, servedMs: isServed ? servedMs : null };
+};
+
+/** In a cluster each shard is available or not by itself. */
+const byShard = ({ serving }: Ended, operations: readonly Operation[]): readonly (readonly Operation[])[] => groupBy(operations, ({ key }) => serving.of(key));
+
+const discardedOf = (ended: Ended, operations: readonly Operation[]): readonly Span[] => byShard(ended, operations.filter(({ outcome }) => outcome === 'ok'))
+  .flatMap((shard) => outagesOf(shard.map((operation) => attemptOf(ended, operation)), Infinity));
+
+/** The built-in and custom clients whose writes the ledger follows. */
+export const clientServices = (ended: Ended): readonly ClientService[] => {
+  const { history, scenario } = ended.world;
+  const decided = history.operations.filter(({ kind, outcome, invokedAt }) =>
+    kind !== 'command' && (outcome !== 'pending' || invokedAt / MICROS_PER_MS < ended.endMs - LATE_MS));
+  return groupBy(decided, ({ client }) => client).map((operations) => {
+    const [{ client, invokedAt }] = operations;
+    const shards = byShard(ended, operations).map((shard) => shard.map((operation) => attemptOf(ended, operation)));
+    const [fromMs, toMs] = [invokedAt / MICROS_PER_MS, (operations.at(-1)?.invokedAt ?? 0) / MICROS_PER_MS];
+    const first = operations.find(({ outcome }) => outcome === 'ok')?.completedAt ?? null;
+    return {
+      zone: scenario.workload.clients.find(({ name }) => name === client)?.zone ?? '', fromMs, toMs, resolutionMs: (toMs - fromMs) / Math.min(...shards.map(({ length }) => length)),
+      ...serviceOf(ended, client, shards.flatMap((attempts) => outagesOf(attempts)), discardedOf(ended, operations), first === null ? undefined : first / MICROS_PER_MS),
+    };
+  }).sort((left, right) => (left.name < right.name ? -1 : 1));
+};
+
+export const appService = (ended: Ended, app: AppRun): AppService => {
+  const { outage, firstServedMs, lastServedMs, waitingSinceMs } = app.activity();
+  const own = ended.world.history.operations.filter(({ client }) => client === app.name);
+  // An application need not write again: any reply that it got later ends the period.
+  const lastWriteMs = (own.findLast(({ outcome }) => outcome === 'ok')?.completedAt ?? 0) / MICROS_PER_MS;
+  const discarded = discardedOf(ended, own).map((span) => (span.toMs === null && (lastServedMs ?? 0) > lastWriteMs ? { ...span, toMs: lastWriteMs } : span));
+  const stuck = waitingSinceMs !== null && waitingSinceMs < ended.endMs - LATE_MS ? [{ fromMs: waitingSinceMs, toMs: null }] : [];
+  const service = serviceOf(ended, app.name, [...spansOf(outage), ...stuck], discarded, firstServedMs ?? undefined);
+  return { ...service, unmeasured: whyUnmeasured(ended, app, service) };
+};
+
+/** That a client library has reconnected does not show that the application works again. */
+const whyUnmeasured = ({ firstStepMs }: Ended, app: AppRun, { outages }: Service): Phrase | null => {
+  const { lastServedMs, lastFailedMs, isListening } = app.activity();
+  if (lastServedMs === null) return phrase(isListening ? 'unmeasured.appListens' : 'unmeasured.appIdle', { app: app.name });
+  if (outages.at(-1)?.toMs === null) return null;
+  const sinceMs = Math.max(firstStepMs === Infinity ? 0 : firstStepMs, lastFailedMs ?? 0);
+  if (lastServedMs > sinceMs) return null;
+  return firstStepMs !== Infinity && lastServedMs <= firstStepMs ? phrase('unmeasured.appSilent', { app: app.name, at: instant(firstStepMs) })
+    : phrase('unmeasured.appStopped', { app: app.name, at: instant(sinceMs) });
+};

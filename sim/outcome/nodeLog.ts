@@ -1,0 +1,107 @@
+/**
+ * Records the state of each data node over time, and so when all replicas were in sync.
+ *
+ * Always holds: it only reads. It schedules no event and draws no random number, so the trace does not depend on it.
+ */
+import type { Bytes } from '../../engine/index.ts';
+import type { NodeView } from '../check/views/nodeView.ts';
+import { phrase } from '../phrases/phrase.ts';
+import { type Topology, directiveOf } from '../topology/topology.ts';
+import { type Measurement, type NodeHistory, type NodeState, type Redundancy, measured, notMeasured } from './outcome.ts';
+
+/** Between two samples. */
+export const SAMPLE_MS = 100;
+/** A replica is in sync if it has what its primary had so many samples ago. */
+const LAG_SAMPLES_MAX = 10;
+
+interface Logged {
+  readonly view: NodeView;
+  readonly states: { readonly fromMs: number; readonly state: NodeState }[];
+  /** Its offsets at the last samples, oldest first, while it has been a primary. */
+  readonly offsets: number[];
+}
+
+export class NodeLog {
+  /** Replication IDs whose primary ended while it was the primary. */
+  readonly crashed: Set<Bytes> = new Set();
+  private readonly nodes: readonly Logged[];
+  private readonly isCut: (left: NodeView, right: NodeView) => boolean;
+  /** The most that were configured, or in sync at the same time. */
+  private replicas: number;
+  private inSync = 0;
+  /** Since when all of them have been in sync; null: they are not. */
+  private wholeSinceMs: number | null = null;
+  /** When one first fell out of sync; null: none has. */
+  private degradedAtMs: number | null = null;
+
+  /** `isCut`: whether a partition separates two nodes now. */
+  constructor(topology: Topology, views: readonly NodeView[], isCut: (left: NodeView, right: NodeView) => boolean) {
+    this.nodes = views.map((view) => ({ view, states: [], offsets: [] }));
+    this.isCut = isCut;
+    this.replicas = configuredReplicas(topology);
+  }
+
+  /** Call it before the view forgets its role. */
+  ended({ role, id }: NodeView): void {
+    if (role === 'primary' && id !== null) this.crashed.add(id);
+  }
+
+  sample(nowMs: number): void {
+    const primaries = new Map<Bytes | null, Logged>();
+    for (const node of this.nodes) {
+      const { view, offsets } = node;
+      if (view.role !== 'primary') offsets.length = 0;
+      else if (offsets.push(view.offset) > LAG_SAMPLES_MAX) offsets.shift();
+      if (view.role === 'primary' && view.process.state === 'running') primaries.set(view.id, node);
+    }
+    this.inSync = 0;
+    for (const { view, states } of this.nodes) {
+      const state = this.stateOf(view, primaries.get(view.id));
+      if (state === 'replica') this.inSync++;
+      if (states.at(-1)?.state !== state) states.push({ fromMs: nowMs, state });
+    }
+    this.replicas = Math.max(this.replicas, this.inSync);
+    if (this.inSync === this.replicas) this.wholeSinceMs ??= nowMs;
+    else if (this.wholeSinceMs !== null) {
+      this.degradedAtMs ??= nowMs;
+      this.wholeSinceMs = null;
+    }
+  }
+
+  histories(): readonly NodeHistory[] {
+    return this.nodes.map(({ view, states }) => ({ name: view.name, states }));
+  }
+
+  /** `firstFaultMs`: Infinity if there was none. `repairMs`: when the recovery phase began. `serving`: the primaries that clients use at the end. */
+  redundancy(firstFaultMs: number, repairMs: number, serving: readonly NodeView[]): Measurement<Redundancy> {
+    const { replicas, inSync, wholeSinceMs, degradedAtMs } = this;
+    if (replicas === 0) return measured({ state: 'none' });
+    if (this.nodes.every(({ states }) => states.length === 0)) return notMeasured(phrase('unmeasured.tooShort'));
+    if (wholeSinceMs === null) {
+      const missing = this.nodes.filter(({ view, states }) => !serving.includes(view) && states.at(-1)?.state !== 'replica'
+        && states.some(({ state }) => state !== 'down')).map(({ view }) => view.name);
+      return measured({ state: 'degraded', replicas, inSync, missing });
+    }
+    if (degradedAtMs === null && wholeSinceMs <= firstFaultMs) return measured({ state: 'kept' });
+    const afterMs = Math.ceil(wholeSinceMs - Math.min(firstFaultMs, degradedAtMs ?? Infinity));
+    return measured({ state: 'restored', atMs: wholeSinceMs, afterMs, isAfterRepair: wholeSinceMs > repairMs });
+  }
+
+  /** `primary`: the running primary with the node's replication ID, if there is one. */
+  private stateOf(view: NodeView, primary: Logged | undefined): NodeState {
+    const { process: { state }, role, sync, offset } = view;
+    if (state === 'dead' || role === null) return 'down';
+    if (state === 'paused') return 'paused';
+    if (role === 'primary') return 'primary';
+    return sync === 'connected' && primary !== undefined && offset >= (primary.offsets[0] ?? 0) && !this.isCut(view, primary.view) ? 'replica' : 'stale';
+  }
+}
+
+const configuredReplicas = ({ cluster, processes, machines }: Topology): number => {
+  if (cluster !== undefined) {
+    const { parts, create, replicas } = cluster;
+    return parts?.filter(({ kind }) => kind === 'replica').length ?? create.length - Math.floor(create.length / (replicas + 1));
+  }
+  const spares = new Set(machines.filter(({ pod }) => pod?.isSpare === true).map(({ name }) => name));
+  return processes.filter((process) => process.kind === 'redis' && !spares.has(process.machine) && directiveOf(process, 'replicaof') !== null).length;
+};

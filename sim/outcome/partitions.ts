@@ -1,0 +1,27 @@
+/** The partitions of a run: when each was in effect, and which machines it separated. */
+import { HEAL } from '../fault/kinds.ts';
+import type { StrikeReport } from '../report.ts';
+import type { Span } from './outcome.ts';
+
+export interface Partition extends Span {
+  readonly toMs: number;
+  /** Names of machines; each client has a machine with its own name. */
+  readonly sides: readonly (readonly string[])[];
+}
+
+/** A partition ends after its own time, at the next `heal`, or when the recovery phase begins at `durationMs`. */
+export const partitionsOf = (strikes: readonly StrikeReport[], durationMs: number): readonly Partition[] =>
+  strikes.flatMap(({ entry, atMs, resolved }) => {
+    if (entry.do !== 'partition' || atMs === null || resolved === null) return [];
+    const heals = strikes.flatMap((other) => (other.entry.do === HEAL && other.atMs !== null && other.atMs >= atMs ? [other.atMs] : []));
+    const toMs = Math.min(atMs + (entry.forMs ?? Infinity), atMs < durationMs ? durationMs : Infinity, ...heals, Number.MAX_SAFE_INTEGER);
+    return [{ fromMs: atMs, toMs, sides: resolved.split(' | ').map((side) => side.split(' ')) }];
+  });
+
+/** The index of the machine's side; -1 if it is on none, and so reaches all. */
+export const sideOf = ({ sides }: Partition, machine: string): number => sides.findIndex((side) => side.includes(machine));
+
+export const separates = (partition: Partition, left: string, right: string): boolean => {
+  const [one, other] = [sideOf(partition, left), sideOf(partition, right)];
+  return one >= 0 && other >= 0 && one !== other;
+};

@@ -1,0 +1,38 @@
+/** Computes the outcome of a finished run. */
+import type { Serving } from '../check/views/serving.ts';
+import type { StrikeReport } from '../report.ts';
+import type { World } from '../world.ts';
+import { availabilityOf } from './availability.ts';
+import { dataLossOf } from './dataLoss.ts';
+import { type Ended, acknowledgedWrites, appService, clientServices, probeService } from './evidence.ts';
+import type { RunOutcome } from './outcome.ts';
+import { partitionsOf } from './partitions.ts';
+import { type Events, summarise } from './runSummary.ts';
+import { scopeOf } from './scope.ts';
+
+/** How a run ended. */
+export interface RunEnd {
+  readonly serving: Serving;
+  /** When the recovery phase ended, in virtual ms. */
+  readonly endMs: number;
+  readonly restarted: readonly string[];
+}
+
+export const outcomeOf = (world: World, { serving, endMs, restarted }: RunEnd, events: Events): RunOutcome => {
+  const { scenario, history } = world;
+  const { strikes, ledger } = events;
+  const done = strikes.filter((strike): strike is StrikeReport & { atMs: number; resolved: string } => strike.atMs !== null && strike.resolved !== null);
+  const partitions = partitionsOf(strikes, scenario.durationMs);
+  const ended: Ended = { world, serving, partitions, endMs, firstStepMs: Math.min(...done.map(({ atMs }) => atMs)) };
+  const unfollowed = [...new Set(history.calls.filter(({ what }) => what !== 'read').map(({ client }) => client))].sort();
+  const facts = {
+    data: dataLossOf({ ledger, writes: acknowledgedWrites(ended, ledger), unfollowed, partitions, topology: scenario.topology }),
+    availability: availabilityOf({
+      probes: world.probes.map((probe) => probeService(ended, probe)), clients: clientServices(ended), apps: world.apps.map((app) => appService(ended, app)),
+      partitions, targets: new Set(done.filter(({ entry }) => entry.do === 'power').map(({ resolved }) => resolved)), repairMs: scenario.durationMs, endMs,
+    }),
+    redundancy: world.nodeLog.redundancy(ended.firstStepMs, scenario.durationMs, serving.primaries),
+    scope: scopeOf(scenario), restarted,
+  };
+  return { ...facts, summary: summarise(facts, events) };
+};
