@@ -31,10 +31,10 @@ test('a program that does not listen ends at once', async () => {
 });
 
 test.each([
-  ['setInterval(() => {}, 100);', 'still there 1500 ms after SIGTERM, and killed'],
+  ['setInterval(() => {}, 100);', 'still there 1,500 ms after SIGTERM, and killed'],
   ['setInterval(() => {}, 100).unref();', 'ended 0 ms after SIGTERM, with status 0'],
   ['AbortSignal.timeout(5000);', 'ended 0 ms after SIGTERM, with status 0'],
-  ['require("net").connect(6379, process.env.REDIS_HOST);', 'still there 1500 ms after SIGTERM, and killed'],
+  ['require("net").connect(6379, process.env.REDIS_HOST);', 'still there 1,500 ms after SIGTERM, and killed'],
   ['setTimeout(() => { process.exitCode = 4; }, 2300);', 'ended 300 ms after SIGTERM, with status 4'],
 ])('what keeps it running: %s', async (text, outcome) => {
   expect(outcomeOf(await run(`process.on('SIGTERM', () => {}); ${text}`, {}, [terminate(at(2000), 'app', { graceMs: 1500 })]))).toBe(outcome);
