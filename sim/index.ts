@@ -16,6 +16,7 @@ export * from './scenario.ts';
 export type { ScenarioFile, Strike, Target } from './language/scenarioFile.ts';
 export * from './topology/topology.ts';
 export type { HandOver, HealthProbe, HealthProbes, HealthQuestion, Pod, PreStop, RestartDelays } from './topology/platform.ts';
+export { redactSecrets } from './topology/secrets/placeholders.ts';
 export { type DeploymentChoice, type DeploymentFile, importDeployment, noOtherFiles } from './topology/deployment/importDeployment.ts';
 export { sentinelServices } from './topology/sentinelService.ts';
 export { type RunOptions, type Verification, runScenario, verifyScenario } from './run.ts';

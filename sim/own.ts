@@ -98,6 +98,8 @@ export interface AppWorkload {
   readonly name: string;
   readonly zone: string;
   readonly restart?: RestartPolicy;
+  /** Secrets that it knows besides the passwords of the deployment. They are removed from what it prints and sends. */
+  readonly secrets?: readonly string[];
   /** Begins it, on a machine of its own; again after each restart. */
   readonly start: (host: AppHost) => void;
 }

@@ -2,10 +2,12 @@
  * A world: one scenario, set up with one seed. It has the machines, data nodes, clients, operator and plan; `observers.ts` has everything
  * that observes them. `runScenario` (in `run.ts`) runs it and makes the report.
  */
-import { type Bytes, type Note, ScenarioError, bytes } from '../engine/index.ts';
+import { type Bytes, type Host, type Note, ScenarioError, bytes } from '../engine/index.ts';
 import { said } from '../engine/core/said.ts';
 import { AppRun } from './app/appRun.ts';
+import { ClientSecrets } from './app/clientSecrets.ts';
 import { Jobs } from './app/jobs.ts';
+import { translatingHost } from './app/redactingHost.ts';
 import type { AppTape } from './app/tape.ts';
 import type { Tapes } from './app/tapeRecorder.ts';
 import { EventOrder } from './check/evidence/eventOrder.ts';
@@ -89,6 +91,7 @@ export class World {
   private readonly machines: Map<string, Machine> = new Map();
   private readonly processes: Map<string, SimProcess> = new Map();
   private readonly viewOf: Map<SimProcess, NodeView | SentinelView> = new Map();
+  private clientSecrets: ClientSecrets | null = null;
   private clientMachines = 0;
   /** The number of programs that actions of the plan have started. */
   toolsStarted = 0;
@@ -307,6 +310,12 @@ export class World {
     return { history: this.history, now: () => this.kernel.now, stopAtMicros: this.scenario.durationMs * MICROS_PER_MS };
   }
 
+  /** Made only for runs with the user's code. */
+  private get secrets(): ClientSecrets {
+    this.clientSecrets ??= new ClientSecrets(this.scenario);
+    return this.clientSecrets;
+  }
+
   private addOwn(make: WorkloadFactory): void {
     const { scenario, recorder, statements: { always, sometimes } } = this;
     const wrote = (key: Bytes, kind: WriteKind): void => void this.ownKeys.set(key, { key, isSet: kind === 'setAdd' });
@@ -321,14 +330,15 @@ export class World {
       this.addApp(made);
       return;
     }
-    this.addRestarted(made, made.restart);
+    const program = (host: Host): void => made.program(scenario.topology.redacted === undefined ? host : translatingHost(host, this.secrets));
+    this.addRestarted({ name: made.name, zone: made.zone, program }, made.restart);
     if (made.report !== undefined) this.told.push(made.report);
     for (const one of made.keys ?? []) this.ownKeys.set(one.key, one);
   }
 
   private addApp(app: AppWorkload | AppTape): void {
     const sentinels = new Set(this.sentinels.map(({ process, port }) => `${process.machine.address}:${port}`));
-    const run = new AppRun(app, this.recorder, { sentinels, jobs: this.jobs, tapes: this.tapes });
+    const run = new AppRun(app, this.recorder, { sentinels, jobs: this.jobs, tapes: this.tapes, secrets: this.secrets });
     this.apps.push(run);
     const process: SimProcess = this.addRestarted({
       name: app.name, zone: app.zone, program: (host) => run.start(host, (handler) => process.onTerminate(handler)),

@@ -8,6 +8,9 @@ import { unknownName } from '../../sim/nearest.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { type DeploymentChoice, type DeploymentFile, importDeployment, noOtherFiles } from '../../sim/topology/deployment/importDeployment.ts';
 import { applyPlacement } from '../../sim/topology/deployment/placement.ts';
+import { redactTopology } from '../../sim/topology/secrets/placeholders.ts';
+import type { Redactor } from '../../sim/topology/secrets/redactor.ts';
+import { SourceTexts } from '../../sim/topology/secrets/sourceTexts.ts';
 import { OMISSION_NAMES, type OmissionName, type ReadText, type Topology } from '../../sim/topology/topology.ts';
 import { type CellOutcome, type Unserved, runCheckCell } from './cellRun.ts';
 import { cellScenario, wholeScenario, withinOf } from './cellScenario.ts';
@@ -126,12 +129,19 @@ export const checkDeployment = async (files: readonly DeploymentFile[], options:
   const fixed = options.fix !== true || found.mended === null ? null
     : { deployment: found.mended, report: await new FaultTable(load(found.mended), plan).run() };
   const ok = table.unserved === null && required?.ok !== false && report.faults.every(({ problems }) => problems.length === 0);
-  return { ok, topology, report, findings: found.findings, required, fixed };
+  const findings = withoutSecrets(found.findings, new SourceTexts(files, noOtherFiles, options.variables).redactor(topology));
+  return { ok, topology, report, findings, required, fixed };
 };
 
-/** The topology that a check runs. Throws `ScenarioError`. */
+/** The lines of a fix are quoted from the user's files, and may have passwords. */
+const withoutSecrets = (findings: readonly Finding[], redactor: Redactor): readonly Finding[] => findings.map((finding) => {
+  const { mend } = finding;
+  return mend === null ? finding : { ...finding, mend: { ...mend, edits: mend.edits.map((edit) => ({ ...edit, text: redactor.text(edit.text) })) } };
+});
+
+/** The topology that a check runs, with placeholders for its passwords. Throws `ScenarioError`. */
 export const loadDeployment = ({ files, place }: Deployment, options: LoadOptions): Topology => {
-  const imported = importDeployment(files, options.read ?? noOtherFiles, options.services, options);
+  const imported = redactTopology(importDeployment(files, options.read ?? noOtherFiles, options.services, options));
   const placed = place === null ? imported : applyPlacement(imported, place, options.place?.file ?? 'placement');
   const { unplaced: _unplaced, ...spread } = placed;
   return options.spread === true ? spread : placed;

@@ -3,11 +3,11 @@
  * and told neither of memory limits nor of the health checks of a swarm. What they made of a file is made of it again.
  */
 import { existsSync } from 'node:fs';
-import { type CampaignFile, isOfSetup, readCampaignFile } from '../../sim/explore/campaignState.ts';
+import { type CampaignFile, readCampaignFile } from '../../sim/explore/campaignState.ts';
 import { type ProcessSpec, VERSION_DEFAULT } from '../../sim/topology/topology.ts';
 import type { DeploymentFlags } from './deploymentFlags.ts';
 import type { Search } from './exploreOptions.ts';
-import { decisiveFlags, setupOf } from './exploreRun.ts';
+import { isOfSearch, setupOf } from './exploreRun.ts';
 import { readTextFile } from './files.ts';
 import { type Input, parseJson } from './inputs.ts';
 
@@ -27,7 +27,7 @@ export const asBegun = async (
 };
 
 const isOf = ({ campaigns }: CampaignFile, { scenario }: Input, search: Search): boolean =>
-  campaigns.some((saved) => saved.scenario === scenario.name && isOfSetup(saved.digest, setupOf(scenario, search), decisiveFlags(search)));
+  campaigns.some((saved) => saved.scenario === scenario.name && isOfSearch(saved.digest, setupOf(scenario, search), search));
 
 const withoutLimits = (input: Input): Input => {
   const { topology } = input.scenario;

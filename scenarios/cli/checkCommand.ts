@@ -43,7 +43,7 @@ export const checkCommand = async (named: readonly string[], flags: CheckFlags):
   const loading: LoadOptions = { ...choice, read, services: servicesIn(programs), spread: flags.spread === true, ...(place === null ? {} : { place }) };
   const topology = loadDeployment(deployment, loading);
   const apps = placedIn(topology, programs);
-  const again = commandLine(named, flags, apps);
+  const again = commandLine(named, flags, apps, topology);
   if (flags.upgradeTo !== undefined) return upgradeCommand(topology, flags, options, again);
   if (flags.show !== undefined) {
     const cell = cellCalled(topology, flags.show);
@@ -70,8 +70,8 @@ export const checkCommand = async (named: readonly string[], flags: CheckFlags):
 };
 
 /** The flags that decide what one run is. */
-const commandLine = (named: readonly string[], flags: CheckFlags, apps: readonly AppSpec[]): string => [
-  'npx faultline check', ...deploymentWords(named, flags, apps.length > 0), ...(flags.place === undefined ? [] : [`--place ${quoteArgument(flags.place)}`]),
+const commandLine = (named: readonly string[], flags: CheckFlags, apps: readonly AppSpec[], topology: Topology): string => [
+  'npx faultline check', ...deploymentWords(named, flags, apps.length > 0, topology), ...(flags.place === undefined ? [] : [`--place ${quoteArgument(flags.place)}`]),
   ...(flags.within === undefined ? [] : [`--within ${flags.within}`]), ...appFlags(apps),
 ].join(' ');
 

@@ -3,8 +3,10 @@ import { ConfigError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import type { VersionName } from '../../engine/index.ts';
 import type { DeploymentChoice, DeploymentFile } from '../../sim/topology/deployment/importDeployment.ts';
+import type { Topology } from '../../sim/topology/topology.ts';
+import { holdsSecret } from './app/appSecrets.ts';
 import { readTextFile } from './files.ts';
-import { quoteArgument } from './replayLine.ts';
+import { envFlag, quoteArgument } from './replayLine.ts';
 import { versionNamed } from './versionFlag.ts';
 
 /** As commander hands them over. */
@@ -31,15 +33,19 @@ export const choiceOf = ({ env = [], profile = [], as, newest }: DeploymentFlags
   variables: Object.fromEntries([...Object.entries(process.env).flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const])), ...env.map(variableOf)]),
 });
 
-/** The same, to be typed again. `hasApps`: their flags name the variables. */
-export const deploymentWords = (files: readonly string[], { file = [], profile = [], env = [], as }: DeploymentFlags, hasApps: boolean): readonly string[] => [
+/** The same, to be typed again. `hasApps`: their flags name the variables. `topology`: what the files were loaded as. */
+export const deploymentWords = (files: readonly string[], { file = [], profile = [], env = [], as }: DeploymentFlags, hasApps: boolean, topology: Topology): readonly string[] => [
   ...files.map(quoteArgument), ...file.map((path) => `-f ${quoteArgument(path)}`), ...profile.map((name) => `--profile ${quoteArgument(name)}`),
-  ...(hasApps ? [] : env.map((text) => `--env ${quoteArgument(text)}`)), ...(as === undefined ? [] : [`--as ${as}`]),
+  ...(hasApps ? [] : env.map(variableOf).map(([name, value]) => envFlag(name, holdsSecret(name, value, [topology]) ? null : value))), ...(as === undefined ? [] : [`--as ${as}`]),
 ];
 
-/** `NAME=value`. Throws `ConfigError`. */
+/** `NAME=value`, or `NAME` for the value in the environment. Throws `ConfigError`. */
 export const variableOf = (text: string): readonly [string, string] => {
   const place = text.indexOf('=');
-  if (place < 1) throw new ConfigError(said`--env: '${text}' is not NAME=value`);
-  return [text.slice(0, place), text.slice(place + 1)];
+  if (place > 0) return [text.slice(0, place), text.slice(place + 1)];
+  const value = Object.hasOwn(process.env, text) ? process.env[text] : undefined;
+  if (value !== undefined) return [text, value];
+  // What follows the name may be a password.
+  const name = text.replace(/\W.*/s, '…');
+  throw new ConfigError(said`--env: '${name}' is not NAME=value, and no such variable is set in the environment`);
 };

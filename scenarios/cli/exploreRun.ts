@@ -28,6 +28,7 @@ import { appFlags } from './savedOwn.ts';
 import type { ExploreProgress } from './progress.ts';
 import { type ExploredFailure, shrinkGroups } from './shrinkGroups.ts';
 import { type JobPool, WorkerPool } from './workerPool.ts';
+import { revealSecrets } from '../../sim/topology/secrets/placeholders.ts';
 
 /** One campaign, at its end. */
 export interface Explored {
@@ -44,8 +45,12 @@ export const setupOf = (scenario: Input['scenario'], { seed, shard, objective, m
 });
 
 /** What decides a search beside its setup. */
-export const decisiveFlags = ({ planted, modules, property, own: { apps = [] } }: Search): readonly string[] =>
-  [...planted, ...modules, ...(property === null ? [] : [`property ${property}`]), ...appFlags(apps)];
+const decisiveFlags = ({ planted, modules, property, own: { apps = [] } }: Search, ofApps: readonly string[] = appFlags(apps)): readonly string[] =>
+  [...planted, ...modules, ...(property === null ? [] : [`property ${property}`]), ...ofApps];
+
+/** Whether a state with this digest was begun by the same search. Earlier releases made the digest with the real passwords. */
+export const isOfSearch = (digest: string, setup: CampaignSetup, search: Search): boolean => isOfSetup(digest, setup, decisiveFlags(search))
+  || isOfSetup(digest, { ...setup, scenario: revealSecrets(setup.scenario) }, decisiveFlags(search, appFlags(search.own.apps ?? [], () => false)));
 
 /** What workers are started with. */
 export const exploreSetup = (inputs: readonly Input[], { planted, own }: Search): ExploreSetup => ({ scenarios: inputs.map(({ scenario }) => scenario), planted, own });
@@ -188,7 +193,7 @@ export class Exploration {
       const known = file.campaigns.map(({ scenario }) => scenario).join(', ');
       throw new ConfigError(said`--resume: ${this.options.resume ?? ''} is of ${known === '' ? 'nothing' : known}, not of ${name}`);
     }
-    if (!isOfSetup(saved.digest, setup, decisiveFlags(this.options))) {
+    if (!isOfSearch(saved.digest, setup, this.options)) {
       throw new ConfigError(said`--resume: ${this.options.resume ?? ''} is of another search of ${name}: the scenario, --seed, --shard, --machines, --objective, --no-mutate, --plant, --module, --property or --app differ`);
     }
     return saved;

@@ -14,6 +14,7 @@ import { regressionTestText } from '../regressionTest.ts';
 import { codeOf, pathFrom } from './files.ts';
 import { NOTHING_OWN, type OwnModules } from './ownModules.ts';
 import { quoteArgument } from './replayLine.ts';
+import { redactedEnv } from './app/appSecrets.ts';
 import { taped } from './app/taped.ts';
 import { type Outputs, writeTextFile, writeTextFiles } from './outputs.ts';
 import type { RunWith } from './runWith.ts';
@@ -47,7 +48,7 @@ export const writeFailure = async (directory: string, failure: SavedFailure, { p
   const replay = replayFile(file, own);
   const names = namesFrom(directory, own);
   const saved = savedRunText(saveRun(await taped(scenario, seed, { planted, own }), seed, traceHash, { failure, planted, own: names }));
-  const testText = regressionTestText({ ...failure, planted, replay, own: names, apps: (own.apps ?? []).map(({ file, ...app }) => ({ ...app, file: pathFrom(directory, file) })) });
+  const testText = regressionTestText({ ...failure, planted, replay, own: names, apps: (own.apps ?? []).map((app) => ({ ...app, env: redactedEnv(app, [scenario]), file: pathFrom(directory, app.file) })) });
   outputs.tried(() => {
     makeDirectory(directory);
     writeTextFiles([{ path: file, text: saved }, { path: test, text: testText }]);

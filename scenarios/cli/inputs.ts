@@ -12,10 +12,12 @@ import { inFile } from '../../sim/language/problems.ts';
 import { nearest } from '../../sim/nearest.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { importDeployment } from '../../sim/topology/deployment/importDeployment.ts';
+import { redactSecrets, redactTopology } from '../../sim/topology/secrets/placeholders.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import { findScenario, isSavedRun, readSavedRun, readScenario, resolve, scenarioFor, scenarios } from '../index.ts';
 import type { SavedRun } from '../index.ts';
 import { placedIn, servicesIn } from './app/appFlags.ts';
+import { withSecretNames } from './app/appSecrets.ts';
 import { withoutTapes } from './app/taped.ts';
 import { type DeploymentFlags, choiceOf, deploymentFiles, deploymentWords, versionChoice } from './deploymentFlags.ts';
 import { readerBeside, readerIn, readTextFile, shownPath } from './files.ts';
@@ -91,8 +93,8 @@ export const loadInput = (argument: string, given: OwnModules = NOTHING_OWN, fla
 const loadFile = (path: string, given: OwnModules, flags: DeploymentFlags): Input => {
   const text = readTextFile(path);
   if (!path.endsWith('.json')) {
-    const again = flags.env === undefined && flags.profile === undefined && flags.as === undefined ? {} : { again: againOf([path], { ...flags, file: [] }, given) };
-    return { ...deployed(importDeployment([{ file: basename(path), text }], readerBeside(dirname(path)), servicesIn(given.apps ?? []), choiceOf(flags)), path, given), ...again };
+    const input = deployed(importDeployment([{ file: basename(path), text }], readerBeside(dirname(path)), servicesIn(given.apps ?? []), choiceOf(flags)), path, given);
+    return flags.env === undefined && flags.profile === undefined && flags.as === undefined ? input : withAgain(input, [path], { ...flags, file: [] });
   }
   const value = parseJson(text, path);
   if (isSavedRun(value)) {
@@ -100,7 +102,9 @@ const loadFile = (path: string, given: OwnModules, flags: DeploymentFlags): Inpu
     return savedInput(readSavedRun(value, path), path, given);
   }
   const isAlone = given.workloads.length + (given.apps ?? []).length === 0;
-  return asWanted({ scenario: readScenario(value, path, readerIn(dirname(path)), isAlone, versionChoice(flags)), argument: path, ...FRESH, own: given }, flags);
+  const scenario = redactSecrets(readScenario(value, path, readerIn(dirname(path)), isAlone, versionChoice(flags)));
+  const own = given.apps === undefined ? given : { ...given, apps: withSecretNames(given.apps, [scenario.topology]) };
+  return asWanted({ scenario, argument: path, ...FRESH, own }, flags);
 };
 
 /** With `--as` all servers of a scenario are of that version. */
@@ -111,16 +115,19 @@ const asWanted = (input: Input, { as }: DeploymentFlags): Input => (as === undef
 /** Files of `-f`, which are one deployment. */
 const loadTogether = (files: readonly string[], given: OwnModules, flags: DeploymentFlags): Input => {
   const topology = importDeployment(deploymentFiles([], flags), readerBeside('.'), servicesIn(given.apps ?? []), choiceOf(flags));
-  return { ...deployed(topology, files.join(' '), given), again: againOf([], flags, given) };
+  return withAgain(deployed(topology, files.join(' '), given), [], flags);
 };
 
-const deployed = (topology: Topology, argument: string, given: OwnModules): Input => {
+const deployed = (imported: Topology, argument: string, given: OwnModules): Input => {
+  const topology = redactTopology(imported);
   const { apps = [] } = given;
   return { scenario: scenarioFor(topology), argument, ...FRESH, own: apps.length === 0 ? given : { ...given, apps: placedIn(topology, apps) } };
 };
 
-const againOf = (files: readonly string[], flags: DeploymentFlags, own: OwnModules): string =>
-  ['npx faultline run', ...deploymentWords(files, flags, (own.apps ?? []).length > 0), ...ownFlags(own)].join(' ');
+const withAgain = (input: Input, files: readonly string[], flags: DeploymentFlags): Input => {
+  const { scenario: { topology }, own = NOTHING_OWN } = input;
+  return { ...input, again: ['npx faultline run', ...deploymentWords(files, flags, (own.apps ?? []).length > 0, topology), ...ownFlags(own)].join(' ') };
+};
 
 /** Reads a saved run. Throws `ScenarioError` for anything else. */
 export const loadSavedRun = (path: string): SavedRun => {

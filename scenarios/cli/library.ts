@@ -14,7 +14,7 @@ import { said } from '../../engine/core/said.ts';
 import { builtProgram } from '../../engine/node/packageRoot.ts';
 import {
   type CheckFactory, type NeverExercised, NO_COVERAGE, type Property, type ResolvedScenario, type Scenario, type Topology,
-  type WorkloadFactory, addCoverage, expandScenario, importDeployment, neverExercised, withProperty,
+  type WorkloadFactory, addCoverage, expandScenario, importDeployment, neverExercised, redactSecrets, withProperty,
 } from '../../sim/index.ts';
 import { checkScenario } from '../../sim/checkScenario.ts';
 import { unknownName } from '../../sim/nearest.ts';
@@ -29,6 +29,7 @@ import { addressesOf, saveFailed } from './librarySave.ts';
 import { NOTHING_OWN, type OwnModules, loadOwn } from './ownModules.ts';
 import { appFlags } from './savedOwn.ts';
 import { runJobs } from './workerPool.ts';
+import { withSecretNames } from './app/appSecrets.ts';
 
 export * from '../../sim/index.ts';
 export * from '../index.ts';
@@ -128,10 +129,12 @@ export const deployment = (...paths: readonly string[]): Topology => {
 
 const scenarioOf = ({ scenario, topology }: ExploreOptions): ResolvedScenario => {
   if ((scenario === undefined) === (topology === undefined)) throw new ScenarioError(said`explore: give exactly one of scenario and topology`);
-  if (topology !== undefined) return chaosOn(topology);
+  if (topology !== undefined) return redactSecrets(chaosOn(topology));
   const found = typeof scenario === 'string' ? findScenario(scenario) : scenario ?? null;
   if (found === null) throw new ScenarioError(said`${'explore'}: ${unknownName(said`scenario`, String(scenario), scenarios.map(({ name }) => name))}`);
-  return resolve(found, readerIn(null));
+  const resolved = resolve(found, readerIn(null));
+  // The built-in scenarios have no secrets.
+  return scenarios.includes(found) ? resolved : redactSecrets(resolved);
 };
 
 const propertyOf = async ({ property }: ExploreOptions): Promise<Property | null> =>
@@ -195,7 +198,7 @@ const failedRun = async (scenario: ResolvedScenario, result: SeedResult, options
     seed, plan: expanded.plan, hasOwn, ...('report' in result ? { failures: result.report.failures, frames: [], ...(result.report.outcome === undefined ? {} : { outcome: result.report.outcome }) }
       : { failures: [result.error], frames: result.frames }),
     replay: saveTo === null || !isWhole ? null : await saveFailed(saveTo, expanded, result, { checks, workloads, property, apps }, bugs),
-    appFlags: appFlags(apps),
+    appFlags: appFlags(withSecretNames(apps, [scenario.topology])),
   };
 };
 

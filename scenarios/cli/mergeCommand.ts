@@ -2,7 +2,7 @@
  * `faultline merge`: makes of the reports of all shards of a search the one report that a single machine would have printed. Runs are made
  * only where one machine would have shrunk another failure than the shards did.
  */
-import { ConfigError } from '../../engine/core/errors.ts';
+import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { builtProgram } from '../../engine/node/packageRoot.ts';
 import type { FailureGroup } from '../../sim/explore/campaignState.ts';
@@ -24,6 +24,9 @@ import { type ShardPart, readShardPart } from './shardPart.ts';
 import { type Told, shardDocuments, shardsOf } from './shardReports.ts';
 import { shrinkGroups } from './shrinkGroups.ts';
 import { WorkerPool } from './workerPool.ts';
+import type { Topology } from '../../sim/topology/topology.ts';
+import { withSecretNames } from './app/appSecrets.ts';
+import { loadInput } from './inputs.ts';
 
 export type MergeFlags = Pick<ExploreFlags, 'json' | 'junit' | 'github' | 'quiet' | 'out' | 'workers' | 'module' | 'property' | 'app' | 'instances' | 'env' | 'standIns'>;
 
@@ -42,10 +45,21 @@ export const mergeCommand = async (files: readonly string[], flags: MergeFlags):
   }
   const searches = shardsOf(documents, readShardPart);
   const first = searches[0]?.[0] as Told<ShardPart>;
-  const own = { ...await ownModules(options.modules, options.property), apps: await appsOf(flags, () => deploymentIn([first.target])) };
+  const apps = await appsOf(flags, () => deploymentIn([first.target]));
+  const own = { ...await ownModules(options.modules, options.property), apps: apps.length === 0 ? apps : withSecretNames(apps, deployedAt(first.target)) };
   checkOwn(first, [...ownCode(own), ...settingsOf(own)]);
   const search: Search = { ...options, own, planted: first.run.planted ?? [] };
   return printExplored(await mergeAll(searches, search), search, new Outputs(), null);
+};
+
+/** The deployment that was searched, if its file is here too. It shows which variables hold its passwords. */
+const deployedAt = (target: string): readonly Topology[] => {
+  try {
+    return [loadInput(target).scenario.topology];
+  } catch (error) {
+    if (error instanceof ScenarioError || error instanceof ConfigError) return [];
+    throw error;
+  }
 };
 
 /** Files load no code: whoever merges names it, as for the search. */

@@ -7,6 +7,7 @@ import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { TRACE_VERSION } from '../../sim/trace/traceEvent.ts';
 import { importDeployment } from '../../sim/topology/deployment/importDeployment.ts';
+import { redactSecrets, redactTopology } from '../../sim/topology/secrets/placeholders.ts';
 import { isSavedRun, readSavedRun, readScenario, scenarioFor } from '../index.ts';
 import { readTextFile, readerBeside, readerIn } from './files.ts';
 import { parseJson } from './inputs.ts';
@@ -42,19 +43,19 @@ export const readOpened = (path: string): OpenedFile => {
   }
   if (isReport(value)) return { name, text };
   // A deployment file that lies beside it is not beside the page.
-  return { name, text: JSON.stringify(readScenario(value, path, readerIn(dirname(path)))) };
+  return { name, text: JSON.stringify(redactSecrets(readScenario(value, path, readerIn(dirname(path))))) };
 };
 
-/** What lies beside a deployment file is not beside the page: with what it refers to it goes there as a scenario. */
+/** What lies beside a deployment file is not beside the page: with what it refers to it goes there as a scenario. So does a file with passwords. */
 const openedDeployment = (path: string, name: string, text: string): OpenedFile => {
   const read = readerBeside(dirname(path));
   let refersToOthers = false;
-  const topology = importDeployment([{ file: name, text }], (file) => {
+  const topology = redactTopology(importDeployment([{ file: name, text }], (file) => {
     const found = read(file);
     refersToOthers = true;
     return found;
-  });
-  return refersToOthers ? { name: `${name}.json`, text: JSON.stringify(scenarioFor(topology)) } : { name, text };
+  }));
+  return refersToOthers || topology.redacted !== undefined ? { name: `${name}.json`, text: JSON.stringify(scenarioFor(topology)) } : { name, text };
 };
 
 const checkTrace = (text: string, path: string): void => {

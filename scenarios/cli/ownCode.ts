@@ -11,6 +11,8 @@ import { shownPath } from './files.ts';
 import type { OwnModules } from './ownModules.ts';
 import { quoteArgument } from './replayLine.ts';
 import { appFlags } from './savedOwn.ts';
+import type { ResolvedScenario } from '../../sim/scenario.ts';
+import { redactedEnv } from './app/appSecrets.ts';
 
 export interface OwnCode {
   /** As a shell takes it: `--module own.mjs`. */
@@ -40,12 +42,16 @@ export const appCode = ({ file, standIns, service }: AppSpec): OwnCode => ({
 /** What an application is given beside its code. It is plain data, and may travel. */
 export type AppSettings = Omit<AppSpec, keyof AppModule | 'standIns'>;
 
-export const appSettings = ({ name, instances, zone, env, restart, service }: AppSpec): AppSettings =>
-  ({ name, instances, zone, env, restart, ...(service === undefined ? {} : { service }) });
+/** With placeholders for its secrets: those of the scenarios that it takes part in. */
+export const appSettings = (app: AppSpec, scenarios: readonly ResolvedScenario[] = []): AppSettings => {
+  const { name, instances, zone, restart, service } = app;
+  const inFile = service === undefined ? {} : { service: { ...service, env: redactedEnv({ ...app, env: service.env }, scenarios) } };
+  return { name, instances, zone, env: redactedEnv(app, scenarios), restart, ...inFile };
+};
 
 /** A hash of these settings, and the flags behind them. */
 export const settingsOf = ({ apps = [] }: OwnModules): readonly OwnCode[] => (apps.length === 0 ? []
-  : [{ flag: appFlags(apps).filter((flag) => !flag.startsWith('--app ')).join(' '), hash: hashOf([JSON.stringify(apps.map(appSettings))]) }]);
+  : [{ flag: appFlags(apps).filter((flag) => !flag.startsWith('--app ')).join(' '), hash: hashOf([JSON.stringify(apps.map((app) => appSettings(app)))]) }]);
 
 const hashOf = (texts: readonly string[]): string => {
   const hash = createHash('sha256');

@@ -7,10 +7,11 @@ import { fileURLToPath } from 'node:url';
 import { ConfigError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
 import type { OwnNames } from '../index.ts';
+import { isSecretOf } from './app/appSecrets.ts';
 import type { AppSpec } from './app/appSpec.ts';
 import { pathFrom, shownPath } from './files.ts';
 import type { OwnModules } from './ownModules.ts';
-import { quoteArgument } from './replayLine.ts';
+import { envFlag, quoteArgument } from './replayLine.ts';
 
 /** As a file in `directory` names them. */
 export const namesFrom = (directory: string, { checks, workloads, property, apps = [] }: OwnModules): OwnNames => {
@@ -27,15 +28,15 @@ export const ownFlags = ({ checks, workloads, property, apps = [] }: OwnModules)
   ...appFlags(apps),
 ];
 
-/** What the command line said of all applications alike; what a deployment file says of a service stands there. */
-export const appFlags = (apps: readonly AppSpec[]): readonly string[] => {
+/** What the command line said of all applications alike; what a deployment file says of a service stands there. Secrets are only named. */
+export const appFlags = (apps: readonly AppSpec[], isSecret: typeof isSecretOf = isSecretOf): readonly string[] => {
   const said = apps.map(({ env, instances, service }) => ({
     env: Object.entries(env).filter(([name, value]) => service?.env[name] !== value), instances: instances === (service?.instances ?? 1) ? [] : [instances],
   }));
   return [
     ...apps.map(({ file, service }) => `--app ${service === undefined ? '' : `${service.name}=`}${quoteArgument(shownPath(file))}`),
     ...[...new Set(said.flatMap(({ instances }) => instances))].map((count) => `--instances ${count}`),
-    ...[...new Set(said.flatMap(({ env }) => env.map(([name, value]) => `--env ${quoteArgument(`${name}=${value}`)}`)))],
+    ...[...new Set(said.flatMap(({ env }) => env.map(([name, value]) => envFlag(name, apps.some((app) => isSecret(app, name)) ? null : value))))],
     ...[...new Set(apps.flatMap(({ standIns }) => (standIns === undefined ? [] : [`--stand-ins ${quoteArgument(shownPath(standIns.file))}`])))],
   ];
 };

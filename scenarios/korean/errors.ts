@@ -12,7 +12,7 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   '--{0}: is for --world real': '--{0}: --world real과 함께 씁니다',
   'was saved by a newer Faultline (format {0}, and this one reads {1}): update it': '더 새로운 Faultline이 저장한 파일입니다(형식 {0}, 이 버전은 {1}까지 읽음). 업데이트하세요',
   host: '호스트',
-  "--env: '{0}' is not NAME=value": "--env: '{0}'{:은} 이름=값 형식이 아닙니다",
+  "--env: '{0}' is not NAME=value, and no such variable is set in the environment": "--env: '{0}'{:은} 이름=값 형식이 아니고, 그런 환경 변수도 설정되어 있지 않습니다",
   '{0} or {1}': '{0}, {1}',
   '{0} and {1}': '{0:과} {1}',
   '{0} and {1} more': '{0} 외 {1}개',

@@ -7,7 +7,9 @@ import type { AppLine, AppReport, LedgerReport } from '../report.ts';
 import { AppCalls } from './appCalls.ts';
 import type { AppHost } from './appHost.ts';
 import { type AppActivity, AppTraffic } from './appTraffic.ts';
+import type { ClientSecrets } from './clientSecrets.ts';
 import type { Jobs } from './jobs.ts';
+import { redactingHost } from './redactingHost.ts';
 import type { AppTape } from './tape.ts';
 import { TapePlayer } from './tapePlayer.ts';
 import type { TapeRecorder, Tapes } from './tapeRecorder.ts';
@@ -29,6 +31,7 @@ export interface AppWorld {
   readonly jobs: Jobs;
   /** Null unless they are to be recorded. */
   readonly tapes: Tapes | null;
+  readonly secrets: ClientSecrets;
 }
 
 /** What the ledger says at the end. */
@@ -43,6 +46,7 @@ export class AppRun {
   private readonly sentinels: ReadonlySet<string>;
   private readonly traffic: AppTraffic;
   private readonly jobs: Jobs;
+  private readonly secrets: ClientSecrets;
   private readonly calls: AppCalls;
   private readonly output: AppLine[] = [];
   private lines = 0;
@@ -52,11 +56,13 @@ export class AppRun {
   private silentFromMs: number | null = null;
 
   /** `app`: itself, or its tape. */
-  constructor(app: AppWorkload | AppTape, recorder: Recorder, { sentinels, jobs, tapes }: AppWorld) {
+  constructor(app: AppWorkload | AppTape, recorder: Recorder, { sentinels, jobs, tapes, secrets }: AppWorld) {
     this.app = app;
     this.recorder = recorder;
     this.sentinels = sentinels;
     this.jobs = jobs;
+    this.secrets = secrets;
+    if ('start' in app) for (const secret of app.secrets ?? []) secrets.redactor.add(secret);
     this.calls = new AppCalls(() => recorder.now());
     this.tape = tapes?.recorder(app) ?? null;
     this.traffic = new AppTraffic({
@@ -108,7 +114,7 @@ export class AppRun {
 
   private begin(host: AppHost): void {
     if ('start' in this.app) {
-      this.app.start(host);
+      this.app.start(redactingHost(host, this.secrets));
       return;
     }
     new TapePlayer(host, this.app.starts[this.starts - 1] ?? [], () => {

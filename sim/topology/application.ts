@@ -6,6 +6,8 @@ import type { RestartPolicy } from './topology.ts';
 
 export interface DeployedApplication {
   readonly environment: Readonly<Record<string, string>>;
+  /** The variables whose values come from Kubernetes Secrets; if missing: none. */
+  readonly fromSecrets?: readonly string[];
   readonly replicas: number;
   readonly restart: RestartPolicy;
   /** Null: the file does not say it. */

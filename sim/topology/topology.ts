@@ -221,7 +221,12 @@ export interface Topology {
   readonly notes?: readonly string[];
   /** Name, warnings and notes for other languages, by their English words. */
   readonly phrases?: Readonly<Record<string, Phrase>>;
+  /** Present if the passwords are placeholders: the real ones by their placeholders. JSON has an empty object here. See `secrets/placeholders.ts`. */
+  readonly redacted?: ReadonlyMap<string, string> | Readonly<Record<string, never>>;
 }
+
+/** Passwords that importers assume where the files do not have the real one. They are no secrets. */
+export const ASSUMED_PASSWORDS = { ofChart: 'drawn-by-the-chart', ofSecret: 'from-a-secret', ofHash: 'given-as-a-hash' } as const;
 
 /** Limits for topologies from unknown sources. */
 export const TOPOLOGY_MACHINES_MAX = 256;

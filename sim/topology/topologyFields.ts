@@ -172,6 +172,7 @@ const FIELDS: Described<WrittenTopology> = {
   chart: text('the Helm chart whose behaviour is modelled'),
   unplaced: list('containers of one Compose project whose host nothing names', TOPOLOGY_MACHINES_MAX, name('a machine')),
   phrases: made('name, warnings and notes for other languages', readPhrases),
+  redacted: made('marks that the passwords are placeholders', (value) => (value instanceof Map ? value : {})),
   tlsExpiresMs: whole('ms', 'of the run, when the certificates of TLS expire, by the clock of each machine; without it not in this run', { min: 1, max: WATCH_MS_MAX }),
 };
 

@@ -14,6 +14,7 @@ import { said } from '../../engine/core/said.ts';
 import { findScenario, isSavedRun, readSavedRun, readScenario, resolve, scenarioFor } from '../../scenarios/index.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { importDeployment, noOtherFiles } from '../../sim/topology/deployment/importDeployment.ts';
+import { redactSecrets } from '../../sim/topology/secrets/placeholders.ts';
 import type { ReadText } from '../../sim/topology/topology.ts';
 import { validateScenario } from '../../sim/validateScenario.ts';
 import { type TraceFile, readTraceHeader } from './traceFile.ts';
@@ -54,7 +55,7 @@ export const readSource = (text: string, name: string, seed: number, readText: R
   return report ?? fresh(readScenario(value, name, readText), seed);
 };
 
-const fresh = (scenario: ResolvedScenario, seed: number): Source => ({ scenario, seed, traceHash: null, trace: null });
+const fresh = (scenario: ResolvedScenario, seed: number): Source => ({ scenario: redactSecrets(scenario), seed, traceHash: null, trace: null });
 
 const fromSavedRun = (value: unknown, name: string): Source => {
   const { scenario, seed, traceHash, planted = [], own: { workloads = [] } = {} } = readSavedRun(value, name);

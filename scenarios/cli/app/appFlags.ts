@@ -9,6 +9,7 @@ import type { ReadText, Topology } from '../../../sim/topology/topology.ts';
 import { type DeploymentFlags, choiceOf, deploymentFiles, variableOf } from '../deploymentFlags.ts';
 import { readTextFile, readerBeside } from '../files.ts';
 import { parseCount } from '../options.ts';
+import { withSecretNames } from './appSecrets.ts';
 import type { AppSpec } from './appSpec.ts';
 import { loadApp } from './loadApp.ts';
 
@@ -80,18 +81,22 @@ interface Given {
 
 /** What the command line says counts before what the file says of the service. */
 const deployedApp = async (service: string, file: string, { instances, env, ...given }: Given, { files, read, choice }: DeploymentTexts): Promise<AppSpec> => {
-  const { environment, replicas, restart, zone, host } = importApplication(files, service, read, choice);
+  const { environment, replicas, restart, zone, host, fromSecrets } = importApplication(files, service, read, choice);
   const app = await loadApp(file, {
     ...given, name: service, instances: instances ?? replicas, env: { ...environment, ...env }, restart, ...(zone === null ? {} : { zone }),
   });
-  return { ...app, service: { name: service, env: environment, instances: replicas, host, zone } };
+  // A value that the file takes from `--env` is not the file's own: the flag is needed to run it again.
+  const inFile = Object.entries(environment).filter(([name, value]) => env[name] !== value || choice.variables?.[name] !== value);
+  const own = { name: service, env: Object.fromEntries(inFile), instances: replicas, host, zone };
+  return fromSecrets === undefined ? { ...app, service: own } : { ...app, secretNames: fromSecrets, service: { ...own, fromSecrets } };
 };
 
 /** The services whose places the applications take. */
 export const servicesIn = (apps: readonly AppSpec[]): readonly string[] => apps.flatMap(({ service }) => service?.name ?? []);
 
-/** The applications where their machines are, now that these are known: in their host's zone, or else in the first. */
-export const placedIn = ({ machines }: Topology, apps: readonly AppSpec[]): readonly AppSpec[] => apps.map((app) => {
+/** The applications where their machines are, now that these are known: in their host's zone, or else in the first. They know which variables hold its passwords. */
+export const placedIn = (topology: Topology, apps: readonly AppSpec[]): readonly AppSpec[] => withSecretNames(apps, [topology]).map((app) => {
+  const { machines } = topology;
   const { service } = app;
   if (service === undefined || service.zone !== null) return app;
   const beside = machines.find(({ name, host = name }) => host === service.host) ?? machines[0];

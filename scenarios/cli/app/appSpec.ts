@@ -16,6 +16,8 @@ export interface AppSpec extends AppModule {
   readonly instances: number;
   readonly zone: string;
   readonly env: Readonly<Record<string, string>>;
+  /** Variables that hold a secret although neither their name nor their form shows it. */
+  readonly secretNames?: readonly string[];
   readonly restart: RestartPolicy;
   /** Where it is a service of the deployment's file: what that says of it. */
   readonly service?: AppService;
@@ -29,6 +31,8 @@ export interface AppSpec extends AppModule {
 export interface AppService {
   readonly name: string;
   readonly env: Readonly<Record<string, string>>;
+  /** The variables whose values come from Kubernetes Secrets. */
+  readonly fromSecrets?: readonly string[];
   readonly instances: number;
   /** The computer that it shares with others; null: it has its own. */
   readonly host: string | null;

@@ -7,6 +7,7 @@ import { said } from '../../../engine/core/said.ts';
 import { runScenario } from '../../../sim/index.ts';
 import { FIGURES } from '../../../sim/figures.ts';
 import type { RunReport } from '../../../sim/report.ts';
+import { REDACTED } from '../../../sim/topology/secrets/redactor.ts';
 import type { Input } from '../inputs.ts';
 import { say, worded } from '../language.ts';
 import { NOTHING_OWN, loadOwn } from '../ownModules.ts';
@@ -15,6 +16,7 @@ import { type Progress, progressBar } from '../progress.ts';
 import { type Style, grouped, indent, plural, seconds, styleFor, table, wrap } from '../tables.ts';
 import { runAs, versionNamed } from '../versionFlag.ts';
 import { CompiledModules } from './appModules.ts';
+import { holdsSecret } from './appSecrets.ts';
 import { appWorkloads } from './appWorkload.ts';
 import { APP_FIGURES, type AppFigure, type Column, figureRows, sideBySide, sum } from './appFigures.ts';
 
@@ -49,7 +51,7 @@ const VALUES_MAX = 50;
 export const parseVariation = (text: string): Variation => {
   const [, variable, list = ''] = /^(?:env\.([^=]+)|as)=(.*)$/s.exec(text) ?? [];
   const values = [...new Set(list.split(','))];
-  if (values.length < 2) throw new ConfigError(said`--vary: '${text}' is neither env.NAME=value,value,… nor as=VERSION,VERSION,…`);
+  if (values.length < 2) throw new ConfigError(said`--vary: '${variable !== undefined && holdsSecret(variable, list, []) ? `env.${variable}=${REDACTED}` : text}' is neither env.NAME=value,value,… nor as=VERSION,VERSION,…`);
   if (values.length > VALUES_MAX) throw new ConfigError(said`--vary: ${values.length} values; there can be ${VALUES_MAX}`);
   if (variable === undefined) for (const value of values) versionNamed('--vary', value);
   return variable === undefined ? { name: 'as', values, isVersion: true } : { name: variable, values };
@@ -68,6 +70,7 @@ const vary = async (input: Input, { name, values, isVersion = false }: Variation
   const { checks, workloads: others } = await loadOwn(modules);
   const compiled = apps.map(() => new CompiledModules());
   const rows: VariedRow[] = [];
+  const isSecret = !isVersion && values.some((value) => holdsSecret(name, value, [input.scenario.topology]));
   for (const value of values) {
     const workloads = [...others, ...apps.flatMap((app, index) => appWorkloads(isVersion ? app : { ...app, env: { ...app.env, [name]: value } }, compiled[index]))];
     const scenario = isVersion ? runAs(input.scenario, versionNamed('--vary', value)) : input.scenario;
@@ -76,7 +79,7 @@ const vary = async (input: Input, { name, values, isVersion = false }: Variation
       reports.push(runScenario(scenario, seed, { checks, workloads, bugs: input.planted }));
       progress.update(rows.length * seeds.length + reports.length);
     }
-    rows.push({ ...rowOf(value, reports), ...(isVersion ? { run: runFigures(reports) } : {}) });
+    rows.push({ ...rowOf(isSecret && value !== '' ? `[value ${rows.length + 1}]` : value, reports), ...(isVersion ? { run: runFigures(reports) } : {}) });
   }
   return rows;
 };

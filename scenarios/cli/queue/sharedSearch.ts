@@ -80,7 +80,7 @@ export const refusedBy = async (client: Redis, queue: string): Promise<readonly 
 
 /** A setup without its code: what `publish` writes. */
 export const setupText = ({ scenarios, planted, own: { apps = [] } }: ExploreSetup): string => JSON.stringify({
-  scenarios: scenarios.map((scenario) => saveRun(scenario, 0, '')), planted, apps: apps.map((app) => ({ code: appCode(app).hash, settings: appSettings(app) })),
+  scenarios: scenarios.map((scenario) => saveRun(scenario, 0, '')), planted, apps: apps.map((app) => ({ code: appCode(app).hash, settings: appSettings(app, scenarios) })),
 });
 
 /** The name that jobs give it. */

@@ -17,6 +17,11 @@ import { findPrograms } from './programs.ts';
 import type { RealReport } from './realReport.ts';
 import { RealRunner, checkGround } from './realRunner.ts';
 import { networkKindOf } from './worldNetwork.ts';
+import { mapPasswords } from '../../../sim/topology/secrets/passwordPlaces.ts';
+import { Placeholders, revealSecrets } from '../../../sim/topology/secrets/placeholders.ts';
+import { Redactor, namesIn } from '../../../sim/topology/secrets/redactor.ts';
+import { secretsOf } from '../app/appSecrets.ts';
+import type { AppSpec } from '../app/appSpec.ts';
 
 export interface RealFlags extends AppFlags {
   readonly world?: string;
@@ -55,11 +60,11 @@ export const runReal = async (targets: readonly string[], flags: RealFlags): Pro
     for (const { scenario, argument, own = NOTHING_OWN } of inputs) {
       const lastsMs = scenario.durationMs + scenario.settlingMs;
       const bar = progressBar(Math.ceil(lastsMs / MS_PER_SECOND), flags.quiet === true, 'seconds');
-      const report = await runner.run({
-        scenario, apps: own.apps ?? [], seed, programs, network, replay: realReplayLine(argument, seed, flags, own),
+      const report = await withRealPasswords(scenario, own.apps ?? [], (revealed) => runner.run({
+        scenario: revealed, apps: own.apps ?? [], seed, programs, network, replay: realReplayLine(argument, seed, flags, own),
         logsFor: (report) => logsFor(scenario.name, report),
         onProgress: (ms) => bar.update(Math.min(Math.ceil(lastsMs / MS_PER_SECOND), Math.floor(ms / MS_PER_SECOND))),
-      }).finally(() => bar.stop());
+      })).finally(() => bar.stop());
       reports.push(report);
       if (flags.json === true) continue;
       process.stdout.write(`${flags.quiet === true ? summary(report) : realReportText(styleFor(process.stdout), scenario, report)}\n`);
@@ -69,6 +74,16 @@ export const runReal = async (targets: readonly string[], flags: RealFlags): Pro
   }
   if (flags.json === true) process.stdout.write(`${JSON.stringify(reports.length === 1 ? reports[0] : reports, null, 2)}\n`);
   return reports.every(({ ok }) => ok) ? 0 : 1;
+};
+
+/** Nothing translates between a real application and a real server, so their run has the real passwords. Its report does not. */
+const withRealPasswords = async (scenario: Input['scenario'], apps: readonly AppSpec[], run: (scenario: Input['scenario']) => Promise<RealReport>): Promise<RealReport> => {
+  if (apps.length === 0) return run(scenario);
+  const { topology } = scenario;
+  const placeholders = Placeholders.of(topology, scenario);
+  const redactor = new Redactor([...placeholders.real.values(), ...apps.flatMap(secretsOf)], namesIn(topology));
+  const report = await run(revealSecrets(scenario));
+  return JSON.parse(JSON.stringify(mapPasswords(report, (password) => placeholders.for(password))), (_, value: unknown) => (typeof value === 'string' ? redactor.text(value) : value)) as RealReport;
 };
 
 const realReplayLine = (argument: string, seed: number, { server, sentinelServer, network }: RealFlags, own: NonNullable<Input['own']>): string => [

@@ -8,6 +8,8 @@
 import { type Directive, Config, ConfigError, ScenarioError, bytes } from '../../../engine/index.ts';
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
 import { type Placed, placeOf, placedError } from '../placed.ts';
+import { mapDirective } from '../secrets/passwordPlaces.ts';
+import { REDACTED } from '../secrets/redactor.ts';
 import { withKnownPassword } from './confPasswords.ts';
 import type { ConfLine } from './redisConf.ts';
 import { trySentinel } from './trialSentinel.ts';
@@ -47,7 +49,9 @@ export const checkLines = (
 const checkWords = (words: readonly string[], at: Placed, mainFile: string): void => {
   if (words.length > WORDS_MAX) throw placedError(at, mainFile, said`has more than ${WORDS_MAX} words`);
   const wrong = words.find((word) => word.length > WORD_MAX || /[\u0000-\u001f\u007f]/.test(word));
-  if (wrong !== undefined) throw placedError(at, mainFile, said`'${wrong}' is longer than ${WORD_MAX} characters, or holds control characters`);
+  if (wrong === undefined) return;
+  const isPassword = mapDirective(words, () => REDACTED)[words.indexOf(wrong)] !== wrong;
+  throw placedError(at, mainFile, said`'${isPassword ? REDACTED : wrong}' is longer than ${WORD_MAX} characters, or holds control characters`);
 };
 
 const isKept = (

@@ -8,7 +8,7 @@ import { type Sentence, said } from '../../../engine/core/said.ts';
 import { toHex, utf8 } from '../../../engine/core/bytes.ts';
 import { sha256 } from '../../../engine/core/sha256.ts';
 import { type Placed, placeOf, placedError } from '../placed.ts';
-import { passwordOf } from '../topology.ts';
+import { ASSUMED_PASSWORDS, passwordOf } from '../topology.ts';
 import type { ConfLine } from './redisConf.ts';
 
 /** The password, at the line that sets it; null: none is needed. */
@@ -20,7 +20,7 @@ export const wantedPassword = (lines: readonly ConfLine[]): Placed | null => {
 };
 
 /** Replaces a password of which only the hash is known. All clients here use it. */
-const STAND_IN_PASSWORD = 'given-as-a-hash';
+const STAND_IN_PASSWORD = ASSUMED_PASSWORDS.ofHash;
 
 /**
  * Files written by Redis have hashes instead of passwords, but clients need the password. It may be in another line, mostly masterauth,

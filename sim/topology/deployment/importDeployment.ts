@@ -14,6 +14,7 @@ import { ImageVersions } from '../imageVersions.ts';
 import { importKubernetes } from '../kubernetes/importKubernetes.ts';
 import { isKustomization } from '../kubernetes/kustomize.ts';
 import { isManifest } from '../kubernetes/manifests.ts';
+import { SourceTexts } from '../secrets/sourceTexts.ts';
 import type { ReadText, Topology } from '../topology.ts';
 import { readYaml } from '../yamlTree.ts';
 import { type DeploymentChoice, type DeploymentFile, deploymentKind } from './deploymentFile.ts';
@@ -26,11 +27,16 @@ const FILES_MAX = 600;
 
 /**
  * `read` gets the text of files that these refer to. `applications`: services for which the user has a program of his own, so nothing is
- * said about them here. Throws `ScenarioError`.
+ * said about them here. The topology has the real passwords (see `redactSecrets`); warnings and errors do not. Throws `ScenarioError`.
  */
 export const importDeployment = (
   files: readonly DeploymentFile[], read: ReadText, applications: readonly string[] = [], choice: DeploymentChoice = {},
 ): Topology => {
+  const texts = new SourceTexts(files, read, choice.variables);
+  return texts.withCleanWarnings(texts.guarded(() => importFiles(files, texts.read, applications, choice)));
+};
+
+const importFiles = (files: readonly DeploymentFile[], read: ReadText, applications: readonly string[], choice: DeploymentChoice): Topology => {
   const [first] = files;
   if (first === undefined) throw new ScenarioError(said`no deployment file is given`);
   if (files.length > FILES_MAX) throw new ScenarioError(said`more than ${FILES_MAX} deployment files`);

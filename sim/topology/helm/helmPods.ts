@@ -9,6 +9,7 @@ import { lineOfWords, readConf } from '../conf/redisConf.ts';
 import { movedToLine } from '../placed.ts';
 import type { YamlMap, YamlValue } from '../yamlTree.ts';
 import type { HelmReader } from './helmReader.ts';
+import { ASSUMED_PASSWORDS } from '../topology.ts';
 
 export const NAMESPACE = 'default';
 const ZONE_LABEL = /(?:^|\/)zone$/;
@@ -16,7 +17,7 @@ const ZONE_LABEL = /(?:^|\/)zone$/;
 const ZONES: readonly string[] = ['zone-a', 'zone-b', 'zone-c'];
 const NAME_MAX = 40;
 /** Replaces a password that the chart generates or takes from a secret. All clients here use it. */
-const STAND_IN_PASSWORD = 'drawn-by-the-chart';
+const STAND_IN_PASSWORD = ASSUMED_PASSWORDS.ofChart;
 
 /**
  * The zone of the pod with that index: spread if `section` asks for it, otherwise one zone for all. A chart with one kind of pods has these

@@ -14,6 +14,7 @@ import type { Placed } from '../placed.ts';
 import type { ReadText } from '../topology.ts';
 import type { KeysOfPrimary } from './containers.ts';
 import { findMounted } from './mounts.ts';
+import { isSecretName } from '../secrets/findSecrets.ts';
 
 /** Variables by name without the prefix. */
 export type Variables = ReadonlyMap<string, Placed>;
@@ -34,7 +35,7 @@ export const readVariables = (
     if (/[^ -~]/.test(placed.text)) throw reader.errorAt(placed, said`must be of printable ASCII characters`);
     const other = found.get(bare);
     if (other !== undefined && other.text !== placed.text) {
-      throw reader.errorAt(placed, said`says '${placed.text}', but ${other.key} says '${other.text}'`);
+      throw reader.errorAt(placed, isSecretName(name) ? said`differs from ${other.key}` : said`says '${placed.text}', but ${other.key} says '${other.text}'`);
     }
     found.set(bare, placed);
     if (!known.includes(bare)) ignored.push(name);

@@ -10,13 +10,13 @@ import { movedBy } from '../compose/composeProject.ts';
 import { ComposeReader, FILE_LINES } from '../compose/composeReader.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import type { Placed } from '../placed.ts';
-import type { ReadText } from '../topology.ts';
+import { ASSUMED_PASSWORDS, type ReadText } from '../topology.ts';
 import { type YamlEntry, entryAt } from '../yamlTree.ts';
-import { fromBase64 } from './base64.ts';
+import { fromBase64 } from '../base64.ts';
 import { type Manifest, readManifests } from './manifests.ts';
 
 /** Stands for what is in a secret that is not there. All clients here use it. */
-export const STAND_IN = 'from-a-secret';
+export const STAND_IN: string = ASSUMED_PASSWORDS.ofSecret;
 
 export type HolderKind = 'ConfigMap' | 'Secret';
 
@@ -54,12 +54,20 @@ export class Objects {
   text(kind: HolderKind, name: string, key: string, at: Placed, isOptional: boolean): string | null {
     const texts = this.textsOf(kind, name);
     const found = texts?.get(key);
-    if (found !== undefined) return found.text;
+    if (found !== undefined) return this.valueOf(kind, name, key, found);
     if (isOptional) return null;
     if (texts !== null) throw this.reader.errorAt(at, said`${kind} ${name} has no '${key}'`);
     if (kind === 'ConfigMap') throw this.missing(name, at);
     this.reader.warnAt(at, said`Secret ${name} is not in these files; '${STAND_IN}' stands for what it has`);
     return STAND_IN;
+  }
+
+  /** A text as the value of a variable or a setting. `echo word | base64` adds a newline to a Secret, which no configuration file can hold. */
+  valueOf(kind: HolderKind, name: string, key: string, { text, line }: HeldText): string {
+    const value = /^[^\r\n]*(?=[\r\n]+$)/.exec(text)?.[0];
+    if (kind !== 'Secret' || value === undefined) return text;
+    this.reader.warn(line, key, said`the value in Secret ${name} ends with a newline, which is ignored here; a real client that sends it may be refused. Encode the value with 'echo -n'`);
+    return value;
   }
 
   missing(name: string, at: Placed): Error {

@@ -68,7 +68,10 @@ export const integerIn = ({ reader }: Objects, manifest: Manifest, path: readonl
 /** A secret and its key, as `{name, key}` at that path; null: there is none. */
 export const passwordIn = (objects: Objects, manifest: Manifest, path: readonly string[], key: string = textAt(manifest.tree, ...path, 'key')): string | null => {
   const name = textAt(manifest.tree, ...path) || textAt(manifest.tree, ...path, 'name');
-  return name === '' ? null : objects.text('Secret', name, key, placeIn(manifest, ...path), false);
+  const at = placeIn(manifest, ...path);
+  const password = name === '' ? null : objects.text('Secret', name, key, at, false);
+  if (/[\u0000-\u001f\u007f]/.test(password ?? '')) throw objects.reader.errorAt(at, said`the password in Secret ${name} contains a line break or another control character`);
+  return password;
 };
 
 /** Directives in a list of texts, each `name value`. */

@@ -27,7 +27,7 @@ export const environmentOf = (objects: Objects, container: YamlMap, path: string
         if (kind === 'ConfigMap') throw objects.missing(name, at);
         objects.reader.warnAt(at, said`Secret ${name} is not in these files, and its variables are missing here`);
       }
-      for (const [key, { text }] of texts ?? []) put(`${textAt(source, 'prefix')}${key}`, source.line, text);
+      for (const [key, held] of texts ?? []) put(`${textAt(source, 'prefix')}${key}`, source.line, objects.valueOf(kind, name, key, held));
     }
   }
   for (const item of itemsAt(container, 'env')) {

@@ -104,9 +104,9 @@ const textsOf = (items: readonly YamlValue[]): string => items.map((item) => (it
 /** The password, or the name of the secret that has it. */
 const putPassword = (objects: Objects, values: RenderedValues, name: string, password: string, secret: string): void => {
   const holder = objects.textsOf('Secret', name);
-  const found = [...holder ?? []].find(([key]) => /(?:^|-)(?:password|auth)$/.test(key))?.[1];
+  const found = [...holder ?? []].find(([key]) => /(?:^|-)(?:password|auth)$/.test(key));
   if (found === undefined) values.put(secret, name);
-  else values.put(password, found.text, found.line);
+  else values.put(password, objects.valueOf('Secret', name, ...found), found[1].line);
 };
 
 /** Lines that the chart writes itself are left empty, so that the others keep their numbers. */

@@ -3,6 +3,9 @@ import { describe, expect, test } from 'vitest';
 import {
   FILTER_NAMES_MAX, LINK_FORKS_MAX, type Link, PACKED_LENGTH_MAX, UNPACKED_LENGTH_MAX, addressOf, bareAddress, linkIn, pack, unpack,
 } from '../../../viz/link.ts';
+import { saveRun, savedRunText } from '../../../scenarios/index.ts';
+import { type ResolvedScenario, noOtherFiles } from '../../../sim/index.ts';
+import { readSource } from '../../../viz/model/source.ts';
 
 const BASE = 'http://page/index.html?lang=ko&scenario=old&row=3#forks=old';
 const NAMED: Link = { source: { scenario: 'sentinel/primary-killed' }, seed: 7, forks: [], shown: 0, traceHash: 'f83875c3112de49f', view: null };
@@ -83,4 +86,11 @@ describe('links', () => {
   ])('%s is one clear line', async (_name, address, message) => {
     await expect(linkIn(await address())).rejects.toThrow(message);
   });
+});
+
+test('the link to a deployment file that was opened has no password', async () => {
+  const { scenario } = readSource('requirepass marker-4711\n', 'redis.conf', 1, noOtherFiles);
+  const link = await linkIn(await addressOf({ ...NAMED, source: { run: savedRunText(saveRun(scenario as ResolvedScenario, 1, '')) } }, BASE));
+  expect(JSON.stringify(link)).toContain('redacted-1');
+  expect(JSON.stringify(link)).not.toContain('marker-4711');
 });

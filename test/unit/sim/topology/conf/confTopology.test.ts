@@ -84,7 +84,7 @@ describe('configuration files that belong together', () => {
 
   test.each<[string, Files, RegExp]>([
     ['an unknown directive', { 'a.conf': '\nport 1\nfrobnicate yes\n' }, /^a\.conf:3: frobnicate: 'frobnicate yes': Bad directive or wrong number of arguments$/],
-    ['unbalanced quotes', { 'a.conf': 'requirepass "x\n' }, /^a\.conf:1: 'requirepass "x': Unbalanced quotes in configuration line$/],
+    ['unbalanced quotes', { 'a.conf': 'requirepass "x\n' }, /^a\.conf:1: 'requirepass \[redacted\]': Unbalanced quotes in configuration line$/],
     ["a sentinel's line in a server", { 'a.conf': 'sentinel monitor m 10.0.0.1 6379 2\nappendonly yes\nsentinel frob m 1\n' },
       /^a\.conf:3: sentinel: 'sentinel frob m 1': Unrecognized sentinel configuration statement\.$/],
     ['a primary that is nobody', { 'a.conf': 'replicaof 10.0.0.9 7000\n' }, /^a\.conf:1: replicaof: 10\.0\.0\.9:7000 is none of the given files \(a on port 6379\)$/],

@@ -1,7 +1,7 @@
 /** Pods of StatefulSets and Deployments: their names, files and variables, what their scripts find out, and what the platform does with them. */
 import { describe, expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../sim/topology/deployment/importDeployment.ts';
-import { fromBase64 } from '../../../../../sim/topology/kubernetes/base64.ts';
+import { fromBase64 } from '../../../../../sim/topology/base64.ts';
 import { type ProcessSpec, type Topology, directiveOf, passwordOf } from '../../../../../sim/topology/topology.ts';
 import { validateTopology } from '../../../../../sim/topology/validateTopology.ts';
 import { refusalOf } from '../refusalOf.ts';

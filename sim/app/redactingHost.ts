@@ -1,0 +1,105 @@
+/**
+ * The boundary between the user's code and a run: no secret passes it, so none can reach a recording, a trace or a report.
+ *
+ * Always holds: requests without a secret are written in the chunks in which they were given, so they cause the same events as without this.
+ */
+import { type Bytes, type Connection, type Host, ProtocolError, RequestDecoder, bytes, encodeCommand } from '../../engine/index.ts';
+import { type AppHost, endsOf } from './appHost.ts';
+import type { ClientSecrets } from './clientSecrets.ts';
+
+/** The Host of an application. */
+export const redactingHost = (host: AppHost, secrets: ClientSecrets): AppHost => {
+  const { redactor } = secrets;
+  return {
+    ...host,
+    say: (line) => host.say(redactor.text(line)),
+    // A URL that was parsed wrongly may have its password taken for the host name.
+    resolve: (name, done) => host.resolve(bytes(redactor.everywhere(name, () => 'redacted')), done),
+    call: (command) => {
+      const settled = host.call(command);
+      return (error) => settled(error === null ? null : redactor.text(error));
+    },
+    connect: (address, port, keepAliveMs, handlers, opened) => {
+      const inData = secrets.guardsData;
+      const onData = (chunk: Bytes): void => handlers.onData(chunk);
+      return host.connect(address, port, keepAliveMs, {
+        onData: inData ? restoring(onData, secrets) : onData, onWritable: () => handlers.onWritable(), onClose: (problem) => handlers.onClose(problem),
+      }, (result) => opened(typeof result === 'string' ? result : redactingConnection(result, secrets, inData)));
+    },
+  };
+};
+
+/** The Host of a custom workload, which may log in with the real password. */
+export const translatingHost = (host: Host, secrets: ClientSecrets): Host => {
+  const connect: Host['connect'] = (address, port, options, handlers, opened) =>
+    host.connect(address, port, options, handlers, (result) => opened(typeof result === 'string' ? result : redactingConnection(result, secrets, false)));
+  return Object.assign(Object.create(host) as Host, { connect });
+};
+
+const redactingConnection = (connection: Connection, secrets: ClientSecrets, inData: boolean): Connection => {
+  let decoder: RequestDecoder | null = new RequestDecoder();
+  /** Chunks of a request that is not complete yet. */
+  let held: Bytes[] = [];
+  const translated = (requests: RequestDecoder): readonly Bytes[] => {
+    const frames: Bytes[] = [];
+    let isChanged = false;
+    for (let argv = requests.next(); argv !== null; argv = requests.next()) {
+      const given = argv;
+      const sent = secrets.command(given, connection, inData);
+      const isSame = sent.every((word, index) => word === given[index]);
+      frames.push(isSame ? requests.takeFrame() : encodeCommand(sent));
+      isChanged ||= !isSame;
+    }
+    const { buffered } = requests;
+    if (frames.length === 0 && buffered > 0) return [];
+    const chunks = held;
+    held = buffered === 0 ? [] : [bytes(chunks.join('').slice(-buffered))];
+    return isChanged || buffered > 0 ? [bytes(frames.join(''))] : chunks;
+  };
+  const chunksFor = (chunk: Bytes): readonly Bytes[] => {
+    held.push(chunk);
+    try {
+      decoder?.push(chunk);
+      if (decoder !== null) return translated(decoder);
+    } catch (error) {
+      if (!(error instanceof ProtocolError)) throw error;
+      decoder = null;
+    }
+    // Not RESP: the server will refuse it.
+    return [bytes(secrets.redactor.text(held.splice(0).join('')))];
+  };
+  return {
+    ...endsOf(connection), write: (chunk) => chunksFor(chunk).map((one) => connection.write(one)).at(-1) ?? true,
+    close: () => connection.close(), shutdown: () => connection.shutdown?.(), reset: () => connection.reset(), pause: () => connection.pause(), resume: () => connection.resume(),
+  };
+};
+
+const CRLF = '\r\n';
+
+/** Passes replies on with the secrets that the application stored. A bulk string is passed on when it is complete, since its length may change. */
+const restoring = (onData: (chunk: Bytes) => void, secrets: ClientSecrets): ((chunk: Bytes) => void) => {
+  let input = '';
+  let needed = 0;
+  return (chunk) => {
+    input += chunk;
+    if (input.length < needed) return;
+    let output = '';
+    let at = 0;
+    needed = 0;
+    for (let end = input.indexOf(CRLF); end >= 0; end = input.indexOf(CRLF, at)) {
+      const type = input.charAt(at);
+      const start = end + CRLF.length;
+      const length = type === '$' || type === '=' ? Number(input.slice(at + 1, end)) : -1;
+      const next = length >= 0 ? start + length + CRLF.length : start;
+      if (next > input.length) {
+        needed = next - at;
+        break;
+      }
+      const data = secrets.restored(length >= 0 ? input.slice(start, start + length) : input.slice(at, end));
+      output += length >= 0 ? `${type}${data.length}${CRLF}${data}${CRLF}` : `${data}${CRLF}`;
+      at = next;
+    }
+    input = input.slice(at);
+    if (output !== '') onData(bytes(output));
+  };
+};
