@@ -79,24 +79,34 @@ export const tallyFrom = (counts: Readonly<Record<string, number>>): Map<number,
 export const setupDigest = (setup: CampaignSetup, more: readonly string[]): string => {
   const { teaches: _teaches, topology: { name: _name, warnings: _warnings, notes: _notes, phrases: _phrases, ...topology }, ...scenario } = setup.scenario;
   const processes = topology.processes.map(({ origin: _origin, ...process }) => process);
-  return digestOf([JSON.stringify({ ...setup, scenario: { ...scenario, topology: { ...topology, processes } } }), ...more]);
+  return digestOf([textWithout({ ...setup, scenario: { ...scenario, topology: { ...topology, processes } } }, OF_SCOPE), ...more]);
 };
 
-/** What importers of deployment files did not tell at first. */
-const TOLD_LATER: ReadonlySet<string> = new Set(['isContainer', 'phrases']);
+const textWithout = (setup: unknown, fields: readonly string[]): string => JSON.stringify(setup, (name, value: unknown) => (fields.includes(name) ? undefined : value));
 
-/** Prose of scenarios and importers that was reworded, and what a release had in its place. */
+/** Fields of a topology that describe the scope of a result, and change no run. */
+const OF_SCOPE: readonly string[] = ['omissions', 'chart', 'unplaced'];
+
+/** What importers of deployment files did not tell at first. */
+const TOLD_LATER: readonly string[] = ['isContainer', 'phrases'];
+
+/** Prose of scenarios and importers that was reworded, and what a release had in its place; the oldest change first. */
 const WORDS: readonly (readonly [now: string, before: string])[] = [
   ['everything runs as Redis 7.0.15, whatever the images say; --as has another version', 'the engine is that of Redis 7.0.15, whatever the images say'],
   [' differs from it: ', ' differs from it, and is not modelled: '],
+  [
+    'each container fails separately, and check also fails the Docker host that they share, unless the labels faultline.machine and faultline.zone, --place or --spread place them apart',
+    'each container is taken to be a machine of its own, in one zone; labels faultline.machine and faultline.zone, or check --place, say otherwise',
+  ],
 ];
 
 /** A state can be continued only with the setup that it was begun with. */
 export const isOfSetup = (digest: string, setup: CampaignSetup, more: readonly string[]): boolean => {
   if (digest === setupDigest(setup, more)) return true;
   // Releases 7248f32 and fa176cb hashed the prose too.
-  const texts = [JSON.stringify(setup), JSON.stringify(setup, (name, value: unknown) => (TOLD_LATER.has(name) ? undefined : value))];
-  const before = texts.map((text) => WORDS.reduce((changed, [now, then]) => changed.replaceAll(now, then), text));
+  const texts = [textWithout(setup, OF_SCOPE), textWithout(setup, [...OF_SCOPE, ...TOLD_LATER])];
+  // Each release has the words of those after it undone too.
+  const before = WORDS.flatMap((_, first) => texts.map((text) => WORDS.slice(first).reduce((changed, [now, then]) => changed.replaceAll(now, then), text)));
   return [...texts, ...before].some((text) => digest === digestOf([text, ...more]));
 };
 
