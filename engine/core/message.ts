@@ -5,7 +5,7 @@
  * |---|---|
  * | `{name}` | the value |
  * | `{name,}` | the number, with commas between thousands |
- * | `{name|write|writes}` | the first form if the value is 1, otherwise the second, also if a stored message lacks the value |
+ * | `{name|write|writes}` | the first form if the value is 1, or a message whose `count` is 1; otherwise the second, also if a stored message lacks the value |
  * | `{name:은}` | the value, and the Korean particle that fits its last sound |
  * | `{:은}` | the particle that fits the text before it |
  */
@@ -42,7 +42,8 @@ export const render = (message: Wording, ...tables: readonly PhraseTable[]): str
       continue;
     }
     const shown = typeof value === 'object' ? render(value, ...tables) : String(value);
-    text += one !== undefined ? shown === '1' ? one : other : comma === ',' ? shown.replace(/^-?\d+/, (whole) => whole.replace(THOUSANDS, ',')) : shown;
+    const isOne = shown === '1' || (typeof value === 'object' && value.values['count'] === 1);
+    text += one !== undefined ? isOne ? one : other : comma === ',' ? shown.replace(/^-?\d+/, (whole) => whole.replace(THOUSANDS, ',')) : shown;
     if (particle !== undefined) text += particleFor(text, particle);
   }
   return text + template.slice(from);

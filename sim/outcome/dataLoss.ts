@@ -1,4 +1,5 @@
 /** Describes the lost writes of a run by their extent: the last 0.9 s, everything that isolated clients wrote, the whole dataset. */
+import { lossClass } from '../check/ledger/lossExplanation.ts';
 import type { NodeView } from '../check/views/nodeView.ts';
 import { phrase } from '../phrases/phrase.ts';
 import type { LedgerReport, LostWrite } from '../report.ts';
@@ -74,7 +75,7 @@ const lossOf = (episode: readonly AcknowledgedWrite[], shard: readonly Acknowled
   const snapshotMs = spec !== undefined && episode.some(isRolledBack) ? snapshotIntervalMs(spec, episode.length / spanMs) : null;
   if (snapshotMs !== null) return { ...known, extent: 'snapshot', rpoMs: Math.max(snapshotMs, spanMs) };
   if (shard.every(({ lost, acknowledgedMs }) => lost !== null || acknowledgedMs > last.acknowledgedMs)) return { ...known, extent: 'shard', rpoMs: null };
-  if (episode.some(({ lost }) => lost?.phrase?.code === 'cause.evicted') || hasSurvivorsInside(episode, shard)) return { ...known, extent: 'scattered', rpoMs: null };
+  if (episode.some(({ lost }) => causeOf(lost) === 'cause.evicted') || hasSurvivorsInside(episode, shard)) return { ...known, extent: 'scattered', rpoMs: null };
   const partition = server === undefined ? undefined : partitions.find((one) => one.fromMs < last.acknowledgedMs && first.sentMs < one.toMs
     && separates(one, server.process.machine.name, last.shard?.process.machine.name ?? ''));
   if (partition === undefined) return { ...known, extent: 'recent', rpoMs: spanMs };
@@ -82,9 +83,11 @@ const lossOf = (episode: readonly AcknowledgedWrite[], shard: readonly Acknowled
   return { ...known, extent: 'isolated', rpoMs: last.acknowledgedMs > partition.toMs - LATE_MS ? null : spanMs };
 };
 
+const causeOf = (lost: LostWrite | null): string | null => (lost?.phrase === undefined ? null : lossClass(lost.phrase).code);
+
 /** The server restarted without the write, and the deployment went on from its disk. */
 const isRolledBack = ({ lost, executed }: AcknowledgedWrite): boolean =>
-  (lost?.phrase?.code === 'cause.diedAlone' || lost?.phrase?.code === 'cause.discarded')
+  lost !== null && (causeOf(lost) === 'cause.diedAlone' || causeOf(lost) === 'cause.discarded')
   && lost.chain.some(({ node, rulePhrase }) => node === executed?.executedBy.name && rulePhrase?.code === 'rule.memoryOnly');
 
 /** Whether the server that lost the writes kept others from the same period. */

@@ -12,10 +12,8 @@ export interface StoryWords {
 const NAMES_SHOWN = 5;
 
 export const storyWords = ({ code, values }: Pick<StoryMoment, 'code' | 'values'>): StoryWords => {
-  const said = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, wordsOf(value)]));
-  const inForm = (key: string): string => textOf(key, said).replace(/\{(\w+)\|([^|}]*)\|([^}]*)\}/g, (_whole, name: string, one: string, many: string) =>
-    (countOf(values[name]) === 1 ? one : many));
-  return { title: capitalised(inForm(`story.${code}`)), why: capitalised(inForm(`story.${code}.why`)) };
+  const said = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, { code: '{words}', values: { words: wordsOf(value), count: countOf(value) } }]));
+  return { title: capitalised(textOf(`story.${code}`, said)), why: capitalised(textOf(`story.${code}.why`, said)) };
 };
 
 /** English verbs go with the number of names, or with the number itself. */

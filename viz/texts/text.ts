@@ -66,7 +66,7 @@ export const phrased = (message: Wording | undefined, english: string = ''): str
 export const text = (code: TextKey, values: Phrase['values'] = {}): string => phrased({ code, values });
 
 /** For keys that are put together from data: lessons, names of states. Throws when no table has it. */
-export const textOf = (key: string, values: Readonly<Record<string, string | number>> = {}): string => {
+export const textOf = (key: string, values: Phrase['values'] = {}): string => {
   if (!Object.hasOwn(TABLES.en, key)) throw new Error(`no text is called ${key}`);
   return text(key as TextKey, values);
 };
