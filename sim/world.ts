@@ -381,7 +381,7 @@ export class World {
 
   private ended(process: SimProcess, end: ProcessEnd): void {
     const view = this.viewOf.get(process);
-    if (view instanceof NodeView) this.nodeLog.ended(view);
+    if (view instanceof NodeView) this.nodeLog.ended(view, this.kernel.now / MICROS_PER_MS);
     this.observers.ended(process, end, view);
     this.restarts.ended(process, end);
   }

@@ -135,5 +135,5 @@ const findingView = ({ id, says, where, proof, mend, advice, phrases }: Finding,
     element('p', {}, text('check.where', { where: where.join('; ') })),
     element('p', {}, text('check.shown', { failure: said(proof.failure), seed: proof.seed, evidence: said(proof.evidence) })),
     element('p', {}, mending),
-    ...(mend?.verified === true ? [element('pre', { tabindex: '0' }, mend.edits.map(({ file, line, text: words }) => `${file}:${line}: ${words}`).join('\n'))] : []));
+    ...(mend?.verified === true ? [element('pre', { tabindex: '0' }, mend.edits.map(({ file, line, text: words, indent = 0 }) => `${file}:${line}: ${' '.repeat(indent)}${words}`).join('\n'))] : []));
 };

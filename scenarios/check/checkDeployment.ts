@@ -12,7 +12,7 @@ import { redactTopology } from '../../sim/topology/secrets/placeholders.ts';
 import type { Redactor } from '../../sim/topology/secrets/redactor.ts';
 import { SourceTexts } from '../../sim/topology/secrets/sourceTexts.ts';
 import { OMISSION_NAMES, type OmissionName, type ReadText, type Topology } from '../../sim/topology/topology.ts';
-import { type CellOutcome, type Unserved, runCheckCell } from './cellRun.ts';
+import { type CellApp, type CellOutcome, type Unserved, runCheckCell } from './cellRun.ts';
 import { cellScenario, wholeScenario, withinOf } from './cellScenario.ts';
 import { checkOutcomeOf } from './checkOutcome.ts';
 import { COMPONENT_KINDS } from './components.ts';
@@ -220,7 +220,7 @@ class FaultTable {
     const [[baseline] = []] = await runSeeds([{ scenario: wholeScenario(topology), seeds: 1 }], 'baseline', plan);
     this.unserved = baseline?.unserved ?? null;
     if (baseline === undefined || this.unserved !== null) return this.report();
-    checkApps(baseline);
+    checkApps(baseline, plan.apps ?? []);
     const ordered = [...this.cells].sort((left, right) => likeliness(left) - likeliness(right));
     await runSeeds(ordered.map((cell) => ({ scenario: cellScenario(topology, cell, withinMs, plan.apps), seeds: this.seedsOf(cell) })), 'faults', plan, (index, outcome) => {
       this.outcomes.get(ordered[index] as Cell)?.push(outcome);
@@ -256,9 +256,11 @@ class FaultTable {
   }
 }
 
-const checkApps = ({ apps = [] }: CellOutcome): void => {
-  const idle = apps.find(({ hasWorked }) => !hasWorked);
+const checkApps = ({ apps = [] }: CellOutcome, placed: readonly PlacedApp[]): void => {
+  // One instance may do all the work, as the holder of a lock does.
+  const fileOf = (app: CellApp): string => placed.find(({ name }) => name === app.name)?.file ?? app.name;
+  const idle = apps.find((app) => apps.every((other) => fileOf(other) !== fileOf(app) || !other.hasWorked));
   if (idle === undefined) return;
-  const silent = said`not one command of ${idle.name} succeeded, though nothing is broken`;
+  const silent = said`${fileOf(idle)}: not one command of ${idle.name} succeeded, though nothing is broken`;
   throw new ScenarioError(idle.said === '' ? silent : said`${silent}; it printed: ${idle.said}`);
 };

@@ -151,9 +151,10 @@ const dataLines = ({ rows }: CheckFacts): readonly Line[] => {
 
 /** Findings have runs of their own, which can show more than the selected faults do. */
 const findingLines = ({ rows, findings }: CheckFacts): readonly Line[] => {
-  const beyond = findings.filter(({ afterMends, proof }) => afterMends !== true && rows.every(({ cell }) => cell !== proof.failure));
+  const isShown = (row: CheckRow, harm: 'losesData' | 'staysDown'): boolean => (harm === 'losesData' ? row.verdict === 'loses data' : !isSurvived(row));
   return ([['losesData', 'gate.findingLoses'], ['staysDown', 'gate.findingDown']] as const).flatMap(([harm, code]) => {
-    const ids = beyond.filter((finding) => finding.harm?.[harm] === true).map(({ id }) => id);
+    const ids = findings.filter((finding) => finding.afterMends !== true && finding.harm?.[harm] === true
+      && !rows.some((row) => row.cell === finding.proof.failure && isShown(row, harm))).map(({ id }) => id);
     return ids.length === 0 ? [] : [line('findings', 'bad', phrase(code, { count: ids.length, names: ids.join(', ') }))];
   });
 };

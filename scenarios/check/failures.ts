@@ -45,6 +45,8 @@ export interface PlacedApp {
   readonly zone: string;
   /** The computer that it shares with others; null: it has its own. */
   readonly host: string | null;
+  /** Its program, for messages. */
+  readonly file?: string;
 }
 
 const FAULTS_OF: Readonly<Record<Component['kind'], readonly FailureFault[]>> = {

@@ -20,7 +20,7 @@ import { showRun } from './checkShow.ts';
 import { type Printed, checkJson, checkText } from './checkText.ts';
 import { checkJunitText } from './ciReports.ts';
 import { choiceOf, deploymentFiles, deploymentWords } from './deploymentFlags.ts';
-import { readTextFile, readerBeside } from './files.ts';
+import { readTextFile, readerBeside, shownPath } from './files.ts';
 import { say } from './language.ts';
 import { Outputs, checkOutput, writeTextFiles } from './outputs.ts';
 import { quoteArgument } from './replayLine.ts';
@@ -83,7 +83,7 @@ const refuseUnknown = ({ name, leftOut = [] }: Topology): void => {
 };
 
 const placesOf = (apps: readonly AppSpec[]): readonly PlacedApp[] =>
-  apps.flatMap((app) => instanceNames(app).map((name) => ({ name, zone: app.zone, host: app.service?.host ?? null })));
+  apps.flatMap((app) => instanceNames(app).map((name) => ({ name, zone: app.zone, host: app.service?.host ?? null, file: shownPath(app.file) })));
 
 /** Where fixed files go; none of them may exist already. */
 interface MendedNames {

@@ -142,7 +142,7 @@ const findingsText = (style: Style, findings: readonly Finding[]): string => {
   const paragraphs = findings.map((finding) => {
     const { id, says, where, afterMends, proof, mend, phrases = {} } = finding;
     const words = (line: string): string => inTheirWords(line, phrases);
-    const edits = mend?.verified === true ? mend.edits.map(({ file, line, text }) => ({ place: `${file}:${line}:`, text })) : [];
+    const edits = mend?.verified === true ? mend.edits.map(({ file, line, text, indent: columns = 0 }) => ({ place: `${file}:${line}:`, text: ' '.repeat(columns) + text })) : [];
     const width = Math.max(0, ...edits.map(({ place }) => place.length));
     return [
       `  ${colours.bold(id)}${afterMends === true ? colours.dim(`  ${say`after the other fixes`}`) : ''}`,

@@ -144,7 +144,7 @@ const collect = (value: string, before: readonly string[] = []): readonly string
 /** The flags of applications, wherever these take part. */
 const APP = () => ['--app <file>', say`a program of yours takes part, with its own packages; SERVICE=FILE: as that service of a deployment file`, collect] as const;
 const INSTANCES = () => ['--instances <count>', say`with --app: so many processes of it (default: 1)`] as const;
-const ENV = () => ['--env <name=value>', say`a variable for --app, and for deployment files; may be given several times`, collect] as const;
+const ENV = () => ['--env <name=value>', say`set a variable for --app and for deployment files; NAME alone takes its value from the shell; may be repeated`, collect] as const;
 /** A deployment, as its own tools take it. */
 const FILE = () => ['-f, --file <file>', say`files of one deployment, as docker compose and helm take them: later ones change earlier ones`, collect] as const;
 const PROFILE = () => ['--profile <name>', say`a profile of the compose file whose services are started too`, collect] as const;

@@ -128,7 +128,7 @@ export const checksKorean: Readonly<Record<string, string>> = {
   '--fix: {0} is there already; move it away first': '--fix: {0:이} 이미 있습니다. 먼저 옮기세요',
   '--save: saves one run, so it goes with --show': '--save: 실행 하나를 저장하므로 --show와 함께 써야 합니다',
   '--fix: mends what is found, so it does not go with --no-findings': '--fix: 찾은 문제를 고치므로 --no-findings와 함께 쓸 수 없습니다',
-  'not one command of {0} succeeded, though nothing is broken': '장애가 없는데도 {0}의 명령이 하나도 성공하지 못했습니다',
+  '{0}: not one command of {1} succeeded, though nothing is broken': '{0}: 장애가 없는데도 {1}의 명령이 하나도 성공하지 못했습니다',
   '{0} acknowledged {0|write|writes} lost: {1}': 'OK로 응답한 쓰기 {0,}건 유실: {1}',
   "--require: '{0}' is none of survives=1machine (1 or 2 of {1}, failure), rpo<=1s, lost<=0.1% and rto<=15s (or outage<=15s), each at most once; quote the text, since a shell reads < as a redirection": "--require: '{0}'{:은} survives=1machine({1}, failure 중 하나에 1이나 2), rpo<=1s, lost<=0.1%, rto<=15s(또는 outage<=15s) 중 하나가 아니거나 두 번 나옵니다. 셸이 <를 리디렉션으로 읽으므로 따옴표로 감싸세요",
   '--require: {0}: {1} is built from sources and may be a sentinel, so nobody can say what the deployment survives; give it an image that is known, or pass --accept service': '--require: {0}: {1:은} 소스에서 빌드하고 센티널일 수 있어서 배포가 무엇을 견디는지 알 수 없습니다. 알려진 이미지를 지정하거나 --accept service를 쓰세요',

@@ -1,6 +1,5 @@
 /** What `--help` says, in Korean. */
 export const helpKorean: Readonly<Record<string, string>> = {
-  'a variable for --app, and for deployment files; may be given several times': '--app과 배포 파일에서 쓸 변수. 여러 번 쓸 수 있음',
   'files of one deployment, as docker compose and helm take them: later ones change earlier ones': '배포 하나를 이루는 파일들. docker compose나 helm처럼 뒤의 파일이 앞의 파일을 바꿈',
   'a profile of the compose file whose services are started too': '함께 시작할 Compose 프로파일',
   'files that change one another, and variables': '서로를 바꾸는 파일들과 변수',
@@ -208,4 +207,5 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'run only faults whose name contains this text': '이름에 이 글자가 있는 장애만 실행',
   'with --show: print every table of the report': '--show와 함께: 보고서의 모든 표를 출력',
   'write a JUnit report, with a case for each fault': '장애마다 케이스가 하나인 JUnit 보고서를 씀',
+  'set a variable for --app and for deployment files; NAME alone takes its value from the shell; may be repeated': '--app과 배포 파일의 변수. NAME만 쓰면 셸의 값을 가져옴. 여러 번 쓸 수 있음',
 };

@@ -65,7 +65,7 @@ export const availabilityOf = ({ probes, clients, apps, partitions, targets, rep
   const alike = clients.filter((client) => isLike(client, zoneOf(client)));
   const builtIn = [
     ...zones.map((zone) => ({ ...zone, members: [...alike.filter((client) => zoneOf(client) === zone).map(({ name }) => name), ...zone.members] })),
-    ...clients.filter((client) => !alike.includes(client)).map((client) => group('client', client.name, [continued(client, zoneOf(client))])),
+    ...clients.filter((client) => !alike.includes(client)).map((client) => group('client', client.name, [continued(client, zoneOf(client), partitions)])),
   ];
   const main = mainSide(builtIn, zones.length > 0 ? zones : builtIn);
   const instances = apps.map((app) => ({ ...group('application', app.name, [app]), ...(app.unmeasured === null ? {} : { downtime: notMeasured(app.unmeasured) }) }));
@@ -115,9 +115,12 @@ const isLike = (client: ClientService, zone: Placed | undefined): boolean => {
   return ownMs === 0 || excessMs <= (LATE_MS + resolutionMs) * Math.max(1, zone.outages.length);
 };
 
-/** Clients stop when the recovery phase begins, probes do not. An outage that a client shares with its zone then ends with the zone's. */
-const continued = (client: ClientService, zone: Placed | undefined): Service => {
-  const shared = zone?.outages.find((span) => covers(span, client.toMs));
-  const close = (spans: readonly Span[]): readonly Span[] => spans.map((span) => (span.toMs === null && shared !== undefined ? { ...span, toMs: shared.toMs } : span));
-  return { name: client.name, outages: close(client.outages), discarded: close(client.discarded) };
+/**
+ * Clients stop when the recovery phase begins, probes do not. An outage that a client shares with its zone then ends with the zone's. That of
+ * a client which a partition has cut off from its zone is known to last until the partition ends.
+ */
+const continued = ({ name, outages, discarded, toMs }: ClientService, zone: Placed | undefined, partitions: readonly Partition[]): Service => {
+  const isolating = zone === undefined ? partitions.find((partition) => covers(partition, toMs) && sideOf(partition, name) >= 0) : undefined;
+  const endMs = isolating === undefined ? zone?.outages.find((span) => covers(span, toMs))?.toMs ?? null : isolating.toMs + 1;
+  return { name, outages: outages.map((span) => (span.toMs === null ? { ...span, toMs: endMs } : span)), discarded };
 };

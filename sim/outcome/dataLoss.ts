@@ -1,6 +1,7 @@
 /** Describes the lost writes of a run by their extent: the last 0.9 s, everything that isolated clients wrote, the whole dataset. */
 import { lossClass } from '../check/ledger/lossExplanation.ts';
 import type { NodeView } from '../check/views/nodeView.ts';
+import { PROBE_PERIOD_MS } from '../client/probe.ts';
 import { phrase } from '../phrases/phrase.ts';
 import type { LedgerReport, LostWrite } from '../report.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../topology/topology.ts';
@@ -23,10 +24,22 @@ export interface AcknowledgedWrite {
   readonly lost: LostWrite | null;
 }
 
+/** An acknowledged write of an availability probe. Probes write regularly to every shard, so they show more exactly where a loss begins and ends. */
+export interface ProbedWrite {
+  /** The replication ID under which it was executed. */
+  readonly id: string;
+  readonly sentMs: number;
+  readonly acknowledgedMs: number;
+  readonly isLost: boolean;
+}
+
 export interface LossEvidence {
   readonly ledger: Pick<LedgerReport, 'acknowledged' | 'lost' | 'unknown'>;
   /** In the order of sending. */
   readonly writes: readonly AcknowledgedWrite[];
+  readonly probed: readonly ProbedWrite[];
+  /** By replication ID: when its primary ended. */
+  readonly crashed: ReadonlyMap<string, number>;
   /** Clients whose writes the ledger does not follow: those of queues, counters and locks. */
   readonly unfollowed: readonly string[];
   readonly partitions: readonly Partition[];
@@ -65,7 +78,8 @@ const episodesOf = (shard: readonly AcknowledgedWrite[]): readonly (readonly Ack
   return episodes;
 };
 
-const lossOf = (episode: readonly AcknowledgedWrite[], shard: readonly AcknowledgedWrite[], { partitions, topology }: LossEvidence): DataLoss => {
+const lossOf = (episode: readonly AcknowledgedWrite[], shard: readonly AcknowledgedWrite[], evidence: LossEvidence): DataLoss => {
+  const { partitions, topology } = evidence;
   const first = episode[0] as AcknowledgedWrite;
   const last = episode.reduce((latest, write) => (write.acknowledgedMs > latest.acknowledgedMs ? write : latest));
   const server = last.executed?.executedBy;
@@ -78,9 +92,21 @@ const lossOf = (episode: readonly AcknowledgedWrite[], shard: readonly Acknowled
   if (episode.some(({ lost }) => causeOf(lost) === 'cause.evicted') || hasSurvivorsInside(episode, shard)) return { ...known, extent: 'scattered', rpoMs: null };
   const partition = server === undefined ? undefined : partitions.find((one) => one.fromMs < last.acknowledgedMs && first.sentMs < one.toMs
     && separates(one, server.process.machine.name, last.shard?.process.machine.name ?? ''));
-  if (partition === undefined) return { ...known, extent: 'recent', rpoMs: spanMs };
+  const rpoMs = windowMs(first, last, shard, evidence);
+  if (partition === undefined) return { ...known, extent: 'recent', rpoMs };
   // If the primary accepted writes until the partition ended, a longer partition loses more.
-  return { ...known, extent: 'isolated', rpoMs: last.acknowledgedMs > partition.toMs - LATE_MS ? null : spanMs };
+  return { ...known, extent: 'isolated', rpoMs: last.acknowledgedMs > partition.toMs - LATE_MS ? null : rpoMs };
+};
+
+/** From the last write that survived to the last that was lost, or to the crash right after it. Any write in between would have been lost. */
+const windowMs = (first: AcknowledgedWrite, last: AcknowledgedWrite, shard: readonly AcknowledgedWrite[], { probed, crashed }: LossEvidence): number => {
+  const kept = [
+    ...shard.filter(({ lost, executed }) => lost === null && executed?.id === first.executed?.id), ...probed.filter(({ id, isLost }) => !isLost && id === first.executed?.id),
+  ].filter(({ sentMs }) => sentMs <= first.sentMs);
+  const fromMs = kept.length === 0 ? first.sentMs : kept.reduce((latest, { sentMs }) => Math.max(latest, sentMs), 0);
+  const lastMs = probed.reduce((latest, { id, isLost, acknowledgedMs }) => (isLost && id === last.executed?.id ? Math.max(latest, acknowledgedMs) : latest), last.acknowledgedMs);
+  const crashMs = crashed.get(last.executed?.id ?? '') ?? Infinity;
+  return Math.max(1, Math.ceil((crashMs - lastMs <= PROBE_PERIOD_MS ? Math.max(crashMs, lastMs) : lastMs) - fromMs));
 };
 
 const causeOf = (lost: LostWrite | null): string | null => (lost?.phrase === undefined ? null : lossClass(lost.phrase).code);

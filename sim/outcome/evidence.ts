@@ -1,17 +1,18 @@
 /** Collects from a finished world what its outcome is computed from: each write with its fate, and the service that each client had. */
 import { type Phrase, phrase } from '../phrases/phrase.ts';
 import type { AppRun } from '../app/appRun.ts';
+import type { NodeView } from '../check/views/nodeView.ts';
 import type { Serving } from '../check/views/serving.ts';
 import { type Operation, describeOperation } from '../client/history.ts';
 import { type Outage, PROBE_PERIOD_MS, type ProbeRecord } from '../client/probe.ts';
 import type { LedgerReport } from '../report.ts';
 import type { World } from '../world.ts';
 import type { AppService, ClientService, Service, ZonedService } from './availability.ts';
-import { type AcknowledgedWrite, groupBy } from './dataLoss.ts';
+import { type AcknowledgedWrite, type ProbedWrite, groupBy } from './dataLoss.ts';
 import type { Span } from './outcome.ts';
 import { type Partition, separates } from './partitions.ts';
 import type { ExecutedWrite } from './probeWrites.ts';
-import { type Attempt, LATE_MS, after, covers, outagesOf, unionOf } from './spans.ts';
+import { type Attempt, LATE_MS, after, covers, discardedSpans, outagesOf, unionOf } from './spans.ts';
 import { instant } from './wording.ts';
 
 const MICROS_PER_MS = 1000;
@@ -36,15 +37,29 @@ export const acknowledgedWrites = ({ world: { history, observers }, serving }: E
   })).sort((left, right) => left.sentMs - right.sentMs);
 };
 
+/** The primary that serves the write's key at the end, if its history lacks the write. */
+const primaryWithout = ({ world, serving }: Ended, write: ExecutedWrite): NodeView | null => {
+  const primary = serving.of(write.operation.key);
+  return primary === null || primary.id === null || world.observers.ledger.moves.passes(primary.id, primary.offset, write) ? null : primary;
+};
+
+export const probedWrites = (ended: Ended): readonly ProbedWrite[] => ended.world.probes.flatMap((probe) => probe.acknowledged.flatMap(({ value, invokedAt, completedAt }) => {
+  const write = ended.world.probeWrites.find(probe, value);
+  return write === undefined ? []
+    : [{ id: write.id, sentMs: invokedAt / MICROS_PER_MS, acknowledgedMs: completedAt / MICROS_PER_MS, isLost: primaryWithout(ended, write) !== null }];
+}));
+
 /**
- * Whether a write was acknowledged by a primary whose history was given up. Writes that a crash of their primary destroyed are data loss
+ * An acknowledged write is no service if its primary's history was given up. Writes that a crash of their primary destroyed are data loss
  * only, unless a partition had isolated that primary: it did serve until it crashed.
  */
-const isDiscarded = ({ world, serving, partitions, firstStepMs }: Ended, write: ExecutedWrite | undefined, acknowledgedMs: number): boolean => {
-  const primary = write === undefined || acknowledgedMs < firstStepMs ? null : serving.of(write.operation.key);
-  if (write === undefined || primary === null || primary.id === null || world.observers.ledger.moves.passes(primary.id, primary.offset, write)) return false;
-  return !world.nodeLog.crashed.has(write.id)
-    || partitions.some((one) => covers(one, acknowledgedMs) && separates(one, write.executedBy.process.machine.name, primary.process.machine.name));
+const acknowledgedAttempt = (ended: Ended, write: ExecutedWrite | undefined, sentAt: number, acknowledgedAt: number): Attempt => {
+  const { world, partitions, firstStepMs } = ended;
+  const [sentMs, atMs] = [sentAt / MICROS_PER_MS, acknowledgedAt / MICROS_PER_MS];
+  const primary = write === undefined || atMs < firstStepMs ? null : primaryWithout(ended, write);
+  const isDiscarded = write !== undefined && primary !== null && (!world.nodeLog.crashed.has(write.id)
+    || partitions.some((one) => covers(one, atMs) && separates(one, write.executedBy.process.machine.name, primary.process.machine.name)));
+  return isDiscarded ? { sentMs, servedMs: null, discardedMs: atMs } : { sentMs, servedMs: atMs };
 };
 
 const spansOf = ({ spans, openSince }: Outage): readonly Span[] => [
@@ -53,38 +68,27 @@ const spansOf = ({ spans, openSince }: Outage): readonly Span[] => [
 ];
 
 /** The time that a deployment takes to start is no downtime, unless the plan interferes with it. */
-const serviceOf = ({ firstStepMs }: Ended, name: string, failed: readonly Span[], discarded: readonly Span[], firstServedMs: number | undefined): Service => {
-  const fromMs = Math.min(firstStepMs, firstServedMs ?? 0);
-  return { name, outages: after(unionOf([...failed, ...discarded]), fromMs), discarded: unionOf(discarded) };
-};
+const serviceOf = ({ firstStepMs }: Ended, name: string, outages: readonly Span[], streams: readonly (readonly Attempt[])[], firstServedMs: number | undefined): Service =>
+  ({ name, outages: after(unionOf(outages), Math.min(firstStepMs, firstServedMs ?? 0)), discarded: unionOf(streams.flatMap(discardedSpans)) });
 
 export const probeService = (ended: Ended, probe: ProbeRecord): ZonedService => {
-  const attempts = probe.acknowledged.map(({ value, invokedAt, completedAt }): Attempt => {
-    const servedMs = completedAt / MICROS_PER_MS;
-    return { sentMs: invokedAt / MICROS_PER_MS, servedMs: isDiscarded(ended, ended.world.probeWrites.find(probe, value), servedMs) ? null : servedMs };
-  });
+  const attempts = probe.acknowledged.map(({ value, invokedAt, completedAt }) => acknowledgedAttempt(ended, ended.world.probeWrites.find(probe, value), invokedAt, completedAt));
   // The probe's own record ignores an interruption that ends within its timeout.
   const skipped = probe.acknowledged.flatMap(({ invokedAt, completedAt }, index): readonly Span[] => {
     const dueMs = (probe.acknowledged[index - 1]?.invokedAt ?? invokedAt) / MICROS_PER_MS + PROBE_PERIOD_MS;
     const lateMs = invokedAt / MICROS_PER_MS - dueMs;
     return lateMs > PROBE_PERIOD_MS / 2 && lateMs <= LATE_MS ? [{ fromMs: dueMs, toMs: completedAt / MICROS_PER_MS }] : [];
   });
-  const failed = [...spansOf(probe.write), ...skipped];
+  const outages = [...spansOf(probe.write), ...skipped, ...outagesOf(attempts, Infinity)];
   const first = probe.acknowledged[0]?.completedAt;
-  return { zone: probe.spec.zone, ...serviceOf(ended, probe.spec.name, failed, outagesOf(attempts, Infinity), first === undefined ? undefined : first / MICROS_PER_MS) };
+  return { zone: probe.spec.zone, ...serviceOf(ended, probe.spec.name, outages, [attempts], first === undefined ? undefined : first / MICROS_PER_MS) };
 };
 
-const attemptOf = (ended: Ended, operation: Operation): Attempt => {
-  const servedMs = (operation.completedAt ?? 0) / MICROS_PER_MS;
-  const isServed = operation.outcome === 'ok' && !isDiscarded(ended, ended.world.observers.ledger.write(operation), servedMs);
-  return { sentMs: operation.invokedAt / MICROS_PER_MS, servedMs: isServed ? servedMs : null };
-};
-
-/** In a cluster each shard is available or not by itself. */
-const byShard = ({ serving }: Ended, operations: readonly Operation[]): readonly (readonly Operation[])[] => groupBy(operations, ({ key }) => serving.of(key));
-
-const discardedOf = (ended: Ended, operations: readonly Operation[]): readonly Span[] => byShard(ended, operations.filter(({ outcome }) => outcome === 'ok'))
-  .flatMap((shard) => outagesOf(shard.map((operation) => attemptOf(ended, operation)), Infinity));
+/** A client's writes, apart for each shard: in a cluster each is available or not by itself. */
+const attemptsOf = (ended: Ended, operations: readonly Operation[]): readonly (readonly Attempt[])[] =>
+  groupBy(operations, ({ key }) => ended.serving.of(key)).map((shard) => shard.map((operation) => (operation.outcome === 'ok'
+    ? acknowledgedAttempt(ended, ended.world.observers.ledger.write(operation), operation.invokedAt, operation.completedAt ?? 0)
+    : { sentMs: operation.invokedAt / MICROS_PER_MS, servedMs: null })));
 
 /** The built-in and custom clients whose writes the ledger follows. */
 export const clientServices = (ended: Ended): readonly ClientService[] => {
@@ -93,24 +97,21 @@ export const clientServices = (ended: Ended): readonly ClientService[] => {
     kind !== 'command' && (outcome !== 'pending' || invokedAt / MICROS_PER_MS < ended.endMs - LATE_MS));
   return groupBy(decided, ({ client }) => client).map((operations) => {
     const [{ client, invokedAt }] = operations;
-    const shards = byShard(ended, operations).map((shard) => shard.map((operation) => attemptOf(ended, operation)));
+    const shards = attemptsOf(ended, operations);
     const [fromMs, toMs] = [invokedAt / MICROS_PER_MS, (operations.at(-1)?.invokedAt ?? 0) / MICROS_PER_MS];
     const first = operations.find(({ outcome }) => outcome === 'ok')?.completedAt ?? null;
     return {
       zone: scenario.workload.clients.find(({ name }) => name === client)?.zone ?? '', fromMs, toMs, resolutionMs: (toMs - fromMs) / Math.min(...shards.map(({ length }) => length)),
-      ...serviceOf(ended, client, shards.flatMap((attempts) => outagesOf(attempts)), discardedOf(ended, operations), first === null ? undefined : first / MICROS_PER_MS),
+      ...serviceOf(ended, client, shards.flatMap((attempts) => outagesOf(attempts)), shards, first === null ? undefined : first / MICROS_PER_MS),
     };
   }).sort((left, right) => (left.name < right.name ? -1 : 1));
 };
 
 export const appService = (ended: Ended, app: AppRun): AppService => {
-  const { outage, firstServedMs, lastServedMs, waitingSinceMs } = app.activity();
-  const own = ended.world.history.operations.filter(({ client }) => client === app.name);
-  // An application need not write again: any reply that it got later ends the period.
-  const lastWriteMs = (own.findLast(({ outcome }) => outcome === 'ok')?.completedAt ?? 0) / MICROS_PER_MS;
-  const discarded = discardedOf(ended, own).map((span) => (span.toMs === null && (lastServedMs ?? 0) > lastWriteMs ? { ...span, toMs: lastWriteMs } : span));
+  const { outage, firstServedMs, waitingSinceMs } = app.activity();
+  const shards = attemptsOf(ended, ended.world.history.operations.filter(({ client, outcome }) => client === app.name && outcome === 'ok'));
   const stuck = waitingSinceMs !== null && waitingSinceMs < ended.endMs - LATE_MS ? [{ fromMs: waitingSinceMs, toMs: null }] : [];
-  const service = serviceOf(ended, app.name, [...spansOf(outage), ...stuck], discarded, firstServedMs ?? undefined);
+  const service = serviceOf(ended, app.name, [...spansOf(outage), ...stuck, ...shards.flatMap(discardedSpans)], shards, firstServedMs ?? undefined);
   return { ...service, unmeasured: whyUnmeasured(ended, app, service) };
 };
 

@@ -22,8 +22,8 @@ interface Logged {
 }
 
 export class NodeLog {
-  /** Replication IDs whose primary ended while it was the primary. */
-  readonly crashed: Set<Bytes> = new Set();
+  /** Replication IDs whose primary ended while it was the primary, and when. */
+  readonly crashed: Map<string, number> = new Map();
   private readonly nodes: readonly Logged[];
   private readonly isCut: (left: NodeView, right: NodeView) => boolean;
   /** The most that were configured, or in sync at the same time. */
@@ -42,8 +42,8 @@ export class NodeLog {
   }
 
   /** Call it before the view forgets its role. */
-  ended({ role, id }: NodeView): void {
-    if (role === 'primary' && id !== null) this.crashed.add(id);
+  ended({ role, id }: NodeView, nowMs: number): void {
+    if (role === 'primary' && id !== null) this.crashed.set(id, nowMs);
   }
 
   sample(nowMs: number): void {

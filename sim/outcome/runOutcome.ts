@@ -4,7 +4,7 @@ import type { StrikeReport } from '../report.ts';
 import type { World } from '../world.ts';
 import { availabilityOf } from './availability.ts';
 import { dataLossOf } from './dataLoss.ts';
-import { type Ended, acknowledgedWrites, appService, clientServices, probeService } from './evidence.ts';
+import { type Ended, acknowledgedWrites, appService, clientServices, probeService, probedWrites } from './evidence.ts';
 import type { RunOutcome } from './outcome.ts';
 import { partitionsOf } from './partitions.ts';
 import { type Events, summarise } from './runSummary.ts';
@@ -26,7 +26,10 @@ export const outcomeOf = (world: World, { serving, endMs, restarted }: RunEnd, e
   const ended: Ended = { world, serving, partitions, endMs, firstStepMs: Math.min(...done.map(({ atMs }) => atMs)) };
   const unfollowed = [...new Set(history.calls.filter(({ what }) => what !== 'read').map(({ client }) => client))].sort();
   const facts = {
-    data: dataLossOf({ ledger, writes: acknowledgedWrites(ended, ledger), unfollowed, partitions, topology: scenario.topology }),
+    data: dataLossOf({
+      ledger, writes: acknowledgedWrites(ended, ledger), probed: ledger.lost === 0 ? [] : probedWrites(ended), crashed: world.nodeLog.crashed,
+      unfollowed, partitions, topology: scenario.topology,
+    }),
     availability: availabilityOf({
       probes: world.probes.map((probe) => probeService(ended, probe)), clients: clientServices(ended), apps: world.apps.map((app) => appService(ended, app)),
       partitions, targets: new Set(done.filter(({ entry }) => entry.do === 'power').map(({ resolved }) => resolved)), repairMs: scenario.durationMs, endMs,

@@ -8,6 +8,8 @@ export interface Attempt {
   readonly sentMs: number;
   /** When it was acknowledged; null if it was not, or if it was discarded later. */
   readonly servedMs: number | null;
+  /** When it was acknowledged, if it was discarded later. */
+  readonly discardedMs?: number;
 }
 
 /** An outage lasts from the first write that was not served to the acknowledgement of the next one that was. `attempts` are in the order of sending. */
@@ -21,6 +23,18 @@ export const outagesOf = (attempts: readonly Attempt[], lateMs: number = LATE_MS
     since = null;
   }
   return since === null ? spans : [...spans, { fromMs: since, toMs: null }];
+};
+
+/** From the first to the last of each series of discarded writes. A pause of more than `LATE_MS` ends a series. */
+export const discardedSpans = (attempts: readonly Attempt[]): readonly Span[] => {
+  const spans: { readonly fromMs: number; toMs: number }[] = [];
+  let open: (typeof spans)[number] | null = null;
+  for (const { sentMs, discardedMs } of attempts) {
+    if (discardedMs === undefined) open = null;
+    else if (open !== null && sentMs - open.toMs <= LATE_MS) open.toMs = discardedMs;
+    else spans.push(open = { fromMs: sentMs, toMs: discardedMs });
+  }
+  return spans;
 };
 
 export const endOf = ({ toMs }: Span): number => toMs ?? Infinity;

@@ -24,8 +24,7 @@ export const described = <Value>(measurement: Measurement<Value>, describe: (val
 
 /** What is gone, as a noun: `the whole dataset`. */
 export const extentPhrase = ({ extent, spanMs, rpoMs, node, clients }: DataLoss): Phrase => {
-  const values = { time: duration(spanMs), node: node ?? '?', clients: listed(clients) };
-  if (extent === 'snapshot') return phrase('extent.snapshot', { time: duration(rpoMs ?? spanMs) });
+  const values = { time: duration(rpoMs ?? spanMs), node: node ?? '?', clients: listed(clients) };
   return phrase(extent === 'isolated' && rpoMs === null ? 'extent.isolatedThroughout' : `extent.${extent}`, values);
 };
 

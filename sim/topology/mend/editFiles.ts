@@ -33,7 +33,9 @@ export interface Edit {
   readonly file: string;
   /** The line in the changed text. */
   readonly line: number;
+  /** The line without its indentation, which has `indent` columns. Reports of earlier versions have no `indent`. */
   readonly text: string;
+  readonly indent?: number;
 }
 
 /** The new and changed lines; not those that only stand further left or right. */
@@ -43,7 +45,7 @@ export const editsOf = (before: readonly DeploymentFile[], after: readonly Deplo
     const bare = (all: string): readonly string[] => all.split('\n').map((line) => line.trim());
     const pairs = pairLines(bare(before[index]?.text ?? ''), bare(text));
     return lines.flatMap((line, number): readonly Edit[] => (
-      pairs[number] !== -1 || line.trim() === '' ? [] : [{ file, line: number + 1, text: line.trimEnd() }]));
+      pairs[number] !== -1 || line.trim() === '' ? [] : [{ file, line: number + 1, text: line.trim(), indent: line.length - line.trimStart().length }]));
   });
 
 /** The text of a placement file. */

@@ -87,7 +87,7 @@ describe('a command that speaks Korean', () => {
 
   test('says sentences, counts and units', () => {
     expect(say`again: ${'npx faultline list'}`).toBe('다시 실행: npx faultline list');
-    expect(worded(undefined, 'loses data')).toBe('데이터 유실');
+    expect(worded(undefined, 'kill')).toBe('강제 종료');
     expect(worded('OK')).toBe('OK');
   });
 
@@ -95,7 +95,7 @@ describe('a command that speaks Korean', () => {
     'replication/primary-power-loss', 'sentinel/primary-isolated', 'sentinel/register-not-linearizable', 'cluster/primary-killed', 'incidents/redis-4561',
   ])('reports %s without an English sentence', (name) => {
     const scenario = resolvedScenario(name);
-    const text = runReportText(styleFor({ isTTY: false, columns: 400 }), scenario, runScenario(scenario, 1));
+    const text = runReportText(styleFor({ isTTY: false, columns: 400 }), scenario, runScenario(scenario, 1), true);
     expect(text).toMatch(/[가-힣]/);
     expect(englishIn(text)).toEqual([]);
   });

@@ -36,7 +36,7 @@ test('as CSV each run is a line, and names are text', () => {
   const first = lines[1]?.split(',') ?? [];
   expect(lines.length).toBe(5);
   expect([first[names.indexOf('seed')], first[names.indexOf('failoverMs')], first[names.indexOf('staleMs')]]).toEqual(['1', '900', '']);
-  expect(lines[2]?.endsWith(',hash2,"monotonic-reads =HYPERLINK(""x"")"')).toBe(true);
+  expect(lines[2]?.endsWith(',hash2,"monotonic-reads =HYPERLINK(""x"")",,')).toBe(true);
   expect(lines[4]?.split(',').length).toBe(names.length);
 });
 

@@ -83,9 +83,12 @@ describe('faultline', () => {
   test('prints a report for people', () => {
     const said = faultline('run', SCENARIO);
     expect(said.status).toBe(0);
-    for (const words of ['The write ledger', 'Not available', 'The nodes at the end', 'trace hash', 'again: npx faultline run']) {
-      expect(said.out).toContain(words);
-    }
+    const [lead = ''] = said.out.split('\n\n');
+    expect(lead.split('\n').map((line) => line.split(/[: ]/)[0])).toEqual([SCENARIO, 'Injected', 'Data', 'Downtime', 'Cause', 'Next']);
+    expect(said.out.split('\n').length).toBeLessThanOrEqual(40);
+    expect(said.out).not.toMatch(/The write ledger|\bOK: /);
+    const verbose = faultline('run', SCENARIO, '--verbose').out;
+    for (const words of ['The write ledger', 'Availability probes', 'The nodes at the end', 'trace hash', 'again: npx faultline run']) expect(verbose).toContain(words);
     expect(said.out).not.toContain('\u001b');
   });
 

@@ -7,7 +7,7 @@ import { resolvedScenario } from '../../../simulation/resolved.ts';
 
 const textOf = (name: string): string => {
   const scenario = resolvedScenario(name);
-  return runReportText(styleFor({ isTTY: false, columns: 140 }), scenario, runScenario(scenario, 1));
+  return runReportText(styleFor({ isTTY: false, columns: 140 }), scenario, runScenario(scenario, 1), true);
 };
 
 describe('runReportText', () => {

@@ -24,7 +24,7 @@ test('of every part', () => {
     plan: [{ when: { atMs: 5 }, do: 'slow', target: 'n1', with: { times: 'ten' } }, { when: { atMs: 5 }, do: 'kill', target: 'n3' }, { do: 'kill', target: 'n1' }],
     expects: { lost: 3 },
   })).toEqual([
-    "my.json: nmae: no field is called 'nmae'; did you mean name? There are $schema, name, teaches, topology, workload, plan, durationMs, settlingMs, expects",
+    "my.json: nmae: no field is called 'nmae'; did you mean name? There are $schema, name, teaches, topology, workload, plan, durationMs, settlingMs, restartsIfDown, expects",
     'my.json: name: is missing: it must be text',
     'my.json: workload.clients[1].operationsPerSecond: must be a whole number from 1 to 1000 (operations a second), not 0',
     'my.json: workload.clients[2].wait: is nothing that a client of the kind counter has',

@@ -102,7 +102,7 @@ describe('a remedy', () => {
 test('an outage is that of clients whose writes last: the side that loses them only seemed to be served', () => {
   expect(split.report.unavailableMs).toBe(0);
   expect(split.board.outageMs).toBeGreaterThan(3000);
-  expect(cluster.board.outageMs).toBe(cluster.report.unavailableMs);
+  expect(cluster.report.outcome?.availability.downtime).toEqual({ measured: true, value: { recovery: 'recovered', totalMs: cluster.board.outageMs } });
 });
 
 test('messages on the whiteboard are few, in the order of their arrival, and of every kind that there is', () => {

@@ -7,12 +7,13 @@ describe('compareReports', () => {
 
   test('says which run did better in what, by the sense of each figure', () => {
     const other = {
-      ...report, unavailableMs: report.unavailableMs + 1, ledger: { ...report.ledger, acknowledged: report.ledger.acknowledged + 5, lost: 0 },
+      ...report, syncs: { ...report.syncs, full: report.syncs.full + 1 }, ledger: { ...report.ledger, acknowledged: report.ledger.acknowledged + 5, lost: 0 },
       verdicts: report.verdicts.map((verdict, index) => (index === 0 ? { ...verdict, verdict: 'violated' as const } : verdict)),
     };
     const { figures, verdicts } = compareReports(report, other);
     const pair = (name: string): unknown => figures.find((one) => one.name === name);
-    expect(pair('unavailableMs')).toMatchObject({ left: report.unavailableMs, better: 'left', isMs: true });
+    expect(pair('fullSyncs')).toMatchObject({ left: report.syncs.full, better: 'left', isMs: false });
+    expect(pair('downtimeMs')).toMatchObject({ left: expect.any(Number), better: null, isMs: true });
     expect(pair('acknowledged')).toMatchObject({ better: 'right' });
     expect(pair('lost')).toMatchObject({ left: 0, right: 0, better: null });
     expect(pair('failoverMs')).toMatchObject({ left: expect.any(Number) });

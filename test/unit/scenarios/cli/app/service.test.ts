@@ -44,7 +44,7 @@ test('check: the table says what a failure does to it', () => {
 test('what nobody answers is told before anything is broken', () => {
   const { status, errors } = faultline('check', compose, '--app', `worker=${WORKER}`, '--env', 'SENTINELS=nowhere:1', '--only', 'redis-main/kill', '--quiet');
   expect(status).toBe(2);
-  expect(errors).toMatch(/worker\.cjs: not one command of worker was answered, though nothing is broken; it printed: mails by nowhere:1/);
+  expect(errors).toMatch(/worker\.cjs: not one command of worker(?:-1)? succeeded, though nothing is broken; it printed: mails by nowhere:1/);
 });
 
 test.each<[readonly string[], RegExp]>([

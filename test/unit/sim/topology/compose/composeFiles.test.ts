@@ -363,7 +363,8 @@ services:
   test('nothing said: each container a machine, and the assumption is told', () => {
     const topology = load(file('restart: always', 'restart: always'), conf);
     expect(topology.machines.map(({ name }) => name)).toEqual(['main', 'sentinel']);
-    expect(topology.notes).toContain('each container is taken to be a machine of its own, in one zone; labels faultline.machine and faultline.zone, or check --place, say otherwise');
+    expect(topology.notes).toContainEqual(expect.stringContaining('each container fails separately, and check also fails the Docker host that they share'));
+    expect(topology.unplaced).toEqual(topology.machines.map(({ name }) => name));
   });
 
   test.each<[string, string, string, RegExp]>([

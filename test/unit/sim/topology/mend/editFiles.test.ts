@@ -33,12 +33,12 @@ describe('mends in a compose file', () => {
     const after = edited('c.yaml', COMPOSE, { kind: 'quorum', quorum: 2 });
     expect(after).toBe(COMPOSE.replace('QUORUM=1', 'QUORUM=2'));
     expect(editsOf([{ file: 'c.yaml', text: COMPOSE }], [{ file: 'c.yaml', text: after ?? '' }]))
-      .toEqual([{ file: 'c.yaml', line: 22, text: '- REDIS_SENTINEL_QUORUM=2' }]);
+      .toEqual([{ file: 'c.yaml', line: 22, text: '- REDIS_SENTINEL_QUORUM=2', indent: 6 }]);
   });
 
   test('lines that only stand further left or right are none', () => {
     const before = 'a:\n  b:\n      c: 1\n      d: 2\n';
-    expect(editsOf([{ file: 'c.yaml', text: before }], [{ file: 'c.yaml', text: 'a:\n  b:\n    c: 1\n    d: 3\n' }])).toEqual([{ file: 'c.yaml', line: 4, text: 'd: 3' }]);
+    expect(editsOf([{ file: 'c.yaml', text: before }], [{ file: 'c.yaml', text: 'a:\n  b:\n    c: 1\n    d: 3\n' }])).toEqual([{ file: 'c.yaml', line: 4, text: 'd: 3', indent: 4 }]);
   });
 
   test('reach variables in lists and in maps', () => {

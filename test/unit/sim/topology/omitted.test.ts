@@ -1,0 +1,32 @@
+/** What importers report as not modelled, and which containers they leave unplaced. */
+import { expect, test } from 'vitest';
+import { loadDeployment } from '../../../../scenarios/check/checkDeployment.ts';
+import { sharedHosts } from '../../../../scenarios/check/components.ts';
+import { importDeployment, noOtherFiles } from '../../../../sim/index.ts';
+
+const compose = (more: string) => [{ file: 'compose.yaml', text: `services:
+  main: {image: "redis:7.0"}
+  copy: {image: "redis:7.0", command: redis-server --replicaof main 6379}
+${more}` }];
+
+test.each([
+  ['  lb: {image: "haproxy:2.9"}', ['proxy']],
+  ['  lb: {image: nginx, ports: ["6379:6379"]}', ['proxy']],
+  ['  web: {image: nginx, ports: ["80:80"]}', []],
+  ['  db: {image: postgres}', []],
+  [`  ${'long'.repeat(15)}: {image: "${'registry/'.repeat(30)}haproxy"}`, ['proxy']],
+])('%s', (service, names) => {
+  expect(importDeployment(compose(service), noOtherFiles).omissions?.map(({ name }) => name) ?? []).toEqual(names);
+});
+
+test('containers share a host until a label, a placement or --spread moves them', () => {
+  const third = (labels: string) => compose(`  third: {image: "redis:7.0", command: redis-server --replicaof main 6379, labels: {${labels}}}`);
+  const hosts = (labels: string, place: string | null = null, spread = false) =>
+    sharedHosts(loadDeployment({ files: third(labels), place }, { spread })).map(({ name, machines }) => [name, ...machines]);
+  expect(hosts('')).toEqual([['docker-host', 'main', 'copy', 'third']]);
+  expect(hosts('faultline.machine: m3')).toEqual([['docker-host', 'main', 'copy']]);
+  expect(hosts('faultline.zone: zone-b')).toEqual([['docker-host-zone-a', 'main', 'copy']]);
+  expect(hosts('', 'machines: {main: [main], copy: [copy]}')).toEqual([]);
+  expect(hosts('', null, true)).toEqual([]);
+  expect(importDeployment(third(''), noOtherFiles).machines.map(({ host }) => host)).toEqual([undefined, undefined, undefined]);
+});
