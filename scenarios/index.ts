@@ -67,7 +67,7 @@ import { replicaPriorities, staleReplicaRefused } from './sentinel/whoIsPromoted
 import { mixedSentinels, slotsToOlderNode } from './upgrade/mixed.ts';
 import { backAgain, failoverTooEarly, replicasFirst } from './upgrade/rolling.ts';
 
-export { checkDeployment } from './check/checkDeployment.ts';
+export { checkDeployment } from './check/checkHere.ts';
 export type { CheckDeploymentOptions, CheckJob, CheckPhase, CheckProgress, CheckRunner, DeploymentCheck } from './check/checkDeployment.ts';
 export type { CheckOutcome } from './check/checkOutcome.ts';
 export type { Finding } from './check/findings/finding.ts';

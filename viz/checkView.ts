@@ -12,7 +12,7 @@ import type { CheckReport, CheckRow } from '../scenarios/check/table.ts';
 import { described, extentPhrase } from '../sim/outcome/wording.ts';
 import { type Child, element } from './dom.ts';
 import type { Speak } from './texts/spoken.ts';
-import { phrased, text } from './texts/text.ts';
+import { text } from './texts/text.ts';
 import { summaryView } from './view/summary.ts';
 
 /** Opens the run of a cell: its scenario as JSON. */
@@ -24,17 +24,15 @@ const CLASS: Readonly<Record<ShownVerdict, string>> = {
   'serves on': 'serves', recovers: 'recovers', 'not measured': 'hand', 'needs a hand': 'hand', 'loses data': 'loses',
 };
 
-const verdictText = (verdict: ShownVerdict): string => phrased(verdictLabel(verdict));
-
 const MS_PER_SECOND = 1000;
 
 /** What a cell shows, most important first. */
-const figures = ({ outcome: { data, downtime } }: CheckRow): string =>
-  [...new Set([lossLabel(data), downtimeLabel(downtime)].filter((label) => label !== NOTHING).map((label) => phrased(label)))].join(' · ');
+const figures = ({ outcome: { data, downtime } }: CheckRow, speak: Speak): string =>
+  [...new Set([lossLabel(data), downtimeLabel(downtime)].filter((label) => label !== NOTHING).map((label) => speak(label)))].join(' · ');
 
-const describe = (row: CheckRow): string => text('check.cell', {
-  failure: row.cell, verdict: verdictLabel(shownVerdict(row)), recovered: row.recovered, runs: row.runs, loss: described(row.outcome.data, extentPhrase),
-  downtime: downtimeLabel(row.outcome.downtime), inSync: redundancyLabel(row.outcome.redundancy), seed: row.seed,
+const describe = (row: CheckRow, speak: Speak): string => text('check.cell', {
+  failure: row.cell, verdict: speak(verdictLabel(shownVerdict(row))), recovered: row.recovered, runs: row.runs, loss: described(row.outcome.data, extentPhrase),
+  downtime: speak(downtimeLabel(row.outcome.downtime)), inSync: speak(redundancyLabel(row.outcome.redundancy)), seed: row.seed,
 });
 
 /** `speak`: for the sentences of importers and findings. `cells`: failures that are still to be run, beside those whose rows are there; none: the report is whole. */
@@ -43,9 +41,9 @@ export const checkView = (document: CheckDocument, open: OpenRun, speak: Speak, 
   const said = (english: string): string => speak((report.phrases?.[english] ?? english) as Sentence);
   const cell = (row: CheckRow, isShort = false): HTMLElement => {
     // The name begins with what is seen.
-    const made = element('button', { type: 'button', class: `cell ${CLASS[shownVerdict(row)]}`, title: describe(row) },
-      element('span', { 'aria-hidden': 'true' }, SIGN[shownVerdict(row)]), ...(isShort || figures(row) === '' ? [] : [` ${figures(row)}`]),
-      element('span', { class: 'unseen' }, ` ${describe(row)}`));
+    const made = element('button', { type: 'button', class: `cell ${CLASS[shownVerdict(row)]}`, title: describe(row, speak) },
+      element('span', { 'aria-hidden': 'true' }, SIGN[shownVerdict(row)]), ...(isShort || figures(row, speak) === '' ? [] : [` ${figures(row, speak)}`]),
+      element('span', { class: 'unseen' }, ` ${describe(row, speak)}`));
     made.addEventListener('click', () => open(
       `${row.cell}.json`, JSON.stringify(cellScenario(topology, cellCalled(topology, row.cell), report.withinMs)), row.seed));
     return made;
@@ -55,7 +53,7 @@ export const checkView = (document: CheckDocument, open: OpenRun, speak: Speak, 
     element('h2', {}, text('check.title', { topology: report.topology })),
     summaryView(report.outcome.summary, speak),
     element('p', { class: 'quiet' }, text('check.explains', { seconds: report.withinMs / MS_PER_SECOND, runs: report.seeds.singles })),
-    legend(),
+    legend(speak),
     ...singlesMap(report, mended, cell, cells, speak),
     ...(pairs.length === 0 ? [] : [element('h3', {}, text('check.pairs', { runs: report.seeds.pairs })), pairsMap(pairs, cell)]),
     ...(findings.length === 0 ? [] : [element('h3', {}, text('check.findings')), ...findings.map((finding) => findingView(finding, speak))]),
@@ -64,8 +62,8 @@ export const checkView = (document: CheckDocument, open: OpenRun, speak: Speak, 
   ];
 };
 
-const legend = (): HTMLElement => element('ul', { class: 'check-legend' }, ...SHOWN_VERDICTS.map((verdict) =>
-  element('li', {}, element('span', { class: `cell ${CLASS[verdict]}`, 'aria-hidden': 'true' }, SIGN[verdict]), ` ${verdictText(verdict)}`)));
+const legend = (speak: Speak): HTMLElement => element('ul', { class: 'check-legend' }, ...SHOWN_VERDICTS.map((verdict) =>
+  element('li', {}, element('span', { class: `cell ${CLASS[verdict]}`, 'aria-hidden': 'true' }, SIGN[verdict]), ` ${speak(verdictLabel(verdict))}`)));
 
 /** Rows are components, columns what strikes them; mended tables have what became of the cell below it. */
 const singlesMap = (report: CheckReport, mended: CheckReport | null, cell: (row: CheckRow) => HTMLElement, cells: readonly Cell[], speak: Speak): readonly Node[] => {
@@ -77,9 +75,9 @@ const singlesMap = (report: CheckReport, mended: CheckReport | null, cell: (row:
   const after = (name: string): readonly Child[] => {
     const row = mended?.faults.find((one) => one.cell === name);
     const before = report.faults.find((one) => one.cell === name);
-    const isSame = row?.verdict === before?.verdict && (row === undefined || before === undefined || figures(row) === figures(before));
+    const isSame = row?.verdict === before?.verdict && (row === undefined || before === undefined || figures(row, speak) === figures(before, speak));
     return row === undefined || isSame ? [] : [element('div', { class: 'after' }, '→ ',
-      element('span', { class: `cell ${CLASS[shownVerdict(row)]}`, title: describe(row) }, `${SIGN[shownVerdict(row)]} ${figures(row)}`))];
+      element('span', { class: `cell ${CLASS[shownVerdict(row)]}`, title: describe(row, speak) }, `${SIGN[shownVerdict(row)]} ${figures(row, speak)}`))];
   };
   const map = (shown: readonly Place[]): HTMLElement => scrolled(element('table', { class: 'check-map' },
     element('thead', {}, element('tr', {}, element('th', { scope: 'col' }, text('check.component')),

@@ -2,7 +2,7 @@
  * The page: a run in the worker, seen on the whiteboard and in the lanes. The choice stands in the address, so that a link shows the same
  * run. `window.faultline` is the same for tests.
  */
-import { readCheckDocument } from '../scenarios/check/checkDocument.ts';
+import { isCheckDocument } from '../scenarios/check/isCheckDocument.ts';
 import { findLesson } from '../scenarios/index.ts';
 import type { RunReport } from '../sim/report.ts';
 import { Choice } from './choice.ts';
@@ -116,9 +116,8 @@ const open = async (): Promise<void> => {
   await use.start();
   const given = await givenRun(location.href);
   if (given === null) return;
-  const check = readCheckDocument(given.text);
-  if (check === null) await use.openFile(given.name, given.text);
-  else await testing.show(check);
+  if (isCheckDocument(given.text)) await testing.show(given.text);
+  else await use.openFile(given.name, given.text);
 };
 
 const teach = (name: string, progress: LessonProgress, done: () => void): void => {

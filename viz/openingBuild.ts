@@ -14,7 +14,7 @@ const MICROS_PER_MS = 1000;
 /** What the page shows of a report before anybody asks for more. */
 const shortReport = (report: RunReport): Partial<RunReport> => {
   const { scenario, seed, ok, outcome, unavailableMs, ledger, failures, verdicts } = report;
-  return { scenario, seed, ok, ...(outcome === undefined ? {} : { outcome }), unavailableMs, failures, ledger: { ...ledger, lostWrites: [] }, verdicts: verdicts.filter(({ verdict }) => verdict === 'violated') };
+  return { scenario, seed, ok, ...(outcome === undefined ? {} : { outcome: { ...outcome, summary: [] } }), unavailableMs, failures, ledger: { ...ledger, lostWrites: [] }, verdicts: verdicts.filter(({ verdict }) => verdict === 'violated') };
 };
 
 /** Typed columns as plain lists; times as whole milliseconds, which is less than a frame. */

@@ -2,9 +2,9 @@
  * "Test my deployment": files that are chosen or dropped are checked in the page, and the report fills while the runs come in. A cell opens its
  * worst run on the stage; a button of the bar leads back.
  */
-import { type CheckDocument, readCheckDocument } from '../scenarios/check/checkDocument.ts';
+import { isCheckDocument } from '../scenarios/check/isCheckDocument.ts';
 import type { DeploymentFile } from '../sim/topology/deployment/importDeployment.ts';
-import { type OpenRun, checkView } from './checkView.ts';
+import type { OpenRun, checkView } from './checkView.ts';
 import type { CheckState, Checking } from './checking.ts';
 import { button, element, find } from './dom.ts';
 import { filesOfChoice, filesOfDrop } from './handedFiles.ts';
@@ -32,6 +32,8 @@ export class Testing {
   private state: CheckState | null = null;
   private rest = 0;
   private speak: Speak = inEnglish;
+  /** Loaded with the first check. */
+  private view: typeof checkView | null = null;
 
   constructor(events: TestingEvents) {
     this.events = events;
@@ -44,9 +46,12 @@ export class Testing {
     openSheet('test');
   }
 
-  /** A report that was made elsewhere. */
-  async show(document: CheckDocument): Promise<void> {
-    this.section.replaceChildren(...checkView(document, this.open, await speaker(language)));
+  /** Shows the document of a check that was made elsewhere. Rejects with `ScenarioError` if it is damaged. */
+  async show(json: string): Promise<void> {
+    const [{ readCheckDocument }, { checkView: view }] = await Promise.all([import('../scenarios/check/checkDocument.ts'), import('./checkView.ts')]);
+    const document = readCheckDocument(json);
+    if (document === null) return;
+    this.section.replaceChildren(...view(document, this.open, await speaker(language)));
     this.reveal(true);
   }
 
@@ -60,10 +65,9 @@ export class Testing {
     const [first, second] = files;
     if (first === undefined) return;
     if (second === undefined && !/\.(?:ya?ml|conf)$/i.test(first.file)) {
-      const document = readCheckDocument(first.text);
       sheet('test').close();
-      if (document === null) this.events.openFile(first);
-      else await this.show(document);
+      if (isCheckDocument(first.text)) await this.show(first.text);
+      else this.events.openFile(first);
       return;
     }
     await this.check(files);
@@ -73,6 +77,7 @@ export class Testing {
     this.checking?.stop();
     try {
       const { Checking: Made } = await import('./checking.ts');
+      this.view = (await import('./checkView.ts')).checkView;
       this.speak = await speaker(language);
       this.checking = new Made(files, (state) => this.changed(state));
       sheet('test').close();
@@ -105,10 +110,10 @@ export class Testing {
   private draw(): void {
     clearTimeout(this.rest);
     this.rest = 0;
-    const { state, section } = this;
-    if (state === null) return;
+    const { state, section, view } = this;
+    if (state === null || view === null) return;
     const top = section.scrollTop;
-    section.replaceChildren(this.progress(state), ...checkView(state.document, this.open, this.speak, state.cells));
+    section.replaceChildren(this.progress(state), ...view(state.document, this.open, this.speak, state.cells));
     section.scrollTop = top;
   }
 

@@ -1,5 +1,6 @@
 /** One run of a cell, and what of it the table needs. */
 import { assert } from '../../engine/core/errors.ts';
+import { lastErrorOf } from '../../sim/app/appRun.ts';
 import { SERVED_CHECK, SERVICE_CHECK } from '../../sim/judge.ts';
 import { type RunReport, type WorkloadFactory, runScenario } from '../../sim/index.ts';
 import type { Operation } from '../../sim/client/history.ts';
@@ -68,7 +69,7 @@ export interface CellApp {
   readonly hasWorked: boolean;
   readonly writes: { readonly acknowledged: number; readonly lost: number };
   readonly executedTwice: number;
-  /** The last line that it printed; '' without any. */
+  /** The last error that it printed, or else its last line; '' without any. */
   readonly said: string;
 }
 
@@ -94,7 +95,7 @@ export const runCheckCell = (scenario: ResolvedScenario, seed: number, workloads
     ...outcome, acknowledged: ledger.acknowledged - sum(({ acknowledged }) => acknowledged), lost: ledger.lost - sum(({ lost }) => lost),
     apps: apps.map(({ name, outageMs, answered, errors, writes = NO_WRITES, executedTwice = 0, output }) => ({
       name, outageMs, downtime: worstDowntime(groupsOf(report).filter((group) => group.name === name).map((group) => ({ ...group, isCutOff: false }))),
-      hasWorked: answered > Object.values(errors).reduce((all, count) => all + count, 0), writes, executedTwice, said: output.at(-1)?.text ?? '',
+      hasWorked: answered > Object.values(errors).reduce((all, count) => all + count, 0), writes, executedTwice, said: lastErrorOf(output) ?? '',
     })),
   };
 };

@@ -12,7 +12,7 @@ import { redactTopology } from '../../sim/topology/secrets/placeholders.ts';
 import type { Redactor } from '../../sim/topology/secrets/redactor.ts';
 import { SourceTexts } from '../../sim/topology/secrets/sourceTexts.ts';
 import { OMISSION_NAMES, type OmissionName, type ReadText, type Topology } from '../../sim/topology/topology.ts';
-import { type CellApp, type CellOutcome, type Unserved, runCheckCell } from './cellRun.ts';
+import type { CellApp, CellOutcome, Unserved } from './cellRun.ts';
 import { cellScenario, wholeScenario, withinOf } from './cellScenario.ts';
 import { checkOutcomeOf } from './checkOutcome.ts';
 import { COMPONENT_KINDS } from './components.ts';
@@ -107,10 +107,10 @@ export const SEEDS_DEFAULT = 12;
 export const PAIR_SEEDS_DEFAULT = 4;
 
 /** Rejects with `ScenarioError` for files that cannot be used, and with `ConfigError` for such options; never for a deployment that fails. */
-export const checkDeployment = async (files: readonly DeploymentFile[], options: CheckDeploymentOptions = {}): Promise<DeploymentCheck> => {
+export const checkDeployment = async (files: readonly DeploymentFile[], options: CheckDeploymentOptions & { readonly runner: CheckRunner }): Promise<DeploymentCheck> => {
   const requirements = options.require === undefined ? null : parseRequirements(options.require);
   const plan: Plan = {
-    ...options, seeds: options.seeds ?? SEEDS_DEFAULT, firstSeed: options.firstSeed ?? 1, runner: options.runner ?? runHere,
+    ...options, seeds: options.seeds ?? SEEDS_DEFAULT, firstSeed: options.firstSeed ?? 1,
     pairSeeds: options.pairSeeds ?? (requirements !== null && needsPairs(requirements) ? PAIR_SEEDS_DEFAULT : 0),
   };
   checkPlan(plan, requirements !== null && needsPairs(requirements));
@@ -157,11 +157,6 @@ const checkPlan = ({ seeds, firstSeed, pairSeeds, withinMs = 1, accept = [] }: P
   }
   const wrong = accept.find((name) => !OMISSION_NAMES.includes(name));
   if (wrong !== undefined) throw new ConfigError(said`--accept: ${unknownName(said`omission`, wrong, OMISSION_NAMES)}`);
-};
-
-const runHere: CheckRunner = (jobs, _phase, done) => {
-  for (const [index, { scenario, seed }] of jobs.entries()) done(index, runCheckCell(scenario, seed));
-  return Promise.resolve();
 };
 
 /** A scenario, and how many seeds it is run with. */

@@ -7,6 +7,7 @@ import { said } from '../../engine/core/said.ts';
 import { validateTopology } from '../../sim/topology/validateTopology.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import type { Finding } from './findings/finding.ts';
+import { isCheckDocument } from './isCheckDocument.ts';
 import { withOutcomes } from './olderReport.ts';
 import type { CheckReport } from './table.ts';
 
@@ -28,7 +29,7 @@ export const checkDocument = (
 
 /** Null where a text is no such document. Throws `ScenarioError` where it says that it is one, and is not. */
 export const readCheckDocument = (text: string): CheckDocument | null => {
-  if (!text.startsWith('{"faultlineCheck":')) return null;
+  if (!isCheckDocument(text)) return null;
   let value: unknown;
   try {
     value = JSON.parse(text);

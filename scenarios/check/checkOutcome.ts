@@ -3,7 +3,7 @@
  *
  * Always holds: the summary claims nothing about faults that were not run, and names every finding that shows worse than the rows.
  */
-import { groupBy } from '../../sim/outcome/dataLoss.ts';
+import { groupBy } from '../../sim/groupBy.ts';
 import {
   type DataLoss, type Downtime, type Measurement, type Redundancy, type Scope, type SummaryLine, notMeasured, statement,
 } from '../../sim/outcome/outcome.ts';
@@ -138,7 +138,7 @@ const dataLines = ({ rows }: CheckFacts): readonly Line[] => {
   const losses = losing.flatMap(({ cell, outcome: { data } }) => (data.measured ? [{ cell, data }] : []))
     .sort((left, right) => compareSeverity(lossSeverity(right.data), lossSeverity(left.data)));
   const extents = groupBy(losses, ({ data }) => data.value.extent).slice(0, EXTENTS_MAX)
-    .map(([{ cell, data }]) => phrase('gate.extent', { extent: extentPhrase(data.value), fault: cell }));
+    .map(([{ cell, data }]) => phrase(data.value.extent === 'evicted' ? 'gate.extentAnyway' : 'gate.extent', { extent: extentPhrase(data.value), fault: cell }));
   const restarted = rows.filter(({ outcome }) => outcome.restarted.length > 0);
   const counts = { count: losing.length, all: rows.length };
   return [

@@ -4,7 +4,7 @@
  * Always holds: no two components mean the same. A zone of one machine is that machine; a process alone on its machine still is
  * another thing than it, since a machine takes the process's restart policy along.
  */
-import { groupBy } from '../../sim/outcome/dataLoss.ts';
+import { groupBy } from '../../sim/groupBy.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 
 export type ComponentKind = 'set' | 'process' | 'machine' | 'zone' | 'links';

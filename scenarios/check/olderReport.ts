@@ -19,9 +19,9 @@ const withOutcome = (row: CheckRow): CheckRow => {
   const { unknownMax, verdict, availability, outageMs, app } = row;
   const unknown = notMeasured(phrase('unmeasured.older'));
   const data: Measurement<DataLoss> = unknownMax > 0 || verdict === 'loses data' ? unknown
-    : measured({ extent: 'none', writes: 0, spanMs: 0, rpoMs: 0, node: null, clients: [] });
+    : measured({ extent: 'none', writes: 0, losses: 0, spanMs: 0, rpoMs: 0, node: null, clients: [] });
   const downtime: Measurement<Downtime> = availability === 'when repaired' ? unknown
-    : measured(availability === 'not even repaired' ? { recovery: 'never', sinceMs: STRIKE_MS }
+    : measured(availability === 'not even repaired' ? { recovery: 'never', sinceMs: STRIKE_MS, otherMs: 0 }
       : { recovery: availability === 'serves on' ? 'uninterrupted' : 'recovered', totalMs: outageMs.max });
   return {
     ...row, ...(app === undefined ? {} : { app: { ...app, downtime: unknown } }),

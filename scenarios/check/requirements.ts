@@ -8,7 +8,7 @@
  */
 import { ConfigError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { groupBy } from '../../sim/outcome/dataLoss.ts';
+import { groupBy } from '../../sim/groupBy.ts';
 import { type Statement, statement } from '../../sim/outcome/outcome.ts';
 import { type Severity, compareSeverity, downtimeSeverity, lossSeverity } from '../../sim/outcome/severity.ts';
 import { extentPhrase, listed } from '../../sim/outcome/wording.ts';
@@ -87,7 +87,8 @@ export const judgeRequirements = (
   const wanted = selected.filter((cell) => isInScope(requirements, faultOf(cell))).map(({ name }) => name);
   const unfinished = wanted.filter((name) => notRun.includes(name) || partlyRun.includes(name));
   const breaches = rows.flatMap((row) => breachesOf(requirements, row)).sort((left, right) => compareSeverity(right.severity, left.severity));
-  const omitted = [...new Set(omissions.map(({ name }) => name))];
+  const boundsLoss = requirements.lostMax !== null || requirements.rpoMsMax !== null;
+  const omitted = [...new Set(omissions.map(({ name }) => name))].filter((name) => name !== 'storage' || boundsLoss);
   const reasons = unserved !== undefined ? [phrase('require.unserved')] : [
     ...(wanted.length === 0 ? [phrase('require.noFault')] : []),
     ...groupBy(breaches, ({ reason }) => reason.code).map((same) => phrase('require.breach', { faults: listed(same.map(({ cell }) => cell)), reason: same[0].reason })),

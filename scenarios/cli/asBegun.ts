@@ -23,11 +23,22 @@ export const asBegun = async (
   const isBegun = (input: Input): boolean => isOf(saved, input, search);
   if (inputs.every(isBegun)) return inputs;
   const earlier = await Promise.all(EARLIER.map(load));
-  return inputs.map((input, place) => [input, ...earlier.map((those) => those[place] ?? input)].flatMap((one) => [one, withoutLimits(one)]).find(isBegun) ?? input);
+  return inputs.map((input, place) => [input, ...earlier.map((those) => those[place] ?? input)].flatMap(withoutStorage).flatMap((one) => [one, withoutLimits(one)]).find(isBegun) ?? input);
 };
 
 const isOf = ({ campaigns }: CampaignFile, { scenario }: Input, search: Search): boolean =>
   campaigns.some((saved) => saved.scenario === scenario.name && isOfSearch(saved.digest, setupOf(scenario, search), search));
+
+/** The input itself, and as importers had it that did not warn of data directories, and kept those of pods without a volume. */
+const withoutStorage = (input: Input): readonly Input[] => {
+  const { topology } = input.scenario;
+  const newer = (topology.omissions ?? []).map(({ text }) => text).filter((text) => text.includes(': the data directory is '));
+  if (newer.length === 0) return [input];
+  const phrases = Object.fromEntries(Object.entries(topology.phrases ?? {}).filter(([text]) => !newer.includes(text)));
+  const silent = { ...topology, warnings: topology.warnings.filter((text) => !newer.includes(text)), phrases };
+  const kept = { ...silent, processes: topology.processes.map((process) => (process.kind === 'redis' ? { ...process, persistentData: true } : process)) };
+  return [input, ...[silent, kept].map((earlier) => ({ ...input, scenario: { ...input.scenario, topology: earlier } }))];
+};
 
 const withoutLimits = (input: Input): Input => {
   const { topology } = input.scenario;

@@ -33,5 +33,5 @@ export const checkDeployment = async (files: readonly (string | DeploymentFile)[
   if (!Number.isSafeInteger(workers) || workers < 1) throw new ConfigError(said`${'workers'}: must be a whole number from ${1}`);
   const texts = [files].flat().map((file) => (typeof file === 'string' ? { file, text: readTextFile(file) } : file));
   const runs = new CheckRuns({ workers, quiet: true, budgetMs });
-  return check(texts, { read: readerBeside('.'), runner: runs.runner, ...others }).finally(() => runs.close());
+  return check(texts, { read: readerBeside('.'), ...others, runner: others.runner ?? runs.runner }).finally(() => runs.close());
 };

@@ -1,7 +1,7 @@
 /** The tables of a verbose report: the deployment, the injected faults, the ledger, downtime, the nodes at the end, and the invariants. */
 import { rateRange } from '../../sim/client/rates.ts';
 import { isWithin } from '../../sim/judge.ts';
-import { groupBy } from '../../sim/outcome/dataLoss.ts';
+import { groupBy } from '../../sim/groupBy.ts';
 import { phrase } from '../../sim/phrases/phrase.ts';
 import type { LostWrite, RunReport } from '../../sim/report.ts';
 import type { ClientSpec, Locator, ResolvedScenario, Verdict } from '../../sim/scenario.ts';

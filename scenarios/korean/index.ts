@@ -7,6 +7,7 @@ import { claimsKorean } from './claims.ts';
 import { deploymentsKorean } from './deployments.ts';
 import { errorsKorean } from './errors.ts';
 import { faultsKorean } from './faults.ts';
+import { gateKorean } from './gate.ts';
 import { helpKorean } from './help.ts';
 import { kubernetesKorean } from './kubernetes.ts';
 import { marksKorean } from './marks.ts';
@@ -23,5 +24,5 @@ import { wordsKorean } from './words.ts';
 export const SENTENCES: readonly Readonly<Record<string, string>>[] = [wordsKorean, targetsKorean, reportsKorean, checksKorean, errorsKorean, deploymentsKorean, kubernetesKorean, helpKorean, faultsKorean, scenariosKorean, claimsKorean, pagesKorean];
 
 export const korean: PhraseTable = {
-  ...retiredKorean, ...phrasesKorean, ...causeTable(causesKorean), ...prefixed('teaches', teachesKorean), ...prefixed('mark', marksKorean), ...Object.assign({}, ...SENTENCES),
+  ...retiredKorean, ...phrasesKorean, ...gateKorean, ...causeTable(causesKorean), ...prefixed('teaches', teachesKorean), ...prefixed('mark', marksKorean), ...Object.assign({}, ...SENTENCES),
 };

@@ -2,12 +2,13 @@
  * What the simulator says in reports, in Korean. In English a replica is told from a slave by name; here 프라이머리 and 복제본 stand for what
  * most Korean pages call 마스터 and 레플리카. Particles are chosen by `{node:은}`, thousands have commas by `{count,}`: see `fill.ts`.
  */
+import type { GATE } from '../../sim/phrases/gatePhrases.ts';
 import type { PhraseCode } from '../../sim/phrases/phrase.ts';
-import { gateKorean } from './gate.ts';
 import { outcomeKorean } from './outcome.ts';
 
-export const phrasesKorean: Readonly<Record<PhraseCode, string>> = {
-  ...outcomeKorean, ...gateKorean,
+/** Without those of `check`, which the web UI loads only for a check. */
+export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GATE>, string>> = {
+  ...outcomeKorean,
   'cause.died': '프라이머리가 죽을 때 아직 복제되지 않음',
   'cause.diedBack': '프라이머리가 죽을 때 아직 복제되지 않았고, 복제본으로 돌아오면서 버려짐',
   'cause.diedAlone': '하나뿐인 노드가 다시 시작했을 때 디스크에 없음',

@@ -6,7 +6,7 @@
  * at once, the primary's among them.
  */
 import type { Scenario, WorkloadSpec } from '../../sim/scenario.ts';
-import { PRIMARY_NAME_DEFAULT } from '../../sim/topology/images/bitnamiVariables.ts';
+import { PRIMARY_NAME_DEFAULT } from '../../sim/topology/images/bitnamiDefaults.ts';
 import { sentinelsHold, serviceHolds } from '../expectations.ts';
 import { at, boot, power, sentinelClients } from '../plan.ts';
 

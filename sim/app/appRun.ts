@@ -89,10 +89,8 @@ export class AppRun {
     return this.silentFromMs !== null;
   }
 
-  /** The last line of its output that names an error, or else the last line; null if it printed nothing. */
   get lastError(): string | null {
-    const lines = this.output.flatMap(({ text }) => text.split('\n')).filter((line) => !/^\s+at /.test(line));
-    return (lines.findLast((line) => /error/i.test(line)) ?? lines.at(-1))?.trim().slice(0, QUOTED_MAX) ?? null;
+    return lastErrorOf(this.output);
   }
 
   activity(): AppActivity {
@@ -128,3 +126,9 @@ export class AppRun {
     if (this.output.length < LINES_MAX) this.output.push({ atMs: this.recorder.now() / MICROS_PER_MS, text });
   }
 }
+
+/** The last line of an application's output that names an error, or else the last line; null if it printed nothing. */
+export const lastErrorOf = (output: readonly AppLine[]): string | null => {
+  const lines = output.flatMap(({ text }) => text.split('\n')).filter((line) => !/^\s+at /.test(line));
+  return (lines.findLast((line) => /error/i.test(line)) ?? lines.at(-1))?.trim().slice(0, QUOTED_MAX) ?? null;
+};

@@ -345,7 +345,7 @@ interface LeftOut {
 /** Something that is not modelled, and can change data loss or downtime. */
 interface Omission {
   /** Its kind. */
-  readonly name: 'proxy' | 'operator' | 'patch' | 'sidecar' | 'service' | 'script' | 'setting' | 'file';
+  readonly name: 'proxy' | 'operator' | 'patch' | 'sidecar' | 'service' | 'script' | 'setting' | 'storage' | 'file';
   /** The warning that reports it. */
   readonly text: string;
 }

@@ -5,7 +5,7 @@
  * instance of an application. The deployment's downtime is that of the most affected group, without those that a fault cut off.
  */
 import { type Phrase, phrase } from '../phrases/phrase.ts';
-import { groupBy } from './dataLoss.ts';
+import { groupBy } from '../groupBy.ts';
 import { type Availability, type ClientGroup, type Downtime, type Measurement, type Span, measured, notMeasured } from './outcome.ts';
 import { type Partition, sideOf } from './partitions.ts';
 import { compareSeverity, downtimeSeverity, worstOf } from './severity.ts';
@@ -89,10 +89,11 @@ export const worstDowntime = (groups: readonly ClientGroup[]): Measurement<Downt
 const downtimeOf = (outages: readonly Span[], repairMs: number): Downtime => {
   const last = outages.at(-1);
   if (last === undefined) return { recovery: 'uninterrupted', totalMs: 0 };
-  if (last.toMs === null) return { recovery: 'never', sinceMs: Math.floor(last.fromMs) };
+  const besides = (span: Span): number => lengthWithin(outages.filter((other) => other !== span), 0, Infinity);
+  if (last.toMs === null) return { recovery: 'never', sinceMs: Math.floor(last.fromMs), otherMs: besides(last) };
   const unrepaired = outages.find((span) => covers(span, repairMs));
   return unrepaired === undefined ? { recovery: 'recovered', totalMs: lengthWithin(outages, 0, last.toMs) }
-    : { recovery: 'afterRepair', sinceMs: Math.floor(unrepaired.fromMs), untilMs: Math.ceil(endOf(unrepaired)) };
+    : { recovery: 'afterRepair', sinceMs: Math.floor(unrepaired.fromMs), untilMs: Math.ceil(endOf(unrepaired)), otherMs: besides(unrepaired) };
 };
 
 /** Of the sides of partitions: the one with the most `voters`, and of several the least affected. */

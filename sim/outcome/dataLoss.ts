@@ -2,6 +2,7 @@
 import { lossClass } from '../check/ledger/lossExplanation.ts';
 import type { NodeView } from '../check/views/nodeView.ts';
 import { PROBE_PERIOD_MS } from '../client/probe.ts';
+import { groupBy } from '../groupBy.ts';
 import { phrase } from '../phrases/phrase.ts';
 import type { LedgerReport, LostWrite } from '../report.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../topology/topology.ts';
@@ -46,7 +47,7 @@ export interface LossEvidence {
   readonly topology: Topology;
 }
 
-const NOTHING_LOST: DataLoss = { extent: 'none', writes: 0, spanMs: 0, rpoMs: 0, node: null, clients: [] };
+const NOTHING_LOST: DataLoss = { extent: 'none', writes: 0, losses: 0, spanMs: 0, rpoMs: 0, node: null, clients: [] };
 const MS_PER_SECOND = 1000;
 
 export const dataLossOf = (evidence: LossEvidence): Measurement<DataLoss> => {
@@ -58,7 +59,7 @@ export const dataLossOf = (evidence: LossEvidence): Measurement<DataLoss> => {
   const losses = shards.flatMap((shard) => episodesOf(shard).map((episode) => lossOf(episode, shard, evidence)));
   const worst = worstOf(losses, (loss) => lossSeverity(measured(loss))) ?? NOTHING_LOST;
   const isAll = losses.filter(({ extent }) => extent === 'shard').length === shards.length;
-  return measured({ ...worst, extent: isAll ? 'dataset' : worst.extent, writes: lost });
+  return measured({ ...worst, extent: isAll ? 'dataset' : worst.extent, writes: lost, losses: isAll && losses.length === shards.length ? 1 : losses.length });
 };
 
 /** The lost writes of one shard, split into separate losses: a new one begins with another replication history, after a write has survived. */
@@ -84,10 +85,11 @@ const lossOf = (episode: readonly AcknowledgedWrite[], shard: readonly Acknowled
   const last = episode.reduce((latest, write) => (write.acknowledgedMs > latest.acknowledgedMs ? write : latest));
   const server = last.executed?.executedBy;
   const spanMs = Math.max(1, Math.ceil(last.acknowledgedMs - first.sentMs));
-  const known = { writes: episode.length, spanMs, node: server?.name ?? null, clients: [...new Set(episode.map(({ client }) => client))].sort() };
+  const known = { writes: episode.length, losses: 1, spanMs, node: server?.name ?? null, clients: [...new Set(episode.map(({ client }) => client))].sort() };
   const spec = topology.processes.find(({ name }) => name === server?.name);
   const snapshotMs = spec !== undefined && episode.some(isRolledBack) ? snapshotIntervalMs(spec, episode.length / spanMs) : null;
   if (snapshotMs !== null) return { ...known, extent: 'snapshot', rpoMs: Math.max(snapshotMs, spanMs) };
+  if (episode.every(({ lost }) => causeOf(lost) === 'cause.evicted')) return { ...known, extent: 'evicted', rpoMs: null };
   if (shard.every(({ lost, acknowledgedMs }) => lost !== null || acknowledgedMs > last.acknowledgedMs)) return { ...known, extent: 'shard', rpoMs: null };
   if (episode.some(({ lost }) => causeOf(lost) === 'cause.evicted') || hasSurvivorsInside(episode, shard)) return { ...known, extent: 'scattered', rpoMs: null };
   const partition = server === undefined ? undefined : partitions.find((one) => one.fromMs < last.acknowledgedMs && first.sentMs < one.toMs
@@ -134,16 +136,4 @@ const snapshotIntervalMs = (spec: ProcessSpec, writesPerMs: number): number | nu
   // A save point is due when more than its whole seconds have passed.
   const intervals = points.flatMap((seconds, index) => (index % 2 === 1 ? [] : [Math.max((seconds + 1) * MS_PER_SECOND, (points[index + 1] ?? 0) / writesPerMs)]));
   return intervals.length === 0 ? null : Math.ceil(Math.min(...intervals));
-};
-
-/** The groups in the order of their first items. */
-export const groupBy = <Item>(items: readonly Item[], keyOf: (item: Item) => unknown): readonly (readonly [Item, ...Item[]])[] => {
-  const groups = new Map<unknown, [Item, ...Item[]]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return [...groups.values()];
 };

@@ -1,4 +1,5 @@
 /** Collects from a finished world what its outcome is computed from: each write with its fate, and the service that each client had. */
+import { keySlot } from '../../engine/index.ts';
 import { type Phrase, phrase } from '../phrases/phrase.ts';
 import type { AppRun } from '../app/appRun.ts';
 import type { NodeView } from '../check/views/nodeView.ts';
@@ -8,14 +9,17 @@ import { type Outage, PROBE_PERIOD_MS, type ProbeRecord } from '../client/probe.
 import type { LedgerReport } from '../report.ts';
 import type { World } from '../world.ts';
 import type { AppService, ClientService, Service, ZonedService } from './availability.ts';
-import { type AcknowledgedWrite, type ProbedWrite, groupBy } from './dataLoss.ts';
+import type { AcknowledgedWrite, ProbedWrite } from './dataLoss.ts';
+import { groupBy } from '../groupBy.ts';
 import type { Span } from './outcome.ts';
 import { type Partition, separates } from './partitions.ts';
 import type { ExecutedWrite } from './probeWrites.ts';
-import { type Attempt, LATE_MS, after, covers, discardedSpans, outagesOf, unionOf } from './spans.ts';
+import { type Attempt, LATE_MS, after, covers, discardedSpans, endOf, outagesOf, unionOf } from './spans.ts';
 import { instant } from './wording.ts';
 
 const MICROS_PER_MS = 1000;
+/** An application whose last write is more recent than this is still writing. */
+const WRITING_MS = 5000;
 
 /** A world at the end of its run. */
 export interface Ended {
@@ -39,7 +43,10 @@ export const acknowledgedWrites = ({ world: { history, observers }, serving }: E
 
 /** The primary that serves the write's key at the end, if its history lacks the write. */
 const primaryWithout = ({ world, serving }: Ended, write: ExecutedWrite): NodeView | null => {
-  const primary = serving.of(write.operation.key);
+  const { key } = write.operation;
+  // The final read asks only for the slots of clients, and a probe may have another.
+  const owner = world.observers.clusterWatch.owner(keySlot(key))?.node;
+  const primary = serving.of(key) ?? (owner?.isAlive === true ? owner : null);
   return primary === null || primary.id === null || world.observers.ledger.moves.passes(primary.id, primary.offset, write) ? null : primary;
 };
 
@@ -116,12 +123,18 @@ export const appService = (ended: Ended, app: AppRun): AppService => {
 };
 
 /** That a client library has reconnected does not show that the application works again. */
-const whyUnmeasured = ({ firstStepMs }: Ended, app: AppRun, { outages }: Service): Phrase | null => {
+const whyUnmeasured = ({ world, firstStepMs }: Ended, app: AppRun, { outages }: Service): Phrase | null => {
   const { lastServedMs, lastFailedMs, isListening } = app.activity();
   if (lastServedMs === null) return phrase(isListening ? 'unmeasured.appListens' : 'unmeasured.appIdle', { app: app.name });
   if (outages.at(-1)?.toMs === null) return null;
   const sinceMs = Math.max(firstStepMs === Infinity ? 0 : firstStepMs, lastFailedMs ?? 0);
-  if (lastServedMs > sinceMs) return null;
+  if (lastServedMs > sinceMs) {
+    const lastWrite = world.history.operations.findLast(({ client, outcome }) => client === app.name && outcome === 'ok');
+    const wroteMs = lastWrite === undefined ? -Infinity : (lastWrite.completedAt ?? 0) / MICROS_PER_MS;
+    const brokeMs = outages.find((span) => endOf(span) > wroteMs)?.fromMs;
+    // It was writing when an outage began, and has only read since.
+    return brokeMs !== undefined && brokeMs - wroteMs < WRITING_MS && wroteMs <= brokeMs ? phrase('unmeasured.appOnlyReads', { app: app.name, at: instant(brokeMs) }) : null;
+  }
   return firstStepMs !== Infinity && lastServedMs <= firstStepMs ? phrase('unmeasured.appSilent', { app: app.name, at: instant(firstStepMs) })
     : phrase('unmeasured.appStopped', { app: app.name, at: instant(sinceMs) });
 };

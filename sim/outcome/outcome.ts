@@ -22,14 +22,17 @@ export type Measurement<Value> = { readonly measured: true; readonly value: Valu
  * - `isolated`: everything that clients wrote to a primary that a partition had isolated;
  * - `snapshot`: everything since the last RDB snapshot;
  * - `shard`, `dataset`: all data of one shard, or of the deployment;
- * - `scattered`: writes between others that survived, as after evictions.
+ * - `evicted`: keys that a full server evicted, whatever the fault was;
+ * - `scattered`: other writes between some that survived.
  */
-export type LossExtent = 'none' | 'recent' | 'isolated' | 'snapshot' | 'scattered' | 'shard' | 'dataset';
+export type LossExtent = 'none' | 'recent' | 'isolated' | 'snapshot' | 'evicted' | 'scattered' | 'shard' | 'dataset';
 
-/** The acknowledged writes that are gone. If a run lost data more than once, all but `writes` describe the worst loss. */
+/** The acknowledged writes that are gone. If a run lost data more than once, all but `writes` and `losses` describe the worst loss. */
 export interface DataLoss {
   readonly extent: LossExtent;
   readonly writes: number;
+  /** How many separate losses there were. */
+  readonly losses: number;
   /** From the first lost write to the last, in this run. */
   readonly spanMs: number;
   /** How many ms of writes such a loss can take (the recovery point objective that it meets). Null: there is no bound. */
@@ -42,9 +45,9 @@ export interface DataLoss {
 /** The time without service. A write that is refused, unanswered for a second, or acknowledged and then discarded is not service. */
 export type Downtime =
   | { readonly recovery: 'uninterrupted' | 'recovered'; readonly totalMs: number }
-  /** Service returned only in the recovery phase, after all faults had been ended. */
-  | { readonly recovery: 'afterRepair'; readonly sinceMs: number; readonly untilMs: number }
-  | { readonly recovery: 'never'; readonly sinceMs: number };
+  /** Service returned only in the recovery phase, after all faults had been ended. `otherMs`: the length of all other outages. */
+  | { readonly recovery: 'afterRepair'; readonly sinceMs: number; readonly untilMs: number; readonly otherMs: number }
+  | { readonly recovery: 'never'; readonly sinceMs: number; readonly otherMs: number };
 
 /** A period; `toMs` is null if it lasts to the end of the run. */
 export interface Span {

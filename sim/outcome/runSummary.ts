@@ -2,7 +2,7 @@
 import { type Phrase, type Wording, allOf, phrase } from '../phrases/phrase.ts';
 import type { RunReport } from '../report.ts';
 import { worstGroup } from './availability.ts';
-import { groupBy } from './dataLoss.ts';
+import { groupBy } from '../groupBy.ts';
 import { type Availability, type ClientGroup, type RunOutcome, type RunTopic, type SummaryLine, statement } from './outcome.ts';
 import { compareSeverity, downtimeSeverity } from './severity.ts';
 import { LATE_MS, covers } from './spans.ts';
@@ -46,7 +46,7 @@ const faultsOf = ({ strikes }: Events): Phrase => {
 
 const dataLine = ({ data, restarted }: Facts, { ledger: { acknowledged } }: Events): Line => {
   const loss = described(data, (value) => (value.extent === 'none' ? phrase('loss.none', { acknowledged })
-    : phrase('loss.some', { count: value.writes, acknowledged, extent: extentPhrase(value) })));
+    : phrase(value.losses > 1 ? 'loss.several' : 'loss.some', { count: value.writes, losses: value.losses, acknowledged, extent: extentPhrase(value) })));
   const told = restarted.length === 0 ? loss : phrase('loss.afterRestart', { loss, nodes: listed(restarted) });
   return line('data', !data.measured ? 'warning' : data.value.extent === 'none' ? 'good' : 'bad', phrase('summary.data', { loss: told }));
 };

@@ -4,7 +4,7 @@ import type { DataLoss, Downtime, LossExtent, Measurement, Redundancy } from './
 /** Compared element by element. */
 export type Severity = readonly [kind: number, amount: number];
 
-const UNBOUNDED: readonly LossExtent[] = ['scattered', 'isolated', 'shard', 'dataset'];
+const UNBOUNDED: readonly LossExtent[] = ['evicted', 'scattered', 'isolated', 'shard', 'dataset'];
 
 export const lossSeverity = (data: Measurement<DataLoss>): Severity => {
   if (!data.measured) return [1, 0];

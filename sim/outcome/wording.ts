@@ -31,7 +31,8 @@ export const extentPhrase = ({ extent, spanMs, rpoMs, node, clients }: DataLoss)
 export const downtimePhrase = (downtime: Downtime): Phrase => {
   if ('totalMs' in downtime) return downtime.recovery === 'uninterrupted' ? phrase('downtime.none') : duration(downtime.totalMs);
   const since = instant(downtime.sinceMs);
-  return downtime.recovery === 'never' ? phrase('downtime.never', { since }) : phrase('downtime.afterRepair', { since, until: instant(downtime.untilMs) });
+  const outage = downtime.recovery === 'never' ? phrase('downtime.never', { since }) : phrase('downtime.afterRepair', { since, until: instant(downtime.untilMs) });
+  return downtime.otherMs === 0 ? outage : phrase('downtime.andOthers', { outage, time: duration(downtime.otherMs) });
 };
 
 export const redundancyPhrase = (redundancy: Redundancy): Phrase => {

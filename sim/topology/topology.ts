@@ -176,9 +176,10 @@ export interface LeftOut {
 
 /**
  * Parts of a deployment that the simulation can leave out: a `proxy` in front of Redis, an `operator`, a Kustomize `patch`, a `sidecar` that
- * restarts servers, a `service` that may run Redis, a `script` (start script, probe or hook), a `setting`, or a `file` that was not given.
+ * restarts servers, a `service` that may run Redis, a `script` (start script, probe or hook), a `setting`,
+ * `storage` that is emptied more often than a container is replaced, or a `file` that was not given.
  */
-export const OMISSION_NAMES = ['proxy', 'operator', 'patch', 'sidecar', 'service', 'script', 'setting', 'file'] as const;
+export const OMISSION_NAMES = ['proxy', 'operator', 'patch', 'sidecar', 'service', 'script', 'setting', 'storage', 'file'] as const;
 
 export type OmissionName = typeof OMISSION_NAMES[number];
 

@@ -31,7 +31,7 @@ interface PageGlobals {
 }
 
 const faultline = (...argv: readonly string[]): string => {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...argv], { encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...argv], { encoding: 'utf8', maxBuffer: 1 << 26 });
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
   return stdout;
 };
@@ -94,7 +94,7 @@ describeInChromium('the report of a check', () => {
         readonly faults: readonly { readonly cell: string; readonly verdict: string; readonly seed: number }[]; readonly findings: readonly { readonly id: string; readonly says: string }[];
       };
       const titles = await page.locator('#check button.cell').evaluateAll((cells) => cells.map((cell) => (cell as HTMLElement).title));
-      const VERDICTS: Readonly<Record<string, string>> = { recovers: 'recovers by itself' };
+      const VERDICTS: Readonly<Record<string, string>> = { 'serves on': 'available', 'needs a hand': 'manual recovery' };
       for (const { cell, verdict, seed } of faults) {
         expect(titles.find((title) => title.startsWith(`${cell}: ${VERDICTS[verdict] ?? verdict};`)), cell).toMatch(new RegExp(`seed ${seed}$`));
       }

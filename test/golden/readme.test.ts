@@ -1,7 +1,7 @@
 /** The README quotes how the report of a check begins. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { checkDeployment } from '../../scenarios/check/checkDeployment.ts';
+import { checkDeployment } from '../../scenarios/check/checkHere.ts';
 import { readSeed } from '../simulation/resolved.ts';
 
 test('the summary in the README is that of its deployment', async () => {

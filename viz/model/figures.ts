@@ -2,19 +2,19 @@
 import type { LessonClaim, LessonFigure } from '../../scenarios/lessons/lesson.ts';
 import type { RunView } from './theatre.ts';
 
-type Figured = Pick<RunView, 'report' | 'moments' | 'names' | 'board'>;
+type Figured = Pick<RunView, 'report' | 'moments' | 'names'>;
 
 /** What became of a failover that came to its end: see `FailoverReport` and `ClusterFailoverReport`. */
 const SUCCEEDED: readonly string[] = ['switched', 'serves'];
 
 /** A count, virtual ms for `unavailable`, or a name for `chosen`; null there: nobody was promoted. */
-export const figureOf = ({ report, moments, names, board }: Figured, figure: LessonFigure): number | string | null => {
+export const figureOf = ({ report, moments, names }: Figured, figure: LessonFigure): number | string | null => {
   const succeeded = (report.failovers ?? []).filter(({ outcome }) => SUCCEEDED.includes(outcome));
   switch (figure) {
     case 'acknowledged': return report.ledger.acknowledged;
     case 'lost': return report.ledger.lost;
     case 'waitedLost': return report.ledger.waited.lost;
-    case 'unavailable': return board.outageMs;
+    case 'unavailable': return refusedMs(report);
     case 'odown': return moments.filter(({ phrase }) => phrase?.code === 'moment.odown').length;
     case 'leaders': return moments.filter(({ kind }) => kind === 'leader').length;
     case 'failovers': return succeeded.length;
@@ -25,6 +25,12 @@ export const figureOf = ({ report, moments, names, board }: Figured, figure: Les
       return names.find(([known]) => known === place)?.[1] ?? place;
     }
   }
+};
+
+/** For how long clients that no fault cut off got no acknowledgement. Lessons compare this with the writes that were lost, so it leaves those out. */
+const refusedMs = ({ zones, outcome, unavailableMs }: Figured['report']): number => {
+  const reached = zones.filter(({ zone }) => outcome?.availability.groups.some(({ kind, name, isCutOff }) => kind === 'zone' && name === zone && !isCutOff));
+  return reached.length === 0 ? unavailableMs : Math.min(...reached.map(({ writeMs }) => writeMs));
 };
 
 export const claimHolds = (run: Figured, { figure, min, max, is }: LessonClaim): boolean => {

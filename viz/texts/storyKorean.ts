@@ -134,7 +134,7 @@ export const storyKorean: Readonly<Record<keyof typeof storyEnglish, string>> = 
   'verdict.lost': 'OK로 응답한 쓰기 {count,}건 유실',
   'verdict.lossUnknown': '데이터 유실 측정 못 함',
   'verdict.downtimeUnknown': '중단 시간 측정 못 함',
-  'verdict.untilRepaired': '장애가 끝날 때까지 쓰기 중단',
+  'verdict.untilRepaired': '장애보다 오래 중단됨',
   'verdict.stranded': '{clients} 복구되지 않음',
   'verdict.outage': '{seconds}초 동안 쓰기 중단',
   'verdict.down': '마지막에 서비스 중단',

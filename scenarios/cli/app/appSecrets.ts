@@ -1,6 +1,7 @@
 /** Which variables of an application hold secrets, and what is written to files in their place. The application itself gets the real values. */
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import { isSecretName, secretsInVariable } from '../../../sim/topology/secrets/findSecrets.ts';
+import { secretsInVariable } from '../../../sim/topology/secrets/findSecrets.ts';
+import { isSecretName } from '../../../sim/topology/secrets/secretNames.ts';
 import { Placeholders, isPlaceholder, realPasswords } from '../../../sim/topology/secrets/placeholders.ts';
 import { Redactor, URL_PASSWORD, namesIn } from '../../../sim/topology/secrets/redactor.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';

@@ -7,7 +7,7 @@ import { said } from '../../../engine/core/said.ts';
 import { runScenario } from '../../../sim/index.ts';
 import { FIGURES } from '../../../sim/figures.ts';
 import type { RunReport } from '../../../sim/report.ts';
-import { REDACTED } from '../../../sim/topology/secrets/redactor.ts';
+import { REDACTED } from '../../../sim/topology/secrets/secretNames.ts';
 import type { Input } from '../inputs.ts';
 import { say, worded } from '../language.ts';
 import { NOTHING_OWN, loadOwn } from '../ownModules.ts';

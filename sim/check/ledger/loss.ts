@@ -69,15 +69,24 @@ export class Loss {
   promotion(): LossStep | null {
     const { write, serving } = this;
     if (serving === null) return null;
-    const promotions = this.changesOf(serving).filter(({ what }) => what.kind === 'history' && what.reason === 'promotion');
-    const later = promotions.find(({ event, toId, toOffset }) => event > write.executedIn && toId !== null && !this.isIn(toId, toOffset));
-    if (later !== undefined) {
-      return stepOf(serving, later, phrase('step.promoted', { at: later.fromOffset, end: write.offset }), 'rule.asynchronous');
+    const promotionsOf = (view: NodeView): readonly PositionChange[] => this.changesOf(view).filter(({ what }) => what.kind === 'history' && what.reason === 'promotion');
+    const isWithout = ({ toId, toOffset }: PositionChange): boolean => toId !== null && !this.isIn(toId, toOffset);
+    // By time: a paused server executes what arrived long before.
+    const isLater = ({ at }: PositionChange): boolean => at >= write.executedAt;
+    const step = (view: NodeView, change: PositionChange): LossStep | null => {
+      if (isLater(change)) return stepOf(view, change, phrase('step.promoted', { at: change.fromOffset, end: write.offset }), 'rule.asynchronous');
+      return view === write.executedBy || !this.hasFailovers ? null
+        : stepOf(view, change, phrase('step.promotedBefore', { node: write.executedBy.name }), this.state.clusterNodes.length > 0 ? 'rule.minority' : 'rule.notTold');
+    };
+    // After several failovers, the one that counts is that which left the write's own history.
+    const path = serving.id === null ? [] : this.evidence.tree.path(serving.id);
+    for (const view of this.state.views) {
+      const fork = promotionsOf(view).find((change) => change.fromId === write.id && change.toId !== null && path.includes(change.toId) && isWithout(change));
+      if (fork !== undefined) return step(view, fork);
     }
-    const earlier = promotions.findLast(({ event }) => event < write.executedIn);
-    if (earlier === undefined || serving === write.executedBy || !this.hasFailovers) return null;
-    return stepOf(serving, earlier, phrase('step.promotedBefore', { node: write.executedBy.name }),
-      this.state.clusterNodes.length > 0 ? 'rule.minority' : 'rule.notTold');
+    const own = promotionsOf(serving);
+    const change = own.find((one) => isLater(one) && isWithout(one)) ?? own.findLast((one) => !isLater(one));
+    return change === undefined ? null : step(serving, change);
   }
 
   /** The end of the node that executed the write, if the platform ended it between the write and `promotion`; null: that is not so. */

@@ -32,7 +32,7 @@ const byFailover = (loss: Loss, copies: readonly LostCopy[], promotion: LossStep
   if (!loss.hasFailovers || own === undefined) return null;
   // If a replica had the write, it could have been promoted: then the failover is the cause only if that copy is gone too.
   if (copies.length > 1 && (own.fate !== 'discarded' || copies.some(({ fate }) => fate !== 'discarded' && fate !== 'died'))) return null;
-  const isReplacedBefore = promotion.event < loss.write.executedIn;
+  const isReplacedBefore = promotion.rule !== 'rule.asynchronous';
   if (own.fate === 'died') return phrase(isReplacedBefore ? 'cause.acceptedAfterDied' : 'cause.diedReplaced');
   if (own.fate !== 'discarded') return null;
   if (isReplacedBefore) return phrase('cause.acceptedAfter');

@@ -6,7 +6,7 @@
 import { said } from '../../../engine/core/said.ts';
 import type { Mount } from '../images/mounts.ts';
 import { type Placed, movedToLine } from '../placed.ts';
-import type { YamlEntry, YamlMap, YamlValue } from '../yamlTree.ts';
+import { type YamlEntry, type YamlMap, type YamlValue, textAt } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';
 
 const MOUNTED_SECRETS = '/run/secrets';
@@ -14,11 +14,14 @@ const MOUNTED_SECRETS = '/run/secrets';
 /** If several mounts have the same target, the last one counts: the service's own ones come after those from `extends`. */
 export const readMounts = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): readonly Mount[] => {
   const mounts = [
-    ...readVolumes(reader, map, path), ...readTemporary(reader, map, path),
+    ...readVolumes(reader, map, path).map((mount) => (isTmpfs(tree, mount.volume) ? { ...mount, isTemporary: true, isInMemory: true } : mount)),
+    ...readTemporary(reader, map, path),
     ...readReferences(reader, tree, map, path, 'configs'), ...readReferences(reader, tree, map, path, 'secrets'),
   ];
   return [...new Map(mounts.map((mount) => [cleanPath(mount.target), { ...mount, target: cleanPath(mount.target) }])).values()];
 };
+
+const isTmpfs = (tree: YamlMap, volume: string | null): boolean => volume !== null && textAt(tree, 'volumes', volume, 'driver_opts', 'type') === 'tmpfs';
 
 const cleanPath = (path: string): string => path.replace(/\/+/g, '/').replace(/(.)\/$/, '$1');
 
@@ -40,7 +43,7 @@ const longVolume = (reader: ComposeReader, item: YamlMap, key: string): Mount =>
   return {
     ...NONE, target: target.text, line: item.line, key,
     volume: type === 'volume' ? source : null, hostPath: type === 'bind' ? source : null,
-    isReadOnly: reader.optionalText(item, 'read_only', key)?.text === 'true', isTemporary: type === 'tmpfs',
+    isReadOnly: reader.optionalText(item, 'read_only', key)?.text === 'true', isTemporary: type === 'tmpfs', isInMemory: type === 'tmpfs',
   };
 };
 
@@ -62,7 +65,7 @@ const readTemporary = (reader: ComposeReader, map: YamlMap, path: string): reado
   const key = `${path}.tmpfs`;
   const items = entry.value.kind === 'list' ? entry.value.items : [entry.value];
   return items.map((item): Mount => (
-    { ...NONE, target: reader.text(item, item.line, key).split(':', 1)[0] ?? '', isTemporary: true, line: item.line, key }));
+    { ...NONE, target: reader.text(item, item.line, key).split(':', 1)[0] ?? '', isTemporary: true, isInMemory: true, line: item.line, key }));
 };
 
 /** `configs` and `secrets` refer to top-level elements of the file. */

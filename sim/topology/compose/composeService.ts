@@ -36,6 +36,8 @@ export interface ComposeService {
   readonly hostname: Placed | null;
   /** Its name with its domain, as it knows itself; missing: it has none. */
   readonly fullName?: string;
+  /** It is a container of a Kubernetes pod. */
+  readonly isPod?: true;
   /** What other servers say to its start script; missing: nobody knows. */
   readonly answer?: Answer;
   readonly environment: ReadonlyMap<string, Placed>;

@@ -9,7 +9,7 @@ import { type Directive, Config, ConfigError, ScenarioError, bytes } from '../..
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
 import { type Placed, placeOf, placedError } from '../placed.ts';
 import { mapDirective } from '../secrets/passwordPlaces.ts';
-import { REDACTED } from '../secrets/redactor.ts';
+import { REDACTED } from '../secrets/secretNames.ts';
 import { withKnownPassword } from './confPasswords.ts';
 import type { ConfLine } from './redisConf.ts';
 import { trySentinel } from './trialSentinel.ts';

@@ -19,6 +19,7 @@ import { valkeyPods } from './valkeyPods.ts';
 import { readValues } from './valuesFiles.ts';
 import { withTls } from '../tlsLines.ts';
 import { omitted } from '../omitted.ts';
+import { IN_MEMORY } from '../images/dataDirectory.ts';
 
 /** Charts with another name than their product's. */
 const GUESSED: Readonly<Partial<Record<Chart['kind'], string>>> = { cluster: 'redis-cluster', older: 'redis 13' };
@@ -35,6 +36,10 @@ export const importChart = (chart: Chart, warnings: readonly Sentence[], version
     reader.warn('', said`says not which chart it is for; taken to be ${GUESSED[chart.kind] ?? chart.product} of Bitnami`);
   }
   const { processes, ...pods } = podsOf(reader, chart);
+  for (const section of ['master', 'replica']) {
+    const path = `${section}.persistence`;
+    if (chart.kind === 'redis' && !reader.boolean(`${path}.enabled`, true) && reader.text(`${path}.medium`, '') === 'Memory') reader.warn(`${path}.medium`, IN_MEMORY);
+  }
   const version = versions.of({ product: chart.product, tag: reader.text('image.tag', '') });
   const secured = reader.boolean('tls.enabled', false) ? processes.map(withTls) : processes;
   return {

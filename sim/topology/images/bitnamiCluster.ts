@@ -19,6 +19,7 @@ import {
   PORT_MAX, commandFlags, flagLines, given, integerOf, isYes, isYesByDefault, readVariables, TLS_VARIABLES, variableKey,
 } from './bitnamiVariables.ts';
 import type { ClusterContainer, Directives } from './containers.ts';
+import { keepsData } from './dataDirectory.ts';
 
 const DATA_DIRECTORY = /^\/bitnami(?:\/(?:redis|valkey)(?:\/data)?)?\/?$/;
 const PORT_DEFAULT = 6379;
@@ -90,7 +91,7 @@ export const readBitnamiCluster = (reader: ComposeReader, service: ComposeServic
     ],
     configFile: replaced === null ? 'set' : 'rewritten',
     entrypoint: isDynamic ? { ask: null, waitForPrimaryMs: 0, nodes: nodeNames(nodes.text, integerOf(reader, given(variables, 'DNS_RETRIES'), DNS_TRIES, 1, DNS_TRIES_MAX)) } : null,
-    persistentData: service.mounts.some(({ target, isTemporary }) => DATA_DIRECTORY.test(target) && !isTemporary),
+    persistentData: keepsData(reader, service, service.mounts.findLast(({ target }) => DATA_DIRECTORY.test(target)), false),
   };
 };
 

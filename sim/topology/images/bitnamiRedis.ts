@@ -20,6 +20,7 @@ import {
   variableKey,
 } from './bitnamiVariables.ts';
 import type { AskedSentinel, DataContainer, Directives } from './containers.ts';
+import { keepsData } from './dataDirectory.ts';
 
 type Role = DataContainer['role'];
 
@@ -47,7 +48,7 @@ export const readBitnamiRedis = (reader: ComposeReader, service: ComposeService,
   const variables = readVariables(reader, service, [...READ, ...TLS_VARIABLES], read);
   const { replaced, overrides } = readBitnamiConf(reader, service, read);
   const flags = [...flagLines(reader, given(variables, 'EXTRA_FLAGS')), ...flagLines(reader, commandFlags(reader, service))];
-  const persistentData = service.mounts.some(({ target, isTemporary }) => DATA_DIRECTORY.test(target) && !isTemporary);
+  const persistentData = keepsData(reader, service, service.mounts.findLast(({ target }) => DATA_DIRECTORY.test(target)), false);
   if (replaced !== null) {
     // At each start the image copies the mounted file over its own, and ignores the environment.
     return containerOfLines(reader, service, [...replaced, ...overrides, ...flags], {

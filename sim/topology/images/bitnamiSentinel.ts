@@ -14,9 +14,10 @@ import type { Placed } from '../placed.ts';
 import { sentinelDirectives } from '../sentinelDirectives.ts';
 import type { ReadText } from '../topology.ts';
 import {
-  PORT_MAX, PRIMARY_NAME_DEFAULT, given, integerOf, isYes, isYesByDefault, primaryKeys, readVariables, TLS_VARIABLES, variableKey,
+  PORT_MAX, given, integerOf, isYes, isYesByDefault, primaryKeys, readVariables, TLS_VARIABLES, variableKey,
 } from './bitnamiVariables.ts';
 import type { SentinelContainer } from './containers.ts';
+import { PRIMARY_NAME_DEFAULT } from './bitnamiDefaults.ts';
 
 /** The image's defaults. */
 const PORT = 26_379;

@@ -14,14 +14,12 @@ import type { Placed } from '../placed.ts';
 import type { ReadText } from '../topology.ts';
 import type { KeysOfPrimary } from './containers.ts';
 import { findMounted } from './mounts.ts';
-import { isSecretName } from '../secrets/findSecrets.ts';
+import { isSecretName } from '../secrets/secretNames.ts';
 
 /** Variables by name without the prefix. */
 export type Variables = ReadonlyMap<string, Placed>;
 
 export const PORT_MAX = 65_535;
-/** The default name under which image and chart monitor the primary. */
-export const PRIMARY_NAME_DEFAULT = 'mymaster';
 
 /** A variable may be given with both prefixes only if the values are equal. `known` are the names that the caller uses. */
 export const readVariables = (

@@ -16,6 +16,8 @@ export interface Mount {
   readonly isReadOnly: boolean;
   /** Its content is lost with the container. */
   readonly isTemporary: boolean;
+  /** It is a tmpfs, so its content is lost with the power too. */
+  readonly isInMemory?: boolean;
   /** It belongs to the image's file system, so a server can write to it and replace it. */
   readonly isOfImage: boolean;
   readonly line: number;

@@ -20,8 +20,9 @@ import type {
   ClusterContainer, ClusterOrder, DataContainer, Directives, KeysOfPrimary, SentinelContainer, Watch,
 } from './containers.ts';
 import type { KnownImage } from './images.ts';
-import { type MountedFile, findMounted } from './mounts.ts';
+import { type Mount, type MountedFile, findMounted } from './mounts.ts';
 import { type ServerCommand, readServerCommand } from './serverCommand.ts';
+import { keepsData } from './dataDirectory.ts';
 
 export type OfficialContainer =
   | { readonly kind: 'redis'; readonly redis: DataContainer }
@@ -67,7 +68,7 @@ export const readOfficialImage = (
   }
   if (command.isSentinel) return { kind: 'sentinel', sentinel: sentinelOf(reader, service, command, checked, keeping) };
   const isCluster = lastValue(checked, 'cluster-enabled')?.text === 'yes';
-  const persistentData = isPersistent(service, checked);
+  const persistentData = keepsData(reader, service, ...dataMount(service, checked));
   if (isCluster) {
     return {
       kind: 'cluster',
@@ -158,20 +159,22 @@ const sentinelOf = (
   return {
     port: portOf(reader, lines, SENTINEL_PORT), password: wantedPassword(lines), watches,
     resolvesNames: isOn('resolve-hostnames'), resolvesNamesAt: command.at, keys: keysOf(command),
-    configFile: keeping, persistentData: keeping === 'kept' || isPersistent(service, lines),
+    configFile: keeping, persistentData: keeping === 'kept' || isPersistent(...dataMount(service, lines)),
     configure: () => directives,
   };
 };
 
 const directivesOf = (lines: readonly ConfLine[]): Directives => lines.map(({ words }) => words);
 
-/** /data is a volume even if none is mounted there, and Compose gives it to the next container of the service. */
-const isPersistent = (service: ComposeService, lines: readonly ConfLine[]): boolean => {
+const isPersistent = (mount: Mount | undefined, hasOwnVolume: boolean): boolean => (mount === undefined ? hasOwnVolume : !mount.isTemporary);
+
+/** The mount that has the data directory, and whether that is in /data, which the image declares as a volume. */
+const dataMount = (service: ComposeService, lines: readonly ConfLine[]): readonly [Mount | undefined, boolean] => {
   const directory = lastValue(lines, 'dir')?.text ?? '.';
   const path = directory.startsWith('/') ? directory : `${DATA_DIRECTORY}/${directory.replace(/^\.\/?/, '')}`;
   const within = (target: string): boolean => path === target || path.startsWith(`${target.replace(/\/$/, '')}/`);
-  const mount = service.mounts.find(({ target }) => within(target));
-  return mount === undefined ? within(DATA_DIRECTORY) : !mount.isTemporary;
+  const [deepest] = service.mounts.filter(({ target }) => within(target)).sort((one, other) => other.target.length - one.target.length);
+  return [deepest, within(DATA_DIRECTORY)];
 };
 
 /** Warns about variables that only Bitnami's image reads. */

@@ -41,7 +41,7 @@ export const serviceOf = ({ objects, workload, pod, container, beside, zone, wri
   const environment = environmentOf(objects, container, path, pod);
   const own = reader.placed<Placed>({ line, key: path, text: pod.name });
   return {
-    name, path, line, build: null,
+    name, path, line, build: null, isPod: true,
     image: imageOf(objects, container, path),
     entrypoint: wordsAt(objects, container, 'command', path, environment), command: wordsAt(objects, container, 'args', path, environment),
     containerName: null, hostname: own, fullName: pod.fullName, answer, environment, replicas: 1, restart: 'always', restartsMax: null, care: memoryMaxOf(reader, container), profiles: [],

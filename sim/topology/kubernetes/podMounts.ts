@@ -29,7 +29,10 @@ export const mountsOf = (objects: Objects, workload: Workload, container: YamlMa
     const held = volume === undefined ? null : heldTexts(objects, volume, at);
     if (held !== null) return [...held].flatMap(([key, { text, line }]) => fileAt(target, subPath, key, { ...NONE, target, content: movedToLine(text, line % FILE_LINES), isReadOnly: true, line, key: at.key }));
     // It outlives the container, but with the pod a temporary one ends.
-    const whole: Mount = { ...NONE, target, volume: name, isReadOnly, isTemporary: volume !== undefined && isOfPod(volume), line: item.line, key: at.key };
+    const whole: Mount = {
+      ...NONE, target, volume: name, isReadOnly, isTemporary: volume !== undefined && isOfPod(volume), line: item.line, key: at.key,
+      isInMemory: volume !== undefined && textAt(volume, 'emptyDir', 'medium') === 'Memory',
+    };
     const files = [...written.get(name) ?? []].flatMap(([file, { text }]) => fileAt(target, subPath, file, { ...NONE, target, content: text, isReadOnly, isOfImage: true, line: item.line, key: at.key }));
     return [whole, ...files];
   });

@@ -6,16 +6,7 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { fromBase64 } from '../base64.ts';
 import { entryAt, readYamlDocuments, textAt } from '../yamlTree.ts';
 import { URL_PASSWORD } from './redactor.ts';
-
-const SECRET_NAME = /(?:pass(?:word|wd|phrase)s?|requirepass|secret|token|credentials?|apikey|(?:^|_)(?:pass|pw|(?:master|primary)?auth)|_pwd|_key|_key_base)(?:_?\d+|_(?:old|new|value|b64|base64))?$/i;
-/** Switches, references to secrets, and names of Redis keys. */
-const OTHER_NAME = /^(?:use|allow|existing)_|(?:^|_)(?:empty_password|(?:queue|lock|cache|stream|counter|list|set|hash|job|routing|partition|sort)_key)$/i;
-
-/** Whether the name of a variable says that its value is a secret: `REDIS_PASSWORD`, `apiToken`, `PAYMENT_KEY`. */
-export const isSecretName = (name: string): boolean => {
-  const words = name.replace(/([a-z])([A-Z])/g, '$1_$2').replace(/[.-]/g, '_');
-  return SECRET_NAME.test(words) && !OTHER_NAME.test(words);
-};
+import { isSecretName } from './secretNames.ts';
 
 /** A word, with or without quotes. */
 const VALUE = String.raw`(?:"((?:\\.|[^"\\\n]){1,400})"|'([^'\n]{1,400})'|["']?([^\s"']{1,400}))`;

@@ -13,8 +13,8 @@ import { type Sentence, Said } from '../../../engine/core/said.ts';
 import { toBase64 } from '../base64.ts';
 import type { Topology } from '../topology.ts';
 import { isPlaceholder } from './placeholders.ts';
+import { REDACTED } from './secretNames.ts';
 
-export const REDACTED = '[redacted]';
 
 const COMMON = /^(?:valkey|password|passwd|secret|default|localhost|primary|replica|sentinel|cluster|server|client|docker|worker|production|development|requirepass|(?:master|slave)s?)$/i;
 const WEAK = /^(?:.{0,4}|[A-Za-z]{5}|[\d.]{0,7})$/s;

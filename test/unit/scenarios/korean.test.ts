@@ -12,7 +12,6 @@ import { styleFor } from '../../../scenarios/cli/tables.ts';
 import { scenarios } from '../../../scenarios/index.ts';
 import { causesKorean } from '../../../scenarios/korean/causes.ts';
 import { SENTENCES, korean } from '../../../scenarios/korean/index.ts';
-import { phrasesKorean } from '../../../scenarios/korean/phrases.ts';
 import { targetsKorean } from '../../../scenarios/korean/targets.ts';
 import { teachesKorean } from '../../../scenarios/korean/teaches.ts';
 import { wordsKorean } from '../../../scenarios/korean/words.ts';
@@ -55,7 +54,7 @@ describe('the tables', () => {
 
   test('put the same values into each sentence', () => {
     for (const table of SENTENCES) expect(differing(Object.fromEntries(Object.keys(table).map((code) => [code, code])), table)).toEqual([]);
-    expect(differing(ENGLISH, phrasesKorean)).toEqual([]);
+    expect(differing(ENGLISH, korean)).toEqual([]);
     expect(differing(CAUSE_WORDS, causesKorean)).toEqual([]);
   });
 

@@ -9,6 +9,7 @@ import { LESSON_FIGURES } from '../../../scenarios/lessons/lesson.ts';
 import { ENGLISH } from '../../../sim/phrases/phrase.ts';
 import { causesKorean } from '../../../scenarios/korean/causes.ts';
 import { CAUSE_WORDS } from '../../../sim/check/causes/causeWords.ts';
+import { gateKorean } from '../../../scenarios/korean/gate.ts';
 import { phrasesKorean } from '../../../scenarios/korean/phrases.ts';
 import { sentencesEnglish } from '../../../viz/texts/sentencesEnglish.ts';
 import { sentencesKorean } from '../../../viz/texts/sentencesKorean.ts';
@@ -39,7 +40,7 @@ describe('the tables', () => {
 /** The tables that stand apart: sentences of the model, causes, phrases of reports; by name, English and Korean. */
 const APART: readonly (readonly [string, Readonly<Record<string, string>>, Readonly<Record<string, string>>])[] = [
   ['sentences', sentencesEnglish, sentencesKorean], ['causes', CAUSE_WORDS, causesKorean],
-  ['phrases', ENGLISH, phrasesKorean],
+  ['phrases', ENGLISH, { ...phrasesKorean, ...gateKorean }],
 ];
 /** Templates that are all places and signs. */
 const NO_WORDS: readonly string[] = ['{sentence}', '+odown {name}'];

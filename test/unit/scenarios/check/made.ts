@@ -20,7 +20,7 @@ export const run = ({ outcome, ...given }: Given = {}): CellOutcome => ({
   seed: 1, availability: 'serves on', acknowledged: 1000, lost: 0, before: { acknowledged: 600, lost: 0 }, unknown: 0, writeOutageMs: 0, readOutageMs: 0,
   switches: 0, strikes: [], problems: [], unserved: null, primaries: [], leftBehind: [], ...given,
   outcome: {
-    data: measured({ extent: 'none', writes: 0, spanMs: 0, rpoMs: 0, node: null, clients: [] }), downtime: measured({ recovery: 'uninterrupted', totalMs: 0 }),
+    data: measured({ extent: 'none', writes: 0, losses: 0, spanMs: 0, rpoMs: 0, node: null, clients: [] }), downtime: measured({ recovery: 'uninterrupted', totalMs: 0 }),
     application: null, stranded: [], redundancy: measured({ state: 'kept' }), restarted: [], ...outcome,
   },
 });
@@ -29,10 +29,10 @@ export const recovering = (totalMs: number, seed = 1) =>
   run({ seed, availability: 'recovers', writeOutageMs: totalMs, outcome: { downtime: measured({ recovery: 'recovered', totalMs }) } });
 
 export const down = (seed = 1) =>
-  run({ seed, availability: 'not even repaired', writeOutageMs: 30_000, outcome: { downtime: measured({ recovery: 'never', sinceMs: 20_000 }) } });
+  run({ seed, availability: 'not even repaired', writeOutageMs: 30_000, outcome: { downtime: measured({ recovery: 'never', sinceMs: 20_000, otherMs: 0 }) } });
 
 export const losing = (extent: LossExtent, rpoMs: number | null, lost = 10, seed = 1) =>
-  run({ seed, lost, outcome: { data: measured({ extent, writes: lost, spanMs: rpoMs ?? 20_000, rpoMs, node: 'n1', clients: ['C1'] }) } });
+  run({ seed, lost, outcome: { data: measured({ extent, writes: lost, losses: 1, spanMs: rpoMs ?? 20_000, rpoMs, node: 'n1', clients: ['C1'] }) } });
 
 export const unverified = () => run({ unknown: 600, outcome: { data: notMeasured(phrase('unmeasured.unread', { count: 600, acknowledged: 600 })) } });
 

@@ -51,7 +51,13 @@ describe('downtime', () => {
 
   test('that lasts as long as its fault has no length', () => {
     const { downtime } = outcomeOf({ topology: alone(), plan: [{ ...KILL, do: 'pause' }] }).availability;
-    expect(downtime).toEqual({ measured: true, value: { recovery: 'afterRepair', sinceMs: expect.closeTo(10_000, -3), untilMs: expect.closeTo(15_000, -3) } });
+    expect(downtime).toEqual({ measured: true, value: { recovery: 'afterRepair', sinceMs: expect.closeTo(10_000, -3), untilMs: expect.closeTo(15_000, -3), otherMs: 0 } });
+  });
+
+  test('that reaches the recovery phase does not hide earlier outages', () => {
+    const pause = { do: 'pause', target: 'n1' } as const;
+    const outcome = outcomeOf({ topology: alone(), plan: [{ ...pause, when: { atMs: 2000 }, forMs: 4000 }, { ...pause, when: { atMs: 10_000 } }] });
+    expect(lineOf(outcome, 'downtime')).toMatch(/^Downtime: from 10\.\d s to 15\.\d s, into the recovery phase, plus [34]\.\d s in other outages$/);
   });
 
   test('in a split brain counts the discarded writes, and the report neither hides the loss nor shows addresses', () => {

@@ -30,3 +30,20 @@ test('containers share a host until a label, a placement or --spread moves them'
   expect(hosts('', null, true)).toEqual([]);
   expect(importDeployment(third(''), noOtherFiles).machines.map(({ host }) => host)).toEqual([undefined, undefined, undefined]);
 });
+
+test.each([
+  ['tmpfs: [/data]', '', 'storage', false], ['volumes: ["data:/data"]', 'volumes: {data: {driver_opts: {type: tmpfs, device: tmpfs}}}', 'storage', false],
+  ['volumes: ["data:/data:ro"]', 'volumes: {data: {}}', 'setting', true], ['volumes: ["data:/data"]', 'volumes: {data: {}}', undefined, true],
+])('a data directory with %s %s', (mount, volumes, omission, persistentData) => {
+  const { omissions, processes } = importDeployment([{ file: 'c.yaml', text: `services: {r: {image: "redis:7.0", ${mount}}}\n${volumes}` }], noOtherFiles);
+  expect([omissions?.[0]?.name, processes[0]?.persistentData]).toEqual([omission, persistentData]);
+});
+
+test.each([
+  ['', '', 'storage'], ['volumeMounts: [{name: d, mountPath: /data}]', 'volumes: [{name: d, emptyDir: {medium: Memory}}]', 'storage'],
+  ['volumeMounts: [{name: d, mountPath: /data}]', 'volumes: [{name: d, emptyDir: {}}]', undefined],
+])('a pod with %j %j does not keep its data', (mounts, volumes, omission) => {
+  const text = `apiVersion: v1\nkind: Pod\nmetadata: {name: r}\nspec: {containers: [{name: r, image: "redis:7.0", ${mounts}}], ${volumes}}`;
+  const { omissions, processes } = importDeployment([{ file: 'pod.yaml', text }], noOtherFiles);
+  expect([omissions?.[0]?.name, processes[0]?.persistentData]).toEqual([omission, false]);
+});

@@ -64,7 +64,7 @@ class Story {
       tree: this.tree, views: Object.values(this.views), serving: servedByOne(this.views[serving]), now: micros(1_000_000),
       sentinels: this.sentinels, clusterNodes: [], settledFrom: micros(0),
     };
-    const write = { operation: { key: bytes('k') }, id: A, offset: 100, executedBy: this.views.primary, executedIn: causeId(this.executedIn), holders:
+    const write = { operation: { key: bytes('k') }, id: A, offset: 100, executedBy: this.views.primary, executedIn: causeId(this.executedIn), executedAt: micros(this.executedIn * 1000), holders:
       holders.map((name) => this.views[name]) } as unknown as WriteRecord;
     return reportLoss(explainLoss(new Loss(write, { positions: this.log, tree, moves: new KeyMoves(tree, evictions), evictions }, state)));
   }

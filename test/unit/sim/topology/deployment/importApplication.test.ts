@@ -121,7 +121,7 @@ spec: { template: { spec: { containers: [{ name: redis, image: "redis:7.0" }] } 
 
   test.each(['worker', 'jobs'])('has what its manifest gives it, by the name %s', (name) => {
     expect(manifests(name)).toEqual({ environment: { HOST: 'cache', REDIS_URL: 'redis://cache:6379', POD: 'worker-0' }, replicas: 2, restart: 'always', zone: 'zone-b', host: null });
-    expect(importDeployment([{ file: 'k.yaml', text: MANIFESTS }], beside, [name]).warnings).toEqual([]);
+    expect(importDeployment([{ file: 'k.yaml', text: MANIFESTS }], beside, [name]).warnings).toEqual([expect.stringContaining('containers.redis: the data directory is on no volume')]);
   });
 
   test.each([['x', "no service 'x' in k.yaml; there are worker, cache"], ['cache', 'k.yaml:23: containers.redis: runs redis:7.0, so no application can take its place']])('%s is refused', (service, message) => {

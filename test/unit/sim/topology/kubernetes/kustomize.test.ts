@@ -16,8 +16,8 @@ spec:
           image: redis:7.0
           args: [/etc/redis/redis.conf, --requirepass, $(WORD)]
           envFrom: [{ secretRef: { name: word } }]
-          volumeMounts: [{ name: config, mountPath: /etc/redis }]
-      volumes: [{ name: config, configMap: { name: config } }]
+          volumeMounts: [{ name: config, mountPath: /etc/redis }, { name: data, mountPath: /data }]
+      volumes: [{ name: data, emptyDir: {} }, { name: config, configMap: { name: config } }]
 `;
 const TOP = 'resources: [../base]\nsecretGenerator: [{ name: word, literals: [WORD=open] }]\n';
 const FILES: Readonly<Record<string, string>> = {

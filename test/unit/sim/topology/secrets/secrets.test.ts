@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { readSavedRun, readScenario, saveRun, savedRunText, scenarioFor } from '../../../../../scenarios/index.ts';
 import { ScenarioError } from '../../../../../engine/index.ts';
 import { type ResolvedScenario, type Topology, importDeployment, noOtherFiles, passwordOf, redactSecrets, runScenario } from '../../../../../sim/index.ts';
-import { isSecretName } from '../../../../../sim/topology/secrets/findSecrets.ts';
+import { isSecretName } from '../../../../../sim/topology/secrets/secretNames.ts';
 import { mapCommand, passwordsOf } from '../../../../../sim/topology/secrets/passwordPlaces.ts';
 import { revealSecrets } from '../../../../../sim/topology/secrets/placeholders.ts';
 import { Redactor } from '../../../../../sim/topology/secrets/redactor.ts';
