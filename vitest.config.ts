@@ -1,6 +1,6 @@
 /**
- * The test projects: `unit` runs the sources; all others what is built from them, which `test/support/builtParts.ts` sees to. `built` needs
- * nothing but Node; `interop` and `interop-waiting` want redis-server, `browser` wants chromium. What `npm test` leaves to
+ * The test projects: `unit` runs the sources; all others what is built from them, which `test/support/builtParts.ts` sees to. `built` and `gate`
+ * need nothing but Node; `interop` and `interop-waiting` want redis-server, `browser` wants chromium. What `npm test` leaves to
  * `npm run test:slow` is in projects whose names end in `-slow`. They run one after the other, as `groupOrder` says, since each has the
  * number of workers that suits it.
  */
@@ -14,6 +14,8 @@ const RUNS_WHAT_IS_BUILT = /support\/(?:programs|outsideProject)\.ts'|\bbuiltPro
 const testsWith = (room: string, text: RegExp): readonly string[] => readdirSync(`test/${room}`, { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.test.ts')).map((file) => `test/${room}/${file}`).filter((file) => text.test(readFileSync(file, 'utf8')));
 const BUILT = testsWith('unit', RUNS_WHAT_IS_BUILT);
+/** These tests run the command too, but no result depends on real time, so they are not retried. */
+const GATE = 'test/gate/*.test.ts';
 /** Tests that leave some of their seeds, plans, scenarios or cases to `npm run test:slow`: both run these files. */
 const IS_SHARED_OUT = /support\/shares\.ts'/;
 /** What of such a file is run is told by `test/support/shares.ts`. */
@@ -76,6 +78,16 @@ export default defineConfig({
         test: {
           name: 'built', setupFiles: SEED, include: [...BUILT], exclude: [...SLOW_PROGRAMS], globalSetup: SETUP, retry: REAL_TIME_RETRIES, testTimeout: 120_000, hookTimeout: 60_000,
           sequence: { groupOrder: 0 },
+        },
+      },
+      {
+        test: {
+          name: 'gate', setupFiles: SEED, include: [GATE], exclude: ['test/gate/bundled*'], globalSetup: SETUP, testTimeout: 120_000, isolate: false, sequence: { groupOrder: 0 },
+        },
+      },
+      {
+        test: {
+          name: 'gate-slow', setupFiles: SEED, include: [GATE], env: SLOW_SHARE, globalSetup: SETUP, testTimeout: 600_000, isolate: false, sequence: { groupOrder: 5 },
         },
       },
       {

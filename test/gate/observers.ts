@@ -1,0 +1,167 @@
+/**
+ * The oracle's clients. Writers SET unique keys and record each reply. A reader asks every server for INFO replication once a second, and
+ * reads all keys back at the end. They send raw commands, which the write ledger does not follow, and they draw no conclusions.
+ *
+ * This file imports only types, so that the command can load it with `--module`.
+ */
+import type { Host, Ms } from '../../engine/index.ts';
+import type { OwnAnswer, OwnClient, OwnClientOptions } from '../../sim/client/ownClient.ts';
+import type { WorkloadContext, WorkloadFactory } from '../../sim/own.ts';
+
+/** Between two writes of a writer to one shard. In the recovery phase it is `POLL_MS`. */
+export const WRITE_MS = 100;
+export const POLL_MS = 1000;
+/** A write without a reply for this long is not service. */
+export const TIMEOUT_MS = 1000;
+/** The final read begins this long before the run can end. */
+const READ_MS = 2000;
+/** Hash tags with the slots 3300, 7365 and 15495: one for each of three shards. */
+const TAGS = ['b', 'c', 'a'];
+
+export interface Writer {
+  readonly name: string;
+  readonly zone: string;
+  /** The built-in clients and probes whose place in the network it shares. */
+  readonly twins: readonly string[];
+  /** The plan puts it behind a partition. */
+  readonly isCutOff: boolean;
+}
+
+export interface Write {
+  readonly writer: string;
+  readonly shard: string;
+  readonly key: string;
+  readonly sentMs: number;
+  readonly repliedMs: number;
+  readonly isAcknowledged: boolean;
+}
+
+/** The fields of INFO replication of each server that replied. */
+export interface Poll {
+  readonly atMs: number;
+  readonly servers: Record<string, Readonly<Record<string, string>>>;
+}
+
+/** The keys that exist, for each shard that replied. */
+export type ReadBack = Record<string, readonly string[]>;
+
+/** All that the oracle knows of a run. */
+export interface Observations {
+  readonly writes: Write[];
+  readonly polls: Poll[];
+  /** One at the end of the recovery phase; a second one if the run continued after that, with restarted servers. */
+  readonly reads: ReadBack[];
+}
+
+export const noObservations = (): Observations => ({ writes: [], polls: [], reads: [] });
+
+/** One workload for each writer, and one for the reader. */
+export const observers = (writers: readonly Writer[], seen: Observations): readonly WorkloadFactory[] => [
+  ...writers.map(({ name, zone }): WorkloadFactory => (context) => ({ name, zone, program: (host) => write(new Session(context, host), name, seen) })),
+  (context) => ({ name: 'oracle-reader', zone: writers[0]?.zone ?? 'zone-a', program: (host) => {
+    const session = new Session(context, host);
+    poll(session, seen);
+    for (const endMs of [session.endMs, session.endMs + context.scenario.settlingMs]) session.after(endMs - READ_MS - session.now(), () => readBack(session, seen));
+  } }),
+];
+
+/**
+ * For a run that more writes would change. It writes nothing, and takes the replies to the SADDs of the built-in clients from their history.
+ * It reads their sets back itself.
+ */
+export const witness = (seen: Observations): WorkloadFactory => (context) => ({ name: 'oracle-reader', zone: 'zone-a', program: (host) => {
+  const session = new Session(context, host);
+  poll(session, seen);
+  session.after(session.endMs - READ_MS, () => {
+    const additions = context.recorder.history.operations.filter(({ kind }) => kind === 'setAdd');
+    const members: string[] = [];
+    seen.reads.push({ all: members });
+    seen.writes.push(...additions.map(({ client, token, invokedAt, completedAt, outcome }) => (
+      { writer: client, shard: 'all', key: token, sentMs: invokedAt / 1000, repliedMs: (completedAt ?? invokedAt) / 1000, isAcknowledged: outcome === 'ok' })));
+    session.sender()(['SUNION', ...new Set(additions.map(({ key }) => key))], ({ reply }) => members.push(...reply as readonly string[]));
+  });
+} });
+
+type Send = (words: readonly string[], replied: (answer: OwnAnswer) => void) => void;
+
+class Session {
+  readonly context: WorkloadContext;
+  readonly shards: readonly string[];
+  /** The end of the recovery phase. */
+  readonly endMs: number;
+  private readonly host: Host;
+
+  constructor(context: WorkloadContext, host: Host) {
+    const { topology, durationMs, settlingMs } = context.scenario;
+    this.context = context;
+    this.host = host;
+    this.shards = topology.cluster === undefined ? TAGS.slice(0, 1) : TAGS;
+    this.endMs = durationMs + settlingMs;
+  }
+
+  now(): number {
+    return this.context.recorder.now() / 1000;
+  }
+
+  after(delayMs: number, then: () => void): void {
+    this.host.setTimer(Math.ceil(delayMs) as Ms, then);
+  }
+
+  get isRecoveryPhase(): boolean {
+    return this.now() >= this.context.scenario.durationMs;
+  }
+
+  /** The simulator closes the clients of workloads in the recovery phase, so each request then gets a new one. */
+  sender(options: OwnClientOptions = {}): Send {
+    const connect = (): OwnClient => this.context.connect(this.host, { timeoutMs: TIMEOUT_MS, ...options });
+    const lasting = connect();
+    return (words, replied) => (this.isRecoveryPhase ? connect() : lasting).send(words, replied);
+  }
+}
+
+const write = (session: Session, writer: string, { writes }: Observations): void => {
+  for (const shard of session.shards) {
+    const send = session.sender();
+    const next = (count: number): void => {
+      const sentMs = session.now();
+      if (sentMs >= session.endMs - READ_MS - TIMEOUT_MS) return;
+      const key = `{${shard}}${writer}:${count}`;
+      send(['SET', key, '1'], ({ outcome }) => writes.push({ writer, shard, key, sentMs, repliedMs: session.now(), isAcknowledged: outcome === 'ok' }));
+      session.after(session.isRecoveryPhase ? POLL_MS : WRITE_MS, () => next(count + 1));
+    };
+    next(0);
+  }
+};
+
+const poll = (session: Session, { polls }: Observations): void => {
+  const { processes, machines } = session.context.scenario.topology;
+  const servers = processes.filter(({ kind }) => kind === 'redis').map(({ name, machine, port, directives }) => {
+    // A new pod has another address. A plan may point the name of any other server elsewhere.
+    const { address, pod } = machines.find((one) => one.name === machine) ?? {};
+    const password = directives.findLast(([directive]) => directive === 'requirepass')?.[1];
+    return { name, send: session.sender({ to: { server: `${pod === undefined ? address : name}:${port}`, ...(password ? { password } : {}) } }) };
+  });
+  const next = (): void => {
+    if (session.now() >= session.endMs - TIMEOUT_MS) return;
+    const replies: Poll = { atMs: session.now(), servers: {} };
+    polls.push(replies);
+    for (const { name, send } of servers) {
+      send(['INFO', 'replication'], ({ reply }) => {
+        if (typeof reply === 'string') replies.servers[name] = Object.fromEntries(reply.split('\r\n').map((line) => line.split(':', 2) as [string, string]));
+      });
+    }
+    session.after(POLL_MS, next);
+  };
+  if (servers.length > 1) next();
+};
+
+const readBack = (session: Session, { writes, reads }: Observations): void => {
+  const read: ReadBack = {};
+  reads.push(read);
+  for (const shard of session.shards) {
+    const keys = writes.filter((one) => one.shard === shard).map(({ key }) => key);
+    session.sender()(['MGET', ...keys], ({ reply }) => {
+      if (Array.isArray(reply)) read[shard] = keys.filter((_, index) => reply[index] !== null);
+    });
+  }
+};
