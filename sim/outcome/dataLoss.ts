@@ -94,21 +94,25 @@ const lossOf = (episode: readonly AcknowledgedWrite[], shard: readonly Acknowled
   if (episode.some(({ lost }) => causeOf(lost) === 'cause.evicted') || hasSurvivorsInside(episode, shard)) return { ...known, extent: 'scattered', rpoMs: null };
   const partition = server === undefined ? undefined : partitions.find((one) => one.fromMs < last.acknowledgedMs && first.sentMs < one.toMs
     && separates(one, server.process.machine.name, last.shard?.process.machine.name ?? ''));
-  const rpoMs = windowMs(first, last, shard, evidence);
+  const rpoMs = windowMs(episode, last, shard, evidence);
   if (partition === undefined) return { ...known, extent: 'recent', rpoMs };
   // If the primary accepted writes until the partition ended, a longer partition loses more.
   return { ...known, extent: 'isolated', rpoMs: last.acknowledgedMs > partition.toMs - LATE_MS ? null : rpoMs };
 };
 
 /** From the last write that survived to the last that was lost, or to the crash right after it. Any write in between would have been lost. */
-const windowMs = (first: AcknowledgedWrite, last: AcknowledgedWrite, shard: readonly AcknowledgedWrite[], { probed, crashed }: LossEvidence): number => {
+const windowMs = (episode: readonly AcknowledgedWrite[], last: AcknowledgedWrite, shard: readonly AcknowledgedWrite[], { probed, crashed }: LossEvidence): number => {
+  const first = episode[0] as AcknowledgedWrite;
   const kept = [
     ...shard.filter(({ lost, executed }) => lost === null && executed?.id === first.executed?.id), ...probed.filter(({ id, isLost }) => !isLost && id === first.executed?.id),
   ].filter(({ sentMs }) => sentMs <= first.sentMs);
   const fromMs = kept.length === 0 ? first.sentMs : kept.reduce((latest, { sentMs }) => Math.max(latest, sentMs), 0);
-  const lastMs = probed.reduce((latest, { id, isLost, acknowledgedMs }) => (isLost && id === last.executed?.id ? Math.max(latest, acknowledgedMs) : latest), last.acknowledgedMs);
+  const lostProbes = probed.filter(({ id, isLost }) => isLost && id === last.executed?.id);
+  const lastMs = lostProbes.reduce((latest, { acknowledgedMs }) => Math.max(latest, acknowledgedMs), last.acknowledgedMs);
+  // Without a probe on its side, the primary may have accepted writes until the next one was due.
+  const pauseMs = lostProbes.length > 0 ? 0 : episode.reduce((longest, { sentMs }, index) => Math.max(longest, sentMs - (episode[index - 1]?.sentMs ?? sentMs)), 0);
   const crashMs = crashed.get(last.executed?.id ?? '') ?? Infinity;
-  return Math.max(1, Math.ceil((crashMs - lastMs <= PROBE_PERIOD_MS ? Math.max(crashMs, lastMs) : lastMs) - fromMs));
+  return Math.max(1, Math.ceil((crashMs - lastMs <= Math.max(pauseMs, PROBE_PERIOD_MS) ? Math.max(crashMs, lastMs) : lastMs + pauseMs) - fromMs));
 };
 
 const causeOf = (lost: LostWrite | null): string | null => (lost?.phrase === undefined ? null : lossClass(lost.phrase).code);
