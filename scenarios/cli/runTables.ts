@@ -110,7 +110,7 @@ const injected = (style: Style, report: RunReport): string => {
 
 const ledger = (style: Style, report: RunReport): string => {
   const { ledger: sums } = report;
-  const bugs = say`${grouped(sums.bugs)} bugs`;
+  const bugs = plural(sums.bugs, 'bug');
   return [
     title(style, say`The write ledger`),
     indent([

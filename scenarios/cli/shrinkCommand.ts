@@ -105,7 +105,7 @@ const text = (result: Shrunk, files: FailureFiles, entriesFound: number, consequ
   ]);
   return [
     style.colours.bold(`${scenario.name}  ${say`seed ${seed}`}: ${check}`), ...(isEnglish() || detailPhrase === undefined ? [`  ${cause}`] : []), `  ${worded(detailPhrase, detail)}`, '',
-    say`From ${entriesFound} to ${scenario.plan.length} entries in ${runs} runs`,
+    say`From ${entriesFound} to ${scenario.plan.length} {1|entry|entries} in ${runs} {2|run|runs}`,
     ...(rows.length === 0 ? [`  ${say`nothing needs to be done to it`}`] : [table(style, ['at', 'do', 'target'], rows)]),
     ...consequenceLines(consequences).map((line) => `  ${line}`),
     say`Deployed: ${scenario.topology.processes.map(({ name }) => name).join(', ')}`,
