@@ -168,7 +168,7 @@ const redundancyLines = ({ rows }: CheckFacts): readonly Line[] => {
   const restored = states.flatMap(({ row, value }) => (value.state === 'restored' ? [{ row, ...value }] : []));
   const slowest = worstOf(restored, ({ afterMs }) => [0, afterMs]);
   return [line('redundancy', 'neutral', slowest === undefined ? phrase('gate.inSync')
-    : phrase(slowest.isAfterRepair ? 'gate.resyncedAfterRepair' : 'gate.resynced', { time: duration(slowest.afterMs), fault: slowest.row.cell }))];
+    : phrase(restored.some(({ isAfterRepair }) => isAfterRepair) ? 'gate.resyncedAfterRepair' : 'gate.resynced', { time: duration(slowest.afterMs), fault: slowest.row.cell }))];
 };
 
 const scopeLine = ({ rows, withinMs }: CheckFacts, scope: Scope, isShared: boolean): Line => {

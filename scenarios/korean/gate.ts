@@ -27,7 +27,7 @@ export const gateKorean: Readonly<Record<keyof typeof GATE, string>> = {
   'gate.othersIntact': '나머지 장애 {count}가지에서는 OK로 응답한 쓰기가 유실되지 않음.',
   'gate.restarted': '{faults} 뒤에는 멈춘 서버를 다시 시작한 다음 데이터를 읽어 확인함.',
   'gate.findingLoses': '추가 실행에서 문제점 {count}개가 데이터 유실을 보여 줌: {names}.',
-  'gate.findingDown': '추가 실행에서 문제점 {count}개가 끝나지 않는 중단을 보여 줌: {names}.',
+  'gate.findingDown': '추가 실행에서 문제점 {count}개가 자동으로 복구되지 않는 중단을 보여 줌: {names}.',
   'gate.noReplicas': '복제본이 없음.',
   'gate.degraded': '{faults} 뒤에는 이중화가 회복되지 않음.',
   'gate.inSync': '모든 복제본이 동기화를 유지함.',

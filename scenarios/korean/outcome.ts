@@ -24,7 +24,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'extent.none': '없음',
   'extent.recent': '{node}의 마지막 {time} 동안의 쓰기',
   'extent.isolated': '{clients:이} 고립된 {node}에 {time} 동안 쓴 모든 것',
-  'extent.isolatedThroughout': '{clients:이} 네트워크 단절이 끝날 때까지({time}) 고립된 {node}에 쓴 모든 것',
+  'extent.isolatedThroughout': '{clients:이} 네트워크 단절 내내 {time} 동안 고립된 {node}에 쓴 모든 것',
   'extent.snapshot': '마지막 RDB 스냅샷 이후의 모든 것(이 쓰기 속도에서 최대 {time})',
   'extent.evicted': '메모리가 가득 차 {node:이} 축출한 키',
   'extent.scattered': '{time} 동안 쓴 것의 일부',

@@ -25,7 +25,7 @@ export const GATE = {
   'gate.othersIntact': 'No acknowledged write was lost in the other {count} {count|fault|faults}.',
   'gate.restarted': 'After {faults}, the stopped servers had to be restarted to read the data back.',
   'gate.findingLoses': 'In further runs, {count} {count|finding shows|findings show} data loss: {names}.',
-  'gate.findingDown': 'In further runs, {count} {count|finding shows|findings show} downtime that does not end: {names}.',
+  'gate.findingDown': 'In further runs, {count} {count|finding shows|findings show} downtime without automatic recovery: {names}.',
   'gate.noReplicas': 'It has no replicas.',
   'gate.degraded': 'Redundancy is never restored after {faults}.',
   'gate.inSync': 'All replicas stay in sync.',

@@ -22,7 +22,7 @@ export const OUTCOME = {
   'extent.none': 'nothing',
   'extent.recent': 'the last {time} of writes on {node}',
   'extent.isolated': 'everything that {clients} wrote to the isolated {node} for {time}',
-  'extent.isolatedThroughout': 'everything that {clients} wrote to the isolated {node} until the partition ended ({time})',
+  'extent.isolatedThroughout': 'everything that {clients} wrote to the isolated {node} for {time}, throughout the partition',
   'extent.snapshot': 'everything since the last RDB snapshot (up to {time} of writes at this rate)',
   'extent.evicted': 'keys that {node} evicted because its memory was full',
   'extent.scattered': 'part of what was written over {time}',

@@ -76,7 +76,7 @@ const describesLoss = (text: string, loss: Loss): boolean => {
   const hasSpan = (pattern: RegExp): boolean => isNear(msIn(text, pattern), loss.spanMs, LOSS_TOLERANCE_MS + ROUNDING_MS);
   if (loss.kind === 'dataset') return text.includes('the whole dataset');
   if (loss.kind === 'shard') return text.includes('all data of the shard');
-  if (loss.isOngoing) return text.includes('until the partition ended');
+  if (loss.isOngoing) return text.includes('throughout the partition');
   return hasSpan(/the last ([\d.]+) s of writes/)
     || (loss.kind === 'discarded' ? hasSpan(/to the isolated \S+ for ([\d.]+) s/) : msIn(text, /last RDB snapshot \(up to ([\d.]+) s/) >= loss.spanMs - WRITE_MS);
 };

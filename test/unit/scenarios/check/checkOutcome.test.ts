@@ -37,6 +37,6 @@ describe('the summary of a check', () => {
     });
     const text = summary([row('a/kill', run())], { findings: [finding('no-volume', 'a/replace'), finding('later', 'b/power', { afterMends: true })] });
     expect(text).toContain('1 finding shows data loss: no-volume.');
-    expect(text).toContain('1 finding shows downtime that does not end: no-volume.');
+    expect(text).toContain('1 finding shows downtime without automatic recovery: no-volume.');
   });
 });
