@@ -330,7 +330,8 @@ export class World {
       this.addApp(made);
       return;
     }
-    const program = (host: Host): void => made.program(scenario.topology.redacted === undefined ? host : translatingHost(host, this.secrets));
+    const { program: own } = made;
+    const program = (host: Host): void => own(scenario.topology.redacted === undefined ? host : translatingHost(host, this.secrets));
     this.addRestarted({ name: made.name, zone: made.zone, program }, made.restart);
     if (made.report !== undefined) this.told.push(made.report);
     for (const one of made.keys ?? []) this.ownKeys.set(one.key, one);

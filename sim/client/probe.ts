@@ -79,11 +79,12 @@ export interface ProbeRecord {
   readonly spec: ProbeSpec;
   readonly write: Outage;
   readonly read: Outage;
-  /** The writes that were acknowledged in time, each with the number that it wrote. */
-  readonly acknowledged: { readonly value: number; readonly invokedAt: number; readonly completedAt: number }[];
+  /** The writes that were acknowledged in time, as columns: a long run has millions. `values`: the numbers that they wrote. */
+  readonly acknowledged: Readonly<Record<'values' | 'invokedAt' | 'completedAt', number[]>>;
 }
 
-export const newProbeRecord = (spec: ProbeSpec): ProbeRecord => ({ spec, write: new Outage(), read: new Outage(), acknowledged: [] });
+export const newProbeRecord = (spec: ProbeSpec): ProbeRecord =>
+  ({ spec, write: new Outage(), read: new Outage(), acknowledged: { values: [], invokedAt: [], completedAt: [] } });
 
 /** The key that a probe writes and reads. */
 export const probeKey = ({ key, name }: ProbeSpec): Bytes => bytes(key ?? `probe:${name}`);
@@ -156,7 +157,7 @@ class Probe {
     this.client.send([bytes('SET'), key, bytes(String(value))], (reply) => {
       if (!isRefusal(reply)) probe.written = true;
       if (probe.isOver) return;
-      if (!isRefusal(reply)) this.record.acknowledged.push({ value, invokedAt: probe.invokedAt, completedAt: this.now() });
+      if (!isRefusal(reply)) this.acknowledged(value, probe);
       if (probe.written) this.record.write.succeeded(probe.invokedAt, this.now());
       else if (reply !== NOT_HEARD) this.record.write.failed(probe.invokedAt, reply);
     });
@@ -169,6 +170,13 @@ class Probe {
       // It answers but takes no writes: the name may lead to another server by now.
       if (!probe.written) this.client.close('writes refused', this.key);
     });
+  }
+
+  private acknowledged(value: number, probe: Pending): void {
+    const { values, invokedAt, completedAt } = this.record.acknowledged;
+    values.push(value);
+    invokedAt.push(probe.invokedAt);
+    completedAt.push(this.now());
   }
 
   /** Counts probes whose second is over, and gives up the connection if it left one unanswered. */

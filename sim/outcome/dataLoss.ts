@@ -55,6 +55,7 @@ export const dataLossOf = (evidence: LossEvidence): Measurement<DataLoss> => {
   if (unknown > 0) return notMeasured(phrase(lost === 0 ? 'unmeasured.unread' : 'unmeasured.unreadAndLost', { count: unknown, acknowledged, lost }));
   if (lost === 0 && unfollowed.length > 0) return notMeasured(phrase('unmeasured.unfollowed', { clients: listed(unfollowed) }));
   if (acknowledged === 0) return notMeasured(phrase('unmeasured.noWrites'));
+  if (lost === 0) return measured(NOTHING_LOST);
   const shards = groupBy(writes, ({ shard }) => shard);
   const losses = shards.flatMap((shard) => episodesOf(shard).map((episode) => lossOf(episode, shard, evidence)));
   const worst = worstOf(losses, (loss) => lossSeverity(measured(loss))) ?? NOTHING_LOST;

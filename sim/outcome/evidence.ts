@@ -32,12 +32,14 @@ export interface Ended {
   readonly endMs: number;
 }
 
+/** Empty if none was lost: then there is nothing to describe. */
 export const acknowledgedWrites = ({ world: { history, observers }, serving }: Ended, { lostWrites }: LedgerReport): readonly AcknowledgedWrite[] => {
+  if (lostWrites.length === 0) return [];
   const lost = new Map(lostWrites.map((write) => [`${write.client} ${write.operation}`, write]));
   return history.operations.filter(({ outcome }) => outcome === 'ok').map((operation) => ({
     client: operation.client, sentMs: operation.invokedAt / MICROS_PER_MS, acknowledgedMs: (operation.completedAt ?? 0) / MICROS_PER_MS,
     executed: observers.ledger.write(operation) ?? null, shard: serving.of(operation.key),
-    lost: lost.size === 0 ? null : lost.get(`${operation.client} ${describeOperation(operation)}`) ?? null,
+    lost: lost.get(`${operation.client} ${describeOperation(operation)}`) ?? null,
   })).sort((left, right) => left.sentMs - right.sentMs);
 };
 
@@ -50,7 +52,10 @@ const primaryWithout = ({ world, serving }: Ended, write: ExecutedWrite): NodeVi
   return primary === null || primary.id === null || world.observers.ledger.moves.passes(primary.id, primary.offset, write) ? null : primary;
 };
 
-export const probedWrites = (ended: Ended): readonly ProbedWrite[] => ended.world.probes.flatMap((probe) => probe.acknowledged.flatMap(({ value, invokedAt, completedAt }) => {
+const acknowledgedOf = ({ acknowledged: { values, invokedAt, completedAt } }: ProbeRecord): readonly Record<'value' | 'invokedAt' | 'completedAt', number>[] =>
+  values.map((value, index) => ({ value, invokedAt: invokedAt[index] ?? 0, completedAt: completedAt[index] ?? 0 }));
+
+export const probedWrites = (ended: Ended): readonly ProbedWrite[] => ended.world.probes.flatMap((probe) => acknowledgedOf(probe).flatMap(({ value, invokedAt, completedAt }) => {
   const write = ended.world.probeWrites.find(probe, value);
   return write === undefined ? []
     : [{ id: write.id, sentMs: invokedAt / MICROS_PER_MS, acknowledgedMs: completedAt / MICROS_PER_MS, isLost: primaryWithout(ended, write) !== null }];
@@ -79,15 +84,16 @@ const serviceOf = ({ firstStepMs }: Ended, name: string, outages: readonly Span[
   ({ name, outages: after(unionOf(outages), Math.min(firstStepMs, firstServedMs ?? 0)), discarded: unionOf(streams.flatMap(discardedSpans)) });
 
 export const probeService = (ended: Ended, probe: ProbeRecord): ZonedService => {
-  const attempts = probe.acknowledged.map(({ value, invokedAt, completedAt }) => acknowledgedAttempt(ended, ended.world.probeWrites.find(probe, value), invokedAt, completedAt));
+  const acknowledged = acknowledgedOf(probe);
+  const attempts = acknowledged.map(({ value, invokedAt, completedAt }) => acknowledgedAttempt(ended, ended.world.probeWrites.find(probe, value), invokedAt, completedAt));
   // The probe's own record ignores an interruption that ends within its timeout.
-  const skipped = probe.acknowledged.flatMap(({ invokedAt, completedAt }, index): readonly Span[] => {
-    const dueMs = (probe.acknowledged[index - 1]?.invokedAt ?? invokedAt) / MICROS_PER_MS + PROBE_PERIOD_MS;
+  const skipped = acknowledged.flatMap(({ invokedAt, completedAt }, index): readonly Span[] => {
+    const dueMs = (acknowledged[index - 1]?.invokedAt ?? invokedAt) / MICROS_PER_MS + PROBE_PERIOD_MS;
     const lateMs = invokedAt / MICROS_PER_MS - dueMs;
     return lateMs > PROBE_PERIOD_MS / 2 && lateMs <= LATE_MS ? [{ fromMs: dueMs, toMs: completedAt / MICROS_PER_MS }] : [];
   });
   const outages = [...spansOf(probe.write), ...skipped, ...outagesOf(attempts, Infinity)];
-  const first = probe.acknowledged[0]?.completedAt;
+  const first = acknowledged[0]?.completedAt;
   return { zone: probe.spec.zone, ...serviceOf(ended, probe.spec.name, outages, [attempts], first === undefined ? undefined : first / MICROS_PER_MS) };
 };
 

@@ -11,10 +11,13 @@ export interface ExecutedWrite {
   readonly operation: { readonly key: Bytes };
 }
 
+type History = Omit<ExecutedWrite, 'offset'>;
+
 interface Followed {
   readonly operation: ExecutedWrite['operation'];
-  /** By the value written. */
-  readonly writes: (ExecutedWrite | undefined)[];
+  /** By the value written. Writes in a row share their history, to save memory. */
+  readonly histories: (History | undefined)[];
+  readonly offsets: number[];
 }
 
 export class ProbeWrites {
@@ -23,7 +26,7 @@ export class ProbeWrites {
   private readonly byProbe: Map<ProbeRecord, Followed> = new Map();
 
   follow(probe: ProbeRecord, address: Bytes): void {
-    const followed: Followed = { operation: { key: probeKey(probe.spec) }, writes: [] };
+    const followed: Followed = { operation: { key: probeKey(probe.spec) }, histories: [], offsets: [] };
     this.byAddress.set(address, followed);
     this.byProbe.set(probe, followed);
   }
@@ -31,10 +34,16 @@ export class ProbeWrites {
   executed(view: NodeView, { address, argv, id, offset }: WriteNote): void {
     const followed = this.byAddress.get(address);
     if (followed === undefined || argv.length !== 3) return;
-    followed.writes[Number(argv[2])] = { id, offset, executedBy: view, operation: followed.operation };
+    const { histories, offsets, operation } = followed;
+    const last = histories.at(-1);
+    const value = Number(argv[2]);
+    histories[value] = last?.id === id && last.executedBy === view ? last : { id, executedBy: view, operation };
+    offsets[value] = offset;
   }
 
   find(probe: ProbeRecord, value: number): ExecutedWrite | undefined {
-    return this.byProbe.get(probe)?.writes[value];
+    const followed = this.byProbe.get(probe);
+    const history = followed?.histories[value];
+    return history === undefined ? undefined : { ...history, offset: followed?.offsets[value] ?? 0 };
   }
 }
