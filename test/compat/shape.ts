@@ -23,6 +23,8 @@ export const shapeOf = (document: unknown): Shape => {
 
 /** What readers of the older document would miss, or be surprised by, in the newer one: a line each. What is new there is none of it. */
 export const brokenIn = (newer: Shape, older: Shape): readonly string[] => Object.entries(older).flatMap(([path, kinds]) => {
+  // The keys of `phrases` are sentences, which may be reworded.
+  if (/(?:^|\.)phrases\./.test(path)) return [];
   const now = newer[path];
   if (now === undefined) return [`${path} is gone`];
   // Where it never was anything but null, nobody knows what it would have been.

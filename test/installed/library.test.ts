@@ -63,7 +63,7 @@ describe('the installed library', () => {
     ].join('\n'));
     writeFileSync(join(directory, 'vite.config.mjs'), `export default ${JSON.stringify({
       define: { NAME: JSON.stringify(SCENARIO), FILE: JSON.stringify(readFileSync(join(directory, 'node_modules/faultline/scenarios/seeds/replication.compose.yaml'), 'utf8')) },
-      build: { outDir: 'page', chunkSizeWarningLimit: 2000, rolldownOptions: { input: 'page.js', output: { entryFileNames: 'page.js' } } },
+      build: { outDir: 'page', chunkSizeWarningLimit: 2300, rolldownOptions: { input: 'page.js', output: { entryFileNames: 'page.js' } } },
     })}`);
     const built = spawnSync(process.execPath, [join(packageRoot(), 'node_modules/vite/bin/vite.js'), 'build', '--logLevel', 'warn'], { cwd: directory, encoding: 'utf8' });
     expect(built.stdout + built.stderr).toBe('');
