@@ -91,7 +91,7 @@ const lossOf = (episode: readonly AcknowledgedWrite[], shard: readonly Acknowled
   const snapshotMs = spec !== undefined && episode.some(isRolledBack) ? snapshotIntervalMs(spec, episode.length / spanMs) : null;
   if (snapshotMs !== null) return { ...known, extent: 'snapshot', rpoMs: Math.max(snapshotMs, spanMs) };
   if (episode.every(({ lost }) => causeOf(lost) === 'cause.evicted')) return { ...known, extent: 'evicted', rpoMs: null };
-  if (shard.every(({ lost, acknowledgedMs }) => lost !== null || acknowledgedMs > last.acknowledgedMs)) return { ...known, extent: 'shard', rpoMs: null };
+  if (episode.some(isFlushed) || shard.every(({ lost, acknowledgedMs }) => lost !== null || acknowledgedMs > last.acknowledgedMs)) return { ...known, extent: 'shard', rpoMs: null };
   if (episode.some(({ lost }) => causeOf(lost) === 'cause.evicted') || hasSurvivorsInside(episode, shard)) return { ...known, extent: 'scattered', rpoMs: null };
   const partition = server === undefined ? undefined : partitions.find((one) => one.fromMs < last.acknowledgedMs && first.sentMs < one.toMs
     && separates(one, server.process.machine.name, last.shard?.process.machine.name ?? ''));
@@ -117,6 +117,8 @@ const windowMs = (episode: readonly AcknowledgedWrite[], last: AcknowledgedWrite
 };
 
 const causeOf = (lost: LostWrite | null): string | null => (lost?.phrase === undefined ? null : lossClass(lost.phrase).code);
+
+const isFlushed = ({ lost }: AcknowledgedWrite): boolean => causeOf(lost) === 'cause.removed' && /^flush/i.test(String(lost?.phrase?.values['command']));
 
 /** The server restarted without the write, and the deployment went on from its disk. */
 const isRolledBack = ({ lost, executed }: AcknowledgedWrite): boolean =>

@@ -38,6 +38,11 @@ describe('data loss', () => {
     expect(data).toMatchObject({ value: { extent: 'recent', node: 'n1', rpoMs: expect.toSatisfy((ms: number) => ms >= 800 && ms <= 900) } });
   });
 
+  test('by FLUSHALL is the whole dataset', () => {
+    const { data } = outcomeOf({ topology: alone(), plan: [{ when: { atMs: 10_000 }, do: 'command', target: 'n1', with: { argv: ['FLUSHALL'] } }] });
+    expect(data).toMatchObject({ value: { extent: 'dataset' } });
+  });
+
   test('of workloads that the ledger does not follow is not zero', () => {
     expect(outcomeOf({ topology: alone(), workload: { clients: [{ name: 'C1', kind: 'counter' }] } }).data).toMatchObject({ measured: false });
   });
