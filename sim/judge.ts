@@ -9,6 +9,8 @@ import type { CheckResult } from './check/check.ts';
 import { failuresOf } from './failures.ts';
 import { findKind } from './fault/kinds.ts';
 import { FIGURES, type Measured } from './figures.ts';
+import type { RunOutcome } from './outcome/outcome.ts';
+import { described, downtimePhrase } from './outcome/wording.ts';
 import { type Phrase, type Wording, inWords, phrase } from './phrases/phrase.ts';
 import type { BoundReport, ClientReport, LedgerReport, RunReport, StrikeReport } from './report.ts';
 import type { Bounds, Expectations, LogExpectation, Verdict } from './scenario.ts';
@@ -71,6 +73,11 @@ export const isWithin = ({ value, min, max }: BoundReport): boolean => value >= 
 /** The figures out of their bounds, a phrase each. */
 export const boundFailures = (bounds: readonly BoundReport[]): readonly Phrase[] => bounds.filter((bound) => !isWithin(bound))
   .map(({ what, value, min, max }) => phrase('failure.bound', { what, value, min: min ?? 0, max: max ?? phrase('failure.any') }));
+
+/** A downtime that was not measured, or that never ended, is below no bound. */
+export const downtimeFailures = ({ availability: { downtime } }: RunOutcome, { downtimeMs }: Expectations): readonly Phrase[] =>
+  (downtimeMs?.max === undefined || (downtime.measured && downtime.value.recovery !== 'never') ? []
+    : [phrase('failure.downtimeUnbounded', { downtime: described(downtime, downtimePhrase) })]);
 
 /** What can be expected of the end of a run beside its figures. */
 export interface Ending {

@@ -14,7 +14,7 @@ import { type Call, describeCall, describeResult } from './client/call.ts';
 import type { History } from './client/history.ts';
 import type { ProbeRecord } from './client/probe.ts';
 import type { Measured } from './figures.ts';
-import { boundFailures, boundsOf, endingFailures, expectedOf, firedKinds, judge, planFailures } from './judge.ts';
+import { boundFailures, boundsOf, downtimeFailures, endingFailures, expectedOf, firedKinds, judge, planFailures } from './judge.ts';
 import type { LastAnswers } from './lastQuestions.ts';
 import { unknownName } from './nearest.ts';
 import type { ClientGroup } from './outcome/outcome.ts';
@@ -61,7 +61,9 @@ export const reportOf = (world: World, state: FinalState, answers: LastAnswers, 
     primaries: state.serving.primaries.map(({ name }) => name), clients, order: world.order?.failure() ?? null, logged: (expected: LogExpectation) => world.logged.get(expected) ?? 0,
     follows: new Map(world.views.map(({ name, primary }) => [name, primary === null ? null : observers.places.node(primary)?.name ?? primary])),
   };
-  const failures = [...failuresOf(world, measured, results), ...boundFailures(bounds), ...endingFailures(ending, scenario.expects)];
+  const failures = [
+    ...failuresOf(world, measured, results), ...boundFailures(bounds), ...downtimeFailures(outcome, scenario.expects), ...endingFailures(ending, scenario.expects),
+  ];
   kernel.observe(KIND.verdict, 0, ledger.acknowledged, ledger.lost, null);
   return {
     scenario: scenario.name, seed, ok: failures.length === 0, traceHash: kernel.hash, outcome,

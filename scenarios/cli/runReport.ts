@@ -82,6 +82,7 @@ export const harmOf = ({ data, availability: { groups } }: RunOutcome): readonly
   return [
     ...(!data.measured ? [say`data loss not measured`] : data.value.writes === 0 ? [] : [say`${plural(data.value.writes, 'acknowledged write')} lost`]),
     ...(stranded.length === 0 ? [] : [say`${stranded.join(', ')} never recovered`]),
+    ...(groups.length === 0 ? [say`downtime not measured`] : []),
     ...(unknown.length === 0 ? [] : [say`downtime of ${unknown.join(', ')} not measured`]),
   ];
 };

@@ -72,5 +72,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'unmeasured.older': '이전 버전의 보고서임',
 
   'app.served': '모든 애플리케이션이 명령을 완료함',
+  'app.unseen': '{apps}의 동작은 판정할 수 없음. 메시지를 기다리기만 하거나 녹화가 끝남',
+  'failure.downtimeUnbounded': 'downtimeMs에 상한이 있지만 중단 시간은 다음과 같음: {downtime}',
   'app.printed': '{what}. 출력: {line}',
 };

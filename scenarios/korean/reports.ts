@@ -337,4 +337,5 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'writes discarded': '쓰기 버려짐',
   'Milliseconds of downtime': '중단 시간(밀리초)',
   'Milliseconds in which the least affected zone had no write acknowledged': '가장 영향이 적은 존에서 쓰기가 OK 응답을 받지 못한 시간(밀리초)',
+  'downtime not measured': '중단 시간 측정 못 함',
 };

@@ -63,11 +63,6 @@ export class Outage {
     return this.since;
   }
 
-  /** Whether there was an outage at that moment. */
-  covers(micros: number): boolean {
-    return (this.since !== null && this.since <= micros) || this.spans.some(([from, to]) => from <= micros && micros < to);
-  }
-
   /** How long access failed between two moments. */
   within(fromMicros: number, toMicros: number): number {
     const overlap = (from: number, to: number): number => Math.max(0, Math.min(to, toMicros) - Math.max(from, fromMicros));

@@ -31,7 +31,9 @@ export const outcomeOf = (world: World, { serving, endMs, restarted }: RunEnd, e
       unfollowed, partitions, topology: scenario.topology,
     }),
     availability: availabilityOf({
-      probes: world.probes.map((probe) => probeService(ended, probe)), clients: clientServices(ended), apps: world.apps.map((app) => appService(ended, app)),
+      // A probe that never ran, as in a cluster that was never created, has seen no service.
+      probes: world.probes.filter(({ write }) => write.successes + write.failures > 0).map((probe) => probeService(ended, probe)),
+      clients: clientServices(ended), apps: world.apps.map((app) => appService(ended, app)),
       partitions, targets: new Set(done.filter(({ entry }) => entry.do === 'power').map(({ resolved }) => resolved)), repairMs: scenario.durationMs, endMs,
     }),
     redundancy: world.nodeLog.redundancy(ended.firstStepMs, scenario.durationMs, serving.primaries),

@@ -70,5 +70,7 @@ export const OUTCOME = {
   'unmeasured.older': 'the report is from an earlier version',
 
   'app.served': 'each application completed commands',
+  'app.unseen': 'the work of {apps} cannot be judged: it only waits for messages, or its recording has ended',
+  'failure.downtimeUnbounded': 'downtimeMs has an upper bound, but the downtime is: {downtime}',
   'app.printed': '{what}; it printed: {line}',
 } as const;

@@ -1,6 +1,6 @@
 /**
  * A world that goes on must not grow by what it does, only by what must be remembered. Probes overwrite a fixed set of keys
- * and leave no history of their own; what the disks hold (append-only files) is subtracted. What is left per write are the
+ * and keep only a few numbers of each write; what the disks hold (append-only files) is subtracted. What is left per write are the
  * streams and digests that checks compare with, and backlogs up to their bound.
  */
 import { setFlagsFromString } from 'node:v8';
@@ -17,7 +17,7 @@ const WRITES_PER_PROBE_MINUTE = 600;
 const MICROS_PER_MINUTE = 60_000_000;
 const WARM_MINUTES = 3;
 const MEASURED_MINUTES = 4;
-/** Measured: 70. While files and streams were kept as they were pieced together it was 490. */
+/** Measured: 108. While files and streams were kept as they were pieced together it was 490. */
 const BYTES_PER_WRITE_MAX = 200;
 
 const collector = (): (() => void) => {

@@ -10,6 +10,7 @@ export const APPS_CHECK = 'applications-served';
 const ACTIVE_MS = 1000;
 /** One that could have sent a command for this long, and did not, has stopped. */
 const SILENT_MS = 10_000;
+const MICROS_PER_MS = 1000;
 
 export const appsServed = (apps: readonly AppRun[], nowMs: number): CheckResult => {
   const problems = apps.flatMap((app) => {
@@ -17,7 +18,9 @@ export const appsServed = (apps: readonly AppRun[], nowMs: number): CheckResult 
     if (what === null) return [];
     return [app.lastError === null ? what : phrase('app.printed', { what, line: app.lastError })];
   });
-  return problems.length === 0 ? resultOf('holds', phrase('app.served'), apps.length) : resultOf('violated', allOf(problems));
+  if (problems.length > 0) return resultOf('violated', allOf(problems));
+  const unseen = apps.filter((app) => app.isRecordingOver || app.activity().lastServedMs === null).map(({ name }) => name);
+  return unseen.length === 0 ? resultOf('holds', phrase('app.served'), apps.length) : resultOf('not exercised', phrase('app.unseen', { apps: unseen.join(', ') }), 0);
 };
 
 const problemOf = (app: AppRun, nowMs: number): Phrase | null => {
@@ -30,5 +33,3 @@ const problemOf = (app: AppRun, nowMs: number): Phrase | null => {
   const hasStopped = isReconnected && lastFailedMs !== null && lastFailedMs >= lastServedMs && fromMicros / MICROS_PER_MS - lastServedMs < ACTIVE_MS;
   return hasStopped ? phrase('unmeasured.appStopped', { app: app.name, at: instant(fromMicros / MICROS_PER_MS) }) : null;
 };
-
-const MICROS_PER_MS = 1000;

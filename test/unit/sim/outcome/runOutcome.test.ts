@@ -59,6 +59,20 @@ describe('downtime', () => {
     expect(downtime).toEqual({ measured: true, value: { recovery: 'afterRepair', sinceMs: expect.closeTo(10_000, -3), untilMs: expect.closeTo(15_000, -3), otherMs: 0 } });
   });
 
+  test('is not measured in a cluster that was never created', () => {
+    const processes = ['n1', 'n2', 'n3'].map((name) => ({ name }));
+    const { availability } = outcomeOf({ topology: { processes, cluster: {} }, plan: [{ ...KILL, when: { atMs: 0 } }] });
+    expect(availability).toMatchObject({ downtime: { measured: false }, groups: [] });
+  });
+
+  test('that never ends meets no bound, however long', () => {
+    const expects = { downtimeMs: { max: 3_600_000 }, verdicts: { 'service-restored': 'any' } } as const;
+    const failuresAfter = (step: typeof KILL & { forMs?: number }) =>
+      runScenario(resolve(defineScenario({ name: 'small', durationMs: 15_000, settlingMs: 5000, topology: alone(), plan: [step], expects }), () => ''), 1).failures;
+    expect(failuresAfter(KILL)).toEqual([expect.stringContaining('never recovered')]);
+    expect(failuresAfter({ ...KILL, forMs: 1000 })).toEqual([]);
+  });
+
   test('that reaches the recovery phase does not hide earlier outages', () => {
     const pause = { do: 'pause', target: 'n1' } as const;
     const outcome = outcomeOf({ topology: alone(), plan: [{ ...pause, when: { atMs: 2000 }, forMs: 4000 }, { ...pause, when: { atMs: 10_000 } }] });
