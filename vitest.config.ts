@@ -10,7 +10,7 @@ import { defineConfig } from 'vitest/config';
 const interop = (...names: readonly string[]): string[] => names.map((name) => `test/interop/${name}.test.ts`);
 
 /** Tests beside the others of a room that start our programs, or serve the page: what they run is to be built first. */
-const RUNS_WHAT_IS_BUILT = /support\/(?:programs|outsideProject)\.ts'|\bbuiltProgram\b|cli\/pageServer\.ts'/;
+const RUNS_WHAT_IS_BUILT = /support\/(?:programs|outsideProject)\.ts'|\bbuiltProgram\b|cli\/view\/pageServer\.ts'/;
 const testsWith = (room: string, text: RegExp): readonly string[] => readdirSync(`test/${room}`, { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.test.ts')).map((file) => `test/${room}/${file}`).filter((file) => text.test(readFileSync(file, 'utf8')));
 const BUILT = testsWith('unit', RUNS_WHAT_IS_BUILT);
@@ -39,7 +39,7 @@ const SLOW_HERE: readonly string[] = [
   ...['consistency', 'incidents', 'lessons', 'quorum', 'reshardingScenarios', 'sentinelScenarios'].map((name) => `test/simulation/${name}.test.ts`),
   'test/property/linearizability.test.ts',
 ];
-const SLOW_PROGRAMS: readonly string[] = ['deploymentFiles', 'explore', 'longRuns', 'merge', 'takenUpAgain'].map((name) => `test/unit/scenarios/cli/${name}.test.ts`);
+const SLOW_PROGRAMS: readonly string[] = ['deploymentFiles', 'explore/explore', 'run/longRuns', 'explore/merge', 'explore/takenUpAgain'].map((name) => `test/unit/scenarios/cli/${name}.test.ts`);
 const SLOW_IN_BROWSER: readonly string[] = ['accessibility', 'check', 'determinismOfAll', 'firefox', 'lessons', 'millionEvents', 'single', 'teachers'].map((name) => `test/browser/${name}.test.ts`);
 const WAITING_WORKERS = 3;
 /** Real time on a busy machine: what failed is measured twice more before it counts. */
@@ -54,7 +54,7 @@ export default defineConfig({
       {
         test: {
           name: 'unit', setupFiles: SEED,
-          include: ['test/{unit,property,golden,simulation}/**/*.test.ts', 'test/compat/{files,page,reworded}.test.ts', 'test/tidy.test.ts'],
+          include: ['test/{unit,property,golden,simulation}/**/*.test.ts', 'test/compat/{files,page,reworded}.test.ts', 'test/{layout,tidy}.test.ts'],
           exclude: [...BUILT, ...SLOW_HERE],
           testTimeout: 120_000,
           // Modules hold no state, so files may share them: loading them anew for each takes longer than most tests.

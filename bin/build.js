@@ -22,10 +22,10 @@ const ROLLDOWN = 'node_modules/rolldown/bin/cli.mjs';
 
 /** What each is made of (files and directories) and by what. @type {Readonly<Record<string, Part>>} */
 const PARTS = {
-  lib: { from: [...SOURCES, 'viz/luaBuild.ts'], command: [VITE, 'build', '--config', 'bin/lib.config.ts', '--logLevel', 'warn'] },
+  lib: { from: [...SOURCES, 'viz/bundling/luaBuild.ts'], command: [VITE, 'build', '--config', 'bin/lib.config.ts', '--logLevel', 'warn'] },
   types: { from: SOURCES, command: [ROLLDOWN, '--config', 'bin/types.config.ts', '--log-level', 'warn'] },
-  page: { from: [...SOURCES, 'viz'], command: [VITE, 'build', 'viz', '--logLevel', 'warn'] },
-  single: { from: [...SOURCES, 'viz'], command: [VITE, 'build', 'viz', '--config', 'viz/single.config.ts', '--logLevel', 'warn'] },
+  page: { from: [...SOURCES, 'viz'], command: [VITE, 'build', 'viz', '--config', 'viz/bundling/vite.config.ts', '--logLevel', 'warn'] },
+  single: { from: [...SOURCES, 'viz'], command: [VITE, 'build', 'viz', '--config', 'viz/bundling/single.config.ts', '--logLevel', 'warn'] },
 };
 
 /** @type {(path: string) => readonly string[]} */

@@ -5,19 +5,19 @@
 import { fileURLToPath } from 'node:url';
 import { minifySync } from 'rolldown/utils';
 import type { Plugin, UserConfig } from 'vite';
-import { withoutNode } from '../viz/luaBuild.ts';
+import { withoutNode } from '../viz/bundling/luaBuild.ts';
 
 const ROOT: string = fileURLToPath(new URL('..', import.meta.url));
 
 /** The entries of package.json's `exports`, then programs: processes, and worker threads. */
 const ENTRIES: Readonly<Record<string, string>> = {
-  index: 'scenarios/cli/library', browser: 'scenarios/index', arbitraries: 'scenarios/cli/arbitraries', sim: 'sim/index', engine: 'engine/index',
+  index: 'scenarios/api/library', browser: 'scenarios/index', arbitraries: 'scenarios/api/arbitraries', sim: 'sim/index', engine: 'engine/index',
   main: 'scenarios/cli/main', serverMain: 'engine/node/serverMain', snapshotChild: 'engine/node/snapshotChild',
-  realMain: 'scenarios/cli/real/realMain', fidelityMain: 'scenarios/cli/real/fidelityMain',
-  campaignWorker: 'scenarios/cli/campaignWorker', checkWorker: 'scenarios/cli/checkWorker', claimsWorker: 'scenarios/cli/claimsWorker',
-  clientsMain: 'scenarios/cli/clients/clientsMain', clientsWorker: 'scenarios/cli/clients/clientsWorker',
-  compareWorker: 'scenarios/cli/real/compareWorker', exploreWorker: 'scenarios/cli/exploreWorker',
-  libraryWorker: 'scenarios/cli/libraryWorker', quorumWorker: 'scenarios/cli/quorumWorker',
+  realMain: 'scenarios/node/real/realMain', fidelityMain: 'scenarios/tools/fidelity/fidelityMain',
+  campaignWorker: 'scenarios/cli/run/campaignWorker', checkWorker: 'scenarios/node/runner/checkWorker', claimsWorker: 'scenarios/cli/catalog/claimsWorker',
+  clientsMain: 'scenarios/tools/clients/clientsMain', clientsWorker: 'scenarios/tools/clients/clientsWorker',
+  compareWorker: 'scenarios/cli/compare/compareWorker', exploreWorker: 'scenarios/cli/explore/exploreWorker',
+  libraryWorker: 'scenarios/api/libraryWorker', quorumWorker: 'scenarios/cli/catalog/quorumWorker',
 };
 
 /** What runs inside the context of an application; its modules are loaded by these names (`insidePath`). */
@@ -52,7 +52,7 @@ const config: UserConfig = {
     rolldownOptions: {
       input: {
         ...Object.fromEntries(Object.entries(ENTRIES).map(([name, module]) => [name, `${ROOT}${module}.ts`])),
-        ...Object.fromEntries(INSIDE.map((name) => [`inside/${name}`, `${ROOT}scenarios/cli/app/inside/${name}.cjs`])),
+        ...Object.fromEntries(INSIDE.map((name) => [`inside/${name}`, `${ROOT}scenarios/node/app/js/inside/${name}.cjs`])),
       },
       // An entry exports what its module does, and nothing that the other files need of it.
       preserveEntrySignatures: 'strict',

@@ -4,7 +4,7 @@ import { dts } from 'rolldown-plugin-dts';
 
 const config: RolldownOptions = {
   input: {
-    index: 'scenarios/cli/library.ts', browser: 'scenarios/index.ts', arbitraries: 'scenarios/cli/arbitraries.ts', sim: 'sim/index.ts',
+    index: 'scenarios/api/library.ts', browser: 'scenarios/index.ts', arbitraries: 'scenarios/api/arbitraries.ts', sim: 'sim/index.ts',
     engine: 'engine/index.ts',
   },
   platform: 'node',

@@ -7,22 +7,22 @@
  */
 import type { History as RunHistory } from './client/history.ts';
 
-export * from './own.ts';
+export * from './run/own.ts';
 export type {
   Availability, ClientGroup, DataLoss, Downtime, LossExtent, Measurement, NodeHistory, NodeState, Redundancy, RunOutcome, RunTopic, Scope, Span, Statement, SummaryLine,
 } from './outcome/outcome.ts';
 export * from './report.ts';
 export * from './scenario.ts';
-export type { ScenarioFile, Strike, Target } from './language/scenarioFile.ts';
+export type { ScenarioFile, Strike, Target } from './validate/scenarioFile.ts';
 export * from './topology/topology.ts';
 export type { HandOver, HealthProbe, HealthProbes, HealthQuestion, Pod, PreStop, RestartDelays } from './topology/platform.ts';
-export { redactSecrets } from './topology/secrets/placeholders.ts';
-export { type DeploymentChoice, type DeploymentFile, importDeployment, noOtherFiles } from './topology/deployment/importDeployment.ts';
+export { redactSecrets } from './importers/secrets/placeholders.ts';
+export { type DeploymentChoice, type DeploymentFile, importDeployment, noOtherFiles } from './importers/deployment/importDeployment.ts';
 export { sentinelServices } from './topology/sentinelService.ts';
-export { type RunOptions, type Verification, runScenario, verifyScenario } from './run.ts';
+export { type RunOptions, type Verification, runScenario, verifyScenario } from './run/run.ts';
 export { type ClusterOutcome, type ClusterQuestion, type ServedSlots, observeCluster } from './explore/clusterOutcome.ts';
 export { type FailoverOutcome, type FailoverQuestion, observeFailover } from './explore/failoverOutcome.ts';
-export { validateScenario } from './validateScenario.ts';
+export { validateScenario } from './validate/validateScenario.ts';
 export type { Check, CheckResult, FinalState } from './check/check.ts';
 export type { Statements } from './check/statements.ts';
 export { Violations } from './check/check.ts';

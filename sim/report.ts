@@ -1,6 +1,6 @@
 /** What a run says at its end: the JSON document of `faultline run`, with the names that others build on. */
 import type { NodeHistory, RunOutcome } from './outcome/outcome.ts';
-import type { Phrase, Wording } from './phrases/phrase.ts';
+import type { Phrase, Wording } from './text/phrase.ts';
 import type { PlanEntry, Verdict } from './scenario.ts';
 
 /** One step of the explanation of a loss: what happened to a copy, and the rule that permits it. */

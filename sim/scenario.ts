@@ -3,7 +3,7 @@
  * JSON file does too. See `sim/fault` for what `do` can be and `sim/fault/target.ts` for the targets.
  */
 import type { AppTape } from './app/tape.ts';
-import type { FigureName } from './figures.ts';
+import type { FigureName } from './outcome/figures.ts';
 import type { Topology } from './topology/topology.ts';
 
 /** Matches notes of processes: every field that is given must be equal. `node` is a process's name. */

@@ -1,14 +1,14 @@
 /** One run of a cell, and what of it the table needs. */
 import { assert } from '../../engine/core/errors.ts';
 import { lastErrorOf } from '../../sim/app/appRun.ts';
-import { SERVED_CHECK, SERVICE_CHECK } from '../../sim/judge.ts';
+import { SERVED_CHECK, SERVICE_CHECK } from '../../sim/run/judge.ts';
 import { type RunReport, type WorkloadFactory, runScenario } from '../../sim/index.ts';
 import type { Operation } from '../../sim/client/history.ts';
 import type { ProbeRecord } from '../../sim/client/probe.ts';
 import { worstDowntime, worstGroup } from '../../sim/outcome/availability.ts';
 import type { ClientGroup, Downtime, Measurement, RunOutcome } from '../../sim/outcome/outcome.ts';
 import { LATE_MS, lengthWithin } from '../../sim/outcome/spans.ts';
-import type { Phrase, Wording } from '../../sim/phrases/phrase.ts';
+import type { Phrase, Wording } from '../../sim/text/phrase.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { STRIKE_MS } from './cellScenario.ts';
 

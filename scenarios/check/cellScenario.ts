@@ -4,11 +4,11 @@
  */
 import { APPS_CHECK } from '../../sim/check/evidence/appsServed.ts';
 import { POD_START_MS } from '../../sim/fault/podKinds.ts';
-import { SERVICE_CHECK } from '../../sim/judge.ts';
+import { SERVICE_CHECK } from '../../sim/run/judge.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { patienceMs } from '../../sim/topology/platform.ts';
 import { type Topology, directiveOf } from '../../sim/topology/topology.ts';
-import { clientsFor, zonesOf } from '../clientsFor.ts';
+import { clientsFor, zonesOf } from '../authoring/clientsFor.ts';
 import { type Cell, type PlacedApp, isUpkeep, planOf } from './failures.ts';
 
 /** By now sentinels know each other and the replicas, and a cluster is made. */

@@ -4,13 +4,13 @@
  */
 import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { unknownName } from '../../sim/nearest.ts';
+import { unknownName } from '../../sim/text/nearest.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
-import { type DeploymentChoice, type DeploymentFile, importDeployment, noOtherFiles } from '../../sim/topology/deployment/importDeployment.ts';
-import { applyPlacement } from '../../sim/topology/deployment/placement.ts';
-import { redactTopology } from '../../sim/topology/secrets/placeholders.ts';
-import type { Redactor } from '../../sim/topology/secrets/redactor.ts';
-import { SourceTexts } from '../../sim/topology/secrets/sourceTexts.ts';
+import { type DeploymentChoice, type DeploymentFile, importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
+import { applyPlacement } from '../../sim/importers/deployment/placement.ts';
+import { redactTopology } from '../../sim/importers/secrets/placeholders.ts';
+import type { Redactor } from '../../sim/importers/secrets/redactor.ts';
+import { SourceTexts } from '../../sim/importers/secrets/sourceTexts.ts';
 import { OMISSION_NAMES, type OmissionName, type ReadText, type Topology } from '../../sim/topology/topology.ts';
 import type { CellApp, CellOutcome, Unserved } from './cellRun.ts';
 import { cellScenario, wholeScenario, withinOf } from './cellScenario.ts';

@@ -1,5 +1,5 @@
 /** `checkDeployment` with a default runner. It is apart so that the web UI, which runs on workers, does not load the simulator twice. */
-import type { DeploymentFile } from '../../sim/topology/deployment/importDeployment.ts';
+import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
 import { runCheckCell } from './cellRun.ts';
 import { type CheckDeploymentOptions, type CheckRunner, type DeploymentCheck, checkDeployment as check } from './checkDeployment.ts';
 

@@ -9,8 +9,8 @@ import {
 } from '../../sim/outcome/outcome.ts';
 import { scopeOf } from '../../sim/outcome/scope.ts';
 import { type Severity, compareSeverity, downtimeSeverity, lossSeverity, redundancySeverity, worstOf } from '../../sim/outcome/severity.ts';
-import { described, downtimePhrase, duration, extentPhrase, listed, scopePhrase } from '../../sim/outcome/wording.ts';
-import { type Phrase, type Wording, allOf, phrase } from '../../sim/phrases/phrase.ts';
+import { described, downtimePhrase, duration, extentPhrase, listed, scopePhrase } from '../../sim/text/wording.ts';
+import { type Phrase, type Wording, allOf, phrase } from '../../sim/text/phrase.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import { wholeScenario } from './cellScenario.ts';
 import { sharedHosts } from './components.ts';

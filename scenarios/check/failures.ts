@@ -8,10 +8,10 @@
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { GRACE_MS } from '../../sim/fault/containerKinds.ts';
-import { unknownName } from '../../sim/nearest.ts';
+import { unknownName } from '../../sim/text/nearest.ts';
 import type { PlanEntry } from '../../sim/scenario.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
-import { at } from '../plan.ts';
+import { at } from '../authoring/plan.ts';
 import { type Component, componentsOf, pairsOf } from './components.ts';
 import { type Replication, replicationsOf } from './replications.ts';
 

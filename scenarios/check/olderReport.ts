@@ -1,6 +1,6 @@
 /** Gives a report of an earlier version, which has no outcomes, those that follow from its rows. What it did not record is not measured. */
 import { type DataLoss, type Downtime, type Measurement, measured, notMeasured } from '../../sim/outcome/outcome.ts';
-import { phrase } from '../../sim/phrases/phrase.ts';
+import { phrase } from '../../sim/text/phrase.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import { STRIKE_MS } from './cellScenario.ts';
 import { checkOutcomeOf } from './checkOutcome.ts';

@@ -1,7 +1,7 @@
 /** The quantities of a row in a few words, for the tables of the terminal and the web UI. */
 import type { DataLoss, Downtime, Measurement, Redundancy } from '../../sim/outcome/outcome.ts';
-import { duration } from '../../sim/outcome/wording.ts';
-import { type Phrase, type Wording, phrase } from '../../sim/phrases/phrase.ts';
+import { duration } from '../../sim/text/wording.ts';
+import { type Phrase, type Wording, phrase } from '../../sim/text/phrase.ts';
 import type { CheckRow, CheckVerdict } from './table.ts';
 
 /** What a table shows for zero. */

@@ -5,7 +5,7 @@
  */
 import type { Downtime, Measurement } from '../../sim/outcome/outcome.ts';
 import { type Severity, compareSeverity, downtimeSeverity, lossSeverity, redundancySeverity, worstOf } from '../../sim/outcome/severity.ts';
-import { type Phrase, type Wording, inWords, phrase } from '../../sim/phrases/phrase.ts';
+import { type Phrase, type Wording, inWords, phrase } from '../../sim/text/phrase.ts';
 import type { Availability, CellOutcome, RowOutcome } from './cellRun.ts';
 import type { CheckOutcome } from './checkOutcome.ts';
 import type { ComponentKind } from './components.ts';

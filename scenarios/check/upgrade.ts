@@ -3,11 +3,11 @@
  * old primary last; a platform that replaces pods goes from the last to the first, whoever is the primary.
  */
 import { type Said, type Sentence, said } from '../../engine/core/said.ts';
-import type { Phrase } from '../../sim/phrases/phrase.ts';
+import type { Phrase } from '../../sim/text/phrase.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import { partsOf } from '../../sim/topology/clusterSetup.ts';
 import { type ProcessSpec, type Topology, VERSION_DEFAULT } from '../../sim/topology/topology.ts';
-import { at, boot, command, power, upgrade } from '../plan.ts';
+import { at, boot, command, power, upgrade } from '../authoring/plan.ts';
 import type { CellOutcome } from './cellRun.ts';
 import { STRIKE_MS, replacedWithinMs, wholeScenario } from './cellScenario.ts';
 import { type CheckRow, rowOf } from './table.ts';

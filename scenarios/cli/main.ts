@@ -15,7 +15,7 @@ const SERVER_HELP: readonly string[] = ['-h', '--help'];
 const oneLine = (text: string): string => text.replace(/^error: /, '').replace(/\s*\n\s*/g, ' ');
 
 const fail = async (message: Sentence, status: number): Promise<number> => {
-  const { worded } = await import('./language.ts');
+  const { worded } = await import('../node/io/language.ts');
   process.stderr.write(`faultline: ${oneLine(worded(message))}\n`);
   return status;
 };
@@ -26,10 +26,10 @@ const statusOf = async (error: unknown): Promise<number> => {
     if (HELP_CODES.includes(error.code)) return error.exitCode === 0 ? 0 : 2;
     return fail((await import('./usageErrors.ts')).usageSentence(oneLine(error.message)), 2);
   }
-  const frames = (await import('./ownErrors.ts')).ownFrames(error);
+  const frames = (await import('../node/app/js/ownErrors.ts')).ownFrames(error);
   const place = frames.map((frame) => `    at ${frame}\n`).join('');
   if (error instanceof ConfigError || error instanceof ScenarioError) {
-    const problems = error instanceof ScenarioError ? (await import('../../sim/language/problems.ts')).problemsOf(error) : [error.said];
+    const problems = error instanceof ScenarioError ? (await import('../../sim/schema/problems.ts')).problemsOf(error) : [error.said];
     for (const problem of problems) await fail(problem, 2);
     process.stderr.write(place);
     return 2;
@@ -52,10 +52,10 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 
 /** A server starts without loading what the other commands need: that takes several times as long as all the rest of its start. */
 const command = async (given: readonly string[]): Promise<number> => {
-  const argv = given[0] === 'server' ? given : await (await import('./language.ts')).settleLanguage(given, process.env);
+  const argv = given[0] === 'server' ? given : await (await import('../node/io/language.ts')).settleLanguage(given, process.env);
   if (argv[0] !== 'server') return (await import('./program.ts')).runProgram(argv);
   if (SERVER_HELP.includes(argv[1] ?? '')) {
-    const { settleLanguage, worded } = await import('./language.ts');
+    const { settleLanguage, worded } = await import('../node/io/language.ts');
     if (argv === given) await settleLanguage(argv, process.env);
     process.stdout.write((await import('../../engine/node/commandLine.ts')).helpText(worded));
     return 0;

@@ -9,22 +9,22 @@ import { Command } from 'commander';
 import { ConfigError } from '../../engine/core/errors.ts';
 import { oneOf, said } from '../../engine/core/said.ts';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
-import type { ExploreFlags } from './exploreOptions.ts';
-import type { CheckFlags } from './checkOptions.ts';
-import type { ClaimsFlags } from './claimsCommand.ts';
-import type { CompareFlags } from './compareCommand.ts';
+import type { ExploreFlags } from './options/exploreOptions.ts';
+import type { CheckFlags } from './options/checkOptions.ts';
+import type { ClaimsFlags } from './catalog/claimsCommand.ts';
+import type { CompareFlags } from './compare/compareCommand.ts';
 import { compileLightly } from './compiling.ts';
-import { nearest } from '../../sim/nearest.ts';
+import { nearest } from '../../sim/text/nearest.ts';
 import { OMISSION_NAMES } from '../../sim/topology/topology.ts';
-import { LANGUAGE_FLAG, say, worded } from './language.ts';
-import type { ListFlags } from './listCommand.ts';
-import type { MergeFlags } from './mergeCommand.ts';
-import type { RunFlags } from './options.ts';
-import type { QuorumFlags } from './quorumCommand.ts';
-import type { ShrinkFlags } from './shrinkCommand.ts';
-import { displayWidth } from './tables.ts';
-import type { ViewFlags } from './viewCommand.ts';
-import type { WorkerFlags } from './queue/workerCommand.ts';
+import { LANGUAGE_FLAG, say, worded } from '../node/io/language.ts';
+import type { ListFlags } from './catalog/listCommand.ts';
+import type { MergeFlags } from './explore/mergeCommand.ts';
+import type { RunFlags } from './options/options.ts';
+import type { QuorumFlags } from './catalog/quorumCommand.ts';
+import type { ShrinkFlags } from './explore/shrinkCommand.ts';
+import { displayWidth } from './output/tables.ts';
+import type { ViewFlags } from './view/viewCommand.ts';
+import type { WorkerFlags } from './explore/queue/workerCommand.ts';
 
 const BUILT: readonly string[] = ['run', 'list', 'new', 'schema', 'explore', 'merge', 'worker', 'replay', 'shrink', 'compare', 'quorum', 'check', 'claims', 'server', 'view', 'help'];
 
@@ -96,15 +96,15 @@ const buildProgram = (finish: (status: number) => void): Command => {
     .option('--targets', say`the roles that a plan can aim at`)
     .option('--checks', say`the checks that a scenario can expect something of`)
     .option('--json', say`as JSON`)
-    .action(async (flags: ListFlags) => finish((await import('./listCommand.ts')).listCommand(flags)));
+    .action(async (flags: ListFlags) => finish((await import('./catalog/listCommand.ts')).listCommand(flags)));
   program.command('new')
     .description(say`write a scenario that runs at once, to be changed`)
     .argument('<name>', say`its name, and that of its file`)
     .argument('[deployment]', say`a deployment file that it is about`)
-    .action(async (name: string, deployment: string | undefined) => finish((await import('./newCommand.ts')).newCommand(name, deployment)));
+    .action(async (name: string, deployment: string | undefined) => finish((await import('./catalog/newCommand.ts')).newCommand(name, deployment)));
   program.command('schema')
     .description(say`the JSON Schema of scenarios, by which editors complete and check them`)
-    .action(async () => finish((await import('./schemaCommand.ts')).schemaCommand()));
+    .action(async () => finish((await import('./catalog/schemaCommand.ts')).schemaCommand()));
   program.command('replay')
     .description(say`run a saved run again, bit for bit: whether its hash is the same, and whether it fails in the same way`)
     .argument('<file>', say`a file that \`npx faultline run --save\`, \`explore\` or \`shrink\` wrote`)
@@ -113,7 +113,7 @@ const buildProgram = (finish: (status: number) => void): Command => {
     .option('--json', say`one JSON document on standard output`)
     .option('--verbose', say`print every table of the report`)
     .option('--quiet', say`one line`)
-    .action(async (file: string, flags: RunFlags) => finish(await (await import('./replayCommand.ts')).replayCommand(file, flags)));
+    .action(async (file: string, flags: RunFlags) => finish(await (await import('./run/replayCommand.ts')).replayCommand(file, flags)));
   addExplore(program, finish);
   program.command('quorum')
     .description(say`the availability tables of Sentinel and Cluster, every cell run`)
@@ -125,14 +125,14 @@ const buildProgram = (finish: (status: number) => void): Command => {
     .option('--workers <count>', say`worker threads (default: the cores)`)
     .option('--json', say`one JSON document on standard output`)
     .option('--quiet', say`the verdict only`)
-    .action(async (flags: QuorumFlags) => finish(await (await import('./quorumCommand.ts')).quorumCommand(flags)));
+    .action(async (flags: QuorumFlags) => finish(await (await import('./catalog/quorumCommand.ts')).quorumCommand(flags)));
   addClaims(program, finish);
   addCompare(program, finish);
   program.command('view')
     .description(say`the browser timeline on 127.0.0.1, until Ctrl-C`)
     .argument('[file]', say`opened at once: a saved run, a failure, a report, a trace, a scenario as JSON, or a compose file`)
     .option('--port <port>', say`where to serve it (default: any port that is free)`)
-    .action(async (file: string | undefined, flags: ViewFlags) => finish(await (await import('./viewCommand.ts')).viewCommand(file, flags)));
+    .action(async (file: string | undefined, flags: ViewFlags) => finish(await (await import('./view/viewCommand.ts')).viewCommand(file, flags)));
   program.command('server [arguments...]')
     .description(say`the engine on real TCP, started the way redis-server is: [CONF] [--port N …]`);
   return program;
@@ -179,7 +179,7 @@ const addRun = (program: Command, finish: (status: number) => void): void => {
     .option('--verbose', say`print every table of the report`)
     .option('--quiet', say`one line a run`)
     .addHelpText('after', RUN_EXAMPLES())
-    .action(async (targets: string[], flags: RunFlags) => finish(await (await import('./runCommand.ts')).runCommand(targets, flags)));
+    .action(async (targets: string[], flags: RunFlags) => finish(await (await import('./run/runCommand.ts')).runCommand(targets, flags)));
 };
 
 
@@ -234,7 +234,7 @@ const addExplore = (program: Command, finish: (status: number) => void): void =>
     .option('--json', say`one JSON document on standard output`)
     .option('--quiet', say`one line for each scenario and each failure`)
     .addHelpText('after', EXPLORE_EXAMPLES())
-    .action(async (targets: string[], flags: ExploreFlags) => finish(await (await import('./exploreCommand.ts')).exploreCommand(targets, flags)));
+    .action(async (targets: string[], flags: ExploreFlags) => finish(await (await import('./explore/exploreCommand.ts')).exploreCommand(targets, flags)));
   program.command('worker')
     .description(say`make runs for searches with --queue, until it is told to end`)
     .argument('<redis>', say`where they are given out: redis://host:6379`)
@@ -243,7 +243,7 @@ const addExplore = (program: Command, finish: (status: number) => void): void =>
     .option(...APP()).option(...STAND_INS())
     .option('--workers <count>', say`worker threads (default: the cores)`)
     .option('--quiet', say`no progress`)
-    .action(async (redis: string, flags: WorkerFlags) => finish(await (await import('./queue/workerCommand.ts')).workerCommand(redis, flags)));
+    .action(async (redis: string, flags: WorkerFlags) => finish(await (await import('./explore/queue/workerCommand.ts')).workerCommand(redis, flags)));
   program.command('merge')
     .description(say`one report of those of all shards: what a single machine would have printed`)
     .argument('<reports...>', say`what \`npx faultline explore … --shard I/N --json\` printed, of every shard`)
@@ -256,7 +256,7 @@ const addExplore = (program: Command, finish: (status: number) => void): void =>
     .option('--github', say`print annotations of GitHub Actions`)
     .option('--json', say`one JSON document on standard output`)
     .option('--quiet', say`one line for each scenario and each failure`)
-    .action(async (reports: string[], flags: MergeFlags) => finish(await (await import('./mergeCommand.ts')).mergeCommand(reports, flags)));
+    .action(async (reports: string[], flags: MergeFlags) => finish(await (await import('./explore/mergeCommand.ts')).mergeCommand(reports, flags)));
   program.command('shrink')
     .description(say`the smallest plan, workload and deployment that still fail in the same way`)
     .argument('<target>', say`a saved run, or a scenario (with --seed)`)
@@ -272,7 +272,7 @@ const addExplore = (program: Command, finish: (status: number) => void): void =>
     .option('--json', say`one JSON document on standard output`)
     .option('--quiet', say`no progress`)
     .addHelpText('after', SHRINK_EXAMPLES())
-    .action(async (target: string, flags: ShrinkFlags) => finish(await (await import('./shrinkCommand.ts')).shrinkCommand(target, flags)));
+    .action(async (target: string, flags: ShrinkFlags) => finish(await (await import('./explore/shrinkCommand.ts')).shrinkCommand(target, flags)));
 };
 
 const CHECK_EXAMPLES = (): string => examples([
@@ -317,7 +317,7 @@ const addCheck = (program: Command, finish: (status: number) => void): void => {
     .option('--json', say`one JSON document on standard output`)
     .option('--quiet', say`the verdict lines only`)
     .addHelpText('after', CHECK_EXAMPLES())
-    .action(async (files: string[], flags: CheckFlags) => finish(await (await import('./checkCommand.ts')).checkCommand(files, flags)));
+    .action(async (files: string[], flags: CheckFlags) => finish(await (await import('./check/checkCommand.ts')).checkCommand(files, flags)));
 };
 
 const CLAIMS_EXAMPLES = (): string => examples([
@@ -337,7 +337,7 @@ const addClaims = (program: Command, finish: (status: number) => void): void => 
     .option('--json', say`one JSON document on standard output`)
     .option('--quiet', say`a line for each`)
     .addHelpText('after', CLAIMS_EXAMPLES())
-    .action(async (flags: ClaimsFlags) => finish(await (await import('./claimsCommand.ts')).claimsCommand(flags)));
+    .action(async (flags: ClaimsFlags) => finish(await (await import('./catalog/claimsCommand.ts')).claimsCommand(flags)));
 };
 
 const addCompare = (program: Command, finish: (status: number) => void): void => {
@@ -356,7 +356,7 @@ const addCompare = (program: Command, finish: (status: number) => void): void =>
     .option('--workers <count>', say`worker threads for the virtual runs (default: the cores)`)
     .option('--json', say`one JSON document on standard output`)
     .option('--quiet', say`a line for each, and what differs`)
-    .action(async (targets: string[], flags: CompareFlags) => finish(await (await import('./compareCommand.ts')).compareCommand(targets, flags)));
+    .action(async (targets: string[], flags: CompareFlags) => finish(await (await import('./compare/compareCommand.ts')).compareCommand(targets, flags)));
 };
 
 const version = (): string => {

@@ -2,7 +2,7 @@
 import type { Host } from '../../engine/index.ts';
 import type { Operation } from '../client/history.ts';
 import type { Recorder } from '../client/work/work.ts';
-import type { AppWorkload } from '../own.ts';
+import type { AppWorkload } from '../run/own.ts';
 import type { AppLine, AppReport, LedgerReport } from '../report.ts';
 import { AppCalls } from './appCalls.ts';
 import type { AppHost } from './appHost.ts';

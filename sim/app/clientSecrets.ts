@@ -7,9 +7,9 @@
  */
 import { type Bytes, bytes } from '../../engine/index.ts';
 import type { ResolvedScenario } from '../scenario.ts';
-import { mapCommand } from '../topology/secrets/passwordPlaces.ts';
-import { Placeholders, isPlaceholder } from '../topology/secrets/placeholders.ts';
-import { Redactor, namesIn } from '../topology/secrets/redactor.ts';
+import { mapCommand } from '../importers/secrets/passwordPlaces.ts';
+import { Placeholders, isPlaceholder } from '../importers/secrets/placeholders.ts';
+import { Redactor, namesIn } from '../importers/secrets/redactor.ts';
 import { type Topology, passwordOf } from '../topology/topology.ts';
 
 /** The server at the other end of a connection. */

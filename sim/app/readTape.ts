@@ -2,7 +2,7 @@
 import { isBytes } from '../../engine/core/bytes.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { checkList, readChoice, readList, readName, readObject } from '../topology/fields.ts';
+import { checkList, readChoice, readList, readName, readObject } from '../schema/fields.ts';
 import { RESTART_POLICIES } from '../topology/topology.ts';
 import type { AppTape, TapedCall, TapedTurn } from './tape.ts';
 

@@ -3,7 +3,7 @@
  * program depends on more than the world.
  */
 import type { Connection, Timer } from '../../engine/index.ts';
-import type { AppWorkload } from '../own.ts';
+import type { AppWorkload } from '../run/own.ts';
 import { type AppHost, endsOf } from './appHost.ts';
 import { type AppTape, type Occasion, type TapedCall, type TapedTurn, heard, problemText } from './tape.ts';
 

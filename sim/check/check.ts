@@ -1,8 +1,8 @@
 /** What a check is: it gets notes during the run and gives its verdict at the end. */
 import type { CauseId, Micros, Note } from '../../engine/index.ts';
 import type { Call } from '../client/call.ts';
-import type { ProcessEnd } from '../node/simProcess.ts';
-import { type Phrase, type Wording, inWords, phrase, phraseOf } from '../phrases/phrase.ts';
+import type { ProcessEnd } from '../machine/simProcess.ts';
+import { type Phrase, type Wording, inWords, phrase, phraseOf } from '../text/phrase.ts';
 import type { Verdict } from '../scenario.ts';
 import type { ClusterView } from './views/clusterView.ts';
 import type { HistoryTree } from './views/historyTree.ts';

@@ -5,7 +5,7 @@
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import type { CauseId } from '../../engine/index.ts';
-import { phrase } from '../phrases/phrase.ts';
+import { phrase } from '../text/phrase.ts';
 import { type CheckResult, Violations, resultOf } from './check.ts';
 
 export interface Statements {

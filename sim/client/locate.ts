@@ -1,7 +1,7 @@
 /** How a client finds its server, as the scenario says. The only place that tells these ways apart. */
 import type { Host } from '../../engine/index.ts';
 import type { Locator } from '../scenario.ts';
-import { ClusterClient } from './clusterClient.ts';
+import { ClusterClient } from './cluster/clusterClient.ts';
 import { authGreetings } from './greetings.ts';
 import { parseServerName } from './redisClient.ts';
 import { SentinelClient } from './sentinelClient.ts';

@@ -3,7 +3,7 @@
  * everybody, so it can fail.
  */
 import { type Bytes, ErrorReply, type Host, type Reply, Status } from '../../engine/index.ts';
-import { type Wording, phrase } from '../phrases/phrase.ts';
+import { type Wording, phrase } from '../text/phrase.ts';
 import { authGreetings } from './greetings.ts';
 import { RedisClient } from './redisClient.ts';
 

@@ -4,7 +4,7 @@
 import { type Host, ms } from '../../engine/index.ts';
 import type { ClientSpec, ExpandedScenario } from '../scenario.ts';
 import { clusterPassword, clusterPlaces, partsOf } from '../topology/clusterSetup.ts';
-import { type ClusterCreation, clusterCreator } from './clusterCreator.ts';
+import { type ClusterCreation, clusterCreator } from './cluster/clusterCreator.ts';
 import type { History } from './history.ts';
 import { type ProbeRecord, probeClient } from './probe.ts';
 import { readerClient } from './reader.ts';

@@ -5,7 +5,7 @@
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { type Lanes, lanesHex, rollText } from '../../engine/core/hash.ts';
-import { readInteger, readObject, readRecord, readText, valueOf } from '../topology/fields.ts';
+import { readInteger, readObject, readRecord, readText, valueOf } from '../schema/fields.ts';
 import type { CampaignSetup } from './campaign.ts';
 import type { Candidate } from './candidate.ts';
 import { type Coverage, NO_COVERAGE } from './coverage.ts';

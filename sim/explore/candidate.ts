@@ -5,7 +5,7 @@
  * only safety is judged. The expectations of a generated plan hold for any plan.
  */
 import { expandScenario, isExpanded } from '../fault/expandPlan.ts';
-import { SAFETY_ONLY, SERVED_CHECK } from '../judge.ts';
+import { SAFETY_ONLY, SERVED_CHECK } from '../run/judge.ts';
 import type { RunReport } from '../report.ts';
 import type { ExpandedScenario, PlanEntry, ResolvedScenario } from '../scenario.ts';
 import { type FailureClass, PLAN_CHECK, failureClasses } from './failureClass.ts';

@@ -4,9 +4,9 @@
  * Always holds: rewording a message changes neither its `code` nor, if it is in `releasedWords.ts`, its `cause`.
  */
 import { lossClass } from '../check/ledger/lossExplanation.ts';
-import { type Phrase, type Wording, inWords } from '../phrases/phrase.ts';
+import { type Phrase, type Wording, inWords } from '../text/phrase.ts';
 import type { LostWrite, RunReport } from '../report.ts';
-import { RELEASED_WORDS } from './releasedWords.ts';
+import { RELEASED_WORDS } from '../text/releasedWords.ts';
 
 export interface Cause {
   /** An English pattern: `* voted in epoch * for * and for *`. It identifies the cause where a code is missing. */

@@ -7,7 +7,7 @@ import { said } from '../../engine/core/said.ts';
 import type { ClusterView } from '../check/views/clusterView.ts';
 import { NOBODY_SERVES } from '../check/views/serving.ts';
 import type { ResolvedScenario } from '../scenario.ts';
-import { World } from '../world.ts';
+import { World } from '../run/world.ts';
 
 export type ServedSlots = 'all' | 'part' | 'nothing';
 

@@ -9,7 +9,7 @@
  * What always holds: adding is associative and does not mind the order, so shards and workers may be added up as they come.
  */
 import { MARKS, type MarkName, type MarkNeed } from '../../engine/index.ts';
-import { commandText } from '../fault/commandWords.ts';
+import { commandText } from '../schema/commandWords.ts';
 import { chaosKinds } from '../fault/generate/chaosKinds.ts';
 import type { RunReport } from '../report.ts';
 import type { PlanEntry, ResolvedScenario } from '../scenario.ts';

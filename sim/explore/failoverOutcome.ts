@@ -8,9 +8,9 @@
 import { type Note, SENTINEL_EVENT, ScenarioError, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { NOBODY_SERVES } from '../check/views/serving.ts';
-import { NO_ENGINE_BUGS } from '../node/serverProgram.ts';
+import { NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
 import type { ResolvedScenario } from '../scenario.ts';
-import { World } from '../world.ts';
+import { World } from '../run/world.ts';
 
 export interface FailoverOutcome {
   /** A sentinel found the primary objectively down. */

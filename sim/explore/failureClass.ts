@@ -3,13 +3,13 @@
  *
  * Always holds: rewording a message changes no comparison, and no file name that is made of `check`.
  */
-import { type Failure, failuresOf } from '../failures.ts';
-import { FIGURES, type FigureName } from '../figures.ts';
-import { PROPERTY_CHECK } from '../own.ts';
-import type { Wording } from '../phrases/phrase.ts';
+import { type Failure, failuresOf } from '../run/failures.ts';
+import { FIGURES, type FigureName } from '../outcome/figures.ts';
+import { PROPERTY_CHECK } from '../run/own.ts';
+import type { Wording } from '../text/phrase.ts';
 import type { LostWrite, RunReport, VerdictReport } from '../report.ts';
 import { CAUSE_LENGTH_MAX, type Cause, causeOf, causeWith, lossCauseOf, lossKeyOf } from './cause.ts';
-import { RELEASED_FIGURES } from './releasedWords.ts';
+import { RELEASED_FIGURES } from '../text/releasedWords.ts';
 
 export interface FailureClass extends Cause {
   /** A check, a figure (`lost writes`), `property` for the user's own, or `plan` for an entry that did nothing. */

@@ -2,7 +2,7 @@
  * What a campaign keeps of a run: a few figures, how it failed, and what it exercised. Workers send this instead of the report, which can
  * be a thousand times as long.
  */
-import { allOf, inWords } from '../phrases/phrase.ts';
+import { allOf, inWords } from '../text/phrase.ts';
 import type { RunReport } from '../report.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { type Candidate, candidateFailures } from './candidate.ts';

@@ -11,7 +11,7 @@
 import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { expandScenario } from '../fault/expandPlan.ts';
-import { SAFETY_ONLY } from '../judge.ts';
+import { SAFETY_ONLY } from '../run/judge.ts';
 import type { RunReport, StrikeReport } from '../report.ts';
 import type { ExpandedScenario, Expectations, PlanEntry, ResolvedScenario } from '../scenario.ts';
 import { type Detail, type FailureClass, detailOf, errorClass, failureClasses, sameFailure } from './failureClass.ts';

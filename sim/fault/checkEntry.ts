@@ -3,15 +3,15 @@
  * in the plan, and what could stand there.
  */
 import { Said, said } from '../../engine/core/said.ts';
-import type { Problems } from '../language/problems.ts';
-import { shownValue } from '../language/readField.ts';
-import { unknownName } from '../nearest.ts';
+import type { Problems } from '../schema/problems.ts';
+import { shownValue } from '../schema/readField.ts';
+import { unknownName } from '../text/nearest.ts';
 import type { PlanEntry } from '../scenario.ts';
-import { isNodeIdOf } from './commandWords.ts';
+import { isNodeIdOf } from '../schema/commandWords.ts';
 import { checkPattern } from './eventPatterns.ts';
 import { KINDS, findKind } from './kinds.ts';
 import { THE_OTHERS } from './linkKinds.ts';
-import { type Parameter, describeParameter, misfit, targetsIn, withinBounds } from './parameters.ts';
+import { type Parameter, describeParameter, misfit, targetsIn, withinBounds } from '../schema/parameters.ts';
 import { PlanError } from './planError.ts';
 import type { KindRow } from './strikes.ts';
 import { checkClusterNode, checkProcess, checkTarget } from './target.ts';

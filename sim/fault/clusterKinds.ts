@@ -5,14 +5,14 @@
  */
 import { type Bytes, SLOTS, bytes } from '../../engine/index.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
-import type { AdminFailure, Script } from '../client/clusterAdmin.ts';
-import { addNode, moveReplica, removeNode } from '../client/memberChanges.ts';
-import { KEYS_PER_MIGRATE, type MoveOptions, type Resharding, reshard } from '../client/resharder.ts';
-import { fixSlots } from '../client/slotFixer.ts';
-import type { SimProcess } from '../node/simProcess.ts';
-import { type Wording, phrase } from '../phrases/phrase.ts';
+import type { AdminFailure, Script } from '../client/cluster/clusterAdmin.ts';
+import { addNode, moveReplica, removeNode } from '../client/cluster/memberChanges.ts';
+import { KEYS_PER_MIGRATE, type MoveOptions, type Resharding, reshard } from '../client/cluster/resharder.ts';
+import { fixSlots } from '../client/cluster/slotFixer.ts';
+import type { SimProcess } from '../machine/simProcess.ts';
+import { type Wording, phrase } from '../text/phrase.ts';
 import type { PlanEntry } from '../scenario.ts';
-import { type Parameters, flag as yesOrNo, milliseconds, number, slots, target as aTarget } from './parameters.ts';
+import { type Parameters, flag as yesOrNo, milliseconds, number, slots, target as aTarget } from '../schema/parameters.ts';
 import { PlanError } from './planError.ts';
 import { type KindRow, type KindTraits, action } from './strikes.ts';
 import { resolveProcess } from './target.ts';

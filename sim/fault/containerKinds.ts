@@ -3,10 +3,10 @@
  * so that no restart policy starts it.
  */
 import { type Bytes, VERSION_NAMES, type VersionName, bytes } from '../../engine/index.ts';
-import type { Machine } from '../node/machine.ts';
-import type { SimProcess } from '../node/simProcess.ts';
-import { type Wording, allOf, phrase } from '../phrases/phrase.ts';
-import { milliseconds, text } from './parameters.ts';
+import type { Machine } from '../machine/machine.ts';
+import type { SimProcess } from '../machine/simProcess.ts';
+import { type Wording, allOf, phrase } from '../text/phrase.ts';
+import { milliseconds, text } from '../schema/parameters.ts';
 import { POD_START_MS } from './podKinds.ts';
 import { type KindRow, MICROS_PER_MS, type Strike, action, fault, numberOf, onProcess, textOf, together } from './strikes.ts';
 import { resolveMachine, resolveProcesses } from './target.ts';

@@ -4,9 +4,9 @@
  */
 import { bytes } from '../../engine/index.ts';
 import type { Disk } from '../disk/disk.ts';
-import { phrase } from '../phrases/phrase.ts';
+import { phrase } from '../text/phrase.ts';
 import type { PlanEntry } from '../scenario.ts';
-import { milliseconds, number, text } from './parameters.ts';
+import { milliseconds, number, text } from '../schema/parameters.ts';
 import { type KindRow, type KindTraits, MICROS_PER_MS, type Strike, fault, numberOf, textOf } from './strikes.ts';
 import { resolveMachine, resolveProcess } from './target.ts';
 

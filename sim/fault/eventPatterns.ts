@@ -6,8 +6,8 @@
  */
 import type { Note } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
-import type { Problems } from '../language/problems.ts';
-import { unknownName } from '../nearest.ts';
+import type { Problems } from '../schema/problems.ts';
+import { unknownName } from '../text/nearest.ts';
 import type { EventPattern } from '../scenario.ts';
 
 type FieldsOf<Kind extends Note['kind']> = Readonly<Record<Exclude<keyof Extract<Note, { readonly kind: Kind }>, 'kind'>, true>>;

@@ -1,8 +1,8 @@
 /** Targets that mean several machines by where they are or what has become of them: `targetRows.ts` has them all. */
-import { unknownName } from '../nearest.ts';
+import { unknownName } from '../text/nearest.ts';
 import { said } from '../../engine/core/said.ts';
-import type { Machine } from '../node/machine.ts';
-import type { SimProcess } from '../node/simProcess.ts';
+import type { Machine } from '../machine/machine.ts';
+import type { SimProcess } from '../machine/simProcess.ts';
 import { PlanError } from './planError.ts';
 import type { WorldParts } from './worldParts.ts';
 

@@ -7,9 +7,9 @@
  */
 import { type CauseId, NO_CAUSE } from '../../engine/core/units.ts';
 import type { NetStack } from '../net/netStack.ts';
-import type { Machine } from '../node/machine.ts';
-import type { SimProcess } from '../node/simProcess.ts';
-import type { Wording } from '../phrases/phrase.ts';
+import type { Machine } from '../machine/machine.ts';
+import type { SimProcess } from '../machine/simProcess.ts';
+import type { Wording } from '../text/phrase.ts';
 
 /** What a fault or an action affects. For a machine: everything on it. */
 export interface Reach {

@@ -5,9 +5,9 @@
 import { said } from '../../engine/core/said.ts';
 import type { LinkChange } from '../net/link.ts';
 import type { NetStack } from '../net/netStack.ts';
-import { phrase } from '../phrases/phrase.ts';
+import { phrase } from '../text/phrase.ts';
 import type { PlanEntry, PlanValue } from '../scenario.ts';
-import { type Parameters, flag, groups, milliseconds, number, target } from './parameters.ts';
+import { type Parameters, flag, groups, milliseconds, number, target } from '../schema/parameters.ts';
 import { PlanError } from './planError.ts';
 import { type KindRow, type KindTraits, MICROS_PER_MS, fault, numberOf, textOf } from './strikes.ts';
 import { resolveMachines } from './target.ts';

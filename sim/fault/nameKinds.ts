@@ -3,8 +3,8 @@
  * using what they have in their caches.
  */
 import { type Bytes, bytes } from '../../engine/index.ts';
-import { phrase } from '../phrases/phrase.ts';
-import { milliseconds, target, text } from './parameters.ts';
+import { phrase } from '../text/phrase.ts';
+import { milliseconds, target, text } from '../schema/parameters.ts';
 import { type KindRow, MICROS_PER_MS, action, fault, numberOf, textOf } from './strikes.ts';
 import { resolveMachine } from './target.ts';
 

@@ -3,15 +3,15 @@
  * their time is over or settling begins.
  */
 import { type Micros, type Note, micros } from '../../engine/index.ts';
-import type { SimProcess } from '../node/simProcess.ts';
-import { type Wording, inWords, phrase, phraseOf } from '../phrases/phrase.ts';
+import type { SimProcess } from '../machine/simProcess.ts';
+import { type Wording, inWords, phrase, phraseOf } from '../text/phrase.ts';
 import type { StrikeReport } from '../report.ts';
 import type { PlanEntry } from '../scenario.ts';
 import { KIND } from '../time/kinds.ts';
 import { Later } from '../time/simEvent.ts';
 import { checkEntry } from './checkEntry.ts';
-import { causePhrase } from '../check/causes/causeWords.ts';
-import { Problems } from '../language/problems.ts';
+import { causePhrase } from '../text/causeWords.ts';
+import { Problems } from '../schema/problems.ts';
 import { isMeant } from './eventPatterns.ts';
 import type { Hindrance } from './hindrances.ts';
 import { HEAL, type KindRow } from './kinds.ts';

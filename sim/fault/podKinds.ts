@@ -1,8 +1,8 @@
 /** What people do to pods each week: one is deleted, a set is updated, a node is drained. The platform puts a new pod in the place of each. */
-import type { Machine } from '../node/machine.ts';
-import type { Pods } from '../node/pods.ts';
-import { type Wording, phrase } from '../phrases/phrase.ts';
-import { milliseconds, whole } from './parameters.ts';
+import type { Machine } from '../machine/machine.ts';
+import type { Pods } from '../machine/pods.ts';
+import { type Wording, phrase } from '../text/phrase.ts';
+import { milliseconds, whole } from '../schema/parameters.ts';
 import { type KindRow, action, numberOf } from './strikes.ts';
 import { resolveMachines } from './target.ts';
 

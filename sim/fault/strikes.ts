@@ -5,12 +5,12 @@
  * Always holds: a strike on several targets is one strike, and ends for all of them at once.
  */
 import { said } from '../../engine/core/said.ts';
-import type { Machine } from '../node/machine.ts';
-import type { SimProcess } from '../node/simProcess.ts';
-import { type Wording, allOf } from '../phrases/phrase.ts';
+import type { Machine } from '../machine/machine.ts';
+import type { SimProcess } from '../machine/simProcess.ts';
+import { type Wording, allOf } from '../text/phrase.ts';
 import type { PlanEntry } from '../scenario.ts';
 import type { Reach } from './hindrances.ts';
-import type { Parameters } from './parameters.ts';
+import type { Parameters } from '../schema/parameters.ts';
 import { PlanError } from './planError.ts';
 import { resolveMachines, resolveProcesses } from './target.ts';
 import type { WorldParts } from './worldParts.ts';

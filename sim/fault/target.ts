@@ -9,9 +9,9 @@
 import { said } from '../../engine/core/said.ts';
 import type { NodeView } from '../check/views/nodeView.ts';
 import type { SentinelView } from '../check/views/sentinelView.ts';
-import type { Machine } from '../node/machine.ts';
-import type { SimProcess } from '../node/simProcess.ts';
-import { unknownName } from '../nearest.ts';
+import type { Machine } from '../machine/machine.ts';
+import type { SimProcess } from '../machine/simProcess.ts';
+import { unknownName } from '../text/nearest.ts';
 import { clusterRole, isClusterTarget } from './clusterTarget.ts';
 import { checkZone, groupOfMachines, groupOfProcesses } from './groupTargets.ts';
 import { PlanError } from './planError.ts';

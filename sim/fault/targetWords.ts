@@ -1,5 +1,5 @@
 /** Roles of a plan's targets as phrases, for languages in which a plan is read: `the primary as C1 believes`. Names have no spaces. */
-import type { Phrase } from '../phrases/phrase.ts';
+import type { Phrase } from '../text/phrase.ts';
 
 /** Roles with a name or a number in them. */
 const WITH_NAME: readonly RegExp[] = [

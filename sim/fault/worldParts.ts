@@ -2,12 +2,12 @@
 import type { ClusterWatch } from '../check/watch/clusterWatch.ts';
 import type { NodeView } from '../check/views/nodeView.ts';
 import type { SentinelView } from '../check/views/sentinelView.ts';
-import type { AdminTask } from '../client/clusterAdmin.ts';
+import type { AdminTask } from '../client/cluster/clusterAdmin.ts';
 import type { Operator } from '../client/operator.ts';
 import type { Network } from '../net/network.ts';
-import type { Machine } from '../node/machine.ts';
-import type { Pods } from '../node/pods.ts';
-import type { SimProcess } from '../node/simProcess.ts';
+import type { Machine } from '../machine/machine.ts';
+import type { Pods } from '../machine/pods.ts';
+import type { SimProcess } from '../machine/simProcess.ts';
 import type { Kernel } from '../time/kernel.ts';
 import type { Hindrances } from './hindrances.ts';
 

@@ -4,7 +4,7 @@
  * The availability probes of a zone measure it for the clients there. A client that fares differently is a group of its own, and so is each
  * instance of an application. The deployment's downtime is that of the most affected group, without those that a fault cut off.
  */
-import { type Phrase, phrase } from '../phrases/phrase.ts';
+import { type Phrase, phrase } from '../text/phrase.ts';
 import { groupBy } from '../groupBy.ts';
 import { type Availability, type ClientGroup, type Downtime, type Measurement, type Span, measured, notMeasured } from './outcome.ts';
 import { type Partition, sideOf } from './partitions.ts';

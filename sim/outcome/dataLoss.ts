@@ -3,14 +3,14 @@ import { lossClass } from '../check/ledger/lossExplanation.ts';
 import type { NodeView } from '../check/views/nodeView.ts';
 import { PROBE_PERIOD_MS } from '../client/probe.ts';
 import { groupBy } from '../groupBy.ts';
-import { phrase } from '../phrases/phrase.ts';
+import { phrase } from '../text/phrase.ts';
 import type { LedgerReport, LostWrite } from '../report.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../topology/topology.ts';
 import { type DataLoss, type Measurement, measured, notMeasured } from './outcome.ts';
 import { type Partition, separates } from './partitions.ts';
 import { lossSeverity, worstOf } from './severity.ts';
 import { LATE_MS } from './spans.ts';
-import { listed } from './wording.ts';
+import { listed } from '../text/wording.ts';
 
 /** An acknowledged write. */
 export interface AcknowledgedWrite {

@@ -1,13 +1,13 @@
 /** Collects from a finished world what its outcome is computed from: each write with its fate, and the service that each client had. */
 import { keySlot } from '../../engine/index.ts';
-import { type Phrase, phrase } from '../phrases/phrase.ts';
+import { type Phrase, phrase } from '../text/phrase.ts';
 import type { AppRun } from '../app/appRun.ts';
 import type { NodeView } from '../check/views/nodeView.ts';
 import type { Serving } from '../check/views/serving.ts';
 import { type Operation, describeOperation } from '../client/history.ts';
 import { type Outage, PROBE_PERIOD_MS, type ProbeRecord } from '../client/probe.ts';
 import type { LedgerReport } from '../report.ts';
-import type { World } from '../world.ts';
+import type { World } from '../run/world.ts';
 import type { AppService, ClientService, Service, ZonedService } from './availability.ts';
 import type { AcknowledgedWrite, ProbedWrite } from './dataLoss.ts';
 import { groupBy } from '../groupBy.ts';
@@ -15,7 +15,7 @@ import type { Span } from './outcome.ts';
 import { type Partition, separates } from './partitions.ts';
 import type { ExecutedWrite } from './probeWrites.ts';
 import { type Attempt, LATE_MS, after, covers, discardedSpans, endOf, outagesOf, unionOf } from './spans.ts';
-import { instant } from './wording.ts';
+import { instant } from '../text/wording.ts';
 
 const MICROS_PER_MS = 1000;
 /** An application whose last write is more recent than this is still writing. */

@@ -5,7 +5,7 @@
  */
 import type { Bytes } from '../../engine/index.ts';
 import type { NodeView } from '../check/views/nodeView.ts';
-import { phrase } from '../phrases/phrase.ts';
+import { phrase } from '../text/phrase.ts';
 import { type Topology, directiveOf } from '../topology/topology.ts';
 import { type Measurement, type NodeHistory, type NodeState, type Redundancy, measured, notMeasured } from './outcome.ts';
 

@@ -4,7 +4,7 @@
  *
  * Always holds: a quantity that was not measured has no value, and a downtime that did not end has no length. Times are virtual ms.
  */
-import { type Phrase, inWords } from '../phrases/phrase.ts';
+import { type Phrase, inWords } from '../text/phrase.ts';
 import type { Omission } from '../topology/topology.ts';
 
 /** A sentence in English, and as a message for other languages. */

@@ -1,7 +1,7 @@
 /** Computes the outcome of a finished run. */
 import type { Serving } from '../check/views/serving.ts';
 import type { StrikeReport } from '../report.ts';
-import type { World } from '../world.ts';
+import type { World } from '../run/world.ts';
 import { availabilityOf } from './availability.ts';
 import { dataLossOf } from './dataLoss.ts';
 import { type Ended, acknowledgedWrites, appService, clientServices, probeService, probedWrites } from './evidence.ts';

@@ -1,12 +1,12 @@
 /** The summary of a run, one line for each topic: what was injected, what was lost, for how long, why, and what the result assumes. */
-import { type Phrase, type Wording, allOf, phrase } from '../phrases/phrase.ts';
+import { type Phrase, type Wording, allOf, phrase } from '../text/phrase.ts';
 import type { RunReport } from '../report.ts';
 import { worstGroup } from './availability.ts';
 import { groupBy } from '../groupBy.ts';
 import { type Availability, type ClientGroup, type RunOutcome, type RunTopic, type SummaryLine, statement } from './outcome.ts';
 import { compareSeverity, downtimeSeverity } from './severity.ts';
 import { LATE_MS, covers } from './spans.ts';
-import { described, downtimePhrase, extentPhrase, instant, listed, redundancyPhrase, scopePhrase } from './wording.ts';
+import { described, downtimePhrase, extentPhrase, instant, listed, redundancyPhrase, scopePhrase } from '../text/wording.ts';
 
 type Facts = Omit<RunOutcome, 'summary'>;
 /** What a summary needs of the report. */

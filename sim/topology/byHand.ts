@@ -7,8 +7,8 @@
 import { SLOTS } from '../../engine/index.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import type { Place } from '../language/field.ts';
-import { unknownName } from '../nearest.ts';
+import type { Place } from '../schema/field.ts';
+import { unknownName } from '../text/nearest.ts';
 import { addressAt } from './addresses.ts';
 import { clusterParts } from './clusterSetup.ts';
 import { DOWN_AFTER_MS_DEFAULT, FAILOVER_TIMEOUT_MS_DEFAULT, SENTINEL_PORT, type SentinelConfiguration, sentinelDirectives } from './sentinelDirectives.ts';

@@ -6,7 +6,7 @@
  */
 import { SLOTS, ScenarioError, bytes, keySlot } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
-import { unknownName } from '../nearest.ts';
+import { unknownName } from '../text/nearest.ts';
 import {
   type ClusterPart, type ClusterSetup, type ProcessSpec, type SlotRange, type Topology, directiveOf, isClusterNode, passwordOf,
 } from './topology.ts';

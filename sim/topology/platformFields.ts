@@ -1,6 +1,6 @@
 /** The description of what the platform does with containers and pods: see `platform.ts`. */
-import { flag, name, place, text, whole, words } from '../fault/parameters.ts';
-import { type ObjectField, list, needed, object, orNull } from '../language/field.ts';
+import { flag, name, place, text, whole, words } from '../schema/parameters.ts';
+import { type ObjectField, list, needed, object, orNull } from '../schema/field.ts';
 import type { HandOver, HealthProbe, HealthProbes, HealthQuestion, Pod, PreStop, RestartDelays } from './platform.ts';
 
 /** An hour. */

@@ -1,7 +1,7 @@
 /** Phrases from a file of unknown origin. What they say is only ever shown; their size and depth are bounded. */
 import { said } from '../../engine/core/said.ts';
-import type { Phrase } from '../phrases/phrase.ts';
-import { TEXT_MAX, checkText, readObject, readRecord, reject, valueOf } from './fields.ts';
+import type { Phrase } from '../text/phrase.ts';
+import { TEXT_MAX, checkText, readObject, readRecord, reject, valueOf } from '../schema/fields.ts';
 
 const PHRASES_MAX = 512;
 const VALUES_MAX = 16;

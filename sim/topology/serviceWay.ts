@@ -4,7 +4,7 @@
  */
 import { ScenarioError } from '../../engine/index.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
-import { type Wording, phrase } from '../phrases/phrase.ts';
+import { type Wording, phrase } from '../text/phrase.ts';
 import type { ClientSpec, Locator } from '../scenario.ts';
 import { clusterPlaces } from './clusterSetup.ts';
 import { sentinelServices } from './sentinelService.ts';

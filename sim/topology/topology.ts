@@ -3,7 +3,7 @@
  * also come from JSON.
  */
 import { ScenarioError, type VersionName, configName } from '../../engine/index.ts';
-import type { Phrase } from '../phrases/phrase.ts';
+import type { Phrase } from '../text/phrase.ts';
 import type { HealthProbes, Pod, PreStop, RestartDelays } from './platform.ts';
 
 /** Of a process without a `version`. */

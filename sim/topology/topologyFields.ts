@@ -4,8 +4,8 @@
  */
 import { SLOTS, VERSION_NAMES } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
-import { address, flag, name, number, place, text, whole, words } from '../fault/parameters.ts';
-import { type Described, type ObjectField, type Place, list, made, needed, object, or, orNull } from '../language/field.ts';
+import { address, flag, name, number, place, text, whole, words } from '../schema/parameters.ts';
+import { type Described, type ObjectField, type Place, list, made, needed, object, or, orNull } from '../schema/field.ts';
 import { type WrittenProcess, type WrittenTopology, topologyByHand } from './byHand.ts';
 import { LIMIT_BYTES_MAX } from './memorySizes.ts';
 import { POD, PRE_STOP, PROBES, RESTART_DELAYS } from './platformFields.ts';

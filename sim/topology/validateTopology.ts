@@ -1,6 +1,6 @@
 /** Checks a topology from unknown JSON, and limits its size, before anything runs. */
-import { Problems } from '../language/problems.ts';
-import { readField } from '../language/readField.ts';
+import { Problems } from '../schema/problems.ts';
+import { readField } from '../schema/readField.ts';
 import type { Topology } from './topology.ts';
 import { TOPOLOGY } from './topologyFields.ts';
 

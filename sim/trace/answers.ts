@@ -2,7 +2,7 @@
 import { type CauseId, InvariantError } from '../../engine/index.ts';
 import { describeCall, describeResult } from '../client/call.ts';
 import { type History, type Outcome, describeOperation } from '../client/history.ts';
-import type { SimProcess } from '../node/simProcess.ts';
+import type { SimProcess } from '../machine/simProcess.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
 import type { TraceDetail } from './traceEvent.ts';

@@ -5,15 +5,15 @@
  * Always holds: in the worlds that are compared every node hears about as many messages a second (the node timeouts differ for that),
  * so that timers weigh the same in both; their nodes are primaries without clients, so that every segment is a message of the bus.
  */
-import { hundredNodes } from '../../scenarios/cluster/hundredNodes.ts';
-import { clusterClients } from '../../scenarios/cluster/deployment.ts';
-import { readerIn } from '../../scenarios/cli/files.ts';
+import { hundredNodes } from '../../scenarios/catalog/cluster/hundredNodes.ts';
+import { clusterClients } from '../../scenarios/catalog/cluster/deployment.ts';
+import { readerIn } from '../../scenarios/node/io/files.ts';
 import { resolve } from '../../scenarios/index.ts';
-import { clusterTopology } from '../../scenarios/topologies.ts';
+import { clusterTopology } from '../../scenarios/authoring/topologies.ts';
 import type { ResolvedScenario, Scenario } from '../../sim/index.ts';
 import { micros } from '../../engine/index.ts';
-import { NO_ENGINE_BUGS } from '../../sim/node/serverProgram.ts';
-import { World } from '../../sim/world.ts';
+import { NO_ENGINE_BUGS } from '../../sim/machine/serverProgram.ts';
+import { World } from '../../sim/run/world.ts';
 import { type Progress, type ScenarioRow, measure } from './scenario.ts';
 import type { BenchRow } from './server.ts';
 

@@ -8,12 +8,12 @@
  * the cheapest way to be fast is to do less, and a drop there must be explained.
  */
 import { fileURLToPath } from 'node:url';
-import { appWorkloads } from '../../scenarios/cli/app/appWorkload.ts';
-import { loadApp } from '../../scenarios/cli/app/loadApp.ts';
-import { readerIn } from '../../scenarios/cli/files.ts';
+import { appWorkloads } from '../../scenarios/node/app/js/appWorkload.ts';
+import { loadApp } from '../../scenarios/node/app/js/loadApp.ts';
+import { readerIn } from '../../scenarios/node/io/files.ts';
 import { resolve } from '../../scenarios/index.ts';
-import { primaryPowerLoss } from '../../scenarios/replication/primaryPowerLoss.ts';
-import { primaryKilled } from '../../scenarios/sentinel/primaryDies.ts';
+import { primaryPowerLoss } from '../../scenarios/catalog/replication/primaryPowerLoss.ts';
+import { primaryKilled } from '../../scenarios/catalog/sentinel/primaryDies.ts';
 import { type OwnParts, type Scenario, runScenario } from '../../sim/index.ts';
 import { bareHeapRate } from './bareHeap.ts';
 import type { BenchRow } from './server.ts';

@@ -7,11 +7,11 @@ import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { builtProgram } from '../../engine/node/packageRoot.ts';
 import { findScenario, resolve } from '../../scenarios/index.ts';
-import type { ExploreJob, ExploreResult, ExploreSetup } from '../../scenarios/cli/exploreWorker.ts';
+import type { ExploreJob, ExploreResult, ExploreSetup } from '../../scenarios/cli/explore/exploreWorker.ts';
 import { compileLightly } from '../../scenarios/cli/compiling.ts';
-import { readerIn } from '../../scenarios/cli/files.ts';
-import { NOTHING_OWN } from '../../scenarios/cli/ownModules.ts';
-import { WorkerPool } from '../../scenarios/cli/workerPool.ts';
+import { readerIn } from '../../scenarios/node/io/files.ts';
+import { NOTHING_OWN } from '../../scenarios/node/runner/ownModules.ts';
+import { WorkerPool } from '../../scenarios/node/io/workerPool.ts';
 import type { BenchRow } from './server.ts';
 
 const SCENARIO = 'sentinel/chaos';

@@ -1,7 +1,7 @@
 /** What importers make of the corpus's deployment files: who runs where, and with which directives. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readerBeside } from '../../scenarios/cli/files.ts';
+import { readerBeside } from '../../scenarios/node/io/files.ts';
 import { type ClusterSetup, type ProcessSpec, importDeployment } from '../../sim/index.ts';
 
 export interface Deployed {

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readCheckDocument } from '../../scenarios/check/checkDocument.ts';
-import { readerIn } from '../../scenarios/cli/files.ts';
+import { readerIn } from '../../scenarios/node/io/files.ts';
 import { readSavedRun } from '../../scenarios/index.ts';
 import { failureClasses, runScenario, sameFailure, validateScenario } from '../../sim/index.ts';
 import { readSource } from '../../viz/model/source.ts';

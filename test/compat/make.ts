@@ -164,8 +164,8 @@ const make = async (generation: string): Promise<void> => {
   write('deployments.json', deployedIn(directory));
   write('links.json', await makeLinks(join(directory, 'runs/by-hand.json')));
   for (const [name, specifier, declarations] of [
-    ['main', 'faultline', 'scenarios/cli/library'], ['sim', 'faultline/sim', 'sim/index'], ['engine', 'faultline/engine', 'engine/index'],
-    ['arbitraries', 'faultline/arbitraries', 'scenarios/cli/arbitraries'], ['browser', 'faultline', 'scenarios/index'],
+    ['main', 'faultline', 'scenarios/api/library'], ['sim', 'faultline/sim', 'sim/index'], ['engine', 'faultline/engine', 'engine/index'],
+    ['arbitraries', 'faultline/arbitraries', 'scenarios/api/arbitraries'], ['browser', 'faultline', 'scenarios/index'],
   ] as const) {
     writeFileSync(join(directory, `programs/names/${name}.ts`), namesProgram(specifier, join(packageRoot(), 'build', `${declarations}.d.ts`)));
   }

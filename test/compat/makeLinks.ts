@@ -37,7 +37,7 @@ interface Page {
 const withPage = async <Result>(use: (page: Page) => Promise<Result>): Promise<Result> => {
   const server = await createServer({ configFile: false, root: packageRoot(), logLevel: 'error', server: { middlewareMode: true }, appType: 'custom' });
   try {
-    return await use({ ...await server.ssrLoadModule('/viz/link.ts'), ...await server.ssrLoadModule('/viz/model/ownLesson.ts') } as Page);
+    return await use({ ...await server.ssrLoadModule('/viz/app/link.ts'), ...await server.ssrLoadModule('/viz/model/ownLesson.ts') } as Page);
   } finally {
     await server.close();
   }

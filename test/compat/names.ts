@@ -3,11 +3,11 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { MARKS } from '../../engine/index.ts';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
-import { claims } from '../../scenarios/claims/index.ts';
+import { claims } from '../../scenarios/catalog/claims/index.ts';
 import { runProgram } from '../../scenarios/cli/program.ts';
 import { lessons, scenarios } from '../../scenarios/index.ts';
 import { CHAOS_KINDS, PLAN_KINDS } from '../../sim/index.ts';
-import { NO_ENGINE_BUGS } from '../../sim/node/serverProgram.ts';
+import { NO_ENGINE_BUGS } from '../../sim/machine/serverProgram.ts';
 
 /** Names that files, links and command lines use. */
 export const namesNow = (): Readonly<Record<string, readonly string[]>> => ({

@@ -1,7 +1,7 @@
 /** What people have of the page of earlier builds: links that they sent each other, and lessons that their browsers keep as done. */
 import { describe, expect, test, vi } from 'vitest';
-import { LessonProgress } from '../../viz/lessonProgress.ts';
-import { lessonIn, linkIn } from '../../viz/link.ts';
+import { LessonProgress } from '../../viz/lessons/lessonProgress.ts';
+import { lessonIn, linkIn } from '../../viz/app/link.ts';
 import { readOwnLessonFile } from '../../viz/model/ownLesson.ts';
 import { namedScenario, readSource } from '../../viz/model/source.ts';
 import { type RunView, Theatre } from '../../viz/model/theatre.ts';

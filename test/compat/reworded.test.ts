@@ -7,15 +7,15 @@ import { packageRoot } from '../../engine/node/packageRoot.ts';
 import type { CampaignSetup } from '../../sim/explore/campaign.ts';
 import type { CampaignState } from '../../sim/explore/campaignState.ts';
 import type { FailureClass } from '../../sim/explore/failureClass.ts';
-import { RELEASED_WORDS } from '../../sim/explore/releasedWords.ts';
-import { ENGLISH } from '../../sim/phrases/phrase.ts';
+import { RELEASED_WORDS } from '../../sim/text/releasedWords.ts';
+import { ENGLISH } from '../../sim/text/phrase.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { CORPUS, GENERATIONS } from './generations.ts';
 
 const load = async () => ({
   ...await import('../../sim/explore/campaign.ts'), ...await import('../../sim/explore/campaignState.ts'), ...await import('../../sim/explore/failureClass.ts'),
-  ...await import('../../sim/explore/mergeCampaigns.ts'), ...await import('../../sim/explore/runSummary.ts'), ...await import('../../sim/run.ts'),
-  ...await import('../../scenarios/cli/replayCommand.ts'), ...await import('../../scenarios/cli/shrinkCommand.ts'), ...await import('../../scenarios/cli/shardPart.ts'),
+  ...await import('../../sim/explore/mergeCampaigns.ts'), ...await import('../../sim/explore/runSummary.ts'), ...await import('../../sim/run/run.ts'),
+  ...await import('../../scenarios/cli/run/replayCommand.ts'), ...await import('../../scenarios/cli/explore/shrinkCommand.ts'), ...await import('../../scenarios/cli/explore/shardPart.ts'),
 });
 type Build = Awaited<ReturnType<typeof load>>;
 
@@ -25,13 +25,13 @@ const reword = (template: string): string => ['reworded', ...(template.match(/\{
 /** A second copy of the modules, whose tables are altered before anything reads them. */
 const loadReworded = async (): Promise<Build> => {
   vi.resetModules();
-  const folder = join(packageRoot(), 'sim/phrases');
+  const folder = join(packageRoot(), 'sim/text');
   for (const file of readdirSync(folder).filter((name) => name.endsWith('Phrases.ts'))) {
     for (const table of Object.values(await import(join(folder, file)) as Record<string, Record<string, string>>)) {
       for (const [code, template] of Object.entries(table)) table[code] = reword(template);
     }
   }
-  for (const figure of (await import('../../sim/figures.ts')).FIGURES) Object.assign(figure, { what: `reworded ${figure.name}` });
+  for (const figure of (await import('../../sim/outcome/figures.ts')).FIGURES) Object.assign(figure, { what: `reworded ${figure.name}` });
   const build = await load();
   vi.resetModules();
   return build;

@@ -5,8 +5,8 @@
  *     npm run determinism -- [--runs N] [--first SEED] [--workers W]
  */
 import { availableParallelism } from 'node:os';
-import { describeDifference } from '../../scenarios/cli/verify.ts';
-import { runJobs } from '../../scenarios/cli/workerPool.ts';
+import { describeDifference } from '../../scenarios/node/runner/verify.ts';
+import { runJobs } from '../../scenarios/node/io/workerPool.ts';
 import { verifyScenario } from '../../sim/index.ts';
 import { countOf, flagsOf } from '../support/flags.ts';
 import type { TwoRuns } from './twice.ts';

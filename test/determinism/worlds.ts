@@ -2,8 +2,8 @@
  * The worlds of the determinism campaign: a deployment drawn from the seed, with the clients that fit it and a plan of chaos. Pure, so
  * that Node, Chromium and Firefox make the same of the same seed.
  */
-import { chaosOn } from '../../scenarios/chaosOn.ts';
-import { clusterTopology, sentinelTopology, topologyOf } from '../../scenarios/topologies.ts';
+import { chaosOn } from '../../scenarios/authoring/chaosOn.ts';
+import { clusterTopology, sentinelTopology, topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { RandomStream } from '../../sim/random/streams.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { Topology } from '../../sim/topology/topology.ts';

@@ -6,7 +6,7 @@
  */
 import type { Host, Ms } from '../../engine/index.ts';
 import type { OwnAnswer, OwnClient, OwnClientOptions } from '../../sim/client/ownClient.ts';
-import type { WorkloadContext, WorkloadFactory } from '../../sim/own.ts';
+import type { WorkloadContext, WorkloadFactory } from '../../sim/run/own.ts';
 
 /** Between two writes of a writer to one shard. In the recovery phase it is `POLL_MS`. */
 export const WRITE_MS = 100;

@@ -6,7 +6,7 @@ import { STRIKE_MS, cellScenario } from '../../scenarios/check/cellScenario.ts';
 import { loadDeployment } from '../../scenarios/check/checkDeployment.ts';
 import { type Cell, singleFailures } from '../../scenarios/check/failures.ts';
 import type { CheckReport } from '../../scenarios/check/table.ts';
-import { readerIn } from '../../scenarios/cli/files.ts';
+import { readerIn } from '../../scenarios/node/io/files.ts';
 import { findScenario, resolve } from '../../scenarios/index.ts';
 import { type DeploymentFile, type RunReport, type Scenario, type Topology, runScenario } from '../../sim/index.ts';
 import type { RunOutcome } from '../../sim/outcome/outcome.ts';

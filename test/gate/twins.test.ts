@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { type Exploration, app, expectHolds, explore } from '../../scenarios/cli/library.ts';
+import { type Exploration, app, expectHolds, explore } from '../../scenarios/api/library.ts';
 import type { ResolvedScenario } from '../../sim/index.ts';
 import { programs, scenario as oneServer } from '../support/appRun.ts';
 import { faultline } from '../support/programs.ts';

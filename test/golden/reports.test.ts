@@ -7,8 +7,8 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { runReportText } from '../../scenarios/cli/runReport.ts';
-import { styleFor } from '../../scenarios/cli/tables.ts';
+import { runReportText } from '../../scenarios/cli/output/runReport.ts';
+import { styleFor } from '../../scenarios/cli/output/tables.ts';
 import { runScenario } from '../../sim/index.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
 

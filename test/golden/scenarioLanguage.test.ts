@@ -7,16 +7,16 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { scenarioPage } from '../../scenarios/cli/scenarioPage.ts';
-import { scenarioTypes } from '../../scenarios/cli/scenarioTypes.ts';
-import { schemaText } from '../../scenarios/cli/schemaCommand.ts';
-import { readerIn } from '../../scenarios/cli/files.ts';
+import { scenarioPage } from '../../scenarios/tools/scenarioPage.ts';
+import { scenarioTypes } from '../../scenarios/tools/scenarioTypes.ts';
+import { schemaText } from '../../scenarios/cli/catalog/schemaCommand.ts';
+import { readerIn } from '../../scenarios/node/io/files.ts';
 import { readScenario } from '../../scenarios/index.ts';
 import { KINDS } from '../../sim/fault/kinds.ts';
 import { runScenario } from '../../sim/index.ts';
 
 test.each([
-  ['docs/scenarios.md', scenarioPage], ['scenario.schema.json', schemaText], ['sim/language/scenarioFile.ts', scenarioTypes],
+  ['docs/scenarios.md', scenarioPage], ['scenario.schema.json', schemaText], ['sim/validate/scenarioFile.ts', scenarioTypes],
 ])('%s is made of the description', (path, make) => {
   const file = new URL(`../../${path}`, import.meta.url);
   const made = make();

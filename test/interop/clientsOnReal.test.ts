@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
-import { CELLS, differencesOf, isSameCell, nameOf } from '../../scenarios/cli/clients/clientFigures.ts';
-import { runReal } from '../../scenarios/cli/clients/clientRuns.ts';
-import { readRecord } from '../../scenarios/cli/clients/clientsRecord.ts';
+import { CELLS, differencesOf, isSameCell, nameOf } from '../../scenarios/tools/clients/clientFigures.ts';
+import { runReal } from '../../scenarios/tools/clients/clientRuns.ts';
+import { readRecord } from '../../scenarios/tools/clients/clientsRecord.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 
 const ROWS = ['ioredis defaults power', 'ioredis defaults paused', 'ioredis failoverDetector: true power', 'ioredis commandTimeout: 2000 power', 'node-redis defaults power'];

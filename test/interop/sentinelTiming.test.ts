@@ -1,6 +1,6 @@
 /** The time from the kill of a primary to the switch: the median of virtual runs against that of real ones, measured here. */
 import { describe, expect, it } from 'vitest';
-import { runCell } from '../../scenarios/quorum/cellRun.ts';
+import { runCell } from '../../scenarios/catalog/quorum/cellRun.ts';
 import { type ServerProcess, eventually } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { Deployment } from '../support/sentinelDeployment.ts';

@@ -5,13 +5,13 @@
  * What always holds: every bug of `NO_ENGINE_BUGS` stands here once.
  */
 import { scenarios } from '../../scenarios/index.ts';
-import { appendOnly, loneNode, primaryWithReplicas } from '../../scenarios/persistence/deployment.ts';
-import { clusterClients, threeAndThree } from '../../scenarios/cluster/deployment.ts';
-import { client, threeClients } from '../../scenarios/plan.ts';
-import { clientsOf, watched } from '../../scenarios/sentinel/deployment.ts';
-import { clusterTopology } from '../../scenarios/topologies.ts';
+import { appendOnly, loneNode, primaryWithReplicas } from '../../scenarios/catalog/persistence/deployment.ts';
+import { clusterClients, threeAndThree } from '../../scenarios/catalog/cluster/deployment.ts';
+import { client, threeClients } from '../../scenarios/authoring/plan.ts';
+import { clientsOf, watched } from '../../scenarios/catalog/sentinel/deployment.ts';
+import { clusterTopology } from '../../scenarios/authoring/topologies.ts';
 import type { ResolvedScenario, WorkloadSpec } from '../../sim/index.ts';
-import type { Bugs } from '../../sim/node/serverProgram.ts';
+import type { Bugs } from '../../sim/machine/serverProgram.ts';
 import { expiringKeys, pairWriter, wholePairs } from './ownParts.ts';
 import type { Hunted } from './search.ts';
 

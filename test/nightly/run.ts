@@ -7,7 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve as absolute } from 'node:path';
 import { VERSION_NAMES } from '../../engine/versions.ts';
-import type { ExploreReport } from '../../scenarios/cli/exploreReport.ts';
+import type { ExploreReport } from '../../scenarios/cli/explore/exploreReport.ts';
 import { findScenario, resolve } from '../../scenarios/index.ts';
 import { type Scenario, runScenario } from '../../sim/index.ts';
 import { withDrawnSettings } from '../support/drawnSettings.ts';

@@ -4,14 +4,14 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { chaosOn } from '../../scenarios/chaosOn.ts';
-import { checkScenario } from '../../sim/checkScenario.ts';
+import { chaosOn } from '../../scenarios/authoring/chaosOn.ts';
+import { checkScenario } from '../../sim/validate/checkScenario.ts';
 import { mutatePlan } from '../../sim/explore/mutatePlan.ts';
 import {
   CHAOS_BOUNDS, type ExpandedScenario, type PlanEntry, chaosKinds, expandScenario, validateScenario,
 } from '../../sim/index.ts';
 import { RandomStream } from '../../sim/random/streams.ts';
-import { importDeployment, noOtherFiles } from '../../sim/topology/deployment/importDeployment.ts';
+import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
 import { ScenarioError } from '../../engine/index.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
 

@@ -5,8 +5,8 @@
 import { describe, expect, test } from 'vitest';
 import fc from 'fast-check';
 import { ScenarioError } from '../../engine/core/errors.ts';
-import { type DeploymentFile, importDeployment, noOtherFiles } from '../../sim/topology/deployment/importDeployment.ts';
-import { applyPlacement } from '../../sim/topology/deployment/placement.ts';
+import { type DeploymentFile, importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
+import { applyPlacement } from '../../sim/importers/deployment/placement.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import { validateTopology } from '../../sim/topology/validateTopology.ts';
 

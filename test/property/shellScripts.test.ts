@@ -1,9 +1,9 @@
 /** Whatever stands in a start script: it is followed, or refused in words. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ShellProblem } from '../../sim/topology/shell/shellSyntax.ts';
-import { followStart } from '../../sim/topology/shell/startScript.ts';
-import { UnknownStatus } from '../../sim/topology/shell/shellTools.ts';
+import { ShellProblem } from '../../sim/importers/shell/shellSyntax.ts';
+import { followStart } from '../../sim/importers/shell/startScript.ts';
+import { UnknownStatus } from '../../sim/importers/shell/shellTools.ts';
 
 const PIECES = [
   'redis-server', 'redis-sentinel /s.conf', '--port 1', 'echo', 'cat', 'sed -i', "'s/a*b/c/g'", '"s/(x|y)+/z/"', '/s.conf', '/e', '$A', '${A:-b}', '${A%%b*}', '$(echo a)', '`cat /s.conf`',

@@ -1,6 +1,6 @@
 /** Pods of the chart with sentinels, after all of them were down at once. */
 import { expect, test } from 'vitest';
-import { scenarioFor } from '../../scenarios/importedScenario.ts';
+import { scenarioFor } from '../../scenarios/check/importedScenario.ts';
 import { type PlanEntry, importDeployment, noOtherFiles, runScenario } from '../../sim/index.ts';
 
 const VALUES = 'sentinel: { enabled: true }\nreplica: { replicaCount: 3 }\nauth: { enabled: false }\n';

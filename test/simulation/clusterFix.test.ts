@@ -1,6 +1,6 @@
 /** A node dies for good, and nobody has a copy of its slots: the operator gives them to the others, empty. */
 import { expect, test } from 'vitest';
-import { at, fixSlots, kill } from '../../scenarios/plan.ts';
+import { at, fixSlots, kill } from '../../scenarios/authoring/plan.ts';
 import { runScenario } from '../../sim/index.ts';
 import { listedScenario, safetyProblems, withPlan } from './resolved.ts';
 

@@ -1,7 +1,7 @@
 /** A primary restarts: it keeps its slots where it has its data before the others have missed it, else its replica has taken them. */
 import { expect, test } from 'vitest';
-import { MOVED_TAG, clusterClients, threeAndThree } from '../../scenarios/cluster/deployment.ts';
-import { at, command, kill, start } from '../../scenarios/plan.ts';
+import { MOVED_TAG, clusterClients, threeAndThree } from '../../scenarios/catalog/cluster/deployment.ts';
+import { at, command, kill, start } from '../../scenarios/authoring/plan.ts';
 import { type PlanEntry, type RunReport, runScenario } from '../../sim/index.ts';
 import { clusterFailovers } from '../../sim/report.ts';
 import { listedScenario, resolvedScenario, safetyProblems } from './resolved.ts';

@@ -2,12 +2,12 @@
 import { describe, expect, test } from 'vitest';
 import { readFileSync } from 'node:fs';
 import type { Note } from '../../engine/index.ts';
-import { clusterClients } from '../../scenarios/cluster/deployment.ts';
+import { clusterClients } from '../../scenarios/catalog/cluster/deployment.ts';
 import { scenarioFor } from '../../scenarios/index.ts';
-import { at, kill } from '../../scenarios/plan.ts';
-import { clusterTopology } from '../../scenarios/topologies.ts';
+import { at, kill } from '../../scenarios/authoring/plan.ts';
+import { clusterTopology } from '../../scenarios/authoring/topologies.ts';
 import { type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
-import { importDeployment, noOtherFiles } from '../../sim/topology/deployment/importDeployment.ts';
+import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
 import { shareOf } from '../support/shares.ts';
 import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';

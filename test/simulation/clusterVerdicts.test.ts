@@ -1,7 +1,7 @@
 /** What Redis Cluster really does is no violation: a target that ignores claims for the slot it imports, and a replica that reuses its votes. */
 import { describe, expect, test } from 'vitest';
-import { clusterFailoverText } from '../../scenarios/cli/clusterReport.ts';
-import { styleFor } from '../../scenarios/cli/tables.ts';
+import { clusterFailoverText } from '../../scenarios/cli/output/clusterReport.ts';
+import { styleFor } from '../../scenarios/cli/output/tables.ts';
 import { clusterFailovers } from '../../sim/report.ts';
 import { shareOf } from '../support/shares.ts';
 import { causesOf, command, runCase, verdictOf } from './reportedCase.ts';

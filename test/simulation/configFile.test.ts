@@ -3,8 +3,8 @@
  * back as what. Also under power loss, and with a file that was damaged.
  */
 import { describe, expect, test } from 'vitest';
-import { at } from '../../scenarios/plan.ts';
-import { runScenario } from '../../sim/run.ts';
+import { at } from '../../scenarios/authoring/plan.ts';
+import { runScenario } from '../../sim/run/run.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import type { ConfigFileKeeping, Topology } from '../../sim/topology/topology.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';

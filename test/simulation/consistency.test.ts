@@ -1,7 +1,7 @@
 /** Workloads on shared keys, each way to a server, with all checks of consistency on; and the scenarios that show what breaks them. */
 import { describe, expect, test } from 'vitest';
-import { client } from '../../scenarios/plan.ts';
-import { PRIMARY_NAME, clusterTopology, sentinelTopology, topologyOf } from '../../scenarios/topologies.ts';
+import { client } from '../../scenarios/authoring/plan.ts';
+import { PRIMARY_NAME, clusterTopology, sentinelTopology, topologyOf } from '../../scenarios/authoring/topologies.ts';
 import type { ClientSpec, Locator, ResolvedScenario, RunReport, Verdict, WorkloadKind } from '../../sim/index.ts';
 import { type Topology, runScenario } from '../../sim/index.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';

@@ -1,6 +1,6 @@
 /** Two moves of slots at once between the same two nodes, in opposite directions. Redis 7.0 ends as this does: slots that no node claims, until somebody fixes that. */
 import { expect, test } from 'vitest';
-import { at, fixSlots, moveSlots } from '../../scenarios/plan.ts';
+import { at, fixSlots, moveSlots } from '../../scenarios/authoring/plan.ts';
 import type { PlanEntry, RunReport } from '../../sim/index.ts';
 import { runScenario } from '../../sim/index.ts';
 import { shareOf } from '../support/shares.ts';

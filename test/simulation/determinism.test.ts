@@ -1,7 +1,7 @@
 /** The same scenario and seed give the same run, whoever watches; and taking one client away leaves the others' luck alone. */
 import { describe, expect, test } from 'vitest';
 import { type RunReport, type TraceRecord, runScenario, verifyScenario } from '../../sim/index.ts';
-import { runInSteps } from '../../sim/run.ts';
+import { runInSteps } from '../../sim/run/run.ts';
 import { shareOf } from '../support/shares.ts';
 import { listedScenario, resolvedScenario } from './resolved.ts';
 

@@ -4,9 +4,9 @@
  * ledger must agree, and the nodes must converge.
  */
 import { expect, test } from 'vitest';
-import { primaryWithReplicas } from '../../scenarios/persistence/deployment.ts';
-import { at, command, kill, lossy, partition, threeClients } from '../../scenarios/plan.ts';
-import { runScenario } from '../../sim/run.ts';
+import { primaryWithReplicas } from '../../scenarios/catalog/persistence/deployment.ts';
+import { at, command, kill, lossy, partition, threeClients } from '../../scenarios/authoring/plan.ts';
+import { runScenario } from '../../sim/run/run.ts';
 import { Streams } from '../../sim/random/streams.ts';
 import type { PlanEntry, ResolvedScenario, RunReport } from '../../sim/index.ts';
 import type { TraceRecord } from '../../sim/trace/traceEvent.ts';

@@ -1,7 +1,7 @@
 /** Replicas that remove their data before the new ones are there, and are promoted without any. */
 import { describe, expect, test } from 'vitest';
-import { at, client, command, partition, point, promote } from '../../scenarios/plan.ts';
-import { topologyOf } from '../../scenarios/topologies.ts';
+import { at, client, command, partition, point, promote } from '../../scenarios/authoring/plan.ts';
+import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { type PlanEntry, type RunReport, runScenario } from '../../sim/index.ts';
 
 const CAUSE = 'replicated, then removed by a replica for a snapshot that it never got whole';

@@ -1,11 +1,11 @@
 /** A run in which nothing happened is no success: each way to test nothing ends with what was not tested, and what to do. */
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../engine/index.ts';
-import { kill } from '../../scenarios/plan.ts';
-import { replicationChaos } from '../../scenarios/replication/chaos.ts';
-import { sentinelChaos } from '../../scenarios/sentinel/chaos.ts';
-import { untestedOf } from '../../sim/judge.ts';
-import type { OwnParts } from '../../sim/own.ts';
+import { kill } from '../../scenarios/authoring/plan.ts';
+import { replicationChaos } from '../../scenarios/catalog/replication/chaos.ts';
+import { sentinelChaos } from '../../scenarios/catalog/sentinel/chaos.ts';
+import { untestedOf } from '../../sim/run/judge.ts';
+import type { OwnParts } from '../../sim/run/own.ts';
 import { type Expectations, type PlanEntry, type ResolvedScenario, type Topology, runScenario, validateScenario } from '../../sim/index.ts';
 
 const at = (atMs: number): PlanEntry['when'] => ({ atMs });

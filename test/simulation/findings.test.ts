@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest';
 import type { CellOutcome } from '../../scenarios/check/cellRun.ts';
 import { runCheckCell } from '../../scenarios/check/cellRun.ts';
 import { FINDING_RULES, findingOf, suspectsOf, verified } from '../../scenarios/check/findings/findingRules.ts';
-import { editFiles, placementText } from '../../sim/topology/mend/editFiles.ts';
-import { type DeploymentFile, importDeployment, noOtherFiles } from '../../sim/topology/deployment/importDeployment.ts';
-import { applyPlacement } from '../../sim/topology/deployment/placement.ts';
+import { editFiles, placementText } from '../../sim/importers/fix/editFiles.ts';
+import { type DeploymentFile, importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
+import { applyPlacement } from '../../sim/importers/deployment/placement.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import { shareOf } from '../support/shares.ts';
 

@@ -1,6 +1,6 @@
 /** Plans that drawn faults led to, cut down to what matters: each once made a run break a promise that Redis keeps. */
 import { expect, test } from 'vitest';
-import { at, clockJump, clog, command, pause, power } from '../../scenarios/plan.ts';
+import { at, clockJump, clog, command, pause, power } from '../../scenarios/authoring/plan.ts';
 import { type PlanEntry, runScenario } from '../../sim/index.ts';
 import { safetyProblems, withPlan } from './resolved.ts';
 

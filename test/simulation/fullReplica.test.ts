@@ -1,8 +1,8 @@
 /** Replicas that refuse what their primary writes, for lack of memory: Redis behaves so, and the reports say what comes of it. */
 import { describe, expect, test } from 'vitest';
 import type { VersionName } from '../../engine/index.ts';
-import { clientsFor, zonesOf } from '../../scenarios/clientsFor.ts';
-import { sentinelTopology } from '../../scenarios/topologies.ts';
+import { clientsFor, zonesOf } from '../../scenarios/authoring/clientsFor.ts';
+import { sentinelTopology } from '../../scenarios/authoring/topologies.ts';
 import { type RunReport, runScenario } from '../../sim/index.ts';
 import { safetyProblems } from './resolved.ts';
 

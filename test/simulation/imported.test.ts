@@ -4,10 +4,10 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { clientsFor, zonesOf } from '../../scenarios/clientsFor.ts';
-import { runScenario } from '../../sim/run.ts';
-import { importDeployment, noOtherFiles } from '../../sim/topology/deployment/importDeployment.ts';
-import { applyPlacement } from '../../sim/topology/deployment/placement.ts';
+import { clientsFor, zonesOf } from '../../scenarios/authoring/clientsFor.ts';
+import { runScenario } from '../../sim/run/run.ts';
+import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
+import { applyPlacement } from '../../sim/importers/deployment/placement.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 
 const SEED = 1;

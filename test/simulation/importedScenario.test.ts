@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { scenarioFor } from '../../scenarios/index.ts';
 import { expandScenario } from '../../sim/fault/expandPlan.ts';
-import { untestedOf } from '../../sim/judge.ts';
+import { untestedOf } from '../../sim/run/judge.ts';
 import type { RunReport } from '../../sim/report.ts';
-import { runScenario } from '../../sim/run.ts';
+import { runScenario } from '../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
-import { importDeployment, noOtherFiles } from '../../sim/topology/deployment/importDeployment.ts';
-import { validateScenario } from '../../sim/validateScenario.ts';
+import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
+import { validateScenario } from '../../sim/validate/validateScenario.ts';
 import { safetyProblems } from './resolved.ts';
 
 const SEED = 1;

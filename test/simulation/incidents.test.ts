@@ -5,8 +5,8 @@
 import { describe, expect, test } from 'vitest';
 import { SENTINEL_EVENT } from '../../engine/protocol/sentinelNames.ts';
 import { incidents } from '../../scenarios/index.ts';
-import { runReportText } from '../../scenarios/cli/runReport.ts';
-import { styleFor } from '../../scenarios/cli/tables.ts';
+import { runReportText } from '../../scenarios/cli/output/runReport.ts';
+import { styleFor } from '../../scenarios/cli/output/tables.ts';
 import { type RunReport, runScenario } from '../../sim/index.ts';
 import { sentinelFailovers } from '../../sim/report.ts';
 import { shareOf } from '../support/shares.ts';

@@ -7,8 +7,8 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { micros } from '../../engine/index.ts';
-import { NO_ENGINE_BUGS } from '../../sim/node/serverProgram.ts';
-import { World } from '../../sim/world.ts';
+import { NO_ENGINE_BUGS } from '../../sim/machine/serverProgram.ts';
+import { World } from '../../sim/run/world.ts';
 import { isSlow } from '../support/shares.ts';
 import { withPlan } from './resolved.ts';
 

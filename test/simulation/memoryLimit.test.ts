@@ -1,6 +1,6 @@
 /** A container that needs more memory than it may take: killed, started again by its policy, and killed again once it has loaded its data. */
 import { expect, test } from 'vitest';
-import { scenarioFor } from '../../scenarios/importedScenario.ts';
+import { scenarioFor } from '../../scenarios/check/importedScenario.ts';
 import { type TraceRecord, importDeployment, noOtherFiles, runScenario } from '../../sim/index.ts';
 
 const run = (command: string): { readonly kills: number; readonly starts: number; readonly told: boolean; readonly lost: number } => {

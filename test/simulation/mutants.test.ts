@@ -4,10 +4,10 @@
  * never permitted, on plans that lose nothing without it.
  */
 import { describe, expect, test } from 'vitest';
-import { appendOnly, loneNode, primaryWithReplicas } from '../../scenarios/persistence/deployment.ts';
-import { at, follow, kill, point, power, promote, threeClients } from '../../scenarios/plan.ts';
+import { appendOnly, loneNode, primaryWithReplicas } from '../../scenarios/catalog/persistence/deployment.ts';
+import { at, follow, kill, point, power, promote, threeClients } from '../../scenarios/authoring/plan.ts';
 import { type LostWrite, type PlanEntry, type ResolvedScenario, type Topology, runScenario } from '../../sim/index.ts';
-import { NO_ENGINE_BUGS } from '../../sim/node/serverProgram.ts';
+import { NO_ENGINE_BUGS } from '../../sim/machine/serverProgram.ts';
 import { shareOf } from '../support/shares.ts';
 import { checksWith, hunt } from '../mutants/search.ts';
 import { MUTANTS } from '../mutants/table.ts';

@@ -3,9 +3,9 @@
  * under each fsync policy. Whatever they lose must be explained, and every node must come back to a place of its own history.
  */
 import { describe, expect, test } from 'vitest';
-import { at, threeClients } from '../../scenarios/plan.ts';
-import { appendOnly, loneNode, primaryWithReplicas } from '../../scenarios/persistence/deployment.ts';
-import { runScenario } from '../../sim/run.ts';
+import { at, threeClients } from '../../scenarios/authoring/plan.ts';
+import { appendOnly, loneNode, primaryWithReplicas } from '../../scenarios/catalog/persistence/deployment.ts';
+import { runScenario } from '../../sim/run/run.ts';
 import { Streams } from '../../sim/random/streams.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import { shareOf } from '../support/shares.ts';

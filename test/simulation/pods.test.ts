@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { runCheckCell } from '../../scenarios/check/cellRun.ts';
 import { suspectsOf } from '../../scenarios/check/findings/findingRules.ts';
-import { scenarioFor } from '../../scenarios/importedScenario.ts';
+import { scenarioFor } from '../../scenarios/check/importedScenario.ts';
 import { type PlanEntry, type TraceRecord, importDeployment, noOtherFiles, runScenario } from '../../sim/index.ts';
 import type { RunReport } from '../../sim/report.ts';
 

@@ -1,11 +1,11 @@
 /** A share of the availability tables: cells of up to four sentinels, two seeds each, and of up to three primaries, against counting. */
 import { expect, test } from 'vitest';
-import { clusterCells } from '../../scenarios/quorum/clusterCells.ts';
-import { runClusterCell } from '../../scenarios/quorum/clusterCellRun.ts';
-import { clusterRow } from '../../scenarios/quorum/clusterTable.ts';
-import { quorumCells } from '../../scenarios/quorum/cells.ts';
-import { runCell } from '../../scenarios/quorum/cellRun.ts';
-import { quorumReport, quorumRow } from '../../scenarios/quorum/table.ts';
+import { clusterCells } from '../../scenarios/catalog/quorum/clusterCells.ts';
+import { runClusterCell } from '../../scenarios/catalog/quorum/clusterCellRun.ts';
+import { clusterRow } from '../../scenarios/catalog/quorum/clusterTable.ts';
+import { quorumCells } from '../../scenarios/catalog/quorum/cells.ts';
+import { runCell } from '../../scenarios/catalog/quorum/cellRun.ts';
+import { quorumReport, quorumRow } from '../../scenarios/catalog/quorum/table.ts';
 import { shareOf } from '../support/shares.ts';
 
 test.each(shareOf([3, 4]))('every cell of up to %i sentinels is as counting says', (sentinelsMax) => {

@@ -1,6 +1,6 @@
 /** Scenario files made from public bug reports, and variations of them. */
 import { readFileSync } from 'node:fs';
-import { readerIn } from '../../scenarios/cli/files.ts';
+import { readerIn } from '../../scenarios/node/io/files.ts';
 import { readScenario } from '../../scenarios/index.ts';
 import { type RunReport, type VerdictReport, runScenario } from '../../sim/index.ts';
 

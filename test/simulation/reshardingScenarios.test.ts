@@ -1,8 +1,8 @@
 /** Slots that move under traffic, nodes that come and go, and crashes in the middle: that what the scenarios teach does happen. */
 import { describe, expect, test } from 'vitest';
-import { clusterTopology } from '../../scenarios/topologies.ts';
-import { slotClients } from '../../scenarios/cluster/deployment.ts';
-import { afterStep, at, fixSlots, kill, moveSlots } from '../../scenarios/plan.ts';
+import { clusterTopology } from '../../scenarios/authoring/topologies.ts';
+import { slotClients } from '../../scenarios/catalog/cluster/deployment.ts';
+import { afterStep, at, fixSlots, kill, moveSlots } from '../../scenarios/authoring/plan.ts';
 import { type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
 import { shareOf } from '../support/shares.ts';
 import { rememberedRuns, testEveryScenario } from './everyScenario.ts';

@@ -3,7 +3,7 @@
  * about, and in a plan or a deployment apart in one thing alone, where the opposite comes out.
  */
 import { describe, expect, test } from 'vitest';
-import { clientsOf, watched } from '../../scenarios/sentinel/deployment.ts';
+import { clientsOf, watched } from '../../scenarios/catalog/sentinel/deployment.ts';
 import type { ExpandedScenario, FailoverReport, PlanEntry, ResolvedScenario, RunReport, Topology } from '../../sim/index.ts';
 import { runScenario } from '../../sim/index.ts';
 import { sentinelFailovers } from '../../sim/report.ts';

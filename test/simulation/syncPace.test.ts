@@ -1,7 +1,7 @@
 /** How soon a full synchronisation that failed is tried again: at the primary's next cron, as between real servers (`test/interop/replicaLinks.test.ts`). */
 import { expect, test } from 'vitest';
-import { clientsFor, zonesOf } from '../../scenarios/clientsFor.ts';
-import { topologyOf } from '../../scenarios/topologies.ts';
+import { clientsFor, zonesOf } from '../../scenarios/authoring/clientsFor.ts';
+import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { runScenario } from '../../sim/index.ts';
 
 test.each([['n1', 'no'], ['n2', 'no'], ['n2', 'yes']])('%s has no room for the snapshot, repl-diskless-sync %s: ten tries a second', (full, diskless) => {

@@ -1,7 +1,7 @@
 /** Incidents, written anew in the language of scenario files: each is short, and shows what its report says. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readerIn } from '../../scenarios/cli/files.ts';
+import { readerIn } from '../../scenarios/node/io/files.ts';
 import { readScenario } from '../../scenarios/index.ts';
 import { runScenario } from '../../sim/index.ts';
 

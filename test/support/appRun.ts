@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll } from 'vitest';
-import { type AppOptions, loadApp } from '../../scenarios/cli/app/loadApp.ts';
-import { appWorkloads } from '../../scenarios/cli/app/appWorkload.ts';
-import { topologyOf } from '../../scenarios/topologies.ts';
+import { type AppOptions, loadApp } from '../../scenarios/node/app/js/loadApp.ts';
+import { appWorkloads } from '../../scenarios/node/app/js/appWorkload.ts';
+import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
 
 export const scenario: ResolvedScenario = {

@@ -4,7 +4,7 @@
  */
 import type { ClientSpec, ResolvedScenario } from '../../sim/scenario.ts';
 import { VERSION_NAMES, type VersionName } from '../../engine/versions.ts';
-import { PRIMARY_NAME } from '../../scenarios/topologies.ts';
+import { PRIMARY_NAME } from '../../scenarios/authoring/topologies.ts';
 import { Streams } from '../../sim/random/streams.ts';
 
 /** A directive and its values, each with its words. */

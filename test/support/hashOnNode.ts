@@ -1,5 +1,5 @@
 /** What a browser must come to: the trace hash of a scenario of ours, run here. */
-import { readerIn } from '../../scenarios/cli/files.ts';
+import { readerIn } from '../../scenarios/node/io/files.ts';
 import { findScenario, resolve } from '../../scenarios/index.ts';
 import { runScenario } from '../../sim/index.ts';
 

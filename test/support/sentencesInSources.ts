@@ -52,7 +52,7 @@ export const sentencesInSources = (): readonly Sentence[] => {
   for (const file of files) {
     const text = readFileSync(join(ROOT, file), 'utf8');
     if (!/\b(?:said|say)`|\b(?:plural|table)\(/.test(text)) continue;
-    for (const code of codesIn(parseSync(file, text).program as unknown as Node, file.startsWith('scenarios/cli/'))) if (/\p{L}/u.test(code.replace(/\{\d+\}/g, '')) && !found.has(code)) found.set(code, file);
+    for (const code of codesIn(parseSync(file, text).program as unknown as Node, /^scenarios\/(?:node|api|cli|tools)\//.test(file))) if (/\p{L}/u.test(code.replace(/\{\d+\}/g, '')) && !found.has(code)) found.set(code, file);
   }
   return [...found].map(([code, file]) => ({ code, file }));
 };

@@ -1,5 +1,5 @@
 /** The places of a run that a lesson speaks of: strikes of the plan, and records that match a pattern. Found by one walk. */
-import type { LessonAnchor } from '../../scenarios/lessons/lesson.ts';
+import type { LessonAnchor } from '../../scenarios/catalog/lessons/lesson.ts';
 import type { EventPattern } from '../../sim/scenario.ts';
 import type { TraceDetail } from '../../sim/trace/traceEvent.ts';
 import { KIND } from '../../sim/time/kinds.ts';

@@ -1,5 +1,5 @@
 /** Two runs side by side in a few figures and verdicts: what one change did. */
-import { FIGURES } from '../../sim/figures.ts';
+import { FIGURES } from '../../sim/outcome/figures.ts';
 import type { RunReport } from '../../sim/report.ts';
 
 export interface FigurePair {

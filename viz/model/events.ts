@@ -7,7 +7,7 @@ import type { PhraseTable } from '../../engine/core/message.ts';
 import { SENTENCES } from '../texts/sentences.ts';
 import { NONE, type Recording } from './recording.ts';
 import { type Pattern, matcherOf } from './search.ts';
-import { describe } from './why.ts';
+import { describe } from './story/why.ts';
 
 /** At most so many rows in one answer. */
 export const EVENTS_MAX = 500;

@@ -1,5 +1,5 @@
 /** The figures of a run that lessons speak of, read from what the page is told of it; and whether a claim holds of them. */
-import type { LessonClaim, LessonFigure } from '../../scenarios/lessons/lesson.ts';
+import type { LessonClaim, LessonFigure } from '../../scenarios/catalog/lessons/lesson.ts';
 import type { RunView } from './theatre.ts';
 
 type Figured = Pick<RunView, 'report' | 'moments' | 'names'>;

@@ -7,7 +7,7 @@
 import type { ClusterNote, Note } from '../../engine/core/notes.ts';
 import { SENTINEL_EVENT } from '../../engine/protocol/sentinelNames.ts';
 import { noteDetail } from '../../sim/check/causes/noteDetails.ts';
-import { type Phrase, type Wording, inWords, phrase, phraseOf } from '../../sim/phrases/phrase.ts';
+import { type Phrase, type Wording, inWords, phrase, phraseOf } from '../../sim/text/phrase.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { KIND } from '../../sim/time/kinds.ts';
 import type { Recording } from './recording.ts';

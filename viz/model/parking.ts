@@ -7,7 +7,7 @@
  */
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { TraceDetail, TraceSink } from '../../sim/trace/traceEvent.ts';
-import { Visit } from '../../sim/visit.ts';
+import { Visit } from '../../sim/run/visit.ts';
 import type { Recording } from './recording.ts';
 
 /** Worlds at equal distances along a run, at most. */

@@ -1,7 +1,7 @@
 /** One run for the timeline: the scenario as it was run, its recording, its report. */
 import { expandScenario } from '../../sim/fault/expandPlan.ts';
 import type { RunReport } from '../../sim/report.ts';
-import { runInSteps } from '../../sim/run.ts';
+import { runInSteps } from '../../sim/run/run.ts';
 import type { ExpandedScenario, ResolvedScenario } from '../../sim/scenario.ts';
 import { Recording } from './recording.ts';
 

@@ -1,6 +1,6 @@
 /** One setting that may have helped, from what went wrong and how the deployment is set. Only running it tells whether it does. */
 import { lossClass } from '../../sim/check/ledger/lossExplanation.ts';
-import type { BoardSource } from './boardState.ts';
+import type { BoardSource } from './story/boardState.ts';
 import { partitionSides } from './sides.ts';
 import type { Preset } from './settings.ts';
 import type { ForkChange, RunView } from './theatre.ts';

@@ -13,7 +13,7 @@ import { said } from '../../engine/core/said.ts';
 import type { PhraseTable } from '../../engine/core/message.ts';
 import { SENTENCES } from '../texts/sentences.ts';
 import type { Recording } from './recording.ts';
-import { describe } from './why.ts';
+import { describe } from './story/why.ts';
 
 /** More matches than that are not listed. */
 export const MATCHES_MAX = 10_000;

@@ -1,5 +1,5 @@
 /** The sides of the first partition of a run: who was on each when it struck. */
-import type { BoardSource } from './boardState.ts';
+import type { BoardSource } from './story/boardState.ts';
 
 export interface PartitionSide {
   /** The primary of that time stood here. */

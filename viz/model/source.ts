@@ -13,10 +13,10 @@ import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { findScenario, isSavedRun, readSavedRun, readScenario, resolve, scenarioFor } from '../../scenarios/index.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
-import { importDeployment, noOtherFiles } from '../../sim/topology/deployment/importDeployment.ts';
-import { redactSecrets } from '../../sim/topology/secrets/placeholders.ts';
+import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
+import { redactSecrets } from '../../sim/importers/secrets/placeholders.ts';
 import type { ReadText } from '../../sim/topology/topology.ts';
-import { validateScenario } from '../../sim/validateScenario.ts';
+import { validateScenario } from '../../sim/validate/validateScenario.ts';
 import { type TraceFile, readTraceHeader } from './traceFile.ts';
 
 /** Characters of a file. */

@@ -9,10 +9,10 @@ import { said } from '../../engine/core/said.ts';
 import type { CauseRecords } from '../../sim/check/causes/causeRecord.ts';
 import type { RunReport } from '../../sim/report.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
-import { validateScenario } from '../../sim/validateScenario.ts';
-import { ask } from '../../sim/visit.ts';
+import { validateScenario } from '../../sim/validate/validateScenario.ts';
+import { ask } from '../../sim/run/visit.ts';
 import { type Belief, buildBeliefs } from './beliefs.ts';
-import { type BoardFacts, buildBoard } from './boardFacts.ts';
+import { type BoardFacts, buildBoard } from './story/boardFacts.ts';
 import { type Difference, firstDifference } from './difference.ts';
 import { EventList, type EventRequest, type EventRow, type EventWindow, type WordCount, eventRow, messageWords } from './events.ts';
 import { type FaultSpan, buildFaults } from './faults.ts';
@@ -34,7 +34,7 @@ import type { PhraseTable } from '../../engine/core/message.ts';
 import { SENTENCES } from '../texts/sentences.ts';
 import { type TimerSpan, buildTimers } from './timers.ts';
 import { differenceFromFile, playedFromTrace } from './traceFile.ts';
-import { decisionsOf, describe, why } from './why.ts';
+import { decisionsOf, describe, why } from './story/why.ts';
 
 /** Runs that are kept at once; the leaf that was not asked for the longest goes first. */
 export const RUNS_MAX = 12;

@@ -2,10 +2,10 @@
  * What can be done to a run, as the menu calls it. English comes from the table of kinds; here is its Korean. What has none yet is shown in
  * English: a new kind of fault can be chosen before somebody has translated it.
  */
-import { describeTarget } from '../../scenarios/describeEntry.ts';
-import { targetsKorean } from '../../scenarios/korean/targets.ts';
+import { describeTarget } from '../../scenarios/authoring/describeEntry.ts';
+import { targetsKorean } from '../../scenarios/locale/ko/targets.ts';
 import { targetPhrase } from '../../sim/fault/targetWords.ts';
-import { inWords } from '../../sim/phrases/phrase.ts';
+import { inWords } from '../../sim/text/phrase.ts';
 import type { PlanEntry } from '../../sim/scenario.ts';
 import type { Action, ActionField } from '../model/actions.ts';
 import { language, text } from './text.ts';

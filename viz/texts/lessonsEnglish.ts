@@ -1,5 +1,5 @@
 /**
- * What the lessons of `scenarios/lessons` say, in English: `lesson.NAME.` and then `title`, `intro`, `step.KEY`, `question`,
+ * What the lessons of `scenarios/catalog/lessons` say, in English: `lesson.NAME.` and then `title`, `intro`, `step.KEY`, `question`,
  * `option.KEY`, `reveal`, `change` and `conclusion`. Each statement is true of the lesson's own run; see `lesson.ts` there.
  */
 export const lessonsEnglish = {

@@ -3,8 +3,8 @@
  * tables of the web UI.
  */
 import { type PhraseTable, prefixed } from '../../engine/core/message.ts';
-import { causesKorean } from '../../scenarios/korean/causes.ts';
-import { causeTable } from '../../sim/check/causes/causeWords.ts';
+import { causesKorean } from '../../scenarios/locale/ko/causes.ts';
+import { causeTable } from '../../sim/text/causeWords.ts';
 import type { Language } from './language.ts';
 import { sentencesEnglish } from './sentencesEnglish.ts';
 import { eventsKorean, sentencesKorean } from './sentencesKorean.ts';

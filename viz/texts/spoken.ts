@@ -3,7 +3,7 @@
  * loaded when the first such sentence is needed.
  */
 import type { Sentence } from '../../engine/core/said.ts';
-import { type PhraseTable, type Wording, inWords } from '../../sim/phrases/phrase.ts';
+import { type PhraseTable, type Wording, inWords } from '../../sim/text/phrase.ts';
 import type { Language } from './language.ts';
 
 export type Speak = (said: Wording) => string;
@@ -13,7 +13,7 @@ export const inEnglish: Speak = (said) => inWords(said);
 
 export const speaker = async (language: Language): Promise<Speak> => {
   if (language !== 'ko') return inEnglish;
-  const table: PhraseTable = (await import('../../scenarios/korean/index.ts')).korean;
+  const table: PhraseTable = (await import('../../scenarios/locale/ko/index.ts')).korean;
   // Words of a closed set, such as the name of a fault, are their own code.
   return (said) => (typeof said === 'string' ? table[said] ?? said : inWords(said, table));
 };

@@ -1,4 +1,4 @@
-/** The sentences of a story, each with its reason, in English: see `viz/model/story.ts`. */
+/** The sentences of a story, each with its reason, in English: see `viz/model/story/story.ts`. */
 export const storyEnglish = {
   'story.title': 'Story',
   'story.and': '{names} and {count} more',

@@ -1,6 +1,6 @@
 /** A moment of a story in words: its sentence, and its reason. */
-import type { Phrase } from '../../sim/phrases/phrase.ts';
-import type { StoryMoment, StoryValue } from '../model/storyMoment.ts';
+import type { Phrase } from '../../sim/text/phrase.ts';
+import type { StoryMoment, StoryValue } from '../model/story/storyMoment.ts';
 import { language, number, phrased, text, textOf } from './text.ts';
 
 export interface StoryWords {

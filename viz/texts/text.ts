@@ -5,11 +5,11 @@
  * Always holds: the language is settled before the first text is asked for and stays for the life of the page; another one is a
  * new load of the same address.
  */
-import { causesKorean } from '../../scenarios/korean/causes.ts';
-import { phrasesKorean } from '../../scenarios/korean/phrases.ts';
-import { teachesKorean } from '../../scenarios/korean/teaches.ts';
-import { causeTable } from '../../sim/check/causes/causeWords.ts';
-import { type Phrase, type PhraseTable, type Wording, inWords } from '../../sim/phrases/phrase.ts';
+import { causesKorean } from '../../scenarios/locale/ko/causes.ts';
+import { phrasesKorean } from '../../scenarios/locale/ko/phrases.ts';
+import { teachesKorean } from '../../scenarios/locale/ko/teaches.ts';
+import { causeTable } from '../../sim/text/causeWords.ts';
+import { type Phrase, type PhraseTable, type Wording, inWords } from '../../sim/text/phrase.ts';
 import { boardEnglish } from './boardEnglish.ts';
 import { boardKorean } from './boardKorean.ts';
 import { english } from './english.ts';

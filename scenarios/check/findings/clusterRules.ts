@@ -1,6 +1,6 @@
 /** What is wrong with clusters: how many primaries, with how many replicas, and where they stand. */
 import { said } from '../../../engine/core/said.ts';
-import type { Mend } from '../../../sim/topology/mend/mend.ts';
+import type { Mend } from '../../../sim/importers/fix/mend.ts';
 import { type ProcessSpec, type Topology, hostOf } from '../../../sim/topology/topology.ts';
 import type { FindingRule } from './finding.ts';
 import { cellProof, cellProofOf, clusterPrimariesOf, isDown, originsOf, placed, placedApart, showsOutage, zoneOf } from './proofs.ts';

@@ -1,13 +1,13 @@
 /** Proves what looks wrong with a deployment, mends a copy of its files, and proves that the mended ones show it no more. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
-import type { DeploymentFile } from '../../../sim/topology/deployment/importDeployment.ts';
+import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
-import { phrasesOf } from '../../../sim/topology/warnings.ts';
+import { phrasesOf } from '../../../sim/importers/warnings.ts';
 import type { CellOutcome } from '../cellRun.ts';
 import type { Finding, Proof } from './finding.ts';
 import { type Suspect, findingOf, suspectsOf, verified } from './findingRules.ts';
-import { editFiles, editsOf, placementText } from '../../../sim/topology/mend/editFiles.ts';
-import { type Mend, describeMend } from '../../../sim/topology/mend/mend.ts';
+import { editFiles, editsOf, placementText } from '../../../sim/importers/fix/editFiles.ts';
+import { type Mend, describeMend } from '../../../sim/importers/fix/mend.ts';
 
 /** A deployment as its files say it. `place`: the text of the placement file; null without one. */
 export interface Deployment {

@@ -3,12 +3,12 @@
  * and only a run of the mended files that shows it no more makes the change one.
  */
 import type { Sentence } from '../../../engine/core/said.ts';
-import type { Phrase } from '../../../sim/phrases/phrase.ts';
+import type { Phrase } from '../../../sim/text/phrase.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { ProcessKind, Topology } from '../../../sim/topology/topology.ts';
 import type { CellOutcome } from '../cellRun.ts';
-import type { Edit } from '../../../sim/topology/mend/editFiles.ts';
-import type { Mend } from '../../../sim/topology/mend/mend.ts';
+import type { Edit } from '../../../sim/importers/fix/editFiles.ts';
+import type { Mend } from '../../../sim/importers/fix/mend.ts';
 
 /** The run that would show it. */
 export interface Proof {

@@ -1,8 +1,8 @@
 /** All rules, and what becomes of a suspicion once it has been run. */
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { describeMend } from '../../../sim/topology/mend/mend.ts';
+import { describeMend } from '../../../sim/importers/fix/mend.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
-import { phrasesOf } from '../../../sim/topology/warnings.ts';
+import { phrasesOf } from '../../../sim/importers/warnings.ts';
 import type { CellOutcome } from '../cellRun.ts';
 import { CLUSTER_RULES } from './clusterRules.ts';
 import { DATA_RULES } from './dataRules.ts';

@@ -1,6 +1,6 @@
 /** What the platform does to a server that needs more memory than its container may take. */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { SERVICE_CHECK } from '../../../sim/judge.ts';
+import { SERVICE_CHECK } from '../../../sim/run/judge.ts';
 import type { ClientSpec } from '../../../sim/scenario.ts';
 import { maxmemoryOf } from '../../../sim/topology/memorySizes.ts';
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';

@@ -1,10 +1,10 @@
 /** What is wrong with pods: what people do to them each week, and what the platform does by itself. */
 import { said } from '../../../engine/core/said.ts';
-import { SERVICE_CHECK } from '../../../sim/judge.ts';
+import { SERVICE_CHECK } from '../../../sim/run/judge.ts';
 import { patienceMs } from '../../../sim/topology/platform.ts';
-import { withSparePods } from '../../../sim/topology/sparePods.ts';
+import { withSparePods } from '../../../sim/importers/sparePods.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
-import { at } from '../../plan.ts';
+import { at } from '../../authoring/plan.ts';
 import { STRIKE_MS, replacedWithinMs, wholeScenario, withinOf } from '../cellScenario.ts';
 import type { FindingRule, Proof } from './finding.ts';
 import { downAfterOf, isDown, originsOf, planProof, primaryOf, sentinelsOf, showsOutage, showsSwitches } from './proofs.ts';

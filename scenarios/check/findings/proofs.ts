@@ -1,11 +1,11 @@
 /** The runs that findings are proved by, and what in their outcomes counts. */
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
 import type { PlanEntry } from '../../../sim/scenario.ts';
-import type { Mend } from '../../../sim/topology/mend/mend.ts';
-import { dataNodeAt } from '../../../sim/topology/services.ts';
+import type { Mend } from '../../../sim/importers/fix/mend.ts';
+import { dataNodeAt } from '../../../sim/importers/services.ts';
 import { type ProcessSpec, type Topology, directiveOf, hostOf } from '../../../sim/topology/topology.ts';
-import { described, extentPhrase } from '../../../sim/outcome/wording.ts';
-import { at } from '../../plan.ts';
+import { described, extentPhrase } from '../../../sim/text/wording.ts';
+import { at } from '../../authoring/plan.ts';
 import type { CellOutcome } from '../cellRun.ts';
 import { STRIKE_MS, cellScenario, withinOf } from '../cellScenario.ts';
 import { isUpkeep, pairedFailures, singleFailures } from '../failures.ts';

@@ -3,9 +3,9 @@
  * a saved trace. Most notes are no decisions and give no record.
  */
 import { type Bytes, type ClusterNote, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
-import { type Phrase, type Wording, inWords } from '../../phrases/phrase.ts';
+import { type Phrase, type Wording, inWords } from '../../text/phrase.ts';
 import type { TraceRecord } from '../../trace/traceEvent.ts';
-import { CAUSE_WORDS, type CauseWord, type CauseWords, causePhrase, causeTable } from './causeWords.ts';
+import { CAUSE_WORDS, type CauseWord, type CauseWords, causePhrase, causeTable } from '../../text/causeWords.ts';
 import { noteDetail } from './noteDetails.ts';
 
 export interface CauseRecord {

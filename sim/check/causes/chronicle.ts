@@ -5,7 +5,7 @@
  * Always holds: it is the same whether or not a trace is written.
  */
 import { type Bytes, type CauseId, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
-import type { SimProcess } from '../../node/simProcess.ts';
+import type { SimProcess } from '../../machine/simProcess.ts';
 import { CauseIndex, type CauseRecord, type CauseRecords, decisionOf, shortName, struck } from './causeRecord.ts';
 import { ClusterCauses, type ClusterCausesWorld } from './clusterCauses.ts';
 

@@ -6,7 +6,7 @@
  */
 import { type Bytes, CLUSTER_BY_HAND, type CauseId, type ClusterNote, type Note } from '../../../engine/index.ts';
 import type { Hindrances } from '../../fault/hindrances.ts';
-import type { SimProcess } from '../../node/simProcess.ts';
+import type { SimProcess } from '../../machine/simProcess.ts';
 import { ElectionWins } from '../views/electionWins.ts';
 
 export interface ClusterCausesWorld {

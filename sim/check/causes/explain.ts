@@ -2,9 +2,9 @@
  * Why did that happen? The chain of causes from one decision back to the fault, a line each: the time, what happened, and the number of
  * its record.
  */
-import { type Phrase, inWords } from '../../phrases/phrase.ts';
+import { type Phrase, inWords } from '../../text/phrase.ts';
 import type { CauseRecord, CauseRecords } from './causeRecord.ts';
-import { CAUSE_WORDS, type CauseWords, causePhrase, causeTable } from './causeWords.ts';
+import { CAUSE_WORDS, type CauseWords, causePhrase, causeTable } from '../../text/causeWords.ts';
 
 /** Lines of a chain at most. */
 const LINES_MAX = 32;

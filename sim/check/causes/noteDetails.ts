@@ -1,6 +1,6 @@
 /** What notes of the engine say beside their names, in the words in which they say it: a trace has them so. */
-import type { Wording } from '../../phrases/phrase.ts';
-import { CAUSE_WORDS, type CauseWord, causePhrase } from './causeWords.ts';
+import type { Wording } from '../../text/phrase.ts';
+import { CAUSE_WORDS, type CauseWord, causePhrase } from '../../text/causeWords.ts';
 
 const PLACE = /\{(\w+)\}/g;
 

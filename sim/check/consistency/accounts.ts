@@ -11,7 +11,7 @@
 import type { Bytes } from '../../../engine/index.ts';
 import { type Call, type DataModel, describeResult } from '../../client/call.ts';
 import type { History } from '../../client/history.ts';
-import { type Phrase, phrase } from '../../phrases/phrase.ts';
+import { type Phrase, phrase } from '../../text/phrase.ts';
 import { type CheckResult, type HistoryCheck, resultOf } from '../check.ts';
 import { Findings } from './findings.ts';
 import { FINAL_READER, type KeyHistory, keyHistories } from './keyHistories.ts';

@@ -1,6 +1,6 @@
 /** The first violation that a consistency check found, with the calls that prove it; further ones are only counted. */
 import type { Call } from '../../client/call.ts';
-import type { Wording } from '../../phrases/phrase.ts';
+import type { Wording } from '../../text/phrase.ts';
 import { type CheckResult, comparedAll, violated } from '../check.ts';
 import { byInvocation } from './model.ts';
 

@@ -5,7 +5,7 @@
 import type { Bytes } from '../../../engine/index.ts';
 import type { Call } from '../../client/call.ts';
 import type { History } from '../../client/history.ts';
-import { type Phrase, phrase } from '../../phrases/phrase.ts';
+import { type Phrase, phrase } from '../../text/phrase.ts';
 import { FINAL_READER } from './keyHistories.ts';
 import { grouped } from './model.ts';
 import { elementOf, itemsOf, madeValue } from './models.ts';

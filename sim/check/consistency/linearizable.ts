@@ -4,7 +4,7 @@
  */
 import { type Call, describeCall, describeResult } from '../../client/call.ts';
 import type { History } from '../../client/history.ts';
-import { type Phrase, phrase } from '../../phrases/phrase.ts';
+import { type Phrase, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, resultOf } from '../check.ts';
 import { Findings } from './findings.ts';
 import { type KeyHistory, keyHistories } from './keyHistories.ts';

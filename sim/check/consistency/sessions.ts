@@ -12,7 +12,7 @@
  */
 import { type Call, describeResult } from '../../client/call.ts';
 import type { History } from '../../client/history.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import type { Check, CheckResult } from '../check.ts';
 import { Findings } from './findings.ts';
 import { type KeyHistory, keyHistories } from './keyHistories.ts';

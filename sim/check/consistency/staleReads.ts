@@ -9,7 +9,7 @@
 import type { Bytes } from '../../../engine/index.ts';
 import { type History, type Operation, type Read, shownToken } from '../../client/history.ts';
 import type { Call } from '../../client/call.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import type { StalenessReport } from '../../report.ts';
 import { type Check, type CheckResult, resultOf } from '../check.ts';
 import { FINAL_READER } from './keyHistories.ts';

@@ -1,7 +1,7 @@
 /** Whether each application ever worked, and went on working after an error. A run with one that did not says nothing about it. */
 import type { AppRun } from '../../app/appRun.ts';
-import { instant } from '../../outcome/wording.ts';
-import { type Phrase, allOf, phrase } from '../../phrases/phrase.ts';
+import { instant } from '../../text/wording.ts';
+import { type Phrase, allOf, phrase } from '../../text/phrase.ts';
 import { type CheckResult, resultOf } from '../check.ts';
 
 export const APPS_CHECK = 'applications-served';

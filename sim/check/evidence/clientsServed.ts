@@ -3,7 +3,7 @@
  */
 import type { Micros } from '../../../engine/index.ts';
 import type { History, Outcome } from '../../client/history.ts';
-import { type Wording, phrase } from '../../phrases/phrase.ts';
+import { type Wording, phrase } from '../../text/phrase.ts';
 import { type CheckResult, resultOf } from '../check.ts';
 
 const MICROS_PER_MS = 1000;

@@ -2,7 +2,7 @@
  * Whether the events that a scenario expects in an order came in it: each behind the one before it, whatever came between. An event that came
  * too early may come again.
  */
-import { type Phrase, phrase } from '../../phrases/phrase.ts';
+import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { EventPattern } from '../../scenario.ts';
 
 /** As a scenario says it, on a line: `note.leader of s1 (epoch 2)`. */

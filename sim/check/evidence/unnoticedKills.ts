@@ -2,7 +2,7 @@
  * Kills that tested no failover: the restart policy had the primary back before anybody noticed, so sentinels or the cluster had nothing
  * to do.
  */
-import { type Phrase, phrase } from '../../phrases/phrase.ts';
+import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { StrikeReport } from '../../report.ts';
 import type { Expectations } from '../../scenario.ts';
 import type { NodeView } from '../views/nodeView.ts';

@@ -7,7 +7,7 @@
  * Source: Redis 7.0 cluster.c, clusterUpdateState and clusterHandleSlaveFailover.
  */
 import type { Bytes } from '../../../engine/index.ts';
-import { type Phrase, type Wording, allOf, phrase } from '../../phrases/phrase.ts';
+import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
 import type { FinalState } from '../check.ts';
 import { type ClusterView, clusterNodeCalled } from '../views/clusterView.ts';
 import type { NodeView } from '../views/nodeView.ts';

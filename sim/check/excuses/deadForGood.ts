@@ -2,9 +2,9 @@
  * Whether a dead process will stay dead until a human starts it, and why. A process that its restart policy would start again, or that
  * ended for no known reason, is no excuse.
  */
-import { type Phrase, phrase } from '../../phrases/phrase.ts';
-import type { RestartState } from '../../node/restartPolicy.ts';
-import type { SimProcess } from '../../node/simProcess.ts';
+import { type Phrase, phrase } from '../../text/phrase.ts';
+import type { RestartState } from '../../machine/restartPolicy.ts';
+import type { SimProcess } from '../../machine/simProcess.ts';
 
 /** Null: it runs, or should run. `refused`: why it does not start with its files. */
 export const deadForGood = (process: SimProcess, { policy, restarts, restartsMax }: RestartState, refused: () => Phrase | null): Phrase | null => {

@@ -3,7 +3,7 @@
  * they lost its primary. Source: sentinelSelectSlave of Redis 7.0.
  */
 import { type Bytes, SENTINEL_DIRECTIVE, bytes } from '../../../engine/index.ts';
-import { type Phrase, phrase } from '../../phrases/phrase.ts';
+import { type Phrase, phrase } from '../../text/phrase.ts';
 import { DOWN_AFTER_MS_DEFAULT } from '../../topology/sentinelDirectives.ts';
 import { type Topology, directiveOf } from '../../topology/topology.ts';
 import type { NodeView } from '../views/nodeView.ts';

@@ -4,7 +4,7 @@
  *
  * Always holds: an excuse names the processes that it is about; being likely is not enough.
  */
-import { type Phrase, type Wording, allOf, phrase } from '../../phrases/phrase.ts';
+import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
 import { clusterExcuse } from './clusterExcuse.ts';
 import { whyNotInStep } from '../invariants/convergence.ts';

@@ -1,6 +1,6 @@
 /** What full memory explains: a primary that takes no writes, and one that sentinels cannot make a replica. */
 import { promotesWhenFull } from '../../../engine/index.ts';
-import { type Phrase, type Wording, allOf, phrase } from '../../phrases/phrase.ts';
+import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
 import type { FinalState } from '../check.ts';
 import { whyNotInStep } from '../invariants/convergence.ts';
 import type { NodeView } from '../views/nodeView.ts';

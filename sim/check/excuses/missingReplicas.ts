@@ -5,7 +5,7 @@
  * Source: sentinelRefreshInstanceInfo in sentinel.c of Redis 7.0.
  */
 import type { Bytes } from '../../../engine/index.ts';
-import { type Phrase, type Wording, allOf, phrase } from '../../phrases/phrase.ts';
+import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
 import { FAILOVER_TIMEOUT_MS_DEFAULT } from '../../topology/sentinelDirectives.ts';
 import { directiveOf } from '../../topology/topology.ts';
 import type { FinalState } from '../check.ts';

@@ -1,6 +1,6 @@
 /** Why a server does not start with the files that it has: it would have to be helped. */
 import { bytes, readsSnapshot } from '../../../engine/index.ts';
-import { type Phrase, phrase } from '../../phrases/phrase.ts';
+import { type Phrase, phrase } from '../../text/phrase.ts';
 import { type Topology, directiveOf } from '../../topology/topology.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { versionOf } from './versionExcuse.ts';

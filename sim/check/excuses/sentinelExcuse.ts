@@ -6,7 +6,7 @@
  * Source: Redis 7.0 sentinel.c, sentinelGetLeader, sentinelSelectSlave and sentinelStartFailoverIfNeeded, for what a failover needs.
  */
 import { type Bytes, promotesWhenFull } from '../../../engine/index.ts';
-import { type Phrase, type Wording, allOf, phrase } from '../../phrases/phrase.ts';
+import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
 import { FAILOVER_TIMEOUT_MS_DEFAULT } from '../../topology/sentinelDirectives.ts';
 import type { Topology } from '../../topology/topology.ts';
 import type { FinalState } from '../check.ts';

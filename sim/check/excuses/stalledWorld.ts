@@ -1,8 +1,8 @@
 /** What excuses are computed from: the final state, the plan as it struck, and the restart policies. */
 import type { Bytes } from '../../../engine/index.ts';
-import { type Phrase, phrase } from '../../phrases/phrase.ts';
+import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { StrikeReport } from '../../report.ts';
-import type { SimProcess } from '../../node/simProcess.ts';
+import type { SimProcess } from '../../machine/simProcess.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../topology/topology.ts';
 import type { FindNode } from '../views/namedNodes.ts';
 import type { NodeView } from '../views/nodeView.ts';

@@ -1,6 +1,6 @@
 /** Why a replica never gets the data of its primary: that is of a newer version, whose snapshots it cannot read. */
 import { type VersionName, readsSnapshotsOf } from '../../../engine/index.ts';
-import { type Phrase, type Wording, allOf, phrase } from '../../phrases/phrase.ts';
+import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
 import type { FinalState } from '../check.ts';
 import { whyNotInStep } from '../invariants/convergence.ts';
 import { VERSION_DEFAULT } from '../../topology/topology.ts';

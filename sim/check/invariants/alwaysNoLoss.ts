@@ -4,7 +4,7 @@
  */
 import type { Bytes, CauseId, LoggedNote, Note } from '../../../engine/index.ts';
 import type { History, Operation } from '../../client/history.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { Ledger, WriteRecord } from '../ledger/ledger.ts';

@@ -1,5 +1,5 @@
 /** Liveness: in the end all living primaries with slots have different configuration epochs. */
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, resultOf } from '../check.ts';
 import type { ClusterView } from '../views/clusterView.ts';
 

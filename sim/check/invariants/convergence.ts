@@ -1,5 +1,5 @@
 /** Liveness: in the end a primary serves and every living data node follows its primary with the same history and data. */
-import { type Phrase, allOf, phrase } from '../../phrases/phrase.ts';
+import { type Phrase, allOf, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { Serving } from '../views/serving.ts';

@@ -5,7 +5,7 @@
  * A takeover by hand needs no votes; its `leader` note is marked as forced. A repeated win is no new election.
  */
 import type { CauseId, Note } from '../../../engine/index.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import { ElectionWins } from '../views/electionWins.ts';
 import type { NodeView } from '../views/nodeView.ts';

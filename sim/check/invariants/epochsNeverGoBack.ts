@@ -6,7 +6,7 @@
  * Redis 7.0. What an entrypoint throws away at a start is no fault of the sentinel.
  */
 import { type Bytes, type CauseId, type EpochNote, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
 

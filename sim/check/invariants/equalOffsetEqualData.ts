@@ -4,7 +4,7 @@
  * nor a node that has just loaded the snapshot of a FLUSHALL.
  */
 import type { Bytes, CauseId, HistoryNote, Note, StreamNote } from '../../../engine/index.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 

@@ -8,8 +8,8 @@
  */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
 import type { History, Operation } from '../../client/history.ts';
-import type { ProcessEnd } from '../../node/simProcess.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import type { ProcessEnd } from '../../machine/simProcess.ts';
+import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { Ledger, WriteRecord } from '../ledger/ledger.ts';

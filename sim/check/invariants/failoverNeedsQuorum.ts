@@ -4,7 +4,7 @@
  * operator forces needs neither, a coordinated one votes alone.
  */
 import { type Bytes, type CauseId, type LeaderNote, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
 

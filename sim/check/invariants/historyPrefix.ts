@@ -5,7 +5,7 @@
  * The last part of each primary's stream is kept, and compared with what replicas apply.
  */
 import { type Bytes, type CauseId, ChunkList, type HistoryNote, type Note, type StreamNote } from '../../../engine/index.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { NodeView } from '../views/nodeView.ts';

@@ -7,7 +7,7 @@
  * processCommand, refreshGoodSlavesCount in Redis 7.0.
  */
 import type { CauseId, Note } from '../../../engine/index.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 

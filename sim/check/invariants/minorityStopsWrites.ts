@@ -7,7 +7,7 @@
  */
 import { type Bytes, type CauseId, type Note, lower } from '../../../engine/index.ts';
 import type { Hindrances } from '../../fault/hindrances.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import { type ClusterView, clusterNodeCalled } from '../views/clusterView.ts';
 import type { NodeView } from '../views/nodeView.ts';

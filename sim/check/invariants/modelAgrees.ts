@@ -8,7 +8,7 @@
  */
 import type { Bytes } from '../../../engine/index.ts';
 import { type History, shownToken } from '../../client/history.ts';
-import { type Phrase, type Wording, phrase } from '../../phrases/phrase.ts';
+import { type Phrase, type Wording, phrase } from '../../text/phrase.ts';
 import { type CheckResult, resultOf } from '../check.ts';
 import { inventedValues } from '../consistency/inventedValues.ts';
 import type { FinalReadResult } from '../ledger/finalRead.ts';

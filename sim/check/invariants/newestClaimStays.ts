@@ -6,7 +6,7 @@
  * Source: clusterUpdateSlotsConfigWith in cluster.c of Redis 7.0.
  */
 import { type Bytes, type CauseId, type Note, SLOTS } from '../../../engine/index.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import { type ClusterView, clusterNodeCalled } from '../views/clusterView.ts';
 import type { NodeView } from '../views/nodeView.ts';

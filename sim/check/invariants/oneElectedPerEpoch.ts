@@ -1,6 +1,6 @@
 /** Invariant: at most one replica of the whole cluster is elected in each epoch. That replica may use its votes twice: `electionWins.ts`. */
 import type { CauseId, Note } from '../../../engine/index.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 

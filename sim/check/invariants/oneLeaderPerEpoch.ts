@@ -5,7 +5,7 @@
  * again.
  */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
 

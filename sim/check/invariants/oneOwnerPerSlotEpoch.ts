@@ -5,7 +5,7 @@
  * epoch, since nobody votes on that.
  */
 import { type Bytes, type CauseId, type Note, SLOTS } from '../../../engine/index.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { ClusterView } from '../views/clusterView.ts';
 import type { NodeView } from '../views/nodeView.ts';

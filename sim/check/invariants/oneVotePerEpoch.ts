@@ -3,7 +3,7 @@
  * was removed and is monitored again counts as a new one, as does a sentinel whose entrypoint has thrown its votes away.
  */
 import { type Bytes, type CauseId, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
 

@@ -3,7 +3,7 @@
  * follow it. This must be so within a limit after settling began, or by the end of the run if that is sooner.
  */
 import type { Bytes, Note } from '../../../engine/index.ts';
-import { type Phrase, allOf, phrase } from '../../phrases/phrase.ts';
+import { type Phrase, allOf, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
 import type { FindNode, NamedNodes } from '../views/namedNodes.ts';
 import type { NodeView } from '../views/nodeView.ts';

@@ -6,7 +6,7 @@
  * Redis counts this time in whole seconds, so one second more is allowed. Source: clusterHandleSlaveFailover in cluster.c of Redis 7.0.
  */
 import { CLUSTER_BY_HAND, type CauseId, type Note } from '../../../engine/index.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 

@@ -3,7 +3,7 @@
  * replaced primaries. Sentinels cannot know a replica of a replica that no primary ever listed.
  */
 import type { CauseId, Note } from '../../../engine/index.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { FindNode, NamedNodes } from '../views/namedNodes.ts';
 import type { SentinelView } from '../views/sentinelView.ts';

@@ -3,7 +3,7 @@
  * other. Redirections are counted anew when the client waited before it asked again.
  */
 import type { CauseId, RedirectNote } from '../../../engine/index.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations, resultOf } from '../check.ts';
 
 /**

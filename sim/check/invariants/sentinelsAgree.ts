@@ -3,7 +3,7 @@
  * them has. Sentinels that were cut off, stopped or started so late that they could not have heard of it are not judged.
  */
 import type { Bytes, Note } from '../../../engine/index.ts';
-import { type Phrase, allOf, phrase } from '../../phrases/phrase.ts';
+import { type Phrase, allOf, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
 import { type SentinelView, believedPrimary, watchedNames } from '../views/sentinelView.ts';
 

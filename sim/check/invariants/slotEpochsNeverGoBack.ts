@@ -7,7 +7,7 @@
  * violation is certain. Source: clusterUpdateSlotsConfigWith in cluster.c of Redis 7.0.
  */
 import { type Bytes, type CauseId, type Note, SLOTS } from '../../../engine/index.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import { ElectionWins } from '../views/electionWins.ts';
 import type { NodeView } from '../views/nodeView.ts';

@@ -3,7 +3,7 @@
  * primary with that slot.
  */
 import { SLOTS } from '../../../engine/index.ts';
-import { type Wording, phrase } from '../../phrases/phrase.ts';
+import { type Wording, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, resultOf } from '../check.ts';
 import { type ClusterView, clusterNodeCalled } from '../views/clusterView.ts';
 

@@ -5,7 +5,7 @@
  * Nodes that had the write and lost it later still count: WAIT speaks about the past.
  */
 import type { History, Operation } from '../../client/history.ts';
-import { allOf, phrase } from '../../phrases/phrase.ts';
+import { allOf, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { Ledger, WriteRecord } from '../ledger/ledger.ts';

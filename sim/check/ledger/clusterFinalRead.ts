@@ -3,7 +3,7 @@
  * redirections. A key that nobody serves stays without an answer; the others count all the same.
  */
 import { ErrorReply, type Host, type Reply, ms } from '../../../engine/index.ts';
-import { ClusterClient } from '../../client/clusterClient.ts';
+import { ClusterClient } from '../../client/cluster/clusterClient.ts';
 import type { ClusterService, Locator } from '../../scenario.ts';
 import { type FinalReadResult, type WantedKey, finalReader, isAnswer, readingOf, valueOf } from './finalRead.ts';
 

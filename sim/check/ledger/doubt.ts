@@ -10,7 +10,7 @@
  * Always holds: checks of the user's own change no explanation.
  */
 import { isWaited } from '../../client/history.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import type { CheckResult, Doubt } from '../check.ts';
 import type { WriteRecord } from './ledger.ts';
 import { type Explanation, isReplacement } from './lossExplanation.ts';

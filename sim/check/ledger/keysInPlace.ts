@@ -4,10 +4,10 @@
  */
 import type { Bytes } from '../../../engine/index.ts';
 import { keySlot } from '../../../engine/index.ts';
-import { AdminFailure, type AdminTask, ask, textOf } from '../../client/clusterAdmin.ts';
-import { readMembers } from '../../client/clusterMembers.ts';
+import { AdminFailure, type AdminTask, ask, textOf } from '../../client/cluster/clusterAdmin.ts';
+import { readMembers } from '../../client/cluster/clusterMembers.ts';
 import { shownToken } from '../../client/history.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import { type CheckResult, resultOf } from '../check.ts';
 import type { WriteRecord } from './ledger.ts';
 import type { NodeView } from '../views/nodeView.ts';

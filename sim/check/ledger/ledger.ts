@@ -7,7 +7,7 @@ import type { Bytes, CauseId, Micros, Note, WriteNote } from '../../../engine/in
 import { lower } from '../../../engine/index.ts';
 import { type History, type Operation, describeOperation, isWaited } from '../../client/history.ts';
 import type { LedgerReport, LostWrite } from '../../report.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import type { Doubt, FinalState } from '../check.ts';
 import { doubted } from './doubt.ts';
 import { type Eviction, Evictions } from './evictions.ts';

@@ -2,9 +2,9 @@
  * A lost write, with everything that explains it: what became of its copies, and the promotions and resynchronisations of other nodes.
  */
 import { type Bytes, type Micros, micros } from '../../../engine/index.ts';
-import { endedByPlatform } from '../../node/simProcess.ts';
-import type { LossRule } from '../../phrases/lossPhrases.ts';
-import { type Phrase, phrase } from '../../phrases/phrase.ts';
+import { endedByPlatform } from '../../machine/simProcess.ts';
+import type { LossRule } from '../../text/lossPhrases.ts';
+import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { FinalState } from '../check.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { NodeView } from '../views/nodeView.ts';

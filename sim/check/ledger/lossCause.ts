@@ -1,5 +1,5 @@
 /** The class of a permitted loss, from what became of the copies and whether a replica was promoted. */
-import { type Phrase, phrase } from '../../phrases/phrase.ts';
+import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { Loss, LossStep } from './loss.ts';
 import type { LostCopy } from './lostCopy.ts';
 

@@ -2,8 +2,8 @@
  * Why an acknowledged write is gone. Each copy that existed at the acknowledgement needs an event that removed it and a rule that permits
  * that; otherwise the loss is a bug.
  */
-import type { LossRule } from '../../phrases/lossPhrases.ts';
-import { type Phrase, inWords, phrase } from '../../phrases/phrase.ts';
+import type { LossRule } from '../../text/lossPhrases.ts';
+import { type Phrase, inWords, phrase } from '../../text/phrase.ts';
 import type { LostWrite } from '../../report.ts';
 import type { KeyEdge } from './keyMoves.ts';
 import type { WriteRecord } from './ledger.ts';

@@ -1,8 +1,8 @@
 /** What became of one node's copy of a lost write. */
 import type { Bytes } from '../../../engine/index.ts';
 import type { DiskTrouble } from '../../disk/disk.ts';
-import type { LossRule } from '../../phrases/lossPhrases.ts';
-import { type Phrase, phrase } from '../../phrases/phrase.ts';
+import type { LossRule } from '../../text/lossPhrases.ts';
+import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { KeyEdge } from './keyMoves.ts';
 import { type Loss, type LossStep, endStep, stepOf } from './loss.ts';

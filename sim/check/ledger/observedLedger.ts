@@ -9,7 +9,7 @@
  */
 import type { Bytes } from '../../../engine/core/bytes.ts';
 import { type History, type Operation, describeOperation, isWaited } from '../../client/history.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import type { LedgerReport, LostWrite } from '../../report.ts';
 import type { FinalReadResult } from './finalRead.ts';
 import { reportLoss } from './lossExplanation.ts';

@@ -8,7 +8,7 @@
  * Always holds: if the plan sends no write command, no write is looked at.
  */
 import { type Bytes, type CauseId, type HistoryNote, type Micros, type WriteNote, lower } from '../../../engine/index.ts';
-import { phrase } from '../../phrases/phrase.ts';
+import { phrase } from '../../text/phrase.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { FinalReadResult } from './finalRead.ts';
 import type { KeyMoves } from './keyMoves.ts';

@@ -3,8 +3,8 @@
  * how much of it was on the disk, in snapshots and in the append-only file.
  */
 import type { Bytes, CauseId, HistoryReason, LoggedNote, Micros, Note } from '../../../engine/index.ts';
-import type { ProcessEnd } from '../../node/simProcess.ts';
-import type { Phrase } from '../../phrases/phrase.ts';
+import type { ProcessEnd } from '../../machine/simProcess.ts';
+import type { Phrase } from '../../text/phrase.ts';
 import type { NodeView } from '../views/nodeView.ts';
 
 export interface PositionChange {

@@ -1,6 +1,6 @@
 /** What the simulator knows of each data node from its notes. Targets, ledger and checks all use it. */
 import type { Bytes, CauseId, HistoryNote, MarkNote, Note, Role, StreamNote, SyncState } from '../../../engine/index.ts';
-import type { SimProcess } from '../../node/simProcess.ts';
+import type { SimProcess } from '../../machine/simProcess.ts';
 
 interface Place {
   readonly id: Bytes;

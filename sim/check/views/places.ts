@@ -2,7 +2,7 @@
 import type { Bytes } from '../../../engine/index.ts';
 import { parseServerName } from '../../client/redisClient.ts';
 import type { Names } from '../../net/names.ts';
-import type { SimProcess } from '../../node/simProcess.ts';
+import type { SimProcess } from '../../machine/simProcess.ts';
 import type { NodeView } from './nodeView.ts';
 import type { SentinelView } from './sentinelView.ts';
 

@@ -3,7 +3,7 @@
  * failovers.
  */
 import { type Bytes, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
-import type { SimProcess } from '../../node/simProcess.ts';
+import type { SimProcess } from '../../machine/simProcess.ts';
 
 /** What one sentinel knows of one name. */
 export interface Watched {

@@ -4,7 +4,7 @@
  */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
 import type { Hindrances } from '../../fault/hindrances.ts';
-import type { SimProcess } from '../../node/simProcess.ts';
+import type { SimProcess } from '../../machine/simProcess.ts';
 import type { Check } from '../check.ts';
 import { ClusterFailoverLog } from './clusterFailoverLog.ts';
 import { ClusterView, clusterNodeCalled } from '../views/clusterView.ts';

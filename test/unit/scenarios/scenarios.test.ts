@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { findScenario, readSavedRun, resolve, saveRun, scenarioFor, scenarios } from '../../../scenarios/index.ts';
 import type { ResolvedScenario } from '../../../sim/index.ts';
 import { expandScenario } from '../../../sim/fault/expandPlan.ts';
-import { importDeployment, noOtherFiles } from '../../../sim/topology/deployment/importDeployment.ts';
+import { importDeployment, noOtherFiles } from '../../../sim/importers/deployment/importDeployment.ts';
 import type { ReadText } from '../../../sim/topology/topology.ts';
 
 const readSeed: ReadText = (file) => readFileSync(new URL(`../../../scenarios/seeds/${file}`, import.meta.url), 'utf8');

@@ -3,8 +3,8 @@ import { type Bytes, bytes } from '../../../engine/core/bytes.ts';
 import { micros, ms } from '../../../engine/core/units.ts';
 import type { Connection, Host, NetError } from '../../../engine/host.ts';
 import { Network } from '../../../sim/net/network.ts';
-import { Machine } from '../../../sim/node/machine.ts';
-import { SimProcess, type Program } from '../../../sim/node/simProcess.ts';
+import { Machine } from '../../../sim/machine/machine.ts';
+import { SimProcess, type Program } from '../../../sim/machine/simProcess.ts';
 import { Kernel } from '../../../sim/time/kernel.ts';
 
 export const PORT = 7000;

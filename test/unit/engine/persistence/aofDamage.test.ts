@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { type Bytes, type Note, bytes, parseConfigText, startServer } from '../../../../engine/index.ts';
 import { encodeCommand } from '../../../../engine/protocol/encode.ts';
 import type { DataDirectory } from '../../../../sim/disk/dataDirectory.ts';
-import { SimProcess } from '../../../../sim/node/simProcess.ts';
+import { SimProcess } from '../../../../sim/machine/simProcess.ts';
 import type { TraceRecord } from '../../../../sim/trace/traceEvent.ts';
 import { makeWorld } from '../../sim/echo.ts';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { type Bytes, bytes, parseConfigText, startServer } from '../../../../engine/index.ts';
 import { encodeCommand } from '../../../../engine/protocol/encode.ts';
-import { SimProcess } from '../../../../sim/node/simProcess.ts';
+import { SimProcess } from '../../../../sim/machine/simProcess.ts';
 import type { TraceRecord } from '../../../../sim/trace/traceEvent.ts';
 import { makeWorld } from '../../sim/echo.ts';
 

@@ -7,8 +7,8 @@ import { type Directive, type Note, type PlantedBugs, type Reply, type WriteNote
 import type { VersionName } from '../../../../engine/versions.ts';
 import { RedisClient } from '../../../../sim/client/redisClient.ts';
 import type { Host } from '../../../../engine/host.ts';
-import { SimProcess } from '../../../../sim/node/simProcess.ts';
-import type { Machine } from '../../../../sim/node/machine.ts';
+import { SimProcess } from '../../../../sim/machine/simProcess.ts';
+import type { Machine } from '../../../../sim/machine/machine.ts';
 import { type World, makeWorld, must } from '../../sim/echo.ts';
 
 export const PORT = 6379;

@@ -3,7 +3,7 @@ import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { cellScenario } from '../../../../scenarios/check/cellScenario.ts';
 import { componentsOf } from '../../../../scenarios/check/components.ts';
 import { cellCalled, pairedFailures, planOf, singleFailures } from '../../../../scenarios/check/failures.ts';
-import { sentinelTopology } from '../../../../scenarios/topologies.ts';
+import { sentinelTopology } from '../../../../scenarios/authoring/topologies.ts';
 import type { Topology } from '../../../../sim/topology/topology.ts';
 
 const beside = sentinelTopology({ replicas: 2, sentinels: 3, quorum: 2, placement: 'beside' });

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { type CellOutcome, runCheckCell } from '../../../../scenarios/check/cellRun.ts';
 import { type Suspect, findingOf, suspectsOf } from '../../../../scenarios/check/findings/findingRules.ts';
-import { importDeployment } from '../../../../sim/topology/deployment/importDeployment.ts';
-import { editFiles } from '../../../../sim/topology/mend/editFiles.ts';
+import { importDeployment } from '../../../../sim/importers/deployment/importDeployment.ts';
+import { editFiles } from '../../../../sim/importers/fix/editFiles.ts';
 import type { Topology } from '../../../../sim/topology/topology.ts';
 
 const noOtherFiles = (file: string): string => {

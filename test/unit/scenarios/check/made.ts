@@ -5,9 +5,9 @@ import type { Component, ComponentKind } from '../../../../scenarios/check/compo
 import type { Cell } from '../../../../scenarios/check/failures.ts';
 import type { Finding } from '../../../../scenarios/check/findings/finding.ts';
 import { type CheckReport, type CheckRow, rowOf } from '../../../../scenarios/check/table.ts';
-import { sentinelTopology } from '../../../../scenarios/topologies.ts';
+import { sentinelTopology } from '../../../../scenarios/authoring/topologies.ts';
 import { type LossExtent, measured, notMeasured } from '../../../../sim/outcome/outcome.ts';
-import { phrase } from '../../../../sim/phrases/phrase.ts';
+import { phrase } from '../../../../sim/text/phrase.ts';
 import type { Topology } from '../../../../sim/topology/topology.ts';
 
 export const cell = (name: string, kinds: readonly ComponentKind[] = ['machine'], more: Partial<Component> = {}): Cell => ({

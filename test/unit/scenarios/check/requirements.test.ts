@@ -5,7 +5,7 @@ import type { Cell } from '../../../../scenarios/check/failures.ts';
 import { judgeRequirements, needsPairs, parseRequirements } from '../../../../scenarios/check/requirements.ts';
 import { rowOf } from '../../../../scenarios/check/table.ts';
 import { notMeasured } from '../../../../sim/outcome/outcome.ts';
-import { phrase } from '../../../../sim/phrases/phrase.ts';
+import { phrase } from '../../../../sim/text/phrase.ts';
 import { TOPOLOGY, cell, down, losing, recovering, report, run, unverified } from './made.ts';
 
 const judged = (text: string, ...rows: readonly (readonly [Cell, CellOutcome])[]) =>

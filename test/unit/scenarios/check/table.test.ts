@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { shownVerdict } from '../../../../scenarios/check/rowLabels.ts';
-import { korean } from '../../../../scenarios/korean/index.ts';
-import { inWords, phrase } from '../../../../sim/phrases/phrase.ts';
+import { korean } from '../../../../scenarios/locale/ko/index.ts';
+import { inWords, phrase } from '../../../../sim/text/phrase.ts';
 import { down, losing, recovering, row, run, unverified } from './made.ts';
 
 describe('a row', () => {

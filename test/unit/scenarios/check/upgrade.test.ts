@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { runCheckCell } from '../../../../scenarios/check/cellRun.ts';
 import { upgradeCourses, upgradeGist, upgradeRow } from '../../../../scenarios/check/upgrade.ts';
-import { clusterTopology, sentinelTopology } from '../../../../scenarios/topologies.ts';
+import { clusterTopology, sentinelTopology } from '../../../../scenarios/authoring/topologies.ts';
 import type { Topology } from '../../../../sim/topology/topology.ts';
 
 const topology = sentinelTopology({

@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import fc from 'fast-check';
 import { ConfigError, ScenarioError } from '../../../../engine/core/errors.ts';
-import { campaignSeeds } from '../../../../scenarios/cli/campaign.ts';
-import { readTextFile, readerIn } from '../../../../scenarios/cli/files.ts';
-import { parseRunFlags, parseSeed } from '../../../../scenarios/cli/options.ts';
-import { grouped, table, wrap } from '../../../../scenarios/cli/tables.ts';
-import type { Style } from '../../../../scenarios/cli/tables.ts';
+import { campaignSeeds } from '../../../../scenarios/cli/run/campaign.ts';
+import { readTextFile, readerIn } from '../../../../scenarios/node/io/files.ts';
+import { parseRunFlags, parseSeed } from '../../../../scenarios/cli/options/options.ts';
+import { grouped, table, wrap } from '../../../../scenarios/cli/output/tables.ts';
+import type { Style } from '../../../../scenarios/cli/output/tables.ts';
 import pico from 'picocolors';
 
 const style: Style = { colours: pico.createColors(false), width: 60 };

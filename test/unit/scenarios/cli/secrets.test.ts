@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeEach, expect, test } from 'vitest';
-import { app, deployment, expectHolds, explore } from '../../../../scenarios/cli/library.ts';
+import { app, deployment, expectHolds, explore } from '../../../../scenarios/api/library.ts';
 import { readScenario } from '../../../../scenarios/index.ts';
 import { type RunReport, type WorkloadFactory, noOtherFiles } from '../../../../sim/index.ts';
 import { MARKER, leakIn } from '../../../support/marker.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { shown, worded } from '../../../../scenarios/cli/language.ts';
+import { shown, worded } from '../../../../scenarios/node/io/language.ts';
 
 test.each([
   ['one\ttwo\n둘', 'one\ttwo\n둘'], ['\u001b[2Jgone', '\\u{1b}[2Jgone'], ['a\u202eb', 'a\\u{202e}b'],

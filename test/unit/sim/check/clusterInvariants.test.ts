@@ -14,7 +14,7 @@ import { OneOwnerPerSlotEpoch } from '../../../../sim/check/invariants/oneOwnerP
 import { NOBODY_SERVES } from '../../../../sim/check/views/serving.ts';
 import { SlotEpochsNeverGoBack } from '../../../../sim/check/invariants/slotEpochsNeverGoBack.ts';
 import { SlotMapsAgree } from '../../../../sim/check/invariants/slotMapsAgree.ts';
-import type { SimProcess } from '../../../../sim/node/simProcess.ts';
+import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
 import { A, B, C, say, view } from './fixtures.ts';
 
 const ALL: readonly number[] = Array.from({ length: SLOTS }, (_, slot) => slot);

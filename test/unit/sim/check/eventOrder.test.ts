@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { defineScenario } from '../../../../scenarios/index.ts';
 import { type EventPattern, type ScenarioFile, runScenario } from '../../../../sim/index.ts';
 import { EventOrder } from '../../../../sim/check/evidence/eventOrder.ts';
-import { inWords } from '../../../../sim/phrases/phrase.ts';
+import { inWords } from '../../../../sim/text/phrase.ts';
 
 type Order = NonNullable<NonNullable<ScenarioFile['expects']>['order']>;
 

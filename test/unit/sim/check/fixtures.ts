@@ -4,7 +4,7 @@ import {
 } from '../../../../engine/index.ts';
 import { NodeView } from '../../../../sim/check/views/nodeView.ts';
 import { SentinelView } from '../../../../sim/check/views/sentinelView.ts';
-import type { SimProcess } from '../../../../sim/node/simProcess.ts';
+import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
 
 export const A: Bytes = bytes('a'.repeat(40));
 export const B: Bytes = bytes('b'.repeat(40));

@@ -1,6 +1,6 @@
 /** What a user's own checks, workloads and properties state: what must always be so fails a run, what must be so sometimes a campaign. */
 import { describe, expect, test } from 'vitest';
-import { expectHolds, explore } from '../../../../scenarios/cli/library.ts';
+import { expectHolds, explore } from '../../../../scenarios/api/library.ts';
 import { defineScenario } from '../../../../scenarios/index.ts';
 import { failureClasses } from '../../../../sim/explore/failureClass.ts';
 import { type CheckFactory, NO_COVERAGE, type Property, type Statements, addCoverage, mergeCoverage, neverExercised, runScenario, withProperty } from '../../../../sim/index.ts';

@@ -1,12 +1,12 @@
 /** The clients with the engine's own servers and sentinels in the virtual world: nothing by hand. */
 import { describe, expect, test } from 'vitest';
 import { bytes, parseConfigText, startSentinel } from '../../../../engine/index.ts';
-import { at, client, partition, power, sentinelClients, sentinelPlaces } from '../../../../scenarios/plan.ts';
-import { PRIMARY_NAME, sentinelTopology } from '../../../../scenarios/topologies.ts';
+import { at, client, partition, power, sentinelClients, sentinelPlaces } from '../../../../scenarios/authoring/plan.ts';
+import { PRIMARY_NAME, sentinelTopology } from '../../../../scenarios/authoring/topologies.ts';
 import { History } from '../../../../sim/client/history.ts';
 import { readerClient } from '../../../../sim/client/reader.ts';
 import { type WriterSpec, workloadClient } from '../../../../sim/client/workload.ts';
-import { runScenario } from '../../../../sim/run.ts';
+import { runScenario } from '../../../../sim/run/run.ts';
 import type { Locator, PlanEntry, ResolvedScenario } from '../../../../sim/scenario.ts';
 import { Deployment, type Node, PORT } from '../../engine/server/deployment.ts';
 import { SECOND } from '../echo.ts';

@@ -3,7 +3,7 @@ import { type Bytes, type Connection, type Reply, bytes, encodeReply, error } fr
 import { RequestDecoder } from '../../../../engine/protocol/requestDecoder.ts';
 import { OK } from '../../../../engine/protocol/reply.ts';
 import { roleWord } from '../../../../engine/protocol/wireNames.ts';
-import type { SimProcess } from '../../../../sim/node/simProcess.ts';
+import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
 import { PORT, type World } from '../echo.ts';
 
 export type Respond = (argv: readonly Bytes[], connection: Connection) => Reply | undefined;

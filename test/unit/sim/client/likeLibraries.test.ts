@@ -4,9 +4,9 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { scenarioOf } from '../../../../scenarios/cli/clients/clientRuns.ts';
-import { readRecord } from '../../../../scenarios/cli/clients/clientsRecord.ts';
-import { isWithin } from '../../../../scenarios/cli/real/comparison.ts';
+import { scenarioOf } from '../../../../scenarios/tools/clients/clientRuns.ts';
+import { readRecord } from '../../../../scenarios/tools/clients/clientsRecord.ts';
+import { isWithin } from '../../../../scenarios/cli/compare/comparison.ts';
 import type { History } from '../../../../sim/client/history.ts';
 import { CLIENT_LIBRARIES, type ClientLibrary } from '../../../../sim/scenario.ts';
 import { runScenario } from '../../../../sim/index.ts';

@@ -1,10 +1,10 @@
 /** What a workload of the user's own gets to speak to a deployment with: through failovers, whatever the deployment is. */
 import { describe, expect, test } from 'vitest';
 import { ErrorReply } from '../../../../engine/index.ts';
-import { threeAndThree } from '../../../../scenarios/cluster/deployment.ts';
-import { kill, pause, power } from '../../../../scenarios/plan.ts';
-import { appendOnly, primaryWithReplicas } from '../../../../scenarios/persistence/deployment.ts';
-import { watched } from '../../../../scenarios/sentinel/deployment.ts';
+import { threeAndThree } from '../../../../scenarios/catalog/cluster/deployment.ts';
+import { kill, pause, power } from '../../../../scenarios/authoring/plan.ts';
+import { appendOnly, primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
+import { watched } from '../../../../scenarios/catalog/sentinel/deployment.ts';
 import {
   type OwnAnswer, type OwnClient, type OwnClientOptions, type PlanEntry, type RunReport, type Topology, type WorkloadFactory, runScenario,
 } from '../../../../sim/index.ts';

@@ -1,6 +1,6 @@
 /** What a zone is said to miss is what its clients miss, however far away they are. */
 import { expect, test } from 'vitest';
-import { at } from '../../../../scenarios/plan.ts';
+import { at } from '../../../../scenarios/authoring/plan.ts';
 import { runScenario } from '../../../../sim/index.ts';
 import { listedScenario } from '../../../simulation/resolved.ts';
 

@@ -1,7 +1,7 @@
 /** A client's rate over a run: what it works out to, what the run then shows, and what is refused. */
 import { describe, expect, test } from 'vitest';
-import { readerIn } from '../../../../scenarios/cli/files.ts';
-import { type ScenarioFile, readScenario, runScenario } from '../../../../scenarios/cli/library.ts';
+import { readerIn } from '../../../../scenarios/node/io/files.ts';
+import { type ScenarioFile, readScenario, runScenario } from '../../../../scenarios/api/library.ts';
 import { operationsIn, periodMs, rateAt } from '../../../../sim/client/rates.ts';
 
 type Clients = NonNullable<NonNullable<ScenarioFile['workload']>['clients']>;

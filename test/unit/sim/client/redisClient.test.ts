@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { type Bytes, type Connection, type Host, type Reply, bytes } from '../../../../engine/index.ts';
 import { type Greeting, RedisClient, parseServerName } from '../../../../sim/client/redisClient.ts';
-import type { SimProcess } from '../../../../sim/node/simProcess.ts';
+import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
 import { PORT, type World, makeWorld, must } from '../echo.ts';
 
 interface Setup {

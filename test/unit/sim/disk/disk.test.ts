@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { ms } from '../../../../engine/core/units.ts';
 import { type File, type FileError, type Host, HostFileError } from '../../../../engine/host.ts';
-import type { SimProcess } from '../../../../sim/node/simProcess.ts';
+import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
 import { makeWorld, type World, must } from '../echo.ts';
 
 const A = bytes('a.aof');

@@ -9,10 +9,10 @@ import {
 import { mergeCampaigns } from '../../../../sim/explore/mergeCampaigns.ts';
 import type { Candidate } from '../../../../sim/explore/candidate.ts';
 import type { Excuse, RunSummary } from '../../../../sim/explore/runSummary.ts';
-import { readerIn } from '../../../../scenarios/cli/files.ts';
+import { readerIn } from '../../../../scenarios/node/io/files.ts';
 import { findScenario, resolve } from '../../../../scenarios/index.ts';
 import type { Scenario } from '../../../../sim/index.ts';
-import { validateScenario } from '../../../../sim/validateScenario.ts';
+import { validateScenario } from '../../../../sim/validate/validateScenario.ts';
 import { entry, scenarioWith, summaryWith } from './reports.ts';
 
 const PLAN = [entry('pause', 5000, { target: 'n1', forMs: 4000 }), entry('kill', 20_000, { target: 'a replica' }), entry('power', 30_000, { target: 'n2' })];

@@ -1,7 +1,7 @@
 /** Two runs fail in the same way when check and cause are equal, whatever the names, places and numbers. */
 import { describe, expect, test } from 'vitest';
 import { type FailureClass, failureClasses, sameFailure } from '../../../../sim/explore/failureClass.ts';
-import { type Phrase, inWords, phrase } from '../../../../sim/phrases/phrase.ts';
+import { type Phrase, inWords, phrase } from '../../../../sim/text/phrase.ts';
 import type { LostWrite, VerdictReport } from '../../../../sim/report.ts';
 import { reportWith } from './reports.ts';
 

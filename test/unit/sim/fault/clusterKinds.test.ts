@@ -1,12 +1,12 @@
 /** What plans may ask of redis-cli: wrong parameters are refused before anything runs, and a step can be waited for. */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../engine/index.ts';
-import { clusterClients, threeAndThree } from '../../../../scenarios/cluster/deployment.ts';
-import { addNode, afterStep, at, fixSlots, kill, moveSlots, removeNode } from '../../../../scenarios/plan.ts';
+import { clusterClients, threeAndThree } from '../../../../scenarios/catalog/cluster/deployment.ts';
+import { addNode, afterStep, at, fixSlots, kill, moveSlots, removeNode } from '../../../../scenarios/authoring/plan.ts';
 import type { PlanEntry, ResolvedScenario } from '../../../../sim/scenario.ts';
-import { World } from '../../../../sim/world.ts';
-import { NO_ENGINE_BUGS } from '../../../../sim/node/serverProgram.ts';
-import { runScenario } from '../../../../sim/run.ts';
+import { World } from '../../../../sim/run/world.ts';
+import { NO_ENGINE_BUGS } from '../../../../sim/machine/serverProgram.ts';
+import { runScenario } from '../../../../sim/run/run.ts';
 
 const topology = threeAndThree();
 

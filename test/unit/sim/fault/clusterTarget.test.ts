@@ -6,7 +6,7 @@ import { NodeView } from '../../../../sim/check/views/nodeView.ts';
 import { SlotClaims } from '../../../../sim/check/views/slotClaims.ts';
 import { checkTarget, resolveMachines, resolveProcess, resolveProcesses } from '../../../../sim/fault/target.ts';
 import type { WorldParts } from '../../../../sim/fault/worldParts.ts';
-import type { SimProcess } from '../../../../sim/node/simProcess.ts';
+import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
 
 const HALF = SLOTS / 2;
 const range = (from: number, to: number): readonly number[] => Array.from({ length: to - from }, (_, index) => from + index);

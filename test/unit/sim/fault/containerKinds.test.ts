@@ -1,6 +1,6 @@
 /** Containers and machines that are replaced or moved, and processes that an operator stops. */
 import { describe, expect, test } from 'vitest';
-import { appendOnly, primaryWithReplicas } from '../../../../scenarios/persistence/deployment.ts';
+import { appendOnly, primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
 import type { Topology } from '../../../../sim/index.ts';
 import { KUBERNETES_DELAYS } from '../../../../sim/topology/platform.ts';
 import { END_MS, STRIKE_MS, completed, runFault } from './faultWorld.ts';

@@ -1,8 +1,8 @@
 /** Each fault of a disk as a plan strikes it: it is seen in the trace, it ends with its time, and with settling. */
 import { describe, expect, test } from 'vitest';
-import { at, slowDisk, threeClients } from '../../../../scenarios/plan.ts';
-import { appendOnly, loneNode } from '../../../../scenarios/persistence/deployment.ts';
-import { runScenario } from '../../../../sim/run.ts';
+import { at, slowDisk, threeClients } from '../../../../scenarios/authoring/plan.ts';
+import { appendOnly, loneNode } from '../../../../scenarios/catalog/persistence/deployment.ts';
+import { runScenario } from '../../../../sim/run/run.ts';
 import type { PlanEntry, ResolvedScenario } from '../../../../sim/scenario.ts';
 import type { TraceRecord } from '../../../../sim/trace/traceEvent.ts';
 

@@ -1,9 +1,9 @@
 /** Worlds for the tests of single faults: a primary with two replicas and three clients, and what their traces show. */
-import { threeClients } from '../../../../scenarios/plan.ts';
-import { appendOnly, primaryWithReplicas } from '../../../../scenarios/persistence/deployment.ts';
+import { threeClients } from '../../../../scenarios/authoring/plan.ts';
+import { appendOnly, primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
 import type { PlanEntry, ResolvedScenario, Topology, TraceRecord } from '../../../../sim/index.ts';
 import type { RunReport, StrikeReport } from '../../../../sim/report.ts';
-import { runScenario } from '../../../../sim/run.ts';
+import { runScenario } from '../../../../sim/run/run.ts';
 
 /** Replicas have their first snapshot by then. */
 export const STRIKE_MS = 7000;

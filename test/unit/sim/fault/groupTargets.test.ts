@@ -5,7 +5,7 @@ import { NodeView } from '../../../../sim/check/views/nodeView.ts';
 import { SentinelView } from '../../../../sim/check/views/sentinelView.ts';
 import { checkTarget, resolveMachines, resolveProcesses } from '../../../../sim/fault/target.ts';
 import type { WorldParts } from '../../../../sim/fault/worldParts.ts';
-import type { SimProcess } from '../../../../sim/node/simProcess.ts';
+import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
 import { END_MS, STRIKE_MS, completed, runFault } from './faultWorld.ts';
 
 interface Spec {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { causeId } from '../../../../engine/index.ts';
 import { Hindrances, type Reach } from '../../../../sim/fault/hindrances.ts';
-import type { SimProcess } from '../../../../sim/node/simProcess.ts';
+import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
 
 const process = (name: string): SimProcess => ({ name, machine: { name, stack: { name } } }) as unknown as SimProcess;
 const here = process('here');

@@ -1,7 +1,7 @@
 /** A command of a plan may name a node of a cluster by the ID that it has by then, which nobody knows before the run. */
 import { describe, expect, test } from 'vitest';
-import { type ScenarioFile, readScenario, runScenario } from '../../../../scenarios/cli/library.ts';
-import { readerIn } from '../../../../scenarios/cli/files.ts';
+import { type ScenarioFile, readScenario, runScenario } from '../../../../scenarios/api/library.ts';
+import { readerIn } from '../../../../scenarios/node/io/files.ts';
 
 const cluster: ScenarioFile['topology'] = { processes: ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'].map((name) => ({ name })), cluster: { replicas: 1 } };
 const sentinels: ScenarioFile['topology'] = { processes: [{ name: 'n1' }, { name: 's1', kind: 'sentinel' }] };

@@ -1,6 +1,6 @@
 /** Commands of an operator on a deployment that wants a password. */
 import { describe, expect, test } from 'vitest';
-import { primaryWithReplicas } from '../../../../scenarios/persistence/deployment.ts';
+import { primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
 import { runFault } from './faultWorld.ts';
 
 const GUARDED = primaryWithReplicas([['requirepass', 'geheim'], ['masterauth', 'geheim']]);

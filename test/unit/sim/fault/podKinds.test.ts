@@ -1,8 +1,8 @@
 /** Pods that are replaced: hooks, grace periods, readiness and disruption budgets, as data of a topology. */
 import { describe, expect, test } from 'vitest';
-import { appendOnly, primaryWithReplicas } from '../../../../scenarios/persistence/deployment.ts';
+import { appendOnly, primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
 import type { HealthProbe, PlanEntry, Pod, ProcessSpec, Topology } from '../../../../sim/index.ts';
-import { withSparePods } from '../../../../sim/topology/sparePods.ts';
+import { withSparePods } from '../../../../sim/importers/sparePods.ts';
 import { END_MS, type FaultRun, STRIKE_MS, completed, runFault } from './faultWorld.ts';
 
 const PROBE: HealthProbe = { asks: [{ command: ['PING'], wants: ['PONG'] }], delayMs: 500, everyMs: 500, timeoutMs: 400, failures: 2, successes: 1 };

@@ -5,8 +5,8 @@ import { NodeView } from '../../../../sim/check/views/nodeView.ts';
 import { SentinelView } from '../../../../sim/check/views/sentinelView.ts';
 import { resolveMachine, resolveMachines, resolveProcess, resolveProcesses } from '../../../../sim/fault/target.ts';
 import type { WorldParts } from '../../../../sim/fault/worldParts.ts';
-import type { Machine } from '../../../../sim/node/machine.ts';
-import type { SimProcess } from '../../../../sim/node/simProcess.ts';
+import type { Machine } from '../../../../sim/machine/machine.ts';
+import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
 
 interface Spec {
   readonly name: string;

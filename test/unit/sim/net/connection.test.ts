@@ -4,7 +4,7 @@ import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { ms } from '../../../../engine/core/units.ts';
 import type { Connection, NetError } from '../../../../engine/host.ts';
 import { RECEIVE_BUFFER_BYTES, SEND_BUFFER_BYTES } from '../../../../sim/net/limits.ts';
-import type { SimProcess } from '../../../../sim/node/simProcess.ts';
+import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
 import { makeWorld, PORT, type World, must } from '../echo.ts';
 
 interface Side {

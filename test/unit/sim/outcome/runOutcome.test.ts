@@ -1,7 +1,7 @@
 /** The outcome of small runs whose result follows from their plan. `test/gate` compares it with an independent client. */
 import { describe, expect, test } from 'vitest';
-import { runReportText } from '../../../../scenarios/cli/runReport.ts';
-import { styleFor } from '../../../../scenarios/cli/tables.ts';
+import { runReportText } from '../../../../scenarios/cli/output/runReport.ts';
+import { styleFor } from '../../../../scenarios/cli/output/tables.ts';
 import { defineScenario, resolve } from '../../../../scenarios/index.ts';
 import { type RunOutcome, type ScenarioFile, runScenario } from '../../../../sim/index.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';

@@ -1,7 +1,7 @@
 /** Who gets which slots in a new cluster. The expected parts are what redis-cli 7.0.15 prints for nodes on addresses of their own. */
 import { describe, expect, test } from 'vitest';
 import { bytes, keySlot } from '../../../../engine/index.ts';
-import { clusterTopology } from '../../../../scenarios/topologies.ts';
+import { clusterTopology } from '../../../../scenarios/authoring/topologies.ts';
 import { clusterParts, clusterPlaces, rangeKeys } from '../../../../sim/topology/clusterSetup.ts';
 import { validateTopology } from '../../../../sim/topology/validateTopology.ts';
 

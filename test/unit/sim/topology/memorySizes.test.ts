@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { importDeployment, noOtherFiles } from '../../../../sim/topology/deployment/importDeployment.ts';
+import { importDeployment, noOtherFiles } from '../../../../sim/importers/deployment/importDeployment.ts';
 import { dockerBytes, quantityBytes } from '../../../../sim/topology/memorySizes.ts';
 import type { ProcessSpec } from '../../../../sim/topology/topology.ts';
 import { refusalOf } from './refusalOf.ts';

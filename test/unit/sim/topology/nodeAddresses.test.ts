@@ -1,12 +1,12 @@
 /** What the cluster image does with nodes.conf at each start; and what comes of it when all nodes move at once, or one is missing. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { clientsFor, zonesOf } from '../../../../scenarios/clientsFor.ts';
+import { clientsFor, zonesOf } from '../../../../scenarios/authoring/clientsFor.ts';
 import { type Bytes, EMPTY, bytes } from '../../../../engine/core/bytes.ts';
-import { runScenario } from '../../../../sim/run.ts';
+import { runScenario } from '../../../../sim/run/run.ts';
 import type { RunReport } from '../../../../sim/report.ts';
 import type { PlanEntry } from '../../../../sim/scenario.ts';
-import { importDeployment, noOtherFiles } from '../../../../sim/topology/deployment/importDeployment.ts';
+import { importDeployment, noOtherFiles } from '../../../../sim/importers/deployment/importDeployment.ts';
 import { type Container, prepareNodes, rememberNodes } from '../../../../sim/topology/nodeAddresses.ts';
 import type { NodeNames } from '../../../../sim/topology/topology.ts';
 import { SECOND, makeWorld } from '../echo.ts';

@@ -1,7 +1,7 @@
 /** Topologies from strangers: what the two kinds of processes may say, and one line for everything else. */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
-import { sentinelTopology } from '../../../../scenarios/topologies.ts';
+import { sentinelTopology } from '../../../../scenarios/authoring/topologies.ts';
 import type { ProcessSpec } from '../../../../sim/topology/topology.ts';
 import { configFileOf, directiveOf, passwordOf } from '../../../../sim/topology/topology.ts';
 import { validateTopology } from '../../../../sim/topology/validateTopology.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { validateScenario } from '../../../../sim/validateScenario.ts';
+import { validateScenario } from '../../../../sim/validate/validateScenario.ts';
 import { ACTION_NAMES, type ActionValues, type Place, actionsAt, entriesFor } from '../../../../viz/model/actions.ts';
 import { KINDS } from '../../../../sim/fault/kinds.ts';
 import { play } from '../../../../viz/model/play.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { FIRST_PRIMARY, onDown, onNote, onStrike } from '../../../../scenarios/lessons/lesson.ts';
+import { FIRST_PRIMARY, onDown, onNote, onStrike } from '../../../../scenarios/catalog/lessons/lesson.ts';
 import { findAnchors } from '../../../../viz/model/anchors.ts';
 import { played } from './played.ts';
 

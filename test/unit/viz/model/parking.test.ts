@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { TraceDetail } from '../../../../sim/trace/traceEvent.ts';
-import { Visit, ask } from '../../../../sim/visit.ts';
+import { Visit, ask } from '../../../../sim/run/visit.ts';
 import { LADDER_MAX, Parking } from '../../../../viz/model/parking.ts';
 import { play } from '../../../../viz/model/play.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';

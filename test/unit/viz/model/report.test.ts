@@ -3,11 +3,11 @@
  * record and why it came. Names, commands and what a server answers stay as they are.
  */
 import { describe, expect, test } from 'vitest';
-import { type Wording, inWords, phrase } from '../../../../sim/phrases/phrase.ts';
+import { type Wording, inWords, phrase } from '../../../../sim/text/phrase.ts';
 import type { RunReport } from '../../../../sim/report.ts';
-import { decisionsOf, describe as described, why } from '../../../../viz/model/why.ts';
+import { decisionsOf, describe as described, why } from '../../../../viz/model/story/why.ts';
 import { buildMoments } from '../../../../viz/model/moments.ts';
-import { phrasesKorean } from '../../../../scenarios/korean/phrases.ts';
+import { phrasesKorean } from '../../../../scenarios/locale/ko/phrases.ts';
 import { SENTENCES } from '../../../../viz/texts/sentences.ts';
 import { played } from './played.ts';
 

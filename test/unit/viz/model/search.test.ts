@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MATCHES_MAX, parseQuery, search } from '../../../../viz/model/search.ts';
 import { Recording } from '../../../../viz/model/recording.ts';
-import { describe as describeRow } from '../../../../viz/model/why.ts';
+import { describe as describeRow } from '../../../../viz/model/story/why.ts';
 import { played } from './played.ts';
 
 const find = (recording: Recording, query: string): readonly number[] => [...search(recording, parseQuery(query)).rows];

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { readerIn } from '../../../../scenarios/cli/files.ts';
+import { readerIn } from '../../../../scenarios/node/io/files.ts';
 import { saveRun } from '../../../../scenarios/index.ts';
-import { runScenario } from '../../../../sim/run.ts';
+import { runScenario } from '../../../../sim/run/run.ts';
 import { namedScenario, readSource } from '../../../../viz/model/source.ts';
 import { Theatre } from '../../../../viz/model/theatre.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';

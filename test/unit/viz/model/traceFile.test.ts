@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { readerIn } from '../../../../scenarios/cli/files.ts';
-import { runScenario } from '../../../../sim/run.ts';
+import { readerIn } from '../../../../scenarios/node/io/files.ts';
+import { runScenario } from '../../../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../../../sim/scenario.ts';
 import { readSource } from '../../../../viz/model/source.ts';
 import { type RunView, Theatre } from '../../../../viz/model/theatre.ts';

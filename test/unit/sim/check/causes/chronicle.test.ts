@@ -5,7 +5,7 @@ import { recordsOfTrace } from '../../../../../sim/check/causes/causeRecord.ts';
 import { Chronicle } from '../../../../../sim/check/causes/chronicle.ts';
 import { explain } from '../../../../../sim/check/causes/explain.ts';
 import { Hindrances } from '../../../../../sim/fault/hindrances.ts';
-import type { SimProcess } from '../../../../../sim/node/simProcess.ts';
+import type { SimProcess } from '../../../../../sim/machine/simProcess.ts';
 import type { TraceRecord } from '../../../../../sim/trace/traceEvent.ts';
 import { A, B, C, say } from '../fixtures.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { korean } from '../../../../../scenarios/korean/index.ts';
+import { korean } from '../../../../../scenarios/locale/ko/index.ts';
 import { noteDetail } from '../../../../../sim/check/causes/noteDetails.ts';
-import { inWords } from '../../../../../sim/phrases/phrase.ts';
+import { inWords } from '../../../../../sim/text/phrase.ts';
 
 describe('what a note says beside its names', () => {
   test.each([

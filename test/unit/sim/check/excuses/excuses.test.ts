@@ -1,17 +1,17 @@
 /** Which stalls are excused, by what proof; and that nothing else is. */
 import { describe, expect, test } from 'vitest';
 import { bytes, epoch } from '../../../../../engine/index.ts';
-import { replicationChaos } from '../../../../../scenarios/replication/chaos.ts';
-import { sentinelChaos } from '../../../../../scenarios/sentinel/chaos.ts';
-import { clusterChaos } from '../../../../../scenarios/cluster/chaos.ts';
+import { replicationChaos } from '../../../../../scenarios/catalog/replication/chaos.ts';
+import { sentinelChaos } from '../../../../../scenarios/catalog/sentinel/chaos.ts';
+import { clusterChaos } from '../../../../../scenarios/catalog/cluster/chaos.ts';
 import type { PlanEntry, RunReport, Scenario, Topology, VerdictReport } from '../../../../../sim/index.ts';
 import type { FinalState } from '../../../../../sim/check/check.ts';
 import { sentinelExcuse } from '../../../../../sim/check/excuses/sentinelExcuse.ts';
 import { SentinelView } from '../../../../../sim/check/views/sentinelView.ts';
 import type { StalledWorld } from '../../../../../sim/check/excuses/stalledWorld.ts';
-import type { SimProcess } from '../../../../../sim/node/simProcess.ts';
-import { inWords } from '../../../../../sim/phrases/phrase.ts';
-import { runScenario } from '../../../../../sim/run.ts';
+import type { SimProcess } from '../../../../../sim/machine/simProcess.ts';
+import { inWords } from '../../../../../sim/text/phrase.ts';
+import { runScenario } from '../../../../../sim/run/run.ts';
 
 const run = (scenario: Scenario, plan: readonly PlanEntry[], bugs: readonly string[] = [], change: (topology: Topology) => Topology = (same) => same): RunReport =>
   runScenario({ ...scenario, topology: change(scenario.topology as Topology), plan, durationMs: 14_000, settlingMs: 40_000 }, 1, { bugs });

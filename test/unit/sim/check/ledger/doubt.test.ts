@@ -6,8 +6,8 @@ import { doubted, doubtsOf } from '../../../../../sim/check/ledger/doubt.ts';
 import type { WriteRecord } from '../../../../../sim/check/ledger/ledger.ts';
 import type { LossStep } from '../../../../../sim/check/ledger/loss.ts';
 import { type Explanation, isReplacement } from '../../../../../sim/check/ledger/lossExplanation.ts';
-import type { LossRule } from '../../../../../sim/phrases/lossPhrases.ts';
-import { phrase } from '../../../../../sim/phrases/phrase.ts';
+import type { LossRule } from '../../../../../sim/text/lossPhrases.ts';
+import { phrase } from '../../../../../sim/text/phrase.ts';
 
 const ASYNCHRONOUS = 'rule.asynchronous';
 const DIED = 'rule.memoryOnly';

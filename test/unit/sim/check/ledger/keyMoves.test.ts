@@ -8,7 +8,7 @@ import type { NodeView } from '../../../../../sim/check/views/nodeView.ts';
 import { servedByRanges } from '../../../../../sim/check/views/serving.ts';
 import { History } from '../../../../../sim/client/history.ts';
 import type { LedgerReport } from '../../../../../sim/report.ts';
-import type { SimProcess } from '../../../../../sim/node/simProcess.ts';
+import type { SimProcess } from '../../../../../sim/machine/simProcess.ts';
 import { A, B, C, history, stream, view } from '../fixtures.ts';
 
 /** The connection that its writes came over. */

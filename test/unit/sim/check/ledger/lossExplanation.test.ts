@@ -12,7 +12,7 @@ import type { NodeView } from '../../../../../sim/check/views/nodeView.ts';
 import { SentinelView } from '../../../../../sim/check/views/sentinelView.ts';
 import { PositionLog } from '../../../../../sim/check/ledger/positionLog.ts';
 import { servedByOne } from '../../../../../sim/check/views/serving.ts';
-import type { SimProcess } from '../../../../../sim/node/simProcess.ts';
+import type { SimProcess } from '../../../../../sim/machine/simProcess.ts';
 import { A, B, C, history, stream, view } from '../fixtures.ts';
 
 /** One primary (history A) and two replicas, brought to the write's end by hand. Events are numbered by their call. */

@@ -1,0 +1,205 @@
+/**
+ * Faultline in somebody else's tests: what `import 'faultline'` gives on Node. `docs/library.md` is its manual.
+ *
+ * Own checks and workloads come as modules, by URL, which each worker loads for itself. Functions cannot cross to a worker: with any of
+ * these everything runs on this one thread, and `notes` says so. A property always runs here, and costs no worker.
+ *
+ * What always holds: results stand in the order of their seeds, whatever the number of workers.
+ */
+import { availableParallelism } from 'node:os';
+import { basename, dirname } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { ScenarioError } from '../../engine/core/errors.ts';
+import { said } from '../../engine/core/said.ts';
+import { builtProgram } from '../../engine/node/packageRoot.ts';
+import {
+  type CheckFactory, type NeverExercised, NO_COVERAGE, type Property, type ResolvedScenario, type Scenario, type Topology,
+  type WorkloadFactory, addCoverage, expandScenario, importDeployment, neverExercised, redactSecrets, withProperty,
+} from '../../sim/index.ts';
+import { checkScenario } from '../../sim/validate/checkScenario.ts';
+import { unknownName } from '../../sim/text/nearest.ts';
+import { chaosOn } from '../authoring/chaosOn.ts';
+import { findScenario, resolve, scenarios } from '../index.ts';
+import type { AppSpec } from '../node/app/appSpec.ts';
+import { type AppOptions, loadApp } from '../node/app/js/loadApp.ts';
+import { readTextFile, readerBeside, readerIn } from '../node/io/files.ts';
+import { type FailedRun, failureText } from './libraryFailure.ts';
+import { type LibrarySetup, type SeedResult, runSeed } from './libraryRun.ts';
+import { addressesOf, saveFailed } from './librarySave.ts';
+import { NOTHING_OWN, type OwnModules, loadOwn } from '../node/runner/ownModules.ts';
+import { appFlags } from '../node/runner/savedOwn.ts';
+import { runJobs } from '../node/io/workerPool.ts';
+import { withSecretNames } from '../node/app/js/appSecrets.ts';
+
+export * from '../../sim/index.ts';
+export * from '../index.ts';
+export * from '../authoring/plan.ts';
+export { CHAOS } from '../authoring/chaos.ts';
+export { chaosOn } from '../authoring/chaosOn.ts';
+export { clusterHolds, everythingHolds, sentinelsHold } from '../authoring/expectations.ts';
+export { clusterTopology, sentinelTopology, topologyOf } from '../authoring/topologies.ts';
+export type { AppOptions } from '../node/app/js/loadApp.ts';
+export { type NodeCheckOptions, checkDeployment } from './libraryCheck.ts';
+export type { FailedRun } from './libraryFailure.ts';
+
+/** What to look for, and how hard. Exactly one of `scenario` and `topology`. */
+export interface ExploreOptions {
+  readonly scenario?: string | Scenario;
+  readonly topology?: Topology;
+  /** How many, from 1 on; or which. */
+  readonly seeds: number | readonly number[];
+  /** Threads; as many as there are cores when absent. */
+  readonly workers?: number;
+  /** Looks at one run: what is wrong with it, or nothing (`null`, `undefined`). Or the module that exports it. */
+  readonly property?: Property | URL;
+  readonly checks?: readonly (CheckFactory | URL)[];
+  readonly workloads?: readonly (WorkloadFactory | URL | App)[];
+  /** Where failed runs are saved; null: nowhere. `faultline-failures` when absent. */
+  readonly saveTo?: string | null;
+  /** Bugs to plant in the engine, by name: whether one's own checks would see them. */
+  readonly bugs?: readonly string[];
+  readonly onProgress?: (done: number) => void;
+}
+
+/** What came of it. */
+export interface Exploration {
+  readonly scenario: string;
+  readonly runs: number;
+  readonly failed: readonly FailedRun[];
+  /** What none of the runs reached: a search that tested nothing must not look green. */
+  readonly never: NeverExercised;
+  /** What the reader must know of how it was done. */
+  readonly notes: readonly string[];
+}
+
+/** Thrown by `expectHolds`; its message is the report of the first failures. */
+export class FoundFailure extends Error {
+  override readonly name = 'FoundFailure';
+  readonly exploration: Exploration;
+
+  constructor(exploration: Exploration) {
+    super(failureText(exploration));
+    this.exploration = exploration;
+  }
+}
+
+/** A program of the user's that takes part in runs, with its own packages: one of the `workloads`. */
+export class App {
+  readonly file: URL;
+  readonly options: AppOptions;
+
+  constructor(file: URL, options: AppOptions) {
+    this.file = file;
+    this.options = options;
+  }
+}
+
+/** `docs/applications.md` says what such a program finds in the virtual world. */
+export const app = (file: URL, options: AppOptions = {}): App => new App(file, options);
+
+/** Runs every seed. Throws `ScenarioError` for options that cannot be used, never for a run that failed. */
+export const explore = async (options: ExploreOptions): Promise<Exploration> => {
+  const scenario = scenarioOf(options);
+  const seeds = seedsOf(options.seeds);
+  // A workload may be meant by its name in the plan.
+  if ((options.workloads ?? []).length === 0) checkScenario(scenario);
+  const property = await propertyOf(options);
+  const { results, notes, apps } = await runAll(scenario, seeds, options);
+  let coverage = NO_COVERAGE;
+  const failed: FailedRun[] = [];
+  for (const result of results.map((one) => judged(one, property))) {
+    if ('report' in result) coverage = addCoverage(coverage, result.report);
+    if ('error' in result || result.report.failures.length > 0) failed.push(await failedRun(scenario, result, options, apps));
+  }
+  return { scenario: scenario.name, runs: results.length, failed, never: neverExercised(coverage, scenario), notes };
+};
+
+/** Throws `FoundFailure` unless every run was as it must be, and each `sometimes` true in one of them. */
+export const expectHolds = (exploration: Exploration): void => {
+  if (exploration.failed.length + (exploration.never.sometimes ?? []).length > 0) throw new FoundFailure(exploration);
+};
+
+/** Deployment files (Docker Compose, Helm values, redis.conf with what belongs to it) as one topology. Throws `ScenarioError`. */
+export const deployment = (...paths: readonly string[]): Topology => {
+  const [first = ''] = paths;
+  // Names in messages are short where there is one file.
+  if (paths.length === 1) return importDeployment([{ file: basename(first), text: readTextFile(first) }], readerBeside(dirname(first)));
+  return importDeployment(paths.map((file) => ({ file, text: readTextFile(file) })), readerBeside('.'));
+};
+
+const scenarioOf = ({ scenario, topology }: ExploreOptions): ResolvedScenario => {
+  if ((scenario === undefined) === (topology === undefined)) throw new ScenarioError(said`explore: give exactly one of scenario and topology`);
+  if (topology !== undefined) return redactSecrets(chaosOn(topology));
+  const found = typeof scenario === 'string' ? findScenario(scenario) : scenario ?? null;
+  if (found === null) throw new ScenarioError(said`${'explore'}: ${unknownName(said`scenario`, String(scenario), scenarios.map(({ name }) => name))}`);
+  const resolved = resolve(found, readerIn(null));
+  // The built-in scenarios have no secrets.
+  return scenarios.includes(found) ? resolved : redactSecrets(resolved);
+};
+
+const propertyOf = async ({ property }: ExploreOptions): Promise<Property | null> =>
+  (property instanceof URL ? (await loadOwn({ ...NOTHING_OWN, property: property.href })).property : property ?? null);
+
+const seedsOf = (seeds: number | readonly number[]): readonly number[] => {
+  const list = typeof seeds === 'number' ? Array.from({ length: seeds }, (_, index) => index + 1) : seeds;
+  if (list.length === 0 || !list.every((seed) => Number.isSafeInteger(seed) && seed >= 0)) {
+    throw new ScenarioError(said`explore: seeds must be a number from 1, or a list of whole numbers from 0`);
+  }
+  return list;
+};
+
+interface Outcome {
+  readonly results: readonly SeedResult[];
+  readonly apps: readonly AppSpec[];
+  readonly notes: readonly string[];
+}
+
+const runAll = async (scenario: ResolvedScenario, seeds: readonly number[], options: ExploreOptions): Promise<Outcome> => {
+  const { checks = [], workloads = [], bugs = [], onProgress = (): void => {} } = options;
+  const own = [...checks, ...workloads];
+  const apps = await Promise.all(workloads.filter((part) => part instanceof App).map(({ file, options: how }) => loadApp(fileURLToPath(file), how)));
+  const modules: OwnModules = { checks: addressesOf(checks), workloads: addressesOf(workloads), property: null, apps };
+  const isBound = own.some((part) => typeof part === 'function');
+  const workers = Math.min(options.workers ?? availableParallelism(), seeds.length);
+  if (!isBound && workers > 1) {
+    const setup: LibrarySetup = { scenario, modules, bugs };
+    // A module that cannot be loaded is said before any thread begins.
+    await loadOwn(modules);
+    const program = builtProgram('libraryWorker');
+    return { results: await runJobs<number, SeedResult>({ program, setup, jobs: seeds, workers, onProgress }), apps, notes: [] };
+  }
+  const loaded = await loadOwn(modules);
+  const parts = {
+    checks: [...loaded.checks, ...checks.filter((part): part is CheckFactory => typeof part === 'function')],
+    workloads: [...loaded.workloads, ...workloads.filter((part): part is WorkloadFactory => typeof part === 'function')],
+  };
+  const results: SeedResult[] = [];
+  for (const seed of seeds) {
+    results.push(runSeed(scenario, seed, parts, bugs));
+    onProgress(results.length);
+    // Whoever waits beside us gets a turn.
+    await Promise.resolve();
+  }
+  return { results, apps, notes: isBound ? ['checks and workloads that are functions cannot cross to a worker: all runs were made on one thread'] : [] };
+};
+
+/** The result with what the property finds wrong. */
+const judged = (result: SeedResult, property: Property | null): SeedResult =>
+  ('report' in result ? { ...result, report: withProperty(property, result.report) } : result);
+
+const failedRun = async (scenario: ResolvedScenario, result: SeedResult, options: ExploreOptions, apps: readonly AppSpec[]): Promise<FailedRun> => {
+  const { checks = [], workloads = [], property, bugs = [], saveTo = SAVED_IN } = options;
+  const { seed } = result;
+  const expanded = expandScenario(scenario, seed);
+  const hasOwn = [...checks, ...workloads, ...(property === undefined ? [] : [property])].some((part) => !(part instanceof URL || part instanceof App));
+  // A workload that is a function is part of the run and of no file: without it, it would be another run.
+  const isWhole = workloads.every((part) => part instanceof URL || part instanceof App);
+  return {
+    seed, plan: expanded.plan, hasOwn, ...('report' in result ? { failures: result.report.failures, frames: [], ...(result.report.outcome === undefined ? {} : { outcome: result.report.outcome }) }
+      : { failures: [result.error], frames: result.frames }),
+    replay: saveTo === null || !isWhole ? null : await saveFailed(saveTo, expanded, result, { checks, workloads, property, apps }, bugs),
+    appFlags: appFlags(withSecretNames(apps, [scenario.topology])),
+  };
+};
+
+const SAVED_IN = 'faultline-failures';

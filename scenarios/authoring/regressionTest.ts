@@ -1,0 +1,112 @@
+/**
+ * A failure as a Vitest test that people can read and keep: the deployment, the workload and the plan as plain data, the seed, the
+ * modules of the user's own that it was found with, and what must come out. It passes once the failure is mended, and cannot pass
+ * without those modules.
+ */
+import type { FailureClass } from '../../sim/explore/failureClass.ts';
+import type { ExpandedScenario } from '../../sim/scenario.ts';
+import type { OwnNames } from './savedRun.ts';
+
+/** An application that took part. */
+export interface TestedApp {
+  /** Its path from where the test lies. */
+  readonly file: string;
+  readonly instances: number;
+  readonly env: Readonly<Record<string, string>>;
+}
+
+export interface RegressionTest extends FailureClass {
+  readonly scenario: ExpandedScenario;
+  readonly seed: number;
+  /** What the report said when it failed. */
+  readonly detail: string;
+  /** The one command that runs it again. */
+  readonly replay: string;
+  readonly planted: readonly string[];
+  /** By their paths from where the test lies. */
+  readonly own: OwnNames;
+  readonly apps: readonly TestedApp[];
+}
+
+const LINE_MAX = 100;
+const INDENT = 2;
+
+/** The source of the test file. */
+export const regressionTestText = ({ scenario, seed, check, detail, replay, planted, own, apps }: RegressionTest): string => {
+  const modules = [...new Set([...own.checks ?? [], ...own.workloads ?? [], own.property ?? null])].filter((path) => path !== null);
+  const exported = (path: string | null, name: string): string => `${nameOf(modules.indexOf(path ?? ''))}.${name}`;
+  const options = [
+    ...(own.checks === undefined ? [] : [`checks: [${own.checks.map((path) => exported(path, 'check')).join(', ')}]`]),
+    ...((own.workloads ?? []).length + apps.length === 0 ? []
+      : [`workloads: [${[...(own.workloads ?? []).map((path) => exported(path, 'workload')), ...apps.map(appCall)].join(', ')}]`]),
+    ...(planted.length === 0 ? [] : [`bugs: [${planted.map(quoted).join(', ')}]`]),
+  ];
+  const property = own.property === undefined ? null : exported(own.property, 'property');
+  return [
+    '/**',
+    ` * Found by \`npx faultline explore\` in ${commentSafe(scenario.name)}, and shrunk:`,
+    ` * ${commentSafe(detail)}`,
+    ` * Again: ${commentSafe(replay)}`,
+    ' */',
+    `import { type ResolvedScenario, ${apps.length > 0 ? 'app, expectHolds, explore' : property === null ? 'runScenario' : 'runScenario, withProperty'} } from ${quoted('faultline')};`,
+    `import { ${apps.length === 0 ? 'expect, ' : ''}test } from ${quoted('vitest')};`,
+    ...modules.flatMap(importLines),
+    '',
+    `const scenario: ResolvedScenario = ${literal(scenario, 0)};`,
+    '',
+    ...(apps.length === 0 ? [
+      `test(${quoted(`${scenario.name}, seed ${seed}: ${check}`)}, () => {`,
+      `  const report = runScenario(scenario, ${seed}${options.length === 0 ? '' : `, { ${options.join(', ')} }`});`,
+      `  expect(${property === null ? 'report' : `withProperty(${property}, report)`}.failures, ${quoted(`again: ${replay}`)}).toEqual([]);`,
+    ] : [
+      `test(${quoted(`${scenario.name}, seed ${seed}: ${check}`)}, async () => {`,
+      `  expectHolds(await explore({ scenario, seeds: [${seed}], ${[...options, ...(property === null ? [] : [`property: ${property}`])].join(', ')} }));`,
+    ]),
+    '}, 60_000);',
+  ].join('\n');
+};
+
+const appCall = ({ file, instances, env }: TestedApp): string => {
+  const address = `new URL(${quoted(file.startsWith('.') ? file : `./${file}`)}, import.meta.url)`;
+  return `app(${address}, ${flatLiteral({ instances, env })})`;
+};
+
+const nameOf = (index: number): string => (index === 0 ? 'own' : `own${index + 1}`);
+
+const importLines = (path: string, index: number): readonly string[] => [
+  // Plain JavaScript has no types, which a strict compiler would complain of.
+  ...(/\.[cm]?js$/.test(path) ? ['// @ts-ignore'] : []),
+  `import * as ${nameOf(index)} from ${quoted(path.startsWith('.') ? path : `./${path}`)};`,
+];
+
+/** Nothing in a scenario may end the comment, or begin a line of its own. */
+const commentSafe = (text: string): string => text.replaceAll('*/', '* /').replace(/\s+/g, ' ');
+
+const quoted = (text: string): string => `'${text.replaceAll('\\', '\\\\').replaceAll("'", "\\'").replaceAll('\n', '\\n')
+  .replaceAll('\r', '\\r').replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')}'`;
+
+/** A value of JSON as source: on one line where it fits. */
+const literal = (value: unknown, depth: number): string => {
+  const flat = flatLiteral(value);
+  const room = LINE_MAX - depth * INDENT;
+  if (flat.length <= room || typeof value !== 'object' || value === null) return flat;
+  const inner = ' '.repeat((depth + 1) * INDENT);
+  const outer = ' '.repeat(depth * INDENT);
+  if (Array.isArray(value)) return `[\n${value.map((item) => `${inner}${literal(item, depth + 1)},\n`).join('')}${outer}]`;
+  const fields = Object.entries(value).filter(([, item]) => item !== undefined);
+  return `{\n${fields.map(([name, item]) => `${inner}${property(name)}: ${literal(item, depth + 1)},\n`).join('')}${outer}}`;
+};
+
+const flatLiteral = (value: unknown): string => {
+  if (typeof value === 'string') return quoted(value);
+  if (Array.isArray(value)) return `[${value.map(flatLiteral).join(', ')}]`;
+  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
+  const fields = Object.entries(value).filter(([, item]) => item !== undefined);
+  return fields.length === 0 ? '{}' : `{ ${fields.map(([name, item]) => `${property(name)}: ${flatLiteral(item)}`).join(', ')} }`;
+};
+
+/** Written plainly, `__proto__` would name no field but what the object inherits from. */
+const property = (name: string): string => {
+  if (name === '__proto__') return `[${quoted(name)}]`;
+  return /^[A-Za-z_$][\w$]*$/.test(name) ? name : quoted(name);
+};

@@ -1,0 +1,95 @@
+/** The claims about persistence. */
+import { type Said, said } from '../../../engine/core/said.ts';
+import { persistedRestart } from '../persistence/primaryRestart.ts';
+import { powerLossSnapshots } from '../persistence/powerLoss.ts';
+import { unpersistedPrimaryReborn } from '../sentinel/unseen.ts';
+import type { Claim } from './claim.ts';
+import { loadsLog, loadsSnapshot, logAndSnapshot } from './persistenceRuns.ts';
+import { type SeenRun, answer, field, seconds, switches } from './seen.ts';
+
+const BYTES_PER_KB = 1000;
+const LOADED = /^DB loaded from (?:disk|append only file): ([0-9.]+) seconds$/;
+
+/** What the node's log says of its last load, in ms of virtual time; null: it loaded nothing. */
+const loadedMs = ({ log }: SeenRun): number | null => {
+  const last = log.map(({ message }) => LOADED.exec(message)?.[1]).findLast((found) => found !== undefined);
+  return last === undefined ? null : Number(last) * 1000;
+};
+
+const sizes = (run: SeenRun, nth: number): { readonly base: number; readonly whole: number } => {
+  const info = answer(run, 'redis-main', 'INFO persistence', nth);
+  return { base: Number(field(info, 'aof_base_size')), whole: Number(field(info, 'aof_current_size')) };
+};
+
+const outage = ({ report: { unavailableMs } }: SeenRun): Said =>
+  (unavailableMs === 0 ? said`no outage` : said`${seconds(unavailableMs)} without writes`);
+
+const kilobytes = (count: number): number => Math.floor(count / BYTES_PER_KB);
+
+export const persistenceClaims: readonly Claim[] = [
+  {
+    n: 32, group: 'persistence', expected: 'holds',
+    statement: said`RDB: a snapshot; what was written after it is lost at a crash; loads faster than AOF.`,
+    cases: [
+      {
+        scenario: powerLossSnapshots,
+        observe: ({ report: { ledger } }) => ({
+          holds: ledger.lost > 0,
+          evidence: said`power loss some seconds after a snapshot: ${ledger.lost} of ${ledger.acknowledged} lost`,
+        }),
+      },
+      {
+        scenario: loadsSnapshot, against: loadsLog,
+        // Both times are virtual: what commands and keys cost stands in one table.
+        observe: (snapshot, _runs, log) => {
+          const [fast, slow] = [loadedMs(snapshot), loadedMs(log)];
+          return {
+            holds: fast !== null && slow !== null && fast < slow,
+            evidence: said`what ${snapshot.operations.length} writes left of 900 keys was loaded in ${fast ?? 0} ms from a snapshot, in ${slow ?? 0} ms from the append-only file (virtual time)`,
+          };
+        },
+      },
+    ],
+  },
+  {
+    n: 33, group: 'persistence', expected: 'holds if',
+    statement: said`AOF: every write is logged and replayed at start; larger on disk than RDB.`,
+    condition: said`it has grown since it was last rewritten: by default a rewritten file begins with a snapshot`,
+    cases: [
+      {
+        condition: 'met', scenario: persistedRestart,
+        observe: ({ report: { ledger } }) => ({
+          holds: ledger.lost === 0, evidence: said`killed and started again: ${ledger.lost} of ${ledger.acknowledged} lost`,
+        }),
+      },
+      {
+        condition: 'met', scenario: logAndSnapshot,
+        observe: (run) => ({
+          holds: sizes(run, 0).whole > sizes(run, 1).base * 2,
+          evidence: said`after 30 s of writing ${kilobytes(sizes(run, 0).whole)} kB, a snapshot of that ${kilobytes(sizes(run, 1).base)} kB`,
+        }),
+      },
+      {
+        condition: 'not met', scenario: logAndSnapshot,
+        observe: (run) => {
+          const { base, whole } = sizes(run, 1);
+          return {
+            holds: base > 0 && whole > base * 2,
+            evidence: said`a tenth of a second after BGREWRITEAOF ${kilobytes(whole)} kB, of which ${kilobytes(base)} kB are a snapshot`,
+          };
+        },
+      },
+    ],
+  },
+  {
+    n: 34, group: 'persistence', expected: 'refuted',
+    statement: said`With replication or Sentinel, no persistence is needed since a restarted node is filled again by replication.`,
+    cases: [{
+      scenario: unpersistedPrimaryReborn,
+      observe: (run) => ({
+        holds: run.report.ledger.lost === 0,
+        evidence: said`the primary was back, empty, before it was found down: ${switches(run)} failovers, ${outage(run)}, and ${run.report.ledger.lost} of ${run.report.ledger.acknowledged} acknowledged writes lost on all copies`,
+      }),
+    }],
+  },
+];

@@ -1,0 +1,25 @@
+/**
+ * A primary is back after a second, with all of its data on its disk. While it loads them nobody can connect to its bus, so to the others
+ * it is as dead as before, and its replica is elected.
+ */
+import type { Scenario } from '../../../sim/scenario.ts';
+import { clusterHolds } from '../../authoring/expectations.ts';
+import { at, command, kill, start } from '../../authoring/plan.ts';
+import { clusterClients, threeAndThree } from './deployment.ts';
+
+/** Stands for a large data set: n1 has a few keys, and each takes so long. */
+const LOAD_MICROS_EACH = '700000';
+
+const topology = threeAndThree({ directives: [['appendonly', 'yes']], directivesOf: { n1: [['key-load-delay', LOAD_MICROS_EACH]] } });
+
+export const loadingPrimaryReplaced: Scenario = {
+  name: 'cluster/loading-primary-replaced',
+  teaches: 'A primary that restarts quickly but loads for longer than cluster-node-timeout is replaced all the same.',
+  topology,
+  workload: clusterClients(topology),
+  // The rewrite puts the keys into the base file, where they count as keys and not as commands.
+  plan: [command(at(14_000), 'n1', 'BGREWRITEAOF'), kill(at(15_000), 'n1'), start(at(16_000), 'n1')],
+  durationMs: 45_000,
+  settlingMs: 40_000,
+  expects: { verdicts: clusterHolds, lost: { max: 3 }, unavailableMs: { min: 5500, max: 12_000 } },
+};

@@ -1,0 +1,29 @@
+/**
+ * Slots move from n1 to n2 while n3 cannot hear either; then n1 gets an epoch that is newer than that of n2. Afterwards n3 hears n1 first,
+ * which does not claim the moved slots any more. When n2 dies, its replica needs the vote of n3, and gets it only if n3 knows by then whose
+ * the slots are.
+ */
+import type { Scenario } from '../../../sim/scenario.ts';
+import { clusterHolds } from '../../authoring/expectations.ts';
+import { at, command, kill, moveSlots, partition } from '../../authoring/plan.ts';
+import { movesHold, slotClients, threeAndThree } from './deployment.ts';
+
+const topology = threeAndThree();
+
+export const movesMissed: Scenario = {
+  name: 'cluster/moves-missed',
+  teaches: 'A node that missed how slots moved learns whose they are afterwards, and votes for the replica of their new owner.',
+  topology,
+  workload: slotClients(topology),
+  plan: [
+    // Shorter than the node timeout: nobody is found to be down.
+    partition(at(15_000), [['n3'], ['n1']], 3000),
+    partition(at(15_000), [['n3'], ['n2']], 4500),
+    moveSlots(at(15_100), 'n1', 'n2', '1580-1589'),
+    command(at(17_500), 'n1', 'CLUSTER', 'BUMPEPOCH'),
+    kill(at(25_000), 'n2'),
+  ],
+  durationMs: 50_000,
+  settlingMs: 20_000,
+  expects: { verdicts: { ...clusterHolds, ...movesHold }, lost: { max: 5 }, unavailableMs: { min: 5500, max: 12_000 } },
+};

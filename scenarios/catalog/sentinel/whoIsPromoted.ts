@@ -1,0 +1,64 @@
+/**
+ * Which replica a leader may promote. The one with the lowest `replica-priority`, never one with 0; and none whose link to the
+ * primary has been down for longer than ten times `down-after-milliseconds` and the time that the primary is held to be down:
+ * rather no primary than one with data of long ago.
+ */
+import type { Scenario } from '../../../sim/scenario.ts';
+import { nobodyChosen, sentinelsHold } from '../../authoring/expectations.ts';
+import { at, kill, partition, start } from '../../authoring/plan.ts';
+import { PERSISTED, clientsOf, watched } from './deployment.ts';
+
+const ranked = watched({
+  replicas: 3, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED, failoverTimeoutMs: 10_000,
+  directivesOf: { n3: [['replica-priority', '10']], n4: [['replica-priority', '0']] },
+});
+
+/** Then the one of priority 10 dies together with the one of 100, and priority 0 is all that is left. */
+export const replicaPriorities: Scenario = {
+  name: 'sentinel/replica-priorities',
+  teaches: 'The lowest replica-priority is promoted, never 0: with nobody else left there is rather no primary at all.',
+  topology: ranked,
+  workload: clientsOf(ranked),
+  plan: [
+    kill(at(20_000), 'n1'),
+    kill(at(50_000), 'n2'),
+    kill(at(50_000), 'n3'),
+    start(at(75_000), 'n3'),
+    start(at(78_000), 'n1'),
+    start(at(78_000), 'n2'),
+  ],
+  durationMs: 95_000,
+  settlingMs: 45_000,
+  expects: {
+    verdicts: sentinelsHold, failovers: { min: 1, max: 1 },
+    lost: { max: 0 },
+    // Measured: 28.7 to 29.7 s: a failover, and the 25 s until the last primary is started again.
+    unavailableMs: { min: 27_000, max: 35_000 },
+  },
+};
+
+const lone = watched({
+  replicas: 1, sentinels: 3, quorum: 2, placement: 'apart', downAfterMs: 1000, failoverTimeoutMs: 10_000,
+  // By default a replica takes a silent link to be up for a minute, and would be promoted.
+  directives: [...PERSISTED, ['repl-timeout', '5']],
+});
+
+export const staleReplicaRefused: Scenario = {
+  name: 'sentinel/stale-replica-refused',
+  teaches: 'A replica cut off for longer than 10 x down-after is not promoted: an outage instead of a long loss.',
+  topology: lone,
+  workload: clientsOf(lone),
+  plan: [
+    partition(at(15_000), [['n1'], ['n2']], 50_000),
+    kill(at(45_000), 'n1'),
+    start(at(62_000), 'n1'),
+  ],
+  durationMs: 75_000,
+  settlingMs: 45_000,
+  expects: {
+    verdicts: nobodyChosen, failovers: { max: 0 },
+    lost: { max: 0 },
+    // From the kill to the start, 17 s.
+    unavailableMs: { min: 16_500, max: 20_000 },
+  },
+};

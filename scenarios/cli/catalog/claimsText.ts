@@ -1,0 +1,45 @@
+/** The claims as a terminal shows them: verdict and statement, the evidence, and the command that shows it again. */
+import type { ClaimResult, ClaimVerdict } from '../../catalog/claims/claim.ts';
+import { inTheirWords, say, worded } from '../../node/io/language.ts';
+import { type Style, displayWidth, indent, plural, wrap } from '../output/tables.ts';
+
+/** Of the second and further lines of what is wrapped. */
+const HANGING = 2;
+
+export const claimsText = (style: Style, results: readonly ClaimResult[], isQuiet: boolean): string => [
+  ...(isQuiet ? results.map((result) => line(style, result)) : results.map((result) => block(style, result))),
+  summary(results),
+].join(isQuiet ? '\n' : '\n\n');
+
+const VERDICTS: readonly ClaimVerdict[] = ['holds', 'holds if', 'refuted'];
+
+const coloured = ({ colours }: Style, verdict: ClaimVerdict, text: string): string => {
+  if (verdict === 'holds') return colours.green(text);
+  return verdict === 'refuted' ? colours.red(text) : colours.yellow(text);
+};
+
+const line = (style: Style, result: ClaimResult): string => {
+  const word = worded(undefined, result.verdict);
+  const room = Math.max(...VERDICTS.map((verdict) => displayWidth(worded(undefined, verdict)))) - displayWidth(word);
+  return `${String(result.n).padStart(2)}  ${coloured(style, result.verdict, word)}${' '.repeat(room)}  ${inTheirWords(result.statement, result.phrases)}${unexpected(result)}`;
+};
+
+const unexpected = ({ verdict, expected }: ClaimResult): string => (verdict === expected ? '' : ` ${say`(expected: ${worded(undefined, expected)})`}`);
+
+const block = (style: Style, result: ClaimResult): string => {
+  const { verdict, condition, phrases } = result;
+  const judged = condition === undefined ? worded(undefined, verdict) : say`holds if ${inTheirWords(condition, phrases)}`;
+  return [
+    style.colours.bold(wrap(style, `${result.n}. ${inTheirWords(result.statement, phrases)}`, HANGING)),
+    indent(wrap(style, `${coloured(style, verdict, judged)}${unexpected(result)}`, HANGING)),
+    ...result.cases.map(({ evidence }) => indent(wrap(style, `- ${inTheirWords(evidence, phrases)}`, HANGING))),
+    indent(style.colours.dim(say`again: ${result.replay}`)),
+  ].join('\n');
+};
+
+const summary = (results: readonly ClaimResult[]): string => {
+  const count = (verdict: ClaimVerdict): number => results.filter((result) => result.verdict === verdict).length;
+  const wrong = results.filter(({ verdict, expected }) => verdict !== expected).map(({ n }) => n);
+  const told = say`${plural(results.length, 'statement')}: ${count('holds')} hold, ${count('holds if')} hold under a condition, ${count('refuted')} are refuted`;
+  return wrong.length === 0 ? say`OK: ${told}` : say`FAILED: ${told}; not as expected: ${wrong.join(', ')}`;
+};

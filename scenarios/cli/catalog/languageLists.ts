@@ -1,0 +1,19 @@
+/** `faultline list --targets` and `--checks`: the names that a scenario can use, each with what it means. */
+import { CHECKS } from '../../../sim/check/checkRows.ts';
+import { TARGETS } from '../../../sim/fault/targetRows.ts';
+import { worded } from '../../node/io/language.ts';
+import { styleFor, table } from '../output/tables.ts';
+
+interface Row {
+  readonly name: string;
+  readonly says: string;
+  readonly of: string;
+}
+
+const cellsOf = ({ name, says, of }: Row): readonly string[] => [name, worded(undefined, of), worded(undefined, says)];
+
+export const targetList = (json: boolean): string =>
+  (json ? JSON.stringify(TARGETS, null, 2) : table(styleFor(process.stdout), ['target', 'in', 'whom it means'], TARGETS.map(cellsOf)));
+
+export const checkList = (json: boolean): string =>
+  (json ? JSON.stringify(CHECKS, null, 2) : table(styleFor(process.stdout), ['check', 'judged in', 'what it promises'], CHECKS.map(cellsOf)));

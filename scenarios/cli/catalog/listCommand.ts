@@ -1,0 +1,40 @@
+/** `faultline list`: what there is to run, and what each teaches. */
+import { ConfigError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import { incidents, scenarios } from '../../index.ts';
+import { faultList } from './faultList.ts';
+import { teachesText } from '../../node/io/language.ts';
+import { checkList, targetList } from './languageLists.ts';
+import { styleFor, table } from '../output/tables.ts';
+
+/** Of an incident: where it was reported. */
+const reportsOf = (name: string): { readonly reports?: readonly string[] } => {
+  const incident = incidents.find(({ scenario }) => scenario.name === name);
+  return incident === undefined ? {} : { reports: incident.reports };
+};
+
+export interface ListFlags {
+  readonly json?: boolean;
+  readonly faults?: boolean;
+  readonly targets?: boolean;
+  readonly checks?: boolean;
+}
+
+/** Of what a scenario can name, by the flag that asks for it. */
+const PARTS = { faults: faultList, targets: targetList, checks: checkList } as const;
+
+/** Throws `ConfigError` where several are asked for. */
+export const listCommand = ({ json = false, ...flags }: ListFlags): number => {
+  const [part, second] = (Object.keys(PARTS) as readonly (keyof typeof PARTS)[]).filter((one) => flags[one] === true);
+  if (second !== undefined) throw new ConfigError(said`--${second}: one list at a time`);
+  if (part !== undefined) {
+    process.stdout.write(`${PARTS[part](json)}\n`);
+    return 0;
+  }
+  const rows = scenarios.map(({ name, teaches, durationMs, settlingMs }) => ({ name, teaches, durationMs, settlingMs, ...reportsOf(name) }));
+  const text = json
+    ? JSON.stringify(rows, null, 2)
+    : table(styleFor(process.stdout), ['scenario', 'what it teaches'], rows.map((row) => [row.name, teachesText(row)]));
+  process.stdout.write(`${text}\n`);
+  return 0;
+};

@@ -1,0 +1,71 @@
+/**
+ * `faultline new`: writes a scenario that runs at once, for somebody to change. JSON has no comments: editors explain each field by the
+ * schema that the file names.
+ */
+import { existsSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import { packageRoot } from '../../../engine/node/packageRoot.ts';
+import { importDeployment } from '../../../sim/importers/deployment/importDeployment.ts';
+import { readScenario, scenarioFor } from '../../index.ts';
+import { codeOf, pathFrom, readTextFile, readerBeside, readerIn, reasonOf } from '../../node/io/files.ts';
+import { say } from '../../node/io/language.ts';
+import { quoteArgument } from '../../node/io/replayLine.ts';
+import { SENTINEL_EXAMPLE } from './scenarioExamples.ts';
+import { scenarioText } from './scenarioText.ts';
+
+/** Throws `ConfigError` or `ScenarioError`; then there is no file, or the one that was there. */
+export const newCommand = (name: string, deployment?: string): number => {
+  const path = pathOf(name, deployment);
+  const scenario = {
+    $schema: schemaFrom(dirname(path)), name: basename(path, '.json'),
+    ...(deployment === undefined ? withoutDeployment() : onDeployment(deployment)),
+  };
+  readScenario(scenario, path, readerIn(dirname(path)));
+  try {
+    writeFileSync(path, `${scenarioText(scenario)}\n`, { flag: 'wx' });
+  } catch (error) {
+    throw new ScenarioError(codeOf(error) === 'EEXIST' ? said`${path}: is there already; give the new scenario another name` : said`${path}: ${reasonOf(error)}`);
+  }
+  process.stdout.write([
+    say`${path} is written, and runs as it is:`, `  npx faultline run ${quoteArgument(path)}`, '',
+    say`An editor explains its fields and completes names. The terminal has the names too:`,
+    '  npx faultline list --faults', '  npx faultline list --targets', '  npx faultline list --checks', '',
+  ].join('\n'));
+  return 0;
+};
+
+/** Where the scenario's directory finds the schema. Editors take only what begins with a dot for a path. */
+const schemaFrom = (directory: string): string => {
+  const installed = './node_modules/faultline/scenario.schema.json';
+  if (existsSync(join(directory, installed))) return installed;
+  const path = pathFrom(directory, join(packageRoot(), 'scenario.schema.json'));
+  return path.startsWith('.') ? path : `./${path}`;
+};
+
+/** A scenario names files that lie beside it. */
+const pathOf = (name: string, deployment: string | undefined): string => {
+  const file = name.endsWith('.json') ? name : `${name}.json`;
+  if (deployment === undefined) return file;
+  const directory = dirname(deployment);
+  if (basename(file) === file) return join(directory, file);
+  if (dirname(file) !== directory) throw new ConfigError(said`new: a scenario lies beside its deployment file; ${deployment} is in another directory than ${file}`);
+  return file;
+};
+
+const withoutDeployment = (): object => {
+  const { $schema: _schema, name: _name, topology, ...rest } = SENTINEL_EXAMPLE;
+  return {
+    teaches: 'Three data nodes and three sentinels; the primary loses its power for half a minute.', topology,
+    workload: { clients: [{ name: 'C1', kind: 'setAdd' }, { name: 'C2', kind: 'register', operationsPerSecond: 50 }] }, ...rest,
+  };
+};
+
+/** The main job for that deployment, with the way of its clients left to it. */
+const onDeployment = (path: string): object => {
+  const topology = importDeployment([{ file: basename(path), text: readTextFile(path) }], readerBeside(dirname(path)));
+  const { teaches, workload, plan, durationMs, settlingMs, expects } = scenarioFor(topology);
+  const clients = workload.clients.map(({ name, kind, keys, zone }) => ({ name, kind, zone, ...(keys === undefined ? {} : { keys }) }));
+  return { teaches, topology: { file: basename(path) }, workload: { clients }, plan, durationMs, settlingMs, expects };
+};

@@ -1,0 +1,15 @@
+/** `check --show`: one run of a fault or of an upgrade step, reported like any other run. */
+import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { AppSpec } from '../../node/app/appSpec.ts';
+import type { CheckFlags } from '../options/checkOptions.ts';
+import { parseRunFlags } from '../options/options.ts';
+import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
+import { runInputs } from '../run/runCommand.ts';
+
+/** `again`: the command without `--show`. */
+export const showRun = (
+  scenario: ResolvedScenario, name: string, again: string, { seed, html, save, json, quiet, verbose }: CheckFlags, apps: readonly AppSpec[] = [],
+): Promise<number> => runInputs(
+  [{ scenario, argument: name, seed: null, planted: [], failure: null, again: `${again} --show '${name}'`, own: { ...NOTHING_OWN, apps } }],
+  parseRunFlags(Object.fromEntries(Object.entries({ seed, html, save, json, quiet, verbose }).filter(([, value]) => value !== undefined))),
+);

@@ -1,0 +1,80 @@
+/**
+ * `faultline explore`: searches seeds and plans for violations, and for the worst that can happen; shrinks what it finds. Exit status
+ * 1 where some run failed, 130 where it was interrupted.
+ */
+import { ConfigError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import { appsOf, deploymentIn } from '../options/appFlags.ts';
+import { type ExploreFlags, type Search, parseExploreFlags } from '../options/exploreOptions.ts';
+import { printExplored } from './exploreOutput.ts';
+import { Exploration, type Explored, exploreSetup } from './exploreRun.ts';
+import { withSecretNames } from '../../node/app/js/appSecrets.ts';
+import { asBegun } from './asBegun.ts';
+import type { DeploymentFlags } from '../options/deploymentFlags.ts';
+import { type Input, loadInputs } from '../options/inputs.ts';
+import { say } from '../../node/io/language.ts';
+import { checkOutput, checkOutputDirectory } from '../../node/io/outputs.ts';
+import { ownModules } from '../../node/runner/ownModules.ts';
+import { ExploreProgress } from '../output/progress.ts';
+
+/** As a shell says of a program that SIGINT ended. */
+const INTERRUPTED_STATUS = 130;
+
+export const exploreCommand = async (targets: readonly string[], flags: ExploreFlags): Promise<number> => {
+  const options = parseExploreFlags(flags);
+  if (targets.length === 0) throw new ConfigError(said`explore: name a scenario or a file; 'npx faultline list' shows the scenarios`);
+  const twice = targets.find((target, index) => targets.indexOf(target) !== index);
+  if (twice !== undefined) throw new ConfigError(said`explore: ${twice} is named twice`);
+  const { junit } = options;
+  checkOutput('--junit', junit);
+  checkOutput('--resume', options.resume);
+  checkOutputDirectory('--out', options.out);
+  const own = { ...await ownModules(options.modules, options.property), apps: await appsOf(flags, () => deploymentIn(targets)) };
+  const progress = new ExploreProgress(options.quiet);
+  const load = (choice: DeploymentFlags): Promise<readonly Input[]> => loadInputs(targets, own, choice);
+  const loaded = await load(flags.as === undefined ? {} : { as: flags.as });
+  const search: Search = { ...options, own: { ...own, apps: withSecretNames(own.apps, loaded.map(({ scenario }) => scenario.topology)) } };
+  const inputs = flags.as === undefined ? await asBegun(loaded, search, load) : loaded;
+  const queue = options.queue === null ? null : await (await import('./queue/queuePool.ts')).openQueue(options.queue, exploreSetup(inputs, search), progress);
+  const exploration = await explorationOf(() => new Exploration(inputs, search, progress, queue), queue);
+  const started = performance.now();
+  const runsBefore = exploration.runs;
+  const explored = await untilInterrupted(exploration);
+  if (explored === null) {
+    progress.stop();
+    process.stderr.write(`faultline: ${options.resume === null ? say`interrupted; nothing was saved: --resume FILE keeps the rounds that are finished`
+      : say`interrupted; ${exploration.runs} runs are in ${options.resume}, --resume goes on from there`}\n`);
+    return INTERRUPTED_STATUS;
+  }
+  return printExplored(explored, search, exploration.outputs, { wallMs: Math.round(performance.now() - started), runs: exploration.runs - runsBefore });
+};
+
+/** A state that cannot be gone on from leaves no connection behind. */
+const explorationOf = async (make: () => Exploration, queue: { close(): Promise<void> } | null): Promise<Exploration> => {
+  try {
+    return make();
+  } catch (error) {
+    await queue?.close();
+    throw error;
+  }
+};
+
+/** Null where the user had enough of it: the workers are ended in the middle of their runs. */
+const untilInterrupted = async (exploration: Exploration): Promise<readonly Explored[] | null> => {
+  let interrupt: () => void = () => undefined;
+  const interrupted = new Promise<null>((resolve) => {
+    interrupt = (): void => resolve(null);
+  });
+  process.once('SIGINT', interrupt);
+  const exploring = exploration.run();
+  try {
+    const result = await Promise.race([exploring, interrupted]);
+    if (result !== null) return result;
+    // What it was doing is given up: that its workers end under it is no news.
+    exploring.catch(() => undefined);
+    await exploration.close();
+    return null;
+  } finally {
+    process.removeListener('SIGINT', interrupt);
+  }
+};

@@ -1,0 +1,66 @@
+/**
+ * A worker thread of `faultline explore`: runs candidates and answers with what a campaign keeps of them, never with whole reports;
+ * shrinks what failed.
+ */
+import { parentPort, workerData } from 'node:worker_threads';
+import { type Candidate, expandedOf, scenarioOf } from '../../../sim/explore/candidate.ts';
+import { type Consequence, consequencesOf } from '../../../sim/explore/consequences.ts';
+import type { FailureClass } from '../../../sim/explore/failureClass.ts';
+import { type RunSummary, summaryOf, summaryOfError } from '../../../sim/explore/runSummary.ts';
+import { type Shrunk, shrink } from '../../../sim/explore/shrink.ts';
+import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import { placedMessage } from '../../node/app/js/ownErrors.ts';
+import { type RunWith, type Runner, runnerFor } from '../../node/runner/runWith.ts';
+
+export interface ExploreSetup extends RunWith {
+  readonly scenarios: readonly ResolvedScenario[];
+}
+
+/** `scenario` is the place in the setup's list. */
+export type ExploreJob =
+  | { readonly kind: 'run'; readonly scenario: number; readonly candidate: Candidate }
+  | { readonly kind: 'shrink'; readonly scenario: number; readonly candidate: Candidate; readonly failure: FailureClass;
+    /** When it has to end with what it has, by the wall clock; null: never. */
+    readonly endsAtWall: number | null;
+  };
+
+export interface ShrunkFailure extends Shrunk {
+  readonly consequences: readonly Consequence[];
+}
+
+type ShrinkJob = Extract<ExploreJob, { kind: 'shrink' }>;
+
+export type ExploreResult =
+  | { readonly kind: 'run'; readonly summary: RunSummary }
+  /** Null: it did not fail again. */
+  | { readonly kind: 'shrink'; readonly shrunk: ShrunkFailure | null };
+
+const setup = workerData as ExploreSetup;
+const runner = runnerFor(setup);
+
+const summarise = (run: Runner, scenario: ResolvedScenario, candidate: Candidate): RunSummary => {
+  try {
+    return summaryOf(scenario, candidate, run(scenarioOf(scenario, candidate), candidate.seed));
+  } catch (error) {
+    return { ...summaryOfError(error), detail: placedMessage(error) };
+  }
+};
+
+const shrinkFailure = (run: Runner, scenario: ResolvedScenario, { candidate, failure, endsAtWall }: ShrinkJob): ShrunkFailure | null => {
+  const isOver = (): boolean => endsAtWall !== null && Date.now() >= endsAtWall;
+  try {
+    const shrunk = shrink(expandedOf(scenario, candidate), candidate.seed, failure, (one, seed) => run(one, seed), { isOver });
+    return { ...shrunk, consequences: consequencesOf(shrunk.scenario, (one, sink) => run(one, shrunk.seed, sink), isOver) };
+  } catch {
+    // Its expanded plan does not fail in this way: the report then shows the run as it was.
+    return null;
+  }
+};
+
+parentPort?.on('message', async (job: ExploreJob) => {
+  const run = await runner;
+  const scenario = setup.scenarios[job.scenario] as ResolvedScenario;
+  const result: ExploreResult = job.kind === 'run' ? { kind: 'run', summary: summarise(run, scenario, job.candidate) }
+    : { kind: 'shrink', shrunk: shrinkFailure(run, scenario, job) };
+  parentPort?.postMessage(result);
+});

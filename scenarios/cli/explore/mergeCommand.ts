@@ -1,0 +1,105 @@
+/**
+ * `faultline merge`: makes of the reports of all shards of a search the one report that a single machine would have printed. Runs are made
+ * only where one machine would have shrunk another failure than the shards did.
+ */
+import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import { builtProgram } from '../../../engine/node/packageRoot.ts';
+import type { FailureGroup } from '../../../sim/explore/campaignState.ts';
+import { sameFailure } from '../../../sim/explore/failureClass.ts';
+import { mergeCampaigns } from '../../../sim/explore/mergeCampaigns.ts';
+import { appsOf, deploymentIn } from '../options/appFlags.ts';
+import { Budget } from '../../node/io/budget.ts';
+import { type ExploreFlags, type Search, parseExploreFlags } from '../options/exploreOptions.ts';
+import { printExplored } from './exploreOutput.ts';
+import type { Explored } from './exploreRun.ts';
+import type { ExploreJob, ExploreResult, ExploreSetup, ShrunkFailure } from './exploreWorker.ts';
+import { mergeRuns } from './mergeRuns.ts';
+import { Outputs, checkOutput, checkOutputDirectory } from '../../node/io/outputs.ts';
+import { type OwnCode, ownCode, settingsOf } from '../../node/runner/ownCode.ts';
+import { ownModules } from '../../node/runner/ownModules.ts';
+import { ExploreProgress } from '../output/progress.ts';
+import { hasRuns } from '../run/runsPart.ts';
+import { type ShardPart, readShardPart } from './shardPart.ts';
+import { type Told, shardDocuments, shardsOf } from '../run/shardReports.ts';
+import { shrinkGroups } from './shrinkGroups.ts';
+import { WorkerPool } from '../../node/io/workerPool.ts';
+import type { Topology } from '../../../sim/topology/topology.ts';
+import { withSecretNames } from '../../node/app/js/appSecrets.ts';
+import { loadInput } from '../options/inputs.ts';
+
+export type MergeFlags = Pick<ExploreFlags, 'json' | 'junit' | 'github' | 'quiet' | 'out' | 'workers' | 'module' | 'property' | 'app' | 'instances' | 'env' | 'standIns'>;
+
+type Shards = readonly Told<ShardPart>[];
+
+export const mergeCommand = async (files: readonly string[], flags: MergeFlags): Promise<number> => {
+  const options = parseExploreFlags(flags);
+  checkOutput('--junit', options.junit);
+  checkOutputDirectory('--out', options.out);
+  const documents = shardDocuments(files);
+  const isOfRun = documents.map(([first]) => hasRuns(first?.shard));
+  if (isOfRun.includes(true)) {
+    const other = isOfRun.indexOf(false);
+    if (other >= 0) throw new ConfigError(said`${files[other] ?? ''}: is of explore, and ${files[isOfRun.indexOf(true)] ?? ''} of run`);
+    return mergeRuns(documents, options);
+  }
+  const searches = shardsOf(documents, readShardPart);
+  const first = searches[0]?.[0] as Told<ShardPart>;
+  const apps = await appsOf(flags, () => deploymentIn([first.target]));
+  const own = { ...await ownModules(options.modules, options.property), apps: apps.length === 0 ? apps : withSecretNames(apps, deployedAt(first.target)) };
+  checkOwn(first, [...ownCode(own), ...settingsOf(own)]);
+  const search: Search = { ...options, own, planted: first.run.planted ?? [] };
+  return printExplored(await mergeAll(searches, search), search, new Outputs(), null);
+};
+
+/** The deployment that was searched, if its file is here too. It shows which variables hold its passwords. */
+const deployedAt = (target: string): readonly Topology[] => {
+  try {
+    return [loadInput(target).scenario.topology];
+  } catch (error) {
+    if (error instanceof ScenarioError || error instanceof ConfigError) return [];
+    throw error;
+  }
+};
+
+/** Files load no code: whoever merges names it, as for the search. */
+const checkOwn = ({ file, own }: Told<ShardPart>, given: readonly OwnCode[]): void => {
+  const hashes = (code: readonly OwnCode[]): string => code.map(({ hash }) => hash).join();
+  if (hashes(own) === hashes(given)) return;
+  const flags = own.map(({ flag }) => flag).filter((flag) => flag !== '').join(' ');
+  throw new ConfigError(own.length === 0 ? said`merge: ${file} was made without code of your own: leave out ${given.map(({ flag }) => flag).join(' ')}`
+    : given.length === 0 ? said`merge: ${file} was made with code of your own, which no file loads by itself: add ${flags}`
+      : said`merge: ${file} was made with ${flags}, and what is given here is other code`);
+};
+
+const mergeAll = async (searches: readonly Shards[], search: Search): Promise<readonly Explored[]> => {
+  const scenarios = searches.map(([first]) => (first as ShardPart).run.scenario);
+  const pool = new WorkerPool<ExploreJob, ExploreResult>({
+    program: builtProgram('exploreWorker'), workers: search.workers, setup: { scenarios, planted: search.planted, own: search.own } satisfies ExploreSetup,
+  });
+  const progress = new ExploreProgress(search.quiet);
+  try {
+    const explored: Explored[] = [];
+    for (const [place, shards] of searches.entries()) {
+      const { run: { scenario }, target, shrinks } = shards[0] as ShardPart;
+      const state = mergeCampaigns(shards.map((shard) => shard.state));
+      const failures = await shrinkGroups(state, shrinks, { pool, place, budget: new Budget(null), progress, known: (group) => shrunkIn(shards, group) });
+      explored.push({
+        input: { scenario, argument: target, seed: null, planted: [], failure: null, own: search.own }, setup: null, state, failures,
+      });
+    }
+    return explored;
+  } finally {
+    await pool.close();
+  }
+};
+
+/** Null: no shard has shrunk the run that stands for the group now. */
+const shrunkIn = (shards: Shards, group: FailureGroup): ShrunkFailure | null => {
+  for (const { state, shrunk } of shards) {
+    const place = state.groups.findIndex((one) => sameFailure(one, group) && one.smallest.seed === group.smallest.seed);
+    const found = shrunk[place] ?? null;
+    if (found !== null) return found;
+  }
+  return null;
+};

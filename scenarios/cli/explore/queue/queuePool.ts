@@ -1,0 +1,184 @@
+/**
+ * The workers of a search that are elsewhere: its jobs go to BullMQ, and `faultline worker` takes them from there.
+ *
+ *     add ──> waiting ──> under way ──> result
+ *                ^            │
+ *                └── its worker is gone: BullMQ gives the run out again
+ *
+ * Always holds: results stand in the order of their jobs, whoever made them. A job is known by what it is, so whoever asks for the same run
+ * again, since it was interrupted, finds the result that is there already. What Redis has forgotten is added again.
+ */
+import { createHash } from 'node:crypto';
+import { Queue, QueueEvents } from 'bullmq';
+import type { Redis } from 'ioredis';
+import { ConfigError } from '../../../../engine/core/errors.ts';
+import { said } from '../../../../engine/core/said.ts';
+import type { ExploreJob, ExploreResult, ExploreSetup } from '../exploreWorker.ts';
+import { shown, worded } from '../../../node/io/language.ts';
+import type { ExploreProgress } from '../../output/progress.ts';
+import type { JobPool, Stop } from '../../../node/io/workerPool.ts';
+import { GivenOut } from './givenOut.ts';
+import { AWAY_MS_MAX, Absence, type RedisAddress, connectTo, parseRedisAddress } from './redisConnection.ts';
+import { type Able, KEPT_SECONDS, PREFIX, ableWith, announce, publish, queueName, refusedBy, setupName, setupText, withdraw } from './sharedSearch.ts';
+
+/** Often enough that nobody takes the search for dead. */
+const BEAT_MS = 5000;
+/** A run that ends so many workers' threads ends the search. */
+const ATTEMPTS = 3;
+/** What is missed of them is looked up. */
+const EVENTS_KEPT = 1000;
+const ID_DIGITS = 32;
+const MS_PER_SECOND = 1000;
+
+export interface QueuedJob {
+  readonly setup: string;
+  readonly job: ExploreJob;
+}
+
+export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
+  private readonly address: RedisAddress;
+  private readonly client: Redis;
+  private readonly queue: Queue<QueuedJob, ExploreResult>;
+  private readonly events: QueueEvents;
+  private readonly able: Able;
+  private readonly setup: string;
+  private readonly progress: ExploreProgress;
+  private readonly absence: Absence;
+  private readonly beat: NodeJS.Timeout;
+  /** What was said already. */
+  private readonly told: Set<string> = new Set();
+  private jobs: readonly ExploreJob[] = [];
+  private round: GivenOut | null = null;
+  /** Ids whose results are known: they stay until the search has written them down. */
+  private done: readonly string[] = [];
+  private machines = 0;
+  /** Nothing has come since the last beat. */
+  private isQuiet = false;
+
+  constructor(address: RedisAddress, client: Redis, setup: ExploreSetup, progress: ExploreProgress) {
+    this.address = address;
+    this.client = client;
+    this.able = ableWith(setup.own);
+    this.setup = setupText(setup);
+    this.progress = progress;
+    this.absence = new Absence(client);
+    const options = { connection: client, prefix: PREFIX };
+    this.queue = new Queue(queueName(this.able), { ...options, streams: { events: { maxLen: EVENTS_KEPT } } });
+    this.events = new QueueEvents(queueName(this.able), options);
+    // Connections come back by themselves, and `onBeat` ends it where they do not.
+    this.queue.on('error', () => undefined);
+    this.events.on('error', () => undefined);
+    this.events.on('completed', ({ jobId, returnvalue }) => {
+      this.isQuiet = false;
+      this.round?.take(jobId, returnvalue as unknown as ExploreResult);
+    });
+    this.events.on('failed', ({ jobId, failedReason }) => this.hasFailed(jobId, failedReason));
+    this.beat = setInterval(() => void this.onBeat().catch(() => undefined), BEAT_MS);
+  }
+
+  /** Before the first run. */
+  async begin(): Promise<void> {
+    await this.events.waitUntilReady();
+    await this.tell();
+  }
+
+  async runSome(jobs: readonly ExploreJob[], stop: Stop<ExploreResult>): Promise<readonly (ExploreResult | undefined)[]> {
+    // Whoever asks for more has written down what was known.
+    await this.forget(this.done);
+    const ids = jobs.map((job) => this.idOf(job));
+    const round = new GivenOut(ids, stop);
+    const { endsAt = null } = stop;
+    const timer = endsAt === null ? undefined : setTimeout(() => this.onEnd(round), Math.max(0, endsAt - performance.now()));
+    this.jobs = jobs;
+    this.round = round;
+    try {
+      if (!round.isOver) this.giveOut(round, jobs).catch((error: unknown) => round.fail(error));
+      return await round.results;
+    } finally {
+      clearTimeout(timer);
+      this.round = null;
+      this.done = ids.filter((id) => !round.open.has(id));
+      await this.forget([...round.open.keys()]);
+    }
+  }
+
+  async close(): Promise<void> {
+    clearInterval(this.beat);
+    await this.forget([...this.done, ...this.round?.open.keys() ?? []]);
+    if (this.client.status === 'ready') await withdraw(this.client, this.able);
+    await Promise.allSettled([this.queue.close(), this.events.close()]);
+    this.client.disconnect();
+  }
+
+  private idOf(job: ExploreJob): string {
+    // When it has to end is no part of it.
+    const what = JSON.stringify(job, (name, value: unknown) => (name === 'endsAtWall' ? undefined : value));
+    return createHash('sha256').update(setupName(this.setup)).update(what).digest('hex').slice(0, ID_DIGITS);
+  }
+
+  /** Adds what is not there, and takes the results that are. */
+  private async giveOut(round: GivenOut, jobs: readonly ExploreJob[]): Promise<void> {
+    const setup = setupName(this.setup);
+    await this.queue.addBulk([...round.open].map(([id, [place = 0]]) => ({
+      name: 'run', data: { setup, job: jobs[place] as ExploreJob },
+      opts: { jobId: id, attempts: ATTEMPTS, removeOnComplete: { age: KEPT_SECONDS }, removeOnFail: { age: KEPT_SECONDS } },
+    })));
+    await Promise.all([...round.open.keys()].map(async (id) => {
+      const job = await this.queue.getJob(id);
+      if (job?.finishedOn === undefined) return;
+      if (job.returnvalue === null) this.hasFailed(id, job.failedReason);
+      else round.take(id, job.returnvalue);
+    }));
+  }
+
+  /** The first run is waited for, but not for workers that never come. */
+  private onEnd(round: GivenOut): void {
+    if (this.machines === 0 && round.isEmpty) round.fail(new ConfigError(said`--budget: is over, and no worker has come to ${this.address.shown}`));
+    round.look();
+  }
+
+  private hasFailed(id: string, reason: string): void {
+    if (this.round?.open.has(id) !== true) return;
+    this.round.fail(new Error(`a run ended ${ATTEMPTS} workers: ${reason}`));
+  }
+
+  /** Runs that are under way cannot be taken back: their results come, and nobody wants them. */
+  private async forget(ids: readonly string[]): Promise<void> {
+    if (this.client.status === 'ready') await Promise.allSettled(ids.map((id) => this.queue.remove(id)));
+  }
+
+  private async onBeat(): Promise<void> {
+    const { round, jobs } = this;
+    if (this.absence.ms > AWAY_MS_MAX) {
+      round?.fail(new ConfigError(said`${this.address.shown}: has been away for ${AWAY_MS_MAX / MS_PER_SECOND} s; with --resume FILE a search goes on from its last round`));
+    }
+    if (this.client.status !== 'ready') return;
+    await this.tell();
+    // Events may be lost, and so may all that Redis knows: whoever hears nothing looks.
+    if (round !== null && this.round === round && this.isQuiet) await this.giveOut(round, jobs);
+    this.isQuiet = true;
+    round?.look();
+  }
+
+  private async tell(): Promise<void> {
+    await publish(this.client, this.setup);
+    await announce(this.client, this.able);
+    this.machines = new Set((await this.queue.getWorkers()).map(({ rawname = '' }) => rawname)).size;
+    this.progress.setMachines(this.machines);
+    if (this.machines === 0) this.say(worded(said`no worker yet: npx faultline worker ${this.address.shown}, on as many machines as you like`));
+    for (const worker of await refusedBy(this.client, queueName(this.able))) this.say(shown(worker));
+  }
+
+  private say(text: string): void {
+    if (!this.told.has(text)) process.stderr.write(`faultline: ${text}\n`);
+    this.told.add(text);
+  }
+}
+
+/** `target`: the value of `--queue`. Rejects with a `ConfigError` where Redis cannot be used. */
+export const openQueue = async (target: string, setup: ExploreSetup, progress: ExploreProgress): Promise<QueuePool> => {
+  const address = parseRedisAddress(target, '--queue');
+  const pool = new QueuePool(address, await connectTo(address), setup, progress);
+  await pool.begin();
+  return pool;
+};

@@ -1,0 +1,92 @@
+/**
+ * The Redis that machines share a search by. Its address may hold a password, so no message repeats it.
+ *
+ * Always holds: what is wrong at the beginning is one line at once. Later it may be away for a while, and is waited for.
+ */
+import { Redis, type RedisOptions } from 'ioredis';
+import { ConfigError } from '../../../../engine/core/errors.ts';
+import { type Sentence, said } from '../../../../engine/core/said.ts';
+import { codeOf } from '../../../node/io/files.ts';
+
+export interface RedisAddress {
+  /** Without user and password: `redis://host:6379`. */
+  readonly shown: string;
+  readonly options: RedisOptions;
+}
+
+const PORT_DEFAULT = 6379;
+const CONNECT_MS_MAX = 10_000;
+const RETRY_MS = 500;
+/** Longer than a failover or a restart takes. */
+export const AWAY_MS_MAX = 120_000;
+
+/** `redis://[user:password@]host[:port][/database]`, or `rediss://` for TLS. Throws `ConfigError`. */
+export const parseRedisAddress = (text: string, flag: string): RedisAddress => {
+  const url = URL.canParse(text) ? new URL(text) : null;
+  const database = /^\/?(\d{0,4})$/.exec(url?.pathname ?? '')?.[1];
+  if (url === null || !['redis:', 'rediss:'].includes(url.protocol) || url.hostname === '' || database === undefined || url.search !== '') {
+    throw new ConfigError(said`${flag}: '${text.replace(/\/\/.*@/, '//')}' is not an address such as redis://host:6379, redis://:PASSWORD@host:6379/0 or rediss://host:6379`);
+  }
+  const port = url.port === '' ? PORT_DEFAULT : Number(url.port);
+  return {
+    shown: `${url.protocol}//${url.hostname}:${port}${database === '' ? '' : `/${database}`}`,
+    options: {
+      host: url.hostname.replace(/^\[|\]$/g, ''), port, db: Number(database), ...(url.username === '' ? {} : { username: decoded(url.username) }),
+      ...(url.password === '' ? {} : { password: decoded(url.password) }), ...(url.protocol === 'rediss:' ? { tls: {} } : {}),
+    },
+  };
+};
+
+/** A password may have a percent sign that stands for itself. */
+const decoded = (text: string): string => {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+};
+
+/** Rejects with a `ConfigError` where it cannot be used. */
+export const connectTo = async ({ shown, options }: RedisAddress): Promise<Redis> => {
+  let isThere = false;
+  let problem: unknown = null;
+  const client = new Redis({
+    ...options, lazyConnect: true, maxRetriesPerRequest: null, connectTimeout: CONNECT_MS_MAX, retryStrategy: () => (isThere ? RETRY_MS : null),
+  });
+  // Later ones are followed by another attempt.
+  client.on('error', (error: unknown) => (problem ??= error));
+  await client.connect().catch((error: unknown) => (problem ??= error));
+  if (problem !== null) {
+    client.disconnect();
+    throw new ConfigError(said`${shown}: ${reasonOf(problem)}`);
+  }
+  isThere = true;
+  return client;
+};
+
+const reasonOf = (problem: unknown): Sentence => {
+  const code = codeOf(problem);
+  const message = problem instanceof Error ? problem.message : String(problem);
+  if (message.startsWith('NOAUTH')) return said`wants a password: redis://:PASSWORD@host:6379`;
+  if (message.startsWith('WRONGPASS')) return said`refuses this user and password`;
+  if (code === 'ENOTFOUND' || code === 'EAI_AGAIN') return said`no such host`;
+  if (code === 'ECONNREFUSED') return said`nobody listens there`;
+  if (code === 'ETIMEDOUT') return said`does not answer`;
+  return said`cannot be used (${message})`;
+};
+
+/** Tells for how long a connection has been away. */
+export class Absence {
+  private since: number | null = null;
+
+  constructor(client: Redis) {
+    client.on('close', () => (this.since ??= performance.now()));
+    client.on('ready', () => {
+      this.since = null;
+    });
+  }
+
+  get ms(): number {
+    return this.since === null ? 0 : performance.now() - this.since;
+  }
+}

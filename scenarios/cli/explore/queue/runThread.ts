@@ -1,0 +1,52 @@
+/** One thread of a worker, with what it has loaded for one search. */
+import type { Redis } from 'ioredis';
+import { builtProgram } from '../../../../engine/node/packageRoot.ts';
+import type { ExploreJob, ExploreResult } from '../exploreWorker.ts';
+import type { OwnModules } from '../../../node/runner/ownModules.ts';
+import { WorkerPool } from '../../../node/io/workerPool.ts';
+import type { QueuedJob } from './queuePool.ts';
+import { fetchSetup } from './sharedSearch.ts';
+
+export class RunThread {
+  isFree = true;
+  private readonly client: Redis;
+  private readonly own: OwnModules;
+  private setup: string | null = null;
+  private pool: WorkerPool<ExploreJob, ExploreResult> | null = null;
+
+  constructor(client: Redis, own: OwnModules) {
+    this.client = client;
+    this.own = own;
+  }
+
+  /** Not twice at the same time. Rejects where the run has ended the thread. */
+  async run({ setup, job }: QueuedJob): Promise<ExploreResult> {
+    this.isFree = false;
+    try {
+      const pool = await this.poolFor(setup);
+      const [result] = await pool.run([job]);
+      return result as ExploreResult;
+    } catch (error) {
+      await this.close();
+      throw error;
+    } finally {
+      this.isFree = true;
+    }
+  }
+
+  /** In the middle of a run if need be. The next one gets another thread. */
+  async close(): Promise<void> {
+    const { pool } = this;
+    this.pool = null;
+    await pool?.close();
+  }
+
+  private async poolFor(setup: string): Promise<WorkerPool<ExploreJob, ExploreResult>> {
+    if (this.pool !== null && this.setup === setup) return this.pool;
+    await this.close();
+    const pool = new WorkerPool<ExploreJob, ExploreResult>({ program: builtProgram('exploreWorker'), workers: 1, setup: await fetchSetup(this.client, setup, this.own) });
+    this.setup = setup;
+    this.pool = pool;
+    return pool;
+  }
+}

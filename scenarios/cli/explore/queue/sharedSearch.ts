@@ -1,0 +1,109 @@
+/**
+ * What the machines of a search tell each other through Redis, beside the jobs of BullMQ: what is searched, and who cannot take part.
+ *
+ *     faultline:searches          by queue: the build and the code that its workers need, renewed while somebody searches
+ *     faultline:setup:HASH        the scenarios, by the hash that jobs name
+ *     faultline:refused:QUEUE     workers that were refused, until the search has told its user
+ *
+ * Always holds: code never travels. Each machine has its own, and both sides compare hashes. A queue belongs to one build and one set of
+ * code, so nobody else can take from it.
+ */
+import { createHash } from 'node:crypto';
+import type { Redis } from 'ioredis';
+import { ScenarioError } from '../../../../engine/core/errors.ts';
+import { said } from '../../../../engine/core/said.ts';
+import { checkLike } from '../../../../sim/explore/campaignState.ts';
+import type { ResolvedScenario } from '../../../../sim/scenario.ts';
+import { checkText, readList, readObject } from '../../../../sim/schema/fields.ts';
+import { readSavedRun, saveRun } from '../../../index.ts';
+import type { AppSpec } from '../../../node/app/appSpec.ts';
+import { buildName } from '../../../node/io/buildName.ts';
+import type { ExploreSetup } from '../exploreWorker.ts';
+import { type AppSettings, type OwnCode, appCode, appSettings, ownCode } from '../../../node/runner/ownCode.ts';
+import type { OwnModules } from '../../../node/runner/ownModules.ts';
+
+export const PREFIX: string = 'faultline';
+const SEARCHES: string = `${PREFIX}:searches`;
+/** A search that has not said for so long that it goes on is none. */
+const SILENT_MS_MAX = 30_000;
+/** Somebody may go on tomorrow. */
+export const KEPT_SECONDS: number = 24 * 3600;
+const REFUSED_SECONDS = 600;
+const DIGITS = 16;
+const LIST_MAX = 1000;
+
+/** Who can make the runs of a search. */
+export interface Able {
+  readonly build: string;
+  readonly own: readonly OwnCode[];
+}
+
+export const ableWith = (own: OwnModules): Able => ({ build: buildName(), own: ownCode(own) });
+
+const digest = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, DIGITS);
+
+export const queueName = ({ build, own }: Able): string => `runs-${build}${own.length === 0 ? '' : `-${digest(hashes(own).join())}`}`;
+
+const hashes = (own: readonly OwnCode[]): readonly string[] => own.map(({ flag, hash }) => `${flag.split(' ')[0] ?? ''} ${hash}`).sort();
+
+const nowOf = async (client: Redis): Promise<number> => Number((await client.time())[0]) * 1000;
+
+/** Says that the search goes on. */
+export const announce = async (client: Redis, able: Able): Promise<void> => {
+  await client.hset(SEARCHES, queueName(able), JSON.stringify({ ...able, at: await nowOf(client) }));
+};
+
+/** Says that it is over. Another one with the same workers says within seconds that it goes on. */
+export const withdraw = async (client: Redis, able: Able): Promise<void> => {
+  await client.hdel(SEARCHES, queueName(able));
+};
+
+/** What the searches need that go on, by their queues. */
+export const searchesOn = async (client: Redis): Promise<ReadonlyMap<string, Able>> => {
+  const now = await nowOf(client);
+  const all = Object.entries(await client.hgetall(SEARCHES)).map(([queue, text]) => [queue, JSON.parse(text) as Able & { readonly at: number }] as const);
+  const silent = all.filter(([, { at }]) => now - at > SILENT_MS_MAX).map(([queue]) => queue);
+  if (silent.length > 0) await client.hdel(SEARCHES, ...silent);
+  return new Map(all.filter(([queue]) => !silent.includes(queue)));
+};
+
+export const refuse = async (client: Redis, queue: string, worker: string): Promise<void> => {
+  await client.multi().rpush(`${PREFIX}:refused:${queue}`, worker).expire(`${PREFIX}:refused:${queue}`, REFUSED_SECONDS).exec();
+};
+
+/** Each is told once. */
+export const refusedBy = async (client: Redis, queue: string): Promise<readonly string[]> => {
+  const key = `${PREFIX}:refused:${queue}`;
+  const [told] = await client.multi().lrange(key, 0, -1).del(key).exec() ?? [];
+  return Array.isArray(told?.[1]) ? told[1].map(String) : [];
+};
+
+/** A setup without its code: what `publish` writes. */
+export const setupText = ({ scenarios, planted, own: { apps = [] } }: ExploreSetup): string => JSON.stringify({
+  scenarios: scenarios.map((scenario) => saveRun(scenario, 0, '')), planted, apps: apps.map((app) => ({ code: appCode(app).hash, settings: appSettings(app, scenarios) })),
+});
+
+/** The name that jobs give it. */
+export const setupName = (text: string): string => digest(text);
+
+export const publish = async (client: Redis, text: string): Promise<void> => {
+  await client.set(`${PREFIX}:setup:${setupName(text)}`, text, 'EX', KEPT_SECONDS);
+};
+
+/** With the worker's own code. Rejects with a `ScenarioError` where it is of no use. */
+export const fetchSetup = async (client: Redis, name: string, own: OwnModules): Promise<ExploreSetup> => {
+  const text = await client.get(`${PREFIX}:setup:${name}`);
+  if (text === null) throw new ScenarioError(said`the search is gone: nobody has gone on with it for a day`);
+  const fields = readObject(JSON.parse(text), 'setup', ['scenarios', 'planted', 'apps']);
+  const apps = readList(fields, 'apps', LIST_MAX, (item, path): AppSpec => {
+    checkLike(item, { code: '', settings: { name: '', instances: 0, zone: '', env: {}, restart: '' } }, path);
+    const { code, settings } = item as { readonly code: string; readonly settings: AppSettings };
+    const ours = (own.apps ?? []).find((app) => appCode(app).hash === code);
+    if (ours === undefined) throw new ScenarioError(said`${path}: is an application that this worker was not given`);
+    return { ...ours, ...settings };
+  });
+  return {
+    scenarios: readList(fields, 'scenarios', LIST_MAX, (item, path): ResolvedScenario => readSavedRun(item, path).scenario),
+    planted: readList(fields, 'planted', LIST_MAX, checkText), own: { ...own, apps },
+  };
+};

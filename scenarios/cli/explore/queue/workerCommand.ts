@@ -1,0 +1,103 @@
+/**
+ * `faultline worker`: makes the runs of searches that come through Redis, until it is told to end. A run whose worker dies is given to
+ * another one; SIGINT and SIGTERM let the runs end that are under way.
+ */
+import { hostname } from 'node:os';
+import { Worker } from 'bullmq';
+import type { Redis } from 'ioredis';
+import { ConfigError } from '../../../../engine/core/errors.ts';
+import { type Sentence, said } from '../../../../engine/core/said.ts';
+import { appsOf } from '../../options/appFlags.ts';
+import { type ExploreFlags, parseExploreFlags } from '../../options/exploreOptions.ts';
+import type { ExploreResult } from '../exploreWorker.ts';
+import { say } from '../../../node/io/language.ts';
+import { ownModules } from '../../../node/runner/ownModules.ts';
+import { plural } from '../../output/tables.ts';
+import type { QueuedJob } from './queuePool.ts';
+import { AWAY_MS_MAX, Absence, connectTo, parseRedisAddress } from './redisConnection.ts';
+import { RunThread } from './runThread.ts';
+import { type Able, PREFIX, ableWith, queueName, refuse, searchesOn } from './sharedSearch.ts';
+
+export type WorkerFlags = Pick<ExploreFlags, 'workers' | 'module' | 'property' | 'app' | 'standIns' | 'quiet'>;
+
+/** So long after a worker's death its runs are given out again, and a little more. */
+const LOCK_MS = 6000;
+const LOOK_FOR_DEAD_MS = 3000;
+/** It is no fault of a run that workers come and go. */
+const DEATHS_MAX = 1_000_000;
+const BEAT_MS = 2000;
+const MS_PER_SECOND = 1000;
+
+export const workerCommand = async (target: string, flags: WorkerFlags): Promise<number> => {
+  const address = parseRedisAddress(target, 'worker');
+  const { workers, modules, property, quiet } = parseExploreFlags(flags);
+  const own = { ...await ownModules(modules, property), apps: await appsOf(flags) };
+  const client = await connectTo(address);
+  const tell = (text: string): void => {
+    if (!quiet) process.stderr.write(`${text}\n`);
+  };
+  const threads = Array.from({ length: workers }, () => new RunThread(client, own));
+  const able = ableWith(own);
+  const worker = new Worker<QueuedJob, ExploreResult>(queueName(able), ({ data }) => (threads.find(({ isFree }) => isFree) as RunThread).run(data), {
+    connection: client, prefix: PREFIX, concurrency: workers, name: hostname(), lockDuration: LOCK_MS, stalledInterval: LOOK_FOR_DEAD_MS, maxStalledCount: DEATHS_MAX,
+  });
+  // Connections come back by themselves; a run that was given to somebody else meanwhile is answered by both.
+  worker.on('error', () => undefined);
+  tell(say`takes runs from ${address.shown}, with ${plural(workers, 'thread')}`);
+  try {
+    // Who closes a connection that begins hears of it too late.
+    await worker.waitUntilReady();
+    await untilEnded(client, able, () => threads.every(({ isFree }) => isFree), address.shown);
+    tell(say`ends when its runs have ended; once more, and it ends at once`);
+    // Nobody listens for a second signal, so that ends the process.
+    await worker.close();
+    return 0;
+  } finally {
+    // Before the threads: a run that is cut off here is to be given out again, not to count as one that failed.
+    await worker.close(true);
+    await Promise.all(threads.map((thread) => thread.close()));
+    client.disconnect();
+  }
+};
+
+const signalled = (): Promise<void> => new Promise((resolve) => {
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
+});
+
+/** Rejects with a `ConfigError` where this worker can do nothing for the searches that there are. */
+const untilEnded = async (client: Redis, able: Able, isIdle: () => boolean, shown: string): Promise<void> => {
+  const absence = new Absence(client);
+  const look = async (): Promise<void> => {
+    if (absence.ms > AWAY_MS_MAX) throw new ConfigError(said`${shown}: has been away for ${AWAY_MS_MAX / MS_PER_SECOND} s`);
+    if (client.status !== 'ready' || !isIdle()) return;
+    const searches = await searchesOn(client);
+    const [other] = searches;
+    if (other === undefined || searches.has(queueName(able))) return;
+    const reason = difference(able, other[1]);
+    await refuse(client, other[0], String(said`worker ${hostname()} is refused: ${reason}`));
+    throw new ConfigError(said`worker: refused: ${reason}`);
+  };
+  let beat: NodeJS.Timeout | undefined;
+  const unable = new Promise<never>((_, reject) => {
+    const onBeat = (): void => void look().catch((error: unknown) => {
+      if (error instanceof ConfigError) reject(error);
+    });
+    beat = setInterval(onBeat, BEAT_MS);
+    onBeat();
+  });
+  try {
+    await Promise.race([signalled(), unable]);
+  } finally {
+    clearInterval(beat);
+  }
+};
+
+/** What keeps a worker from a search. */
+const difference = (able: Able, wanted: Able): Sentence => {
+  if (able.build !== wanted.build) return said`it is build ${able.build}, and the search wants ${wanted.build}`;
+  const plain = (flag: string): string => flag.replace(/^--app [\w.-]+=(?=.)/, '--app ');
+  const lacking = wanted.own.find(({ hash }) => !able.own.some((own) => own.hash === hash));
+  const surplus = able.own.find(({ hash }) => !wanted.own.some((own) => own.hash === hash));
+  if (lacking === undefined) return said`the search is without ${plain(surplus?.flag ?? '')}`;
+  return surplus === undefined ? said`the search wants ${plain(lacking.flag)}` : said`its ${plain(surplus.flag)} is other code than the ${plain(lacking.flag)} of the search`;
+};

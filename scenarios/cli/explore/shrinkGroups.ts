@@ -1,0 +1,46 @@
+/** Shrinks one run of each group of failures, on the workers of a search. */
+import type { CampaignState, FailureGroup } from '../../../sim/explore/campaignState.ts';
+import { classIn } from '../../../sim/explore/failureClass.ts';
+import type { Budget } from '../../node/io/budget.ts';
+import type { ExploreJob, ExploreResult, ShrunkFailure } from './exploreWorker.ts';
+import type { ExploreProgress } from '../output/progress.ts';
+import type { JobPool } from '../../node/io/workerPool.ts';
+
+/** Most groups of failures that are shrunk: who has more of them mends some first. */
+export const SHRUNK_GROUPS_MAX = 12;
+
+export interface ExploredFailure {
+  readonly group: FailureGroup;
+  /** Null: it was not tried, there was no time, or it fails only with its own plan's expectations. */
+  readonly shrunk: ShrunkFailure | null;
+}
+
+export interface Shrinking {
+  readonly pool: JobPool<ExploreJob, ExploreResult>;
+  /** The scenario's place in the setup of the workers. */
+  readonly place: number;
+  readonly budget: Budget;
+  readonly progress: ExploreProgress;
+  /** What is known already, if anything is. */
+  readonly known?: (group: FailureGroup) => ShrunkFailure | null;
+}
+
+/** One for each group, in the same order; `shrinks`: false leaves all as they were found. */
+export const shrinkGroups = async (
+  { groups }: CampaignState, shrinks: boolean, { pool, place, budget, progress, known = () => null }: Shrinking,
+): Promise<readonly ExploredFailure[]> => {
+  const found = groups.map((group, index) => (shrinks && index < SHRUNK_GROUPS_MAX ? known(group) : null));
+  const missing = shrinks ? groups.slice(0, SHRUNK_GROUPS_MAX).filter((_, index) => found[index] === null) : [];
+  const jobs = missing.map((group): ExploreJob => (
+    { kind: 'shrink', scenario: place, candidate: group.smallest, failure: classIn(group), endsAtWall: budget.endsAtWall }));
+  progress.startShrinking(jobs.length);
+  let done = 0;
+  const results = await pool.runSome(jobs, {
+    onResult: () => progress.update(++done, 0), isOver: () => budget.isOver(), endsAt: budget.givenUpAt,
+  });
+  progress.stop();
+  return groups.map((group, index) => {
+    const result = results[missing.indexOf(group)];
+    return { group, shrunk: result?.kind === 'shrink' ? result.shrunk : found[index] ?? null };
+  });
+};

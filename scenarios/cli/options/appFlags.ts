@@ -1,0 +1,104 @@
+/** `--app`, `--instances`, `--env` and `--stand-ins` of a command. */
+import { existsSync } from 'node:fs';
+import { basename, dirname } from 'node:path';
+import { ConfigError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import { importApplication } from '../../../sim/importers/deployment/importApplication.ts';
+import type { DeploymentChoice, DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
+import type { ReadText, Topology } from '../../../sim/topology/topology.ts';
+import { type DeploymentFlags, choiceOf, deploymentFiles, variableOf } from './deploymentFlags.ts';
+import { readTextFile, readerBeside } from '../../node/io/files.ts';
+import { parseCount } from './options.ts';
+import { withSecretNames } from '../../node/app/js/appSecrets.ts';
+import type { AppSpec } from '../../node/app/appSpec.ts';
+import { loadApp } from '../../node/app/js/loadApp.ts';
+
+/** As commander hands them over. */
+export interface AppFlags extends DeploymentFlags {
+  readonly app?: readonly string[];
+  readonly instances?: string;
+  readonly standIns?: string;
+}
+
+const INSTANCES_MAX = 100;
+
+/** The files of the deployment that is run, and the reader of those beside them. */
+export interface DeploymentTexts {
+  readonly files: readonly DeploymentFile[];
+  readonly read: ReadText;
+  readonly choice: DeploymentChoice;
+}
+
+/**
+ * `deployment` is asked where an application takes the place of a service; it throws where there is none. Rejects with a `ConfigError` or
+ * `ScenarioError` that names the flag or the file. `hasDeployment`: variables are for its files too.
+ */
+export const appsOf = async (
+  { app = [], instances, env = [], standIns }: AppFlags, deployment: () => DeploymentTexts = noDeployment, hasDeployment: boolean = false,
+): Promise<readonly AppSpec[]> => {
+  if (app.length === 0) {
+    if (instances !== undefined) throw new ConfigError(said`--instances: is for --app`);
+    if (env.length > 0 && !hasDeployment) throw new ConfigError(said`--env: is for --app, and for variables in deployment files`);
+    if (standIns !== undefined) throw new ConfigError(said`--stand-ins: is for --app`);
+    return [];
+  }
+  const options = {
+    env: Object.fromEntries(env.map(variableOf)), ...(instances === undefined ? {} : { instances: parseCount(instances, '--instances', INSTANCES_MAX) }),
+    ...(standIns === undefined ? {} : { standIns }),
+  };
+  const apps: AppSpec[] = [];
+  for (const text of app) {
+    const { service, file } = partsOf(text);
+    if (service !== null && apps.some((other) => other.service?.name === service)) throw new ConfigError(said`--app: the service ${service} is given twice`);
+    apps.push(service === null ? await loadApp(file, options) : await deployedApp(service, file, options, deployment()));
+  }
+  return apps;
+};
+
+/** The one file whose service an application can be. */
+export const deploymentIn = ([path = '', ...others]: readonly string[], flags: DeploymentFlags = {}): DeploymentTexts => {
+  const choice = choiceOf(flags);
+  if (path === '' && flags.file !== undefined) return { files: deploymentFiles([], flags), read: readerBeside('.'), choice };
+  if (others.length > 0 || !/\.(?:ya?ml|conf)$/.test(path)) throw new ConfigError(said`--app SERVICE=FILE: takes the place of a service, so run one deployment file with it; --app FILE goes with any scenario`);
+  return { files: [{ file: basename(path), text: readTextFile(path) }], read: readerBeside(dirname(path)), choice };
+};
+
+const noDeployment = (): never => {
+  throw new ConfigError(said`--app SERVICE=FILE: takes the place of a service, so it needs a deployment file that has one`);
+};
+
+/** `SERVICE=FILE`, or a file alone, whose name may have such a sign in it too. */
+const partsOf = (text: string): { readonly service: string | null; readonly file: string } => {
+  const [, service = null, file = text] = existsSync(text) ? [] : /^([A-Za-z0-9._-]{1,63})=(.+)$/s.exec(text) ?? [];
+  return { service, file };
+};
+
+interface Given {
+  readonly env: Readonly<Record<string, string>>;
+  readonly instances?: number;
+  readonly standIns?: string;
+}
+
+/** What the command line says counts before what the file says of the service. */
+const deployedApp = async (service: string, file: string, { instances, env, ...given }: Given, { files, read, choice }: DeploymentTexts): Promise<AppSpec> => {
+  const { environment, replicas, restart, zone, host, fromSecrets } = importApplication(files, service, read, choice);
+  const app = await loadApp(file, {
+    ...given, name: service, instances: instances ?? replicas, env: { ...environment, ...env }, restart, ...(zone === null ? {} : { zone }),
+  });
+  // A value that the file takes from `--env` is not the file's own: the flag is needed to run it again.
+  const inFile = Object.entries(environment).filter(([name, value]) => env[name] !== value || choice.variables?.[name] !== value);
+  const own = { name: service, env: Object.fromEntries(inFile), instances: replicas, host, zone };
+  return fromSecrets === undefined ? { ...app, service: own } : { ...app, secretNames: fromSecrets, service: { ...own, fromSecrets } };
+};
+
+/** The services whose places the applications take. */
+export const servicesIn = (apps: readonly AppSpec[]): readonly string[] => apps.flatMap(({ service }) => service?.name ?? []);
+
+/** The applications where their machines are, now that these are known: in their host's zone, or else in the first. They know which variables hold its passwords. */
+export const placedIn = (topology: Topology, apps: readonly AppSpec[]): readonly AppSpec[] => withSecretNames(apps, [topology]).map((app) => {
+  const { machines } = topology;
+  const { service } = app;
+  if (service === undefined || service.zone !== null) return app;
+  const beside = machines.find(({ name, host = name }) => host === service.host) ?? machines[0];
+  return beside === undefined ? app : { ...app, zone: beside.zone };
+});

@@ -1,0 +1,51 @@
+/** `-f`, `--profile`, `--env` and `--as`: a deployment as `docker compose` and `helm` are given it. */
+import { ConfigError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import type { VersionName } from '../../../engine/index.ts';
+import type { DeploymentChoice, DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
+import type { Topology } from '../../../sim/topology/topology.ts';
+import { holdsSecret } from '../../node/app/js/appSecrets.ts';
+import { readTextFile } from '../../node/io/files.ts';
+import { envFlag, quoteArgument } from '../../node/io/replayLine.ts';
+import { versionNamed } from './versionFlag.ts';
+
+/** As commander hands them over. */
+export interface DeploymentFlags {
+  readonly file?: readonly string[];
+  readonly profile?: readonly string[];
+  readonly env?: readonly string[];
+  readonly as?: string;
+  /** No flag: see `asBegun.ts`. */
+  readonly newest?: VersionName;
+}
+
+/** `files` stand alone; those of `-f` belong together, and change what was given before. Throws `ScenarioError`. */
+export const deploymentFiles = (files: readonly string[], { file: together = [] }: DeploymentFlags): readonly DeploymentFile[] =>
+  [...files, ...together].map((file, index): DeploymentFile => ({ file, text: readTextFile(file), ...(index > 0 && index >= files.length ? { isChange: true } : {}) }));
+
+/** `--as` alone. Throws `ConfigError`. */
+export const versionChoice = ({ as }: { readonly as?: string | undefined }): Pick<DeploymentChoice, 'as'> => (as === undefined ? {} : { as: versionNamed('--as', as) });
+
+/** Variables come from the shell, as they do for `docker compose`. Throws `ConfigError`. */
+export const choiceOf = ({ env = [], profile = [], as, newest }: DeploymentFlags): DeploymentChoice => ({
+  ...versionChoice({ as }), ...(newest === undefined ? {} : { newest }),
+  profiles: profile,
+  variables: Object.fromEntries([...Object.entries(process.env).flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const])), ...env.map(variableOf)]),
+});
+
+/** The same, to be typed again. `hasApps`: their flags name the variables. `topology`: what the files were loaded as. */
+export const deploymentWords = (files: readonly string[], { file = [], profile = [], env = [], as }: DeploymentFlags, hasApps: boolean, topology: Topology): readonly string[] => [
+  ...files.map(quoteArgument), ...file.map((path) => `-f ${quoteArgument(path)}`), ...profile.map((name) => `--profile ${quoteArgument(name)}`),
+  ...(hasApps ? [] : env.map(variableOf).map(([name, value]) => envFlag(name, holdsSecret(name, value, [topology]) ? null : value))), ...(as === undefined ? [] : [`--as ${as}`]),
+];
+
+/** `NAME=value`, or `NAME` for the value in the environment. Throws `ConfigError`. */
+export const variableOf = (text: string): readonly [string, string] => {
+  const place = text.indexOf('=');
+  if (place > 0) return [text.slice(0, place), text.slice(place + 1)];
+  const value = Object.hasOwn(process.env, text) ? process.env[text] : undefined;
+  if (value !== undefined) return [text, value];
+  // What follows the name may be a password.
+  const name = text.replace(/\W.*/s, '…');
+  throw new ConfigError(said`--env: '${name}' is not NAME=value, and no such variable is set in the environment`);
+};

@@ -1,0 +1,146 @@
+/**
+ * What `run` and `replay` are given: the name of a scenario, or a file: a deployment file (which gets the plan of the
+ * main job), a scenario as JSON, or a saved run.
+ */
+import { existsSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
+import { type Sentence, oneOf, said } from '../../../engine/core/said.ts';
+import type { FailureClass } from '../../../sim/explore/failureClass.ts';
+import { checkScenario } from '../../../sim/validate/checkScenario.ts';
+import { inFile } from '../../../sim/schema/problems.ts';
+import { nearest } from '../../../sim/text/nearest.ts';
+import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import { importDeployment } from '../../../sim/importers/deployment/importDeployment.ts';
+import { redactSecrets, redactTopology } from '../../../sim/importers/secrets/placeholders.ts';
+import type { Topology } from '../../../sim/topology/topology.ts';
+import { findScenario, isSavedRun, readSavedRun, readScenario, resolve, scenarioFor, scenarios } from '../../index.ts';
+import type { SavedRun } from '../../index.ts';
+import { placedIn, servicesIn } from './appFlags.ts';
+import { withSecretNames } from '../../node/app/js/appSecrets.ts';
+import { withoutTapes } from '../../node/runner/taped.ts';
+import { type DeploymentFlags, choiceOf, deploymentFiles, deploymentWords, versionChoice } from './deploymentFlags.ts';
+import { readerBeside, readerIn, readTextFile, shownPath } from '../../node/io/files.ts';
+import { NOTHING_OWN, type OwnModules, loadOwn } from '../../node/runner/ownModules.ts';
+import { quoteArgument } from '../../node/io/replayLine.ts';
+import { ownFlags, ownFor, unjudged } from '../../node/runner/savedOwn.ts';
+import { runAs, versionNamed } from './versionFlag.ts';
+
+export interface Input {
+  readonly scenario: ResolvedScenario;
+  /** As the user named it: what the replay command names. */
+  readonly argument: string;
+  /** The seed that a saved run brings along. */
+  readonly seed: number | null;
+  /** Bugs that a saved run was made with. */
+  readonly planted: readonly string[];
+  /** The way in which a saved run failed; null: it is none, or did not. */
+  readonly failure: FailureClass | null;
+  /** The command that runs it again, without its seed, where that is not `faultline run`. */
+  readonly again?: string;
+  /** Modules of the user's own that it is run with; without it none. */
+  readonly own?: OwnModules;
+  /** The applications that a saved run was made with, as it names them. */
+  readonly appFiles?: readonly string[];
+  /** Why a saved run cannot be judged here. */
+  readonly unjudged?: Sentence | null;
+}
+
+/** As a scenario that is no saved run comes. */
+const FRESH = { seed: null, planted: [], failure: null } as const;
+
+/** Throws `ConfigError` where modules are missing that it was made with. */
+export const savedInput = ({ scenario, seed, planted, failure, own = {} }: SavedRun, argument: string, given: OwnModules): Input => ({
+  scenario: (given.apps ?? []).length === 0 ? scenario : withoutTapes(scenario), argument, seed, planted: planted ?? [], failure: failure ?? null,
+  own: ownFor(argument, own, given), appFiles: (own.apps ?? []).map((file) => shownPath(join(dirname(argument), file))), unjudged: unjudged(own, given, seed),
+});
+
+/** Every target, and each checked: a plan that cannot be is told before anything runs. Rejects with `ScenarioError` or `ConfigError`. */
+export const loadInputs = async (targets: readonly string[], given: OwnModules = NOTHING_OWN, flags: DeploymentFlags = {}): Promise<readonly Input[]> => {
+  const inputs = [...targets.map((target) => loadInput(target, given, flags)), ...(flags.file === undefined ? [] : [loadTogether(flags.file, given, flags)])];
+  for (const input of inputs) await checkInput(input);
+  return inputs;
+};
+
+/** Rejects with a `ScenarioError` that names the file, where no run can be set up of it. */
+export const checkInput = async ({ scenario, argument, own = NOTHING_OWN }: Input): Promise<void> => {
+  const { checks, workloads } = await loadOwn(own);
+  named(argument, () => checkScenario(scenario, { checks, workloads }));
+};
+
+/** Errors begin with the file. */
+const named = (argument: string, check: () => void): void => {
+  try {
+    check();
+  } catch (error) {
+    throw error instanceof ScenarioError ? inFile(argument, error) : error;
+  }
+};
+
+/** By its name. */
+export const isDeploymentFile = (path: string): boolean => /\.(?:ya?ml|conf)$/i.test(path);
+
+/** `given`: the modules that the command was given. Throws `ScenarioError` or `ConfigError`. */
+export const loadInput = (argument: string, given: OwnModules = NOTHING_OWN, flags: DeploymentFlags = {}): Input => {
+  const scenario = findScenario(argument);
+  if (scenario !== null) return asWanted({ scenario: resolve(scenario, readerIn(null), versionChoice(flags).as), argument, ...FRESH, own: given }, flags);
+  if (/\.(?:ya?ml|json)$/.test(argument) || existsSync(argument)) return loadFile(argument, given, flags);
+  const names = nearest(argument, scenarios.map(({ name }) => name));
+  throw new ScenarioError(names.length === 0 ? said`unknown scenario '${argument}': 'npx faultline list' shows what there is`
+    : said`unknown scenario '${argument}': did you mean ${oneOf(names)}? 'npx faultline list' shows what there is`);
+};
+
+const loadFile = (path: string, given: OwnModules, flags: DeploymentFlags): Input => {
+  const text = readTextFile(path);
+  if (!path.endsWith('.json')) {
+    const input = deployed(importDeployment([{ file: basename(path), text }], readerBeside(dirname(path)), servicesIn(given.apps ?? []), choiceOf(flags)), path, given);
+    return flags.env === undefined && flags.profile === undefined && flags.as === undefined ? input : withAgain(input, [path], { ...flags, file: [] });
+  }
+  const value = parseJson(text, path);
+  if (isSavedRun(value)) {
+    if (flags.as !== undefined) throw new ConfigError(said`--as: ${path} is a saved run, whose versions are those that it was made with`);
+    return savedInput(readSavedRun(value, path), path, given);
+  }
+  const isAlone = given.workloads.length + (given.apps ?? []).length === 0;
+  const scenario = redactSecrets(readScenario(value, path, readerIn(dirname(path)), isAlone, versionChoice(flags)));
+  const own = given.apps === undefined ? given : { ...given, apps: withSecretNames(given.apps, [scenario.topology]) };
+  return asWanted({ scenario, argument: path, ...FRESH, own }, flags);
+};
+
+/** With `--as` all servers of a scenario are of that version. */
+const asWanted = (input: Input, { as }: DeploymentFlags): Input => (as === undefined ? input : {
+  ...input, scenario: runAs(input.scenario, versionNamed('--as', as)), again: ['npx faultline run', quoteArgument(input.argument), `--as ${as}`, ...ownFlags(input.own ?? NOTHING_OWN)].join(' '),
+});
+
+/** Files of `-f`, which are one deployment. */
+const loadTogether = (files: readonly string[], given: OwnModules, flags: DeploymentFlags): Input => {
+  const topology = importDeployment(deploymentFiles([], flags), readerBeside('.'), servicesIn(given.apps ?? []), choiceOf(flags));
+  return withAgain(deployed(topology, files.join(' '), given), [], flags);
+};
+
+const deployed = (imported: Topology, argument: string, given: OwnModules): Input => {
+  const topology = redactTopology(imported);
+  const { apps = [] } = given;
+  return { scenario: scenarioFor(topology), argument, ...FRESH, own: apps.length === 0 ? given : { ...given, apps: placedIn(topology, apps) } };
+};
+
+const withAgain = (input: Input, files: readonly string[], flags: DeploymentFlags): Input => {
+  const { scenario: { topology }, own = NOTHING_OWN } = input;
+  return { ...input, again: ['npx faultline run', ...deploymentWords(files, flags, (own.apps ?? []).length > 0, topology), ...ownFlags(own)].join(' ') };
+};
+
+/** Reads a saved run. Throws `ScenarioError` for anything else. */
+export const loadSavedRun = (path: string): SavedRun => {
+  const value = parseJson(readTextFile(path), path);
+  if (!isSavedRun(value)) throw new ScenarioError(said`${path}: not a saved run; 'npx faultline run --save FILE' writes one`);
+  return readSavedRun(value, path);
+};
+
+export const parseJson = (text: string, path: string): unknown => {
+  try {
+    return JSON.parse(text.replace(/^\uFEFF/, ''));
+  } catch (error) {
+    if (error instanceof SyntaxError) throw new ScenarioError(said`${path}: not JSON: ${error.message.replaceAll('\n', ' ')}`);
+    throw error;
+  }
+};

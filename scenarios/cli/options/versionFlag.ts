@@ -1,0 +1,17 @@
+/** `--as`, `--upgrade-to` and `--vary as=…`: versions of Redis and Valkey by their names. */
+import { VERSION_NAMES, type VersionName } from '../../../engine/index.ts';
+import { ConfigError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import { unknownName } from '../../../sim/text/nearest.ts';
+import type { ResolvedScenario } from '../../../sim/scenario.ts';
+
+/** Throws `ConfigError`. */
+export const versionNamed = (flag: string, name: string): VersionName => {
+  const known = VERSION_NAMES.find((one) => one === name);
+  if (known === undefined) throw new ConfigError(said`${flag}: ${unknownName(said`version`, name, VERSION_NAMES)}`);
+  return known;
+};
+
+/** The same with all servers of that version. */
+export const runAs = (scenario: ResolvedScenario, version: VersionName): ResolvedScenario =>
+  ({ ...scenario, topology: { ...scenario.topology, processes: scenario.topology.processes.map((process) => ({ ...process, version })) } });

@@ -1,0 +1,116 @@
+/** How far something is, on standard error: a bar where that is a terminal, elsewhere a line now and then. */
+import { type Options, Presets, SingleBar } from 'cli-progress';
+import { say, worded } from '../../node/io/language.ts';
+import { plural } from './tables.ts';
+
+export interface Progress {
+  update(done: number): void;
+  stop(): void;
+}
+
+const SILENT: Progress = { update: () => undefined, stop: () => undefined };
+
+const newBar = (format: string): SingleBar =>
+  new SingleBar({ stream: process.stderr, format, clearOnComplete: true } satisfies Options, Presets.shades_classic);
+
+const isTerminal = (): boolean => process.stderr.isTTY === true;
+
+const MS_PER_SECOND = 1000;
+/** Short commands say nothing, and a night's log stays readable. */
+const LINE_EVERY_MS = 30_000;
+
+/** Lines for a log: at most one in `LINE_EVERY_MS`. */
+class Lines {
+  private nextAt = performance.now() + LINE_EVERY_MS;
+
+  say(text: () => string): void {
+    const now = performance.now();
+    if (now < this.nextAt) return;
+    this.nextAt = now + LINE_EVERY_MS;
+    process.stderr.write(`${text()}\n`);
+  }
+}
+
+export const progressBar = (total: number, quiet: boolean, noun = 'seeds'): Progress => {
+  if (quiet) return SILENT;
+  if (!isTerminal()) {
+    const lines = new Lines();
+    return { update: (done) => lines.say(() => say`${done} of ${total} ${worded(undefined, noun)}`), stop: () => undefined };
+  }
+  const bar = newBar(say`{bar} {value}/{total} ${worded(undefined, noun)}, {eta_formatted} to go`);
+  bar.start(total, 0);
+  return { update: (done) => bar.update(done), stop: () => bar.stop() };
+};
+
+/** What a search shows while it runs: how far it is, how fast, and how many runs failed. */
+export class ExploreProgress {
+  private readonly quiet: boolean;
+  private bar: SingleBar | null = null;
+  private readonly lines: Lines | null;
+  /** The scenario; null: failures are being shrunk. */
+  private what: string | null = null;
+  private total = 0;
+  private startedAt = 0;
+  /** Runs that were there when the bar began: a search that goes on did not make them now. */
+  private runsBefore: number | null = null;
+  private budgetMs: number | null = null;
+  private machines: number | null = null;
+
+  constructor(quiet: boolean) {
+    this.quiet = quiet;
+    this.lines = quiet || isTerminal() ? null : new Lines();
+  }
+
+  /** With a budget the bar counts its seconds, otherwise the runs. */
+  start(scenario: string, runs: number, budgetMs: number | null): void {
+    this.what = scenario;
+    this.total = budgetMs === null ? runs : Math.ceil(budgetMs / MS_PER_SECOND);
+    this.startedAt = performance.now();
+    this.runsBefore = null;
+    this.budgetMs = budgetMs;
+    this.show(budgetMs === null ? say`${scenario} {bar} {value}/{total} runs, {rate} a second{where}, {found} failed, {eta_formatted} to go`
+      : say`${scenario} {bar} {value}/{total} s, {runs} runs, {rate} a second{where}, {found} failed`);
+  }
+
+  setMachines(machines: number): void {
+    this.machines = machines;
+  }
+
+  startShrinking(failures: number): void {
+    if (failures === 0) return;
+    this.what = null;
+    this.total = failures;
+    this.budgetMs = null;
+    this.show(say`shrinking {bar} {value}/{total} failures`);
+  }
+
+  update(runs: number, failed: number): void {
+    const elapsedMs = Math.max(1, performance.now() - this.startedAt);
+    this.runsBefore ??= runs - 1;
+    const rate = (((runs - this.runsBefore) * MS_PER_SECOND) / elapsedMs).toFixed(1);
+    const value = this.budgetMs === null ? runs : Math.floor(elapsedMs / MS_PER_SECOND);
+    const { where } = this;
+    this.bar?.update(value, { runs, rate, found: failed, where });
+    this.lines?.say(() => {
+      if (this.what === null) return say`shrinking: ${value} of ${this.total} failures`;
+      return this.budgetMs === null ? say`${this.what}: ${value} of ${this.total} runs, ${rate} a second${where}, ${failed} failed`
+        : say`${this.what}: ${value} of ${this.total} s, ${runs} runs, ${rate} a second${where}, ${failed} failed`;
+    });
+  }
+
+  stop(): void {
+    this.bar?.stop();
+    this.bar = null;
+  }
+
+  /** Where the runs are made, if that is not here. */
+  private get where(): string {
+    return this.machines === null ? '' : `, ${plural(this.machines, 'machine')}`;
+  }
+
+  private show(format: string): void {
+    if (this.quiet || !isTerminal()) return;
+    this.bar = newBar(format);
+    this.bar.start(this.total, 0, { runs: 0, rate: '-', found: 0, where: this.where });
+  }
+}

@@ -1,0 +1,15 @@
+/** Prints a campaign of `run --seeds`, of this machine or of all its shards. */
+import type { CampaignRun } from './campaign.ts';
+import { type CampaignReport, campaignHarm, campaignText } from './campaignReport.ts';
+import { say } from '../../node/io/language.ts';
+import { neverTrueText } from '../output/neverTrueText.ts';
+import { plural, styleFor } from '../output/tables.ts';
+
+/** `replay`: the line that runs a seed again. */
+export const printCampaign = (report: CampaignReport, runs: readonly CampaignRun[], isQuiet: boolean, replay: (seed: number) => string): void => {
+  const lines = !isQuiet ? [campaignText(styleFor(process.stdout), report, runs, replay)] : [
+    [report.ok ? say`ok` : say`FAILED`, report.scenario, plural(report.runs, 'seed'), ...campaignHarm(report)].join('  '),
+    ...report.failed.map((seed) => say`again: ${replay(seed)}`), ...neverTrueText(report.runs, report.neverTrue),
+  ];
+  process.stdout.write(`${lines.join('\n')}\n`);
+};

@@ -1,0 +1,178 @@
+/** What a campaign says: as text with distributions, and as the JSON document that others build on. */
+import { addExcuse } from '../../../sim/explore/campaign.ts';
+import type { ExcuseGroup } from '../../../sim/explore/campaignState.ts';
+import { type Distribution, distribution, histogram, tallyOf } from '../../../sim/explore/histogram.ts';
+import { FIGURES, type FigureName } from '../../../sim/outcome/figures.ts';
+import type { CampaignRun, Caveat } from './campaign.ts';
+import { excuseText } from '../output/excuseText.ts';
+import { say, shown, worded } from '../../node/io/language.ts';
+import { neverTrueText } from '../output/neverTrueText.ts';
+import type { RunsPart } from './runsPart.ts';
+import type { Style } from '../output/tables.ts';
+import { grouped, indent, plural, seconds, table, wrap } from '../output/tables.ts';
+
+/** Most failed seeds that the text shows; the JSON document has them all. */
+const FAILED_SHOWN_MAX = 10;
+
+/** A figure over all runs that had it. */
+export interface FigureSpread extends Distribution {
+  readonly runs: number;
+  /** Of the first run with the greatest value. */
+  readonly seed: number;
+}
+
+export interface ViolatedCheck {
+  readonly check: string;
+  readonly runs: number;
+  /** Of the first of them. */
+  readonly seed: number;
+}
+
+export interface SometimesRow {
+  readonly name: string;
+  /** In so many it was true. */
+  readonly runs: number;
+  /** Of the first of them; null: there is none. */
+  readonly seed: number | null;
+}
+
+export interface CampaignReport {
+  readonly scenario: string;
+  readonly runs: number;
+  readonly ok: boolean;
+  readonly lost: Distribution;
+  readonly unavailableMs: Distribution;
+  /** The runs that lost acknowledged writes, and those whose `lost` or `downtimeMs` is only a lower bound. */
+  readonly outcomes: Readonly<Record<'lostData' | Caveat, number>>;
+  readonly failed: readonly number[];
+  readonly figures: Readonly<Partial<Record<FigureName, FigureSpread>>>;
+  /** The most often violated first, whether that was expected or not. */
+  readonly violated: readonly ViolatedCheck[];
+  /** Statements that had to be true in one of the runs; missing where nobody made one. */
+  readonly sometimes?: readonly SometimesRow[];
+  /** Those for which it is not OK. */
+  readonly neverTrue?: readonly string[];
+  readonly bugs: number;
+  /** Violated checks that were forgiven, by reason. */
+  readonly excuses: readonly ExcuseGroup[];
+  readonly virtualMs: number;
+  readonly wallMs: number;
+  /** With `--shard`: what `faultline merge` needs of it. */
+  readonly shard?: RunsPart;
+}
+
+/** `isWhole`: no other shard can have runs in which a statement was true. */
+export const campaignReport = (scenario: string, runs: readonly CampaignRun[], wallMs: number, isWhole: boolean = true): CampaignReport => {
+  const sometimes = sometimesRows(runs);
+  const untested = isWhole ? sometimes.filter((row) => row.runs === 0).map(({ name }) => name) : [];
+  const having = (caveat: Caveat): number => runs.filter(({ caveats = [] }) => caveats.includes(caveat)).length;
+  return {
+    scenario,
+    runs: runs.length,
+    ok: runs.every((run) => run.ok) && untested.length === 0,
+    lost: distribution(tallyOf(runs.map((run) => run.figures.lost ?? 0))),
+    unavailableMs: distribution(tallyOf(runs.map((run) => run.figures.unavailableMs ?? 0))),
+    outcomes: {
+      lostData: runs.filter(({ figures: { lost = 0 } }) => lost > 0).length,
+      lossUnmeasured: having('lossUnmeasured'), downtimeUnmeasured: having('downtimeUnmeasured'), neverRecovered: having('neverRecovered'),
+    },
+    failed: runs.filter((run) => !run.ok).map((run) => run.seed),
+    figures: Object.fromEntries(FIGURES.flatMap(({ name }) => {
+      const spread = spreadOf(runs, name);
+      return spread === null ? [] : [[name, spread]];
+    })),
+    violated: violatedChecks(runs),
+    bugs: runs.reduce((sum, run) => sum + (run.figures.bugs ?? 0), 0),
+    excuses: runs.reduce<readonly ExcuseGroup[]>(
+      (groups, run) => run.excuses.reduce((all, excuse) => addExcuse(all, { seed: run.seed }, excuse), groups), []),
+    virtualMs: runs.reduce((sum, run) => sum + run.virtualMs, 0),
+    wallMs,
+    ...(sometimes.length === 0 ? {} : { sometimes }), ...(untested.length === 0 ? {} : { neverTrue: untested }),
+  };
+};
+
+const sometimesRows = (runs: readonly CampaignRun[]): readonly SometimesRow[] =>
+  [...new Set(runs.flatMap(({ sometimes = {} }) => Object.keys(sometimes)))].sort().map((name) => {
+    const held = runs.filter(({ sometimes = {} }) => (sometimes[name] ?? 0) > 0);
+    return { name, runs: held.length, seed: held[0]?.seed ?? null };
+  });
+
+const spreadOf = (runs: readonly CampaignRun[], figure: FigureName): FigureSpread | null => {
+  const values: number[] = [];
+  let worst: { readonly seed: number; readonly value: number } | null = null;
+  for (const { seed, figures } of runs) {
+    const value = figures[figure];
+    if (value === undefined) continue;
+    values.push(value);
+    if (worst === null || value > worst.value) worst = { seed, value };
+  }
+  return worst === null ? null : { ...distribution(tallyOf(values)), runs: values.length, seed: worst.seed };
+};
+
+const violatedChecks = (runs: readonly CampaignRun[]): readonly ViolatedCheck[] => {
+  const checks = new Map<string, ViolatedCheck>();
+  for (const { seed, violated } of runs) {
+    for (const check of violated) checks.set(check, { check, seed: checks.get(check)?.seed ?? seed, runs: (checks.get(check)?.runs ?? 0) + 1 });
+  }
+  return [...checks.values()].sort((left, right) => right.runs - left.runs);
+};
+
+/** The rows of the table. */
+const ROWS: readonly (readonly [name: FigureName, title: () => string, format: (value: number) => string])[] = [
+  ['lost', () => say`lost writes`, grouped],
+  ['downtimeMs', () => say`downtime`, seconds],
+  ['failovers', () => say`failovers`, grouped],
+  ['failoverMs', () => say`longest failover`, seconds],
+  ['fullSyncs', () => say`full synchronisations`, grouped],
+  ['staleMs', () => say`stalest read`, seconds],
+];
+
+/** Shown even if they are 0 in all runs. */
+const SHOWN_ALWAYS: readonly FigureName[] = ['lost', 'downtimeMs'];
+
+const figureRows = ({ figures }: CampaignReport): readonly (readonly string[])[] => ROWS.flatMap(([name, title, format]) => {
+  const spread = figures[name];
+  if (spread === undefined || (spread.max === 0 && !SHOWN_ALWAYS.includes(name))) return [];
+  const { median, p90, max, seed } = spread;
+  // A value that half the runs had is no extreme.
+  return [[title(), format(median), format(p90), format(max), max === median ? '' : String(seed)]];
+});
+
+/** What the runs suffered, whether their scenario expects it or not. */
+export const campaignHarm = ({ runs, outcomes: { lostData, lossUnmeasured, downtimeUnmeasured, neverRecovered } }: CampaignReport): readonly string[] => [
+  ...(lostData === 0 ? [] : [say`acknowledged writes were lost in ${grouped(lostData)} of ${plural(runs, 'run')}`]),
+  ...(lossUnmeasured === 0 ? [] : [say`data loss was not fully measured in ${plural(lossUnmeasured, 'run')}`]),
+  ...(neverRecovered === 0 ? [] : [say`some clients never recovered in ${plural(neverRecovered, 'run')}`]),
+  ...(downtimeUnmeasured === 0 ? [] : [say`downtime was not fully measured in ${plural(downtimeUnmeasured, 'run')}`]),
+];
+
+export const campaignText = (
+  style: Style, report: CampaignReport, runs: readonly CampaignRun[], replay: (seed: number) => string,
+): string => {
+  const { colours } = style;
+  const failed = runs.filter((run) => !run.ok);
+  return [
+    `${colours.bold(report.scenario)}  ${plural(report.runs, 'seed')}`,
+    ...campaignHarm(report).map(colours.yellow),
+    table(style, ['', 'median', 'p90', 'max', 'seed of the max'], figureRows(report)),
+    ...(report.violated.length === 0 ? [] : [table(style, ['violated check', 'runs', 'first seed'], report.violated.map(({ check, runs: times, seed }) =>
+      [shown(check), grouped(times), String(seed)]))]),
+    ...(report.sometimes === undefined ? [] : [table(style, ['sometimes', 'true in runs', 'first seed'], report.sometimes.map(({ name, runs: times, seed }) =>
+      [shown(name), grouped(times), seed === null ? colours.red(say`never`) : String(seed)]))]),
+    colours.bold(say`Lost writes a run`),
+    indent(histogram(tallyOf(runs.map((run) => run.figures.lost ?? 0))).join('\n')),
+    ...(report.figures.downtimeMs === undefined ? [] : [
+      colours.bold(say`Milliseconds of downtime`), indent(histogram(tallyOf(runs.flatMap((run) => run.figures.downtimeMs ?? []))).join('\n'))]),
+    ...failed.slice(0, FAILED_SHOWN_MAX).map((run) => [
+      colours.red(say`seed ${run.seed} failed`), ...run.failures.map((failure, index) => indent(worded(run.failurePhrases?.[index], failure))),
+      indent(say`again: ${replay(run.seed)}`),
+    ].join('\n')),
+    ...(failed.length > FAILED_SHOWN_MAX ? [say`and ${failed.length - FAILED_SHOWN_MAX} more failed seeds`] : []),
+    ...(report.excuses.length === 0 ? [] : [excuseText(style, report.excuses)]),
+    report.ok && campaignHarm(report).length > 0 ? colours.yellow(wrap(style, say`${campaignHarm(report).join('; ')}. The scenario's expectations allow this.`))
+      : report.ok ? colours.green(say`OK: all ${plural(report.runs, 'run')} as expected, ${report.bugs} bugs`)
+      : failed.length === 0 ? '' : colours.red(say`NOT OK: ${failed.length} of ${plural(report.runs, 'run')} failed, ${plural(report.bugs, 'bug')}`),
+    ...neverTrueText(report.runs, report.neverTrue).map(colours.red),
+    say`${seconds(report.virtualMs)} of virtual time in ${seconds(report.wallMs)}`,
+  ].filter((line) => line !== '').join('\n');
+};

@@ -1,0 +1,187 @@
+/**
+ * `faultline run`: load what was named, run it, report, and answer with the exit status: 0 as expected, 1 when an expectation or
+ * invariant failed. Bad input throws before anything is written.
+ */
+import { dirname } from 'node:path';
+import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
+import { type Sentence, said } from '../../../engine/core/said.ts';
+import { Tapes } from '../../../sim/app/tapeRecorder.ts';
+import { verifyScenario, withProperty } from '../../../sim/index.ts';
+import type { RunReport } from '../../../sim/report.ts';
+import { SHOWN_EVENTS_MAX } from '../../../sim/trace/traceEvent.ts';
+import { failureClasses } from '../../../sim/explore/failureClass.ts';
+import { type SavedRun, saveRun, savedRunText } from '../../index.ts';
+import { campaignSeeds, runCampaign } from './campaign.ts';
+import { type CampaignRuns, campaignCsv } from './campaignCsv.ts';
+import { printCampaign } from './campaignOutput.ts';
+import { campaignReport } from './campaignReport.ts';
+import { replayFile } from '../../node/runner/failureFiles.ts';
+import type { Input } from '../options/inputs.ts';
+import { isDeploymentFile, loadInputs } from '../options/inputs.ts';
+import { say, worded } from '../../node/io/language.ts';
+import type { RunFlags, RunOptions } from '../options/options.ts';
+import { appsOf, deploymentIn } from '../options/appFlags.ts';
+import { stopping, waitForDebugger } from './inspect.ts';
+import { withTapes } from '../../node/runner/taped.ts';
+import { variationFor, varyInputs } from './vary.ts';
+import { type LoadedOwn, NOTHING_OWN, loadOwn, ownModules } from '../../node/runner/ownModules.ts';
+import { parseRunFlags } from '../options/options.ts';
+import { FileWriter, Outputs, checkOutput } from '../../node/io/outputs.ts';
+import { progressBar } from '../output/progress.ts';
+import { quoteArgument, replayLine } from '../../node/io/replayLine.ts';
+import { harmOf, runReportText } from '../output/runReport.ts';
+import { runsPart } from './runsPart.ts';
+import { namesFrom, ownFlags } from '../../node/runner/savedOwn.ts';
+import { readSinglePage, withRun } from '../output/singlePage.ts';
+import { styleFor } from '../output/tables.ts';
+import { describeDifference } from '../../node/runner/verify.ts';
+import { runWatched } from './watchedRun.ts';
+
+export interface Outcome<Json = unknown> {
+  readonly ok: boolean;
+  readonly json: Json;
+}
+
+/** Runs every target in turn; with `--json` prints one document: the report, or a list where several were named. */
+export const runCommand = async (targets: readonly string[], flags: RunFlags): Promise<number> => {
+  if (flags.world !== undefined && flags.world !== 'virtual') {
+    if (flags.csv !== undefined) throw new ConfigError(said`--csv: is for runs of the virtual world only`);
+    if (flags.html !== undefined) throw new ConfigError(said`--html: the page shows runs of the virtual world only`);
+    if (flags.vary !== undefined) throw new ConfigError(said`--vary: compares runs of the virtual world only`);
+    if (flags.module !== undefined || flags.property !== undefined) throw new ConfigError(said`--module and --property are for runs of the virtual world only`);
+    if (flags.inspect === true) throw new ConfigError(said`--inspect: is for runs of the virtual world only`);
+    return (await import('./runReal.ts')).runReal(targets, flags);
+  }
+  for (const name of ['network', 'server', 'sentinelServer'] as const) {
+    if (flags[name] !== undefined) throw new ConfigError(said`--${name === 'sentinelServer' ? 'sentinel-server' : name}: is for --world real`);
+  }
+  const options = parseRunFlags(flags);
+  if (targets.length === 0 && flags.file === undefined) throw new ConfigError(said`run: name a scenario or a file; 'npx faultline list' shows the scenarios`);
+  if (targets.length + (flags.file === undefined ? 0 : 1) > 1 && (options.trace !== null || options.save !== null || options.html !== null)) {
+    throw new ConfigError(said`--trace, --save and --html are for one scenario`);
+  }
+  const named = await appsOf(flags, () => deploymentIn(targets, flags), flags.file !== undefined || targets.some(isDeploymentFile));
+  if (flags.inspect === true && (options.seeds !== null || flags.vary !== undefined)) throw new ConfigError(said`--inspect: follows one run; leave out --seeds and --vary`);
+  const apps = flags.inspect === true ? stopping(named) : named;
+  const own = await ownModules(flags.module ?? [], flags.property ?? null);
+  const variation = flags.vary === undefined ? null : variationFor(flags.vary, options);
+  const inputs = await loadInputs(targets, apps.length === 0 ? own : { ...own, apps }, flags);
+  if (flags.inspect === true) waitForDebugger();
+  // A saved run has its seed, but what is typed counts.
+  const seeded = flags.seed === undefined ? inputs : inputs.map((input): Input => ({ ...input, seed: null }));
+  return variation === null ? runInputs(seeded, options) : varyInputs(seeded, options, variation);
+};
+
+/** What `run` does once it knows what to run, and how. */
+export const runInputs = async (inputs: readonly Input[], options: RunOptions): Promise<number> => {
+  checkOutput('--trace', options.trace);
+  checkOutput('--save', options.save);
+  checkOutput('--html', options.html);
+  checkOutput('--csv', options.csv);
+  const outputs = new Outputs();
+  const outcomes: Outcome[] = [];
+  const campaigns: CampaignRuns[] = [];
+  for (const [index, input] of inputs.entries()) {
+    if (index > 0 && !options.json) print('');
+    outcomes.push(options.seeds === null ? await runOnce(input, options, outputs) : await runMany(input, options, options.seeds, campaigns));
+  }
+  if (options.csv !== null) outputs.write(options.csv, () => campaignCsv(campaigns));
+  if (options.json) {
+    const documents = outcomes.map((outcome) => outcome.json);
+    print(JSON.stringify(documents.length === 1 ? documents[0] : documents, null, 2));
+  }
+  return outputs.finish(outcomes.every((outcome) => outcome.ok) ? 0 : 1);
+};
+
+const print = (text: string): void => {
+  process.stdout.write(`${text}\n`);
+};
+
+/** A saved run brings its seed along. */
+const replayOf = ({ argument, seed: savedSeed, again, own = NOTHING_OWN }: Input, seed: number): string => {
+  if (again !== undefined) return `${again} --seed ${seed}`;
+  if (savedSeed !== null && (own.apps ?? []).length === 0) return replayFile(argument, own);
+  return [savedSeed === null ? replayLine(argument, seed) : `npx faultline run ${quoteArgument(argument)}`, ...ownFlags(own)].join(' ');
+};
+
+/** One run, reported. Rejects where it cannot be made, or ends in an error. */
+export const runOnce = async (input: Input, options: RunOptions, outputs: Outputs = new Outputs()): Promise<Outcome<RunReport>> => {
+  const seed = input.seed ?? options.seed;
+  const page = options.html === null ? null : pageFor(input);
+  const own = await loadOwn(input.own ?? NOTHING_OWN);
+  const tapes = options.save === null && options.html === null ? null : new Tapes();
+  const report = timedRun(input, seed, options, own, { tapes, outputs });
+  const differs = options.verify ? verifyFailures(input, seed, report.traceHash, own) : [];
+  const others = [...differs, ...(input.unjudged === undefined || input.unjudged === null ? [] : [input.unjudged])];
+  const failures = [...report.failures, ...others.map(String)];
+  const ok = report.ok && failures.length === 0;
+  const final: RunReport = { ...report, ok, failures, ...(others.length === 0 ? {} : { failurePhrases: [...report.failurePhrases ?? report.failures, ...others] }) };
+  const { save, html } = options;
+  if (save !== null) outputs.write(save, () => savedRunText(savedOf(input, report, dirname(save), tapes)));
+  if (html !== null && page !== null) {
+    outputs.write(html, () => {
+      if (report.events > SHOWN_EVENTS_MAX) throw new ScenarioError(said`${html}: the page shows runs of up to ${SHOWN_EVENTS_MAX} events, and this one has ${report.events}; make it shorter, or its clients fewer or slower`);
+      return withRun(page, savedOf(input, report, dirname(html), tapes));
+    });
+  }
+  if (!options.json) {
+    const summary = [ok ? say`ok` : say`FAILED`, final.scenario, say`seed ${seed}`, final.traceHash, ...(final.outcome === undefined ? [] : harmOf(final.outcome))].join('  ');
+    print(options.quiet ? [summary, ...failures.map((failure, index) => worded(final.failurePhrases?.[index], failure)), ...(ok ? [] : [say`again: ${final.replay}`])].join('\n')
+      : runReportText(styleFor(process.stdout), input.scenario, final, options.verbose));
+    if (options.verify && ok) print(say`verified: two further runs gave the same trace`);
+  }
+  return { ok, json: final };
+};
+
+/** The page that the run will be put into. Before the run, so that nobody waits for one that cannot be shown. */
+const pageFor = ({ planted, own = NOTHING_OWN }: Input): string => {
+  if (own.workloads.length > 0) throw new ConfigError(said`--html: the page has no workloads of your own, and this run is made with one`);
+  if (planted.length > 0) throw new ConfigError(said`--html: the page has no planted bugs, and this run is made with ${planted.join(', ')}`);
+  return readSinglePage();
+};
+
+/** As a file in `directory`. A generator's plan is saved as the list that the seed made of it. */
+const savedOf = ({ scenario, planted, own = NOTHING_OWN }: Input, report: RunReport, directory: string, tapes: Tapes | null): SavedRun => {
+  const [failure] = failureClasses(report);
+  return saveRun({ ...(tapes === null ? scenario : withTapes(scenario, tapes)), plan: report.plan }, report.seed, report.traceHash, { planted, own: namesFrom(directory, own), ...(failure === undefined ? {} : { failure }) });
+};
+
+const timedRun = (
+  input: Input, seed: number, options: RunOptions, { checks, workloads, property }: LoadedOwn, { tapes, outputs }: { readonly tapes: Tapes | null; readonly outputs: Outputs },
+): RunReport => {
+  const writer = options.trace === null ? null : new FileWriter(options.trace);
+  try {
+    const started = performance.now();
+    const report = runWatched(input.scenario, seed, {
+      checks, workloads, bugs: input.planted, ...(writer === null ? {} : { writeTrace: (line: string): void => writer.line(line) }),
+      ...(tapes === null ? {} : { tapes }),
+    }, options.quiet);
+    const wallMs = Math.max(1, Math.round(performance.now() - started));
+    if (writer !== null) outputs.tried(() => writer.commit());
+    return withProperty(property, { ...report, wallMs, replay: replayOf(input, seed) });
+  } catch (error) {
+    writer?.abandon();
+    throw error;
+  }
+};
+
+const verifyFailures = (input: Input, seed: number, traceHash: string, { checks, workloads }: LoadedOwn): readonly Sentence[] => {
+  const result = verifyScenario(input.scenario, seed, input.planted, { checks, workloads });
+  if (!result.equal) return [describeDifference(result, input.own?.apps)];
+  return result.traceHash === traceHash ? [] : [said`not deterministic: ${traceHash}, then ${result.traceHash}`];
+};
+
+/** Adds its runs to `campaigns`. */
+const runMany = async (input: Input, options: RunOptions, count: number, campaigns: CampaignRuns[]): Promise<Outcome> => {
+  const seeds = campaignSeeds(options.seed, count, options.shard);
+  if (seeds.length === 0) throw new ConfigError(said`--shard: has no seed of ${count}`);
+  const bar = progressBar(seeds.length, options.quiet);
+  const started = performance.now();
+  const setup = { scenario: input.scenario, planted: input.planted, own: input.own ?? NOTHING_OWN, verify: options.verify };
+  const runs = await runCampaign({ ...setup, seeds, workers: options.workers, onProgress: (done) => bar.update(done) }).finally(() => bar.stop());
+  if (options.csv !== null) campaigns.push({ scenario: input.scenario.name, runs });
+  const report = campaignReport(input.scenario.name, runs, Math.max(1, Math.round(performance.now() - started)), options.shard.count === 1);
+  const replay = (seed: number): string => replayOf(input, seed);
+  if (!options.json) printCampaign(report, runs, options.quiet, replay);
+  return { ok: report.ok, json: options.json && options.shard.count > 1 ? { ...report, shard: runsPart(setup, runs, report.wallMs, options, replay) } : report };
+};

@@ -1,0 +1,28 @@
+/** Korean: the words for every phrase, by its code. `test/unit/scenarios/locale/korean.test.ts` holds it complete. */
+import { type PhraseTable, prefixed } from '../../../engine/core/message.ts';
+import { causeTable } from '../../../sim/text/causeWords.ts';
+import { causesKorean } from './causes.ts';
+import { checksKorean } from './checks.ts';
+import { claimsKorean } from './claims.ts';
+import { deploymentsKorean } from './deployments.ts';
+import { errorsKorean } from './errors.ts';
+import { faultsKorean } from './faults.ts';
+import { gateKorean } from './gate.ts';
+import { helpKorean } from './help.ts';
+import { kubernetesKorean } from './kubernetes.ts';
+import { marksKorean } from './marks.ts';
+import { pagesKorean } from './pages.ts';
+import { phrasesKorean } from './phrases.ts';
+import { reportsKorean } from './reports.ts';
+import { retiredKorean } from './retired.ts';
+import { scenariosKorean } from './scenarios.ts';
+import { targetsKorean } from './targets.ts';
+import { teachesKorean } from './teaches.ts';
+import { wordsKorean } from './words.ts';
+
+/** Sentences that are known by their English. */
+export const SENTENCES: readonly Readonly<Record<string, string>>[] = [wordsKorean, targetsKorean, reportsKorean, checksKorean, errorsKorean, deploymentsKorean, kubernetesKorean, helpKorean, faultsKorean, scenariosKorean, claimsKorean, pagesKorean];
+
+export const korean: PhraseTable = {
+  ...retiredKorean, ...phrasesKorean, ...gateKorean, ...causeTable(causesKorean), ...prefixed('teaches', teachesKorean), ...prefixed('mark', marksKorean), ...Object.assign({}, ...SENTENCES),
+};

@@ -1,0 +1,49 @@
+/** `crypto` and `zlib` of an application: chance comes from the world, and what Node leaves to threads is done at once. */
+import crypto from 'node:crypto';
+import zlib from 'node:zlib';
+import type { AppHost } from '../../../../sim/app/appHost.ts';
+import { type Call, answer } from './answer.ts';
+import type { Realm } from './realm.ts';
+
+interface Parts {
+  readonly host: AppHost;
+  readonly realm: Realm;
+}
+
+const randomBytes = (host: AppHost, count: number): Buffer => Buffer.from(host.entropy(count), 'latin1');
+
+/** What needs chance comes from the world's; hashes and ciphers are Node's. */
+export const cryptoOf = ({ host, realm }: Parts): Readonly<Record<string, unknown>> => {
+  const fill = (target: ArrayBufferView): ArrayBufferView => {
+    new Uint8Array(target.buffer, target.byteOffset, target.byteLength).set(randomBytes(host, target.byteLength));
+    return target;
+  };
+  const uuid = (): string => {
+    const bytes = randomBytes(host, 16);
+    bytes[6] = ((bytes[6] ?? 0) & 0x0f) | 0x40;
+    bytes[8] = ((bytes[8] ?? 0) & 0x3f) | 0x80;
+    return bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+  };
+  const atOnce = (done: (...values: readonly never[]) => unknown) => (...given: readonly unknown[]): void => answer(realm, given, () => done(...given.slice(0, -1) as never[]));
+  const below = (min: number, max: number): number => min + (randomBytes(host, 6).readUIntBE(0, 6) % (max - min));
+  return {
+    ...crypto,
+    randomBytes: (count: number, done?: Call) => {
+      const bytes = randomBytes(host, count);
+      if (done === undefined) return bytes;
+      realm.tick(() => done(null, bytes));
+      return undefined;
+    },
+    randomInt: (first: number, second?: number) => (second === undefined ? below(0, first) : below(first, second)),
+    randomFillSync: fill, getRandomValues: fill, randomUUID: uuid, randomFill: atOnce(fill),
+    pbkdf2: atOnce(crypto.pbkdf2Sync), scrypt: atOnce(crypto.scryptSync), hkdf: atOnce(crypto.hkdfSync),
+    webcrypto: { getRandomValues: fill, randomUUID: uuid },
+  };
+};
+
+/** Compression in one go; its streams are Node's, which stand still during a run. */
+export const zlibOf = (realm: Realm): Readonly<Record<string, unknown>> => {
+  const calls = Object.entries(zlib).filter(([name, call]) => name.endsWith('Sync') && typeof call === 'function') as [string, (...given: unknown[]) => unknown][];
+  return Object.fromEntries([['constants', zlib.constants], ...calls, ...calls.map(([name, call]) =>
+    [name.slice(0, -'Sync'.length), (...given: readonly unknown[]) => answer(realm, given, () => call(...given.slice(0, -1)))])]);
+};

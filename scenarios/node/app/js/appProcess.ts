@@ -1,0 +1,236 @@
+/**
+ * One start of an application's process: its globals, its `process`, its output. An error that nobody catches ends it, as Node does it.
+ */
+import { EventEmitter } from 'node:events';
+import { constants } from 'node:os';
+import { ScenarioError } from '../../../../engine/core/errors.ts';
+import type { AppHost } from '../../../../sim/app/appHost.ts';
+import { type InsideHttp, builtinsOf } from './appBuiltins.ts';
+import { cryptoOf } from './appCrypto.ts';
+import { AppModules, type CompiledModules, insidePath } from './appModules.ts';
+import type { AppSpec } from '../appSpec.ts';
+import { CLASSES } from './appClasses.ts';
+import { type ConsoleParts, consoleOf } from './appConsole.ts';
+import { AppTimers } from './appTimers.ts';
+import { shownPath } from '../../io/files.ts';
+import { isOurs, ownFrames } from './ownErrors.ts';
+import { notHere, standInFor } from './notHere.ts';
+import { type Origin, Realm } from './realm.ts';
+import type { Sources } from './sources.ts';
+import { NO_STAND_INS, type StandIns, standInsOf } from './standIns.ts';
+
+const MICROS_PER_MS = 1000;
+const MICROS_PER_SECOND = 1_000_000;
+const NANOS_PER_MICRO = 1000;
+
+export interface AppLife {
+  readonly spec: AppSpec;
+  readonly name: string;
+  readonly compiled: CompiledModules;
+  readonly sources: Sources;
+}
+
+/** `inside/globals.cjs`. */
+type InsideGlobals = (now: () => number, random: () => number, shown: (path: string, line: number, column: number) => string | null) => void;
+/** `inside/calls.cjs`. */
+type InsideCalls = (asked: (command: string) => (error: string | null) => void) => (path: string, exports: unknown) => void;
+
+/** The status of a process that a signal has ended is this and the signal's number. */
+const SIGNALLED = 128;
+
+const IN_PACKAGE = /[\\/]node_modules[\\/]/;
+
+/** What `process.exit` throws, so that nothing behind it runs. */
+class Exited extends Error {}
+
+export class AppProcess {
+  private readonly host: AppHost;
+  private readonly life: AppLife;
+  private readonly realm: Realm;
+  private readonly process: EventEmitter = new EventEmitter();
+  /** What the application was told that the virtual world lacks; each is said once at most. */
+  private readonly refused: Set<string> = new Set();
+  private isOver = false;
+  /** Something may still happen: it has timers, connections or servers. */
+  private isWaiting: () => boolean = () => true;
+
+  constructor(host: AppHost, life: AppLife) {
+    this.host = host;
+    this.life = life;
+    this.realm = new Realm((...failure) => this.uncaught(...failure));
+  }
+
+  start(): void {
+    const { life: { spec }, realm, host } = this;
+    const modules = this.globals();
+    this.isWaiting = () => realm.waiting > 0 || ((modules.exportsOf(insidePath('http')) as InsideHttp | undefined)?.servers.size ?? 0) > 0;
+    host.onTerminate(() => this.signal('SIGTERM'));
+    realm.enter(() => {
+      const { users } = this.standIns(modules);
+      modules.load(spec.file, spec.bundle);
+      if (users === null) return;
+      const { request } = modules.load(insidePath('http')) as InsideHttp;
+      realm.asUsers(true, () => users({ request: (asked: unknown) => realm.asUsers(false, () => request(asked)) }));
+    });
+  }
+
+  /** Only loads the stand-ins: what they are for must be known before the application is bundled. */
+  readStandIns(): StandIns {
+    const modules = this.globals();
+    let found = NO_STAND_INS;
+    this.realm.enter(() => {
+      found = this.standIns(modules);
+    });
+    return found;
+  }
+
+  /** Puts them in their places. Their module itself still finds what was there before. */
+  private standIns(modules: AppModules): StandIns {
+    const { standIns: module } = this.life.spec;
+    if (module === undefined) return NO_STAND_INS;
+    const standIns = standInsOf(shownPath(module.file), modules.load(module.file, module.bundle));
+    modules.standIns = standIns.modules;
+    Object.assign(this.realm.global, standIns.globals);
+    return standIns;
+  }
+
+  /** Makes all that an application finds. Returns what loads its modules. */
+  private globals(): AppModules {
+    const { host, realm, life: { compiled, name } } = this;
+    const timers = new AppTimers(host, realm);
+    const timerFunctions = timers.functions();
+    const performance = { now: () => host.monotonicMicros() / MICROS_PER_MS, timeOrigin: 0, mark: () => {}, measure: () => {} };
+    const say = (text: string): void => void this.say(text.replace(/\n$/, ''));
+    const refuse = (call: string, what: string, wayOut: string): never => this.refuse(notHere(call, what, wayOut));
+    this.describeProcess(say);
+    const modules: AppModules = new AppModules(realm, compiled, (module) => builtin(module));
+    const inside = (module: string): unknown => modules.load(insidePath(module));
+    const { webcrypto } = cryptoOf({ host, realm });
+    Object.assign(realm.global, CLASSES, timerFunctions, {
+      global: realm.global, process: this.process, console: this.console(), performance, crypto: webcrypto, fetch: () => refuse('fetch', 'HTTP calls', standInFor('fetch')),
+    });
+    (inside('globals') as InsideGlobals)(() => host.wallMs(), () => this.random(), (...place) => this.shownPlace(...place));
+    modules.loaded = (inside('calls') as InsideCalls)((command) => host.call(command));
+    const builtin = builtinsOf({
+      host, realm, timers, timerFunctions, performance, process: this.process, name, inside, say, refuse, requireFor: (path) => modules.requireFor(path),
+    });
+    return modules;
+  }
+
+  /** A library may look what there is, and go on without it. What the program's own files ask for is told at once, in case they go on too. */
+  private refuse(error: ScenarioError): never {
+    const frames = this.frames();
+    error.stack = [`${error.name}: ${error.message}`, ...frames].join('\n');
+    const line = `[${error.message}]`;
+    if (!this.refused.has(line) && !IN_PACKAGE.test(frames[0] ?? '')) this.say(line);
+    this.refused.add(line);
+    throw error;
+  }
+
+  /** Of whoever calls, as lines of a stack. */
+  private frames(): readonly string[] {
+    const Own = this.realm.global['Error'] as ErrorConstructor;
+    return String(new Own().stack).split('\n').slice(1);
+  }
+
+  /** As the author has it; null: it is none of his. */
+  private shownPlace(path: string, line: number, column: number): string | null {
+    if (isOurs(path)) return null;
+    const place = this.life.sources.original({ path, line, column });
+    return `${place.path}:${place.line}:${place.column}`;
+  }
+
+  private describeProcess(say: (text: string) => void): void {
+    const { host, realm, life: { spec } } = this;
+    const uptime = (): number => host.monotonicMicros() / MICROS_PER_SECOND;
+    const write = (text: unknown, ...rest: readonly unknown[]): true => {
+      say(String(text));
+      const done = rest.at(-1);
+      if (typeof done === 'function') realm.tick(() => void done(null));
+      return true;
+    };
+    const output = (fd: number): object => Object.assign(new EventEmitter(), { write, end: write, writable: true, isTTY: false, fd, _isStdio: true });
+    Object.assign(this.process, {
+      env: { NODE_ENV: 'production', ...spec.env }, argv: ['node', spec.file], execArgv: [], execPath: 'node', title: 'node', exitCode: undefined,
+      version: process.version, versions: process.versions, platform: 'linux', arch: 'x64', release: { name: 'node' }, pid: host.pid, ppid: 1,
+      stdout: output(1), stderr: output(2), cwd: () => process.cwd(), uptime, emitWarning: (warning: unknown) => void this.say(`Warning: ${String(warning)}`),
+      memoryUsage: () => ({ rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 }),
+      hrtime: Object.assign((since?: readonly [number, number]) => this.hrtime(since), { bigint: () => BigInt(host.monotonicMicros()) * BigInt(NANOS_PER_MICRO) }),
+      nextTick: (call: (...values: readonly unknown[]) => void, ...values: readonly unknown[]) => realm.tick(realm.inContext(() => call(...values))),
+      exit: (status?: number) => this.exit(status),
+      kill: (pid: number, name: string | number = 'SIGTERM') => {
+        if (pid !== host.pid) throw notHere('process.kill', 'other processes', 'a plan can kill and terminate them');
+        if (name !== 0) this.signal(String(name));
+        return true;
+      },
+    });
+  }
+
+  private hrtime(since: readonly [number, number] = [0, 0]): readonly [number, number] {
+    const micros = this.host.monotonicMicros() - since[0] * MICROS_PER_SECOND - since[1] / NANOS_PER_MICRO;
+    return [Math.floor(micros / MICROS_PER_SECOND), Math.round((micros % MICROS_PER_SECOND) * NANOS_PER_MICRO)];
+  }
+
+  /** 53 random bits, as `Math.random` gives them. */
+  private random(): number {
+    const bytes = Buffer.from(this.host.entropy(7), 'latin1');
+    return ((bytes[0] ?? 0) & 0x1f) / 2 ** 5 + bytes.readUIntBE(1, 6) / 2 ** 53;
+  }
+
+  private console(): object {
+    const { host, process } = this;
+    return consoleOf({ ...process as unknown as Pick<ConsoleParts, 'stdout' | 'stderr'>, nowMs: () => host.monotonicMicros() / MICROS_PER_MS, stack: () => this.frames().join('\n') });
+  }
+
+  private say(text: string): true {
+    for (const line of text.split('\n')) this.host.say(line);
+    return true;
+  }
+
+  /** As Node does it: whoever does not listen for a signal ends at once. Whoever does ends by itself when nothing is left to wait for. */
+  private signal(name: string): void {
+    const { realm, process, host } = this;
+    if (process.listenerCount(name) === 0) {
+      if (this.isOver) return;
+      this.isOver = true;
+      this.say(`[ended by ${name}]`);
+      host.exit(SIGNALLED + (constants.signals[name as NodeJS.Signals] ?? 0));
+      return;
+    }
+    realm.atRest = () => {
+      if (!this.isWaiting()) this.end(this.exitCode());
+    };
+    realm.enter(() => void process.emit(name, name, constants.signals[name as NodeJS.Signals]));
+  }
+
+  private exitCode(): number {
+    const code = (this.process as unknown as { readonly exitCode: unknown }).exitCode;
+    return typeof code === 'number' ? code : 0;
+  }
+
+  private exit(status?: number): never {
+    this.end(status ?? this.exitCode());
+    throw new Exited('process.exit');
+  }
+
+  private end(status: number): void {
+    if (this.isOver) return;
+    this.isOver = true;
+    this.process.emit('exit', status);
+    this.say(`[ended with status ${status}]`);
+    this.host.exit(status);
+  }
+
+  private uncaught(error: unknown, origin: Origin, promise?: unknown): void {
+    if (error instanceof Exited || this.isOver) return;
+    // What the virtual world lacks is told to whoever started the run.
+    if (error instanceof ScenarioError) throw error;
+    const listened = [...(origin === 'unhandledRejection' ? [origin] : []), 'uncaughtException'].find((name) => this.process.listenerCount(name) > 0);
+    if (listened !== undefined) {
+      this.realm.enter(() => void this.process.emit(listened, error, listened === 'unhandledRejection' ? promise : origin));
+      return;
+    }
+    this.say(`Uncaught ${origin === 'unhandledRejection' ? '(in a promise) ' : ''}${String(error)}${ownFrames(error).map((frame) => `\n    at ${frame}`).join('')}`);
+    this.end(1);
+  }
+}

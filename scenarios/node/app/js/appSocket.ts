@@ -1,0 +1,308 @@
+/**
+ * `net.Socket` of an application, on the virtual network. Client libraries use it as an emitter of events with `write`, `end` and `destroy`,
+ * so that is all it is. Whoever pipes or iterates it gets that from the application's streams, which know how to treat such an old stream.
+ */
+import { EventEmitter } from 'node:events';
+import type stream from 'node:stream';
+import type { Bytes, Connection, NetError } from '../../../../engine/index.ts';
+import { ms, utf8 } from '../../../../engine/index.ts';
+import type { AppHost } from '../../../../sim/app/appHost.ts';
+import type { AppTimer, AppTimers } from './appTimers.ts';
+import { Handle } from './handle.ts';
+import type { Realm } from './realm.ts';
+
+const CODES: Readonly<Record<NetError, string>> = {
+  refused: 'ECONNREFUSED', timeout: 'ETIMEDOUT', reset: 'ECONNRESET', unreachable: 'EHOSTUNREACH', inUse: 'EADDRINUSE', badAddress: 'EADDRNOTAVAIL',
+};
+
+/** What sockets have in common: the process that they belong to. */
+export interface SocketWorld {
+  readonly host: AppHost;
+  readonly realm: Realm;
+  readonly timers: AppTimers;
+  /** A module of ours that runs inside the application's context. */
+  readonly inside: (name: string) => unknown;
+  /** Throws the line that says what the virtual world lacks, and tells it at once, since the application may catch it and go on. */
+  readonly refuse: (call: string, what: string, wayOut: string) => never;
+}
+
+type Streams = typeof stream;
+
+interface Place {
+  readonly host?: string;
+  readonly port?: number | string;
+  readonly path?: string;
+  readonly keepAlive?: boolean;
+  readonly keepAliveInitialDelay?: number;
+}
+
+type Listener = (...values: readonly unknown[]) => void;
+
+export class AppSocket extends EventEmitter {
+  connecting = false;
+  destroyed = false;
+  readable = true;
+  writable = true;
+  remoteAddress: string | undefined;
+  remotePort: number | undefined;
+  localAddress: string | undefined;
+  localPort: number | undefined;
+  bytesRead = 0;
+  bytesWritten = 0;
+  private readonly world: SocketWorld;
+  private connection: Connection | null = null;
+  private attempt: { cancel(): void } | null = null;
+  /** Written before there was a connection. */
+  private waiting: Bytes[] = [];
+  private isFull = false;
+  private hasEnded = false;
+  private idleMs = 0;
+  private idle: AppTimer | null = null;
+  private readonly handle: Handle;
+
+  constructor(world: SocketWorld) {
+    super();
+    this.world = world;
+    this.handle = new Handle(world.realm);
+  }
+
+  get readyState(): string {
+    return this.connecting ? 'opening' : this.connection === null ? 'closed' : 'open';
+  }
+
+  get writableNeedDrain(): boolean {
+    return this.isFull;
+  }
+
+  get writableLength(): number {
+    return this.waiting.reduce((sum, chunk) => sum + chunk.length, 0);
+  }
+
+  get writableEnded(): boolean {
+    return this.hasEnded;
+  }
+
+  connect(...given: readonly unknown[]): this {
+    const [first, second] = given;
+    const place: Place = typeof first === 'object' && first !== null ? first : { port: Number(first), ...(typeof second === 'string' ? { host: second } : {}) };
+    const connected = given.find((value) => typeof value === 'function') as Listener | undefined;
+    if (connected !== undefined) this.once('connect', connected);
+    if (place.path !== undefined) this.world.refuse('net.connect', 'unix sockets', 'give host and port');
+    const { host, realm } = this.world;
+    const name = place.host ?? 'localhost';
+    const port = Number(place.port);
+    const keepAliveMs = place.keepAlive === true ? place.keepAliveInitialDelay ?? 0 : 0;
+    this.connecting = true;
+    this.handle.setActive(true);
+    host.resolve(utf8(name), ([address]) => {
+      if (this.destroyed) return;
+      if (address === undefined) realm.enter(() => this.destroy(this.error('ENOTFOUND', 'getaddrinfo', name)));
+      else this.open(address, port, keepAliveMs);
+    });
+    return this;
+  }
+
+  write(data: string | Uint8Array, encoding?: BufferEncoding | Listener, done?: Listener): boolean {
+    const call = typeof encoding === 'function' ? encoding : done;
+    if (this.destroyed || this.hasEnded) {
+      const error = this.error('EPIPE', 'write', '');
+      this.world.realm.tick(() => (call === undefined ? this.emit('error', error) : call(error)));
+      return false;
+    }
+    const bytes = typeof data === 'string' ? Buffer.from(data, typeof encoding === 'string' ? encoding : 'utf8')
+      : Buffer.from(data.buffer, data.byteOffset, data.byteLength);
+    const chunk = bytes.toString('latin1') as Bytes;
+    this.bytesWritten += chunk.length;
+    this.touch();
+    if (this.connection === null) this.waiting.push(chunk);
+    else this.send(chunk);
+    if (call !== undefined) this.world.realm.tick(() => call());
+    return !this.isFull;
+  }
+
+  end(...given: readonly unknown[]): this {
+    const [data] = given;
+    if (typeof data === 'string' || data instanceof Uint8Array) this.write(data);
+    const done = given.find((value) => typeof value === 'function') as Listener | undefined;
+    if (done !== undefined) this.once('finish', done);
+    if (this.hasEnded) return this;
+    this.hasEnded = true;
+    this.writable = false;
+    if (!this.connecting) this.finish();
+    return this;
+  }
+
+  destroy(error?: unknown): this {
+    if (this.destroyed) return this;
+    this.connection?.reset();
+    this.close(error);
+    return this;
+  }
+
+  destroySoon(): void {
+    if (this.hasEnded) this.leave();
+    else this.once('finish', () => this.leave()).end();
+  }
+
+  setTimeout(idleMs: number, expired?: Listener): this {
+    if (expired !== undefined) this.once('timeout', expired);
+    this.idleMs = idleMs;
+    this.touch();
+    return this;
+  }
+
+  pause(): this {
+    this.connection?.pause();
+    return this;
+  }
+
+  resume(): this {
+    this.connection?.resume();
+    return this;
+  }
+
+  setNoDelay(): this {
+    return this;
+  }
+
+  setKeepAlive(): this {
+    return this;
+  }
+
+  ref(): this {
+    this.handle.setRef(true);
+    return this;
+  }
+
+  unref(): this {
+    this.handle.setRef(false);
+    return this;
+  }
+
+  cork(): void {}
+
+  uncork(): void {}
+
+  address(): object {
+    return this.localAddress === undefined ? {} : { address: this.localAddress, port: this.localPort, family: 'IPv4' };
+  }
+
+  override on(name: string | symbol, listener: Listener): this {
+    if (name === 'readable') this.world.refuse("socket.on('readable')", 'sockets that are asked for data', "listen for 'data', iterate the socket, or pipe it into a PassThrough");
+    return super.on(name, listener);
+  }
+
+  pipe(target: NodeJS.WritableStream, options?: { readonly end?: boolean }): NodeJS.WritableStream {
+    return this.streams.prototype.pipe.call(this, target, options);
+  }
+
+  [Symbol.asyncIterator](): AsyncIterator<unknown> {
+    return new this.streams.Readable().wrap(this as unknown as NodeJS.ReadableStream)[Symbol.asyncIterator]();
+  }
+
+  private get streams(): Streams {
+    return this.world.inside('streams') as Streams;
+  }
+
+  private open(address: Bytes, port: number, keepAliveMs: number): void {
+    const { host, realm } = this.world;
+    this.attempt = host.connect(address, port, ms(keepAliveMs), {
+      onData: (chunk) => realm.enter(() => this.received(chunk)),
+      onWritable: () => realm.enter(() => this.drained()),
+      onClose: (problem) => realm.enter(() => this.ended(problem)),
+    }, (result) => realm.enter(() => this.opened(result, `${address}:${port}`)));
+  }
+
+  private opened(result: Connection | NetError, place: string): void {
+    this.attempt = null;
+    if (typeof result === 'string') {
+      this.destroy(this.error(CODES[result], 'connect', place));
+      return;
+    }
+    if (this.destroyed) {
+      result.reset();
+      return;
+    }
+    this.connecting = false;
+    this.connection = result;
+    this.remoteAddress = result.remoteAddress;
+    this.remotePort = result.remotePort;
+    this.localAddress = result.localAddress;
+    this.localPort = result.localPort;
+    this.touch();
+    for (const chunk of this.waiting.splice(0)) this.send(chunk);
+    this.emit('connect');
+    this.emit('ready');
+    if (this.hasEnded) this.finish();
+  }
+
+  private send(chunk: Bytes): void {
+    this.isFull = this.connection?.write(chunk) === false;
+  }
+
+  private received(chunk: Bytes): void {
+    if (this.destroyed) return;
+    this.bytesRead += chunk.length;
+    this.touch();
+    this.emit('data', Buffer.from(chunk, 'latin1'));
+  }
+
+  private drained(): void {
+    this.isFull = false;
+    this.emit('drain');
+  }
+
+  /** The peer closed it, or it broke. */
+  private ended(problem: NetError | null): void {
+    this.connection = null;
+    if (problem !== null) {
+      this.destroy(this.error(CODES[problem], 'read', ''));
+      return;
+    }
+    this.readable = false;
+    this.emit('end');
+    this.close();
+  }
+
+  /** Everything is written. As in Node it is closed when the peer has closed it too: one that is silent keeps it open. */
+  private finish(): void {
+    this.connection?.shutdown?.();
+    this.world.realm.tick(() => {
+      this.emit('finish');
+      if (this.connection?.shutdown === undefined) this.leave();
+    });
+  }
+
+  private leave(): void {
+    this.connection?.close();
+    this.close();
+  }
+
+  private close(error?: unknown): void {
+    if (this.destroyed) return;
+    this.destroyed = true;
+    this.connecting = false;
+    this.readable = false;
+    this.writable = false;
+    this.connection = null;
+    this.attempt?.cancel();
+    this.attempt = null;
+    this.idle?.stop();
+    this.handle.setActive(false);
+    this.world.realm.tick(() => {
+      if (error !== undefined && error !== null) this.emit('error', error);
+      this.emit('close', error !== undefined && error !== null);
+    });
+  }
+
+  private touch(): void {
+    this.idle?.stop();
+    this.idle = this.idleMs > 0 ? this.world.timers.set(this.idleMs, () => this.emit('timeout')).unref() : null;
+  }
+
+  /** As Node words it, and of the application's own class, so that `instanceof Error` holds there. */
+  private error(code: string, syscall: string, place: string): Error {
+    const Own = this.world.realm.global['Error'] as ErrorConstructor;
+    return Object.assign(new Own([syscall, code, place].filter((word) => word !== '').join(' ')), { code, syscall, errno: -1 });
+  }
+}

@@ -1,0 +1,117 @@
+/** Timers of an application, on the process's clock: what `setTimeout` and its relatives are there. */
+import type { Timer } from '../../../../engine/index.ts';
+import { ms } from '../../../../engine/index.ts';
+import type { AppHost } from '../../../../sim/app/appHost.ts';
+import { Handle } from './handle.ts';
+import type { Realm } from './realm.ts';
+
+/** Node's own limits: what is out of them becomes 1. */
+const DELAY_MS_MAX = 2_147_483_647;
+
+export class AppTimer {
+  private readonly timers: AppTimers;
+  private readonly call: () => void;
+  private readonly delayMs: number;
+  private readonly repeats: boolean;
+  private armed: Timer | null = null;
+  private readonly handle: Handle;
+
+  constructor(timers: AppTimers, delay: unknown, call: () => void, repeats: boolean) {
+    const wanted = Math.trunc(Number(delay));
+    this.timers = timers;
+    this.handle = new Handle(timers.realm);
+    this.delayMs = wanted >= 1 && wanted <= DELAY_MS_MAX ? wanted : 1;
+    this.call = call;
+    this.repeats = repeats;
+    this.arm();
+  }
+
+  ref(): this {
+    this.handle.setRef(true);
+    return this;
+  }
+
+  unref(): this {
+    this.handle.setRef(false);
+    return this;
+  }
+
+  hasRef(): boolean {
+    return this.handle.isRef;
+  }
+
+  refresh(): this {
+    this.stop();
+    this.arm();
+    return this;
+  }
+
+  close(): this {
+    this.stop();
+    return this;
+  }
+
+  /** So that an object may be kept as a number, as browsers' code does. */
+  [Symbol.toPrimitive](): number {
+    return this.timers.idOf(this);
+  }
+
+  stop(): void {
+    if (this.armed !== null) this.timers.host.clearTimer(this.armed);
+    this.armed = null;
+    this.handle.setActive(false);
+  }
+
+  private arm(): void {
+    this.handle.setActive(true);
+    this.armed = this.timers.host.setTimer(ms(this.delayMs), () => {
+      this.armed = null;
+      this.handle.setActive(false);
+      if (this.repeats) this.arm();
+      this.timers.realm.enter(this.call);
+    });
+  }
+}
+
+export class AppTimers {
+  readonly host: AppHost;
+  readonly realm: Realm;
+  private readonly byId: Map<number, AppTimer> = new Map();
+  private readonly ids: WeakMap<AppTimer, number> = new WeakMap();
+
+  constructor(host: AppHost, realm: Realm) {
+    this.host = host;
+    this.realm = realm;
+  }
+
+  set(delay: unknown, call: () => void, repeats = false): AppTimer {
+    const timer = new AppTimer(this, delay, this.realm.inContext(call), repeats);
+    return this.realm.isUsers ? timer.unref() : timer;
+  }
+
+  clear(timer: unknown): void {
+    const found = timer instanceof AppTimer ? timer : this.byId.get(Number(timer));
+    found?.stop();
+  }
+
+  idOf(timer: AppTimer): number {
+    const known = this.ids.get(timer);
+    if (known !== undefined) return known;
+    const id = this.byId.size + 1;
+    this.ids.set(timer, id);
+    this.byId.set(id, timer);
+    return id;
+  }
+
+  /** The functions of Node's module `timers`, which are globals too. */
+  functions(): Readonly<Record<string, unknown>> {
+    type Callback = (...values: readonly unknown[]) => void;
+    const clear = (timer: unknown): void => this.clear(timer);
+    return {
+      setTimeout: (call: Callback, delay?: unknown, ...values: readonly unknown[]) => this.set(delay, () => call(...values)),
+      setInterval: (call: Callback, delay?: unknown, ...values: readonly unknown[]) => this.set(delay, () => call(...values), true),
+      setImmediate: (call: Callback, ...values: readonly unknown[]) => this.set(0, () => call(...values)),
+      clearTimeout: clear, clearInterval: clear, clearImmediate: clear,
+    };
+  }
+}

@@ -1,0 +1,48 @@
+/** Where the lines of an application's modules came from: something stands before the first, and Vite puts a map behind what it has bundled. */
+import { SourceMap, type SourceMapPayload } from 'node:module';
+import { dirname, resolve } from 'node:path';
+import type { AppModule } from '../appSpec.ts';
+
+export interface Place {
+  readonly path: string;
+  /** Both from 1. */
+  readonly line: number;
+  readonly column: number;
+}
+
+/** What makes a function of a module's text. */
+export const MODULE_HEAD = '(function (exports, require, module, __filename, __dirname) {';
+
+const MAP = /\n\/\/# sourceMappingURL=data:application\/json;(?:charset=[\w-]+;)?base64,([\w+/=]+)\s*$/;
+
+/** Of several modules. Their maps are read when somebody asks for a place in them. */
+export class Sources {
+  private readonly modules: ReadonlyMap<string, string>;
+  private readonly maps: Map<string, SourceMap | null> = new Map();
+
+  constructor(modules: readonly AppModule[]) {
+    this.modules = new Map(modules.flatMap(({ file, bundle }) => (bundle === null ? [] : [[file, bundle]])));
+  }
+
+  /** As the author has it. */
+  original({ path, line, column: shifted }: Place): Place {
+    const column = line === 1 ? Math.max(1, shifted - MODULE_HEAD.length) : shifted;
+    const found = this.mapOf(path)?.findEntry(line - 1, column - 1);
+    if (found === undefined || !('originalSource' in found)) return { path, line, column };
+    return { path: resolve(dirname(path), found.originalSource), line: found.originalLine + 1, column: found.originalColumn + 1 };
+  }
+
+  private mapOf(path: string): SourceMap | null {
+    const bundle = this.modules.get(path);
+    if (bundle === undefined) return null;
+    const known = this.maps.get(path);
+    if (known !== undefined) return known;
+    const [, text] = MAP.exec(bundle) ?? [];
+    const map = text === undefined ? null : new SourceMap(JSON.parse(Buffer.from(text, 'base64').toString()) as SourceMapPayload);
+    this.maps.set(path, map);
+    return map;
+  }
+}
+
+export const modulesOf = (apps: readonly (AppModule & { readonly standIns?: AppModule })[]): readonly AppModule[] =>
+  apps.flatMap((app) => [app, ...(app.standIns === undefined ? [] : [app.standIns])]);

@@ -1,0 +1,62 @@
+/** Reads what the user names, and what comes with the package. */
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { basename, join, relative, resolve, sep } from 'node:path';
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { type Sentence, said } from '../../../engine/core/said.ts';
+import { packageRoot } from '../../../engine/node/packageRoot.ts';
+import { encodingOf } from '../../../sim/importers/textEncoding.ts';
+import { type ReadText, UnreadableFileError } from '../../../sim/topology/topology.ts';
+
+/** Largest file that is read, where nobody says otherwise. */
+const FILE_BYTES_MAX = 64 * 1024 * 1024;
+
+/** A path as somebody in this directory writes it, with slashes. */
+export const shownPath = (path: string): string => pathFrom('.', path);
+
+/** The same for somebody in `directory`. */
+export const pathFrom = (directory: string, path: string): string => relative(directory, path).split(sep).join('/');
+
+/** A file's text. Throws `ScenarioError` with one line, an `UnreadableFileError` where there is such a file. */
+export const readTextFile = (path: string, bytesMax: number = FILE_BYTES_MAX): string => {
+  try {
+    const stats = statSync(path);
+    if (!stats.isFile()) throw new UnreadableFileError(said`${path}: not a file`);
+    if (stats.size > bytesMax) throw new UnreadableFileError(said`${path}: larger than ${bytesMax} bytes`);
+    const bytes = readFileSync(path);
+    // A byte-order mark stays: redis-server refuses such a file, and whoever reads it must know.
+    return new TextDecoder(encodingOf(bytes), { ignoreBOM: true }).decode(bytes);
+  } catch (error) {
+    if (error instanceof ScenarioError) throw error;
+    const message = said`${path}: ${reasonOf(error)}`;
+    throw isMissing(error) ? new ScenarioError(message) : new UnreadableFileError(message);
+  }
+};
+
+/** Reads deployment files by their bare names: from `directory` if it holds one, else from those that come with us. */
+export const readerIn = (directory: string | null): ReadText => (file) => {
+  if (basename(file) !== file) throw new ScenarioError(said`${file}: must be a file name without a directory`);
+  const own = directory === null ? null : join(directory, file);
+  const ours = join(packageRoot(), 'scenarios', 'seeds', file);
+  if (own !== null && !existsSync(own) && !existsSync(ours)) throw new ScenarioError(said`${own}: no such file or directory`);
+  return readTextFile(own !== null && existsSync(own) ? own : ours);
+};
+
+/** Largest file that a deployment file refers to (a mounted configuration, say). */
+const REFERRED_BYTES_MAX = 1024 * 1024;
+
+/** Reads what a user's deployment files refer to, by paths that begin in `directory`. */
+export const readerBeside = (directory: string): ReadText => (file) => readTextFile(resolve(directory, file), REFERRED_BYTES_MAX);
+
+export const codeOf = (error: unknown): string => (error instanceof Error && 'code' in error ? String(error.code) : '');
+
+const isMissing = (error: unknown): boolean => ['ENOENT', 'ENOTDIR'].includes(codeOf(error));
+
+/** Why a file operation failed, in words. */
+export const reasonOf = (error: unknown): Sentence => {
+  const code = codeOf(error);
+  if (code === 'ENOENT') return said`no such file or directory`;
+  if (code === 'EACCES' || code === 'EPERM') return said`permission denied`;
+  if (code === 'EISDIR') return said`is a directory`;
+  if (code === 'ENOSPC') return said`no space left on the device`;
+  return code === '' ? said`cannot be used` : said`cannot be used (${code})`;
+};

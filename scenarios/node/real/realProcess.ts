@@ -1,0 +1,123 @@
+/** One server of the topology as a real process: its entrypoint, its configuration, and what it logs. */
+import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { bytes } from '../../../engine/core/bytes.ts';
+import { keepingAt, preparedText } from '../../../sim/machine/configFile.ts';
+import { runEntrypoint } from '../../../sim/machine/entrypoint.ts';
+import type { Container } from '../../../sim/topology/nodeAddresses.ts';
+import { type ProcessSpec, configFileOf } from '../../../sim/topology/topology.ts';
+import { LivingProcess, type ProcessPlace, type Start } from './livingProcess.ts';
+import { RealHost } from './realHost.ts';
+import type { LookedUp } from './net/nameBook.ts';
+import type { Programs } from './programs.ts';
+
+export interface RealProcessParts extends ProcessPlace {
+  /** Where the machine's disk is. */
+  readonly directory: string;
+  readonly programs: Programs;
+  /** Address for the questions of its entrypoint. */
+  readonly entrypointAddress: string;
+  lookUp(name: string): LookedUp;
+  readonly addressOf: Container['addressOf'];
+  logged(line: string): void;
+  /** It ended, and nobody had asked for it. */
+  endedByItself(status: number | null, signal: string | null): void;
+}
+
+/** A server that ends within so long of its first start was given what it cannot use. */
+const FIRST_BREATH_MS = 1500;
+const LINES_KEPT = 20;
+
+export class RealProcess extends LivingProcess {
+  readonly spec: ProcessSpec;
+  /** The last lines that it logged, for those who ask why it ended. */
+  readonly lastLines: string[] = [];
+  private readonly parts: RealProcessParts;
+
+  constructor(spec: ProcessSpec, parts: RealProcessParts) {
+    super({ ...spec, isContainer: spec.isContainer ?? false, keepsData: spec.persistentData }, parts);
+    this.spec = spec;
+    this.parts = parts;
+  }
+
+  /** It ended as soon as it was first started: a mistake of the set-up, and not what the scenario is about. */
+  get diedAtBirth(): boolean {
+    return this.starts === 1 && performance.now() - this.startedAt < FIRST_BREATH_MS;
+  }
+
+  protected override makeReady({ isCurrent, failed }: Start): void {
+    const host = new RealHost({ address: this.parts.entrypointAddress, lookUp: this.parts.lookUp, exited: failed });
+    const isPrepared = this.starts === 1 || (configFileOf(this.spec) === 'ofPod' && !this.isNewPod);
+    const pathOf = (file: string): string => join(this.parts.directory, this.name, file);
+    runEntrypoint(host, this.spec, {
+      address: bytes(this.machine.address), addressOf: this.parts.addressOf,
+      read: (file) => (existsSync(pathOf(file)) ? bytes(readFileSync(pathOf(file), 'latin1')) : null),
+      write: (file, text) => {
+        mkdirSync(dirname(pathOf(file)), { recursive: true });
+        writeDurably(pathOf(file), text);
+      },
+      served: (places) => places,
+      sentinelConf: () => {
+        const found = readdirSync(this.parts.directory).map((name) => join(this.parts.directory, name, 'sentinel.conf')).find((path) => existsSync(path));
+        return found === undefined ? null : bytes(readFileSync(found, 'latin1'));
+      },
+    }, isPrepared, (directives) => {
+      if (isCurrent()) this.launchWith(this.parts.network.directivesOn(this.machine, this.spec, this.withOwn(directives)));
+    });
+  }
+
+  protected override loseData(): void {
+    rmSync(join(this.parts.directory, this.name), { recursive: true, force: true });
+  }
+
+  protected override printed(line: string): void {
+    this.lastLines.push(line);
+    if (this.lastLines.length > LINES_KEPT) this.lastLines.shift();
+    this.parts.logged(line);
+  }
+
+  protected override runsAs(pid: number | null): void {
+    this.parts.network.serverIs(this.machine, this.spec, pid);
+  }
+
+  protected override endedByItself(status: number | null, signal: string | null): void {
+    this.parts.endedByItself(status, signal);
+  }
+
+  /** The topology's port, where the directives say none; and what clients of another machine need of a Redis without a password. */
+  private withOwn(given: ProcessSpec['directives']): ProcessSpec['directives'] {
+    const has = (name: string): boolean => given.some(([first]) => first === name);
+    return [
+      ...(has('port') ? [] : [['port', String(this.spec.port)]]),
+      ...(this.spec.kind === 'sentinel' || has('protected-mode') ? [] : [['protected-mode', 'no']]), ...given,
+    ];
+  }
+
+  private launchWith(directives: ProcessSpec['directives']): void {
+    const { programs, directory } = this.parts;
+    const data = join(directory, this.name);
+    mkdirSync(data, { recursive: true });
+    const keeping = keepingAt(this.spec, this.isNewPod);
+    const words = [...this.spec.kind === 'sentinel' ? programs.sentinel : programs.server];
+    if (keeping === 'none') words.push(...directives.flatMap(([name, ...values]) => [`--${name ?? ''}`, ...values]));
+    else {
+      const file = join(data, this.spec.kind === 'sentinel' ? 'sentinel.conf' : 'redis.conf');
+      const present = existsSync(file) ? bytes(readFileSync(file, 'latin1')) : null;
+      const text = preparedText(present, keeping, directives);
+      if (text !== present) writeDurably(file, text);
+      words.push(file);
+      if (this.spec.kind === 'sentinel' && programs.sentinelFlag) words.push('--sentinel');
+    }
+    this.launch({ words, directory: data });
+  }
+}
+
+/** As an image's file is on the disk before anything runs: the file, its name and that of its directory outlive a power loss. */
+const writeDurably = (file: string, text: string): void => {
+  writeFileSync(file, text, { encoding: 'latin1', flush: true });
+  for (const directory of [dirname(file), dirname(dirname(file))]) {
+    const descriptor = openSync(directory, 'r');
+    fsyncSync(descriptor);
+    closeSync(descriptor);
+  }
+};

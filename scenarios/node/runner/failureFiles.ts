@@ -1,0 +1,82 @@
+/**
+ * What a failure is written as: a saved run, which `faultline replay` and `faultline run` take, and beside it a regression test. The
+ * names follow from scenario, seed and check, so the same search writes the same files.
+ */
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import type { FailureClass } from '../../../sim/explore/failureClass.ts';
+import { PROPERTY_CHECK } from '../../../sim/run/own.ts';
+import type { ExpandedScenario } from '../../../sim/scenario.ts';
+import { saveRun, savedRunText } from '../../index.ts';
+import { regressionTestText } from '../../authoring/regressionTest.ts';
+import { codeOf, pathFrom } from '../io/files.ts';
+import { NOTHING_OWN, type OwnModules } from './ownModules.ts';
+import { quoteArgument } from '../io/replayLine.ts';
+import { redactedEnv } from '../app/js/appSecrets.ts';
+import { taped } from './taped.ts';
+import { type Outputs, writeTextFile, writeTextFiles } from '../io/outputs.ts';
+import type { RunWith } from './runWith.ts';
+import { namesFrom, ownFlags } from './savedOwn.ts';
+
+export interface SavedFailure extends FailureClass {
+  readonly scenario: ExpandedScenario;
+  readonly seed: number;
+  readonly traceHash: string;
+  readonly detail: string;
+}
+
+export interface FailureFiles {
+  /** The saved run. */
+  readonly file: string;
+  readonly test: string;
+  readonly replay: string;
+}
+
+/** A part of a file's name. */
+export const safeName = (text: string): string => text.replace(/[^A-Za-z0-9-]+/g, '-').replace(/^-+|-+$/g, '').slice(0, 60);
+
+/** Writes both into `directory`, which it makes. `ordinal` tells failures of the same check and seed apart; 0: none. */
+export const writeFailure = async (directory: string, failure: SavedFailure, { planted, own: all }: RunWith, outputs: Outputs, ordinal: number = 0): Promise<FailureFiles> => {
+  const { scenario, seed, traceHash } = failure;
+  // Who looks at a whole run has nothing to say of one that was cut down to another failure.
+  const own = failure.check === PROPERTY_CHECK ? all : { ...all, property: null };
+  const name = `${safeName(scenario.name)}-seed${seed}-${safeName(failure.check)}${ordinal === 0 ? '' : `-${ordinal + 1}`}`;
+  const file = join(directory, `${name}.json`);
+  const test = join(directory, `${name}.test.ts`);
+  const replay = replayFile(file, own);
+  const names = namesFrom(directory, own);
+  const saved = savedRunText(saveRun(await taped(scenario, seed, { planted, own }), seed, traceHash, { failure, planted, own: names }));
+  const testText = regressionTestText({ ...failure, planted, replay, own: names, apps: (own.apps ?? []).map((app) => ({ ...app, env: redactedEnv(app, [scenario]), file: pathFrom(directory, app.file) })) });
+  outputs.tried(() => {
+    makeDirectory(directory);
+    writeTextFiles([{ path: file, text: saved }, { path: test, text: testText }]);
+  });
+  return { file, test, replay };
+};
+
+/** A run that is worth seeing again, and did not fail. */
+export const writeInteresting = async (
+  directory: string, name: string, scenario: ExpandedScenario, seed: number, traceHash: string, { planted, own }: RunWith, outputs: Outputs,
+): Promise<string> => {
+  const file = join(directory, `${safeName(scenario.name)}-${name}.json`);
+  const saved = savedRunText(saveRun(await taped(scenario, seed, { planted, own }), seed, traceHash, { planted, own: namesFrom(directory, own) }));
+  outputs.tried(() => {
+    makeDirectory(directory);
+    writeTextFile(file, saved);
+  });
+  return file;
+};
+
+/** Applications are on their tapes. */
+export const replayFile = (file: string, own: OwnModules = NOTHING_OWN): string =>
+  ['npx faultline replay', quoteArgument(file), ...ownFlags({ ...own, apps: [] })].join(' ');
+
+export const makeDirectory = (directory: string): void => {
+  try {
+    mkdirSync(directory, { recursive: true });
+  } catch (error) {
+    throw new ScenarioError(said`${directory}: not a directory that can be written (${codeOf(error)})`);
+  }
+};

@@ -1,0 +1,94 @@
+/**
+ * Modules of the user's own: each exports `check`, `workload`, `property`, or several of these, by these names. They are known by their
+ * addresses (`file:` URLs), so that every worker can load them for itself.
+ *
+ * Always holds: what is loaded here was named on the command line, or in a test; never by a file that was read.
+ */
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { type Sentence, said } from '../../../engine/core/said.ts';
+import type { CheckFactory, OwnParts, Property, WorkloadFactory } from '../../../sim/index.ts';
+import type { AppSpec } from '../app/appSpec.ts';
+import { appWorkloads } from '../app/js/appWorkload.ts';
+import { shownPath } from '../io/files.ts';
+
+/** Addresses of modules, by what is taken from them. */
+export interface OwnModules {
+  readonly checks: readonly string[];
+  readonly workloads: readonly string[];
+  readonly property: string | null;
+  /** Applications that take part. */
+  readonly apps?: readonly AppSpec[];
+}
+
+export const NOTHING_OWN: OwnModules = { checks: [], workloads: [], property: null };
+
+export interface LoadedOwn extends Required<OwnParts> {
+  readonly property: Property | null;
+}
+
+/** What is taken from the files of `--module` (checks and workloads) and `--property`. Rejects with a `ScenarioError` where one is of no use. */
+export const ownModules = async (files: readonly string[], propertyFile: string | null): Promise<OwnModules> => {
+  const checks: string[] = [];
+  const workloads: string[] = [];
+  for (const file of files) {
+    const { href } = pathToFileURL(resolve(file));
+    const { check, workload, property } = await loadModule(href);
+    if (check !== undefined) checks.push(href);
+    if (workload !== undefined) workloads.push(href);
+    if (check !== undefined || workload !== undefined) continue;
+    throw new ScenarioError(property === undefined ? said`${file}: exports neither a check nor a workload`
+      : said`${file}: exports neither a check nor a workload; its property is taken by --property ${file}`);
+  }
+  const own = { checks, workloads, property: propertyFile === null ? null : pathToFileURL(resolve(propertyFile)).href };
+  // What is no function is found here, not by every worker.
+  await loadOwn(own);
+  return own;
+};
+
+/** Rejects with a `ScenarioError` for a module that cannot be loaded, or lacks what it is named for. */
+export const loadOwn = async ({ checks, workloads, property, apps = [] }: OwnModules): Promise<LoadedOwn> => {
+  const [found] = await loadEach<Property>(property === null ? [] : [property], 'property');
+  return {
+    checks: await loadEach<CheckFactory>(checks, 'check'), property: found ?? null,
+    workloads: [...await loadEach<WorkloadFactory>(workloads, 'workload'), ...apps.flatMap((app) => appWorkloads(app))],
+  };
+};
+
+type Exported = 'check' | 'workload' | 'property';
+
+const loadEach = async <Part>(addresses: readonly string[], name: Exported): Promise<readonly Part[]> => {
+  const parts: Part[] = [];
+  for (const address of addresses) {
+    const part = (await loadModule(address))[name];
+    if (typeof part !== 'function') throw new ScenarioError(said`${shownPath(fileURLToPath(address))}: exports no function '${name}'`);
+    parts.push(part as Part);
+  }
+  return parts;
+};
+
+const loadModule = async (address: string): Promise<Partial<Readonly<Record<Exported, unknown>>>> => {
+  try {
+    return await import(address) as Partial<Readonly<Record<Exported, unknown>>>;
+  } catch (failure) {
+    throw new ScenarioError(said`${shownPath(fileURLToPath(address))}: cannot be loaded: ${reason(failure, fileURLToPath(address))}`, { cause: failure });
+  }
+};
+
+/** Why, in one line, and the way out where there is one. */
+const reason = (failure: unknown, path: string): Sentence => {
+  // Not by its class: under Jest it comes from another realm.
+  const code = typeof failure === 'object' && failure !== null && 'code' in failure ? failure.code : null;
+  if (code === 'ERR_UNKNOWN_FILE_EXTENSION' && /\.[cm]?ts$/.test(path)) {
+    return said`this Node (${process.version}) takes no TypeScript: use Node 22.18 or newer, or compile it and name the JavaScript; a test can import it and pass on what it exports`;
+  }
+  // Jest runs a test's modules in a context of its own.
+  if (typeof code === 'string' && code.startsWith('ERR_VM_DYNAMIC_IMPORT')) {
+    return said`this test runner lets nobody load modules; import it in the test and pass on what it exports, or start Node with --experimental-vm-modules`;
+  }
+  if (!existsSync(path)) return said`no such file`;
+  if (failure instanceof SyntaxError) return said`${`${failure.name}: ${failure.message}`} ('node --check ${shownPath(path)}' shows where)`;
+  return failure instanceof Error ? `${failure.name}: ${failure.message}` : String(failure);
+};

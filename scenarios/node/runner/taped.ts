@@ -1,0 +1,28 @@
+/** Scenarios as they are saved: with tapes of the applications that took part, so that the run can be made again without them. */
+import { Tapes } from '../../../sim/app/tapeRecorder.ts';
+import { runScenario } from '../../../sim/index.ts';
+import type { ExpandedScenario, ResolvedScenario } from '../../../sim/scenario.ts';
+import { loadOwn } from './ownModules.ts';
+import type { RunWith } from './runWith.ts';
+
+export const withTapes = <Kind extends ResolvedScenario>(scenario: Kind, { all }: Tapes): Kind =>
+  (all.length === 0 ? scenario : { ...scenario, workload: { ...scenario.workload, apps: all } });
+
+/** For the program itself, which is named beside a saved run. */
+export const withoutTapes = <Kind extends ResolvedScenario>(scenario: Kind): Kind => {
+  const { apps, ...workload } = scenario.workload;
+  return apps === undefined ? scenario : { ...scenario, workload };
+};
+
+/** Makes the run again to record it, where applications take part. */
+export const taped = async (scenario: ExpandedScenario, seed: number, { planted, own }: RunWith): Promise<ExpandedScenario> => {
+  if ((own.apps ?? []).length === 0) return scenario;
+  const { checks, workloads } = await loadOwn(own);
+  const tapes = new Tapes();
+  try {
+    runScenario(scenario, seed, { checks, workloads, bugs: planted, tapes });
+  } catch {
+    // The failure itself may be an error: what led to it is on the tapes.
+  }
+  return withTapes(scenario, tapes);
+};

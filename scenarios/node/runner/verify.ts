@@ -1,0 +1,28 @@
+/** The words for a run that was not the same twice. */
+import { type Said, said } from '../../../engine/core/said.ts';
+import type { Verification } from '../../../sim/index.ts';
+import type { TapedCall } from '../../../sim/app/tape.ts';
+import type { AppSpec } from '../app/appSpec.ts';
+import { Sources, modulesOf } from '../app/js/sources.ts';
+import { ownFrames } from '../app/js/ownErrors.ts';
+
+type Difference = Extract<Verification, { readonly equal: false }>;
+
+const CALL_SHOWN_MAX = 200;
+
+/** `apps`: those that took part. */
+export const describeDifference = (
+  { firstDifference: { event, atMs, first, second }, appDifference = null }: Difference, apps: readonly AppSpec[] = [],
+): Said => {
+  if (appDifference === null) return said`not deterministic: event ${event} at ${seconds(atMs)} differs: first ${first}, then ${second}`;
+  const { app, made } = appDifference;
+  const sources = new Sources(modulesOf(apps));
+  const place = ownFrames(made, (one) => sources.original(one)).map((frame) => `\n    at ${frame}`).join('');
+  const calls = said`not deterministic: ${app} did not do the same twice. At ${seconds(appDifference.atMs)}: first ${callText(appDifference.first)}, then ${callText(appDifference.second)}`;
+  const hint = said`Something in it depends on more than clocks, timers, chance and connections; thread pools and garbage collection are the usual reasons.`;
+  return said`${calls}${place}\n  ${hint}`;
+};
+
+const seconds = (ms: number): Said => said`${(ms / 1000).toFixed(3)} s`;
+
+const callText = (call: TapedCall | null): Said | string => (call === null ? said`nothing` : JSON.stringify(call).slice(0, CALL_SHOWN_MAX));

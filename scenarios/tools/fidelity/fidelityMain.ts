@@ -1,0 +1,131 @@
+/**
+ * `npm run fidelity`: runs a list of scenarios on real processes, holds them against virtual runs and writes `docs/fidelity.md`.
+ * It can be interrupted at any time and goes on with `--resume`. Exit status as of `faultline compare`, 0 with differences too: the
+ * page is what it is for.
+ */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
+import { Command } from 'commander';
+import { VERSION_NAMES, type VersionName } from '../../../engine/index.ts';
+import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
+import { packageRoot } from '../../../engine/node/packageRoot.ts';
+import { ownPrograms, virtualRuns } from '../../cli/compare/compareCommand.ts';
+import { parseBudget } from '../../cli/options/exploreOptions.ts';
+import { type Input, loadInput } from '../../cli/options/inputs.ts';
+import { WORKERS_MAX, parseCount } from '../../cli/options/options.ts';
+import { progressBar } from '../../cli/output/progress.ts';
+import { runAs, versionNamed } from '../../cli/options/versionFlag.ts';
+import { type Column, type Comparison, compareWorlds } from '../../cli/compare/comparison.ts';
+import { type FidelityWorld, campaignSeconds, runCampaign } from './fidelity.ts';
+import { FIDELITY_SCENARIOS, VERSION_SCENARIOS } from './fidelityList.ts';
+import { fidelityPage } from './fidelityPage.ts';
+import { FidelityState, digestOf } from './fidelityState.ts';
+import { findPrograms } from '../../node/real/programs.ts';
+import { checkGround } from '../../node/real/realRunner.ts';
+
+interface Flags {
+  readonly runs: string;
+  readonly ownRuns: string;
+  readonly seeds: string;
+  readonly parallel: string;
+  readonly workers?: string;
+  readonly state: string;
+  readonly resume?: boolean;
+  readonly budget?: string;
+  readonly page?: boolean;
+  readonly server?: string;
+  readonly versions?: string;
+  readonly out: string;
+}
+
+const RUNS_MAX = 1000;
+const SEEDS_MAX = 100_000;
+const PARALLEL_MAX = 32;
+
+interface Job {
+  readonly inputs: readonly Input[];
+  readonly worlds: readonly FidelityWorld[];
+}
+
+const count = (text: string, flag: string, max: number): number => (text === '0' ? 0 : parseCount(text, flag, max));
+
+const work = async (targets: readonly string[], flags: Flags): Promise<void> => {
+  const inputs = (targets.length === 0 ? FIDELITY_SCENARIOS : targets).map((target) => loadInput(target));
+  const own = count(flags.ownRuns, '--own-runs', RUNS_MAX);
+  const worlds: readonly FidelityWorld[] = [
+    ...(own === 0 ? [] : [{ name: 'ours on TCP', programs: ownPrograms(), runs: own }]),
+    { name: 'real', programs: findPrograms(flags.server ?? null, null), runs: count(flags.runs, '--runs', RUNS_MAX) },
+  ];
+  const seeds = Array.from({ length: count(flags.seeds, '--seeds', SEEDS_MAX) }, (_, index) => index + 1);
+  const workers = flags.workers === undefined ? availableParallelism() : parseCount(flags.workers, '--workers', WORKERS_MAX);
+  const parallel = count(flags.parallel, '--parallel', PARALLEL_MAX);
+  const budgetMs = flags.budget === undefined ? null : parseBudget(flags.budget);
+  const state = new FidelityState(flags.state, flags.resume === true || flags.page === true);
+  if (flags.page !== true) {
+    await checkGround('namespaces');
+    const beginUntilMs = budgetMs === null ? null : performance.now() + budgetMs;
+    const jobs: readonly Job[] = flags.versions === undefined ? [{ inputs, worlds }] : versionsIn(flags.versions, count(flags.runs, '--runs', RUNS_MAX));
+    for (const job of jobs) {
+      const total = campaignSeconds(job.inputs, job.worlds);
+      const bar = progressBar(total, false, 'seconds of runs');
+      await runCampaign({ ...job, state, parallel, beginUntilMs, onProgress: (seconds) => bar.update(Math.min(total, seconds)) }).finally(() => bar.stop());
+    }
+  }
+  writeFileSync(flags.out, await pageOf(inputs, worlds, state, seeds, workers));
+};
+
+/** `valkey-9=PATH,…`: servers of other versions, and the scenarios that are run on them. */
+const versionsIn = (text: string, runs: number): readonly Job[] => text.split(',').map((one) => {
+  const [name = '', path = ''] = one.split('=');
+  return { inputs: inputsAs(versionNamed('--versions', name)), worlds: [{ name, programs: findPrograms(path, null), runs }] };
+});
+
+const inputsAs = (version: VersionName): readonly Input[] => VERSION_SCENARIOS.map((name) => {
+  const input = loadInput(name);
+  return { ...input, scenario: runAs(input.scenario, version) };
+});
+
+const pageOf = async (
+  inputs: readonly Input[], worlds: readonly FidelityWorld[], state: FidelityState, seeds: readonly number[], workers: number,
+): Promise<string> => {
+  const virtual = await virtualRuns(inputs, { seeds, workers });
+  const comparisons = inputs.map(({ scenario }, place) => compareWorlds(scenario.name, [
+    { world: 'virtual', runs: virtual[place] ?? [] },
+    ...worlds.map(({ name }): Column => ({
+      world: name, runs: state.of(scenario.name, digestOf(scenario), name, 'counted').flatMap(({ run }) => run ?? []),
+    })).filter(({ world, runs }) => world === 'real' || runs.length > 0),
+  ], scenario.expects.tolerance));
+  const versions: (readonly [string, readonly Comparison[]])[] = [];
+  for (const name of VERSION_NAMES.filter((one) => state.runs.some(({ world }) => world === one))) {
+    const own = inputsAs(name);
+    const runs = await virtualRuns(own, { seeds, workers });
+    versions.push([name, own.map(({ scenario }, place) => compareWorlds(scenario.name, [
+      { world: 'virtual', runs: runs[place] ?? [] }, { world: name, runs: state.of(scenario.name, digestOf(scenario), name, 'counted').flatMap(({ run }) => run ?? []) },
+    ], scenario.expects.tolerance))]);
+  }
+  const manifest = JSON.parse(readFileSync(join(packageRoot(), 'package.json'), 'utf8')) as { readonly version: string };
+  return fidelityPage(comparisons, versions, state.runs, manifest.version);
+};
+
+const program = new Command('fidelity').description('real runs of many scenarios, and docs/fidelity.md from them (root, Linux)')
+  .argument('[targets...]', 'scenarios (default: the list of scenarios/tools/fidelity/fidelityList.ts)')
+  .option('--runs <count>', 'real runs of each', '10')
+  .option('--own-runs <count>', "runs of each on Faultline's own server", '3')
+  .option('--seeds <count>', 'virtual runs of each', '50')
+  .option('--parallel <count>', 'real runs at the same time, of whatever scenarios', '2')
+  .option('--workers <count>', 'worker threads for the virtual runs (default: the cores)')
+  .option('--state <file>', 'where each finished run is kept', 'faultline-fidelity.jsonl')
+  .option('--resume', 'go on with the runs that the state file has')
+  .option('--budget <time>', 'begin no further run after this long: 60s, 40m, 1h')
+  .option('--page', 'write the page from the runs that there are, and run nothing')
+  .option('--server <path>', 'the server to start', undefined)
+  .option('--versions <list>', 'in place of that: runs on servers of other versions, valkey-9=PATH,redis-8.2=PATH')
+  .option('--out <file>', 'the page', 'docs/fidelity.md')
+  .action(work);
+
+program.parseAsync().catch((error: unknown) => {
+  if (!(error instanceof ConfigError || error instanceof ScenarioError)) throw error;
+  process.stderr.write(`fidelity: ${error.message}\n`);
+  process.exitCode = 2;
+});

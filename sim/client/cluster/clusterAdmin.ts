@@ -1,0 +1,167 @@
+/**
+ * What an operator's redis-cli does to a cluster, as a script: a generator that yields its steps and gets the answers. A step is one
+ * command to one node over the network, or a pause. This file runs the steps on a Host.
+ *
+ * Always holds: one step at a time; a script ends once, with a line that says how. If its process is killed, the cluster stays as the
+ * steps up to then have left it.
+ * Source: clusterManagerLoadInfoFromNode and CLUSTER_MANAGER_COMMAND in redis-cli.c of Redis 7.0, read for their behaviour.
+ */
+import { type Bytes, ErrorReply, type Host, type Reply, Status, bytes, ms } from '../../../engine/index.ts';
+import { type Wording, inWords, phrase } from '../../text/phrase.ts';
+import { type ClusterMember, ownership, readMembers } from './clusterMembers.ts';
+import { authGreetings } from '../greetings.ts';
+import { RedisClient, parseServerName } from '../redisClient.ts';
+
+const CONNECT_TIMEOUT_MS = 5000;
+/** redis-cli has no timeout, but TCP keepalive finds a dead peer in about this time. */
+const ANSWER_TIMEOUT_MS = 30_000;
+
+/** One step; the script gets the answer, or undefined if there was none. */
+export type AdminStep =
+  | { readonly kind: 'ask'; readonly node: Bytes; readonly argv: readonly Bytes[] }
+  | { readonly kind: 'rest'; readonly forMs: number }
+  | { readonly kind: 'tell'; readonly step: string; readonly slot: number | null; readonly node: Bytes };
+
+export type Script<Result> = Generator<AdminStep, Result, Reply | undefined>;
+
+/** Why a script cannot go on: a phrase, or a server's error. */
+export class AdminFailure {
+  readonly why: Wording;
+
+  constructor(why: Wording) {
+    this.why = why;
+  }
+
+  get text(): string {
+    return inWords(this.why);
+  }
+}
+
+export interface AdminTask {
+  /** The plan's action. */
+  readonly name: string;
+  readonly password: string | undefined;
+  /** The script; its result is what was done. */
+  script(): Script<Wording | AdminFailure>;
+  ended(outcome: Wording, isRefused: boolean): void;
+}
+
+/** A program for the Host that runs one script and then does nothing. */
+export const adminProgram = (task: AdminTask) => (host: Host): void => {
+  new Admin(host, task).start();
+};
+
+class Admin {
+  private readonly host: Host;
+  private readonly task: AdminTask;
+  private readonly script: Script<Wording | AdminFailure>;
+  private readonly clients: Map<Bytes, RedisClient> = new Map();
+  private told = 0;
+
+  constructor(host: Host, task: AdminTask) {
+    this.host = host;
+    this.task = task;
+    this.script = task.script();
+  }
+
+  start(): void {
+    this.goOn(undefined);
+  }
+
+  private goOn(reply: Reply | undefined): void {
+    let answer = reply;
+    for (;;) {
+      const { done, value } = this.script.next(answer);
+      if (done === true) {
+        if (value instanceof AdminFailure) this.task.ended(phrase('strike.failed', { why: value.why }), true);
+        else this.task.ended(value, false);
+        for (const client of this.clients.values()) client.close('done');
+        return;
+      }
+      if (value.kind === 'ask') return this.ask(value.node, value.argv);
+      if (value.kind === 'rest') {
+        this.host.setTimer(ms(value.forMs), () => this.goOn(undefined));
+        return;
+      }
+      const { step, slot, node } = value;
+      this.told++;
+      this.host.note({ kind: 'step', task: this.task.name, step, number: this.told, slot, node });
+      answer = undefined;
+    }
+  }
+
+  private ask(node: Bytes, argv: readonly Bytes[]): void {
+    let isOver = false;
+    const over = (reply: Reply | undefined): void => {
+      if (isOver) return;
+      isOver = true;
+      this.host.clearTimer(timer);
+      this.goOn(reply);
+    };
+    const client = this.clientOf(node, () => client.send(argv, over), () => over(undefined));
+    const timer = this.host.setTimer(ms(ANSWER_TIMEOUT_MS), () => client.close('no answer'));
+    if (client.isOpen) client.send(argv, over);
+    else client.open(parseServerName(node));
+  }
+
+  /** The open connection to a node, or a new one that still has to be opened. */
+  private clientOf(node: Bytes, opened: () => void, lost: () => void): RedisClient {
+    const known = this.clients.get(node);
+    if (known !== undefined && known.isOpen) return known;
+    const client = new RedisClient(this.host, CONNECT_TIMEOUT_MS, { opened, lost }, authGreetings(this.task.password));
+    this.clients.set(node, client);
+    return client;
+  }
+}
+
+/** Sends one command. Returns the answer, or a failure if it is an error or missing. */
+export function* ask(node: Bytes, ...words: readonly (string | number)[]): Script<Reply | AdminFailure> {
+  const reply = yield { kind: 'ask', node, argv: words.map((word) => bytes(String(word))) };
+  if (reply === undefined) return new AdminFailure(phrase('admin.noAnswer', { command: words.slice(0, 2).join(' '), node }));
+  return reply instanceof ErrorReply ? new AdminFailure(reply.text) : reply;
+}
+
+export function* rest(forMs: number): Script<void> {
+  if (forMs > 0) yield { kind: 'rest', forMs };
+}
+
+/** Tells that a step is done, so that plans can strike after it. */
+export function* tell(step: string, slot: number | null, node: Bytes): Script<void> {
+  yield { kind: 'tell', step, slot, node };
+}
+
+/** The cluster as redis-cli sees it. */
+export interface ClusterPicture {
+  /** The members that answer, in the order in which the first node listed them; that node itself is first. */
+  readonly members: readonly ClusterMember[];
+  /** Primaries that do not answer, or that the first node found to have failed. */
+  readonly unreachable: number;
+  /** All of them say the same of who has which slots. */
+  readonly agrees: boolean;
+}
+
+/** Asks one node for the members, and then each member for its own slots. */
+export function* loadCluster(first: Bytes): Script<ClusterPicture | AdminFailure> {
+  const reply = yield* ask(first, 'CLUSTER', 'NODES');
+  if (reply instanceof AdminFailure) return reply;
+  const listed = readMembers(textOf(reply), first);
+  const maps = new Set([ownership(textOf(reply))]);
+  const members = listed.filter(({ isMyself }) => isMyself);
+  let unreachable = 0;
+  for (const member of listed) {
+    if (member.isMyself) continue;
+    const own = member.isFailing ? null : yield* ask(member.place, 'CLUSTER', 'NODES');
+    const itself = own === null || own instanceof AdminFailure ? undefined
+      : readMembers(textOf(own), member.place).find(({ isMyself }) => isMyself);
+    if (itself === undefined || own === null || own instanceof AdminFailure) {
+      if (member.isPrimary) unreachable++;
+      continue;
+    }
+    members.push(itself);
+    maps.add(ownership(textOf(own)));
+  }
+  return { members, unreachable, agrees: maps.size === 1 };
+}
+
+/** An answer as text. */
+export const textOf = (reply: Reply): string => (typeof reply === 'string' ? reply : reply instanceof Status ? reply.text : '');

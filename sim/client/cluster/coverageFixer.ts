@@ -1,0 +1,94 @@
+/**
+ * Gives slots that nobody has to nodes that answer, as `redis-cli --cluster fix` does after it has closed the open ones:
+ *
+ *   no node has keys of it      any primary gets it
+ *   one node has keys of it     that node gets it
+ *   several nodes have keys     the node with the most keys gets it, and the keys of the others
+ *
+ * Source: clusterManagerFixSlotsCoverage and clusterManagerSetSlotOwner in redis-cli.c of Redis 7.0, read for their behaviour.
+ */
+import { ErrorReply } from '../../../engine/index.ts';
+import { phrase } from '../../text/phrase.ts';
+import { AdminFailure, type Script, ask, tell } from './clusterAdmin.ts';
+import type { ClusterMember } from './clusterMembers.ts';
+import { type MoveOptions, moveSlot } from './resharder.ts';
+
+/** redis-cli draws a node by the clock's second: those that it gives away within one second go to one node. */
+const SLOTS_A_SECOND = 1024;
+
+/** Makes a node the owner, with a new epoch: the others believe it. `closes`: the slot may be open there. */
+export function* makeOwner({ place }: ClusterMember, slot: number, closes: boolean): Script<AdminFailure | null> {
+  const claims: readonly (readonly (string | number)[])[] = [
+    ['MULTI'], ['CLUSTER', 'DELSLOTS', slot], ['CLUSTER', 'ADDSLOTS', slot],
+    ...(closes ? [['CLUSTER', 'SETSLOT', slot, 'STABLE']] : []), ['CLUSTER', 'BUMPEPOCH'], ['EXEC'],
+  ];
+  for (const words of claims) {
+    const reply = yield* ask(place, ...words);
+    if (reply instanceof AdminFailure) return reply;
+    // That it had no owner to be taken from is as well.
+    const added: unknown = words[0] === 'EXEC' && Array.isArray(reply) ? reply[1] : null;
+    if (added instanceof ErrorReply) return new AdminFailure(added.text);
+  }
+  yield* tell('owner', slot, place);
+  return null;
+}
+
+/** Null: every slot has an owner. */
+export function* coverSlots(
+  uncovered: readonly number[], primaries: readonly ClusterMember[], options: MoveOptions,
+): Script<AdminFailure | null> {
+  const withKeys = new Map<number, readonly ClusterMember[]>();
+  for (const slot of uncovered) {
+    const holders: ClusterMember[] = [];
+    for (const member of primaries) {
+      const keys = yield* ask(member.place, 'CLUSTER', 'GETKEYSINSLOT', slot, 1);
+      if (keys instanceof AdminFailure) return keys;
+      if (Array.isArray(keys) && keys.length > 0) holders.push(member);
+    }
+    withKeys.set(slot, holders);
+  }
+  // Those without keys come first, then those with keys in one node.
+  for (const [slot, holders] of [...withKeys].sort(([, left], [, right]) => Math.min(left.length, 2) - Math.min(right.length, 2))) {
+    const anybody = primaries[Math.floor(slot / SLOTS_A_SECOND) % primaries.length];
+    const covered = holders.length > 1 ? yield* gatherKeys(slot, holders, options) : yield* giveTo(holders[0] ?? anybody, slot);
+    if (covered !== null) return new AdminFailure(phrase('admin.slot', { slot, why: covered.why }));
+  }
+  return null;
+}
+
+function* giveTo(member: ClusterMember | undefined, slot: number): Script<AdminFailure | null> {
+  return member === undefined ? new AdminFailure(phrase('admin.unowned')) : yield* makeOwner(member, slot, false);
+}
+
+function* gatherKeys(slot: number, holders: readonly ClusterMember[], options: MoveOptions): Script<AdminFailure | null> {
+  const target = yield* withMostKeys(slot, holders);
+  if (target instanceof AdminFailure) return target;
+  const claimed = yield* makeOwner(target, slot, true);
+  if (claimed !== null) return claimed;
+  for (const source of holders) {
+    if (source === target) continue;
+    // A node that imports the slot lets MIGRATE read its keys, and does not redirect it.
+    for (const action of ['NODE', 'IMPORTING']) {
+      const reply = yield* ask(source.place, 'CLUSTER', 'SETSLOT', slot, action, target.id);
+      if (reply instanceof AdminFailure) return reply;
+    }
+    const moved = yield* moveSlot({ source, target, slot, options, others: [], mode: 'cold' });
+    if (moved instanceof AdminFailure) return moved;
+    const closed = yield* ask(source.place, 'CLUSTER', 'SETSLOT', slot, 'STABLE');
+    if (closed instanceof AdminFailure) return closed;
+  }
+  return null;
+}
+
+/** The first one where several have as many, or none has any. */
+export function* withMostKeys(slot: number, [first, ...others]: readonly ClusterMember[]): Script<ClusterMember | AdminFailure> {
+  if (first === undefined) return new AdminFailure(phrase('admin.unowned'));
+  let [most, greatest] = [first, yield* ask(first.place, 'CLUSTER', 'COUNTKEYSINSLOT', slot)];
+  if (greatest instanceof AdminFailure) return greatest;
+  for (const member of others) {
+    const count = yield* ask(member.place, 'CLUSTER', 'COUNTKEYSINSLOT', slot);
+    if (count instanceof AdminFailure) return count;
+    if (Number(count) > Number(greatest)) [most, greatest] = [member, count];
+  }
+  return most;
+}

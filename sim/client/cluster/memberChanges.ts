@@ -1,0 +1,145 @@
+/**
+ * Members of a cluster that come and go, as `redis-cli --cluster add-node` and `del-node` do it.
+ *
+ *   add     nothing, unless the cluster is in order; the new node: FUNCTION RESTORE, MEET a member; as a replica, once it knows its primary: REPLICATE
+ *   move    a replica: REPLICATE another primary
+ *   remove  first, if asked to, all its slots are moved away; a node that has slots is refused.
+ *           replicas of it: REPLICATE another primary; all others: FORGET it; itself: RESET SOFT
+ *
+ * Source: clusterManagerCommandAddNode and clusterManagerCommandDeleteNode in redis-cli.c of Redis 7.0, read for their behaviour.
+ */
+import { type Bytes, SLOTS } from '../../../engine/index.ts';
+import { type Wording, phrase } from '../../text/phrase.ts';
+import { AdminFailure, type ClusterPicture, type Script, ask, loadCluster, rest, tell, textOf } from './clusterAdmin.ts';
+import { clusterProblem } from './clusterCheck.ts';
+import type { ClusterMember } from './clusterMembers.ts';
+import { parseServerName } from '../redisClient.ts';
+import { type MoveOptions, reshard } from './resharder.ts';
+
+/** Pause before it asks again whether the new node is known, and how often it asks. */
+const POLL_MS = 1000;
+const POLLS_MAX = 60;
+/** The bus port of a node that says nothing else. */
+const BUS_PORT_OFFSET = 10_000;
+
+export interface NodeAddition {
+  readonly node: Bytes;
+  /** Any member of the cluster. */
+  readonly member: Bytes;
+  /** The primary that it shall follow, as `address:port`; null: it becomes a primary without slots. */
+  readonly follows: Bytes | null;
+}
+
+export function* addNode({ node, member, follows }: NodeAddition): Script<Wording | AdminFailure> {
+  const cluster = yield* loadCluster(member);
+  if (cluster instanceof AdminFailure) return cluster;
+  const problem = clusterProblem(cluster);
+  if (problem !== null) return new AdminFailure(problem);
+  const alone = yield* loadCluster(node);
+  if (alone instanceof AdminFailure) return alone;
+  const isEmpty = alone.members.length === 1 && alone.members[0]?.slots.size === 0;
+  if (!isEmpty) return new AdminFailure(phrase('admin.notAlone'));
+  // A replica gets them from its primary.
+  const given = follows === null ? yield* giveFunctions(member, node) : null;
+  if (given !== null) return given;
+  const { host, port } = parseServerName(member);
+  const busPort = cluster.members[0]?.busPort ?? 0;
+  const met = yield* ask(node, 'CLUSTER', 'MEET', host, port, ...(busPort === 0 || busPort === port + BUS_PORT_OFFSET ? [] : [busPort]));
+  if (met instanceof AdminFailure) return met;
+  yield* tell('met', null, node);
+  const id = alone.members[0]?.id ?? '';
+  const known = yield* waitUntil(node, ({ members }) => (follows === null ? members.length > 1 : members.some(({ place }) => place === follows)));
+  if (known instanceof AdminFailure) return known;
+  yield* tell('joined', null, node);
+  if (follows === null) return phrase('strike.joined', { node: id.slice(0, 8) });
+  const primary = known.members.find(({ place }) => place === follows)?.id ?? '';
+  const following = yield* ask(node, 'CLUSTER', 'REPLICATE', primary);
+  if (following instanceof AdminFailure) return following;
+  yield* tell('follows', null, node);
+  return phrase('strike.joinedAs', { node: id.slice(0, 8), primary: primary.slice(0, 8) });
+}
+
+/** The new node gets the functions of the cluster. Servers that know no functions are left as they are. */
+function* giveFunctions(from: Bytes, to: Bytes): Script<AdminFailure | null> {
+  const functions = yield* ask(from, 'FUNCTION', 'DUMP');
+  if (functions instanceof AdminFailure) return null;
+  const own = yield* ask(to, 'FUNCTION', 'LIST');
+  if (own instanceof AdminFailure) return own;
+  if (Array.isArray(own) && own.length > 0) return new AdminFailure(phrase('admin.hasFunctions'));
+  const restored = yield* ask(to, 'FUNCTION', 'RESTORE', textOf(functions));
+  return restored instanceof AdminFailure ? restored : null;
+}
+
+function* waitUntil(node: Bytes, isSo: (picture: ClusterPicture) => boolean): Script<ClusterPicture | AdminFailure> {
+  for (let poll = 0; poll < POLLS_MAX; poll++) {
+    const picture = yield* loadCluster(node);
+    if (!(picture instanceof AdminFailure) && isSo(picture)) return picture;
+    yield* rest(POLL_MS);
+  }
+  return new AdminFailure(phrase('admin.unknown'));
+}
+
+/** A replica follows another primary from now on, and keeps its old data until a copy of the new one's has come. */
+export function* moveReplica(node: Bytes, to: Bytes): Script<Wording | AdminFailure> {
+  const id = yield* ask(to, 'CLUSTER', 'MYID');
+  if (id instanceof AdminFailure) return id;
+  const primary = textOf(id);
+  const following = yield* ask(node, 'CLUSTER', 'REPLICATE', primary);
+  if (following instanceof AdminFailure) return following;
+  yield* tell('follows', null, node);
+  return phrase('strike.followsNow', { primary: primary.slice(0, 8) });
+}
+
+export interface NodeRemoval {
+  readonly node: Bytes;
+  /** The node that gets its slots first; null: a node with slots is refused. */
+  readonly to: Bytes | null;
+  readonly options: MoveOptions;
+}
+
+export function* removeNode({ node, to, options }: NodeRemoval): Script<Wording | AdminFailure> {
+  if (to !== null) {
+    const moved = yield* reshard({ from: node, to, slots: SLOTS, options });
+    if (moved instanceof AdminFailure) return moved;
+    yield* tell('emptied', null, node);
+    // It has become a replica of the node that got its last slot, and refuses most commands while it loads the data.
+    yield* waitUntilLoaded(node);
+  }
+  const picture = yield* loadCluster(node);
+  if (picture instanceof AdminFailure) return picture;
+  const [leaving, ...others] = picture.members;
+  if (leaving === undefined || leaving.slots.size > 0) return new AdminFailure(phrase('admin.hasSlots'));
+  for (const other of others) {
+    if (other.primaryId === leaving.id) {
+      const primary = leastReplicated(others);
+      const following = primary === null ? new AdminFailure(phrase('admin.noPrimaryLeft'))
+        : yield* ask(other.place, 'CLUSTER', 'REPLICATE', primary.id);
+      if (following instanceof AdminFailure) return following;
+    }
+    const forgotten = yield* ask(other.place, 'CLUSTER', 'FORGET', leaving.id);
+    if (forgotten instanceof AdminFailure) return forgotten;
+    yield* tell('forgotten', null, other.place);
+    yield* rest(options.pauseMs);
+  }
+  const reset = yield* ask(node, 'CLUSTER', 'RESET', 'SOFT');
+  if (reset instanceof AdminFailure) return reset;
+  yield* tell('reset', null, node);
+  return phrase('strike.forgotten', { node: leaving.id.slice(0, 8), count: others.length });
+}
+
+function* waitUntilLoaded(node: Bytes): Script<void> {
+  for (let poll = 0; poll < POLLS_MAX; poll++) {
+    yield* rest(POLL_MS);
+    if (!((yield* ask(node, 'PING')) instanceof AdminFailure)) return;
+  }
+}
+
+/** The primary with the fewest replicas. */
+const leastReplicated = (members: readonly ClusterMember[]): ClusterMember | null => {
+  const count = ({ id }: ClusterMember): number => members.filter(({ primaryId }) => primaryId === id).length;
+  let least: ClusterMember | null = null;
+  for (const member of members) {
+    if (member.isPrimary && (least === null || count(member) < count(least))) least = member;
+  }
+  return least;
+};

@@ -1,0 +1,187 @@
+/**
+ * Moves slots from one primary to another as `redis-cli --cluster reshard` does, one slot after the other:
+ *
+ *   1 target: SETSLOT IMPORTING             told as `importing`
+ *   2 source: SETSLOT MIGRATING             `migrating`
+ *   3 source: GETKEYSINSLOT, MIGRATE KEYS   `keys`, as long as there are some; then `empty`
+ *   4 target: SETSLOT NODE                  `target`
+ *   5 source: SETSLOT NODE                  `source`
+ *   6 every other primary: SETSLOT NODE     `others`
+ *
+ * Always holds: the target is told first that the slot is its own, so that it has an owner whoever dies in between; whatever goes
+ * wrong ends the program there, and leaves the slot as it is.
+ * Source: clusterManagerMoveSlot and clusterManagerMigrateKeysInSlot in redis-cli.c of Redis 7.0, read for their behaviour.
+ */
+import { type Bytes, ErrorReply, type Reply, bytes } from '../../../engine/index.ts';
+import { type Wording, phrase } from '../../text/phrase.ts';
+import { AdminFailure, type ClusterPicture, type Script, ask, loadCluster, rest, tell, textOf } from './clusterAdmin.ts';
+import { clusterProblem } from './clusterCheck.ts';
+import { type ClusterMember, readMembers } from './clusterMembers.ts';
+import { parseServerName } from '../redisClient.ts';
+
+/** Defaults of redis-cli: `--cluster-pipeline`, `--cluster-timeout`. */
+export const KEYS_PER_MIGRATE = 10;
+const MIGRATE_TIMEOUT_MS = 60_000;
+/** Rounds of GETKEYSINSLOT for one slot at most. */
+const PORTIONS_MAX = 100_000;
+
+export interface MoveOptions {
+  /** Pause before every step but the first. */
+  readonly pauseMs: number;
+  readonly perMigrate: number;
+  /** `--cluster-replace`: overwrites keys that the target has already. */
+  readonly replaces: boolean;
+  readonly password: string | undefined;
+}
+
+export interface Move {
+  readonly source: ClusterMember;
+  readonly target: ClusterMember;
+  readonly slot: number;
+  readonly options: MoveOptions;
+  /** Nodes that are told of the new owner. */
+  readonly others: readonly ClusterMember[];
+  /** `cold`: moves keys only and tells nobody. `fixes`: the target may get a slot that has no owner by the source's map. */
+  readonly mode: 'reshard' | 'fixes' | 'cold';
+}
+
+export interface Resharding {
+  /** Nodes as `address:port`. */
+  readonly from: Bytes;
+  readonly to: Bytes;
+  /** Which of the source's slots to move, or how many of them. */
+  readonly slots: readonly [first: number, last: number] | number;
+  readonly options: MoveOptions;
+}
+
+export function* reshard({ from, to, slots, options }: Resharding): Script<Wording | AdminFailure> {
+  const picture = yield* loadCluster(from);
+  if (picture instanceof AdminFailure) return picture;
+  const problem = clusterProblem(picture);
+  if (problem !== null) return new AdminFailure(problem);
+  const ends = endsOf(picture, from, to);
+  if (ends instanceof AdminFailure) return ends;
+  const { source, target } = ends;
+  const moving = chosenSlots(source, slots);
+  if (moving.length === 0) return new AdminFailure(phrase('admin.noSlots', { node: from }));
+  const others = picture.members.filter((member) => member.isPrimary && member !== source && member !== target);
+  let keys = 0;
+  for (const slot of moving) {
+    const moved = yield* moveSlot({ source, target, slot, options, others, mode: 'reshard' });
+    if (moved instanceof AdminFailure) return new AdminFailure(phrase('admin.slot', { slot, why: moved.why }));
+    keys += moved;
+  }
+  return phrase('strike.slotsMoved', { slots: moving.length, keys });
+}
+
+/** Source and target, or why redis-cli would refuse to begin. */
+const endsOf = ({ members }: ClusterPicture, from: Bytes, to: Bytes): Pick<Move, 'source' | 'target'> | AdminFailure => {
+  const source = members.find(({ place }) => place === from);
+  const target = members.find(({ place }) => place === to);
+  if (source === undefined || !source.isPrimary) return new AdminFailure(phrase('admin.noSource'));
+  if (target === undefined || !target.isPrimary) return new AdminFailure(phrase('admin.noTarget'));
+  return source === target ? new AdminFailure(phrase('admin.sameNode')) : { source, target };
+};
+
+const chosenSlots = ({ slots }: ClusterMember, wanted: Resharding['slots']): readonly number[] => {
+  const owned = [...slots];
+  return typeof wanted === 'number' ? owned.slice(0, wanted) : owned.filter((slot) => slot >= wanted[0] && slot <= wanted[1]);
+};
+
+/** Moves one slot; returns the number of keys that were moved. */
+export function* moveSlot(move: Move): Script<number | AdminFailure> {
+  const { source, target, slot, options: { pauseMs }, others, mode } = move;
+  if (mode !== 'cold') {
+    const importing = yield* step(target.place, 'importing', slot, pauseMs, 'IMPORTING', source.id);
+    if (importing instanceof AdminFailure) return importing;
+    const migrating = yield* step(source.place, 'migrating', slot, pauseMs, 'MIGRATING', target.id);
+    if (migrating instanceof AdminFailure) return migrating;
+  }
+  const keys = yield* moveKeys(move);
+  if (keys instanceof AdminFailure || mode === 'cold') return keys;
+  const taken = yield* step(target.place, 'target', slot, pauseMs, 'NODE', target.id);
+  if (taken instanceof AdminFailure) return taken;
+  const given = yield* step(source.place, 'source', slot, pauseMs, 'NODE', target.id);
+  // A source that has given away its last slot may be a replica by now.
+  if (given instanceof AdminFailure && !given.text.startsWith(ONLY_PRIMARIES)) return given;
+  for (const { place } of others) {
+    const told = yield* ask(place, 'CLUSTER', 'SETSLOT', slot, 'NODE', target.id);
+    if (told instanceof AdminFailure) return told;
+  }
+  yield* tell('others', slot, target.place);
+  yield* rest(pauseMs);
+  return keys;
+}
+
+const ONLY_PRIMARIES = 'ERR Please use SETSLOT only with ';
+
+function* step(node: Bytes, name: string, slot: number, pauseMs: number, ...words: readonly string[]): Script<Reply | AdminFailure> {
+  const reply = yield* ask(node, 'CLUSTER', 'SETSLOT', slot, ...words);
+  if (reply instanceof AdminFailure) return reply;
+  yield* tell(name, slot, node);
+  yield* rest(pauseMs);
+  return reply;
+}
+
+function* moveKeys(move: Move): Script<number | AdminFailure> {
+  const { source, slot, options: { perMigrate, pauseMs } } = move;
+  let moved = 0;
+  for (let portion = 0; portion < PORTIONS_MAX; portion++) {
+    const reply = yield* ask(source.place, 'CLUSTER', 'GETKEYSINSLOT', slot, perMigrate);
+    if (reply instanceof AdminFailure) return reply;
+    const keys = Array.isArray(reply) ? reply as readonly Bytes[] : [];
+    if (keys.length === 0) {
+      yield* tell('empty', slot, source.place);
+      yield* rest(pauseMs);
+      return moved;
+    }
+    const gone = yield* migrate(move, keys);
+    if (gone instanceof AdminFailure) return gone;
+    moved += keys.length;
+    yield* tell('keys', slot, source.place);
+    yield* rest(pauseMs);
+  }
+  return new AdminFailure(phrase('admin.neverEmpty'));
+}
+
+/** Sends MIGRATE, and repeats it after errors that redis-cli can handle. */
+function* migrate(move: Move, keys: readonly Bytes[]): Script<Reply | AdminFailure> {
+  const { source, target, slot, options, mode } = move;
+  const first = yield* migrateOnce(move, keys, false);
+  if (!(first instanceof AdminFailure)) return first;
+  if (first.text.includes('BUSYKEY')) {
+    if (!options.replaces) {
+      const differs = yield* compareValues(source.place, target.place, keys);
+      if (differs !== null) return differs;
+    }
+    return yield* migrateOnce(move, keys, true);
+  }
+  if (mode === 'reshard' || (yield* isServed(source.place, slot))) return first;
+  const given = yield* ask(source.place, 'CLUSTER', 'SETSLOT', slot, 'NODE', target.id);
+  return given instanceof AdminFailure ? given : yield* migrateOnce(move, keys, false);
+}
+
+function* migrateOnce({ source, target, options: { password } }: Move, keys: readonly Bytes[], replaces: boolean): Script<Reply | AdminFailure> {
+  const { host, port } = parseServerName(target.place);
+  return yield* ask(source.place, 'MIGRATE', host, port, '', 0, MIGRATE_TIMEOUT_MS, ...(replaces ? ['REPLACE'] : []),
+    ...(password === undefined ? [] : ['AUTH', password]), 'KEYS', ...keys);
+}
+
+/**
+ * If both nodes have a key, it may be overwritten only if the values are equal. That needs DEBUG, which is refused by default; then
+ * nobody knows.
+ */
+function* compareValues(source: Bytes, target: Bytes, keys: readonly Bytes[]): Script<AdminFailure | null> {
+  const here = yield* ask(source, 'DEBUG', 'DIGEST-VALUE', ...keys);
+  const there = yield* ask(target, 'DEBUG', 'DIGEST-VALUE', ...keys);
+  for (const reply of [here, there]) {
+    if (reply instanceof AdminFailure) return new AdminFailure(phrase('admin.notCompared', { why: reply.why }));
+  }
+  const digests = [here, there].map((reply) => (Array.isArray(reply) ? (reply as readonly Reply[]).map((one) => textOf(one)).join(' ') : ''));
+  return digests[0] === digests[1] ? null : new AdminFailure(phrase('admin.valuesDiffer'));
+}
+
+function* isServed(node: Bytes, slot: number): Script<boolean> {
+  const reply = yield { kind: 'ask', node, argv: [bytes('CLUSTER'), bytes('NODES')] };
+  return reply !== undefined && !(reply instanceof ErrorReply) && readMembers(textOf(reply), node).some(({ slots }) => slots.has(slot));
+}

@@ -1,0 +1,78 @@
+/**
+ * Turns a service that is built from sources into one with an image: the base image of its Dockerfile, with the files, variables and
+ * commands that this adds.
+ *
+ * Source: compose-spec, "build"; Docker's reference of the Dockerfile.
+ */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { knownImage } from '../images/images.ts';
+import { type Placed, besideFile } from '../placed.ts';
+import type { ReadText } from '../../topology/topology.ts';
+import type { YamlEntry, YamlMap, YamlValue } from '../yamlTree.ts';
+import type { ComposeReader } from './composeReader.ts';
+import type { ComposeService, PlacedWords } from './composeService.ts';
+import { type BuiltImage, readDockerfile } from './dockerfile.ts';
+
+export interface Build {
+  readonly image: BuiltImage;
+  /** The entry `build`. */
+  readonly line: number;
+  /** The build context: the directory that files are copied from, as the Compose file names it. */
+  readonly context: string;
+}
+
+/** The text of a scalar in `value`; empty if there is none. */
+export const plainText = (value: YamlValue | undefined, name: string): string => {
+  const found = value?.kind === 'map' ? value.entries.get(name)?.value : undefined;
+  return found?.kind === 'scalar' && found.value !== null ? String(found.value) : '';
+};
+
+export const contextOf = (build: YamlValue): string =>
+  (build.kind === 'scalar' && build.value !== null ? String(build.value) : plainText(build, 'context') || '.');
+
+/** How the service is built; null: that cannot be read here. */
+export const dockerfileOf = (reader: ComposeReader, build: YamlValue, read: ReadText): string | null => {
+  const inline = plainText(build, 'dockerfile_inline');
+  if (inline !== '') return inline;
+  try {
+    return read(besideFile(reader.file, `${contextOf(build)}/${plainText(build, 'dockerfile') || 'Dockerfile'}`));
+  } catch (error) {
+    if (error instanceof ScenarioError) return null;
+    throw error;
+  }
+};
+
+/** Null: the service is not built, its base image is unknown, or the result cannot be predicted. */
+export const buildOf = (reader: ComposeReader, map: YamlMap, path: string, read: ReadText): Build | null => {
+  const build = map.entries.get('build');
+  const text = build === undefined ? null : dockerfileOf(reader, build.value, read);
+  if (build === undefined || text === null) return null;
+  const args = build.value.kind === 'map' ? reader.pairs(build.value, 'args', `${path}.build`) : null;
+  const image = readDockerfile(text, (name) => args?.get(name)?.text, plainText(build.value, 'target'));
+  return image === null || knownImage(image.from) === null ? null : { image, line: build.line, context: contextOf(build.value) };
+};
+
+/** The service with its base image instead of `build`. */
+export const withImage = (map: YamlMap, { image, line }: Build): YamlMap => {
+  const entry: YamlEntry = { line, value: { kind: 'scalar', line, value: image.from } };
+  return { ...map, entries: new Map([...map.entries, ['image', entry] as const].filter(([name]) => name !== 'build')) };
+};
+
+/** The service with the settings of its image, except those that it sets itself. */
+export const withBaseImage = (service: ComposeService, { image, line, context }: Build): ComposeService => {
+  const key = `${service.path}.build`;
+  const words = (said: readonly string[] | null): PlacedWords | null => (said === null ? null : { at: { line, key, text: said.join(' ') }, words: said });
+  const copies = image.copies.map(({ source, target }) => ({
+    target, hostPath: `${context}/${source}`, volume: null, content: null, isReadOnly: false, isTemporary: false, isOfImage: true, line, key,
+  }));
+  const variables = [...image.environment].map(([name, text]): readonly [string, Placed] => [name, { line, key: `${key}.${name}`, text }]);
+  const isCovered = (target: string): boolean => service.mounts.some((mount) => mount.target === target);
+  return {
+    ...service,
+    entrypoint: service.entrypoint ?? words(image.entrypoint),
+    // If the service has its own entrypoint, the image's command is not used.
+    command: service.command ?? (service.entrypoint === null ? words(image.command) : null),
+    environment: new Map<string, Placed>([...variables, ...service.environment]),
+    mounts: [...copies.filter(({ target }) => !isCovered(target)), ...service.mounts],
+  };
+};

@@ -1,0 +1,115 @@
+/**
+ * How many containers a service has, where they run, and their restart policy: `deploy`, and older keys with the same meaning.
+ *
+ * Source: compose-spec, "Compose Deploy Specification".
+ */
+import { said } from '../../../engine/core/said.ts';
+import type { Placed } from '../placed.ts';
+import type { RestartPolicy } from '../../topology/topology.ts';
+import type { YamlMap } from '../yamlTree.ts';
+import type { ComposeReader } from './composeReader.ts';
+
+/** Where the container runs, as far as the file says it. */
+export interface ComposePlace {
+  readonly machine: string | null;
+  readonly zone: string | null;
+  /** It uses the host's network: `network_mode: host`. */
+  readonly isOnHost: boolean;
+  /** The service whose network, and so whose machine, it uses: `network_mode: service:NAME`. */
+  readonly beside: Placed | null;
+}
+
+const REPLICAS_MAX = 100;
+const RESTART = /^(no|false|always|unless-stopped|on-failure(?::\d+)?)$/;
+const DEPLOY_RESTART: Readonly<Record<string, RestartPolicy>> = { none: 'no', 'on-failure': 'on-failure', any: 'always' };
+
+export const deployOf = (reader: ComposeReader, map: YamlMap, path: string): YamlMap | null => {
+  const entry = map.entries.get('deploy');
+  return entry === undefined ? null : reader.map(entry, `${path}.deploy`);
+};
+
+export const readReplicas = (reader: ComposeReader, map: YamlMap, path: string): number => {
+  const deploy = deployOf(reader, map, path);
+  const mode = deploy === null ? null : reader.optionalText(deploy, 'mode', `${path}.deploy`);
+  if (mode !== null && mode.text !== 'replicated') throw reader.error(mode.line, mode.key, said`'${mode.text}' is not built yet`);
+  const replicas = deploy === null ? null : reader.optionalText(deploy, 'replicas', `${path}.deploy`);
+  const scale = reader.optionalText(map, 'scale', path);
+  if (replicas !== null && scale !== null && replicas.text !== scale.text) {
+    throw reader.error(scale.line, scale.key, said`says ${scale.text}, but deploy.replicas says ${replicas.text}`);
+  }
+  const placed = replicas ?? scale;
+  return placed === null ? 1 : reader.integer(placed, 0, REPLICAS_MAX);
+};
+
+export const readRestart = (reader: ComposeReader, map: YamlMap, path: string): RestartPolicy => {
+  const placed = reader.optionalText(map, 'restart', path);
+  if (placed !== null) {
+    const word = RESTART.exec(placed.text)?.[1];
+    if (word === undefined) throw reader.error(placed.line, placed.key, said`'${placed.text}' is not a restart policy`);
+    return word === 'false' ? 'no' : (word.replace(/:\d+$/, '') as RestartPolicy);
+  }
+  const policy = deployOf(reader, map, path)?.entries.get('restart_policy');
+  if (policy === undefined) return 'no';
+  const at = `${path}.deploy.restart_policy`;
+  const condition = reader.optionalText(reader.map(policy, at), 'condition', at);
+  if (condition === null) return 'always';
+  const known = DEPLOY_RESTART[condition.text];
+  if (known === undefined) throw reader.error(condition.line, condition.key, said`'${condition.text}' is not a condition`);
+  return known;
+};
+
+/** `on-failure:3`, or `max_attempts` beside that condition; null: there is no limit. */
+export const readRestartsMax = (reader: ComposeReader, map: YamlMap, path: string): number | null => {
+  if (readRestart(reader, map, path) !== 'on-failure') return null;
+  const own = reader.optionalText(map, 'restart', path);
+  const policy = own === null ? deployOf(reader, map, path)?.entries.get('restart_policy') : undefined;
+  const at = `${path}.deploy.restart_policy`;
+  const placed = own ?? (policy === undefined ? null : reader.optionalText(reader.map(policy, at), 'max_attempts', at));
+  const count = Number(/^(?:on-failure:)?(\d{1,6})$/.exec(placed?.text ?? '')?.[1] ?? 0);
+  return count === 0 ? null : count;
+};
+
+const NAME = /^[A-Za-z0-9._-]{1,63}$/;
+
+/** Reads the labels `faultline.zone` and `faultline.machine`, a swarm's placement, and `network_mode`. */
+export const readPlace = (reader: ComposeReader, map: YamlMap, path: string): ComposePlace => {
+  const deploy = deployOf(reader, map, path);
+  const ofLabel = (name: string): string | null => {
+    const placed = reader.pairs(map, 'labels', path).get(name)
+      ?? (deploy === null ? undefined : reader.pairs(deploy, 'labels', `${path}.deploy`).get(name));
+    if (placed === undefined) return null;
+    const what = name === 'faultline.zone' ? said`zone` : said`machine`;
+    if (!NAME.test(placed.text)) throw reader.error(placed.line, placed.key, said`'${placed.text}' is not a ${what} name`);
+    return placed.text;
+  };
+  const mode = reader.optionalText(map, 'network_mode', path);
+  const beside = /^service:(.+)$/.exec(mode?.text ?? '')?.[1];
+  if (mode !== null && beside === undefined && !['host', 'bridge', 'default'].includes(mode.text)) {
+    throw reader.error(mode.line, mode.key, said`'${mode.text}' is not built yet`);
+  }
+  const constraints = constraintsOf(reader, deploy, path);
+  return {
+    machine: ofLabel('faultline.machine') ?? constraints.get('node.hostname') ?? null,
+    zone: ofLabel('faultline.zone') ?? constraints.get('node.labels.zone') ?? null,
+    isOnHost: mode?.text === 'host',
+    beside: mode === null || beside === undefined ? null : { ...mode, text: beside },
+  };
+};
+
+/** Constraints of `deploy.placement.constraints` with `==`. Others have no effect here. */
+const constraintsOf = (reader: ComposeReader, deploy: YamlMap | null, path: string): ReadonlyMap<string, string> => {
+  const at = `${path}.deploy.placement`;
+  const placement = deploy?.entries.get('placement');
+  if (placement === undefined) return new Map();
+  const words = reader.names(reader.map(placement, at), 'constraints', at).map((placed) => {
+    const [, name = '', value = ''] = /^\s*([\w.]+?)\s*==\s*(\S+)\s*$/.exec(placed.text) ?? [];
+    const known = name === 'node.hostname' || /^node\.labels\.(?:[\w.]*\.)?zone$/.test(name);
+    if (!known) {
+      reader.warnAt(placed, said`'${placed.text}' places nothing here`);
+      return ['', ''] as const;
+    }
+    if (!NAME.test(value)) throw reader.errorAt(placed, said`'${value}' is not a name`);
+    return [name === 'node.hostname' ? name : 'node.labels.zone', value] as const;
+  });
+  return new Map(words);
+};

@@ -1,0 +1,67 @@
+/**
+ * `include` of Compose: what other files declare is part of this one. Included files may include others.
+ *
+ * Source: compose-spec, "include": an item is a path, or has one or several under `path`, of which later ones are merged over earlier
+ * ones; it is an error when two files declare the same thing.
+ */
+import { said } from '../../../engine/core/said.ts';
+import { type Placed, besideFile } from '../placed.ts';
+import type { ReadText } from '../../topology/topology.ts';
+import type { YamlEntry, YamlMap, YamlValue } from '../yamlTree.ts';
+import { mergeMaps } from './composeMerge.ts';
+import type { ComposeReader } from './composeReader.ts';
+import { movedTo, relocated, treeOf } from './otherFile.ts';
+
+const INCLUDES_MAX = 16;
+/** Sections whose entries come along. */
+const SECTIONS: readonly string[] = ['services', 'networks', 'volumes', 'configs', 'secrets'];
+
+/** `tree` is the file `file`; `open`: the files that are being included. */
+export const withIncluded = (reader: ComposeReader, tree: YamlMap, file: string, read: ReadText, open: readonly string[] = []): YamlMap => {
+  const include = tree.entries.get('include');
+  if (include === undefined) return tree;
+  let all: YamlMap = { ...tree, entries: new Map([...tree.entries].filter(([key]) => key !== 'include')) };
+  for (const item of reader.list(include, 'include')) {
+    const others = pathsOf(reader, item).map((place) => {
+      const path = besideFile(file, place.text);
+      if (path === file || open.includes(path)) throw reader.errorAt(place, said`files include each other in a circle`);
+      if (open.length === INCLUDES_MAX) throw reader.errorAt(place, said`more than ${INCLUDES_MAX} files include each other`);
+      const other = withIncluded(reader, treeOf(reader, path, read, place), path, read, [...open, file]);
+      return taken(other, path, file, place.line);
+    });
+    all = joined(reader, all, others.reduce(mergeMaps), item.line);
+  }
+  return all;
+};
+
+const pathsOf = (reader: ComposeReader, item: YamlValue): readonly Placed[] => {
+  const path = item.kind === 'map' ? item.entries.get('path') : undefined;
+  if (item.kind === 'map' && path === undefined) throw reader.error(item.line, 'include.path', said`is missing`);
+  const value = path?.value ?? item;
+  const found = value.kind === 'list' ? value.items : [value];
+  return found.map((one) => ({ line: one.line, key: 'include', text: reader.text(one, one.line, 'include') }));
+};
+
+/** The sections of a file, as the file `to` would say them. */
+const taken = (tree: YamlMap, from: string, to: string, line: number): YamlMap => {
+  const entries = new Map<string, YamlEntry>();
+  for (const [section, entry] of tree.entries) {
+    if (!SECTIONS.includes(section) || entry.value.kind !== 'map') continue;
+    const items = [...entry.value.entries].map(([name, item]): [string, YamlEntry] => {
+      const { value } = item;
+      return [name, movedTo(value.kind === 'map' ? { ...item, value: relocated(value, from, to) } : item, line)];
+    });
+    entries.set(section, { line, value: { kind: 'map', line, entries: new Map(items) } });
+  }
+  return { kind: 'map', line, entries };
+};
+
+const joined = (reader: ComposeReader, tree: YamlMap, other: YamlMap, line: number): YamlMap => {
+  for (const [section, { value }] of other.entries) {
+    const own = tree.entries.get(section)?.value;
+    if (own?.kind !== 'map' || value.kind !== 'map') continue;
+    const twice = [...value.entries.keys()].find((name) => own.entries.has(name));
+    if (twice !== undefined) throw reader.error(line, 'include', said`${section}.${twice} is declared twice; one of both has to go`);
+  }
+  return mergeMaps(other, tree);
+};

@@ -1,0 +1,154 @@
+/**
+ * The machine of each container in a Compose file: one of its own, as the network looks from inside, or that of the container whose
+ * network it uses. Labels and constraints tell which containers share a host.
+ *
+ * Always holds: containers on one machine have one address, one zone, and different ports; a file that contradicts this is an error.
+ * Addresses in the file are kept, the others are numbered in the file's order.
+ */
+import { type Sentence, said } from '../../../engine/core/said.ts';
+import { addressAt, isAddress } from '../../topology/addresses.ts';
+import type { Placed } from '../placed.ts';
+import { type MachineSpec, type ProcessSpec, TOPOLOGY_MACHINES_MAX } from '../../topology/topology.ts';
+import { type ComposeNode, containerNames, portOf } from './composeNode.ts';
+import { announcedPlace, servedPort } from './composeReach.ts';
+import type { ComposeReader } from './composeReader.ts';
+
+const ZONE = 'zone-a';
+/** The machine of all containers with `network_mode: host`. */
+const HOST = 'host';
+
+export interface Machines {
+  readonly machines: readonly MachineSpec[];
+  /** By the names of containers. */
+  readonly machineOf: ReadonlyMap<string, string>;
+}
+
+interface Draft {
+  readonly name: string;
+  host: string | null;
+  zone: string | null;
+  address: string | null;
+  readonly ports: Map<number, string>;
+}
+
+export const placeContainers = (reader: ComposeReader, nodes: readonly ComposeNode[]): Machines => {
+  const drafts = new Map<string, Draft>();
+  const machineOf = new Map<string, string>();
+  for (const node of nodes) {
+    for (const container of containerNames(node.service)) {
+      const name = machineName(reader, node, container, nodes);
+      const draft = drafts.get(name) ?? { name, host: null, zone: null, address: null, ports: new Map<number, string>() };
+      drafts.set(name, draft);
+      if (drafts.size > TOPOLOGY_MACHINES_MAX) {
+        throw reader.error(node.service.line, node.service.path, said`more than ${TOPOLOGY_MACHINES_MAX} containers`);
+      }
+      settle(reader, node, container, draft);
+      machineOf.set(container, name);
+    }
+  }
+  settleHosts(reader, nodes, [...drafts.values()]);
+  return { machines: withAddresses([...drafts.values()]), machineOf };
+};
+
+/** A host is in one zone; containers on it that name none are in that one. */
+const settleHosts = (reader: ComposeReader, nodes: readonly ComposeNode[], drafts: readonly Draft[]): void => {
+  for (const draft of drafts) {
+    const { host } = draft;
+    const zones = new Set(drafts.filter((one) => host !== null && one.host === host && one.zone !== null).map(({ zone }) => zone));
+    const node = nodes.find(({ service }) => service.place.machine === host);
+    const [zone, other] = zones;
+    if (other !== undefined && node !== undefined) {
+      throw reader.error(node.service.line, node.service.path, said`is on ${host ?? ''}, which would be in ${String(zone)} and in ${String(other)}`);
+    }
+    draft.zone ??= zone ?? null;
+  }
+};
+
+/**
+ * The machine of the container. `network_mode: service:NAME` is followed once, as Compose does. Containers that announce the same address
+ * are on the same host.
+ */
+const machineName = (reader: ComposeReader, node: ComposeNode, container: string, nodes: readonly ComposeNode[]): string => {
+  const { isOnHost, beside } = node.service.place;
+  if (isOnHost) return HOST;
+  const address = announcedPlace(node)?.address;
+  if (address !== undefined && nodes.some((other) => other !== node && announcedPlace(other)?.address === address)) return address;
+  if (beside === null) return container;
+  const other = nodes.find((node) => node.service.name === beside.text);
+  const [first] = other === undefined ? [] : containerNames(other.service);
+  if (other === undefined || first === undefined) {
+    throw reader.errorAt(beside, said`'${beside.text}' is no service of this file that is deployed`);
+  }
+  if (other.service.place.beside !== null) throw reader.errorAt(beside, said`'${beside.text}' has another service's network itself`);
+  return machineName(reader, other, first, nodes);
+};
+
+const settle = (reader: ComposeReader, node: ComposeNode, container: string, draft: Draft): void => {
+  const { service } = node;
+  const { zone } = service.place;
+  if (zone !== null && draft.zone !== null && zone !== draft.zone) {
+    throw reader.error(
+      service.line, service.path, said`${container} is on ${draft.name}, which is in ${draft.zone}, and says it is in ${zone}`);
+  }
+  draft.zone ??= zone;
+  draft.host ??= service.place.machine;
+  const own = announcedAddress(reader, node) ?? addressOf(reader, node);
+  if (own !== null && draft.address !== null && own.text !== draft.address) {
+    throw reader.errorAt(own, said`${draft.name} has the address ${draft.address} already: a machine has one here`);
+  }
+  draft.address ??= own?.text ?? null;
+  const port = servedPort(node);
+  const other = draft.ports.get(port);
+  if (other !== undefined) {
+    throw reader.error(service.line, service.path,
+      said`${container} and ${other} are both on ${draft.name} and listen on ${port}: a machine has one address here`);
+  }
+  draft.ports.set(port, container);
+};
+
+const addressOf = (reader: ComposeReader, { service }: ComposeNode): Placed | null => {
+  const [first] = service.addresses;
+  if (first === undefined) return null;
+  if (!isAddress(first.text)) throw reader.errorAt(first, said`'${first.text}' is not an IPv4 address`);
+  if (service.replicas > 1) throw reader.errorAt(first, said`cannot be given to ${service.replicas} replicas`);
+  return first;
+};
+
+/** Docker forwards a port of the host to the container only if it is published. */
+const announcedAddress = (reader: ComposeReader, node: ComposeNode): Placed | null => {
+  const { service } = node;
+  const announced = announcedPlace(node);
+  if (announced === null) return null;
+  const { address, port } = announced;
+  const placed = { line: service.line, key: service.path, text: address };
+  if (service.replicas > 1) throw reader.errorAt(placed, said`${address} is announced by ${service.replicas} containers`);
+  const isPublished = service.hostPorts.some(({ text }) => text.endsWith(`:${port}/tcp`));
+  if (port === portOf(node) || isPublished) return placed;
+  throw reader.errorAt(placed, said`announces ${address}:${port}, listens on ${portOf(node)}, and publishes no such port of its host: nobody would reach it`);
+};
+
+/** Machines without an address get the first free ones. */
+const withAddresses = (drafts: readonly Draft[]): readonly MachineSpec[] => {
+  const taken = new Set(drafts.map(({ address }) => address));
+  let index = 0;
+  const next = (): string => {
+    while (taken.has(addressAt(index))) index++;
+    return addressAt(index++);
+  };
+  return drafts.map(({ name, host, zone, address }) => (
+    { name, zone: zone ?? ZONE, address: address ?? next(), ...(host === null || host === name ? {} : { host }) }));
+};
+
+/** The machines of containers whose host no label or constraint names. */
+export const unplacedMachines = (nodes: readonly ComposeNode[], processes: readonly ProcessSpec[]): readonly string[] => {
+  const placed = nodes.filter(({ service }) => service.place.machine !== null).flatMap(({ service }) => containerNames(service));
+  const named = new Set(processes.filter(({ name }) => placed.includes(name)).map(({ machine }) => machine));
+  return [...new Set(processes.map(({ machine }) => machine))].filter((machine) => !named.has(machine));
+};
+
+/** The assumption about machines, if the file says nothing about them; none if there is a single container. */
+export const placementNotes = (nodes: readonly ComposeNode[]): readonly Sentence[] => {
+  const isPlaced = nodes.some(({ service: { place } }) => place.machine !== null || place.zone !== null || place.isOnHost);
+  if (isPlaced || nodes.reduce((sum, { service }) => sum + service.replicas, 0) < 2) return [];
+  return [said`each container fails separately, and check also fails the Docker host that they share, unless the labels faultline.machine and faultline.zone, --place or --spread place them apart`];
+};

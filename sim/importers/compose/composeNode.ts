@@ -1,0 +1,98 @@
+/**
+ * The services of a Compose file as nodes of a deployment, and the names of their containers.
+ *
+ * Source: compose-spec; container names as `docker compose up` gives them, without the project's prefix.
+ */
+import { said } from '../../../engine/core/said.ts';
+import { readBitnamiCluster } from '../images/bitnamiCluster.ts';
+import { readBitnamiRedis } from '../images/bitnamiRedis.ts';
+import { readBitnamiSentinel } from '../images/bitnamiSentinel.ts';
+import type { ClusterContainer, ClusterOrder, DataContainer, SentinelContainer } from '../images/containers.ts';
+import { type KnownImage, knownImage } from '../images/images.ts';
+import { readOfficialImage } from '../images/officialImage.ts';
+import type { ReadText } from '../../topology/topology.ts';
+import type { ComposeReader } from './composeReader.ts';
+import type { ComposeService } from './composeService.ts';
+
+export interface DataNode {
+  readonly kind: 'redis';
+  readonly service: ComposeService;
+  readonly image: KnownImage;
+  readonly redis: DataContainer;
+}
+
+export interface SentinelNode {
+  readonly kind: 'sentinel';
+  readonly service: ComposeService;
+  readonly image: KnownImage;
+  readonly sentinel: SentinelContainer;
+}
+
+/** A node of a cluster. */
+export interface ClusterMember {
+  readonly kind: 'cluster';
+  readonly service: ComposeService;
+  readonly image: KnownImage;
+  readonly cluster: ClusterContainer;
+}
+
+/** One service. Each of its containers has a machine of its own, unless the file places it. */
+export type ComposeNode = DataNode | SentinelNode | ClusterMember;
+
+/** A service without a node, which runs redis-cli to create the cluster. */
+export interface ClusterTool {
+  readonly kind: 'tool';
+  readonly service: ComposeService;
+  readonly order: ClusterOrder;
+}
+
+/**
+ * Null: the service only does something once and ends; there is a note about it. Throws `ScenarioError` if it should be a node but cannot
+ * be.
+ */
+export const readNode = (reader: ComposeReader, service: ComposeService, read: ReadText): ComposeNode | ClusterTool | null => {
+  const { image: placed, build } = service;
+  const image = knownImage(placed.text);
+  if (build !== null) throw reader.errorAt(build, said`is built from sources: what it runs is not in this file`);
+  if (image === null) {
+    throw reader.errorAt(placed, said`'${placed.text}' is not known; this importer knows redis, valkey/valkey, and bitnami/redis, redis-sentinel and redis-cluster with their valkey namesakes`);
+  }
+  switch (image.kind) {
+    case 'bitnami': return { kind: 'redis', service, image, redis: readBitnamiRedis(reader, service, read) };
+    case 'bitnamiSentinel': return { kind: 'sentinel', service, image, sentinel: readBitnamiSentinel(reader, service, read) };
+    case 'bitnamiCluster': return { kind: 'cluster', service, image, cluster: readBitnamiCluster(reader, service, read) };
+    case 'official': {
+      const container = readOfficialImage(reader, service, image, read);
+      if (container.kind !== 'tool') return { service, image, ...container };
+      if (container.order !== null) return { kind: 'tool', service, order: container.order };
+      reader.warn(service.line, service.path, said`runs redis-cli, and is left out`);
+      return null;
+    }
+  }
+};
+
+export const isDataNode = (node: ComposeNode): node is DataNode => node.kind === 'redis';
+
+export const isSentinelNode = (node: ComposeNode): node is SentinelNode => node.kind === 'sentinel';
+
+export const isClusterMember = (node: ComposeNode): node is ClusterMember => node.kind === 'cluster';
+
+export const portOf = (node: ComposeNode): number => {
+  switch (node.kind) {
+    case 'redis': return node.redis.port;
+    case 'sentinel': return node.sentinel.port;
+    case 'cluster': return node.cluster.port;
+  }
+};
+
+/** A single container has its service's name; several are `service-1`, `service-2`, … */
+export const containerNames = (service: ComposeService): readonly string[] => {
+  if (service.replicas === 1) return [service.containerName?.text ?? service.name];
+  return Array.from({ length: service.replicas }, (_, index) => `${service.name}-${index + 1}`);
+};
+
+/** All names by which others reach the container `name`. */
+export const namesOf = (service: ComposeService, name: string): readonly string[] => {
+  const all = [service.name, name, service.containerName?.text, service.hostname?.text, ...service.networkAliases];
+  return [...new Set(all.filter((alias) => alias !== undefined))];
+};

@@ -1,0 +1,160 @@
+/**
+ * Finds the primary of every replica and sentinel in a Compose file: the one that is named, or the only one that there is.
+ *
+ * Always holds: contradictions (a circle, a wrong port, a password that the primary would refuse) are errors here; otherwise the
+ * deployment would run and never work.
+ */
+import { said } from '../../../engine/core/said.ts';
+import { PORT_MAX } from '../images/bitnamiVariables.ts';
+import type { KeysOfPrimary, Watch } from '../images/containers.ts';
+import type { Placed } from '../placed.ts';
+import type { Entrypoint } from '../../topology/topology.ts';
+import type { ComposeNode, DataNode, SentinelNode } from './composeNode.ts';
+import { containerNames, isDataNode, isSentinelNode, portOf } from './composeNode.ts';
+import { checkReachable, containersAt, hostAt, nodeAt, portAt, servedPort } from './composeReach.ts';
+import type { ComposeReader } from './composeReader.ts';
+
+/** A data node that another node names, and the name that was used. */
+export interface Followed {
+  readonly primary: DataNode;
+  readonly hostName: string;
+  /** The port that others must use with this name. */
+  readonly port: number;
+}
+
+/** `replicaof` for a replica; empty for a primary. */
+export const followDirective = (
+  reader: ComposeReader, node: DataNode, nodes: readonly ComposeNode[],
+): readonly (readonly string[])[] => {
+  if (node.redis.role === 'primary') return [];
+  const followed = followedBy(reader, node, nodes);
+  const { primary, hostName } = followed;
+  checkEndsAtPrimary(reader, node, nodes);
+  checkPort(reader, node.redis.keys, node.redis.primaryPort, followed);
+  checkPassword(reader, node.redis.keys, { password: node.redis.primaryPassword, user: node.redis.primaryUser }, primary, 'masterauth');
+  checkReachable(reader, node, primary, said`its primary`);
+  return [['replicaof', hostName, String(servedPort(primary))]];
+};
+
+/** What the image does before it starts a replica; null for a primary. */
+export const entrypointOf = (reader: ComposeReader, node: DataNode, nodes: readonly ComposeNode[]): Entrypoint | null => {
+  if (node.redis.role === 'primary') return null;
+  const { sentinel, waitForPrimaryMs } = node.redis;
+  if (sentinel === null) return waitForPrimaryMs === 0 ? null : { ask: null, waitForPrimaryMs };
+  const asked = askedSentinels(reader, node, nodes);
+  return {
+    ask: {
+      primaryName: sentinel.primaryName.text,
+      sentinels: containersAt(asked, sentinel.host.text).map((name) => `${name}:${servedPort(asked)}`),
+      // The image asks sentinels without a password.
+      password: null, tries: 1, pauseMs: 0, otherwise: 'exit',
+    },
+    waitForPrimaryMs,
+  };
+};
+
+/** The sentinels that a replica asks. */
+const askedSentinels = (reader: ComposeReader, node: DataNode, nodes: readonly ComposeNode[]): SentinelNode => {
+  const { sentinel, primaryHost } = node.redis;
+  if (sentinel === null) throw reader.error(node.service.line, node.service.path, said`asks no sentinel`);
+  const { host, port, primaryName } = sentinel;
+  const asked = nodeAt(reader, node.service, nodes, host, port);
+  if (!isSentinelNode(asked)) throw reader.errorAt(host, said`'${host.text}' is not a sentinel`);
+  const wanted = portAt(asked, host.text);
+  if (wanted !== port) {
+    throw reader.errorAt(host, said`is asked at port ${port}, but ${host.text} listens on ${wanted}`);
+  }
+  if (!asked.sentinel.watches.some(({ name }) => name.text === primaryName.text)) {
+    const names = asked.sentinel.watches.map(({ name }) => name.text).join(', ');
+    throw reader.errorAt(primaryName, said`says ${primaryName.text}, but ${host.text} watches ${names}`);
+  }
+  if (asked.sentinel.password !== null) {
+    throw reader.errorAt(host, said`${host.text} wants a password, and the image asks without one`);
+  }
+  if (primaryHost !== null) {
+    reader.warnAt(primaryHost, said`counts at the first start only: later the image asks the sentinel`);
+  }
+  checkReachable(reader, node, asked, said`the sentinel that it asks`);
+  return asked;
+};
+
+/** The primary of a replica: the one that it names, the one of the sentinels that it asks, or the only one left. */
+const followedBy = (reader: ComposeReader, node: DataNode, nodes: readonly ComposeNode[]): Followed => {
+  const { primaryHost, primaryPort, sentinel, keys } = node.redis;
+  if (primaryHost !== null) return namedPrimary(reader, node, nodes, primaryHost, primaryPort);
+  if (sentinel === null) return inferPrimary(reader, keys, nodes);
+  const asked = askedSentinels(reader, node, nodes);
+  const watch = asked.sentinel.watches.find(({ name }) => name.text === sentinel.primaryName.text);
+  return watch === undefined ? inferPrimary(reader, keys, nodes) : watchedFirst(reader, asked, watch, nodes);
+};
+
+/** The primary that a sentinel monitors. */
+export const watchedFirst = (reader: ComposeReader, node: SentinelNode, watch: Watch, nodes: readonly ComposeNode[]): Followed => (
+  watch.host === null ? inferPrimary(reader, node.sentinel.keys, nodes) : namedPrimary(reader, node, nodes, watch.host, watch.port));
+
+/** Replicas may follow replicas, but a primary must be at the end. */
+const checkEndsAtPrimary = (reader: ComposeReader, node: DataNode, nodes: readonly ComposeNode[]): void => {
+  let current = node;
+  for (let steps = 0; current.redis.role === 'replica'; steps++) {
+    if (steps > nodes.length) {
+      throw reader.errorAt(node.redis.primaryHost ?? node.redis.keys.host, said`leads in a circle, to no primary`);
+    }
+    current = followedBy(reader, current, nodes).primary;
+  }
+};
+
+const inferPrimary = (
+  reader: ComposeReader, { host: place }: KeysOfPrimary, nodes: readonly ComposeNode[],
+): Followed => {
+  const primaries = nodes.filter(isDataNode).filter((other) => other.redis.role === 'primary' && other.service.replicas > 0);
+  const primary = primaries[0];
+  if (primary === undefined) throw reader.errorAt(place, said`is missing, and there is no primary`);
+  if (primaries.length > 1 || primary.service.replicas > 1) {
+    throw reader.errorAt(place, said`is missing, and there is more than one primary`);
+  }
+  const hostName = primary.service.name;
+  reader.warnAt(place, said`is missing; taken to be ${hostName}, the only primary`);
+  return { primary, hostName, port: portOf(primary) };
+};
+
+const namedPrimary = (
+  reader: ComposeReader, node: ComposeNode, nodes: readonly ComposeNode[], host: Placed, port: Placed | null,
+): Followed => {
+  const primary = nodeAt(reader, node.service, nodes, host, port === null ? null : Number(port.text));
+  if (!isDataNode(primary)) {
+    throw reader.errorAt(
+      host, primary.kind === 'sentinel' ? said`'${host.text}' is a sentinel, which has no data` : said`'${host.text}' is a node of a cluster`);
+  }
+  const matches = containersAt(primary, host.text);
+  if (matches.length > 1) {
+    throw reader.errorAt(host, said`'${host.text}' names ${matches.length} containers`);
+  }
+  return { primary, hostName: hostAt(primary, host.text), port: portAt(primary, host.text) };
+};
+
+export const checkPort = (reader: ComposeReader, keys: KeysOfPrimary, port: Placed | null, followed: Followed): void => {
+  const { hostName, port: wanted } = followed;
+  if (port !== null && reader.integer(port, 1, PORT_MAX) !== wanted) {
+    throw reader.errorAt(port, said`says ${port.text}, but ${hostName} listens on ${wanted}`);
+  }
+  // The image takes 6379 if no port is given, and would never find a primary at another one.
+  if (port === null && wanted !== 6379) {
+    throw reader.errorAt(keys.port, said`is missing, and ${hostName} listens on ${wanted}`);
+  }
+};
+
+/** The password for the primary. Whether that accepts other users than the default one is left to the run. */
+export const checkPassword = (
+  reader: ComposeReader, keys: KeysOfPrimary, { password, user }: Pick<Watch, 'password' | 'user'>, primary: DataNode, by: 'masterauth' | 'sentinel auth-pass',
+): void => {
+  if (user !== null && user.text !== 'default') return;
+  const wanted = primary.redis.password;
+  const place = password ?? keys.password;
+  const name = containerNames(primary.service)[0] ?? primary.service.name;
+  if (wanted !== null && password === null) throw reader.errorAt(place, said`${by} is missing, and ${name} wants a password`);
+  if (wanted !== null && password?.text !== wanted.text) throw reader.errorAt(place, said`is not the password of ${name}`);
+  if (wanted !== null || password === null) return;
+  // A sentinel goes on after such an answer, a replica breaks off.
+  if (by === 'masterauth') throw reader.errorAt(place, said`is given, but ${name} has no password`);
+  reader.warnAt(place, said`is given, but ${name} has no password`);
+};

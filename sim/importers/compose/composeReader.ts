@@ -1,0 +1,174 @@
+/**
+ * Reads typed values from a Compose file's tree; errors name file, line and key. It also collects warnings, each once.
+ *
+ * Source: compose-spec; `environment` and `labels` may be lists or maps, with the same meaning.
+ */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { type Sentence, said } from '../../../engine/core/said.ts';
+import { type Place, type Placed, besideFile, placeOf, placedError } from '../placed.ts';
+import { type ReadText, UnreadableFileError } from '../../topology/topology.ts';
+import type { YamlEntry, YamlMap, YamlValue } from '../yamlTree.ts';
+import { Warnings } from '../warnings.ts';
+import { type ValueOf, type Variables, interpolate } from './composeInterpolation.ts';
+import { readEnvFile } from './envFile.ts';
+
+/** Variables and labels that importers use. */
+const READ = /^(?:(?:REDIS|VALKEY|ALLOW_EMPTY)_|faultline\.)/;
+
+/** More lines than a file can have: the first line of the second file is this one and 1. */
+export const FILE_LINES = 2_000_000;
+
+export class ComposeReader {
+  /** The first one, which names the whole. */
+  readonly file: string;
+  private readonly files: readonly string[];
+  private readonly read: ReadText;
+  /** Those that the user gives. */
+  private readonly given: Variables;
+  /** The variables of `.env` beside the file; null: not read yet. */
+  private variables: Variables | null = null;
+  private readonly gathered: Warnings = new Warnings();
+  /** Variables whose default was used, and those that the user gives; there is one warning for each. */
+  private readonly defaulted: Set<string> = new Set();
+  private readonly usedFromOutside: Set<string> = new Set();
+
+  constructor(files: readonly string[], read: ReadText, given: Readonly<Record<string, string>>) {
+    this.file = files[0] ?? '';
+    this.files = files;
+    this.read = read;
+    this.given = new Map(Object.entries(given));
+  }
+
+  readonly valueOf: ValueOf = (name) => this.given.get(name) ?? (this.variables ??= this.readVariables()).get(name);
+
+  /** With the file that says it, and the line there. */
+  placed<Where extends Place>(place: Where): Where {
+    const file = this.files[Math.floor(place.line / FILE_LINES)];
+    return place.line < FILE_LINES || file === undefined ? place : { ...place, file, line: place.line % FILE_LINES };
+  }
+
+  get warnings(): readonly Sentence[] {
+    return this.gathered.all;
+  }
+
+  warn(line: number, key: string, message: Sentence): void {
+    this.warnAt({ line, key }, message);
+  }
+
+  warnAt(placed: Place, message: Sentence): void {
+    this.note(said`${placeOf(this.placed(placed), this.file)}: ${message}`);
+  }
+
+  /** A warning whose text has the place already. */
+  note(warning: Sentence): void {
+    this.gathered.add(warning);
+  }
+
+  error(line: number, key: string, message: Sentence): ScenarioError {
+    return this.errorAt({ line, key }, message);
+  }
+
+  errorAt(placed: Place, message: Sentence): ScenarioError {
+    return placedError(this.placed(placed), this.file, message);
+  }
+
+  map(entry: YamlEntry, key: string): YamlMap {
+    if (entry.value.kind !== 'map') throw this.error(entry.line, key, said`must be a map`);
+    return entry.value;
+  }
+
+  /**
+   * The text of a scalar, with variables replaced; numbers and booleans as they are written in YAML. `isRead`: the value decides what
+   * runs, so a variable without a value is an error.
+   */
+  text(value: YamlValue, line: number, key: string, isRead: boolean = true): string {
+    if (value.kind !== 'scalar' || value.value === null) throw this.error(line, key, said`must be text`);
+    const { text, defaulted, missing } = interpolate(String(value.value), (name) => {
+      const isNew = isRead && this.given.has(name) && !this.usedFromOutside.has(name);
+      if (isNew) this.warn(line, key, said`the variable ${name} has the value that the shell or --env gives it`);
+      if (isNew) this.usedFromOutside.add(name);
+      return this.valueOf(name);
+    });
+    if (missing !== null && !isRead) this.warn(line, key, said`the variable ${missing} has no value here, and nothing stands in its place`);
+    if (missing !== null && isRead) {
+      throw this.error(line, key, said`the variable ${missing} has no value here; put it into .env beside the file, give it by --env ${missing}=VALUE, or give it a default: ${`\${${missing}:-value}`}`);
+    }
+    for (const name of defaulted.filter((one) => !this.defaulted.has(one))) {
+      this.defaulted.add(name);
+      this.warn(line, key, said`the variable ${name} has no value here, its default is used`);
+    }
+    return text;
+  }
+
+  optionalText(map: YamlMap, name: string, path: string): Placed | null {
+    const entry = map.entries.get(name);
+    if (entry === undefined) return null;
+    const key = `${path}.${name}`;
+    return this.placed<Placed>({ line: entry.line, key, text: this.text(entry.value, entry.line, key) });
+  }
+
+  /** A decimal integer within limits. */
+  integer(placed: Placed, min: number, max: number): number {
+    const value = /^\d{1,9}$/.test(placed.text) ? Number(placed.text) : -1;
+    if (value < min || value > max) {
+      throw this.errorAt(placed, said`must be a whole number from ${min} to ${max}, not '${placed.text}'`);
+    }
+    return value;
+  }
+
+  /** A list of texts, or the keys of a map, as in `depends_on` and `networks`. */
+  names(map: YamlMap, name: string, path: string): readonly Placed[] {
+    const entry = map.entries.get(name);
+    if (entry === undefined) return [];
+    const key = `${path}.${name}`;
+    if (entry.value.kind === 'map') {
+      return [...entry.value.entries].map(([text, item]) => this.placed<Placed>({ line: item.line, key, text }));
+    }
+    return this.list(entry, key).map((item) => this.placed<Placed>({ line: item.line, key, text: this.text(item, item.line, key) }));
+  }
+
+  list(entry: YamlEntry, key: string): readonly YamlValue[] {
+    if (entry.value.kind === 'scalar' && entry.value.value === null) return [];
+    if (entry.value.kind !== 'list') throw this.error(entry.line, key, said`must be a list`);
+    return entry.value.items;
+  }
+
+  /** `environment` and `labels`: `- NAME=value` or `NAME: value`. A name without a value gets the one from `.env`, if there is any. */
+  pairs(map: YamlMap, name: string, path: string): ReadonlyMap<string, Placed> {
+    const pairs = new Map<string, Placed>();
+    const entry = map.entries.get(name);
+    if (entry === undefined) return pairs;
+    const key = `${path}.${name}`;
+    if (entry.value.kind === 'map') {
+      for (const [variable, item] of entry.value.entries) {
+        const empty = item.value.kind === 'scalar' && item.value.value === null;
+        const place = `${key}.${variable}`;
+        const text = empty ? this.valueOf(variable) ?? '' : this.text(item.value, item.line, place, READ.test(variable));
+        pairs.set(variable, this.placed({ line: item.line, key: place, text }));
+      }
+      return pairs;
+    }
+    for (const item of this.list(entry, key)) {
+      const line = this.text(item, item.line, key, item.kind !== 'scalar' || READ.test(String(item.value)));
+      const equals = line.indexOf('=');
+      const variable = equals < 0 ? line : line.slice(0, equals);
+      const place = `${key}.${variable}`;
+      if (pairs.has(variable)) this.warn(item.line, place, said`is given twice; the last counts`);
+      pairs.set(variable, this.placed({ line: item.line, key: place, text: equals < 0 ? this.valueOf(variable) ?? '' : line.slice(equals + 1) }));
+    }
+    return pairs;
+  }
+
+  /** There need not be such a file. */
+  private readVariables(): Variables {
+    const file = besideFile(this.file, '.env');
+    try {
+      const found = readEnvFile(this.read(file), () => undefined, (line, key, message) => this.warnAt({ file, line, key }, message));
+      return new Map(found.map(({ name, value }) => [name, value]));
+    } catch (error) {
+      if (!(error instanceof ScenarioError)) throw error;
+      if (error instanceof UnreadableFileError) this.note(said`${error.said}; its variables have no values here`);
+      return new Map();
+    }
+  }
+}

@@ -1,0 +1,177 @@
+/**
+ * One service of a Compose file as data: everything that Compose says about the container, whatever its image does with it (for that see
+ * `bitnamiRedis.ts`, `officialImage.ts` and others).
+ *
+ * A key that would change what runs, and is not modelled, is an error. A key without effect here is ignored: silently if it is common
+ * (`logging`), with a warning for the file if it is unknown.
+ *
+ * Source: compose-spec, "Services".
+ */
+import { said } from '../../../engine/core/said.ts';
+import type { Mount } from '../images/mounts.ts';
+import type { Answer } from '../shell/shellRun.ts';
+import { splitShellWords } from '../shell/shellWords.ts';
+import type { Placed } from '../placed.ts';
+import type { ReadText, RestartPolicy } from '../../topology/topology.ts';
+import type { YamlEntry, YamlMap } from '../yamlTree.ts';
+import { type Care, readCare } from './composeCare.ts';
+import { type ComposePlace, readPlace, readReplicas, readRestart, readRestartsMax } from './composeDeploy.ts';
+import { readEnvironment } from './composeEnvironment.ts';
+import { readMounts } from './composeMounts.ts';
+import { readHostPorts } from './composePorts.ts';
+import type { ComposeReader } from './composeReader.ts';
+
+export interface ComposeService {
+  readonly name: string;
+  /** `services.<name>`. */
+  readonly path: string;
+  readonly line: number;
+  readonly image: Placed;
+  /** Not null: it is built from sources, and `image` is the result. */
+  readonly build: Placed | null;
+  /** Null: the image's own. */
+  readonly entrypoint: PlacedWords | null;
+  readonly command: PlacedWords | null;
+  readonly containerName: Placed | null;
+  readonly hostname: Placed | null;
+  /** Its name with its domain, as it knows itself; missing: it has none. */
+  readonly fullName?: string;
+  /** It is a container of a Kubernetes pod. */
+  readonly isPod?: true;
+  /** What other servers say to its start script; missing: nobody knows. */
+  readonly answer?: Answer;
+  readonly environment: ReadonlyMap<string, Placed>;
+  readonly replicas: number;
+  readonly restart: RestartPolicy;
+  /** Null: there is no limit. */
+  readonly restartsMax: number | null;
+  /** What the platform allows it, and when it ends it and starts it again. */
+  readonly care: Care;
+  /** It is started only if one of these profiles is chosen. */
+  readonly profiles: readonly Placed[];
+  readonly place: ComposePlace;
+  readonly dependsOn: readonly Placed[];
+  readonly networks: readonly Placed[];
+  readonly networkAliases: readonly string[];
+  /** Its fixed addresses in networks. */
+  readonly addresses: readonly Placed[];
+  readonly mounts: readonly Mount[];
+  readonly hostPorts: readonly Placed[];
+}
+
+/** The words of a command, with their place. */
+export interface PlacedWords {
+  readonly at: Placed;
+  readonly words: readonly string[];
+}
+
+/** Keys without effect in a simulation. */
+const HARMLESS: readonly string[] = [
+  'logging', 'user', 'ulimits', 'cap_add', 'cap_drop', 'security_opt', 'sysctls', 'platform',
+  'pull_policy', 'stop_grace_period', 'stop_signal', 'init', 'expose', 'tty', 'stdin_open', 'mem_reservation',
+  'memswap_limit', 'cpus', 'cpu_shares', 'cpuset', 'read_only', 'shm_size', 'working_dir', 'privileged', 'group_add',
+  'annotations', 'oom_score_adj', 'oom_kill_disable', 'runtime', 'devices', 'dns', 'dns_search', 'pid', 'ipc', 'develop',
+  'attach',
+];
+
+const UNDERSTOOD: readonly string[] = [
+  'image', 'build', 'command', 'entrypoint', 'container_name', 'hostname', 'environment', 'env_file', 'deploy', 'scale',
+  'labels', 'profiles', 'depends_on', 'networks', 'network_mode', 'volumes', 'tmpfs', 'configs', 'secrets', 'ports',
+  'restart', 'links', 'mem_limit', 'healthcheck',
+];
+
+/** Keys that would change what runs, or who can reach whom. */
+const NOT_BUILT: readonly string[] = ['external_links', 'extra_hosts', 'volumes_from'];
+
+/** `tree` is the whole file, `map` the service with everything that it extends. */
+export const readService = (
+  reader: ComposeReader, tree: YamlMap, name: string, entry: YamlEntry, map: YamlMap, read: ReadText,
+): ComposeService => {
+  const path = `services.${name}`;
+  checkKeys(reader, map, path);
+  const image = reader.optionalText(map, 'image', path);
+  const build = map.entries.get('build');
+  if (image === null) throw reader.error(entry.line, path, said`has no image`);
+  const containerName = reader.optionalText(map, 'container_name', path);
+  const replicas = readReplicas(reader, map, path);
+  if (containerName !== null && replicas > 1) {
+    throw reader.error(containerName.line, containerName.key, said`cannot be given to ${replicas} replicas`);
+  }
+  const hostPorts = readHostPorts(reader, map, path);
+  const fixed = hostPorts[0];
+  if (fixed !== undefined && replicas > 1) {
+    const isOfSwarm = map.entries.has('deploy') && !map.entries.has('scale');
+    const message = said`the host port ${fixed.text} cannot be given to ${replicas} replicas`;
+    if (!isOfSwarm) throw reader.errorAt(fixed, message);
+    reader.warnAt(fixed, said`${message}, unless a swarm runs them and hands connections out to all; taken to be so`);
+  }
+  return {
+    name, path, line: entry.line, image, containerName, replicas, hostPorts,
+    build: build === undefined ? null : { line: build.line, key: `${path}.build`, text: '' },
+    entrypoint: readWords(reader, map, 'entrypoint', path),
+    command: readWords(reader, map, 'command', path),
+    hostname: reader.optionalText(map, 'hostname', path),
+    environment: readEnvironment(reader, map, path, read),
+    restart: readRestart(reader, map, path), restartsMax: readRestartsMax(reader, map, path), care: readCare(reader, tree, map, path),
+    profiles: reader.names(map, 'profiles', path),
+    place: readPlace(reader, map, path),
+    dependsOn: reader.names(map, 'depends_on', path),
+    networks: reader.names(map, 'networks', path),
+    networkAliases: readNetworkAliases(reader, map, path),
+    addresses: readAddresses(reader, map, path),
+    mounts: readMounts(reader, tree, map, path),
+  };
+};
+
+const checkKeys = (reader: ComposeReader, map: YamlMap, path: string): void => {
+  const unknown: string[] = [];
+  let first = map.line;
+  for (const [key, entry] of map.entries) {
+    if (NOT_BUILT.includes(key)) throw reader.error(entry.line, `${path}.${key}`, said`not built yet`);
+    if (UNDERSTOOD.includes(key) || HARMLESS.includes(key) || key.startsWith('x-')) continue;
+    if (unknown.length === 0) first = entry.line;
+    unknown.push(key);
+  }
+  if (unknown.length > 0) reader.warn(first, path, said`ignored: ${unknown.join(', ')}`);
+  const alias = reader.names(map, 'links', path).find(({ text }) => text.includes(':'));
+  if (alias !== undefined) {
+    throw reader.errorAt(alias, said`'${alias.text}': a link with another name is not built yet; give the service an alias in its network`);
+  }
+};
+
+/** A command as text is split as by a shell; a list is used as it is. */
+const readWords = (reader: ComposeReader, map: YamlMap, name: string, path: string): PlacedWords | null => {
+  const entry = map.entries.get(name);
+  if (entry === undefined || (entry.value.kind === 'scalar' && entry.value.value === null)) return null;
+  const key = `${path}.${name}`;
+  if (entry.value.kind === 'list') {
+    const words = entry.value.items.map((item) => reader.text(item, item.line, key));
+    return { at: reader.placed({ line: entry.line, key, text: words.join(' ') }), words };
+  }
+  const text = reader.text(entry.value, entry.line, key);
+  const words = splitShellWords(text);
+  if (words === null) throw reader.error(entry.line, key, said`a quote is not closed`);
+  return { at: reader.placed({ line: entry.line, key, text }), words };
+};
+
+const readNetworkAliases = (reader: ComposeReader, map: YamlMap, path: string): readonly string[] => {
+  const networks = map.entries.get('networks')?.value;
+  if (networks?.kind !== 'map') return [];
+  const aliases: string[] = [];
+  for (const [network, entry] of networks.entries) {
+    if (entry.value.kind !== 'map') continue;
+    const key = `${path}.networks.${network}`;
+    for (const alias of reader.names(entry.value, 'aliases', key)) aliases.push(alias.text);
+  }
+  return aliases;
+};
+
+const readAddresses = (reader: ComposeReader, map: YamlMap, path: string): readonly Placed[] => {
+  const networks = map.entries.get('networks')?.value;
+  if (networks?.kind !== 'map') return [];
+  return [...networks.entries].flatMap(([network, entry]) => {
+    if (entry.value.kind !== 'map') return [];
+    const address = reader.optionalText(entry.value, 'ipv4_address', `${path}.networks.${network}`);
+    return address === null ? [] : [address];
+  });
+};

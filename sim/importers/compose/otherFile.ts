@@ -1,0 +1,58 @@
+/**
+ * What a Compose file takes from another one: its paths are made relative to the file that takes it, and it gets the line that asked for
+ * it, since messages are about the imported file.
+ */
+import { said } from '../../../engine/core/said.ts';
+import { readOrRefuse } from '../images/mounts.ts';
+import { type Placed, besideFile, pathFrom } from '../placed.ts';
+import type { ReadText } from '../../topology/topology.ts';
+import { type YamlEntry, type YamlMap, type YamlValue, readYaml } from '../yamlTree.ts';
+import type { ComposeReader } from './composeReader.ts';
+
+export const treeOf = (reader: ComposeReader, file: string, read: ReadText, place: Placed): YamlMap => {
+  const tree = readYaml(readOrRefuse(reader, file, read, place), file);
+  if (tree.kind !== 'map') throw reader.errorAt(place, said`${file} is not a map with services`);
+  return tree;
+};
+
+/** Converts the paths in a service, config or secret of the file `from` to paths relative to the file `to`. */
+export const relocated = (map: YamlMap, from: string, to: string): YamlMap => {
+  if (from === to) return map;
+  const moved = (path: string): string => pathFrom(to, besideFile(from, path));
+  const inText = (value: YamlValue, pattern: RegExp): YamlValue => (value.kind !== 'scalar' || typeof value.value !== 'string' ? value
+    : { ...value, value: value.value.replace(pattern, moved) });
+  const inItem = (value: YamlValue, pattern: RegExp, key: string): YamlValue => {
+    const entry = value.kind === 'map' ? value.entries.get(key) : undefined;
+    if (value.kind !== 'map' || entry === undefined) return inText(value, pattern);
+    return { ...value, entries: new Map([...value.entries, [key, { ...entry, value: inText(entry.value, pattern) }]]) };
+  };
+  const entries = new Map(map.entries);
+  for (const [name, pattern, key] of REFERENCES) {
+    const entry = entries.get(name);
+    if (entry === undefined) continue;
+    const { value } = entry;
+    entries.set(name, { ...entry, value: value.kind === 'list' ? { ...value, items: value.items.map((item) => inItem(item, pattern, key)) }
+      : inItem(value, pattern, key) });
+  }
+  return { ...map, entries };
+};
+
+/** Keys with paths relative to the file; if items are maps: the key in them that has the path. */
+const REFERENCES: readonly (readonly [string, RegExp, string])[] = [
+  // In a short volume, text that does not begin with a dot is a volume's name or an absolute path.
+  ['volumes', /^\.[^:]*/, 'source'], ['env_file', /^[^/$].*$/, 'path'],
+  // A build may come from a repository.
+  ['build', /^(?!\w+:\/\/|git@)[^/$].*$/, 'context'],
+  // Of a config or secret.
+  ['file', /^[^/$].*$/, ''],
+];
+
+/** Sets the line of everything below. */
+export const movedTo = (entry: YamlEntry, line: number | null): YamlEntry =>
+  (line === null ? entry : { line, value: movedValue(entry.value, line) });
+
+const movedValue = (value: YamlValue, line: number): YamlValue => {
+  if (value.kind === 'scalar') return { ...value, line };
+  if (value.kind === 'list') return { kind: 'list', line, items: value.items.map((item) => movedValue(item, line)) };
+  return { kind: 'map', line, entries: new Map([...value.entries].map(([name, entry]) => [name, movedTo(entry, line)])) };
+};

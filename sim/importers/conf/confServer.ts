@@ -1,0 +1,123 @@
+/**
+ * One redis.conf or sentinel.conf as a server of a topology: its name, its port, its addresses, and the servers that it refers to.
+ *
+ * Source: redis.conf and sentinel.conf of Redis 7.0.
+ */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import type { Sentence } from '../../../engine/core/said.ts';
+import { isAddress, isLoopback } from '../../topology/addresses.ts';
+import type { Care } from '../compose/composeCare.ts';
+import { type Placed, besideFile, placedError } from '../placed.ts';
+import type { ProcessKind, ProcessSpec, ReadText } from '../../topology/topology.ts';
+import { boundAddresses } from './containerOfLines.ts';
+import { checkLines } from './checkLines.ts';
+import { type ConfLine, clientPort, lastLine, readConf } from './redisConf.ts';
+
+export interface ConfServer {
+  readonly name: string;
+  readonly file: string;
+  readonly kind: ProcessKind;
+  readonly port: number;
+  readonly lines: readonly ConfLine[];
+  /** IPv4 addresses that it listens on or announces; empty if the file has none. */
+  readonly addresses: readonly string[];
+  /** Names that it announces. */
+  readonly names: readonly string[];
+  /** It listens on the loopback only: the place that says so. Null: it does not. */
+  readonly loopbackOnly: Placed | null;
+  /** Its primary, or the primaries that it monitors. */
+  readonly references: readonly Reference[];
+  /** Null: nothing is known of it but its configuration. */
+  readonly container: HostedContainer | null;
+}
+
+/** A server's container, which a Compose file starts on a machine of its own. */
+export interface HostedContainer extends Pick<ProcessSpec, 'configFile' | 'persistentData' | 'restart' | 'version'>, Care {
+  readonly machine: string;
+}
+
+/** What a configuration and its place say. */
+export type ConfSource = Pick<ConfServer, 'name' | 'file' | 'kind' | 'lines' | 'container'>;
+
+export interface Reference {
+  readonly host: string;
+  readonly port: number;
+  readonly at: Placed;
+  /** `peer`: a replica or another sentinel that a sentinel has written into its file. */
+  readonly kind: 'follows' | 'watches' | 'peer';
+}
+
+const PORT = 6379;
+const SENTINEL_PORT = 26_379;
+/** Directives with a server's own address. */
+const ANNOUNCED: readonly string[] = ['replica-announce-ip', 'cluster-announce-ip', 'cluster-announce-hostname'];
+/** File names that do not tell servers apart. */
+const COMMON_NAMES: readonly string[] = ['redis', 'sentinel', 'valkey', 'redis-sentinel', 'valkey-sentinel'];
+
+/** `taken` are names of other servers. Throws `ScenarioError`. */
+export const readConfServer = (
+  file: string, text: string, read: ReadText, taken: ReadonlySet<string>, warn: (warning: Sentence) => void,
+): ConfServer => {
+  const all = readConf(text, file, (path, from) => {
+    const found = besideFile(from, path);
+    try {
+      return { file: found, text: read(found) };
+    } catch (error) {
+      if (error instanceof ScenarioError) return null;
+      throw error;
+    }
+  });
+  const kind = all.some(({ words }) => words[0] === 'sentinel') ? 'sentinel' : 'redis';
+  return serverOf({ name: nameOf(file, kind, taken), file, kind, lines: checkLines(all, kind, file, warn), container: null });
+};
+
+/** Throws `ScenarioError`. */
+export const serverOf = (source: ConfSource): ConfServer => {
+  const { file, kind, lines } = source;
+  const bind = lastLine(lines, 'bind');
+  const bound = bind === null ? [] : boundAddresses(bind);
+  const announced = lines.flatMap(({ words }) => {
+    const [name = '', value = '', more = ''] = words;
+    if (ANNOUNCED.includes(name)) return [value];
+    return name === 'sentinel' && value.toLowerCase() === 'announce-ip' ? [more] : [];
+  }).filter((text) => text !== '');
+  return {
+    ...source,
+    port: portOf(lines, kind, file),
+    addresses: [...new Set([...announced, ...bound].filter(isOwnAddress))],
+    names: [...new Set(announced.filter((text) => !isAddress(text)))],
+    loopbackOnly: bind !== null && bound.length > 0 && bound.every(isLoopback) ? bind.at : null,
+    references: lines.flatMap(referencesOf),
+  };
+};
+
+const isOwnAddress = (text: string): boolean => isAddress(text) && text !== '0.0.0.0' && !isLoopback(text);
+
+const portOf = (lines: readonly ConfLine[], kind: ProcessKind, file: string): number =>
+  clientPort(lines, (at, message) => placedError(at, file, message)) ?? (kind === 'sentinel' ? SENTINEL_PORT : PORT);
+
+const referencesOf = ({ words, at }: ConfLine): readonly Reference[] => {
+  const [name = '', second = '', third = '', fourth = '', fifth = ''] = words;
+  if (name === 'replicaof') {
+    const follows = second.toLowerCase() !== 'no' || third.toLowerCase() !== 'one';
+    return follows ? [{ host: second, port: Number(third), at, kind: 'follows' }] : [];
+  }
+  if (name !== 'sentinel') return [];
+  const word = second.toLowerCase();
+  if (word === 'monitor') return [{ host: fourth, port: Number(fifth), at, kind: 'watches' }];
+  return word.startsWith('known-') ? [{ host: fourth, port: Number(fifth), at, kind: 'peer' }] : [];
+};
+
+/** The file's name, or its directory's if the file has a common name. */
+const nameOf = (file: string, kind: ProcessKind, taken: ReadonlySet<string>): string => {
+  const parts = file.split('/').map((part) => part.replace(/[^A-Za-z0-9._-]/g, '-'));
+  const own = (parts.at(-1) ?? '').replace(/\.(?:conf|cfg|txt)$/i, '') || 'redis';
+  const directory = parts.at(-2) ?? '';
+  const isCommon = COMMON_NAMES.includes(own) && /^[A-Za-z0-9]/.test(directory);
+  const base = (isCommon ? `${directory}${kind === 'sentinel' && !directory.includes('sentinel') ? '-sentinel' : ''}` : own).slice(0, 50);
+  if (!taken.has(base)) return base;
+  let number = 2;
+  while (taken.has(`${base}-${number}`)) number++;
+  return `${base}-${number}`;
+};
+

@@ -1,0 +1,65 @@
+/**
+ * A data node that is configured by lines only (a mounted file, or options of a command): its role, port and passwords, and whether
+ * others can connect to it.
+ */
+import { said } from '../../../engine/core/said.ts';
+import { isAddress, isLoopback } from '../../topology/addresses.ts';
+import type { ComposeReader } from '../compose/composeReader.ts';
+import type { ComposeService } from '../compose/composeService.ts';
+import type { DataContainer, Directives, Unreachable } from '../images/containers.ts';
+import { wantedPassword } from './confPasswords.ts';
+import { type ConfLine, clientPort, lastLine, lastValue } from './redisConf.ts';
+
+const PORT = 6379;
+
+export interface LinesContext extends Pick<DataContainer, 'keys' | 'configFile' | 'persistentData'> {
+  /** Settings that the lines do not have. */
+  readonly first: Directives;
+}
+
+export const containerOfLines = (
+  reader: ComposeReader, service: ComposeService, lines: readonly ConfLine[], context: LinesContext,
+): DataContainer => {
+  const { first, ...common } = context;
+  const replicaof = lastLine(lines, 'replicaof');
+  const [, host = '', port = ''] = replicaof?.words ?? [];
+  const follows = replicaof !== null && !(host.toLowerCase() === 'no' && port.toLowerCase() === 'one');
+  return {
+    ...common,
+    role: follows ? 'replica' : 'primary',
+    port: portOf(reader, lines, PORT),
+    password: wantedPassword(lines),
+    directives: [...first, ...lines.map(({ words }) => words)].filter(([name]) => name !== 'replicaof'),
+    primaryHost: follows ? { ...replicaof.at, text: host } : null,
+    primaryPort: follows ? { ...replicaof.at, text: port } : null,
+    sentinel: null,
+    primaryPassword: follows ? lastValue(lines, 'masterauth') : null,
+    primaryUser: follows ? lastValue(lines, 'masteruser') : null,
+    waitForPrimaryMs: 0,
+    unreachable: unreachableOf(reader, service, lines),
+  };
+};
+
+export const portOf = (reader: ComposeReader, lines: readonly ConfLine[], otherwise: number): number =>
+  clientPort(lines, (at, message) => reader.errorAt(at, message)) ?? otherwise;
+
+/** Why nobody else can connect to it; null: they can. */
+const unreachableOf = (reader: ComposeReader, service: ComposeService, lines: readonly ConfLine[]): Unreachable | null => {
+  const bind = lastLine(lines, 'bind');
+  const addresses = bind === null ? [] : boundAddresses(bind);
+  if (bind !== null && addresses.length > 0 && addresses.every(isLoopback)) {
+    return { at: bind.at, why: (other, host) => said`${host} listens on ${addresses.join(' ')} alone, and ${other} could not connect to it` };
+  }
+  const other = addresses.find((address) => isAddress(address) && address !== '0.0.0.0' && !isLoopback(address)
+    && !service.addresses.some(({ text }) => text === address));
+  if (bind !== null && other !== undefined) throw reader.errorAt(bind.at, said`${other} is not an address of this container`);
+  const mode = lastValue(lines, 'protected-mode');
+  if (mode?.text === 'yes' && wantedPassword(lines) === null) {
+    return { at: mode, why: (other, host) => said`${host} is in protected mode without a password, and ${other} could not connect to it` };
+  }
+  return null;
+};
+
+/** The addresses in a `bind` line, without the minus of optional ones. */
+export const boundAddresses = ({ words }: ConfLine): readonly string[] =>
+  words.slice(1).flatMap((word) => word.split(/\s+/)).map((word) => word.replace(/^-/, '')).filter((word) => word !== '');

@@ -1,0 +1,119 @@
+/**
+ * Reads the lines of a nodes.conf: a cluster's nodes, the slots of each, and the primaries of replicas.
+ *
+ * Always holds for the result of `readCluster`: every slot has one owner, and primaries come before replicas.
+ * Source: clusterLoadConfig and clusterGenNodesDescription in cluster.c of Redis 7.0, read for the format.
+ */
+import { SLOTS, roleOfWord } from '../../../engine/index.ts';
+import { type Sentence, said } from '../../../engine/core/said.ts';
+import type { DeploymentFile } from '../deployment/deploymentFile.ts';
+import { type Placed, placeOf, placedError } from '../placed.ts';
+import type { SlotRange } from '../../topology/topology.ts';
+import { TOPOLOGY_MACHINES_MAX } from '../../topology/topology.ts';
+import { CONF_SIZE_MAX } from './redisConf.ts';
+
+export interface Node {
+  readonly id: string;
+  readonly host: string;
+  readonly hostname: string;
+  readonly port: number;
+  readonly flags: readonly string[];
+  /** The node ID of its primary; null: it is a primary itself. */
+  readonly follows: string | null;
+  readonly slots: readonly SlotRange[];
+  readonly at: Placed;
+}
+
+const BUS_PORT_ABOVE = 10_000;
+const PORT_MAX = 65_535;
+/** Flags of nodes that the writer did not really know. */
+const UNKNOWN: readonly string[] = ['handshake', 'noaddr'];
+
+/** `files` are of one cluster. The first is used, and compared with the others. Throws `ScenarioError`. */
+export const readCluster = (files: readonly DeploymentFile[], warn: (warning: Sentence) => void): readonly Node[] => {
+  const [first, ...others] = files;
+  if (first === undefined) throw placedError({ line: 1, key: 'file' }, '', said`no nodes.conf is given`);
+  const nodes = ordered(readNodes(first, warn), first.file);
+  for (const other of others) checkSameCluster(nodes, readNodes(other, warn), first.file, other.file);
+  return nodes;
+};
+
+const readNodes = ({ file, text }: DeploymentFile, warn: (warning: Sentence) => void): readonly Node[] => {
+  if (text.length > CONF_SIZE_MAX) throw placedError({ line: 1, key: 'file' }, file, said`larger than ${CONF_SIZE_MAX} characters`);
+  const nodes: Node[] = [];
+  for (const [index, line] of text.split('\n').entries()) {
+    const words = line.trim().split(/\s+/);
+    if (line.trim() === '' || words[0] === 'vars') continue;
+    const node = readNode(words, { file, line: index + 1, key: (words[0] ?? '').slice(0, 12), text: line }, warn);
+    if (node === null) continue;
+    if (nodes.some(({ id }) => id === node.id)) throw placedError(node.at, file, said`is listed twice`);
+    if (nodes.length === TOPOLOGY_MACHINES_MAX) throw placedError(node.at, file, said`more than ${TOPOLOGY_MACHINES_MAX} nodes`);
+    nodes.push(node);
+  }
+  return nodes;
+};
+
+/** Null: a node without an address, which nobody can connect to. */
+const readNode = (words: readonly string[], at: Placed, warn: (warning: Sentence) => void): Node | null => {
+  const [id = '', address = '', flagText = '', primary = ''] = words;
+  const file = at.file ?? '';
+  const [, host = '', port = '', busPort = '', hostname = ''] = /^(.*):(\d{1,5})(?:@(\d{1,5}))?(?:,([^,]*).*)?$/.exec(address) ?? [];
+  if (!/^[0-9a-f]{40}$/.test(id) || port === '' || Number(port) > PORT_MAX || words.length < 8) throw placedError(at, file, said`is not a line of a nodes.conf`);
+  const flags = flagText.split(',');
+  const role = flags.map(roleOfWord).find((word) => word !== null);
+  if (flags.some((flag) => UNKNOWN.includes(flag)) || role === undefined) {
+    warn(said`${file}:${at.line}: ${at.key}: is ${flagText}, and is left out`);
+    return null;
+  }
+  // Before Redis 4 the port of the bus was not written.
+  if (busPort !== '' && Number(busPort) !== Number(port) + BUS_PORT_ABOVE) {
+    throw placedError(at, file, said`the bus port ${busPort} is not ${port} + ${BUS_PORT_ABOVE}: not built yet`);
+  }
+  if (flags.includes('fail') || flags.includes('fail?')) warn(said`${file}:${at.line}: ${at.key}: was down (${flagText}), and runs here`);
+  if (role === 'replica' && !/^[0-9a-f]{40}$/.test(primary)) throw placedError(at, file, said`is a replica, and follows nobody`);
+  return {
+    id, host, hostname, port: Number(port), flags, follows: role === 'replica' ? primary : null, at,
+    slots: words.slice(8).flatMap((word) => slotRange(word, at, warn)),
+  };
+};
+
+const slotRange = (word: string, at: Placed, warn: (warning: Sentence) => void): readonly SlotRange[] => {
+  if (word.startsWith('[')) {
+    warn(said`${placeOf(at, '')}: the slot ${word} was under way, and is not here`);
+    return [];
+  }
+  const [, from = '', to = from] = /^(\d{1,5})(?:-(\d{1,5}))?$/.exec(word) ?? [];
+  const [first, last] = [Number(from), Number(to)];
+  if (from === '' || first > last || last >= SLOTS) throw placedError(at, at.file ?? '', said`'${word}' is no range of slots`);
+  return [{ first, last }];
+};
+
+/** Primaries in the order of their slots, then replicas. A cluster works only if every slot has one owner. */
+const ordered = (nodes: readonly Node[], file: string): readonly Node[] => {
+  const owner = new Map<number, Node>();
+  for (const node of nodes) {
+    if (node.follows !== null && nodes.find(({ id }) => id === node.follows)?.follows !== null) {
+      throw placedError(node.at, file, said`follows ${node.follows.slice(0, 12)}, which is no primary of this file`);
+    }
+    for (const { first, last } of node.slots) {
+      for (let slot = first; slot <= last; slot++) {
+        const other = owner.get(slot);
+        if (other !== undefined) throw placedError(node.at, file, said`the slot ${slot} is that of ${other.at.key} too`);
+        owner.set(slot, node);
+      }
+    }
+  }
+  for (let slot = 0; slot < SLOTS; slot++) {
+    if (!owner.has(slot)) {
+      throw placedError({ line: 1, key: 'slots' }, file, said`the slot ${slot} is nobody's: such a cluster does not come up`);
+    }
+  }
+  const place = ({ slots }: Node): number => slots[0]?.first ?? SLOTS;
+  return [...nodes].sort((one, other) => Number(one.follows !== null) - Number(other.follows !== null)
+    || place(one) - place(other) || (one.id < other.id ? -1 : 1));
+};
+
+const checkSameCluster = (nodes: readonly Node[], others: readonly Node[], file: string, otherFile: string): void => {
+  const stranger = others.find(({ id }) => !nodes.some((node) => node.id === id));
+  if (stranger !== undefined) throw placedError(stranger.at, otherFile, said`is not in ${file}: the two are not of one cluster`);
+};

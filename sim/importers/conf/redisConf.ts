@@ -1,0 +1,131 @@
+/**
+ * Reads redis.conf and sentinel.conf, with everything that they include, into lines that know their place. `checkLines.ts` checks whether
+ * a server accepts them.
+ *
+ * Always holds: directives have their current names (`replicaof`).
+ * Source: redis.conf and sentinel.conf of Redis 7.0.
+ */
+import { type Directive, ConfigError, configName, parseConfigText, utf8 } from '../../../engine/index.ts';
+import type { ScenarioError } from '../../../engine/core/errors.ts';
+import { type Sentence, said } from '../../../engine/core/said.ts';
+import { type Placed, placedError } from '../placed.ts';
+import { UnreadableFileError } from '../../topology/topology.ts';
+
+/** One directive. `at.key` is its name, or the place of the command that has it; `at.text` its values. */
+export interface ConfLine {
+  readonly words: readonly string[];
+  readonly at: Placed;
+}
+
+/** The file that an `include` names; null: there is none. May throw `ScenarioError`. */
+export type FindIncluded = (path: string, from: string) => { readonly file: string; readonly text: string } | null;
+
+/** Limits: characters of a file, lines of all files together, and depth of includes. */
+export const CONF_SIZE_MAX = 1_048_576;
+const LINES_MAX = 500;
+const INCLUDE_DEPTH_MAX = 8;
+
+/**
+ * The lines of a file, with those of included files in their places. `key`: the text is the value of that key in another file, and
+ * messages say so. Throws `ScenarioError`.
+ */
+export const readConf = (text: string, file: string, find: FindIncluded, key: string | null = null): readonly ConfLine[] => {
+  const lines = expand(text, file, find, [file], key);
+  if (lines.length > LINES_MAX) throw placedError({ line: 1, key: 'file' }, file, said`more than ${LINES_MAX} directives`);
+  return lines;
+};
+
+const expand = (
+  text: string, file: string, find: FindIncluded, open: readonly string[], key: string | null,
+): readonly ConfLine[] => {
+  if (text.length > CONF_SIZE_MAX) throw placedError({ line: 1, key: 'file' }, file, said`larger than ${CONF_SIZE_MAX} characters`);
+  if (text.startsWith('\uFEFF')) {
+    throw placedError({ line: 1, key: 'file' }, file, said`begins with a byte-order mark, and redis-server does not start so; save it as UTF-8 without one`);
+  }
+  const lines: ConfLine[] = [];
+  for (const directive of parse(text, file, key)) {
+    const at: Placed = { file, line: lineOf(directive), key: key ?? directive.name, text: directive.values.join(' ') };
+    lines.push(...includedLines({ words: canonical(directive.name, directive.values), at }, file, find, open));
+    if (lines.length > LINES_MAX) throw placedError(at, file, said`more than ${LINES_MAX} directives`);
+  }
+  return lines;
+};
+
+/** The lines of the file that this line includes, or the line itself. A file of users is treated like an include. */
+const includedLines = (line: ConfLine, file: string, find: FindIncluded, open: readonly string[]): readonly ConfLine[] => {
+  const { words: [name, path, ...others], at } = line;
+  if (name !== 'include' && !namesUsers(line)) return [line];
+  if (path === undefined || others.length > 0) throw placedError(at, file, said`wrong number of arguments`);
+  if (/[*?[]/.test(path)) throw placedError(at, file, said`'${path}': patterns are not followed here; name the files`);
+  const found = namesUsers(line) ? foundOrUnknown(() => find(path, file)) : find(path, file);
+  // Whoever checks the lines says that these users are not known.
+  if (found === 'unknown') return [line];
+  if (found === null) throw placedError(at, file, said`'${path}' cannot be found`);
+  if (open.includes(found.file)) throw placedError(at, file, said`'${path}' includes itself`);
+  if (open.length > INCLUDE_DEPTH_MAX) throw placedError(at, file, said`files include each other too deeply`);
+  return expand(found.text, found.file, find, [...open, found.file], null);
+};
+
+const foundOrUnknown = <Found>(find: () => Found): Found | 'unknown' => {
+  try {
+    return find();
+  } catch (error) {
+    if (error instanceof UnreadableFileError) return 'unknown';
+    throw error;
+  }
+};
+
+const namesUsers = ({ words: [name, path = ''] }: ConfLine): boolean => name === 'aclfile' && path !== '';
+
+/** The options of a command, with the lines of files that they include. `mainFile` is the file of places that name none. */
+export const withIncluded = (options: readonly ConfLine[], mainFile: string, find: FindIncluded): readonly ConfLine[] =>
+  options.flatMap((line) => includedLines(line, mainFile, find, []));
+
+const parse = (text: string, file: string, key: string | null): readonly Directive[] => {
+  try {
+    return parseConfigText(utf8(text), file);
+  } catch (error) {
+    if (!(error instanceof ConfigError) || error.line === null) throw error;
+    const { number: line, text: written, reason } = error.line;
+    throw placedError({ line, key: key ?? `'${written}'` }, file, key === null ? reason : `'${written}': ${reason}`);
+  }
+};
+
+const lineOf = ({ written }: Directive): number => written?.number ?? 1;
+
+/** Valkey's new names, which the engine does not know. */
+const OF_VALKEY: Readonly<Record<string, string>> = { primaryauth: 'masterauth', primaryuser: 'masteruser' };
+
+/** `replicaof` may have host and port in one word. */
+const canonical = (name: string, values: readonly string[]): readonly string[] => {
+  const lower = name.toLowerCase();
+  const word = OF_VALKEY[lower] ?? configName(lower);
+  const isJoined = word === 'replicaof' && values.length === 1;
+  return [word, ...(isJoined ? values.flatMap((value) => value.split(' ').filter((part) => part !== '')) : values)];
+};
+
+/** A line that comes from a command or an image, not from a file. */
+export const lineOfWords = (words: readonly string[], at: Placed): ConfLine => {
+  const [name = '', ...values] = words.map(utf8);
+  return { words: canonical(name, values), at };
+};
+
+/** The last line of that name, which is the one that counts; null: there is none. */
+export const lastLine = (lines: readonly ConfLine[], name: string): ConfLine | null =>
+  lines.findLast(({ words }) => words[0] === name) ?? null;
+
+/** Where clients connect, be it with TLS; null: the lines do not say it. If nobody can, what `errorAt` makes is thrown. */
+export const clientPort = (lines: readonly ConfLine[], errorAt: (at: Placed, message: Sentence) => ScenarioError): number | null => {
+  const port = lastLine(lines, 'port');
+  if (port === null) return null;
+  const number = Number(port.words[1]) || Number(lastLine(lines, 'tls-port')?.words[1] ?? 0);
+  if (number === 0) throw errorAt(port.at, said`is 0: nobody could connect, and unix sockets are not modelled`);
+  return number;
+};
+
+/** The value in the last line of that name, if it is not empty. */
+export const lastValue = (lines: readonly ConfLine[], name: string): Placed | null => {
+  const line = lastLine(lines, name);
+  const text = line?.words.slice(1).join(' ') ?? '';
+  return line === null || text === '' || text === '""' ? null : { ...line.at, text };
+};

@@ -1,0 +1,87 @@
+/**
+ * Imports deployment files of any supported kind: Docker Compose, values of a Helm chart, manifests of Kubernetes, redis.conf and
+ * sentinel.conf files that belong together, or a cluster's nodes.conf. Texts in, topology out.
+ */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import { importCompose } from '../compose/compose.ts';
+import { importComposeHosts } from '../compose/composeHosts.ts';
+import type { ComposeProject } from '../compose/composeProject.ts';
+import { importConf } from '../conf/confTopology.ts';
+import { importNodesConf } from '../conf/nodesConf.ts';
+import { importHelmValues, isHelmValues } from '../helm/helm.ts';
+import { ImageVersions } from '../imageVersions.ts';
+import { importKubernetes } from '../kubernetes/importKubernetes.ts';
+import { isKustomization } from '../kubernetes/kustomize.ts';
+import { isManifest } from '../kubernetes/manifests.ts';
+import { SourceTexts } from '../secrets/sourceTexts.ts';
+import type { ReadText, Topology } from '../../topology/topology.ts';
+import { readYaml } from '../yamlTree.ts';
+import { type DeploymentChoice, type DeploymentFile, deploymentKind } from './deploymentFile.ts';
+import { isTerraform, refusalOfTerraform } from './managedServices.ts';
+
+export { type DeploymentChoice, type DeploymentFile, noOtherFiles } from './deploymentFile.ts';
+
+/** Files for one deployment at most. */
+const FILES_MAX = 600;
+
+/**
+ * `read` gets the text of files that these refer to. `applications`: services for which the user has a program of his own, so nothing is
+ * said about them here. The topology has the real passwords (see `redactSecrets`); warnings and errors do not. Throws `ScenarioError`.
+ */
+export const importDeployment = (
+  files: readonly DeploymentFile[], read: ReadText, applications: readonly string[] = [], choice: DeploymentChoice = {},
+): Topology => {
+  const texts = new SourceTexts(files, read, choice.variables);
+  return texts.withCleanWarnings(texts.guarded(() => importFiles(files, texts.read, applications, choice)));
+};
+
+const importFiles = (files: readonly DeploymentFile[], read: ReadText, applications: readonly string[], choice: DeploymentChoice): Topology => {
+  const [first] = files;
+  if (first === undefined) throw new ScenarioError(said`no deployment file is given`);
+  if (files.length > FILES_MAX) throw new ScenarioError(said`more than ${FILES_MAX} deployment files`);
+  const twice = files.find(({ file }, index) => files.findIndex((other) => other.file === file) !== index);
+  if (twice !== undefined) throw new ScenarioError(said`${twice.file}: is given twice`);
+  const terraform = files.find(isTerraform);
+  if (terraform !== undefined) throw refusalOfTerraform(terraform);
+  const yaml = files.filter((file) => deploymentKind(file) === 'yaml');
+  const nodes = files.filter((file) => deploymentKind(file) === 'nodes');
+  const confs = files.filter((file) => deploymentKind(file) === 'conf');
+  const [document] = yaml;
+  const versions = new ImageVersions(choice.as ?? null, choice.newest);
+  if (document === undefined) return nodes.length > 0 ? importNodesConf(nodes, confs, read, versions) : importConf(confs, read, versions);
+  const other = files.find((file) => !yaml.includes(file));
+  if (other !== undefined) throw doesNotGo(other, document);
+  const ofKubernetes = yaml.filter((file) => isManifest(file) || isKustomization(file));
+  if (ofKubernetes.length > 0) {
+    const stranger = yaml.find((file) => !ofKubernetes.includes(file));
+    if (stranger !== undefined) throw doesNotGo(stranger, ofKubernetes[0] ?? document);
+    return importKubernetes(yaml, read, applications, versions);
+  }
+  if (isHelmValues(yaml)) return importHelmValues(yaml, versions);
+  const projects = projectsOf(yaml, choice);
+  const [project] = projects;
+  if (project === undefined || projects.length > 1) return importComposeHosts(projects, read, versions);
+  return importCompose(project, read, applications, versions);
+};
+
+const doesNotGo = ({ file }: DeploymentFile, whole: DeploymentFile): ScenarioError =>
+  new ScenarioError(said`${file}:1: file: does not go together with ${whole.file}, which describes a whole deployment`);
+
+/** A service without an image cannot stand alone: it says what is new in that of another file. */
+const isChange = ({ file, text }: DeploymentFile): boolean => {
+  const tree = readYaml(text, file);
+  const services = tree.kind === 'map' ? tree.entries.get('services')?.value : undefined;
+  return services?.kind === 'map' && [...services.entries.values()].some(({ value }) => value.kind === 'map' && !['image', 'build', 'extends'].some((key) => value.entries.has(key)));
+};
+
+/** What is started by each call of `docker compose`: a file, and those that change it. */
+export const projectsOf = (files: readonly DeploymentFile[], { variables = {}, profiles = [] }: DeploymentChoice): readonly ComposeProject[] => {
+  const projects: DeploymentFile[][] = [];
+  for (const file of files) {
+    const last = projects.at(-1);
+    if (last !== undefined && (file.isChange === true || isChange(file))) last.push(file);
+    else projects.push([file]);
+  }
+  return projects.map((together) => ({ files: together, variables, profiles }));
+};

@@ -1,0 +1,136 @@
+/**
+ * What the pods of all charts have in common: zones, names, password, and lines of configuration.
+ *
+ * Source: Kubernetes, "Pod topology spread constraints" and "Assigning pods to nodes"; bitnami/charts, `common` templates.
+ */
+import { said } from '../../../engine/core/said.ts';
+import { checkLines } from '../conf/checkLines.ts';
+import { lineOfWords, readConf } from '../conf/redisConf.ts';
+import { movedToLine } from '../placed.ts';
+import type { YamlMap, YamlValue } from '../yamlTree.ts';
+import type { HelmReader } from './helmReader.ts';
+import { ASSUMED_PASSWORDS } from '../../topology/topology.ts';
+
+export const NAMESPACE = 'default';
+const ZONE_LABEL = /(?:^|\/)zone$/;
+/** Values do not tell how many zones there are; most regions have three. */
+const ZONES: readonly string[] = ['zone-a', 'zone-b', 'zone-c'];
+const NAME_MAX = 40;
+/** Replaces a password that the chart generates or takes from a secret. All clients here use it. */
+const STAND_IN_PASSWORD = ASSUMED_PASSWORDS.ofChart;
+
+/**
+ * The zone of the pod with that index: spread if `section` asks for it, otherwise one zone for all. A chart with one kind of pods has these
+ * values at its top, and `section` is ''.
+ */
+export const podZones = (
+  reader: HelmReader, section: string, asksForZones = (path: string): boolean => hasZone(reader.find(path)?.value),
+): ((index: number) => string) => {
+  const at = (key: string): string => (section === '' ? key : `${section}.${key}`);
+  const fixed = selectedZone(reader, at('nodeSelector'));
+  const spread = ['topologySpreadConstraints', 'affinity'].map(at).find(asksForZones);
+  if (fixed !== null) return () => fixed;
+  if (spread !== undefined) {
+    reader.warn(spread, said`spreads the pods over zones; taken to be ${ZONES.length} of them`);
+    return (index) => ZONES[index % ZONES.length] ?? 'zone-a';
+  }
+  if (mayShareNodes(reader, section)) {
+    reader.warn(at('podAntiAffinityPreset'), said`is off, so pods may share a machine; taken to have one each`);
+  }
+  return () => 'zone-a';
+};
+
+/** Whether nothing keeps the pods of that section apart. */
+export const mayShareNodes = (reader: HelmReader, section: string): boolean => {
+  const at = (key: string): string => (section === '' ? key : `${section}.${key}`);
+  const isSaid = ['topologySpreadConstraints', 'affinity'].some((key) => {
+    const value = reader.find(at(key))?.value;
+    return value !== undefined && (value.kind === 'map' ? value.entries.size > 0 : value.kind === 'list' ? value.items.length > 0 : value.value !== '');
+  });
+  return !isSaid && ['', 'none'].includes(reader.text(at('podAntiAffinityPreset'), 'soft'));
+};
+
+/** The zone in a `nodeSelector`. */
+const selectedZone = (reader: HelmReader, path: string): string | null => {
+  const selector = reader.find(path)?.value;
+  if (selector?.kind !== 'map') return null;
+  for (const [label, { value }] of selector.entries) {
+    if (ZONE_LABEL.test(label) && value.kind === 'scalar' && /^[A-Za-z0-9._-]{1,63}$/.test(String(value.value))) return String(value.value);
+  }
+  return null;
+};
+
+/** Whether a `topologyKey` in it is a zone. */
+const hasZone = (value: YamlValue | undefined): boolean => {
+  if (value === undefined || value.kind === 'scalar') return false;
+  if (value.kind === 'list') return value.items.some(hasZone);
+  return hasZoneKey(value) || [...value.entries.values()].some((entry) => hasZone(entry.value));
+};
+
+const hasZoneKey = (map: YamlMap): boolean => {
+  const key = map.entries.get('topologyKey')?.value;
+  return key?.kind === 'scalar' && ZONE_LABEL.test(String(key.value));
+};
+
+/** The chart's full name: `fullnameOverride`, or `nameOverride` or else the chart's own name, behind that of the release if this has it not in it. */
+export const readName = (reader: HelmReader, otherwise: string): string => {
+  const path = reader.text('fullnameOverride', '') === '' ? 'nameOverride' : 'fullnameOverride';
+  const own = reader.text(path, '') === '' ? otherwise : reader.text(path, '');
+  const name = path === 'fullnameOverride' || reader.release === null ? own
+    : (reader.release.includes(own) ? reader.release : `${reader.release}-${own}`).slice(0, NAME_MAX).replace(/-+$/, '');
+  if (name.length > NAME_MAX || !/^[a-z0-9](?:[a-z0-9-]*[a-z0-9])?$/.test(name)) {
+    throw reader.error(path, said`'${name}' is not a name of Kubernetes of at most ${NAME_MAX} characters`);
+  }
+  return name;
+};
+
+/** `at` is the key of the chart's password, `secretAt` that of the name of a secret with it. */
+export const readPassword = (reader: HelmReader, at: string, secretAt: string): string => {
+  const common = reader.text('global.redis.password', '');
+  const own = reader.text(at, '');
+  if (common !== '' && own !== '' && common !== own) {
+    reader.warn(at, said`is not used: ${reader.key('global.redis.password')} overrides it`);
+  }
+  const secret = reader.text(secretAt, '');
+  const password = secret !== '' ? '' : common === '' ? own : common;
+  if (/[^!-~]/.test(password)) throw reader.error(at, said`must be of printable ASCII characters without spaces`);
+  if (password !== '') return password;
+  reader.warn(secret === '' ? at : secretAt,
+    secret === '' ? said`is empty: the chart draws one; '${STAND_IN_PASSWORD}' stands for the password`
+      : said`cannot be read here; '${STAND_IN_PASSWORD}' stands for the password`);
+  return STAND_IN_PASSWORD;
+};
+
+/** The lines of a configuration file in the order in which the server reads them. */
+export const confLines = (
+  reader: HelmReader, path: string, otherwise: string, kind: 'redis' | 'sentinel' = 'redis',
+): readonly (readonly string[])[] => {
+  const text = reader.text(path, otherwise);
+  if (text.includes('{{')) throw reader.error(path, said`has a template in it, which this importer does not run`);
+  const { file, line, key } = reader.placed(path);
+  const lines = readConf(movedToLine(text, line), file, () => null, key);
+  // Sentinel's own lines refer to others that the chart adds, so they are checked later.
+  if (kind === 'sentinel') return lines.map(({ words }) => words);
+  return checkLines(lines, kind, file, (warning) => reader.note(warning)).map(({ words }) => words);
+};
+
+/** `--name value` in one item or in several. */
+export const extraFlags = (reader: HelmReader, path: string): readonly (readonly string[])[] => {
+  const at = reader.placed(path);
+  const lines: string[][] = [];
+  for (const word of reader.texts(path).flatMap((item) => item.trim().split(/\s+/))) {
+    const last = lines.at(-1);
+    if (word.startsWith('--')) lines.push([word.slice(2)]);
+    else if (last === undefined) throw reader.error(path, said`'${word}' stands before any --option`);
+    else last.push(word);
+  }
+  return checkLines(lines.map((words) => lineOfWords(words, at)), 'redis', reader.file, (warning) => reader.note(warning))
+    .map(({ words }) => words);
+};
+
+/** `true` or `false`, or the texts that charts allow for them. */
+export const yesOrNo = (reader: HelmReader, path: string, otherwise: boolean): boolean => {
+  const text = reader.text(path, otherwise ? 'yes' : 'no').toLowerCase();
+  if (!['yes', 'no', 'true', 'false'].includes(text)) throw reader.error(path, said`must be yes or no, not '${text}'`);
+  return text === 'yes' || text === 'true';
+};

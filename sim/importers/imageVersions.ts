@@ -1,0 +1,103 @@
+/**
+ * As which version each server of a deployment runs: what its image's tag says, or what the user wants for all of them.
+ *
+ * Always holds: with `redis-7.0` for all, a deployment is what importers made before they knew versions, to the byte.
+ * Source: the tags of the images; a tag with only a major version means its last minor one, and `latest` the newest.
+ */
+import { VERSION_NAMES, type VersionName } from '../../engine/index.ts';
+import { type Said, type Sentence, said } from '../../engine/core/said.ts';
+import type { KnownImage } from './images/images.ts';
+import type { ProcessSpec } from '../topology/topology.ts';
+import { VERSION_DEFAULT } from '../topology/topology.ts';
+import { olderNotes, versionNotes } from './versionNotes.ts';
+
+type TaggedImage = Pick<KnownImage, 'product' | 'tag'>;
+
+const TITLES: Readonly<Record<VersionName, string>> = {
+  'redis-7.0': 'Redis 7.0', 'redis-7.2': 'Redis 7.2', 'redis-7.4': 'Redis 7.4', 'redis-8.2': 'Redis 8.2', 'redis-8.8': 'Redis 8.8', 'valkey-8': 'Valkey 8', 'valkey-9': 'Valkey 9',
+};
+
+/** What is still not as in that version; null: nothing that is known. */
+const LACKS: Readonly<Record<VersionName, Said | null>> = {
+  'redis-7.0': null,
+  'redis-7.2': null,
+  'redis-7.4': null,
+  'redis-8.2': said`further data types, and other eviction and I/O threads`,
+  'redis-8.8': said`vector sets and arrays, atomic slot migration, and other eviction and I/O threads`,
+  'valkey-8': said`slot moves that replicas take part in, and other I/O threads`,
+  'valkey-9': said`atomic slot migration, several databases in a cluster, and other I/O threads`,
+};
+
+interface Tag {
+  readonly product: KnownImage['product'];
+  readonly tag: RegExp;
+  readonly version: VersionName;
+}
+
+/** The nearest that there is, where there is no such version. What decides is whose snapshots it reads: Redis 8.4 has those of 8.2, and 8.6 newer ones. */
+const TAGS: readonly Tag[] = [
+  { product: 'redis', tag: /^(?:[2-6]|7\.0)(?:\.|$|-)/, version: 'redis-7.0' },
+  { product: 'redis', tag: /^7\.[12](?:\.|$|-)/, version: 'redis-7.2' },
+  { product: 'redis', tag: /^7(?:\.|$|-)/, version: 'redis-7.4' },
+  { product: 'redis', tag: /^8\.[0-5](?:\.|$|-)/, version: 'redis-8.2' },
+  { product: 'redis', tag: /^(?:[89]|\d\d)(?:\.|$|-)/, version: 'redis-8.8' },
+  { product: 'valkey', tag: /^7(?:\.|$|-)/, version: 'redis-7.2' },
+  { product: 'valkey', tag: /^8(?:\.|$|-)/, version: 'valkey-8' },
+  { product: 'valkey', tag: /^(?:9|\d\d)(?:\.|$|-)/, version: 'valkey-9' },
+];
+
+const NEWEST: Readonly<Record<KnownImage['product'], VersionName>> = { redis: 'redis-8.8', valkey: 'valkey-9' };
+
+const tagOf = ({ product, tag }: TaggedImage): Tag | undefined => TAGS.find((one) => one.product === product && one.tag.test(tag));
+
+/** Gathers the images of one deployment. */
+export class ImageVersions {
+  private readonly as: VersionName | null;
+  private readonly newest: VersionName;
+  private readonly images: TaggedImage[] = [];
+
+  /** `as`: the version of all servers; null: their images say it. `newest`: of Redis. */
+  constructor(as: VersionName | null, newest: VersionName = NEWEST.redis) {
+    this.as = as;
+    this.newest = newest;
+  }
+
+  /** As a process has it; without a field it is the default. */
+  of(image: TaggedImage): Pick<ProcessSpec, 'version'> {
+    this.images.push(image);
+    return fieldOf(this.as ?? this.versionOf(image));
+  }
+
+  private versionOf(image: TaggedImage): VersionName {
+    const version = tagOf(image)?.version ?? NEWEST[image.product];
+    return image.product === 'redis' && VERSION_NAMES.indexOf(version) > VERSION_NAMES.indexOf(this.newest) ? this.newest : version;
+  }
+
+  /** Of servers whose files name no image. */
+  withoutImage(): Pick<ProcessSpec, 'version'> {
+    return fieldOf(this.as ?? VERSION_DEFAULT);
+  }
+
+  get notes(): readonly Said[] {
+    const { as, images } = this;
+    if (as === VERSION_DEFAULT) return versionNotes(images);
+    if (as !== null) return [said`everything runs as ${TITLES[as]}`, ...lacking([as])];
+    if (images.length === 0) return [said`everything runs as ${TITLES[VERSION_DEFAULT]}: no file names a version, but --as can`];
+    const found = VERSION_NAMES.filter((name) => images.some((image) => this.versionOf(image) === name));
+    const silent = images.filter((image) => tagOf(image) === undefined);
+    return [
+      said`runs as ${found.map((name) => TITLES[name]).join(', ')}, as the images say`,
+      ...[...new Map(silent.map((image) => [`${image.product}:${image.tag}`, image])).values()].map((image) => said`${nameOf(image)} does not say which version that is; taken to be ${TITLES[this.versionOf(image)]}`),
+      ...olderNotes(images), ...lacking(found),
+    ];
+  }
+}
+
+const fieldOf = (version: VersionName): Pick<ProcessSpec, 'version'> => (version === VERSION_DEFAULT ? {} : { version });
+
+const nameOf = ({ product, tag }: TaggedImage): Sentence => (tag === '' ? said`${product} without a tag` : `${product}:${tag}`);
+
+const lacking = (versions: readonly VersionName[]): readonly Said[] => versions.flatMap((name) => {
+  const lacks = LACKS[name];
+  return lacks === null ? [] : [said`of ${TITLES[name]} is not modelled: ${lacks}`];
+});

@@ -1,0 +1,120 @@
+/**
+ * Reads the environment of a Bitnami container as the image's scripts do: `REDIS_X` and `VALKEY_X` are the same variable, yes is `yes`,
+ * `true` or `1`, and an empty variable counts as missing.
+ *
+ * Always holds: variables that are not used are listed in one warning for the service.
+ * Source: bitnami/containers, READMEs of bitnami/redis and bitnami/redis-sentinel, "Environment variables".
+ */
+import { said } from '../../../engine/core/said.ts';
+import type { ComposeReader } from '../compose/composeReader.ts';
+import type { ComposeService } from '../compose/composeService.ts';
+import { checkLines } from '../conf/checkLines.ts';
+import { type ConfLine, lineOfWords } from '../conf/redisConf.ts';
+import type { Placed } from '../placed.ts';
+import type { ReadText } from '../../topology/topology.ts';
+import type { KeysOfPrimary } from './containers.ts';
+import { findMounted } from './mounts.ts';
+import { isSecretName } from '../secrets/secretNames.ts';
+
+/** Variables by name without the prefix. */
+export type Variables = ReadonlyMap<string, Placed>;
+
+export const PORT_MAX = 65_535;
+
+/** A variable may be given with both prefixes only if the values are equal. `known` are the names that the caller uses. */
+export const readVariables = (
+  reader: ComposeReader, service: ComposeService, known: readonly string[], read: ReadText,
+): Variables => {
+  const found = new Map<string, Placed>();
+  const ignored: string[] = [];
+  for (const [name, placed] of service.environment) {
+    const bare = /^(?:REDIS|VALKEY)_(.+)$/.exec(name)?.[1]?.replace(/(^|^SENTINEL_)PRIMARY_/, '$1MASTER_');
+    if (bare === undefined) continue;
+    if (/[^ -~]/.test(placed.text)) throw reader.errorAt(placed, said`must be of printable ASCII characters`);
+    const other = found.get(bare);
+    if (other !== undefined && other.text !== placed.text) {
+      throw reader.errorAt(placed, isSecretName(name) ? said`differs from ${other.key}` : said`says '${placed.text}', but ${other.key} says '${other.text}'`);
+    }
+    found.set(bare, placed);
+    if (!known.includes(bare)) ignored.push(name);
+  }
+  if (ignored.length > 0) {
+    reader.warn(service.line, `${service.path}.environment`, said`not used in this version: ${ignored.join(', ')}`);
+  }
+  return withFiles(reader, service, found, read);
+};
+
+/** The variable, if it is given and not empty. */
+export const given = (variables: Variables, name: string): Placed | null => notEmpty(variables.get(name));
+
+const notEmpty = (placed: Placed | undefined): Placed | null =>
+  placed === undefined || placed.text === '' ? null : placed;
+
+export const isYes = (placed: Placed | null | undefined): boolean => /^(?:yes|true|1)$/i.test(placed?.text ?? '');
+
+/** True unless it is given and means no. */
+export const isYesByDefault = (placed: Placed | undefined): boolean => placed === undefined || isYes(placed);
+
+export const integerOf = (reader: ComposeReader, placed: Placed | null, otherwise: number, min: number, max: number): number =>
+  (placed === null ? otherwise : reader.integer(placed, min, max));
+
+/** `NAME_FILE` names a mounted file with the value of `NAME`, and has precedence. */
+const withFiles = (
+  reader: ComposeReader, service: ComposeService, variables: Variables, read: ReadText,
+): Variables => {
+  const all = new Map(variables);
+  for (const name of variables.keys()) {
+    const placed = name.endsWith('PASSWORD_FILE') ? given(variables, name) : null;
+    if (placed === null) continue;
+    const found = findMounted(reader, service.mounts, placed.text, read, placed);
+    if (found === null) throw reader.errorAt(placed, said`'${placed.text}' is mounted from nowhere in this file`);
+    all.set(name.slice(0, -'_FILE'.length), { ...placed, text: found.text.replace(/\r?\n$/, '') });
+  }
+  return all;
+};
+
+/** Where certificates are does not matter here: see `sim/machine/tls.ts`. */
+export const TLS_VARIABLES: readonly string[] = ['', 'SENTINEL_'].flatMap((kind) => [
+  'ENABLED', 'PORT_NUMBER', 'CERT_FILE', 'KEY_FILE', 'KEY_FILE_PASS', 'CA_FILE', 'CA_DIR', 'DH_PARAMS_FILE', 'AUTH_CLIENTS',
+].map((name) => `${kind}TLS_${name}`));
+
+/** Whether the container's image switches TLS on. */
+export const hasTls = ({ environment }: Pick<ComposeService, 'environment'>): boolean =>
+  [...environment].some(([name, placed]) => /^(?:REDIS|VALKEY)_(?:SENTINEL_)?TLS_ENABLED$/.test(name) && isYes(placed));
+
+/** The place for a message about a missing variable. */
+export const variableKey = (service: ComposeService, name: string): string => `${service.path}.environment.${name}`;
+
+/** The variables by which replicas and sentinels of the image get their primary. */
+export const primaryKeys = (service: ComposeService): KeysOfPrimary => ({
+  host: { line: service.line, key: variableKey(service, 'REDIS_MASTER_HOST') },
+  port: { line: service.line, key: variableKey(service, 'REDIS_MASTER_PORT_NUMBER') },
+  password: { line: service.line, key: variableKey(service, 'REDIS_MASTER_PASSWORD') },
+});
+
+/** Arguments after `run.sh` are passed to the server; any other command would bypass the image's scripts. */
+export const commandFlags = (reader: ComposeReader, service: ComposeService): Placed | null => {
+  const { command, entrypoint } = service;
+  if (entrypoint !== null) throw reader.errorAt(entrypoint.at, said`replaces the image's entrypoint, which is what sets everything up`);
+  if (command === null) return null;
+  const [program = '', ...flags] = command.words;
+  if (!program.endsWith('/run.sh')) {
+    throw reader.errorAt(
+      command.at, said`'${command.at.text}' goes past what the image sets up; flags stand behind its run.sh, or in REDIS_EXTRA_FLAGS`);
+  }
+  return { ...command.at, text: flags.join(' ') };
+};
+
+/** `--name value …` as directives for the engine. */
+export const flagLines = (reader: ComposeReader, placed: Placed | null | undefined): readonly ConfLine[] => {
+  if (placed === undefined || placed === null) return [];
+  const lines: string[][] = [];
+  for (const word of placed.text.split(/\s+/)) {
+    if (word === '') continue;
+    const last = lines.at(-1);
+    if (word.startsWith('--')) lines.push([word.slice(2)]);
+    else if (last === undefined) throw reader.errorAt(placed, said`'${word}' stands before any --option`);
+    else last.push(word);
+  }
+  return checkLines(lines.map((words) => lineOfWords(words, placed)), 'redis', reader.file, (warning) => reader.note(warning));
+};

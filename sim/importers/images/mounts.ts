@@ -1,0 +1,80 @@
+/** Files in a container that are not from its image, and their texts, which a reader gets. */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import type { ComposeReader } from '../compose/composeReader.ts';
+import { type Place, type Placed, besideFile } from '../placed.ts';
+import { type ReadText, UnreadableFileError } from '../../topology/topology.ts';
+
+export interface Mount {
+  readonly target: string;
+  /** A named volume that the file must declare; null for other mounts. */
+  readonly volume: string | null;
+  /** A path on the host; null for other mounts. */
+  readonly hostPath: string | null;
+  /** The text of a config that is in the file itself. */
+  readonly content: string | null;
+  readonly isReadOnly: boolean;
+  /** Its content is lost with the container. */
+  readonly isTemporary: boolean;
+  /** It is a tmpfs, so its content is lost with the power too. */
+  readonly isInMemory?: boolean;
+  /** It belongs to the image's file system, so a server can write to it and replace it. */
+  readonly isOfImage: boolean;
+  readonly line: number;
+  readonly key: string;
+}
+
+/** A file in a container. */
+export interface MountedFile {
+  readonly file: string;
+  readonly text: string;
+  /**
+   * How it is mounted. A file that is mounted alone cannot be replaced by renaming another one over it, so a server can rewrite its
+   * configuration only in a `directory`.
+   */
+  readonly access: 'readOnly' | 'file' | 'directory';
+}
+
+/**
+ * The file at `path` in a container with these mounts; null: there is none. `place` is for the message if it cannot be read. `isFirst`: the
+ * container starts for the first time, so its volumes are empty, and files need not be there.
+ */
+export const findMounted = (
+  reader: ComposeReader, mounts: readonly Mount[], path: string, read: ReadText, place: Placed, isFirst: boolean = false,
+): MountedFile | null => {
+  // The deepest mount hides the others.
+  const [mount] = mounts.filter(({ target }) => path === target || path.startsWith(`${target.replace(/\/$/, '')}/`))
+    .sort((one, other) => other.target.length - one.target.length);
+  if (mount === undefined) return null;
+  const isFile = mount.target === path;
+  const access = mount.isReadOnly ? 'readOnly' : isFile && !mount.isOfImage ? 'file' : 'directory';
+  if (mount.content !== null) return { file: reader.placed<Place>(mount).file ?? reader.file, text: mount.content, access };
+  if (mount.hostPath === null) {
+    if (isFirst) return null;
+    throw new UnreadableFileError(reader.errorAt(place, said`'${path}' is on a volume, and what that holds cannot be read here`).said);
+  }
+  const inside = path.slice(mount.target.replace(/\/$/, '').length);
+  const file = besideFile(reader.file, isFile ? mount.hostPath : `${mount.hostPath.replace(/\/$/, '')}${inside}`);
+  if (isFirst && !isFile && isMissing(file, read)) return null;
+  return { file, text: readOrRefuse(reader, file, read, { line: mount.line, key: mount.key, text: path }), access };
+};
+
+const isMissing = (file: string, read: ReadText): boolean => {
+  try {
+    read(file);
+    return false;
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    return !(error instanceof UnreadableFileError);
+  }
+};
+
+/** The text of a file that the deployment refers to. */
+export const readOrRefuse = (reader: ComposeReader, file: string, read: ReadText, place: Placed): string => {
+  try {
+    return read(file);
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    throw reader.errorAt(place, said`refers to a file that cannot be read: ${error.said}`);
+  }
+};

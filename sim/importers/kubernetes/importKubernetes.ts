@@ -1,0 +1,29 @@
+/** Imports manifests of Kubernetes: texts in, topology out. */
+import { type Sentence, said } from '../../../engine/core/said.ts';
+import type { DeploymentFile } from '../deployment/deploymentFile.ts';
+import type { ImageVersions } from '../imageVersions.ts';
+import type { ReadText, Topology } from '../../topology/topology.ts';
+import { Warnings } from '../warnings.ts';
+import { importRelease } from './importRelease.ts';
+import { importOperated } from './importOperated.ts';
+import { importPods } from './importPods.ts';
+import { isKustomization, kustomized } from './kustomize.ts';
+import { readManifests, refuse } from './manifests.ts';
+import { objectsOf } from './objects.ts';
+import { releasesIn } from './release.ts';
+import { importRendered } from './renderedChart.ts';
+
+/** All files together are one deployment. `applications`: see `importDeployment`. Throws `ScenarioError`. */
+export const importKubernetes = (given: readonly DeploymentFile[], read: ReadText, applications: readonly string[], versions: ImageVersions): Topology => {
+  const warnings = new Warnings();
+  const warn = (warning: Sentence): void => warnings.add(warning);
+  const { files, made } = kustomized(given, read, warn);
+  const manifests = [...readManifests(files.filter((file) => !isKustomization(file))), ...made];
+  const releases = releasesIn(manifests, warn);
+  if (releases.length > 0) return importRelease(releases, warnings.all, versions);
+  const [first] = manifests;
+  if (first === undefined) throw refuse({ file: files[0]?.file ?? '', line: 1, key: 'file' }, said`is empty`);
+  const objects = objectsOf(files, read, manifests);
+  for (const warning of warnings.all) objects.reader.note(warning);
+  return importOperated(objects, versions) ?? importRendered(objects, versions) ?? importPods(objects, read, applications, versions);
+};

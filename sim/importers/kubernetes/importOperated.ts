@@ -1,0 +1,54 @@
+/** Custom resources of operators for Redis, as these deploy them. */
+import { type Sentence, said } from '../../../engine/core/said.ts';
+import { knownImage } from '../images/images.ts';
+import type { Topology } from '../../topology/topology.ts';
+import type { ImageVersions } from '../imageVersions.ts';
+import { told } from '../warnings.ts';
+import { withTls } from '../tlsLines.ts';
+import { entryAt, textAt } from '../yamlTree.ts';
+import { type Manifest, placeIn } from './manifests.ts';
+import type { Objects } from './objects.ts';
+import { CLUSTER_NOTE, redisCluster } from './redisCluster.ts';
+import { FAILOVER_NOTE, redisFailover } from './redisFailover.ts';
+import { REPLICATION_NOTE, redisReplication } from './redisReplication.ts';
+
+const SPOTAHOME = 'databases.spotahome.com';
+const OPSTREE = 'redis.redis.opstreelabs.in';
+/** Groups of Kubernetes itself, and of what stands beside a Redis. */
+const NOT_OPERATED = /^(?:|apps|batch|policy|.*\.k8s\.io|monitoring\.coreos\.com|.*\.fluxcd\.io|argoproj\.io)$/;
+
+/** Null: no resource is one. Throws `ScenarioError`. */
+export const importOperated = (objects: Objects, versions: ImageVersions): Topology | null => {
+  const { manifests, reader } = objects;
+  const resources = manifests.filter(({ group, kind }) => group === SPOTAHOME || (group === OPSTREE && kind !== 'RedisSentinel'));
+  const [first, second] = resources;
+  if (second !== undefined) throw reader.errorAt(placeIn(second, 'kind'), said`is one of several deployments, ${first?.name ?? ''} is another; give one at a time`);
+  if (first === undefined) {
+    refuseOthers(objects);
+    return null;
+  }
+  const { note, ...pods } = deployed(objects, first);
+  const processes = entryAt(first.tree, 'spec', 'TLS') === null ? pods.processes : pods.processes.map(withTls);
+  const image = textAt(first.tree, 'spec', 'redis', 'image') || textAt(first.tree, 'spec', 'kubernetesConfig', 'image');
+  const tag = (/:v?([\w.-]+)$/.exec(image)?.[1] ?? (first.group === SPOTAHOME ? '6.2.6-alpine' : ''));
+  const version = versions.of({ product: knownImage(image)?.product ?? 'redis', tag });
+  return { name: reader.file, ...pods, processes: processes.map((process) => ({ ...process, ...version })), ...told(reader.warnings, [...versions.notes, note]) };
+};
+
+const deployed = (objects: Objects, manifest: Manifest): Pick<Topology, 'machines' | 'processes' | 'cluster'> & { readonly note: Sentence } => {
+  if (manifest.group === SPOTAHOME) return { ...redisFailover(objects, manifest), note: FAILOVER_NOTE };
+  if (manifest.kind === 'RedisCluster') return { ...redisCluster(objects, manifest), note: CLUSTER_NOTE };
+  const sentinel = objects.manifests.find(({ group, kind, tree }) => group === OPSTREE && kind === 'RedisSentinel'
+    && textAt(tree, 'spec', 'redisSentinelConfig', 'redisReplicationName') === manifest.name);
+  return { ...redisReplication(objects, manifest, sentinel ?? null), note: REPLICATION_NOTE };
+};
+
+const refuseOthers = ({ manifests, reader }: Objects): void => {
+  const sentinel = manifests.find(({ group }) => group === OPSTREE);
+  if (sentinel !== undefined) {
+    const name = ['spec', 'redisSentinelConfig', 'redisReplicationName'];
+    throw reader.errorAt(placeIn(sentinel, ...name), said`RedisReplication ${textAt(sentinel.tree, ...name)} is not in these files; give its file too`);
+  }
+  const other = manifests.find(({ group, kind }) => /redis|valkey|dragonfly|keydb/i.test(`${kind} ${group}`) && !NOT_OPERATED.test(group));
+  if (other !== undefined) throw reader.errorAt(placeIn(other, 'kind'), said`${other.kind} of ${other.group} is not built yet; the resources of spotahome's redis-operator and of OT-CONTAINER-KIT's are`);
+};

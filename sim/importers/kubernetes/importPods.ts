@@ -1,0 +1,192 @@
+/**
+ * Imports the pods of manifests: StatefulSets and Deployments with their ConfigMaps, Secrets and Services.
+ *
+ * Always holds: each pod is a machine with its own name; its first start is that of a new deployment. What an init container makes it makes anew
+ * with the pod, and what a start script makes with each container.
+ */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import { deployNodes } from '../compose/compose.ts';
+import { clusterOf } from '../compose/composeCluster.ts';
+import { type ClusterTool, type ComposeNode, portOf, readNode } from '../compose/composeNode.ts';
+import { containersAt } from '../compose/composeReach.ts';
+import type { ComposeReader } from '../compose/composeReader.ts';
+import { withParts } from '../../topology/clusterSetup.ts';
+import { KUBERNETES_DELAYS } from '../../topology/platform.ts';
+import type { Entrypoint, MachineSpec, ProcessSpec, ReadText, Topology } from '../../topology/topology.ts';
+import type { ImageVersions } from '../imageVersions.ts';
+import { told } from '../warnings.ts';
+import { type YamlMap, itemsAt, textAt } from '../yamlTree.ts';
+import { type Asked, firstAnswers, laterAnswers } from './answers.ts';
+import { runInitContainers } from './initContainers.ts';
+import { type Manifest, placeIn } from './manifests.ts';
+import type { Objects } from './objects.ts';
+import { type PodContainer, pathOf, serviceOf } from './podContainer.ts';
+import { preStopOf, probesOf } from './podHealth.ts';
+import { memberOf, warnOfSharing, zonesOf } from './podPlacement.ts';
+import { checkNamed } from './podReach.ts';
+import { isSentinel, runsRedis, serversIn } from './podServers.ts';
+import { type Pod, type Workload, podsOf, workloadOf } from './workloads.ts';
+import { omitted } from '../omitted.ts';
+import { mayProxyRedis } from '../images/images.ts';
+
+/** A server in a pod. */
+interface PodNode {
+  readonly node: ComposeNode;
+  readonly workload: Workload;
+  readonly pod: Pod;
+  readonly isFromInit: boolean;
+  /** Whom it asks for the primary when it starts again; null: no sentinel. */
+  readonly asked: Asked | null;
+  /** A sentinel whose script asks data nodes for the primary. */
+  readonly isToldByNodes: boolean;
+  readonly container: YamlMap;
+}
+
+/** Throws `ScenarioError`, also if no pod runs Redis. */
+export const importPods = (objects: Objects, read: ReadText, applications: readonly string[], versions: ImageVersions): Topology => {
+  const { reader, manifests } = objects;
+  const workloads = manifests.map((manifest) => workloadOf(objects, manifest)).filter((workload) => workload !== null)
+    .filter(({ name }) => !applications.includes(name));
+  const withRedis = workloads.filter((workload) => serversIn(workload.pod).length > 0);
+  tellOthers(reader, workloads, applications);
+  if (withRedis.length === 0) {
+    const [first = manifests[0] as Manifest] = workloads.map(({ manifest }) => manifest);
+    const images = [...new Set(workloads.flatMap(({ pod }) => itemsAt(pod, 'containers').map((container) => textAt(container, 'image'))))];
+    throw reader.errorAt(placeIn(first, 'kind'), images.length === 0 ? said`no pod in these files runs Redis or Valkey: nothing to run`
+      : said`no pod in these files starts a server of Redis or Valkey that is known here; they run ${images.join(', ')}`);
+  }
+  const { found, tools } = readPods(objects, withRedis, read);
+  const nodes = found.map(({ node }) => node);
+  checkNamed(reader, nodes, [...new Set(found.map(({ pod }) => pod))]);
+  const { machines, processes } = deployNodes(reader, nodes, versions);
+  const cluster = clusterOf(reader, nodes, tools);
+  const specs = processes.map((process, index) => ofPod(reader, process, found[index] as PodNode, found));
+  return {
+    name: reader.file, machines: machines.map((machine) => machineOf(objects, machine, found)), processes: specs, ...(cluster === null ? {} : { cluster: withParts(cluster, specs) }),
+    ...told(reader.warnings, versions.notes),
+  };
+};
+
+/** So many containers have a line each; of more there is one for all. */
+const TOLD_MAX = 3;
+
+const tellOthers = (reader: ComposeReader, workloads: readonly Workload[], applications: readonly string[]): void => {
+  const all = workloads.flatMap(({ pod }) => itemsAt(pod, 'containers')).filter((container) => container.kind === 'map' && !runsRedis(container) && !applications.includes(textAt(container, 'name')));
+  const proxies = all.filter((container) => mayProxyRedis(textAt(container, 'image'), container));
+  for (const proxy of proxies) reader.warn(proxy.line, `containers.${textAt(proxy, 'name')}`, omitted('proxy', said`runs ${textAt(proxy, 'image')}, and is left out`));
+  const others = all.filter((container) => !proxies.includes(container));
+  const [first] = others;
+  const images = [...new Set(others.map((container) => textAt(container, 'image')))];
+  if (first !== undefined && images.length > TOLD_MAX) reader.warn(first.line, 'containers', said`${images.length} run no Redis, and are left out: ${images.join(', ')}`);
+  else for (const container of others) reader.warn(container.line, `containers.${textAt(container, 'name')}`, said`runs ${textAt(container, 'image')}, and is left out`);
+};
+
+interface ReadPods {
+  readonly found: readonly PodNode[];
+  readonly tools: readonly ClusterTool[];
+}
+
+const readPods = (objects: Objects, workloads: readonly Workload[], read: ReadText): ReadPods => {
+  const found: PodNode[] = [];
+  const tools: ClusterTool[] = [];
+  let pods = 0;
+  const isLate = (workload: Workload): boolean => serversIn(workload.pod).every(isSentinel) || workload.manifest.kind === 'Job';
+  for (const workload of [...workloads.filter((one) => !isLate(one)), ...workloads.filter(isLate)]) {
+    const zoneOf = zonesOf(objects.reader, workload);
+    warnOfSharing(objects.reader, workload);
+    for (const [ordinal, pod] of podsOf(objects, workload, pods).entries()) {
+      pods++;
+      for (const [index, container] of serversIn(workload.pod).entries()) {
+        const given = { objects, workload, pod, container, beside: index === 0 ? null : pod.name, zone: zoneOf(ordinal) };
+        const node = readServer(given, found, read);
+        if (node === null) continue;
+        if ('order' in node) tools.push(node);
+        else found.push(node);
+      }
+    }
+  }
+  return { found, tools };
+};
+
+/** Followed as at the first start, and if it missed somebody there, as later too, to learn whom it asks. */
+const readServer = (given: Omit<PodContainer, 'written' | 'answer'>, found: readonly PodNode[], read: ReadText): PodNode | ClusterTool | null => {
+  const { objects, workload, pod, container } = given;
+  const known = found.map(({ node }) => node);
+  const heard = new Set<boolean>();
+  const strangers: string[] = [];
+  const answer = firstAnswers(known, pod.name, (host, isThere) => {
+    heard.add(isThere);
+    if (!isThere && !isNamed(objects, host)) strangers.push(host);
+  });
+  const first = startKnowing(() => start({ ...given, written: new Map(), answer }, read), () => strangers, given);
+  if (first.node === null || first.node.kind === 'tool') return first.node;
+  let asked: Asked | null = null;
+  if (heard.has(false)) {
+    try {
+      const primary = found.find(({ workload: own }) => own === workload)?.pod ?? pod;
+      start({ ...given, written: new Map(), answer: laterAnswers(primary.fullName, (question) => {
+        asked = question;
+      }) }, read);
+    } catch (error) {
+      if (!(error instanceof ScenarioError)) throw error;
+      if (asked === null) objects.reader.warn(container.line, pathOf(container), omitted('script', said`asks others when it starts, and what it does with their answers is not followed: each start is like the first`));
+    }
+  }
+  return { node: first.node, workload, pod, container, isFromInit: first.isFromInit, asked, isToldByNodes: first.node.kind === 'sentinel' && heard.has(true) };
+};
+
+/** Whether a service or a set of these files has that name, or a part of it. */
+const isNamed = ({ manifests }: Objects, host: string): boolean =>
+  host.split('.').some((part) => manifests.some(({ name }) => name !== '' && (part === name || part.replace(/-\d+$/, '') === name)));
+
+/** What a script makes of nobody's answer may be wrong because the file of somebody is missing. */
+const startKnowing = <Result>(begin: () => Result, strangers: () => readonly string[], { objects: { reader }, container }: Pick<PodContainer, 'objects' | 'container'>): Result => {
+  try {
+    return begin();
+  } catch (error) {
+    const [host] = strangers();
+    if (!(error instanceof ScenarioError) || host === undefined) throw error;
+    throw reader.error(container.line, pathOf(container), said`asks ${host}, which is in none of these files; give its file too`);
+  }
+};
+
+const start = (container: PodContainer, read: ReadText): { readonly node: ReturnType<typeof readNode>; readonly isFromInit: boolean } => {
+  const { objects, workload, written } = container;
+  runInitContainers(container, serversIn(workload.pod), read);
+  return { node: readNode(objects.reader, serviceOf(container), read), isFromInit: written.size > 0 };
+};
+
+/** What only pods have. */
+const ofPod = (reader: ComposeReader, process: ProcessSpec, own: PodNode, all: readonly PodNode[]): ProcessSpec => {
+  const { isFromInit, pod, container, node } = own;
+  const entrypoint = askOthers(own, all);
+  const probes = probesOf(reader, container);
+  const preStop = preStopOf(reader, container);
+  const isFirst = all.find((other) => other.pod === pod) === own;
+  return {
+    ...process, restartDelays: KUBERNETES_DELAYS, origin: `${own.workload.manifest.file}: pod ${pod.name}`,
+    ...(isFromInit && process.configFile === 'kept' ? { configFile: 'ofPod', ...(node.kind === 'sentinel' ? { persistentData: false } : {}) } : {}),
+    ...(entrypoint === null ? {} : { entrypoint }), ...(Object.keys(probes).length === 0 ? {} : { probes }), ...(preStop === null ? {} : { preStop }),
+    ...(isFirst && pod.readyNames.length > 0 ? { services: pod.readyNames } : {}),
+  };
+};
+
+/** A sentinel that asks data nodes hears of the primary that the other sentinels have made. */
+const askOthers = ({ node, pod, asked, isToldByNodes }: PodNode, all: readonly PodNode[]): Entrypoint | null => {
+  const others = all.filter((other) => other.node.kind === 'sentinel' && other.pod !== pod);
+  const sentinels = isToldByNodes ? others : asked === null ? [] : others.filter((other) => portOf(other.node) === asked.port && containersAt(other.node, asked.host).length > 0);
+  const watched = node.kind === 'sentinel' ? node.sentinel.watches[0]?.name.text : undefined;
+  const primaryName = watched ?? asked?.primaryName;
+  if (sentinels.length === 0 || primaryName === undefined) return null;
+  const password = node.kind === 'sentinel' ? node.sentinel.password?.text ?? null : asked?.password ?? null;
+  return {
+    ask: { primaryName, sentinels: sentinels.map((other) => `${other.node.service.name}:${portOf(other.node)}`), password, tries: 1, pauseMs: 0, otherwise: 'directives' },
+    waitForPrimaryMs: 0,
+  };
+};
+
+const machineOf = (objects: Objects, machine: MachineSpec, all: readonly PodNode[]): MachineSpec => {
+  const own = all.find(({ pod }) => pod.name === machine.name);
+  return own === undefined ? machine : { ...machine, pod: memberOf(objects, own.workload) };
+};

@@ -1,0 +1,89 @@
+/**
+ * What pods take from other objects beside them: texts of ConfigMaps and Secrets, and the namespace.
+ *
+ * Always holds: a ConfigMap that is missing is an error, since its pods would not start. Secrets are often kept elsewhere: a text stands for
+ * each, with a warning.
+ * Source: Kubernetes, "ConfigMaps", "Secrets" and "DNS for Services and Pods".
+ */
+import { said } from '../../../engine/core/said.ts';
+import { movedBy } from '../compose/composeProject.ts';
+import { ComposeReader, FILE_LINES } from '../compose/composeReader.ts';
+import type { DeploymentFile } from '../deployment/deploymentFile.ts';
+import type { Placed } from '../placed.ts';
+import { ASSUMED_PASSWORDS, type ReadText } from '../../topology/topology.ts';
+import { type YamlEntry, entryAt } from '../yamlTree.ts';
+import { fromBase64 } from '../../topology/base64.ts';
+import { type Manifest, readManifests } from './manifests.ts';
+
+/** Stands for what is in a secret that is not there. All clients here use it. */
+export const STAND_IN: string = ASSUMED_PASSWORDS.ofSecret;
+
+export type HolderKind = 'ConfigMap' | 'Secret';
+
+export interface HeldText {
+  readonly text: string;
+  /** The line of its key. */
+  readonly line: number;
+}
+
+export class Objects {
+  readonly reader: ComposeReader;
+  readonly manifests: readonly Manifest[];
+  readonly namespace: string;
+
+  /** `texts`: those of the files, which may name a namespace that no manifest has. */
+  constructor(reader: ComposeReader, manifests: readonly Manifest[], texts: readonly string[]) {
+    this.reader = reader;
+    this.manifests = manifests;
+    const named = texts.map((text) => /\.([a-z0-9-]{1,63})\.svc\b/.exec(text)?.[1]).find((name) => name !== undefined);
+    this.namespace = manifests.find(({ kind, namespace }) => kind === 'StatefulSet' && namespace !== '')?.namespace ?? named ?? 'default';
+  }
+
+  /** All texts of a ConfigMap or Secret by their keys; null: it is not in these files. */
+  textsOf(kind: HolderKind, name: string): ReadonlyMap<string, HeldText> | null {
+    const holders = this.manifests.filter((one) => one.kind === kind && one.name === name);
+    if (holders.length === 0) return null;
+    const sections: readonly (readonly [string, boolean])[] = [['data', kind === 'Secret'], ['binaryData', true], ['stringData', false]];
+    return new Map(holders.flatMap((holder) => sections.flatMap(([section, isEncoded]) => {
+      const value = entryAt(holder.tree, section)?.value;
+      return value?.kind !== 'map' ? [] : [...value.entries].map(([key, entry]) => [key, { line: entry.line, text: this.textOf(entry, `${section}.${key}`, isEncoded) }] as const);
+    })));
+  }
+
+  /** The text of one key; null: it is missing and need not be there. */
+  text(kind: HolderKind, name: string, key: string, at: Placed, isOptional: boolean): string | null {
+    const texts = this.textsOf(kind, name);
+    const found = texts?.get(key);
+    if (found !== undefined) return this.valueOf(kind, name, key, found);
+    if (isOptional) return null;
+    if (texts !== null) throw this.reader.errorAt(at, said`${kind} ${name} has no '${key}'`);
+    if (kind === 'ConfigMap') throw this.missing(name, at);
+    this.reader.warnAt(at, said`Secret ${name} is not in these files; '${STAND_IN}' stands for what it has`);
+    return STAND_IN;
+  }
+
+  /** A text as the value of a variable or a setting. `echo word | base64` adds a newline to a Secret, which no configuration file can hold. */
+  valueOf(kind: HolderKind, name: string, key: string, { text, line }: HeldText): string {
+    const value = /^[^\r\n]*(?=[\r\n]+$)/.exec(text)?.[0];
+    if (kind !== 'Secret' || value === undefined) return text;
+    this.reader.warn(line, key, said`the value in Secret ${name} ends with a newline, which is ignored here; a real client that sends it may be refused. Encode the value with 'echo -n'`);
+    return value;
+  }
+
+  missing(name: string, at: Placed): Error {
+    return this.reader.errorAt(at, said`ConfigMap ${name} is not in these files; give its file too`);
+  }
+
+  private textOf({ value, line }: YamlEntry, key: string, isEncoded: boolean): string {
+    const text = value.kind === 'scalar' && value.value !== null ? String(value.value) : '';
+    const decoded = isEncoded ? fromBase64(text) : text;
+    if (decoded === null) throw this.reader.error(line, key, said`is no text in Base64`);
+    return decoded;
+  }
+}
+
+/** Those of some files. Throws `ScenarioError`. */
+export const objectsOf = (files: readonly DeploymentFile[], read: ReadText, manifests: readonly Manifest[] = readManifests(files)): Objects => {
+  const placed = manifests.map((one) => ({ ...one, tree: movedBy(one.tree, files.findIndex(({ file }) => file === one.file) * FILE_LINES) }));
+  return new Objects(new ComposeReader(files.map(({ file }) => file), read, {}), placed, files.map(({ text }) => text));
+};

@@ -1,0 +1,247 @@
+/**
+ * Manifests that `helm template` made of a known chart: its labels name the chart, and the values are read back from what they say. The start
+ * scripts of these charts are long, and the importers of their values know what they do.
+ *
+ * Source: bitnami/charts, `redis`, `valkey` and `redis-cluster`; DandyDeveloper/charts, `redis-ha`: their templates, read for their behaviour.
+ */
+import { importChart } from '../helm/helm.ts';
+import type { ImageVersions } from '../imageVersions.ts';
+import { type ReleasedChart, chartOfRelease } from '../helm/helmChart.ts';
+import type { Topology } from '../../topology/topology.ts';
+import { type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
+import type { Manifest } from './manifests.ts';
+import type { HeldText, Objects } from './objects.ts';
+import { RenderedValues } from './renderedValues.ts';
+import { isSelected, labelsIn } from './workloads.ts';
+
+const IMAGES = /(?:^|\/)bitnami\w*\//;
+
+/** Null: no pods are of such a chart. Throws `ScenarioError`. */
+export const importRendered = (objects: Objects, versions: ImageVersions): Topology | null => {
+  for (const set of objects.manifests) {
+    const chart = ['StatefulSet', 'Deployment'].includes(set.kind) ? chartNamedBy(set) : null;
+    const read = chart === null ? null : readerOf(chart.name, set);
+    if (chart === null || read === null) continue;
+    const values = new RenderedValues(objects, set);
+    read(objects, set, values);
+    const found = chartOfRelease(values.merged(), chart);
+    if (found !== null) return importChart(found, objects.reader.warnings, versions);
+  }
+  return null;
+};
+
+/** `redis-20.1.0` in a label. */
+const chartNamedBy = ({ tree }: Manifest): ReleasedChart | null => {
+  const label = textAt(tree, 'metadata', 'labels', 'helm.sh/chart') || textAt(tree, 'metadata', 'labels', 'chart');
+  const [, name, version = ''] = /^([a-z-]+?)-(\d[\w.+-]*)$/.exec(label) ?? [];
+  return name === undefined ? null : { name, version, repository: 'bitnami' };
+};
+
+type Reader = (objects: Objects, set: Manifest, values: RenderedValues) => void;
+
+const readerOf = (name: string, set: Manifest): Reader | null => {
+  const isBitnami = containersOf(set).some((container) => IMAGES.test(textAt(container, 'image')));
+  if (name === 'redis-ha') return ofHa;
+  if (!isBitnami) return null;
+  return /^(?:redis|valkey)$/.test(name) ? ofBitnami : /^(?:redis|valkey)-cluster$/.test(name) ? ofCluster : null;
+};
+
+const containersOf = ({ tree }: Manifest): readonly YamlValue[] => itemsAt(tree, 'spec', 'template', 'spec', 'containers');
+
+const variableOf = (container: YamlValue | undefined, name: RegExp): string => textAt(itemsAt(container, 'env').find((item) => name.test(textAt(item, 'name'))), 'value');
+
+/** Whether its data are on a claim. */
+const isStored = ({ tree }: Manifest): boolean => itemsAt(tree, 'spec', 'volumeClaimTemplates').length > 0
+  || itemsAt(tree, 'spec', 'template', 'spec', 'volumes').some((volume) => entryAt(volume, 'persistentVolumeClaim') !== null);
+
+/** Where the pods stand. `section`: the key of their values. */
+const putPlace = (values: RenderedValues, { tree }: Manifest, section: string): void => {
+  const rules = ['affinity', 'topologySpreadConstraints'].map((name) => ({ name, value: entryAt(tree, 'spec', 'template', 'spec', name)?.value })).filter(({ value }) => hasContent(value));
+  for (const { name, value } of rules) values.putValue(`${section}.${name}`, value);
+  if (rules.length === 0) values.put(`${section}.podAntiAffinityPreset`, '');
+  values.putValue(`${section}.nodeSelector`, entryAt(tree, 'spec', 'template', 'spec', 'nodeSelector')?.value);
+};
+
+/** The chart writes keys without a value, too. */
+const hasContent = (value: YamlValue | undefined): boolean => {
+  if (value?.kind === 'map') return [...value.entries.values()].some((entry) => hasContent(entry.value));
+  return value?.kind === 'list' ? value.items.length > 0 : value !== undefined && value.value !== null && value.value !== '';
+};
+
+/** How many pods may be away. `path`: the key of the budget's values. */
+const putBudget = ({ manifests }: Objects, values: RenderedValues, { tree }: Manifest, path: string): void => {
+  const labels = labelsIn(entryAt(tree, 'spec', 'template', 'metadata', 'labels')?.value);
+  const budget = manifests.find((one) => one.kind === 'PodDisruptionBudget' && isSelected(entryAt(one.tree, 'spec', 'selector')?.value, labels));
+  if (budget === undefined) values.put(`${path}.create`, false);
+  for (const key of ['maxUnavailable', 'minAvailable']) values.putValue(`${path}.${key}`, entryAt(budget?.tree, 'spec', key)?.value);
+};
+
+/** With what Kubernetes takes for them. */
+const PROBE_KEYS = Object.entries({ initialDelaySeconds: 0, periodSeconds: 10, failureThreshold: 3, successThreshold: 1 });
+
+/** Probes and memory. */
+const putCare = (values: RenderedValues, container: YamlValue | undefined, section: string): void => {
+  values.put(`${section}.resourcesPreset`, 'none');
+  values.putValue(`${section}.resources`, entryAt(container, 'resources')?.value);
+  for (const kind of ['startupProbe', 'livenessProbe', 'readinessProbe']) {
+    const probe = entryAt(container, kind);
+    const path = `${section}.${kind}`;
+    values.put(`${path}.enabled`, probe !== null);
+    if (probe === null) continue;
+    for (const [key, otherwise] of PROBE_KEYS) values.put(`${path}.${key}`, Number(textAt(probe.value, key) || otherwise), probe.line);
+    // Some probes have a second more than their command, which is told its time.
+    const timeout = Number(textAt(probe.value, 'timeoutSeconds') || 1);
+    const ofCommand = Number(/\.sh (\d+)$/.exec(textsOf(itemsAt(probe.value, 'exec', 'command')))?.[1] ?? timeout);
+    values.put(`${path}.timeoutSeconds`, kind !== 'startupProbe' && ofCommand === timeout - 1 ? ofCommand : timeout, probe.line);
+  }
+};
+
+const putGrace = (values: RenderedValues, { tree }: Manifest, section: string): void =>
+  values.putValue(`${section}.terminationGracePeriodSeconds`, entryAt(tree, 'spec', 'template', 'spec', 'terminationGracePeriodSeconds')?.value);
+
+const textsOf = (items: readonly YamlValue[]): string => items.map((item) => (item.kind === 'scalar' ? String(item.value) : '')).join('\n');
+
+/** The password, or the name of the secret that has it. */
+const putPassword = (objects: Objects, values: RenderedValues, name: string, password: string, secret: string): void => {
+  const holder = objects.textsOf('Secret', name);
+  const found = [...holder ?? []].find(([key]) => /(?:^|-)(?:password|auth)$/.test(key));
+  if (found === undefined) values.put(secret, name);
+  else values.put(password, objects.valueOf('Secret', name, ...found), found[1].line);
+};
+
+/** Lines that the chart writes itself are left empty, so that the others keep their numbers. */
+const without = ({ text, line }: HeldText, own: RegExp): HeldText => ({ line, text: text.split('\n').map((one) => (own.test(one) ? '' : one)).join('\n') });
+const OWN_LINES = /^\s*(?:dir\s|port\s|rename-command\s+\S+\s+""|requirepass\s|masterauth\s|sentinel\s+(?:monitor|down-after-milliseconds|failover-timeout|parallel-syncs|client-reconfig-script|auth-pass)\s)/;
+
+const putLines = (values: RenderedValues, path: string, held: HeldText | undefined): void => {
+  const own = held === undefined ? null : without(held, OWN_LINES);
+  if (own !== null) values.put(path, /^\s*[^#\s]/m.test(own.text) ? own.text : '', own.line);
+};
+
+const ofBitnami: Reader = (objects, set, values) => {
+  const [, name = set.name, role] = /^(.*)-(node|master|primary|replicas)$/.exec(set.name) ?? [];
+  const beside = (ends: readonly string[]): Manifest | undefined => objects.manifests.find((one) => ends.some((end) => one.name === `${name}-${end}`) && containersOf(one).length > 0);
+  const files = objects.textsOf('ConfigMap', `${name}-configuration`);
+  const [server, sentinel] = containersOf(set);
+  const hasSentinels = role === 'node';
+  values.put('fullnameOverride', name);
+  values.put('image.tag', /:([^:/@]+)(?:@.*)?$/.exec(textAt(server, 'image'))?.[1] ?? '');
+  const replicas = hasSentinels ? set : beside(['replicas']);
+  const primary = hasSentinels ? undefined : beside(['master', 'primary']) ?? set;
+  values.put('architecture', replicas === undefined ? 'standalone' : 'replication');
+  for (const [section, pods] of [['master', primary], ['replica', replicas]] as const) {
+    if (pods === undefined) continue;
+    const count = entryAt(pods.tree, 'spec', 'replicas');
+    if (section === 'replica' && count !== null) values.putValue('replica.replicaCount', count.value);
+    values.put(`${section}.persistence.enabled`, isStored(pods));
+    values.put(`${section}.containerPorts.redis`, Number(textAt(itemsAt(containersOf(pods)[0], 'ports')[0], 'containerPort') || 6379));
+    putPlace(values, pods, section);
+    putBudget(objects, values, pods, `${section}.pdb`);
+    putCare(values, containersOf(pods)[0], section);
+    putGrace(values, pods, hasSentinels ? 'sentinel' : section);
+  }
+  putLines(values, 'commonConfiguration', files?.get('redis.conf') ?? files?.get('valkey.conf'));
+  putLines(values, 'master.configuration', hasSentinels ? undefined : files?.get('master.conf') ?? files?.get('primary.conf'));
+  putLines(values, 'replica.configuration', files?.get('replica.conf'));
+  values.put('tls.enabled', variableOf(server, /^(?:REDIS|VALKEY)_TLS_ENABLED$/) === 'yes');
+  const isOpen = variableOf(server, /^ALLOW_EMPTY_PASSWORD$/) === 'yes';
+  values.put('auth.enabled', !isOpen);
+  if (!isOpen) putPassword(objects, values, name, 'auth.password', 'auth.existingSecret');
+  if (!hasSentinels) return;
+  values.put('sentinel.enabled', true);
+  putCare(values, sentinel, 'sentinel');
+  if (!isOpen) values.put('auth.sentinel', variableOf(sentinel, /^ALLOW_EMPTY_PASSWORD$/) !== 'yes');
+  putSentinels(values, files?.get('sentinel.conf'), { name: 'sentinel.masterSet', quorum: 'sentinel.quorum', port: 'sentinel.containerPorts.sentinel', options: {
+    'down-after-milliseconds': 'sentinel.downAfterMilliseconds', 'failover-timeout': 'sentinel.failoverTimeout', 'parallel-syncs': 'sentinel.parallelSyncs',
+  } });
+  putLines(values, 'sentinel.configuration', files?.get('sentinel.conf'));
+};
+
+interface SentinelPaths {
+  readonly name: string;
+  readonly quorum: string;
+  readonly port: string;
+  readonly options: Readonly<Record<string, string>>;
+}
+
+const putSentinels = (values: RenderedValues, held: HeldText | undefined, paths: SentinelPaths): void => {
+  for (const [index, text] of (held?.text ?? '').split('\n').entries()) {
+    const [first, option = '', name = '', value = '', , quorum = ''] = text.trim().split(/\s+/);
+    const line = (held?.line ?? 0) + index + 1;
+    if (first === 'port') values.put(paths.port, Number(option), line);
+    if (first !== 'sentinel') continue;
+    if (option === 'monitor') values.put(paths.quorum, Number(quorum), line);
+    if (Object.hasOwn(paths.options, option)) {
+      values.put(paths.name, name, line);
+      values.put(paths.options[option] ?? '', Number(value), line);
+    }
+  }
+};
+
+/** The last line of the chart's own redis.conf; behind it stands the user's. */
+const LAST_OWN = 'jemalloc-bg-thread yes';
+
+const ofCluster: Reader = (objects, set, values) => {
+  const { name, tree } = set;
+  const [server] = containersOf(set);
+  const script = textsOf(itemsAt(server, 'args'));
+  values.put('fullnameOverride', name);
+  values.putValue('cluster.nodes', entryAt(tree, 'spec', 'replicas')?.value);
+  values.put('cluster.replicas', Number(/_CLUSTER_REPLICAS="?(\d+)/.exec(script)?.[1] ?? 1));
+  values.put('persistence.enabled', isStored(set));
+  values.put('redis.useAOFPersistence', variableOf(server, /_AOF_ENABLED$/) || 'yes');
+  values.put('redis.containerPorts.redis', Number(variableOf(server, /_PORT_NUMBER$/) || 6379));
+  values.put('tls.enabled', variableOf(server, /_TLS_ENABLED$/) === 'yes');
+  putPlace(values, set, 'redis');
+  putBudget(objects, values, set, 'pdb');
+  putCare(values, server, 'redis');
+  putGrace(values, set, 'redis');
+  const isOpen = variableOf(server, /^ALLOW_EMPTY_PASSWORD$/) === 'yes';
+  values.put('usePassword', !isOpen);
+  if (!isOpen) putPassword(objects, values, name, 'password', 'existingSecret');
+  const files = objects.textsOf('ConfigMap', `${name}-default`);
+  const held = files?.get('redis-default.conf') ?? files?.get('valkey-default.conf');
+  const end = held?.text.indexOf(LAST_OWN) ?? -1;
+  if (held === undefined) return;
+  const from = end < 0 ? 0 : end + LAST_OWN.length;
+  putLines(values, 'redis.configmap', { line: held.line, text: held.text.slice(0, from).replace(/[^\n]+/g, '') + held.text.slice(from) });
+};
+
+const ofHa: Reader = (objects, set, values) => {
+  const name = set.name.replace(/-server$/, '');
+  const files = objects.textsOf('ConfigMap', `${name}-configmap`);
+  const variable = (key: string): string => new RegExp(`^\\s*${key}="?([^"\\n]*)"?$`, 'm').exec(files?.get('init.sh')?.text ?? '')?.[1] ?? '';
+  const conf = files?.get('redis.conf');
+  values.put('fullnameOverride', name);
+  values.putValue('replicas', entryAt(set.tree, 'spec', 'replicas')?.value);
+  values.put('persistentVolume.enabled', isStored(set));
+  values.put('redis.port', Number(variable('REDIS_PORT') || 6379));
+  values.put('redis.masterGroupName', variable('MASTER_GROUP') || 'mymaster');
+  const lines = conf === undefined ? [] : without(conf, OWN_LINES).text.split('\n').flatMap((text, index) => {
+    const [, option, value = ''] = /^\s*([\w-]+)\s+(.*?)\s*$/.exec(text) ?? [];
+    return option === undefined ? [] : [{ option, value: { kind: 'scalar', line: conf.line + index + 1, value } as const }];
+  });
+  for (const option of new Set(lines.map((line) => line.option))) {
+    const items = lines.filter((line) => line.option === option).map(({ value }) => value);
+    values.putValue(`redis.config.${option}`, items.length === 1 ? items[0] : { kind: 'list', line: items[0]?.line ?? 1, items });
+  }
+  putSentinels(values, files?.get('sentinel.conf'), { name: 'redis.masterGroupName', quorum: 'sentinel.quorum', port: 'sentinel.port', options: {
+    'down-after-milliseconds': 'sentinel.config.down-after-milliseconds', 'failover-timeout': 'sentinel.config.failover-timeout', 'parallel-syncs': 'sentinel.config.parallel-syncs',
+  } });
+  values.put('sentinel.quorum', Number(variable('QUORUM') || 2));
+  values.put('sentinel.resolveHostnames', variable('RESOLVE_HOSTNAMES') === 'true');
+  values.put('sentinel.announceHostnames', variable('ANNOUNCE_HOSTNAMES') === 'true');
+  const [server, sentinel] = containersOf(set);
+  putCare(values, server, 'redis');
+  putCare(values, sentinel, 'sentinel');
+  putGrace(values, set, 'redis');
+  putBudget(objects, values, set, 'podDisruptionBudget');
+  values.putValue('nodeSelector', entryAt(set.tree, 'spec', 'template', 'spec', 'nodeSelector')?.value);
+  // The chart has these rules as a text.
+  const zone = itemsAt(set.tree, 'spec', 'template', 'spec', 'affinity', 'podAntiAffinity', 'preferredDuringSchedulingIgnoredDuringExecution')
+    .find((term) => textAt(term, 'podAffinityTerm', 'topologyKey').endsWith('zone'));
+  if (zone !== undefined) values.put('affinity', 'topologyKey: zone', zone.line);
+  const isClosed = /^\s*requirepass\s/m.test(conf?.text ?? '');
+  values.put('auth', isClosed);
+  if (isClosed) putPassword(objects, values, name, 'redisPassword', 'existingSecret');
+};

@@ -1,0 +1,70 @@
+/** Remembers the texts that an import reads, and removes their secrets from what is said about them: errors, warnings and quoted lines. */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import type { Phrase } from '../../../engine/core/message.ts';
+import type { Sentence } from '../../../engine/core/said.ts';
+import { ASSUMED_PASSWORDS, type ReadText, type Topology } from '../../topology/topology.ts';
+import { phrasesOf } from '../warnings.ts';
+import { namesInFiles, passwordsInText, secretsInFiles } from './findSecrets.ts';
+import { passwordsOf } from './passwordPlaces.ts';
+import { realPasswords } from './placeholders.ts';
+import { Redactor, namesIn } from './redactor.ts';
+
+export class SourceTexts {
+  /** Reads other files like the reader that was given. */
+  readonly read: ReadText;
+  private readonly texts: Set<string>;
+  private readonly variables: Readonly<Record<string, string>>;
+
+  constructor(files: readonly { readonly text: string }[], read: ReadText, variables: Readonly<Record<string, string>> = {}) {
+    this.texts = new Set(files.map(({ text }) => text));
+    this.variables = variables;
+    this.read = (file) => {
+      const text = read(file);
+      this.texts.add(text);
+      return text;
+    };
+  }
+
+  /** For the secrets in what was read so far, and in the topology that was made of it. `more`: further secrets. */
+  redactor(topology: Topology | null, more: readonly string[] = []): Redactor {
+    const texts = [...this.texts];
+    const used = topology === null ? [] : [...passwordsOf(topology), ...realPasswords(topology).values()];
+    const assumed: readonly string[] = Object.values(ASSUMED_PASSWORDS);
+    return new Redactor(
+      [...used, ...secretsInFiles(texts, this.variables), ...more].filter((secret) => !assumed.includes(secret)),
+      [...namesInFiles(texts), ...(topology === null ? [] : namesIn(topology))]);
+  }
+
+  /** Calls `load`, and rethrows its `ScenarioError` without secrets. */
+  guarded<Result>(load: () => Result): Result {
+    try {
+      return load();
+    } catch (error) {
+      if (!(error instanceof ScenarioError)) throw error;
+      // A script may have computed the password that the message quotes.
+      const redacted = this.redactor(null, quotationsIn(error.said).flatMap(passwordsInText)).sentence(error.said);
+      throw String(redacted) === error.message ? error : new ScenarioError(redacted);
+    }
+  }
+
+  /** The topology without secrets in its warnings. */
+  withCleanWarnings(topology: Topology): Topology {
+    const { warnings, omissions, phrases = {} } = topology;
+    if (warnings.length === 0) return topology;
+    const redactor = this.redactor(topology);
+    const changed = new Map(warnings.flatMap((warning) => {
+      const cleaned = redactor.sentence((Object.hasOwn(phrases, warning) ? phrases[warning] : warning) as Sentence);
+      return String(cleaned) === warning ? [] : [[warning, cleaned] as const];
+    }));
+    if (changed.size === 0) return topology;
+    const textOf = (text: string): string => String(changed.get(text) ?? text);
+    return {
+      ...topology, warnings: warnings.map(textOf), ...(omissions === undefined ? {} : { omissions: omissions.map(({ name, text }) => ({ name, text: textOf(text) })) }),
+      phrases: { ...Object.fromEntries(Object.entries(phrases).filter(([text]) => !changed.has(text))), ...phrasesOf([...changed.values()]) },
+    };
+  }
+}
+
+/** The values of a message. Of a value with prose around a quotation, only the quotation. */
+const quotationsIn = (sentence: Phrase | string | number): readonly string[] =>
+  (typeof sentence === 'object' ? Object.values(sentence.values).flatMap(quotationsIn) : [/'.*'/s.exec(String(sentence))?.[0] ?? String(sentence)]);

@@ -1,0 +1,50 @@
+/**
+ * Splits a deployment into its services. A primary, its replicas and their sentinels are one service; a file may have several without any
+ * connection, such as a cache and a queue. A cluster is one service.
+ */
+import { type ProcessSpec, type Topology, directiveOf } from '../topology/topology.ts';
+
+/** The data node with that address or name; null: there is none. */
+export const dataNodeAt = ({ machines, processes }: Topology, host: string | undefined, port: string | undefined): ProcessSpec | null => processes.find(
+  ({ kind, name, aliases, machine, port: own }) => kind === 'redis' && own === Number(port)
+    && host !== undefined && (host === name || aliases.includes(host) || machines.some((one) => one.name === machine && one.address === host))) ?? null;
+
+/** The services of a deployment in the order of their primaries; if there is only one, the deployment itself. */
+export const servicesOf = (topology: Topology): readonly Topology[] => {
+  const { cluster, machines, processes } = topology;
+  const primaries = processes.filter((process) => process.kind === 'redis' && directiveOf(process, 'replicaof') === null);
+  if (cluster !== undefined || primaries.length < 2) return [topology];
+  return primaries.map((primary) => {
+    const own = processes.flatMap((process): readonly ProcessSpec[] => {
+      if (process.kind === 'redis') return rootOf(topology, process) === primary ? [process] : [];
+      const watching = watchingOnly(topology, process, primary);
+      return watching === null ? [] : [watching];
+    });
+    return { ...topology, machines: machines.filter(({ name }) => own.some(({ machine }) => machine === name)), processes: own };
+  });
+};
+
+/** The primary at the end of a chain of replicas. */
+const rootOf = (topology: Topology, process: ProcessSpec): ProcessSpec => {
+  let current = process;
+  for (const _ of topology.processes) {
+    const [host, port] = directiveOf(current, 'replicaof') ?? [];
+    const next = dataNodeAt(topology, host, port);
+    if (next === null) break;
+    current = next;
+  }
+  return current;
+};
+
+/** The sentinel with the configuration for this primary only; null: it does not monitor it. */
+const watchingOnly = (topology: Topology, sentinel: ProcessSpec, primary: ProcessSpec): ProcessSpec | null => {
+  const watched = sentinel.directives.filter(([word, option]) => word === 'sentinel' && option === 'monitor');
+  const isOwn = ([, , , host, port]: readonly string[]): boolean => {
+    const node = dataNodeAt(topology, host, port);
+    return node !== null && rootOf(topology, node) === primary;
+  };
+  if (!watched.some(isOwn)) return null;
+  // In lines about a primary the name is the third word.
+  const others = watched.filter((words) => !isOwn(words)).map(([, , name]) => name);
+  return { ...sentinel, directives: sentinel.directives.filter(([word, , name]) => word !== 'sentinel' || name === undefined || !others.includes(name)) };
+};

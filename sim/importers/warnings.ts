@@ -1,0 +1,35 @@
+/** What an importer tells of a deployment: its warnings, each once, and notes on the model; in English, and for other languages. */
+import { type Sentence, Said, said } from '../../engine/core/said.ts';
+import type { Phrase } from '../text/phrase.ts';
+import { omissionIn, omitted } from './omitted.ts';
+import { asLine } from './placed.ts';
+import type { Topology } from '../topology/topology.ts';
+
+export class Warnings {
+  private readonly lines: Map<string, Sentence> = new Map();
+
+  add(warning: Sentence): void {
+    const line = asLine(warning);
+    const name = line === warning ? null : omissionIn(warning);
+    // A warning that was shortened is plain text, and has lost its mark.
+    this.lines.set(String(line), name === null ? line : omitted(name, said`${line}`));
+  }
+
+  get all(): readonly Sentence[] {
+    return [...this.lines.values()];
+  }
+}
+
+/** As a topology has it. */
+export const told = (warnings: readonly Sentence[], notes: readonly Sentence[]): Pick<Topology, 'warnings' | 'notes' | 'phrases' | 'omissions'> => {
+  const lines = notes.map(asLine);
+  const omissions = [...warnings, ...notes].flatMap((sentence) => {
+    const name = omissionIn(sentence);
+    return name === null ? [] : [{ name, text: String(asLine(sentence)) }];
+  });
+  return { warnings: warnings.map(String), notes: lines.map(String), phrases: phrasesOf([...warnings, ...lines]), ...(omissions.length === 0 ? {} : { omissions }) };
+};
+
+/** By their English words. */
+export const phrasesOf = (sentences: readonly Sentence[]): Readonly<Record<string, Phrase>> =>
+  Object.fromEntries(sentences.flatMap((sentence) => (sentence instanceof Said ? [[String(sentence), sentence]] : [])));

@@ -1,0 +1,168 @@
+/**
+ * What an image's entrypoint does over the network before its process starts: it asks sentinels for the primary, and waits until the
+ * primary's port is open. The result is the directives for this start.
+ *
+ * Always holds: `start` is called once at most. If it is not called, the process has ended with status 1, and its restart policy decides.
+ * This does not happen at the first start, which uses the topology's directives as they are.
+ *
+ * Source: bitnami/containers, `libredis.sh` (REDIS_SENTINEL_HOST, wait-for-port); bitnami/charts, `start-node.sh` and `start-sentinel.sh`
+ * of the chart `redis`, read for their behaviour.
+ */
+import { type Bytes, type Connection, type Host, type NetError, type Timer, bytes, ms } from '../../engine/index.ts';
+import { type ServerName, parseServerName } from '../client/redisClient.ts';
+import { Sentinels } from '../client/sentinels.ts';
+import { type Container, prepareNodes, rememberNodes } from '../topology/nodeAddresses.ts';
+import { monitoredServer, withMonitored } from '../topology/sentinelDirectives.ts';
+import type { AskSentinels, ProcessSpec } from '../topology/topology.ts';
+
+type Directives = ProcessSpec['directives'];
+
+/** Pause between two attempts to reach the primary's port. */
+const WAIT_FOR_PORT_EVERY_MS = 1000;
+/** How long a primary that sentinels name may take to answer. */
+const ANSWERS_WITHIN_MS = 1000;
+
+const REPLICAOF = 'replicaof';
+
+/** `isPrepared`: it is the first start of the process, or another one in a pod whose init container has done all this. */
+export const runEntrypoint = (
+  host: Host, spec: ProcessSpec, container: Container, isPrepared: boolean, start: (directives: Directives) => void,
+): void => {
+  const { entrypoint } = spec;
+  const { address } = container;
+  if (entrypoint === undefined || isPrepared) {
+    if (entrypoint?.nodes !== undefined) rememberNodes(container, entrypoint.nodes);
+    start(spec.directives);
+    return;
+  }
+  if (entrypoint.nodes !== undefined) {
+    prepareNodes(host, container, entrypoint.nodes, () => start(spec.directives));
+    return;
+  }
+  const proceed = (directives: Directives): void => {
+    const primary = followed(directives);
+    if (primary === null || entrypoint.waitForPrimaryMs === 0) start(directives);
+    else {
+      waitForPort(host, primary, entrypoint.waitForPrimaryMs, (isOpen) => (
+        isOpen ? start(directives) : fail(host, `${primary.host}:${primary.port} does not open`)));
+    }
+  };
+  const { ask } = entrypoint;
+  if (ask === null) proceed(withPrimary(spec.directives, entrypoint.follows));
+  else askPrimary(host, ask, container, ask.service?.questions ?? 1, (answer) => {
+    if (answer === 'dead') fail(host, 'the primary that the sentinels name does not answer');
+    else if (answer !== null) proceed(toldOf(spec, address, answer));
+    else if (ask.otherwise === 'primary') proceed(toldOf(spec, address, earlierPrimary(container) ?? ownServer(spec, address)));
+    else if (ask.otherwise === 'directives') proceed(spec.directives);
+    else fail(host, 'no sentinel knows the primary');
+  });
+};
+
+/** `primary`: undefined leaves the one that is there. */
+const withPrimary = (directives: Directives, primary: string | null | undefined): Directives => {
+  if (primary === undefined) return directives;
+  const server = primary === null ? null : parseServerName(primary);
+  return [...directives.filter(([name]) => name !== REPLICAOF), ...(server === null ? [] : [[REPLICAOF, server.host, String(server.port)]])];
+};
+
+const fail = (host: Host, reason: string): void => {
+  host.log('warning', `The entrypoint gives up: ${reason}`);
+  host.exit(1);
+};
+
+/** Null: no sentinel has answered; `dead`: the primary that they name has not. */
+type Answer = ServerName | 'dead' | null;
+
+/** Each of so many questions is asked until it has an answer, or all tries are over; the last answer counts. */
+const askPrimary = (host: Host, ask: AskSentinels, container: Container, questions: number, done: (answer: Answer) => void): void => {
+  askOnce(host, ask, container, ask.tries, (answer) => {
+    if (questions <= 1 || answer === null) done(answer);
+    else askPrimary(host, ask, container, questions - 1, done);
+  });
+};
+
+const askOnce = (host: Host, ask: AskSentinels, container: Container, triesLeft: number, done: (answer: Answer) => void): void => {
+  const { primaryName: name, password, service } = ask;
+  const again = (answer: Answer): void => {
+    if (triesLeft <= 1) done(answer);
+    else host.setTimer(ms(ask.pauseMs), () => askOnce(host, ask, container, triesLeft - 1, done));
+  };
+  const sentinels = service === undefined ? ask.sentinels : oneOf(host, container.served(ask.sentinels));
+  const circle = new Sentinels(host, { name, sentinels, ...(password === null ? {} : { password }) }, service?.timeoutMs);
+  circle.askPrimary((server) => {
+    if (server === null) again(null);
+    else if (ask.mustAnswer !== true) done(server);
+    else waitForPort(host, server, ANSWERS_WITHIN_MS, (isOpen) => (isOpen ? done(server) : again('dead')));
+  });
+};
+
+/** The one that a service chooses; none: nobody is ready, and the connection is refused. */
+const oneOf = (host: Host, places: readonly string[]): readonly string[] => {
+  const chosen = places.length === 0 ? undefined : places[host.entropy(1).charCodeAt(0) % places.length];
+  return chosen === undefined ? [] : [chosen];
+};
+
+/** The directives if the primary is at `server`. */
+const toldOf = (spec: ProcessSpec, address: Bytes, server: ServerName): Directives => {
+  if (spec.kind === 'sentinel') return withMonitored(spec.directives, server.host, server.port);
+  const others = spec.directives.filter(([name]) => name !== REPLICAOF);
+  return isOwn(spec, address, server) ? others : [...others, [REPLICAOF, server.host, String(server.port)]];
+};
+
+const isOwn = (spec: ProcessSpec, address: Bytes, server: ServerName): boolean =>
+  server.port === spec.port && [address, spec.name, ...spec.aliases].includes(server.host);
+
+/** The start scripts of the charts look for it in the sentinel's file, which is as old as the pod. */
+const earlierPrimary = (container: Container): ServerName | null => {
+  const [, host, port] = /^sentinel monitor \S+ (\S+) (\d+)/m.exec(container.sentinelConf() ?? '') ?? [];
+  return host === undefined ? null : parseServerName(`${host}:${port}`);
+};
+
+/** If a sentinel finds no primary, it takes the data node on its own machine, under the name that this announces. */
+const ownServer = (spec: ProcessSpec, address: Bytes): ServerName => {
+  if (spec.kind === 'redis') return { host: address, port: spec.port };
+  const announced = spec.directives.find(([, word]) => word === 'announce-ip')?.[2];
+  return { host: bytes(announced ?? address), port: monitoredServer(spec.directives)?.port ?? 0 };
+};
+
+const followed = (directives: Directives): ServerName | null => {
+  const words = directives.findLast(([name]) => name === REPLICAOF);
+  return words === undefined ? null : parseServerName(`${words[1]}:${words[2]}`);
+};
+
+/** Tries to connect until the port is open (true) or the time is over (false). */
+const waitForPort = (host: Host, server: ServerName, limitMs: number, done: (isOpen: boolean) => void): void => {
+  let attempt: { cancel(): void } | null = null;
+  let retry: Timer | null = null;
+  let isOver = false;
+  const over = (): void => {
+    isOver = true;
+    attempt?.cancel();
+    if (retry !== null) host.clearTimer(retry);
+    host.clearTimer(deadline);
+  };
+  const deadline = host.setTimer(ms(limitMs), () => {
+    over();
+    done(false);
+  });
+  const connected = (result: Connection | NetError): void => {
+    if (isOver) return;
+    if (typeof result === 'string') retry = host.setTimer(ms(WAIT_FOR_PORT_EVERY_MS), knock);
+    else {
+      result.close();
+      over();
+      done(true);
+    }
+  };
+  const knock = (): void => host.resolve(server.host, ([address]) => {
+    if (isOver) return;
+    if (address === undefined) retry = host.setTimer(ms(WAIT_FOR_PORT_EVERY_MS), knock);
+    else attempt = host.connect(address, server.port, { keepAliveMs: ms(0), bind: null }, DEAF, connected);
+  });
+  knock();
+};
+
+/** It only connects, and reads nothing. */
+const DEAF = Object.freeze({
+  onData: (): void => {}, onWritable: (): void => {}, onClose: (): void => {},
+});

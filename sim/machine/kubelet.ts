@@ -1,0 +1,204 @@
+/**
+ * The platform's agent on a machine: it probes the containers there, ends those that fail, and runs hooks before a container gets SIGTERM. Like
+ * everybody it asks over the virtual network, so a server that hangs or is slow fails its probes as a real one does.
+ *
+ *     started --startup succeeds--> probed --liveness fails--> ending (hook, SIGTERM, SIGKILL) --> dead; its restart policy decides
+ *
+ * Always holds: one probe of a kind asks at a time, and nothing is asked of a container that is ending.
+ *
+ * Source: Kubernetes, "Configure Liveness, Readiness and Startup Probes", "Container Lifecycle Hooks", "Pod Lifecycle: termination of Pods".
+ */
+import { type Host, bytes, ms } from '../../engine/index.ts';
+import { Operator } from '../client/operator.ts';
+import { parseServerName } from '../client/redisClient.ts';
+import { type Phrase, type Wording, inWords, phrase } from '../text/phrase.ts';
+import type { HealthProbe, HealthQuestion } from '../topology/platform.ts';
+import { type ProcessSpec, passwordOf } from '../topology/topology.ts';
+import { LOOPBACK } from '../net/netStack.ts';
+import type { Machine } from './machine.ts';
+import { runPreStop } from './preStop.ts';
+import { SimProcess } from './simProcess.ts';
+
+const MICROS_PER_MS = 1000;
+/** What is left of the grace period for SIGTERM, however long the hook took. */
+const SHUTDOWN_MS_MIN = 2000;
+
+/** One start of a container, as the agent knows it. */
+interface Watched {
+  readonly process: SimProcess;
+  readonly spec: ProcessSpec;
+  readonly start: number;
+  isStarted: boolean;
+  isReady: boolean;
+  isEnding: boolean;
+  readonly answeredOnce: Set<HealthQuestion>;
+}
+
+type ProbeKind = 'startup' | 'liveness' | 'readiness';
+
+/** As the agent logs it. */
+const timedOut = (timeoutMs: number): string => `no answer within ${timeoutMs} ms`;
+
+export class Kubelet {
+  private readonly machine: Machine;
+  private readonly graceMs: number;
+  private readonly client: Operator = new Operator();
+  private readonly agent: SimProcess;
+  private readonly containers: Map<SimProcess, Watched> = new Map();
+  private host: Host | null = null;
+
+  /** `graceMs`: how long a container may take to end. */
+  constructor(machine: Machine, graceMs: number) {
+    this.machine = machine;
+    this.graceMs = graceMs;
+    this.agent = new SimProcess(machine, { name: `${machine.name}/kubelet`, isAgent: true, program: (host) => {
+      this.host = host;
+      this.client.program(host);
+    } });
+  }
+
+  /** Looks after a container from its next start on. */
+  watch(process: SimProcess, spec: ProcessSpec): void {
+    process.onStart = () => this.started(process, spec);
+  }
+
+  /** Without a readiness probe a container is ready as soon as it runs. */
+  isReady(process: SimProcess): boolean {
+    const watched = this.containers.get(process);
+    return process.state !== 'dead' && watched !== undefined && watched.start === process.starts && watched.isStarted && watched.isReady;
+  }
+
+  /** Runs the container's hook, then SIGTERM, and SIGKILL when the grace period is over. `ended` is called when it is dead. `why`: the probe that failed. */
+  end(process: SimProcess, ended: () => void, why?: Phrase): void {
+    const watched = this.containers.get(process);
+    if (process.state === 'dead' || watched === undefined) return;
+    process.whenEnded(ended);
+    if (watched.isEnding) return;
+    watched.isEnding = true;
+    watched.isReady = false;
+    const since = process.kernel.now;
+    let isHookOver = false;
+    const terminate = (): void => {
+      if (isHookOver || !this.isCurrent(watched)) return;
+      isHookOver = true;
+      const leftMs = this.graceMs - (process.kernel.now - since) / MICROS_PER_MS;
+      process.terminateWithin(Math.max(SHUTDOWN_MS_MIN, leftMs), () => {}, why);
+    };
+    this.agent.submit(() => {
+      if (this.host === null || watched.spec.preStop === undefined) {
+        terminate();
+        return;
+      }
+      // A hook that hangs is left to itself.
+      this.host.setTimer(ms(this.graceMs), terminate);
+      runPreStop({ host: this.host, client: this.client, address: this.machine.address }, watched.spec, watched.spec.preStop, terminate);
+    });
+  }
+
+  private started(process: SimProcess, spec: ProcessSpec): void {
+    const { startup, liveness, readiness } = spec.probes ?? {};
+    // What is there when a run begins has been there for long.
+    const isOld = process.starts === 1 && process.kernel.now === 0;
+    const watched: Watched = {
+      process, spec, start: process.starts, isStarted: isOld || startup === undefined, isReady: isOld || readiness === undefined, isEnding: false, answeredOnce: new Set(),
+    };
+    this.containers.set(process, watched);
+    this.agent.submit(() => {
+      if (startup !== undefined && !isOld) this.repeat(watched, 'startup', startup);
+      if (liveness !== undefined) this.repeat(watched, 'liveness', liveness);
+      if (readiness !== undefined) this.repeat(watched, 'readiness', readiness);
+    });
+  }
+
+  private isCurrent({ process, start }: Watched): boolean {
+    return process.state !== 'dead' && process.starts === start;
+  }
+
+  private repeat(watched: Watched, kind: ProbeKind, probe: HealthProbe): void {
+    let failures = 0;
+    let successes = 0;
+    let isAsking = false;
+    let isDue = false;
+    const isOver = (): boolean => !this.isCurrent(watched) || watched.isEnding || (kind === 'startup' && watched.isStarted);
+    const ask = (): void => {
+      isDue = false;
+      isAsking = true;
+      this.askAll(watched, probe, (failure) => {
+        isAsking = false;
+        if (isOver()) return;
+        failures = failure === null ? 0 : failures + 1;
+        successes = failure === null ? successes + 1 : 0;
+        if (successes >= probe.successes) this.succeeded(watched, kind);
+        else if (failure !== null && failures >= probe.failures) this.failed(watched, kind, failure, probe);
+        // One that was due in the meantime is not left out.
+        if (isDue && !isOver()) ask();
+      });
+    };
+    const tick = (): void => {
+      if (isOver()) return;
+      this.host?.setTimer(ms(probe.everyMs), tick);
+      if (kind !== 'startup' && !watched.isStarted) return;
+      if (isAsking) isDue = true;
+      else ask();
+    };
+    // Probes are due at times of their own, which have nothing to do with the start of a container.
+    const { process } = watched;
+    this.host?.setTimer(ms(probe.delayMs + process.kernel.streams.named(`probes/${process.name}`).below(probe.everyMs)), tick);
+  }
+
+  private succeeded(watched: Watched, kind: ProbeKind): void {
+    if (kind === 'startup') watched.isStarted = true;
+    else if (kind === 'readiness') watched.isReady = true;
+  }
+
+  private failed(watched: Watched, kind: ProbeKind, failure: string, { timeoutMs }: HealthProbe): void {
+    const { process } = watched;
+    if (kind === 'readiness') {
+      if (watched.isReady) this.host?.log('warning', `${process.name} is not ready: ${failure}`);
+      watched.isReady = false;
+      return;
+    }
+    this.host?.log('warning', `${process.name} failed its ${kind} probe and will be restarted: ${failure}`);
+    // A reply to INFO has many lines.
+    const shown: Wording = failure === timedOut(timeoutMs) ? phrase('end.probeTimeout', { ms: timeoutMs }) : failure.split(/\r?\n/, 1).join();
+    this.end(process, () => {}, phrase('end.probe', { probe: kind, failure: shown }));
+  }
+
+  /** `done` hears the first failure; null: all were answered as wanted. */
+  private askAll(watched: Watched, { asks, timeoutMs }: HealthProbe, done: (failure: string | null) => void): void {
+    let cancel = (): void => {};
+    let isOver = false;
+    const over = (failure: string | null): void => {
+      if (isOver) return;
+      isOver = true;
+      if (timer !== undefined) this.host?.clearTimer(timer);
+      cancel();
+      done(failure);
+    };
+    const timer = this.host?.setTimer(ms(timeoutMs), () => over(timedOut(timeoutMs)));
+    const askNext = (index: number): void => {
+      const question = asks[index];
+      if (question === undefined) {
+        over(null);
+        return;
+      }
+      if (watched.answeredOnce.has(question)) {
+        askNext(index + 1);
+        return;
+      }
+      cancel = this.ask(watched.spec, question, (answer) => {
+        if (!question.wants.some((wanted) => answer.includes(wanted))) over(answer);
+        else {
+          if (question.once === true) watched.answeredOnce.add(question);
+          askNext(index + 1);
+        }
+      }, timeoutMs);
+    };
+    askNext(0);
+  }
+
+  private ask(spec: ProcessSpec, { command, server }: Pick<HealthQuestion, 'command' | 'server'>, answered: (answer: string) => void, connectMs: number): () => void {
+    const place = server === undefined ? { host: LOOPBACK, port: spec.port } : parseServerName(server);
+    return this.client.run({ address: place.host, port: place.port, password: passwordOf(spec) }, command.map((word) => bytes(word)), (answer) => answered(inWords(answer)), connectMs);
+  }
+}

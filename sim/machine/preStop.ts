@@ -1,0 +1,95 @@
+/**
+ * What a container's hook does before the container gets SIGTERM: it waits, or sees to it that another server is the primary.
+ *
+ *     is it the primary, and does the sentinel beside it say so? --no--> done
+ *         '--yes--> pause writes --> order the failover --> wait until the sentinel names another one --> done
+ *
+ * Source: bitnami/charts, `prestop-redis.sh` and `prestop-sentinel.sh` of the chart `redis`; DandyDeveloper/charts, `trigger-failover-if-master.sh`
+ * of `redis-ha`, read for their behaviour.
+ */
+import { type Bytes, type Host, SENTINEL_COMMAND, bytes, ms, roleOfWord } from '../../engine/index.ts';
+import type { OperatedServer, Operator } from '../client/operator.ts';
+import { LOOPBACK } from '../net/netStack.ts';
+import { inWords } from '../text/phrase.ts';
+import type { HandOver, PreStop } from '../topology/platform.ts';
+import { type ProcessSpec, passwordOf } from '../topology/topology.ts';
+
+/** It looks so often whether the failover is over. */
+const LOOK_EVERY_MS = 1000;
+/** A hook's redis-cli waits for a server for as long as the kernel tries. */
+const PATIENTLY = 0;
+
+/** The pod in which it runs. */
+export interface HookPlace {
+  readonly host: Host;
+  readonly client: Operator;
+  readonly address: Bytes;
+}
+
+/** `done` is never called if a server does not answer: the caller's grace period is over then. */
+export const runPreStop = (place: HookPlace, spec: ProcessSpec, { sleepMs, handOver }: PreStop, done: () => void): void => {
+  const goOn = (): void => {
+    if (handOver === undefined) done();
+    else new Handing(place, spec, handOver, done).begin();
+  };
+  if (sleepMs === undefined) goOn();
+  else place.host.setTimer(ms(sleepMs), goOn);
+};
+
+class Handing {
+  private readonly place: HookPlace;
+  private readonly hook: HandOver;
+  private readonly done: () => void;
+  private readonly isSentinel: boolean;
+  private readonly server: OperatedServer;
+  private readonly sentinel: OperatedServer;
+
+  constructor(place: HookPlace, spec: ProcessSpec, hook: HandOver, done: () => void) {
+    this.place = place;
+    this.hook = hook;
+    this.done = done;
+    this.isSentinel = spec.kind === 'sentinel';
+    this.server = { address: LOOPBACK, port: spec.port, password: passwordOf(spec) };
+    this.sentinel = { address: LOOPBACK, port: hook.sentinelPort, password: hook.password };
+  }
+
+  begin(): void {
+    const { orders, waitMs } = this.hook;
+    if (!orders) this.waitFor(waitMs);
+    else if (this.isSentinel) this.ifOurs(() => this.order());
+    else this.ask(this.server, ['ROLE'], (answer) => (roleOfWord(answer.split(' ')[0] ?? '') === 'primary' ? this.ifOurs(() => this.pause()) : this.done()));
+  }
+
+  private pause(): void {
+    const { pauseWritesMs } = this.hook;
+    if (pauseWritesMs === undefined) this.order();
+    else this.ask(this.server, ['CLIENT', 'PAUSE', String(pauseWritesMs), 'WRITE'], () => this.order());
+  }
+
+  private order(): void {
+    this.ask(this.sentinel, ['SENTINEL', 'FAILOVER', this.hook.primaryName], (_answer, isRefused) => {
+      if (isRefused && this.hook.endsIfRefused === true) this.done();
+      else this.waitFor(this.hook.waitMs);
+    });
+  }
+
+  private waitFor(leftMs: number): void {
+    this.ifOurs(() => {
+      if (leftMs <= 0) this.done();
+      else this.place.host.setTimer(ms(LOOK_EVERY_MS), () => this.waitFor(leftMs - LOOK_EVERY_MS));
+    });
+  }
+
+  /** Goes on while the sentinel names the server of this pod, or nobody. */
+  private ifOurs(goOn: () => void): void {
+    this.ask(this.sentinel, ['SENTINEL', SENTINEL_COMMAND.primaryAddress, this.hook.primaryName], (answer, isRefused) => {
+      const [named = ''] = answer.split(' ');
+      if (isRefused || named === '') goOn();
+      else this.place.host.resolve(bytes(named), (addresses) => (addresses.includes(this.place.address) ? goOn() : this.done()));
+    });
+  }
+
+  private ask(server: OperatedServer, words: readonly string[], answered: (answer: string, isRefused: boolean) => void): void {
+    this.place.client.run(server, words.map((word) => bytes(word)), (answer, isRefused) => answered(inWords(answer), isRefused), PATIENTLY);
+  }
+}

@@ -1,0 +1,89 @@
+/**
+ * The program of a process in the topology: the image's entrypoint, then the server or sentinel, with directives from the entrypoint's
+ * command or from the configuration file.
+ */
+import {
+  type Bytes, type ClusterBugs, ConfigError, type DataServerHandle, type Directive, type Host, NO_BUGS, NO_CLUSTER_BUGS, NO_SENTINEL_BUGS, type PlantedBugs,
+  type SentinelBugs, type ServerHandle, bytes, createLuaEngine, parseConfigText, startSentinel, startServer,
+} from '../../engine/index.ts';
+import { runEntrypoint } from './entrypoint.ts';
+import type { Container } from '../topology/nodeAddresses.ts';
+import { type ProcessSpec, VERSION_DEFAULT, configFileOf } from '../topology/topology.ts';
+import { CONFIG_FILE, configText, keepingAt, prepareConfigFile, writeAtStart } from './configFile.ts';
+import { limitMemory } from './memoryLimit.ts';
+import type { SimProcess } from './simProcess.ts';
+
+/** Bugs of the engine that a test can switch on, by name. */
+export type Bugs = PlantedBugs & SentinelBugs & ClusterBugs;
+
+export const NO_ENGINE_BUGS: Bugs = { ...NO_BUGS, ...NO_SENTINEL_BUGS, ...NO_CLUSTER_BUGS };
+
+/** A sentinel's configuration file, in its data directory. */
+const SENTINEL_FILE: Bytes = bytes('sentinel.conf');
+
+/** A topology's server listens for others by default; its own directives come later and have precedence. */
+const UNPROTECTED: Directive = { name: bytes('protected-mode'), values: [bytes('no')], place: 'the virtual world' };
+
+type Directives = ProcessSpec['directives'];
+
+/** What the platform knows when a container starts. */
+export interface Platform extends Pick<Container, 'addressOf' | 'served'> {
+  /** The process as its start script sets it up now. */
+  configured(): ProcessSpec;
+  /** It was added to a deployment that ran already, so its first start is like a later one. */
+  readonly isAdded: boolean;
+}
+
+/** Throws `ConfigError` for directives that a configuration file cannot have. */
+export const serverProgram = (
+  first: ProcessSpec, bugs: Bugs, self: () => SimProcess, platform: Platform,
+): ((host: Host) => void) => {
+  parseConfigText(configText(withPort(first, first.directives)), first.origin);
+  return (host) => {
+    const process = self();
+    const spec = process.version === null ? platform.configured() : { ...platform.configured(), version: process.version };
+    const isPrepared = (process.starts === 1 && !platform.isAdded) || (configFileOf(spec) === 'ofPod' && !process.isNewPod);
+    const container: Container = {
+      address: process.machine.address, addressOf: platform.addressOf, served: platform.served,
+      read: (file) => process.directory.find(file)?.content.read() ?? null, write: (file, text) => writeAtStart(process.directory, file, text),
+      sentinelConf: () => process.machine.processes.map((one) => one.directory.find(SENTINEL_FILE)?.content.read() ?? null).find((text) => text !== null) ?? null,
+    };
+    runEntrypoint(host, spec, container, isPrepared, (directives) => {
+      run(host, spec, process, withPort(spec, directives), bugs);
+    });
+  };
+};
+
+/** The process's port, unless its directives set one. */
+const withPort = (spec: ProcessSpec, directives: Directives): Directives =>
+  (directives.some(([name]) => name === 'port') ? directives : [['port', String(spec.port)], ...directives]);
+
+const run = (host: Host, spec: ProcessSpec, process: SimProcess, given: Directives, bugs: Bugs): void => {
+  const keeping = keepingAt(spec, process.isNewPod);
+  const path = spec.kind === 'sentinel' ? SENTINEL_FILE : CONFIG_FILE;
+  const givenText = configText(given);
+  process.hasNewConfig = keeping === 'rewritten' || process.directory.find(path) === null;
+  const text = keeping === 'none' ? givenText : prepareConfigFile(process.directory, keeping, given, path);
+  const isGiven = text === givenText;
+  try {
+    const directives = parseConfigText(text, isGiven ? spec.origin : path);
+    process.startsWithAof = directives.findLast(({ name }) => name === 'appendonly')?.values[0]?.toLowerCase() === 'yes';
+    const server = start(host, spec, directives, keeping === 'none' ? null : path, bugs);
+    process.onTerminate(() => server.shutdown('SIGTERM'));
+    // A sentinel has no slots, and never needs more memory than at its start.
+    if (!('heldBytes' in server)) return;
+    process.server = server;
+    if (spec.memoryBytesMax !== undefined) limitMemory(host, process, spec.memoryBytesMax, server);
+  } catch (failure) {
+    // Wrong directives in the topology end the run at the first start. A file that was damaged later ends only the process.
+    if (!(failure instanceof ConfigError) || (isGiven && process.starts === 1)) throw failure;
+    host.log('warning', failure.message);
+    host.exit(1);
+  }
+};
+
+const start = (host: Host, { kind, version = VERSION_DEFAULT }: ProcessSpec, directives: readonly Directive[], configFile: Bytes | null, bugs: Bugs): ServerHandle | DataServerHandle =>
+  (kind === 'sentinel' ? startSentinel(host, directives, { configFile: configFile ?? SENTINEL_FILE, bugs, version })
+    : startServer(host, [UNPROTECTED, ...directives], {
+      version, keepsDigest: true, bugs, clusterBugs: bugs, scripting: createLuaEngine, ...(configFile === null ? {} : { configFile }),
+    }));

@@ -1,0 +1,212 @@
+/**
+ * Everything that observes a world while it runs: the views of nodes, the logs of failovers, the ledger, the causes of decisions, and the
+ * checks. Each note goes to those that need it.
+ */
+import { type Bytes, type CauseId, type Note, micros } from '../../engine/index.ts';
+import { causePhrase } from '../text/causeWords.ts';
+import { Chronicle } from '../check/causes/chronicle.ts';
+import type { Check } from '../check/check.ts';
+import { consistencyChecks } from '../check/consistency/consistencyChecks.ts';
+import { FreshReads } from '../check/consistency/staleReads.ts';
+import { AlwaysNoLoss } from '../check/invariants/alwaysNoLoss.ts';
+import { Convergence } from '../check/invariants/convergence.ts';
+import { EqualOffsetEqualData } from '../check/invariants/equalOffsetEqualData.ts';
+import { EverysecWindow } from '../check/invariants/everysecWindow.ts';
+import { HistoryPrefix } from '../check/invariants/historyPrefix.ts';
+import { LoadsOwnPrefix } from '../check/invariants/loadsOwnPrefix.ts';
+import { Ledger } from '../check/ledger/ledger.ts';
+import type { Statements } from '../check/statements.ts';
+import { HistoryTree } from '../check/views/historyTree.ts';
+import type { NodeView } from '../check/views/nodeView.ts';
+import { Places } from '../check/views/places.ts';
+import type { SentinelView } from '../check/views/sentinelView.ts';
+import { ClusterWatch } from '../check/watch/clusterWatch.ts';
+import { type ConfiguredWorld, configuredChecks } from '../check/watch/configuredChecks.ts';
+import { SentinelWatch } from '../check/watch/sentinelWatch.ts';
+import { SyncCounts } from '../check/watch/syncCounts.ts';
+import type { History } from '../client/history.ts';
+import type { Hindrances } from '../fault/hindrances.ts';
+import type { Names } from '../net/names.ts';
+import { type ProcessEnd, type SimProcess, endedByPlatform } from '../machine/simProcess.ts';
+import type { OwnParts } from './own.ts';
+import type { ExpandedScenario } from '../scenario.ts';
+import type { Kernel } from '../time/kernel.ts';
+import { nodeTimeouts } from '../topology/clusterSetup.ts';
+
+/** A check with its `note` function, since looking that up on objects of many classes takes longer than most calls of it. */
+interface Hearer {
+  readonly check: Check;
+  readonly hear: NonNullable<Check['note']>;
+}
+
+/** The parts of the world that they observe. */
+export interface Observed {
+  readonly scenario: ExpandedScenario;
+  readonly kernel: Kernel;
+  readonly history: History;
+  /** The data nodes by name; the sentinels by name too. */
+  readonly views: readonly NodeView[];
+  readonly sentinels: readonly SentinelView[];
+  readonly names: Names;
+  readonly hindrances: Hindrances;
+  /** For the user's own checks. */
+  readonly statements: Statements;
+}
+
+/** Kinds of a data node's notes that can be causes of decisions. */
+const DECISIONS: readonly Note['kind'][] = ['replica', 'sync', 'cluster', 'vote', 'leader', 'slots'];
+
+export class Observers {
+  readonly tree: HistoryTree = new HistoryTree();
+  readonly watch: SentinelWatch;
+  readonly clusterWatch: ClusterWatch;
+  readonly places: Places;
+  readonly chronicle: Chronicle;
+  readonly ledger: Ledger;
+  readonly loads: LoadsOwnPrefix;
+  readonly checks: readonly Check[];
+  readonly syncs: SyncCounts = new SyncCounts();
+  /** By client or sentinel: the primary that it uses or believes in, as `host:port`. */
+  readonly beliefs: Map<string, string> = new Map();
+  private readonly kernel: Kernel;
+  private readonly views: readonly NodeView[];
+  private readonly hindrances: Hindrances;
+  /** By kind of note: the checks that need it. Most need few. */
+  private readonly hearers: Map<Note['kind'], Hearer[]> = new Map();
+  private readonly streamHearers: readonly Hearer[];
+  private readonly loggedHearers: readonly Hearer[];
+  /** How often each mark was reached, in the order in which they were first reached. */
+  private readonly reached: Map<string, number> = new Map();
+
+  constructor({ scenario, kernel, history, views, sentinels, names, hindrances, statements: { always, sometimes } }: Observed, own: OwnParts) {
+    const now = (): number => kernel.now;
+    this.kernel = kernel;
+    this.views = views;
+    this.hindrances = hindrances;
+    const places = new Places(names, views, sentinels);
+    this.places = places;
+    this.watch = new SentinelWatch({ nodes: views, sentinels, find: (place) => places.node(place), hindrances, now });
+    const timeouts = nodeTimeouts(scenario.topology);
+    const members = views.flatMap((view) => {
+      const timeoutMs = timeouts.get(view.name);
+      return timeoutMs === undefined ? [] : [[view, timeoutMs] as const];
+    });
+    this.clusterWatch = new ClusterWatch({ nodes: new Map(members), hindrances, now });
+    const viewOf = new Map(views.map((view) => [view.process, view]));
+    this.chronicle = new Chronicle({
+      find: (place) => places.process(place), followed: (process) => viewOf.get(process)?.primary ?? null, hindrances,
+      clusterProcess: (id) => this.clusterWatch.processCalled(id), clusterName: (process) => this.clusterWatch.nameOf(process),
+    });
+    this.ledger = new Ledger(history, this.tree, views);
+    const equalData = new EqualOffsetEqualData();
+    this.loads = new LoadsOwnPrefix(this.tree, equalData);
+    const configured: ConfiguredWorld = { scenario, views, history, ledger: this.ledger, tree: this.tree, now };
+    this.checks = [
+      new HistoryPrefix(this.tree), equalData, new Convergence(), new FreshReads(history, this.ledger.evictions), this.loads,
+      new AlwaysNoLoss(history, this.ledger, this.tree), new EverysecWindow(history, this.ledger, this.tree, now),
+      ...this.watch.checks, ...this.clusterWatch.checks, ...configuredChecks(configured),
+      ...consistencyChecks(history, Object.keys(scenario.expects.verdicts)), ...(own.checks ?? []).map((make) => make({ ...configured, always, sometimes })),
+    ];
+    for (const check of this.checks) {
+      const { note: hear } = check;
+      if (hear === undefined) continue;
+      for (const kind of check.hears ?? []) this.hearers.set(kind, [...this.hearers.get(kind) ?? [], { check, hear }]);
+    }
+    this.streamHearers = this.hearers.get('stream') ?? [];
+    this.loggedHearers = this.hearers.get('logged') ?? [];
+  }
+
+  /** How often each mark was reached, by name. */
+  marks(): Readonly<Record<string, number>> {
+    return Object.fromEntries([...this.reached].sort(([left], [right]) => (left < right ? -1 : 1)));
+  }
+
+  dataNote(view: NodeView, note: Note, event: CauseId): void {
+    const cause = this.kernel.cause();
+    const { kind } = note;
+    let hearers: readonly Hearer[] | undefined;
+    if (kind === 'stream') {
+      view.streamed(note);
+      hearers = this.streamHearers;
+    } else if (kind === 'logged') {
+      this.ledger.positions.logged(view, note);
+      hearers = this.loggedHearers;
+    } else {
+      if (kind === 'write') this.ledger.executed(view, note, cause, this.kernel.now);
+      else this.rareNote(view, note, event, cause);
+      hearers = this.hearers.get(kind);
+    }
+    if (hearers !== undefined) for (const { check, hear } of hearers) hear.call(check, view, note, cause);
+  }
+
+  /** Any note except those that come with every write. */
+  private rareNote(view: NodeView, note: Note, event: CauseId, cause: CauseId): void {
+    const { kind } = note;
+    if (kind === 'mark') {
+      this.mark(note.name);
+      view.marked(note.name);
+      return;
+    }
+    view.note(note);
+    if (kind === 'history') this.tree.add(note);
+    if (kind === 'moved' && note.stage === 'dropped') for (const one of this.views) if (one.id === note.id) one.mayDiffer = true;
+    if (kind === 'leftOut') view.leaveOut({ id: note.id, offset: note.offset, event: cause, at: this.kernel.now, key: null });
+    if (kind === 'evicted' && note.role === 'replica') view.leaveOut({ id: note.id, offset: note.offset, event: cause, at: this.kernel.now, key: note.key });
+    if (kind === 'history' && note.reason === 'full-sync') view.copied(view.primary === null ? null : this.places.node(view.primary), note);
+    this.ledger.note(view, note, cause, this.kernel.now);
+    if (kind === 'replica') this.syncs.note(note);
+    if (kind === 'sync') this.watch.nodes.note(view, note);
+    this.clusterWatch.note(view, note, event);
+    if (DECISIONS.includes(kind)) this.chronicle.note(view.process, note, event, this.kernel.now, cause);
+  }
+
+  sentinelNote(view: SentinelView, note: Note, event: CauseId): void {
+    if (note.kind === 'mark') {
+      this.mark(note.name);
+      return;
+    }
+    const cause = this.kernel.cause();
+    this.chronicle.note(view.process, note, event, this.kernel.now, cause);
+    this.watch.note(view, note, event, cause);
+    if (note.kind === 'belief') {
+      const [first] = view.watched.values();
+      this.beliefs.set(view.name, first?.primary ?? '');
+    }
+  }
+
+  clientNote({ name }: SimProcess, note: Note): void {
+    if (note.kind === 'belief') this.beliefs.set(name, note.primary ?? '');
+    else if (note.kind === 'mark') this.mark(note.name);
+    else if (note.kind === 'redirect') this.clusterWatch.redirects.clientNote(note, name, this.kernel.cause());
+  }
+
+  /** A process of the deployment has ended. */
+  ended(process: SimProcess, end: ProcessEnd, view: NodeView | SentinelView | undefined): void {
+    const { kernel } = this;
+    // What the plan does is a hindrance already.
+    const what = endedByPlatform(process.name, end) ?? (end.kind === 'exit' ? causePhrase('exit', { node: process.name, status: end.status }) : null);
+    const { starts } = process;
+    if (what !== null) this.hindrances.add(kernel.lastId, kernel.now, what, { processes: [process], stands: () => process.starts === starts }, false);
+    this.chronicle.ended(process);
+    if (view === undefined) return;
+    if ('watched' in view) {
+      this.watch.ended(view);
+      this.beliefs.delete(view.name);
+      return;
+    }
+    this.ledger.positions.ended(view, end.kind, kernel.lastId, micros(kernel.now), end.why);
+    view.ended();
+    this.clusterWatch.ended(view);
+    for (const check of this.checks) check.ended?.(view, end);
+  }
+
+  /** The faults since `invokedAt` that could have stopped the client's request or its answer. */
+  silenced(client: SimProcess, invokedAt: number): readonly CauseId[] {
+    const server = this.places.node((this.beliefs.get(client.name) ?? '') as Bytes);
+    return server === null ? [] : this.hindrances.whySilent(client, server.process, this.hindrances.lastBefore(invokedAt)).map(({ event }) => event);
+  }
+
+  private mark(name: string): void {
+    this.reached.set(name, (this.reached.get(name) ?? 0) + 1);
+  }
+}

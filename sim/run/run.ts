@@ -1,0 +1,142 @@
+/**
+ * Runs a scenario with a seed, and returns its report: faults, settling, the final read, the verdicts.
+ *
+ * Always holds: the report depends only on scenario, seed and planted bugs; a sink changes nothing.
+ */
+import { ScenarioError, micros } from '../../engine/index.ts';
+import { said } from '../../engine/core/said.ts';
+import { type TapeDifference, Tapes } from '../app/tapeRecorder.ts';
+import type { FinalState } from '../check/check.ts';
+import type { FinalReadResult } from '../check/ledger/finalRead.ts';
+import type { History } from '../client/history.ts';
+import type { ProbeRecord } from '../client/probe.ts';
+import { expandScenario } from '../fault/expandPlan.ts';
+import { askLast, isAllServed, readBack } from './lastQuestions.ts';
+import { unknownName } from '../text/nearest.ts';
+import { type Bugs, NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
+import { SAMPLE_MS } from '../outcome/nodeLog.ts';
+import type { OwnParts } from './own.ts';
+import type { RunReport } from '../report.ts';
+import { reportOf } from './runReport.ts';
+import type { ExpandedScenario, ResolvedScenario } from '../scenario.ts';
+import { TraceWriter } from '../trace/traceWriter.ts';
+import type { TraceSink } from '../trace/traceEvent.ts';
+import { World } from './world.ts';
+
+export interface RunOptions extends OwnParts {
+  /** Gets the trace line by line. */
+  readonly writeTrace?: (line: string) => void;
+  /** Gets the trace's records. Cannot be used together with `writeTrace`. */
+  readonly sink?: TraceSink;
+  /** Names of bugs to plant: see `PlantedBugs` and `SentinelBugs`. */
+  readonly bugs?: readonly string[];
+  /** The command that runs this again, for the report. */
+  readonly replay?: string;
+  /** Gets what applications do, so that the run can be saved and made again without them. */
+  readonly tapes?: Tapes;
+  /** Gets the clients' history at the end, which is all that can be seen of real servers too. */
+  readonly onEnd?: (seen: { readonly history: History; readonly read: FinalReadResult; readonly probes: readonly ProbeRecord[] }) => void;
+}
+
+const MICROS_PER_MS = 1000;
+const PROGRESS_STEP_MS = 1000;
+
+/** Runs one scenario. Throws `ScenarioError` if it cannot be set up. */
+export const runScenario = (resolved: ResolvedScenario, seed: number, options: RunOptions = {}): RunReport => {
+  const run = runInSteps(resolved, seed, options);
+  let step = run.next();
+  while (step.done !== true) step = run.next();
+  return step.value;
+};
+
+/**
+ * The same in steps of about one virtual second, for callers that have other work or may stop it. Each step returns the virtual ms so
+ * far. The first one throws `ScenarioError` if the scenario cannot be set up.
+ */
+export function* runInSteps(resolved: ResolvedScenario, seed: number, options: RunOptions = {}): Generator<number, RunReport> {
+  const scenario = expandScenario(resolved, seed);
+  const world = new World(scenario, seed, plantedBugs(options.bugs ?? []), sinkOf(scenario, seed, options), options);
+  const { kernel } = world;
+  world.start();
+  yield* advance(world, scenario.durationMs);
+  const settledFrom = kernel.now;
+  world.plan.settle();
+  yield* advance(world, scenario.durationMs + scenario.settlingMs);
+  const outageEnd = kernel.now;
+  let read = readBack(world);
+  const restarted = scenario.restartsIfDown === true && !isAllServed(world, read) ? world.restartServers() : [];
+  if (restarted.length > 0) {
+    kernel.runUntil(micros(kernel.now + scenario.settlingMs * MICROS_PER_MS));
+    read = readBack(world);
+  }
+  const answers = askLast(world, read);
+  const { views, sentinels, observers: { tree, clusterWatch } } = world;
+  const state: FinalState = { tree, views, sentinels, clusterNodes: clusterWatch.views, serving: answers.serving, settledFrom, now: kernel.now };
+  options.onEnd?.({ history: world.history, read: answers.read, probes: world.probes });
+  return reportOf(world, state, answers, { seed, outageEnd, restarted, replay: options.replay ?? `npx faultline run ${scenario.name} --seed ${seed}` });
+}
+
+export type Verification =
+  | { readonly equal: true; readonly traceHash: string }
+  | {
+    readonly equal: false;
+    readonly firstDifference: { readonly event: number; readonly atMs: number; readonly first: string; readonly second: string };
+    /** What an application did in one of the runs and not in the other; null: that was not it. */
+    readonly appDifference?: TapeDifference | null;
+  };
+
+/** Runs twice, and names the first event that differs. */
+export const verifyScenario = (
+  scenario: ResolvedScenario, seed: number, bugs: readonly string[] = [], own: OwnParts = {},
+): Verification => {
+  const first = runScenario(scenario, seed, { ...own, bugs }).traceHash;
+  const second = runScenario(scenario, seed, { ...own, bugs }).traceHash;
+  if (first === second) return { equal: true, traceHash: first };
+  const lines: string[] = [];
+  runScenario(scenario, seed, { ...own, bugs, writeTrace: (line) => lines.push(line) });
+  let index = 0;
+  let difference = { event: 0, atMs: 0, first, second };
+  let found = false;
+  runScenario(scenario, seed, { ...own, bugs, writeTrace: (line) => {
+    const other = lines[index++] ?? 'the end of the trace';
+    if (found || other === line) return;
+    found = true;
+    const record = JSON.parse(line) as { id?: number; at?: number };
+    difference = { event: record.id ?? 0, atMs: (record.at ?? 0) / MICROS_PER_MS, first: other, second: line };
+  } });
+  return { equal: false, firstDifference: difference, appDifference: appDifference(scenario, seed, { ...own, bugs }) };
+};
+
+const appDifference = (scenario: ResolvedScenario, seed: number, options: RunOptions): TapeDifference | null => {
+  const tapes = new Tapes();
+  runScenario(scenario, seed, { ...options, tapes });
+  const others = new Tapes(tapes.all);
+  runScenario(scenario, seed, { ...options, tapes: others });
+  return others.difference;
+};
+
+const sinkOf = (scenario: ExpandedScenario, seed: number, { sink, writeTrace }: RunOptions): TraceSink | null => {
+  if (sink !== undefined) return sink;
+  return writeTrace === undefined ? null : new TraceWriter(writeTrace, seed, { scenario: scenario.name, plan: scenario.plan });
+};
+
+const plantedBugs = (names: readonly string[]): Bugs => {
+  const bugs: Record<keyof Bugs, boolean> = { ...NO_ENGINE_BUGS };
+  for (const name of names) {
+    if (!Object.hasOwn(bugs, name)) throw new ScenarioError(unknownName(said`bug`, name, Object.keys(bugs)));
+    bugs[name as keyof Bugs] = true;
+  }
+  return bugs;
+};
+
+function* advance({ kernel, nodeLog }: World, untilMs: number): Generator<number, void> {
+  const until = untilMs * MICROS_PER_MS;
+  while (kernel.now < until) {
+    const stepEnd = Math.min(until, kernel.now + PROGRESS_STEP_MS * MICROS_PER_MS);
+    while (kernel.now < stepEnd) {
+      kernel.runUntil(micros(Math.min(stepEnd, kernel.now + SAMPLE_MS * MICROS_PER_MS)));
+      nodeLog.sample(kernel.now / MICROS_PER_MS);
+    }
+    yield Math.floor(kernel.now / MICROS_PER_MS);
+  }
+}

@@ -1,0 +1,82 @@
+/**
+ * Visits a moment of a run: a new world is run up to there, and can be looked at. Asking a node something adds a client and so changes
+ * the world, which is then thrown away.
+ *
+ * Always holds: until something is asked, it is the same run as `runScenario` makes of the scenario and seed, event by event, whatever
+ * the steps.
+ */
+import { ScenarioError, micros } from '../../engine/index.ts';
+import { said } from '../../engine/core/said.ts';
+import { CONSOLE_TIMEOUT_MS, type ConsoleAnswers, consoleProgram, newConsoleAnswers } from '../client/console.ts';
+import { unknownName } from '../text/nearest.ts';
+import { NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
+import type { ResolvedScenario } from '../scenario.ts';
+import { passwordOf } from '../topology/topology.ts';
+import type { TraceSink } from '../trace/traceEvent.ts';
+import { World } from './world.ts';
+
+const MICROS_PER_MS = 1000;
+const STEP_MS = 1;
+
+/** A world that runs step by step. It cannot go back; start another one for that. */
+export class Visit {
+  readonly world: World;
+  private readonly settledFrom: number;
+  /** The end of settling in virtual microseconds, where it stops. */
+  readonly end: number;
+  private hasSettled = false;
+
+  /** `sink` gets all records from the first one on. */
+  constructor(scenario: ResolvedScenario, seed: number, sink: TraceSink | null = null) {
+    this.world = new World(scenario, seed, NO_ENGINE_BUGS, sink);
+    this.settledFrom = scenario.durationMs * MICROS_PER_MS;
+    this.end = this.settledFrom + scenario.settlingMs * MICROS_PER_MS;
+    this.world.start();
+  }
+
+  /** Virtual microseconds: everything up to and including this time has happened. */
+  get at(): number {
+    return this.world.kernel.now;
+  }
+
+  /** Runs until everything at `atMicros` has happened, or to the end of settling; never back. */
+  advance(atMicros: number): void {
+    const { kernel, plan } = this.world;
+    const until = Math.min(atMicros, this.end);
+    if (until < this.at) return;
+    if (!this.hasSettled) {
+      kernel.runUntil(micros(Math.min(until, this.settledFrom)));
+      if (until < this.settledFrom) return;
+      plan.settle();
+      this.hasSettled = true;
+    }
+    kernel.runUntil(micros(until));
+  }
+
+  /** Sends all further records to `sink`; null stops that. */
+  attach(sink: TraceSink | null): void {
+    this.world.kernel.attach(sink);
+  }
+}
+
+/**
+ * Asks a process of a visited world, as a client beside it would. There is no answer if that takes longer than `CONSOLE_TIMEOUT_MS` of
+ * virtual time, because it is dead, paused or busy. Throws `ScenarioError` for an unknown name.
+ */
+export const ask = (world: World, name: string, commands: readonly (readonly string[])[]): ConsoleAnswers => {
+  const { topology } = world.scenario;
+  const spec = topology.processes.find((process) => process.name === name);
+  const machine = topology.machines.find((one) => one.name === spec?.machine);
+  const view = [...world.views, ...world.sentinels].find((one) => one.name === name);
+  if (spec === undefined || machine === undefined || view === undefined) {
+    throw new ScenarioError(unknownName(said`server`, name, topology.processes.map((process) => process.name)));
+  }
+  const answers = newConsoleAnswers();
+  const server = { host: view.process.machine.address, port: spec.port };
+  const { kernel } = world;
+  world.addClientProcess(world.freeName('console'), machine.zone, consoleProgram(server, passwordOf(spec) ?? undefined, commands, answers)).start();
+  const until = kernel.now + 2 * CONSOLE_TIMEOUT_MS * MICROS_PER_MS;
+  while (!answers.isDone && kernel.now < until) kernel.runUntil(micros(kernel.now + STEP_MS * MICROS_PER_MS));
+  answers.failure ??= answers.isDone ? null : 'no answer in time';
+  return answers;
+};

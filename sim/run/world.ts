@@ -1,0 +1,389 @@
+/**
+ * A world: one scenario, set up with one seed. It has the machines, data nodes, clients, operator and plan; `observers.ts` has everything
+ * that observes them. `runScenario` (in `run.ts`) runs it and makes the report.
+ */
+import { type Bytes, type Host, type Note, ScenarioError, bytes } from '../../engine/index.ts';
+import { said } from '../../engine/core/said.ts';
+import { AppRun } from '../app/appRun.ts';
+import { ClientSecrets } from '../app/clientSecrets.ts';
+import { Jobs } from '../app/jobs.ts';
+import { translatingHost } from '../app/redactingHost.ts';
+import type { AppTape } from '../app/tape.ts';
+import type { Tapes } from '../app/tapeRecorder.ts';
+import { EventOrder } from '../check/evidence/eventOrder.ts';
+import { StatementBook } from '../check/statements.ts';
+import { NodeView } from '../check/views/nodeView.ts';
+import { SentinelView } from '../check/views/sentinelView.ts';
+import { checkExpected } from './checkExpected.ts';
+import { type AdminTask, adminProgram } from '../client/cluster/clusterAdmin.ts';
+import { History } from '../client/history.ts';
+import { Operator } from '../client/operator.ts';
+import { every, ownClient } from '../client/ownClient.ts';
+import { type ProbeRecord, newProbeRecord } from '../client/probe.ts';
+import { type User, creatorOf, usersOf } from '../client/users.ts';
+import type { Recorder } from '../client/work/work.ts';
+import { isMeant } from '../fault/eventPatterns.ts';
+import { expandScenario } from '../fault/expandPlan.ts';
+import { Hindrances } from '../fault/hindrances.ts';
+import { PlanRunner } from '../fault/planRunner.ts';
+import type { WorldParts } from '../fault/worldParts.ts';
+import { Network } from '../net/network.ts';
+import { Machine } from '../machine/machine.ts';
+import { Pods } from '../machine/pods.ts';
+import { RestartPolicies } from '../machine/restartPolicy.ts';
+import { type Bugs, serverProgram } from '../machine/serverProgram.ts';
+import { type NoteSink, type ProcessEnd, SimProcess } from '../machine/simProcess.ts';
+import { Observers } from './observers.ts';
+import { NodeLog } from '../outcome/nodeLog.ts';
+import { ProbeWrites } from '../outcome/probeWrites.ts';
+import type { AppWorkload, OwnKey, OwnParts, OwnWorkload, WorkloadFactory } from './own.ts';
+import type { Phrase } from '../text/phrase.ts';
+import type { AppReport } from '../report.ts';
+import type { ExpandedScenario, LogExpectation, ResolvedScenario, WriteKind } from '../scenario.ts';
+import { Kernel } from '../time/kernel.ts';
+import { isAddress } from '../topology/addresses.ts';
+import { clusterPassword } from '../topology/clusterSetup.ts';
+import { serviceWay } from '../topology/serviceWay.ts';
+import { type ProcessSpec, type RestartPolicy, passwordOf } from '../topology/topology.ts';
+import { traceAnswers } from '../trace/answers.ts';
+import type { TraceSink } from '../trace/traceEvent.ts';
+
+const MICROS_PER_MS = 1000;
+/** Containers look names up each time, without a cache. */
+const NAME_TTL_MICROS = 0;
+/** The network of clients, probes and the operator. */
+const CLIENT_NETWORK = '10.1.0.';
+/** The name of programs that actions start. */
+const TOOL = 'redis-cli';
+/** Seeds for clients' choices are below this. */
+const WORKLOAD_SEEDS = 0x7fff_ffff;
+
+export class World {
+  readonly scenario: ExpandedScenario;
+  readonly kernel: Kernel;
+  readonly network: Network;
+  readonly history: History = new History();
+  /** The data nodes by name; the sentinels by name too. */
+  readonly views: readonly NodeView[];
+  readonly sentinels: readonly SentinelView[];
+  readonly observers: Observers;
+  readonly probes: readonly ProbeRecord[];
+  readonly probeWrites: ProbeWrites = new ProbeWrites();
+  readonly nodeLog: NodeLog;
+  /** The server at each `address:port` at which one has started; null if several have. */
+  readonly places: Map<string, string | null> = new Map();
+  /** Of the user's own checks and workloads. */
+  readonly statements: StatementBook;
+  readonly plan: PlanRunner;
+  readonly restarts: RestartPolicies;
+  private readonly pods: Pods;
+  /** Keys of the user's own workloads. */
+  readonly ownKeys: Map<Bytes, OwnKey> = new Map();
+  /** Applications among the workloads, and what other workloads tell of themselves. */
+  readonly apps: AppRun[] = [];
+  readonly told: (() => AppReport)[] = [];
+  /** Lines that the scenario expects something of. */
+  readonly logged: Map<LogExpectation, number> = new Map();
+  /** Null: the scenario expects none. */
+  readonly order: EventOrder | null;
+  private readonly tapes: Tapes | null;
+  private readonly jobs: Jobs = new Jobs();
+  private readonly machines: Map<string, Machine> = new Map();
+  private readonly processes: Map<string, SimProcess> = new Map();
+  private readonly viewOf: Map<SimProcess, NodeView | SentinelView> = new Map();
+  private clientSecrets: ClientSecrets | null = null;
+  private clientMachines = 0;
+  /** The number of programs that actions of the plan have started. */
+  toolsStarted = 0;
+  /** Clients that start when the cluster is up. */
+  private waiting: SimProcess[] = [];
+  /** Why the cluster has not been created yet; null: it has, or there is none to create. */
+  clusterWaitsFor: Phrase | null = null;
+
+  /** `sink` gets the trace from the first record on; `own`: the user's checks and workloads, and where tapes of them are kept. */
+  constructor(resolved: ResolvedScenario, seed: number, bugs: Bugs, sink: TraceSink | null, own: OwnParts & { readonly tapes?: Tapes } = {}) {
+    const scenario = expandScenario(resolved, seed);
+    checkExpected(scenario);
+    const kernel = new Kernel(seed);
+    const hindrances = new Hindrances();
+    this.scenario = scenario;
+    this.kernel = kernel;
+    this.statements = new StatementBook(kernel);
+    this.tapes = own.tapes ?? null;
+    this.order = scenario.expects.order === undefined ? null : new EventOrder(scenario.expects.order);
+    kernel.attach(sink);
+    this.network = new Network(kernel, scenario.topology);
+    this.restarts = new RestartPolicies(kernel);
+    for (const spec of scenario.topology.machines) {
+      this.addMachine(spec.name, spec.zone, bytes(spec.address), spec.clockOffsetMs);
+    }
+    this.pods = new Pods(kernel, this.network, scenario.topology, (name) => this.machines.get(name));
+    for (const spec of scenario.topology.processes) this.addServer(spec, bugs);
+    const views = [...this.viewOf.values()].sort((left, right) => (left.name < right.name ? -1 : 1));
+    this.views = views.filter((view) => view instanceof NodeView);
+    this.sentinels = views.filter((view) => view instanceof SentinelView);
+    this.observers = new Observers(
+      { scenario, kernel, history: this.history, views: this.views, sentinels: this.sentinels, names: this.network.names, hindrances, statements: this.statements }, own);
+    this.nodeLog = new NodeLog(scenario.topology, this.views, ({ process: one }, { process: other }) => one.machine.stack.isCutFrom(other.machine.stack));
+    traceAnswers({
+      kernel, history: this.history, processes: this.processes, silenced: (client, invokedAt) => this.observers.silenced(client, invokedAt),
+    });
+    if (scenario.expects.logs !== undefined) for (const process of this.viewOf.keys()) this.watchLog(process, scenario.expects.logs);
+    this.probes = scenario.workload.probes.map((spec) => newProbeRecord(spec));
+    if (scenario.topology.cluster !== undefined) this.addCreator();
+    this.addUsers();
+    for (const make of own.workloads ?? []) this.addOwn(make);
+    for (const tape of scenario.workload.apps ?? []) this.addApp(tape);
+    this.plan = new PlanRunner(this.partsFor(hindrances), scenario.plan);
+  }
+
+  /** What entries of the plan can affect. */
+  private partsFor(hindrances: Hindrances): WorldParts {
+    const { scenario: { topology, workload }, observers } = this;
+    const operator = new Operator();
+    const operatorProcess = this.addClientProcess(this.freeName('operator'), 'operator', operator.program);
+    observers.ledger.commands.sender = operatorProcess.machine.address;
+    const passwords = new Map(topology.processes.map((spec) => [spec.name, passwordOf(spec)]));
+    return {
+      kernel: this.kernel, network: this.network, machines: this.machines, processes: this.processes, views: this.views,
+      sentinels: this.sentinels, operator, operatorProcess,
+      beliefs: observers.beliefs, hindrances, sentinelLeader: () => observers.watch.leader, cluster: observers.clusterWatch,
+      clients: new Set([...workload.clients, ...workload.probes].map(({ name }) => name)),
+      bootedByItself: (machine) => this.restarts.booted(machine),
+      pods: this.pods,
+      passwordOf: ({ name }) => passwords.get(name) ?? null,
+      startTool: (task) => this.startTool(task), clusterPassword: clusterPassword(topology),
+    };
+  }
+
+  /**
+   * Starts all processes: those of the topology first, then the others in the order of the scenario. If a cluster must be created,
+   * clients start when it is up.
+   */
+  start(): void {
+    this.pods.begin();
+    for (const { agent, isUp } of this.machines.values()) if (isUp) agent?.start();
+    for (const process of this.processes.values()) if (!this.waiting.includes(process) && process.machine.isUp) process.start();
+  }
+
+  /** Starts the servers that are down, as an operator would, and returns their names. Pods that were scaled away stay away. */
+  restartServers(): readonly string[] {
+    const down = [...this.viewOf.keys()].filter((process) => process.state === 'dead' && (process.machine.isUp || !this.pods.isPod(process.machine)));
+    for (const process of down) {
+      if (!process.machine.isUp) process.machine.boot();
+      process.isStoppedByHand = false;
+      process.start();
+    }
+    return down.map(({ name }) => name);
+  }
+
+  /** For a client of the run's own: the scenario may call somebody so. */
+  freeName(name: string): string {
+    let free = name;
+    for (let ordinal = 2; this.machines.has(free); ordinal++) free = `${name}-${ordinal}`;
+    return free;
+  }
+
+  /** Adds a client process on a machine of its own. Names are unique in the world. */
+  addClientProcess(name: string, zone: string, program: SimProcess['program']): SimProcess {
+    // The deployment may use addresses of that network already.
+    const taken = new Set<string>(this.scenario.topology.machines.map((machine) => machine.address));
+    do this.clientMachines++; while (taken.has(`${CLIENT_NETWORK}${this.clientMachines}`));
+    const address = bytes(`${CLIENT_NETWORK}${this.clientMachines}`);
+    const machine = this.addMachine(name, zone, address);
+    const process = new SimProcess(machine, {
+      name, program, notes: { note: (from, note) => this.clientNote(from, note) },
+    });
+    this.processes.set(name, process);
+    return process;
+  }
+
+  private startTool(task: AdminTask): SimProcess {
+    this.toolsStarted++;
+    const process = this.addClientProcess(this.toolsStarted === 1 ? TOOL : `${TOOL}-${this.toolsStarted}`, 'operator', adminProgram(task));
+    process.start();
+    return process;
+  }
+
+  private addMachine(name: string, zone: string, address: Bytes, clockOffsetMs: number = 0): Machine {
+    if (this.machines.has(name)) throw new ScenarioError(said`two machines or clients are called '${name}'`);
+    const machine = new Machine(this.kernel, this.network, {
+      name, zone, address, clockOffsetMicros: clockOffsetMs * MICROS_PER_MS,
+    });
+    this.machines.set(name, machine);
+    return machine;
+  }
+
+  private addServer(spec: ProcessSpec, bugs: Bugs): void {
+    const machine = this.machines.get(spec.machine);
+    if (machine === undefined) throw new ScenarioError(said`${spec.origin}: no machine is called '${spec.machine}'`);
+    const isSpare = !machine.isUp;
+    for (const alias of [spec.name, ...spec.aliases]) {
+      const known = this.network.names.find(bytes(alias));
+      if (isSpare && known !== null) continue;
+      const addresses = known === null ? [machine.address] : [...known.addresses, machine.address];
+      this.network.names.set(bytes(alias), addresses, NAME_TTL_MICROS);
+    }
+    const process: SimProcess = new SimProcess(machine, {
+      name: spec.name, program: serverProgram(spec, bugs, () => process, {
+        isAdded: isSpare, configured: () => this.pods.configured(spec), served: (places) => this.pods.served(places), addressOf: (name, whileRunning) => this.addressOf(name, whileRunning),
+      }),
+      onExit: (ended, end) => this.ended(ended, end),
+    });
+    process.keepsData = spec.persistentData;
+    process.isContainer = spec.isContainer ?? false;
+    this.restarts.set(process, spec.restart, spec.restartsMax, spec.restartDelays);
+    this.pods.watch(process, spec);
+    this.processes.set(spec.name, process);
+    process.notes = { ...this.causes(), ...(spec.kind === 'sentinel' ? this.watchSentinel(process, spec.port) : this.watchDataNode(process, spec.port)) };
+  }
+
+  /** What the runtime's name server tells the entrypoint of a container. */
+  private addressOf(name: string, whileRunning: boolean): Bytes | null {
+    const { names } = this.network;
+    if (names.silences > 0) return null;
+    const addresses = isAddress(name) ? [bytes(name)] : names.answer(bytes(name))?.addresses ?? [];
+    const isRunning = (address: Bytes): boolean => [...this.machines.values()].some(
+      (machine) => machine.address === address && machine.isUp && machine.processes.some(({ state }) => state !== 'dead'));
+    return addresses.find((address) => !whileRunning || isRunning(address)) ?? null;
+  }
+
+  /** For all that may wait for it. */
+  private happened(process: SimProcess, note: Note): void {
+    this.plan.note(process, note);
+    this.order?.happened(this.kernel.now / MICROS_PER_MS, (pattern) => isMeant(pattern, process.name, note));
+  }
+
+  private watchLog(process: SimProcess, expected: readonly LogExpectation[]): void {
+    const own = expected.filter(({ node }) => node === undefined || node === process.name);
+    process.onLog = (line) => {
+      for (const one of own) if (line.includes(one.text)) this.logged.set(one, (this.logged.get(one) ?? 0) + 1);
+    };
+  }
+
+  private watchDataNode(process: SimProcess, port: number): NoteSink {
+    const view = new NodeView(process, port);
+    this.viewOf.set(process, view);
+    return { note: (_, note, event) => {
+      if (note.kind === 'write') this.probeWrites.executed(view, note);
+      else if (note.kind === 'role') this.addPlace(view);
+      this.observers.dataNote(view, note, event);
+      this.happened(process, note);
+    } };
+  }
+
+  private watchSentinel(process: SimProcess, port: number): NoteSink {
+    const view = new SentinelView(process, port);
+    this.viewOf.set(process, view);
+    return { note: (_, note, event) => {
+      if (note.kind === 'belief') this.addPlace(view);
+      this.observers.sentinelNote(view, note, event);
+      this.happened(process, note);
+    } };
+  }
+
+  private addPlace({ process: { name, machine }, port }: NodeView | SentinelView): void {
+    const place = `${machine.address}:${port}`;
+    this.places.set(place, this.places.has(place) && this.places.get(place) !== name ? null : name);
+  }
+
+  /** Causes are only in the trace, so they are computed only if there is one. */
+  private causes(): Pick<NoteSink, 'because'> {
+    return this.kernel.tracing ? { because: (process, note) => this.observers.chronicle.because(process, note) } : {};
+  }
+
+  private addUsers(): void {
+    const { kernel, history, probes } = this;
+    const seed = kernel.streams.named('workloads').below(WORKLOAD_SEEDS);
+    const users = usersOf(this.scenario, {
+      history, probes, seed, now: () => kernel.now,
+      phaseMs: ({ name, operationsPerSecond }) => kernel.streams.named(`phase/${name}`).below(Math.floor(1000 / operationsPerSecond) + 1),
+    });
+    for (const user of users) {
+      const { machine } = this.addUser(user);
+      const probe = probes.find(({ spec }) => spec.name === user.name);
+      if (probe !== undefined) this.probeWrites.follow(probe, machine.address);
+    }
+  }
+
+  private get recorder(): Recorder {
+    return { history: this.history, now: () => this.kernel.now, stopAtMicros: this.scenario.durationMs * MICROS_PER_MS };
+  }
+
+  /** Made only for runs with the user's code. */
+  private get secrets(): ClientSecrets {
+    this.clientSecrets ??= new ClientSecrets(this.scenario);
+    return this.clientSecrets;
+  }
+
+  private addOwn(make: WorkloadFactory): void {
+    const { scenario, recorder, statements: { always, sometimes } } = this;
+    const wrote = (key: Bytes, kind: WriteKind): void => void this.ownKeys.set(key, { key, isSet: kind === 'setAdd' });
+    const made: OwnWorkload | AppWorkload = make({
+      scenario, recorder, always, sometimes, every: (host, periodMs, tick) => every(host, recorder, periodMs, tick),
+      connect: (host, { to = serviceWay(scenario.topology), timeoutMs } = {}) => {
+        if (to instanceof ScenarioError) throw to;
+        return ownClient(host, { name: made.name, recorder, wrote }, to, timeoutMs);
+      },
+    });
+    if ('start' in made) {
+      this.addApp(made);
+      return;
+    }
+    const { program: own } = made;
+    const program = (host: Host): void => own(scenario.topology.redacted === undefined ? host : translatingHost(host, this.secrets));
+    this.addRestarted({ name: made.name, zone: made.zone, program }, made.restart);
+    if (made.report !== undefined) this.told.push(made.report);
+    for (const one of made.keys ?? []) this.ownKeys.set(one.key, one);
+  }
+
+  private addApp(app: AppWorkload | AppTape): void {
+    const sentinels = new Set(this.sentinels.map(({ process, port }) => `${process.machine.address}:${port}`));
+    const run = new AppRun(app, this.recorder, { sentinels, jobs: this.jobs, tapes: this.tapes, secrets: this.secrets });
+    this.apps.push(run);
+    const process: SimProcess = this.addRestarted({
+      name: app.name, zone: app.zone, program: (host) => run.start(host, (handler) => process.onTerminate(handler)),
+    }, app.restart);
+  }
+
+  private addRestarted(user: User, restart: RestartPolicy = 'no'): SimProcess {
+    const process = this.addUser(user);
+    process.onExit = (ended, end) => this.restarts.ended(ended, end);
+    this.restarts.set(process, restart);
+    return process;
+  }
+
+  private addUser({ name, zone, program }: User): SimProcess {
+    const process = this.addClientProcess(name, zone, program);
+    if (this.scenario.topology.cluster !== undefined) this.waiting.push(process);
+    return process;
+  }
+
+  /** Creates a cluster from the nodes, and then starts the clients. */
+  private addCreator(): void {
+    const { name, zone, program } = creatorOf(this.scenario, {
+      waits: (what) => {
+        this.clusterWaitsFor = what;
+      },
+      created: () => {
+        this.clusterWaitsFor = null;
+        const { waiting } = this;
+        this.waiting = [];
+        for (const process of waiting) process.start();
+      },
+    });
+    this.addClientProcess(name, zone, program);
+  }
+
+  private clientNote(process: SimProcess, note: Note): void {
+    if (note.kind === 'step') this.happened(process, note);
+    else this.observers.clientNote(process, note);
+  }
+
+  private ended(process: SimProcess, end: ProcessEnd): void {
+    const view = this.viewOf.get(process);
+    if (view instanceof NodeView) this.nodeLog.ended(view, this.kernel.now / MICROS_PER_MS);
+    this.observers.ended(process, end, view);
+    this.restarts.ended(process, end);
+  }
+}

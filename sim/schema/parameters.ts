@@ -1,0 +1,144 @@
+/**
+ * What a single value of a scenario can be: a parameter of a fault, or any other field. The check of values, its messages, the page's menu,
+ * the JSON Schema, the types and the reference all use these descriptions.
+ */
+import { isBytes } from '../../engine/core/bytes.ts';
+import { Said, type Sentence, said } from '../../engine/core/said.ts';
+import type { PlanValue } from '../scenario.ts';
+import { TEXT_MAX } from './fields.ts';
+import { isNodeIdOf } from './commandWords.ts';
+
+/**
+ * `bytes`: text of one-byte characters. `name`: of a process, a client, a zone. `place`: `host:port`. `target`: a name or a role. `groups`:
+ * lists of these. `words`: a directive with its arguments. `command`: the same of a command, where `{idOf}` may stand for a word. `slots`: a
+ * count or a range, which the kind reads itself.
+ */
+export type ParameterType = 'number' | 'text' | 'bytes' | 'name' | 'place' | 'address' | 'flag' | 'target' | 'groups' | 'words' | 'command' | 'slots';
+
+/** What all descriptions have in common. */
+export interface Standing {
+  /** What it means, in a few words to be read after its name. */
+  readonly says: string;
+  /** A scenario without it is wrong. Of the parameters of a fault, the fault's row says so. */
+  readonly isNeeded?: true;
+  /** What is put in its place where it is missing. */
+  readonly otherwise?: unknown;
+  /** It may be null. */
+  readonly orNull?: true;
+}
+
+export interface Parameter extends Standing {
+  readonly type: ParameterType;
+  /** For a number: the unit and the bounds. For a text: the least number of characters. */
+  readonly unit?: string;
+  readonly min?: number;
+  readonly max?: number;
+  readonly isWhole?: true;
+  /** For a number: the value that a form proposes. */
+  readonly initial?: number;
+  /** For a text: the words that are allowed. */
+  readonly oneOf?: readonly string[];
+  /** Whoever reads it looks the word up, and knows the nearest to a wrong one. */
+  readonly isLookedUp?: true;
+}
+
+/** By name. */
+export type Parameters = Readonly<Record<string, Parameter>>;
+
+const DAY_MS = 86_400_000;
+/** Of a list of words, and of groups. */
+export const WORDS_MAX = 64;
+
+interface Limits {
+  readonly min?: number;
+  readonly max: number;
+  readonly initial?: number;
+}
+
+export const number = (unit: string, says: string, limits: Limits): Parameter => ({ type: 'number', unit, says, min: 0, ...limits });
+export const whole = (unit: string, says: string, limits: Limits): Parameter => ({ ...number(unit, says, limits), isWhole: true });
+
+/** A length of time, one day at most. */
+export const milliseconds = (says: string, initial?: number): Parameter =>
+  number('ms', says, { max: DAY_MS, ...(initial === undefined ? {} : { initial }) });
+
+const plain = (type: ParameterType) => (says: string): Parameter => ({ type, says });
+export const flag: (says: string) => Parameter = plain('flag');
+export const target: (says: string) => Parameter = plain('target');
+export const groups: (says: string) => Parameter = plain('groups');
+export const words: (says: string) => Parameter = plain('words');
+export const command: (says: string) => Parameter = plain('command');
+export const slots: (says: string) => Parameter = plain('slots');
+export const name: (says: string) => Parameter = plain('name');
+export const place: (says: string) => Parameter = plain('place');
+export const address: (says: string) => Parameter = plain('address');
+export const oneByteText: (says: string) => Parameter = plain('bytes');
+export const text = (says: string, oneOf?: readonly string[]): Parameter => ({ type: 'text', says, ...(oneOf === undefined ? {} : { oneOf }) });
+
+const PORT = '0*(?:[1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5])';
+const OCTET = '(?:25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])';
+
+/** The form of each type that is text. */
+export const PATTERNS: Readonly<Record<'text' | 'bytes' | 'name' | 'place' | 'address', RegExp>> = {
+  text: /^[^\u0000-\u001f\u007f]*$/,
+  bytes: /^[\u0020-\u007e\u0080-\u00ff]+$/,
+  name: /^[A-Za-z0-9._-]{1,63}$/,
+  place: new RegExp(`^[^\\s:]{1,253}:${PORT}$`),
+  address: new RegExp(`^${OCTET}(?:\\.${OCTET}){3}$`),
+};
+
+const isText = (value: unknown, type: keyof typeof PATTERNS = 'text'): value is string =>
+  typeof value === 'string' && value.length <= TEXT_MAX && PATTERNS[type].test(value);
+
+const isListOf = (value: unknown, isOne: (item: unknown) => boolean): boolean => Array.isArray(value) && value.length <= WORDS_MAX && value.every(isOne);
+const isGroups = (value: unknown): value is readonly (readonly string[])[] => isListOf(value, (group) => isListOf(group, (one) => isText(one)));
+
+const isWord = (word: unknown): boolean => isText(word) && isBytes(word);
+const isCommandWord = (word: unknown): boolean => isWord(word) || (isNodeIdOf(word) && isText(word.idOf));
+
+const FITS: Readonly<Record<ParameterType, (value: unknown, parameter: Parameter) => boolean>> = {
+  number: (value, { min = -Infinity, max = Infinity, isWhole }) =>
+    typeof value === 'number' && value >= min && value <= max && (isWhole !== true || Number.isSafeInteger(value)),
+  text: (value, { oneOf, min = 0, isLookedUp }) => isText(value) && value.length >= min && (isLookedUp === true || oneOf?.includes(value) !== false),
+  bytes: (value) => isText(value, 'bytes'),
+  name: (value) => isText(value, 'name'),
+  place: (value) => isText(value, 'place'),
+  address: (value) => isText(value, 'address'),
+  flag: (value) => typeof value === 'boolean',
+  target: (value) => isText(value),
+  groups: isGroups,
+  words: (value) => isListOf(value, isWord) && (value as readonly unknown[]).length > 0,
+  command: (value) => isListOf(value, isCommandWord) && (value as readonly unknown[]).length > 0,
+  slots: (value) => typeof value === 'number' || isText(value),
+};
+
+const NAMES: Readonly<Record<Exclude<ParameterType, 'number'>, Said>> = {
+  text: said`text`, bytes: said`text of one-byte characters`, name: said`a name of letters, digits, dots, dashes and underscores`, place: said`host:port`,
+  address: said`an IPv4 address`, flag: said`true or false`, target: said`a name or a role`, groups: said`lists of names`, words: said`a list of words`, command: said`a list of words`,
+  slots: said`a count or a range`,
+};
+
+/** What it can be, as text: `a number from 0 to 100 (%)`. */
+export const describeParameter = ({ type, unit = '', min = 0, max = Infinity, isWhole, oneOf }: Parameter): Said => {
+  if (type !== 'number') return oneOf === undefined ? NAMES[type] : said`one of ${oneOf.join(', ')}`;
+  if (unit === '') return said`a whole number from ${min} to ${max}`;
+  return isWhole === true ? said`a whole number from ${min} to ${max} (${new Said(unit, {})})` : said`a number from ${min} to ${max} (${new Said(unit, {})})`;
+};
+
+/** What the value must be instead; null: it is valid. */
+export const misfit = (parameter: Parameter, value: unknown): Sentence | null => {
+  if (FITS[parameter.type](value, parameter)) return null;
+  if ((parameter.type === 'words' || parameter.type === 'command') && isListOf(value, (word) => isText(word)) && (value as readonly unknown[]).length > 0) return said`a list of words of one-byte characters`;
+  const isWrongText = parameter.type === 'text' && typeof value === 'string' && !isText(value);
+  return isWrongText ? said`text of up to ${TEXT_MAX} characters, without control characters` : describeParameter(parameter);
+};
+
+/** The nearest number within the bounds. Older saved plans may exceed them; such values always had the effect of the bound. */
+export const withinBounds = ({ type, min = -Infinity, max = Infinity }: Parameter, value: PlanValue): PlanValue =>
+  (type === 'number' && typeof value === 'number' ? Math.min(max, Math.max(min, value)) : value);
+
+/** The names and roles that a parameter means. */
+export const targetsIn = ({ type }: Parameter, value: PlanValue): readonly string[] => {
+  if (type === 'target' && typeof value === 'string') return [value];
+  return type === 'groups' && isGroups(value) ? value.flat() : [];
+};

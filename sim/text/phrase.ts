@@ -1,0 +1,51 @@
+/**
+ * Messages with named codes, and their English. Reports store them, and failures are identified by them.
+ *
+ * Always holds: a code and the names of its values never change; its English may.
+ */
+import { type Phrase, type PhraseTable, type Wording, render } from '../../engine/core/message.ts';
+import { CAUSE_WORDS, causeTable } from './causeWords.ts';
+import { COMPARED, FINDINGS } from './checkPhrases.ts';
+import { GATE } from './gatePhrases.ts';
+import { EXCUSES, FAILURES } from './judgementPhrases.ts';
+import { LOSS_CAUSES, LOSS_RULES, LOSS_STEPS } from './lossPhrases.ts';
+import { MOMENTS } from './momentPhrases.ts';
+import { OUTCOME } from './outcomePhrases.ts';
+import { STRIKE_OUTCOMES } from './strikePhrases.ts';
+
+type Phrases = typeof LOSS_CAUSES & typeof LOSS_STEPS & typeof LOSS_RULES & typeof STRIKE_OUTCOMES & typeof COMPARED & typeof FINDINGS
+  & typeof EXCUSES & typeof FAILURES & typeof MOMENTS & typeof JOINED & typeof OUTCOME & typeof GATE;
+
+const JOINED = { both: '{first}; {second}', list: '{first}, {second}' } as const;
+
+export const ENGLISH: Phrases = {
+  ...LOSS_CAUSES, ...LOSS_STEPS, ...LOSS_RULES, ...STRIKE_OUTCOMES, ...COMPARED, ...FINDINGS, ...EXCUSES, ...FAILURES, ...MOMENTS, ...JOINED, ...OUTCOME, ...GATE,
+};
+
+export type PhraseCode = keyof Phrases;
+
+export type { Phrase, PhraseTable, Wording };
+
+/** The names between braces. */
+type Places<Template extends string> = Template extends `${string}{${infer Name}}${infer Rest}` ? ValueOf<Name> | Places<Rest> : never;
+type ValueOf<Place extends string> = Place extends `${infer Name}|${string}` ? Name : Place extends `${infer Name},` ? Name : Place;
+type PlacesOf<Code extends PhraseCode> = Places<Phrases[Code]>;
+
+/** `phrase('cause.migrated', { cause })`: a value for each place of the template. */
+export const phrase = <Code extends PhraseCode>(
+  code: Code, ...[values]: [PlacesOf<Code>] extends [never] ? [] : [Readonly<Record<PlacesOf<Code>, string | number | Phrase>>]
+): Phrase => ({ code, values: values ?? {} });
+
+const IN_ENGLISH: PhraseTable = { ...ENGLISH, ...causeTable(CAUSE_WORDS) };
+
+/** In English, or by another language's table. */
+export const inWords = (message: Wording, table: PhraseTable = IN_ENGLISH): string => render(message, table, IN_ENGLISH);
+
+/** One behind the other, each once; `list` puts commas between them. */
+export const allOf = (said: readonly Wording[], join: 'both' | 'list' = 'both'): Wording => {
+  const [first = '', ...others] = new Map(said.map((one) => [inWords(one), one])).values();
+  return others.reduce((before, next) => phrase(join, { first: before, second: next }), first);
+};
+
+/** What stands in a report beside the English words; nothing where these are nobody's phrase. */
+export const phraseOf = (said: Wording): { readonly phrase?: Phrase } => (typeof said === 'string' ? {} : { phrase: said });

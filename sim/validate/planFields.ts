@@ -1,0 +1,97 @@
+/** The description of a plan: when something happens, what, to whom, and for how long. */
+import { ScenarioError } from '../../engine/core/errors.ts';
+import { said } from '../../engine/core/said.ts';
+import { checkForm } from '../fault/checkEntry.ts';
+import { EVENT_NAMES } from '../fault/eventPatterns.ts';
+import { CHAOS_BOUNDS } from '../fault/generate/bounds.ts';
+import { CHAOS_KINDS } from '../fault/generate/chaosKinds.ts';
+import { KINDS, type KindRow } from '../fault/kinds.ts';
+import { WORDS_MAX, flag, name, target, text, whole } from '../schema/parameters.ts';
+import { unknownName } from '../text/nearest.ts';
+import type { CommandWord, EventPattern, PlanEntry, PlanGenerator, PlanTime, PlanValue } from '../scenario.ts';
+import { checkList, checkText, readObject, readText } from '../schema/fields.ts';
+import { type EitherField, type Field, type ObjectField, type Variant, either, hasField, list, made, map, needed, object, or } from '../schema/field.ts';
+
+const PLAN_ENTRIES_MAX = 1000;
+/** One virtual day. */
+export const DURATION_MS_MAX = 86_400_000;
+const PARAMETERS_MAX = 16;
+const PATTERN_FIELDS_MAX = 16;
+const OCCURRENCES_MAX = 1_000_000;
+
+export const PATTERN: ObjectField = object<EventPattern>('Event', 'an event of a process, by its kind and what it tells', {
+  kind: needed({ ...text('what has happened', EVENT_NAMES), isLookedUp: true }),
+  node: name('the process that it happened to; without it any'),
+  fields: map('what the event must tell, as text', PATTERN_FIELDS_MAX, text('the value')),
+});
+
+type Form<Name extends string> = Extract<PlanTime, { readonly [Key in Name]: unknown }>;
+
+const AT_MS: ObjectField = object<Form<'atMs'>>('AtMs', 'a time of the run', { atMs: needed(whole('ms', 'from the start of the run', { max: DURATION_MS_MAX })) });
+const AT_MICROS: ObjectField = object<Form<'atMicros'>>('AtMicros', 'the same to the microsecond', {
+  atMicros: needed(whole('µs', 'from the start of the run', { max: DURATION_MS_MAX * 1000 })),
+});
+const AFTER: ObjectField = object<Form<'after'>>('AfterEvent', 'behind an event, whenever that comes', {
+  after: needed(PATTERN),
+  nth: whole('', 'which of these events; without it the first', { min: 1, max: OCCURRENCES_MAX }),
+  delayMs: whole('ms', 'from the event to the strike', { max: DURATION_MS_MAX }),
+});
+
+const WHEN: EitherField = either('when it happens', [AT_MS, AFTER, AT_MICROS], (value) => {
+  if (hasField(value, 'atMs')) return AT_MS;
+  return hasField(value, 'atMicros') ? AT_MICROS : AFTER;
+});
+
+const variantOf = ({ name: kind, says, needsTarget, isOver, parameters, takes }: KindRow): Variant => {
+  const fields = Object.fromEntries(Object.entries(takes).map(([one, taken]): [string, Field] => [one, parameters.includes(one) ? needed(taken) : taken]));
+  const isEmpty = Object.keys(takes).length === 0;
+  return {
+    name: kind, says, needs: [...(needsTarget ? ['target'] : []), ...(parameters.length === 0 ? [] : ['with'])],
+    refuses: [...(isOver === null ? [] : ['forMs']), ...(isEmpty ? ['with'] : [])],
+    fields: isEmpty ? {} : { with: object<Record<string, PlanValue>>('With', 'its parameters', fields) },
+  };
+};
+
+export const ENTRY: ObjectField = object<PlanEntry>('PlanEntry', 'something that happens to the deployment', {
+  when: needed(WHEN),
+  do: needed({ ...text('the fault or the action', KINDS.map((kind) => kind.name)), isLookedUp: true }),
+  target: target('whom it strikes: a process, a machine, or a role, which is looked up at that moment'),
+  forMs: whole('ms', 'how long a fault lasts; without it until another entry or the end of the plan ends it', { min: 1, max: DURATION_MS_MAX }),
+  with: map('its parameters', PARAMETERS_MAX, made('a value', (value, path) => readValue(value, path))),
+  mayMiss: flag('the run is no failure where it finds nobody or is refused'),
+}, (entry, { path, problems, isSaved }) => {
+  if (!isSaved) checkForm(entry, path, problems);
+  const { mayMiss, ...rest } = entry;
+  return mayMiss ? entry : rest;
+}, { by: 'do', rows: KINDS.map(variantOf) });
+
+/** Of a command; other lists have text alone. */
+const readWord = (value: unknown, path: string): CommandWord =>
+  (typeof value === 'object' ? { idOf: readText(readObject(value, path, ['idOf']), 'idOf') } : checkText(value, path));
+
+/** A parameter, whatever its kind will make of it: texts are bounded. */
+const readValue = (value: unknown, path: string): PlanValue => {
+  if (typeof value === 'boolean') return value;
+  if (typeof value === 'number') {
+    if (!Number.isFinite(value)) throw new ScenarioError(said`${path}: must be a finite number`);
+    return value;
+  }
+  if (!Array.isArray(value)) return checkText(value, path);
+  if (!value.every((item) => Array.isArray(item))) return checkList(value, path, WORDS_MAX, readWord);
+  return checkList(value, path, WORDS_MAX, (item, at) => checkList(item, at, WORDS_MAX, checkText));
+};
+
+const GENERATOR: ObjectField = object<PlanGenerator>('Chaos', 'each seed draws a plan of its own', {
+  generate: needed(text('the generator', ['chaos'])),
+  kinds: list('what it draws from; without it all that this deployment can show', CHAOS_KINDS.length, { ...text('a fault or an action', CHAOS_KINDS), isLookedUp: true }),
+  entriesMax: whole('entries', 'that a plan has at most; without it 14', { max: CHAOS_BOUNDS.entriesMax }),
+}, (generator, { wrong }) => {
+  for (const [index, kind] of (generator.kinds ?? []).entries()) {
+    if (!CHAOS_KINDS.includes(kind)) wrong(`kinds[${index}]`, unknownName(said`kind of chaos`, kind, CHAOS_KINDS));
+  }
+  return generator;
+});
+
+const ENTRIES: Field = list('what happens, in any order', PLAN_ENTRIES_MAX, ENTRY);
+
+export const PLAN: EitherField = or([], either('what happens to the deployment', [ENTRIES, GENERATOR], (value) => (Array.isArray(value) || !hasField(value, 'generate') ? ENTRIES : GENERATOR)));

@@ -1,0 +1,149 @@
+/**
+ * A scenario from a file, a link or a program, checked and bounded before it runs. The result is built anew from the fields that were read,
+ * so nothing unchecked travels along.
+ *
+ * All that is wrong comes in one `ScenarioError`: `origin: path.of.the.field: message`.
+ */
+import { ScenarioError } from '../../engine/core/errors.ts';
+import { allOf, said } from '../../engine/core/said.ts';
+import { findClientPlaces } from './checkClientPlaces.ts';
+import { checkExpected } from '../run/checkExpected.ts';
+import { operationsIn } from '../client/rates.ts';
+import { CLIENT_DEFAULTS, clientsFor, zonesOf } from '../client/usualClients.ts';
+import { hasField } from '../schema/field.ts';
+import { ENTRY } from './planFields.ts';
+import { Problems, inFile } from '../schema/problems.ts';
+import { type Reading, readField, readFields } from '../schema/readField.ts';
+import { SCENARIO, type WrittenScenario } from './scenarioFields.ts';
+import { WAYS, type Written, type WrittenWay, type WrittenWorkload } from './workFields.ts';
+import { NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
+import type { ClientSpec, PlanEntry, ProbeSpec, ResolvedScenario, Scenario, WorkloadSpec } from '../scenario.ts';
+import { serviceWay } from '../topology/serviceWay.ts';
+import type { Topology } from '../topology/topology.ts';
+import { World } from '../run/world.ts';
+
+/** Of all clients over the whole run. */
+const OPERATIONS_MAX = 5_000_000;
+/** Of all values that a run writes: it keeps them. */
+const VALUES_BYTES_MAX = 134_217_728;
+
+/** Takes what JSON.parse gave. `origin` names the file in messages. Throws `ScenarioError`. */
+export const validateScenario = (value: unknown, origin: string): Scenario => inOrigin(origin, (problems) => read(value, { problems, isSaved: false }).scenario);
+
+/** The same of a saved run: its plan may have parameters that once had no effect. */
+export const validateSaved = (value: unknown, origin: string): Scenario => inOrigin(origin, (problems) => read(value, { problems, isSaved: true }).scenario);
+
+/**
+ * A scenario that somebody has written in a file. `deployed`: what the file that it names holds; null: it has its topology itself. `isAlone`:
+ * nothing takes part that the scenario does not know.
+ */
+export const validateWritten = (value: unknown, origin: string, deployed: Topology | null, isAlone: boolean): ResolvedScenario => inOrigin(origin, (problems) => {
+  const { scenario, topology } = read(value, { problems, isSaved: false }, deployed);
+  const { workload } = scenario;
+  if (topology !== null && workload !== undefined) {
+    findClientPlaces({ topology, workload, plan: scenario.plan ?? [] }, problems);
+    const { expects } = scenario;
+    if (expects !== undefined) problems.during(() => checkExpected({ expects, workload, topology }));
+    // Where all else is well, whoever sets the run up finds them.
+    if (problems.count > 0 && isAlone) findTargets({ ...scenario, topology, workload, plan: [], expects: { verdicts: {} } }, value, problems);
+  }
+  return { ...scenario, topology: topology as Topology };
+});
+
+const inOrigin = <Kind>(origin: string, check: (problems: Problems) => Kind): Kind => {
+  try {
+    const problems = new Problems();
+    const result = check(problems);
+    problems.throwAll();
+    return result;
+  } catch (error) {
+    throw error instanceof ScenarioError ? inFile(origin, error) : error;
+  }
+};
+
+interface Read {
+  /** Where there are problems, fields may be missing. */
+  readonly scenario: Scenario;
+  readonly topology: Topology | null;
+}
+
+const read = (value: unknown, reading: Reading, deployed: Topology | null = null): Read => {
+  const { problems } = reading;
+  const { $schema: _, ...written } = readFields(SCENARIO, value, '', reading) as unknown as WrittenScenario;
+  const topology = written.topology === undefined || 'file' in written.topology ? deployed : written.topology;
+  // What is there and was not read is wrong, and was told.
+  const isUnread = (name: 'topology' | 'workload'): boolean => written[name] === undefined && (name === 'topology' || hasField(value, name));
+  const workload = isUnread('topology') || isUnread('workload') ? undefined : workloadOf(written.workload ?? {}, topology, problems);
+  if (workload !== undefined && written.durationMs !== undefined) checkAmount(workload, written.durationMs, problems);
+  return { scenario: { ...written, workload } as Scenario, topology };
+};
+
+/** With what goes without saying where the topology is known; undefined: something is wrong. */
+const workloadOf = ({ clients, probes, apps = [] }: WrittenWorkload, topology: Topology | null, problems: Problems): WorkloadSpec | undefined => {
+  const before = problems.count;
+  const usual = clients !== undefined && probes !== undefined ? null : usualOf(topology, clients === undefined ? 'workload.clients' : 'workload.probes', problems);
+  const zone = topology?.machines[0]?.zone ?? CLIENT_DEFAULTS.zone;
+  const whole = <Spec extends ClientSpec | ProbeSpec>(specs: readonly Written<Spec>[], part: 'clients' | 'probes'): readonly Spec[] =>
+    specs.map((spec, index) => ({ ...spec, zone: spec.zone ?? zone, ...wayOf(spec, topology, `workload.${part}[${index}]`, problems) }) as unknown as Spec);
+  const workload: WorkloadSpec = {
+    clients: clients === undefined ? usual?.clients ?? [] : whole<ClientSpec>(clients, 'clients'),
+    probes: probes === undefined ? usual?.probes ?? [] : whole<ProbeSpec>(probes, 'probes'), ...(apps.length === 0 ? {} : { apps }),
+  };
+  return problems.count > before ? undefined : workload;
+};
+
+const usualOf = (topology: Topology | null, part: string, problems: Problems): WorkloadSpec | null => {
+  let usual: WorkloadSpec | null = null;
+  if (topology === null) problems.add('workload', said`must have clients and probes where the deployment file was not read`);
+  else {
+    try {
+      usual = clientsFor(topology, zonesOf(topology));
+    } catch (error) {
+      if (!(error instanceof ScenarioError)) throw error;
+      problems.add(part, said`is missing, and the deployment does not tell: ${error.said}`);
+    }
+  }
+  return usual;
+};
+
+/** The way to the server, where a client says none: that of the deployment's only service. */
+const wayOf = (client: WrittenWay, topology: Topology | null, path: string, problems: Problems): WrittenWay => {
+  if (WAYS.some((way) => client[way] !== undefined)) return {};
+  const way = topology === null ? null : serviceWay(topology);
+  if (way === null) problems.add(`${path}.server`, said`is missing, and so are ${allOf(WAYS.slice(1))}`);
+  else if (way instanceof ScenarioError) problems.add(`${path}.server`, said`is missing, and the deployment does not tell: ${way.said}`);
+  else if ('readsFrom' in client && way.sentinel === undefined) problems.add(`${path}.readsFrom`, said`needs sentinel, which lists the replicas`);
+  else if ('like' in client && way.cluster !== undefined) problems.add(`${path}.like`, said`is for clients with server or sentinel, not with ${'cluster'}`);
+  else return way;
+  return {};
+};
+
+/** What all clients ask for is bounded. */
+const checkAmount = ({ clients }: WorkloadSpec, durationMs: number, problems: Problems): void => {
+  for (const [index, { fromMs = 0, rates = [] }] of clients.entries()) {
+    const times = [['fromMs', fromMs] as const, ...rates.map(({ atMs }, place) => [`rates[${place}].atMs`, atMs] as const)];
+    for (const [field, ms] of times) {
+      if (ms >= durationMs) problems.add(`workload.clients[${index}].${field}`, said`must be before the end of the run, which lasts ${durationMs} ms`);
+    }
+  }
+  const operations = (client: ClientSpec): number => Math.max(operationsIn(client, durationMs), client.thinkMs === undefined ? 0 : durationMs / client.thinkMs);
+  const sum = (of: (client: ClientSpec) => number): number => clients.reduce((total, client) => total + of(client), 0);
+  if (sum(operations) > OPERATIONS_MAX) problems.add('workload.clients', said`ask for more than ${OPERATIONS_MAX} operations in ${durationMs} ms`);
+  if (sum((client) => operations(client) * (client.valueBytes ?? 0)) > VALUES_BYTES_MAX) {
+    problems.add('workload.clients', said`write more than ${VALUES_BYTES_MAX} bytes of values in ${durationMs} ms`);
+  }
+};
+
+/** Targets that nobody in this world can be, in those entries of the plan that are well otherwise. */
+const findTargets = (scenario: ResolvedScenario, value: unknown, problems: Problems): void => {
+  const { plan } = value as { readonly plan?: unknown };
+  if (!Array.isArray(plan)) return;
+  problems.during(() => {
+    const world = new World(scenario, 1, NO_ENGINE_BUGS, null);
+    for (const [ordinal, entry] of plan.entries()) {
+      const form = new Problems();
+      const found = readField(ENTRY, entry, '', { problems: form, isSaved: false });
+      if (form.count === 0) world.plan.check(found as PlanEntry, `plan[${ordinal}]`, problems);
+    }
+  });
+};

@@ -1,0 +1,43 @@
+/** `faultline new`: what it writes runs at once, and nothing is written over. */
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { readerIn } from '../../../../../scenarios/node/io/files.ts';
+import { newCommand } from '../../../../../scenarios/cli/catalog/newCommand.ts';
+import { readScenario } from '../../../../../scenarios/index.ts';
+import { runScenario } from '../../../../../sim/index.ts';
+
+let directory = '';
+beforeAll(() => {
+  directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
+  mkdirSync(join(directory, 'deploy'));
+  for (const file of ['sentinel.compose.yaml', 'replication.compose.yaml']) copyFileSync(`scenarios/seeds/${file}`, join(directory, 'deploy', file));
+});
+afterAll(() => rmSync(directory, { recursive: true }));
+
+const runs = (path: string): void => {
+  const scenario = readScenario(JSON.parse(readFileSync(path, 'utf8')), path, readerIn(join(path, '..')));
+  expect(runScenario(scenario, 1).failures).toEqual([]);
+};
+
+test('without a deployment', () => {
+  const path = join(directory, 'mine.json');
+  expect(newCommand(join(directory, 'mine'))).toBe(0);
+  runs(path);
+  const text = readFileSync(path, 'utf8');
+  expect(JSON.parse(text)).toMatchObject({ name: 'mine', $schema: expect.stringMatching(/^\.\.?\/.*scenario\.schema\.json$/) as unknown });
+  expect(() => newCommand(path)).toThrow('mine.json: is there already');
+  expect(readFileSync(path, 'utf8')).toBe(text);
+});
+
+test.each(['sentinel.compose.yaml', 'replication.compose.yaml'])('beside %s', (file) => {
+  newCommand(`of-${file}`, join(directory, 'deploy', file));
+  runs(join(directory, 'deploy', `of-${file}.json`));
+  expect(() => newCommand(join(directory, 'elsewhere.json'), join(directory, 'deploy', file))).toThrow('in another directory');
+});
+
+test('what cannot be deployed, or written, is told', () => {
+  expect(() => newCommand(join(directory, 'x'), join(directory, 'missing.yaml'))).toThrow('no such file');
+  expect(() => newCommand(join(directory, 'nowhere', 'x'))).toThrow('no such file or directory');
+});

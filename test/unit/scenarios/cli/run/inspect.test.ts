@@ -1,0 +1,36 @@
+/** Debuggers find an application's files as their author has them, and may stop in them. */
+import inspector, { type Debugger } from 'node:inspector';
+import { expect, test } from 'vitest';
+import { loadApp } from '../../../../../scenarios/node/app/js/loadApp.ts';
+import { appWorkloads } from '../../../../../scenarios/node/app/js/appWorkload.ts';
+import { stopping } from '../../../../../scenarios/cli/run/inspect.ts';
+import { runScenario } from '../../../../../sim/index.ts';
+import { linesOf, programs, scenario } from '../../../../support/appRun.ts';
+
+const { write } = programs();
+
+test('the first start stops at the first line; its script has the address and the map of the file', async () => {
+  const file = write('worker.ts', 'const role: string = "worker";\nconsole.log(role);\nsetTimeout(() => { process.exit(0); }, 100);');
+  const [app] = stopping([await loadApp(file)]);
+  const session = new inspector.Session();
+  const scripts = new Map<string, Debugger.ScriptParsedEventDataType>();
+  const stops: (string | undefined)[][] = [];
+  session.connect();
+  session.on('Debugger.scriptParsed', ({ params }) => void scripts.set(params.scriptId, params));
+  session.on('Debugger.paused', ({ params: { callFrames: [frame] } }) => {
+    const script = scripts.get(frame?.location.scriptId ?? '');
+    stops.push([script?.url, String(frame?.location.lineNumber), script?.sourceMapURL?.slice(0, 21)]);
+  });
+  session.post('Debugger.enable');
+  try {
+    const report = runScenario(scenario, 1, { workloads: appWorkloads(app as NonNullable<typeof app>) });
+    expect(linesOf(report).filter((line) => line === 'worker').length).toBeGreaterThan(2);
+  } finally {
+    session.disconnect();
+  }
+  expect(stops).toEqual([[`file://${file}`, '0', 'data:application/json']]);
+});
+
+test('without an application there is nothing to stop in', () => {
+  expect(() => stopping([])).toThrow('--inspect: is for --app');
+});

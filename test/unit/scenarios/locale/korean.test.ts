@@ -1,0 +1,111 @@
+/**
+ * Korean is complete: every sentence that the sources say has one, with the same values, and no table has what nobody says. And what runs,
+ * checks and errors really say leaves no English sentence in a Korean report.
+ */
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { findClaim } from '../../../../scenarios/catalog/claims/index.ts';
+import { runClaim } from '../../../../scenarios/catalog/claims/runClaim.ts';
+import { claimsText } from '../../../../scenarios/cli/catalog/claimsText.ts';
+import { say, speak, worded } from '../../../../scenarios/node/io/language.ts';
+import { runReportText } from '../../../../scenarios/cli/output/runReport.ts';
+import { styleFor } from '../../../../scenarios/cli/output/tables.ts';
+import { scenarios } from '../../../../scenarios/index.ts';
+import { causesKorean } from '../../../../scenarios/locale/ko/causes.ts';
+import { SENTENCES, korean } from '../../../../scenarios/locale/ko/index.ts';
+import { targetsKorean } from '../../../../scenarios/locale/ko/targets.ts';
+import { teachesKorean } from '../../../../scenarios/locale/ko/teaches.ts';
+import { wordsKorean } from '../../../../scenarios/locale/ko/words.ts';
+import { CHECKS } from '../../../../sim/check/checkRows.ts';
+import { CAUSE_WORDS } from '../../../../sim/text/causeWords.ts';
+import { FIGURES } from '../../../../sim/outcome/figures.ts';
+import { KINDS } from '../../../../sim/fault/kinds.ts';
+import { TARGETS } from '../../../../sim/fault/targetRows.ts';
+import { targetPhrase } from '../../../../sim/fault/targetWords.ts';
+import { runScenario } from '../../../../sim/index.ts';
+import { ENGLISH } from '../../../../sim/text/phrase.ts';
+import { readSeed, resolvedScenario } from '../../../simulation/resolved.ts';
+import { sentencesInSources } from '../../../support/sentencesInSources.ts';
+
+const placesOf = (template: string): readonly string[] =>
+  [...new Set([...template.matchAll(/\{(\w+),?(?::[가-힣]+)?\}/g)].map(([, name = '']) => name))].sort();
+
+/** Codes whose Korean has other values than the English. */
+const differing = (english: Readonly<Record<string, string>>, said: Readonly<Record<string, string | undefined>>): readonly string[] =>
+  Object.entries(english).filter(([code, template]) => placesOf(template).join() !== placesOf(said[code] ?? '').join()).map(([code]) => code);
+
+const sentences = sentencesInSources();
+
+/** What a plan can do says it in its tables. */
+const FAULT_SENTENCES = [...[...CHECKS, ...TARGETS].flatMap(({ says, of }) => [says, of]), ...KINDS.flatMap(({ says, isOver, takes }) =>
+  [says, ...(isOver === null ? [] : [isOver]), ...Object.values(takes).flatMap((taken) => [taken.says, ...(taken.unit === undefined ? [] : [taken.unit])])])];
+
+describe('the tables', () => {
+  test('have every sentence of the sources', () => {
+    expect(sentences.length).toBeGreaterThan(800);
+    expect(sentences.filter(({ code }) => korean[code] === undefined)).toEqual([]);
+  });
+
+  test('have nothing that nobody says, and nothing twice', () => {
+    const codes = SENTENCES.flatMap((table) => Object.keys(table));
+    expect(codes.filter((code, index) => codes.indexOf(code) !== index)).toEqual([]);
+    const said = new Set([...sentences.map(({ code }) => code), ...Object.keys(wordsKorean), ...Object.keys(targetsKorean), ...FAULT_SENTENCES]);
+    expect(codes.filter((code) => !said.has(code))).toEqual([]);
+  });
+
+  test('put the same values into each sentence', () => {
+    for (const table of SENTENCES) expect(differing(Object.fromEntries(Object.keys(table).map((code) => [code, code])), table)).toEqual([]);
+    expect(differing(ENGLISH, korean)).toEqual([]);
+    expect(differing(CAUSE_WORDS, causesKorean)).toEqual([]);
+  });
+
+  test('have what each scenario teaches, and of no other', () => {
+    expect(Object.keys(teachesKorean).sort()).toEqual(scenarios.map(({ name }) => name).sort());
+  });
+
+  test('have every check, target, fault and action, and every parameter', () => {
+    expect(FAULT_SENTENCES.filter((one) => korean[one] === undefined)).toEqual([]);
+  });
+
+  test('have every figure and every role of a target', () => {
+    expect(FIGURES.map(({ what }) => what).filter((what) => korean[what] === undefined)).toEqual([]);
+    expect(TARGETS.map(({ name }) => name).filter((role) => korean[targetPhrase(role)?.code ?? ''] === undefined)).toEqual([]);
+  });
+
+  test('choose no particle by hand', () => {
+    expect(Object.entries(korean).filter(([, said]) => /은\(는\)|이\(가\)|을\(를\)|과\(와\)|\(으\)로|\(이\)/.test(said ?? ''))).toEqual([]);
+  });
+});
+
+/** Four words of English in a row are a sentence; names and Redis's own words are shorter, and commands are typed as they are. */
+const ENGLISH_SENTENCE = /(?:\b[a-z']+,? ){3,}[a-z']+\b/g;
+const englishIn = (text: string): readonly string[] => text.replace(/npx .*/g, '').replace(/\s+/g, ' ').match(ENGLISH_SENTENCE) ?? [];
+
+describe('a command that speaks Korean', () => {
+  beforeAll(() => speak('ko'));
+  afterAll(() => speak('en'));
+
+  test('says sentences, counts and units', () => {
+    expect(say`again: ${'npx faultline list'}`).toBe('다시 실행: npx faultline list');
+    expect(worded(undefined, 'kill')).toBe('강제 종료');
+    expect(worded('OK')).toBe('OK');
+  });
+
+  test.each([
+    'replication/primary-power-loss', 'sentinel/primary-isolated', 'sentinel/register-not-linearizable', 'cluster/primary-killed', 'incidents/redis-4561',
+  ])('reports %s without an English sentence', (name) => {
+    const scenario = resolvedScenario(name);
+    const text = runReportText(styleFor({ isTTY: false, columns: 400 }), scenario, runScenario(scenario, 1), true);
+    expect(text).toMatch(/[가-힣]/);
+    expect(englishIn(text)).toEqual([]);
+  });
+
+  test.each([7, 34])('judges claim %i without an English sentence, though its result is in English', (n) => {
+    const claim = findClaim(n);
+    if (claim === undefined) throw new Error(`there is a claim ${n}`);
+    const result = structuredClone(runClaim(claim, readSeed));
+    const text = claimsText(styleFor({}), [result], false);
+    expect(result.statement).toBe(String(claim.statement));
+    expect(text).toMatch(/다시 실행/);
+    expect(englishIn(text)).toEqual([]);
+  });
+});

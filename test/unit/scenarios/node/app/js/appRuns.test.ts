@@ -1,0 +1,56 @@
+/** Client libraries as they are, in the virtual world: through a failover, the same in each run, and what the report says of them. */
+import { fileURLToPath } from 'node:url';
+import { describe, expect, test } from 'vitest';
+import { findScenario, resolve } from '../../../../../../scenarios/index.ts';
+import { type AppOptions, loadApp } from '../../../../../../scenarios/node/app/js/loadApp.ts';
+import { appWorkloads } from '../../../../../../scenarios/node/app/js/appWorkload.ts';
+import { readerIn } from '../../../../../../scenarios/node/io/files.ts';
+import { type RunReport, type Scenario, runScenario } from '../../../../../../sim/index.ts';
+
+/** A job takes a dozen commands and several scripts. */
+const SLOW_MS = 180_000;
+
+const scenario = resolve(findScenario('sentinel/primary-killed') as Scenario, readerIn(null));
+const path = (file: string): string => fileURLToPath(new URL(`../../../../../support/apps/${file}`, import.meta.url));
+
+const run = async (file: string, options: AppOptions = {}): Promise<RunReport> =>
+  runScenario(scenario, 1, { workloads: appWorkloads(await loadApp(path(file), options)) });
+
+const toldBy = ({ apps = [] }: RunReport, index = 0): Readonly<Record<string, unknown>> =>
+  JSON.parse(apps[index]?.output.at(-1)?.text ?? 'null') as Readonly<Record<string, unknown>>;
+
+describe('an application in the virtual world', () => {
+  test('ioredis waits through a failover, and each run is the same', async () => {
+    const report = await run('counter.cjs', { instances: 2 });
+    expect(report.failures).toEqual([]);
+    expect(report.apps?.map(({ name, starts }) => ({ name, starts }))).toEqual([{ name: 'counter-1', starts: 1 }, { name: 'counter-2', starts: 1 }]);
+    const [first] = report.apps ?? [];
+    // Three seconds until the sentinels agree, and the time until ioredis has found the new primary.
+    expect(first?.outageMs).toBeGreaterThan(3000);
+    expect(first?.outageMs).toBeLessThan(12_000);
+    expect(first?.answered).toBeGreaterThan(900);
+    expect(toldBy(report)).toMatchObject({ errors: {} });
+    expect(toldBy(report)['id']).not.toBe(toldBy(report, 1)['id']);
+    const again = await run('counter.cjs', { instances: 2 });
+    expect(again.traceHash).toBe(report.traceHash);
+    expect(again.apps).toEqual(report.apps);
+  });
+
+  test('a setting of the client changes what its code sees', async () => {
+    const { longest, errors } = toldBy(await run('counter.cjs', { env: { COMMAND_TIMEOUT: '500' } }));
+    expect(longest).toBeLessThanOrEqual(501);
+    expect(errors).toEqual({ 'Command timed out': expect.any(Number) });
+  });
+
+  test('BullMQ with its scripts, in TypeScript', async () => {
+    const report = await run('mails.ts');
+    const { asked, sent } = toldBy(report) as { readonly asked: number; readonly sent: number };
+    expect(asked).toBeGreaterThan(200);
+    expect(asked - sent).toBeLessThan(5);
+    expect(report.ledger.bugs).toBe(0);
+  }, SLOW_MS);
+
+  test('node-redis, from an ES module', async () => {
+    expect(toldBy(await run('client.mjs'))['done']).toBeGreaterThan(300);
+  });
+});

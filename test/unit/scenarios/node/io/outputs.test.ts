@@ -1,0 +1,69 @@
+/** Files that the command writes: where they are told to go, whole or not at all. */
+import { spawn, spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { FileWriter, checkOutput, checkOutputDirectory, writeTextFile, writeTextFiles } from '../../../../../scenarios/node/io/outputs.ts';
+
+let directory = '';
+const at = (name: string): string => join(directory, name);
+beforeEach(() => {
+  directory = mkdtempSync(join(tmpdir(), 'faultline-out-'));
+});
+afterEach(() => rmSync(directory, { recursive: true }));
+
+test('a file appears whole or not at all, and nothing is left of one that is given up', () => {
+  const writer = new FileWriter(at('whole.txt'));
+  writer.line('one');
+  expect(readdirSync(directory)).toEqual([]);
+  writer.line('둘'.repeat(200_000));
+  writer.commit();
+  expect(readFileSync(at('whole.txt'), 'utf8')).toBe(`one\n${'둘'.repeat(200_000)}\n`);
+  const abandoned = new FileWriter(at('never.txt'));
+  abandoned.line('x'.repeat(1_000_000));
+  abandoned.abandon();
+  expect(readdirSync(directory)).toEqual(['whole.txt']);
+});
+
+test('a link keeps its target, also one that leads nowhere yet; a file keeps its permissions', () => {
+  mkdirSync(at('there'));
+  symlinkSync('there/new.txt', at('link'));
+  writeTextFile(at('link'), 'a');
+  expect([readFileSync(at('there/new.txt'), 'utf8'), readdirSync(directory).sort()]).toEqual(['a\n', ['link', 'there']]);
+  writeFileSync(at('private'), '', { mode: 0o640 });
+  writeTextFile(at('private'), 'b');
+  expect(statSync(at('private')).mode & 0o777).toBe(0o640);
+});
+
+describe.skipIf(!existsSync('/dev/full'))('devices and pipes', () => {
+  test('are written to, not replaced', async () => {
+    writeTextFile('/dev/null', 'x');
+    expect(statSync('/dev/null').isCharacterDevice()).toBe(true);
+    const pipe = at('pipe');
+    spawnSync('mkfifo', [pipe]);
+    const reader = spawn('cat', [pipe]);
+    const read = text(reader.stdout);
+    writeTextFile(pipe, 'through');
+    expect(await read).toBe('through\n');
+    expect(statSync(pipe).isFIFO()).toBe(true);
+  });
+
+  test('a full disk is told in words, and of several files none is written', () => {
+    expect(() => writeTextFile('/dev/full', 'x')).toThrow(/^\/dev\/full: no space left on the device$/);
+    expect(() => writeTextFiles([{ path: at('a'), text: 'x' }, { path: '/dev/full', text: 'y' }])).toThrow('no space left');
+    expect(readdirSync(directory)).toEqual([]);
+  });
+});
+
+test('whether a place can be written is known before', () => {
+  checkOutput('--save', at('new.json'));
+  checkOutput('--save', null);
+  expect(() => checkOutput('--save', at('no/such.json'))).toThrow(/^--save: .*such\.json: no such file or directory$/);
+  expect(() => checkOutput('--html', directory)).toThrow(/^--html: .*: is a directory$/);
+  writeFileSync(at('file'), '');
+  expect(() => checkOutput('--save', at('file/x'))).toThrow(/^--save: .*cannot be used \(ENOTDIR\)$/);
+  checkOutputDirectory('--out', at('a/b/c'));
+  expect(() => checkOutputDirectory('--out', at('file/c'))).toThrow(/^--out: .*: not a directory$/);
+});

@@ -1,0 +1,43 @@
+/** Several files of values, merged as Helm merges them, and where in which file something stands. */
+import { describe, expect, test } from 'vitest';
+import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
+import type { Topology } from '../../../../../sim/topology/topology.ts';
+import { refusalOf } from '../../topology/refusalOf.ts';
+
+const load = (...texts: readonly string[]): Topology =>
+  importDeployment(texts.map((text, index) => ({ file: `${'abc'[index]}.yaml`, text })), noOtherFiles);
+
+const BASE = `auth: { password: x }
+replica: { replicaCount: 3, persistence: { enabled: true } }
+sentinel: { enabled: true, quorum: 2, downAfterMilliseconds: 5000 }
+commonConfiguration: appendonly no
+`;
+
+const directives = ({ processes }: Topology, name: string): readonly string[] =>
+  (processes.find((process) => process.name === name)?.directives ?? []).map((words) => words.join(' '));
+
+describe('several files of values', () => {
+  test('maps are merged, the last word wins', () => {
+    const topology = load(BASE, 'sentinel: { quorum: 3 }\n', 'replica: { replicaCount: 5 }\nsentinel: { quorum: 4 }\n');
+    expect(topology.name).toBe('a.yaml');
+    expect(topology.machines).toHaveLength(5);
+    expect(directives(topology, 'redis-node-4-sentinel')).toContain('sentinel down-after-milliseconds mymaster 5000');
+    expect(directives(topology, 'redis-node-4-sentinel').find((line) => line.includes('monitor'))).toMatch(/ 4$/);
+  });
+
+  test('null takes a value away, and the chart’s own too', () => {
+    const lines = directives(load(BASE, 'commonConfiguration: null\nreplica: { persistence: null }\n'), 'redis-node-0');
+    expect(lines.some((line) => /^(?:appendonly|save)/.test(line))).toBe(false);
+  });
+
+  test('a file alone may say little: the other one tells the chart', () => {
+    expect(load('image: { tag: "7.2" }\n', BASE).machines).toHaveLength(3);
+    expect(load('redis: { enabled: true }\nqueue: { sentinel: { enabled: true }, replica: {} }\n', 'queue: { enabled: false }\n').processes[0]?.name).toBe('redis-master-0');
+  });
+
+  test('messages name the file in which it stands', () => {
+    expect(refusalOf(() => load(BASE, '\nsentinel:\n  quorum: many\n'))).toMatch(/^b\.yaml:3: sentinel\.quorum: must be a whole number/);
+    expect(refusalOf(() => load(BASE, 'image: {}\n', 'commonConfiguration: |\n  appendonly yes\n  appendonlyy no\n'))).toMatch(/^c\.yaml:3: commonConfiguration: 'appendonlyy no'/);
+    expect(load(BASE.replace('quorum: 2', 'quorum: 9'), 'image: {}\n').warnings).toEqual([expect.stringMatching(/^a\.yaml:3: sentinel\.quorum: is 9, /)]);
+  });
+});

@@ -1,0 +1,39 @@
+/** What failures are about: by their codes, and in reports of version 1 by their lines. */
+import { expect, test } from 'vitest';
+import { type Failure, failuresOf } from '../../../../sim/run/failures.ts';
+import { untestedOf } from '../../../../sim/run/judge.ts';
+import { type Phrase, inWords, phrase } from '../../../../sim/text/phrase.ts';
+import type { VerdictReport } from '../../../../sim/report.ts';
+import { reportWith } from '../explore/reports.ts';
+
+const verdicts: readonly VerdictReport[] = [{ name: 'convergence', verdict: 'violated', expected: 'holds', detail: 'apart' }];
+
+const CASES: readonly (readonly [Phrase, Omit<Failure, 'text'>])[] = [
+  [phrase('failure.unexpected', {
+    check: 'convergence', verdict: phrase('verdict.violated'), expected: phrase('verdict.holds'), detail: 'apart' }), { kind: 'check', about: 'convergence' }],
+  [phrase('failure.violated', { check: 'convergence', detail: 'apart' }), { kind: 'check', about: 'convergence' }],
+  [phrase('failure.bound', { what: 'lost writes', value: 3, min: 0, max: 2 }), { kind: 'figure', about: 'lost writes', isBelow: false, figure: 'lost' }],
+  [phrase('failure.bound', { what: 'failovers', value: 0, min: 1, max: phrase('failure.any') }), { kind: 'figure', about: 'failovers', isBelow: true, figure: 'failovers' }],
+  [phrase('failure.notExercised', { entry: 'cut', outcome: phrase('strike.noTarget') }), { kind: 'entry', about: 'cut' }],
+  [phrase('failure.refused', { entry: 'command', node: 'n1', outcome: 'ERR' }), { kind: 'entry', about: 'command' }],
+  [phrase('failure.notDone', { entry: 'drift', why: 'processes of one kernel share its clock' }), { kind: 'entry', about: 'drift' }],
+  [phrase('failure.noFailover', { node: 'n1', bound: '0' }), { kind: 'entry', about: 'kill' }],
+  [phrase('failure.property', { check: 'property', wrong: 'too slow' }), { kind: 'property', about: 'too slow' }],
+];
+
+test.each(CASES)('$code', (failure, meaning) => {
+  const text = inWords(failure);
+  expect(failuresOf(reportWith([text], { verdicts, failurePhrases: [failure] }))).toEqual([{ text, ...meaning }]);
+  expect(failuresOf(reportWith([text], { verdicts }))).toEqual([{ text, ...meaning }]);
+});
+
+test('words of others are about themselves, whatever they begin with', () => {
+  const text = "plan entry 'x' is what I call it";
+  expect(failuresOf(reportWith([text], { failurePhrases: [text] }))).toEqual([{ text, kind: 'other', about: text }]);
+});
+
+test('an entry that did nothing was not tested; a check that is violated was', () => {
+  const [violated, missed] = [CASES[1]?.[0], CASES[4]?.[0]] as [Phrase, Phrase];
+  const report = reportWith([violated, missed].map((one) => inWords(one)), { verdicts, failurePhrases: [violated, missed] });
+  expect(untestedOf(report)).toEqual(["NOT TESTED: plan entry 'cut' was not exercised: not exercised: the target was nobody"]);
+});

@@ -1,0 +1,19 @@
+/** What is answered to a name that nobody has. */
+import { expect, test } from 'vitest';
+import { nearest, unknownName } from '../../../../sim/text/nearest.ts';
+
+const NAMES = ['replication/primary-power-loss', 'replication/link-cut'];
+
+test('suggests what was meant', () => {
+  expect(nearest('link-cut', NAMES)).toEqual(['replication/link-cut']);
+  expect(nearest('replication/primary-powr-los', NAMES)).toEqual(['replication/primary-power-loss']);
+  expect(nearest('lnk-cutt', NAMES)).toEqual(['replication/link-cut']);
+  expect(nearest('xyzzy', NAMES)).toEqual([]);
+});
+
+test('an unknown name is answered with the nearest and the choices', () => {
+  expect(String(unknownName('fault', 'powr', ['kill', 'power']))).toBe("no fault is called 'powr'; did you mean power? There are kill, power");
+  expect(String(unknownName('fault', 'xyzzyxyzzy', ['kill', 'power']))).toBe("no fault is called 'xyzzyxyzzy'; there are kill, power");
+  expect(String(unknownName('zone', 'a', []))).toBe("no zone is called 'a'; there is none");
+  expect(String(unknownName('node', 'n', Array.from({ length: 100 }, (_, index) => `xyzzy${index}`)))).toMatch(/xyzzy39 and 60 more$/);
+});

@@ -1,0 +1,87 @@
+/**
+ * The dock at the right: one panel at a time, always in view. Its tabs are what people ask for most; what is rarely used has its place behind
+ * "More", and a tab while it is open.
+ */
+import { element } from '../ui/dom.ts';
+import { text } from '../texts/text.ts';
+
+export type PanelName = 'story' | 'why' | 'ledger' | 'forks' | 'node' | 'lanes' | 'search' | 'events' | 'filters' | 'files' | 'own' | 'legend';
+
+/** `lanes`: on a phone the bands are a panel too. */
+const TABS: readonly PanelName[] = ['story', 'why', 'ledger', 'forks', 'node', 'lanes'];
+const FURTHER: readonly PanelName[] = ['search', 'events', 'filters', 'files', 'own', 'legend'];
+const ALL: readonly PanelName[] = [...TABS, ...FURTHER];
+
+export class Dock {
+  private readonly tabs: ReadonlyMap<PanelName, HTMLButtonElement>;
+  private readonly panels: ReadonlyMap<PanelName, HTMLElement>;
+  private readonly greeting = element('section', { id: 'welcome' });
+  private shown: PanelName = 'story';
+  /** Hears which panel is in sight now. */
+  opened: (name: PanelName) => void = () => undefined;
+
+  constructor(root: HTMLElement) {
+    this.panels = new Map(ALL.map((name) => [name, element('section', {
+      id: `panel-${name}`, class: 'panel', role: 'tabpanel', tabindex: '0', 'aria-labelledby': `tab-${name}`, ...(name === 'story' ? {} : { hidden: '' }),
+    })]));
+    this.tabs = new Map(ALL.map((name) => {
+      const made = element('button', {
+        type: 'button', role: 'tab', id: `tab-${name}`, 'aria-controls': `panel-${name}`, 'aria-selected': String(name === 'story'),
+        tabindex: name === 'story' ? '0' : '-1', ...(FURTHER.includes(name) ? { hidden: '' } : {}),
+      }, text(`dock.${name}`));
+      made.addEventListener('click', () => this.show(name));
+      return [name, made];
+    }));
+    const bar = element('div', { class: 'tabs', role: 'tablist', 'aria-label': text('dock.label') }, ...this.tabs.values());
+    bar.addEventListener('keydown', (event) => this.key(event));
+    root.append(this.greeting, bar, element('div', { class: 'panels' }, ...this.panels.values()));
+  }
+
+  panel(name: PanelName): HTMLElement {
+    return this.panels.get(name) as HTMLElement;
+  }
+
+  get current(): PanelName {
+    return this.shown;
+  }
+
+  show(name: PanelName): void {
+    this.shown = name;
+    document.body.dataset['panel'] = name;
+    for (const [each, panel] of this.panels) {
+      const isShown = each === name;
+      panel.hidden = !isShown;
+      const tab = this.tabs.get(each) as HTMLButtonElement;
+      tab.setAttribute('aria-selected', String(isShown));
+      tab.tabIndex = isShown ? 0 : -1;
+      if (FURTHER.includes(each)) tab.hidden = !isShown;
+      if (isShown) tab.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    }
+    this.opened(name);
+  }
+
+  /** In the place of all panels, until there is a run. */
+  greet(content: readonly HTMLElement[]): void {
+    this.greeting.replaceChildren(...content);
+    document.body.dataset['first'] = '';
+  }
+
+  /** The first tab says what stands there. */
+  rename(name: PanelName, said: string): void {
+    (this.tabs.get(name) as HTMLButtonElement).textContent = said;
+  }
+
+  /** Arrows go from tab to tab. */
+  private key(event: KeyboardEvent): void {
+    const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
+    if (step === 0) return;
+    event.preventDefault();
+    event.stopPropagation();
+    const seen = [...this.tabs].filter(([, tab]) => tab.offsetParent !== null);
+    const place = seen.findIndex(([name]) => name === this.shown);
+    const [name, tab] = seen[(place + step + seen.length) % seen.length] ?? [];
+    if (name === undefined || tab === undefined) return;
+    this.show(name);
+    tab.focus();
+  }
+}

@@ -1,0 +1,311 @@
+/**
+ * Where a run is seen: whiteboard, bands and lanes with the moment that they all show, and the panels of the dock that speak of it. Tools
+ * and lessons act on it, and hear of what people do there.
+ */
+import type { Dock } from './dock.ts';
+import { element, find } from '../ui/dom.ts';
+import type { RecordView, RunView } from '../model/theatre.ts';
+import { showReport } from './reportView.ts';
+import { Scenery, momentAt } from './scenery.ts';
+import type { Branch, Session } from './session.ts';
+import { errorText, speaker } from '../texts/spoken.ts';
+import { language, text } from '../texts/text.ts';
+import type { TheatreClient } from '../worker/theatreClient.ts';
+import { TopBar } from './topBar.ts';
+import { Transport } from './transport.ts';
+import type { Hit } from '../timeline/hit.ts';
+import { commandsFor, nodePanel, recordPanel } from '../panels/inspector.ts';
+import { evidencePanel } from '../panels/evidencePanel.ts';
+import { changeText } from '../panels/forkTree.ts';
+import { ledgerPanel } from '../panels/ledgerTable.ts';
+import { Overview } from '../timeline/overview.ts';
+import { paceOf } from '../timeline/pace.ts';
+import { Player } from '../timeline/player.ts';
+import { timeAt } from '../timeline/scene.ts';
+import { markOf } from '../ui/signs.ts';
+import { SlotField } from '../panels/slotField.ts';
+import { StoryPanel } from '../panels/storyPanel.ts';
+import type { TimeMode } from '../timeline/timeMap.ts';
+import { Timeline } from '../timeline/timeline.ts';
+
+export interface StageListener {
+  /** There is another run now. */
+  shown(run: RunView): void;
+  recordOpened(record: RecordView): void;
+  /** Time, window or choice have changed. */
+  moved(): void;
+  /** `x` and `y`: in the window. */
+  openMenu(hit: Hit, x: number, y: number): void;
+}
+
+const NOBODY: StageListener = { shown: () => undefined, recordOpened: () => undefined, moved: () => undefined, openMenu: () => undefined };
+
+/** What can be shown without a worker: a run as it was recorded. */
+export type Recorded = Pick<RunView, 'report' | 'lanes' | 'beliefs' | 'faults' | 'timers' | 'names' | 'nodes' | 'endAt' | 'board'>;
+
+export class Stage {
+  readonly client: TheatreClient;
+  readonly dock: Dock;
+  readonly player: Player;
+  readonly timeline: Timeline;
+  readonly top: TopBar = new TopBar();
+  readonly transport: Transport;
+  readonly storyPanel: StoryPanel;
+  /** Fields of the toolbar: of which slot a cluster's nodes are asked, and by which clock the lanes are drawn. */
+  readonly slots: SlotField = new SlotField(() => void this.showBeliefs());
+  readonly modes: HTMLSelectElement = element('select', { id: 'mode', 'aria-label': text('control.timeScale') },
+    new Option(text('control.real'), 'real'), new Option(text('control.warped'), 'warped'), new Option(text('control.steps'), 'steps'));
+  listener: StageListener = NOBODY;
+  /** Somebody wants to know more of a run that is only a recording. */
+  onRecordedAsked: () => void = () => undefined;
+  private readonly session: Session;
+  private readonly scenery: Scenery;
+  private readonly overview: Overview;
+  private readonly inspector = element('section', { id: 'inspector', 'aria-live': 'polite', 'aria-label': text('inspector.title') });
+  /** Calls that cannot all be right, where a check found some. */
+  private readonly evidence = element('div', { id: 'evidence' });
+  private readonly node = element('section', { id: 'node', 'aria-live': 'polite', 'aria-label': text('dock.node') });
+  private readonly ledger = element('section', { id: 'ledger', 'aria-label': text('ledger.title') });
+  private readonly report = find('report', HTMLElement);
+  private readonly status = find('status', HTMLParagraphElement);
+  private readonly every = find('every', HTMLButtonElement);
+  private run: RunView | null = null;
+
+  constructor(client: TheatreClient, session: Session, dock: Dock) {
+    this.client = client;
+    this.session = session;
+    this.dock = dock;
+    dock.panel('why').append(this.inspector, this.evidence);
+    dock.panel('node').append(this.node);
+    dock.panel('ledger').append(this.ledger);
+    this.player = new Player((at) => {
+      if (this.run !== null) {
+        this.timeline.now = at;
+        this.timeline.reveal(at);
+      }
+      this.seen(at);
+      this.listener.moved();
+    });
+    this.transport = new Transport(find('transport', HTMLElement), this.player);
+    this.storyPanel = new StoryPanel(find('story', HTMLElement), { go: (moment) => this.transport.go(moment), explain: (row) => void this.explain(row) });
+    this.scenery = new Scenery({
+      seek: (at) => {
+        this.player.pause();
+        this.player.seek(at);
+      },
+      chosen: (name) => (this.run === null ? this.onRecordedAsked() : void this.ask(name, this.player.now)),
+      menu: (lane, at, x, y) => (this.run === null ? this.onRecordedAsked()
+        : this.listener.openMenu({ row: null, lane, at: at ?? this.player.now, text: '' }, x, y)),
+    });
+    this.modes.addEventListener('change', () => this.timeline.setMode(this.mode));
+    this.every.addEventListener('click', () => {
+      this.isDetailed = !this.isDetailed;
+      this.listener.moved();
+    });
+    this.overview = new Overview(find('overview', HTMLElement), (at) => this.player.seek(at));
+    this.timeline = new Timeline(find('timeline', HTMLElement), client, {
+      chosen: (hit) => void this.choose(hit),
+      menu: (hit, x, y) => this.listener.openMenu(hit, x, y),
+      moved: () => {
+        const scene = this.timeline.scene();
+        if (scene === null) return;
+        this.overview.frameAt(timeAt(scene, 0), timeAt(scene, scene.width));
+        this.listener.moved();
+      },
+    });
+  }
+
+  /** The run in the picture; null: none yet. */
+  current(): RunView | null {
+    return this.run;
+  }
+
+  /** Every lane with its marks and messages, in place of the bands. */
+  get isDetailed(): boolean {
+    return document.body.hasAttribute('data-every');
+  }
+
+  set isDetailed(isDetailed: boolean) {
+    document.body.toggleAttribute('data-every', isDetailed);
+    this.every.setAttribute('aria-pressed', String(isDetailed));
+  }
+
+  show(run: RunView): void {
+    const { timeline } = this;
+    this.run = run;
+    delete document.body.dataset['first'];
+    this.player.isEndless = false;
+    this.play(run);
+    timeline.now = null;
+    timeline.selected = null;
+    timeline.causes = new Set();
+    timeline.effects = new Set();
+    this.showTimeline(run);
+    this.slots.show(isCluster(run));
+    if (this.slots.slot !== 0) void this.showBeliefs();
+    this.overview.show(run);
+    this.inspector.replaceChildren(element('p', { class: 'quiet' }, text('page.clickSomething')));
+    this.evidence.replaceChildren(...evidencePanel(run.report, (at) => this.player.seek(at)));
+    this.node.replaceChildren(element('p', { class: 'quiet' }, text('node.choose')));
+    this.ledger.replaceChildren(...ledgerPanel(run, (row) => void this.explain(row)));
+    this.listener.shown(run);
+    const { current: branch, source } = this.session;
+    this.top.show({ report: run.report, file: source?.kind === 'text' ? source.name : null, changes: changesOf(branch) });
+    showReport(this.report, run.report, branch?.parent === null && source?.kind === 'named');
+    this.showViolation(run);
+  }
+
+  /** Whiteboard, bands, story and bars, from the first moment on. */
+  play(recorded: Recorded): void {
+    const { endAt, board: { story } } = recorded;
+    const pace = paceOf(story, endAt);
+    document.body.dataset['shown'] = this.run === null ? 'recorded' : 'run';
+    this.scenery.show(recorded, pace);
+    this.transport.load(story, endAt);
+    this.storyPanel.show(story);
+    this.player.load(endAt, pace, story[0]?.at ?? 0);
+    this.seen(this.player.now);
+  }
+
+  say(message: string): void {
+    this.status.textContent = message;
+  }
+
+  /** How far a run has come, virtual ms. */
+  running(virtualMs: number): void {
+    const said = text('page.runningAt', { seconds: Math.round(virtualMs / 1000) });
+    this.say(said);
+    if (document.body.dataset['shown'] === undefined) this.scenery.wait(said);
+  }
+
+  get mode(): TimeMode {
+    return this.modes.value as TimeMode;
+  }
+
+  set mode(mode: TimeMode) {
+    this.modes.value = mode;
+    this.timeline.setMode(mode);
+  }
+
+  /** Whose owner the beliefs of a cluster are about. */
+  askAbout(slot: number): void {
+    this.slots.slot = slot;
+    void this.showBeliefs();
+  }
+
+  /** What lies behind this time is not shown at all; null: nothing is covered. */
+  cover(from: number | null): void {
+    this.timeline.coveredFrom = from;
+    this.scenery.cover(from);
+    this.timeline.draw();
+    this.seen(this.player.now);
+  }
+
+  /** For a room full of people: large type, and nothing but the picture; once more, and all is as before. */
+  project(): void {
+    const isOn = document.body.toggleAttribute('data-projector');
+    // Browsers may refuse it: the page is as large then as its window.
+    if (isOn) document.documentElement.requestFullscreen?.().catch(() => undefined);
+    else if (document.fullscreenElement !== null) void document.exitFullscreen();
+  }
+
+  jumpToViolation(): void {
+    const first = this.run?.moments.find(({ kind }) => kind === 'violation');
+    if (first === undefined) this.say(text('page.noViolation'));
+    else void this.explain(first.row);
+  }
+
+  /** Opens a record, and the panel that says why it came. */
+  async explain(row: number): Promise<void> {
+    this.dock.show('why');
+    await this.openRecord(row);
+  }
+
+  async openRecord(row: number): Promise<void> {
+    const { run, timeline } = this;
+    if (run === null) return;
+    const record = await this.client.ask('record', { run: run.id, row });
+    if (this.run !== run) return;
+    // A lesson covers what follows its question.
+    if (timeline.coveredFrom !== null && record.at >= timeline.coveredFrom) return;
+    timeline.selected = row;
+    timeline.causes = new Set(record.causes);
+    timeline.effects = new Set(record.effects);
+    this.player.pause();
+    this.player.seek(record.at);
+    this.listener.recordOpened(record);
+    const sign = markOf(run.moments.find((moment) => moment.row === row)?.kind ?? 'mark');
+    this.inspector.replaceChildren(...recordPanel(record, sign === null ? null : text(sign.says), (other) => void this.openRecord(other)));
+  }
+
+  /** A node is asked its own commands, in its panel. */
+  async ask(node: string, at: number): Promise<void> {
+    if (this.run === null) return;
+    this.dock.show('node');
+    await this.inspect(node, at);
+  }
+
+  async inspect(name: string, at: number): Promise<void> {
+    const { run, node: panel } = this;
+    const lane = run?.lanes.find((one) => one.name === name);
+    if (run === null || lane === undefined) return;
+    const commands = commandsFor(lane.kind, isCluster(run));
+    this.player.pause();
+    this.player.seek(at);
+    if (commands.length === 0) {
+      panel.replaceChildren(element('p', { class: 'quiet' }, text('node.client', { node: name })));
+      return;
+    }
+    panel.replaceChildren(element('p', {}, text('page.asking', { node: name })));
+    try {
+      const answers = await this.client.ask('console', { run: run.id, at, node: name, commands });
+      if (this.run === run) panel.replaceChildren(...nodePanel(name, at, commands, answers));
+    } catch (error) {
+      panel.replaceChildren(element('p', { class: 'bad' }, await messageOf(error)));
+    }
+  }
+
+  /** All that shows a time without the worker. */
+  private seen(at: number): void {
+    this.scenery.seek(at, this.player.rate);
+    this.transport.seek(at);
+    const story = this.run?.board.story;
+    if (story !== undefined) this.storyPanel.seek(momentAt(story, at));
+  }
+
+  /** A run that failed begins where it did, with what shows it. */
+  private showViolation({ report: { ok }, moments, origin }: RunView): void {
+    const violated = moments.find(({ kind }) => kind === 'violation');
+    if (ok || violated === undefined || this.timeline.coveredFrom !== null || origin.kind === 'traceAlone') return;
+    void this.explain(violated.row);
+  }
+
+  /** A row or a lane was clicked. */
+  private async choose({ row, lane, at }: Hit): Promise<void> {
+    if (row !== null) await this.explain(row);
+    else if (lane !== null) await this.ask(lane, at);
+  }
+
+  private async showBeliefs(): Promise<void> {
+    const { run } = this;
+    if (run === null || !isCluster(run)) return;
+    const beliefs = await this.client.ask('beliefs', { run: run.id, slot: this.slots.slot });
+    if (this.run !== run) return;
+    this.run = { ...run, beliefs };
+    this.showTimeline(this.run);
+    this.listener.moved();
+  }
+
+  private showTimeline(run: RunView): void {
+    this.timeline.show(run, { clients: text('lane.clients'), zone: text('lane.zone'), beliefs: text('lane.beliefs') }, new Map(run.names), this.mode);
+  }
+}
+
+/** What went wrong, in the language of the page. */
+export const messageOf = async (error: unknown): Promise<string> => errorText(error, await speaker(language));
+
+/** All that was changed on the way from the root. */
+const changesOf = (branch: Branch | null): string =>
+  (branch === null || branch.change === null ? '' : [changesOf(branch.parent), changeText(branch.change)].filter((said) => said !== '').join(' + '));
+
+const isCluster = (run: RunView): boolean => run.nodes.includes('cluster-creator');

@@ -1,0 +1,80 @@
+/** The bar at the bottom: play and pause, the clock, from moment to moment, the speed. */
+import { button, element } from '../ui/dom.ts';
+import type { StoryMoment } from '../model/story/storyMoment.ts';
+import { momentAt } from './scenery.ts';
+import { storyWords } from '../texts/storyWords.ts';
+import { number, text } from '../texts/text.ts';
+import { type Player, SPEEDS } from '../timeline/player.ts';
+
+/** Seconds of the viewer's time from one moment to the next. */
+const TRAVEL_SECONDS = 2.2;
+
+export const prefersStillness = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
+
+export class Transport {
+  private readonly player: Player;
+  private readonly toggle = element('button', { type: 'button', id: 'play', 'aria-label': text('control.play'), title: text('control.play') });
+  private readonly clock = element('output', { id: 'clock' });
+  private readonly length = element('span', { class: 'length' });
+  private readonly before = element('button', { type: 'button', class: 'moment before' });
+  private readonly after = element('button', { type: 'button', class: 'moment after' });
+  private story: readonly StoryMoment[] = [];
+  private place = -2;
+
+  constructor(root: HTMLElement, player: Player) {
+    this.player = player;
+    const speed = element('select', { 'aria-label': text('control.speed'), id: 'speed' }, new Option(text('control.storySpeed'), ''),
+      ...SPEEDS.map((each) => new Option(`${each}×`, String(each))));
+    speed.addEventListener('change', () => {
+      player.speed = speed.value === '' ? null : Number(speed.value);
+    });
+    this.toggle.addEventListener('click', () => this.playOrPause());
+    this.before.addEventListener('click', () => this.step(-1));
+    this.after.addEventListener('click', () => this.step(1));
+    root.prepend(this.toggle, element('div', { class: 'clock' }, this.clock, this.length), this.before, this.after, speed,
+      button('?', text('tool.keys'), () => document.querySelector<HTMLDialogElement>('dialog.keys')?.showModal()));
+    this.seek(0);
+    player.onPlaying = (isPlaying) => {
+      document.body.toggleAttribute('data-playing', isPlaying);
+    };
+  }
+
+  playOrPause(): void {
+    if (this.player.isPlaying) this.player.pause();
+    else this.player.play();
+  }
+
+  load(story: readonly StoryMoment[], endAt: number): void {
+    this.story = story;
+    this.place = -2;
+    this.length.textContent = text('control.length', { seconds: number(endAt / 1e6) });
+  }
+
+  seek(now: number): void {
+    this.clock.textContent = text('report.seconds', { seconds: number(now / 1e6, 1) });
+    const place = momentAt(this.story, now);
+    if (place === this.place) return;
+    this.place = place;
+    this.label(this.before, place - 1, 'control.previousMoment');
+    this.label(this.after, place + 1, 'control.nextMoment');
+  }
+
+  /** To the moment before or behind; the stage plays what lies between. */
+  step(by: 1 | -1): void {
+    const moment = this.story[momentAt(this.story, this.player.now) + by];
+    if (moment !== undefined) this.go(moment);
+  }
+
+  go({ at }: StoryMoment): void {
+    this.player.playTo(at, prefersStillness() ? 0 : TRAVEL_SECONDS, () => undefined);
+  }
+
+  private label(made: HTMLButtonElement, place: number, says: 'control.previousMoment' | 'control.nextMoment'): void {
+    const moment = this.story[place];
+    made.disabled = moment === undefined;
+    const title = moment === undefined ? '' : storyWords(moment).title.replace(/\.$/, '');
+    made.replaceChildren(element('span', {}, title));
+    made.setAttribute('aria-label', `${title} ${text(says)}`.trim());
+    made.title = text(says);
+  }
+}

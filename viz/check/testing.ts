@@ -1,0 +1,153 @@
+/**
+ * "Test my deployment": files that are chosen or dropped are checked in the page, and the report fills while the runs come in. A cell opens its
+ * worst run on the stage; a button of the bar leads back.
+ */
+import { isCheckDocument } from '../../scenarios/check/isCheckDocument.ts';
+import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
+import type { OpenRun, checkView } from './checkView.ts';
+import type { CheckState, Checking } from './checking.ts';
+import { button, element, find } from '../ui/dom.ts';
+import { filesOfChoice, filesOfDrop } from './handedFiles.ts';
+import { type Speak, errorText, inEnglish, speaker } from '../texts/spoken.ts';
+import { language, number, text } from '../texts/text.ts';
+import { openSheet, sheet } from '../ui/sheet.ts';
+
+export interface TestingEvents {
+  readonly open: OpenRun;
+  /** A file that describes no deployment: a saved run, a trace, a scenario. */
+  openFile(file: DeploymentFile): void;
+  say(message: string): void;
+}
+
+/** Between two drawings of a table that fills. */
+const REST_MS = 250;
+
+export class Testing {
+  private readonly events: TestingEvents;
+  private readonly section = find('check', HTMLElement);
+  /** Back to the report, while one of its runs is shown. */
+  readonly back: HTMLButtonElement = element('button', { type: 'button', id: 'back', hidden: '' }, text('test.back'));
+  private readonly problem = element('p', { class: 'bad', role: 'alert' });
+  private checking: Checking | null = null;
+  private state: CheckState | null = null;
+  private rest = 0;
+  private speak: Speak = inEnglish;
+  /** Loaded with the first check. */
+  private view: typeof checkView | null = null;
+
+  constructor(events: TestingEvents) {
+    this.events = events;
+    this.back.addEventListener('click', () => this.reveal(true));
+    sheet('test').append(this.choice());
+  }
+
+  ask(): void {
+    this.problem.textContent = '';
+    openSheet('test');
+  }
+
+  /** Shows the document of a check that was made elsewhere. Rejects with `ScenarioError` if it is damaged. */
+  async show(json: string): Promise<void> {
+    const [{ readCheckDocument }, { checkView: view }] = await Promise.all([import('../../scenarios/check/checkDocument.ts'), import('./checkView.ts')]);
+    const document = readCheckDocument(json);
+    if (document === null) return;
+    this.section.replaceChildren(...view(document, this.open, await speaker(language)));
+    this.reveal(true);
+  }
+
+  async drop(transfer: DataTransfer): Promise<void> {
+    await this.take(filesOfDrop(transfer));
+  }
+
+  /** One file that is none of a deployment is opened as what it is. */
+  private async take(coming: Promise<readonly DeploymentFile[]>): Promise<void> {
+    const files = await coming;
+    const [first, second] = files;
+    if (first === undefined) return;
+    if (second === undefined && !/\.(?:ya?ml|conf)$/i.test(first.file)) {
+      sheet('test').close();
+      if (isCheckDocument(first.text)) await this.show(first.text);
+      else this.events.openFile(first);
+      return;
+    }
+    await this.check(files);
+  }
+
+  async check(files: readonly DeploymentFile[]): Promise<void> {
+    this.checking?.stop();
+    try {
+      const { Checking: Made } = await import('./checking.ts');
+      this.view = (await import('./checkView.ts')).checkView;
+      this.speak = await speaker(language);
+      this.checking = new Made(files, (state) => this.changed(state));
+      sheet('test').close();
+      this.reveal(true);
+      await this.checking.run();
+    } catch (error) {
+      const said = errorText(error, this.speak);
+      if (sheet('test').open) this.problem.textContent = said;
+      else this.events.say(said);
+    }
+  }
+
+  private readonly open: OpenRun = (name, scenario, seed) => {
+    this.reveal(false);
+    this.events.open(name, scenario, seed);
+  };
+
+  private reveal(isShown: boolean): void {
+    this.section.hidden = !isShown;
+    this.back.hidden = isShown;
+  }
+
+  private changed(state: CheckState): void {
+    const isStep = state.phase !== this.state?.phase;
+    this.state = state;
+    if (isStep) this.draw();
+    else if (this.rest === 0) this.rest = window.setTimeout(() => this.draw(), REST_MS);
+  }
+
+  private draw(): void {
+    clearTimeout(this.rest);
+    this.rest = 0;
+    const { state, section, view } = this;
+    if (state === null || view === null) return;
+    const top = section.scrollTop;
+    section.replaceChildren(this.progress(state), ...view(state.document, this.open, this.speak, state.cells));
+    section.scrollTop = top;
+  }
+
+  private progress({ phase, runs, wanted, assumed }: CheckState): HTMLElement {
+    const said = phase === 'table' ? text('test.running', { runs: number(runs), wanted: number(wanted) }) : text(phase === 'findings' ? 'test.findings' : 'test.done');
+    return element('div', { class: 'check-progress' },
+      element('p', { role: 'status' }, said), element('progress', { max: String(wanted), value: String(phase === 'table' ? runs : wanted), 'aria-label': said }),
+      ...(phase === 'done' ? [button(text('test.again'), text('test.again'), () => this.ask())]
+        : [button(text('page.stop'), text('page.stop'), () => this.checking?.stop())]),
+      ...(assumed.length === 0 ? [] : [element('ul', { class: 'quiet' }, ...assumed.map(([asked, taken]) => element('li', {}, text('test.assumed', { asked, taken }))))]));
+  }
+
+  private choice(): HTMLElement {
+    const input = (attributes: Readonly<Record<string, string>>, said: string): HTMLElement => {
+      const made = element('input', { type: 'file', multiple: '', ...attributes });
+      made.addEventListener('change', () => {
+        const chosen = [...made.files ?? []];
+        const files = filesOfChoice(chosen);
+        made.value = '';
+        if (chosen.length > 0) void this.take(files);
+      });
+      return element('label', { class: 'choose' }, said, made);
+    };
+    const example = (name: string): HTMLElement => {
+      const made = element('button', { type: 'button', class: 'link' }, name);
+      made.addEventListener('click', () => void import('../worker/files.ts').then(({ readSeedFile }) => this.check([{ file: name, text: readSeedFile(name) }])));
+      return made;
+    };
+    return element('div', { class: 'test' }, element('p', {}, text('test.about')),
+      element('div', { class: 'drop-here' }, element('b', {}, text('test.drop')), element('div', { class: 'row' },
+        input({ id: 'deployment' }, text('test.files')), input({ webkitdirectory: '' }, text('test.folder')))),
+      this.problem, element('p', { class: 'quiet' }, text('test.private')),
+      element('p', { class: 'row' }, element('span', { class: 'quiet' }, text('test.examples')), ...EXAMPLES.map(example)));
+  }
+}
+
+const EXAMPLES: readonly string[] = ['replication.compose.yaml', 'sentinel.compose.yaml', 'cluster.compose.yaml', 'kubernetes.values.yaml'];

@@ -1,0 +1,43 @@
+/** What the whiteboard and its story need of a run, made once: plain data, so that it can be recorded and played without a worker. */
+import { type Flights, buildFlights } from './flights.ts';
+import type { OperationColumns } from '../operations.ts';
+import { type OwnedSlots, buildOwnedSlots } from './ownedSlots.ts';
+import type { Recording } from '../recording.ts';
+import { buildStory } from './story.ts';
+import type { StoryMoment, StorySource } from './storyMoment.ts';
+import { type Told, buildTold, toldApp } from './told.ts';
+import { downtimeMsOf } from '../../../sim/outcome/figures.ts';
+
+export interface BoardApp {
+  readonly name: string;
+  /** It is played from a tape, and can react to nothing from here on, virtual microseconds; null: it is as it was. */
+  readonly silentFrom: number | null;
+}
+
+export interface BoardFacts {
+  readonly story: readonly StoryMoment[];
+  readonly told: readonly Told[];
+  readonly flights: Flights;
+  /** Of a cluster; empty for all others. */
+  readonly slots: readonly OwnedSlots[];
+  /** Instances of applications that took part. */
+  readonly apps: readonly BoardApp[];
+  /** See `outage.ts`. */
+  readonly outageMs: number;
+}
+
+const appsOf = ({ report: { apps = [] } }: StorySource): readonly BoardApp[] =>
+  apps.map(({ name, silentFromMs }) => ({ name, silentFrom: silentFromMs === undefined ? null : silentFromMs * 1000 }));
+
+const CLUSTER_ID = /^[0-9a-f]{40}$/;
+
+export const buildBoard = (recording: Recording, columns: OperationColumns, source: StorySource): BoardFacts => {
+  const told = buildTold(recording, columns);
+  const apps = appsOf(source);
+  // The history knows of some what became of each command; of the others the wire does.
+  const further = apps.filter(({ name }) => told.every(({ client }) => client !== name)).map(({ name }) => toldApp(recording, name));
+  return {
+    outageMs: downtimeMsOf(source.report) ?? source.report.unavailableMs, story: buildStory(source), told: [...told, ...further], apps, flights: buildFlights(recording, source.lanes),
+    slots: buildOwnedSlots(recording, new Map(source.names.filter(([place]) => CLUSTER_ID.test(place)).map(([id, node]) => [node, id]))),
+  };
+};

@@ -1,0 +1,114 @@
+/**
+ * How things stand at one time, as people draw them on a whiteboard: who is what, who follows whom, whom the sentinels look at, what clients
+ * were told last. A pure function of what the page was told of the run.
+ */
+import type { Belief } from '../beliefs.ts';
+import type { FaultSpan } from '../faults.ts';
+import type { Lane, LaneState } from '../lanes.ts';
+import { FATES, type Fate } from '../operations.ts';
+import { firstNot } from '../sorted.ts';
+import type { TimerSpan } from '../timers.ts';
+import type { RunView } from '../theatre.ts';
+import { toldLast } from './told.ts';
+
+/** What a whiteboard is drawn from: of a run, or of one that was recorded. */
+export type BoardSource = Pick<RunView, 'lanes' | 'beliefs' | 'faults' | 'timers' | 'names' | 'nodes' | 'endAt' | 'board'>;
+
+export interface BoardServer {
+  readonly name: string;
+  readonly kind: 'data' | 'sentinel';
+  readonly state: LaneState;
+  /** Whom it holds to be the primary; null: nobody, or it is dead. */
+  readonly holds: string | null;
+  /** Of a cluster's node: the slots that it holds to be its own. */
+  readonly slots: string;
+  /** Kinds of faults that stand on it. */
+  readonly troubles: readonly string[];
+  /** A timeout that runs at it: how much of it is left, 1 to 0. */
+  readonly timeLeft: number | null;
+}
+
+export interface BoardClient {
+  readonly name: string;
+  /** Whom it talks to; null: it does not know. */
+  readonly server: string | null;
+  readonly told: Fate | null;
+  /** An instance of an application: its process may be dead, or played from a tape that has an end. */
+  readonly app: 'lives' | 'dead' | 'silent' | null;
+}
+
+export interface BoardState {
+  readonly servers: readonly BoardServer[];
+  readonly clients: readonly BoardClient[];
+  /** Partitions that stand. */
+  readonly cuts: readonly FaultSpan[];
+}
+
+/** What a client heard within this counts as its last answer. */
+const HEARD_MICROS = 2_500_000;
+
+interface Spanned {
+  readonly from: number;
+  readonly to: number;
+}
+
+const at = <Span extends Spanned>(spans: readonly Span[], time: number): Span | null => {
+  const span = spans[Math.min(spans.length - 1, firstNot(spans, ({ to }) => to <= time))];
+  return span !== undefined && span.from <= time ? span : null;
+};
+
+export class Board {
+  private readonly source: BoardSource;
+  private readonly names: ReadonlyMap<string, string>;
+  private readonly beliefs: ReadonlyMap<string, Belief>;
+
+  constructor(source: BoardSource) {
+    this.source = source;
+    this.names = new Map(source.names);
+    this.beliefs = new Map(source.beliefs.map((belief) => [belief.believer, belief]));
+  }
+
+  /** `isCovered`: what is lost only later is not told yet. */
+  stateAt(time: number, isCovered = false): BoardState {
+    const { lanes, faults } = this.source;
+    const standing = faults.filter(({ from, to, isAction }) => !isAction && from <= time && time < to);
+    return {
+      servers: lanes.filter(({ kind }) => kind === 'data' || kind === 'sentinel').map((lane) => this.server(lane, time, standing)),
+      clients: lanes.filter(({ kind }) => kind === 'client').map((lane) => this.client(lane, time, isCovered)),
+      cuts: standing.filter(({ groups }) => groups.length > 1),
+    };
+  }
+
+  private holds(name: string, time: number): string | null {
+    const primary = at(this.beliefs.get(name)?.spans ?? [], time)?.primary ?? null;
+    return primary === null ? null : this.names.get(primary) ?? null;
+  }
+
+  private server({ name, kind, machine, spans }: Lane, time: number, standing: readonly FaultSpan[]): BoardServer {
+    const state = at(spans, time)?.state ?? 'dead';
+    const timer = this.source.timers.find((one) => one.node === name && one.kind !== 'failover-timeout' && this.beginOf(one) <= time && time < one.to);
+    const changes = this.source.board.slots.find(({ node }) => node === name)?.changes ?? [];
+    return {
+      name, kind: kind === 'sentinel' ? 'sentinel' : 'data', state, holds: state === 'dead' ? null : this.holds(name, time),
+      slots: changes.findLast((change) => change.at <= time)?.slots ?? '',
+      troubles: [...new Set(standing.filter(({ groups, names }) => groups.length === 0 && (names.includes(name) || names.includes(machine))).map((fault) => fault.kind))],
+      timeLeft: timer === undefined ? null : (timer.to - time) / (timer.to - this.beginOf(timer)),
+    };
+  }
+
+  /** A timeout begins with the last answer; as long as nothing has struck nobody waits for the next one. */
+  private beginOf({ from, to }: TimerSpan): number {
+    return this.source.faults.reduce((begin, fault) => (!fault.isAction && fault.from > begin && fault.from < to ? fault.from : begin), from);
+  }
+
+  private client({ name, spans }: Lane, time: number, isCovered: boolean): BoardClient {
+    const told = this.source.board.told.find(({ client }) => client === name);
+    const last = told === undefined ? 0 : toldLast(told, this.source.endAt, time - HEARD_MICROS, time);
+    const fate = FATES[last - 1] ?? null;
+    const app = this.source.board.apps.find((one) => one.name === name);
+    return {
+      name, server: this.holds(name, time), told: isCovered && fate === 'lost' ? 'acknowledged' : fate,
+      app: app === undefined ? null : at(spans, time)?.state === 'dead' ? 'dead' : app.silentFrom !== null && time >= app.silentFrom ? 'silent' : 'lives',
+    };
+  }
+}

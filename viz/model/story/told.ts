@@ -1,0 +1,54 @@
+/**
+ * What each client was told, over the whole run: the gravest answer in each of equal parts of it. The whiteboard writes it below the
+ * client, and the bands draw it.
+ */
+import { type OperationColumns, gravestByColumn } from '../operations.ts';
+import type { Recording } from '../recording.ts';
+
+export interface Told {
+  readonly client: string;
+  /** One for each of `TOLD_COLUMNS` equal parts: a place in `FATES` and one more, 0 where it heard nothing. */
+  readonly strip: ArrayLike<number>;
+}
+
+export const TOLD_COLUMNS = 1024;
+
+export const buildTold = ({ nodes, endAt }: Recording, columns: OperationColumns): readonly Told[] => {
+  const edges = Float64Array.from({ length: TOLD_COLUMNS + 1 }, (_, edge) => edge * (endAt + 1) / TOLD_COLUMNS);
+  return nodes.flatMap((client, node) => {
+    if (columns.starts[node] === columns.starts[node + 1]) return [];
+    const strip = new Uint8Array(TOLD_COLUMNS);
+    gravestByColumn(columns, node, edges, (operation, column) => {
+      strip[column] = (columns.fate[operation] as number) + 1;
+    });
+    return [{ client, strip }];
+  });
+};
+
+/** Of an application only the wire tells: whether its commands had answers, and whether these were errors. */
+export const toldApp = ({ nodes, endAt, rows, messages, messageCount, words }: Recording, client: string): Told => {
+  const strip = new Uint8Array(TOLD_COLUMNS);
+  const own = nodes.indexOf(client);
+  for (let message = 0; message < messageCount; message++) {
+    const row = messages.row[message] as number;
+    const word = words[rows.word[row] as number] as string;
+    const isAnswer = rows.node[row] === own;
+    if (word === '' || (!isAnswer && messages.from[message] !== own)) continue;
+    const column = columnAt(rows.at[row] as number, endAt);
+    const fate = !isAnswer ? UNANSWERED : word.startsWith('-') || word === 'error' ? FAILED : OK;
+    // An answer says more than that something was asked; an error more than that.
+    if (strip[column] === 0 || strip[column] === UNANSWERED || fate === FAILED) strip[column] = fate;
+  }
+  return { client, strip };
+};
+
+/** Places in `FATES`, and one more. */
+const [OK, FAILED, UNANSWERED] = [1, 2, 3];
+
+const columnAt = (at: number, endAt: number): number => Math.min(TOLD_COLUMNS - 1, Math.max(0, Math.floor(at / (endAt + 1) * TOLD_COLUMNS)));
+
+/** Place in `FATES` and one more of what it heard last, from one time to another, virtual microseconds; 0: nothing. */
+export const toldLast = ({ strip }: Told, endAt: number, from: number, to: number): number => {
+  for (let place = columnAt(to, endAt); place >= columnAt(from, endAt); place--) if (strip[place] !== 0) return strip[place] as number;
+  return 0;
+};

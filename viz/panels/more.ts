@@ -1,0 +1,32 @@
+/** What is rarely used, behind one button: a list of choices that closes when one was made. */
+import { element } from '../ui/dom.ts';
+import { text } from '../texts/text.ts';
+
+export interface Choice {
+  readonly name: string;
+  /** As people read it. */
+  readonly said: string;
+  chosen(): void;
+}
+
+export const moreMenu = (choices: readonly Choice[]): HTMLElement => {
+  const list = element('div', { class: 'list' }, ...choices.map(({ name, said, chosen }) => {
+    const made = element('button', { type: 'button', 'data-choice': name }, said);
+    made.addEventListener('click', () => {
+      root.open = false;
+      chosen();
+    });
+    return made;
+  }));
+  const root = element('details', { class: 'more' }, element('summary', { 'aria-label': text('tool.more'), title: text('tool.more') }, '⋯'), list);
+  document.addEventListener('pointerdown', ({ target }) => {
+    if (target instanceof Node && !root.contains(target)) root.open = false;
+  });
+  root.addEventListener('keydown', (event) => {
+    if (event.key !== 'Escape' || !root.open) return;
+    event.stopPropagation();
+    root.open = false;
+    root.querySelector('summary')?.focus();
+  });
+  return root;
+};

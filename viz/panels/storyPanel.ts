@@ -1,0 +1,94 @@
+/**
+ * The story as a list: a click goes to a moment; below it what would have helped. Where there is no room for every reason they are cut to one
+ * line, or only the moment that is shown keeps its own, so that the whole story stays in sight.
+ */
+import { element } from '../ui/dom.ts';
+import { NONE } from '../model/recording.ts';
+import type { StoryMoment } from '../model/story/storyMoment.ts';
+import { storyWords } from '../texts/storyWords.ts';
+import { number, text } from '../texts/text.ts';
+
+export interface StoryEvents {
+  go(moment: StoryMoment): void;
+  /** Opens its record. */
+  explain(row: number): void;
+}
+
+export class StoryPanel {
+  private readonly root: HTMLElement;
+  private readonly events: StoryEvents;
+  private readonly list = element('ol', { class: 'story' });
+  /** What comes below the story. */
+  private readonly below: HTMLElement = element('div', { class: 'below' });
+  private items: readonly HTMLElement[] = [];
+  private place = -2;
+
+  constructor(root: HTMLElement, events: StoryEvents) {
+    this.root = root;
+    this.events = events;
+    root.append(this.list, this.below);
+    const around = root.closest('.panels');
+    if (around !== null) new ResizeObserver(() => this.fit()).observe(around);
+  }
+
+  show(story: readonly StoryMoment[]): void {
+    this.place = -2;
+    this.below.replaceChildren();
+    this.items = story.map((moment, place) => this.item(moment, story[place - 1]));
+    this.list.replaceChildren(...this.items);
+    this.root.scrollTop = 0;
+    this.fit();
+  }
+
+  follow(below: readonly HTMLElement[]): void {
+    this.below.replaceChildren(...below);
+    this.fit();
+  }
+
+  private fit(): void {
+    const around = this.root.closest('.panels');
+    if (around === null || around.clientHeight === 0) return;
+    for (const room of ['', 'tight', 'dense']) {
+      this.list.className = `story ${room}`;
+      if (around.scrollHeight <= around.clientHeight) return;
+    }
+  }
+
+  /** The moment that the picture is at. */
+  seek(place: number): void {
+    if (place === this.place) return;
+    this.place = place;
+    this.items.forEach((item, index) => {
+      item.classList.toggle('past', index < place);
+      if (index === place) item.setAttribute('aria-current', 'step');
+      else item.removeAttribute('aria-current');
+    });
+    const current = this.items[place];
+    if (current !== undefined && !isSeen(current)) current.scrollIntoView({ block: 'nearest' });
+  }
+
+  private item(moment: StoryMoment, before: StoryMoment | undefined): HTMLElement {
+    const { title, why } = storyWords(moment);
+    const made = element('li', { class: moment.tone });
+    // Two at nearly the same time: it is written once.
+    const isSame = before !== undefined && timeText(before) === timeText(moment);
+    const go = element('button', { type: 'button', class: 'go' }, element('span', { class: isSame ? 'when same' : 'when' }, timeText(moment)),
+      element('span', { class: 'dot', 'aria-hidden': 'true' }), element('span', { class: 'said' }, element('b', {}, title), ' ', element('span', { class: 'reason' }, why)));
+    go.addEventListener('click', () => this.events.go(moment));
+    made.append(go);
+    if (moment.row !== NONE) {
+      const explain = element('button', { type: 'button', class: 'explain', 'aria-label': text('story.explain', { title }) }, text('story.explainShort'));
+      explain.addEventListener('click', () => this.events.explain(moment.row));
+      made.append(explain);
+    }
+    return made;
+  }
+}
+
+export const timeText = ({ at }: Pick<StoryMoment, 'at'>): string => text('report.seconds', { seconds: number(at / 1e6, 1) });
+
+const isSeen = (item: HTMLElement): boolean => {
+  const box = item.getBoundingClientRect();
+  const around = item.closest('.panels')?.getBoundingClientRect();
+  return around === undefined || (box.top >= around.top && box.bottom <= around.bottom);
+};

@@ -1,0 +1,45 @@
+/**
+ * How a story is played: moments get time to be read, what lies between is played in a few seconds, however long it took. The bands below
+ * the whiteboard have the same measure, so the playhead goes through them evenly.
+ */
+import type { StoryMoment } from '../model/story/storyMoment.ts';
+import { piecewise } from './timeMap.ts';
+
+export interface Pace {
+  /** All of it, seconds of the viewer's time. */
+  readonly length: number;
+  /** Virtual microseconds after so many seconds. */
+  at(seconds: number): number;
+  seconds(at: number): number;
+}
+
+const READ_SECONDS = 3.4;
+/** Before the first moment nodes only find their places. */
+const LEAD_SECONDS = 0.05;
+const TRAVEL_MIN = 0.7;
+const TRAVEL_MAX = 2.6;
+/** While somebody reads, so much passes on the stage, at most. */
+const READ_MICROS = 700_000;
+const READ_SHARE = 0.6;
+
+export const paceOf = (story: readonly Pick<StoryMoment, 'at'>[], endAt: number): Pace => {
+  const times = [...new Set(story.map(({ at }) => at))].filter((at) => at > 0 && at < endAt);
+  const breaks = [0];
+  const seconds = [0];
+  const add = (at: number, after: number): void => {
+    if (at <= (breaks.at(-1) as number)) return;
+    breaks.push(at);
+    seconds.push((seconds.at(-1) as number) + after);
+  };
+  times.forEach((at, index) => {
+    const gap = at - (breaks.at(-1) as number);
+    add(at, index === 0 ? LEAD_SECONDS : travelSeconds(gap));
+    add(at + Math.min(READ_MICROS, ((times[index + 1] ?? endAt) - at) * READ_SHARE), READ_SECONDS);
+  });
+  add(Math.max(1, endAt), travelSeconds(endAt - (breaks.at(-1) as number)));
+  const map = piecewise('real', breaks, seconds);
+  const length = seconds.at(-1) as number;
+  return { length, at: (after) => Math.min(endAt, Math.max(0, map.at(after))), seconds: (at) => Math.min(length, Math.max(0, map.place(at))) };
+};
+
+const travelSeconds = (micros: number): number => Math.min(TRAVEL_MAX, TRAVEL_MIN + Math.log2(1 + Math.max(0, micros) / 1e6) * 0.45);

@@ -1,0 +1,36 @@
+/** Runs of a check on workers of the page: as many at once as the machine has cores to spare. */
+import type { CellOutcome } from '../../scenarios/check/cellRun.ts';
+import type { ResolvedScenario } from '../../sim/scenario.ts';
+import { TheatreClient } from './theatreClient.ts';
+
+export interface PoolJob {
+  readonly scenario: ResolvedScenario;
+  readonly seed: number;
+}
+
+const WORKERS_MAX = 6;
+
+export class RunPool {
+  private readonly clients: readonly TheatreClient[];
+  private isClosed = false;
+
+  constructor(workers: number = Math.max(1, Math.min(WORKERS_MAX, (navigator.hardwareConcurrency || 2) - 1))) {
+    this.clients = Array.from({ length: workers }, () => new TheatreClient());
+  }
+
+  /** `done` hears of each outcome as it comes. Stops early when the pool is closed. Rejects with what a run failed of. */
+  async run(jobs: readonly PoolJob[], done: (index: number, outcome: CellOutcome) => void): Promise<void> {
+    let next = 0;
+    await Promise.all(this.clients.map(async (client) => {
+      while (next < jobs.length && !this.isClosed) {
+        const index = next++;
+        done(index, await client.ask('outcome', jobs[index] as PoolJob));
+      }
+    }));
+  }
+
+  close(): void {
+    this.isClosed = true;
+    for (const client of this.clients) client.end();
+  }
+}
