@@ -1,134 +1,53 @@
 /**
- * The house rules that a machine can check, over every source file: which room may import which, names that would break
- * determinism, state in modules, lengths, headers, and where the wire's old words may stand. No compiler: a tokeniser
- * blanks comments and strings, the rest are simple expressions. Every complaint names file and line.
+ * The conventions that a machine can check in every source file: names that would break determinism, module state, lengths, headers,
+ * and where the protocol's old words may appear. `layout.test.ts` checks imports. Every complaint names file and line.
  */
-import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { MARKS } from '../engine/core/marks.ts';
-import type { SourceText } from './support/sourceText.ts';
-import { lineAt, readSource } from './support/sourceText.ts';
+import { lineAt } from './support/sourceText.ts';
+import { ROOT, type Source, complaintsOf, findAll, needsNode, sources } from './support/sources.ts';
 
-const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..');
 const FILE_LINES_MAX = 500;
 const FUNCTION_LINES_MAX = 70;
 
 /** Data tables may be longer. */
-const LONG_TABLES: readonly string[] = ['engine/server/catalogue/commandDocs.ts', 'sim/language/scenarioFile.ts'];
+const LONG_TABLES: readonly string[] = ['engine/server/catalogue/commandDocs.ts', 'sim/validate/scenarioFile.ts'];
 
 /** Files where the wire's words `master` and `slave` may stand in a string, and why. */
 const WIRE_FILES: Readonly<Record<string, string>> = {
   'engine/protocol/wireNames.ts': 'the one place for them',
   'engine/protocol/sentinelNames.ts': "the same for Sentinel's events, replies and directives",
   'engine/server/catalogue/commandDocs.ts': 'what COMMAND DOCS says, word for word',
-  'sim/topology/images/bitnamiRedis.ts': "the image's own variables and values",
-  'sim/topology/helm/helm.ts': "the chart's own values",
-  'sim/topology/helm/helmValues.ts': "the chart's own values",
-  'sim/topology/helm/helmChart.ts': "the chart's own values",
-  'sim/topology/helm/helmHealth.ts': 'what probes want to hear',
-  'sim/topology/helm/helmReplication.ts': "the chart's own values",
-  'sim/topology/helm/olderPods.ts': "the chart's own values",
-  'sim/topology/helm/haPods.ts': "the chart's own values",
-  'sim/topology/images/bitnamiVariables.ts': "the image's own variables and values",
-  'sim/topology/images/bitnamiDefaults.ts': "the image's own variables and values",
-  'sim/topology/images/bitnamiSentinel.ts': "the image's own variables and values",
-  'sim/topology/kubernetes/answers.ts': 'what INFO and ROLE say, word for word',
-  'sim/topology/ownProbes.ts': 'what PING is answered, word for word',
-  'sim/topology/kubernetes/redisFailover.ts': "the operator's own values",
-  'sim/topology/kubernetes/redisReplication.ts': "the operator's own values",
-  'sim/topology/kubernetes/renderedChart.ts': "the charts' own values",
-  'sim/topology/mend/editCompose.ts': "the image's own variables and values",
-  'sim/topology/mend/editHelm.ts': "the chart's own values",
-  'sim/topology/mend/editFiles.ts': "the chart's own values",
+  'sim/importers/images/bitnamiRedis.ts': "the image's own variables and values",
+  'sim/importers/helm/helm.ts': "the chart's own values",
+  'sim/importers/helm/helmValues.ts': "the chart's own values",
+  'sim/importers/helm/helmChart.ts': "the chart's own values",
+  'sim/importers/helm/helmHealth.ts': 'what probes want to hear',
+  'sim/importers/helm/helmReplication.ts': "the chart's own values",
+  'sim/importers/helm/olderPods.ts': "the chart's own values",
+  'sim/importers/helm/haPods.ts': "the chart's own values",
+  'sim/importers/images/bitnamiVariables.ts': "the image's own variables and values",
+  'sim/importers/images/bitnamiDefaults.ts': "the image's own variables and values",
+  'sim/importers/images/bitnamiSentinel.ts': "the image's own variables and values",
+  'sim/importers/kubernetes/answers.ts': 'what INFO and ROLE say, word for word',
+  'sim/importers/ownProbes.ts': 'what PING is answered, word for word',
+  'sim/importers/kubernetes/redisFailover.ts': "the operator's own values",
+  'sim/importers/kubernetes/redisReplication.ts': "the operator's own values",
+  'sim/importers/kubernetes/renderedChart.ts': "the charts' own values",
+  'sim/importers/fix/editCompose.ts': "the image's own variables and values",
+  'sim/importers/fix/editHelm.ts': "the chart's own values",
+  'sim/importers/fix/editFiles.ts': "the chart's own values",
 };
 
 /** Names of Redis's configuration parameters, which have no other spelling. */
 const WIRE_PARAMETERS: readonly string[] = ['masterauth', 'masteruser'];
 
-/** Floors of the engine: a room imports from lower floors and from itself. */
-const FLOORS: Readonly<Record<string, number>> = {
-  core: 0, protocol: 1, keyspace: 2, commands: 3, scripting: 3, persistence: 4, replication: 5, sentinel: 6, cluster: 6, server: 7, node: 9,
-};
-const HOST_FLOOR = 0.5;
-const INDEX_FLOOR = 8;
+/** Vite's configurations. */
+const BUILD_CONFIG = /^viz\/bundling\/\w+\.config\.ts$/;
 
-/** Packages that each room may use. */
-const PACKAGES: Readonly<Record<string, readonly string[]>> = {
-  engine: [],
-  'engine/node': [],
-  'engine/scripting': ['fengari'],
-  sim: ['seedrandom', 'yaml'],
-  scenarios: [],
-  'scenarios/cli': ['commander', 'cli-table3', 'cli-progress', 'junit-report-builder', 'picocolors', 'yaml', 'fast-check', 'bullmq', 'ioredis'],
-  viz: ['d3', 'vite'],
-};
-
-interface Source extends SourceText {
-  readonly path: string;
-  readonly text: string;
-}
-
-const listSources = (directory: string): readonly string[] =>
-  readdirSync(join(ROOT, directory), { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile() && entry.name.endsWith('.ts'))
-    .map((entry) => relative(ROOT, join(entry.parentPath, entry.name)))
-    .sort();
-
-const sources: readonly Source[] = ['engine', 'sim', 'scenarios', 'viz'].flatMap(listSources).map((path) => {
-  const text = readFileSync(join(ROOT, path), 'utf8');
-  return { path, text, ...readSource(text) };
-});
-
-const roomOf = (path: string): string => {
-  for (const room of ['engine/node', 'scenarios/cli']) if (path.startsWith(`${room}/`)) return room;
-  return path.split('/')[0] ?? '';
-};
-
-const isPure = ({ path }: Source): boolean => ['engine', 'sim', 'scenarios'].includes(roomOf(path));
-
-/** Every match of `pattern` in the chosen text, as `path:line: message`. */
-const findAll = (source: Source, text: string, pattern: RegExp, message: (match: RegExpExecArray) => string | null): string[] =>
-  [...text.matchAll(pattern)].flatMap((match) => {
-    const complaint = message(match);
-    return complaint === null ? [] : [`${source.path}:${lineAt(text, match.index)}: ${complaint}`];
-  });
-
-const complaintsOf = (check: (source: Source) => readonly string[]): readonly string[] => sources.flatMap(check);
-
-const IMPORT = /(?:\bfrom\s*|\bimport\s*\(?\s*)'([\w@./:?-]+)'/g;
-
-const checkImports = (source: Source): readonly string[] =>
-  findAll(source, source.withStrings, IMPORT, ([, specifier = '']) => {
-    const complaint = importComplaint(source.path, specifier);
-    return complaint === null ? null : `must not import ${specifier}: ${complaint}`;
-  });
-
-/** What Vite reads: it runs on Node. */
-const BUILD_CONFIG = /^viz\/\w+\.config\.ts$/;
-
-const importComplaint = (from: string, specifier: string): string | null => {
-  const room = roomOf(from);
-  if (BUILD_CONFIG.test(from)) return null;
-  if (specifier.startsWith('node:')) {
-    return room === 'engine/node' || room === 'scenarios/cli' ? null : 'node: is for engine/node and scenarios/cli';
-  }
-  if (!specifier.startsWith('.')) {
-    const name = specifier.split('/')[0] ?? '';
-    return (PACKAGES[from.startsWith('engine/scripting/') ? 'engine/scripting' : room] ?? []).includes(name) ? null : `not a package of ${room}`;
-  }
-  const target = join(dirname(from), specifier.split('?')[0] ?? '');
-  const targetRoom = roomOf(target);
-  if (room === 'engine' || room === 'engine/node') return engineComplaint(from, target);
-  if (room === 'sim') return simComplaint(target);
-  if (room === 'scenarios') {
-    if (targetRoom === 'scenarios' || targetRoom === 'sim') return null;
-    return isVocabulary(target) ? null : 'scenarios use sim and the vocabulary of engine/core';
-  }
-  if (room === 'viz') return targetRoom === 'scenarios/cli' || targetRoom === 'engine/node' ? 'needs Node' : null;
-  return null;
-};
+const isPure = ({ path }: Source): boolean => !path.startsWith('viz/') && !needsNode(path);
 
 const LUA_MODULES = 'engine/scripting/luaModules.ts';
 
@@ -136,60 +55,6 @@ const LUA_MODULES = 'engine/scripting/luaModules.ts';
 const checkLuaModules = (source: Source): readonly string[] =>
   source.path === LUA_MODULES ? []
     : findAll(source, source.withStrings, /^import (?!type )[^;]*'fengari\//gm, () => `fengari is loaded by ${LUA_MODULES}, in the right order`);
-
-/** What everybody may share of the engine without its server: byte strings, units, errors, notes, the Host. */
-const isVocabulary = (target: string): boolean => target.startsWith('engine/core/') || target === 'engine/host.ts';
-
-const simComplaint = (target: string): string | null => {
-  if (roomOf(target) === 'sim' || target === 'engine/index.ts' || isVocabulary(target)) return null;
-  return 'sim uses engine/index.ts, engine/host.ts and engine/core';
-};
-
-const engineComplaint = (from: string, target: string): string | null => {
-  if (!target.startsWith('engine/')) return 'the engine knows nothing outside itself';
-  const own = floorOf(from);
-  const other = floorOf(target);
-  const sameRoom = from.split('/')[1] === target.split('/')[1];
-  return other < own || sameRoom ? null : 'imports run downwards';
-};
-
-const floorOf = (path: string): number => {
-  if (path === 'engine/host.ts') return HOST_FLOOR;
-  if (path === 'engine/index.ts') return INDEX_FLOOR;
-  return FLOORS[path.split('/')[1] ?? ''] ?? -1;
-};
-
-/** Folders whose folders are rooms: small enough to be looked through, and without a way back from one to another. */
-const HALLS: readonly string[] = ['engine/server', 'engine/commands', 'sim/check', 'sim/topology'];
-const ROOM_FILES_MAX = 30;
-
-const IMPORTED = /(?:import|export)(?<type> type)?(?<names>[^;']*?)from\s*'(?<specifier>\.[^']+)'/g;
-
-/** What a file uses of others in its hall, as `room -> room: file`. Types are no use: they may name what is handed down to a room. */
-const usesOf = (hall: string): readonly { readonly from: string; readonly to: string; readonly what: string }[] =>
-  sources.filter(({ path }) => path.startsWith(`${hall}/`)).flatMap(({ path, withStrings }) => [...withStrings.matchAll(IMPORTED)].flatMap(({ groups = {} }) => {
-    const target = join(dirname(path), groups['specifier'] ?? '');
-    const isValue = groups['type'] === undefined && /\w/.test((groups['names'] ?? '').replace(/\btype \w+/g, ''));
-    return !isValue || !target.startsWith(`${hall}/`) || dirname(target) === dirname(path) ? []
-      : [{ from: dirname(path), to: dirname(target), what: `${path} uses ${target}` }];
-  }));
-
-/** Takes away the rooms that use no other, again and again: what is left goes round in a circle. */
-const checkRooms = (hall: string): readonly string[] => {
-  let uses = usesOf(hall);
-  for (;;) {
-    const users = new Set(uses.map(({ from }) => from));
-    const left = uses.filter(({ to }) => users.has(to));
-    if (left.length === uses.length) return left.map(({ what }) => `${what}, which uses its room in turn`);
-    uses = left;
-  }
-};
-
-const checkRoomSizes = (hall: string): readonly string[] => {
-  const counts = new Map<string, number>();
-  for (const { path } of sources) if (path.startsWith(`${hall}/`)) counts.set(dirname(path), (counts.get(dirname(path)) ?? 0) + 1);
-  return [...counts].filter(([, count]) => count > ROOM_FILES_MAX).map(([room, count]) => `${room}: ${count} files, ${ROOM_FILES_MAX} at most`);
-};
 
 const MATH_ALLOWED: readonly string[] = ['floor', 'ceil', 'trunc', 'min', 'max', 'abs', 'sign', 'imul', 'clz32', 'sqrt'];
 
@@ -218,7 +83,7 @@ const checkBanned = (source: Source): readonly string[] => {
 };
 
 const checkCallbacks = (source: Source): readonly string[] => {
-  if (!isPure(source) || roomOf(source.path) === 'scenarios') return [];
+  if (!isPure(source) || source.path.startsWith('scenarios/')) return [];
   return findAll(source, source.code, /(?<![.\w])(async|await|Promise)\b/g, ([name]) =>
     `${name}: callbacks, so that the Host alone orders what happens`);
 };
@@ -296,21 +161,6 @@ const checkWireWords = (source: Source): readonly string[] => {
     .map(({ line, text }) => `${source.path}:${line}: '${text.slice(0, 40)}': the wire's words live in engine/protocol/wireNames.ts`);
 };
 
-const checkScriptReach = (): readonly string[] => {
-  const byPath = new Map(sources.map((source) => [source.path, source]));
-  const seen = new Set<string>();
-  const queue = ['scenarios/index.ts'];
-  for (let path = queue.pop(); path !== undefined; path = queue.pop()) {
-    const source = byPath.get(path);
-    if (source === undefined || seen.has(path)) continue;
-    seen.add(path);
-    for (const [, specifier = ''] of source.withStrings.matchAll(IMPORT)) {
-      if (specifier.startsWith('.')) queue.push(join(dirname(path), specifier));
-    }
-  }
-  return [...seen].filter((path) => /^(?:scenarios\/cli|engine\/node)\//.test(path)).map((path) => `${path}:1: reached from scenarios/index.ts`);
-};
-
 const CATALOGUE = 'engine/core/marks.ts';
 
 /** Each mark of the catalogue is made somewhere in the room that it names, and none is made past it. */
@@ -348,16 +198,9 @@ const checkLock = (): readonly string[] => {
       .map((name) => `package-lock.json: ${path} needs ${name}, which is not in it`));
 };
 
-describe('the house is tidy', () => {
+describe('conventions', () => {
   test('there is something to check', () => expect(sources.length).toBeGreaterThan(20));
-  test('imports run one way', () => expect(complaintsOf(checkImports)).toEqual([]));
-  test.each(HALLS)('%s has rooms that one finds one’s way in', (hall) => {
-    expect(usesOf(hall).length).toBeGreaterThan(5);
-    expect(checkRooms(hall)).toEqual([]);
-    expect(checkRoomSizes(hall)).toEqual([]);
-  });
   test('one file loads Lua', () => expect(complaintsOf(checkLuaModules)).toEqual([]));
-  test('scenarios/index.ts never reaches Node', () => expect(checkScriptReach()).toEqual([]));
   test('nothing depends on the machine or the moment', () => expect(complaintsOf(checkBanned)).toEqual([]));
   test('engine and sim use callbacks', () => expect(complaintsOf(checkCallbacks)).toEqual([]));
   test('no module holds state', () => expect(complaintsOf(checkModuleState)).toEqual([]));

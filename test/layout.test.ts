@@ -1,0 +1,118 @@
+/** The layout that `docs/architecture.md` shows: which folder may import which, which packages it may use, and how large it may be. */
+import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { ROOT, filesIn, needsNode, sources } from './support/sources.ts';
+
+const FOLDER_FILES_MAX = 30;
+
+/**
+ * At run time a file imports only from its own layer and from earlier ones. A file belongs to the longest entry that contains it.
+ * The layers of one inner list do not import each other.
+ */
+const LAYERS: readonly (string | readonly string[])[] = [
+  'engine/versions.ts', 'engine/core', 'engine/host.ts', 'engine/protocol', 'engine/keyspace', ['engine/commands', 'engine/scripting'], 'engine/persistence', 'engine/replication',
+  ['engine/sentinel', 'engine/cluster'], 'engine/server', 'engine/index.ts', 'engine/node',
+  'sim/groupBy.ts', 'sim/text', 'sim/schema', 'sim/random', 'sim/time', 'sim/disk', 'sim/net', 'sim/topology', 'sim/scenario.ts', 'sim/report.ts', 'sim/wireWords.ts',
+  'sim/client', 'sim/trace', 'sim/machine', 'sim/check', 'sim/fault', 'sim/importers', 'sim/app', 'sim/outcome', 'sim/run', 'sim/validate', 'sim/explore', 'sim/index.ts',
+  'scenarios/locale', 'scenarios/authoring', 'scenarios/catalog', 'scenarios/check', 'scenarios/index.ts',
+  'scenarios/node/io', 'scenarios/node/app', 'scenarios/node/runner', 'scenarios/node/real', 'scenarios/api',
+  'scenarios/cli/output', 'scenarios/cli/options', 'scenarios/cli/run', 'scenarios/cli/check', 'scenarios/cli/explore', 'scenarios/cli/compare', 'scenarios/cli/view',
+  'scenarios/cli/catalog', 'scenarios/cli', 'scenarios/tools',
+  'viz/texts', 'viz/model', 'viz/worker', 'viz/ui', 'viz/timeline', 'viz/board', 'viz/export', 'viz/panels', 'viz/check', 'viz/app', 'viz/lessons', 'viz/main.ts', 'viz/bundling',
+];
+
+/** Layers whose subfolders have no fixed order, but must not import each other in a circle. */
+const ACYCLIC: readonly string[] = ['engine/server', 'engine/commands', 'sim/check', 'sim/importers'];
+
+/** The packages that the files below a folder may use. */
+const PACKAGES: Readonly<Record<string, readonly string[]>> = {
+  'engine/scripting': ['fengari'],
+  sim: ['seedrandom', 'yaml'],
+  'scenarios/node': ['yaml'],
+  'scenarios/api': ['fast-check'],
+  'scenarios/cli': ['commander', 'cli-table3', 'cli-progress', 'junit-report-builder', 'picocolors', 'yaml', 'bullmq', 'ioredis'],
+  viz: ['d3'],
+  'viz/bundling': ['vite'],
+};
+
+interface Import {
+  readonly from: string;
+  /** A path from the root, or the name of a package. */
+  readonly to: string;
+  readonly isPackage: boolean;
+  /** Only types are imported, so nothing is left at run time. */
+  readonly isType: boolean;
+}
+
+const IMPORT = /(?:^(?:import|export)\b(?<names>[^;'=]*?)\bfrom\s*|^import\s*|\bimport\(\s*)'(?<specifier>[\w@./:-]+)(?:\?[\w&]+)?'/gm;
+
+const imports: readonly Import[] = sources.flatMap(({ path, withStrings }) => [...withStrings.matchAll(IMPORT)].map(({ groups: { names = '', specifier = '' } = {} }) => {
+  const isPackage = !specifier.startsWith('.');
+  const isType = /^\s*type\b/.test(names) || /^\s*\{(?:\s*type [\w ]+,?)+\s*\}\s*$/.test(names);
+  return { from: path, to: isPackage ? specifier : join(dirname(path), specifier), isPackage, isType };
+}));
+const internal = imports.filter(({ isPackage }) => !isPackage);
+
+const isIn = (path: string, folder: string): boolean => path === folder || path.startsWith(`${folder}/`);
+const RANKS = new Map(LAYERS.flatMap((entry, rank) => [entry].flat().map((layer) => [layer, rank] as const)));
+const layerOf = (path: string): string => (path === '.' ? '' : RANKS.has(path) ? path : layerOf(dirname(path)));
+const rankOf = (path: string): number => RANKS.get(layerOf(path)) ?? -1;
+const topOf = (path: string): number => ['engine', 'sim', 'scenarios', 'viz'].findIndex((folder) => isIn(path, folder));
+const named = (found: readonly Import[]): readonly string[] => found.map(({ from, to }) => `${from} imports ${to}`);
+
+/** Removes the folders that import no other until nothing changes. What remains is a cycle. */
+const cyclesIn = (layer: string): readonly Import[] => {
+  let uses = internal.filter(({ from, to, isType }) => !isType && isIn(from, layer) && isIn(to, layer) && dirname(from) !== dirname(to));
+  expect(uses.length).toBeGreaterThan(5);
+  for (;;) {
+    const users = new Set(uses.map(({ from }) => dirname(from)));
+    const left = uses.filter(({ to }) => users.has(dirname(to)));
+    if (left.length === uses.length) return left;
+    uses = left;
+  }
+};
+
+describe('the layout', () => {
+  test('puts every file in a layer, and has no empty layer', () => {
+    expect(internal.length).toBeGreaterThan(5000);
+    expect([...new Set(sources.map(({ path }) => layerOf(path) || path))].sort()).toEqual(LAYERS.flat().sort());
+  });
+
+  test('has imports that go to earlier layers only', () => {
+    // Within the engine, and between the top-level folders, the order holds for types too.
+    const ordered = internal.filter(({ from, to, isType }) => !isType || isIn(from, 'engine') || topOf(from) !== topOf(to));
+    expect(named(ordered.filter(({ from, to }) => layerOf(from) !== layerOf(to) && rankOf(to) >= rankOf(from)))).toEqual([]);
+  });
+
+  test.each(ACYCLIC)('has no cycle between the folders of %s', (layer) => expect(named(cyclesIn(layer))).toEqual([]));
+
+  test('keeps the internals of the engine from the simulator and the scenarios', () => {
+    const outside = internal.filter(({ from, to }) => /^(?:sim|scenarios)\//.test(from) && !needsNode(from) && isIn(to, 'engine'));
+    expect(named(outside.filter(({ from, to }) => !isIn(to, 'engine/core') && to !== 'engine/host.ts' && !(isIn(from, 'sim') && to === 'engine/index.ts')))).toEqual([]);
+  });
+
+  test('keeps Node.js out of everything that runs in a browser', () => {
+    expect(named(imports.filter(({ from, to }) => !needsNode(from) && (to.startsWith('node:') || needsNode(to))))).toEqual([]);
+  });
+
+  test('lets a folder use only its own packages', () => {
+    const isAllowed = ({ from, to }: Import): boolean =>
+      Object.entries(PACKAGES).some(([folder, names]) => isIn(from, folder) && names.some((name) => isIn(to, name)));
+    expect(named(imports.filter((one) => one.isPackage && !one.to.startsWith('node:') && !isAllowed(one)))).toEqual([]);
+  });
+
+  test(`has at most ${FOLDER_FILES_MAX} files in a folder`, () => {
+    const folders = ['engine/server', 'engine/commands', 'sim', 'scenarios', 'viz'].flatMap(filesIn).map((path) => dirname(path));
+    expect([...new Set(folders)].filter((folder) => folders.filter((one) => one === folder).length > FOLDER_FILES_MAX)).toEqual([]);
+  });
+
+  test('is the one that docs/architecture.md shows', () => {
+    const page = readFileSync(join(ROOT, 'docs/architecture.md'), 'utf8');
+    const layers = LAYERS.flat().filter((layer) => !layer.endsWith('.ts') && !isIn(layer, 'engine'));
+    expect(layers.filter((layer) => !page.includes(` ${layer.split('/').at(-1)}/`))).toEqual([]);
+    const paths = [...page.matchAll(/`((?:engine|sim|scenarios|viz|test)\/[\w/.]+)`/g)].map(([, path = '']) => path.replace(/\/$/, ''));
+    const files = ['engine', 'sim', 'scenarios', 'viz', 'test'].flatMap(filesIn);
+    expect(paths.filter((path) => !files.some((file) => isIn(file, path)))).toEqual([]);
+  });
+});
