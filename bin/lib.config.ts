@@ -14,10 +14,10 @@ const ENTRIES: Readonly<Record<string, string>> = {
   index: 'scenarios/api/library', browser: 'scenarios/index', arbitraries: 'scenarios/api/arbitraries', sim: 'sim/index', engine: 'engine/index',
   main: 'scenarios/cli/main', serverMain: 'engine/node/serverMain', snapshotChild: 'engine/node/snapshotChild',
   realMain: 'scenarios/node/real/realMain', fidelityMain: 'scenarios/tools/fidelity/fidelityMain',
-  campaignWorker: 'scenarios/cli/run/campaignWorker', checkWorker: 'scenarios/node/runner/checkWorker', claimsWorker: 'scenarios/cli/catalog/claimsWorker',
+  seedWorker: 'scenarios/node/runner/seedWorker', claimsWorker: 'scenarios/cli/catalog/claimsWorker',
   clientsMain: 'scenarios/tools/clients/clientsMain', clientsWorker: 'scenarios/tools/clients/clientsWorker',
-  compareWorker: 'scenarios/cli/compare/compareWorker', exploreWorker: 'scenarios/cli/explore/exploreWorker',
-  libraryWorker: 'scenarios/api/libraryWorker', quorumWorker: 'scenarios/cli/catalog/quorumWorker',
+  compareWorker: 'scenarios/cli/compare/compareWorker',
+  quorumWorker: 'scenarios/cli/catalog/quorumWorker',
 };
 
 /** What runs inside the context of an application; its modules are loaded by these names (`insidePath`). */

@@ -32,6 +32,7 @@ const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'scenarios/node': ['yaml'],
   'scenarios/api': ['fast-check'],
   'scenarios/cli': ['commander', 'cli-table3', 'cli-progress', 'junit-report-builder', 'picocolors', 'yaml', 'bullmq', 'ioredis'],
+  'scenarios/tools': ['commander'],
   viz: ['d3'],
   'viz/bundling': ['vite'],
 };

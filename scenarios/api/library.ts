@@ -11,7 +11,6 @@ import { basename, dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { builtProgram } from '../../engine/node/packageRoot.ts';
 import {
   type CheckFactory, type NeverExercised, NO_COVERAGE, type Property, type ResolvedScenario, type Scenario, type Topology,
   type WorkloadFactory, addCoverage, expandScenario, importDeployment, neverExercised, redactSecrets, withProperty,
@@ -24,12 +23,12 @@ import type { AppSpec } from '../node/app/appSpec.ts';
 import { type AppOptions, loadApp } from '../node/app/js/loadApp.ts';
 import { readTextFile, readerBeside, readerIn } from '../node/io/files.ts';
 import { type FailedRun, failureText } from './libraryFailure.ts';
-import { type LibrarySetup, type SeedResult, runSeed } from './libraryRun.ts';
+import { type SeedResult, runSeed } from '../node/runner/seedResult.ts';
 import { addressesOf, saveFailed } from './librarySave.ts';
 import { NOTHING_OWN, type OwnModules, loadOwn } from '../node/runner/ownModules.ts';
 import { appFlags } from '../node/runner/savedOwn.ts';
-import { runJobs } from '../node/io/workerPool.ts';
 import { withSecretNames } from '../node/app/js/appSecrets.ts';
+import { seedPool } from '../node/runner/seedPool.ts';
 
 export * from '../../sim/index.ts';
 export * from '../index.ts';
@@ -162,11 +161,10 @@ const runAll = async (scenario: ResolvedScenario, seeds: readonly number[], opti
   const isBound = own.some((part) => typeof part === 'function');
   const workers = Math.min(options.workers ?? availableParallelism(), seeds.length);
   if (!isBound && workers > 1) {
-    const setup: LibrarySetup = { scenario, modules, bugs };
     // A module that cannot be loaded is said before any thread begins.
     await loadOwn(modules);
-    const program = builtProgram('libraryWorker');
-    return { results: await runJobs<number, SeedResult>({ program, setup, jobs: seeds, workers, onProgress }), apps, notes: [] };
+    const pool = seedPool<'report'>({ scenarios: [scenario], planted: bugs, own: modules }, workers);
+    return { results: await pool.runAndClose(seeds.map((seed) => ({ kind: 'report', scenario: 0, seed })), onProgress), apps, notes: [] };
   }
   const loaded = await loadOwn(modules);
   const parts = {

@@ -32,6 +32,6 @@ export const checkDeployment = async (files: readonly (string | DeploymentFile)[
   const { workers = availableParallelism(), budgetMs = null, ...others } = options;
   if (!Number.isSafeInteger(workers) || workers < 1) throw new ConfigError(said`${'workers'}: must be a whole number from ${1}`);
   const texts = [files].flat().map((file) => (typeof file === 'string' ? { file, text: readTextFile(file) } : file));
-  const runs = new CheckRuns({ workers, quiet: true, budgetMs });
+  const runs = new CheckRuns({ workers, budgetMs });
   return check(texts, { read: readerBeside('.'), ...others, runner: others.runner ?? runs.runner }).finally(() => runs.close());
 };

@@ -8,7 +8,7 @@ import type { AppSpec } from '../node/app/appSpec.ts';
 import { taped } from '../node/runner/taped.ts';
 import { makeDirectory, replayFile } from '../node/runner/failureFiles.ts';
 import { pathFrom } from '../node/io/files.ts';
-import type { SeedResult } from './libraryRun.ts';
+import type { SeedResult } from '../node/runner/seedResult.ts';
 import { writeTextFile } from '../node/io/outputs.ts';
 
 /** What a test gives of its own: modules by their addresses, or functions; and applications. */

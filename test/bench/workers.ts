@@ -5,14 +5,14 @@
  */
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
-import { builtProgram } from '../../engine/node/packageRoot.ts';
 import { findScenario, resolve } from '../../scenarios/index.ts';
-import type { ExploreJob, ExploreResult, ExploreSetup } from '../../scenarios/cli/explore/exploreWorker.ts';
 import { compileLightly } from '../../scenarios/cli/compiling.ts';
 import { readerIn } from '../../scenarios/node/io/files.ts';
 import { NOTHING_OWN } from '../../scenarios/node/runner/ownModules.ts';
-import { WorkerPool } from '../../scenarios/node/io/workerPool.ts';
+import type { WorkerPool } from '../../scenarios/node/io/workerPool.ts';
 import type { BenchRow } from './server.ts';
+import { type ExploreJob, type ExploreResult } from '../../scenarios/node/runner/exploreJob.ts';
+import { seedPool } from '../../scenarios/node/runner/seedPool.ts';
 
 const SCENARIO = 'sentinel/chaos';
 const RUNS_EACH = 12;
@@ -35,10 +35,7 @@ const poolOf = (workers: number): WorkerPool<ExploreJob, ExploreResult> => {
   compileLightly();
   const scenario = findScenario(SCENARIO);
   if (scenario === null) throw new Error(`no scenario is called ${SCENARIO}`);
-  return new WorkerPool({
-    program: builtProgram('exploreWorker'), workers,
-    setup: { scenarios: [resolve(scenario, readerIn(null))], planted: [], own: NOTHING_OWN } satisfies ExploreSetup,
-  });
+  return seedPool<'explore'>({ scenarios: [resolve(scenario, readerIn(null))], planted: [], own: NOTHING_OWN }, workers);
 };
 
 /** Runs a second; the same seeds for each worker count, so that the work is the same. */

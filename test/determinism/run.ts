@@ -6,7 +6,7 @@
  */
 import { availableParallelism } from 'node:os';
 import { describeDifference } from '../../scenarios/node/runner/verify.ts';
-import { runJobs } from '../../scenarios/node/io/workerPool.ts';
+import { WorkerPool } from '../../scenarios/node/io/workerPool.ts';
 import { verifyScenario } from '../../sim/index.ts';
 import { countOf, flagsOf } from '../support/flags.ts';
 import type { TwoRuns } from './twice.ts';
@@ -22,11 +22,8 @@ const first = countOf('first', values.first);
 const workers = values.workers === undefined ? availableParallelism() : countOf('workers', values.workers);
 const seeds = Array.from({ length: runs }, (_, index) => first + index);
 
-const results = await runJobs<number, TwoRuns>({
-  program: new URL('./worker.js', import.meta.url), setup: null, jobs: seeds, workers,
-  onProgress: (done) => {
-    if (done % PROGRESS_STEP === 0 || done === runs) process.stderr.write(`${done} of ${runs}\n`);
-  },
+const results = await new WorkerPool<number, TwoRuns>({ program: new URL('./worker.js', import.meta.url), setup: null, workers }).runAndClose(seeds, (done) => {
+  if (done % PROGRESS_STEP === 0 || done === runs) process.stderr.write(`${done} of ${runs}\n`);
 });
 const differing = results.filter(({ hashes: [once, again] }) => once !== again);
 const byTopology = new Map<string, number>();

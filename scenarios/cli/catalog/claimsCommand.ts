@@ -19,7 +19,7 @@ import { WORKERS_MAX, parseCount } from '../options/options.ts';
 import { Outputs, checkOutput } from '../../node/io/outputs.ts';
 import { progressBar } from '../output/progress.ts';
 import { styleFor } from '../output/tables.ts';
-import { runJobs } from '../../node/io/workerPool.ts';
+import { WorkerPool } from '../../node/io/workerPool.ts';
 
 export interface ClaimsFlags {
   readonly only?: string;
@@ -39,9 +39,8 @@ export const claimsCommand = async (flags: ClaimsFlags): Promise<number> => {
   if (flags.check !== undefined && !existsSync(flags.check)) throw new ConfigError(said`${flags.check}: no such file; --page writes it`);
   checkOutput('--page', flags.page);
   const bar = progressBar(numbers.length, flags.quiet === true, 'claims');
-  const results = await runJobs<number, ClaimResult>({
-    program: builtProgram('claimsWorker'), setup: null, jobs: numbers, workers, onProgress: (done) => bar.update(done),
-  }).finally(() => bar.stop());
+  const results = await new WorkerPool<number, ClaimResult>({ program: builtProgram('claimsWorker'), setup: null, workers })
+    .runAndClose(numbers, (done) => bar.update(done)).finally(() => bar.stop());
   const outputs = new Outputs();
   if (flags.page !== undefined) outputs.write(flags.page, () => claimsPage(results));
   const differs = flags.check === undefined ? null : firstDifference(readTextFile(flags.check), claimsPage(results));

@@ -12,7 +12,7 @@ import { progressBar } from '../output/progress.ts';
 import { quorumText } from './quorumText.ts';
 import type { QuorumJob, QuorumResult, QuorumSetup } from './quorumWorker.ts';
 import { styleFor } from '../output/tables.ts';
-import { runJobs } from '../../node/io/workerPool.ts';
+import { WorkerPool } from '../../node/io/workerPool.ts';
 
 export interface QuorumFlags {
   readonly seeds?: string;
@@ -47,10 +47,8 @@ export const quorumCommand = async (flags: QuorumFlags): Promise<number> => {
   ];
   const clusterSeeds = Math.ceil(seeds / CLUSTER_SEEDS_SHARE);
   const bar = progressBar(jobs.length, flags.quiet === true, 'cells');
-  const results = await runJobs<QuorumJob, QuorumResult>({
-    program: builtProgram('quorumWorker'), setup: { firstSeed, seeds, clusterSeeds } satisfies QuorumSetup, jobs,
-    workers, onProgress: (done) => bar.update(done),
-  }).finally(() => bar.stop());
+  const results = await new WorkerPool<QuorumJob, QuorumResult>({ program: builtProgram('quorumWorker'), setup: { firstSeed, seeds, clusterSeeds } satisfies QuorumSetup, workers })
+    .runAndClose(jobs, (done) => bar.update(done)).finally(() => bar.stop());
   const inOrder = [...results].reverse();
   const report = quorumReport(inOrder.flatMap((result) => (result.kind === 'sentinel' ? [result.row] : [])));
   const cluster = inOrder.flatMap((result) => (result.kind === 'cluster' ? [result.row] : []));

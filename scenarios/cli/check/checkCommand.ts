@@ -28,6 +28,7 @@ import { appFlags } from '../../node/runner/savedOwn.ts';
 import { readSinglePage, withCheck } from '../output/singlePage.ts';
 import { styleFor } from '../output/tables.ts';
 import { upgradeCommand } from './upgradeCommand.ts';
+import { checkProgress } from '../output/progress.ts';
 
 export const checkCommand = async (named: readonly string[], flags: CheckFlags): Promise<number> => {
   const options = parseCheckFlags(flags);
@@ -58,7 +59,7 @@ export const checkCommand = async (named: readonly string[], flags: CheckFlags):
   checkOutput('--html', options.html);
   checkOutput('--junit', options.junit);
   const page = options.html === null ? null : readSinglePage();
-  const runs = new CheckRuns({ ...options, apps });
+  const runs = new CheckRuns({ ...options, progress: checkProgress(options.quiet), apps });
   const result = await checkDeployment(files, { ...loading, ...options.asked, apps: placesOf(apps), runner: runs.runner }).finally(() => runs.close());
   const { report, findings, fixed } = result;
   const printed: Printed = { ...result, written: targets === null ? [] : writeFixed(deployment, result, targets), show: (cell) => `${again} --show '${cell}'` };

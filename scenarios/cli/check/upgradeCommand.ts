@@ -13,6 +13,7 @@ import { downtimeText, lossText, verdictText } from './checkText.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, styleFor, table, wrap } from '../output/tables.ts';
 import { versionNamed } from '../options/versionFlag.ts';
+import { checkProgress } from '../output/progress.ts';
 
 /** Each course is long, and differs little from seed to seed. */
 const SEEDS_DEFAULT = 3;
@@ -21,7 +22,7 @@ const SEEDS_DEFAULT = 3;
 export const upgradeCommand = async (topology: Topology, flags: CheckFlags, options: CheckOptions, again: string): Promise<number> => {
   const to = versionNamed('--upgrade-to', flags.upgradeTo ?? '');
   const withinMs = options.asked.withinMs ?? withinOf(topology);
-  const runs = new CheckRuns({ ...options, budgetMs: null });
+  const runs = new CheckRuns({ ...options, progress: checkProgress(options.quiet), budgetMs: null });
   const how = { runner: runs.runner, firstSeed: options.asked.firstSeed };
   try {
     const [[whole] = []] = await runSeeds([{ scenario: wholeScenario(topology), seeds: 1 }], 'baseline', how);

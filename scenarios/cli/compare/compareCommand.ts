@@ -18,7 +18,7 @@ import { checkGround, runTogether } from '../../node/real/realRunner.ts';
 import { type NetworkKind, networkKindOf } from '../../node/real/net/worldNetwork.ts';
 import { replayLine } from '../../node/io/replayLine.ts';
 import { styleFor } from '../output/tables.ts';
-import { runJobs } from '../../node/io/workerPool.ts';
+import { WorkerPool } from '../../node/io/workerPool.ts';
 
 export interface CompareFlags {
   readonly runs?: string;
@@ -116,10 +116,7 @@ export const compareInputs = async (inputs: readonly Input[], options: CompareOp
 /** For each input the runs of all seeds. */
 export const virtualRuns = async (inputs: readonly Input[], { seeds, workers }: Pick<CompareOptions, 'seeds' | 'workers'>): Promise<readonly (readonly MeasuredRun[])[]> => {
   const jobs = inputs.flatMap((_, place) => seeds.map((seed): VirtualJob => ({ place, seed })));
-  const results = await runJobs<VirtualJob, MeasuredRun>({
-    program: builtProgram('compareWorker'), setup: inputs.map(({ scenario }) => scenario), jobs, workers,
-    onProgress: () => undefined,
-  });
+  const results = await new WorkerPool<VirtualJob, MeasuredRun>({ program: builtProgram('compareWorker'), setup: inputs.map(({ scenario }) => scenario), workers }).runAndClose(jobs);
   return inputs.map((_, place) => results.filter((_run, index) => jobs[index]?.place === place));
 };
 

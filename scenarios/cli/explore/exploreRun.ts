@@ -9,7 +9,6 @@
 import { existsSync } from 'node:fs';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { builtProgram } from '../../../engine/node/packageRoot.ts';
 import { Campaign, type CampaignSetup, ROUND_RUNS } from '../../../sim/explore/campaign.ts';
 import type { Candidate } from '../../../sim/explore/candidate.ts';
 import {
@@ -19,7 +18,6 @@ import {
 import type { RunSummary } from '../../../sim/explore/runSummary.ts';
 import { Budget } from '../../node/io/budget.ts';
 import type { Search } from '../options/exploreOptions.ts';
-import type { ExploreJob, ExploreResult, ExploreSetup } from './exploreWorker.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import type { Input } from '../options/inputs.ts';
 import { parseJson } from '../options/inputs.ts';
@@ -27,8 +25,10 @@ import { Outputs } from '../../node/io/outputs.ts';
 import { appFlags } from '../../node/runner/savedOwn.ts';
 import type { ExploreProgress } from '../output/progress.ts';
 import { type ExploredFailure, shrinkGroups } from './shrinkGroups.ts';
-import { type JobPool, WorkerPool } from '../../node/io/workerPool.ts';
+import type { JobPool } from '../../node/io/workerPool.ts';
 import { revealSecrets } from '../../../sim/importers/secrets/placeholders.ts';
+import { type ExploreJob, type ExploreResult } from '../../node/runner/exploreJob.ts';
+import { type SeedSetup, seedPool } from '../../node/runner/seedPool.ts';
 
 /** One campaign, at its end. */
 export interface Explored {
@@ -53,7 +53,7 @@ export const isOfSearch = (digest: string, setup: CampaignSetup, search: Search)
   || isOfSetup(digest, { ...setup, scenario: revealSecrets(setup.scenario) }, decisiveFlags(search, appFlags(search.own.apps ?? [], () => false)));
 
 /** What workers are started with. */
-export const exploreSetup = (inputs: readonly Input[], { planted, own }: Search): ExploreSetup => ({ scenarios: inputs.map(({ scenario }) => scenario), planted, own });
+export const exploreSetup = (inputs: readonly Input[], { planted, own }: Search): SeedSetup => ({ scenarios: inputs.map(({ scenario }) => scenario), planted, own });
 
 /** The state before it, and what is known of its runs. */
 interface BegunRound {
@@ -86,7 +86,7 @@ export class Exploration {
     const known = this.setups.map((setup) => (saved === null ? null : this.savedIn(saved, setup)));
     this.campaigns = this.setups.map((setup, place) => new Campaign(setup, known[place]?.state ?? NEW_CAMPAIGN));
     this.begun = known.map((one) => (one?.begun === undefined ? null : { state: one.state, results: one.begun }));
-    this.pool = elsewhere ?? new WorkerPool({ program: builtProgram('exploreWorker'), workers: options.workers, setup: exploreSetup(inputs, options) });
+    this.pool = elsewhere ?? seedPool<'explore'>(exploreSetup(inputs, options), options.workers);
   }
 
   /** Runs that are finished, of all campaigns. */

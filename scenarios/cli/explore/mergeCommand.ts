@@ -4,7 +4,6 @@
  */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { builtProgram } from '../../../engine/node/packageRoot.ts';
 import type { FailureGroup } from '../../../sim/explore/campaignState.ts';
 import { sameFailure } from '../../../sim/explore/failureClass.ts';
 import { mergeCampaigns } from '../../../sim/explore/mergeCampaigns.ts';
@@ -13,7 +12,6 @@ import { Budget } from '../../node/io/budget.ts';
 import { type ExploreFlags, type Search, parseExploreFlags } from '../options/exploreOptions.ts';
 import { printExplored } from './exploreOutput.ts';
 import type { Explored } from './exploreRun.ts';
-import type { ExploreJob, ExploreResult, ExploreSetup, ShrunkFailure } from './exploreWorker.ts';
 import { mergeRuns } from './mergeRuns.ts';
 import { Outputs, checkOutput, checkOutputDirectory } from '../../node/io/outputs.ts';
 import { type OwnCode, ownCode, settingsOf } from '../../node/runner/ownCode.ts';
@@ -23,10 +21,11 @@ import { hasRuns } from '../run/runsPart.ts';
 import { type ShardPart, readShardPart } from './shardPart.ts';
 import { type Told, shardDocuments, shardsOf } from '../run/shardReports.ts';
 import { shrinkGroups } from './shrinkGroups.ts';
-import { WorkerPool } from '../../node/io/workerPool.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { withSecretNames } from '../../node/app/js/appSecrets.ts';
 import { loadInput } from '../options/inputs.ts';
+import type { ShrunkFailure } from '../../node/runner/exploreJob.ts';
+import { seedPool } from '../../node/runner/seedPool.ts';
 
 export type MergeFlags = Pick<ExploreFlags, 'json' | 'junit' | 'github' | 'quiet' | 'out' | 'workers' | 'module' | 'property' | 'app' | 'instances' | 'env' | 'standIns'>;
 
@@ -74,9 +73,7 @@ const checkOwn = ({ file, own }: Told<ShardPart>, given: readonly OwnCode[]): vo
 
 const mergeAll = async (searches: readonly Shards[], search: Search): Promise<readonly Explored[]> => {
   const scenarios = searches.map(([first]) => (first as ShardPart).run.scenario);
-  const pool = new WorkerPool<ExploreJob, ExploreResult>({
-    program: builtProgram('exploreWorker'), workers: search.workers, setup: { scenarios, planted: search.planted, own: search.own } satisfies ExploreSetup,
-  });
+  const pool = seedPool<'explore'>({ scenarios, planted: search.planted, own: search.own }, search.workers);
   const progress = new ExploreProgress(search.quiet);
   try {
     const explored: Explored[] = [];

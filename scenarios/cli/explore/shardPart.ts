@@ -13,9 +13,9 @@ import { type SavedRun, readSavedRun, saveRun } from '../../index.ts';
 import { buildName } from '../../node/io/buildName.ts';
 import type { Search } from '../options/exploreOptions.ts';
 import type { Explored } from './exploreRun.ts';
-import type { ShrunkFailure } from './exploreWorker.ts';
 import { type OwnCode, ownCode, settingsOf } from '../../node/runner/ownCode.ts';
 import type { ShardHead } from '../run/shardReports.ts';
+import type { ShrunkFailure } from '../../node/runner/exploreJob.ts';
 
 export interface ShardPart extends ShardHead {
   /** What was searched, as it was named. */

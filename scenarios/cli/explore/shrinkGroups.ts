@@ -2,9 +2,9 @@
 import type { CampaignState, FailureGroup } from '../../../sim/explore/campaignState.ts';
 import { classIn } from '../../../sim/explore/failureClass.ts';
 import type { Budget } from '../../node/io/budget.ts';
-import type { ExploreJob, ExploreResult, ShrunkFailure } from './exploreWorker.ts';
 import type { ExploreProgress } from '../output/progress.ts';
 import type { JobPool } from '../../node/io/workerPool.ts';
+import { type ExploreJob, type ExploreResult, type ShrunkFailure } from '../../node/runner/exploreJob.ts';
 
 /** Most groups of failures that are shrunk: who has more of them mends some first. */
 export const SHRUNK_GROUPS_MAX = 12;

@@ -2,6 +2,7 @@
 import { type Options, Presets, SingleBar } from 'cli-progress';
 import { say, worded } from '../../node/io/language.ts';
 import { plural } from './tables.ts';
+import type { CheckPhase } from '../../check/checkDeployment.ts';
 
 export interface Progress {
   update(done: number): void;
@@ -41,6 +42,11 @@ export const progressBar = (total: number, quiet: boolean, noun = 'seeds'): Prog
   bar.start(total, 0);
   return { update: (done) => bar.update(done), stop: () => bar.stop() };
 };
+
+/** What the progress bar counts. */
+const NOUNS: Readonly<Record<CheckPhase, string>> = { baseline: 'runs with nothing broken', faults: 'runs', findings: 'runs of findings' };
+
+export const checkProgress = (quiet: boolean) => (total: number, phase: CheckPhase): Progress => progressBar(total, quiet, NOUNS[phase]);
 
 /** What a search shows while it runs: how far it is, how fast, and how many runs failed. */
 export class ExploreProgress {

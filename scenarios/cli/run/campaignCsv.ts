@@ -1,6 +1,6 @@
 /** The runs of campaigns for spreadsheets and notebooks: a line each, with every figure. */
 import { FIGURES } from '../../../sim/outcome/figures.ts';
-import type { CampaignRun } from './campaign.ts';
+import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 
 export interface CampaignRuns {
   readonly scenario: string;

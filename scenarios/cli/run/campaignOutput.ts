@@ -1,9 +1,9 @@
 /** Prints a campaign of `run --seeds`, of this machine or of all its shards. */
-import type { CampaignRun } from './campaign.ts';
 import { type CampaignReport, campaignHarm, campaignText } from './campaignReport.ts';
 import { say } from '../../node/io/language.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
 import { plural, styleFor } from '../output/tables.ts';
+import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 
 /** `replay`: the line that runs a seed again. */
 export const printCampaign = (report: CampaignReport, runs: readonly CampaignRun[], isQuiet: boolean, replay: (seed: number) => string): void => {

@@ -3,13 +3,13 @@ import { addExcuse } from '../../../sim/explore/campaign.ts';
 import type { ExcuseGroup } from '../../../sim/explore/campaignState.ts';
 import { type Distribution, distribution, histogram, tallyOf } from '../../../sim/explore/histogram.ts';
 import { FIGURES, type FigureName } from '../../../sim/outcome/figures.ts';
-import type { CampaignRun, Caveat } from './campaign.ts';
 import { excuseText } from '../output/excuseText.ts';
 import { say, shown, worded } from '../../node/io/language.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
 import type { RunsPart } from './runsPart.ts';
 import type { Style } from '../output/tables.ts';
 import { grouped, indent, plural, seconds, table, wrap } from '../output/tables.ts';
+import { type CampaignRun, type Caveat } from '../../node/runner/campaignRun.ts';
 
 /** Most failed seeds that the text shows; the JSON document has them all. */
 const FAILED_SHOWN_MAX = 10;

@@ -5,10 +5,11 @@ import { said } from '../../../engine/core/said.ts';
 import { checkLike } from '../../../sim/explore/campaignState.ts';
 import { readInteger, readList, readObject, readRecord, readText } from '../../../sim/schema/fields.ts';
 import { buildName } from '../../node/io/buildName.ts';
-import type { CampaignRun, CampaignSetup } from './campaign.ts';
+import type { CampaignSetup } from './campaign.ts';
 import type { RunOptions } from '../options/options.ts';
 import { ownCode, settingsOf } from '../../node/runner/ownCode.ts';
 import type { ShardHead } from './shardReports.ts';
+import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 
 export interface ShardRun extends CampaignRun {
   /** The line that runs it again, where it failed. */

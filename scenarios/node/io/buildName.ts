@@ -8,7 +8,7 @@ const DIGITS = 12;
 
 /** `0.1.0-5f2c11d09ab3`: the version, and a hash of all built programs. */
 export const buildName = (): string => {
-  const directory = dirname(builtProgram('exploreWorker'));
+  const directory = dirname(builtProgram('seedWorker'));
   const hash = createHash('sha256');
   for (const file of readdirSync(directory, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.cjs')).sort()) {
     hash.update(`\0${file.replaceAll('\\', '/')}\0`).update(readFileSync(join(directory, file)));

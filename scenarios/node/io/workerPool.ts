@@ -51,7 +51,12 @@ export class WorkerPool<Job, Result> implements JobPool<Job, Result> {
     return results as readonly Result[];
   }
 
-  /** The same, but it may stop early: what was not done has no result. */
+  /** Runs every job, then ends the workers. */
+  runAndClose(jobs: readonly Job[], onProgress?: (done: number) => void): Promise<readonly Result[]> {
+    return this.run(jobs, onProgress).finally(() => this.close());
+  }
+
+  /** Like `run`, but it may stop early: what was not done has no result. */
   async runSome(jobs: readonly Job[], { onResult, isOver = () => false, endsAt = null, needsOne = false }: Stop<Result>): Promise<readonly (Result | undefined)[]> {
     while (this.workers.length < Math.min(this.options.workers, jobs.length)) this.workers.push(this.start());
     const results = new Array<Result | undefined>(jobs.length).fill(undefined);
@@ -119,15 +124,3 @@ export class WorkerPool<Job, Result> implements JobPool<Job, Result> {
     });
   }
 }
-
-/** Runs every job on workers of its own, which end with it. */
-export const runJobs = async <Job, Result>(
-  { jobs, onProgress, ...options }: PoolOptions & { readonly jobs: readonly Job[]; readonly onProgress: (done: number) => void },
-): Promise<readonly Result[]> => {
-  const pool = new WorkerPool<Job, Result>(options);
-  try {
-    return await pool.run(jobs, onProgress);
-  } finally {
-    await pool.close();
-  }
-};

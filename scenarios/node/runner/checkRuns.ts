@@ -1,33 +1,27 @@
 /** Makes the runs of a check on worker threads, within a budget of time. */
-import { builtProgram } from '../../../engine/node/packageRoot.ts';
-import type { CellOutcome } from '../../check/cellRun.ts';
-import type { CheckJob, CheckPhase, CheckRunner } from '../../check/checkDeployment.ts';
+import type { CheckPhase, CheckRunner } from '../../check/checkDeployment.ts';
 import type { AppSpec } from '../app/appSpec.ts';
 import { Budget } from '../io/budget.ts';
-import type { CheckSetup } from './checkWorker.ts';
-import { progressBar } from '../../cli/output/progress.ts';
-import { WorkerPool } from '../io/workerPool.ts';
+import { NOTHING_OWN } from './ownModules.ts';
+import { type SeedPool, seedPool } from './seedPool.ts';
 
 export interface CheckRunsOptions {
   readonly workers: number;
-  /** No progress is shown. */
-  readonly quiet: boolean;
+  /** Starts the display of progress for a phase. */
+  readonly progress?: (total: number, phase: CheckPhase) => { update(done: number): void; stop(): void };
   /** For all runs together; null: as long as they take. */
   readonly budgetMs: number | null;
   readonly apps?: readonly AppSpec[];
 }
 
-/** What the progress bar counts. */
-const NOUNS: Readonly<Record<CheckPhase, string>> = { baseline: 'runs with nothing broken', faults: 'runs', findings: 'runs of findings' };
-
 export class CheckRuns {
-  private readonly pool: WorkerPool<CheckJob, CellOutcome>;
-  private readonly quiet: boolean;
+  private readonly pool: SeedPool<'check'>;
+  private readonly progress: CheckRunsOptions['progress'];
   private readonly budget: Budget;
 
-  constructor({ workers, quiet, budgetMs, apps = [] }: CheckRunsOptions) {
-    this.pool = new WorkerPool({ program: builtProgram('checkWorker'), setup: { apps } satisfies CheckSetup, workers });
-    this.quiet = quiet;
+  constructor({ workers, progress, budgetMs, apps = [] }: CheckRunsOptions) {
+    this.pool = seedPool<'check'>({ scenarios: [], planted: [], own: { ...NOTHING_OWN, apps } }, workers);
+    this.progress = progress;
     this.budget = new Budget(budgetMs);
   }
 
@@ -35,16 +29,16 @@ export class CheckRuns {
   readonly runner: CheckRunner = async (jobs, phase, done) => {
     const { budget } = this;
     const needsOne = phase !== 'findings';
-    const bar = progressBar(jobs.length, this.quiet, NOUNS[phase]);
+    const bar = this.progress?.(jobs.length, phase);
     let started = 0;
     let finished = 0;
-    await this.pool.runSome(jobs, {
+    await this.pool.runSome(jobs.map((job) => ({ ...job, kind: 'check' })), {
       onResult: (outcome, index) => {
-        bar.update(++finished);
+        bar?.update(++finished);
         done(index, outcome);
       },
       isOver: () => !(needsOne && started++ === 0) && budget.isOver(), endsAt: budget.givenUpAt, needsOne,
-    }).finally(() => bar.stop());
+    }).finally(() => bar?.stop());
   };
 
   close(): Promise<void> {

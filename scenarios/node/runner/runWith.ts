@@ -6,7 +6,7 @@ import { runScenario, withProperty } from '../../../sim/index.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { TraceSink } from '../../../sim/trace/traceEvent.ts';
-import { type OwnModules, loadOwn } from './ownModules.ts';
+import { type OwnModules, loadOwn, type LoadedOwn } from './ownModules.ts';
 
 /** Plain data: it goes to workers. */
 export interface RunWith {
@@ -18,9 +18,8 @@ export interface RunWith {
 /** `sink` gets the trace. */
 export type Runner = (scenario: ResolvedScenario, seed: number, sink?: TraceSink) => RunReport;
 
+export const runnerOf = ({ checks, workloads, property }: LoadedOwn, bugs: readonly string[]): Runner => (scenario, seed, sink) =>
+  withProperty(property, runScenario(scenario, seed, { checks, workloads, bugs, ...(sink === undefined ? {} : { sink }) }));
+
 /** Rejects with a `ScenarioError` where a module cannot be used. */
-export const runnerFor = async ({ planted, own }: RunWith): Promise<Runner> => {
-  const { checks, workloads, property } = await loadOwn(own);
-  return (scenario, seed, sink) => withProperty(
-    property, runScenario(scenario, seed, { checks, workloads, bugs: planted, ...(sink === undefined ? {} : { sink }) }));
-};
+export const runnerFor = async ({ planted, own }: RunWith): Promise<Runner> => runnerOf(await loadOwn(own), planted);

@@ -11,7 +11,7 @@ import { STALL_MS_MAX } from '../fidelity/fidelityState.ts';
 import { findPrograms } from '../../node/real/programs.ts';
 import { checkGround, runTogether } from '../../node/real/realRunner.ts';
 import { networkKindOf } from '../../node/real/net/worldNetwork.ts';
-import { runJobs } from '../../node/io/workerPool.ts';
+import { WorkerPool } from '../../node/io/workerPool.ts';
 import { type ClientCell, type ClientFigures, type MeasuredCell, nameOf } from './clientFigures.ts';
 import { type ClientLibrary, FAILURES } from './clientRows.ts';
 import type { PageFacts } from './clientsPage.ts';
@@ -42,7 +42,7 @@ export const pageFacts = (): PageFacts => {
 /** Each cell over the seeds from 1. Rejects with a `ScenarioError` for a program that did not come to its end. */
 export const runVirtual = async (cells: readonly ClientCell[], { runs, parallel, onProgress }: ClientRunOptions): Promise<readonly MeasuredCell[]> => {
   const jobs = (await jobsOf(cells)).flatMap((job) => Array.from({ length: runs }, (_, index): ClientJob => ({ ...job, seed: index + 1 })));
-  const lines = await runJobs<ClientJob, string>({ program: builtProgram('clientsWorker'), setup: null, jobs, workers: parallel, onProgress });
+  const lines = await new WorkerPool<ClientJob, string>({ program: builtProgram('clientsWorker'), setup: null, workers: parallel }).runAndClose(jobs, onProgress);
   return cells.map((cell, index) => ({ ...cell, world: 'virtual', runs: lines.slice(index * runs, (index + 1) * runs).map((line) => figuresIn(line, cell)) }));
 };
 

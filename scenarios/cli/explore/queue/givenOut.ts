@@ -4,8 +4,8 @@
  * Always holds: it ends as if the jobs had begun one after the other. Where it is to stop early, those in front of a result that is there
  * are still waited for, and those behind are given up.
  */
-import type { ExploreResult } from '../exploreWorker.ts';
 import type { Stop } from '../../../node/io/workerPool.ts';
+import type { ExploreResult } from '../../../node/runner/exploreJob.ts';
 
 export class GivenOut {
   /** Settles with all that came. */

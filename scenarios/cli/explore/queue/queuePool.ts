@@ -13,13 +13,14 @@ import { Queue, QueueEvents } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { ConfigError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
-import type { ExploreJob, ExploreResult, ExploreSetup } from '../exploreWorker.ts';
 import { shown, worded } from '../../../node/io/language.ts';
 import type { ExploreProgress } from '../../output/progress.ts';
 import type { JobPool, Stop } from '../../../node/io/workerPool.ts';
 import { GivenOut } from './givenOut.ts';
 import { AWAY_MS_MAX, Absence, type RedisAddress, connectTo, parseRedisAddress } from './redisConnection.ts';
 import { type Able, KEPT_SECONDS, PREFIX, ableWith, announce, publish, queueName, refusedBy, setupName, setupText, withdraw } from './sharedSearch.ts';
+import { type ExploreJob, type ExploreResult } from '../../../node/runner/exploreJob.ts';
+import type { SeedSetup } from '../../../node/runner/seedPool.ts';
 
 /** Often enough that nobody takes the search for dead. */
 const BEAT_MS = 5000;
@@ -55,7 +56,7 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
   /** Nothing has come since the last beat. */
   private isQuiet = false;
 
-  constructor(address: RedisAddress, client: Redis, setup: ExploreSetup, progress: ExploreProgress) {
+  constructor(address: RedisAddress, client: Redis, setup: SeedSetup, progress: ExploreProgress) {
     this.address = address;
     this.client = client;
     this.able = ableWith(setup.own);
@@ -176,7 +177,7 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
 }
 
 /** `target`: the value of `--queue`. Rejects with a `ConfigError` where Redis cannot be used. */
-export const openQueue = async (target: string, setup: ExploreSetup, progress: ExploreProgress): Promise<QueuePool> => {
+export const openQueue = async (target: string, setup: SeedSetup, progress: ExploreProgress): Promise<QueuePool> => {
   const address = parseRedisAddress(target, '--queue');
   const pool = new QueuePool(address, await connectTo(address), setup, progress);
   await pool.begin();

@@ -1,18 +1,17 @@
 /** One thread of a worker, with what it has loaded for one search. */
 import type { Redis } from 'ioredis';
-import { builtProgram } from '../../../../engine/node/packageRoot.ts';
-import type { ExploreJob, ExploreResult } from '../exploreWorker.ts';
 import type { OwnModules } from '../../../node/runner/ownModules.ts';
-import { WorkerPool } from '../../../node/io/workerPool.ts';
 import type { QueuedJob } from './queuePool.ts';
 import { fetchSetup } from './sharedSearch.ts';
+import type { ExploreResult } from '../../../node/runner/exploreJob.ts';
+import { type SeedPool, seedPool } from '../../../node/runner/seedPool.ts';
 
 export class RunThread {
   isFree = true;
   private readonly client: Redis;
   private readonly own: OwnModules;
   private setup: string | null = null;
-  private pool: WorkerPool<ExploreJob, ExploreResult> | null = null;
+  private pool: SeedPool<'explore'> | null = null;
 
   constructor(client: Redis, own: OwnModules) {
     this.client = client;
@@ -41,10 +40,10 @@ export class RunThread {
     await pool?.close();
   }
 
-  private async poolFor(setup: string): Promise<WorkerPool<ExploreJob, ExploreResult>> {
+  private async poolFor(setup: string): Promise<SeedPool<'explore'>> {
     if (this.pool !== null && this.setup === setup) return this.pool;
     await this.close();
-    const pool = new WorkerPool<ExploreJob, ExploreResult>({ program: builtProgram('exploreWorker'), workers: 1, setup: await fetchSetup(this.client, setup, this.own) });
+    const pool = seedPool<'explore'>(await fetchSetup(this.client, setup, this.own), 1);
     this.setup = setup;
     this.pool = pool;
     return pool;

@@ -18,9 +18,9 @@ import { checkText, readList, readObject } from '../../../../sim/schema/fields.t
 import { readSavedRun, saveRun } from '../../../index.ts';
 import type { AppSpec } from '../../../node/app/appSpec.ts';
 import { buildName } from '../../../node/io/buildName.ts';
-import type { ExploreSetup } from '../exploreWorker.ts';
 import { type AppSettings, type OwnCode, appCode, appSettings, ownCode } from '../../../node/runner/ownCode.ts';
 import type { OwnModules } from '../../../node/runner/ownModules.ts';
+import type { SeedSetup } from '../../../node/runner/seedPool.ts';
 
 export const PREFIX: string = 'faultline';
 const SEARCHES: string = `${PREFIX}:searches`;
@@ -79,7 +79,7 @@ export const refusedBy = async (client: Redis, queue: string): Promise<readonly 
 };
 
 /** A setup without its code: what `publish` writes. */
-export const setupText = ({ scenarios, planted, own: { apps = [] } }: ExploreSetup): string => JSON.stringify({
+export const setupText = ({ scenarios, planted, own: { apps = [] } }: SeedSetup): string => JSON.stringify({
   scenarios: scenarios.map((scenario) => saveRun(scenario, 0, '')), planted, apps: apps.map((app) => ({ code: appCode(app).hash, settings: appSettings(app, scenarios) })),
 });
 
@@ -91,7 +91,7 @@ export const publish = async (client: Redis, text: string): Promise<void> => {
 };
 
 /** With the worker's own code. Rejects with a `ScenarioError` where it is of no use. */
-export const fetchSetup = async (client: Redis, name: string, own: OwnModules): Promise<ExploreSetup> => {
+export const fetchSetup = async (client: Redis, name: string, own: OwnModules): Promise<SeedSetup> => {
   const text = await client.get(`${PREFIX}:setup:${name}`);
   if (text === null) throw new ScenarioError(said`the search is gone: nobody has gone on with it for a day`);
   const fields = readObject(JSON.parse(text), 'setup', ['scenarios', 'planted', 'apps']);

@@ -9,7 +9,6 @@ import { ConfigError } from '../../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../../engine/core/said.ts';
 import { appsOf } from '../../options/appFlags.ts';
 import { type ExploreFlags, parseExploreFlags } from '../../options/exploreOptions.ts';
-import type { ExploreResult } from '../exploreWorker.ts';
 import { say } from '../../../node/io/language.ts';
 import { ownModules } from '../../../node/runner/ownModules.ts';
 import { plural } from '../../output/tables.ts';
@@ -17,6 +16,7 @@ import type { QueuedJob } from './queuePool.ts';
 import { AWAY_MS_MAX, Absence, connectTo, parseRedisAddress } from './redisConnection.ts';
 import { RunThread } from './runThread.ts';
 import { type Able, PREFIX, ableWith, queueName, refuse, searchesOn } from './sharedSearch.ts';
+import type { ExploreResult } from '../../../node/runner/exploreJob.ts';
 
 export type WorkerFlags = Pick<ExploreFlags, 'workers' | 'module' | 'property' | 'app' | 'standIns' | 'quiet'>;
 

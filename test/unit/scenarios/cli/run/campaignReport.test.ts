@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { CampaignRun } from '../../../../../scenarios/cli/run/campaign.ts';
 import { campaignCsv } from '../../../../../scenarios/cli/run/campaignCsv.ts';
 import { campaignReport, campaignText } from '../../../../../scenarios/cli/run/campaignReport.ts';
 import { styleFor } from '../../../../../scenarios/cli/output/tables.ts';
+import type { CampaignRun } from '../../../../../scenarios/node/runner/campaignRun.ts';
 
 const runOf = (seed: number, figures: CampaignRun['figures'], violated: readonly string[] = []): CampaignRun => ({
   seed, ok: true, virtualMs: 1000, traceHash: `hash${seed}`, failures: [], excuses: [],

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { ConfigError } from '../../../../../../engine/core/errors.ts';
 import { GivenOut } from '../../../../../../scenarios/cli/explore/queue/givenOut.ts';
 import { parseRedisAddress } from '../../../../../../scenarios/cli/explore/queue/redisConnection.ts';
-import type { ExploreResult } from '../../../../../../scenarios/cli/explore/exploreWorker.ts';
 import { summaryWith } from '../../../../sim/explore/reports.ts';
+import type { ExploreResult } from '../../../../../../scenarios/node/runner/exploreJob.ts';
 
 describe('an address', () => {
   test.each([

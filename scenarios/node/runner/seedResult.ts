@@ -3,24 +3,16 @@
  *
  * What always holds: a run that ends in an error is a failed run with that error as its failure; it does not end the search.
  */
-import { type OwnParts, type RunReport, runScenario } from '../../sim/index.ts';
-import { messageOf } from '../../sim/explore/failureClass.ts';
-import type { ResolvedScenario } from '../../sim/scenario.ts';
-import { ownFrames } from '../node/app/js/ownErrors.ts';
-import type { OwnModules } from '../node/runner/ownModules.ts';
+import { type OwnParts, type RunReport, runScenario } from '../../../sim/index.ts';
+import { messageOf } from '../../../sim/explore/failureClass.ts';
+import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import { ownFrames } from '../app/js/ownErrors.ts';
 
 /** What comes back from a seed: the report, or why there is none. */
 export type SeedResult =
   | { readonly seed: number; readonly report: RunReport }
   /** `frames`: where it was thrown, if that was in code of the user's own. */
   | { readonly seed: number; readonly error: string; readonly frames: readonly string[] };
-
-/** What a worker is started with: plain data, and the modules by their addresses. */
-export interface LibrarySetup {
-  readonly scenario: ResolvedScenario;
-  readonly modules: OwnModules;
-  readonly bugs: readonly string[];
-}
 
 export const runSeed = (scenario: ResolvedScenario, seed: number, own: OwnParts, bugs: readonly string[]): SeedResult => {
   try {

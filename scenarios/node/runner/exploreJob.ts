@@ -1,20 +1,12 @@
-/**
- * A worker thread of `faultline explore`: runs candidates and answers with what a campaign keeps of them, never with whole reports;
- * shrinks what failed.
- */
-import { parentPort, workerData } from 'node:worker_threads';
+/** The jobs of `faultline explore`: run a candidate and return what a campaign keeps of it, or shrink a failure. */
 import { type Candidate, expandedOf, scenarioOf } from '../../../sim/explore/candidate.ts';
 import { type Consequence, consequencesOf } from '../../../sim/explore/consequences.ts';
 import type { FailureClass } from '../../../sim/explore/failureClass.ts';
 import { type RunSummary, summaryOf, summaryOfError } from '../../../sim/explore/runSummary.ts';
 import { type Shrunk, shrink } from '../../../sim/explore/shrink.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import { placedMessage } from '../../node/app/js/ownErrors.ts';
-import { type RunWith, type Runner, runnerFor } from '../../node/runner/runWith.ts';
-
-export interface ExploreSetup extends RunWith {
-  readonly scenarios: readonly ResolvedScenario[];
-}
+import { placedMessage } from '../app/js/ownErrors.ts';
+import type { Runner } from './runWith.ts';
 
 /** `scenario` is the place in the setup's list. */
 export type ExploreJob =
@@ -35,9 +27,6 @@ export type ExploreResult =
   /** Null: it did not fail again. */
   | { readonly kind: 'shrink'; readonly shrunk: ShrunkFailure | null };
 
-const setup = workerData as ExploreSetup;
-const runner = runnerFor(setup);
-
 const summarise = (run: Runner, scenario: ResolvedScenario, candidate: Candidate): RunSummary => {
   try {
     return summaryOf(scenario, candidate, run(scenarioOf(scenario, candidate), candidate.seed));
@@ -57,10 +46,5 @@ const shrinkFailure = (run: Runner, scenario: ResolvedScenario, { candidate, fai
   }
 };
 
-parentPort?.on('message', async (job: ExploreJob) => {
-  const run = await runner;
-  const scenario = setup.scenarios[job.scenario] as ResolvedScenario;
-  const result: ExploreResult = job.kind === 'run' ? { kind: 'run', summary: summarise(run, scenario, job.candidate) }
-    : { kind: 'shrink', shrunk: shrinkFailure(run, scenario, job) };
-  parentPort?.postMessage(result);
-});
+export const runExploreJob = (run: Runner, scenario: ResolvedScenario, job: ExploreJob): ExploreResult =>
+  (job.kind === 'run' ? { kind: 'run', summary: summarise(run, scenario, job.candidate) } : { kind: 'shrink', shrunk: shrinkFailure(run, scenario, job) });

@@ -1,0 +1,66 @@
+/** One run of a campaign, reduced to its metrics and failures. An internal error is a failed run. */
+import { sometimesOf } from '../../../sim/explore/coverage.ts';
+import { type Excuse, excusesOf } from '../../../sim/explore/runSummary.ts';
+import { FIGURES, type FigureName } from '../../../sim/outcome/figures.ts';
+import type { RunOutcome } from '../../../sim/outcome/outcome.ts';
+import type { RunReport } from '../../../sim/report.ts';
+import type { Wording } from '../../../sim/text/phrase.ts';
+import { placedMessage } from '../app/js/ownErrors.ts';
+
+/** Data loss was not measured; the downtime of some clients was not measured; some clients never recovered. */
+export type Caveat = 'lossUnmeasured' | 'downtimeUnmeasured' | 'neverRecovered';
+
+/** One run of a campaign. */
+export interface CampaignRun {
+  readonly seed: number;
+  readonly ok: boolean;
+  readonly virtualMs: number;
+  /** Those that there was something to measure for: none where the run ended in an error. */
+  readonly figures: Readonly<Partial<Record<FigureName, number>>>;
+  /** Names of the checks that were violated, whether that was expected or not. */
+  readonly violated: readonly string[];
+  /** What the figures do not show; missing in shard reports of earlier versions. */
+  readonly caveats?: readonly Caveat[];
+  readonly traceHash: string;
+  /** Why it is not ok, one line each. */
+  readonly failures: readonly string[];
+  /** The same for other languages. */
+  readonly failurePhrases?: readonly Wording[];
+  /** What was violated, and forgiven. */
+  readonly excuses: readonly Excuse[];
+  /** By `sometimes` statement: 1 if it was true, else 0. */
+  readonly sometimes?: Readonly<Record<string, number>>;
+}
+
+const figuresOf = (report: RunReport): CampaignRun['figures'] => Object.fromEntries(FIGURES.flatMap(({ name, of }) => {
+  const value = of(report);
+  // To microseconds, which is as fine as virtual time is.
+  return value === null ? [] : [[name, Math.round(value * 1000) / 1000]];
+}));
+
+const caveatsOf = ({ data, availability: { groups } }: RunOutcome): readonly Caveat[] => [
+  ...(data.measured ? [] : ['lossUnmeasured' as const]),
+  ...(groups.length > 0 && groups.every(({ downtime }) => downtime.measured) ? [] : ['downtimeUnmeasured' as const]),
+  ...(groups.some(({ downtime }) => downtime.measured && downtime.value.recovery === 'never') ? ['neverRecovered' as const] : []),
+];
+
+/** `verify` repeats the run, and returns how the repetition differed. */
+export const campaignRun = (seed: number, run: () => RunReport, verify: () => readonly Wording[]): CampaignRun => {
+  try {
+    const report = run();
+    const differs = verify();
+    return {
+      seed,
+      ok: report.ok && differs.length === 0,
+      virtualMs: report.virtualMs,
+      figures: figuresOf(report),
+      violated: report.verdicts.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name),
+      caveats: report.outcome === undefined ? [] : caveatsOf(report.outcome), traceHash: report.traceHash,
+      failures: [...report.failures, ...differs.map(String)],
+      failurePhrases: [...report.failurePhrases ?? report.failures, ...differs],
+      excuses: excusesOf(report), sometimes: sometimesOf(report.verdicts),
+    };
+  } catch (error) {
+    return { seed, ok: false, virtualMs: 0, figures: {}, violated: [], traceHash: '', failures: [placedMessage(error)], excuses: [] };
+  }
+};

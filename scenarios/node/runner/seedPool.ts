@@ -1,0 +1,33 @@
+/** Worker threads for everything that runs many seeds: `run --seeds`, `explore`, `check` and the library. */
+import { builtProgram } from '../../../engine/node/packageRoot.ts';
+import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { CellOutcome } from '../../check/cellRun.ts';
+import type { CheckJob } from '../../check/checkDeployment.ts';
+import { WorkerPool } from '../io/workerPool.ts';
+import type { CampaignRun } from './campaignRun.ts';
+import type { ExploreJob, ExploreResult } from './exploreJob.ts';
+import type { RunWith } from './runWith.ts';
+import type { SeedResult } from './seedResult.ts';
+
+/** What every worker starts with. Jobs name a scenario by its index, so that it is copied only once. */
+export interface SeedSetup extends RunWith {
+  readonly scenarios: readonly ResolvedScenario[];
+}
+
+interface OfSeed {
+  readonly scenario: number;
+  readonly seed: number;
+}
+
+/** Each use of the pool, with its jobs and their results. */
+export interface SeedTasks {
+  readonly campaign: { readonly job: OfSeed & { readonly kind: 'campaign'; readonly verify: boolean }; readonly result: CampaignRun };
+  readonly report: { readonly job: OfSeed & { readonly kind: 'report' }; readonly result: SeedResult };
+  readonly check: { readonly job: CheckJob & { readonly kind: 'check' }; readonly result: CellOutcome };
+  readonly explore: { readonly job: ExploreJob; readonly result: ExploreResult };
+}
+
+export type SeedPool<Task extends keyof SeedTasks> = WorkerPool<SeedTasks[Task]['job'], SeedTasks[Task]['result']>;
+
+export const seedPool = <Task extends keyof SeedTasks>(setup: SeedSetup, workers: number): SeedPool<Task> =>
+  new WorkerPool({ program: builtProgram('seedWorker'), setup, workers });

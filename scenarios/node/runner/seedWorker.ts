@@ -1,0 +1,34 @@
+/** A thread of `seedPool.ts`. It loads the user's modules once, then replies to each job with its result. */
+import { parentPort, workerData } from 'node:worker_threads';
+import { verifyScenario } from '../../../sim/index.ts';
+import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import { runCheckCell } from '../../check/cellRun.ts';
+import { campaignRun } from './campaignRun.ts';
+import { runExploreJob } from './exploreJob.ts';
+import { type LoadedOwn, loadOwn } from './ownModules.ts';
+import { runnerOf } from './runWith.ts';
+import type { SeedSetup, SeedTasks } from './seedPool.ts';
+import { runSeed } from './seedResult.ts';
+import { describeDifference } from './verify.ts';
+
+type Task = SeedTasks[keyof SeedTasks];
+
+const { scenarios, planted, own: modules } = workerData as SeedSetup;
+const loading = loadOwn(modules);
+
+const work = (own: LoadedOwn, job: Task['job']): Task['result'] => {
+  const { checks, workloads } = own;
+  if (job.kind === 'check') return runCheckCell(job.scenario, job.seed, job.hasApps ? workloads : []);
+  const scenario = scenarios[job.scenario] as ResolvedScenario;
+  const run = runnerOf(own, planted);
+  switch (job.kind) {
+    case 'report': return runSeed(scenario, job.seed, { checks, workloads }, planted);
+    case 'campaign': return campaignRun(job.seed, () => run(scenario, job.seed), () => {
+      const verified = job.verify ? verifyScenario(scenario, job.seed, planted, { checks, workloads }) : null;
+      return verified === null || verified.equal ? [] : [describeDifference(verified, modules.apps)];
+    });
+    default: return runExploreJob(run, scenario, job);
+  }
+};
+
+parentPort?.on('message', async (job: Task['job']) => parentPort?.postMessage(work(await loading, job)));
