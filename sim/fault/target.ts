@@ -1,10 +1,6 @@
 /**
- * Targets: a name, or a role that is resolved by the simulator's knowledge at the instant of the strike.
- *
- *   NAME                            a process, or a machine (its first process)
- *   redis-cli | redis-cli-N         the first, the N-th program that an action has started (see `clusterKinds.ts`)
- *
- * and the roles of `targetRows.ts`. Some mean several at once; where one is needed, the first of them is taken.
+ * Targets in a simulated run: checks them, and resolves them with `roles.ts` to processes and machines at the instant of injection.
+ * `redis-cli` and `redis-cli-N` are the first and the N-th tool that an action has started. Where one target is needed, the first is used.
  */
 import { said } from '../../engine/core/said.ts';
 import type { NodeView } from '../check/views/nodeView.ts';
@@ -12,47 +8,30 @@ import type { SentinelView } from '../check/views/sentinelView.ts';
 import type { Machine } from '../machine/machine.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import { unknownName } from '../text/nearest.ts';
-import { clusterRole, isClusterTarget } from './clusterTarget.ts';
-import { checkZone, groupOfMachines, groupOfProcesses } from './groupTargets.ts';
 import { PlanError } from './planError.ts';
 import { CLUSTER_ROWS, GROUP_ROWS, ROLES, SENTINEL_ROLES } from './targetRows.ts';
 import type { WorldParts } from './worldParts.ts';
+import { BELIEF, type Member, OF_KEY, OF_SLOT, PRIMARIES, type Roster, ZONE, machineNames, processNames } from './roles.ts';
+import { SLOTS, isBytes } from '../../engine/index.ts';
 
 const TOOL = /^redis-cli(?:-[1-9][0-9]{0,2})?$/;
-const BELIEF = /^the primary as (.+) believes$/;
-const NTH_REPLICA = /^replica ([1-9][0-9]{0,2})$/;
-const NTH_SENTINEL = /^sentinel ([1-9][0-9]{0,2})$/;
 
 /** A redis-cli that an action has started, or will start. */
 export const isTool = (name: string): boolean => TOOL.test(name);
 
-const inRole = (parts: WorldParts, role: 'primary' | 'replica'): NodeView[] =>
-  parts.views.filter((view) => view.isAlive && view.role === role);
+const memberOf = ({ process, isAlive }: NodeView | SentinelView): Member => ({ name: process.name, machine: process.machine.name, isAlive });
 
-/** The one with the greatest or smallest offset; among equals the first by name. */
-const byOffset = (views: readonly NodeView[], sign: 1 | -1): NodeView | undefined => {
-  let best: NodeView | undefined;
-  for (const view of views) if (best === undefined || (view.offset - best.offset) * sign > 0) best = view;
-  return best;
-};
-
-/** The sentinels that `target` means; null: it is no role of theirs. */
-const sentinelRole = (parts: WorldParts, target: string): readonly SentinelView[] | null => {
-  const all = parts.sentinels;
-  const living = (views: readonly SentinelView[]): readonly SentinelView[] => views.filter((view) => view.isAlive);
-  const minority = Math.floor((all.length - 1) / 2);
-  switch (target) {
-    case 'the sentinels': return living(all);
-    case 'a sentinel': return living(all).slice(0, 1);
-    case 'a minority of the sentinels': return living(all.slice(0, Math.max(0, minority)));
-    case 'a majority of the sentinels': return living(all.slice(Math.max(0, minority)));
-    case 'a voter': return living(all.filter((view) => view !== parts.sentinelLeader())).slice(0, 1);
-    case 'the sentinel leader': return living(all.filter((view) => view === parts.sentinelLeader()));
-    default: {
-      const nth = NTH_SENTINEL.exec(target);
-      return nth === null ? null : living(all).slice(Number(nth[1]) - 1, Number(nth[1]));
-    }
-  }
+const rosterOf = (parts: WorldParts): Roster => {
+  const { views, sentinels, beliefs, processes, machines, clients, cluster } = parts;
+  const zones = new Map([...machines].map(([name, { zone }]) => [name, zone]));
+  return {
+    nodes: views.map((view) => ({ ...memberOf(view), role: view.role, offset: view.offset, place: `${view.process.machine.address}:${view.port}`, primary: view.primary })),
+    sentinels: sentinels.map(memberOf), leader: parts.sentinelLeader()?.process.name ?? null, beliefs, zones,
+    processes: new Map([...processes].map(([name, { machine }]) => [name, machine.name])),
+    machines: new Map([...machines].map(([name, machine]) => [name, machine.processes.map((process) => process.name)])),
+    clients: new Map([...clients].map((name) => [name, zones.get(name) ?? ''])),
+    slots: { owner: (slot) => cluster.owner(slot)?.node.process.name ?? null, owners: () => cluster.owners().map(({ node }) => node.process.name) },
+  };
 };
 
 /** A process or machine with this name exists. Names have precedence over roles. */
@@ -80,7 +59,21 @@ export const checkTarget = (parts: WorldParts, target: string): void => {
   if (believer !== undefined && !parts.processes.has(believer)) {
     throw new PlanError(said`'${target}': ${unknownName(said`client or sentinel`, believer, [...parts.clients, ...parts.sentinels.map(({ name }) => name)])}`);
   }
-  checkZone(parts, target);
+  const zone = ZONE.exec(target)?.[2];
+  const zones = new Set([...parts.machines.values()].map((machine) => machine.zone));
+  if (zone !== undefined && !zones.has(zone)) throw new PlanError(said`'${target}': ${unknownName(said`zone`, zone, [...zones])}`);
+};
+
+/** Throws `PlanError` for a role of a cluster that no node can ever have. */
+const checkClusterRole = ({ cluster }: WorldParts, target: string): void => {
+  const slot = OF_SLOT.exec(target)?.[2];
+  const key = OF_KEY.exec(target)?.[1];
+  if (slot === undefined && key === undefined && !PRIMARIES.test(target)) return;
+  if (cluster.nodes.length === 0) throw new PlanError(said`'${target}' needs a cluster, and there is none`);
+  if (slot !== undefined && Number(slot) >= SLOTS) {
+    throw new PlanError(said`'${target}': there is no slot ${slot}, the last is ${SLOTS - 1}`);
+  }
+  if (key !== undefined && !isBytes(key)) throw new PlanError(said`'${target}': a key is of one-byte characters`);
 };
 
 /** Throws `PlanError` if nobody in this world can be meant, or nobody with a node ID. */
@@ -93,47 +86,22 @@ export const checkClusterNode = (parts: WorldParts, target: string): void => {
   }
 };
 
-/** The processes that `target` means now, by name; empty if nobody has the role. Throws `PlanError` for an unknown name. */
-export const resolveProcesses = (parts: WorldParts, target: string): readonly SimProcess[] => {
-  const sentinels = /\bsentinel|^a voter$/.test(target) && !isNamed(parts, target)
-    ? sentinelRole(parts, target) : null;
-  if (sentinels !== null) return sentinels.map((view) => view.process);
-  if (!isNamed(parts, target) && isClusterTarget(parts, target)) return clusterRole(parts, target).map((view) => view.process);
-  const group = isNamed(parts, target) ? null : groupOfProcesses(parts, target);
-  if (group !== null) return group;
-  const process = resolveOne(parts, target);
-  return process === null ? [] : [process];
+const resolved = <Found>(parts: WorldParts, target: string, namesOf: typeof processNames, all: ReadonlyMap<string, Found>): readonly Found[] => {
+  if (!isNamed(parts, target)) checkClusterRole(parts, target);
+  const names = namesOf(rosterOf(parts), target);
+  if (names === null && !isTool(target)) throw unknownTarget(parts, target);
+  return (names ?? []).flatMap((name) => all.get(name) ?? []);
 };
+
+/** The processes that `target` means now, by name; empty if none has the role. Throws `PlanError` for an unknown name. */
+export const resolveProcesses = (parts: WorldParts, target: string): readonly SimProcess[] => resolved(parts, target, processNames, parts.processes);
 
 /** The first process that `target` means now; null if nobody has the role. Throws `PlanError` for an unknown name. */
 export const resolveProcess = (parts: WorldParts, target: string): SimProcess | null =>
   resolveProcesses(parts, target)[0] ?? null;
 
-const resolveOne = (parts: WorldParts, target: string): SimProcess | null => {
-  if (target === 'the primary') return inRole(parts, 'primary')[0]?.process ?? null;
-  if (target === 'a replica') return inRole(parts, 'replica')[0]?.process ?? null;
-  if (target === 'the most advanced replica') return byOffset(inRole(parts, 'replica'), 1)?.process ?? null;
-  if (target === 'the least advanced replica') return byOffset(inRole(parts, 'replica'), -1)?.process ?? null;
-  const nth = NTH_REPLICA.exec(target);
-  if (nth !== null) return inRole(parts, 'replica')[Number(nth[1]) - 1]?.process ?? null;
-  const believer = BELIEF.exec(target);
-  if (believer !== null) {
-    const belief = parts.beliefs.get(believer[1] as string);
-    return parts.views.find((view) => `${view.process.machine.address}:${view.port}` === belief)?.process ?? null;
-  }
-  const process = parts.processes.get(target) ?? parts.machines.get(target)?.processes[0];
-  if (process === undefined && isTool(target)) return null;
-  if (process === undefined) throw unknownTarget(parts, target);
-  return process;
-};
-
-/** The machines that `target` means, each once; empty if nobody has the role. */
-export const resolveMachines = (parts: WorldParts, target: string): readonly Machine[] => {
-  const machine = parts.machines.get(target);
-  if (machine !== undefined) return [machine];
-  const group = isNamed(parts, target) ? null : groupOfMachines(parts, target);
-  return group ?? [...new Set(resolveProcesses(parts, target).map((process) => process.machine))];
-};
+/** The machines that `target` means, each once; empty if none has the role. */
+export const resolveMachines = (parts: WorldParts, target: string): readonly Machine[] => resolved(parts, target, machineNames, parts.machines);
 
 /** The first machine that `target` means; null if nobody has the role. */
 export const resolveMachine = (parts: WorldParts, target: string): Machine | null => resolveMachines(parts, target)[0] ?? null;

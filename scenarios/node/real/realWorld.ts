@@ -18,7 +18,7 @@ import { isAdminKind } from '../../../sim/fault/clusterKinds.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
 import { clusterPassword } from '../../../sim/topology/clusterSetup.ts';
 import { type ProcessSpec, passwordOf } from '../../../sim/topology/topology.ts';
-import type { SlotClaim } from './clusterRoles.ts';
+import { type SlotClaim, slotOwners } from './clusterRoles.ts';
 import { type LoggedLine, messageOf } from './eventLog.ts';
 import type { LinkRules } from './net/linkRules.ts';
 import type { RunNames } from './names.ts';
@@ -32,9 +32,9 @@ import type { FaultParts } from './realFaults.ts';
 import { RealHost } from './realHost.ts';
 import { RealMachineState } from './realMachines.ts';
 import { RealProcess } from './realProcess.ts';
-import { type Knowledge, resolveMachineRole, resolveRole } from './roles.ts';
 import { ServerLogs } from './serverLogs.ts';
 import type { WorldNetwork } from './net/worldNetwork.ts';
+import { type Roster, machineNames, processNames } from '../../../sim/fault/roles.ts';
 
 const MICROS_PER_MS = 1000;
 const START_MS_MAX = 30_000;
@@ -201,15 +201,15 @@ export class RealWorld {
 
   /** What faults act on, by what is known now; `look` makes it fresh. */
   faultParts(): FaultParts {
-    const known = this.knowledge();
+    const known = this.roster();
     return {
       processes: (target) => {
-        const names = resolveRole(known, target);
+        const names = processNames(known, target);
         if (names === null) return null;
         return names.flatMap((name) => this.processes.get(name) ?? []);
       },
-      everyProcess: (target) => resolveRole(known, target)?.flatMap((name) => this.processes.get(name) ?? this.apps.get(name) ?? []) ?? null,
-      machineNames: (target) => resolveMachineRole(known, target),
+      everyProcess: (target) => processNames(known, target)?.flatMap((name) => this.processes.get(name) ?? this.apps.get(name) ?? []) ?? null,
+      machineNames: (target) => machineNames(known, target),
       machine: (name) => this.machines.get(name),
       everyone: [...this.machines.keys(), ...this.clients.keys()],
       addEffect: (from, to, effect) => this.rules.add(from, to, effect),
@@ -220,7 +220,7 @@ export class RealWorld {
     };
   }
 
-  private knowledge(): Knowledge {
+  private roster(): Roster {
     const sorted = [...this.processes.values()].sort((left, right) => (left.name < right.name ? -1 : 1));
     return {
       nodes: sorted.filter(({ spec }) => spec.kind === 'redis').map((process) => {
@@ -232,7 +232,7 @@ export class RealWorld {
       }),
       sentinels: sorted.filter(({ spec }) => spec.kind === 'sentinel')
         .map((process) => ({ name: process.name, machine: process.machine.name, isAlive: process.state !== 'dead' })),
-      leader: this.leader, beliefs: this.beliefs, claims: this.claims,
+      leader: this.leader, beliefs: this.beliefs, slots: slotOwners(this.claims),
       processes: new Map([
         ...[...this.processes.values(), ...this.apps.values()].map((process) => [process.name, process.machine.name] as const),
         ...[...this.clients.keys()].map((name) => [name, name] as const)]),

@@ -12,15 +12,15 @@ import { orderDifferences, partsOf } from '../../../../../scenarios/cli/compare/
 import { type EndOfRun, judgeReal, needsOf } from '../../../../../scenarios/node/real/realChecks.ts';
 import { KUBERNETES_DELAYS } from '../../../../../sim/topology/platform.ts';
 import { RestartDelay } from '../../../../../scenarios/node/real/restartDelay.ts';
-import { claimOf } from '../../../../../scenarios/node/real/clusterRoles.ts';
+import { claimOf, slotOwners } from '../../../../../scenarios/node/real/clusterRoles.ts';
 import { type FaultParts, strike } from '../../../../../scenarios/node/real/realFaults.ts';
-import { type Knowledge, resolveMachineRole, resolveRole } from '../../../../../scenarios/node/real/roles.ts';
 import { styleFor } from '../../../../../scenarios/cli/output/tables.ts';
 import { findScenario, resolve } from '../../../../../scenarios/index.ts';
 import { observedLedger } from '../../../../../sim/check/ledger/observedLedger.ts';
 import { newFinalRead } from '../../../../../sim/check/ledger/finalRead.ts';
 import { History } from '../../../../../sim/client/history.ts';
 import type { Verdict } from '../../../../../sim/scenario.ts';
+import { type Roster, machineNames, processNames } from '../../../../../sim/fault/roles.ts';
 
 describe('logs', () => {
   test('lines of redis-server 7.0.15 give their messages, banners none', () => {
@@ -47,13 +47,13 @@ describe('logs', () => {
 describe('roles', () => {
   const node = (name: string, role: 'primary' | 'replica' | null, offset: number, isAlive = true) =>
     ({ name, machine: `m-${name}`, isAlive, role, offset, place: `${name}:1`, primary: role === 'replica' ? 'a:1' : null });
-  const known: Knowledge = {
+  const known: Roster = {
     nodes: [node('a', 'primary', 9), node('b', 'replica', 5), node('c', 'replica', 7), node('d', null, 0, false)],
     sentinels: ['s1', 's2', 's3', 's4'].map((name) => ({ name, machine: 'm-a', isAlive: name !== 's2' })),
     leader: 's3', beliefs: new Map([['C1', 'c:1'], ['C2', 'z:1']]),
     processes: new Map([['a', 'm-a'], ['b', 'm-b'], ['c', 'm-c'], ['d', 'm-d'], ['s1', 'm-a'], ['s3', 'm-a'], ['s4', 'm-a'], ['C1', 'C1']]),
     machines: new Map([['m-a', ['a', 's1']], ['m-b', ['b']]]),
-    claims: new Map(),
+    slots: null,
     zones: new Map([['m-a', 'east'], ['m-b', 'west'], ['m-c', 'west']]), clients: new Map([['C1', 'east'], ['P1', 'west']]),
   };
 
@@ -63,31 +63,31 @@ describe('roles', () => {
     ['m-a', ['a']], ['the sentinels', ['s1', 's3', 's4']], ['a minority of the sentinels', ['s1']],
     ['a majority of the sentinels', ['s3', 's4']], ['the sentinel leader', ['s3']], ['a voter', ['s1']], ['sentinel 2', ['s3']],
     ['the owner of slot 7', null], ['the dead nodes', ['d', 's2']], ['zone east', ['a', 's1']], ['a minority of the machines', ['a', 's1']],
-  ])('%s', (target, names) => expect(resolveRole(known, target)).toEqual(names));
+  ])('%s', (target, names) => expect(processNames(known, target)).toEqual(names));
 
   test('machines of several processes count once', () => {
-    expect(resolveMachineRole(known, 'the sentinels')).toEqual(['m-a']);
-    expect(resolveMachineRole(known, 'C1')).toEqual(['C1']);
-    expect(resolveMachineRole(known, 'the moon')).toBeNull();
+    expect(machineNames(known, 'the sentinels')).toEqual(['m-a']);
+    expect(machineNames(known, 'C1')).toEqual(['C1']);
+    expect(machineNames(known, 'the moon')).toBeNull();
   });
 
   test.each([
     ['zone west', ['m-b', 'm-c']], ['zone north', []], ['the clients', ['C1', 'P1']], ['the clients of zone west', ['P1']],
     ['a minority of the machines', ['m-a']], ['a majority of the machines', ['m-b', 'm-c', 'm-d']],
-  ])('as machines: %s', (target, names) => expect(resolveMachineRole(known, target)).toEqual(names));
+  ])('as machines: %s', (target, names) => expect(machineNames(known, target)).toEqual(names));
 
   const claim = (epoch: number, ...ranges: readonly (readonly [number, number])[]) => ({ epoch, ranges });
-  const sharded: Knowledge = {
+  const sharded: Roster = {
     ...known, nodes: [node('a', 'primary', 9), node('b', 'replica', 5), node('c', 'primary', 7), node('d', null, 0, false), node('e', 'primary', 1)],
     // d died with 100 to 199, of which c has taken the first half by a greater epoch.
-    claims: new Map([['a', claim(1, [0, 99])], ['c', claim(5, [100, 149])], ['d', claim(4, [100, 199])], ['e', claim(2, [16_000, 16_383])]]),
+    slots: slotOwners(new Map([['a', claim(1, [0, 99])], ['c', claim(5, [100, 149])], ['d', claim(4, [100, 199])], ['e', claim(2, [16_000, 16_383])]])),
   };
 
   test.each([
     ['the primary of slot 7', ['a']], ['the replicas of slot 7', ['b']], ['a replica of slot 120', []], ['the primary of slot 120', ['c']],
     ['the primary of slot 160', []], ['the primary of slot 5000', []], ['the primary of key x', ['e']], ['the primaries', ['a', 'c', 'e']],
     ['a minority of the primaries', ['a']], ['a majority of the primaries', ['c', 'e']], ['the moon', null],
-  ])('in a cluster: %s', (target, names) => expect(resolveRole(sharded, target)).toEqual(names));
+  ])('in a cluster: %s', (target, names) => expect(processNames(sharded, target)).toEqual(names));
 
   test('what a node owns is in its own line of CLUSTER NODES, open slots apart', () => {
     const other = 'f00 10.0.0.2:6379@16379 master - 0 1 9 connected 7-8';
@@ -98,7 +98,7 @@ describe('roles', () => {
   test('a partition has each machine in the first group that means it, and whoever is in none may be a group', () => {
     const cuts: string[] = [];
     const parts = {
-      machineNames: (word: string) => resolveMachineRole(known, word), everyone: ['m-a', 'm-b', 'm-c', 'C1', 'P1'],
+      machineNames: (word: string) => machineNames(known, word), everyone: ['m-a', 'm-b', 'm-c', 'C1', 'P1'],
       addEffect: (from: readonly string[], to: readonly string[]) => {
         cuts.push(`${from.join(' ')} > ${to.join(' ')}`);
         return () => undefined;

@@ -1,0 +1,142 @@
+/**
+ * Resolves the target of a fault to names: the one resolver, for simulated and for real runs. `targetRows.ts` documents every role.
+ *
+ * Invariant: a name has precedence over a role with the same spelling.
+ */
+import { type Role, bytes, keySlot } from '../../engine/index.ts';
+
+/** A data node or a sentinel. */
+export interface Member {
+  readonly name: string;
+  readonly machine: string;
+  readonly isAlive: boolean;
+}
+
+export interface DataNode extends Member {
+  readonly role: Role | null;
+  readonly offset: number;
+  /** `address:port`. */
+  readonly place: string;
+  /** The place of its primary; null if it has none, or none is known. */
+  readonly primary: string | null;
+}
+
+/** Who owns the slots of a cluster, dead or alive. */
+export interface SlotOwners {
+  owner(slot: number): string | null;
+  /** Ordered by name. */
+  owners(): readonly string[];
+}
+
+/** What is known about a deployment when a fault is injected. */
+export interface Roster {
+  /** Ordered by name, as are the sentinels. */
+  readonly nodes: readonly DataNode[];
+  readonly sentinels: readonly Member[];
+  /** The sentinel that was elected last. */
+  readonly leader: string | null;
+  /** The `address:port` that a client or sentinel sees as the primary. */
+  readonly beliefs: ReadonlyMap<string, string>;
+  /** The machine of each process and client. */
+  readonly processes: ReadonlyMap<string, string>;
+  /** The processes of each machine, in order. */
+  readonly machines: ReadonlyMap<string, readonly string[]>;
+  /** The zone of each machine. */
+  readonly zones: ReadonlyMap<string, string>;
+  /** The zone of each client and probe. Each has a machine with its name. */
+  readonly clients: ReadonlyMap<string, string>;
+  /** Null without a cluster, or while its slots are unknown. */
+  readonly slots: SlotOwners | null;
+}
+
+export const BELIEF: RegExp = /^the primary as (.+) believes$/;
+export const ZONE: RegExp = /^(the clients of )?zone (.+)$/;
+export const OF_SLOT: RegExp = /^(the primary|the replicas|a replica) of slot ([0-9]{1,9})$/;
+export const OF_KEY: RegExp = /^the primary of key (.+)$/s;
+export const PRIMARIES: RegExp = /^(?:the|a minority of the|a majority of the) primaries$/;
+const NTH = /^(replica|sentinel) ([1-9][0-9]{0,2})$/;
+
+type Names = readonly string[];
+
+/** The processes that `target` means now: empty if none has the role, null if it is neither a name nor a role. A machine means its first process. */
+export const processNames = (roster: Roster, target: string): Names | null => {
+  if (roster.processes.has(target)) return [target];
+  if (target === 'the dead nodes' && !roster.machines.has(target)) return deployed(roster).filter(({ isAlive }) => !isAlive).map(({ name }) => name);
+  return roster.machines.get(target)?.slice(0, 1) ?? machineGroup(roster, target)?.flatMap((machine) => roster.machines.get(machine) ?? [])
+    ?? nodeRole(roster, target) ?? sentinelRole(roster, target) ?? clusterRole(roster, target);
+};
+
+/** The machines that `target` means now, each once; otherwise like `processNames`. */
+export const machineNames = (roster: Roster, target: string): Names | null => {
+  if (roster.machines.has(target)) return [target];
+  const group = roster.processes.has(target) ? null : machineGroup(roster, target);
+  if (group !== null) return group;
+  const processes = processNames(roster, target);
+  return processes === null ? null : [...new Set(processes.flatMap((name) => roster.processes.get(name) ?? []))];
+};
+
+const living = (members: readonly (Member | undefined)[]): Names => members.flatMap((member) => (member?.isAlive === true ? [member.name] : []));
+
+const deployed = ({ nodes, sentinels }: Roster): readonly Member[] => [...nodes, ...sentinels].sort((left, right) => (left.name < right.name ? -1 : 1));
+
+/** The largest minority at the start of `all`, the majority after it, or all: whichever `target` begins with. */
+const partOf = <Item>(all: readonly Item[], target: string): readonly Item[] => {
+  const minority = Math.max(0, Math.floor((all.length - 1) / 2));
+  return target.startsWith('a minority') ? all.slice(0, minority) : target.startsWith('a majority') ? all.slice(minority) : all;
+};
+
+const nthOf = (names: Names, kind: string, target: string): Names | null => {
+  const [, found, ordinal] = NTH.exec(target) ?? [];
+  return found === kind ? names.slice(Number(ordinal) - 1, Number(ordinal)) : null;
+};
+
+const machineGroup = (roster: Roster, target: string): Names | null => {
+  const { clients, zones } = roster;
+  const machines = [...new Set(deployed(roster).map(({ machine }) => machine))].sort();
+  if (target === 'the clients') return [...clients.keys()];
+  if (target === 'a minority of the machines' || target === 'a majority of the machines') return partOf(machines, target);
+  const [, ofClients, zone] = ZONE.exec(target) ?? [];
+  if (zone === undefined) return null;
+  return ofClients === undefined ? machines.filter((name) => zones.get(name) === zone) : [...clients.keys()].filter((name) => clients.get(name) === zone);
+};
+
+const nodeRole = ({ nodes, beliefs }: Roster, target: string): Names | null => {
+  const replicas = nodes.filter(({ isAlive, role }) => isAlive && role === 'replica');
+  const firstAt = (offset: number): Names => living([replicas.find((replica) => replica.offset === offset)]);
+  const offsets = replicas.map(({ offset }) => offset);
+  switch (target) {
+    case 'the primary': return living(nodes.filter(({ role }) => role === 'primary')).slice(0, 1);
+    case 'a replica': return living(replicas).slice(0, 1);
+    case 'the most advanced replica': return firstAt(Math.max(...offsets));
+    case 'the least advanced replica': return firstAt(Math.min(...offsets));
+    default: {
+      const believer = BELIEF.exec(target)?.[1];
+      if (believer === undefined) return nthOf(living(replicas), 'replica', target);
+      return nodes.filter(({ place }) => place === beliefs.get(believer)).slice(0, 1).map(({ name }) => name);
+    }
+  }
+};
+
+const sentinelRole = ({ sentinels, leader }: Roster, target: string): Names | null => {
+  switch (target) {
+    case 'the sentinels': case 'a minority of the sentinels': case 'a majority of the sentinels': return living(partOf(sentinels, target));
+    case 'a sentinel': return living(sentinels).slice(0, 1);
+    case 'a voter': return living(sentinels).filter((name) => name !== leader).slice(0, 1);
+    case 'the sentinel leader': return living(sentinels).filter((name) => name === leader);
+    default: return nthOf(living(sentinels), 'sentinel', target);
+  }
+};
+
+const clusterRole = ({ nodes, slots }: Roster, target: string): Names | null => {
+  if (slots === null) return null;
+  const nodeCalled = (name: string | null): DataNode | undefined => nodes.find((node) => node.name === name);
+  if (PRIMARIES.test(target)) return living(partOf(slots.owners(), target).map(nodeCalled));
+  const key = OF_KEY.exec(target)?.[1];
+  if (key !== undefined) return living([nodeCalled(slots.owner(keySlot(bytes(key))))]);
+  const [, who, slot] = OF_SLOT.exec(target) ?? [];
+  if (slot === undefined) return null;
+  const owner = nodeCalled(slots.owner(Number(slot)));
+  if (who === 'the primary') return living([owner]);
+  const replicas = living(nodes.filter(({ role, primary }) => role === 'replica' && primary === owner?.place));
+  return who === 'a replica' ? replicas.slice(0, 1) : replicas;
+};
