@@ -7,8 +7,7 @@ import { type Bytes, EMPTY } from '../core/bytes.ts';
 import type { Extensions, ForgottenNode } from './busExtensions.ts';
 import type { ClusterNode } from './clusterNode.ts';
 import type { ClusterState } from './clusterState.ts';
-
-const MS_PER_SECOND = 1000;
+import { MS_PER_SECOND } from '../core/units.ts';
 
 /** What a message says beside its gossip; null: nothing. */
 export const toldExtensions = (state: ClusterState): Extensions | null => {

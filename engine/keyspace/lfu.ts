@@ -4,12 +4,12 @@
  * Source: LFULogIncr and LFUDecrAndReturn in evict.c of Redis 7.0, for behaviour.
  */
 import type { Random } from '../core/random.ts';
+import { MS_PER_MINUTE } from '../core/units.ts';
 
 /** Initial value, so that new keys are not evicted first. */
 const FREQUENCY_OF_NEW = 5;
 const FREQUENCY_MAX = 255;
 const MINUTES = 65_536;
-const MS_PER_MINUTE = 60_000;
 
 const minuteOf = (nowMs: number): number => Math.floor(nowMs / MS_PER_MINUTE) % MINUTES;
 

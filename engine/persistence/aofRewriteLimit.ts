@@ -3,10 +3,10 @@
  * Redis 7.0 (aofRewriteLimited).
  */
 import type { Host } from '../host.ts';
+import { SECONDS_PER_MINUTE } from '../core/units.ts';
 
 const FAILURES_MAX = 3;
 const DELAY_MINUTES_MAX = 60;
-const SECONDS_PER_MINUTE = 60;
 
 export class RewriteLimit {
   /** Failures in a row. */

@@ -15,7 +15,7 @@ import { type Bytes, EMPTY, join } from '../core/bytes.ts';
 import { assert } from '../core/errors.ts';
 import { mark } from '../core/marks.ts';
 import type { LoggedNote } from '../core/notes.ts';
-import { replOffset } from '../core/units.ts';
+import { replOffset, MS_PER_SECOND } from '../core/units.ts';
 import type { Settings } from '../commands/settings.ts';
 import { positionAnnotation } from './aofAnnotations.ts';
 import type { AofBugs } from './aof.ts';
@@ -26,7 +26,6 @@ import type { NotePosition } from './snapshotSaver.ts';
 const POSTPONED_SECONDS_MAX = 2;
 /** A lasting error is logged again after this time. */
 const ERROR_LOG_SECONDS = 30;
-const MS_PER_SECOND = 1000;
 
 export interface AofWriterOptions {
   /** Write positions into the file and into notes, for readers of notes. */

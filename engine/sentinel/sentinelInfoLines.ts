@@ -3,8 +3,8 @@ import type { InfoLine } from '../replication/replicationInfo.ts';
 import { INFO_SENTINEL } from '../protocol/sentinelNames.ts';
 import type { WatchedPrimary } from './instance.ts';
 import type { Sentinel } from './sentinel.ts';
+import { MS_PER_SECOND } from '../core/units.ts';
 
-const MS_PER_SECOND = 1000;
 const CRASH_AFTER_ELECTION = 1;
 const CRASH_AFTER_PROMOTION = 2;
 

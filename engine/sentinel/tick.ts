@@ -4,7 +4,7 @@
  * Source: sentinelTimer, sentinelHandleDictOfRedisInstances, sentinelCheckTiltCondition in sentinel.c of Redis 7.0.
  */
 import { mark } from '../core/marks.ts';
-import { ms } from '../core/units.ts';
+import { ms, MS_PER_SECOND } from '../core/units.ts';
 import { SENTINEL_EVENT } from '../protocol/sentinelNames.ts';
 import { askOthers, checkObjectivelyDown, checkSubjectivelyDown } from './down.ts';
 import { startIfNeeded, step, switchToPromoted } from './failover.ts';
@@ -12,8 +12,6 @@ import type { Instance } from './instance.ts';
 import { TICK_HZ } from './periods.ts';
 import { reconnect, sendPeriodicCommands } from './periodicCommands.ts';
 import type { Sentinel } from './sentinel.ts';
-
-const MS_PER_SECOND = 1000;
 
 export const startTicking = (sentinel: Sentinel): void => {
   const due = (): void => {

@@ -2,12 +2,10 @@
  * The regular work of a data node, `hz` times a second; some of it only once a second.
  * Source: server.c of Redis 7.0 (serverCron, replicationCron), for the order.
  */
-import { ms } from '../core/units.ts';
+import { ms, MS_PER_SECOND } from '../core/units.ts';
 import type { ExpiringKeys } from './expiringKeys.ts';
 import type { MachineFigures } from './observe/machineInfo.ts';
 import type { ServerParts } from './serverParts.ts';
-
-const MS_PER_SECOND = 1000;
 
 export class Cron {
   private readonly parts: ServerParts;

@@ -3,12 +3,9 @@
  * connection, and serves its clients only where the reader allows it. The process is held for it (`HeldHost`).
  */
 import type { Connection, Timer } from '../host.ts';
-import { ms } from '../core/units.ts';
+import { ms, MICROS_PER_MS, MS_PER_SECOND } from '../core/units.ts';
 import type { BlockingRead } from '../replication/services.ts';
 import type { HeldHost } from './cluster/heldHost.ts';
-
-const MICROS_PER_MS = 1000;
-const MS_PER_SECOND = 1000;
 
 export class HeldRead implements BlockingRead {
   private readonly host: HeldHost;

@@ -9,7 +9,7 @@ import { type Bytes, EMPTY, bytes, lower } from '../core/bytes.ts';
 import { ConfigError } from '../core/errors.ts';
 import { mark } from '../core/marks.ts';
 import { Random } from '../core/random.ts';
-import { ms } from '../core/units.ts';
+import { ms, MS_PER_SECOND } from '../core/units.ts';
 import type { Client } from '../commands/client.ts';
 import { type CommandRow, NO_KEYS } from '../commands/command.ts';
 import { PubSub, refusalWhileSubscribed } from '../commands/pubsub/pubsub.ts';
@@ -74,7 +74,6 @@ export interface SentinelOptions {
 
 const RUN_ID_LENGTH = 40;
 const ENTROPY_BYTES = 12;
-const MS_PER_SECOND = 1000;
 const DEFAULT_PORT = bytes('26379');
 
 /** Directives that sentinels have switched off, unlike servers. */

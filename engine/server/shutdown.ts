@@ -16,6 +16,7 @@ import type { Config } from './config/config.ts';
 import type { Pause } from './clients/pause.ts';
 import type { Persistence } from './persistence/persistence.ts';
 import type { ServerState } from './state/serverState.ts';
+import { MS_PER_SECOND } from '../core/units.ts';
 
 export interface ShutdownOptions {
   /** Whether to save; null: save if there are save points. */
@@ -39,7 +40,6 @@ export interface ShutdownParts {
   closeListeners(): void;
 }
 
-const MS_PER_SECOND = 1000;
 const FAILED = error('ERR Errors trying to SHUTDOWN. Check logs.');
 
 export class Shutdown {

@@ -4,6 +4,7 @@ import type { RunOutcome } from '../../sim/outcome/outcome.ts';
 import type { PlanEntry, PlanTime } from '../../sim/scenario.ts';
 import { describeTarget } from '../authoring/describeEntry.ts';
 import { shrinkLine } from '../node/io/replayLine.ts';
+import { MICROS_PER_SECOND, MS_PER_SECOND } from '../../engine/core/units.ts';
 
 /** A run that was not as it must be. */
 export interface FailedRun {
@@ -66,5 +67,3 @@ const timeText = (when: PlanTime): string => {
   return `after ${after.kind}${after.node === undefined ? '' : ` of ${after.node}`} (${nth}.)${delayMs === 0 ? '' : ` + ${delayMs} ms`}`;
 };
 
-const MS_PER_SECOND = 1000;
-const MICROS_PER_SECOND = 1_000_000;

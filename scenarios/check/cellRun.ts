@@ -11,6 +11,7 @@ import { LATE_MS, lengthWithin } from '../../sim/outcome/spans.ts';
 import type { Phrase, Wording } from '../../sim/text/phrase.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { STRIKE_MS } from './cellScenario.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** The downtime as a value of JSON reports: none that an availability probe would notice; ended while the fault lasted; ended only after that; never ended. */
 export type Availability = 'serves on' | 'recovers' | 'when repaired' | 'not even repaired';
@@ -72,8 +73,6 @@ export interface CellApp {
   /** The last error that it printed, or else its last line; '' without any. */
   readonly said: string;
 }
-
-const MICROS_PER_MS = 1000;
 
 const NO_WRITES: CellApp['writes'] = { acknowledged: 0, lost: 0 };
 

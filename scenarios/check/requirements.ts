@@ -17,6 +17,7 @@ import type { OmissionName } from '../../sim/topology/topology.ts';
 import { COMPONENT_KINDS, type ComponentKind } from './components.ts';
 import type { Cell } from './failures.ts';
 import { type CheckReport, type CheckRow, isSurvived, lostOf } from './table.ts';
+import { MS_PER_SECOND, PER_CENT } from '../../engine/core/units.ts';
 
 export interface Requirements {
   readonly text: string;
@@ -39,8 +40,6 @@ export interface Judgement {
   readonly reasons: readonly Statement[];
 }
 
-const PER_CENT = 100;
-const MS_PER_SECOND = 1000;
 const MS_PER: Readonly<Record<string, number>> = { ms: 1, s: MS_PER_SECOND, m: 60_000 };
 
 /** Throws `ConfigError` that names the part. */

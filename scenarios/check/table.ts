@@ -10,6 +10,7 @@ import type { Availability, CellOutcome, RowOutcome } from './cellRun.ts';
 import type { CheckOutcome } from './checkOutcome.ts';
 import type { ComponentKind } from './components.ts';
 import type { Cell } from './failures.ts';
+import { PER_CENT } from '../../engine/core/units.ts';
 
 export type CheckVerdict = 'serves on' | 'recovers' | 'needs a hand' | 'loses data';
 
@@ -128,8 +129,6 @@ const byHarm = (left: CellOutcome, right: CellOutcome): number =>
   || compareSeverity(downtimeSeverity(right.outcome.downtime), downtimeSeverity(left.outcome.downtime)) || left.seed - right.seed;
 
 const appOutageOf = ({ apps = [] }: CellOutcome): number => Math.max(0, ...apps.map(({ outageMs }) => outageMs));
-
-const PER_CENT = 100;
 
 /** Nearest rank. */
 const spreadOf = (values: readonly number[]): Spread => {

@@ -2,8 +2,8 @@
 import { ErrorCounts } from '../client/errorCounts.ts';
 import type { AppCallsReport } from '../report.ts';
 import { isOfLibrary, isWaiting } from './appCommands.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-const MICROS_PER_MS = 1000;
 /** Who has waited for so long at the end of the run will wait for ever. */
 const OPEN_MICROS = 10_000_000;
 

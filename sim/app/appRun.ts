@@ -14,12 +14,12 @@ import type { AppTape } from './tape.ts';
 import { TapePlayer } from './tapePlayer.ts';
 import type { TapeRecorder, Tapes } from './tapeRecorder.ts';
 import { watchedHost } from './watchedHost.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** Lines of output that are kept; the others are counted. */
 const LINES_MAX = 1000;
 /** Characters of a line that a verdict quotes. */
 const QUOTED_MAX = 200;
-const MICROS_PER_MS = 1000;
 
 /** What an application says when its tape does not go on. */
 const TAPE_OVER = '[from here on the world is another than when this was recorded, and the program is not here to react]';

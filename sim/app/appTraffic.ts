@@ -16,11 +16,11 @@ import { Outage } from '../client/probe.ts';
 import type { AppTrafficReport } from '../report.ts';
 import { isListening, isOfLibrary, isWaiting } from './appCommands.ts';
 import type { JobCommand, Jobs } from './jobs.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** Commands are remembered up to this length and number; of others nobody can say that they were sent again. */
 const TEXT_LENGTH_MAX = 1000;
 const TEXTS_MAX = 100_000;
-const MICROS_PER_MS = 1000;
 /** Whoever waited longer was not served meanwhile, even if an answer came in the end. As long as probes wait. */
 const LATE_MICROS = 1_000_000;
 

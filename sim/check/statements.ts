@@ -7,6 +7,7 @@ import { said } from '../../engine/core/said.ts';
 import type { CauseId } from '../../engine/index.ts';
 import { phrase } from '../text/phrase.ts';
 import { type CheckResult, Violations, resultOf } from './check.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 export interface Statements {
   /** Must be true each time; otherwise the run fails, with `detail` as the reason. */
@@ -22,7 +23,6 @@ export interface StatedResult extends CheckResult {
   readonly isSometimes?: true;
 }
 
-const MICROS_PER_MS = 1000;
 /** Of a run; each is kept until its end. */
 const STATEMENTS_MAX = 1000;
 

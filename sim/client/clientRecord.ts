@@ -1,7 +1,7 @@
 /** What a client went through: for how long it had no answer, and the errors that it got. */
 import { ErrorCounts } from './errorCounts.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-const MICROS_PER_MS = 1000;
 /** A pause between two answers that is no longer than this, or than two of its periods, is none. */
 const PAUSE_MS_MIN = 500;
 

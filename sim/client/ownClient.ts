@@ -14,6 +14,7 @@ import type { Locator, WriteKind } from '../scenario.ts';
 import { locatedClient } from './locate.ts';
 import type { ServerClient } from './serverClient.ts';
 import { type Recorder, endOfReply } from './work/work.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 export interface OwnClientOptions {
   /**
@@ -67,7 +68,6 @@ export interface OwnerOfClient {
 const TIMEOUT_MS_DEFAULT = 1000;
 /** Pause between two attempts to connect, while requests wait. */
 const RETRY_MS = 100;
-const MICROS_PER_MS = 1000;
 
 interface Request {
   readonly argv: readonly Bytes[];

@@ -8,10 +8,10 @@ import { type Bytes, ErrorReply, type Host, type Reply, bytes, ms } from '../../
 import type { ProbeSpec } from '../scenario.ts';
 import { locatedClient } from './locate.ts';
 import type { ServerClient } from './serverClient.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 export const PROBE_PERIOD_MS = 100;
 const TIMEOUT_MS = 1000;
-const MICROS_PER_MS = 1000;
 
 /** The outages of reads or of writes. Times in virtual microseconds. */
 export class Outage {

@@ -1,9 +1,8 @@
 /** How often a client asks: at one rate, or at several in the course of a run, at once or little by little. */
 import type { ClientWork } from '../scenario.ts';
+import { MS_PER_SECOND } from '../../engine/core/units.ts';
 
 type Rated = Pick<ClientWork, 'operationsPerSecond' | 'rates'>;
-
-const MS_PER_SECOND = 1000;
 
 const periodOf = (operationsPerSecond: number): number => Math.max(1, Math.floor(MS_PER_SECOND / operationsPerSecond));
 

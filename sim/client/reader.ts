@@ -17,9 +17,9 @@ import { longestPeriodMs, periodMs } from './rates.ts';
 import { ReplicaClients } from './replicaClients.ts';
 import type { ServerClient } from './serverClient.ts';
 import type { Recorder } from './workload.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 const GET: Bytes = bytes('GET');
-const MICROS_PER_MS = 1000;
 
 /** The servers of one reader. */
 interface Sources {

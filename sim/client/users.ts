@@ -10,8 +10,8 @@ import { type ProbeRecord, probeClient } from './probe.ts';
 import { readerClient } from './reader.ts';
 import { readableKeys } from './work/keys.ts';
 import { type Recorder, isWriter, workloadClient } from './workload.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-const MICROS_PER_MS = 1000;
 /** Probes stop so long before the end of settling, so that nodes can become equal. */
 const QUIET_MS = 2000;
 

@@ -19,11 +19,10 @@ import { MultiKeyWork } from './work/multiKeyWork.ts';
 import { QueueWork } from './work/queueWork.ts';
 import { SharedRegisterWork } from './work/sharedRegisterWork.ts';
 import type { Errand, ErrandEnd, Recorder, Work, Worker } from './work/work.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 export { type WriterSpec, isWriter, workloadKeys } from './work/keys.ts';
 export type { Recorder } from './work/work.ts';
-
-const MICROS_PER_MS = 1000;
 
 /** A program for the Host. `phaseMs` shifts its ticks, so that clients do not all send at once. */
 export const workloadClient = (spec: WriterSpec, recorder: Recorder, phaseMs: number) => (host: Host): void => {

@@ -8,6 +8,7 @@ import type { ClusterView } from '../check/views/clusterView.ts';
 import { NOBODY_SERVES } from '../check/views/serving.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { World } from '../run/world.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 export type ServedSlots = 'all' | 'part' | 'nothing';
 
@@ -28,7 +29,6 @@ export interface ClusterQuestion {
   readonly horizonMs: number;
 }
 
-const MICROS_PER_MS = 1000;
 const STEP_MS = 100;
 /** Time for news to reach all nodes, before their slot maps are compared. */
 const SPREAD_MS = 5000;

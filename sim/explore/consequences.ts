@@ -4,6 +4,7 @@
  */
 import type { ExpandedScenario, PlanEntry } from '../scenario.ts';
 import type { TraceRecord, TraceSink } from '../trace/traceEvent.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 export interface Consequence {
   readonly entry: PlanEntry;
@@ -23,7 +24,6 @@ export interface Said {
 const ENTRIES_MAX = 4;
 /** The same words that much earlier or later are another event. */
 const SAME_WITHIN_MS = 100;
-const MICROS_PER_MS = 1000;
 
 /** `isOver`: asked before each run, since all this takes time; what is not there then is left out. */
 export const consequencesOf = (

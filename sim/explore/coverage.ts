@@ -15,6 +15,7 @@ import type { RunReport } from '../report.ts';
 import type { PlanEntry, ResolvedScenario } from '../scenario.ts';
 import { maxmemoryOf } from '../topology/memorySizes.ts';
 import { type ProcessSpec, directiveOf, isClusterNode } from '../topology/topology.ts';
+import { MS_PER_SECOND } from '../../engine/core/units.ts';
 
 type Counts = Readonly<Record<string, number>>;
 
@@ -91,7 +92,6 @@ const RESHARDING: readonly string[] = ['moveSlots', 'removeNode', 'fixSlots'];
 const SMALL_OUTPUT_BYTES = 64 * 1024 * 1024;
 const OUTPUT_LIMIT_HARD_BYTES_DEFAULT = 256 * 1024 * 1024;
 const BACKLOG_TTL_SECONDS_DEFAULT = 3600;
-const MS_PER_SECOND = 1000;
 
 const offers = (scenario: ResolvedScenario): ReadonlySet<MarkNeed> => {
   const { topology: { processes }, workload: { clients }, durationMs } = scenario;

@@ -11,6 +11,7 @@ import { NOBODY_SERVES } from '../check/views/serving.ts';
 import { NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { World } from '../run/world.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 export interface FailoverOutcome {
   /** A sentinel found the primary objectively down. */
@@ -36,7 +37,6 @@ const NO_TRY_MS = 15_000;
 /** A round is over when its election has timed out. */
 const ROUND_MS = 12_000;
 const STEP_MS = 100;
-const MICROS_PER_MS = 1000;
 
 /** Throws `ScenarioError` if some sentinel does not know all others and a replica when the fault strikes. */
 export const observeFailover = ({ scenario, strikeMs, triesMax }: FailoverQuestion, seed: number): FailoverOutcome => {

@@ -1,7 +1,7 @@
 /** Round numbers, which shrinking prefers for times and rates. */
+import { MS_PER_SECOND } from '../../engine/core/units.ts';
 
 const STEPS: readonly number[] = [1, 2, 5];
-const MS_PER_SECOND = 1000;
 /** Whole seconds that are rounder than others. */
 const SECONDS: readonly number[] = [1, 2, 3, 5, 10, 15, 20, 30, 45, 60, 90, 120, 180, 300, 600, 1800, 3600];
 

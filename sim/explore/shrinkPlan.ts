@@ -8,8 +8,7 @@ import type { ExpandedScenario, PlanEntry, PlanTime, PlanValue } from '../scenar
 import { minimise } from './minimise.ts';
 import { rounderBelow, rounderMs, rounderMsBelow } from './roundNumbers.ts';
 import type { Shrinking } from './shrink.ts';
-
-const MICROS_PER_MS = 1000;
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 const timeMs = (when: PlanTime): number | null => {
   if ('atMs' in when) return when.atMs;

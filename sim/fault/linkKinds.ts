@@ -12,12 +12,12 @@ import { PlanError } from './planError.ts';
 import { type KindRow, type KindTraits, MICROS_PER_MS, fault, numberOf, textOf } from './strikes.ts';
 import { resolveMachines } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
+import { MS_PER_SECOND } from '../../engine/core/units.ts';
 
 /** The group of all machines that are in no other group. */
 export const THE_OTHERS = 'the others';
 
 const PER_MILLION_PER_PERCENT = 10_000;
-const MS_PER_SECOND = 1000;
 
 const isGroups = (value: PlanValue | undefined): value is readonly (readonly string[])[] =>
   Array.isArray(value) && value.every((group) => Array.isArray(group));

@@ -16,8 +16,7 @@ import { isMeant } from './eventPatterns.ts';
 import type { Hindrance } from './hindrances.ts';
 import { HEAL, type KindRow } from './kinds.ts';
 import type { WorldParts } from './worldParts.ts';
-
-const MICROS_PER_MS = 1000;
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** One entry and its outcome. */
 class PlanStep {

@@ -5,12 +5,12 @@ import { type Wording, phrase } from '../text/phrase.ts';
 import { milliseconds, whole } from '../schema/parameters.ts';
 import { type KindRow, action, numberOf } from './strikes.ts';
 import { resolveMachines } from './target.ts';
+import { microsAsSeconds } from '../../engine/core/units.ts';
 
 /** A sandbox, volumes and containers from images that are there: seconds. */
 export const POD_START_MS = 2000;
 
 const SCALE_MAX = 256;
-const MICROS_PER_SECOND = 1_000_000;
 
 const namesOf = (machines: readonly Machine[]): string => machines.map(({ name }) => name).join(' ');
 
@@ -25,7 +25,7 @@ const replacing = (way: Way): KindRow['strike'] => (parts, entry, report) => {
   const waiting = new Set<Machine>();
   const pods = way(parts.pods, targets, numberOf(entry, 'startMs', POD_START_MS), (machine) => {
     waiting.delete(machine);
-    const seconds = ((parts.kernel.now - since) / MICROS_PER_SECOND).toFixed(1);
+    const seconds = microsAsSeconds(parts.kernel.now - since, 1);
     report(waiting.size > 0 ? phrase('strike.podsWaiting', { count: pods.length - waiting.size, others: namesOf([...waiting]) })
       : pods.length === 1 ? phrase('strike.podReplaced', { seconds }) : phrase('strike.podsReplaced', { count: pods.length, seconds }));
   });

@@ -18,8 +18,8 @@ import { LOOPBACK } from '../net/netStack.ts';
 import type { Machine } from './machine.ts';
 import { runPreStop } from './preStop.ts';
 import { SimProcess } from './simProcess.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-const MICROS_PER_MS = 1000;
 /** What is left of the grace period for SIGTERM, however long the hook took. */
 const SHUTDOWN_MS_MIN = 2000;
 

@@ -8,8 +8,8 @@ import { phrase } from '../text/phrase.ts';
 import { KIND } from '../time/kinds.ts';
 import { Later } from '../time/simEvent.ts';
 import type { SimProcess } from './simProcess.ts';
+import { MICROS_PER_SECOND } from '../../engine/core/units.ts';
 
-const MICROS_PER_SECOND = 1_000_000;
 /** One that is close to its limit is looked at more often. */
 const MICROS_WHEN_CLOSE = 100_000;
 

@@ -17,8 +17,8 @@ import type { MachineSpec, ProcessSpec, Topology } from '../topology/topology.ts
 import { Kubelet } from './kubelet.ts';
 import type { Machine } from './machine.ts';
 import type { SimProcess } from './simProcess.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-const MICROS_PER_MS = 1000;
 const GRACE_MS_DEFAULT = 30_000;
 /** A controller looks so often whether a pod is ready. */
 const LOOK_EVERY_MS = 1000;

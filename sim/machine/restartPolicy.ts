@@ -10,8 +10,8 @@ import { KIND } from '../time/kinds.ts';
 import { Later } from '../time/simEvent.ts';
 import type { Machine } from './machine.ts';
 import type { ProcessEnd, SimProcess } from './simProcess.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-const MICROS_PER_MS = 1000;
 /** From a machine's boot until its processes start. */
 const BOOT_MICROS = 100_000;
 

@@ -5,7 +5,7 @@
  *     running, paused --kill, power, exit--> dead
  */
 import type { Note } from '../../engine/core/notes.ts';
-import { type CauseId, micros } from '../../engine/core/units.ts';
+import { type CauseId, micros, MICROS_PER_MS } from '../../engine/core/units.ts';
 import { assert } from '../../engine/core/errors.ts';
 import type { ChildTarget, Host } from '../../engine/host.ts';
 import type { DataDirectory } from '../disk/dataDirectory.ts';
@@ -17,8 +17,6 @@ import type { Machine } from './machine.ts';
 import { Callback, Running } from './running.ts';
 import { SimHost } from './simHost.ts';
 import type { DataServerHandle, VersionName } from '../../engine/index.ts';
-
-const MICROS_PER_MS = 1000;
 
 export type Program = (host: Host) => void;
 

@@ -4,14 +4,13 @@
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { hashText } from '../../engine/core/hash.ts';
-import { micros } from '../../engine/core/units.ts';
+import { micros, MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { RunningScript, ScriptResult, Scripts } from '../../engine/host.ts';
 import { KIND } from '../time/kinds.ts';
 import { Callback, type Running } from './running.ts';
 
 /** How long a script takes. */
 export const SCRIPT_MS = 20;
-const MICROS_PER_MS = 1000;
 const SIGKILL = 9;
 
 export class SimScripts implements Scripts {

@@ -17,6 +17,7 @@ import { Link, type LinkChange } from './link.ts';
 import { Names } from './names.ts';
 import { NetStack, isLoopback } from './netStack.ts';
 import { Partition } from './partition.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** Latencies by distance. All have defaults. */
 export interface NetworkOptions {
@@ -30,7 +31,6 @@ export interface NetworkOptions {
   readonly tlsExpiresMs?: number;
 }
 
-const MICROS_PER_MS = 1000;
 const ZONES_MEDIAN_MICROS = ZONES_LATENCY_MICROS.at(0x8000);
 
 export class Network {

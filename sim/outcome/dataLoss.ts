@@ -11,6 +11,7 @@ import { type Partition, separates } from './partitions.ts';
 import { lossSeverity, worstOf } from './severity.ts';
 import { LATE_MS } from './spans.ts';
 import { listed } from '../text/wording.ts';
+import { MS_PER_SECOND } from '../../engine/core/units.ts';
 
 /** An acknowledged write. */
 export interface AcknowledgedWrite {
@@ -48,7 +49,6 @@ export interface LossEvidence {
 }
 
 const NOTHING_LOST: DataLoss = { extent: 'none', writes: 0, losses: 0, spanMs: 0, rpoMs: 0, node: null, clients: [] };
-const MS_PER_SECOND = 1000;
 
 export const dataLossOf = (evidence: LossEvidence): Measurement<DataLoss> => {
   const { ledger: { acknowledged, lost, unknown }, writes, unfollowed } = evidence;

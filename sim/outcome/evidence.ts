@@ -16,8 +16,8 @@ import { type Partition, separates } from './partitions.ts';
 import type { ExecutedWrite } from './probeWrites.ts';
 import { type Attempt, LATE_MS, after, covers, discardedSpans, endOf, outagesOf, unionOf } from './spans.ts';
 import { instant } from '../text/wording.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-const MICROS_PER_MS = 1000;
 /** An application whose last write is more recent than this is still writing. */
 const WRITING_MS = 5000;
 

@@ -16,8 +16,8 @@ import type { Locator } from '../scenario.ts';
 import { clusterPassword } from '../topology/clusterSetup.ts';
 import { serviceWay } from '../topology/serviceWay.ts';
 import type { World } from './world.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-const MICROS_PER_MS = 1000;
 /** Time limits for answers and for nodes to agree, and the interval of looks. */
 const FINAL_READ_MS = 10_000;
 const AGREEMENT_MS = 1000;

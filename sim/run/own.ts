@@ -37,8 +37,7 @@ import { inWords, phrase } from '../text/phrase.ts';
 import type { AppReport, RunReport, VerdictReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';
 import type { RestartPolicy } from '../topology/topology.ts';
-
-const MICROS_PER_MS = 1000;
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** What a check may look at, besides the notes that it hears. */
 export interface CheckContext extends Statements {

@@ -22,6 +22,7 @@ import type { ExpandedScenario, ResolvedScenario } from '../scenario.ts';
 import { TraceWriter } from '../trace/traceWriter.ts';
 import type { TraceSink } from '../trace/traceEvent.ts';
 import { World } from './world.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 export interface RunOptions extends OwnParts {
   /** Gets the trace line by line. */
@@ -38,7 +39,6 @@ export interface RunOptions extends OwnParts {
   readonly onEnd?: (seen: { readonly history: History; readonly read: FinalReadResult; readonly probes: readonly ProbeRecord[] }) => void;
 }
 
-const MICROS_PER_MS = 1000;
 const PROGRESS_STEP_MS = 1000;
 
 /** Runs one scenario. Throws `ScenarioError` if it cannot be set up. */

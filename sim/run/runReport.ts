@@ -26,8 +26,7 @@ import type { Expectations, ExpandedScenario, LogExpectation } from '../scenario
 import { KIND } from '../time/kinds.ts';
 import { verdictsOf } from './verdicts.ts';
 import type { World } from './world.ts';
-
-const MICROS_PER_MS = 1000;
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 interface RunFacts {
   readonly seed: number;

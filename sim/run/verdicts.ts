@@ -20,8 +20,7 @@ import type { LedgerReport, StrikeReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';
 import { wrongWay } from '../topology/serviceWay.ts';
 import type { World } from './world.ts';
-
-const MICROS_PER_MS = 1000;
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 export interface Verdicts {
   readonly results: readonly NamedResult[];

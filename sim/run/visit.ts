@@ -14,8 +14,8 @@ import type { ResolvedScenario } from '../scenario.ts';
 import { passwordOf } from '../topology/topology.ts';
 import type { TraceSink } from '../trace/traceEvent.ts';
 import { World } from './world.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-const MICROS_PER_MS = 1000;
 const STEP_MS = 1;
 
 /** A world that runs step by step. It cannot go back; start another one for that. */

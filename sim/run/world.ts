@@ -47,8 +47,8 @@ import { serviceWay } from '../topology/serviceWay.ts';
 import { type ProcessSpec, type RestartPolicy, passwordOf } from '../topology/topology.ts';
 import { traceAnswers } from '../trace/answers.ts';
 import type { TraceSink } from '../trace/traceEvent.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-const MICROS_PER_MS = 1000;
 /** Containers look names up each time, without a cache. */
 const NAME_TTL_MICROS = 0;
 /** The network of clients, probes and the operator. */

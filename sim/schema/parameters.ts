@@ -7,6 +7,7 @@ import { Said, type Sentence, said } from '../../engine/core/said.ts';
 import type { PlanValue } from '../scenario.ts';
 import { TEXT_MAX } from './fields.ts';
 import { isNodeIdOf } from './commandWords.ts';
+import { MS_PER_DAY } from '../../engine/core/units.ts';
 
 /**
  * `bytes`: text of one-byte characters. `name`: of a process, a client, a zone. `place`: `host:port`. `target`: a name or a role. `groups`:
@@ -45,7 +46,6 @@ export interface Parameter extends Standing {
 /** By name. */
 export type Parameters = Readonly<Record<string, Parameter>>;
 
-const DAY_MS = 86_400_000;
 /** Of a list of words, and of groups. */
 export const WORDS_MAX = 64;
 
@@ -60,7 +60,7 @@ export const whole = (unit: string, says: string, limits: Limits): Parameter => 
 
 /** A length of time, one day at most. */
 export const milliseconds = (says: string, initial?: number): Parameter =>
-  number('ms', says, { max: DAY_MS, ...(initial === undefined ? {} : { initial }) });
+  number('ms', says, { max: MS_PER_DAY, ...(initial === undefined ? {} : { initial }) });
 
 const plain = (type: ParameterType) => (says: string): Parameter => ({ type, says });
 export const flag: (says: string) => Parameter = plain('flag');

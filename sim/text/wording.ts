@@ -1,15 +1,15 @@
 /** The quantities of an outcome as messages. */
 import { type Phrase, type Wording, allOf, phrase } from './phrase.ts';
 import type { DataLoss, Downtime, Measurement, Redundancy, Scope } from '../outcome/outcome.ts';
+import { msAsSeconds } from '../../engine/core/units.ts';
 
-const MS_PER_SECOND = 1000;
 /** A shorter time is given in ms, so that it does not read as zero. */
 const SECONDS_FROM_MS = 100;
 /** More names than this are counted. */
 const NAMES_MAX = 3;
 
 /** A time of the run: `20.0 s`. */
-export const instant = (ms: number): Phrase => phrase('unit.seconds', { value: (ms / MS_PER_SECOND).toFixed(1) });
+export const instant = (ms: number): Phrase => phrase('unit.seconds', { value: msAsSeconds(ms, 1) });
 
 /** `5.5 s`, `40 ms`. */
 export const duration = (ms: number): Phrase => (ms > 0 && ms < SECONDS_FROM_MS ? phrase('unit.ms', { value: Math.ceil(ms) }) : instant(ms));

@@ -20,7 +20,7 @@
  */
 import { assert } from '../../engine/core/errors.ts';
 import { type Lanes, lanesHex, mix32, rollText } from '../../engine/core/hash.ts';
-import { type CauseId, type Micros, NO_CAUSE, causeId, micros } from '../../engine/core/units.ts';
+import { type CauseId, type Micros, NO_CAUSE, causeId, micros, MICROS_PER_SECOND } from '../../engine/core/units.ts';
 import { Streams } from '../random/streams.ts';
 import type { TraceDetail, TraceSink } from '../trace/traceEvent.ts';
 import { EventQueue } from './eventQueue.ts';
@@ -32,7 +32,6 @@ const PLAN_SEQUENCE_BASE = -0x40000000;
 const PLAN_ENTRIES_MAX = 0x3fffffff;
 /** The wall clock at the start of every world, plus a drawn part of a second: 2023-11-14 22:13:20 UTC. */
 const START_UNIX_MICROS = 1_700_000_000_000_000;
-const MICROS_PER_SECOND = 1_000_000;
 
 export class Kernel {
   now: Micros = micros(0);

@@ -3,13 +3,12 @@ import type { Plugin } from 'vite';
 import { findScenario } from '../../scenarios/index.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { Theatre } from '../model/theatre.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** The same as in opening.ts, which this replaces. */
 const OPENING = { scenario: 'sentinel/minority-primary', seed: 1 } as const;
 
-
 const MODULE = /\/viz\/app\/opening\.ts$/;
-const MICROS_PER_MS = 1000;
 
 /** What the page shows of a report before anybody asks for more. */
 const shortReport = (report: RunReport): Partial<RunReport> => {

@@ -14,6 +14,7 @@ import { type Child, element } from '../ui/dom.ts';
 import type { Speak } from '../texts/spoken.ts';
 import { text } from '../texts/text.ts';
 import { summaryView } from '../panels/summary.ts';
+import { MS_PER_SECOND } from '../../engine/core/units.ts';
 
 /** Opens the run of a cell: its scenario as JSON. */
 export type OpenRun = (name: string, scenario: string, seed: number) => void;
@@ -23,8 +24,6 @@ const SIGN: Readonly<Record<ShownVerdict, string>> = { 'serves on': '●', recov
 const CLASS: Readonly<Record<ShownVerdict, string>> = {
   'serves on': 'serves', recovers: 'recovers', 'not measured': 'hand', 'needs a hand': 'hand', 'loses data': 'loses',
 };
-
-const MS_PER_SECOND = 1000;
 
 /** What a cell shows, most important first. */
 const figures = ({ outcome: { data, downtime } }: CheckRow, speak: Speak): string =>

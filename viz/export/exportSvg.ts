@@ -8,6 +8,7 @@ import { type LaneRow, byName, rowsNamed } from '../timeline/layout.ts';
 import { operationStrokes } from '../timeline/marksLayer.ts';
 import { type Scene, timeAt, xOf } from '../timeline/scene.ts';
 import { LOUD_MARKS, SIGNS, markOf, patternOf } from '../ui/signs.ts';
+import { microsAsSeconds } from '../../engine/core/units.ts';
 
 /** Left of the picture. */
 export const NAMES_WIDTH = 176;
@@ -177,5 +178,5 @@ const axis = (scene: Scene): string => Array.from({ length: TICKS + 1 }, (_, ind
   const x = scene.width * index / TICKS;
   const anchor = index === 0 ? 'start' : index === TICKS ? 'end' : 'middle';
   return tag('path', { d: `M${NAMES_WIDTH + x} ${scene.height}v6`, stroke: scene.palette.line })
-    + label(NAMES_WIDTH + x, scene.height + 18, text('report.seconds', { seconds: (timeAt(scene, x) / 1e6).toFixed(3) }), { 'font-size': 12, fill: scene.palette.quiet, 'text-anchor': anchor });
+    + label(NAMES_WIDTH + x, scene.height + 18, text('report.seconds', { seconds: microsAsSeconds(timeAt(scene, x), 3) }), { 'font-size': 12, fill: scene.palette.quiet, 'text-anchor': anchor });
 }).join('\n');

@@ -14,6 +14,7 @@ import { splitArguments } from '../../engine/protocol/splitArguments.ts';
 import { KINDS, type KindRow } from '../../sim/fault/kinds.ts';
 import { THE_OTHERS } from '../../sim/fault/linkKinds.ts';
 import type { PlanEntry, PlanValue } from '../../sim/scenario.ts';
+import { MS_PER_DAY } from '../../engine/core/units.ts';
 
 /** Where the menu was asked for. */
 export interface Place {
@@ -59,9 +60,8 @@ interface ActionRow extends Action {
   readonly build: (place: Place, values: ActionValues) => Omit<PlanEntry, 'when'>;
 }
 
-const DAY_MS = 86_400_000;
 const field = (
-  name: string, label: string, kind: FieldKind, initial: string, { isOptional = false, min = 1, max = DAY_MS } = {},
+  name: string, label: string, kind: FieldKind, initial: string, { isOptional = false, min = 1, max = MS_PER_DAY } = {},
 ): ActionField => ({ name, label, kind, initial, isOptional, min, max });
 
 const FOR_MS = field('forMs', 'for ms (empty: until settling)', 'ms', '', { isOptional: true });
@@ -94,7 +94,7 @@ const rowOf = ({ name, label, takes, parameters, needsTarget, isOver }: KindRow)
   if (label === null) return null;
   const isOnLinks = Object.hasOwn(takes, 'from');
   const numbers = parameters.map((parameter) => {
-    const { unit = '', says = '', initial = 1, min = 0, max = DAY_MS } = takes[parameter] ?? {};
+    const { unit = '', says = '', initial = 1, min = 0, max = MS_PER_DAY } = takes[parameter] ?? {};
     return field(parameter, `${unit} ${says}`, 'number', String(initial), { min, max });
   });
   return {

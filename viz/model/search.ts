@@ -14,6 +14,7 @@ import type { PhraseTable } from '../../engine/core/message.ts';
 import { SENTENCES } from '../texts/sentences.ts';
 import type { Recording } from './recording.ts';
 import { describe } from './story/why.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** More matches than that are not listed. */
 export const MATCHES_MAX = 10_000;
@@ -43,7 +44,6 @@ export interface Matches {
 }
 
 const ABSENT = /^(.*?)\s+not followed by\s+(.*?)\s+within\s+(\d+(?:\.\d+)?)\s*(ms|s)(?:\s+on\s+(the same|any) node)?$/i;
-const MICROS_PER_MS = 1000;
 
 /** Throws `ScenarioError`, one line, for what is no pattern. */
 export const parseQuery = (text: string): Query => {

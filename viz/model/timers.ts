@@ -6,6 +6,7 @@ import type { Note } from '../../engine/core/notes.ts';
 import { SENTINEL_EVENT } from '../../engine/protocol/sentinelNames.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
 import type { Recording } from './recording.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 export interface TimerSpan {
   /** Lane of whom it runs at. */
@@ -20,7 +21,6 @@ export interface TimerSpan {
 }
 
 const FAILOVER_TIMEOUT_MS_DEFAULT = 180_000;
-const MICROS_PER_MS = 1000;
 
 export const buildTimers = (recording: Recording, scenario: ExpandedScenario): readonly TimerSpan[] => {
   const timers: TimerSpan[] = [];

@@ -5,6 +5,7 @@ import { type FigurePair, compareReports } from '../model/comparison.ts';
 import type { RecordView, RunView } from '../model/theatre.ts';
 import { figureText } from '../texts/figureTexts.ts';
 import { number, text, textOf } from '../texts/text.ts';
+import { microsAsSeconds } from '../../engine/core/units.ts';
 
 export interface Side {
   /** Of the tree, and what was changed. */
@@ -55,11 +56,11 @@ const differenceRows = (left: Side, right: Side, difference: Difference | null):
     const show = element('button', { type: 'button' }, text('fork.jump'));
     show.addEventListener('click', jump);
     return element('div', {}, element('h3', {}, `${letter} ${name}`),
-      element('p', {}, record === null ? text('fork.ended') : `${text('report.seconds', { seconds: (record.at / 1e6).toFixed(6) })}  ${record.text}`),
+      element('p', {}, record === null ? text('fork.ended') : `${text('report.seconds', { seconds: microsAsSeconds(record.at, 6) })}  ${record.text}`),
       ...(record === null ? [] : [...(record.detail === 'null' ? [] : [element('pre', { tabindex: '0' }, record.detail)]), show]));
   };
   return [
-    element('p', {}, text('fork.difference', { seconds: (difference.at / 1e6).toFixed(6), number: difference.row + 1 })),
+    element('p', {}, text('fork.difference', { seconds: microsAsSeconds(difference.at, 6), number: difference.row + 1 })),
     element('div', { class: 'pair' }, column(left), column(right)),
   ];
 };

@@ -8,6 +8,7 @@ import { element } from '../ui/dom.ts';
 import { EVENTS_MAX, type EventRequest, type EventRow, type EventWindow } from '../model/events.ts';
 import { NONE } from '../model/recording.ts';
 import { number, text } from '../texts/text.ts';
+import { microsAsSeconds } from '../../engine/core/units.ts';
 
 export interface EventListEvents {
   ask(request: EventRequest): Promise<EventWindow>;
@@ -123,7 +124,7 @@ export class EventListView {
       const option = element('div', {
         class: 'event', role: 'option', id: `event-${row}`, 'aria-posinset': String(place + 1), 'aria-setsize': String(this.total),
         'aria-selected': String(place === this.chosen), 'data-row': String(row),
-      }, element('span', { class: 'time' }, (at / 1e6).toFixed(6)), said);
+      }, element('span', { class: 'time' }, microsAsSeconds(at, 6)), said);
       option.style.top = `${top + index * ROW_HEIGHT}px`;
       option.addEventListener('click', () => {
         this.chosen = place;

@@ -5,6 +5,7 @@ import type { ForkChange } from '../model/theatre.ts';
 import type { Branch } from '../app/session.ts';
 import { targetText } from '../texts/actionTexts.ts';
 import { number, text } from '../texts/text.ts';
+import { microsAsSeconds } from '../../engine/core/units.ts';
 
 export interface ForkTreeEvents {
   show(branch: Branch): void;
@@ -69,7 +70,7 @@ const entryText = (entry: PlanEntry): string => {
   const { when } = entry;
   if ('after' in when) return what;
   const micros = 'atMicros' in when ? when.atMicros : when.atMs * 1000;
-  return text('fork.at', { what, seconds: (micros / 1e6).toFixed(6) });
+  return text('fork.at', { what, seconds: microsAsSeconds(micros, 6) });
 };
 
 const choice = (branches: readonly Branch[], current: Branch | null, { compare }: ForkTreeEvents): HTMLElement => {

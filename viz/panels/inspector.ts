@@ -4,6 +4,7 @@ import type { LaneKind } from '../model/lanes.ts';
 import type { RecordView } from '../model/theatre.ts';
 import { element } from '../ui/dom.ts';
 import { text } from '../texts/text.ts';
+import { microsAsSeconds } from '../../engine/core/units.ts';
 
 /** What is asked of a node when it is looked at. */
 export const COMMANDS: Readonly<Record<'data' | 'cluster' | 'sentinel', readonly (readonly string[])[]>> = {
@@ -26,7 +27,7 @@ export const recordPanel = (record: RecordView, sign: string | null, go: (row: n
     ...rows.slice(0, 12).flatMap((row) => [link(row), ' ']), rows.length > 12 ? text('record.inAll', { count: rows.length }) : rows.length === 0 ? text('record.none') : '');
   const [first, ...chain] = record.why;
   return [
-    element('h2', {}, text('record.title', { number: record.row + 1, seconds: (record.at / 1e6).toFixed(6) })),
+    element('h2', {}, text('record.title', { number: record.row + 1, seconds: microsAsSeconds(record.at, 6) })),
     ...(sign === null ? [] : [element('p', { class: 'quiet' }, sign)]),
     element('p', { class: 'why' }, first ?? record.text),
     ...(chain.length === 0 ? [] : [element('ol', { class: 'chain' }, ...chain.map((line) => element('li', {}, line)))]),
@@ -38,7 +39,7 @@ export const recordPanel = (record: RecordView, sign: string | null, go: (row: n
 export const nodePanel = (
   name: string, at: number, commands: readonly (readonly string[])[], answers: readonly string[],
 ): readonly HTMLElement[] => [
-  element('h2', {}, text('node.title', { node: name, seconds: (at / 1e6).toFixed(6) })),
+  element('h2', {}, text('node.title', { node: name, seconds: microsAsSeconds(at, 6) })),
   ...commands.flatMap((argv, index) => [
     element('h3', {}, argv.join(' ')), element('pre', { tabindex: '0' }, answers[index] ?? ''),
   ]),

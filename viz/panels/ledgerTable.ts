@@ -4,6 +4,7 @@ import type { RunView } from '../model/theatre.ts';
 import { NONE } from '../model/recording.ts';
 import { element } from '../ui/dom.ts';
 import { type TextKey, number, phrased, text } from '../texts/text.ts';
+import { msAsSeconds } from '../../engine/core/units.ts';
 
 /** Of one cause. */
 const SHOWN_MAX = 100;
@@ -30,7 +31,7 @@ export const ledgerPanel = ({ report: { ledger }, operations: { losses } }: RunV
   }
   const groups = [...causes].sort(([, left], [, right]) => right.length - left.length).map(([cause, found], index) => {
     const rows = found.slice(0, SHOWN_MAX).map(({ write, row, doomedRow, lostRow }) => element('tr', {},
-      element('td', {}, jump(row, text('report.seconds', { seconds: (write.acknowledgedMs / 1000).toFixed(3) }))), element('td', {}, `${write.client} ${write.operation}`),
+      element('td', {}, jump(row, text('report.seconds', { seconds: msAsSeconds(write.acknowledgedMs, 3) }))), element('td', {}, `${write.client} ${write.operation}`),
       element('td', {}, jump(doomedRow, text('ledger.doomed'))), element('td', {}, jump(lostRow, text('ledger.lost')))));
     return element('details', { class: 'losses', ...(index === 0 ? { open: '' } : {}) }, element('summary', {}, element('b', { class: 'bad' }, number(found.length)), ` ${cause}`),
       element('div', { class: 'scroll', tabindex: '0' }, element('table', {},

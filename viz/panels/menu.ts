@@ -10,6 +10,7 @@ import { type Action, type ActionField, type ActionValues, type Place, actionsAt
 import { actionText, fieldText } from '../texts/actionTexts.ts';
 import { errorText, speaker } from '../texts/spoken.ts';
 import { language, text } from '../texts/text.ts';
+import { microsAsSeconds } from '../../engine/core/units.ts';
 
 export interface MenuEvents {
   chosen(entries: readonly PlanEntry[]): void;
@@ -143,7 +144,7 @@ export class Menu {
 }
 
 const titleOf = (place: Place): string => {
-  const seconds = (place.at / 1e6).toFixed(6);
+  const seconds = microsAsSeconds(place.at, 6);
   if (place.what === 'link') return text('menu.atLink', { from: place.from, to: place.to, seconds });
   return place.what === 'time' ? text('menu.atTime', { seconds }) : text('menu.atNode', { node: place.node, seconds });
 };

@@ -2,6 +2,7 @@
 import { button, element } from '../ui/dom.ts';
 import type { SearchView } from '../model/theatre.ts';
 import { number, text } from '../texts/text.ts';
+import { microsAsSeconds } from '../../engine/core/units.ts';
 
 export interface SearchEvents {
   search(query: string): Promise<SearchView>;
@@ -56,7 +57,7 @@ export class SearchPanel {
     }
     const { first, rows, isCut, undecided } = this.found;
     this.list.replaceChildren(...first.map(({ row, at, text: said }, place) => {
-      const made = element('button', { type: 'button', class: 'link' }, `${text('report.seconds', { seconds: (at / 1e6).toFixed(6) })}  ${said}`);
+      const made = element('button', { type: 'button', class: 'link' }, `${text('report.seconds', { seconds: microsAsSeconds(at, 6) })}  ${said}`);
       made.addEventListener('click', () => this.choose(place));
       return element('li', { value: String(place + 1), 'data-row': String(row) }, made);
     }));

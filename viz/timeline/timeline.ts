@@ -15,6 +15,7 @@ import { drawPicture } from './picture.ts';
 import { type Scene, type Window, timeAt, xOf } from './scene.ts';
 import { type TimeMap, type TimeMode, realTime, stepOrder, warpedTime } from './timeMap.ts';
 import { PLACES, WHOLE, panned, revealing, zoomed } from './viewport.ts';
+import { microsAsSeconds } from '../../engine/core/units.ts';
 
 export interface TimelineEvents {
   /** Something was clicked, or a key chose it. */
@@ -382,7 +383,7 @@ export class Timeline {
     const hit = this.hit(event);
     this.hint.hidden = hit.text === '';
     if (hit.text === '') return;
-    this.hint.textContent = `${text('report.seconds', { seconds: (hit.at / 1e6).toFixed(6) })}  ${hit.text}`;
+    this.hint.textContent = `${text('report.seconds', { seconds: microsAsSeconds(hit.at, 6) })}  ${hit.text}`;
     const box = this.stage.getBoundingClientRect();
     this.hint.style.left = `${Math.min(event.clientX - box.left + 12, box.width - 260)}px`;
     this.hint.style.top = `${event.clientY - box.top + 14}px`;

@@ -4,8 +4,8 @@
  * Always holds: the key of a class is the smallest duration in it, and only classes that occurred are stored, because a command's durations
  * are usually similar. Source: HdrHistogram as latency.c of Redis 7.0 uses it, for behaviour.
  */
+import { NANOS_PER_MICRO } from '../../core/units.ts';
 
-const NANOS_PER_MICRO = 1000;
 /** Longer durations are counted as this one. */
 const NANOS_MAX = 1_000_000_000;
 /** Shorter durations have a class for each nanosecond. Above that, each power of two has half as many classes. */

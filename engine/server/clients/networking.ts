@@ -20,8 +20,8 @@ import { overOutputLimit } from './outputLimits.ts';
 import type { ProcessState } from '../state/processState.ts';
 import { refusalByProtectedMode } from '../access/protectedMode.ts';
 import { WebRequestLog, isWebRequest } from '../access/webRequests.ts';
+import { MS_PER_SECOND } from '../../core/units.ts';
 
-const MS_PER_SECOND = 1000;
 /** At least so many clients are looked at each time. */
 const CLIENTS_EACH_TIME = 5;
 /** What the buffer for input takes without growing. */

@@ -7,7 +7,7 @@
 import type { Connection, ConnectionHandlers, Host, NetError, Timer } from '../../host.ts';
 import { type Bytes, slice } from '../../core/bytes.ts';
 import { ProtocolError, assert } from '../../core/errors.ts';
-import { ms } from '../../core/units.ts';
+import { ms, MS_PER_SECOND } from '../../core/units.ts';
 import type { Reply } from '../../protocol/reply.ts';
 import { ReplyDecoder } from '../../protocol/replyDecoder.ts';
 import { connectToPrimary } from '../../replication/primaryConnection.ts';
@@ -16,7 +16,6 @@ const CACHED_SOCKETS_MAX = 64;
 const IDLE_SECONDS_MAX = 10;
 const WRITE_BYTES = 65_536;
 const PORT_MAX = 65_535;
-const MS_PER_SECOND = 1000;
 
 /** How a conversation ended: with all replies, or early. */
 export interface TalkResult {

@@ -6,7 +6,7 @@
 import type { Host } from '../../host.ts';
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import { mark } from '../../core/marks.ts';
-import { ms, replOffset } from '../../core/units.ts';
+import { ms, replOffset, MS_PER_SECOND } from '../../core/units.ts';
 import type { Keyspace } from '../../keyspace/keyspace.ts';
 import { Aof, type AofBugs } from '../../persistence/aof.ts';
 import { type AofReplay, fileProblem } from '../../persistence/aofLoader.ts';
@@ -40,7 +40,6 @@ export interface PersistenceParts {
 
 /** After a synchronisation, switching the append-only file on again is tried this many times, once a second. */
 const RESTART_TRIES_MAX = 10;
-const MS_PER_SECOND = 1000;
 /** Exit status of a process that SIGABRT has ended, as a shell shows it. Redis calls abort here. */
 const ABORTED = 134;
 const LOG_INTERVAL_MS = 10_000;

@@ -10,7 +10,7 @@
 import type { Host } from '../../host.ts';
 import type { Bytes } from '../../core/bytes.ts';
 import { assert } from '../../core/errors.ts';
-import { type Micros, ms } from '../../core/units.ts';
+import { type Micros, ms, MICROS_PER_MS } from '../../core/units.ts';
 import type { Client } from '../../commands/client.ts';
 import { type ErrorReply, NO_REPLY, OK, type Reply, error } from '../../protocol/reply.ts';
 import { PRIMARY_DOWN_ERROR } from '../../protocol/wireNames.ts';
@@ -25,7 +25,6 @@ import type { Suspension } from './suspension.ts';
 
 /** Between two looks at the clock. */
 const SLICE_INSTRUCTIONS = 100_000;
-const MICROS_PER_MS = 1000;
 
 export type ScriptKind = 'script' | 'function';
 

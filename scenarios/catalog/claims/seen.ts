@@ -8,6 +8,7 @@ import { commandText } from '../../../sim/schema/commandWords.ts';
 import { INSTANCE_WORD } from '../../../sim/wireWords.ts';
 import type { NodeReport, Operation, ResolvedScenario, RunReport, Topology, TraceRecord } from '../../../sim/index.ts';
 import { runScenario } from '../../../sim/index.ts';
+import { MICROS_PER_MS, msAsSeconds } from '../../../engine/core/units.ts';
 
 export interface SeenNote {
   readonly atMs: number;
@@ -30,9 +31,6 @@ export interface SeenRun {
   readonly log: readonly SeenLine[];
   readonly operations: readonly Operation[];
 }
-
-const MICROS_PER_MS = 1000;
-const MS_PER_SECOND = 1000;
 
 /** One for each write, and not looked at. */
 const LEFT_OUT: ReadonlySet<string> = new Set<Note['kind']>(['stream', 'write', 'logged', 'moved', 'mark']);
@@ -82,7 +80,6 @@ export const struckMs = ({ report }: SeenRun, index: number): number => report.s
 export const answer = ({ report }: SeenRun, target: string, command: string, nth: number = 0): string =>
   report.strikes.filter(({ entry }) => entry.target === target && commandText(entry.with?.['argv']) === command)[nth]?.outcome ?? '';
 
-
 /** A field of an answer in the form of INFO (`name:value`); empty where it is not there. */
 export const field = (info: string, name: string): string =>
   info.split(/\r?\n/).find((line) => line.startsWith(`${name}:`))?.slice(name.length + 1) ?? '';
@@ -109,7 +106,7 @@ export const outageOf = ({ report }: SeenRun, zone: string): number => report.zo
 /** Failovers that came to a new primary whom clients were told of. */
 export const switches = ({ report }: SeenRun): number => (report.failovers ?? []).filter(({ switchedMs }) => switchedMs !== null).length;
 
-export const seconds = (ms: number): Said => said`${(ms / MS_PER_SECOND).toFixed(1)} s`;
+export const seconds = (ms: number): Said => said`${msAsSeconds(ms, 1)} s`;
 
 /** The one where there is one: other languages count in a way of their own. */
 export const counted = (count: number, one: Said, several: Said): Said => (count === 1 ? one : several);

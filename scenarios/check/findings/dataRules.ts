@@ -7,10 +7,10 @@ import type { FindingRule } from './finding.ts';
 import {
   cellProof, cellProofOf, dataNodesOf, isDown, lostShareOf, originsOf, planProof, primaryOf, replicasOf, sentinelsOf, showsLoss, showsOutage,
 } from './proofs.ts';
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
 /** Of what was acknowledged before the failure: what no replication lag explains. */
 const SHARE_OF_EMPTIED = 0.5;
-const MS_PER_SECOND = 1000;
 const isEmptied = ({ before: { acknowledged, lost } }: CellOutcome): boolean => lost > acknowledged * SHARE_OF_EMPTIED;
 const showsEmptied = ({ before: { acknowledged, lost } }: CellOutcome): Said => said`${lost} of the ${acknowledged} writes of the ${STRIKE_MS / MS_PER_SECOND} s before it lost`;
 /** What an isolated primary may lose that refuses writes in time: a few seconds' worth. */

@@ -8,18 +8,17 @@ import type { CellOutcome } from '../cellRun.ts';
 import { STRIKE_MS, wholeScenario, withinOf } from '../cellScenario.ts';
 import type { FindingRule, Proof } from './finding.ts';
 import { dataNodesOf, originsOf, primaryOf } from './proofs.ts';
+import { BYTES_PER_MIB, MS_PER_SECOND, msAsSeconds } from '../../../engine/core/units.ts';
 
-const MEGABYTE = 1_048_576;
 /** What a child copies while it saves, and what replicas and clients are owed, must fit in besides. */
 const SHARE_OF_DATA = 0.75;
 /** A proof has so much memory, and `maxmemory` in proportion: what fills it takes seconds then, and not hours. */
-const PROOF_BYTES = 16 * MEGABYTE;
+const PROOF_BYTES = 16 * BYTES_PER_MIB;
 const FILLER = { operationsPerSecond: 100, valueBytes: 5000 } as const;
-const MS_PER_SECOND = 1000;
 
 const isDead = ({ readOutageMs }: CellOutcome): boolean => readOutageMs > MS_PER_SECOND;
 
-const showsReads = (outcome: CellOutcome): Said => (isDead(outcome) ? said`not even reads are answered for ${(outcome.readOutageMs / MS_PER_SECOND).toFixed(1)} s`
+const showsReads = (outcome: CellOutcome): Said => (isDead(outcome) ? said`not even reads are answered for ${msAsSeconds(outcome.readOutageMs, 1)} s`
   : outcome.writeOutageMs === 0 ? said`writes go on` : said`writes are refused, and reads go on`);
 
 /** Every node has the same data, so all of them are killed, and again when they have loaded them. */
@@ -31,12 +30,12 @@ const memoryLimitKills: FindingRule = {
     if (primary === null || limit === undefined) return null;
     const maxmemory = maxmemoryOf(primary);
     if (maxmemory > 0 && maxmemory <= limit * SHARE_OF_DATA) return null;
-    const allowed = Math.floor(limit / MEGABYTE);
+    const allowed = Math.floor(limit / BYTES_PER_MIB);
     return {
       says: maxmemory === 0 ? said`the container may take ${allowed} MB, and maxmemory is not set: when the data have grown to that, every node is killed, and killed again when it has loaded them`
-        : said`the container may take ${allowed} MB, and maxmemory is ${Math.floor(maxmemory / MEGABYTE)} MB: buffers and what a child copies do not fit in besides, and the server is killed`,
+        : said`the container may take ${allowed} MB, and maxmemory is ${Math.floor(maxmemory / BYTES_PER_MIB)} MB: buffers and what a child copies do not fit in besides, and the server is killed`,
       where: originsOf(dataNodesOf(topology)), proof: filled, isBad: isDead, shows: showsReads,
-      mend: { kind: 'directive', words: ['maxmemory', `${Math.floor((limit * SHARE_OF_DATA) / MEGABYTE)}mb`] },
+      mend: { kind: 'directive', words: ['maxmemory', `${Math.floor((limit * SHARE_OF_DATA) / BYTES_PER_MIB)}mb`] },
     };
   },
 };
@@ -49,7 +48,7 @@ const filled = (topology: Topology): Proof | null => {
   const { clients } = scenario.workload;
   const fillers = clients.slice(0, 1).map((client): ClientSpec => ({ ...client, ...FILLER, name: 'filler', kind: 'setAdd' }));
   return {
-    name: said`writes fill the memory, which is ${Math.floor((limit * share) / MEGABYTE)} MB in this run`,
+    name: said`writes fill the memory, which is ${Math.floor((limit * share) / BYTES_PER_MIB)} MB in this run`,
     scenario: {
       ...scenario, name: `${topology.name}: memory is full`, durationMs: STRIKE_MS + withinOf(topology), workload: { ...scenario.workload, clients: [...clients, ...fillers] },
       expects: { verdicts: { [SERVICE_CHECK]: 'any' }, failovers: { min: 0 } },

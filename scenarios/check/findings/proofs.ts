@@ -10,6 +10,7 @@ import type { CellOutcome } from '../cellRun.ts';
 import { STRIKE_MS, cellScenario, withinOf } from '../cellScenario.ts';
 import { isUpkeep, pairedFailures, singleFailures } from '../failures.ts';
 import type { Proof } from './finding.ts';
+import { msAsSeconds } from '../../../engine/core/units.ts';
 
 /** The run of that cell; null where the deployment has no such thing. */
 export const cellProof = (...names: readonly string[]) => (topology: Topology): Proof | null => {
@@ -35,8 +36,6 @@ export const planProof = (name: Sentence, entries: (topology: Topology) => reado
 
 export const isDown = ({ availability }: CellOutcome): boolean => availability === 'when repaired' || availability === 'not even repaired';
 
-const MS_PER_SECOND = 1000;
-
 const AVAILABILITY_WORDS: Readonly<Record<Exclude<CellOutcome['availability'], 'recovers'>, Said>> = {
   'serves on': said`writes go on`, 'when repaired': said`no writes until the failure is repaired`,
   'not even repaired': said`no writes, not even when the failure is repaired`,
@@ -44,7 +43,7 @@ const AVAILABILITY_WORDS: Readonly<Record<Exclude<CellOutcome['availability'], '
 
 /** How writes fared, in words. */
 export const showsOutage = ({ availability, writeOutageMs }: CellOutcome): Said =>
-  (availability === 'recovers' ? said`writes come back by themselves after ${(writeOutageMs / MS_PER_SECOND).toFixed(1)} s` : AVAILABILITY_WORDS[availability]);
+  (availability === 'recovers' ? said`writes come back by themselves after ${msAsSeconds(writeOutageMs, 1)} s` : AVAILABILITY_WORDS[availability]);
 
 export const lostShareOf = ({ acknowledged, lost }: CellOutcome): number => (acknowledged === 0 ? 0 : lost / acknowledged);
 
@@ -52,7 +51,7 @@ export const lostShareOf = ({ acknowledged, lost }: CellOutcome): number => (ack
 export const showsLoss = ({ lost, outcome: { data } }: CellOutcome): Said => said`${lost} acknowledged {0|write|writes} lost: ${described(data, extentPhrase)}`;
 
 export const showsSwitches = ({ switches, lost, writeOutageMs }: CellOutcome): Said =>
-  said`${switches === 0 ? said`no failover` : switches === 1 ? said`one failover` : said`${switches} failovers`}, ${(writeOutageMs / MS_PER_SECOND).toFixed(1)} s without writes, ${lost} writes lost`;
+  said`${switches === 0 ? said`no failover` : switches === 1 ? said`one failover` : said`${switches} failovers`}, ${msAsSeconds(writeOutageMs, 1)} s without writes, ${lost} writes lost`;
 
 // What of a deployment the rules speak of.
 

@@ -2,6 +2,7 @@
 import type { ClusterRow } from '../../catalog/quorum/clusterTable.ts';
 import { say, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, table } from '../output/tables.ts';
+import { msAsSeconds } from '../../../engine/core/units.ts';
 
 const DIFFERENCES_SHOWN = 3;
 
@@ -45,7 +46,7 @@ const yesOrNo = (isSo: boolean): string => (isSo ? say`yes` : say`no`);
 const cellText = (style: Style, row: ClusterRow): string => {
   const { green, red, yellow } = style.colours;
   switch (row.state) {
-    case 'all': return green(row.recoveredMs === null ? say`all` : say`${(row.recoveredMs.median / 1000).toFixed(1)} s`);
+    case 'all': return green(row.recoveredMs === null ? say`all` : say`${msAsSeconds(row.recoveredMs.median, 1)} s`);
     case 'part': return yellow(say`part`);
     case 'nothing': return red(say`nothing`);
     case 'mixed': return red(say`mixed`);

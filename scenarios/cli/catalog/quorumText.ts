@@ -3,6 +3,7 @@ import { PREMISES } from '../../catalog/quorum/cells.ts';
 import type { QuorumReport, QuorumRow } from '../../catalog/quorum/table.ts';
 import { say, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, table, wrap } from '../output/tables.ts';
+import { msAsSeconds } from '../../../engine/core/units.ts';
 
 export const quorumText = (style: Style, report: QuorumReport, seeds: number, quiet: boolean): string => {
   const { bold, dim, green, red } = style.colours;
@@ -50,7 +51,7 @@ const cellText = (style: Style, row: QuorumRow): string => {
   const { green, red, yellow, dim } = style.colours;
   const { runs } = row;
   if (runs.failover > 0 && runs.failover < runs.seeds) return red(`${runs.failover}/${runs.seeds}`);
-  if (row.failover && row.failoverMs !== null) return green(say`${(row.failoverMs.median / 1000).toFixed(1)} s`);
+  if (row.failover && row.failoverMs !== null) return green(say`${msAsSeconds(row.failoverMs.median, 1)} s`);
   if (row.failed === row.sentinels) return dim(say`none left`);
   return row.odown ? yellow(say`no majority`) : red(say`no ODOWN`);
 };

@@ -7,6 +7,7 @@ import { NOTHING, SHOWN_VERDICTS, downtimeLabel, lossLabel, redundancyLabel, sho
 import type { CheckReport, CheckRow } from '../../check/table.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
 import { type Colours, type Style, indent, plural, table, toned, wrap } from '../output/tables.ts';
+import { PER_CENT } from '../../../engine/core/units.ts';
 
 export interface Printed extends DeploymentCheck {
   /** The files that `--fix` wrote. */
@@ -94,8 +95,6 @@ const section = (style: Style, title: string, rows: readonly CheckRow[]): string
   return `${colours.bold(title)}\n${table(style, ['component', 'fault', 'verdict', 'recovered', 'data loss', 'downtime', 'in sync',
     ...(hasApps ? ['app: downtime', 'app: lost', 'app: ran twice'] : []), 'seed'], body)}`;
 };
-
-const PER_CENT = 100;
 
 const appTexts = ({ app }: Pick<CheckRow, 'app'>): readonly string[] => {
   if (app === undefined) return ['', '', ''];

@@ -19,6 +19,7 @@ import { type NetworkKind, networkKindOf } from '../../node/real/net/worldNetwor
 import { replayLine } from '../../node/io/replayLine.ts';
 import { styleFor } from '../output/tables.ts';
 import { WorkerPool } from '../../node/io/workerPool.ts';
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
 export interface CompareFlags {
   readonly runs?: string;
@@ -40,7 +41,6 @@ const RUNS_MAX = 1000;
 const SEEDS_DEFAULT = 20;
 const SEEDS_MAX = 100_000;
 const PARALLEL_MAX = 32;
-const MS_PER_SECOND = 1000;
 
 /** What is compared, and how often. */
 export interface CompareOptions {

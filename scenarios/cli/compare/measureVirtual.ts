@@ -9,8 +9,8 @@ import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { MeasuredRun } from './comparison.ts';
 import type { LoggedLine } from '../../node/real/eventLog.ts';
 import { figuresOf } from '../../node/real/figures.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
-const MICROS_PER_MS = 1000;
 /** What a server logs by default. */
 const LEVELS: readonly unknown[] = ['notice', 'warning'];
 

@@ -3,6 +3,7 @@ import { type Options, Presets, SingleBar } from 'cli-progress';
 import { say, worded } from '../../node/io/language.ts';
 import { plural } from './tables.ts';
 import type { CheckPhase } from '../../check/checkDeployment.ts';
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
 export interface Progress {
   update(done: number): void;
@@ -16,7 +17,6 @@ const newBar = (format: string): SingleBar =>
 
 const isTerminal = (): boolean => process.stderr.isTTY === true;
 
-const MS_PER_SECOND = 1000;
 /** Short commands say nothing, and a night's log stays readable. */
 const LINE_EVERY_MS = 30_000;
 

@@ -4,13 +4,13 @@ import { endOf } from '../../../sim/outcome/spans.ts';
 import type { RunReport, StrikeReport } from '../../../sim/report.ts';
 import { say, shown } from '../../node/io/language.ts';
 import { type Colours, type Style, displayWidth, indent } from './tables.ts';
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
 const NODES_MAX = 6;
 const GROUPS_MAX = 4;
 const LABEL_MAX = 24;
 /** Columns between two times on the axis, at least. */
 const TICK_COLUMNS_MIN = 10;
-const MS_PER_SECOND = 1000;
 /** The drawing ends this much after the last change, as a share of the time until then. */
 const MARGIN = 1.15;
 

@@ -6,6 +6,7 @@ import Table from 'cli-table3';
 import pico from 'picocolors';
 import type { SummaryLine } from '../../../sim/outcome/outcome.ts';
 import { say, worded } from '../../node/io/language.ts';
+import { msAsSeconds } from '../../../engine/core/units.ts';
 
 export type Colours = ReturnType<typeof pico.createColors>;
 
@@ -93,7 +94,7 @@ export const wrap = (style: Style, text: string, hanging: number = 0): string =>
 export const grouped = (value: number): string => String(value).replace(/\B(?=(\d{3})+$)/g, ',');
 
 /** Virtual milliseconds as seconds: `20.000 s`. */
-export const seconds = (ms: number): string => say`${(ms / 1000).toFixed(3)} s`;
+export const seconds = (ms: number): string => say`${msAsSeconds(ms, 3)} s`;
 
 /** `3 writes`. */
 export const plural = (count: number, noun: string, nouns: string = `${noun}s`): string => worded({ code: `{0,} {0|${noun}|${nouns}}`, values: { 0: count } });

@@ -22,6 +22,7 @@ import { Placeholders, revealSecrets } from '../../../sim/importers/secrets/plac
 import { Redactor, namesIn } from '../../../sim/importers/secrets/redactor.ts';
 import { secretsOf } from '../../node/app/js/appSecrets.ts';
 import type { AppSpec } from '../../node/app/appSpec.ts';
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
 export interface RealFlags extends AppFlags {
   readonly world?: string;
@@ -34,8 +35,6 @@ export interface RealFlags extends AppFlags {
   readonly json?: boolean;
   readonly quiet?: boolean;
 }
-
-const MS_PER_SECOND = 1000;
 
 /** Answers with the exit status. Throws `ConfigError` or `ScenarioError` when there was no run. */
 export const runReal = async (targets: readonly string[], flags: RealFlags): Promise<number> => {

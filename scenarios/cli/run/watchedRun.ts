@@ -6,15 +6,14 @@ import type { RunReport } from '../../../sim/report.ts';
 import { type RunOptions, runInSteps } from '../../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { type Progress, progressBar } from '../output/progress.ts';
+import { BYTES_PER_MIB, MS_PER_SECOND } from '../../../engine/core/units.ts';
 
-const MS_PER_SECOND = 1000;
 /** Shorter runs show nothing. */
 const SHOWN_AFTER_MS = 2000;
 /** Behind this share of the heap V8 ends the process by itself, with pages of figures. */
 const HEAP_SHARE_MAX = 0.9;
-const BYTES_PER_MB = 1_048_576;
 /** Of the limit, what V8 keeps for things that have just been made. */
-const YOUNG_BYTES = 48 * BYTES_PER_MB;
+const YOUNG_BYTES = 48 * BYTES_PER_MIB;
 
 /** Throws `ScenarioError`. */
 export const runWatched = (scenario: ResolvedScenario, seed: number, options: RunOptions, quiet: boolean): RunReport => {
@@ -39,5 +38,5 @@ const checkMemory = (reachedMs: number, wholeMs: number): void => {
   const limit = getHeapStatistics().heap_size_limit - YOUNG_BYTES;
   const used = getHeapSpaceStatistics().reduce((sum, { space_name: name, space_used_size: bytes }) => sum + (name.startsWith('new') ? 0 : bytes), 0);
   if (used < limit * HEAP_SHARE_MAX) return;
-  throw new ScenarioError(said`the run needs more than the ${Math.round(limit / BYTES_PER_MB)} MB that Node gives it: it came to ${Math.floor(reachedMs / MS_PER_SECOND)} s of ${Math.ceil(wholeMs / MS_PER_SECOND)} s; make it shorter, or its clients fewer or slower, or give it more: NODE_OPTIONS=--max-old-space-size=${2 * Math.round(limit / BYTES_PER_MB)}`);
+  throw new ScenarioError(said`the run needs more than the ${Math.round(limit / BYTES_PER_MIB)} MB that Node gives it: it came to ${Math.floor(reachedMs / MS_PER_SECOND)} s of ${Math.ceil(wholeMs / MS_PER_SECOND)} s; make it shorter, or its clients fewer or slower, or give it more: NODE_OPTIONS=--max-old-space-size=${2 * Math.round(limit / BYTES_PER_MIB)}`);
 };

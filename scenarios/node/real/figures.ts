@@ -2,6 +2,7 @@
 import { SENTINEL_EVENT } from '../../../engine/index.ts';
 import type { LedgerReport, StrikeReport } from '../../../sim/report.ts';
 import { type LoggedLine, eventOf, ordersOf } from './eventLog.ts';
+import { PER_CENT } from '../../../engine/core/units.ts';
 
 export interface Figures {
   readonly acknowledged: number;
@@ -17,7 +18,6 @@ export interface Figures {
 
 /** Who logs one of these serves, or speaks for one who does, in another's place. */
 const CHANGEOVERS: readonly string[] = [SENTINEL_EVENT.switchPrimary, 'election-won'];
-const PERCENT = 100;
 
 export const figuresOf = (run: {
   readonly ledger: LedgerReport; readonly unavailableMs: number; readonly strikes: readonly StrikeReport[];
@@ -28,7 +28,7 @@ export const figuresOf = (run: {
   const after = run.lines.filter(({ atMs }) => atMs >= struckAt);
   const changeover = after.find(({ message }) => CHANGEOVERS.includes(eventOf(message) ?? ''));
   return {
-    acknowledged, lost, lostPercent: acknowledged === 0 ? 0 : (lost * PERCENT) / acknowledged, unavailableMs: run.unavailableMs,
+    acknowledged, lost, lostPercent: acknowledged === 0 ? 0 : (lost * PER_CENT) / acknowledged, unavailableMs: run.unavailableMs,
     failoverMs: changeover === undefined ? null : changeover.atMs - struckAt, orders: Object.fromEntries(ordersOf(after)),
   };
 };

@@ -10,10 +10,10 @@ import type { EventPattern, PlanEntry } from '../../../sim/scenario.ts';
 import { type LoggedLine, eventOf } from './eventLog.ts';
 import { type RealStrike, endsWithSettling, isHealed, strike } from './realFaults.ts';
 import type { RealWorld } from './realWorld.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /** Nodes are asked who they are so long before an entry strikes. */
 const LOOK_MS = 40;
-const MICROS_PER_MS = 1000;
 /** The kind of pattern that waits for a step of a redis-cli. */
 const STEP = 'note.step';
 

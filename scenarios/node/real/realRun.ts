@@ -29,8 +29,8 @@ import type { RealProcess } from './realProcess.ts';
 import { type RealEnd, type RealReport, realReport } from './realReport.ts';
 import { RealWorld, type RealWorldOptions } from './realWorld.ts';
 import type { NetworkKind, WorldNetwork } from './net/worldNetwork.ts';
+import { MICROS_PER_MS, NANOS_PER_MS } from '../../../engine/core/units.ts';
 
-const MICROS_PER_MS = 1000;
 const FINAL_READ_MS = 10_000;
 /** How long nodes may be apart at the end: a PING of the stream may just be under way. */
 const AGREEMENT_MS = 2000;
@@ -38,7 +38,6 @@ const STEP_MS = 50;
 const IPV4 = /^[0-9]{1,3}(?:\.[0-9]{1,3}){3}$/;
 const PROGRESS_MS = 1000;
 const STALL_RESOLUTION_MS = 20;
-const NANOS_PER_MS = 1_000_000;
 
 export interface RealRunOptions {
   readonly scenario: ExpandedScenario;

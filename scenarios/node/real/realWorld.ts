@@ -35,8 +35,8 @@ import { RealProcess } from './realProcess.ts';
 import { ServerLogs } from './serverLogs.ts';
 import type { WorldNetwork } from './net/worldNetwork.ts';
 import { type Roster, machineNames, processNames } from '../../../sim/fault/roles.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
-const MICROS_PER_MS = 1000;
 const START_MS_MAX = 30_000;
 const START_STEP_MS = 5;
 

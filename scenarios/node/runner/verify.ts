@@ -5,6 +5,7 @@ import type { TapedCall } from '../../../sim/app/tape.ts';
 import type { AppSpec } from '../app/appSpec.ts';
 import { Sources, modulesOf } from '../app/js/sources.ts';
 import { ownFrames } from '../app/js/ownErrors.ts';
+import { msAsSeconds } from '../../../engine/core/units.ts';
 
 type Difference = Extract<Verification, { readonly equal: false }>;
 
@@ -23,6 +24,6 @@ export const describeDifference = (
   return said`${calls}${place}\n  ${hint}`;
 };
 
-const seconds = (ms: number): Said => said`${(ms / 1000).toFixed(3)} s`;
+const seconds = (ms: number): Said => said`${msAsSeconds(ms, 3)} s`;
 
 const callText = (call: TapedCall | null): Said | string => (call === null ? said`nothing` : JSON.stringify(call).slice(0, CALL_SHOWN_MAX));

@@ -3,6 +3,7 @@ import { isWithin } from '../../cli/compare/comparison.ts';
 import { type Advice, LEAVE, type Shown, TAKE } from './clientAdvice.ts';
 import { type ClientCell, type Count, type MeasuredCell, differencesOf, isSameCell, medianOf } from './clientFigures.ts';
 import { type ClientLibrary, type ClientWay, FAILURES } from './clientRows.ts';
+import { msAsSeconds } from '../../../engine/core/units.ts';
 
 export interface PageFacts {
   /** The packages that were measured, with their versions. */
@@ -19,9 +20,7 @@ const COLUMNS: readonly { readonly title: string; readonly figure: Count }[] = [
   { title: 'failed', figure: 'failed' }, { title: 'failed, yet done', figure: 'failedAndDone' }, { title: 'never settled', figure: 'neverSettled' },
 ];
 
-const MS_PER_SECOND = 1000;
-
-const written = (figure: Count, value: number): string => (figure.endsWith('Ms') ? `${(value / MS_PER_SECOND).toFixed(1)} s` : String(value));
+const written = (figure: Count, value: number): string => (figure.endsWith('Ms') ? `${msAsSeconds(value, 1)} s` : String(value));
 
 export const clientsPage = (cells: readonly MeasuredCell[], { versions, failures }: PageFacts): string => {
   const virtual = cells.filter(({ world }) => world === 'virtual');

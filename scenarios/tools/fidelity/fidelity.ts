@@ -11,10 +11,10 @@ import { type FidelityState, type RunKind, digestOf } from './fidelityState.ts';
 import type { Programs } from '../../node/real/programs.ts';
 import type { RealReport } from '../../node/real/realReport.ts';
 import { Interrupted, type RealRunner, runTogether } from '../../node/real/realRunner.ts';
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
 /** A run is made at most so many times for each that counts. */
 const ATTEMPTS_PER_RUN = 2;
-const MS_PER_SECOND = 1000;
 
 export interface FidelityWorld {
   readonly name: string;

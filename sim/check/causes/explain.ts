@@ -5,10 +5,10 @@
 import { type Phrase, inWords } from '../../text/phrase.ts';
 import type { CauseRecord, CauseRecords } from './causeRecord.ts';
 import { CAUSE_WORDS, type CauseWords, causePhrase, causeTable } from '../../text/causeWords.ts';
+import { microsAsSeconds } from '../../../engine/core/units.ts';
 
 /** Lines of a chain at most. */
 const LINES_MAX = 32;
-const MICROS_PER_SECOND = 1_000_000;
 
 /** `id` is the number of a record; the answer is empty if that is no decision. */
 export const explain = (records: CauseRecords, id: number, words: CauseWords = CAUSE_WORDS): readonly string[] => {
@@ -41,7 +41,7 @@ const chainOf = (records: CauseRecords, id: number): readonly Phrase[] => {
 
 const sentenceOf = (records: CauseRecords, record: CauseRecord): Phrase => {
   const { id, at, said, rank, because } = record;
-  const sentence = causePhrase('sentence', { seconds: (at / MICROS_PER_SECOND).toFixed(3), what: said, id });
+  const sentence = causePhrase('sentence', { seconds: microsAsSeconds(at, 3), what: said, id });
   const [last] = because;
   const isPlain = last !== undefined && last > 0 && causeBehind(records, record, last) === undefined;
   // The cause of a silence is the last message, an ordinary event.

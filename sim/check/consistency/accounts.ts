@@ -17,8 +17,8 @@ import { Findings } from './findings.ts';
 import { FINAL_READER, type KeyHistory, keyHistories } from './keyHistories.ts';
 import { grouped, isOk, isOpen } from './model.ts';
 import { itemsOf } from './models.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
-const MICROS_PER_MS = 1000;
 /** Missing elements to show at most. */
 const SHOWN_MAX = 4;
 

@@ -7,8 +7,8 @@
 import type { Bytes } from '../../../engine/index.ts';
 import type { Call, CallResult, DataModel } from '../../client/call.ts';
 import { type Model, endOf, grouped, isOk, isOpen } from './model.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
-const MICROS_PER_MS = 1000;
 const NONE = '';
 const LINE = '\n';
 

@@ -14,8 +14,7 @@ import type { StalenessReport } from '../../report.ts';
 import { type Check, type CheckResult, resultOf } from '../check.ts';
 import { FINAL_READER } from './keyHistories.ts';
 import { byInvocation, endOf, grouped } from './model.ts';
-
-const MICROS_PER_MS = 1000;
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /** The GET of a reader, or a read by a workload with shared registers. */
 type JudgeableRead = Pick<Read, 'client' | 'key' | 'invokedAt' | 'value' | 'completedBy'>;

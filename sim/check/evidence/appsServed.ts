@@ -3,6 +3,7 @@ import type { AppRun } from '../../app/appRun.ts';
 import { instant } from '../../text/wording.ts';
 import { type Phrase, allOf, phrase } from '../../text/phrase.ts';
 import { type CheckResult, resultOf } from '../check.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 export const APPS_CHECK = 'applications-served';
 
@@ -10,7 +11,6 @@ export const APPS_CHECK = 'applications-served';
 const ACTIVE_MS = 1000;
 /** One that could have sent a command for this long, and did not, has stopped. */
 const SILENT_MS = 10_000;
-const MICROS_PER_MS = 1000;
 
 export const appsServed = (apps: readonly AppRun[], nowMs: number): CheckResult => {
   const problems = apps.flatMap((app) => {

@@ -5,9 +5,7 @@ import type { Micros } from '../../../engine/index.ts';
 import type { History, Outcome } from '../../client/history.ts';
 import { type Wording, phrase } from '../../text/phrase.ts';
 import { type CheckResult, resultOf } from '../check.ts';
-
-const MICROS_PER_MS = 1000;
-const MS_PER_SECOND = 1000;
+import { MICROS_PER_MS, MS_PER_SECOND } from '../../../engine/core/units.ts';
 
 interface Asked {
   readonly outcome: Outcome;

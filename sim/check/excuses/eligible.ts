@@ -9,11 +9,11 @@ import { type Topology, directiveOf } from '../../topology/topology.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
 import type { StalledWorld } from './stalledWorld.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 const SENTINEL_FILE = bytes('sentinel.conf');
 /** A replica's link may have been down for so many times down-after when the primary went down. */
 const LINK_DOWN_AFTERS = 10;
-const MICROS_PER_MS = 1000;
 
 /** Null: they could promote it. */
 export const whyNotEligible = (world: StalledWorld, sentinels: readonly SentinelView[], name: Bytes, view: NodeView): Phrase | null =>

@@ -14,8 +14,7 @@ import { believedPrimary, watchedNames } from '../views/sentinelView.ts';
 import { sentinelOptionMs } from './eligible.ts';
 import { type StalledWorld, humanRoles } from './stalledWorld.ts';
 import { newerSnapshots } from './versionExcuse.ts';
-
-const MICROS_PER_MS = 1000;
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 export const missingReplicas = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
   const [name, ...others] = watchedNames(state.sentinels);

@@ -15,8 +15,7 @@ import { type SentinelView, believedPrimary, watchedNames } from '../views/senti
 import { sentinelOptionMs, whyNotEligible } from './eligible.ts';
 import type { StalledWorld } from './stalledWorld.ts';
 import { versionOf } from './versionExcuse.ts';
-
-const MICROS_PER_MS = 1000;
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /**
  * Living sentinels can agree without a majority, so `sentinels-agree` has one excuse only: two primaries with the same configuration

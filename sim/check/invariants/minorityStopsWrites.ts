@@ -11,11 +11,11 @@ import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import { type ClusterView, clusterNodeCalled } from '../views/clusterView.ts';
 import type { NodeView } from '../views/nodeView.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 const TICKS_MS = 200;
 /** For packets that were on their way when the links were cut, and for the time that turns take. */
 const GRACE_MS = 100;
-const MICROS_PER_MS = 1000;
 /** Writes without keys belong to no slot: a node takes them whatever the state of its cluster. */
 const WITHOUT_SLOT: readonly string[] = ['function', 'flushall', 'flushdb'];
 

@@ -8,6 +8,7 @@ import { type Check, type CheckResult, type FinalState, resultOf } from '../chec
 import type { FindNode, NamedNodes } from '../views/namedNodes.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { type SentinelView, believedPrimary } from '../views/sentinelView.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /**
  * The limit is for correcting a known wrong state, not for a new failover, which may start up to two failover-timeouts (3 minutes each)
@@ -15,7 +16,6 @@ import { type SentinelView, believedPrimary } from '../views/sentinelView.ts';
  * which a wrong primary is left alone, then the synchronisation.
  */
 export const RIGHT_MS_MAX = 60_000;
-const MICROS_PER_MS = 1000;
 
 export interface PrimaryParts {
   readonly nodes: NamedNodes;

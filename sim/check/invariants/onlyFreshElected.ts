@@ -9,9 +9,9 @@ import { CLUSTER_BY_HAND, type CauseId, type Note } from '../../../engine/index.
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 const ROUNDING_MS = 1000;
-const MICROS_PER_MS = 1000;
 
 export interface FreshnessParts {
   /** The age limit of each node's data in virtual ms; nodes with a factor of 0 have none, and are not in it. */

@@ -6,13 +6,13 @@ import type { Bytes, Note } from '../../../engine/index.ts';
 import { type Phrase, allOf, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
 import { type SentinelView, believedPrimary, watchedNames } from '../views/sentinelView.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /**
  * The time that a sentinel may need to hear of a change: 15 s until it opens a dead connection again, 1 s until it may try, 2 s until the
  * next hello, and the same for the other side.
  */
 export const NEWS_MS_MAX = 40_000;
-const MICROS_PER_MS = 1000;
 
 export class SentinelsAgree implements Check {
   readonly name = 'sentinels-agree';

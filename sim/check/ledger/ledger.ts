@@ -18,6 +18,7 @@ import { type Explanation, explainLoss, reportLoss } from './lossExplanation.ts'
 import type { NodeView } from '../views/nodeView.ts';
 import { type PlanCommand, PlanCommands, type Removal, removedBy } from './planCommands.ts';
 import { PositionLog } from './positionLog.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /** Where a write was executed, and which nodes had it when it was acknowledged. */
 export interface WriteRecord {
@@ -31,7 +32,6 @@ export interface WriteRecord {
   holders: readonly NodeView[];
 }
 
-const MICROS_PER_MS = 1000;
 const RESTORES: readonly string[] = ['restore-asking', 'restore'];
 
 /** A write that the serving primary has, and its place in the history. */

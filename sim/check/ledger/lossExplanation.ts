@@ -10,6 +10,7 @@ import type { WriteRecord } from './ledger.ts';
 import type { Loss, LossStep } from './loss.ts';
 import { causeOf } from './lossCause.ts';
 import { type LostCopy, lostCopy } from './lostCopy.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 export interface Explanation {
   readonly permitted: boolean;
@@ -18,7 +19,6 @@ export interface Explanation {
   readonly chain: readonly LossStep[];
 }
 
-const MICROS_PER_MS = 1000;
 /** Moves of a key to explain at most. */
 const MOVES_EXPLAINED_MAX = 64;
 

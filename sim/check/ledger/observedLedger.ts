@@ -13,10 +13,9 @@ import { phrase } from '../../text/phrase.ts';
 import type { LedgerReport, LostWrite } from '../../report.ts';
 import type { FinalReadResult } from './finalRead.ts';
 import { reportLoss } from './lossExplanation.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 type Fate = 'survived' | 'superseded' | 'lost' | 'unknown';
-
-const MICROS_PER_MS = 1000;
 
 export const observedLedger = (history: History, read: Pick<FinalReadResult, 'values' | 'isPrimary'>): LedgerReport => {
   const counts = { acknowledged: 0, survived: 0, superseded: 0, lost: 0, unknown: 0, unacknowledged: 0, unacknowledgedEffective: 0 };

@@ -7,8 +7,8 @@ import type { ClusterFailoverReport } from '../../report.ts';
 import type { CauseRecords } from '../causes/causeRecord.ts';
 import type { ClusterView } from '../views/clusterView.ts';
 import { becauseOf } from '../causes/explain.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
-const MICROS_PER_MS = 1000;
 const UNFINISHED = 'unfinished';
 const SERVES = 'serves';
 

@@ -9,6 +9,7 @@ import { MinReplicasStopWrites } from '../invariants/minReplicasStopWrites.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { OnlyFreshElected } from '../invariants/onlyFreshElected.ts';
 import { WaitCountsReplicas } from '../invariants/waitCountsReplicas.ts';
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
 export interface ConfiguredWorld {
   readonly scenario: ExpandedScenario;
@@ -28,7 +29,6 @@ const PING_PERIOD = 'repl-ping-replica-period';
 const DEFAULTS: Readonly<Record<string, number>> = {
   [MIN_REPLICAS]: 0, [MAX_LAG]: 10, [NODE_TIMEOUT]: 15_000, [VALIDITY_FACTOR]: 10, [PING_PERIOD]: 10,
 };
-const MS_PER_SECOND = 1000;
 
 export const configuredChecks = (world: ConfiguredWorld): readonly Check[] => {
   const { scenario, views, history, ledger, tree, now } = world;

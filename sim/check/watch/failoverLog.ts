@@ -4,8 +4,7 @@ import type { FailoverReport } from '../../report.ts';
 import type { CauseRecords } from '../causes/causeRecord.ts';
 import { becauseOf } from '../causes/explain.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
-
-const MICROS_PER_MS = 1000;
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 interface Attempt {
   readonly name: Bytes;

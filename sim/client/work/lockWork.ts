@@ -7,10 +7,9 @@ import type { LockSpec } from '../../scenario.ts';
 import type { ServerClient } from '../serverClient.ts';
 import { exchange } from './exchange.ts';
 import { CallErrand, type Errand, type ErrandEnd, SimpleErrand, type Work, type Worker } from './work.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 export const LOCK_DEFAULT: LockSpec = { leaseMs: 5000, holdMs: 2000 };
-
-const MICROS_PER_MS = 1000;
 
 interface Hold {
   readonly key: Bytes;

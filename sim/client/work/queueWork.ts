@@ -9,8 +9,7 @@ import type { Asked, CallResult } from '../call.ts';
 import type { ServerClient } from '../serverClient.ts';
 import { takenKey } from './keys.ts';
 import { type Errand, type ErrandEnd, SimpleErrand, type Work, type Worker, bulkOf, endOfReply } from './work.ts';
-
-const MS_PER_SECOND = 1000;
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
 export class QueueWork implements Work {
   private readonly worker: Worker;

@@ -9,9 +9,8 @@ import { type PlaceReader, readPreStop, readProbe } from '../ownProbes.ts';
 import type { HealthProbe, HealthProbes, HealthQuestion, Pod, PreStop } from '../../topology/platform.ts';
 import type { HelmReader } from './helmReader.ts';
 import { PODS_MAX } from './helmValues.ts';
+import { MS_PER_SECOND, PER_CENT } from '../../../engine/core/units.ts';
 
-const MS_PER_SECOND = 1000;
-const PER_CENT = 100;
 const SECONDS_MAX = 3600;
 
 export const PING: HealthQuestion = { command: ['PING'], wants: ['PONG'] };

@@ -8,6 +8,7 @@
 import { KIND } from '../../../sim/time/kinds.ts';
 import { NONE, type Recording } from '../recording.ts';
 import { describe } from '../story/why.ts';
+import { microsAsSeconds } from '../../../engine/core/units.ts';
 
 /** ShiViz draws all that it is given: more lines than that it does not stand. */
 export const LINES_MAX = 5000;
@@ -32,7 +33,7 @@ export const shivizText = (recording: Recording, from: number, to: number, isLan
     clocks.push(clock);
     lastOf.set(node, place);
     nearest.set(row, place);
-    const said = `${((recording.rows.at[row] as number) / 1e6).toFixed(6)} s ${describe(recording, row)}`.replace(/\s+/g, ' ');
+    const said = `${microsAsSeconds(recording.rows.at[row] as number, 6)} s ${describe(recording, row)}`.replace(/\s+/g, ' ');
     return `${said}\n${hostName(recording, node)} ${clockText(recording, clock)}`;
   });
   const [last] = chosen.slice(-1);
@@ -40,7 +41,7 @@ export const shivizText = (recording: Recording, from: number, to: number, isLan
     const host = recording.rows.node[last] as number;
     const clock = new Map(clocks.at(-1));
     clock.set(host, (clock.get(host) ?? 0) + 1);
-    lines.push(`${all.length - chosen.length} more events up to ${(to / 1e6).toFixed(6)} s are left out: choose a shorter window\n${hostName(recording, host)} ${clockText(recording, clock)}`);
+    lines.push(`${all.length - chosen.length} more events up to ${microsAsSeconds(to, 6)} s are left out: choose a shorter window\n${hostName(recording, host)} ${clockText(recording, clock)}`);
   }
   return `${EXPRESSION}\n\n${lines.join('\n')}\n`;
 };

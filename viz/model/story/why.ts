@@ -10,6 +10,7 @@ import { type Phrase, type PhraseTable, inWords } from '../../../sim/text/phrase
 import type { TraceDetail, TraceRecord } from '../../../sim/trace/traceEvent.ts';
 import { SENTENCES, type SentenceKey } from '../../texts/sentences.ts';
 import { NONE, type Recording } from '../recording.ts';
+import { microsAsSeconds } from '../../../engine/core/units.ts';
 
 /** Exports, and whoever does not say otherwise. */
 const ENGLISH = SENTENCES.en;
@@ -107,4 +108,4 @@ const describeNote = (kind: string, note: Note | undefined, said: Say, named: (e
   }
 };
 
-const seconds = (micros: number): string => (micros / 1_000_000).toFixed(6);
+const seconds = (micros: number): string => microsAsSeconds(micros, 6);

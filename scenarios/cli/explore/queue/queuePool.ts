@@ -21,6 +21,7 @@ import { AWAY_MS_MAX, Absence, type RedisAddress, connectTo, parseRedisAddress }
 import { type Able, KEPT_SECONDS, PREFIX, ableWith, announce, publish, queueName, refusedBy, setupName, setupText, withdraw } from './sharedSearch.ts';
 import { type ExploreJob, type ExploreResult } from '../../../node/runner/exploreJob.ts';
 import type { SeedSetup } from '../../../node/runner/seedPool.ts';
+import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
 
 /** Often enough that nobody takes the search for dead. */
 const BEAT_MS = 5000;
@@ -29,7 +30,6 @@ const ATTEMPTS = 3;
 /** What is missed of them is looked up. */
 const EVENTS_KEPT = 1000;
 const ID_DIGITS = 32;
-const MS_PER_SECOND = 1000;
 
 export interface QueuedJob {
   readonly setup: string;

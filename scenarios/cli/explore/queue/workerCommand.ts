@@ -17,6 +17,7 @@ import { AWAY_MS_MAX, Absence, connectTo, parseRedisAddress } from './redisConne
 import { RunThread } from './runThread.ts';
 import { type Able, PREFIX, ableWith, queueName, refuse, searchesOn } from './sharedSearch.ts';
 import type { ExploreResult } from '../../../node/runner/exploreJob.ts';
+import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
 
 export type WorkerFlags = Pick<ExploreFlags, 'workers' | 'module' | 'property' | 'app' | 'standIns' | 'quiet'>;
 
@@ -26,7 +27,6 @@ const LOOK_FOR_DEAD_MS = 3000;
 /** It is no fault of a run that workers come and go. */
 const DEATHS_MAX = 1_000_000;
 const BEAT_MS = 2000;
-const MS_PER_SECOND = 1000;
 
 export const workerCommand = async (target: string, flags: WorkerFlags): Promise<number> => {
   const address = parseRedisAddress(target, 'worker');

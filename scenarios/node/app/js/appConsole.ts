@@ -1,8 +1,7 @@
 /** `console` of an application: Node's own, on the process's output, with durations and stacks of the virtual world. */
 import { Console } from 'node:console';
 import { format } from 'node:util';
-
-const MS_PER_SECOND = 1000;
+import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
 
 export interface ConsoleParts {
   /** Streams of the process. */

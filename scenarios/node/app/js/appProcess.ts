@@ -18,10 +18,7 @@ import { notHere, standInFor } from './notHere.ts';
 import { type Origin, Realm } from './realm.ts';
 import type { Sources } from './sources.ts';
 import { NO_STAND_INS, type StandIns, standInsOf } from './standIns.ts';
-
-const MICROS_PER_MS = 1000;
-const MICROS_PER_SECOND = 1_000_000;
-const NANOS_PER_MICRO = 1000;
+import { MICROS_PER_MS, MICROS_PER_SECOND, NANOS_PER_MICRO } from '../../../../engine/core/units.ts';
 
 export interface AppLife {
   readonly spec: AppSpec;

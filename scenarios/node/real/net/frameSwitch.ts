@@ -12,6 +12,7 @@
 import { type Socket, createSocket } from 'node:dgram';
 import { frameEnds, readdress, resetsFor, segmentOf } from './frame.ts';
 import type { LinkRules, LinkState } from './linkRules.ts';
+import { MS_PER_SECOND, PER_CENT } from '../../../../engine/core/units.ts';
 
 /** Where the socket is, and where the kernel's end of all VXLAN devices is: seen from nowhere else. */
 export const SWITCH_ADDRESS = '169.254.254.2';
@@ -147,10 +148,7 @@ export class FrameSwitch {
   }
 }
 
-const PERCENT = 100;
-const MS_PER_SECOND = 1000;
-
 /** The same for both directions. */
 const pairOf = (left: string, right: string): string => (left < right ? `${left}\u0000${right}` : `${right}\u0000${left}`);
 
-const isDropped = ({ isCut, lossPercent }: LinkState): boolean => isCut || (lossPercent > 0 && Math.random() * PERCENT < lossPercent);
+const isDropped = ({ isCut, lossPercent }: LinkState): boolean => isCut || (lossPercent > 0 && Math.random() * PER_CENT < lossPercent);

@@ -8,6 +8,7 @@
  * Always holds: what is delivered is what was sent, in that order; a sender that gets too far ahead is not read from.
  */
 import type { LinkState } from './linkRules.ts';
+import { MS_PER_SECOND, PER_CENT } from '../../../../engine/core/units.ts';
 
 export type Piece =
   /** The connection is opened; only as the first, and only in the caller's direction. */
@@ -31,8 +32,6 @@ const AGAIN_MS = 200;
 const AGAIN_MS_MAX = 120_000;
 /** What a sender's kernel holds before it stops the sender. */
 export const HELD_BYTES_MAX: number = 256 * 1024;
-const PERCENT = 100;
-const MS_PER_SECOND = 1000;
 
 export class LinkPipe {
   private readonly parts: LinkPipeParts;
@@ -114,7 +113,7 @@ export class LinkPipe {
     if (lossPercent === 0) return 0;
     let againMs = piece.kind === 'open' ? OPEN_AGAIN_MS : AGAIN_MS;
     let lateMs = 0;
-    while (lateMs < AGAIN_MS_MAX && this.parts.draw() * PERCENT < lossPercent) {
+    while (lateMs < AGAIN_MS_MAX && this.parts.draw() * PER_CENT < lossPercent) {
       lateMs += againMs;
       againMs *= 2;
     }
