@@ -1,9 +1,6 @@
-/**
- * The container runtime's restart policy: what happens after a process ended or was killed, or its machine came back. The delays are data of the
- * topology; those of Docker are 100 ms, doubled up to a minute, and reset after the process has run for ten seconds. The number of restarts is not.
- */
+/** The container runtime of the simulation: restarts processes after they exit, or after their machine boots, as their `RestartBackoff` decides. */
 import { micros } from '../../engine/index.ts';
-import { DOCKER_DELAYS, type RestartDelays } from '../topology/platform.ts';
+import type { RestartDelays } from '../topology/platform.ts';
 import type { RestartPolicy } from '../topology/topology.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
@@ -11,9 +8,8 @@ import { Later } from '../time/simEvent.ts';
 import type { Machine } from './machine.ts';
 import type { ProcessEnd, SimProcess } from './simProcess.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import { RestartBackoff } from './restartBackoff.ts';
 
-/** From a machine's boot until its processes start. */
-const BOOT_MICROS = 100_000;
 
 export interface RestartState {
   readonly policy: RestartPolicy;
@@ -22,26 +18,17 @@ export interface RestartState {
   readonly restartsMax: number | null;
 }
 
-interface Watched extends RestartState {
-  readonly delays: RestartDelays;
-  restarts: number;
-  /** Before the next start. */
-  delayMs: number;
-  /** From when on the process counts as running well, in virtual microseconds. */
-  runsWellFrom: number;
-}
-
 export class RestartPolicies {
   private readonly kernel: Kernel;
-  private readonly watched: Map<SimProcess, Watched> = new Map();
+  private readonly watched: Map<SimProcess, RestartBackoff> = new Map();
 
   constructor(kernel: Kernel) {
     this.kernel = kernel;
   }
 
   /** `restartsMax`: null: there is no limit. */
-  set(process: SimProcess, policy: RestartPolicy, restartsMax: number | null = null, delays: RestartDelays = DOCKER_DELAYS): void {
-    this.watched.set(process, { policy, restarts: 0, restartsMax, delays, delayMs: delays.firstMs, runsWellFrom: 0 });
+  set(process: SimProcess, policy: RestartPolicy, restartsMax: number | null = null, delays?: RestartDelays): void {
+    this.watched.set(process, new RestartBackoff(policy, restartsMax, delays));
   }
 
   /** A process ended. Without power nothing happens until the machine boots. */
@@ -49,33 +36,20 @@ export class RestartPolicies {
     const watched = this.watched.get(process);
     if (watched === undefined || end.kind === 'power' || process.isStoppedByHand) return;
     const failed = end.kind === 'kill' || (end.kind === 'exit' && end.status !== 0);
-    if (watched.policy === 'no' || (watched.policy === 'on-failure' && !failed)) return;
-    if (watched.restartsMax !== null && watched.restarts >= watched.restartsMax) return;
-    watched.restarts++;
-    const { delays, delayMs, runsWellFrom } = watched;
-    const waitsMs = this.kernel.now - runsWellFrom > delays.resetAfterMs * MICROS_PER_MS ? delays.firstMs : delayMs;
-    this.kernel.schedule(restart(process), micros(this.kernel.now + waitsMs * MICROS_PER_MS));
-    watched.delayMs = Math.min(waitsMs === delays.firstMs ? delays.nextMs : waitsMs * 2, delays.maxMs);
-    // Runs of Docker's containers that were saved count from the end of the delay after this one.
-    watched.runsWellFrom = this.kernel.now + (delays === DOCKER_DELAYS ? watched.delayMs : waitsMs) * MICROS_PER_MS;
+    this.startAfter(process, watched.ended(failed, this.kernel.now));
   }
 
   /** A machine booted by itself: starts the processes that its policies start. */
   booted(machine: Machine): void {
-    for (const process of machine.processes) {
-      if (this.startsAtBoot(process)) {
-        this.kernel.schedule(restart(process), micros(this.kernel.now + BOOT_MICROS));
-      }
-    }
+    for (const process of machine.processes) if (!process.isStoppedByHand) this.startAfter(process, this.watched.get(process)?.atBoot() ?? null);
   }
 
   stateOf(process: SimProcess): RestartState {
     return this.watched.get(process) ?? { policy: 'no', restarts: 0, restartsMax: null };
   }
 
-  private startsAtBoot(process: SimProcess): boolean {
-    const { policy } = this.stateOf(process);
-    return (policy === 'always' || policy === 'unless-stopped') && !process.isStoppedByHand;
+  private startAfter(process: SimProcess, delayMs: number | null): void {
+    if (delayMs !== null) this.kernel.schedule(restart(process), micros(this.kernel.now + delayMs * MICROS_PER_MS));
   }
 }
 

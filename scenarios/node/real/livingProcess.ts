@@ -12,8 +12,9 @@ import { createInterface } from 'node:readline';
 import { TERMINATED } from '../../../sim/machine/simProcess.ts';
 import type { RestartDelays } from '../../../sim/topology/platform.ts';
 import type { RestartPolicy } from '../../../sim/topology/topology.ts';
-import { RestartDelay } from './restartDelay.ts';
 import type { RealMachine, WorldNetwork } from './net/worldNetwork.ts';
+import { RestartBackoff } from '../../../sim/machine/restartBackoff.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 export type ProcessState = 'running' | 'paused' | 'dead';
 
@@ -63,7 +64,7 @@ export abstract class LivingProcess {
   protected readonly place: ProcessPlace;
   protected startedAt = 0;
   private readonly life: Life;
-  private readonly restarts: RestartDelay;
+  private readonly restarts: RestartBackoff;
   private child: ChildProcess | null = null;
   private isPaused = false;
   /** Counts starts and ends: what was begun before is out of date. */
@@ -77,7 +78,7 @@ export abstract class LivingProcess {
     this.machine = place.machine;
     this.life = life;
     this.place = place;
-    this.restarts = new RestartDelay(life.restart, life.restartsMax, life.restartDelays);
+    this.restarts = new RestartBackoff(life.restart, life.restartsMax, life.restartDelays);
   }
 
   get state(): ProcessState {
@@ -220,7 +221,7 @@ export abstract class LivingProcess {
   }
 
   private restartLater(failed: boolean): void {
-    const delayMs = this.isStoppedByHand ? null : this.restarts.ended(failed, performance.now());
+    const delayMs = this.isStoppedByHand ? null : this.restarts.ended(failed, performance.now() * MICROS_PER_MS);
     if (delayMs !== null) this.startAfter(delayMs);
   }
 

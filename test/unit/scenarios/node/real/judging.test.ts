@@ -11,7 +11,6 @@ import { measureVirtual } from '../../../../../scenarios/cli/compare/measureVirt
 import { orderDifferences, partsOf } from '../../../../../scenarios/cli/compare/orders.ts';
 import { type EndOfRun, judgeReal, needsOf } from '../../../../../scenarios/node/real/realChecks.ts';
 import { KUBERNETES_DELAYS } from '../../../../../sim/topology/platform.ts';
-import { RestartDelay } from '../../../../../scenarios/node/real/restartDelay.ts';
 import { claimOf, slotOwners } from '../../../../../scenarios/node/real/clusterRoles.ts';
 import { type FaultParts, strike } from '../../../../../scenarios/node/real/realFaults.ts';
 import { styleFor } from '../../../../../scenarios/cli/output/tables.ts';
@@ -21,6 +20,7 @@ import { newFinalRead } from '../../../../../sim/check/ledger/finalRead.ts';
 import { History } from '../../../../../sim/client/history.ts';
 import type { Verdict } from '../../../../../sim/scenario.ts';
 import { type Roster, machineNames, processNames } from '../../../../../sim/fault/roles.ts';
+import { RestartBackoff } from '../../../../../sim/machine/restartBackoff.ts';
 
 describe('logs', () => {
   test('lines of redis-server 7.0.15 give their messages, banners none', () => {
@@ -209,13 +209,13 @@ describe('verdicts on real processes', () => {
 
 describe('restart policies by the wall clock', () => {
   test('wait twice as long each time, and begin anew after ten seconds of life', () => {
-    const always = new RestartDelay('always');
-    expect([always.ended(false, 20_000), always.ended(true, 20_200), always.ended(true, 20_500), always.ended(true, 40_000)]).toEqual([100, 200, 400, 100]);
-    expect([new RestartDelay('no').ended(true, 0), new RestartDelay('on-failure').ended(false, 0), new RestartDelay('on-failure').ended(true, 0)])
+    const always = new RestartBackoff('always');
+    expect([always.ended(false, 20_000_000), always.ended(true, 20_200_000), always.ended(true, 20_500_000), always.ended(true, 40_000_000)]).toEqual([100, 200, 400, 100]);
+    expect([new RestartBackoff('no').ended(true, 0), new RestartBackoff('on-failure').ended(false, 0), new RestartBackoff('on-failure').ended(true, 0)])
       .toEqual([null, null, 100]);
-    const pod = new RestartDelay('always', undefined, KUBERNETES_DELAYS);
-    expect([pod.ended(false, 700_000), pod.ended(true, 700_100), pod.ended(true, 710_200), pod.ended(true, 1_400_000)]).toEqual([0, 10_000, 20_000, 0]);
-    expect((['always', 'unless-stopped', 'on-failure', 'no'] as const).map((policy) => new RestartDelay(policy).atBoot())).toEqual([100, 100, null, null]);
+    const pod = new RestartBackoff('always', undefined, KUBERNETES_DELAYS);
+    expect([pod.ended(false, 700_000_000), pod.ended(true, 700_100_000), pod.ended(true, 710_200_000), pod.ended(true, 1_400_000_000)]).toEqual([0, 10_000, 20_000, 0]);
+    expect((['always', 'unless-stopped', 'on-failure', 'no'] as const).map((policy) => new RestartBackoff(policy).atBoot())).toEqual([100, 100, null, null]);
   });
 });
 
