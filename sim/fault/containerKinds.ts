@@ -8,9 +8,10 @@ import type { SimProcess } from '../machine/simProcess.ts';
 import { type Wording, allOf, phrase } from '../text/phrase.ts';
 import { milliseconds, text } from '../schema/parameters.ts';
 import { POD_START_MS } from './podKinds.ts';
-import { type KindRow, MICROS_PER_MS, type Strike, action, fault, numberOf, onProcess, textOf, together } from './strikes.ts';
+import { type KindRow, type Strike, action, fault, numberOf, onProcess, textOf, together } from './strikes.ts';
 import { resolveMachine, resolveProcesses } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** As `docker kill` does: it stays dead until somebody starts it. */
 const stop = onProcess((process) => {

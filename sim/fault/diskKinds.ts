@@ -7,8 +7,9 @@ import type { Disk } from '../disk/disk.ts';
 import { phrase } from '../text/phrase.ts';
 import type { PlanEntry } from '../scenario.ts';
 import { milliseconds, number, text } from '../schema/parameters.ts';
-import { type KindRow, type KindTraits, MICROS_PER_MS, type Strike, fault, numberOf, textOf } from './strikes.ts';
+import { type KindRow, type KindTraits, type Strike, fault, numberOf, textOf } from './strikes.ts';
 import { resolveMachine, resolveProcess } from './target.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 type DiskFault = 'slowDisk' | 'stuckDisk' | 'fullDisk' | 'ioError' | 'lyingFsync' | 'tornWrites' | 'undoneRename';
 

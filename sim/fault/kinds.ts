@@ -14,9 +14,10 @@ import { NAME_KINDS } from './nameKinds.ts';
 import { command, flag, number, target } from '../schema/parameters.ts';
 import { POD_KINDS } from './podKinds.ts';
 import { PlanError } from './planError.ts';
-import { type KindRow, MICROS_PER_MS, type Report, action, fault, isStranger, numberOf, onMachine, onProcess, textOf } from './strikes.ts';
+import { type KindRow, type Report, action, fault, isStranger, numberOf, onMachine, onProcess, textOf } from './strikes.ts';
 import { resolveProcess } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 export type { KindRow, Report, Strike } from './strikes.ts';
 

@@ -5,8 +5,9 @@
 import { type Bytes, bytes } from '../../engine/index.ts';
 import { phrase } from '../text/phrase.ts';
 import { milliseconds, target, text } from '../schema/parameters.ts';
-import { type KindRow, MICROS_PER_MS, action, fault, numberOf, textOf } from './strikes.ts';
+import { type KindRow, action, fault, numberOf, textOf } from './strikes.ts';
 import { resolveMachine } from './target.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** How long resolvers keep a record that the operator changed. It is short, since containers look names up each time. */
 const CHANGED_NAME_TTL_MICROS = 0;

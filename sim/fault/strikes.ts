@@ -15,7 +15,6 @@ import { PlanError } from './planError.ts';
 import { resolveMachines, resolveProcesses } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
 
-export const MICROS_PER_MS = 1000;
 
 /** The result of a strike. Null: the target was nobody, so nothing was tested. */
 export interface Strike {
