@@ -7,8 +7,11 @@ import { said } from '../../engine/core/said.ts';
 import type { FailureClass } from '../../sim/explore/failureClass.ts';
 import { withoutSurplus } from '../../sim/fault/checkEntry.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
-import { checkText, has, readInteger, readList, readObject, readText, valueOf } from '../../sim/schema/fields.ts';
 import { validateSaved } from '../../sim/validate/validateScenario.ts';
+import { ANYTHING, TEXT, count, listOf, record } from '../../sim/schema/stored.ts';
+import { readAs } from '../../sim/schema/readField.ts';
+import { readingFile } from '../../sim/schema/problems.ts';
+import { orNull } from '../../sim/schema/field.ts';
 
 /** Version of the format; raised when an older file could no longer be read. */
 export const SAVED_RUN_VERSION: number = 1;
@@ -76,53 +79,29 @@ const TAPE = '\u0001';
 export const isSavedRun = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && Object.hasOwn(value, 'faultline');
 
-/** Throws `ScenarioError`. */
-export const readSavedRun = (value: unknown, origin: string): SavedRun => {
-  try {
-    return readFields(value);
-  } catch (error) {
-    if (error instanceof ScenarioError) throw new ScenarioError(said`${origin}: ${error.said}`);
-    throw error;
-  }
-};
+const NAMES = listOf(TEXT, OWN_MAX);
 
-const readFields = (value: unknown): SavedRun => {
-  const fields = readObject(value, '', ['faultline', 'killsLast', 'seed', 'traceHash', 'failure', 'planted', 'own', 'scenario']);
-  const version = valueOf(fields, 'faultline');
+const SAVED_RUN = record({ faultline: count(SAVED_RUN_VERSION, SAVED_RUN_VERSION), seed: count(), traceHash: TEXT }, {
+  killsLast: ANYTHING,
+  failure: record({ check: TEXT, cause: TEXT }, { code: TEXT }),
+  planted: listOf(TEXT, PLANTED_MAX),
+  own: record({}, { checks: listOf(orNull(TEXT), OWN_MAX), workloads: NAMES, apps: NAMES, property: orNull(TEXT) }),
+  scenario: ANYTHING,
+});
+
+/** Throws `ScenarioError`. */
+export const readSavedRun = (value: unknown, origin: string): SavedRun => readingFile(origin, () => {
+  const version = isSavedRun(value) ? (value as SavedRun).faultline : null;
   if (typeof version === 'number' && version > SAVED_RUN_VERSION) throw new ScenarioError(said`was saved by a newer Faultline (format ${version}, and this one reads ${SAVED_RUN_VERSION}): update it`);
-  const scenario = validateSaved(valueOf(fields, 'scenario'), 'scenario');
+  const saved = readAs<SavedRun>(SAVED_RUN, value, '');
+  const scenario = validateSaved(saved.scenario, 'scenario');
   const { topology, plan } = scenario;
   if ('file' in topology) throw new ScenarioError(said`scenario.topology: a saved run holds its topology itself`);
-  const killsLast = has(fields, 'killsLast');
-  if (killsLast && valueOf(fields, 'killsLast') !== true) throw new ScenarioError(said`killsLast: must be true, or not there`);
+  const killsLast = saved.killsLast !== undefined;
+  if (killsLast && saved.killsLast !== true) throw new ScenarioError(said`killsLast: must be true, or not there`);
   const heard = (entry: PlanEntry): PlanEntry => {
     const { forMs, ...rest } = withoutSurplus(entry);
     return forMs === undefined || (!killsLast && isLastingKill(entry)) ? rest : { ...rest, forMs };
   };
-  return {
-    ...(killsLast ? { killsLast: true } : {}),
-    faultline: readInteger(fields, 'faultline', SAVED_RUN_VERSION, SAVED_RUN_VERSION),
-    seed: readInteger(fields, 'seed', 0, Number.MAX_SAFE_INTEGER),
-    traceHash: readText(fields, 'traceHash'),
-    ...(has(fields, 'failure') ? { failure: readFailure(valueOf(fields, 'failure')) } : {}),
-    ...(has(fields, 'planted') ? { planted: readList(fields, 'planted', PLANTED_MAX, checkText) } : {}),
-    ...(has(fields, 'own') ? { own: readOwn(valueOf(fields, 'own')) } : {}),
-    scenario: { ...scenario, topology, plan: Array.isArray(plan) ? plan.map(heard) : plan },
-  };
-};
-
-const readOwn = (value: unknown): OwnNames => {
-  const fields = readObject(value, 'own', ['checks', 'workloads', 'property', 'apps']);
-  const orFunction = (name: unknown, path: string): string | null => (name === null ? null : checkText(name, path));
-  return {
-    ...(has(fields, 'checks') ? { checks: readList(fields, 'checks', OWN_MAX, orFunction) } : {}),
-    ...(has(fields, 'workloads') ? { workloads: readList(fields, 'workloads', OWN_MAX, checkText) } : {}),
-    ...(has(fields, 'apps') ? { apps: readList(fields, 'apps', OWN_MAX, checkText) } : {}),
-    ...(has(fields, 'property') ? { property: orFunction(valueOf(fields, 'property'), 'own.property') } : {}),
-  };
-};
-
-const readFailure = (value: unknown): FailureClass => {
-  const fields = readObject(value, 'failure', ['check', 'cause', 'code']);
-  return { check: readText(fields, 'check'), cause: readText(fields, 'cause'), ...(has(fields, 'code') ? { code: readText(fields, 'code') } : {}) };
-};
+  return { ...saved, scenario: { ...scenario, topology, plan: Array.isArray(plan) ? plan.map(heard) : plan } };
+});

@@ -2,9 +2,12 @@
 import { isBytes } from '../../engine/core/bytes.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { checkList, readChoice, readList, readName, readObject } from '../schema/fields.ts';
 import { RESTART_POLICIES } from '../topology/topology.ts';
-import type { AppTape, TapedCall, TapedTurn } from './tape.ts';
+import type { TapedCall, TapedTurn } from './tape.ts';
+import { ANYTHING, listOf, record } from '../schema/stored.ts';
+import { readAs } from '../schema/readField.ts';
+import { type Field, made } from '../schema/field.ts';
+import { name, text } from '../schema/parameters.ts';
 
 const STARTS_MAX = 10_000;
 const TURNS_MAX = 5_000_000;
@@ -19,16 +22,17 @@ const CALLS: Readonly<Record<TapedCall[0], readonly Kind[]>> = {
   close: ['number'], shutdown: ['number'], reset: ['number'], pause: ['number'], resume: ['number'], say: ['text'], call: ['text'], settled: ['number', 'text'], exit: ['number'],
 };
 
-export const readTape = (value: unknown, path: string): AppTape => {
-  const fields = readObject(value, path, ['name', 'zone', 'restart', 'starts']);
-  return {
-    name: readName(fields, 'name'), zone: readName(fields, 'zone'), restart: readChoice(fields, 'restart', RESTART_POLICIES),
-    starts: readList(fields, 'starts', STARTS_MAX, (turns, place) => checkList(turns, place, TURNS_MAX, readTurn)),
-  };
-};
+const TURNS = listOf(ANYTHING, TURNS_MAX);
+const TURN = listOf(ANYTHING, CALLS_MAX);
+
+/** Reading a start stops at its first wrong turn: there may be millions. */
+export const TAPE: Field = record({
+  name: name(''), zone: name(''), restart: text('', RESTART_POLICIES),
+  starts: listOf(made('', (turns, path) => readAs<unknown[]>(TURNS, turns, path).map((turn, index) => readTurn(turn, `${path}[${index}]`))), STARTS_MAX),
+});
 
 const readTurn = (value: unknown, path: string): TapedTurn => {
-  const [heard, ...calls] = checkList(value, path, CALLS_MAX, (item) => item);
+  const [heard, ...calls] = readAs<unknown[]>(TURN, value, path);
   if (!isNumber(heard)) throw new ScenarioError(said`${path}[0]: must be a number`);
   return [heard, ...calls.map((call, index) => readCall(call, `${path}[${index + 1}]`))];
 };

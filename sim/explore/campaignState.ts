@@ -1,11 +1,7 @@
 /**
- * The state of a campaign between two rounds as plain data for JSON, so that a search can be interrupted and continued. A state file may
- * come from somebody else, so every field that decides what runs is checked.
+ * The state of a campaign between two rounds as plain data for JSON, so that a search can be interrupted and continued.
  */
-import { ScenarioError } from '../../engine/core/errors.ts';
-import { said } from '../../engine/core/said.ts';
 import { type Lanes, lanesHex, rollText } from '../../engine/core/hash.ts';
-import { readInteger, readObject, readRecord, readText, valueOf } from '../schema/fields.ts';
 import type { CampaignSetup } from './campaign.ts';
 import type { Candidate } from './candidate.ts';
 import { type Coverage, NO_COVERAGE } from './coverage.ts';
@@ -130,113 +126,5 @@ export interface SavedCampaign {
   readonly begun?: readonly (RunSummary | null)[];
 }
 
-const CAMPAIGNS_MAX = 1000;
-
-/** Takes the result of JSON.parse. Throws a `ScenarioError` of one line that names the file. */
-export const readCampaignFile = (value: unknown, origin: string): CampaignFile => {
-  try {
-    const fields = readObject(value, '', ['explore', 'campaigns']);
-    const explore = readInteger(fields, 'explore', 0, Number.MAX_SAFE_INTEGER);
-    if (explore !== CAMPAIGN_VERSION) throw new ScenarioError(said`explore: is of version ${explore}, this build goes on from version ${CAMPAIGN_VERSION}`);
-    const list = valueOf(fields, 'campaigns');
-    if (!Array.isArray(list) || list.length > CAMPAIGNS_MAX) throw new ScenarioError(said`campaigns: must be a list of at most ${CAMPAIGNS_MAX}`);
-    return { explore, campaigns: list.map((item, index) => readCampaign(item, `campaigns[${index}]`)) };
-  } catch (error) {
-    if (error instanceof ScenarioError) throw new ScenarioError(said`${origin}: ${error.said}`);
-    throw error;
-  }
-};
-
-const readCampaign = (value: unknown, path: string): SavedCampaign => {
-  const fields = readObject(value, path, ['scenario', 'digest', 'state', 'begun']);
-  const saved = { scenario: readText(fields, 'scenario'), digest: readText(fields, 'digest'), state: readState(valueOf(fields, 'state'), `${path}.state`) };
-  return valueOf(fields, 'begun') === undefined ? saved : { ...saved, begun: readBegun(valueOf(fields, 'begun'), `${path}.begun`) };
-};
-
-/** Figures that are added up, and lists that are gone through. */
-const A_SUMMARY = {
-  traceHash: '', failures: [], detail: '', entries: 0, lost: 0, bugs: 0, unavailableMs: 0, failoverMs: [], virtualMs: 0, events: 0,
-  coverage: NO_COVERAGE, features: [], signature: '', excuses: [],
-};
-
-const readBegun = (value: unknown, path: string): readonly (RunSummary | null)[] => {
-  checkLike(value, [], path);
-  const list = value as readonly unknown[];
-  for (const [index, one] of list.entries()) if (one !== null) checkLike(one, A_SUMMARY, `${path}[${index}]`);
-  return list as readonly (RunSummary | null)[];
-};
-
-/** Every field must exist and have the same type as in a new campaign; seeds must be valid. Throws `ScenarioError`. */
-export const readState = (value: unknown, path: string): CampaignState => {
-  // Files of earlier builds tell neither of excuses, nor which runs were the first of their kind.
-  const isObject = typeof value === 'object' && value !== null && !Array.isArray(value);
-  const fields = readObject(isObject ? { excuses: [], firsts: rareOf(value), ...value } : value, path, Object.keys(NEW_CAMPAIGN));
-  for (const name of Object.keys(NEW_CAMPAIGN)) checkLike(valueOf(fields, name), (NEW_CAMPAIGN as unknown as Record<string, unknown>)[name], `${path}.${name}`);
-  const state = fields.values as unknown as CampaignState;
-  const groups = state.groups.map((group, index) => readGroup(group, `${path}.groups[${index}]`));
-  const { sometimes } = state.coverage;
-  for (const count of sometimes === undefined ? [] : Object.values(readRecord(sometimes, `${path}.coverage.sometimes`).values)) checkLike(count, 0, `${path}.coverage.sometimes`);
-  for (const [index, one] of state.excuses.entries()) checkClass(one, { detail: '', count: 0, seeds: [] }, `${path}.excuses[${index}]`);
-  for (const [name, list] of [...Object.entries(state.best).map(([objective, best]) => [`best.${objective}`, best] as const), ['firsts', state.firsts] as const]) {
-    for (const one of list) {
-      checkCandidate(one, `${path}.${name}`);
-      checkLike(one, { lost: 0, unavailableMs: 0, signature: '', features: [], tried: 0 }, `${path}.${name}`);
-    }
-  }
-  // In the order in which it was written.
-  return { ...NEW_CAMPAIGN, ...state, groups };
-};
-
-const rareOf = (value: object): unknown => ('best' in value && typeof value.best === 'object' && value.best !== null && 'rare' in value.best ? value.best.rare : []);
-
-/** Those of earlier builds do not say which run is the smallest: it is looked for among those that they kept. */
-const readGroup = (group: FailureGroup, path: string): FailureGroup => {
-  checkClass(group, { detail: '', count: 0, runs: [] }, path);
-  for (const run of group.runs) checkCandidate(run, `${path}.runs`);
-  const [first] = group.runs;
-  if (first === undefined) throw new ScenarioError(said`${`${path}.runs`}: must not be empty`);
-  const { smallest = { ...smallestOf(group.runs, first), ...detailIn(group) } } = group as Partial<FailureGroup>;
-  checkCandidate(smallest, `${path}.smallest`);
-  checkLike(smallest, { detail: '' }, `${path}.smallest`);
-  return { ...group, smallest };
-};
-
-/** Of equal ones the earliest. */
-const smallestOf = (runs: readonly FailedRun[], first: FailedRun): FailedRun => runs.reduce((least, run) => (run.entries < least.entries ? run : least), first);
-
-/** Without what stands beside it. */
+/** Only the fields of the detail. */
 export const detailIn = ({ detail, detailPhrase }: Detail): Detail => ({ detail, ...(detailPhrase === undefined ? {} : { detailPhrase }) });
-
-/** Checks a failure class with the further fields of `model`. Throws `ScenarioError`. */
-export const checkClass = (value: unknown, model: object, path: string): void => {
-  checkLike(value, { check: '', cause: '', ...model }, path);
-  checkLike({ code: '', label: '', ...value as object }, { code: '', label: '' }, path);
-};
-
-const checkCandidate = (value: unknown, path: string): void => {
-  checkLike(value, { seed: 0, traceHash: '', entries: 0 }, path);
-  const { seed, plan } = value as { readonly seed: number; readonly plan?: unknown };
-  if (seed < 0) throw new ScenarioError(said`${path}: holds a seed below 0`);
-  if (plan !== undefined && (!Array.isArray(plan) || plan.some((entry) => typeof entry !== 'object' || entry === null || typeof entry.do !== 'string'
-    || typeof entry.when !== 'object' || entry.when === null))) throw new ScenarioError(said`${path}: holds a plan that is none`);
-};
-
-/** The same type; for objects with fixed fields also the same types in these. */
-export const checkLike = (value: unknown, model: unknown, path: string): void => {
-  if (typeof model === 'number') {
-    if (!Number.isSafeInteger(value)) throw new ScenarioError(said`${path}: must be a whole number`);
-    return;
-  }
-  if (typeof model === 'string') {
-    if (typeof value !== 'string') throw new ScenarioError(said`${path}: must be text`);
-    return;
-  }
-  if (Array.isArray(model)) {
-    if (!Array.isArray(value)) throw new ScenarioError(said`${path}: must be a list`);
-    return;
-  }
-  readRecord(value, path);
-  for (const [name, inner] of Object.entries(model as Record<string, unknown>)) {
-    checkLike((value as Record<string, unknown>)[name], inner, `${path}.${name}`);
-  }
-};

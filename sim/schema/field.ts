@@ -24,6 +24,8 @@ export interface MapField extends Standing {
   readonly max: number;
   /** Names that mean something, and what. */
   readonly known: Readonly<Record<string, string>>;
+  /** Its names may be any text. Problems then name an entry by its index. */
+  readonly isOpen?: true;
 }
 
 export interface ObjectField extends Standing {
@@ -36,6 +38,8 @@ export interface ObjectField extends Standing {
   /** What else must be so, and what comes of it. Called only where each of its fields is valid. */
   readonly finish?: (value: never, place: Place) => unknown;
   readonly variants?: Variants;
+  /** Other fields are allowed, and kept unchecked. */
+  readonly isOpen?: true;
 }
 
 /** One of several forms. */

@@ -5,7 +5,6 @@
 import { isBytes } from '../../engine/core/bytes.ts';
 import { Said, type Sentence, said } from '../../engine/core/said.ts';
 import type { PlanValue } from '../scenario.ts';
-import { TEXT_MAX } from './fields.ts';
 import { isNodeIdOf } from './commandWords.ts';
 import { MS_PER_DAY } from '../../engine/core/units.ts';
 
@@ -41,11 +40,15 @@ export interface Parameter extends Standing {
   readonly oneOf?: readonly string[];
   /** Whoever reads it looks the word up, and knows the nearest to a wrong one. */
   readonly isLookedUp?: true;
+  /** For a text that Faultline wrote: it may have any length and any characters. */
+  readonly isFree?: true;
 }
 
 /** By name. */
 export type Parameters = Readonly<Record<string, Parameter>>;
 
+/** The most characters of a text. */
+export const TEXT_MAX = 400;
 /** Of a list of words, and of groups. */
 export const WORDS_MAX = 64;
 
@@ -99,7 +102,7 @@ const isCommandWord = (word: unknown): boolean => isWord(word) || (isNodeIdOf(wo
 const FITS: Readonly<Record<ParameterType, (value: unknown, parameter: Parameter) => boolean>> = {
   number: (value, { min = -Infinity, max = Infinity, isWhole }) =>
     typeof value === 'number' && value >= min && value <= max && (isWhole !== true || Number.isSafeInteger(value)),
-  text: (value, { oneOf, min = 0, isLookedUp }) => isText(value) && value.length >= min && (isLookedUp === true || oneOf?.includes(value) !== false),
+  text: (value, { oneOf, min = 0, isLookedUp, isFree }) => typeof value === 'string' && (isFree === true || isText(value)) && value.length >= min && (isLookedUp === true || oneOf?.includes(value) !== false),
   bytes: (value) => isText(value, 'bytes'),
   name: (value) => isText(value, 'name'),
   place: (value) => isText(value, 'place'),

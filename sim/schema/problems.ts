@@ -24,6 +24,15 @@ export const problemsOf = (error: ScenarioError): readonly Sentence[] => (error 
 /** The same error, with the name of the file in front of everything that it tells. */
 export const inFile = (file: string, error: ScenarioError): ScenarioError => errorOf(problemsOf(error).map((problem) => said`${file}: ${problem}`));
 
+/** Calls `read`, and puts the name of the file before every problem that it throws. */
+export const readingFile = <Value>(file: string, read: () => Value): Value => {
+  try {
+    return read();
+  } catch (error) {
+    throw error instanceof ScenarioError ? inFile(file, error) : error;
+  }
+};
+
 export class Problems {
   /** How many there are. */
   count = 0;

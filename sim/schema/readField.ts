@@ -2,14 +2,14 @@
  * Reads unknown JSON by the description of its fields. Everything that is wrong is kept, with its place, what was found there and what may
  * stand there.
  *
- * Always holds: the result is built anew of what was described, so nothing unchecked travels along; a value with a problem in it is
+ * Always holds: the result is built anew of what was described, so nothing unchecked travels along except in an open object; a value with a problem in it is
  * `undefined`.
  */
 import { type Sentence, said } from '../../engine/core/said.ts';
 import { describeParameter, misfit } from './parameters.ts';
 import { unknownName } from '../text/nearest.ts';
 import type { Field, ListField, MapField, ObjectField, Place } from './field.ts';
-import type { Problems } from './problems.ts';
+import { Problems } from './problems.ts';
 
 export type Reading = Pick<Place, 'problems' | 'isSaved'>;
 
@@ -48,6 +48,14 @@ export const shownValue = (value: unknown): Sentence => {
 
 const wrong = (problems: Problems, path: string, field: Field, value: unknown, what: Sentence = describeField(field)): undefined =>
   problems.add(path, said`must be ${what}, not ${shownValue(value)}`) as undefined;
+
+/** Reads a whole value. Throws one `ScenarioError` with everything that is wrong. */
+export const readAs = <Value>(field: Field, value: unknown, path: string): Value => {
+  const problems = new Problems();
+  const read = readField(field, value, path, { problems, isSaved: false });
+  problems.throwAll();
+  return read as Value;
+};
 
 export const readField = (field: Field, value: unknown, path: string, reading: Reading): unknown => {
   const { problems } = reading;
@@ -89,7 +97,8 @@ const readMap = (field: MapField, value: unknown, path: string, reading: Reading
   const names = Object.keys(value);
   if (names.length > field.max) return problems.add(path, said`must have at most ${field.max} entries`) as undefined;
   const before = problems.count;
-  const entries = names.map((name) => {
+  const entries = names.map((name, index) => {
+    if (field.isOpen === true) return [name, readField(field.of, value[name], `${path}[${index}]`, reading)] as const;
     if (!NAME.test(name)) problems.add(path, said`'${name.slice(0, SHOWN_MAX)}' is not a name`);
     return [name, readField(field.of, value[name], placeIn(path, name), reading)] as const;
   });
@@ -99,7 +108,8 @@ const readMap = (field: MapField, value: unknown, path: string, reading: Reading
 const readObject = (field: ObjectField, value: unknown, path: string, reading: Reading): unknown => {
   const { problems } = reading;
   const before = problems.count;
-  const values = readFields(field, value, path, reading);
+  const described = readFields(field, value, path, reading);
+  const values = field.isOpen === true ? { ...value as object, ...described } : described;
   if (problems.count > before || field.finish === undefined) return problems.count > before ? undefined : values;
   const done = field.finish(values as never, { ...reading, path, wrong: (name, what) => problems.add(placeIn(path, name), what) });
   return problems.count === before ? done : undefined;
@@ -110,7 +120,7 @@ export const readFields = (field: ObjectField, value: unknown, path: string, rea
   const { problems } = reading;
   const { fields } = field;
   if (!isObject(value)) return wrong(problems, path, field, value) ?? {};
-  for (const name of Object.keys(value).filter((one) => !Object.hasOwn(fields, one)).slice(0, UNKNOWN_MAX)) {
+  for (const name of (field.isOpen === true ? [] : Object.keys(value)).filter((one) => !Object.hasOwn(fields, one)).slice(0, UNKNOWN_MAX)) {
     const shown = name.slice(0, SHOWN_MAX);
     problems.add(placeIn(path, shown), unknownName(said`field`, shown, Object.keys(fields)));
   }

@@ -1,13 +1,7 @@
 /** Checks a topology from unknown JSON, and limits its size, before anything runs. */
-import { Problems } from '../schema/problems.ts';
-import { readField } from '../schema/readField.ts';
+import { readAs } from '../schema/readField.ts';
 import type { Topology } from './topology.ts';
 import { TOPOLOGY } from './topologyFields.ts';
 
 /** Throws `ScenarioError` with everything that is wrong. `path`: where it stands. */
-export const validateTopology = (value: unknown, path: string): Topology => {
-  const problems = new Problems();
-  const topology = readField(TOPOLOGY, value, path, { problems, isSaved: false });
-  problems.throwAll();
-  return topology as Topology;
-};
+export const validateTopology = (value: unknown, path: string): Topology => readAs(TOPOLOGY, value, path);

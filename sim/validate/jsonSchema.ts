@@ -1,8 +1,7 @@
 /** The description of scenarios as JSON Schema (draft 2020-12): editors complete and check files by it. Rules between fields are left out. */
 import { SLOTS } from '../../engine/index.ts';
-import { PATTERNS, type Parameter, WORDS_MAX } from '../schema/parameters.ts';
+import { PATTERNS, type Parameter, WORDS_MAX, TEXT_MAX } from '../schema/parameters.ts';
 import { TARGETS } from '../fault/targetRows.ts';
-import { TEXT_MAX } from '../schema/fields.ts';
 import type { Field, ObjectField, Variant, Variants } from '../schema/field.ts';
 
 export type Schema = Readonly<Record<string, unknown>>;

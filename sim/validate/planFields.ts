@@ -8,9 +8,10 @@ import { CHAOS_KINDS } from '../fault/generate/chaosKinds.ts';
 import { KINDS, type KindRow } from '../fault/kinds.ts';
 import { WORDS_MAX, flag, name, target, text, whole } from '../schema/parameters.ts';
 import { unknownName } from '../text/nearest.ts';
-import type { CommandWord, EventPattern, PlanEntry, PlanGenerator, PlanTime, PlanValue } from '../scenario.ts';
-import { checkList, checkText, readObject, readText } from '../schema/fields.ts';
+import type { EventPattern, PlanEntry, PlanGenerator, PlanTime, PlanValue } from '../scenario.ts';
 import { type EitherField, type Field, type ObjectField, type Variant, either, hasField, list, made, map, needed, object, or } from '../schema/field.ts';
+import { TEXT, listOf, record } from '../schema/stored.ts';
+import { readAs } from '../schema/readField.ts';
 
 const PLAN_ENTRIES_MAX = 1000;
 /** One virtual day. */
@@ -65,9 +66,10 @@ export const ENTRY: ObjectField = object<PlanEntry>('PlanEntry', 'something that
   return mayMiss ? entry : rest;
 }, { by: 'do', rows: KINDS.map(variantOf) });
 
-/** Of a command; other lists have text alone. */
-const readWord = (value: unknown, path: string): CommandWord =>
-  (typeof value === 'object' ? { idOf: readText(readObject(value, path, ['idOf']), 'idOf') } : checkText(value, path));
+const ID_OF = record({ idOf: TEXT });
+/** Only a command may contain an object. */
+const WORDS = listOf(either('', [TEXT, ID_OF], (word) => (typeof word === 'object' ? ID_OF : TEXT)), WORDS_MAX);
+const GROUPS = listOf(listOf(TEXT, WORDS_MAX), WORDS_MAX);
 
 /** A parameter, whatever its kind will make of it: texts are bounded. */
 const readValue = (value: unknown, path: string): PlanValue => {
@@ -76,9 +78,7 @@ const readValue = (value: unknown, path: string): PlanValue => {
     if (!Number.isFinite(value)) throw new ScenarioError(said`${path}: must be a finite number`);
     return value;
   }
-  if (!Array.isArray(value)) return checkText(value, path);
-  if (!value.every((item) => Array.isArray(item))) return checkList(value, path, WORDS_MAX, readWord);
-  return checkList(value, path, WORDS_MAX, (item, at) => checkList(item, at, WORDS_MAX, checkText));
+  return readAs(!Array.isArray(value) ? TEXT : value.every((item) => Array.isArray(item)) ? GROUPS : WORDS, value, path);
 };
 
 const GENERATOR: ObjectField = object<PlanGenerator>('Chaos', 'each seed draws a plan of its own', {

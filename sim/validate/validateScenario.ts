@@ -12,7 +12,7 @@ import { operationsIn } from '../client/rates.ts';
 import { CLIENT_DEFAULTS, clientsFor, zonesOf } from '../client/usualClients.ts';
 import { hasField } from '../schema/field.ts';
 import { ENTRY } from './planFields.ts';
-import { Problems, inFile } from '../schema/problems.ts';
+import { Problems, readingFile } from '../schema/problems.ts';
 import { type Reading, readField, readFields } from '../schema/readField.ts';
 import { SCENARIO, type WrittenScenario } from './scenarioFields.ts';
 import { WAYS, type Written, type WrittenWay, type WrittenWorkload } from './workFields.ts';
@@ -50,16 +50,12 @@ export const validateWritten = (value: unknown, origin: string, deployed: Topolo
   return { ...scenario, topology: topology as Topology };
 });
 
-const inOrigin = <Kind>(origin: string, check: (problems: Problems) => Kind): Kind => {
-  try {
-    const problems = new Problems();
-    const result = check(problems);
-    problems.throwAll();
-    return result;
-  } catch (error) {
-    throw error instanceof ScenarioError ? inFile(origin, error) : error;
-  }
-};
+const inOrigin = <Kind>(origin: string, check: (problems: Problems) => Kind): Kind => readingFile(origin, () => {
+  const problems = new Problems();
+  const result = check(problems);
+  problems.throwAll();
+  return result;
+});
 
 interface Read {
   /** Where there are problems, fields may be missing. */

@@ -2,7 +2,7 @@
  * The description of what clients do: the kinds of workloads, the fields of each, and where a client connects.
  */
 import { said } from '../../engine/core/said.ts';
-import { readTape } from '../app/readTape.ts';
+import { TAPE } from '../app/readTape.ts';
 import { readableKeys } from '../client/work/keys.ts';
 import { CLIENT_DEFAULTS } from '../client/usualClients.ts';
 import { flag, name, oneByteText, place, text, whole } from '../schema/parameters.ts';
@@ -10,8 +10,9 @@ import { CLIENT_LIBRARIES } from '../scenario.ts';
 import type {
   ClientSpec, ClientWork, ClusterService, FollowedService, LockSpec, Locator, ProbeSpec, QueueSpec, RateChange, SentinelService, ServerChoice, WaitSpec, WorkloadKind, WorkloadSpec,
 } from '../scenario.ts';
-import { checkList } from '../schema/fields.ts';
 import { type Described, type ObjectField, type Place, list, made, needed, object, or } from '../schema/field.ts';
+import { listOf } from '../schema/stored.ts';
+import { readAs } from '../schema/readField.ts';
 
 const CLIENTS_MAX = 64;
 const PROBES_MAX = 16;
@@ -201,7 +202,7 @@ const PROBE: ObjectField = object<Written<ProbeSpec>>('Probe', 'writes and reads
 export const WORKLOAD: ObjectField = object<WrittenWorkload>('Workload', 'who works with the servers; without it three clients and a probe in each zone', {
   clients: list('the clients; without it two that add to sets, and one that sets registers', CLIENTS_MAX, CLIENT),
   probes: list('one for each zone, and in a cluster for each range of slots; without it these', PROBES_MAX, PROBE),
-  apps: made('applications that took part when a run was saved', (value, path) => readTapes(value, path)),
+  apps: made('applications that took part when a run was saved', (value, path) => readAs(listOf(TAPE, APPS_MAX), value, path)),
 }, (workload, { wrong }) => {
   const { clients = [], probes = [], apps = [] } = workload;
   const seen = new Set<string>();
@@ -216,6 +217,3 @@ export const WORKLOAD: ObjectField = object<WrittenWorkload>('Workload', 'who wo
   }
   return workload;
 });
-
-const readTapes = (value: unknown, path: string): WorkloadSpec['apps'] =>
-  checkList(value, path, APPS_MAX, readTape);

@@ -13,7 +13,7 @@ import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { CORPUS, GENERATIONS } from './generations.ts';
 
 const load = async () => ({
-  ...await import('../../sim/explore/campaign.ts'), ...await import('../../sim/explore/campaignState.ts'), ...await import('../../sim/explore/failureClass.ts'),
+  ...await import('../../sim/explore/campaign.ts'), ...await import('../../sim/explore/campaignState.ts'), ...await import('../../sim/explore/campaignFile.ts'), ...await import('../../sim/explore/failureClass.ts'),
   ...await import('../../sim/explore/mergeCampaigns.ts'), ...await import('../../sim/explore/runSummary.ts'), ...await import('../../sim/run/run.ts'),
   ...await import('../../scenarios/cli/run/replayCommand.ts'), ...await import('../../scenarios/cli/explore/shrinkCommand.ts'), ...await import('../../scenarios/cli/explore/shardPart.ts'),
 });

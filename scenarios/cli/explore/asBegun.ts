@@ -3,13 +3,14 @@
  * and told neither of memory limits nor of the health checks of a swarm. What they made of a file is made of it again.
  */
 import { existsSync } from 'node:fs';
-import { type CampaignFile, readCampaignFile } from '../../../sim/explore/campaignState.ts';
+import { type CampaignFile } from '../../../sim/explore/campaignState.ts';
 import { type ProcessSpec, VERSION_DEFAULT } from '../../../sim/topology/topology.ts';
 import type { DeploymentFlags } from '../options/deploymentFlags.ts';
 import type { Search } from '../options/exploreOptions.ts';
 import { isOfSearch, setupOf } from './exploreRun.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { type Input, parseJson } from '../options/inputs.ts';
+import { readCampaignFile } from '../../../sim/explore/campaignFile.ts';
 
 const EARLIER: readonly DeploymentFlags[] = [{ newest: 'redis-8.2' }, { as: VERSION_DEFAULT }];
 

@@ -12,7 +12,7 @@ import { said } from '../../../engine/core/said.ts';
 import { Campaign, type CampaignSetup, ROUND_RUNS } from '../../../sim/explore/campaign.ts';
 import type { Candidate } from '../../../sim/explore/candidate.ts';
 import {
-  CAMPAIGN_VERSION, type CampaignFile, type CampaignState, NEW_CAMPAIGN, type SavedCampaign, readCampaignFile,
+  CAMPAIGN_VERSION, type CampaignFile, type CampaignState, NEW_CAMPAIGN, type SavedCampaign,
   isOfSetup, setupDigest,
 } from '../../../sim/explore/campaignState.ts';
 import type { RunSummary } from '../../../sim/explore/runSummary.ts';
@@ -29,6 +29,7 @@ import type { JobPool } from '../../node/io/workerPool.ts';
 import { revealSecrets } from '../../../sim/importers/secrets/placeholders.ts';
 import { type ExploreJob, type ExploreResult } from '../../node/runner/exploreJob.ts';
 import { type SeedSetup, seedPool } from '../../node/runner/seedPool.ts';
+import { readCampaignFile } from '../../../sim/explore/campaignFile.ts';
 
 /** One campaign, at its end. */
 export interface Explored {

@@ -3,19 +3,22 @@
  *
  * Always holds: it loads no code. A report may come from anybody, so it is read as saved runs and states of searches are.
  */
-import { ScenarioError } from '../../../engine/core/errors.ts';
-import { said } from '../../../engine/core/said.ts';
-import { type CampaignState, checkClass, readState, setupDigest } from '../../../sim/explore/campaignState.ts';
+import { type CampaignState, setupDigest } from '../../../sim/explore/campaignState.ts';
 import type { CampaignSetup } from '../../../sim/explore/campaign.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
-import { checkText, readInteger, readList, readObject, readRecord, readText, valueOf } from '../../../sim/schema/fields.ts';
 import { type SavedRun, readSavedRun, saveRun } from '../../index.ts';
 import { buildName } from '../../node/io/buildName.ts';
 import type { Search } from '../options/exploreOptions.ts';
 import type { Explored } from './exploreRun.ts';
 import { type OwnCode, ownCode, settingsOf } from '../../node/runner/ownCode.ts';
-import type { ShardHead } from '../run/shardReports.ts';
+import { type ShardHead, readShard } from '../run/shardReports.ts';
 import type { ShrunkFailure } from '../../node/runner/exploreJob.ts';
+import { ANYTHING, TEXT, like, listOf } from '../../../sim/schema/stored.ts';
+import { readAs } from '../../../sim/schema/readField.ts';
+import { readingFile } from '../../../sim/schema/problems.ts';
+import { made, orNull } from '../../../sim/schema/field.ts';
+import { flag } from '../../../sim/schema/parameters.ts';
+import { STATE, classLike } from '../../../sim/explore/campaignFile.ts';
 
 export interface ShardPart extends ShardHead {
   /** What was searched, as it was named. */
@@ -30,8 +33,6 @@ export interface ShardPart extends ShardHead {
   readonly shrunk: readonly (ShrunkFailure | null)[];
 }
 
-const FIELDS: readonly string[] = ['index', 'count', 'build', 'seed', 'seeds', 'search', 'target', 'own', 'shrinks', 'run', 'state', 'shrunk'];
-const SHARDS_MAX = 99_999;
 const OWN_MAX = 1000;
 
 export const shardPart = ({ input, state, failures }: Explored, setup: CampaignSetup, { shard, seed, seeds, planted, own, shrinks }: Search): ShardPart => {
@@ -45,36 +46,18 @@ export const shardPart = ({ input, state, failures }: Explored, setup: CampaignS
 };
 
 /** Takes the field `shard` of a report. Throws a `ScenarioError` of one line that names the file. */
-export const readShardPart = (value: unknown, origin: string): ShardPart => {
-  try {
-    return read(value);
-  } catch (error) {
-    if (error instanceof ScenarioError) throw new ScenarioError(said`${origin}: ${error.said}`);
-    throw error;
-  }
-};
+export const readShardPart = (value: unknown, origin: string): ShardPart => readingFile(origin, () => {
+  const part = readShard<ShardPart>(value, {
+    target: TEXT, own: listOf(like({}, { flag: TEXT, hash: TEXT }), OWN_MAX), shrinks: flag(''),
+    run: made('', (run, path) => inOrderOf(run, readSavedRun(run, path))), state: STATE, shrunk: ANYTHING,
+  });
+  return { ...part, shrunk: readAs(listOf(orNull(made('', readShrunk)), part.state.groups.length), part.shrunk, 'shard.shrunk') };
+});
 
-const read = (value: unknown): ShardPart => {
-  const fields = readObject(value, 'shard', FIELDS);
-  const count = readInteger(fields, 'count', 2, SHARDS_MAX);
-  const state = readState(valueOf(fields, 'state'), 'shard.state');
-  return {
-    count, index: readInteger(fields, 'index', 1, count), build: readText(fields, 'build'), search: readText(fields, 'search'), target: readText(fields, 'target'),
-    seed: readInteger(fields, 'seed', 0, Number.MAX_SAFE_INTEGER), seeds: readInteger(fields, 'seeds', 1, Number.MAX_SAFE_INTEGER), shrinks: valueOf(fields, 'shrinks') === true,
-    own: readList(fields, 'own', OWN_MAX, (item, path) => {
-      const { values } = readRecord(item, path);
-      return { flag: checkText(values['flag'], `${path}.flag`), hash: checkText(values['hash'], `${path}.hash`) };
-    }),
-    run: inOrderOf(valueOf(fields, 'run'), readSavedRun(valueOf(fields, 'run'), 'shard.run')), state,
-    shrunk: readList(fields, 'shrunk', state.groups.length, (item, path) => (item === null ? null : readShrunk(item, path))),
-  };
-};
-
-const A_SHRUNK = { seed: 0, traceHash: '', detail: '', runs: 0, steps: [], consequences: [], scenario: { plan: [] } };
+const SHRUNK = classLike({ seed: 0, traceHash: '', detail: '', runs: 0, steps: [], consequences: [], scenario: { plan: [] } });
 
 const readShrunk = (value: unknown, path: string): ShrunkFailure => {
-  checkClass(value, A_SHRUNK, path);
-  const shrunk = value as ShrunkFailure;
+  const shrunk = readAs<ShrunkFailure>(SHRUNK, value, path);
   const { scenario } = readSavedRun(saveRun(shrunk.scenario, shrunk.seed, shrunk.traceHash), path);
   return { ...shrunk, scenario: inOrderOf(shrunk.scenario, scenario as ExpandedScenario) };
 };

@@ -1,15 +1,14 @@
 /** What the report of a shard of `run --seeds` tells `faultline merge`: all its runs. */
 import { createHash } from 'node:crypto';
-import { ScenarioError } from '../../../engine/core/errors.ts';
-import { said } from '../../../engine/core/said.ts';
-import { checkLike } from '../../../sim/explore/campaignState.ts';
-import { readInteger, readList, readObject, readRecord, readText } from '../../../sim/schema/fields.ts';
 import { buildName } from '../../node/io/buildName.ts';
 import type { CampaignSetup } from './campaign.ts';
 import type { RunOptions } from '../options/options.ts';
 import { ownCode, settingsOf } from '../../node/runner/ownCode.ts';
-import type { ShardHead } from './shardReports.ts';
+import { type ShardHead, readShard } from './shardReports.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
+import { count, like, listOf } from '../../../sim/schema/stored.ts';
+import { readingFile } from '../../../sim/schema/problems.ts';
+import { flag, number } from '../../../sim/schema/parameters.ts';
 
 export interface ShardRun extends CampaignRun {
   /** The line that runs it again, where it failed. */
@@ -36,25 +35,7 @@ export const runsPart = (
 /** True for such a part, false for one of `explore`. */
 export const hasRuns = (shard: unknown): boolean => typeof shard === 'object' && shard !== null && 'runs' in shard;
 
-/** Throws a `ScenarioError` of one line that names the file. */
-export const readRunsPart = (value: unknown, origin: string): RunsPart => {
-  try {
-    const fields = readObject(value, 'shard', ['index', 'count', 'build', 'seed', 'seeds', 'search', 'wallMs', 'runs']);
-    const count = readInteger(fields, 'count', 2, RUNS_MAX);
-    return {
-      count, index: readInteger(fields, 'index', 1, count), build: readText(fields, 'build'), search: readText(fields, 'search'),
-      seed: readInteger(fields, 'seed', 0, Number.MAX_SAFE_INTEGER), seeds: readInteger(fields, 'seeds', 1, RUNS_MAX),
-      wallMs: readInteger(fields, 'wallMs', 0, Number.MAX_SAFE_INTEGER), runs: readList(fields, 'runs', RUNS_MAX, readRun),
-    };
-  } catch (error) {
-    if (error instanceof ScenarioError) throw new ScenarioError(said`${origin}: ${error.said}`);
-    throw error;
-  }
-};
+const RUN = like({ seed: 0, figures: {}, violated: [], traceHash: '', failures: [], excuses: [] }, { ok: flag(''), virtualMs: number('ms', '', { max: Infinity }) });
 
-const readRun = (value: unknown, path: string): ShardRun => {
-  checkLike(value, { seed: 0, figures: {}, violated: [], traceHash: '', failures: [], excuses: [] }, path);
-  const { values } = readRecord(value, path);
-  if (typeof values['ok'] !== 'boolean' || typeof values['virtualMs'] !== 'number') throw new ScenarioError(said`${path}: is no run`);
-  return value as ShardRun;
-};
+/** Throws a `ScenarioError` that names the file. */
+export const readRunsPart = (value: unknown, origin: string): RunsPart => readingFile(origin, () => readShard(value, { wallMs: count(), runs: listOf(RUN, RUNS_MAX) }));

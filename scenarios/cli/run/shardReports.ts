@@ -5,6 +5,9 @@ import { buildName } from '../../node/io/buildName.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { parseJson } from '../options/inputs.ts';
 import type { Shard } from '../options/options.ts';
+import { readAs } from '../../../sim/schema/readField.ts';
+import { ANYTHING, TEXT, count, record } from '../../../sim/schema/stored.ts';
+import type { Fields } from '../../../sim/schema/field.ts';
 
 /** A campaign tells of each run. */
 const REPORT_BYTES_MAX = 500 * 1024 * 1024;
@@ -71,4 +74,12 @@ const inOrder = <Part extends ShardHead>(shards: readonly Told<Part>[]): readonl
     if (twice !== undefined) throw new ConfigError(said`merge: shard ${place + 1}/${first.count} is there twice: ${found.file} and ${twice.file}`);
     return found;
   });
+};
+
+const SHARDS_MAX = 99_999;
+
+/** A shard's part of a report: the fields of `ShardHead`, and `more`. */
+export const readShard = <Part extends ShardHead>(value: unknown, more: Fields): Part => {
+  const part = readAs<Part>(record({ index: ANYTHING, count: count(2, SHARDS_MAX), build: TEXT, seed: count(), seeds: count(1), search: TEXT, ...more }), value, 'shard');
+  return { ...part, index: readAs(count(1, part.count), part.index, 'shard.index') };
 };

@@ -12,15 +12,15 @@ import { createHash } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
-import { checkLike } from '../../../../sim/explore/campaignState.ts';
-import type { ResolvedScenario } from '../../../../sim/scenario.ts';
-import { checkText, readList, readObject } from '../../../../sim/schema/fields.ts';
 import { readSavedRun, saveRun } from '../../../index.ts';
 import type { AppSpec } from '../../../node/app/appSpec.ts';
 import { buildName } from '../../../node/io/buildName.ts';
 import { type AppSettings, type OwnCode, appCode, appSettings, ownCode } from '../../../node/runner/ownCode.ts';
 import type { OwnModules } from '../../../node/runner/ownModules.ts';
 import type { SeedSetup } from '../../../node/runner/seedPool.ts';
+import { TEXT, like, listOf, record } from '../../../../sim/schema/stored.ts';
+import { readAs } from '../../../../sim/schema/readField.ts';
+import { made } from '../../../../sim/schema/field.ts';
 
 export const PREFIX: string = 'faultline';
 const SEARCHES: string = `${PREFIX}:searches`;
@@ -94,16 +94,16 @@ export const publish = async (client: Redis, text: string): Promise<void> => {
 export const fetchSetup = async (client: Redis, name: string, own: OwnModules): Promise<SeedSetup> => {
   const text = await client.get(`${PREFIX}:setup:${name}`);
   if (text === null) throw new ScenarioError(said`the search is gone: nobody has gone on with it for a day`);
-  const fields = readObject(JSON.parse(text), 'setup', ['scenarios', 'planted', 'apps']);
-  const apps = readList(fields, 'apps', LIST_MAX, (item, path): AppSpec => {
-    checkLike(item, { code: '', settings: { name: '', instances: 0, zone: '', env: {}, restart: '' } }, path);
-    const { code, settings } = item as { readonly code: string; readonly settings: AppSettings };
-    const ours = (own.apps ?? []).find((app) => appCode(app).hash === code);
+  const app = made('', (item, path): AppSpec => {
+    const { code, settings } = readAs<{ readonly code: string; readonly settings: AppSettings }>(APP, item, path);
+    const ours = (own.apps ?? []).find((one) => appCode(one).hash === code);
     if (ours === undefined) throw new ScenarioError(said`${path}: is an application that this worker was not given`);
     return { ...ours, ...settings };
   });
-  return {
-    scenarios: readList(fields, 'scenarios', LIST_MAX, (item, path): ResolvedScenario => readSavedRun(item, path).scenario),
-    planted: readList(fields, 'planted', LIST_MAX, checkText), own: { ...own, apps },
-  };
+  const { apps, ...setup } = readAs<Omit<SeedSetup, 'own'> & { readonly apps: readonly AppSpec[] }>(record({
+    scenarios: listOf(made('', (item, path) => readSavedRun(item, path).scenario), LIST_MAX), planted: listOf(TEXT, LIST_MAX), apps: listOf(app, LIST_MAX),
+  }), JSON.parse(text), 'setup');
+  return { ...setup, own: { ...own, apps } };
 };
+
+const APP = like({ code: '', settings: { name: '', instances: 0, zone: '', env: {}, restart: '' } });

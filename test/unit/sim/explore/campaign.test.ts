@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { Campaign, type CampaignSetup, GROUP_RUNS_MAX, ROUND_RUNS } from '../../../../sim/explore/campaign.ts';
 import {
-  CAMPAIGN_VERSION, type CampaignState, NEW_CAMPAIGN, isOfSetup, readCampaignFile, setupDigest,
+  CAMPAIGN_VERSION, type CampaignState, NEW_CAMPAIGN, isOfSetup, setupDigest,
 } from '../../../../sim/explore/campaignState.ts';
 import { mergeCampaigns } from '../../../../sim/explore/mergeCampaigns.ts';
 import type { Candidate } from '../../../../sim/explore/candidate.ts';
@@ -14,6 +14,7 @@ import { findScenario, resolve } from '../../../../scenarios/index.ts';
 import type { Scenario } from '../../../../sim/index.ts';
 import { validateScenario } from '../../../../sim/validate/validateScenario.ts';
 import { entry, scenarioWith, summaryWith } from './reports.ts';
+import { readCampaignFile } from '../../../../sim/explore/campaignFile.ts';
 
 const PLAN = [entry('pause', 5000, { target: 'n1', forMs: 4000 }), entry('kill', 20_000, { target: 'a replica' }), entry('power', 30_000, { target: 'n2' })];
 

@@ -1,0 +1,28 @@
+/** Descriptions of files that Faultline writes and reads back. They appear in no reference, so they need no prose. */
+import { type Field, type Fields, type ListField, type ObjectField, list, made, map, needed, object } from './field.ts';
+import { type Parameter, text, whole } from './parameters.ts';
+
+export const TEXT: Parameter = text('');
+export const FREE_TEXT: Parameter = { ...TEXT, isFree: true };
+export const ANYTHING: Field = made('', (value) => value);
+
+export const count = (min: number = 0, max: number = Number.MAX_SAFE_INTEGER): Parameter => whole('', '', { min, max });
+
+export const listOf = (item: Field, max: number = Infinity, min: number = 0): ListField => list('', max, item, min);
+
+/** An object with any names. */
+export const entries = (max: number, value: Field): Field => ({ ...map('', max, value), isOpen: true });
+
+/** An object that must have all of `required`, may have `optional`, and has nothing else. */
+export const record = (required: Fields, optional: Fields = {}): ObjectField =>
+  object('', '', { ...Object.fromEntries(Object.entries(required).map(([name, field]) => [name, needed(field)])), ...optional });
+
+/** An object with the fields of `model` and their types, and with `required` and `optional` as in `record`. Other fields are kept. */
+export const like = (model: object, required: Fields = {}, optional: Fields = {}): ObjectField =>
+  ({ ...record({ ...Object.fromEntries(Object.entries(model).map(([name, value]) => [name, typeOf(value)])), ...required }, optional), isOpen: true });
+
+const typeOf = (model: unknown): Field => {
+  if (typeof model === 'number') return count(Number.MIN_SAFE_INTEGER);
+  if (typeof model === 'string') return FREE_TEXT;
+  return Array.isArray(model) ? listOf(ANYTHING) : like(model as object);
+};
