@@ -28,10 +28,10 @@ const ACYCLIC: readonly string[] = ['engine/server', 'engine/commands', 'sim/che
 /** The packages that the files below a folder may use. */
 const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'engine/scripting': ['fengari'],
-  sim: ['seedrandom', 'yaml'],
+  sim: ['diff', 'seedrandom', 'yaml'],
   'scenarios/node': ['yaml'],
   'scenarios/api': ['fast-check'],
-  'scenarios/cli': ['commander', 'cli-table3', 'cli-progress', 'junit-report-builder', 'picocolors', 'yaml', 'bullmq', 'ioredis'],
+  'scenarios/cli': ['commander', 'cli-table3', 'cli-progress', 'junit-report-builder', 'picocolors', 'string-width', 'wrap-ansi', 'yaml', 'bullmq', 'ioredis'],
   'scenarios/tools': ['commander'],
   viz: ['d3'],
   'viz/bundling': ['vite'],

@@ -3,6 +3,7 @@
  *
  * `server` is not parsed here: everything behind the word belongs to the server, which is started as redis-server is.
  */
+import stringWidth from 'string-width';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
@@ -22,7 +23,6 @@ import type { MergeFlags } from './explore/mergeCommand.ts';
 import type { RunFlags } from './options/options.ts';
 import type { QuorumFlags } from './catalog/quorumCommand.ts';
 import type { ShrinkFlags } from './explore/shrinkCommand.ts';
-import { displayWidth } from './output/tables.ts';
 import type { ViewFlags } from './view/viewCommand.ts';
 import type { WorkerFlags } from './explore/queue/workerCommand.ts';
 
@@ -79,7 +79,7 @@ const buildProgram = (finish: (status: number) => void): Command => {
   const program = new Command('npx faultline');
   program
     .description(say`A deterministic simulator for Redis high availability: breaks things from a seed and says what was lost, for how long, and why.`)
-    .configureHelp({ styleTitle: (title) => worded(undefined, title), displayWidth })
+    .configureHelp({ styleTitle: (title) => worded(undefined, title), stringWidth })
     .helpOption('-h, --help', say`display help for command`)
     .helpCommand('help [command]', say`display help for command`)
     .version(version(), '-V, --version', say`output the version number`)

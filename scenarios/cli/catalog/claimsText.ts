@@ -1,7 +1,8 @@
 /** The claims as a terminal shows them: verdict and statement, the evidence, and the command that shows it again. */
+import stringWidth from 'string-width';
 import type { ClaimResult, ClaimVerdict } from '../../catalog/claims/claim.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
-import { type Style, displayWidth, indent, plural, wrap } from '../output/tables.ts';
+import { type Style, indent, plural, wrap } from '../output/tables.ts';
 
 /** Of the second and further lines of what is wrapped. */
 const HANGING = 2;
@@ -20,7 +21,7 @@ const coloured = ({ colours }: Style, verdict: ClaimVerdict, text: string): stri
 
 const line = (style: Style, result: ClaimResult): string => {
   const word = worded(undefined, result.verdict);
-  const room = Math.max(...VERDICTS.map((verdict) => displayWidth(worded(undefined, verdict)))) - displayWidth(word);
+  const room = Math.max(...VERDICTS.map((verdict) => stringWidth(worded(undefined, verdict)))) - stringWidth(word);
   return `${String(result.n).padStart(2)}  ${coloured(style, result.verdict, word)}${' '.repeat(room)}  ${inTheirWords(result.statement, result.phrases)}${unexpected(result)}`;
 };
 

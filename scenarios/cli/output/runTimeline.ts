@@ -1,9 +1,10 @@
 /** A run drawn in the terminal: a lane for the injected steps, one for each data node, and one for each group of clients. */
+import stringWidth from 'string-width';
 import type { ClientGroup, NodeHistory, NodeState, Span } from '../../../sim/outcome/outcome.ts';
 import { endOf } from '../../../sim/outcome/spans.ts';
 import type { RunReport, StrikeReport } from '../../../sim/report.ts';
 import { say, shown } from '../../node/io/language.ts';
-import { type Colours, type Style, displayWidth, indent } from './tables.ts';
+import { type Colours, type Style, indent } from './tables.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
 const NODES_MAX = 6;
@@ -36,7 +37,7 @@ export const timelineText = (style: Style, { nodeHistories = [], outcome, virtua
   const groups = all.length <= GROUPS_MAX ? all : [...all].sort((left, right) => Number(left.kind === 'zone') - Number(right.kind === 'zone')).slice(0, GROUPS_MAX);
   const labels = [say`steps`, ...nodes.map(({ name }) => name), ...groups.map(({ kind, name }) => (kind === 'zone' ? say`clients in ${name}` : name))]
     .map((label) => shown(label.length > LABEL_MAX ? `…${label.slice(1 - LABEL_MAX)}` : label));
-  const labelWidth = Math.max(...labels.map(displayWidth)) + 2;
+  const labelWidth = Math.max(...labels.map(stringWidth)) + 2;
   const columns = style.width - labelWidth - 4;
   const lastMs = Math.max(...stepTimes, ...nodes.map(({ states }) => states.at(-1)?.fromMs ?? 0), ...groups.map(({ outages }) => outages.at(-1)).map((span) => (span === undefined ? 0 : endOf(span))));
   const columnMs = (steps.length === 0 ? virtualMs : Math.min(virtualMs, Math.max(MS_PER_SECOND, lastMs * MARGIN))) / columns;
@@ -52,7 +53,7 @@ export const timelineText = (style: Style, { nodeHistories = [], outcome, virtua
   const hidden = nodeHistories.length - nodes.length + all.length - groups.length;
   return indent([
     style.colours.dim(' '.repeat(labelWidth) + axis(columns, columnMs)),
-    ...lanes.map((drawn, index) => `${labels[index]}${' '.repeat(labelWidth - displayWidth(labels[index] ?? ''))}${drawn}`).slice(steps.length === 0 ? 1 : 0),
+    ...lanes.map((drawn, index) => `${labels[index]}${' '.repeat(labelWidth - stringWidth(labels[index] ?? ''))}${drawn}`).slice(steps.length === 0 ? 1 : 0),
     style.colours.dim([...legend(used), ...(hidden === 0 ? [] : [say`(${hidden} more not drawn)`])].join('  ')),
   ].join('\n'));
 };
@@ -76,7 +77,7 @@ const axis = (columns: number, columnMs: number): string => {
   for (let round = 0; stepMs < columnMs * TICK_COLUMNS_MIN; round++) stepMs *= round % 3 === 1 ? 2.5 : 2;
   let text = '';
   for (let ms = 0; ms / columnMs < columns - TICK_COLUMNS_MIN / 2; ms += stepMs) {
-    text += `${' '.repeat(Math.max(0, Math.floor(ms / columnMs) - displayWidth(text)))}${say`${ms / MS_PER_SECOND} s`}`;
+    text += `${' '.repeat(Math.max(0, Math.floor(ms / columnMs) - stringWidth(text)))}${say`${ms / MS_PER_SECOND} s`}`;
   }
   return text;
 };

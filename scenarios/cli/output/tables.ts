@@ -4,6 +4,8 @@
  */
 import Table from 'cli-table3';
 import pico from 'picocolors';
+import stringWidth from 'string-width';
+import wrapAnsi from 'wrap-ansi';
 import type { SummaryLine } from '../../../sim/outcome/outcome.ts';
 import { say, worded } from '../../node/io/language.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
@@ -53,21 +55,15 @@ export const table = (style: Style, head: readonly string[], rows: readonly (rea
 
 const columnWidths = (style: Style, head: readonly string[], rows: readonly (readonly string[])[]): number[] => {
   const natural = head.map((title, column) =>
-    Math.max(displayWidth(title), ...rows.map((row) => displayWidth(row[column] ?? '')), 1));
+    Math.max(stringWidth(title), ...rows.map((row) => stringWidth(row[column] ?? '')), 1));
   const room = style.width - INDENT - GAP * (head.length - 1);
   const fixed = natural.slice(0, -1).reduce((sum, width) => sum + width, 0);
   const last = natural.length - 1;
   // A word that does not fit would be cut off.
-  const longest = Math.max(...rows.flatMap((row) => (row[last] ?? '').split(' ').map(displayWidth)), LAST_WIDTH_MIN);
+  const longest = Math.max(...rows.flatMap((row) => (row[last] ?? '').split(' ').map((word) => stringWidth(word))), LAST_WIDTH_MIN);
   natural[last] = Math.max(Math.min(longest, LAST_WORD_MAX), Math.min(natural[last] ?? 1, room - fixed));
   return natural;
 };
-
-/** Hangul and its punctuation, which terminals draw as wide as two letters. */
-const WIDE = /[\u1100-\u115f\u3000-\u303e\u3130-\u318f\uac00-\ud7a3\uff01-\uff60]/g;
-
-/** Columns of a terminal that a text takes. */
-export const displayWidth = (text: string): number => text.replace(/\u001b\[\d+m/g, '').replace(WIDE, '  ').length;
 
 /** Colours a line of a summary. */
 export const toned = ({ colours }: Style, tone: SummaryLine<string>['tone'], text: string): string =>
@@ -76,18 +72,14 @@ export const toned = ({ colours }: Style, tone: SummaryLine<string>['tone'], tex
 export const indent = (text: string): string =>
   text.split('\n').map((line) => (' '.repeat(INDENT) + line).trimEnd()).join('\n');
 
-/** Breaks a text at spaces so that no line is longer than the style's width. A unit stays with its number. */
+const SPACE_BEFORE_UNIT = / (?=(?:m?s|%)(?![\w'-]))/g;
+const NO_BREAK_SPACE = '\u00a0';
+
+/** Breaks a text at spaces to fit the style's width, and indents the later lines by `hanging`. A unit stays with its number. */
 export const wrap = (style: Style, text: string, hanging: number = 0): string => {
-  const lines: string[] = [];
-  let line = '';
-  for (const word of text.split(/ (?!(?:m?s|%)(?![\w'-]))/)) {
-    const room = style.width - INDENT - (lines.length === 0 ? 0 : hanging);
-    if (line !== '' && displayWidth(line) + 1 + displayWidth(word) > room) {
-      lines.push(line);
-      line = word;
-    } else line = line === '' ? word : `${line} ${word}`;
-  }
-  return [...lines, line].map((each, index) => (index === 0 ? each : ' '.repeat(hanging) + each)).join('\n');
+  if (stringWidth(text) <= style.width - INDENT) return text;
+  return wrapAnsi(text.replace(SPACE_BEFORE_UNIT, NO_BREAK_SPACE), style.width - INDENT - hanging)
+    .replaceAll(NO_BREAK_SPACE, ' ').replaceAll('\n', `\n${' '.repeat(hanging)}`);
 };
 
 /** 1234567 as 1,234,567, the same in every locale. */

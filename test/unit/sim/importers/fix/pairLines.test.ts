@@ -9,6 +9,11 @@ describe('lines of a changed text', () => {
     expect(pairLines(['a', 'b', 'c'], ['c'])).toEqual([2]);
   });
 
+  test('are paired at both ends where thousands differ', () => {
+    const many = (word: string) => Array.from({ length: 3000 }, (_, index) => `${word} ${index}`);
+    expect(pairLines(['a', ...many('old'), 'z'], ['a', 'b', ...many('new'), 'z'])).toEqual([0, -1, ...many('').map(() => -1), 3001]);
+  });
+
   test('are paired in order, with equals, and all where nothing changed or something was only added', () => {
     const lines = fc.array(fc.constantFrom('a', 'b', 'c', ''), { maxLength: 12 });
     fc.assert(fc.property(lines, lines, lines, (before, after, added) => {
