@@ -28,10 +28,6 @@ export interface GossipEntry {
   readonly flags: number;
 }
 
-/** An entry in its 104 bytes. */
-export const gossipWire = (entry: GossipEntry): string =>
-  entry.name + gossipTimes(entry.pingSentSeconds, entry.pongReceivedSeconds) + gossipPlace(entry);
-
 /** The part of an entry between the name and the place: when a ping was sent, and a pong received. */
 export const gossipTimes = (pingSentSeconds: number, pongReceivedSeconds: number): string => u32Pair(pingSentSeconds, pongReceivedSeconds);
 

@@ -6,7 +6,7 @@
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import { CHAOS } from './chaos.ts';
-import { clientsFor, zonesOf } from './clientsFor.ts';
+import { clientsFor, zonesOf } from '../../sim/client/usualClients.ts';
 
 /** Throws `ScenarioError` for a deployment whose clients would not know where to go. */
 export const chaosOn = (topology: Topology): ResolvedScenario => ({

@@ -8,8 +8,8 @@ import { SERVICE_CHECK } from '../../sim/run/judge.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { patienceMs } from '../../sim/topology/platform.ts';
 import { type Topology, directiveOf } from '../../sim/topology/topology.ts';
-import { clientsFor, zonesOf } from '../authoring/clientsFor.ts';
 import { type Cell, type PlacedApp, isUpkeep, planOf } from './failures.ts';
+import { clientsFor, zonesOf } from '../../sim/client/usualClients.ts';
 
 /** By now sentinels know each other and the replicas, and a cluster is made. */
 export const STRIKE_MS = 20_000;

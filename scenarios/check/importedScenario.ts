@@ -12,12 +12,12 @@ import type { Expectations, PlanEntry, ResolvedScenario } from '../../sim/scenar
 import { servicesOf } from '../../sim/importers/services.ts';
 import { type ProcessSpec, type Topology, directiveOf, hostOf } from '../../sim/topology/topology.ts';
 import { downAfterMsOf, nodeTimeoutMsOf } from './cellScenario.ts';
-import { locatorOf, zonesOf } from '../authoring/clientsFor.ts';
 import { clusterClients } from '../catalog/cluster/deployment.ts';
 import { serviceHolds } from '../authoring/expectations.ts';
 import { at, boot, power, start, threeClientsAt } from '../authoring/plan.ts';
 import { primaryPowerLoss, primaryPowerLossPlan } from '../catalog/replication/primaryPowerLoss.ts';
 import { phrasesOf } from '../../sim/importers/warnings.ts';
+import { locatorOf, zonesOf } from '../../sim/client/usualClients.ts';
 
 /** Throws `ScenarioError` for a deployment whose clients would not know where to go. */
 export const scenarioFor = (deployment: Topology): ResolvedScenario => {

@@ -33,11 +33,3 @@ export const freshLocator = (locator: Locator): Locator => {
 
 const withPassword = (choice: Locator, password: string | undefined): Locator =>
   (password === undefined ? choice : { ...choice, password });
-
-/** As text: the server, or the sentinels that are asked. */
-export const describeLocator = ({ server, sentinel, sentinelOnce, cluster }: Locator): string => {
-  if (server !== undefined) return server;
-  if (cluster !== undefined) return `the cluster of ${cluster.nodes.join(', ')}`;
-  if (sentinel !== undefined) return `${sentinel.name} by its sentinels${sentinel.listens ? ', listening' : ''}`;
-  return `${sentinelOnce.name} by its sentinels, asked once`;
-};

@@ -9,7 +9,7 @@ import { Redis } from 'ioredis';
 import { describe, expect, it } from 'vitest';
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { type Header, MESSAGE_FLAG, type MessageBody, NODE_FLAG, encodeMessage } from '../../engine/cluster/busMessage.ts';
-import { type GossipEntry, gossipWire } from '../../engine/cluster/gossip.ts';
+import { type GossipEntry } from '../../engine/cluster/gossip.ts';
 import { encodeReply } from '../../engine/protocol/encode.ts';
 import type { Reply } from '../../engine/protocol/reply.ts';
 import { type ClusterProcess, startNode, untilServing, withNodes } from '../support/clusterNodes.ts';
@@ -17,6 +17,7 @@ import { RawClient } from '../support/rawClient.ts';
 import { type ServerKind, eventually, freePort } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { TcpProxy } from './tcpProxy.ts';
+import { gossipWire } from '../support/gossipWire.ts';
 
 const TEST_MS = 90_000;
 const SEED = 5;

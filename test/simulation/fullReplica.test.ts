@@ -1,10 +1,10 @@
 /** Replicas that refuse what their primary writes, for lack of memory: Redis behaves so, and the reports say what comes of it. */
 import { describe, expect, test } from 'vitest';
 import type { VersionName } from '../../engine/index.ts';
-import { clientsFor, zonesOf } from '../../scenarios/authoring/clientsFor.ts';
 import { sentinelTopology } from '../../scenarios/authoring/topologies.ts';
 import { type RunReport, runScenario } from '../../sim/index.ts';
 import { safetyProblems } from './resolved.ts';
+import { clientsFor, zonesOf } from '../../sim/client/usualClients.ts';
 
 /** The primary is killed; `full` replicas have so much memory. */
 const run = (full: readonly string[], maxmemory: number, version?: VersionName): RunReport => {

@@ -4,11 +4,11 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { clientsFor, zonesOf } from '../../scenarios/authoring/clientsFor.ts';
 import { runScenario } from '../../sim/run/run.ts';
 import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
 import { applyPlacement } from '../../sim/importers/deployment/placement.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
+import { clientsFor, zonesOf } from '../../sim/client/usualClients.ts';
 
 const SEED = 1;
 

@@ -5,11 +5,12 @@
 import { describe, expect, test } from 'vitest';
 import { lessons } from '../../scenarios/index.ts';
 import { findAnchors } from '../../viz/model/anchors.ts';
-import { claimHolds, figureOf } from '../../viz/model/figures.ts';
+import { figureOf } from '../../viz/model/figures.ts';
 import { type RunView, Theatre } from '../../viz/model/theatre.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';
 import { finished } from '../support/finished.ts';
 import { shareOf } from '../support/shares.ts';
+import { claimHolds } from '../support/claimHolds.ts';
 
 test('there are thirteen, with names of their own, and each is listed', () => {
   expect(new Set(lessons.map(({ name }) => name)).size).toBe(13);

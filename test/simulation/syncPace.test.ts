@@ -1,8 +1,8 @@
 /** How soon a full synchronisation that failed is tried again: at the primary's next cron, as between real servers (`test/interop/replicaLinks.test.ts`). */
 import { expect, test } from 'vitest';
-import { clientsFor, zonesOf } from '../../scenarios/authoring/clientsFor.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { runScenario } from '../../sim/index.ts';
+import { clientsFor, zonesOf } from '../../sim/client/usualClients.ts';
 
 test.each([['n1', 'no'], ['n2', 'no'], ['n2', 'yes']])('%s has no room for the snapshot, repl-diskless-sync %s: ten tries a second', (full, diskless) => {
   const directives = [['repl-diskless-sync', diskless], ['repl-diskless-sync-delay', '0']];

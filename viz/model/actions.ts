@@ -116,9 +116,7 @@ const endsOf = ({ what, from, to }: Place, values: ActionValues): Readonly<Recor
 };
 
 /** In the order of the menu. */
-const ACTIONS: readonly ActionRow[] = [...KINDS.flatMap((kind) => rowOf(kind) ?? []), ...FORMS];
-
-export const ACTION_NAMES: readonly string[] = ACTIONS.map(({ name }) => name);
+export const ACTIONS: readonly ActionRow[] = [...KINDS.flatMap((kind) => rowOf(kind) ?? []), ...FORMS];
 
 /** What can be done there, with what each asks for. The ends of a link are known: it asks for no other. */
 export const actionsAt = ({ what }: Place): readonly Action[] =>

@@ -1,5 +1,5 @@
 /** The figures of a run that lessons speak of, read from what the page is told of it; and whether a claim holds of them. */
-import type { LessonClaim, LessonFigure } from '../../scenarios/catalog/lessons/lesson.ts';
+import type { LessonFigure } from '../../scenarios/catalog/lessons/lesson.ts';
 import type { RunView } from './theatre.ts';
 
 type Figured = Pick<RunView, 'report' | 'moments' | 'names'>;
@@ -31,10 +31,4 @@ export const figureOf = ({ report, moments, names }: Figured, figure: LessonFigu
 const refusedMs = ({ zones, outcome, unavailableMs }: Figured['report']): number => {
   const reached = zones.filter(({ zone }) => outcome?.availability.groups.some(({ kind, name, isCutOff }) => kind === 'zone' && name === zone && !isCutOff));
   return reached.length === 0 ? unavailableMs : Math.min(...reached.map(({ writeMs }) => writeMs));
-};
-
-export const claimHolds = (run: Figured, { figure, min, max, is }: LessonClaim): boolean => {
-  const value = figureOf(run, figure);
-  if (is !== undefined) return value === is;
-  return typeof value === 'number' && value >= (min ?? 0) && (max === undefined || value <= max);
 };

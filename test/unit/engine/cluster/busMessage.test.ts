@@ -5,7 +5,8 @@ import type { Bytes } from '../../../../engine/core/bytes.ts';
 import {
   type BusMessage, type Header, MESSAGE_FLAG, MESSAGE_TYPES, decodeMessage, encodeMessage, messageLength,
 } from '../../../../engine/cluster/busMessage.ts';
-import { GOSSIP_BYTES, type GossipEntry, gossipWire, readEntry } from '../../../../engine/cluster/gossip.ts';
+import { GOSSIP_BYTES, type GossipEntry, readEntry } from '../../../../engine/cluster/gossip.ts';
+import { gossipWire } from '../../../support/gossipWire.ts';
 
 const HEADER_BYTES = 2256;
 const hex = (length: number): fc.Arbitrary<Bytes> =>

@@ -1,7 +1,6 @@
 /** What the cluster image does with nodes.conf at each start; and what comes of it when all nodes move at once, or one is missing. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { clientsFor, zonesOf } from '../../../../scenarios/authoring/clientsFor.ts';
 import { type Bytes, EMPTY, bytes } from '../../../../engine/core/bytes.ts';
 import { runScenario } from '../../../../sim/run/run.ts';
 import type { RunReport } from '../../../../sim/report.ts';
@@ -10,6 +9,7 @@ import { importDeployment, noOtherFiles } from '../../../../sim/importers/deploy
 import { type Container, prepareNodes, rememberNodes } from '../../../../sim/topology/nodeAddresses.ts';
 import type { NodeNames } from '../../../../sim/topology/topology.ts';
 import { SECOND, makeWorld } from '../echo.ts';
+import { clientsFor, zonesOf } from '../../../../sim/client/usualClients.ts';
 
 const NODES: NodeNames = { names: ['a', 'b', 'c'], tries: 3, pauseMs: 5000, whileRunning: true };
 

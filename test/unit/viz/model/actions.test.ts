@@ -1,10 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { validateScenario } from '../../../../sim/validate/validateScenario.ts';
-import { ACTION_NAMES, type ActionValues, type Place, actionsAt, entriesFor } from '../../../../viz/model/actions.ts';
+import { ACTIONS, type ActionValues, type Place, actionsAt, entriesFor } from '../../../../viz/model/actions.ts';
 import { KINDS } from '../../../../sim/fault/kinds.ts';
 import { play } from '../../../../viz/model/play.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';
 import { finished } from '../../../support/finished.ts';
+
+const ACTION_NAMES = ACTIONS.map(({ name }) => name);
 
 const at = 1_500_000.25;
 const server: Place = { at, what: 'server', node: 'redis-main', from: '', to: '' };

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { claimHolds, figureOf } from '../../../../viz/model/figures.ts';
+import { figureOf } from '../../../../viz/model/figures.ts';
 import { Theatre } from '../../../../viz/model/theatre.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';
 import { finished } from '../../../support/finished.ts';
+import { claimHolds } from '../../../support/claimHolds.ts';
 
 const view = finished(new Theatre().open(resolvedScenario('lessons/which-replica'), 1));
 
