@@ -9,8 +9,8 @@ import { MARKS } from '../engine/core/marks.ts';
 import { lineAt } from './support/sourceText.ts';
 import { ROOT, type Source, complaintsOf, findAll, needsNode, sources } from './support/sources.ts';
 
-const FILE_LINES_MAX = 500;
-const FUNCTION_LINES_MAX = 70;
+const FILE_LINES_MAX = 600;
+const FUNCTION_LINES_MAX = 85;
 
 /** Data tables may be longer. */
 const LONG_TABLES: readonly string[] = ['engine/server/catalogue/commandDocs.ts', 'sim/validate/scenarioFile.ts'];

@@ -9,7 +9,7 @@ import type { ClusterNode } from './clusterNode.ts';
 import type { ClusterState } from './clusterState.ts';
 import { sendManualFailoverStart, sendPing } from './messenger.ts';
 
-export const MANUAL_FAILOVER_MS = 5000;
+const MANUAL_FAILOVER_MS = 5000;
 /** Clients are paused for longer than the failover may take. */
 const PAUSE_TIMES = 2;
 

@@ -39,7 +39,7 @@ const takeForgotten = (state: ClusterState, { name, seconds }: ForgottenNode): v
 };
 
 /** We belong to the shard of our primary. */
-export const setShard = (state: ClusterState, node: ClusterNode, shard: Bytes): void => {
+const setShard = (state: ClusterState, node: ClusterNode, shard: Bytes): void => {
   if (shard === EMPTY) return;
   const { myself } = state;
   if (node.shard !== shard) {

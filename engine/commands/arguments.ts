@@ -27,7 +27,7 @@ export const readLong = (argument: Bytes): number | ErrorReply => {
 };
 
 /** An integer within limits. `message` replaces Redis's usual error. */
-export const readLongInRange = (
+const readLongInRange = (
   argument: Bytes, min: bigint, max: bigint, message: string,
 ): number | ErrorReply => {
   const value = parseInt64(argument);

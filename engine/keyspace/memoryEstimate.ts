@@ -126,7 +126,7 @@ const sortedSetBytes = (set: SortedSetValue, count: number): number => {
 };
 
 /** Size of a value, including its object. */
-export const valueBytes = (value: Value, samples: number): number => {
+const valueBytes = (value: Value, samples: number): number => {
   const count = samples === 0 ? Number.MAX_SAFE_INTEGER : samples;
   if (typeof value === 'string') return stringBytes(value);
   if (value instanceof ListValue) return listBytes(value, Math.min(count, value.size));

@@ -8,7 +8,7 @@ import type { StreamValue } from './streamValue.ts';
 import type { Behaviour } from '../versions.ts';
 
 /** Whether XDEL may have deleted entries from `start` on. The stream remembers only the highest deleted ID. */
-export const hasTombstonesFrom = (stream: Readonly<StreamValue>, start: StreamId): boolean => {
+const hasTombstonesFrom = (stream: Readonly<StreamValue>, start: StreamId): boolean => {
   const { maxDeletedId } = stream;
   if (stream.size === 0 || isZeroId(maxDeletedId) || compareIds(stream.firstId, maxDeletedId) > 0) return false;
   return compareIds(start, maxDeletedId) <= 0;

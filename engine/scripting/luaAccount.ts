@@ -11,7 +11,7 @@ import { pushOwn, raisePlain } from './luaStack.ts';
 import { toLua } from './luaText.ts';
 
 /** In bytes, as estimated in `luaMemory.ts`. Redis has no limit of its own. */
-export const MEMORY_MAX: number = 512 * 1024 * 1024;
+const MEMORY_MAX: number = 512 * 1024 * 1024;
 /** From here on it is measured how much of what was taken is still held. */
 const MEASURED_FROM = MEMORY_MAX * 1.5;
 /** Measuring takes a step for so many bytes. */

@@ -14,7 +14,7 @@ import { readingFile } from '../../sim/schema/problems.ts';
 import { orNull } from '../../sim/schema/field.ts';
 
 /** Version of the format; raised when an older file could no longer be read. */
-export const SAVED_RUN_VERSION: number = 1;
+const SAVED_RUN_VERSION: number = 1;
 const PLANTED_MAX = 64;
 const OWN_MAX = 256;
 

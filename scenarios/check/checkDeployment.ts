@@ -103,7 +103,7 @@ export interface DeploymentCheck {
   readonly fixed: { readonly deployment: Deployment; readonly report: CheckReport } | null;
 }
 
-export const SEEDS_DEFAULT = 12;
+const SEEDS_DEFAULT = 12;
 export const PAIR_SEEDS_DEFAULT = 4;
 
 /** Rejects with `ScenarioError` for files that cannot be used, and with `ConfigError` for such options; never for a deployment that fails. */

@@ -12,7 +12,7 @@ import { withOutcomes } from './olderReport.ts';
 import type { CheckReport } from './table.ts';
 
 /** Raised when an older document could no longer be read. */
-export const CHECK_DOCUMENT_VERSION = 1;
+const CHECK_DOCUMENT_VERSION = 1;
 
 export interface CheckDocument {
   readonly faultlineCheck: number;

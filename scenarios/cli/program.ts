@@ -79,7 +79,7 @@ const buildProgram = (finish: (status: number) => void): Command => {
   const program = new Command('npx faultline');
   program
     .description(say`A deterministic simulator for Redis high availability: breaks things from a seed and says what was lost, for how long, and why.`)
-    .configureHelp({ styleTitle: (title) => worded(undefined, title), stringWidth })
+    .configureHelp({ styleTitle: (title) => worded(undefined, title), displayWidth: (text) => stringWidth(text) })
     .helpOption('-h, --help', say`display help for command`)
     .helpCommand('help [command]', say`display help for command`)
     .version(version(), '-V, --version', say`output the version number`)

@@ -9,7 +9,7 @@ import { ChunkList } from '../../engine/core/chunkList.ts';
 import type { RandomStream } from '../random/streams.ts';
 
 /** Bytes that a disk writes as a whole or not at all. */
-export const SECTOR_BYTES = 512;
+const SECTOR_BYTES = 512;
 
 interface Range {
   readonly from: number;

@@ -17,7 +17,7 @@ export const rounderMsBelow = (ms: number): readonly number[] =>
   SECONDS.map((seconds) => seconds * MS_PER_SECOND).filter((round) => round < ms);
 
 /** How round a time is; 0 is the roundest. Shrinking only makes times rounder. */
-export const roughness = (ms: number): number => {
+const roughness = (ms: number): number => {
   const steps = [10_000, 5000, MS_PER_SECOND, 500, 100, 10, 1];
   const place = steps.findIndex((step) => ms % step === 0);
   return place < 0 ? steps.length : place;

@@ -19,7 +19,7 @@ import { resolveProcess } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-export type { KindRow, Report, Strike } from './strikes.ts';
+export type { KindRow,   } from './strikes.ts';
 
 /** Ten years: enough for a certificate to expire. */
 const CLOCK_MS_MAX = 315_360_000_000;

@@ -15,11 +15,11 @@ import { type Sentence, said } from '../../engine/core/said.ts';
 import { placedError } from './placed.ts';
 
 /** Characters of a file at most. */
-export const YAML_SIZE_MAX = 1_048_576;
+const YAML_SIZE_MAX = 1_048_576;
 /** Nodes of the tree at most, after aliases are expanded. */
-export const YAML_NODES_MAX = 50_000;
+const YAML_NODES_MAX = 50_000;
 /** Depth of the tree at most. */
-export const YAML_DEPTH_MAX = 64;
+const YAML_DEPTH_MAX = 64;
 /** Largest indentation of a line, and number of brackets open at once: see `boundDepth`. */
 const COLUMN_MAX = 128;
 const BRACKETS_MAX = 128;

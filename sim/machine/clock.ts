@@ -5,7 +5,7 @@
 import { assert } from '../../engine/core/errors.ts';
 import { type Micros, micros } from '../../engine/core/units.ts';
 
-export const DRIFT_PPM_MAX = 500_000;
+const DRIFT_PPM_MAX = 500_000;
 
 export class MachineClock {
   /** Parts per million by which the machine's clocks are fast. */

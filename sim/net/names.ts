@@ -7,9 +7,9 @@ import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
 import { isAddress, isLoopback } from './netStack.ts';
 
-export const NAME_TTL_MICROS_DEFAULT = 30_000_000;
+const NAME_TTL_MICROS_DEFAULT = 30_000_000;
 /** How long a resolver caches that a name does not exist. */
-export const NO_NAME_TTL_MICROS = 5_000_000;
+const NO_NAME_TTL_MICROS = 5_000_000;
 const LOOKUP_MICROS = 500;
 const CACHED_LOOKUP_MICROS = 20;
 /** How long a resolver waits for a silent name server: that of glibc asks twice. */

@@ -4,7 +4,7 @@ import type { CommandWord, NodeIdOf } from '../scenario.ts';
 export const isNodeIdOf = (word: unknown): word is NodeIdOf => typeof word === 'object' && word !== null && !Array.isArray(word) && typeof (word as NodeIdOf).idOf === 'string';
 
 /** For people. */
-export const wordText = (word: CommandWord): string => (typeof word === 'string' ? word : `ID(${word.idOf})`);
+const wordText = (word: CommandWord): string => (typeof word === 'string' ? word : `ID(${word.idOf})`);
 
 /** The command in `with.argv`, for people; empty if there is none. */
 export const commandText = (argv: unknown): string => (Array.isArray(argv) ? (argv as readonly CommandWord[]).map(wordText).join(' ') : '');

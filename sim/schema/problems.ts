@@ -6,7 +6,7 @@ import { type Sentence, said } from '../../engine/core/said.ts';
 const TOLD_MAX = 20;
 
 /** An error that tells of several problems. Its message has them on one line. */
-export class ScenarioErrors extends ScenarioError {
+class ScenarioErrors extends ScenarioError {
   readonly problems: readonly Sentence[];
 
   constructor(problems: readonly Sentence[]) {

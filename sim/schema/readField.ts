@@ -18,7 +18,7 @@ const SHOWN_MAX = 60;
 const UNKNOWN_MAX = 5;
 const NAME = /^[A-Za-z][A-Za-z0-9._-]{0,62}$/;
 
-export const placeIn = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);
+const placeIn = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);
 
 /** What may stand there, in words. */
 export const describeField = (field: Field): Sentence => {

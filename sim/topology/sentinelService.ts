@@ -21,5 +21,5 @@ export const sentinelServices = ({ processes }: Topology): readonly SentinelServ
 };
 
 /** The names of the primaries that this sentinel monitors. */
-export const watchedNames = ({ directives }: ProcessSpec): readonly string[] =>
+const watchedNames = ({ directives }: ProcessSpec): readonly string[] =>
   directives.flatMap((words) => (words[0] === 'sentinel' && words[1] === 'monitor' ? [words[2] ?? ''] : []));

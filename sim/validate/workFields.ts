@@ -39,7 +39,7 @@ interface WorkloadRow {
 
 const WRITES: readonly (keyof ClientWork)[] = ['like', 'keys', 'hashTag', 'loop', 'thinkMs'];
 
-export const WORKLOADS: Readonly<Record<WorkloadKind, WorkloadRow>> = {
+const WORKLOADS: Readonly<Record<WorkloadKind, WorkloadRow>> = {
   setAdd: { says: 'SADD of unique members to a set of its own; the write ledger follows them.', fields: [...WRITES, 'wait', 'valueBytes'] },
   register: { says: 'SET of unique values to a few keys of its own; the write ledger follows them.', fields: [...WRITES, 'wait', 'valueBytes', 'ttlMs'] },
   reader: { says: 'GET of the keys that other clients SET: how old is what it sees?', fields: ['servers', 'readsFrom'] },

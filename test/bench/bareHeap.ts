@@ -8,7 +8,7 @@ export interface BareEntry {
   fn: () => void;
 }
 
-export class BareHeap {
+class BareHeap {
   readonly items: BareEntry[] = [];
 
   push(entry: BareEntry): void {

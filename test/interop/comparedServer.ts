@@ -15,7 +15,7 @@ import { areExpiredGone } from './serverState.ts';
 import { StreamTap } from './streamTap.ts';
 
 export const CLIENTS = 2;
-export const WAITERS = 3;
+const WAITERS = 3;
 /** Questions until a state is taken for not reached. */
 const ATTEMPTS_MAX = 2000;
 const DIRECTIVES: readonly string[] = [

@@ -16,7 +16,7 @@ export interface Part {
 }
 
 /** `primary mymain 127.0.0.1 7001` becomes `KIND mymain IP PORT`: words that name something of this run alone. */
-export const formOf = (text: string): string => text
+const formOf = (text: string): string => text
   .replace(/[0-9a-f]{40}/g, 'RUNID')
   .replace(/127\.0\.0\.1[ :][0-9]+/g, 'ADDRESS')
   .replace(/#quorum [0-9]+\/[0-9]+/g, '#quorum N/N')
@@ -33,7 +33,7 @@ export const partOf = (events: readonly RecordedEvent[]): Part => {
 };
 
 /** What must happen in every run, one before the next. */
-export const CHAINS: Readonly<Record<FailoverRole, readonly string[]>> = {
+const CHAINS: Readonly<Record<FailoverRole, readonly string[]>> = {
   leader: [
     '+sdown', '+odown', '+new-epoch', '+try-failover', '+vote-for-leader', '+elected-leader', '+failover-state-select-slave',
     '+selected-slave', '+failover-state-send-slaveof-noone', '+failover-state-wait-promotion', '+promoted-slave',

@@ -55,7 +55,7 @@ const sentinelLines = ({
 ];
 
 /** Two writers and a probe that ask the sentinels. */
-export const workload = (sentinels: number): WorkloadSpec => {
+const workload = (sentinels: number): WorkloadSpec => {
   const sentinel = {
     name: NAME, sentinels: Array.from({ length: sentinels }, (_, index) => `s${index + 1}:${SENTINEL_PORT}`), listens: true,
   };

@@ -35,7 +35,7 @@ const asNumber = (reply: Reply): number => {
 };
 
 /** The step at which the server has the key. Throws where what it holds is not what the steps make. */
-export const stepAt = async (client: RawClient, { name, kind }: StepKey): Promise<number> => {
+const stepAt = async (client: RawClient, { name, kind }: StepKey): Promise<number> => {
   switch (kind) {
     case 'string': {
       const text = await client.run('GET', name) as Bytes | null;

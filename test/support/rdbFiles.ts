@@ -12,7 +12,7 @@ export const saveRdb = (keyspace: Keyspace, compression = true): Bytes => join([
   checksum: true, chunkForEachKey: false, notePosition: null, compression, listMaxListpackSize: keyspace.limits.listMaxListpackSize,
 })]);
 
-export const sourceOf = (file: Bytes): RdbSource =>
+const sourceOf = (file: Bytes): RdbSource =>
   ({ size: file.length, read: (from, length) => bytes(file.slice(from, from + length)) });
 
 /** Reads it all. Throws `RdbError`. */

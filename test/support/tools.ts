@@ -4,7 +4,7 @@ import { delimiter, join } from 'node:path';
 
 export type Tool = 'redis-server' | 'chromium' | 'firefox-esr' | 'openssl';
 
-export const TOOLS: readonly Tool[] = ['redis-server', 'chromium', 'firefox-esr', 'openssl'];
+const TOOLS: readonly Tool[] = ['redis-server', 'chromium', 'firefox-esr', 'openssl'];
 
 const isInstalled = (tool: Tool): boolean => (process.env['PATH'] ?? '').split(delimiter).some((directory) => existsSync(join(directory, tool)));
 

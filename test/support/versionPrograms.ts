@@ -12,7 +12,6 @@ export type VersionedKind = ServerKind | `real ${VersionName}` | `our ${VersionN
 
 /** The real servers that tests can have; 7.0 is the one on the path. */
 export const REAL_VERSIONS = ['redis-7.0', 'redis-7.2', 'redis-7.4', 'redis-8.2', 'redis-8.8', 'valkey-8', 'valkey-9'] as const satisfies readonly VersionName[];
-export type RealVersion = typeof REAL_VERSIONS[number];
 
 const serverOf = (version: VersionName): string =>
   (version === 'redis-7.0' ? 'redis-server' : resolve(`build/servers/${version}/bin/${versionOf(version).product}-server`));

@@ -24,7 +24,7 @@ export interface Branch {
 }
 
 /** Forks of one root; a link with more is not opened. */
-export const BRANCHES_MAX = 64;
+const BRANCHES_MAX = 64;
 
 export type Progress = (virtualMs: number) => void;
 

@@ -16,7 +16,7 @@ const TIMER_RADIUS = 17;
 const WORDS_RADIUS = 12;
 
 /** A primary that stands still is one all the same: it will wake up as one. */
-export const isPrimary = ({ state, holds, name }: BoardServer): boolean => state === 'primary' || (state === 'paused' && holds === name);
+const isPrimary = ({ state, holds, name }: BoardServer): boolean => state === 'primary' || (state === 'paused' && holds === name);
 
 const lookOf = (server: BoardServer): string => (isPrimary(server) ? `primary ${server.state}` : server.state);
 
@@ -43,7 +43,7 @@ const runDown = (ring: SVGElement, radius: number, timeLeft: number | null): voi
   set(ring, { r: radius, 'stroke-dasharray': `${((timeLeft ?? 0) * around).toFixed(1)} ${around.toFixed(1)}`, visibility: timeLeft === null ? 'hidden' : 'visible' });
 };
 
-export const stateText = (state: LaneState): string => text(`state.${state}`);
+const stateText = (state: LaneState): string => text(`state.${state}`);
 
 export const updateServer = (group: SVGGElement, server: BoardServer, { radius, servers, cramped }: BoardLayout, shown: string): void => {
   const { name, state, slots, troubles } = server;

@@ -10,7 +10,7 @@ import { KIND } from '../../sim/time/kinds.ts';
 import { NONE, type Recording } from './recording.ts';
 
 /** At most so many are lit in either direction. */
-export const LIT_MAX = 2000;
+const LIT_MAX = 2000;
 
 const STEPS_OF_LEADER: ReadonlySet<string> = new Set<string>([
   SENTINEL_EVENT.selectedReplica, SENTINEL_EVENT.promotedReplica, SENTINEL_EVENT.switchPrimary, SENTINEL_EVENT.abortNoGoodReplica, SENTINEL_EVENT.abortReplicaTimeout, SENTINEL_EVENT.abortPrimaryTimeout,

@@ -19,7 +19,7 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 /** More matches than that are not listed. */
 export const MATCHES_MAX = 10_000;
 /** Patterns come from links too. */
-export const QUERY_LENGTH_MAX = 300;
+const QUERY_LENGTH_MAX = 300;
 
 /** Every field that is not empty must fit; every one of `words` must stand somewhere in the record's text. All in lower case. */
 export interface Pattern {
@@ -58,7 +58,7 @@ export const parseQuery = (text: string): Query => {
   return { find: parsePattern(first), absent: { pattern: parsePattern(then), withinMs, isSameNode: where.toLowerCase() === 'the same' } };
 };
 
-export const parsePattern = (text: string): Pattern => {
+const parsePattern = (text: string): Pattern => {
   const fields = { node: '', kind: '', word: '' };
   const words: string[] = [];
   for (const word of text.trim().toLowerCase().split(/\s+/)) {

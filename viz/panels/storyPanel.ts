@@ -85,7 +85,7 @@ export class StoryPanel {
   }
 }
 
-export const timeText = ({ at }: Pick<StoryMoment, 'at'>): string => text('report.seconds', { seconds: number(at / 1e6, 1) });
+const timeText = ({ at }: Pick<StoryMoment, 'at'>): string => text('report.seconds', { seconds: number(at / 1e6, 1) });
 
 const isSeen = (item: HTMLElement): boolean => {
   const box = item.getBoundingClientRect();

@@ -28,7 +28,7 @@ const wordsOf = (value: StoryValue): string => {
 const isNames = (value: Phrase | readonly string[]): value is readonly string[] => Array.isArray(value);
 
 /** `n1, n2 and n3`. */
-export const listed = (names: readonly string[]): string => {
+const listed = (names: readonly string[]): string => {
   const sorted = [...names].sort((left, right) => left.localeCompare(right, language, { numeric: true }));
   if (sorted.length > NAMES_SHOWN) return text('story.and', { names: sorted.slice(0, NAMES_SHOWN - 2).join(', '), count: sorted.length - NAMES_SHOWN + 2 });
   return language === 'en' ? new Intl.ListFormat('en-GB', { type: 'conjunction' }).format(sorted) : sorted.join(', ');

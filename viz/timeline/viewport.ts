@@ -10,7 +10,7 @@ const MARGIN = 0.02;
 /** All that a window can show. */
 export const PLACES: Window = { from: -MARGIN, to: 1 + MARGIN };
 /** The narrowest window, as a share of the run. */
-export const SPAN_MIN = 1e-8;
+const SPAN_MIN = 1e-8;
 
 /** `factor` below 1 zooms in; `around` stays where it is. */
 export const zoomed = ({ from, to }: Window, factor: number, around: number): Window => {

@@ -4,7 +4,7 @@
  */
 import type { RestartPolicy, Topology } from '../../../sim/topology/topology.ts';
 
-export const PORT = 6379;
+const PORT = 6379;
 const ADDRESS_PREFIX = '10.0.0.1';
 
 type Directives = readonly (readonly string[])[];

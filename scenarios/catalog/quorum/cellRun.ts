@@ -13,8 +13,8 @@ export interface CellTiming {
   readonly failoverTimeoutMs: number;
 }
 
-export const TABLE_TIMING: CellTiming = { downAfterMs: 3000, failoverTimeoutMs: 18_000 };
-export const TRIES_MAX = 3;
+const TABLE_TIMING: CellTiming = { downAfterMs: 3000, failoverTimeoutMs: 18_000 };
+const TRIES_MAX = 3;
 
 export interface CellRun extends FailoverOutcome {
   readonly seed: number;
@@ -32,7 +32,7 @@ export const runCell = (cell: QuorumCell, seed: number, timing: CellTiming = TAB
 };
 
 /** The cell as a scenario: data that `faultline run` takes too. */
-export const cellScenario = (
+const cellScenario = (
   { sentinels, quorum, failed }: QuorumCell, strikeMs: number, { downAfterMs, failoverTimeoutMs }: CellTiming = TABLE_TIMING,
 ): ResolvedScenario => ({
   name: `quorum/${sentinels}-${quorum}-${failed}`,

@@ -4,7 +4,7 @@ import { at, kill } from '../../authoring/plan.ts';
 import { clusterTopology } from '../../authoring/topologies.ts';
 import type { ClusterCell } from './clusterCells.ts';
 
-export const CLUSTER_NODE_TIMEOUT_MS = 5000;
+const CLUSTER_NODE_TIMEOUT_MS = 5000;
 
 export interface ClusterCellRun extends ClusterOutcome {
   readonly seed: number;
@@ -29,7 +29,7 @@ export const runClusterCell = (cell: ClusterCell, seed: number): ClusterCellRun 
 };
 
 /** The cell as a scenario: data that `faultline run` takes too. */
-export const clusterCellScenario = (cell: ClusterCell, timesMs: readonly number[]): ResolvedScenario => ({
+const clusterCellScenario = (cell: ClusterCell, timesMs: readonly number[]): ResolvedScenario => ({
   name: `quorum/cluster-${cell.primaries}-${cell.replicas}-${cell.failed}-${cell.order.replaceAll(' ', '-')}`,
   teaches: `${cell.primaries} primaries with ${cell.replicas} replicas each: ${cell.failed} of them fail ${cell.order}`,
   topology: clusterTopology({

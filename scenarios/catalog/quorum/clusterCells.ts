@@ -6,7 +6,7 @@
  */
 
 export const PRIMARIES_MAX = 5;
-export const REPLICAS_MAX = 1;
+const REPLICAS_MAX = 1;
 
 /** `at once`: at the same instant. `one by one`: each after the cluster has dealt with the one before. */
 export type FailureOrder = 'at once' | 'one by one';

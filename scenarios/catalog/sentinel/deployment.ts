@@ -12,7 +12,7 @@ import { PRIMARY_NAME, type SentinelPlan, sentinelTopology } from '../../authori
 export const COMPOSE = { file: 'sentinel.compose.yaml' } as const;
 
 /** Those of the Compose file, in milliseconds, for topologies that are built. */
-export const TIMES = { downAfterMs: 3000, failoverTimeoutMs: 18_000 } as const;
+const TIMES = { downAfterMs: 3000, failoverTimeoutMs: 18_000 } as const;
 
 /** What the images of the Compose file do by default, and what a primary needs that comes back with its data. */
 export const PERSISTED: readonly (readonly string[])[] = [['appendonly', 'yes']];

@@ -97,7 +97,7 @@ export const ownPrograms = (): Programs => {
 const lengthSeconds = ({ durationMs, settlingMs }: Input['scenario']): number => Math.ceil((durationMs + settlingMs) / MS_PER_SECOND);
 
 /** One comparison for each input, in their order. */
-export const compareInputs = async (inputs: readonly Input[], options: CompareOptions): Promise<readonly Comparison[]> => {
+const compareInputs = async (inputs: readonly Input[], options: CompareOptions): Promise<readonly Comparison[]> => {
   // Before the real runs, which a busy machine would disturb.
   const virtual = await virtualRuns(inputs, options);
   const jobs = inputs.flatMap((input) => options.worlds.flatMap((world) =>

@@ -70,7 +70,7 @@ export interface Comparison {
 }
 
 /** Where the scenario does not say otherwise. */
-export const TOLERANCE: Required<Tolerance> = { percent: 20, ms: 500, points: 1 };
+const TOLERANCE: Required<Tolerance> = { percent: 20, ms: 500, points: 1 };
 
 const FIGURES: readonly { readonly name: string; readonly unit: FigureRow['unit']; readonly of: (figures: Figures) => number | null }[] = [
   { name: 'acknowledged writes lost', unit: '%', of: ({ lostPercent }) => lostPercent },

@@ -7,7 +7,7 @@ import type { JobPool } from '../../node/io/workerPool.ts';
 import { type ExploreJob, type ExploreResult, type ShrunkFailure } from '../../node/runner/exploreJob.ts';
 
 /** Most groups of failures that are shrunk: who has more of them mends some first. */
-export const SHRUNK_GROUPS_MAX = 12;
+const SHRUNK_GROUPS_MAX = 12;
 
 export interface ExploredFailure {
   readonly group: FailureGroup;

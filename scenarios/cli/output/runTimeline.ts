@@ -37,7 +37,7 @@ export const timelineText = (style: Style, { nodeHistories = [], outcome, virtua
   const groups = all.length <= GROUPS_MAX ? all : [...all].sort((left, right) => Number(left.kind === 'zone') - Number(right.kind === 'zone')).slice(0, GROUPS_MAX);
   const labels = [say`steps`, ...nodes.map(({ name }) => name), ...groups.map(({ kind, name }) => (kind === 'zone' ? say`clients in ${name}` : name))]
     .map((label) => shown(label.length > LABEL_MAX ? `…${label.slice(1 - LABEL_MAX)}` : label));
-  const labelWidth = Math.max(...labels.map(stringWidth)) + 2;
+  const labelWidth = Math.max(...labels.map((text) => stringWidth(text))) + 2;
   const columns = style.width - labelWidth - 4;
   const lastMs = Math.max(...stepTimes, ...nodes.map(({ states }) => states.at(-1)?.fromMs ?? 0), ...groups.map(({ outages }) => outages.at(-1)).map((span) => (span === undefined ? 0 : endOf(span))));
   const columnMs = (steps.length === 0 ? virtualMs : Math.min(virtualMs, Math.max(MS_PER_SECOND, lastMs * MARGIN))) / columns;

@@ -98,7 +98,7 @@ const summary = (report: RealReport): string => [
 ].join('\n');
 
 /** The report of any run, and above it what is said of this world alone. */
-export const realReportText = (style: Style, scenario: Parameters<typeof runReportText>[1], report: RealReport): string => [
+const realReportText = (style: Style, scenario: Parameters<typeof runReportText>[1], report: RealReport): string => [
   style.colours.bold('On real processes'),
   indent(`${report.versions.server}${report.versions.sentinel === report.versions.server ? '' : `; sentinels: ${report.versions.sentinel}`}`),
   indent(wrap(style, `network: ${report.network}`, 2)),

@@ -169,7 +169,7 @@ const ledgerNoBugs: RealCheck['judge'] = ({ ledger }) => {
 };
 
 /** In the order of their names in reports. */
-export const REAL_CHECKS: readonly RealCheck[] = [
+const REAL_CHECKS: readonly RealCheck[] = [
   { name: 'convergence', isSafety: false, needs: ['final read', 'answers of the nodes'], judge: convergence },
   {
     name: 'fresh-reads', isSafety: false, needs: ['history'],

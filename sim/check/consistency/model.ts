@@ -35,9 +35,6 @@ export const isOpen = ({ outcome }: Call): boolean => outcome === 'unknown' || o
 /** The time by which a call has taken effect for certain. */
 export const endOf = (call: Call): number => (call.outcome === 'ok' ? call.completedAt ?? Infinity : Infinity);
 
-/** One call was answered before the other was sent. */
-export const isBefore = (first: Call, second: Call): boolean => endOf(first) < second.invokedAt;
-
 export const byInvocation = (left: Call, right: Call): number => left.invokedAt - right.invokedAt || left.index - right.index;
 
 /** Groups in the order in which their names first appear. Items without a name are left out. */

@@ -16,7 +16,7 @@ import type { NodeView } from '../views/nodeView.ts';
 import { versionExcuse } from './versionExcuse.ts';
 
 /** Checks that are violated by a stall. */
-export const STALLS: readonly string[] = [
+const STALLS: readonly string[] = [
   'service-restored', 'convergence', 'sentinels-agree', 'one-writable-primary', 'slot-maps-agree', 'config-epochs-unique'];
 
 export interface NamedResult extends CheckResult {

@@ -15,7 +15,7 @@ import type { HistoryTree } from '../views/historyTree.ts';
 import type { Ledger, WriteRecord } from '../ledger/ledger.ts';
 import type { NodeView } from '../views/nodeView.ts';
 
-export const EVERYSEC_WINDOW_MICROS = 2_000_000;
+const EVERYSEC_WINDOW_MICROS = 2_000_000;
 const SYNCS_IN_WINDOW = 4;
 
 interface Waiting {

@@ -10,7 +10,7 @@ import { type Check, type CheckResult, Violations, resultOf } from '../check.ts'
  * The longest legal chain: MOVED by a node with an old map, MOVED by the successor of its replica, ASK while the slot is being moved, and
  * the same again if the move ends meanwhile. Client libraries commonly give up after 5 or 16.
  */
-export const REDIRECTS_IN_A_ROW_MAX = 5;
+const REDIRECTS_IN_A_ROW_MAX = 5;
 
 export class RedirectsBounded implements Check {
   readonly name = 'redirects-bounded';

@@ -17,7 +17,7 @@ export const lastReader = (way: Locator, keys: readonly WantedKey[], result: Fin
   (way.cluster === undefined ? finalReader(way, keys, result, now) : clusterFinalReader(way.cluster, way.password, keys, result, now));
 
 /** A program for the Host that reads each of `keys` once. */
-export const clusterFinalReader = (
+const clusterFinalReader = (
   { nodes }: ClusterService, password: string | undefined, keys: readonly WantedKey[], result: FinalReadResult, now: () => number,
 ) => (host: Host): void => {
   const client = new ClusterClient(host, nodes, password, CONNECT_TIMEOUT_MS, {

@@ -32,7 +32,7 @@ const anyMachines = (draws: RandomStream, ground: Ground): string => {
 };
 
 /** The machines to cut off from all others, sometimes with clients on their side. */
-export const apart = (draws: RandomStream, ground: Ground): readonly string[] => {
+const apart = (draws: RandomStream, ground: Ground): readonly string[] => {
   const who = anyMachines(draws, ground);
   const zone = /^zone (.+)$/.exec(who)?.[1];
   if (zone !== undefined) return [who, `the clients of zone ${zone}`];

@@ -107,7 +107,7 @@ export const anybody = (draws: RandomStream, ground: Ground): string =>
 export const anyEnd = (draws: RandomStream, ground: Ground): string =>
   (ground.clients.length === 0 || draws.below(4) > 0 ? anybody(draws, ground) : draws.pick([...ground.clients, 'the clients']));
 
-export const anySentinel = (draws: RandomStream, { sentinels }: Ground): string =>
+const anySentinel = (draws: RandomStream, { sentinels }: Ground): string =>
   draws.pick(['the sentinel leader', 'a voter', 'a sentinel', ...(sentinels.length > 2 ? ['a minority of the sentinels'] : []), ...sentinels]);
 
 export interface Parts {

@@ -16,7 +16,7 @@ import { fromBase64 } from '../../topology/base64.ts';
 import { type Manifest, readManifests } from './manifests.ts';
 
 /** Stands for what is in a secret that is not there. All clients here use it. */
-export const STAND_IN: string = ASSUMED_PASSWORDS.ofSecret;
+const STAND_IN: string = ASSUMED_PASSWORDS.ofSecret;
 
 export type HolderKind = 'ConfigMap' | 'Secret';
 

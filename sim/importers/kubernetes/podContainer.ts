@@ -61,7 +61,7 @@ const imageOf = ({ reader }: Objects, container: YamlMap, path: string): Placed 
 };
 
 /** Null: the image's own. */
-export const wordsAt = ({ reader }: Objects, container: YamlMap, name: 'command' | 'args', path: string, environment: Environment): PlacedWords | null => {
+const wordsAt = ({ reader }: Objects, container: YamlMap, name: 'command' | 'args', path: string, environment: Environment): PlacedWords | null => {
   const entry = entryAt(container, name);
   if (entry === null || (entry.value.kind === 'scalar' && entry.value.value === null)) return null;
   const key = `${path}.${name}`;

@@ -29,7 +29,7 @@ export const splitShellWords = (text: string): readonly string[] | null => {
 };
 
 /** The index at which the quote is closed; -1: nowhere. */
-export const closingQuote = (text: string, opening: number): number => {
+const closingQuote = (text: string, opening: number): number => {
   const quote = text[opening];
   for (let at = opening + 1; at < text.length; at++) {
     if (quote === '"' && text[at] === '\\') at++;

@@ -11,7 +11,7 @@ import type { Played } from '../play.ts';
 import type { Recording } from '../recording.ts';
 
 /** More messages than that are left out, and counted in `otherData`. */
-export const FLOWS_MAX = 200_000;
+const FLOWS_MAX = 200_000;
 
 export interface PictureParts {
   readonly lanes: readonly Lane[];

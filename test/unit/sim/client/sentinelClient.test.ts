@@ -1,7 +1,7 @@
 /** Clients that find their primary through sentinels, rightly and wrongly, through failovers of a small world. */
 import { describe, expect, test } from 'vitest';
 import { type Host, bytes } from '../../../../engine/index.ts';
-import { describeLocator, freshLocator, locatedClient } from '../../../../sim/client/locate.ts';
+import { freshLocator, locatedClient } from '../../../../sim/client/locate.ts';
 import { SENTINEL_RETRY_MS, SENTINEL_TIMEOUT_MS } from '../../../../sim/client/sentinels.ts';
 import type { ServerClient } from '../../../../sim/client/serverClient.ts';
 import { LISTENER_PING_PERIOD_MS } from '../../../../sim/client/switchListener.ts';
@@ -274,12 +274,6 @@ describe('a client that asks once', () => {
 
 describe('locators', () => {
   const service = { name: SERVICE, sentinels: ['s1:1'] };
-
-  test('in words', () => {
-    expect(describeLocator({ server: 'redis:1' })).toBe('redis:1');
-    expect(describeLocator({ sentinel: { ...service, listens: true } })).toBe('mymain by its sentinels, listening');
-    expect(describeLocator({ sentinelOnce: service })).toBe('mymain by its sentinels, asked once');
-  });
 
   test('whoever comes fresh asks, and needs no news', () => {
     expect(freshLocator({ server: 'redis:1', password: 'x' })).toEqual({ server: 'redis:1', password: 'x' });

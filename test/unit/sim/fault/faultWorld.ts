@@ -17,7 +17,7 @@ export interface FaultRun {
   between(fromMs: number, toMs: number, kind: string): readonly TraceRecord[];
 }
 
-export const faultScenario = (plan: readonly PlanEntry[], topology: Topology = primaryWithReplicas(appendOnly('everysec'))): ResolvedScenario => ({
+const faultScenario = (plan: readonly PlanEntry[], topology: Topology = primaryWithReplicas(appendOnly('everysec'))): ResolvedScenario => ({
   name: 'a fault', teaches: 'x', topology, workload: threeClients('redis-main:6379'), plan,
   durationMs: END_MS, settlingMs: 12_000, expects: { verdicts: {} },
 });
