@@ -22,16 +22,29 @@ const ROLLDOWN = 'node_modules/rolldown/bin/cli.mjs';
 
 /** What each is made of (files and directories) and by what. @type {Readonly<Record<string, Part>>} */
 const PARTS = {
-  lib: { from: [...SOURCES, 'viz/bundling/luaBuild.ts'], command: [VITE, 'build', '--config', 'bin/lib.config.ts', '--logLevel', 'warn'] },
+  lib: {
+    from: [...SOURCES, 'viz/bundling/luaBuild.ts'],
+    command: [VITE, 'build', '--config', 'bin/lib.config.ts', '--logLevel', 'warn'],
+  },
   types: { from: SOURCES, command: [ROLLDOWN, '--config', 'bin/types.config.ts', '--log-level', 'warn'] },
-  page: { from: [...SOURCES, 'viz'], command: [VITE, 'build', 'viz', '--config', 'viz/bundling/vite.config.ts', '--logLevel', 'warn'] },
-  single: { from: [...SOURCES, 'viz'], command: [VITE, 'build', 'viz', '--config', 'viz/bundling/single.config.ts', '--logLevel', 'warn'] },
+  page: {
+    from: [...SOURCES, 'viz'],
+    command: [VITE, 'build', 'viz', '--config', 'viz/bundling/vite.config.ts', '--logLevel', 'warn'],
+  },
+  single: {
+    from: [...SOURCES, 'viz'],
+    command: [VITE, 'build', 'viz', '--config', 'viz/bundling/single.config.ts', '--logLevel', 'warn'],
+  },
 };
 
 /** @type {(path: string) => readonly string[]} */
-const filesIn = (path) => path.includes('.') ? [path]
-  : readdirSync(join(ROOT, path), { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name).slice(ROOT.length)).sort();
+const filesIn = (path) =>
+  path.includes('.')
+    ? [path]
+    : readdirSync(join(ROOT, path), { recursive: true, withFileTypes: true })
+        .filter((entry) => entry.isFile())
+        .map((entry) => join(entry.parentPath, entry.name).slice(ROOT.length))
+        .sort();
 
 /** Changes with any source. @type {(part: Part) => string} */
 const stateOf = ({ from }) => {
@@ -41,10 +54,12 @@ const stateOf = ({ from }) => {
 };
 
 /** @type {(command: readonly string[]) => Promise<void>} */
-const run = (command) => new Promise((resolve, reject) => {
-  spawn(process.execPath, command, { cwd: ROOT, stdio: ['ignore', 'ignore', 'inherit'] })
-    .on('error', reject).on('exit', (status) => (status === 0 ? resolve() : reject(new Error(`failed: node ${command.join(' ')}`))));
-});
+const run = (command) =>
+  new Promise((resolve, reject) => {
+    spawn(process.execPath, command, { cwd: ROOT, stdio: ['ignore', 'ignore', 'inherit'] })
+      .on('error', reject)
+      .on('exit', (status) => (status === 0 ? resolve() : reject(new Error(`failed: node ${command.join(' ')}`))));
+  });
 
 /** @type {(name: string) => Promise<void>} */
 const make = async (name) => {

@@ -8,8 +8,9 @@ import module from 'node:module';
 import { fileURLToPath } from 'node:url';
 
 const IN_CHECKOUT = "is not built: 'npm ci' does that";
-const IN_PROJECT = "was installed without being built, as npm was told to run no scripts (ignore-scripts). 'npm uninstall faultline', and install it "
-  + 'again with --ignore-scripts=false';
+const IN_PROJECT =
+  "was installed without being built, as npm was told to run no scripts (ignore-scripts). 'npm uninstall faultline', and install it " +
+  'again with --ignore-scripts=false';
 
 /** The exports of the program of this name. Ends the process where there is none. @type {(name: string) => any} */
 export const built = (name) => {

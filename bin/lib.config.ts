@@ -1,6 +1,7 @@
 /**
- * Part of `npm run build`: what of this package runs on Node, and the library for bundlers, as CommonJS in `dist/lib`. One file for each
- * program and entry, and what they share in files between them; packages are in them, so a user installs no others.
+ * Part of `npm run build`: what of this package runs on Node, and the library for bundlers, as CommonJS in `dist/lib`.
+ * One file for each program and entry, and what they share in files between them; packages are in them, so a user
+ * installs no others.
  */
 import { fileURLToPath } from 'node:url';
 import { minifySync } from 'rolldown/utils';
@@ -11,11 +12,20 @@ const ROOT: string = fileURLToPath(new URL('..', import.meta.url));
 
 /** The entries of package.json's `exports`, then programs: processes, and worker threads. */
 const ENTRIES: Readonly<Record<string, string>> = {
-  index: 'scenarios/api/library', browser: 'scenarios/index', arbitraries: 'scenarios/api/arbitraries', sim: 'sim/index', engine: 'engine/index',
-  main: 'scenarios/cli/main', serverMain: 'engine/node/serverMain', snapshotChild: 'engine/node/snapshotChild',
-  realMain: 'scenarios/node/real/realMain', fidelityMain: 'scenarios/tools/fidelity/fidelityMain',
-  seedWorker: 'scenarios/node/runner/seedWorker', claimsWorker: 'scenarios/cli/catalog/claimsWorker',
-  clientsMain: 'scenarios/tools/clients/clientsMain', clientsWorker: 'scenarios/tools/clients/clientsWorker',
+  index: 'scenarios/api/library',
+  browser: 'scenarios/index',
+  arbitraries: 'scenarios/api/arbitraries',
+  sim: 'sim/index',
+  engine: 'engine/index',
+  main: 'scenarios/cli/main',
+  serverMain: 'engine/node/serverMain',
+  snapshotChild: 'engine/node/snapshotChild',
+  realMain: 'scenarios/node/real/realMain',
+  fidelityMain: 'scenarios/tools/fidelity/fidelityMain',
+  seedWorker: 'scenarios/node/runner/seedWorker',
+  claimsWorker: 'scenarios/cli/catalog/claimsWorker',
+  clientsMain: 'scenarios/tools/clients/clientsMain',
+  clientsWorker: 'scenarios/tools/clients/clientsWorker',
   compareWorker: 'scenarios/cli/compare/compareWorker',
   quorumWorker: 'scenarios/cli/catalog/quorumWorker',
 };
@@ -48,16 +58,27 @@ const config: UserConfig = {
   resolve: { alias: [{ find: /^yaml$/, replacement: `${ROOT}node_modules/yaml/browser/index.js` }] },
   ssr: { noExternal: true, external: ['fast-check'] },
   build: {
-    ssr: true, target: 'node20', outDir: 'dist/lib', emptyOutDir: true, license: { fileName: 'licenses.md' },
+    ssr: true,
+    target: 'node20',
+    outDir: 'dist/lib',
+    emptyOutDir: true,
+    license: { fileName: 'licenses.md' },
     rolldownOptions: {
       input: {
         ...Object.fromEntries(Object.entries(ENTRIES).map(([name, module]) => [name, `${ROOT}${module}.ts`])),
-        ...Object.fromEntries(INSIDE.map((name) => [`inside/${name}`, `${ROOT}scenarios/node/app/js/inside/${name}.cjs`])),
+        ...Object.fromEntries(
+          INSIDE.map((name) => [`inside/${name}`, `${ROOT}scenarios/node/app/js/inside/${name}.cjs`]),
+        ),
       },
       // An entry exports what its module does, and nothing that the other files need of it.
       preserveEntrySignatures: 'strict',
       // Names stay: whoever reads a stack finds the function in the sources.
-      output: { format: 'cjs', entryFileNames: '[name].cjs', chunkFileNames: '[name]-[hash].cjs', minify: { ...AS_WRITTEN, codegen: { removeWhitespace: false } } },
+      output: {
+        format: 'cjs',
+        entryFileNames: '[name].cjs',
+        chunkFileNames: '[name]-[hash].cjs',
+        minify: { ...AS_WRITTEN, codegen: { removeWhitespace: false } },
+      },
     },
   },
 };

@@ -1,9 +1,11 @@
 /**
- * The engine's only access to the outside world. There are two implementations: `engine/node` (real sockets, files, clocks) and `sim/machine`
- * (the simulation). It uses callbacks instead of promises, so that the host decides the order of events.
+ * The engine's only access to the outside world. There are two implementations: `engine/node` (real sockets, files,
+ * clocks) and `sim/machine` (the simulation). It uses callbacks instead of promises, so that the host decides the order
+ * of events.
  *
- * A **turn** is the program's work for one batch of input: the host calls some of the callbacks below, then the `onTurnEnd` handler once.
- * Output that is written during a turn is sent at its end. In the simulation, clocks advance by the costs of the turn.
+ * A **turn** is the program's work for one batch of input: the host calls some of the callbacks below, then the
+ * `onTurnEnd` handler once. Output that is written during a turn is sent at its end. In the simulation, clocks advance
+ * by the costs of the turn.
  */
 import type { Bytes } from './core/bytes.ts';
 import type { Note } from './core/notes.ts';
@@ -19,12 +21,16 @@ export interface Connection {
   readonly remoteAddress: Bytes;
   readonly remotePort: number;
   /**
-   * Queues data for sending. Returns false if the send buffer is full: do not write until `onWritable` is called. Ignored after closing.
+   * Queues data for sending. Returns false if the send buffer is full: do not write until `onWritable` is called.
+   * Ignored after closing.
    */
   write(chunk: Bytes): boolean;
   /** Sends what is queued, then closes the connection. No callback is called any more. */
   close(): void;
-  /** Sends what is queued, then FIN, and reads on: `onClose` comes when the peer has closed too. The virtual world alone has it, for applications. */
+  /**
+   * Sends what is queued, then FIN, and reads on: `onClose` comes when the peer has closed too. The virtual world alone
+   * has it, for applications.
+   */
   shutdown?(): void;
   /** Aborts the connection (RST). No callback is called any more. */
   reset(): void;
@@ -36,7 +42,10 @@ export interface Connection {
 export interface ConnectionHandlers {
   onData(chunk: Bytes): void;
   onWritable(): void;
-  /** The connection has ended: null if the peer closed it after all its data were delivered, else the error. Called once. */
+  /**
+   * The connection has ended: null if the peer closed it after all its data were delivered, else the error. Called
+   * once.
+   */
   onClose(error: NetError | null): void;
 }
 
@@ -49,7 +58,10 @@ export interface ConnectOptions {
   readonly isTls?: boolean;
 }
 
-/** The values of the directives `tls-*`. Empty texts mean that a directive is not set; paths are like those of other files. */
+/**
+ * The values of the directives `tls-*`. Empty texts mean that a directive is not set; paths are like those of other
+ * files.
+ */
 export interface TlsSettings {
   readonly certFile: Bytes;
   readonly keyFile: Bytes;
@@ -74,11 +86,16 @@ export interface TlsSettings {
 
 /** TLS connections. The program uses them like others. */
 export interface HostTls {
-  /** Call this before the first use, and again when settings change; they apply to new connections. Returns null, or the error. */
+  /**
+   * Call this before the first use, and again when settings change; they apply to new connections. Returns null, or the
+   * error.
+   */
   configure(settings: TlsSettings): string | null;
   /** Like `Host.listen`. */
   listen(
-    address: Bytes, port: number, accept: (connection: Connection) => ConnectionHandlers,
+    address: Bytes,
+    port: number,
+    accept: (connection: Connection) => ConnectionHandlers,
     listening: (result: Listener | NetError) => void,
   ): void;
 }
@@ -105,14 +122,17 @@ export class HostFileError extends Error {
 }
 
 /**
- * An open file. Written data are not necessarily synced, and a new file's name is not necessarily durable. Sizes and positions are in
- * bytes.
+ * An open file. Written data are not necessarily synced, and a new file's name is not necessarily durable. Sizes and
+ * positions are in bytes.
  */
 export interface File {
   append(chunk: Bytes): void;
   /** Blocks the process until the data are on disk (`appendfsync always`). Throws `HostFileError` if the disk fails. */
   syncNow(): void;
-  /** Syncs everything that was written before the call, in the background. If the process crashes, `done` is never called. */
+  /**
+   * Syncs everything that was written before the call, in the background. If the process crashes, `done` is never
+   * called.
+   */
   sync(done: (error: FileError | null) => void): void;
   truncate(size: number): void;
   size(): number;
@@ -135,23 +155,28 @@ export interface Files {
 }
 
 /** Where a child writes its data. `onChunk` receives them in the parent. */
-export type ChildTarget = ChildManner & (
-  | { readonly kind: 'file'; readonly temporaryPath: Bytes; readonly path: Bytes }
-  | { readonly kind: 'pipe'; onChunk(chunk: Bytes): void });
+export type ChildTarget = ChildManner &
+  (
+    | { readonly kind: 'file'; readonly temporaryPath: Bytes; readonly path: Bytes }
+    | { readonly kind: 'pipe'; onChunk(chunk: Bytes): void }
+  );
 
 interface ChildManner {
   /** Time to wait between chunks. */
   readonly gapMicros?: number;
   /**
-   * The child keeps connections open that were open when it started: if the parent closes one, the peer notices only after the child has
-   * ended.
+   * The child keeps connections open that were open when it started: if the parent closes one, the peer notices only
+   * after the child has ended.
    */
   readonly holdsConnections?: boolean;
 }
 
 export type ChildResult = { readonly ok: true } | { readonly ok: false; readonly reason: string };
 
-/** A child process that writes a snapshot. It takes `chunks` in slices. On a real host it is a real process with this `pid`. */
+/**
+ * A child process that writes a snapshot. It takes `chunks` in slices. On a real host it is a real process with this
+ * `pid`.
+ */
 export interface Child {
   readonly pid: number;
   /** Aborts the save; `done` is called with the reason. */
@@ -176,7 +201,10 @@ export interface RunningScript {
 export interface Scripts {
   /** Whether `path` is an executable file. */
   isExecutable(path: Bytes): boolean;
-  /** Starts a script in the background; `done` is called once, when it has ended. Returns null if it could not be started. */
+  /**
+   * Starts a script in the background; `done` is called once, when it has ended. Returns null if it could not be
+   * started.
+   */
   run(path: Bytes, args: readonly Bytes[], done: (result: ScriptResult) => void): RunningScript | null;
 }
 
@@ -192,9 +220,15 @@ export interface Host {
   wallMicros(): number;
   /** A clock that never goes back. Only differences of its values have a meaning. */
   monotonicMicros(): Micros;
-  /** `wallMs` when `monotonicMicros` said `now`, which was just before. For hosts that need not ask their clock again then. */
+  /**
+   * `wallMs` when `monotonicMicros` said `now`, which was just before. For hosts that need not ask their clock again
+   * then.
+   */
   wallMsAt?(now: Micros): UnixMs;
-  /** What `monotonicMicros` said last, if that was in this turn. For hosts that need not ask their clock again where one command follows the other. */
+  /**
+   * What `monotonicMicros` said last, if that was in this turn. For hosts that need not ask their clock again where one
+   * command follows the other.
+   */
   turnMicros?(): Micros;
   /** Calls back once, after at least `delayMs`. */
   setTimer(delayMs: Ms, callback: () => void): Timer;
@@ -205,20 +239,27 @@ export interface Host {
   resolve(name: Bytes, done: (addresses: readonly Bytes[]) => void): void;
   /** `listening` is called once, with the listener or the error. Accepted connections can be read from at once. */
   listen(
-    address: Bytes, port: number, accept: (connection: Connection) => ConnectionHandlers,
+    address: Bytes,
+    port: number,
+    accept: (connection: Connection) => ConnectionHandlers,
     listening: (result: Listener | NetError) => void,
   ): void;
   /**
-   * Like `listen`, for a unix socket. The socket file is created again, with `mode` unless that is 0. Error messages are the system's.
-   * Accepted connections have the path as both addresses, and port 0.
+   * Like `listen`, for a unix socket. The socket file is created again, with `mode` unless that is 0. Error messages
+   * are the system's. Accepted connections have the path as both addresses, and port 0.
    */
   listenUnix(
-    path: Bytes, mode: number, accept: (connection: Connection) => ConnectionHandlers,
+    path: Bytes,
+    mode: number,
+    accept: (connection: Connection) => ConnectionHandlers,
     listening: (result: Listener | { readonly problem: string }) => void,
   ): void;
   /** `opened` is called once, with the connection or the error. The handlers are used after that. */
   connect(
-    address: Bytes, port: number, options: ConnectOptions, handlers: ConnectionHandlers,
+    address: Bytes,
+    port: number,
+    options: ConnectOptions,
+    handlers: ConnectionHandlers,
     opened: (result: Connection | NetError) => void,
   ): { cancel(): void };
   /** Null: this host has no TLS, as in the simulation. */

@@ -1,6 +1,6 @@
 /**
- * The engine's public interface. `startServer(host, directives, options)` runs a server on a host. Clients on the same host can use the
- * encoder and decoder of the protocol.
+ * The engine's public interface. `startServer(host, directives, options)` runs a server on a host. Clients on the same
+ * host can use the encoder and decoder of the protocol.
  */
 export * from './host.ts';
 export * from './core/bytes.ts';
@@ -23,12 +23,25 @@ export { type SentinelOptions, sentinelConfig, startSentinel } from './server/se
 export { NO_SENTINEL_BUGS, type SentinelBugs } from './sentinel/sentinel.ts';
 export { NO_BUGS, type PlantedBugs } from './replication/services.ts';
 export { type ClusterBugs, NO_CLUSTER_BUGS } from './cluster/clusterState.ts';
-export { REDIS_VERSION, VERSION_NAMES, type VersionName, promotesWhenFull, readsSnapshot, readsSnapshotsOf } from './versions.ts';
+export {
+  REDIS_VERSION,
+  VERSION_NAMES,
+  type VersionName,
+  promotesWhenFull,
+  readsSnapshot,
+  readsSnapshotsOf,
+} from './versions.ts';
 export { createLuaEngine } from './scripting/luaEngine.ts';
 export type { CreateScriptEngine } from './scripting/scriptEngine.ts';
 export { encodeCommand, encodeReply } from './protocol/encode.ts';
 export { ReplyDecoder } from './protocol/replyDecoder.ts';
 export { RequestDecoder } from './protocol/requestDecoder.ts';
 export * from './protocol/reply.ts';
-export { INSTANCE_WORD, SENTINEL_COMMAND, SENTINEL_DIRECTIVE, SENTINEL_EVENT, SENTINEL_FIELD } from './protocol/sentinelNames.ts';
+export {
+  INSTANCE_WORD,
+  SENTINEL_COMMAND,
+  SENTINEL_DIRECTIVE,
+  SENTINEL_EVENT,
+  SENTINEL_FIELD,
+} from './protocol/sentinelNames.ts';
 export { INFO_REPLICATION, configName, roleOfWord } from './protocol/wireNames.ts';

@@ -52,11 +52,18 @@ import { clockJumpTilt } from './catalog/sentinel/clockJump.ts';
 import { crashOfTheLeader } from './catalog/sentinel/crashOfTheLeader.ts';
 import { helmAllPodsDown, helmFivePods, helmThreePods } from './catalog/sentinel/helmPods.ts';
 import { helmPrimaryHangs, helmRollingUpdate } from './catalog/sentinel/helmUpkeep.ts';
-import { counterGoesBack, lockHeldTwice, queueLosesJobs, registerNotLinearizable } from './catalog/sentinel/lostInFailover.ts';
+import {
+  counterGoesBack,
+  lockHeldTwice,
+  queueLosesJobs,
+  registerNotLinearizable,
+} from './catalog/sentinel/lostInFailover.ts';
 import { coordinatedFailover, manualFailoverUnderLoad } from './catalog/sentinel/manualFailover.ts';
 import { minorityPrimary, minorityPrimaryMinReplicas } from './catalog/sentinel/minorityPrimary.ts';
 import {
-  primaryIsolated as sentinelPrimaryIsolated, primaryKilled as sentinelPrimaryKilled, primaryPaused as sentinelPrimaryPaused,
+  primaryIsolated as sentinelPrimaryIsolated,
+  primaryKilled as sentinelPrimaryKilled,
+  primaryPaused as sentinelPrimaryPaused,
   primaryPowerLoss as sentinelPrimaryPowerLoss,
 } from './catalog/sentinel/primaryDies.ts';
 import { primaryDiskFull } from './catalog/sentinel/primaryDiskFull.ts';
@@ -68,7 +75,14 @@ import { mixedSentinels, slotsToOlderNode } from './catalog/upgrade/mixed.ts';
 import { backAgain, failoverTooEarly, replicasFirst } from './catalog/upgrade/rolling.ts';
 
 export { checkDeployment } from './check/checkHere.ts';
-export type { CheckDeploymentOptions, CheckJob, CheckPhase, CheckProgress, CheckRunner, DeploymentCheck } from './check/checkDeployment.ts';
+export type {
+  CheckDeploymentOptions,
+  CheckJob,
+  CheckPhase,
+  CheckProgress,
+  CheckRunner,
+  DeploymentCheck,
+} from './check/checkDeployment.ts';
 export type { CheckOutcome } from './check/checkOutcome.ts';
 export type { Finding } from './check/findings/finding.ts';
 export type { Judgement } from './check/requirements.ts';
@@ -84,23 +98,91 @@ export type { OwnNames, SavedRun } from './authoring/savedRun.ts';
 
 /** In the order in which they are best read. */
 export const scenarios: readonly Scenario[] = [
-  primaryPowerLoss, primaryIsolated, minReplicas, waitAndStillLost, primaryKilled, primaryPaused, manualFailover, linkCut,
-  promotionKeepsPartialSync, chainedSubtree, slowReplicaDropped, slowReplicaResumes, staleReplicaReads, replicaPowerLoss,
-  oneNodeIsLinearizable, replicaReadsNotLinearizable,
-  powerLossSnapshots, powerLossEverysec, powerLossAlways, unpersistedRestart, persistedRestart, fullDiskPrimary,
-  fullDiskReplica, slowDiskPrimary,
-  sentinelPrimaryKilled, sentinelPrimaryPowerLoss, sentinelPrimaryPaused, sentinelPrimaryIsolated, minorityPrimary,
-  minorityPrimaryMinReplicas, besideEachRedis, twoSentinels, quorumAgainstMajority, crashOfTheLeader, replicaPriorities,
-  staleReplicaRefused, manualFailoverUnderLoad, coordinatedFailover, stubbornClient, unpersistedPrimaryReborn, flappingPrimary, primaryDiskFull,
-  clockJumpTilt, certificateExpires, lockHeldTwice, queueLosesJobs, counterGoesBack, registerNotLinearizable, helmThreePods, helmAllPodsDown, helmFivePods, helmRollingUpdate, helmPrimaryHangs,
-  clusterPrimaryKilled, twoPrimariesAtOnce, twoPrimariesInTurn, primariesInOneZone, takeoverByHand, minorityPartition,
-  loadingPrimaryReplaced, movedReplicaElected, movesMissed, oneWayPartition, partialCoverage, replicaMigration, clusterStaleReplicaRefused, clusterManualFailover, epochCollision,
-  hundredNodes, resharding, addingANode, removingANode, ...reshardingCrashes,
-  replicasFirst, failoverTooEarly, backAgain, mixedSentinels, slotsToOlderNode,
+  primaryPowerLoss,
+  primaryIsolated,
+  minReplicas,
+  waitAndStillLost,
+  primaryKilled,
+  primaryPaused,
+  manualFailover,
+  linkCut,
+  promotionKeepsPartialSync,
+  chainedSubtree,
+  slowReplicaDropped,
+  slowReplicaResumes,
+  staleReplicaReads,
+  replicaPowerLoss,
+  oneNodeIsLinearizable,
+  replicaReadsNotLinearizable,
+  powerLossSnapshots,
+  powerLossEverysec,
+  powerLossAlways,
+  unpersistedRestart,
+  persistedRestart,
+  fullDiskPrimary,
+  fullDiskReplica,
+  slowDiskPrimary,
+  sentinelPrimaryKilled,
+  sentinelPrimaryPowerLoss,
+  sentinelPrimaryPaused,
+  sentinelPrimaryIsolated,
+  minorityPrimary,
+  minorityPrimaryMinReplicas,
+  besideEachRedis,
+  twoSentinels,
+  quorumAgainstMajority,
+  crashOfTheLeader,
+  replicaPriorities,
+  staleReplicaRefused,
+  manualFailoverUnderLoad,
+  coordinatedFailover,
+  stubbornClient,
+  unpersistedPrimaryReborn,
+  flappingPrimary,
+  primaryDiskFull,
+  clockJumpTilt,
+  certificateExpires,
+  lockHeldTwice,
+  queueLosesJobs,
+  counterGoesBack,
+  registerNotLinearizable,
+  helmThreePods,
+  helmAllPodsDown,
+  helmFivePods,
+  helmRollingUpdate,
+  helmPrimaryHangs,
+  clusterPrimaryKilled,
+  twoPrimariesAtOnce,
+  twoPrimariesInTurn,
+  primariesInOneZone,
+  takeoverByHand,
+  minorityPartition,
+  loadingPrimaryReplaced,
+  movedReplicaElected,
+  movesMissed,
+  oneWayPartition,
+  partialCoverage,
+  replicaMigration,
+  clusterStaleReplicaRefused,
+  clusterManualFailover,
+  epochCollision,
+  hundredNodes,
+  resharding,
+  addingANode,
+  removingANode,
+  ...reshardingCrashes,
+  replicasFirst,
+  failoverTooEarly,
+  backAgain,
+  mixedSentinels,
+  slotsToOlderNode,
   ...lessons.map(({ scenario }) => scenario),
   ...incidents.map(({ scenario }) => scenario),
   ...claimScenarios,
-  replicationChaos, persistenceChaos, sentinelChaos, clusterChaos,
+  replicationChaos,
+  persistenceChaos,
+  sentinelChaos,
+  clusterChaos,
 ];
 
 /** The scenario of that name; null when there is none. */

@@ -1,7 +1,10 @@
 /** Groups items by a key. Node.js 20 has no `Map.groupBy`. */
 
 /** The groups in the order of their first items. */
-export const groupBy = <Item>(items: readonly Item[], keyOf: (item: Item) => unknown): readonly (readonly [Item, ...Item[]])[] => {
+export const groupBy = <Item>(
+  items: readonly Item[],
+  keyOf: (item: Item) => unknown,
+): readonly (readonly [Item, ...Item[]])[] => {
   const groups = new Map<unknown, [Item, ...Item[]]>();
   for (const item of items) {
     const key = keyOf(item);

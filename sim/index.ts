@@ -9,18 +9,50 @@ import type { History as RunHistory } from './client/history.ts';
 
 export * from './run/own.ts';
 export type {
-  Availability, ClientGroup, DataLoss, Downtime, LossExtent, Measurement, NodeHistory, NodeState, Redundancy, RunOutcome, RunTopic, Scope, Span, Statement, SummaryLine,
+  Availability,
+  ClientGroup,
+  DataLoss,
+  Downtime,
+  LossExtent,
+  Measurement,
+  NodeHistory,
+  NodeState,
+  Redundancy,
+  RunOutcome,
+  RunTopic,
+  Scope,
+  Span,
+  Statement,
+  SummaryLine,
 } from './outcome/outcome.ts';
 export * from './report.ts';
 export * from './scenario.ts';
 export type { ScenarioFile, Strike, Target } from './validate/scenarioFile.ts';
 export * from './topology/topology.ts';
-export type { HandOver, HealthProbe, HealthProbes, HealthQuestion, Pod, PreStop, RestartDelays } from './topology/platform.ts';
+export type {
+  HandOver,
+  HealthProbe,
+  HealthProbes,
+  HealthQuestion,
+  Pod,
+  PreStop,
+  RestartDelays,
+} from './topology/platform.ts';
 export { redactSecrets } from './importers/secrets/placeholders.ts';
-export { type DeploymentChoice, type DeploymentFile, importDeployment, noOtherFiles } from './importers/deployment/importDeployment.ts';
+export {
+  type DeploymentChoice,
+  type DeploymentFile,
+  importDeployment,
+  noOtherFiles,
+} from './importers/deployment/importDeployment.ts';
 export { sentinelServices } from './topology/sentinelService.ts';
 export { type RunOptions, type Verification, runScenario, verifyScenario } from './run/run.ts';
-export { type ClusterOutcome, type ClusterQuestion, type ServedSlots, observeCluster } from './explore/clusterOutcome.ts';
+export {
+  type ClusterOutcome,
+  type ClusterQuestion,
+  type ServedSlots,
+  observeCluster,
+} from './explore/clusterOutcome.ts';
 export { type FailoverOutcome, type FailoverQuestion, observeFailover } from './explore/failoverOutcome.ts';
 export { validateScenario } from './validate/validateScenario.ts';
 export type { Check, CheckResult, FinalState } from './check/check.ts';
@@ -31,7 +63,14 @@ export type { Operation } from './client/history.ts';
 export type History = RunHistory;
 export { RedisClient } from './client/redisClient.ts';
 export type { Answered, OwnAnswer, OwnClient, OwnClientOptions, OwnReply } from './client/ownClient.ts';
-export { type Coverage, type NeverExercised, NO_COVERAGE, addCoverage, mergeCoverage, neverExercised } from './explore/coverage.ts';
+export {
+  type Coverage,
+  type NeverExercised,
+  NO_COVERAGE,
+  addCoverage,
+  mergeCoverage,
+  neverExercised,
+} from './explore/coverage.ts';
 export { TRACE_VERSION, type TraceHeader, type TraceRecord, type TraceSink } from './trace/traceEvent.ts';
 export { type CauseRecord, type CauseRecords, recordsOfTrace } from './check/causes/causeRecord.ts';
 export { explain } from './check/causes/explain.ts';
@@ -40,4 +79,11 @@ export { CHAOS_BOUNDS } from './fault/generate/bounds.ts';
 export { CHAOS_KINDS, chaosKinds } from './fault/generate/chaosKinds.ts';
 export { KINDS as PLAN_KINDS } from './fault/kinds.ts';
 export { type FailureClass, failureClasses, sameFailure } from './explore/failureClass.ts';
-export { SHRINK_PARTS, type ShrinkOptions, type ShrinkPart, type ShrinkStep, type Shrunk, shrink } from './explore/shrink.ts';
+export {
+  SHRINK_PARTS,
+  type ShrinkOptions,
+  type ShrinkPart,
+  type ShrinkStep,
+  type Shrunk,
+  shrink,
+} from './explore/shrink.ts';

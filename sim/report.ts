@@ -47,7 +47,9 @@ export interface LedgerReport {
   /** Not acknowledged: failed or without an answer; and how many of them took effect all the same. */
   readonly unacknowledged: number;
   readonly unacknowledgedEffective: number;
-  /** Acknowledged writes that WAIT also reported to be on as many replicas as it was asked for; and the lost among them. */
+  /**
+   * Acknowledged writes that WAIT also reported to be on as many replicas as it was asked for; and the lost among them.
+   */
   readonly waited: { readonly acknowledged: number; readonly lost: number };
   readonly lostWrites: readonly LostWrite[];
 }
@@ -178,7 +180,10 @@ export interface ClusterFailoverReport {
   /** When the replica served the slots; null: it never came so far. And that without the time until the first PFAIL. */
   readonly switchedMs: number | null;
   readonly gapMs: number | null;
-  /** Only where the replica won with the votes and the epoch of its last election, as Redis does within two node timeouts of that. */
+  /**
+   * Only where the replica won with the votes and the epoch of its last election, as Redis does within two node
+   * timeouts of that.
+   */
   readonly reusesVotes?: true;
   /** Only with `reusesVotes`: when it gave the slots back because its epoch was outdated; null: it did not. */
   readonly steppedDownMs?: number | null;
@@ -235,7 +240,10 @@ export interface AppTrafficReport {
   readonly errors: Readonly<Record<string, number>>;
   /** Without an answer when their connection ended: they may have been executed. */
   readonly unanswered: number;
-  /** Of these, sent once more, word for word, on a later connection. Commands that the application repeats anyhow are not counted. */
+  /**
+   * Of these, sent once more, word for word, on a later connection. Commands that the application repeats anyhow are
+   * not counted.
+   */
   readonly sentAgain: number;
   /** How long no command was answered that should have been, all in all. */
   readonly outageMs: number;
@@ -258,7 +266,10 @@ export interface AppJobsReport {
   /** That it got from one, and how many of these somebody had got before in the same attempt. */
   readonly run: number;
   readonly runTwice: number;
-  /** Of those that it added: gone before anybody got them; and taken from a list for it by a command whose answer it never heard. */
+  /**
+   * Of those that it added: gone before anybody got them; and taken from a list for it by a command whose answer it
+   * never heard.
+   */
   readonly lost: number;
 }
 
@@ -267,7 +278,10 @@ export interface AppReport extends AppTrafficReport {
   readonly name: string;
   /** How often its process was started. */
   readonly starts: number;
-  /** Commands that wrote something, whatever it was: how many were acknowledged, and how many of these are gone in the end. */
+  /**
+   * Commands that wrote something, whatever it was: how many were acknowledged, and how many of these are gone in the
+   * end.
+   */
   readonly writes?: { readonly acknowledged: number; readonly lost: number };
   /** Of those that were sent again: both were executed, and both are in the data. */
   readonly executedTwice?: number;
@@ -276,7 +290,8 @@ export interface AppReport extends AppTrafficReport {
   /** Only where it had to do with jobs. */
   readonly jobs?: AppJobsReport;
   /**
-   * It was played from its tape, and from then on the world was another than when that was recorded, so it did nothing any more. Virtual ms.
+   * It was played from its tape, and from then on the world was another than when that was recorded, so it did nothing
+   * any more. Virtual ms.
    */
   readonly silentFromMs?: number;
   readonly output: readonly AppLine[];
@@ -312,7 +327,9 @@ export interface RunReport {
   readonly ledger: LedgerReport;
   readonly staleness: StalenessReport;
   readonly syncs: SyncsReport;
-  /** For how long writes were refused or unanswered in the least affected zone. It is not the downtime: see `outcome`. */
+  /**
+   * For how long writes were refused or unanswered in the least affected zone. It is not the downtime: see `outcome`.
+   */
   readonly unavailableMs: number;
   readonly zones: readonly ZoneOutage[];
   /** One for each client of the scenario. */

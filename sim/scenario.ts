@@ -1,6 +1,6 @@
 /**
- * A scenario is data: topology, workload, plan, duration, settling time, expectations. Scripts build it with helpers, a plain
- * JSON file does too. See `sim/fault` for what `do` can be and `sim/fault/target.ts` for the targets.
+ * A scenario is data: topology, workload, plan, duration, settling time, expectations. Scripts build it with helpers, a
+ * plain JSON file does too. See `sim/fault` for what `do` can be and `sim/fault/target.ts` for the targets.
  */
 import type { AppTape } from './app/tape.ts';
 import type { FigureName } from './outcome/figures.ts';
@@ -22,25 +22,40 @@ export type PlanTime =
   | { readonly atMicros: number }
   | { readonly after: EventPattern; readonly nth?: number; readonly delayMs?: number };
 
-/** In the words of a command: the node ID that the process has in its cluster when the command is sent. A name or a role. */
+/**
+ * In the words of a command: the node ID that the process has in its cluster when the command is sent. A name or a
+ * role.
+ */
 export interface NodeIdOf {
   readonly idOf: string;
 }
 
 export type CommandWord = string | NodeIdOf;
 
-export type PlanValue = string | number | boolean | readonly string[] | readonly (readonly string[])[] | readonly CommandWord[];
+export type PlanValue =
+  | string
+  | number
+  | boolean
+  | readonly string[]
+  | readonly (readonly string[])[]
+  | readonly CommandWord[];
 
 /** One fault or action. `target` is a name or a role, resolved at the instant of the strike. */
 export interface PlanEntry {
   readonly when: PlanTime;
   readonly do: string;
   readonly target?: string;
-  /** How long a fault lasts, virtual ms; without it, until it is ended by another entry or by settling. Not of what cannot end, as a `kill`. */
+  /**
+   * How long a fault lasts, virtual ms; without it, until it is ended by another entry or by settling. Not of what
+   * cannot end, as a `kill`.
+   */
   readonly forMs?: number;
   /** Parameters of the kind, by name. */
   readonly with?: Readonly<Record<string, PlanValue>>;
-  /** It may well find nobody, be refused, or never be due: a plan that was drawn cannot know. Otherwise such an entry makes the run fail. */
+  /**
+   * It may well find nobody, be refused, or never be due: a plan that was drawn cannot know. Otherwise such an entry
+   * makes the run fail.
+   */
   readonly mayMiss?: true;
 }
 
@@ -61,14 +76,23 @@ export type Plan = readonly PlanEntry[] | PlanGenerator;
 /**
  * What a client does.
  *
- * The write ledger follows what these write: `setAdd`: SADD of unique members; `register`: SET of unique values to a few keys of its
- * own. `reader`: GET of the registers that other clients write, and no writes.
+ * The write ledger follows what these write: `setAdd`: SADD of unique members; `register`: SET of unique values to a
+ * few keys of its own. `reader`: GET of the registers that other clients write, and no writes.
  *
- * These share their keys with all clients of their kind, and are judged by the consistency checks: `sharedRegister`: GET, SET, and
- * compare-and-set by WATCH; `queue`: RPUSH of unique elements, or taking them; `counter`: INCRBY and GET; `lock`: SET NX PX, work for a
- * while, and release by WATCH; `multiKey`: MSET or MULTI over several keys of one slot, and MGET.
+ * These share their keys with all clients of their kind, and are judged by the consistency checks: `sharedRegister`:
+ * GET, SET, and compare-and-set by WATCH; `queue`: RPUSH of unique elements, or taking them; `counter`: INCRBY and GET;
+ * `lock`: SET NX PX, work for a while, and release by WATCH; `multiKey`: MSET or MULTI over several keys of one slot,
+ * and MGET.
  */
-export type WorkloadKind = 'setAdd' | 'register' | 'reader' | 'sharedRegister' | 'queue' | 'counter' | 'lock' | 'multiKey';
+export type WorkloadKind =
+  | 'setAdd'
+  | 'register'
+  | 'reader'
+  | 'sharedRegister'
+  | 'queue'
+  | 'counter'
+  | 'lock'
+  | 'multiKey';
 
 /** The kinds whose writes the ledger follows. */
 export type WriteKind = 'setAdd' | 'register';
@@ -77,8 +101,8 @@ export type WriteKind = 'setAdd' | 'register';
 export interface QueueSpec {
   readonly side: 'producer' | 'consumer';
   /**
-   * How a consumer takes elements: `LPOP`, which is the default; `BLPOP`, one at a time; or `LMOVE` to a list of its own, from which
-   * it removes them by LREM: what it never heard of it finds there and delivers again.
+   * How a consumer takes elements: `LPOP`, which is the default; `BLPOP`, one at a time; or `LMOVE` to a list of its
+   * own, from which it removes them by LREM: what it never heard of it finds there and delivers again.
    */
   readonly takesBy?: 'LPOP' | 'BLPOP' | 'LMOVE';
 }
@@ -129,9 +153,24 @@ export interface FollowedService extends SentinelService {
  */
 export type ServerChoice =
   | { readonly server: string; readonly sentinel?: never; readonly sentinelOnce?: never; readonly cluster?: never }
-  | { readonly server?: never; readonly sentinel: FollowedService; readonly sentinelOnce?: never; readonly cluster?: never }
-  | { readonly server?: never; readonly sentinel?: never; readonly sentinelOnce: SentinelService; readonly cluster?: never }
-  | { readonly server?: never; readonly sentinel?: never; readonly sentinelOnce?: never; readonly cluster: ClusterService };
+  | {
+      readonly server?: never;
+      readonly sentinel: FollowedService;
+      readonly sentinelOnce?: never;
+      readonly cluster?: never;
+    }
+  | {
+      readonly server?: never;
+      readonly sentinel?: never;
+      readonly sentinelOnce: SentinelService;
+      readonly cluster?: never;
+    }
+  | {
+      readonly server?: never;
+      readonly sentinel?: never;
+      readonly sentinelOnce?: never;
+      readonly cluster: ClusterService;
+    };
 
 /** Where a client connects, and what it says there first. */
 export type Locator = ServerChoice & {
@@ -142,7 +181,7 @@ export type Locator = ServerChoice & {
 /** Client libraries whose habits are known. */
 export const CLIENT_LIBRARIES = ['ioredis', 'node-redis'] as const;
 
-export type ClientLibrary = typeof CLIENT_LIBRARIES[number];
+export type ClientLibrary = (typeof CLIENT_LIBRARIES)[number];
 
 /** From this time of the run on, or little by little in the `overMs` behind it, a client asks at another rate. */
 export interface RateChange {
@@ -169,8 +208,9 @@ export interface ClientWork {
   /** Of a client that sets registers: each expires after this long (PX). */
   readonly ttlMs?: number;
   /**
-   * Has the habits of that library's defaults: it waits for answers and for a connection as long as it takes, and sends again what had no answer when a
-   * connection ended. Without it a client gives an operation up after `timeoutMs`, and sends nothing twice.
+   * Has the habits of that library's defaults: it waits for answers and for a connection as long as it takes, and sends
+   * again what had no answer when a connection ended. Without it a client gives an operation up after `timeoutMs`, and
+   * sends nothing twice.
    */
   readonly like?: ClientLibrary;
   /** Asks after each write how many replicas have it. A write is acknowledged by its own answer all the same. */
@@ -198,7 +238,10 @@ export type ClientSpec = ClientWork & Locator;
 export type ProbeSpec = Locator & {
   readonly name: string;
   readonly zone: string;
-  /** What it writes and reads: in a cluster it stands for the range of slots that it falls into. By default a name of its own. */
+  /**
+   * What it writes and reads: in a cluster it stands for the range of slots that it falls into. By default a name of
+   * its own.
+   */
   readonly key?: string;
 };
 
@@ -238,9 +281,10 @@ export interface LogExpectation {
 }
 
 /**
- * What must come out for `ok`. Safety invariants not named here must not be violated, clients must have been served before the first
- * fault (`clients-served`), somebody must serve at the end (`service-restored`), and no action of the plan may be refused (`refused`): a
- * scenario that wants to show the opposite says so. Each figure of a run (`figures.ts`) can be bounded.
+ * What must come out for `ok`. Safety invariants not named here must not be violated, clients must have been served
+ * before the first fault (`clients-served`), somebody must serve at the end (`service-restored`), and no action of the
+ * plan may be refused (`refused`): a scenario that wants to show the opposite says so. Each figure of a run
+ * (`figures.ts`) can be bounded.
  */
 export interface Expectations extends Readonly<Partial<Record<FigureName, Bounds>>> {
   readonly verdicts: Readonly<Record<string, ExpectedVerdict>>;

@@ -1,4 +1,7 @@
-/** The layout that `docs/architecture.md` shows: which folder may import which, which packages it may use, and how large it may be. */
+/**
+ * The layout that `docs/architecture.md` shows: which folder may import which, which packages it may use, and how large
+ * it may be.
+ */
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -7,19 +10,78 @@ import { ROOT, filesIn, needsNode, sources } from './support/sources.ts';
 const FOLDER_FILES_MAX = 30;
 
 /**
- * At run time a file imports only from its own layer and from earlier ones. A file belongs to the longest entry that contains it.
- * The layers of one inner list do not import each other.
+ * At run time a file imports only from its own layer and from earlier ones. A file belongs to the longest entry that
+ * contains it. The layers of one inner list do not import each other.
  */
 const LAYERS: readonly (string | readonly string[])[] = [
-  'engine/versions.ts', 'engine/core', 'engine/host.ts', 'engine/protocol', 'engine/keyspace', ['engine/commands', 'engine/scripting'], 'engine/persistence', 'engine/replication',
-  ['engine/sentinel', 'engine/cluster'], 'engine/server', 'engine/index.ts', 'engine/node',
-  'sim/groupBy.ts', 'sim/text', 'sim/schema', 'sim/random', 'sim/time', 'sim/disk', 'sim/net', 'sim/topology', 'sim/scenario.ts', 'sim/report.ts', 'sim/wireWords.ts',
-  'sim/client', 'sim/trace', 'sim/machine', 'sim/check', 'sim/fault', 'sim/importers', 'sim/app', 'sim/outcome', 'sim/run', 'sim/validate', 'sim/explore', 'sim/index.ts',
-  'scenarios/locale', 'scenarios/authoring', 'scenarios/catalog', 'scenarios/check', 'scenarios/index.ts',
-  'scenarios/node/io', 'scenarios/node/app', 'scenarios/node/runner', 'scenarios/node/real', 'scenarios/api',
-  'scenarios/cli/output', 'scenarios/cli/options', 'scenarios/cli/run', 'scenarios/cli/check', 'scenarios/cli/explore', 'scenarios/cli/compare', 'scenarios/cli/view',
-  'scenarios/cli/catalog', 'scenarios/cli', 'scenarios/tools',
-  'viz/texts', 'viz/model', 'viz/worker', 'viz/ui', 'viz/timeline', 'viz/board', 'viz/export', 'viz/panels', 'viz/check', 'viz/app', 'viz/lessons', 'viz/main.ts', 'viz/bundling',
+  'engine/versions.ts',
+  'engine/core',
+  'engine/host.ts',
+  'engine/protocol',
+  'engine/keyspace',
+  ['engine/commands', 'engine/scripting'],
+  'engine/persistence',
+  'engine/replication',
+  ['engine/sentinel', 'engine/cluster'],
+  'engine/server',
+  'engine/index.ts',
+  'engine/node',
+  'sim/groupBy.ts',
+  'sim/text',
+  'sim/schema',
+  'sim/random',
+  'sim/time',
+  'sim/disk',
+  'sim/net',
+  'sim/topology',
+  'sim/scenario.ts',
+  'sim/report.ts',
+  'sim/wireWords.ts',
+  'sim/client',
+  'sim/trace',
+  'sim/machine',
+  'sim/check',
+  'sim/fault',
+  'sim/importers',
+  'sim/app',
+  'sim/outcome',
+  'sim/run',
+  'sim/validate',
+  'sim/explore',
+  'sim/index.ts',
+  'scenarios/locale',
+  'scenarios/authoring',
+  'scenarios/catalog',
+  'scenarios/check',
+  'scenarios/index.ts',
+  'scenarios/node/io',
+  'scenarios/node/app',
+  'scenarios/node/runner',
+  'scenarios/node/real',
+  'scenarios/api',
+  'scenarios/cli/output',
+  'scenarios/cli/options',
+  'scenarios/cli/run',
+  'scenarios/cli/check',
+  'scenarios/cli/explore',
+  'scenarios/cli/compare',
+  'scenarios/cli/view',
+  'scenarios/cli/catalog',
+  'scenarios/cli',
+  'scenarios/tools',
+  'viz/texts',
+  'viz/model',
+  'viz/worker',
+  'viz/ui',
+  'viz/timeline',
+  'viz/board',
+  'viz/export',
+  'viz/panels',
+  'viz/check',
+  'viz/app',
+  'viz/lessons',
+  'viz/main.ts',
+  'viz/bundling',
 ];
 
 /** Layers whose subfolders have no fixed order, but must not import each other in a circle. */
@@ -31,7 +93,18 @@ const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   sim: ['diff', 'seedrandom', 'yaml'],
   'scenarios/node': ['yaml'],
   'scenarios/api': ['fast-check'],
-  'scenarios/cli': ['commander', 'cli-table3', 'cli-progress', 'junit-report-builder', 'picocolors', 'string-width', 'wrap-ansi', 'yaml', 'bullmq', 'ioredis'],
+  'scenarios/cli': [
+    'commander',
+    'cli-table3',
+    'cli-progress',
+    'junit-report-builder',
+    'picocolors',
+    'string-width',
+    'wrap-ansi',
+    'yaml',
+    'bullmq',
+    'ioredis',
+  ],
   'scenarios/tools': ['commander'],
   viz: ['d3'],
   'viz/bundling': ['vite'],
@@ -46,13 +119,16 @@ interface Import {
   readonly isType: boolean;
 }
 
-const IMPORT = /(?:^(?:import|export)\b(?<names>[^;'=]*?)\bfrom\s*|^import\s*|\bimport\(\s*)'(?<specifier>[\w@./:-]+)(?:\?[\w&]+)?'/gm;
+const IMPORT =
+  /(?:^(?:import|export)\b(?<names>[^;'=]*?)\bfrom\s*|^import\s*|\bimport\(\s*)'(?<specifier>[\w@./:-]+)(?:\?[\w&]+)?'/gm;
 
-const imports: readonly Import[] = sources.flatMap(({ path, withStrings }) => [...withStrings.matchAll(IMPORT)].map(({ groups: { names = '', specifier = '' } = {} }) => {
-  const isPackage = !specifier.startsWith('.');
-  const isType = /^\s*type\b/.test(names) || /^\s*\{(?:\s*type [\w ]+,?)+\s*\}\s*$/.test(names);
-  return { from: path, to: isPackage ? specifier : join(dirname(path), specifier), isPackage, isType };
-}));
+const imports: readonly Import[] = sources.flatMap(({ path, withStrings }) =>
+  [...withStrings.matchAll(IMPORT)].map(({ groups: { names = '', specifier = '' } = {} }) => {
+    const isPackage = !specifier.startsWith('.');
+    const isType = /^\s*type\b/.test(names) || /^\s*\{(?:\s*type [\w ]+,?)+\s*\}\s*$/.test(names);
+    return { from: path, to: isPackage ? specifier : join(dirname(path), specifier), isPackage, isType };
+  }),
+);
 const internal = imports.filter(({ isPackage }) => !isPackage);
 
 const isIn = (path: string, folder: string): boolean => path === folder || path.startsWith(`${folder}/`);
@@ -64,7 +140,9 @@ const named = (found: readonly Import[]): readonly string[] => found.map(({ from
 
 /** Removes the folders that import no other until nothing changes. What remains is a cycle. */
 const cyclesIn = (layer: string): readonly Import[] => {
-  let uses = internal.filter(({ from, to, isType }) => !isType && isIn(from, layer) && isIn(to, layer) && dirname(from) !== dirname(to));
+  let uses = internal.filter(
+    ({ from, to, isType }) => !isType && isIn(from, layer) && isIn(to, layer) && dirname(from) !== dirname(to),
+  );
   expect(uses.length).toBeGreaterThan(5);
   for (;;) {
     const users = new Set(uses.map(({ from }) => dirname(from)));
@@ -82,19 +160,34 @@ describe('the layout', () => {
 
   test('has imports that go to earlier layers only', () => {
     // Within the engine, and between the top-level folders, the order holds for types too.
-    const ordered = internal.filter(({ from, to, isType }) => !isType || isIn(from, 'engine') || topOf(from) !== topOf(to));
-    expect(named(ordered.filter(({ from, to }) => layerOf(from) !== layerOf(to) && rankOf(to) >= rankOf(from)))).toEqual([]);
+    const ordered = internal.filter(
+      ({ from, to, isType }) => !isType || isIn(from, 'engine') || topOf(from) !== topOf(to),
+    );
+    expect(
+      named(ordered.filter(({ from, to }) => layerOf(from) !== layerOf(to) && rankOf(to) >= rankOf(from))),
+    ).toEqual([]);
   });
 
   test.each(ACYCLIC)('has no cycle between the folders of %s', (layer) => expect(named(cyclesIn(layer))).toEqual([]));
 
   test('keeps the internals of the engine from the simulator and the scenarios', () => {
-    const outside = internal.filter(({ from, to }) => /^(?:sim|scenarios)\//.test(from) && !needsNode(from) && isIn(to, 'engine'));
-    expect(named(outside.filter(({ from, to }) => !isIn(to, 'engine/core') && to !== 'engine/host.ts' && !(isIn(from, 'sim') && to === 'engine/index.ts')))).toEqual([]);
+    const outside = internal.filter(
+      ({ from, to }) => /^(?:sim|scenarios)\//.test(from) && !needsNode(from) && isIn(to, 'engine'),
+    );
+    expect(
+      named(
+        outside.filter(
+          ({ from, to }) =>
+            !isIn(to, 'engine/core') && to !== 'engine/host.ts' && !(isIn(from, 'sim') && to === 'engine/index.ts'),
+        ),
+      ),
+    ).toEqual([]);
   });
 
   test('keeps Node.js out of everything that runs in a browser', () => {
-    expect(named(imports.filter(({ from, to }) => !needsNode(from) && (to.startsWith('node:') || needsNode(to))))).toEqual([]);
+    expect(
+      named(imports.filter(({ from, to }) => !needsNode(from) && (to.startsWith('node:') || needsNode(to)))),
+    ).toEqual([]);
   });
 
   test('lets a folder use only its own packages', () => {
@@ -104,15 +197,21 @@ describe('the layout', () => {
   });
 
   test(`has at most ${FOLDER_FILES_MAX} files in a folder`, () => {
-    const folders = ['engine/server', 'engine/commands', 'sim', 'scenarios', 'viz'].flatMap(filesIn).map((path) => dirname(path));
-    expect([...new Set(folders)].filter((folder) => folders.filter((one) => one === folder).length > FOLDER_FILES_MAX)).toEqual([]);
+    const folders = ['engine/server', 'engine/commands', 'sim', 'scenarios', 'viz']
+      .flatMap(filesIn)
+      .map((path) => dirname(path));
+    expect(
+      [...new Set(folders)].filter((folder) => folders.filter((one) => one === folder).length > FOLDER_FILES_MAX),
+    ).toEqual([]);
   });
 
   test('is the one that docs/architecture.md shows', () => {
     const page = readFileSync(join(ROOT, 'docs/architecture.md'), 'utf8');
     const layers = LAYERS.flat().filter((layer) => !layer.endsWith('.ts') && !isIn(layer, 'engine'));
     expect(layers.filter((layer) => !page.includes(` ${layer.split('/').at(-1)}/`))).toEqual([]);
-    const paths = [...page.matchAll(/`((?:engine|sim|scenarios|viz|test)\/[\w/.]+)`/g)].map(([, path = '']) => path.replace(/\/$/, ''));
+    const paths = [...page.matchAll(/`((?:engine|sim|scenarios|viz|test)\/[\w/.]+)`/g)].map(([, path = '']) =>
+      path.replace(/\/$/, ''),
+    );
     const files = ['engine', 'sim', 'scenarios', 'viz', 'test'].flatMap(filesIn);
     expect(paths.filter((path) => !files.some((file) => isIn(file, path)))).toEqual([]);
   });

@@ -1,6 +1,7 @@
 /**
- * The conventions that a machine can check in every source file: names that would break determinism, module state, lengths, headers,
- * and where the protocol's old words may appear. `layout.test.ts` checks imports. Every complaint names file and line.
+ * The conventions that a machine can check in every source file: names that would break determinism, module state,
+ * lengths, headers, and where the protocol's old words may appear. `layout.test.ts` checks imports. Every complaint
+ * names file and line.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -53,10 +54,27 @@ const LUA_MODULES = 'engine/scripting/luaModules.ts';
 
 /** Types may come from anywhere: they are gone when the program runs. */
 const checkLuaModules = (source: Source): readonly string[] =>
-  source.path === LUA_MODULES ? []
-    : findAll(source, source.withStrings, /^import (?!type )[^;]*'fengari\//gm, () => `fengari is loaded by ${LUA_MODULES}, in the right order`);
+  source.path === LUA_MODULES
+    ? []
+    : findAll(
+        source,
+        source.withStrings,
+        /^import (?!type )[^;]*'fengari\//gm,
+        () => `fengari is loaded by ${LUA_MODULES}, in the right order`,
+      );
 
-const MATH_ALLOWED: readonly string[] = ['floor', 'ceil', 'trunc', 'min', 'max', 'abs', 'sign', 'imul', 'clz32', 'sqrt'];
+const MATH_ALLOWED: readonly string[] = [
+  'floor',
+  'ceil',
+  'trunc',
+  'min',
+  'max',
+  'abs',
+  'sign',
+  'imul',
+  'clz32',
+  'sqrt',
+];
 
 /** Names that make a run depend on the machine, the browser or the moment. */
 const BANNED: readonly (readonly [RegExp, string])[] = [
@@ -75,28 +93,36 @@ const checkBanned = (source: Source): readonly string[] => {
   if (!isPure(source)) return [];
   const named = BANNED.flatMap(([pattern, message]) => findAll(source, source.code, pattern, () => message));
   const math = findAll(source, source.code, /\bMath\.(\w+)/g, ([, name = '']) =>
-    MATH_ALLOWED.includes(name) ? null : `Math.${name} may differ between machines; see engine/core/math.ts`);
+    MATH_ALLOWED.includes(name) ? null : `Math.${name} may differ between machines; see engine/core/math.ts`,
+  );
   // Powers of bigints are exact.
   const powers = findAll(source, source.code, /(\w*)\s*\*\*/g, ([, base = '']) =>
-    /^\d+n$/.test(base) ? null : '** may differ between machines');
+    /^\d+n$/.test(base) ? null : '** may differ between machines',
+  );
   return [...named, ...math, ...powers];
 };
 
 const checkCallbacks = (source: Source): readonly string[] => {
   if (!isPure(source) || source.path.startsWith('scenarios/')) return [];
-  return findAll(source, source.code, /(?<![.\w])(async|await|Promise)\b/g, ([name]) =>
-    `${name}: callbacks, so that the Host alone orders what happens`);
+  return findAll(
+    source,
+    source.code,
+    /(?<![.\w])(async|await|Promise)\b/g,
+    ([name]) => `${name}: callbacks, so that the Host alone orders what happens`,
+  );
 };
 
 /** Statements at the outermost level, which live as long as the module. */
 const topLevel = (code: string): string => {
   let depth = 0;
-  return [...code].map((character) => {
-    if (character === '}' || character === ')' || character === ']') depth -= 1;
-    const shown = depth === 0 || character === '\n' ? character : ' ';
-    if (character === '{' || character === '(' || character === '[') depth += 1;
-    return shown;
-  }).join('');
+  return [...code]
+    .map((character) => {
+      if (character === '}' || character === ')' || character === ']') depth -= 1;
+      const shown = depth === 0 || character === '\n' ? character : ' ';
+      if (character === '{' || character === '(' || character === '[') depth += 1;
+      return shown;
+    })
+    .join('');
 };
 
 const checkModuleState = (source: Source): readonly string[] => {
@@ -104,20 +130,29 @@ const checkModuleState = (source: Source): readonly string[] => {
   const top = topLevel(source.code);
   const variables = findAll(source, top, /^(?:export )?(?:let|var)\b/gm, () => 'module-level variable');
   const collections = findAll(
-    source, top, /^(?:export )?const (\w+)(?:: ([^=]+?))? =\s*(new (?:Map|Set|WeakMap|WeakSet|Array|ChunkList)\b|\[ *\])([^;]*)/gm,
+    source,
+    top,
+    /^(?:export )?const (\w+)(?:: ([^=]+?))? =\s*(new (?:Map|Set|WeakMap|WeakSet|Array|ChunkList)\b|\[ *\])([^;]*)/gm,
     ([, name = '', type = '', , rest = '']) => {
       if (/^(?:readonly|Readonly)/.test(type.trim()) || /\bas const\b/.test(rest)) return null;
       return `module-level collection ${name} can be changed: give it a readonly type`;
-    });
+    },
+  );
   const statics = findAll(
-    source, source.code, /^\s*(?:private |public )?static (?!readonly)(\w+)\s*[:=]/gm, ([, name = '']) => `mutable static field ${name}`);
+    source,
+    source.code,
+    /^\s*(?:private |public )?static (?!readonly)(\w+)\s*[:=]/gm,
+    ([, name = '']) => `mutable static field ${name}`,
+  );
   return [...variables, ...collections, ...statics];
 };
 
 const checkLengths = (source: Source): readonly string[] => {
   const lines = source.text.split('\n').length - 1;
-  const tooLong = lines > FILE_LINES_MAX && !LONG_TABLES.includes(source.path)
-    ? [`${source.path}:${lines}: longer than ${FILE_LINES_MAX} lines`] : [];
+  const tooLong =
+    lines > FILE_LINES_MAX && !LONG_TABLES.includes(source.path)
+      ? [`${source.path}:${lines}: longer than ${FILE_LINES_MAX} lines`]
+      : [];
   return [...tooLong, ...longFunctions(source)];
 };
 
@@ -131,7 +166,9 @@ const longFunctions = (source: Source): readonly string[] => {
   for (const { 0: brace, index } of code.matchAll(/[{}]/g)) {
     if (brace === '{') {
       const before = code.slice(Math.max(0, index - 300), index).trimEnd();
-      const head = before.slice(Math.max(before.lastIndexOf(';'), before.lastIndexOf('{'), before.lastIndexOf('}')) + 1);
+      const head = before.slice(
+        Math.max(before.lastIndexOf(';'), before.lastIndexOf('{'), before.lastIndexOf('}')) + 1,
+      );
       const isFunction = before.endsWith('=>') || (/\)(?:\s*:[^=]*)?$/.test(before) && !CONTROL.test(head));
       opened.push({ from: index, isFunction });
       continue;
@@ -140,7 +177,9 @@ const longFunctions = (source: Source): readonly string[] => {
     if (body === undefined || !body.isFunction) continue;
     const length = code.slice(body.from, index).split('\n').length;
     if (length > FUNCTION_LINES_MAX) {
-      complaints.push(`${source.path}:${lineAt(code, body.from)}: function of ${length} lines, ${FUNCTION_LINES_MAX} at most`);
+      complaints.push(
+        `${source.path}:${lineAt(code, body.from)}: function of ${length} lines, ${FUNCTION_LINES_MAX} at most`,
+      );
     }
   }
   return complaints;
@@ -150,7 +189,8 @@ const checkHeader = (source: Source): readonly string[] =>
   /^(?:#!.*\n)?\/\*\*/.test(source.text) ? [] : [`${source.path}:1: does not open with what it is for (/** … */)`];
 
 const checkExports = (source: Source): readonly string[] =>
-  BUILD_CONFIG.test(source.path) || source.path.endsWith('.d.ts') ? []
+  BUILD_CONFIG.test(source.path) || source.path.endsWith('.d.ts')
+    ? []
     : findAll(source, source.code, /\bexport default\b/g, () => 'default export: exports have names');
 
 /** Words that go over the wire. Sentences are Redis's log lines and error texts, which tools match as they are. */
@@ -158,7 +198,10 @@ const checkWireWords = (source: Source): readonly string[] => {
   if (Object.hasOwn(WIRE_FILES, source.path)) return [];
   return source.strings
     .filter(({ text }) => /^\S*(?:master|slave)\S*$/i.test(text.trim()) && !WIRE_PARAMETERS.includes(text))
-    .map(({ line, text }) => `${source.path}:${line}: '${text.slice(0, 40)}': the wire's words live in engine/protocol/wireNames.ts`);
+    .map(
+      ({ line, text }) =>
+        `${source.path}:${line}: '${text.slice(0, 40)}': the wire's words live in engine/protocol/wireNames.ts`,
+    );
 };
 
 const CATALOGUE = 'engine/core/marks.ts';
@@ -166,36 +209,55 @@ const CATALOGUE = 'engine/core/marks.ts';
 /** Each mark of the catalogue is made somewhere in the room that it names, and none is made past it. */
 const checkMarks = (): readonly string[] => {
   const makers = sources.filter(({ path }) => path !== CATALOGUE && /^(?:engine|sim\/client)\//.test(path));
-  const missing = Object.entries(MARKS).filter(([name, { room }]) => {
-    const folder = room === 'client' ? 'sim/client/' : 'engine/';
-    return !makers.some(({ path, code, strings }) => path.startsWith(folder) && /\bmark\(|\bmarked\(/.test(code)
-      && strings.some(({ text }) => text === name));
-  }).map(([name]) => `${CATALOGUE}: nothing makes the mark ${name}`);
-  const past = sources.filter(({ path }) => path !== CATALOGUE && !path.startsWith('viz/')).flatMap((source) =>
-    findAll(source, source.withStrings, /note\(\{ kind: 'mark'/g, () => `marks are made by mark() of ${CATALOGUE}`));
+  const missing = Object.entries(MARKS)
+    .filter(([name, { room }]) => {
+      const folder = room === 'client' ? 'sim/client/' : 'engine/';
+      return !makers.some(
+        ({ path, code, strings }) =>
+          path.startsWith(folder) && /\bmark\(|\bmarked\(/.test(code) && strings.some(({ text }) => text === name),
+      );
+    })
+    .map(([name]) => `${CATALOGUE}: nothing makes the mark ${name}`);
+  const past = sources
+    .filter(({ path }) => path !== CATALOGUE && !path.startsWith('viz/'))
+    .flatMap((source) =>
+      findAll(source, source.withStrings, /note\(\{ kind: 'mark'/g, () => `marks are made by mark() of ${CATALOGUE}`),
+    );
   return [...missing, ...past];
 };
 
 /** The package is among a project's own, not on anybody's PATH: what people are told to type begins with npx. */
 const checkTypedCommands = (source: Source): readonly string[] =>
-  findAll(source, source.withStrings, /(?<!npx )\bfaultline (?:run|replay|shrink|explore|check|view|quorum|claims|compare|server|list|--help)\b/g,
-    ([command]) => `'${command}': npx ${command}`);
+  findAll(
+    source,
+    source.withStrings,
+    /(?<!npx )\bfaultline (?:run|replay|shrink|explore|check|view|quorum|claims|compare|server|list|--help)\b/g,
+    ([command]) => `'${command}': npx ${command}`,
+  );
 
 const LOCKS: readonly string[] = ['package-lock.json', 'test/installed/commonjs/package-lock.json'];
 
 /** Whoever installs by a lock file has a registry of his own. */
-const checkRegistries = (): readonly string[] => LOCKS.flatMap((path) =>
-  [...readFileSync(join(ROOT, path), 'utf8').matchAll(/"resolved": "(?!https:\/\/registry\.npmjs\.org\/)([^"]+)"/g)].map(([, from = '']) => `${path}: ${from}`));
+const checkRegistries = (): readonly string[] =>
+  LOCKS.flatMap((path) =>
+    [
+      ...readFileSync(join(ROOT, path), 'utf8').matchAll(/"resolved": "(?!https:\/\/registry\.npmjs\.org\/)([^"]+)"/g),
+    ].map(([, from = '']) => `${path}: ${from}`),
+  );
 
 /** npm ci refuses a lock file that lacks a package which another names, if only for another platform. */
 const checkLock = (): readonly string[] => {
   const { packages } = JSON.parse(readFileSync(join(ROOT, 'package-lock.json'), 'utf8')) as {
-    readonly packages: Readonly<Record<string, { readonly dependencies?: object; readonly optionalDependencies?: object }>>;
+    readonly packages: Readonly<
+      Record<string, { readonly dependencies?: object; readonly optionalDependencies?: object }>
+    >;
   };
   const names = Object.keys(packages);
   return Object.entries(packages).flatMap(([path, { dependencies = {}, optionalDependencies = {} }]) =>
-    Object.keys({ ...dependencies, ...optionalDependencies }).filter((name) => !names.some((known) => known.endsWith(`node_modules/${name}`)))
-      .map((name) => `package-lock.json: ${path} needs ${name}, which is not in it`));
+    Object.keys({ ...dependencies, ...optionalDependencies })
+      .filter((name) => !names.some((known) => known.endsWith(`node_modules/${name}`)))
+      .map((name) => `package-lock.json: ${path} needs ${name}, which is not in it`),
+  );
 };
 
 describe('conventions', () => {

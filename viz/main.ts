@@ -1,6 +1,6 @@
 /**
- * The page: a run in the worker, seen on the whiteboard and in the lanes. The choice stands in the address, so that a link shows the same
- * run. `window.faultline` is the same for tests.
+ * The page: a run in the worker, seen on the whiteboard and in the lanes. The choice stands in the address, so that a
+ * link shows the same run. `window.faultline` is the same for tests.
  */
 import { isCheckDocument } from '../scenarios/check/isCheckDocument.ts';
 import { findLesson } from '../scenarios/index.ts';
@@ -31,10 +31,7 @@ import { welcome } from './app/welcome.ts';
 
 declare global {
   interface Window {
-    faultline: {
-      run(scenario: string, seed: number): Promise<RunReport>;
-      readonly current: RunView | null;
-    };
+    faultline: { run(scenario: string, seed: number): Promise<RunReport>; readonly current: RunView | null };
   }
 }
 
@@ -61,9 +58,14 @@ const greet = (recorded: Recorded): void => {
     await run(OPENING.scenario, OPENING.seed);
     if (stage.current() !== null) player.seek(at);
   };
-  dock.greet(welcome({
-    lessons: () => openSheet('lessons'), explore: () => choice.open(), look: () => void look(), test: () => testing.ask(),
-  }));
+  dock.greet(
+    welcome({
+      lessons: () => openSheet('lessons'),
+      explore: () => choice.open(),
+      look: () => void look(),
+      test: () => testing.ask(),
+    }),
+  );
   stage.top.show({ report: recorded.report, file: null, changes: '' });
   stage.onRecordedAsked = () => void look();
   stage.play(recorded);
@@ -86,7 +88,8 @@ const run = async (scenario: string, seed: number): Promise<void> => {
 };
 
 const testing = new Testing({
-  open: (name, scenario, seed) => void use.openFile(name, scenario, seed), openFile: ({ file, text: content }) => void use.openFile(file, content),
+  open: (name, scenario, seed) => void use.openFile(name, scenario, seed),
+  openFile: ({ file, text: content }) => void use.openFile(file, content),
   say: (message) => stage.say(message),
 });
 use.testing = testing;
@@ -130,8 +133,10 @@ const teach = (name: string, progress: LessonProgress, done: () => void): void =
   dock.rename('story', text('dock.lesson'));
   stage.top.title = lessonTitle(name);
   stage.top.say(stage.top.title);
-  new LessonPlay(lesson, lessonRoot, stage, progress, done).start()
-    .then(() => stage.say(''), async (error: unknown) => stage.say(await messageOf(error)));
+  new LessonPlay(lesson, lessonRoot, stage, progress, done).start().then(
+    () => stage.say(''),
+    async (error: unknown) => stage.say(await messageOf(error)),
+  );
 };
 
 find('tools', HTMLElement).prepend(testing.back);

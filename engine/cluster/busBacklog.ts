@@ -1,9 +1,9 @@
 /**
- * Connections of the bus that come while the node loads its data: it takes none of them up before it has them, since what the others
- * say may change the data. To its peers it is silent, and after the node timeout they replace it.
+ * Connections of the bus that come while the node loads its data: it takes none of them up before it has them, since
+ * what the others say may change the data. To its peers it is silent, and after the node timeout they replace it.
  *
- * Always holds: nothing is read of a connection that waits, so it costs no more than the kernel's buffer; what came and how it ended
- * is heard in that order once the node accepts.
+ * Always holds: nothing is read of a connection that waits, so it costs no more than the kernel's buffer; what came and
+ * how it ended is heard in that order once the node accepts.
  * Source: clusterAcceptHandler in cluster.c of Redis 7.0, for behaviour.
  */
 import type { Connection, ConnectionHandlers, NetError } from '../host.ts';

@@ -1,6 +1,7 @@
 /**
- * What may stand behind the gossip of a PING, PONG or MEET: the sender's hostname; from Redis 7.2 on also its shard, and which nodes were forgotten.
- * Each has a length, a type, and a form that is filled up to a multiple of eight bytes. Those of unknown types are passed over.
+ * What may stand behind the gossip of a PING, PONG or MEET: the sender's hostname; from Redis 7.2 on also its shard,
+ * and which nodes were forgotten. Each has a length, a type, and a form that is filled up to a multiple of eight bytes.
+ * Those of unknown types are passed over.
  * Source: cluster.h of Redis 7.2 (clusterMsgPingExt and what it holds).
  */
 import { type Bytes, EMPTY, detach } from '../core/bytes.ts';
@@ -31,7 +32,8 @@ export const extensionsWire = ({ hostname, shard, forgotten = [] }: Extensions):
   ...(shard === undefined ? [] : [wire(TYPE.shard, shard)]),
 ];
 
-const wire = (type: number, content: string): string => u32(HEADER_BYTES + content.length) + u16(type) + u16(0) + content;
+const wire = (type: number, content: string): string =>
+  u32(HEADER_BYTES + content.length) + u16(type) + u16(0) + content;
 
 /** A string: why they cannot be used. They must end where the message does. */
 export const readExtensions = (text: Bytes, from: number, count: number): Extensions | string => {
@@ -55,7 +57,11 @@ export const readExtensions = (text: Bytes, from: number, count: number): Extens
   }
   if (at !== text.length) return WRONG_LENGTH;
   if (!HOSTNAME_FORM.test(hostname ?? EMPTY)) return 'impossible hostname';
-  if (!NAME_FORM.test(shard ?? ANY_NAME) || !forgotten.every(({ name, seconds }) => NAME_FORM.test(name) && Number.isSafeInteger(seconds))) return 'impossible name';
+  if (
+    !NAME_FORM.test(shard ?? ANY_NAME) ||
+    !forgotten.every(({ name, seconds }) => NAME_FORM.test(name) && Number.isSafeInteger(seconds))
+  )
+    return 'impossible name';
   return { hostname, ...(shard === null ? {} : { shard }), ...(forgotten.length === 0 ? {} : { forgotten }) };
 };
 

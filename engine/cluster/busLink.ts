@@ -1,9 +1,9 @@
 /**
- * One connection of the cluster bus: whole messages in, whole messages out. Each pair of nodes has two, one opened by each side;
- * a node sends over its own, and answers over the other's.
+ * One connection of the cluster bus: whole messages in, whole messages out. Each pair of nodes has two, one opened by
+ * each side; a node sends over its own, and answers over the other's.
  *
- * Always holds: what is sent before the connection is open waits for it; after `close` nothing comes any more; what is no message
- * ends the connection.
+ * Always holds: what is sent before the connection is open waits for it; after `close` nothing comes any more; what is
+ * no message ends the connection.
  * Source: clusterLink and clusterReadHandler in cluster.c of Redis 7.0.
  */
 import type { Connection, ConnectionHandlers } from '../host.ts';
@@ -30,8 +30,8 @@ export class BusLink {
   /** The connection takes no more until it says so. */
   private isFull = false;
   /**
-   * Of a message that is not whole yet; null: nothing. A list that waited empty would be old when a message comes, and V8 keeps what a
-   * dead old list holds until it looks through the whole heap.
+   * Of a message that is not whole yet; null: nothing. A list that waited empty would be old when a message comes, and
+   * V8 keeps what a dead old list holds until it looks through the whole heap.
    */
   private input: Bytes[] | null = null;
   private inputBytes = 0;

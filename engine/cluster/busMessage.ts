@@ -1,22 +1,42 @@
 /**
- * Messages of the cluster bus in wire form: a header of 2256 bytes, the same for all, and what follows it by type. Numbers are
- * in network order.
+ * Messages of the cluster bus in wire form: a header of 2256 bytes, the same for all, and what follows it by type.
+ * Numbers are in network order.
  *
- * Always holds: what `decode` returns has the length that its type and counts ask for; anything else is refused with a reason,
- * so that no peer can make us read what is not there. Names, slots and addresses of a decoded header or gossip are parts of the
- * message, and keep it alive: whoever stores one detaches it first.
+ * Always holds: what `decode` returns has the length that its type and counts ask for; anything else is refused with a
+ * reason, so that no peer can make us read what is not there. Names, slots and addresses of a decoded header or gossip
+ * are parts of the message, and keep it alive: whoever stores one detaches it first.
  * Source: cluster.h of Redis 7.0 (clusterMsg and what it holds), version 1.
  */
 import { type Bytes, bytes, detach, slice } from '../core/bytes.ts';
 import { type Extensions, WRONG_LENGTH, extensionsWire, readExtensions } from './busExtensions.ts';
 import {
-  IP_BYTES, NODE_NAME_LENGTH, padded, readName, readText, readU16, readU32, readU64, u16, u32, u64,
+  IP_BYTES,
+  NODE_NAME_LENGTH,
+  padded,
+  readName,
+  readText,
+  readU16,
+  readU32,
+  readU64,
+  u16,
+  u32,
+  u64,
 } from './busWire.ts';
 import { GOSSIP_BYTES, isAddress, isName, isPossibleGossip } from './gossip.ts';
 import { BITMAP_BYTES } from './slots.ts';
 
 export const MESSAGE_TYPES = [
-  'ping', 'pong', 'meet', 'fail', 'publish', 'auth-req', 'auth-ack', 'update', 'mfstart', 'module', 'publishshard',
+  'ping',
+  'pong',
+  'meet',
+  'fail',
+  'publish',
+  'auth-req',
+  'auth-ack',
+  'update',
+  'mfstart',
+  'module',
+  'publishshard',
 ] as const;
 export type MessageType = (typeof MESSAGE_TYPES)[number];
 
@@ -32,7 +52,16 @@ const MESSAGE_BYTES_MAX = 64 * 1024 * 1024;
 
 /** Bits of `flags` in headers and gossip: what a node is and how it is seen. */
 export const NODE_FLAG = {
-  primary: 1, replica: 2, pfail: 4, fail: 8, myself: 16, handshake: 32, noAddress: 64, meet: 128, migrateTo: 256, noFailover: 512,
+  primary: 1,
+  replica: 2,
+  pfail: 4,
+  fail: 8,
+  myself: 16,
+  handshake: 32,
+  noAddress: 64,
+  meet: 128,
+  migrateTo: 256,
+  noFailover: 512,
 } as const;
 
 /** Bits of the first message flag. */
@@ -81,32 +110,58 @@ const NONE: readonly string[] = [];
 /** The whole message. */
 export const encodeMessage = (header: Header, body: MessageBody): Bytes => {
   const count = body.kind === 'gossip' ? body.entries.length / GOSSIP_BYTES : 0;
-  const extensions = body.kind === 'gossip' && (body.hostname !== null || body.shard !== undefined) ? extensionsWire(body) : NONE;
+  const extensions =
+    body.kind === 'gossip' && (body.hostname !== null || body.shard !== undefined) ? extensionsWire(body) : NONE;
   const data = extensions.length === 0 ? encodeBody(body) : encodeBody(body) + extensions.join('');
   const messageFlags = header.messageFlags | (extensions.length > 0 ? MESSAGE_FLAG.hasExtensions : 0);
-  return bytes(SIGNATURE + u32(HEADER_BYTES + data.length) + u16(VERSION) + u16(header.port) + u16(MESSAGE_TYPES.indexOf(header.type))
-    + u16(count) + u64(header.currentEpoch) + u64(header.configEpoch) + u64(header.offset) + (header.identity ?? identityWire(header))
-    + u16(extensions.length) + UNUSED + u16(header.busPort) + u16(header.flags)
-    + String.fromCharCode(header.isOk ? 0 : 1, messageFlags, 0, 0) + data);
+  return bytes(
+    SIGNATURE +
+      u32(HEADER_BYTES + data.length) +
+      u16(VERSION) +
+      u16(header.port) +
+      u16(MESSAGE_TYPES.indexOf(header.type)) +
+      u16(count) +
+      u64(header.currentEpoch) +
+      u64(header.configEpoch) +
+      u64(header.offset) +
+      (header.identity ?? identityWire(header)) +
+      u16(extensions.length) +
+      UNUSED +
+      u16(header.busPort) +
+      u16(header.flags) +
+      String.fromCharCode(header.isOk ? 0 : 1, messageFlags, 0, 0) +
+      data,
+  );
 };
 
 /** The part of a header that says who speaks, of which slots: nearly all of it, and it seldom changes. */
-export const identityWire = ({ sender, slots, primary, ip }: Pick<Header, 'sender' | 'slots' | 'primary' | 'ip'>): string =>
+export const identityWire = ({
+  sender,
+  slots,
+  primary,
+  ip,
+}: Pick<Header, 'sender' | 'slots' | 'primary' | 'ip'>): string =>
   [sender, slots, primary ?? NO_NAME, padded(ip, IP_BYTES)].join('');
 
 const encodeBody = (body: MessageBody): string => {
   switch (body.kind) {
-    case 'gossip': return body.entries;
-    case 'fail': return body.name;
-    case 'publish': return u32(body.channel.length) + u32(body.message.length) + body.channel + body.message;
-    case 'update': return u64(body.configEpoch) + body.name + body.slots;
-    case 'none': return '';
+    case 'gossip':
+      return body.entries;
+    case 'fail':
+      return body.name;
+    case 'publish':
+      return u32(body.channel.length) + u32(body.message.length) + body.channel + body.message;
+    case 'update':
+      return u64(body.configEpoch) + body.name + body.slots;
+    case 'none':
+      return '';
   }
 };
 
 /** How many bytes the message at the head of `input` has; null: not to be seen yet. A string: why it is none. */
 export const messageLength = (input: Bytes): number | null | string => {
-  if (input.length < LENGTH_BYTES) return SIGNATURE.startsWith(input.slice(0, SIGNATURE.length)) ? null : 'wrong signature';
+  if (input.length < LENGTH_BYTES)
+    return SIGNATURE.startsWith(input.slice(0, SIGNATURE.length)) ? null : 'wrong signature';
   if (!input.startsWith(SIGNATURE)) return 'wrong signature';
   const length = readU32(input, 4);
   return length < HEADER_BYTES || length > MESSAGE_BYTES_MAX ? 'impossible length' : length;
@@ -119,13 +174,26 @@ export const decodeMessage = (text: Bytes): BusMessage | string => {
   if (type === undefined) return 'unknown type';
   const primary = readName(text, 2128);
   const header: Header = {
-    type, sender: readName(text, 40), slots: slice(text, 80, 80 + BITMAP_BYTES), primary: primary === NO_NAME ? null : primary,
-    ip: readText(text, 2168, IP_BYTES), port: readU16(text, 10), busPort: readU16(text, 2248), flags: readU16(text, 2250),
-    isOk: text.charCodeAt(2252) === 0, messageFlags: text.charCodeAt(2253), currentEpoch: readU64(text, 16), configEpoch: readU64(text, 24),
+    type,
+    sender: readName(text, 40),
+    slots: slice(text, 80, 80 + BITMAP_BYTES),
+    primary: primary === NO_NAME ? null : primary,
+    ip: readText(text, 2168, IP_BYTES),
+    port: readU16(text, 10),
+    busPort: readU16(text, 2248),
+    flags: readU16(text, 2250),
+    isOk: text.charCodeAt(2252) === 0,
+    messageFlags: text.charCodeAt(2253),
+    currentEpoch: readU64(text, 16),
+    configEpoch: readU64(text, 24),
     offset: readU64(text, 32),
   };
   if (!isName(text, 40) || !isAddress(text, 2168)) return 'impossible name or address';
-  if (!Number.isSafeInteger(header.currentEpoch) || !Number.isSafeInteger(header.configEpoch) || !Number.isSafeInteger(header.offset)) {
+  if (
+    !Number.isSafeInteger(header.currentEpoch) ||
+    !Number.isSafeInteger(header.configEpoch) ||
+    !Number.isSafeInteger(header.offset)
+  ) {
     return 'impossible epoch or offset';
   }
   const body = decodeBody(text, header);
@@ -135,25 +203,40 @@ export const decodeMessage = (text: Bytes): BusMessage | string => {
 const decodeBody = (text: Bytes, header: Header): MessageBody | string => {
   const length = text.length - HEADER_BYTES;
   switch (header.type) {
-    case 'ping': case 'pong': case 'meet': return decodeGossip(text, header);
+    case 'ping':
+    case 'pong':
+    case 'meet':
+      return decodeGossip(text, header);
     case 'fail':
       return length === NODE_NAME_LENGTH ? { kind: 'fail', name: readName(text, HEADER_BYTES) } : WRONG_LENGTH;
-    case 'publish': case 'publishshard': {
+    case 'publish':
+    case 'publishshard': {
       if (length < LENGTH_BYTES) return WRONG_LENGTH;
       const channel = readU32(text, HEADER_BYTES);
       const message = readU32(text, HEADER_BYTES + 4);
       const from = HEADER_BYTES + LENGTH_BYTES;
       if (length !== LENGTH_BYTES + channel + message) return WRONG_LENGTH;
-      return { kind: 'publish', channel: detach(slice(text, from, from + channel)), message: detach(slice(text, from + channel)) };
+      return {
+        kind: 'publish',
+        channel: detach(slice(text, from, from + channel)),
+        message: detach(slice(text, from + channel)),
+      };
     }
     case 'update':
       return length === 8 + NODE_NAME_LENGTH + BITMAP_BYTES && Number.isSafeInteger(readU64(text, HEADER_BYTES))
         ? {
-          kind: 'update', configEpoch: readU64(text, HEADER_BYTES), name: readName(text, HEADER_BYTES + 8),
-          slots: slice(text, HEADER_BYTES + 8 + NODE_NAME_LENGTH),
-        } : WRONG_LENGTH;
-    case 'auth-req': case 'auth-ack': case 'mfstart': return length === 0 ? { kind: 'none' } : WRONG_LENGTH;
-    case 'module': return 'modules are not known here';
+            kind: 'update',
+            configEpoch: readU64(text, HEADER_BYTES),
+            name: readName(text, HEADER_BYTES + 8),
+            slots: slice(text, HEADER_BYTES + 8 + NODE_NAME_LENGTH),
+          }
+        : WRONG_LENGTH;
+    case 'auth-req':
+    case 'auth-ack':
+    case 'mfstart':
+      return length === 0 ? { kind: 'none' } : WRONG_LENGTH;
+    case 'module':
+      return 'modules are not known here';
   }
 };
 

@@ -1,6 +1,6 @@
 /**
- * Numbers, texts and names in the messages of the bus: written in network order, read at a place of a message. What is read lies
- * within the message, which the caller has seen to.
+ * Numbers, texts and names in the messages of the bus: written in network order, read at a place of a message. What is
+ * read lies within the message, which the caller has seen to.
  * Source: cluster.h of Redis 7.0 (the fields of clusterMsg and clusterMsgDataGossip).
  */
 import { type Bytes, slice } from '../core/bytes.ts';
@@ -16,8 +16,16 @@ export const u64 = (value: number): string => {
 };
 /** Two in a row, made in one call. */
 export const u32Pair = (first: number, second: number): string =>
-  String.fromCharCode((first >>> 24) & 0xff, (first >>> 16) & 0xff, (first >>> 8) & 0xff, first & 0xff,
-    (second >>> 24) & 0xff, (second >>> 16) & 0xff, (second >>> 8) & 0xff, second & 0xff);
+  String.fromCharCode(
+    (first >>> 24) & 0xff,
+    (first >>> 16) & 0xff,
+    (first >>> 8) & 0xff,
+    first & 0xff,
+    (second >>> 24) & 0xff,
+    (second >>> 16) & 0xff,
+    (second >>> 8) & 0xff,
+    second & 0xff,
+  );
 /** Longer text is cut, as its field has no room for more; a zero stands at the end in any case. */
 export const padded = (text: Bytes, length: number): string => text.slice(0, length - 1).padEnd(length, '\0');
 

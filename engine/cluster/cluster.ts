@@ -1,7 +1,8 @@
 /**
  * The cluster part of one node: its bus, its timer, what it does at the end of each turn, and the file that it keeps.
  *
- * Always holds: nodes.conf is written and synced before sockets are written, when a vote, an election or an epoch rests on it.
+ * Always holds: nodes.conf is written and synced before sockets are written, when a vote, an election or an epoch rests
+ * on it.
  * Source: clusterInit, clusterCron, clusterBeforeSleep, clusterSaveConfig in cluster.c of Redis 7.0.
  */
 import { type Connection, type ConnectionHandlers, type Host, HostFileError } from '../host.ts';
@@ -112,8 +113,8 @@ export class Cluster {
   }
 
   /**
-   * A failed save ends the process: its promises could not be kept. Without `isDurable` a power loss may bring the file before back,
-   * as redis-server has it for what gossip will tell again.
+   * A failed save ends the process: its promises could not be kept. Without `isDurable` a power loss may bring the file
+   * before back, as redis-server has it for what gossip will tell again.
    */
   save(isDurable = true): void {
     const { host, settings } = this.services;
@@ -135,7 +136,10 @@ export class Cluster {
 
   /** What is announced of us changed, or may have. */
   updateMyself(): void {
-    const { state, services: { settings } } = this;
+    const {
+      state,
+      services: { settings },
+    } = this;
     const { myself } = state;
     myself.port = state.announcedPort;
     myself.busPort = state.announcedBusPort;
@@ -175,14 +179,20 @@ export class Cluster {
     if (!myself.isPrimary) {
       handleManualFailover(state);
       handleReplicaFailover(state);
-      if (replicasMax > 0 && this.services.settings.flag('cluster-allow-replica-migration')) migrateToOrphan(state, replicasMax);
+      if (replicasMax > 0 && this.services.settings.flag('cluster-allow-replica-migration'))
+        migrateToOrphan(state, replicasMax);
     }
     if (hasNewFailure || !state.isOk) this.health.update(state);
   }
 
   /** A replica that has just started, or whose primary had no address, follows nobody yet. */
   private followPrimary(): void {
-    const { state: { myself: { isPrimary, primary } }, services } = this;
+    const {
+      state: {
+        myself: { isPrimary, primary },
+      },
+      services,
+    } = this;
     if (isPrimary || services.followed() !== null || primary === null || primary.hasNoAddress) return;
     services.follow(primary.ip, primary.port);
   }
@@ -198,12 +208,16 @@ export class Cluster {
   private reconnectAll(now: number): void {
     const { allNodes, nodeTimes } = this.state;
     for (let index = 0; index < allNodes.length; index++) {
-      if ((nodeTimes[index * NODE_TIMES + CHECK_AT] as number) <= now) this.reconnect(allNodes[index] as ClusterNode, now);
+      if ((nodeTimes[index * NODE_TIMES + CHECK_AT] as number) <= now)
+        this.reconnect(allNodes[index] as ClusterNode, now);
     }
   }
 
   private reconnect(node: ClusterNode, now: number): void {
-    const { state, services: { host, settings } } = this;
+    const {
+      state,
+      services: { host, settings },
+    } = this;
     if (node.isMyself || node.hasNoAddress) return;
     if (node.isPfail) state.pfailNodes++;
     if (node.isHandshake && now - node.createdMs > Math.max(state.nodeTimeoutMs, HANDSHAKE_MS_MIN)) {
@@ -270,8 +284,13 @@ export class Cluster {
     const { state } = this;
     const pingMs = now - node.pingSentMs;
     const dataMs = now - node.dataReceivedMs;
-    if (node.link !== null && now - node.link.createdMs > timeoutMs && node.pingSentMs !== 0 && pingMs > timeoutMs / 2
-      && dataMs > timeoutMs / 2) {
+    if (
+      node.link !== null &&
+      now - node.link.createdMs > timeoutMs &&
+      node.pingSentMs !== 0 &&
+      pingMs > timeoutMs / 2 &&
+      dataMs > timeoutMs / 2
+    ) {
       node.link.close();
       node.link = null;
     }
@@ -288,7 +307,12 @@ export class Cluster {
     node.isPfail = true;
     node.suspectCause = this.services.host.cause();
     this.services.host.note({
-      kind: 'cluster', event: 'pfail', node: node.name, detail: '', epoch: state.currentEpoch, because: [node.heardCause],
+      kind: 'cluster',
+      event: 'pfail',
+      node: node.name,
+      detail: '',
+      epoch: state.currentEpoch,
+      because: [node.heardCause],
     });
     return true;
   }
@@ -308,7 +332,10 @@ export class Cluster {
     receive(state, link, message);
   }
 
-  /** An inbound link belongs to its sender, once that is known. A peer that connects anew may be faster than the end of its old link. */
+  /**
+   * An inbound link belongs to its sender, once that is known. A peer that connects anew may be faster than the end of
+   * its old link.
+   */
   private bindInbound(link: BusLink, name: Bytes): void {
     const sender = this.state.nodes.get(name);
     if (sender === undefined || sender.isHandshake || sender.isMyself) return;

@@ -1,5 +1,6 @@
 /**
- * CLUSTER and its subcommands, READONLY, READWRITE, ASKING: the rows of the command table. Without a cluster all of them say so.
+ * CLUSTER and its subcommands, READONLY, READWRITE, ASKING: the rows of the command table. Without a cluster all of
+ * them say so.
  * Source: the command table of Redis 7.0 (COMMAND's reply); clusterCommand in its cluster.c.
  */
 import type { Bytes } from '../core/bytes.ts';
@@ -12,7 +13,15 @@ import { CLUSTER_HELP } from './clusterHelp.ts';
 import { asText, clusterInfo, clusterLinks, clusterShards, clusterSlots } from './clusterReplies.ts';
 import type { ClusterState } from './clusterState.ts';
 import {
-  bump, countFailureReports, failover, forget, meet, replicas, replicate, reset, setConfigEpoch,
+  bump,
+  countFailureReports,
+  failover,
+  forget,
+  meet,
+  replicas,
+  replicate,
+  reset,
+  setConfigEpoch,
 } from './nodeCommands.ts';
 import { describeNodes } from './nodesConf.ts';
 import { assignSlots, countKeysInSlot, flushSlots, getKeysInSlot, setSlot } from './slotCommands.ts';
@@ -29,8 +38,18 @@ const CHANGES: readonly CommandFlag[] = ['admin', 'stale', 'no_async_loading'];
 type Answer = (state: ClusterState, argv: readonly Bytes[], call: Call) => Reply;
 
 export const clusterCommands = (cluster: Cluster | null): readonly CommandRow[] => {
-  const row = (name: string, arity: number, since: string, flags: readonly CommandFlag[], answer: Answer): CommandRow => ({
-    name: `cluster|${name}`, arity, flags, keys: NO_KEYS, since,
+  const row = (
+    name: string,
+    arity: number,
+    since: string,
+    flags: readonly CommandFlag[],
+    answer: Answer,
+  ): CommandRow => ({
+    name: `cluster|${name}`,
+    arity,
+    flags,
+    keys: NO_KEYS,
+    since,
     handler: (call, argv) => (cluster === null ? NO_CLUSTER : answer(cluster.state, argv, call)),
   });
   const listReplicas: Answer = (state, argv) => replicas(state, argv[2] as Bytes);
@@ -45,7 +64,8 @@ export const clusterCommands = (cluster: Cluster | null): readonly CommandRow[] 
     row('keyslot', 3, '3.0.0', OPEN, (_state, argv) => keySlot(argv[2] as Bytes)),
     row('countkeysinslot', 3, '3.0.0', OPEN, (_state, argv, call) => countKeysInSlot(call.keyspace, argv[2] as Bytes)),
     row('getkeysinslot', 4, '3.0.0', OPEN, (_state, argv, call) =>
-      getKeysInSlot(call.keyspace, argv[2] as Bytes, argv[3] as Bytes)),
+      getKeysInSlot(call.keyspace, argv[2] as Bytes, argv[3] as Bytes),
+    ),
     row('help', 2, '5.0.0', ['loading', 'stale'], () => CLUSTER_HELP.map((line) => new Status(line))),
     row('replicas', 3, '5.0.0', ADMIN, listReplicas),
     row(CLUSTER_REPLICAS_OLD, 3, '3.0.0', ADMIN, listReplicas),
@@ -74,7 +94,11 @@ export const clusterCommands = (cluster: Cluster | null): readonly CommandRow[] 
 /** What a client says of its own requests. */
 const sessionRows = (isCluster: boolean): readonly CommandRow[] => {
   const row = (name: string, flags: readonly CommandFlag[], set: (client: Client) => void): CommandRow => ({
-    name, arity: 1, flags, keys: NO_KEYS, since: '3.0.0',
+    name,
+    arity: 1,
+    flags,
+    keys: NO_KEYS,
+    since: '3.0.0',
     handler: ({ client, keyspace }) => {
       if (!isCluster && (name === 'asking' || !keyspace.version.behaviour.readsAnywhere)) return NO_CLUSTER;
       set(client);

@@ -1,5 +1,6 @@
 /**
- * What DEBUG does to a cluster's bus: CLUSTERLINK KILL, DROP-CLUSTER-PACKET-FILTER. Source: debug.c of Redis 7.0, for behaviour.
+ * What DEBUG does to a cluster's bus: CLUSTERLINK KILL, DROP-CLUSTER-PACKET-FILTER. Source: debug.c of Redis 7.0, for
+ * behaviour.
  */
 import type { Bytes } from '../core/bytes.ts';
 import { parseInt64 } from '../core/integers.ts';

@@ -1,5 +1,6 @@
 /**
- * What a node knows of one node of its cluster, itself included. Plain data; times are wall-clock milliseconds, 0 means never.
+ * What a node knows of one node of its cluster, itself included. Plain data; times are wall-clock milliseconds, 0 means
+ * never.
  * Source: clusterNode in cluster.h of Redis 7.0.
  */
 import { type Bytes, EMPTY } from '../core/bytes.ts';
@@ -78,11 +79,17 @@ export class ClusterNode {
 
   /** As headers and gossip carry them. */
   get flags(): number {
-    return (this.isHandshake ? 0 : this.role === 'primary' ? NODE_FLAG.primary : NODE_FLAG.replica)
-      | (this.isPfail ? NODE_FLAG.pfail : 0) | (this.isFail ? NODE_FLAG.fail : 0) | (this.isMyself ? NODE_FLAG.myself : 0)
-      | (this.isHandshake ? NODE_FLAG.handshake : 0) | (this.hasNoAddress ? NODE_FLAG.noAddress : 0)
-      | (this.needsMeet ? NODE_FLAG.meet : 0) | (this.mayGetReplicas ? NODE_FLAG.migrateTo : 0)
-      | (this.neverFailsOver ? NODE_FLAG.noFailover : 0);
+    return (
+      (this.isHandshake ? 0 : this.role === 'primary' ? NODE_FLAG.primary : NODE_FLAG.replica) |
+      (this.isPfail ? NODE_FLAG.pfail : 0) |
+      (this.isFail ? NODE_FLAG.fail : 0) |
+      (this.isMyself ? NODE_FLAG.myself : 0) |
+      (this.isHandshake ? NODE_FLAG.handshake : 0) |
+      (this.hasNoAddress ? NODE_FLAG.noAddress : 0) |
+      (this.needsMeet ? NODE_FLAG.meet : 0) |
+      (this.mayGetReplicas ? NODE_FLAG.migrateTo : 0) |
+      (this.neverFailsOver ? NODE_FLAG.noFailover : 0)
+    );
   }
 
   /** What gossip tells of it, in wire form. */
@@ -90,9 +97,14 @@ export class ClusterNode {
     const { flags } = this;
     const pingSentSeconds = Math.floor(this.pingSentMs / 1000);
     const pongReceivedSeconds = Math.floor(this.pongReceivedMs / 1000);
-    const isSamePlace = this.toldFlags === flags && this.toldIp === this.ip && this.toldPort === this.port
-      && this.toldBusPort === this.busPort && this.toldName === this.name;
-    if (isSamePlace && this.toldPongSeconds === pongReceivedSeconds && this.toldPingSeconds === pingSentSeconds) return this.told;
+    const isSamePlace =
+      this.toldFlags === flags &&
+      this.toldIp === this.ip &&
+      this.toldPort === this.port &&
+      this.toldBusPort === this.busPort &&
+      this.toldName === this.name;
+    if (isSamePlace && this.toldPongSeconds === pongReceivedSeconds && this.toldPingSeconds === pingSentSeconds)
+      return this.told;
     if (!isSamePlace) {
       this.toldFlags = flags;
       this.toldIp = this.ip;
@@ -161,8 +173,9 @@ export class ClusterNode {
   }
 
   /**
-   * The timer has looked at it: when it must do so again. While anything about it is out of the ordinary that is at each tick, else
-   * half a node timeout after the pong or the ping that counts, when it is to be pinged, or its link to be renewed.
+   * The timer has looked at it: when it must do so again. While anything about it is out of the ordinary that is at
+   * each tick, else half a node timeout after the pong or the ping that counts, when it is to be pinged, or its link to
+   * be renewed.
    */
   checked(timeoutMs: number): void {
     const isOrdinary = this.ownLink !== null && !this.isHandshake && !this.isPfail && !this.hasNoAddress;

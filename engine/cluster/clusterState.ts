@@ -1,8 +1,9 @@
 /**
- * What one node holds of its cluster: the nodes, who owns which slot, epochs, votes, an election or a manual failover under way.
+ * What one node holds of its cluster: the nodes, who owns which slot, epochs, votes, an election or a manual failover
+ * under way.
  *
- * Always holds: a slot's owner has it in its set, and no other node has; what must survive a crash before a message that rests
- * on it leaves is marked by `mustSave`, and saved at the end of the turn, before sockets are written.
+ * Always holds: a slot's owner has it in its set, and no other node has; what must survive a crash before a message
+ * that rests on it leaves is marked by `mustSave`, and saved at the end of the turn, before sockets are written.
  * Source: clusterState in cluster.h of Redis 7.0, and the functions on it in cluster.c.
  */
 import type { Host } from '../host.ts';
@@ -33,7 +34,10 @@ export interface ClusterBugs {
 }
 
 export const NO_CLUSTER_BUGS: ClusterBugs = {
-  clusterVotesTwice: false, staleSlotMap: false, validityIgnored: false, electsWithOneVote: false,
+  clusterVotesTwice: false,
+  staleSlotMap: false,
+  validityIgnored: false,
+  electsWithOneVote: false,
 };
 
 /** What the cluster needs of the server around it. */
@@ -110,8 +114,9 @@ export class ClusterState {
   readonly forgotten: Map<Bytes, number> = new Map();
   readonly owners: (ClusterNode | null)[] = new Array<ClusterNode | null>(SLOTS).fill(null);
   /**
-   * Slots that their owner no longer claims, while nobody else does: somebody must have them by now whom we have not heard yet. Clients
-   * are still sent to the old owner, but nobody is told that it owns them, and whoever claims them gets them.
+   * Slots that their owner no longer claims, while nobody else does: somebody must have them by now whom we have not
+   * heard yet. Clients are still sent to the old owner, but nobody is told that it owns them, and whoever claims them
+   * gets them.
    */
   readonly unclaimed: SlotSet = new SlotSet();
   /** Slots whose owner changed since that was last told, each once. */
@@ -201,7 +206,9 @@ export class ClusterState {
     return list;
   }
 
-  /** The node whose name stands at `at`; null: none has it. Gossip is full of names: none is cut out to be looked up. */
+  /**
+   * The node whose name stands at `at`; null: none has it. Gossip is full of names: none is cut out to be looked up.
+   */
   nodeNamed(text: Bytes, at: number): ClusterNode | null {
     const node = this.byHead.get(headOf(text, at));
     if (node !== undefined && text.startsWith(node.name, at)) return node;
@@ -271,7 +278,7 @@ export class ClusterState {
 
   /** Null where nobody owns the slot, or its owner no longer says so. */
   claimantOf(slot: number): ClusterNode | null {
-    return this.unclaimed.has(slot) ? null : this.owners[slot] ?? null;
+    return this.unclaimed.has(slot) ? null : (this.owners[slot] ?? null);
   }
 
   private noteMoved(slot: number): void {
@@ -343,7 +350,9 @@ export class ClusterState {
   /** The addresses that a message says are the sender's; an empty one is the connection's. */
   get announcedPort(): number {
     const { settings } = this.services;
-    const announced = settings.number(settings.flag('tls-cluster') ? 'cluster-announce-tls-port' : 'cluster-announce-port');
+    const announced = settings.number(
+      settings.flag('tls-cluster') ? 'cluster-announce-tls-port' : 'cluster-announce-port',
+    );
     return announced === 0 ? this.clientPort : announced;
   }
 
@@ -400,7 +409,8 @@ const rangesOf = (owners: readonly (ClusterNode | null)[]): readonly OwnedRange[
 const BUS_PORT_OFFSET = 10_000;
 
 /** Of a name's first eight digits. */
-const headOf = (text: Bytes, at: number): number => (readU32(text, at) ^ Math.imul(readU32(text, at + 4), 0x9e3779b1)) | 0;
+const headOf = (text: Bytes, at: number): number =>
+  (readU32(text, at) ^ Math.imul(readU32(text, at + 4), 0x9e3779b1)) | 0;
 
 const removeReplica = (primary: ClusterNode, replica: ClusterNode): void => {
   const index = primary.replicas.indexOf(replica);

@@ -1,8 +1,8 @@
 /**
- * How a replica becomes the primary of a failed one: it waits by rank, asks all primaries for their votes, and needs a majority.
- * And the other side: who gets our vote, once an epoch.
- * Source: clusterHandleSlaveFailover, clusterGetSlaveRank, clusterSendFailoverAuthIfNeeded, clusterFailoverReplaceYourMaster in
- * cluster.c of Redis 7.0.
+ * How a replica becomes the primary of a failed one: it waits by rank, asks all primaries for their votes, and needs a
+ * majority. And the other side: who gets our vote, once an epoch.
+ * Source: clusterHandleSlaveFailover, clusterGetSlaveRank, clusterSendFailoverAuthIfNeeded,
+ * clusterFailoverReplaceYourMaster in cluster.c of Redis 7.0.
  */
 import { type MarkName, mark } from '../core/marks.ts';
 import { CLUSTER_BY_HAND } from '../core/notes.ts';
@@ -26,12 +26,21 @@ const VOTE_TIMEOUTS = 2;
 
 /** At every tick of a replica, and whenever something changed that may matter. */
 export const handleReplicaFailover = (state: ClusterState): void => {
-  const { election, myself, services: { host, settings, bugs } } = state;
+  const {
+    election,
+    myself,
+    services: { host, settings, bugs },
+  } = state;
   state.mustHandleFailover = false;
   const primary = myself.primary;
   const manual = state.manualFailover?.canStart === true;
-  if (myself.isPrimary || primary === null || primary.slots.count === 0 || (!primary.isFail && !manual)
-    || (settings.flag('cluster-replica-no-failover') && !manual)) {
+  if (
+    myself.isPrimary ||
+    primary === null ||
+    primary.slots.count === 0 ||
+    (!primary.isFail && !manual) ||
+    (settings.flag('cluster-replica-no-failover') && !manual)
+  ) {
     state.standstill.reason = null;
     return;
   }
@@ -60,14 +69,21 @@ export const handleReplicaFailover = (state: ClusterState): void => {
     logStandstill(state, 'waits for votes');
     return;
   }
-  host.log('warning', 'Failover election won: I\'m the new master.');
+  host.log('warning', "Failover election won: I'm the new master.");
   if (myself.configEpoch < election.epoch) {
     myself.configEpoch = election.epoch;
     host.log('warning', `configEpoch set to ${myself.configEpoch} after successful failover`);
   }
   host.note({
-    kind: 'leader', name: primary.name, epoch: election.epoch, leader: myself.name, votes: election.votes, known: state.size,
-    quorum: state.neededQuorum, isForced: false, because: [host.cause()],
+    kind: 'leader',
+    name: primary.name,
+    epoch: election.epoch,
+    leader: myself.name,
+    votes: election.votes,
+    known: state.size,
+    quorum: state.neededQuorum,
+    isForced: false,
+    because: [host.cause()],
   });
   replacePrimary(state);
 };
@@ -86,7 +102,10 @@ const isDataTooOld = (state: ClusterState): boolean => {
 };
 
 const schedule = (state: ClusterState): void => {
-  const { election, services: { host, random } } = state;
+  const {
+    election,
+    services: { host, random },
+  } = state;
   const isManual = state.manualFailover !== null;
   election.timeMs = state.nowMs + ELECTION_DELAY_MS + random.below(ELECTION_SPREAD_MS);
   election.votes = 0;
@@ -97,8 +116,11 @@ const schedule = (state: ClusterState): void => {
     election.timeMs = state.nowMs;
     state.mustHandleFailover = true;
   }
-  host.log('warning', `Start of election delayed for ${election.timeMs - state.nowMs} milliseconds `
-    + `(rank #${election.rank}, offset ${state.services.offset()}).`);
+  host.log(
+    'warning',
+    `Start of election delayed for ${election.timeMs - state.nowMs} milliseconds ` +
+      `(rank #${election.rank}, offset ${state.services.offset()}).`,
+  );
   // The siblings learn how much we have, and may step back.
   broadcastPong(state, 'siblings');
 };
@@ -107,8 +129,10 @@ const schedule = (state: ClusterState): void => {
 const rankOf = (state: ClusterState): number => {
   const { myself } = state;
   const own = state.services.offset();
-  return myself.primary?.replicas.filter((replica) =>
-    replica !== myself && !replica.neverFailsOver && replica.offset > own).length ?? 0;
+  return (
+    myself.primary?.replicas.filter((replica) => replica !== myself && !replica.neverFailsOver && replica.offset > own)
+      .length ?? 0
+  );
 };
 
 const delayByRank = (state: ClusterState): void => {
@@ -123,15 +147,22 @@ const delayByRank = (state: ClusterState): void => {
 };
 
 const ask = (state: ClusterState, primary: ClusterNode): void => {
-  const { election, services: { host } } = state;
+  const {
+    election,
+    services: { host },
+  } = state;
   state.currentEpoch++;
   election.epoch = state.currentEpoch;
   election.wasSent = true;
   noteEpochs(state);
   host.log('warning', `Starting a failover election for epoch ${election.epoch}.`);
   host.note({
-    kind: 'cluster', event: 'election', node: primary.name, detail: state.manualFailover === null ? `rank ${election.rank}` : CLUSTER_BY_HAND,
-    epoch: election.epoch, because: [state.manualFailover?.cause ?? primary.failCause],
+    kind: 'cluster',
+    event: 'election',
+    node: primary.name,
+    detail: state.manualFailover === null ? `rank ${election.rank}` : CLUSTER_BY_HAND,
+    epoch: election.epoch,
+    because: [state.manualFailover?.cause ?? primary.failCause],
   });
   broadcastAuthRequest(state);
   state.saveDurably();
@@ -159,7 +190,10 @@ export const replacePrimary = (state: ClusterState): void => {
 
 /** A replica asks for our vote. */
 export const voteIfDeserved = (state: ClusterState, candidate: ClusterNode, { header }: BusMessage): void => {
-  const { myself, services: { host, bugs } } = state;
+  const {
+    myself,
+    services: { host, bugs },
+  } = state;
   if (!myself.isVoter) return;
   const primary = candidate.primary;
   const isForced = (header.messageFlags & MESSAGE_FLAG.forceAck) !== 0;
@@ -175,13 +209,17 @@ export const voteIfDeserved = (state: ClusterState, candidate: ClusterNode, { he
   else if (primary === null) deny("I don't know its master");
   else if (!primary.isFail && !isForced) deny('its master is up', 'clusterVoteRefusedPrimaryUp');
   else if (state.nowMs - primary.votedMs < state.nodeTimeoutMs * VOTE_TIMEOUTS && !bugs.clusterVotesTwice) {
-    deny(`can't vote about this master before ${state.nodeTimeoutMs * VOTE_TIMEOUTS - (state.nowMs - primary.votedMs)} milliseconds`,
-      'clusterVoteRefusedTooSoon');
+    deny(
+      `can't vote about this master before ${state.nodeTimeoutMs * VOTE_TIMEOUTS - (state.nowMs - primary.votedMs)} milliseconds`,
+      'clusterVoteRefusedTooSoon',
+    );
   } else {
     const newer = claimsAreNewest(state, header.slots, header.configEpoch);
     if (newer !== null) {
-      deny(`slot ${newer} epoch (${state.owners[newer]?.configEpoch ?? 0}) > reqEpoch (${header.configEpoch})`,
-        'clusterVoteRefusedStaleSlots');
+      deny(
+        `slot ${newer} epoch (${state.owners[newer]?.configEpoch ?? 0}) > reqEpoch (${header.configEpoch})`,
+        'clusterVoteRefusedStaleSlots',
+      );
       return;
     }
     primary.votedMs = state.nowMs;
@@ -190,7 +228,12 @@ export const voteIfDeserved = (state: ClusterState, candidate: ClusterNode, { he
     sendVote(state, candidate);
     host.log('warning', `Failover auth granted to ${candidate.name} for epoch ${state.currentEpoch}`);
     host.note({
-      kind: 'vote', name: primary.name, epoch: state.currentEpoch, voter: myself.name, candidate: candidate.name, because: [host.cause()],
+      kind: 'vote',
+      name: primary.name,
+      epoch: state.currentEpoch,
+      voter: myself.name,
+      candidate: candidate.name,
+      because: [host.cause()],
     });
   }
 };

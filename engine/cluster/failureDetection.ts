@@ -35,7 +35,11 @@ export const markFailing = (state: ClusterState, node: ClusterNode): void => {
   host.log('notice', `Marking node ${node.name} as failing (quorum reached).`);
   setFail(state, node);
   host.note({
-    kind: 'cluster', event: 'fail', node: node.name, detail: `${reports} of ${state.size}`, epoch: state.currentEpoch,
+    kind: 'cluster',
+    event: 'fail',
+    node: node.name,
+    detail: `${reports} of ${state.size}`,
+    epoch: state.currentEpoch,
     reporters: [...node.failReports.keys()].map(({ name }) => name),
     because: [node.suspectCause, ...[...node.failReports.values()].map(({ cause }) => cause)],
   });
@@ -54,15 +58,29 @@ export const setFail = (state: ClusterState, node: ClusterNode): void => {
 /** It answers again over our own link. */
 export const clearFail = (state: ClusterState, node: ClusterNode): void => {
   const isReplica = !node.isPrimary;
-  const mayClear = isReplica || node.slots.count === 0 || state.nowMs - node.failMs > state.nodeTimeoutMs * UNDO_TIMEOUTS;
+  const mayClear =
+    isReplica || node.slots.count === 0 || state.nowMs - node.failMs > state.nodeTimeoutMs * UNDO_TIMEOUTS;
   if (!mayClear) return;
-  const what = isReplica ? 'replica' : node.slots.count === 0 ? 'master without slots' : 'is reachable again and nobody is serving its slots after some time';
-  state.services.host.log('notice', isReplica || node.slots.count === 0
-    ? `Clear FAIL state for node ${node.name}: ${what} is reachable again.` : `Clear FAIL state for node ${node.name}: ${what}.`);
+  const what = isReplica
+    ? 'replica'
+    : node.slots.count === 0
+      ? 'master without slots'
+      : 'is reachable again and nobody is serving its slots after some time';
+  state.services.host.log(
+    'notice',
+    isReplica || node.slots.count === 0
+      ? `Clear FAIL state for node ${node.name}: ${what} is reachable again.`
+      : `Clear FAIL state for node ${node.name}: ${what}.`,
+  );
   node.isFail = false;
   if (!isReplica && node.slots.count > 0) mark(state.services.host, 'clusterFailUndone');
   state.services.host.note({
-    kind: 'cluster', event: 'recovered', node: node.name, detail: '', epoch: state.currentEpoch, because: [state.services.host.cause()],
+    kind: 'cluster',
+    event: 'recovered',
+    node: node.name,
+    detail: '',
+    epoch: state.currentEpoch,
+    because: [state.services.host.cause()],
   });
   state.mustUpdate = true;
   state.mustSave = true;

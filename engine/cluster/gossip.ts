@@ -1,13 +1,24 @@
 /**
- * Gossip in wire form: entries of 104 bytes, one behind the other, each about one node. It is read where it lies: most entries of a
- * large cluster say nothing new, and of those only a few numbers are ever looked at.
+ * Gossip in wire form: entries of 104 bytes, one behind the other, each about one node. It is read where it lies: most
+ * entries of a large cluster say nothing new, and of those only a few numbers are ever looked at.
  *
- * Always holds: entries that `isPossibleGossip` has passed hold names and addresses that nodes.conf can keep. What is cut from
- * entries keeps the message alive: whoever stores it detaches it first.
+ * Always holds: entries that `isPossibleGossip` has passed hold names and addresses that nodes.conf can keep. What is
+ * cut from entries keeps the message alive: whoever stores it detaches it first.
  * Source: clusterMsgDataGossip in cluster.h of Redis 7.0.
  */
 import type { Bytes } from '../core/bytes.ts';
-import { IP_BYTES, NODE_NAME_LENGTH, padded, readName, readText, readU16, readU32, u16, u32, u32Pair } from './busWire.ts';
+import {
+  IP_BYTES,
+  NODE_NAME_LENGTH,
+  padded,
+  readName,
+  readText,
+  readU16,
+  readU32,
+  u16,
+  u32,
+  u32Pair,
+} from './busWire.ts';
 
 export const GOSSIP_BYTES = 104;
 const PING_SENT_AT = 40;
@@ -29,16 +40,26 @@ export interface GossipEntry {
 }
 
 /** The part of an entry between the name and the place: when a ping was sent, and a pong received. */
-export const gossipTimes = (pingSentSeconds: number, pongReceivedSeconds: number): string => u32Pair(pingSentSeconds, pongReceivedSeconds);
+export const gossipTimes = (pingSentSeconds: number, pongReceivedSeconds: number): string =>
+  u32Pair(pingSentSeconds, pongReceivedSeconds);
 
 /** The rest of an entry, which seldom changes. */
-export const gossipPlace = ({ ip, port, busPort, flags }: Pick<GossipEntry, 'ip' | 'port' | 'busPort' | 'flags'>): string =>
+export const gossipPlace = ({
+  ip,
+  port,
+  busPort,
+  flags,
+}: Pick<GossipEntry, 'ip' | 'port' | 'busPort' | 'flags'>): string =>
   [padded(ip, IP_BYTES), u16(port), u16(busPort), u16(flags), u32(0)].join('');
 
 /** The entry that begins at `at`. */
 export const readEntry = (entries: Bytes, at: number): GossipEntry => ({
-  name: readName(entries, at), pingSentSeconds: readU32(entries, at + PING_SENT_AT), pongReceivedSeconds: readPongSeconds(entries, at),
-  ip: readText(entries, at + IP_AT, IP_BYTES), port: readU16(entries, at + PORT_AT), busPort: readU16(entries, at + BUS_PORT_AT),
+  name: readName(entries, at),
+  pingSentSeconds: readU32(entries, at + PING_SENT_AT),
+  pongReceivedSeconds: readPongSeconds(entries, at),
+  ip: readText(entries, at + IP_AT, IP_BYTES),
+  port: readU16(entries, at + PORT_AT),
+  busPort: readU16(entries, at + BUS_PORT_AT),
   flags: readFlags(entries, at),
 });
 

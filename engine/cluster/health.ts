@@ -1,6 +1,6 @@
 /**
- * Whether the cluster serves, as this node sees it: all slots covered (where that is asked for), and a majority of the primaries
- * reachable. Source: clusterUpdateState in cluster.c of Redis 7.0.
+ * Whether the cluster serves, as this node sees it: all slots covered (where that is asked for), and a majority of the
+ * primaries reachable. Source: clusterUpdateState in cluster.c of Redis 7.0.
  */
 import { mark } from '../core/marks.ts';
 import type { ClusterState } from './clusterState.ts';
@@ -16,7 +16,10 @@ export class Health {
   private minorityMs = 0;
 
   update(state: ClusterState): void {
-    const { myself, services: { host, settings } } = state;
+    const {
+      myself,
+      services: { host, settings },
+    } = state;
     const now = state.nowMs;
     state.mustUpdate = false;
     if (this.firstCallMs === 0) this.firstCallMs = now;
@@ -52,8 +55,12 @@ export class Health {
     host.log('warning', `Cluster state changed: ${isOk ? 'ok' : 'fail'}`);
     state.isOk = isOk;
     host.note({
-      kind: 'cluster', event: isOk ? 'ok' : 'down', node: myself.name, detail: `${reachable} of ${size} primaries reachable`,
-      epoch: state.currentEpoch, because: isOk ? [host.cause()] : causes,
+      kind: 'cluster',
+      event: isOk ? 'ok' : 'down',
+      node: myself.name,
+      detail: `${reachable} of ${size} primaries reachable`,
+      epoch: state.currentEpoch,
+      because: isOk ? [host.cause()] : causes,
     });
   }
 }

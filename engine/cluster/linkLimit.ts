@@ -1,6 +1,6 @@
 /**
- * `cluster-link-sendbuf-limit`: a link whose peer does not take what is sent to it would grow without end, above all by PUBLISH; at
- * the next tick it is closed, and opened anew. What waited in it is lost.
+ * `cluster-link-sendbuf-limit`: a link whose peer does not take what is sent to it would grow without end, above all by
+ * PUBLISH; at the next tick it is closed, and opened anew. What waited in it is lost.
  * Source: clusterNodeCleanupReconnect's freeClusterLinkOnBufferLimitReached in cluster.c of Redis 7.0.
  */
 import type { BusLink } from './busLink.ts';
@@ -20,8 +20,11 @@ export const closeFullLinks = (state: ClusterState): void => {
 /** True: it was closed. */
 const isOver = (state: ClusterState, node: ClusterNode, link: BusLink | null, limit: number): boolean => {
   if (link === null || link.queuedBytes <= limit) return false;
-  state.services.host.log('warning', `Freeing cluster link(${link.isInbound ? 'from' : 'to'} node ${node.name}, used memory: `
-    + `${link.queuedBytes}) due to exceeding send buffer memory limit.`);
+  state.services.host.log(
+    'warning',
+    `Freeing cluster link(${link.isInbound ? 'from' : 'to'} node ${node.name}, used memory: ` +
+      `${link.queuedBytes}) due to exceeding send buffer memory limit.`,
+  );
   link.close();
   state.linksOverLimit++;
   return true;

@@ -1,6 +1,7 @@
 /**
- * After a start: data and nodes.conf may tell different stories, as where one of them is older. Keys are not thrown away for that:
- * unassigned slots that have keys are taken, those of others are open for import until an operator has looked at them.
+ * After a start: data and nodes.conf may tell different stories, as where one of them is older. Keys are not thrown
+ * away for that: unassigned slots that have keys are taken, those of others are open for import until an operator has
+ * looked at them.
  * Source: verifyClusterConfigWithData in cluster.c of Redis 7.0.
  */
 import type { ClusterState } from './clusterState.ts';
@@ -17,7 +18,10 @@ export const adoptLoadedSlots = (state: ClusterState): void => {
       services.host.log('warning', `I have keys for unassigned slot ${slot}. Taking responsibility for it.`);
       state.assignSlot(slot, myself);
     } else {
-      services.host.log('warning', `I have keys for slot ${slot}, but the slot is assigned to another node. Setting it to importing state.`);
+      services.host.log(
+        'warning',
+        `I have keys for slot ${slot}, but the slot is assigned to another node. Setting it to importing state.`,
+      );
       state.importingFrom.set(slot, owner);
     }
     state.saveDurably();

@@ -1,6 +1,6 @@
 /**
- * CLUSTER FAILOVER: the primary pauses its clients, the replica catches up, and asks for votes that are given although the
- * primary lives.
+ * CLUSTER FAILOVER: the primary pauses its clients, the replica catches up, and asks for votes that are given although
+ * the primary lives.
  * Source: resetManualFailover, manualFailoverCheckTimeout, clusterHandleManualFailover in cluster.c of Redis 7.0.
  */
 import { mark } from '../core/marks.ts';
@@ -23,7 +23,11 @@ export const startManualFailover = (state: ClusterState, isForced: boolean): voi
   resetManualFailover(state);
   const { host } = state.services;
   state.manualFailover = {
-    endMs: state.nowMs + MANUAL_FAILOVER_MS, replica: null, primaryOffset: -1, canStart: isForced, cause: host.cause(),
+    endMs: state.nowMs + MANUAL_FAILOVER_MS,
+    replica: null,
+    primaryOffset: -1,
+    canStart: isForced,
+    cause: host.cause(),
   };
   if (isForced) {
     host.log('warning', 'Forced failover user request accepted.');
@@ -39,7 +43,11 @@ export const acceptManualFailover = (state: ClusterState, replica: ClusterNode, 
   resetManualFailover(state);
   const now = state.nowMs;
   state.manualFailover = {
-    endMs: now + MANUAL_FAILOVER_MS, replica, primaryOffset: -1, canStart: false, cause: state.services.host.cause(),
+    endMs: now + MANUAL_FAILOVER_MS,
+    replica,
+    primaryOffset: -1,
+    canStart: false,
+    cause: state.services.host.cause(),
   };
   state.services.pauseWrites(now + MANUAL_FAILOVER_MS * PAUSE_TIMES);
   state.services.host.log('warning', `Manual failover requested by replica ${replica.name}.`);

@@ -1,13 +1,18 @@
 /**
  * What a node sends over the bus: headers about itself, gossip about others, and the messages made of them.
- * Source: clusterBuildMessageHdr, clusterSendPing, clusterSendFail, clusterSendUpdate, clusterBroadcastPong and the like in
- * cluster.c of Redis 7.0.
+ * Source: clusterBuildMessageHdr, clusterSendPing, clusterSendFail, clusterSendUpdate, clusterBroadcastPong and the
+ * like in cluster.c of Redis 7.0.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
 import type { Extensions } from './busExtensions.ts';
 import type { BusLink } from './busLink.ts';
 import {
-  type Header, MESSAGE_FLAG, type MessageBody, type MessageType, encodeMessage, identityWire,
+  type Header,
+  MESSAGE_FLAG,
+  type MessageBody,
+  type MessageType,
+  encodeMessage,
+  identityWire,
 } from './busMessage.ts';
 import type { ClusterNode } from './clusterNode.ts';
 import type { ClusterState, Speaker } from './clusterState.ts';
@@ -26,19 +31,39 @@ const header = (state: ClusterState, type: MessageType, messageFlags: number): H
   const paused = myself.isPrimary && state.manualFailover !== null ? MESSAGE_FLAG.paused : 0;
   const speaker = speakerOf(state, owner);
   return {
-    type, sender: speaker.sender, slots: speaker.slots, primary: speaker.primary, ip: speaker.ip, identity: speaker.identity,
-    port: state.announcedPort, busPort: state.announcedBusPort, flags: myself.flags, isOk: state.isOk,
-    messageFlags: messageFlags | paused, currentEpoch: state.currentEpoch, configEpoch: owner.configEpoch,
+    type,
+    sender: speaker.sender,
+    slots: speaker.slots,
+    primary: speaker.primary,
+    ip: speaker.ip,
+    identity: speaker.identity,
+    port: state.announcedPort,
+    busPort: state.announcedBusPort,
+    flags: myself.flags,
+    isOk: state.isOk,
+    messageFlags: messageFlags | paused,
+    currentEpoch: state.currentEpoch,
+    configEpoch: owner.configEpoch,
     offset: state.services.offset(),
   };
 };
 
 /** Who speaks, of which slots: encoded once for each change. */
 const speakerOf = (state: ClusterState, owner: ClusterNode): Speaker => {
-  const { myself: { name: sender, primary: followed }, announcedIp: ip, speaker } = state;
+  const {
+    myself: { name: sender, primary: followed },
+    announcedIp: ip,
+    speaker,
+  } = state;
   const slots = owner.slots.bitmap;
   const primary = followed?.name ?? null;
-  if (speaker !== null && speaker.slots === slots && speaker.primary === primary && speaker.ip === ip && speaker.sender === sender) {
+  if (
+    speaker !== null &&
+    speaker.slots === slots &&
+    speaker.primary === primary &&
+    speaker.ip === ip &&
+    speaker.sender === sender
+  ) {
     return speaker;
   }
   state.speaker = { sender, slots, primary, ip, identity: identityWire({ sender, slots, primary, ip }) };
@@ -68,11 +93,14 @@ const NO_EXTENSIONS: Extensions = { hostname: null };
 /** PING, PONG or MEET, with gossip. A ping's time is kept until it is answered. */
 export const sendPing = (state: ClusterState, link: BusLink, type: 'ping' | 'pong' | 'meet'): void => {
   if (link.node !== null && !link.isInbound && type === 'ping') link.node.pingSentMs = state.nowMs;
-  send(state, link, type, { kind: 'gossip', entries: gossip(state), ...toldExtensions(state) ?? NO_EXTENSIONS });
+  send(state, link, type, { kind: 'gossip', entries: gossip(state), ...(toldExtensions(state) ?? NO_EXTENSIONS) });
 };
 
 const gossip = (state: ClusterState): Bytes => {
-  const { allNodes: all, services: { random } } = state;
+  const {
+    allNodes: all,
+    services: { random },
+  } = state;
   let fresh = all.length - 2;
   const wanted = Math.min(fresh, Math.max(GOSSIP_MIN, Math.floor(all.length / GOSSIP_SHARE)));
   const chosen: ClusterNode[] = [];
@@ -88,7 +116,8 @@ const gossip = (state: ClusterState): Bytes => {
     fresh--;
   }
   // Failures travel fastest when everybody always hears of them.
-  if (state.pfailNodes > 0) for (const node of all) if (node.isPfail && !node.isHandshake && !node.hasNoAddress) chosen.push(node);
+  if (state.pfailNodes > 0)
+    for (const node of all) if (node.isPfail && !node.isHandshake && !node.hasNoAddress) chosen.push(node);
   let entries = '';
   for (const node of chosen) entries += node.gossip;
   return bytes(entries);
@@ -137,6 +166,9 @@ export const sendManualFailoverStart = (state: ClusterState, primary: ClusterNod
 export const sendUpdate = (state: ClusterState, link: BusLink | null, owner: ClusterNode): void => {
   if (link === null) return;
   send(state, link, 'update', {
-    kind: 'update', configEpoch: owner.configEpoch, name: owner.name, slots: owner.slots.without(state.unclaimed),
+    kind: 'update',
+    configEpoch: owner.configEpoch,
+    name: owner.name,
+    slots: owner.slots.without(state.unclaimed),
   });
 };

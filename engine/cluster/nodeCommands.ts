@@ -88,7 +88,8 @@ export const replicate = (state: ClusterState, name: Bytes, keyspace: Keyspace):
   if (node === undefined) return unknownNode(name);
   if (node === myself) return error("ERR Can't replicate myself");
   if (!node.isPrimary) return error(CLUSTER_TEXT.followsReplica);
-  if (myself.isPrimary && (myself.slots.count > 0 || keyspace.database(0).size > 0)) return error(CLUSTER_TEXT.followerNotEmpty);
+  if (myself.isPrimary && (myself.slots.count > 0 || keyspace.database(0).size > 0))
+    return error(CLUSTER_TEXT.followerNotEmpty);
   state.becomeReplicaOf(node);
   return changed(state);
 };
@@ -96,7 +97,9 @@ export const replicate = (state: ClusterState, name: Bytes, keyspace: Keyspace):
 export const replicas = (state: ClusterState, name: Bytes): Reply => {
   const node = state.nodes.get(name);
   if (node === undefined) return unknownNode(name);
-  return node.isPrimary ? node.replicas.map((replica) => describeNode(state, replica)) : error(CLUSTER_TEXT.nodeIsReplica);
+  return node.isPrimary
+    ? node.replicas.map((replica) => describeNode(state, replica))
+    : error(CLUSTER_TEXT.nodeIsReplica);
 };
 
 export const countFailureReports = (state: ClusterState, name: Bytes): Reply => {
@@ -106,7 +109,10 @@ export const countFailureReports = (state: ClusterState, name: Bytes): Reply => 
 
 /** FAILOVER [FORCE|TAKEOVER]: with the primary's help, without it, or without anybody's vote. */
 export const failover = (state: ClusterState, argv: readonly Bytes[]): Reply => {
-  const { myself, services: { host } } = state;
+  const {
+    myself,
+    services: { host },
+  } = state;
   if (argv.length > 3) return tooManyWords(argv);
   const takesOver = isWord(argv[2], 'takeover');
   const isForced = takesOver || isWord(argv[2], 'force');
@@ -123,8 +129,15 @@ export const failover = (state: ClusterState, argv: readonly Bytes[]): Reply => 
   host.log('warning', `Taking over from ${primary.name} (user request).`);
   bumpEpoch(state);
   host.note({
-    kind: 'leader', name: primary.name, epoch: myself.configEpoch, leader: myself.name, votes: 0, known: state.size,
-    quorum: state.neededQuorum, isForced: true, because: [host.cause()],
+    kind: 'leader',
+    name: primary.name,
+    epoch: myself.configEpoch,
+    leader: myself.name,
+    votes: 0,
+    known: state.size,
+    quorum: state.neededQuorum,
+    isForced: true,
+    because: [host.cause()],
   });
   replacePrimary(state);
   return OK;

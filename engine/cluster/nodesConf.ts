@@ -20,8 +20,14 @@ import { SLOTS } from './slots.ts';
 export const describeNode = (state: ClusterState, node: ClusterNode, isForFile = false): Bytes => {
   const link = node.link !== null || node.isMyself ? 'connected' : 'disconnected';
   const words = [
-    node.name, `${node.ip}:${node.port}@${node.busPort}${isForFile ? moreOf(state, node) : node.hostname === EMPTY ? '' : `,${node.hostname}`}`, flagWords(node),
-    node.primary?.name ?? '-', String(node.pingSentMs), String(node.pongReceivedMs), String(epochOf(node)), link,
+    node.name,
+    `${node.ip}:${node.port}@${node.busPort}${isForFile ? moreOf(state, node) : node.hostname === EMPTY ? '' : `,${node.hostname}`}`,
+    flagWords(node),
+    node.primary?.name ?? '-',
+    String(node.pingSentMs),
+    String(node.pongReceivedMs),
+    String(epochOf(node)),
+    link,
   ];
   for (const [first, last] of node.slots.ranges()) words.push(first === last ? String(first) : `${first}-${last}`);
   if (node.isMyself) {
@@ -43,7 +49,7 @@ const SHARD_FIELD = 'shard-id=';
 
 /** A replica shows its primary's. */
 const epochOf = (node: ClusterNode): number =>
-  (!node.isPrimary && node.primary !== null ? node.primary.configEpoch : node.configEpoch);
+  !node.isPrimary && node.primary !== null ? node.primary.configEpoch : node.configEpoch;
 
 /** `myself,master`; in the order that Redis writes them. */
 const flagWords = (node: ClusterNode): string => {
@@ -60,11 +66,16 @@ const flagWords = (node: ClusterNode): string => {
 };
 
 /** CLUSTER NODES; nodes in a handshake are not in the file. */
-export const describeNodes = (state: ClusterState, isForFile = false): Bytes => bytes([...state.nodes.values()]
-  .filter((node) => !isForFile || !node.isHandshake).map((node) => `${describeNode(state, node, isForFile)}\n`).join(''));
+export const describeNodes = (state: ClusterState, isForFile = false): Bytes =>
+  bytes(
+    [...state.nodes.values()]
+      .filter((node) => !isForFile || !node.isHandshake)
+      .map((node) => `${describeNode(state, node, isForFile)}\n`)
+      .join(''),
+  );
 
-export const nodesConfText = (state: ClusterState): Bytes => bytes(
-  `${describeNodes(state, true)}vars currentEpoch ${state.currentEpoch} lastVoteEpoch ${state.lastVoteEpoch}\n`);
+export const nodesConfText = (state: ClusterState): Bytes =>
+  bytes(`${describeNodes(state, true)}vars currentEpoch ${state.currentEpoch} lastVoteEpoch ${state.lastVoteEpoch}\n`);
 
 /** Who we are, by the file. Throws `ConfigError`, with the line; also where nobody is `myself`. */
 export const ownName = (text: Bytes, file: string): Bytes => {
@@ -84,7 +95,8 @@ function* linesOf(text: Bytes, file: string): Generator<Line, void> {
   const lines = text.split('\n');
   for (let index = 0; index < lines.length; index++) {
     const line = (lines[index] as string).trim();
-    if (line !== '') yield { words: line.split(/ +/) as Bytes[], place: `line ${index + 1} of ${file}: '${line.slice(0, 80)}'` };
+    if (line !== '')
+      yield { words: line.split(/ +/) as Bytes[], place: `line ${index + 1} of ${file}: '${line.slice(0, 80)}'` };
   }
 }
 
@@ -126,7 +138,15 @@ const WORDS_MIN = 8;
 
 const loadNode = (state: ClusterState, words: readonly Bytes[], place: string): void => {
   if (words.length < WORDS_MIN) throw damaged(place, 'too few words');
-  const [name, address, flags, primary, pingSent, pongReceived, configEpoch] = words as readonly [Bytes, Bytes, Bytes, Bytes, Bytes, Bytes, Bytes];
+  const [name, address, flags, primary, pingSent, pongReceived, configEpoch] = words as readonly [
+    Bytes,
+    Bytes,
+    Bytes,
+    Bytes,
+    Bytes,
+    Bytes,
+    Bytes,
+  ];
   const node = nodeCalled(state, nameOf(name, place));
   const match = /^([^@,]*):([0-9]+)(?:@([0-9]+))?(?:,([^,]*))?/.exec(address);
   if (match === null) throw damaged(place, `'${address}' is no address`);
@@ -157,16 +177,35 @@ const nodeCalled = (state: ClusterState, name: Bytes): ClusterNode => {
 const loadFlags = (state: ClusterState, node: ClusterNode, flags: Bytes, place: string): void => {
   for (const flag of flags.split(',')) {
     switch (flag) {
-      case 'myself': if (node !== state.myself) throw damaged(place, 'two nodes are called myself'); break;
-      case roleWord('primary'): node.role = 'primary'; break;
-      case roleWord('replica'): node.role = 'replica'; break;
-      case 'fail?': node.isPfail = true; break;
-      case 'fail': node.isFail = true; node.failMs = state.nowMs; break;
-      case 'handshake': node.isHandshake = true; break;
-      case 'noaddr': node.hasNoAddress = true; break;
-      case 'nofailover': node.neverFailsOver = true; break;
-      case 'noflags': break;
-      default: throw damaged(place, `unknown flag '${flag}'`);
+      case 'myself':
+        if (node !== state.myself) throw damaged(place, 'two nodes are called myself');
+        break;
+      case roleWord('primary'):
+        node.role = 'primary';
+        break;
+      case roleWord('replica'):
+        node.role = 'replica';
+        break;
+      case 'fail?':
+        node.isPfail = true;
+        break;
+      case 'fail':
+        node.isFail = true;
+        node.failMs = state.nowMs;
+        break;
+      case 'handshake':
+        node.isHandshake = true;
+        break;
+      case 'noaddr':
+        node.hasNoAddress = true;
+        break;
+      case 'nofailover':
+        node.neverFailsOver = true;
+        break;
+      case 'noflags':
+        break;
+      default:
+        throw damaged(place, `unknown flag '${flag}'`);
     }
   }
 };

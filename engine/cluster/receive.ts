@@ -1,8 +1,8 @@
 /**
  * What a node makes of each message of the bus.
  *
- * Always holds: nothing but a MEET is believed of a node that is not known; numbers of the wire change state only through the
- * rules for epochs.
+ * Always holds: nothing but a MEET is believed of a node that is not known; numbers of the wire change state only
+ * through the rules for epochs.
  * Source: clusterProcessPacket, clusterProcessGossipSection in cluster.c of Redis 7.0.
  */
 import { type Bytes, EMPTY, detach } from '../core/bytes.ts';
@@ -24,7 +24,7 @@ const CLOCK_TOLERANCE_MS = 500;
 
 export const receive = (state: ClusterState, link: BusLink, message: BusMessage): void => {
   const { header, body } = message;
-  const sender = link.node !== null && !link.node.isHandshake ? link.node : state.nodes.get(header.sender) ?? null;
+  const sender = link.node !== null && !link.node.isHandshake ? link.node : (state.nodes.get(header.sender) ?? null);
   if (sender !== null) {
     sender.dataReceivedMs = state.nowMs;
     sender.heardCause = state.services.host.cause();
@@ -36,7 +36,11 @@ export const receive = (state: ClusterState, link: BusLink, message: BusMessage)
       return;
     case 'fail':
       if (sender !== null) takeFail(state, sender, body.name);
-      else state.services.host.log('notice', `Ignoring FAIL message from unknown node ${header.sender} about ${body.name}`);
+      else
+        state.services.host.log(
+          'notice',
+          `Ignoring FAIL message from unknown node ${header.sender} about ${body.name}`,
+        );
       return;
     case 'publish':
       if (sender !== null) state.services.publish(body.channel, body.message, header.type === 'publishshard');
@@ -44,7 +48,8 @@ export const receive = (state: ClusterState, link: BusLink, message: BusMessage)
     case 'update':
       if (sender !== null) takeUpdate(state, body.name, body.configEpoch, body.slots);
       return;
-    case 'none': if (sender !== null) takePlain(state, link, sender, message);
+    case 'none':
+      if (sender !== null) takePlain(state, link, sender, message);
   }
 };
 
@@ -60,11 +65,19 @@ const takeEpochs = (state: ClusterState, sender: ClusterNode, header: Header): v
   sender.offset = header.offset;
   sender.offsetMs = state.nowMs;
   const failover = state.manualFailover;
-  if (failover !== null && !state.myself.isPrimary && state.myself.primary === sender && failover.primaryOffset === -1
-    && (header.messageFlags & MESSAGE_FLAG.paused) !== 0) {
+  if (
+    failover !== null &&
+    !state.myself.isPrimary &&
+    state.myself.primary === sender &&
+    failover.primaryOffset === -1 &&
+    (header.messageFlags & MESSAGE_FLAG.paused) !== 0
+  ) {
     failover.primaryOffset = header.offset;
     state.mustHandleManualFailover = true;
-    state.services.host.log('warning', `Received replication offset for paused master manual failover: ${header.offset}`);
+    state.services.host.log(
+      'warning',
+      `Received replication offset for paused master manual failover: ${header.offset}`,
+    );
   }
 };
 
@@ -85,7 +98,12 @@ const takeFail = (state: ClusterState, sender: ClusterNode, name: Bytes): void =
   mark(state.services.host, 'clusterFailHeard');
   setFail(state, failing);
   state.services.host.note({
-    kind: 'cluster', event: 'told', node: name, detail: '', epoch: state.currentEpoch, reporters: [sender.name],
+    kind: 'cluster',
+    event: 'told',
+    node: name,
+    detail: '',
+    epoch: state.currentEpoch,
+    reporters: [sender.name],
     because: [failing.failCause],
   });
 };
@@ -101,7 +119,11 @@ const takeUpdate = (state: ClusterState, name: Bytes, configEpoch: number, slots
 
 /** PING, PONG and MEET. */
 const takeGossipMessage = (
-  state: ClusterState, link: BusLink, sender: ClusterNode | null, message: BusMessage, body: GossipBody,
+  state: ClusterState,
+  link: BusLink,
+  sender: ClusterNode | null,
+  message: BusMessage,
+  body: GossipBody,
 ): void => {
   const { header } = message;
   const { entries, hostname } = body;
@@ -132,9 +154,16 @@ const takeHostname = (state: ClusterState, sender: ClusterNode, hostname: Bytes 
 
 /** PING and MEET: our own address is learnt by them, a stranger by MEET; they are answered in any case. */
 const answer = (
-  state: ClusterState, link: BusLink, sender: ClusterNode | null, header: Header, entries: Bytes,
+  state: ClusterState,
+  link: BusLink,
+  sender: ClusterNode | null,
+  header: Header,
+  entries: Bytes,
 ): void => {
-  const { myself, services: { host } } = state;
+  const {
+    myself,
+    services: { host },
+  } = state;
   if ((header.type === 'meet' || myself.ip === EMPTY) && state.announcedIp === EMPTY) {
     const ip = link.localAddress;
     if (ip !== EMPTY && ip !== myself.ip) {
@@ -174,8 +203,11 @@ const completeHandshake = (state: ClusterState, link: BusLink, sender: ClusterNo
     node.role = (header.flags & NODE_FLAG.primary) !== 0 ? 'primary' : 'replica';
     state.mustSave = true;
   } else if (node.name !== header.sender) {
-    host.log('debug', `PONG contains mismatching sender ID. About node ${node.name} added ${state.nowMs - node.createdMs} ms ago, `
-      + `having flags ${node.flags}`);
+    host.log(
+      'debug',
+      `PONG contains mismatching sender ID. About node ${node.name} added ${state.nowMs - node.createdMs} ms ago, ` +
+        `having flags ${node.flags}`,
+    );
     node.hasNoAddress = true;
     node.ip = EMPTY;
     node.port = 0;
@@ -215,7 +247,11 @@ const takePong = (state: ClusterState, node: ClusterNode): void => {
     mark(state.services.host, 'clusterPfailWithoutFail');
     node.isPfail = false;
     state.services.host.note({
-      kind: 'cluster', event: 'recovered', node: node.name, detail: 'it was not found to have failed', epoch: state.currentEpoch,
+      kind: 'cluster',
+      event: 'recovered',
+      node: node.name,
+      detail: 'it was not found to have failed',
+      epoch: state.currentEpoch,
       because: [state.services.host.cause()],
     });
     state.mustSave = true;
@@ -262,7 +298,12 @@ const takePongTime = (state: ClusterState, node: ClusterNode, pongReceivedSecond
 };
 
 const takeUnknown = (state: ClusterState, sender: ClusterNode | null, entry: GossipEntry): void => {
-  if (sender === null || (entry.flags & (NODE_FLAG.noAddress | NODE_FLAG.handshake)) !== 0 || state.isForgotten(entry.name)) return;
+  if (
+    sender === null ||
+    (entry.flags & (NODE_FLAG.noAddress | NODE_FLAG.handshake)) !== 0 ||
+    state.isForgotten(entry.name)
+  )
+    return;
   const added = new ClusterNode(detach(entry.name), state.nowMs);
   added.role = (entry.flags & NODE_FLAG.replica) !== 0 ? 'replica' : 'primary';
   added.isPfail = (entry.flags & NODE_FLAG.pfail) !== 0;
@@ -284,13 +325,15 @@ const takeEntry = (state: ClusterState, sender: ClusterNode | null, node: Cluste
   const isFailing = (entry.flags & (NODE_FLAG.fail | NODE_FLAG.pfail)) !== 0;
   if (sender !== null && sender.isPrimary && !node.isMyself) {
     if (isFailing) {
-      if (addReport(state, node, sender)) host.log('verbose', `Node ${sender.name} reported node ${node.name} as not reachable.`);
+      if (addReport(state, node, sender))
+        host.log('verbose', `Node ${sender.name} reported node ${node.name} as not reachable.`);
       markFailing(state, node);
     } else if (node.hasFailReports && node.failReports.delete(sender)) {
       host.log('verbose', `Node ${sender.name} reported node ${node.name} is back online.`);
     }
   }
-  if (!isFailing && node.pingSentMs === 0 && reportCount(state, node) === 0) takePongTime(state, node, entry.pongReceivedSeconds);
+  if (!isFailing && node.pingSentMs === 0 && reportCount(state, node) === 0)
+    takePongTime(state, node, entry.pongReceivedSeconds);
   const hasMoved = node.ip !== entry.ip || node.port !== entry.port || node.busPort !== entry.busPort;
   if ((node.isFail || node.isPfail) && !isFailing && (entry.flags & NODE_FLAG.noAddress) === 0 && hasMoved) {
     node.link?.close();

@@ -1,6 +1,6 @@
 /**
- * Where a request belongs: here, to another node (MOVED, ASK), or nowhere for now (CROSSSLOT, TRYAGAIN, CLUSTERDOWN). The
- * requests of a transaction are judged as one.
+ * Where a request belongs: here, to another node (MOVED, ASK), or nowhere for now (CROSSSLOT, TRYAGAIN, CLUSTERDOWN).
+ * The requests of a transaction are judged as one.
  *
  * Always holds: nothing changes here; a request without keys belongs here.
  * Source: getNodeByQuery, clusterRedirectClient and clusterRedirectBlockedClientIfNeeded in cluster.c of Redis 7.0; the
@@ -34,13 +34,21 @@ export const CLUSTER_DOWN: ErrorReply = error('CLUSTERDOWN The cluster is down')
 export const CLUSTER_READ_ONLY: ErrorReply = error('CLUSTERDOWN The cluster is down and only accepts read commands');
 export const SLOT_NOT_SERVED: ErrorReply = error('CLUSTERDOWN Hash slot not served');
 
-/** The common case: one key of a slot that is ours, while no slot moves and the cluster serves. `redirection` would let it run too. */
+/**
+ * The common case: one key of a slot that is ours, while no slot moves and the cluster serves. `redirection` would let
+ * it run too.
+ */
 export const isPlainlyHere = (state: ClusterState, key: Bytes): boolean =>
-  state.isOk && state.migratingTo.size === 0 && state.importingFrom.size === 0 && state.owners[keySlot(key)] === state.myself;
+  state.isOk &&
+  state.migratingTo.size === 0 &&
+  state.importingFrom.size === 0 &&
+  state.owners[keySlot(key)] === state.myself;
 
 /** Null: the request may run here. `exists` says whether database 0 holds a key that has not expired. */
 export const redirection = (
-  state: ClusterState, request: SlotRequest, exists: (key: Bytes) => boolean,
+  state: ClusterState,
+  request: SlotRequest,
+  exists: (key: Bytes) => boolean,
 ): ErrorReply | null => {
   const [first] = request.keys;
   if (first === undefined) return null;
@@ -73,7 +81,11 @@ const refusalWhileDown = ({ services: { settings } }: ClusterState, request: Slo
 
 /** The slot is ours and on its way out: keys that are gone already are asked for at the target. */
 const whileMigrating = (
-  state: ClusterState, request: SlotRequest, exists: (key: Bytes) => boolean, slot: number, target: ClusterNode,
+  state: ClusterState,
+  request: SlotRequest,
+  exists: (key: Bytes) => boolean,
+  slot: number,
+  target: ClusterNode,
 ): ErrorReply | null => {
   if (request.isShardPubsub) return null;
   const existing = request.keys.filter(exists).length;
@@ -83,8 +95,11 @@ const whileMigrating = (
 
 /** A replica serves readers who asked for that; and shard channels, for which a replica is as good. */
 const mayReadHere = ({ myself }: ClusterState, owner: ClusterNode, request: SlotRequest): boolean =>
-  (request.isReadOnlyClient || request.isShardPubsub) && !request.isWrite && !request.queuedWrites
-  && !myself.isPrimary && myself.primary === owner;
+  (request.isReadOnlyClient || request.isShardPubsub) &&
+  !request.isWrite &&
+  !request.queuedWrites &&
+  !myself.isPrimary &&
+  myself.primary === owner;
 
 const redirect = (state: ClusterState, kind: 'MOVED' | 'ASK', slot: number, node: ClusterNode): ErrorReply =>
   error(`${kind} ${slot} ${preferredEndpoint(state, node)}:${node.port}`);
@@ -92,9 +107,12 @@ const redirect = (state: ClusterState, kind: 'MOVED' | 'ASK', slot: number, node
 /** How clients are told to call a node; empty: by the address that they have used already. */
 export const preferredEndpoint = ({ services: { settings } }: ClusterState, node: ClusterNode): string => {
   switch (settings.text('cluster-preferred-endpoint-type')) {
-    case 'hostname': return node.hostname === '' ? '?' : node.hostname;
-    case 'unknown-endpoint': return '';
-    default: return node.ip;
+    case 'hostname':
+      return node.hostname === '' ? '?' : node.hostname;
+    case 'unknown-endpoint':
+      return '';
+    default:
+      return node.ip;
   }
 };
 

@@ -10,8 +10,8 @@ import type { ClusterState } from './clusterState.ts';
 const MIGRATION_DELAY_MS = 5000;
 
 /**
- * How many replicas the primaries have that have most: where that is two or more, ours is one of them, and somebody has none. 0: there
- * is nothing to do for us.
+ * How many replicas the primaries have that have most: where that is two or more, ours is one of them, and somebody has
+ * none. 0: there is nothing to do for us.
  */
 export const replicasOfOrphans = (state: ClusterState): number => {
   const { myself } = state;
@@ -34,10 +34,17 @@ const isGiver = (node: ClusterNode): boolean =>
   !node.isMyself && !node.hasNoAddress && !node.isHandshake && node.isPrimary && !node.isFail;
 
 export const migrateToOrphan = (state: ClusterState, replicasMax: number): void => {
-  const { myself, services: { host, settings } } = state;
+  const {
+    myself,
+    services: { host, settings },
+  } = state;
   const own = myself.primary;
   if (!state.isOk || own === null) return;
-  if (own.replicas.filter((replica) => !replica.isFail && !replica.isPfail).length <= settings.number('cluster-migration-barrier')) return;
+  if (
+    own.replicas.filter((replica) => !replica.isFail && !replica.isPfail).length <=
+    settings.number('cluster-migration-barrier')
+  )
+    return;
   const now = state.nowMs;
   let candidate: ClusterNode = myself;
   let target: ClusterNode | null = null;

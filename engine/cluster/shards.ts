@@ -1,6 +1,6 @@
 /**
- * From Redis 7.2 on nodes tell each other their shard, which a primary and its replicas have in common, and which nodes CLUSTER FORGET has removed: so one
- * command reaches the whole cluster.
+ * From Redis 7.2 on nodes tell each other their shard, which a primary and its replicas have in common, and which nodes
+ * CLUSTER FORGET has removed: so one command reaches the whole cluster.
  * Source: updateShardId, clusterProcessPingExtensions in cluster.c of Redis 7.2.
  */
 import { type Bytes, EMPTY } from '../core/bytes.ts';
@@ -11,18 +11,30 @@ import { MS_PER_SECOND } from '../core/units.ts';
 
 /** What a message says beside its gossip; null: nothing. */
 export const toldExtensions = (state: ClusterState): Extensions | null => {
-  const { myself: { hostname, shard }, knowsShards, forgotten } = state;
+  const {
+    myself: { hostname, shard },
+    knowsShards,
+    forgotten,
+  } = state;
   if (!knowsShards && hostname === EMPTY) return null;
   return {
-    hostname: hostname === EMPTY ? null : hostname, ...(knowsShards ? { shard } : {}), ...(state.spreadsForget && forgotten.size > 0 ? { forgotten: stillForgotten(state) } : {}),
+    hostname: hostname === EMPTY ? null : hostname,
+    ...(knowsShards ? { shard } : {}),
+    ...(state.spreadsForget && forgotten.size > 0 ? { forgotten: stillForgotten(state) } : {}),
   };
 };
 
 const stillForgotten = (state: ClusterState): readonly ForgottenNode[] =>
-  [...state.forgotten].flatMap(([name, untilMs]) => (untilMs > state.nowMs ? [{ name, seconds: Math.floor((untilMs - state.nowMs) / MS_PER_SECOND) }] : []));
+  [...state.forgotten].flatMap(([name, untilMs]) =>
+    untilMs > state.nowMs ? [{ name, seconds: Math.floor((untilMs - state.nowMs) / MS_PER_SECOND) }] : [],
+  );
 
 /** What a node that we know says beside its gossip. */
-export const takeExtensions = (state: ClusterState, sender: ClusterNode, { shard, forgotten = [] }: Extensions): void => {
+export const takeExtensions = (
+  state: ClusterState,
+  sender: ClusterNode,
+  { shard, forgotten = [] }: Extensions,
+): void => {
   if (state.spreadsForget) for (const one of forgotten) takeForgotten(state, one);
   // A node of an older version says nothing of it.
   if (state.knowsShards) setShard(state, sender, shard ?? sender.primary?.shard ?? sender.shard);

@@ -1,8 +1,8 @@
 /**
  * CLUSTER subcommands about slots: who owns them, which are on the move, which keys they hold.
  *
- * Always holds: ADDSLOTS and DELSLOTS change all the slots that they name or none. Source: clusterCommand, getSlotOrReply,
- * checkSlotAssignmentsOrReply, clusterUpdateSlots in cluster.c of Redis 7.0.
+ * Always holds: ADDSLOTS and DELSLOTS change all the slots that they name or none. Source: clusterCommand,
+ * getSlotOrReply, checkSlotAssignmentsOrReply, clusterUpdateSlots in cluster.c of Redis 7.0.
  */
 import type { Bytes } from '../core/bytes.ts';
 import { parseInt64 } from '../core/integers.ts';
@@ -96,11 +96,13 @@ export const setSlot = (state: ClusterState, argv: readonly Bytes[], keyspace: K
   }
   if (name === undefined || argv.length > 5) return BAD_SETSLOT;
   if (isWord(action, 'migrating')) {
-    return state.owners[slot] === myself ? move(state, state.migratingTo, slot, name)
+    return state.owners[slot] === myself
+      ? move(state, state.migratingTo, slot, name)
       : error(`ERR I'm not the owner of hash slot ${slot}`);
   }
   if (isWord(action, 'importing')) {
-    return state.owners[slot] === myself ? error(`ERR I'm already the owner of hash slot ${slot}`)
+    return state.owners[slot] === myself
+      ? error(`ERR I'm already the owner of hash slot ${slot}`)
       : move(state, state.importingFrom, slot, name);
   }
   return isWord(action, 'node') ? giveSlot(state, slot, name, keyspace) : BAD_SETSLOT;
@@ -116,7 +118,10 @@ const move = (state: ClusterState, moving: Map<number, ClusterNode>, slot: numbe
 
 /** The end of a move, said to each node: the new owner takes an epoch of its own, so that the others believe it. */
 const giveSlot = (state: ClusterState, slot: number, name: Bytes, keyspace: Keyspace): Reply => {
-  const { myself, services: { host, settings } } = state;
+  const {
+    myself,
+    services: { host, settings },
+  } = state;
   const node = state.nodes.get(name);
   if (node === undefined) return error(`ERR Unknown node ${name}`);
   if (!node.isPrimary) return error(CLUSTER_TEXT.targetIsReplica);
@@ -160,5 +165,7 @@ export const getKeysInSlot = (keyspace: Keyspace, argument: Bytes, countArgument
   if (slot instanceof ErrorReply) return slot;
   const count = readInt64(countArgument);
   if (count instanceof ErrorReply) return count;
-  return slot < 0 || count < 0n ? error('ERR Invalid slot or number of keys') : keyspace.slotKeys.keys(slot, Number(count));
+  return slot < 0 || count < 0n
+    ? error('ERR Invalid slot or number of keys')
+    : keyspace.slotKeys.keys(slot, Number(count));
 };

@@ -43,8 +43,11 @@ export const takeClaims = (state: ClusterState, sender: ClusterNode, configEpoch
     state.saveDurably();
     state.mustUpdate = true;
   }
-  const isMoved = taken > 0 && current !== null && current.slots.count === 0
-    && (services.settings.flag('cluster-allow-replica-migration') || claims === taken);
+  const isMoved =
+    taken > 0 &&
+    current !== null &&
+    current.slots.count === 0 &&
+    (services.settings.flag('cluster-allow-replica-migration') || claims === taken);
   if (isMoved) {
     services.host.log('warning', `Configuration change detected. Reconfiguring myself as a replica of ${sender.name}`);
     state.becomeReplicaOf(sender);
@@ -56,14 +59,17 @@ export const takeClaims = (state: ClusterState, sender: ClusterNode, configEpoch
 };
 
 /** Our primary is a replica itself. */
-const isSubReplica = (myself: ClusterNode): myself is ClusterNode & { primary: ClusterNode & { primary: ClusterNode } } => {
+const isSubReplica = (
+  myself: ClusterNode,
+): myself is ClusterNode & { primary: ClusterNode & { primary: ClusterNode } } => {
   const next = myself.primary?.primary ?? null;
   return next !== null && next !== myself;
 };
 
 /**
- * Our primary became a replica, having lost its last slot: nothing else would make us follow the one that it follows. redis-server
- * looks after that only where slots are claimed; a node whose primary was made a replica by hand stays below it.
+ * Our primary became a replica, having lost its last slot: nothing else would make us follow the one that it follows.
+ * redis-server looks after that only where slots are claimed; a node whose primary was made a replica by hand stays
+ * below it.
  */
 const leaveReplica = (state: ClusterState, next: ClusterNode): void => {
   state.services.host.log('notice', `I'm a sub-replica! Reconfiguring myself as a replica of ${next.name}`);
@@ -73,12 +79,19 @@ const leaveReplica = (state: ClusterState, next: ClusterNode): void => {
 };
 
 /** The sender claims slots that somebody has with a greater epoch: it is told. */
-export const correctStaleClaims = (state: ClusterState, sender: ClusterNode, configEpoch: number, claimed: Bytes): void => {
+export const correctStaleClaims = (
+  state: ClusterState,
+  sender: ClusterNode,
+  configEpoch: number,
+  claimed: Bytes,
+): void => {
   for (let slot = nextSlot(claimed, 0); slot >= 0; slot = nextSlot(claimed, slot + 1)) {
     const owner = state.claimantOf(slot);
     if (owner === null || owner === sender || owner.configEpoch <= configEpoch) continue;
-    state.services.host.log('verbose',
-      `Node ${sender.name} has old slots configuration, sending an UPDATE message about ${owner.name}`);
+    state.services.host.log(
+      'verbose',
+      `Node ${sender.name} has old slots configuration, sending an UPDATE message about ${owner.name}`,
+    );
     mark(state.services.host, 'clusterStaleClaimCorrected');
     sendUpdate(state, sender.link, owner);
     return;
@@ -88,19 +101,22 @@ export const correctStaleClaims = (state: ClusterState, sender: ClusterNode, con
 /** Two primaries with one epoch: the one with the smaller name takes a new one. */
 export const resolveCollision = (state: ClusterState, sender: ClusterNode): void => {
   const { myself } = state;
-  if (!sender.isPrimary || !myself.isPrimary || sender.configEpoch !== myself.configEpoch || sender.name <= myself.name) return;
+  if (!sender.isPrimary || !myself.isPrimary || sender.configEpoch !== myself.configEpoch || sender.name <= myself.name)
+    return;
   state.currentEpoch++;
   myself.configEpoch = state.currentEpoch;
   state.saveDurably();
   noteEpochs(state);
   mark(state.services.host, 'clusterEpochCollision');
-  state.services.host.log('verbose',
-    `WARNING: configEpoch collision with node ${sender.name}. configEpoch set to ${myself.configEpoch}`);
+  state.services.host.log(
+    'verbose',
+    `WARNING: configEpoch collision with node ${sender.name}. configEpoch set to ${myself.configEpoch}`,
+  );
 };
 
 /**
- * Takes the next epoch for our slots, without asking anybody: CLUSTER BUMPEPOCH, the end of a slot's move, a takeover. False:
- * ours is the greatest already.
+ * Takes the next epoch for our slots, without asking anybody: CLUSTER BUMPEPOCH, the end of a slot's move, a takeover.
+ * False: ours is the greatest already.
  */
 export const bumpEpoch = (state: ClusterState): boolean => {
   const { myself } = state;
@@ -116,7 +132,10 @@ export const bumpEpoch = (state: ClusterState): boolean => {
 };
 
 export const noteEpochs = (state: ClusterState): void => {
-  const { myself, services: { host } } = state;
+  const {
+    myself,
+    services: { host },
+  } = state;
   host.note({ kind: 'epoch', name: myself.name, current: state.currentEpoch, config: myself.configEpoch });
 };
 

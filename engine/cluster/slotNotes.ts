@@ -1,5 +1,6 @@
 /**
- * Tells the world which slots went to whom in a turn, however that came about: by a claim, a failover, a command, nodes.conf.
+ * Tells the world which slots went to whom in a turn, however that came about: by a claim, a failover, a command,
+ * nodes.conf.
  *
  * Always holds: whoever adds up these notes from a process's start has its slot map.
  */
@@ -12,8 +13,16 @@ export const noteMovedSlots = (state: ClusterState): void => {
   const moved = state.takeMovedSlots();
   if (commandedSlots.size === 0) noteSlots(state, moved, false);
   else {
-    noteSlots(state, moved.filter((slot) => commandedSlots.has(slot)), true);
-    noteSlots(state, moved.filter((slot) => !commandedSlots.has(slot)), false);
+    noteSlots(
+      state,
+      moved.filter((slot) => commandedSlots.has(slot)),
+      true,
+    );
+    noteSlots(
+      state,
+      moved.filter((slot) => !commandedSlots.has(slot)),
+      false,
+    );
     commandedSlots.clear();
   }
 };
@@ -36,7 +45,12 @@ const noteSlots = (state: ClusterState, moved: readonly number[], byCommand: boo
   const { host } = state.services;
   for (const [to, taken] of byOwner) {
     host.note({
-      kind: 'slots', slots: taken, owner: to?.name ?? null, configEpoch: to?.configEpoch ?? 0, byCommand, because: [host.cause()],
+      kind: 'slots',
+      slots: taken,
+      owner: to?.name ?? null,
+      configEpoch: to?.configEpoch ?? 0,
+      byCommand,
+      because: [host.cause()],
     });
   }
 };

@@ -48,7 +48,8 @@ const codesToText = (codes: ArrayLike<number>): string => String.fromCharCode.ap
 
 const bitmapText = (bits: Uint8Array): Bytes => {
   const parts: string[] = [];
-  for (let at = 0; at < BITMAP_BYTES; at += WIRE_PART_BYTES) parts.push(codesToText(bits.subarray(at, at + WIRE_PART_BYTES)));
+  for (let at = 0; at < BITMAP_BYTES; at += WIRE_PART_BYTES)
+    parts.push(codesToText(bits.subarray(at, at + WIRE_PART_BYTES)));
   return bytes(parts.join(''));
 };
 
@@ -126,9 +127,13 @@ export const slotsOf = (bitmap: Bytes): readonly number[] => {
   return slots;
 };
 
-export const hasSlot = (bitmap: Bytes, slot: number): boolean => (bitmap.charCodeAt(slot >> 3) & (1 << (slot & 7))) !== 0;
+export const hasSlot = (bitmap: Bytes, slot: number): boolean =>
+  (bitmap.charCodeAt(slot >> 3) & (1 << (slot & 7))) !== 0;
 
-/** The first slot from `from` on that a bitmap in wire form has; -1: none. For loops over thousands of slots that keep none. */
+/**
+ * The first slot from `from` on that a bitmap in wire form has; -1: none. For loops over thousands of slots that keep
+ * none.
+ */
 export const nextSlot = (bitmap: Bytes, from: number): number => {
   for (let index = from >> 3, start = from & 7; index < BITMAP_BYTES; index++, start = 0) {
     const byte = bitmap.charCodeAt(index);

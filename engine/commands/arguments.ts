@@ -1,6 +1,6 @@
 /**
- * Functions that read arguments and values. They return what they have read, or the `ErrorReply` for the client; check that with
- * `instanceof`.
+ * Functions that read arguments and values. They return what they have read, or the `ErrorReply` for the client; check
+ * that with `instanceof`.
  * Source: getLongLongFromObjectOrReply and its kin in object.c of Redis 7.0, for behaviour.
  */
 import type { Bytes } from '../core/bytes.ts';
@@ -27,9 +27,7 @@ export const readLong = (argument: Bytes): number | ErrorReply => {
 };
 
 /** An integer within limits. `message` replaces Redis's usual error. */
-const readLongInRange = (
-  argument: Bytes, min: bigint, max: bigint, message: string,
-): number | ErrorReply => {
+const readLongInRange = (argument: Bytes, min: bigint, max: bigint, message: string): number | ErrorReply => {
   const value = parseInt64(argument);
   if (value === null) return NOT_AN_INTEGER;
   return value < min || value > max ? error(message) : Number(value);
@@ -37,8 +35,12 @@ const readLongInRange = (
 
 /** A count that may be negative. Only the smallest integer is invalid. */
 export const readSignedCount = (argument: Bytes): number | ErrorReply =>
-  readLongInRange(argument, -INT64_MAX, INT64_MAX,
-    `ERR value is out of range, value must between ${-INT64_MAX} and ${INT64_MAX}`);
+  readLongInRange(
+    argument,
+    -INT64_MAX,
+    INT64_MAX,
+    `ERR value is out of range, value must between ${-INT64_MAX} and ${INT64_MAX}`,
+  );
 
 /** A count of at least one; `message` is the error for everything else. */
 export const readAtLeastOne = (argument: Bytes, message: string): number | ErrorReply => {
@@ -48,7 +50,8 @@ export const readAtLeastOne = (argument: Bytes, message: string): number | Error
 
 /** A count of at least zero. */
 export const readPositive = (
-  argument: Bytes, message = 'ERR value is out of range, must be positive',
+  argument: Bytes,
+  message = 'ERR value is out of range, must be positive',
 ): number | ErrorReply => {
   const value = parseInt64(argument);
   if (value === null || value < 0n) return error(message);
@@ -69,7 +72,9 @@ export type Kind<Type extends Collection> = new () => Type;
 
 /** The collection at a key; undefined if there is none. Counts as an access. Do not change it. */
 export const readKind = <Type extends Collection>(
-  call: Call, key: Bytes, kind: Kind<Type>,
+  call: Call,
+  key: Bytes,
+  kind: Kind<Type>,
 ): Readonly<Type> | undefined | ErrorReply => {
   const entry = call.db.lookupRead(key);
   if (entry === undefined) return undefined;
@@ -88,15 +93,24 @@ export interface Writable<Type extends Collection> {
 
 /** The collection at a key for a change in place; undefined if there is none. Call `finishChange` afterwards. */
 export const writeKind = <Type extends Collection>(
-  call: Call, key: Bytes, kind: Kind<Type>,
+  call: Call,
+  key: Bytes,
+  kind: Kind<Type>,
 ): Writable<Type> | undefined | ErrorReply => {
   const entry = call.db.lookupWrite(key);
   if (entry === undefined) return undefined;
   return entry.value instanceof kind ? { entry, value: entry.value } : WRONG_TYPE;
 };
 
-/** Call this after a change in place. Sends the notification `event`, and removes the key if the collection is empty. */
-export const finishChange = (call: Call, { entry, value }: Writable<Collection>, kind: EventClass, event: string): void => {
+/**
+ * Call this after a change in place. Sends the notification `event`, and removes the key if the collection is empty.
+ */
+export const finishChange = (
+  call: Call,
+  { entry, value }: Writable<Collection>,
+  kind: EventClass,
+  event: string,
+): void => {
   call.db.notify(kind, event, entry.key);
   if (value.size > 0) {
     call.db.changed(entry);
@@ -114,7 +128,8 @@ export const glance = (call: Call, key: Bytes): Readonly<Entry> | undefined => {
 };
 
 /**
- * Removes the target of a STORE command whose result is empty, even if it has expired: the deletion is propagated as part of the command.
+ * Removes the target of a STORE command whose result is empty, even if it has expired: the deletion is propagated as
+ * part of the command.
  */
 export const removeTarget = (call: Call, key: Bytes): void => {
   if (!call.db.remove(key)) return;

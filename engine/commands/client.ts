@@ -1,8 +1,8 @@
 /**
  * A client connection from the server's point of view: its session (database, protocol, transaction) and its output.
  *
- * Replies are collected in `output` during a turn and sent at its end. If the connection cannot take all of it, the rest waits for
- * `onWritable`. A client that is closing gets no more replies.
+ * Replies are collected in `output` during a turn and sent at its end. If the connection cannot take all of it, the
+ * rest waits for `onWritable`. A client that is closing gets no more replies.
  */
 import type { Connection } from '../host.ts';
 import { type Bytes, EMPTY, join } from '../core/bytes.ts';
@@ -39,7 +39,13 @@ export type BlockedOn =
   /** WAIT: until this many replicas have acknowledged an offset. */
   | { readonly kind: 'replicas'; readonly count: number; readonly offset: number; readonly deadlineMs: number }
   /** WAITAOF: the same for their disks, and for our own if `own` is set. */
-  | { readonly kind: 'disks'; readonly count: number; readonly own: boolean; readonly offset: number; readonly deadlineMs: number }
+  | {
+      readonly kind: 'disks';
+      readonly count: number;
+      readonly own: boolean;
+      readonly offset: number;
+      readonly deadlineMs: number;
+    }
   /** CLIENT PAUSE: the request will run when the pause ends. */
   | { readonly kind: 'pause'; readonly argv: readonly Bytes[] }
   /** Until the host has finished work for the command. */
@@ -130,7 +136,8 @@ export class Client {
   /** MONITOR: it gets all commands. Set by `Monitors`. */
   isMonitor = false;
   /**
-   * For the client that runs the commands of scripts: whether writes go to replicas (2), the file (1), or both (3). Null: another client.
+   * For the client that runs the commands of scripts: whether writes go to replicas (2), the file (1), or both (3).
+   * Null: another client.
    */
   scriptTargets: number | null = null;
   /** Set by `Tracking`; null: off. */
@@ -155,7 +162,13 @@ export class Client {
   private readonly pending: (client: Client) => void;
   private isPending = false;
 
-  constructor(id: number, connection: Connection, nowMs: number, pending: (client: Client) => void, hasLibrary = false) {
+  constructor(
+    id: number,
+    connection: Connection,
+    nowMs: number,
+    pending: (client: Client) => void,
+    hasLibrary = false,
+  ) {
     if (hasLibrary) this.library = UNKNOWN_LIBRARY;
     this.id = id;
     this.connection = connection;
@@ -215,7 +228,7 @@ export class Client {
 
   private takeOutput(): Bytes {
     if (this.outputBytes <= WRITE_BYTES_MAX) {
-      const all = this.output.length === 1 ? this.output[0] as Bytes : join(this.output);
+      const all = this.output.length === 1 ? (this.output[0] as Bytes) : join(this.output);
       this.output = [];
       this.outputBytes = 0;
       return all;

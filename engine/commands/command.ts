@@ -1,9 +1,9 @@
 /**
  * Defines commands: the rows of the command table, and what handlers see of the server.
  *
- * Each family exports `readonly CommandRow[]`; `server/catalogue/commandTable.ts` joins them. A handler gets `argv` (argv[0] is the
- * command's name), changes the keyspace through its database, and returns a reply. Arity, permissions, role and memory have been checked
- * before. Source: the command table of Redis 7.0 (COMMAND's reply), compared by test.
+ * Each family exports `readonly CommandRow[]`; `server/catalogue/commandTable.ts` joins them. A handler gets `argv`
+ * (argv[0] is the command's name), changes the keyspace through its database, and returns a reply. Arity, permissions,
+ * role and memory have been checked before. Source: the command table of Redis 7.0 (COMMAND's reply), compared by test.
  */
 import type { Bytes } from '../core/bytes.ts';
 import type { Random } from '../core/random.ts';
@@ -14,10 +14,30 @@ import type { Reply } from '../protocol/reply.ts';
 
 /** Redis's names of flags, as COMMAND shows them. */
 export type CommandFlag =
-  | 'write' | 'readonly' | 'denyoom' | 'admin' | 'pubsub' | 'noscript' | 'blocking' | 'loading' | 'stale'
-  | 'skip_monitor' | 'skip_slowlog' | 'asking' | 'fast' | 'no_auth' | 'may_replicate' | 'no_async_loading' | 'no_multi'
-  | 'no_mandatory_keys' | 'allow_busy' | 'movablekeys'
-  /** Uses keys that are not in its arguments (SCAN, RANDOMKEY). If some of them expire, their deletions are not wrapped in MULTI. */
+  | 'write'
+  | 'readonly'
+  | 'denyoom'
+  | 'admin'
+  | 'pubsub'
+  | 'noscript'
+  | 'blocking'
+  | 'loading'
+  | 'stale'
+  | 'skip_monitor'
+  | 'skip_slowlog'
+  | 'asking'
+  | 'fast'
+  | 'no_auth'
+  | 'may_replicate'
+  | 'no_async_loading'
+  | 'no_multi'
+  | 'no_mandatory_keys'
+  | 'allow_busy'
+  | 'movablekeys'
+  /**
+   * Uses keys that are not in its arguments (SCAN, RANDOMKEY). If some of them expire, their deletions are not wrapped
+   * in MULTI.
+   */
   | 'touches_arbitrary_keys';
 
 /** Positions of keys in argv: first, last (negative: from the end), step; all 0: no keys. */
@@ -39,9 +59,9 @@ export interface Blocking {
   /** The reply after a timeout. */
   readonly timeoutReply: Reply;
   /**
-   * Runs the command again after `key`, one of its keys, has got new data. It must use only that key, because a command may have changed
-   * several, and their order matters. Returns null if there is still nothing. Clients that wait for the same key are served in the order in
-   * which they came.
+   * Runs the command again after `key`, one of its keys, has got new data. It must use only that key, because a command
+   * may have changed several, and their order matters. Returns null if there is still nothing. Clients that wait for
+   * the same key are served in the order in which they came.
    */
   retry(call: Call, key: Bytes): Reply | null;
   /** Also run it again if one of the keys is no stream any more. */
@@ -70,8 +90,8 @@ export interface Call {
   /** Propagates the command to replicas but not to files, although it changes no data. */
   propagateToReplicas(): void;
   /**
-   * Blocks the client. The handler must return the result. If the client must not be blocked (`denyBlocking`), that is the reply of a
-   * timeout.
+   * Blocks the client. The handler must return the result. If the client must not be blocked (`denyBlocking`), that is
+   * the reply of a timeout.
    */
   block(blocking: Blocking): Reply;
   /** Adds simulated time for work beyond that of a simple command. `elements`: number of visited elements. */
@@ -98,7 +118,10 @@ export interface CommandRow {
   readonly keys: KeyRange;
   /** For commands with the flag `movablekeys`, whose keys depend on other arguments: finds the keys. */
   readonly movableKeys?: (argv: readonly Bytes[]) => readonly Bytes[];
-  /** For commands that run scripts: what this script says of itself. Null: it says nothing, so the command's flags count. */
+  /**
+   * For commands that run scripts: what this script says of itself. Null: it says nothing, so the command's flags
+   * count.
+   */
   readonly effects?: (argv: readonly Bytes[]) => RequestEffects | null;
   readonly since: string;
   readonly handler: Handler;

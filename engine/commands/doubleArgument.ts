@@ -1,6 +1,6 @@
 /**
- * Reads scores and limits of ranges. Source: getDoubleFromObject in object.c, zslParseRange and zslParseLexRange in t_zset.c of Redis 7.0,
- * for behaviour; strtod's grammar.
+ * Reads scores and limits of ranges. Source: getDoubleFromObject in object.c, zslParseRange and zslParseLexRange in
+ * t_zset.c of Redis 7.0, for behaviour; strtod's grammar.
  */
 import { type Bytes, EMPTY, bytes, compare } from '../core/bytes.ts';
 import { parseSafeInteger } from '../core/integers.ts';
@@ -24,7 +24,10 @@ const parseDouble = (text: string): { readonly value: number; readonly inRange: 
   return hex === null ? null : parseHex(hex);
 };
 
-/** The digits are rounded once, when they are converted. Applying the exponent is exact, except at the limits of the range. */
+/**
+ * The digits are rounded once, when they are converted. Applying the exponent is exact, except at the limits of the
+ * range.
+ */
 const parseHex = (hex: RegExpExecArray): { readonly value: number; readonly inRange: boolean } => {
   const fraction = hex[3] ?? hex[4] ?? '';
   const digits = BigInt(`0x${hex[2] ?? ''}${fraction}`);
@@ -75,7 +78,7 @@ const readScoreBound = (argument: Bytes): Bound<number> | null => {
   const zero = argument.indexOf('\0');
   const whole = zero < 0 ? argument : argument.slice(0, zero);
   const isOpen = whole.startsWith('(');
-  const text = (isOpen ? whole.slice(1) : whole);
+  const text = isOpen ? whole.slice(1) : whole;
   if (text === '') return { limit: 0, isOpen };
   const parsed = parseDouble(text.replace(/^[ \t\n\v\f\r]+/, ''));
   return parsed === null ? null : { limit: parsed.value, isOpen };
@@ -105,13 +108,14 @@ export const readLexRange = (min: Bytes, max: Bytes): Bounds | ErrorReply => {
   const low = readLexBound(min);
   const high = readLexBound(max);
   if (low === null || high === null) return NOT_A_LEX_RANGE;
-  const order = low.sign !== 0 || high.sign !== 0
-    ? low.sign - high.sign : compare(low.limit ?? EMPTY, high.limit ?? EMPTY);
+  const order =
+    low.sign !== 0 || high.sign !== 0 ? low.sign - high.sign : compare(low.limit ?? EMPTY, high.limit ?? EMPTY);
   const { limit: lowest } = low;
   const { limit: highest } = high;
   return {
     isEmpty: order > 0 || (order === 0 && (low.isOpen || high.isOpen)),
     isBelow: ({ member }) => (lowest === null ? low.sign > 0 : low.isOpen ? member <= lowest : member < lowest),
-    isWithinMax: ({ member }) => (highest === null ? high.sign > 0 : high.isOpen ? member < highest : member <= highest),
+    isWithinMax: ({ member }) =>
+      highest === null ? high.sign > 0 : high.isOpen ? member < highest : member <= highest,
   };
 };

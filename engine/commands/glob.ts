@@ -1,8 +1,8 @@
 /**
  * Glob patterns with Redis's rules: `*`, `?`, `[a-z]`, `[^…]`, `\x`. For KEYS, SCAN, PSUBSCRIBE, CONFIG GET and ACL.
  *
- * If the text after a star does not match, only the last star is tried again, because earlier ones cannot help. So the work is at most
- * pattern length times text length, for any pattern.
+ * If the text after a star does not match, only the last star is tried again, because earlier ones cannot help. So the
+ * work is at most pattern length times text length, for any pattern.
  * Source: stringmatchlen in util.c of Redis 7.0, for behaviour.
  */
 import type { Bytes } from '../core/bytes.ts';
@@ -17,11 +17,11 @@ const CARET = 94;
 const DASH = 45;
 
 /**
- * Whether `pattern` matches the whole `text`. `ignoreCase` applies to ASCII letters. An empty text matches only an empty pattern, not even
- * `*`; callers for which `*` means everything check that first, as in Redis.
+ * Whether `pattern` matches the whole `text`. `ignoreCase` applies to ASCII letters. An empty text matches only an
+ * empty pattern, not even `*`; callers for which `*` means everything check that first, as in Redis.
  */
 export const globMatch = (pattern: Bytes, text: Bytes, ignoreCase = false): boolean =>
-  (ignoreCase ? match(lower(pattern), lower(text)) : match(pattern, text));
+  ignoreCase ? match(lower(pattern), lower(text)) : match(pattern, text);
 
 const match = (pattern: Bytes, text: Bytes): boolean => {
   if (text.length === 0) return pattern.length === 0;

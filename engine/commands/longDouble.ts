@@ -1,6 +1,7 @@
 /**
- * Arithmetic for INCRBYFLOAT. Redis uses C's `long double`, which on x86-64 has a mantissa of 64 bits and an exponent of 15. A JavaScript
- * number has only 53 bits, so values are stored as an integer times a power of two, and rounded to 64 bits, half to even, after each step.
+ * Arithmetic for INCRBYFLOAT. Redis uses C's `long double`, which on x86-64 has a mantissa of 64 bits and an exponent
+ * of 15. A JavaScript number has only 53 bits, so values are stored as an integer times a power of two, and rounded to
+ * 64 bits, half to even, after each step.
  *
  * Source: the x87 extended format; strtold's grammar; string2ld and ld2string in util.c of Redis 7.0, for behaviour.
  */
@@ -99,7 +100,8 @@ export const negated = ({ mantissa, exponent }: LongDouble): LongDouble => ({ ma
 /** The rounded sum; null if it is infinite. */
 export const addLongDouble = (left: LongDouble, right: LongDouble): LongDouble | null => {
   const exponent = Math.min(left.exponent, right.exponent);
-  const sum = (left.mantissa << BigInt(left.exponent - exponent)) + (right.mantissa << BigInt(right.exponent - exponent));
+  const sum =
+    (left.mantissa << BigInt(left.exponent - exponent)) + (right.mantissa << BigInt(right.exponent - exponent));
   return exponent >= 0 ? round(sum << BigInt(exponent), 1n) : round(sum, 1n << BigInt(-exponent));
 };
 
@@ -108,9 +110,8 @@ export const longDoubleText = (value: LongDouble): Bytes => {
   const negative = value.mantissa < 0n;
   const size = negative ? -value.mantissa : value.mantissa;
   const scaled = size * tenTo(DECIMALS);
-  const rounded = value.exponent >= 0
-    ? scaled << BigInt(value.exponent)
-    : divideEven(scaled, 1n << BigInt(-value.exponent), 0);
+  const rounded =
+    value.exponent >= 0 ? scaled << BigInt(value.exponent) : divideEven(scaled, 1n << BigInt(-value.exponent), 0);
   const digits = rounded.toString().padStart(DECIMALS + 1, '0');
   const whole = digits.slice(0, -DECIMALS);
   const fraction = digits.slice(-DECIMALS).replace(/0+$/, '');

@@ -1,7 +1,7 @@
 /**
  * What LMPOP, ZMPOP and blocking commands have in common: `numkeys key … WHERE [COUNT n]`, and the timeout.
- * Source: mpopGenericCommand in t_list.c, zmpopGenericCommand in t_zset.c and getTimeoutFromObjectOrReply in timeout.c of
- * Redis 7.0, for behaviour.
+ * Source: mpopGenericCommand in t_list.c, zmpopGenericCommand in t_zset.c and getTimeoutFromObjectOrReply in timeout.c
+ * of Redis 7.0, for behaviour.
  */
 import type { Bytes } from '../core/bytes.ts';
 import { INT64_MAX } from '../core/integers.ts';
@@ -43,7 +43,9 @@ export interface MultiPop<End> {
 
 /** Reads the arguments from `numkeys` on. `readEnd` reads the word after the keys. */
 export const readMultiPop = <End extends string>(
-  argv: readonly Bytes[], at: number, readEnd: (argument: Bytes | undefined) => End | ErrorReply,
+  argv: readonly Bytes[],
+  at: number,
+  readEnd: (argument: Bytes | undefined) => End | ErrorReply,
 ): MultiPop<End> | ErrorReply => {
   const size = readAtLeastOne(argv[at] as Bytes, 'ERR numkeys should be greater than 0');
   if (size instanceof ErrorReply) return size;
@@ -63,7 +65,11 @@ export const readMultiPop = <End extends string>(
 };
 
 /** The keys after a `numkeys` at a fixed position; none if it is invalid. */
-export const countedKeysAt = (at: number) => (argv: readonly Bytes[]): readonly Bytes[] => {
-  const count = Number(argv[at]);
-  return Number.isSafeInteger(count) && count > 0 && count < argv.length - at ? argv.slice(at + 1, at + 1 + count) : [];
-};
+export const countedKeysAt =
+  (at: number) =>
+  (argv: readonly Bytes[]): readonly Bytes[] => {
+    const count = Number(argv[at]);
+    return Number.isSafeInteger(count) && count > 0 && count < argv.length - at
+      ? argv.slice(at + 1, at + 1 + count)
+      : [];
+  };

@@ -1,8 +1,9 @@
 /**
- * The memory that Redis would need for a client's waiting output: a buffer that every client has, which does not count, then nodes of at least
- * 16 KB. A replica's nodes are those of the replication stream, which are small. The limits of `client-output-buffer-limit` are held against it.
- * Source: _addReplyToBufferOrList, _addReplyProtoToList and getClientOutputBufferMemoryUsage in networking.c, clientsCronResizeOutputBuffer in
- * server.c of Redis 7.0.
+ * The memory that Redis would need for a client's waiting output: a buffer that every client has, which does not count,
+ * then nodes of at least 16 KB. A replica's nodes are those of the replication stream, which are small. The limits of
+ * `client-output-buffer-limit` are held against it.
+ * Source: _addReplyToBufferOrList, _addReplyProtoToList and getClientOutputBufferMemoryUsage in networking.c,
+ * clientsCronResizeOutputBuffer in server.c of Redis 7.0.
  */
 import { usableBytes } from '../core/allocation.ts';
 

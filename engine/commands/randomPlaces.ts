@@ -5,7 +5,9 @@ import type { Random } from '../core/random.ts';
 export const REPEATED_MEMBERS_MAX: number = 1 << 24;
 /** 2^62. Counts for pairs must be smaller. */
 export const PAIRS_COUNT_END = 4611686018427387904;
-/** If more than a third of the members are wanted, indexes are shuffled; else they are drawn until all are different. */
+/**
+ * If more than a third of the members are wanted, indexes are shuffled; else they are drawn until all are different.
+ */
 const DRAW_RATIO = 3;
 
 /** `count` different indexes from 0 to `size` - 1; all of them in order if there are no more. */
@@ -33,4 +35,4 @@ export const repeatedPlaces = (size: number, count: number, random: Random): num
 
 /** As HRANDFIELD and similar commands define it: with a negative count, members may be repeated. */
 export const randomPlaces = (size: number, count: number, random: Random): number[] =>
-  (count < 0 ? repeatedPlaces(size, -count, random) : distinctPlaces(size, count, random));
+  count < 0 ? repeatedPlaces(size, -count, random) : distinctPlaces(size, count, random);

@@ -10,21 +10,28 @@ import type { Call, Handler } from './command.ts';
 
 type Members = SetValue | HashValue | SortedSetValue;
 
-/** Removes the arguments from the collection at the key, and the key if the collection becomes empty. Answers how many were removed. */
+/**
+ * Removes the arguments from the collection at the key, and the key if the collection becomes empty. Answers how many
+ * were removed.
+ */
 export const removeMembers = (kind: Kind<Members>, eventClass: EventClass, event: string): Handler =>
   removeMembersOf((call, key) => writeKind(call, key, kind), eventClass, event);
 
 /** `find`: the collection at a key. */
-export const removeMembersOf = (
-  find: (call: Call, key: Bytes) => Writable<Members> | undefined | ErrorReply, eventClass: EventClass, event: string,
-): Handler => (call, argv) => {
-  const target = find(call, argv[1] as Bytes);
-  if (target === undefined) return 0;
-  if (target instanceof ErrorReply) return target;
-  let removed = 0;
-  for (let index = 2; index < argv.length; index++) if (target.value.delete(argv[index] as Bytes)) removed++;
-  if (removed === 0) return 0;
-  finishChange(call, target, eventClass, event);
-  call.changed(removed);
-  return removed;
-};
+export const removeMembersOf =
+  (
+    find: (call: Call, key: Bytes) => Writable<Members> | undefined | ErrorReply,
+    eventClass: EventClass,
+    event: string,
+  ): Handler =>
+  (call, argv) => {
+    const target = find(call, argv[1] as Bytes);
+    if (target === undefined) return 0;
+    if (target instanceof ErrorReply) return target;
+    let removed = 0;
+    for (let index = 2; index < argv.length; index++) if (target.value.delete(argv[index] as Bytes)) removed++;
+    if (removed === 0) return 0;
+    finishChange(call, target, eventClass, event);
+    call.changed(removed);
+    return removed;
+  };

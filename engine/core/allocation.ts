@@ -1,6 +1,6 @@
 /**
- * Sizes as Redis's allocator gives them: it rounds up to one of four sizes between one power of two and the next. Limits on buffers count
- * what was given, not what was asked for.
+ * Sizes as Redis's allocator gives them: it rounds up to one of four sizes between one power of two and the next.
+ * Limits on buffers count what was given, not what was asked for.
  */
 const SIZES_PER_DOUBLING = 4;
 

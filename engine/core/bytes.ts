@@ -1,9 +1,9 @@
 /**
  * Byte strings, the only form of keys, values, network data and file contents inside the program.
  *
- * A `Bytes` is a JavaScript string in which every code unit is one byte, 0 to 255. V8 stores such strings with one byte per character,
- * hashes them once and compares them fast, and all browsers treat them alike. Conversion from and to real buffers (`latin1`) happens only
- * in engine/node.
+ * A `Bytes` is a JavaScript string in which every code unit is one byte, 0 to 255. V8 stores such strings with one byte
+ * per character, hashes them once and compares them fast, and all browsers treat them alike. Conversion from and to
+ * real buffers (`latin1`) happens only in engine/node.
  */
 declare const bytesBrand: unique symbol;
 export type Bytes = string & { readonly [bytesBrand]: true };
@@ -32,7 +32,11 @@ export const utf8 = (text: string): Bytes => {
       out += String.fromCharCode(0xe0 | (code >> 12), 0x80 | ((code >> 6) & 63), 0x80 | (code & 63));
     } else {
       out += String.fromCharCode(
-        0xf0 | (code >> 18), 0x80 | ((code >> 12) & 63), 0x80 | ((code >> 6) & 63), 0x80 | (code & 63));
+        0xf0 | (code >> 18),
+        0x80 | ((code >> 12) & 63),
+        0x80 | ((code >> 6) & 63),
+        0x80 | (code & 63),
+      );
     }
   }
   return bytes(out);
@@ -47,8 +51,9 @@ const isAscii = (text: string): boolean => {
 const SLICED_LENGTH_MIN = 13;
 
 /**
- * Returns an equal string that keeps no larger string alive. Use it for everything that is stored longer than the chunk it was cut from,
- * such as keys and values. Joining an array creates a flat string; measured, this is faster and smaller than cutting a concatenation.
+ * Returns an equal string that keeps no larger string alive. Use it for everything that is stored longer than the chunk
+ * it was cut from, such as keys and values. Joining an array creates a flat string; measured, this is faster and
+ * smaller than cutting a concatenation.
  */
 export const detach = (slice: Bytes): Bytes =>
   slice.length < SLICED_LENGTH_MIN ? slice : ([slice.slice(0, 1), slice.slice(1)].join('') as Bytes);
@@ -91,7 +96,10 @@ export const toHex = (text: Bytes): Bytes => {
   return bytes(out);
 };
 
-/** Printable form for logs and reports, as redis-cli prints it: with quotes, `\r \n \t`, and `\xNN` for bytes that are not ASCII. */
+/**
+ * Printable form for logs and reports, as redis-cli prints it: with quotes, `\r \n \t`, and `\xNN` for bytes that are
+ * not ASCII.
+ */
 export const quote = (text: Bytes): string => {
   let out = '"';
   for (let index = 0; index < text.length; index++) {

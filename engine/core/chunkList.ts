@@ -1,7 +1,7 @@
 /**
- * A byte stream as a list of chunks with a start offset, for backlogs, output buffers and files. A single growing string would keep old
- * parts alive when it grows, and would be copied when its start is dropped. Here appending and dropping are amortised O(1), and finding a
- * position is O(log chunks).
+ * A byte stream as a list of chunks with a start offset, for backlogs, output buffers and files. A single growing
+ * string would keep old parts alive when it grows, and would be copied when its start is dropped. Here appending and
+ * dropping are amortised O(1), and finding a position is O(log chunks).
  */
 import { assert } from './errors.ts';
 import { type Bytes, EMPTY, bytes } from './bytes.ts';

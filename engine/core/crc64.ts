@@ -1,6 +1,6 @@
 /**
- * CRC-64/Jones, the checksum of RDB files: reflected polynomial 0xad93d23594c935a9, no initial value, no final xor. It uses two 32-bit
- * lanes, and takes four bytes at a time: each lane has a table of 256 entries for each of them.
+ * CRC-64/Jones, the checksum of RDB files: reflected polynomial 0xad93d23594c935a9, no initial value, no final xor. It
+ * uses two 32-bit lanes, and takes four bytes at a time: each lane has a table of 256 entries for each of them.
  */
 import type { Bytes } from './bytes.ts';
 
@@ -69,8 +69,17 @@ export class Crc64 {
       const second = (((lo >>> 8) ^ text.charCodeAt(index + 1)) & 0xff) + 2 * ENTRIES;
       const third = (((lo >>> 16) ^ text.charCodeAt(index + 2)) & 0xff) + ENTRIES;
       const fourth = (lo >>> 24) ^ text.charCodeAt(index + 3);
-      lo = hi ^ (tableLo[first] as number) ^ (tableLo[second] as number) ^ (tableLo[third] as number) ^ (tableLo[fourth] as number);
-      hi = (tableHi[first] as number) ^ (tableHi[second] as number) ^ (tableHi[third] as number) ^ (tableHi[fourth] as number);
+      lo =
+        hi ^
+        (tableLo[first] as number) ^
+        (tableLo[second] as number) ^
+        (tableLo[third] as number) ^
+        (tableLo[fourth] as number);
+      hi =
+        (tableHi[first] as number) ^
+        (tableHi[second] as number) ^
+        (tableHi[third] as number) ^
+        (tableHi[fourth] as number);
     }
     for (; index < text.length; index++) {
       const entry = (lo ^ text.charCodeAt(index)) & 0xff;

@@ -1,4 +1,7 @@
-/** The four kinds of exceptions. Callers distinguish them by class, never by message. Error *replies* are values, not exceptions. */
+/**
+ * The four kinds of exceptions. Callers distinguish them by class, never by message. Error *replies* are values, not
+ * exceptions.
+ */
 import type { Sentence } from './said.ts';
 
 /** Something that the program guarantees is not true: a bug, never bad input. */
@@ -13,7 +16,9 @@ export class ProtocolError extends Error {
 
 /** An invalid line of a configuration, with redis-server's text for the reason. */
 export interface WrongLine {
-  /** Counted from 1: in an included file within that file, else in the file, standard input and command line together. */
+  /**
+   * Counted from 1: in an included file within that file, else in the file, standard input and command line together.
+   */
   readonly number: number;
   readonly text: string;
   readonly reason: string;

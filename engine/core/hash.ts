@@ -1,6 +1,6 @@
 /**
- * Hash functions in two 32-bit lanes, for rolling hashes, digests and random draws that must be equal on every machine. They use only
- * `Math.imul`, shifts and xor. The finaliser is that of MurmurHash3 (public domain).
+ * Hash functions in two 32-bit lanes, for rolling hashes, digests and random draws that must be equal on every machine.
+ * They use only `Math.imul`, shifts and xor. The finaliser is that of MurmurHash3 (public domain).
  */
 
 /** A 64-bit hash as two signed 32-bit lanes. */

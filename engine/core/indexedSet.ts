@@ -1,9 +1,10 @@
 /**
- * A set of byte strings with O(1) random choice and a stateless scan. A small one has no index: that would take more memory than its members.
+ * A set of byte strings with O(1) random choice and a stateless scan. A small one has no index: that would take more
+ * memory than its members.
  *
- * Members are in an array without gaps; when one is removed, the last one takes its place. A scan reads the array from the end to the
- * start. Members only ever move towards the start, so none that the scan has not read yet can be missed. A member that is in the set during
- * the whole scan is therefore returned at least once, as Redis promises for SCAN.
+ * Members are in an array without gaps; when one is removed, the last one takes its place. A scan reads the array from
+ * the end to the start. Members only ever move towards the start, so none that the scan has not read yet can be missed.
+ * A member that is in the set during the whole scan is therefore returned at least once, as Redis promises for SCAN.
  */
 import { type Bytes, detach } from './bytes.ts';
 
@@ -46,7 +47,7 @@ export class IndexedSet {
   }
 
   private placeOf(member: Bytes): number {
-    return this.places === null ? this.list.indexOf(member) : this.places.get(member) ?? -1;
+    return this.places === null ? this.list.indexOf(member) : (this.places.get(member) ?? -1);
   }
 
   private makeIndex(): void {
@@ -76,11 +77,14 @@ export class IndexedSet {
 }
 
 /**
- * One step of a scan from the end over any list without gaps. The cursor is 0 at the start, and the returned cursor is 0 at the end. Visits
- * at most `count` items.
+ * One step of a scan from the end over any list without gaps. The cursor is 0 at the start, and the returned cursor is
+ * 0 at the end. Visits at most `count` items.
  */
 export const scanDown = <Item>(
-  list: readonly Item[], cursor: number, count: number, visit: (item: Item) => void,
+  list: readonly Item[],
+  cursor: number,
+  count: number,
+  visit: (item: Item) => void,
 ): number => {
   let place = cursor === 0 ? list.length : Math.min(cursor, list.length);
   for (let visited = 0; visited < count && place > 0; visited++) {

@@ -1,6 +1,6 @@
 /**
- * 64-bit signed integers in the text form that Redis accepts: optional minus, no plus, no leading zeros, no spaces. Small ones are numbers,
- * the others bigints, so that INCR is exact in the whole range.
+ * 64-bit signed integers in the text form that Redis accepts: optional minus, no plus, no leading zeros, no spaces.
+ * Small ones are numbers, the others bigints, so that INCR is exact in the whole range.
  */
 import type { Bytes } from './bytes.ts';
 

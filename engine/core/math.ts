@@ -1,7 +1,7 @@
 /**
- * Sine, cosine and arc sine that give the same result on every JavaScript engine, which `Math` does not guarantee. The error is at most one
- * unit in the last place for arguments up to some thousands. Source: the algorithms of fdlibm (Sun Microsystems, 1993): reduction to a
- * quarter circle, then a polynomial.
+ * Sine, cosine and arc sine that give the same result on every JavaScript engine, which `Math` does not guarantee. The
+ * error is at most one unit in the last place for arguments up to some thousands. Source: the algorithms of fdlibm (Sun
+ * Microsystems, 1993): reduction to a quarter circle, then a polynomial.
  */
 
 /** Half of pi as a sum of two numbers. Products of the first with small integers are exact. */
@@ -23,17 +23,16 @@ const polynomial = (x: number, coefficients: readonly number[]): number => {
 };
 
 const SINE: readonly number[] = [
-  0.00833333333332249, -0.0001984126982985795, 2.7557313707070068e-6, -2.5050760253406863e-8,
-  1.58969099521155e-10,
+  0.00833333333332249, -0.0001984126982985795, 2.7557313707070068e-6, -2.5050760253406863e-8, 1.58969099521155e-10,
 ];
 const SINE_FIRST = -0.16666666666666632;
 const COSINE: readonly number[] = [
-  0.0416666666666666, -0.001388888888887411, 2.480158728947673e-5, -2.7557314351390663e-7,
-  2.087572321298175e-9, -1.1359647557788195e-11,
+  0.0416666666666666, -0.001388888888887411, 2.480158728947673e-5, -2.7557314351390663e-7, 2.087572321298175e-9,
+  -1.1359647557788195e-11,
 ];
 const ARC_TOP: readonly number[] = [
-  0.16666666666666666, -0.3255658186224009, 0.20121253213486293, -0.04005553450067941,
-  0.0007915349942898145, 3.479331075960212e-5,
+  0.16666666666666666, -0.3255658186224009, 0.20121253213486293, -0.04005553450067941, 0.0007915349942898145,
+  3.479331075960212e-5,
 ];
 const ARC_BOTTOM: readonly number[] = [
   1, -2.403394911734414, 2.0209457602335057, -0.6882839716054533, 0.07703815055590194,
@@ -56,8 +55,8 @@ const smallCosine = (x: number, rest: number): number => {
 };
 
 /**
- * Subtracts quarter turns from `x`. Returns their number, of which only the last two bits matter, and the remainder as a sum of two
- * numbers.
+ * Subtracts quarter turns from `x`. Returns their number, of which only the last two bits matter, and the remainder as
+ * a sum of two numbers.
  */
 const reduced = (x: number): readonly [turns: number, head: number, rest: number] => {
   if (Math.abs(x) <= QUARTER_PI) return [0, x, 0];

@@ -1,5 +1,6 @@
 /**
- * The one type for text that people read, and its one renderer. A message is a code and values; a language is a table of templates by code.
+ * The one type for text that people read, and its one renderer. A message is a code and values; a language is a table
+ * of templates by code.
  *
  * | in a template | becomes |
  * |---|---|
@@ -43,7 +44,14 @@ export const render = (message: Wording, ...tables: readonly PhraseTable[]): str
     }
     const shown = typeof value === 'object' ? render(value, ...tables) : String(value);
     const isOne = shown === '1' || (typeof value === 'object' && value.values['count'] === 1);
-    text += one !== undefined ? isOne ? one : other : comma === ',' ? shown.replace(/^-?\d+/, (whole) => whole.replace(THOUSANDS, ',')) : shown;
+    text +=
+      one !== undefined
+        ? isOne
+          ? one
+          : other
+        : comma === ','
+          ? shown.replace(/^-?\d+/, (whole) => whole.replace(THOUSANDS, ','))
+          : shown;
     if (particle !== undefined) text += particleFor(text, particle);
   }
   return text + template.slice(from);

@@ -1,6 +1,6 @@
 /**
- * MurmurHash64A (Austin Appleby, public domain), reading bytes in little-endian order. HyperLogLogs need it, so that their registers are
- * the same as in Redis.
+ * MurmurHash64A (Austin Appleby, public domain), reading bytes in little-endian order. HyperLogLogs need it, so that
+ * their registers are the same as in Redis.
  */
 import type { Bytes } from './bytes.ts';
 

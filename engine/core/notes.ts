@@ -1,9 +1,10 @@
 /**
- * Notes: what happens inside the engine and cannot be seen on the network. The engine passes them to `host.note`. The simulator's ledger,
- * checks, marks and timeline read nothing else of the engine. Real hosts ignore them unless a file for notes is configured.
+ * Notes: what happens inside the engine and cannot be seen on the network. The engine passes them to `host.note`. The
+ * simulator's ledger, checks, marks and timeline read nothing else of the engine. Real hosts ignore them unless a file
+ * for notes is configured.
  *
- * Every decision has `because`: the causes (numbers of simulated events) of the state that it is based on. The offset of a write is the
- * stream position after its last byte.
+ * Every decision has `because`: the causes (numbers of simulated events) of the state that it is based on. The offset
+ * of a write is the stream position after its last byte.
  */
 import type { Bytes } from './bytes.ts';
 import type { MarkName } from './marks.ts';
@@ -13,14 +14,14 @@ export type Role = 'primary' | 'replica';
 
 /** Why a node's data or history were replaced or got a new ID. */
 export type HistoryReason =
-  | 'start'           // a process began with an empty or loaded data set and a fresh ID
-  | 'promotion'       // a replica became a primary: the ID changes, the data stays
-  | 'newBacklog'      // a first replica found no backlog: a new ID for the same data
-  | 'backlogExpired'  // a primary freed its backlog
-  | 'full-sync'       // the data set was replaced by another node's snapshot
-  | 'emptied'         // the data were removed for a snapshot that has not been loaded: `id` stands for no history at all
-  | 'partial-sync'    // the same stream goes on, perhaps under a new ID
-  | 'load';           // a snapshot file was read at the start
+  | 'start' // a process began with an empty or loaded data set and a fresh ID
+  | 'promotion' // a replica became a primary: the ID changes, the data stays
+  | 'newBacklog' // a first replica found no backlog: a new ID for the same data
+  | 'backlogExpired' // a primary freed its backlog
+  | 'full-sync' // the data set was replaced by another node's snapshot
+  | 'emptied' // the data were removed for a snapshot that has not been loaded: `id` stands for no history at all
+  | 'partial-sync' // the same stream goes on, perhaps under a new ID
+  | 'load'; // a snapshot file was read at the start
 
 /**
  * The node's stream is now (`id`, `offset`). Where `parent` is given, its data are that history's up to `parentOffset`.
@@ -70,9 +71,10 @@ export interface WriteNote {
 }
 
 /**
- * Keys on their way between the nodes of a cluster. `sent`: MIGRATE reads them at this position and sends them to `target`, each
- * value with the checksum that its RESTORE carries; `deleted`: the target has acknowledged them, so they were deleted, up to this
- * position; `dropped`: their slot belongs to another node by a newer claim, so they were deleted.
+ * Keys on their way between the nodes of a cluster. `sent`: MIGRATE reads them at this position and sends them to
+ * `target`, each value with the checksum that its RESTORE carries; `deleted`: the target has acknowledged them, so they
+ * were deleted, up to this position; `dropped`: their slot belongs to another node by a newer claim, so they were
+ * deleted.
  */
 export interface MovedNote {
   readonly kind: 'moved';
@@ -107,8 +109,8 @@ export interface RedirectNote {
 }
 
 /**
- * A replica with `replica-ignore-maxmemory no` had no memory for a unit of its primary's stream: it counts the unit as applied, and does not
- * have it. The unit ends at `offset`.
+ * A replica with `replica-ignore-maxmemory no` had no memory for a unit of its primary's stream: it counts the unit as
+ * applied, and does not have it. The unit ends at `offset`.
  */
 export interface LeftOutNote {
   readonly kind: 'leftOut';
@@ -117,8 +119,8 @@ export interface LeftOutNote {
 }
 
 /**
- * A node had no memory left, and deleted this key by its `maxmemory-policy`. A primary's deletion ends at `offset` of the stream; a replica's
- * (`replica-ignore-maxmemory no`) concerns nobody else.
+ * A node had no memory left, and deleted this key by its `maxmemory-policy`. A primary's deletion ends at `offset` of
+ * the stream; a replica's (`replica-ignore-maxmemory no`) concerns nobody else.
  */
 export interface EvictedNote {
   readonly kind: 'evicted';
@@ -129,7 +131,10 @@ export interface EvictedNote {
   readonly role: Role;
 }
 
-/** A complete snapshot of the data at (`id`, `offset`) is on disk under its final name; with the ID of no history: there is none any more. */
+/**
+ * A complete snapshot of the data at (`id`, `offset`) is on disk under its final name; with the ID of no history: there
+ * is none any more.
+ */
 export interface SavedNote {
   readonly kind: 'saved';
   readonly id: Bytes;
@@ -137,9 +142,9 @@ export interface SavedNote {
 }
 
 /**
- * The append-only file holds everything up to (`id`, `offset`): in the kernel's hands (`written`: a kill cannot take it), or
- * on the disk (`synced`: nor can a power loss). `failed`: a write behind it failed, and waits in memory. `stopped`: it is
- * not continued from there.
+ * The append-only file holds everything up to (`id`, `offset`): in the kernel's hands (`written`: a kill cannot take
+ * it), or on the disk (`synced`: nor can a power loss). `failed`: a write behind it failed, and waits in memory.
+ * `stopped`: it is not continued from there.
  */
 export interface LoggedNote {
   readonly kind: 'logged';
@@ -248,9 +253,9 @@ export interface EpochNote {
 }
 
 /**
- * What a node of a cluster decided. `pfail` and `fail`: about `node`; `told`: another has found `node` to have failed, and said so;
- * `recovered`: it answers again; `election`: one begins for the slots of `node`; `ok` and `down`: whether the cluster serves, as
- * this node sees it.
+ * What a node of a cluster decided. `pfail` and `fail`: about `node`; `told`: another has found `node` to have failed,
+ * and said so; `recovered`: it answers again; `election`: one begins for the slots of `node`; `ok` and `down`: whether
+ * the cluster serves, as this node sees it.
  */
 export interface ClusterNote {
   readonly kind: 'cluster';
@@ -295,6 +300,26 @@ export interface MarkNote {
 }
 
 export type Note =
-  | HistoryNote | StreamNote | WriteNote | SavedNote | LoggedNote | RoleNote | SyncNote | ReplicaNote | BeliefNote | MarkNote
-  | SentinelNote | VoteNote | LeaderNote | OdownNote | EpochNote | SelectedNote | ClusterNote | SlotsNote
-  | LeftOutNote | EvictedNote | MovedNote | StepNote | RedirectNote;
+  | HistoryNote
+  | StreamNote
+  | WriteNote
+  | SavedNote
+  | LoggedNote
+  | RoleNote
+  | SyncNote
+  | ReplicaNote
+  | BeliefNote
+  | MarkNote
+  | SentinelNote
+  | VoteNote
+  | LeaderNote
+  | OdownNote
+  | EpochNote
+  | SelectedNote
+  | ClusterNote
+  | SlotsNote
+  | LeftOutNote
+  | EvictedNote
+  | MovedNote
+  | StepNote
+  | RedirectNote;

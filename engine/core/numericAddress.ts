@@ -1,6 +1,6 @@
 /**
- * IP addresses as the C library reads and writes them. For IPv4 that includes old formats with one to four numbers, decimal, octal or
- * hexadecimal, of which the last fills the remaining bytes.
+ * IP addresses as the C library reads and writes them. For IPv4 that includes old formats with one to four numbers,
+ * decimal, octal or hexadecimal, of which the last fills the remaining bytes.
  * Source: inet_aton(3), inet_ntop(3), RFC 5952; anetResolve in anet.c of Redis 7.0.
  */
 import { type Bytes, bytes } from './bytes.ts';
@@ -80,8 +80,10 @@ const shown = (groups: readonly number[]): string => {
       length = end - at;
     }
   }
-  const isIpv4 = start === 0 && (length === GROUPS_BEFORE_IPV4
-    || (length === GROUPS_BEFORE_IPV4 - 1 && groups[GROUPS_BEFORE_IPV4 - 1] === MAPPED_PREFIX));
+  const isIpv4 =
+    start === 0 &&
+    (length === GROUPS_BEFORE_IPV4 ||
+      (length === GROUPS_BEFORE_IPV4 - 1 && groups[GROUPS_BEFORE_IPV4 - 1] === MAPPED_PREFIX));
   const [high = 0, low = 0] = groups.slice(GROUPS_BEFORE_IPV4);
   const hex = (some: readonly number[]): string => some.map((group) => group.toString(16)).join(':');
   const ipv4 = [Math.floor(high / 256), high % 256, Math.floor(low / 256), low % 256].join('.');

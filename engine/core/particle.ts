@@ -1,10 +1,19 @@
 /**
- * Korean particles that depend on how the word before them ends: 은 or 는, 이 or 가, 을 or 를, 과 or 와, 으로 or 로, 이라 or 라, 이어야 or 여야. Names of
- * nodes are Latin letters and digits, so their last sound is taken as they are read aloud.
+ * Korean particles that depend on how the word before them ends: 은 or 는, 이 or 가, 을 or 를, 과 or 와, 으로 or 로, 이라 or 라, 이어야
+ * or 여야. Names of nodes are Latin letters and digits, so their last sound is taken as they are read aloud.
  */
 
 /** Behind a consonant, and behind a vowel. */
-const PAIRS: readonly (readonly [string, string])[] = [['은', '는'], ['이', '가'], ['을', '를'], ['과', '와'], ['으로', '로'], ['이라', '라'], ['이어', '여'], ['이었', '였']];
+const PAIRS: readonly (readonly [string, string])[] = [
+  ['은', '는'],
+  ['이', '가'],
+  ['을', '를'],
+  ['과', '와'],
+  ['으로', '로'],
+  ['이라', '라'],
+  ['이어', '여'],
+  ['이었', '였'],
+];
 
 type Ending = 'vowel' | 'consonant' | 'ㄹ';
 
@@ -15,9 +24,23 @@ const FINALS = 28;
 const FINAL_RIEUL = 8;
 
 /** 영 일 이 삼 사 오 육 칠 팔 구. */
-const DIGITS: readonly Ending[] = ['consonant', 'ㄹ', 'vowel', 'consonant', 'vowel', 'vowel', 'consonant', 'ㄹ', 'ㄹ', 'vowel'];
+const DIGITS: readonly Ending[] = [
+  'consonant',
+  'ㄹ',
+  'vowel',
+  'consonant',
+  'vowel',
+  'vowel',
+  'consonant',
+  'ㄹ',
+  'ㄹ',
+  'vowel',
+];
 
-/** English as Koreans write it: what closes the last syllable. 파일, 테이블; 존, 머신, 타임, 킹; behind a short vowel 스냅샷, 백업, 앱, 락, 웹. */
+/**
+ * English as Koreans write it: what closes the last syllable. 파일, 테이블; 존, 머신, 타임, 킹; behind a short vowel 스냅샷, 백업, 앱,
+ * 락, 웹.
+ */
 const LIQUID = /le?$/;
 const CLOSED = /(?:[mn]e?|ng|ck|pp|[^aeiou](?:[aeiou]|ou)[ptk]|[^aeiou][aeo]b)$/;
 

@@ -1,6 +1,7 @@
 /**
- * The engine's random numbers (sfc32, public domain), seeded from `host.entropy`, for everything that is random in Redis: SPOP, RANDOMKEY,
- * samples of expired keys, replication IDs. In the simulation the seed is derived from the run's seed.
+ * The engine's random numbers (sfc32, public domain), seeded from `host.entropy`, for everything that is random in
+ * Redis: SPOP, RANDOMKEY, samples of expired keys, replication IDs. In the simulation the seed is derived from the
+ * run's seed.
  */
 import type { Bytes } from './bytes.ts';
 import { bytes } from './bytes.ts';
@@ -25,11 +26,13 @@ export class Random {
     this.counter = (this.counter + 1) | 0;
     this.a = this.b ^ (this.b >>> 9);
     this.b = (this.c + (this.c << 3)) | 0;
-    this.c = ((this.c << 21) | (this.c >>> 11)) + out | 0;
+    this.c = (((this.c << 21) | (this.c >>> 11)) + out) | 0;
     return out >>> 0;
   }
 
-  /** An integer from 0 up to, but not including, `bound` (at most 2^32). The bias is below 2^-20 for the bounds in use. */
+  /**
+   * An integer from 0 up to, but not including, `bound` (at most 2^32). The bias is below 2^-20 for the bounds in use.
+   */
   below(bound: number): number {
     return bound <= 0x10000 ? this.next() % bound : Math.floor((this.next() / 0x100000000) * bound);
   }
@@ -43,5 +46,8 @@ export class Random {
 }
 
 const word = (seed: Bytes, at: number): number =>
-  (seed.charCodeAt(at) | (seed.charCodeAt(at + 1) << 8) | (seed.charCodeAt(at + 2) << 16)
-    | (seed.charCodeAt(at + 3) << 24)) | 0;
+  seed.charCodeAt(at) |
+  (seed.charCodeAt(at + 1) << 8) |
+  (seed.charCodeAt(at + 2) << 16) |
+  (seed.charCodeAt(at + 3) << 24) |
+  0;

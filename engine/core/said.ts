@@ -1,6 +1,7 @@
 /**
- * A message that is written where it is used. Its code is its English template, `'{0}' is not a name`, so a stored one can always be rendered.
- * Use it for errors, warnings and labels. A message that programs compare needs a named code: see `sim/text/phrase.ts`.
+ * A message that is written where it is used. Its code is its English template, `'{0}' is not a name`, so a stored one
+ * can always be rendered. Use it for errors, warnings and labels. A message that programs compare needs a named code:
+ * see `sim/text/phrase.ts`.
  */
 import { type Phrase, render } from './message.ts';
 
@@ -27,10 +28,15 @@ export type Sentence = Said | string;
 
 /** said`'${name}' is not a name` */
 export const said = (parts: TemplateStringsArray, ...values: readonly SaidValue[]): Said =>
-  new Said(parts.reduce((code, part, index) => `${code}{${index - 1}}${part}`), Object.fromEntries(values.entries()));
+  new Said(
+    parts.reduce((code, part, index) => `${code}{${index - 1}}${part}`),
+    Object.fromEntries(values.entries()),
+  );
 
 /** `kill or pause`: names to choose from. */
-export const oneOf = (names: readonly string[]): Sentence => names.reduce<Sentence>((others, name) => (others === '' ? name : said`${others} or ${name}`), '');
+export const oneOf = (names: readonly string[]): Sentence =>
+  names.reduce<Sentence>((others, name) => (others === '' ? name : said`${others} or ${name}`), '');
 
 /** `seed 7 and seed 8`. */
-export const allOf = (names: readonly Sentence[]): Sentence => names.reduce<Sentence>((others, name) => (others === '' ? name : said`${others} and ${name}`), '');
+export const allOf = (names: readonly Sentence[]): Sentence =>
+  names.reduce<Sentence>((others, name) => (others === '' ? name : said`${others} and ${name}`), '');

@@ -15,8 +15,11 @@ export const sha1 = (text: Bytes): Bytes => {
 
 const extend = (words: Int32Array): void => {
   for (let index = 16; index < 80; index++) {
-    const word = (words[index - 3] as number) ^ (words[index - 8] as number)
-      ^ (words[index - 14] as number) ^ (words[index - 16] as number);
+    const word =
+      (words[index - 3] as number) ^
+      (words[index - 8] as number) ^
+      (words[index - 14] as number) ^
+      (words[index - 16] as number);
     words[index] = (word << 1) | (word >>> 31);
   }
 };

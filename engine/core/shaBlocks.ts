@@ -1,6 +1,6 @@
 /**
- * What SHA-1 and SHA-256 have in common: padding and splitting the text into blocks of 16 words, and the bytes of the digest. Source: FIPS
- * 180-4.
+ * What SHA-1 and SHA-256 have in common: padding and splitting the text into blocks of 16 words, and the bytes of the
+ * digest. Source: FIPS 180-4.
  */
 import type { Bytes } from './bytes.ts';
 
@@ -15,7 +15,8 @@ export const eachBlock = (text: Bytes, words: Int32Array, mix: () => void): void
   for (let block = 0; block < blocks; block++) {
     for (let index = 0; index < BLOCK_WORDS; index++) {
       const at = block * BLOCK_BYTES + index * 4;
-      words[index] = (byteAt(text, at) << 24) | (byteAt(text, at + 1) << 16) | (byteAt(text, at + 2) << 8) | byteAt(text, at + 3);
+      words[index] =
+        (byteAt(text, at) << 24) | (byteAt(text, at + 1) << 16) | (byteAt(text, at + 2) << 8) | byteAt(text, at + 3);
     }
     if (block === blocks - 1) {
       words[14] = Math.floor(text.length / 0x20000000);
@@ -32,5 +33,7 @@ const byteAt = (text: Bytes, at: number): number => {
 };
 
 /** The words of a digest as bytes. */
-export const digestBytes = (state: readonly number[]): Bytes => state.map((word) =>
-  String.fromCharCode(word >>> 24, (word >>> 16) & 0xff, (word >>> 8) & 0xff, word & 0xff)).join('') as Bytes;
+export const digestBytes = (state: readonly number[]): Bytes =>
+  state
+    .map((word) => String.fromCharCode(word >>> 24, (word >>> 16) & 0xff, (word >>> 8) & 0xff, word & 0xff))
+    .join('') as Bytes;

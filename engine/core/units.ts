@@ -1,6 +1,7 @@
 /**
- * Units: their types, the factors between them, and seconds as text. The types let the compiler find milliseconds that are passed as
- * microseconds. Their values are integers that a double holds exactly; at run time they are plain numbers.
+ * Units: their types, the factors between them, and seconds as text. The types let the compiler find milliseconds that
+ * are passed as microseconds. Their values are integers that a double holds exactly; at run time they are plain
+ * numbers.
  */
 declare const unit: unique symbol;
 type Unit<Name extends string> = number & { readonly [unit]: Name };
@@ -40,4 +41,5 @@ export const PER_CENT = 100;
 
 /** The number of seconds, without a unit: `msAsSeconds(5500, 1)` is `5.5`. */
 export const msAsSeconds = (value: number, decimals: number): string => (value / MS_PER_SECOND).toFixed(decimals);
-export const microsAsSeconds = (value: number, decimals: number): string => (value / MICROS_PER_SECOND).toFixed(decimals);
+export const microsAsSeconds = (value: number, decimals: number): string =>
+  (value / MICROS_PER_SECOND).toFixed(decimals);

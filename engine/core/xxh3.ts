@@ -1,6 +1,7 @@
 /**
- * XXH3 with 64 bits and no seed (Yann Collet, BSD), reading bytes in little-endian order: what DIGEST answers, so that a client can compare a value with one that
- * it has. Short texts have formulas of their own; a long one goes through eight lanes, 64 bytes at a time.
+ * XXH3 with 64 bits and no seed (Yann Collet, BSD), reading bytes in little-endian order: what DIGEST answers, so that
+ * a client can compare a value with one that it has. Short texts have formulas of their own; a long one goes through
+ * eight lanes, 64 bytes at a time.
  */
 import type { Bytes } from './bytes.ts';
 
@@ -18,9 +19,14 @@ const MIX_1 = 0x165667919e3779f9n;
 const MIX_2 = 0x9fb21c651e98df25n;
 
 /** The bytes that each part of a text is mixed with. */
-const SECRET: readonly number[] = ('b8fe6c3923a44bbe7c01812cf721ad1cded46de9839097db7240a4a4b7b3671fcb79e64eccc0e578825ad07dccff7221b8084674f743248ee03590e6813a264c'
-  + '3c2852bb91c300cb88d0658b1b532ea371644897a20df94e3819ef46a9deacd8a8fa763fe39c343ff9dcbbc7c70b4f1d8a51e04bcdb45931c89f7ec9d9787364eac5ac8334d3ebc3c581a0fffa1363eb'
-  + '170ddd51b7f0da49d316552629d4689e2b16be587d47a1fc8ff8b8d17ad031ce45cb3a8f95160428afd7fbcabb4b407e').match(/../g)?.map((byte) => Number.parseInt(byte, 16)) ?? [];
+const SECRET: readonly number[] =
+  (
+    'b8fe6c3923a44bbe7c01812cf721ad1cded46de9839097db7240a4a4b7b3671fcb79e64eccc0e578825ad07dccff7221b8084674f743248ee03590e6813a264c' +
+    '3c2852bb91c300cb88d0658b1b532ea371644897a20df94e3819ef46a9deacd8a8fa763fe39c343ff9dcbbc7c70b4f1d8a51e04bcdb45931c89f7ec9d9787364eac5ac8334d3ebc3c581a0fffa1363eb' +
+    '170ddd51b7f0da49d316552629d4689e2b16be587d47a1fc8ff8b8d17ad031ce45cb3a8f95160428afd7fbcabb4b407e'
+  )
+    .match(/../g)
+    ?.map((byte) => Number.parseInt(byte, 16)) ?? [];
 
 const fromSecret = (at: number, size = 8): bigint => {
   let value = 0n;
@@ -61,13 +67,18 @@ const finishShort = (value: bigint): bigint => {
   return second ^ (second >> 32n);
 };
 
-const mix16 = (text: Bytes, at: number, secretAt: number): bigint => fold(read(text, at) ^ fromSecret(secretAt), read(text, at + 8) ^ fromSecret(secretAt + 8));
+const mix16 = (text: Bytes, at: number, secretAt: number): bigint =>
+  fold(read(text, at) ^ fromSecret(secretAt), read(text, at + 8) ^ fromSecret(secretAt + 8));
 
 const upTo16 = (text: Bytes): bigint => {
   const { length } = text;
   if (length === 0) return finishShort(fromSecret(56) ^ fromSecret(64));
   if (length <= 3) {
-    const combined = (BigInt(text.charCodeAt(0)) << 16n) | (BigInt(text.charCodeAt(length >> 1)) << 24n) | BigInt(text.charCodeAt(length - 1)) | (BigInt(length) << 8n);
+    const combined =
+      (BigInt(text.charCodeAt(0)) << 16n) |
+      (BigInt(text.charCodeAt(length >> 1)) << 24n) |
+      BigInt(text.charCodeAt(length - 1)) |
+      (BigInt(length) << 8n);
     return finishShort(combined ^ fromSecret(0, 4) ^ fromSecret(4, 4));
   }
   if (length <= 8) {
@@ -86,7 +97,8 @@ const upTo240 = (text: Bytes): bigint => {
   let sum = BigInt(length) * PRIME_64_1;
   if (length <= 128) {
     // From both ends to the middle.
-    for (let pair = Math.floor((length - 1) / 32); pair >= 0; pair--) sum += mix16(text, pair * 16, pair * 32) + mix16(text, length - (pair + 1) * 16, pair * 32 + 16);
+    for (let pair = Math.floor((length - 1) / 32); pair >= 0; pair--)
+      sum += mix16(text, pair * 16, pair * 32) + mix16(text, length - (pair + 1) * 16, pair * 32 + 16);
     return finish(sum & MASK);
   }
   for (let part = 0; part < 8; part++) sum += mix16(text, part * 16, part * 16);
@@ -117,13 +129,19 @@ const long = (text: Bytes): bigint => {
     const place = stripe % STRIPES_PER_BLOCK;
     addStripe(lanes, text, stripe * STRIPE, place * 8);
     if (place < STRIPES_PER_BLOCK - 1) continue;
-    for (const [lane, value] of lanes.entries()) lanes[lane] = ((value ^ (value >> 47n) ^ fromSecret(128 + lane * 8)) * PRIME_32_1) & MASK;
+    for (const [lane, value] of lanes.entries())
+      lanes[lane] = ((value ^ (value >> 47n) ^ fromSecret(128 + lane * 8)) * PRIME_32_1) & MASK;
   }
   addStripe(lanes, text, length - STRIPE, 121);
   let sum = BigInt(length) * PRIME_64_1;
-  for (let lane = 0; lane < LANES; lane += 2) sum += fold((lanes[lane] as bigint) ^ fromSecret(11 + lane * 8), (lanes[lane + 1] as bigint) ^ fromSecret(19 + lane * 8));
+  for (let lane = 0; lane < LANES; lane += 2)
+    sum += fold(
+      (lanes[lane] as bigint) ^ fromSecret(11 + lane * 8),
+      (lanes[lane + 1] as bigint) ^ fromSecret(19 + lane * 8),
+    );
   return finish(sum & MASK);
 };
 
 /** 64 bits, unsigned. */
-export const xxh3 = (text: Bytes): bigint => (text.length <= 16 ? upTo16(text) : text.length <= 240 ? upTo240(text) : long(text));
+export const xxh3 = (text: Bytes): bigint =>
+  text.length <= 16 ? upTo16(text) : text.length <= 240 ? upTo240(text) : long(text);

@@ -1,9 +1,10 @@
 /**
  * One numbered database: keys, values, expiry.
  *
- * Always holds: `preserve` is called before every change of an entry, so that an open snapshot keeps the old value, and `changed` after it,
- * for the digest and WATCH. `lookupWrite`, `put`, `remove` and `setExpiry` call `preserve`; handlers that change a collection in place call
- * `changed`. Notifications, client-side caching and `maxmemory` hear of changes only while somebody wants them, so they cost nothing else.
+ * Always holds: `preserve` is called before every change of an entry, so that an open snapshot keeps the old value, and
+ * `changed` after it, for the digest and WATCH. `lookupWrite`, `put`, `remove` and `setExpiry` call `preserve`;
+ * handlers that change a collection in place call `changed`. Notifications, client-side caching and `maxmemory` hear of
+ * changes only while somebody wants them, so they cost nothing else.
  * Source: lookupKey, dbAdd, dbAddRDBLoad, dbOverwrite, setExpire and expireIfNeeded in db.c of Redis 7.0.
  */
 import { type Bytes, detach } from '../core/bytes.ts';
@@ -110,8 +111,8 @@ export class Database {
   }
 
   /**
-   * Sets a key, whatever its old value was, and removes its expiry unless `keepExpiry` is set. The key is detached here, the value by the
-   * caller. `known`: its entry, if the caller has looked it up.
+   * Sets a key, whatever its old value was, and removes its expiry unless `keepExpiry` is set. The key is detached
+   * here, the value by the caller. `known`: its entry, if the caller has looked it up.
    */
   put(key: Bytes, value: Value, keepExpiry = false, known: Entry | undefined = this.index.find(key)): Entry {
     if (known !== undefined) {
@@ -134,7 +135,10 @@ export class Database {
     return entry;
   }
 
-  /** Adds a key while loading. Returns null and changes nothing if it exists. Clients that watch the key or wait for it are not told. */
+  /**
+   * Adds a key while loading. Returns null and changes nothing if it exists. Clients that watch the key or wait for it
+   * are not told.
+   */
   add(key: Bytes, value: Value | Packed, expireAtMs: number): Entry | null {
     const entry = this.makeEntry(key, value);
     if (!this.index.add(entry)) return null;
@@ -151,8 +155,8 @@ export class Database {
   }
 
   /**
-   * Removes a key, expired or not. Returns false if there is none. `isLazy`: its memory may be freed in the background. `isReplaced`: a new
-   * value comes at once, and only that counts as a change.
+   * Removes a key, expired or not. Returns false if there is none. `isLazy`: its memory may be freed in the background.
+   * `isReplaced`: a new value comes at once, and only that counts as a change.
    */
   remove(key: Bytes, isLazy = false, isReplaced = false): boolean {
     const entry = this.index.find(key);
@@ -190,8 +194,8 @@ export class Database {
   }
 
   /**
-   * Call this after a change in place: updates the digest and marks watching clients. `isNew`: also serves clients that are blocked on the
-   * key.
+   * Call this after a change in place: updates the digest and marks watching clients. `isNew`: also serves clients that
+   * are blocked on the key.
    */
   changed(entry: Entry, isNew = false): void {
     this.account(entry);
@@ -252,5 +256,8 @@ export class Database {
 }
 
 const digestOf = (entry: Entry, value: number, lane: number): number =>
-  mix32(Math.imul(hashText(entry.key, lane), 31) + mix32(value + lane)
-    + (entry.expireAtMs === NO_EXPIRY ? 0 : mix32((entry.expireAtMs % 0x100000000) | 0)));
+  mix32(
+    Math.imul(hashText(entry.key, lane), 31) +
+      mix32(value + lane) +
+      (entry.expireAtMs === NO_EXPIRY ? 0 : mix32((entry.expireAtMs % 0x100000000) | 0)),
+  );

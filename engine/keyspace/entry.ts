@@ -1,8 +1,8 @@
 /**
  * A key with its value. Change `value` only through the database.
  *
- * Small collections of a snapshot are kept as they came until somebody asks for the value: most keys of a large data set are not asked for soon,
- * and so it is loaded in less time and needs less memory.
+ * Small collections of a snapshot are kept as they came until somebody asks for the value: most keys of a large data
+ * set are not asked for soon, and so it is loaded in less time and needs less memory.
  */
 import type { Bytes } from '../core/bytes.ts';
 import type { Collection, Value } from './value.ts';
@@ -10,8 +10,9 @@ import type { Collection, Value } from './value.ts';
 export const NO_EXPIRY = -1;
 
 /**
- * Decides what OBJECT ENCODING shows for a string. `plain`: depends on its text. `raw`: APPEND or SETRANGE has changed it in place, so it
- * is raw however short it is. `printed`: the result of INCRBYFLOAT, which is not stored as an integer.
+ * Decides what OBJECT ENCODING shows for a string. `plain`: depends on its text. `raw`: APPEND or SETRANGE has changed
+ * it in place, so it is raw however short it is. `printed`: the result of INCRBYFLOAT, which is not stored as an
+ * integer.
  */
 export type StringForm = 'plain' | 'raw' | 'printed';
 
@@ -29,12 +30,13 @@ export class Entry {
   declare expireAtMs: number;
   declare form: StringForm;
   /**
-   * The newest snapshot that needs no copy of this entry any more. If it is older than the open one, a copy is made before the next change.
+   * The newest snapshot that needs no copy of this entry any more. If it is older than the open one, a copy is made
+   * before the next change.
    */
   declare generation: number;
   /**
-   * Time of the last access in wall-clock ms, for OBJECT IDLETIME. With an LFU policy the access frequency as `lfu.ts` encodes it, for
-   * OBJECT FREQ.
+   * Time of the last access in wall-clock ms, for OBJECT IDLETIME. With an LFU policy the access frequency as `lfu.ts`
+   * encodes it, for OBJECT FREQ.
    */
   declare accessedMs: number;
   /** Index in the list of entries, and in the list of entries with an expiry (-1: none). */

@@ -1,6 +1,7 @@
 /**
- * Fields of hashes that have expired. The primary removes them, when a command comes to the hash or in the cycle that deletes expired keys, and passes that on
- * as HDEL. Others hide them until they hear of it. A hash without fields is removed.
+ * Fields of hashes that have expired. The primary removes them, when a command comes to the hash or in the cycle that
+ * deletes expired keys, and passes that on as HDEL. Others hide them until they hear of it. A hash without fields is
+ * removed.
  * Source: t_hash.c of Redis 7.4 (hashTypeActiveExpire, propagateHashFieldDeletion), for behaviour.
  */
 import type { Bytes } from '../core/bytes.ts';

@@ -1,8 +1,9 @@
 /**
- * A hash. As a `listpack` it is two plain lists in the order in which fields were added, and searched one by one. As a `hashtable` it also
- * has an index, and its order means nothing. In both cases the lists have no gaps, for random choice and the downward scan of
- * `core/indexedSet.ts`. It never becomes a `listpack` again. From Redis 7.4 on fields can expire: those that have are still here until somebody
- * removes them (`fieldExpiry.ts`). Source: t_hash.c of Redis 7.0 and 7.4, for behaviour.
+ * A hash. As a `listpack` it is two plain lists in the order in which fields were added, and searched one by one. As a
+ * `hashtable` it also has an index, and its order means nothing. In both cases the lists have no gaps, for random
+ * choice and the downward scan of `core/indexedSet.ts`. It never becomes a `listpack` again. From Redis 7.4 on fields
+ * can expire: those that have are still here until somebody removes them (`fieldExpiry.ts`). Source: t_hash.c of Redis
+ * 7.0 and 7.4, for behaviour.
  */
 import { type Bytes, detach } from '../core/bytes.ts';
 import { mix32 } from '../core/hash.ts';
@@ -39,8 +40,11 @@ export class HashValue extends RunningDigest {
   /** Returns true if the field is new. If it was to expire, it no longer is, unless `keepsExpiry` is set. */
   set(field: Bytes, value: Bytes, limits: EncodingLimits, keepsExpiry = false): boolean {
     if (this.expiries !== null && !keepsExpiry) this.setExpiry(field, null);
-    if (this.index === null
-      && (field.length > limits.hashMaxListpackValue || value.length > limits.hashMaxListpackValue)) this.makeIndex();
+    if (
+      this.index === null &&
+      (field.length > limits.hashMaxListpackValue || value.length > limits.hashMaxListpackValue)
+    )
+      this.makeIndex();
     const place = this.placeOf(field);
     if (place >= 0) {
       this.exclude(place);
@@ -53,7 +57,10 @@ export class HashValue extends RunningDigest {
     return true;
   }
 
-  /** Becomes a hashtable if one of these words, from index `from` on, is too long for a listpack, even if it is not stored in the end. */
+  /**
+   * Becomes a hashtable if one of these words, from index `from` on, is too long for a listpack, even if it is not
+   * stored in the end.
+   */
   makeRoomFor(words: readonly Bytes[], from: number, limits: EncodingLimits): void {
     for (let index = from; index < words.length && this.index === null; index++) {
       if ((words[index] as Bytes).length > limits.hashMaxListpackValue) this.makeIndex();
@@ -145,7 +152,7 @@ export class HashValue extends RunningDigest {
   }
 
   private placeOf(field: Bytes): number {
-    return this.index === null ? this.names.indexOf(field) : this.index.get(field) ?? -1;
+    return this.index === null ? this.names.indexOf(field) : (this.index.get(field) ?? -1);
   }
 
   private append(field: Bytes, value: Bytes): void {

@@ -1,6 +1,6 @@
 /**
- * A map ordered by stream ID, for pending entries. It consists of short chunks, so that adding and removing moves few items. Most items are
- * added at the end and removed near the start.
+ * A map ordered by stream ID, for pending entries. It consists of short chunks, so that adding and removing moves few
+ * items. Most items are added at the end and removed near the start.
  */
 import { type StreamId, compareIds } from './streamId.ts';
 
@@ -72,7 +72,8 @@ export class IdMap<Item extends { readonly id: StreamId }> {
     const start = this.find(id);
     for (let chunk = start.chunk; chunk < this.chunks.length; chunk++) {
       const items = this.chunks[chunk] as Item[];
-      for (let place = chunk === start.chunk ? start.place : 0; place < items.length; place++) yield items[place] as Item;
+      for (let place = chunk === start.chunk ? start.place : 0; place < items.length; place++)
+        yield items[place] as Item;
     }
   }
 

@@ -5,8 +5,8 @@
 import { type Bytes, bytes } from '../core/bytes.ts';
 
 /**
- * g: commands for all types; $ strings, l lists, s sets, h hashes, z sorted sets, t streams; x expired, e evicted, m missed, n new; d
- * modules, which do not exist here.
+ * g: commands for all types; $ strings, l lists, s sets, h hashes, z sorted sets, t streams; x expired, e evicted, m
+ * missed, n new; d modules, which do not exist here.
  */
 export type EventClass = 'g' | '$' | 'l' | 's' | 'h' | 'z' | 'x' | 'e' | 't' | 'm' | 'n' | 'd';
 
@@ -31,7 +31,10 @@ export const readEventClasses = (text: Bytes): Bytes | null => {
 export const shownEventClasses = (classes: Bytes): Bytes => bytes(classes.replace('An', 'A'));
 
 /** Creates the listener for these classes; null: none is enabled. `publish` sends a message to a channel. */
-export const keyEventListener = (classes: Bytes, publish: (channel: Bytes, message: Bytes) => void): KeyEventListener | null => {
+export const keyEventListener = (
+  classes: Bytes,
+  publish: (channel: Bytes, message: Bytes) => void,
+): KeyEventListener | null => {
   const toKeys = classes.includes('K');
   const toEvents = classes.includes('E');
   if (!toKeys && !toEvents) return null;

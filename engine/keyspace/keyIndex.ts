@@ -1,11 +1,11 @@
 /**
- * Finds entries by key: a hash table with open addressing that contains indexes into a list without gaps. Scans and random choice use the
- * same list. Filling it with a million keys takes less than half the time of a `Map` (measured), because it gives the garbage collector no
- * pointers to follow.
+ * Finds entries by key: a hash table with open addressing that contains indexes into a list without gaps. Scans and
+ * random choice use the same list. Filling it with a million keys takes less than half the time of a `Map` (measured),
+ * because it gives the garbage collector no pointers to follow.
  *
- * Always holds: an entry's `place` is its index in `items` and in `hashes`; at most half of the table is filled, so that every search ends.
- * Removing an entry moves the last one to its place and closes the gap in the table. The hash is not secret, so keys that were chosen to
- * collide make searches slow.
+ * Always holds: an entry's `place` is its index in `items` and in `hashes`; at most half of the table is filled, so
+ * that every search ends. Removing an entry moves the last one to its place and closes the gap in the table. The hash
+ * is not secret, so keys that were chosen to collide make searches slow.
  */
 import type { Bytes } from '../core/bytes.ts';
 import { assert } from '../core/errors.ts';

@@ -1,6 +1,6 @@
 /**
- * All databases of a node, and what they share: the time of the running command, how expired keys are treated, the digest, and the open
- * snapshot.
+ * All databases of a node, and what they share: the time of the running command, how expired keys are treated, the
+ * digest, and the open snapshot.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { assert } from '../core/errors.ts';
@@ -18,9 +18,10 @@ import { StreamValue } from './streamValue.ts';
 import { ENCODING_LIMITS_DEFAULT, type EncodingLimits } from './value.ts';
 
 /**
- * How expired keys are treated. `delete`: they are deleted, and the deletion goes into the stream. `hide`: commands do not see them, but
- * only our primary's stream deletes them. `hideFromReaders`: so on a writable replica, where commands that write delete them. `pause`: commands
- * do not see them, and they are deleted after the pause. `ignore`: they are treated as existing (our primary's stream, loading).
+ * How expired keys are treated. `delete`: they are deleted, and the deletion goes into the stream. `hide`: commands do
+ * not see them, but only our primary's stream deletes them. `hideFromReaders`: so on a writable replica, where commands
+ * that write delete them. `pause`: commands do not see them, and they are deleted after the pause. `ignore`: they are
+ * treated as existing (our primary's stream, loading).
  */
 export type ExpiryMode = 'delete' | 'hide' | 'hideFromReaders' | 'pause' | 'ignore';
 
@@ -37,8 +38,9 @@ export const UNLINK: Bytes = bytes('UNLINK');
 
 export interface KeyspaceHooks {
   /**
-   * A key was changed, added or removed; marks watching clients. `isNew`: also serves blocked clients. That is so if the key did not exist
-   * before, for each new entry of a stream, and for a stream in a database that is emptied, but not if a value replaces another.
+   * A key was changed, added or removed; marks watching clients. `isNew`: also serves blocked clients. That is so if
+   * the key did not exist before, for each new entry of a stream, and for a stream in a database that is emptied, but
+   * not if a value replaces another.
    */
   touched(database: Database, key: Bytes, isNew: boolean): void;
   /** Removes an expired key, and measures that; without it nobody does. */
@@ -49,7 +51,10 @@ export interface KeyspaceHooks {
   fieldsExpired?(database: Database, key: Bytes, fields: readonly Bytes[]): void;
   /** SWAPDB has exchanged the numbers of two databases. */
   swapped?(one: Database, two: Database): void;
-  /** Databases with this many keys were emptied. `isLazy`: their memory is freed in the background, else the process is busy with that. */
+  /**
+   * Databases with this many keys were emptied. `isLazy`: their memory is freed in the background, else the process is
+   * busy with that.
+   */
   flushed?(keys: number, isLazy: boolean): void;
 }
 
@@ -82,7 +87,10 @@ export class Keyspace {
   ledger: MemoryLedger | null = null;
   /** Encodes accesses for an LFU policy; null: the time of the last access is stored. */
   lfu: Lfu | null = null;
-  /** Called for every changed key, whatever changed it, but not if whole databases are emptied or swapped; null: not needed. */
+  /**
+   * Called for every changed key, whatever changed it, but not if whole databases are emptied or swapped; null: not
+   * needed.
+   */
   keyChanged: ((key: Bytes) => void) | null = null;
   /** Lookups for reading that found a key, and that did not: `keyspace_hits` and `keyspace_misses` in INFO. */
   hits = 0;
@@ -91,12 +99,14 @@ export class Keyspace {
   lazilyFreed = 0;
   /** Increased by each snapshot. Entries with a smaller generation must be copied before they change. */
   generation = 0;
-  /** Sums over the databases. The database number is mixed in, so that equal keys in two databases do not cancel out. */
+  /**
+   * Sums over the databases. The database number is mixed in, so that equal keys in two databases do not cancel out.
+   */
   digestLo = 0;
   digestHi = 0;
   /**
-   * Set if anything was changed, or a collection was handed out for a change; the user of this field resets it. Expired keys do not count,
-   * because their deletion is complete in itself.
+   * Set if anything was changed, or a collection was handed out for a change; the user of this field resets it. Expired
+   * keys do not count, because their deletion is complete in itself.
    */
   isChanged = false;
   private databaseList: Database[];
@@ -153,7 +163,10 @@ export class Keyspace {
     for (const { id, digestLo, digestHi } of this.databaseList) this.addToDigest(id, digestLo, digestHi);
   }
 
-  /** Empties one database, or all (-1). An open snapshot continues with the old ones. Returns the number of keys removed. */
+  /**
+   * Empties one database, or all (-1). An open snapshot continues with the old ones. Returns the number of keys
+   * removed.
+   */
   flush(id: number, isLazy = false): number {
     this.isChanged = true;
     if (id === -1) this.ownExpiring.clear();
@@ -163,7 +176,8 @@ export class Keyspace {
       if (database.size === 0) return database;
       removed += database.size;
       const fresh = new Database(this, database.id);
-      for (const { key, value } of database.entries()) this.hooks.touched(fresh, key, value instanceof StreamValue && !this.version.behaviour.waitsThroughReload);
+      for (const { key, value } of database.entries())
+        this.hooks.touched(fresh, key, value instanceof StreamValue && !this.version.behaviour.waitsThroughReload);
       return fresh;
     });
     if (isLazy) this.lazilyFreed += removed;
@@ -181,7 +195,10 @@ export class Keyspace {
     return twin;
   }
 
-  /** Replaces our databases by the twin's. All keys of both count as changed for WATCH. The twin must not be used any more. */
+  /**
+   * Replaces our databases by the twin's. All keys of both count as changed for WATCH. The twin must not be used any
+   * more.
+   */
   takeOver(twin: Keyspace): void {
     assert(twin.databaseList.length === this.databaseList.length, 'a twin must have the same number of databases');
     this.flush(-1, true);

@@ -1,5 +1,6 @@
 /**
- * Which values redis-server frees in a thread of its own: those with many allocations. We free nothing ourselves, but INFO counts them.
+ * Which values redis-server frees in a thread of its own: those with many allocations. We free nothing ourselves, but
+ * INFO counts them.
  * Source: lazyfreeGetFreeEffort and freeObjAsync in lazyfree.c of Redis 7.0.
  */
 import { HashValue } from './hashValue.ts';
@@ -16,7 +17,10 @@ const ALLOCATIONS_MAX = 64;
 
 const streamAllocations = (stream: StreamValue): number => {
   const [group] = stream.groups.values();
-  return radixNodes(stream.blocks.map(({ id }) => rawId(id))) + (group === undefined ? 0 : stream.groups.size * (1 + group.pending.size));
+  return (
+    radixNodes(stream.blocks.map(({ id }) => rawId(id))) +
+    (group === undefined ? 0 : stream.groups.size * (1 + group.pending.size))
+  );
 };
 
 const allocations = (value: Value): number => {

@@ -1,6 +1,7 @@
 /**
- * Access frequencies for LFU policies. The low 8 bits are a counter that grows more slowly the larger it is, and decreases by one every
- * `lfu-decay-time` minutes. The 16 bits above are the minute of its last change. They are stored instead of the time of the last access.
+ * Access frequencies for LFU policies. The low 8 bits are a counter that grows more slowly the larger it is, and
+ * decreases by one every `lfu-decay-time` minutes. The 16 bits above are the minute of its last change. They are stored
+ * instead of the time of the last access.
  * Source: LFULogIncr and LFUDecrAndReturn in evict.c of Redis 7.0, for behaviour.
  */
 import type { Random } from '../core/random.ts';

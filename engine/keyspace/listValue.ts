@@ -1,9 +1,10 @@
 /**
- * A list, as a deque of short chunks. Both ends are O(1) amortised. An index is found by stepping over chunks from the nearer end. Source:
- * t_list.c and quicklist.c of Redis 7.0, for behaviour.
+ * A list, as a deque of short chunks. Both ends are O(1) amortised. An index is found by stepping over chunks from the
+ * nearer end. Source: t_list.c and quicklist.c of Redis 7.0, for behaviour.
  *
- * Digest: the hashes of the elements are the digits of a number in an odd base, modulo 2^32. An odd base has an inverse, so changes at both
- * ends and replacements of an element can update the digest. After other changes it is computed again.
+ * Digest: the hashes of the elements are the digits of a number in an odd base, modulo 2^32. An odd base has an
+ * inverse, so changes at both ends and replacements of an element can update the digest. After other changes it is
+ * computed again.
  */
 import { type Bytes, detach } from '../core/bytes.ts';
 import { assert } from '../core/errors.ts';
@@ -18,7 +19,11 @@ const BASE_INVERSE = 0xe8b2f51;
 /** BASE to the power of `exponent`, modulo 2^32. */
 const basePower = (exponent: number): number => {
   let result = 1;
-  for (let rest = exponent, square = BASE | 0; rest > 0; rest = Math.floor(rest / 2), square = Math.imul(square, square)) {
+  for (
+    let rest = exponent, square = BASE | 0;
+    rest > 0;
+    rest = Math.floor(rest / 2), square = Math.imul(square, square)
+  ) {
     if (rest % 2 === 1) result = Math.imul(result, square);
   }
   return result;

@@ -1,6 +1,7 @@
 /**
- * Sizes of elements in a listpack. Redis starts a new node of a stream when the last one has too many bytes, so bytes are counted here
- * without writing a listpack. Source: listpack.c of Redis 7.0, for the format; `persistence/listpack.ts` writes it.
+ * Sizes of elements in a listpack. Redis starts a new node of a stream when the last one has too many bytes, so bytes
+ * are counted here without writing a listpack. Source: listpack.c of Redis 7.0, for the format;
+ * `persistence/listpack.ts` writes it.
  */
 import type { Bytes } from '../core/bytes.ts';
 import { parseInt64 } from '../core/integers.ts';

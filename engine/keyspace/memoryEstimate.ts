@@ -1,7 +1,8 @@
 /**
- * Estimates how much memory a key would need in redis-server, because a JavaScript heap does not show it. It uses the sizes of Redis's
- * structures and its allocator, so that MEMORY USAGE and `maxmemory` are comparable. For strings, small collections and sets the result is
- * exact. The towers of skiplists are random in Redis, and count with their average.
+ * Estimates how much memory a key would need in redis-server, because a JavaScript heap does not show it. It uses the
+ * sizes of Redis's structures and its allocator, so that MEMORY USAGE and `maxmemory` are comparable. For strings,
+ * small collections and sets the result is exact. The towers of skiplists are random in Redis, and count with their
+ * average.
  *
  * Always holds: equal entries have equal estimates; at most `samples` elements are examined (0: all).
  * Source: objectComputeSize in object.c of Redis 7.0, and jemalloc's size classes.
@@ -85,7 +86,8 @@ const tableBytes = (size: number): number => {
 const nodesFor = (packed: number): number => Math.max(1, Math.ceil(packed / QUICKLIST_NODE_CONTENT_BYTES));
 
 /** About how many nodes a list has. */
-export const listNodes = (list: ListValue): number => nodesFor(sampled(list.slice(0, Math.min(SAMPLES_DEFAULT, list.size)), list.size, packedBytes));
+export const listNodes = (list: ListValue): number =>
+  nodesFor(sampled(list.slice(0, Math.min(SAMPLES_DEFAULT, list.size)), list.size, packedBytes));
 
 const listBytes = (list: ListValue, count: number): number => {
   const packed = sampled(list.slice(0, count), list.size, packedBytes);
@@ -100,29 +102,53 @@ const setBytes = (set: SetValue, count: number): number => {
     const width = members.some((member) => member.length > 9) ? 8 : members.some((member) => member.length > 4) ? 4 : 2;
     return OBJECT_BYTES + allocated(INTSET_HEADER_BYTES + set.size * width);
   }
-  return OBJECT_BYTES + DICT_BYTES + tableBytes(set.size)
-    + sampled(members, set.size, (member) => DICT_ENTRY_BYTES + textBytes(member.length));
+  return (
+    OBJECT_BYTES +
+    DICT_BYTES +
+    tableBytes(set.size) +
+    sampled(members, set.size, (member) => DICT_ENTRY_BYTES + textBytes(member.length))
+  );
 };
 
 const hashBytes = (hash: HashValue, count: number): number => {
   const contents = hash.values();
-  const pairs = hash.fields().slice(0, count).map((field, place): readonly [Bytes, Bytes] => [field, contents[place] as Bytes]);
+  const pairs = hash
+    .fields()
+    .slice(0, count)
+    .map((field, place): readonly [Bytes, Bytes] => [field, contents[place] as Bytes]);
   if (hash.encoding === 'listpack') {
-    return OBJECT_BYTES + allocated(LISTPACK_HEADER_BYTES
-      + sampled(pairs, hash.size, ([field, value]) => packedBytes(field) + packedBytes(value)));
+    return (
+      OBJECT_BYTES +
+      allocated(
+        LISTPACK_HEADER_BYTES + sampled(pairs, hash.size, ([field, value]) => packedBytes(field) + packedBytes(value)),
+      )
+    );
   }
-  return OBJECT_BYTES + DICT_BYTES + tableBytes(hash.size) + sampled(pairs, hash.size, ([field, value]) =>
-    DICT_ENTRY_BYTES + textBytes(field.length) + textBytes(value.length));
+  return (
+    OBJECT_BYTES +
+    DICT_BYTES +
+    tableBytes(hash.size) +
+    sampled(pairs, hash.size, ([field, value]) => DICT_ENTRY_BYTES + textBytes(field.length) + textBytes(value.length))
+  );
 };
 
 const sortedSetBytes = (set: SortedSetValue, count: number): number => {
   const items = set.slice(0, Math.min(count, set.size));
   if (set.encoding === 'listpack') {
-    return OBJECT_BYTES + allocated(LISTPACK_HEADER_BYTES
-      + sampled(items, set.size, ({ member, score }) => packedBytes(member) + packedBytes(String(score) as Bytes)));
+    return (
+      OBJECT_BYTES +
+      allocated(
+        LISTPACK_HEADER_BYTES +
+          sampled(items, set.size, ({ member, score }) => packedBytes(member) + packedBytes(String(score) as Bytes)),
+      )
+    );
   }
-  return OBJECT_BYTES + SORTED_SET_BYTES + tableBytes(set.size) + sampled(items, set.size, ({ member }) =>
-    DICT_ENTRY_BYTES + SKIPLIST_NODE_BYTES + textBytes(member.length));
+  return (
+    OBJECT_BYTES +
+    SORTED_SET_BYTES +
+    tableBytes(set.size) +
+    sampled(items, set.size, ({ member }) => DICT_ENTRY_BYTES + SKIPLIST_NODE_BYTES + textBytes(member.length))
+  );
 };
 
 /** Size of a value, including its object. */
@@ -137,8 +163,10 @@ const valueBytes = (value: Value, samples: number): number => {
 
 /** Size of a key: its name, its value, and its entries in the database's tables. */
 export const entryBytes = (entry: Readonly<Entry>, samples: number = SAMPLES_DEFAULT): number =>
-  DICT_ENTRY_BYTES + textBytes(entry.key.length) + valueBytes(entry.value, samples)
-  + (entry.expiryPlace < 0 ? 0 : DICT_ENTRY_BYTES);
+  DICT_ENTRY_BYTES +
+  textBytes(entry.key.length) +
+  valueBytes(entry.value, samples) +
+  (entry.expiryPlace < 0 ? 0 : DICT_ENTRY_BYTES);
 
 /** Size of a database's tables for a number of keys, and of keys with an expiry. */
 export const tablesBytes = (keys: number, expiring: number): number =>

@@ -56,7 +56,10 @@ const withValue = (start: Bytes, value: Value, { behaviour, product }: Version):
     const values = value.values();
     for (const [place, field] of value.fields().entries()) {
       const item = mixed(mixed(ZEROS, field), values[place] as Bytes);
-      digest = exclusive(digest, product === 'redis' && value.expiryOf(field) !== null ? exclusive(item, FIELD_EXPIRE_MARK) : item);
+      digest = exclusive(
+        digest,
+        product === 'redis' && value.expiryOf(field) !== null ? exclusive(item, FIELD_EXPIRE_MARK) : item,
+      );
     }
   } else if (value instanceof StreamValue) {
     // Groups and counters are not included.
@@ -84,7 +87,8 @@ export const redisDigest = (keyspace: Keyspace): Bytes => {
   for (const database of keyspace.databases) {
     if (database.size === 0) continue;
     digest = mixed(digest, integer(database.id));
-    for (const entry of database.entries()) digest = exclusive(digest, withEntry(mixed(ZEROS, entry.key), entry, keyspace.version));
+    for (const entry of database.entries())
+      digest = exclusive(digest, withEntry(mixed(ZEROS, entry.key), entry, keyspace.version));
   }
   return toHex(digest);
 };

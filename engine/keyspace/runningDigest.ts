@@ -1,6 +1,6 @@
 /**
- * The digest of a collection, in two lanes. It is computed when it is first needed. From then on every change updates it, so that the
- * digest of a data set costs only as much as its changes.
+ * The digest of a collection, in two lanes. It is computed when it is first needed. From then on every change updates
+ * it, so that the digest of a data set costs only as much as its changes.
  */
 import type { Bytes } from '../core/bytes.ts';
 import { hashText } from '../core/hash.ts';
@@ -16,7 +16,10 @@ export abstract class RunningDigest {
   /** Valid only if `isKept`. */
   protected lo = 0;
   protected hi = 0;
-  /** False until the digest is first needed, and after a change for which computing it again is cheaper than updating it. */
+  /**
+   * False until the digest is first needed, and after a change for which computing it again is cheaper than updating
+   * it.
+   */
   protected isKept = false;
 
   get digestLo(): number {

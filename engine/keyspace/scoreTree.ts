@@ -1,9 +1,10 @@
 /**
- * Members ordered by score, then by bytes: a B+ tree that knows the size of each subtree, so that finding a rank, finding the member at a
- * rank, inserting and removing take O(log n) steps. Its shape depends only on the order of changes.
+ * Members ordered by score, then by bytes: a B+ tree that knows the size of each subtree, so that finding a rank,
+ * finding the member at a rank, inserting and removing take O(log n) steps. Its shape depends only on the order of
+ * changes.
  *
- * Always holds: everything in a child is greater than or equal to its entry in `lows`, everything in earlier children is smaller. That
- * entry may have been removed as a member. Empty leaves are removed; leaves are never merged.
+ * Always holds: everything in a child is greater than or equal to its entry in `lows`, everything in earlier children
+ * is smaller. That entry may have been removed as a member. Empty leaves are removed; leaves are never merged.
  */
 import { type Bytes, compare } from '../core/bytes.ts';
 
@@ -45,7 +46,9 @@ export class ScoreTree {
     if (right === null) return;
     const left = this.root;
     this.root = {
-      children: [left, right], sizes: [sizeOf(left), sizeOf(right)], lows: [firstOf(left), firstOf(right)],
+      children: [left, right],
+      sizes: [sizeOf(left), sizeOf(right)],
+      lows: [firstOf(left), firstOf(right)],
     };
   }
 
@@ -113,7 +116,7 @@ export class ScoreTree {
 }
 
 const sizeOf = (node: Node): number =>
-  (Array.isArray(node) ? node.length : node.sizes.reduce((sum, size) => sum + size, 0));
+  Array.isArray(node) ? node.length : node.sizes.reduce((sum, size) => sum + size, 0);
 
 const firstOf = (node: Node): Scored => {
   let first = node;
@@ -140,8 +143,10 @@ const childFor = (branch: Branch, isBefore: (item: Scored) => boolean): number =
 /** Returns the right part if the node had to be split, else null. */
 const insertInto = (node: Node, item: Scored): Node | null => {
   if (Array.isArray(node)) {
-    const place = node.length === 0 || compareScored(node[node.length - 1] as Scored, item) < 0
-      ? node.length : partition(node, 0, (other) => compareScored(other, item) < 0);
+    const place =
+      node.length === 0 || compareScored(node[node.length - 1] as Scored, item) < 0
+        ? node.length
+        : partition(node, 0, (other) => compareScored(other, item) < 0);
     if (place === node.length) node.push(item);
     else node.splice(place, 0, item);
     if (node.length <= LEAF_MAX) return null;
@@ -209,5 +214,6 @@ const findIn = (node: Node, member: Bytes): Scored | undefined => {
 };
 
 const copyNode = (node: Node): Node =>
-  (Array.isArray(node) ? [...node]
-    : { children: node.children.map(copyNode), sizes: [...node.sizes], lows: [...node.lows] });
+  Array.isArray(node)
+    ? [...node]
+    : { children: node.children.map(copyNode), sizes: [...node.sizes], lows: [...node.lows] };

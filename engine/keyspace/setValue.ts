@@ -28,8 +28,7 @@ export class SetValue extends RunningDigest {
   add(member: Bytes, limits: EncodingLimits): boolean {
     if (!this.members.add(member)) return false;
     if (this.isKept) this.include(member);
-    if (this.encoding === 'intset'
-      && (this.members.size > limits.setMaxIntsetEntries || parseInt64(member) === null)) {
+    if (this.encoding === 'intset' && (this.members.size > limits.setMaxIntsetEntries || parseInt64(member) === null)) {
       this.encoding = 'hashtable';
     }
     return true;

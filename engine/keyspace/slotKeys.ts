@@ -1,8 +1,9 @@
 /**
- * The keys of each hash slot, for CLUSTER COUNTKEYSINSLOT and GETKEYSINSLOT, and for deleting the keys of a slot. Databases have it only if
- * the keyspace has `slotOf`.
+ * The keys of each hash slot, for CLUSTER COUNTKEYSINSLOT and GETKEYSINSLOT, and for deleting the keys of a slot.
+ * Databases have it only if the keyspace has `slotOf`.
  *
- * Always holds: the keys of a slot are ordered by the time when they were added, newest first; replacing a value does not change that.
+ * Always holds: the keys of a slot are ordered by the time when they were added, newest first; replacing a value does
+ * not change that.
  * Source: slotToKeyAddEntry and similar functions in cluster.c of Redis 7.0.
  */
 import type { Bytes } from '../core/bytes.ts';

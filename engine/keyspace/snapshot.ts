@@ -1,9 +1,9 @@
 /**
  * The data set at one point in time, read in slices while the node continues to work. Redis uses fork for this.
  *
- * Each database's list of entries is read from the end to the start. Entries only ever move towards the start, so none is missed. An entry
- * that changes before it has been read is copied here first. Entries that were added later have the snapshot's own generation and are
- * skipped. After FLUSHALL the old lists are still read.
+ * Each database's list of entries is read from the end to the start. Entries only ever move towards the start, so none
+ * is missed. An entry that changes before it has been read is copied here first. Entries that were added later have the
+ * snapshot's own generation and are skipped. After FLUSHALL the old lists are still read.
  */
 import type { Bytes } from '../core/bytes.ts';
 import type { Database } from './database.ts';
@@ -36,8 +36,11 @@ export class Snapshot {
     this.generation = generation;
     this.closed = closed;
     this.kept = new Map(databases.map((database) => [database, []]));
-    this.sizes = databases.map((database) => (
-      { database: database.id, keys: database.size, expiring: database.expiringSize }));
+    this.sizes = databases.map((database) => ({
+      database: database.id,
+      keys: database.size,
+      expiring: database.expiringSize,
+    }));
   }
 
   /** Copies an entry before its first change since the snapshot was opened. */
@@ -75,7 +78,10 @@ export class Snapshot {
   }
 }
 
-/** The data set as it is now, for whoever reads all of it before anything else happens. A snapshot may be open beside it. */
+/**
+ * The data set as it is now, for whoever reads all of it before anything else happens. A snapshot may be open beside
+ * it.
+ */
 export class StillSnapshot extends Snapshot {
   override *items(id: number): Generator<SnapshotItem, void> {
     for (const { key, stored: value, expireAtMs } of (this.databases[id] as Database).entries()) {

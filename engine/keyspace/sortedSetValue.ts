@@ -1,7 +1,8 @@
 /**
- * A sorted set. Both encodings use a tree for the order. A `skiplist` also has an index by member, and a list without gaps for the downward
- * scan of `core/indexedSet.ts`. A `listpack` is small and is searched one by one. A `skiplist` becomes a `listpack` only where Redis does
- * the same: as the result of a STORE command, or when it is loaded. Source: t_zset.c of Redis 7.0, for behaviour.
+ * A sorted set. Both encodings use a tree for the order. A `skiplist` also has an index by member, and a list without
+ * gaps for the downward scan of `core/indexedSet.ts`. A `listpack` is small and is searched one by one. A `skiplist`
+ * becomes a `listpack` only where Redis does the same: as the result of a STORE command, or when it is loaded. Source:
+ * t_zset.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, detach } from '../core/bytes.ts';
 import { hashText, mix32 } from '../core/hash.ts';
@@ -52,8 +53,10 @@ export class SortedSetValue extends RunningDigest {
       if (slot !== undefined) slot.item = item;
       return 'changed';
     }
-    if (this.index === null
-      && (this.tree.size + 1 > limits.zsetMaxListpackEntries || member.length > limits.zsetMaxListpackValue)) {
+    if (
+      this.index === null &&
+      (this.tree.size + 1 > limits.zsetMaxListpackEntries || member.length > limits.zsetMaxListpackValue)
+    ) {
       this.makeIndex();
     }
     const item: Scored = { member: detach(member), score: this.stored(given) };

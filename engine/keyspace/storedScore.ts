@@ -8,7 +8,7 @@ const INTEGER_SCORE_MAX = 4611686018427387904;
 
 /** Whole numbers are stored as integers, which ZSCAN shows. */
 export const storedScoreText = (score: number): string =>
-  (Number.isInteger(score) && Math.abs(score) <= INTEGER_SCORE_MAX ? BigInt(score).toString() : doubleText(score));
+  Number.isInteger(score) && Math.abs(score) <= INTEGER_SCORE_MAX ? BigInt(score).toString() : doubleText(score);
 
 /** The score in a text; NaN if it is none. */
 export const scoreOf = (text: Bytes): number => {

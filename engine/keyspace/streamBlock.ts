@@ -1,10 +1,10 @@
 /**
- * A node of a stream: consecutive entries. It has the ID and the field names of the first. In Redis it is a listpack. Trimming and
- * snapshots depend on which entries are in the same node, so its size in bytes is tracked.
+ * A node of a stream: consecutive entries. It has the ID and the field names of the first. In Redis it is a listpack.
+ * Trimming and snapshots depend on which entries are in the same node, so its size in bytes is tracked.
  *
- * Always holds: entries are ordered by ID, and deleted ones stay in the list; an entry is never changed, only replaced, so that copies can
- * share it. If the listpack would mark an entry with "same fields", its `fields` is the block's own list. Source: streamAppendItem in
- * t_stream.c of Redis 7.0, for behaviour.
+ * Always holds: entries are ordered by ID, and deleted ones stay in the list; an entry is never changed, only replaced,
+ * so that copies can share it. If the listpack would mark an entry with "same fields", its `fields` is the block's own
+ * list. Source: streamAppendItem in t_stream.c of Redis 7.0, for behaviour.
  */
 import type { Bytes } from '../core/bytes.ts';
 import { LISTPACK_FRAME_BYTES, listpackIntegerBytes, listpackTextBytes } from './listpackSize.ts';
@@ -73,10 +73,13 @@ export class StreamBlock {
     if (entry.isDeleted) this.deleted++;
     else this.live++;
     const hasOwnFields = entry.fields !== this.fields;
-    this.body += listpackIntegerBytes(0) + listpackIntegerBytes(difference(this.id.ms, entry.id.ms))
-      + listpackIntegerBytes(difference(this.id.seq, entry.id.seq))
-      + (hasOwnFields ? listpackIntegerBytes(entry.fields.length) + textsBytes(entry.fields) : 0)
-      + textsBytes(entry.values) + listpackIntegerBytes(entryParts(entry.fields.length, hasOwnFields));
+    this.body +=
+      listpackIntegerBytes(0) +
+      listpackIntegerBytes(difference(this.id.ms, entry.id.ms)) +
+      listpackIntegerBytes(difference(this.id.seq, entry.id.seq)) +
+      (hasOwnFields ? listpackIntegerBytes(entry.fields.length) + textsBytes(entry.fields) : 0) +
+      textsBytes(entry.values) +
+      listpackIntegerBytes(entryParts(entry.fields.length, hasOwnFields));
   }
 
   /** Index of the first entry with this ID or a greater one; the number of entries if there is none. */
@@ -93,7 +96,7 @@ export class StreamBlock {
 
   /** Marks an entry as deleted. It must not be deleted already. */
   deleteAt(place: number): void {
-    this.list[place] = { ...this.list[place] as StreamEntry, isDeleted: true };
+    this.list[place] = { ...(this.list[place] as StreamEntry), isDeleted: true };
     this.live--;
     this.deleted++;
   }

@@ -1,6 +1,7 @@
 /**
- * How many entries of a stream precede an ID, if that is known. Needed for a group's counter and its lag. Source: t_stream.c of Redis 7.0
- * (streamRangeHasTombstones, streamEstimateDistanceFromFirstEverEntry, streamReplyWithCGLag) and of 7.2, for behaviour.
+ * How many entries of a stream precede an ID, if that is known. Needed for a group's counter and its lag. Source:
+ * t_stream.c of Redis 7.0 (streamRangeHasTombstones, streamEstimateDistanceFromFirstEverEntry, streamReplyWithCGLag)
+ * and of 7.2, for behaviour.
  */
 import { ENTRIES_READ_UNKNOWN, type StreamGroup } from './streamGroup.ts';
 import { type StreamId, type Wide, compareIds, difference, isZeroId, plusSigned } from './streamId.ts';
@@ -14,7 +15,9 @@ const hasTombstonesFrom = (stream: Readonly<StreamValue>, start: StreamId): bool
   return compareIds(start, maxDeletedId) <= 0;
 };
 
-/** Number of entries up to an ID, of all that were ever added; `ENTRIES_READ_UNKNOWN` if deletions make it uncertain. */
+/**
+ * Number of entries up to an ID, of all that were ever added; `ENTRIES_READ_UNKNOWN` if deletions make it uncertain.
+ */
 export const entriesUpTo = (stream: Readonly<StreamValue>, id: StreamId): Wide => {
   const { entriesAdded, size, firstId, lastId, maxDeletedId } = stream;
   if (entriesAdded === 0) return 0;
@@ -29,10 +32,15 @@ export const entriesUpTo = (stream: Readonly<StreamValue>, id: StreamId): Wide =
 };
 
 /** Number of entries that the group has not read yet; null if it is unknown. */
-export const lagOf = (stream: Readonly<StreamValue>, group: Readonly<StreamGroup>, { countsWhatIsLeft }: Behaviour): Wide | null => {
+export const lagOf = (
+  stream: Readonly<StreamValue>,
+  group: Readonly<StreamGroup>,
+  { countsWhatIsLeft }: Behaviour,
+): Wide | null => {
   const { size, firstId } = stream;
   if (stream.entriesAdded === 0 || (countsWhatIsLeft && size === 0)) return 0;
-  if (countsWhatIsLeft && compareIds(group.lastId, firstId) < 0 && compareIds(stream.maxDeletedId, firstId) < 0) return size;
+  if (countsWhatIsLeft && compareIds(group.lastId, firstId) < 0 && compareIds(stream.maxDeletedId, firstId) < 0)
+    return size;
   if (group.entriesRead !== ENTRIES_READ_UNKNOWN && !hasTombstonesFrom(stream, group.lastId)) {
     return difference(group.entriesRead, stream.entriesAdded);
   }

@@ -1,9 +1,9 @@
 /**
  * A consumer group of a stream: its last read ID, its consumers, and their pending entries.
  *
- * Always holds: a pending entry is in the group's list and in the list of its consumer. It has no consumer after XNACK (Redis 8.8), until somebody claims it.
- * The digest leaves out what a replica cannot know, as it is told of deliveries as claims: their times and numbers, consumers without pending entries, and the
- * counter of read entries.
+ * Always holds: a pending entry is in the group's list and in the list of its consumer. It has no consumer after XNACK
+ * (Redis 8.8), until somebody claims it. The digest leaves out what a replica cannot know, as it is told of deliveries
+ * as claims: their times and numbers, consumers without pending entries, and the counter of read entries.
  * Source: t_stream.c of Redis 7.0 (streamCG, streamConsumer, streamNACK), for behaviour.
  */
 import { type Bytes, EMPTY, compare, detach } from '../core/bytes.ts';
@@ -74,7 +74,8 @@ export class StreamGroup extends RunningDigest {
   /** Infinity: nobody has an entry. */
   get oldestDeliveryMs(): number {
     let oldest = Infinity;
-    for (const { deliveredMs, consumer } of this.owned.from(ID_MIN)) if (consumer !== null) oldest = Math.min(oldest, deliveredMs);
+    for (const { deliveredMs, consumer } of this.owned.from(ID_MIN))
+      if (consumer !== null) oldest = Math.min(oldest, deliveredMs);
     return oldest;
   }
 
@@ -137,7 +138,8 @@ export class StreamGroup extends RunningDigest {
   /** Whose delivery is `idleMs` old: first what was given back, then the oldest. */
   idle(nowMs: number, idleMs: number): PendingEntry[] {
     const old: PendingEntry[] = [];
-    for (const entry of this.owned.from(ID_MIN)) if (entry.consumer !== null && nowMs - entry.deliveredMs >= idleMs) old.push(entry);
+    for (const entry of this.owned.from(ID_MIN))
+      if (entry.consumer !== null && nowMs - entry.deliveredMs >= idleMs) old.push(entry);
     return [...this.free, ...old.sort((one, other) => one.deliveredMs - other.deliveredMs || one.turn - other.turn)];
   }
 
@@ -153,7 +155,12 @@ export class StreamGroup extends RunningDigest {
     const copy = new StreamGroup(this.name, this.lastId, this.entriesRead);
     const twins = new Map<PendingEntry, PendingEntry>();
     for (const { name, seenMs, activeMs, pending } of this.consumers.values()) {
-      const twin: { -readonly [Key in keyof StreamConsumer]: StreamConsumer[Key] } = { name, seenMs, activeMs, pending };
+      const twin: { -readonly [Key in keyof StreamConsumer]: StreamConsumer[Key] } = {
+        name,
+        seenMs,
+        activeMs,
+        pending,
+      };
       twin.pending = pending.map((entry) => {
         const other = { ...entry, consumer: twin };
         twins.set(entry, other);

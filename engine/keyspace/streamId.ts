@@ -1,8 +1,9 @@
 /**
  * The ID of a stream entry: milliseconds and a sequence number, both unsigned 64-bit integers.
  *
- * Always holds: a `Wide` is a number if a double holds it exactly, else a bigint. So `===` compares values, and ordinary IDs need no
- * bigint. Source: t_stream.c of Redis 7.0 (streamCompareID, streamIncrID, streamEncodeID), for behaviour.
+ * Always holds: a `Wide` is a number if a double holds it exactly, else a bigint. So `===` compares values, and
+ * ordinary IDs need no bigint. Source: t_stream.c of Redis 7.0 (streamCompareID, streamIncrID, streamEncodeID), for
+ * behaviour.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { narrow } from '../core/integers.ts';
@@ -48,7 +49,7 @@ export const plusSigned = (value: Wide, addend: Wide): Wide => {
 
 /** `to` minus `from`, wrapped to a signed 64-bit integer. */
 export const difference = (from: Wide, to: Wide): Wide =>
-  (isSmall(from) && isSmall(to) ? to - from : narrow(BigInt.asIntN(64, BigInt(to) - BigInt(from))));
+  isSmall(from) && isSmall(to) ? to - from : narrow(BigInt.asIntN(64, BigInt(to) - BigInt(from)));
 
 /** The next ID; null after the last. */
 export const idAfter = ({ ms, seq }: StreamId): StreamId | null => {
@@ -68,15 +69,20 @@ export const idText = ({ ms, seq }: StreamId): Bytes => bytes(`${ms}-${seq}`);
 const rawWord = (value: number): string =>
   String.fromCharCode(value >>> 24, (value >>> 16) & 0xff, (value >>> 8) & 0xff, value & 0xff);
 
-const rawWide = (value: Wide): string => (isSmall(value)
-  ? rawWord(Math.floor(value / WORD)) + rawWord(value % WORD)
-  : rawWord(Number(value >> 32n)) + rawWord(Number(value & 0xffffffffn)));
+const rawWide = (value: Wide): string =>
+  isSmall(value)
+    ? rawWord(Math.floor(value / WORD)) + rawWord(value % WORD)
+    : rawWord(Number(value >> 32n)) + rawWord(Number(value & 0xffffffffn));
 
 /** Sixteen bytes, highest first, so that they sort like the IDs. */
 export const rawId = ({ ms, seq }: StreamId): Bytes => bytes(rawWide(ms) + rawWide(seq));
 
 const readWord = (raw: Bytes, at: number): number =>
-  ((raw.charCodeAt(at) << 24) | (raw.charCodeAt(at + 1) << 16) | (raw.charCodeAt(at + 2) << 8) | raw.charCodeAt(at + 3)) >>> 0;
+  ((raw.charCodeAt(at) << 24) |
+    (raw.charCodeAt(at + 1) << 16) |
+    (raw.charCodeAt(at + 2) << 8) |
+    raw.charCodeAt(at + 3)) >>>
+  0;
 
 const readWide = (raw: Bytes, at: number): Wide => {
   const high = readWord(raw, at);

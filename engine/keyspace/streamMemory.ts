@@ -1,6 +1,6 @@
 /**
- * Estimates the memory of a stream in redis-server. Redis estimates the size of its radix trees; here the number of their nodes is
- * estimated too.
+ * Estimates the memory of a stream in redis-server. Redis estimates the size of its radix trees; here the number of
+ * their nodes is estimated too.
  * Source: objectComputeSize and streamRadixTreeMemoryUsage in object.c of Redis 7.0, for the parts.
  */
 import type { StreamConsumer, StreamGroup } from './streamGroup.ts';
@@ -16,7 +16,8 @@ const RADIX_NODE_BYTES = 4 + 30 * 8;
 
 const radixBytes = (keys: number): number => keys * RAW_ID_BYTES + (keys + 1) * RADIX_NODE_BYTES;
 
-const consumerBytes = ({ name, pending }: StreamConsumer): number => CONSUMER_BYTES + name.length + radixBytes(pending.size);
+const consumerBytes = ({ name, pending }: StreamConsumer): number =>
+  CONSUMER_BYTES + name.length + radixBytes(pending.size);
 
 const groupBytes = ({ pending, consumers }: StreamGroup): number => {
   let sum = GROUP_BYTES + radixBytes(pending.size) + pending.size * PENDING_BYTES;
@@ -29,7 +30,7 @@ export const streamBytes = ({ blocks, groups }: Readonly<StreamValue>, samples: 
   let sum = STREAM_BYTES + radixBytes(blocks.length);
   const sampled = blocks.slice(0, -1).slice(0, samples);
   const counted = sampled.reduce((total, block) => total + block.bytes, 0);
-  if (sampled.length > 0) sum += Math.ceil(counted / sampled.length * (blocks.length - 1));
+  if (sampled.length > 0) sum += Math.ceil((counted / sampled.length) * (blocks.length - 1));
   sum += blocks[blocks.length - 1]?.bytes ?? 0;
   for (const group of groups.values()) sum += groupBytes(group);
   return sum;

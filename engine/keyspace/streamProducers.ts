@@ -1,6 +1,7 @@
 /**
- * What a stream remembers of its producers: with which of their own IDs they have added an entry, so that an XADD that is sent again adds nothing (Redis 8.8).
- * An ID is forgotten when its entry is older than `durationSeconds`, or when its producer has `idsMax` newer ones.
+ * What a stream remembers of its producers: with which of their own IDs they have added an entry, so that an XADD that
+ * is sent again adds nothing (Redis 8.8). An ID is forgotten when its entry is older than `durationSeconds`, or when
+ * its producer has `idsMax` newer ones.
  *
  * Source: a Redis 8.8.0 that was asked.
  */

@@ -1,8 +1,8 @@
 /**
  * A stream: its entries in blocks, and its consumer groups. It is the only collection that may be empty.
  *
- * Always holds: blocks are ordered by ID; every block has entries, though all may be deleted; `firstId` is the ID of the first entry that
- * is not deleted (0-0 in an empty stream).
+ * Always holds: blocks are ordered by ID; every block has entries, though all may be deleted; `firstId` is the ID of
+ * the first entry that is not deleted (0-0 in an empty stream).
  * Source: t_stream.c of Redis 7.0 (streamAppendItem, streamTrim, streamIteratorGetID, streamDeleteItem), for behaviour.
  */
 import { type Bytes, detach } from '../core/bytes.ts';
@@ -73,7 +73,10 @@ export class StreamValue extends RunningDigest {
     }
     let block = this.blockWithRoom(length, limits);
     if (block === null) {
-      block = new StreamBlock(id, fields.map((field) => detach(field)));
+      block = new StreamBlock(
+        id,
+        fields.map((field) => detach(field)),
+      );
       this.list.push(block);
     }
     const own = block.hasFields(fields) ? block.fields : fields.map((field) => detach(field));
@@ -116,8 +119,8 @@ export class StreamValue extends RunningDigest {
   }
 
   /**
-   * Removes entries at the start, and returns how many. `wholeBlocks`: only remove complete blocks. `limit`: stop before a block with which
-   * it would be more than this; 0: no limit.
+   * Removes entries at the start, and returns how many. `wholeBlocks`: only remove complete blocks. `limit`: stop
+   * before a block with which it would be more than this; 0: no limit.
    */
   trim(target: TrimTarget, wholeBlocks: boolean, limit: number): number {
     let deleted = 0;
@@ -125,7 +128,8 @@ export class StreamValue extends RunningDigest {
     for (let block = this.list[0]; block !== undefined; block = this.list[whole]) {
       if ('length' in target && this.count <= target.length) break;
       if (limit !== 0 && deleted + block.live > limit) break;
-      const goes = 'length' in target ? this.count - block.live >= target.length : compareIds(block.lastId, target.from) < 0;
+      const goes =
+        'length' in target ? this.count - block.live >= target.length : compareIds(block.lastId, target.from) < 0;
       if (goes) {
         if (this.isKept) for (const entry of block.entries) if (!entry.isDeleted) this.weigh(entry, -1);
         this.count -= block.live;

@@ -1,6 +1,6 @@
 /**
- * Types of values. A string is a plain `Bytes`. The others are classes with Redis's encodings, a digest and a copy function. An empty
- * collection is removed from the database, unless it is a stream.
+ * Types of values. A string is a plain `Bytes`. The others are classes with Redis's encodings, a digest and a copy
+ * function. An empty collection is removed from the database, unless it is a stream.
  */
 import type { Bytes } from '../core/bytes.ts';
 import { HashValue } from './hashValue.ts';
@@ -41,15 +41,20 @@ export interface EncodingLimits {
 
 /** Redis's defaults. */
 export const ENCODING_LIMITS_DEFAULT: Readonly<EncodingLimits> = {
-  setMaxIntsetEntries: 512, hashMaxListpackEntries: 512, hashMaxListpackValue: 64, zsetMaxListpackEntries: 128,
-  zsetMaxListpackValue: 64, listMaxListpackSize: -2, streamNodeMaxBytes: 4096, streamNodeMaxEntries: 100, hllSparseMaxBytes: 3000,
+  setMaxIntsetEntries: 512,
+  hashMaxListpackEntries: 512,
+  hashMaxListpackValue: 64,
+  zsetMaxListpackEntries: 128,
+  zsetMaxListpackValue: 64,
+  listMaxListpackSize: -2,
+  streamNodeMaxBytes: 4096,
+  streamNodeMaxEntries: 100,
+  hllSparseMaxBytes: 3000,
 };
 
 /** An independent copy; a string is immutable. */
 export const copyValue = (value: Value): Value => (typeof value === 'string' ? value : value.copy());
 
-export const valueDigestLo = (value: Value): number =>
-  typeof value === 'string' ? laneLo(value) : value.digestLo;
+export const valueDigestLo = (value: Value): number => (typeof value === 'string' ? laneLo(value) : value.digestLo);
 
-export const valueDigestHi = (value: Value): number =>
-  typeof value === 'string' ? laneHi(value) : value.digestHi;
+export const valueDigestHi = (value: Value): number => (typeof value === 'string' ? laneHi(value) : value.digestHi);

@@ -10,6 +10,7 @@ export const chosenVersion = (): VersionName | undefined => {
   const word = process.env[VARIABLE];
   if (word === undefined || word === '') return undefined;
   const name = VERSION_NAMES.find((one) => one === word);
-  if (name === undefined) throw new ConfigError(said`${VARIABLE} is ${word}, and must be one of ${VERSION_NAMES.join(', ')}`);
+  if (name === undefined)
+    throw new ConfigError(said`${VARIABLE} is ${word}, and must be one of ${VERSION_NAMES.join(', ')}`);
   return name;
 };

@@ -1,6 +1,6 @@
 /**
- * Parses the arguments of `faultline server` like those of redis-server: optionally a configuration file, then any number of `--directive
- * value …`; `-` at the start or end means more configuration on standard input.
+ * Parses the arguments of `faultline server` like those of redis-server: optionally a configuration file, then any
+ * number of `--directive value …`; `-` at the start or end means more configuration on standard input.
  *
  * Always holds: the options are returned as configuration text, one directive per line, and are checked like any other.
  * Source: server.c main of Redis 7.0, read for its behaviour.
@@ -22,7 +22,10 @@ export interface StartCommand {
 export type CommandLine = StartCommand | { readonly kind: 'version' } | { readonly kind: 'help' };
 
 /** Directives whose value may be missing: `--save --port 7000` means `save ""`. */
-const VALUE_WHEN_ALONE: ReadonlyMap<string, string> = new Map([['--save', ' ""'], ['--sentinel', '']]);
+const VALUE_WHEN_ALONE: ReadonlyMap<string, string> = new Map([
+  ['--save', ' ""'],
+  ['--sentinel', ''],
+]);
 
 /** `argv`: the arguments after the word `server`. `isSentinel`: the program was started as redis-sentinel. */
 export const parseCommandLine = (argv: readonly string[], isSentinel = false): CommandLine => {
@@ -41,7 +44,10 @@ export const parseCommandLine = (argv: readonly string[], isSentinel = false): C
     rest.pop();
   }
   return {
-    kind: 'start', configFile, fromStandardInput, sentinel: isSentinel || argv.includes('--sentinel'),
+    kind: 'start',
+    configFile,
+    fromStandardInput,
+    sentinel: isSentinel || argv.includes('--sentinel'),
     options: bytes(optionLines(rest).join('\n')),
   };
 };
@@ -75,8 +81,11 @@ const optionLines = (words: readonly string[]): string[] => {
 const OPTION_WIDTH = 24;
 const EXAMPLE_WIDTH = 56;
 
-const rows = (width: number, given: readonly (readonly [string, Sentence])[], word: (said: Sentence) => string): string =>
-  given.map(([left, says]) => `  ${says === '' ? left : `${left.padEnd(width)}${word(says)}`}`).join('\n');
+const rows = (
+  width: number,
+  given: readonly (readonly [string, Sentence])[],
+  word: (said: Sentence) => string,
+): string => given.map(([left, says]) => `  ${says === '' ? left : `${left.padEnd(width)}${word(says)}`}`).join('\n');
 
 const OPTIONS: readonly (readonly [string, Sentence])[] = [
   ['--port N', said`the port, 6379 unless given; 0 for none`],
@@ -101,7 +110,9 @@ const EXAMPLES: readonly (readonly [string, Sentence])[] = [
 ];
 
 /** `word` puts a sentence into the language that is spoken. */
-export const helpText = (word: (said: Sentence) => string = String): string => `${word(said`Usage:`)} npx faultline server [CONF] [--directive value …] [-]
+export const helpText = (
+  word: (said: Sentence) => string = String,
+): string => `${word(said`Usage:`)} npx faultline server [CONF] [--directive value …] [-]
 
 ${word(said`The engine on real TCP, started the way redis-server is. CONF is a redis.conf; "-" at the end reads\nmore configuration from standard input; options win over both.`)}
 

@@ -1,6 +1,6 @@
 /**
- * Reads the configuration of a server: the file, then standard input, then the command line; later directives win, as in Redis. `include`
- * is replaced by the directives of its files. At `dir` the process changes its working directory.
+ * Reads the configuration of a server: the file, then standard input, then the command line; later directives win, as
+ * in Redis. `include` is replaced by the directives of its files. At `dir` the process changes its working directory.
  *
  * Always holds: the result contains no `include`; if a file cannot be read, an `UnreadableFile` error names it.
  * Source: config.c loadServerConfig of Redis 7.0, read for its behaviour.
@@ -65,10 +65,13 @@ const enter = (directive: Directive): void => {
 
 const included = (directive: Directive, depth: number): Directive[] => {
   const [pattern, ...others] = directive.values;
-  if (pattern === undefined || others.length > 0) throw directiveError(directive, 'Bad directive or wrong number of arguments');
+  if (pattern === undefined || others.length > 0)
+    throw directiveError(directive, 'Bad directive or wrong number of arguments');
   if (depth === INCLUDE_DEPTH_MAX) throw directiveError(directive, 'files include each other too deeply');
   const name = asText(pattern);
-  return matchingFiles(name).flatMap((file) => expand(parseConfigText(readText(file, file === resolve(name) ? name : file), file), depth + 1));
+  return matchingFiles(name).flatMap((file) =>
+    expand(parseConfigText(readText(file, file === resolve(name) ? name : file), file), depth + 1),
+  );
 };
 
 /** Wildcards are allowed in the last part of a path. A pattern may match nothing, but a plain path must exist. */
@@ -83,7 +86,10 @@ const matchingFiles = (spelled: string): readonly string[] => {
   } catch {
     return [];
   }
-  return names.filter((candidate) => pattern.test(candidate)).sort().map((match) => join(dirname(path), match));
+  return names
+    .filter((candidate) => pattern.test(candidate))
+    .sort()
+    .map((match) => join(dirname(path), match));
 };
 
 /** Like glob(7): `*`, `?` and `[…]`. A leading dot must be written out. */

@@ -1,7 +1,7 @@
 /**
- * `daemonize`: the server continues as a background process in a session of its own, without a terminal. Node cannot fork, so the program
- * is started again with the same arguments and gets the same standard input. Unlike in redis-server, the new process has its own ID from
- * the start.
+ * `daemonize`: the server continues as a background process in a session of its own, without a terminal. Node cannot
+ * fork, so the program is started again with the same arguments and gets the same standard input. Unlike in
+ * redis-server, the new process has its own ID from the start.
  * Source: daemonize in server.c of Redis 7.0, for behaviour.
  */
 import { spawn } from 'node:child_process';
@@ -15,7 +15,10 @@ export const isDaemon = (): boolean => process.env[DAEMON] === '1';
 /** Starts the background process. This process exits with status 0 when the other one has its standard input. */
 export const becomeDaemon = (workingDirectory: string, standardInput: Bytes): void => {
   const child = spawn(process.execPath, [...process.execArgv, ...process.argv.slice(1)], {
-    cwd: workingDirectory, detached: true, env: { ...process.env, [DAEMON]: '1' }, stdio: ['pipe', 'ignore', 'ignore'],
+    cwd: workingDirectory,
+    detached: true,
+    env: { ...process.env, [DAEMON]: '1' },
+    stdio: ['pipe', 'ignore', 'ignore'],
   });
   child.stdin.on('error', () => {});
   child.stdin.end(standardInput, 'latin1');

@@ -1,6 +1,6 @@
 /**
- * In redis-server a child process inherits the open connections, so the peers of connections that the parent closes notice it only when the
- * child has ended. Our child inherits nothing, so closing waits for its end instead.
+ * In redis-server a child process inherits the open connections, so the peers of connections that the parent closes
+ * notice it only when the child has ended. Our child inherits nothing, so closing waits for its end instead.
  */
 export class HeldConnections {
   private made = 0;

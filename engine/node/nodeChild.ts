@@ -1,9 +1,9 @@
 /**
  * The snapshot child on a real host: a real process that gets the engine's data through a pipe.
  *
- * Always holds: each pass of the event loop reads at most one slice of the snapshot, so that clients are served in between; nothing is read
- * while the pipe is full; `done` is called exactly once, at the end; however the process ends, even by a signal from outside, everything
- * but a complete snapshot is reported as a failure.
+ * Always holds: each pass of the event loop reads at most one slice of the snapshot, so that clients are served in
+ * between; nothing is read while the pipe is full; `done` is called exactly once, at the end; however the process ends,
+ * even by a signal from outside, everything but a complete snapshot is reported as a failure.
  */
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { constants } from 'node:os';
@@ -38,7 +38,10 @@ export class NodeChild implements Child {
 
   /** `directory`: relative paths of the target refer to it. */
   constructor(
-    turn: Turn, directory: string, chunks: Iterator<Bytes, void>, target: ChildTarget,
+    turn: Turn,
+    directory: string,
+    chunks: Iterator<Bytes, void>,
+    target: ChildTarget,
     done: (result: ChildResult) => void,
   ) {
     this.turn = turn;
@@ -64,11 +67,12 @@ export class NodeChild implements Child {
       this.complaint = (this.complaint + text).slice(0, COMPLAINT_CHARACTERS_MAX);
     });
     child.on('close', (status) => this.closed(status));
-    if (target.kind === 'pipe') child.stdout?.on('data', (chunk: Buffer) => {
-      if (this.finished) return;
-      this.turn.arm();
-      target.onChunk(bytes(chunk.toString('latin1')));
-    });
+    if (target.kind === 'pipe')
+      child.stdout?.on('data', (chunk: Buffer) => {
+        if (this.finished) return;
+        this.turn.arm();
+        target.onChunk(bytes(chunk.toString('latin1')));
+      });
     else child.stdin.write(encodeFrame(target.temporaryPath) + encodeFrame(target.path), 'latin1');
     this.feedLater();
   }
@@ -77,7 +81,10 @@ export class NodeChild implements Child {
     this.process.kill('SIGKILL');
   }
 
-  /** The output waits in the pipe. When that is full, the child stops reading its input, and then the snapshot is not read any further. */
+  /**
+   * The output waits in the pipe. When that is full, the child stops reading its input, and then the snapshot is not
+   * read any further.
+   */
   pause(): void {
     this.process.stdout?.pause();
   }

@@ -8,7 +8,10 @@ import { type Micros, type UnixMs, micros, unixMs } from '../core/units.ts';
 
 /** If the refined clock differs by more than this (drift, a jump), it is set again. */
 const STRAY_MICROS_MAX = 5000;
-/** Commands that begin within this time have the same wall clock, since asking it takes as long as a tenth of a short command (measured). */
+/**
+ * Commands that begin within this time have the same wall clock, since asking it takes as long as a tenth of a short
+ * command (measured).
+ */
 const SAME_MICROS = 100;
 
 export class NodeClock {
@@ -40,7 +43,10 @@ export class NodeClock {
     return this.last;
   }
 
-  /** Asking for the time takes as long as a twentieth of a short command (measured). The time of a pipelined command includes reading it, therefore. */
+  /**
+   * Asking for the time takes as long as a twentieth of a short command (measured). The time of a pipelined command
+   * includes reading it, therefore.
+   */
   turnMicros(): Micros {
     return this.last ?? this.monotonicMicros();
   }

@@ -1,9 +1,10 @@
 /**
  * One end of a real TCP connection. It converts between byte strings and latin1.
  *
- * Always holds: everything that a turn writes is sent in one write at the end of the turn; no callback is called after `close`, `reset` or
- * `onClose`; the end of a connection is reported in a turn of its own, so that answers to the last requests are still sent. Measured:
- * joining the turn's chunks to one latin1 string is 40 % faster than corked writes, and slightly faster than buffers.
+ * Always holds: everything that a turn writes is sent in one write at the end of the turn; no callback is called after
+ * `close`, `reset` or `onClose`; the end of a connection is reported in a turn of its own, so that answers to the last
+ * requests are still sent. Measured: joining the turn's chunks to one latin1 string is 40 % faster than corked writes,
+ * and slightly faster than buffers.
  */
 import type { Socket } from 'node:net';
 import { type Bytes, bytes } from '../core/bytes.ts';
@@ -41,10 +42,16 @@ export class NodeConnection implements Connection, Flushable {
   private full = false;
 
   /**
-   * `socket` must be connected, and created with `allowHalfOpen`, so that Node does not close it by itself. `unixPath`: path of the unix
-   * socket that accepted it.
+   * `socket` must be connected, and created with `allowHalfOpen`, so that Node does not close it by itself. `unixPath`:
+   * path of the unix socket that accepted it.
    */
-  constructor(socket: Socket, turn: Turn, held: HeldConnections, kind: 'tcp' | 'tls' | 'unix' = 'tcp', unixPath: Bytes | null = null) {
+  constructor(
+    socket: Socket,
+    turn: Turn,
+    held: HeldConnections,
+    kind: 'tcp' | 'tls' | 'unix' = 'tcp',
+    unixPath: Bytes | null = null,
+  ) {
     this.socket = socket;
     this.turn = turn;
     this.held = held;

@@ -1,5 +1,6 @@
 /**
- * Translates the system's error codes for the host. Unknown codes become a general error of the same kind, so that no failure is lost.
+ * Translates the system's error codes for the host. Unknown codes become a general error of the same kind, so that no
+ * failure is lost.
  * Source: errno(3), and the codes that Node's net, dns and fs put on their errors.
  */
 import { getSystemErrorMap } from 'node:util';
@@ -11,24 +12,50 @@ export const systemCode = (error: unknown): string =>
 
 export const netErrorOf = (error: unknown): NetError => {
   switch (systemCode(error)) {
-    case 'ECONNREFUSED': return 'refused';
-    case 'ETIMEDOUT': return 'timeout';
-    case 'EHOSTUNREACH': case 'ENETUNREACH': case 'EHOSTDOWN': case 'ENETDOWN': return 'unreachable';
-    case 'EADDRINUSE': return 'inUse';
-    case 'EADDRNOTAVAIL': case 'EINVAL': case 'EACCES': case 'EAFNOSUPPORT': case 'ENOTFOUND': case 'EAI_AGAIN':
-    case 'EAI_ADDRFAMILY': case 'ERR_SOCKET_BAD_PORT': return 'badAddress';
-    default: return 'reset';
+    case 'ECONNREFUSED':
+      return 'refused';
+    case 'ETIMEDOUT':
+      return 'timeout';
+    case 'EHOSTUNREACH':
+    case 'ENETUNREACH':
+    case 'EHOSTDOWN':
+    case 'ENETDOWN':
+      return 'unreachable';
+    case 'EADDRINUSE':
+      return 'inUse';
+    case 'EADDRNOTAVAIL':
+    case 'EINVAL':
+    case 'EACCES':
+    case 'EAFNOSUPPORT':
+    case 'ENOTFOUND':
+    case 'EAI_AGAIN':
+    case 'EAI_ADDRFAMILY':
+    case 'ERR_SOCKET_BAD_PORT':
+      return 'badAddress';
+    default:
+      return 'reset';
   }
 };
 
 export const fileErrorOf = (error: unknown): FileError => {
   switch (systemCode(error)) {
-    case 'ENOENT': return 'notFound';
-    case 'EEXIST': case 'ENOTEMPTY': return 'exists';
-    case 'ENOSPC': case 'EDQUOT': case 'EFBIG': return 'full';
-    case 'EACCES': case 'EPERM': case 'EROFS': return 'denied';
-    case 'EISDIR': return 'isDirectory';
-    default: return 'io';
+    case 'ENOENT':
+      return 'notFound';
+    case 'EEXIST':
+    case 'ENOTEMPTY':
+      return 'exists';
+    case 'ENOSPC':
+    case 'EDQUOT':
+    case 'EFBIG':
+      return 'full';
+    case 'EACCES':
+    case 'EPERM':
+    case 'EROFS':
+      return 'denied';
+    case 'EISDIR':
+      return 'isDirectory';
+    default:
+      return 'io';
   }
 };
 

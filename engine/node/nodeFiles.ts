@@ -1,13 +1,26 @@
 /**
- * The host's files with the synchronous functions of node:fs. Relative paths refer to the data directory. Names and contents are converted
- * as latin1, so every byte is preserved.
+ * The host's files with the synchronous functions of node:fs. Relative paths refer to the data directory. Names and
+ * contents are converted as latin1, so every byte is preserved.
  *
- * Always holds: data are only appended; a descriptor stays open until its syncs have ended, so that its number is not used for another file
- * meanwhile; failures throw `HostFileError`.
+ * Always holds: data are only appended; a descriptor stays open until its syncs have ended, so that its number is not
+ * used for another file meanwhile; failures throw `HostFileError`.
  */
 import {
-  closeSync, constants, existsSync, fstatSync, fsync, fsyncSync, ftruncateSync, mkdirSync, openSync, readSync,
-  readdirSync, renameSync, rmdirSync, unlinkSync, writeSync,
+  closeSync,
+  constants,
+  existsSync,
+  fstatSync,
+  fsync,
+  fsyncSync,
+  ftruncateSync,
+  mkdirSync,
+  openSync,
+  readSync,
+  readdirSync,
+  renameSync,
+  rmdirSync,
+  unlinkSync,
+  writeSync,
 } from 'node:fs';
 import { type Bytes, EMPTY, bytes } from '../core/bytes.ts';
 import { type File, type FileError, type Files, HostFileError } from '../host.ts';

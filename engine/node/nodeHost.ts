@@ -1,9 +1,9 @@
 /**
- * The host for the real world: node:net, node:fs, node:dns, timers. With it the engine is a Redis server on TCP, and the simulator's
- * clients can connect to real servers.
+ * The host for the real world: node:net, node:fs, node:dns, timers. With it the engine is a Redis server on TCP, and
+ * the simulator's clients can connect to real servers.
  *
- * Always holds: every callback into the program belongs to a turn (turn.ts); errors of the system are translated (nodeErrors.ts); the
- * program's strings are bytes, and only engine/node converts them.
+ * Always holds: every callback into the program belongs to a turn (turn.ts); errors of the system are translated
+ * (nodeErrors.ts); the program's strings are bytes, and only engine/node converts them.
  * Source: engine/host.ts, which says what each member means.
  */
 import { randomBytes } from 'node:crypto';
@@ -14,8 +14,20 @@ import { type Bytes, bytes } from '../core/bytes.ts';
 import type { Note } from '../core/notes.ts';
 import { type CauseId, type Micros, type Ms, NO_CAUSE, type UnixMs, ms } from '../core/units.ts';
 import type {
-  Child, ChildResult, ChildTarget, ConnectOptions, Connection, ConnectionHandlers, CostKind, Host, HostTls, Listener, Scripts,
-  LogLevel, NetError, Timer,
+  Child,
+  ChildResult,
+  ChildTarget,
+  ConnectOptions,
+  Connection,
+  ConnectionHandlers,
+  CostKind,
+  Host,
+  HostTls,
+  Listener,
+  Scripts,
+  LogLevel,
+  NetError,
+  Timer,
 } from '../host.ts';
 import { intoOneBuffer } from './acceptedSocket.ts';
 import { NodeChild } from './nodeChild.ts';
@@ -121,11 +133,14 @@ export class NodeHost implements Host {
   setTimer(delayMs: Ms, callback: () => void): Timer {
     const timer = new NodeTimer();
     const wait = (restMs: number): void => {
-      timer.handle = setTimeout(() => {
-        if (restMs > TIMEOUT_MS_MAX) return wait(restMs - TIMEOUT_MS_MAX);
-        this.turn.arm();
-        callback();
-      }, Math.min(restMs, TIMEOUT_MS_MAX));
+      timer.handle = setTimeout(
+        () => {
+          if (restMs > TIMEOUT_MS_MAX) return wait(restMs - TIMEOUT_MS_MAX);
+          this.turn.arm();
+          callback();
+        },
+        Math.min(restMs, TIMEOUT_MS_MAX),
+      );
     };
     wait(delayMs);
     return timer;
@@ -148,7 +163,8 @@ export class NodeHost implements Host {
       setImmediate(() => answer([name]));
       return;
     }
-    // IPv4 addresses first, because servers listen there by default. An unknown name and a name server that does not answer give the same
+    // IPv4 addresses first, because servers listen there by default. An unknown name and a name server that does not
+    // answer give the same
     // result: no address.
     lookup(name, { all: true, verbatim: false }, (error, found) => {
       answer(error === null ? found.map((entry) => bytes(entry.address)) : []);
@@ -156,32 +172,50 @@ export class NodeHost implements Host {
   }
 
   listen(
-    address: Bytes, port: number, accept: (connection: Connection) => ConnectionHandlers,
+    address: Bytes,
+    port: number,
+    accept: (connection: Connection) => ConnectionHandlers,
     listening: (result: Listener | NetError) => void,
   ): void {
     const { keepAliveMs } = this.options;
-    const server = createServer({
-      pauseOnConnect: true, allowHalfOpen: true, noDelay: true, keepAlive: keepAliveMs > 0, keepAliveInitialDelay: keepAliveMs,
-    }, (socket) => {
-      this.turn.arm();
-      const connection = new NodeConnection(intoOneBuffer(socket), this.turn, this.held);
-      connection.start(accept(connection));
-    });
+    const server = createServer(
+      {
+        pauseOnConnect: true,
+        allowHalfOpen: true,
+        noDelay: true,
+        keepAlive: keepAliveMs > 0,
+        keepAliveInitialDelay: keepAliveMs,
+      },
+      (socket) => {
+        this.turn.arm();
+        const connection = new NodeConnection(intoOneBuffer(socket), this.turn, this.held);
+        connection.start(accept(connection));
+      },
+    );
     this.open(server, address, port, listening);
   }
 
   private listenTls(
-    address: Bytes, port: number, accept: (connection: Connection) => ConnectionHandlers,
+    address: Bytes,
+    port: number,
+    accept: (connection: Connection) => ConnectionHandlers,
     listening: (result: Listener | NetError) => void,
   ): void {
-    const server = this.secure.createServer(this.options.keepAliveMs, (socket) => {
-      this.turn.arm();
-      const connection = new NodeConnection(socket, this.turn, this.held, 'tls');
-      connection.start(accept(connection));
-    }, (error, socket) => {
-      this.log('verbose', `Error accepting a client connection: ${error.message} (addr=${socket.remoteAddress}:${socket.remotePort})`);
-      socket.destroy();
-    });
+    const server = this.secure.createServer(
+      this.options.keepAliveMs,
+      (socket) => {
+        this.turn.arm();
+        const connection = new NodeConnection(socket, this.turn, this.held, 'tls');
+        connection.start(accept(connection));
+      },
+      (error, socket) => {
+        this.log(
+          'verbose',
+          `Error accepting a client connection: ${error.message} (addr=${socket.remoteAddress}:${socket.remotePort})`,
+        );
+        socket.destroy();
+      },
+    );
     this.open(server, address, port, listening);
   }
 
@@ -193,7 +227,8 @@ export class NodeHost implements Host {
       this.turn.arm();
       listening(result);
     };
-    // After `listening`, the only errors are failures to accept a connection (no free descriptors). The next one may work.
+    // After `listening`, the only errors are failures to accept a connection (no free descriptors). The next one may
+    // work.
     server.on('error', (error) => settle(netErrorOf(error)));
     server.on('listening', () => settle({ port: portOf(server), close: () => server.close() }));
     const host = address === '' || address === '*' ? '0.0.0.0' : address === '::*' ? '::' : address;
@@ -202,7 +237,9 @@ export class NodeHost implements Host {
   }
 
   listenUnix(
-    path: Bytes, mode: number, accept: (connection: Connection) => ConnectionHandlers,
+    path: Bytes,
+    mode: number,
+    accept: (connection: Connection) => ConnectionHandlers,
     listening: (result: Listener | { readonly problem: string }) => void,
   ): void {
     const file = this.files.placeText(path);
@@ -233,15 +270,24 @@ export class NodeHost implements Host {
   }
 
   connect(
-    address: Bytes, port: number, options: ConnectOptions, handlers: ConnectionHandlers,
+    address: Bytes,
+    port: number,
+    options: ConnectOptions,
+    handlers: ConnectionHandlers,
     opened: (result: Connection | NetError) => void,
   ): { cancel(): void } {
     const { keepAliveMs, bind, isTls = false } = options;
-    const socket = isTls ? this.secure.connect(address, port, bind, keepAliveMs) : createConnection({
-      host: address, port, allowHalfOpen: true, noDelay: true,
-      keepAlive: keepAliveMs > 0, keepAliveInitialDelay: keepAliveMs,
-      ...(bind === null ? {} : { localAddress: bind }),
-    });
+    const socket = isTls
+      ? this.secure.connect(address, port, bind, keepAliveMs)
+      : createConnection({
+          host: address,
+          port,
+          allowHalfOpen: true,
+          noDelay: true,
+          keepAlive: keepAliveMs > 0,
+          keepAliveInitialDelay: keepAliveMs,
+          ...(bind === null ? {} : { localAddress: bind }),
+        });
     let settled = false;
     const settle = (result: () => Connection | NetError): void => {
       if (settled) return;
@@ -250,11 +296,13 @@ export class NodeHost implements Host {
       opened(result());
     };
     socket.on('error', (error) => settle(() => netErrorOf(error)));
-    socket.on(isTls ? 'secureConnect' : 'connect', () => settle(() => {
-      const connection = new NodeConnection(socket, this.turn, this.held, isTls ? 'tls' : 'tcp');
-      connection.start(handlers);
-      return connection;
-    }));
+    socket.on(isTls ? 'secureConnect' : 'connect', () =>
+      settle(() => {
+        const connection = new NodeConnection(socket, this.turn, this.held, isTls ? 'tls' : 'tcp');
+        connection.start(handlers);
+        return connection;
+      }),
+    );
     const cancel = (): void => {
       if (settled) return;
       settled = true;

@@ -1,13 +1,12 @@
 /**
- * Writes the log in Redis's format: `pid:R dd Mon yyyy hh:mm:ss.mmm L message`. R is the role (M, S, X for a sentinel, C for a child), L
- * the level. The file is opened for each line, so that it can be rotated.
+ * Writes the log in Redis's format: `pid:R dd Mon yyyy hh:mm:ss.mmm L message`. R is the role (M, S, X for a sentinel,
+ * C for a child), L the level. The file is opened for each line, so that it can be rotated.
  * Source: server.c serverLogRaw.
  */
 import { appendFileSync } from 'node:fs';
 import type { LogLevel } from '../host.ts';
 
-const MONTHS: readonly string[] =
-  ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
+const MONTHS: readonly string[] = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
 const LEVEL_SIGNS: Readonly<Record<LogLevel, string>> = { debug: '.', verbose: '-', notice: '*', warning: '#' };
 
@@ -17,9 +16,7 @@ const LEVELS: readonly LogLevel[] = ['debug', 'verbose', 'notice', 'warning'];
 export const isAtLeast = (level: LogLevel, least: LogLevel): boolean => LEVELS.indexOf(level) >= LEVELS.indexOf(least);
 
 /** One line, with its line feed. The time is the machine's local time. */
-export const formatLogLine = (
-  pid: number, roleLetter: string, at: Date, level: LogLevel, message: string,
-): string => {
+export const formatLogLine = (pid: number, roleLetter: string, at: Date, level: LogLevel, message: string): string => {
   const date = `${pad(at.getDate(), 2)} ${MONTHS[at.getMonth()] as string} ${at.getFullYear()}`;
   const time = `${pad(at.getHours(), 2)}:${pad(at.getMinutes(), 2)}:${pad(at.getSeconds(), 2)}`;
   const millis = pad(at.getMilliseconds(), 3);

@@ -36,9 +36,9 @@ export class NodeScripts implements Scripts {
       done(result);
     };
     child.on('error', () => end({ exitStatus: NOT_EXECUTED, signal: 0 }));
-    child.on('exit', (code, signal) => end({
-      exitStatus: code ?? 0, signal: signal === null ? 0 : systemConstants.signals[signal],
-    }));
+    child.on('exit', (code, signal) =>
+      end({ exitStatus: code ?? 0, signal: signal === null ? 0 : systemConstants.signals[signal] }),
+    );
     return { pid: child.pid ?? 0, kill: () => child.kill('SIGKILL') };
   }
 }

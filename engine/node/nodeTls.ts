@@ -1,8 +1,8 @@
 /**
  * TLS with node:tls, configured by Redis's directives.
  *
- * Always holds: servers that we connect to must have a certificate that the configured authorities have signed, for any name. Clients need
- * one too, unless the settings say otherwise. New settings apply only to new connections.
+ * Always holds: servers that we connect to must have a certificate that the configured authorities have signed, for any
+ * name. Clients need one too, unless the settings say otherwise. New settings apply only to new connections.
  * Source: tls.c of Redis 7.0 (createSSLContext, tlsConfigure), for behaviour; node:tls.
  */
 import { constants, createPrivateKey } from 'node:crypto';
@@ -10,8 +10,15 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { type Server as TcpServer, type TcpNetConnectOpts, createServer as createTcpServer } from 'node:net';
 import { join } from 'node:path';
 import {
-  type ConnectionOptions, type SecureContextOptions, type SecureVersion, type Server, type TLSSocket, type TlsOptions,
-  connect, createSecureContext, createServer,
+  type ConnectionOptions,
+  type SecureContextOptions,
+  type SecureVersion,
+  type Server,
+  type TLSSocket,
+  type TlsOptions,
+  connect,
+  createSecureContext,
+  createServer,
 } from 'node:tls';
 import type { Bytes } from '../core/bytes.ts';
 import type { TlsSettings } from '../host.ts';
@@ -61,12 +68,19 @@ export class NodeTls {
     try {
       common = this.commonOptions(settings);
       server = {
-        ...common, ...this.identity(settings.certFile, settings.keyFile, settings.keyFilePass),
-        requestCert: settings.authClients !== 'no', rejectUnauthorized: settings.authClients === 'yes',
+        ...common,
+        ...this.identity(settings.certFile, settings.keyFile, settings.keyFilePass),
+        requestCert: settings.authClients !== 'no',
+        rejectUnauthorized: settings.authClients === 'yes',
         sessionTimeout: settings.sessionSeconds,
       };
-      client = settings.clientCertFile === '' ? { ...common, ...this.identity(settings.certFile, settings.keyFile, settings.keyFilePass) }
-        : { ...common, ...this.identity(settings.clientCertFile, settings.clientKeyFile, settings.clientKeyFilePass) };
+      client =
+        settings.clientCertFile === ''
+          ? { ...common, ...this.identity(settings.certFile, settings.keyFile, settings.keyFilePass) }
+          : {
+              ...common,
+              ...this.identity(settings.clientCertFile, settings.clientKeyFile, settings.clientKeyFilePass),
+            };
       // Finds keys that do not match and unknown ciphers now, instead of at each connection.
       createSecureContext(server);
       createSecureContext(client);
@@ -80,18 +94,26 @@ export class NodeTls {
   }
 
   /** Creates a server that does not listen yet. `accepted` gets each connection after a successful handshake. */
-  createServer(keepAliveMs: number, accepted: (socket: TLSSocket) => void, refused: (error: Error, socket: TLSSocket) => void): TcpServer {
+  createServer(
+    keepAliveMs: number,
+    accepted: (socket: TLSSocket) => void,
+    refused: (error: Error, socket: TLSSocket) => void,
+  ): TcpServer {
     const gate: Gate = { accepted, refused, handshakes: null };
     gate.handshakes = this.makeHandshakes(gate);
-    const server = createTcpServer({
-      allowHalfOpen: true, noDelay: true, keepAlive: keepAliveMs > 0, keepAliveInitialDelay: keepAliveMs,
-    }, (socket) => void gate.handshakes?.emit('connection', socket));
+    const server = createTcpServer(
+      { allowHalfOpen: true, noDelay: true, keepAlive: keepAliveMs > 0, keepAliveInitialDelay: keepAliveMs },
+      (socket) => void gate.handshakes?.emit('connection', socket),
+    );
     this.gates.add(gate);
     server.on('close', () => this.gates.delete(gate));
     return server;
   }
 
-  /** A server that only does handshakes. The listening socket passes connections to it, so it can be replaced when settings change. */
+  /**
+   * A server that only does handshakes. The listening socket passes connections to it, so it can be replaced when
+   * settings change.
+   */
   private makeHandshakes({ accepted, refused }: Gate): Server {
     const server = createServer({ ...this.serverOptions, allowHalfOpen: true }, accepted);
     server.on('tlsClientError', refused);
@@ -100,7 +122,12 @@ export class NodeTls {
 
   connect(address: string, port: number, local: string | null, keepAliveMs: number): TLSSocket {
     const options: ConnectionOptions & Pick<TcpNetConnectOpts, 'localAddress' | 'allowHalfOpen'> = {
-      ...this.clientOptions, host: address, port, rejectUnauthorized: true, checkServerIdentity: () => undefined, allowHalfOpen: true,
+      ...this.clientOptions,
+      host: address,
+      port,
+      rejectUnauthorized: true,
+      checkServerIdentity: () => undefined,
+      allowHalfOpen: true,
       ...(local === null ? {} : { localAddress: local }),
     };
     const socket = connect(options);
@@ -116,7 +143,8 @@ export class NodeTls {
       ...(settings.caCertDir === '' ? [] : this.readDirectory(settings.caCertDir)),
     ];
     return {
-      ...protocolOptions(settings), ...(ca.length === 0 ? {} : { ca }),
+      ...protocolOptions(settings),
+      ...(ca.length === 0 ? {} : { ca }),
       ciphers: `${ciphersuites === '' ? DEFAULT_CIPHERSUITES : ciphersuites}:${ciphers === '' ? DEFAULT_CIPHERS : ciphers}`,
       honorCipherOrder: settings.prefersServerCiphers,
       ...(settings.dhParamsFile === '' ? {} : { dhparam: this.read(settings.dhParamsFile, 'DH params file') }),
@@ -146,8 +174,10 @@ export class NodeTls {
   private readDirectory(path: Bytes): string[] {
     const directory = this.place(path);
     try {
-      return readdirSync(directory, { withFileTypes: true }).filter((entry) => !entry.isDirectory())
-        .map((entry) => readFileSync(join(directory, entry.name), 'latin1')).filter((text) => text.includes('BEGIN CERTIFICATE'));
+      return readdirSync(directory, { withFileTypes: true })
+        .filter((entry) => !entry.isDirectory())
+        .map((entry) => readFileSync(join(directory, entry.name), 'latin1'))
+        .filter((text) => text.includes('BEGIN CERTIFICATE'));
     } catch (failure) {
       throw new Unusable(`Failed to configure CA certificate(s) directory: ${path}: ${reason(failure)}`);
     }
@@ -155,7 +185,10 @@ export class NodeTls {
 }
 
 const protocolOptions = ({ protocols, keepsSessions }: TlsSettings): SecureContextOptions => {
-  const words = (protocols === '' ? DEFAULT_PROTOCOLS : protocols).toLowerCase().split(' ').filter((word) => word !== '');
+  const words = (protocols === '' ? DEFAULT_PROTOCOLS : protocols)
+    .toLowerCase()
+    .split(' ')
+    .filter((word) => word !== '');
   const chosen = PROTOCOLS.filter(({ word }) => words.includes(word));
   const [oldest] = chosen;
   const newest = chosen.at(-1);
@@ -164,6 +197,8 @@ const protocolOptions = ({ protocols, keepsSessions }: TlsSettings): SecureConte
   }
   const refused = PROTOCOLS.filter((one) => !chosen.includes(one)).reduce((mask, { refusal }) => mask | refusal, 0);
   return {
-    minVersion: oldest.version, maxVersion: newest.version, secureOptions: refused | (keepsSessions ? 0 : constants.SSL_OP_NO_TICKET),
+    minVersion: oldest.version,
+    maxVersion: newest.version,
+    secureOptions: refused | (keepsSessions ? 0 : constants.SSL_OP_NO_TICKET),
   };
 };

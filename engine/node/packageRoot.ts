@@ -15,5 +15,7 @@ export const packageRoot = (): string => {
   return directory;
 };
 
-/** The path of a built program that runs in a process or thread of its own. `name`: its module (`bin/lib.config.ts`). */
+/**
+ * The path of a built program that runs in a process or thread of its own. `name`: its module (`bin/lib.config.ts`).
+ */
 export const builtProgram = (name: string): string => join(packageRoot(), 'dist', 'lib', `${name}.cjs`);

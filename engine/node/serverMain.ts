@@ -1,8 +1,8 @@
 /**
  * `faultline server`: runs the engine as a server process that is started like redis-server.
  *
- * Always holds: wrong configuration ends the process with status 1 before anything listens, and says line and directive in
- * redis-server's words; an unforeseen error ends the process, but where it costs no more than one request.
+ * Always holds: wrong configuration ends the process with status 1 before anything listens, and says line and directive
+ * in redis-server's words; an unforeseen error ends the process, but where it costs no more than one request.
  * Source: server.c main and initServer of Redis 7.0, read for their behaviour.
  */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -10,7 +10,14 @@ import { join, resolve } from 'node:path';
 import { type Bytes, EMPTY, bytes } from '../core/bytes.ts';
 import { ConfigError } from '../core/errors.ts';
 import { ms } from '../core/units.ts';
-import { type Config, type LogLevel, type ServerHandle, createLuaEngine, startSentinel, startServer } from '../index.ts';
+import {
+  type Config,
+  type LogLevel,
+  type ServerHandle,
+  createLuaEngine,
+  startSentinel,
+  startServer,
+} from '../index.ts';
 import { COMMAND_DOCS } from '../server/catalogue/commandDocs.ts';
 import { traceOf } from '../server/state/unforeseen.ts';
 import { type Version, type VersionName, productName, versionOf } from '../versions.ts';
@@ -66,7 +73,12 @@ const help = (name: ProgramName): void => {
   process.exitCode = FAILURE;
 };
 
-const start = (command: StartCommand, argv: readonly string[], name: ProgramName, version: VersionName | undefined): void => {
+const start = (
+  command: StartCommand,
+  argv: readonly string[],
+  name: ProgramName,
+  version: VersionName | undefined,
+): void => {
   const workingDirectory = process.cwd();
   const say = (level: LogLevel, message: string): void =>
     writeLogLine(null, formatLogLine(process.pid, command.sentinel ? 'X' : 'C', new Date(), level, message));
@@ -74,7 +86,15 @@ const start = (command: StartCommand, argv: readonly string[], name: ProgramName
     if (command.fromStandardInput) say('warning', 'Reading config from stdin');
     const { configuration, config } = loadConfiguration(command, version);
     if (config.flag('daemonize') && !isDaemon()) becomeDaemon(workingDirectory, configuration.standardInput);
-    else serve(configuration, config, command, resolve(workingDirectory, command.configFile ?? ''), argv.length === 0 ? name : null, version);
+    else
+      serve(
+        configuration,
+        config,
+        command,
+        resolve(workingDirectory, command.configFile ?? ''),
+        argv.length === 0 ? name : null,
+        version,
+      );
   } catch (error) {
     if (error instanceof UnreadableFile) say('warning', error.message);
     else if (error instanceof ConfigError) process.stderr.write(configErrorText(error, version));
@@ -85,7 +105,11 @@ const start = (command: StartCommand, argv: readonly string[], name: ProgramName
 
 /** `startedBare`: the program's name if there were no arguments. `configFile` is absolute. */
 const serve = (
-  { directives }: Configuration, config: Config, command: StartCommand, configFile: string, startedBare: string | null,
+  { directives }: Configuration,
+  config: Config,
+  command: StartCommand,
+  configFile: string,
+  startedBare: string | null,
   version: VersionName | undefined,
 ): void => {
   forgetDaemon();
@@ -101,28 +125,44 @@ const serve = (
   process.stdout.on('error', () => {});
   const product = productName(config.version);
   host.log('warning', `oO0OoO0OoO0Oo ${product} is starting oO0OoO0OoO0Oo`);
-  host.log('warning', `${product} version=${config.version.number}, bits=64, commit=00000000, modified=0, pid=${host.pid}, just started`);
-  host.log('warning', startedBare === null ? 'Configuration loaded'
-    : `Warning: no config file specified, using the default config. In order to specify a config file use ${startedBare} /path/to/redis.conf`);
+  host.log(
+    'warning',
+    `${product} version=${config.version.number}, bits=64, commit=00000000, modified=0, pid=${host.pid}, just started`,
+  );
+  host.log(
+    'warning',
+    startedBare === null
+      ? 'Configuration loaded'
+      : `Warning: no config file specified, using the default config. In order to specify a config file use ${startedBare} /path/to/redis.conf`,
+  );
   if (!sentinel) running.letter = 'M';
   host.log('notice', 'monotonic clock: POSIX clock_gettime');
   const options = {
-    configFile: command.configFile === null ? EMPTY : latin1(configFile), dataDirectory: latin1(process.cwd()),
+    configFile: command.configFile === null ? EMPTY : latin1(configFile),
+    dataDirectory: latin1(process.cwd()),
     listens: () => listens(host, config),
     titled: (present: Config) => {
-      if (present.flag('set-proc-title')) process.title = processTitle(present, sentinel, command.configFile === null ? '-' : configFile);
-    }, leaves: () => removePidFile(host, config), outlivesErrors: true, machine: machineFigures,
+      if (present.flag('set-proc-title'))
+        process.title = processTitle(present, sentinel, command.configFile === null ? '-' : configFile);
+    },
+    leaves: () => removePidFile(host, config),
+    outlivesErrors: true,
+    machine: machineFigures,
     ignoresNotes: process.env['FAULTLINE_NOTES'] === undefined,
     ...(version === undefined ? {} : { version }),
   };
-  const handle = sentinel ? startSentinel(host, directives, options)
+  const handle = sentinel
+    ? startSentinel(host, directives, options)
     : startServer(host, directives, { ...options, commandDocs: COMMAND_DOCS, scripting: createLuaEngine });
   running.handle = handle;
   listenToSignals(host, handle);
   if (config.flag('crash-log-enabled')) reportAbort(host);
 };
 
-const makeHost = (config: Config, running: { readonly handle: ServerHandle | null; readonly letter: string }): NodeHost => {
+const makeHost = (
+  config: Config,
+  running: { readonly handle: ServerHandle | null; readonly letter: string },
+): NodeHost => {
   const logFile = text(config, 'logfile');
   const level = text(config, 'loglevel') as LogLevel;
   return new NodeHost({
@@ -168,11 +208,19 @@ const processTitle = (config: Config, sentinel: boolean, configFile: string): st
   const address = text(config, 'bind').split(' ')[0] ?? '';
   const values: Readonly<Record<string, string>> = {
     title: sentinel ? 'redis-sentinel' : 'redis-server',
-    'listen-addr': port === 0 && tlsPort === 0 ? `unixsocket:${text(config, 'unixsocket')}` : `${address}:${port === 0 ? tlsPort : port}`,
+    'listen-addr':
+      port === 0 && tlsPort === 0
+        ? `unixsocket:${text(config, 'unixsocket')}`
+        : `${address}:${port === 0 ? tlsPort : port}`,
     'server-mode': sentinel ? '[sentinel]' : config.flag('cluster-enabled') ? '[cluster]' : '',
-    port: String(port), 'tls-port': String(tlsPort), unixsocket: text(config, 'unixsocket'), 'config-file': configFile,
+    port: String(port),
+    'tls-port': String(tlsPort),
+    unixsocket: text(config, 'unixsocket'),
+    'config-file': configFile,
   };
-  return text(config, 'proc-title-template').replace(/\{([^}]*)\}/g, (_whole, name: string) => values[name] ?? '').replace(/^ +| +$/g, '');
+  return text(config, 'proc-title-template')
+    .replace(/\{([^}]*)\}/g, (_whole, name: string) => values[name] ?? '')
+    .replace(/^ +| +$/g, '');
 };
 
 /** Converts a path to its bytes. */
@@ -183,5 +231,6 @@ const ownVersion = (): string => {
   const content = readFileSync(join(packageRoot(), 'package.json'), 'utf8');
   const description: unknown = JSON.parse(content);
   return typeof description === 'object' && description !== null && 'version' in description
-    ? String(description.version) : '';
+    ? String(description.version)
+    : '';
 };

@@ -1,10 +1,11 @@
 /**
- * The server's child process. It copies a snapshot from its standard input to a file, or to its standard output. The file is written under
- * a temporary name, synced, renamed, and its directory is synced. The exit status is 0 only if everything was written. Errors are printed
- * on standard error, and the parent logs them.
+ * The server's child process. It copies a snapshot from its standard input to a file, or to its standard output. The
+ * file is written under a temporary name, synced, renamed, and its directory is synced. The exit status is 0 only if
+ * everything was written. Errors are printed on standard error, and the parent logs them.
  *
- * Always holds: the file is renamed only after the last frame has arrived; if the parent dies, the input ends, and the child exits. Run it
- * as `node snapshotChild.js file|pipe`. All operations are synchronous, since it has nothing else to do.
+ * Always holds: the file is renamed only after the last frame has arrived; if the parent dies, the input ends, and the
+ * child exits. Run it as `node snapshotChild.js file|pipe`. All operations are synchronous, since it has nothing else
+ * to do.
  */
 import { constants, closeSync, fsyncSync, openSync, readSync, renameSync, unlinkSync, writeSync } from 'node:fs';
 import { FRAME_HEADER_BYTES } from './snapshotFrames.ts';

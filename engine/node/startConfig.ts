@@ -1,7 +1,8 @@
 /**
  * Reads and checks the configuration before anything else is done, as redis-server does.
  *
- * Always holds: an invalid configuration is reported before the log, a pidfile or a socket is touched. Afterwards the process is in `dir`.
+ * Always holds: an invalid configuration is reported before the log, a pidfile or a socket is touched. Afterwards the
+ * process is in `dir`.
  * Source: loadServerConfigFromString in config.c and sentinelCheckConfigFile in sentinel.c of Redis 7.0, for behaviour.
  */
 import { constants as access, accessSync, appendFileSync } from 'node:fs';
@@ -22,7 +23,9 @@ export interface LoadedConfiguration {
 export const loadConfiguration = (command: StartCommand, version?: VersionName): LoadedConfiguration => {
   const workingDirectory = process.cwd();
   const configuration = readConfiguration(command);
-  const config = command.sentinel ? sentinelConfig(configuration.directives, version) : serverConfig(configuration.directives, version);
+  const config = command.sentinel
+    ? sentinelConfig(configuration.directives, version)
+    : serverConfig(configuration.directives, version);
   const logFile = Buffer.from(config.text('logfile'), 'latin1').toString();
   if (logFile !== '') checkLogFile(logFile);
   if (command.sentinel) checkSentinelFile(command.configFile, workingDirectory);
@@ -32,7 +35,10 @@ export const loadConfiguration = (command: StartCommand, version?: VersionName):
 /** The text that a server of that version prints for it on standard error. */
 export const configErrorText = ({ line, message }: ConfigError, name?: VersionName): string => {
   const { product, number } = versionOf(name);
-  const said = line === null ? message : `Reading the configuration file, at line ${line.number}\n>>> '${line.text}'\n${line.reason}`;
+  const said =
+    line === null
+      ? message
+      : `Reading the configuration file, at line ${line.number}\n>>> '${line.text}'\n${line.reason}`;
   return `\n*** FATAL CONFIG FILE ERROR (${product === 'valkey' ? 'Version' : 'Redis'} ${number}) ***\n${said}\n`;
 };
 

@@ -1,10 +1,11 @@
 /**
- * Defines the end of a turn on Node. libuv first calls back for everything that one poll found readable, then runs the check phase. The
- * first callback into the program requests one `setImmediate`, which runs the program's handler for the end of the turn, then sends the
- * output, once per connection.
+ * Defines the end of a turn on Node. libuv first calls back for everything that one poll found readable, then runs the
+ * check phase. The first callback into the program requests one `setImmediate`, which runs the program's handler for
+ * the end of the turn, then sends the output, once per connection.
  *
- * Always holds: every callback into the program is followed by exactly one end of a turn before the next poll; output reaches a socket only
- * after the handler has run, because the handler syncs the AOF. Source: the phases of Node's event loop; Redis's beforeSleep.
+ * Always holds: every callback into the program is followed by exactly one end of a turn before the next poll; output
+ * reaches a socket only after the handler has run, because the handler syncs the AOF. Source: the phases of Node's
+ * event loop; Redis's beforeSleep.
  */
 
 /** An object with output that is sent at the end of the turn. */

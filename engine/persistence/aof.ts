@@ -5,9 +5,10 @@
  *                        |  ^
  *                        '--'  the rewrite failed: another one is scheduled
  *
- * Always holds: the manifest on the disk names only files that exist, and its sequence numbers only grow. A rewrite opens a new increment
- * at the same moment as the snapshot for its base, so the two fit together. Source: aof.c of Redis 7.0 (startAppendOnly, stopAppendOnly,
- * rewriteAppendOnlyFileBackground, backgroundRewriteDoneHandler, aofOpenIfNeededOnServerStart), for behaviour and messages.
+ * Always holds: the manifest on the disk names only files that exist, and its sequence numbers only grow. A rewrite
+ * opens a new increment at the same moment as the snapshot for its base, so the two fit together. Source: aof.c of
+ * Redis 7.0 (startAppendOnly, stopAppendOnly, rewriteAppendOnlyFileBackground, backgroundRewriteDoneHandler,
+ * aofOpenIfNeededOnServerStart), for behaviour and messages.
  */
 import { type File, type Host, HostFileError } from '../host.ts';
 import { type Bytes, bytes } from '../core/bytes.ts';
@@ -18,8 +19,19 @@ import type { StreamUnit } from '../protocol/streamUnit.ts';
 import { timestampAnnotation } from './aofAnnotations.ts';
 import { fileProblem } from './aofLoader.ts';
 import {
-  type AofFile, type AofManifest, AofManifestError, EMPTY_MANIFEST, formatManifest, isEmptyManifest, manifestName,
-  parseManifest, temporaryIncrementName, withNewBase, withNewIncrement, withOldFileAsBase, withRewrittenIncrements,
+  type AofFile,
+  type AofManifest,
+  AofManifestError,
+  EMPTY_MANIFEST,
+  formatManifest,
+  isEmptyManifest,
+  manifestName,
+  parseManifest,
+  temporaryIncrementName,
+  withNewBase,
+  withNewIncrement,
+  withOldFileAsBase,
+  withRewrittenIncrements,
   withoutHistory,
 } from './aofManifest.ts';
 import { RewriteLimit } from './aofRewriteLimit.ts';
@@ -68,7 +80,9 @@ export class Aof {
   readonly limit: RewriteLimit;
   readonly rewriteStats: RewriteStats = { rewrites: 0, lastOk: true, lastSeconds: -1, startedUnixSeconds: -1 };
   isRewriteScheduled = false;
-  /** `currentBytes` minus `writer.totalBytes`; `baseBytes` is the log's size after the last rewrite, or at the start. */
+  /**
+   * `currentBytes` minus `writer.totalBytes`; `baseBytes` is the log's size after the last rewrite, or at the start.
+   */
   currentBytesBefore = 0;
   baseBytes = 0;
   private manifest: AofManifest = EMPTY_MANIFEST;
@@ -80,7 +94,10 @@ export class Aof {
     this.parts = parts;
     this.limit = new RewriteLimit(parts.host);
     this.writer = new AofWriter(parts.host, parts.settings, {
-      annotates: parts.annotates, bugs: parts.bugs, hasChild: () => parts.saver.activeKind !== null, offset: () => parts.offset(),
+      annotates: parts.annotates,
+      bugs: parts.bugs,
+      hasChild: () => parts.saver.activeKind !== null,
+      offset: () => parts.offset(),
     });
   }
 
@@ -119,8 +136,8 @@ export class Aof {
       if (!(failure instanceof AofManifestError)) {
         return [`Fatal error: can't open the AOF manifest file ${path} for reading: ${fileProblem(failure)}`];
       }
-      const place = failure.line === 0 ? []
-        : [`Reading the manifest file, at line ${failure.line}\n`, `>>> '${failure.text}'\n`];
+      const place =
+        failure.line === 0 ? [] : [`Reading the manifest file, at line ${failure.line}\n`, `>>> '${failure.text}'\n`];
       return ['\n*** FATAL AOF MANIFEST FILE ERROR ***\n', ...place, `${failure.message}\n`];
     }
   }
@@ -131,14 +148,18 @@ export class Aof {
     const name = this.fileName;
     if (!host.files.exists(name)) return;
     const { base, increments } = this.manifest;
-    const isHalfDone = base !== null && increments.length === 0 && base.name === name && !host.files.exists(this.path(name));
+    const isHalfDone =
+      base !== null && increments.length === 0 && base.name === name && !host.files.exists(this.path(name));
     if (!isEmptyManifest(this.manifest) && !isHalfDone) return;
     this.makeDirectory();
     if (!isHalfDone) {
       this.persist(withOldFileAsBase(this.manifest, name));
     }
     host.files.rename(name, this.path(name));
-    host.log('notice', `Successfully migrated an old-style AOF file (${name}) into the AOF directory (${this.directory}).`);
+    host.log(
+      'notice',
+      `Successfully migrated an old-style AOF file (${name}) into the AOF directory (${this.directory}).`,
+    );
   }
 
   /** Called after loading: opens the last increment, and writes a base if there is none. Throws `HostFileError`. */
@@ -180,28 +201,42 @@ export class Aof {
     } else this.writer.append(text);
   }
 
-  /** For CONFIG SET appendonly yes, and after a full synchronisation. Returns false if it failed; the reason is logged. */
+  /**
+   * For CONFIG SET appendonly yes, and after a full synchronisation. Returns false if it failed; the reason is logged.
+   */
   start(isInTransaction: boolean): boolean {
     const { host, saver } = this.parts;
     assert(this.state === 'off', 'the append-only file must be off before it is switched on');
     this.state = 'waitRewrite';
     if (saver.activeKind !== null && saver.activeKind !== 'rewrite') {
       this.isRewriteScheduled = true;
-      host.log('notice', 'AOF was enabled but there is already another background operation. An AOF background was '
-        + 'scheduled to start when possible.');
+      host.log(
+        'notice',
+        'AOF was enabled but there is already another background operation. An AOF background was ' +
+          'scheduled to start when possible.',
+      );
     } else if (isInTransaction) {
       this.isRewriteScheduled = true;
-      host.log('notice', 'AOF was enabled during a transaction. An AOF background was scheduled to start when possible.');
+      host.log(
+        'notice',
+        'AOF was enabled during a transaction. An AOF background was scheduled to start when possible.',
+      );
     } else {
       if (saver.activeKind === 'rewrite') {
-        host.log('notice', 'AOF was enabled but there is already an AOF rewriting in background. Stopping background AOF '
-          + 'and starting a rewrite now.');
+        host.log(
+          'notice',
+          'AOF was enabled but there is already an AOF rewriting in background. Stopping background AOF ' +
+            'and starting a rewrite now.',
+        );
         this.abandonRewrite();
       }
       if (!this.rewrite()) {
         this.state = 'off';
-        host.log('warning', "Redis needs to enable the AOF but can't trigger a background AOF rewrite operation. Check the "
-          + 'above logs for more info about the error.');
+        host.log(
+          'warning',
+          "Redis needs to enable the AOF but can't trigger a background AOF rewrite operation. Check the " +
+            'above logs for more info about the error.',
+        );
         return false;
       }
     }
@@ -239,7 +274,9 @@ export class Aof {
     this.isRewriteScheduled = false;
     this.rewriteStats.startedUnixSeconds = Math.floor(host.wallMs() / 1000);
     const path = bytes(`temp-rewriteaof-bg-${host.pid}.aof`);
-    saver.writeBase({ temporaryPath: bytes(`temp-rewriteaof-${host.pid}.aof`), path }, (ok, at) => this.rewriteEnded(ok, path, at));
+    saver.writeBase({ temporaryPath: bytes(`temp-rewriteaof-${host.pid}.aof`), path }, (ok, at) =>
+      this.rewriteEnded(ok, path, at),
+    );
     return true;
   }
 
@@ -254,9 +291,14 @@ export class Aof {
   dueGrowth(): number | null {
     const { settings, saver } = this.parts;
     const percentage = settings.number('auto-aof-rewrite-percentage');
-    if (this.state !== 'on' || saver.activeKind !== null || percentage === 0
-      || this.currentBytes <= settings.number('auto-aof-rewrite-min-size')) return null;
-    const growth = Math.floor(this.currentBytes * 100 / Math.max(1, this.baseBytes)) - 100;
+    if (
+      this.state !== 'on' ||
+      saver.activeKind !== null ||
+      percentage === 0 ||
+      this.currentBytes <= settings.number('auto-aof-rewrite-min-size')
+    )
+      return null;
+    const growth = Math.floor((this.currentBytes * 100) / Math.max(1, this.baseBytes)) - 100;
     return growth >= percentage ? growth : null;
   }
 
@@ -313,7 +355,10 @@ export class Aof {
       this.persist(withRewrittenIncrements(next, this.state === 'off' ? 0 : 1));
       if (this.state !== 'off') this.measure(name);
     } catch (failure) {
-      host.log('warning', `Error trying to rename the temporary AOF base file ${path} into ${name}: ${fileProblem(failure)}`);
+      host.log(
+        'warning',
+        `Error trying to rename the temporary AOF base file ${path} into ${name}: ${fileProblem(failure)}`,
+      );
       this.rewriteStats.lastOk = false;
       this.limit.failures++;
       return;
@@ -371,8 +416,10 @@ export class Aof {
   /** Replaces the manifest on the disk. Throws `HostFileError`; the old manifest is still valid then. */
   private persist(next: AofManifest): void {
     const { host } = this.parts;
-    assert(next.baseSequence >= this.manifest.baseSequence && next.incrementSequence >= this.manifest.incrementSequence,
-      'sequence numbers of a manifest must not decrease');
+    assert(
+      next.baseSequence >= this.manifest.baseSequence && next.incrementSequence >= this.manifest.incrementSequence,
+      'sequence numbers of a manifest must not decrease',
+    );
     const name = manifestName(this.fileName);
     const temporary = this.path(bytes(`temp-${name}`));
     let file: File | null = null;

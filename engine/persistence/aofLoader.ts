@@ -49,21 +49,25 @@ export interface AofLoadParts {
 
 export type AofLoadResult =
   | {
-    readonly ok: true;
-    /** False if the manifest names no files. */
-    readonly exists: boolean;
-    /** The position in the replication history that the files name; null if they name none. */
-    readonly position: NotePosition | null;
-    readonly totalBytes: number;
-    readonly baseBytes: number;
-  }
+      readonly ok: true;
+      /** False if the manifest names no files. */
+      readonly exists: boolean;
+      /** The position in the replication history that the files name; null if they name none. */
+      readonly position: NotePosition | null;
+      readonly totalBytes: number;
+      readonly baseBytes: number;
+    }
   /** The reason is logged. */
   | { readonly ok: false };
 
 const COMMANDS_PER_SLICE = 1024;
 
 /** Loads all files; each `next()` is one slice. */
-export function* loadAofFiles(parts: AofLoadParts, directory: Bytes, manifest: AofManifest): Generator<void, AofLoadResult> {
+export function* loadAofFiles(
+  parts: AofLoadParts,
+  directory: Bytes,
+  manifest: AofManifest,
+): Generator<void, AofLoadResult> {
   const loading = new AofLoading(parts, directory);
   const files = filesToLoad(manifest);
   if (isEmptyManifest(manifest)) return { ok: true, exists: false, position: null, totalBytes: 0, baseBytes: 0 };
@@ -83,7 +87,10 @@ export function* loadAofFiles(parts: AofLoadParts, directory: Bytes, manifest: A
     if (outcome === 'failed') return { ok: false };
     const seconds = (parts.host.monotonicMicros() - startedMicros) / 1_000_000;
     if (outcome !== 'empty') {
-      parts.host.log('notice', `DB loaded from ${isBase ? 'base' : 'incr'} file ${file.name}: ${seconds.toFixed(3)} seconds`);
+      parts.host.log(
+        'notice',
+        `DB loaded from ${isBase ? 'base' : 'incr'} file ${file.name}: ${seconds.toFixed(3)} seconds`,
+      );
     }
   }
   return { ok: true, exists: true, position: loading.position, totalBytes, baseBytes };
@@ -108,7 +115,10 @@ class AofLoading {
       file.close();
       return size;
     } catch (failure) {
-      this.parts.host.log('warning', `Unable to obtain the AOF file ${info.name} length. stat: ${fileProblem(failure)}`);
+      this.parts.host.log(
+        'warning',
+        `Unable to obtain the AOF file ${info.name} length. stat: ${fileProblem(failure)}`,
+      );
       return null;
     }
   }
@@ -119,13 +129,18 @@ class AofLoading {
     try {
       file = this.open(info, 'read');
     } catch (failure) {
-      host.log('warning', `Fatal error: can't open the append log file ${info.name} for reading: ${fileProblem(failure)}`);
+      host.log(
+        'warning',
+        `Fatal error: can't open the append log file ${info.name} for reading: ${fileProblem(failure)}`,
+      );
       return 'failed';
     }
     try {
       if (file.size() === 0) return 'empty';
       const source = { size: file.size(), read: (from: number, length: number): Bytes => file.read(from, length) };
-      const start = /^(?:REDIS|VALKEY)/.test(source.read(0, SIGNATURE_BYTES)) ? yield* this.loadPreamble(info, source) : 0;
+      const start = /^(?:REDIS|VALKEY)/.test(source.read(0, SIGNATURE_BYTES))
+        ? yield* this.loadPreamble(info, source)
+        : 0;
       return start === null ? 'failed' : yield* this.loadCommands(info, source, start, isBase, isLast);
     } catch (failure) {
       host.log('warning', `Unrecoverable error reading the append only file ${info.name}: ${fileProblem(failure)}`);
@@ -142,7 +157,10 @@ class AofLoading {
     host.log('notice', isOld ? 'Reading RDB preamble from AOF file...' : 'Reading RDB base file on AOF loading...');
     try {
       const contents = yield* readRdb(source, keyspace, {
-        version: settings.version, skipExpiredBeforeMs: null, checksum: settings.flag('rdbchecksum'), ...this.parts.pace,
+        version: settings.version,
+        skipExpiredBeforeMs: null,
+        checksum: settings.flag('rdbchecksum'),
+        ...this.parts.pace,
       });
       this.parts.countKeys(contents.keys, contents.expired);
       const problem = keyspace.libraries.replaceAll(contents.libraries);
@@ -157,15 +175,22 @@ class AofLoading {
     } catch (failure) {
       if (!(failure instanceof RdbError)) throw failure;
       logDamage(host, failure);
-      host.log('warning', isOld
-        ? `Error reading the RDB preamble of the AOF file ${info.name}, AOF loading aborted`
-        : `Error reading the RDB base file ${info.name}, AOF loading aborted`);
+      host.log(
+        'warning',
+        isOld
+          ? `Error reading the RDB preamble of the AOF file ${info.name}, AOF loading aborted`
+          : `Error reading the RDB base file ${info.name}, AOF loading aborted`,
+      );
       return null;
     }
   }
 
   private *loadCommands(
-    info: AofFile, source: RdbSource, start: number, isBase: boolean, isLast: boolean,
+    info: AofFile,
+    source: RdbSource,
+    start: number,
+    isBase: boolean,
+    isLast: boolean,
   ): Generator<void, FileOutcome> {
     const { replay, host } = this.parts;
     const reader = new AofReader(source, start);
@@ -173,7 +198,8 @@ class AofLoading {
     let validUpTo = start;
     let validBeforeMulti = start;
     let announced: NotePosition | null = null;
-    // Only commands count for slices, not annotations: otherwise a file with one before each command would be cut differently.
+    // Only commands count for slices, not annotations: otherwise a file with one before each command would be cut
+    // differently.
     for (let commands = 0; ;) {
       const item = reader.next();
       if (item.kind === 'annotation') {
@@ -212,8 +238,11 @@ class AofLoading {
   }
 
   private refuse(info: AofFile, offset: number): 'failed' {
-    this.parts.host.log('warning', `Bad file format reading the append only file ${info.name}: make a backup of your AOF `
-      + 'file, then use ./redis-check-aof --fix <filename.manifest>');
+    this.parts.host.log(
+      'warning',
+      `Bad file format reading the append only file ${info.name}: make a backup of your AOF ` +
+        'file, then use ./redis-check-aof --fix <filename.manifest>',
+    );
     return this.failAt(info, offset);
   }
 
@@ -226,9 +255,12 @@ class AofLoading {
     const { host, settings } = this.parts;
     if (!settings.flag('aof-load-truncated')) {
       mark(host, 'aofTailRefused');
-      host.log('warning', `Unexpected end of file reading the append only file ${info.name}. You can: 1) Make a backup of `
-        + 'your AOF file, then use ./redis-check-aof --fix <filename.manifest>. 2) Alternatively you can set the '
-        + "'aof-load-truncated' configuration option to yes and restart the server.");
+      host.log(
+        'warning',
+        `Unexpected end of file reading the append only file ${info.name}. You can: 1) Make a backup of ` +
+          'your AOF file, then use ./redis-check-aof --fix <filename.manifest>. 2) Alternatively you can set the ' +
+          "'aof-load-truncated' configuration option to yes and restart the server.",
+      );
       return 'failed';
     }
     this.parts.replay.begin();
@@ -260,11 +292,17 @@ class AofLoading {
 export const fileProblem = (failure: unknown): string => {
   if (!(failure instanceof HostFileError)) throw failure;
   switch (failure.code) {
-    case 'notFound': return 'No such file or directory';
-    case 'exists': return 'File exists';
-    case 'full': return 'No space left on device';
-    case 'io': return 'Input/output error';
-    case 'denied': return 'Permission denied';
-    case 'isDirectory': return 'Is a directory';
+    case 'notFound':
+      return 'No such file or directory';
+    case 'exists':
+      return 'File exists';
+    case 'full':
+      return 'No space left on device';
+    case 'io':
+      return 'Input/output error';
+    case 'denied':
+      return 'Permission denied';
+    case 'isDirectory':
+      return 'Is a directory';
   }
 };

@@ -3,8 +3,8 @@
  *
  *     base (at most one), then increments in the order of their numbers; history: rewritten files that wait for removal
  *
- * Always holds: a manifest is never modified, each step returns a new one; sequence numbers only grow. In the text the base comes first,
- * then history, then increments, one line each: `file NAME seq N type b|h|i`.
+ * Always holds: a manifest is never modified, each step returns a new one; sequence numbers only grow. In the text the
+ * base comes first, then history, then increments, one line each: `file NAME seq N type b|h|i`.
  * Source: aof.c of Redis 7.0 (aofLoadManifestFromFile, getAofManifestAsString), for format, checks and messages.
  */
 import { type Bytes, bytes, lower, quote } from '../core/bytes.ts';
@@ -25,7 +25,13 @@ export interface AofManifest {
   readonly incrementSequence: number;
 }
 
-export const EMPTY_MANIFEST: AofManifest = { base: null, history: [], increments: [], baseSequence: 0, incrementSequence: 0 };
+export const EMPTY_MANIFEST: AofManifest = {
+  base: null,
+  history: [],
+  increments: [],
+  baseSequence: 0,
+  incrementSequence: 0,
+};
 
 /** A manifest that cannot be used. `line` counts from 1; 0 means the whole file. */
 export class AofManifestError extends Error {
@@ -53,7 +59,7 @@ export const isEmptyManifest = (manifest: AofManifest): boolean =>
 
 /** The files in the order in which they are loaded. */
 export const filesToLoad = (manifest: AofManifest): readonly AofFile[] =>
-  (manifest.base === null ? manifest.increments : [manifest.base, ...manifest.increments]);
+  manifest.base === null ? manifest.increments : [manifest.base, ...manifest.increments];
 
 /** The new base replaces the old one, which becomes history. */
 export const withNewBase = (manifest: AofManifest, fileName: Bytes, isRdb: boolean): AofManifest => {
@@ -64,8 +70,11 @@ export const withNewBase = (manifest: AofManifest, fileName: Bytes, isRdb: boole
 };
 
 /** An old single file becomes the base and keeps its name. */
-export const withOldFileAsBase = (manifest: AofManifest, fileName: Bytes): AofManifest =>
-  ({ ...manifest, base: { name: fileName, sequence: 1 }, baseSequence: 1 });
+export const withOldFileAsBase = (manifest: AofManifest, fileName: Bytes): AofManifest => ({
+  ...manifest,
+  base: { name: fileName, sequence: 1 },
+  baseSequence: 1,
+});
 
 export const withNewIncrement = (manifest: AofManifest, fileName: Bytes): AofManifest => {
   const sequence = manifest.incrementSequence + 1;
@@ -84,10 +93,13 @@ export const withRewrittenIncrements = (manifest: AofManifest, kept: number): Ao
 export const withoutHistory = (manifest: AofManifest): AofManifest => ({ ...manifest, history: [] });
 
 export const formatManifest = (manifest: AofManifest): Bytes => {
-  const line = (file: AofFile, type: string): string => `file ${quoteName(file.name)} seq ${file.sequence} type ${type}\n`;
-  return bytes((manifest.base === null ? '' : line(manifest.base, 'b'))
-    + manifest.history.map((file) => line(file, 'h')).join('')
-    + manifest.increments.map((file) => line(file, 'i')).join(''));
+  const line = (file: AofFile, type: string): string =>
+    `file ${quoteName(file.name)} seq ${file.sequence} type ${type}\n`;
+  return bytes(
+    (manifest.base === null ? '' : line(manifest.base, 'b')) +
+      manifest.history.map((file) => line(file, 'h')).join('') +
+      manifest.increments.map((file) => line(file, 'i')).join(''),
+  );
 };
 
 const quoteName = (name: Bytes): string => (/^[!#-[\]-~]+$/.test(name) ? name : quote(name));

@@ -1,8 +1,9 @@
 /**
  * Reads the commands of an append-only file, one after another, from a given offset.
  *
- * Always holds: `end` of an item is the offset after its last byte, so a file that is cut there contains only whole items. Numbers and line
- * ends are accepted as loosely as Redis accepts them. Annotations are lines that begin with `#`.
+ * Always holds: `end` of an item is the offset after its last byte, so a file that is cut there contains only whole
+ * items. Numbers and line ends are accepted as loosely as Redis accepts them. Annotations are lines that begin with
+ * `#`.
  * Source: aof.c of Redis 7.0 (loadSingleAppendOnlyFile), for what it accepts.
  */
 import { type Bytes, EMPTY, bytes, detach } from '../core/bytes.ts';

@@ -1,5 +1,6 @@
 /**
- * Writes a data set as commands, in chunks, from a snapshot: the base of the append-only file if `aof-use-rdb-preamble` is off.
+ * Writes a data set as commands, in chunks, from a snapshot: the base of the append-only file if `aof-use-rdb-preamble`
+ * is off.
  * Source: aof.c of Redis 7.0 (rewriteAppendOnlyFileRio), for which commands it writes.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
@@ -52,7 +53,8 @@ const valueCommands = (key: Bytes, value: Value): string => {
   if (value instanceof ListValue) return inPieces('RPUSH', key, value.slice(0, value.size), 1);
   if (value instanceof SetValue) return inPieces('SADD', key, value.list(), 1);
   if (value instanceof StreamValue) return streamCommandsText(key, value);
-  return value instanceof HashValue ? inPieces('HMSET', key, hashWords(value), 2) + fieldExpiries(key, value)
+  return value instanceof HashValue
+    ? inPieces('HMSET', key, hashWords(value), 2) + fieldExpiries(key, value)
     : inPieces('ZADD', key, sortedSetWords(value), 2);
 };
 
@@ -63,10 +65,15 @@ const hashWords = (hash: HashValue): Bytes[] => {
 
 const fieldExpiries = (key: Bytes, hash: HashValue): string => {
   if (hash.earliestMs === Infinity) return '';
-  return hash.fields().map((field) => {
-    const atMs = hash.expiryOf(field);
-    return atMs === null ? '' : encodeCommand([bytes('HPEXPIREAT'), key, bytes(String(atMs)), bytes('FIELDS'), bytes('1'), field]);
-  }).join('');
+  return hash
+    .fields()
+    .map((field) => {
+      const atMs = hash.expiryOf(field);
+      return atMs === null
+        ? ''
+        : encodeCommand([bytes('HPEXPIREAT'), key, bytes(String(atMs)), bytes('FIELDS'), bytes('1'), field]);
+    })
+    .join('');
 };
 
 const sortedSetWords = (set: SortedSetValue): Bytes[] =>

@@ -1,6 +1,6 @@
 /**
- * Delays rewrites after repeated failures, more each time, because each failure leaves an increment in the directory. Source: aof.c of
- * Redis 7.0 (aofRewriteLimited).
+ * Delays rewrites after repeated failures, more each time, because each failure leaves an increment in the directory.
+ * Source: aof.c of Redis 7.0 (aofRewriteLimited).
  */
 import type { Host } from '../host.ts';
 import { SECONDS_PER_MINUTE } from '../core/units.ts';
@@ -34,8 +34,11 @@ export class RewriteLimit {
     }
     this.delayMinutes = Math.min(DELAY_MINUTES_MAX, this.delayMinutes === 0 ? 1 : this.delayMinutes * 2);
     this.nextUnixSeconds = now + this.delayMinutes * SECONDS_PER_MINUTE;
-    this.host.log('warning', 'Background AOF rewrite has repeatedly failed and triggered the limit, will retry in '
-      + `${this.delayMinutes} minutes`);
+    this.host.log(
+      'warning',
+      'Background AOF rewrite has repeatedly failed and triggered the limit, will retry in ' +
+        `${this.delayMinutes} minutes`,
+    );
     return true;
   }
 }

@@ -44,7 +44,9 @@ export class AofWriter {
   totalBytes = 0;
   delayedSyncs = 0;
   pendingSyncs = 0;
-  /** A write could not be written or synced with `appendfsync always`. The process is exiting, and no reply may be sent. */
+  /**
+   * A write could not be written or synced with `appendfsync always`. The process is exiting, and no reply may be sent.
+   */
   hasFailed = false;
   /** Notes are given only while the log is valid, that is, once it has a base. */
   private isNoted = false;
@@ -106,7 +108,11 @@ export class AofWriter {
 
   /** Everything up to this offset of the replication stream is on the disk, as far as it goes into the file. */
   get offsetOnDisk(): number {
-    const isAllSynced = this.bufferBytes === 0 && this.syncedBytes === this.incrementBytes && this.runningSyncs === 0 && this.syncError === null;
+    const isAllSynced =
+      this.bufferBytes === 0 &&
+      this.syncedBytes === this.incrementBytes &&
+      this.runningSyncs === 0 &&
+      this.syncError === null;
     return isAllSynced && this.settings.text('appendfsync') !== 'no' ? this.options.offset() : this.syncedOffset;
   }
 
@@ -215,8 +221,9 @@ export class AofWriter {
   }
 
   /**
-   * From now on the log is valid: its base holds everything up to `at`, and the increment what follows. `isSynced`: all of it is known to
-   * be on the disk. That is not so at a start, because the kernel may not have written yet what a killed process left.
+   * From now on the log is valid: its base holds everything up to `at`, and the increment what follows. `isSynced`: all
+   * of it is known to be on the disk. That is not so at a start, because the kernel may not have written yet what a
+   * killed process left.
    */
   markValid(at: NotePosition, isSynced: boolean): void {
     assert(this.file !== null, 'a log is valid only while its increment is open');
@@ -243,14 +250,17 @@ export class AofWriter {
     if (now - this.postponedSince < POSTPONED_SECONDS_MAX * this.ticksPerSecond) return true;
     this.delayedSyncs++;
     mark(this.host, 'aofWriteBlocked');
-    this.host.log('notice', 'Asynchronous AOF fsync is taking too long (disk is busy?). Writing the AOF buffer without waiting '
-      + 'for fsync to complete, this may slow down Redis.');
+    this.host.log(
+      'notice',
+      'Asynchronous AOF fsync is taking too long (disk is busy?). Writing the AOF buffer without waiting ' +
+        'for fsync to complete, this may slow down Redis.',
+    );
     return false;
   }
 
   /** Returns false if it failed; the buffer then holds what is missing in the file. */
   private write(file: File, policy: LoggedNote['policy']): boolean {
-    const chunk = this.buffer.length === 1 ? this.buffer[0] as Bytes : join(this.buffer);
+    const chunk = this.buffer.length === 1 ? (this.buffer[0] as Bytes) : join(this.buffer);
     try {
       file.append(chunk);
     } catch (failure) {
@@ -285,15 +295,20 @@ export class AofWriter {
       if (logs) this.host.log('warning', `Error writing to the AOF file: ${fileProblem(failure)}`);
     } else {
       if (logs) {
-        this.host.log('warning',
-          `Short write while writing to the AOF file: (nwritten=${written}, expected=${chunk.length})`);
+        this.host.log(
+          'warning',
+          `Short write while writing to the AOF file: (nwritten=${written}, expected=${chunk.length})`,
+        );
       }
       try {
         file.truncate(this.incrementBytes);
         kept = 0;
       } catch (error) {
-        this.host.log('warning', 'Could not remove short write from the append-only file.  Redis may refuse to load the '
-          + `AOF the next time it starts.  ftruncate: ${fileProblem(error)}`);
+        this.host.log(
+          'warning',
+          'Could not remove short write from the append-only file.  Redis may refuse to load the ' +
+            `AOF the next time it starts.  ftruncate: ${fileProblem(error)}`,
+        );
       }
     }
     if (this.writeError === null) {
@@ -316,8 +331,10 @@ export class AofWriter {
       try {
         this.syncWritten(file);
       } catch (failure) {
-        this.fail(`Can't persist AOF for fsync error when the AOF fsync policy is 'always': ${fileProblem(failure)}. `
-          + 'Exiting...');
+        this.fail(
+          `Can't persist AOF for fsync error when the AOF fsync policy is 'always': ${fileProblem(failure)}. ` +
+            'Exiting...',
+        );
       }
     } else if (policy === 'everysec' && this.isSyncDue) {
       if (this.pendingSyncs === 0) {
@@ -339,7 +356,10 @@ export class AofWriter {
     this.noteSynced(this.writes, this.writtenPosition);
   }
 
-  /** `counts`: an error of this sync makes the server refuse writes. That of closing an old file does not, as in Redis (BIO_CLOSE_FILE). */
+  /**
+   * `counts`: an error of this sync makes the server refuse writes. That of closing an old file does not, as in Redis
+   * (BIO_CLOSE_FILE).
+   */
   private syncInBackground(file: File, done: () => void, counts: boolean = true): void {
     const { writes, writtenPosition } = this;
     const offset = this.bufferBytes === 0 ? this.options.offset() : this.syncedOffset;
@@ -399,8 +419,15 @@ export class AofWriter {
 
   private note(state: LoggedNote['state'], at: NotePosition, known: LoggedNote['policy'] | null = null): void {
     if (!this.isNoted) return;
-    const policy = known ?? this.settings.text('appendfsync') as string as LoggedNote['policy'];
-    this.host.note({ kind: 'logged', state, id: at.id, offset: replOffset(at.position), policy, isSuspended: this.isSuspended });
+    const policy = known ?? (this.settings.text('appendfsync') as string as LoggedNote['policy']);
+    this.host.note({
+      kind: 'logged',
+      state,
+      id: at.id,
+      offset: replOffset(at.position),
+      policy,
+      isSuspended: this.isSuspended,
+    });
   }
 
   /** `no-appendfsync-on-rewrite`: no syncs while a child writes to the disk. */

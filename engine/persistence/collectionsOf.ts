@@ -1,4 +1,7 @@
-/** Collections of the elements that a snapshot has for them. Throws what `source.error` makes if the elements do not go together. */
+/**
+ * Collections of the elements that a snapshot has for them. Throws what `source.error` makes if the elements do not go
+ * together.
+ */
 import type { Bytes } from '../core/bytes.ts';
 import { HashValue } from '../keyspace/hashValue.ts';
 import { ListValue } from '../keyspace/listValue.ts';
@@ -44,7 +47,11 @@ export const hashOf = (source: ElementSource, words: Iterable<Bytes>, limits: En
 };
 
 export const addScored = (
-  source: ElementSource, set: SortedSetValue, member: Bytes, score: number, limits: EncodingLimits,
+  source: ElementSource,
+  set: SortedSetValue,
+  member: Bytes,
+  score: number,
+  limits: EncodingLimits,
 ): void => {
   if (Number.isNaN(score)) throw source.error('a score that is not a number');
   if (set.set(member, score, limits) !== 'added') throw source.error('the same sorted set member twice');

@@ -45,7 +45,12 @@ export const sealPayload = (body: Bytes, version: Version = OWN_VERSION): Bytes 
 
 /** A value in the format of DUMP and RESTORE. */
 export const dumpPayload = (value: Value, { limits: { listMaxListpackSize }, version }: Keyspace): Bytes => {
-  const writer = new ValueWriter({ compression: true, listMaxListpackSize, isForValkey: version.product === 'valkey', hasWholeStreams: version.behaviour.knowsProducers });
+  const writer = new ValueWriter({
+    compression: true,
+    listMaxListpackSize,
+    isForValkey: version.product === 'valkey',
+    hasWholeStreams: version.behaviour.knowsProducers,
+  });
   return sealPayload(bytes(String.fromCharCode(writer.type(value)) + writer.value(value)), version);
 };
 
@@ -143,6 +148,11 @@ export const dumpCommands: readonly CommandRow[] = [
   { name: 'dump', arity: 2, flags: ['readonly'], keys: ONE_KEY, since: '2.6.0', handler: dump },
   { name: 'restore', arity: -4, flags: ['write', 'denyoom'], keys: ONE_KEY, since: '2.6.0', handler: restore },
   {
-    name: 'restore-asking', arity: -4, flags: ['write', 'denyoom', 'asking'], keys: ONE_KEY, since: '3.0.0', handler: restore,
+    name: 'restore-asking',
+    arity: -4,
+    flags: ['write', 'denyoom', 'asking'],
+    keys: ONE_KEY,
+    since: '3.0.0',
+    handler: restore,
   },
 ];

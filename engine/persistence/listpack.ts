@@ -1,5 +1,6 @@
 /**
- * Listpacks: short lists of strings and integers in one string; each entry ends with its own length, so that it can be read backwards.
+ * Listpacks: short lists of strings and integers in one string; each entry ends with its own length, so that it can be
+ * read backwards.
  * Always holds: what is returned was checked to the last byte. Source: listpack.c of Redis 7.0, for the format.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
@@ -15,8 +16,12 @@ const COUNT_UNKNOWN = 65535;
 export const LISTPACK_EMPTY_BYTES: number = HEADER_BYTES + 1;
 
 export const packEntries = (entries: string, count: number): Bytes =>
-  bytes(littleEndian(entries.length + LISTPACK_EMPTY_BYTES, 4) + littleEndian(Math.min(count, COUNT_UNKNOWN), 2)
-    + entries + String.fromCharCode(END));
+  bytes(
+    littleEndian(entries.length + LISTPACK_EMPTY_BYTES, 4) +
+      littleEndian(Math.min(count, COUNT_UNKNOWN), 2) +
+      entries +
+      String.fromCharCode(END),
+  );
 
 /** One entry. A text that spells an integer in canonical form is stored as an integer. */
 export const listpackEntry = (text: Bytes): string => {
@@ -54,12 +59,19 @@ const backLength = (length: number): string => {
     return String.fromCharCode(length >> 14, ((length >> 7) & 127) | 128, (length & 127) | 128);
   }
   const low = String.fromCharCode(
-    ((length >> 21) & 127) | 128, ((length >> 14) & 127) | 128, ((length >> 7) & 127) | 128, (length & 127) | 128);
-  return length < 268435455 ? String.fromCharCode(length >> 21) + low.slice(1) : String.fromCharCode(length >>> 28) + low;
+    ((length >> 21) & 127) | 128,
+    ((length >> 14) & 127) | 128,
+    ((length >> 7) & 127) | 128,
+    (length & 127) | 128,
+  );
+  return length < 268435455
+    ? String.fromCharCode(length >> 21) + low.slice(1)
+    : String.fromCharCode(length >>> 28) + low;
 };
 
 /** The elements; null if the listpack is damaged. They share memory with the blob, so detach those that you keep. */
-export const decodeListpack = (blob: Bytes): Bytes[] | null => entryStarts(blob)?.map((at) => readEntry(blob, at)) ?? null;
+export const decodeListpack = (blob: Bytes): Bytes[] | null =>
+  entryStarts(blob)?.map((at) => readEntry(blob, at)) ?? null;
 
 /** Where the entries begin; null if the listpack is damaged. */
 export const entryStarts = (blob: Bytes): number[] | null => {
@@ -105,11 +117,15 @@ export const isNumberEntry = (blob: Bytes, at: number): boolean => {
   return code < 0x80 || (code >= 0xc0 && code < 0xe0) || code > 0xf0;
 };
 
-/** Whether two entries are stored as the same. They are compared from their ends, where names that are counted up differ. */
+/**
+ * Whether two entries are stored as the same. They are compared from their ends, where names that are counted up
+ * differ.
+ */
 export const areSameEntries = (blob: Bytes, one: number, other: number): boolean => {
   const length = bodyLength(blob, one);
   if (bodyLength(blob, other) !== length) return false;
-  for (let index = length - 1; index >= 0; index--) if (blob.charCodeAt(one + index) !== blob.charCodeAt(other + index)) return false;
+  for (let index = length - 1; index >= 0; index--)
+    if (blob.charCodeAt(one + index) !== blob.charCodeAt(other + index)) return false;
   return true;
 };
 
@@ -117,7 +133,7 @@ export const readEntry = (blob: Bytes, at: number): Bytes => {
   const code = blob.charCodeAt(at);
   if (code < 0x80) return bytes(String(code));
   if (code < 0xc0) return bytes(blob.slice(at + 1, at + bodyLength(blob, at)));
-  if (code < 0xe0) return bytes(String((((code & 0x1f) << 8 | blob.charCodeAt(at + 1)) << 19) >> 19));
+  if (code < 0xe0) return bytes(String(((((code & 0x1f) << 8) | blob.charCodeAt(at + 1)) << 19) >> 19));
   if (code < 0xf0) return bytes(blob.slice(at + 2, at + bodyLength(blob, at)));
   if (code === 0xf0) return bytes(blob.slice(at + 5, at + bodyLength(blob, at)));
   if (code === 0xf4) return bytes(readSigned64(blob, at + 1).toString());

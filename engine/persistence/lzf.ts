@@ -8,7 +8,10 @@ import { fromCodes } from './fromCodes.ts';
 
 /** Longer texts are decompressed into a typed array. */
 const PLAIN_LENGTH_MAX = 4096;
-/** The lists for texts of up to this length are kept: new ones would be a third of what loading a snapshot leaves to the garbage collector (measured). */
+/**
+ * The lists for texts of up to this length are kept: new ones would be a third of what loading a snapshot leaves to the
+ * garbage collector (measured).
+ */
 const KEPT_LENGTH_MAX = 512;
 /** One back reference of three bytes produces at most this many bytes for each of them. */
 const EXPANSION_MAX = 88;
@@ -27,7 +30,7 @@ export class LzfDecompressor {
 
   private list(length: number): number[] {
     if (length > KEPT_LENGTH_MAX) return new Array<number>(length);
-    return this.lists[length] ??= new Array<number>(length).fill(0);
+    return (this.lists[length] ??= new Array<number>(length).fill(0));
   }
 }
 
@@ -61,7 +64,10 @@ const DISTANCE_MAX = 8192;
 const MATCH_MIN = 3;
 const MATCH_MAX = 264;
 const LITERALS_MAX = 32;
-/** Positions continue from string to string, so that the table need not be cleared each time. At this limit it is cleared. */
+/**
+ * Positions continue from string to string, so that the table need not be cleared each time. At this limit it is
+ * cleared.
+ */
 const POSITION_MAX = 0x3fffffff;
 
 /** Compresses strings. The result does not depend on earlier strings. */
@@ -106,7 +112,7 @@ export class LzfCompressor {
       literals = end;
     }
     out += literalRuns(input, literals, length);
-    return out.length > limit ? null : out as Bytes;
+    return out.length > limit ? null : (out as Bytes);
   }
 
   /** Finds an earlier position with the same three bytes, or -1, and enters this one in the table. */
@@ -115,14 +121,17 @@ export class LzfCompressor {
     const place = (this.table[hash] as number) - this.base;
     this.table[hash] = this.base + at;
     if (place < 0 || at - place > DISTANCE_MAX) return -1;
-    return input.charCodeAt(place) === input.charCodeAt(at) && input.charCodeAt(place + 1) === input.charCodeAt(at + 1)
-      && input.charCodeAt(place + 2) === input.charCodeAt(at + 2) ? place : -1;
+    return input.charCodeAt(place) === input.charCodeAt(at) &&
+      input.charCodeAt(place + 1) === input.charCodeAt(at + 1) &&
+      input.charCodeAt(place + 2) === input.charCodeAt(at + 2)
+      ? place
+      : -1;
   }
 }
 
 const hashAt = (input: Bytes, at: number): number =>
-  Math.imul((input.charCodeAt(at) << 16) | (input.charCodeAt(at + 1) << 8) | input.charCodeAt(at + 2), 0x9e3779b1)
-    >>> (32 - HASH_BITS);
+  Math.imul((input.charCodeAt(at) << 16) | (input.charCodeAt(at + 1) << 8) | input.charCodeAt(at + 2), 0x9e3779b1) >>>
+  (32 - HASH_BITS);
 
 const matchLength = (input: Bytes, from: number, at: number): number => {
   const max = Math.min(MATCH_MAX, input.length - at);
@@ -142,6 +151,7 @@ const literalRuns = (input: Bytes, from: number, to: number): string => {
 
 const backReference = (distance: number, size: number): string => {
   const count = size - 2;
-  return count < 7 ? String.fromCharCode((count << 5) | (distance >> 8), distance & 0xff)
+  return count < 7
+    ? String.fromCharCode((count << 5) | (distance >> 8), distance & 0xff)
     : String.fromCharCode((7 << 5) | (distance >> 8), count - 7, distance & 0xff);
 };

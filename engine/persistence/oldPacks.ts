@@ -1,7 +1,7 @@
 /**
- * Formats that Redis still reads: ziplists and zipmaps of older versions, and intsets. The functions return null for damaged input.
- * Elements share memory with the blob, so detach those that you keep. Source: ziplist.c, zipmap.c and intset.c of Redis 7.0, for the
- * formats.
+ * Formats that Redis still reads: ziplists and zipmaps of older versions, and intsets. The functions return null for
+ * damaged input. Elements share memory with the blob, so detach those that you keep. Source: ziplist.c, zipmap.c and
+ * intset.c of Redis 7.0, for the formats.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { readLittleEndian, readSigned, readSigned64 } from './byteOrder.ts';
@@ -18,11 +18,12 @@ interface Piece {
 }
 
 const piece = (blob: Bytes, from: number, to: number): Piece | null =>
-  (to < blob.length ? { text: bytes(blob.slice(from, to)), next: to } : null);
+  to < blob.length ? { text: bytes(blob.slice(from, to)), next: to } : null;
 
 export const decodeZiplist = (blob: Bytes): Bytes[] | null => {
   const end = blob.length - 1;
-  if (end < ZIPLIST_HEADER_BYTES || readLittleEndian(blob, 0, 4) !== blob.length || blob.charCodeAt(end) !== END) return null;
+  if (end < ZIPLIST_HEADER_BYTES || readLittleEndian(blob, 0, 4) !== blob.length || blob.charCodeAt(end) !== END)
+    return null;
   const count = readLittleEndian(blob, 8, 2);
   const elements: Bytes[] = [];
   let at = ZIPLIST_HEADER_BYTES;
@@ -52,7 +53,7 @@ const readZiplistEntry = (blob: Bytes, at: number): Piece | null => {
     return piece(blob, at + 5, at + 5 + length);
   }
   const integer = (value: number | bigint, width: number): Piece | null =>
-    (at + 1 + width < blob.length ? { text: bytes(String(value)), next: at + 1 + width } : null);
+    at + 1 + width < blob.length ? { text: bytes(String(value)), next: at + 1 + width } : null;
   if (code === 0xc0) return integer(readSigned(blob, at + 1, 2), 2);
   if (code === 0xd0) return integer(readSigned(blob, at + 1, 4), 4);
   if (code === 0xe0) return integer(readSigned64(blob, at + 1), 8);

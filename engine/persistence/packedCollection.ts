@@ -1,7 +1,9 @@
 /**
- * Small lists, hashes and sorted sets of a snapshot, kept as the listpack that they were saved as: see `keyspace/entry.ts`.
+ * Small lists, hashes and sorted sets of a snapshot, kept as the listpack that they were saved as: see
+ * `keyspace/entry.ts`.
  *
- * Always holds: what is kept was checked like what is taken apart at once. In doubt it is taken apart, which says what is wrong.
+ * Always holds: what is kept was checked like what is taken apart at once. In doubt it is taken apart, which says what
+ * is wrong.
  */
 import type { Bytes } from '../core/bytes.ts';
 import { InvariantError } from '../core/errors.ts';
@@ -18,7 +20,12 @@ import { TYPE_HASH_LISTPACK, TYPE_LIST_QUICKLIST_2, type TYPE_ZSET_LISTPACK } fr
 
 export type PackedType = typeof TYPE_HASH_LISTPACK | typeof TYPE_LIST_QUICKLIST_2 | typeof TYPE_ZSET_LISTPACK;
 
-export const takeApart = (source: ElementSource, type: PackedType, pack: Bytes, limits: EncodingLimits): HashValue | ListValue | SortedSetValue => {
+export const takeApart = (
+  source: ElementSource,
+  type: PackedType,
+  pack: Bytes,
+  limits: EncodingLimits,
+): HashValue | ListValue | SortedSetValue => {
   const elements = decodeListpack(pack);
   if (elements === null) throw source.error('integrity check failed: listpack');
   if (type === TYPE_LIST_QUICKLIST_2) return listOf(elements);
@@ -61,7 +68,8 @@ const areDistinct = (pack: Bytes, starts: readonly number[]): boolean => {
     const start = starts[place] as number;
     // It may equal one that is stored as a number, which Redis never leaves so.
     if (!isNumberEntry(pack, start) && parseInt64(readEntry(pack, start)) !== null) return false;
-    for (let earlier = 0; earlier < place; earlier += 2) if (areSameEntries(pack, starts[earlier] as number, start)) return false;
+    for (let earlier = 0; earlier < place; earlier += 2)
+      if (areSameEntries(pack, starts[earlier] as number, start)) return false;
   }
   return true;
 };

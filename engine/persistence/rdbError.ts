@@ -1,4 +1,7 @@
-/** What is wrong with a snapshot, and how a server says it: in Redis's words, since people and programs look for them in its log. */
+/**
+ * What is wrong with a snapshot, and how a server says it: in Redis's words, since people and programs look for them in
+ * its log.
+ */
 import type { Host } from '../host.ts';
 
 /** The file cannot be loaded. `offset` is where reading stopped. */
@@ -19,7 +22,11 @@ export class RdbError extends Error {
 /** The data end inside a field. That is no error if the snapshot is still arriving. */
 export class RdbEndError extends RdbError {
   constructor(offset: number) {
-    super('Unexpected EOF reading RDB file', offset, 'Short read or OOM loading DB. Unrecoverable error, aborting now.');
+    super(
+      'Unexpected EOF reading RDB file',
+      offset,
+      'Short read or OOM loading DB. Unrecoverable error, aborting now.',
+    );
   }
 }
 
@@ -29,8 +36,10 @@ export class RdbHeaderError extends RdbError {}
 /** What a server that loads the snapshot logs. */
 export const logDamage = (host: Host, failure: RdbError): void => {
   if (failure.lead !== null) host.log('warning', failure.lead);
-  if (!(failure instanceof RdbHeaderError)) host.log('warning', `Internal error in RDB reading offset ${failure.offset} -> ${failure.reason}`);
+  if (!(failure instanceof RdbHeaderError))
+    host.log('warning', `Internal error in RDB reading offset ${failure.offset} -> ${failure.reason}`);
 };
 
 /** Why a snapshot cannot be loaded, for the last line of the log. */
-export const damageReason = (failure: RdbError): string => (failure instanceof RdbHeaderError ? 'Invalid argument' : failure.message);
+export const damageReason = (failure: RdbError): string =>
+  failure instanceof RdbHeaderError ? 'Invalid argument' : failure.message;

@@ -36,7 +36,10 @@ export const TYPE_STREAM_LISTPACKS_2 = 19;
 /** Used from version 11 on. */
 export const TYPE_SET_LISTPACK = 20;
 export const TYPE_STREAM_LISTPACKS_3 = 21;
-/** With producers and their IDs, from version 13 on; also with entries that no consumer has any more, from version 14 on. */
+/**
+ * With producers and their IDs, from version 13 on; also with entries that no consumer has any more, from version 14
+ * on.
+ */
 export const TYPE_STREAM_LISTPACKS_4 = 26;
 export const TYPE_STREAM_LISTPACKS_5 = 27;
 /** Hashes with fields that expire: of Valkey 9, and of Redis from 7.4 on, one by one or in a listpack. */
@@ -45,7 +48,11 @@ export const TYPE_HASH_EXPIRING = 24;
 export const TYPE_HASH_EXPIRING_LISTPACK = 25;
 
 /** Types that are recognised but not supported, with what they contain. */
-export const TYPES_NOT_BUILT: ReadonlyMap<number, string> = new Map([[6, 'module data'], [7, 'module data'], [28, 'an array']]);
+export const TYPES_NOT_BUILT: ReadonlyMap<number, string> = new Map([
+  [6, 'module data'],
+  [7, 'module data'],
+  [28, 'an array'],
+]);
 
 /** How a node of a quicklist is stored. */
 export const NODE_PLAIN = 1;

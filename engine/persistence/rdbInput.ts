@@ -1,5 +1,6 @@
 /**
- * Reads the fields of an RDB file: bytes, lengths, strings. The file is read in blocks, and the checksum is kept on the way.
+ * Reads the fields of an RDB file: bytes, lengths, strings. The file is read in blocks, and the checksum is kept on the
+ * way.
  * Source: rdb.c of Redis 7.0, for the format.
  */
 import { type Bytes, EMPTY, bytes, detach } from '../core/bytes.ts';
@@ -13,7 +14,14 @@ import { readLittleEndian, readSigned, readSigned64 } from './byteOrder.ts';
 import { LzfDecompressor } from './lzf.ts';
 import { RdbEndError, RdbError } from './rdbError.ts';
 import {
-  ENCODED_INT16, ENCODED_INT32, ENCODED_INT8, ENCODED_LZF, LENGTH_14_BIT, LENGTH_32_BIT, LENGTH_64_BIT, LENGTH_6_BIT,
+  ENCODED_INT16,
+  ENCODED_INT32,
+  ENCODED_INT8,
+  ENCODED_LZF,
+  LENGTH_14_BIT,
+  LENGTH_32_BIT,
+  LENGTH_64_BIT,
+  LENGTH_6_BIT,
   LENGTH_ENCODED,
 } from './rdbFormat.ts';
 
@@ -56,10 +64,13 @@ export class RdbInput {
     this.crc = checksum ? new Crc64() : null;
   }
 
-  /** Remembers the present position for `rewind`; it must be between two items. Returns the first byte that is still needed. */
+  /**
+   * Remembers the present position for `rewind`; it must be between two items. Returns the first byte that is still
+   * needed.
+   */
   mark(): number {
     const { position, block, blockAt, blocks } = this;
-    const crc = this.marked !== null && this.marked.blocks === blocks ? this.marked.crc : this.crc?.copy() ?? null;
+    const crc = this.marked !== null && this.marked.blocks === blocks ? this.marked.crc : (this.crc?.copy() ?? null);
     this.marked = { position, block, blockAt, blocks, crc };
     return position - blockAt + block.length;
   }
@@ -182,7 +193,11 @@ export class RdbInput {
     this.isUnchecked = expected !== null && found === '\0'.repeat(8);
     if (expected === null || this.isUnchecked) return;
     if (found === expected) return;
-    throw new RdbError('RDB CRC error', this.position, `Wrong RDB checksum expected: (${hex(expected)}) but got (${hex(found)}). Aborting now.`);
+    throw new RdbError(
+      'RDB CRC error',
+      this.position,
+      `Wrong RDB checksum expected: (${hex(expected)}) but got (${hex(found)}). Aborting now.`,
+    );
   }
 
   private crcHere(): Bytes | null {
@@ -209,4 +224,8 @@ export class RdbInput {
 
 /** A little-endian number. */
 const hex = (word: Bytes): string =>
-  [...word].reverse().map((unit) => unit.charCodeAt(0).toString(16).padStart(2, '0')).join('').replace(/^0+(?=.)/, '');
+  [...word]
+    .reverse()
+    .map((unit) => unit.charCodeAt(0).toString(16).padStart(2, '0'))
+    .join('')
+    .replace(/^0+(?=.)/, '');

@@ -1,6 +1,6 @@
 /**
- * Reads an RDB file into a keyspace, in slices. A damaged file ends with an `RdbError` that names the offset. The keys that were read until
- * then stay in the keyspace; the caller must discard them.
+ * Reads an RDB file into a keyspace, in slices. A damaged file ends with an `RdbError` that names the offset. The keys
+ * that were read until then stay in the keyspace; the caller must discard them.
  * Source: rdb.c of Redis 7.0 (rdbLoadRioWithLoadingCtx), for the format.
  */
 import type { Host } from '../host.ts';
@@ -9,8 +9,18 @@ import type { Database } from '../keyspace/database.ts';
 import { NO_EXPIRY } from '../keyspace/entry.ts';
 import type { Keyspace } from '../keyspace/keyspace.ts';
 import {
-  OPCODE_AUX, OPCODE_EOF, OPCODE_EXPIRE_MS, OPCODE_EXPIRE_SECONDS, OPCODE_FREQ, OPCODE_FUNCTION2, OPCODE_FUNCTION_PRE_GA,
-  OPCODE_IDLE, OPCODE_MODULE_AUX, OPCODE_RESIZE_DB, OPCODE_SELECT_DB, SIGNATURE_BYTES,
+  OPCODE_AUX,
+  OPCODE_EOF,
+  OPCODE_EXPIRE_MS,
+  OPCODE_EXPIRE_SECONDS,
+  OPCODE_FREQ,
+  OPCODE_FUNCTION2,
+  OPCODE_FUNCTION_PRE_GA,
+  OPCODE_IDLE,
+  OPCODE_MODULE_AUX,
+  OPCODE_RESIZE_DB,
+  OPCODE_SELECT_DB,
+  SIGNATURE_BYTES,
 } from './rdbFormat.ts';
 import { type RdbError, RdbHeaderError } from './rdbError.ts';
 import { RdbInput, type RdbSource } from './rdbInput.ts';
@@ -68,9 +78,7 @@ export interface RdbContents {
 }
 
 /** Loads one slice for each `next()`, until the end. */
-export function* readRdb(
-  source: RdbSource, keyspace: Keyspace, options: RdbReadOptions,
-): Generator<void, RdbContents> {
+export function* readRdb(source: RdbSource, keyspace: Keyspace, options: RdbReadOptions): Generator<void, RdbContents> {
   const reading = new ItemReader(new RdbInput(source, options.checksum), keyspace, options);
   const { sliceBytes = Infinity } = options;
   let sliceEnd = sliceBytes;
@@ -124,12 +132,23 @@ export class ItemReader {
   readOpcode(code: number): boolean {
     const { input, keyspace } = this;
     switch (code) {
-      case OPCODE_EXPIRE_MS: this.expireAtMs = input.expireTime(); return true;
-      case OPCODE_EXPIRE_SECONDS: this.expireAtMs = input.littleEndian(4) * 1000; return true;
+      case OPCODE_EXPIRE_MS:
+        this.expireAtMs = input.expireTime();
+        return true;
+      case OPCODE_EXPIRE_SECONDS:
+        this.expireAtMs = input.littleEndian(4) * 1000;
+        return true;
       // Access frequencies are not used here.
-      case OPCODE_FREQ: input.byte(); return true;
-      case OPCODE_IDLE: this.idleSeconds = input.length(); return true;
-      case OPCODE_RESIZE_DB: input.length(); input.length(); return true;
+      case OPCODE_FREQ:
+        input.byte();
+        return true;
+      case OPCODE_IDLE:
+        this.idleSeconds = input.length();
+        return true;
+      case OPCODE_RESIZE_DB:
+        input.length();
+        input.length();
+        return true;
       case OPCODE_AUX: {
         const name = input.text();
         this.auxiliary.set(detach(name), detach(input.text()));
@@ -147,9 +166,12 @@ export class ItemReader {
         this.options.library?.(code);
         return true;
       }
-      case OPCODE_FUNCTION_PRE_GA: throw input.error('functions of a release candidate of 7.0 are not read');
-      case OPCODE_MODULE_AUX: throw input.error('the file holds module data, which is not built');
-      default: return false;
+      case OPCODE_FUNCTION_PRE_GA:
+        throw input.error('functions of a release candidate of 7.0 are not read');
+      case OPCODE_MODULE_AUX:
+        throw input.error('the file holds module data, which is not built');
+      default:
+        return false;
     }
   }
 

@@ -1,9 +1,9 @@
 /**
- * Reads a snapshot into a keyspace while it is still arriving. An item is an opcode, or a key with its value. If it has not arrived
- * completely, it is read again from its first byte later; no part of it has reached the keyspace by then.
+ * Reads a snapshot into a keyspace while it is still arriving. An item is an opcode, or a key with its value. If it has
+ * not arrived completely, it is read again from its first byte later; no part of it has reached the keyspace by then.
  *
- * Always holds: only bytes after the last complete item are kept in memory. An incomplete item is tried again when twice as many of its
- * bytes have arrived, or all of them, so that a large value is not read again for every chunk.
+ * Always holds: only bytes after the last complete item are kept in memory. An incomplete item is tried again when
+ * twice as many of its bytes have arrived, or all of them, so that a large value is not read again for every chunk.
  * Source: rdb.c of Redis 7.0 (rdbLoadRioWithLoadingCtx), for the format.
  */
 import type { Bytes } from '../core/bytes.ts';
@@ -18,8 +18,8 @@ import { type RdbContents, type RdbReadOptions, ItemReader, readHeader } from '.
 const KEYS_PER_SLICE = 4096;
 
 /**
- * `more`: there are more complete items. `waits`: the next item is not complete yet. `done`: the snapshot was read to its end. `keys`:
- * number of keys that this slice has read.
+ * `more`: there are more complete items. `waits`: the next item is not complete yet. `done`: the snapshot was read to
+ * its end. `keys`: number of keys that this slice has read.
  */
 export type StreamSlice =
   | { readonly state: 'more' | 'waits'; readonly keys: number }
@@ -52,7 +52,10 @@ export class RdbStreamReader {
     this.arrived.list.append(chunk);
   }
 
-  /** Reads as much as it can, or until it has passed the position `until`. `isWhole`: nothing more will arrive, so an incomplete item is an error. Throws `RdbError`. */
+  /**
+   * Reads as much as it can, or until it has passed the position `until`. `isWhole`: nothing more will arrive, so an
+   * incomplete item is an error. Throws `RdbError`.
+   */
   slice(isWhole: boolean, until: number = Infinity): StreamSlice {
     const { input, reading } = this;
     if (!isWhole && this.size < this.neededBytes) return { state: 'waits', keys: 0 };

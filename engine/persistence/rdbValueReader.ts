@@ -17,9 +17,33 @@ import { decodeListpack } from './listpack.ts';
 import { decodeIntset, decodeZiplist, decodeZipmap } from './oldPacks.ts';
 import { PackedCollection, type PackedType, canStayPacked, takeApart } from './packedCollection.ts';
 import {
-  NODE_PACKED, NODE_PLAIN, TYPES_NOT_BUILT, TYPE_HASH, TYPE_HASH_EXPIRING, TYPE_HASH_EXPIRING_LISTPACK, TYPE_HASH_EXPIRING_VALKEY, TYPE_HASH_LISTPACK, TYPE_HASH_ZIPLIST, TYPE_HASH_ZIPMAP, TYPE_LIST,
-  TYPE_LIST_QUICKLIST, TYPE_LIST_QUICKLIST_2, TYPE_LIST_ZIPLIST, TYPE_SET, TYPE_SET_INTSET, TYPE_SET_LISTPACK, TYPE_STREAM_LISTPACKS,
-  TYPE_STREAM_LISTPACKS_2, TYPE_STREAM_LISTPACKS_3, TYPE_STREAM_LISTPACKS_4, TYPE_STREAM_LISTPACKS_5, TYPE_STRING, TYPE_ZSET, TYPE_ZSET_2, TYPE_ZSET_LISTPACK, TYPE_ZSET_ZIPLIST,
+  NODE_PACKED,
+  NODE_PLAIN,
+  TYPES_NOT_BUILT,
+  TYPE_HASH,
+  TYPE_HASH_EXPIRING,
+  TYPE_HASH_EXPIRING_LISTPACK,
+  TYPE_HASH_EXPIRING_VALKEY,
+  TYPE_HASH_LISTPACK,
+  TYPE_HASH_ZIPLIST,
+  TYPE_HASH_ZIPMAP,
+  TYPE_LIST,
+  TYPE_LIST_QUICKLIST,
+  TYPE_LIST_QUICKLIST_2,
+  TYPE_LIST_ZIPLIST,
+  TYPE_SET,
+  TYPE_SET_INTSET,
+  TYPE_SET_LISTPACK,
+  TYPE_STREAM_LISTPACKS,
+  TYPE_STREAM_LISTPACKS_2,
+  TYPE_STREAM_LISTPACKS_3,
+  TYPE_STREAM_LISTPACKS_4,
+  TYPE_STREAM_LISTPACKS_5,
+  TYPE_STRING,
+  TYPE_ZSET,
+  TYPE_ZSET_2,
+  TYPE_ZSET_LISTPACK,
+  TYPE_ZSET_ZIPLIST,
 } from './rdbFormat.ts';
 import type { RdbInput } from './rdbInput.ts';
 import { readStream } from './streamValueReader.ts';
@@ -27,14 +51,20 @@ import { readStream } from './streamValueReader.ts';
 /** How collections are kept. */
 interface Keeping {
   readonly limits: EncodingLimits;
-  /** For collections that are small in the file: they stay so however long their elements are; only their number is checked. */
+  /**
+   * For collections that are small in the file: they stay so however long their elements are; only their number is
+   * checked.
+   */
   readonly packed: EncodingLimits;
   /** Some are taken apart only when somebody asks for them: see `keyspace/entry.ts`. */
   readonly areLeftPacked: boolean;
 }
 
-export const keepingOf = (limits: EncodingLimits, areLeftPacked: boolean): Keeping =>
-  ({ limits, packed: { ...limits, hashMaxListpackValue: Infinity, zsetMaxListpackValue: Infinity }, areLeftPacked });
+export const keepingOf = (limits: EncodingLimits, areLeftPacked: boolean): Keeping => ({
+  limits,
+  packed: { ...limits, hashMaxListpackValue: Infinity, zsetMaxListpackValue: Infinity },
+  areLeftPacked,
+});
 
 /** A value that somebody wants now: see `readStored`. */
 export const readValue = (input: RdbInput, type: number, limits: EncodingLimits): Value | null =>
@@ -52,22 +82,45 @@ export const readStored = (input: RdbInput, type: number, keeping: Keeping): Val
 const readCollection = (input: RdbInput, type: number, keeping: Keeping): Collection | Packed => {
   const { limits, packed } = keeping;
   switch (type) {
-    case TYPE_LIST: return listOf(readStrings(input, 1));
-    case TYPE_LIST_ZIPLIST: return listOf(unpack(input, decodeZiplist, 'ziplist'));
-    case TYPE_LIST_QUICKLIST: case TYPE_LIST_QUICKLIST_2: return readQuicklist(input, type, keeping);
-    case TYPE_SET: return readSet(input, limits);
-    case TYPE_SET_INTSET: return setOf(input, unpack(input, decodeIntset, 'intset'), limits);
-    case TYPE_SET_LISTPACK: return setOf(input, unpack(input, decodeListpack, 'listpack'), limits);
-    case TYPE_HASH: return hashOf(input, readStrings(input, 2), limits);
-    case TYPE_HASH_ZIPMAP: return hashOf(input, unpack(input, decodeZipmap, 'zipmap'), limits);
-    case TYPE_HASH_ZIPLIST: return hashOf(input, unpack(input, decodeZiplist, 'ziplist'), packed);
-    case TYPE_HASH_EXPIRING: case TYPE_HASH_EXPIRING_VALKEY: case TYPE_HASH_EXPIRING_LISTPACK: return readExpiringHash(input, type, limits);
-    case TYPE_ZSET: case TYPE_ZSET_2: return readSortedSet(input, type, limits);
-    case TYPE_ZSET_ZIPLIST: return sortedSetOf(input, unpack(input, decodeZiplist, 'ziplist'), packed);
-    case TYPE_HASH_LISTPACK: case TYPE_ZSET_LISTPACK: return readPacked(input, type, keeping);
-    case TYPE_STREAM_LISTPACKS: case TYPE_STREAM_LISTPACKS_2: case TYPE_STREAM_LISTPACKS_3: case TYPE_STREAM_LISTPACKS_4: case TYPE_STREAM_LISTPACKS_5:
+    case TYPE_LIST:
+      return listOf(readStrings(input, 1));
+    case TYPE_LIST_ZIPLIST:
+      return listOf(unpack(input, decodeZiplist, 'ziplist'));
+    case TYPE_LIST_QUICKLIST:
+    case TYPE_LIST_QUICKLIST_2:
+      return readQuicklist(input, type, keeping);
+    case TYPE_SET:
+      return readSet(input, limits);
+    case TYPE_SET_INTSET:
+      return setOf(input, unpack(input, decodeIntset, 'intset'), limits);
+    case TYPE_SET_LISTPACK:
+      return setOf(input, unpack(input, decodeListpack, 'listpack'), limits);
+    case TYPE_HASH:
+      return hashOf(input, readStrings(input, 2), limits);
+    case TYPE_HASH_ZIPMAP:
+      return hashOf(input, unpack(input, decodeZipmap, 'zipmap'), limits);
+    case TYPE_HASH_ZIPLIST:
+      return hashOf(input, unpack(input, decodeZiplist, 'ziplist'), packed);
+    case TYPE_HASH_EXPIRING:
+    case TYPE_HASH_EXPIRING_VALKEY:
+    case TYPE_HASH_EXPIRING_LISTPACK:
+      return readExpiringHash(input, type, limits);
+    case TYPE_ZSET:
+    case TYPE_ZSET_2:
+      return readSortedSet(input, type, limits);
+    case TYPE_ZSET_ZIPLIST:
+      return sortedSetOf(input, unpack(input, decodeZiplist, 'ziplist'), packed);
+    case TYPE_HASH_LISTPACK:
+    case TYPE_ZSET_LISTPACK:
+      return readPacked(input, type, keeping);
+    case TYPE_STREAM_LISTPACKS:
+    case TYPE_STREAM_LISTPACKS_2:
+    case TYPE_STREAM_LISTPACKS_3:
+    case TYPE_STREAM_LISTPACKS_4:
+    case TYPE_STREAM_LISTPACKS_5:
       return readStream(input, type);
-    default: throw notBuilt(input, type);
+    default:
+      throw notBuilt(input, type);
   }
 };
 
@@ -91,7 +144,9 @@ const unpack = (input: RdbInput, decode: (blob: Bytes) => Bytes[] | null, name: 
 const readPacked = (input: RdbInput, type: PackedType, { packed, areLeftPacked }: Keeping): Collection | Packed => {
   if (!areLeftPacked) return takeApart(input, type, input.text(), packed);
   const pack = input.ownText();
-  return canStayPacked(type, pack, packed) ? new PackedCollection(type, pack, packed) : takeApart(input, type, pack, packed);
+  return canStayPacked(type, pack, packed)
+    ? new PackedCollection(type, pack, packed)
+    : takeApart(input, type, pack, packed);
 };
 
 const readQuicklist = (input: RdbInput, type: number, keeping: Keeping): Collection | Packed => {
@@ -105,8 +160,10 @@ const readQuicklist = (input: RdbInput, type: number, keeping: Keeping): Collect
     }
     if (container !== NODE_PACKED) throw input.error(`unknown quicklist container ${container}`);
     if (nodes === 1 && type === TYPE_LIST_QUICKLIST_2) return readPacked(input, type, keeping);
-    const elements = type === TYPE_LIST_QUICKLIST
-      ? unpack(input, decodeZiplist, 'ziplist') : unpack(input, decodeListpack, 'listpack');
+    const elements =
+      type === TYPE_LIST_QUICKLIST
+        ? unpack(input, decodeZiplist, 'ziplist')
+        : unpack(input, decodeListpack, 'listpack');
     for (const element of elements) list.pushRight(element);
   }
   return list;

@@ -1,6 +1,6 @@
 /**
- * Writes values as Redis 7.0 stores them: small collections as a single listpack or intset, others element by element. Strings are stored
- * as integers if they spell one, else compressed if that saves space.
+ * Writes values as Redis 7.0 stores them: small collections as a single listpack or intset, others element by element.
+ * Strings are stored as integers if they spell one, else compressed if that saves space.
  * Source: rdbSaveObject and rdbSaveRawString in rdb.c of Redis 7.0, for the format.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
@@ -17,9 +17,24 @@ import { doubleBytes, littleEndian, littleEndian64, littleEndianBig } from './by
 import { LISTPACK_EMPTY_BYTES, listpackEntry, packEntries } from './listpack.ts';
 import { LzfCompressor } from './lzf.ts';
 import {
-  ENCODED_INT16, ENCODED_INT32, ENCODED_INT8, ENCODED_LZF, LENGTH_ENCODED, NODE_PACKED, TYPE_HASH, TYPE_HASH_EXPIRING,
-  TYPE_HASH_EXPIRING_VALKEY, TYPE_HASH_LISTPACK,
-  TYPE_LIST_QUICKLIST_2, TYPE_SET, TYPE_SET_INTSET, TYPE_STREAM_LISTPACKS_2, TYPE_STREAM_LISTPACKS_5, TYPE_STRING, TYPE_ZSET_2, TYPE_ZSET_LISTPACK,
+  ENCODED_INT16,
+  ENCODED_INT32,
+  ENCODED_INT8,
+  ENCODED_LZF,
+  LENGTH_ENCODED,
+  NODE_PACKED,
+  TYPE_HASH,
+  TYPE_HASH_EXPIRING,
+  TYPE_HASH_EXPIRING_VALKEY,
+  TYPE_HASH_LISTPACK,
+  TYPE_LIST_QUICKLIST_2,
+  TYPE_SET,
+  TYPE_SET_INTSET,
+  TYPE_STREAM_LISTPACKS_2,
+  TYPE_STREAM_LISTPACKS_5,
+  TYPE_STRING,
+  TYPE_ZSET_2,
+  TYPE_ZSET_LISTPACK,
 } from './rdbFormat.ts';
 import { encodeLength } from './rdbLength.ts';
 import { streamText } from './streamValueWriter.ts';
@@ -86,12 +101,14 @@ export class ValueWriter {
     if (value instanceof ListValue) return TYPE_LIST_QUICKLIST_2;
     if (value instanceof SetValue) return value.encoding === 'intset' ? TYPE_SET_INTSET : TYPE_SET;
     if (value instanceof HashValue) return this.hashType(value);
-    if (value instanceof StreamValue) return this.options.hasWholeStreams === true ? TYPE_STREAM_LISTPACKS_5 : TYPE_STREAM_LISTPACKS_2;
+    if (value instanceof StreamValue)
+      return this.options.hasWholeStreams === true ? TYPE_STREAM_LISTPACKS_5 : TYPE_STREAM_LISTPACKS_2;
     return value.encoding === 'listpack' ? TYPE_ZSET_LISTPACK : TYPE_ZSET_2;
   }
 
   private hashType({ earliestMs, encoding }: HashValue): number {
-    if (earliestMs !== Infinity) return this.options.isForValkey === true ? TYPE_HASH_EXPIRING_VALKEY : TYPE_HASH_EXPIRING;
+    if (earliestMs !== Infinity)
+      return this.options.isForValkey === true ? TYPE_HASH_EXPIRING_VALKEY : TYPE_HASH_EXPIRING;
     return encoding === 'listpack' ? TYPE_HASH_LISTPACK : TYPE_HASH;
   }
 
@@ -101,7 +118,8 @@ export class ValueWriter {
     if (typeof value === 'string') return this.string(value);
     if (value instanceof ListValue) return this.list(value);
     if (value instanceof SetValue) return this.set(value);
-    if (value instanceof StreamValue) return streamText(value, (text) => this.string(text), this.options.hasWholeStreams === true);
+    if (value instanceof StreamValue)
+      return streamText(value, (text) => this.string(text), this.options.hasWholeStreams === true);
     return value instanceof HashValue ? this.hash(value) : this.sortedSet(value);
   }
 
@@ -111,7 +129,7 @@ export class ValueWriter {
 
   private list(list: ListValue): string {
     const fill = this.options.listMaxListpackSize;
-    const bytesMax = fill < 0 ? NODE_BYTES[Math.min(-fill, NODE_BYTES.length) - 1] as number : COUNTED_NODE_BYTES;
+    const bytesMax = fill < 0 ? (NODE_BYTES[Math.min(-fill, NODE_BYTES.length) - 1] as number) : COUNTED_NODE_BYTES;
     const countMax = fill < 0 ? Infinity : Math.max(1, fill);
     let text = '';
     let nodes = 0;
@@ -151,7 +169,9 @@ export class ValueWriter {
     for (const [place, field] of hash.fields().entries()) {
       const atMs = hash.expiryOf(field);
       const pair = this.string(field) + this.string(values[place] as Bytes);
-      text += isForValkey ? pair + littleEndianBig(BigInt(atMs ?? -1)) : encodeLength(atMs === null ? 0 : atMs - hash.earliestMs + 1) + pair;
+      text += isForValkey
+        ? pair + littleEndianBig(BigInt(atMs ?? -1))
+        : encodeLength(atMs === null ? 0 : atMs - hash.earliestMs + 1) + pair;
     }
     return text;
   }
@@ -177,7 +197,8 @@ export class ValueWriter {
     const items = set.slice();
     let text = '';
     if (set.encoding === 'listpack') {
-      for (const { member, score } of items) text += listpackEntry(member) + listpackEntry(bytes(storedScoreText(score)));
+      for (const { member, score } of items)
+        text += listpackEntry(member) + listpackEntry(bytes(storedScoreText(score)));
       return this.string(packEntries(text, items.length * 2));
     }
     // Highest score first, as in Redis: each element is then inserted at the front when the file is loaded.

@@ -1,14 +1,23 @@
 /**
- * Writes a snapshot as an RDB file, in chunks. Its values have the encodings of version 10, which all later ones read. Other work may happen
- * between chunks: the snapshot does not change after it was opened. Source: rdb.c of Redis 7.0 (rdbSaveRio), for the format.
+ * Writes a snapshot as an RDB file, in chunks. Its values have the encodings of version 10, which all later ones read.
+ * Other work may happen between chunks: the snapshot does not change after it was opened. Source: rdb.c of Redis 7.0
+ * (rdbSaveRio), for the format.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { Crc64 } from '../core/crc64.ts';
 import type { Snapshot, SnapshotItem } from '../keyspace/snapshot.ts';
 import { littleEndian64 } from './byteOrder.ts';
 import {
-  AUX_NOTE_ID, AUX_NOTE_POSITION, OPCODE_AUX, OPCODE_EOF, OPCODE_EXPIRE_MS, OPCODE_FUNCTION2, OPCODE_RESIZE_DB, OPCODE_SELECT_DB,
-  type ReplicationInfo, type SnapshotParts,
+  AUX_NOTE_ID,
+  AUX_NOTE_POSITION,
+  OPCODE_AUX,
+  OPCODE_EOF,
+  OPCODE_EXPIRE_MS,
+  OPCODE_FUNCTION2,
+  OPCODE_RESIZE_DB,
+  OPCODE_SELECT_DB,
+  type ReplicationInfo,
+  type SnapshotParts,
 } from './rdbFormat.ts';
 import { encodeLength } from './rdbLength.ts';
 import { type ValueWriteOptions, ValueWriter } from './rdbValueWriter.ts';
@@ -45,8 +54,12 @@ export function* writeRdb(snapshot: Snapshot, options: RdbWriteOptions): Generat
   try {
     for (const { database, keys, expiring } of snapshot.sizes) {
       if (keys === 0 || !hasKeys) continue;
-      text += opcode(OPCODE_SELECT_DB) + encodeLength(database)
-        + opcode(OPCODE_RESIZE_DB) + encodeLength(keys) + encodeLength(expiring);
+      text +=
+        opcode(OPCODE_SELECT_DB) +
+        encodeLength(database) +
+        opcode(OPCODE_RESIZE_DB) +
+        encodeLength(keys) +
+        encodeLength(expiring);
       for (const item of snapshot.items(database)) {
         text += encodeItem(item, values);
         if (text.length < CHUNK_BYTES && !options.chunkForEachKey) continue;
@@ -66,17 +79,22 @@ export function* writeRdb(snapshot: Snapshot, options: RdbWriteOptions): Generat
 const header = (options: RdbWriteOptions, values: ValueWriter): string => {
   const auxiliary = (name: string, value: string): string =>
     opcode(OPCODE_AUX) + values.string(bytes(name)) + values.string(bytes(value));
-  let text = options.signature
-    + auxiliary('redis-ver', options.redisVersion) + auxiliary('redis-bits', '64')
-    + auxiliary('ctime', String(options.createdUnixSeconds)) + auxiliary('used-mem', String(options.usedMemory));
+  let text =
+    options.signature +
+    auxiliary('redis-ver', options.redisVersion) +
+    auxiliary('redis-bits', '64') +
+    auxiliary('ctime', String(options.createdUnixSeconds)) +
+    auxiliary('used-mem', String(options.usedMemory));
   if (options.replication !== null) {
-    text += auxiliary('repl-stream-db', String(options.replication.streamDatabase))
-      + auxiliary('repl-id', options.replication.id)
-      + auxiliary('repl-offset', String(options.replication.offset));
+    text +=
+      auxiliary('repl-stream-db', String(options.replication.streamDatabase)) +
+      auxiliary('repl-id', options.replication.id) +
+      auxiliary('repl-offset', String(options.replication.offset));
   }
   if (options.notePosition !== null) {
-    text += auxiliary(AUX_NOTE_ID, options.notePosition.id)
-      + auxiliary(AUX_NOTE_POSITION, String(options.notePosition.position));
+    text +=
+      auxiliary(AUX_NOTE_ID, options.notePosition.id) +
+      auxiliary(AUX_NOTE_POSITION, String(options.notePosition.position));
   }
   return text + auxiliary('aof-base', options.isAofBase ? '1' : '0');
 };
@@ -84,5 +102,7 @@ const header = (options: RdbWriteOptions, values: ValueWriter): string => {
 const opcode = (code: number): string => String.fromCharCode(code);
 
 const encodeItem = ({ key, value, expireAtMs }: SnapshotItem, values: ValueWriter): string =>
-  (expireAtMs < 0 ? '' : opcode(OPCODE_EXPIRE_MS) + littleEndian64(expireAtMs))
-  + opcode(values.type(value)) + values.string(key) + values.value(value);
+  (expireAtMs < 0 ? '' : opcode(OPCODE_EXPIRE_MS) + littleEndian64(expireAtMs)) +
+  opcode(values.type(value)) +
+  values.string(key) +
+  values.value(value);

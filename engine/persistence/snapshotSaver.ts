@@ -1,6 +1,6 @@
 /**
- * The server's child process: it writes a snapshot to a file, to replicas, or to the base of an append-only file. As in Redis, there is at
- * most one.
+ * The server's child process: it writes a snapshot to a file, to replicas, or to the base of an append-only file. As in
+ * Redis, there is at most one.
  * Source: rdb.c of Redis 7.0 (rdbSaveBackground, rdbSaveToSlavesSockets, backgroundSaveDoneHandler), for behaviour.
  */
 import { type Child, type ChildTarget, type Host, HostFileError } from '../host.ts';
@@ -81,8 +81,13 @@ export class SnapshotSaver {
     this.settings = settings;
     this.position = position;
     this.stats = {
-      dirty: 0, lastSaveUnixSeconds: this.unixSeconds(), lastAttemptUnixSeconds: 0, lastOk: true,
-      lastDurationSeconds: -1, saves: 0, forks: 0,
+      dirty: 0,
+      lastSaveUnixSeconds: this.unixSeconds(),
+      lastAttemptUnixSeconds: 0,
+      lastOk: true,
+      lastDurationSeconds: -1,
+      saves: 0,
+      forks: 0,
     };
   }
 
@@ -130,24 +135,34 @@ export class SnapshotSaver {
     const at = this.position();
     this.stats.lastAttemptUnixSeconds = this.unixSeconds();
     const startedUnixSeconds = this.unixSeconds();
-    this.start('disk', { kind: 'file', ...target }, (snapshot) => writeRdb(snapshot, { ...this.rdbOptions(at, false), signature }), (ok, wasKilled) => {
-      if (ok || !wasKilled) this.stats.lastOk = ok;
-      this.stats.lastDurationSeconds = this.unixSeconds() - startedUnixSeconds;
-      if (ok) {
-        this.stats.dirty -= dirtyBefore;
-        this.stats.lastSaveUnixSeconds = this.unixSeconds();
-        this.host.note({ kind: 'saved', id: at.id, offset: replOffset(at.position) });
-      } else {
-        if (!wasKilled) mark(this.host, 'snapshotFailed');
-        this.removeQuietly(target.temporaryPath);
-      }
-      done(ok);
-    });
+    this.start(
+      'disk',
+      { kind: 'file', ...target },
+      (snapshot) => writeRdb(snapshot, { ...this.rdbOptions(at, false), signature }),
+      (ok, wasKilled) => {
+        if (ok || !wasKilled) this.stats.lastOk = ok;
+        this.stats.lastDurationSeconds = this.unixSeconds() - startedUnixSeconds;
+        if (ok) {
+          this.stats.dirty -= dirtyBefore;
+          this.stats.lastSaveUnixSeconds = this.unixSeconds();
+          this.host.note({ kind: 'saved', id: at.id, offset: replOffset(at.position) });
+        } else {
+          if (!wasKilled) mark(this.host, 'snapshotFailed');
+          this.removeQuietly(target.temporaryPath);
+        }
+        done(ok);
+      },
+    );
     this.host.log('notice', `Background saving started by pid ${this.child?.pid ?? 0}`);
   }
 
   /** Diskless synchronisation: `onChunk` gets the bytes to send to replicas, in order. */
-  saveToSockets(parts: SnapshotParts, signature: string, onChunk: (chunk: Bytes) => void, done: (ok: boolean) => void): void {
+  saveToSockets(
+    parts: SnapshotParts,
+    signature: string,
+    onChunk: (chunk: Bytes) => void,
+    done: (ok: boolean) => void,
+  ): void {
     const at = this.position();
     const options = { ...this.rdbOptions(at, false), signature, parts };
     this.start('socket', { kind: 'pipe', onChunk }, (snapshot) => writeRdb(snapshot, options), done);
@@ -155,8 +170,8 @@ export class SnapshotSaver {
   }
 
   /**
-   * Writes the base of an append-only file from the present data. `done` is told whether it is complete under `target.path`, and its
-   * position.
+   * Writes the base of an append-only file from the present data. `done` is told whether it is complete under
+   * `target.path`, and its position.
    */
   writeBase(target: FileTarget, done: (ok: boolean, at: NotePosition) => void): void {
     const at = this.position();
@@ -204,7 +219,9 @@ export class SnapshotSaver {
   }
 
   private start(
-    kind: SaveKind, target: ChildTarget, write: (snapshot: Snapshot) => Iterator<Bytes, void>,
+    kind: SaveKind,
+    target: ChildTarget,
+    write: (snapshot: Snapshot) => Iterator<Bytes, void>,
     done: (ok: boolean, wasKilled: boolean) => void,
   ): void {
     assert(this.running === null, 'there must be only one child at a time');
@@ -228,7 +245,15 @@ export class SnapshotSaver {
       done(result.ok, running.isKilled);
     });
     this.stats.forks++;
-    const running: Running = { child, kind, snapshot, startedUnixSeconds: this.unixSeconds(), dirtyBefore: this.stats.dirty, isAbandoned: false, isKilled: false };
+    const running: Running = {
+      child,
+      kind,
+      snapshot,
+      startedUnixSeconds: this.unixSeconds(),
+      dirtyBefore: this.stats.dirty,
+      isAbandoned: false,
+      isKilled: false,
+    };
     this.running = running;
   }
 
@@ -236,7 +261,7 @@ export class SnapshotSaver {
     const file = this.host.files.open(target.temporaryPath, 'create');
     const snapshot = this.keyspace.stillSnapshot();
     try {
-      if (this.keyDelayMicros() > 0) this.host.block(ms(this.keyDelayMicros() * keysOf(snapshot) / 1000));
+      if (this.keyDelayMicros() > 0) this.host.block(ms((this.keyDelayMicros() * keysOf(snapshot)) / 1000));
       const chunks = write(snapshot);
       for (let next = chunks.next(); next.done !== true; next = chunks.next()) {
         this.host.cost('byte', next.value.length);
@@ -265,7 +290,10 @@ export class SnapshotSaver {
 
   private rdbTarget(): FileTarget {
     // A child may be writing to the usual name.
-    return { temporaryPath: bytes(`temp-${this.host.pid}${this.running === null ? '' : '-beside'}.rdb`), path: this.settings.text('dbfilename') };
+    return {
+      temporaryPath: bytes(`temp-${this.host.pid}${this.running === null ? '' : '-beside'}.rdb`),
+      path: this.settings.text('dbfilename'),
+    };
   }
 
   private baseWriter(at: SnapshotPosition): (snapshot: Snapshot) => Iterator<Bytes, void> {
@@ -279,10 +307,19 @@ export class SnapshotSaver {
 
   private rdbOptions(at: SnapshotPosition, isAofBase: boolean): RdbWriteOptions {
     return {
-      signature: this.settings.version.snapshots.signature, redisVersion: this.settings.version.compatible, createdUnixSeconds: this.unixSeconds(), usedMemory: USED_MEMORY_BYTES,
-      replication: at.replication, checksum: this.settings.flag('rdbchecksum'), isAofBase, parts: WHOLE,
-      compression: this.settings.flag('rdbcompression'), isForValkey: this.settings.version.product === 'valkey', hasWholeStreams: this.settings.version.behaviour.knowsProducers,
-      listMaxListpackSize: this.keyspace.limits.listMaxListpackSize, chunkForEachKey: this.keyDelayMicros() > 0,
+      signature: this.settings.version.snapshots.signature,
+      redisVersion: this.settings.version.compatible,
+      createdUnixSeconds: this.unixSeconds(),
+      usedMemory: USED_MEMORY_BYTES,
+      replication: at.replication,
+      checksum: this.settings.flag('rdbchecksum'),
+      isAofBase,
+      parts: WHOLE,
+      compression: this.settings.flag('rdbcompression'),
+      isForValkey: this.settings.version.product === 'valkey',
+      hasWholeStreams: this.settings.version.behaviour.knowsProducers,
+      listMaxListpackSize: this.keyspace.limits.listMaxListpackSize,
+      chunkForEachKey: this.keyDelayMicros() > 0,
       notePosition: this.keyspace.keepsDigest ? { id: at.id, position: at.position } : null,
     };
   }
@@ -307,7 +344,10 @@ const WORDS: Readonly<Record<SaveKind, { readonly title: string; readonly error:
 const keysOf = ({ sizes }: Snapshot): number => sizes.reduce((sum, { keys }) => sum + keys, 0);
 
 const assertComplete = (snapshot: Snapshot): void => {
-  assert(snapshot.taken === keysOf(snapshot), 'a snapshot must contain exactly the keys that existed when it was opened');
+  assert(
+    snapshot.taken === keysOf(snapshot),
+    'a snapshot must contain exactly the keys that existed when it was opened',
+  );
 };
 
 const directoryOf = (path: Bytes): Bytes => {

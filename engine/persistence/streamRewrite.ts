@@ -14,8 +14,20 @@ const consumerCommands = (key: Bytes, group: StreamGroup, { name, pending }: Str
   if (pending.size === 0) return command('XGROUP', 'CREATECONSUMER', key, group.name, name);
   let text = '';
   for (const { id, deliveredMs, deliveries } of pending.from(ID_MIN)) {
-    text += command('XCLAIM', key, group.name, name, '0', idText(id), 'TIME', String(deliveredMs), 'RETRYCOUNT',
-      String(deliveries), 'JUSTID', 'FORCE');
+    text += command(
+      'XCLAIM',
+      key,
+      group.name,
+      name,
+      '0',
+      idText(id),
+      'TIME',
+      String(deliveredMs),
+      'RETRYCOUNT',
+      String(deliveries),
+      'JUSTID',
+      'FORCE',
+    );
   }
   return text;
 };
@@ -29,13 +41,39 @@ export const streamCommandsText = (key: Bytes, stream: StreamValue): string => {
     text += command('XADD', key, idText(id), ...fields.flatMap((field, place) => [field, values[place] as Bytes]));
   }
   if (stream.size === 0) text += command('XADD', key, ...EMPTY_STREAM);
-  text += command('XSETID', key, idText(stream.lastId), 'ENTRIESADDED', String(stream.entriesAdded), 'MAXDELETEDID',
-    idText(stream.maxDeletedId));
+  text += command(
+    'XSETID',
+    key,
+    idText(stream.lastId),
+    'ENTRIESADDED',
+    String(stream.entriesAdded),
+    'MAXDELETEDID',
+    idText(stream.maxDeletedId),
+  );
   for (const group of inNameOrder(stream.groups)) {
-    text += command('XGROUP', 'CREATE', key, group.name, idText(group.lastId), 'ENTRIESREAD', String(group.entriesRead));
+    text += command(
+      'XGROUP',
+      'CREATE',
+      key,
+      group.name,
+      idText(group.lastId),
+      'ENTRIESREAD',
+      String(group.entriesRead),
+    );
     for (const consumer of inNameOrder(group.consumers)) text += consumerCommands(key, group, consumer);
     for (const { id, deliveries } of group.givenBack) {
-      text += command('XNACK', key, group.name, 'FAIL', 'IDS', '1', idText(id), 'RETRYCOUNT', String(deliveries), 'FORCE');
+      text += command(
+        'XNACK',
+        key,
+        group.name,
+        'FAIL',
+        'IDS',
+        '1',
+        idText(id),
+        'RETRYCOUNT',
+        String(deliveries),
+        'FORCE',
+      );
     }
   }
   return text + producerCommands(key, stream);
@@ -45,6 +83,7 @@ const producerCommands = (key: Bytes, { producers }: StreamValue): string => {
   if (producers === null) return '';
   const { durationSeconds, idsMax } = producers.limits;
   let text = command('XCFGSET', key, 'IDMP-DURATION', String(durationSeconds), 'IDMP-MAXSIZE', String(idsMax));
-  for (const [name, ids] of producers.byName) for (const [id, entry] of ids) text += command('XIDMPRECORD', key, name, id, idText(entry));
+  for (const [name, ids] of producers.byName)
+    for (const [id, entry] of ids) text += command('XIDMPRECORD', key, name, id, idText(entry));
   return text;
 };

@@ -1,6 +1,6 @@
 /**
- * Reads a stream of an RDB file or a payload, in the formats of Redis 5 to 7.2. Inconsistent input ends with an `RdbError`: wrong counts,
- * IDs out of order, or a pending entry that its group does not have.
+ * Reads a stream of an RDB file or a payload, in the formats of Redis 5 to 7.2. Inconsistent input ends with an
+ * `RdbError`: wrong counts, IDs out of order, or a pending entry that its group does not have.
  * Source: rdbLoadObject in rdb.c and streamValidateListpackIntegrity in t_stream.c of Redis 7.0, for the format.
  */
 import { type Bytes, detach } from '../core/bytes.ts';
@@ -9,13 +9,26 @@ import { StreamBlock } from '../keyspace/streamBlock.ts';
 import { entriesUpTo } from '../keyspace/streamCounters.ts';
 import { StreamGroup } from '../keyspace/streamGroup.ts';
 import {
-  ID_MAX, ID_MIN, RAW_ID_BYTES, type StreamId, type Wide, compareIds, idOfRaw, plusSigned, plusUnsigned,
+  ID_MAX,
+  ID_MIN,
+  RAW_ID_BYTES,
+  type StreamId,
+  type Wide,
+  compareIds,
+  idOfRaw,
+  plusSigned,
+  plusUnsigned,
 } from '../keyspace/streamId.ts';
 import { StreamProducers } from '../keyspace/streamProducers.ts';
 import { StreamValue } from '../keyspace/streamValue.ts';
 import { decodeListpack } from './listpack.ts';
 import {
-  STREAM_ENTRY_DELETED, STREAM_ENTRY_SAME_FIELDS, TYPE_STREAM_LISTPACKS, TYPE_STREAM_LISTPACKS_3, TYPE_STREAM_LISTPACKS_4, TYPE_STREAM_LISTPACKS_5,
+  STREAM_ENTRY_DELETED,
+  STREAM_ENTRY_SAME_FIELDS,
+  TYPE_STREAM_LISTPACKS,
+  TYPE_STREAM_LISTPACKS_3,
+  TYPE_STREAM_LISTPACKS_4,
+  TYPE_STREAM_LISTPACKS_5,
 } from './rdbFormat.ts';
 import type { RdbInput } from './rdbInput.ts';
 
@@ -64,7 +77,10 @@ class Elements {
 
 const readEntry = (input: RdbInput, elements: Elements, block: StreamBlock): void => {
   const flags = elements.count();
-  const id: StreamId = { ms: plusUnsigned(block.id.ms, elements.wide()), seq: plusUnsigned(block.id.seq, elements.wide()) };
+  const id: StreamId = {
+    ms: plusUnsigned(block.id.ms, elements.wide()),
+    seq: plusUnsigned(block.id.seq, elements.wide()),
+  };
   if (block.entries.length > 0 && compareIds(id, block.lastId) <= 0) throw input.error('stream entries out of order');
   const isDeleted = (flags & STREAM_ENTRY_DELETED) !== 0;
   if ((flags & STREAM_ENTRY_SAME_FIELDS) !== 0) {
@@ -166,7 +182,8 @@ const readConsumer = (input: RdbInput, type: number, group: StreamGroup, pending
   for (let index = 0; index < size; index++) {
     const raw = detach(input.take(RAW_ID_BYTES));
     const delivery = pending.get(raw);
-    if (delivery === undefined || !pending.delete(raw)) throw input.error('a consumer with an entry that is not pending');
+    if (delivery === undefined || !pending.delete(raw))
+      throw input.error('a consumer with an entry that is not pending');
     group.assign(idOfRaw(raw), consumer, delivery);
   }
 };
@@ -176,7 +193,8 @@ const readGivenBack = (input: RdbInput, group: StreamGroup, pending: Pending): v
   for (let index = 0; index < size; index++) {
     const raw = detach(input.take(RAW_ID_BYTES));
     const delivery = pending.get(raw);
-    if (delivery === undefined || !pending.delete(raw)) throw input.error('an entry was given back that is not pending');
+    if (delivery === undefined || !pending.delete(raw))
+      throw input.error('an entry was given back that is not pending');
     group.giveBack(idOfRaw(raw), delivery.deliveries);
   }
 };

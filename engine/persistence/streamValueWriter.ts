@@ -1,7 +1,9 @@
 /**
- * Writes a stream as Redis 7.0 stores it, or as 8.8 does: its blocks as listpacks by ID, its counters and its groups; then its producers.
- * A block's listpack begins with its counts and field names; entries with the same fields do not repeat them.
- * Source: rdbSaveObject, rdbSaveStreamPEL and rdbSaveStreamConsumers in rdb.c, streamAppendItem in t_stream.c of Redis 7.0, for the format.
+ * Writes a stream as Redis 7.0 stores it, or as 8.8 does: its blocks as listpacks by ID, its counters and its groups;
+ * then its producers. A block's listpack begins with its counts and field names; entries with the same fields do not
+ * repeat them.
+ * Source: rdbSaveObject, rdbSaveStreamPEL and rdbSaveStreamConsumers in rdb.c, streamAppendItem in t_stream.c of Redis
+ * 7.0, for the format.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { type StreamBlock, type StreamEntry, entryParts } from '../keyspace/streamBlock.ts';
@@ -27,14 +29,18 @@ const texts = (all: readonly Bytes[]): string => {
 
 /** An unsigned 64-bit integer; counters may be -1. */
 const wide = (value: Wide): string =>
-  (typeof value === 'number' && value >= 0 ? encodeLength(value) : String.fromCharCode(LENGTH_64_BIT) + bigEndian64(BigInt(value)));
+  typeof value === 'number' && value >= 0
+    ? encodeLength(value)
+    : String.fromCharCode(LENGTH_64_BIT) + bigEndian64(BigInt(value));
 
 const bigEndian64 = (value: bigint): string => [...littleEndianBig(value)].reverse().join('');
 
 const entryText = (block: StreamBlock, { id, fields, values, isDeleted }: StreamEntry): string => {
   const hasOwnFields = fields !== block.fields;
-  let text = integer((isDeleted ? STREAM_ENTRY_DELETED : 0) | (hasOwnFields ? 0 : STREAM_ENTRY_SAME_FIELDS))
-    + integer(difference(block.id.ms, id.ms)) + integer(difference(block.id.seq, id.seq));
+  let text =
+    integer((isDeleted ? STREAM_ENTRY_DELETED : 0) | (hasOwnFields ? 0 : STREAM_ENTRY_SAME_FIELDS)) +
+    integer(difference(block.id.ms, id.ms)) +
+    integer(difference(block.id.seq, id.seq));
   if (hasOwnFields) {
     text += integer(fields.length);
     for (const [place, field] of fields.entries()) text += listpackEntry(field) + listpackEntry(values[place] as Bytes);
@@ -44,7 +50,8 @@ const entryText = (block: StreamBlock, { id, fields, values, isDeleted }: Stream
 
 /** A block as a listpack. */
 export const packBlock = (block: StreamBlock): Bytes => {
-  let text = integer(block.live) + integer(block.deleted) + integer(block.fields.length) + texts(block.fields) + integer(0);
+  let text =
+    integer(block.live) + integer(block.deleted) + integer(block.fields.length) + texts(block.fields) + integer(0);
   // The two counts, the number of fields, and the end of this first entry.
   let elements = 4 + block.fields.length;
   for (const entry of block.entries) {
@@ -59,8 +66,13 @@ const idLengths = ({ ms, seq }: StreamId): string => wide(ms) + wide(seq);
 const pendingText = ({ id, deliveredMs, deliveries }: PendingEntry): string =>
   rawId(id) + littleEndian64(deliveredMs) + wide(deliveries);
 
-const consumerText = ({ name, seenMs, activeMs, pending }: StreamConsumer, string: WriteString, isWhole: boolean): string => {
-  let text = string(name) + littleEndian64(seenMs) + (isWhole ? littleEndian64(activeMs) : '') + encodeLength(pending.size);
+const consumerText = (
+  { name, seenMs, activeMs, pending }: StreamConsumer,
+  string: WriteString,
+  isWhole: boolean,
+): string => {
+  let text =
+    string(name) + littleEndian64(seenMs) + (isWhole ? littleEndian64(activeMs) : '') + encodeLength(pending.size);
   for (const { id } of pending.from(ID_MIN)) text += rawId(id);
   return text;
 };
@@ -87,8 +99,15 @@ const producersText = ({ limits, byName, added, duplicates }: StreamProducers, s
 export const streamText = (stream: StreamValue, string: WriteString, isWhole: boolean): string => {
   let text = encodeLength(stream.blocks.length);
   for (const block of stream.blocks) text += string(rawId(block.id)) + string(packBlock(block));
-  text += encodeLength(stream.size) + idLengths(stream.lastId) + idLengths(stream.firstId) + idLengths(stream.maxDeletedId)
-    + wide(stream.entriesAdded) + encodeLength(stream.groups.size);
+  text +=
+    encodeLength(stream.size) +
+    idLengths(stream.lastId) +
+    idLengths(stream.firstId) +
+    idLengths(stream.maxDeletedId) +
+    wide(stream.entriesAdded) +
+    encodeLength(stream.groups.size);
   for (const group of inNameOrder(stream.groups)) text += groupText(group, string, isWhole);
-  return isWhole ? text + producersText(stream.producers ?? new StreamProducers(PRODUCER_LIMITS_DEFAULT), string) : text;
+  return isWhole
+    ? text + producersText(stream.producers ?? new StreamProducers(PRODUCER_LIMITS_DEFAULT), string)
+    : text;
 };

@@ -1,6 +1,8 @@
 /**
- * Formats doubles as C does with `%.17g`, which Redis 7.0 uses for scores and doubles, and with as few digits as tell them apart, as later versions do.
- * Source: the C standard's rules for `g`; addReplyDouble of Redis 7.0 for infinities; d2string of Redis 7.2 for behaviour.
+ * Formats doubles as C does with `%.17g`, which Redis 7.0 uses for scores and doubles, and with as few digits as tell
+ * them apart, as later versions do.
+ * Source: the C standard's rules for `g`; addReplyDouble of Redis 7.0 for infinities; d2string of Redis 7.2 for
+ * behaviour.
  */
 
 const SIGNIFICANT_DIGITS = 17;
@@ -18,7 +20,10 @@ export const doubleText = (value: number): string => {
   const mark = scientific.indexOf('e');
   const exponent = Number(scientific.slice(mark + 1));
   const negative = scientific.startsWith('-');
-  const digits = scientific.slice(negative ? 1 : 0, mark).replace('.', '').replace(/0+$/, '');
+  const digits = scientific
+    .slice(negative ? 1 : 0, mark)
+    .replace('.', '')
+    .replace(/0+$/, '');
   return (negative ? '-' : '') + layOut(digits === '' ? '0' : digits, exponent);
 };
 
@@ -53,7 +58,9 @@ const ZEROS_MAX = 6;
 const SMALL_EXPONENT = 4;
 
 export const shortDoubleText = (value: number): string =>
-  (Number.isInteger(value) && Math.abs(value) <= INTEGER_MAX && !Object.is(value, -0) ? BigInt(value).toString() : fewestDigits(value));
+  Number.isInteger(value) && Math.abs(value) <= INTEGER_MAX && !Object.is(value, -0)
+    ? BigInt(value).toString()
+    : fewestDigits(value);
 
 /** The same for whole numbers too, which `shortDoubleText` writes as integers. */
 export const fewestDigits = (value: number): string => {
@@ -68,7 +75,9 @@ const layOutShort = (digits: string, exponent: number): string => {
   const last = exponent - digits.length + 1;
   if (last >= 0 && last <= ZEROS_MAX) return digits.padEnd(exponent + 1, '0');
   if (last < 0 && (last >= -ZEROS_MAX || Math.abs(exponent) < SMALL_EXPONENT)) {
-    return exponent < 0 ? `0.${'0'.repeat(-exponent - 1)}${digits}` : `${digits.slice(0, exponent + 1)}.${digits.slice(exponent + 1)}`;
+    return exponent < 0
+      ? `0.${'0'.repeat(-exponent - 1)}${digits}`
+      : `${digits.slice(0, exponent + 1)}.${digits.slice(exponent + 1)}`;
   }
   return `${digits.charAt(0)}${digits.length > 1 ? `.${digits.slice(1)}` : ''}e${exponent < 0 ? '-' : '+'}${Math.abs(exponent)}`;
 };

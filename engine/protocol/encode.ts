@@ -1,14 +1,25 @@
 /**
- * Encodes replies and commands. Types that RESP2 lacks are sent as Redis sends them: maps as flat arrays, sets and pushes as arrays,
- * doubles and verbatim strings as bulk strings, booleans as 1 and 0.
+ * Encodes replies and commands. Types that RESP2 lacks are sent as Redis sends them: maps as flat arrays, sets and
+ * pushes as arrays, doubles and verbatim strings as bulk strings, booleans as 1 and 0.
  * Source: the RESP3 specification, and addReply* in networking.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, EMPTY, bytes } from '../core/bytes.ts';
 import { unreachable } from '../core/errors.ts';
 import { doubleText, shortDoubleText } from './decimalText.ts';
 import {
-  BooleanReply, DoubleReply, ErrorReply, MapReply, NO_REPLY, NULL_ARRAY, OK, PushReply, RawReply, type Reply, SetReply,
-  Status, VerbatimReply,
+  BooleanReply,
+  DoubleReply,
+  ErrorReply,
+  MapReply,
+  NO_REPLY,
+  NULL_ARRAY,
+  OK,
+  PushReply,
+  RawReply,
+  type Reply,
+  SetReply,
+  Status,
+  VerbatimReply,
 } from './reply.ts';
 
 export type RespVersion = 2 | 3;
@@ -32,8 +43,9 @@ const encodeItems = (type: string, items: readonly Reply[], version: RespVersion
 const PIECE_LENGTH = 512;
 
 /**
- * Encodes `head` and all items. If a long reply were built only by adding strings, it would be a tree with thousands of nodes until it is
- * sent. With hundreds of such replies in a turn, garbage collection takes most of the time (measured: five times as long).
+ * Encodes `head` and all items. If a long reply were built only by adding strings, it would be a tree with thousands of
+ * nodes until it is sent. With hundreds of such replies in a turn, garbage collection takes most of the time (measured:
+ * five times as long).
  */
 const gathered = <Item>(head: string, items: readonly Item[], encode: (item: Item) => Bytes): Bytes => {
   let text = head;
@@ -67,7 +79,7 @@ const encodeOther = (reply: OtherReply, version: RespVersion): Bytes => {
     return (version === 3 ? `,${text}\r\n` : `$${text.length}\r\n${text}\r\n`) as Bytes;
   }
   if (reply instanceof BooleanReply) {
-    return (version === 3 ? (reply.value ? '#t\r\n' : '#f\r\n') : (reply.value ? ':1\r\n' : ':0\r\n')) as Bytes;
+    return (version === 3 ? (reply.value ? '#t\r\n' : '#f\r\n') : reply.value ? ':1\r\n' : ':0\r\n') as Bytes;
   }
   if (reply instanceof VerbatimReply) {
     if (version === 2) return encodeReply(reply.text, version);
@@ -78,13 +90,20 @@ const encodeOther = (reply: OtherReply, version: RespVersion): Bytes => {
 
 const encodeMap = (reply: MapReply, version: RespVersion): Bytes => {
   const head = version === 3 ? `%${reply.entries.length}\r\n` : `*${reply.entries.length * 2}\r\n`;
-  return gathered(head, reply.entries, ([key, value]) => (encodeReply(key, version) + encodeReply(value, version)) as Bytes);
+  return gathered(
+    head,
+    reply.entries,
+    ([key, value]) => (encodeReply(key, version) + encodeReply(value, version)) as Bytes,
+  );
 };
 
 /** An error must be one line, so line ends in a client's text are replaced by spaces. */
 const oneLine = (text: Bytes): string =>
   text.includes('\n') || text.includes('\r') ? text.replace(/[\r\n]/g, ' ') : text;
 
-/** Encodes a command as an array of bulk strings, as clients send it, and as it goes into the replication stream and the AOF. */
+/**
+ * Encodes a command as an array of bulk strings, as clients send it, and as it goes into the replication stream and the
+ * AOF.
+ */
 export const encodeCommand = (argv: readonly Bytes[]): Bytes =>
   gathered(`*${argv.length}\r\n`, argv, (argument) => `$${argument.length}\r\n${argument}\r\n` as Bytes);

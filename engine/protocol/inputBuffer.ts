@@ -1,8 +1,8 @@
 /**
  * Input that a decoder has not consumed yet: the string that is being parsed, and chunks that have arrived since.
  *
- * Always holds: waiting chunks are appended to `text` only when they contain what the decoder needs, so a value that arrives in many chunks
- * is copied only once. A consumed prefix is skipped by `at`, not cut off.
+ * Always holds: waiting chunks are appended to `text` only when they contain what the decoder needs, so a value that
+ * arrives in many chunks is copied only once. A consumed prefix is skipped by `at`, not cut off.
  */
 import { type Bytes, EMPTY, bytes } from '../core/bytes.ts';
 
@@ -41,8 +41,8 @@ export class InputBuffer {
   }
 
   /**
-   * Call this before parsing continues. `needed`: number of bytes that the decoder needs; 0: it needs the end of a line. Returns false if
-   * that has not arrived yet.
+   * Call this before parsing continues. `needed`: number of bytes that the decoder needs; 0: it needs the end of a
+   * line. Returns false if that has not arrived yet.
    */
   ready(needed: number): boolean {
     if (this.waitingLength > 0) {
@@ -70,8 +70,12 @@ export class InputBuffer {
   }
 
   private mayEndLine(): boolean {
-    return this.waitingEndsLine || this.at === this.text.length || this.length > LINE_LENGTH_MAX
-      || this.text.charCodeAt(this.text.length - 1) === 13;
+    return (
+      this.waitingEndsLine ||
+      this.at === this.text.length ||
+      this.length > LINE_LENGTH_MAX ||
+      this.text.charCodeAt(this.text.length - 1) === 13
+    );
   }
 
   private join(): void {

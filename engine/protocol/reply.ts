@@ -1,7 +1,7 @@
 /**
- * Replies as values. Handlers return them, and `encode.ts` encodes them in the client's protocol version. The most frequent types are plain
- * JavaScript values, which need no allocation: a byte string is a bulk string, a number or bigint an integer, null a null bulk string, an
- * array an array.
+ * Replies as values. Handlers return them, and `encode.ts` encodes them in the client's protocol version. The most
+ * frequent types are plain JavaScript values, which need no allocation: a byte string is a bulk string, a number or
+ * bigint an integer, null a null bulk string, an array an array.
  */
 import type { Bytes } from '../core/bytes.ts';
 import { bytes } from '../core/bytes.ts';
@@ -92,9 +92,22 @@ export class RawReply {
 }
 
 export type Reply =
-  | Bytes | number | bigint | null | readonly Reply[]
-  | Status | ErrorReply | MapReply | SetReply | PushReply | DoubleReply | BooleanReply | VerbatimReply | RawReply
-  | typeof NULL_ARRAY | typeof NO_REPLY;
+  | Bytes
+  | number
+  | bigint
+  | null
+  | readonly Reply[]
+  | Status
+  | ErrorReply
+  | MapReply
+  | SetReply
+  | PushReply
+  | DoubleReply
+  | BooleanReply
+  | VerbatimReply
+  | RawReply
+  | typeof NULL_ARRAY
+  | typeof NO_REPLY;
 
 /** `*-1` in RESP2, `_` in RESP3. */
 export const NULL_ARRAY: unique symbol = Symbol('null array');

@@ -1,9 +1,9 @@
 /**
  * Decodes RESP2 and RESP3 replies into `Reply` values, for simulated clients, sentinels and a replica's handshake.
  *
- * Always holds: no byte is parsed twice, however the input is split; nesting and counts are limited. If RESP2 and RESP3 encode the same
- * thing differently, the result is the same where possible: `$-1` and `_` are null, blob errors are `ErrorReply`, big numbers are bigint.
- * Attributes are skipped.
+ * Always holds: no byte is parsed twice, however the input is split; nesting and counts are limited. If RESP2 and RESP3
+ * encode the same thing differently, the result is the same where possible: `$-1` and `_` are null, blob errors are
+ * `ErrorReply`, big numbers are bigint. Attributes are skipped.
  * Source: the RESP3 specification.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
@@ -11,7 +11,16 @@ import { ProtocolError } from '../core/errors.ts';
 import { narrow, parseInt64, parseSafeInteger } from '../core/integers.ts';
 import { InputBuffer, LINE_LENGTH_MAX } from './inputBuffer.ts';
 import {
-  BooleanReply, DoubleReply, ErrorReply, MapReply, NULL_ARRAY, OK, PushReply, type Reply, SetReply, Status,
+  BooleanReply,
+  DoubleReply,
+  ErrorReply,
+  MapReply,
+  NULL_ARRAY,
+  OK,
+  PushReply,
+  type Reply,
+  SetReply,
+  Status,
   VerbatimReply,
 } from './reply.ts';
 import { FRAME_LENGTH_MAX } from './requestDecoder.ts';
@@ -97,9 +106,18 @@ export class ReplyDecoder {
     const line = input.text.slice(input.at + 1, end) as Bytes;
     input.at = end + 2;
     switch (type) {
-      case '$': case '=': case '!': return this.startBulk(type, line);
-      case '*': case '~': case '>': case '%': case '|': return this.startAggregate(type, line);
-      default: return scalar(type, line);
+      case '$':
+      case '=':
+      case '!':
+        return this.startBulk(type, line);
+      case '*':
+      case '~':
+      case '>':
+      case '%':
+      case '|':
+        return this.startAggregate(type, line);
+      default:
+        return scalar(type, line);
     }
   }
 
@@ -160,11 +178,15 @@ const count = (line: Bytes, max: number): number => {
 
 const closeAggregate = (open: Open): Reply | typeof CONTINUES => {
   switch (open.type) {
-    case '*': return open.items;
-    case '~': return new SetReply(open.items);
-    case '>': return new PushReply(open.items);
+    case '*':
+      return open.items;
+    case '~':
+      return new SetReply(open.items);
+    case '>':
+      return new PushReply(open.items);
     // An attribute belongs to the next value and is skipped.
-    case '|': return CONTINUES;
+    case '|':
+      return CONTINUES;
     default: {
       const entries: [Reply, Reply][] = [];
       for (let index = 0; index < open.items.length; index += 2) {
@@ -177,16 +199,23 @@ const closeAggregate = (open: Open): Reply | typeof CONTINUES => {
 
 const scalar = (type: string, line: Bytes): Reply => {
   switch (type) {
-    case '+': return line === 'OK' ? OK : new Status(line);
-    case '-': return new ErrorReply(line);
-    case ':': return integer(line);
-    case '_': return null;
-    case ',': return new DoubleReply(double(line));
-    case '(': return bigNumber(line);
+    case '+':
+      return line === 'OK' ? OK : new Status(line);
+    case '-':
+      return new ErrorReply(line);
+    case ':':
+      return integer(line);
+    case '_':
+      return null;
+    case ',':
+      return new DoubleReply(double(line));
+    case '(':
+      return bigNumber(line);
     case '#':
       if (line === 't' || line === 'f') return new BooleanReply(line === 't');
       throw new ProtocolError('Protocol error: invalid boolean');
-    default: throw new ProtocolError('Protocol error: unknown reply type');
+    default:
+      throw new ProtocolError('Protocol error: unknown reply type');
   }
 };
 
@@ -207,6 +236,7 @@ const double = (line: Bytes): number => {
   if (line === 'inf') return Infinity;
   if (line === '-inf') return -Infinity;
   if (line === 'nan' || line === '-nan') return NaN;
-  if (!/^-?[0-9]+(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?$/.test(line)) throw new ProtocolError('Protocol error: invalid double');
+  if (!/^-?[0-9]+(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?$/.test(line))
+    throw new ProtocolError('Protocol error: invalid double');
   return Number(line);
 };

@@ -1,10 +1,11 @@
 /**
  * Decodes requests from a byte stream, in multibulk or inline form, however the input is split.
  *
- * Always holds: every byte belongs to exactly one of a returned command, `skippedTotal` and `buffered`, so that a replica can count and
- * pass on exactly what it has applied. Nothing is searched or copied twice: the parsed part of an incomplete request is kept until the rest
- * arrives.
- * Source: processInputBuffer, processInlineBuffer and processMultibulkBuffer in networking.c of Redis 7.0, for behaviour.
+ * Always holds: every byte belongs to exactly one of a returned command, `skippedTotal` and `buffered`, so that a
+ * replica can count and pass on exactly what it has applied. Nothing is searched or copied twice: the parsed part of an
+ * incomplete request is kept until the rest arrives.
+ * Source: processInputBuffer, processInlineBuffer and processMultibulkBuffer in networking.c of Redis 7.0, for
+ * behaviour.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { ProtocolError } from '../core/errors.ts';
@@ -13,8 +14,9 @@ import { InputBuffer, LINE_LENGTH_MAX } from './inputBuffer.ts';
 import { splitArguments } from './splitArguments.ts';
 
 /**
- * Longest bulk string and longest request: 511 MiB. That is slightly less than `proto-max-bulk-len` (512 MiB), because some JavaScript
- * engines limit strings to 2^29 - 24 characters, and a value must fit into one together with the rest of its request.
+ * Longest bulk string and longest request: 511 MiB. That is slightly less than `proto-max-bulk-len` (512 MiB), because
+ * some JavaScript engines limit strings to 2^29 - 24 characters, and a value must fit into one together with the rest
+ * of its request.
  */
 export const FRAME_LENGTH_MAX: number = 511 * 1024 * 1024;
 
@@ -41,7 +43,10 @@ const INVALID = -3;
 export class RequestDecoder {
   /** While false, Redis's small limits for unauthenticated clients apply. */
   isAuthenticated = true;
-  /** The input is our primary's stream: bulk strings may have any length, and an inline command means that the stream is corrupt. */
+  /**
+   * The input is our primary's stream: bulk strings may have any length, and an inline command means that the stream is
+   * corrupt.
+   */
   isPrimaryStream = false;
   /** `proto-max-bulk-len`. */
   bulkLengthMax: number = FRAME_LENGTH_MAX;
@@ -51,7 +56,9 @@ export class RequestDecoder {
   returned = 0;
 
   private readonly input = new InputBuffer();
-  /** The arguments of the request that is being decoded, of which the first `filled` are valid; null between requests. */
+  /**
+   * The arguments of the request that is being decoded, of which the first `filled` are valid; null between requests.
+   */
   private argv: Bytes[] | null = null;
   private argumentCount = 0;
   private filled = 0;
@@ -71,7 +78,9 @@ export class RequestDecoder {
     this.input.push(chunk);
   }
 
-  /** Number of bytes that belong to no returned command: unparsed input, and the parsed part of an incomplete request. */
+  /**
+   * Number of bytes that belong to no returned command: unparsed input, and the parsed part of an incomplete request.
+   */
   get buffered(): number {
     return this.input.length + (this.argv === null ? 0 : this.partsLength);
   }
@@ -102,7 +111,10 @@ export class RequestDecoder {
     return bytes(this.parts.length === 0 ? last : this.parts.join('') + last);
   }
 
-  /** The next command, which is never empty; null: more input is needed. Throws `ProtocolError`; the connection must then be closed. */
+  /**
+   * The next command, which is never empty; null: more input is needed. Throws `ProtocolError`; the connection must
+   * then be closed.
+   */
   next(): readonly Bytes[] | null {
     const input = this.input;
     if (this.argv === null) this.forgetFrame();
@@ -225,8 +237,8 @@ export class RequestDecoder {
   }
 
   /**
-   * Reads and consumes a type character, an integer, CR and one more byte. Returns `INCOMPLETE` and sets `needed` if more input is needed.
-   * As in Redis, the type is checked only when the line is complete.
+   * Reads and consumes a type character, an integer, CR and one more byte. Returns `INCOMPLETE` and sets `needed` if
+   * more input is needed. As in Redis, the type is checked only when the line is complete.
    */
   private readCount(what: 'mbulk' | 'bulk', max: number, isTyped = true): number {
     const input = this.input;
@@ -240,8 +252,13 @@ export class RequestDecoder {
       value = value * 10 + digit;
     }
     // The usual case: digits without a leading zero, then CR and another byte.
-    if (isTyped && text.charCodeAt(index) === CR && index > start && index + 1 < text.length
-      && (index === start + 1 || text.charCodeAt(start) !== 48)) {
+    if (
+      isTyped &&
+      text.charCodeAt(index) === CR &&
+      index > start &&
+      index + 1 < text.length &&
+      (index === start + 1 || text.charCodeAt(start) !== 48)
+    ) {
       input.at = index + 2;
       return value <= max ? value : INVALID;
     }
@@ -265,13 +282,17 @@ export class RequestDecoder {
     return value < 0n ? NEGATIVE : Number(value);
   }
 
-  /** Reads an inline request. Returns its arguments, none for an empty line (which is skipped), or null if its end is missing. */
+  /**
+   * Reads an inline request. Returns its arguments, none for an empty line (which is skipped), or null if its end is
+   * missing.
+   */
   private readInline(): readonly Bytes[] | null {
     const input = this.input;
     const start = input.at;
     const end = input.text.indexOf('\n', start);
     if (end < 0) {
-      if (input.text.length - start > LINE_LENGTH_MAX) throw new ProtocolError('Protocol error: too big inline request');
+      if (input.text.length - start > LINE_LENGTH_MAX)
+        throw new ProtocolError('Protocol error: too big inline request');
       this.needed = 0;
       return null;
     }

@@ -17,8 +17,13 @@ const hexDigit = (code: number): number => {
 };
 
 /** Meanings of `\n`, `\r`, `\t`, `\b` and `\a`. Any other escaped character stands for itself. */
-const ESCAPES: ReadonlyMap<number, string> = new Map(
-  [[110, '\n'], [114, '\r'], [116, '\t'], [98, '\b'], [97, '\x07']]);
+const ESCAPES: ReadonlyMap<number, string> = new Map([
+  [110, '\n'],
+  [114, '\r'],
+  [116, '\t'],
+  [98, '\b'],
+  [97, '\x07'],
+]);
 
 /** The argument that is being read, and the position in the line. */
 interface Reading {

@@ -1,6 +1,6 @@
 /**
- * Encodes a unit of execution for the replication stream or the append-only file. Both have the same format, and each has its own selected
- * database.
+ * Encodes a unit of execution for the replication stream or the append-only file. Both have the same format, and each
+ * has its own selected database.
  * Source: propagatePendingCommands and feedAppendOnlyFile of Redis 7.0, for behaviour.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
@@ -11,8 +11,8 @@ export interface StreamCommand {
   readonly database: number;
   readonly argv: readonly Bytes[];
   /**
-   * Set if the command goes into only one of the two streams: PUBLISH changes no data and is not written to files, and scripts can limit
-   * where their writes go.
+   * Set if the command goes into only one of the two streams: PUBLISH changes no data and is not written to files, and
+   * scripts can limit where their writes go.
    */
   readonly target?: StreamTarget;
 }
@@ -29,9 +29,9 @@ const MULTI: Bytes = encodeCommand([bytes('MULTI')]);
 const EXEC: Bytes = encodeCommand([bytes('EXEC')]);
 
 /**
- * A unit for both streams. Usually the same database is selected in both, so the text is encoded only once. A single command is written as
- * it is, even from MULTI; two or more are wrapped in MULTI and EXEC if `wrap` is set. SELECT precedes the MULTI, or follows it if
- * `selectsWithin` is set.
+ * A unit for both streams. Usually the same database is selected in both, so the text is encoded only once. A single
+ * command is written as it is, even from MULTI; two or more are wrapped in MULTI and EXEC if `wrap` is set. SELECT
+ * precedes the MULTI, or follows it if `selectsWithin` is set.
  */
 export class StreamUnit {
   readonly commands: readonly StreamCommand[];
@@ -42,7 +42,12 @@ export class StreamUnit {
   private encoded: EncodedUnit | null = null;
   private encodedFor = 0;
 
-  constructor(commands: readonly StreamCommand[], wrap: boolean, selectsWithin = false, stream: StreamTarget | null = null) {
+  constructor(
+    commands: readonly StreamCommand[],
+    wrap: boolean,
+    selectsWithin = false,
+    stream: StreamTarget | null = null,
+  ) {
     this.commands = commands;
     this.isWrapped = wrap && commands.length > 1;
     this.selectsWithin = selectsWithin;
@@ -50,8 +55,8 @@ export class StreamUnit {
   }
 
   /**
-   * The unit for the append-only file; null if it contains nothing for it. Commands that are left out still count for wrapping: MULTI and
-   * EXEC are written, in the databases of the first and last command.
+   * The unit for the append-only file; null if it contains nothing for it. Commands that are left out still count for
+   * wrapping: MULTI and EXEC are written, in the databases of the first and last command.
    */
   forFile(): StreamUnit | null {
     return this.forStream('file');
@@ -65,7 +70,9 @@ export class StreamUnit {
   private forStream(stream: StreamTarget): StreamUnit | null {
     const isAllKept = this.commands.every(({ target }) => target === undefined || target === stream);
     if (isAllKept) return this;
-    return this.commands.length === 1 ? null : new StreamUnit(this.commands, this.isWrapped, this.selectsWithin, stream);
+    return this.commands.length === 1
+      ? null
+      : new StreamUnit(this.commands, this.isWrapped, this.selectsWithin, stream);
   }
 
   /** Encodes the unit for a stream in which database `selected` is selected; -1: none yet. */

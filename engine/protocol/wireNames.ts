@@ -1,6 +1,6 @@
 /**
- * The texts of Redis that contain "master" or "slave". The engine uses primary and replica; texts for clients, configuration files,
- * sentinels and cluster nodes are taken from here.
+ * The texts of Redis that contain "master" or "slave". The engine uses primary and replica; texts for clients,
+ * configuration files, sentinels and cluster nodes are taken from here.
  * Source: INFO, ROLE, CONFIG, COMMAND and SENTINEL of redis-server 7.0.15, and its sentinel and cluster files.
  */
 
@@ -15,9 +15,14 @@ export const roleOfWord = (word: string): Role | null => {
   return word === 'slave' || word === 'replica' ? 'replica' : null;
 };
 
-/** Who answers whom with an error that is never sent: our primary, a replica, or an append-only file that is loaded. Words of the log. */
+/**
+ * Who answers whom with an error that is never sent: our primary, a replica, or an append-only file that is loaded.
+ * Words of the log.
+ */
 export const STRAY_ERROR_ENDS = {
-  primary: { from: 'replica', to: 'master' }, replica: { from: 'master', to: 'replica' }, file: { from: 'server', to: 'AOF-loading-client' },
+  primary: { from: 'replica', to: 'master' },
+  replica: { from: 'master', to: 'replica' },
+  file: { from: 'server', to: 'AOF-loading-client' },
 } as const;
 
 /** Commands whose names contain the word, in lower case. */
@@ -71,7 +76,7 @@ const CONFIG_ALIAS_OF: Readonly<Record<string, string>> = {
   'replica-priority': 'slave-priority',
   'replica-read-only': 'slave-read-only',
   'replica-serve-stale-data': 'slave-serve-stale-data',
-  'replicaof': 'slaveof',
+  replicaof: 'slaveof',
 };
 
 /** The older name of an option, or null. CONFIG GET knows both. */
@@ -116,8 +121,7 @@ export const CLIENT_TYPE_REPLICA_OLD = 'slave';
 
 /** Errors for replicas, and for clients of replicas. */
 export const NO_PRIMARY_LINK = 'NOMASTERLINK';
-export const PRIMARY_DOWN_ERROR =
-  "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.";
+export const PRIMARY_DOWN_ERROR = "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.";
 
 /** Name of the INFO field for keys with an expiry on a writable replica. */
 export const INFO_EXPIRES_TRACKED = 'slave_expires_tracked_keys';

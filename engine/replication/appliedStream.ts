@@ -1,8 +1,8 @@
 /**
  * Counts the bytes of our primary's stream when they are applied, and passes them on exactly as they came.
  *
- * Always holds: inside an open MULTI nothing is counted, so that a link that breaks there resumes at the MULTI; a command that waits until a
- * pause is over is counted when it has run.
+ * Always holds: inside an open MULTI nothing is counted, so that a link that breaks there resumes at the MULTI; a
+ * command that waits until a pause is over is counted when it has run.
  * Source: commandProcessed in networking.c of Redis 7.0.
  */
 import { type Bytes, EMPTY, join } from '../core/bytes.ts';
@@ -59,7 +59,8 @@ export class AppliedStream {
 
   private count(unit: Bytes): void {
     const { host, history } = this.services;
-    if (this.leavesOut) host.note({ kind: 'leftOut', id: history.id, offset: replOffset(history.position + unit.length) });
+    if (this.leavesOut)
+      host.note({ kind: 'leftOut', id: history.id, offset: replOffset(history.position + unit.length) });
     this.leavesOut = false;
     this.pass(unit);
   }

@@ -1,7 +1,7 @@
 /**
- * The last bytes of the replication stream, for replicas that reconnect. As in Redis they are kept in blocks, and the oldest block is
- * dropped only if the rest is at least as long as `repl-backlog-size` and no connected replica still needs it. So a backlog is mostly
- * longer than configured, and a single slow replica keeps it long.
+ * The last bytes of the replication stream, for replicas that reconnect. As in Redis they are kept in blocks, and the
+ * oldest block is dropped only if the rest is at least as long as `repl-backlog-size` and no connected replica still
+ * needs it. So a backlog is mostly longer than configured, and a single slow replica keeps it long.
  * Source: replication.c of Redis 7.0 (feedReplicationBuffer, incrementalTrimReplicationBacklog).
  */
 import { usableBytes } from '../core/allocation.ts';
@@ -14,7 +14,8 @@ const BLOCK_PART = 16;
 const BLOCK_HEADER_BYTES = 40;
 
 /** The stream's largest block for a backlog of this size. */
-export const blockBytesMax = (backlogBytes: number): number => Math.max(Math.floor(backlogBytes / BLOCK_PART), BLOCK_BYTES_MIN);
+export const blockBytesMax = (backlogBytes: number): number =>
+  Math.max(Math.floor(backlogBytes / BLOCK_PART), BLOCK_BYTES_MIN);
 
 export class Backlog {
   private readonly chunks: ChunkList;
@@ -52,7 +53,10 @@ export class Backlog {
     const blockMax = blockBytesMax(bytesMax);
     while (this.lastBlockEnd < this.end) {
       this.blocks.push(this.lastBlockEnd);
-      this.lastBlockEnd += usableBytes(Math.min(Math.max(this.end - this.lastBlockEnd, BLOCK_BYTES_MIN), blockMax), BLOCK_HEADER_BYTES);
+      this.lastBlockEnd += usableBytes(
+        Math.min(Math.max(this.end - this.lastBlockEnd, BLOCK_BYTES_MIN), blockMax),
+        BLOCK_HEADER_BYTES,
+      );
     }
     return true;
   }

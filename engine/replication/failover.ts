@@ -1,6 +1,6 @@
 /**
- * FAILOVER: a primary hands its role to a replica without losing a write. Writes are paused until the replica has caught up;
- * then this node follows it, and `PSYNC … FAILOVER` makes it a primary.
+ * FAILOVER: a primary hands its role to a replica without losing a write. Writes are paused until the replica has
+ * caught up; then this node follows it, and `PSYNC … FAILOVER` makes it a primary.
  *
  *   none --FAILOVER--> waiting --caught up, or forced at its timeout--> handing over --answer to PSYNC--> none
  *                         '----timeout, ABORT--> none                        '---refused, ABORT--> none (a primary again)
@@ -39,7 +39,11 @@ export class Failover {
   private readonly pause: (on: boolean) => void;
 
   constructor(
-    host: Host, primarySide: PrimarySide, replicaSide: ReplicaSide, offset: () => number, pause: (on: boolean) => void,
+    host: Host,
+    primarySide: PrimarySide,
+    replicaSide: ReplicaSide,
+    offset: () => number,
+    pause: (on: boolean) => void,
   ) {
     this.host = host;
     this.primarySide = primarySide;
@@ -65,7 +69,10 @@ export class Failover {
     this.force = force;
     this.deadlineMs = timeoutMs === 0 ? 0 : this.host.wallMs() + timeoutMs;
     this.state = 'waiting-for-sync';
-    this.host.log('notice', target === null ? 'FAILOVER requested.' : `FAILOVER requested to ${target.host}:${target.port}.`);
+    this.host.log(
+      'notice',
+      target === null ? 'FAILOVER requested.' : `FAILOVER requested to ${target.host}:${target.port}.`,
+    );
     this.pause(true);
     return null;
   }
@@ -111,8 +118,12 @@ export class Failover {
   }
 
   private abort(reason: string): void {
-    this.host.log('notice', this.target === null ? `Aborting failover. ${reason}.`
-      : `Aborting failover to ${this.target.host}:${this.target.port} while ${this.state}. ${reason}.`);
+    this.host.log(
+      'notice',
+      this.target === null
+        ? `Aborting failover. ${reason}.`
+        : `Aborting failover to ${this.target.host}:${this.target.port} while ${this.state}. ${reason}.`,
+    );
     const handingOver = this.state === 'failover-in-progress';
     mark(this.host, 'failoverGivenUp');
     this.clear();
@@ -128,8 +139,9 @@ export class Failover {
   }
 
   private find(target: PrimaryAddress): ReplicaLink | undefined {
-    return this.primarySide.replicas().find(
-      (link) => linkAddress(link) === target.host && link.listeningPort === target.port);
+    return this.primarySide
+      .replicas()
+      .find((link) => linkAddress(link) === target.host && link.listeningPort === target.port);
   }
 }
 

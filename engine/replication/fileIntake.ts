@@ -1,7 +1,8 @@
 /**
- * Full synchronisation through a file: the snapshot is written to our dump file and loaded from there. Meanwhile requests are refused and
- * the connection is paused. If the disk fails, this attempt ends and the next one starts from scratch, without the old data where all of the
- * snapshot had arrived; if the file is damaged, the process exits. Source: replication.c of Redis 7.0 (readSyncBulkPayload).
+ * Full synchronisation through a file: the snapshot is written to our dump file and loaded from there. Meanwhile
+ * requests are refused and the connection is paused. If the disk fails, this attempt ends and the next one starts from
+ * scratch, without the old data where all of the snapshot had arrived; if the file is damaged, the process exits.
+ * Source: replication.c of Redis 7.0 (readSyncBulkPayload).
  */
 import { HostFileError } from '../host.ts';
 import type { Bytes } from '../core/bytes.ts';
@@ -25,7 +26,10 @@ export class FileIntake implements SnapshotIntake {
 
   receive(chunk: Bytes): void {
     assert(!this.hasAll, 'a connection must be paused while its snapshot is loaded');
-    const { owner, services: { host } } = this.parts;
+    const {
+      owner,
+      services: { host },
+    } = this.parts;
     const { framing } = this.transfer;
     try {
       const result = this.transfer.receive(chunk);
@@ -39,8 +43,11 @@ export class FileIntake implements SnapshotIntake {
       } else if (result.state === 'done') this.load(result.rest);
     } catch (failure) {
       if (!(failure instanceof HostFileError)) throw failure;
-      host.log('warning', 'Write error or short write writing to the DB dump file needed for MASTER <-> '
-        + `REPLICA synchronization: ${failure.message}`);
+      host.log(
+        'warning',
+        'Write error or short write writing to the DB dump file needed for MASTER <-> ' +
+          `REPLICA synchronization: ${failure.message}`,
+      );
       owner.failed('the snapshot cannot be written');
     }
   }
@@ -70,7 +77,10 @@ export class FileIntake implements SnapshotIntake {
 
   /** The disk has refused the whole snapshot its place. Redis looks for that only when it has removed its old data. */
   private endWithoutData(problem: string): void {
-    const { services: { host, keyspace, settings }, owner } = this.parts;
+    const {
+      services: { host, keyspace, settings },
+      owner,
+    } = this.parts;
     owner.discardHistory();
     host.log('notice', FLUSHING);
     keyspace.flush(-1, settings.flag('replica-lazy-flush'));
@@ -84,23 +94,27 @@ export class FileIntake implements SnapshotIntake {
     const { services, owner, connection } = this.parts;
     const { host } = services;
     host.log('notice', LOADING);
-    services.load(path, () => owner.progress(), (result) => {
-      if (!result.ok && result.isDamaged) {
-        exitForDamage(services, result.reason);
-        return;
-      }
-      this.hasAll = false;
-      const unwanted = 'Removing the RDB file obtained from the master. This replica has persistence disabled';
-      if (result.ok) {
+    services.load(
+      path,
+      () => owner.progress(),
+      (result) => {
+        if (!result.ok && result.isDamaged) {
+          exitForDamage(services, result.reason);
+          return;
+        }
+        this.hasAll = false;
+        const unwanted = 'Removing the RDB file obtained from the master. This replica has persistence disabled';
+        if (result.ok) {
+          removeSyncFile(services, unwanted);
+          connection.resume();
+          owner.loaded(result.auxiliary, rest);
+          return;
+        }
+        host.log('warning', `Failed trying to load the MASTER synchronization DB from disk: ${result.reason}`);
+        owner.emptied();
+        owner.failed('snapshot cannot be loaded');
         removeSyncFile(services, unwanted);
-        connection.resume();
-        owner.loaded(result.auxiliary, rest);
-        return;
-      }
-      host.log('warning', `Failed trying to load the MASTER synchronization DB from disk: ${result.reason}`);
-      owner.emptied();
-      owner.failed('snapshot cannot be loaded');
-      removeSyncFile(services, unwanted);
-    });
+      },
+    );
   }
 }

@@ -1,8 +1,10 @@
 /**
- * Full synchronisation, the primary's side: which replicas wait for a snapshot, when the child starts, how its bytes are sent.
- * The snapshot is sent without a file if all waiting replicas understand `$EOF:` and the configuration allows it, or if only parts of the
- * data are wanted. Clients that want nothing but the snapshot, such as redis-cli, are disconnected after it.
- * Source: replication.c of Redis 7.0 (syncCommand, startBgsaveForReplication, updateSlavesWaitingBgsave, rdbPipeReadHandler).
+ * Full synchronisation, the primary's side: which replicas wait for a snapshot, when the child starts, how its bytes
+ * are sent. The snapshot is sent without a file if all waiting replicas understand `$EOF:` and the configuration allows
+ * it, or if only parts of the data are wanted. Clients that want nothing but the snapshot, such as redis-cli, are
+ * disconnected after it.
+ * Source: replication.c of Redis 7.0 (syncCommand, startBgsaveForReplication, updateSlavesWaitingBgsave,
+ * rdbPipeReadHandler).
  */
 import { type Bytes, EMPTY, bytes, toHex } from '../core/bytes.ts';
 import { mark } from '../core/marks.ts';
@@ -28,20 +30,30 @@ export class FullSync {
   /** The snapshot file was written for replicas, and `rdb-del-sync-files` was on. */
   private hasSyncFile = false;
 
-  constructor(services: ReplicationServices, links: ReadonlyMap<Client, ReplicaLink>, started: () => void, cameOnline: () => void) {
+  constructor(
+    services: ReplicationServices,
+    links: ReadonlyMap<Client, ReplicaLink>,
+    started: () => void,
+    cameOnline: () => void,
+  ) {
     this.services = services;
     this.links = links;
     this.started = started;
     this.cameOnline = cameOnline;
   }
 
-  /** A replica waits for a snapshot: it joins the running save to disk, a new save starts for it, or the cron starts one later. */
+  /**
+   * A replica waits for a snapshot: it joins the running save to disk, a new save starts for it, or the cron starts one
+   * later.
+   */
   consider(link: ReplicaLink): void {
     const { saver, settings, history } = this.services;
     if (saver.activeKind === 'disk') {
       // For one that wants the snapshot alone, nothing was kept of what was written since the save began.
-      const peer = this.inState('waitEnd').find((other) =>
-        other.client !== link.client && areSameParts(other.parts, link.parts) && (!other.isRdbOnly || link.isRdbOnly));
+      const peer = this.inState('waitEnd').find(
+        (other) =>
+          other.client !== link.client && areSameParts(other.parts, link.parts) && (!other.isRdbOnly || link.isRdbOnly),
+      );
       if (peer !== undefined) {
         if (!link.isRdbOnly) {
           link.client.output = [...peer.client.output];
@@ -58,7 +70,10 @@ export class FullSync {
     this.start(history.offset, link.parts);
   }
 
-  /** Once a second, and when a child has ended: starts the next one if some replica has waited for `repl-diskless-sync-delay`. */
+  /**
+   * Once a second, and when a child has ended: starts the next one if some replica has waited for
+   * `repl-diskless-sync-delay`.
+   */
   startDue(): void {
     const { saver, settings, host } = this.services;
     if (saver.activeKind !== null) return;
@@ -71,8 +86,11 @@ export class FullSync {
       idleSeconds = Math.max(idleSeconds, idle);
     }
     const enough = settings.number('repl-diskless-sync-max-replicas');
-    if (!settings.flag('repl-diskless-sync') || idleSeconds >= settings.number('repl-diskless-sync-delay')
-      || (enough > 0 && waiting.length >= enough)) {
+    if (
+      !settings.flag('repl-diskless-sync') ||
+      idleSeconds >= settings.number('repl-diskless-sync-delay') ||
+      (enough > 0 && waiting.length >= enough)
+    ) {
       this.start(this.services.history.offset, first.parts);
     }
   }
@@ -87,8 +105,8 @@ export class FullSync {
   }
 
   /**
-   * A replica is gone. If nobody else waits for the running child, the child is killed, unless `save` is configured and the file is wanted
-   * anyway.
+   * A replica is gone. If nobody else waits for the running child, the child is killed, unless `save` is configured and
+   * the file is wanted anyway.
    */
   removed({ state }: ReplicaLink): void {
     const { saver, host, settings } = this.services;
@@ -120,7 +138,10 @@ export class FullSync {
     const diskless = (settings.flag('repl-diskless-sync') || !mayUseFile) && waiting.every((link) => link.capaEof);
     for (const link of waiting) this.announce(link, offset);
     this.started();
-    const signature = signatureFor(settings.version, waiting.map(({ version }) => version));
+    const signature = signatureFor(
+      settings.version,
+      waiting.map(({ version }) => version),
+    );
     if (diskless) this.startDiskless(parts, signature);
     else {
       this.hasSyncFile = settings.flag('rdb-del-sync-files');
@@ -142,7 +163,11 @@ export class FullSync {
     if (link.mainId !== null) this.streamBeside(link.mainId, offset);
     if (!link.isOldSync) link.client.connection.write(bytes(`+FULLRESYNC ${history.id} ${offset}\r\n`));
     host.note({
-      kind: 'replica', event: 'full-sync', replica: linkAddress(link), offset: replOffset(offset), detail: '',
+      kind: 'replica',
+      event: 'full-sync',
+      replica: linkAddress(link),
+      offset: replOffset(offset),
+      detail: '',
       because: [],
     });
   }
@@ -169,7 +194,8 @@ export class FullSync {
     mark(host, 'disklessSyncSent');
     for (const link of this.inState('waitEnd')) link.client.connection.write(bytes(`$EOF:${endMark}\r\n`));
     saver.saveToSockets(
-      parts, signature,
+      parts,
+      signature,
       (chunk) => {
         for (const link of this.inState('waitEnd')) {
           if (link.client.connection.write(chunk)) continue;
@@ -249,8 +275,10 @@ export class FullSync {
   /** Disconnects a client that wanted only the snapshot. Returns whether it did. */
   private dropIfRdbOnly(link: ReplicaLink): boolean {
     if (!link.isRdbOnly) return false;
-    this.services.host.log('notice',
-      `RDB transfer completed, rdb only replica (${linkAddress(link)}:${link.listeningPort}) should be disconnected asap`);
+    this.services.host.log(
+      'notice',
+      `RDB transfer completed, rdb only replica (${linkAddress(link)}:${link.listeningPort}) should be disconnected asap`,
+    );
     this.services.drop(link.client, 'it has the snapshot that it wanted');
     return true;
   }
@@ -259,7 +287,11 @@ export class FullSync {
     const { host } = this.services;
     host.log('notice', `Synchronization with replica ${linkAddress(link)}:${link.listeningPort} succeeded`);
     host.note({
-      kind: 'replica', event: 'online', replica: linkAddress(link), offset: replOffset(link.snapshotOffset), detail: '',
+      kind: 'replica',
+      event: 'online',
+      replica: linkAddress(link),
+      offset: replOffset(link.snapshotOffset),
+      detail: '',
       because: [link.ackCause],
     });
   }

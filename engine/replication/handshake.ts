@@ -1,5 +1,6 @@
 /**
- * What a replica sends before the stream begins, as a table of steps. Each step sends some commands and reads one answer for each.
+ * What a replica sends before the stream begins, as a table of steps. Each step sends some commands and reads one
+ * answer for each.
  *
  *   ping -> introduce (AUTH, listening-port, ip-address, capa) -> psync -> transfer | stream
  *
@@ -40,12 +41,28 @@ const ownPort = (settings: Settings): Bytes => {
 };
 
 /** Whether snapshots may go over a connection of their own; both sides must want it. */
-export const opensSnapshotChannel = (settings: Settings): boolean => settings.version.behaviour.opensSnapshotChannel && settings.flag('repl-rdb-channel');
+export const opensSnapshotChannel = (settings: Settings): boolean =>
+  settings.version.behaviour.opensSnapshotChannel && settings.flag('repl-rdb-channel');
 
 /** Over the connection for the snapshot alone; `id` is that of the other one. */
 export const channelQuestions = (settings: Settings, id: Bytes): readonly Question[] => [
   ...authQuestions(settings),
-  { argv: ['REPLCONF', 'capa', 'eof', 'rdb-only', '1', 'rdb-channel', '1', 'main-ch-client-id', id, 'listening-port', ownPort(settings)].map((word) => bytes(word)), onError: 'fatal' },
+  {
+    argv: [
+      'REPLCONF',
+      'capa',
+      'eof',
+      'rdb-only',
+      '1',
+      'rdb-channel',
+      '1',
+      'main-ch-client-id',
+      id,
+      'listening-port',
+      ownPort(settings),
+    ].map((word) => bytes(word)),
+    onError: 'fatal',
+  },
 ];
 
 export const introduceQuestions = (settings: Settings): readonly Question[] => {
@@ -57,10 +74,18 @@ export const introduceQuestions = (settings: Settings): readonly Question[] => {
     questions.push({ argv: [bytes('REPLCONF'), bytes('ip-address'), announcedAddress], onError: 'ignored' });
   }
   questions.push({
-    argv: [bytes('REPLCONF'), bytes('capa'), bytes('eof'), bytes('capa'), bytes('psync2'), ...(opensSnapshotChannel(settings) ? [bytes('capa'), SNAPSHOT_CHANNEL] : [])],
+    argv: [
+      bytes('REPLCONF'),
+      bytes('capa'),
+      bytes('eof'),
+      bytes('capa'),
+      bytes('psync2'),
+      ...(opensSnapshotChannel(settings) ? [bytes('capa'), SNAPSHOT_CHANNEL] : []),
+    ],
     onError: 'ignored',
   });
-  if (behaviour.saysItsVersion) questions.push({ argv: [bytes('REPLCONF'), bytes('version'), bytes(number)], onError: 'ignored' });
+  if (behaviour.saysItsVersion)
+    questions.push({ argv: [bytes('REPLCONF'), bytes('version'), bytes(number)], onError: 'ignored' });
   return questions;
 };
 
@@ -71,8 +96,8 @@ export const handshakeProblem = (question: Question, answer: Reply): string | nu
   if (question.onError === 'ignored') return null;
   if (question.onError === 'auth') return `Unable to AUTH to MASTER: -${text}`;
   if (question.onError === 'ping') {
-    const known = text.startsWith('NOAUTH') || text.startsWith('NOPERM')
-      || text.startsWith('ERR operation not permitted');
+    const known =
+      text.startsWith('NOAUTH') || text.startsWith('NOPERM') || text.startsWith('ERR operation not permitted');
     return known ? null : `Error reply to PING from master: '-${text}'`;
   }
   return text;
@@ -101,8 +126,13 @@ export const readPsyncAnswer = (answer: Reply): PsyncAnswer => {
   }
   if (words[0] === 'RDBCHANNELSYNC' && words[1] !== undefined) return { kind: 'channel', id: bytes(words[1]) };
   const [word, id, offset] = words;
-  if (word === 'FULLRESYNC' && id !== undefined && id.length === 40 && offset !== undefined
-    && /^[0-9]{1,15}$/.test(offset)) {
+  if (
+    word === 'FULLRESYNC' &&
+    id !== undefined &&
+    id.length === 40 &&
+    offset !== undefined &&
+    /^[0-9]{1,15}$/.test(offset)
+  ) {
     return { kind: 'full', id: bytes(id), offset: Number(offset) };
   }
   return { kind: 'refused', reason: `+${answer.text}` };

@@ -1,6 +1,6 @@
 /**
- * Runs the handshake of `handshake.ts` on a connection: sends the commands of one step, reads their answers, and goes on to the next step,
- * until PSYNC is answered or an answer ends the attempt.
+ * Runs the handshake of `handshake.ts` on a connection: sends the commands of one step, reads their answers, and goes
+ * on to the next step, until PSYNC is answered or an answer ends the attempt.
  * Source: replication.c of Redis 7.0 (syncWithMaster).
  */
 import type { Connection, Host } from '../host.ts';
@@ -10,7 +10,14 @@ import { encodeCommand } from '../protocol/encode.ts';
 import { ErrorReply } from '../protocol/reply.ts';
 import { ReplyDecoder } from '../protocol/replyDecoder.ts';
 import {
-  type HandshakeStep, type PsyncAnswer, type Question, channelQuestions, handshakeProblem, introduceQuestions, pingQuestions, readPsyncAnswer,
+  type HandshakeStep,
+  type PsyncAnswer,
+  type Question,
+  channelQuestions,
+  handshakeProblem,
+  introduceQuestions,
+  pingQuestions,
+  readPsyncAnswer,
 } from './handshake.ts';
 
 export interface HandshakeParts {
@@ -49,7 +56,7 @@ export class HandshakeTalk {
   receive(chunk: Bytes): HandshakeResult {
     const { decoder } = this;
     // A primary sends newlines while it prepares a snapshot, to keep the connection alive.
-    decoder.push(this.step === 'psync' ? chunk.replace(/^\n+/, '') as Bytes : chunk);
+    decoder.push(this.step === 'psync' ? (chunk.replace(/^\n+/, '') as Bytes) : chunk);
     for (;;) {
       const answer = decoder.next();
       if (answer === undefined) return { kind: 'more' };
@@ -61,8 +68,11 @@ export class HandshakeTalk {
         return { kind: 'problem', reason };
       }
       if (question.onError === 'ignored' && answer instanceof ErrorReply) {
-        this.parts.host.log('notice', '(Non critical) Master does not understand '
-          + `${question.argv[0] as Bytes} ${question.argv[1] as Bytes}: -${answer.text}`);
+        this.parts.host.log(
+          'notice',
+          '(Non critical) Master does not understand ' +
+            `${question.argv[0] as Bytes} ${question.argv[1] as Bytes}: -${answer.text}`,
+        );
       }
       this.answered++;
       if (this.answered < this.questions.length) continue;
@@ -76,7 +86,8 @@ export class HandshakeTalk {
     this.step = step;
     this.answered = 0;
     if (step === 'ping') this.questions = pingQuestions();
-    else if (step === 'introduce') this.questions = channelOf === undefined ? introduceQuestions(settings) : channelQuestions(settings, channelOf);
+    else if (step === 'introduce')
+      this.questions = channelOf === undefined ? introduceQuestions(settings) : channelQuestions(settings, channelOf);
     else this.questions = [{ argv: this.parts.psync(), onError: 'fatal' }];
     this.parts.entered(step);
     connection.write(bytes(this.questions.map((question) => encodeCommand(question.argv)).join('')));

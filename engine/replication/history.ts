@@ -1,9 +1,9 @@
 /**
- * A node's position in replication: replication ID and offset, the second ID that it had before its promotion, and the backlog of what it
- * last produced or applied.
+ * A node's position in replication: replication ID and offset, the second ID that it had before its promotion, and the
+ * backlog of what it last produced or applied.
  *
- * Always holds: the backlog ends at `offset`; `secondId` is valid up to `secondOffset`, not beyond. Offsets count bytes of the stream.
- * PSYNC names the next byte wanted, which is one more.
+ * Always holds: the backlog ends at `offset`; `secondId` is valid up to `secondOffset`, not beyond. Offsets count bytes
+ * of the stream. PSYNC names the next byte wanted, which is one more.
  * Source: replication.c of Redis 7.0 (shiftReplicationId, masterTryPartialResynchronization, feedReplicationBuffer).
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
@@ -103,8 +103,8 @@ export class ReplicationHistory {
   }
 
   /**
-   * The bytes that a replica with history `id` still misses, from byte `wanted` (its offset + 1) on. Null if only a snapshot helps: the
-   * history is another one, or the backlog does not reach back that far.
+   * The bytes that a replica with history `id` still misses, from byte `wanted` (its offset + 1) on. Null if only a
+   * snapshot helps: the history is another one, or the backlog does not reach back that far.
    */
   continuation(id: Bytes, wanted: number): Bytes | null {
     const known = id === this.id || (id === this.secondId && wanted <= this.secondOffset);

@@ -1,6 +1,6 @@
 /**
- * Connects to the primary: resolves its name and connects to the first address. Every attempt resolves the name again, since its address
- * may have changed. Source: replication.c of Redis 7.0 (connectWithMaster).
+ * Connects to the primary: resolves its name and connects to the first address. Every attempt resolves the name again,
+ * since its address may have changed. Source: replication.c of Redis 7.0 (connectWithMaster).
  */
 import type { ConnectOptions, Connection, ConnectionHandlers, Host, NetError } from '../host.ts';
 import { type Bytes, EMPTY } from '../core/bytes.ts';
@@ -27,27 +27,34 @@ export interface PrimaryAttempt {
   readonly cancel: () => void;
 }
 
-const connectOptions = ({ bind = null, isTls = false }: PrimaryAddress): ConnectOptions => ({ keepAliveMs: ms(0), bind, isTls });
+const connectOptions = ({ bind = null, isTls = false }: PrimaryAddress): ConnectOptions => ({
+  keepAliveMs: ms(0),
+  bind,
+  isTls,
+});
 
 /** Makes one attempt. `done` is called once, with the connection or with the reason why there is none. */
 export const connectToPrimary = (
-  host: Host, primary: PrimaryAddress, handlers: ConnectionHandlers,
+  host: Host,
+  primary: PrimaryAddress,
+  handlers: ConnectionHandlers,
   done: (result: Connection | NetError | 'unknownName') => void,
 ): PrimaryAttempt => {
   let calling = { cancel: (): void => {} };
   let isCancelled = false;
   return {
-    begin: () => host.resolve(primary.host, (addresses) => {
-      if (isCancelled) return;
-      const address = addresses[0];
-      if (address === undefined) {
-        done('unknownName');
-        return;
-      }
-      calling = host.connect(address, primary.port, connectOptions(primary), handlers, (result) => {
-        if (!isCancelled) done(result);
-      });
-    }),
+    begin: () =>
+      host.resolve(primary.host, (addresses) => {
+        if (isCancelled) return;
+        const address = addresses[0];
+        if (address === undefined) {
+          done('unknownName');
+          return;
+        }
+        calling = host.connect(address, primary.port, connectOptions(primary), handlers, (result) => {
+          if (!isCancelled) done(result);
+        });
+      }),
     cancel: () => {
       isCancelled = true;
       calling.cancel();

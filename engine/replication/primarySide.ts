@@ -1,8 +1,8 @@
 /**
  * The primary's half of replication: feeding the stream, PSYNC, full synchronisation, acknowledgements, timeouts.
  *
- * Always holds: every byte that enters the history goes, in the same order, to the backlog and to every replica from `waitEnd` on. Source:
- * replication.c of Redis 7.0, for behaviour.
+ * Always holds: every byte that enters the history goes, in the same order, to the backlog and to every replica from
+ * `waitEnd` on. Source: replication.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, EMPTY, bytes, concat } from '../core/bytes.ts';
 import { assert } from '../core/errors.ts';
@@ -61,9 +61,14 @@ export class PrimarySide {
 
   constructor(services: ReplicationServices) {
     this.services = services;
-    this.fullSync = new FullSync(services, this.links, () => {
-      this.streamDatabase = -1;
-    }, () => this.countGoodReplicas());
+    this.fullSync = new FullSync(
+      services,
+      this.links,
+      () => {
+        this.streamDatabase = -1;
+      },
+      () => this.countGoodReplicas(),
+    );
     this.withoutReplicasSince = this.unixSeconds();
     this.countGoodReplicas();
   }
@@ -89,8 +94,13 @@ export class PrimarySide {
     }
     if (isLonger) this.trimBacklog();
     host.note({
-      kind: 'stream', id: history.id, offset: history.position, chunk, role,
-      digestLo: keyspace.digestLo, digestHi: keyspace.digestHi,
+      kind: 'stream',
+      id: history.id,
+      offset: history.position,
+      chunk,
+      role,
+      digestLo: keyspace.digestLo,
+      digestHi: keyspace.digestHi,
     });
   }
 
@@ -116,8 +126,8 @@ export class PrimarySide {
         if (!/^[0-9]{1,5}$/.test(value)) return error('ERR value is not an integer or out of range');
         link.listeningPort = Number(value);
       } else if (option === 'ip-address') {
-        if (value.length > 255) return error("ERR REPLCONF ip-address provided by replica instance is too long: "
-          + `${value.length} bytes`);
+        if (value.length > 255)
+          return error('ERR REPLCONF ip-address provided by replica instance is too long: ' + `${value.length} bytes`);
         link.announcedAddress = value;
       } else if (option === 'capa') {
         if (value === 'eof') link.capaEof = true;
@@ -127,7 +137,8 @@ export class PrimarySide {
         if (value !== '1') return error('ERR syntax error');
       } else if (option === 'main-ch-client-id' && this.opensChannels) {
         const id = Number(value);
-        if (this.links.get(this.mainClient(id) ?? client)?.state !== 'waitChannel') return error(`ERR Unrecognized RDB client id: ${value}`);
+        if (this.links.get(this.mainClient(id) ?? client)?.state !== 'waitChannel')
+          return error(`ERR Unrecognized RDB client id: ${value}`);
         link.mainId = id;
       } else if (option === 'rdb-only') {
         if (value !== '0' && value !== '1') return switchError(value);
@@ -159,14 +170,21 @@ export class PrimarySide {
       mark(host, 'partialResyncRefused');
       const { reason, sentence } = this.refusal(id, wanted, name);
       host.note({
-        kind: 'replica', event: 'partial-refused', replica: name, offset: replOffset(wanted - 1), detail: reason, because: [],
+        kind: 'replica',
+        event: 'partial-refused',
+        replica: name,
+        offset: replOffset(wanted - 1),
+        detail: reason,
+        because: [],
       });
       host.log('notice', sentence);
     }
     return this.startFullSync(link);
   }
 
-  /** SYNC, which replicas sent before Redis 2.8 and redis-cli still sends: the snapshot comes without a FULLRESYNC line. */
+  /**
+   * SYNC, which replicas sent before Redis 2.8 and redis-cli still sends: the snapshot comes without a FULLRESYNC line.
+   */
   sync(client: Client): Reply {
     const refusal = this.refusedSync(client);
     if (refusal !== null) return refusal;
@@ -220,15 +238,20 @@ export class PrimarySide {
     if (link === undefined) return;
     this.links.delete(client);
     link.file?.close();
-    for (const { client: other, mainId } of this.links.values()) if (mainId === client.id) this.services.drop(other, 'its replica is gone');
+    for (const { client: other, mainId } of this.links.values())
+      if (mainId === client.id) this.services.drop(other, 'its replica is gone');
     if (client.kind !== 'replica') return;
     if (link.mainId !== null) {
       this.fullSync.removed(link);
       return;
     }
     this.services.host.note({
-      kind: 'replica', event: 'dropped', replica: this.replicaName(link),
-      offset: replOffset(link.ackOffset), detail: link.state, because: [link.ackCause],
+      kind: 'replica',
+      event: 'dropped',
+      replica: this.replicaName(link),
+      offset: replOffset(link.ackOffset),
+      detail: link.state,
+      because: [link.ackCause],
     });
     this.fullSync.removed(link);
     this.countGoodReplicas();
@@ -245,11 +268,15 @@ export class PrimarySide {
   replicasAt(offset: number): number {
     let count = 0;
     const countsAll = this.services.bugs.waitCountsEveryReplica;
-    for (const link of this.links.values()) if (link.state === 'online' && (link.ackOffset >= offset || countsAll)) count++;
+    for (const link of this.links.values())
+      if (link.state === 'online' && (link.ackOffset >= offset || countsAll)) count++;
     return count;
   }
 
-  /** Whether this node has the stream up to `offset` in its append-only file on the disk (null: it has no such file), and how many replicas have. */
+  /**
+   * Whether this node has the stream up to `offset` in its append-only file on the disk (null: it has no such file),
+   * and how many replicas have.
+   */
   disksAt(offset: number): DisksAt {
     const own = this.services.offsetOnDisk();
     let replicas = 0;
@@ -269,7 +296,10 @@ export class PrimarySide {
     return acknowledged;
   }
 
-  /** Counts the replicas for `min-replicas-to-write`. Called once a second, when a replica comes or goes, and when the directives change. */
+  /**
+   * Counts the replicas for `min-replicas-to-write`. Called once a second, when a replica comes or goes, and when the
+   * directives change.
+   */
   countGoodReplicas(): void {
     const { bugs, settings } = this.services;
     const oldest = this.unixSeconds() - settings.number('min-replicas-max-lag');
@@ -277,7 +307,8 @@ export class PrimarySide {
     for (const link of this.links.values()) if (link.state === 'online' && link.ackUnixSeconds >= oldest) count++;
     this.goodReplicas = count;
     const needed = settings.number('min-replicas-to-write');
-    this.hasEnoughReplicas = bugs.minReplicasIgnored || needed === 0 || settings.number('min-replicas-max-lag') === 0 || count >= needed;
+    this.hasEnoughReplicas =
+      bugs.minReplicasIgnored || needed === 0 || settings.number('min-replicas-max-lag') === 0 || count >= needed;
   }
 
   /** A replica's connection can take more output. */
@@ -313,8 +344,13 @@ export class PrimarySide {
     this.fullSync.removeFile();
     this.countGoodReplicas();
     const ttl = settings.number('repl-backlog-ttl');
-    if (feeds && replicas.length === 0 && history.backlog !== null && ttl > 0
-      && this.unixSeconds() - this.withoutReplicasSince > ttl) {
+    if (
+      feeds &&
+      replicas.length === 0 &&
+      history.backlog !== null &&
+      ttl > 0 &&
+      this.unixSeconds() - this.withoutReplicasSince > ttl
+    ) {
       const parent = history.id;
       const parentOffset = history.position;
       history.newId();
@@ -332,12 +368,24 @@ export class PrimarySide {
   }
 
   /** Notes that our data or our history are others from here on. */
-  noteHistory(reason: HistoryReason, parent: Bytes | null, parentOffset: number, because: readonly CauseId[] = []): void {
+  noteHistory(
+    reason: HistoryReason,
+    parent: Bytes | null,
+    parentOffset: number,
+    because: readonly CauseId[] = [],
+  ): void {
     const { history, host, keyspace } = this.services;
     const { isEmptied } = history;
     host.note({
-      kind: 'history', reason, id: isEmptied ? NO_ID : history.id, offset: isEmptied ? replOffset(0) : history.position, parent,
-      parentOffset: replOffset(parentOffset), digestLo: keyspace.digestLo, digestHi: keyspace.digestHi, because,
+      kind: 'history',
+      reason,
+      id: isEmptied ? NO_ID : history.id,
+      offset: isEmptied ? replOffset(0) : history.position,
+      parent,
+      parentOffset: replOffset(parentOffset),
+      digestLo: keyspace.digestLo,
+      digestHi: keyspace.digestHi,
+      because,
     });
   }
 
@@ -360,8 +408,14 @@ export class PrimarySide {
     const isSecond = id === history.secondId;
     this.trimBacklog();
     let missing = history.continuation(id, wanted);
-    if (missing === null && history.backlog !== null && bugs.partialSyncFromAnyHistory
-      && wanted > history.backlog.start && wanted - 1 <= history.backlog.end) missing = history.backlog.read(wanted - 1);
+    if (
+      missing === null &&
+      history.backlog !== null &&
+      bugs.partialSyncFromAnyHistory &&
+      wanted > history.backlog.start &&
+      wanted - 1 <= history.backlog.end
+    )
+      missing = history.backlog.read(wanted - 1);
     if (missing === null && bugs.partialSyncBeyondFork && isSecond && history.backlog !== null) {
       missing = history.backlog.read(Math.max(history.backlog.start, Math.min(wanted - 1, history.backlog.end)));
     }
@@ -375,18 +429,27 @@ export class PrimarySide {
     this.counters.partialOk++;
     if (isSecond) mark(host, 'secondReplicationIdUsed');
     host.note({
-      kind: 'replica', event: 'partial-sync', replica: this.replicaName(link), offset: replOffset(wanted - 1),
-      detail: isSecond ? 'second ID' : 'current ID', because: [],
+      kind: 'replica',
+      event: 'partial-sync',
+      replica: this.replicaName(link),
+      offset: replOffset(wanted - 1),
+      detail: isSecond ? 'second ID' : 'current ID',
+      because: [],
     });
-    host.log('notice', `Partial resynchronization request from ${this.replicaName(link)} accepted. `
-      + `Sending ${missing.length} bytes of backlog starting from offset ${wanted}.`);
+    host.log(
+      'notice',
+      `Partial resynchronization request from ${this.replicaName(link)} accepted. ` +
+        `Sending ${missing.length} bytes of backlog starting from offset ${wanted}.`,
+    );
     return true;
   }
 
   private refusal(id: Bytes, wanted: number, name: Bytes): Refusal {
     const { history, host } = this.services;
-    const refused = (reason: string): Refusal =>
-      ({ reason, sentence: `Partial resynchronization not accepted: ${reason}` });
+    const refused = (reason: string): Refusal => ({
+      reason,
+      sentence: `Partial resynchronization not accepted: ${reason}`,
+    });
     if (id === history.secondId && wanted > history.secondOffset) {
       mark(host, 'replicaAheadOfFork');
       return refused(`Requested offset for second ID was ${wanted}, but I can reply up to ${history.secondOffset}`);
@@ -396,8 +459,10 @@ export class PrimarySide {
       const reason = `lack of backlog (Replica request was: ${wanted})`;
       return { reason, sentence: `Unable to partial resync with replica ${name} for ${reason}.` };
     }
-    return refused(`Replication ID mismatch (Replica asked for '${id}', my replication IDs are '${history.id}' and `
-      + `'${history.secondId}')`);
+    return refused(
+      `Replication ID mismatch (Replica asked for '${id}', my replication IDs are '${history.id}' and ` +
+        `'${history.secondId}')`,
+    );
   }
 
   private startHistory(): void {
@@ -407,8 +472,10 @@ export class PrimarySide {
     history.newId();
     history.createBacklog();
     this.noteHistory('newBacklog', parent, parentOffset);
-    host.log('notice', `Replication backlog created, my new replication IDs are '${history.id}' and `
-      + `'${history.secondId}'`);
+    host.log(
+      'notice',
+      `Replication backlog created, my new replication IDs are '${history.id}' and ` + `'${history.secondId}'`,
+    );
   }
 
   /** `onDisk`: of replicas from Redis 7.2 on. */
@@ -432,8 +499,9 @@ export class PrimarySide {
   }
 
   /**
-   * Disconnects replicas that have not acknowledged for `repl-timeout`, and those that have accepted nothing of a diskless snapshot for
-   * that long, because the child cannot end before they do. A replica that is only slow is left alone.
+   * Disconnects replicas that have not acknowledged for `repl-timeout`, and those that have accepted nothing of a
+   * diskless snapshot for that long, because the child cannot end before they do. A replica that is only slow is left
+   * alone.
    */
   private dropSilent(replicas: readonly ReplicaLink[]): void {
     const timeout = this.services.settings.number('repl-timeout');
@@ -446,8 +514,7 @@ export class PrimarySide {
       const since = isOnline ? link.ackUnixSeconds : link.fullSinceUnixSeconds;
       if (since === 0 || now - since <= timeout) continue;
       const kind = isOnline ? 'streaming' : 'full';
-      this.services.host.log('warning',
-        `Disconnecting timedout replica (${kind} sync): ${this.replicaName(link)}`);
+      this.services.host.log('warning', `Disconnecting timedout replica (${kind} sync): ${this.replicaName(link)}`);
       mark(this.services.host, 'replicaTimedOut');
       this.services.drop(link.client, 'replica timed out');
     }

@@ -1,5 +1,6 @@
 /**
- * `REPLCONF rdb-only` and `rdb-filter-only`: a client such as redis-cli may want only the snapshot, or only parts of it.
+ * `REPLCONF rdb-only` and `rdb-filter-only`: a client such as redis-cli may want only the snapshot, or only parts of
+ * it.
  * Source: replication.c of Redis 7.0 (replconfCommand).
  */
 import type { Bytes } from '../core/bytes.ts';
@@ -18,5 +19,9 @@ export const filteredParts = (value: Bytes): SnapshotParts | { readonly problem:
 };
 
 /** The error for a switch whose value is neither 0 nor 1. */
-export const switchError = (value: Bytes): Reply => error(/^-?[1-9][0-9]{0,17}$/.test(value)
-  ? 'ERR value is out of range, value must between 0 and 1' : 'ERR value is not an integer or out of range');
+export const switchError = (value: Bytes): Reply =>
+  error(
+    /^-?[1-9][0-9]{0,17}$/.test(value)
+      ? 'ERR value is out of range, value must between 0 and 1'
+      : 'ERR value is not an integer or out of range',
+  );

@@ -5,10 +5,12 @@
  *       |                                                          '-----child done, disk--> sendFile --> online
  *       '-----PSYNC, partial--> online
  *
- * From Redis 8 on a replica may ask for its snapshot over a second connection, a link of its own (`mainId`). The first one waits for it (`waitChannel`), then
- * gets the stream at once (`sendBoth`), and is online when the snapshot is loaded.
+ * From Redis 8 on a replica may ask for its snapshot over a second connection, a link of its own (`mainId`). The first
+ * one waits for it (`waitChannel`), then gets the stream at once (`sendBoth`), and is online when the snapshot is
+ * loaded.
  *
- * From `waitEnd` on, the stream is buffered for the replica, and sent after the snapshot. `isRdbOnly` ones never get it.
+ * From `waitEnd` on, the stream is buffered for the replica, and sent after the snapshot. `isRdbOnly` ones never get
+ * it.
  */
 import type { File } from '../host.ts';
 import { type Bytes, EMPTY } from '../core/bytes.ts';
@@ -16,7 +18,14 @@ import type { Client } from '../commands/client.ts';
 import type { CauseId } from '../core/units.ts';
 import { type SnapshotParts, WHOLE } from '../persistence/rdbFormat.ts';
 
-export type ReplicaLinkState = 'handshake' | 'waitStart' | 'waitEnd' | 'sendFile' | 'online' | 'waitChannel' | 'sendBoth';
+export type ReplicaLinkState =
+  | 'handshake'
+  | 'waitStart'
+  | 'waitEnd'
+  | 'sendFile'
+  | 'online'
+  | 'waitChannel'
+  | 'sendBoth';
 
 export interface ReplicaLink {
   readonly client: Client;
@@ -30,7 +39,10 @@ export interface ReplicaLink {
   version: string | null;
   /** It sent SYNC instead of PSYNC: it gets no FULLRESYNC line, and sends no acknowledgements. */
   isOldSync: boolean;
-  /** `REPLCONF rdb-only`: it wants the snapshot but not the stream. `rdb-filter-only`: it wants only these parts of the snapshot. */
+  /**
+   * `REPLCONF rdb-only`: it wants the snapshot but not the stream. `rdb-filter-only`: it wants only these parts of the
+   * snapshot.
+   */
   isRdbOnly: boolean;
   parts: SnapshotParts;
   /** It can take the snapshot over a second connection. */
@@ -56,9 +68,27 @@ export interface ReplicaLink {
 }
 
 export const newReplicaLink = (client: Client, cause: CauseId): ReplicaLink => ({
-  client, state: 'handshake', listeningPort: 0, announcedAddress: EMPTY, capaEof: false, capaPsync2: false, version: null, capaChannel: false, mainId: null,
-  isOldSync: false, isRdbOnly: false, parts: WHOLE, snapshotOffset: 0, ackOffset: 0, diskOffset: 0, ackUnixSeconds: 0, ackCause: cause, fullSinceUnixSeconds: 0,
-  startStreamOnAck: false, file: null, fileSent: 0,
+  client,
+  state: 'handshake',
+  listeningPort: 0,
+  announcedAddress: EMPTY,
+  capaEof: false,
+  capaPsync2: false,
+  version: null,
+  capaChannel: false,
+  mainId: null,
+  isOldSync: false,
+  isRdbOnly: false,
+  parts: WHOLE,
+  snapshotOffset: 0,
+  ackOffset: 0,
+  diskOffset: 0,
+  ackUnixSeconds: 0,
+  ackCause: cause,
+  fullSinceUnixSeconds: 0,
+  startStreamOnAck: false,
+  file: null,
+  fileSent: 0,
 });
 
 /** Whether the stream is sent to this replica, or buffered for it. */
@@ -70,7 +100,10 @@ export const linkAddress = (link: ReplicaLink): Bytes =>
   link.announcedAddress === EMPTY ? link.client.connection.remoteAddress : link.announcedAddress;
 
 /** The replica's state as INFO replication shows it. */
-export const linkStateWord = (state: ReplicaLinkState): string =>
-  STATE_WORDS[state] ?? 'wait_bgsave';
+export const linkStateWord = (state: ReplicaLinkState): string => STATE_WORDS[state] ?? 'wait_bgsave';
 
-const STATE_WORDS: Readonly<Partial<Record<ReplicaLinkState, string>>> = { online: 'online', sendFile: 'send_bulk', sendBoth: 'send_bulk_and_stream' };
+const STATE_WORDS: Readonly<Partial<Record<ReplicaLinkState, string>>> = {
+  online: 'online',
+  sendFile: 'send_bulk',
+  sendBoth: 'send_bulk_and_stream',
+};

@@ -1,14 +1,15 @@
 /**
- * The replica's half of replication, from `REPLICAOF host port` to the applied stream. `handshakeTalk.ts` does the handshake,
- * `fileIntake.ts` and `socketIntake.ts` receive the snapshot.
+ * The replica's half of replication, from `REPLICAOF host port` to the applied stream. `handshakeTalk.ts` does the
+ * handshake, `fileIntake.ts` and `socketIntake.ts` receive the snapshot.
  *
  *   none --REPLICAOF--> connect --attempt--> connecting --open--> handshake --FULLRESYNC--> transfer --loaded--> connected
  *     ^                    ^                      |                   |    '----CONTINUE------------------------^   |
  *     '--REPLICAOF NO ONE--+----------------------+-------------------+--------------------- link lost -----------'
  *
- * Always holds: the offset counts only bytes that were applied, exactly as received, and does not change inside an open MULTI. Partial
- * resync stays possible until our data are discarded, so an attempt that fails earlier costs nothing.
- * Source: replication.c of Redis 7.0 (replicationCron, connectWithMaster, syncWithMaster, replicationHandleMasterDisconnection).
+ * Always holds: the offset counts only bytes that were applied, exactly as received, and does not change inside an open
+ * MULTI. Partial resync stays possible until our data are discarded, so an attempt that fails earlier costs nothing.
+ * Source: replication.c of Redis 7.0 (replicationCron, connectWithMaster, syncWithMaster,
+ * replicationHandleMasterDisconnection).
  */
 import { type Connection, type ConnectionHandlers, HostFileError, type NetError } from '../host.ts';
 import { type Bytes, bytes } from '../core/bytes.ts';
@@ -36,16 +37,23 @@ const SYNC: Bytes = bytes('SYNC\r\n');
 type LinkState =
   | { readonly state: 'none' | 'connect' }
   | { readonly state: 'connecting'; readonly cancel: () => void }
-  | { readonly state: 'handshake'; readonly connection: Connection; readonly talk: HandshakeTalk; readonly channel: SnapshotChannel | null }
   | {
-    readonly state: 'transfer'; readonly connection: Connection; readonly intake: SnapshotIntake;
-    /** Null: the snapshot comes over the same connection as the stream. */
-    readonly channel: SnapshotChannel | null;
-    /** The connection closed after the whole snapshot had arrived. This is handled when the snapshot is loaded. */
-    isClosed: boolean;
-    /** Whose snapshot it is. While it is loaded we may be told to follow another node. */
-    readonly primary: PrimaryAddress | null;
-  }
+      readonly state: 'handshake';
+      readonly connection: Connection;
+      readonly talk: HandshakeTalk;
+      readonly channel: SnapshotChannel | null;
+    }
+  | {
+      readonly state: 'transfer';
+      readonly connection: Connection;
+      readonly intake: SnapshotIntake;
+      /** Null: the snapshot comes over the same connection as the stream. */
+      readonly channel: SnapshotChannel | null;
+      /** The connection closed after the whole snapshot had arrived. This is handled when the snapshot is loaded. */
+      isClosed: boolean;
+      /** Whose snapshot it is. While it is loaded we may be told to follow another node. */
+      readonly primary: PrimaryAddress | null;
+    }
   | { readonly state: 'connected'; readonly client: Client };
 
 export class ReplicaSide {
@@ -67,7 +75,9 @@ export class ReplicaSide {
   private readonly primarySide: PrimarySide;
   /** All attempts share these handlers: a connection that we have closed never calls them again. */
   private readonly handlers: ConnectionHandlers = {
-    onData: (chunk) => this.received(chunk), onWritable: () => this.writable(), onClose: (error) => this.closed(error),
+    onData: (chunk) => this.received(chunk),
+    onWritable: () => this.writable(),
+    onClose: (error) => this.closed(error),
   };
 
   constructor(services: ReplicationServices, primarySide: PrimarySide) {
@@ -90,9 +100,15 @@ export class ReplicaSide {
     return this.link.state === 'connected' ? this.link.client : null;
   }
 
-  /** Offset up to which the stream was read: what waits for the rest of its command or transaction, or for the end of a pause, is not applied. */
+  /**
+   * Offset up to which the stream was read: what waits for the rest of its command or transaction, or for the end of a
+   * pause, is not applied.
+   */
   get readOffset(): number {
-    const { client, services: { history } } = this;
+    const {
+      client,
+      services: { history },
+    } = this;
     if (client === null) return history.offset;
     return history.offset + client.decoder.buffered + this.counted.waitingLength;
   }
@@ -108,11 +124,11 @@ export class ReplicaSide {
   }
 
   /**
-   * Starts to follow `address`. `keepHistory`: try a partial resync, with `database` selected. A former primary need not know the database,
-   * because the new primary's stream begins with a SELECT.
+   * Starts to follow `address`. `keepHistory`: try a partial resync, with `database` selected. A former primary need
+   * not know the database, because the new primary's stream begins with a SELECT.
    *
-   * A node of a cluster may hear of another primary while it loads a snapshot. It follows that one once it has loaded: redis-server 7.0
-   * begins at once, and breaks down when the snapshot is loaded.
+   * A node of a cluster may hear of another primary while it loads a snapshot. It follows that one once it has loaded:
+   * redis-server 7.0 begins at once, and breaks down when the snapshot is loaded.
    */
   follow(address: PrimaryAddress, keepHistory: boolean, database = 0): void {
     if (this.link.state === 'transfer' && this.link.intake.hasAll) {
@@ -125,8 +141,11 @@ export class ReplicaSide {
     this.primary = address;
     if (!wasReplica) {
       if (keepHistory) {
-        this.services.host.log('notice', 'Before turning into a replica, using my own master parameters to synthesize a cached master: '
-          + 'I may be able to synchronize with the new master with just a partial transfer.');
+        this.services.host.log(
+          'notice',
+          'Before turning into a replica, using my own master parameters to synthesize a cached master: ' +
+            'I may be able to synchronize with the new master with just a partial transfer.',
+        );
       }
       this.canContinue = keepHistory;
       this.stoppedInDatabase = database;
@@ -153,14 +172,18 @@ export class ReplicaSide {
     this.primarySide.disconnectAll('promotion');
     this.primarySide.becamePrimary();
     this.downSinceUnixSeconds = -1;
-    host.log('notice', `Setting secondary replication ID to ${history.secondId}, valid up to offset: ${history.secondOffset}. New replication ID is ${history.id}`);
+    host.log(
+      'notice',
+      `Setting secondary replication ID to ${history.secondId}, valid up to offset: ${history.secondOffset}. New replication ID is ${history.id}`,
+    );
     this.primarySide.noteHistory('promotion', parent, parentOffset, this.because());
     this.noteRole();
   }
 
   /** Milliseconds, in whole seconds, since the primary last sent anything, or since the link to it went down. */
   get dataAgeMs(): number {
-    const sinceUnixSeconds = this.link.state === 'connected' ? this.lastInputUnixSeconds : Math.max(0, this.downSinceUnixSeconds);
+    const sinceUnixSeconds =
+      this.link.state === 'connected' ? this.lastInputUnixSeconds : Math.max(0, this.downSinceUnixSeconds);
     return (this.unixSeconds() - sinceUnixSeconds) * 1000;
   }
 
@@ -181,10 +204,13 @@ export class ReplicaSide {
         this.lost('primary timed out');
       } else this.acknowledge();
     } else if (silent) {
-      host.log('warning', link.state === 'transfer'
-        ? "Timeout receiving bulk data from MASTER... If the problem persists try to set the 'repl-timeout' parameter "
-          + 'in redis.conf to a larger value.'
-        : 'Timeout connecting to the MASTER...');
+      host.log(
+        'warning',
+        link.state === 'transfer'
+          ? "Timeout receiving bulk data from MASTER... If the problem persists try to set the 'repl-timeout' parameter " +
+              'in redis.conf to a larger value.'
+          : 'Timeout connecting to the MASTER...',
+      );
       this.lost(`timeout in ${link.state}`, true);
     }
   }
@@ -197,13 +223,21 @@ export class ReplicaSide {
     connection.write(NEWLINE);
   }
 
-  /** Sends REPLCONF ACK with the offset that we have applied. Like Redis, it is only here that we leave a stream that made no sense; Valkey stays, in silence. */
+  /**
+   * Sends REPLCONF ACK with the offset that we have applied. Like Redis, it is only here that we leave a stream that
+   * made no sense; Valkey stays, in silence.
+   */
   acknowledge(): void {
     if (this.link.state !== 'connected') return;
-    if (this.link.client.closing) return this.services.settings.version.behaviour.staysInBrokenStream ? undefined : this.services.drop(this.link.client, 'protocol error');
+    if (this.link.client.closing)
+      return this.services.settings.version.behaviour.staysInBrokenStream
+        ? undefined
+        : this.services.drop(this.link.client, 'protocol error');
     const onDisk = this.services.offsetOnDisk();
     const more = onDisk === null ? [] : [bytes('FACK'), bytes(String(onDisk))];
-    this.link.client.push(encodeCommand([bytes('REPLCONF'), bytes('ACK'), bytes(String(this.services.history.offset)), ...more]));
+    this.link.client.push(
+      encodeCommand([bytes('REPLCONF'), bytes('ACK'), bytes(String(this.services.history.offset)), ...more]),
+    );
   }
 
   /** A command of the stream waits until a pause is over; `frame` is its bytes. */
@@ -233,7 +267,9 @@ export class ReplicaSide {
     if (primary === null) return;
     this.lastInputUnixSeconds = this.unixSeconds();
     host.log('notice', 'MASTER <-> REPLICA sync started');
-    const attempt = connectToPrimary(host, addressFor(settings, primary), this.handlers, (result) => this.opened(primary, result));
+    const attempt = connectToPrimary(host, addressFor(settings, primary), this.handlers, (result) =>
+      this.opened(primary, result),
+    );
     this.to({ state: 'connecting', cancel: attempt.cancel }, `${primary.host}:${primary.port}`);
     attempt.begin();
   }
@@ -253,7 +289,9 @@ export class ReplicaSide {
     host.log('notice', 'Non blocking connect for SYNC fired the event.');
     this.heard();
     const talk = new HandshakeTalk({
-      host, settings: this.services.settings, connection: result,
+      host,
+      settings: this.services.settings,
+      connection: result,
       psync: () => this.psyncRequest(),
       entered: (step) => this.to({ state: 'handshake', connection: result, talk, channel: null }, step),
     });
@@ -264,7 +302,12 @@ export class ReplicaSide {
   private psyncRequest(): readonly Bytes[] {
     const { history, host } = this.services;
     const wanted = history.offset + 1;
-    host.log('notice', this.canContinue ? `Trying a partial resynchronization (request ${history.id}:${wanted}).` : 'Partial resynchronization not possible (no cached master)');
+    host.log(
+      'notice',
+      this.canContinue
+        ? `Trying a partial resynchronization (request ${history.id}:${wanted}).`
+        : 'Partial resynchronization not possible (no cached master)',
+    );
     const argv = this.canContinue ? [bytes('PSYNC'), history.id, bytes(String(wanted))] : PSYNC_ANYTHING;
     return this.services.handsOver() ? [...argv, bytes('FAILOVER')] : argv;
   }
@@ -314,18 +357,21 @@ export class ReplicaSide {
     else if (answer.kind === 'full') {
       host.log('notice', `Full resync from master: ${answer.id}:${answer.offset}`);
       this.startTransfer(connection, answer.id, answer.offset, rest);
-    }
-    else if (answer.kind === 'channel') this.openChannel(connection, answer.id, rest);
+    } else if (answer.kind === 'channel') this.openChannel(connection, answer.id, rest);
     else if (answer.kind === 'later') {
       host.log('notice', `Master is currently unable to PSYNC but should be in the future: ${answer.reason}`);
       this.lost(answer.reason);
     } else this.fallBack(connection, answer.reason, rest);
   }
 
-  /** The primary does not understand PSYNC, or does not allow it. SYNC says nothing of a history, so nobody can continue what comes of it. */
+  /**
+   * The primary does not understand PSYNC, or does not allow it. SYNC says nothing of a history, so nobody can continue
+   * what comes of it.
+   */
   private fallBack(connection: Connection, reason: string, rest: Bytes): void {
     const { host, history } = this.services;
-    if (reason.startsWith('-ERR')) host.log('notice', `Master does not support PSYNC or is in error state (reply: ${reason})`);
+    if (reason.startsWith('-ERR'))
+      host.log('notice', `Master does not support PSYNC or is in error state (reply: ${reason})`);
     else host.log('warning', `Unexpected reply to PSYNC from master: ${reason}`);
     host.log('notice', 'Retrying with SYNC...');
     connection.write(SYNC);
@@ -334,14 +380,23 @@ export class ReplicaSide {
 
   /** The snapshot comes over another connection, and what comes over this one from now on is the stream. */
   private openChannel(connection: Connection, mainId: Bytes, rest: Bytes): void {
-    const { services: { host, settings }, link } = this;
+    const {
+      services: { host, settings },
+      link,
+    } = this;
     if (link.state !== 'handshake') return;
     host.log('notice', 'PSYNC is not possible, initialize RDB channel.');
     const intake = (): SnapshotIntake | null => (this.link.state === 'transfer' ? this.link.intake : null);
     const channel = new SnapshotChannel({
-      host, settings, address: addressFor(settings, this.primary as PrimaryAddress), main: connection, id: mainId, heard: () => this.heard(),
+      host,
+      settings,
+      address: addressFor(settings, this.primary as PrimaryAddress),
+      main: connection,
+      id: mainId,
+      heard: () => this.heard(),
       begun: (from, id, offset, more) => this.startTransfer(connection, id, offset, more, channel, from),
-      received: (chunk) => intake()?.receive(chunk), failed: (reason) => (intake()?.hasAll === true ? undefined : this.lost(reason, true)),
+      received: (chunk) => intake()?.receive(chunk),
+      failed: (reason) => (intake()?.hasAll === true ? undefined : this.lost(reason, true)),
     });
     this.to({ ...link, channel }, 'a connection for the snapshot');
     if (rest.length > 0) channel.keep(rest);
@@ -350,7 +405,12 @@ export class ReplicaSide {
 
   /** `from`: the connection that the snapshot comes over. */
   private startTransfer(
-    connection: Connection, id: Bytes, offset: number, rest: Bytes, channel: SnapshotChannel | null = null, from: Connection = connection,
+    connection: Connection,
+    id: Bytes,
+    offset: number,
+    rest: Bytes,
+    channel: SnapshotChannel | null = null,
+    from: Connection = connection,
   ): void {
     const { services } = this;
     const { host, history } = services;
@@ -375,7 +435,10 @@ export class ReplicaSide {
       this.lost('the snapshot cannot be written');
       return;
     }
-    this.to({ state: 'transfer', connection, intake, channel, isClosed: false, primary: this.primary }, `${id}:${offset}`);
+    this.to(
+      { state: 'transfer', connection, intake, channel, isClosed: false, primary: this.primary },
+      `${id}:${offset}`,
+    );
     if (rest.length > 0) intake.receive(rest);
   }
 
@@ -405,12 +468,22 @@ export class ReplicaSide {
   }
 
   private loaded(
-    connection: Connection, id: Bytes, offset: number, auxiliary: ReadonlyMap<Bytes, Bytes>, rest: Bytes,
+    connection: Connection,
+    id: Bytes,
+    offset: number,
+    auxiliary: ReadonlyMap<Bytes, Bytes>,
+    rest: Bytes,
   ): void {
     const { host, history } = this.services;
     const { link } = this;
-    assert(link.state === 'transfer' && link.connection === connection, 'the link must not change while a snapshot is loaded');
-    assert(!this.canContinue && history.backlog === null, 'the old history must be discarded before a snapshot replaces the data');
+    assert(
+      link.state === 'transfer' && link.connection === connection,
+      'the link must not change while a snapshot is loaded',
+    );
+    assert(
+      !this.canContinue && history.backlog === null,
+      'the old history must be discarded before a snapshot replaces the data',
+    );
     const parent = history.id;
     const parentOffset = history.position;
     history.adopt(id, replOffset(offset));
@@ -440,7 +513,8 @@ export class ReplicaSide {
   }
 
   /**
-   * The link failed. Reconnects at once if it had been up, or if `isHasty` (Redis does so after a broken transfer); else at the next cron.
+   * The link failed. Reconnects at once if it had been up, or if `isHasty` (Redis does so after a broken transfer);
+   * else at the next cron.
    */
   private lost(reason: string, isHasty = false): void {
     const { host } = this.services;
@@ -449,7 +523,10 @@ export class ReplicaSide {
     if (this.primary === null) return;
     this.to({ state: 'connect' }, reason);
     if (!wasUp && !isHasty) return;
-    host.log('notice', `Reconnecting to MASTER ${this.primary.host}:${this.primary.port}${wasUp ? '' : ' after failure'}`);
+    host.log(
+      'notice',
+      `Reconnecting to MASTER ${this.primary.host}:${this.primary.port}${wasUp ? '' : ' after failure'}`,
+    );
     this.connect();
   }
 
@@ -485,7 +562,12 @@ export class ReplicaSide {
   private noteRole(): void {
     const { primary } = this;
     const place = primary === null ? null : bytes(`${primary.host}:${primary.port}`);
-    this.services.host.note({ kind: 'role', role: primary === null ? 'primary' : 'replica', primary: place, because: this.because() });
+    this.services.host.note({
+      kind: 'role',
+      role: primary === null ? 'primary' : 'replica',
+      primary: place,
+      because: this.because(),
+    });
   }
 
   private because(): readonly CauseId[] {

@@ -16,12 +16,18 @@ const NO_LINK = error(`${NO_PRIMARY_LINK} Can't SYNC while not connected with my
 /** The state of the link to our primary, as ROLE shows it. */
 const roleState = (state: ReplicaSide['state']): string => {
   switch (state) {
-    case 'none': return 'none';
-    case 'connect': return 'connect';
-    case 'connecting': return 'connecting';
-    case 'handshake': return 'handshake';
-    case 'transfer': return 'sync';
-    case 'connected': return 'connected';
+    case 'none':
+      return 'none';
+    case 'connect':
+      return 'connect';
+    case 'connecting':
+      return 'connecting';
+    case 'handshake':
+      return 'handshake';
+    case 'transfer':
+      return 'sync';
+    case 'connected':
+      return 'connected';
   }
 };
 
@@ -37,7 +43,11 @@ interface ReplicationParts {
 const promoted = (services: ReplicationServices, request: 'user' | 'failover', client: Client): string =>
   `MASTER MODE enabled (${request} request from '${services.describe(client)}')`;
 
-const replicaof = ({ services, failover, replicaSide }: ReplicationParts, argv: readonly Bytes[], client: Client): Reply => {
+const replicaof = (
+  { services, failover, replicaSide }: ReplicationParts,
+  argv: readonly Bytes[],
+  client: Client,
+): Reply => {
   if (failover.state !== 'no-failover') return error('ERR REPLICAOF not allowed while failing over.');
   const host = argv[1] as Bytes;
   const portText = argv[2] as Bytes;
@@ -51,8 +61,11 @@ const replicaof = ({ services, failover, replicaSide }: ReplicationParts, argv: 
   if (port < 0 || port > 65535) return error('ERR Invalid master port');
   const present = replicaSide.primary;
   if (present !== null && lower(present.host) === lower(host) && present.port === port) {
-    services.host.log('notice', 'REPLICAOF would result into synchronization with the master we are already connected with. '
-      + 'No operation performed.');
+    services.host.log(
+      'notice',
+      'REPLICAOF would result into synchronization with the master we are already connected with. ' +
+        'No operation performed.',
+    );
     return new Status('OK Already connected to specified master');
   }
   replicaSide.follow({ host: detach(host), port }, true);
@@ -94,8 +107,8 @@ const promoteByRequest = ({ services, replicaSide }: ReplicationParts, id: Bytes
 
 const failoverCommand = ({ failover }: ReplicationParts, argv: readonly Bytes[]): Reply => {
   const request = parseFailover(argv);
-  const problem = request === 'abort' ? failover.abortByHand()
-    : typeof request === 'string' ? request : failover.start(request);
+  const problem =
+    request === 'abort' ? failover.abortByHand() : typeof request === 'string' ? request : failover.start(request);
   return problem === null ? OK : error(`ERR ${problem}`);
 };
 
@@ -108,9 +121,10 @@ const replconf = ({ primarySide, replicaSide }: ReplicationParts, argv: readonly
 const role = ({ services, primarySide, replicaSide }: ReplicationParts): Reply => {
   const primary = replicaSide.primary;
   if (primary === null) {
-    const replicas = primarySide.replicas().filter((link) => link.state === 'online').map((link): Reply => [
-      linkAddress(link), bytes(String(link.listeningPort)), bytes(String(link.ackOffset)),
-    ]);
+    const replicas = primarySide
+      .replicas()
+      .filter((link) => link.state === 'online')
+      .map((link): Reply => [linkAddress(link), bytes(String(link.listeningPort)), bytes(String(link.ackOffset))]);
     return [bytes(roleWord('primary')), services.history.offset, replicas];
   }
   const offset = replicaSide.state === 'connected' ? services.history.offset : -1;
@@ -118,34 +132,61 @@ const role = ({ services, primarySide, replicaSide }: ReplicationParts): Reply =
 };
 
 export const replicationCommands = (
-  services: ReplicationServices, primarySide: PrimarySide, replicaSide: ReplicaSide, failover: Failover,
+  services: ReplicationServices,
+  primarySide: PrimarySide,
+  replicaSide: ReplicaSide,
+  failover: Failover,
 ): readonly CommandRow[] => {
   const parts: ReplicationParts = { services, primarySide, replicaSide, failover };
   const follow = (name: string, since: string): CommandRow => ({
-    name, arity: 3, flags: ['admin', 'noscript', 'stale', 'no_async_loading'], keys: NO_KEYS, since,
+    name,
+    arity: 3,
+    flags: ['admin', 'noscript', 'stale', 'no_async_loading'],
+    keys: NO_KEYS,
+    since,
     handler: (call, argv) => replicaof(parts, argv, call.client),
   });
   return [
     follow(COMMAND_REPLICAOF, '5.0.0'),
     follow(COMMAND_SLAVEOF, '1.0.0'),
     {
-      name: 'failover', arity: -1, flags: ['admin', 'noscript', 'stale'], keys: NO_KEYS, since: '6.2.0',
+      name: 'failover',
+      arity: -1,
+      flags: ['admin', 'noscript', 'stale'],
+      keys: NO_KEYS,
+      since: '6.2.0',
       handler: (_call, argv) => failoverCommand(parts, argv),
     },
     {
-      name: 'psync', arity: -3, flags: ['admin', 'noscript', 'no_async_loading', 'no_multi'], keys: NO_KEYS, since: '2.8.0',
+      name: 'psync',
+      arity: -3,
+      flags: ['admin', 'noscript', 'no_async_loading', 'no_multi'],
+      keys: NO_KEYS,
+      since: '2.8.0',
       handler: (call, argv) => psync(parts, argv, call.client),
     },
     {
-      name: 'sync', arity: 1, flags: ['admin', 'noscript', 'no_async_loading', 'no_multi'], keys: NO_KEYS, since: '1.0.0',
+      name: 'sync',
+      arity: 1,
+      flags: ['admin', 'noscript', 'no_async_loading', 'no_multi'],
+      keys: NO_KEYS,
+      since: '1.0.0',
       handler: (call) => sync(parts, call.client),
     },
     {
-      name: 'replconf', arity: -1, flags: ['admin', 'noscript', 'loading', 'stale', 'allow_busy'], keys: NO_KEYS,
-      since: '3.0.0', handler: (call, argv) => replconf(parts, argv, call.client),
+      name: 'replconf',
+      arity: -1,
+      flags: ['admin', 'noscript', 'loading', 'stale', 'allow_busy'],
+      keys: NO_KEYS,
+      since: '3.0.0',
+      handler: (call, argv) => replconf(parts, argv, call.client),
     },
     {
-      name: 'role', arity: 1, flags: ['noscript', 'loading', 'stale', 'fast'], keys: NO_KEYS, since: '2.8.12',
+      name: 'role',
+      arity: 1,
+      flags: ['noscript', 'loading', 'stale', 'fast'],
+      keys: NO_KEYS,
+      since: '2.8.12',
       handler: () => role(parts),
     },
   ];

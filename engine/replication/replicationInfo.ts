@@ -11,7 +11,10 @@ type InfoServices = Pick<ReplicationServices, 'history' | 'settings' | 'host'>;
 export type InfoLine = readonly [name: string, value: string | number];
 
 export const replicationInfo = (
-  services: InfoServices, primarySide: PrimarySide, replicaSide: ReplicaSide, failover: Failover,
+  services: InfoServices,
+  primarySide: PrimarySide,
+  replicaSide: ReplicaSide,
+  failover: Failover,
 ): InfoLine[] => {
   const { history, settings, host } = services;
   const now = Math.floor(host.wallMs() / 1000);
@@ -24,8 +27,11 @@ export const replicationInfo = (
   }
   replicas.forEach((link, index) => {
     const lag = link.state === 'online' ? now - link.ackUnixSeconds : 0;
-    lines.push([infoReplicaName(index), `ip=${linkAddress(link)},port=${link.listeningPort},`
-      + `state=${linkStateWord(link.state)},offset=${link.ackOffset},lag=${lag}`]);
+    lines.push([
+      infoReplicaName(index),
+      `ip=${linkAddress(link)},port=${link.listeningPort},` +
+        `state=${linkStateWord(link.state)},offset=${link.ackOffset},lag=${lag}`,
+    ]);
   });
   primarySide.trimBacklog();
   const backlog = history.backlog;

@@ -30,9 +30,15 @@ export interface ReplicationServices {
   handsOver(): boolean;
   /** That PSYNC was answered. */
   psyncAnswered(accepted: boolean): void;
-  /** Stops a running save before our primary's snapshot is loaded, so that it cannot overwrite the new file with old data. */
+  /**
+   * Stops a running save before our primary's snapshot is loaded, so that it cannot overwrite the new file with old
+   * data.
+   */
   stopSaving(from: 'a file' | 'the socket'): void;
-  /** The part of the stream that is in the append-only file on the disk; null: there is none, or replicas of this version do not say. */
+  /**
+   * The part of the stream that is in the append-only file on the disk; null: there is none, or replicas of this
+   * version do not say.
+   */
   offsetOnDisk(): number | null;
   /** Whether there are save points or an append-only file. */
   keepsFiles(): boolean;
@@ -63,10 +69,11 @@ export interface BlockingRead {
 
 export type LoadResult =
   | {
-    readonly ok: true; readonly auxiliary: ReadonlyMap<Bytes, Bytes>;
-    /** Keys that were not loaded because they had expired. */
-    readonly expired: readonly { readonly database: number; readonly key: Bytes }[];
-  }
+      readonly ok: true;
+      readonly auxiliary: ReadonlyMap<Bytes, Bytes>;
+      /** Keys that were not loaded because they had expired. */
+      readonly expired: readonly { readonly database: number; readonly key: Bytes }[];
+    }
   /** `isDamaged`: it is a snapshot that this server should be able to read, and its content is not valid. */
   | { readonly ok: false; readonly reason: string; readonly isDamaged: boolean };
 
@@ -95,7 +102,15 @@ export interface PlantedBugs extends AofBugs {
 }
 
 export const NO_BUGS: PlantedBugs = {
-  offsetNotAdvanced: false, acknowledgedWriteDropped: false, partialSyncBeyondFork: false,
-  partialSyncFromAnyHistory: false, writeNotPropagated: false, expiryNotPropagated: false, transactionSplit: false,
-  waitCountsEveryReplica: false, minReplicasIgnored: false, replicaTakesWrites: false, ...NO_AOF_BUGS,
+  offsetNotAdvanced: false,
+  acknowledgedWriteDropped: false,
+  partialSyncBeyondFork: false,
+  partialSyncFromAnyHistory: false,
+  writeNotPropagated: false,
+  expiryNotPropagated: false,
+  transactionSplit: false,
+  waitCountsEveryReplica: false,
+  minReplicasIgnored: false,
+  replicaTakesWrites: false,
+  ...NO_AOF_BUGS,
 };

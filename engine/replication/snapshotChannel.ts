@@ -1,6 +1,6 @@
 /**
- * From Redis 8 on a replica gets its snapshot over a connection of its own, and the stream over the usual one at the same time. So what is written while it loads
- * waits here, and not in its primary's output, which is limited.
+ * From Redis 8 on a replica gets its snapshot over a connection of its own, and the stream over the usual one at the
+ * same time. So what is written while it loads waits here, and not in its primary's output, which is limited.
  *
  *   usual connection:  PSYNC ? -1 --> RDBCHANNELSYNC id --> the stream, kept until the snapshot is loaded
  *   this one:          REPLCONF rdb-channel 1 main-ch-client-id id --> PSYNC ? -1 --> FULLRESYNC, snapshot
@@ -42,7 +42,9 @@ export class SnapshotChannel {
   private cancel: () => void = () => {};
   private isOver = false;
   private readonly handlers: ConnectionHandlers = {
-    onData: (chunk) => this.received(chunk), onWritable: () => {}, onClose: (error) => this.end(error === null ? 'connection lost' : netErrorText(error)),
+    onData: (chunk) => this.received(chunk),
+    onWritable: () => {},
+    onClose: (error) => this.end(error === null ? 'connection lost' : netErrorText(error)),
   };
 
   constructor(parts: ChannelParts) {
@@ -84,7 +86,14 @@ export class SnapshotChannel {
       return;
     }
     this.connection = result;
-    this.talk = new HandshakeTalk({ host, settings, connection: result, channelOf: id, psync: () => PSYNC_ANYTHING, entered: () => {} });
+    this.talk = new HandshakeTalk({
+      host,
+      settings,
+      connection: result,
+      channelOf: id,
+      psync: () => PSYNC_ANYTHING,
+      entered: () => {},
+    });
     this.talk.begin();
   }
 

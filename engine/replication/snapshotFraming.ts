@@ -1,6 +1,6 @@
 /**
- * How a snapshot arrives: newlines that keep the connection alive, then `$<length>` or `$EOF:<mark>`, then the snapshot, and after `$EOF:`
- * the mark again. Source: replication.c of Redis 7.0 (readSyncBulkPayload).
+ * How a snapshot arrives: newlines that keep the connection alive, then `$<length>` or `$EOF:<mark>`, then the
+ * snapshot, and after `$EOF:` the mark again. Source: replication.c of Redis 7.0 (readSyncBulkPayload).
  */
 import { type Bytes, EMPTY } from '../core/bytes.ts';
 
@@ -8,8 +8,8 @@ export const MARK_LENGTH = 40;
 const HEADER_BYTES_MAX = 64;
 
 /**
- * `more`: not complete yet. `done`: complete; `rest` is what follows it, and the last `excess` bytes that `append` got are the mark, not
- * the snapshot. `broken`: the primary sent something else.
+ * `more`: not complete yet. `done`: complete; `rest` is what follows it, and the last `excess` bytes that `append` got
+ * are the mark, not the snapshot. `broken`: the primary sent something else.
  */
 export type FramingResult =
   | { readonly state: 'more' }
@@ -32,7 +32,9 @@ export class SnapshotFraming {
   /** The header in words, for the log; null if it has not arrived yet. */
   get announced(): string | null {
     if (this.header !== null) return null;
-    return this.mark === null ? `receiving ${this.remaining} bytes from master` : 'receiving streamed RDB from master with EOF';
+    return this.mark === null
+      ? `receiving ${this.remaining} bytes from master`
+      : 'receiving streamed RDB from master with EOF';
   }
 
   /** The snapshot ends with a mark, not after a known length. */
@@ -67,15 +69,18 @@ export class SnapshotFraming {
       this.remaining = Number(line.slice(1));
       return null;
     }
-    return line.startsWith('-') ? `MASTER aborted replication with an error: ${line.slice(1)}`
-      : 'Bad protocol from MASTER, the first byte is not \'$\'';
+    return line.startsWith('-')
+      ? `MASTER aborted replication with an error: ${line.slice(1)}`
+      : "Bad protocol from MASTER, the first byte is not '$'";
   }
 
   private receiveSized(input: Bytes): FramingResult {
     const part = input.slice(0, this.remaining) as Bytes;
     this.append(part);
     this.remaining -= part.length;
-    return this.remaining > 0 ? { state: 'more' } : { state: 'done', rest: input.slice(part.length) as Bytes, excess: 0 };
+    return this.remaining > 0
+      ? { state: 'more' }
+      : { state: 'done', rest: input.slice(part.length) as Bytes, excess: 0 };
   }
 
   private receiveMarked(input: Bytes, mark: Bytes): FramingResult {

@@ -1,6 +1,7 @@
 /**
- * How a replica receives a snapshot. There are two ways: `FileIntake` writes it to disk and loads the file, `SocketIntake` loads it as it
- * arrives. `ReplicaSide` uses both through `SnapshotIntake`, and gets the outcome through `IntakeOwner`.
+ * How a replica receives a snapshot. There are two ways: `FileIntake` writes it to disk and loads the file,
+ * `SocketIntake` loads it as it arrives. `ReplicaSide` uses both through `SnapshotIntake`, and gets the outcome through
+ * `IntakeOwner`.
  */
 import type { Connection } from '../host.ts';
 import type { Bytes } from '../core/bytes.ts';

@@ -1,6 +1,6 @@
 /**
- * Writes an arriving snapshot to a temporary file, and replaces the old snapshot by it when it is complete. Source: replication.c of Redis
- * 7.0 (readSyncBulkPayload).
+ * Writes an arriving snapshot to a temporary file, and replaces the old snapshot by it when it is complete. Source:
+ * replication.c of Redis 7.0 (readSyncBulkPayload).
  */
 import { type File, type Host, HostFileError } from '../host.ts';
 import { type Bytes, bytes } from '../core/bytes.ts';
@@ -38,15 +38,21 @@ export class SnapshotTransfer {
     return result;
   }
 
-  /** Makes the complete file durable and renames it to `path`. Returns what the disk refused, for the log; null: nothing. */
+  /**
+   * Makes the complete file durable and renames it to `path`. Returns what the disk refused, for the log; null:
+   * nothing.
+   */
   finish(path: Bytes): string | null {
     const { files } = this.host;
-    return this.failure('sync the temp DB to disk', () => this.file.syncNow())
-      ?? this.failure(`rename the temp DB into ${path}`, () => {
+    return (
+      this.failure('sync the temp DB to disk', () => this.file.syncNow()) ??
+      this.failure(`rename the temp DB into ${path}`, () => {
         this.close();
         files.rename(this.temporaryPath, path);
         this.isInPlace = true;
-      }) ?? this.failure(`sync DB directory ${path}`, () => files.syncDirectory(bytes('.')));
+      }) ??
+      this.failure(`sync DB directory ${path}`, () => files.syncDirectory(bytes('.')))
+    );
   }
 
   private failure(what: string, act: () => void): string | null {

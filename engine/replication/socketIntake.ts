@@ -7,9 +7,10 @@
  *                  The old one is served meanwhile if its replication ID is the primary's, since it is then an earlier state of
  *                  the same data (`async_loading`); else requests are refused, as during any loading
  *
- * Always holds: our history changes, and our own replicas are disconnected, only when our data change. The read blocks the process: its
- * clients are served each time so many bytes were read, and wait while nothing arrives.
- * Source: replication.c of Redis 7.0 (useDisklessLoad, readSyncBulkPayload), rdb.c (rdbReportError), and a redis-server.
+ * Always holds: our history changes, and our own replicas are disconnected, only when our data change. The read blocks
+ * the process: its clients are served each time so many bytes were read, and wait while nothing arrives.
+ * Source: replication.c of Redis 7.0 (useDisklessLoad, readSyncBulkPayload), rdb.c (rdbReportError), and a
+ * redis-server.
  */
 import { type Bytes, EMPTY } from '../core/bytes.ts';
 import { assert } from '../core/errors.ts';
@@ -52,7 +53,11 @@ export class SocketIntake implements SnapshotIntake {
     this.parts = parts;
     this.swaps = settings.text('repl-diskless-load') === 'swapdb';
     this.target = this.swaps ? keyspace.emptyTwin() : keyspace;
-    this.reader = new RdbStreamReader(this.target, { version: settings.version, skipExpiredBeforeMs: null, checksum: settings.flag('rdbchecksum') });
+    this.reader = new RdbStreamReader(this.target, {
+      version: settings.version,
+      skipExpiredBeforeMs: null,
+      checksum: settings.flag('rdbchecksum'),
+    });
     this.servesAt = this.interval();
     this.framing = new SnapshotFraming((part) => this.reader.append(part));
   }
@@ -121,7 +126,10 @@ export class SocketIntake implements SnapshotIntake {
     const { services, connection } = this.parts;
     let slice: StreamSlice;
     try {
-      slice = this.contents === null ? this.reader.slice(this.hasAll, this.servesAt) : { state: 'done', keys: 0, contents: this.contents };
+      slice =
+        this.contents === null
+          ? this.reader.slice(this.hasAll, this.servesAt)
+          : { state: 'done', keys: 0, contents: this.contents };
     } catch (failure) {
       if (!(failure instanceof RdbError)) throw failure;
       logDamage(services.host, failure);
@@ -188,7 +196,10 @@ export class SocketIntake implements SnapshotIntake {
   private fail(reason: string): void {
     const { host } = this.parts.services;
     if (this.isLoading) mark(host, 'disklessLoadFailed');
-    host.log('warning', this.isLoading ? `Failed trying to load the MASTER synchronization DB from socket: ${reason}` : reason);
+    host.log(
+      'warning',
+      this.isLoading ? `Failed trying to load the MASTER synchronization DB from socket: ${reason}` : reason,
+    );
     this.hasAll = false;
     this.parts.owner.failed(reason);
   }

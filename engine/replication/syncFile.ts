@@ -1,14 +1,17 @@
 /**
- * The snapshot file of a node that keeps nothing on disk: with `rdb-del-sync-files yes` it is removed once it has served a full
- * synchronisation, so that the next start does not find old data. Source: replication.c of Redis 7.0 (removeRDBUsedToSyncReplicas,
- * readSyncBulkPayload).
+ * The snapshot file of a node that keeps nothing on disk: with `rdb-del-sync-files yes` it is removed once it has
+ * served a full synchronisation, so that the next start does not find old data. Source: replication.c of Redis 7.0
+ * (removeRDBUsedToSyncReplicas, readSyncBulkPayload).
  */
 import { HostFileError } from '../host.ts';
 import { replOffset } from '../core/units.ts';
 import { NO_ID } from './history.ts';
 import type { ReplicationServices } from './services.ts';
 
-/** Removes the snapshot file if it is there and the configuration wants that. Returns whether there was one. `reason` is logged. */
+/**
+ * Removes the snapshot file if it is there and the configuration wants that. Returns whether there was one. `reason` is
+ * logged.
+ */
 export const removeSyncFile = ({ host, settings, keepsFiles }: ReplicationServices, reason: string): boolean => {
   const path = settings.text('dbfilename');
   if (!settings.flag('rdb-del-sync-files') || keepsFiles() || !host.files.exists(path)) return false;

@@ -1,4 +1,6 @@
-/** The library `bit`: operations on 32-bit words. Source: the documentation of Lua BitOp 1.0.2, as Redis 7.0 brings it. */
+/**
+ * The library `bit`: operations on 32-bit words. Source: the documentation of Lua BitOp 1.0.2, as Redis 7.0 brings it.
+ */
 import type { LuaFunction, LuaState } from 'fengari/src/luaTypes.js';
 import { lua } from './luaModules.ts';
 import { checkNumber, isMissing, pushText, setFunctions } from './luaStack.ts';
@@ -20,16 +22,20 @@ const give = (L: LuaState, word: number): number => {
   return 1;
 };
 
-const folding = (fold: (left: number, right: number) => number): LuaFunction => (L) => {
-  let word = wordAt(L, 1);
-  for (let argument = lua.lua_gettop(L); argument > 1; argument--) word = fold(word, wordAt(L, argument));
-  return give(L, word);
-};
+const folding =
+  (fold: (left: number, right: number) => number): LuaFunction =>
+  (L) => {
+    let word = wordAt(L, 1);
+    for (let argument = lua.lua_gettop(L); argument > 1; argument--) word = fold(word, wordAt(L, argument));
+    return give(L, word);
+  };
 
-const shifting = (shift: (word: number, places: number) => number): LuaFunction => (L) => {
-  const word = wordAt(L, 1);
-  return give(L, shift(word, wordAt(L, 2) & 31));
-};
+const shifting =
+  (shift: (word: number, places: number) => number): LuaFunction =>
+  (L) => {
+    const word = wordAt(L, 1);
+    return give(L, shift(word, wordAt(L, 2) & 31));
+  };
 
 const swapBytes = (word: number): number =>
   (word >>> 24) | ((word >>> 8) & 0xff00) | ((word & 0xff00) << 8) | (word << 24);
@@ -38,7 +44,10 @@ const toHex: LuaFunction = (L) => {
   const word = wordAt(L, 1) >>> 0;
   const wanted = isMissing(L, 2) ? HEX_DIGITS : wordAt(L, 2);
   const digits = Math.min(HEX_DIGITS, wanted < 0 ? -wanted : wanted);
-  const text = word.toString(16).padStart(HEX_DIGITS, '0').slice(HEX_DIGITS - digits);
+  const text = word
+    .toString(16)
+    .padStart(HEX_DIGITS, '0')
+    .slice(HEX_DIGITS - digits);
   pushText(L, wanted < 0 ? text.toUpperCase() : text);
   return 1;
 };

@@ -1,5 +1,6 @@
 /**
- * What this room uses of fengari (a Lua 5.3 in JavaScript, MIT). Lua's own API keeps its C names; a Lua string is a `Uint8Array`.
+ * What this room uses of fengari (a Lua 5.3 in JavaScript, MIT). Lua's own API keeps its C names; a Lua string is a
+ * `Uint8Array`.
  * Source: the package's sources, version 0.1.5.
  */
 declare module 'fengari/src/lua.js' {
@@ -72,7 +73,14 @@ declare module 'fengari/src/lua.js' {
     lua_compare(L: LuaState, first: number, second: number, operation: number): number;
     lua_call(L: LuaState, parameters: number, results: number): void;
     lua_pcall(L: LuaState, parameters: number, results: number, handler: number): number;
-    lua_pcallk(L: LuaState, parameters: number, results: number, handler: number, context: number, next: LuaContinuation): number;
+    lua_pcallk(
+      L: LuaState,
+      parameters: number,
+      results: number,
+      handler: number,
+      context: number,
+      next: LuaContinuation,
+    ): number;
     lua_error(L: LuaState): never;
     lua_resume(L: LuaState, from: LuaState | null, parameters: number): number;
     lua_yield(L: LuaState, results: number): number;
@@ -80,7 +88,13 @@ declare module 'fengari/src/lua.js' {
     lua_isyieldable(L: LuaState): boolean;
     lua_status(L: LuaState): number;
     lua_xmove(from: LuaState, to: LuaState, count: number): void;
-    lua_load(L: LuaState, read: (L: LuaState, data: unknown) => LuaText | null, data: unknown, name: LuaText, mode: LuaText): number;
+    lua_load(
+      L: LuaState,
+      read: (L: LuaState, data: unknown) => LuaText | null,
+      data: unknown,
+      name: LuaText,
+      mode: LuaText,
+    ): number;
     lua_sethook(L: LuaState, hook: LuaHook | null, mask: number, count: number): void;
     lua_getstack(L: LuaState, level: number, into: LuaDebug): number;
     lua_getinfo(L: LuaState, what: LuaText, into: LuaDebug): number;
@@ -241,7 +255,10 @@ declare module 'fengari/src/ltm.js' {
   import type { Table } from 'fengari/src/ltable.js';
   import type { LuaState } from 'fengari/src/luaTypes.js';
 
-  const ltm: { readonly TMS: { readonly TM_LEN: number }; fasttm(L: LuaState, metatable: Table | null, event: number): unknown };
+  const ltm: {
+    readonly TMS: { readonly TM_LEN: number };
+    fasttm(L: LuaState, metatable: Table | null, event: number): unknown;
+  };
   export default ltm;
 }
 

@@ -1,8 +1,9 @@
 /**
- * One Lua state as scripts of Redis find it: sandboxed, with read-only globals and the libraries that Redis brings. Scripts run in threads
- * of it, slice by slice.
+ * One Lua state as scripts of Redis find it: sandboxed, with read-only globals and the libraries that Redis brings.
+ * Scripts run in threads of it, slice by slice.
  *
- * Always holds: between two runs nothing of a script is left but what it compiled, and what it drew and set of generators and libraries.
+ * Always holds: between two runs nothing of a script is left but what it compiled, and what it drew and set of
+ * generators and libraries.
  * Source: scriptingInit in eval.c and script_lua.c of Redis 7.0, for behaviour.
  */
 import type { LuaState } from 'fengari/src/luaTypes.js';
@@ -30,7 +31,17 @@ const STEPS_PER_INSTRUCTION = 8;
 /** A callback of `table.sort` or `string.gsub` cannot be interrupted, and may take so many. */
 const UNBROKEN_MAX = 20_000_000;
 const SOURCE_AND_LINE = toLua('Sl');
-const LIBRARY_NAMES: readonly string[] = ['string', 'table', 'math', 'coroutine', 'redis', 'cjson', 'cmsgpack', 'struct', 'bit'];
+const LIBRARY_NAMES: readonly string[] = [
+  'string',
+  'table',
+  'math',
+  'coroutine',
+  'redis',
+  'cjson',
+  'cmsgpack',
+  'struct',
+  'bit',
+];
 
 export type Outcome =
   | { readonly kind: 'sliceEnded' }
@@ -63,8 +74,11 @@ export class Interpreter {
     applyLuaRules();
     const services: ScriptServices = {
       version: given.version,
-      call: (argv, protocol) => this.ours(() => given.call(argv, protocol)), mayCall: (argv) => this.ours(() => given.mayCall(argv)),
-      log: (level, message) => given.log(level, message), setReplication: (flags) => given.setReplication(flags), cost: (instructions) => given.cost(instructions),
+      call: (argv, protocol) => this.ours(() => given.call(argv, protocol)),
+      mayCall: (argv) => this.ours(() => given.mayCall(argv)),
+      log: (level, message) => given.log(level, message),
+      setReplication: (flags) => given.setReplication(flags),
+      cost: (instructions) => given.cost(instructions),
     };
     this.services = services;
     const L = lua.lua_newstate();
@@ -97,7 +111,10 @@ export class Interpreter {
     lua.lua_sethook(L, (state) => this.tick(state), lua.LUA_MASKCOUNT, TICK);
   }
 
-  /** A thread whose function and parameters `push` leaves on its stack; they are as many as it returns, without the function. */
+  /**
+   * A thread whose function and parameters `push` leaves on its stack; they are as many as it returns, without the
+   * function.
+   */
   begin(push: (thread: LuaState) => void): LuaState {
     const thread = lua.lua_newthread(this.state);
     lua.lua_pop(this.state, 1);
@@ -195,7 +212,8 @@ export class Interpreter {
   }
 
   /**
-   * What fails in the server is no failure of the script, which hears nothing of it and has nothing more done: it may have been half done.
+   * What fails in the server is no failure of the script, which hears nothing of it and has nothing more done: it may
+   * have been half done.
    */
   private ours<Result>(work: () => Result): Result {
     if (this.broken !== null) throw this.broken.cause;
@@ -248,8 +266,12 @@ export const guardMissing = (L: LuaState): void => {
   lua.lua_newtable(L);
   lua.lua_pushcfunction(L, (state) => {
     const name = textAt(state, -1);
-    return raise(state, name === null ? 'Script attempted to access nonexistent global variable'
-      : `Script attempted to access nonexistent global variable '${name}'`);
+    return raise(
+      state,
+      name === null
+        ? 'Script attempted to access nonexistent global variable'
+        : `Script attempted to access nonexistent global variable '${name}'`,
+    );
   });
   lua.lua_setfield(L, -2, toLua('__index'));
   makeReadOnly(tableAt(L, -1));

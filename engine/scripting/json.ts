@@ -6,7 +6,16 @@ import type { LuaState } from 'fengari/src/luaTypes.js';
 import { pushDecoded } from './jsonDecode.ts';
 import { encoded } from './jsonEncode.ts';
 import { lua } from './luaModules.ts';
-import { argumentError, checkInteger, checkText, isMissing, pushText, setFunctions, setText, textAt } from './luaStack.ts';
+import {
+  argumentError,
+  checkInteger,
+  checkText,
+  isMissing,
+  pushText,
+  setFunctions,
+  setText,
+  textAt,
+} from './luaStack.ts';
 import { toLua } from './luaText.ts';
 
 const PRECISION_MAX = 14;
@@ -74,7 +83,14 @@ const expectOne = (L: LuaState): void => {
 
 type NumberSetting = 'encodeDepthMax' | 'decodeDepthMax' | 'precision' | 'encodeSparseRatio' | 'encodeSparseSafe';
 
-const setNumber = (L: LuaState, argument: number, least: number, most: number, settings: JsonSettings, name: NumberSetting): void => {
+const setNumber = (
+  L: LuaState,
+  argument: number,
+  least: number,
+  most: number,
+  settings: JsonSettings,
+  name: NumberSetting,
+): void => {
   if (!isMissing(L, argument)) {
     const value = checkInteger(L, argument);
     if (value < least || value > most) argumentError(L, argument, `expected integer between ${least} and ${most}`);
@@ -83,7 +99,13 @@ const setNumber = (L: LuaState, argument: number, least: number, most: number, s
   lua.lua_pushnumber(L, settings[name]);
 };
 
-const numberOption = (L: LuaState, least: number, most: number, settings: JsonSettings, name: NumberSetting): number => {
+const numberOption = (
+  L: LuaState,
+  least: number,
+  most: number,
+  settings: JsonSettings,
+  name: NumberSetting,
+): number => {
   setNumber(L, 1, least, most, settings, name);
   return 1;
 };

@@ -9,13 +9,26 @@ import { readNumber } from './numberText.ts';
 
 const SLOTS = 4;
 const PUNCTUATION: Readonly<Record<string, string>> = {
-  '{': 'T_OBJ_BEGIN', '}': 'T_OBJ_END', '[': 'T_ARR_BEGIN', ']': 'T_ARR_END', ':': 'T_COLON', ',': 'T_COMMA',
+  '{': 'T_OBJ_BEGIN',
+  '}': 'T_OBJ_END',
+  '[': 'T_ARR_BEGIN',
+  ']': 'T_ARR_END',
+  ':': 'T_COLON',
+  ',': 'T_COMMA',
 };
 const ESCAPES: Readonly<Record<string, string>> = {
-  '"': '"', '\\': '\\', '/': '/', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t',
+  '"': '"',
+  '\\': '\\',
+  '/': '/',
+  b: '\b',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
 };
 /** As far as strtod reads. */
-const NUMBER = /[+-]?(?:0[xX](?:[0-9a-fA-F]+\.?[0-9a-fA-F]*|\.[0-9a-fA-F]+)(?:[pP][+-]?\d+)?|(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?|inf(?:inity)?|nan)/iy;
+const NUMBER =
+  /[+-]?(?:0[xX](?:[0-9a-fA-F]+\.?[0-9a-fA-F]*|\.[0-9a-fA-F]+)(?:[pP][+-]?\d+)?|(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?|inf(?:inity)?|nan)/iy;
 /** What strtod takes and JSON does not. */
 const INVALID_NUMBER = /\+|-?(?:0[xX\d]|inf|nan)/iy;
 
@@ -58,13 +71,26 @@ class Decoder {
   private push(token: Token): void {
     const { L } = this;
     switch (token.kind) {
-      case 'T_STRING': pushText(L, token.text as string); return;
-      case 'T_NUMBER': lua.lua_pushnumber(L, token.value as number); return;
-      case 'T_BOOLEAN': lua.lua_pushboolean(L, token.value as boolean); return;
-      case 'T_OBJ_BEGIN': this.pushObject(); return;
-      case 'T_ARR_BEGIN': this.pushList(); return;
-      case 'T_NULL': lua.lua_pushlightuserdata(L, null); return;
-      default: this.expected('value', token);
+      case 'T_STRING':
+        pushText(L, token.text as string);
+        return;
+      case 'T_NUMBER':
+        lua.lua_pushnumber(L, token.value as number);
+        return;
+      case 'T_BOOLEAN':
+        lua.lua_pushboolean(L, token.value as boolean);
+        return;
+      case 'T_OBJ_BEGIN':
+        this.pushObject();
+        return;
+      case 'T_ARR_BEGIN':
+        this.pushList();
+        return;
+      case 'T_NULL':
+        lua.lua_pushlightuserdata(L, null);
+        return;
+      default:
+        this.expected('value', token);
     }
   }
 
@@ -118,7 +144,10 @@ class Decoder {
   }
 
   private expected(what: string, { kind, at, text }: Token): never {
-    return raise(this.L, `Expected ${what} but found ${kind === 'error' ? text as string : kind} at character ${at + 1}`);
+    return raise(
+      this.L,
+      `Expected ${what} but found ${kind === 'error' ? (text as string) : kind} at character ${at + 1}`,
+    );
   }
 
   private next(): Token {

@@ -1,4 +1,6 @@
-/** Values as JSON. Source: lua_cjson.c of Redis 7.0 (json_append_data, lua_array_length), for behaviour and messages. */
+/**
+ * Values as JSON. Source: lua_cjson.c of Redis 7.0 (json_append_data, lua_array_length), for behaviour and messages.
+ */
 import type { LuaState } from 'fengari/src/luaTypes.js';
 import type { Bytes } from '../core/bytes.ts';
 import type { JsonSettings } from './json.ts';
@@ -13,7 +15,14 @@ const SLOTS = 4;
 const VALUE_STEPS = 20;
 const ESCAPED = /["\\/\x00-\x1f\x7f]/g;
 const SHORT_ESCAPES: Readonly<Record<string, string>> = {
-  '"': '\\"', '\\': '\\\\', '/': '\\/', '\b': '\\b', '\t': '\\t', '\n': '\\n', '\f': '\\f', '\r': '\\r',
+  '"': '\\"',
+  '\\': '\\\\',
+  '/': '\\/',
+  '\b': '\\b',
+  '\t': '\\t',
+  '\n': '\\n',
+  '\f': '\\f',
+  '\r': '\\r',
 };
 
 /** The value on top, which stays there. */
@@ -32,13 +41,20 @@ interface Encoding extends JsonSettings {
 const valueText = (L: LuaState, settings: Encoding, depth: number): string => {
   settings.steps.add(VALUE_STEPS);
   switch (lua.lua_type(L, -1)) {
-    case lua.LUA_TSTRING: return stringText(textAt(L, -1) as Bytes);
-    case lua.LUA_TNUMBER: return numberText(L, settings);
-    case lua.LUA_TBOOLEAN: return lua.lua_toboolean(L, -1) ? 'true' : 'false';
-    case lua.LUA_TNIL: return 'null';
-    case lua.LUA_TTABLE: return tableText(L, settings, depth + 1);
-    case lua.LUA_TLIGHTUSERDATA: return 'null';
-    default: return refuse(L, 'type not supported');
+    case lua.LUA_TSTRING:
+      return stringText(textAt(L, -1) as Bytes);
+    case lua.LUA_TNUMBER:
+      return numberText(L, settings);
+    case lua.LUA_TBOOLEAN:
+      return lua.lua_toboolean(L, -1) ? 'true' : 'false';
+    case lua.LUA_TNIL:
+      return 'null';
+    case lua.LUA_TTABLE:
+      return tableText(L, settings, depth + 1);
+    case lua.LUA_TLIGHTUSERDATA:
+      return 'null';
+    default:
+      return refuse(L, 'type not supported');
   }
 };
 
@@ -66,7 +82,10 @@ const tableText = (L: LuaState, settings: Encoding, depth: number): string => {
 };
 
 /** Greater than 0: only places are keys, up to that one. Holes are null, if there are not too many. */
-const listLength = (L: LuaState, { encodeSparseRatio, encodeSparseSafe, encodeSparseConvert }: JsonSettings): number => {
+const listLength = (
+  L: LuaState,
+  { encodeSparseRatio, encodeSparseSafe, encodeSparseConvert }: JsonSettings,
+): number => {
   let greatest = 0;
   let count = 0;
   lua.lua_pushnil(L);
@@ -102,8 +121,12 @@ const objectText = (L: LuaState, settings: Encoding, depth: number): string => {
   while (lua.lua_next(L, -2) !== 0) {
     lua.lua_pushvalue(L, -2);
     const type = lua.lua_type(L, -1);
-    const key = type === lua.LUA_TNUMBER ? `"${numberText(L, settings)}"`
-      : type === lua.LUA_TSTRING ? stringText(textAt(L, -1) as Bytes) : refuse(L, 'table key must be a number or string');
+    const key =
+      type === lua.LUA_TNUMBER
+        ? `"${numberText(L, settings)}"`
+        : type === lua.LUA_TSTRING
+          ? stringText(textAt(L, -1) as Bytes)
+          : refuse(L, 'table key must be a number or string');
     lua.lua_pop(L, 1);
     members.push(`${key}:${valueText(L, settings, depth)}`);
     lua.lua_pop(L, 1);

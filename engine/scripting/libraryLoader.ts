@@ -1,6 +1,6 @@
 /**
- * Runs the code of a library, which registers functions, and finds them again when they are called. While it is loaded, a library has
- * `redis.register_function`, `redis.log` and the version, and nothing that reaches the data.
+ * Runs the code of a library, which registers functions, and finds them again when they are called. While it is loaded,
+ * a library has `redis.register_function`, `redis.log` and the version, and nothing that reaches the data.
  * Source: function_lua.c of Redis 7.0 (luaEngineCreate, luaRegisterFunction), for behaviour and messages.
  */
 import type { LuaState } from 'fengari/src/luaTypes.js';
@@ -113,9 +113,13 @@ export class LibraryLoader {
     if (parameters < 1 || parameters > 2) return raiseError(L, 'wrong number of arguments to redis.register_function');
     const made = parameters === 1 ? namedArguments(L) : placedArguments(L);
     if (!NAME.test(made.name)) {
-      return raiseError(L, 'Library names can only contain letters, numbers, or underscores(_) and must be at least one character long');
+      return raiseError(
+        L,
+        'Library names can only contain letters, numbers, or underscores(_) and must be at least one character long',
+      );
     }
-    if (library.functions.some(({ name }) => name === made.name)) return raiseError(L, 'Function already exists in the library');
+    if (library.functions.some(({ name }) => name === made.name))
+      return raiseError(L, 'Function already exists in the library');
     library.functions.push(made);
     lua.lua_setfield(L, lua.LUA_REGISTRYINDEX, registeredName(library, made.name));
     return 0;
@@ -131,14 +135,18 @@ const registeredName = (library: Library, name: Bytes): Uint8Array => toLua(`${R
 const placedArguments = (L: LuaState): RegisteredFunction => {
   const name = textAt(L, 1);
   if (name === null) return raiseError(L, 'first argument to redis.register_function must be a string');
-  if (lua.lua_type(L, 2) !== lua.LUA_TFUNCTION) return raiseError(L, 'second argument to redis.register_function must be a function');
+  if (lua.lua_type(L, 2) !== lua.LUA_TFUNCTION)
+    return raiseError(L, 'second argument to redis.register_function must be a function');
   return { name, description: null, flags: [] };
 };
 
 const namedArguments = (L: LuaState): RegisteredFunction => {
   if (lua.lua_type(L, 1) !== lua.LUA_TTABLE) {
-    return raiseError(L, 'calling redis.register_function with a single argument is only applicable to Lua table '
-      + '(representing named arguments).');
+    return raiseError(
+      L,
+      'calling redis.register_function with a single argument is only applicable to Lua table ' +
+        '(representing named arguments).',
+    );
   }
   let name: Bytes | null = null;
   let description: Bytes | null = null;
@@ -148,10 +156,15 @@ const namedArguments = (L: LuaState): RegisteredFunction => {
   lua.lua_pushnil(L);
   lua.lua_pushnil(L);
   while (lua.lua_next(L, 1) !== 0) {
-    if (textAt(L, -2) === null) return raiseError(L, 'named argument key given to redis.register_function is not a string');
+    if (textAt(L, -2) === null)
+      return raiseError(L, 'named argument key given to redis.register_function is not a string');
     switch (textAt(L, -2)) {
-      case 'function_name': name = textField(L, 'function_name'); break;
-      case 'description': description = textField(L, 'description'); break;
+      case 'function_name':
+        name = textField(L, 'function_name');
+        break;
+      case 'description':
+        description = textField(L, 'description');
+        break;
       case 'callback':
         if (lua.lua_type(L, -1) !== lua.LUA_TFUNCTION) {
           return raiseError(L, 'callback argument given to redis.register_function must be a function');
@@ -160,8 +173,11 @@ const namedArguments = (L: LuaState): RegisteredFunction => {
         lua.lua_pushvalue(L, -1);
         lua.lua_replace(L, 2);
         break;
-      case 'flags': flags = flagsOnTop(L); break;
-      default: return raiseError(L, 'unknown argument given to redis.register_function');
+      case 'flags':
+        flags = flagsOnTop(L);
+        break;
+      default:
+        return raiseError(L, 'unknown argument given to redis.register_function');
     }
     lua.lua_pop(L, 1);
   }

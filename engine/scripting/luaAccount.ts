@@ -1,8 +1,9 @@
 /**
- * What the scripts of one interpreter cost: memory, and work that is no instruction of Lua. JavaScript ends the process when its memory is
- * full, so a script must not come near that: it gets the error that Lua has for it.
+ * What the scripts of one interpreter cost: memory, and work that is no instruction of Lua. JavaScript ends the process
+ * when its memory is full, so a script must not come near that: it gets the error that Lua has for it.
  *
- * Always holds: what was taken since the last measurement and what was held then are together at least what is held now.
+ * Always holds: what was taken since the last measurement and what was held then are together at least what is held
+ * now.
  */
 import type { LuaState } from 'fengari/src/luaTypes.js';
 import { measureMemory } from './luaMemory.ts';

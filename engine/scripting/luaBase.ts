@@ -1,13 +1,26 @@
 /**
  * Lua's basic functions where 5.1 differs from 5.3, and the global table as Redis's sandbox has it.
- * Source: lbaselib.c of Lua 5.1; scriptingInit and its list of allowed names in script_lua.c of Redis 7.0, for behaviour.
+ * Source: lbaselib.c of Lua 5.1; scriptingInit and its list of allowed names in script_lua.c of Redis 7.0, for
+ * behaviour.
  */
 import type { LuaFunction, LuaState } from 'fengari/src/luaTypes.js';
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { lauxlib, lua, lualib } from './luaModules.ts';
 import { sourceOf51 } from './luaSource.ts';
 import {
-  argumentError, checkInteger, checkText, dropFields, hasSlots, isMissing, pushText, raise, raisePlain, setFunctions, setText, tableAt, textAt,
+  argumentError,
+  checkInteger,
+  checkText,
+  dropFields,
+  hasSlots,
+  isMissing,
+  pushText,
+  raise,
+  raisePlain,
+  setFunctions,
+  setText,
+  tableAt,
+  textAt,
 } from './luaStack.ts';
 import { fromLua, toLua } from './luaText.ts';
 import { luaNumberText, readNumber } from './numberText.ts';
@@ -37,11 +50,16 @@ export const loadText = (L: LuaState, source: Bytes, chunkName: string): boolean
 export const shown = (L: LuaState, index: number): Bytes => {
   const type = lua.lua_type(L, index);
   switch (type) {
-    case lua.LUA_TNUMBER: return bytes(luaNumberText(lua.lua_tonumber(L, index)));
-    case lua.LUA_TSTRING: return fromLua(lua.lua_tolstring(L, index) as Uint8Array);
-    case lua.LUA_TBOOLEAN: return bytes(lua.lua_toboolean(L, index) ? 'true' : 'false');
-    case lua.LUA_TNIL: return bytes('nil');
-    case lua.LUA_TLIGHTUSERDATA: return bytes('userdata: (nil)');
+    case lua.LUA_TNUMBER:
+      return bytes(luaNumberText(lua.lua_tonumber(L, index)));
+    case lua.LUA_TSTRING:
+      return fromLua(lua.lua_tolstring(L, index) as Uint8Array);
+    case lua.LUA_TBOOLEAN:
+      return bytes(lua.lua_toboolean(L, index) ? 'true' : 'false');
+    case lua.LUA_TNIL:
+      return bytes('nil');
+    case lua.LUA_TLIGHTUSERDATA:
+      return bytes('userdata: (nil)');
     default: {
       const { id = 0 } = lua.lua_topointer(L, index) ?? {};
       const name = fromLua(lua.lua_typename(L, type));
@@ -62,7 +80,8 @@ const toNumber: LuaFunction = (L) => {
   if (base === 10) {
     lauxlib.luaL_checkany(L, 1);
     const text = textAt(L, 1);
-    const value = lua.lua_type(L, 1) === lua.LUA_TNUMBER ? lua.lua_tonumber(L, 1) : text === null ? null : readNumber(text);
+    const value =
+      lua.lua_type(L, 1) === lua.LUA_TNUMBER ? lua.lua_tonumber(L, 1) : text === null ? null : readNumber(text);
     return pushNumberOrNil(L, value);
   }
   const text = checkText(L, 1);
@@ -242,7 +261,18 @@ export const openBase = (L: LuaState): void => {
   dropFields(L, ['dofile', 'loadfile', 'print', 'rawlen']);
   setText(L, '_VERSION', 'Lua 5.1');
   setFunctions(L, {
-    assert: assertTrue, collectgarbage: collectGarbage, error: fail, gcinfo: usedMemory, ipairs, pairs, load, loadstring: loadString, pcall: protectedCall,
-    setmetatable: setMetatable, tonumber: toNumber, tostring: toText, unpack,
+    assert: assertTrue,
+    collectgarbage: collectGarbage,
+    error: fail,
+    gcinfo: usedMemory,
+    ipairs,
+    pairs,
+    load,
+    loadstring: loadString,
+    pcall: protectedCall,
+    setmetatable: setMetatable,
+    tonumber: toNumber,
+    tostring: toText,
+    unpack,
   });
 };

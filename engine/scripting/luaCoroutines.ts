@@ -1,6 +1,6 @@
 /**
- * Coroutines of Lua 5.1 inside a script that is itself run in slices. A slice that ends within a coroutine ends in all that wait for it
- * as well, up to the script; the next slice goes on in the innermost.
+ * Coroutines of Lua 5.1 inside a script that is itself run in slices. A slice that ends within a coroutine ends in all
+ * that wait for it as well, up to the script; the next slice goes on in the innermost.
  *
  * Always holds: a script never sees the end of a slice.
  * Source: lbaselib.c of Lua 5.1 (auxresume, auxwrap, luaB_costatus), for behaviour.
@@ -33,8 +33,10 @@ export const openCoroutines = (L: LuaState, slices: Slices): void => {
       lua.lua_pushcclosure(state, (inner) => wrapped(inner, slices), 1);
       return 1;
     },
-    yield: (state) => (slices.scripts.has(state) ? raisePlain(state, 'attempt to yield across metamethod/C-call boundary')
-      : lua.lua_yield(state, lua.lua_gettop(state))),
+    yield: (state) =>
+      slices.scripts.has(state)
+        ? raisePlain(state, 'attempt to yield across metamethod/C-call boundary')
+        : lua.lua_yield(state, lua.lua_gettop(state)),
     status: (state) => {
       pushText(state, statusOf(state, threadAt(state, 1), slices));
       return 1;
@@ -52,7 +54,8 @@ export const openCoroutines = (L: LuaState, slices: Slices): void => {
 };
 
 const create: LuaFunction = (L) => {
-  if (lua.lua_type(L, 1) !== lua.LUA_TFUNCTION || lua.lua_iscfunction(L, 1)) argumentError(L, 1, 'Lua function expected');
+  if (lua.lua_type(L, 1) !== lua.LUA_TFUNCTION || lua.lua_iscfunction(L, 1))
+    argumentError(L, 1, 'Lua function expected');
   const thread = lua.lua_newthread(L);
   L.l_G.account?.take(L, THREAD_SIZE);
   lua.lua_pushvalue(L, 1);
@@ -107,7 +110,11 @@ const wrapped = (L: LuaState, slices: Slices): number => {
 
 /** Runs a coroutine until it yields, ends or fails; `finish` says what its caller gets of the values on top. */
 const go = (
-  L: LuaState, thread: LuaState, parameters: number, slices: Slices, finish: (isOk: boolean, count: number) => number,
+  L: LuaState,
+  thread: LuaState,
+  parameters: number,
+  slices: Slices,
+  finish: (isOk: boolean, count: number) => number,
 ): number => {
   const isBreakable = lua.lua_isyieldable(L);
   if (!isBreakable) slices.unbroken++;

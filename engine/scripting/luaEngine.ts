@@ -1,6 +1,7 @@
 /**
  * The script engine on Lua: scripts by their SHA-1, libraries of functions in an interpreter of their own.
- * Source: eval.c and function_lua.c of Redis 7.0 (luaCreateFunction, luaCallFunction, luaEngineCreate), for behaviour and messages.
+ * Source: eval.c and function_lua.c of Redis 7.0 (luaCreateFunction, luaCallFunction, luaEngineCreate), for behaviour
+ * and messages.
  */
 import type { LuaState } from 'fengari/src/luaTypes.js';
 import { type Bytes, bytes } from '../core/bytes.ts';
@@ -62,7 +63,13 @@ class LuaEngine implements ScriptEngine {
     return this.loader.load(code);
   }
 
-  startFunction(library: LoadedLibrary, name: Bytes, keys: readonly Bytes[], args: readonly Bytes[], client: 2 | 3): ScriptRun {
+  startFunction(
+    library: LoadedLibrary,
+    name: Bytes,
+    keys: readonly Bytes[],
+    args: readonly Bytes[],
+    client: 2 | 3,
+  ): ScriptRun {
     const { loader } = this;
     if (loader === null) throw new InvariantError('a function was loaded before it runs');
     const thread = loader.interpreter.begin((L) => {

@@ -47,24 +47,47 @@ export const formatText: LuaFunction = (L) => {
   return 1;
 };
 
-const directiveAt = (L: LuaState, format: Bytes, at: number): { readonly directive: Directive; readonly end: number } => {
+const directiveAt = (
+  L: LuaState,
+  format: Bytes,
+  at: number,
+): { readonly directive: Directive; readonly end: number } => {
   const pattern = new RegExp(DIRECTIVE);
   pattern.lastIndex = at;
   const [all = '', flags = '', width = '', point, precision = '', kind = ''] = pattern.exec(format) ?? [];
   if (flags.length > FLAGS_MAX) raise(L, 'invalid format (repeated flags)');
-  if (width.length > DIGITS_MAX || precision.length > DIGITS_MAX) raise(L, 'invalid format (width or precision too long)');
-  return { directive: { flags, width: Number(width), precision: point === undefined ? null : Number(precision), kind }, end: at + all.length };
+  if (width.length > DIGITS_MAX || precision.length > DIGITS_MAX)
+    raise(L, 'invalid format (width or precision too long)');
+  return {
+    directive: { flags, width: Number(width), precision: point === undefined ? null : Number(precision), kind },
+    end: at + all.length,
+  };
 };
 
 const converted = (L: LuaState, argument: number, directive: Directive): string => {
   const { kind, precision } = directive;
   switch (kind) {
     // What printf wrote is taken for a C string.
-    case 'c': return padded(String.fromCharCode(toInt(checkNumber(L, argument)) & 255), directive, false).split('\0', 1)[0] ?? '';
-    case 'd': case 'i': return integerText(checkNumber(L, argument), directive);
-    case 'o': case 'u': case 'x': case 'X': return unsignedText(checkNumber(L, argument), directive);
-    case 'e': case 'E': case 'f': case 'g': case 'G': return doubleText(checkNumber(L, argument), directive);
-    case 'q': return quotedText(checkText(L, argument));
+    case 'c':
+      return (
+        padded(String.fromCharCode(toInt(checkNumber(L, argument)) & 255), directive, false).split('\0', 1)[0] ?? ''
+      );
+    case 'd':
+    case 'i':
+      return integerText(checkNumber(L, argument), directive);
+    case 'o':
+    case 'u':
+    case 'x':
+    case 'X':
+      return unsignedText(checkNumber(L, argument), directive);
+    case 'e':
+    case 'E':
+    case 'f':
+    case 'g':
+    case 'G':
+      return doubleText(checkNumber(L, argument), directive);
+    case 'q':
+      return quotedText(checkText(L, argument));
     case 's': {
       const text = checkText(L, argument);
       if (precision === null && text.length >= LONG_STRING) return text;
@@ -72,7 +95,8 @@ const converted = (L: LuaState, argument: number, directive: Directive): string 
       const [printed = ''] = isPlain(directive) ? [text] : text.split('\0', 1);
       return padded(precision === null ? printed : printed.slice(0, precision), directive, false);
     }
-    default: return raise(L, `invalid option '%${kind}' to 'format'`);
+    default:
+      return raise(L, `invalid option '%${kind}' to 'format'`);
   }
 };
 
@@ -99,10 +123,21 @@ const integerText = (value: number, directive: Directive): string => {
 
 const unsignedText = (value: number, directive: Directive): string => {
   const { kind, flags, precision } = directive;
-  const whole = value >= Number(-INTEGER_MIN) && value < 2 * Number(-INTEGER_MIN) ? BigInt(value) : BigInt.asUintN(64, toInteger(value));
+  const whole =
+    value >= Number(-INTEGER_MIN) && value < 2 * Number(-INTEGER_MIN)
+      ? BigInt(value)
+      : BigInt.asUintN(64, toInteger(value));
   const radix = kind === 'o' ? 8 : kind === 'u' ? 10 : 16;
   const digits = withDigits(whole.toString(radix), precision);
-  const prefix = !flags.includes('#') ? '' : kind === 'o' ? (digits.startsWith('0') ? '' : '0') : radix === 16 && whole !== 0n ? '0x' : '';
+  const prefix = !flags.includes('#')
+    ? ''
+    : kind === 'o'
+      ? digits.startsWith('0')
+        ? ''
+        : '0'
+      : radix === 16 && whole !== 0n
+        ? '0x'
+        : '';
   const text = prefix + digits;
   return padded(kind === 'X' ? text.toUpperCase() : text, directive, precision === null);
 };
@@ -113,15 +148,20 @@ const doubleText = (value: number, directive: Directive): string => {
   const lowered = kind.toLowerCase();
   const isNegative = value < 0 || Object.is(value, -0) || Number.isNaN(value);
   const size = Number.isNaN(value) ? value : Math.abs(value);
-  const shown = lowered === 'e' ? exponentText(size, digits) : lowered === 'f' ? fixedText(size, digits)
-    : generalText(size, digits, flags.includes('#'));
-  const pointed = flags.includes('#') && Number.isFinite(size) && !shown.includes('.') ? shown.replace(/^(\d+)/, '$1.') : shown;
+  const shown =
+    lowered === 'e'
+      ? exponentText(size, digits)
+      : lowered === 'f'
+        ? fixedText(size, digits)
+        : generalText(size, digits, flags.includes('#'));
+  const pointed =
+    flags.includes('#') && Number.isFinite(size) && !shown.includes('.') ? shown.replace(/^(\d+)/, '$1.') : shown;
   const text = signed(pointed.replace(/^-/, ''), isNegative, flags);
   return padded(kind === lowered ? text : text.toUpperCase(), directive, Number.isFinite(value));
 };
 
 const withDigits = (digits: string, precision: number | null): string =>
-  (precision === 0 && digits === '0' ? '' : digits.padStart(precision ?? 0, '0'));
+  precision === 0 && digits === '0' ? '' : digits.padStart(precision ?? 0, '0');
 
 const signed = (digits: string, isNegative: boolean, flags: string): string =>
   (isNegative ? '-' : flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : '') + digits;

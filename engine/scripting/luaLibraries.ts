@@ -1,6 +1,8 @@
 /**
- * The libraries string, table and math as Lua 5.1 has them: fengari's where the two versions agree, own functions where not.
- * Source: lstrlib.c, ltablib.c and lmathlib.c of Lua 5.1; redis_math_random in script_lua.c of Redis 7.0, for behaviour.
+ * The libraries string, table and math as Lua 5.1 has them: fengari's where the two versions agree, own functions where
+ * not.
+ * Source: lstrlib.c, ltablib.c and lmathlib.c of Lua 5.1; redis_math_random in script_lua.c of Redis 7.0, for
+ * behaviour.
  */
 import type { LuaFunction, LuaState } from 'fengari/src/luaTypes.js';
 import { bytes } from '../core/bytes.ts';
@@ -10,7 +12,14 @@ import { loadText } from './luaBase.ts';
 import { formatText } from './luaFormat.ts';
 import { SEARCH_FUNCTIONS } from './luaSearch.ts';
 import {
-  argumentError, checkInteger, checkNumber, dropFields, isMissing, raise, setFunctions, setNumbers,
+  argumentError,
+  checkInteger,
+  checkNumber,
+  dropFields,
+  isMissing,
+  raise,
+  setFunctions,
+  setNumbers,
 } from './luaStack.ts';
 import { toLua } from './luaText.ts';
 import { TEXT_FUNCTIONS, joinList } from './luaTexts.ts';
@@ -70,7 +79,10 @@ const openString = (L: LuaState): void => {
   lauxlib.luaL_requiref(L, toLua('string'), lualib.luaopen_string, true);
   dropFields(L, ['pack', 'packsize', 'unpack']);
   setFunctions(L, {
-    ...SEARCH_FUNCTIONS, ...TEXT_FUNCTIONS, format: formatText, dump: (state) => raise(state, 'unable to dump given function'),
+    ...SEARCH_FUNCTIONS,
+    ...TEXT_FUNCTIONS,
+    format: formatText,
+    dump: (state) => raise(state, 'unable to dump given function'),
   });
   lua.lua_pop(L, 1);
 };
@@ -79,7 +91,10 @@ const openTable = (L: LuaState): void => {
   lauxlib.luaL_requiref(L, toLua('table'), lualib.luaopen_table, true);
   dropFields(L, ['pack', 'unpack', 'move']);
   setFunctions(L, {
-    insert: insertPlace, remove: removePlace, maxn: greatestKey, concat: joinList,
+    insert: insertPlace,
+    remove: removePlace,
+    maxn: greatestKey,
+    concat: joinList,
     getn: (state) => {
       lauxlib.luaL_checktype(state, 1, lua.LUA_TTABLE);
       lua.lua_pushnumber(state, lua.lua_rawlen(state, 1));
@@ -98,7 +113,8 @@ const insertPlace: LuaFunction = (L) => {
   let end = lua.lua_rawlen(L, 1) + 1;
   let place = end;
   switch (lua.lua_gettop(L)) {
-    case 2: break;
+    case 2:
+      break;
     case 3:
       place = checkInteger(L, 2);
       end = Math.max(end, place);
@@ -108,7 +124,8 @@ const insertPlace: LuaFunction = (L) => {
         setPlace(L, at);
       }
       break;
-    default: return raise(L, "wrong number of arguments to 'insert'");
+    default:
+      return raise(L, "wrong number of arguments to 'insert'");
   }
   lua.lua_pushvalue(L, -1);
   setPlace(L, place);
@@ -159,7 +176,8 @@ const openMath = (L: LuaState, random: Random48): void => {
       random.seed(checkInteger(state, 1));
       return 0;
     },
-    mod: remainder, fmod: remainder,
+    mod: remainder,
+    fmod: remainder,
     max: (state) => pushExtreme(state, (value, found) => value > found),
     min: (state) => pushExtreme(state, (value, found) => value < found),
     frexp: (state) => {

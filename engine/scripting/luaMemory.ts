@@ -1,6 +1,6 @@
 /**
- * How much memory the values of Lua take that can still be reached. An estimate, from above: the same on every machine, which asking
- * JavaScript would not be.
+ * How much memory the values of Lua take that can still be reached. An estimate, from above: the same on every machine,
+ * which asking JavaScript would not be.
  */
 import type { Tagged } from 'fengari/src/lobject.js';
 import type { Table } from 'fengari/src/ltable.js';
@@ -37,7 +37,11 @@ export const measureMemory = (threads: readonly LuaState[]): number => {
         seen.add(value.value);
         size += STRING_SIZE + length;
       }
-    } else if ((kind === TABLE || kind === FUNCTION || kind === THREAD) && typeof value.value === 'object' && !seen.has(value.value)) {
+    } else if (
+      (kind === TABLE || kind === FUNCTION || kind === THREAD) &&
+      typeof value.value === 'object' &&
+      !seen.has(value.value)
+    ) {
       seen.add(value.value);
       waiting.push(value.value as LuaState | Table | LuaClosure);
     }

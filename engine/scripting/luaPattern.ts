@@ -1,5 +1,6 @@
 /**
- * Patterns of Lua 5.1. A pattern that tries without end is ended after a fixed number of steps: nobody could interrupt it.
+ * Patterns of Lua 5.1. A pattern that tries without end is ended after a fixed number of steps: nobody could interrupt
+ * it.
  *
  * Always holds: a pattern ends at its first null byte; places are indices into the subject.
  * Source: section 5.4.1 of the reference manual of Lua 5.1, and lstrlib.c for behaviour and messages.
@@ -15,8 +16,23 @@ const TOO_COMPLEX = 'pattern too complex';
 /** Lengths of captures that have none. */
 const UNFINISHED = -1;
 export const POSITION = -2;
-const [OPEN, CLOSE, DOT, STAR, PLUS, MINUS, OPTIONAL, DOLLAR, SET, SET_END, CARET, ZERO, BALANCE, FRONTIER] = Array.from('().*+-?$[]^0bf', (character) => character.charCodeAt(0)) as
-  [number, number, number, number, number, number, number, number, number, number, number, number, number, number];
+const [OPEN, CLOSE, DOT, STAR, PLUS, MINUS, OPTIONAL, DOLLAR, SET, SET_END, CARET, ZERO, BALANCE, FRONTIER] =
+  Array.from('().*+-?$[]^0bf', (character) => character.charCodeAt(0)) as [
+    number,
+    number,
+    number,
+    number,
+    number,
+    number,
+    number,
+    number,
+    number,
+    number,
+    number,
+    number,
+    number,
+    number,
+  ];
 const NOTHING = -1;
 
 export interface Capture {
@@ -31,15 +47,22 @@ const isSpace = (code: number): boolean => code === 32 || (code >= 9 && code <= 
 
 /** By the letter of the class in lower case. */
 const CLASSES: Readonly<Record<string, (code: number) => boolean>> = {
-  a: isLetter, c: isControl, d: isDigit, l: (code) => code >= 97 && code <= 122, s: isSpace, u: (code) => code >= 65 && code <= 90,
-  p: (code) => code > 32 && code < 127 && !isDigit(code) && !isLetter(code), w: (code) => isDigit(code) || isLetter(code),
-  x: (code) => isDigit(code) || ((code | 32) >= 97 && (code | 32) <= 102), z: (code) => code === 0,
+  a: isLetter,
+  c: isControl,
+  d: isDigit,
+  l: (code) => code >= 97 && code <= 122,
+  s: isSpace,
+  u: (code) => code >= 65 && code <= 90,
+  p: (code) => code > 32 && code < 127 && !isDigit(code) && !isLetter(code),
+  w: (code) => isDigit(code) || isLetter(code),
+  x: (code) => isDigit(code) || ((code | 32) >= 97 && (code | 32) <= 102),
+  z: (code) => code === 0,
 };
 
 const isInClass = (code: number, letter: number): boolean => {
   const isOfClass = CLASSES[String.fromCharCode(letter | 32)];
   if (isOfClass === undefined || !isLetter(letter)) return letter === code;
-  return isOfClass(code) === (letter >= 97);
+  return isOfClass(code) === letter >= 97;
 };
 
 export class Matcher {
@@ -84,12 +107,14 @@ export class Matcher {
       if (place >= end) return at;
       const code = pattern[place] as number;
       if (code === OPEN) {
-        return pattern[place + 1] === CLOSE ? this.capture(at, place + 2, POSITION) : this.capture(at, place + 1, UNFINISHED);
+        return pattern[place + 1] === CLOSE
+          ? this.capture(at, place + 2, POSITION)
+          : this.capture(at, place + 1, UNFINISHED);
       }
       if (code === CLOSE) return this.closeCapture(at, place + 1);
       if (code === DOLLAR && place + 1 === end) return at === subject.length ? at : NOTHING;
       if (code === ESCAPE) {
-        const kind = place + 1 < end ? pattern[place + 1] as number : 0;
+        const kind = place + 1 < end ? (pattern[place + 1] as number) : 0;
         const after = kind === BALANCE ? this.balanced(at, place + 2) : isDigit(kind) ? this.repeated(at, kind) : null;
         if (after !== null) {
           if (after === NOTHING) return NOTHING;
@@ -105,7 +130,7 @@ export class Matcher {
         }
       }
       const next = this.itemEnd(place);
-      const suffix = next < end ? pattern[next] as number : 0;
+      const suffix = next < end ? (pattern[next] as number) : 0;
       if (suffix === STAR) return this.longest(at, place, next);
       if (suffix === PLUS) return this.isItem(at, place, next) ? this.longest(at + 1, place, next) : NOTHING;
       if (suffix === MINUS) return this.shortest(at, place, next);
@@ -132,7 +157,8 @@ export class Matcher {
   }
 
   private closeCapture(at: number, place: number): number {
-    const open = this.captures.findLast(({ length }) => length === UNFINISHED) ?? raise(this.L, 'invalid pattern capture');
+    const open =
+      this.captures.findLast(({ length }) => length === UNFINISHED) ?? raise(this.L, 'invalid pattern capture');
     open.length = at - open.from;
     const found = this.match(at, place);
     if (found === NOTHING) open.length = UNFINISHED;
@@ -166,7 +192,8 @@ export class Matcher {
     const length = Math.max(0, caught.length);
     if (subject.length - at < length) return NOTHING;
     this.steps.add(length);
-    for (let index = 0; index < length; index++) if (subject[at + index] !== subject[caught.from + index]) return NOTHING;
+    for (let index = 0; index < length; index++)
+      if (subject[at + index] !== subject[caught.from + index]) return NOTHING;
     return at + length;
   }
 
@@ -175,7 +202,7 @@ export class Matcher {
     const { subject, pattern } = this;
     if (place >= this.end || pattern[place] !== SET) raise(this.L, "missing '[' after '%f' in pattern");
     const next = this.itemEnd(place);
-    const before = at === 0 ? 0 : subject[at - 1] as number;
+    const before = at === 0 ? 0 : (subject[at - 1] as number);
     return !this.isInSet(before, place, next - 1) && this.isInSet(subject[at] ?? 0, place, next - 1) ? next : NOTHING;
   }
 
@@ -199,10 +226,14 @@ export class Matcher {
     if (at >= subject.length) return false;
     const code = subject[at] as number;
     switch (pattern[place]) {
-      case DOT: return true;
-      case ESCAPE: return isInClass(code, pattern[place + 1] as number);
-      case SET: return this.isInSet(code, place, next - 1);
-      default: return pattern[place] === code;
+      case DOT:
+        return true;
+      case ESCAPE:
+        return isInClass(code, pattern[place + 1] as number);
+      case SET:
+        return this.isInSet(code, place, next - 1);
+      default:
+        return pattern[place] === code;
     }
   }
 

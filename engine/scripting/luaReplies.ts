@@ -1,13 +1,23 @@
 /**
- * Replies as values of Lua; `luaResults.ts` has the way back. What RESP2 lacks comes as a table with one field of that name: `ok`, `err`,
- * `double`, `map`, `set`, `big_number`, `verbatim_string`.
+ * Replies as values of Lua; `luaResults.ts` has the way back. What RESP2 lacks comes as a table with one field of that
+ * name: `ok`, `err`, `double`, `map`, `set`, `big_number`, `verbatim_string`.
  * Source: script_lua.c of Redis 7.0 (redisProtocolToLuaType_*), for behaviour.
  */
 import type { LuaState } from 'fengari/src/luaTypes.js';
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { encodeReply } from '../protocol/encode.ts';
 import {
-  BooleanReply, DoubleReply, ErrorReply, MapReply, NO_REPLY, NULL_ARRAY, PushReply, RawReply, type Reply, SetReply, Status,
+  BooleanReply,
+  DoubleReply,
+  ErrorReply,
+  MapReply,
+  NO_REPLY,
+  NULL_ARRAY,
+  PushReply,
+  RawReply,
+  type Reply,
+  SetReply,
+  Status,
   VerbatimReply,
 } from '../protocol/reply.ts';
 import { ReplyDecoder } from '../protocol/replyDecoder.ts';
@@ -28,7 +38,10 @@ export const pushReply = (L: LuaState, reply: Reply, protocol: 2 | 3): void => {
   else pushOther(L, reply as OtherReply, protocol);
 };
 
-type OtherReply = Exclude<Reply, Bytes | number | bigint | null | readonly Reply[] | typeof NULL_ARRAY | typeof NO_REPLY>;
+type OtherReply = Exclude<
+  Reply,
+  Bytes | number | bigint | null | readonly Reply[] | typeof NULL_ARRAY | typeof NO_REPLY
+>;
 
 const pushOther = (L: LuaState, reply: OtherReply, protocol: 2 | 3): void => {
   if (reply instanceof Status) pushField(L, 'ok', () => pushText(L, reply.text));

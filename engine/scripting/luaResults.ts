@@ -1,15 +1,25 @@
 /**
- * What a script returned, as a reply. A table with one field `ok`, `err`, `double`, `map`, `set`, `big_number` or `verbatim_string` is what
- * that name says; any other table is a list up to its first hole.
+ * What a script returned, as a reply. A table with one field `ok`, `err`, `double`, `map`, `set`, `big_number` or
+ * `verbatim_string` is what that name says; any other table is a list up to its first hole.
  *
- * Always holds: no value is too deep or too large: levels are kept in a list, not on the stack of JavaScript, here and in whoever
- * walks through the reply.
+ * Always holds: no value is too deep or too large: levels are kept in a list, not on the stack of JavaScript, here and
+ * in whoever walks through the reply.
  * Source: script_lua.c of Redis 7.0 (luaReplyToRedisReply), for behaviour.
  */
 import type { LuaState } from 'fengari/src/luaTypes.js';
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { encodeReply } from '../protocol/encode.ts';
-import { BooleanReply, DoubleReply, MapReply, RawReply, type Reply, SetReply, Status, VerbatimReply, error } from '../protocol/reply.ts';
+import {
+  BooleanReply,
+  DoubleReply,
+  MapReply,
+  RawReply,
+  type Reply,
+  SetReply,
+  Status,
+  VerbatimReply,
+  error,
+} from '../protocol/reply.ts';
 import { lua } from './luaModules.ts';
 import { keyOfName } from './luaRules.ts';
 import { C_SLOTS_MAX, pushText, tableAt, textAt } from './luaStack.ts';
@@ -24,7 +34,10 @@ const TOO_LARGE = error('ERR not enough memory');
 const INTEGER_MIN = -(2n ** 63n);
 /** So many levels of a reply are objects; what is deeper is wire text already. */
 const HEIGHT_MAX = 64;
-/** Somewhat less than the longest string that JavaScript has, and what a value counts for beside its text: some million take seconds. */
+/**
+ * Somewhat less than the longest string that JavaScript has, and what a value counts for beside its text: some million
+ * take seconds.
+ */
 const WIRE_LENGTH_MAX = 510_000_000;
 const VALUE_LENGTH = 200;
 
@@ -116,14 +129,17 @@ class Converter {
   private scalar(): Reply {
     const { L, shape } = this;
     switch (lua.lua_type(L, -1)) {
-      case lua.LUA_TSTRING: return textAt(L, -1);
-      case lua.LUA_TNUMBER: return integerOf(lua.lua_tonumber(L, -1));
+      case lua.LUA_TSTRING:
+        return textAt(L, -1);
+      case lua.LUA_TNUMBER:
+        return integerOf(lua.lua_tonumber(L, -1));
       case lua.LUA_TBOOLEAN: {
         const isTrue = lua.lua_toboolean(L, -1);
         if (shape.script === 3) return new BooleanReply(isTrue);
         return isTrue ? 1 : null;
       }
-      default: return null;
+      default:
+        return null;
     }
   }
 
@@ -133,13 +149,17 @@ class Converter {
     const failure = fieldText(L, 'err');
     if (failure !== null) {
       const text = failure.replace(/[\r\n]/g, ' ');
-      return field(L, 'ignore_error_stats_update', lua.LUA_TBOOLEAN, () => lua.lua_toboolean(L, -1)) === true ? new CountedError(text) : error(text);
+      return field(L, 'ignore_error_stats_update', lua.LUA_TBOOLEAN, () => lua.lua_toboolean(L, -1)) === true
+        ? new CountedError(text)
+        : error(text);
     }
     const status = fieldText(L, 'ok');
     if (status !== null) return new Status(status.replace(/[\r\n]/g, ' '));
-    return field(L, 'double', lua.LUA_TNUMBER, () => doubleReply(lua.lua_tonumber(L, -1), shape))
-      ?? field(L, 'big_number', lua.LUA_TSTRING, () => bigNumber(textAt(L, -1) as Bytes, shape))
-      ?? field(L, 'verbatim_string', lua.LUA_TTABLE, () => verbatimOnTop(L));
+    return (
+      field(L, 'double', lua.LUA_TNUMBER, () => doubleReply(lua.lua_tonumber(L, -1), shape)) ??
+      field(L, 'big_number', lua.LUA_TSTRING, () => bigNumber(textAt(L, -1) as Bytes, shape)) ??
+      field(L, 'verbatim_string', lua.LUA_TTABLE, () => verbatimOnTop(L))
+    );
   }
 
   /** Begins with the values of the table on top. */

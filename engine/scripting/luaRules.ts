@@ -1,10 +1,11 @@
 /**
- * Bends fengari, a Lua 5.3, to what scripts of Redis find in Lua 5.1: all numbers are doubles and print as `%.14g`, errors name
- * variables as 5.1 does, tables can be read-only, and a traversal goes through a list in its order.
+ * Bends fengari, a Lua 5.3, to what scripts of Redis find in Lua 5.1: all numbers are doubles and print as `%.14g`,
+ * errors name variables as 5.1 does, tables can be read-only, and a traversal goes through a list in its order.
  *
- * Always holds: what is put in place is a pure function of its arguments, so it makes no difference how often or when it is done; but
- * it is the package's own modules that are changed, for the whole program.
- * Source: lvm.c, lobject.c and ldebug.c of Lua 5.1, and Redis's read-only tables (lua_enablereadonlytable), for behaviour.
+ * Always holds: what is put in place is a pure function of its arguments, so it makes no difference how often or when
+ * it is done; but it is the package's own modules that are changed, for the whole program.
+ * Source: lvm.c, lobject.c and ldebug.c of Lua 5.1, and Redis's read-only tables (lua_enablereadonlytable), for
+ * behaviour.
  */
 import type { Tagged } from 'fengari/src/lobject.js';
 import type { Table } from 'fengari/src/ltable.js';
@@ -32,7 +33,8 @@ const JS_STACK_OVERFLOW = 'JS stack overflow';
 const TOO_MANY = 'too many %s (limit is %d) in %s';
 /** A metatable that leads to itself. */
 const LOOPS: Readonly<Record<string, string>> = {
-  "'__index' chain too long; possible loop": 'loop in gettable', "'__newindex' chain too long; possible loop": 'loop in settable',
+  "'__index' chain too long; possible loop": 'loop in gettable',
+  "'__newindex' chain too long; possible loop": 'loop in settable',
 };
 const TOO_DEEP = 'chunk has too many syntax levels';
 const VARIABLE = /^ \((\w+) '(.*)'\)$/s;
@@ -111,18 +113,20 @@ const textOf = (value: unknown): string => {
 /** Where 5.3 says `syntax error`, 5.1 wants an assignment, or does not understand one. */
 const nearText = (message: string, token: string): string => {
   if (message.endsWith(TOO_DEEP)) return message;
-  const expected = message.replace(/ \(starting at line \d+\)$/, '')
+  const expected = message
+    .replace(/ \(starting at line \d+\)$/, '')
     .replace(/: syntax error$/, token === "'='" || token === "','" ? ': unexpected symbol' : ": '=' expected");
   return `${expected} near ${token}`;
 };
 
 /** A token of one character. */
 const characterText = (code: number): string =>
-  (code >= 32 && code < 127 ? String.fromCharCode(code) : FOREIGN_OPERATORS.charAt(code - 1) || `<\\${code}>`);
+  code >= 32 && code < 127 ? String.fromCharCode(code) : FOREIGN_OPERATORS.charAt(code - 1) || `<\\${code}>`;
 
 const typeErrorText = ([operation = '', type = '', variable = '']: readonly string[]): string => {
   const [, kind = '', name = ''] = VARIABLE.exec(variable) ?? [];
-  return kind === '' || kind === 'constant' ? `attempt to ${operation} a ${type} value`
+  return kind === '' || kind === 'constant'
+    ? `attempt to ${operation} a ${type} value`
     : `attempt to ${operation} ${kind} '${name}' (a ${type} value)`;
 };
 
@@ -138,7 +142,10 @@ const limitCalls = (): void => {
   };
 };
 
-/** What instructions make is taken from the interpreter's account first. And 5.1 does not ask a metatable how long a table is. */
+/**
+ * What instructions make is taken from the interpreter's account first. And 5.1 does not ask a metatable how long a
+ * table is.
+ */
 const countMemory = (): void => {
   const { OP_CLOSURE, OP_CONCAT, OP_NEWTABLE } = lopcodes.OpCodesI;
   const { luaG_traceexec: trace } = ldebug;
@@ -148,7 +155,8 @@ const countMemory = (): void => {
     if (opcode === OP_CONCAT) L.l_G.account?.take(L, joinedLength(L, base + first, base + last));
     else if (opcode === OP_NEWTABLE) L.l_G.account?.take(L, TABLE_SIZE);
     else if (opcode === OP_CLOSURE) L.l_G.account?.take(L, CLOSURE_SIZE);
-    // Fengari forgets to allow hooks again when an error has ended a protected call, and no script could be interrupted after one.
+    // Fengari forgets to allow hooks again when an error has ended a protected call, and no script could be interrupted
+    // after one.
     L.allowhook = 1;
     trace(L);
   };
@@ -160,14 +168,16 @@ const joinedLength = ({ stack }: LuaState, first: number, last: number): number 
   let length = 0;
   for (let place = first; place <= last; place++) {
     const { type, value } = stack[place] as Tagged;
-    length += (type & 15) === STRING_TAG ? (value as { readonly realstring: LuaText }).realstring.length : NUMBER_LENGTH;
+    length +=
+      (type & 15) === STRING_TAG ? (value as { readonly realstring: LuaText }).realstring.length : NUMBER_LENGTH;
   }
   return length;
 };
 
 /**
- * Strings are compared, and found in tables, by the digits of their bytes. Fengari leaves out leading zeros, so that some strings are taken for
- * others and sort before them; and it adds digit by digit, which takes forty times the memory.
+ * Strings are compared, and found in tables, by the digits of their bytes. Fengari leaves out leading zeros, so that
+ * some strings are taken for others and sort before them; and it adds digit by digit, which takes forty times the
+ * memory.
  */
 const keyStringsByDigits = (): void => {
   const digits = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
@@ -225,10 +235,15 @@ const guardTables = (): void => {
 };
 
 /**
- * The places 1, 2, 3, … first, then all else as it was inserted. Where the list ends is found when a traversal begins, and holds
- * until a key is added, which no traversal allows.
+ * The places 1, 2, 3, … first, then all else as it was inserted. Where the list ends is found when a traversal begins,
+ * and holds until a key is added, which no traversal allows.
  */
-const nextInOrder = (L: LuaState, table: Table, place: number, nextEntry: (L: LuaState, table: Table, place: number) => boolean): boolean => {
+const nextInOrder = (
+  L: LuaState,
+  table: Table,
+  place: number,
+  nextEntry: (L: LuaState, table: Table, place: number) => boolean,
+): boolean => {
   const key = L.stack[place] as Tagged;
   if (key.type === 0 && (table.arrayEnd ?? -1) < 0) table.arrayEnd = ltable.luaH_getn(table);
   const end = table.arrayEnd ?? 0;
@@ -247,7 +262,10 @@ const nextInOrder = (L: LuaState, table: Table, place: number, nextEntry: (L: Lu
 };
 
 const isPlace = (key: Pick<Tagged, 'type' | 'value'>, end: number): boolean =>
-  (key.type & 15) === NUMBER_TAG && (key.value as number) >= 1 && (key.value as number) <= end && Number.isInteger(key.value);
+  (key.type & 15) === NUMBER_TAG &&
+  (key.value as number) >= 1 &&
+  (key.value as number) <= end &&
+  Number.isInteger(key.value);
 
 const put = (L: LuaState, place: number, type: number, value: unknown): void => {
   const slot = L.stack[place] as { type: number; value: unknown };
@@ -256,7 +274,8 @@ const put = (L: LuaState, place: number, type: number, value: unknown): void => 
 };
 
 /** Where a table keeps what it has under a name. */
-export const keyOfName = (name: string): unknown => (lstring.luaS_bless(null, toLua(name)) as { readonly hash: unknown }).hash;
+export const keyOfName = (name: string): unknown =>
+  (lstring.luaS_bless(null, toLua(name)) as { readonly hash: unknown }).hash;
 
 /** Nobody may change the table any more, in whatever way. */
 export const makeReadOnly = (table: Table): void => {

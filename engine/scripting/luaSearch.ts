@@ -33,7 +33,11 @@ const plainPlace = (L: LuaState, subject: LuaText, wanted: LuaText, from: number
   if (wanted.length === 0) return from;
   const steps = new Steps(L, 'search takes too long');
   const last = subject.length - wanted.length;
-  for (let at = subject.indexOf(wanted[0] as number, from); at >= 0 && at <= last; at = subject.indexOf(wanted[0] as number, at + 1)) {
+  for (
+    let at = subject.indexOf(wanted[0] as number, from);
+    at >= 0 && at <= last;
+    at = subject.indexOf(wanted[0] as number, at + 1)
+  ) {
     let length = 1;
     while (length < wanted.length && subject[at + length] === wanted[length]) length++;
     if (length === wanted.length) return at;
@@ -47,7 +51,10 @@ const search = (L: LuaState, isFind: boolean): number => {
   const subject = lauxlib.luaL_checklstring(L, 1);
   const pattern = lauxlib.luaL_checklstring(L, 2);
   const wanted = isMissing(L, 3) ? 1 : checkLong(L, 3);
-  const first = Math.min(subject.length, Math.max(0, (wanted >= 0 ? wanted : Math.max(0, subject.length + wanted + 1)) - 1));
+  const first = Math.min(
+    subject.length,
+    Math.max(0, (wanted >= 0 ? wanted : Math.max(0, subject.length + wanted + 1)) - 1),
+  );
   if (isFind && (lua.lua_toboolean(L, 4) || !SPECIAL.test(fromLua(pattern).split('\0', 1)[0] ?? ''))) {
     const at = plainPlace(L, subject, pattern, first);
     if (at < 0) lua.lua_pushnil(L);
@@ -82,18 +89,22 @@ const eachMatch: LuaFunction = (L) => {
   let next = 0;
   lua.lua_settop(L, 2);
   // It holds the texts, so that they are counted as what they are.
-  lua.lua_pushcclosure(L, (state) => {
-    const matcher = new Matcher(state, subject, pattern);
-    for (let at = next; at <= subject.length; at++) {
-      const end = matcher.find(at, 0);
-      if (end < 0) continue;
+  lua.lua_pushcclosure(
+    L,
+    (state) => {
+      const matcher = new Matcher(state, subject, pattern);
+      for (let at = next; at <= subject.length; at++) {
+        const end = matcher.find(at, 0);
+        if (end < 0) continue;
+        matcher.steps.end();
+        next = end === at ? end + 1 : end;
+        return pushCaptures(state, matcher, at, end);
+      }
       matcher.steps.end();
-      next = end === at ? end + 1 : end;
-      return pushCaptures(state, matcher, at, end);
-    }
-    matcher.steps.end();
-    return 0;
-  }, 2);
+      return 0;
+    },
+    2,
+  );
   return 1;
 };
 
@@ -141,14 +152,22 @@ const replacement = (L: LuaState, matcher: Matcher, kind: number, from: number, 
   }
   const type = lua.lua_type(L, -1);
   const isKept = !lua.lua_toboolean(L, -1);
-  if (!isKept && type !== lua.LUA_TSTRING && type !== lua.LUA_TNUMBER) raise(L, `invalid replacement value (a ${fromLua(lua.lua_typename(L, type))})`);
-  const text = isKept ? matcher.subject.subarray(from, end) : lua.lua_tolstring(L, -1) as LuaText;
+  if (!isKept && type !== lua.LUA_TSTRING && type !== lua.LUA_TNUMBER)
+    raise(L, `invalid replacement value (a ${fromLua(lua.lua_typename(L, type))})`);
+  const text = isKept ? matcher.subject.subarray(from, end) : (lua.lua_tolstring(L, -1) as LuaText);
   lua.lua_pop(L, 1);
   return text;
 };
 
 /** `%0` to `%9` are captures; any other character behind `%` is itself, and the end a null byte. */
-const addTemplate = (L: LuaState, out: Pieces, template: LuaText, matcher: Matcher, from: number, end: number): void => {
+const addTemplate = (
+  L: LuaState,
+  out: Pieces,
+  template: LuaText,
+  matcher: Matcher,
+  from: number,
+  end: number,
+): void => {
   let at = 0;
   for (let next = template.indexOf(ESCAPE); next >= 0; next = template.indexOf(ESCAPE, at)) {
     out.add(template.subarray(at, next));
@@ -197,5 +216,9 @@ export class Pieces {
 }
 
 export const SEARCH_FUNCTIONS: Readonly<Record<string, LuaFunction>> = {
-  find: (L) => search(L, true), match: (L) => search(L, false), gmatch: eachMatch, gfind: eachMatch, gsub: replaceAll,
+  find: (L) => search(L, true),
+  match: (L) => search(L, false),
+  gmatch: eachMatch,
+  gfind: eachMatch,
+  gsub: replaceAll,
 };

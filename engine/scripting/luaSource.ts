@@ -1,6 +1,6 @@
 /**
- * Source text of Lua 5.1 in the words of Lua 5.3: operators and escapes that only 5.3 knows become what 5.1 made of them, and lines
- * stay where they are.
+ * Source text of Lua 5.1 in the words of Lua 5.3: operators and escapes that only 5.3 knows become what 5.1 made of
+ * them, and lines stay where they are.
  *
  * Always holds: strings, comments and long brackets keep their meaning; text that is wrong in 5.1 stays wrong.
  * Source: the lexers of both versions (llex.c), for behaviour.
@@ -15,8 +15,8 @@ const LONG_OPEN = /\[(=*)\[/y;
 /** Long comments first, then strings, and what has two characters. */
 const INTERESTING = /--|["']|\[=*\[|\/\/|<<|>>|::|[&|]|~(?!=)/;
 /**
- * Operators of 5.3 that are no tokens of 5.1 stand for the characters 1, 2 and 3, which are none in either; `luaRules.ts` turns them back
- * in the message.
+ * Operators of 5.3 that are no tokens of 5.1 stand for the characters 1, 2 and 3, which are none in either;
+ * `luaRules.ts` turns them back in the message.
  */
 export const FOREIGN_OPERATORS = '&|~';
 

@@ -61,7 +61,8 @@ export const checkInteger = (L: LuaState, argument: number): number => {
 };
 
 /** Whether a function may push so many more values: the stack of Lua 5.1 ends there. */
-export const hasSlots = (L: LuaState, count: number): boolean => lua.lua_gettop(L) + count <= C_SLOTS_MAX && lua.lua_checkstack(L, count);
+export const hasSlots = (L: LuaState, count: number): boolean =>
+  lua.lua_gettop(L) + count <= C_SLOTS_MAX && lua.lua_checkstack(L, count);
 
 /** The same, or the error. */
 export const checkSlots = (L: LuaState, count: number, message: string): void => {

@@ -1,4 +1,6 @@
-/** Byte strings as Lua's strings and back. A Lua string is never changed once it is made, so names are converted once. */
+/**
+ * Byte strings as Lua's strings and back. A Lua string is never changed once it is made, so names are converted once.
+ */
 import type { LuaText } from 'fengari/src/luaTypes.js';
 import { type Bytes, EMPTY, join } from '../core/bytes.ts';
 
@@ -12,8 +14,7 @@ export const toLua = (text: string): LuaText => {
 };
 
 /** Some thirty times as fast as with the values spread out one by one. */
-const charactersOf = (text: LuaText): Bytes =>
-  String.fromCharCode.apply(null, text as unknown as number[]) as Bytes;
+const charactersOf = (text: LuaText): Bytes => String.fromCharCode.apply(null, text as unknown as number[]) as Bytes;
 
 export const fromLua = (text: LuaText): Bytes => {
   if (text.length === 0) return EMPTY;

@@ -1,6 +1,6 @@
 /**
- * What makes texts of texts: `string.sub` and its like, and `table.concat`. They work on the bytes themselves, so that long texts take little
- * time. Source: lstrlib.c and ltablib.c of Lua 5.1, for behaviour and messages.
+ * What makes texts of texts: `string.sub` and its like, and `table.concat`. They work on the bytes themselves, so that
+ * long texts take little time. Source: lstrlib.c and ltablib.c of Lua 5.1, for behaviour and messages.
  */
 import type { LuaFunction, LuaState, LuaText } from 'fengari/src/luaTypes.js';
 import { lauxlib, lua } from './luaModules.ts';
@@ -53,7 +53,8 @@ const repeat: LuaFunction = (L) => {
   const out = new Uint8Array(length);
   out.set(text.subarray(0, length));
   // What is there already is copied behind itself.
-  for (let done = text.length; done > 0 && done < length; done *= 2) out.copyWithin(done, 0, Math.min(done, length - done));
+  for (let done = text.length; done > 0 && done < length; done *= 2)
+    out.copyWithin(done, 0, Math.min(done, length - done));
   pushBytes(L, out);
   return 1;
 };
@@ -70,12 +71,16 @@ const withLetters = (L: LuaState, first: number): number => {
 };
 
 export const TEXT_FUNCTIONS: Readonly<Record<string, LuaFunction>> = {
-  sub: part, byte: codes, char: characters, rep: repeat,
+  sub: part,
+  byte: codes,
+  char: characters,
+  rep: repeat,
   len: (L) => {
     lua.lua_pushnumber(L, textArgument(L, 1).length);
     return 1;
   },
-  lower: (L) => withLetters(L, 65), upper: (L) => withLetters(L, 97),
+  lower: (L) => withLetters(L, 65),
+  upper: (L) => withLetters(L, 97),
   reverse: (L) => {
     pushBytes(L, textArgument(L, 1).toReversed());
     return 1;

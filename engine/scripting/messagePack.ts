@@ -7,7 +7,18 @@ import { type Bytes, bytes } from '../core/bytes.ts';
 import { Steps } from './luaAccount.ts';
 import { ENTRY_SIZE, TABLE_SIZE } from './luaMemory.ts';
 import { lua } from './luaModules.ts';
-import { argumentError, checkInteger, checkSlots, checkText, isMissing, pushText, raise, setFunctions, setText, textAt } from './luaStack.ts';
+import {
+  argumentError,
+  checkInteger,
+  checkSlots,
+  checkText,
+  isMissing,
+  pushText,
+  raise,
+  setFunctions,
+  setText,
+  textAt,
+} from './luaStack.ts';
 
 /** A table nested deeper is packed as nil. */
 const NESTING_MAX = 16;
@@ -22,13 +33,16 @@ const INTEGER_LIMIT = 9223372036854775808;
 
 const big = (value: number | bigint, size: number): string => {
   let out = '';
-  for (let shift = BigInt(size - 1) * 8n; shift >= 0n; shift -= 8n) out += String.fromCharCode(Number((BigInt(value) >> shift) & 255n));
+  for (let shift = BigInt(size - 1) * 8n; shift >= 0n; shift -= 8n)
+    out += String.fromCharCode(Number((BigInt(value) >> shift) & 255n));
   return out;
 };
 
 /** The type byte of the least form that holds so many, and the length. */
 const head = (
-  length: number, fixed: { readonly type: number; readonly max: number }, forms: readonly (readonly [type: number, size: number])[],
+  length: number,
+  fixed: { readonly type: number; readonly max: number },
+  forms: readonly (readonly [type: number, size: number])[],
 ): string => {
   if (length <= fixed.max) return String.fromCharCode(fixed.type | length);
   const [type, size] = forms.find(([, bytesOfLength]) => length < LENGTHS[bytesOfLength as 1 | 2 | 4]) ?? [0xc1, 0];
@@ -36,10 +50,15 @@ const head = (
 };
 
 const packedText = (text: Bytes): string =>
-  head(text.length, { type: 0xa0, max: 31 }, [[0xd9, 1], [0xda, 2], [0xdb, 4]]) + text;
+  head(text.length, { type: 0xa0, max: 31 }, [
+    [0xd9, 1],
+    [0xda, 2],
+    [0xdb, 4],
+  ]) + text;
 
 const packedNumber = (value: number): string => {
-  if (Number.isInteger(value) && Math.abs(value) <= INTEGER_LIMIT && value !== INTEGER_LIMIT) return packedInteger(BigInt(value));
+  if (Number.isInteger(value) && Math.abs(value) <= INTEGER_LIMIT && value !== INTEGER_LIMIT)
+    return packedInteger(BigInt(value));
   const view = new DataView(new ArrayBuffer(8));
   if (asFloat(value) === value) {
     view.setFloat32(0, value);
@@ -54,12 +73,22 @@ const asFloat = (value: number): number => new Float32Array([value])[0] as numbe
 const packedInteger = (value: bigint): string => {
   if (value >= 0n) {
     if (value <= 127n) return String.fromCharCode(Number(value));
-    return value <= 0xffn ? `\xcc${big(value, 1)}` : value <= 0xffffn ? `\xcd${big(value, 2)}`
-      : value <= 0xffffffffn ? `\xce${big(value, 4)}` : `\xcf${big(value, 8)}`;
+    return value <= 0xffn
+      ? `\xcc${big(value, 1)}`
+      : value <= 0xffffn
+        ? `\xcd${big(value, 2)}`
+        : value <= 0xffffffffn
+          ? `\xce${big(value, 4)}`
+          : `\xcf${big(value, 8)}`;
   }
   if (value >= -32n) return String.fromCharCode(Number(value) & 255);
-  return value >= -128n ? `\xd0${big(value, 1)}` : value >= -32768n ? `\xd1${big(value, 2)}`
-    : value >= -2147483648n ? `\xd2${big(value, 4)}` : `\xd3${big(value, 8)}`;
+  return value >= -128n
+    ? `\xd0${big(value, 1)}`
+    : value >= -32768n
+      ? `\xd1${big(value, 2)}`
+      : value >= -2147483648n
+        ? `\xd2${big(value, 4)}`
+        : `\xd3${big(value, 8)}`;
 };
 
 /** The value on top, which is taken from the stack. */
@@ -67,10 +96,18 @@ const takePacked = (L: LuaState, level: number, steps: Steps): string => {
   lua.lua_checkstack(L, SLOTS);
   steps.add(VALUE_STEPS);
   const type = lua.lua_type(L, -1);
-  const packed = type === lua.LUA_TSTRING ? packedText(textAt(L, -1) as Bytes)
-    : type === lua.LUA_TBOOLEAN ? (lua.lua_toboolean(L, -1) ? '\xc3' : '\xc2')
-      : type === lua.LUA_TNUMBER ? packedNumber(lua.lua_tonumber(L, -1))
-        : type === lua.LUA_TTABLE && level < NESTING_MAX ? packedTable(L, level, steps) : '\xc0';
+  const packed =
+    type === lua.LUA_TSTRING
+      ? packedText(textAt(L, -1) as Bytes)
+      : type === lua.LUA_TBOOLEAN
+        ? lua.lua_toboolean(L, -1)
+          ? '\xc3'
+          : '\xc2'
+        : type === lua.LUA_TNUMBER
+          ? packedNumber(lua.lua_tonumber(L, -1))
+          : type === lua.LUA_TTABLE && level < NESTING_MAX
+            ? packedTable(L, level, steps)
+            : '\xc0';
   lua.lua_pop(L, 1);
   return packed;
 };
@@ -78,14 +115,20 @@ const takePacked = (L: LuaState, level: number, steps: Steps): string => {
 const packedTable = (L: LuaState, level: number, steps: Steps): string => {
   const { count, isList } = measure(L);
   if (isList) {
-    let out = head(count, { type: 0x90, max: 15 }, [[0xdc, 2], [0xdd, 4]]);
+    let out = head(count, { type: 0x90, max: 15 }, [
+      [0xdc, 2],
+      [0xdd, 4],
+    ]);
     for (let place = 1; place <= count; place++) {
       lua.lua_rawgeti(L, -1, place);
       out += takePacked(L, level + 1, steps);
     }
     return out;
   }
-  let out = head(count, { type: 0x80, max: 15 }, [[0xde, 2], [0xdf, 4]]);
+  let out = head(count, { type: 0x80, max: 15 }, [
+    [0xde, 2],
+    [0xdf, 4],
+  ]);
   lua.lua_pushnil(L);
   while (lua.lua_next(L, -2) !== 0) {
     lua.lua_pushvalue(L, -2);
@@ -154,25 +197,58 @@ class Unpacker {
   private pushTyped(type: number): void {
     const { L } = this;
     switch (type) {
-      case 0xc0: lua.lua_pushnil(L); return;
-      case 0xc2: lua.lua_pushboolean(L, false); return;
-      case 0xc3: lua.lua_pushboolean(L, true); return;
-      case 0xca: lua.lua_pushnumber(L, this.view(4).getFloat32(0)); return;
-      case 0xcb: lua.lua_pushnumber(L, this.view(8).getFloat64(0)); return;
-      case 0xcc: case 0xcd: case 0xce: case 0xcf: lua.lua_pushnumber(L, Number(this.unsigned(1 << (type - 0xcc)))); return;
-      case 0xd0: case 0xd1: case 0xd2: case 0xd3: {
+      case 0xc0:
+        lua.lua_pushnil(L);
+        return;
+      case 0xc2:
+        lua.lua_pushboolean(L, false);
+        return;
+      case 0xc3:
+        lua.lua_pushboolean(L, true);
+        return;
+      case 0xca:
+        lua.lua_pushnumber(L, this.view(4).getFloat32(0));
+        return;
+      case 0xcb:
+        lua.lua_pushnumber(L, this.view(8).getFloat64(0));
+        return;
+      case 0xcc:
+      case 0xcd:
+      case 0xce:
+      case 0xcf:
+        lua.lua_pushnumber(L, Number(this.unsigned(1 << (type - 0xcc))));
+        return;
+      case 0xd0:
+      case 0xd1:
+      case 0xd2:
+      case 0xd3: {
         const size = 1 << (type - 0xd0);
         lua.lua_pushnumber(L, Number(BigInt.asIntN(size * 8, this.unsigned(size))));
         return;
       }
-      case 0xd9: this.pushText(Number(this.unsigned(1))); return;
-      case 0xda: this.pushText(Number(this.unsigned(2))); return;
-      case 0xdb: this.pushText(Number(this.unsigned(4))); return;
-      case 0xdc: this.pushList(Number(this.unsigned(2))); return;
-      case 0xdd: this.pushList(Number(this.unsigned(4))); return;
-      case 0xde: this.pushMap(Number(this.unsigned(2))); return;
-      case 0xdf: this.pushMap(Number(this.unsigned(4))); return;
-      default: raise(L, 'Bad data format in input.');
+      case 0xd9:
+        this.pushText(Number(this.unsigned(1)));
+        return;
+      case 0xda:
+        this.pushText(Number(this.unsigned(2)));
+        return;
+      case 0xdb:
+        this.pushText(Number(this.unsigned(4)));
+        return;
+      case 0xdc:
+        this.pushList(Number(this.unsigned(2)));
+        return;
+      case 0xdd:
+        this.pushList(Number(this.unsigned(4)));
+        return;
+      case 0xde:
+        this.pushMap(Number(this.unsigned(2)));
+        return;
+      case 0xdf:
+        this.pushMap(Number(this.unsigned(4)));
+        return;
+      default:
+        raise(L, 'Bad data format in input.');
     }
   }
 
@@ -221,7 +297,8 @@ class Unpacker {
 /** Pushes up to `limit` values from `offset`; how many, and where the next begins. */
 const unpackFrom = (L: LuaState, limit: number, offset: number): { readonly count: number; readonly next: number } => {
   const data = checkText(L, 1);
-  if (offset < 0 || limit < 0) raise(L, `Invalid request to unpack with offset of ${offset} and limit of ${data.length}.`);
+  if (offset < 0 || limit < 0)
+    raise(L, `Invalid request to unpack with offset of ${offset} and limit of ${data.length}.`);
   if (offset > data.length) raise(L, `Start offset ${offset} greater than input length ${data.length}.`);
   const unpacker = new Unpacker(L, data, offset);
   let count = 0;
@@ -236,7 +313,8 @@ const unpackPart = (L: LuaState, limit: number, offset: number): number => {
   return count + 1;
 };
 
-const optionalOffset = (L: LuaState, argument: number): number => (isMissing(L, argument) ? 0 : checkInteger(L, argument));
+const optionalOffset = (L: LuaState, argument: number): number =>
+  isMissing(L, argument) ? 0 : checkInteger(L, argument);
 
 export const pushMessagePackLibrary = (L: LuaState): void => {
   lua.lua_newtable(L);

@@ -1,5 +1,6 @@
 /**
- * Numbers as C's printf writes them (`%g`, `%e`, `%f`), and texts as strtod reads them: what Lua 5.1 shows of a number and takes for one.
+ * Numbers as C's printf writes them (`%g`, `%e`, `%f`), and texts as strtod reads them: what Lua 5.1 shows of a number
+ * and takes for one.
  * Source: the C standard (fprintf, strtod), with glibc's choices where it leaves some.
  */
 const TIE_DIGITS = 100;
@@ -8,7 +9,9 @@ const EXPONENT_DIGITS_MIN = 2;
 
 /** `tostring` of Lua 5.1: `%.14g`. The sign of a NaN is not known; x86 shows the one that 0/0 gives. */
 export const luaNumberText = (value: number): string =>
-  (Number.isInteger(value) && Math.abs(value) < 1e14 && !Object.is(value, -0) ? String(value) : generalText(value, GENERAL_DIGITS));
+  Number.isInteger(value) && Math.abs(value) < 1e14 && !Object.is(value, -0)
+    ? String(value)
+    : generalText(value, GENERAL_DIGITS);
 
 /** `%.<precision>g`; `keepsZeros` is the flag `#`. */
 export const generalText = (value: number, precision: number, keepsZeros = false): string => {
@@ -46,8 +49,8 @@ export const fixedText = (value: number, precision: number): string => {
 };
 
 /**
- * Where the exact value lies in the middle between two texts, C takes the even one and JavaScript the greater one. `exact` has
- * more places than any such value needs. A minus at the front of -0 is lost in both.
+ * Where the exact value lies in the middle between two texts, C takes the even one and JavaScript the greater one.
+ * `exact` has more places than any such value needs. A minus at the front of -0 is lost in both.
  */
 const evenTie = (exact: string, rounded: string, places: number): string => {
   const point = exact.indexOf('.');

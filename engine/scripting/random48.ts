@@ -1,6 +1,6 @@
 /**
- * The generator behind `math.random` in scripts: the linear congruence of 48 bits of drand48. It begins where POSIX begins
- * it, goes on from script to script, and is the same for each server until a script seeds it.
+ * The generator behind `math.random` in scripts: the linear congruence of 48 bits of drand48. It begins where POSIX
+ * begins it, goes on from script to script, and is the same for each server until a script seeds it.
  * Source: rand.c of Redis 7.0 (redisLrand48, redisSrand48), POSIX lrand48.
  */
 const MULTIPLIER = 0x5deece66dn;

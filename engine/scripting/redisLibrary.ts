@@ -12,7 +12,14 @@ import { lua } from './luaModules.ts';
 import { pushError, pushReply } from './luaReplies.ts';
 import { pushText, setFunctions, setNumbers, setText, textAt } from './luaStack.ts';
 import { toLua } from './luaText.ts';
-import { REPLICATE_TO_ALL, REPLICATE_TO_FILE, REPLICATE_TO_REPLICAS, type ScriptLogLevel, type ScriptServices, type ScriptedVersion } from './scriptEngine.ts';
+import {
+  REPLICATE_TO_ALL,
+  REPLICATE_TO_FILE,
+  REPLICATE_TO_REPLICAS,
+  type ScriptLogLevel,
+  type ScriptServices,
+  type ScriptedVersion,
+} from './scriptEngine.ts';
 
 const LEVELS: readonly ScriptLogLevel[] = ['debug', 'verbose', 'notice', 'warning'];
 
@@ -29,11 +36,21 @@ export const raiseError = (L: LuaState, message: string): never => {
 };
 
 /** Pushes the table; functions find a little less in it than scripts. */
-export const pushRedisLibrary = (L: LuaState, services: ScriptServices, session: ScriptSession, isForFunctions: boolean): void => {
+export const pushRedisLibrary = (
+  L: LuaState,
+  services: ScriptServices,
+  session: ScriptSession,
+  isForFunctions: boolean,
+): void => {
   lua.lua_newtable(L);
   pushLogging(L, services);
   pushVersion(L, services.version);
-  setNumbers(L, { REPL_NONE: 0, REPL_AOF: REPLICATE_TO_FILE, REPL_REPLICA: REPLICATE_TO_REPLICAS, REPL_ALL: REPLICATE_TO_ALL });
+  setNumbers(L, {
+    REPL_NONE: 0,
+    REPL_AOF: REPLICATE_TO_FILE,
+    REPL_REPLICA: REPLICATE_TO_REPLICAS,
+    REPL_ALL: REPLICATE_TO_ALL,
+  });
   setNumbers(L, { [SCRIPT_REPL_SLAVE]: REPLICATE_TO_REPLICAS });
   setFunctions(L, {
     call: (state) => runCommand(state, services, session, true),
@@ -100,7 +117,10 @@ const commandWords = (L: LuaState): readonly Bytes[] | null => {
   const words: Bytes[] = [];
   const count = lua.lua_gettop(L);
   for (let argument = 1; argument <= count; argument++) {
-    const word = lua.lua_type(L, argument) === lua.LUA_TNUMBER ? commandNumberText(lua.lua_tonumber(L, argument)) : textAt(L, argument);
+    const word =
+      lua.lua_type(L, argument) === lua.LUA_TNUMBER
+        ? commandNumberText(lua.lua_tonumber(L, argument))
+        : textAt(L, argument);
     if (word === null) return null;
     words.push(word);
   }
@@ -108,9 +128,11 @@ const commandWords = (L: LuaState): readonly Bytes[] | null => {
 };
 
 const runCommand = (L: LuaState, services: ScriptServices, session: ScriptSession, raises: boolean): number => {
-  if (lua.lua_gettop(L) === 0) return failed(L, error('ERR Please specify at least one argument for this redis lib call'), raises);
+  if (lua.lua_gettop(L) === 0)
+    return failed(L, error('ERR Please specify at least one argument for this redis lib call'), raises);
   const words = commandWords(L);
-  if (words === null) return failed(L, error('ERR Lua redis lib command arguments must be strings or integers'), raises);
+  if (words === null)
+    return failed(L, error('ERR Lua redis lib command arguments must be strings or integers'), raises);
   const reply = services.call(words, session.protocol);
   if (reply instanceof ErrorReply) return failed(L, reply, raises);
   pushReply(L, reply, session.protocol);
@@ -141,7 +163,8 @@ const singleField = (L: LuaState, name: 'err' | 'ok'): number => {
 };
 
 /** An error begins with its code; text without one gets the general one. */
-const errorText = (text: Bytes): string => (text.startsWith('-') ? text.slice(1) : text.includes(' ') ? text : `ERR ${text}`);
+const errorText = (text: Bytes): string =>
+  text.startsWith('-') ? text.slice(1) : text.includes(' ') ? text : `ERR ${text}`;
 
 const setProtocol = (L: LuaState, session: ScriptSession): number => {
   if (lua.lua_gettop(L) !== 1) return raiseError(L, 'redis.setresp() requires one argument.');

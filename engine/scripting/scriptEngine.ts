@@ -1,6 +1,7 @@
 /**
- * What the server and a script engine know of each other. The server has commands, caches and the clock; the engine runs Lua and
- * turns values into replies. An engine is handed to the server when it starts, so that a build without scripts carries no Lua.
+ * What the server and a script engine know of each other. The server has commands, caches and the clock; the engine
+ * runs Lua and turns values into replies. An engine is handed to the server when it starts, so that a build without
+ * scripts carries no Lua.
  *
  * Always holds: at most one run is under way on an engine; a run does nothing between two calls of `step`.
  */
@@ -24,7 +25,9 @@ export interface ScriptedVersion {
 /** What scripts ask of the server around them. */
 export interface ScriptServices {
   readonly version: ScriptedVersion;
-  /** Runs a command as the script's client. A refusal or failure is an error reply. `protocol`: how replies are shaped. */
+  /**
+   * Runs a command as the script's client. A refusal or failure is an error reply. `protocol`: how replies are shaped.
+   */
   call(argv: readonly Bytes[], protocol: 2 | 3): Reply;
   /** Whether the script's user may run the command; null: there is no such command. */
   mayCall(argv: readonly Bytes[]): boolean | null;
@@ -68,7 +71,13 @@ export interface ScriptEngine {
   forget(sha: Bytes): void;
   /** Runs a library's code, which registers functions. A text: why it failed. */
   load(code: Bytes): LoadedLibrary | string;
-  startFunction(library: LoadedLibrary, name: Bytes, keys: readonly Bytes[], args: readonly Bytes[], client: 2 | 3): ScriptRun;
+  startFunction(
+    library: LoadedLibrary,
+    name: Bytes,
+    keys: readonly Bytes[],
+    args: readonly Bytes[],
+    client: 2 | 3,
+  ): ScriptRun;
 }
 
 export type CreateScriptEngine = (services: ScriptServices) => ScriptEngine;

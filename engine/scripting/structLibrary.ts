@@ -1,11 +1,22 @@
 /**
  * The library `struct`: values as C lays them out in memory.
- * Source: the documentation of Roberto Ierusalimschy's struct 0.2, as Redis 7.0 brings it, and that library's behaviour.
+ * Source: the documentation of Roberto Ierusalimschy's struct 0.2, as Redis 7.0 brings it, and that library's
+ * behaviour.
  */
 import type { LuaFunction, LuaState } from 'fengari/src/luaTypes.js';
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { lua } from './luaModules.ts';
-import { argumentError, checkInteger, checkNumber, checkSlots, checkText, isMissing, pushText, raise, setFunctions } from './luaStack.ts';
+import {
+  argumentError,
+  checkInteger,
+  checkNumber,
+  checkSlots,
+  checkText,
+  isMissing,
+  pushText,
+  raise,
+  setFunctions,
+} from './luaStack.ts';
 
 const INTEGER_BYTES_MAX = 32;
 const ALIGNMENT_MAX = 8;
@@ -46,16 +57,23 @@ class Format {
   /** An option that is no item. */
   control(): void {
     switch (this.option) {
-      case ' ': return;
-      case '>': this.isBigEndian = true; return;
-      case '<': this.isBigEndian = false; return;
+      case ' ':
+        return;
+      case '>':
+        this.isBigEndian = true;
+        return;
+      case '<':
+        this.isBigEndian = false;
+        return;
       case '!': {
         const alignment = this.number(ALIGNMENT_MAX);
-        if (alignment === 0 || (alignment & (alignment - 1)) !== 0) raise(this.L, `alignment ${alignment} is not a power of 2`);
+        if (alignment === 0 || (alignment & (alignment - 1)) !== 0)
+          raise(this.L, `alignment ${alignment} is not a power of 2`);
         this.alignment = alignment;
         return;
       }
-      default: argumentError(this.L, 1, `invalid format option '${this.option}'`);
+      default:
+        argumentError(this.L, 1, `invalid format option '${this.option}'`);
     }
   }
 
@@ -140,7 +158,10 @@ const pack: LuaFunction = (L) => {
 const readInteger = (data: Bytes, at: number, size: number, isBigEndian: boolean, isSigned: boolean): number => {
   let value = 0n;
   for (let index = 0; index < size; index++) {
-    value = BigInt.asUintN(64, (value << 8n) | BigInt(data.charCodeAt(isBigEndian ? at + index : at + size - 1 - index)));
+    value = BigInt.asUintN(
+      64,
+      (value << 8n) | BigInt(data.charCodeAt(isBigEndian ? at + index : at + size - 1 - index)),
+    );
   }
   if (!isSigned) return Number(value);
   return Number(size >= 8 ? BigInt.asIntN(64, value) : BigInt.asIntN(size * 8, value));

@@ -1,6 +1,6 @@
 /**
- * The address of an instance: the name that was configured, the IP address that it resolved to, the port. If names are not resolved, both
- * are the same IP address. Source: sentinelAddr in sentinel.c of Redis 7.0.
+ * The address of an instance: the name that was configured, the IP address that it resolved to, the port. If names are
+ * not resolved, both are the same IP address. Source: sentinelAddr in sentinel.c of Redis 7.0.
  */
 import { type Bytes, lower } from '../core/bytes.ts';
 

@@ -1,5 +1,6 @@
 /**
- * Commands about agreement between sentinels: is the primary down, whom do you vote for, are there enough sentinels for a quorum.
+ * Commands about agreement between sentinels: is the primary down, whom do you vote for, are there enough sentinels for
+ * a quorum.
  * Source: sentinelCommand (is-master-down-by-addr), sentinelIsQuorumReachable in sentinel.c of Redis 7.0.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
@@ -16,8 +17,9 @@ const NO_VOTE: Vote = { leader: null, epoch: 0 };
 const NOBODY = bytes('*');
 
 /**
- * IS-MASTER-DOWN-BY-ADDR ip port epoch candidate. Answers [down, leader, leader epoch]. In TILT mode the primary is never reported as down,
- * but votes are still given. Epochs beyond the range of elections are refused; Redis would adopt one.
+ * IS-MASTER-DOWN-BY-ADDR ip port epoch candidate. Answers [down, leader, leader epoch]. In TILT mode the primary is
+ * never reported as down, but votes are still given. Epochs beyond the range of elections are refused; Redis would
+ * adopt one.
  */
 export const isDownByAddress = (sentinel: Sentinel, argv: readonly Bytes[]): Reply => {
   const [, , hostname, portText, epochText, candidate] = argv as readonly [Bytes, Bytes, Bytes, Bytes, Bytes, Bytes];

@@ -1,8 +1,9 @@
 /**
- * A sentinel's connection to an instance. Commands are sent in order, and each reply goes to the callback of its command.
+ * A sentinel's connection to an instance. Commands are sent in order, and each reply goes to the callback of its
+ * command.
  *
- * Always holds: commands that are sent before the connection is open are kept until then. After `close` or a lost connection no callback is
- * called any more, so callers never get a reply that did not arrive.
+ * Always holds: commands that are sent before the connection is open are kept until then. After `close` or a lost
+ * connection no callback is called any more, so callers never get a reply that did not arrive.
  */
 import type { Connection, Host, NetError } from '../host.ts';
 import { type Bytes, EMPTY } from '../core/bytes.ts';
@@ -42,7 +43,11 @@ export class CommandConnection {
       onWritable: (): void => {},
       onClose: (error: NetError | null): void => this.fail(error),
     };
-    this.attempt = target.host.connect(target.ip, target.port, { keepAliveMs: ms(0), bind: target.bind, isTls: target.isTls }, handlers,
+    this.attempt = target.host.connect(
+      target.ip,
+      target.port,
+      { keepAliveMs: ms(0), bind: target.bind, isTls: target.isTls },
+      handlers,
       (result) => {
         this.attempt = null;
         if (typeof result === 'string') {
@@ -52,7 +57,8 @@ export class CommandConnection {
         this.connection = result;
         for (const chunk of this.early) result.write(chunk);
         this.early = [];
-      });
+      },
+    );
   }
 
   /** Our address as the other end sees it; empty until the connection is open. */

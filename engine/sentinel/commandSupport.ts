@@ -7,7 +7,7 @@ import type { Sentinel } from './sentinel.ts';
 
 /** Saves the configuration. If that fails, the change stays in force anyway. */
 export const saveAndReply = (sentinel: Sentinel): Reply =>
-  (sentinel.services.saveConfig() ? OK : error('ERR Failed to save config file. Check server logs.'));
+  sentinel.services.saveConfig() ? OK : error('ERR Failed to save config file. Check server logs.');
 
 /** Calls `use` with the primary of that name, or answers that there is none. */
 export const withPrimary = (sentinel: Sentinel, name: Bytes, use: (primary: WatchedPrimary) => Reply): Reply => {

@@ -1,6 +1,7 @@
 /**
- * SENTINEL FAILOVER … COORDINATED, of Valkey 9: the primary itself hands its role over. It pauses its writers, waits until the chosen replica has all of
- * their writes, and follows it; the sentinel sees the new role in INFO, then cuts the clients off at both, so that they ask again who the primary is.
+ * SENTINEL FAILOVER … COORDINATED, of Valkey 9: the primary itself hands its role over. It pauses its writers, waits
+ * until the chosen replica has all of their writes, and follows it; the sentinel sees the new role in INFO, then cuts
+ * the clients off at both, so that they ask again who the primary is.
  * Source: sentinel.c of Valkey 9 (sentinelFailoverSendFailover), for behaviour; its requests were recorded.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
@@ -19,12 +20,19 @@ export const handoverMs = (sentinel: Sentinel, primary: WatchedPrimary): number 
 };
 
 /** Returns false if there is no connection. */
-export const askForHandover = (sentinel: Sentinel, primary: WatchedPrimary, { address }: WatchedReplica, withinMs: number): boolean => {
+export const askForHandover = (
+  sentinel: Sentinel,
+  primary: WatchedPrimary,
+  { address }: WatchedReplica,
+  withinMs: number,
+): boolean => {
   const name = (word: string): Bytes => sentinel.command(primary, word);
   const within = bytes(String(withinMs));
   const commands: readonly (readonly Bytes[])[] = [
-    [name('MULTI')], [name('CLIENT'), bytes('PAUSE'), within, bytes('WRITE')],
-    [name('FAILOVER'), bytes('TO'), sentinel.shown(address), bytes(String(address.port)), bytes('TIMEOUT'), within], [name('EXEC')],
+    [name('MULTI')],
+    [name('CLIENT'), bytes('PAUSE'), within, bytes('WRITE')],
+    [name('FAILOVER'), bytes('TO'), sentinel.shown(address), bytes(String(address.port)), bytes('TIMEOUT'), within],
+    [name('EXEC')],
   ];
   return commands.every((argv) => send(primary, argv, () => {}));
 };
@@ -33,7 +41,8 @@ export const askForHandover = (sentinel: Sentinel, primary: WatchedPrimary, { ad
 export const endHandover = (sentinel: Sentinel, primary: WatchedPrimary, promoted: WatchedReplica): void => {
   const name = (word: string): Bytes => sentinel.command(primary, word);
   for (const instance of [primary, promoted]) {
-    for (const argv of [[name('MULTI')], ...killClients(name), [name('CLIENT'), bytes('UNPAUSE')], [name('EXEC')]]) send(instance, argv, () => {});
+    for (const argv of [[name('MULTI')], ...killClients(name), [name('CLIENT'), bytes('UNPAUSE')], [name('EXEC')]])
+      send(instance, argv, () => {});
   }
 };
 

@@ -13,19 +13,33 @@ const PORT_MAX = 65535;
 
 /** Returns the new primary, or an error. */
 export const createPrimary = (
-  sentinel: Sentinel, name: Bytes, hostname: Bytes, port: number, quorum: number,
+  sentinel: Sentinel,
+  name: Bytes,
+  hostname: Bytes,
+  port: number,
+  quorum: number,
 ): WatchedPrimary | string => {
   const address = addressOf(sentinel, hostname, port);
   if (typeof address === 'string') return address;
   if (sentinel.primaries.has(name)) return SENTINEL_TEXT.duplicatePrimary;
   return sentinel.addPrimary(name, address, {
-    quorum, parallelSyncs: 1, failoverTimeoutMs: sentinel.periods.defaultFailoverTimeout, authPass: null, authUser: null,
-    notificationScript: null, clientReconfigScript: null, rebootDownAfterMs: 0, renamedCommands: new Map(),
+    quorum,
+    parallelSyncs: 1,
+    failoverTimeoutMs: sentinel.periods.defaultFailoverTimeout,
+    authPass: null,
+    authUser: null,
+    notificationScript: null,
+    clientReconfigScript: null,
+    rebootDownAfterMs: 0,
+    renamedCommands: new Map(),
   });
 };
 
 export const createReplica = (
-  sentinel: Sentinel, primary: WatchedPrimary, hostname: Bytes, port: number,
+  sentinel: Sentinel,
+  primary: WatchedPrimary,
+  hostname: Bytes,
+  port: number,
 ): WatchedReplica | string => {
   const address = addressOf(sentinel, hostname, port);
   if (typeof address === 'string') return address;
@@ -33,7 +47,11 @@ export const createReplica = (
 };
 
 export const createPeer = (
-  sentinel: Sentinel, primary: WatchedPrimary, hostname: Bytes, port: number, runId: Bytes,
+  sentinel: Sentinel,
+  primary: WatchedPrimary,
+  hostname: Bytes,
+  port: number,
+  runId: Bytes,
 ): PeerSentinel | string => {
   const address = addressOf(sentinel, hostname, port);
   if (typeof address === 'string') return address;

@@ -1,5 +1,6 @@
 /**
- * Decides who is down: subjectively, if this sentinel gets no valid reply for too long; objectively, if enough sentinels agree.
+ * Decides who is down: subjectively, if this sentinel gets no valid reply for too long; objectively, if enough
+ * sentinels agree.
  * Source: sentinelCheckSubjectivelyDown, sentinelCheckObjectivelyDown, sentinelAskMasterStateToOtherSentinels and
  * sentinelReceiveIsMasterDownReply in sentinel.c of Redis 7.0.
  */
@@ -23,7 +24,8 @@ export const checkSubjectivelyDown = (sentinel: Sentinel, instance: Instance): v
   if (link.activePingMs !== 0) silentMs = now - link.activePingMs;
   else if (link.isDisconnected && !link.isOpening) silentMs = now - link.lastAvailableMs;
   closeStaleLinks(sentinel, instance, now);
-  const isDown = silentMs > instance.downAfterMs || (instance.kind === 'primary' && isOutOfService(sentinel, instance, now));
+  const isDown =
+    silentMs > instance.downAfterMs || (instance.kind === 'primary' && isOutOfService(sentinel, instance, now));
   if (isDown && !instance.isSdown) {
     instance.sdownSinceMs = now;
     instance.isSdown = true;
@@ -48,10 +50,20 @@ const isOutOfService = (sentinel: Sentinel, primary: WatchedPrimary, now: number
 /** Closes connections on which a reply is long overdue, because they may be dead. They are then opened again. */
 const closeStaleLinks = (sentinel: Sentinel, { link, downAfterMs }: Instance, now: number): void => {
   const { minLinkReconnect, publish } = sentinel.periods;
-  if (link.commands !== null && now - link.commandsOpenedMs > minLinkReconnect && link.activePingMs !== 0
-    && now - link.activePingMs > downAfterMs / 2 && now - link.lastPongMs > downAfterMs / 2) link.closeCommands();
-  if (link.pubsub !== null && now - link.pubsubOpenedMs > minLinkReconnect
-    && now - link.pubsubActivityMs > publish * SILENT_HELLO_PERIODS) link.closePubsub();
+  if (
+    link.commands !== null &&
+    now - link.commandsOpenedMs > minLinkReconnect &&
+    link.activePingMs !== 0 &&
+    now - link.activePingMs > downAfterMs / 2 &&
+    now - link.lastPongMs > downAfterMs / 2
+  )
+    link.closeCommands();
+  if (
+    link.pubsub !== null &&
+    now - link.pubsubOpenedMs > minLinkReconnect &&
+    now - link.pubsubActivityMs > publish * SILENT_HELLO_PERIODS
+  )
+    link.closePubsub();
 };
 
 export const checkObjectivelyDown = (sentinel: Sentinel, primary: WatchedPrimary): void => {
@@ -75,8 +87,8 @@ export const checkObjectivelyDown = (sentinel: Sentinel, primary: WatchedPrimary
 };
 
 /**
- * Asks the other sentinels whether the primary is down. During a failover this also requests their votes. `isForced`: ask now, even if they
- * were asked recently.
+ * Asks the other sentinels whether the primary is down. During a failover this also requests their votes. `isForced`:
+ * ask now, even if they were asked recently.
  */
 export const askOthers = (sentinel: Sentinel, primary: WatchedPrimary, isForced: boolean): void => {
   const now = sentinel.nowMs;
@@ -90,10 +102,18 @@ export const askOthers = (sentinel: Sentinel, primary: WatchedPrimary, isForced:
     }
     if (!primary.isSdown || peer.link.isDisconnected || (!isForced && elapsedMs < ask)) continue;
     const candidate = primary.isFailingOver ? sentinel.id : bytes('*');
-    send(peer, [
-      sentinel.command(primary, 'SENTINEL'), bytes(SENTINEL_COMMAND.isPrimaryDown), sentinel.shown(address), bytes(String(address.port)),
-      bytes(String(sentinel.currentEpoch)), candidate,
-    ], (reply) => readAnswer(sentinel, peer, reply));
+    send(
+      peer,
+      [
+        sentinel.command(primary, 'SENTINEL'),
+        bytes(SENTINEL_COMMAND.isPrimaryDown),
+        sentinel.shown(address),
+        bytes(String(address.port)),
+        bytes(String(sentinel.currentEpoch)),
+        candidate,
+      ],
+      (reply) => readAnswer(sentinel, peer, reply),
+    );
   }
 };
 

@@ -1,6 +1,6 @@
 /**
- * Elects the leader of a failover. A sentinel has one vote in each epoch. The leader needs a majority of all known sentinels, and at least
- * the quorum.
+ * Elects the leader of a failover. A sentinel has one vote in each epoch. The leader needs a majority of all known
+ * sentinels, and at least the quorum.
  * Source: sentinelVoteLeader, sentinelGetLeader in sentinel.c of Redis 7.0.
  */
 import { type Bytes, detach, lower } from '../core/bytes.ts';
@@ -16,8 +16,8 @@ export interface Vote {
 }
 
 /**
- * Votes for `candidate` in `epoch`, unless this sentinel has voted in that epoch already. Returns the vote that is valid now; it is saved
- * before it is sent.
+ * Votes for `candidate` in `epoch`, unless this sentinel has voted in that epoch already. Returns the vote that is
+ * valid now; it is saved before it is sent.
  */
 export const vote = (sentinel: Sentinel, primary: WatchedPrimary, epoch: number, candidate: Bytes): Vote => {
   const { services } = sentinel;
@@ -33,9 +33,20 @@ export const vote = (sentinel: Sentinel, primary: WatchedPrimary, epoch: number,
     primary.leaderEpoch = sentinel.currentEpoch;
     primary.voteCause = sentinel.host.cause();
     services.saveConfig();
-    sentinel.plainEvent('warning', SENTINEL_EVENT.voteForLeader, primary, `${primary.leader} ${primary.leaderEpoch}`, because);
+    sentinel.plainEvent(
+      'warning',
+      SENTINEL_EVENT.voteForLeader,
+      primary,
+      `${primary.leader} ${primary.leaderEpoch}`,
+      because,
+    );
     sentinel.host.note({
-      kind: 'vote', name: primary.name, epoch: primary.leaderEpoch, voter: sentinel.id, candidate: primary.leader, because,
+      kind: 'vote',
+      name: primary.name,
+      epoch: primary.leaderEpoch,
+      voter: sentinel.id,
+      candidate: primary.leader,
+      because,
     });
     // After a vote for another sentinel, we leave it time before we try a failover ourselves.
     if (lower(candidate) !== lower(sentinel.id)) primary.failoverStartMs = sentinel.nowMs + sentinel.desyncMs;
@@ -50,7 +61,10 @@ export interface Count {
   readonly because: readonly CauseId[];
 }
 
-/** Returns the winner of `epoch`, if there is one yet. Our own vote goes to the candidate with the most votes, or to ourselves. */
+/**
+ * Returns the winner of `epoch`, if there is one yet. Our own vote goes to the candidate with the most votes, or to
+ * ourselves.
+ */
 export const leaderOf = (sentinel: Sentinel, primary: WatchedPrimary, epoch: number): Count => {
   const known = primary.sentinels.size + 1;
   const counts = new Map<Bytes, number>();

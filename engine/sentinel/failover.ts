@@ -62,15 +62,25 @@ export const start = (sentinel: Sentinel, primary: WatchedPrimary): void => {
 export const step = (sentinel: Sentinel, primary: WatchedPrimary): void => {
   switch (primary.failoverState) {
     case 'none':
-    case 'update-config': return;
-    case 'wait-start': waitStart(sentinel, primary); return;
-    case 'select-replica': select(sentinel, primary); return;
-    case 'send-replicaof-noone': sendNoOne(sentinel, primary); return;
+    case 'update-config':
+      return;
+    case 'wait-start':
+      waitStart(sentinel, primary);
+      return;
+    case 'select-replica':
+      select(sentinel, primary);
+      return;
+    case 'send-replicaof-noone':
+      sendNoOne(sentinel, primary);
+      return;
     case 'wait-promotion':
       if (hasTimedOut(sentinel, primary)) abort(sentinel, primary, SENTINEL_EVENT.abortReplicaTimeout);
       return;
-    case 'reconf-replicas': reconfigureReplicas(sentinel, primary); return;
-    default: unreachable(primary.failoverState);
+    case 'reconf-replicas':
+      reconfigureReplicas(sentinel, primary);
+      return;
+    default:
+      unreachable(primary.failoverState);
   }
 };
 
@@ -82,8 +92,11 @@ const enter = (sentinel: Sentinel, primary: WatchedPrimary, state: FailoverState
 const hasTimedOut = (sentinel: Sentinel, primary: WatchedPrimary): boolean =>
   sentinel.nowMs - primary.failoverStateChangedMs > primary.options.failoverTimeoutMs;
 
-type AbortEvent = typeof SENTINEL_EVENT.abortNotElected | typeof SENTINEL_EVENT.abortNoGoodReplica
-  | typeof SENTINEL_EVENT.abortReplicaTimeout | typeof SENTINEL_EVENT.abortPrimaryTimeout;
+type AbortEvent =
+  | typeof SENTINEL_EVENT.abortNotElected
+  | typeof SENTINEL_EVENT.abortNoGoodReplica
+  | typeof SENTINEL_EVENT.abortReplicaTimeout
+  | typeof SENTINEL_EVENT.abortPrimaryTimeout;
 
 const ABORT_MARKS: Readonly<Record<AbortEvent, MarkName>> = {
   [SENTINEL_EVENT.abortNotElected]: 'sentinelNotElected',
@@ -112,9 +125,17 @@ const waitStart = (sentinel: Sentinel, primary: WatchedPrimary): void => {
   }
   sentinel.event('warning', SENTINEL_EVENT.electedLeader, primary, '', because);
   sentinel.host.note({
-    kind: 'leader', name: primary.name, epoch: primary.failoverEpoch, leader: sentinel.id,
-    countedEpoch: sentinel.currentEpoch, votes, known,
-    quorum: primary.options.quorum, isForced: primary.isForced, ...(primary.isCoordinated ? { isCoordinated: true } : {}), because,
+    kind: 'leader',
+    name: primary.name,
+    epoch: primary.failoverEpoch,
+    leader: sentinel.id,
+    countedEpoch: sentinel.currentEpoch,
+    votes,
+    known,
+    quorum: primary.options.quorum,
+    isForced: primary.isForced,
+    ...(primary.isCoordinated ? { isCoordinated: true } : {}),
+    because,
   });
   if (sentinel.crashAfterElection) {
     crash(sentinel);
@@ -138,8 +159,13 @@ const select = (sentinel: Sentinel, primary: WatchedPrimary): void => {
   const because = [replica.infoCause];
   sentinel.event('warning', SENTINEL_EVENT.selectedReplica, replica, '', because);
   sentinel.host.note({
-    kind: 'selected', name: primary.name, replica: sentinel.place(replica.address), priority: replica.priority,
-    replOffset: replica.replOffset, runId: replica.runId ?? sentinel.id, because,
+    kind: 'selected',
+    name: primary.name,
+    replica: sentinel.place(replica.address),
+    priority: replica.priority,
+    replOffset: replica.replOffset,
+    runId: replica.runId ?? sentinel.id,
+    because,
   });
   replica.isPromoted = true;
   primary.promoted = replica;
@@ -220,8 +246,9 @@ const reconfigureReplicas = (sentinel: Sentinel, primary: WatchedPrimary): void 
 
 const detectEnd = (sentinel: Sentinel, primary: WatchedPrimary, promoted: WatchedReplica): void => {
   if (promoted.isSdown) return;
-  const waiting = [...primary.replicas.values()]
-    .filter((replica) => !replica.isPromoted && replica.reconf !== 'done' && !replica.hasReconfTimedOut && !replica.isSdown);
+  const waiting = [...primary.replicas.values()].filter(
+    (replica) => !replica.isPromoted && replica.reconf !== 'done' && !replica.hasReconfTimedOut && !replica.isSdown,
+  );
   const isLate = hasTimedOut(sentinel, primary);
   if (isLate) {
     mark(sentinel.host, 'sentinelFailoverEndedByTimeout');
@@ -245,7 +272,12 @@ const detectEnd = (sentinel: Sentinel, primary: WatchedPrimary, promoted: Watche
 export const switchToPromoted = (sentinel: Sentinel, primary: WatchedPrimary): void => {
   const to = (primary.promoted ?? primary).address;
   const from = primary.address;
-  sentinel.plainEvent('warning', SENTINEL_EVENT.switchPrimary, primary,
-    `${primary.name} ${sentinel.shown(from)} ${from.port} ${sentinel.shown(to)} ${to.port}`, [primary.promoted?.infoCause ?? primary.infoCause]);
+  sentinel.plainEvent(
+    'warning',
+    SENTINEL_EVENT.switchPrimary,
+    primary,
+    `${primary.name} ${sentinel.shown(from)} ${from.port} ${sentinel.shown(to)} ${to.port}`,
+    [primary.promoted?.infoCause ?? primary.infoCause],
+  );
   switchAddress(sentinel, primary, to.hostname, to.port);
 };

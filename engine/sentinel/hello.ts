@@ -1,7 +1,7 @@
 /**
- * Hello messages: with them the sentinels of a primary find each other and spread new configurations. They are published at the nodes and
- * sent to the other sentinels directly. The eight fields are ip, port, run ID and current epoch of the sentinel, then name, ip, port and
- * config epoch of the primary.
+ * Hello messages: with them the sentinels of a primary find each other and spread new configurations. They are
+ * published at the nodes and sent to the other sentinels directly. The eight fields are ip, port, run ID and current
+ * epoch of the sentinel, then name, ip, port and config epoch of the primary.
  *
  * Always holds: an invalid hello, or one about a primary that is not watched, changes nothing.
  * Source: sentinelSendHello, sentinelProcessHelloMessage in sentinel.c of Redis 7.0.
@@ -33,8 +33,10 @@ export const sendHello = (sentinel: Sentinel, instance: Instance): void => {
   const ip = sentinel.announceIp ?? own;
   const port = sentinel.announcePort === 0 ? replicationPort(sentinel.services.settings) : sentinel.announcePort;
   const at = primary.currentAddress;
-  const payload = bytes(`${ip},${port},${sentinel.id},${sentinel.currentEpoch},`
-    + `${primary.name},${sentinel.shown(at)},${at.port},${primary.configEpoch}`);
+  const payload = bytes(
+    `${ip},${port},${sentinel.id},${sentinel.currentEpoch},` +
+      `${primary.name},${sentinel.shown(at)},${at.port},${primary.configEpoch}`,
+  );
   send(instance, [sentinel.command(primary, 'PUBLISH'), HELLO_CHANNEL, payload], (reply: Reply) => {
     if (!(reply instanceof ErrorReply)) instance.lastPublishMs = sentinel.nowMs;
   });
@@ -60,14 +62,22 @@ interface Hello {
 }
 
 /**
- * Returns the hello, or why it is invalid. Anybody who can publish at a node can send such messages. Redis accepts numbers followed by
- * other text, so that one bad message can set an epoch that no election can exceed.
+ * Returns the hello, or why it is invalid. Anybody who can publish at a node can send such messages. Redis accepts
+ * numbers followed by other text, so that one bad message can set an epoch that no election can exceed.
  */
 const parseHello = (text: Bytes): Hello | string => {
   const fields = text.split(',') as Bytes[];
   if (fields.length !== HELLO_FIELDS) return `it has ${fields.length} fields`;
-  const [ip, portText, runId, currentText, name, primaryIp, primaryPortText, configText] = fields as
-    [Bytes, Bytes, Bytes, Bytes, Bytes, Bytes, Bytes, Bytes];
+  const [ip, portText, runId, currentText, name, primaryIp, primaryPortText, configText] = fields as [
+    Bytes,
+    Bytes,
+    Bytes,
+    Bytes,
+    Bytes,
+    Bytes,
+    Bytes,
+    Bytes,
+  ];
   const port = parseSafeInteger(portText) ?? -1;
   const currentEpoch = parseSafeInteger(currentText) ?? -1;
   const primaryPort = parseSafeInteger(primaryPortText) ?? -1;
@@ -75,7 +85,16 @@ const parseHello = (text: Bytes): Hello | string => {
   if (port < 0 || currentEpoch < 0 || primaryPort < 0 || configEpoch < 0) return 'a port or an epoch is no number';
   if (port > PORT_MAX || primaryPort > PORT_MAX) return 'a port is too great';
   if (runId.length !== ID_LENGTH) return `a run ID of ${runId.length} characters`;
-  return { ip: detach(ip), port, runId: detach(runId), currentEpoch, name, primaryIp: detach(primaryIp), primaryPort, configEpoch };
+  return {
+    ip: detach(ip),
+    port,
+    runId: detach(runId),
+    currentEpoch,
+    name,
+    primaryIp: detach(primaryIp),
+    primaryPort,
+    configEpoch,
+  };
 };
 
 /** Processes a hello of another sentinel. Our own hellos are ignored. */
@@ -106,7 +125,12 @@ export const processHello = (sentinel: Sentinel, text: Bytes): void => {
 const addOrMovePeer = (sentinel: Sentinel, primary: WatchedPrimary, hello: Hello): PeerSentinel | null => {
   const hasMoved = forget(primary, hello.runId);
   if (hasMoved) {
-    sentinel.event('notice', SENTINEL_EVENT.sentinelAddressSwitch, primary, ` ip ${hello.ip} port ${hello.port} for ${hello.runId}`);
+    sentinel.event(
+      'notice',
+      SENTINEL_EVENT.sentinelAddressSwitch,
+      primary,
+      ` ip ${hello.ip} port ${hello.port} for ${hello.runId}`,
+    );
   } else dropOldAtAddress(sentinel, primary, hello);
   const peer = sentinel.addPeer(primary, hello.ip, hello.port, hello.runId);
   if (peer === null) return null;
@@ -164,7 +188,8 @@ const adopt = (sentinel: Sentinel, primary: WatchedPrimary, peer: PeerSentinel, 
   sentinel.noteEpochs(primary);
   const old = primary.address;
   if (old.port === hello.primaryPort && sentinel.isAt(old, hello.primaryIp)) {
-    if (sentinel.endsOvertakenFailovers && primary.isFailingOver && hello.configEpoch > primary.failoverEpoch) endOvertaken(sentinel, primary, peer);
+    if (sentinel.endsOvertakenFailovers && primary.isFailingOver && hello.configEpoch > primary.failoverEpoch)
+      endOvertaken(sentinel, primary, peer);
     return;
   }
   if (numericAddress(hello.primaryIp) === null && !sentinel.resolveHostnames) return;
@@ -172,14 +197,21 @@ const adopt = (sentinel: Sentinel, primary: WatchedPrimary, peer: PeerSentinel, 
   mark(sentinel.host, primary.isFailingOver ? 'sentinelFailoverOvertaken' : 'sentinelConfigAdopted');
   sentinel.event('warning', SENTINEL_EVENT.configUpdateFrom, peer, '', because);
   const from = `${primary.name} ${sentinel.shown(old)} ${old.port}`;
-  sentinel.plainEvent('warning', SENTINEL_EVENT.switchPrimary, primary, `${from} ${hello.primaryIp} ${hello.primaryPort}`, because);
+  sentinel.plainEvent(
+    'warning',
+    SENTINEL_EVENT.switchPrimary,
+    primary,
+    `${from} ${hello.primaryIp} ${hello.primaryPort}`,
+    because,
+  );
   switchAddress(sentinel, primary, hello.primaryIp, hello.primaryPort);
   callReconfigScript(sentinel, primary, 'observer', old, primary.address);
 };
 
 /**
- * Not in Redis: there a sentinel whose failover is still open goes on with it, although others have failed over again since, back to the
- * primary that it is replacing. When its replica returns, it makes that one the primary, under the epoch of the newer failover.
+ * Not in Redis: there a sentinel whose failover is still open goes on with it, although others have failed over again
+ * since, back to the primary that it is replacing. When its replica returns, it makes that one the primary, under the
+ * epoch of the newer failover.
  */
 const endOvertaken = (sentinel: Sentinel, primary: WatchedPrimary, peer: PeerSentinel): void => {
   mark(sentinel.host, 'sentinelFailoverOvertaken');

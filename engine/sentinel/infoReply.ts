@@ -15,8 +15,8 @@ import { callReconfigScript } from './reconfigScript.ts';
 import { ID_LENGTH, type Sentinel } from './sentinel.ts';
 
 /**
- * A node that wrongly reports the role of a primary is left alone for this many hello periods, because a new configuration may be on its
- * way.
+ * A node that wrongly reports the role of a primary is left alone for this many hello periods, because a new
+ * configuration may be on its way.
  */
 const CONVERT_HELLO_PERIODS = 4;
 
@@ -24,10 +24,20 @@ const LINE_END = '\r\n';
 
 /** The first letters of all fields that are read here. */
 const FIELD_INITIALS: string = [
-  'run_id', 'role', 'replica_announced', infoReplicaName(0), INFO_REPLICATION.primaryLinkDownSinceSeconds,
-  INFO_REPLICATION.primaryHost, INFO_REPLICATION.primaryPort, INFO_REPLICATION.primaryLinkStatus,
-  INFO_REPLICATION.replicaPriority, INFO_REPLICATION.replicaReplOffset, INFO_REPLICATION.failoverState,
-].map((name) => name.charAt(0)).join('');
+  'run_id',
+  'role',
+  'replica_announced',
+  infoReplicaName(0),
+  INFO_REPLICATION.primaryLinkDownSinceSeconds,
+  INFO_REPLICATION.primaryHost,
+  INFO_REPLICATION.primaryPort,
+  INFO_REPLICATION.primaryLinkStatus,
+  INFO_REPLICATION.replicaPriority,
+  INFO_REPLICATION.replicaReplOffset,
+  INFO_REPLICATION.failoverState,
+]
+  .map((name) => name.charAt(0))
+  .join('');
 
 /** Reads an INFO reply, then acts on it, except in TILT mode. */
 export const refreshInfo = (sentinel: Sentinel, instance: WatchedPrimary | WatchedReplica, text: Bytes): void => {
@@ -45,7 +55,8 @@ export const refreshInfo = (sentinel: Sentinel, instance: WatchedPrimary | Watch
     const field = text.slice(start, colon);
     const value = slice(text, colon + 1, end);
     if (field === 'run_id') takeRunId(sentinel, instance, value);
-    else if (field === 'role') role = value === roleWord('primary') ? 'primary' : value === roleWord('replica') ? 'replica' : role;
+    else if (field === 'role')
+      role = value === roleWord('primary') ? 'primary' : value === roleWord('replica') ? 'replica' : role;
     else if (field === INFO_REPLICATION.failoverState) takeFailover(sentinel, instance, value !== 'no-failover');
     else if (instance.kind === 'primary') takeReplica(sentinel, instance, field, value);
     else takeReplicaField(sentinel, instance, field, value, role);
@@ -94,7 +105,11 @@ const takeReplica = (sentinel: Sentinel, primary: WatchedPrimary, field: string,
 
 /** Fields that count only after `role:slave`; Redis writes them in that order. */
 const takeReplicaField = (
-  sentinel: Sentinel, replica: WatchedReplica, field: string, value: Bytes, role: Role | null,
+  sentinel: Sentinel,
+  replica: WatchedReplica,
+  field: string,
+  value: Bytes,
+  role: Role | null,
 ): void => {
   if (field === INFO_REPLICATION.primaryLinkDownSinceSeconds) {
     replica.primaryLinkDownMs = Math.trunc(Number(value)) * 1000;
@@ -114,10 +129,18 @@ const takeReplicaField = (
         replica.confChangedMs = sentinel.nowMs;
       }
       break;
-    case INFO_REPLICATION.primaryLinkStatus: replica.primaryLinkUp = value === 'up'; break;
-    case INFO_REPLICATION.replicaPriority: replica.priority = Number(value); break;
-    case INFO_REPLICATION.replicaReplOffset: replica.replOffset = Number(value); break;
-    case 'replica_announced': replica.isAnnounced = Number(value) !== 0; break;
+    case INFO_REPLICATION.primaryLinkStatus:
+      replica.primaryLinkUp = value === 'up';
+      break;
+    case INFO_REPLICATION.replicaPriority:
+      replica.priority = Number(value);
+      break;
+    case INFO_REPLICATION.replicaReplOffset:
+      replica.replOffset = Number(value);
+      break;
+    case 'replica_announced':
+      replica.isAnnounced = Number(value) !== 0;
+      break;
   }
 };
 
@@ -142,8 +165,13 @@ const handlePrimaryClaim = (sentinel: Sentinel, replica: WatchedReplica): void =
   }
   const waitMs = sentinel.periods.publish * CONVERT_HELLO_PERIODS;
   const now = sentinel.nowMs;
-  if (replica.isPromoted || !primary.looksSane(now, sentinel.periods.info) || !replica.wasUpFor(waitMs, now)
-    || now - replica.roleReportedMs <= waitMs) return;
+  if (
+    replica.isPromoted ||
+    !primary.looksSane(now, sentinel.periods.info) ||
+    !replica.wasUpFor(waitMs, now) ||
+    now - replica.roleReportedMs <= waitMs
+  )
+    return;
   if (!sendReplicaof(sentinel, replica, primary.address)) return;
   mark(sentinel.host, 'sentinelConvertedPrimary');
   sentinel.event('notice', SENTINEL_EVENT.convertToReplica, replica, '', [replica.infoCause, primary.infoCause]);
@@ -158,15 +186,23 @@ const follows = (sentinel: Sentinel, replica: WatchedReplica): void => {
   if (isStuck || replica.primaryPort !== primary.address.port || !sentinel.isAt(primary.address, host)) {
     const waitMs = primary.options.failoverTimeoutMs;
     const sinceMs = isStuck ? replica.reportsFailoverSinceMs : replica.confChangedMs;
-    if (primary.looksSane(now, sentinel.periods.info) && replica.wasUpFor(waitMs, now) && now - sinceMs > waitMs
-      && sendReplicaof(sentinel, replica, primary.address)) {
+    if (
+      primary.looksSane(now, sentinel.periods.info) &&
+      replica.wasUpFor(waitMs, now) &&
+      now - sinceMs > waitMs &&
+      sendReplicaof(sentinel, replica, primary.address)
+    ) {
       mark(sentinel.host, 'sentinelFixedReplica');
       sentinel.event('notice', SENTINEL_EVENT.fixReplicaConfig, replica, '', [replica.infoCause, primary.infoCause]);
     }
   }
   const { promoted } = primary;
-  if (replica.reconf === 'sent' && promoted !== null && replica.primaryPort === promoted.address.port
-    && sentinel.isAt(promoted.address, host)) {
+  if (
+    replica.reconf === 'sent' &&
+    promoted !== null &&
+    replica.primaryPort === promoted.address.port &&
+    sentinel.isAt(promoted.address, host)
+  ) {
     replica.reconf = 'in-progress';
     sentinel.event('notice', SENTINEL_EVENT.reconfInProgress, replica, '', [replica.infoCause]);
   }

@@ -1,6 +1,7 @@
 /**
- * What a sentinel knows about other processes: the primaries that it watches, their replicas, and the other sentinels of each primary.
- * Mostly data; the logic is in the neighbouring files. Times are wall-clock milliseconds; 0 means never.
+ * What a sentinel knows about other processes: the primaries that it watches, their replicas, and the other sentinels
+ * of each primary. Mostly data; the logic is in the neighbouring files. Times are wall-clock milliseconds; 0 means
+ * never.
  * Source: sentinelRedisInstance in sentinel.c of Redis 7.0.
  */
 import { type Bytes, EMPTY } from '../core/bytes.ts';
@@ -39,7 +40,14 @@ abstract class InstanceBase {
   roleReportedMs: number;
   downAfterMs: number;
 
-  constructor(name: Bytes, address: InstanceAddress, link: InstanceLink, role: Role, downAfterMs: number, nowMs: number) {
+  constructor(
+    name: Bytes,
+    address: InstanceAddress,
+    link: InstanceLink,
+    role: Role,
+    downAfterMs: number,
+    nowMs: number,
+  ) {
     this.name = name;
     this.address = address;
     this.link = link;
@@ -57,12 +65,18 @@ abstract class InstanceBase {
 }
 
 /**
- *     none --odown, or SENTINEL FAILOVER--> wait-start --elected--> select-replica --> send-replicaof-noone
+ * none --odown, or SENTINEL FAILOVER--> wait-start --elected--> select-replica --> send-replicaof-noone
  *       --sent--> wait-promotion --INFO says primary--> reconf-replicas --all done, or timeout--> update-config --> none
  *     each of the first four aborts to none
  */
 export type FailoverState =
-  | 'none' | 'wait-start' | 'select-replica' | 'send-replicaof-noone' | 'wait-promotion' | 'reconf-replicas' | 'update-config';
+  | 'none'
+  | 'wait-start'
+  | 'select-replica'
+  | 'send-replicaof-noone'
+  | 'wait-promotion'
+  | 'reconf-replicas'
+  | 'update-config';
 
 /** Options of `sentinel monitor` and SENTINEL SET. */
 export interface PrimaryOptions {
@@ -111,7 +125,12 @@ export class WatchedPrimary extends InstanceBase {
   promoted: WatchedReplica | null = null;
 
   constructor(
-    name: Bytes, address: InstanceAddress, link: InstanceLink, options: PrimaryOptions, downAfterMs: number, nowMs: number,
+    name: Bytes,
+    address: InstanceAddress,
+    link: InstanceLink,
+    options: PrimaryOptions,
+    downAfterMs: number,
+    nowMs: number,
   ) {
     super(name, address, link, 'primary', downAfterMs, nowMs);
     this.options = options;
@@ -194,4 +213,4 @@ export type Instance = WatchedPrimary | WatchedReplica | PeerSentinel;
 
 /** The primary that an instance belongs to; a primary belongs to itself. */
 export const primaryOf = (instance: Instance): WatchedPrimary =>
-  (instance.kind === 'primary' ? instance : instance.primary);
+  instance.kind === 'primary' ? instance : instance.primary;

@@ -1,6 +1,6 @@
 /**
- * The connections to an instance, and when something was last received. If several primaries have the same other sentinel, they share one
- * link to it. Times are wall-clock milliseconds; 0 means never.
+ * The connections to an instance, and when something was last received. If several primaries have the same other
+ * sentinel, they share one link to it. Times are wall-clock milliseconds; 0 means never.
  * Source: instanceLink in sentinel.c of Redis 7.0.
  */
 import { assert } from '../core/errors.ts';

@@ -1,6 +1,6 @@
 /**
- * An instance in the reply of SENTINEL MASTER, REPLICAS and SENTINELS: a map of strings in a fixed order, since some clients read the flat
- * form by position. Source: addReplySentinelRedisInstance in sentinel.c of Redis 7.0.
+ * An instance in the reply of SENTINEL MASTER, REPLICAS and SENTINELS: a map of strings in a fixed order, since some
+ * clients read the flat form by position. Source: addReplySentinelRedisInstance in sentinel.c of Redis 7.0.
  */
 import { type Bytes, EMPTY, bytes } from '../core/bytes.ts';
 import { MapReply } from '../protocol/reply.ts';
@@ -27,16 +27,21 @@ const fieldsOf = (sentinel: Sentinel, instance: Instance): readonly Field[] => {
 const commonFields = (sentinel: Sentinel, instance: Instance, now: number): readonly Field[] => {
   const { link, address } = instance;
   const fields: Field[] = [
-    ['name', instance.name], ['ip', sentinel.shown(address)], ['port', address.port], ['runid', instance.runId ?? EMPTY],
+    ['name', instance.name],
+    ['ip', sentinel.shown(address)],
+    ['port', address.port],
+    ['runid', instance.runId ?? EMPTY],
     ['flags', flagsOf(instance).join(',')],
-    ['link-pending-commands', link.pendingCommands], ['link-refcount', link.shares],
+    ['link-pending-commands', link.pendingCommands],
+    ['link-refcount', link.shares],
   ];
   if (instance.kind === 'primary' && instance.isFailingOver) {
     fields.push(['failover-state', FAILOVER_STATE_WORD[instance.failoverState]]);
   }
   fields.push(
     ['last-ping-sent', link.activePingMs === 0 ? 0 : now - link.activePingMs],
-    ['last-ok-ping-reply', now - link.lastAvailableMs], ['last-ping-reply', now - link.lastPongMs],
+    ['last-ok-ping-reply', now - link.lastAvailableMs],
+    ['last-ping-reply', now - link.lastPongMs],
   );
   if (instance.isSdown) fields.push(['s-down-time', now - instance.sdownSinceMs]);
   if (instance.kind === 'primary' && instance.isOdown) fields.push(['o-down-time', now - instance.odownSinceMs]);
@@ -46,12 +51,17 @@ const commonFields = (sentinel: Sentinel, instance: Instance, now: number): read
 
 const infoFields = (instance: WatchedPrimary | WatchedReplica, now: number): readonly Field[] => [
   ['info-refresh', instance.infoMs === 0 ? 0 : now - instance.infoMs],
-  ['role-reported', roleWord(instance.roleReported ?? 'replica')], ['role-reported-time', now - instance.roleReportedMs],
+  ['role-reported', roleWord(instance.roleReported ?? 'replica')],
+  ['role-reported-time', now - instance.roleReportedMs],
 ];
 
 const primaryFields = ({ configEpoch, replicas, sentinels, options }: WatchedPrimary): readonly Field[] => [
-  ['config-epoch', configEpoch], [SENTINEL_FIELD.replicaCount, replicas.size], ['num-other-sentinels', sentinels.size],
-  ['quorum', options.quorum], ['failover-timeout', options.failoverTimeoutMs], ['parallel-syncs', options.parallelSyncs],
+  ['config-epoch', configEpoch],
+  [SENTINEL_FIELD.replicaCount, replicas.size],
+  ['num-other-sentinels', sentinels.size],
+  ['quorum', options.quorum],
+  ['failover-timeout', options.failoverTimeoutMs],
+  ['parallel-syncs', options.parallelSyncs],
   ...(options.notificationScript === null ? [] : [['notification-script', options.notificationScript] as const]),
   ...(options.clientReconfigScript === null ? [] : [['client-reconfig-script', options.clientReconfigScript] as const]),
 ];
@@ -59,29 +69,40 @@ const primaryFields = ({ configEpoch, replicas, sentinels, options }: WatchedPri
 const replicaFields = (replica: WatchedReplica): readonly Field[] => [
   [SENTINEL_FIELD.primaryLinkDownTime, replica.primaryLinkDownMs],
   [SENTINEL_FIELD.primaryLinkStatus, replica.primaryLinkUp ? 'ok' : 'err'],
-  [SENTINEL_FIELD.primaryHost, replica.primaryHost ?? '?'], [SENTINEL_FIELD.primaryPort, replica.primaryPort],
-  [SENTINEL_FIELD.replicaPriority, replica.priority], [SENTINEL_FIELD.replicaReplOffset, replica.replOffset],
+  [SENTINEL_FIELD.primaryHost, replica.primaryHost ?? '?'],
+  [SENTINEL_FIELD.primaryPort, replica.primaryPort],
+  [SENTINEL_FIELD.replicaPriority, replica.priority],
+  [SENTINEL_FIELD.replicaReplOffset, replica.replOffset],
   ['replica-announced', replica.isAnnounced ? 1 : 0],
 ];
 
 const peerFields = (peer: PeerSentinel, now: number): readonly Field[] => [
-  ['last-hello-message', now - peer.lastHelloMs], ['voted-leader', peer.leader ?? '?'],
+  ['last-hello-message', now - peer.lastHelloMs],
+  ['voted-leader', peer.leader ?? '?'],
   ['voted-leader-epoch', peer.leaderEpoch],
 ];
 
 const flagsOf = (instance: Instance): readonly string[] => {
   const flags: (readonly [string, boolean])[] = [
-    ['s_down', instance.isSdown], ['o_down', instance.kind === 'primary' && instance.isOdown],
-    [INSTANCE_WORD[instance.kind], true], ['disconnected', instance.link.isDisconnected],
+    ['s_down', instance.isSdown],
+    ['o_down', instance.kind === 'primary' && instance.isOdown],
+    [INSTANCE_WORD[instance.kind], true],
+    ['disconnected', instance.link.isDisconnected],
   ];
   if (instance.kind === 'sentinel') flags.push([SENTINEL_FIELD.primaryDownFlag, instance.saysDown]);
   if (instance.kind === 'primary') {
-    flags.push(['failover_in_progress', instance.isFailingOver], ['force_failover', instance.isForced], ['coordinated_failover', instance.isCoordinated]);
+    flags.push(
+      ['failover_in_progress', instance.isFailingOver],
+      ['force_failover', instance.isForced],
+      ['coordinated_failover', instance.isCoordinated],
+    );
   }
   if (instance.kind === 'replica') {
     const { reconf } = instance;
     flags.push(
-      ['promoted', instance.isPromoted], ['reconf_sent', reconf === 'sent'], ['reconf_inprog', reconf === 'in-progress'],
+      ['promoted', instance.isPromoted],
+      ['reconf_sent', reconf === 'sent'],
+      ['reconf_inprog', reconf === 'in-progress'],
       ['reconf_done', reconf === 'done' || instance.hasReconfTimedOut],
     );
   }

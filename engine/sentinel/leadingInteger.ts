@@ -10,4 +10,5 @@ const leading = (text: Bytes): bigint => BigInt(/^[ \t\r\n]*\+?(-?[0-9]+)/.exec(
 export const leadingInt = (text: Bytes): number => Number(BigInt.asIntN(32, leading(text)));
 
 /** Limited to the integers that a double holds exactly. Real epochs are never greater. */
-export const leadingEpoch = (text: Bytes): number => Math.max(0, Math.min(Number(leading(text)), Number.MAX_SAFE_INTEGER));
+export const leadingEpoch = (text: Bytes): number =>
+  Math.max(0, Math.min(Number(leading(text)), Number.MAX_SAFE_INTEGER));

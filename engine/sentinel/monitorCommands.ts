@@ -34,7 +34,12 @@ export const monitor = (sentinel: Sentinel, client: Client, argv: readonly Bytes
   const port = parseInt64(portText);
   if (port === null) return error('ERR Invalid port');
   if (quorum <= 0n) return error('ERR Quorum must be 1 or greater.');
-  const watched = { name: detach(name), hostname: detach(hostname), port: Number(port), quorum: Number(BigInt.asUintN(32, quorum)) };
+  const watched = {
+    name: detach(name),
+    hostname: detach(hostname),
+    port: Number(port),
+    quorum: Number(BigInt.asUintN(32, quorum)),
+  };
   if (numericAddress(hostname) !== null) return watch(sentinel, watched);
   if (hostname.length === 0 || !sentinel.resolveHostnames) return NO_SUCH_HOST;
   const answer = sentinel.services.answerLater(client);
@@ -43,7 +48,13 @@ export const monitor = (sentinel: Sentinel, client: Client, argv: readonly Bytes
 };
 
 const watch = (
-  sentinel: Sentinel, { name, hostname, port, quorum }: { readonly name: Bytes; readonly hostname: Bytes; readonly port: number; readonly quorum: number },
+  sentinel: Sentinel,
+  {
+    name,
+    hostname,
+    port,
+    quorum,
+  }: { readonly name: Bytes; readonly hostname: Bytes; readonly port: number; readonly quorum: number },
 ): Reply => {
   const primary = createPrimary(sentinel, name, hostname, port, quorum);
   if (typeof primary === 'string') return error(`ERR ${primary}`);
@@ -53,11 +64,12 @@ const watch = (
   return reply;
 };
 
-export const remove = (sentinel: Sentinel, name: Bytes): Reply => withPrimary(sentinel, name, (primary) => {
-  sentinel.event('warning', SENTINEL_EVENT.unmonitor, primary);
-  sentinel.removePrimary(primary);
-  return saveAndReply(sentinel);
-});
+export const remove = (sentinel: Sentinel, name: Bytes): Reply =>
+  withPrimary(sentinel, name, (primary) => {
+    sentinel.event('warning', SENTINEL_EVENT.unmonitor, primary);
+    sentinel.removePrimary(primary);
+    return saveAndReply(sentinel);
+  });
 
 /** Returns how many were reset. As in Redis, the configuration file is not written until the next change. */
 export const reset = (sentinel: Sentinel, pattern: Bytes): Reply => {
@@ -70,18 +82,19 @@ export const reset = (sentinel: Sentinel, pattern: Bytes): Reply => {
 };
 
 /** Starts a failover without the agreement of other sentinels. A coordinated one needs it. */
-export const failover = (sentinel: Sentinel, name: Bytes, option?: Bytes): Reply => withPrimary(sentinel, name, (primary) => {
-  const { coordinatesFailovers } = sentinel.services.settings.version.behaviour;
-  if (option !== undefined && !isWord(option, 'coordinated')) return error('ERR Unknown failover option specified');
-  if (option !== undefined && primary.reportsFailover === null) return error(SENTINEL_TEXT.noGoodPrimary);
-  if (primary.isFailingOver) return error('INPROG Failover already in progress');
-  if (selectReplica(sentinel, primary) === null) return error(SENTINEL_TEXT.noGoodReplica);
-  sentinel.host.log('warning', `Executing user requested FAILOVER of '${primary.name}'`);
-  // Only about a primary that it finds down can it ask the others for votes.
-  if (coordinatesFailovers) Object.assign(primary, { isSdown: true, sdownSinceMs: sentinel.nowMs });
-  start(sentinel, primary);
-  primary.isForced = option === undefined;
-  primary.isCoordinated = option !== undefined;
-  if (option !== undefined) askOthers(sentinel, primary, true);
-  return OK;
-});
+export const failover = (sentinel: Sentinel, name: Bytes, option?: Bytes): Reply =>
+  withPrimary(sentinel, name, (primary) => {
+    const { coordinatesFailovers } = sentinel.services.settings.version.behaviour;
+    if (option !== undefined && !isWord(option, 'coordinated')) return error('ERR Unknown failover option specified');
+    if (option !== undefined && primary.reportsFailover === null) return error(SENTINEL_TEXT.noGoodPrimary);
+    if (primary.isFailingOver) return error('INPROG Failover already in progress');
+    if (selectReplica(sentinel, primary) === null) return error(SENTINEL_TEXT.noGoodReplica);
+    sentinel.host.log('warning', `Executing user requested FAILOVER of '${primary.name}'`);
+    // Only about a primary that it finds down can it ask the others for votes.
+    if (coordinatesFailovers) Object.assign(primary, { isSdown: true, sdownSinceMs: sentinel.nowMs });
+    start(sentinel, primary);
+    primary.isForced = option === undefined;
+    primary.isCoordinated = option !== undefined;
+    if (option !== undefined) askOthers(sentinel, primary, true);
+    return OK;
+  });

@@ -1,6 +1,7 @@
 /**
  * What a sentinel does regularly for each instance: reconnect, and send INFO, PING and hellos.
- * Source: sentinelReconnectInstance, sentinelSendPeriodicCommands, sentinelPingReplyCallback in sentinel.c of Redis 7.0.
+ * Source: sentinelReconnectInstance, sentinelSendPeriodicCommands, sentinelPingReplyCallback in sentinel.c of Redis
+ * 7.0.
  */
 import { EMPTY, bytes, upper } from '../core/bytes.ts';
 import { ErrorReply, PushReply, type Reply, Status, VerbatimReply } from '../protocol/reply.ts';
@@ -25,7 +26,8 @@ export const reconnect = (sentinel: Sentinel, instance: Instance): void => {
   const now = sentinel.nowMs;
   if (now - link.lastReconnectMs < sentinel.periods.ping) return;
   link.lastReconnectMs = now;
-  // Redis blocks while it resolves a name. Here the rest of this tick comes first, so it must see what it would see afterwards: an open link
+  // Redis blocks while it resolves a name. Here the rest of this tick comes first, so it must see what it would see
+  // afterwards: an open link
   // with a PING on its way, not a missing link.
   link.isOpening = address.ip !== EMPTY;
   if (link.isOpening && link.commands === null && link.activePingMs === 0) link.activePingMs = now;
@@ -86,10 +88,13 @@ const heard = (sentinel: Sentinel, reply: Reply): void => {
 const connect = (sentinel: Sentinel, instance: Instance, lost: () => void): CommandConnection => {
   const { settings } = sentinel.services;
   const bind = settings.text('bind-source-addr');
-  const { address: { ip, port } } = instance;
-  return new CommandConnection({
-    host: sentinel.host, ip, port, bind: bind === EMPTY ? null : bind, isTls: settings.flag('tls-replication'),
-  }, lost);
+  const {
+    address: { ip, port },
+  } = instance;
+  return new CommandConnection(
+    { host: sentinel.host, ip, port, bind: bind === EMPTY ? null : bind, isTls: settings.flag('tls-replication') },
+    lost,
+  );
 };
 
 /** Sends AUTH if needed, and CLIENT SETNAME. If they fail, the replies to PING show it. */
@@ -98,8 +103,12 @@ const introduce = (sentinel: Sentinel, instance: Instance, connection: CommandCo
   const { options } = primary;
   const forPeers = instance.kind === 'sentinel';
   const requirepass = sentinel.services.settings.text('requirepass');
-  const password = forPeers ? (sentinel.sentinelPass === EMPTY ? requirepass : sentinel.sentinelPass) : options.authPass ?? EMPTY;
-  const user = forPeers ? sentinel.sentinelUser : options.authUser ?? EMPTY;
+  const password = forPeers
+    ? sentinel.sentinelPass === EMPTY
+      ? requirepass
+      : sentinel.sentinelPass
+    : (options.authPass ?? EMPTY);
+  const user = forPeers ? sentinel.sentinelUser : (options.authUser ?? EMPTY);
   if (password !== EMPTY) {
     const auth = sentinel.command(primary, 'AUTH');
     sendOver(instance, connection, user === EMPTY ? [auth, password] : [auth, user, password], () => {});
@@ -110,15 +119,28 @@ const introduce = (sentinel: Sentinel, instance: Instance, connection: CommandCo
 
 export const sendPeriodicCommands = (sentinel: Sentinel, instance: Instance): void => {
   const { link } = instance;
-  const { periods, services: { settings: { version: { behaviour: { coordinatesFailovers: coordinates } } } } } = sentinel;
+  const {
+    periods,
+    services: {
+      settings: {
+        version: {
+          behaviour: { coordinatesFailovers: coordinates },
+        },
+      },
+    },
+  } = sentinel;
   if (link.isDisconnected || link.pendingCommands >= PENDING_COMMANDS_MAX * link.shares) return;
   const now = sentinel.nowMs;
-  if (instance.kind !== 'sentinel' && (instance.infoMs === 0 || now - instance.infoMs > infoPeriodMs(sentinel, instance))) {
+  if (
+    instance.kind !== 'sentinel' &&
+    (instance.infoMs === 0 || now - instance.infoMs > infoPeriodMs(sentinel, instance))
+  ) {
     sendInfo(sentinel, instance);
   }
   const pingPeriodMs = Math.min(instance.downAfterMs, periods.ping);
   if (now - link.lastPongMs > pingPeriodMs && now - link.lastPingMs > pingPeriodMs / 2) sendPing(sentinel, instance);
-  if (now - instance.lastPublishMs > periods.publish && !(coordinates && isHandingOver(instance))) sendHello(sentinel, instance);
+  if (now - instance.lastPublishMs > periods.publish && !(coordinates && isHandingOver(instance)))
+    sendHello(sentinel, instance);
 };
 
 const infoPeriodMs = (sentinel: Sentinel, instance: WatchedPrimary | WatchedReplica): number => {

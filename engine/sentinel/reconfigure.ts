@@ -1,4 +1,6 @@
-/** One transaction that makes an instance a replica of another, or a primary. Source: sentinelSendSlaveOf of Redis 7.0. */
+/**
+ * One transaction that makes an instance a replica of another, or a primary. Source: sentinelSendSlaveOf of Redis 7.0.
+ */
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { COMMAND_SLAVEOF } from '../protocol/wireNames.ts';
 import type { InstanceAddress } from './address.ts';
@@ -7,14 +9,15 @@ import { send } from './sendCommand.ts';
 import type { Sentinel } from './sentinel.ts';
 
 /**
- * The transaction also disconnects the clients, so that they ask again who the primary is. If `to` is null, the replica becomes a primary.
- * Returns false if there is no connection.
+ * The transaction also disconnects the clients, so that they ask again who the primary is. If `to` is null, the replica
+ * becomes a primary. Returns false if there is no connection.
  */
 export const sendReplicaof = (sentinel: Sentinel, replica: WatchedReplica, to: InstanceAddress | null): boolean => {
   const { primary } = replica;
   const name = (word: string): Bytes => sentinel.command(primary, word);
   const target = to === null ? [bytes('NO'), bytes('ONE')] : [sentinel.shown(to), bytes(String(to.port))];
-  const endsFailover = replica.reportsFailover === true && sentinel.services.settings.version.behaviour.coordinatesFailovers;
+  const endsFailover =
+    replica.reportsFailover === true && sentinel.services.settings.version.behaviour.coordinatesFailovers;
   const commands: readonly (readonly Bytes[])[] = [
     [name('MULTI')],
     ...(endsFailover ? [[name('FAILOVER'), bytes('ABORT')]] : []),

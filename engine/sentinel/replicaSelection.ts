@@ -11,7 +11,10 @@ const AVAILABLE_PING_PERIODS = 5;
 /** Its last INFO may be this many INFO periods old, or ping periods while the primary is down. */
 const INFO_PERIODS = 3;
 const INFO_PING_PERIODS = 5;
-/** Its link to the primary may have been down for this many times down-after, in addition to the time that the primary is down. */
+/**
+ * Its link to the primary may have been down for this many times down-after, in addition to the time that the primary
+ * is down.
+ */
 const LINK_DOWN_AFTERS = 10;
 
 /** Returns null if no replica is suitable. */
@@ -25,11 +28,14 @@ const isEligible = (sentinel: Sentinel, primary: WatchedPrimary, replica: Watche
   const { ping, info } = sentinel.periods;
   const infoAgeMsMax = primary.isSdown ? ping * INFO_PING_PERIODS : info * INFO_PERIODS;
   const linkDownMsMax = (primary.isSdown ? now - primary.sdownSinceMs : 0) + primary.downAfterMs * LINK_DOWN_AFTERS;
-  return !replica.isSdown && !replica.link.isDisconnected
-    && now - replica.link.lastAvailableMs <= ping * AVAILABLE_PING_PERIODS
-    && (replica.priority !== 0 || sentinel.services.bugs.promotesPriorityZero)
-    && now - replica.infoMs <= infoAgeMsMax
-    && replica.primaryLinkDownMs <= linkDownMsMax;
+  return (
+    !replica.isSdown &&
+    !replica.link.isDisconnected &&
+    now - replica.link.lastAvailableMs <= ping * AVAILABLE_PING_PERIODS &&
+    (replica.priority !== 0 || sentinel.services.bugs.promotesPriorityZero) &&
+    now - replica.infoMs <= infoAgeMsMax &&
+    replica.primaryLinkDownMs <= linkDownMsMax
+  );
 };
 
 /** Lower priority first, then greater offset, then smaller run ID. Replicas without a run ID come last. */

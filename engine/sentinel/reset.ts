@@ -22,9 +22,20 @@ export const resetPrimary = (sentinel: Sentinel, primary: WatchedPrimary, dropsS
   const now = sentinel.nowMs;
   const cause = sentinel.host.cause();
   Object.assign(primary, {
-    isSdown: false, isOdown: false, isRebooting: false, isForced: false, isCoordinated: false, scriptKillSent: false, leader: null,
-    failoverState: 'none', failoverStateChangedMs: 0, failoverStartMs: 0, promoted: null, runId: null,
-    roleReported: 'primary', roleReportedMs: now,
+    isSdown: false,
+    isOdown: false,
+    isRebooting: false,
+    isForced: false,
+    isCoordinated: false,
+    scriptKillSent: false,
+    leader: null,
+    failoverState: 'none',
+    failoverStateChangedMs: 0,
+    failoverStartMs: 0,
+    promoted: null,
+    runId: null,
+    roleReported: 'primary',
+    roleReportedMs: now,
   } satisfies Partial<WatchedPrimary>);
   link.activePingMs = now;
   link.lastPingMs = 0;
@@ -34,14 +45,15 @@ export const resetPrimary = (sentinel: Sentinel, primary: WatchedPrimary, dropsS
 };
 
 /**
- * Sets a new address for a primary. The old primary and the other replicas become its replicas, so that they will be made to follow it. The
- * caller must have checked the address.
+ * Sets a new address for a primary. The old primary and the other replicas become its replicas, so that they will be
+ * made to follow it. The caller must have checked the address.
  */
 export const switchAddress = (sentinel: Sentinel, primary: WatchedPrimary, hostname: Bytes, port: number): void => {
   const address = sentinel.address(hostname, port);
   if (address === null) return;
   const old = primary.address;
-  const replicas = [...primary.replicas.values()].map((replica) => replica.address)
+  const replicas = [...primary.replicas.values()]
+    .map((replica) => replica.address)
     .filter((replica) => !sameAddress(replica, address));
   if (!sameAddress(old, address)) replicas.push(old);
   resetPrimary(sentinel, primary, false);

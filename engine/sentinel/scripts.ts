@@ -81,7 +81,9 @@ export class ScriptQueue {
 
   pending(nowMs: number): readonly PendingScript[] {
     return this.jobs.map((job) => ({
-      argv: [job.path, ...job.args], isRunning: job.isRunning, pid: job.running?.pid ?? 0,
+      argv: [job.path, ...job.args],
+      isRunning: job.isRunning,
+      pid: job.running?.pid ?? 0,
       timeMs: job.startMs === 0 ? 0 : job.isRunning ? nowMs - job.startMs : Math.max(0, job.startMs - nowMs),
       retries: job.retries,
     }));

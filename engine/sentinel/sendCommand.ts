@@ -6,7 +6,10 @@ import type { Instance } from './instance.ts';
 
 /** Sends a command over a given connection. */
 export const sendOver = (
-  instance: Instance, connection: CommandConnection, argv: readonly Bytes[], onReply: (reply: Reply) => void,
+  instance: Instance,
+  connection: CommandConnection,
+  argv: readonly Bytes[],
+  onReply: (reply: Reply) => void,
 ): void => {
   const { link } = instance;
   link.pendingCommands++;

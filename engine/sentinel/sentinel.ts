@@ -1,8 +1,8 @@
 /**
  * The state of a sentinel, which all its parts share: primaries, epochs, events, configuration.
  *
- * Always holds: what must survive a crash (epochs, known replicas and sentinels, own ID) is saved before any message that depends on it is
- * sent. Source: sentinelState, sentinelEvent in sentinel.c of Redis 7.0.
+ * Always holds: what must survive a crash (epochs, known replicas and sentinels, own ID) is saved before any message
+ * that depends on it is sent. Source: sentinelState, sentinelEvent in sentinel.c of Redis 7.0.
  */
 import type { Host, LogLevel } from '../host.ts';
 import { type Bytes, EMPTY, bytes, lower } from '../core/bytes.ts';
@@ -15,7 +15,12 @@ import type { Reply } from '../protocol/reply.ts';
 import { INSTANCE_WORD, SENTINEL_EVENT, type SentinelEventName } from '../protocol/sentinelNames.ts';
 import type { InstanceAddress } from './address.ts';
 import {
-  type Instance, PeerSentinel, type PrimaryOptions, WatchedPrimary, WatchedReplica, primaryOf,
+  type Instance,
+  PeerSentinel,
+  type PrimaryOptions,
+  WatchedPrimary,
+  WatchedReplica,
+  primaryOf,
 } from './instance.ts';
 import { InstanceLink } from './instanceLink.ts';
 import { numericAddress } from '../core/numericAddress.ts';
@@ -54,7 +59,11 @@ export interface SentinelBugs {
 }
 
 export const NO_SENTINEL_BUGS: SentinelBugs = {
-  votesTwice: false, electsWithoutMajority: false, promotesPriorityZero: false, forgetsEpochs: false, neverFailsOver: false,
+  votesTwice: false,
+  electsWithoutMajority: false,
+  promotesPriorityZero: false,
+  forgetsEpochs: false,
+  neverFailsOver: false,
 };
 
 export class Sentinel {
@@ -87,7 +96,9 @@ export class Sentinel {
     this.services = services;
     this.host = services.host;
     this.lastTickMs = services.host.wallMs();
-    this.scripts = new ScriptQueue(services.host, this.periods, (level, event, text) => this.event(level, event, null, text));
+    this.scripts = new ScriptQueue(services.host, this.periods, (level, event, text) =>
+      this.event(level, event, null, text),
+    );
   }
 
   get nowMs(): number {
@@ -105,8 +116,8 @@ export class Sentinel {
   }
 
   /**
-   * Makes an address from an IP address, or from a name if names are resolved. A new name is not resolved yet. Returns null if `hostname`
-   * is neither.
+   * Makes an address from an IP address, or from a name if names are resolved. A new name is not resolved yet. Returns
+   * null if `hostname` is neither.
    */
   address(hostname: Bytes, port: number): InstanceAddress | null {
     if (port < 0 || port > PORT_MAX) return null;
@@ -138,7 +149,10 @@ export class Sentinel {
     });
   }
 
-  /** Redis looks a name up whenever it compares it, and stands still meanwhile. Here the answer counts from the next time on. */
+  /**
+   * Redis looks a name up whenever it compares it, and stands still meanwhile. Here the answer counts from the next
+   * time on.
+   */
   lookUp(hostname: Bytes, done?: (isFound: boolean) => void): void {
     if (hostname === EMPTY) return;
     this.host.resolve(hostname, ([ip]) => {
@@ -171,11 +185,15 @@ export class Sentinel {
   }
 
   /**
-   * Logs an event, publishes it on the channel of its name, and notes it. If it is about an instance, the text begins with its type, name
-   * and address. `because`: the events that caused it.
+   * Logs an event, publishes it on the channel of its name, and notes it. If it is about an instance, the text begins
+   * with its type, name and address. `because`: the events that caused it.
    */
   event(
-    level: LogLevel, event: SentinelEventName, instance: Instance | null, text = '', because: readonly CauseId[] = [],
+    level: LogLevel,
+    event: SentinelEventName,
+    instance: Instance | null,
+    text = '',
+    because: readonly CauseId[] = [],
   ): void {
     const message = instance === null ? bytes(text) : bytes(this.describe(instance) + text);
     this.announce(level, event, instance === null ? null : primaryOf(instance), instance, message, because);
@@ -183,20 +201,32 @@ export class Sentinel {
 
   /** An event about a primary whose text does not begin with the primary (`+new-epoch 3`). */
   plainEvent(
-    level: LogLevel, event: SentinelEventName, primary: WatchedPrimary, text: string, because: readonly CauseId[] = [],
+    level: LogLevel,
+    event: SentinelEventName,
+    primary: WatchedPrimary,
+    text: string,
+    because: readonly CauseId[] = [],
   ): void {
     this.announce(level, event, primary, primary, bytes(text), because);
   }
 
   private announce(
-    level: LogLevel, event: SentinelEventName, primary: WatchedPrimary | null, instance: Instance | null, message: Bytes,
+    level: LogLevel,
+    event: SentinelEventName,
+    primary: WatchedPrimary | null,
+    instance: Instance | null,
+    message: Bytes,
     because: readonly CauseId[],
   ): void {
     this.host.log(level, `${event} ${message}`);
     if (level !== 'debug') this.services.publish(bytes(event), message);
     this.host.note({
-      kind: 'sentinel', event, detail: message, name: primary?.name ?? null,
-      instance: instance === null ? null : this.place(instance.address), because,
+      kind: 'sentinel',
+      event,
+      detail: message,
+      name: primary?.name ?? null,
+      instance: instance === null ? null : this.place(instance.address),
+      because,
     });
     const script = primary?.options.notificationScript ?? null;
     if (level === 'warning' && script !== null) this.scripts.add(script, [bytes(event), message]);
@@ -211,7 +241,14 @@ export class Sentinel {
   }
 
   addPrimary(name: Bytes, address: InstanceAddress, options: PrimaryOptions): WatchedPrimary {
-    const primary = new WatchedPrimary(name, address, this.newLink(), options, this.periods.defaultDownAfter, this.nowMs);
+    const primary = new WatchedPrimary(
+      name,
+      address,
+      this.newLink(),
+      options,
+      this.periods.defaultDownAfter,
+      this.nowMs,
+    );
     this.primaries.set(name, primary);
     this.noteBelief(primary);
     return primary;
@@ -248,7 +285,7 @@ export class Sentinel {
   /** A command's name at this primary's nodes, where it may have been renamed. */
   command(primary: WatchedPrimary, name: string): Bytes {
     const { renamedCommands } = primary.options;
-    return renamedCommands.size === 0 ? bytes(name) : renamedCommands.get(lower(bytes(name)))?.to ?? bytes(name);
+    return renamedCommands.size === 0 ? bytes(name) : (renamedCommands.get(lower(bytes(name)))?.to ?? bytes(name));
   }
 
   /** Random delay, so that sentinels do not start failovers at the same time. */

@@ -21,26 +21,51 @@ export const sentinelCommands = (sentinel: Sentinel): readonly CommandRow[] => [
   ...lookingCommands(sentinel),
   ...changingCommands(sentinel),
   {
-    name: 'sentinel|help', arity: 2, flags: ['loading', 'stale'], keys: NO_KEYS, since: '6.2.0',
+    name: 'sentinel|help',
+    arity: 2,
+    flags: ['loading', 'stale'],
+    keys: NO_KEYS,
+    since: '6.2.0',
     handler: () => SENTINEL_HELP.map((line) => new Status(line)),
   },
   {
-    name: 'publish', arity: 3, flags: ['pubsub', 'loading', 'stale', 'fast'], keys: NO_KEYS, since: '2.0.0',
+    name: 'publish',
+    arity: 3,
+    flags: ['pubsub', 'loading', 'stale', 'fast'],
+    keys: NO_KEYS,
+    since: '2.0.0',
     handler: (_call, argv) => publish(sentinel, argv[1] as Bytes, argv[2] as Bytes),
   },
   {
-    name: 'role', arity: 1, flags: ['noscript', 'loading', 'stale', 'fast'], keys: NO_KEYS, since: '2.8.12',
+    name: 'role',
+    arity: 1,
+    flags: ['noscript', 'loading', 'stale', 'fast'],
+    keys: NO_KEYS,
+    since: '2.8.12',
     handler: () => [bytes('sentinel'), [...sentinel.primaries.keys()]],
   },
 ];
 
-const row = (name: string, arity: number, since: string, answer: (argv: readonly Bytes[], call: Call) => Reply): CommandRow => ({
-  name: `sentinel|${name}`, arity, flags: ['admin'], keys: NO_KEYS, since, handler: (call, argv) => answer(argv, call),
+const row = (
+  name: string,
+  arity: number,
+  since: string,
+  answer: (argv: readonly Bytes[], call: Call) => Reply,
+): CommandRow => ({
+  name: `sentinel|${name}`,
+  arity,
+  flags: ['admin'],
+  keys: NO_KEYS,
+  since,
+  handler: (call, argv) => answer(argv, call),
 });
 
 /** A subcommand whose only argument is the name of a primary. */
 const rowOfPrimary = (
-  sentinel: Sentinel, name: string, since: string, answer: (primary: WatchedPrimary) => Reply,
+  sentinel: Sentinel,
+  name: string,
+  since: string,
+  answer: (primary: WatchedPrimary) => Reply,
 ): CommandRow => row(name, 3, since, (argv) => withPrimary(sentinel, argv[2] as Bytes, answer));
 
 /** Valkey has its own names beside those of Redis. */
@@ -50,15 +75,20 @@ const lookingCommands = (sentinel: Sentinel): readonly CommandRow[] => {
   const address = (argv: readonly Bytes[]): Reply => addressOf(sentinel, argv[2] as Bytes);
   const isDown = (argv: readonly Bytes[]): Reply => isDownByAddress(sentinel, argv);
   // Leaves out replicas with `replica-announced no`.
-  const replicas = (primary: WatchedPrimary): Reply => [...primary.replicas.values()].filter((one) => one.isAnnounced).map(show);
+  const replicas = (primary: WatchedPrimary): Reply =>
+    [...primary.replicas.values()].filter((one) => one.isAnnounced).map(show);
   return [
-    row(SENTINEL_COMMAND.primaries, 2, '2.8.4', primaries), row('primaries', 2, '8.0.0', primaries),
-    rowOfPrimary(sentinel, SENTINEL_COMMAND.primary, '2.8.4', show), rowOfPrimary(sentinel, 'primary', '8.0.0', show),
+    row(SENTINEL_COMMAND.primaries, 2, '2.8.4', primaries),
+    row('primaries', 2, '8.0.0', primaries),
+    rowOfPrimary(sentinel, SENTINEL_COMMAND.primary, '2.8.4', show),
+    rowOfPrimary(sentinel, 'primary', '8.0.0', show),
     rowOfPrimary(sentinel, 'replicas', '5.0.0', replicas),
     rowOfPrimary(sentinel, SENTINEL_COMMAND.replicasOld, '2.8.0', replicas),
     rowOfPrimary(sentinel, 'sentinels', '2.8.4', (primary) => [...primary.sentinels.values()].map(show)),
-    row(SENTINEL_COMMAND.primaryAddress, 3, '2.8.4', address), row('get-primary-addr-by-name', 3, '8.0.0', address),
-    row(SENTINEL_COMMAND.isPrimaryDown, 6, '2.8.4', isDown), row('is-primary-down-by-addr', 6, '8.0.0', isDown),
+    row(SENTINEL_COMMAND.primaryAddress, 3, '2.8.4', address),
+    row('get-primary-addr-by-name', 3, '8.0.0', address),
+    row(SENTINEL_COMMAND.isPrimaryDown, 6, '2.8.4', isDown),
+    row('is-primary-down-by-addr', 6, '8.0.0', isDown),
     rowOfPrimary(sentinel, 'ckquorum', '2.8.4', checkQuorum),
     row('myid', 2, '6.2.0', () => sentinel.id),
     row('info-cache', -3, '3.2.0', (argv) => infoCache(sentinel, argv.slice(2))),
@@ -70,7 +100,9 @@ const changingCommands = (sentinel: Sentinel): readonly CommandRow[] => [
   row('monitor', 6, '2.8.4', (argv, { client }) => monitor(sentinel, client, argv)),
   row('remove', 3, '2.8.4', (argv) => remove(sentinel, argv[2] as Bytes)),
   row('reset', 3, '2.8.4', (argv) => reset(sentinel, argv[2] as Bytes)),
-  row('failover', sentinel.services.settings.version.behaviour.coordinatesFailovers ? -3 : 3, '2.8.4', (argv) => failover(sentinel, argv[2] as Bytes, argv[3])),
+  row('failover', sentinel.services.settings.version.behaviour.coordinatesFailovers ? -3 : 3, '2.8.4', (argv) =>
+    failover(sentinel, argv[2] as Bytes, argv[3]),
+  ),
   row('set', -5, '2.8.4', (argv) => sentinelSet(sentinel, argv)),
   row('config', -3, '6.2.0', (argv) => sentinelConfig(sentinel, argv)),
   row('flushconfig', 2, '2.8.4', () => saveAndReply(sentinel)),

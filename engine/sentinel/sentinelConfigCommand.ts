@@ -1,4 +1,7 @@
-/** SENTINEL CONFIG GET and SET: global settings of the sentinel. Source: sentinelConfigSetCommand in sentinel.c of Redis 7.0. */
+/**
+ * SENTINEL CONFIG GET and SET: global settings of the sentinel. Source: sentinelConfigSetCommand in sentinel.c of Redis
+ * 7.0.
+ */
 import { type Bytes, EMPTY, bytes, detach, lower } from '../core/bytes.ts';
 import { parseInt64 } from '../core/integers.ts';
 import { isWord } from '../commands/arguments.ts';
@@ -55,18 +58,54 @@ const announcePort: Setting = {
 
 /** In the order of CONFIG GET. */
 const SETTINGS: ReadonlyMap<string, Setting> = new Map([
-  ['resolve-hostnames', flag((sentinel) => sentinel.resolveHostnames, (sentinel, value) => { sentinel.resolveHostnames = value; })],
-  ['announce-hostnames', flag((sentinel) => sentinel.announceHostnames, (sentinel, value) => { sentinel.announceHostnames = value; })],
-  ['announce-ip', text((sentinel) => sentinel.announceIp ?? EMPTY, (sentinel, value) => { sentinel.announceIp = value; })],
+  [
+    'resolve-hostnames',
+    flag(
+      (sentinel) => sentinel.resolveHostnames,
+      (sentinel, value) => {
+        sentinel.resolveHostnames = value;
+      },
+    ),
+  ],
+  [
+    'announce-hostnames',
+    flag(
+      (sentinel) => sentinel.announceHostnames,
+      (sentinel, value) => {
+        sentinel.announceHostnames = value;
+      },
+    ),
+  ],
+  [
+    'announce-ip',
+    text(
+      (sentinel) => sentinel.announceIp ?? EMPTY,
+      (sentinel, value) => {
+        sentinel.announceIp = value;
+      },
+    ),
+  ],
   ['announce-port', announcePort],
-  ['sentinel-user', text((sentinel) => sentinel.sentinelUser, (sentinel, value) => {
-    sentinel.sentinelUser = value;
-    dropPeerConnections(sentinel);
-  })],
-  ['sentinel-pass', text((sentinel) => sentinel.sentinelPass, (sentinel, value) => {
-    sentinel.sentinelPass = value;
-    dropPeerConnections(sentinel);
-  })],
+  [
+    'sentinel-user',
+    text(
+      (sentinel) => sentinel.sentinelUser,
+      (sentinel, value) => {
+        sentinel.sentinelUser = value;
+        dropPeerConnections(sentinel);
+      },
+    ),
+  ],
+  [
+    'sentinel-pass',
+    text(
+      (sentinel) => sentinel.sentinelPass,
+      (sentinel, value) => {
+        sentinel.sentinelPass = value;
+        dropPeerConnections(sentinel);
+      },
+    ),
+  ],
 ]);
 
 /** CONFIG GET pattern, CONFIG SET setting value. */
@@ -78,8 +117,11 @@ export const sentinelConfig = (sentinel: Sentinel, argv: readonly Bytes[]): Repl
 };
 
 const get = (sentinel: Sentinel, pattern: Bytes): Reply =>
-  new MapReply([...SETTINGS].filter(([name]) => globMatch(pattern, bytes(name), true))
-    .map(([name, setting]) => [bytes(name), bytes(setting.get(sentinel))]));
+  new MapReply(
+    [...SETTINGS]
+      .filter(([name]) => globMatch(pattern, bytes(name), true))
+      .map(([name, setting]) => [bytes(name), bytes(setting.get(sentinel))]),
+  );
 
 const set = (sentinel: Sentinel, name: Bytes, value: Bytes): Reply => {
   const setting = SETTINGS.get(lower(name));

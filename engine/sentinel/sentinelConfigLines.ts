@@ -1,6 +1,6 @@
 /**
- * The `sentinel` lines of the configuration file: directives that differ from their defaults, and the state that must survive a restart.
- * Once a failover has promoted a replica, that replica is written as the primary.
+ * The `sentinel` lines of the configuration file: directives that differ from their defaults, and the state that must
+ * survive a restart. Once a failover has promoted a replica, that replica is written as the primary.
  *
  * Only `announce-ip` is quoted, as in Redis: a password with a space makes the file unreadable.
  * Source: rewriteConfigSentinelOption in sentinel.c of Redis 7.0.
@@ -19,8 +19,8 @@ const SENTINEL = 'sentinel';
 type Words = readonly [directive: string, ...values: readonly (string | number)[]];
 
 /**
- * One entry per line, in the order in which new lines are appended. Every directive has an entry without lines at the end, so that old
- * lines are removed if the directive has none any more.
+ * One entry per line, in the order in which new lines are appended. Every directive has an entry without lines at the
+ * end, so that old lines are removed if the directive has none any more.
  */
 export const sentinelConfigLines = (sentinel: Sentinel): readonly RewrittenOption[] => [
   option(['myid', sentinel.id]),
@@ -28,7 +28,9 @@ export const sentinelConfigLines = (sentinel: Sentinel): readonly RewrittenOptio
   option(['resolve-hostnames', yesOrNoText(sentinel.resolveHostnames)], sentinel.resolveHostnames),
   option(['announce-hostnames', yesOrNoText(sentinel.announceHostnames)], sentinel.announceHostnames),
   ...(sentinel.endsOvertakenFailovers ? [option([SENTINEL_DIRECTIVE.endOvertaken, 'yes'])] : []),
-  ...[...sentinel.primaries.values()].flatMap((primary) => primaryLines(sentinel, primary)).map((words) => option(words)),
+  ...[...sentinel.primaries.values()]
+    .flatMap((primary) => primaryLines(sentinel, primary))
+    .map((words) => option(words)),
   ...globalLines(sentinel).map((words) => option(words)),
   ...DIRECTIVES.map((directive) => ({ name: `${SENTINEL} ${directive}`, lines: [] })),
 ];
@@ -40,22 +42,45 @@ export const sentinelOptionOf = (words: readonly Bytes[]): string => {
 };
 
 const DIRECTIVES: readonly string[] = [
-  'myid', 'deny-scripts-reconfig', 'resolve-hostnames', 'announce-hostnames', SENTINEL_DIRECTIVE.endOvertaken, 'monitor', 'down-after-milliseconds',
-  'failover-timeout', 'parallel-syncs', 'notification-script', 'client-reconfig-script', 'auth-pass', 'auth-user',
-  SENTINEL_DIRECTIVE.rebootPeriod, 'config-epoch', 'leader-epoch', SENTINEL_DIRECTIVE.knownReplica, 'known-sentinel',
-  'rename-command', 'current-epoch', 'announce-ip', 'announce-port', 'sentinel-user', 'sentinel-pass',
+  'myid',
+  'deny-scripts-reconfig',
+  'resolve-hostnames',
+  'announce-hostnames',
+  SENTINEL_DIRECTIVE.endOvertaken,
+  'monitor',
+  'down-after-milliseconds',
+  'failover-timeout',
+  'parallel-syncs',
+  'notification-script',
+  'client-reconfig-script',
+  'auth-pass',
+  'auth-user',
+  SENTINEL_DIRECTIVE.rebootPeriod,
+  'config-epoch',
+  'leader-epoch',
+  SENTINEL_DIRECTIVE.knownReplica,
+  'known-sentinel',
+  'rename-command',
+  'current-epoch',
+  'announce-ip',
+  'announce-port',
+  'sentinel-user',
+  'sentinel-pass',
 ];
 
 /** `isForced` false: write it only if the file has such a line already. */
-const option = (words: Words, isForced = true): RewrittenOption =>
-  ({ name: `${SENTINEL} ${words[0]}`, lines: [{ text: bytes(`${SENTINEL} ${words.join(' ')}`), isForced }] });
+const option = (words: Words, isForced = true): RewrittenOption => ({
+  name: `${SENTINEL} ${words[0]}`,
+  lines: [{ text: bytes(`${SENTINEL} ${words.join(' ')}`), isForced }],
+});
 
 const primaryLines = (sentinel: Sentinel, primary: WatchedPrimary): readonly Words[] => {
   const { name, options, currentAddress: at, downAfterMs } = primary;
   const { periods } = sentinel;
-  const given = (directive: string, value: Bytes | null): readonly Words[] => (value === null ? [] : [[directive, name, value]]);
+  const given = (directive: string, value: Bytes | null): readonly Words[] =>
+    value === null ? [] : [[directive, name, value]];
   const unless = (directive: string, value: number, usual: number): readonly Words[] =>
-    (value === usual ? [] : [[directive, name, value]]);
+    value === usual ? [] : [[directive, name, value]];
   return [
     ['monitor', name, written(sentinel, at), at.port, options.quorum],
     ...unless('down-after-milliseconds', downAfterMs, periods.defaultDownAfter),
@@ -73,19 +98,25 @@ const primaryLines = (sentinel: Sentinel, primary: WatchedPrimary): readonly Wor
       const shown = sameAddress(address, at) ? primary.address : address;
       return [SENTINEL_DIRECTIVE.knownReplica, name, written(sentinel, shown), shown.port];
     }),
-    ...[...primary.sentinels.values()].map(({ address, name: runId }): Words =>
-      ['known-sentinel', name, written(sentinel, address), address.port, runId]),
+    ...[...primary.sentinels.values()].map(({ address, name: runId }): Words => [
+      'known-sentinel',
+      name,
+      written(sentinel, address),
+      address.port,
+      runId,
+    ]),
     ...[...options.renamedCommands.values()].map(({ from, to }): Words => ['rename-command', name, from, to]),
   ];
 };
 
 /** If a name has not been resolved, the name itself is written: an empty address could not be read again. */
 const written = (sentinel: Sentinel, address: InstanceAddress): Bytes =>
-  (address.ip === EMPTY ? address.hostname : sentinel.shown(address));
+  address.ip === EMPTY ? address.hostname : sentinel.shown(address);
 
 const globalLines = (sentinel: Sentinel): readonly Words[] => {
   const { announceIp, announcePort, sentinelUser, sentinelPass } = sentinel;
-  const given = (directive: string, value: Bytes, text: string): readonly Words[] => (value === EMPTY ? [] : [[directive, text]]);
+  const given = (directive: string, value: Bytes, text: string): readonly Words[] =>
+    value === EMPTY ? [] : [[directive, text]];
   return [
     ['current-epoch', sentinel.currentEpoch],
     ...(announceIp === null ? [] : [['announce-ip', quoted(announceIp)] as const]),

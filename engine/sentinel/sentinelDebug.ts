@@ -10,7 +10,10 @@ import type { WatchedPrimary, WatchedReplica } from './instance.ts';
 import { PERIOD_NAMES } from './periods.ts';
 import type { Sentinel } from './sentinel.ts';
 
-/** DEBUG without arguments lists all periods; DEBUG name ms … changes them. If one is invalid, the changes before it stay. */
+/**
+ * DEBUG without arguments lists all periods; DEBUG name ms … changes them. If one is invalid, the changes before it
+ * stay.
+ */
 export const sentinelDebug = (sentinel: Sentinel, argv: readonly Bytes[]): Reply => {
   const { periods } = sentinel;
   if (argv.length === 2) {
@@ -24,7 +27,8 @@ export const sentinelDebug = (sentinel: Sentinel, argv: readonly Bytes[]): Reply
       return error(`ERR Unknown option or number of arguments for SENTINEL DEBUG '${name}'`);
     }
     const periodMs = parseInt64(value);
-    if (periodMs === null || periodMs <= 0n) return error(`ERR Invalid argument '${value}' for SENTINEL DEBUG '${name}'`);
+    if (periodMs === null || periodMs <= 0n)
+      return error(`ERR Invalid argument '${value}' for SENTINEL DEBUG '${name}'`);
     periods[known[1]] = Number(periodMs);
   }
   return OK;
@@ -41,33 +45,42 @@ export const simulateFailure = (sentinel: Sentinel, argv: readonly Bytes[]): Rep
     switch (lower(argument)) {
       case AFTER_ELECTION:
         sentinel.crashAfterElection = true;
-        sentinel.host.log('warning', 'Failure simulation: this Sentinel will crash after being successfully elected as failover leader');
+        sentinel.host.log(
+          'warning',
+          'Failure simulation: this Sentinel will crash after being successfully elected as failover leader',
+        );
         break;
       case AFTER_PROMOTION:
         sentinel.crashAfterPromotion = true;
         sentinel.host.log('warning', SENTINEL_TEXT.crashAfterPromotion);
         break;
-      case 'help': return [AFTER_ELECTION, AFTER_PROMOTION];
-      default: return error('ERR Unknown failure simulation specified');
+      case 'help':
+        return [AFTER_ELECTION, AFTER_PROMOTION];
+      default:
+        return error('ERR Unknown failure simulation specified');
     }
   }
   return OK;
 };
 
 export const pendingScripts = (sentinel: Sentinel): Reply =>
-  sentinel.scripts.pending(sentinel.nowMs).map(({ argv, isRunning, pid, timeMs, retries }) => new MapReply([
-    [bytes('argv'), argv],
-    [bytes('flags'), bytes(isRunning ? 'running' : 'scheduled')],
-    [bytes('pid'), bytes(String(pid))],
-    [bytes(isRunning ? 'run-time' : 'run-delay'), bytes(String(timeMs))],
-    [bytes('retry-num'), bytes(String(retries))],
-  ]));
+  sentinel.scripts.pending(sentinel.nowMs).map(
+    ({ argv, isRunning, pid, timeMs, retries }) =>
+      new MapReply([
+        [bytes('argv'), argv],
+        [bytes('flags'), bytes(isRunning ? 'running' : 'scheduled')],
+        [bytes('pid'), bytes(String(pid))],
+        [bytes(isRunning ? 'run-time' : 'run-delay'), bytes(String(timeMs))],
+        [bytes('retry-num'), bytes(String(retries))],
+      ]),
+  );
 
 /** INFO-CACHE name …: the last INFO of each primary and its replicas, with its age. */
 export const infoCache = (sentinel: Sentinel, names: readonly Bytes[]): Reply => {
   const now = sentinel.nowMs;
   const cached = ({ infoMs, infoText }: WatchedPrimary | WatchedReplica): Reply =>
-    (infoMs === 0 ? [0, null] : [now - infoMs, infoText]);
-  return [...sentinel.primaries.values()].filter(({ name }) => names.includes(name))
+    infoMs === 0 ? [0, null] : [now - infoMs, infoText];
+  return [...sentinel.primaries.values()]
+    .filter(({ name }) => names.includes(name))
     .flatMap((primary): Reply[] => [primary.name, [primary, ...primary.replicas.values()].map(cached)]);
 };

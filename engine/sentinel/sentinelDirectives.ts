@@ -1,8 +1,9 @@
 /**
  * Applies the `sentinel …` lines of a configuration file.
  *
- * Always holds: global directives (resolve-hostnames, myid) are applied first, then `monitor`, then directives that refer to primaries; in
- * each group the order of the file is kept. Source: queueSentinelConfig, sentinelHandleConfiguration in sentinel.c of Redis 7.0.
+ * Always holds: global directives (resolve-hostnames, myid) are applied first, then `monitor`, then directives that
+ * refer to primaries; in each group the order of the file is kept. Source: queueSentinelConfig,
+ * sentinelHandleConfiguration in sentinel.c of Redis 7.0.
  */
 import { type Bytes, EMPTY, lower } from '../core/bytes.ts';
 import { SENTINEL_DIRECTIVE, SENTINEL_TEXT } from '../protocol/sentinelNames.ts';
@@ -30,7 +31,9 @@ interface Rule {
 
 /** Throws the error that `complain` makes for the first invalid directive. */
 export const applySentinelDirectives = (
-  sentinel: Sentinel, directives: readonly PlacedDirective[], complain: (directive: PlacedDirective, reason: string) => Error,
+  sentinel: Sentinel,
+  directives: readonly PlacedDirective[],
+  complain: (directive: PlacedDirective, reason: string) => Error,
 ): void => {
   const isMonitor = (directive: PlacedDirective): boolean => word(directive) === MONITOR;
   const isGlobal = (directive: PlacedDirective): boolean => GLOBAL_RULES.has(word(directive));
@@ -54,10 +57,16 @@ const applyOne = (sentinel: Sentinel, directive: PlacedDirective): Outcome => {
 
 const MONITOR = 'monitor';
 
-const global = (name: string, apply: (sentinel: Sentinel, value: Bytes) => Outcome | void): readonly [string, Rule] =>
-  [name, { words: [1], apply: (sentinel, [value]) => apply(sentinel, value as Bytes) ?? null }];
+const global = (name: string, apply: (sentinel: Sentinel, value: Bytes) => Outcome | void): readonly [string, Rule] => [
+  name,
+  { words: [1], apply: (sentinel, [value]) => apply(sentinel, value as Bytes) ?? null },
+];
 
-const flag = (name: string, plural: string, apply: (sentinel: Sentinel, value: boolean) => void): readonly [string, Rule] =>
+const flag = (
+  name: string,
+  plural: string,
+  apply: (sentinel: Sentinel, value: boolean) => void,
+): readonly [string, Rule] =>
   global(name, (sentinel, value) => {
     const isOn = yesOrNo(value);
     if (isOn === null) return `Please specify yes or no for the ${name} option${plural}.`;
@@ -66,16 +75,33 @@ const flag = (name: string, plural: string, apply: (sentinel: Sentinel, value: b
   });
 
 const GLOBAL_RULES: ReadonlyMap<string, Rule> = new Map([
-  flag('deny-scripts-reconfig', 's', (sentinel, value) => { sentinel.denyScriptsReconfig = value; }),
-  flag('resolve-hostnames', '', (sentinel, value) => { sentinel.resolveHostnames = value; }),
-  flag('announce-hostnames', '', (sentinel, value) => { sentinel.announceHostnames = value; }),
-  flag(SENTINEL_DIRECTIVE.endOvertaken, '', (sentinel, value) => { sentinel.endsOvertakenFailovers = value; }),
-  global('announce-ip', (sentinel, value) => { sentinel.announceIp = value === EMPTY ? sentinel.announceIp : value; }),
-  global('announce-port', (sentinel, value) => { sentinel.announcePort = leadingInt(value); }),
-  global('sentinel-user', (sentinel, value) => { sentinel.sentinelUser = value; }),
-  global('sentinel-pass', (sentinel, value) => { sentinel.sentinelPass = value; }),
+  flag('deny-scripts-reconfig', 's', (sentinel, value) => {
+    sentinel.denyScriptsReconfig = value;
+  }),
+  flag('resolve-hostnames', '', (sentinel, value) => {
+    sentinel.resolveHostnames = value;
+  }),
+  flag('announce-hostnames', '', (sentinel, value) => {
+    sentinel.announceHostnames = value;
+  }),
+  flag(SENTINEL_DIRECTIVE.endOvertaken, '', (sentinel, value) => {
+    sentinel.endsOvertakenFailovers = value;
+  }),
+  global('announce-ip', (sentinel, value) => {
+    sentinel.announceIp = value === EMPTY ? sentinel.announceIp : value;
+  }),
+  global('announce-port', (sentinel, value) => {
+    sentinel.announcePort = leadingInt(value);
+  }),
+  global('sentinel-user', (sentinel, value) => {
+    sentinel.sentinelUser = value;
+  }),
+  global('sentinel-pass', (sentinel, value) => {
+    sentinel.sentinelPass = value;
+  }),
   global('current-epoch', (sentinel, value) => {
-    if (!sentinel.services.bugs.forgetsEpochs) sentinel.currentEpoch = Math.max(sentinel.currentEpoch, leadingEpoch(value));
+    if (!sentinel.services.bugs.forgetsEpochs)
+      sentinel.currentEpoch = Math.max(sentinel.currentEpoch, leadingEpoch(value));
   }),
   global('myid', (sentinel, value) => {
     if (value.length !== ID_LENGTH) return 'Malformed Sentinel id in myid option.';
@@ -86,20 +112,29 @@ const GLOBAL_RULES: ReadonlyMap<string, Rule> = new Map([
 
 /** A line about a primary: its name, then `count` more words. */
 const about = (
-  name: string, count: number, apply: (sentinel: Sentinel, primary: WatchedPrimary, values: readonly Bytes[]) => Outcome | void,
-): readonly [string, Rule] => [name, {
-  words: [count + 1],
-  apply: (sentinel, [of, ...values]) => {
-    const primary = sentinel.primaries.get(of as Bytes);
-    return primary === undefined ? SENTINEL_TEXT.unknownDirectiveName : apply(sentinel, primary, values) ?? null;
+  name: string,
+  count: number,
+  apply: (sentinel: Sentinel, primary: WatchedPrimary, values: readonly Bytes[]) => Outcome | void,
+): readonly [string, Rule] => [
+  name,
+  {
+    words: [count + 1],
+    apply: (sentinel, [of, ...values]) => {
+      const primary = sentinel.primaries.get(of as Bytes);
+      return primary === undefined ? SENTINEL_TEXT.unknownDirectiveName : (apply(sentinel, primary, values) ?? null);
+    },
   },
-}];
+];
 
 const aboutOne = (
-  name: string, apply: (primary: WatchedPrimary, value: Bytes, sentinel: Sentinel) => Outcome | void,
+  name: string,
+  apply: (primary: WatchedPrimary, value: Bytes, sentinel: Sentinel) => Outcome | void,
 ): readonly [string, Rule] => about(name, 1, (sentinel, primary, [value]) => apply(primary, value as Bytes, sentinel));
 
-const duration = (name: string, apply: (primary: WatchedPrimary, durationMs: number) => void): readonly [string, Rule] =>
+const duration = (
+  name: string,
+  apply: (primary: WatchedPrimary, durationMs: number) => void,
+): readonly [string, Rule] =>
   aboutOne(name, (primary, value) => {
     const durationMs = leadingInt(value);
     if (durationMs <= 0) return 'negative or zero time parameter.';
@@ -107,11 +142,12 @@ const duration = (name: string, apply: (primary: WatchedPrimary, durationMs: num
     return null;
   });
 
-const knownReplica = (name: string): readonly [string, Rule] => about(name, 2, (sentinel, primary, values) => {
-  const [hostname, port] = values as readonly [Bytes, Bytes];
-  const replica = createReplica(sentinel, primary, hostname, leadingInt(port));
-  return typeof replica === 'string' ? replica : null;
-});
+const knownReplica = (name: string): readonly [string, Rule] =>
+  about(name, 2, (sentinel, primary, values) => {
+    const [hostname, port] = values as readonly [Bytes, Bytes];
+    const replica = createReplica(sentinel, primary, hostname, leadingInt(port));
+    return typeof replica === 'string' ? replica : null;
+  });
 
 /** Very old files contain no run ID. Such a sentinel is skipped; its next hello adds it. */
 const knownSentinel: Rule = {
@@ -138,22 +174,37 @@ const monitor: Rule = {
 };
 
 const script = (
-  name: string, title: string, apply: (primary: WatchedPrimary, path: Bytes) => void,
-): readonly [string, Rule] => aboutOne(name, (primary, path, sentinel) => {
-  if (!sentinel.host.scripts.isExecutable(path)) return `${title} script seems non existing or non executable.`;
-  apply(primary, path);
-  return null;
-});
+  name: string,
+  title: string,
+  apply: (primary: WatchedPrimary, path: Bytes) => void,
+): readonly [string, Rule] =>
+  aboutOne(name, (primary, path, sentinel) => {
+    if (!sentinel.host.scripts.isExecutable(path)) return `${title} script seems non existing or non executable.`;
+    apply(primary, path);
+    return null;
+  });
 
 const PRIMARY_RULES: ReadonlyMap<string, Rule> = new Map([
   [MONITOR, monitor],
   duration('down-after-milliseconds', setDownAfter),
-  duration('failover-timeout', ({ options }, durationMs) => { options.failoverTimeoutMs = durationMs; }),
-  aboutOne('parallel-syncs', ({ options }, value) => { options.parallelSyncs = leadingInt(value); }),
-  script('notification-script', 'Notification', ({ options }, path) => { options.notificationScript = path; }),
-  script('client-reconfig-script', 'Client reconfiguration', ({ options }, path) => { options.clientReconfigScript = path; }),
-  aboutOne('auth-pass', ({ options }, value) => { options.authPass = value; }),
-  aboutOne('auth-user', ({ options }, value) => { options.authUser = value; }),
+  duration('failover-timeout', ({ options }, durationMs) => {
+    options.failoverTimeoutMs = durationMs;
+  }),
+  aboutOne('parallel-syncs', ({ options }, value) => {
+    options.parallelSyncs = leadingInt(value);
+  }),
+  script('notification-script', 'Notification', ({ options }, path) => {
+    options.notificationScript = path;
+  }),
+  script('client-reconfig-script', 'Client reconfiguration', ({ options }, path) => {
+    options.clientReconfigScript = path;
+  }),
+  aboutOne('auth-pass', ({ options }, value) => {
+    options.authPass = value;
+  }),
+  aboutOne('auth-user', ({ options }, value) => {
+    options.authUser = value;
+  }),
   aboutOne(SENTINEL_DIRECTIVE.rebootPeriod, ({ options }, value) => {
     const durationMs = leadingInt(value);
     if (durationMs < 0) return 'negative time parameter.';

@@ -36,7 +36,8 @@ export const sentinelSet = (sentinel: Sentinel, argv: readonly Bytes[]): Reply =
       }
       const outcome = option.apply(primary, values, sentinel);
       if (outcome instanceof ErrorReply) return failed(sentinel, at, outcome);
-      if (outcome !== null) return failed(sentinel, at, error(`ERR Invalid argument '${outcome}' for SENTINEL SET '${name}'`));
+      if (outcome !== null)
+        return failed(sentinel, at, error(`ERR Invalid argument '${outcome}' for SENTINEL SET '${name}'`));
       const shown = option.isSecret === true ? SECRET : values.join(' ');
       sentinel.event('warning', SENTINEL_EVENT.set, primary, ` ${name} ${shown}`);
       at += 1 + option.values;
@@ -65,8 +66,10 @@ const script = (title: string, apply: (primary: WatchedPrimary, path: Bytes | nu
   apply: (primary, [value], sentinel) => {
     const path = value as Bytes;
     if (sentinel.denyScriptsReconfig) {
-      return error('ERR Reconfiguration of scripts path is denied for security reasons. Check the deny-scripts-reconfig '
-        + 'configuration directive in your Sentinel configuration');
+      return error(
+        'ERR Reconfiguration of scripts path is denied for security reasons. Check the deny-scripts-reconfig ' +
+          'configuration directive in your Sentinel configuration',
+      );
     }
     if (path !== EMPTY && !sentinel.host.scripts.isExecutable(path)) {
       return error(`ERR ${title} script seems non existing or non executable`);
@@ -80,7 +83,7 @@ const script = (title: string, apply: (primary: WatchedPrimary, path: Bytes | nu
 const credential = (apply: (primary: WatchedPrimary, value: Bytes | null) => void): Option => ({
   values: 1,
   apply: (primary, [value]) => {
-    apply(primary, value === EMPTY ? null : value as Bytes);
+    apply(primary, value === EMPTY ? null : (value as Bytes));
     for (const { link } of [primary, ...primary.replicas.values()]) {
       link.closeCommands();
       link.closePubsub();
@@ -107,13 +110,56 @@ const int32 = (value: bigint): number => Number(BigInt.asIntN(32, value));
 
 const OPTIONS: ReadonlyMap<string, Option> = new Map([
   ['down-after-milliseconds', integer(1n, (primary, value) => setDownAfter(primary, Number(value)))],
-  ['failover-timeout', integer(1n, ({ options }, value) => { options.failoverTimeoutMs = Number(value); })],
-  ['parallel-syncs', integer(1n, ({ options }, value) => { options.parallelSyncs = int32(value); })],
-  ['quorum', integer(1n, ({ options }, value) => { options.quorum = uint32(value); })],
-  [SENTINEL_DIRECTIVE.rebootPeriod, integer(0n, ({ options }, value) => { options.rebootDownAfterMs = Number(value); })],
-  ['notification-script', script('Notification', ({ options }, path) => { options.notificationScript = path; })],
-  ['client-reconfig-script', script('Client reconfiguration', ({ options }, path) => { options.clientReconfigScript = path; })],
-  ['auth-pass', { ...credential(({ options }, value) => { options.authPass = value; }), isSecret: true }],
-  ['auth-user', credential(({ options }, value) => { options.authUser = value; })],
+  [
+    'failover-timeout',
+    integer(1n, ({ options }, value) => {
+      options.failoverTimeoutMs = Number(value);
+    }),
+  ],
+  [
+    'parallel-syncs',
+    integer(1n, ({ options }, value) => {
+      options.parallelSyncs = int32(value);
+    }),
+  ],
+  [
+    'quorum',
+    integer(1n, ({ options }, value) => {
+      options.quorum = uint32(value);
+    }),
+  ],
+  [
+    SENTINEL_DIRECTIVE.rebootPeriod,
+    integer(0n, ({ options }, value) => {
+      options.rebootDownAfterMs = Number(value);
+    }),
+  ],
+  [
+    'notification-script',
+    script('Notification', ({ options }, path) => {
+      options.notificationScript = path;
+    }),
+  ],
+  [
+    'client-reconfig-script',
+    script('Client reconfiguration', ({ options }, path) => {
+      options.clientReconfigScript = path;
+    }),
+  ],
+  [
+    'auth-pass',
+    {
+      ...credential(({ options }, value) => {
+        options.authPass = value;
+      }),
+      isSecret: true,
+    },
+  ],
+  [
+    'auth-user',
+    credential(({ options }, value) => {
+      options.authUser = value;
+    }),
+  ],
   ['rename-command', renameCommand],
 ]);

@@ -1,5 +1,6 @@
 /**
- * The last steps of a sentinel's start, after its configuration was read and its port opened: it gets an ID and reports whom it watches.
+ * The last steps of a sentinel's start, after its configuration was read and its port opened: it gets an ID and reports
+ * whom it watches.
  * Source: sentinelIsRunning, sentinelGenerateInitialMonitorEvents in sentinel.c of Redis 7.0.
  */
 import { EMPTY } from '../core/bytes.ts';

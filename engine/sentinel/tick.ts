@@ -1,6 +1,6 @@
 /**
- * Sentinel's timer, which starts everything that is not a reaction to a message. It ticks 10 to 19 times a second at a random rate, so that
- * sentinels that were started together do not stay in step.
+ * Sentinel's timer, which starts everything that is not a reaction to a message. It ticks 10 to 19 times a second at a
+ * random rate, so that sentinels that were started together do not stay in step.
  * Source: sentinelTimer, sentinelHandleDictOfRedisInstances, sentinelCheckTiltCondition in sentinel.c of Redis 7.0.
  */
 import { mark } from '../core/marks.ts';

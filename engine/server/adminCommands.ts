@@ -6,17 +6,38 @@ import { productName } from '../versions.ts';
 import { type InfoParts, infoText } from './observe/info.ts';
 
 export const adminCommands = (parts: InfoParts): readonly CommandRow[] => {
-  const { host, config: { version } } = parts;
+  const {
+    host,
+    config: { version },
+  } = parts;
   return [
-    { name: 'info', arity: -1, flags: ['loading', 'stale'], keys: NO_KEYS, since: '1.0.0',
-      handler: (_call, argv) => new VerbatimReply('txt', infoText(parts, argv.slice(1))) },
-    { name: 'time', arity: 1, flags: ['loading', 'stale', 'fast'], keys: NO_KEYS, since: '2.6.0',
+    {
+      name: 'info',
+      arity: -1,
+      flags: ['loading', 'stale'],
+      keys: NO_KEYS,
+      since: '1.0.0',
+      handler: (_call, argv) => new VerbatimReply('txt', infoText(parts, argv.slice(1))),
+    },
+    {
+      name: 'time',
+      arity: 1,
+      flags: ['loading', 'stale', 'fast'],
+      keys: NO_KEYS,
+      since: '2.6.0',
       handler: () => {
         const micros = host.wallMicros();
         return [bytes(String(Math.floor(micros / 1000000))), bytes(String(micros % 1000000))];
-      } },
+      },
+    },
     // Redis 5 and 6 draw a picture; for other versions it prints only the version, and so do we.
-    { name: 'lolwut', arity: -1, flags: ['readonly', 'fast'], keys: NO_KEYS, since: '5.0.0',
-      handler: () => new VerbatimReply('txt', bytes(`${productName(version)} ver. ${version.number}\n`)) },
+    {
+      name: 'lolwut',
+      arity: -1,
+      flags: ['readonly', 'fast'],
+      keys: NO_KEYS,
+      since: '5.0.0',
+      handler: () => new VerbatimReply('txt', bytes(`${productName(version)} ver. ${version.number}\n`)),
+    },
   ];
 };

@@ -1,6 +1,6 @@
 /**
- * Whether a request may run now: is it valid, does the node's state allow it, must it wait. The checks are in Redis's order, because the
- * first one that fails determines the answer.
+ * Whether a request may run now: is it valid, does the node's state allow it, must it wait. The checks are in Redis's
+ * order, because the first one that fails determines the answer.
  * Source: server.c of Redis 7.0 (processCommand).
  */
 import type { Host } from '../host.ts';
@@ -62,14 +62,19 @@ export class Admission {
     if (client.kind === 'replica' || !this.parts.pause.isActive) return false;
     const scope = this.parts.pause.scope(this.parts.host.wallMs());
     if (scope === null) return false;
-    return scope === 'all' || effects.mayReachReplicas || (command.name === 'exec' && client.transaction?.mayReachReplicas === true);
+    return (
+      scope === 'all' ||
+      effects.mayReachReplicas ||
+      (command.name === 'exec' && client.transaction?.mayReachReplicas === true)
+    );
   }
 
   /** Why the request is invalid whatever the node's state, or null. */
   refusal(client: Client, command: Command, argv: readonly Bytes[]): ErrorReply | null {
     const wrong = arityError(command, argv.length);
     if (wrong !== null) return wrong;
-    if (command.name === 'debug' && !isAllowed(this.parts.config.text('enable-debug-command'), client)) return DEBUG_REFUSED;
+    if (command.name === 'debug' && !isAllowed(this.parts.config.text('enable-debug-command'), client))
+      return DEBUG_REFUSED;
     if (!command.needsNoAuth && this.parts.config.acl.mustAuthenticate(client)) return NO_AUTH;
     if (client.transaction !== null && !command.allowedInMulti) return NOT_IN_MULTI;
     return refusalByAcl(this.parts.config.acl, client, command, argv, this.wallMs);
@@ -86,13 +91,20 @@ export class Admission {
     const denial = writes || command.name === 'ping' ? persistence.denial() : null;
     if (denial !== null) return this.marked('misconfRefused', denial);
     if (writes && !following && !primarySide.hasEnoughReplicas) return this.marked('minReplicasRefused', NO_REPLICAS);
-    if (writes && following && config.flag('replica-read-only') && !bugs.replicaTakesWrites) return this.marked('readOnlyRefused', READONLY);
+    if (writes && following && config.flag('replica-read-only') && !bugs.replicaTakesWrites)
+      return this.marked('readOnlyRefused', READONLY);
     const listening = refusalWhileSubscribed(client, command.name);
     if (listening !== null) return listening;
-    if (following && replicaSide.state !== 'connected' && !config.flag('replica-serve-stale-data')
-      && !(effects.allowedWhenStale && queued?.allowedWhenStale !== false)) return PRIMARY_DOWN_REPLY;
+    if (
+      following &&
+      replicaSide.state !== 'connected' &&
+      !config.flag('replica-serve-stale-data') &&
+      !(effects.allowedWhenStale && queued?.allowedWhenStale !== false)
+    )
+      return PRIMARY_DOWN_REPLY;
     if (state.asyncLoading) {
-      if (command.refusedInAsyncLoading || queued?.refusedInAsyncLoading === true) return namedErrors(config.version).loading;
+      if (command.refusedInAsyncLoading || queued?.refusedInAsyncLoading === true)
+        return namedErrors(config.version).loading;
     } else if (state.loading && !(command.allowedWhileLoading && queued?.allowedWhileLoading !== false)) {
       return this.marked('loadingRefused', namedErrors(config.version).loading);
     }
@@ -102,14 +114,17 @@ export class Admission {
   }
 
   /**
-   * Makes room if there is too little, and refuses what needs more. With `replica-ignore-maxmemory no` that is so for our primary's commands
-   * too: the replica has less data from then on.
+   * Makes room if there is too little, and refuses what needs more. With `replica-ignore-maxmemory no` that is so for
+   * our primary's commands too: the replica has less data from then on.
    */
   refusalForMemory(client: Client, command: Command, effects: RequestEffects): ErrorReply | null {
     const { config, eviction } = this.parts;
     if (!eviction.isOn || this.suspension.isActive || eviction.makeRoom()) return null;
     const isQueued = client.transaction !== null && !ENDS_MULTI.includes(command.name);
-    const needsMemory = effects.deniesOom || (isQueued && !config.version.behaviour.queuesWhenFull) || (command.name === 'exec' && client.transaction?.deniesOom === true);
+    const needsMemory =
+      effects.deniesOom ||
+      (isQueued && !config.version.behaviour.queuesWhenFull) ||
+      (command.name === 'exec' && client.transaction?.deniesOom === true);
     return needsMemory ? OUT_OF_MEMORY : null;
   }
 
@@ -118,7 +133,10 @@ export class Admission {
     return refusal;
   }
 
-  /** Whether a command of our primary may run during disk errors. It is never refused: either it runs, or the process exits. */
+  /**
+   * Whether a command of our primary may run during disk errors. It is never refused: either it runs, or the process
+   * exits.
+   */
   mayWriteStream(command: Command): boolean {
     const { persistence } = this.parts;
     const isPing = command.name === 'ping';
@@ -126,8 +144,10 @@ export class Admission {
   }
 }
 
-const DEBUG_REFUSED = error('ERR DEBUG command not allowed. If the enable-debug-command option is set to "local", you can run '
-  + 'it from a local connection, otherwise you need to set this option in the configuration file, and then restart the server.');
+const DEBUG_REFUSED = error(
+  'ERR DEBUG command not allowed. If the enable-debug-command option is set to "local", you can run ' +
+    'it from a local connection, otherwise you need to set this option in the configuration file, and then restart the server.',
+);
 const NOT_IN_MULTI = error('ERR Command not allowed inside a transaction');
 const NOT_FOR_REPLICAS = error("ERR Replica can't interact with the keyspace");
 const NO_REPLICAS = error('NOREPLICAS Not enough good replicas to write.');

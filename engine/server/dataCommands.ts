@@ -15,6 +15,17 @@ import { stringCommands } from '../commands/strings/strings.ts';
 import { dumpCommands } from '../persistence/dumpCommands.ts';
 
 export const dataCommands: readonly (readonly CommandRow[])[] = [
-  stringCommands, keyCommands, expiryCommands, setCommands, listCommands, hashCommands, sortedSetCommands, sortCommands,
-  streamCommands, dumpCommands, bitmapCommands, hyperLogLogCommands, geoCommands,
+  stringCommands,
+  keyCommands,
+  expiryCommands,
+  setCommands,
+  listCommands,
+  hashCommands,
+  sortedSetCommands,
+  sortCommands,
+  streamCommands,
+  dumpCommands,
+  bitmapCommands,
+  hyperLogLogCommands,
+  geoCommands,
 ];

@@ -1,9 +1,10 @@
 /**
- * From an argument list to a reply: which command it is, whether it may run now (`admission.ts`), running it, and handing over what it
- * leaves in the streams (`propagation.ts`).
+ * From an argument list to a reply: which command it is, whether it may run now (`admission.ts`), running it, and
+ * handing over what it leaves in the streams (`propagation.ts`).
  *
- * An error that nobody foresaw ends here. On real hosts (`outlivesErrors`) it costs the request alone if that had changed nothing yet; where data may be
- * half changed the process ends with a report, and nothing of that turn was acknowledged. In the virtual world every such error ends the run.
+ * An error that nobody foresaw ends here. On real hosts (`outlivesErrors`) it costs the request alone if that had
+ * changed nothing yet; where data may be half changed the process ends with a report, and nothing of that turn was
+ * acknowledged. In the virtual world every such error ends the run.
  * Source: server.c of Redis 7.0 (processCommand, call, afterCommand).
  */
 import type { Host } from '../host.ts';
@@ -101,7 +102,8 @@ export class Dispatch {
     this.parts = parts;
     this.propagation = new Propagation(parts);
     this.admission = new Admission(parts, this.suspension);
-    this.gate = cluster === null ? null : new ClusterGate(cluster, parts.host, parts.keyspace, (argv) => this.find(argv));
+    this.gate =
+      cluster === null ? null : new ClusterGate(cluster, parts.host, parts.keyspace, (argv) => this.find(argv));
   }
 
   get commands(): ReadonlyMap<string, Command> {
@@ -118,7 +120,9 @@ export class Dispatch {
     this.table = table;
   }
 
-  /** Checks, executes and answers one request; then clients that were blocked on the keys that it changed are served. */
+  /**
+   * Checks, executes and answers one request; then clients that were blocked on the keys that it changed are served.
+   */
   handle(client: Client, argv: readonly Bytes[]): void {
     this.parts.keyspace.isChanged = false;
     this.isUnanswered = true;
@@ -136,8 +140,11 @@ export class Dispatch {
     this.isUnanswered = false;
     if (client.kind === 'replica' && reply !== NO_REPLY) {
       // What is sent to a replica is its stream: an answer in it would do harm.
-      this.parts.host.log('warning', `Replica generated a reply to command '${namedInLog(client)}', disconnecting it: `
-        + describeClient(client, this.parts.host.wallMs()));
+      this.parts.host.log(
+        'warning',
+        `Replica generated a reply to command '${namedInLog(client)}', disconnecting it: ` +
+          describeClient(client, this.parts.host.wallMs()),
+      );
       this.parts.drop(client, 'replica asked for a reply');
     } else client.reply(reply);
     if (reply instanceof ErrorReply) this.countError(reply, client);
@@ -153,8 +160,8 @@ export class Dispatch {
   }
 
   /**
-   * The request ran into a bug of ours. The client gets an error, or is disconnected if it has a part of the answer already. A command of our
-   * primary must not be skipped, so that ends the process.
+   * The request ran into a bug of ours. The client gets an error, or is disconnected if it has a part of the answer
+   * already. A command of our primary must not be skipped, so that ends the process.
    */
   private fail(client: Client, failure: unknown): void {
     const { drop, keyspace, tracking } = this.parts;
@@ -168,7 +175,10 @@ export class Dispatch {
     drop(client, 'an unforeseen error');
   }
 
-  /** The reply to a request that ran into a bug of ours. If data may be half changed, the error is thrown again, which ends the process. */
+  /**
+   * The reply to a request that ran into a bug of ours. If data may be half changed, the error is thrown again, which
+   * ends the process.
+   */
   answerUnforeseen(failure: unknown, isChanged: boolean): ErrorReply {
     const { propagation, suspension } = this;
     if (!this.parts.outlivesErrors || isChanged) throw failure;
@@ -187,7 +197,8 @@ export class Dispatch {
 
   /** ASKING is for one request: or for a transaction, or for one that waits until a pause is over. */
   private endAsking(client: Client): void {
-    if (client.lastCommand !== 'asking' && client.transaction === null && client.blocked?.kind !== 'pause') client.isAsking = false;
+    if (client.lastCommand !== 'asking' && client.transaction === null && client.blocked?.kind !== 'pause')
+      client.isAsking = false;
   }
 
   /** The answer to a client that waits for the host; nothing when it is gone meanwhile. */
@@ -198,7 +209,9 @@ export class Dispatch {
     this.parts.blocked.release(client);
   }
 
-  /** What is left of a command that waited for the host, in an execution unit of its own; then its client is answered. */
+  /**
+   * What is left of a command that waited for the host, in an execution unit of its own; then its client is answered.
+   */
   complete(client: Client, argv: readonly Bytes[], rest: (call: Call) => Reply): void {
     const command = this.find(argv);
     if (command === undefined) throw new InvariantError('a client waits for the host in an unknown command');
@@ -235,8 +248,13 @@ export class Dispatch {
   call(client: Client, command: Command, argv: readonly Bytes[]): Reply {
     const { bugs } = this.parts;
     command.calls++;
-    if (bugs.acknowledgedWriteDropped && command.isWrite && client.kind === 'normal'
-      && ++this.writes % DROPPED_WRITE_PERIOD === 0) return pretend(argv);
+    if (
+      bugs.acknowledgedWriteDropped &&
+      command.isWrite &&
+      client.kind === 'normal' &&
+      ++this.writes % DROPPED_WRITE_PERIOD === 0
+    )
+      return pretend(argv);
     return this.run(client, command, argv, null);
   }
 
@@ -244,7 +262,7 @@ export class Dispatch {
   private run(client: Client, command: Command, argv: readonly Bytes[], retry: Retry | null): Reply {
     const { host, keyspace, state } = this.parts;
     const { unit } = this.propagation;
-    const context = this.contexts[unit.depth] ??= new CallContext(host, keyspace, this.parts.random, client);
+    const context = (this.contexts[unit.depth] ??= new CallContext(host, keyspace, this.parts.random, client));
     const startedMicros = host.turnMicros?.() ?? host.monotonicMicros();
     host.cost('command', 1);
     const nowMs = unit.depth === 0 ? (host.wallMsAt?.(startedMicros) ?? host.wallMs()) : keyspace.nowMs;
@@ -255,7 +273,8 @@ export class Dispatch {
     if (!this.isReplaying) state.stats.commands++;
     unit.depth++;
     if (command.effects !== undefined) this.parts.observation.scriptBegins(client, argv);
-    const reply = retry === null ? command.handler(context, argv) : retry.blocking.retry(context, retry.key) ?? NO_REPLY;
+    const reply =
+      retry === null ? command.handler(context, argv) : (retry.blocking.retry(context, retry.key) ?? NO_REPLY);
     const begun = { client, command, argv, context, startedMicros };
     if (this.suspension.takes(begun)) return NO_REPLY;
     if (context.blocking !== null) this.parts.blocked.blockOnKeys(client, context.blocking, argv, nowMs);
@@ -272,7 +291,11 @@ export class Dispatch {
   }
 
   /** What follows a handler that has returned. */
-  private end({ client, command, argv, context, startedMicros }: BegunCommand, reply: Reply, step: 'whole' | 'begun' | 'resumed'): Reply {
+  private end(
+    { client, command, argv, context, startedMicros }: BegunCommand,
+    reply: Reply,
+    step: 'whole' | 'begun' | 'resumed',
+  ): Reply {
     const { host, state, observation } = this.parts;
     const { propagation } = this;
     propagation.unit.depth--;
@@ -280,7 +303,14 @@ export class Dispatch {
     if (client.tracking !== null && command.isTracked) this.parts.tracking.remember(client, keysOf(command, argv));
     state.dirty(context.changes);
     if (!this.isReplaying) {
-      observation.ran(client, command, argv, host.monotonicMicros() - startedMicros, step, client.scriptTargets !== null);
+      observation.ran(
+        client,
+        command,
+        argv,
+        host.monotonicMicros() - startedMicros,
+        step,
+        client.scriptTargets !== null,
+      );
     }
     propagation.gather(context, command, argv, client);
     if (propagation.unit.depth === 0) propagation.endUnit(client, command, this.isReplaying);
@@ -297,8 +327,8 @@ export class Dispatch {
   }
 
   /**
-   * A command of an append-only file that is being loaded: no checks of the node's state, nothing is passed on. Null when
-   * it ran, or was queued behind MULTI.
+   * A command of an append-only file that is being loaded: no checks of the node's state, nothing is passed on. Null
+   * when it ran, or was queued behind MULTI.
    */
   replay(client: Client, argv: readonly Bytes[]): 'unknown' | 'arity' | null {
     const command = this.find(argv);
@@ -336,8 +366,11 @@ export class Dispatch {
     const elsewhere = wrong === null && this.gate !== null ? this.gate.redirection(client, command, argv) : null;
     if (elsewhere !== null) return this.redirect(client, command, elsewhere);
     const effects = wrong === null ? command.effectsOf(argv) : command;
-    const refusal = wrong ?? (client.kind === 'primary' ? this.admission.refusalForMemory(client, command, effects)
-      : this.admission.refusalByState(client, command, effects));
+    const refusal =
+      wrong ??
+      (client.kind === 'primary'
+        ? this.admission.refusalForMemory(client, command, effects)
+        : this.admission.refusalByState(client, command, effects));
     if (refusal !== null) {
       command.rejected++;
       if (wrong === null && client.kind === 'primary') this.parts.replicaSide.counted.leaveOut();
@@ -378,7 +411,10 @@ export class Dispatch {
 
   /** EXEC asks anew: the user's rights may have changed since the command was queued. */
   callFromExec(client: Client, command: Command, argv: readonly Bytes[]): Reply {
-    const { config: { acl }, host } = this.parts;
+    const {
+      config: { acl },
+      host,
+    } = this.parts;
     return refusalInExec(acl, client, command, argv, host.wallMs()) ?? this.call(client, command, argv);
   }
 
@@ -408,15 +444,18 @@ export class Dispatch {
   /** `client`: who asked, if that may have been our primary or a replica. */
   countError(reply: ErrorReply, client?: Client): void {
     if (!(reply instanceof CountedError)) this.parts.state.countError(reply);
-    if (client !== undefined && client.kind !== 'normal') reportStrayError(this.parts, this.isReplaying ? 'file' : client.kind, client, reply);
+    if (client !== undefined && client.kind !== 'normal')
+      reportStrayError(this.parts, this.isReplaying ? 'file' : client.kind, client, reply);
   }
 }
 
 /** By the error's first word. */
 const REDIRECTION_MARKS: Readonly<Partial<Record<string, MarkName>>> = {
-  MOVED: 'clusterMovedAnswered', ASK: 'clusterAskAnswered', TRYAGAIN: 'clusterTryAgainAnswered', CLUSTERDOWN: 'clusterDownAnswered',
+  MOVED: 'clusterMovedAnswered',
+  ASK: 'clusterAskAnswered',
+  TRYAGAIN: 'clusterTryAgainAnswered',
+  CLUSTERDOWN: 'clusterDownAnswered',
 };
 
 /** What a client would have heard: the planted bug's lie. */
-const pretend = (argv: readonly Bytes[]): Reply =>
-  (lower(argv[0] as Bytes) === 'set' ? OK : argv.length - 2);
+const pretend = (argv: readonly Bytes[]): Reply => (lower(argv[0] as Bytes) === 'set' ? OK : argv.length - 2);

@@ -1,6 +1,6 @@
 /**
- * Deletes expired keys, in the cron and at the end of a turn. Nobody does while requests are paused. Replicas wait for their primary, but a
- * writable one deletes the keys that its own clients gave an expiry.
+ * Deletes expired keys, in the cron and at the end of a turn. Nobody does while requests are paused. Replicas wait for
+ * their primary, but a writable one deletes the keys that its own clients gave an expiry.
  * Source: databasesCron in server.c and expireSlaveKeys in expire.c of Redis 7.0.
  */
 import { ActiveExpiry, type ExpiryPace } from '../commands/keys/activeExpiry.ts';
@@ -8,8 +8,10 @@ import { NO_EXPIRY } from '../keyspace/entry.ts';
 import { expireFields } from '../keyspace/fieldExpiry.ts';
 import type { ServerParts } from './serverParts.ts';
 
-type ExpiringParts =
-  Pick<ServerParts, 'host' | 'config' | 'keyspace' | 'state' | 'replicaSide' | 'clusterMode' | 'pause' | 'observation' | 'dispatch'>;
+type ExpiringParts = Pick<
+  ServerParts,
+  'host' | 'config' | 'keyspace' | 'state' | 'replicaSide' | 'clusterMode' | 'pause' | 'observation' | 'dispatch'
+>;
 
 /** A round over the keys of a writable replica ends when so many were found that stay. */
 const KEPT_MAX = 3;
@@ -53,9 +55,16 @@ export class ExpiringKeys {
     return replicaSide.primary === null && clusterMode?.cluster.state.myself.isPrimary !== false;
   }
 
-  /** The keys that clients of this writable replica gave an expiry. What is deleted goes into our append-only file as one unit. */
+  /**
+   * The keys that clients of this writable replica gave an expiry. What is deleted goes into our append-only file as
+   * one unit.
+   */
   private expireOwn(): void {
-    const { host, keyspace, dispatch: { propagation } } = this.parts;
+    const {
+      host,
+      keyspace,
+      dispatch: { propagation },
+    } = this.parts;
     const own = keyspace.ownExpiring;
     keyspace.nowMs = host.wallMs();
     propagation.unit.depth++;

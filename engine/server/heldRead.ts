@@ -1,6 +1,7 @@
 /**
- * A blocking read, as redis-server does it while it loads a snapshot from the socket: the program gets nothing but the data of one
- * connection, and serves its clients only where the reader allows it. The process is held for it (`HeldHost`).
+ * A blocking read, as redis-server does it while it loads a snapshot from the socket: the program gets nothing but the
+ * data of one connection, and serves its clients only where the reader allows it. The process is held for it
+ * (`HeldHost`).
  */
 import type { Connection, Timer } from '../host.ts';
 import { ms, MICROS_PER_MS, MS_PER_SECOND } from '../core/units.ts';
@@ -40,11 +41,13 @@ export class HeldRead implements BlockingRead {
     this.soon(() => {
       this.host.release();
       // What the clients were sent leaves at the end of this turn.
-      this.soon(() => this.host.later(() => {
-        if (this.isOver) return;
-        this.host.hold(this.connection);
-        read();
-      }));
+      this.soon(() =>
+        this.host.later(() => {
+          if (this.isOver) return;
+          this.host.hold(this.connection);
+          read();
+        }),
+      );
     });
   }
 

@@ -1,6 +1,6 @@
 /**
- * Passes commands on to the replication stream and the append-only file. A command and everything that it runs form one unit, which is
- * collected while they run and passed on when the outermost command has returned.
+ * Passes commands on to the replication stream and the append-only file. A command and everything that it runs form one
+ * unit, which is collected while they run and passed on when the outermost command has returned.
  * Source: server.c of Redis 7.0 (call, propagatePendingCommands, afterCommand), db.c (propagateDeletion).
  */
 import type { Host } from '../host.ts';
@@ -70,7 +70,10 @@ export class Propagation {
     persistence.seal();
   }
 
-  /** Called after a command. Adds the command itself to the unit, or the commands that its handler named instead, or nothing. */
+  /**
+   * Called after a command. Adds the command itself to the unit, or the commands that its handler named instead, or
+   * nothing.
+   */
   gather(context: CallContext, command: Command, argv: readonly Bytes[], client: Client): void {
     if (!this.isHeard) return;
     const database = client.databaseId;
@@ -85,7 +88,12 @@ export class Propagation {
   }
 
   /** `redis.set_repl` in a script has limited where its writes go. */
-  private gatherPart(context: CallContext, command: Command, argv: readonly Bytes[], { databaseId, scriptTargets }: Client): void {
+  private gatherPart(
+    context: CallContext,
+    command: Command,
+    argv: readonly Bytes[],
+    { databaseId, scriptTargets }: Client,
+  ): void {
     const isForFile = scriptTargets === REPLICATE_TO_FILE;
     if (scriptTargets === 0 || !(isForFile ? this.parts.persistence.aof.state !== 'off' : this.hasStream)) return;
     const commands = context.substitutes ?? (context.changes > 0 && command.isWrite ? [argv] : []);
@@ -95,7 +103,10 @@ export class Propagation {
     }
   }
 
-  /** Whether anybody gets what commands leave: replicas (now, or later from the backlog), the append-only file, or who reads notes. */
+  /**
+   * Whether anybody gets what commands leave: replicas (now, or later from the backlog), the append-only file, or who
+   * reads notes.
+   */
   private get isHeard(): boolean {
     const { ignoresNotes, state, persistence } = this.parts;
     return !ignoresNotes || state.history.backlog !== null || persistence.aof.state !== 'off';
@@ -112,7 +123,8 @@ export class Propagation {
     const { host, primarySide, replicaSide, persistence, state, bugs, behaviour, ignoresNotes } = this.parts;
     const unit = this.unit.take(!command.touchesArbitraryKeys && !bugs.transactionSplit);
     if (isReplaying) return;
-    const isFed = replicaSide.primary === null && !(bugs.writeNotPropagated && ++this.units % DROPPED_UNIT_PERIOD === 0);
+    const isFed =
+      replicaSide.primary === null && !(bugs.writeNotPropagated && ++this.units % DROPPED_UNIT_PERIOD === 0);
     const fed = isFed ? unit.forReplicas() : null;
     if (fed !== null) primarySide.feed(fed);
     persistence.propagate(unit);
@@ -121,7 +133,10 @@ export class Propagation {
     // A writable replica does not pass on its own writes.
     if (replicaSide.primary !== null) return;
     const { history } = state;
-    const { connection: { remoteAddress: address, remotePort: port }, decoder: { returned: request } } = client;
+    const {
+      connection: { remoteAddress: address, remotePort: port },
+      decoder: { returned: request },
+    } = client;
     if (behaviour.waitsForOwnWrites) client.writeOffset = history.offset;
     if (client.kind !== 'normal' || ignoresNotes) return;
     for (const { database, argv, target } of unit.commands) {

@@ -1,7 +1,9 @@
 /**
- * A sentinel process: its clients, its commands and its configuration file. The logic of Sentinel is in engine/sentinel.
+ * A sentinel process: its clients, its commands and its configuration file. The logic of Sentinel is in
+ * engine/sentinel.
  *
- * Always holds: a sentinel starts only if it can write its configuration file, because votes and epochs must survive a restart.
+ * Always holds: a sentinel starts only if it can write its configuration file, because votes and epochs must survive a
+ * restart.
  * Source: sentinel.c and server.c of Redis 7.0 (sentinel mode).
  */
 import { type Host, HostFileError, type LogLevel } from '../host.ts';
@@ -65,7 +67,9 @@ export interface SentinelOptions {
   readonly machine?: () => MachineFigures;
   /** Called before an orderly exit. */
   readonly leaves?: () => void;
-  /** An error that nobody foresaw costs only the request that met it. Otherwise it is thrown to whoever runs the host. */
+  /**
+   * An error that nobody foresaw costs only the request that met it. Otherwise it is thrown to whoever runs the host.
+   */
   readonly outlivesErrors?: boolean;
   readonly bugs?: SentinelBugs;
   /** The version that it is; default: Redis 7.0. */
@@ -87,7 +91,15 @@ const NEVER_WRITTEN = 'save';
 
 /** Commands of servers that sentinels have too. */
 const SHARED_COMMANDS: readonly string[] = [
-  'auth', 'command', 'hello', 'ping', 'psubscribe', 'punsubscribe', 'subscribe', 'unsubscribe', 'quit',
+  'auth',
+  'command',
+  'hello',
+  'ping',
+  'psubscribe',
+  'punsubscribe',
+  'subscribe',
+  'unsubscribe',
+  'quit',
 ];
 
 const SHUTDOWN_WORDS: readonly string[] = ['nosave', 'save', 'now', 'force', 'abort'];
@@ -149,7 +161,10 @@ class SentinelServer implements ServerHandle {
     this.postponed = new PostponedRequests(host, this.pause, (client, argv) => this.handle(client, argv));
     this.listening = new Listening(host, config, (connection) => this.networking.accept(connection));
     this.sentinel = new Sentinel({
-      host, random, settings: config, bugs: options.bugs ?? NO_SENTINEL_BUGS,
+      host,
+      random,
+      settings: config,
+      bugs: options.bugs ?? NO_SENTINEL_BUGS,
       publish: (channel, message) => {
         this.pubsub.publish(channel, message);
       },
@@ -160,25 +175,35 @@ class SentinelServer implements ServerHandle {
     // Handlers expect a data set. As in Redis, that of a sentinel is always empty.
     const keyspace = new Keyspace(1, { touched: () => {}, expired: () => {} }, false);
     const tracking = new Tracking(this.state.clients, keyspace);
-    this.table = new CommandTable([this.sharedCommands(), clientCommands(config.acl, this.state, drop), sentinelWaitCommands(this.pause),
-      trackingCommands(tracking), sentinelCommands(this.sentinel), this.ownCommands(),
-      aclCommands({ host, config, state: this.state, commands: () => this.table.commands, drop })].map(knownToSentinels(config.version.behaviour)));
+    this.table = new CommandTable(
+      [
+        this.sharedCommands(),
+        clientCommands(config.acl, this.state, drop),
+        sentinelWaitCommands(this.pause),
+        trackingCommands(tracking),
+        sentinelCommands(this.sentinel),
+        this.ownCommands(),
+        aclCommands({ host, config, state: this.state, commands: () => this.table.commands, drop }),
+      ].map(knownToSentinels(config.version.behaviour)),
+    );
     let context: CallContext | null = null;
-    this.context = (client) => context ??= new CallContext(host, keyspace, random, client);
+    this.context = (client) => (context ??= new CallContext(host, keyspace, random, client));
   }
 
   start(directives: readonly Directive[]): void {
     if (!startAccess(this.host, this.config)) return;
     applySentinelDirectives(this.sentinel, directives, directiveError);
     this.host.onTurnEnd(() => this.networking.flushOutput());
-    this.resolveNames(() => this.listening.open(() => {
-      this.options.listens?.();
-      followTitle(this.config, this.listening, this.options.titled);
-      logStart(this.host, this.config, 'sentinel');
-      if (!prepareSentinel(this.sentinel)) return;
-      startTicking(this.sentinel);
-      this.scheduleCron();
-    }));
+    this.resolveNames(() =>
+      this.listening.open(() => {
+        this.options.listens?.();
+        followTitle(this.config, this.listening, this.options.titled);
+        logStart(this.host, this.config, 'sentinel');
+        if (!prepareSentinel(this.sentinel)) return;
+        startTicking(this.sentinel);
+        this.scheduleCron();
+      }),
+    );
   }
 
   /** Resolves all names before clients are accepted. */
@@ -246,8 +271,11 @@ class SentinelServer implements ServerHandle {
     const command = lookUp(this.table, argv);
     if (command instanceof ErrorReply) return command;
     client.lastCommand = command.name;
-    const refusal = arityError(command, argv.length) ?? (command.needsNoAuth || !this.config.acl.mustAuthenticate(client) ? null : NO_AUTH)
-      ?? refusalByAcl(this.config.acl, client, command, argv, () => this.host.wallMs()) ?? refusalWhileSubscribed(client, command.name);
+    const refusal =
+      arityError(command, argv.length) ??
+      (command.needsNoAuth || !this.config.acl.mustAuthenticate(client) ? null : NO_AUTH) ??
+      refusalByAcl(this.config.acl, client, command, argv, () => this.host.wallMs()) ??
+      refusalWhileSubscribed(client, command.name);
     if (refusal !== null) {
       command.rejected++;
       return refusal;
@@ -264,7 +292,11 @@ class SentinelServer implements ServerHandle {
 
   private sharedCommands(): readonly CommandRow[] {
     const session = sessionCommands({
-      config: this.config, pubsub: this.pubsub, watches: null, mode: 'sentinel', role: () => null,
+      config: this.config,
+      pubsub: this.pubsub,
+      watches: null,
+      mode: 'sentinel',
+      role: () => null,
     });
     const families = [...session, ...pubsubCommands(this.pubsub), ...commandCommands(() => this.table.commands, [])];
     return families.filter(({ name }) => SHARED_COMMANDS.includes(name) || name.startsWith('command|'));
@@ -272,40 +304,68 @@ class SentinelServer implements ServerHandle {
 
   private ownCommands(): readonly CommandRow[] {
     return [
-      { name: 'info', arity: -1, flags: ['loading', 'stale'], keys: NO_KEYS, since: '1.0.0',
+      {
+        name: 'info',
+        arity: -1,
+        flags: ['loading', 'stale'],
+        keys: NO_KEYS,
+        since: '1.0.0',
         // A bulk string in RESP3 too. For servers it is a verbatim string.
-        handler: (_call, argv) => sentinelInfoText({
-          host: this.host, config: this.config, state: this.state, pubsub: this.pubsub, sentinel: this.sentinel,
-          machine: this.options.machine ?? null, pace: this.pace,
-        }, argv.slice(1)) },
-      { name: 'shutdown', arity: -1, flags: ['admin', 'noscript', 'loading', 'stale', 'no_multi', 'allow_busy'],
-        keys: NO_KEYS, since: '1.0.0',
-        handler: (_call, argv) => this.askedToShutDown(argv.slice(1).map(lower)) },
+        handler: (_call, argv) =>
+          sentinelInfoText(
+            {
+              host: this.host,
+              config: this.config,
+              state: this.state,
+              pubsub: this.pubsub,
+              sentinel: this.sentinel,
+              machine: this.options.machine ?? null,
+              pace: this.pace,
+            },
+            argv.slice(1),
+          ),
+      },
+      {
+        name: 'shutdown',
+        arity: -1,
+        flags: ['admin', 'noscript', 'loading', 'stale', 'no_multi', 'allow_busy'],
+        keys: NO_KEYS,
+        since: '1.0.0',
+        handler: (_call, argv) => this.askedToShutDown(argv.slice(1).map(lower)),
+      },
     ];
   }
 
   /** Saving does not apply to sentinels. They exit at once, so there is never a shutdown to abort. */
   private askedToShutDown(words: readonly Bytes[]): Reply {
     const isAbort = words.includes(bytes('abort'));
-    const contradicts = (isAbort && words.some((word) => word !== 'abort')) || (words.includes(bytes('save')) && words.includes(bytes('nosave')));
+    const contradicts =
+      (isAbort && words.some((word) => word !== 'abort')) ||
+      (words.includes(bytes('save')) && words.includes(bytes('nosave')));
     if (contradicts || words.some((word) => !SHUTDOWN_WORDS.includes(word))) return SYNTAX_ERROR;
     if (isAbort) return error('ERR No shutdown in progress.');
     this.shutdown();
     return NO_REPLY;
   }
 
-  /** Rewrites the configuration file, keeping comments and order. Returns false if that failed; the reason is logged. */
+  /**
+   * Rewrites the configuration file, keeping comments and order. Returns false if that failed; the reason is logged.
+   */
   private saveConfig(): boolean {
     const path = this.state.configFile;
     const isOwn = optionOf(this.config);
-    const owner = (words: readonly Bytes[]): string | null => (words[0] === SENTINEL ? sentinelOptionOf(words) : isOwn(words));
+    const owner = (words: readonly Bytes[]): string | null =>
+      words[0] === SENTINEL ? sentinelOptionOf(words) : isOwn(words);
     try {
       const own = configLines(this.config).filter(({ name }) => name !== NEVER_WRITTEN);
       const lines = [...own, ...sentinelConfigLines(this.sentinel)];
       replaceFile(this.host, path, rewriteConfig(readWhole(this.host, path), lines, owner));
     } catch (failure) {
       if (!(failure instanceof HostFileError)) throw failure;
-      this.host.log('warning', `WARNING: Sentinel was not able to save the new configuration on disk!!!: ${failure.message}`);
+      this.host.log(
+        'warning',
+        `WARNING: Sentinel was not able to save the new configuration on disk!!!: ${failure.message}`,
+      );
       mark(this.host, 'sentinelConfigNotSaved');
       return false;
     }

@@ -1,6 +1,6 @@
 /**
- * A data node: creates its parts and connects them. All activity starts in callbacks of the host: a request (`dispatch.ts`), the end of a
- * turn (`turnEnd.ts`), a timer (`cron.ts`).
+ * A data node: creates its parts and connects them. All activity starts in callbacks of the host: a request
+ * (`dispatch.ts`), the end of a turn (`turnEnd.ts`), a timer (`cron.ts`).
  * Source: server.c of Redis 7.0 (initServer).
  */
 import type { Host, LogLevel } from '../host.ts';
@@ -75,11 +75,14 @@ export interface ServerOptions {
   /** Called before an orderly exit, when everything is saved. */
   readonly leaves?: () => void;
   /**
-   * An error that nobody foresaw costs only the request that met it, where that has changed nothing. Otherwise, and in the virtual world, it
-   * is thrown to whoever runs the host.
+   * An error that nobody foresaw costs only the request that met it, where that has changed nothing. Otherwise, and in
+   * the virtual world, it is thrown to whoever runs the host.
    */
   readonly outlivesErrors?: boolean;
-  /** Nobody reads the notes. So while there is neither a replication backlog nor an append-only file, writes leave nothing behind. */
+  /**
+   * Nobody reads the notes. So while there is neither a replication backlog nor an append-only file, writes leave
+   * nothing behind.
+   */
   readonly ignoresNotes?: boolean;
   /** Bugs planted for tests. */
   readonly bugs?: PlantedBugs;
@@ -94,7 +97,9 @@ const HDEL = bytes('HDEL');
 
 /** Starts a server on a host. Throws `ConfigError` for an invalid directive. */
 export const startServer = (
-  host: Host, directives: readonly Directive[], options: ServerOptions = {},
+  host: Host,
+  directives: readonly Directive[],
+  options: ServerOptions = {},
 ): DataServerHandle => {
   const config = new Config(undefined, versionOf(options.version));
   config.load(directives);
@@ -138,12 +143,20 @@ class Server implements DataServerHandle {
     this.options = options;
     this.listening = new Listening(host, config, (connection) => this.networking.accept(connection));
     const random = new Random(host.entropy(ENTROPY_BYTES));
-    this.keyspace = new Keyspace(config.number('databases'), {
-      touched: (database, key, isNew) => this.touched(database, key, isNew),
-      expiring: (...key) => this.observation.latency.remove('expire-del', ...key), expired: (database, key) => this.expired(database, key),
-      fieldsExpired: (database, key, fields) => this.dispatch.propagation.removed(database.id, [HDEL, key, ...fields]),
-      swapped: (one, two) => this.swapped(one, two), flushed: (keys, isLazy) => this.flushed(keys, isLazy),
-    }, options.keepsDigest ?? false, config.flag('cluster-enabled') ? keySlot : null);
+    this.keyspace = new Keyspace(
+      config.number('databases'),
+      {
+        touched: (database, key, isNew) => this.touched(database, key, isNew),
+        expiring: (...key) => this.observation.latency.remove('expire-del', ...key),
+        expired: (database, key) => this.expired(database, key),
+        fieldsExpired: (database, key, fields) =>
+          this.dispatch.propagation.removed(database.id, [HDEL, key, ...fields]),
+        swapped: (one, two) => this.swapped(one, two),
+        flushed: (keys, isLazy) => this.flushed(keys, isLazy),
+      },
+      options.keepsDigest ?? false,
+      config.flag('cluster-enabled') ? keySlot : null,
+    );
     const runId = random.hex(RUN_ID_LENGTH);
     const history = new ReplicationHistory(random);
     const saver = new SnapshotSaver(host, this.keyspace, config, () => this.snapshotPosition());
@@ -159,7 +172,13 @@ class Server implements DataServerHandle {
     const services = this.replicationServices(bugs);
     this.primarySide = new PrimarySide(services);
     this.replicaSide = new ReplicaSide(services, this.primarySide);
-    this.failover = new Failover(host, this.primarySide, this.replicaSide, () => history.offset, (on) => this.pauseForFailover(on));
+    this.failover = new Failover(
+      host,
+      this.primarySide,
+      this.replicaSide,
+      () => history.offset,
+      (on) => this.pauseForFailover(on),
+    );
     this.blocked = new BlockedClients({
       retry: (client, blocking, argv, key) => this.dispatch.retry(client, blocking, argv, key),
       released: (client) => this.end.release(client),
@@ -175,38 +194,82 @@ class Server implements DataServerHandle {
     this.eviction = this.makeEviction(random);
     this.ending = this.makeShutdown();
     const parts = {
-      host, config, keyspace: this.keyspace, random, state: this.state, primarySide: this.primarySide,
-      replicaSide: this.replicaSide, persistence: this.persistence, failover: this.failover, blocked: this.blocked,
-      pause: this.pause, watches: this.watches, pubsub: this.pubsub, observation: this.observation, tracking: this.tracking,
-      eviction: this.eviction, bugs, behaviour: config.version.behaviour, outlivesErrors: options.outlivesErrors ?? false, ignoresNotes: options.ignoresNotes ?? false,
+      host,
+      config,
+      keyspace: this.keyspace,
+      random,
+      state: this.state,
+      primarySide: this.primarySide,
+      replicaSide: this.replicaSide,
+      persistence: this.persistence,
+      failover: this.failover,
+      blocked: this.blocked,
+      pause: this.pause,
+      watches: this.watches,
+      pubsub: this.pubsub,
+      observation: this.observation,
+      tracking: this.tracking,
+      eviction: this.eviction,
+      bugs,
+      behaviour: config.version.behaviour,
+      outlivesErrors: options.outlivesErrors ?? false,
+      ignoresNotes: options.ignoresNotes ?? false,
       drop: (client: Client, reason: string): void => this.networking.drop(client, reason),
     };
-    this.clusterMode = !config.flag('cluster-enabled') ? null : new ClusterMode({
-      ...parts, bugs: options.clusterBugs ?? null, slotLost: (slot) => this.pubsub.endShards((channel) => keySlot(channel) === slot),
-      droppedWithSlot: (key) => this.dispatch.propagation.deleted(0, key, this.keyspace.deletionNames.serverDel),
-    });
+    this.clusterMode = !config.flag('cluster-enabled')
+      ? null
+      : new ClusterMode({
+          ...parts,
+          bugs: options.clusterBugs ?? null,
+          slotLost: (slot) => this.pubsub.endShards((channel) => keySlot(channel) === slot),
+          droppedWithSlot: (key) => this.dispatch.propagation.deleted(0, key, this.keyspace.deletionNames.serverDel),
+        });
     const { clusterMode } = this;
     this.dispatch = new Dispatch(parts, clusterMode?.cluster.state ?? null);
     const { dispatch } = this;
     const all: ServerParts = {
-      ...parts, host, dispatch, clusterMode, networking: this.networking, listening: this.listening, memory: this.memory, ending: this.ending,
+      ...parts,
+      host,
+      dispatch,
+      clusterMode,
+      networking: this.networking,
+      listening: this.listening,
+      memory: this.memory,
+      ending: this.ending,
       scripting: new Scripting(parts, dispatch, clusterMode !== null, options.scripting ?? null),
-      migrations: new Migrations({ ...parts, host, dispatch, isClustered: clusterMode !== null }), pace: new Pace(),
+      migrations: new Migrations({ ...parts, host, dispatch, isClustered: clusterMode !== null }),
+      pace: new Pace(),
     };
     const expiring = new ExpiringKeys(all);
     this.end = new TurnEnd(all, expiring);
     this.cron = new Cron(all, expiring, options.machine ?? null);
-    dispatch.install(serverCommands(all, {
-      replication: services, machine: options.machine ?? null, commandDocs: options.commandDocs ?? [], forget: (client) => this.forgetSpecial(client),
-    }));
+    dispatch.install(
+      serverCommands(all, {
+        replication: services,
+        machine: options.machine ?? null,
+        commandDocs: options.commandDocs ?? [],
+        forget: (client) => this.forgetSpecial(client),
+      }),
+    );
     this.followConfig();
   }
 
   /** What replication needs from the server. */
   private replicationServices(bugs: PlantedBugs): ReplicationServices {
-    const { host, config, keyspace, networking, state: { history, saver } } = this;
+    const {
+      host,
+      config,
+      keyspace,
+      networking,
+      state: { history, saver },
+    } = this;
     return {
-      host, settings: config, keyspace, history, saver, bugs,
+      host,
+      settings: config,
+      keyspace,
+      history,
+      saver,
+      bugs,
       adoptConnection: (connection) => networking.adopt(connection),
       receive: (client, chunk) => networking.receive(client, chunk),
       drop: (client, reason) => networking.drop(client, reason),
@@ -227,7 +290,12 @@ class Server implements DataServerHandle {
   }
 
   private empty(done: () => void): void {
-    const { config: { version: { behaviour } }, keyspace } = this;
+    const {
+      config: {
+        version: { behaviour },
+      },
+      keyspace,
+    } = this;
     const flush = (): void => void keyspace.flush(-1, this.config.flag('replica-lazy-flush'));
     if (behaviour.answersWhileEmptying) {
       this.persistence.startLoading(false);
@@ -241,7 +309,12 @@ class Server implements DataServerHandle {
   private makePersistence(bugs: PlantedBugs): Persistence {
     const { host, config, keyspace, state, primarySide } = this;
     return new Persistence({
-      host, config, keyspace, state, primarySide, bugs,
+      host,
+      config,
+      keyspace,
+      state,
+      primarySide,
+      bugs,
       replay: new FileReplay((client, argv) => this.dispatch.replay(client, argv)),
       expired: (database, key) => this.dispatch.propagation.expired(database, key),
       // A cluster's replica does not follow anybody yet while it loads its files, but it is a replica already.
@@ -253,7 +326,13 @@ class Server implements DataServerHandle {
   private makeShutdown(): Shutdown {
     const { host, config, state, pause, primarySide, persistence } = this;
     return new Shutdown({
-      host, config, state, pause, primarySide, persistence, closeListeners: () => this.closeListeners(),
+      host,
+      config,
+      state,
+      pause,
+      primarySide,
+      persistence,
+      closeListeners: () => this.closeListeners(),
       askReplicas: () => {
         if (this.replicaSide.primary === null) primarySide.requestAcks();
       },
@@ -263,13 +342,29 @@ class Server implements DataServerHandle {
   private makeEviction(random: Random): Eviction {
     const { host, config, keyspace, state, memory } = this;
     return new Eviction({
-      host, config, keyspace, random, state, memory, latency: this.observation.latency,
-      isHeldBack: () => state.loading || this.pause.scope(host.wallMs()) !== null || this.dispatch.suspension.isActive
-        || (this.replicaSide.primary !== null && config.flag('replica-ignore-maxmemory')),
+      host,
+      config,
+      keyspace,
+      random,
+      state,
+      memory,
+      latency: this.observation.latency,
+      isHeldBack: () =>
+        state.loading ||
+        this.pause.scope(host.wallMs()) !== null ||
+        this.dispatch.suspension.isActive ||
+        (this.replicaSide.primary !== null && config.flag('replica-ignore-maxmemory')),
       evicted: ({ id: database }, key) => {
         this.dispatch.propagation.deleted(database, key, keyspace.deletionNames.eviction);
         const { history } = state;
-        host.note({ kind: 'evicted', id: history.id, offset: history.position, database, key, role: this.replicaSide.primary === null ? 'primary' : 'replica' });
+        host.note({
+          kind: 'evicted',
+          id: history.id,
+          offset: history.position,
+          database,
+          key,
+          role: this.replicaSide.primary === null ? 'primary' : 'replica',
+        });
       },
       drop: (client, reason) => this.networking.drop(client, reason),
     });
@@ -289,7 +384,10 @@ class Server implements DataServerHandle {
 
   /** Connects directives to the parts that must react when CONFIG SET changes them. */
   private followConfig(): void {
-    const { config, options: { dataDirectory = null } } = this;
+    const {
+      config,
+      options: { dataDirectory = null },
+    } = this;
     followKeyspaceSettings(config, this.keyspace);
     followDirectory(this.host, config, dataDirectory);
     config.compute('replicaof', () => {
@@ -297,7 +395,8 @@ class Server implements DataServerHandle {
       return primary === null ? EMPTY : bytes(`${primary.host} ${primary.port}`);
     });
     followKeyEvents(config, this.keyspace, this.pubsub);
-    for (const name of ['min-replicas-to-write', 'min-replicas-max-lag']) config.onChange(name, () => this.primarySide.countGoodReplicas());
+    for (const name of ['min-replicas-to-write', 'min-replicas-max-lag'])
+      config.onChange(name, () => this.primarySide.countGoodReplicas());
   }
 
   start(): void {
@@ -317,7 +416,9 @@ class Server implements DataServerHandle {
   shutdown(signal: 'SIGTERM' | 'SIGINT'): void {
     const words = this.config.text(signal === 'SIGINT' ? 'shutdown-on-sigint' : 'shutdown-on-sigterm').split(' ');
     const save = words.includes('save') ? true : words.includes('nosave') ? false : null;
-    this.host.later(() => this.ending.request({ save, isNow: words.includes('now'), isForced: words.includes('force') }, null));
+    this.host.later(() =>
+      this.ending.request({ save, isNow: words.includes('now'), isForced: words.includes('force') }, null),
+    );
   }
 
   phase(): 'loading' | 'serving' | 'ending' {
@@ -330,7 +431,7 @@ class Server implements DataServerHandle {
   }
 
   importingSlots(): readonly number[] {
-    return [...this.clusterMode?.cluster.state.importingFrom.keys() ?? []];
+    return [...(this.clusterMode?.cluster.state.importingFrom.keys() ?? [])];
   }
 
   logLevel(): LogLevel {
@@ -341,7 +442,10 @@ class Server implements DataServerHandle {
     return this.replicaSide.primary === null ? 'M' : 'S';
   }
 
-  /** Called when the data are loaded. `continues`: they are a known point of a replication history, at which `database` was selected. */
+  /**
+   * Called when the data are loaded. `continues`: they are a known point of a replication history, at which `database`
+   * was selected.
+   */
   private ready(continues: boolean, database: number): void {
     const replicaof = this.config.text('replicaof');
     if (replicaof !== '' && replicaof.toLowerCase() !== 'no one') {
@@ -363,7 +467,8 @@ class Server implements DataServerHandle {
     const streamDatabase = following ? replicaSide.streamDatabase : Math.max(0, primarySide.streamDatabase);
     return {
       replication: isKnown ? { id: history.id, offset: history.offset, streamDatabase } : null,
-      id: history.id, position: history.position,
+      id: history.id,
+      position: history.position,
     };
   }
 
@@ -398,7 +503,9 @@ class Server implements DataServerHandle {
     this.tracking.disable(client);
   }
 
-  /** We follow a primary, or another one than before: clients that are blocked here get an answer, and are disconnected. */
+  /**
+   * We follow a primary, or another one than before: clients that are blocked here get an answer, and are disconnected.
+   */
   private endWaits(): void {
     for (const client of this.blocked.waiting()) {
       mark(this.host, 'blockedClientReleasedByRole');
@@ -434,4 +541,6 @@ class Server implements DataServerHandle {
   }
 }
 
-const FORCE_UNBLOCKED = error('UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)');
+const FORCE_UNBLOCKED = error(
+  'UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)',
+);

@@ -37,7 +37,9 @@ export interface CommandServices {
 /** Throws `ConfigError` for an invalid `rename-command`. */
 export const serverCommands = (parts: ServerParts, services: CommandServices): CommandTable => {
   const { clusterMode, config, migrations } = parts;
-  const families = [...dataCommands, migrations.commands, ...ownFamilies(parts, services)].map(knownCommands(parts.behaviour));
+  const families = [...dataCommands, migrations.commands, ...ownFamilies(parts, services)].map(
+    knownCommands(parts.behaviour),
+  );
   const table = new CommandTable(clusterMode === null ? families : families.map(withinCluster));
   for (const { directive, from, to } of config.renames) {
     const problem = table.rename(from, to);
@@ -47,24 +49,42 @@ export const serverCommands = (parts: ServerParts, services: CommandServices): C
 };
 
 /** The families of commands that need more than the data set. */
-const ownFamilies = (parts: ServerParts, { replication, machine, commandDocs, forget }: CommandServices): readonly (readonly CommandRow[])[] => {
+const ownFamilies = (
+  parts: ServerParts,
+  { replication, machine, commandDocs, forget }: CommandServices,
+): readonly (readonly CommandRow[])[] => {
   const { clusterMode, config, dispatch, ending, pubsub, replicaSide, watches } = parts;
   const commands = (): typeof dispatch.commands => dispatch.commands;
   const cluster = clusterMode?.cluster ?? null;
   return [
     sessionCommands({
-      config, pubsub, watches, mode: clusterMode === null ? 'standalone' : 'cluster',
-      role: () => (replicaSide.primary === null ? 'primary' : 'replica'), forget,
-    }), waitCommands(parts), ...observingCommands({ ...parts, commands }),
-    pubsubCommands(pubsub, clusterMode?.publish ?? null), parts.scripting.commands,
-    transactionCommands(dispatch, watches), clientCommands(config.acl, parts.state, parts.drop),
+      config,
+      pubsub,
+      watches,
+      mode: clusterMode === null ? 'standalone' : 'cluster',
+      role: () => (replicaSide.primary === null ? 'primary' : 'replica'),
+      forget,
+    }),
+    waitCommands(parts),
+    ...observingCommands({ ...parts, commands }),
+    pubsubCommands(pubsub, clusterMode?.publish ?? null),
+    parts.scripting.commands,
+    transactionCommands(dispatch, watches),
+    clientCommands(config.acl, parts.state, parts.drop),
     replicationCommands(replication, parts.primarySide, replicaSide, parts.failover),
-    clusterCommands(cluster), aclCommands({ ...parts, commands }), adminCommands({ ...parts, machine, shutdownMs: () => ending.leftMs() }),
+    clusterCommands(cluster),
+    aclCommands({ ...parts, commands }),
+    adminCommands({ ...parts, machine, shutdownMs: () => ending.leftMs() }),
     debugCommands({ ...parts, cluster, rewriteConfig: (forcesAll) => rewriteConfigFile(parts, forcesAll) }),
-    configCommands(parts), commandCommands(commands, commandDocs),
+    configCommands(parts),
+    commandCommands(commands, commandDocs),
     persistenceCommands({
-      host: parts.host, saver: replication.saver, persistence: parts.persistence, shutdown: ending,
-      isInTransaction: () => dispatch.isInTransaction, busyReply: () => dispatch.suspension.busyNow,
+      host: parts.host,
+      saver: replication.saver,
+      persistence: parts.persistence,
+      shutdown: ending,
+      isInTransaction: () => dispatch.isInTransaction,
+      busyReply: () => dispatch.suspension.busyNow,
     }),
   ];
 };

@@ -130,9 +130,15 @@ export class Shutdown {
     const lagging = replicas.filter((link) => link.ackOffset !== state.history.offset);
     for (const link of lagging) {
       const lag = link.state === 'online' ? Math.floor(host.wallMs() / MS_PER_SECOND) - link.ackUnixSeconds : 0;
-      host.log('warning', `Lagging replica ${primarySide.replicaName(link)} reported offset `
-        + `${state.history.offset - link.ackOffset} behind master, lag=${lag}, state=${linkStateWord(link.state)}.`);
+      host.log(
+        'warning',
+        `Lagging replica ${primarySide.replicaName(link)} reported offset ` +
+          `${state.history.offset - link.ackOffset} behind master, lag=${lag}, state=${linkStateWord(link.state)}.`,
+      );
     }
-    host.log('notice', `${replicas.length - lagging.length} of ${replicas.length} replicas are in sync when shutting down.`);
+    host.log(
+      'notice',
+      `${replicas.length - lagging.length} of ${replicas.length} replicas are in sync when shutting down.`,
+    );
   }
 }

@@ -1,6 +1,7 @@
 /**
  * What servers and sentinels have in common when they start: the first log lines, access, and `dir`.
- * Source: redisAsciiArt in server.c and setConfigDirOption in config.c of Redis 7.0, for behaviour; the banner is our own.
+ * Source: redisAsciiArt in server.c and setConfigDirOption in config.c of Redis 7.0, for behaviour; the banner is our
+ * own.
  */
 import { type Host, HostFileError } from '../host.ts';
 import type { Bytes } from '../core/bytes.ts';
@@ -10,8 +11,12 @@ import type { Listening } from './clients/listening.ts';
 import type { Config } from './config/config.ts';
 import { startTls } from './config/tls.ts';
 
-/** Sets up TLS and users, which are needed before clients are accepted. Returns false if that failed and the process exits. */
-export const startAccess = (host: Host, config: Config): boolean => startTls(host, config) && loadAclAtStart(host, config);
+/**
+ * Sets up TLS and users, which are needed before clients are accepted. Returns false if that failed and the process
+ * exits.
+ */
+export const startAccess = (host: Host, config: Config): boolean =>
+  startTls(host, config) && loadAclAtStart(host, config);
 
 /** Logs one line, or with `always-show-logo` a banner. Tools read the process ID from the banner. */
 export const logStart = (host: Host, config: Config, mode: 'standalone' | 'cluster' | 'sentinel'): void => {
@@ -20,12 +25,19 @@ export const logStart = (host: Host, config: Config, mode: 'standalone' | 'clust
     host.log('notice', `Running mode=${mode}, port=${port}.`);
     return;
   }
-  host.log('notice', `${BANNER_EDGE}\n`
-    + ` Faultline, the engine of Redis ${REDIS_VERSION} (64 bit)\n\n Running in ${mode} mode\n Port: ${port}\n PID: ${host.pid}\n${BANNER_EDGE}\n`);
+  host.log(
+    'notice',
+    `${BANNER_EDGE}\n` +
+      ` Faultline, the engine of Redis ${REDIS_VERSION} (64 bit)\n\n Running in ${mode} mode\n Port: ${port}\n PID: ${host.pid}\n${BANNER_EDGE}\n`,
+  );
 };
 
 /** Has the process's title follow the configuration, from now on. */
-export const followTitle = (config: Config, listening: Listening, titled: ((config: Config) => void) | undefined): void => {
+export const followTitle = (
+  config: Config,
+  listening: Listening,
+  titled: ((config: Config) => void) | undefined,
+): void => {
   if (titled === undefined) return;
   const title = (): void => titled(config);
   listening.reopened = title;
@@ -38,7 +50,10 @@ export const followTitle = (config: Config, listening: Listening, titled: ((conf
 
 const BANNER_EDGE = '='.repeat(60);
 
-/** Makes `dir` show the process's present directory, and CONFIG SET change it. `directory`: the present one; null: as configured. */
+/**
+ * Makes `dir` show the process's present directory, and CONFIG SET change it. `directory`: the present one; null: as
+ * configured.
+ */
 export const followDirectory = (host: Host, config: Config, directory: Bytes | null): void => {
   let present = directory;
   if (directory !== null) config.compute('dir', () => present as Bytes);

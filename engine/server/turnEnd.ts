@@ -1,6 +1,6 @@
 /**
- * The end of a turn: expires keys, answers blocked clients, then sends all replies. Replies are sent only after the append-only file has
- * been written.
+ * The end of a turn: expires keys, answers blocked clients, then sends all replies. Replies are sent only after the
+ * append-only file has been written.
  * Source: server.c of Redis 7.0 (beforeSleep), for the order.
  */
 import type { Client } from '../commands/client.ts';
@@ -40,7 +40,8 @@ export class TurnEnd {
       tracking.broadcast();
     }
     if (persistence.endOfTurn()) this.parts.networking.flushOutput();
-    // With `appendfsync always` the file was synced just now: whoever waits for that is answered in a turn that comes at once.
+    // With `appendfsync always` the file was synced just now: whoever waits for that is answered in a turn that comes
+    // at once.
     if (blocked.diskWaits > 0 && persistence.aof.writer.hasNewlySynced) host.later(() => {});
     eviction.dropClients();
   }

@@ -1,8 +1,9 @@
 /**
  * Faultline in somebody else's tests: what `import 'faultline'` gives on Node. `docs/library.md` is its manual.
  *
- * Own checks and workloads come as modules, by URL, which each worker loads for itself. Functions cannot cross to a worker: with any of
- * these everything runs on this one thread, and `notes` says so. A property always runs here, and costs no worker.
+ * Own checks and workloads come as modules, by URL, which each worker loads for itself. Functions cannot cross to a
+ * worker: with any of these everything runs on this one thread, and `notes` says so. A property always runs here, and
+ * costs no worker.
  *
  * What always holds: results stand in the order of their seeds, whatever the number of workers.
  */
@@ -12,8 +13,20 @@ import { fileURLToPath } from 'node:url';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import {
-  type CheckFactory, type NeverExercised, NO_COVERAGE, type Property, type ResolvedScenario, type Scenario, type Topology,
-  type WorkloadFactory, addCoverage, expandScenario, importDeployment, neverExercised, redactSecrets, withProperty,
+  type CheckFactory,
+  type NeverExercised,
+  NO_COVERAGE,
+  type Property,
+  type ResolvedScenario,
+  type Scenario,
+  type Topology,
+  type WorkloadFactory,
+  addCoverage,
+  expandScenario,
+  importDeployment,
+  neverExercised,
+  redactSecrets,
+  withProperty,
 } from '../../sim/index.ts';
 import { checkScenario } from '../../sim/validate/checkScenario.ts';
 import { unknownName } from '../../sim/text/nearest.ts';
@@ -108,7 +121,8 @@ export const explore = async (options: ExploreOptions): Promise<Exploration> => 
   const failed: FailedRun[] = [];
   for (const result of results.map((one) => judged(one, property))) {
     if ('report' in result) coverage = addCoverage(coverage, result.report);
-    if ('error' in result || result.report.failures.length > 0) failed.push(await failedRun(scenario, result, options, apps));
+    if ('error' in result || result.report.failures.length > 0)
+      failed.push(await failedRun(scenario, result, options, apps));
   }
   return { scenario: scenario.name, runs: results.length, failed, never: neverExercised(coverage, scenario), notes };
 };
@@ -118,26 +132,41 @@ export const expectHolds = (exploration: Exploration): void => {
   if (exploration.failed.length + (exploration.never.sometimes ?? []).length > 0) throw new FoundFailure(exploration);
 };
 
-/** Deployment files (Docker Compose, Helm values, redis.conf with what belongs to it) as one topology. Throws `ScenarioError`. */
+/**
+ * Deployment files (Docker Compose, Helm values, redis.conf with what belongs to it) as one topology. Throws
+ * `ScenarioError`.
+ */
 export const deployment = (...paths: readonly string[]): Topology => {
   const [first = ''] = paths;
   // Names in messages are short where there is one file.
-  if (paths.length === 1) return importDeployment([{ file: basename(first), text: readTextFile(first) }], readerBeside(dirname(first)));
-  return importDeployment(paths.map((file) => ({ file, text: readTextFile(file) })), readerBeside('.'));
+  if (paths.length === 1)
+    return importDeployment([{ file: basename(first), text: readTextFile(first) }], readerBeside(dirname(first)));
+  return importDeployment(
+    paths.map((file) => ({ file, text: readTextFile(file) })),
+    readerBeside('.'),
+  );
 };
 
 const scenarioOf = ({ scenario, topology }: ExploreOptions): ResolvedScenario => {
-  if ((scenario === undefined) === (topology === undefined)) throw new ScenarioError(said`explore: give exactly one of scenario and topology`);
+  if ((scenario === undefined) === (topology === undefined))
+    throw new ScenarioError(said`explore: give exactly one of scenario and topology`);
   if (topology !== undefined) return redactSecrets(chaosOn(topology));
-  const found = typeof scenario === 'string' ? findScenario(scenario) : scenario ?? null;
-  if (found === null) throw new ScenarioError(said`${'explore'}: ${unknownName(said`scenario`, String(scenario), scenarios.map(({ name }) => name))}`);
+  const found = typeof scenario === 'string' ? findScenario(scenario) : (scenario ?? null);
+  if (found === null)
+    throw new ScenarioError(
+      said`${'explore'}: ${unknownName(
+        said`scenario`,
+        String(scenario),
+        scenarios.map(({ name }) => name),
+      )}`,
+    );
   const resolved = resolve(found, readerIn(null));
   // The built-in scenarios have no secrets.
   return scenarios.includes(found) ? resolved : redactSecrets(resolved);
 };
 
 const propertyOf = async ({ property }: ExploreOptions): Promise<Property | null> =>
-  (property instanceof URL ? (await loadOwn({ ...NOTHING_OWN, property: property.href })).property : property ?? null);
+  property instanceof URL ? (await loadOwn({ ...NOTHING_OWN, property: property.href })).property : (property ?? null);
 
 const seedsOf = (seeds: number | readonly number[]): readonly number[] => {
   const list = typeof seeds === 'number' ? Array.from({ length: seeds }, (_, index) => index + 1) : seeds;
@@ -153,10 +182,16 @@ interface Outcome {
   readonly notes: readonly string[];
 }
 
-const runAll = async (scenario: ResolvedScenario, seeds: readonly number[], options: ExploreOptions): Promise<Outcome> => {
+const runAll = async (
+  scenario: ResolvedScenario,
+  seeds: readonly number[],
+  options: ExploreOptions,
+): Promise<Outcome> => {
   const { checks = [], workloads = [], bugs = [], onProgress = (): void => {} } = options;
   const own = [...checks, ...workloads];
-  const apps = await Promise.all(workloads.filter((part) => part instanceof App).map(({ file, options: how }) => loadApp(fileURLToPath(file), how)));
+  const apps = await Promise.all(
+    workloads.filter((part) => part instanceof App).map(({ file, options: how }) => loadApp(fileURLToPath(file), how)),
+  );
   const modules: OwnModules = { checks: addressesOf(checks), workloads: addressesOf(workloads), property: null, apps };
   const isBound = own.some((part) => typeof part === 'function');
   const workers = Math.min(options.workers ?? availableParallelism(), seeds.length);
@@ -164,12 +199,22 @@ const runAll = async (scenario: ResolvedScenario, seeds: readonly number[], opti
     // A module that cannot be loaded is said before any thread begins.
     await loadOwn(modules);
     const pool = seedPool<'report'>({ scenarios: [scenario], planted: bugs, own: modules }, workers);
-    return { results: await pool.runAndClose(seeds.map((seed) => ({ kind: 'report', scenario: 0, seed })), onProgress), apps, notes: [] };
+    return {
+      results: await pool.runAndClose(
+        seeds.map((seed) => ({ kind: 'report', scenario: 0, seed })),
+        onProgress,
+      ),
+      apps,
+      notes: [],
+    };
   }
   const loaded = await loadOwn(modules);
   const parts = {
     checks: [...loaded.checks, ...checks.filter((part): part is CheckFactory => typeof part === 'function')],
-    workloads: [...loaded.workloads, ...workloads.filter((part): part is WorkloadFactory => typeof part === 'function')],
+    workloads: [
+      ...loaded.workloads,
+      ...workloads.filter((part): part is WorkloadFactory => typeof part === 'function'),
+    ],
   };
   const results: SeedResult[] = [];
   for (const seed of seeds) {
@@ -178,24 +223,48 @@ const runAll = async (scenario: ResolvedScenario, seeds: readonly number[], opti
     // Whoever waits beside us gets a turn.
     await Promise.resolve();
   }
-  return { results, apps, notes: isBound ? ['checks and workloads that are functions cannot cross to a worker: all runs were made on one thread'] : [] };
+  return {
+    results,
+    apps,
+    notes: isBound
+      ? ['checks and workloads that are functions cannot cross to a worker: all runs were made on one thread']
+      : [],
+  };
 };
 
 /** The result with what the property finds wrong. */
 const judged = (result: SeedResult, property: Property | null): SeedResult =>
-  ('report' in result ? { ...result, report: withProperty(property, result.report) } : result);
+  'report' in result ? { ...result, report: withProperty(property, result.report) } : result;
 
-const failedRun = async (scenario: ResolvedScenario, result: SeedResult, options: ExploreOptions, apps: readonly AppSpec[]): Promise<FailedRun> => {
+const failedRun = async (
+  scenario: ResolvedScenario,
+  result: SeedResult,
+  options: ExploreOptions,
+  apps: readonly AppSpec[],
+): Promise<FailedRun> => {
   const { checks = [], workloads = [], property, bugs = [], saveTo = SAVED_IN } = options;
   const { seed } = result;
   const expanded = expandScenario(scenario, seed);
-  const hasOwn = [...checks, ...workloads, ...(property === undefined ? [] : [property])].some((part) => !(part instanceof URL || part instanceof App));
+  const hasOwn = [...checks, ...workloads, ...(property === undefined ? [] : [property])].some(
+    (part) => !(part instanceof URL || part instanceof App),
+  );
   // A workload that is a function is part of the run and of no file: without it, it would be another run.
   const isWhole = workloads.every((part) => part instanceof URL || part instanceof App);
   return {
-    seed, plan: expanded.plan, hasOwn, ...('report' in result ? { failures: result.report.failures, frames: [], ...(result.report.outcome === undefined ? {} : { outcome: result.report.outcome }) }
+    seed,
+    plan: expanded.plan,
+    hasOwn,
+    ...('report' in result
+      ? {
+          failures: result.report.failures,
+          frames: [],
+          ...(result.report.outcome === undefined ? {} : { outcome: result.report.outcome }),
+        }
       : { failures: [result.error], frames: result.frames }),
-    replay: saveTo === null || !isWhole ? null : await saveFailed(saveTo, expanded, result, { checks, workloads, property, apps }, bugs),
+    replay:
+      saveTo === null || !isWhole
+        ? null
+        : await saveFailed(saveTo, expanded, result, { checks, workloads, property, apps }, bugs),
     appFlags: appFlags(withSecretNames(apps, [scenario.topology])),
   };
 };

@@ -3,7 +3,11 @@ import { availableParallelism } from 'node:os';
 import { ConfigError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import type { DeploymentFile } from '../../sim/index.ts';
-import { type CheckDeploymentOptions, type DeploymentCheck, checkDeployment as check } from '../check/checkDeployment.ts';
+import {
+  type CheckDeploymentOptions,
+  type DeploymentCheck,
+  checkDeployment as check,
+} from '../check/checkDeployment.ts';
 import { CheckRuns } from '../node/runner/checkRuns.ts';
 import { readTextFile, readerBeside } from '../node/io/files.ts';
 import { unknownName } from '../../sim/text/nearest.ts';
@@ -18,20 +22,45 @@ export interface NodeCheckOptions extends Omit<CheckDeploymentOptions, 'apps' | 
 
 /** A misspelled `require` must not pass as a check without requirements. */
 const OPTIONS: Readonly<Record<keyof NodeCheckOptions, true>> = {
-  accept: true, as: true, budgetMs: true, findings: true, firstSeed: true, fix: true, newest: true, only: true, onProgress: true, pairSeeds: true, place: true,
-  profiles: true, read: true, require: true, runner: true, seeds: true, spread: true, variables: true, withinMs: true, workers: true,
+  accept: true,
+  as: true,
+  budgetMs: true,
+  findings: true,
+  firstSeed: true,
+  fix: true,
+  newest: true,
+  only: true,
+  onProgress: true,
+  pairSeeds: true,
+  place: true,
+  profiles: true,
+  read: true,
+  require: true,
+  runner: true,
+  seeds: true,
+  spread: true,
+  variables: true,
+  withinMs: true,
+  workers: true,
 };
 
 /**
- * Does what `faultline check` does. `files` are paths, or names with their texts. Rejects for files or options that cannot be used, never for
- * a deployment that fails: see `ok` and `required` of the result.
+ * Does what `faultline check` does. `files` are paths, or names with their texts. Rejects for files or options that
+ * cannot be used, never for a deployment that fails: see `ok` and `required` of the result.
  */
-export const checkDeployment = async (files: readonly (string | DeploymentFile)[], options: NodeCheckOptions = {}): Promise<DeploymentCheck> => {
+export const checkDeployment = async (
+  files: readonly (string | DeploymentFile)[],
+  options: NodeCheckOptions = {},
+): Promise<DeploymentCheck> => {
   const unknown = Object.keys(options).find((name) => !Object.hasOwn(OPTIONS, name));
-  if (unknown !== undefined) throw new ConfigError(said`${'checkDeployment'}: ${unknownName(said`option`, unknown, Object.keys(OPTIONS))}`);
+  if (unknown !== undefined)
+    throw new ConfigError(said`${'checkDeployment'}: ${unknownName(said`option`, unknown, Object.keys(OPTIONS))}`);
   const { workers = availableParallelism(), budgetMs = null, ...others } = options;
-  if (!Number.isSafeInteger(workers) || workers < 1) throw new ConfigError(said`${'workers'}: must be a whole number from ${1}`);
+  if (!Number.isSafeInteger(workers) || workers < 1)
+    throw new ConfigError(said`${'workers'}: must be a whole number from ${1}`);
   const texts = [files].flat().map((file) => (typeof file === 'string' ? { file, text: readTextFile(file) } : file));
   const runs = new CheckRuns({ workers, budgetMs });
-  return check(texts, { read: readerBeside('.'), ...others, runner: others.runner ?? runs.runner }).finally(() => runs.close());
+  return check(texts, { read: readerBeside('.'), ...others, runner: others.runner ?? runs.runner }).finally(() =>
+    runs.close(),
+  );
 };

@@ -47,11 +47,25 @@ export const failureText = ({ scenario, runs, failed, notes, never: { sometimes 
   ].join('\n');
 };
 
-const runLines = ({ seed, plan, failures, outcome, frames, replay, hasOwn, appFlags }: FailedRun): readonly string[] => [
-  '', `seed ${seed}`,
-  ...failures.map((failure) => `  ${failure}`), ...frames.map((frame) => `    at ${frame}`),
-  ...(outcome?.summary ?? []).filter(({ topic }) => topic === 'data' || topic === 'downtime').map(({ text }) => `  ${text}`),
-  '  the plan:', ...plan.map((entry) => `    ${planLine(entry)}`),
+const runLines = ({
+  seed,
+  plan,
+  failures,
+  outcome,
+  frames,
+  replay,
+  hasOwn,
+  appFlags,
+}: FailedRun): readonly string[] => [
+  '',
+  `seed ${seed}`,
+  ...failures.map((failure) => `  ${failure}`),
+  ...frames.map((frame) => `    at ${frame}`),
+  ...(outcome?.summary ?? [])
+    .filter(({ topic }) => topic === 'data' || topic === 'downtime')
+    .map(({ text }) => `  ${text}`),
+  '  the plan:',
+  ...plan.map((entry) => `    ${planLine(entry)}`),
   ...(replay === null ? [] : [`  again: ${replay}`]),
   // Without functions that took part nobody could say whether a smaller run still fails.
   ...(replay === null || hasOwn || frames.length > 0 ? [] : [`  smaller: ${shrinkLine(replay, appFlags)}`]),
@@ -66,4 +80,3 @@ const timeText = (when: PlanTime): string => {
   const { after, nth = 1, delayMs = 0 } = when;
   return `after ${after.kind}${after.node === undefined ? '' : ` of ${after.node}`} (${nth}.)${delayMs === 0 ? '' : ` + ${delayMs} ms`}`;
 };
-

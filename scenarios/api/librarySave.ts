@@ -1,4 +1,7 @@
-/** A failed run of the library as a file, and the command that plays it again. Functions are in no file: it says that they took part. */
+/**
+ * A failed run of the library as a file, and the command that plays it again. Functions are in no file: it says that
+ * they took part.
+ */
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { errorClass, failureClasses } from '../../sim/explore/failureClass.ts';
@@ -21,15 +24,21 @@ export interface GivenOwn {
 }
 
 /** Addresses of the modules among them. */
-export const addressesOf = (parts: readonly unknown[]): readonly string[] => parts.flatMap((part) => (part instanceof URL ? [part.href] : []));
+export const addressesOf = (parts: readonly unknown[]): readonly string[] =>
+  parts.flatMap((part) => (part instanceof URL ? [part.href] : []));
 
 /** Writes it into `directory`, which it makes. `result` with what the property says. */
 export const saveFailed = async (
-  directory: string, scenario: ExpandedScenario, result: SeedResult, given: GivenOwn, planted: readonly string[],
+  directory: string,
+  scenario: ExpandedScenario,
+  result: SeedResult,
+  given: GivenOwn,
+  planted: readonly string[],
 ): Promise<string> => {
   const { seed } = result;
   const [failure] = 'report' in result ? failureClasses(result.report) : [errorClass(result.error)];
-  const nameOf = (part: unknown): string | null => (part instanceof URL ? pathFrom(directory, fileURLToPath(part)) : null);
+  const nameOf = (part: unknown): string | null =>
+    part instanceof URL ? pathFrom(directory, fileURLToPath(part)) : null;
   const own: OwnNames = {
     ...(given.checks.length === 0 ? {} : { checks: given.checks.map(nameOf) }),
     ...(given.workloads.length === 0 ? {} : { workloads: given.workloads.map(nameOf).filter((name) => name !== null) }),
@@ -40,8 +49,16 @@ export const saveFailed = async (
   makeDirectory(directory);
   const hash = 'report' in result ? result.report.traceHash : '';
   const [property = null] = addressesOf([given.property]);
-  const modules = { checks: addressesOf(given.checks), workloads: addressesOf(given.workloads), property, apps: given.apps };
+  const modules = {
+    checks: addressesOf(given.checks),
+    workloads: addressesOf(given.workloads),
+    property,
+    apps: given.apps,
+  };
   const recorded = await taped(scenario, seed, { planted, own: modules });
-  writeTextFile(file, savedRunText(saveRun(recorded, seed, hash, { planted, own, ...(failure === undefined ? {} : { failure }) })));
+  writeTextFile(
+    file,
+    savedRunText(saveRun(recorded, seed, hash, { planted, own, ...(failure === undefined ? {} : { failure }) })),
+  );
   return replayFile(file, modules);
 };

@@ -10,6 +10,9 @@ import { clientsFor, zonesOf } from '../../sim/client/usualClients.ts';
 
 /** Throws `ScenarioError` for a deployment whose clients would not know where to go. */
 export const chaosOn = (topology: Topology): ResolvedScenario => ({
-  ...CHAOS, name: topology.name, teaches: 'What this deployment makes of whatever strikes it.', topology,
+  ...CHAOS,
+  name: topology.name,
+  teaches: 'What this deployment makes of whatever strikes it.',
+  topology,
   workload: clientsFor(topology, zonesOf(topology)),
 });

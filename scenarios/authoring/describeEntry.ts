@@ -4,7 +4,9 @@ import type { PlanEntry } from '../../sim/scenario.ts';
 
 /** `lasting` says how long it lasts, `named` a role, or a name as it is, and `parted` into how many groups. */
 export const describeTarget = (
-  entry: PlanEntry, lasting: (seconds: number) => string = (seconds) => `for ${seconds} s`, named: (target: string) => string = (target) => target,
+  entry: PlanEntry,
+  lasting: (seconds: number) => string = (seconds) => `for ${seconds} s`,
+  named: (target: string) => string = (target) => target,
   parted: (groups: number) => string = (groups) => `${groups} groups`,
 ): string => {
   const parameters = Object.entries(entry.with ?? {}).map(([name, value]) => {

@@ -11,7 +11,9 @@ export const everythingHolds: Readonly<Record<string, Verdict>> = {
   'model-agrees': 'holds',
 };
 
-/** What must come out on any deployment: it serves in the end, nothing is lost without a reason, and what stalls had to. */
+/**
+ * What must come out on any deployment: it serves in the end, nothing is lost without a reason, and what stalls had to.
+ */
 export const serviceHolds: Readonly<Record<string, Verdict>> = {
   'ledger-no-bugs': 'holds',
   'service-restored': 'holds',
@@ -40,20 +42,31 @@ export const sentinelsHold: Readonly<Record<string, Verdict>> = {
 
 /** The same where no leader finds a replica that it may promote. */
 export const nobodyChosen: Readonly<Record<string, Verdict>> = {
-  ...sentinelsHold, 'priority-zero-never-promoted': 'not exercised', 'only-listed-replicas-promoted': 'not exercised',
+  ...sentinelsHold,
+  'priority-zero-never-promoted': 'not exercised',
+  'only-listed-replicas-promoted': 'not exercised',
 };
 
 /** The same where nobody wins a vote, or where an operator makes a sentinel lead without one. */
-const noElections = { 'one-leader-per-epoch': 'not exercised', 'failover-needs-quorum-and-majority': 'not exercised' } as const;
+const noElections = {
+  'one-leader-per-epoch': 'not exercised',
+  'failover-needs-quorum-and-majority': 'not exercised',
+} as const;
 
 export const nobodyElected: Readonly<Record<string, Verdict>> = { ...nobodyChosen, ...noElections };
 
 export const failoverForced: Readonly<Record<string, Verdict>> = { ...sentinelsHold, ...noElections };
 
 /** The same where no sentinel even asks for a vote. */
-export const nothingNoticed: Readonly<Record<string, Verdict>> = { ...nobodyElected, 'one-vote-per-epoch': 'not exercised' };
+export const nothingNoticed: Readonly<Record<string, Verdict>> = {
+  ...nobodyElected,
+  'one-vote-per-epoch': 'not exercised',
+};
 
-/** The same in a cluster: one owner of each slot, one vote and one elected in each epoch, one map in the end. One failover at least. */
+/**
+ * The same in a cluster: one owner of each slot, one vote and one elected in each epoch, one map in the end. One
+ * failover at least.
+ */
 export const clusterHolds: Readonly<Record<string, Verdict>> = {
   ...everythingHolds,
   'one-owner-per-slot-and-epoch': 'holds',
@@ -67,9 +80,14 @@ export const clusterHolds: Readonly<Record<string, Verdict>> = {
 
 /** The same where nobody is elected, because nobody could be or nobody need be: no slot gets another owner. */
 export const clusterUnelected: Readonly<Record<string, Verdict>> = {
-  ...clusterHolds, 'one-cluster-vote-per-epoch': 'not exercised', 'one-elected-per-epoch': 'not exercised',
+  ...clusterHolds,
+  'one-cluster-vote-per-epoch': 'not exercised',
+  'one-elected-per-epoch': 'not exercised',
   'slot-epochs-never-go-back': 'not exercised',
 };
 
 /** The same where slots get other owners without an election: an operator moves them, or orders a takeover. */
-export const slotsChangeHands: Readonly<Record<string, Verdict>> = { ...clusterUnelected, 'slot-epochs-never-go-back': 'holds' };
+export const slotsChangeHands: Readonly<Record<string, Verdict>> = {
+  ...clusterUnelected,
+  'slot-epochs-never-go-back': 'holds',
+};

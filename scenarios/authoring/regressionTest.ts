@@ -1,7 +1,7 @@
 /**
- * A failure as a Vitest test that people can read and keep: the deployment, the workload and the plan as plain data, the seed, the
- * modules of the user's own that it was found with, and what must come out. It passes once the failure is mended, and cannot pass
- * without those modules.
+ * A failure as a Vitest test that people can read and keep: the deployment, the workload and the plan as plain data,
+ * the seed, the modules of the user's own that it was found with, and what must come out. It passes once the failure is
+ * mended, and cannot pass without those modules.
  */
 import type { FailureClass } from '../../sim/explore/failureClass.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
@@ -32,13 +32,27 @@ const LINE_MAX = 100;
 const INDENT = 2;
 
 /** The source of the test file. */
-export const regressionTestText = ({ scenario, seed, check, detail, replay, planted, own, apps }: RegressionTest): string => {
-  const modules = [...new Set([...own.checks ?? [], ...own.workloads ?? [], own.property ?? null])].filter((path) => path !== null);
+export const regressionTestText = ({
+  scenario,
+  seed,
+  check,
+  detail,
+  replay,
+  planted,
+  own,
+  apps,
+}: RegressionTest): string => {
+  const modules = [...new Set([...(own.checks ?? []), ...(own.workloads ?? []), own.property ?? null])].filter(
+    (path) => path !== null,
+  );
   const exported = (path: string | null, name: string): string => `${nameOf(modules.indexOf(path ?? ''))}.${name}`;
   const options = [
     ...(own.checks === undefined ? [] : [`checks: [${own.checks.map((path) => exported(path, 'check')).join(', ')}]`]),
-    ...((own.workloads ?? []).length + apps.length === 0 ? []
-      : [`workloads: [${[...(own.workloads ?? []).map((path) => exported(path, 'workload')), ...apps.map(appCall)].join(', ')}]`]),
+    ...((own.workloads ?? []).length + apps.length === 0
+      ? []
+      : [
+          `workloads: [${[...(own.workloads ?? []).map((path) => exported(path, 'workload')), ...apps.map(appCall)].join(', ')}]`,
+        ]),
     ...(planted.length === 0 ? [] : [`bugs: [${planted.map(quoted).join(', ')}]`]),
   ];
   const property = own.property === undefined ? null : exported(own.property, 'property');
@@ -54,14 +68,16 @@ export const regressionTestText = ({ scenario, seed, check, detail, replay, plan
     '',
     `const scenario: ResolvedScenario = ${literal(scenario, 0)};`,
     '',
-    ...(apps.length === 0 ? [
-      `test(${quoted(`${scenario.name}, seed ${seed}: ${check}`)}, () => {`,
-      `  const report = runScenario(scenario, ${seed}${options.length === 0 ? '' : `, { ${options.join(', ')} }`});`,
-      `  expect(${property === null ? 'report' : `withProperty(${property}, report)`}.failures, ${quoted(`again: ${replay}`)}).toEqual([]);`,
-    ] : [
-      `test(${quoted(`${scenario.name}, seed ${seed}: ${check}`)}, async () => {`,
-      `  expectHolds(await explore({ scenario, seeds: [${seed}], ${[...options, ...(property === null ? [] : [`property: ${property}`])].join(', ')} }));`,
-    ]),
+    ...(apps.length === 0
+      ? [
+          `test(${quoted(`${scenario.name}, seed ${seed}: ${check}`)}, () => {`,
+          `  const report = runScenario(scenario, ${seed}${options.length === 0 ? '' : `, { ${options.join(', ')} }`});`,
+          `  expect(${property === null ? 'report' : `withProperty(${property}, report)`}.failures, ${quoted(`again: ${replay}`)}).toEqual([]);`,
+        ]
+      : [
+          `test(${quoted(`${scenario.name}, seed ${seed}: ${check}`)}, async () => {`,
+          `  expectHolds(await explore({ scenario, seeds: [${seed}], ${[...options, ...(property === null ? [] : [`property: ${property}`])].join(', ')} }));`,
+        ]),
     '}, 60_000);',
   ].join('\n');
 };
@@ -82,8 +98,14 @@ const importLines = (path: string, index: number): readonly string[] => [
 /** Nothing in a scenario may end the comment, or begin a line of its own. */
 const commentSafe = (text: string): string => text.replaceAll('*/', '* /').replace(/\s+/g, ' ');
 
-const quoted = (text: string): string => `'${text.replaceAll('\\', '\\\\').replaceAll("'", "\\'").replaceAll('\n', '\\n')
-  .replaceAll('\r', '\\r').replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')}'`;
+const quoted = (text: string): string =>
+  `'${text
+    .replaceAll('\\', '\\\\')
+    .replaceAll("'", "\\'")
+    .replaceAll('\n', '\\n')
+    .replaceAll('\r', '\\r')
+    .replaceAll('\u2028', '\\u2028')
+    .replaceAll('\u2029', '\\u2029')}'`;
 
 /** A value of JSON as source: on one line where it fits. */
 const literal = (value: unknown, depth: number): string => {
@@ -92,7 +114,8 @@ const literal = (value: unknown, depth: number): string => {
   if (flat.length <= room || typeof value !== 'object' || value === null) return flat;
   const inner = ' '.repeat((depth + 1) * INDENT);
   const outer = ' '.repeat(depth * INDENT);
-  if (Array.isArray(value)) return `[\n${value.map((item) => `${inner}${literal(item, depth + 1)},\n`).join('')}${outer}]`;
+  if (Array.isArray(value))
+    return `[\n${value.map((item) => `${inner}${literal(item, depth + 1)},\n`).join('')}${outer}]`;
   const fields = Object.entries(value).filter(([, item]) => item !== undefined);
   return `{\n${fields.map(([name, item]) => `${inner}${property(name)}: ${literal(item, depth + 1)},\n`).join('')}${outer}}`;
 };
@@ -102,7 +125,9 @@ const flatLiteral = (value: unknown): string => {
   if (Array.isArray(value)) return `[${value.map(flatLiteral).join(', ')}]`;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   const fields = Object.entries(value).filter(([, item]) => item !== undefined);
-  return fields.length === 0 ? '{}' : `{ ${fields.map(([name, item]) => `${property(name)}: ${flatLiteral(item)}`).join(', ')} }`;
+  return fields.length === 0
+    ? '{}'
+    : `{ ${fields.map(([name, item]) => `${property(name)}: ${flatLiteral(item)}`).join(', ')} }`;
 };
 
 /** Written plainly, `__proto__` would name no field but what the object inherits from. */

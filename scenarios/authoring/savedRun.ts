@@ -1,6 +1,7 @@
 /**
- * A saved run: everything that `faultline replay` and the browser need to run it again, bit for bit, the hash it must come to, and
- * for a failure the way in which it fails. It is plain JSON and may come from strangers, so it is validated like any scenario.
+ * A saved run: everything that `faultline replay` and the browser need to run it again, bit for bit, the hash it must
+ * come to, and for a failure the way in which it fails. It is plain JSON and may come from strangers, so it is
+ * validated like any scenario.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -19,8 +20,9 @@ const PLANTED_MAX = 64;
 const OWN_MAX = 256;
 
 /**
- * The modules with what the user brought along, by their paths from the saved run's own directory; null: a function, which is in no
- * file. They are names to be shown and compared: a saved run may come from anybody, so nothing is ever loaded because it says so.
+ * The modules with what the user brought along, by their paths from the saved run's own directory; null: a function,
+ * which is in no file. They are names to be shown and compared: a saved run may come from anybody, so nothing is ever
+ * loaded because it says so.
  */
 export interface OwnNames {
   readonly checks?: readonly (string | null)[];
@@ -42,7 +44,10 @@ export interface SavedExtras {
 
 export interface SavedRun extends SavedExtras {
   readonly faultline: number;
-  /** Kills with `forMs` last so long. Before there were such, `forMs` of a kill had no effect, and saved plans have it still. */
+  /**
+   * Kills with `forMs` last so long. Before there were such, `forMs` of a kill had no effect, and saved plans have it
+   * still.
+   */
   readonly killsLast?: true;
   readonly seed: number;
   readonly traceHash: string;
@@ -50,26 +55,47 @@ export interface SavedRun extends SavedExtras {
 }
 
 export const saveRun = (
-  scenario: ResolvedScenario, seed: number, traceHash: string, { failure, planted = [], own = {} }: SavedExtras = {},
+  scenario: ResolvedScenario,
+  seed: number,
+  traceHash: string,
+  { failure, planted = [], own = {} }: SavedExtras = {},
 ): SavedRun => ({
-  faultline: SAVED_RUN_VERSION, seed, traceHash, ...(Array.isArray(scenario.plan) && scenario.plan.some(isLastingKill) ? { killsLast: true } : {}),
-  ...(failure === undefined ? {} : { failure: { check: failure.check, cause: failure.cause, ...(failure.code === undefined ? {} : { code: failure.code }) } }),
+  faultline: SAVED_RUN_VERSION,
+  seed,
+  traceHash,
+  ...(Array.isArray(scenario.plan) && scenario.plan.some(isLastingKill) ? { killsLast: true } : {}),
+  ...(failure === undefined
+    ? {}
+    : {
+        failure: {
+          check: failure.check,
+          cause: failure.cause,
+          ...(failure.code === undefined ? {} : { code: failure.code }),
+        },
+      }),
   ...(planted.length === 0 ? {} : { planted }),
   ...(Object.keys(own).length === 0 ? {} : { own }),
   scenario,
 });
 
-const isLastingKill = ({ do: name, forMs, mayMiss }: PlanEntry): boolean => name === 'kill' && forMs !== undefined && mayMiss !== true;
+const isLastingKill = ({ do: name, forMs, mayMiss }: PlanEntry): boolean =>
+  name === 'kill' && forMs !== undefined && mayMiss !== true;
 
 /** As a file has it: indented, but for tapes, which nobody reads. */
 export const savedRunText = (saved: SavedRun): string => {
   const tapes: string[] = [];
-  const text = JSON.stringify(saved, (name, value: unknown) => {
-    if (name !== 'starts' || !Array.isArray(value)) return value;
-    tapes.push(JSON.stringify(value));
-    return TAPE;
-  }, 2);
-  return text.split(JSON.stringify(TAPE)).reduce((before, after, index) => `${before}${tapes[index - 1] ?? ''}${after}`);
+  const text = JSON.stringify(
+    saved,
+    (name, value: unknown) => {
+      if (name !== 'starts' || !Array.isArray(value)) return value;
+      tapes.push(JSON.stringify(value));
+      return TAPE;
+    },
+    2,
+  );
+  return text
+    .split(JSON.stringify(TAPE))
+    .reduce((before, after, index) => `${before}${tapes[index - 1] ?? ''}${after}`);
 };
 
 /** Stands for a tape meanwhile. Texts of a scenario hold no control characters. */
@@ -81,27 +107,34 @@ export const isSavedRun = (value: unknown): boolean =>
 
 const NAMES = listOf(TEXT, OWN_MAX);
 
-const SAVED_RUN = record({ faultline: count(SAVED_RUN_VERSION, SAVED_RUN_VERSION), seed: count(), traceHash: TEXT }, {
-  killsLast: ANYTHING,
-  failure: record({ check: TEXT, cause: TEXT }, { code: TEXT }),
-  planted: listOf(TEXT, PLANTED_MAX),
-  own: record({}, { checks: listOf(orNull(TEXT), OWN_MAX), workloads: NAMES, apps: NAMES, property: orNull(TEXT) }),
-  scenario: ANYTHING,
-});
+const SAVED_RUN = record(
+  { faultline: count(SAVED_RUN_VERSION, SAVED_RUN_VERSION), seed: count(), traceHash: TEXT },
+  {
+    killsLast: ANYTHING,
+    failure: record({ check: TEXT, cause: TEXT }, { code: TEXT }),
+    planted: listOf(TEXT, PLANTED_MAX),
+    own: record({}, { checks: listOf(orNull(TEXT), OWN_MAX), workloads: NAMES, apps: NAMES, property: orNull(TEXT) }),
+    scenario: ANYTHING,
+  },
+);
 
 /** Throws `ScenarioError`. */
-export const readSavedRun = (value: unknown, origin: string): SavedRun => readingFile(origin, () => {
-  const version = isSavedRun(value) ? (value as SavedRun).faultline : null;
-  if (typeof version === 'number' && version > SAVED_RUN_VERSION) throw new ScenarioError(said`was saved by a newer Faultline (format ${version}, and this one reads ${SAVED_RUN_VERSION}): update it`);
-  const saved = readAs<SavedRun>(SAVED_RUN, value, '');
-  const scenario = validateSaved(saved.scenario, 'scenario');
-  const { topology, plan } = scenario;
-  if ('file' in topology) throw new ScenarioError(said`scenario.topology: a saved run holds its topology itself`);
-  const killsLast = saved.killsLast !== undefined;
-  if (killsLast && saved.killsLast !== true) throw new ScenarioError(said`killsLast: must be true, or not there`);
-  const heard = (entry: PlanEntry): PlanEntry => {
-    const { forMs, ...rest } = withoutSurplus(entry);
-    return forMs === undefined || (!killsLast && isLastingKill(entry)) ? rest : { ...rest, forMs };
-  };
-  return { ...saved, scenario: { ...scenario, topology, plan: Array.isArray(plan) ? plan.map(heard) : plan } };
-});
+export const readSavedRun = (value: unknown, origin: string): SavedRun =>
+  readingFile(origin, () => {
+    const version = isSavedRun(value) ? (value as SavedRun).faultline : null;
+    if (typeof version === 'number' && version > SAVED_RUN_VERSION)
+      throw new ScenarioError(
+        said`was saved by a newer Faultline (format ${version}, and this one reads ${SAVED_RUN_VERSION}): update it`,
+      );
+    const saved = readAs<SavedRun>(SAVED_RUN, value, '');
+    const scenario = validateSaved(saved.scenario, 'scenario');
+    const { topology, plan } = scenario;
+    if ('file' in topology) throw new ScenarioError(said`scenario.topology: a saved run holds its topology itself`);
+    const killsLast = saved.killsLast !== undefined;
+    if (killsLast && saved.killsLast !== true) throw new ScenarioError(said`killsLast: must be true, or not there`);
+    const heard = (entry: PlanEntry): PlanEntry => {
+      const { forMs, ...rest } = withoutSurplus(entry);
+      return forMs === undefined || (!killsLast && isLastingKill(entry)) ? rest : { ...rest, forMs };
+    };
+    return { ...saved, scenario: { ...scenario, topology, plan: Array.isArray(plan) ? plan.map(heard) : plan } };
+  });

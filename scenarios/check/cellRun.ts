@@ -13,7 +13,10 @@ import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { STRIKE_MS } from './cellScenario.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-/** The downtime as a value of JSON reports: none that an availability probe would notice; ended while the fault lasted; ended only after that; never ended. */
+/**
+ * The downtime as a value of JSON reports: none that an availability probe would notice; ended while the fault lasted;
+ * ended only after that; never ended.
+ */
 export type Availability = 'serves on' | 'recovers' | 'when repaired' | 'not even repaired';
 
 /** The part of a run's outcome that rows show. */
@@ -32,7 +35,10 @@ export interface CellOutcome {
   readonly availability: Availability;
   readonly acknowledged: number;
   readonly lost: number;
-  /** Of those acknowledged before the failure, and how many of them were lost: all, or nearly, where somebody came back empty. */
+  /**
+   * Of those acknowledged before the failure, and how many of them were lost: all, or nearly, where somebody came back
+   * empty.
+   */
   readonly before: { readonly acknowledged: number; readonly lost: number };
   /** Acknowledged writes whose fate nobody knows, since nobody serves. */
   readonly unknown: number;
@@ -43,7 +49,10 @@ export interface CellOutcome {
   readonly switches: number;
   /** What each entry of the plan came to, in its order. */
   readonly strikes: readonly string[];
-  /** Safety that was violated, and entries that struck nobody: errors of ours, or of the engine; or that no client had been served. */
+  /**
+   * Safety that was violated, and entries that struck nobody: errors of ours, or of the engine; or that no client had
+   * been served.
+   */
   readonly problems: readonly Wording[];
   /** What became of the applications, by their names; missing: none took part. */
   readonly apps?: readonly CellApp[];
@@ -76,25 +85,50 @@ export interface CellApp {
 
 const NO_WRITES: CellApp['writes'] = { acknowledged: 0, lost: 0 };
 
-/** `workloads`: applications that take part. What was lost of theirs is told beside the rest, so that the deployment's figures stay its own. */
-export const runCheckCell = (scenario: ResolvedScenario, seed: number, workloads: readonly WorkloadFactory[] = []): CellOutcome => {
+/**
+ * `workloads`: applications that take part. What was lost of theirs is told beside the rest, so that the deployment's
+ * figures stay its own.
+ */
+export const runCheckCell = (
+  scenario: ResolvedScenario,
+  seed: number,
+  workloads: readonly WorkloadFactory[] = [],
+): CellOutcome => {
   let probes: readonly ProbeRecord[] = [];
   let early: readonly Operation[] = [];
-  const report = runScenario(scenario, seed, { workloads, onEnd: (end) => {
-    probes = end.probes;
-    early = end.history.operations.filter(({ outcome, completedAt }) => outcome === 'ok' && completedAt !== null && completedAt < STRIKE_MS * MICROS_PER_MS);
-  } });
+  const report = runScenario(scenario, seed, {
+    workloads,
+    onEnd: (end) => {
+      probes = end.probes;
+      early = end.history.operations.filter(
+        ({ outcome, completedAt }) =>
+          outcome === 'ok' && completedAt !== null && completedAt < STRIKE_MS * MICROS_PER_MS,
+      );
+    },
+  });
   const { apps = [], ledger } = report;
   const isOther = ({ client }: { readonly client: string }): boolean => apps.every(({ name }) => name !== client);
   const lostBefore = ledger.lostWrites.filter((write) => write.acknowledgedMs < STRIKE_MS && isOther(write)).length;
   const outcome = outcomeOf(scenario, report, probes, { acknowledged: early.filter(isOther).length, lost: lostBefore });
   if (apps.length === 0) return outcome;
-  const sum = (of: (writes: typeof NO_WRITES) => number): number => apps.reduce((total, { writes = NO_WRITES }) => total + of(writes), 0);
+  const sum = (of: (writes: typeof NO_WRITES) => number): number =>
+    apps.reduce((total, { writes = NO_WRITES }) => total + of(writes), 0);
   return {
-    ...outcome, acknowledged: ledger.acknowledged - sum(({ acknowledged }) => acknowledged), lost: ledger.lost - sum(({ lost }) => lost),
+    ...outcome,
+    acknowledged: ledger.acknowledged - sum(({ acknowledged }) => acknowledged),
+    lost: ledger.lost - sum(({ lost }) => lost),
     apps: apps.map(({ name, outageMs, answered, errors, writes = NO_WRITES, executedTwice = 0, output }) => ({
-      name, outageMs, downtime: worstDowntime(groupsOf(report).filter((group) => group.name === name).map((group) => ({ ...group, isCutOff: false }))),
-      hasWorked: answered > Object.values(errors).reduce((all, count) => all + count, 0), writes, executedTwice, said: lastErrorOf(output) ?? '',
+      name,
+      outageMs,
+      downtime: worstDowntime(
+        groupsOf(report)
+          .filter((group) => group.name === name)
+          .map((group) => ({ ...group, isCutOff: false })),
+      ),
+      hasWorked: answered > Object.values(errors).reduce((all, count) => all + count, 0),
+      writes,
+      executedTwice,
+      said: lastErrorOf(output) ?? '',
     })),
   };
 };
@@ -102,43 +136,86 @@ export const runCheckCell = (scenario: ResolvedScenario, seed: number, workloads
 const groupsOf = ({ outcome }: RunReport): readonly ClientGroup[] => outcome?.availability.groups ?? [];
 
 const AVAILABILITY: Readonly<Record<Downtime['recovery'], Availability>> = {
-  uninterrupted: 'serves on', recovered: 'recovers', afterRepair: 'when repaired', never: 'not even repaired',
+  uninterrupted: 'serves on',
+  recovered: 'recovers',
+  afterRepair: 'when repaired',
+  never: 'not even repaired',
 };
 
-const outcomeOf = ({ durationMs }: ResolvedScenario, report: RunReport, probes: readonly ProbeRecord[], before: CellOutcome['before']): CellOutcome => {
+const outcomeOf = (
+  { durationMs }: ResolvedScenario,
+  report: RunReport,
+  probes: readonly ProbeRecord[],
+  before: CellOutcome['before'],
+): CellOutcome => {
   const { outcome, ledger, seed, failures, failurePhrases = failures, verdicts, failovers = [] } = report;
   assert(outcome !== undefined, 'a simulated run has an outcome');
-  const { data, redundancy, restarted, availability: { downtime, groups } } = outcome;
+  const {
+    data,
+    redundancy,
+    restarted,
+    availability: { downtime, groups },
+  } = outcome;
   const builtIn = groups.filter(({ kind }) => kind !== 'application');
   const known = downtime.measured ? downtime : worstDowntime(builtIn);
   const worst = worstGroup(groups);
   const counted = builtIn.filter(({ isCutOff }) => !isCutOff).flatMap(({ members }) => members);
   const watching = probes.filter(({ spec }) => counted.includes(spec.name));
   // A client that retries for a second does not notice a shorter interruption.
-  const isBrief = known.measured && 'totalMs' in known.value && known.value.totalMs < LATE_MS
-    && watching.every(({ write }) => write.within(STRIKE_MS * MICROS_PER_MS, durationMs * MICROS_PER_MS) === 0);
+  const isBrief =
+    known.measured &&
+    'totalMs' in known.value &&
+    known.value.totalMs < LATE_MS &&
+    watching.every(({ write }) => write.within(STRIKE_MS * MICROS_PER_MS, durationMs * MICROS_PER_MS) === 0);
   const readOutages = watching.map(({ read }) => read.within(STRIKE_MS * MICROS_PER_MS, durationMs * MICROS_PER_MS));
-  const stranded = groups.filter((group) => group.isCutOff && group.downtime.measured && !('totalMs' in group.downtime.value)).map(({ name }) => name);
+  const stranded = groups
+    .filter((group) => group.isCutOff && group.downtime.measured && !('totalMs' in group.downtime.value))
+    .map(({ name }) => name);
   return {
-    seed, outcome: { data, downtime, application: worst?.kind === 'application' ? worst.name : null, stranded, redundancy, restarted },
+    seed,
+    outcome: {
+      data,
+      downtime,
+      application: worst?.kind === 'application' ? worst.name : null,
+      stranded,
+      redundancy,
+      restarted,
+    },
     availability: isBrief ? 'serves on' : known.measured ? AVAILABILITY[known.value.recovery] : 'not even repaired',
-    acknowledged: ledger.acknowledged, lost: ledger.lost, before, unknown: ledger.unknown,
+    acknowledged: ledger.acknowledged,
+    lost: ledger.lost,
+    before,
+    unknown: ledger.unknown,
     writeOutageMs: lengthWithin(worstGroup(builtIn)?.outages ?? [], STRIKE_MS, durationMs),
-    readOutageMs: Math.ceil(Math.max(0, ...readOutages) / MICROS_PER_MS), problems: failurePhrases,
-    unserved: unservedIn(verdicts), primaries: report.nodes.filter(({ state, role }) => state === 'running' && role === 'primary').map(({ name }) => name),
+    readOutageMs: Math.ceil(Math.max(0, ...readOutages) / MICROS_PER_MS),
+    problems: failurePhrases,
+    unserved: unservedIn(verdicts),
+    primaries: report.nodes
+      .filter(({ state, role }) => state === 'running' && role === 'primary')
+      .map(({ name }) => name),
     leftBehind: leftBehindIn(report),
-    switches: failovers.filter(({ switchedMs }) => switchedMs !== null).length, strikes: report.strikes.map(({ outcome }) => outcome),
+    switches: failovers.filter(({ switchedMs }) => switchedMs !== null).length,
+    strikes: report.strikes.map(({ outcome }) => outcome),
   };
 };
 
-const leftBehindIn = ({ verdicts, nodes }: RunReport): readonly string[] => [...new Set([
-  ...nodes.filter(({ state }) => state === 'dead').map(({ name }) => name), ...verdicts.flatMap(({ excusePhrase }) => (excusePhrase === undefined ? [] : strangersIn(excusePhrase))),
-])];
+const leftBehindIn = ({ verdicts, nodes }: RunReport): readonly string[] => [
+  ...new Set([
+    ...nodes.filter(({ state }) => state === 'dead').map(({ name }) => name),
+    ...verdicts.flatMap(({ excusePhrase }) => (excusePhrase === undefined ? [] : strangersIn(excusePhrase))),
+  ]),
+];
 
-const strangersIn = ({ code, values }: Phrase): readonly string[] => (code === 'stall.newerSnapshots' ? [String(values['node'])]
-  : Object.values(values).flatMap((value) => (typeof value === 'object' ? strangersIn(value) : [])));
+const strangersIn = ({ code, values }: Phrase): readonly string[] =>
+  code === 'stall.newerSnapshots'
+    ? [String(values['node'])]
+    : Object.values(values).flatMap((value) => (typeof value === 'object' ? strangersIn(value) : []));
 
 const unservedIn = (verdicts: RunReport['verdicts']): Unserved | null => {
-  const found = verdicts.find(({ name, verdict }) => verdict === 'violated' && (name === SERVED_CHECK || name === SERVICE_CHECK));
-  return found === undefined ? null : { text: found.detail, ...(found.phrase === undefined ? {} : { phrase: found.phrase }) };
+  const found = verdicts.find(
+    ({ name, verdict }) => verdict === 'violated' && (name === SERVED_CHECK || name === SERVICE_CHECK),
+  );
+  return found === undefined
+    ? null
+    : { text: found.detail, ...(found.phrase === undefined ? {} : { phrase: found.phrase }) };
 };

@@ -1,6 +1,6 @@
 /**
- * The scenario of a cell: the deployment with clients in every zone, the failure in mid-traffic, and as long a time with it as a
- * deployment of this configuration may need to recover by itself.
+ * The scenario of a cell: the deployment with clients in every zone, the failure in mid-traffic, and as long a time
+ * with it as a deployment of this configuration may need to recover by itself.
  */
 import { APPS_CHECK } from '../../sim/check/evidence/appsServed.ts';
 import { POD_START_MS } from '../../sim/fault/podKinds.ts';
@@ -29,61 +29,116 @@ const NODE_TIMEOUT_MS_DEFAULT = 15_000;
 const DOWN_AFTER_MS_DEFAULT = 30_000;
 
 /** The longest that any of its sentinels waits before it holds a primary to be down; 0 without sentinels. */
-export const downAfterMsOf = ({ processes }: Topology): number => Math.max(0, ...processes.filter(({ kind }) => kind === 'sentinel').map(
-  ({ directives }) => Number(directives.find((words) => words[1] === 'down-after-milliseconds')?.[3] ?? DOWN_AFTER_MS_DEFAULT)));
+export const downAfterMsOf = ({ processes }: Topology): number =>
+  Math.max(
+    0,
+    ...processes
+      .filter(({ kind }) => kind === 'sentinel')
+      .map(({ directives }) =>
+        Number(directives.find((words) => words[1] === 'down-after-milliseconds')?.[3] ?? DOWN_AFTER_MS_DEFAULT),
+      ),
+  );
 
 /** The longest `cluster-node-timeout`, or what it is by default. */
 export const nodeTimeoutMsOf = ({ processes }: Topology): number =>
-  Math.max(0, ...processes.map((process) => Number(directiveOf(process, 'cluster-node-timeout')?.[0] ?? NODE_TIMEOUT_MS_DEFAULT)));
+  Math.max(
+    0,
+    ...processes.map((process) => Number(directiveOf(process, 'cluster-node-timeout')?.[0] ?? NODE_TIMEOUT_MS_DEFAULT)),
+  );
 
 /** From the SIGTERM of a pod until it is ready again: at most its grace period, its start, and what its probes take. */
 export const replacedWithinMs = ({ machines, processes }: Topology, name: string): number => {
-  const readyMs = processes.filter(({ machine }) => machine === name).flatMap(({ probes: { startup, readiness } = {} }) => [startup, readiness]
-    .map((probe) => (probe === undefined ? 0 : probe.delayMs + (probe.successes + 1) * probe.everyMs)));
-  return (machines.find((machine) => machine.name === name)?.pod?.graceMs ?? 0) + POD_START_MS + Math.max(0, ...readyMs);
+  const readyMs = processes
+    .filter(({ machine }) => machine === name)
+    .flatMap(({ probes: { startup, readiness } = {} }) =>
+      [startup, readiness].map((probe) =>
+        probe === undefined ? 0 : probe.delayMs + (probe.successes + 1) * probe.everyMs,
+      ),
+    );
+  return (
+    (machines.find((machine) => machine.name === name)?.pod?.graceMs ?? 0) + POD_START_MS + Math.max(0, ...readyMs)
+  );
 };
 
-/** From the last answer of a data node that hangs until its liveness probe has brought it back; 0: no probe does that. */
-const probedWithinMs = (topology: Topology): number => Math.max(0, ...topology.processes.map(({ kind, machine, probes }) => (kind === 'sentinel' || probes?.liveness === undefined ? 0
-  : patienceMs(probes.liveness) + probes.liveness.everyMs + replacedWithinMs(topology, machine))));
+/**
+ * From the last answer of a data node that hangs until its liveness probe has brought it back; 0: no probe does that.
+ */
+const probedWithinMs = (topology: Topology): number =>
+  Math.max(
+    0,
+    ...topology.processes.map(({ kind, machine, probes }) =>
+      kind === 'sentinel' || probes?.liveness === undefined
+        ? 0
+        : patienceMs(probes.liveness) + probes.liveness.everyMs + replacedWithinMs(topology, machine),
+    ),
+  );
 
 /** How long a failure stands: what a deployment of this configuration needs to recover by itself, if it ever does. */
 export const withinOf = (topology: Topology): number => {
   const downAfter = downAfterMsOf(topology);
-  const needed = topology.cluster !== undefined ? NODE_TIMEOUTS * nodeTimeoutMsOf(topology)
-    : downAfter > 0 ? downAfter + ELECTION_MS : 0;
+  const needed =
+    topology.cluster !== undefined
+      ? NODE_TIMEOUTS * nodeTimeoutMsOf(topology)
+      : downAfter > 0
+        ? downAfter + ELECTION_MS
+        : 0;
   return Math.min(WITHIN_MS_MAX, Math.max(WITHIN_MS_MIN, needed + NEWS_MS, probedWithinMs(topology) + NEWS_MS));
 };
 
 /** How long the run of a cell goes on behind the strike: an update takes its time. */
 const lastingMs = (topology: Topology, { failures }: Cell, withinMs: number): number => {
   const upkeep = failures.filter(isUpkeep).flatMap(({ component }) => component.machines);
-  return Math.min(UPKEEP_MS_MAX, Math.max(withinMs, upkeep.reduce((sum, name) => sum + replacedWithinMs(topology, name), 0) + (upkeep.length === 0 ? 0 : NEWS_MS)));
+  return Math.min(
+    UPKEEP_MS_MAX,
+    Math.max(
+      withinMs,
+      upkeep.reduce((sum, name) => sum + replacedWithinMs(topology, name), 0) + (upkeep.length === 0 ? 0 : NEWS_MS),
+    ),
+  );
 };
 
 /** `apps` take part as workloads. Throws `ScenarioError` for a deployment whose clients would not know where to go. */
-export const cellScenario = (topology: Topology, cell: Cell, withinMs: number, apps: readonly PlacedApp[] = []): ResolvedScenario => {
+export const cellScenario = (
+  topology: Topology,
+  cell: Cell,
+  withinMs: number,
+  apps: readonly PlacedApp[] = [],
+): ResolvedScenario => {
   const { workload } = whole(topology);
   const everybody = [...workload.clients, ...workload.probes];
   const [first] = workload.clients;
   const bystanders = {
     inZone: (zone: string): readonly string[] => everybody.filter((spec) => spec.zone === zone).map(({ name }) => name),
-    beside: first === undefined ? [] : [first.name], apps,
+    beside: first === undefined ? [] : [first.name],
+    apps,
   };
   return {
-    ...whole(topology), name: `${topology.name}: ${cell.name}`,
+    ...whole(topology),
+    name: `${topology.name}: ${cell.name}`,
     plan: planOf(cell, STRIKE_MS, bystanders, topology),
-    durationMs: STRIKE_MS + lastingMs(topology, cell, withinMs), settlingMs: SETTLING_MS, restartsIfDown: true,
+    durationMs: STRIKE_MS + lastingMs(topology, cell, withinMs),
+    settlingMs: SETTLING_MS,
+    restartsIfDown: true,
     // Who is replaced, and whether anybody serves in the end, is what the table tells.
-    expects: { verdicts: { [SERVICE_CHECK]: 'any', ...(apps.length === 0 ? {} : { [APPS_CHECK]: 'any' }) }, failovers: { min: 0 } },
+    expects: {
+      verdicts: { [SERVICE_CHECK]: 'any', ...(apps.length === 0 ? {} : { [APPS_CHECK]: 'any' }) },
+      failovers: { min: 0 },
+    },
   };
 };
 
 /** The deployment with its clients and nothing broken. Throws `ScenarioError` as `cellScenario` does. */
-export const wholeScenario = (topology: Topology): ResolvedScenario =>
-  ({ ...whole(topology), plan: [], durationMs: STRIKE_MS, settlingMs: NEWS_MS, expects: { verdicts: {} } });
+export const wholeScenario = (topology: Topology): ResolvedScenario => ({
+  ...whole(topology),
+  plan: [],
+  durationMs: STRIKE_MS,
+  settlingMs: NEWS_MS,
+  expects: { verdicts: {} },
+});
 
 const whole = (topology: Topology): Pick<ResolvedScenario, 'name' | 'teaches' | 'topology' | 'workload'> => ({
-  name: `${topology.name}: nothing broken`, teaches: 'What this deployment survives, and what it loses.', topology,
+  name: `${topology.name}: nothing broken`,
+  teaches: 'What this deployment survives, and what it loses.',
+  topology,
   workload: clientsFor(topology, zonesOf(topology)),
 });

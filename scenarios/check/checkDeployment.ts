@@ -1,12 +1,17 @@
 /**
- * Checks a deployment: injects each fault over several seeds, looks for findings, and judges the requirements. The command, the library and
- * the web UI all call this; they differ only in the runner that makes the runs.
+ * Checks a deployment: injects each fault over several seeds, looks for findings, and judges the requirements. The
+ * command, the library and the web UI all call this; they differ only in the runner that makes the runs.
  */
 import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { unknownName } from '../../sim/text/nearest.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
-import { type DeploymentChoice, type DeploymentFile, importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
+import {
+  type DeploymentChoice,
+  type DeploymentFile,
+  importDeployment,
+  noOtherFiles,
+} from '../../sim/importers/deployment/importDeployment.ts';
 import { applyPlacement } from '../../sim/importers/deployment/placement.ts';
 import { redactTopology } from '../../sim/importers/secrets/placeholders.ts';
 import type { Redactor } from '../../sim/importers/secrets/redactor.ts';
@@ -34,10 +39,14 @@ export interface CheckJob {
 export type CheckPhase = 'baseline' | 'faults' | 'findings';
 
 /**
- * Makes runs, and calls `done` with the index and outcome of each. It may leave jobs out when its time is over, the last ones first; the
- * result then reports what was not run.
+ * Makes runs, and calls `done` with the index and outcome of each. It may leave jobs out when its time is over, the
+ * last ones first; the result then reports what was not run.
  */
-export type CheckRunner = (jobs: readonly CheckJob[], phase: CheckPhase, done: (index: number, outcome: CellOutcome) => void) => Promise<void>;
+export type CheckRunner = (
+  jobs: readonly CheckJob[],
+  phase: CheckPhase,
+  done: (index: number, outcome: CellOutcome) => void,
+) => Promise<void>;
 
 /** How deployment files are read. */
 export interface LoadOptions extends DeploymentChoice {
@@ -106,11 +115,19 @@ export interface DeploymentCheck {
 const SEEDS_DEFAULT = 12;
 export const PAIR_SEEDS_DEFAULT = 4;
 
-/** Rejects with `ScenarioError` for files that cannot be used, and with `ConfigError` for such options; never for a deployment that fails. */
-export const checkDeployment = async (files: readonly DeploymentFile[], options: CheckDeploymentOptions & { readonly runner: CheckRunner }): Promise<DeploymentCheck> => {
+/**
+ * Rejects with `ScenarioError` for files that cannot be used, and with `ConfigError` for such options; never for a
+ * deployment that fails.
+ */
+export const checkDeployment = async (
+  files: readonly DeploymentFile[],
+  options: CheckDeploymentOptions & { readonly runner: CheckRunner },
+): Promise<DeploymentCheck> => {
   const requirements = options.require === undefined ? null : parseRequirements(options.require);
   const plan: Plan = {
-    ...options, seeds: options.seeds ?? SEEDS_DEFAULT, firstSeed: options.firstSeed ?? 1,
+    ...options,
+    seeds: options.seeds ?? SEEDS_DEFAULT,
+    firstSeed: options.firstSeed ?? 1,
     pairSeeds: options.pairSeeds ?? (requirements !== null && needsPairs(requirements) ? PAIR_SEEDS_DEFAULT : 0),
   };
   checkPlan(plan, requirements !== null && needsPairs(requirements));
@@ -121,23 +138,43 @@ export const checkDeployment = async (files: readonly DeploymentFile[], options:
   await table.run();
   const wantsFindings = options.findings !== false && table.unserved === null;
   if (wantsFindings) table.notify('findings');
-  const found = !wantsFindings ? NOTHING_FOUND : await findFindings(deployment, {
-    load, run: (proofs, seeds) => runSeeds(proofs.map(({ scenario }) => ({ scenario, seeds })), 'findings', plan),
-  });
+  const found = !wantsFindings
+    ? NOTHING_FOUND
+    : await findFindings(deployment, {
+        load,
+        run: (proofs, seeds) =>
+          runSeeds(
+            proofs.map(({ scenario }) => ({ scenario, seeds })),
+            'findings',
+            plan,
+          ),
+      });
   const report = table.report(found);
   const required = requirements === null ? null : judgeRequirements(requirements, report, table.cells, options.accept);
-  const fixed = options.fix !== true || found.mended === null ? null
-    : { deployment: found.mended, report: await new FaultTable(load(found.mended), plan).run() };
-  const ok = table.unserved === null && required?.ok !== false && report.faults.every(({ problems }) => problems.length === 0);
-  const findings = withoutSecrets(found.findings, new SourceTexts(files, noOtherFiles, options.variables).redactor(topology));
+  const fixed =
+    options.fix !== true || found.mended === null
+      ? null
+      : { deployment: found.mended, report: await new FaultTable(load(found.mended), plan).run() };
+  const ok =
+    table.unserved === null && required?.ok !== false && report.faults.every(({ problems }) => problems.length === 0);
+  const findings = withoutSecrets(
+    found.findings,
+    new SourceTexts(files, noOtherFiles, options.variables).redactor(topology),
+  );
   return { ok, topology, report, findings, required, fixed };
 };
 
 /** The lines of a fix are quoted from the user's files, and may have passwords. */
-const withoutSecrets = (findings: readonly Finding[], redactor: Redactor): readonly Finding[] => findings.map((finding) => {
-  const { mend } = finding;
-  return mend === null ? finding : { ...finding, mend: { ...mend, edits: mend.edits.map((edit) => ({ ...edit, text: redactor.text(edit.text) })) } };
-});
+const withoutSecrets = (findings: readonly Finding[], redactor: Redactor): readonly Finding[] =>
+  findings.map((finding) => {
+    const { mend } = finding;
+    return mend === null
+      ? finding
+      : {
+          ...finding,
+          mend: { ...mend, edits: mend.edits.map((edit) => ({ ...edit, text: redactor.text(edit.text) })) },
+        };
+  });
 
 /** The topology that a check runs, with placeholders for its passwords. Throws `ScenarioError`. */
 export const loadDeployment = ({ files, place }: Deployment, options: LoadOptions): Topology => {
@@ -147,13 +184,20 @@ export const loadDeployment = ({ files, place }: Deployment, options: LoadOption
   return options.spread === true ? spread : placed;
 };
 
-type Plan = CheckDeploymentOptions & Required<Pick<CheckDeploymentOptions, 'seeds' | 'firstSeed' | 'pairSeeds' | 'runner'>>;
+type Plan = CheckDeploymentOptions &
+  Required<Pick<CheckDeploymentOptions, 'seeds' | 'firstSeed' | 'pairSeeds' | 'runner'>>;
 
 const NOTHING_FOUND: Found = { findings: [], mended: null, unfinished: [] };
 
 const checkPlan = ({ seeds, firstSeed, pairSeeds, withinMs = 1, accept = [] }: Plan, wantsPairs: boolean): void => {
-  for (const [name, value, min] of [['seeds', seeds, 1], ['firstSeed', firstSeed, 0], ['pairSeeds', pairSeeds, wantsPairs ? 1 : 0], ['withinMs', withinMs, 1]] as const) {
-    if (!Number.isSafeInteger(value) || value < min) throw new ConfigError(said`${name}: must be a whole number from ${min}`);
+  for (const [name, value, min] of [
+    ['seeds', seeds, 1],
+    ['firstSeed', firstSeed, 0],
+    ['pairSeeds', pairSeeds, wantsPairs ? 1 : 0],
+    ['withinMs', withinMs, 1],
+  ] as const) {
+    if (!Number.isSafeInteger(value) || value < min)
+      throw new ConfigError(said`${name}: must be a whole number from ${min}`);
   }
   const wrong = accept.find((name) => !OMISSION_NAMES.includes(name));
   if (wrong !== undefined) throw new ConfigError(said`--accept: ${unknownName(said`omission`, wrong, OMISSION_NAMES)}`);
@@ -165,25 +209,40 @@ export interface Wanted {
   readonly seeds: number;
 }
 
-/** The outcomes of each scenario, by seed. Each gets its first seed before any gets its second. `done` gets the index of the scenario. */
+/**
+ * The outcomes of each scenario, by seed. Each gets its first seed before any gets its second. `done` gets the index of
+ * the scenario.
+ */
 export const runSeeds = async (
-  wanted: readonly Wanted[], phase: CheckPhase, { runner, firstSeed }: Pick<Plan, 'runner' | 'firstSeed'>, done?: (index: number, outcome: CellOutcome) => void,
+  wanted: readonly Wanted[],
+  phase: CheckPhase,
+  { runner, firstSeed }: Pick<Plan, 'runner' | 'firstSeed'>,
+  done?: (index: number, outcome: CellOutcome) => void,
 ): Promise<readonly (readonly CellOutcome[])[]> => {
-  const jobs = wanted.flatMap(({ scenario, seeds }, owner) => Array.from({ length: seeds }, (_, round) => ({ owner, scenario, seed: firstSeed + round })))
+  const jobs = wanted
+    .flatMap(({ scenario, seeds }, owner) =>
+      Array.from({ length: seeds }, (_, round) => ({ owner, scenario, seed: firstSeed + round })),
+    )
     .sort((left, right) => left.seed - right.seed);
   const outcomes = wanted.map((): CellOutcome[] => []);
-  await runner(jobs.map(({ scenario, seed }) => ({ scenario, seed, hasApps: phase !== 'findings' })), phase, (index, outcome) => {
-    const owner = jobs[index]?.owner ?? 0;
-    outcomes[owner]?.push(outcome);
-    done?.(owner, outcome);
-  });
+  await runner(
+    jobs.map(({ scenario, seed }) => ({ scenario, seed, hasApps: phase !== 'findings' })),
+    phase,
+    (index, outcome) => {
+      const owner = jobs[index]?.owner ?? 0;
+      outcomes[owner]?.push(outcome);
+      done?.(owner, outcome);
+    },
+  );
   return outcomes.map(bySeed);
 };
 
-const bySeed = (outcomes: readonly CellOutcome[]): readonly CellOutcome[] => [...outcomes].sort((left, right) => left.seed - right.seed);
+const bySeed = (outcomes: readonly CellOutcome[]): readonly CellOutcome[] =>
+  [...outcomes].sort((left, right) => left.seed - right.seed);
 
 /** Sets are updated each week. Processes fail more often than machines, and two faults at once are rarer than one. */
-const likeliness = ({ failures }: Cell): number => failures.reduce((sum, { component: { kind } }) => sum + COMPONENT_KINDS.indexOf(kind), 0);
+const likeliness = ({ failures }: Cell): number =>
+  failures.reduce((sum, { component: { kind } }) => sum + COMPONENT_KINDS.indexOf(kind), 0);
 
 /** The selected faults of one topology, with the runs that are done. */
 class FaultTable {
@@ -217,31 +276,68 @@ class FaultTable {
     if (baseline === undefined || this.unserved !== null) return this.report();
     checkApps(baseline, plan.apps ?? []);
     const ordered = [...this.cells].sort((left, right) => likeliness(left) - likeliness(right));
-    await runSeeds(ordered.map((cell) => ({ scenario: cellScenario(topology, cell, withinMs, plan.apps), seeds: this.seedsOf(cell) })), 'faults', plan, (index, outcome) => {
-      this.outcomes.get(ordered[index] as Cell)?.push(outcome);
-      this.runs++;
-      this.notify('faults');
-    });
+    await runSeeds(
+      ordered.map((cell) => ({
+        scenario: cellScenario(topology, cell, withinMs, plan.apps),
+        seeds: this.seedsOf(cell),
+      })),
+      'faults',
+      plan,
+      (index, outcome) => {
+        this.outcomes.get(ordered[index] as Cell)?.push(outcome);
+        this.runs++;
+        this.notify('faults');
+      },
+    );
     return this.report();
   }
 
   notify(phase: CheckPhase): void {
     const { topology, cells, runs } = this;
-    this.plan.onProgress?.({ phase, topology, cells, runs, planned: cells.reduce((sum, cell) => sum + this.seedsOf(cell), 0), report: () => this.report() });
+    this.plan.onProgress?.({
+      phase,
+      topology,
+      cells,
+      runs,
+      planned: cells.reduce((sum, cell) => sum + this.seedsOf(cell), 0),
+      report: () => this.report(),
+    });
   }
 
   report({ findings, unfinished }: Found = NOTHING_FOUND): CheckReport {
     const { topology, plan, cells, withinMs, unserved } = this;
     const all = [...this.outcomes];
-    const rows = all.filter(([, outcomes]) => outcomes.length > 0).map(([cell, outcomes]) => rowOf(cell, bySeed(outcomes)));
+    const rows = all
+      .filter(([, outcomes]) => outcomes.length > 0)
+      .map(([cell, outcomes]) => rowOf(cell, bySeed(outcomes)));
     const notRun = all.filter(([, outcomes]) => outcomes.length === 0).map(([{ name }]) => name);
-    const partlyRun = all.filter(([cell, { length }]) => length > 0 && length < this.seedsOf(cell)).map(([{ name }]) => name);
-    const coverage = { only: plan.only ?? null, all: this.all, selected: cells.length, notRun, partlyRun, unfinishedFindings: unfinished };
+    const partlyRun = all
+      .filter(([cell, { length }]) => length > 0 && length < this.seedsOf(cell))
+      .map(([{ name }]) => name);
+    const coverage = {
+      only: plan.only ?? null,
+      all: this.all,
+      selected: cells.length,
+      notRun,
+      partlyRun,
+      unfinishedFindings: unfinished,
+    };
     return {
-      topology: topology.name, outcome: checkOutcomeOf({ topology, rows, findings, coverage, withinMs, unserved: unserved?.phrase ?? unserved?.text ?? null }),
-      warnings: topology.warnings, notes: topology.notes ?? [],
+      topology: topology.name,
+      outcome: checkOutcomeOf({
+        topology,
+        rows,
+        findings,
+        coverage,
+        withinMs,
+        unserved: unserved?.phrase ?? unserved?.text ?? null,
+      }),
+      warnings: topology.warnings,
+      notes: topology.notes ?? [],
       phrases: { ...topology.phrases, ...(unserved?.phrase === undefined ? {} : { [unserved.text]: unserved.phrase }) },
-      withinMs, seeds: { singles: plan.seeds, pairs: plan.pairSeeds }, faults: rows,
+      withinMs,
+      seeds: { singles: plan.seeds, pairs: plan.pairSeeds },
+      faults: rows,
       ...(unserved !== null ? { unserved: unserved.text } : notRun.length === 0 ? {} : { leftOut: notRun }),
     };
   }

@@ -1,6 +1,6 @@
 /**
- * What `faultline check --html` puts into its page: the table and all that is needed to run each of its cells again. It may be opened
- * from anywhere, so the topology is validated like any, and the rest is read as far as the page shows it.
+ * What `faultline check --html` puts into its page: the table and all that is needed to run each of its cells again. It
+ * may be opened from anywhere, so the topology is validated like any, and the rest is read as far as the page shows it.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -24,7 +24,10 @@ export interface CheckDocument {
 }
 
 export const checkDocument = (
-  topology: Topology, report: CheckReport, findings: readonly Finding[], mended: CheckReport | null,
+  topology: Topology,
+  report: CheckReport,
+  findings: readonly Finding[],
+  mended: CheckReport | null,
 ): CheckDocument => ({ faultlineCheck: CHECK_DOCUMENT_VERSION, topology, report, findings, mended });
 
 /** Null where a text is no such document. Throws `ScenarioError` where it says that it is one, and is not. */
@@ -37,8 +40,18 @@ export const readCheckDocument = (text: string): CheckDocument | null => {
     throw new ScenarioError(said`a check that is cut off`);
   }
   const { faultlineCheck, topology, report, findings, mended } = value as Partial<CheckDocument>;
-  if (faultlineCheck !== CHECK_DOCUMENT_VERSION) throw new ScenarioError(said`a check of version ${String(faultlineCheck)}; this page reads ${CHECK_DOCUMENT_VERSION}`);
-  if (!Array.isArray(report?.faults) || !Array.isArray(findings)) throw new ScenarioError(said`a check without its table`);
+  if (faultlineCheck !== CHECK_DOCUMENT_VERSION)
+    throw new ScenarioError(
+      said`a check of version ${String(faultlineCheck)}; this page reads ${CHECK_DOCUMENT_VERSION}`,
+    );
+  if (!Array.isArray(report?.faults) || !Array.isArray(findings))
+    throw new ScenarioError(said`a check without its table`);
   const valid = validateTopology(topology, 'topology');
-  return { faultlineCheck, topology: valid, report: withOutcomes(report, valid, findings), findings, mended: mended === undefined || mended === null ? null : withOutcomes(mended, valid, []) };
+  return {
+    faultlineCheck,
+    topology: valid,
+    report: withOutcomes(report, valid, findings),
+    findings,
+    mended: mended === undefined || mended === null ? null : withOutcomes(mended, valid, []),
+  };
 };

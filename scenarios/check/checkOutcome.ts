@@ -1,14 +1,30 @@
 /**
- * What a check adds up to: the worst data loss, downtime and redundancy of its rows, what it covered and assumed, and its summary.
+ * What a check adds up to: the worst data loss, downtime and redundancy of its rows, what it covered and assumed, and
+ * its summary.
  *
- * Always holds: the summary claims nothing about faults that were not run, and names every finding that shows worse than the rows.
+ * Always holds: the summary claims nothing about faults that were not run, and names every finding that shows worse
+ * than the rows.
  */
 import { groupBy } from '../../sim/groupBy.ts';
 import {
-  type DataLoss, type Downtime, type Measurement, type Redundancy, type Scope, type SummaryLine, notMeasured, statement,
+  type DataLoss,
+  type Downtime,
+  type Measurement,
+  type Redundancy,
+  type Scope,
+  type SummaryLine,
+  notMeasured,
+  statement,
 } from '../../sim/outcome/outcome.ts';
 import { scopeOf } from '../../sim/outcome/scope.ts';
-import { type Severity, compareSeverity, downtimeSeverity, lossSeverity, redundancySeverity, worstOf } from '../../sim/outcome/severity.ts';
+import {
+  type Severity,
+  compareSeverity,
+  downtimeSeverity,
+  lossSeverity,
+  redundancySeverity,
+  worstOf,
+} from '../../sim/outcome/severity.ts';
 import { described, downtimePhrase, duration, extentPhrase, listed, scopePhrase } from '../../sim/text/wording.ts';
 import { type Phrase, type Wording, allOf, phrase } from '../../sim/text/phrase.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
@@ -32,7 +48,15 @@ export interface FaultCoverage {
   readonly unfinishedFindings: readonly string[];
 }
 
-export type CheckTopic = 'coverage' | 'omissions' | 'availability' | 'host' | 'data' | 'findings' | 'redundancy' | 'scope';
+export type CheckTopic =
+  | 'coverage'
+  | 'omissions'
+  | 'availability'
+  | 'host'
+  | 'data'
+  | 'findings'
+  | 'redundancy'
+  | 'scope';
 
 export interface CheckOutcome {
   /** The worst of the selected faults. Not measured if one of them was not, or was not run. */
@@ -66,68 +90,151 @@ export const checkOutcomeOf = (facts: CheckFacts): CheckOutcome => {
   const { topology, rows, coverage, unserved } = facts;
   const hosts = sharedHosts(topology);
   const separate = scopeOf(wholeScenario(topology));
-  const scope = { ...separate, machines: hosts.reduce((count, { machines }) => count - machines.length + 1, separate.machines) };
-  const missing = coverage.notRun.length + coverage.partlyRun.length;
-  const worst = <Value>(of: (row: CheckRow) => Measurement<Value>, severityOf: (measurement: Measurement<Value>) => Severity): Measurement<Value> => {
-    const all = rows.map(of);
-    const found = missing > 0 ? undefined : all.find(({ measured }) => !measured) ?? worstOf(all, severityOf);
-    return found ?? notMeasured(unserved === null ? phrase('gate.incomplete', { count: missing }) : phrase('gate.unserved', { why: unserved }));
+  const scope = {
+    ...separate,
+    machines: hosts.reduce((count, { machines }) => count - machines.length + 1, separate.machines),
   };
-  const summary = unserved === null
-    ? [...coverageLines(facts), ...omissionLines(scope), ...(rows.length === 0 ? [] : resultLines(facts)), scopeLine(facts, scope, hosts.length > 0)]
-    : [line('availability', 'bad', phrase('gate.notChecked', { why: unserved })), ...omissionLines(scope)];
+  const missing = coverage.notRun.length + coverage.partlyRun.length;
+  const worst = <Value>(
+    of: (row: CheckRow) => Measurement<Value>,
+    severityOf: (measurement: Measurement<Value>) => Severity,
+  ): Measurement<Value> => {
+    const all = rows.map(of);
+    const found = missing > 0 ? undefined : (all.find(({ measured }) => !measured) ?? worstOf(all, severityOf));
+    return (
+      found ??
+      notMeasured(
+        unserved === null ? phrase('gate.incomplete', { count: missing }) : phrase('gate.unserved', { why: unserved }),
+      )
+    );
+  };
+  const summary =
+    unserved === null
+      ? [
+          ...coverageLines(facts),
+          ...omissionLines(scope),
+          ...(rows.length === 0 ? [] : resultLines(facts)),
+          scopeLine(facts, scope, hosts.length > 0),
+        ]
+      : [line('availability', 'bad', phrase('gate.notChecked', { why: unserved })), ...omissionLines(scope)];
   return {
-    data: worst(({ outcome }) => outcome.data, lossSeverity), downtime: worst(({ outcome }) => outcome.downtime, downtimeSeverity),
-    redundancy: worst(({ outcome }) => outcome.redundancy, redundancySeverity), coverage, scope, summary,
+    data: worst(({ outcome }) => outcome.data, lossSeverity),
+    downtime: worst(({ outcome }) => outcome.downtime, downtimeSeverity),
+    redundancy: worst(({ outcome }) => outcome.redundancy, redundancySeverity),
+    coverage,
+    scope,
+    summary,
   };
 };
 
 /** The summary as two texts: about availability, with what qualifies it, and about data. */
 export const gistOf = ({ summary }: CheckOutcome): readonly string[] =>
-  [['coverage', 'omissions', 'availability', 'host'], ['data', 'findings']]
-    .map((topics) => summary.filter(({ topic }) => topics.includes(topic)).map(({ text }) => text).join(' ')).filter((text) => text !== '');
+  [
+    ['coverage', 'omissions', 'availability', 'host'],
+    ['data', 'findings'],
+  ]
+    .map((topics) =>
+      summary
+        .filter(({ topic }) => topics.includes(topic))
+        .map(({ text }) => text)
+        .join(' '),
+    )
+    .filter((text) => text !== '');
 
-const coverageLines = ({ coverage: { only, all, selected, notRun, partlyRun, unfinishedFindings } }: CheckFacts): readonly Line[] => [
-  ...(only === null ? [] : [phrase('gate.only', { count: selected, all, only })]),
-  ...(notRun.length === 0 ? [] : [phrase('gate.notRun', { count: selected - notRun.length, selected })]),
-  ...(partlyRun.length === 0 ? [] : [phrase('gate.partlyRun', { count: partlyRun.length })]),
-  ...(unfinishedFindings.length === 0 ? [] : [phrase('gate.unfinishedFindings', { names: listed(unfinishedFindings) })]),
-].map((message) => line('coverage', 'warning', message));
+const coverageLines = ({
+  coverage: { only, all, selected, notRun, partlyRun, unfinishedFindings },
+}: CheckFacts): readonly Line[] =>
+  [
+    ...(only === null ? [] : [phrase('gate.only', { count: selected, all, only })]),
+    ...(notRun.length === 0 ? [] : [phrase('gate.notRun', { count: selected - notRun.length, selected })]),
+    ...(partlyRun.length === 0 ? [] : [phrase('gate.partlyRun', { count: partlyRun.length })]),
+    ...(unfinishedFindings.length === 0
+      ? []
+      : [phrase('gate.unfinishedFindings', { names: listed(unfinishedFindings) })]),
+  ].map((message) => line('coverage', 'warning', message));
 
 const omissionLines = ({ omissions }: Scope): readonly Line[] =>
-  (omissions.length === 0 ? [] : [line('omissions', 'warning', phrase('gate.omissions', { names: [...new Set(omissions.map(({ name }) => name))].join(', ') }))]);
+  omissions.length === 0
+    ? []
+    : [
+        line(
+          'omissions',
+          'warning',
+          phrase('gate.omissions', { names: [...new Set(omissions.map(({ name }) => name))].join(', ') }),
+        ),
+      ];
 
-const resultLines = (facts: CheckFacts): readonly Line[] =>
-  [...availabilityLines(facts), ...hostLines(facts), ...dataLines(facts), ...findingLines(facts), ...redundancyLines(facts)];
+const resultLines = (facts: CheckFacts): readonly Line[] => [
+  ...availabilityLines(facts),
+  ...hostLines(facts),
+  ...dataLines(facts),
+  ...findingLines(facts),
+  ...redundancyLines(facts),
+];
 
 const availabilityLines = ({ rows, withinMs }: CheckFacts): readonly Line[] => {
   const survived = rows.filter(isSurvived);
-  const unknown = rows.filter(({ outcome, availability }) => !outcome.downtime.measured && availability !== 'when repaired');
+  const unknown = rows.filter(
+    ({ outcome, availability }) => !outcome.downtime.measured && availability !== 'when repaired',
+  );
   const down = rows.filter((row) => !isSurvived(row) && !unknown.includes(row));
   const slowest = worstOf(survived, ({ outcome }) => downtimeSeverity(outcome.downtime));
   const counts = { count: survived.length, all: rows.length };
   const isUninterrupted = slowest !== undefined && downtimeSeverity(slowest.outcome.downtime)[1] === 0;
-  const lead = slowest === undefined ? phrase('gate.survivesNone', counts) : isUninterrupted ? phrase('gate.uninterrupted', counts)
-    : phrase('gate.survives', { ...counts, time: described(slowest.outcome.downtime, downtimePhrase), fault: slowest.cell });
+  const lead =
+    slowest === undefined
+      ? phrase('gate.survivesNone', counts)
+      : isUninterrupted
+        ? phrase('gate.uninterrupted', counts)
+        : phrase('gate.survives', {
+            ...counts,
+            time: described(slowest.outcome.downtime, downtimePhrase),
+            fault: slowest.cell,
+          });
   const stranded = rows.filter(({ outcome }) => outcome.stranded.length > 0);
   return [
     line('availability', survived.length === rows.length ? 'good' : 'neutral', lead),
     ...groupBy(down, ({ outcome }) => outcome.application).map((same) => {
       const values = { faults: namesOf(same), within: duration(withinMs) };
       const app = same[0].outcome.application;
-      return line('availability', 'bad', app === null ? phrase('gate.down', values) : phrase('gate.appDown', { ...values, app }));
+      return line(
+        'availability',
+        'bad',
+        app === null ? phrase('gate.down', values) : phrase('gate.appDown', { ...values, app }),
+      );
     }),
-    ...unknown.slice(0, 1).map(({ outcome }) => line('availability', 'warning', phrase('gate.downtimeUnknown', { faults: namesOf(unknown), why: reasonOf(outcome.downtime) }))),
-    ...(stranded.length === 0 ? [] : [line('availability', 'warning',
-      phrase('gate.stranded', { clients: listed([...new Set(stranded.flatMap(({ outcome }) => outcome.stranded))]), faults: namesOf(stranded) }))]),
+    ...unknown
+      .slice(0, 1)
+      .map(({ outcome }) =>
+        line(
+          'availability',
+          'warning',
+          phrase('gate.downtimeUnknown', { faults: namesOf(unknown), why: reasonOf(outcome.downtime) }),
+        ),
+      ),
+    ...(stranded.length === 0
+      ? []
+      : [
+          line(
+            'availability',
+            'warning',
+            phrase('gate.stranded', {
+              clients: listed([...new Set(stranded.flatMap(({ outcome }) => outcome.stranded))]),
+              faults: namesOf(stranded),
+            }),
+          ),
+        ]),
   ];
 };
 
-const reasonOf = (measurement: Measurement<unknown>): Wording => (measurement.measured ? '' : measurement.reason.phrase);
+const reasonOf = (measurement: Measurement<unknown>): Wording =>
+  measurement.measured ? '' : measurement.reason.phrase;
 
 const hostLines = ({ rows, topology }: CheckFacts): readonly Line[] => {
   const fatal = rows.filter((row) => row.isSharedHost === true && !isSurvived(row)).map(({ component }) => component);
-  return sharedHosts(topology).filter(({ name }) => fatal.includes(name)).slice(0, 1)
+  return sharedHosts(topology)
+    .filter(({ name }) => fatal.includes(name))
+    .slice(0, 1)
     .map(({ name, processes }) => line('host', 'bad', phrase('gate.host', { count: processes.length, host: name })));
 };
 
@@ -135,45 +242,106 @@ const dataLines = ({ rows }: CheckFacts): readonly Line[] => {
   const losing = rows.filter(({ verdict }) => verdict === 'loses data');
   const unknown = rows.filter(({ outcome }) => !outcome.data.measured);
   const intact = rows.filter((row) => !losing.includes(row) && !unknown.includes(row)).length;
-  const losses = losing.flatMap(({ cell, outcome: { data } }) => (data.measured ? [{ cell, data }] : []))
+  const losses = losing
+    .flatMap(({ cell, outcome: { data } }) => (data.measured ? [{ cell, data }] : []))
     .sort((left, right) => compareSeverity(lossSeverity(right.data), lossSeverity(left.data)));
-  const extents = groupBy(losses, ({ data }) => data.value.extent).slice(0, EXTENTS_MAX)
-    .map(([{ cell, data }]) => phrase(data.value.extent === 'evicted' ? 'gate.extentAnyway' : 'gate.extent', { extent: extentPhrase(data.value), fault: cell }));
+  const extents = groupBy(losses, ({ data }) => data.value.extent)
+    .slice(0, EXTENTS_MAX)
+    .map(([{ cell, data }]) =>
+      phrase(data.value.extent === 'evicted' ? 'gate.extentAnyway' : 'gate.extent', {
+        extent: extentPhrase(data.value),
+        fault: cell,
+      }),
+    );
   const restarted = rows.filter(({ outcome }) => outcome.restarted.length > 0);
   const counts = { count: losing.length, all: rows.length };
   return [
-    ...(losing.length === 0 ? [] : [line('data', 'bad', extents.length === 0 ? phrase('gate.losesSome', counts) : phrase('gate.loses', { ...counts, extents: allOf(extents) }))]),
-    ...unknown.slice(0, 1).map(({ outcome }) => line('data', 'warning', phrase('gate.lossUnknown', { faults: namesOf(unknown), why: reasonOf(outcome.data) }))),
-    ...(losing.length > 0 || intact === 0 ? [] : [unknown.length > 0 ? line('data', 'neutral', phrase('gate.othersIntact', { count: intact })) : line('data', 'good', phrase('gate.intact', { count: intact }))]),
-    ...(restarted.length === 0 ? [] : [line('data', 'neutral', phrase('gate.restarted', { faults: namesOf(restarted) }))]),
+    ...(losing.length === 0
+      ? []
+      : [
+          line(
+            'data',
+            'bad',
+            extents.length === 0
+              ? phrase('gate.losesSome', counts)
+              : phrase('gate.loses', { ...counts, extents: allOf(extents) }),
+          ),
+        ]),
+    ...unknown
+      .slice(0, 1)
+      .map(({ outcome }) =>
+        line('data', 'warning', phrase('gate.lossUnknown', { faults: namesOf(unknown), why: reasonOf(outcome.data) })),
+      ),
+    ...(losing.length > 0 || intact === 0
+      ? []
+      : [
+          unknown.length > 0
+            ? line('data', 'neutral', phrase('gate.othersIntact', { count: intact }))
+            : line('data', 'good', phrase('gate.intact', { count: intact })),
+        ]),
+    ...(restarted.length === 0
+      ? []
+      : [line('data', 'neutral', phrase('gate.restarted', { faults: namesOf(restarted) }))]),
   ];
 };
 
 /** Findings have runs of their own, which can show more than the selected faults do. */
 const findingLines = ({ rows, findings }: CheckFacts): readonly Line[] => {
-  const isShown = (row: CheckRow, harm: 'losesData' | 'staysDown'): boolean => (harm === 'losesData' ? row.verdict === 'loses data' : !isSurvived(row));
-  return ([['losesData', 'gate.findingLoses'], ['staysDown', 'gate.findingDown']] as const).flatMap(([harm, code]) => {
-    const ids = findings.filter((finding) => finding.afterMends !== true && finding.harm?.[harm] === true
-      && !rows.some((row) => row.cell === finding.proof.failure && isShown(row, harm))).map(({ id }) => id);
-    return ids.length === 0 ? [] : [line('findings', 'bad', phrase(code, { count: ids.length, names: ids.join(', ') }))];
+  const isShown = (row: CheckRow, harm: 'losesData' | 'staysDown'): boolean =>
+    harm === 'losesData' ? row.verdict === 'loses data' : !isSurvived(row);
+  return (
+    [
+      ['losesData', 'gate.findingLoses'],
+      ['staysDown', 'gate.findingDown'],
+    ] as const
+  ).flatMap(([harm, code]) => {
+    const ids = findings
+      .filter(
+        (finding) =>
+          finding.afterMends !== true &&
+          finding.harm?.[harm] === true &&
+          !rows.some((row) => row.cell === finding.proof.failure && isShown(row, harm)),
+      )
+      .map(({ id }) => id);
+    return ids.length === 0
+      ? []
+      : [line('findings', 'bad', phrase(code, { count: ids.length, names: ids.join(', ') }))];
   });
 };
 
 const redundancyLines = ({ rows }: CheckFacts): readonly Line[] => {
-  const states = rows.flatMap((row) => (row.outcome.redundancy.measured ? [{ row, value: row.outcome.redundancy.value }] : []));
+  const states = rows.flatMap((row) =>
+    row.outcome.redundancy.measured ? [{ row, value: row.outcome.redundancy.value }] : [],
+  );
   if (states.length < rows.length) return [];
-  if (states.every(({ value }) => value.state === 'none')) return [line('redundancy', 'warning', phrase('gate.noReplicas'))];
+  if (states.every(({ value }) => value.state === 'none'))
+    return [line('redundancy', 'warning', phrase('gate.noReplicas'))];
   const degraded = states.filter(({ value }) => value.state === 'degraded').map(({ row }) => row);
-  if (degraded.length > 0) return [line('redundancy', 'warning', phrase('gate.degraded', { faults: namesOf(degraded) }))];
+  if (degraded.length > 0)
+    return [line('redundancy', 'warning', phrase('gate.degraded', { faults: namesOf(degraded) }))];
   const restored = states.flatMap(({ row, value }) => (value.state === 'restored' ? [{ row, ...value }] : []));
   const slowest = worstOf(restored, ({ afterMs }) => [0, afterMs]);
-  return [line('redundancy', 'neutral', slowest === undefined ? phrase('gate.inSync')
-    : phrase(restored.some(({ isAfterRepair }) => isAfterRepair) ? 'gate.resyncedAfterRepair' : 'gate.resynced', { time: duration(slowest.afterMs), fault: slowest.row.cell }))];
+  return [
+    line(
+      'redundancy',
+      'neutral',
+      slowest === undefined
+        ? phrase('gate.inSync')
+        : phrase(restored.some(({ isAfterRepair }) => isAfterRepair) ? 'gate.resyncedAfterRepair' : 'gate.resynced', {
+            time: duration(slowest.afterMs),
+            fault: slowest.row.cell,
+          }),
+    ),
+  ];
 };
 
 const scopeLine = ({ rows, withinMs }: CheckFacts, scope: Scope, isShared: boolean): Line => {
   const placement = phrase('scope.placement', { machines: scope.machines, zones: scope.zones });
   const assumed = scopePhrase(scope, isShared ? phrase('gate.sharedPlacement', { placement }) : placement);
   const values = { scope: assumed, within: duration(withinMs), lag: duration(LAG_MS) };
-  return line('scope', 'neutral', phrase(rows.some(({ fault }) => fault === 'lag then crash') ? 'gate.scopeWithLag' : 'gate.scope', values));
+  return line(
+    'scope',
+    'neutral',
+    phrase(rows.some(({ fault }) => fault === 'lag then crash') ? 'gate.scopeWithLag' : 'gate.scope', values),
+  );
 };

@@ -1,8 +1,9 @@
 /**
- * What of a deployment can fail as one, or is changed as one: each set of pods, process, machine and zone, and the links of a machine or between zones.
+ * What of a deployment can fail as one, or is changed as one: each set of pods, process, machine and zone, and the
+ * links of a machine or between zones.
  *
- * Always holds: no two components mean the same. A zone of one machine is that machine; a process alone on its machine still is
- * another thing than it, since a machine takes the process's restart policy along.
+ * Always holds: no two components mean the same. A zone of one machine is that machine; a process alone on its machine
+ * still is another thing than it, since a machine takes the process's restart policy along.
  */
 import { groupBy } from '../../sim/groupBy.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
@@ -31,48 +32,95 @@ const LINKED_MACHINES_MAX = 6;
 /** In the order in which tables show them. */
 export const componentsOf = (topology: Topology): readonly Component[] => {
   const { machines, processes } = topology;
-  const on = (names: readonly string[]): readonly string[] => processes.filter(({ machine }) => names.includes(machine)).map(({ name }) => name);
+  const on = (names: readonly string[]): readonly string[] =>
+    processes.filter(({ machine }) => names.includes(machine)).map(({ name }) => name);
   const zones = [...new Set(machines.map(({ zone }) => zone))];
-  const inZone = (zone: string): readonly string[] => machines.filter((machine) => machine.zone === zone).map(({ name }) => name);
+  const inZone = (zone: string): readonly string[] =>
+    machines.filter((machine) => machine.zone === zone).map(({ name }) => name);
   const used = machines.filter(({ name }) => on([name]).length > 0);
   // Containers of one host lose power together.
-  const hosts = [...new Set(used.map(({ name, host }) => host ?? name))].map((name) => (
-    { name, machines: used.filter((machine) => (machine.host ?? machine.name) === name).map((machine) => machine.name) }));
+  const hosts = [...new Set(used.map(({ name, host }) => host ?? name))].map((name) => ({
+    name,
+    machines: used.filter((machine) => (machine.host ?? machine.name) === name).map((machine) => machine.name),
+  }));
   const sets = [...new Set(used.flatMap(({ pod }) => pod?.set ?? []))];
   const inSet = (set: string): readonly string[] => used.filter(({ pod }) => pod?.set === set).map(({ name }) => name);
   return [
-    ...sets.map((name): Component => ({ kind: 'set', name, machines: inSet(name), others: [], processes: on(inSet(name)) })),
-    ...processes.map(({ name, machine }): Component => ({ kind: 'process', name, machines: [machine], others: [], processes: [name] })),
-    ...hosts.map((host): Component => ({ kind: 'machine', name: host.name, machines: host.machines, others: [], processes: on(host.machines) })),
+    ...sets.map((name): Component => ({
+      kind: 'set',
+      name,
+      machines: inSet(name),
+      others: [],
+      processes: on(inSet(name)),
+    })),
+    ...processes.map(({ name, machine }): Component => ({
+      kind: 'process',
+      name,
+      machines: [machine],
+      others: [],
+      processes: [name],
+    })),
+    ...hosts.map((host): Component => ({
+      kind: 'machine',
+      name: host.name,
+      machines: host.machines,
+      others: [],
+      processes: on(host.machines),
+    })),
     ...sharedHosts(topology),
-    ...(zones.length < 2 ? [] : zones.map((zone): Component => (
-      { kind: 'zone', name: zone, machines: inZone(zone), others: [], processes: on(inZone(zone)) }))),
+    ...(zones.length < 2
+      ? []
+      : zones.map((zone): Component => ({
+          kind: 'zone',
+          name: zone,
+          machines: inZone(zone),
+          others: [],
+          processes: on(inZone(zone)),
+        }))),
     ...links(zones, inZone, hosts),
   ];
 };
 
 /** One for each zone with several containers whose host nothing names. */
 export const sharedHosts = ({ machines, processes, unplaced = [] }: Topology): readonly Component[] => {
-  const zones = groupBy(machines.filter(({ name }) => unplaced.includes(name)), ({ zone }) => zone);
-  return zones.filter((here) => here.length > 1).map((here) => {
-    const names = here.map(({ name }) => name);
-    let name = zones.length === 1 ? SHARED_HOST : `${SHARED_HOST}-${here[0].zone}`;
-    while (machines.some((machine) => [machine.name, machine.host, machine.zone].includes(name))) name = `shared-${name}`;
-    const inside = processes.filter(({ machine }) => names.includes(machine)).map((process) => process.name);
-    return { kind: 'machine', name, machines: names, others: [], processes: inside, isSharedHost: true };
-  });
+  const zones = groupBy(
+    machines.filter(({ name }) => unplaced.includes(name)),
+    ({ zone }) => zone,
+  );
+  return zones
+    .filter((here) => here.length > 1)
+    .map((here) => {
+      const names = here.map(({ name }) => name);
+      let name = zones.length === 1 ? SHARED_HOST : `${SHARED_HOST}-${here[0].zone}`;
+      while (machines.some((machine) => [machine.name, machine.host, machine.zone].includes(name)))
+        name = `shared-${name}`;
+      const inside = processes.filter(({ machine }) => names.includes(machine)).map((process) => process.name);
+      return { kind: 'machine', name, machines: names, others: [], processes: inside, isSharedHost: true };
+    });
 };
 
 const SHARED_HOST = 'docker-host';
 
 const links = (
-  zones: readonly string[], inZone: (zone: string) => readonly string[], hosts: readonly Pick<Component, 'name' | 'machines'>[],
+  zones: readonly string[],
+  inZone: (zone: string) => readonly string[],
+  hosts: readonly Pick<Component, 'name' | 'machines'>[],
 ): readonly Component[] => {
-  const component = (name: string, side: readonly string[], others: readonly string[]): Component =>
-    ({ kind: 'links', name, machines: side, others, processes: [] });
-  const zonePairs = zones.length < 3 ? [] : pairsOf(zones).map(([left, right]) => component(`${left} - ${right}`, inZone(left), inZone(right)));
-  const machinePairs = hosts.length < 2 || hosts.length > LINKED_MACHINES_MAX ? []
-    : pairsOf(hosts).map(([left, right]) => component(`${left.name} - ${right.name}`, left.machines, right.machines));
+  const component = (name: string, side: readonly string[], others: readonly string[]): Component => ({
+    kind: 'links',
+    name,
+    machines: side,
+    others,
+    processes: [],
+  });
+  const zonePairs =
+    zones.length < 3
+      ? []
+      : pairsOf(zones).map(([left, right]) => component(`${left} - ${right}`, inZone(left), inZone(right)));
+  const machinePairs =
+    hosts.length < 2 || hosts.length > LINKED_MACHINES_MAX
+      ? []
+      : pairsOf(hosts).map(([left, right]) => component(`${left.name} - ${right.name}`, left.machines, right.machines));
   return [...zonePairs, ...machinePairs];
 };
 

@@ -1,9 +1,9 @@
 /**
- * Every single failure of a deployment and every pair of them, as entries of a plan. What people do to pods each week counts as one: an update comes
- * more often than any failure.
+ * Every single failure of a deployment and every pair of them, as entries of a plan. What people do to pods each week
+ * counts as one: an update comes more often than any failure.
  *
- * Always holds: a failure stands until settling ends it, but what a restart policy starts again runs again at once: a process that is
- * killed is not kept down. A cell's name is unique, and `failureCalled` finds the cell by it.
+ * Always holds: a failure stands until settling ends it, but what a restart policy starts again runs again at once: a
+ * process that is killed is not kept down. A cell's name is unique, and `failureCalled` finds the cell by it.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -15,7 +15,17 @@ import { at } from '../authoring/plan.ts';
 import { type Component, componentsOf, pairsOf } from './components.ts';
 import { type Replication, replicationsOf } from './replications.ts';
 
-export type FailureFault = 'rolling update' | 'drain' | 'kill' | 'pause' | 'restart' | 'replace' | 'power' | 'lag then crash' | 'partition' | 'partition with clients';
+export type FailureFault =
+  | 'rolling update'
+  | 'drain'
+  | 'kill'
+  | 'pause'
+  | 'restart'
+  | 'replace'
+  | 'power'
+  | 'lag then crash'
+  | 'partition'
+  | 'partition with clients';
 
 /** One component and what strikes it. */
 export interface Failure {
@@ -57,31 +67,47 @@ const FAULTS_OF: Readonly<Record<Component['kind'], readonly FailureFault[]>> = 
   links: ['partition'],
 };
 
-const cellOf = (failures: readonly Failure[]): Cell =>
-  ({ name: failures.map(({ component, fault }) => `${component.name}/${fault.replaceAll(' ', '-')}`).join(' + '), failures });
+const cellOf = (failures: readonly Failure[]): Cell => ({
+  name: failures.map(({ component, fault }) => `${component.name}/${fault.replaceAll(' ', '-')}`).join(' + '),
+  failures,
+});
 
-/** Every single failure. A sentinel's machine with clients beside it is nothing that its partition alone does not show. */
+/**
+ * Every single failure. A sentinel's machine with clients beside it is nothing that its partition alone does not show.
+ */
 export const singleFailures = (topology: Topology): readonly Cell[] =>
-  componentsOf(topology).flatMap((component) => faultsOf(component, topology).map((fault) => cellOf([{ component, fault }])));
+  componentsOf(topology).flatMap((component) =>
+    faultsOf(component, topology).map((fault) => cellOf([{ component, fault }])),
+  );
 
 const faultsOf = (component: Component, topology: Topology): readonly FailureFault[] =>
-  (component.isSharedHost === true ? ['power'] : FAULTS_OF[component.kind].filter((fault) => isPossible(fault, component, topology)));
+  component.isSharedHost === true
+    ? ['power']
+    : FAULTS_OF[component.kind].filter((fault) => isPossible(fault, component, topology));
 
 const isPossible = (fault: FailureFault, component: Component, topology: Topology): boolean => {
   const nodes = topology.processes.filter(({ kind, name }) => kind === 'redis' && component.processes.includes(name));
   switch (fault) {
-    case 'partition with clients': return nodes.length > 0;
-    case 'drain': return topology.machines.some(({ name, pod }) => pod !== undefined && component.machines.includes(name));
-    case 'replace': return nodes.some(({ isContainer }) => isContainer === true);
-    case 'restart': return replicationsOf(topology).some(({ primary }) => nodes.includes(primary));
-    case 'lag then crash': return laggingOf(component, topology).length > 0;
-    default: return true;
+    case 'partition with clients':
+      return nodes.length > 0;
+    case 'drain':
+      return topology.machines.some(({ name, pod }) => pod !== undefined && component.machines.includes(name));
+    case 'replace':
+      return nodes.some(({ isContainer }) => isContainer === true);
+    case 'restart':
+      return replicationsOf(topology).some(({ primary }) => nodes.includes(primary));
+    case 'lag then crash':
+      return laggingOf(component, topology).length > 0;
+    default:
+      return true;
   }
 };
 
 /** The replication links that lead from a primary in the component to a replica outside. */
 const laggingOf = ({ machines }: Component, topology: Topology): readonly Replication[] =>
-  replicationsOf(topology).filter(({ primary, replica }) => machines.includes(primary.machine) && !machines.includes(replica.machine));
+  replicationsOf(topology).filter(
+    ({ primary, replica }) => machines.includes(primary.machine) && !machines.includes(replica.machine),
+  );
 
 /** How far replicas are behind in `lag then crash`. */
 export const LAG_MS = 500;
@@ -93,11 +119,17 @@ const isPaired = ({ component, fault }: Failure): boolean =>
   component.isSharedHost !== true && ['kill', 'pause', 'power', 'partition', 'partition with clients'].includes(fault);
 
 /** Somebody does it, and the platform repairs it by itself. */
-export const isUpkeep = ({ fault }: Failure): boolean => fault === 'rolling update' || fault === 'drain' || fault === 'replace';
+export const isUpkeep = ({ fault }: Failure): boolean =>
+  fault === 'rolling update' || fault === 'drain' || fault === 'replace';
 
 /** Every two failures that can be at once, and of which neither contains the other. */
 export const pairedFailures = (topology: Topology): readonly Cell[] =>
-  pairsOf(singleFailures(topology).flatMap(({ failures }) => failures).filter(isPaired)).filter(([left, right]) => !overlap(left, right))
+  pairsOf(
+    singleFailures(topology)
+      .flatMap(({ failures }) => failures)
+      .filter(isPaired),
+  )
+    .filter(([left, right]) => !overlap(left, right))
     .map((failures) => cellOf(failures));
 
 const overlap = (left: Failure, right: Failure): boolean => {
@@ -107,59 +139,121 @@ const overlap = (left: Failure, right: Failure): boolean => {
     const ends = (failure: Failure): readonly string[] => [...failure.component.machines, ...failure.component.others];
     const [links, other] = left.component.kind === 'links' ? [left, right] : [right, left];
     if (other.component.kind === 'links') return false;
-    return other.component.kind !== 'process' && ends(links).some((machine) => other.component.machines.includes(machine));
+    return (
+      other.component.kind !== 'process' && ends(links).some((machine) => other.component.machines.includes(machine))
+    );
   }
-  if (left.component.kind === 'process' && right.component.kind === 'process') return left.component.name === right.component.name;
+  if (left.component.kind === 'process' && right.component.kind === 'process')
+    return left.component.name === right.component.name;
   return shares;
 };
 
 /** The cell of that name. Throws `ScenarioError` where there is none. */
 export const cellCalled = (topology: Topology, name: string): Cell => {
   const singles = singleFailures(topology);
-  const failures = name.split('+').map((part) => part.trim()).map((part) => {
-    const known = singles.find((cell) => cell.name === part)?.failures[0];
-    if (known === undefined) {
-      throw new ScenarioError(unknownName(said`failure`, part, singles.map((cell) => cell.name)));
-    }
-    return known;
-  });
-  if (failures.length > FAILURES_MAX) throw new ScenarioError(said`'${name}': at most ${FAILURES_MAX} failures at once`);
+  const failures = name
+    .split('+')
+    .map((part) => part.trim())
+    .map((part) => {
+      const known = singles.find((cell) => cell.name === part)?.failures[0];
+      if (known === undefined) {
+        throw new ScenarioError(
+          unknownName(
+            said`failure`,
+            part,
+            singles.map((cell) => cell.name),
+          ),
+        );
+      }
+      return known;
+    });
+  if (failures.length > FAILURES_MAX)
+    throw new ScenarioError(said`'${name}': at most ${FAILURES_MAX} failures at once`);
   return cellOf(failures);
 };
 
 const FAILURES_MAX = 2;
 
 /** The steps that inject a cell's faults, all at `atMs`. Replication lag begins before that. */
-export const planOf = ({ failures }: Cell, atMs: number, bystanders: Bystanders, topology: Topology): readonly PlanEntry[] =>
+export const planOf = (
+  { failures }: Cell,
+  atMs: number,
+  bystanders: Bystanders,
+  topology: Topology,
+): readonly PlanEntry[] =>
   failures.flatMap(({ component, fault }) => [
-    ...(fault === 'lag then crash' ? laggingOf(component, topology) : []).map(({ primary, replica }): PlanEntry => (
-      { when: at(atMs - LAG_MS), do: 'lossy', with: { from: primary.machine, to: replica.machine, percent: 100 }, forMs: LAG_MS })),
+    ...(fault === 'lag then crash' ? laggingOf(component, topology) : []).map(({ primary, replica }): PlanEntry => ({
+      when: at(atMs - LAG_MS),
+      do: 'lossy',
+      with: { from: primary.machine, to: replica.machine, percent: 100 },
+      forMs: LAG_MS,
+    })),
     ...entriesOf(component, fault, bystanders, topology).map((entry) => ({ when: at(atMs), ...entry })),
   ]);
 
 type Strike = Pick<PlanEntry, 'do' | 'target' | 'with' | 'forMs'>;
 
-const entriesOf = (component: Component, fault: FailureFault, bystanders: Bystanders, topology: Topology): readonly Strike[] => {
+const entriesOf = (
+  component: Component,
+  fault: FailureFault,
+  bystanders: Bystanders,
+  topology: Topology,
+): readonly Strike[] => {
   const { machines, others, name } = component;
-  if (fault === 'rolling update' || fault === 'drain') return machines.slice(0, 1).map((target) => ({ do: fault === 'drain' ? 'drain' : 'rollingUpdate', target }));
+  if (fault === 'rolling update' || fault === 'drain')
+    return machines.slice(0, 1).map((target) => ({ do: fault === 'drain' ? 'drain' : 'rollingUpdate', target }));
   if (fault === 'kill' || fault === 'pause') return [{ do: fault, target: name }];
   if (fault === 'restart') return [{ do: 'kill', target: name, forMs: RESTART_MS }];
   if (fault === 'replace') {
     const isPod = topology.machines.some((machine) => machine.pod !== undefined && machines.includes(machine.name));
-    return [isPod ? { do: 'deletePod', target: name } : { do: 'recreate', target: name, with: { graceMs: GRACE_MS }, forMs: RESTART_MS }];
+    return [
+      isPod
+        ? { do: 'deletePod', target: name }
+        : { do: 'recreate', target: name, with: { graceMs: GRACE_MS }, forMs: RESTART_MS },
+    ];
   }
-  const along = (side: readonly string[]): readonly string[] => appsOn(side, component, bystanders.apps ?? [], topology);
-  if (fault === 'power' || fault === 'lag then crash') return [...machines, ...along(machines)].map((target) => ({ do: 'power', target }));
+  const along = (side: readonly string[]): readonly string[] =>
+    appsOn(side, component, bystanders.apps ?? [], topology);
+  if (fault === 'power' || fault === 'lag then crash')
+    return [...machines, ...along(machines)].map((target) => ({ do: 'power', target }));
   const zones = new Set(topology.machines.filter((machine) => machines.includes(machine.name)).map(({ zone }) => zone));
-  const beside = fault === 'partition' ? []
-    : component.kind === 'zone' ? [...zones].flatMap((zone) => bystanders.inZone(zone)) : bystanders.beside;
-  return [{ do: 'partition', with: { groups: [[...machines, ...along(machines), ...beside], others.length === 0 ? ['the others'] : [...others, ...along(others)]] } }];
+  const beside =
+    fault === 'partition'
+      ? []
+      : component.kind === 'zone'
+        ? [...zones].flatMap((zone) => bystanders.inZone(zone))
+        : bystanders.beside;
+  return [
+    {
+      do: 'partition',
+      with: {
+        groups: [
+          [...machines, ...along(machines), ...beside],
+          others.length === 0 ? ['the others'] : [...others, ...along(others)],
+        ],
+      },
+    },
+  ];
 };
 
 /** The applications that are where these machines are: on one of their hosts, or in a zone that they fill. */
-const appsOn = (side: readonly string[], { kind }: Component, apps: readonly PlacedApp[], { machines }: Topology): readonly string[] => {
+const appsOn = (
+  side: readonly string[],
+  { kind }: Component,
+  apps: readonly PlacedApp[],
+  { machines }: Topology,
+): readonly string[] => {
   const here = machines.filter(({ name }) => side.includes(name));
   const isOneZone = new Set(machines.map(({ zone }) => zone)).size === 1;
-  const zones = kind === 'machine' || isOneZone ? [] : here.map(({ zone }) => zone).filter((zone) => machines.every((machine) => machine.zone !== zone || side.includes(machine.name)));
-  return apps.filter(({ host, zone }) => (host === null ? zones.includes(zone) : here.some((machine) => machine.name === host || machine.host === host))).map(({ name }) => name);
+  const zones =
+    kind === 'machine' || isOneZone
+      ? []
+      : here
+          .map(({ zone }) => zone)
+          .filter((zone) => machines.every((machine) => machine.zone !== zone || side.includes(machine.name)));
+  return apps
+    .filter(({ host, zone }) =>
+      host === null ? zones.includes(zone) : here.some((machine) => machine.name === host || machine.host === host),
+    )
+    .map(({ name }) => name);
 };

@@ -1,10 +1,10 @@
 /**
- * The main job for a stranger's deployment file, whatever it deploys: the computer of its primary loses power, and comes back. What happens
- * meanwhile is up to the deployment: its sentinels or its cluster elect a replica, an operator promotes one (the plan of
- * `replication/primary-power-loss`), or there is nobody to take over.
+ * The main job for a stranger's deployment file, whatever it deploys: the computer of its primary loses power, and
+ * comes back. What happens meanwhile is up to the deployment: its sentinels or its cluster elect a replica, an operator
+ * promotes one (the plan of `replication/primary-power-loss`), or there is nobody to take over.
  *
- * Always holds: no run is expected to show more than its deployment can do. Service is back in the end, and where somebody can be elected
- * somebody is.
+ * Always holds: no run is expected to show more than its deployment can do. Service is back in the end, and where
+ * somebody can be elected somebody is.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -24,16 +24,25 @@ export const scenarioFor = (deployment: Topology): ResolvedScenario => {
   const topology = largestService(deployment);
   const { cluster, machines, processes } = topology;
   const nodes = processes.filter(({ kind }) => kind === 'redis');
-  const primary = nodes.find((process) => (cluster === undefined ? directiveOf(process, 'replicaof') === null : process.name === cluster.create[0]));
+  const primary = nodes.find((process) =>
+    cluster === undefined ? directiveOf(process, 'replicaof') === null : process.name === cluster.create[0],
+  );
   if (primary === undefined) throw new ScenarioError(said`${topology.name}: no primary that clients could go to`);
   // Containers of one computer lose their power together.
   const dark = machines.filter(({ name, host = name }) => host === hostOf(topology, primary)).map(({ name }) => name);
   const zone = machines.find(({ name }) => name === primary.machine)?.zone ?? 'zone-a';
   return {
-    name: topology.name, topology,
-    workload: cluster === undefined ? threeClientsAt(locatorOf(topology), zone) : clusterClients(topology, zonesOf(topology)),
-    ...(cluster?.replicas === 0 || nodes.every(({ machine }) => dark.includes(machine)) || isRepairedByPlatform(topology) ? withoutHeirs(topology, dark)
-      : cluster === undefined && nodes.length === processes.length ? promotedByHand(topology, primary, dark) : elected(topology, dark)),
+    name: topology.name,
+    topology,
+    workload:
+      cluster === undefined ? threeClientsAt(locatorOf(topology), zone) : clusterClients(topology, zonesOf(topology)),
+    ...(cluster?.replicas === 0 ||
+    nodes.every(({ machine }) => dark.includes(machine)) ||
+    isRepairedByPlatform(topology)
+      ? withoutHeirs(topology, dark)
+      : cluster === undefined && nodes.length === processes.length
+        ? promotedByHand(topology, primary, dark)
+        : elected(topology, dark)),
   };
 };
 
@@ -42,14 +51,21 @@ type Job = Pick<ResolvedScenario, 'teaches' | 'plan' | 'durationMs' | 'settlingM
 /** The first of those that have most processes: what stands beside it has clients of its own. */
 const largestService = (deployment: Topology): Topology => {
   const services = servicesOf(deployment);
-  const largest = services.reduce((most, service) => (service.processes.length > most.processes.length ? service : most));
+  const largest = services.reduce((most, service) =>
+    service.processes.length > most.processes.length ? service : most,
+  );
   if (services.length === 1) return largest;
   const namesOf = ({ processes }: Topology): string => processes.map(({ name }) => name).join(', ');
   const others = services.filter((service) => service !== largest).map(namesOf);
-  const warning = others.length === 1
-    ? said`${deployment.name}: has ${services.length} primaries that know nothing of each other; this run is of ${namesOf(largest)}. Give ${others.join('; ')} in a file of its own`
-    : said`${deployment.name}: has ${services.length} primaries that know nothing of each other; this run is of ${namesOf(largest)}. Give ${others.join('; ')} in a file of their own`;
-  return { ...largest, warnings: [...largest.warnings, String(warning)], phrases: { ...largest.phrases, ...phrasesOf([warning]) } };
+  const warning =
+    others.length === 1
+      ? said`${deployment.name}: has ${services.length} primaries that know nothing of each other; this run is of ${namesOf(largest)}. Give ${others.join('; ')} in a file of its own`
+      : said`${deployment.name}: has ${services.length} primaries that know nothing of each other; this run is of ${namesOf(largest)}. Give ${others.join('; ')} in a file of their own`;
+  return {
+    ...largest,
+    warnings: [...largest.warnings, String(warning)],
+    phrases: { ...largest.phrases, ...phrasesOf([warning]) },
+  };
 };
 
 const STRIKE_MS = 20_000;
@@ -59,25 +75,39 @@ const AFTERWARDS_MS = 30_000;
 
 const expects: Expectations = { verdicts: serviceHolds };
 
-/** Pods without sentinels: their platform brings the primary back, and restarts a replica that somebody has promoted, since that has lost its primary. */
+/**
+ * Pods without sentinels: their platform brings the primary back, and restarts a replica that somebody has promoted,
+ * since that has lost its primary.
+ */
 const isRepairedByPlatform = ({ cluster, machines, processes }: Topology): boolean =>
-  cluster === undefined && machines.some(({ pod }) => pod !== undefined) && processes.every(({ kind }) => kind === 'redis');
+  cluster === undefined &&
+  machines.some(({ pod }) => pod !== undefined) &&
+  processes.every(({ kind }) => kind === 'redis');
 
 /** The computer comes back by itself, and on it what a restart policy starts; the rest waits for somebody to do it. */
 const withoutHeirs = (topology: Topology, dark: readonly string[]): Job => {
   const { processes, cluster } = topology;
   const nodes = processes.filter(({ kind }) => kind === 'redis');
-  const why = nodes.length === 1 ? 'Nobody takes the place of this server'
-    : isRepairedByPlatform(topology) ? 'No replica takes the place of this pod'
-    : cluster === undefined || nodes.every(({ machine }) => dark.includes(machine)) ? 'All servers are on one computer' : 'Nobody takes over the slots of this primary';
-  const left = processes.filter(({ machine, restart }) => dark.includes(machine) && (restart === 'no' || restart === 'on-failure'));
+  const why =
+    nodes.length === 1
+      ? 'Nobody takes the place of this server'
+      : isRepairedByPlatform(topology)
+        ? 'No replica takes the place of this pod'
+        : cluster === undefined || nodes.every(({ machine }) => dark.includes(machine))
+          ? 'All servers are on one computer'
+          : 'Nobody takes over the slots of this primary';
+  const left = processes.filter(
+    ({ machine, restart }) => dark.includes(machine) && (restart === 'no' || restart === 'on-failure'),
+  );
   return {
     teaches: `${why}: there is no service until it is back, with what its disk has.`,
     plan: [
       ...dark.map((machine) => power(at(STRIKE_MS), machine, DARK_MS)),
       ...left.map(({ name }) => start(at(STRIKE_MS + DARK_MS + HAND_MS), name)),
     ],
-    durationMs: STRIKE_MS + DARK_MS + HAND_MS + AFTERWARDS_MS, settlingMs: SETTLING_MS, expects,
+    durationMs: STRIKE_MS + DARK_MS + HAND_MS + AFTERWARDS_MS,
+    settlingMs: SETTLING_MS,
+    expects,
   };
 };
 
@@ -89,12 +119,18 @@ const HAND_MS = 10_000;
 const elected = (topology: Topology, dark: readonly string[]): Job => {
   const isCluster = topology.cluster !== undefined;
   // Longer than an election takes: three node timeouts, or what sentinels wait and some seconds.
-  const darkMs = isCluster ? Math.max(DARK_CLUSTER_MS, 3 * nodeTimeoutMsOf(topology) + 5000)
+  const darkMs = isCluster
+    ? Math.max(DARK_CLUSTER_MS, 3 * nodeTimeoutMsOf(topology) + 5000)
     : Math.max(DARK_SENTINEL_MS, downAfterMsOf(topology) + 20_000);
   return {
     teaches: `What this ${isCluster ? 'cluster' : 'deployment'} does by itself when the machine of ${isCluster ? 'a' : 'its'} primary loses power, and comes back.`,
-    plan: [...dark.map((machine) => power(at(STRIKE_MS), machine)), ...dark.map((machine) => boot(at(STRIKE_MS + darkMs), machine))],
-    durationMs: STRIKE_MS + darkMs + AFTERWARDS_MS, settlingMs: SETTLING_MS, expects: { ...expects, failovers: { min: 1 } },
+    plan: [
+      ...dark.map((machine) => power(at(STRIKE_MS), machine)),
+      ...dark.map((machine) => boot(at(STRIKE_MS + darkMs), machine)),
+    ],
+    durationMs: STRIKE_MS + darkMs + AFTERWARDS_MS,
+    settlingMs: SETTLING_MS,
+    expects: { ...expects, failovers: { min: 1 } },
   };
 };
 
@@ -110,7 +146,9 @@ const promotedByHand = ({ processes }: Topology, primary: ProcessSpec, dark: rea
     // With a single replica there is no second one to lag, and no other one to re-point.
     if (processes.length === 2 && (entry.target === 'a replica' || entry.with?.['to'] === 'replica 2')) return [];
     if (entry.do === 'point') return [{ ...entry, with: { ...entry.with, name: host } }];
-    return entry.do === 'power' || entry.do === 'boot' ? [entry, ...beside.map((target) => ({ ...entry, target }))] : [entry];
+    return entry.do === 'power' || entry.do === 'boot'
+      ? [entry, ...beside.map((target) => ({ ...entry, target }))]
+      : [entry];
   });
   return { teaches, plan, durationMs, settlingMs, expects };
 };

@@ -1,4 +1,7 @@
-/** Gives a report of an earlier version, which has no outcomes, those that follow from its rows. What it did not record is not measured. */
+/**
+ * Gives a report of an earlier version, which has no outcomes, those that follow from its rows. What it did not record
+ * is not measured.
+ */
 import { type DataLoss, type Downtime, type Measurement, measured, notMeasured } from '../../sim/outcome/outcome.ts';
 import { phrase } from '../../sim/text/phrase.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
@@ -11,20 +14,46 @@ export const withOutcomes = (report: CheckReport, topology: Topology, findings: 
   if ('outcome' in (report as object)) return report;
   const faults = report.faults.map(withOutcome);
   const notRun = report.leftOut ?? [];
-  const coverage = { only: null, all: faults.length + notRun.length, selected: faults.length + notRun.length, notRun, partlyRun: [], unfinishedFindings: [] };
-  return { ...report, faults, outcome: checkOutcomeOf({ topology, rows: faults, findings, coverage, withinMs: report.withinMs, unserved: report.unserved ?? null }) };
+  const coverage = {
+    only: null,
+    all: faults.length + notRun.length,
+    selected: faults.length + notRun.length,
+    notRun,
+    partlyRun: [],
+    unfinishedFindings: [],
+  };
+  return {
+    ...report,
+    faults,
+    outcome: checkOutcomeOf({
+      topology,
+      rows: faults,
+      findings,
+      coverage,
+      withinMs: report.withinMs,
+      unserved: report.unserved ?? null,
+    }),
+  };
 };
 
 const withOutcome = (row: CheckRow): CheckRow => {
   const { unknownMax, verdict, availability, outageMs, app } = row;
   const unknown = notMeasured(phrase('unmeasured.older'));
-  const data: Measurement<DataLoss> = unknownMax > 0 || verdict === 'loses data' ? unknown
-    : measured({ extent: 'none', writes: 0, losses: 0, spanMs: 0, rpoMs: 0, node: null, clients: [] });
-  const downtime: Measurement<Downtime> = availability === 'when repaired' ? unknown
-    : measured(availability === 'not even repaired' ? { recovery: 'never', sinceMs: STRIKE_MS, otherMs: 0 }
-      : { recovery: availability === 'serves on' ? 'uninterrupted' : 'recovered', totalMs: outageMs.max });
+  const data: Measurement<DataLoss> =
+    unknownMax > 0 || verdict === 'loses data'
+      ? unknown
+      : measured({ extent: 'none', writes: 0, losses: 0, spanMs: 0, rpoMs: 0, node: null, clients: [] });
+  const downtime: Measurement<Downtime> =
+    availability === 'when repaired'
+      ? unknown
+      : measured(
+          availability === 'not even repaired'
+            ? { recovery: 'never', sinceMs: STRIKE_MS, otherMs: 0 }
+            : { recovery: availability === 'serves on' ? 'uninterrupted' : 'recovered', totalMs: outageMs.max },
+        );
   return {
-    ...row, ...(app === undefined ? {} : { app: { ...app, downtime: unknown } }),
+    ...row,
+    ...(app === undefined ? {} : { app: { ...app, downtime: unknown } }),
     outcome: { data, downtime, application: null, stranded: [], redundancy: unknown, restarted: [] },
   };
 };

@@ -12,14 +12,19 @@ export interface Replication {
 export const replicationsOf = (topology: Topology): readonly Replication[] => {
   const { cluster, processes } = topology;
   if (cluster !== undefined) {
-    const nodeAt = (index: number): ProcessSpec => processes.find(({ name }) => name === cluster.create[index]) as ProcessSpec;
-    return partsOf(topology).flatMap((part, index) => (part.kind === 'replica' ? [{ primary: nodeAt(part.primary), replica: nodeAt(index) }] : []));
+    const nodeAt = (index: number): ProcessSpec =>
+      processes.find(({ name }) => name === cluster.create[index]) as ProcessSpec;
+    return partsOf(topology).flatMap((part, index) =>
+      part.kind === 'replica' ? [{ primary: nodeAt(part.primary), replica: nodeAt(index) }] : [],
+    );
   }
   const nodes = processes.filter(({ kind }) => kind === 'redis');
   const primaries = nodes.filter((node) => directiveOf(node, 'replicaof') === null);
-  return nodes.filter((node) => !primaries.includes(node)).flatMap((replica) => {
-    const [host, port] = directiveOf(replica, 'replicaof') ?? [];
-    const primary = dataNodeAt(topology, host, port) ?? (primaries.length === 1 ? primaries[0] : undefined);
-    return primary !== undefined && primaries.includes(primary) ? [{ primary, replica }] : [];
-  });
+  return nodes
+    .filter((node) => !primaries.includes(node))
+    .flatMap((replica) => {
+      const [host, port] = directiveOf(replica, 'replicaof') ?? [];
+      const primary = dataNodeAt(topology, host, port) ?? (primaries.length === 1 ? primaries[0] : undefined);
+      return primary !== undefined && primaries.includes(primary) ? [{ primary, replica }] : [];
+    });
 };

@@ -1,8 +1,9 @@
 /**
  * What a deployment must meet, in one line for continuous integration: `survives=1machine,rpo<=1s,rto<=15s`.
  *
- * `survives=1machine`: after any one fault of a machine, writes continue or recover while the fault lasts; `survives=2machine`: also after
- * any two. `rpo`, `lost` and `rto` (or `outage`) bound the worst run of these faults; without `survives`, of all selected faults.
+ * `survives=1machine`: after any one fault of a machine, writes continue or recover while the fault lasts;
+ * `survives=2machine`: also after any two. `rpo`, `lost` and `rto` (or `outage`) bound the worst run of these faults;
+ * without `survives`, of all selected faults.
  *
  * Always holds: a requirement is met only by evidence. What was not measured, not run or not modelled does not meet it.
  */
@@ -51,14 +52,18 @@ export const parseRequirements = (text: string): Requirements => {
   for (const part of text.split(',').map((word) => word.trim())) {
     const surviving = /^survives=([12])\s*(set|process|machine|zone|links|failure)e?s?$/.exec(part);
     const lost = /^lost\s*<=\s*(\d+(?:\.\d+)?)\s*%$/.exec(part);
-    const [, timed, amount, unit = ''] = /^(outage|rto|rpo)\s*<=\s*(\d+(?:\.\d+)?)\s*(ms|s|m)$/.exec(part.toLowerCase()) ?? [];
+    const [, timed, amount, unit = ''] =
+      /^(outage|rto|rpo)\s*<=\s*(\d+(?:\.\d+)?)\s*(ms|s|m)$/.exec(part.toLowerCase()) ?? [];
     const ms = Number(amount) * (MS_PER[unit] ?? 1);
-    if (surviving !== null && survives === null) survives = { count: surviving[1] === '2' ? 2 : 1, kind: surviving[2] as ComponentKind | 'failure' };
+    if (surviving !== null && survives === null)
+      survives = { count: surviving[1] === '2' ? 2 : 1, kind: surviving[2] as ComponentKind | 'failure' };
     else if (lost !== null && lostMax === null) lostMax = Number(lost[1]) / PER_CENT;
     else if (timed === 'rpo' && rpoMsMax === null) rpoMsMax = ms;
     else if (timed !== undefined && timed !== 'rpo' && outageMsMax === null) outageMsMax = ms;
     else {
-      throw new ConfigError(said`--require: '${part}' is none of survives=1machine (1 or 2 of ${COMPONENT_KINDS.join(', ')}, failure), rpo<=1s, lost<=0.1% and rto<=15s (or outage<=15s), each at most once; quote the text, since a shell reads < as a redirection`);
+      throw new ConfigError(
+        said`--require: '${part}' is none of survives=1machine (1 or 2 of ${COMPONENT_KINDS.join(', ')}, failure), rpo<=1s, lost<=0.1% and rto<=15s (or outage<=15s), each at most once; quote the text, since a shell reads < as a redirection`,
+      );
     }
   }
   return { text, survives, lostMax, rpoMsMax, outageMsMax };
@@ -69,36 +74,64 @@ export const needsPairs = ({ survives }: Requirements): boolean => survives?.cou
 
 type Fault = Pick<CheckRow, 'kinds' | 'isSharedHost'>;
 
-/** The shared Docker host counts for `survives` and for loss. A bare bound on downtime is about the faults that a failover can answer. */
-const isInScope = ({ survives, lostMax, rpoMsMax }: Requirements, { kinds, isSharedHost }: Fault): boolean => (survives === null
-  ? isSharedHost !== true || lostMax !== null || rpoMsMax !== null
-  : kinds.length <= survives.count && kinds.every((kind) => survives.kind === 'failure' || kind === survives.kind));
+/**
+ * The shared Docker host counts for `survives` and for loss. A bare bound on downtime is about the faults that a
+ * failover can answer.
+ */
+const isInScope = ({ survives, lostMax, rpoMsMax }: Requirements, { kinds, isSharedHost }: Fault): boolean =>
+  survives === null
+    ? isSharedHost !== true || lostMax !== null || rpoMsMax !== null
+    : kinds.length <= survives.count && kinds.every((kind) => survives.kind === 'failure' || kind === survives.kind);
 
-const faultOf = ({ failures }: Cell): Fault =>
-  ({ kinds: failures.map(({ component }) => component.kind), ...(failures.some(({ component }) => component.isSharedHost) ? { isSharedHost: true } : {}) });
+const faultOf = ({ failures }: Cell): Fault => ({
+  kinds: failures.map(({ component }) => component.kind),
+  ...(failures.some(({ component }) => component.isSharedHost) ? { isSharedHost: true } : {}),
+});
 
 /** `selected`: the faults that were to be run. `accepted`: omissions that the user accepts. */
 export const judgeRequirements = (
-  requirements: Requirements, { faults, outcome, unserved }: CheckReport, selected: readonly Cell[], accepted: readonly OmissionName[] = [],
+  requirements: Requirements,
+  { faults, outcome, unserved }: CheckReport,
+  selected: readonly Cell[],
+  accepted: readonly OmissionName[] = [],
 ): Judgement => {
-  const { coverage: { only, notRun, partlyRun }, scope: { omissions } } = outcome;
+  const {
+    coverage: { only, notRun, partlyRun },
+    scope: { omissions },
+  } = outcome;
   const rows = faults.filter((row) => isInScope(requirements, row));
   const wanted = selected.filter((cell) => isInScope(requirements, faultOf(cell))).map(({ name }) => name);
   const unfinished = wanted.filter((name) => notRun.includes(name) || partlyRun.includes(name));
-  const breaches = rows.flatMap((row) => breachesOf(requirements, row)).sort((left, right) => compareSeverity(right.severity, left.severity));
+  const breaches = rows
+    .flatMap((row) => breachesOf(requirements, row))
+    .sort((left, right) => compareSeverity(right.severity, left.severity));
   const boundsLoss = requirements.lostMax !== null || requirements.rpoMsMax !== null;
   const omitted = [...new Set(omissions.map(({ name }) => name))].filter((name) => name !== 'storage' || boundsLoss);
-  const reasons = unserved !== undefined ? [phrase('require.unserved')] : [
-    ...(wanted.length === 0 ? [phrase('require.noFault')] : []),
-    ...groupBy(breaches, ({ reason }) => reason.code).map((same) => phrase('require.breach', { faults: listed(same.map(({ cell }) => cell)), reason: same[0].reason })),
-    ...(unfinished.length === 0 ? [] : [phrase('require.notRun', { count: unfinished.length })]),
-    ...omitted.filter((name) => !accepted.includes(name)).map((name) => phrase('require.omitted', { name })),
-  ];
+  const reasons =
+    unserved !== undefined
+      ? [phrase('require.unserved')]
+      : [
+          ...(wanted.length === 0 ? [phrase('require.noFault')] : []),
+          ...groupBy(breaches, ({ reason }) => reason.code).map((same) =>
+            phrase('require.breach', { faults: listed(same.map(({ cell }) => cell)), reason: same[0].reason }),
+          ),
+          ...(unfinished.length === 0 ? [] : [phrase('require.notRun', { count: unfinished.length })]),
+          ...omitted.filter((name) => !accepted.includes(name)).map((name) => phrase('require.omitted', { name })),
+        ];
   const ok = reasons.length === 0;
   const broken = rows.map(({ cell }) => cell).filter((name) => breaches.some(({ cell }) => cell === name));
-  const counted = phrase(only === null ? 'require.faults' : 'require.subset', { count: wanted.length, only: only ?? '' });
-  const evidence = ok ? phrase(omitted.length === 0 ? 'require.inAll' : 'require.inAllAccepting', { faults: counted, names: omitted.join(', ') })
-    : broken.length > 0 ? phrase('require.inSome', { count: broken.length, faults: counted }) : phrase('require.noEvidence');
+  const counted = phrase(only === null ? 'require.faults' : 'require.subset', {
+    count: wanted.length,
+    only: only ?? '',
+  });
+  const evidence = ok
+    ? phrase(omitted.length === 0 ? 'require.inAll' : 'require.inAllAccepting', {
+        faults: counted,
+        names: omitted.join(', '),
+      })
+    : broken.length > 0
+      ? phrase('require.inSome', { count: broken.length, faults: counted })
+      : phrase('require.noEvidence');
   const verdict = phrase(ok ? 'require.met' : 'require.notMet', { text: requirements.text, evidence });
   return { ok, line: inWords(verdict), phrase: verdict, broken, reasons: reasons.map(statement) };
 };
@@ -110,7 +143,10 @@ interface Breach {
 }
 
 const breachesOf = (requirements: Requirements, row: CheckRow): readonly Breach[] => {
-  const { cell, outcome: { data, downtime } } = row;
+  const {
+    cell,
+    outcome: { data, downtime },
+  } = row;
   const [loss, outage] = [lossBreach(requirements, row), downtimeBreach(requirements, row)];
   return [
     ...(loss === null ? [] : [{ cell, reason: loss, severity: lossSeverity(data) }]),
@@ -125,8 +161,11 @@ const lossBreach = ({ lostMax, rpoMsMax }: Requirements, row: CheckRow): Phrase 
   const { rpoMs } = data.value;
   const extent = extentPhrase(data.value);
   if (rpoMsMax !== null && rpoMs === null) return phrase('require.rpoUnbounded', { extent });
-  if (rpoMsMax !== null && rpoMs !== null && rpoMs > rpoMsMax) return phrase('require.rpo', { extent, seconds: rpoMs / MS_PER_SECOND });
-  return lostMax !== null && lostOf(row) > lostMax ? phrase('require.lost', { extent, percent: (lostOf(row) * PER_CENT).toFixed(2) }) : null;
+  if (rpoMsMax !== null && rpoMs !== null && rpoMs > rpoMsMax)
+    return phrase('require.rpo', { extent, seconds: rpoMs / MS_PER_SECOND });
+  return lostMax !== null && lostOf(row) > lostMax
+    ? phrase('require.lost', { extent, percent: (lostOf(row) * PER_CENT).toFixed(2) })
+    : null;
 };
 
 const downtimeBreach = ({ survives, outageMsMax }: Requirements, row: CheckRow): Phrase | null => {
@@ -134,7 +173,13 @@ const downtimeBreach = ({ survives, outageMsMax }: Requirements, row: CheckRow):
   if (survives === null && (outageMsMax === null || row.isSharedHost === true)) return null;
   if (!downtime.measured) return phrase('require.downtimeUnknown', { why: downtime.reason.phrase });
   if (!('totalMs' in downtime.value) || !isSurvived(row)) {
-    return row.isSharedHost === true ? phrase('require.host') : application === null ? phrase('require.down') : phrase('require.appDown', { app: application });
+    return row.isSharedHost === true
+      ? phrase('require.host')
+      : application === null
+        ? phrase('require.down')
+        : phrase('require.appDown', { app: application });
   }
-  return outageMsMax !== null && downtime.value.totalMs > outageMsMax ? phrase('require.rto', { seconds: downtime.value.totalMs / MS_PER_SECOND }) : null;
+  return outageMsMax !== null && downtime.value.totalMs > outageMsMax
+    ? phrase('require.rto', { seconds: downtime.value.totalMs / MS_PER_SECOND })
+    : null;
 };

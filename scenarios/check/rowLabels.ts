@@ -10,27 +10,55 @@ export const NOTHING = '-';
 /** A verdict as it is shown. A row with an unknown quantity is neither available nor recovered. */
 export type ShownVerdict = CheckVerdict | 'not measured';
 
-export const SHOWN_VERDICTS: readonly ShownVerdict[] = ['serves on', 'recovers', 'not measured', 'needs a hand', 'loses data'];
+export const SHOWN_VERDICTS: readonly ShownVerdict[] = [
+  'serves on',
+  'recovers',
+  'not measured',
+  'needs a hand',
+  'loses data',
+];
 
-export const shownVerdict = ({ verdict, outcome: { data, downtime } }: Pick<CheckRow, 'verdict' | 'outcome'>): ShownVerdict =>
-  ((verdict === 'serves on' || verdict === 'recovers') && !(data.measured && downtime.measured) ? 'not measured' : verdict);
+export const shownVerdict = ({
+  verdict,
+  outcome: { data, downtime },
+}: Pick<CheckRow, 'verdict' | 'outcome'>): ShownVerdict =>
+  (verdict === 'serves on' || verdict === 'recovers') && !(data.measured && downtime.measured)
+    ? 'not measured'
+    : verdict;
 
 const VERDICT_CODES = {
-  'serves on': 'label.available', recovers: 'label.recovers', 'not measured': 'label.unmeasured', 'needs a hand': 'label.manual', 'loses data': 'label.loses',
+  'serves on': 'label.available',
+  recovers: 'label.recovers',
+  'not measured': 'label.unmeasured',
+  'needs a hand': 'label.manual',
+  'loses data': 'label.loses',
 } as const;
 
 export const verdictLabel = (verdict: ShownVerdict): Phrase => phrase(VERDICT_CODES[verdict]);
 
-const labelOf = <Value>(label: (value: Value) => Wording) => (measurement: Measurement<Value>): Wording =>
-  (measurement.measured ? label(measurement.value) : phrase('label.unmeasured'));
+const labelOf =
+  <Value>(label: (value: Value) => Wording) =>
+  (measurement: Measurement<Value>): Wording =>
+    measurement.measured ? label(measurement.value) : phrase('label.unmeasured');
 
-export const lossLabel: (data: Measurement<DataLoss>) => Wording = labelOf(({ extent, spanMs, rpoMs }: DataLoss) => (extent === 'none' ? NOTHING
-  : phrase(extent === 'isolated' && rpoMs === null ? 'label.isolatedThroughout' : `label.${extent}`, { time: duration(rpoMs ?? spanMs) })));
+export const lossLabel: (data: Measurement<DataLoss>) => Wording = labelOf(({ extent, spanMs, rpoMs }: DataLoss) =>
+  extent === 'none'
+    ? NOTHING
+    : phrase(extent === 'isolated' && rpoMs === null ? 'label.isolatedThroughout' : `label.${extent}`, {
+        time: duration(rpoMs ?? spanMs),
+      }),
+);
 
 export const downtimeLabel: (downtime: Measurement<Downtime>) => Wording = labelOf((downtime: Downtime) =>
-  ('totalMs' in downtime ? downtime.totalMs === 0 ? NOTHING : duration(downtime.totalMs) : phrase(`label.${downtime.recovery}`)));
+  'totalMs' in downtime
+    ? downtime.totalMs === 0
+      ? NOTHING
+      : duration(downtime.totalMs)
+    : phrase(`label.${downtime.recovery}`),
+);
 
 export const redundancyLabel: (redundancy: Measurement<Redundancy>) => Wording = labelOf((redundancy: Redundancy) => {
-  if (redundancy.state === 'restored') return redundancy.isAfterRepair ? phrase('label.resyncedAfterRepair') : duration(redundancy.afterMs);
+  if (redundancy.state === 'restored')
+    return redundancy.isAfterRepair ? phrase('label.resyncedAfterRepair') : duration(redundancy.afterMs);
   return redundancy.state === 'degraded' ? phrase('label.degraded') : NOTHING;
 });

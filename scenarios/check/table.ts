@@ -4,7 +4,14 @@
  * Always holds: a row is as bad as its worst run, and names the seed that shows it.
  */
 import type { Downtime, Measurement } from '../../sim/outcome/outcome.ts';
-import { type Severity, compareSeverity, downtimeSeverity, lossSeverity, redundancySeverity, worstOf } from '../../sim/outcome/severity.ts';
+import {
+  type Severity,
+  compareSeverity,
+  downtimeSeverity,
+  lossSeverity,
+  redundancySeverity,
+  worstOf,
+} from '../../sim/outcome/severity.ts';
 import { type Phrase, type Wording, inWords, phrase } from '../../sim/text/phrase.ts';
 import type { Availability, CellOutcome, RowOutcome } from './cellRun.ts';
 import type { CheckOutcome } from './checkOutcome.ts';
@@ -40,7 +47,10 @@ export interface CheckRow {
   readonly lostShare: Spread;
   /** Writes of unknown fate in the worst run: nobody serves them. */
   readonly unknownMax: number;
-  /** Virtual ms without writes, and without reads, while the fault lasts. `outcome.downtime` has whether that time ended. */
+  /**
+   * Virtual ms without writes, and without reads, while the fault lasts. `outcome.downtime` has whether that time
+   * ended.
+   */
   readonly outageMs: Spread;
   readonly readOutageMs: Spread;
   /** Of applications that took part; missing: none did. */
@@ -54,9 +64,12 @@ export interface CheckRow {
   readonly problemPhrases?: readonly Wording[];
 }
 
-/** The worst share of clients and applications. The whole dataset counts as all, however much was written after it was lost. */
+/**
+ * The worst share of clients and applications. The whole dataset counts as all, however much was written after it was
+ * lost.
+ */
 export const lostOf = ({ lostShare, app, outcome: { data } }: CheckRow): number =>
-  (data.measured && data.value.extent === 'dataset' ? 1 : Math.max(lostShare.max, app?.lostShare.max ?? 0));
+  data.measured && data.value.extent === 'dataset' ? 1 : Math.max(lostShare.max, app?.lostShare.max ?? 0);
 
 /** Writes continued, or recovered while the fault lasted, in every run. */
 export const isSurvived = ({ recovered, runs }: CheckRow): boolean => recovered === runs;
@@ -77,56 +90,95 @@ const AVAILABILITIES: readonly Availability[] = ['serves on', 'recovers', 'when 
 export const rowOf = ({ name, failures }: Cell, outcomes: readonly CellOutcome[]): CheckRow => {
   const [worst] = [...outcomes].sort(byHarm);
   if (worst === undefined) throw new RangeError('a row needs a run');
-  const availability = AVAILABILITIES[Math.max(...outcomes.map((outcome) => AVAILABILITIES.indexOf(outcome.availability)))] ?? 'serves on';
-  const verdict = outcomes.some(({ lost, apps = [] }) => lost > 0 || apps.some(({ writes }) => writes.lost > 0)) ? 'loses data'
-    : availability === 'when repaired' || availability === 'not even repaired' ? 'needs a hand' : availability;
-  const problems = new Map(outcomes.flatMap(({ seed, problems }) => problems.map((failure) => phrase('failure.ofSeed', { seed, failure }))).map((said) => [inWords(said), said]));
+  const availability =
+    AVAILABILITIES[Math.max(...outcomes.map((outcome) => AVAILABILITIES.indexOf(outcome.availability)))] ?? 'serves on';
+  const verdict = outcomes.some(({ lost, apps = [] }) => lost > 0 || apps.some(({ writes }) => writes.lost > 0))
+    ? 'loses data'
+    : availability === 'when repaired' || availability === 'not even repaired'
+      ? 'needs a hand'
+      : availability;
+  const problems = new Map(
+    outcomes
+      .flatMap(({ seed, problems }) => problems.map((failure) => phrase('failure.ofSeed', { seed, failure })))
+      .map((said) => [inWords(said), said]),
+  );
   return {
-    component: failures.map(({ component }) => component.name).join(' + '), kinds: failures.map(({ component }) => component.kind),
-    fault: failures.map(({ fault }) => fault).join(' + '), ...(failures.some(({ component }) => component.isSharedHost) ? { isSharedHost: true } : {}),
-    outcome: worstOutcome(outcomes.map(({ outcome }) => outcome), worst.outcome), verdict, availability, runs: outcomes.length,
+    component: failures.map(({ component }) => component.name).join(' + '),
+    kinds: failures.map(({ component }) => component.kind),
+    fault: failures.map(({ fault }) => fault).join(' + '),
+    ...(failures.some(({ component }) => component.isSharedHost) ? { isSharedHost: true } : {}),
+    outcome: worstOutcome(
+      outcomes.map(({ outcome }) => outcome),
+      worst.outcome,
+    ),
+    verdict,
+    availability,
+    runs: outcomes.length,
     recovered: outcomes.filter(isRecovered).length,
-    lostShare: spreadOf(outcomes.map(lostShareOf)), unknownMax: Math.max(...outcomes.map(({ unknown }) => unknown)),
+    lostShare: spreadOf(outcomes.map(lostShareOf)),
+    unknownMax: Math.max(...outcomes.map(({ unknown }) => unknown)),
     outageMs: spreadOf(outcomes.map(({ writeOutageMs }) => writeOutageMs)),
     readOutageMs: spreadOf(outcomes.map(({ readOutageMs }) => readOutageMs)),
-    ...appSpreadOf(outcomes), seed: worst.seed, cell: name,
-    problems: [...problems.keys()], ...(problems.size === 0 ? {} : { problemPhrases: [...problems.values()] }),
+    ...appSpreadOf(outcomes),
+    seed: worst.seed,
+    cell: name,
+    problems: [...problems.keys()],
+    ...(problems.size === 0 ? {} : { problemPhrases: [...problems.values()] }),
   };
 };
 
 /** Of equals, that of `shown` counts. */
 const worstOutcome = (outcomes: readonly RowOutcome[], shown: RowOutcome): RowOutcome => {
-  const worst = (severityOf: (outcome: RowOutcome) => Severity): RowOutcome => worstOf([shown, ...outcomes], severityOf) ?? shown;
+  const worst = (severityOf: (outcome: RowOutcome) => Severity): RowOutcome =>
+    worstOf([shown, ...outcomes], severityOf) ?? shown;
   const { downtime, application } = worst((outcome) => downtimeSeverity(outcome.downtime));
   return {
     // Unverified writes must not disappear behind a known loss.
     data: outcomes.find(({ data }) => !data.measured)?.data ?? worst(({ data }) => lossSeverity(data)).data,
-    downtime, application, stranded: [...new Set(outcomes.flatMap(({ stranded }) => stranded))],
-    redundancy: worst(({ redundancy }) => redundancySeverity(redundancy)).redundancy, restarted: [...new Set(outcomes.flatMap(({ restarted }) => restarted))],
+    downtime,
+    application,
+    stranded: [...new Set(outcomes.flatMap(({ stranded }) => stranded))],
+    redundancy: worst(({ redundancy }) => redundancySeverity(redundancy)).redundancy,
+    restarted: [...new Set(outcomes.flatMap(({ restarted }) => restarted))],
   };
 };
 
 const appSpreadOf = (outcomes: readonly CellOutcome[]): Pick<CheckRow, 'app'> => {
   const runs = outcomes.flatMap(({ apps }) => (apps === undefined ? [] : [apps]));
-  const downtime = worstOf(runs.flat().map((app) => app.downtime), downtimeSeverity);
-  return downtime === undefined ? {} : { app: {
-    downtime,
-    outageMs: spreadOf(outcomes.map(appOutageOf)),
-    lostShare: spreadOf(runs.map((apps) => lostShareOf({
-      acknowledged: apps.reduce((sum, { writes }) => sum + writes.acknowledged, 0), lost: apps.reduce((sum, { writes }) => sum + writes.lost, 0),
-    }))),
-    executedTwice: spreadOf(runs.map((apps) => apps.reduce((sum, { executedTwice }) => sum + executedTwice, 0))),
-  } };
+  const downtime = worstOf(
+    runs.flat().map((app) => app.downtime),
+    downtimeSeverity,
+  );
+  return downtime === undefined
+    ? {}
+    : {
+        app: {
+          downtime,
+          outageMs: spreadOf(outcomes.map(appOutageOf)),
+          lostShare: spreadOf(
+            runs.map((apps) =>
+              lostShareOf({
+                acknowledged: apps.reduce((sum, { writes }) => sum + writes.acknowledged, 0),
+                lost: apps.reduce((sum, { writes }) => sum + writes.lost, 0),
+              }),
+            ),
+          ),
+          executedTwice: spreadOf(runs.map((apps) => apps.reduce((sum, { executedTwice }) => sum + executedTwice, 0))),
+        },
+      };
 };
 
-const isRecovered = ({ outcome: { downtime } }: CellOutcome): boolean => downtime.measured && 'totalMs' in downtime.value;
+const isRecovered = ({ outcome: { downtime } }: CellOutcome): boolean =>
+  downtime.measured && 'totalMs' in downtime.value;
 
-const lostShareOf = ({ acknowledged, lost }: Pick<CellOutcome, 'acknowledged' | 'lost'>): number => (acknowledged === 0 ? 0 : lost / acknowledged);
+const lostShareOf = ({ acknowledged, lost }: Pick<CellOutcome, 'acknowledged' | 'lost'>): number =>
+  acknowledged === 0 ? 0 : lost / acknowledged;
 
 /** What was lost counts most, then how long nothing could be written; of equals the first seed. */
 const byHarm = (left: CellOutcome, right: CellOutcome): number =>
-  compareSeverity(lossSeverity(right.outcome.data), lossSeverity(left.outcome.data))
-  || compareSeverity(downtimeSeverity(right.outcome.downtime), downtimeSeverity(left.outcome.downtime)) || left.seed - right.seed;
+  compareSeverity(lossSeverity(right.outcome.data), lossSeverity(left.outcome.data)) ||
+  compareSeverity(downtimeSeverity(right.outcome.downtime), downtimeSeverity(left.outcome.downtime)) ||
+  left.seed - right.seed;
 
 const appOutageOf = ({ apps = [] }: CellOutcome): number => Math.max(0, ...apps.map(({ outageMs }) => outageMs));
 

@@ -1,6 +1,7 @@
 /**
- * The way of a deployment to another version, and what becomes of a failure at each step of it. People take the replicas first, then hand the role over, the
- * old primary last; a platform that replaces pods goes from the last to the first, whoever is the primary.
+ * The way of a deployment to another version, and what becomes of a failure at each step of it. People take the
+ * replicas first, then hand the role over, the old primary last; a platform that replaces pods goes from the last to
+ * the first, whoever is the primary.
  */
 import { type Said, type Sentence, said } from '../../engine/core/said.ts';
 import type { Phrase } from '../../sim/text/phrase.ts';
@@ -27,7 +28,10 @@ export interface UpgradeCourse {
   readonly scenario: ResolvedScenario;
 }
 
-export interface UpgradeRow extends Pick<CheckRow, 'outcome' | 'verdict' | 'availability' | 'runs' | 'lostShare' | 'outageMs' | 'seed' | 'problems' | 'problemPhrases'> {
+export interface UpgradeRow extends Pick<
+  CheckRow,
+  'outcome' | 'verdict' | 'availability' | 'runs' | 'lostShare' | 'outageMs' | 'seed' | 'problems' | 'problemPhrases'
+> {
   readonly name: string;
   readonly says: string;
   readonly phrase: Phrase;
@@ -36,14 +40,38 @@ export interface UpgradeRow extends Pick<CheckRow, 'outcome' | 'verdict' | 'avai
 }
 
 /** `primaries`: who takes writes before anything is done. */
-export const upgradeCourses = (topology: Topology, to: VersionName, primaries: readonly string[], withinMs: number): readonly UpgradeCourse[] => {
+export const upgradeCourses = (
+  topology: Topology,
+  to: VersionName,
+  primaries: readonly string[],
+  withinMs: number,
+): readonly UpgradeCourse[] => {
   const steps = stepsOf(topology, primaries);
-  const stepMs = STEP_MS + Math.max(0, ...topology.machines.map(({ name, pod }) => (pod === undefined ? 0 : replacedWithinMs(topology, name))));
+  const stepMs =
+    STEP_MS +
+    Math.max(
+      0,
+      ...topology.machines.map(({ name, pod }) => (pod === undefined ? 0 : replacedWithinMs(topology, name))),
+    );
   const timeOf = (index: number): number => STRIKE_MS + index * stepMs;
   const planTo = (count: number): readonly PlanEntry[] =>
-    steps.slice(0, count).map((step, index) => (typeof step === 'string' ? upgrade(at(timeOf(index)), step, to) : { when: at(timeOf(index)), ...step }));
+    steps
+      .slice(0, count)
+      .map((step, index) =>
+        typeof step === 'string' ? upgrade(at(timeOf(index)), step, to) : { when: at(timeOf(index)), ...step },
+      );
   const course = (name: string, says: Said, plan: readonly PlanEntry[], durationMs: number): UpgradeCourse => ({
-    name, says, scenario: { ...wholeScenario(topology), name: `${topology.name}: ${name}`, plan, durationMs, settlingMs: SETTLING_MS, restartsIfDown: true, expects: { verdicts: { 'service-restored': 'any' }, failovers: { min: 0 } } },
+    name,
+    says,
+    scenario: {
+      ...wholeScenario(topology),
+      name: `${topology.name}: ${name}`,
+      plan,
+      durationMs,
+      settlingMs: SETTLING_MS,
+      restartsIfDown: true,
+      expects: { verdicts: { 'service-restored': 'any' }, failovers: { min: 0 } },
+    },
   });
   const all = timeOf(steps.length);
   const upgraded = steps.flatMap((step, index) => (typeof step === 'string' ? [{ step, count: index + 1 }] : []));
@@ -51,12 +79,30 @@ export const upgradeCourses = (topology: Topology, to: VersionName, primaries: r
   const old = topology.processes.find(({ name }) => name === first?.step)?.version ?? VERSION_DEFAULT;
   return [
     course('upgrade', said`nothing fails`, planTo(steps.length), all),
-    ...upgraded.slice(0, -1).map(({ step, count }) => course(`then/${step}`, said`${step} is upgraded, and the primary fails`, [
-      ...planTo(count), power(at(timeOf(count)), 'the primary'), boot(at(timeOf(count) + withinMs), 'the dead nodes'),
-    ], timeOf(count) + withinMs + stepMs)),
-    ...(first === undefined ? [] : [course('back', said`all are upgraded, and a replica goes back to ${old}`, [
-      ...planTo(steps.length), upgrade(at(all), 'a replica', old),
-    ], all + stepMs)]),
+    ...upgraded
+      .slice(0, -1)
+      .map(({ step, count }) =>
+        course(
+          `then/${step}`,
+          said`${step} is upgraded, and the primary fails`,
+          [
+            ...planTo(count),
+            power(at(timeOf(count)), 'the primary'),
+            boot(at(timeOf(count) + withinMs), 'the dead nodes'),
+          ],
+          timeOf(count) + withinMs + stepMs,
+        ),
+      ),
+    ...(first === undefined
+      ? []
+      : [
+          course(
+            'back',
+            said`all are upgraded, and a replica goes back to ${old}`,
+            [...planTo(steps.length), upgrade(at(all), 'a replica', old)],
+            all + stepMs,
+          ),
+        ]),
   ];
 };
 
@@ -69,35 +115,69 @@ const stepsOf = (topology: Topology, primaries: readonly string[]): readonly (st
   return [...replicas, ...handOver(topology, cluster?.create ?? []), ...primaries];
 };
 
-/** The role goes to a replica. Without sentinels nobody would lead clients there, so the primary is replaced where it is. */
+/**
+ * The role goes to a replica. Without sentinels nobody would lead clients there, so the primary is replaced where it
+ * is.
+ */
 const handOver = (topology: Topology, create: readonly string[]): readonly Omit<PlanEntry, 'when'>[] => {
   const when = at(0);
   const parts = partsOf(topology);
   const followers = create.flatMap((name, index) => {
     const part = parts[index];
-    return part?.kind === 'replica' && parts.findIndex((other) => other.kind === 'replica' && other.primary === part.primary) === index ? [name] : [];
+    return part?.kind === 'replica' &&
+      parts.findIndex((other) => other.kind === 'replica' && other.primary === part.primary) === index
+      ? [name]
+      : [];
   });
-  const watched = topology.processes.flatMap(({ directives }) => directives.flatMap(([word, option, name]) => (word === 'sentinel' && option === 'monitor' && name !== undefined ? [name] : [])));
+  const watched = topology.processes.flatMap(({ directives }) =>
+    directives.flatMap(([word, option, name]) =>
+      word === 'sentinel' && option === 'monitor' && name !== undefined ? [name] : [],
+    ),
+  );
   return [
-    ...followers.map((name) => command(when, name, 'CLUSTER', 'FAILOVER')), ...[...new Set(watched)].map((name) => command(when, 'a sentinel', 'SENTINEL', 'FAILOVER', name)),
+    ...followers.map((name) => command(when, name, 'CLUSTER', 'FAILOVER')),
+    ...[...new Set(watched)].map((name) => command(when, 'a sentinel', 'SENTINEL', 'FAILOVER', name)),
   ].map(({ when: _when, ...entry }) => entry);
 };
 
 export const upgradeRow = ({ name, says }: UpgradeCourse, outcomes: readonly CellOutcome[]): UpgradeRow => {
-  const { outcome, verdict, availability, runs, lostShare, outageMs, seed, problems, problemPhrases } = rowOf({ name, failures: [] }, outcomes);
+  const { outcome, verdict, availability, runs, lostShare, outageMs, seed, problems, problemPhrases } = rowOf(
+    { name, failures: [] },
+    outcomes,
+  );
   return {
-    name, says: String(says), phrase: says, outcome, verdict, availability, runs, lostShare, outageMs, seed, problems, ...(problemPhrases === undefined ? {} : { problemPhrases }),
+    name,
+    says: String(says),
+    phrase: says,
+    outcome,
+    verdict,
+    availability,
+    runs,
+    lostShare,
+    outageMs,
+    seed,
+    problems,
+    ...(problemPhrases === undefined ? {} : { problemPhrases }),
     leftBehind: [...new Set(outcomes.flatMap(({ leftBehind }) => leftBehind))],
   };
 };
 
-/** What the rows come to: whether the others can still follow a node that was upgraded, and whether there is a way back. */
+/**
+ * What the rows come to: whether the others can still follow a node that was upgraded, and whether there is a way back.
+ */
 export const upgradeGist = (rows: readonly UpgradeRow[], to: VersionName): readonly Sentence[] => {
   const trap = rows.find(({ name, leftBehind }) => name.startsWith('then/') && leftBehind.length > 0);
   const back = rows.find(({ name }) => name === 'back');
   return [
-    trap === undefined ? said`At no step are nodes of the old version left behind.`
+    trap === undefined
+      ? said`At no step are nodes of the old version left behind.`
       : said`From the first upgraded node on, no failover must lead to it while others are left: they cannot read the snapshots of ${to}, and end without data.`,
-    ...(back === undefined ? [] : [back.leftBehind.length > 0 ? said`There is no way back to the old version, once the primary is ${to}.` : said`A node can go back to the old version.`]),
+    ...(back === undefined
+      ? []
+      : [
+          back.leftBehind.length > 0
+            ? said`There is no way back to the old version, once the primary is ${to}.`
+            : said`A node can go back to the old version.`,
+        ]),
   ];
 };

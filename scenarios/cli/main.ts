@@ -1,8 +1,9 @@
 #!/usr/bin/env node
 /**
  * The `faultline` command: runs the program and turns what it answers or throws into an exit status. Wrong usage and
- * unreadable input are a line for each problem and status 2; an error of our own is one line with how to report it, and status 1; no
- * stack is shown unless FAULTLINE_DEBUG is 1. An error in the user's own modules keeps the part of its stack that is theirs.
+ * unreadable input are a line for each problem and status 2; an error of our own is one line with how to report it, and
+ * status 1; no stack is shown unless FAULTLINE_DEBUG is 1. An error in the user's own modules keeps the part of its
+ * stack that is theirs.
  */
 import { CommanderError } from 'commander';
 import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
@@ -29,7 +30,8 @@ const statusOf = async (error: unknown): Promise<number> => {
   const frames = (await import('../node/app/js/ownErrors.ts')).ownFrames(error);
   const place = frames.map((frame) => `    at ${frame}\n`).join('');
   if (error instanceof ConfigError || error instanceof ScenarioError) {
-    const problems = error instanceof ScenarioError ? (await import('../../sim/schema/problems.ts')).problemsOf(error) : [error.said];
+    const problems =
+      error instanceof ScenarioError ? (await import('../../sim/schema/problems.ts')).problemsOf(error) : [error.said];
     for (const problem of problems) await fail(problem, 2);
     process.stderr.write(place);
     return 2;
@@ -41,7 +43,10 @@ const statusOf = async (error: unknown): Promise<number> => {
   }
   if (process.env['FAULTLINE_DEBUG'] === '1' && error instanceof Error) process.stderr.write(`${error.stack ?? ''}\n`);
   const what = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-  return fail(said`internal error: ${what} (please report it with this command line; FAULTLINE_DEBUG=1 shows where)`, 1);
+  return fail(
+    said`internal error: ${what} (please report it with this command line; FAULTLINE_DEBUG=1 shows where)`,
+    1,
+  );
 };
 
 // A reader that went away (`faultline list | head -1`) is no error of ours.
@@ -50,9 +55,13 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   throw error;
 });
 
-/** A server starts without loading what the other commands need: that takes several times as long as all the rest of its start. */
+/**
+ * A server starts without loading what the other commands need: that takes several times as long as all the rest of its
+ * start.
+ */
 const command = async (given: readonly string[]): Promise<number> => {
-  const argv = given[0] === 'server' ? given : await (await import('../node/io/language.ts')).settleLanguage(given, process.env);
+  const argv =
+    given[0] === 'server' ? given : await (await import('../node/io/language.ts')).settleLanguage(given, process.env);
   if (argv[0] !== 'server') return (await import('./program.ts')).runProgram(argv);
   if (SERVER_HELP.includes(argv[1] ?? '')) {
     const { settleLanguage, worded } = await import('../node/io/language.ts');
@@ -65,6 +74,8 @@ const command = async (given: readonly string[]): Promise<number> => {
   return Number(process.exitCode ?? 0);
 };
 
-void command(process.argv.slice(2)).catch(statusOf).then((status) => {
-  process.exitCode = status;
-});
+void command(process.argv.slice(2))
+  .catch(statusOf)
+  .then((status) => {
+    process.exitCode = status;
+  });

@@ -3,11 +3,17 @@ import { type Sentence, said } from '../../engine/core/said.ts';
 
 /** `hint`: what it may have been meant to be. */
 const COMPLAINTS: readonly (readonly [RegExp, (...found: readonly string[]) => Sentence])[] = [
-  [/^(.+) \(Did you mean (.+)\?\)$/, (complaint = '', hint = '') => said`${usageSentence(complaint)} (Did you mean ${hint}?)`],
+  [
+    /^(.+) \(Did you mean (.+)\?\)$/,
+    (complaint = '', hint = '') => said`${usageSentence(complaint)} (Did you mean ${hint}?)`,
+  ],
   [/^unknown option '(.+)'$/, (option = '') => said`unknown option '${option}'`],
   [/^missing required argument '(.+)'$/, (name = '') => said`missing required argument '${name}'`],
   [/^option '(.+)' argument missing$/, (option = '') => said`option '${option}' argument missing`],
-  [/^too many arguments.*\. Expected (\d+) arguments? but got (\d+)\.$/, (expected = '', given = '') => said`too many arguments: ${given}, where ${expected} can be`],
+  [
+    /^too many arguments.*\. Expected (\d+) arguments? but got (\d+)\.$/,
+    (expected = '', given = '') => said`too many arguments: ${given}, where ${expected} can be`,
+  ],
 ];
 
 /** As it is where nothing here knows it. */

@@ -9,7 +9,8 @@ const places = (REDIS_SENTINELS ?? REDIS_NODES).split(',').map((place) => {
 });
 
 const connect = (chosen) => {
-  const redis = REDIS_NODES === undefined ? new Redis({ sentinels: places, name, ...chosen }) : new Cluster(places, chosen);
+  const redis =
+    REDIS_NODES === undefined ? new Redis({ sentinels: places, name, ...chosen }) : new Cluster(places, chosen);
   // Without a listener it prints each of them.
   return redis.on('error', () => {});
 };

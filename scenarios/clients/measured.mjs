@@ -1,6 +1,7 @@
 /**
- * Writes orders until `WRITE_MS`, reads at `READ_MS` what became of them, and prints in one line what a user of the service would have
- * noticed. `SETTINGS` is what stands beside the addresses, as in a program: `failoverDetector: true`.
+ * Writes orders until `WRITE_MS`, reads at `READ_MS` what became of them, and prints in one line what a user of the
+ * service would have noticed. `SETTINGS` is what stands beside the addresses, as in a program: `failoverDetector:
+ * true`.
  */
 const { WRITE_MS = '48000', READ_MS = '54000', SETTINGS = '' } = process.env;
 /** Shorter pauses between two good answers are no outage. */
@@ -47,10 +48,19 @@ export const measure = ({ write, read, periodMs = 50 }) => {
   setTimeout(async () => {
     const times = new Map();
     for (const order of await read()) times.set(order, (times.get(order) ?? 0) + 1);
-    console.log(JSON.stringify({
-      asked, acknowledged: acknowledged.length, outageMs, longestMs, lost: acknowledged.filter((order) => !times.has(order)).length,
-      twice: [...times.values()].filter((count) => count > 1).length, failed: failed.length, failedAndDone: failed.filter((order) => times.has(order)).length,
-      neverSettled: asked - acknowledged.length - failed.length, errors,
-    }));
+    console.log(
+      JSON.stringify({
+        asked,
+        acknowledged: acknowledged.length,
+        outageMs,
+        longestMs,
+        lost: acknowledged.filter((order) => !times.has(order)).length,
+        twice: [...times.values()].filter((count) => count > 1).length,
+        failed: failed.length,
+        failedAndDone: failed.filter((order) => times.has(order)).length,
+        neverSettled: asked - acknowledged.length - failed.length,
+        errors,
+      }),
+    );
   }, Number(READ_MS));
 };

@@ -9,11 +9,16 @@ const places = (REDIS_SENTINELS ?? REDIS_NODES).split(',').map((place) => {
 });
 
 const connect = (chosen) => {
-  const redis = REDIS_NODES === undefined ? createSentinel({ name, sentinelRootNodes: places, ...chosen })
-    : createCluster({ rootNodes: places.map(({ host, port }) => ({ socket: { host, port } })), ...chosen });
+  const redis =
+    REDIS_NODES === undefined
+      ? createSentinel({ name, sentinelRootNodes: places, ...chosen })
+      : createCluster({ rootNodes: places.map(({ host, port }) => ({ socket: { host, port } })), ...chosen });
   // Without a listener the first of them ends the process.
   return redis.on('error', () => {}).connect();
 };
 
 const redis = connect(settings);
-measure({ write: async (order) => (await redis).rPush(KEY, order), read: async () => (await connect({})).lRange(KEY, 0, -1) });
+measure({
+  write: async (order) => (await redis).rPush(KEY, order),
+  read: async () => (await connect({})).lRange(KEY, 0, -1),
+});

@@ -8,16 +8,20 @@ expectations say what must come out, and CI runs them over several seeds. This p
 `;
 
 const TODAY: Readonly<Record<Incident['today'], string>> = {
-  shown: 'Redis 7.0.15 does the same.', mended: 'Mended since: the scenario shows what happens instead.',
+  shown: 'Redis 7.0.15 does the same.',
+  mended: 'Mended since: the scenario shows what happens instead.',
   remedy: 'Redis 7.0.15 has no such option.',
 };
 
 export const incidentsPage = (incidents: readonly Incident[]): string => [HEAD, ...incidents.map(section)].join('\n');
 
-const section = ({ scenario, reports, says, today, notes = [] }: Incident): string => [
-  `## \`${scenario.name}\``,
-  `${says} ${TODAY[today]}`,
-  `**${scenario.teaches}**`,
-  ...notes,
-  `${reports.map((report) => `<${report}>`).join(', ')}. Again: \`npx faultline run ${scenario.name}\`.`,
-].map((paragraph) => `${paragraph}\n`).join('\n');
+const section = ({ scenario, reports, says, today, notes = [] }: Incident): string =>
+  [
+    `## \`${scenario.name}\``,
+    `${says} ${TODAY[today]}`,
+    `**${scenario.teaches}**`,
+    ...notes,
+    `${reports.map((report) => `<${report}>`).join(', ')}. Again: \`npx faultline run ${scenario.name}\`.`,
+  ]
+    .map((paragraph) => `${paragraph}\n`)
+    .join('\n');

@@ -1,4 +1,7 @@
-/** The types of `sim/validate/scenarioFile.ts`, made of the description of scenarios: what is wrong in a file does not compile in a program. */
+/**
+ * The types of `sim/validate/scenarioFile.ts`, made of the description of scenarios: what is wrong in a file does not
+ * compile in a program.
+ */
 import type { Parameter } from '../../sim/schema/parameters.ts';
 import { TARGETS } from '../../sim/fault/targetRows.ts';
 import type { Field, Fields, ObjectField, Variants } from '../../sim/schema/field.ts';
@@ -33,12 +36,18 @@ const typeOf = (field: Field, parts: Parts): string => {
 
 const formOf = (field: Field, parts: Parts): string => {
   switch (field.type) {
-    case 'list': return `readonly ${bracketed(typeOf(field.of, parts))}[]`;
-    case 'map': return `Readonly<Record<string, ${typeOf(field.of, parts)}>>`;
-    case 'either': return [...new Set(field.forms.map((form) => typeOf(form, parts)))].join(' | ');
-    case 'made': return 'unknown';
-    case 'object': return nameOf(field, parts);
-    default: return parameterType(field);
+    case 'list':
+      return `readonly ${bracketed(typeOf(field.of, parts))}[]`;
+    case 'map':
+      return `Readonly<Record<string, ${typeOf(field.of, parts)}>>`;
+    case 'either':
+      return [...new Set(field.forms.map((form) => typeOf(form, parts)))].join(' | ');
+    case 'made':
+      return 'unknown';
+    case 'object':
+      return nameOf(field, parts);
+    default:
+      return parameterType(field);
   }
 };
 
@@ -46,14 +55,22 @@ const bracketed = (type: string): string => (type.includes(' ') && !/^[\w<>, ]+>
 
 const parameterType = ({ type, oneOf }: Parameter): string => {
   switch (type) {
-    case 'number': return 'number';
-    case 'flag': return 'boolean';
-    case 'target': return 'Target';
-    case 'groups': return 'readonly (readonly Target[])[]';
-    case 'words': return 'readonly string[]';
-    case 'command': return 'readonly (string | { readonly idOf: Target })[]';
-    case 'slots': return 'number | string';
-    default: return oneOf === undefined ? 'string' : oneOf.map(quoted).join(' | ');
+    case 'number':
+      return 'number';
+    case 'flag':
+      return 'boolean';
+    case 'target':
+      return 'Target';
+    case 'groups':
+      return 'readonly (readonly Target[])[]';
+    case 'words':
+      return 'readonly string[]';
+    case 'command':
+      return 'readonly (string | { readonly idOf: Target })[]';
+    case 'slots':
+      return 'number | string';
+    default:
+      return oneOf === undefined ? 'string' : oneOf.map(quoted).join(' | ');
   }
 };
 
@@ -65,20 +82,45 @@ const nameOf = (field: ObjectField, parts: Parts): string => {
   const head = `/** ${is[0]?.toUpperCase() ?? ''}${is.slice(1)}. */\n${known === name ? '' : 'export '}`;
   // Where another field decides, each of its values has a form of its own.
   const isUnion = variants !== undefined && variants.rows.some((row) => Object.keys(row.fields).length > 0);
-  parts.set(name, isUnion ? `${head}type ${known} =\n${unionOf(fields, variants, parts)};\n`
-    : `${head}interface ${known} {\n${linesOf(fields, parts).map(({ says: meaning, line }) => `  /** ${meaning[0]?.toUpperCase() ?? ''}${meaning.slice(1)}. */\n  ${line};\n`).join('')}}\n`);
+  parts.set(
+    name,
+    isUnion
+      ? `${head}type ${known} =\n${unionOf(fields, variants, parts)};\n`
+      : `${head}interface ${known} {\n${linesOf(fields, parts)
+          .map(
+            ({ says: meaning, line }) =>
+              `  /** ${meaning[0]?.toUpperCase() ?? ''}${meaning.slice(1)}. */\n  ${line};\n`,
+          )
+          .join('')}}\n`,
+  );
   return known;
 };
 
 const linesOf = (fields: Fields, parts: Parts): readonly { readonly says: string; readonly line: string }[] =>
-  Object.entries(fields).filter(([, field]) => field.type !== 'made').map(([name, field]) =>
-    ({ says: field.says, line: `readonly ${name}${field.isNeeded === true ? '' : '?'}: ${typeOf(field, parts)}` }));
+  Object.entries(fields)
+    .filter(([, field]) => field.type !== 'made')
+    .map(([name, field]) => ({
+      says: field.says,
+      line: `readonly ${name}${field.isNeeded === true ? '' : '?'}: ${typeOf(field, parts)}`,
+    }));
 
-const unionOf = (fields: Fields, { by, rows }: Variants, parts: Parts): string => rows.map(({ name, needs, refuses, fields: own }) => {
-  const members = Object.entries(fields).filter(([field]) => !refuses.includes(field)).map(([field, one]) => {
-    const changed = own[field];
-    const type = field === by ? quoted(name) : changed?.type === 'object' ? `{ ${linesOf(changed.fields, parts).map(({ line }) => line).join('; ')} }` : typeOf(one, parts);
-    return `readonly ${field}${one.isNeeded === true || needs.includes(field) ? '' : '?'}: ${type}`;
-  });
-  return `  | { ${members.join('; ')} }`;
-}).join('\n');
+const unionOf = (fields: Fields, { by, rows }: Variants, parts: Parts): string =>
+  rows
+    .map(({ name, needs, refuses, fields: own }) => {
+      const members = Object.entries(fields)
+        .filter(([field]) => !refuses.includes(field))
+        .map(([field, one]) => {
+          const changed = own[field];
+          const type =
+            field === by
+              ? quoted(name)
+              : changed?.type === 'object'
+                ? `{ ${linesOf(changed.fields, parts)
+                    .map(({ line }) => line)
+                    .join('; ')} }`
+                : typeOf(one, parts);
+          return `readonly ${field}${one.isNeeded === true || needs.includes(field) ? '' : '?'}: ${type}`;
+        });
+      return `  | { ${members.join('; ')} }`;
+    })
+    .join('\n');

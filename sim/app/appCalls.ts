@@ -1,4 +1,7 @@
-/** What the code of an application asked of its client library, and what it got: an answer, an error, or nothing for ever. */
+/**
+ * What the code of an application asked of its client library, and what it got: an answer, an error, or nothing for
+ * ever.
+ */
 import { ErrorCounts } from '../client/errorCounts.ts';
 import type { AppCallsReport } from '../report.ts';
 import { isOfLibrary, isWaiting } from './appCommands.ts';
@@ -44,8 +47,10 @@ export class AppCalls {
     if (this.asked === 0) return null;
     const now = this.now();
     return {
-      asked: this.asked, errors: this.errors.report(),
-      neverSettled: [...this.open].filter(({ atMicros }) => now - atMicros >= OPEN_MICROS).length, longestMs: Math.floor(this.longestMicros / MICROS_PER_MS),
+      asked: this.asked,
+      errors: this.errors.report(),
+      neverSettled: [...this.open].filter(({ atMicros }) => now - atMicros >= OPEN_MICROS).length,
+      longestMs: Math.floor(this.longestMicros / MICROS_PER_MS),
     };
   }
 }

@@ -2,10 +2,35 @@
 
 /** By which client libraries introduce themselves and look around: none of them is a wish of the application. */
 const OF_LIBRARIES: ReadonlySet<string> = new Set([
-  'auth', 'client', 'cluster', 'command', 'hello', 'info', 'ping', 'quit', 'readonly', 'readwrite', 'role', 'script', 'select', 'sentinel',
+  'auth',
+  'client',
+  'cluster',
+  'command',
+  'hello',
+  'info',
+  'ping',
+  'quit',
+  'readonly',
+  'readwrite',
+  'role',
+  'script',
+  'select',
+  'sentinel',
 ]);
 /** They wait for somebody else, so no answer is no outage. */
-const WAITING: ReadonlySet<string> = new Set(['blmove', 'blmpop', 'blpop', 'brpop', 'brpoplpush', 'bzmpop', 'bzpopmax', 'bzpopmin', 'wait', 'xread', 'xreadgroup']);
+const WAITING: ReadonlySet<string> = new Set([
+  'blmove',
+  'blmpop',
+  'blpop',
+  'brpop',
+  'brpoplpush',
+  'bzmpop',
+  'bzpopmax',
+  'bzpopmin',
+  'wait',
+  'xread',
+  'xreadgroup',
+]);
 /** From here on replies belong to no request. */
 const LISTENING: ReadonlySet<string> = new Set(['monitor', 'psubscribe', 'ssubscribe', 'subscribe']);
 

@@ -1,4 +1,7 @@
-/** One instance of an application in a run: its starts, what its connections showed, what it printed, and what became of its writes. */
+/**
+ * One instance of an application in a run: its starts, what its connections showed, what it printed, and what became of
+ * its writes.
+ */
 import type { Host } from '../../engine/index.ts';
 import type { Operation } from '../client/history.ts';
 import type { Recorder } from '../client/work/work.ts';
@@ -22,7 +25,8 @@ const LINES_MAX = 1000;
 const QUOTED_MAX = 200;
 
 /** What an application says when its tape does not go on. */
-const TAPE_OVER = '[from here on the world is another than when this was recorded, and the program is not here to react]';
+const TAPE_OVER =
+  '[from here on the world is another than when this was recorded, and the program is not here to react]';
 
 /** What applications of one run have in common. */
 export interface AppWorld {
@@ -66,7 +70,11 @@ export class AppRun {
     this.calls = new AppCalls(() => recorder.now());
     this.tape = tapes?.recorder(app) ?? null;
     this.traffic = new AppTraffic({
-      name: app.name, history: recorder.history, jobs, now: () => recorder.now(), cause: () => (this.host as Host).cause(),
+      name: app.name,
+      history: recorder.history,
+      jobs,
+      now: () => recorder.now(),
+      cause: () => (this.host as Host).cause(),
     });
   }
 
@@ -75,7 +83,13 @@ export class AppRun {
     this.starts++;
     this.calls.started();
     this.host = host;
-    const watched = watchedHost(host, { traffic: this.traffic, sentinels: this.sentinels, calls: this.calls, said: (text) => this.said(text), onTerminate });
+    const watched = watchedHost(host, {
+      traffic: this.traffic,
+      sentinels: this.sentinels,
+      calls: this.calls,
+      said: (text) => this.said(text),
+      onTerminate,
+    });
     if (this.tape === null) this.begin(watched);
     else this.tape.start(watched, (taped) => this.begin(taped));
   }
@@ -101,12 +115,20 @@ export class AppRun {
     const { name } = this.app;
     const calls = this.calls.report();
     const jobs = this.jobs.report(name, survives);
-    const acknowledged = this.recorder.history.operations.filter(({ client, outcome }) => client === name && outcome === 'ok').length;
+    const acknowledged = this.recorder.history.operations.filter(
+      ({ client, outcome }) => client === name && outcome === 'ok',
+    ).length;
     return {
-      name, starts: this.starts, ...this.traffic.report(),
+      name,
+      starts: this.starts,
+      ...this.traffic.report(),
       writes: { acknowledged, lost: ledger.lostWrites.filter(({ client }) => client === name).length },
-      executedTwice: this.traffic.executedTwice(survives), ...(calls === null ? {} : { calls }), ...(jobs === null ? {} : { jobs }),
-      ...(this.silentFromMs === null ? {} : { silentFromMs: this.silentFromMs }), output: this.output, linesLeftOut: this.lines - this.output.length,
+      executedTwice: this.traffic.executedTwice(survives),
+      ...(calls === null ? {} : { calls }),
+      ...(jobs === null ? {} : { jobs }),
+      ...(this.silentFromMs === null ? {} : { silentFromMs: this.silentFromMs }),
+      output: this.output,
+      linesLeftOut: this.lines - this.output.length,
     };
   }
 

@@ -1,14 +1,26 @@
 /**
- * What one process of an application did with Redis, as its connections show it: which commands were answered, and how; for how long none
- * was; what had no answer when its connection ended; and what was then sent once more, although it may have been executed.
+ * What one process of an application did with Redis, as its connections show it: which commands were answered, and how;
+ * for how long none was; what had no answer when its connection ended; and what was then sent once more, although it
+ * may have been executed.
  *
- * What a node executes of it as a write becomes an operation of the history, so the ledger follows it whatever it writes: nodes note the
- * connection and the number of the request.
+ * What a node executes of it as a write becomes an operation of the history, so the ledger follows it whatever it
+ * writes: nodes note the connection and the number of the request.
  *
  * Always holds: commands by which a client library introduces itself or looks around are not counted.
  */
 import {
-  type Bytes, type CauseId, type Connection, ErrorReply, PushReply, type Reply, ReplyDecoder, RequestDecoder, SENTINEL_EVENT, bytes, lower, micros,
+  type Bytes,
+  type CauseId,
+  type Connection,
+  ErrorReply,
+  PushReply,
+  type Reply,
+  ReplyDecoder,
+  RequestDecoder,
+  SENTINEL_EVENT,
+  bytes,
+  lower,
+  micros,
 } from '../../engine/index.ts';
 import { ErrorCounts } from '../client/errorCounts.ts';
 import type { History, Operation, Requests } from '../client/history.ts';
@@ -74,7 +86,10 @@ export class AppTraffic implements Requests {
   private readonly again: Sent[] = [];
   /** Unanswered commands of connections that have ended, by their texts. */
   private readonly left = new Map<string, Sent>();
-  /** Commands that were sent, and whether the application itself repeats them: such a one says nothing when it comes again. */
+  /**
+   * Commands that were sent, and whether the application itself repeats them: such a one says nothing when it comes
+   * again.
+   */
   private readonly known = new Map<string, boolean>();
   /** No command has failed, but a connection broke, and there is no other yet. */
   private isBroken = false;
@@ -110,7 +125,15 @@ export class AppTraffic implements Requests {
     if (sent === null || sent.text === '') return null;
     const { name, history, jobs, now } = this.place;
     const known = sent.operation;
-    const operation = known ?? history.invokeCommand(name, keyOf(argv), `${++this.writes}: ${describe(sent.name, argv)}`, micros(sent.atMicros), cause);
+    const operation =
+      known ??
+      history.invokeCommand(
+        name,
+        keyOf(argv),
+        `${++this.writes}: ${describe(sent.name, argv)}`,
+        micros(sent.atMicros),
+        cause,
+      );
     jobs.executed(name, sent, argv, operation);
     if (known !== null) return operation;
     sent.operation = operation;
@@ -124,13 +147,23 @@ export class AppTraffic implements Requests {
 
   /** Commands that were sent once more and had been executed before, so both are in the data. */
   executedTwice(survives: (operation: Operation) => boolean): number {
-    return this.again.filter(({ operation, repeats }) => operation !== null && survives(operation)
-      && repeats !== null && repeats.operation !== null && survives(repeats.operation)).length;
+    return this.again.filter(
+      ({ operation, repeats }) =>
+        operation !== null &&
+        survives(operation) &&
+        repeats !== null &&
+        repeats.operation !== null &&
+        survives(repeats.operation),
+    ).length;
   }
 
   report(): AppTrafficReport {
     return {
-      commands: this.commands, answered: this.answered, errors: this.errors.report(), unanswered: this.unanswered, sentAgain: this.again.length,
+      commands: this.commands,
+      answered: this.answered,
+      errors: this.errors.report(),
+      unanswered: this.unanswered,
+      sentAgain: this.again.length,
       outageMs: Math.floor(this.outage.totalMicros(this.place.now()) / MICROS_PER_MS),
     };
   }
@@ -138,10 +171,17 @@ export class AppTraffic implements Requests {
   activity(): AppActivity {
     const inMs = (time: number | null): number | null => (time === null ? null : time / MICROS_PER_MS);
     const pending = [...this.connections.values()].flatMap((connection) => connection.pending());
-    const oldest = pending.reduce((since, { name, atMicros }) => (isWaiting(name) ? since : Math.min(since, atMicros)), Infinity);
+    const oldest = pending.reduce(
+      (since, { name, atMicros }) => (isWaiting(name) ? since : Math.min(since, atMicros)),
+      Infinity,
+    );
     return {
-      outage: this.outage, firstServedMs: inMs(this.firstServedAt), lastServedMs: inMs(this.lastServedAt), lastFailedMs: inMs(this.lastFailedAt),
-      waitingSinceMs: oldest === Infinity ? null : inMs(oldest), isListening: this.hasSubscribed || pending.some(({ name }) => isWaiting(name)),
+      outage: this.outage,
+      firstServedMs: inMs(this.firstServedAt),
+      lastServedMs: inMs(this.lastServedAt),
+      lastFailedMs: inMs(this.lastFailedAt),
+      waitingSinceMs: oldest === Infinity ? null : inMs(oldest),
+      isListening: this.hasSubscribed || pending.some(({ name }) => isWaiting(name)),
     };
   }
 
@@ -149,17 +189,28 @@ export class AppTraffic implements Requests {
     const name = (argv[0] ?? '').toLowerCase();
     const atMicros = this.place.now();
     if (isListening(name) && !argv.includes(SWITCH_CHANNEL)) this.hasSubscribed = true;
-    if (isOfLibrary(name)) return { atMicros, name, argv, text: '', repeats: null, isRepeat: false, operation: null, isOver: false };
+    if (isOfLibrary(name))
+      return { atMicros, name, argv, text: '', repeats: null, isRepeat: false, operation: null, isOver: false };
     const text = argv.join(' ');
     this.commands++;
     const isRepeated = this.known.get(text);
-    const repeats = isRepeated === true ? null : this.left.get(text) ?? null;
-    const sent: Sent = { atMicros, name, argv, text, repeats, isRepeat: repeats !== null, operation: null, isOver: false };
+    const repeats = isRepeated === true ? null : (this.left.get(text) ?? null);
+    const sent: Sent = {
+      atMicros,
+      name,
+      argv,
+      text,
+      repeats,
+      isRepeat: repeats !== null,
+      operation: null,
+      isOver: false,
+    };
     this.place.jobs.sent(this.place.name, sent);
     this.left.delete(text);
     if (repeats !== null) this.again.push(sent);
     else if (isRepeated === false) this.known.set(text, true);
-    else if (isRepeated === undefined && text.length <= TEXT_LENGTH_MAX && this.known.size < TEXTS_MAX) this.known.set(text, false);
+    else if (isRepeated === undefined && text.length <= TEXT_LENGTH_MAX && this.known.size < TEXTS_MAX)
+      this.known.set(text, false);
     return sent;
   }
 
@@ -171,7 +222,8 @@ export class AppTraffic implements Requests {
     if (text === '') {
       // In a cluster any node answers, whoever has the slots that the application wants.
       if (name === 'cluster') this.isOfCluster = true;
-      // Elsewhere a library that has found a data node again would serve the application, even if that wants nothing now.
+      // Elsewhere a library that has found a data node again would serve the application, even if that wants nothing
+      // now.
       if (this.isBroken && isData && error === null && !this.isOfCluster) this.works(now());
       return;
     }
@@ -230,7 +282,8 @@ export class AppTraffic implements Requests {
 }
 
 /** Of most write commands it is the first argument. */
-const keyOf = (argv: readonly Bytes[]): Bytes => (KEY_IS_SECOND.has(lower(argv[0] as Bytes)) ? argv[2] : argv[1]) ?? argv[0] as Bytes;
+const keyOf = (argv: readonly Bytes[]): Bytes =>
+  (KEY_IS_SECOND.has(lower(argv[0] as Bytes)) ? argv[2] : argv[1]) ?? (argv[0] as Bytes);
 
 const KEY_IS_SECOND: ReadonlySet<string> = new Set(['bitop', 'xgroup']);
 
@@ -247,7 +300,10 @@ export class AppConnectionTraffic {
   private readonly isData: boolean;
   private readonly requests = new RequestDecoder();
   private readonly replies = new ReplyDecoder();
-  /** Those that were not answered, by their numbers, from 1. They outlive the connection: a server may execute them late. */
+  /**
+   * Those that were not answered, by their numbers, from 1. They outlive the connection: a server may execute them
+   * late.
+   */
   private readonly unanswered = new Map<number, Sent>();
   private sent = 0;
   private answered = 0;

@@ -1,9 +1,10 @@
 /**
- * Translates between the user's code, which knows real passwords, and a run, which has only placeholders. One instance serves all
- * applications and custom workloads of a run, so a password has the same placeholder for all of them.
+ * Translates between the user's code, which knows real passwords, and a run, which has only placeholders. One instance
+ * serves all applications and custom workloads of a run, so a password has the same placeholder for all of them.
  *
- * Always holds: a password that the deployment does not have gets a placeholder that no server accepts. The exception is a scenario from a
- * saved run, whose real passwords are unknown: there the first password sent to a server is assumed to be that server's.
+ * Always holds: a password that the deployment does not have gets a placeholder that no server accepts. The exception
+ * is a scenario from a saved run, whose real passwords are unknown: there the first password sent to a server is
+ * assumed to be that server's.
  */
 import { type Bytes, bytes } from '../../engine/index.ts';
 import type { ResolvedScenario } from '../scenario.ts';
@@ -40,19 +41,31 @@ export class ClientSecrets {
     return this.topology.redacted !== undefined || this.redactor.hasDistinctive;
   }
 
-  /** The command as it enters the run. `inData`: also replace distinctive secrets in other arguments; `restored` reverses that. */
+  /**
+   * The command as it enters the run. `inData`: also replace distinctive secrets in other arguments; `restored`
+   * reverses that.
+   */
   command(argv: readonly Bytes[], peer: Peer, inData: boolean): readonly Bytes[] {
     const mapped = mapCommand(argv, (password, user) => this.placeholderFor(password, peer, user));
-    return (inData ? mapped.map((word, index) => (word === argv[index] ? this.inData(word) : word)) : mapped) as readonly Bytes[];
+    return (
+      inData ? mapped.map((word, index) => (word === argv[index] ? this.inData(word) : word)) : mapped
+    ) as readonly Bytes[];
   }
 
   /** Data from a server, as the application wrote it. */
   restored(data: string): Bytes {
-    return bytes(this.stored.length === 0 ? data : data.replace(STORED, (whole, number: string) => this.stored[Number(number) - 1] ?? whole));
+    return bytes(
+      this.stored.length === 0
+        ? data
+        : data.replace(STORED, (whole, number: string) => this.stored[Number(number) - 1] ?? whole),
+    );
   }
 
   private inData(word: string): string {
-    return this.redactor.everywhere(word, (found) => `[redacted-${this.stored.indexOf(found) + 1 || this.stored.push(found)}]`);
+    return this.redactor.everywhere(
+      word,
+      (found) => `[redacted-${this.stored.indexOf(found) + 1 || this.stored.push(found)}]`,
+    );
   }
 
   private placeholderFor(password: string, peer: Peer, user: string | undefined): string {
@@ -62,16 +75,26 @@ export class ClientSecrets {
     if (found !== null) return found;
     // A generated test gives a wrong password as a placeholder that the topology does not have.
     const wanted = user === undefined || isPlaceholder(password) ? null : this.wantedBy(peer, user);
-    return wanted !== null && isPlaceholder(wanted) && !placeholders.real.has(wanted) ? placeholders.bind(wanted, password) : placeholders.for(password);
+    return wanted !== null && isPlaceholder(wanted) && !placeholders.real.has(wanted)
+      ? placeholders.bind(wanted, password)
+      : placeholders.for(password);
   }
 
   private wantedBy({ remoteAddress, remotePort }: Peer, user: string): string | null {
     const { machines, processes } = this.topology;
     const atPort = processes.filter(({ port }) => port === remotePort);
     // A machine may have got another address since the start.
-    const server = atPort.find(({ machine }) => machines.some(({ name, address }) => name === machine && address === remoteAddress)) ?? atPort[0];
+    const server =
+      atPort.find(({ machine }) =>
+        machines.some(({ name, address }) => name === machine && address === remoteAddress),
+      ) ?? atPort[0];
     if (server === undefined) return null;
     if (user === 'default') return passwordOf(server);
-    return server.directives.findLast(([word, name]) => word === 'user' && name === user)?.findLast((rule) => rule.startsWith('>'))?.slice(1) ?? null;
+    return (
+      server.directives
+        .findLast(([word, name]) => word === 'user' && name === user)
+        ?.findLast((rule) => rule.startsWith('>'))
+        ?.slice(1) ?? null
+    );
   }
 }

@@ -1,8 +1,9 @@
 /**
- * Jobs of all applications in a run: who put them on a queue, and who got them. A job is an element of a list (LPUSH, RPUSH and what takes from
- * there), or one of BullMQ, which is told by the hash that its scripts write and answer with.
+ * Jobs of all applications in a run: who put them on a queue, and who got them. A job is an element of a list (LPUSH,
+ * RPUSH and what takes from there), or one of BullMQ, which is told by the hash that its scripts write and answer with.
  *
- * Always holds: what the application itself puts on a list several times is no job, since nobody could tell one from the other.
+ * Always holds: what the application itself puts on a list several times is no job, since nobody could tell one from
+ * the other.
  */
 import { type Bytes, EMPTY, type Reply } from '../../engine/index.ts';
 import type { Operation } from '../client/history.ts';
@@ -63,14 +64,16 @@ export class Jobs {
   /** It comes again, to another node of the cluster. */
   redirected({ name, argv }: JobCommand): void {
     if (!PUSHES.has(name)) return;
-    for (const element of argv.slice(2)) if (this.jobs.get(listed(argv[1], element))?.writes.length === 0) this.jobs.delete(listed(argv[1], element));
+    for (const element of argv.slice(2))
+      if (this.jobs.get(listed(argv[1], element))?.writes.length === 0) this.jobs.delete(listed(argv[1], element));
   }
 
   /** A node has executed the command, and wrote `effect`. */
   executed(by: string, { name, argv }: JobCommand, effect: readonly Bytes[], operation: Operation): void {
     if (PUSHES.has(name)) {
       for (const element of argv.slice(2)) this.written(listed(argv[1], element), operation);
-    } else if (TAKES.has(name)) this.taken.set(operation, { list: effect[1] as Bytes, countMax: Number(effect[2] ?? 1) });
+    } else if (TAKES.has(name))
+      this.taken.set(operation, { list: effect[1] as Bytes, countMax: Number(effect[2] ?? 1) });
     else if (SCRIPTS.has(name) && HASH_WRITES.has((effect[0] ?? '').toLowerCase())) {
       const job = ofHash((effect[1] ?? '').split(':').at(-1) ?? '', effect.slice(2));
       if (job === null) return;
@@ -84,10 +87,12 @@ export class Jobs {
     if (operation !== null) this.taken.delete(operation);
     if (PUSHES.has(name)) this.acknowledged(operation);
     else if (POPS.has(name)) {
-      for (const element of Array.isArray(reply) ? reply as readonly Reply[] : [reply]) if (typeof element === 'string') this.ran(by, listed(argv[1], element), '');
+      for (const element of Array.isArray(reply) ? (reply as readonly Reply[]) : [reply])
+        if (typeof element === 'string') this.ran(by, listed(argv[1], element), '');
     } else if (POPS_OF_SEVERAL.has(name) && Array.isArray(reply)) {
       const [list, found] = reply as readonly Reply[];
-      for (const element of Array.isArray(found) ? found as readonly Bytes[] : [found as Bytes]) this.ran(by, listed(list as Bytes, element), '');
+      for (const element of Array.isArray(found) ? (found as readonly Bytes[]) : [found as Bytes])
+        this.ran(by, listed(list as Bytes, element), '');
     } else if (SCRIPTS.has(name)) this.answeredByScript(by, reply, operation);
   }
 
@@ -106,8 +111,15 @@ export class Jobs {
     const vanished = this.vanished(by, survives);
     if (own.length === 0 && runner === undefined && vanished === 0) return null;
     return {
-      added: own.filter(({ isAcknowledged }) => isAcknowledged).length, run: runner?.runs ?? 0, runTwice: runner?.twice ?? 0,
-      lost: vanished + own.filter(({ isAcknowledged, runs, writes }) => isAcknowledged && runs.size === 0 && writes.length > 0 && !writes.some(survives)).length,
+      added: own.filter(({ isAcknowledged }) => isAcknowledged).length,
+      run: runner?.runs ?? 0,
+      runTwice: runner?.twice ?? 0,
+      lost:
+        vanished +
+        own.filter(
+          ({ isAcknowledged, runs, writes }) =>
+            isAcknowledged && runs.size === 0 && writes.length > 0 && !writes.some(survives),
+        ).length,
     };
   }
 
@@ -123,14 +135,16 @@ export class Jobs {
   /** Jobs that were put on the list for good, and that nobody got. */
   private missedOn(list: Bytes, survives: (operation: Operation) => boolean): number {
     let count = 0;
-    for (const [name, { runs, writes }] of this.jobs) if (runs.size === 0 && name.startsWith(listed(list, EMPTY)) && writes.some(survives)) count++;
+    for (const [name, { runs, writes }] of this.jobs)
+      if (runs.size === 0 && name.startsWith(listed(list, EMPTY)) && writes.some(survives)) count++;
     return count;
   }
 
   private add(by: string, name: string): void {
     const known = this.jobs.get(name);
     if (known !== undefined) known.isRepeated = true;
-    else if (this.jobs.size < JOBS_MAX) this.jobs.set(name, { by, writes: [], isAcknowledged: false, runs: new Map(), isRepeated: false });
+    else if (this.jobs.size < JOBS_MAX)
+      this.jobs.set(name, { by, writes: [], isAcknowledged: false, runs: new Map(), isRepeated: false });
   }
 
   private written(name: string, operation: Operation): void {
@@ -172,8 +186,10 @@ const listed = (list: Bytes | undefined, element: Bytes): string => `${list ?? '
 /** Null: it is no job of BullMQ. IDs are given anew when a counter was lost, so the job's data belong to its name. */
 const ofHash = (id: string, fields: readonly Bytes[]): { readonly name: string; readonly attempt: string } | null => {
   const values = new Map<string, string>();
-  for (let place = 0; place + 1 < fields.length; place += 2) values.set(String(fields[place]), String(fields[place + 1]));
+  for (let place = 0; place + 1 < fields.length; place += 2)
+    values.set(String(fields[place]), String(fields[place + 1]));
   const [data, timestamp] = [values.get('data'), values.get('timestamp')];
-  return data === undefined || timestamp === undefined || !values.has('name') ? null
+  return data === undefined || timestamp === undefined || !values.has('name')
+    ? null
     : { name: `bull\0${id}\0${timestamp}\0${data}`, attempt: values.get('atm') ?? '0' };
 };

@@ -1,4 +1,7 @@
-/** The tape of an application, as a saved run has it. It may come from anybody, so each call is checked before it is made. */
+/**
+ * The tape of an application, as a saved run has it. It may come from anybody, so each call is checked before it is
+ * made.
+ */
 import { isBytes } from '../../engine/core/bytes.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -18,8 +21,21 @@ type Kind = 'number' | 'bytes' | 'text';
 
 /** The arguments of each call. */
 const CALLS: Readonly<Record<TapedCall[0], readonly Kind[]>> = {
-  timer: ['number'], clear: ['number'], resolve: ['bytes'], connect: ['bytes', 'number', 'number'], write: ['number', 'bytes'], cancel: ['number'],
-  close: ['number'], shutdown: ['number'], reset: ['number'], pause: ['number'], resume: ['number'], say: ['text'], call: ['text'], settled: ['number', 'text'], exit: ['number'],
+  timer: ['number'],
+  clear: ['number'],
+  resolve: ['bytes'],
+  connect: ['bytes', 'number', 'number'],
+  write: ['number', 'bytes'],
+  cancel: ['number'],
+  close: ['number'],
+  shutdown: ['number'],
+  reset: ['number'],
+  pause: ['number'],
+  resume: ['number'],
+  say: ['text'],
+  call: ['text'],
+  settled: ['number', 'text'],
+  exit: ['number'],
 };
 
 const TURNS = listOf(ANYTHING, TURNS_MAX);
@@ -27,8 +43,15 @@ const TURN = listOf(ANYTHING, CALLS_MAX);
 
 /** Reading a start stops at its first wrong turn: there may be millions. */
 export const TAPE: Field = record({
-  name: name(''), zone: name(''), restart: text('', RESTART_POLICIES),
-  starts: listOf(made('', (turns, path) => readAs<unknown[]>(TURNS, turns, path).map((turn, index) => readTurn(turn, `${path}[${index}]`))), STARTS_MAX),
+  name: name(''),
+  zone: name(''),
+  restart: text('', RESTART_POLICIES),
+  starts: listOf(
+    made('', (turns, path) =>
+      readAs<unknown[]>(TURNS, turns, path).map((turn, index) => readTurn(turn, `${path}[${index}]`)),
+    ),
+    STARTS_MAX,
+  ),
 });
 
 const readTurn = (value: unknown, path: string): TapedTurn => {
@@ -49,4 +72,4 @@ const readCall = (value: unknown, path: string): TapedCall => {
 const isNumber = (value: unknown): value is number => typeof value === 'number' && value >= 0 && value <= NUMBER_MAX;
 
 const isOf = (kind: Kind, value: unknown): boolean =>
-  (kind === 'number' ? isNumber(value) : typeof value === 'string' && (kind === 'text' || isBytes(value)));
+  kind === 'number' ? isNumber(value) : typeof value === 'string' && (kind === 'text' || isBytes(value));

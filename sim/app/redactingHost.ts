@@ -1,9 +1,19 @@
 /**
- * The boundary between the user's code and a run: no secret passes it, so none can reach a recording, a trace or a report.
+ * The boundary between the user's code and a run: no secret passes it, so none can reach a recording, a trace or a
+ * report.
  *
- * Always holds: requests without a secret are written in the chunks in which they were given, so they cause the same events as without this.
+ * Always holds: requests without a secret are written in the chunks in which they were given, so they cause the same
+ * events as without this.
  */
-import { type Bytes, type Connection, type Host, ProtocolError, RequestDecoder, bytes, encodeCommand } from '../../engine/index.ts';
+import {
+  type Bytes,
+  type Connection,
+  type Host,
+  ProtocolError,
+  RequestDecoder,
+  bytes,
+  encodeCommand,
+} from '../../engine/index.ts';
 import { type AppHost, endsOf } from './appHost.ts';
 import type { ClientSecrets } from './clientSecrets.ts';
 
@@ -22,9 +32,17 @@ export const redactingHost = (host: AppHost, secrets: ClientSecrets): AppHost =>
     connect: (address, port, keepAliveMs, handlers, opened) => {
       const inData = secrets.guardsData;
       const onData = (chunk: Bytes): void => handlers.onData(chunk);
-      return host.connect(address, port, keepAliveMs, {
-        onData: inData ? restoring(onData, secrets) : onData, onWritable: () => handlers.onWritable(), onClose: (problem) => handlers.onClose(problem),
-      }, (result) => opened(typeof result === 'string' ? result : redactingConnection(result, secrets, inData)));
+      return host.connect(
+        address,
+        port,
+        keepAliveMs,
+        {
+          onData: inData ? restoring(onData, secrets) : onData,
+          onWritable: () => handlers.onWritable(),
+          onClose: (problem) => handlers.onClose(problem),
+        },
+        (result) => opened(typeof result === 'string' ? result : redactingConnection(result, secrets, inData)),
+      );
     },
   };
 };
@@ -32,7 +50,9 @@ export const redactingHost = (host: AppHost, secrets: ClientSecrets): AppHost =>
 /** The Host of a custom workload, which may log in with the real password. */
 export const translatingHost = (host: Host, secrets: ClientSecrets): Host => {
   const connect: Host['connect'] = (address, port, options, handlers, opened) =>
-    host.connect(address, port, options, handlers, (result) => opened(typeof result === 'string' ? result : redactingConnection(result, secrets, false)));
+    host.connect(address, port, options, handlers, (result) =>
+      opened(typeof result === 'string' ? result : redactingConnection(result, secrets, false)),
+    );
   return Object.assign(Object.create(host) as Host, { connect });
 };
 
@@ -69,14 +89,25 @@ const redactingConnection = (connection: Connection, secrets: ClientSecrets, inD
     return [bytes(secrets.redactor.text(held.splice(0).join('')))];
   };
   return {
-    ...endsOf(connection), write: (chunk) => chunksFor(chunk).map((one) => connection.write(one)).at(-1) ?? true,
-    close: () => connection.close(), shutdown: () => connection.shutdown?.(), reset: () => connection.reset(), pause: () => connection.pause(), resume: () => connection.resume(),
+    ...endsOf(connection),
+    write: (chunk) =>
+      chunksFor(chunk)
+        .map((one) => connection.write(one))
+        .at(-1) ?? true,
+    close: () => connection.close(),
+    shutdown: () => connection.shutdown?.(),
+    reset: () => connection.reset(),
+    pause: () => connection.pause(),
+    resume: () => connection.resume(),
   };
 };
 
 const CRLF = '\r\n';
 
-/** Passes replies on with the secrets that the application stored. A bulk string is passed on when it is complete, since its length may change. */
+/**
+ * Passes replies on with the secrets that the application stored. A bulk string is passed on when it is complete, since
+ * its length may change.
+ */
 const restoring = (onData: (chunk: Bytes) => void, secrets: ClientSecrets): ((chunk: Bytes) => void) => {
   let input = '';
   let needed = 0;

@@ -1,6 +1,7 @@
 /**
- * What an application did to the world, so that the run can be made again without it: every call on its Host, by start and turn. A turn is
- * what it did when the world called it once, and begins with a hash of what it was told, clocks included.
+ * What an application did to the world, so that the run can be made again without it: every call on its Host, by start
+ * and turn. A turn is what it did when the world called it once, and begins with a hash of what it was told, clocks
+ * included.
  *
  * Reading clocks and drawing random bytes change nothing for others, so they are not on it.
  */
@@ -35,13 +36,25 @@ export interface AppTape {
 /** Why the world calls an application. */
 export type Occasion = 'start' | 'timer' | 'resolved' | 'opened' | 'data' | 'writable' | 'closed' | 'terminate';
 
-const OCCASIONS: readonly Occasion[] = ['start', 'timer', 'resolved', 'opened', 'data', 'writable', 'closed', 'terminate'];
+const OCCASIONS: readonly Occasion[] = [
+  'start',
+  'timer',
+  'resolved',
+  'opened',
+  'data',
+  'writable',
+  'closed',
+  'terminate',
+];
 /** Saved tapes have hashes with this number. Only what has no number of its own may stand behind so many occasions. */
 const NUMBERED = 7;
 
 /** A hash of what the application is told: `number` is that of the timer, look-up or connection. */
 export const heard = (host: AppHost, occasion: Occasion, number: number, text: string): number =>
-  hashText(text, mix32(number * NUMBERED + OCCASIONS.indexOf(occasion)) ^ mix32(host.monotonicMicros()) ^ mix32(host.wallMs())) >>> 0;
+  hashText(
+    text,
+    mix32(number * NUMBERED + OCCASIONS.indexOf(occasion)) ^ mix32(host.monotonicMicros()) ^ mix32(host.wallMs()),
+  ) >>> 0;
 
 /** How a connection ended, as text. */
 export const problemText = (problem: NetError | null): string => problem ?? '';

@@ -1,6 +1,7 @@
 /**
- * Plays one start of an application from its tape. As long as the world tells it what it told the application, it does what that did. When
- * it hears something else, as behind a change of the plan, nobody knows what the application would have done: from then on it is silent.
+ * Plays one start of an application from its tape. As long as the world tells it what it told the application, it does
+ * what that did. When it hears something else, as behind a change of the plan, nobody knows what the application would
+ * have done: from then on it is silent.
  */
 import { type Connection, type Timer, ms } from '../../engine/index.ts';
 import type { AppHost } from './appHost.ts';
@@ -87,20 +88,29 @@ export class TapePlayer {
         host.exit(call[1]);
         break;
       }
-      default: this.connections[call[1]]?.[call[0]]?.();
+      default:
+        this.connections[call[1]]?.[call[0]]?.();
     }
   }
 
   private connect([, address, port, keepAliveMs]: Extract<TapedCall, readonly ['connect', ...unknown[]]>): void {
     const number = this.connections.length;
     this.connections.push(null);
-    this.attempts.push(this.host.connect(address, port, ms(keepAliveMs), {
-      onData: (chunk) => this.turn('data', number, chunk),
-      onWritable: () => this.turn('writable', number, ''),
-      onClose: (problem) => this.turn('closed', number, problemText(problem)),
-    }, (result) => {
-      if (typeof result !== 'string') this.connections[number] = result;
-      this.turn('opened', number, typeof result === 'string' ? result : '');
-    }));
+    this.attempts.push(
+      this.host.connect(
+        address,
+        port,
+        ms(keepAliveMs),
+        {
+          onData: (chunk) => this.turn('data', number, chunk),
+          onWritable: () => this.turn('writable', number, ''),
+          onClose: (problem) => this.turn('closed', number, problemText(problem)),
+        },
+        (result) => {
+          if (typeof result !== 'string') this.connections[number] = result;
+          this.turn('opened', number, typeof result === 'string' ? result : '');
+        },
+      ),
+    );
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Puts on a tape what an application does. Held against an earlier tape, it finds the first call that is not the same: that is where a
- * program depends on more than the world.
+ * Puts on a tape what an application does. Held against an earlier tape, it finds the first call that is not the same:
+ * that is where a program depends on more than the world.
  */
 import type { Connection, Timer } from '../../engine/index.ts';
 import type { AppWorkload } from '../run/own.ts';
@@ -54,11 +54,23 @@ export class TapeRecorder {
     const { earlier } = this;
     const before = earlier?.starts[this.starts.length];
     this.starts.push(turns);
-    const recorded = new RecordedStart(host, turns, earlier === null ? null : (turn, call, made) => {
-      const first = before?.[turn]?.[call] as TapedCall | undefined;
-      if (first !== undefined && JSON.stringify(first) === JSON.stringify(made)) return;
-      this.differs({ app: earlier.name, atMs: host.monotonicMicros() / 1000, first: first ?? null, second: made, made: placeOf() });
-    });
+    const recorded = new RecordedStart(
+      host,
+      turns,
+      earlier === null
+        ? null
+        : (turn, call, made) => {
+            const first = before?.[turn]?.[call] as TapedCall | undefined;
+            if (first !== undefined && JSON.stringify(first) === JSON.stringify(made)) return;
+            this.differs({
+              app: earlier.name,
+              atMs: host.monotonicMicros() / 1000,
+              first: first ?? null,
+              second: made,
+              made: placeOf(),
+            });
+          },
+    );
     recorded.turn('start', 0, '', () => begin(recorded.host()));
   }
 }
@@ -115,7 +127,10 @@ class RecordedStart {
   host(): AppHost {
     const { real } = this;
     return {
-      pid: real.pid, wallMs: () => real.wallMs(), monotonicMicros: () => real.monotonicMicros(), entropy: (count) => real.entropy(count),
+      pid: real.pid,
+      wallMs: () => real.wallMs(),
+      monotonicMicros: () => real.monotonicMicros(),
+      entropy: (count) => real.entropy(count),
       onTerminate: (handler) => real.onTerminate(() => this.turn('terminate', 0, '', handler)),
       setTimer: (delayMs, callback) => {
         const number = this.armed++;
@@ -141,12 +156,20 @@ class RecordedStart {
       connect: (address, port, keepAliveMs, handlers, opened) => {
         const number = this.connections++;
         this.add(['connect', address, port, keepAliveMs]);
-        const attempt = real.connect(address, port, keepAliveMs, {
-          onData: (chunk) => this.turn('data', number, chunk, () => handlers.onData(chunk)),
-          onWritable: () => this.turn('writable', number, '', () => handlers.onWritable()),
-          onClose: (problem) => this.turn('closed', number, problemText(problem), () => handlers.onClose(problem)),
-        }, (result) => this.turn('opened', number, typeof result === 'string' ? result : '', () => (
-          opened(typeof result === 'string' ? result : recordedConnection(result, number, this)))));
+        const attempt = real.connect(
+          address,
+          port,
+          keepAliveMs,
+          {
+            onData: (chunk) => this.turn('data', number, chunk, () => handlers.onData(chunk)),
+            onWritable: () => this.turn('writable', number, '', () => handlers.onWritable()),
+            onClose: (problem) => this.turn('closed', number, problemText(problem), () => handlers.onClose(problem)),
+          },
+          (result) =>
+            this.turn('opened', number, typeof result === 'string' ? result : '', () =>
+              opened(typeof result === 'string' ? result : recordedConnection(result, number, this)),
+            ),
+        );
         return {
           cancel: (): void => {
             this.add(['cancel', number]);
@@ -181,7 +204,12 @@ const recordedConnection = (connection: Connection, number: number, start: Recor
     connection[what]?.();
   };
   return {
-    ...endsOf(connection), close: recorded('close'), shutdown: recorded('shutdown'), reset: recorded('reset'), pause: recorded('pause'), resume: recorded('resume'),
+    ...endsOf(connection),
+    close: recorded('close'),
+    shutdown: recorded('shutdown'),
+    reset: recorded('reset'),
+    pause: recorded('pause'),
+    resume: recorded('resume'),
     write: (chunk) => {
       start.add(['write', number, chunk]);
       return connection.write(chunk);

@@ -15,32 +15,43 @@ export interface Watching {
 }
 
 export const watchedHost = (host: Host, { traffic, sentinels, calls, said, onTerminate }: Watching): AppHost => ({
-  pid: host.pid, onTerminate,
-  wallMs: () => host.wallMs(), monotonicMicros: () => host.monotonicMicros(), entropy: (count) => host.entropy(count),
-  setTimer: (delayMs, callback) => host.setTimer(delayMs, callback), clearTimer: (timer) => host.clearTimer(timer),
+  pid: host.pid,
+  onTerminate,
+  wallMs: () => host.wallMs(),
+  monotonicMicros: () => host.monotonicMicros(),
+  entropy: (count) => host.entropy(count),
+  setTimer: (delayMs, callback) => host.setTimer(delayMs, callback),
+  clearTimer: (timer) => host.clearTimer(timer),
   call: (command) => calls.begin(command),
-  resolve: (name, done) => host.resolve(name, done), exit: (status) => host.exit(status),
+  resolve: (name, done) => host.resolve(name, done),
+  exit: (status) => host.exit(status),
   say: (line) => {
     host.log('notice', line);
     said(line);
   },
   connect: (address, port, keepAliveMs, handlers, opened) => {
     const log = traffic.open(!sentinels.has(`${address}:${port}`));
-    const attempt = host.connect(address, port, { keepAliveMs, bind: null }, {
-      onData: (chunk) => {
-        log.received(chunk);
-        handlers.onData(chunk);
+    const attempt = host.connect(
+      address,
+      port,
+      { keepAliveMs, bind: null },
+      {
+        onData: (chunk) => {
+          log.received(chunk);
+          handlers.onData(chunk);
+        },
+        onWritable: () => handlers.onWritable(),
+        onClose: (problem) => {
+          log.ended(true);
+          handlers.onClose(problem);
+        },
       },
-      onWritable: () => handlers.onWritable(),
-      onClose: (problem) => {
-        log.ended(true);
-        handlers.onClose(problem);
+      (result) => {
+        if (typeof result === 'string') log.ended(true);
+        else log.opened(result);
+        opened(typeof result === 'string' ? result : watchedConnection(result, log));
       },
-    }, (result) => {
-      if (typeof result === 'string') log.ended(true);
-      else log.opened(result);
-      opened(typeof result === 'string' ? result : watchedConnection(result, log));
-    });
+    );
     return {
       cancel: (): void => {
         log.ended(false);
@@ -51,7 +62,9 @@ export const watchedHost = (host: Host, { traffic, sentinels, calls, said, onTer
 });
 
 const watchedConnection = (connection: Connection, log: AppConnectionTraffic): Connection => ({
-  ...endsOf(connection), pause: () => connection.pause(), resume: () => connection.resume(),
+  ...endsOf(connection),
+  pause: () => connection.pause(),
+  resume: () => connection.resume(),
   write: (chunk) => {
     log.wrote(chunk);
     return connection.write(chunk);

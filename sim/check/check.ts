@@ -21,8 +21,8 @@ export interface FinalState {
   /** Ordered by name. */
   readonly clusterNodes: readonly ClusterView[];
   /**
-   * Who takes writes where the clients look: the node that their configured name leads to, the primary that sentinels name, or in a
-   * cluster the owner of the key's slot.
+   * Who takes writes where the clients look: the node that their configured name leads to, the primary that sentinels
+   * name, or in a cluster the owner of the key's slot.
    */
   readonly serving: Serving;
   readonly now: Micros;
@@ -45,7 +45,10 @@ export interface CheckResult {
 
 export interface Check {
   readonly name: string;
-  /** A safety check must hold all the time, whether or not the scenario names it; a liveness check is judged at the end only. */
+  /**
+   * A safety check must hold all the time, whether or not the scenario names it; a liveness check is judged at the end
+   * only.
+   */
   readonly isSafety: boolean;
   /** Kinds of notes to call `note` for; all if it is missing. */
   readonly hears?: readonly Note['kind'][];
@@ -76,16 +79,22 @@ export interface Doubt {
 }
 
 /** Makes a result: the detail as English text, and as a phrase if it is one. */
-export const resultOf = (verdict: Verdict, detail: Wording, comparisons?: number): CheckResult =>
-  ({ verdict, detail: inWords(detail), ...phraseOf(detail), ...(comparisons === undefined ? {} : { comparisons }) });
+export const resultOf = (verdict: Verdict, detail: Wording, comparisons?: number): CheckResult => ({
+  verdict,
+  detail: inWords(detail),
+  ...phraseOf(detail),
+  ...(comparisons === undefined ? {} : { comparisons }),
+});
 
 /** The things that were compared take their grammatical number from `count`. */
-const counting = (what: Wording, count: number): Wording => (typeof what === 'string' ? what : { ...what, values: { ...what.values, count } });
+const counting = (what: Wording, count: number): Wording =>
+  typeof what === 'string' ? what : { ...what, values: { ...what.values, count } };
 
 /** The result of a check that found no violation: `holds`, or `not exercised` if nothing was compared. */
 export const comparedAll = (comparisons: number, what: Wording): CheckResult =>
-  (comparisons === 0 ? resultOf('not exercised', phrase('found.none', { what }), 0)
-    : resultOf('holds', phrase('found', { count: comparisons, what: counting(what, comparisons) }), comparisons));
+  comparisons === 0
+    ? resultOf('not exercised', phrase('found.none', { what }), 0)
+    : resultOf('holds', phrase('found', { count: comparisons, what: counting(what, comparisons) }), comparisons);
 
 /** The first of several violations, and how many there are. */
 export const violated = (first: Wording, count: number, comparisons: number): CheckResult =>
@@ -105,7 +114,8 @@ export class Violations {
 
   /** `what`: the things that were compared; the report puts their number before it. */
   result(comparisons: number, what: Wording): CheckResult {
-    return this.first === null ? comparedAll(comparisons, what)
+    return this.first === null
+      ? comparedAll(comparisons, what)
       : { ...violated(this.first.detail, this.count, comparisons), event: this.first.event, events: this.events };
   }
 }

@@ -1,6 +1,7 @@
 /**
- * What a user's own code states while runs go on: something that must always be so, or something that must come up at least once in a
- * campaign, as it would otherwise have tested nothing. Antithesis has the same two kinds, and the same rules for them.
+ * What a user's own code states while runs go on: something that must always be so, or something that must come up at
+ * least once in a campaign, as it would otherwise have tested nothing. Antithesis has the same two kinds, and the same
+ * rules for them.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -55,7 +56,10 @@ export class StatementBook implements Statements {
     one.made++;
     if (condition) return;
     const atMs = Math.floor(this.clock.now / MICROS_PER_MS);
-    one.broken.add(detail === undefined ? phrase('stated.broken', { atMs }) : phrase('stated.brokenBy', { detail, atMs }), this.clock.cause());
+    one.broken.add(
+      detail === undefined ? phrase('stated.broken', { atMs }) : phrase('stated.brokenBy', { detail, atMs }),
+      this.clock.cause(),
+    );
     one.isBroken = true;
   };
 
@@ -70,16 +74,30 @@ export class StatementBook implements Statements {
     const taken = checks.find((name) => this.stated.has(name));
     if (taken !== undefined) throw new ScenarioError(said`a statement and a check are both called '${taken}'`);
     return [...this.stated].map(([name, { isSometimes, broken, isBroken, made, held }]): StatedResult => {
-      if (!isSometimes) return { name, isSafety: true, ...(isBroken ? broken.result(made, '') : resultOf('holds', phrase('stated.always', { made }), made)) };
-      return { name, isSafety: false, isSometimes, ...resultOf(held > 0 ? 'holds' : 'not exercised', phrase('stated.sometimes', { held, made }), held) };
+      if (!isSometimes)
+        return {
+          name,
+          isSafety: true,
+          ...(isBroken ? broken.result(made, '') : resultOf('holds', phrase('stated.always', { made }), made)),
+        };
+      return {
+        name,
+        isSafety: false,
+        isSometimes,
+        ...resultOf(held > 0 ? 'holds' : 'not exercised', phrase('stated.sometimes', { held, made }), held),
+      };
     });
   }
 
   private of(name: string, isSometimes: boolean): Stated {
     const known = this.stated.get(name);
-    if (known?.isSometimes === !isSometimes) throw new ScenarioError(said`'${name}' is stated as 'always' and as 'sometimes'`);
+    if (known?.isSometimes === !isSometimes)
+      throw new ScenarioError(said`'${name}' is stated as 'always' and as 'sometimes'`);
     if (known !== undefined) return known;
-    if (this.stated.size >= STATEMENTS_MAX) throw new ScenarioError(said`more than ${STATEMENTS_MAX} different statements: their names must not depend on what happens`);
+    if (this.stated.size >= STATEMENTS_MAX)
+      throw new ScenarioError(
+        said`more than ${STATEMENTS_MAX} different statements: their names must not depend on what happens`,
+      );
     const one: Stated = { isSometimes, broken: new Violations(), isBroken: false, made: 0, held: 0 };
     this.stated.set(name, one);
     return one;

@@ -2,7 +2,8 @@
  * One call of a client as the consistency checkers see it: the request, its key, the answer, and the times of both.
  * `sim/check/consistency/keyHistories.ts` turns the ledger's operations and readers' GETs into calls too.
  *
- * Always holds: `failed` means that Redis guarantees that it was not executed; a call without an answer stays `unknown`.
+ * Always holds: `failed` means that Redis guarantees that it was not executed; a call without an answer stays
+ * `unknown`.
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import type { CauseId, Micros } from '../../engine/core/units.ts';
@@ -26,7 +27,16 @@ export type DataModel = 'register' | 'set' | 'queue' | 'counter' | 'lock';
  * - `release`: of the argument's hold.
  */
 export type CallKind =
-  'read' | 'write' | 'cas' | 'add' | 'push' | 'pop' | 'redeliver' | 'increment' | 'acquire' | 'release';
+  | 'read'
+  | 'write'
+  | 'cas'
+  | 'add'
+  | 'push'
+  | 'pop'
+  | 'redeliver'
+  | 'increment'
+  | 'acquire'
+  | 'release';
 
 export type CallResult = Bytes | readonly Bytes[] | null;
 

@@ -1,16 +1,20 @@
 /**
- * What a client sends to a server right after connecting, and which answers it accepts. If an answer is not accepted, `RedisClient`
- * closes the connection.
+ * What a client sends to a server right after connecting, and which answers it accepts. If an answer is not accepted,
+ * `RedisClient` closes the connection.
  */
 import { type Bytes, ErrorReply, type Reply, type Role, bytes, roleOfWord, utf8 } from '../../engine/index.ts';
 import type { Greeting } from './redisClient.ts';
 
 /** AUTH; nothing if there is no password. */
 export const authGreetings = (password: string | undefined): readonly Greeting[] =>
-  (password === undefined ? [] : [{
-    argv: [bytes('AUTH'), utf8(password)],
-    refusal: (reply: Reply): string | null => (reply instanceof ErrorReply ? 'the password was refused' : null),
-  }]);
+  password === undefined
+    ? []
+    : [
+        {
+          argv: [bytes('AUTH'), utf8(password)],
+          refusal: (reply: Reply): string | null => (reply instanceof ErrorReply ? 'the password was refused' : null),
+        },
+      ];
 
 /** ROLE: the server must have the expected role. */
 export const roleGreeting = (role: Role): Greeting => ({

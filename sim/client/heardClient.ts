@@ -16,10 +16,13 @@ export class HeardClient implements ServerClient {
   constructor(host: Host, client: ServerClient, key: Bytes, timeoutMs: number) {
     this.host = host;
     this.client = client;
-    this.timer = timeoutMs === 0 ? null : host.setTimer(ms(timeoutMs), () => {
-      this.error ??= TIMEOUT;
-      client.close('no answer in time', key);
-    });
+    this.timer =
+      timeoutMs === 0
+        ? null
+        : host.setTimer(ms(timeoutMs), () => {
+            this.error ??= TIMEOUT;
+            client.close('no answer in time', key);
+          });
     if (client.sendBehind !== undefined) this.sendBehind = (argv, answer): void => client.sendBehind?.(argv, answer);
     if (client.pinned !== undefined) {
       this.pinned = (key) => {

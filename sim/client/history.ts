@@ -1,10 +1,10 @@
 /**
  * What clients asked and were answered: the record that the ledger and the checkers use.
  *
- * An operation is `ok` if its answer said so, `failed` if the answer was an error or it was never sent, and `unknown` if the connection
- * was lost before the answer. Each writes a unique value (its token), by which it is found in replication streams. Reads are kept apart,
- * since they change nothing and the ledger does not need them. So are the calls of workloads that the ledger does not follow; other
- * checkers judge those.
+ * An operation is `ok` if its answer said so, `failed` if the answer was an error or it was never sent, and `unknown`
+ * if the connection was lost before the answer. Each writes a unique value (its token), by which it is found in
+ * replication streams. Reads are kept apart, since they change nothing and the ledger does not need them. So are the
+ * calls of workloads that the ledger does not follow; other checkers judge those.
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { assert } from '../../engine/core/errors.ts';
@@ -64,7 +64,7 @@ const TOKEN_SHOWN_MAX = 80;
 export const shownToken = (token: Bytes): string => token.slice(0, TOKEN_SHOWN_MAX).replace(/\.+$/, '');
 
 export const describeOperation = ({ kind, key, token }: Operation): string =>
-  (kind === 'command' ? shownToken(token) : `${kind} ${key} ${shownToken(token)}`);
+  kind === 'command' ? shownToken(token) : `${kind} ${key} ${shownToken(token)}`;
 
 /** The requests of one application: finds the one that a node has executed. */
 export interface Requests {
@@ -118,7 +118,13 @@ export class History {
   }
 
   invoke(
-    client: string, kind: WriteKind, key: Bytes, token: Bytes, at: Micros, cause: CauseId, waitReplicas: number = 0,
+    client: string,
+    kind: WriteKind,
+    key: Bytes,
+    token: Bytes,
+    at: Micros,
+    cause: CauseId,
+    waitReplicas: number = 0,
   ): Operation {
     const operation = this.begin(client, kind, key, token, at, cause, waitReplicas);
     const { size } = this.byToken;
@@ -133,11 +139,26 @@ export class History {
   }
 
   private begin(
-    client: string, kind: Operation['kind'], key: Bytes, token: Bytes, at: Micros, cause: CauseId, waitReplicas: number,
+    client: string,
+    kind: Operation['kind'],
+    key: Bytes,
+    token: Bytes,
+    at: Micros,
+    cause: CauseId,
+    waitReplicas: number,
   ): Operation {
     const operation: Operation = {
-      index: this.operations.length, client, kind, key, token, waitReplicas, invokedAt: at, completedAt: null,
-      outcome: 'pending', completedBy: cause, acknowledgedBy: null,
+      index: this.operations.length,
+      client,
+      kind,
+      key,
+      token,
+      waitReplicas,
+      invokedAt: at,
+      completedAt: null,
+      outcome: 'pending',
+      completedBy: cause,
+      acknowledgedBy: null,
     };
     this.operations.push(operation);
     return operation;
@@ -160,7 +181,13 @@ export class History {
 
   invokeRead(client: string, key: Bytes, at: Micros, cause: CauseId): Read {
     const read: Read = {
-      index: this.reads.length, client, key, invokedAt: at, completedAt: null, outcome: 'pending', value: null,
+      index: this.reads.length,
+      client,
+      key,
+      invokedAt: at,
+      completedAt: null,
+      outcome: 'pending',
+      value: null,
       completedBy: cause,
     };
     this.reads.push(read);
@@ -168,7 +195,11 @@ export class History {
   }
 
   completeRead(
-    read: Read, outcome: Exclude<Outcome, 'pending'>, value: Bytes | null, at: Micros, cause: CauseId,
+    read: Read,
+    outcome: Exclude<Outcome, 'pending'>,
+    value: Bytes | null,
+    at: Micros,
+    cause: CauseId,
   ): void {
     assert(read.outcome === 'pending', 'a read completes once');
     read.outcome = outcome;
@@ -182,8 +213,19 @@ export class History {
   invokeCall(client: string, process: number, asked: Asked, at: Micros, cause: CauseId): Call {
     const { key, model, what, argument, leaseMs = 0 } = asked;
     const call: Call = {
-      index: this.calls.length, client, process, key, model, what, argument, leaseMs, invokedAt: at, completedAt: null,
-      outcome: 'pending', result: null, completedBy: cause,
+      index: this.calls.length,
+      client,
+      process,
+      key,
+      model,
+      what,
+      argument,
+      leaseMs,
+      invokedAt: at,
+      completedAt: null,
+      outcome: 'pending',
+      result: null,
+      completedBy: cause,
     };
     this.calls.push(call);
     return call;

@@ -1,9 +1,10 @@
 /**
- * A client with the habits that a client library has by default, as far as a failover shows them (`docs/clients.md`). It gives nothing up:
- * requests wait while there is no connection, and what had no answer when one ended is sent again on the next, so it may be executed twice.
+ * A client with the habits that a client library has by default, as far as a failover shows them (`docs/clients.md`).
+ * It gives nothing up: requests wait while there is no connection, and what had no answer when one ended is sent again
+ * on the next, so it may be executed twice.
  *
- * `ioredis` stays with its primary until the connection breaks. `node-redis` listens to a sentinel: from the word that its primary is down
- * until the word of another one, it sends nothing.
+ * `ioredis` stays with its primary until the connection breaks. `node-redis` listens to a sentinel: from the word that
+ * its primary is down until the word of another one, it sends nothing.
  */
 import { type Bytes, type Host, type Timer, ms } from '../../engine/index.ts';
 import type { ClientLibrary, Locator } from '../scenario.ts';
@@ -55,8 +56,15 @@ export class LibraryClient implements ServerClient {
         if (this.timer === null) this.openAfter(this.habits.retryMs);
       },
     });
-    this.listener = locator.sentinel === undefined || !this.habits.listens ? null : new SwitchListener(
-      host, locator.sentinel, () => this.leave(this.habits.retryMs), () => this.leave(NEWS_MS_MAX));
+    this.listener =
+      locator.sentinel === undefined || !this.habits.listens
+        ? null
+        : new SwitchListener(
+            host,
+            locator.sentinel,
+            () => this.leave(this.habits.retryMs),
+            () => this.leave(NEWS_MS_MAX),
+          );
   }
 
   /** It takes requests at any time. */

@@ -8,21 +8,30 @@ import { SentinelClient } from './sentinelClient.ts';
 import { SentinelOnceClient } from './sentinelOnceClient.ts';
 import { NamedClient, type ServerClient, type ServerClientEvents } from './serverClient.ts';
 
-/** A client that is not connected yet. `connectTimeoutMs` covers the connection and greetings; asking sentinels has its own limit. */
+/**
+ * A client that is not connected yet. `connectTimeoutMs` covers the connection and greetings; asking sentinels has its
+ * own limit.
+ */
 export const locatedClient = (
-  host: Host, locator: Locator, connectTimeoutMs: number, events: ServerClientEvents,
+  host: Host,
+  locator: Locator,
+  connectTimeoutMs: number,
+  events: ServerClientEvents,
 ): ServerClient => {
   const { password } = locator;
-  if (locator.sentinel !== undefined) return new SentinelClient(host, locator.sentinel, password, connectTimeoutMs, events);
+  if (locator.sentinel !== undefined)
+    return new SentinelClient(host, locator.sentinel, password, connectTimeoutMs, events);
   if (locator.sentinelOnce !== undefined) {
     return new SentinelOnceClient(host, locator.sentinelOnce, password, connectTimeoutMs, events);
   }
-  if (locator.cluster !== undefined) return new ClusterClient(host, locator.cluster.nodes, password, connectTimeoutMs, events);
+  if (locator.cluster !== undefined)
+    return new ClusterClient(host, locator.cluster.nodes, password, connectTimeoutMs, events);
   return new NamedClient(host, parseServerName(locator.server), connectTimeoutMs, events, authGreetings(password));
 };
 
 /**
- * The same way for a client that starts now, long after the others: it asks for an address even if they asked only once at their start.
+ * The same way for a client that starts now, long after the others: it asks for an address even if they asked only once
+ * at their start.
  */
 export const freshLocator = (locator: Locator): Locator => {
   const { password } = locator;
@@ -32,4 +41,4 @@ export const freshLocator = (locator: Locator): Locator => {
 };
 
 const withPassword = (choice: Locator, password: string | undefined): Locator =>
-  (password === undefined ? choice : { ...choice, password });
+  password === undefined ? choice : { ...choice, password };

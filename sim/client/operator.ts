@@ -1,6 +1,6 @@
 /**
- * The operator's client: sends one command of the plan to one server, over a connection of its own. It uses the virtual network like
- * everybody, so it can fail.
+ * The operator's client: sends one command of the plan to one server, over a connection of its own. It uses the virtual
+ * network like everybody, so it can fail.
  */
 import { type Bytes, ErrorReply, type Host, type Reply, Status } from '../../engine/index.ts';
 import { type Wording, phrase } from '../text/phrase.ts';
@@ -13,7 +13,10 @@ const ENDING = /^(?:shutdown(?!.* abort)|debug (?:segfault|panic|assert|oom|rest
 /** Commands that leave the connection open and never reply. */
 const SILENT = /^(?:client reply (?:off|skip)$|replconf (?:ack|getack) )/i;
 
-/** A reply in one line, with the members of a list one after the other. Kinds of replies that no such command has give `done`. */
+/**
+ * A reply in one line, with the members of a list one after the other. Kinds of replies that no such command has give
+ * `done`.
+ */
 export const describeReply = (reply: Reply): string => {
   if (reply === null) return 'nil';
   if (reply instanceof ErrorReply || reply instanceof Status) return reply.text;
@@ -42,12 +45,16 @@ export class Operator {
   };
 
   /**
-   * Sends one command. `done` gets one line: the server's answer, or why there is none. No answer counts as a refusal, as an error does,
-   * unless the command has none when it succeeds. Call it inside a turn. `connectMs`: how long the server may take until it hears the command; 0: as long as the kernel tries. The result ends
-   * the question, and nobody hears of an answer.
+   * Sends one command. `done` gets one line: the server's answer, or why there is none. No answer counts as a refusal,
+   * as an error does, unless the command has none when it succeeds. Call it inside a turn. `connectMs`: how long the
+   * server may take until it hears the command; 0: as long as the kernel tries. The result ends the question, and
+   * nobody hears of an answer.
    */
   run(
-    { address, port, password }: OperatedServer, argv: readonly Bytes[], done: (answer: Wording, isRefused: boolean) => void, connectMs: number = TIMEOUT_MS,
+    { address, port, password }: OperatedServer,
+    argv: readonly Bytes[],
+    done: (answer: Wording, isRefused: boolean) => void,
+    connectMs: number = TIMEOUT_MS,
   ): () => void {
     const { host } = this;
     if (host === null) return () => {};
@@ -59,22 +66,27 @@ export class Operator {
       done(text, isRefused);
       client.close('done');
     };
-    const client = new RedisClient(host, connectMs, {
-      opened: () => {
-        const line = argv.join(' ');
-        isSent = true;
-        client.send(argv, (reply) => {
-          if (reply !== undefined) end(describeReply(reply), reply instanceof ErrorReply);
-          else if (ENDING.test(line)) end(phrase('strike.closed'), false);
-          else if (!SILENT.test(line)) end(phrase('strike.noAnswer'), true);
-        });
-        // An error, such as NOAUTH, may still follow.
-        if (SILENT.test(line)) done(phrase('strike.sent'), false);
+    const client = new RedisClient(
+      host,
+      connectMs,
+      {
+        opened: () => {
+          const line = argv.join(' ');
+          isSent = true;
+          client.send(argv, (reply) => {
+            if (reply !== undefined) end(describeReply(reply), reply instanceof ErrorReply);
+            else if (ENDING.test(line)) end(phrase('strike.closed'), false);
+            else if (!SILENT.test(line)) end(phrase('strike.noAnswer'), true);
+          });
+          // An error, such as NOAUTH, may still follow.
+          if (SILENT.test(line)) done(phrase('strike.sent'), false);
+        },
+        lost: (reason) => {
+          if (!isSent) end(reason, true);
+        },
       },
-      lost: (reason) => {
-        if (!isSent) end(reason, true);
-      },
-    }, authGreetings(password ?? undefined));
+      authGreetings(password ?? undefined),
+    );
     client.open({ host: address, port });
     return () => {
       answered = true;

@@ -1,6 +1,6 @@
 /**
- * The client for workloads of the user's own. It finds its server as the simulator's clients do, and answers every request exactly once,
- * whatever happens to the connection.
+ * The client for workloads of the user's own. It finds its server as the simulator's clients do, and answers every
+ * request exactly once, whatever happens to the connection.
  *
  *   request: waiting --connected--> sent --answer--> over: ok, or failed     sent --no answer in time, connection lost--> over: unknown
  *            waiting --its time is up--> over: failed, since it was never sent
@@ -8,7 +8,15 @@
  * Always holds: a request is never sent twice; `failed` means that Redis guarantees that it was not executed.
  */
 import {
-  type Bytes, ErrorReply, type Host, type Reply, Status, type Timer, micros, ms, utf8,
+  type Bytes,
+  ErrorReply,
+  type Host,
+  type Reply,
+  Status,
+  type Timer,
+  micros,
+  ms,
+  utf8,
 } from '../../engine/index.ts';
 import type { Locator, WriteKind } from '../scenario.ts';
 import { locatedClient } from './locate.ts';
@@ -18,8 +26,8 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 export interface OwnClientOptions {
   /**
-   * The server, in the form that scenarios have for clients: `{ sentinel: … }`, `{ cluster: … }`, `{ server: 'host:port' }`. If missing:
-   * the way that fits the deployment.
+   * The server, in the form that scenarios have for clients: `{ sentinel: … }`, `{ cluster: … }`, `{ server:
+   * 'host:port' }`. If missing: the way that fits the deployment.
    */
   readonly to?: Locator;
   /** Virtual ms after which a request is given up; 1000 if missing. */
@@ -27,8 +35,8 @@ export interface OwnClientOptions {
 }
 
 /**
- * A server's answer as plain values. Text has one character per byte, so anything beyond ASCII is UTF-8 that is not decoded. Errors
- * appear only inside lists.
+ * A server's answer as plain values. Text has one character per byte, so anything beyond ASCII is UTF-8 that is not
+ * decoded. Errors appear only inside lists.
  */
 export type OwnReply = string | number | bigint | null | ErrorReply | readonly OwnReply[];
 
@@ -45,11 +53,13 @@ export type Answered = (answer: OwnAnswer) => void;
 
 export interface OwnClient {
   /**
-   * Sends one command, as soon as there is a connection. In a cluster its first argument is the key, and redirections are followed.
-   * Otherwise all commands use one connection, in order, so MULTI works.
+   * Sends one command, as soon as there is a connection. In a cluster its first argument is the key, and redirections
+   * are followed. Otherwise all commands use one connection, in order, so MULTI works.
    */
   send(words: readonly (string | number)[], answered?: Answered): void;
-  /** SADD of a member that is unique in the run. The ledger follows it: was it acknowledged, and is it there in the end? */
+  /**
+   * SADD of a member that is unique in the run. The ledger follows it: was it acknowledged, and is it there in the end?
+   */
   add(key: string, member: string, answered?: Answered): void;
   /** SET of a value that is unique in the run. The ledger follows it too. */
   set(key: string, value: string, answered?: Answered): void;
@@ -76,8 +86,12 @@ interface Request {
   isOver: boolean;
 }
 
-export const ownClient = (host: Host, owner: OwnerOfClient, to: Locator, timeoutMs: number = TIMEOUT_MS_DEFAULT): OwnClient =>
-  new RequestClient(host, owner, to, timeoutMs);
+export const ownClient = (
+  host: Host,
+  owner: OwnerOfClient,
+  to: Locator,
+  timeoutMs: number = TIMEOUT_MS_DEFAULT,
+): OwnClient => new RequestClient(host, owner, to, timeoutMs);
 
 class RequestClient implements OwnClient {
   private readonly host: Host;
@@ -100,7 +114,10 @@ class RequestClient implements OwnClient {
 
   send(words: readonly (string | number)[], answered: Answered = ignore): void {
     const request: Request = {
-      argv: words.map((word) => utf8(String(word))), answered, isOver: false, timer: this.host.setTimer(ms(this.timeoutMs), () => this.giveUp(request)),
+      argv: words.map((word) => utf8(String(word))),
+      answered,
+      isOver: false,
+      timer: this.host.setTimer(ms(this.timeoutMs), () => this.giveUp(request)),
     };
     if (this.isClosed) this.end(request, CLOSED);
     else if (this.client.isOpen) this.transmit(request);
@@ -126,7 +143,10 @@ class RequestClient implements OwnClient {
   }
 
   private write(kind: WriteKind, key: string, token: string, answered: Answered): void {
-    const { host, owner: { name, recorder, wrote } } = this;
+    const {
+      host,
+      owner: { name, recorder, wrote },
+    } = this;
     const operation = recorder.history.invoke(name, kind, utf8(key), utf8(token), micros(recorder.now()), host.cause());
     wrote(operation.key, kind);
     this.send([kind === 'setAdd' ? 'SADD' : 'SET', key, token], (answer) => {
@@ -152,7 +172,12 @@ class RequestClient implements OwnClient {
     this.client.send(request.argv, (reply) => {
       const end = endOfReply(reply);
       if (end === 'ok') this.end(request, { outcome: 'ok', reply: plain(reply as Reply), error: null });
-      else this.end(request, { outcome: end === 'refused' ? 'failed' : end, reply: null, error: reply instanceof ErrorReply ? reply.text : 'no answer' });
+      else
+        this.end(request, {
+          outcome: end === 'refused' ? 'failed' : end,
+          reply: null,
+          error: reply instanceof ErrorReply ? reply.text : 'no answer',
+        });
       // A server that refuses it now is not the primary we want: look for another one.
       if (end === 'refused') this.client.close('refused', request.argv[1]);
     });
@@ -186,7 +211,13 @@ const CLOSED: OwnAnswer = { outcome: 'failed', reply: null, error: 'the client i
 const plain = (reply: Reply): OwnReply => {
   if (reply instanceof Status) return reply.text;
   if (Array.isArray(reply)) return (reply as readonly Reply[]).map(plain);
-  if (typeof reply === 'string' || typeof reply === 'number' || typeof reply === 'bigint' || reply instanceof ErrorReply) return reply;
+  if (
+    typeof reply === 'string' ||
+    typeof reply === 'number' ||
+    typeof reply === 'bigint' ||
+    reply instanceof ErrorReply
+  )
+    return reply;
   return null;
 };
 

@@ -1,6 +1,6 @@
 /**
- * The availability probe of a zone: every 100 ms it sends one write and one read together, and gives them up after a second. A probe
- * without a connection tries to get one until its second is over.
+ * The availability probe of a zone: every 100 ms it sends one write and one read together, and gives them up after a
+ * second. A probe without a connection tries to get one until its second is over.
  *
  * An outage lasts from the sending of the first failed probe to the answer of the next successful one.
  */
@@ -65,8 +65,12 @@ export class Outage {
 
   /** How long access failed between two moments. */
   within(fromMicros: number, toMicros: number): number {
-    const overlap = (from: number, to: number): number => Math.max(0, Math.min(to, toMicros) - Math.max(from, fromMicros));
-    return this.spans.reduce((sum, [from, to]) => sum + overlap(from, to), this.since === null ? 0 : overlap(this.since, toMicros));
+    const overlap = (from: number, to: number): number =>
+      Math.max(0, Math.min(to, toMicros) - Math.max(from, fromMicros));
+    return this.spans.reduce(
+      (sum, [from, to]) => sum + overlap(from, to),
+      this.since === null ? 0 : overlap(this.since, toMicros),
+    );
   }
 }
 
@@ -74,22 +78,29 @@ export interface ProbeRecord {
   readonly spec: ProbeSpec;
   readonly write: Outage;
   readonly read: Outage;
-  /** The writes that were acknowledged in time, as columns: a long run has millions. `values`: the numbers that they wrote. */
+  /**
+   * The writes that were acknowledged in time, as columns: a long run has millions. `values`: the numbers that they
+   * wrote.
+   */
   readonly acknowledged: Readonly<Record<'values' | 'invokedAt' | 'completedAt', number[]>>;
 }
 
-export const newProbeRecord = (spec: ProbeSpec): ProbeRecord =>
-  ({ spec, write: new Outage(), read: new Outage(), acknowledged: { values: [], invokedAt: [], completedAt: [] } });
+export const newProbeRecord = (spec: ProbeSpec): ProbeRecord => ({
+  spec,
+  write: new Outage(),
+  read: new Outage(),
+  acknowledged: { values: [], invokedAt: [], completedAt: [] },
+});
 
 /** The key that a probe writes and reads. */
 export const probeKey = ({ key, name }: ProbeSpec): Bytes => bytes(key ?? `probe:${name}`);
 
 /** A program for the Host. It probes until `stopAtMicros`. */
-export const probeClient = (
-  record: ProbeRecord, now: () => number, stopAtMicros: number,
-) => (host: Host): void => {
-  new Probe(record, now, stopAtMicros, host).start();
-};
+export const probeClient =
+  (record: ProbeRecord, now: () => number, stopAtMicros: number) =>
+  (host: Host): void => {
+    new Probe(record, now, stopAtMicros, host).start();
+  };
 
 /** One write and read that were sent. */
 interface Pending {
@@ -118,10 +129,12 @@ class Probe {
     this.stopAtMicros = stopAtMicros;
     this.host = host;
     this.key = probeKey(record.spec);
-    this.client = locatedClient(host, record.spec, TIMEOUT_MS, { opened: () => {
-      this.connections++;
-      this.sendLatest();
-    } });
+    this.client = locatedClient(host, record.spec, TIMEOUT_MS, {
+      opened: () => {
+        this.connections++;
+        this.sendLatest();
+      },
+    });
   }
 
   start(): void {

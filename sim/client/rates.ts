@@ -22,7 +22,10 @@ export const rateAt = ({ operationsPerSecond, rates = [] }: Rated, atMs: number)
 export const periodMs = (spec: Rated, atMs: number): number => {
   if (spec.rates === undefined) return periodOf(spec.operationsPerSecond);
   const change = spec.rates.find((one) => one.atMs > atMs);
-  return Math.min(periodOf(rateAt(spec, atMs)), change === undefined ? Infinity : Math.max(1, Math.ceil(change.atMs - atMs)));
+  return Math.min(
+    periodOf(rateAt(spec, atMs)),
+    change === undefined ? Infinity : Math.max(1, Math.ceil(change.atMs - atMs)),
+  );
 };
 
 /** The lowest and the highest of its rates. */

@@ -1,13 +1,12 @@
 /**
- * A reader: sends GETs for registers that other clients write, at a fixed rate, to its servers in turn, over one connection each. If a
- * read gets no answer in time, its connection is closed. Without a connection a read fails unsent, and starts a new attempt to connect.
- * With `readsFrom: 'replicas'` the servers are those that sentinels list, and a read fails unsent only if none of them is connected.
+ * A reader: sends GETs for registers that other clients write, at a fixed rate, to its servers in turn, over one
+ * connection each. If a read gets no answer in time, its connection is closed. Without a connection a read fails
+ * unsent, and starts a new attempt to connect. With `readsFrom: 'replicas'` the servers are those that sentinels list,
+ * and a read fails unsent only if none of them is connected.
  *
  * A server that refuses a read is kept, since the reader wants just this one.
  */
-import {
-  type Bytes, ErrorReply, type Host, type Reply, bytes, micros, ms,
-} from '../../engine/index.ts';
+import { type Bytes, ErrorReply, type Host, type Reply, bytes, micros, ms } from '../../engine/index.ts';
 import type { ClientSpec, Locator } from '../scenario.ts';
 import { DISCONNECTED } from './clientRecord.ts';
 import { HeardClient } from './heardClient.ts';
@@ -30,11 +29,11 @@ interface Sources {
 }
 
 /** A program for the Host that reads `keys` in turn; without keys it does nothing. `phaseMs` shifts its ticks. */
-export const readerClient = (
-  spec: ClientSpec, keys: readonly Bytes[], recorder: Recorder, phaseMs: number,
-) => (host: Host): void => {
-  if (keys.length > 0) new Reader(spec, keys, recorder, host).start(phaseMs);
-};
+export const readerClient =
+  (spec: ClientSpec, keys: readonly Bytes[], recorder: Recorder, phaseMs: number) =>
+  (host: Host): void => {
+    if (keys.length > 0) new Reader(spec, keys, recorder, host).start(phaseMs);
+  };
 
 /** The servers that a reader asks, and how each is reached. */
 export const readerLocators = (spec: ClientSpec): readonly Locator[] => {
@@ -65,8 +64,9 @@ const replicaSources = (replicas: ReplicaClients): Sources => ({
 });
 
 const sourcesOf = (host: Host, spec: ClientSpec): Sources =>
-  (spec.readsFrom === 'replicas' && spec.sentinel !== undefined
-    ? replicaSources(new ReplicaClients(host, spec.sentinel, spec.password, spec.timeoutMs)) : fixedSources(host, spec));
+  spec.readsFrom === 'replicas' && spec.sentinel !== undefined
+    ? replicaSources(new ReplicaClients(host, spec.sentinel, spec.password, spec.timeoutMs))
+    : fixedSources(host, spec);
 
 class Reader {
   private readonly spec: ClientSpec;

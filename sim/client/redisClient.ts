@@ -5,9 +5,7 @@
  *   idle --open--> opening --connected, every greeting accepted--> open --lost, close--> idle
  *                     '--failed, timeout, a greeting refused--> idle
  */
-import type {
-  Bytes, Connection, ConnectionHandlers, Host, NetError, Reply, Timer,
-} from '../../engine/index.ts';
+import type { Bytes, Connection, ConnectionHandlers, Host, NetError, Reply, Timer } from '../../engine/index.ts';
 import { ErrorReply, ProtocolError, ReplyDecoder, bytes, encodeCommand, ms } from '../../engine/index.ts';
 
 /** The answer to a request; undefined: the connection was lost first. (A nil answer is null.) */
@@ -51,14 +49,18 @@ export class RedisClient implements ConnectionHandlers {
   private attemptTimer: Timer | null = null;
   private decoder: ReplyDecoder = new ReplyDecoder();
   /**
-   * Callbacks for the next answers, from index `waitingHead` to `waitingEnd`. The array never gets shorter while the connection is open.
+   * Callbacks for the next answers, from index `waitingHead` to `waitingEnd`. The array never gets shorter while the
+   * connection is open.
    */
   private waiting: Answer[] = [];
   private waitingHead = 0;
   private waitingEnd = 0;
   private generation = 0;
 
-  /** `connectTimeoutMs` covers the time from `open` until the greetings are accepted; 0: it waits for as long as the kernel tries. */
+  /**
+   * `connectTimeoutMs` covers the time from `open` until the greetings are accepted; 0: it waits for as long as the
+   * kernel tries.
+   */
   constructor(host: Host, connectTimeoutMs: number, events: RedisClientEvents, greetings: readonly Greeting[] = []) {
     this.host = host;
     this.connectTimeoutMs = connectTimeoutMs;
@@ -85,7 +87,8 @@ export class RedisClient implements ConnectionHandlers {
     if (this.connection !== null || this.attempt !== null) return;
     const generation = ++this.generation;
     this.attempt = { cancel: (): void => {} };
-    if (this.connectTimeoutMs > 0) this.attemptTimer = this.host.setTimer(ms(this.connectTimeoutMs), () => this.failed('connect timeout'));
+    if (this.connectTimeoutMs > 0)
+      this.attemptTimer = this.host.setTimer(ms(this.connectTimeoutMs), () => this.failed('connect timeout'));
     this.host.resolve(server.host, (addresses) => {
       if (generation !== this.generation) return;
       const address = addresses[0];
@@ -123,7 +126,8 @@ export class RedisClient implements ConnectionHandlers {
           continue;
         }
         // An error that nobody asked for is how a server turns a client away.
-        if (this.waitingHead === this.waitingEnd) throw new ProtocolError(reply instanceof ErrorReply ? reply.text : 'an answer to nothing');
+        if (this.waitingHead === this.waitingEnd)
+          throw new ProtocolError(reply instanceof ErrorReply ? reply.text : 'an answer to nothing');
         const answer = this.waiting[this.waitingHead++] as Answer;
         if (this.waitingHead === this.waitingEnd) {
           this.waitingHead = 0;
@@ -204,5 +208,8 @@ const MESSAGE = 'message';
 
 /** A message from a channel, not an answer. */
 const isMessage = (reply: Reply): reply is readonly [Bytes, Bytes, Bytes] =>
-  Array.isArray(reply) && reply.length === 3 && reply[0] === MESSAGE
-  && typeof reply[1] === 'string' && typeof reply[2] === 'string';
+  Array.isArray(reply) &&
+  reply.length === 3 &&
+  reply[0] === MESSAGE &&
+  typeof reply[1] === 'string' &&
+  typeof reply[2] === 'string';

@@ -1,6 +1,6 @@
 /**
- * Connections to the replicas that sentinels list for a primary, if they say themselves that they are replicas. The list is asked for
- * again after a connection was lost, when the primary changes, and at intervals.
+ * Connections to the replicas that sentinels list for a primary, if they say themselves that they are replicas. The
+ * list is asked for again after a connection was lost, when the primary changes, and at intervals.
  *
  * Source: "Connecting to replicas" in "Guidelines for Redis clients with support for Redis Sentinel".
  */
@@ -31,10 +31,12 @@ export class ReplicaClients {
     this.connectTimeoutMs = connectTimeoutMs;
     this.greetings = [...authGreetings(password), roleGreeting('replica')];
     this.sentinels = new Sentinels(host, service);
-    this.listener = !service.listens ? null : new SwitchListener(host, service, (_to, sentinel) => {
-      this.sentinels.prefer(sentinel);
-      this.refresh();
-    });
+    this.listener = !service.listens
+      ? null
+      : new SwitchListener(host, service, (_to, sentinel) => {
+          this.sentinels.prefer(sentinel);
+          this.refresh();
+        });
   }
 
   /** The connections that are open. */
@@ -81,9 +83,13 @@ export class ReplicaClients {
   private clientAt(place: string, server: ServerName): NamedClient {
     const known = this.clients.get(place);
     if (known !== undefined) return known;
-    const client = new NamedClient(this.host, server, this.connectTimeoutMs, {
-      lost: () => this.refreshAfter(SENTINEL_RETRY_MS),
-    }, this.greetings);
+    const client = new NamedClient(
+      this.host,
+      server,
+      this.connectTimeoutMs,
+      { lost: () => this.refreshAfter(SENTINEL_RETRY_MS) },
+      this.greetings,
+    );
     this.clients.set(place, client);
     return client;
   }

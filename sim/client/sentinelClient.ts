@@ -1,6 +1,6 @@
 /**
- * A client that finds its primary through the sentinels, as their documentation asks for: it asks them before every connect,
- * makes sure that the server calls itself a primary, and begins anew whenever the connection goes.
+ * A client that finds its primary through the sentinels, as their documentation asks for: it asks them before every
+ * connect, makes sure that the server calls itself a primary, and begins anew whenever the connection goes.
  *
  *   idle --open--> asking --told--> connecting --ROLE says primary--> open
  *   asking --nobody knows--> waiting          connecting --failed, or no primary--> waiting
@@ -32,16 +32,24 @@ export class SentinelClient implements ServerClient {
   private state: State = { kind: 'idle' };
 
   constructor(
-    host: Host, service: FollowedService, password: string | undefined, connectTimeoutMs: number, events: ServerClientEvents,
+    host: Host,
+    service: FollowedService,
+    password: string | undefined,
+    connectTimeoutMs: number,
+    events: ServerClientEvents,
   ) {
     this.host = host;
     this.events = events;
     this.sentinels = new Sentinels(host, service);
-    this.listener = !service.listens ? null
+    this.listener = !service.listens
+      ? null
       : new SwitchListener(host, service, (to, sentinel) => this.switched(to, sentinel));
-    this.client = new RedisClient(host, connectTimeoutMs, {
-      opened: () => this.opened(), lost: (reason) => this.lost(reason),
-    }, [...authGreetings(password), roleGreeting('primary')]);
+    this.client = new RedisClient(
+      host,
+      connectTimeoutMs,
+      { opened: () => this.opened(), lost: (reason) => this.lost(reason) },
+      [...authGreetings(password), roleGreeting('primary')],
+    );
   }
 
   get isOpen(): boolean {
@@ -108,7 +116,8 @@ export class SentinelClient implements ServerClient {
         this.events.lost?.(reason);
         this.open();
         break;
-      default: this.events.lost?.(reason);
+      default:
+        this.events.lost?.(reason);
     }
   }
 

@@ -1,6 +1,7 @@
 /**
- * A client that uses Sentinel wrongly: it asks for the primary once, when it starts, and keeps that address for ever. After a failover it
- * may find nobody there, a replica that refuses writes, or an old primary without replicas whose writes will be lost.
+ * A client that uses Sentinel wrongly: it asks for the primary once, when it starts, and keeps that address for ever.
+ * After a failover it may find nobody there, a replica that refuses writes, or an old primary without replicas whose
+ * writes will be lost.
  */
 import type { Bytes, Host } from '../../engine/index.ts';
 import type { SentinelService } from '../scenario.ts';
@@ -17,7 +18,11 @@ export class SentinelOnceClient implements ServerClient {
   private server: ServerName | null = null;
 
   constructor(
-    host: Host, service: SentinelService, password: string | undefined, connectTimeoutMs: number, events: ServerClientEvents,
+    host: Host,
+    service: SentinelService,
+    password: string | undefined,
+    connectTimeoutMs: number,
+    events: ServerClientEvents,
   ) {
     this.sentinels = new Sentinels(host, service);
     this.client = new RedisClient(host, connectTimeoutMs, events, authGreetings(password));

@@ -1,11 +1,20 @@
 /**
- * The sentinels that a client knows. They are asked in turn, each with a short time limit and over a connection of its own, until one has
- * an answer; errors, silence and null answers lead to the next. The one that answered is asked first the next time.
+ * The sentinels that a client knows. They are asked in turn, each with a short time limit and over a connection of its
+ * own, until one has an answer; errors, silence and null answers lead to the next. The one that answered is asked first
+ * the next time.
  *
- * Source: steps 1 and 2 of "Guidelines for Redis clients with support for Redis Sentinel", and "Connecting to replicas" there.
+ * Source: steps 1 and 2 of "Guidelines for Redis clients with support for Redis Sentinel", and "Connecting to replicas"
+ * there.
  */
 import {
-  type Bytes, type Host, type Reply, SENTINEL_COMMAND, assert, bytes, detach, utf8,
+  type Bytes,
+  type Host,
+  type Reply,
+  SENTINEL_COMMAND,
+  assert,
+  bytes,
+  detach,
+  utf8,
 } from '../../engine/index.ts';
 import type { SentinelService } from '../scenario.ts';
 import { authGreetings } from './greetings.ts';
@@ -46,7 +55,9 @@ export class Sentinels {
     this.ask([SENTINEL, bytes(SENTINEL_COMMAND.primaryAddress), this.name], readAddress, done);
   }
 
-  /** Asks for the addresses of the replicas, without those that the sentinel finds down; null if no sentinel knows them. */
+  /**
+   * Asks for the addresses of the replicas, without those that the sentinel finds down; null if no sentinel knows them.
+   */
   askReplicas(done: (servers: readonly ServerName[] | null) => void): void {
     this.ask([SENTINEL, REPLICAS, this.name], readReplicas, done);
   }
@@ -63,7 +74,11 @@ export class Sentinels {
     this.order = [sentinel, ...this.order.filter((other) => !sameServer(other, sentinel))];
   }
 
-  private ask<Value>(argv: readonly Bytes[], read: (reply: Reply) => Value | null, done: (value: Value | null) => void): void {
+  private ask<Value>(
+    argv: readonly Bytes[],
+    read: (reply: Reply) => Value | null,
+    done: (value: Value | null) => void,
+  ): void {
     assert(this.asking === null, 'one question at a time');
     const round = this.order;
     const askNext = (place: number): void => {
@@ -81,17 +96,22 @@ export class Sentinels {
           return value === null ? 'it does not know' : null;
         },
       };
-      const client: RedisClient = new RedisClient(this.host, this.timeoutMs, {
-        opened: () => {
-          this.asking = null;
-          client.close('answered');
-          this.prefer(sentinel);
-          done(value);
+      const client: RedisClient = new RedisClient(
+        this.host,
+        this.timeoutMs,
+        {
+          opened: () => {
+            this.asking = null;
+            client.close('answered');
+            this.prefer(sentinel);
+            done(value);
+          },
+          lost: () => {
+            if (this.asking === client) askNext(place + 1);
+          },
         },
-        lost: () => {
-          if (this.asking === client) askNext(place + 1);
-        },
-      }, [...this.greetings, question]);
+        [...this.greetings, question],
+      );
       this.asking = client;
       client.open(sentinel);
     };
@@ -99,16 +119,18 @@ export class Sentinels {
   }
 }
 
-export const sameServer = (left: ServerName, right: ServerName): boolean => left.host === right.host && left.port === right.port;
+export const sameServer = (left: ServerName, right: ServerName): boolean =>
+  left.host === right.host && left.port === right.port;
 
 /** An address from a sentinel's answer or message; null if it has none, as when a name could not be resolved yet. */
 export const readServer = (host: unknown, port: unknown): ServerName | null => {
-  if (typeof host !== 'string' || host === '' || typeof port !== 'string' || !/^[1-9][0-9]{0,4}$/.test(port)) return null;
+  if (typeof host !== 'string' || host === '' || typeof port !== 'string' || !/^[1-9][0-9]{0,4}$/.test(port))
+    return null;
   return { host: detach(host as Bytes), port: Number(port) };
 };
 
 const readAddress = (reply: Reply): ServerName | null =>
-  (Array.isArray(reply) && reply.length === 2 ? readServer(reply[0], reply[1]) : null);
+  Array.isArray(reply) && reply.length === 2 ? readServer(reply[0], reply[1]) : null;
 
 const readReplicas = (reply: Reply): readonly ServerName[] | null => {
   if (!Array.isArray(reply)) return null;

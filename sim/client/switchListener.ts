@@ -1,16 +1,15 @@
 /**
- * Listens to one sentinel for the news that the primary is another one. When that sentinel goes, or is silent, it listens to
- * the next. Nobody tells what was said meanwhile: news hastens a client, which must find its primary without them too.
+ * Listens to one sentinel for the news that the primary is another one. When that sentinel goes, or is silent, it
+ * listens to the next. Nobody tells what was said meanwhile: news hastens a client, which must find its primary without
+ * them too.
  *
  *   stopped --start--> listening --lost--> waiting --SENTINEL_RETRY_MS--> listening (to the next sentinel)
  *   listening, waiting --stop--> stopped
  *
- * Source: "Subscribe to Sentinel events to improve responsiveness" in "Guidelines for Redis clients with support for Redis
- * Sentinel"; the message in the documentation of Sentinel, "Pub/Sub messages".
+ * Source: "Subscribe to Sentinel events to improve responsiveness" in "Guidelines for Redis clients with support for
+ * Redis Sentinel"; the message in the documentation of Sentinel, "Pub/Sub messages".
  */
-import {
-  type Bytes, type Host, INSTANCE_WORD, SENTINEL_EVENT, type Timer, bytes, ms,
-} from '../../engine/index.ts';
+import { type Bytes, type Host, INSTANCE_WORD, SENTINEL_EVENT, type Timer, bytes, ms } from '../../engine/index.ts';
 import type { SentinelService } from '../scenario.ts';
 import { authGreetings, subscribeGreeting } from './greetings.ts';
 import { RedisClient, type ServerName, parseServerName } from './redisClient.ts';
@@ -42,20 +41,30 @@ export class SwitchListener {
   private isPingOpen = false;
 
   /** `down`: the sentinel has found the primary down; null: nobody wants to know. */
-  constructor(host: Host, { name, sentinels, password }: SentinelService, switched: SwitchHandler, down: (() => void) | null = null) {
+  constructor(
+    host: Host,
+    { name, sentinels, password }: SentinelService,
+    switched: SwitchHandler,
+    down: (() => void) | null = null,
+  ) {
     this.host = host;
     this.name = name;
     this.sentinels = sentinels.map(parseServerName);
     this.switched = switched;
     this.down = down;
-    this.client = new RedisClient(host, SENTINEL_TIMEOUT_MS, {
-      opened: () => {
-        this.isPingOpen = false;
-        this.setTimer(LISTENER_PING_PERIOD_MS, () => this.ping());
+    this.client = new RedisClient(
+      host,
+      SENTINEL_TIMEOUT_MS,
+      {
+        opened: () => {
+          this.isPingOpen = false;
+          this.setTimer(LISTENER_PING_PERIOD_MS, () => this.ping());
+        },
+        lost: () => this.lost(),
+        message: (channel, text) => this.heard(channel, text),
       },
-      lost: () => this.lost(),
-      message: (channel, text) => this.heard(channel, text),
-    }, [...authGreetings(password), ...(down === null ? [SWITCH] : [SWITCH, DOWN]).map(subscribeGreeting)]);
+      [...authGreetings(password), ...(down === null ? [SWITCH] : [SWITCH, DOWN]).map(subscribeGreeting)],
+    );
   }
 
   start(): void {

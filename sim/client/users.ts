@@ -1,5 +1,6 @@
 /**
- * The clients and probes of a scenario, and the program that creates its cluster. The same programs run on simulated and on real servers.
+ * The clients and probes of a scenario, and the program that creates its cluster. The same programs run on simulated
+ * and on real servers.
  */
 import { type Host, ms } from '../../engine/index.ts';
 import type { ClientSpec, ExpandedScenario } from '../scenario.ts';
@@ -35,34 +36,57 @@ export interface Usage {
 
 /** Clients come first, then probes, which continue during settling. */
 export const usersOf = (
-  { workload: { clients }, durationMs, settlingMs }: ExpandedScenario, { history, probes, now, seed, phaseMs }: Usage,
+  { workload: { clients }, durationMs, settlingMs }: ExpandedScenario,
+  { history, probes, now, seed, phaseMs }: Usage,
 ): readonly User[] => {
   const registers = readableKeys(clients);
   const recorder = { history, now, stopAtMicros: durationMs * MICROS_PER_MS, ...(seed === undefined ? {} : { seed }) };
   const probesStopAt = (durationMs + Math.max(0, settlingMs - QUIET_MS)) * MICROS_PER_MS;
   return [
     ...clients.map((spec): User => ({
-      name: spec.name, zone: spec.zone, program: during(spec, recorder, (until) =>
-        (isWriter(spec) ? workloadClient(spec, until, phaseMs(spec)) : readerClient(spec, registers, until, phaseMs(spec)))),
+      name: spec.name,
+      zone: spec.zone,
+      program: during(spec, recorder, (until) =>
+        isWriter(spec)
+          ? workloadClient(spec, until, phaseMs(spec))
+          : readerClient(spec, registers, until, phaseMs(spec)),
+      ),
     })),
     ...probes.map((record): User => ({
-      name: record.spec.name, zone: record.spec.zone, program: probeClient(record, now, probesStopAt),
+      name: record.spec.name,
+      zone: record.spec.zone,
+      program: probeClient(record, now, probesStopAt),
     })),
   ];
 };
 
 /** The client's program, for its part of the run. */
-const during = ({ fromMs, untilMs }: ClientSpec, recorder: Recorder, programFor: (recorder: Recorder) => User['program']): User['program'] => {
-  const program = programFor(untilMs === undefined ? recorder : { ...recorder, stopAtMicros: Math.min(recorder.stopAtMicros, untilMs * MICROS_PER_MS) });
+const during = (
+  { fromMs, untilMs }: ClientSpec,
+  recorder: Recorder,
+  programFor: (recorder: Recorder) => User['program'],
+): User['program'] => {
+  const program = programFor(
+    untilMs === undefined
+      ? recorder
+      : { ...recorder, stopAtMicros: Math.min(recorder.stopAtMicros, untilMs * MICROS_PER_MS) },
+  );
   if (fromMs === undefined) return program;
-  return (host) => void host.setTimer(ms(Math.max(0, fromMs - Math.floor(recorder.now() / MICROS_PER_MS))), () => program(host));
+  return (host) =>
+    void host.setTimer(ms(Math.max(0, fromMs - Math.floor(recorder.now() / MICROS_PER_MS))), () => program(host));
 };
 
 /** The program that creates the topology's cluster, if it has one to be created. */
 export const creatorOf = ({ topology }: ExpandedScenario, heard: Pick<ClusterCreation, 'created' | 'waits'>): User => {
   const first = topology.processes.find(({ name }) => name === topology.cluster?.create[0]);
   return {
-    name: 'cluster-creator', zone: topology.machines.find(({ name }) => name === first?.machine)?.zone ?? 'operator',
-    program: clusterCreator({ ...heard, nodes: clusterPlaces(topology), parts: partsOf(topology), password: clusterPassword(topology) }),
+    name: 'cluster-creator',
+    zone: topology.machines.find(({ name }) => name === first?.machine)?.zone ?? 'operator',
+    program: clusterCreator({
+      ...heard,
+      nodes: clusterPlaces(topology),
+      parts: partsOf(topology),
+      password: clusterPassword(topology),
+    }),
   };
 };

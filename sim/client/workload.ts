@@ -1,7 +1,7 @@
 /**
- * A workload client: the loop that all kinds have in common. An open loop sends at a fixed rate, a closed one when the last answer has
- * come. If an operation gets no answer in time, its connection is closed. Without a connection operations fail unsent, and each starts a
- * new attempt to connect. What to send, and what answers mean, is in `work/`.
+ * A workload client: the loop that all kinds have in common. An open loop sends at a fixed rate, a closed one when the
+ * last answer has come. If an operation gets no answer in time, its connection is closed. Without a connection
+ * operations fail unsent, and each starts a new attempt to connect. What to send, and what answers mean, is in `work/`.
  */
 import { type Bytes, type Host, ms } from '../../engine/index.ts';
 import { type ClientRecord, DISCONNECTED } from './clientRecord.ts';
@@ -25,19 +25,27 @@ export { type WriterSpec, isWriter, workloadKeys } from './work/keys.ts';
 export type { Recorder } from './work/work.ts';
 
 /** A program for the Host. `phaseMs` shifts its ticks, so that clients do not all send at once. */
-export const workloadClient = (spec: WriterSpec, recorder: Recorder, phaseMs: number) => (host: Host): void => {
-  new WorkloadClient(spec, recorder, host).start(phaseMs);
-};
+export const workloadClient =
+  (spec: WriterSpec, recorder: Recorder, phaseMs: number) =>
+  (host: Host): void => {
+    new WorkloadClient(spec, recorder, host).start(phaseMs);
+  };
 
 const workOf = (spec: WriterSpec, worker: Worker): Work => {
   switch (spec.kind) {
     case 'setAdd':
-    case 'register': return new LedgerWork(worker, { ...spec, kind: spec.kind });
-    case 'sharedRegister': return new SharedRegisterWork(worker);
-    case 'queue': return new QueueWork(worker, spec);
-    case 'counter': return new CounterWork(worker);
-    case 'lock': return new LockWork(worker, spec.lock ?? LOCK_DEFAULT);
-    case 'multiKey': return new MultiKeyWork(worker);
+    case 'register':
+      return new LedgerWork(worker, { ...spec, kind: spec.kind });
+    case 'sharedRegister':
+      return new SharedRegisterWork(worker);
+    case 'queue':
+      return new QueueWork(worker, spec);
+    case 'counter':
+      return new CounterWork(worker);
+    case 'lock':
+      return new LockWork(worker, spec.lock ?? LOCK_DEFAULT);
+    case 'multiKey':
+      return new MultiKeyWork(worker);
   }
 };
 
@@ -57,7 +65,10 @@ class WorkloadClient {
     this.host = host;
     this.work = workOf(spec, { name: spec.name, host, recorder, keys: workloadKeys(spec) });
     const events = { opened: (): void => this.opened() };
-    this.client = spec.like === undefined ? locatedClient(host, spec, spec.timeoutMs, events) : new LibraryClient(host, spec.like, spec, events);
+    this.client =
+      spec.like === undefined
+        ? locatedClient(host, spec, spec.timeoutMs, events)
+        : new LibraryClient(host, spec.like, spec, events);
   }
 
   start(phaseMs: number): void {

@@ -1,10 +1,11 @@
 /**
  * The names in one data directory, as programs see them and as the disk would have them after a power loss.
  *
- * Changes of names are kept in order, like a journal, until the directory is synced or the kernel writes back. A power loss keeps the
- * first few of them, by a random draw: a rename that was not synced can be undone, but never one without all later ones. Written bytes
- * also keep their order, across files: the first part of all writes that were not synced survives. Syncing a new file makes its name
- * durable too, as journalling file systems do; it does not do that for a rename.
+ * Changes of names are kept in order, like a journal, until the directory is synced or the kernel writes back. A power
+ * loss keeps the first few of them, by a random draw: a rename that was not synced can be undone, but never one without
+ * all later ones. Written bytes also keep their order, across files: the first part of all writes that were not synced
+ * survives. Syncing a new file makes its name durable too, as journalling file systems do; it does not do that for a
+ * rename.
  */
 import { type Bytes, EMPTY, bytes, compare } from '../../engine/core/bytes.ts';
 import { hashText } from '../../engine/core/hash.ts';
@@ -120,7 +121,8 @@ export class DataDirectory {
     this.changes = [];
     this.files = new Map(this.durableFiles);
     const keptEnds = isOutOfOrder ? null : this.drawCut(draws);
-    for (const inode of this.files.values()) inode.losePower(draws, keptEnds === null ? null : keptEnds.get(inode) ?? inode.durable);
+    for (const inode of this.files.values())
+      inode.losePower(draws, keptEnds === null ? null : (keptEnds.get(inode) ?? inode.durable));
   }
 
   /** A first part of all writes that were not durable survives. Returns for each file up to where that is. */
@@ -153,8 +155,8 @@ export class DataDirectory {
   }
 
   /**
-   * File systems of Linux write a file's contents before it is renamed over another one (auto_da_alloc of ext4), so programs find the old
-   * or the new contents.
+   * File systems of Linux write a file's contents before it is renamed over another one (auto_da_alloc of ext4), so
+   * programs find the old or the new contents.
    */
   private commit(count: number, takesContents = true): void {
     for (const change of this.changes.splice(0, count)) {
@@ -174,6 +176,11 @@ export const fileError = (code: FileError, path: string): HostFileError => new H
 
 /** Without `./`, double slashes, and a slash at the end; the root is an empty text. */
 const plain = (path: Bytes): Bytes =>
-  bytes(path.split('/').filter((part) => part !== '' && part !== '.').join('/'));
+  bytes(
+    path
+      .split('/')
+      .filter((part) => part !== '' && part !== '.')
+      .join('/'),
+  );
 
 const parentOf = (name: Bytes): Bytes => bytes(name.slice(0, Math.max(0, name.lastIndexOf('/'))));

@@ -1,9 +1,9 @@
 /**
  * The disk of one machine: its data directories, the time that syncs take, the kernel's write-back, and faults.
  *
- * One sync runs after the other. A write to a file that is being synced waits for the end of the sync, as the kernel locks those pages.
- * Faults are plain fields that a plan sets and clears (`sim/fault/diskKinds.ts`). A stuck disk finishes its syncs, in their order, when
- * it is no longer stuck.
+ * One sync runs after the other. A write to a file that is being synced waits for the end of the sync, as the kernel
+ * locks those pages. Faults are plain fields that a plan sets and clears (`sim/fault/diskKinds.ts`). A stuck disk
+ * finishes its syncs, in their order, when it is no longer stuck.
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { hashText, mix32 } from '../../engine/core/hash.ts';
@@ -55,7 +55,10 @@ export class Disk {
   isLying = false;
   /** After a power loss any of the sectors that were not durable may be there, not just the first ones. */
   losesOutOfOrder = false;
-  /** A power loss undoes every change of names that was not synced; without this fault only the last few of them, by a random draw. */
+  /**
+   * A power loss undoes every change of names that was not synced; without this fault only the last few of them, by a
+   * random draw.
+   */
   undoesNames = false;
   readonly trouble: DiskTrouble = { lied: false, failedSync: false, rotted: false, tore: false };
   private isStuck = false;
@@ -153,8 +156,8 @@ export class Disk {
   }
 
   /**
-   * Begins a sync of everything that `inode` has now, or of names only, at the time `from`. `done` is called at its end, unless power is
-   * lost before.
+   * Begins a sync of everything that `inode` has now, or of names only, at the time `from`. `done` is called at its
+   * end, unless power is lost before.
    */
   sync(directory: DataDirectory, inode: Inode | null, from: Micros, done: (error: FileError | null) => void): void {
     const endsAt = this.takeTurn(directory, inode === null ? 0 : inode.size - inode.durable, from);
@@ -213,7 +216,8 @@ export class Disk {
     this.boot++;
     const draws = this.kernel.streams.named(`disk/${this.name}`);
     if (this.losesOutOfOrder) this.trouble.tore = true;
-    for (const directory of this.directories.values()) directory.losePower(draws, this.losesOutOfOrder, this.undoesNames, this.isLying);
+    for (const directory of this.directories.values())
+      directory.losePower(draws, this.losesOutOfOrder, this.undoesNames, this.isLying);
     this.dirty = [];
     this.stuckSyncs = [];
     this.stuckWaiters = [];
@@ -230,8 +234,13 @@ export class Disk {
     const position = draws.below(inode.size);
     inode.rot(position, draws.below(8));
     this.trouble.rotted = true;
-    this.kernel.observe(KIND.disk, this.node, position, hashText('rot'), this.kernel.tracing
-      ? { fault: 'rot', file: path, position } : null);
+    this.kernel.observe(
+      KIND.disk,
+      this.node,
+      position,
+      hashText('rot'),
+      this.kernel.tracing ? { fault: 'rot', file: path, position } : null,
+    );
     return true;
   }
 

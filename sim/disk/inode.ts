@@ -1,8 +1,8 @@
 /**
  * The contents of a file, and how much of it would survive a power loss.
  *
- * Always holds: bytes before `durable` survive, except those whose sync failed (the kernel considers such pages clean and never writes
- * them again). All later bytes can be read, but are at risk. A truncation is durable at once.
+ * Always holds: bytes before `durable` survive, except those whose sync failed (the kernel considers such pages clean
+ * and never writes them again). All later bytes can be read, but are at risk. A truncation is durable at once.
  */
 import { type Bytes, bytes } from '../../engine/core/bytes.ts';
 import { ChunkList } from '../../engine/core/chunkList.ts';
@@ -71,8 +71,8 @@ export class Inode {
   }
 
   /**
-   * Keeps what is durable, and the rest up to `keptEnd`, cut at the boundary of a sector. Null instead: each sector of the rest is kept
-   * or filled with zeros, by a random draw.
+   * Keeps what is durable, and the rest up to `keptEnd`, cut at the boundary of a sector. Null instead: each sector of
+   * the rest is kept or filled with zeros, by a random draw.
    */
   losePower(draws: RandomStream, keptEnd: number | null): void {
     const size = this.size;

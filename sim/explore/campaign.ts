@@ -1,14 +1,22 @@
 /**
- * A search over seeds and plans, in rounds of a fixed size. Half of each round are fresh seeds; the other half are new plans, made from
- * those of interesting runs.
+ * A search over seeds and plans, in rounds of a fixed size. Half of each round are fresh seeds; the other half are new
+ * plans, made from those of interesting runs.
  *
- * Always holds: the search depends only on its setup and on the results, which are taken in the order of the candidates. So neither the
- * number of workers nor an interruption between two rounds changes it.
+ * Always holds: the search depends only on its setup and on the results, which are taken in the order of the
+ * candidates. So neither the number of workers nor an interruption between two rounds changes it.
  */
 import { assert } from '../../engine/core/errors.ts';
 import { RandomStream } from '../random/streams.ts';
 import type { ResolvedScenario } from '../scenario.ts';
-import { type CampaignState, type ExcuseGroup, type FailureGroup, NEW_CAMPAIGN, type Tallies, detailIn, tallyFrom } from './campaignState.ts';
+import {
+  type CampaignState,
+  type ExcuseGroup,
+  type FailureGroup,
+  NEW_CAMPAIGN,
+  type Tallies,
+  detailIn,
+  tallyFrom,
+} from './campaignState.ts';
 import { type Candidate, expandedOf } from './candidate.ts';
 import { mergeCoverage } from './coverage.ts';
 import { type FailureClass, classIn, sameFailure } from './failureClass.ts';
@@ -55,15 +63,25 @@ export class Campaign {
     this.features = new Map(Object.entries(state.features));
     this.signatures = new Map(Object.entries(state.signatures));
     const { lost, unavailableMs, failoverMs } = state.tallies;
-    this.tallies = { lost: tallyFrom(lost), unavailableMs: tallyFrom(unavailableMs), failoverMs: tallyFrom(failoverMs) };
+    this.tallies = {
+      lost: tallyFrom(lost),
+      unavailableMs: tallyFrom(unavailableMs),
+      failoverMs: tallyFrom(failoverMs),
+    };
   }
 
   /** Everything that a later process needs to continue. */
   get state(): CampaignState {
     const { lost, unavailableMs, failoverMs } = this.tallies;
     return {
-      ...this.known, features: sortedRecord(this.features), signatures: sortedRecord(this.signatures),
-      tallies: { lost: Object.fromEntries(lost), unavailableMs: Object.fromEntries(unavailableMs), failoverMs: Object.fromEntries(failoverMs) },
+      ...this.known,
+      features: sortedRecord(this.features),
+      signatures: sortedRecord(this.signatures),
+      tallies: {
+        lost: Object.fromEntries(lost),
+        unavailableMs: Object.fromEntries(unavailableMs),
+        failoverMs: Object.fromEntries(failoverMs),
+      },
     };
   }
 
@@ -97,7 +115,8 @@ export class Campaign {
   private mutant(index: number): Candidate | null {
     const { scenario, firstSeed, shard, shards } = this.setup;
     const stream = new RandomStream(`${firstSeed}/explore/${shard}/${shards}/${this.known.rounds}/${index}`);
-    const objective = this.setup.objective !== null && stream.below(2) === 0 ? this.setup.objective : stream.pick(OBJECTIVES);
+    const objective =
+      this.setup.objective !== null && stream.below(2) === 0 ? this.setup.objective : stream.pick(OBJECTIVES);
     const parent = this.parent(objective, stream);
     if (parent === null) return null;
     const plan = expandedOf(scenario, parent).plan;
@@ -113,7 +132,8 @@ export class Campaign {
     const [first, second] = [stream.pick(list), stream.pick(list)];
     const chosen = second.tried < first.tried ? second : first;
     const best: Best = {
-      ...this.known.best, [objective]: list.map((one) => (one === chosen ? { ...one, tried: one.tried + 1 } : one)),
+      ...this.known.best,
+      [objective]: list.map((one) => (one === chosen ? { ...one, tried: one.tried + 1 } : one)),
     };
     this.known = { ...this.known, best };
     return candidateOf(chosen);
@@ -145,7 +165,8 @@ export class Campaign {
 }
 
 /** Without fields that only the search needs. */
-export const candidateOf = ({ seed, plan }: Candidate | Interesting): Candidate => (plan === undefined ? { seed } : { seed, plan });
+export const candidateOf = ({ seed, plan }: Candidate | Interesting): Candidate =>
+  plan === undefined ? { seed } : { seed, plan };
 
 const count = <Key>(counts: Map<Key, number>, key: Key): void => {
   counts.set(key, (counts.get(key) ?? 0) + 1);
@@ -153,29 +174,57 @@ const count = <Key>(counts: Map<Key, number>, key: Key): void => {
 
 /** A run belongs to one group: that of its earliest failure. */
 const addToGroups = (
-  groups: readonly FailureGroup[], candidate: Candidate, run: RunSummary, failure: FailureClass,
+  groups: readonly FailureGroup[],
+  candidate: Candidate,
+  run: RunSummary,
+  failure: FailureClass,
 ): readonly FailureGroup[] => {
   const failed = { ...candidateOf(candidate), traceHash: run.traceHash, entries: run.entries };
   const place = groups.findIndex((group) => sameFailure(group, failure));
   if (place < 0) {
-    return groups.length >= GROUPS_MAX ? groups
-      : [...groups, { ...classIn(failure), ...detailIn(run), count: 1, runs: [failed], smallest: { ...failed, ...detailIn(run) } }];
+    return groups.length >= GROUPS_MAX
+      ? groups
+      : [
+          ...groups,
+          {
+            ...classIn(failure),
+            ...detailIn(run),
+            count: 1,
+            runs: [failed],
+            smallest: { ...failed, ...detailIn(run) },
+          },
+        ];
   }
-  return groups.map((group, index) => (index !== place ? group : {
-    ...group, count: group.count + 1, runs: group.runs.length >= GROUP_RUNS_MAX ? group.runs : [...group.runs, failed],
-    smallest: failed.entries < group.smallest.entries ? { ...failed, ...detailIn(run) } : group.smallest,
-  }));
+  return groups.map((group, index) =>
+    index !== place
+      ? group
+      : {
+          ...group,
+          count: group.count + 1,
+          runs: group.runs.length >= GROUP_RUNS_MAX ? group.runs : [...group.runs, failed],
+          smallest: failed.entries < group.smallest.entries ? { ...failed, ...detailIn(run) } : group.smallest,
+        },
+  );
 };
 
 /** `excuse` has a class, and says in full what was forgiven and why. */
 export const addExcuse = (
-  groups: readonly ExcuseGroup[], { seed, plan }: Candidate, excuse: Excuse,
+  groups: readonly ExcuseGroup[],
+  { seed, plan }: Candidate,
+  excuse: Excuse,
 ): readonly ExcuseGroup[] => {
   const seeds = plan === undefined ? [seed] : [];
   const place = groups.findIndex((group) => sameFailure(group, excuse));
   if (place < 0) return groups.length >= GROUPS_MAX ? groups : [...groups, { ...excuse, count: 1, seeds }];
-  return groups.map((group, index) => (index !== place ? group
-    : { ...group, count: group.count + 1, seeds: group.seeds.length >= EXCUSED_SEEDS_MAX ? group.seeds : [...group.seeds, ...seeds] }));
+  return groups.map((group, index) =>
+    index !== place
+      ? group
+      : {
+          ...group,
+          count: group.count + 1,
+          seeds: group.seeds.length >= EXCUSED_SEEDS_MAX ? group.seeds : [...group.seeds, ...seeds],
+        },
+  );
 };
 
 const sortedRecord = (counts: ReadonlyMap<string, number>): Readonly<Record<string, number>> =>

@@ -1,11 +1,20 @@
-/** Reads the state file of a search. It may come from someone else, so every field that decides what runs is checked. */
+/**
+ * Reads the state file of a search. It may come from someone else, so every field that decides what runs is checked.
+ */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { type Field, type Fields, type ObjectField, orNull } from '../schema/field.ts';
 import { readingFile } from '../schema/problems.ts';
 import { readAs } from '../schema/readField.ts';
 import { ANYTHING, FREE_TEXT, TEXT, count, entries, like, listOf, record } from '../schema/stored.ts';
-import { CAMPAIGN_VERSION, type CampaignFile, type CampaignState, type FailureGroup, NEW_CAMPAIGN, detailIn } from './campaignState.ts';
+import {
+  CAMPAIGN_VERSION,
+  type CampaignFile,
+  type CampaignState,
+  type FailureGroup,
+  NEW_CAMPAIGN,
+  detailIn,
+} from './campaignState.ts';
 import { NO_COVERAGE } from './coverage.ts';
 
 const CAMPAIGNS_MAX = 1000;
@@ -20,36 +29,71 @@ const candidateLike = (model: object): Field =>
 const INTERESTING = listOf(candidateLike({ lost: 0, unavailableMs: 0, signature: '', features: [], tried: 0 }));
 
 const GROUP: ObjectField = {
-  ...classLike({ detail: '', count: 0 }, { runs: listOf(candidateLike({}), Infinity, 1) }, { smallest: candidateLike({ detail: '' }) }),
-  // Earlier builds did not record the smallest run. It is the one with the fewest steps among those kept, and of equal ones the earliest.
+  ...classLike(
+    { detail: '', count: 0 },
+    { runs: listOf(candidateLike({}), Infinity, 1) },
+    { smallest: candidateLike({ detail: '' }) },
+  ),
+  // Earlier builds did not record the smallest run. It is the one with the fewest steps among those kept, and of equal
+  // ones the earliest.
   finish: (group: FailureGroup) => ({
-    ...group, smallest: group.smallest ?? { ...group.runs.reduce((least, run) => (run.entries < least.entries ? run : least)), ...detailIn(group) },
+    ...group,
+    smallest: group.smallest ?? {
+      ...group.runs.reduce((least, run) => (run.entries < least.entries ? run : least)),
+      ...detailIn(group),
+    },
   }),
 };
 
 const { excuses: _excuses, firsts: _firsts, ...ALWAYS_SAVED } = NEW_CAMPAIGN;
 
 export const STATE: ObjectField = {
-  ...record(like(ALWAYS_SAVED, {
-    coverage: like(NO_COVERAGE, {}, { sometimes: entries(Infinity, count()) }),
-    best: record({ loss: INTERESTING, outage: INTERESTING, rare: INTERESTING }),
-    groups: listOf(GROUP),
-  }).fields, { excuses: listOf(classLike({ detail: '', count: 0, seeds: [] })), firsts: INTERESTING }),
+  ...record(
+    like(ALWAYS_SAVED, {
+      coverage: like(NO_COVERAGE, {}, { sometimes: entries(Infinity, count()) }),
+      best: record({ loss: INTERESTING, outage: INTERESTING, rare: INTERESTING }),
+      groups: listOf(GROUP),
+    }).fields,
+    { excuses: listOf(classLike({ detail: '', count: 0, seeds: [] })), firsts: INTERESTING },
+  ),
   // Earlier builds saved neither of the optional lists. Fields keep the order in which they are written.
   finish: (state: CampaignState) => ({ ...NEW_CAMPAIGN, ...state, firsts: state.firsts ?? state.best.rare }),
 };
 
 /** The metrics that are added up, and the lists that are traversed. */
 const SUMMARY = like({
-  traceHash: '', failures: [], detail: '', entries: 0, lost: 0, bugs: 0, unavailableMs: 0, failoverMs: [], virtualMs: 0, events: 0,
-  coverage: NO_COVERAGE, features: [], signature: '', excuses: [],
+  traceHash: '',
+  failures: [],
+  detail: '',
+  entries: 0,
+  lost: 0,
+  bugs: 0,
+  unavailableMs: 0,
+  failoverMs: [],
+  virtualMs: 0,
+  events: 0,
+  coverage: NO_COVERAGE,
+  features: [],
+  signature: '',
+  excuses: [],
 });
 
-const CAMPAIGNS = listOf(record({ scenario: TEXT, digest: TEXT, state: STATE }, { begun: listOf(orNull(SUMMARY)) }), CAMPAIGNS_MAX);
+const CAMPAIGNS = listOf(
+  record({ scenario: TEXT, digest: TEXT, state: STATE }, { begun: listOf(orNull(SUMMARY)) }),
+  CAMPAIGNS_MAX,
+);
 
 /** Takes the result of JSON.parse. Throws a `ScenarioError` that names the file. */
-export const readCampaignFile = (value: unknown, origin: string): CampaignFile => readingFile(origin, () => {
-  const { explore, campaigns } = readAs<CampaignFile>(record({ explore: count() }, { campaigns: ANYTHING }), value, '');
-  if (explore !== CAMPAIGN_VERSION) throw new ScenarioError(said`explore: is of version ${explore}, this build goes on from version ${CAMPAIGN_VERSION}`);
-  return { explore, campaigns: readAs(CAMPAIGNS, campaigns, 'campaigns') };
-});
+export const readCampaignFile = (value: unknown, origin: string): CampaignFile =>
+  readingFile(origin, () => {
+    const { explore, campaigns } = readAs<CampaignFile>(
+      record({ explore: count() }, { campaigns: ANYTHING }),
+      value,
+      '',
+    );
+    if (explore !== CAMPAIGN_VERSION)
+      throw new ScenarioError(
+        said`explore: is of version ${explore}, this build goes on from version ${CAMPAIGN_VERSION}`,
+      );
+    return { explore, campaigns: readAs(CAMPAIGNS, campaigns, 'campaigns') };
+  });

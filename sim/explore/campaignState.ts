@@ -64,21 +64,45 @@ export interface CampaignState {
 }
 
 export const NEW_CAMPAIGN: CampaignState = {
-  rounds: 0, runs: 0, fresh: 0, failedRuns: 0, virtualMs: 0, events: 0, bugs: 0, coverage: NO_COVERAGE,
-  tallies: { lost: {}, unavailableMs: {}, failoverMs: {} }, best: NOTHING_YET, firsts: [], groups: [], excuses: [], features: {}, signatures: {},
+  rounds: 0,
+  runs: 0,
+  fresh: 0,
+  failedRuns: 0,
+  virtualMs: 0,
+  events: 0,
+  bugs: 0,
+  coverage: NO_COVERAGE,
+  tallies: { lost: {}, unavailableMs: {}, failoverMs: {} },
+  best: NOTHING_YET,
+  firsts: [],
+  groups: [],
+  excuses: [],
+  features: {},
+  signatures: {},
 };
 
 export const tallyFrom = (counts: Readonly<Record<string, number>>): Map<number, number> =>
   new Map(Object.entries(counts).map(([value, count]) => [Number(value), count]));
 
-/** A hash of the setup without its prose, 16 hex digits: also of the order of its fields, which is that of their descriptions. */
+/**
+ * A hash of the setup without its prose, 16 hex digits: also of the order of its fields, which is that of their
+ * descriptions.
+ */
 export const setupDigest = (setup: CampaignSetup, more: readonly string[]): string => {
-  const { teaches: _teaches, topology: { name: _name, warnings: _warnings, notes: _notes, phrases: _phrases, ...topology }, ...scenario } = setup.scenario;
+  const {
+    teaches: _teaches,
+    topology: { name: _name, warnings: _warnings, notes: _notes, phrases: _phrases, ...topology },
+    ...scenario
+  } = setup.scenario;
   const processes = topology.processes.map(({ origin: _origin, ...process }) => process);
-  return digestOf([textWithout({ ...setup, scenario: { ...scenario, topology: { ...topology, processes } } }, OF_SCOPE), ...more]);
+  return digestOf([
+    textWithout({ ...setup, scenario: { ...scenario, topology: { ...topology, processes } } }, OF_SCOPE),
+    ...more,
+  ]);
 };
 
-const textWithout = (setup: unknown, fields: readonly string[]): string => JSON.stringify(setup, (name, value: unknown) => (fields.includes(name) ? undefined : value));
+const textWithout = (setup: unknown, fields: readonly string[]): string =>
+  JSON.stringify(setup, (name, value: unknown) => (fields.includes(name) ? undefined : value));
 
 /** Fields of a topology that describe the scope of a result, and change no run. */
 const OF_SCOPE: readonly string[] = ['omissions', 'chart', 'unplaced'];
@@ -88,7 +112,10 @@ const TOLD_LATER: readonly string[] = ['isContainer', 'phrases'];
 
 /** Prose of scenarios and importers that was reworded, and what a release had in its place; the oldest change first. */
 const WORDS: readonly (readonly [now: string, before: string])[] = [
-  ['everything runs as Redis 7.0.15, whatever the images say; --as has another version', 'the engine is that of Redis 7.0.15, whatever the images say'],
+  [
+    'everything runs as Redis 7.0.15, whatever the images say; --as has another version',
+    'the engine is that of Redis 7.0.15, whatever the images say',
+  ],
   [' differs from it: ', ' differs from it, and is not modelled: '],
   [
     'each container fails separately, and check also fails the Docker host that they share, unless the labels faultline.machine and faultline.zone, --place or --spread place them apart',
@@ -102,7 +129,9 @@ export const isOfSetup = (digest: string, setup: CampaignSetup, more: readonly s
   // Releases 7248f32 and fa176cb hashed the prose too.
   const texts = [textWithout(setup, OF_SCOPE), textWithout(setup, [...OF_SCOPE, ...TOLD_LATER])];
   // Each release has the words of those after it undone too.
-  const before = WORDS.flatMap((_, first) => texts.map((text) => WORDS.slice(first).reduce((changed, [now, then]) => changed.replaceAll(now, then), text)));
+  const before = WORDS.flatMap((_, first) =>
+    texts.map((text) => WORDS.slice(first).reduce((changed, [now, then]) => changed.replaceAll(now, then), text)),
+  );
   return [...texts, ...before].some((text) => digest === digestOf([text, ...more]));
 };
 
@@ -127,4 +156,7 @@ export interface SavedCampaign {
 }
 
 /** Only the fields of the detail. */
-export const detailIn = ({ detail, detailPhrase }: Detail): Detail => ({ detail, ...(detailPhrase === undefined ? {} : { detailPhrase }) });
+export const detailIn = ({ detail, detailPhrase }: Detail): Detail => ({
+  detail,
+  ...(detailPhrase === undefined ? {} : { detailPhrase }),
+});

@@ -1,8 +1,8 @@
 /**
  * What a campaign tries: a seed with the scenario's plan, or with a plan that the search has made.
  *
- * Failures are judged differently then: a scenario's expectations are for its own plan. If that is a list and the search has changed it,
- * only safety is judged. The expectations of a generated plan hold for any plan.
+ * Failures are judged differently then: a scenario's expectations are for its own plan. If that is a list and the
+ * search has changed it, only safety is judged. The expectations of a generated plan hold for any plan.
  */
 import { expandScenario, isExpanded } from '../fault/expandPlan.ts';
 import { SAFETY_ONLY, SERVED_CHECK } from '../run/judge.ts';
@@ -30,11 +30,18 @@ export const expandedOf = (scenario: ResolvedScenario, candidate: Candidate): Ex
   expandScenario(scenarioOf(scenario, candidate), candidate.seed);
 
 /**
- * How the candidate failed. If nobody wrote the plan by hand, entries without a target and checks without comparisons are no failures.
+ * How the candidate failed. If nobody wrote the plan by hand, entries without a target and checks without comparisons
+ * are no failures.
  */
-export const candidateFailures = (scenario: ResolvedScenario, candidate: Candidate, report: RunReport): readonly FailureClass[] => {
+export const candidateFailures = (
+  scenario: ResolvedScenario,
+  candidate: Candidate,
+  report: RunReport,
+): readonly FailureClass[] => {
   const failures = failureClasses(report);
   if (candidate.plan === undefined && isExpanded(scenario)) return failures;
   const unjudged = report.verdicts.filter(({ verdict }) => verdict !== 'violated').map(({ name }) => name);
-  return failures.filter(({ check }) => check !== PLAN_CHECK && (candidate.plan === undefined || !unjudged.includes(check)));
+  return failures.filter(
+    ({ check }) => check !== PLAN_CHECK && (candidate.plan === undefined || !unjudged.includes(check)),
+  );
 };

@@ -11,7 +11,10 @@ import { RELEASED_WORDS } from '../text/releasedWords.ts';
 export interface Cause {
   /** An English pattern: `* voted in epoch * for * and for *`. It identifies the cause where a code is missing. */
   readonly cause: string;
-  /** Message codes, with the values that are the same in every run: `election.votedForTwoOf(mymain)`. Missing for custom checks and in older files. */
+  /**
+   * Message codes, with the values that are the same in every run: `election.votedForTwoOf(mymain)`. Missing for custom
+   * checks and in older files.
+   */
   readonly code?: string;
   /** The pattern in today's wording, for display. Missing where it equals `cause`. */
   readonly label?: string;
@@ -24,13 +27,20 @@ const CODE_LENGTH_MAX = 400;
 const PLACES = /\{(\w+)\}/g;
 
 /** Omits the fields that say nothing. */
-export const causeWith = (cause: string, code: string, label: string): Cause =>
-  ({ cause, ...(code === '' ? {} : { code: code.slice(0, CODE_LENGTH_MAX) }), ...(label === cause ? {} : { label }) });
+export const causeWith = (cause: string, code: string, label: string): Cause => ({
+  cause,
+  ...(code === '' ? {} : { code: code.slice(0, CODE_LENGTH_MAX) }),
+  ...(label === cause ? {} : { label }),
+});
 
 /** The cause in the first statement of a message. Plain text, which is a user's own, gets no code. */
 export const causeOf = (message: Wording, report: RunReport): Cause => {
   const mask = (text: string): string => withoutNames(text, report);
-  return causeWith(mask(releasedText(message)), typeof message === 'string' ? '' : codeOf(message, firstStatement, mask), mask(inWords(message)));
+  return causeWith(
+    mask(releasedText(message)),
+    typeof message === 'string' ? '' : codeOf(message, firstStatement, mask),
+    mask(inWords(message)),
+  );
 };
 
 /** The cause of a lost write. All its statements count, except why the platform ended a process. */
@@ -42,22 +52,39 @@ export const lossCauseOf = ({ cause, phrase }: LostWrite): Cause => {
 
 /** Text for a lost write that no rewording changes: the released English, or the code of a later message. */
 export const lossKeyOf = ({ cause, phrase }: LostWrite): string =>
-  (phrase === undefined ? cause : releasedText(lossClass(phrase), (later) => codeOf(later, whole, whole)));
+  phrase === undefined ? cause : releasedText(lossClass(phrase), (later) => codeOf(later, whole, whole));
 
 /** The message as the releases rendered it. `later` renders messages that they did not have. */
 const releasedText = (message: Wording | number, later: (message: Phrase) => string = inWords): string => {
   if (typeof message !== 'object') return String(message);
-  return RELEASED_WORDS[message.code]?.replace(PLACES, (place, name: string) => releasedText(message.values[name] ?? place, later)) ?? later(message);
+  return (
+    RELEASED_WORDS[message.code]?.replace(PLACES, (place, name: string) =>
+      releasedText(message.values[name] ?? place, later),
+    ) ?? later(message)
+  );
 };
 
-/** `part` selects what counts of a released template; of a later message all values count. Empty: only names and numbers are left. */
-const codeOf = (message: Wording | number, part: (template: string) => string, mask: (text: string) => string): string => {
+/**
+ * `part` selects what counts of a released template; of a later message all values count. Empty: only names and numbers
+ * are left.
+ */
+const codeOf = (
+  message: Wording | number,
+  part: (template: string) => string,
+  mask: (text: string) => string,
+): string => {
   if (typeof message === 'number') return '';
   if (typeof message === 'string') return mask(message).replace(/^\*$/, '');
   const released = RELEASED_WORDS[message.code];
   const template = released === undefined ? null : part(released);
-  const names = template === null ? Object.keys(message.values).sort() : [...template.matchAll(PLACES)].map(([, name = '']) => name);
-  const values = names.map((name) => codeOf(message.values[name] ?? '', part, mask)).filter((code) => code !== '').join(',');
+  const names =
+    template === null
+      ? Object.keys(message.values).sort()
+      : [...template.matchAll(PLACES)].map(([, name = '']) => name);
+  const values = names
+    .map((name) => codeOf(message.values[name] ?? '', part, mask))
+    .filter((code) => code !== '')
+    .join(',');
   // A message that only joins or extends others adds nothing.
   if (template !== null && /^\{\w+\}(?:, \{\w+\})?$/.test(template)) return values;
   // Messages that differ only in what does not count are one cause.
@@ -67,13 +94,19 @@ const codeOf = (message: Wording | number, part: (template: string) => string, m
 
 const whole = (text: string): string => text;
 
-const firstStatement = (text: string): string => text.replace(/ \(and (?:\d+|\{count\}) more\)$/, '').split('; ')[0] ?? '';
+const firstStatement = (text: string): string =>
+  text.replace(/ \(and (?:\d+|\{count\}) more\)$/, '').split('; ')[0] ?? '';
 
 /** The first statement of a text, with `*` for names, numbers, identifiers, places, and lists of these. */
 const withoutNames = (detail: string, report: RunReport): string => {
-  const names = [...report.nodes, ...(report.sentinels ?? [])].map(({ name }) => name)
+  const names = [...report.nodes, ...(report.sentinels ?? [])]
+    .map(({ name }) => name)
     .sort((left, right) => right.length - left.length);
   let text = firstStatement(detail);
-  for (const name of names) text = text.split(new RegExp(`(?<![\\w.:-])${name.replaceAll('.', '\\.')}(?![\\w-])`)).join('*');
-  return text.replace(/[\w.:+-]*\d[\w.:+-]*/g, '*').replace(/\*(?:(?:, | and | )\*)+/g, '*').slice(0, CAUSE_LENGTH_MAX);
+  for (const name of names)
+    text = text.split(new RegExp(`(?<![\\w.:-])${name.replaceAll('.', '\\.')}(?![\\w-])`)).join('*');
+  return text
+    .replace(/[\w.:+-]*\d[\w.:+-]*/g, '*')
+    .replace(/\*(?:(?:, | and | )\*)+/g, '*')
+    .slice(0, CAUSE_LENGTH_MAX);
 };

@@ -1,6 +1,6 @@
 /**
- * What a cluster serves after some of its primaries failed: all slots, some, or none, according to the living nodes. The run ends when
- * all slots are served again, or at a time after which nothing can change.
+ * What a cluster serves after some of its primaries failed: all slots, some, or none, according to the living nodes.
+ * The run ends when all slots are served again, or at a time after which nothing can change.
  */
 import { NO_BUGS, NO_CLUSTER_BUGS, NO_SENTINEL_BUGS, SLOTS, ScenarioError, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -36,10 +36,17 @@ const SPREAD_MS = 5000;
 /** Throws `ScenarioError` if the cluster is not complete before the first failure. */
 export const observeCluster = (question: ClusterQuestion, seed: number): ClusterOutcome => {
   const world = new World(question.scenario, seed, { ...NO_BUGS, ...NO_SENTINEL_BUGS, ...NO_CLUSTER_BUGS }, null);
-  const { kernel, observers: { tree, clusterWatch: { views, checks } } } = world;
+  const {
+    kernel,
+    observers: {
+      tree,
+      clusterWatch: { views, checks },
+    },
+  } = world;
   world.start();
   kernel.runUntil(micros(question.firstStrikeMs * MICROS_PER_MS - 1));
-  if (servedBy(views) !== SLOTS) throw new ScenarioError(said`the cluster does not serve yet when the first failure strikes`);
+  if (servedBy(views) !== SLOTS)
+    throw new ScenarioError(said`the cluster does not serve yet when the first failure strikes`);
   kernel.runUntil(micros(question.lastStrikeMs * MICROS_PER_MS + 1));
   const until = micros((question.lastStrikeMs + question.horizonMs) * MICROS_PER_MS);
   let recoveredMs: number | null = null;
@@ -52,12 +59,20 @@ export const observeCluster = (question: ClusterQuestion, seed: number): Cluster
   const served = servedBy(views);
   kernel.runUntil(micros(kernel.now + SPREAD_MS * MICROS_PER_MS));
   const state = {
-    tree, views: world.views, sentinels: world.sentinels, clusterNodes: views, settledFrom: kernel.now,
-    serving: NOBODY_SERVES, now: kernel.now,
+    tree,
+    views: world.views,
+    sentinels: world.sentinels,
+    clusterNodes: views,
+    settledFrom: kernel.now,
+    serving: NOBODY_SERVES,
+    now: kernel.now,
   };
   return {
-    served: served === SLOTS ? 'all' : served === 0 ? 'nothing' : 'part', recoveredMs,
-    violated: checks.filter((check) => check.isSafety && check.finish(state).verdict === 'violated').map(({ name }) => name),
+    served: served === SLOTS ? 'all' : served === 0 ? 'nothing' : 'part',
+    recoveredMs,
+    violated: checks
+      .filter((check) => check.isSafety && check.finish(state).verdict === 'violated')
+      .map(({ name }) => name),
   };
 };
 

@@ -1,6 +1,7 @@
 /**
- * Why each entry of a small plan matters: the first thing that a node says which it does not say in the same run without that entry. What
- * nodes say is their log, since nearly every entry changes some segment or timer at once, which explains nothing.
+ * Why each entry of a small plan matters: the first thing that a node says which it does not say in the same run
+ * without that entry. What nodes say is their log, since nearly every entry changes some segment or timer at once,
+ * which explains nothing.
  */
 import type { ExpandedScenario, PlanEntry } from '../scenario.ts';
 import type { TraceRecord, TraceSink } from '../trace/traceEvent.ts';
@@ -27,7 +28,9 @@ const SAME_WITHIN_MS = 100;
 
 /** `isOver`: asked before each run, since all this takes time; what is not there then is left out. */
 export const consequencesOf = (
-  scenario: ExpandedScenario, run: (scenario: ExpandedScenario, sink: TraceSink) => unknown, isOver: () => boolean = () => false,
+  scenario: ExpandedScenario,
+  run: (scenario: ExpandedScenario, sink: TraceSink) => unknown,
+  isOver: () => boolean = () => false,
 ): readonly Consequence[] => {
   const saidIn = (plan: readonly PlanEntry[]): readonly Said[] => {
     const said: Said[] = [];
@@ -49,7 +52,7 @@ export const consequencesOf = (
 };
 
 const logOf = ({ kind, at, node, detail }: TraceRecord): readonly Said[] =>
-  (kind !== 'log' ? [] : [{ atMs: at / MICROS_PER_MS, node, message: String(detail?.['message'] ?? '') }]);
+  kind !== 'log' ? [] : [{ atMs: at / MICROS_PER_MS, node, message: String(detail?.['message'] ?? '') }];
 
 const firstDifference = (whole: readonly Said[], without: readonly Said[]): Pick<Consequence, 'first' | 'instead'> => {
   const place = whole.findIndex((said, index) => !isSame(said, without[index]));
@@ -57,5 +60,8 @@ const firstDifference = (whole: readonly Said[], without: readonly Said[]): Pick
   return { first: whole[at] ?? null, instead: without[at] ?? null };
 };
 
-const isSame = (left: Said, right: Said | undefined): boolean => right !== undefined
-  && left.node === right.node && left.message === right.message && Math.abs(left.atMs - right.atMs) < SAME_WITHIN_MS;
+const isSame = (left: Said, right: Said | undefined): boolean =>
+  right !== undefined &&
+  left.node === right.node &&
+  left.message === right.message &&
+  Math.abs(left.atMs - right.atMs) < SAME_WITHIN_MS;

@@ -1,12 +1,13 @@
 /**
- * What a campaign has exercised, and what it has not: marks that were never reached, kinds of faults that never struck, checks
- * that never had anything to compare. A campaign that tested nothing must not look green.
+ * What a campaign has exercised, and what it has not: marks that were never reached, kinds of faults that never struck,
+ * checks that never had anything to compare. A campaign that tested nothing must not look green.
  *
  *     let coverage = NO_COVERAGE;
  *     for (const report of reports) coverage = addCoverage(coverage, report);
  *     const { marks, kinds, checks } = neverExercised(coverage, scenario);
  *
- * What always holds: adding is associative and does not mind the order, so shards and workers may be added up as they come.
+ * What always holds: adding is associative and does not mind the order, so shards and workers may be added up as they
+ * come.
  */
 import { MARKS, type MarkName, type MarkNeed } from '../../engine/index.ts';
 import { commandText } from '../schema/commandWords.ts';
@@ -37,7 +38,10 @@ export interface Coverage {
 export interface NeverExercised {
   /** Only marks that this deployment, workload and plan can reach. */
   readonly marks: readonly { readonly name: MarkName; readonly means: string }[];
-  /** Kinds that were planned and never struck a target; for a generator with a list of kinds also those that were never planned. */
+  /**
+   * Kinds that were planned and never struck a target; for a generator with a list of kinds also those that were never
+   * planned.
+   */
   readonly kinds: readonly string[];
   readonly checks: readonly string[];
   /** Statements that had to be true once, and never were; missing: there are none. */
@@ -46,37 +50,63 @@ export interface NeverExercised {
 
 export const NO_COVERAGE: Coverage = { runs: 0, marks: {}, planned: {}, fired: {}, checks: {} };
 
-export const addCoverage = (coverage: Coverage, { marks, plan, fired, verdicts }: RunReport): Coverage => mergeCoverage(coverage, {
-  runs: 1, marks, fired, planned: countEach(plan.map((entry) => entry.do)),
-  checks: Object.fromEntries(verdicts.filter(({ isSometimes }) => isSometimes !== true).map(({ name, verdict, comparisons }) => [
-    name, comparisons ?? (verdict === 'not exercised' || verdict === 'not observable' ? 0 : 1),
-  ])),
-  ...(verdicts.some(({ isSometimes }) => isSometimes === true) ? { sometimes: sometimesOf(verdicts) } : {}),
-});
+export const addCoverage = (coverage: Coverage, { marks, plan, fired, verdicts }: RunReport): Coverage =>
+  mergeCoverage(coverage, {
+    runs: 1,
+    marks,
+    fired,
+    planned: countEach(plan.map((entry) => entry.do)),
+    checks: Object.fromEntries(
+      verdicts
+        .filter(({ isSometimes }) => isSometimes !== true)
+        .map(({ name, verdict, comparisons }) => [
+          name,
+          comparisons ?? (verdict === 'not exercised' || verdict === 'not observable' ? 0 : 1),
+        ]),
+    ),
+    ...(verdicts.some(({ isSometimes }) => isSometimes === true) ? { sometimes: sometimesOf(verdicts) } : {}),
+  });
 
 /** By `sometimes` statement of a run: 1 if it was true, else 0. */
 export const sometimesOf = (verdicts: RunReport['verdicts']): Counts =>
-  Object.fromEntries(verdicts.flatMap(({ name, verdict, isSometimes }) => (isSometimes === true ? [[name, verdict === 'holds' ? 1 : 0]] : [])));
+  Object.fromEntries(
+    verdicts.flatMap(({ name, verdict, isSometimes }) =>
+      isSometimes === true ? [[name, verdict === 'holds' ? 1 : 0]] : [],
+    ),
+  );
 
 /** Those that were true in no run. */
 const neverTrue = (sometimes: Counts = {}): Pick<NeverExercised, 'sometimes'> => {
-  const names = Object.keys(sometimes).filter((name) => sometimes[name] === 0).sort();
+  const names = Object.keys(sometimes)
+    .filter((name) => sometimes[name] === 0)
+    .sort();
   return names.length === 0 ? {} : { sometimes: names };
 };
 
 export const mergeCoverage = (left: Coverage, right: Coverage): Coverage => ({
-  runs: left.runs + right.runs, marks: addCounts(left.marks, right.marks), planned: addCounts(left.planned, right.planned),
-  fired: addCounts(left.fired, right.fired), checks: addCounts(left.checks, right.checks),
-  ...(left.sometimes === undefined && right.sometimes === undefined ? {} : { sometimes: addCounts(left.sometimes ?? {}, right.sometimes ?? {}) }),
+  runs: left.runs + right.runs,
+  marks: addCounts(left.marks, right.marks),
+  planned: addCounts(left.planned, right.planned),
+  fired: addCounts(left.fired, right.fired),
+  checks: addCounts(left.checks, right.checks),
+  ...(left.sometimes === undefined && right.sometimes === undefined
+    ? {}
+    : { sometimes: addCounts(left.sometimes ?? {}, right.sometimes ?? {}) }),
 });
 
 export const neverExercised = (coverage: Coverage, scenario: ResolvedScenario): NeverExercised => {
-  const wanted = new Set([...Object.keys(coverage.planned), ...('generate' in scenario.plan ? scenario.plan.kinds ?? [] : [])]);
+  const wanted = new Set([
+    ...Object.keys(coverage.planned),
+    ...('generate' in scenario.plan ? (scenario.plan.kinds ?? []) : []),
+  ]);
   return {
-    marks: reachableMarks(scenario).filter((name) => (coverage.marks[name] ?? 0) === 0)
+    marks: reachableMarks(scenario)
+      .filter((name) => (coverage.marks[name] ?? 0) === 0)
       .map((name) => ({ name, means: MARKS[name].means })),
     kinds: [...wanted].filter((kind) => (coverage.fired[kind] ?? 0) === 0).sort(),
-    checks: Object.keys(coverage.checks).filter((name) => coverage.checks[name] === 0).sort(),
+    checks: Object.keys(coverage.checks)
+      .filter((name) => coverage.checks[name] === 0)
+      .sort(),
     ...neverTrue(coverage.sometimes),
   };
 };
@@ -94,10 +124,15 @@ const OUTPUT_LIMIT_HARD_BYTES_DEFAULT = 256 * 1024 * 1024;
 const BACKLOG_TTL_SECONDS_DEFAULT = 3600;
 
 const offers = (scenario: ResolvedScenario): ReadonlySet<MarkNeed> => {
-  const { topology: { processes }, workload: { clients }, durationMs } = scenario;
+  const {
+    topology: { processes },
+    workload: { clients },
+    durationMs,
+  } = scenario;
   const nodes = processes.filter(({ kind }) => kind === 'redis');
   const some = (test: (node: ProcessSpec) => boolean): boolean => nodes.some(test);
-  const has = (node: ProcessSpec, directive: string, value: string): boolean => directiveOf(node, directive)?.[0] === value;
+  const has = (node: ProcessSpec, directive: string, value: string): boolean =>
+    directiveOf(node, directive)?.[0] === value;
   const isClustered = some(isClusterNode);
   const perPrimary = scenario.topology.cluster?.replicas ?? 0;
   const kinds = plannedKinds(scenario);
@@ -113,7 +148,9 @@ const offers = (scenario: ResolvedScenario): ReadonlySet<MarkNeed> => {
     snapshots: some((node) => !has(node, 'save', '')),
     disk: some((node) => has(node, 'appendonly', 'yes') || !has(node, 'save', '')),
     disklessOff: some((node) => has(node, 'repl-diskless-sync', 'no')),
-    disklessLoad: some((node) => directiveOf(node, 'repl-diskless-load') !== null && !has(node, 'repl-diskless-load', 'disabled')),
+    disklessLoad: some(
+      (node) => directiveOf(node, 'repl-diskless-load') !== null && !has(node, 'repl-diskless-load', 'disabled'),
+    ),
     smallOutput: some((node) => outputLimitBytes(node) < SMALL_OUTPUT_BYTES),
     shortBacklogTtl: some((node) => ttlSeconds(node) > 0 && ttlSeconds(node) * MS_PER_SECOND < durationMs),
     minReplicas: some((node) => Number(directiveOf(node, 'min-replicas-to-write')?.[0] ?? 0) > 0),
@@ -136,13 +173,17 @@ const BLOCKING: readonly string[] = ['queue'];
 const MULTI_KEY: readonly string[] = ['multiKey'];
 
 /**
- * The kinds in the plan, with commands under the names that chaos has for them. A generator without a list may draw everything that fits.
+ * The kinds in the plan, with commands under the names that chaos has for them. A generator without a list may draw
+ * everything that fits.
  */
 const plannedKinds = ({ plan, topology }: ResolvedScenario): readonly string[] =>
-  ('generate' in plan ? plan.kinds ?? chaosKinds(topology) : (plan as readonly PlanEntry[]).map(kindOf));
+  'generate' in plan ? (plan.kinds ?? chaosKinds(topology)) : (plan as readonly PlanEntry[]).map(kindOf);
 
 const kindOf = (entry: PlanEntry): string => {
-  const words = entry.do === 'command' ? commandText(entry.with?.['argv']).split(' ').slice(0, 2).join(' ').toLowerCase() : entry.do;
+  const words =
+    entry.do === 'command'
+      ? commandText(entry.with?.['argv']).split(' ').slice(0, 2).join(' ').toLowerCase()
+      : entry.do;
   if (words === 'cluster failover') return 'clusterFailover';
   return words.startsWith('failover') ? 'failover' : words;
 };
@@ -151,7 +192,9 @@ const kindOf = (entry: PlanEntry): string => {
 const outputLimitBytes = (node: ProcessSpec): number => {
   const words = node.directives.findLast(([name, kind]) => name === 'client-output-buffer-limit' && kind === 'replica');
   const [, amount, unit] = /^(\d+)([kmg]?)b?$/i.exec(words?.[2] ?? '') ?? [];
-  return amount === undefined ? OUTPUT_LIMIT_HARD_BYTES_DEFAULT : Number(amount) * (UNITS[(unit ?? '').toLowerCase()] ?? 1);
+  return amount === undefined
+    ? OUTPUT_LIMIT_HARD_BYTES_DEFAULT
+    : Number(amount) * (UNITS[(unit ?? '').toLowerCase()] ?? 1);
 };
 
 const UNITS: Readonly<Record<string, number>> = { k: 1024, m: 1024 * 1024, g: 1024 * 1024 * 1024 };

@@ -1,9 +1,9 @@
 /**
- * Watches one failover from the fault to its outcome: whether the primary was found objectively down, whether a leader was elected, and
- * when the switch came. The run ends then, since tables need thousands of such runs.
+ * Watches one failover from the fault to its outcome: whether the primary was found objectively down, whether a leader
+ * was elected, and when the switch came. The run ends then, since tables need thousands of such runs.
  *
- * A run ends at the switch, after a number of tries, or when no sentinel has begun one in time. A try is a round of `+try-failover`; if
- * votes are split, several sentinels try in the same round.
+ * A run ends at the switch, after a number of tries, or when no sentinel has begun one in time. A try is a round of
+ * `+try-failover`; if votes are split, several sentinels try in the same round.
  */
 import { type Note, SENTINEL_EVENT, ScenarioError, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -41,7 +41,10 @@ const STEP_MS = 100;
 /** Throws `ScenarioError` if some sentinel does not know all others and a replica when the fault strikes. */
 export const observeFailover = ({ scenario, strikeMs, triesMax }: FailoverQuestion, seed: number): FailoverOutcome => {
   const world = new World(scenario, seed, NO_ENGINE_BUGS, null);
-  const { kernel, observers: { tree, watch } } = world;
+  const {
+    kernel,
+    observers: { tree, watch },
+  } = world;
   const observed = new Observed(() => kernel.now / MICROS_PER_MS, strikeMs, triesMax);
   watch.listen((_, note) => observed.note(note));
   world.start();
@@ -51,12 +54,22 @@ export const observeFailover = ({ scenario, strikeMs, triesMax }: FailoverQuesti
   const someLive = world.sentinels.some((view) => view.isAlive);
   if (someLive) while (!observed.isOver()) kernel.runUntil(micros(kernel.now + STEP_MS * MICROS_PER_MS));
   const state = {
-    tree, views: world.views, sentinels: world.sentinels, clusterNodes: [], settledFrom: kernel.now,
-    serving: NOBODY_SERVES, now: kernel.now,
+    tree,
+    views: world.views,
+    sentinels: world.sentinels,
+    clusterNodes: [],
+    settledFrom: kernel.now,
+    serving: NOBODY_SERVES,
+    now: kernel.now,
   };
   return {
-    odown: observed.odown, authorised: observed.authorised, failoverMs: observed.failoverMs, tries: observed.tries,
-    violated: watch.checks.filter((check) => check.isSafety && check.finish(state).verdict === 'violated').map(({ name }) => name),
+    odown: observed.odown,
+    authorised: observed.authorised,
+    failoverMs: observed.failoverMs,
+    tries: observed.tries,
+    violated: watch.checks
+      .filter((check) => check.isSafety && check.finish(state).verdict === 'violated')
+      .map(({ name }) => name),
   };
 };
 
@@ -88,7 +101,9 @@ class Observed {
   checkPremises(sentinels: number): void {
     const others = sentinels * (sentinels - 1);
     if (this.met >= others && this.replicas >= sentinels) return;
-    throw new ScenarioError(said`the fault strikes before everybody knows everybody: ${this.met} of ${others} meetings of sentinels, ${this.replicas} replicas known to ${sentinels} sentinels`);
+    throw new ScenarioError(
+      said`the fault strikes before everybody knows everybody: ${this.met} of ${others} meetings of sentinels, ${this.replicas} replicas known to ${sentinels} sentinels`,
+    );
   }
 
   isOver(): boolean {

@@ -18,14 +18,20 @@ export interface FailureClass extends Cause {
 
 /** Compares codes. If one side has none, as in an older file or a `{ check, cause }` literal, it compares `cause`. */
 export const sameFailure = (left: FailureClass, right: FailureClass): boolean =>
-  left.check === right.check && (left.code === undefined || right.code === undefined ? left.cause === right.cause : left.code === right.code);
+  left.check === right.check &&
+  (left.code === undefined || right.code === undefined ? left.cause === right.cause : left.code === right.code);
 
 /** The class alone, without the other fields of the object. */
-export const classIn = ({ check, cause, code = '', label = cause }: FailureClass): FailureClass => ({ check, ...causeWith(cause, code, label) });
+export const classIn = ({ check, cause, code = '', label = cause }: FailureClass): FailureClass => ({
+  check,
+  ...causeWith(cause, code, label),
+});
 
 /** The class in today's wording, for display. */
-export const labelsOf = ({ check, cause, label = cause }: FailureClass): Pick<FailureClass, 'check' | 'cause'> =>
-  ({ check: FIGURES.find(({ name }) => checkOf(name) === check)?.what ?? check, cause: label });
+export const labelsOf = ({ check, cause, label = cause }: FailureClass): Pick<FailureClass, 'check' | 'cause'> => ({
+  check: FIGURES.find(({ name }) => checkOf(name) === check)?.what ?? check,
+  cause: label,
+});
 
 const checkOf = (figure: FigureName): string => RELEASED_FIGURES[figure] ?? figure;
 
@@ -33,8 +39,10 @@ const checkOf = (figure: FigureName): string => RELEASED_FIGURES[figure] ?? figu
 export const INTERNAL_CHECK = 'internal-error';
 
 /** The class of an error that ended a run. */
-export const errorClass = (error: unknown): FailureClass =>
-  ({ check: INTERNAL_CHECK, cause: messageOf(error).replace(/\d+/g, '*').slice(0, CAUSE_LENGTH_MAX) });
+export const errorClass = (error: unknown): FailureClass => ({
+  check: INTERNAL_CHECK,
+  cause: messageOf(error).replace(/\d+/g, '*').slice(0, CAUSE_LENGTH_MAX),
+});
 
 /** An error's class and message, in one line. */
 export const messageOf = (error: unknown): string =>
@@ -46,16 +54,19 @@ const LEDGER_CHECK = 'ledger-no-bugs';
 const LOSS_FIGURES: readonly FigureName[] = ['lost', 'waitedLost'];
 
 /**
- * All ways in which the run failed, each once. Violations come first, by the time of their event, since the earliest is mostly the cause
- * of the others. Then the rest in the order of the report; entries of the plan come last.
+ * All ways in which the run failed, each once. Violations come first, by the time of their event, since the earliest is
+ * mostly the cause of the others. Then the rest in the order of the report; entries of the plan come last.
  */
 export const failureClasses = (report: RunReport): readonly FailureClass[] => {
   const found = failuresOf(report).flatMap((failure, order) => {
     const verdict = verdictOf(report, failure);
-    const rank = verdict?.verdict === 'violated' && verdict.event !== undefined ? verdict.event : Number.MAX_SAFE_INTEGER;
+    const rank =
+      verdict?.verdict === 'violated' && verdict.event !== undefined ? verdict.event : Number.MAX_SAFE_INTEGER;
     return classesOf(report, failure).map((one) => ({ failure: one, order, rank, isPlan: one.check === PLAN_CHECK }));
   });
-  found.sort((left, right) => Number(left.isPlan) - Number(right.isPlan) || left.rank - right.rank || left.order - right.order);
+  found.sort(
+    (left, right) => Number(left.isPlan) - Number(right.isPlan) || left.rank - right.rank || left.order - right.order,
+  );
   const distinct: FailureClass[] = [];
   for (const { failure } of found) if (!distinct.some((known) => sameFailure(known, failure))) distinct.push(failure);
   return distinct;
@@ -70,22 +81,29 @@ export interface Detail {
 
 /** The report's own line for a failure of that class; null: it has none. */
 export const detailOf = (report: RunReport, { check }: FailureClass): Detail | null => {
-  const place = failuresOf(report).findIndex((failure) => classesOf(report, failure).some((one) => one.check === check));
+  const place = failuresOf(report).findIndex((failure) =>
+    classesOf(report, failure).some((one) => one.check === check),
+  );
   const [detail, detailPhrase] = [report.failures[place], report.failurePhrases?.[place]];
   return detail === undefined ? null : { detail, ...(detailPhrase === undefined ? {} : { detailPhrase }) };
 };
 
 const verdictOf = ({ verdicts }: RunReport, { kind, about }: Failure): VerdictReport | undefined =>
-  (kind === 'check' ? verdicts.find(({ name }) => name === about) : undefined);
+  kind === 'check' ? verdicts.find(({ name }) => name === about) : undefined;
 
 const classesOf = (report: RunReport, failure: Failure): readonly FailureClass[] => {
   const { kind, about, message = about } = failure;
   switch (kind) {
-    case 'check': return ofVerdict(report, verdictOf(report, failure));
-    case 'figure': return [ofFigure(report, failure)];
-    case 'entry': return [{ check: PLAN_CHECK, cause: `${about} was not exercised`, code: `entry(${about})` }];
-    case 'property': return [{ check: PROPERTY_CHECK, ...causeOf(about, report) }];
-    case 'other': return [{ check: 'scenario', ...causeOf(message, report) }];
+    case 'check':
+      return ofVerdict(report, verdictOf(report, failure));
+    case 'figure':
+      return [ofFigure(report, failure)];
+    case 'entry':
+      return [{ check: PLAN_CHECK, cause: `${about} was not exercised`, code: `entry(${about})` }];
+    case 'property':
+      return [{ check: PROPERTY_CHECK, ...causeOf(about, report) }];
+    case 'other':
+      return [{ check: 'scenario', ...causeOf(message, report) }];
   }
 };
 
@@ -93,7 +111,8 @@ const ofVerdict = (report: RunReport, found: VerdictReport | undefined): readonl
   if (found === undefined) return [];
   const { name: check, verdict, detail, phrase: message = detail } = found;
   if (check === LEDGER_CHECK && report.ledger.bugs > 0) {
-    return byFrequency(report.ledger.lostWrites.filter(({ permitted }) => !permitted)).sort(byKey)
+    return byFrequency(report.ledger.lostWrites.filter(({ permitted }) => !permitted))
+      .sort(byKey)
       .map(({ write }) => ({ check, ...within(lossCauseOf(write), (words) => `bug: ${words}`, 'bug') }));
   }
   const cause = causeOf(message, report);
@@ -107,7 +126,14 @@ const ofFigure = ({ ledger }: RunReport, { about, figure, isBelow }: Failure): F
   const [most] = figure !== undefined && LOSS_FIGURES.includes(figure) ? byFrequency(ledger.lostWrites) : [];
   if (most === undefined) return { check, cause: side, code };
   const { write } = most;
-  return { check, ...within(lossCauseOf(write), (words) => `${side}: mostly ${words}, ${permission(write)}`, `${code}.${write.permitted ? 'permitted' : 'bug'}`) };
+  return {
+    check,
+    ...within(
+      lossCauseOf(write),
+      (words) => `${side}: mostly ${words}, ${permission(write)}`,
+      `${code}.${write.permitted ? 'permitted' : 'bug'}`,
+    ),
+  };
 };
 
 /** A cause as part of a larger one. It gets no code if the part has none. */

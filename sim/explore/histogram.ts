@@ -1,6 +1,6 @@
 /**
- * Statistics over many runs: nearest-rank percentiles, and a small histogram as text. Their order does not matter, so a campaign only
- * counts how often each value occurred.
+ * Statistics over many runs: nearest-rank percentiles, and a small histogram as text. Their order does not matter, so a
+ * campaign only counts how often each value occurred.
  */
 
 /** How often each value occurred. Values are whole and not negative. */

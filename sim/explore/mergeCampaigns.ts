@@ -1,8 +1,8 @@
 /**
  * Makes one state of those of shards, for reports: nobody goes on from it.
  *
- * Always holds: where every run is a fresh seed, it says what a single search over all these seeds would say, since the order of the seeds
- * is that of the runs. Plans that a shard has made of its own runs count as runs of their seeds.
+ * Always holds: where every run is a fresh seed, it says what a single search over all these seeds would say, since the
+ * order of the seeds is that of the runs. Plans that a shard has made of its own runs count as runs of their seeds.
  */
 import { EXCUSED_SEEDS_MAX, FIRSTS_MAX, GROUPS_MAX, GROUP_RUNS_MAX, ROUND_RUNS } from './campaign.ts';
 import { type CampaignState, type ExcuseGroup, type FailureGroup, NEW_CAMPAIGN } from './campaignState.ts';
@@ -18,18 +18,33 @@ export const mergeCampaigns = (shards: readonly CampaignState[]): CampaignState 
   const counts = (of: (state: CampaignState) => Counts): Counts => shards.map(of).reduce(addCounts, {});
   const runs = sum((state) => state.runs);
   return {
-    runs, rounds: Math.ceil(runs / ROUND_RUNS), fresh: sum(({ fresh }) => fresh), failedRuns: sum(({ failedRuns }) => failedRuns),
-    virtualMs: sum(({ virtualMs }) => virtualMs), events: sum(({ events }) => events), bugs: sum(({ bugs }) => bugs),
+    runs,
+    rounds: Math.ceil(runs / ROUND_RUNS),
+    fresh: sum(({ fresh }) => fresh),
+    failedRuns: sum(({ failedRuns }) => failedRuns),
+    virtualMs: sum(({ virtualMs }) => virtualMs),
+    events: sum(({ events }) => events),
+    bugs: sum(({ bugs }) => bugs),
     coverage: shards.map(({ coverage }) => coverage).reduce(mergeCoverage, NEW_CAMPAIGN.coverage),
     tallies: {
-      lost: counts(({ tallies }) => tallies.lost), unavailableMs: counts(({ tallies }) => tallies.unavailableMs),
+      lost: counts(({ tallies }) => tallies.lost),
+      unavailableMs: counts(({ tallies }) => tallies.unavailableMs),
       failoverMs: counts(({ tallies }) => tallies.failoverMs),
     },
     best: mergeBest(shards.map(({ best }) => best)),
     firsts: firstsOf(shards.flatMap(({ firsts }) => firsts)),
-    groups: mergeClasses(shards.flatMap(({ groups }) => groups), ({ runs: [first] }) => first?.seed ?? 0, addGroup),
-    excuses: mergeClasses(shards.flatMap(({ excuses }) => excuses), ({ seeds: [first] }) => first ?? Number.MAX_SAFE_INTEGER, addExcuses),
-    features: counts(({ features }) => features), signatures: counts(({ signatures }) => signatures),
+    groups: mergeClasses(
+      shards.flatMap(({ groups }) => groups),
+      ({ runs: [first] }) => first?.seed ?? 0,
+      addGroup,
+    ),
+    excuses: mergeClasses(
+      shards.flatMap(({ excuses }) => excuses),
+      ({ seeds: [first] }) => first ?? Number.MAX_SAFE_INTEGER,
+      addExcuses,
+    ),
+    features: counts(({ features }) => features),
+    signatures: counts(({ signatures }) => signatures),
   };
 };
 
@@ -43,23 +58,34 @@ const bySeed = (left: { readonly seed: number }, right: { readonly seed: number 
 
 /** Of a signature only the shards know which run was the first: rare runs are found by their features. */
 const mergeBest = (shards: readonly Best[]): Best => ({
-  loss: shards.flatMap(({ loss }) => loss).sort((left, right) => right.lost - left.lost || bySeed(left, right)).slice(0, KEPT_MAX),
-  outage: shards.flatMap(({ outage }) => outage).sort((left, right) => right.unavailableMs - left.unavailableMs || bySeed(left, right)).slice(0, KEPT_MAX),
+  loss: shards
+    .flatMap(({ loss }) => loss)
+    .sort((left, right) => right.lost - left.lost || bySeed(left, right))
+    .slice(0, KEPT_MAX),
+  outage: shards
+    .flatMap(({ outage }) => outage)
+    .sort((left, right) => right.unavailableMs - left.unavailableMs || bySeed(left, right))
+    .slice(0, KEPT_MAX),
   rare: [],
 });
 
 const firstsOf = (runs: readonly Interesting[]): readonly Interesting[] => {
   const seen = new Set<string>();
-  return [...runs].sort(bySeed).filter(({ features }) => {
-    const isFirst = features.some((feature) => !seen.has(feature));
-    for (const feature of features) seen.add(feature);
-    return isFirst;
-  }).slice(0, FIRSTS_MAX);
+  return [...runs]
+    .sort(bySeed)
+    .filter(({ features }) => {
+      const isFirst = features.some((feature) => !seen.has(feature));
+      for (const feature of features) seen.add(feature);
+      return isFirst;
+    })
+    .slice(0, FIRSTS_MAX);
 };
 
 /** Those of one class become one, in the order in which they were found. `first`: the seed with which that was. */
 const mergeClasses = <Group extends FailureClass>(
-  groups: readonly Group[], first: (group: Group) => number, add: (known: Group, more: Group) => Group,
+  groups: readonly Group[],
+  first: (group: Group) => number,
+  add: (known: Group, more: Group) => Group,
 ): readonly Group[] => {
   const merged: Group[] = [];
   for (const group of [...groups].sort((left, right) => first(left) - first(right))) {
@@ -71,10 +97,17 @@ const mergeClasses = <Group extends FailureClass>(
 };
 
 const addGroup = (known: FailureGroup, more: FailureGroup): FailureGroup => ({
-  ...known, count: known.count + more.count, runs: [...known.runs, ...more.runs].sort(bySeed).slice(0, GROUP_RUNS_MAX),
-  smallest: (more.smallest.entries - known.smallest.entries || bySeed(more.smallest, known.smallest)) < 0 ? more.smallest : known.smallest,
+  ...known,
+  count: known.count + more.count,
+  runs: [...known.runs, ...more.runs].sort(bySeed).slice(0, GROUP_RUNS_MAX),
+  smallest:
+    (more.smallest.entries - known.smallest.entries || bySeed(more.smallest, known.smallest)) < 0
+      ? more.smallest
+      : known.smallest,
 });
 
 const addExcuses = (known: ExcuseGroup, more: ExcuseGroup): ExcuseGroup => ({
-  ...known, count: known.count + more.count, seeds: [...known.seeds, ...more.seeds].sort((left, right) => left - right).slice(0, EXCUSED_SEEDS_MAX),
+  ...known,
+  count: known.count + more.count,
+  seeds: [...known.seeds, ...more.seeds].sort((left, right) => left - right).slice(0, EXCUSED_SEEDS_MAX),
 });

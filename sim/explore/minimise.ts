@@ -1,8 +1,9 @@
 /**
  * Delta debugging: reduces a list that fails to one that still fails, and from which no single item can be removed.
  *
- * Always holds: the result is a part of the list in the same order, and `fails` was true for it unless it is the list itself. The number
- * of calls is quadratic at most; usually it is near the result's length times the logarithm of the list's.
+ * Always holds: the result is a part of the list in the same order, and `fails` was true for it unless it is the list
+ * itself. The number of calls is quadratic at most; usually it is near the result's length times the logarithm of the
+ * list's.
  *
  * Source: Zeller and Hildebrandt, Simplifying and Isolating Failure-Inducing Input, 2002: ddmin by complements.
  */
@@ -23,7 +24,9 @@ export const minimise = <Item>(given: readonly Item[], fails: (items: readonly I
 
 /** The list without one of `parts` parts of about the same size; null: each is needed. */
 const withoutOnePart = <Item>(
-  items: readonly Item[], parts: number, fails: (items: readonly Item[]) => boolean,
+  items: readonly Item[],
+  parts: number,
+  fails: (items: readonly Item[]) => boolean,
 ): readonly Item[] | null => {
   for (let part = 0; part < parts; part++) {
     const from = Math.floor((items.length * part) / parts);

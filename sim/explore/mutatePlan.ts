@@ -1,9 +1,10 @@
 /**
- * Makes a new plan from an interesting one: entries are dropped, repeated, moved, made longer, given other targets, or taken from another
- * plan of the same scenario.
+ * Makes a new plan from an interesting one: entries are dropped, repeated, moved, made longer, given other targets, or
+ * taken from another plan of the same scenario.
  *
- * Always holds: the same plans and the same random stream give the same result. It has at most `MUTATED_ENTRIES_MAX` entries, all within
- * the run's duration, with targets that exist in this scenario and that chaos itself might have drawn.
+ * Always holds: the same plans and the same random stream give the same result. It has at most `MUTATED_ENTRIES_MAX`
+ * entries, all within the run's duration, with targets that exist in this scenario and that chaos itself might have
+ * drawn.
  */
 import type { RandomStream } from '../random/streams.ts';
 import { makesSecondVictim, otherTargets } from '../fault/generate/diskRules.ts';
@@ -30,10 +31,20 @@ interface Surroundings {
 
 /** `other` gives entries; it may be empty. */
 export const mutatePlan = (
-  scenario: ResolvedScenario, plan: readonly PlanEntry[], other: readonly PlanEntry[], stream: RandomStream,
+  scenario: ResolvedScenario,
+  plan: readonly PlanEntry[],
+  other: readonly PlanEntry[],
+  stream: RandomStream,
 ): readonly PlanEntry[] => {
   const { durationMs, topology } = scenario;
-  const surroundings = { stream, durationMs, topology, targets: targetsOf(topology), drawn: [...plan, ...other], other };
+  const surroundings = {
+    stream,
+    durationMs,
+    topology,
+    targets: targetsOf(topology),
+    drawn: [...plan, ...other],
+    other,
+  };
   let mutated = plan;
   const changes = stream.between(1, CHANGES_MAX);
   for (let change = 0; change < changes; change++) mutated = stream.pick(CHANGES)(mutated, surroundings);
@@ -43,18 +54,23 @@ export const mutatePlan = (
 type Change = (plan: readonly PlanEntry[], surroundings: Surroundings) => readonly PlanEntry[];
 
 /** Changes one entry; a plan without any stays empty. */
-const onOne = (change: (entry: PlanEntry, surroundings: Surroundings) => readonly PlanEntry[]): Change => (plan, surroundings) => {
-  if (plan.length === 0) return plan;
-  const place = surroundings.stream.below(plan.length);
-  return [...plan.slice(0, place), ...change(plan[place] as PlanEntry, surroundings), ...plan.slice(place + 1)];
-};
+const onOne =
+  (change: (entry: PlanEntry, surroundings: Surroundings) => readonly PlanEntry[]): Change =>
+  (plan, surroundings) => {
+    if (plan.length === 0) return plan;
+    const place = surroundings.stream.below(plan.length);
+    return [...plan.slice(0, place), ...change(plan[place] as PlanEntry, surroundings), ...plan.slice(place + 1)];
+  };
 
 const CHANGES: readonly Change[] = [
   onOne(() => []),
   onOne((entry, surroundings) => [entry, { ...entry, when: shifted(entry.when, surroundings) }]),
   onOne((entry, surroundings) => [{ ...entry, when: shifted(entry.when, surroundings) }]),
-  onOne((entry, { stream }) => (entry.forMs === undefined ? [entry]
-    : [{ ...entry, forMs: Math.max(FOR_MS_MIN, Math.floor(entry.forMs * stream.pick([0.25, 0.5, 2, 4]))) }])),
+  onOne((entry, { stream }) =>
+    entry.forMs === undefined
+      ? [entry]
+      : [{ ...entry, forMs: Math.max(FOR_MS_MIN, Math.floor(entry.forMs * stream.pick([0.25, 0.5, 2, 4]))) }],
+  ),
   onOne((entry, { stream, targets, drawn, topology }) => {
     // Only faults of links may strike clients, so further targets come from entries of the same kind.
     const alike = drawn.filter((one) => one.do === entry.do).flatMap(({ target }) => target ?? []);
@@ -76,8 +92,18 @@ const shifted = (when: PlanTime, { stream, durationMs }: Surroundings): PlanTime
   return { ...when, delayMs: within((when.delayMs ?? 0) + Math.abs(byMs)) };
 };
 
-const DATA_ROLES: readonly string[] = ['the primary', 'a replica', 'the most advanced replica', 'the least advanced replica'];
-const SENTINEL_ROLES: readonly string[] = ['a sentinel', 'sentinel 2', 'the sentinel leader', 'a minority of the sentinels'];
+const DATA_ROLES: readonly string[] = [
+  'the primary',
+  'a replica',
+  'the most advanced replica',
+  'the least advanced replica',
+];
+const SENTINEL_ROLES: readonly string[] = [
+  'a sentinel',
+  'sentinel 2',
+  'the sentinel leader',
+  'a minority of the sentinels',
+];
 
 /** All processes by name, and the roles in this topology. */
 const targetsOf = ({ processes }: Topology): readonly string[] => {

@@ -1,6 +1,6 @@
 /**
- * What makes a run interesting: it lost the most writes, had the longest outage, or was unlike all others. Each objective keeps a short
- * list of the best runs, which reports show and searches continue from.
+ * What makes a run interesting: it lost the most writes, had the longest outage, or was unlike all others. Each
+ * objective keeps a short list of the best runs, which reports show and searches continue from.
  *
  * Always holds: among equal runs the earlier one stays, so the lists depend only on the order of the runs.
  */
@@ -35,25 +35,35 @@ export const NOTHING_YET: Best = { loss: [], outage: [], rare: [] };
 export const rarityOf = (features: readonly Feature[], counts: ReadonlyMap<Feature, number>): number =>
   features.reduce((rarest, feature) => Math.min(rarest, counts.get(feature) ?? 0), Number.MAX_SAFE_INTEGER);
 
-export const interestingOf = (candidate: Candidate, { traceHash, entries, lost, unavailableMs, signature, features }: RunSummary): Interesting =>
-  ({ ...candidate, traceHash, entries, lost, unavailableMs, signature, features, tried: 0 });
+export const interestingOf = (
+  candidate: Candidate,
+  { traceHash, entries, lost, unavailableMs, signature, features }: RunSummary,
+): Interesting => ({ ...candidate, traceHash, entries, lost, unavailableMs, signature, features, tried: 0 });
 
 /** The lists with one more run, whose features are already in `counts`. */
 export const remember = (
-  best: Best, candidate: Candidate, run: RunSummary, counts: ReadonlyMap<Feature, number>,
+  best: Best,
+  candidate: Candidate,
+  run: RunSummary,
+  counts: ReadonlyMap<Feature, number>,
 ): Best => {
   const { lost, unavailableMs, signature } = run;
   const one = interestingOf(candidate, run);
   return {
     loss: lost === 0 ? best.loss : keep([...best.loss, one], (left, right) => right.lost - left.lost),
-    outage: unavailableMs === 0 ? best.outage
-      : keep([...best.outage, one], (left, right) => right.unavailableMs - left.unavailableMs),
+    outage:
+      unavailableMs === 0
+        ? best.outage
+        : keep([...best.outage, one], (left, right) => right.unavailableMs - left.unavailableMs),
     // One run of each signature, so that one unusual course does not fill the list.
-    rare: best.rare.some((known) => known.signature === signature) ? best.rare
+    rare: best.rare.some((known) => known.signature === signature)
+      ? best.rare
       : keep([...best.rare, one], (left, right) => rarityOf(left.features, counts) - rarityOf(right.features, counts)),
   };
 };
 
 /** Sorting is stable, so the earlier of two equal runs comes first. */
-const keep = (list: readonly Interesting[], order: (left: Interesting, right: Interesting) => number): readonly Interesting[] =>
-  [...list].sort(order).slice(0, KEPT_MAX);
+const keep = (
+  list: readonly Interesting[],
+  order: (left: Interesting, right: Interesting) => number,
+): readonly Interesting[] => [...list].sort(order).slice(0, KEPT_MAX);

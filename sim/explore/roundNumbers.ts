@@ -8,7 +8,8 @@ const SECONDS: readonly number[] = [1, 2, 3, 5, 10, 15, 20, 30, 45, 60, 90, 120,
 /** 1, 2, 5, 10, 20, … below `value`, the smallest first. */
 export const rounderBelow = (value: number): readonly number[] => {
   const found: number[] = [];
-  for (let power = 1; power < value; power *= 10) for (const step of STEPS) if (power * step < value) found.push(power * step);
+  for (let power = 1; power < value; power *= 10)
+    for (const step of STEPS) if (power * step < value) found.push(power * step);
   return found;
 };
 

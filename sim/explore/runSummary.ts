@@ -1,6 +1,6 @@
 /**
- * What a campaign keeps of a run: a few figures, how it failed, and what it exercised. Workers send this instead of the report, which can
- * be a thousand times as long.
+ * What a campaign keeps of a run: a few figures, how it failed, and what it exercised. Workers send this instead of the
+ * report, which can be a thousand times as long.
  */
 import { allOf, inWords } from '../text/phrase.ts';
 import type { RunReport } from '../report.ts';
@@ -37,22 +37,33 @@ export interface RunSummary extends Detail {
 }
 
 /** Each with the class of its reason, so that those of many runs can be counted. */
-export const excusesOf = (report: RunReport): readonly Excuse[] => report.verdicts.flatMap(({ name, detail, phrase = detail, excuse, excusePhrase = excuse }): readonly Excuse[] => {
-  if (excuse === undefined || excusePhrase === undefined) return [];
-  const detailPhrase = detail.includes(excuse) ? phrase : allOf([phrase, excusePhrase]);
-  return [{ check: name, ...causeOf(excusePhrase, report), detail: inWords(detailPhrase), detailPhrase }];
-});
+export const excusesOf = (report: RunReport): readonly Excuse[] =>
+  report.verdicts.flatMap(({ name, detail, phrase = detail, excuse, excusePhrase = excuse }): readonly Excuse[] => {
+    if (excuse === undefined || excusePhrase === undefined) return [];
+    const detailPhrase = detail.includes(excuse) ? phrase : allOf([phrase, excusePhrase]);
+    return [{ check: name, ...causeOf(excusePhrase, report), detail: inWords(detailPhrase), detailPhrase }];
+  });
 
 export const summaryOf = (scenario: ResolvedScenario, candidate: Candidate, report: RunReport): RunSummary => {
   const failures = candidateFailures(scenario, candidate, report);
   const features = featuresOf(report);
   const [first] = failures;
   return {
-    traceHash: report.traceHash, failures,
-    ...(first === undefined ? { detail: '' } : detailOf(report, first) ?? { detail: report.failures[0] ?? '' }),
-    entries: report.plan.length, lost: report.ledger.lost, bugs: report.ledger.bugs, unavailableMs: report.unavailableMs,
-    failoverMs: (report.failovers ?? []).flatMap(({ switchedMs, atMs }) => (switchedMs === null ? [] : [Math.ceil(switchedMs - atMs)])),
-    virtualMs: report.virtualMs, events: report.events, coverage: addCoverage(NO_COVERAGE, report), features, signature: signatureOf(features),
+    traceHash: report.traceHash,
+    failures,
+    ...(first === undefined ? { detail: '' } : (detailOf(report, first) ?? { detail: report.failures[0] ?? '' })),
+    entries: report.plan.length,
+    lost: report.ledger.lost,
+    bugs: report.ledger.bugs,
+    unavailableMs: report.unavailableMs,
+    failoverMs: (report.failovers ?? []).flatMap(({ switchedMs, atMs }) =>
+      switchedMs === null ? [] : [Math.ceil(switchedMs - atMs)],
+    ),
+    virtualMs: report.virtualMs,
+    events: report.events,
+    coverage: addCoverage(NO_COVERAGE, report),
+    features,
+    signature: signatureOf(features),
     excuses: excusesOf(report),
   };
 };
@@ -62,8 +73,19 @@ export const summaryOfError = (error: unknown): RunSummary => {
   const failure = errorClass(error);
   const features = [`error:${failure.cause}`];
   return {
-    traceHash: '', failures: [failure], detail: messageOf(error), entries: 0, lost: 0,
-    bugs: 0, unavailableMs: 0, failoverMs: [], virtualMs: 0, events: 0,
-    coverage: { ...NO_COVERAGE, runs: 1 }, features, signature: signatureOf(features), excuses: [],
+    traceHash: '',
+    failures: [failure],
+    detail: messageOf(error),
+    entries: 0,
+    lost: 0,
+    bugs: 0,
+    unavailableMs: 0,
+    failoverMs: [],
+    virtualMs: 0,
+    events: 0,
+    coverage: { ...NO_COVERAGE, runs: 1 },
+    features,
+    signature: signatureOf(features),
+    excuses: [],
   };
 };

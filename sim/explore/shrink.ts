@@ -1,6 +1,6 @@
 /**
- * Shrinking: from a run that fails to the smallest plan, workload and deployment that still fail in the same way: the same check,
- * the same class of cause, for a loss also just as permitted, or as much of a bug.
+ * Shrinking: from a run that fails to the smallest plan, workload and deployment that still fail in the same way: the
+ * same check, the same class of cause, for a loss also just as permitted, or as much of a bug.
  *
  *     const { scenario, seed, check, cause } = shrink(failing, 17, null, (smaller, at) => runScenario(smaller, at));
  *
@@ -16,7 +16,12 @@ import type { RunReport, StrikeReport } from '../report.ts';
 import type { ExpandedScenario, Expectations, PlanEntry, ResolvedScenario } from '../scenario.ts';
 import { type Detail, type FailureClass, detailOf, errorClass, failureClasses, sameFailure } from './failureClass.ts';
 import {
-  earlierTimes, fewerEntries, plainTimes, plainerParameters, plainerTargets, rounderTimes,
+  earlierTimes,
+  fewerEntries,
+  plainTimes,
+  plainerParameters,
+  plainerTargets,
+  rounderTimes,
 } from './shrinkPlan.ts';
 import { fewerClients, fewerNodes, plainerClients, shorterRun, shorterSettling } from './shrinkWorld.ts';
 
@@ -33,7 +38,10 @@ export interface ShrinkOptions {
   readonly keeps?: readonly ShrinkPart[];
   /** The number of runs at most; `SHRINK_RUNS_MAX` if missing. */
   readonly runsMax?: number;
-  /** Asked before each run: true: it ends with what it has. Whoever asks a clock gives up that the result is always the same. */
+  /**
+   * Asked before each run: true: it ends with what it has. Whoever asks a clock gives up that the result is always the
+   * same.
+   */
   readonly isOver?: () => boolean;
   readonly onProgress?: (step: ShrinkStep) => void;
 }
@@ -89,9 +97,16 @@ const PASSES: readonly (readonly [string, (shrinking: Shrinking) => void])[] = [
   ['plainer clients', plainerClients],
 ];
 
-/** `failure`: the failure to keep; null: the earliest one. Throws `ScenarioError` if the run does not fail, or not in this way. */
+/**
+ * `failure`: the failure to keep; null: the earliest one. Throws `ScenarioError` if the run does not fail, or not in
+ * this way.
+ */
 export const shrink = (
-  scenario: ResolvedScenario, seed: number, failure: FailureClass | null, run: Run, options: ShrinkOptions = {},
+  scenario: ResolvedScenario,
+  seed: number,
+  failure: FailureClass | null,
+  run: Run,
+  options: ShrinkOptions = {},
 ): Shrunk => {
   const work = new Work(expandScenario(scenario, seed), seed, failure, run, options);
   work.narrow();
@@ -119,7 +134,13 @@ class Work implements Shrinking {
   /** Scenarios that were tried already, as JSON, since passes may come back to them. */
   private readonly tried: Set<string> = new Set();
 
-  constructor(scenario: ExpandedScenario, seed: number, failure: FailureClass | null, run: Run, options: ShrinkOptions) {
+  constructor(
+    scenario: ExpandedScenario,
+    seed: number,
+    failure: FailureClass | null,
+    run: Run,
+    options: ShrinkOptions,
+  ) {
     this.scenario = scenario;
     this.seed = seed;
     this.run = run;
@@ -131,8 +152,11 @@ class Work implements Shrinking {
     const { failures } = this.outcome;
     const target = failure === null ? failures[0] : failures.find((one) => sameFailure(one, failure));
     if (target === undefined) {
-      throw new ScenarioError(failure === null ? said`${scenario.name}: seed ${seed} does not fail`
-        : said`${scenario.name}: seed ${seed} does not fail at ${failure.check} (${failure.cause})`);
+      throw new ScenarioError(
+        failure === null
+          ? said`${scenario.name}: seed ${seed} does not fail`
+          : said`${scenario.name}: seed ${seed} does not fail at ${failure.check} (${failure.cause})`,
+      );
     }
     this.target = target;
   }
@@ -142,8 +166,11 @@ class Work implements Shrinking {
   }
 
   get isOnline(): boolean {
-    return this.outcome.report?.verdicts.some(
-      ({ name, verdict, event }) => name === this.target.check && verdict === 'violated' && event !== undefined) === true;
+    return (
+      this.outcome.report?.verdicts.some(
+        ({ name, verdict, event }) => name === this.target.check && verdict === 'violated' && event !== undefined,
+      ) === true
+    );
   }
 
   get isSpent(): boolean {
@@ -168,7 +195,8 @@ class Work implements Shrinking {
 
   attempt(scenario: ExpandedScenario): boolean {
     const text = JSON.stringify(scenario);
-    if (this.isSpent || this.tried.has(text) || this.keeps.some((part) => !isSame(part, this.scenario, scenario))) return false;
+    if (this.isSpent || this.tried.has(text) || this.keeps.some((part) => !isSame(part, this.scenario, scenario)))
+      return false;
     this.tried.add(text);
     this.runs++;
     const outcome = this.outcomeOf(scenario);
@@ -176,7 +204,10 @@ class Work implements Shrinking {
     this.scenario = scenario;
     this.outcome = outcome;
     const step: ShrinkStep = {
-      pass: this.name, runs: this.runs, entries: scenario.plan.length, processes: scenario.topology.processes.length,
+      pass: this.name,
+      runs: this.runs,
+      entries: scenario.plan.length,
+      processes: scenario.topology.processes.length,
       clients: scenario.workload.clients.length,
     };
     this.steps.push(step);
@@ -185,8 +216,17 @@ class Work implements Shrinking {
   }
 
   result(): Shrunk {
-    const { scenario, seed, target, outcome: { report }, steps, runs } = this;
-    const detail = (report === null ? null : detailOf(report, target)) ?? { detail: `${target.check}: ${target.cause}` };
+    const {
+      scenario,
+      seed,
+      target,
+      outcome: { report },
+      steps,
+      runs,
+    } = this;
+    const detail = (report === null ? null : detailOf(report, target)) ?? {
+      detail: `${target.check}: ${target.cause}`,
+    };
     return { scenario, seed, ...target, ...detail, traceHash: report?.traceHash ?? '', steps, runs };
   }
 
@@ -213,7 +253,8 @@ const outcomeOf = (run: Run, scenario: ExpandedScenario, seed: number): Outcome 
 };
 
 /** All ways in which a run fails. Throws `ScenarioError` or `ConfigError` if it cannot be set up. */
-export const failuresOf = (run: Run, scenario: ExpandedScenario, seed: number): readonly FailureClass[] => outcomeOf(run, scenario, seed).failures;
+export const failuresOf = (run: Run, scenario: ExpandedScenario, seed: number): readonly FailureClass[] =>
+  outcomeOf(run, scenario, seed).failures;
 
 const isSame = (part: ShrinkPart, before: ExpandedScenario, after: ExpandedScenario): boolean =>
   JSON.stringify(partOf(part, before)) === JSON.stringify(partOf(part, after));
@@ -221,9 +262,12 @@ const isSame = (part: ShrinkPart, before: ExpandedScenario, after: ExpandedScena
 const partOf = (part: ShrinkPart, { topology, workload, plan, durationMs, settlingMs }: ExpandedScenario): unknown => {
   switch (part) {
     // Warnings are about the original file, so they are removed.
-    case 'deployment': return { ...topology, warnings: [] };
-    case 'workload': return workload;
-    case 'plan': return { plan, durationMs, settlingMs };
+    case 'deployment':
+      return { ...topology, warnings: [] };
+    case 'workload':
+      return workload;
+    case 'plan':
+      return { plan, durationMs, settlingMs };
   }
 };
 

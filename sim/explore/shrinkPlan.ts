@@ -15,8 +15,10 @@ const timeMs = (when: PlanTime): number | null => {
   return 'atMicros' in when ? when.atMicros / MICROS_PER_MS : null;
 };
 
-const withEntry = (scenario: ExpandedScenario, place: number, entry: PlanEntry): ExpandedScenario =>
-  ({ ...scenario, plan: scenario.plan.map((known, index) => (index === place ? entry : known)) });
+const withEntry = (scenario: ExpandedScenario, place: number, entry: PlanEntry): ExpandedScenario => ({
+  ...scenario,
+  plan: scenario.plan.map((known, index) => (index === place ? entry : known)),
+});
 
 /** First removes all entries that did nothing, then uses delta debugging. */
 export const fewerEntries = (shrinking: Shrinking): void => {
@@ -39,12 +41,12 @@ export const plainTimes = (shrinking: Shrinking): void => {
 
 /** Moves all entries together towards the start, then each towards the one before it. */
 export const earlierTimes = (shrinking: Shrinking): void => {
-  const order = (): readonly number[] => [...new Set(shrinking.scenario.plan.flatMap(({ when }) => timeMs(when) ?? []))]
-    .sort((left, right) => left - right);
+  const order = (): readonly number[] =>
+    [...new Set(shrinking.scenario.plan.flatMap(({ when }) => timeMs(when) ?? []))].sort((left, right) => left - right);
   for (let place = 0; place < order().length; place++) {
     const times = order();
     const from = times[place] as number;
-    const before = place === 0 ? 0 : times[place - 1] as number;
+    const before = place === 0 ? 0 : (times[place - 1] as number);
     for (const gap of rounderMsBelow(from - before)) {
       if (moveFrom(shrinking, from, before + gap - from)) break;
     }
@@ -52,13 +54,14 @@ export const earlierTimes = (shrinking: Shrinking): void => {
 };
 
 /** Moves every entry at `fromMs` or later by `byMs`. */
-const moveFrom = (shrinking: Shrinking, fromMs: number, byMs: number): boolean => shrinking.attempt({
-  ...shrinking.scenario,
-  plan: shrinking.scenario.plan.map((entry) => {
-    const ms = timeMs(entry.when);
-    return ms === null || ms < fromMs ? entry : { ...entry, when: { atMs: Math.max(0, Math.floor(ms + byMs)) } };
-  }),
-});
+const moveFrom = (shrinking: Shrinking, fromMs: number, byMs: number): boolean =>
+  shrinking.attempt({
+    ...shrinking.scenario,
+    plan: shrinking.scenario.plan.map((entry) => {
+      const ms = timeMs(entry.when);
+      return ms === null || ms < fromMs ? entry : { ...entry, when: { atMs: Math.max(0, Math.floor(ms + byMs)) } };
+    }),
+  });
 
 /** Makes each time and each length rounder, and lengths shorter. */
 export const rounderTimes = (shrinking: Shrinking): void => {
@@ -77,7 +80,10 @@ export const rounderTimes = (shrinking: Shrinking): void => {
 
 /** Takes the first value with which the scenario still fails. */
 const tryEach = <Value>(
-  shrinking: Shrinking, place: number, values: readonly Value[], change: (entry: PlanEntry, value: Value) => PlanEntry,
+  shrinking: Shrinking,
+  place: number,
+  values: readonly Value[],
+  change: (entry: PlanEntry, value: Value) => PlanEntry,
 ): void => {
   for (const value of values) {
     const entry = shrinking.scenario.plan[place] as PlanEntry;
@@ -98,8 +104,14 @@ export const plainerTargets = (shrinking: Shrinking): void => {
   for (let place = 0; place < shrinking.scenario.plan.length; place++) {
     const { target } = shrinking.scenario.plan[place] as PlanEntry;
     if (target === undefined || target === 'the primary') continue;
-    const roles = PLAINER.find(([pattern]) => pattern.test(target))?.[1] ?? (target.startsWith('a ') ? [] : ['the primary']);
-    tryEach(shrinking, place, roles.filter((role) => role !== target), (entry, role) => ({ ...entry, target: role }));
+    const roles =
+      PLAINER.find(([pattern]) => pattern.test(target))?.[1] ?? (target.startsWith('a ') ? [] : ['the primary']);
+    tryEach(
+      shrinking,
+      place,
+      roles.filter((role) => role !== target),
+      (entry, role) => ({ ...entry, target: role }),
+    );
   }
 };
 
@@ -114,18 +126,39 @@ export const plainerParameters = (shrinking: Shrinking): void => {
 
 const plainerParameter = (shrinking: Shrinking, place: number, name: string): void => {
   const value = (shrinking.scenario.plan[place] as PlanEntry).with?.[name];
-  const set = (entry: PlanEntry, changed: PlanValue): PlanEntry => ({ ...entry, with: { ...entry.with, [name]: changed } });
+  const set = (entry: PlanEntry, changed: PlanValue): PlanEntry => ({
+    ...entry,
+    with: { ...entry.with, [name]: changed },
+  });
   if (typeof value === 'number') {
     const sign = value < 0 ? -1 : 1;
-    tryEach(shrinking, place, rounderBelow(Math.abs(value)).map((round) => round * sign), set);
+    tryEach(
+      shrinking,
+      place,
+      rounderBelow(Math.abs(value)).map((round) => round * sign),
+      set,
+    );
   } else if (isGroups(value)) {
     value.forEach((_, index) => {
-      const groups = (): readonly (readonly string[])[] => (shrinking.scenario.plan[place] as PlanEntry).with?.[name] as string[][];
+      const groups = (): readonly (readonly string[])[] =>
+        (shrinking.scenario.plan[place] as PlanEntry).with?.[name] as string[][];
       const base = groups();
       const others = base[index] ?? [];
-      minimise(others, (members) => members.length > 0 && shrinking.attempt(withEntry(
-        shrinking.scenario, place,
-        set(shrinking.scenario.plan[place] as PlanEntry, groups().map((group, at) => (at === index ? members : group))))));
+      minimise(
+        others,
+        (members) =>
+          members.length > 0 &&
+          shrinking.attempt(
+            withEntry(
+              shrinking.scenario,
+              place,
+              set(
+                shrinking.scenario.plan[place] as PlanEntry,
+                groups().map((group, at) => (at === index ? members : group)),
+              ),
+            ),
+          ),
+      );
     });
   }
 };

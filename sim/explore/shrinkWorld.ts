@@ -1,8 +1,8 @@
 /**
  * Makes worlds smaller: a shorter run, fewer clients and probes, lower rates, fewer nodes.
  *
- * Nobody else gets another name. Random draws about links, clocks and clients depend on names, so they stay the same for all that are
- * left.
+ * Nobody else gets another name. Random draws about links, clocks and clients depend on names, so they stay the same
+ * for all that are left.
  */
 import type { ClientSpec, ExpandedScenario, Locator, PlanEntry, PlanValue } from '../scenario.ts';
 import { type Entrypoint, type Topology, isClusterNode } from '../topology/topology.ts';
@@ -15,15 +15,18 @@ const SETTLINGS_MS: readonly number[] = [0, 1000, 5000, 10_000, 20_000, 30_000];
 /** Shortens the phase of faults, but not below the time of the last entry. */
 export const shorterRun = (shrinking: Shrinking): void => {
   const { plan, durationMs } = shrinking.scenario;
-  const last = Math.max(0, ...plan.map(({ when }) => ('atMs' in when ? when.atMs : 'atMicros' in when ? when.atMicros / 1000 : 0)));
+  const last = Math.max(
+    0,
+    ...plan.map(({ when }) => ('atMs' in when ? when.atMs : 'atMicros' in when ? when.atMicros / 1000 : 0)),
+  );
   for (const shorter of rounderMsBelow(durationMs)) {
     if (shorter > last && shrinking.attempt({ ...shrinking.scenario, durationMs: shorter })) break;
   }
 };
 
 /**
- * Shortens settling only if the failure has an event during the run. If it is about the state at the end, nodes need the time to get
- * there.
+ * Shortens settling only if the failure has an event during the run. If it is about the state at the end, nodes need
+ * the time to get there.
  */
 export const shorterSettling = (shrinking: Shrinking): void => {
   if (!shrinking.isOnline) return;
@@ -34,15 +37,23 @@ export const shorterSettling = (shrinking: Shrinking): void => {
 
 export const fewerClients = (shrinking: Shrinking): void => {
   const base = shrinking.scenario;
-  minimise(base.workload.probes, (probes) => shrinking.attempt(
-    withoutNames({ ...base, workload: { ...base.workload, probes } }, namesLeft(base.workload.probes, probes))));
+  minimise(base.workload.probes, (probes) =>
+    shrinking.attempt(
+      withoutNames({ ...base, workload: { ...base.workload, probes } }, namesLeft(base.workload.probes, probes)),
+    ),
+  );
   const now = shrinking.scenario;
-  minimise(now.workload.clients, (clients) => shrinking.attempt(
-    withoutNames({ ...now, workload: { ...now.workload, clients } }, namesLeft(now.workload.clients, clients))));
+  minimise(now.workload.clients, (clients) =>
+    shrinking.attempt(
+      withoutNames({ ...now, workload: { ...now.workload, clients } }, namesLeft(now.workload.clients, clients)),
+    ),
+  );
 };
 
-const namesLeft = (before: readonly { readonly name: string }[], after: readonly { readonly name: string }[]): readonly string[] =>
-  before.filter((one) => !after.includes(one)).map(({ name }) => name);
+const namesLeft = (
+  before: readonly { readonly name: string }[],
+  after: readonly { readonly name: string }[],
+): readonly string[] => before.filter((one) => !after.includes(one)).map(({ name }) => name);
 
 /** Lower rates, fewer keys, and no optional settings of clients. */
 export const plainerClients = (shrinking: Shrinking): void => {
@@ -78,20 +89,28 @@ export const fewerNodes = (shrinking: Shrinking): void => {
 };
 
 /**
- * Groups of processes to remove together: sentinels, replicas without followers, spare nodes, one replica of each primary in a cluster.
- * Clients that ask sentinels keep one: without any they find no server, which looks like many a failure and is none of them.
+ * Groups of processes to remove together: sentinels, replicas without followers, spare nodes, one replica of each
+ * primary in a cluster. Clients that ask sentinels keep one: without any they find no server, which looks like many a
+ * failure and is none of them.
  */
 const removable = ({ topology, workload }: ExpandedScenario): readonly (readonly string[])[] => {
   const { cluster, processes } = topology;
-  const asksSentinels = [...workload.clients, ...workload.probes].some(({ sentinel, sentinelOnce }) => (sentinel ?? sentinelOnce) !== undefined);
+  const asksSentinels = [...workload.clients, ...workload.probes].some(
+    ({ sentinel, sentinelOnce }) => (sentinel ?? sentinelOnce) !== undefined,
+  );
   const asked = asksSentinels ? processes.find(({ kind }) => kind === 'sentinel') : undefined;
   const spare = processes.filter((process) => process !== asked && cluster?.create.includes(process.name) !== true);
-  const single = spare.filter((process) => process.kind === 'sentinel' || (isClusterNode(process)
-    || (process.directives.some(([word]) => word === 'replicaof') && !isMentioned(topology, process.name))));
+  const single = spare.filter(
+    (process) =>
+      process.kind === 'sentinel' ||
+      isClusterNode(process) ||
+      (process.directives.some(([word]) => word === 'replicaof') && !isMentioned(topology, process.name)),
+  );
   const sets = single.map(({ name }) => [name]);
   // If the roles in a cluster are given, no node can be removed.
   if (cluster === undefined || cluster.replicas === 0 || cluster.parts !== undefined) return sets;
-  // redis-cli assigns roles by the number of nodes. If one replica of each primary goes, the primaries keep their slots.
+  // redis-cli assigns roles by the number of nodes. If one replica of each primary goes, the primaries keep their
+  // slots.
   const primaries = Math.floor(cluster.create.length / (cluster.replicas + 1));
   return [...sets, cluster.create.slice(primaries * cluster.replicas)];
 };
@@ -101,8 +120,13 @@ const isMentioned = ({ machines, processes }: Topology, name: string): boolean =
   const process = processes.find((one) => one.name === name);
   const address = machines.find((machine) => machine.name === process?.machine)?.address;
   const names = [name, ...(process?.aliases ?? []), process?.machine ?? name, address ?? name];
-  return processes.some((other) => other.name !== name && other.directives.some(
-    ([word, ...rest]) => (word === 'replicaof' || word === 'sentinel') && rest.some((each) => names.includes(each))));
+  return processes.some(
+    (other) =>
+      other.name !== name &&
+      other.directives.some(
+        ([word, ...rest]) => (word === 'replicaof' || word === 'sentinel') && rest.some((each) => names.includes(each)),
+      ),
+  );
 };
 
 /** Removes processes, the machines that become empty, and all references to them. */
@@ -112,33 +136,46 @@ const withoutNodes = (scenario: ExpandedScenario, names: readonly string[]): Exp
   const gone = topology.processes.filter(({ name }) => names.includes(name));
   const machines = topology.machines.filter(({ name }) => processes.some(({ machine }) => machine === name));
   const goneMachines = topology.machines.filter((machine) => !machines.includes(machine)).map(({ name }) => name);
-  const hosts = gone.flatMap(({ name, machine, aliases, port }) => [name, machine, ...aliases].map((host) => `${host}:${port}`));
+  const hosts = gone.flatMap(({ name, machine, aliases, port }) =>
+    [name, machine, ...aliases].map((host) => `${host}:${port}`),
+  );
   const sentinels = processes.filter(({ kind }) => kind === 'sentinel').length;
   const { cluster, ...others } = topology;
   const create = cluster?.create.filter((name) => !names.includes(name)) ?? [];
   const layers = cluster === undefined || create.length === cluster.create.length ? 0 : 1;
-  return withoutNames({
-    ...scenario,
-    topology: {
-      ...others, machines,
-      processes: processes.map((process) => ({
-        ...process,
-        directives: process.directives.map((words) => withQuorum(words, sentinels)),
-        ...(process.entrypoint === undefined ? {} : { entrypoint: entrypointWithout(process.entrypoint, hosts) }),
-      })),
-      ...(cluster === undefined ? {} : { cluster: { ...cluster, create, replicas: cluster.replicas - layers } }),
+  return withoutNames(
+    {
+      ...scenario,
+      topology: {
+        ...others,
+        machines,
+        processes: processes.map((process) => ({
+          ...process,
+          directives: process.directives.map((words) => withQuorum(words, sentinels)),
+          ...(process.entrypoint === undefined ? {} : { entrypoint: entrypointWithout(process.entrypoint, hosts) }),
+        })),
+        ...(cluster === undefined ? {} : { cluster: { ...cluster, create, replicas: cluster.replicas - layers } }),
+      },
+      workload: {
+        clients: workload.clients.map((client) =>
+          locatorWithout(
+            client.servers === undefined ? client : { ...client, servers: without(client.servers, hosts) },
+            hosts,
+          ),
+        ),
+        probes: workload.probes.map((probe) => locatorWithout(probe, hosts)),
+      },
     },
-    workload: {
-      clients: workload.clients.map((client) => locatorWithout(
-        client.servers === undefined ? client : { ...client, servers: without(client.servers, hosts) }, hosts)),
-      probes: workload.probes.map((probe) => locatorWithout(probe, hosts)),
-    },
-  }, [...names, ...goneMachines]);
+    [...names, ...goneMachines],
+  );
 };
 
 const entrypointWithout = ({ ask, nodes, ...others }: Entrypoint, hosts: readonly string[]): Entrypoint => ({
-  ...others, ask: ask === null ? null : { ...ask, sentinels: without(ask.sentinels, hosts) },
-  ...(nodes === undefined ? {} : { nodes: { ...nodes, names: nodes.names.filter((name) => !hosts.some((host) => host.startsWith(`${name}:`))) } }),
+  ...others,
+  ask: ask === null ? null : { ...ask, sentinels: without(ask.sentinels, hosts) },
+  ...(nodes === undefined
+    ? {}
+    : { nodes: { ...nodes, names: nodes.names.filter((name) => !hosts.some((host) => host.startsWith(`${name}:`))) } }),
 });
 
 /** Lowers quorums to the number of sentinels. */
@@ -154,19 +191,29 @@ const without = (list: readonly string[], gone: readonly string[]): readonly str
 
 const locatorWithout = <Whoever extends Locator>(whoever: Whoever, hosts: readonly string[]): Whoever => {
   const { sentinel, sentinelOnce, cluster } = whoever;
-  if (sentinel !== undefined) return { ...whoever, sentinel: { ...sentinel, sentinels: without(sentinel.sentinels, hosts) } };
+  if (sentinel !== undefined)
+    return { ...whoever, sentinel: { ...sentinel, sentinels: without(sentinel.sentinels, hosts) } };
   if (sentinelOnce !== undefined) {
     return { ...whoever, sentinelOnce: { ...sentinelOnce, sentinels: without(sentinelOnce.sentinels, hosts) } };
   }
-  return cluster === undefined ? whoever : { ...whoever, cluster: { ...cluster, nodes: without(cluster.nodes, hosts) } };
+  return cluster === undefined
+    ? whoever
+    : { ...whoever, cluster: { ...cluster, nodes: without(cluster.nodes, hosts) } };
 };
 
 /** Removes the names from lists in the plan. */
 const withoutNames = (scenario: ExpandedScenario, names: readonly string[]): ExpandedScenario => ({
   ...scenario,
-  plan: scenario.plan.map((entry): PlanEntry => (entry.with === undefined ? entry : {
-    ...entry, with: Object.fromEntries(Object.entries(entry.with).map(([name, value]) => [name, listWithout(value, names)])),
-  })),
+  plan: scenario.plan.map((entry): PlanEntry =>
+    entry.with === undefined
+      ? entry
+      : {
+          ...entry,
+          with: Object.fromEntries(
+            Object.entries(entry.with).map(([name, value]) => [name, listWithout(value, names)]),
+          ),
+        },
+  ),
 });
 
 const listWithout = (value: PlanValue, names: readonly string[]): PlanValue => {

@@ -1,8 +1,9 @@
 /**
- * The signature of a run: what kind of course it took, without times, names and counts. The search continues from runs with rare
- * signatures.
+ * The signature of a run: what kind of course it took, without times, names and counts. The search continues from runs
+ * with rare signatures.
  *
- * Always holds: the same report gives the same features in the same order, and nothing in them depends on the seed's own numbers.
+ * Always holds: the same report gives the same features in the same order, and nothing in them depends on the seed's
+ * own numbers.
  */
 import { type Lanes, lanesHex, rollText } from '../../engine/core/hash.ts';
 import type { RunReport } from '../report.ts';
@@ -17,11 +18,14 @@ export const featuresOf = (report: RunReport): readonly Feature[] => {
   const features = new Set<Feature>([
     ...counted('mark', report.marks),
     ...counted('fired', report.fired),
-    ...report.verdicts.filter(({ verdict }) => verdict !== 'holds' && verdict !== 'not exercised')
+    ...report.verdicts
+      .filter(({ verdict }) => verdict !== 'holds' && verdict !== 'not exercised')
       .map(({ name, verdict }) => `verdict:${name}=${verdict}`),
     ...ledger.lostWrites.map((write) => `lost:${lossKeyOf(write)}${write.permitted ? '' : ' (bug)'}`),
     `losses~${magnitude(ledger.lost)}`,
-    `full-syncs~${magnitude(syncs.full)}`, `partial-syncs~${magnitude(syncs.partialOk)}`, `refused-syncs~${magnitude(syncs.partialRefused)}`,
+    `full-syncs~${magnitude(syncs.full)}`,
+    `partial-syncs~${magnitude(syncs.partialOk)}`,
+    `refused-syncs~${magnitude(syncs.partialRefused)}`,
     `outage~${magnitude(Math.floor(report.unavailableMs / 1000))}`,
     ...(report.failovers ?? []).map(({ outcome }) => `failover:${outcome}`),
     `failovers~${magnitude(report.failovers?.length ?? 0)}`,

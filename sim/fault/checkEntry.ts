@@ -1,6 +1,6 @@
 /**
- * Checks an entry of a plan before the run: every name in it must exist, and every parameter must have an effect. Problems name the place
- * in the plan, and what could stand there.
+ * Checks an entry of a plan before the run: every name in it must exist, and every parameter must have an effect.
+ * Problems name the place in the plan, and what could stand there.
  */
 import { Said, said } from '../../engine/core/said.ts';
 import type { Problems } from '../schema/problems.ts';
@@ -17,15 +17,25 @@ import type { KindRow } from './strikes.ts';
 import { checkClusterNode, checkProcess, checkTarget } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
 
-/** Its kind, and what is wrong with it in any world; null: there is no such kind. `place`: where it is, as `plan[3]`. */
+/**
+ * Its kind, and what is wrong with it in any world; null: there is no such kind. `place`: where it is, as `plan[3]`.
+ */
 export const checkForm = (entry: PlanEntry, place: string, problems: Problems): KindRow | null => {
   const row = findKind(entry.do);
   if (row === undefined) {
-    problems.add(`${place}.do`, unknownName(said`fault or action`, entry.do, KINDS.map(({ name }) => name)));
+    problems.add(
+      `${place}.do`,
+      unknownName(
+        said`fault or action`,
+        entry.do,
+        KINDS.map(({ name }) => name),
+      ),
+    );
     return null;
   }
   const before = problems.count;
-  if (row.needsTarget && entry.target === undefined) problems.add(`${place}.target`, said`'${entry.do}' needs a target`);
+  if (row.needsTarget && entry.target === undefined)
+    problems.add(`${place}.target`, said`'${entry.do}' needs a target`);
   checkParameters(row, entry, place, problems);
   // A drawn entry may have a `forMs` without effect: nobody wrote it, so nobody is misled.
   if (entry.forMs !== undefined && row.isOver !== null && entry.mayMiss !== true) {
@@ -42,15 +52,18 @@ export const checkEntry = (parts: WorldParts, entry: PlanEntry, place: string, p
   if (row === null) return null;
   const node = 'after' in entry.when ? entry.when.after.node : undefined;
   if (node !== undefined) placed(`${place}.when.after.node`, problems, () => checkProcess(parts, node));
-  for (const [path, target] of targetsOf(row, entry)) if (target !== THE_OTHERS) placed(`${place}.${path}`, problems, () => checkTarget(parts, target));
+  for (const [path, target] of targetsOf(row, entry))
+    if (target !== THE_OTHERS) placed(`${place}.${path}`, problems, () => checkTarget(parts, target));
   for (const [index, word] of wordsOf(entry).entries()) {
-    if (isNodeIdOf(word)) placed(`${place}.with.argv[${index}].idOf`, problems, () => checkClusterNode(parts, word.idOf));
+    if (isNodeIdOf(word))
+      placed(`${place}.with.argv[${index}].idOf`, problems, () => checkClusterNode(parts, word.idOf));
   }
   return row;
 };
 
 /**
- * The entry with only the parameters that its kind takes, within their bounds. Old saved runs have others, which never had any effect.
+ * The entry with only the parameters that its kind takes, within their bounds. Old saved runs have others, which never
+ * had any effect.
  */
 export const withoutSurplus = (entry: PlanEntry): PlanEntry => {
   const row = findKind(entry.do);
@@ -61,14 +74,18 @@ export const withoutSurplus = (entry: PlanEntry): PlanEntry => {
     return parameter === undefined ? [] : [[name, withinBounds(parameter, value)] as const];
   });
   return {
-    ...rest, ...(forMs === undefined || row.isOver !== null ? {} : { forMs }),
+    ...rest,
+    ...(forMs === undefined || row.isOver !== null ? {} : { forMs }),
     ...(given === undefined ? {} : { with: Object.fromEntries(taken) }),
   };
 };
 
 /** A program may hand over a whole script as a word; files are read more strictly before they come here. */
 const isWords = ({ type }: Parameter, value: unknown): boolean =>
-  type === 'command' && Array.isArray(value) && value.length > 0 && value.every((word) => typeof word === 'string' || isNodeIdOf(word));
+  type === 'command' &&
+  Array.isArray(value) &&
+  value.length > 0 &&
+  value.every((word) => typeof word === 'string' || isNodeIdOf(word));
 
 const checkParameters = ({ takes, parameters }: KindRow, entry: PlanEntry, place: string, problems: Problems): void => {
   const given = entry.with ?? {};
@@ -87,15 +104,20 @@ const checkParameters = ({ takes, parameters }: KindRow, entry: PlanEntry, place
   if (isUnknown) return;
   for (const name of parameters) {
     const parameter = takes[name];
-    if (given[name] === undefined && parameter !== undefined) problems.add(`${place}.with.${name}`, said`is missing: it must be ${describeParameter(parameter)}`);
+    if (given[name] === undefined && parameter !== undefined)
+      problems.add(`${place}.with.${name}`, said`is missing: it must be ${describeParameter(parameter)}`);
   }
 };
 
 /** Of a command. */
-const wordsOf = ({ with: given = {} }: PlanEntry): readonly unknown[] => (Array.isArray(given['argv']) ? given['argv'] : []);
+const wordsOf = ({ with: given = {} }: PlanEntry): readonly unknown[] =>
+  Array.isArray(given['argv']) ? given['argv'] : [];
 
 /** Every name or role in an entry, with its place. */
-const targetsOf = ({ takes }: KindRow, { target, with: given = {} }: PlanEntry): readonly (readonly [string, string])[] => [
+const targetsOf = (
+  { takes }: KindRow,
+  { target, with: given = {} }: PlanEntry,
+): readonly (readonly [string, string])[] => [
   ...(target === undefined ? [] : [['target', target] as const]),
   ...Object.entries(given).flatMap(([name, value]) => {
     const parameter = takes[name];

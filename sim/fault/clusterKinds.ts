@@ -1,7 +1,7 @@
 /**
- * Changes to a cluster: slots are moved, open slots fixed, nodes added and removed. Each starts a redis-cli, a process on a machine of
- * its own (`redis-cli`, then `redis-cli-2`, …), which works over the network step by step. A plan can wait for its steps (`note.step`),
- * and strike it like any other process.
+ * Changes to a cluster: slots are moved, open slots fixed, nodes added and removed. Each starts a redis-cli, a process
+ * on a machine of its own (`redis-cli`, then `redis-cli-2`, …), which works over the network step by step. A plan can
+ * wait for its steps (`note.step`), and strike it like any other process.
  */
 import { type Bytes, SLOTS, bytes } from '../../engine/index.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
@@ -12,7 +12,14 @@ import { fixSlots } from '../client/cluster/slotFixer.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import { type Wording, phrase } from '../text/phrase.ts';
 import type { PlanEntry } from '../scenario.ts';
-import { type Parameters, flag as yesOrNo, milliseconds, number, slots, target as aTarget } from '../schema/parameters.ts';
+import {
+  type Parameters,
+  flag as yesOrNo,
+  milliseconds,
+  number,
+  slots,
+  target as aTarget,
+} from '../schema/parameters.ts';
 import { PlanError } from './planError.ts';
 import { type KindRow, type KindTraits, action } from './strikes.ts';
 import { resolveProcess } from './target.ts';
@@ -49,7 +56,8 @@ const nameIn = (entry: PlanEntry, name: string): string | null => {
 const slotsIn = (entry: PlanEntry): Resharding['slots'] => {
   const value = entry.with?.['slots'];
   if (typeof value === 'number') return whole(entry, 'slots', 1, SLOTS, 0);
-  const [, first = '', last = first] = typeof value === 'string' ? /^(\d{1,5})(?:-(\d{1,5}))?$/.exec(value) ?? [] : [];
+  const [, first = '', last = first] =
+    typeof value === 'string' ? (/^(\d{1,5})(?:-(\d{1,5}))?$/.exec(value) ?? []) : [];
   if (first === '' || Number(last) >= SLOTS || Number(first) > Number(last)) {
     throw wrong(entry, 'slots', said`a count, or as 'first-last' from 0 to ${SLOTS - 1}`);
   }
@@ -76,28 +84,38 @@ export interface AdminParts {
 }
 
 const adminParts = (parts: WorldParts): AdminParts => ({
-  placeCalled: (name) => placeOf(parts, resolveProcess(parts, name)), clusterPassword: parts.clusterPassword,
+  placeCalled: (name) => placeOf(parts, resolveProcess(parts, name)),
+  clusterPassword: parts.clusterPassword,
 });
 
 /** Makes the script for an entry; null: a node that the entry names does not exist. */
 type ScriptOf = (parts: AdminParts, entry: PlanEntry, target: Bytes) => (() => Script<Wording | AdminFailure>) | null;
 
-const clusterAction = (name: string, scriptOf: ScriptOf, traits: KindTraits): KindRow => action(name, (parts, entry, report) => {
-  const process = resolveProcess(parts, entry.target as string);
-  const place = placeOf(parts, process);
-  const script = place === null ? null : scriptOf(adminParts(parts), entry, place);
-  if (process === null || script === null) return null;
-  const tool = parts.startTool({ name, password: parts.clusterPassword, script, ended: report });
-  return { resolved: process.name, outcome: phrase('strike.begun', { tool: tool.name }) };
-}, traits);
+const clusterAction = (name: string, scriptOf: ScriptOf, traits: KindTraits): KindRow =>
+  action(
+    name,
+    (parts, entry, report) => {
+      const process = resolveProcess(parts, entry.target as string);
+      const place = placeOf(parts, process);
+      const script = place === null ? null : scriptOf(adminParts(parts), entry, place);
+      if (process === null || script === null) return null;
+      const tool = parts.startTool({ name, password: parts.clusterPassword, script, ended: report });
+      return { resolved: process.name, outcome: phrase('strike.begun', { tool: tool.name }) };
+    },
+    traits,
+  );
 
 /** The parameters that `optionsIn` reads. */
 const OPTIONS: Parameters = {
-  pauseMs: milliseconds('between two steps'), perMigrate: number('keys', 'that one MIGRATE takes along', { min: 1, max: PER_MIGRATE_MAX }),
+  pauseMs: milliseconds('between two steps'),
+  perMigrate: number('keys', 'that one MIGRATE takes along', { min: 1, max: PER_MIGRATE_MAX }),
   replace: yesOrNo('keys that the target has already are replaced'),
 };
 
-const withPassword = (parts: AdminParts, entry: PlanEntry): MoveOptions => ({ ...optionsIn(entry), password: parts.clusterPassword });
+const withPassword = (parts: AdminParts, entry: PlanEntry): MoveOptions => ({
+  ...optionsIn(entry),
+  password: parts.clusterPassword,
+});
 
 const moveSlots: ScriptOf = (parts, entry, from) => {
   const to = parts.placeCalled(nameIn(entry, 'to') ?? '');
@@ -125,7 +143,13 @@ const remove: ScriptOf = (parts, entry, node) => {
   return name !== null && to === null ? null : () => removeNode({ node, to, options: withPassword(parts, entry) });
 };
 
-const SCRIPTS: Readonly<Record<string, ScriptOf>> = { moveSlots, fixSlots: fix, addNode: add, moveReplica: move, removeNode: remove };
+const SCRIPTS: Readonly<Record<string, ScriptOf>> = {
+  moveSlots,
+  fixSlots: fix,
+  addNode: add,
+  moveReplica: move,
+  removeNode: remove,
+};
 
 /** Whether an entry starts a redis-cli. */
 export const isAdminKind = (kind: string): boolean => Object.hasOwn(SCRIPTS, kind);
@@ -137,26 +161,35 @@ export const adminScript = (parts: AdminParts, entry: PlanEntry, target: Bytes):
 export const CLUSTER_KINDS: readonly KindRow[] = [
   clusterAction('moveSlots', moveSlots, {
     says: 'Moves slots from the target to another node, as redis-cli --cluster reshard does.',
-    needs: { to: aTarget('who gets them'), slots: slots('how many of its first ones, or first-last') }, may: OPTIONS,
-    example: { target: 'the primary of slot 0', with: { to: 'the primary of slot 16383', slots: 10 } }, check: (entry) => {
-    slotsIn(entry);
-    optionsIn(entry);
-  } }),
+    needs: { to: aTarget('who gets them'), slots: slots('how many of its first ones, or first-last') },
+    may: OPTIONS,
+    example: { target: 'the primary of slot 0', with: { to: 'the primary of slot 16383', slots: 10 } },
+    check: (entry) => {
+      slotsIn(entry);
+      optionsIn(entry);
+    },
+  }),
   clusterAction('fixSlots', fix, {
     says: 'Closes slots that a move left open and gives those without an owner to a node, as redis-cli --cluster fix does, beginning with the target.',
-    may: { withUnreachable: yesOrNo('slots of nodes that do not answer are given to others'), ...OPTIONS }, check: optionsIn,
+    may: { withUnreachable: yesOrNo('slots of nodes that do not answer are given to others'), ...OPTIONS },
+    check: optionsIn,
     example: { target: 'the primary of slot 0' },
   }),
   clusterAction('addNode', add, {
-    says: 'The target, an empty node, joins the cluster.', needs: { member: aTarget('any node of the cluster') },
-    may: { follows: aTarget('whose replica it becomes') }, example: { target: 'n7', with: { member: 'n1' } },
+    says: 'The target, an empty node, joins the cluster.',
+    needs: { member: aTarget('any node of the cluster') },
+    may: { follows: aTarget('whose replica it becomes') },
+    example: { target: 'n7', with: { member: 'n1' } },
   }),
   clusterAction('moveReplica', move, {
-    says: 'The target, a replica, follows another primary, by CLUSTER REPLICATE.', needs: { to: aTarget('its new primary') },
+    says: 'The target, a replica, follows another primary, by CLUSTER REPLICATE.',
+    needs: { to: aTarget('its new primary') },
     example: { target: 'a replica of slot 0', with: { to: 'the primary of slot 16383' } },
   }),
   clusterAction('removeNode', remove, {
-    says: 'The target leaves the cluster; a node with slots is not removed.', may: { to: aTarget('the node that its slots are moved to first'), ...OPTIONS }, check: optionsIn,
+    says: 'The target leaves the cluster; a node with slots is not removed.',
+    may: { to: aTarget('the node that its slots are moved to first'), ...OPTIONS },
+    check: optionsIn,
     example: { target: 'a replica of slot 0' },
   }),
 ];

@@ -1,6 +1,6 @@
 /**
- * What container runtimes and operators do to processes: ask one to end, replace a container, bring a machine back at another address, or stop a process
- * so that no restart policy starts it.
+ * What container runtimes and operators do to processes: ask one to end, replace a container, bring a machine back at
+ * another address, or stop a process so that no restart policy starts it.
  */
 import { type Bytes, VERSION_NAMES, type VersionName, bytes } from '../../engine/index.ts';
 import type { Machine } from '../machine/machine.ts';
@@ -18,7 +18,10 @@ const stop = onProcess((process) => {
   const { starts } = process;
   process.isStoppedByHand = true;
   process.killWithChildren();
-  return { outcome: phrase('strike.stoppedForGood'), reach: { processes: [process], stands: () => process.starts === starts } };
+  return {
+    outcome: phrase('strike.stoppedForGood'),
+    reach: { processes: [process], stands: () => process.starts === starts },
+  };
 });
 
 /** As long as `docker stop` waits. */
@@ -28,16 +31,22 @@ export const GRACE_MS = 10_000;
 const terminate: KindRow['strike'] = (parts, entry, report) => {
   const graceMs = numberOf(entry, 'graceMs', GRACE_MS);
   const ends: Wording[] = [];
-  return together(resolveProcesses(parts, entry.target as string).map((process) => ({
-    resolved: process.name,
-    ...terminateOne(process, graceMs, (end) => {
-      ends.push(end);
-      report(allOf(ends));
-    }),
-  })));
+  return together(
+    resolveProcesses(parts, entry.target as string).map((process) => ({
+      resolved: process.name,
+      ...terminateOne(process, graceMs, (end) => {
+        ends.push(end);
+        report(allOf(ends));
+      }),
+    })),
+  );
 };
 
-const terminateOne = (process: SimProcess, graceMs: number, ended: (outcome: Wording) => void): Omit<Strike, 'resolved'> => {
+const terminateOne = (
+  process: SimProcess,
+  graceMs: number,
+  ended: (outcome: Wording) => void,
+): Omit<Strike, 'resolved'> => {
   const { kernel, starts, isStoppedByHand: wasStopped } = process;
   const since = kernel.now;
   const isRunning = process.state !== 'dead';
@@ -45,7 +54,8 @@ const terminateOne = (process: SimProcess, graceMs: number, ended: (outcome: Wor
   process.isStoppedByHand = true;
   process.terminateWithin(graceMs, (end, isOutOfTime) => {
     if (isOutOfTime) ended(phrase('strike.outOfTime', { ms: graceMs }));
-    else if (end.kind === 'exit') ended(phrase('strike.endedInTime', { ms: Math.floor((kernel.now - since) / MICROS_PER_MS), status: end.status }));
+    else if (end.kind === 'exit')
+      ended(phrase('strike.endedInTime', { ms: Math.floor((kernel.now - since) / MICROS_PER_MS), status: end.status }));
     if (isOver) startAgain(process, wasStopped);
   });
   return {
@@ -58,7 +68,10 @@ const terminateOne = (process: SimProcess, graceMs: number, ended: (outcome: Wor
   };
 };
 
-/** The container ends, and a new one starts when the fault is over and the old one has ended. It has the old data only if these are on a volume. */
+/**
+ * The container ends, and a new one starts when the fault is over and the old one has ended. It has the old data only
+ * if these are on a volume.
+ */
 const recreate = onProcess((process, entry) => {
   const { starts } = process;
   const wasStopped = process.isStoppedByHand;
@@ -79,7 +92,8 @@ const recreate = onProcess((process, entry) => {
   }
   return {
     outcome: phrase(process.keepsData ? 'strike.replacedOnVolume' : 'strike.replacedWithout'),
-    reach: { processes: [process], stands: () => process.starts === starts }, undo: step,
+    reach: { processes: [process], stands: () => process.starts === starts },
+    undo: step,
   };
 });
 
@@ -92,33 +106,41 @@ export const startAgain = (process: SimProcess, wasStopped: boolean): void => {
 /** The container ends as at a rolling update, and one of another version takes its place. */
 const upgrade: KindRow['strike'] = (parts, entry, report) => {
   const to = textOf(entry, 'to') as VersionName;
-  return together(resolveProcesses(parts, entry.target as string).map((process) => {
-    const { starts, isStoppedByHand: wasStopped } = process;
-    const isRunning = process.state !== 'dead';
-    // The running one stays what it is.
-    process.version = to;
-    const upgraded = (): void => report(phrase('strike.upgraded', { version: to }));
-    if (parts.pods.isPod(process.machine)) {
-      const isReplaced = parts.pods.replace(process.machine, POD_START_MS, upgraded);
-      return { resolved: process.name, outcome: phrase(isReplaced ? 'strike.terminating' : 'strike.notRunning'), reach: { machines: [process.machine], stands: () => process.starts === starts } };
-    }
-    const next = (): void => {
-      process.replace();
-      startAgain(process, wasStopped);
-      upgraded();
-    };
-    process.isStoppedByHand = true;
-    if (isRunning) process.terminateWithin(numberOf(entry, 'graceMs', GRACE_MS), next);
-    else next();
-    return {
-      resolved: process.name, outcome: phrase(isRunning ? 'strike.terminating' : 'strike.notRunning'),
-      reach: { processes: [process], stands: () => process.starts === starts },
-    };
-  }));
+  return together(
+    resolveProcesses(parts, entry.target as string).map((process) => {
+      const { starts, isStoppedByHand: wasStopped } = process;
+      const isRunning = process.state !== 'dead';
+      // The running one stays what it is.
+      process.version = to;
+      const upgraded = (): void => report(phrase('strike.upgraded', { version: to }));
+      if (parts.pods.isPod(process.machine)) {
+        const isReplaced = parts.pods.replace(process.machine, POD_START_MS, upgraded);
+        return {
+          resolved: process.name,
+          outcome: phrase(isReplaced ? 'strike.terminating' : 'strike.notRunning'),
+          reach: { machines: [process.machine], stands: () => process.starts === starts },
+        };
+      }
+      const next = (): void => {
+        process.replace();
+        startAgain(process, wasStopped);
+        upgraded();
+      };
+      process.isStoppedByHand = true;
+      if (isRunning) process.terminateWithin(numberOf(entry, 'graceMs', GRACE_MS), next);
+      else next();
+      return {
+        resolved: process.name,
+        outcome: phrase(isRunning ? 'strike.terminating' : 'strike.notRunning'),
+        reach: { processes: [process], stands: () => process.starts === starts },
+      };
+    }),
+  );
 };
 
 /**
- * The machine loses power and comes back at another address. Names lead to the new address; addresses in configurations are wrong then.
+ * The machine loses power and comes back at another address. Names lead to the new address; addresses in configurations
+ * are wrong then.
  */
 const newAddress: KindRow['strike'] = (parts, entry, report) => {
   const machine = resolveMachine(parts, entry.target as string);
@@ -126,8 +148,10 @@ const newAddress: KindRow['strike'] = (parts, entry, report) => {
   const address = bytes(textOf(entry, 'address'));
   machine.power();
   return {
-    resolved: machine.name, outcome: phrase('strike.newAddress', { address }),
-    reach: { machines: [machine], stands: () => !machine.isUp }, undo: () => {
+    resolved: machine.name,
+    outcome: phrase('strike.newAddress', { address }),
+    reach: { machines: [machine], stands: () => !machine.isUp },
+    undo: () => {
       if (!comeBack(parts, machine, address)) report(phrase('strike.sameAddress', { address }));
     },
   };
@@ -147,16 +171,24 @@ const comeBack = (parts: WorldParts, machine: Machine, address: Bytes): boolean 
 export const CONTAINER_KINDS: readonly KindRow[] = [
   fault('recreate', recreate, {
     says: "The container is replaced by a new one, which starts after forMs. It has the old one's data only if these are on a volume.",
-    may: { graceMs: milliseconds('how long the old one may take to end after SIGTERM; without it, it is killed', GRACE_MS) },
+    may: {
+      graceMs: milliseconds('how long the old one may take to end after SIGTERM; without it, it is killed', GRACE_MS),
+    },
   }),
-  fault('newAddress', newAddress, { says: 'The machine loses power, and comes back at another address.', needs: { address: text('the new address') }, example: { with: { address: '10.0.9.9' } } }),
+  fault('newAddress', newAddress, {
+    says: 'The machine loses power, and comes back at another address.',
+    needs: { address: text('the new address') },
+    example: { with: { address: '10.0.9.9' } },
+  }),
   fault('terminate', terminate, {
     says: 'The process gets SIGTERM, and SIGKILL if it is still there after graceMs, as by docker stop or a rolling update. A new one starts after forMs.',
-    label: 'Ask the process to end (SIGTERM)', may: { graceMs: milliseconds('how long it may take to end; 10000 without it', GRACE_MS) },
+    label: 'Ask the process to end (SIGTERM)',
+    may: { graceMs: milliseconds('how long it may take to end; 10000 without it', GRACE_MS) },
   }),
   action('upgrade', upgrade, {
     says: 'The container is replaced by one of another version of Redis or Valkey, up or down. It has the old data only if these are on a volume.',
-    needs: { to: text('the version', VERSION_NAMES) }, may: { graceMs: milliseconds('how long the old one may take to end; 10000 without it', GRACE_MS) },
+    needs: { to: text('the version', VERSION_NAMES) },
+    may: { graceMs: milliseconds('how long the old one may take to end; 10000 without it', GRACE_MS) },
     example: { with: { to: 'redis-8.2' } },
   }),
   action('stop', stop, { says: 'An operator stops the process, so that no restart policy starts it again.' }),

@@ -1,6 +1,6 @@
 /**
- * What a plan can wait for: every kind of note, what it tells, and its fields. A pattern with any other name would never match, so the entry would
- * never strike.
+ * What a plan can wait for: every kind of note, what it tells, and its fields. A pattern with any other name would
+ * never match, so the entry would never strike.
  *
  * Always holds: the table is complete, or it would not compile.
  */
@@ -10,7 +10,9 @@ import type { Problems } from '../schema/problems.ts';
 import { unknownName } from '../text/nearest.ts';
 import type { EventPattern } from '../scenario.ts';
 
-type FieldsOf<Kind extends Note['kind']> = Readonly<Record<Exclude<keyof Extract<Note, { readonly kind: Kind }>, 'kind'>, true>>;
+type FieldsOf<Kind extends Note['kind']> = Readonly<
+  Record<Exclude<keyof Extract<Note, { readonly kind: Kind }>, 'kind'>, true>
+>;
 
 interface EventRow<Fields> {
   /** What has happened, in one sentence. */
@@ -21,7 +23,16 @@ interface EventRow<Fields> {
 export const EVENTS: { readonly [Kind in Note['kind']]: EventRow<FieldsOf<Kind>> } = {
   history: {
     says: "a node's data or history were replaced, or its history got a new ID: `reason` is start, promotion, newBacklog, backlogExpired, full-sync, emptied, partial-sync or load",
-    fields: { reason: true, id: true, offset: true, parent: true, parentOffset: true, digestLo: true, digestHi: true, because: true },
+    fields: {
+      reason: true,
+      id: true,
+      offset: true,
+      parent: true,
+      parentOffset: true,
+      digestLo: true,
+      digestHi: true,
+      because: true,
+    },
   },
   stream: {
     says: 'a primary has produced bytes of its replication stream, or a replica has applied them',
@@ -39,14 +50,8 @@ export const EVENTS: { readonly [Kind in Note['kind']]: EventRow<FieldsOf<Kind>>
     says: 'a redis-cli that the plan has started has done a step of its task',
     fields: { task: true, step: true, number: true, slot: true, node: true },
   },
-  redirect: {
-    says: "a client's request has ended after redirections",
-    fields: { slot: true, hops: true },
-  },
-  saved: {
-    says: 'a snapshot is on the disk',
-    fields: { id: true, offset: true },
-  },
+  redirect: { says: "a client's request has ended after redirections", fields: { slot: true, hops: true } },
+  saved: { says: 'a snapshot is on the disk', fields: { id: true, offset: true } },
   leftOut: {
     says: "a replica had no memory for a part of its primary's stream, and left it out",
     fields: { id: true, offset: true },
@@ -85,16 +90,24 @@ export const EVENTS: { readonly [Kind in Note['kind']]: EventRow<FieldsOf<Kind>>
   },
   leader: {
     says: 'a sentinel, or a replica of a cluster, was elected',
-    fields: { name: true, epoch: true, leader: true, countedEpoch: true, votes: true, known: true, quorum: true, isForced: true, isCoordinated: true, because: true },
+    fields: {
+      name: true,
+      epoch: true,
+      leader: true,
+      countedEpoch: true,
+      votes: true,
+      known: true,
+      quorum: true,
+      isForced: true,
+      isCoordinated: true,
+      because: true,
+    },
   },
   odown: {
     says: 'a sentinel holds a primary to be down, and enough others agree',
     fields: { name: true, agreeing: true, quorum: true, because: true },
   },
-  epoch: {
-    says: "a sentinel's epochs have changed",
-    fields: { name: true, current: true, config: true },
-  },
+  epoch: { says: "a sentinel's epochs have changed", fields: { name: true, current: true, config: true } },
   cluster: {
     says: 'a node of a cluster has decided something: `event` is pfail, fail, told, recovered, election, ok or down',
     fields: { event: true, node: true, detail: true, epoch: true, reporters: true, because: true },

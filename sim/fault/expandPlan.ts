@@ -1,10 +1,10 @@
 /**
- * Turns a generated plan into a list of entries, drawn from the seed. As in swarm testing each run uses only some of the kinds, each a
- * few times, so that some runs have a single kind and others rare combinations.
+ * Turns a generated plan into a list of entries, drawn from the seed. As in swarm testing each run uses only some of
+ * the kinds, each a few times, so that some runs have a single kind and others rare combinations.
  *
- * Always holds: the result depends on scenario and seed only, and is within `CHAOS_BOUNDS`; a plan that is a list already is returned
- * unchanged. Each kind has a random stream of its own, so that leaving one kind out does not change the others, unless `entriesMax` is
- * reached.
+ * Always holds: the result depends on scenario and seed only, and is within `CHAOS_BOUNDS`; a plan that is a list
+ * already is returned unchanged. Each kind has a random stream of its own, so that leaving one kind out does not change
+ * the others, unless `entriesMax` is reached.
  */
 import { ScenarioError } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -20,7 +20,9 @@ export const isExpanded = (scenario: ResolvedScenario): scenario is ExpandedScen
 export const expandScenario = (scenario: ResolvedScenario, seed: number): ExpandedScenario => {
   // Types say so; whoever writes JavaScript hears it here.
   if (!Object.hasOwn(scenario.topology, 'processes')) {
-    throw new ScenarioError(said`the topology of ${scenario.name} is the name of a file; resolve(scenario, readText) puts what it holds in its place`);
+    throw new ScenarioError(
+      said`the topology of ${scenario.name} is the name of a file; resolve(scenario, readText) puts what it holds in its place`,
+    );
   }
   if (isExpanded(scenario)) return scenario;
   return { ...scenario, plan: chaos(scenario, scenario.plan as PlanGenerator, new Streams(seed)) };
@@ -45,8 +47,10 @@ const chaos = (scenario: ResolvedScenario, generator: PlanGenerator, streams: St
     const draws = streams.named(`plan/${row.name}`);
     return draws.chance(density) ? incidents(row, draws, ground) : [];
   });
-  const kept = drawn.length > 0 || fallback === undefined ? drawn
-    : incidents(fallback, streams.named(`plan/${fallback.name}/alone`), ground);
+  const kept =
+    drawn.length > 0 || fallback === undefined
+      ? drawn
+      : incidents(fallback, streams.named(`plan/${fallback.name}/alone`), ground);
   return inOrder(within(kept, generator.entriesMax ?? CHAOS_BOUNDS.entriesMaxDefault));
 };
 
@@ -54,7 +58,9 @@ const rowsFor = ({ kinds }: PlanGenerator, ground: Ground, { topology }: Resolve
   const fitting = CHAOS_ROWS.filter((row) => row.fits(ground));
   const strange = kinds?.find((kind) => !fitting.some(({ name }) => name === kind));
   if (strange !== undefined) {
-    throw new ScenarioError(said`plan.kinds: '${strange}' is nothing that ${topology.name} can show; it can show ${fitting.map(({ name }) => name).join(', ')}`);
+    throw new ScenarioError(
+      said`plan.kinds: '${strange}' is nothing that ${topology.name} can show; it can show ${fitting.map(({ name }) => name).join(', ')}`,
+    );
   }
   return kinds === undefined ? fitting : fitting.filter(({ name }) => kinds.includes(name));
 };
@@ -80,6 +86,9 @@ const within = (drawn: readonly Incident[], entriesMax: number): readonly Incide
 /** By time; entries that wait for an event come last. Equal ones keep the order in which they were drawn. */
 const inOrder = (kept: readonly Incident[]): readonly PlanEntry[] => {
   const timeOf = ({ when }: PlanEntry): number => ('atMs' in when ? when.atMs : Number.MAX_SAFE_INTEGER);
-  return kept.flatMap(({ entries }) => entries).map((one, place) => ({ one, place }))
-    .sort((left, right) => timeOf(left.one) - timeOf(right.one) || left.place - right.place).map(({ one }) => one);
+  return kept
+    .flatMap(({ entries }) => entries)
+    .map((one, place) => ({ one, place }))
+    .sort((left, right) => timeOf(left.one) - timeOf(right.one) || left.place - right.place)
+    .map(({ one }) => one);
 };

@@ -1,7 +1,7 @@
 /**
- * Every fault and action that affected a process, a machine or a path between two machines, and every process that ended by itself. A
- * timeout is caused by a message that did not come. So we look here for what struck after the last message and could have stopped the
- * next one.
+ * Every fault and action that affected a process, a machine or a path between two machines, and every process that
+ * ended by itself. A timeout is caused by a message that did not come. So we look here for what struck after the last
+ * message and could have stopped the next one.
  *
  * Always holds: entries are in the order of their events.
  */
@@ -67,12 +67,14 @@ export class Hindrances {
   }
 
   /**
-   * Why `observer` has had no message from `observed` since the record `since`: everything between them that struck after that, still
-   * lasts, or ended after it. Packets that were under way at a strike arrive after it, so a fault that struck before `since` can be the
-   * cause.
+   * Why `observer` has had no message from `observed` since the record `since`: everything between them that struck
+   * after that, still lasts, or ended after it. Packets that were under way at a strike arrive after it, so a fault
+   * that struck before `since` can be the cause.
    */
   whySilent(observer: SimProcess, observed: SimProcess, since: CauseId): readonly Hindrance[] {
-    return this.entries.filter((entry) => isRelevant(entry, since) && affectsPathBetween(entry.reach, observer, observed));
+    return this.entries.filter(
+      (entry) => isRelevant(entry, since) && affectsPathBetween(entry.reach, observer, observed),
+    );
   }
 
   /** The last thing that was done to the process itself. */
@@ -85,7 +87,7 @@ export class Hindrances {
     let last: number | null = null;
     for (const { reach, at, isLasting, endedAt } of this.entries) {
       if (!touches(reach, process) && !hasLinkOf(reach, process.machine.stack)) continue;
-      last = Math.max(last ?? 0, isLasting ? endedAt ?? now : at);
+      last = Math.max(last ?? 0, isLasting ? (endedAt ?? now) : at);
     }
     return last;
   }
@@ -94,15 +96,16 @@ export class Hindrances {
 const isRelevant = ({ event, reach, isLasting, endedAt, endedBy }: Hindrance, since: CauseId): boolean => {
   if (event > since) return true;
   if (isLasting && endedAt === null) return reach.stands?.() ?? true;
-  return isLasting ? (endedBy ?? 0) > since : reach.stands?.() ?? false;
+  return isLasting ? (endedBy ?? 0) > since : (reach.stands?.() ?? false);
 };
 
 const affectsPathBetween = (reach: Reach, observer: SimProcess, observed: SimProcess): boolean => {
   if (touches(reach, observed) || touches(reach, observer)) return true;
   const here = observer.machine.stack;
   const there = observed.machine.stack;
-  return (reach.paths ?? []).some(({ from, to }) =>
-    (from.includes(here) && to.includes(there)) || (from.includes(there) && to.includes(here)));
+  return (reach.paths ?? []).some(
+    ({ from, to }) => (from.includes(here) && to.includes(there)) || (from.includes(there) && to.includes(here)),
+  );
 };
 
 const touches = ({ processes, machines }: Reach, process: SimProcess): boolean =>

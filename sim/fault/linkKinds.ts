@@ -1,6 +1,7 @@
 /**
- * Faults of the links between machines, in one direction or both: cut, delayed, narrow or lossy links, and reset connections. A group is
- * a list of names, roles and zones. In a partition one group may be `the others`: all machines that are in no other group.
+ * Faults of the links between machines, in one direction or both: cut, delayed, narrow or lossy links, and reset
+ * connections. A group is a list of names, roles and zones. In a partition one group may be `the others`: all machines
+ * that are in no other group.
  */
 import { said } from '../../engine/core/said.ts';
 import type { LinkChange } from '../net/link.ts';
@@ -31,19 +32,24 @@ const stacksOf = (parts: WorldParts, words: readonly string[]): NetStack[] => {
   return stacks;
 };
 
-const allStacks = (parts: WorldParts): readonly NetStack[] => [...parts.machines.values()].map((machine) => machine.stack);
+const allStacks = (parts: WorldParts): readonly NetStack[] =>
+  [...parts.machines.values()].map((machine) => machine.stack);
 
 /** A machine that belongs to several groups counts for the first of them. */
 const groupsOf = (parts: WorldParts, groups: readonly (readonly string[])[]): readonly (readonly NetStack[])[] => {
   const isOthers = (group: readonly string[]): boolean => group.includes(THE_OTHERS);
   const taken = new Set<NetStack>();
-  const named = groups.map((group) => (isOthers(group) ? [] : stacksOf(parts, group).filter((stack) => {
-    if (taken.has(stack)) return false;
-    taken.add(stack);
-    return true;
-  })));
+  const named = groups.map((group) =>
+    isOthers(group)
+      ? []
+      : stacksOf(parts, group).filter((stack) => {
+          if (taken.has(stack)) return false;
+          taken.add(stack);
+          return true;
+        }),
+  );
   const left = allStacks(parts).filter((stack) => !taken.has(stack));
-  return groups.map((group, index) => (isOthers(group) ? left : named[index] ?? []));
+  return groups.map((group, index) => (isOthers(group) ? left : (named[index] ?? [])));
 };
 
 const partition: KindRow['strike'] = (parts, entry) => {
@@ -54,14 +60,16 @@ const partition: KindRow['strike'] = (parts, entry) => {
   const isOneWay = entry.with?.['oneWay'] === true;
   const cut = isOneWay ? parts.network.cutOneWay(groups[0] ?? [], groups.slice(1).flat()) : parts.network.cut(groups);
   const resolved = groups.map((group) => group.map((stack) => stack.name).join(' ')).join(' | ');
-  const paths = groups.map((from, index) => (
-    { from, to: groups.filter((_, other) => (isOneWay ? index === 0 && other > 0 : other !== index)).flat() }));
+  const paths = groups.map((from, index) => ({
+    from,
+    to: groups.filter((_, other) => (isOneWay ? index === 0 && other > 0 : other !== index)).flat(),
+  }));
   return { resolved, outcome: phrase('strike.cut'), undo: () => cut.heal(), reach: { paths } };
 };
 
 /**
- * The directions that a fault affects: from `with.from` to `with.to`; or the target's links both ways; or only those between the target
- * and `with.to`.
+ * The directions that a fault affects: from `with.from` to `with.to`; or the target's links both ways; or only those
+ * between the target and `with.to`.
  */
 interface Sides {
   readonly source: readonly NetStack[];
@@ -73,21 +81,26 @@ const sidesOf = (parts: WorldParts, entry: PlanEntry): Sides | null => {
   const source = stacksOf(parts, [entry.target ?? textOf(entry, 'from')]);
   const to = entry.with?.['to'];
   const targets = typeof to === 'string' ? stacksOf(parts, [to]) : allStacks(parts);
-  return source.length === 0 || targets.length === 0 ? null : { source, targets, isBothWays: entry.target !== undefined };
+  return source.length === 0 || targets.length === 0
+    ? null
+    : { source, targets, isBothWays: entry.target !== undefined };
 };
 
-const linkChange = (change: (entry: PlanEntry) => LinkChange): KindRow['strike'] => (parts, entry) => {
-  const sides = sidesOf(parts, entry);
-  if (sides === null) return null;
-  const { source, targets, isBothWays } = sides;
-  const undos = [parts.network.changeLinks(source, targets, change(entry))];
-  if (isBothWays) undos.push(parts.network.changeLinks(targets, source, change(entry)));
-  return {
-    resolved: source.map((stack) => stack.name).join(' '), outcome: phrase('strike.links'),
-    undo: () => undos.forEach((one) => one.undo()),
-    reach: { paths: [{ from: source, to: targets }, ...(isBothWays ? [{ from: targets, to: source }] : [])] },
+const linkChange =
+  (change: (entry: PlanEntry) => LinkChange): KindRow['strike'] =>
+  (parts, entry) => {
+    const sides = sidesOf(parts, entry);
+    if (sides === null) return null;
+    const { source, targets, isBothWays } = sides;
+    const undos = [parts.network.changeLinks(source, targets, change(entry))];
+    if (isBothWays) undos.push(parts.network.changeLinks(targets, source, change(entry)));
+    return {
+      resolved: source.map((stack) => stack.name).join(' '),
+      outcome: phrase('strike.links'),
+      undo: () => undos.forEach((one) => one.undo()),
+      reach: { paths: [{ from: source, to: targets }, ...(isBothWays ? [{ from: targets, to: source }] : [])] },
+    };
   };
-};
 
 /** Both ends of each connection get a RST, and data under way are lost. */
 const reset: KindRow['strike'] = (parts, entry) => {
@@ -95,43 +108,95 @@ const reset: KindRow['strike'] = (parts, entry) => {
   if (sides === null) return null;
   const count = parts.network.resetConnections(sides.source, sides.targets);
   return {
-    resolved: sides.source.map((stack) => stack.name).join(' '), outcome: phrase('strike.reset', { count }),
-    reach: { paths: [{ from: sides.source, to: sides.targets }, { from: sides.targets, to: sides.source }] },
+    resolved: sides.source.map((stack) => stack.name).join(' '),
+    outcome: phrase('strike.reset', { count }),
+    reach: {
+      paths: [
+        { from: sides.source, to: sides.targets },
+        { from: sides.targets, to: sides.source },
+      ],
+    },
   };
 };
 
 /** Parameters of faults of links: see `sidesOf`. */
-const SIDES: Parameters = { from: target('one end, where the entry has no target: then one direction alone is changed'), to: target('the other end; all others where it is missing') };
+const SIDES: Parameters = {
+  from: target('one end, where the entry has no target: then one direction alone is changed'),
+  to: target('the other end; all others where it is missing'),
+};
 
 const onLinks = (traits: KindTraits): KindTraits => ({
-  needsTarget: false, may: SIDES, example: { target: 'the primary' }, ...traits,
+  needsTarget: false,
+  may: SIDES,
+  example: { target: 'the primary' },
+  ...traits,
   check: (entry) => {
-    if (entry.target === undefined && entry.with?.['from'] === undefined) throw new PlanError(said`'${entry.do}' needs a target, or with.from`);
+    if (entry.target === undefined && entry.with?.['from'] === undefined)
+      throw new PlanError(said`'${entry.do}' needs a target, or with.from`);
   },
 });
 
 export const LINK_KINDS: readonly KindRow[] = [
   fault('partition', partition, {
-    says: 'Machines in different groups cannot reach each other; a machine in no group reaches all.', needsTarget: false, isHealed: true,
-    needs: { groups: groups(`the groups; one of them may be ["${THE_OTHERS}"]`) }, may: { oneWay: flag('only what the first group sends is lost') },
+    says: 'Machines in different groups cannot reach each other; a machine in no group reaches all.',
+    needsTarget: false,
+    isHealed: true,
+    needs: { groups: groups(`the groups; one of them may be ["${THE_OTHERS}"]`) },
+    may: { oneWay: flag('only what the first group sends is lost') },
     example: { with: { groups: [['the primary'], [THE_OTHERS]] } },
   }),
-  fault('clog', linkChange((entry) => ({ clogMicros: numberOf(entry, 'delayMs') * MICROS_PER_MS })), onLinks({
-    says: 'Segments arrive later.', label: 'Delay', isHealed: true, needs: { delayMs: milliseconds('more than the link takes', 200) },
-  })),
-  fault('jitter', linkChange((entry) => ({ jitterMicros: numberOf(entry, 'upToMs') * MICROS_PER_MS })), onLinks({
-    says: 'Segments arrive later, each by a different time.', label: 'Delay unevenly', isHealed: true, needs: { upToMs: milliseconds('more than the link takes, at most', 200) },
-  })),
-  fault('lossy', linkChange((entry) => ({ lossPerMillion: numberOf(entry, 'percent') * PER_MILLION_PER_PERCENT })), onLinks({
-    says: 'Segments are lost, and sent again later.', label: 'Lose segments', isHealed: true,
-    needs: { percent: number('%', 'of the segments', { max: 100, initial: 20 }) },
-  })),
-  fault('bandwidth', linkChange((entry) => (
-    { bandwidthBytesPerMs: Math.max(1, numberOf(entry, 'bytesPerSecond')) / MS_PER_SECOND })), onLinks({
-    says: 'The link has less bandwidth.', label: 'Narrow the link', isHealed: true,
-    needs: { bytesPerSecond: number('bytes a second', 'at most, in each direction', { max: 1_000_000_000_000, initial: 10_000 }) },
-  })),
-  fault('reset', reset, onLinks({
-    says: 'Open connections are reset, and data under way are lost.', label: 'Reset connections', isOver: 'connections are reset once, and opened again',
-  })),
+  fault(
+    'clog',
+    linkChange((entry) => ({ clogMicros: numberOf(entry, 'delayMs') * MICROS_PER_MS })),
+    onLinks({
+      says: 'Segments arrive later.',
+      label: 'Delay',
+      isHealed: true,
+      needs: { delayMs: milliseconds('more than the link takes', 200) },
+    }),
+  ),
+  fault(
+    'jitter',
+    linkChange((entry) => ({ jitterMicros: numberOf(entry, 'upToMs') * MICROS_PER_MS })),
+    onLinks({
+      says: 'Segments arrive later, each by a different time.',
+      label: 'Delay unevenly',
+      isHealed: true,
+      needs: { upToMs: milliseconds('more than the link takes, at most', 200) },
+    }),
+  ),
+  fault(
+    'lossy',
+    linkChange((entry) => ({ lossPerMillion: numberOf(entry, 'percent') * PER_MILLION_PER_PERCENT })),
+    onLinks({
+      says: 'Segments are lost, and sent again later.',
+      label: 'Lose segments',
+      isHealed: true,
+      needs: { percent: number('%', 'of the segments', { max: 100, initial: 20 }) },
+    }),
+  ),
+  fault(
+    'bandwidth',
+    linkChange((entry) => ({ bandwidthBytesPerMs: Math.max(1, numberOf(entry, 'bytesPerSecond')) / MS_PER_SECOND })),
+    onLinks({
+      says: 'The link has less bandwidth.',
+      label: 'Narrow the link',
+      isHealed: true,
+      needs: {
+        bytesPerSecond: number('bytes a second', 'at most, in each direction', {
+          max: 1_000_000_000_000,
+          initial: 10_000,
+        }),
+      },
+    }),
+  ),
+  fault(
+    'reset',
+    reset,
+    onLinks({
+      says: 'Open connections are reset, and data under way are lost.',
+      label: 'Reset connections',
+      isOver: 'connections are reset once, and opened again',
+    }),
+  ),
 ];

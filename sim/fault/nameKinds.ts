@@ -1,6 +1,6 @@
 /**
- * Faults of the name service: it is silent, slow, or gives wrong answers. They affect look-ups made during the fault; resolvers keep
- * using what they have in their caches.
+ * Faults of the name service: it is silent, slow, or gives wrong answers. They affect look-ups made during the fault;
+ * resolvers keep using what they have in their caches.
  */
 import { type Bytes, bytes } from '../../engine/index.ts';
 import { phrase } from '../text/phrase.ts';
@@ -9,22 +9,32 @@ import { type KindRow, action, fault, numberOf, textOf } from './strikes.ts';
 import { resolveMachine } from './target.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-/** How long resolvers keep a record that the operator changed. It is short, since containers look names up each time. */
+/**
+ * How long resolvers keep a record that the operator changed. It is short, since containers look names up each time.
+ */
 const CHANGED_NAME_TTL_MICROS = 0;
 
 const silentNames: KindRow['strike'] = ({ network: { names } }) => {
   names.silences++;
-  return { resolved: 'the name server', outcome: phrase('strike.namesSilent'), undo: () => {
-    names.silences--;
-  } };
+  return {
+    resolved: 'the name server',
+    outcome: phrase('strike.namesSilent'),
+    undo: () => {
+      names.silences--;
+    },
+  };
 };
 
 const slowNames: KindRow['strike'] = ({ network: { names } }, entry) => {
   const delayMicros = numberOf(entry, 'delayMs') * MICROS_PER_MS;
   names.extraDelayMicros += delayMicros;
-  return { resolved: 'the name server', outcome: phrase('strike.namesSlow'), undo: () => {
-    names.extraDelayMicros -= delayMicros;
-  } };
+  return {
+    resolved: 'the name server',
+    outcome: phrase('strike.namesSlow'),
+    undo: () => {
+      names.extraDelayMicros -= delayMicros;
+    },
+  };
 };
 
 /** Without `with.to` the name does not exist. */
@@ -34,7 +44,10 @@ const wrongName: KindRow['strike'] = (parts, entry) => {
   if (to === null && entry.with?.['to'] !== undefined) return null;
   const addresses: readonly Bytes[] = to === null ? [] : [to.address];
   const lie = parts.network.names.lie(name, addresses);
-  const outcome = to === null ? phrase('strike.unresolved', { name }) : phrase('strike.resolves', { name, machine: to.name, address: to.address });
+  const outcome =
+    to === null
+      ? phrase('strike.unresolved', { name })
+      : phrase('strike.resolves', { name, machine: to.name, address: to.address });
   return { resolved: to?.name ?? name, outcome, undo: () => lie.end() };
 };
 
@@ -42,19 +55,32 @@ const point: KindRow['strike'] = (parts, entry) => {
   const machine = resolveMachine(parts, textOf(entry, 'to'));
   if (machine === null) return null;
   parts.network.names.set(bytes(textOf(entry, 'name')), [machine.address], CHANGED_NAME_TTL_MICROS);
-  const outcome = phrase('strike.points', { name: textOf(entry, 'name'), machine: machine.name, address: machine.address });
+  const outcome = phrase('strike.points', {
+    name: textOf(entry, 'name'),
+    machine: machine.name,
+    address: machine.address,
+  });
   return { resolved: machine.name, outcome };
 };
 
 export const NAME_KINDS: readonly KindRow[] = [
   fault('silentNames', silentNames, { says: 'The name server answers nobody.', needsTarget: false }),
-  fault('slowNames', slowNames, { says: 'The name server answers late.', needsTarget: false, needs: { delayMs: milliseconds('later than usual', 2000) } }),
+  fault('slowNames', slowNames, {
+    says: 'The name server answers late.',
+    needsTarget: false,
+    needs: { delayMs: milliseconds('later than usual', 2000) },
+  }),
   fault('wrongName', wrongName, {
-    says: 'The name server gives a wrong answer for a name.', needsTarget: false, needs: { name: text('the name') },
-    may: { to: target('whose address it gives; without it nobody has that name') }, example: { with: { name: 'n1' } },
+    says: 'The name server gives a wrong answer for a name.',
+    needsTarget: false,
+    needs: { name: text('the name') },
+    may: { to: target('whose address it gives; without it nobody has that name') },
+    example: { with: { name: 'n1' } },
   }),
   action('point', point, {
-    says: 'An operator changes the entry of a name.', needsTarget: false, needs: { name: text('the name'), to: target('the machine that it leads to from then on') },
+    says: 'An operator changes the entry of a name.',
+    needsTarget: false,
+    needs: { name: text('the name'), to: target('the machine that it leads to from then on') },
     example: { with: { name: 'n1', to: 'a replica' } },
   }),
 ];

@@ -1,4 +1,7 @@
-/** Something impossible in a plan. Code that finds it may not know where in the plan it is; `checkEntry.ts` adds the place. */
+/**
+ * Something impossible in a plan. Code that finds it may not know where in the plan it is; `checkEntry.ts` adds the
+ * place.
+ */
 import { ScenarioError } from '../../engine/index.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
 

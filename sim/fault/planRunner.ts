@@ -1,6 +1,6 @@
 /**
- * Strikes the entries of a plan, at their time or at the n-th note that matches their pattern. Keeps what each did, and ends faults when
- * their time is over or settling begins.
+ * Strikes the entries of a plan, at their time or at the n-th note that matches their pattern. Keeps what each did, and
+ * ends faults when their time is over or settling begins.
  */
 import { type Micros, type Note, micros } from '../../engine/index.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
@@ -36,7 +36,7 @@ class PlanStep {
     this.entry = entry;
     this.ordinal = ordinal;
     this.row = row;
-    this.awaited = 'after' in entry.when ? entry.when.nth ?? 1 : 0;
+    this.awaited = 'after' in entry.when ? (entry.when.nth ?? 1) : 0;
   }
 }
 
@@ -87,8 +87,12 @@ export class PlanRunner {
 
   reports(): StrikeReport[] {
     return this.steps.map((step) => ({
-      entry: step.entry, atMs: step.atMicros === null ? null : step.atMicros / MICROS_PER_MS, resolved: step.resolved,
-      outcome: inWords(step.outcome), ...phraseOf(step.outcome), ...(step.isRefused ? { refused: true } : {}),
+      entry: step.entry,
+      atMs: step.atMicros === null ? null : step.atMicros / MICROS_PER_MS,
+      resolved: step.resolved,
+      outcome: inWords(step.outcome),
+      ...phraseOf(step.outcome),
+      ...(step.isRefused ? { refused: true } : {}),
     }));
   }
 
@@ -100,8 +104,15 @@ export class PlanRunner {
       step.isRefused = isRefused;
     });
     const kind = step.row.isFault ? KIND.fault : KIND.action;
-    const event = kernel.observe(kind, 0, step.ordinal, made === null ? 0 : 1, kernel.tracing
-      ? { do: step.entry.do, target: step.entry.target ?? null, resolved: made?.resolved ?? null } : null);
+    const event = kernel.observe(
+      kind,
+      0,
+      step.ordinal,
+      made === null ? 0 : 1,
+      kernel.tracing
+        ? { do: step.entry.do, target: step.entry.target ?? null, resolved: made?.resolved ?? null }
+        : null,
+    );
     if (made === null) {
       step.outcome = phrase('strike.noTarget');
       return;
@@ -111,7 +122,12 @@ export class PlanRunner {
     step.undo = made.undo ?? null;
     if (made.reach !== undefined) {
       step.hindrance = this.parts.hindrances.add(
-        event, kernel.now, causePhrase('struck', { what: step.entry.do, whom: made.resolved }), made.reach, made.undo !== undefined);
+        event,
+        kernel.now,
+        causePhrase('struck', { what: step.entry.do, whom: made.resolved }),
+        made.reach,
+        made.undo !== undefined,
+      );
     }
     if (step.row.name === HEAL) for (const other of this.steps) if (other.row.isHealed) this.end(other);
     if (step.entry.forMs !== undefined && step.undo !== null) {
@@ -125,7 +141,13 @@ export class PlanRunner {
     if (undo === null) return;
     step.undo = null;
     const { kernel } = this.parts;
-    const event = kernel.observe(KIND.fault, 0, step.ordinal, 2, kernel.tracing ? { do: step.entry.do, ends: true } : null);
+    const event = kernel.observe(
+      KIND.fault,
+      0,
+      step.ordinal,
+      2,
+      kernel.tracing ? { do: step.entry.do, ends: true } : null,
+    );
     if (step.hindrance !== null) this.parts.hindrances.end(step.hindrance, event, kernel.now);
     undo();
   }

@@ -1,4 +1,7 @@
-/** What people do to pods each week: one is deleted, a set is updated, a node is drained. The platform puts a new pod in the place of each. */
+/**
+ * What people do to pods each week: one is deleted, a set is updated, a node is drained. The platform puts a new pod in
+ * the place of each.
+ */
 import type { Machine } from '../machine/machine.ts';
 import type { Pods } from '../machine/pods.ts';
 import { type Wording, phrase } from '../text/phrase.ts';
@@ -15,28 +18,46 @@ const SCALE_MAX = 256;
 const namesOf = (machines: readonly Machine[]): string => machines.map(({ name }) => name).join(' ');
 
 /** Replaces the pods that a target means, and returns them. `replaced` is called for each that is there again. */
-type Way = (pods: Pods, machines: readonly Machine[], startMs: number, replaced: (machine: Machine) => void) => readonly Machine[];
+type Way = (
+  pods: Pods,
+  machines: readonly Machine[],
+  startMs: number,
+  replaced: (machine: Machine) => void,
+) => readonly Machine[];
 
-const replacing = (way: Way): KindRow['strike'] => (parts, entry, report) => {
-  const targets = resolveMachines(parts, entry.target as string);
-  const [first] = targets;
-  if (first === undefined) return null;
-  const since = parts.kernel.now;
-  const waiting = new Set<Machine>();
-  const pods = way(parts.pods, targets, numberOf(entry, 'startMs', POD_START_MS), (machine) => {
-    waiting.delete(machine);
-    const seconds = microsAsSeconds(parts.kernel.now - since, 1);
-    report(waiting.size > 0 ? phrase('strike.podsWaiting', { count: pods.length - waiting.size, others: namesOf([...waiting]) })
-      : pods.length === 1 ? phrase('strike.podReplaced', { seconds }) : phrase('strike.podsReplaced', { count: pods.length, seconds }));
-  });
-  for (const pod of pods) waiting.add(pod);
-  return {
-    resolved: namesOf(pods.length === 0 ? targets : pods), reach: { machines: pods, stands: () => waiting.size > 0 },
-    outcome: pods.length === 0 ? phrase('strike.noPod', { name: first.name }) : phrase('strike.podsWaiting', { count: 0, others: namesOf(pods) }),
+const replacing =
+  (way: Way): KindRow['strike'] =>
+  (parts, entry, report) => {
+    const targets = resolveMachines(parts, entry.target as string);
+    const [first] = targets;
+    if (first === undefined) return null;
+    const since = parts.kernel.now;
+    const waiting = new Set<Machine>();
+    const pods = way(parts.pods, targets, numberOf(entry, 'startMs', POD_START_MS), (machine) => {
+      waiting.delete(machine);
+      const seconds = microsAsSeconds(parts.kernel.now - since, 1);
+      report(
+        waiting.size > 0
+          ? phrase('strike.podsWaiting', { count: pods.length - waiting.size, others: namesOf([...waiting]) })
+          : pods.length === 1
+            ? phrase('strike.podReplaced', { seconds })
+            : phrase('strike.podsReplaced', { count: pods.length, seconds }),
+      );
+    });
+    for (const pod of pods) waiting.add(pod);
+    return {
+      resolved: namesOf(pods.length === 0 ? targets : pods),
+      reach: { machines: pods, stands: () => waiting.size > 0 },
+      outcome:
+        pods.length === 0
+          ? phrase('strike.noPod', { name: first.name })
+          : phrase('strike.podsWaiting', { count: 0, others: namesOf(pods) }),
+    };
   };
-};
 
-const deletePod = replacing((pods, machines, startMs, replaced) => machines.filter((machine) => pods.replace(machine, startMs, () => replaced(machine))));
+const deletePod = replacing((pods, machines, startMs, replaced) =>
+  machines.filter((machine) => pods.replace(machine, startMs, () => replaced(machine))),
+);
 
 const rollingUpdate = replacing((pods, machines, startMs, replaced) => {
   const sets = pods.setsOf(machines);
@@ -57,7 +78,10 @@ const scale: KindRow['strike'] = (parts, entry, report) => {
   if (set === undefined) return null;
   const count = numberOf(entry, 'pods');
   const waiting = new Set<Machine>();
-  const outcome = (): Wording => (waiting.size === 0 ? phrase('strike.scaled', { count }) : phrase('strike.scaling', { count, others: namesOf([...waiting]) }));
+  const outcome = (): Wording =>
+    waiting.size === 0
+      ? phrase('strike.scaled', { count })
+      : phrase('strike.scaling', { count, others: namesOf([...waiting]) });
   const changing = parts.pods.scale(set, count, numberOf(entry, 'startMs', POD_START_MS), (machine) => {
     waiting.delete(machine);
     report(outcome());
@@ -71,16 +95,31 @@ const isOver = 'the platform puts a new pod in its place by itself';
 
 export const POD_KINDS: readonly KindRow[] = [
   action('deletePod', deletePod, {
-    says: 'Somebody deletes the pod: its containers run their hooks, get SIGTERM, and SIGKILL after the grace period. A new one has its volumes, and another address.', label: 'Delete it as a pod (Kubernetes)', may, isOver,
+    says: 'Somebody deletes the pod: its containers run their hooks, get SIGTERM, and SIGKILL after the grace period. A new one has its volumes, and another address.',
+    label: 'Delete it as a pod (Kubernetes)',
+    may,
+    isOver,
   }),
   action('rollingUpdate', rollingUpdate, {
-    says: 'The pods of the set are replaced one by one, from the last to the first, each when all others are ready.', label: 'Rolling update (Kubernetes)', may, isOver,
+    says: 'The pods of the set are replaced one by one, from the last to the first, each when all others are ready.',
+    label: 'Rolling update (Kubernetes)',
+    may,
+    isOver,
   }),
   action('drain', drain, {
-    says: "The computer is drained: its pods are replaced by others elsewhere, as many at once as their sets' disruption budgets allow.", may, isOver,
+    says: "The computer is drained: its pods are replaced by others elsewhere, as many at once as their sets' disruption budgets allow.",
+    may,
+    isOver,
   }),
   action('scale', scale, {
     says: 'The set is scaled: pods are added one by one, each when the one before is ready, or taken away from the last on. Nobody tells the others that these are gone.',
-    needs: { pods: whole('pods', 'that it has then; more than the topology has for it are not made', { max: SCALE_MAX, initial: 1 }) }, may, example: { target: 'a replica' },
+    needs: {
+      pods: whole('pods', 'that it has then; more than the topology has for it are not made', {
+        max: SCALE_MAX,
+        initial: 1,
+      }),
+    },
+    may,
+    example: { target: 'a replica' },
   }),
 ];

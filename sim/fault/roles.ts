@@ -1,5 +1,6 @@
 /**
- * Resolves the target of a fault to names: the one resolver, for simulated and for real runs. `targetRows.ts` documents every role.
+ * Resolves the target of a fault to names: the one resolver, for simulated and for real runs. `targetRows.ts` documents
+ * every role.
  *
  * Invariant: a name has precedence over a role with the same spelling.
  */
@@ -58,12 +59,23 @@ const NTH = /^(replica|sentinel) ([1-9][0-9]{0,2})$/;
 
 type Names = readonly string[];
 
-/** The processes that `target` means now: empty if none has the role, null if it is neither a name nor a role. A machine means its first process. */
+/**
+ * The processes that `target` means now: empty if none has the role, null if it is neither a name nor a role. A machine
+ * means its first process.
+ */
 export const processNames = (roster: Roster, target: string): Names | null => {
   if (roster.processes.has(target)) return [target];
-  if (target === 'the dead nodes' && !roster.machines.has(target)) return deployed(roster).filter(({ isAlive }) => !isAlive).map(({ name }) => name);
-  return roster.machines.get(target)?.slice(0, 1) ?? machineGroup(roster, target)?.flatMap((machine) => roster.machines.get(machine) ?? [])
-    ?? nodeRole(roster, target) ?? sentinelRole(roster, target) ?? clusterRole(roster, target);
+  if (target === 'the dead nodes' && !roster.machines.has(target))
+    return deployed(roster)
+      .filter(({ isAlive }) => !isAlive)
+      .map(({ name }) => name);
+  return (
+    roster.machines.get(target)?.slice(0, 1) ??
+    machineGroup(roster, target)?.flatMap((machine) => roster.machines.get(machine) ?? []) ??
+    nodeRole(roster, target) ??
+    sentinelRole(roster, target) ??
+    clusterRole(roster, target)
+  );
 };
 
 /** The machines that `target` means now, each once; otherwise like `processNames`. */
@@ -75,14 +87,20 @@ export const machineNames = (roster: Roster, target: string): Names | null => {
   return processes === null ? null : [...new Set(processes.flatMap((name) => roster.processes.get(name) ?? []))];
 };
 
-const living = (members: readonly (Member | undefined)[]): Names => members.flatMap((member) => (member?.isAlive === true ? [member.name] : []));
+const living = (members: readonly (Member | undefined)[]): Names =>
+  members.flatMap((member) => (member?.isAlive === true ? [member.name] : []));
 
-const deployed = ({ nodes, sentinels }: Roster): readonly Member[] => [...nodes, ...sentinels].sort((left, right) => (left.name < right.name ? -1 : 1));
+const deployed = ({ nodes, sentinels }: Roster): readonly Member[] =>
+  [...nodes, ...sentinels].sort((left, right) => (left.name < right.name ? -1 : 1));
 
 /** The largest minority at the start of `all`, the majority after it, or all: whichever `target` begins with. */
 const partOf = <Item>(all: readonly Item[], target: string): readonly Item[] => {
   const minority = Math.max(0, Math.floor((all.length - 1) / 2));
-  return target.startsWith('a minority') ? all.slice(0, minority) : target.startsWith('a majority') ? all.slice(minority) : all;
+  return target.startsWith('a minority')
+    ? all.slice(0, minority)
+    : target.startsWith('a majority')
+      ? all.slice(minority)
+      : all;
 };
 
 const nthOf = (names: Names, kind: string, target: string): Names | null => {
@@ -94,10 +112,13 @@ const machineGroup = (roster: Roster, target: string): Names | null => {
   const { clients, zones } = roster;
   const machines = [...new Set(deployed(roster).map(({ machine }) => machine))].sort();
   if (target === 'the clients') return [...clients.keys()];
-  if (target === 'a minority of the machines' || target === 'a majority of the machines') return partOf(machines, target);
+  if (target === 'a minority of the machines' || target === 'a majority of the machines')
+    return partOf(machines, target);
   const [, ofClients, zone] = ZONE.exec(target) ?? [];
   if (zone === undefined) return null;
-  return ofClients === undefined ? machines.filter((name) => zones.get(name) === zone) : [...clients.keys()].filter((name) => clients.get(name) === zone);
+  return ofClients === undefined
+    ? machines.filter((name) => zones.get(name) === zone)
+    : [...clients.keys()].filter((name) => clients.get(name) === zone);
 };
 
 const nodeRole = ({ nodes, beliefs }: Roster, target: string): Names | null => {
@@ -105,25 +126,41 @@ const nodeRole = ({ nodes, beliefs }: Roster, target: string): Names | null => {
   const firstAt = (offset: number): Names => living([replicas.find((replica) => replica.offset === offset)]);
   const offsets = replicas.map(({ offset }) => offset);
   switch (target) {
-    case 'the primary': return living(nodes.filter(({ role }) => role === 'primary')).slice(0, 1);
-    case 'a replica': return living(replicas).slice(0, 1);
-    case 'the most advanced replica': return firstAt(Math.max(...offsets));
-    case 'the least advanced replica': return firstAt(Math.min(...offsets));
+    case 'the primary':
+      return living(nodes.filter(({ role }) => role === 'primary')).slice(0, 1);
+    case 'a replica':
+      return living(replicas).slice(0, 1);
+    case 'the most advanced replica':
+      return firstAt(Math.max(...offsets));
+    case 'the least advanced replica':
+      return firstAt(Math.min(...offsets));
     default: {
       const believer = BELIEF.exec(target)?.[1];
       if (believer === undefined) return nthOf(living(replicas), 'replica', target);
-      return nodes.filter(({ place }) => place === beliefs.get(believer)).slice(0, 1).map(({ name }) => name);
+      return nodes
+        .filter(({ place }) => place === beliefs.get(believer))
+        .slice(0, 1)
+        .map(({ name }) => name);
     }
   }
 };
 
 const sentinelRole = ({ sentinels, leader }: Roster, target: string): Names | null => {
   switch (target) {
-    case 'the sentinels': case 'a minority of the sentinels': case 'a majority of the sentinels': return living(partOf(sentinels, target));
-    case 'a sentinel': return living(sentinels).slice(0, 1);
-    case 'a voter': return living(sentinels).filter((name) => name !== leader).slice(0, 1);
-    case 'the sentinel leader': return living(sentinels).filter((name) => name === leader);
-    default: return nthOf(living(sentinels), 'sentinel', target);
+    case 'the sentinels':
+    case 'a minority of the sentinels':
+    case 'a majority of the sentinels':
+      return living(partOf(sentinels, target));
+    case 'a sentinel':
+      return living(sentinels).slice(0, 1);
+    case 'a voter':
+      return living(sentinels)
+        .filter((name) => name !== leader)
+        .slice(0, 1);
+    case 'the sentinel leader':
+      return living(sentinels).filter((name) => name === leader);
+    default:
+      return nthOf(living(sentinels), 'sentinel', target);
   }
 };
 

@@ -1,6 +1,6 @@
 /**
- * The parts of a kind of fault or action: the row that describes it, the result of a strike, and functions that read an entry's
- * parameters.
+ * The parts of a kind of fault or action: the row that describes it, the result of a strike, and functions that read an
+ * entry's parameters.
  *
  * Always holds: a strike on several targets is one strike, and ends for all of them at once.
  */
@@ -15,7 +15,6 @@ import { PlanError } from './planError.ts';
 import { resolveMachines, resolveProcesses } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
 
-
 /** The result of a strike. Null: the target was nobody, so nothing was tested. */
 export interface Strike {
   /** What the target resolved to. */
@@ -27,12 +26,15 @@ export interface Strike {
   readonly reach?: Reach;
 }
 
-/** Reports the outcome of an action that takes time. `isRefused`: the answer was an error, or there was none, so nothing was done. */
+/**
+ * Reports the outcome of an action that takes time. `isRefused`: the answer was an error, or there was none, so nothing
+ * was done.
+ */
 export type Report = (outcome: Wording, isRefused?: boolean) => void;
 
 /**
- * A fault or an action. Plans, the page's menu, the list of kinds and the reference all use this description. For real processes,
- * `realFaults.ts` has the kinds that are possible there.
+ * A fault or an action. Plans, the page's menu, the list of kinds and the reference all use this description. For real
+ * processes, `realFaults.ts` has the kinds that are possible there.
  */
 export interface KindRow {
   readonly name: string;
@@ -58,7 +60,8 @@ export interface KindRow {
 }
 
 /** The target and parameters of a kind. */
-export interface KindTraits extends Pick<KindRow, 'says'>, Partial<Pick<KindRow, 'needsTarget' | 'isOver' | 'isHealed' | 'label' | 'check'>> {
+export interface KindTraits
+  extends Pick<KindRow, 'says'>, Partial<Pick<KindRow, 'needsTarget' | 'isOver' | 'isHealed' | 'label' | 'check'>> {
   /** Parameters that must be in `with`, and those that may be. */
   readonly needs?: Parameters;
   readonly may?: Parameters;
@@ -69,26 +72,53 @@ export interface KindTraits extends Pick<KindRow, 'says'>, Partial<Pick<KindRow,
 const EXAMPLE_MS = 5000;
 
 /** Numbers are those that a form proposes. */
-const exampleOf = (name: string, { needs = {}, needsTarget = true, isOver = null, example = {} }: KindTraits): KindRow['example'] => {
-  const initial = Object.entries(needs).flatMap(([parameter, { initial: value }]) => (value === undefined ? [] : [[parameter, value] as const]));
+const exampleOf = (
+  name: string,
+  { needs = {}, needsTarget = true, isOver = null, example = {} }: KindTraits,
+): KindRow['example'] => {
+  const initial = Object.entries(needs).flatMap(([parameter, { initial: value }]) =>
+    value === undefined ? [] : [[parameter, value] as const],
+  );
   const parameters = { ...Object.fromEntries(initial), ...example.with };
   const target = example.target ?? (needsTarget ? 'the primary' : undefined);
   return {
-    do: name, ...(target === undefined ? {} : { target }), ...(isOver === null ? { forMs: EXAMPLE_MS } : {}),
+    do: name,
+    ...(target === undefined ? {} : { target }),
+    ...(isOver === null ? { forMs: EXAMPLE_MS } : {}),
     ...(Object.keys(parameters).length === 0 ? {} : { with: parameters }),
   };
 };
 
 const kind = (name: string, isFault: boolean, strike: KindRow['strike'], traits: KindTraits): KindRow => {
-  const { says, needs = {}, may = {}, needsTarget = true, isOver = null, isHealed = false, label = null, check } = traits;
+  const {
+    says,
+    needs = {},
+    may = {},
+    needsTarget = true,
+    isOver = null,
+    isHealed = false,
+    label = null,
+    check,
+  } = traits;
   return {
-    name, says, isFault, needsTarget, parameters: Object.keys(needs), takes: { ...needs, ...may }, isOver, isHealed, label, strike,
-    example: exampleOf(name, traits), ...(check === undefined ? {} : { check }),
+    name,
+    says,
+    isFault,
+    needsTarget,
+    parameters: Object.keys(needs),
+    takes: { ...needs, ...may },
+    isOver,
+    isHealed,
+    label,
+    strike,
+    example: exampleOf(name, traits),
+    ...(check === undefined ? {} : { check }),
   };
 };
 
 /** A fault: it lasts until its time is over or settling begins. */
-export const fault = (name: string, strike: KindRow['strike'], traits: KindTraits): KindRow => kind(name, true, strike, traits);
+export const fault = (name: string, strike: KindRow['strike'], traits: KindTraits): KindRow =>
+  kind(name, true, strike, traits);
 
 /** An action of a human: its effect stays. */
 export const action = (name: string, strike: KindRow['strike'], traits: KindTraits): KindRow =>
@@ -118,20 +148,34 @@ export const together = (strikes: readonly Strike[]): Strike | null => {
     resolved: strikes.map(({ resolved }) => resolved).join(' '),
     outcome: allOf(strikes.map(({ outcome }) => outcome)),
     ...(undos.length === 0 ? {} : { undo: (): void => undos.forEach((undo) => undo()) }),
-    ...(reaches.length === 0 ? {} : { reach: {
-      processes: reaches.flatMap(({ processes }) => processes ?? []),
-      machines: reaches.flatMap(({ machines }) => machines ?? []),
-      stands: (): boolean => reaches.some(({ stands }) => stands?.() ?? true),
-    } }),
+    ...(reaches.length === 0
+      ? {}
+      : {
+          reach: {
+            processes: reaches.flatMap(({ processes }) => processes ?? []),
+            machines: reaches.flatMap(({ machines }) => machines ?? []),
+            stands: (): boolean => reaches.some(({ stands }) => stands?.() ?? true),
+          },
+        }),
   };
 };
 
-export const onProcess = (
-  act: (process: SimProcess, entry: PlanEntry, parts: WorldParts) => Omit<Strike, 'resolved'>,
-): KindRow['strike'] => (parts, entry) => together(resolveProcesses(parts, entry.target as string)
-  .map((process) => ({ resolved: process.name, ...act(process, entry, parts) })));
+export const onProcess =
+  (act: (process: SimProcess, entry: PlanEntry, parts: WorldParts) => Omit<Strike, 'resolved'>): KindRow['strike'] =>
+  (parts, entry) =>
+    together(
+      resolveProcesses(parts, entry.target as string).map((process) => ({
+        resolved: process.name,
+        ...act(process, entry, parts),
+      })),
+    );
 
-export const onMachine = (
-  act: (machine: Machine, entry: PlanEntry, parts: WorldParts) => Omit<Strike, 'resolved'>,
-): KindRow['strike'] => (parts, entry) => together(resolveMachines(parts, entry.target as string)
-  .map((machine) => ({ resolved: machine.name, ...act(machine, entry, parts) })));
+export const onMachine =
+  (act: (machine: Machine, entry: PlanEntry, parts: WorldParts) => Omit<Strike, 'resolved'>): KindRow['strike'] =>
+  (parts, entry) =>
+    together(
+      resolveMachines(parts, entry.target as string).map((machine) => ({
+        resolved: machine.name,
+        ...act(machine, entry, parts),
+      })),
+    );

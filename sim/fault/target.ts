@@ -1,6 +1,7 @@
 /**
- * Targets in a simulated run: checks them, and resolves them with `roles.ts` to processes and machines at the instant of injection.
- * `redis-cli` and `redis-cli-N` are the first and the N-th tool that an action has started. Where one target is needed, the first is used.
+ * Targets in a simulated run: checks them, and resolves them with `roles.ts` to processes and machines at the instant
+ * of injection. `redis-cli` and `redis-cli-N` are the first and the N-th tool that an action has started. Where one
+ * target is needed, the first is used.
  */
 import { said } from '../../engine/core/said.ts';
 import type { NodeView } from '../check/views/nodeView.ts';
@@ -11,7 +12,17 @@ import { unknownName } from '../text/nearest.ts';
 import { PlanError } from './planError.ts';
 import { CLUSTER_ROWS, GROUP_ROWS, ROLES, SENTINEL_ROLES } from './targetRows.ts';
 import type { WorldParts } from './worldParts.ts';
-import { BELIEF, type Member, OF_KEY, OF_SLOT, PRIMARIES, type Roster, ZONE, machineNames, processNames } from './roles.ts';
+import {
+  BELIEF,
+  type Member,
+  OF_KEY,
+  OF_SLOT,
+  PRIMARIES,
+  type Roster,
+  ZONE,
+  machineNames,
+  processNames,
+} from './roles.ts';
 import { SLOTS, isBytes } from '../../engine/index.ts';
 
 const TOOL = /^redis-cli(?:-[1-9][0-9]{0,2})?$/;
@@ -19,36 +30,61 @@ const TOOL = /^redis-cli(?:-[1-9][0-9]{0,2})?$/;
 /** A redis-cli that an action has started, or will start. */
 export const isTool = (name: string): boolean => TOOL.test(name);
 
-const memberOf = ({ process, isAlive }: NodeView | SentinelView): Member => ({ name: process.name, machine: process.machine.name, isAlive });
+const memberOf = ({ process, isAlive }: NodeView | SentinelView): Member => ({
+  name: process.name,
+  machine: process.machine.name,
+  isAlive,
+});
 
 const rosterOf = (parts: WorldParts): Roster => {
   const { views, sentinels, beliefs, processes, machines, clients, cluster } = parts;
   const zones = new Map([...machines].map(([name, { zone }]) => [name, zone]));
   return {
-    nodes: views.map((view) => ({ ...memberOf(view), role: view.role, offset: view.offset, place: `${view.process.machine.address}:${view.port}`, primary: view.primary })),
-    sentinels: sentinels.map(memberOf), leader: parts.sentinelLeader()?.process.name ?? null, beliefs, zones,
+    nodes: views.map((view) => ({
+      ...memberOf(view),
+      role: view.role,
+      offset: view.offset,
+      place: `${view.process.machine.address}:${view.port}`,
+      primary: view.primary,
+    })),
+    sentinels: sentinels.map(memberOf),
+    leader: parts.sentinelLeader()?.process.name ?? null,
+    beliefs,
+    zones,
     processes: new Map([...processes].map(([name, { machine }]) => [name, machine.name])),
     machines: new Map([...machines].map(([name, machine]) => [name, machine.processes.map((process) => process.name)])),
     clients: new Map([...clients].map((name) => [name, zones.get(name) ?? ''])),
-    slots: { owner: (slot) => cluster.owner(slot)?.node.process.name ?? null, owners: () => cluster.owners().map(({ node }) => node.process.name) },
+    slots: {
+      owner: (slot) => cluster.owner(slot)?.node.process.name ?? null,
+      owners: () => cluster.owners().map(({ node }) => node.process.name),
+    },
   };
 };
 
 /** A process or machine with this name exists. Names have precedence over roles. */
-const isNamed = (parts: WorldParts, target: string): boolean => parts.processes.has(target) || parts.machines.has(target);
+const isNamed = (parts: WorldParts, target: string): boolean =>
+  parts.processes.has(target) || parts.machines.has(target);
 
 /** The error for an unknown target, with all that it could be in this world. */
 const unknownTarget = (parts: WorldParts, target: string): PlanError => {
   const names = new Set([...parts.processes.keys(), ...parts.machines.keys()]);
-  return new PlanError(unknownName(said`process, machine or role`, target, [
-    ...names, ...[...ROLES, ...(parts.sentinels.length === 0 ? [] : SENTINEL_ROLES), ...(parts.cluster.nodes.length === 0 ? [] : CLUSTER_ROWS), ...GROUP_ROWS]
-      .map(({ name }) => name),
-  ]));
+  return new PlanError(
+    unknownName(said`process, machine or role`, target, [
+      ...names,
+      ...[
+        ...ROLES,
+        ...(parts.sentinels.length === 0 ? [] : SENTINEL_ROLES),
+        ...(parts.cluster.nodes.length === 0 ? [] : CLUSTER_ROWS),
+        ...GROUP_ROWS,
+      ].map(({ name }) => name),
+    ]),
+  );
 };
 
 /** Throws `PlanError` if no process has this name, or can get it later. */
 export const checkProcess = ({ processes }: WorldParts, name: string): void => {
-  if (!processes.has(name) && !isTool(name)) throw new PlanError(unknownName(said`process`, name, [...processes.keys()]));
+  if (!processes.has(name) && !isTool(name))
+    throw new PlanError(unknownName(said`process`, name, [...processes.keys()]));
 };
 
 /** Throws `PlanError` if nobody in this world can ever be meant. A redis-cli that the plan starts later is allowed. */
@@ -57,11 +93,14 @@ export const checkTarget = (parts: WorldParts, target: string): void => {
   resolveProcesses(parts, target);
   const believer = BELIEF.exec(target)?.[1];
   if (believer !== undefined && !parts.processes.has(believer)) {
-    throw new PlanError(said`'${target}': ${unknownName(said`client or sentinel`, believer, [...parts.clients, ...parts.sentinels.map(({ name }) => name)])}`);
+    throw new PlanError(
+      said`'${target}': ${unknownName(said`client or sentinel`, believer, [...parts.clients, ...parts.sentinels.map(({ name }) => name)])}`,
+    );
   }
   const zone = ZONE.exec(target)?.[2];
   const zones = new Set([...parts.machines.values()].map((machine) => machine.zone));
-  if (zone !== undefined && !zones.has(zone)) throw new PlanError(said`'${target}': ${unknownName(said`zone`, zone, [...zones])}`);
+  if (zone !== undefined && !zones.has(zone))
+    throw new PlanError(said`'${target}': ${unknownName(said`zone`, zone, [...zones])}`);
 };
 
 /** Throws `PlanError` for a role of a cluster that no node can ever have. */
@@ -86,22 +125,32 @@ export const checkClusterNode = (parts: WorldParts, target: string): void => {
   }
 };
 
-const resolved = <Found>(parts: WorldParts, target: string, namesOf: typeof processNames, all: ReadonlyMap<string, Found>): readonly Found[] => {
+const resolved = <Found>(
+  parts: WorldParts,
+  target: string,
+  namesOf: typeof processNames,
+  all: ReadonlyMap<string, Found>,
+): readonly Found[] => {
   if (!isNamed(parts, target)) checkClusterRole(parts, target);
   const names = namesOf(rosterOf(parts), target);
   if (names === null && !isTool(target)) throw unknownTarget(parts, target);
   return (names ?? []).flatMap((name) => all.get(name) ?? []);
 };
 
-/** The processes that `target` means now, by name; empty if none has the role. Throws `PlanError` for an unknown name. */
-export const resolveProcesses = (parts: WorldParts, target: string): readonly SimProcess[] => resolved(parts, target, processNames, parts.processes);
+/**
+ * The processes that `target` means now, by name; empty if none has the role. Throws `PlanError` for an unknown name.
+ */
+export const resolveProcesses = (parts: WorldParts, target: string): readonly SimProcess[] =>
+  resolved(parts, target, processNames, parts.processes);
 
 /** The first process that `target` means now; null if nobody has the role. Throws `PlanError` for an unknown name. */
 export const resolveProcess = (parts: WorldParts, target: string): SimProcess | null =>
   resolveProcesses(parts, target)[0] ?? null;
 
 /** The machines that `target` means, each once; empty if none has the role. */
-export const resolveMachines = (parts: WorldParts, target: string): readonly Machine[] => resolved(parts, target, machineNames, parts.machines);
+export const resolveMachines = (parts: WorldParts, target: string): readonly Machine[] =>
+  resolved(parts, target, machineNames, parts.machines);
 
 /** The first machine that `target` means; null if nobody has the role. */
-export const resolveMachine = (parts: WorldParts, target: string): Machine | null => resolveMachines(parts, target)[0] ?? null;
+export const resolveMachine = (parts: WorldParts, target: string): Machine | null =>
+  resolveMachines(parts, target)[0] ?? null;

@@ -1,9 +1,13 @@
-/** Roles of a plan's targets as phrases, for languages in which a plan is read: `the primary as C1 believes`. Names have no spaces. */
+/**
+ * Roles of a plan's targets as phrases, for languages in which a plan is read: `the primary as C1 believes`. Names have
+ * no spaces.
+ */
 import type { Phrase } from '../text/phrase.ts';
 
 /** Roles with a name or a number in them. */
 const WITH_NAME: readonly RegExp[] = [
-  /^(the primary as )(.+)( believes)$/, /^((?:the primary|the replicas|a replica) of slot |the primary of key |the clients of zone |zone |replica |sentinel )(.+)()$/,
+  /^(the primary as )(.+)( believes)$/,
+  /^((?:the primary|the replicas|a replica) of slot |the primary of key |the clients of zone |zone |replica |sentinel )(.+)()$/,
 ];
 
 /** Null: it is the name of a process or a machine, or no target at all. */

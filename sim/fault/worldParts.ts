@@ -39,7 +39,9 @@ export interface WorldParts {
   startTool(task: AdminTask): SimProcess;
   /** The password of the cluster's nodes. */
   readonly clusterPassword: string | undefined;
-  /** By client or sentinel: the primary that it believes in, as `address:port`. For a sentinel: that of its first name. */
+  /**
+   * By client or sentinel: the primary that it believes in, as `address:port`. For a sentinel: that of its first name.
+   */
   readonly beliefs: ReadonlyMap<string, string>;
   /** A machine is on again without an action; restart policies now start its processes. */
   bootedByItself(machine: Machine): void;

@@ -20,5 +20,11 @@ export interface DeployedApplication {
 export const noService = (service: string, file: string, choices: readonly string[]): ScenarioError => {
   const near = nearest(service, choices);
   const missing = said`no service '${service}' in ${file}`;
-  return new ScenarioError(near.length > 0 ? said`${missing}; did you mean ${oneOf(near)}?` : choices.length === 0 ? missing : said`${missing}; there are ${choices.join(', ')}`);
+  return new ScenarioError(
+    near.length > 0
+      ? said`${missing}; did you mean ${oneOf(near)}?`
+      : choices.length === 0
+        ? missing
+        : said`${missing}; there are ${choices.join(', ')}`,
+  );
 };

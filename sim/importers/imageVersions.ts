@@ -14,7 +14,13 @@ import { olderNotes, versionNotes } from './versionNotes.ts';
 type TaggedImage = Pick<KnownImage, 'product' | 'tag'>;
 
 const TITLES: Readonly<Record<VersionName, string>> = {
-  'redis-7.0': 'Redis 7.0', 'redis-7.2': 'Redis 7.2', 'redis-7.4': 'Redis 7.4', 'redis-8.2': 'Redis 8.2', 'redis-8.8': 'Redis 8.8', 'valkey-8': 'Valkey 8', 'valkey-9': 'Valkey 9',
+  'redis-7.0': 'Redis 7.0',
+  'redis-7.2': 'Redis 7.2',
+  'redis-7.4': 'Redis 7.4',
+  'redis-8.2': 'Redis 8.2',
+  'redis-8.8': 'Redis 8.8',
+  'valkey-8': 'Valkey 8',
+  'valkey-9': 'Valkey 9',
 };
 
 /** What is still not as in that version; null: nothing that is known. */
@@ -34,7 +40,10 @@ interface Tag {
   readonly version: VersionName;
 }
 
-/** The nearest that there is, where there is no such version. What decides is whose snapshots it reads: Redis 8.4 has those of 8.2, and 8.6 newer ones. */
+/**
+ * The nearest that there is, where there is no such version. What decides is whose snapshots it reads: Redis 8.4 has
+ * those of 8.2, and 8.6 newer ones.
+ */
 const TAGS: readonly Tag[] = [
   { product: 'redis', tag: /^(?:[2-6]|7\.0)(?:\.|$|-)/, version: 'redis-7.0' },
   { product: 'redis', tag: /^7\.[12](?:\.|$|-)/, version: 'redis-7.2' },
@@ -48,7 +57,8 @@ const TAGS: readonly Tag[] = [
 
 const NEWEST: Readonly<Record<KnownImage['product'], VersionName>> = { redis: 'redis-8.8', valkey: 'valkey-9' };
 
-const tagOf = ({ product, tag }: TaggedImage): Tag | undefined => TAGS.find((one) => one.product === product && one.tag.test(tag));
+const tagOf = ({ product, tag }: TaggedImage): Tag | undefined =>
+  TAGS.find((one) => one.product === product && one.tag.test(tag));
 
 /** Gathers the images of one deployment. */
 export class ImageVersions {
@@ -70,7 +80,9 @@ export class ImageVersions {
 
   private versionOf(image: TaggedImage): VersionName {
     const version = tagOf(image)?.version ?? NEWEST[image.product];
-    return image.product === 'redis' && VERSION_NAMES.indexOf(version) > VERSION_NAMES.indexOf(this.newest) ? this.newest : version;
+    return image.product === 'redis' && VERSION_NAMES.indexOf(version) > VERSION_NAMES.indexOf(this.newest)
+      ? this.newest
+      : version;
   }
 
   /** Of servers whose files name no image. */
@@ -82,22 +94,30 @@ export class ImageVersions {
     const { as, images } = this;
     if (as === VERSION_DEFAULT) return versionNotes(images);
     if (as !== null) return [said`everything runs as ${TITLES[as]}`, ...lacking([as])];
-    if (images.length === 0) return [said`everything runs as ${TITLES[VERSION_DEFAULT]}: no file names a version, but --as can`];
+    if (images.length === 0)
+      return [said`everything runs as ${TITLES[VERSION_DEFAULT]}: no file names a version, but --as can`];
     const found = VERSION_NAMES.filter((name) => images.some((image) => this.versionOf(image) === name));
     const silent = images.filter((image) => tagOf(image) === undefined);
     return [
       said`runs as ${found.map((name) => TITLES[name]).join(', ')}, as the images say`,
-      ...[...new Map(silent.map((image) => [`${image.product}:${image.tag}`, image])).values()].map((image) => said`${nameOf(image)} does not say which version that is; taken to be ${TITLES[this.versionOf(image)]}`),
-      ...olderNotes(images), ...lacking(found),
+      ...[...new Map(silent.map((image) => [`${image.product}:${image.tag}`, image])).values()].map(
+        (image) =>
+          said`${nameOf(image)} does not say which version that is; taken to be ${TITLES[this.versionOf(image)]}`,
+      ),
+      ...olderNotes(images),
+      ...lacking(found),
     ];
   }
 }
 
-const fieldOf = (version: VersionName): Pick<ProcessSpec, 'version'> => (version === VERSION_DEFAULT ? {} : { version });
+const fieldOf = (version: VersionName): Pick<ProcessSpec, 'version'> =>
+  version === VERSION_DEFAULT ? {} : { version };
 
-const nameOf = ({ product, tag }: TaggedImage): Sentence => (tag === '' ? said`${product} without a tag` : `${product}:${tag}`);
+const nameOf = ({ product, tag }: TaggedImage): Sentence =>
+  tag === '' ? said`${product} without a tag` : `${product}:${tag}`;
 
-const lacking = (versions: readonly VersionName[]): readonly Said[] => versions.flatMap((name) => {
-  const lacks = LACKS[name];
-  return lacks === null ? [] : [said`of ${TITLES[name]} is not modelled: ${lacks}`];
-});
+const lacking = (versions: readonly VersionName[]): readonly Said[] =>
+  versions.flatMap((name) => {
+    const lacks = LACKS[name];
+    return lacks === null ? [] : [said`of ${TITLES[name]} is not modelled: ${lacks}`];
+  });

@@ -1,9 +1,11 @@
 /**
- * Probes and hooks that people write themselves, as far as they are understood: `redis-cli ping` with whatever stands around it, and `sleep`.
+ * Probes and hooks that people write themselves, as far as they are understood: `redis-cli ping` with whatever stands
+ * around it, and `sleep`.
  *
- * Always holds: a probe that only connects is none here, since a server that hangs still takes connections. What is not understood is a warning.
- * Source: Kubernetes, "Configure Liveness, Readiness and Startup Probes" (defaults of the fields) and "Container Lifecycle Hooks"; redis-cli of Redis 7.0,
- * which ends with 0 whatever the answer is.
+ * Always holds: a probe that only connects is none here, since a server that hangs still takes connections. What is not
+ * understood is a warning.
+ * Source: Kubernetes, "Configure Liveness, Readiness and Startup Probes" (defaults of the fields) and "Container
+ * Lifecycle Hooks"; redis-cli of Redis 7.0, which ends with 0 whatever the answer is.
  */
 import { said } from '../../engine/core/said.ts';
 import type { ComposeReader } from './compose/composeReader.ts';
@@ -18,8 +20,10 @@ const FAILURES_MAX = 10_000;
 export const ANY_ANSWER: readonly string[] = ['PONG', 'NOAUTH', 'LOADING', 'MASTERDOWN', 'WRONGPASS', 'ERR', 'DENIED'];
 
 /** Null: it asks something else. */
-export const pingIn = (command: string): HealthQuestion | null => (!/(?:redis|valkey)-cli\b[^|&;]*\bping\b/i.test(command) ? null
-  : { command: ['PING'], wants: /\bPONG\b/.test(command) ? ['PONG'] : ANY_ANSWER });
+export const pingIn = (command: string): HealthQuestion | null =>
+  !/(?:redis|valkey)-cli\b[^|&;]*\bping\b/i.test(command)
+    ? null
+    : { command: ['PING'], wants: /\bPONG\b/.test(command) ? ['PONG'] : ANY_ANSWER };
 
 /** What tells of a place in a file, and checks a number there. */
 export type PlaceReader = Pick<ComposeReader, 'warn' | 'integer'>;
@@ -29,28 +33,48 @@ export const readProbe = (reader: PlaceReader, entry: YamlEntry, path: string): 
   if (entry.value.kind !== 'map' || entryAt(entry.value, 'exec') === null) return undefined;
   const ping = pingIn(commandIn(entry.value));
   if (ping === null) {
-    reader.warn(entry.line, path, omitted('script', said`is not understood, and asks nobody here: only redis-cli ping is`));
+    reader.warn(
+      entry.line,
+      path,
+      omitted('script', said`is not understood, and asks nobody here: only redis-cli ping is`),
+    );
     return undefined;
   }
   const seconds = (field: string, otherwise: number, min: number, max: number = SECONDS_MAX): number =>
-    reader.integer({ line: entryAt(entry.value, field)?.line ?? entry.line, key: `${path}.${field}`, text: textAt(entry.value, field) || String(otherwise) }, min, max);
+    reader.integer(
+      {
+        line: entryAt(entry.value, field)?.line ?? entry.line,
+        key: `${path}.${field}`,
+        text: textAt(entry.value, field) || String(otherwise),
+      },
+      min,
+      max,
+    );
   return {
     asks: [ping],
-    delayMs: seconds('initialDelaySeconds', 0, 0) * 1000, everyMs: seconds('periodSeconds', 10, 1) * 1000, timeoutMs: seconds('timeoutSeconds', 1, 1) * 1000,
-    failures: seconds('failureThreshold', 3, 1, FAILURES_MAX), successes: seconds('successThreshold', 1, 1, FAILURES_MAX),
+    delayMs: seconds('initialDelaySeconds', 0, 0) * 1000,
+    everyMs: seconds('periodSeconds', 10, 1) * 1000,
+    timeoutMs: seconds('timeoutSeconds', 1, 1) * 1000,
+    failures: seconds('failureThreshold', 3, 1, FAILURES_MAX),
+    successes: seconds('successThreshold', 1, 1, FAILURES_MAX),
   };
 };
 
 /** Null: it does nothing that counts here. */
 export const readPreStop = (reader: PlaceReader, hook: YamlEntry, path: string): PreStop | null => {
   const command = commandIn(hook.value);
-  const slept = textAt(hook.value, 'sleep', 'seconds') || (/^(?:(?:\/bin\/)?(?:ba)?sh -c )?(?:\/bin\/)?sleep (\d{1,4})s?\s*$/.exec(command)?.[1] ?? '');
+  const slept =
+    textAt(hook.value, 'sleep', 'seconds') ||
+    (/^(?:(?:\/bin\/)?(?:ba)?sh -c )?(?:\/bin\/)?sleep (\d{1,4})s?\s*$/.exec(command)?.[1] ?? '');
   // The server saves and ends at SIGTERM too.
   if (/^(?:.* )?(?:redis|valkey)-cli\b[^|&;]*\b(?:shutdown|save)\b[^|&;]*$/i.test(command)) return null;
-  if (/^\d{1,4}$/.test(slept)) return Number(slept) === 0 ? null : { sleepMs: Math.min(Number(slept), SECONDS_MAX) * 1000 };
+  if (/^\d{1,4}$/.test(slept))
+    return Number(slept) === 0 ? null : { sleepMs: Math.min(Number(slept), SECONDS_MAX) * 1000 };
   reader.warn(hook.line, path, omitted('script', said`is not understood, and does nothing here`));
   return null;
 };
 
 const commandIn = (handler: YamlValue): string =>
-  itemsAt(handler, 'exec', 'command').map((word) => (word.kind === 'scalar' ? String(word.value) : '')).join(' ');
+  itemsAt(handler, 'exec', 'command')
+    .map((word) => (word.kind === 'scalar' ? String(word.value) : ''))
+    .join(' ');

@@ -14,8 +14,7 @@ export interface Placed extends Place {
   readonly text: string;
 }
 
-export const placeOf = ({ file, line, key }: Place, mainFile: string): string =>
-  `${file ?? mainFile}:${line}: ${key}`;
+export const placeOf = ({ file, line, key }: Place, mainFile: string): string => `${file ?? mainFile}:${line}: ${key}`;
 
 export const placedError = (placed: Place, mainFile: string, message: Sentence): ScenarioError =>
   new ScenarioError(asLine(said`${placeOf(placed, mainFile)}: ${message}`));
@@ -23,7 +22,10 @@ export const placedError = (placed: Place, mainFile: string, message: Sentence):
 /** Characters of a message at most. */
 const MESSAGE_MAX = 380;
 
-/** Text from a file may be long and contain anything, but a message is one line. One that has to be changed for it stays English. */
+/**
+ * Text from a file may be long and contain anything, but a message is one line. One that has to be changed for it stays
+ * English.
+ */
 export const asLine = (sentence: Sentence): Sentence => {
   const text = String(sentence);
   const line = text.replace(/[\u0000-\u001f\u007f]+/g, ' ');
@@ -31,7 +33,10 @@ export const asLine = (sentence: Sentence): Sentence => {
   return line === text ? sentence : line;
 };
 
-/** The text with empty lines before it, so that its lines have the numbers that they have in the file. A block begins on the line after its key. */
+/**
+ * The text with empty lines before it, so that its lines have the numbers that they have in the file. A block begins on
+ * the line after its key.
+ */
 export const movedToLine = (text: string, line: number): string =>
   '\n'.repeat(text.trimEnd().includes('\n') ? line : line - 1) + text;
 

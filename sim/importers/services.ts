@@ -1,18 +1,29 @@
 /**
- * Splits a deployment into its services. A primary, its replicas and their sentinels are one service; a file may have several without any
- * connection, such as a cache and a queue. A cluster is one service.
+ * Splits a deployment into its services. A primary, its replicas and their sentinels are one service; a file may have
+ * several without any connection, such as a cache and a queue. A cluster is one service.
  */
 import { type ProcessSpec, type Topology, directiveOf } from '../topology/topology.ts';
 
 /** The data node with that address or name; null: there is none. */
-export const dataNodeAt = ({ machines, processes }: Topology, host: string | undefined, port: string | undefined): ProcessSpec | null => processes.find(
-  ({ kind, name, aliases, machine, port: own }) => kind === 'redis' && own === Number(port)
-    && host !== undefined && (host === name || aliases.includes(host) || machines.some((one) => one.name === machine && one.address === host))) ?? null;
+export const dataNodeAt = (
+  { machines, processes }: Topology,
+  host: string | undefined,
+  port: string | undefined,
+): ProcessSpec | null =>
+  processes.find(
+    ({ kind, name, aliases, machine, port: own }) =>
+      kind === 'redis' &&
+      own === Number(port) &&
+      host !== undefined &&
+      (host === name || aliases.includes(host) || machines.some((one) => one.name === machine && one.address === host)),
+  ) ?? null;
 
 /** The services of a deployment in the order of their primaries; if there is only one, the deployment itself. */
 export const servicesOf = (topology: Topology): readonly Topology[] => {
   const { cluster, machines, processes } = topology;
-  const primaries = processes.filter((process) => process.kind === 'redis' && directiveOf(process, 'replicaof') === null);
+  const primaries = processes.filter(
+    (process) => process.kind === 'redis' && directiveOf(process, 'replicaof') === null,
+  );
   if (cluster !== undefined || primaries.length < 2) return [topology];
   return primaries.map((primary) => {
     const own = processes.flatMap((process): readonly ProcessSpec[] => {
@@ -20,7 +31,11 @@ export const servicesOf = (topology: Topology): readonly Topology[] => {
       const watching = watchingOnly(topology, process, primary);
       return watching === null ? [] : [watching];
     });
-    return { ...topology, machines: machines.filter(({ name }) => own.some(({ machine }) => machine === name)), processes: own };
+    return {
+      ...topology,
+      machines: machines.filter(({ name }) => own.some(({ machine }) => machine === name)),
+      processes: own,
+    };
   });
 };
 
@@ -46,5 +61,10 @@ const watchingOnly = (topology: Topology, sentinel: ProcessSpec, primary: Proces
   if (!watched.some(isOwn)) return null;
   // In lines about a primary the name is the third word.
   const others = watched.filter((words) => !isOwn(words)).map(([, , name]) => name);
-  return { ...sentinel, directives: sentinel.directives.filter(([word, , name]) => word !== 'sentinel' || name === undefined || !others.includes(name)) };
+  return {
+    ...sentinel,
+    directives: sentinel.directives.filter(
+      ([word, , name]) => word !== 'sentinel' || name === undefined || !others.includes(name),
+    ),
+  };
 };

@@ -1,5 +1,6 @@
 /**
- * A deployment whose set of pods can be scaled up: pods that are not there yet, like the last one of the set, with names, addresses and IDs of their own.
+ * A deployment whose set of pods can be scaled up: pods that are not there yet, like the last one of the set, with
+ * names, addresses and IDs of their own.
  *
  * Source: Kubernetes, "StatefulSets: ordinal index" and "Scale a StatefulSet".
  */
@@ -21,10 +22,17 @@ export const withSparePods = (topology: Topology, set: string, count: number): T
     taken.add(addressAt(next));
     const name = `${stem}${Number(ordinal) + index + 1}`;
     const machine = { ...last, name, address: addressAt(next), pod: { set, graceMs: 0, ...last.pod, isSpare: true } };
-    return { machine, processes: topology.processes.filter((process) => process.machine === last.name).map((process) => likeness(process, last, machine)) };
+    return {
+      machine,
+      processes: topology.processes
+        .filter((process) => process.machine === last.name)
+        .map((process) => likeness(process, last, machine)),
+    };
   });
   return {
-    ...topology, machines: [...topology.machines, ...spares.map(({ machine }) => machine)], processes: [...topology.processes, ...spares.flatMap(({ processes }) => processes)],
+    ...topology,
+    machines: [...topology.machines, ...spares.map(({ machine }) => machine)],
+    processes: [...topology.processes, ...spares.flatMap(({ processes }) => processes)],
   };
 };
 
@@ -40,10 +48,22 @@ const likeness = (process: ProcessSpec, from: MachineSpec, to: MachineSpec): Pro
   const { entrypoint, aliases, directives } = process;
   const ask = entrypoint?.ask ?? null;
   return {
-    ...process, name: renamed(process.name), machine: to.name, aliases: aliases.map(renamed), origin: renamed(process.origin),
-    directives: directives.map((words) => (words[0] === 'sentinel' && words[1] === 'myid' ? ['sentinel', 'myid', toHex(sha1(utf8(to.name)))] : words.map(renamed))),
+    ...process,
+    name: renamed(process.name),
+    machine: to.name,
+    aliases: aliases.map(renamed),
+    origin: renamed(process.origin),
+    directives: directives.map((words) =>
+      words[0] === 'sentinel' && words[1] === 'myid'
+        ? ['sentinel', 'myid', toHex(sha1(utf8(to.name)))]
+        : words.map(renamed),
+    ),
     // It asks the one whose likeness it is, too.
-    ...(entrypoint === undefined || ask === null ? {} : { entrypoint: { ...entrypoint, ask: { ...ask, sentinels: [...ask.sentinels, placeIn(from, ask.sentinels)] } } }),
+    ...(entrypoint === undefined || ask === null
+      ? {}
+      : {
+          entrypoint: { ...entrypoint, ask: { ...ask, sentinels: [...ask.sentinels, placeIn(from, ask.sentinels)] } },
+        }),
   };
 };
 

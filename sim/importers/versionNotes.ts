@@ -1,6 +1,6 @@
 /**
- * Known differences between the versions of a deployment's images and Redis 7.0.15: one line for each version, for the report of a deployment that runs as
- * that one whatever its images say.
+ * Known differences between the versions of a deployment's images and Redis 7.0.15: one line for each version, for the
+ * report of a deployment that runs as that one whatever its images say.
  *
  * A tag with only a major version means its last minor one.
  *
@@ -21,15 +21,21 @@ interface Row {
 /** Before the version that is modelled. */
 const OLDER_ROWS: readonly Row[] = [
   {
-    product: 'redis', tag: /^[2-5](?:\.|$|-)/, version: said`Redis 5 or older`,
+    product: 'redis',
+    tag: /^[2-5](?:\.|$|-)/,
+    version: said`Redis 5 or older`,
     differs: said`no ACLs, replicas that load snapshots from the disk, sentinels that know no names, one AOF file instead of a directory`,
   },
   {
-    product: 'redis', tag: /^6\.0(?:\.|$|-)/, version: 'Redis 6.0',
+    product: 'redis',
+    tag: /^6\.0(?:\.|$|-)/,
+    version: 'Redis 6.0',
     differs: said`sentinels know no names, no FAILOVER command, repl-diskless-sync off by default, one AOF file instead of a directory`,
   },
   {
-    product: 'redis', tag: /^6(?:\.[2-9]|$|-)/, version: 'Redis 6.2',
+    product: 'redis',
+    tag: /^6(?:\.[2-9]|$|-)/,
+    version: 'Redis 6.2',
     differs: said`repl-diskless-sync off by default, one AOF file instead of a directory, no hostnames in clusters`,
   },
 ];
@@ -37,39 +43,54 @@ const OLDER_ROWS: readonly Row[] = [
 const ROWS: readonly Row[] = [
   ...OLDER_ROWS,
   {
-    product: 'redis', tag: /^7\.[12]/, version: 'Redis 7.2',
+    product: 'redis',
+    tag: /^7\.[12]/,
+    version: 'Redis 7.2',
     differs: said`RDB version 11, WAITAOF, shard IDs and more extensions on the cluster bus, blocked commands that are executed anew`,
   },
   {
-    product: 'redis', tag: /^7(?:\.[3-9]|$|-)/, version: 'Redis 7.4',
+    product: 'redis',
+    tag: /^7(?:\.[3-9]|$|-)/,
+    version: 'Redis 7.4',
     differs: said`what 7.2 brought, RDB version 12, expiry of hash fields`,
   },
   {
-    product: 'redis', tag: /^(?:[89]|\d\d)(?:\.|$|-)/, version: 'Redis 8',
+    product: 'redis',
+    tag: /^(?:[89]|\d\d)(?:\.|$|-)/,
+    version: 'Redis 8',
     differs: said`what 7.4 brought, further data types, full synchronisation over a connection of its own, other eviction and I/O threads`,
   },
   {
-    product: 'valkey', tag: /^7(?:\.|$|-)/, version: 'Valkey 7.2',
+    product: 'valkey',
+    tag: /^7(?:\.|$|-)/,
+    version: 'Valkey 7.2',
     differs: said`as Redis 7.2: RDB version 11, WAITAOF, shard IDs and more extensions on the cluster bus`,
   },
   {
-    product: 'valkey', tag: /^8\.0(?:\.|$|-)/, version: 'Valkey 8.0',
+    product: 'valkey',
+    tag: /^8\.0(?:\.|$|-)/,
+    version: 'Valkey 8.0',
     differs: said`what 7.2 brought, dual-channel replication (off by default), slot moves that replicas take part in, other I/O threads`,
   },
   {
-    product: 'valkey', tag: /^8(?:\.[1-9]|$|-)/, version: 'Valkey 8.1',
+    product: 'valkey',
+    tag: /^8(?:\.[1-9]|$|-)/,
+    version: 'Valkey 8.1',
     differs: said`what 8.0 brought, faster detection and elections when several primaries of a cluster fail at once`,
   },
   {
-    product: 'valkey', tag: /^(?:9|\d\d)(?:\.|$|-)/, version: 'Valkey 9',
+    product: 'valkey',
+    tag: /^(?:9|\d\d)(?:\.|$|-)/,
+    version: 'Valkey 9',
     differs: said`what 8.1 brought, atomic slot migration, several databases in a cluster, expiry of hash fields`,
   },
 ];
 
 /** Of versions before Redis 7.0, which run as that one. */
 export const olderNotes = (versions: readonly Version[]): readonly Said[] =>
-  OLDER_ROWS.filter(({ product, tag }) => versions.some((one) => one.product === product && tag.test(one.tag)))
-    .map(({ version, differs }) => said`${version} runs as Redis 7.0, and differs from it: ${differs}`);
+  OLDER_ROWS.filter(({ product, tag }) => versions.some((one) => one.product === product && tag.test(one.tag))).map(
+    ({ version, differs }) => said`${version} runs as Redis 7.0, and differs from it: ${differs}`,
+  );
 
 /** The first line names the modelled version; then there is one for each other version, in order of appearance. */
 export const versionNotes = (versions: readonly Version[]): readonly Said[] => {
@@ -85,7 +106,13 @@ export const versionNotes = (versions: readonly Version[]): readonly Said[] => {
   }
   return [
     said`everything runs as Redis 7.0.15, whatever the images say; --as has another version`,
-    ...[...rows].map((row) => (OLDER_ROWS.includes(row) ? said`${row.version} differs from it, and is not modelled: ${row.differs}` : said`${row.version} differs from it: ${row.differs}`)),
-    ...[...unknown.values()].map((name) => said`${name} does not say which version that is, so its differences are not known`),
+    ...[...rows].map((row) =>
+      OLDER_ROWS.includes(row)
+        ? said`${row.version} differs from it, and is not modelled: ${row.differs}`
+        : said`${row.version} differs from it: ${row.differs}`,
+    ),
+    ...[...unknown.values()].map(
+      (name) => said`${name} does not say which version that is, so its differences are not known`,
+    ),
   ];
 };

@@ -1,4 +1,7 @@
-/** What an importer tells of a deployment: its warnings, each once, and notes on the model; in English, and for other languages. */
+/**
+ * What an importer tells of a deployment: its warnings, each once, and notes on the model; in English, and for other
+ * languages.
+ */
 import { type Sentence, Said, said } from '../../engine/core/said.ts';
 import type { Phrase } from '../text/phrase.ts';
 import { omissionIn, omitted } from './omitted.ts';
@@ -21,13 +24,21 @@ export class Warnings {
 }
 
 /** As a topology has it. */
-export const told = (warnings: readonly Sentence[], notes: readonly Sentence[]): Pick<Topology, 'warnings' | 'notes' | 'phrases' | 'omissions'> => {
+export const told = (
+  warnings: readonly Sentence[],
+  notes: readonly Sentence[],
+): Pick<Topology, 'warnings' | 'notes' | 'phrases' | 'omissions'> => {
   const lines = notes.map(asLine);
   const omissions = [...warnings, ...notes].flatMap((sentence) => {
     const name = omissionIn(sentence);
     return name === null ? [] : [{ name, text: String(asLine(sentence)) }];
   });
-  return { warnings: warnings.map(String), notes: lines.map(String), phrases: phrasesOf([...warnings, ...lines]), ...(omissions.length === 0 ? {} : { omissions }) };
+  return {
+    warnings: warnings.map(String),
+    notes: lines.map(String),
+    phrases: phrasesOf([...warnings, ...lines]),
+    ...(omissions.length === 0 ? {} : { omissions }),
+  };
 };
 
 /** By their English words. */

@@ -1,10 +1,11 @@
 /**
- * YAML text as a plain tree that remembers the line of everything, for importers whose messages name file, line and key.
+ * YAML text as a plain tree that remembers the line of everything, for importers whose messages name file, line and
+ * key.
  *
  * The text comes from strangers, so it is bounded before and while it is read: its size, its depth, and the number of
- * nodes after aliases are expanded (which stops "billion laughs"). Duplicate keys and aliases that contain themselves are
- * errors, and so is a second document where one is expected. Merge keys (`<<`) are expanded, explicit keys win. Every error is a
- * `ScenarioError` of one line: `file:line: key: message`.
+ * nodes after aliases are expanded (which stops "billion laughs"). Duplicate keys and aliases that contain themselves
+ * are errors, and so is a second document where one is expected. Merge keys (`<<`) are expanded, explicit keys win.
+ * Every error is a `ScenarioError` of one line: `file:line: key: message`.
  *
  * Source: YAML 1.2 core schema, as Docker Compose reads it; merge keys of yaml.org/type/merge.html.
  */
@@ -91,8 +92,9 @@ const refuseBroken = ({ errors: [problem] }: Document.Parsed, lines: LineCounter
 };
 
 /**
- * Refuses text that is nested too deeply: the library is recursive, and a stack overflow could end the whole process. Only the text is
- * looked at, so this is a little too strict: brackets inside quotes count too, and a line may be indented by `COLUMN_MAX` at most.
+ * Refuses text that is nested too deeply: the library is recursive, and a stack overflow could end the whole process.
+ * Only the text is looked at, so this is a little too strict: brackets inside quotes count too, and a line may be
+ * indented by `COLUMN_MAX` at most.
  */
 const boundDepth = (text: string, file: string): void => {
   let brackets = 0;
@@ -110,11 +112,19 @@ const boundDepth = (text: string, file: string): void => {
   }
 };
 
-/** A space that does not break looks like any other, and is a letter to YAML. Web pages and word processors bring them along. */
+/**
+ * A space that does not break looks like any other, and is a letter to YAML. Web pages and word processors bring them
+ * along.
+ */
 const refuseBlanks = (text: string, file: string): void => {
   const { index } = /^[ \u00a0]*\u00a0|^[^\n#'"]*:\u00a0/m.exec(text) ?? {};
   if (index === undefined) return;
-  throw yamlError(file, text.slice(0, index).split('\n').length, 'YAML', said`has a non-breaking space (U+00A0) where a common one belongs; type it anew`);
+  throw yamlError(
+    file,
+    text.slice(0, index).split('\n').length,
+    'YAML',
+    said`has a non-breaking space (U+00A0) where a common one belongs; type it anew`,
+  );
 };
 
 const firstLine = (message: string): string => message.split('\n', 1)[0] ?? message;
@@ -180,7 +190,9 @@ class TreeBuilder {
       if (entries.has(name)) throw yamlError(this.file, this.lineOf(pair.key), path, said`is given twice`);
       const { tag } = (pair.value ?? {}) as Partial<Node>;
       entries.set(name, {
-        line: this.lineOf(pair.key), value: this.build(pair.value, path, depth + 1), ...(tag === undefined ? {} : { tag }),
+        line: this.lineOf(pair.key),
+        value: this.build(pair.value, path, depth + 1),
+        ...(tag === undefined ? {} : { tag }),
       });
     }
     for (const source of merged) {
@@ -200,7 +212,8 @@ class TreeBuilder {
 
   private keyText(node: unknown, parent: string): string {
     const target = isAlias(node) ? node.resolve(this.document) : node;
-    if (!isScalar(target)) throw yamlError(this.file, this.lineOf(node), parent, said`has a key that is not plain text`);
+    if (!isScalar(target))
+      throw yamlError(this.file, this.lineOf(node), parent, said`has a key that is not plain text`);
     return String(scalar(target.value));
   }
 
@@ -220,7 +233,7 @@ export const entryAt = (from: YamlValue | undefined, ...path: readonly string[])
   let value = from;
   let entry: YamlEntry | null = null;
   for (const name of path) {
-    entry = value?.kind === 'map' ? value.entries.get(name) ?? null : null;
+    entry = value?.kind === 'map' ? (value.entries.get(name) ?? null) : null;
     value = entry?.value;
   }
   return entry;

@@ -1,6 +1,6 @@
 /**
- * A process's configuration file on disk, and what its image's entrypoint does with it at each start. Whether changes made by the node (a
- * new primary, for example) are still there after a restart depends on the deployment.
+ * A process's configuration file on disk, and what its image's entrypoint does with it at each start. Whether changes
+ * made by the node (a new primary, for example) are still there after a restart depends on the deployment.
  *
  * Always holds: what the entrypoint writes is on the disk before the server starts, and takes no time.
  * Source for `set`: `redis_conf_set` of the Bitnami images, which replaces existing lines and adds none.
@@ -26,7 +26,9 @@ export const configText = (directives: readonly (readonly string[])[]): Bytes =>
 
 /** Does what the entrypoint does before the server starts, and returns the text that the server will read. */
 export const prepareConfigFile = (
-  directory: DataDirectory, keeping: Keeping, directives: readonly (readonly string[])[],
+  directory: DataDirectory,
+  keeping: Keeping,
+  directives: readonly (readonly string[])[],
   path: Bytes = CONFIG_FILE,
 ): Bytes => {
   const present = directory.find(path)?.content.read() ?? null;
@@ -37,7 +39,9 @@ export const prepareConfigFile = (
 
 /** The text that the entrypoint makes from the one of the last start; null: there was none. */
 export const preparedText = (
-  present: Bytes | null, keeping: Keeping, directives: readonly (readonly string[])[],
+  present: Bytes | null,
+  keeping: Keeping,
+  directives: readonly (readonly string[])[],
 ): Bytes => {
   if (present === null || keeping === 'rewritten') return configText(directives);
   return keeping === 'kept' ? present : withDirectives(present, directives);
@@ -53,13 +57,14 @@ export const writeAtStart = (directory: DataDirectory, path: Bytes, text: Bytes)
 };
 
 /**
- * Puts the directives in the place of the first line with their name, and removes all others with it. If there is none, nothing is set.
+ * Puts the directives in the place of the first line with their name, and removes all others with it. If there is none,
+ * nothing is set.
  */
 const withDirectives = (text: Bytes, directives: readonly (readonly string[])[]): Bytes => {
   const wanted = new Map<string, (readonly string[])[]>();
   for (const words of directives) {
     const name = lower(bytes(words[0] ?? ''));
-    wanted.set(name, [...wanted.get(name) ?? [], words]);
+    wanted.set(name, [...(wanted.get(name) ?? []), words]);
   }
   const done = new Set<string>();
   const lines = text.split('\n').flatMap((line): string[] => {
@@ -74,4 +79,4 @@ const withDirectives = (text: Bytes, directives: readonly (readonly string[])[])
 };
 
 const quoteWord = (word: string): string =>
-  (/^[!#$%&(-[\]-~]+$/.test(word) ? word : `"${word.replace(/["\\]/g, '\\$&')}"`);
+  /^[!#$%&(-[\]-~]+$/.test(word) ? word : `"${word.replace(/["\\]/g, '\\$&')}"`;

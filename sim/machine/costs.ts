@@ -1,6 +1,6 @@
 /**
- * The cost of a turn in nanoseconds of virtual time, multiplied by a process's `slow`. The values are those of a current server core, on
- * which Redis serves about 100 000 simple commands a second.
+ * The cost of a turn in nanoseconds of virtual time, multiplied by a process's `slow`. The values are those of a
+ * current server core, on which Redis serves about 100 000 simple commands a second.
  */
 import type { CostKind } from '../../engine/host.ts';
 

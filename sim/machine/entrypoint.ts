@@ -1,12 +1,12 @@
 /**
- * What an image's entrypoint does over the network before its process starts: it asks sentinels for the primary, and waits until the
- * primary's port is open. The result is the directives for this start.
+ * What an image's entrypoint does over the network before its process starts: it asks sentinels for the primary, and
+ * waits until the primary's port is open. The result is the directives for this start.
  *
- * Always holds: `start` is called once at most. If it is not called, the process has ended with status 1, and its restart policy decides.
- * This does not happen at the first start, which uses the topology's directives as they are.
+ * Always holds: `start` is called once at most. If it is not called, the process has ended with status 1, and its
+ * restart policy decides. This does not happen at the first start, which uses the topology's directives as they are.
  *
- * Source: bitnami/containers, `libredis.sh` (REDIS_SENTINEL_HOST, wait-for-port); bitnami/charts, `start-node.sh` and `start-sentinel.sh`
- * of the chart `redis`, read for their behaviour.
+ * Source: bitnami/containers, `libredis.sh` (REDIS_SENTINEL_HOST, wait-for-port); bitnami/charts, `start-node.sh` and
+ * `start-sentinel.sh` of the chart `redis`, read for their behaviour.
  */
 import { type Bytes, type Connection, type Host, type NetError, type Timer, bytes, ms } from '../../engine/index.ts';
 import { type ServerName, parseServerName } from '../client/redisClient.ts';
@@ -24,9 +24,15 @@ const ANSWERS_WITHIN_MS = 1000;
 
 const REPLICAOF = 'replicaof';
 
-/** `isPrepared`: it is the first start of the process, or another one in a pod whose init container has done all this. */
+/**
+ * `isPrepared`: it is the first start of the process, or another one in a pod whose init container has done all this.
+ */
 export const runEntrypoint = (
-  host: Host, spec: ProcessSpec, container: Container, isPrepared: boolean, start: (directives: Directives) => void,
+  host: Host,
+  spec: ProcessSpec,
+  container: Container,
+  isPrepared: boolean,
+  start: (directives: Directives) => void,
 ): void => {
   const { entrypoint } = spec;
   const { address } = container;
@@ -43,26 +49,32 @@ export const runEntrypoint = (
     const primary = followed(directives);
     if (primary === null || entrypoint.waitForPrimaryMs === 0) start(directives);
     else {
-      waitForPort(host, primary, entrypoint.waitForPrimaryMs, (isOpen) => (
-        isOpen ? start(directives) : fail(host, `${primary.host}:${primary.port} does not open`)));
+      waitForPort(host, primary, entrypoint.waitForPrimaryMs, (isOpen) =>
+        isOpen ? start(directives) : fail(host, `${primary.host}:${primary.port} does not open`),
+      );
     }
   };
   const { ask } = entrypoint;
   if (ask === null) proceed(withPrimary(spec.directives, entrypoint.follows));
-  else askPrimary(host, ask, container, ask.service?.questions ?? 1, (answer) => {
-    if (answer === 'dead') fail(host, 'the primary that the sentinels name does not answer');
-    else if (answer !== null) proceed(toldOf(spec, address, answer));
-    else if (ask.otherwise === 'primary') proceed(toldOf(spec, address, earlierPrimary(container) ?? ownServer(spec, address)));
-    else if (ask.otherwise === 'directives') proceed(spec.directives);
-    else fail(host, 'no sentinel knows the primary');
-  });
+  else
+    askPrimary(host, ask, container, ask.service?.questions ?? 1, (answer) => {
+      if (answer === 'dead') fail(host, 'the primary that the sentinels name does not answer');
+      else if (answer !== null) proceed(toldOf(spec, address, answer));
+      else if (ask.otherwise === 'primary')
+        proceed(toldOf(spec, address, earlierPrimary(container) ?? ownServer(spec, address)));
+      else if (ask.otherwise === 'directives') proceed(spec.directives);
+      else fail(host, 'no sentinel knows the primary');
+    });
 };
 
 /** `primary`: undefined leaves the one that is there. */
 const withPrimary = (directives: Directives, primary: string | null | undefined): Directives => {
   if (primary === undefined) return directives;
   const server = primary === null ? null : parseServerName(primary);
-  return [...directives.filter(([name]) => name !== REPLICAOF), ...(server === null ? [] : [[REPLICAOF, server.host, String(server.port)]])];
+  return [
+    ...directives.filter(([name]) => name !== REPLICAOF),
+    ...(server === null ? [] : [[REPLICAOF, server.host, String(server.port)]]),
+  ];
 };
 
 const fail = (host: Host, reason: string): void => {
@@ -74,21 +86,37 @@ const fail = (host: Host, reason: string): void => {
 type Answer = ServerName | 'dead' | null;
 
 /** Each of so many questions is asked until it has an answer, or all tries are over; the last answer counts. */
-const askPrimary = (host: Host, ask: AskSentinels, container: Container, questions: number, done: (answer: Answer) => void): void => {
+const askPrimary = (
+  host: Host,
+  ask: AskSentinels,
+  container: Container,
+  questions: number,
+  done: (answer: Answer) => void,
+): void => {
   askOnce(host, ask, container, ask.tries, (answer) => {
     if (questions <= 1 || answer === null) done(answer);
     else askPrimary(host, ask, container, questions - 1, done);
   });
 };
 
-const askOnce = (host: Host, ask: AskSentinels, container: Container, triesLeft: number, done: (answer: Answer) => void): void => {
+const askOnce = (
+  host: Host,
+  ask: AskSentinels,
+  container: Container,
+  triesLeft: number,
+  done: (answer: Answer) => void,
+): void => {
   const { primaryName: name, password, service } = ask;
   const again = (answer: Answer): void => {
     if (triesLeft <= 1) done(answer);
     else host.setTimer(ms(ask.pauseMs), () => askOnce(host, ask, container, triesLeft - 1, done));
   };
   const sentinels = service === undefined ? ask.sentinels : oneOf(host, container.served(ask.sentinels));
-  const circle = new Sentinels(host, { name, sentinels, ...(password === null ? {} : { password }) }, service?.timeoutMs);
+  const circle = new Sentinels(
+    host,
+    { name, sentinels, ...(password === null ? {} : { password }) },
+    service?.timeoutMs,
+  );
   circle.askPrimary((server) => {
     if (server === null) again(null);
     else if (ask.mustAnswer !== true) done(server);
@@ -154,15 +182,14 @@ const waitForPort = (host: Host, server: ServerName, limitMs: number, done: (isO
       done(true);
     }
   };
-  const knock = (): void => host.resolve(server.host, ([address]) => {
-    if (isOver) return;
-    if (address === undefined) retry = host.setTimer(ms(WAIT_FOR_PORT_EVERY_MS), knock);
-    else attempt = host.connect(address, server.port, { keepAliveMs: ms(0), bind: null }, DEAF, connected);
-  });
+  const knock = (): void =>
+    host.resolve(server.host, ([address]) => {
+      if (isOver) return;
+      if (address === undefined) retry = host.setTimer(ms(WAIT_FOR_PORT_EVERY_MS), knock);
+      else attempt = host.connect(address, server.port, { keepAliveMs: ms(0), bind: null }, DEAF, connected);
+    });
   knock();
 };
 
 /** It only connects, and reads nothing. */
-const DEAF = Object.freeze({
-  onData: (): void => {}, onWritable: (): void => {}, onClose: (): void => {},
-});
+const DEAF = Object.freeze({ onData: (): void => {}, onWritable: (): void => {}, onClose: (): void => {} });

@@ -1,12 +1,14 @@
 /**
- * The platform's agent on a machine: it probes the containers there, ends those that fail, and runs hooks before a container gets SIGTERM. Like
- * everybody it asks over the virtual network, so a server that hangs or is slow fails its probes as a real one does.
+ * The platform's agent on a machine: it probes the containers there, ends those that fail, and runs hooks before a
+ * container gets SIGTERM. Like everybody it asks over the virtual network, so a server that hangs or is slow fails its
+ * probes as a real one does.
  *
  *     started --startup succeeds--> probed --liveness fails--> ending (hook, SIGTERM, SIGKILL) --> dead; its restart policy decides
  *
  * Always holds: one probe of a kind asks at a time, and nothing is asked of a container that is ending.
  *
- * Source: Kubernetes, "Configure Liveness, Readiness and Startup Probes", "Container Lifecycle Hooks", "Pod Lifecycle: termination of Pods".
+ * Source: Kubernetes, "Configure Liveness, Readiness and Startup Probes", "Container Lifecycle Hooks", "Pod Lifecycle:
+ * termination of Pods".
  */
 import { type Host, bytes, ms } from '../../engine/index.ts';
 import { Operator } from '../client/operator.ts';
@@ -51,10 +53,14 @@ export class Kubelet {
   constructor(machine: Machine, graceMs: number) {
     this.machine = machine;
     this.graceMs = graceMs;
-    this.agent = new SimProcess(machine, { name: `${machine.name}/kubelet`, isAgent: true, program: (host) => {
-      this.host = host;
-      this.client.program(host);
-    } });
+    this.agent = new SimProcess(machine, {
+      name: `${machine.name}/kubelet`,
+      isAgent: true,
+      program: (host) => {
+        this.host = host;
+        this.client.program(host);
+      },
+    });
   }
 
   /** Looks after a container from its next start on. */
@@ -65,10 +71,19 @@ export class Kubelet {
   /** Without a readiness probe a container is ready as soon as it runs. */
   isReady(process: SimProcess): boolean {
     const watched = this.containers.get(process);
-    return process.state !== 'dead' && watched !== undefined && watched.start === process.starts && watched.isStarted && watched.isReady;
+    return (
+      process.state !== 'dead' &&
+      watched !== undefined &&
+      watched.start === process.starts &&
+      watched.isStarted &&
+      watched.isReady
+    );
   }
 
-  /** Runs the container's hook, then SIGTERM, and SIGKILL when the grace period is over. `ended` is called when it is dead. `why`: the probe that failed. */
+  /**
+   * Runs the container's hook, then SIGTERM, and SIGKILL when the grace period is over. `ended` is called when it is
+   * dead. `why`: the probe that failed.
+   */
   end(process: SimProcess, ended: () => void, why?: Phrase): void {
     const watched = this.containers.get(process);
     if (process.state === 'dead' || watched === undefined) return;
@@ -91,7 +106,12 @@ export class Kubelet {
       }
       // A hook that hangs is left to itself.
       this.host.setTimer(ms(this.graceMs), terminate);
-      runPreStop({ host: this.host, client: this.client, address: this.machine.address }, watched.spec, watched.spec.preStop, terminate);
+      runPreStop(
+        { host: this.host, client: this.client, address: this.machine.address },
+        watched.spec,
+        watched.spec.preStop,
+        terminate,
+      );
     });
   }
 
@@ -100,7 +120,13 @@ export class Kubelet {
     // What is there when a run begins has been there for long.
     const isOld = process.starts === 1 && process.kernel.now === 0;
     const watched: Watched = {
-      process, spec, start: process.starts, isStarted: isOld || startup === undefined, isReady: isOld || readiness === undefined, isEnding: false, answeredOnce: new Set(),
+      process,
+      spec,
+      start: process.starts,
+      isStarted: isOld || startup === undefined,
+      isReady: isOld || readiness === undefined,
+      isEnding: false,
+      answeredOnce: new Set(),
     };
     this.containers.set(process, watched);
     this.agent.submit(() => {
@@ -119,7 +145,8 @@ export class Kubelet {
     let successes = 0;
     let isAsking = false;
     let isDue = false;
-    const isOver = (): boolean => !this.isCurrent(watched) || watched.isEnding || (kind === 'startup' && watched.isStarted);
+    const isOver = (): boolean =>
+      !this.isCurrent(watched) || watched.isEnding || (kind === 'startup' && watched.isStarted);
     const ask = (): void => {
       isDue = false;
       isAsking = true;
@@ -143,7 +170,10 @@ export class Kubelet {
     };
     // Probes are due at times of their own, which have nothing to do with the start of a container.
     const { process } = watched;
-    this.host?.setTimer(ms(probe.delayMs + process.kernel.streams.named(`probes/${process.name}`).below(probe.everyMs)), tick);
+    this.host?.setTimer(
+      ms(probe.delayMs + process.kernel.streams.named(`probes/${process.name}`).below(probe.everyMs)),
+      tick,
+    );
   }
 
   private succeeded(watched: Watched, kind: ProbeKind): void {
@@ -160,7 +190,10 @@ export class Kubelet {
     }
     this.host?.log('warning', `${process.name} failed its ${kind} probe and will be restarted: ${failure}`);
     // A reply to INFO has many lines.
-    const shown: Wording = failure === timedOut(timeoutMs) ? phrase('end.probeTimeout', { ms: timeoutMs }) : failure.split(/\r?\n/, 1).join();
+    const shown: Wording =
+      failure === timedOut(timeoutMs)
+        ? phrase('end.probeTimeout', { ms: timeoutMs })
+        : failure.split(/\r?\n/, 1).join();
     this.end(process, () => {}, phrase('end.probe', { probe: kind, failure: shown }));
   }
 
@@ -186,19 +219,34 @@ export class Kubelet {
         askNext(index + 1);
         return;
       }
-      cancel = this.ask(watched.spec, question, (answer) => {
-        if (!question.wants.some((wanted) => answer.includes(wanted))) over(answer);
-        else {
-          if (question.once === true) watched.answeredOnce.add(question);
-          askNext(index + 1);
-        }
-      }, timeoutMs);
+      cancel = this.ask(
+        watched.spec,
+        question,
+        (answer) => {
+          if (!question.wants.some((wanted) => answer.includes(wanted))) over(answer);
+          else {
+            if (question.once === true) watched.answeredOnce.add(question);
+            askNext(index + 1);
+          }
+        },
+        timeoutMs,
+      );
     };
     askNext(0);
   }
 
-  private ask(spec: ProcessSpec, { command, server }: Pick<HealthQuestion, 'command' | 'server'>, answered: (answer: string) => void, connectMs: number): () => void {
+  private ask(
+    spec: ProcessSpec,
+    { command, server }: Pick<HealthQuestion, 'command' | 'server'>,
+    answered: (answer: string) => void,
+    connectMs: number,
+  ): () => void {
     const place = server === undefined ? { host: LOOPBACK, port: spec.port } : parseServerName(server);
-    return this.client.run({ address: place.host, port: place.port, password: passwordOf(spec) }, command.map((word) => bytes(word)), (answer) => answered(inWords(answer)), connectMs);
+    return this.client.run(
+      { address: place.host, port: place.port, password: passwordOf(spec) },
+      command.map((word) => bytes(word)),
+      (answer) => answered(inWords(answer)),
+      connectMs,
+    );
   }
 }

@@ -1,6 +1,6 @@
 /**
- * A machine: everything that its processes share, and that is lost with its power. Its disk and name outlive a reboot; its address may
- * change. Booting starts no process; restart policies do that.
+ * A machine: everything that its processes share, and that is lost with its power. Its disk and name outlive a reboot;
+ * its address may change. Booting starts no process; restart policies do that.
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { hashText } from '../../engine/core/hash.ts';
@@ -89,7 +89,10 @@ export class Machine {
     this.disk.losePower();
   }
 
-  /** A pod is taken off its node: its processes have ended, and nobody has its address until it boots. Its volumes stay as they are. */
+  /**
+   * A pod is taken off its node: its processes have ended, and nobody has its address until it boots. Its volumes stay
+   * as they are.
+   */
   leave(): void {
     if (!this.isUp) return;
     this.agent?.losePower();

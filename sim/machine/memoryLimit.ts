@@ -1,7 +1,9 @@
 /**
- * The memory limit of a container: the kernel kills the server that needs more, as with `kill -9`, and its children with it. What follows is the restart policy's.
+ * The memory limit of a container: the kernel kills the server that needs more, as with `kill -9`, and its children
+ * with it. What follows is the restart policy's.
  *
- * Source: Linux, "Memory Resource Controller"; Kubernetes, "Resource Management for Pods and Containers"; Docker, "Resource constraints".
+ * Source: Linux, "Memory Resource Controller"; Kubernetes, "Resource Management for Pods and Containers"; Docker,
+ * "Resource constraints".
  */
 import { type DataServerHandle, type Host, micros } from '../../engine/index.ts';
 import { phrase } from '../text/phrase.ts';
@@ -14,21 +16,31 @@ import { MICROS_PER_SECOND } from '../../engine/core/units.ts';
 const MICROS_WHEN_CLOSE = 100_000;
 
 /** A child matters, because each page that the server changes meanwhile is copied. */
-const reasonOf = ({ childTarget }: SimProcess): 'end.memory' | 'end.memoryInSync' | 'end.memoryInRewrite' | 'end.memoryInSave' => {
+const reasonOf = ({
+  childTarget,
+}: SimProcess): 'end.memory' | 'end.memoryInSync' | 'end.memoryInRewrite' | 'end.memoryInSave' => {
   if (childTarget === null) return 'end.memory';
   if (childTarget.kind === 'pipe') return 'end.memoryInSync';
   return childTarget.temporaryPath.endsWith('.aof') ? 'end.memoryInRewrite' : 'end.memoryInSave';
 };
 
 /** For the present start of the process. */
-export const limitMemory = (host: Pick<Host, 'log'>, process: SimProcess, bytesMax: number, server: Pick<DataServerHandle, 'heldBytes'>): void => {
+export const limitMemory = (
+  host: Pick<Host, 'log'>,
+  process: SimProcess,
+  bytesMax: number,
+  server: Pick<DataServerHandle, 'heldBytes'>,
+): void => {
   const { kernel, starts } = process;
   const look = (): void => {
     if (process.state === 'dead' || process.starts !== starts) return;
     const held = server.heldBytes();
     if (held <= bytesMax) lookAfter(held * 2 > bytesMax ? MICROS_WHEN_CLOSE : MICROS_PER_SECOND);
     else {
-      host.log('warning', `Out of memory: ${held} bytes are needed, and the container may have ${bytesMax}. The kernel kills the process`);
+      host.log(
+        'warning',
+        `Out of memory: ${held} bytes are needed, and the container may have ${bytesMax}. The kernel kills the process`,
+      );
       process.killWithChildren(phrase(reasonOf(process), { limit: bytesMax }));
     }
   };

@@ -1,18 +1,29 @@
 /** Turns a note into a record: which of its integers are part of the trace hash, and its fields in a trace. */
 import { hashText } from '../../engine/core/hash.ts';
-import type { EvictedNote, LoggedNote, MovedNote, Note, RedirectNote, SlotsNote, StepNote } from '../../engine/core/notes.ts';
+import type {
+  EvictedNote,
+  LoggedNote,
+  MovedNote,
+  Note,
+  RedirectNote,
+  SlotsNote,
+  StepNote,
+} from '../../engine/core/notes.ts';
 import type { CauseId } from '../../engine/core/units.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
 
 /** The hashes of the most frequent texts are computed once. */
 const LOGGED_HASH: Readonly<Record<LoggedNote['state'], number>> = Object.freeze({
-  written: hashText('written'), synced: hashText('synced'), failed: hashText('failed'), stopped: hashText('stopped'),
+  written: hashText('written'),
+  synced: hashText('synced'),
+  failed: hashText('failed'),
+  stopped: hashText('stopped'),
 });
 
 /**
- * Returns the record's ID. `because`: its causes, for the trace only. Offsets and digests are hashed completely; of rare notes their
- * texts are too.
+ * Returns the record's ID. `because`: its causes, for the trace only. Offsets and digests are hashed completely; of
+ * rare notes their texts are too.
  */
 export const observeNote = (kernel: Kernel, node: number, note: Note, because: readonly CauseId[]): CauseId => {
   let a = 0;
@@ -69,7 +80,11 @@ export const observeNote = (kernel: Kernel, node: number, note: Note, because: r
       a = note.replOffset;
       b = hashText(note.replica);
       break;
-    case 'slots': case 'moved': case 'evicted': case 'step': case 'redirect':
+    case 'slots':
+    case 'moved':
+    case 'evicted':
+    case 'step':
+    case 'redirect':
       [a, b] = integersOf(note);
       break;
     case 'cluster':
@@ -79,16 +94,27 @@ export const observeNote = (kernel: Kernel, node: number, note: Note, because: r
     default:
       b = hashText((note as { readonly kind: string }).kind);
   }
-  return kernel.observe(KIND.note, node, a, b, !kernel.tracing ? null : because.length === 0 ? { note } : { note, because });
+  return kernel.observe(
+    KIND.note,
+    node,
+    a,
+    b,
+    !kernel.tracing ? null : because.length === 0 ? { note } : { note, because },
+  );
 };
 
 /** The hash of notes about slots, about keys that are moved or evicted, and about migrations and look-ups. */
 const integersOf = (note: SlotsNote | MovedNote | EvictedNote | StepNote | RedirectNote): readonly [number, number] => {
   switch (note.kind) {
-    case 'slots': return [note.configEpoch, hashText(`${note.owner ?? ''} ${note.slots.length} ${note.slots[0] ?? ''}`)];
-    case 'moved': return [note.offset, hashText(`${note.stage} ${note.keys.length} ${note.keys[0] ?? ''}`)];
-    case 'evicted': return [note.offset, hashText(note.key)];
-    case 'step': return [note.number, hashText(`${note.step} ${note.slot ?? ''}`)];
-    case 'redirect': return [note.slot, note.hops];
+    case 'slots':
+      return [note.configEpoch, hashText(`${note.owner ?? ''} ${note.slots.length} ${note.slots[0] ?? ''}`)];
+    case 'moved':
+      return [note.offset, hashText(`${note.stage} ${note.keys.length} ${note.keys[0] ?? ''}`)];
+    case 'evicted':
+      return [note.offset, hashText(note.key)];
+    case 'step':
+      return [note.number, hashText(`${note.step} ${note.slot ?? ''}`)];
+    case 'redirect':
+      return [note.slot, note.hops];
   }
 };

@@ -1,10 +1,12 @@
 /**
- * Pods that are deleted and made anew, or added and taken away: their containers end, as the agent of their machine does it, and a new pod with the same name and volumes
- * starts at a new address. A machine that is no pod is treated as one that belongs to no set, with the usual grace period.
+ * Pods that are deleted and made anew, or added and taken away: their containers end, as the agent of their machine
+ * does it, and a new pod with the same name and volumes starts at a new address. A machine that is no pod is treated as
+ * one that belongs to no set, with the usual grace period.
  *
  * Always holds: a pod is replaced once at a time, and its processes start again only with the new one.
  *
- * Source: Kubernetes, "Pod Lifecycle", "StatefulSets: rolling updates", "Safely Drain a Node", "Disruptions" and "Nodes: heartbeats".
+ * Source: Kubernetes, "Pod Lifecycle", "StatefulSets: rolling updates", "Safely Drain a Node", "Disruptions" and
+ * "Nodes: heartbeats".
  */
 import { bytes, micros } from '../../engine/index.ts';
 import { parseServerName } from '../client/redisClient.ts';
@@ -22,7 +24,9 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 const GRACE_MS_DEFAULT = 30_000;
 /** A controller looks so often whether a pod is ready. */
 const LOOK_EVERY_MS = 1000;
-/** After so long without a word from it a node counts as lost (node-monitor-grace-period), and its pods as not ready. */
+/**
+ * After so long without a word from it a node counts as lost (node-monitor-grace-period), and its pods as not ready.
+ */
 const NODE_LOST_MS = 40_000;
 /** An eviction that the disruption budget forbids is tried again after this. */
 const EVICT_EVERY_MS = 5000;
@@ -44,16 +48,30 @@ export class Pods {
   private readonly services: Map<string, { readonly members: readonly Member[]; listed: string }> = new Map();
   private addresses = 0;
 
-  constructor(kernel: Kernel, network: Network, { machines, processes }: Topology, machineOf: (name: string) => Machine | undefined) {
+  constructor(
+    kernel: Kernel,
+    network: Network,
+    { machines, processes }: Topology,
+    machineOf: (name: string) => Machine | undefined,
+  ) {
     this.kernel = kernel;
     this.network = network;
     this.members = machines.flatMap((spec) => {
       const machine = machineOf(spec.name);
-      const hasAgent = processes.some(({ machine: name, probes, preStop }) => name === spec.name && (probes !== undefined || preStop !== undefined));
+      const hasAgent = processes.some(
+        ({ machine: name, probes, preStop }) => name === spec.name && (probes !== undefined || preStop !== undefined),
+      );
       if (machine === undefined) return [];
       const isAway = spec.pod?.isSpare === true;
       if (isAway) machine.leave();
-      return [{ machine, spec, isAway, kubelet: hasAgent ? new Kubelet(machine, spec.pod?.graceMs ?? GRACE_MS_DEFAULT) : null }];
+      return [
+        {
+          machine,
+          spec,
+          isAway,
+          kubelet: hasAgent ? new Kubelet(machine, spec.pod?.graceMs ?? GRACE_MS_DEFAULT) : null,
+        },
+      ];
     });
   }
 
@@ -64,7 +82,9 @@ export class Pods {
 
   private follow(): void {
     for (const [name, service] of this.services) {
-      const addresses = service.members.filter((member) => this.seemsReady(member)).map(({ machine }) => machine.address);
+      const addresses = service.members
+        .filter((member) => this.seemsReady(member))
+        .map(({ machine }) => machine.address);
       if (addresses.join() === service.listed) continue;
       service.listed = addresses.join();
       this.network.names.list(bytes(name), addresses);
@@ -86,23 +106,39 @@ export class Pods {
     if (member === null) return;
     for (const name of spec.services ?? []) {
       const known = this.services.get(name)?.members ?? [];
-      this.services.set(name, { members: [...known, member], listed: [...known, member].map(({ machine }) => machine.address).join() });
+      this.services.set(name, {
+        members: [...known, member],
+        listed: [...known, member].map(({ machine }) => machine.address).join(),
+      });
     }
   }
 
-  /** The process as its pod's start script configures it now: it looks addresses up anew, its own and those of the others. */
+  /**
+   * The process as its pod's start script configures it now: it looks addresses up anew, its own and those of the
+   * others.
+   */
   configured(spec: ProcessSpec): ProcessSpec {
-    const moved = new Map(this.members.filter(({ machine, spec: { address, pod } }) => pod !== undefined && machine.address !== address)
-      .map(({ machine, spec: { address } }) => [address, machine.address] as const));
-    if (moved.size === 0 || this.members.find(({ spec: { name } }) => name === spec.machine)?.spec.pod === undefined) return spec;
+    const moved = new Map(
+      this.members
+        .filter(({ machine, spec: { address, pod } }) => pod !== undefined && machine.address !== address)
+        .map(({ machine, spec: { address } }) => [address, machine.address] as const),
+    );
+    if (moved.size === 0 || this.members.find(({ spec: { name } }) => name === spec.machine)?.spec.pod === undefined)
+      return spec;
     const now = (word: string): string => moved.get(word) ?? word;
     const { entrypoint, directives } = spec;
     const ask = entrypoint?.ask;
     return {
-      ...spec, directives: directives.map((words) => words.map(now)),
-      ...(entrypoint === undefined || ask === undefined || ask === null ? {} : { entrypoint: { ...entrypoint, ask: {
-        ...ask, sentinels: ask.sentinels.map((place) => place.replace(/^[^:]+/, now)),
-      } } }),
+      ...spec,
+      directives: directives.map((words) => words.map(now)),
+      ...(entrypoint === undefined || ask === undefined || ask === null
+        ? {}
+        : {
+            entrypoint: {
+              ...entrypoint,
+              ask: { ...ask, sentinels: ask.sentinels.map((place) => place.replace(/^[^:]+/, now)) },
+            },
+          }),
     };
   }
 
@@ -119,8 +155,11 @@ export class Pods {
   setsOf(machines: readonly Machine[]): readonly (readonly Machine[])[] {
     const asked = machines.flatMap((machine) => this.memberOf(machine) ?? []);
     const sets = [...new Set(asked.map(({ spec }) => spec.pod?.set))];
-    return sets.flatMap((set): readonly (readonly Machine[])[] => (
-      set === undefined ? asked.filter(({ spec }) => spec.pod === undefined).map(({ machine }) => [machine]) : [this.inSet(set).map(({ machine }) => machine)]));
+    return sets.flatMap((set): readonly (readonly Machine[])[] =>
+      set === undefined
+        ? asked.filter(({ spec }) => spec.pod === undefined).map(({ machine }) => [machine])
+        : [this.inSet(set).map(({ machine }) => machine)],
+    );
   }
 
   /** The pods on the computers of these. */
@@ -136,31 +175,56 @@ export class Pods {
   isReady(machine: Machine): boolean {
     const member = this.memberOf(machine);
     if (member === null || member.isAway || !machine.isUp) return false;
-    return machine.processes.every((process) => (member.kubelet === null ? process.state !== 'dead' : member.kubelet.isReady(process)));
+    return machine.processes.every((process) =>
+      member.kubelet === null ? process.state !== 'dead' : member.kubelet.isReady(process),
+    );
   }
 
-  /** False: it has no power, or is being replaced already. `replaced` is called when the containers of the new pod start. */
+  /**
+   * False: it has no power, or is being replaced already. `replaced` is called when the containers of the new pod
+   * start.
+   */
   replace(machine: Machine, startMs: number, replaced: () => void): boolean {
     const stopped = machine.processes.filter(({ isStoppedByHand }) => isStoppedByHand);
-    return this.remove(machine, (member) => this.after(startMs, () => {
-      this.create(member, machine.processes.filter((process) => !stopped.includes(process)));
-      replaced();
-    }));
+    return this.remove(machine, (member) =>
+      this.after(startMs, () => {
+        this.create(
+          member,
+          machine.processes.filter((process) => !stopped.includes(process)),
+        );
+        replaced();
+      }),
+    );
   }
 
-  /** Brings a set to so many pods: new ones in their order, each when the one before is ready; the last ones go first. `changed` hears of each. */
-  scale(set: readonly Machine[], count: number, startMs: number, changed: (machine: Machine) => void): readonly Machine[] {
+  /**
+   * Brings a set to so many pods: new ones in their order, each when the one before is ready; the last ones go first.
+   * `changed` hears of each.
+   */
+  scale(
+    set: readonly Machine[],
+    count: number,
+    startMs: number,
+    changed: (machine: Machine) => void,
+  ): readonly Machine[] {
     const members = set.flatMap((machine) => this.memberOf(machine) ?? []);
     const coming = members.slice(0, count).filter(({ isAway }) => isAway);
-    const going = members.slice(count).filter(({ isAway }) => !isAway).reverse();
+    const going = members
+      .slice(count)
+      .filter(({ isAway }) => !isAway)
+      .reverse();
     const add = ([member, ...others]: readonly Member[]): void => {
       if (member === undefined) return;
       this.after(startMs, () => {
         this.create(member, member.machine.processes);
-        this.when(() => this.isReady(member.machine), LOOK_EVERY_MS, () => {
-          changed(member.machine);
-          add(others);
-        });
+        this.when(
+          () => this.isReady(member.machine),
+          LOOK_EVERY_MS,
+          () => {
+            changed(member.machine);
+            add(others);
+          },
+        );
       });
     };
     const take = ([member, ...others]: readonly Member[]): void => {
@@ -200,22 +264,33 @@ export class Pods {
     return true;
   }
 
-  /** Replaces the pods of a set from the last to the first, each when all are ready. `replaced` is called for each that is ready again. */
+  /**
+   * Replaces the pods of a set from the last to the first, each when all are ready. `replaced` is called for each that
+   * is ready again.
+   */
   update(set: readonly Machine[], startMs: number, replaced: (machine: Machine) => void): void {
     const waiting = [...set];
-    const next = (): void => this.when(() => set.every((machine) => this.isReady(machine)), LOOK_EVERY_MS, () => {
-      const before = set[waiting.length];
-      if (before !== undefined) replaced(before);
-      const machine = waiting.pop();
-      if (machine !== undefined) this.replace(machine, startMs, next);
-    });
+    const next = (): void =>
+      this.when(
+        () => set.every((machine) => this.isReady(machine)),
+        LOOK_EVERY_MS,
+        () => {
+          const before = set[waiting.length];
+          if (before !== undefined) replaced(before);
+          const machine = waiting.pop();
+          if (machine !== undefined) this.replace(machine, startMs, next);
+        },
+      );
     next();
   }
 
   /** Replaces a pod as soon as the disruption budget of its set allows it. */
   evict(machine: Machine, startMs: number, replaced: () => void): void {
     const { set, awayMax } = this.memberOf(machine)?.spec.pod ?? {};
-    const isAllowed = (): boolean => set === undefined || awayMax === undefined || this.inSet(set).filter((one) => !this.isReady(one.machine)).length < awayMax;
+    const isAllowed = (): boolean =>
+      set === undefined ||
+      awayMax === undefined ||
+      this.inSet(set).filter((one) => !this.isReady(one.machine)).length < awayMax;
     this.when(isAllowed, EVICT_EVERY_MS, () => this.replace(machine, startMs, replaced));
   }
 
@@ -257,6 +332,9 @@ export class Pods {
   }
 
   private after(delayMs: number, then: () => void): void {
-    this.kernel.schedule(new Later(KIND.plan, 0, 0, 0, then), micros(this.kernel.now + Math.floor(delayMs * MICROS_PER_MS)));
+    this.kernel.schedule(
+      new Later(KIND.plan, 0, 0, 0, then),
+      micros(this.kernel.now + Math.floor(delayMs * MICROS_PER_MS)),
+    );
   }
 }

@@ -1,11 +1,12 @@
 /**
- * What a container's hook does before the container gets SIGTERM: it waits, or sees to it that another server is the primary.
+ * What a container's hook does before the container gets SIGTERM: it waits, or sees to it that another server is the
+ * primary.
  *
  *     is it the primary, and does the sentinel beside it say so? --no--> done
  *         '--yes--> pause writes --> order the failover --> wait until the sentinel names another one --> done
  *
- * Source: bitnami/charts, `prestop-redis.sh` and `prestop-sentinel.sh` of the chart `redis`; DandyDeveloper/charts, `trigger-failover-if-master.sh`
- * of `redis-ha`, read for their behaviour.
+ * Source: bitnami/charts, `prestop-redis.sh` and `prestop-sentinel.sh` of the chart `redis`; DandyDeveloper/charts,
+ * `trigger-failover-if-master.sh` of `redis-ha`, read for their behaviour.
  */
 import { type Bytes, type Host, SENTINEL_COMMAND, bytes, ms, roleOfWord } from '../../engine/index.ts';
 import type { OperatedServer, Operator } from '../client/operator.ts';
@@ -27,7 +28,12 @@ export interface HookPlace {
 }
 
 /** `done` is never called if a server does not answer: the caller's grace period is over then. */
-export const runPreStop = (place: HookPlace, spec: ProcessSpec, { sleepMs, handOver }: PreStop, done: () => void): void => {
+export const runPreStop = (
+  place: HookPlace,
+  spec: ProcessSpec,
+  { sleepMs, handOver }: PreStop,
+  done: () => void,
+): void => {
   const goOn = (): void => {
     if (handOver === undefined) done();
     else new Handing(place, spec, handOver, done).begin();
@@ -57,7 +63,10 @@ class Handing {
     const { orders, waitMs } = this.hook;
     if (!orders) this.waitFor(waitMs);
     else if (this.isSentinel) this.ifOurs(() => this.order());
-    else this.ask(this.server, ['ROLE'], (answer) => (roleOfWord(answer.split(' ')[0] ?? '') === 'primary' ? this.ifOurs(() => this.pause()) : this.done()));
+    else
+      this.ask(this.server, ['ROLE'], (answer) =>
+        roleOfWord(answer.split(' ')[0] ?? '') === 'primary' ? this.ifOurs(() => this.pause()) : this.done(),
+      );
   }
 
   private pause(): void {
@@ -82,14 +91,30 @@ class Handing {
 
   /** Goes on while the sentinel names the server of this pod, or nobody. */
   private ifOurs(goOn: () => void): void {
-    this.ask(this.sentinel, ['SENTINEL', SENTINEL_COMMAND.primaryAddress, this.hook.primaryName], (answer, isRefused) => {
-      const [named = ''] = answer.split(' ');
-      if (isRefused || named === '') goOn();
-      else this.place.host.resolve(bytes(named), (addresses) => (addresses.includes(this.place.address) ? goOn() : this.done()));
-    });
+    this.ask(
+      this.sentinel,
+      ['SENTINEL', SENTINEL_COMMAND.primaryAddress, this.hook.primaryName],
+      (answer, isRefused) => {
+        const [named = ''] = answer.split(' ');
+        if (isRefused || named === '') goOn();
+        else
+          this.place.host.resolve(bytes(named), (addresses) =>
+            addresses.includes(this.place.address) ? goOn() : this.done(),
+          );
+      },
+    );
   }
 
-  private ask(server: OperatedServer, words: readonly string[], answered: (answer: string, isRefused: boolean) => void): void {
-    this.place.client.run(server, words.map((word) => bytes(word)), (answer, isRefused) => answered(inWords(answer), isRefused), PATIENTLY);
+  private ask(
+    server: OperatedServer,
+    words: readonly string[],
+    answered: (answer: string, isRefused: boolean) => void,
+  ): void {
+    this.place.client.run(
+      server,
+      words.map((word) => bytes(word)),
+      (answer, isRefused) => answered(inWords(answer), isRefused),
+      PATIENTLY,
+    );
   }
 }

@@ -1,6 +1,7 @@
 /**
- * Whether and when a restart policy starts a process again, for simulated and for real runs. The delays are data of the topology: Docker's
- * start at 100 ms, double up to a minute, and reset after the process has run for ten seconds. The number of restarts never resets.
+ * Whether and when a restart policy starts a process again, for simulated and for real runs. The delays are data of the
+ * topology: Docker's start at 100 ms, double up to a minute, and reset after the process has run for ten seconds. The
+ * number of restarts never resets.
  */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { DOCKER_DELAYS, type RestartDelays } from '../topology/platform.ts';
@@ -29,7 +30,8 @@ export class RestartBackoff {
   /** The process has exited. Returns the milliseconds until it restarts; null if it does not. */
   ended(failed: boolean, nowMicros: number): number | null {
     const { policy, delays } = this;
-    if (policy === 'no' || (policy === 'on-failure' && !failed) || this.restarts >= (this.restartsMax ?? Infinity)) return null;
+    if (policy === 'no' || (policy === 'on-failure' && !failed) || this.restarts >= (this.restartsMax ?? Infinity))
+      return null;
     this.restarts++;
     const delayMs = nowMicros - this.runsFrom > delays.resetAfterMs * MICROS_PER_MS ? delays.firstMs : this.nextMs;
     this.nextMs = Math.min(delayMs === delays.firstMs ? delays.nextMs : delayMs * 2, delays.maxMs);

@@ -1,4 +1,7 @@
-/** The container runtime of the simulation: restarts processes after they exit, or after their machine boots, as their `RestartBackoff` decides. */
+/**
+ * The container runtime of the simulation: restarts processes after they exit, or after their machine boots, as their
+ * `RestartBackoff` decides.
+ */
 import { micros } from '../../engine/index.ts';
 import type { RestartDelays } from '../topology/platform.ts';
 import type { RestartPolicy } from '../topology/topology.ts';
@@ -9,7 +12,6 @@ import type { Machine } from './machine.ts';
 import type { ProcessEnd, SimProcess } from './simProcess.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { RestartBackoff } from './restartBackoff.ts';
-
 
 export interface RestartState {
   readonly policy: RestartPolicy;
@@ -41,7 +43,8 @@ export class RestartPolicies {
 
   /** A machine booted by itself: starts the processes that its policies start. */
   booted(machine: Machine): void {
-    for (const process of machine.processes) if (!process.isStoppedByHand) this.startAfter(process, this.watched.get(process)?.atBoot() ?? null);
+    for (const process of machine.processes)
+      if (!process.isStoppedByHand) this.startAfter(process, this.watched.get(process)?.atBoot() ?? null);
   }
 
   stateOf(process: SimProcess): RestartState {
@@ -53,6 +56,7 @@ export class RestartPolicies {
   }
 }
 
-const restart = (process: SimProcess): Later => new Later(KIND.boot, process.node, 0, 0, () => {
-  if (process.state === 'dead' && process.machine.isUp && !process.isStoppedByHand) process.start();
-});
+const restart = (process: SimProcess): Later =>
+  new Later(KIND.boot, process.node, 0, 0, () => {
+    if (process.state === 'dead' && process.machine.isUp && !process.isStoppedByHand) process.start();
+  });

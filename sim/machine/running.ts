@@ -2,8 +2,8 @@
  * One start of a process, from its first turn to its end: the queue of its turns and the time that they take.
  *
  * A turn is the callbacks of one piece of work, then the program's turn-end handler. It happens at one instant of the
- * kernel and lasts as long as its costs; what it sent leaves at its end. Work that falls due meanwhile waits in due order and
- * is taken up, one turn each, when the process is free.
+ * kernel and lasts as long as its costs; what it sent leaves at its end. Work that falls due meanwhile waits in due
+ * order and is taken up, one turn each, when the process is free.
  *
  *     free --submit--> turn --> busy until its end --> next waiting turn, or free
  *     paused: everything waits; on resume timers that fell due come first, then the rest, each in due order
@@ -50,7 +50,10 @@ export class Running implements Owner {
   private busyUntil: Micros = micros(0);
   private waiting: Work[] = [];
   private waitingHead = 0;
-  /** Sockets to flush at the end of the turn: the first `touchedCount` entries. The array is reused and never gets shorter. */
+  /**
+   * Sockets to flush at the end of the turn: the first `touchedCount` entries. The array is reused and never gets
+   * shorter.
+   */
   private readonly touched: SimSocket[] = [];
   private touchedCount = 0;
   private readonly resumption: SimEvent;
@@ -68,8 +71,13 @@ export class Running implements Owner {
   submit(work: Work): void {
     if (!this.isAlive) return;
     work.cause = this.kernel.cause();
-    const mustWait = this.isInTurn || this.isPaused || this.isHeld || this.exitStatus !== null
-      || this.waitingHead < this.waiting.length || this.kernel.now < this.busyUntil;
+    const mustWait =
+      this.isInTurn ||
+      this.isPaused ||
+      this.isHeld ||
+      this.exitStatus !== null ||
+      this.waitingHead < this.waiting.length ||
+      this.kernel.now < this.busyUntil;
     if (mustWait) {
       this.waiting.push(work);
       this.armResumption();
@@ -158,7 +166,10 @@ export class Running implements Owner {
     }
   }
 
-  /** The process is dead and runs no more turns. The caller must end its connections. `isOutlived`: its children go on without it. */
+  /**
+   * The process is dead and runs no more turns. The caller must end its connections. `isOutlived`: its children go on
+   * without it.
+   */
   die(isOutlived: boolean): void {
     this.isAlive = false;
     this.waiting = [];

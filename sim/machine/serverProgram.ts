@@ -1,10 +1,25 @@
 /**
- * The program of a process in the topology: the image's entrypoint, then the server or sentinel, with directives from the entrypoint's
- * command or from the configuration file.
+ * The program of a process in the topology: the image's entrypoint, then the server or sentinel, with directives from
+ * the entrypoint's command or from the configuration file.
  */
 import {
-  type Bytes, type ClusterBugs, ConfigError, type DataServerHandle, type Directive, type Host, NO_BUGS, NO_CLUSTER_BUGS, NO_SENTINEL_BUGS, type PlantedBugs,
-  type SentinelBugs, type ServerHandle, bytes, createLuaEngine, parseConfigText, startSentinel, startServer,
+  type Bytes,
+  type ClusterBugs,
+  ConfigError,
+  type DataServerHandle,
+  type Directive,
+  type Host,
+  NO_BUGS,
+  NO_CLUSTER_BUGS,
+  NO_SENTINEL_BUGS,
+  type PlantedBugs,
+  type SentinelBugs,
+  type ServerHandle,
+  bytes,
+  createLuaEngine,
+  parseConfigText,
+  startSentinel,
+  startServer,
 } from '../../engine/index.ts';
 import { runEntrypoint } from './entrypoint.ts';
 import type { Container } from '../topology/nodeAddresses.ts';
@@ -36,17 +51,28 @@ export interface Platform extends Pick<Container, 'addressOf' | 'served'> {
 
 /** Throws `ConfigError` for directives that a configuration file cannot have. */
 export const serverProgram = (
-  first: ProcessSpec, bugs: Bugs, self: () => SimProcess, platform: Platform,
+  first: ProcessSpec,
+  bugs: Bugs,
+  self: () => SimProcess,
+  platform: Platform,
 ): ((host: Host) => void) => {
   parseConfigText(configText(withPort(first, first.directives)), first.origin);
   return (host) => {
     const process = self();
-    const spec = process.version === null ? platform.configured() : { ...platform.configured(), version: process.version };
-    const isPrepared = (process.starts === 1 && !platform.isAdded) || (configFileOf(spec) === 'ofPod' && !process.isNewPod);
+    const spec =
+      process.version === null ? platform.configured() : { ...platform.configured(), version: process.version };
+    const isPrepared =
+      (process.starts === 1 && !platform.isAdded) || (configFileOf(spec) === 'ofPod' && !process.isNewPod);
     const container: Container = {
-      address: process.machine.address, addressOf: platform.addressOf, served: platform.served,
-      read: (file) => process.directory.find(file)?.content.read() ?? null, write: (file, text) => writeAtStart(process.directory, file, text),
-      sentinelConf: () => process.machine.processes.map((one) => one.directory.find(SENTINEL_FILE)?.content.read() ?? null).find((text) => text !== null) ?? null,
+      address: process.machine.address,
+      addressOf: platform.addressOf,
+      served: platform.served,
+      read: (file) => process.directory.find(file)?.content.read() ?? null,
+      write: (file, text) => writeAtStart(process.directory, file, text),
+      sentinelConf: () =>
+        process.machine.processes
+          .map((one) => one.directory.find(SENTINEL_FILE)?.content.read() ?? null)
+          .find((text) => text !== null) ?? null,
     };
     runEntrypoint(host, spec, container, isPrepared, (directives) => {
       run(host, spec, process, withPort(spec, directives), bugs);
@@ -56,7 +82,7 @@ export const serverProgram = (
 
 /** The process's port, unless its directives set one. */
 const withPort = (spec: ProcessSpec, directives: Directives): Directives =>
-  (directives.some(([name]) => name === 'port') ? directives : [['port', String(spec.port)], ...directives]);
+  directives.some(([name]) => name === 'port') ? directives : [['port', String(spec.port)], ...directives];
 
 const run = (host: Host, spec: ProcessSpec, process: SimProcess, given: Directives, bugs: Bugs): void => {
   const keeping = keepingAt(spec, process.isNewPod);
@@ -67,7 +93,8 @@ const run = (host: Host, spec: ProcessSpec, process: SimProcess, given: Directiv
   const isGiven = text === givenText;
   try {
     const directives = parseConfigText(text, isGiven ? spec.origin : path);
-    process.startsWithAof = directives.findLast(({ name }) => name === 'appendonly')?.values[0]?.toLowerCase() === 'yes';
+    process.startsWithAof =
+      directives.findLast(({ name }) => name === 'appendonly')?.values[0]?.toLowerCase() === 'yes';
     const server = start(host, spec, directives, keeping === 'none' ? null : path, bugs);
     process.onTerminate(() => server.shutdown('SIGTERM'));
     // A sentinel has no slots, and never needs more memory than at its start.
@@ -75,15 +102,28 @@ const run = (host: Host, spec: ProcessSpec, process: SimProcess, given: Directiv
     process.server = server;
     if (spec.memoryBytesMax !== undefined) limitMemory(host, process, spec.memoryBytesMax, server);
   } catch (failure) {
-    // Wrong directives in the topology end the run at the first start. A file that was damaged later ends only the process.
+    // Wrong directives in the topology end the run at the first start. A file that was damaged later ends only the
+    // process.
     if (!(failure instanceof ConfigError) || (isGiven && process.starts === 1)) throw failure;
     host.log('warning', failure.message);
     host.exit(1);
   }
 };
 
-const start = (host: Host, { kind, version = VERSION_DEFAULT }: ProcessSpec, directives: readonly Directive[], configFile: Bytes | null, bugs: Bugs): ServerHandle | DataServerHandle =>
-  (kind === 'sentinel' ? startSentinel(host, directives, { configFile: configFile ?? SENTINEL_FILE, bugs, version })
+const start = (
+  host: Host,
+  { kind, version = VERSION_DEFAULT }: ProcessSpec,
+  directives: readonly Directive[],
+  configFile: Bytes | null,
+  bugs: Bugs,
+): ServerHandle | DataServerHandle =>
+  kind === 'sentinel'
+    ? startSentinel(host, directives, { configFile: configFile ?? SENTINEL_FILE, bugs, version })
     : startServer(host, [UNPROTECTED, ...directives], {
-      version, keepsDigest: true, bugs, clusterBugs: bugs, scripting: createLuaEngine, ...(configFile === null ? {} : { configFile }),
-    }));
+        version,
+        keepsDigest: true,
+        bugs,
+        clusterBugs: bugs,
+        scripting: createLuaEngine,
+        ...(configFile === null ? {} : { configFile }),
+      });

@@ -6,8 +6,8 @@
  *        +--(iterator done)--> syncing (file) --> renamed, syncing (directory) --> done
  *        +--(kill, disk error)--> failed                 the temporary file stays, as it does when a real child is killed
  *
- * Its parent may be killed while it works. It notices that at its next report to it, or at its next write to the pipe, and ends; if it has
- * finished its file before that, the file has its final name.
+ * Its parent may be killed while it works. It notices that at its next report to it, or at its next write to the pipe,
+ * and ends; if it has finished its file before that, the file has its final name.
  */
 import { type Bytes, join } from '../../engine/core/bytes.ts';
 import { micros } from '../../engine/core/units.ts';
@@ -18,7 +18,11 @@ import type { Inode } from '../disk/inode.ts';
 import { KIND } from '../time/kinds.ts';
 import { Later } from '../time/simEvent.ts';
 import {
-  CHILD_BYTE_NANOS, CHILD_SLICE_BYTES_MAX, CHILD_SLICE_CHUNKS_MAX, CHILD_SLICE_NANOS_MIN, CHILD_START_NANOS,
+  CHILD_BYTE_NANOS,
+  CHILD_SLICE_BYTES_MAX,
+  CHILD_SLICE_CHUNKS_MAX,
+  CHILD_SLICE_NANOS_MIN,
+  CHILD_START_NANOS,
 } from './costs.ts';
 import { Callback, type Running } from './running.ts';
 import type { SimProcess } from './simProcess.ts';
@@ -37,7 +41,10 @@ export class SimChild implements Child {
   private readonly directory: DataDirectory;
   /** Connections that were open when it started. Those that its parent has left to it are closed when it ends. */
   private readonly connections: ReadonlySet<SimSocket>;
-  /** The number of chunks that it has written, and what it was at the last time when it could have reported to its parent. */
+  /**
+   * The number of chunks that it has written, and what it was at the last time when it could have reported to its
+   * parent.
+   */
   private written = 0;
   private writtenAtReport = 0;
   private reportedAt: number;
@@ -50,7 +57,10 @@ export class SimChild implements Child {
   private isBusy = false;
 
   constructor(
-    running: Running, chunks: Iterator<Bytes, void>, target: ChildTarget, done: (result: ChildResult) => void,
+    running: Running,
+    chunks: Iterator<Bytes, void>,
+    target: ChildTarget,
+    done: (result: ChildResult) => void,
   ) {
     this.running = running;
     this.pid = running.machine.newPid();
@@ -116,7 +126,9 @@ export class SimChild implements Child {
     const parts: Bytes[] = [];
     let nanos = this.running.measure(() => this.pull(parts));
     const chunk = join(parts);
-    nanos += Math.floor(chunk.length * CHILD_BYTE_NANOS * this.running.process.slowness) + parts.length * (this.target.gapMicros ?? 0) * 1000;
+    nanos +=
+      Math.floor(chunk.length * CHILD_BYTE_NANOS * this.running.process.slowness) +
+      parts.length * (this.target.gapMicros ?? 0) * 1000;
     if (this.target.kind === 'file') {
       if (this.append(chunk)) this.scheduleSlice(nanos);
     } else if (chunk.length > 0) {

@@ -1,4 +1,7 @@
-/** The files of a running process, in its data directory on the machine's disk. Writes go to the kernel at once; only syncs take time. */
+/**
+ * The files of a running process, in its data directory on the machine's disk. Writes go to the kernel at once; only
+ * syncs take time.
+ */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import type { File, FileError, Files } from '../../engine/host.ts';
 import { type DataDirectory, fileError } from '../disk/dataDirectory.ts';
@@ -105,7 +108,7 @@ class SimFile implements File {
     files.holdForWrite(inode);
     // Writes what there is room for, then throws.
     const room = files.disk.room(chunk.length);
-    const part = room >= chunk.length ? chunk : chunk.slice(0, room) as Bytes;
+    const part = room >= chunk.length ? chunk : (chunk.slice(0, room) as Bytes);
     files.running.cost(part.length * FILE_BYTE_NANOS);
     if (part.length > 0) {
       inode.append(part);

@@ -1,13 +1,26 @@
 /**
- * The Host for programs in the virtual world: a thin layer over `Running`, machine and disk. Each start has its own; it does nothing once
- * the process is dead.
+ * The Host for programs in the virtual world: a thin layer over `Running`, machine and disk. Each start has its own; it
+ * does nothing once the process is dead.
  */
 import { type Bytes } from '../../engine/core/bytes.ts';
 import type { Note } from '../../engine/core/notes.ts';
 import { type CauseId, type Micros, type Ms, type UnixMs, micros, unixMs } from '../../engine/core/units.ts';
 import type {
-  Child, ChildResult, ChildTarget, ConnectOptions, Connection, ConnectionHandlers, CostKind, Files, Host, HostTls, Listener,
-  LogLevel, NetError, Scripts, Timer,
+  Child,
+  ChildResult,
+  ChildTarget,
+  ConnectOptions,
+  Connection,
+  ConnectionHandlers,
+  CostKind,
+  Files,
+  Host,
+  HostTls,
+  Listener,
+  LogLevel,
+  NetError,
+  Scripts,
+  Timer,
 } from '../../engine/host.ts';
 import { SimSocket } from '../net/simSocket.ts';
 import { SimListener } from '../net/simListener.ts';
@@ -38,9 +51,16 @@ export class SimHost implements Host {
     this.pid = running.pid;
     this.files = new SimFiles(running);
     this.scripts = new SimScripts(running);
-    this.party = { isInTime: () => this.wallMicros() < running.kernel.startMicros + running.machine.network.certificatesEndMicros, work: () => running.cost(HANDSHAKE_NANOS) };
+    this.party = {
+      isInTime: () => this.wallMicros() < running.kernel.startMicros + running.machine.network.certificatesEndMicros,
+      work: () => running.cost(HANDSHAKE_NANOS),
+    };
     // Certificates are taken to be right, wherever they are.
-    this.tls = { configure: () => null, listen: (address, port, accept, listening) => this.listenAt(address, port, acceptTls(accept, this.party), listening, true) };
+    this.tls = {
+      configure: () => null,
+      listen: (address, port, accept, listening) =>
+        this.listenAt(address, port, acceptTls(accept, this.party), listening, true),
+    };
   }
 
   wallMs(): UnixMs {
@@ -77,15 +97,20 @@ export class SimHost implements Host {
   }
 
   listen(
-    address: Bytes, port: number, accept: (connection: Connection) => ConnectionHandlers,
+    address: Bytes,
+    port: number,
+    accept: (connection: Connection) => ConnectionHandlers,
     listening: (result: Listener | NetError) => void,
   ): void {
     this.listenAt(address, port, accept, listening, false);
   }
 
   private listenAt(
-    address: Bytes, port: number, accept: (connection: Connection) => ConnectionHandlers,
-    listening: (result: Listener | NetError) => void, isTls: boolean,
+    address: Bytes,
+    port: number,
+    accept: (connection: Connection) => ConnectionHandlers,
+    listening: (result: Listener | NetError) => void,
+    isTls: boolean,
   ): void {
     if (!this.running.isAlive) return;
     const result = this.running.machine.stack.listen(this.running, address, port, accept);
@@ -95,29 +120,46 @@ export class SimHost implements Host {
 
   /** Nobody connects over a Unix socket in the virtual world, so it only has to exist. */
   listenUnix(
-    _path: Bytes, _mode: number, _accept: (connection: Connection) => ConnectionHandlers,
+    _path: Bytes,
+    _mode: number,
+    _accept: (connection: Connection) => ConnectionHandlers,
     listening: (result: Listener | { readonly problem: string }) => void,
   ): void {
     this.callBack(KIND.listening, 0, 0, () => listening({ port: 0, close: (): void => undefined }));
   }
 
   connect(
-    address: Bytes, port: number, options: ConnectOptions, handlers: ConnectionHandlers,
+    address: Bytes,
+    port: number,
+    options: ConnectOptions,
+    handlers: ConnectionHandlers,
     opened: (result: Connection | NetError) => void,
   ): { cancel(): void } {
     const { running } = this;
     if (!running.isAlive) return { cancel: (): void => undefined };
     // A cluster node may announce a name instead of an address, which is then resolved at each connection.
-    const found = isAddress(address) ? address : running.machine.resolver.lookup(address).addresses[0] ?? address;
+    const found = isAddress(address) ? address : (running.machine.resolver.lookup(address).addresses[0] ?? address);
     const { stack } = running.machine;
     // Clients are set up as the server wants it.
-    const secured = options.isTls ?? stack.network.stackAt(stack, found)?.listenerAt(found, port)?.isTls === true ? connectTls(handlers, opened, this.party) : null;
-    const socket = stack.connect(running, found, port, options, secured?.handlers ?? handlers, secured?.opened ?? opened);
+    const secured =
+      (options.isTls ?? stack.network.stackAt(stack, found)?.listenerAt(found, port)?.isTls === true)
+        ? connectTls(handlers, opened, this.party)
+        : null;
+    const socket = stack.connect(
+      running,
+      found,
+      port,
+      options,
+      secured?.handlers ?? handlers,
+      secured?.opened ?? opened,
+    );
     if (socket instanceof SimSocket) {
-      return { cancel: (): void => {
-        socket.cancel();
-        secured?.cancel();
-      } };
+      return {
+        cancel: (): void => {
+          socket.cancel();
+          secured?.cancel();
+        },
+      };
     }
     const failure = this.callBack(KIND.connectFailed, port, 0, () => opened(socket));
     return { cancel: (): void => failure.cancel() };
@@ -148,8 +190,13 @@ export class SimHost implements Host {
   log(level: LogLevel, message: string): void {
     const { kernel, node, process } = this.running;
     process.onLog?.(message);
-    kernel.observe(KIND.log, node, LOG_LEVELS.indexOf(level), message.length, kernel.tracing
-      ? { level, message } : null);
+    kernel.observe(
+      KIND.log,
+      node,
+      LOG_LEVELS.indexOf(level),
+      message.length,
+      kernel.tracing ? { level, message } : null,
+    );
   }
 
   note(note: Note): void {

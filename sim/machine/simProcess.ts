@@ -23,15 +23,21 @@ export type Program = (host: Host) => void;
 /** The status that a shell gives a process which SIGTERM has ended. */
 export const TERMINATED = 143;
 
-/** How a process ended. `why`: the platform's reason for ending it, such as a memory limit, a failed probe or the end of a grace period. */
+/**
+ * How a process ended. `why`: the platform's reason for ending it, such as a memory limit, a failed probe or the end of
+ * a grace period.
+ */
 export type ProcessEnd =
   | { readonly kind: 'exit'; readonly status: number; readonly why?: Phrase }
   | { readonly kind: 'kill'; readonly why?: Phrase }
   | { readonly kind: 'power'; readonly why?: undefined };
 
 /** A sentence that names the process and the platform's reason for ending it; null: the platform did not end it. */
-export const endedByPlatform = (node: string, { kind, why }: Pick<ProcessEnd, 'kind'> & { readonly why?: Phrase | undefined }): Phrase | null =>
-  (why === undefined ? null : phrase(kind === 'kill' ? 'end.killed' : 'end.terminated', { node, why }));
+export const endedByPlatform = (
+  node: string,
+  { kind, why }: Pick<ProcessEnd, 'kind'> & { readonly why?: Phrase | undefined },
+): Phrase | null =>
+  why === undefined ? null : phrase(kind === 'kill' ? 'end.killed' : 'end.terminated', { node, why });
 
 /** Gets the notes of programs, in the order of events. */
 export interface NoteSink {
@@ -81,7 +87,10 @@ export class SimProcess {
   readonly erasures: number[] = [];
   /** An operator stopped it, so no restart policy starts it. */
   isStoppedByHand = false;
-  /** Whether its last start was to read an append-only file rather than a snapshot, by the directives of that start; null: there was none yet. */
+  /**
+   * Whether its last start was to read an append-only file rather than a snapshot, by the directives of that start;
+   * null: there was none yet.
+   */
   startsWithAof: boolean | null = null;
   /** When it was last started, in virtual microseconds. */
   startedAt = 0;
@@ -159,8 +168,8 @@ export class SimProcess {
   }
 
   /**
-   * SIGKILL. The kernel sends what was written, then FIN, or a RST if there is unread input. Peers of connections that a child holds hear of
-   * it when that has ended too. `why`: the platform's reason, if it is not the plan that kills.
+   * SIGKILL. The kernel sends what was written, then FIN, or a RST if there is unread input. Peers of connections that
+   * a child holds hear of it when that has ended too. `why`: the platform's reason, if it is not the plan that kills.
    */
   kill(why?: Phrase): void {
     if (this.running === null) return;
@@ -173,7 +182,10 @@ export class SimProcess {
     if (this.running !== null) this.running.onTerminate = handler;
   }
 
-  /** SIGTERM: a turn of the program, which ends it now, later or never. `ended` hears how this start ends, whatever ends it. */
+  /**
+   * SIGTERM: a turn of the program, which ends it now, later or never. `ended` hears how this start ends, whatever ends
+   * it.
+   */
   terminate(ended: (end: ProcessEnd) => void): void {
     const { running } = this;
     if (running === null) return;
@@ -190,8 +202,8 @@ export class SimProcess {
   }
 
   /**
-   * SIGTERM, and SIGKILL if it is still there after `graceMs`. `ended` hears which of them it was, unless the power went first. `why`: the
-   * platform's reason, if it is not the plan that asks.
+   * SIGTERM, and SIGKILL if it is still there after `graceMs`. `ended` hears which of them it was, unless the power
+   * went first. `why`: the platform's reason, if it is not the plan that asks.
    */
   terminateWithin(graceMs: number, ended: (end: ProcessEnd, isOutOfTime: boolean) => void, why?: Phrase): void {
     const { kernel, starts } = this;
@@ -216,7 +228,10 @@ export class SimProcess {
     for (const orphan of [...this.machine.orphans]) if (orphan.isOf(this)) orphan.end();
   }
 
-  /** The next start is that of a new container, which has the old one's data only if these are on a volume. It must be dead. */
+  /**
+   * The next start is that of a new container, which has the old one's data only if these are on a volume. It must be
+   * dead.
+   */
   replace(): void {
     this.isReplaced = true;
     if (this.keepsData) return;
@@ -246,8 +261,13 @@ export class SimProcess {
     assert(multiplier > 0 && multiplier <= 1_000_000, 'slowness out of range');
     this.slowness = multiplier;
     this.wasHindered = true;
-    this.kernel.observe(KIND.slow, this.node, Math.floor(multiplier * 1000), 0, this.kernel.tracing
-      ? { multiplier } : null);
+    this.kernel.observe(
+      KIND.slow,
+      this.node,
+      Math.floor(multiplier * 1000),
+      0,
+      this.kernel.tracing ? { multiplier } : null,
+    );
   }
 
   /** Runs `call` as a turn of the program. An action of the plan reaches the operator's client this way. */

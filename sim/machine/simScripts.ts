@@ -1,6 +1,6 @@
 /**
- * The user's scripts in the virtual world, which are not really run. Each start is recorded in the trace with path and arguments, takes a
- * fixed time in parallel to its process, and succeeds; if it is killed, it ends by that signal.
+ * The user's scripts in the virtual world, which are not really run. Each start is recorded in the trace with path and
+ * arguments, takes a fixed time in parallel to its process, and succeeds; if it is killed, it ends by that signal.
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { hashText } from '../../engine/core/hash.ts';
@@ -30,8 +30,13 @@ export class SimScripts implements Scripts {
     const { kernel } = running;
     if (!running.isAlive) return null;
     const pid = running.machine.newPid();
-    kernel.observe(KIND.script, running.node, pid, hashText([path, ...args].join(' ')), kernel.tracing
-      ? { path, arguments: args, pid } : null);
+    kernel.observe(
+      KIND.script,
+      running.node,
+      pid,
+      hashText([path, ...args].join(' ')),
+      kernel.tracing ? { path, arguments: args, pid } : null,
+    );
     const end = (result: ScriptResult, afterMicros: number): Callback => {
       const callback = new Callback(KIND.childDone, running, pid, () => done(result));
       kernel.schedule(callback, micros(running.currentMicros() + afterMicros));

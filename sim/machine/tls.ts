@@ -1,6 +1,6 @@
 /**
- * TLS as programs notice it: a connection is open one round trip later, both programs have to take part in that, and each holds the other's certificate
- * against its own clock. What is said is not encrypted, and stays as long as it is.
+ * TLS as programs notice it: a connection is open one round trip later, both programs have to take part in that, and
+ * each holds the other's certificate against its own clock. What is said is not encrypted, and stays as long as it is.
  *
  *     connecting --TCP is open--> greeted --the whole answer--> open         a wrong answer, an expired certificate: reset
  *
@@ -22,28 +22,31 @@ export interface TlsParty {
 }
 
 /** Each text from its beginning, as far as it is there. */
-const fits = (heard: string, expected: Bytes): boolean => (heard.length < expected.length ? expected.startsWith(heard) : heard.startsWith(expected));
+const fits = (heard: string, expected: Bytes): boolean =>
+  heard.length < expected.length ? expected.startsWith(heard) : heard.startsWith(expected);
 
 /** For a port that speaks TLS. Whoever does not greet is cut off. */
-export const acceptTls = (accept: (connection: Connection) => ConnectionHandlers, party: TlsParty) => (connection: Connection): ConnectionHandlers => {
-  let handlers: ConnectionHandlers | null = null;
-  let heard = '';
-  return {
-    onData: (chunk) => {
-      if (handlers !== null) return handlers.onData(chunk);
-      heard += chunk;
-      if (!fits(heard, GREETING)) return connection.reset();
-      if (heard.length < GREETING.length) return;
-      if (!party.isInTime()) return connection.reset();
-      party.work();
-      connection.write(ANSWER);
-      handlers = accept(connection);
-      if (heard.length > GREETING.length) handlers.onData(bytes(heard.slice(GREETING.length)));
-    },
-    onWritable: () => handlers?.onWritable(),
-    onClose: (error) => handlers?.onClose(error),
+export const acceptTls =
+  (accept: (connection: Connection) => ConnectionHandlers, party: TlsParty) =>
+  (connection: Connection): ConnectionHandlers => {
+    let handlers: ConnectionHandlers | null = null;
+    let heard = '';
+    return {
+      onData: (chunk) => {
+        if (handlers !== null) return handlers.onData(chunk);
+        heard += chunk;
+        if (!fits(heard, GREETING)) return connection.reset();
+        if (heard.length < GREETING.length) return;
+        if (!party.isInTime()) return connection.reset();
+        party.work();
+        connection.write(ANSWER);
+        handlers = accept(connection);
+        if (heard.length > GREETING.length) handlers.onData(bytes(heard.slice(GREETING.length)));
+      },
+      onWritable: () => handlers?.onWritable(),
+      onClose: (error) => handlers?.onClose(error),
+    };
   };
-};
 
 export interface TlsAttempt {
   readonly handlers: ConnectionHandlers;
@@ -53,7 +56,11 @@ export interface TlsAttempt {
 }
 
 /** For who connects: what to hand to the network in place of his own handlers. */
-export const connectTls = (handlers: ConnectionHandlers, opened: (result: Connection | NetError) => void, party: TlsParty): TlsAttempt => {
+export const connectTls = (
+  handlers: ConnectionHandlers,
+  opened: (result: Connection | NetError) => void,
+  party: TlsParty,
+): TlsAttempt => {
   let connection: Connection | null = null;
   let state: 'greeting' | 'open' | 'over' = 'greeting';
   let heard = '';

@@ -8,8 +8,8 @@
  *     written -> fresh -> (turn's end) -> pending while the window is full -> wire -> receiver's buffer -> read
  *                                                     wire -> dropped -> stalled -> (retransmission) -> wire
  *
- * A dropped segment stalls the stream: everything behind it joins it and arrives with it. Source: RFC 9293, RFC 6298, read for
- * what applications notice.
+ * A dropped segment stalls the stream: everything behind it joins it and arrives with it. Source: RFC 9293, RFC 6298,
+ * read for what applications notice.
  */
 import { type Bytes, EMPTY } from '../../engine/core/bytes.ts';
 import { ChunkList } from '../../engine/core/chunkList.ts';
@@ -19,15 +19,24 @@ import { flowDraw, nextDraw } from '../random/drawHash.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
 import {
-  ORPHAN_RETRANSMITS_MAX, RECEIVE_BUFFER_BYTES, RETRANSMITS_MAX, RETRANSMIT_FIRST_MICROS, RETRANSMIT_WAIT_MICROS_MAX,
-  SEGMENT_BYTES_MAX, SEND_BUFFER_BYTES, SEND_BUFFER_WAKE_BYTES,
+  ORPHAN_RETRANSMITS_MAX,
+  RECEIVE_BUFFER_BYTES,
+  RETRANSMITS_MAX,
+  RETRANSMIT_FIRST_MICROS,
+  RETRANSMIT_WAIT_MICROS_MAX,
+  SEGMENT_BYTES_MAX,
+  SEND_BUFFER_BYTES,
+  SEND_BUFFER_WAKE_BYTES,
 } from './limits.ts';
 import type { Link } from './link.ts';
 import { Later } from '../time/simEvent.ts';
 import { FIN, Segment } from './segment.ts';
 import type { SimSocket } from './simSocket.ts';
 
-/** Retransmissions and first transmissions use separate ranges of random draws; this is where those of retransmissions begin. */
+/**
+ * Retransmissions and first transmissions use separate ranges of random draws; this is where those of retransmissions
+ * begin.
+ */
 const RETRANSMIT_DRAWS = 0x20000000;
 const HASTEN_DRAWS = 0x28000000;
 const RESET_DRAW = 0x30000000;
@@ -121,7 +130,10 @@ export class Flow {
     if (back !== null) back.sendReset(this.sender, back, this.kernel.now);
   }
 
-  /** Whether a segment sent now reaches the receiver's machine, and this has not been restarted since the connection was made. */
+  /**
+   * Whether a segment sent now reaches the receiver's machine, and this has not been restarted since the connection was
+   * made.
+   */
   reaches(): boolean {
     const { stack, boot } = this.receiver;
     return this.link.cuts === 0 && stack.isUp && stack.boot === boot;
@@ -238,8 +250,13 @@ export class Flow {
 
   observeDrop(size: number, reason: string): void {
     const { kernel, sender } = this;
-    kernel.observe(KIND.drop, sender.node, sender.id, size, kernel.tracing
-      ? { connection: sender.id, to: this.receiver.nodeName, bytes: size, reason } : null);
+    kernel.observe(
+      KIND.drop,
+      sender.node,
+      sender.id,
+      size,
+      kernel.tracing ? { connection: sender.id, to: this.receiver.nodeName, bytes: size, reason } : null,
+    );
   }
 
   /** The sender's machine lost power. */
@@ -352,8 +369,13 @@ export class Flow {
 
   private giveUp(): void {
     const { kernel, sender } = this;
-    kernel.observe(KIND.giveUp, sender.node, sender.id, this.attempts, kernel.tracing
-      ? { connection: sender.id, to: this.receiver.nodeName } : null);
+    kernel.observe(
+      KIND.giveUp,
+      sender.node,
+      sender.id,
+      this.attempts,
+      kernel.tracing ? { connection: sender.id, to: this.receiver.nodeName } : null,
+    );
     this.kill();
     sender.fail('timeout');
   }
@@ -373,9 +395,12 @@ export class Flow {
     if (this.link.cuts > 0) return this.observeDrop(0, 'rst');
     const latency = this.link.latencyMicros(nextDraw(this.draws, RESET_DRAW));
     this.lastArrival = Math.max(this.lastArrival, departure + latency);
-    this.kernel.schedule(new Later(KIND.rst, target.node, target.id, 0, () => {
-      if (way.reaches()) target.fail('reset');
-      else way.observeDrop(0, 'rst');
-    }), micros(this.lastArrival));
+    this.kernel.schedule(
+      new Later(KIND.rst, target.node, target.id, 0, () => {
+        if (way.reaches()) target.fail('reset');
+        else way.observeDrop(0, 'rst');
+      }),
+      micros(this.lastArrival),
+    );
   }
 }

@@ -1,6 +1,6 @@
 /**
- * All limits and timeouts of the virtual TCP. They are Linux's defaults; where Linux adapts a value, a typical one is taken. Source:
- * tcp(7), RFC 6298, the kernel's documentation of `net.ipv4.tcp_*`.
+ * All limits and timeouts of the virtual TCP. They are Linux's defaults; where Linux adapts a value, a typical one is
+ * taken. Source: tcp(7), RFC 6298, the kernel's documentation of `net.ipv4.tcp_*`.
  */
 
 /** Bytes in the send buffer; when it is full, `write` returns false. */
@@ -28,7 +28,10 @@ export const ORPHAN_RETRANSMITS_MAX = 8;
 export const SYN_FIRST_WAIT_MICROS = 1_000_000;
 export const SYN_RETRIES_MAX = 6;
 
-/** Keepalive: unanswered probes until the connection is given up. They are a third of the idle time apart, as Redis sets it. */
+/**
+ * Keepalive: unanswered probes until the connection is given up. They are a third of the idle time apart, as Redis sets
+ * it.
+ */
 export const KEEPALIVE_PROBES_MAX = 3;
 
 export const EPHEMERAL_PORT_FIRST = 32768;

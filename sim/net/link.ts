@@ -1,8 +1,8 @@
 /**
  * One direction between two machines: its latency, its losses, and whether it is cut. Made when it is first used.
  *
- * Faults can overlap. Each partition that cuts the link counts, and healing one ends only that one. Delays and losses add up; of several
- * bandwidths the lowest counts, of several latency tables the last.
+ * Faults can overlap. Each partition that cuts the link counts, and healing one ends only that one. Delays and losses
+ * add up; of several bandwidths the lowest counts, of several latency tables the last.
  */
 import { hashText, mix32 } from '../../engine/core/hash.ts';
 import type { QuantileTable } from '../random/quantiles.ts';
@@ -68,14 +68,20 @@ export class Link {
       this.clogMicros += change.clogMicros ?? 0;
       this.jitterMicros += change.jitterMicros ?? 0;
       this.lossPerMillion = Math.min(1_000_000, this.lossPerMillion + (change.lossPerMillion ?? 0));
-      this.bandwidthBytesPerMs = Math.min(this.bandwidthBytesPerMs, change.bandwidthBytesPerMs ?? BANDWIDTH_BYTES_PER_MS);
+      this.bandwidthBytesPerMs = Math.min(
+        this.bandwidthBytesPerMs,
+        change.bandwidthBytesPerMs ?? BANDWIDTH_BYTES_PER_MS,
+      );
       this.latency = change.latency ?? this.latency;
     }
   }
 
   /** The time that a segment with this draw takes. */
   latencyMicros(draw: number): number {
-    const jitter = this.jitterMicros === 0 ? 0 : Math.floor((this.jitterMicros * perMillionOf(otherDraw(otherDraw(draw)))) / 1_000_000);
+    const jitter =
+      this.jitterMicros === 0
+        ? 0
+        : Math.floor((this.jitterMicros * perMillionOf(otherDraw(otherDraw(draw)))) / 1_000_000);
     return this.latency.at(draw) + this.clogMicros + jitter;
   }
 

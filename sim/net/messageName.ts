@@ -1,12 +1,20 @@
 /**
- * Names the content of a segment in a word or two, for traces and the timeline: `PING`, `PUBLISH __sentinel__:hello`, `+PONG`, `-MOVED`,
- * `bulk`, `bus`. Reads only the first bytes, and runs only if a trace is written.
+ * Names the content of a segment in a word or two, for traces and the timeline: `PING`, `PUBLISH __sentinel__:hello`,
+ * `+PONG`, `-MOVED`, `bulk`, `bus`. Reads only the first bytes, and runs only if a trace is written.
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
 
 /** Commands that need their first argument to say anything. */
 const WITH_SUBCOMMAND: ReadonlySet<string> = new Set([
-  'SENTINEL', 'CLUSTER', 'CONFIG', 'CLIENT', 'REPLCONF', 'PUBLISH', 'SUBSCRIBE', 'SCRIPT', 'DEBUG',
+  'SENTINEL',
+  'CLUSTER',
+  'CONFIG',
+  'CLIENT',
+  'REPLCONF',
+  'PUBLISH',
+  'SUBSCRIBE',
+  'SCRIPT',
+  'DEBUG',
 ]);
 /** Longer words are cut. */
 const WORD_MAX = 24;
@@ -17,14 +25,21 @@ export const messageName = (chunk: Bytes): string => {
   if (chunk.length === 0) return '';
   if (chunk.startsWith(SIGNATURE_BUS)) return 'bus';
   switch (chunk[0]) {
-    case '*': return requestName(chunk);
+    case '*':
+      return requestName(chunk);
     case '+':
-    case '-': return chunk.slice(0, WORD_MAX).split(/[ \r]/, 1)[0] as string;
-    case ':': return 'integer';
-    case '$': return 'bulk';
-    case '%': return 'map';
-    case '_': return 'null';
-    default: return 'bytes';
+    case '-':
+      return chunk.slice(0, WORD_MAX).split(/[ \r]/, 1)[0] as string;
+    case ':':
+      return 'integer';
+    case '$':
+      return 'bulk';
+    case '%':
+      return 'map';
+    case '_':
+      return 'null';
+    default:
+      return 'bytes';
   }
 };
 

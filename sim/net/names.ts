@@ -1,6 +1,6 @@
 /**
- * DNS: names and their addresses as each machine's resolver sees them. A resolver caches each answer for its TTL, also that a name does
- * not exist. So machines notice a changed record at different times.
+ * DNS: names and their addresses as each machine's resolver sees them. A resolver caches each answer for its TTL, also
+ * that a name does not exist. So machines notice a changed record at different times.
  */
 import { type Bytes, EMPTY } from '../../engine/core/bytes.ts';
 import type { Kernel } from '../time/kernel.ts';
@@ -48,13 +48,24 @@ export class Names {
   /** A service hands connections to these alone from now on. `find` goes on telling whose name it is. */
   list(name: Bytes, addresses: readonly Bytes[]): void {
     this.listed.set(name, addresses);
-    this.kernel.observe(KIND.name, 0, addresses.length, 2, this.kernel.tracing ? { name, addresses, ready: true } : null);
+    this.kernel.observe(
+      KIND.name,
+      0,
+      addresses.length,
+      2,
+      this.kernel.tracing ? { name, addresses, ready: true } : null,
+    );
   }
 
   /** A machine has a new address: all records with the old one get the new one. */
   move(from: Bytes, to: Bytes): void {
     for (const [name, { addresses, ttlMicros }] of [...this.records]) {
-      if (addresses.includes(from)) this.set(name, addresses.map((address) => (address === from ? to : address)), ttlMicros);
+      if (addresses.includes(from))
+        this.set(
+          name,
+          addresses.map((address) => (address === from ? to : address)),
+          ttlMicros,
+        );
     }
   }
 
@@ -63,16 +74,20 @@ export class Names {
     const lie = { name, addresses };
     this.lies.push(lie);
     this.kernel.observe(KIND.name, 0, addresses.length, 1, this.kernel.tracing ? { name, addresses, lie: true } : null);
-    return { end: (): void => {
-      this.lies = this.lies.filter((other) => other !== lie);
-    } };
+    return {
+      end: (): void => {
+        this.lies = this.lies.filter((other) => other !== lie);
+      },
+    };
   }
 
   /** The answer that resolvers get, right or wrong. */
   answer(name: Bytes): NameRecord | null {
     const lie = this.lies.findLast((one) => one.name === name);
     if (lie === undefined) return this.listedAt(name);
-    return lie.addresses.length === 0 ? null : { addresses: lie.addresses, ttlMicros: this.find(name)?.ttlMicros ?? NAME_TTL_MICROS_DEFAULT };
+    return lie.addresses.length === 0
+      ? null
+      : { addresses: lie.addresses, ttlMicros: this.find(name)?.ttlMicros ?? NAME_TTL_MICROS_DEFAULT };
   }
 
   private listedAt(name: Bytes): NameRecord | null {

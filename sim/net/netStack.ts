@@ -1,6 +1,6 @@
 /**
- * The network side of one machine: its addresses, listening ports, open sockets and links. The machine tells it when power comes and
- * goes.
+ * The network side of one machine: its addresses, listening ports, open sockets and links. The machine tells it when
+ * power comes and goes.
  */
 import { type Bytes, bytes } from '../../engine/core/bytes.ts';
 import type { Connection, ConnectionHandlers, ConnectOptions, NetError } from '../../engine/host.ts';
@@ -74,20 +74,32 @@ export class NetStack {
 
   listenerAt(address: Bytes, port: number): SimListener | null {
     for (const listener of this.listeners) {
-      if (listener.port === port && (listener.address === address || listener.address === allOf(address))) return listener;
+      if (listener.port === port && (listener.address === address || listener.address === allOf(address)))
+        return listener;
     }
     return null;
   }
 
   /** Binds a port; 0 means any free one. */
   listen(
-    owner: Owner, address: Bytes, port: number, accept: (connection: Connection) => ConnectionHandlers,
+    owner: Owner,
+    address: Bytes,
+    port: number,
+    accept: (connection: Connection) => ConnectionHandlers,
   ): SimListener | NetError {
-    const bound = ANY_IPV4.includes(address) ? ALL_IPV4 : ANY_IPV6.includes(address) ? ALL_IPV6
-      : address === 'localhost' ? LOOPBACK : address;
+    const bound = ANY_IPV4.includes(address)
+      ? ALL_IPV4
+      : ANY_IPV6.includes(address)
+        ? ALL_IPV6
+        : address === 'localhost'
+          ? LOOPBACK
+          : address;
     if (bound !== ALL_IPV4 && bound !== ALL_IPV6 && !this.has(bound)) return 'badAddress';
-    const isTaken = this.listeners.some((other) => other.port === port
-      && (other.address === bound || other.address === allOf(bound) || bound === allOf(other.address)));
+    const isTaken = this.listeners.some(
+      (other) =>
+        other.port === port &&
+        (other.address === bound || other.address === allOf(bound) || bound === allOf(other.address)),
+    );
     if (isTaken) return 'inUse';
     const listener = new SimListener(this, owner, bound, port === 0 ? this.ephemeralPort() : port, accept);
     this.listeners.push(listener);
@@ -99,9 +111,16 @@ export class NetStack {
     if (place >= 0) this.listeners.splice(place, 1);
   }
 
-  /** Starts to connect; the SYN is sent at the end of the turn. Returns an error only if it is known without the network. */
+  /**
+   * Starts to connect; the SYN is sent at the end of the turn. Returns an error only if it is known without the
+   * network.
+   */
   connect(
-    owner: Owner, address: Bytes, port: number, options: ConnectOptions, handlers: ConnectionHandlers,
+    owner: Owner,
+    address: Bytes,
+    port: number,
+    options: ConnectOptions,
+    handlers: ConnectionHandlers,
     opened: (result: Connection | NetError) => void,
   ): SimSocket | NetError {
     const remote = address === 'localhost' ? LOOPBACK : address;
@@ -147,8 +166,15 @@ export class NetStack {
   /** A packet of a handshake was lost here. */
   observeDrop(socket: SimSocket, reason: string): void {
     const { kernel } = this;
-    kernel.observe(KIND.drop, socket.node, socket.id, 0, kernel.tracing
-      ? { connection: socket.id, to: `${socket.remoteAddress}:${socket.remotePort}`, bytes: 0, reason } : null);
+    kernel.observe(
+      KIND.drop,
+      socket.node,
+      socket.id,
+      0,
+      kernel.tracing
+        ? { connection: socket.id, to: `${socket.remoteAddress}:${socket.remotePort}`, bytes: 0, reason }
+        : null,
+    );
   }
 
   private ephemeralPort(): number {

@@ -1,7 +1,8 @@
 /**
  * The network of a world: the machines' stacks, the links between them, names, and faults of links.
  *
- * Every fault returns, or takes, the function that ends it. So overlapping faults can be ended one by one, in any order.
+ * Every fault returns, or takes, the function that ends it. So overlapping faults can be ended one by one, in any
+ * order.
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { ScenarioError, assert } from '../../engine/core/errors.ts';
@@ -10,7 +11,10 @@ import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
 import type { TraceDetail } from '../trace/traceEvent.ts';
 import {
-  LAN_LATENCY_MICROS, LOOPBACK_LATENCY_MICROS, type QuantileTable, ZONES_LATENCY_MICROS,
+  LAN_LATENCY_MICROS,
+  LOOPBACK_LATENCY_MICROS,
+  type QuantileTable,
+  ZONES_LATENCY_MICROS,
 } from '../random/quantiles.ts';
 import type { Distance } from '../topology/topology.ts';
 import { Link, type LinkChange } from './link.ts';
@@ -84,7 +88,11 @@ export class Network {
     if (from.zone === to.zone) return new Link(from, to, sameZone ?? LAN_LATENCY_MICROS);
     const link = new Link(from, to, otherZone ?? ZONES_LATENCY_MICROS);
     const far = distances.find(({ zones }) => zones.includes(from.zone) && zones.includes(to.zone));
-    if (far !== undefined) link.addChange({ clogMicros: Math.floor(far.ms * MICROS_PER_MS) - ZONES_MEDIAN_MICROS, jitterMicros: Math.floor((far.jitterMs ?? 0) * MICROS_PER_MS) });
+    if (far !== undefined)
+      link.addChange({
+        clogMicros: Math.floor(far.ms * MICROS_PER_MS) - ZONES_MEDIAN_MICROS,
+        jitterMicros: Math.floor((far.jitterMs ?? 0) * MICROS_PER_MS),
+      });
     return link;
   }
 
@@ -111,8 +119,13 @@ export class Network {
     // A copy, so that the same change can be made twice and ended one by one.
     const own = { ...change };
     for (const link of links) link.addChange(own);
-    kernel.observe(KIND.link, 0, links.length, 1, kernel.tracing
-      ? { links: links.map((link) => [link.from.name, link.to.name]), ...describe(change) } : null);
+    kernel.observe(
+      KIND.link,
+      0,
+      links.length,
+      1,
+      kernel.tracing ? { links: links.map((link) => [link.from.name, link.to.name]), ...describe(change) } : null,
+    );
     return {
       undo: (): void => {
         for (const link of links) {
@@ -156,5 +169,10 @@ const hasten = (link: Link): void => {
 };
 
 /** The change without its latency table, which would say nothing in a trace. */
-const describe = (change: LinkChange): TraceDetail =>
-  ({ clogMicros: 0, lossPerMillion: 0, bandwidthBytesPerMs: null, ...change, latency: undefined });
+const describe = (change: LinkChange): TraceDetail => ({
+  clogMicros: 0,
+  lossPerMillion: 0,
+  bandwidthBytesPerMs: null,
+  ...change,
+  latency: undefined,
+});

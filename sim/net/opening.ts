@@ -32,7 +32,9 @@ export class Opening {
   private attempts = 0;
 
   constructor(
-    socket: SimSocket, keepAliveMicros: number, handlers: ConnectionHandlers,
+    socket: SimSocket,
+    keepAliveMicros: number,
+    handlers: ConnectionHandlers,
     opened: (result: Connection | NetError) => void,
   ) {
     this.socket = socket;
@@ -100,8 +102,14 @@ export class Opening {
     const link = stack.linkTo(target);
     const draw = nextDraw(flowDraw(stack.kernel.seedLanes, link.hash, this.connection), SYN_DRAWS + this.attempts);
     if (link.drops(draw)) return stack.observeDrop(socket, link.cuts > 0 ? 'cut' : 'lost');
-    const syn = new Later(KIND.syn, target.node, socket.id, socket.remotePort, () => this.arriveAt(target, draw),
-      () => ({ connection: socket.id, from: socket.nodeName, port: socket.remotePort }));
+    const syn = new Later(
+      KIND.syn,
+      target.node,
+      socket.id,
+      socket.remotePort,
+      () => this.arriveAt(target, draw),
+      () => ({ connection: socket.id, from: socket.nodeName, port: socket.remotePort }),
+    );
     stack.kernel.schedule(syn, micros(departure + link.latencyMicros(draw)));
   }
 
@@ -115,8 +123,14 @@ export class Opening {
     if (!this.isAnsweredBefore(target)) {
       if (listener.isFull()) return target.observeDrop(socket, 'acceptQueue');
       const other = new SimSocket(
-        socket.id, target, listener.owner,
-        socket.remoteAddress, socket.remotePort, socket.localAddress, socket.localPort);
+        socket.id,
+        target,
+        listener.owner,
+        socket.remoteAddress,
+        socket.remotePort,
+        socket.localAddress,
+        socket.localPort,
+      );
       other.listener = listener;
       pair(socket, other, this.connection);
     }
@@ -135,8 +149,14 @@ export class Opening {
     const back = target.linkTo(socket.stack);
     const draw = nextDraw(synDraw, ANSWER_DRAWS);
     if (back.drops(draw)) return target.observeDrop(socket, back.cuts > 0 ? 'cut' : 'lost');
-    const answer = new Later(KIND.synAnswer, socket.node, socket.id, result === 'open' ? 1 : 0,
-      () => this.answered(target, result), () => ({ connection: socket.id, result }));
+    const answer = new Later(
+      KIND.synAnswer,
+      socket.node,
+      socket.id,
+      result === 'open' ? 1 : 0,
+      () => this.answered(target, result),
+      () => ({ connection: socket.id, result }),
+    );
     kernel.schedule(answer, micros(kernel.now + back.latencyMicros(draw)));
   }
 

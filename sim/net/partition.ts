@@ -12,8 +12,13 @@ export class Partition {
     this.kernel = kernel;
     this.links = links;
     for (const link of links) link.cuts++;
-    kernel.observe(KIND.cut, 0, links.length, 0, kernel.tracing
-      ? { links: links.map((link) => [link.from.name, link.to.name]) } : null);
+    kernel.observe(
+      KIND.cut,
+      0,
+      links.length,
+      0,
+      kernel.tracing ? { links: links.map((link) => [link.from.name, link.to.name]) } : null,
+    );
   }
 
   /** Ends this partition; others may still cut the same links. Healing twice does nothing. */
@@ -21,7 +26,12 @@ export class Partition {
     if (this.isHealed) return;
     this.isHealed = true;
     for (const link of this.links) link.cuts--;
-    this.kernel.observe(KIND.heal, 0, this.links.length, 0, this.kernel.tracing
-      ? { links: this.links.map((link) => [link.from.name, link.to.name]) } : null);
+    this.kernel.observe(
+      KIND.heal,
+      0,
+      this.links.length,
+      0,
+      this.kernel.tracing ? { links: this.links.map((link) => [link.from.name, link.to.name]) } : null,
+    );
   }
 }

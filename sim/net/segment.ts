@@ -37,7 +37,11 @@ export class Segment extends SimEvent {
   override detail(): TraceDetail {
     const { sender } = this.flow;
     return {
-      connection: this.a, from: sender.nodeName, sent: this.departure, bytes: this.b, message: messageName(this.chunk),
+      connection: this.a,
+      from: sender.nodeName,
+      sent: this.departure,
+      bytes: this.b,
+      message: messageName(this.chunk),
       ...((this.flags & FIN) !== 0 ? { fin: true } : {}),
     };
   }

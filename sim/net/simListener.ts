@@ -23,7 +23,10 @@ export class SimListener implements Listener, Work {
   private isClosed = false;
 
   constructor(
-    stack: NetStack, owner: Owner, address: Bytes, port: number,
+    stack: NetStack,
+    owner: Owner,
+    address: Bytes,
+    port: number,
     accept: (connection: Connection) => ConnectionHandlers,
   ) {
     this.stack = stack;

@@ -5,10 +5,11 @@
  *        |                         +---(FIN read, RST, gave up)--> closed       onClose was called; a peer that waits for it gets a FIN
  *        +--(refused, timeout, cancel)--> closed                               `opened` got the error
  *
- * As Linux has it, a connection that is lost (RST, gave up) still hands out what had arrived before, and takes nothing that arrives
- * later. Whoever writes to it instead of reading hears of the loss at once, and the rest is never read.
+ * As Linux has it, a connection that is lost (RST, gave up) still hands out what had arrived before, and takes nothing
+ * that arrives later. Whoever writes to it instead of reading hears of the loss at once, and the rest is never read.
  *
- * One that a child of the owner holds as well is *left* by `close`: it goes on for the peer, and is closed when the child ends.
+ * One that a child of the owner holds as well is *left* by `close`: it goes on for the peer, and is closed when the
+ * child ends.
  *
  * What always holds: callbacks happen only in a turn of the owner, data before the close that followed it, and nothing
  * after `closed`. What arrives while the owner is busy, paused or not reading waits here, within the receive buffer.
@@ -72,8 +73,13 @@ export class SimSocket implements Connection, Work {
   private error: NetError | null = null;
 
   constructor(
-    id: number, stack: NetStack, owner: Owner,
-    localAddress: Bytes, localPort: number, remoteAddress: Bytes, remotePort: number,
+    id: number,
+    stack: NetStack,
+    owner: Owner,
+    localAddress: Bytes,
+    localPort: number,
+    remoteAddress: Bytes,
+    remotePort: number,
   ) {
     this.id = id;
     this.stack = stack;
@@ -313,7 +319,8 @@ export class SimSocket implements Connection, Work {
 
   /** The data for one turn: whole segments up to a limit, or a part of one. */
   private take(): Bytes {
-    const chunk = this.receivedBehind === null && this.receivedBytes <= READ_BYTES_MAX ? this.received : this.takeSegments();
+    const chunk =
+      this.receivedBehind === null && this.receivedBytes <= READ_BYTES_MAX ? this.received : this.takeSegments();
     this.receivedBytes -= chunk.length;
     if (this.receivedBytes === 0) this.forgetReceived();
     this.in?.consumed(chunk.length);
@@ -321,7 +328,7 @@ export class SimSocket implements Connection, Work {
   }
 
   private takeSegments(): Bytes {
-    const received = [this.received, ...this.receivedBehind ?? []];
+    const received = [this.received, ...(this.receivedBehind ?? [])];
     let count = 0;
     let size = 0;
     while (count < received.length && size + (received[count] as Bytes).length <= READ_BYTES_MAX) {
@@ -329,7 +336,7 @@ export class SimSocket implements Connection, Work {
       count++;
     }
     const first = this.received;
-    const part = count > 0 ? join(received.splice(0, count)) : first.slice(0, READ_BYTES_MAX) as Bytes;
+    const part = count > 0 ? join(received.splice(0, count)) : (first.slice(0, READ_BYTES_MAX) as Bytes);
     if (count === 0) received[0] = first.slice(READ_BYTES_MAX) as Bytes;
     this.received = received.shift() ?? EMPTY;
     this.receivedBehind = received.length === 0 ? null : received;

@@ -1,12 +1,21 @@
 /**
  * The downtime of each group of clients, and of the deployment.
  *
- * The availability probes of a zone measure it for the clients there. A client that fares differently is a group of its own, and so is each
- * instance of an application. The deployment's downtime is that of the most affected group, without those that a fault cut off.
+ * The availability probes of a zone measure it for the clients there. A client that fares differently is a group of its
+ * own, and so is each instance of an application. The deployment's downtime is that of the most affected group, without
+ * those that a fault cut off.
  */
 import { type Phrase, phrase } from '../text/phrase.ts';
 import { groupBy } from '../groupBy.ts';
-import { type Availability, type ClientGroup, type Downtime, type Measurement, type Span, measured, notMeasured } from './outcome.ts';
+import {
+  type Availability,
+  type ClientGroup,
+  type Downtime,
+  type Measurement,
+  type Span,
+  measured,
+  notMeasured,
+} from './outcome.ts';
 import { type Partition, sideOf } from './partitions.ts';
 import { compareSeverity, downtimeSeverity, worstOf } from './severity.ts';
 import { LATE_MS, covers, endOf, lengthWithin, unionOf } from './spans.ts';
@@ -51,24 +60,46 @@ export interface AvailabilityEvidence {
 /** A group, and its side in each partition. */
 type Placed = Omit<ClientGroup, 'isCutOff'> & { readonly side: string };
 
-export const availabilityOf = ({ probes, clients, apps, partitions, targets, repairMs, endMs }: AvailabilityEvidence): Availability => {
+export const availabilityOf = ({
+  probes,
+  clients,
+  apps,
+  partitions,
+  targets,
+  repairMs,
+  endMs,
+}: AvailabilityEvidence): Availability => {
   const sideFor = (name: string): string => partitions.map((partition) => sideOf(partition, name)).join();
   const group = (kind: ClientGroup['kind'], name: string, services: readonly Service[]): Placed => {
     const outages = unionOf(services.flatMap((service) => service.outages));
     return {
-      kind, name, members: services.map((service) => service.name), side: sideFor(services[0]?.name ?? name),
-      downtime: measured(downtimeOf(outages, repairMs)), outages, discarded: unionOf(services.flatMap(({ discarded }) => discarded)),
+      kind,
+      name,
+      members: services.map((service) => service.name),
+      side: sideFor(services[0]?.name ?? name),
+      downtime: measured(downtimeOf(outages, repairMs)),
+      outages,
+      discarded: unionOf(services.flatMap(({ discarded }) => discarded)),
     };
   };
   const zones = groupBy(probes, ({ zone }) => zone).map((here) => group('zone', here[0].zone, here));
-  const zoneOf = (client: ClientService): Placed | undefined => zones.find(({ name, side }) => name === client.zone && side === sideFor(client.name));
+  const zoneOf = (client: ClientService): Placed | undefined =>
+    zones.find(({ name, side }) => name === client.zone && side === sideFor(client.name));
   const alike = clients.filter((client) => isLike(client, zoneOf(client)));
   const builtIn = [
-    ...zones.map((zone) => ({ ...zone, members: [...alike.filter((client) => zoneOf(client) === zone).map(({ name }) => name), ...zone.members] })),
-    ...clients.filter((client) => !alike.includes(client)).map((client) => group('client', client.name, [continued(client, zoneOf(client), partitions)])),
+    ...zones.map((zone) => ({
+      ...zone,
+      members: [...alike.filter((client) => zoneOf(client) === zone).map(({ name }) => name), ...zone.members],
+    })),
+    ...clients
+      .filter((client) => !alike.includes(client))
+      .map((client) => group('client', client.name, [continued(client, zoneOf(client), partitions)])),
   ];
   const main = mainSide(builtIn, zones.length > 0 ? zones : builtIn);
-  const instances = apps.map((app) => ({ ...group('application', app.name, [app]), ...(app.unmeasured === null ? {} : { downtime: notMeasured(app.unmeasured) }) }));
+  const instances = apps.map((app) => ({
+    ...group('application', app.name, [app]),
+    ...(app.unmeasured === null ? {} : { downtime: notMeasured(app.unmeasured) }),
+  }));
   const isHit = ({ name, side }: Placed): boolean => targets.has(name) || (main !== undefined && side !== main);
   const groups = [
     ...builtIn.map((one) => finished(one, one.side !== main)),
@@ -82,25 +113,44 @@ const finished = ({ side: _side, ...group }: Placed, isCutOff: boolean): ClientG
 
 /** The most affected of the groups that are not cut off. */
 export const worstGroup = (groups: readonly ClientGroup[]): ClientGroup | undefined =>
-  worstOf(groups.filter(({ isCutOff }) => !isCutOff), ({ downtime }) => downtimeSeverity(downtime));
+  worstOf(
+    groups.filter(({ isCutOff }) => !isCutOff),
+    ({ downtime }) => downtimeSeverity(downtime),
+  );
 
-export const worstDowntime = (groups: readonly ClientGroup[]): Measurement<Downtime> => worstGroup(groups)?.downtime ?? notMeasured(phrase('unmeasured.noClients'));
+export const worstDowntime = (groups: readonly ClientGroup[]): Measurement<Downtime> =>
+  worstGroup(groups)?.downtime ?? notMeasured(phrase('unmeasured.noClients'));
 
 const downtimeOf = (outages: readonly Span[], repairMs: number): Downtime => {
   const last = outages.at(-1);
   if (last === undefined) return { recovery: 'uninterrupted', totalMs: 0 };
-  const besides = (span: Span): number => lengthWithin(outages.filter((other) => other !== span), 0, Infinity);
+  const besides = (span: Span): number =>
+    lengthWithin(
+      outages.filter((other) => other !== span),
+      0,
+      Infinity,
+    );
   if (last.toMs === null) return { recovery: 'never', sinceMs: Math.floor(last.fromMs), otherMs: besides(last) };
   const unrepaired = outages.find((span) => covers(span, repairMs));
-  return unrepaired === undefined ? { recovery: 'recovered', totalMs: lengthWithin(outages, 0, last.toMs) }
-    : { recovery: 'afterRepair', sinceMs: Math.floor(unrepaired.fromMs), untilMs: Math.ceil(endOf(unrepaired)), otherMs: besides(unrepaired) };
+  return unrepaired === undefined
+    ? { recovery: 'recovered', totalMs: lengthWithin(outages, 0, last.toMs) }
+    : {
+        recovery: 'afterRepair',
+        sinceMs: Math.floor(unrepaired.fromMs),
+        untilMs: Math.ceil(endOf(unrepaired)),
+        otherMs: besides(unrepaired),
+      };
 };
 
 /** Of the sides of partitions: the one with the most `voters`, and of several the least affected. */
 const mainSide = (groups: readonly Placed[], voters: readonly Placed[]): string | undefined => {
   const sides = groupBy(voters, ({ side }) => side).map((members) => {
     const [{ side }] = members;
-    const worst = worstOf(groups.filter((group) => group.side === side), ({ downtime }) => downtimeSeverity(downtime)) ?? members[0];
+    const worst =
+      worstOf(
+        groups.filter((group) => group.side === side),
+        ({ downtime }) => downtimeSeverity(downtime),
+      ) ?? members[0];
     return { side, size: members.length, severity: downtimeSeverity(worst.downtime) };
   });
   return sides.sort((left, right) => right.size - left.size || compareSeverity(left.severity, right.severity))[0]?.side;
@@ -111,17 +161,27 @@ const isLike = (client: ClientService, zone: Placed | undefined): boolean => {
   if (zone === undefined) return false;
   const { outages, fromMs, toMs, resolutionMs } = client;
   const ownMs = lengthWithin(outages, fromMs, toMs);
-  const excessMs = lengthWithin(unionOf([...outages, ...zone.outages]), fromMs, toMs) - lengthWithin(zone.outages, fromMs, toMs);
+  const excessMs =
+    lengthWithin(unionOf([...outages, ...zone.outages]), fromMs, toMs) - lengthWithin(zone.outages, fromMs, toMs);
   // A client that uses only unaffected shards is better off than its zone, and adds nothing to the result.
   return ownMs === 0 || excessMs <= (LATE_MS + resolutionMs) * Math.max(1, zone.outages.length);
 };
 
 /**
- * Clients stop when the recovery phase begins, probes do not. An outage that a client shares with its zone then ends with the zone's. That of
- * a client which a partition has cut off from its zone is known to last until the partition ends.
+ * Clients stop when the recovery phase begins, probes do not. An outage that a client shares with its zone then ends
+ * with the zone's. That of a client which a partition has cut off from its zone is known to last until the partition
+ * ends.
  */
-const continued = ({ name, outages, discarded, toMs }: ClientService, zone: Placed | undefined, partitions: readonly Partition[]): Service => {
-  const isolating = zone === undefined ? partitions.find((partition) => covers(partition, toMs) && sideOf(partition, name) >= 0) : undefined;
-  const endMs = isolating === undefined ? zone?.outages.find((span) => covers(span, toMs))?.toMs ?? null : isolating.toMs + 1;
+const continued = (
+  { name, outages, discarded, toMs }: ClientService,
+  zone: Placed | undefined,
+  partitions: readonly Partition[],
+): Service => {
+  const isolating =
+    zone === undefined
+      ? partitions.find((partition) => covers(partition, toMs) && sideOf(partition, name) >= 0)
+      : undefined;
+  const endMs =
+    isolating === undefined ? (zone?.outages.find((span) => covers(span, toMs))?.toMs ?? null) : isolating.toMs + 1;
   return { name, outages: outages.map((span) => (span.toMs === null ? { ...span, toMs: endMs } : span)), discarded };
 };

@@ -1,4 +1,7 @@
-/** Describes the lost writes of a run by their extent: the last 0.9 s, everything that isolated clients wrote, the whole dataset. */
+/**
+ * Describes the lost writes of a run by their extent: the last 0.9 s, everything that isolated clients wrote, the whole
+ * dataset.
+ */
 import { lossClass } from '../check/ledger/lossExplanation.ts';
 import type { NodeView } from '../check/views/nodeView.ts';
 import { PROBE_PERIOD_MS } from '../client/probe.ts';
@@ -26,7 +29,10 @@ export interface AcknowledgedWrite {
   readonly lost: LostWrite | null;
 }
 
-/** An acknowledged write of an availability probe. Probes write regularly to every shard, so they show more exactly where a loss begins and ends. */
+/**
+ * An acknowledged write of an availability probe. Probes write regularly to every shard, so they show more exactly
+ * where a loss begins and ends.
+ */
 export interface ProbedWrite {
   /** The replication ID under which it was executed. */
   readonly id: string;
@@ -51,19 +57,35 @@ export interface LossEvidence {
 const NOTHING_LOST: DataLoss = { extent: 'none', writes: 0, losses: 0, spanMs: 0, rpoMs: 0, node: null, clients: [] };
 
 export const dataLossOf = (evidence: LossEvidence): Measurement<DataLoss> => {
-  const { ledger: { acknowledged, lost, unknown }, writes, unfollowed } = evidence;
-  if (unknown > 0) return notMeasured(phrase(lost === 0 ? 'unmeasured.unread' : 'unmeasured.unreadAndLost', { count: unknown, acknowledged, lost }));
-  if (lost === 0 && unfollowed.length > 0) return notMeasured(phrase('unmeasured.unfollowed', { clients: listed(unfollowed) }));
+  const {
+    ledger: { acknowledged, lost, unknown },
+    writes,
+    unfollowed,
+  } = evidence;
+  if (unknown > 0)
+    return notMeasured(
+      phrase(lost === 0 ? 'unmeasured.unread' : 'unmeasured.unreadAndLost', { count: unknown, acknowledged, lost }),
+    );
+  if (lost === 0 && unfollowed.length > 0)
+    return notMeasured(phrase('unmeasured.unfollowed', { clients: listed(unfollowed) }));
   if (acknowledged === 0) return notMeasured(phrase('unmeasured.noWrites'));
   if (lost === 0) return measured(NOTHING_LOST);
   const shards = groupBy(writes, ({ shard }) => shard);
   const losses = shards.flatMap((shard) => episodesOf(shard).map((episode) => lossOf(episode, shard, evidence)));
   const worst = worstOf(losses, (loss) => lossSeverity(measured(loss))) ?? NOTHING_LOST;
   const isAll = losses.filter(({ extent }) => extent === 'shard').length === shards.length;
-  return measured({ ...worst, extent: isAll ? 'dataset' : worst.extent, writes: lost, losses: isAll && losses.length === shards.length ? 1 : losses.length });
+  return measured({
+    ...worst,
+    extent: isAll ? 'dataset' : worst.extent,
+    writes: lost,
+    losses: isAll && losses.length === shards.length ? 1 : losses.length,
+  });
 };
 
-/** The lost writes of one shard, split into separate losses: a new one begins with another replication history, after a write has survived. */
+/**
+ * The lost writes of one shard, split into separate losses: a new one begins with another replication history, after a
+ * write has survived.
+ */
 const episodesOf = (shard: readonly AcknowledgedWrite[]): readonly (readonly AcknowledgedWrite[])[] => {
   const episodes: AcknowledgedWrite[][] = [];
   const byHistory = new Map<string | undefined, AcknowledgedWrite[]>();
@@ -80,56 +102,113 @@ const episodesOf = (shard: readonly AcknowledgedWrite[]): readonly (readonly Ack
   return episodes;
 };
 
-const lossOf = (episode: readonly AcknowledgedWrite[], shard: readonly AcknowledgedWrite[], evidence: LossEvidence): DataLoss => {
+const lossOf = (
+  episode: readonly AcknowledgedWrite[],
+  shard: readonly AcknowledgedWrite[],
+  evidence: LossEvidence,
+): DataLoss => {
   const { partitions, topology } = evidence;
   const first = episode[0] as AcknowledgedWrite;
   const last = episode.reduce((latest, write) => (write.acknowledgedMs > latest.acknowledgedMs ? write : latest));
   const server = last.executed?.executedBy;
   const spanMs = Math.max(1, Math.ceil(last.acknowledgedMs - first.sentMs));
-  const known = { writes: episode.length, losses: 1, spanMs, node: server?.name ?? null, clients: [...new Set(episode.map(({ client }) => client))].sort() };
+  const known = {
+    writes: episode.length,
+    losses: 1,
+    spanMs,
+    node: server?.name ?? null,
+    clients: [...new Set(episode.map(({ client }) => client))].sort(),
+  };
   const spec = topology.processes.find(({ name }) => name === server?.name);
-  const snapshotMs = spec !== undefined && episode.some(isRolledBack) ? snapshotIntervalMs(spec, episode.length / spanMs) : null;
+  const snapshotMs =
+    spec !== undefined && episode.some(isRolledBack) ? snapshotIntervalMs(spec, episode.length / spanMs) : null;
   if (snapshotMs !== null) return { ...known, extent: 'snapshot', rpoMs: Math.max(snapshotMs, spanMs) };
-  if (episode.every(({ lost }) => causeOf(lost) === 'cause.evicted')) return { ...known, extent: 'evicted', rpoMs: null };
-  if (episode.some(isFlushed) || shard.every(({ lost, acknowledgedMs }) => lost !== null || acknowledgedMs > last.acknowledgedMs)) return { ...known, extent: 'shard', rpoMs: null };
-  if (episode.some(({ lost }) => causeOf(lost) === 'cause.evicted') || hasSurvivorsInside(episode, shard)) return { ...known, extent: 'scattered', rpoMs: null };
-  const partition = server === undefined ? undefined : partitions.find((one) => one.fromMs < last.acknowledgedMs && first.sentMs < one.toMs
-    && separates(one, server.process.machine.name, last.shard?.process.machine.name ?? ''));
+  if (episode.every(({ lost }) => causeOf(lost) === 'cause.evicted'))
+    return { ...known, extent: 'evicted', rpoMs: null };
+  if (
+    episode.some(isFlushed) ||
+    shard.every(({ lost, acknowledgedMs }) => lost !== null || acknowledgedMs > last.acknowledgedMs)
+  )
+    return { ...known, extent: 'shard', rpoMs: null };
+  if (episode.some(({ lost }) => causeOf(lost) === 'cause.evicted') || hasSurvivorsInside(episode, shard))
+    return { ...known, extent: 'scattered', rpoMs: null };
+  const partition =
+    server === undefined
+      ? undefined
+      : partitions.find(
+          (one) =>
+            one.fromMs < last.acknowledgedMs &&
+            first.sentMs < one.toMs &&
+            separates(one, server.process.machine.name, last.shard?.process.machine.name ?? ''),
+        );
   const rpoMs = windowMs(episode, last, shard, evidence);
   if (partition === undefined) return { ...known, extent: 'recent', rpoMs };
   // If the primary accepted writes until the partition ended, a longer partition loses more.
   return { ...known, extent: 'isolated', rpoMs: last.acknowledgedMs > partition.toMs - LATE_MS ? null : rpoMs };
 };
 
-/** From the last write that survived to the last that was lost, or to the crash right after it. Any write in between would have been lost. */
-const windowMs = (episode: readonly AcknowledgedWrite[], last: AcknowledgedWrite, shard: readonly AcknowledgedWrite[], { probed, crashed }: LossEvidence): number => {
+/**
+ * From the last write that survived to the last that was lost, or to the crash right after it. Any write in between
+ * would have been lost.
+ */
+const windowMs = (
+  episode: readonly AcknowledgedWrite[],
+  last: AcknowledgedWrite,
+  shard: readonly AcknowledgedWrite[],
+  { probed, crashed }: LossEvidence,
+): number => {
   const first = episode[0] as AcknowledgedWrite;
   const kept = [
-    ...shard.filter(({ lost, executed }) => lost === null && executed?.id === first.executed?.id), ...probed.filter(({ id, isLost }) => !isLost && id === first.executed?.id),
+    ...shard.filter(({ lost, executed }) => lost === null && executed?.id === first.executed?.id),
+    ...probed.filter(({ id, isLost }) => !isLost && id === first.executed?.id),
   ].filter(({ sentMs }) => sentMs <= first.sentMs);
   const fromMs = kept.length === 0 ? first.sentMs : kept.reduce((latest, { sentMs }) => Math.max(latest, sentMs), 0);
   const lostProbes = probed.filter(({ id, isLost }) => isLost && id === last.executed?.id);
-  const lastMs = lostProbes.reduce((latest, { acknowledgedMs }) => Math.max(latest, acknowledgedMs), last.acknowledgedMs);
+  const lastMs = lostProbes.reduce(
+    (latest, { acknowledgedMs }) => Math.max(latest, acknowledgedMs),
+    last.acknowledgedMs,
+  );
   // Without a probe on its side, the primary may have accepted writes until the next one was due.
-  const pauseMs = lostProbes.length > 0 ? 0 : episode.reduce((longest, { sentMs }, index) => Math.max(longest, sentMs - (episode[index - 1]?.sentMs ?? sentMs)), 0);
+  const pauseMs =
+    lostProbes.length > 0
+      ? 0
+      : episode.reduce(
+          (longest, { sentMs }, index) => Math.max(longest, sentMs - (episode[index - 1]?.sentMs ?? sentMs)),
+          0,
+        );
   const crashMs = crashed.get(last.executed?.id ?? '') ?? Infinity;
-  return Math.max(1, Math.ceil((crashMs - lastMs <= Math.max(pauseMs, PROBE_PERIOD_MS) ? Math.max(crashMs, lastMs) : lastMs + pauseMs) - fromMs));
+  return Math.max(
+    1,
+    Math.ceil(
+      (crashMs - lastMs <= Math.max(pauseMs, PROBE_PERIOD_MS) ? Math.max(crashMs, lastMs) : lastMs + pauseMs) - fromMs,
+    ),
+  );
 };
 
-const causeOf = (lost: LostWrite | null): string | null => (lost?.phrase === undefined ? null : lossClass(lost.phrase).code);
+const causeOf = (lost: LostWrite | null): string | null =>
+  lost?.phrase === undefined ? null : lossClass(lost.phrase).code;
 
-const isFlushed = ({ lost }: AcknowledgedWrite): boolean => causeOf(lost) === 'cause.removed' && /^flush/i.test(String(lost?.phrase?.values['command']));
+const isFlushed = ({ lost }: AcknowledgedWrite): boolean =>
+  causeOf(lost) === 'cause.removed' && /^flush/i.test(String(lost?.phrase?.values['command']));
 
 /** The server restarted without the write, and the deployment went on from its disk. */
 const isRolledBack = ({ lost, executed }: AcknowledgedWrite): boolean =>
-  lost !== null && (causeOf(lost) === 'cause.diedAlone' || causeOf(lost) === 'cause.discarded')
-  && lost.chain.some(({ node, rulePhrase }) => node === executed?.executedBy.name && rulePhrase?.code === 'rule.memoryOnly');
+  lost !== null &&
+  (causeOf(lost) === 'cause.diedAlone' || causeOf(lost) === 'cause.discarded') &&
+  lost.chain.some(
+    ({ node, rulePhrase }) => node === executed?.executedBy.name && rulePhrase?.code === 'rule.memoryOnly',
+  );
 
 /** Whether the server that lost the writes kept others from the same period. */
 const hasSurvivorsInside = (episode: readonly AcknowledgedWrite[], shard: readonly AcknowledgedWrite[]): boolean => {
   const [first, last] = [episode[0], episode.at(-1)] as [AcknowledgedWrite, AcknowledgedWrite];
-  return shard.some(({ lost, executed, sentMs, acknowledgedMs }) =>
-    lost === null && executed?.id === first.executed?.id && sentMs > first.acknowledgedMs && acknowledgedMs < last.sentMs);
+  return shard.some(
+    ({ lost, executed, sentMs, acknowledgedMs }) =>
+      lost === null &&
+      executed?.id === first.executed?.id &&
+      sentMs > first.acknowledgedMs &&
+      acknowledgedMs < last.sentMs,
+  );
 };
 
 /** Seconds and changes, as Redis has them if no `save` is given. */
@@ -139,8 +218,13 @@ const SAVE_DEFAULT: readonly number[] = [3600, 1, 300, 100, 60, 10_000];
 const snapshotIntervalMs = (spec: ProcessSpec, writesPerMs: number): number | null => {
   if (directiveOf(spec, 'appendonly')?.[0] === 'yes') return null;
   const lines = spec.directives.filter(([name]) => name === 'save').map((words) => words.slice(1).join(' ').trim());
-  const points = lines.length === 0 ? SAVE_DEFAULT : lines.slice(lines.lastIndexOf('') + 1).flatMap((line) => line.split(/\s+/).map(Number));
+  const points =
+    lines.length === 0
+      ? SAVE_DEFAULT
+      : lines.slice(lines.lastIndexOf('') + 1).flatMap((line) => line.split(/\s+/).map(Number));
   // A save point is due when more than its whole seconds have passed.
-  const intervals = points.flatMap((seconds, index) => (index % 2 === 1 ? [] : [Math.max((seconds + 1) * MS_PER_SECOND, (points[index + 1] ?? 0) / writesPerMs)]));
+  const intervals = points.flatMap((seconds, index) =>
+    index % 2 === 1 ? [] : [Math.max((seconds + 1) * MS_PER_SECOND, (points[index + 1] ?? 0) / writesPerMs)],
+  );
   return intervals.length === 0 ? null : Math.ceil(Math.min(...intervals));
 };

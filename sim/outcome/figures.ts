@@ -1,17 +1,31 @@
 /**
- * The figures of a run, one row each. Reports, bounds and comparisons of worlds all use this table. A scenario's `expects` can set bounds
- * for each figure by its name.
+ * The figures of a run, one row each. Reports, bounds and comparisons of worlds all use this table. A scenario's
+ * `expects` can set bounds for each figure by its name.
  */
 import { worstGroup } from './availability.ts';
 import { lengthWithin } from './spans.ts';
 import { type RunReport, clusterFailovers, sentinelFailovers } from '../report.ts';
 
 /** What figures are computed from: everything in a report that does not depend on expectations. */
-export type Measured = Pick<RunReport, 'ledger' | 'unavailableMs' | 'syncs' | 'staleness' | 'strikes' | 'verdicts' | 'failovers' | 'outcome'>;
+export type Measured = Pick<
+  RunReport,
+  'ledger' | 'unavailableMs' | 'syncs' | 'staleness' | 'strikes' | 'verdicts' | 'failovers' | 'outcome'
+>;
 
 export type FigureName =
-  | 'acknowledged' | 'lost' | 'bugs' | 'unknown' | 'unavailableMs' | 'waitedLost' | 'fullSyncs'
-  | 'staleMs' | 'failovers' | 'failoverMs' | 'refused' | 'violated' | 'downtimeMs';
+  | 'acknowledged'
+  | 'lost'
+  | 'bugs'
+  | 'unknown'
+  | 'unavailableMs'
+  | 'waitedLost'
+  | 'fullSyncs'
+  | 'staleMs'
+  | 'failovers'
+  | 'failoverMs'
+  | 'refused'
+  | 'violated'
+  | 'downtimeMs';
 
 export interface Figure {
   readonly name: FigureName;
@@ -26,31 +40,71 @@ export interface Figure {
 
 /** Virtual ms from the begin of each successful failover to its switch. */
 const switchTimes = (run: Measured): readonly number[] =>
-  [...sentinelFailovers(run), ...clusterFailovers(run)].flatMap(({ atMs, switchedMs }) => (switchedMs === null ? [] : [switchedMs - atMs]));
+  [...sentinelFailovers(run), ...clusterFailovers(run)].flatMap(({ atMs, switchedMs }) =>
+    switchedMs === null ? [] : [switchedMs - atMs],
+  );
 
 const greatest = (values: readonly number[]): number | null => (values.length === 0 ? null : Math.max(...values));
 
-/** The deployment's downtime as a length, for distributions and drawings. One that never ended counts up to the end of the run. */
+/**
+ * The deployment's downtime as a length, for distributions and drawings. One that never ended counts up to the end of
+ * the run.
+ */
 export const downtimeMsOf = ({ outcome }: Pick<RunReport, 'outcome'>): number | null => {
   const worst = worstGroup(outcome?.availability.groups.filter(({ downtime }) => downtime.measured) ?? []);
-  return outcome === undefined || worst === undefined ? null : lengthWithin(worst.outages, 0, outcome.availability.endMs);
+  return outcome === undefined || worst === undefined
+    ? null
+    : lengthWithin(worst.outages, 0, outcome.availability.endMs);
 };
 
 export const FIGURES: readonly Figure[] = [
-  { name: 'acknowledged', what: 'writes acknowledged', isMs: false, isBad: false, of: ({ ledger }) => ledger.acknowledged },
+  {
+    name: 'acknowledged',
+    what: 'writes acknowledged',
+    isMs: false,
+    isBad: false,
+    of: ({ ledger }) => ledger.acknowledged,
+  },
   { name: 'lost', what: 'lost writes', isMs: false, isBad: true, of: ({ ledger }) => ledger.lost },
-  { name: 'bugs', what: 'writes lost without a permitted cause', isMs: false, isBad: true, of: ({ ledger }) => ledger.bugs },
+  {
+    name: 'bugs',
+    what: 'writes lost without a permitted cause',
+    isMs: false,
+    isBad: true,
+    of: ({ ledger }) => ledger.bugs,
+  },
   { name: 'unknown', what: 'writes of unknown fate', isMs: false, isBad: true, of: ({ ledger }) => ledger.unknown },
   { name: 'unavailableMs', what: 'unavailable ms', isMs: true, isBad: true, of: ({ unavailableMs }) => unavailableMs },
-  { name: 'waitedLost', what: 'lost writes that WAIT had acknowledged', isMs: false, isBad: true, of: ({ ledger }) => ledger.waited.lost },
+  {
+    name: 'waitedLost',
+    what: 'lost writes that WAIT had acknowledged',
+    isMs: false,
+    isBad: true,
+    of: ({ ledger }) => ledger.waited.lost,
+  },
   { name: 'fullSyncs', what: 'full synchronisations', isMs: false, isBad: true, of: ({ syncs }) => syncs.full },
-  { name: 'staleMs', what: 'stale ms', isMs: true, isBad: true, of: ({ staleness }) => (staleness.reads === 0 ? null : staleness.maxMs) },
+  {
+    name: 'staleMs',
+    what: 'stale ms',
+    isMs: true,
+    isBad: true,
+    of: ({ staleness }) => (staleness.reads === 0 ? null : staleness.maxMs),
+  },
   { name: 'failovers', what: 'failovers', isMs: false, isBad: null, of: (run) => switchTimes(run).length },
   { name: 'failoverMs', what: 'longest failover ms', isMs: true, isBad: true, of: (run) => greatest(switchTimes(run)) },
   {
-    name: 'refused', what: 'refused plan entries', isMs: false, isBad: null,
+    name: 'refused',
+    what: 'refused plan entries',
+    isMs: false,
+    isBad: null,
     of: ({ strikes }) => strikes.filter(({ entry, refused }) => refused === true && entry.mayMiss !== true).length,
   },
-  { name: 'violated', what: 'checks violated', isMs: false, isBad: true, of: ({ verdicts }) => verdicts.filter(({ verdict }) => verdict === 'violated').length },
+  {
+    name: 'violated',
+    what: 'checks violated',
+    isMs: false,
+    isBad: true,
+    of: ({ verdicts }) => verdicts.filter(({ verdict }) => verdict === 'violated').length,
+  },
   { name: 'downtimeMs', what: 'downtime ms', isMs: true, isBad: true, of: downtimeMsOf },
 ];

@@ -7,7 +7,14 @@ import type { Bytes } from '../../engine/index.ts';
 import type { NodeView } from '../check/views/nodeView.ts';
 import { phrase } from '../text/phrase.ts';
 import { type Topology, directiveOf } from '../topology/topology.ts';
-import { type Measurement, type NodeHistory, type NodeState, type Redundancy, measured, notMeasured } from './outcome.ts';
+import {
+  type Measurement,
+  type NodeHistory,
+  type NodeState,
+  type Redundancy,
+  measured,
+  notMeasured,
+} from './outcome.ts';
 
 /** Between two samples. */
 export const SAMPLE_MS = 100;
@@ -72,14 +79,23 @@ export class NodeLog {
     return this.nodes.map(({ view, states }) => ({ name: view.name, states }));
   }
 
-  /** `firstFaultMs`: Infinity if there was none. `repairMs`: when the recovery phase began. `serving`: the primaries that clients use at the end. */
+  /**
+   * `firstFaultMs`: Infinity if there was none. `repairMs`: when the recovery phase began. `serving`: the primaries
+   * that clients use at the end.
+   */
   redundancy(firstFaultMs: number, repairMs: number, serving: readonly NodeView[]): Measurement<Redundancy> {
     const { replicas, inSync, wholeSinceMs, degradedAtMs } = this;
     if (replicas === 0) return measured({ state: 'none' });
     if (this.nodes.every(({ states }) => states.length === 0)) return notMeasured(phrase('unmeasured.tooShort'));
     if (wholeSinceMs === null) {
-      const missing = this.nodes.filter(({ view, states }) => !serving.includes(view) && states.at(-1)?.state !== 'replica'
-        && states.some(({ state }) => state !== 'down')).map(({ view }) => view.name);
+      const missing = this.nodes
+        .filter(
+          ({ view, states }) =>
+            !serving.includes(view) &&
+            states.at(-1)?.state !== 'replica' &&
+            states.some(({ state }) => state !== 'down'),
+        )
+        .map(({ view }) => view.name);
       return measured({ state: 'degraded', replicas, inSync, missing });
     }
     if (degradedAtMs === null && wholeSinceMs <= firstFaultMs) return measured({ state: 'kept' });
@@ -89,19 +105,34 @@ export class NodeLog {
 
   /** `primary`: the running primary with the node's replication ID, if there is one. */
   private stateOf(view: NodeView, primary: Logged | undefined): NodeState {
-    const { process: { state }, role, sync, offset } = view;
+    const {
+      process: { state },
+      role,
+      sync,
+      offset,
+    } = view;
     if (state === 'dead' || role === null) return 'down';
     if (state === 'paused') return 'paused';
     if (role === 'primary') return 'primary';
-    return sync === 'connected' && primary !== undefined && offset >= (primary.offsets[0] ?? 0) && !this.isCut(view, primary.view) ? 'replica' : 'stale';
+    return sync === 'connected' &&
+      primary !== undefined &&
+      offset >= (primary.offsets[0] ?? 0) &&
+      !this.isCut(view, primary.view)
+      ? 'replica'
+      : 'stale';
   }
 }
 
 const configuredReplicas = ({ cluster, processes, machines }: Topology): number => {
   if (cluster !== undefined) {
     const { parts, create, replicas } = cluster;
-    return parts?.filter(({ kind }) => kind === 'replica').length ?? create.length - Math.floor(create.length / (replicas + 1));
+    return (
+      parts?.filter(({ kind }) => kind === 'replica').length ??
+      create.length - Math.floor(create.length / (replicas + 1))
+    );
   }
   const spares = new Set(machines.filter(({ pod }) => pod?.isSpare === true).map(({ name }) => name));
-  return processes.filter((process) => process.kind === 'redis' && !spares.has(process.machine) && directiveOf(process, 'replicaof') !== null).length;
+  return processes.filter(
+    (process) => process.kind === 'redis' && !spares.has(process.machine) && directiveOf(process, 'replicaof') !== null,
+  ).length;
 };

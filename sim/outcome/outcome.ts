@@ -1,8 +1,10 @@
 /**
- * The outcome of a run: what was lost, for how long clients had no service, when redundancy was restored, and what was assumed.
- * It is computed once. The terminal, JSON, requirements, the library and the web UI render it and compute nothing themselves.
+ * The outcome of a run: what was lost, for how long clients had no service, when redundancy was restored, and what was
+ * assumed. It is computed once. The terminal, JSON, requirements, the library and the web UI render it and compute
+ * nothing themselves.
  *
- * Always holds: a quantity that was not measured has no value, and a downtime that did not end has no length. Times are virtual ms.
+ * Always holds: a quantity that was not measured has no value, and a downtime that did not end has no length. Times are
+ * virtual ms.
  */
 import { type Phrase, inWords } from '../text/phrase.ts';
 import type { Omission } from '../topology/topology.ts';
@@ -14,7 +16,9 @@ export interface Statement {
 }
 
 /** A quantity, or the reason why it is unknown. */
-export type Measurement<Value> = { readonly measured: true; readonly value: Value } | { readonly measured: false; readonly reason: Statement };
+export type Measurement<Value> =
+  | { readonly measured: true; readonly value: Value }
+  | { readonly measured: false; readonly reason: Statement };
 
 /**
  * What was lost, in terms that do not depend on the length of the run:
@@ -27,7 +31,10 @@ export type Measurement<Value> = { readonly measured: true; readonly value: Valu
  */
 export type LossExtent = 'none' | 'recent' | 'isolated' | 'snapshot' | 'evicted' | 'scattered' | 'shard' | 'dataset';
 
-/** The acknowledged writes that are gone. If a run lost data more than once, all but `writes` and `losses` describe the worst loss. */
+/**
+ * The acknowledged writes that are gone. If a run lost data more than once, all but `writes` and `losses` describe the
+ * worst loss.
+ */
 export interface DataLoss {
   readonly extent: LossExtent;
   readonly writes: number;
@@ -35,17 +42,25 @@ export interface DataLoss {
   readonly losses: number;
   /** From the first lost write to the last, in this run. */
   readonly spanMs: number;
-  /** How many ms of writes such a loss can take (the recovery point objective that it meets). Null: there is no bound. */
+  /**
+   * How many ms of writes such a loss can take (the recovery point objective that it meets). Null: there is no bound.
+   */
   readonly rpoMs: number | null;
   /** The server that had acknowledged the writes; null if none were lost. */
   readonly node: string | null;
   readonly clients: readonly string[];
 }
 
-/** The time without service. A write that is refused, unanswered for a second, or acknowledged and then discarded is not service. */
+/**
+ * The time without service. A write that is refused, unanswered for a second, or acknowledged and then discarded is not
+ * service.
+ */
 export type Downtime =
   | { readonly recovery: 'uninterrupted' | 'recovered'; readonly totalMs: number }
-  /** Service returned only in the recovery phase, after all faults had been ended. `otherMs`: the length of all other outages. */
+  /**
+   * Service returned only in the recovery phase, after all faults had been ended. `otherMs`: the length of all other
+   * outages.
+   */
   | { readonly recovery: 'afterRepair'; readonly sinceMs: number; readonly untilMs: number; readonly otherMs: number }
   | { readonly recovery: 'never'; readonly sinceMs: number; readonly otherMs: number };
 
@@ -55,13 +70,19 @@ export interface Span {
   readonly toMs: number | null;
 }
 
-/** Clients that had the same service: those of a zone, one client that differs from its zone, or one instance of an application. */
+/**
+ * Clients that had the same service: those of a zone, one client that differs from its zone, or one instance of an
+ * application.
+ */
 export interface ClientGroup {
   readonly kind: 'zone' | 'client' | 'application';
   readonly name: string;
   /** The clients and availability probes in it. */
   readonly members: readonly string[];
-  /** A fault isolated these clients, or hit their own machine. They are reported, but do not count for the deployment's downtime. */
+  /**
+   * A fault isolated these clients, or hit their own machine. They are reported, but do not count for the deployment's
+   * downtime.
+   */
   readonly isCutOff: boolean;
   readonly downtime: Measurement<Downtime>;
   readonly outages: readonly Span[];
@@ -84,7 +105,12 @@ export type Redundancy =
   /** `isAfterRepair`: only in the recovery phase, after all faults had been ended. */
   | { readonly state: 'restored'; readonly atMs: number; readonly afterMs: number; readonly isAfterRepair: boolean }
   /** `missing`: the data nodes that are down or out of sync at the end. */
-  | { readonly state: 'degraded'; readonly replicas: number; readonly inSync: number; readonly missing: readonly string[] };
+  | {
+      readonly state: 'degraded';
+      readonly replicas: number;
+      readonly inSync: number;
+      readonly missing: readonly string[];
+    };
 
 /** What the result assumes. */
 export interface Scope {

@@ -13,13 +13,21 @@ export interface Partition extends Span {
 export const partitionsOf = (strikes: readonly StrikeReport[], durationMs: number): readonly Partition[] =>
   strikes.flatMap(({ entry, atMs, resolved }) => {
     if (entry.do !== 'partition' || atMs === null || resolved === null) return [];
-    const heals = strikes.flatMap((other) => (other.entry.do === HEAL && other.atMs !== null && other.atMs >= atMs ? [other.atMs] : []));
-    const toMs = Math.min(atMs + (entry.forMs ?? Infinity), atMs < durationMs ? durationMs : Infinity, ...heals, Number.MAX_SAFE_INTEGER);
+    const heals = strikes.flatMap((other) =>
+      other.entry.do === HEAL && other.atMs !== null && other.atMs >= atMs ? [other.atMs] : [],
+    );
+    const toMs = Math.min(
+      atMs + (entry.forMs ?? Infinity),
+      atMs < durationMs ? durationMs : Infinity,
+      ...heals,
+      Number.MAX_SAFE_INTEGER,
+    );
     return [{ fromMs: atMs, toMs, sides: resolved.split(' | ').map((side) => side.split(' ')) }];
   });
 
 /** The index of the machine's side; -1 if it is on none, and so reaches all. */
-export const sideOf = ({ sides }: Partition, machine: string): number => sides.findIndex((side) => side.includes(machine));
+export const sideOf = ({ sides }: Partition, machine: string): number =>
+  sides.findIndex((side) => side.includes(machine));
 
 export const separates = (partition: Partition, left: string, right: string): boolean => {
   const [one, other] = [sideOf(partition, left), sideOf(partition, right)];

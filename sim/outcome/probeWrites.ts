@@ -1,4 +1,7 @@
-/** Where the writes of availability probes were executed. The ledger does not follow them, but a discarded one must not count as service. */
+/**
+ * Where the writes of availability probes were executed. The ledger does not follow them, but a discarded one must not
+ * count as service.
+ */
 import type { Bytes, WriteNote } from '../../engine/index.ts';
 import type { NodeView } from '../check/views/nodeView.ts';
 import { type ProbeRecord, probeKey } from '../client/probe.ts';

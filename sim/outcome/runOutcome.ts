@@ -21,23 +21,40 @@ export interface RunEnd {
 export const outcomeOf = (world: World, { serving, endMs, restarted }: RunEnd, events: Events): RunOutcome => {
   const { scenario, history } = world;
   const { strikes, ledger } = events;
-  const done = strikes.filter((strike): strike is StrikeReport & { atMs: number; resolved: string } => strike.atMs !== null && strike.resolved !== null);
+  const done = strikes.filter(
+    (strike): strike is StrikeReport & { atMs: number; resolved: string } =>
+      strike.atMs !== null && strike.resolved !== null,
+  );
   const partitions = partitionsOf(strikes, scenario.durationMs);
   const ended: Ended = { world, serving, partitions, endMs, firstStepMs: Math.min(...done.map(({ atMs }) => atMs)) };
-  const unfollowed = [...new Set(history.calls.filter(({ what }) => what !== 'read').map(({ client }) => client))].sort();
+  const unfollowed = [
+    ...new Set(history.calls.filter(({ what }) => what !== 'read').map(({ client }) => client)),
+  ].sort();
   const facts = {
     data: dataLossOf({
-      ledger, writes: acknowledgedWrites(ended, ledger), probed: ledger.lost === 0 ? [] : probedWrites(ended), crashed: world.nodeLog.crashed,
-      unfollowed, partitions, topology: scenario.topology,
+      ledger,
+      writes: acknowledgedWrites(ended, ledger),
+      probed: ledger.lost === 0 ? [] : probedWrites(ended),
+      crashed: world.nodeLog.crashed,
+      unfollowed,
+      partitions,
+      topology: scenario.topology,
     }),
     availability: availabilityOf({
       // A probe that never ran, as in a cluster that was never created, has seen no service.
-      probes: world.probes.filter(({ write }) => write.successes + write.failures > 0).map((probe) => probeService(ended, probe)),
-      clients: clientServices(ended), apps: world.apps.map((app) => appService(ended, app)),
-      partitions, targets: new Set(done.filter(({ entry }) => entry.do === 'power').map(({ resolved }) => resolved)), repairMs: scenario.durationMs, endMs,
+      probes: world.probes
+        .filter(({ write }) => write.successes + write.failures > 0)
+        .map((probe) => probeService(ended, probe)),
+      clients: clientServices(ended),
+      apps: world.apps.map((app) => appService(ended, app)),
+      partitions,
+      targets: new Set(done.filter(({ entry }) => entry.do === 'power').map(({ resolved }) => resolved)),
+      repairMs: scenario.durationMs,
+      endMs,
     }),
     redundancy: world.nodeLog.redundancy(ended.firstStepMs, scenario.durationMs, serving.primaries),
-    scope: scopeOf(scenario), restarted,
+    scope: scopeOf(scenario),
+    restarted,
   };
   return { ...facts, summary: summarise(facts, events) };
 };

@@ -1,12 +1,30 @@
-/** The summary of a run, one line for each topic: what was injected, what was lost, for how long, why, and what the result assumes. */
+/**
+ * The summary of a run, one line for each topic: what was injected, what was lost, for how long, why, and what the
+ * result assumes.
+ */
 import { type Phrase, type Wording, allOf, phrase } from '../text/phrase.ts';
 import type { RunReport } from '../report.ts';
 import { worstGroup } from './availability.ts';
 import { groupBy } from '../groupBy.ts';
-import { type Availability, type ClientGroup, type RunOutcome, type RunTopic, type SummaryLine, statement } from './outcome.ts';
+import {
+  type Availability,
+  type ClientGroup,
+  type RunOutcome,
+  type RunTopic,
+  type SummaryLine,
+  statement,
+} from './outcome.ts';
 import { compareSeverity, downtimeSeverity } from './severity.ts';
 import { LATE_MS, covers } from './spans.ts';
-import { described, downtimePhrase, extentPhrase, instant, listed, redundancyPhrase, scopePhrase } from '../text/wording.ts';
+import {
+  described,
+  downtimePhrase,
+  extentPhrase,
+  instant,
+  listed,
+  redundancyPhrase,
+  scopePhrase,
+} from '../text/wording.ts';
 
 type Facts = Omit<RunOutcome, 'summary'>;
 /** What a summary needs of the report. */
@@ -23,37 +41,72 @@ export const summarise = (facts: Facts, events: Events): readonly Line[] => {
   const cause = causeOf(facts, events);
   const omitted = [...new Set(scope.omissions.map(({ name }) => name))];
   return [
-    line('faults', 'neutral', faultsOf(events)), dataLine(facts, events), downtimeLine(facts.availability),
+    line('faults', 'neutral', faultsOf(events)),
+    dataLine(facts, events),
+    downtimeLine(facts.availability),
     ...(cause === null ? [] : [line('cause', 'neutral', phrase('summary.cause', { cause }))]),
-    line('redundancy', redundancy.measured && redundancy.value.state !== 'degraded' ? 'neutral' : 'warning', phrase('summary.redundancy', { state: described(redundancy, redundancyPhrase) })),
-    line('scope', omitted.length === 0 ? 'neutral' : 'warning',
-      phrase(omitted.length === 0 ? 'summary.scope' : 'summary.scopeOmitting', { scope: scopePhrase(scope), names: omitted.join(', ') })),
+    line(
+      'redundancy',
+      redundancy.measured && redundancy.value.state !== 'degraded' ? 'neutral' : 'warning',
+      phrase('summary.redundancy', { state: described(redundancy, redundancyPhrase) }),
+    ),
+    line(
+      'scope',
+      omitted.length === 0 ? 'neutral' : 'warning',
+      phrase(omitted.length === 0 ? 'summary.scope' : 'summary.scopeOmitting', {
+        scope: scopePhrase(scope),
+        names: omitted.join(', '),
+      }),
+    ),
   ];
 };
 
 /** Equal steps that follow each other are named once. */
 const faultsOf = ({ strikes }: Events): Phrase => {
-  const done = strikes.flatMap(({ entry, atMs, resolved }) => (atMs === null || resolved === null ? [] : [{ what: entry.do, atMs, resolved }]))
+  const done = strikes
+    .flatMap(({ entry, atMs, resolved }) =>
+      atMs === null || resolved === null ? [] : [{ what: entry.do, atMs, resolved }],
+    )
     .sort((left, right) => left.atMs - right.atMs);
   const steps = groupBy(done, ({ what, atMs }) => `${what} ${atMs}`).map((same) => {
     const [{ what, atMs }] = same;
     // Of a partition the smallest side.
-    const targets = same.flatMap(({ resolved }) => resolved.split(' | ').map((side) => side.split(' ')).sort((left, right) => left.length - right.length)[0] ?? []);
+    const targets = same.flatMap(
+      ({ resolved }) =>
+        resolved
+          .split(' | ')
+          .map((side) => side.split(' '))
+          .sort((left, right) => left.length - right.length)[0] ?? [],
+    );
     return phrase('summary.step', { what, targets: listed([...new Set(targets)]), at: instant(atMs) });
   });
   return steps.length === 0 ? phrase('summary.noFaults') : phrase('summary.faults', { steps: listed(steps, 2) });
 };
 
 const dataLine = ({ data, restarted }: Facts, { ledger: { acknowledged } }: Events): Line => {
-  const loss = described(data, (value) => (value.extent === 'none' ? phrase('loss.none', { acknowledged })
-    : phrase(value.losses > 1 ? 'loss.several' : 'loss.some', { count: value.writes, losses: value.losses, acknowledged, extent: extentPhrase(value) })));
+  const loss = described(data, (value) =>
+    value.extent === 'none'
+      ? phrase('loss.none', { acknowledged })
+      : phrase(value.losses > 1 ? 'loss.several' : 'loss.some', {
+          count: value.writes,
+          losses: value.losses,
+          acknowledged,
+          extent: extentPhrase(value),
+        }),
+  );
   const told = restarted.length === 0 ? loss : phrase('loss.afterRestart', { loss, nodes: listed(restarted) });
-  return line('data', !data.measured ? 'warning' : data.value.extent === 'none' ? 'good' : 'bad', phrase('summary.data', { loss: told }));
+  return line(
+    'data',
+    !data.measured ? 'warning' : data.value.extent === 'none' ? 'good' : 'bad',
+    phrase('summary.data', { loss: told }),
+  );
 };
 
 /** Groups that never recovered come first; groups with the same downtime are named together. */
 const downtimeLine = ({ downtime, groups }: Availability): Line => {
-  const sorted = [...groups].sort((left, right) => compareSeverity(downtimeSeverity(right.downtime), downtimeSeverity(left.downtime)));
+  const sorted = [...groups].sort((left, right) =>
+    compareSeverity(downtimeSeverity(right.downtime), downtimeSeverity(left.downtime)),
+  );
   const alike: ClientGroup[][] = [];
   for (const group of sorted) {
     const last = alike.at(-1);
@@ -65,37 +118,76 @@ const downtimeLine = ({ downtime, groups }: Availability): Line => {
     const time = described(first.downtime, downtimePhrase);
     const told = first.discarded.length === 0 ? time : phrase('downtime.discarded', { time });
     if (alike.length === 1 || !first.downtime.measured) return told;
-    return phrase('downtime.ofGroups', { time: told, groups: listed(same.map(({ kind, name }) => (kind === 'zone' ? phrase('group.zone', { name }) : name))) });
+    return phrase('downtime.ofGroups', {
+      time: told,
+      groups: listed(same.map(({ kind, name }) => (kind === 'zone' ? phrase('group.zone', { name }) : name))),
+    });
   });
   const [worst] = sorted;
   const [rank, amount] = downtimeSeverity(worst?.downtime ?? downtime);
-  const shown = parts.length === 0 ? described(downtime, downtimePhrase)
-    : allOf([...parts.slice(0, GROUPS_MAX), ...(parts.length > GROUPS_MAX ? [phrase('downtime.others')] : [])]);
-  return line('downtime', rank > 1 ? 'bad' : rank === 1 || amount > 0 ? 'warning' : 'good', phrase('summary.downtime', { downtime: shown }));
+  const shown =
+    parts.length === 0
+      ? described(downtime, downtimePhrase)
+      : allOf([...parts.slice(0, GROUPS_MAX), ...(parts.length > GROUPS_MAX ? [phrase('downtime.others')] : [])]);
+  return line(
+    'downtime',
+    rank > 1 ? 'bad' : rank === 1 || amount > 0 ? 'warning' : 'good',
+    phrase('summary.downtime', { downtime: shown }),
+  );
 };
 
 const isSimilar = (left: ClientGroup, right: ClientGroup): boolean => {
-  const [[rank, amount], [otherRank, otherAmount]] = [downtimeSeverity(left.downtime), downtimeSeverity(right.downtime)];
-  return left.downtime.measured && rank === otherRank && Math.abs(amount - otherAmount) < LATE_MS / 2 && (left.discarded.length === 0) === (right.discarded.length === 0);
+  const [[rank, amount], [otherRank, otherAmount]] = [
+    downtimeSeverity(left.downtime),
+    downtimeSeverity(right.downtime),
+  ];
+  return (
+    left.downtime.measured &&
+    rank === otherRank &&
+    Math.abs(amount - otherAmount) < LATE_MS / 2 &&
+    (left.discarded.length === 0) === (right.discarded.length === 0)
+  );
 };
 
-/** The most frequent cause of the loss; otherwise a violated invariant; otherwise what ended the downtime, or kept it from ending. */
-const causeOf = ({ availability }: Facts, { ledger, failovers = [], verdicts, addresses = {}, clients = [] }: Events): Wording | null => {
-  const [[lost] = [], ...others] = [...groupBy(ledger.lostWrites, ({ cause }) => cause)].sort((left, right) => right.length - left.length);
-  if (lost !== undefined) return phrase(others.length === 0 ? 'why.lost' : 'why.mostlyLost', { cause: lost.phrase ?? lost.cause });
+/**
+ * The most frequent cause of the loss; otherwise a violated invariant; otherwise what ended the downtime, or kept it
+ * from ending.
+ */
+const causeOf = (
+  { availability }: Facts,
+  { ledger, failovers = [], verdicts, addresses = {}, clients = [] }: Events,
+): Wording | null => {
+  const [[lost] = [], ...others] = [...groupBy(ledger.lostWrites, ({ cause }) => cause)].sort(
+    (left, right) => right.length - left.length,
+  );
+  if (lost !== undefined)
+    return phrase(others.length === 0 ? 'why.lost' : 'why.mostlyLost', { cause: lost.phrase ?? lost.cause });
   const violated = verdicts.filter(({ verdict }) => verdict === 'violated');
   const explained = violated.find(({ name }) => name === 'service-restored') ?? violated[0];
   if (explained !== undefined) {
-    return phrase('why.violated', { check: explained.name, detail: explained.excusePhrase ?? explained.excuse ?? explained.phrase ?? explained.detail });
+    return phrase('why.violated', {
+      check: explained.name,
+      detail: explained.excusePhrase ?? explained.excuse ?? explained.phrase ?? explained.detail,
+    });
   }
   const worst = worstGroup(availability.groups);
-  const errors = worst?.kind === 'client' && availability.groups.length > 1 ? clients.find(({ name }) => name === worst.name)?.errors : undefined;
+  const errors =
+    worst?.kind === 'client' && availability.groups.length > 1
+      ? clients.find(({ name }) => name === worst.name)?.errors
+      : undefined;
   const [error] = Object.entries(errors ?? {}).sort(([, left], [, right]) => right - left)[0] ?? [];
   if (worst !== undefined && error !== undefined) return phrase('why.clientFails', { client: worst.name, error });
   const outages = worst?.downtime.measured === true ? worst.outages : [];
   const switched = failovers.filter(({ switchedMs }) => switchedMs !== null);
-  const failover = switched.find(({ switchedMs }) => outages.some((span) => covers({ ...span, toMs: span.toMs === null ? null : span.toMs + LATE_MS }, switchedMs ?? 0)));
+  const failover = switched.find(({ switchedMs }) =>
+    outages.some((span) => covers({ ...span, toMs: span.toMs === null ? null : span.toMs + LATE_MS }, switchedMs ?? 0)),
+  );
   if (failover === undefined) return outages.length === 0 || switched.length > 0 ? null : phrase('why.noFailover');
-  const promoted = 'replica' in failover ? failover.replica : addresses[failover.chosen ?? ''] ?? failover.chosen ?? '?';
-  return phrase('why.failover', { began: instant(failover.atMs), node: promoted, at: instant(failover.switchedMs ?? 0) });
+  const promoted =
+    'replica' in failover ? failover.replica : (addresses[failover.chosen ?? ''] ?? failover.chosen ?? '?');
+  return phrase('why.failover', {
+    began: instant(failover.atMs),
+    node: promoted,
+    at: instant(failover.switchedMs ?? 0),
+  });
 };

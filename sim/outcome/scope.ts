@@ -4,11 +4,17 @@ import type { ResolvedScenario } from '../scenario.ts';
 import { VERSION_DEFAULT } from '../topology/topology.ts';
 import type { Scope } from './outcome.ts';
 
-export const scopeOf = ({ topology: { processes, machines, chart, omissions = [] }, workload }: Pick<ResolvedScenario, 'topology' | 'workload'>): Scope => {
+export const scopeOf = ({
+  topology: { processes, machines, chart, omissions = [] },
+  workload,
+}: Pick<ResolvedScenario, 'topology' | 'workload'>): Scope => {
   const used = machines.filter(({ pod }) => pod?.isSpare !== true);
   return {
-    versions: [...new Set(processes.map(({ version = VERSION_DEFAULT }) => version))].sort(), chart: chart ?? null,
-    machines: new Set(used.map(({ name, host = name }) => host)).size, zones: new Set(used.map(({ zone }) => zone)).size,
-    operationsPerSecond: workload.clients.reduce((sum, client) => sum + rateRange(client)[1], 0), omissions,
+    versions: [...new Set(processes.map(({ version = VERSION_DEFAULT }) => version))].sort(),
+    chart: chart ?? null,
+    machines: new Set(used.map(({ name, host = name }) => host)).size,
+    zones: new Set(used.map(({ zone }) => zone)).size,
+    operationsPerSecond: workload.clients.reduce((sum, client) => sum + rateRange(client)[1], 0),
+    omissions,
   };
 };

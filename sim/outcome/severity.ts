@@ -29,4 +29,7 @@ export const compareSeverity = (left: Severity, right: Severity): number => left
 
 /** The first of the most harmful; undefined if there are no items. */
 export const worstOf = <Item>(items: readonly Item[], severityOf: (item: Item) => Severity): Item | undefined =>
-  items.reduce<Item | undefined>((worst, item) => (worst === undefined || compareSeverity(severityOf(item), severityOf(worst)) > 0 ? item : worst), undefined);
+  items.reduce<Item | undefined>(
+    (worst, item) => (worst === undefined || compareSeverity(severityOf(item), severityOf(worst)) > 0 ? item : worst),
+    undefined,
+  );

@@ -1,7 +1,10 @@
 /** Periods without service: how they follow from a client's writes, and their sums. */
 import type { Span } from './outcome.ts';
 
-/** A client that waited longer than this for a reply had no service meanwhile. Availability probes give up after the same time. */
+/**
+ * A client that waited longer than this for a reply had no service meanwhile. Availability probes give up after the
+ * same time.
+ */
 export const LATE_MS = 1000;
 
 export interface Attempt {
@@ -12,7 +15,10 @@ export interface Attempt {
   readonly discardedMs?: number;
 }
 
-/** An outage lasts from the first write that was not served to the acknowledgement of the next one that was. `attempts` are in the order of sending. */
+/**
+ * An outage lasts from the first write that was not served to the acknowledgement of the next one that was. `attempts`
+ * are in the order of sending.
+ */
 export const outagesOf = (attempts: readonly Attempt[], lateMs: number = LATE_MS): readonly Span[] => {
   const spans: Span[] = [];
   let since: number | null = null;
@@ -32,7 +38,7 @@ export const discardedSpans = (attempts: readonly Attempt[]): readonly Span[] =>
   for (const { sentMs, discardedMs } of attempts) {
     if (discardedMs === undefined) open = null;
     else if (open !== null && sentMs - open.toMs <= LATE_MS) open.toMs = discardedMs;
-    else spans.push(open = { fromMs: sentMs, toMs: discardedMs });
+    else spans.push((open = { fromMs: sentMs, toMs: discardedMs }));
   }
   return spans;
 };
@@ -56,6 +62,8 @@ export const after = (spans: readonly Span[], fromMs: number): readonly Span[] =
 
 /** Their length between two times, in whole ms. `spans` must not overlap. */
 export const lengthWithin = (spans: readonly Span[], fromMs: number, toMs: number): number =>
-  Math.ceil(spans.reduce((sum, span) => sum + Math.max(0, Math.min(endOf(span), toMs) - Math.max(span.fromMs, fromMs)), 0));
+  Math.ceil(
+    spans.reduce((sum, span) => sum + Math.max(0, Math.min(endOf(span), toMs) - Math.max(span.fromMs, fromMs)), 0),
+  );
 
 export const covers = (span: Span, atMs: number): boolean => span.fromMs <= atMs && atMs < endOf(span);

@@ -1,8 +1,8 @@
 /**
  * Random draws that depend on a thing, not on an order: the latency and loss of a segment, or the time of a sync.
  *
- * Such a draw is a hash of the thing's identity. So if a message, a fault or a client is taken away, all other draws stay the same.
- * Shrinking and A/B comparisons need that.
+ * Such a draw is a hash of the thing's identity. So if a message, a fault or a client is taken away, all other draws
+ * stay the same. Shrinking and A/B comparisons need that.
  */
 import { type Lanes, mix32 } from '../../engine/core/hash.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Streams of random numbers from the seed, one for each name, made when first used. So the draws of one user do not change those of
- * another. Alea by Johannes Baagøe, from `seedrandom`, seeded with `<decimal seed>/<name>`.
+ * Streams of random numbers from the seed, one for each name, made when first used. So the draws of one user do not
+ * change those of another. Alea by Johannes Baagøe, from `seedrandom`, seeded with `<decimal seed>/<name>`.
  */
 import alea from 'seedrandom/lib/alea.js';
 import { type Bytes, bytes } from '../../engine/core/bytes.ts';

@@ -1,4 +1,7 @@
-/** Whether a scenario expects something of clients and processes that it has. A limit for somebody who does not exist would always hold. */
+/**
+ * Whether a scenario expects something of clients and processes that it has. A limit for somebody who does not exist
+ * would always hold.
+ */
 import { said } from '../../engine/core/said.ts';
 import { checkPattern } from '../fault/eventPatterns.ts';
 import { isTool } from '../fault/target.ts';
@@ -7,20 +10,29 @@ import { unknownName } from '../text/nearest.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 
 /** Throws `ScenarioError` with all that is wrong. */
-export const checkExpected = ({ expects: { clients = {}, primary = [], follows = {}, logs = [], order = [] }, workload, topology }: Pick<ResolvedScenario, 'expects' | 'workload' | 'topology'>): void => {
+export const checkExpected = ({
+  expects: { clients = {}, primary = [], follows = {}, logs = [], order = [] },
+  workload,
+  topology,
+}: Pick<ResolvedScenario, 'expects' | 'workload' | 'topology'>): void => {
   const problems = new Problems();
   const nodes = topology.processes.map(({ name }) => name);
   const users = workload.clients.map(({ name }) => name);
-  for (const name of Object.keys(clients)) if (!users.includes(name)) problems.add('expects.clients', unknownName(said`client`, name, users));
-  for (const name of [primary].flat()) if (!nodes.includes(name)) problems.add('expects.primary', unknownName(said`process`, name, nodes));
-  for (const name of Object.entries(follows).flat()) if (!nodes.includes(name)) problems.add('expects.follows', unknownName(said`process`, name, nodes));
+  for (const name of Object.keys(clients))
+    if (!users.includes(name)) problems.add('expects.clients', unknownName(said`client`, name, users));
+  for (const name of [primary].flat())
+    if (!nodes.includes(name)) problems.add('expects.primary', unknownName(said`process`, name, nodes));
+  for (const name of Object.entries(follows).flat())
+    if (!nodes.includes(name)) problems.add('expects.follows', unknownName(said`process`, name, nodes));
   for (const [index, { node }] of logs.entries()) {
-    if (node !== undefined && !nodes.includes(node)) problems.add(`expects.logs[${index}].node`, unknownName(said`process`, node, nodes));
+    if (node !== undefined && !nodes.includes(node))
+      problems.add(`expects.logs[${index}].node`, unknownName(said`process`, node, nodes));
   }
   for (const [index, pattern] of order.entries()) {
     const { node } = pattern;
     checkPattern(pattern, `expects.order[${index}]`, problems);
-    if (node !== undefined && !nodes.includes(node) && !isTool(node)) problems.add(`expects.order[${index}].node`, unknownName(said`process`, node, nodes));
+    if (node !== undefined && !nodes.includes(node) && !isTool(node))
+      problems.add(`expects.order[${index}].node`, unknownName(said`process`, node, nodes));
   }
   problems.throwAll();
 };

@@ -1,6 +1,6 @@
 /**
- * What the failures of a report are about: a check, a figure out of its bounds, an entry of the plan, or a user's property. Their codes
- * tell it. Reports of version 1 have only English lines; for these the lines are parsed.
+ * What the failures of a report are about: a check, a figure out of its bounds, an entry of the plan, or a user's
+ * property. Their codes tell it. Reports of version 1 have only English lines; for these the lines are parsed.
  */
 import { RELEASED_FIGURES } from '../text/releasedWords.ts';
 import { FIGURES, type FigureName } from '../outcome/figures.ts';
@@ -12,7 +12,9 @@ export interface Failure {
   /** The line in the report. */
   readonly text: string;
   readonly kind: 'check' | 'figure' | 'entry' | 'property' | 'other';
-  /** The name of the check, the figure in words, the kind of entry, or the property's message; otherwise the whole text. */
+  /**
+   * The name of the check, the figure in words, the kind of entry, or the property's message; otherwise the whole text.
+   */
   readonly about: string;
   /** Only for figures: the value is below its bounds, not above. */
   readonly isBelow?: boolean;
@@ -24,10 +26,18 @@ export interface Failure {
 
 type Failed = Pick<RunReport, 'failures' | 'failurePhrases' | 'verdicts'>;
 
-export const failuresOf = (report: Failed): readonly Failure[] => report.failures.map((text, index) => {
-  const said = report.failurePhrases?.[index];
-  return { text, ...(said === undefined ? ofVersion1(report, text) : typeof said === 'string' ? other(text) : ofPhrase(said, text)) };
-});
+export const failuresOf = (report: Failed): readonly Failure[] =>
+  report.failures.map((text, index) => {
+    const said = report.failurePhrases?.[index];
+    return {
+      text,
+      ...(said === undefined
+        ? ofVersion1(report, text)
+        : typeof said === 'string'
+          ? other(text)
+          : ofPhrase(said, text)),
+    };
+  });
 
 type Subject = Omit<Failure, 'text'>;
 
@@ -35,7 +45,8 @@ const other = (text: string): Subject => ({ kind: 'other', about: text });
 
 /** A report names a figure in the words of the build that wrote it. */
 const ofFigure = (about: string, isBelow: boolean): Subject => {
-  const figure = FIGURES.find(({ what }) => what === about) ?? FIGURES.find(({ name }) => RELEASED_FIGURES[name] === about);
+  const figure =
+    FIGURES.find(({ what }) => what === about) ?? FIGURES.find(({ name }) => RELEASED_FIGURES[name] === about);
   return { kind: 'figure', about, isBelow, ...(figure === undefined ? {} : { figure: figure.name }) };
 };
 
@@ -43,12 +54,22 @@ const ofPhrase = (message: Phrase, text: string): Subject => {
   const { code, values } = message;
   const value = (name: string): string => String(values[name]);
   switch (code) {
-    case 'failure.unexpected': case 'failure.violated': case 'failure.unserved': return { kind: 'check', about: value('check') };
-    case 'failure.bound': return ofFigure(value('what'), Number(values['value']) < Number(values['min']));
-    case 'failure.notExercised': case 'failure.refused': case 'failure.notDone': return { kind: 'entry', about: value('entry') };
-    case 'failure.noFailover': return { kind: 'entry', about: 'kill' };
-    case 'failure.property': return { kind: 'property', about: value('wrong') };
-    default: return { ...other(text), message };
+    case 'failure.unexpected':
+    case 'failure.violated':
+    case 'failure.unserved':
+      return { kind: 'check', about: value('check') };
+    case 'failure.bound':
+      return ofFigure(value('what'), Number(values['value']) < Number(values['min']));
+    case 'failure.notExercised':
+    case 'failure.refused':
+    case 'failure.notDone':
+      return { kind: 'entry', about: value('entry') };
+    case 'failure.noFailover':
+      return { kind: 'entry', about: 'kill' };
+    case 'failure.property':
+      return { kind: 'property', about: value('wrong') };
+    default:
+      return { ...other(text), message };
   }
 };
 

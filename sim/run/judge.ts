@@ -1,9 +1,10 @@
 /**
- * Decides whether a run is OK: all expectations are met, no safety check is violated, clients were served before the first fault
- * (`check/evidence/clientsServed.ts`), some node serves at the end, and every entry of the plan had its effect. A scenario that shows the
- * opposite must say so in `expects`.
+ * Decides whether a run is OK: all expectations are met, no safety check is violated, clients were served before the
+ * first fault (`check/evidence/clientsServed.ts`), some node serves at the end, and every entry of the plan had its
+ * effect. A scenario that shows the opposite must say so in `expects`.
  *
- * Always holds: the same rules apply to simulated and real servers, and to the command line, campaigns, searches and the library.
+ * Always holds: the same rules apply to simulated and real servers, and to the command line, campaigns, searches and
+ * the library.
  */
 import type { CheckResult } from '../check/check.ts';
 import { failuresOf } from './failures.ts';
@@ -37,47 +38,76 @@ export const SAFETY_ONLY: Expectations = { verdicts: { [SERVED_CHECK]: 'any', [S
 
 /** The failed checks, a phrase each. */
 export const judge = (
-  results: readonly Judged[], expected: Expectations['verdicts'], ledger: Fates,
-): readonly Phrase[] => results.flatMap((result) => {
-  const { name: check, isSafety, verdict } = result;
-  const detail = result.phrase ?? result.detail;
-  const wanted = expected[check];
-  if (wanted === 'any') return [];
-  if (wanted !== undefined) return wanted === verdict ? [] : [phrase('failure.unexpected', {
-    check, verdict: phrase(`verdict.${verdict}`), expected: phrase(`verdict.${wanted}`), detail })];
-  if (verdict !== 'violated') return [];
-  if (isSafety) return [phrase('failure.violated', { check, detail })];
-  return check === SERVICE_CHECK && expected[EXCUSE_CHECK] === undefined ? unserved(result, ledger) : [];
-});
+  results: readonly Judged[],
+  expected: Expectations['verdicts'],
+  ledger: Fates,
+): readonly Phrase[] =>
+  results.flatMap((result) => {
+    const { name: check, isSafety, verdict } = result;
+    const detail = result.phrase ?? result.detail;
+    const wanted = expected[check];
+    if (wanted === 'any') return [];
+    if (wanted !== undefined)
+      return wanted === verdict
+        ? []
+        : [
+            phrase('failure.unexpected', {
+              check,
+              verdict: phrase(`verdict.${verdict}`),
+              expected: phrase(`verdict.${wanted}`),
+              detail,
+            }),
+          ];
+    if (verdict !== 'violated') return [];
+    if (isSafety) return [phrase('failure.violated', { check, detail })];
+    return check === SERVICE_CHECK && expected[EXCUSE_CHECK] === undefined ? unserved(result, ledger) : [];
+  });
 
 /** Without service the fates of writes are unknown. */
 const unserved = (
-  { name, detail, phrase: own, excuse }: Judged, { acknowledged, unknown }: Fates,
+  { name, detail, phrase: own, excuse }: Judged,
+  { acknowledged, unknown }: Fates,
 ): readonly Phrase[] => {
   const isAllUnknown = acknowledged > 0 && unknown === acknowledged;
   if (excuse !== undefined && !isAllUnknown) return [];
   const said = own ?? detail;
   const because = excuse === undefined ? said : phrase('failure.because', { detail: said, why: excuse });
-  return [phrase('failure.unserved', {
-    check: name, detail: isAllUnknown ? phrase('failure.fatesUnknown', { detail: because, count: acknowledged }) : because })];
+  return [
+    phrase('failure.unserved', {
+      check: name,
+      detail: isAllUnknown ? phrase('failure.fatesUnknown', { detail: because, count: acknowledged }) : because,
+    }),
+  ];
 };
 
 /** The figures that the scenario sets bounds for. */
-export const boundsOf = (run: Measured, expects: Expectations): readonly BoundReport[] => FIGURES.flatMap(({ name, what, of }) => {
-  const bounds = expects[name];
-  return bounds === undefined ? [] : [{ name, what, value: of(run) ?? 0, min: bounds.min ?? null, max: bounds.max ?? null }];
-});
+export const boundsOf = (run: Measured, expects: Expectations): readonly BoundReport[] =>
+  FIGURES.flatMap(({ name, what, of }) => {
+    const bounds = expects[name];
+    return bounds === undefined
+      ? []
+      : [{ name, what, value: of(run) ?? 0, min: bounds.min ?? null, max: bounds.max ?? null }];
+  });
 
-export const isWithin = ({ value, min, max }: BoundReport): boolean => value >= (min ?? -Infinity) && value <= (max ?? Infinity);
+export const isWithin = ({ value, min, max }: BoundReport): boolean =>
+  value >= (min ?? -Infinity) && value <= (max ?? Infinity);
 
 /** The figures out of their bounds, a phrase each. */
-export const boundFailures = (bounds: readonly BoundReport[]): readonly Phrase[] => bounds.filter((bound) => !isWithin(bound))
-  .map(({ what, value, min, max }) => phrase('failure.bound', { what, value, min: min ?? 0, max: max ?? phrase('failure.any') }));
+export const boundFailures = (bounds: readonly BoundReport[]): readonly Phrase[] =>
+  bounds
+    .filter((bound) => !isWithin(bound))
+    .map(({ what, value, min, max }) =>
+      phrase('failure.bound', { what, value, min: min ?? 0, max: max ?? phrase('failure.any') }),
+    );
 
 /** A downtime that was not measured, or that never ended, is below no bound. */
-export const downtimeFailures = ({ availability: { downtime } }: RunOutcome, { downtimeMs }: Expectations): readonly Phrase[] =>
-  (downtimeMs?.max === undefined || (downtime.measured && downtime.value.recovery !== 'never') ? []
-    : [phrase('failure.downtimeUnbounded', { downtime: described(downtime, downtimePhrase) })]);
+export const downtimeFailures = (
+  { availability: { downtime } }: RunOutcome,
+  { downtimeMs }: Expectations,
+): readonly Phrase[] =>
+  downtimeMs?.max === undefined || (downtime.measured && downtime.value.recovery !== 'never')
+    ? []
+    : [phrase('failure.downtimeUnbounded', { downtime: described(downtime, downtimePhrase) })];
 
 /** What can be expected of the end of a run beside its figures. */
 export interface Ending {
@@ -93,28 +123,52 @@ export interface Ending {
 }
 
 /** What is otherwise than expected of the primary, its replicas, single clients, and logs. */
-export const endingFailures = ({ primaries, follows, clients, order, logged }: Ending, { primary, follows: leaders = {}, clients: expected = {}, logs = [] }: Expectations): readonly Wording[] => {
+export const endingFailures = (
+  { primaries, follows, clients, order, logged }: Ending,
+  { primary, follows: leaders = {}, clients: expected = {}, logs = [] }: Expectations,
+): readonly Wording[] => {
   const outside = (value: number, { min = 0, max }: Bounds): boolean => value < min || value > (max ?? Infinity);
-  const limits = ({ min = 0, max }: Bounds): { readonly min: number; readonly max: number | Phrase } => ({ min, max: max ?? phrase('failure.any') });
+  const limits = ({ min = 0, max }: Bounds): { readonly min: number; readonly max: number | Phrase } => ({
+    min,
+    max: max ?? phrase('failure.any'),
+  });
   const wanted = primary === undefined ? null : [primary].flat().sort().join(', ');
   const found = [...primaries].sort().join(', ');
   return [
-    ...(wanted === null || wanted === found ? [] : [phrase('failure.primary', { found: found === '' ? phrase('failure.nobody') : found, expected: wanted })]),
+    ...(wanted === null || wanted === found
+      ? []
+      : [phrase('failure.primary', { found: found === '' ? phrase('failure.nobody') : found, expected: wanted })]),
     ...Object.entries(leaders).flatMap(([node, leader]) => {
       const followed = follows.get(node) ?? null;
-      return followed === leader ? [] : [phrase('failure.follows', { node, found: followed ?? phrase('failure.nobody'), expected: leader })];
+      return followed === leader
+        ? []
+        : [phrase('failure.follows', { node, found: followed ?? phrase('failure.nobody'), expected: leader })];
     }),
     ...Object.entries(expected).flatMap(([name, { outageMs, errors = {} }]): readonly Wording[] => {
       const client = clients.find((one) => one.name === name);
-      return client === undefined ? [] : [
-        ...(outageMs === undefined || !outside(client.outageMs, outageMs) ? [] : [phrase('failure.clientOutage', { client: name, value: client.outageMs, ...limits(outageMs) })]),
-        ...Object.entries(errors).filter(([error, bounds]) => outside(client.errors[error] ?? 0, bounds))
-          .map(([error, bounds]) => phrase('failure.clientErrors', { client: name, error, value: client.errors[error] ?? 0, ...limits(bounds) })),
-      ];
+      return client === undefined
+        ? []
+        : [
+            ...(outageMs === undefined || !outside(client.outageMs, outageMs)
+              ? []
+              : [phrase('failure.clientOutage', { client: name, value: client.outageMs, ...limits(outageMs) })]),
+            ...Object.entries(errors)
+              .filter(([error, bounds]) => outside(client.errors[error] ?? 0, bounds))
+              .map(([error, bounds]) =>
+                phrase('failure.clientErrors', {
+                  client: name,
+                  error,
+                  value: client.errors[error] ?? 0,
+                  ...limits(bounds),
+                }),
+              ),
+          ];
     }),
     ...logs.flatMap((log) => {
       const { text, times = { min: 1 } } = log;
-      return outside(logged(log), times) ? [phrase('failure.logged', { text, value: logged(log), ...limits(times) })] : [];
+      return outside(logged(log), times)
+        ? [phrase('failure.logged', { text, value: logged(log), ...limits(times) })]
+        : [];
     }),
     ...(order === null ? [] : [order]),
   ];
@@ -125,30 +179,52 @@ export const planFailures = (strikes: readonly StrikeReport[], { refused }: Expe
   const judged = strikes.filter(({ entry }) => entry.mayMiss !== true);
   const refusals = judged.filter((strike) => strike.refused === true);
   return [
-    ...judged.filter(({ resolved }) => resolved === null)
-      .map((strike) => phrase('failure.notExercised', { entry: strike.entry.do, outcome: strike.phrase ?? strike.outcome })),
+    ...judged
+      .filter(({ resolved }) => resolved === null)
+      .map((strike) =>
+        phrase('failure.notExercised', { entry: strike.entry.do, outcome: strike.phrase ?? strike.outcome }),
+      ),
     // If the scenario sets bounds for refused actions, the figure is judged instead.
-    ...(refused !== undefined ? [] : refusals.map((strike) => phrase('failure.refused', {
-      entry: strike.entry.do, node: strike.resolved ?? '', outcome: strike.phrase ?? strike.outcome }))),
+    ...(refused !== undefined
+      ? []
+      : refusals.map((strike) =>
+          phrase('failure.refused', {
+            entry: strike.entry.do,
+            node: strike.resolved ?? '',
+            outcome: strike.phrase ?? strike.outcome,
+          }),
+        )),
   ];
 };
 
-/** What a failed run did not test, a line each, for the head of the report. Empty if the failure is about something that was tested. */
+/**
+ * What a failed run did not test, a line each, for the head of the report. Empty if the failure is about something that
+ * was tested.
+ */
 export const untestedOf = (
   report: Pick<RunReport, 'failures' | 'failurePhrases' | 'verdicts'> & { readonly ledger: Fates },
 ): readonly string[] => untestedPhrases(report).map((line) => inWords(line));
 
 /** The same for other languages. */
-export const untestedPhrases = (report: Parameters<typeof untestedOf>[0]): readonly Phrase[] => failuresOf(report).flatMap(({ kind, about, text }, index) => {
-  const { verdicts, ledger: { acknowledged, unknown }, failurePhrases = [] } = report;
-  const said = failurePhrases[index] ?? text;
-  if (kind === 'entry') return [phrase('untested.part', { what: said })];
-  if (kind !== 'check') return [];
-  if (about === SERVED_CHECK) {
-    return verdicts.filter(({ name }) => name === SERVED_CHECK).map((verdict) => phrase('untested.all', { what: verdict.phrase ?? verdict.detail }));
-  }
-  return about === SERVICE_CHECK && acknowledged > 0 && unknown === acknowledged ? [phrase('untested.part', { what: said })] : [];
-});
+export const untestedPhrases = (report: Parameters<typeof untestedOf>[0]): readonly Phrase[] =>
+  failuresOf(report).flatMap(({ kind, about, text }, index) => {
+    const {
+      verdicts,
+      ledger: { acknowledged, unknown },
+      failurePhrases = [],
+    } = report;
+    const said = failurePhrases[index] ?? text;
+    if (kind === 'entry') return [phrase('untested.part', { what: said })];
+    if (kind !== 'check') return [];
+    if (about === SERVED_CHECK) {
+      return verdicts
+        .filter(({ name }) => name === SERVED_CHECK)
+        .map((verdict) => phrase('untested.all', { what: verdict.phrase ?? verdict.detail }));
+    }
+    return about === SERVICE_CHECK && acknowledged > 0 && unknown === acknowledged
+      ? [phrase('untested.part', { what: said })]
+      : [];
+  });
 
 /** The expected verdict of a check; null: the scenario does not name it, or does not judge it. */
 export const expectedOf = (expected: Expectations['verdicts'], name: string): Verdict | null => {
@@ -163,5 +239,10 @@ export const firedKinds = (strikes: readonly StrikeReport[]): Readonly<Record<st
 };
 
 /** When the first fault struck, in virtual ms; Infinity: there was none. Actions do not count. */
-export const firstFaultMs = (strikes: readonly StrikeReport[]): number => Math.min(Infinity, ...strikes.flatMap(
-  ({ entry, atMs, resolved }) => (atMs === null || resolved === null || findKind(entry.do)?.isFault !== true ? [] : [atMs])));
+export const firstFaultMs = (strikes: readonly StrikeReport[]): number =>
+  Math.min(
+    Infinity,
+    ...strikes.flatMap(({ entry, atMs, resolved }) =>
+      atMs === null || resolved === null || findKind(entry.do)?.isFault !== true ? [] : [atMs],
+    ),
+  );

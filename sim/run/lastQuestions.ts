@@ -1,6 +1,7 @@
 /**
- * The requests at the end of a run, sent through the network like all others. One client reads everything that was written, which also
- * tells who serves. The nodes get a moment to agree. If slots were moved, each primary is asked for its keys.
+ * The requests at the end of a run, sent through the network like all others. One client reads everything that was
+ * written, which also tells who serves. The nodes get a moment to agree. If slots were moved, each primary is asked for
+ * its keys.
  */
 import { ScenarioError, bytes, keySlot, micros } from '../../engine/index.ts';
 import { recordFinalReads } from '../check/consistency/keyHistories.ts';
@@ -45,8 +46,8 @@ export const askLast = (world: World, read: FinalReadResult): LastAnswers => {
 };
 
 /**
- * One more client reads everything that was written: from the primary that the living sentinels name, or else from the server or cluster
- * that the workload uses.
+ * One more client reads everything that was written: from the primary that the living sentinels name, or else from the
+ * server or cluster that the workload uses.
  */
 export const readBack = (world: World): FinalReadResult => {
   const result = newFinalRead();
@@ -57,20 +58,36 @@ export const readBack = (world: World): FinalReadResult => {
   const believed = world.observers.watch.primary((way.sentinel ?? way.sentinelOnce)?.name);
   const locator = believed === null ? way : directLocator(believed, way);
   const keys = [...world.ownKeys.values(), ...keptKeys(clients), ...placesOfOthers(world)];
-  const { kernel, observers: { ledger } } = world;
+  const {
+    kernel,
+    observers: { ledger },
+  } = world;
   ledger.evictions.lastReadBegins();
-  world.addClientProcess(world.freeName('reader'), clients[0]?.zone ?? 'reader', lastReader(locator, keys, result, () => kernel.now)).start();
+  world
+    .addClientProcess(
+      world.freeName('reader'),
+      clients[0]?.zone ?? 'reader',
+      lastReader(locator, keys, result, () => kernel.now),
+    )
+    .start();
   const until = kernel.now + FINAL_READ_MS * MICROS_PER_MS;
   while (!result.done && kernel.now < until) kernel.runUntil(micros(kernel.now + FINAL_STEP_MS * MICROS_PER_MS));
   return result;
 };
 
-/** In a cluster, a key of each slot with writes that are not read back (of applications, and those that expire): they are looked for where it is served. */
+/**
+ * In a cluster, a key of each slot with writes that are not read back (of applications, and those that expire): they
+ * are looked for where it is served.
+ */
 const placesOfOthers = ({ history, scenario: { topology, workload } }: World): readonly WantedKey[] => {
   if (topology.cluster === undefined) return [];
   const read = new Set(keptKeys(workload.clients).map(({ key }) => key));
   const keys = history.operations.flatMap(({ key }) => (read.has(key) ? [] : [key]));
-  return [...new Map(keys.map((key) => [keySlot(key), key] as const)).values()].map((key) => ({ key, isSet: false, isPlaceOnly: true }));
+  return [...new Map(keys.map((key) => [keySlot(key), key] as const)).values()].map((key) => ({
+    key,
+    isSet: false,
+    isPlaceOnly: true,
+  }));
 };
 
 /** The primaries that the final read found. */
@@ -85,16 +102,26 @@ const servingAfter = (world: World, { isPrimary, server, servers }: FinalReadRes
 };
 
 const directLocator = (server: string, { password }: Locator): Locator =>
-  (password === undefined ? { server } : { server, password });
+  password === undefined ? { server } : { server, password };
 
 /** If slots were moved, asks each primary for its keys; null: none was. */
 const takeInventory = (world: World): Inventory | null => {
-  const { kernel, scenario: { topology }, observers: { ledger, clusterWatch } } = world;
+  const {
+    kernel,
+    scenario: { topology },
+    observers: { ledger, clusterWatch },
+  } = world;
   if (clusterWatch.views.length === 0 || (world.toolsStarted === 0 && ledger.moves.moved === 0)) return null;
   const inventory = newInventory();
   const primaries = world.views.filter(({ isAlive, role }) => isAlive && role === 'primary');
   const places = new Map(primaries.map((view) => [view, bytes(`${view.process.machine.address}:${view.port}`)]));
-  world.addClientProcess(world.freeName('inventory'), 'reader', adminProgram(inventoryTask(places, clusterPassword(topology), inventory))).start();
+  world
+    .addClientProcess(
+      world.freeName('inventory'),
+      'reader',
+      adminProgram(inventoryTask(places, clusterPassword(topology), inventory)),
+    )
+    .start();
   const until = kernel.now + FINAL_READ_MS * MICROS_PER_MS;
   while (!inventory.done && kernel.now < until) kernel.runUntil(micros(kernel.now + FINAL_STEP_MS * MICROS_PER_MS));
   return inventory;

@@ -1,6 +1,6 @@
 /**
- * Everything that observes a world while it runs: the views of nodes, the logs of failovers, the ledger, the causes of decisions, and the
- * checks. Each note goes to those that need it.
+ * Everything that observes a world while it runs: the views of nodes, the logs of failovers, the ledger, the causes of
+ * decisions, and the checks. Each note goes to those that need it.
  */
 import { type Bytes, type CauseId, type Note, micros } from '../../engine/index.ts';
 import { causePhrase } from '../text/causeWords.ts';
@@ -33,7 +33,10 @@ import type { ExpandedScenario } from '../scenario.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { nodeTimeouts } from '../topology/clusterSetup.ts';
 
-/** A check with its `note` function, since looking that up on objects of many classes takes longer than most calls of it. */
+/**
+ * A check with its `note` function, since looking that up on objects of many classes takes longer than most calls of
+ * it.
+ */
 interface Hearer {
   readonly check: Check;
   readonly hear: NonNullable<Check['note']>;
@@ -78,7 +81,10 @@ export class Observers {
   /** How often each mark was reached, in the order in which they were first reached. */
   private readonly reached: Map<string, number> = new Map();
 
-  constructor({ scenario, kernel, history, views, sentinels, names, hindrances, statements: { always, sometimes } }: Observed, own: OwnParts) {
+  constructor(
+    { scenario, kernel, history, views, sentinels, names, hindrances, statements: { always, sometimes } }: Observed,
+    own: OwnParts,
+  ) {
     const now = (): number => kernel.now;
     this.kernel = kernel;
     this.views = views;
@@ -94,23 +100,35 @@ export class Observers {
     this.clusterWatch = new ClusterWatch({ nodes: new Map(members), hindrances, now });
     const viewOf = new Map(views.map((view) => [view.process, view]));
     this.chronicle = new Chronicle({
-      find: (place) => places.process(place), followed: (process) => viewOf.get(process)?.primary ?? null, hindrances,
-      clusterProcess: (id) => this.clusterWatch.processCalled(id), clusterName: (process) => this.clusterWatch.nameOf(process),
+      find: (place) => places.process(place),
+      followed: (process) => viewOf.get(process)?.primary ?? null,
+      hindrances,
+      clusterProcess: (id) => this.clusterWatch.processCalled(id),
+      clusterName: (process) => this.clusterWatch.nameOf(process),
     });
     this.ledger = new Ledger(history, this.tree, views);
     const equalData = new EqualOffsetEqualData();
     this.loads = new LoadsOwnPrefix(this.tree, equalData);
     const configured: ConfiguredWorld = { scenario, views, history, ledger: this.ledger, tree: this.tree, now };
     this.checks = [
-      new HistoryPrefix(this.tree), equalData, new Convergence(), new FreshReads(history, this.ledger.evictions), this.loads,
-      new AlwaysNoLoss(history, this.ledger, this.tree), new EverysecWindow(history, this.ledger, this.tree, now),
-      ...this.watch.checks, ...this.clusterWatch.checks, ...configuredChecks(configured),
-      ...consistencyChecks(history, Object.keys(scenario.expects.verdicts)), ...(own.checks ?? []).map((make) => make({ ...configured, always, sometimes })),
+      new HistoryPrefix(this.tree),
+      equalData,
+      new Convergence(),
+      new FreshReads(history, this.ledger.evictions),
+      this.loads,
+      new AlwaysNoLoss(history, this.ledger, this.tree),
+      new EverysecWindow(history, this.ledger, this.tree, now),
+      ...this.watch.checks,
+      ...this.clusterWatch.checks,
+      ...configuredChecks(configured),
+      ...consistencyChecks(history, Object.keys(scenario.expects.verdicts)),
+      ...(own.checks ?? []).map((make) => make({ ...configured, always, sometimes })),
     ];
     for (const check of this.checks) {
       const { note: hear } = check;
       if (hear === undefined) continue;
-      for (const kind of check.hears ?? []) this.hearers.set(kind, [...this.hearers.get(kind) ?? [], { check, hear }]);
+      for (const kind of check.hears ?? [])
+        this.hearers.set(kind, [...(this.hearers.get(kind) ?? []), { check, hear }]);
     }
     this.streamHearers = this.hearers.get('stream') ?? [];
     this.loggedHearers = this.hearers.get('logged') ?? [];
@@ -149,10 +167,14 @@ export class Observers {
     }
     view.note(note);
     if (kind === 'history') this.tree.add(note);
-    if (kind === 'moved' && note.stage === 'dropped') for (const one of this.views) if (one.id === note.id) one.mayDiffer = true;
-    if (kind === 'leftOut') view.leaveOut({ id: note.id, offset: note.offset, event: cause, at: this.kernel.now, key: null });
-    if (kind === 'evicted' && note.role === 'replica') view.leaveOut({ id: note.id, offset: note.offset, event: cause, at: this.kernel.now, key: note.key });
-    if (kind === 'history' && note.reason === 'full-sync') view.copied(view.primary === null ? null : this.places.node(view.primary), note);
+    if (kind === 'moved' && note.stage === 'dropped')
+      for (const one of this.views) if (one.id === note.id) one.mayDiffer = true;
+    if (kind === 'leftOut')
+      view.leaveOut({ id: note.id, offset: note.offset, event: cause, at: this.kernel.now, key: null });
+    if (kind === 'evicted' && note.role === 'replica')
+      view.leaveOut({ id: note.id, offset: note.offset, event: cause, at: this.kernel.now, key: note.key });
+    if (kind === 'history' && note.reason === 'full-sync')
+      view.copied(view.primary === null ? null : this.places.node(view.primary), note);
     this.ledger.note(view, note, cause, this.kernel.now);
     if (kind === 'replica') this.syncs.note(note);
     if (kind === 'sync') this.watch.nodes.note(view, note);
@@ -184,9 +206,18 @@ export class Observers {
   ended(process: SimProcess, end: ProcessEnd, view: NodeView | SentinelView | undefined): void {
     const { kernel } = this;
     // What the plan does is a hindrance already.
-    const what = endedByPlatform(process.name, end) ?? (end.kind === 'exit' ? causePhrase('exit', { node: process.name, status: end.status }) : null);
+    const what =
+      endedByPlatform(process.name, end) ??
+      (end.kind === 'exit' ? causePhrase('exit', { node: process.name, status: end.status }) : null);
     const { starts } = process;
-    if (what !== null) this.hindrances.add(kernel.lastId, kernel.now, what, { processes: [process], stands: () => process.starts === starts }, false);
+    if (what !== null)
+      this.hindrances.add(
+        kernel.lastId,
+        kernel.now,
+        what,
+        { processes: [process], stands: () => process.starts === starts },
+        false,
+      );
     this.chronicle.ended(process);
     if (view === undefined) return;
     if ('watched' in view) {
@@ -203,7 +234,11 @@ export class Observers {
   /** The faults since `invokedAt` that could have stopped the client's request or its answer. */
   silenced(client: SimProcess, invokedAt: number): readonly CauseId[] {
     const server = this.places.node((this.beliefs.get(client.name) ?? '') as Bytes);
-    return server === null ? [] : this.hindrances.whySilent(client, server.process, this.hindrances.lastBefore(invokedAt)).map(({ event }) => event);
+    return server === null
+      ? []
+      : this.hindrances
+          .whySilent(client, server.process, this.hindrances.lastBefore(invokedAt))
+          .map(({ event }) => event);
   }
 
   private mark(name: string): void {

@@ -21,8 +21,8 @@
  *
  * All three get `always` and `sometimes` too: `check/statements.ts`.
  *
- * What must always hold: they depend on what they are given and on nothing else (no clock, no chance, no state that outlives the
- * run), or the same seed no longer gives the same run. `Check` says when which of its functions is called.
+ * What must always hold: they depend on what they are given and on nothing else (no clock, no chance, no state that
+ * outlives the run), or the same seed no longer gives the same run. `Check` says when which of its functions is called.
  */
 import { type Bytes, type Host, NO_CAUSE } from '../../engine/index.ts';
 import type { AppHost } from '../app/appHost.ts';
@@ -59,8 +59,9 @@ export interface WorkloadContext extends Statements {
   /** Where operations are recorded, so that the ledger follows them: `recorder.history.invoke(…)` and `complete(…)`. */
   readonly recorder: Recorder;
   /**
-   * A client for the program. It goes the deployment's own way (by its sentinels, as a cluster, or to its primary) unless `options.to` says
-   * another; what it does with lost connections and failovers, `OwnClient` says. Throws `ScenarioError` where the deployment has several ways.
+   * A client for the program. It goes the deployment's own way (by its sentinels, as a cluster, or to its primary)
+   * unless `options.to` says another; what it does with lost connections and failovers, `OwnClient` says. Throws
+   * `ScenarioError` where the deployment has several ways.
    */
   connect(host: Host, options?: OwnClientOptions): OwnClient;
   /** Calls `tick` every `periodMs` of virtual time, the first time at once, until the time of workloads is over. */
@@ -89,8 +90,8 @@ export interface OwnWorkload {
 }
 
 /**
- * A program that knows nothing of the simulation, such as an application with its own packages. What it did is read off its connections, and
- * the ledger follows whatever it writes.
+ * A program that knows nothing of the simulation, such as an application with its own packages. What it did is read off
+ * its connections, and the ledger follows whatever it writes.
  */
 export interface AppWorkload {
   /** Unique in the world. */
@@ -107,7 +108,10 @@ interface Properties {
   judge(report: RunReport, statements?: Statements): string | null | undefined;
 }
 
-/** Looks at one run's report: what is wrong with it, or nothing. Campaigns hand it `always` and `sometimes`; who calls it by hand need not. */
+/**
+ * Looks at one run's report: what is wrong with it, or nothing. Campaigns hand it `always` and `sometimes`; who calls
+ * it by hand need not.
+ */
 export type Property = Properties['judge'];
 
 /** What a failure of a property is called, as if that were a check. */
@@ -120,13 +124,26 @@ export const withProperty = (property: Property | null, report: RunReport): RunR
   const wrong = property(report, book) ?? null;
   const stated = book.results(report.verdicts.map(({ name }) => name));
   const failures = [
-    ...stated.filter(({ verdict }) => verdict === 'violated').map((one) => phrase('failure.violated', { check: one.name, detail: one.phrase ?? one.detail })),
+    ...stated
+      .filter(({ verdict }) => verdict === 'violated')
+      .map((one) => phrase('failure.violated', { check: one.name, detail: one.phrase ?? one.detail })),
     ...(wrong === null ? [] : [phrase('failure.property', { check: PROPERTY_CHECK, wrong })]),
   ];
   return {
-    ...report, ok: report.ok && failures.length === 0,
-    verdicts: [...report.verdicts, ...stated.map(({ name, verdict, detail, phrase: said, comparisons = 0, isSometimes }): VerdictReport => (
-      { name, verdict, expected: null, detail, ...(said === undefined ? {} : { phrase: said }), comparisons, ...(isSometimes === undefined ? {} : { isSometimes }) }))],
+    ...report,
+    ok: report.ok && failures.length === 0,
+    verdicts: [
+      ...report.verdicts,
+      ...stated.map(({ name, verdict, detail, phrase: said, comparisons = 0, isSometimes }): VerdictReport => ({
+        name,
+        verdict,
+        expected: null,
+        detail,
+        ...(said === undefined ? {} : { phrase: said }),
+        comparisons,
+        ...(isSometimes === undefined ? {} : { isSometimes }),
+      })),
+    ],
     failures: [...report.failures, ...failures.map((failure) => inWords(failure))],
     failurePhrases: [...(report.failurePhrases ?? report.failures), ...failures],
   };

@@ -36,7 +36,11 @@ export interface RunOptions extends OwnParts {
   /** Gets what applications do, so that the run can be saved and made again without them. */
   readonly tapes?: Tapes;
   /** Gets the clients' history at the end, which is all that can be seen of real servers too. */
-  readonly onEnd?: (seen: { readonly history: History; readonly read: FinalReadResult; readonly probes: readonly ProbeRecord[] }) => void;
+  readonly onEnd?: (seen: {
+    readonly history: History;
+    readonly read: FinalReadResult;
+    readonly probes: readonly ProbeRecord[];
+  }) => void;
 }
 
 const PROGRESS_STEP_MS = 1000;
@@ -50,10 +54,14 @@ export const runScenario = (resolved: ResolvedScenario, seed: number, options: R
 };
 
 /**
- * The same in steps of about one virtual second, for callers that have other work or may stop it. Each step returns the virtual ms so
- * far. The first one throws `ScenarioError` if the scenario cannot be set up.
+ * The same in steps of about one virtual second, for callers that have other work or may stop it. Each step returns the
+ * virtual ms so far. The first one throws `ScenarioError` if the scenario cannot be set up.
  */
-export function* runInSteps(resolved: ResolvedScenario, seed: number, options: RunOptions = {}): Generator<number, RunReport> {
+export function* runInSteps(
+  resolved: ResolvedScenario,
+  seed: number,
+  options: RunOptions = {},
+): Generator<number, RunReport> {
   const scenario = expandScenario(resolved, seed);
   const world = new World(scenario, seed, plantedBugs(options.bugs ?? []), sinkOf(scenario, seed, options), options);
   const { kernel } = world;
@@ -70,24 +78,49 @@ export function* runInSteps(resolved: ResolvedScenario, seed: number, options: R
     read = readBack(world);
   }
   const answers = askLast(world, read);
-  const { views, sentinels, observers: { tree, clusterWatch } } = world;
-  const state: FinalState = { tree, views, sentinels, clusterNodes: clusterWatch.views, serving: answers.serving, settledFrom, now: kernel.now };
+  const {
+    views,
+    sentinels,
+    observers: { tree, clusterWatch },
+  } = world;
+  const state: FinalState = {
+    tree,
+    views,
+    sentinels,
+    clusterNodes: clusterWatch.views,
+    serving: answers.serving,
+    settledFrom,
+    now: kernel.now,
+  };
   options.onEnd?.({ history: world.history, read: answers.read, probes: world.probes });
-  return reportOf(world, state, answers, { seed, outageEnd, restarted, replay: options.replay ?? `npx faultline run ${scenario.name} --seed ${seed}` });
+  return reportOf(world, state, answers, {
+    seed,
+    outageEnd,
+    restarted,
+    replay: options.replay ?? `npx faultline run ${scenario.name} --seed ${seed}`,
+  });
 }
 
 export type Verification =
   | { readonly equal: true; readonly traceHash: string }
   | {
-    readonly equal: false;
-    readonly firstDifference: { readonly event: number; readonly atMs: number; readonly first: string; readonly second: string };
-    /** What an application did in one of the runs and not in the other; null: that was not it. */
-    readonly appDifference?: TapeDifference | null;
-  };
+      readonly equal: false;
+      readonly firstDifference: {
+        readonly event: number;
+        readonly atMs: number;
+        readonly first: string;
+        readonly second: string;
+      };
+      /** What an application did in one of the runs and not in the other; null: that was not it. */
+      readonly appDifference?: TapeDifference | null;
+    };
 
 /** Runs twice, and names the first event that differs. */
 export const verifyScenario = (
-  scenario: ResolvedScenario, seed: number, bugs: readonly string[] = [], own: OwnParts = {},
+  scenario: ResolvedScenario,
+  seed: number,
+  bugs: readonly string[] = [],
+  own: OwnParts = {},
 ): Verification => {
   const first = runScenario(scenario, seed, { ...own, bugs }).traceHash;
   const second = runScenario(scenario, seed, { ...own, bugs }).traceHash;
@@ -97,13 +130,17 @@ export const verifyScenario = (
   let index = 0;
   let difference = { event: 0, atMs: 0, first, second };
   let found = false;
-  runScenario(scenario, seed, { ...own, bugs, writeTrace: (line) => {
-    const other = lines[index++] ?? 'the end of the trace';
-    if (found || other === line) return;
-    found = true;
-    const record = JSON.parse(line) as { id?: number; at?: number };
-    difference = { event: record.id ?? 0, atMs: (record.at ?? 0) / MICROS_PER_MS, first: other, second: line };
-  } });
+  runScenario(scenario, seed, {
+    ...own,
+    bugs,
+    writeTrace: (line) => {
+      const other = lines[index++] ?? 'the end of the trace';
+      if (found || other === line) return;
+      found = true;
+      const record = JSON.parse(line) as { id?: number; at?: number };
+      difference = { event: record.id ?? 0, atMs: (record.at ?? 0) / MICROS_PER_MS, first: other, second: line };
+    },
+  });
   return { equal: false, firstDifference: difference, appDifference: appDifference(scenario, seed, { ...own, bugs }) };
 };
 
@@ -117,7 +154,9 @@ const appDifference = (scenario: ResolvedScenario, seed: number, options: RunOpt
 
 const sinkOf = (scenario: ExpandedScenario, seed: number, { sink, writeTrace }: RunOptions): TraceSink | null => {
   if (sink !== undefined) return sink;
-  return writeTrace === undefined ? null : new TraceWriter(writeTrace, seed, { scenario: scenario.name, plan: scenario.plan });
+  return writeTrace === undefined
+    ? null
+    : new TraceWriter(writeTrace, seed, { scenario: scenario.name, plan: scenario.plan });
 };
 
 const plantedBugs = (names: readonly string[]): Bugs => {

@@ -1,4 +1,7 @@
-/** Makes the report of a run: the figures, the entries of the plan, the verdicts, and whether all is as the scenario expects. */
+/**
+ * Makes the report of a run: the figures, the entries of the plan, the verdicts, and whether all is as the scenario
+ * expects.
+ */
 import { lanesHex } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { shortName } from '../check/causes/causeRecord.ts';
@@ -14,14 +17,33 @@ import { type Call, describeCall, describeResult } from '../client/call.ts';
 import type { History } from '../client/history.ts';
 import type { ProbeRecord } from '../client/probe.ts';
 import type { Measured } from '../outcome/figures.ts';
-import { boundFailures, boundsOf, downtimeFailures, endingFailures, expectedOf, firedKinds, judge, planFailures } from './judge.ts';
+import {
+  boundFailures,
+  boundsOf,
+  downtimeFailures,
+  endingFailures,
+  expectedOf,
+  firedKinds,
+  judge,
+  planFailures,
+} from './judge.ts';
 import type { LastAnswers } from './lastQuestions.ts';
 import { unknownName } from '../text/nearest.ts';
 import type { ClientGroup } from '../outcome/outcome.ts';
 import { outcomeOf } from '../outcome/runOutcome.ts';
 import { lengthWithin } from '../outcome/spans.ts';
 import { type Wording, inWords } from '../text/phrase.ts';
-import type { AppReport, ClientReport, EvidenceCall, LedgerReport, NodeReport, RunReport, SentinelReport, VerdictReport, ZoneOutage } from '../report.ts';
+import type {
+  AppReport,
+  ClientReport,
+  EvidenceCall,
+  LedgerReport,
+  NodeReport,
+  RunReport,
+  SentinelReport,
+  VerdictReport,
+  ZoneOutage,
+} from '../report.ts';
 import type { Expectations, ExpandedScenario, LogExpectation } from '../scenario.ts';
 import { KIND } from '../time/kinds.ts';
 import { verdictsOf } from './verdicts.ts';
@@ -38,40 +60,88 @@ interface RunFacts {
   readonly replay: string;
 }
 
-export const reportOf = (world: World, state: FinalState, answers: LastAnswers, { seed, outageEnd, restarted, replay }: RunFacts): RunReport => {
+export const reportOf = (
+  world: World,
+  state: FinalState,
+  answers: LastAnswers,
+  { seed, outageEnd, restarted, replay }: RunFacts,
+): RunReport => {
   const { scenario, kernel, sentinels, observers } = world;
   const strikes = world.plan.reports();
   const { results, ledger } = verdictsOf(world, state, answers, strikes);
   const failovers = failoversOf(world);
   const verdicts = results.map((result) => verdictReport(result, scenario.expects.verdicts));
-  const addresses = Object.fromEntries([...world.places].flatMap(([place, name]) => (name === null ? [] : [[place, name]])));
+  const addresses = Object.fromEntries(
+    [...world.places].flatMap(([place, name]) => (name === null ? [] : [[place, name]])),
+  );
   const clients = clientReports(world.history, scenario);
   const endMs = outageEnd / MICROS_PER_MS;
-  const outcome = outcomeOf(world, { serving: state.serving, endMs, restarted }, { strikes, ledger, failovers, verdicts, addresses, clients });
+  const outcome = outcomeOf(
+    world,
+    { serving: state.serving, endMs, restarted },
+    { strikes, ledger, failovers, verdicts, addresses, clients },
+  );
   const { groups } = outcome.availability;
   const zones = zoneOutages(world.probes, outageEnd).map((zone) => withDiscarded(zone, groups, endMs));
   const measured: Measured = {
-    ledger, strikes, failovers, staleness: staleness(judgeReads(world.history, observers.ledger.evictions)), syncs: observers.syncs.report(),
-    unavailableMs: zones.length === 0 ? 0 : Math.min(...zones.map((zone) => zone.writeMs)), verdicts, outcome,
+    ledger,
+    strikes,
+    failovers,
+    staleness: staleness(judgeReads(world.history, observers.ledger.evictions)),
+    syncs: observers.syncs.report(),
+    unavailableMs: zones.length === 0 ? 0 : Math.min(...zones.map((zone) => zone.writeMs)),
+    verdicts,
+    outcome,
   };
   const apps = appReports(world, state, ledger);
   const bounds = boundsOf({ ...measured, ledger: withoutApps(ledger, apps) }, scenario.expects);
   const ending = {
-    primaries: state.serving.primaries.map(({ name }) => name), clients, order: world.order?.failure() ?? null, logged: (expected: LogExpectation) => world.logged.get(expected) ?? 0,
-    follows: new Map(world.views.map(({ name, primary }) => [name, primary === null ? null : observers.places.node(primary)?.name ?? primary])),
+    primaries: state.serving.primaries.map(({ name }) => name),
+    clients,
+    order: world.order?.failure() ?? null,
+    logged: (expected: LogExpectation) => world.logged.get(expected) ?? 0,
+    follows: new Map(
+      world.views.map(({ name, primary }) => [
+        name,
+        primary === null ? null : (observers.places.node(primary)?.name ?? primary),
+      ]),
+    ),
   };
   const failures = [
-    ...failuresOf(world, measured, results), ...boundFailures(bounds), ...downtimeFailures(outcome, scenario.expects), ...endingFailures(ending, scenario.expects),
+    ...failuresOf(world, measured, results),
+    ...boundFailures(bounds),
+    ...downtimeFailures(outcome, scenario.expects),
+    ...endingFailures(ending, scenario.expects),
   ];
   kernel.observe(KIND.verdict, 0, ledger.acknowledged, ledger.lost, null);
   return {
-    scenario: scenario.name, seed, ok: failures.length === 0, traceHash: kernel.hash, outcome,
-    virtualMs: Math.floor(kernel.now / MICROS_PER_MS), wallMs: 0, events: kernel.events,
-    eventsByKind: kernel.eventCounts(), plan: scenario.plan, strikes, fired: firedKinds(strikes), marks: observers.marks(), replay, ledger,
-    staleness: measured.staleness, syncs: measured.syncs, unavailableMs: measured.unavailableMs, zones, clients, nodes: world.views.map(nodeReport),
-    nodeHistories: world.nodeLog.histories(), addresses,
-    verdicts: measured.verdicts, ...(bounds.length === 0 ? {} : { bounds }),
-    failures: failures.map((failure) => inWords(failure)), failurePhrases: failures,
+    scenario: scenario.name,
+    seed,
+    ok: failures.length === 0,
+    traceHash: kernel.hash,
+    outcome,
+    virtualMs: Math.floor(kernel.now / MICROS_PER_MS),
+    wallMs: 0,
+    events: kernel.events,
+    eventsByKind: kernel.eventCounts(),
+    plan: scenario.plan,
+    strikes,
+    fired: firedKinds(strikes),
+    marks: observers.marks(),
+    replay,
+    ledger,
+    staleness: measured.staleness,
+    syncs: measured.syncs,
+    unavailableMs: measured.unavailableMs,
+    zones,
+    clients,
+    nodes: world.views.map(nodeReport),
+    nodeHistories: world.nodeLog.histories(),
+    addresses,
+    verdicts: measured.verdicts,
+    ...(bounds.length === 0 ? {} : { bounds }),
+    failures: failures.map((failure) => inWords(failure)),
+    failurePhrases: failures,
     warnings: [...scenario.topology.warnings, ...neverServed(world.history)],
     ...(apps.length === 0 ? {} : { apps }),
     ...(sentinels.length === 0 && observers.clusterWatch.views.length === 0 ? {} : { failovers }),
@@ -81,57 +151,94 @@ export const reportOf = (world: World, state: FinalState, answers: LastAnswers, 
 
 const withDiscarded = (zone: ZoneOutage, groups: readonly ClientGroup[], endMs: number): ZoneOutage => {
   const group = groups.find(({ kind, name }) => kind === 'zone' && name === zone.zone);
-  return group === undefined || group.discarded.length === 0 ? zone : { ...zone, discardedMs: Math.max(0, lengthWithin(group.outages, 0, endMs) - zone.writeMs) };
+  return group === undefined || group.discarded.length === 0
+    ? zone
+    : { ...zone, discardedMs: Math.max(0, lengthWithin(group.outages, 0, endMs) - zone.writeMs) };
 };
 
 /** One that never began had no answer in all its time. */
-export const clientReports = ({ clients }: History, { workload, durationMs }: ExpandedScenario): readonly ClientReport[] =>
+export const clientReports = (
+  { clients }: History,
+  { workload, durationMs }: ExpandedScenario,
+): readonly ClientReport[] =>
   workload.clients.map(({ name, fromMs = 0, untilMs = durationMs }) => {
     const record = clients.get(name);
     const until = Math.min(untilMs, durationMs);
     return {
-      name, outageMs: record?.outageMs(until * MICROS_PER_MS) ?? until - fromMs,
+      name,
+      outageMs: record?.outageMs(until * MICROS_PER_MS) ?? until - fromMs,
       errors: record?.errors.report() ?? {},
     };
   });
 
-const appReports = ({ apps, told, observers }: World, state: FinalState, ledger: LedgerReport): readonly AppReport[] => {
-  const survivors = new Set(apps.length === 0 ? [] : observers.ledger.surviving(state).map(({ operation }) => operation));
-  return [...told.map((tell) => tell()), ...apps.map((app) => app.report({ ledger, survives: (operation) => survivors.has(operation) }))];
+const appReports = (
+  { apps, told, observers }: World,
+  state: FinalState,
+  ledger: LedgerReport,
+): readonly AppReport[] => {
+  const survivors = new Set(
+    apps.length === 0 ? [] : observers.ledger.surviving(state).map(({ operation }) => operation),
+  );
+  return [
+    ...told.map((tell) => tell()),
+    ...apps.map((app) => app.report({ ledger, survives: (operation) => survivors.has(operation) })),
+  ];
 };
 
 /** A scenario bounds what its own clients do: how much an application writes, it cannot know. */
 const withoutApps = (ledger: LedgerReport, apps: readonly AppReport[]): LedgerReport => ({
-  ...ledger, acknowledged: apps.reduce((left, { writes }) => left - (writes?.acknowledged ?? 0), ledger.acknowledged),
+  ...ledger,
+  acknowledged: apps.reduce((left, { writes }) => left - (writes?.acknowledged ?? 0), ledger.acknowledged),
   lost: apps.reduce((left, { writes }) => left - (writes?.lost ?? 0), ledger.lost),
 });
 
 /** Why the run is not OK, a phrase each. */
 const failuresOf = (world: World, measured: Measured, results: readonly NamedResult[]): readonly Wording[] => {
-  const { scenario: { expects }, restarts, views } = world;
+  const {
+    scenario: { expects },
+    restarts,
+    views,
+  } = world;
   const known = results.map(({ name }) => name);
   return [
     ...judge(results, expects.verdicts, measured.ledger),
-    ...Object.keys(expects.verdicts).filter((name) => !known.includes(name)).map((name) => unknownName(said`check`, name, [...known, ...CONSISTENCY_CHECKS])),
+    ...Object.keys(expects.verdicts)
+      .filter((name) => !known.includes(name))
+      .map((name) => unknownName(said`check`, name, [...known, ...CONSISTENCY_CHECKS])),
     ...planFailures(measured.strikes, expects),
-    ...((measured.failovers ?? []).length > 0 || !replacesPrimaries(world) ? []
+    ...((measured.failovers ?? []).length > 0 || !replacesPrimaries(world)
+      ? []
       : unnoticedKills(measured.strikes, expects, views, ({ process }) => restarts.stateOf(process).policy !== 'no')),
   ];
 };
 
 const verdictReport = (
-  { name, verdict, detail, phrase, excuse, comparisons, event, evidence, isSometimes }: NamedResult, expected: Expectations['verdicts'],
+  { name, verdict, detail, phrase, excuse, comparisons, event, evidence, isSometimes }: NamedResult,
+  expected: Expectations['verdicts'],
 ): VerdictReport => ({
-  name, verdict, expected: expectedOf(expected, name), detail, ...(phrase === undefined ? {} : { phrase }),
-  ...(excuse === undefined ? {} : { excuse: inWords(excuse), ...(typeof excuse === 'string' ? {} : { excusePhrase: excuse }) }), ...(comparisons === undefined ? {} : { comparisons }), ...(event === undefined ? {} : { event }),
-  ...(evidence === undefined ? {} : { evidence: evidence.map(evidenceOf) }), ...(isSometimes === undefined ? {} : { isSometimes }),
+  name,
+  verdict,
+  expected: expectedOf(expected, name),
+  detail,
+  ...(phrase === undefined ? {} : { phrase }),
+  ...(excuse === undefined
+    ? {}
+    : { excuse: inWords(excuse), ...(typeof excuse === 'string' ? {} : { excusePhrase: excuse }) }),
+  ...(comparisons === undefined ? {} : { comparisons }),
+  ...(event === undefined ? {} : { event }),
+  ...(evidence === undefined ? {} : { evidence: evidence.map(evidenceOf) }),
+  ...(isSometimes === undefined ? {} : { isSometimes }),
 });
 
 /** Dead primaries are replaced without a human. */
-const replacesPrimaries = ({ sentinels, observers: { clusterWatch } }: World): boolean => sentinels.length > 0 || clusterWatch.views.length > 0;
+const replacesPrimaries = ({ sentinels, observers: { clusterWatch } }: World): boolean =>
+  sentinels.length > 0 || clusterWatch.views.length > 0;
 
 const evidenceOf = (call: Call): EvidenceCall => ({
-  client: call.client, process: call.process, call: describeCall(call), invokedMs: call.invokedAt / MICROS_PER_MS,
+  client: call.client,
+  process: call.process,
+  call: describeCall(call),
+  invokedMs: call.invokedAt / MICROS_PER_MS,
   completedMs: call.outcome === 'ok' && call.completedAt !== null ? call.completedAt / MICROS_PER_MS : null,
   result: call.outcome === 'ok' && SAYING.has(call.what) ? describeResult(call.result) : null,
 });
@@ -139,18 +246,24 @@ const evidenceOf = (call: Call): EvidenceCall => ({
 /** Calls with an answer that says more than OK. */
 const SAYING: ReadonlySet<string> = new Set(['read', 'cas', 'pop', 'redeliver', 'increment', 'acquire']);
 
-const failoversOf = ({ observers: { watch, clusterWatch, chronicle } }: World): NonNullable<RunReport['failovers']> => [
-  ...watch.failovers.report(chronicle),
-  ...clusterWatch.failovers.report(chronicle, (id) => clusterWatch.processCalled(id)?.name ?? shortName(id)),
-].sort((left, right) => left.event - right.event);
+const failoversOf = ({ observers: { watch, clusterWatch, chronicle } }: World): NonNullable<RunReport['failovers']> =>
+  [
+    ...watch.failovers.report(chronicle),
+    ...clusterWatch.failovers.report(chronicle, (id) => clusterWatch.processCalled(id)?.name ?? shortName(id)),
+  ].sort((left, right) => left.event - right.event);
 
 /** If a zone has several probes, one for each range of slots, the longest outage counts. */
 export const zoneOutages = (probes: readonly ProbeRecord[], end: number): readonly ZoneOutage[] => {
   const zones = new Map<string, ZoneOutage>();
-  for (const { spec: { zone }, write, read } of probes) {
+  for (const {
+    spec: { zone },
+    write,
+    read,
+  } of probes) {
     const known = zones.get(zone);
     zones.set(zone, {
-      zone, writeMs: Math.max(known?.writeMs ?? 0, ceilMs(write.totalMicros(end))),
+      zone,
+      writeMs: Math.max(known?.writeMs ?? 0, ceilMs(write.totalMicros(end))),
       readMs: Math.max(known?.readMs ?? 0, ceilMs(read.totalMicros(end))),
     });
   }
@@ -158,15 +271,25 @@ export const zoneOutages = (probes: readonly ProbeRecord[], end: number): readon
 };
 
 const nodeReport = (view: NodeView): NodeReport => ({
-  name: view.name, state: view.process.state, role: view.role, primary: view.primary,
-  replicationId: view.id, offset: view.id === null ? null : view.offset,
+  name: view.name,
+  state: view.process.state,
+  role: view.role,
+  primary: view.primary,
+  replicationId: view.id,
+  offset: view.id === null ? null : view.offset,
   digest: view.id === null ? null : lanesHex({ lo: view.digestLo, hi: view.digestHi }),
 });
 
 const sentinelReport = (view: SentinelView): SentinelReport => ({
-  name: view.name, state: view.process.state, isTilted: view.isTilted,
-  watched: [...view.watched.values()].map(({ name, primary, currentEpoch, configEpoch }) => (
-    { name, primary, currentEpoch, configEpoch })),
+  name: view.name,
+  state: view.process.state,
+  isTilted: view.isTilted,
+  watched: [...view.watched.values()].map(({ name, primary, currentEpoch, configEpoch }) => ({
+    name,
+    primary,
+    currentEpoch,
+    configEpoch,
+  })),
 });
 
 const ceilMs = (time: number): number => Math.ceil(time / MICROS_PER_MS);

@@ -28,50 +28,86 @@ export interface Verdicts {
 }
 
 export const verdictsOf = (
-  world: World, state: FinalState, { read, inventory }: { readonly read: FinalReadResult; readonly inventory: Inventory | null },
+  world: World,
+  state: FinalState,
+  { read, inventory }: { readonly read: FinalReadResult; readonly inventory: Inventory | null },
   strikes: readonly StrikeReport[],
 ): Verdicts => {
-  const { scenario, history, probes, observers: { ledger, checks, loads, clusterWatch } } = world;
+  const {
+    scenario,
+    history,
+    probes,
+    observers: { ledger, checks, loads, clusterWatch },
+  } = world;
   ledger.commands.finalValues = read.values;
   const surviving = ledger.surviving(state);
   const evicted = ledger.evictions.byLastRead;
   const checked = checks.map((check) => ({ name: check.name, isSafety: check.isSafety, ...check.finish(state) }));
-  const compared = modelAgrees(surviving, history, read, new Set([...judgedByOthers(scenario), ...evicted]), (key) => ledger.commands.hasChanged(key));
+  const compared = modelAgrees(surviving, history, read, new Set([...judgedByOthers(scenario), ...evicted]), (key) =>
+    ledger.commands.hasChanged(key),
+  );
   const agreement = { name: 'model-agrees', isSafety: true, ...unlessDamaged(compared, loads.damagedLoad) };
-  const inPlace = inventory === null ? NOTHING_MOVED : keysInPlace(inventory, surviving.filter(({ operation: { key } }) => !evicted.has(key)), state.serving, ledger.moves.moved);
+  const inPlace =
+    inventory === null
+      ? NOTHING_MOVED
+      : keysInPlace(
+          inventory,
+          surviving.filter(({ operation: { key } }) => !evicted.has(key)),
+          state.serving,
+          ledger.moves.moved,
+        );
   const account = ledger.report(state, doubtsOf([...checked, agreement]));
   const isProbed = probes.some(({ write }) => write.successes > 0);
   const judged: NamedResult[] = [
-    { name: SERVED_CHECK, isSafety: true, ...clientsServed(history, firstFaultMs(strikes), isProbed, () => whyUnserved(world, read)) },
-    ...(world.apps.length === 0 ? [] : [{ name: APPS_CHECK, isSafety: true, ...appsServed(world.apps, state.now / MICROS_PER_MS) }]),
-    ...checked, { name: 'ledger-no-bugs', isSafety: true, ...noBugs(account) }, agreement,
+    {
+      name: SERVED_CHECK,
+      isSafety: true,
+      ...clientsServed(history, firstFaultMs(strikes), isProbed, () => whyUnserved(world, read)),
+    },
+    ...(world.apps.length === 0
+      ? []
+      : [{ name: APPS_CHECK, isSafety: true, ...appsServed(world.apps, state.now / MICROS_PER_MS) }]),
+    ...checked,
+    { name: 'ledger-no-bugs', isSafety: true, ...noBugs(account) },
+    agreement,
     ...(clusterWatch.views.length === 0 ? [] : [{ name: 'no-key-lost-or-doubled', isSafety: false, ...inPlace }]),
     { name: SERVICE_CHECK, isSafety: false, ...serviceRestored(world, state) },
   ];
   judged.push(...world.statements.results(judged.map(({ name }) => name)));
   const { verdicts: expected } = scenario.expects;
   const results = withExcuses(judged, stalledWorld(world, strikes), state, EXCUSE_CHECK in expected);
-  return { results: results.map((result) => unlessVacuous(result, expected[result.name] === 'holds')), ledger: account };
+  return {
+    results: results.map((result) => unlessVacuous(result, expected[result.name] === 'holds')),
+    ledger: account,
+  };
 };
 
-/** An invariant that compared nothing was not exercised. A scenario that expects `holds` asks only that it is not violated, and gets that verdict. */
+/**
+ * An invariant that compared nothing was not exercised. A scenario that expects `holds` asks only that it is not
+ * violated, and gets that verdict.
+ */
 const unlessVacuous = (result: NamedResult, isExpected: boolean): NamedResult =>
-  (result.verdict === 'holds' && result.comparisons === 0 && !isExpected ? { ...result, verdict: 'not exercised' } : result);
+  result.verdict === 'holds' && result.comparisons === 0 && !isExpected
+    ? { ...result, verdict: 'not exercised' }
+    : result;
 
 const noBugs = ({ acknowledged, bugs, lost, unknown }: LedgerReport): CheckResult => {
   if (acknowledged === 0) return resultOf('not exercised', phrase('ledger.nothingAcknowledged'), 0);
   if (unknown === acknowledged) return resultOf('holds', phrase('ledger.nothingVerified', { count: unknown }), 0);
-  return bugs > 0 ? resultOf('violated', phrase('ledger.unexplained', { count: bugs }))
+  return bugs > 0
+    ? resultOf('violated', phrase('ledger.unexplained', { count: bugs }))
     : resultOf('holds', phrase('ledger.explained', { count: lost }), acknowledged - unknown);
 };
 
 /**
- * The known reason why clients were not served: the cluster was never created, their way leads nowhere, or the last error that a client
- * got.
+ * The known reason why clients were not served: the cluster was never created, their way leads nowhere, or the last
+ * error that a client got.
  */
 const whyUnserved = ({ scenario, clusterWaitsFor }: World, read: FinalReadResult): Wording | null => {
   const { topology, workload } = scenario;
-  const wrong = [...workload.clients, ...workload.probes].map((client) => wrongWay(topology, client)).find((why) => why !== null);
+  const wrong = [...workload.clients, ...workload.probes]
+    .map((client) => wrongWay(topology, client))
+    .find((why) => why !== null);
   if (clusterWaitsFor !== null) return phrase('service.neverMade', { why: wrong ?? clusterWaitsFor });
   if (wrong !== undefined) return wrong;
   return read.refusal === null ? null : phrase('service.lastTold', { answer: read.refusal });
@@ -79,12 +115,17 @@ const whyUnserved = ({ scenario, clusterWaitsFor }: World, read: FinalReadResult
 
 /** Keys that the ledger does not follow. */
 const judgedByOthers = ({ workload }: ExpandedScenario): ReadonlySet<Bytes> =>
-  new Set(keptKeys(workload.clients.filter(({ kind }) => kind !== 'setAdd' && kind !== 'register')).map(({ key }) => key));
+  new Set(
+    keptKeys(workload.clients.filter(({ kind }) => kind !== 'setAdd' && kind !== 'register')).map(({ key }) => key),
+  );
 
-/** If a node has loaded damaged data, nobody knows what it should have, so a difference to the ledger proves nothing. */
+/**
+ * If a node has loaded damaged data, nobody knows what it should have, so a difference to the ledger proves nothing.
+ */
 const unlessDamaged = (result: CheckResult, damagedLoad: Phrase | null): CheckResult & Pick<NamedResult, 'excuse'> =>
-  (result.verdict !== 'violated' || damagedLoad === null ? result
-    : { ...resultOf('unknown', allOf([damagedLoad, result.phrase ?? result.detail])), excuse: damagedLoad });
+  result.verdict !== 'violated' || damagedLoad === null
+    ? result
+    : { ...resultOf('unknown', allOf([damagedLoad, result.phrase ?? result.detail])), excuse: damagedLoad };
 
 /** Adds why the platform ended the process, if it did. */
 const withReason = ({ name, lastEnd }: SimProcess, dead: Phrase | null): Phrase | null => {
@@ -94,25 +135,40 @@ const withReason = ({ name, lastEnd }: SimProcess, dead: Phrase | null): Phrase 
 
 /** The input for excuses. */
 const stalledWorld = (world: World, strikes: readonly StrikeReport[]): StalledWorld => ({
-  topology: world.scenario.topology, strikes, nowMs: world.kernel.now / MICROS_PER_MS,
+  topology: world.scenario.topology,
+  strikes,
+  nowMs: world.kernel.now / MICROS_PER_MS,
   find: (place) => world.observers.places.node(place),
-  deadForGood: (process) => withReason(process, deadForGood(process, world.restarts.stateOf(process), () => {
-    const view = world.views.find((one) => one.process === process);
-    return view === undefined ? null : refusedFile(world.scenario.topology, view);
-  })),
-  refusals: () => world.probes.flatMap(({ spec, write }) => (write.isOpen ? [{ key: probeKey(spec), refusal: write.refusal }] : [])),
-  entries: () => world.scenario.workload.clients.flatMap(({ server }) => {
-    const view = server === undefined ? null : world.observers.places.node(bytes(server));
-    return view === null ? [] : [view];
-  }),
+  deadForGood: (process) =>
+    withReason(
+      process,
+      deadForGood(process, world.restarts.stateOf(process), () => {
+        const view = world.views.find((one) => one.process === process);
+        return view === undefined ? null : refusedFile(world.scenario.topology, view);
+      }),
+    ),
+  refusals: () =>
+    world.probes.flatMap(({ spec, write }) => (write.isOpen ? [{ key: probeKey(spec), refusal: write.refusal }] : [])),
+  entries: () =>
+    world.scenario.workload.clients.flatMap(({ server }) => {
+      const view = server === undefined ? null : world.observers.places.node(bytes(server));
+      return view === null ? [] : [view];
+    }),
 });
 
 const serviceRestored = (world: World, { serving }: FinalState): CheckResult => {
   const { primaries } = serving;
   if (primaries.length === 0) return resultOf('violated', phrase('service.noPrimary'));
-  const unserved = [...world.history.operations, ...keptKeys(world.scenario.workload.clients)].find(({ key }) => serving.of(key) === null);
+  const unserved = [...world.history.operations, ...keptKeys(world.scenario.workload.clients)].find(
+    ({ key }) => serving.of(key) === null,
+  );
   if (unserved !== undefined) return resultOf('violated', phrase('service.unserved', { key: unserved.key }));
   const open = world.probes.filter((probe) => probe.write.isOpen).map((probe) => probe.spec.zone);
   if (open.length > 0) return resultOf('violated', phrase('service.stillFail', { zones: open.join(', ') }));
-  return resultOf('holds', phrase(primaries.length === 1 ? 'service.takesWrites' : 'service.takeWrites', { nodes: primaries.map(({ name }) => name).join(', ') }));
+  return resultOf(
+    'holds',
+    phrase(primaries.length === 1 ? 'service.takesWrites' : 'service.takeWrites', {
+      nodes: primaries.map(({ name }) => name).join(', '),
+    }),
+  );
 };

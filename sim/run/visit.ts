@@ -1,9 +1,9 @@
 /**
- * Visits a moment of a run: a new world is run up to there, and can be looked at. Asking a node something adds a client and so changes
- * the world, which is then thrown away.
+ * Visits a moment of a run: a new world is run up to there, and can be looked at. Asking a node something adds a client
+ * and so changes the world, which is then thrown away.
  *
- * Always holds: until something is asked, it is the same run as `runScenario` makes of the scenario and seed, event by event, whatever
- * the steps.
+ * Always holds: until something is asked, it is the same run as `runScenario` makes of the scenario and seed, event by
+ * event, whatever the steps.
  */
 import { ScenarioError, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -60,8 +60,8 @@ export class Visit {
 }
 
 /**
- * Asks a process of a visited world, as a client beside it would. There is no answer if that takes longer than `CONSOLE_TIMEOUT_MS` of
- * virtual time, because it is dead, paused or busy. Throws `ScenarioError` for an unknown name.
+ * Asks a process of a visited world, as a client beside it would. There is no answer if that takes longer than
+ * `CONSOLE_TIMEOUT_MS` of virtual time, because it is dead, paused or busy. Throws `ScenarioError` for an unknown name.
  */
 export const ask = (world: World, name: string, commands: readonly (readonly string[])[]): ConsoleAnswers => {
   const { topology } = world.scenario;
@@ -69,12 +69,24 @@ export const ask = (world: World, name: string, commands: readonly (readonly str
   const machine = topology.machines.find((one) => one.name === spec?.machine);
   const view = [...world.views, ...world.sentinels].find((one) => one.name === name);
   if (spec === undefined || machine === undefined || view === undefined) {
-    throw new ScenarioError(unknownName(said`server`, name, topology.processes.map((process) => process.name)));
+    throw new ScenarioError(
+      unknownName(
+        said`server`,
+        name,
+        topology.processes.map((process) => process.name),
+      ),
+    );
   }
   const answers = newConsoleAnswers();
   const server = { host: view.process.machine.address, port: spec.port };
   const { kernel } = world;
-  world.addClientProcess(world.freeName('console'), machine.zone, consoleProgram(server, passwordOf(spec) ?? undefined, commands, answers)).start();
+  world
+    .addClientProcess(
+      world.freeName('console'),
+      machine.zone,
+      consoleProgram(server, passwordOf(spec) ?? undefined, commands, answers),
+    )
+    .start();
   const until = kernel.now + 2 * CONSOLE_TIMEOUT_MS * MICROS_PER_MS;
   while (!answers.isDone && kernel.now < until) kernel.runUntil(micros(kernel.now + STEP_MS * MICROS_PER_MS));
   answers.failure ??= answers.isDone ? null : 'no answer in time';

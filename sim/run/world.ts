@@ -1,6 +1,6 @@
 /**
- * A world: one scenario, set up with one seed. It has the machines, data nodes, clients, operator and plan; `observers.ts` has everything
- * that observes them. `runScenario` (in `run.ts`) runs it and makes the report.
+ * A world: one scenario, set up with one seed. It has the machines, data nodes, clients, operator and plan;
+ * `observers.ts` has everything that observes them. `runScenario` (in `run.ts`) runs it and makes the report.
  */
 import { type Bytes, type Host, type Note, ScenarioError, bytes } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -100,8 +100,17 @@ export class World {
   /** Why the cluster has not been created yet; null: it has, or there is none to create. */
   clusterWaitsFor: Phrase | null = null;
 
-  /** `sink` gets the trace from the first record on; `own`: the user's checks and workloads, and where tapes of them are kept. */
-  constructor(resolved: ResolvedScenario, seed: number, bugs: Bugs, sink: TraceSink | null, own: OwnParts & { readonly tapes?: Tapes } = {}) {
+  /**
+   * `sink` gets the trace from the first record on; `own`: the user's checks and workloads, and where tapes of them are
+   * kept.
+   */
+  constructor(
+    resolved: ResolvedScenario,
+    seed: number,
+    bugs: Bugs,
+    sink: TraceSink | null,
+    own: OwnParts & { readonly tapes?: Tapes } = {},
+  ) {
     const scenario = expandScenario(resolved, seed);
     checkExpected(scenario);
     const kernel = new Kernel(seed);
@@ -123,12 +132,29 @@ export class World {
     this.views = views.filter((view) => view instanceof NodeView);
     this.sentinels = views.filter((view) => view instanceof SentinelView);
     this.observers = new Observers(
-      { scenario, kernel, history: this.history, views: this.views, sentinels: this.sentinels, names: this.network.names, hindrances, statements: this.statements }, own);
-    this.nodeLog = new NodeLog(scenario.topology, this.views, ({ process: one }, { process: other }) => one.machine.stack.isCutFrom(other.machine.stack));
+      {
+        scenario,
+        kernel,
+        history: this.history,
+        views: this.views,
+        sentinels: this.sentinels,
+        names: this.network.names,
+        hindrances,
+        statements: this.statements,
+      },
+      own,
+    );
+    this.nodeLog = new NodeLog(scenario.topology, this.views, ({ process: one }, { process: other }) =>
+      one.machine.stack.isCutFrom(other.machine.stack),
+    );
     traceAnswers({
-      kernel, history: this.history, processes: this.processes, silenced: (client, invokedAt) => this.observers.silenced(client, invokedAt),
+      kernel,
+      history: this.history,
+      processes: this.processes,
+      silenced: (client, invokedAt) => this.observers.silenced(client, invokedAt),
     });
-    if (scenario.expects.logs !== undefined) for (const process of this.viewOf.keys()) this.watchLog(process, scenario.expects.logs);
+    if (scenario.expects.logs !== undefined)
+      for (const process of this.viewOf.keys()) this.watchLog(process, scenario.expects.logs);
     this.probes = scenario.workload.probes.map((spec) => newProbeRecord(spec));
     if (scenario.topology.cluster !== undefined) this.addCreator();
     this.addUsers();
@@ -139,36 +165,55 @@ export class World {
 
   /** What entries of the plan can affect. */
   private partsFor(hindrances: Hindrances): WorldParts {
-    const { scenario: { topology, workload }, observers } = this;
+    const {
+      scenario: { topology, workload },
+      observers,
+    } = this;
     const operator = new Operator();
     const operatorProcess = this.addClientProcess(this.freeName('operator'), 'operator', operator.program);
     observers.ledger.commands.sender = operatorProcess.machine.address;
     const passwords = new Map(topology.processes.map((spec) => [spec.name, passwordOf(spec)]));
     return {
-      kernel: this.kernel, network: this.network, machines: this.machines, processes: this.processes, views: this.views,
-      sentinels: this.sentinels, operator, operatorProcess,
-      beliefs: observers.beliefs, hindrances, sentinelLeader: () => observers.watch.leader, cluster: observers.clusterWatch,
+      kernel: this.kernel,
+      network: this.network,
+      machines: this.machines,
+      processes: this.processes,
+      views: this.views,
+      sentinels: this.sentinels,
+      operator,
+      operatorProcess,
+      beliefs: observers.beliefs,
+      hindrances,
+      sentinelLeader: () => observers.watch.leader,
+      cluster: observers.clusterWatch,
       clients: new Set([...workload.clients, ...workload.probes].map(({ name }) => name)),
       bootedByItself: (machine) => this.restarts.booted(machine),
       pods: this.pods,
       passwordOf: ({ name }) => passwords.get(name) ?? null,
-      startTool: (task) => this.startTool(task), clusterPassword: clusterPassword(topology),
+      startTool: (task) => this.startTool(task),
+      clusterPassword: clusterPassword(topology),
     };
   }
 
   /**
-   * Starts all processes: those of the topology first, then the others in the order of the scenario. If a cluster must be created,
-   * clients start when it is up.
+   * Starts all processes: those of the topology first, then the others in the order of the scenario. If a cluster must
+   * be created, clients start when it is up.
    */
   start(): void {
     this.pods.begin();
     for (const { agent, isUp } of this.machines.values()) if (isUp) agent?.start();
-    for (const process of this.processes.values()) if (!this.waiting.includes(process) && process.machine.isUp) process.start();
+    for (const process of this.processes.values())
+      if (!this.waiting.includes(process) && process.machine.isUp) process.start();
   }
 
-  /** Starts the servers that are down, as an operator would, and returns their names. Pods that were scaled away stay away. */
+  /**
+   * Starts the servers that are down, as an operator would, and returns their names. Pods that were scaled away stay
+   * away.
+   */
   restartServers(): readonly string[] {
-    const down = [...this.viewOf.keys()].filter((process) => process.state === 'dead' && (process.machine.isUp || !this.pods.isPod(process.machine)));
+    const down = [...this.viewOf.keys()].filter(
+      (process) => process.state === 'dead' && (process.machine.isUp || !this.pods.isPod(process.machine)),
+    );
     for (const process of down) {
       if (!process.machine.isUp) process.machine.boot();
       process.isStoppedByHand = false;
@@ -188,11 +233,14 @@ export class World {
   addClientProcess(name: string, zone: string, program: SimProcess['program']): SimProcess {
     // The deployment may use addresses of that network already.
     const taken = new Set<string>(this.scenario.topology.machines.map((machine) => machine.address));
-    do this.clientMachines++; while (taken.has(`${CLIENT_NETWORK}${this.clientMachines}`));
+    do this.clientMachines++;
+    while (taken.has(`${CLIENT_NETWORK}${this.clientMachines}`));
     const address = bytes(`${CLIENT_NETWORK}${this.clientMachines}`);
     const machine = this.addMachine(name, zone, address);
     const process = new SimProcess(machine, {
-      name, program, notes: { note: (from, note) => this.clientNote(from, note) },
+      name,
+      program,
+      notes: { note: (from, note) => this.clientNote(from, note) },
     });
     this.processes.set(name, process);
     return process;
@@ -200,7 +248,11 @@ export class World {
 
   private startTool(task: AdminTask): SimProcess {
     this.toolsStarted++;
-    const process = this.addClientProcess(this.toolsStarted === 1 ? TOOL : `${TOOL}-${this.toolsStarted}`, 'operator', adminProgram(task));
+    const process = this.addClientProcess(
+      this.toolsStarted === 1 ? TOOL : `${TOOL}-${this.toolsStarted}`,
+      'operator',
+      adminProgram(task),
+    );
     process.start();
     return process;
   }
@@ -208,7 +260,10 @@ export class World {
   private addMachine(name: string, zone: string, address: Bytes, clockOffsetMs: number = 0): Machine {
     if (this.machines.has(name)) throw new ScenarioError(said`two machines or clients are called '${name}'`);
     const machine = new Machine(this.kernel, this.network, {
-      name, zone, address, clockOffsetMicros: clockOffsetMs * MICROS_PER_MS,
+      name,
+      zone,
+      address,
+      clockOffsetMicros: clockOffsetMs * MICROS_PER_MS,
     });
     this.machines.set(name, machine);
     return machine;
@@ -225,8 +280,12 @@ export class World {
       this.network.names.set(bytes(alias), addresses, NAME_TTL_MICROS);
     }
     const process: SimProcess = new SimProcess(machine, {
-      name: spec.name, program: serverProgram(spec, bugs, () => process, {
-        isAdded: isSpare, configured: () => this.pods.configured(spec), served: (places) => this.pods.served(places), addressOf: (name, whileRunning) => this.addressOf(name, whileRunning),
+      name: spec.name,
+      program: serverProgram(spec, bugs, () => process, {
+        isAdded: isSpare,
+        configured: () => this.pods.configured(spec),
+        served: (places) => this.pods.served(places),
+        addressOf: (name, whileRunning) => this.addressOf(name, whileRunning),
       }),
       onExit: (ended, end) => this.ended(ended, end),
     });
@@ -235,16 +294,22 @@ export class World {
     this.restarts.set(process, spec.restart, spec.restartsMax, spec.restartDelays);
     this.pods.watch(process, spec);
     this.processes.set(spec.name, process);
-    process.notes = { ...this.causes(), ...(spec.kind === 'sentinel' ? this.watchSentinel(process, spec.port) : this.watchDataNode(process, spec.port)) };
+    process.notes = {
+      ...this.causes(),
+      ...(spec.kind === 'sentinel' ? this.watchSentinel(process, spec.port) : this.watchDataNode(process, spec.port)),
+    };
   }
 
   /** What the runtime's name server tells the entrypoint of a container. */
   private addressOf(name: string, whileRunning: boolean): Bytes | null {
     const { names } = this.network;
     if (names.silences > 0) return null;
-    const addresses = isAddress(name) ? [bytes(name)] : names.answer(bytes(name))?.addresses ?? [];
-    const isRunning = (address: Bytes): boolean => [...this.machines.values()].some(
-      (machine) => machine.address === address && machine.isUp && machine.processes.some(({ state }) => state !== 'dead'));
+    const addresses = isAddress(name) ? [bytes(name)] : (names.answer(bytes(name))?.addresses ?? []);
+    const isRunning = (address: Bytes): boolean =>
+      [...this.machines.values()].some(
+        (machine) =>
+          machine.address === address && machine.isUp && machine.processes.some(({ state }) => state !== 'dead'),
+      );
     return addresses.find((address) => !whileRunning || isRunning(address)) ?? null;
   }
 
@@ -264,22 +329,26 @@ export class World {
   private watchDataNode(process: SimProcess, port: number): NoteSink {
     const view = new NodeView(process, port);
     this.viewOf.set(process, view);
-    return { note: (_, note, event) => {
-      if (note.kind === 'write') this.probeWrites.executed(view, note);
-      else if (note.kind === 'role') this.addPlace(view);
-      this.observers.dataNote(view, note, event);
-      this.happened(process, note);
-    } };
+    return {
+      note: (_, note, event) => {
+        if (note.kind === 'write') this.probeWrites.executed(view, note);
+        else if (note.kind === 'role') this.addPlace(view);
+        this.observers.dataNote(view, note, event);
+        this.happened(process, note);
+      },
+    };
   }
 
   private watchSentinel(process: SimProcess, port: number): NoteSink {
     const view = new SentinelView(process, port);
     this.viewOf.set(process, view);
-    return { note: (_, note, event) => {
-      if (note.kind === 'belief') this.addPlace(view);
-      this.observers.sentinelNote(view, note, event);
-      this.happened(process, note);
-    } };
+    return {
+      note: (_, note, event) => {
+        if (note.kind === 'belief') this.addPlace(view);
+        this.observers.sentinelNote(view, note, event);
+        this.happened(process, note);
+      },
+    };
   }
 
   private addPlace({ process: { name, machine }, port }: NodeView | SentinelView): void {
@@ -296,8 +365,12 @@ export class World {
     const { kernel, history, probes } = this;
     const seed = kernel.streams.named('workloads').below(WORKLOAD_SEEDS);
     const users = usersOf(this.scenario, {
-      history, probes, seed, now: () => kernel.now,
-      phaseMs: ({ name, operationsPerSecond }) => kernel.streams.named(`phase/${name}`).below(Math.floor(1000 / operationsPerSecond) + 1),
+      history,
+      probes,
+      seed,
+      now: () => kernel.now,
+      phaseMs: ({ name, operationsPerSecond }) =>
+        kernel.streams.named(`phase/${name}`).below(Math.floor(1000 / operationsPerSecond) + 1),
     });
     for (const user of users) {
       const { machine } = this.addUser(user);
@@ -307,7 +380,11 @@ export class World {
   }
 
   private get recorder(): Recorder {
-    return { history: this.history, now: () => this.kernel.now, stopAtMicros: this.scenario.durationMs * MICROS_PER_MS };
+    return {
+      history: this.history,
+      now: () => this.kernel.now,
+      stopAtMicros: this.scenario.durationMs * MICROS_PER_MS,
+    };
   }
 
   /** Made only for runs with the user's code. */
@@ -317,10 +394,18 @@ export class World {
   }
 
   private addOwn(make: WorkloadFactory): void {
-    const { scenario, recorder, statements: { always, sometimes } } = this;
+    const {
+      scenario,
+      recorder,
+      statements: { always, sometimes },
+    } = this;
     const wrote = (key: Bytes, kind: WriteKind): void => void this.ownKeys.set(key, { key, isSet: kind === 'setAdd' });
     const made: OwnWorkload | AppWorkload = make({
-      scenario, recorder, always, sometimes, every: (host, periodMs, tick) => every(host, recorder, periodMs, tick),
+      scenario,
+      recorder,
+      always,
+      sometimes,
+      every: (host, periodMs, tick) => every(host, recorder, periodMs, tick),
       connect: (host, { to = serviceWay(scenario.topology), timeoutMs } = {}) => {
         if (to instanceof ScenarioError) throw to;
         return ownClient(host, { name: made.name, recorder, wrote }, to, timeoutMs);
@@ -331,7 +416,8 @@ export class World {
       return;
     }
     const { program: own } = made;
-    const program = (host: Host): void => own(scenario.topology.redacted === undefined ? host : translatingHost(host, this.secrets));
+    const program = (host: Host): void =>
+      own(scenario.topology.redacted === undefined ? host : translatingHost(host, this.secrets));
     this.addRestarted({ name: made.name, zone: made.zone, program }, made.restart);
     if (made.report !== undefined) this.told.push(made.report);
     for (const one of made.keys ?? []) this.ownKeys.set(one.key, one);
@@ -339,11 +425,17 @@ export class World {
 
   private addApp(app: AppWorkload | AppTape): void {
     const sentinels = new Set(this.sentinels.map(({ process, port }) => `${process.machine.address}:${port}`));
-    const run = new AppRun(app, this.recorder, { sentinels, jobs: this.jobs, tapes: this.tapes, secrets: this.secrets });
+    const run = new AppRun(app, this.recorder, {
+      sentinels,
+      jobs: this.jobs,
+      tapes: this.tapes,
+      secrets: this.secrets,
+    });
     this.apps.push(run);
-    const process: SimProcess = this.addRestarted({
-      name: app.name, zone: app.zone, program: (host) => run.start(host, (handler) => process.onTerminate(handler)),
-    }, app.restart);
+    const process: SimProcess = this.addRestarted(
+      { name: app.name, zone: app.zone, program: (host) => run.start(host, (handler) => process.onTerminate(handler)) },
+      app.restart,
+    );
   }
 
   private addRestarted(user: User, restart: RestartPolicy = 'no'): SimProcess {

@@ -1,6 +1,6 @@
 /**
- * The description of a field of a scenario: what it means, what may stand there, what holds where it is missing. A single value is a
- * `Parameter`, as faults have them; here are the forms that hold others.
+ * The description of a field of a scenario: what it means, what may stand there, what holds where it is missing. A
+ * single value is a `Parameter`, as faults have them; here are the forms that hold others.
  */
 import type { Sentence } from '../../engine/core/said.ts';
 import type { Parameter, Standing } from './parameters.ts';
@@ -84,17 +84,44 @@ export interface Place {
 /** A description for every field of a type: one that is forgotten does not compile. */
 export type Described<Type> = { readonly [Name in keyof Type]-?: Field };
 
-export const list = (says: string, max: number, of: Field, min: number = 0): ListField => ({ type: 'list', says, of, min, max });
-
-export const map = (says: string, max: number, of: Field, known: MapField['known'] = {}): MapField => ({ type: 'map', says, of, max, known });
-
-export const object = <Type>(
-  name: string, says: string, fields: Described<Type>, finish?: (value: Type, place: Place) => unknown, variants?: Variants,
-): ObjectField => ({
-  type: 'object', name, is: says, says, fields: fields as Fields, ...(finish === undefined ? {} : { finish }), ...(variants === undefined ? {} : { variants }),
+export const list = (says: string, max: number, of: Field, min: number = 0): ListField => ({
+  type: 'list',
+  says,
+  of,
+  min,
+  max,
 });
 
-export const either = (says: string, forms: readonly Field[], formOf: EitherField['formOf']): EitherField => ({ type: 'either', says, forms, formOf });
+export const map = (says: string, max: number, of: Field, known: MapField['known'] = {}): MapField => ({
+  type: 'map',
+  says,
+  of,
+  max,
+  known,
+});
+
+export const object = <Type>(
+  name: string,
+  says: string,
+  fields: Described<Type>,
+  finish?: (value: Type, place: Place) => unknown,
+  variants?: Variants,
+): ObjectField => ({
+  type: 'object',
+  name,
+  is: says,
+  says,
+  fields: fields as Fields,
+  ...(finish === undefined ? {} : { finish }),
+  ...(variants === undefined ? {} : { variants }),
+});
+
+export const either = (says: string, forms: readonly Field[], formOf: EitherField['formOf']): EitherField => ({
+  type: 'either',
+  says,
+  forms,
+  formOf,
+});
 
 export const made = (says: string, read: MadeField['read']): MadeField => ({ type: 'made', says, read });
 
@@ -108,4 +135,7 @@ export const orNull = <Kind extends Field>(field: Kind): Kind => ({ ...field, or
 
 /** Whether the value is an object with that field: what tells forms apart. */
 export const hasField = (value: unknown, name: string): boolean =>
-  typeof value === 'object' && value !== null && Object.hasOwn(value, name) && (value as Readonly<Record<string, unknown>>)[name] !== undefined;
+  typeof value === 'object' &&
+  value !== null &&
+  Object.hasOwn(value, name) &&
+  (value as Readonly<Record<string, unknown>>)[name] !== undefined;

@@ -1,6 +1,6 @@
 /**
- * What a single value of a scenario can be: a parameter of a fault, or any other field. The check of values, its messages, the page's menu,
- * the JSON Schema, the types and the reference all use these descriptions.
+ * What a single value of a scenario can be: a parameter of a fault, or any other field. The check of values, its
+ * messages, the page's menu, the JSON Schema, the types and the reference all use these descriptions.
  */
 import { isBytes } from '../../engine/core/bytes.ts';
 import { Said, type Sentence, said } from '../../engine/core/said.ts';
@@ -9,11 +9,23 @@ import { isNodeIdOf } from './commandWords.ts';
 import { MS_PER_DAY } from '../../engine/core/units.ts';
 
 /**
- * `bytes`: text of one-byte characters. `name`: of a process, a client, a zone. `place`: `host:port`. `target`: a name or a role. `groups`:
- * lists of these. `words`: a directive with its arguments. `command`: the same of a command, where `{idOf}` may stand for a word. `slots`: a
- * count or a range, which the kind reads itself.
+ * `bytes`: text of one-byte characters. `name`: of a process, a client, a zone. `place`: `host:port`. `target`: a name
+ * or a role. `groups`: lists of these. `words`: a directive with its arguments. `command`: the same of a command, where
+ * `{idOf}` may stand for a word. `slots`: a count or a range, which the kind reads itself.
  */
-export type ParameterType = 'number' | 'text' | 'bytes' | 'name' | 'place' | 'address' | 'flag' | 'target' | 'groups' | 'words' | 'command' | 'slots';
+export type ParameterType =
+  | 'number'
+  | 'text'
+  | 'bytes'
+  | 'name'
+  | 'place'
+  | 'address'
+  | 'flag'
+  | 'target'
+  | 'groups'
+  | 'words'
+  | 'command'
+  | 'slots';
 
 /** What all descriptions have in common. */
 export interface Standing {
@@ -58,14 +70,25 @@ interface Limits {
   readonly initial?: number;
 }
 
-export const number = (unit: string, says: string, limits: Limits): Parameter => ({ type: 'number', unit, says, min: 0, ...limits });
-export const whole = (unit: string, says: string, limits: Limits): Parameter => ({ ...number(unit, says, limits), isWhole: true });
+export const number = (unit: string, says: string, limits: Limits): Parameter => ({
+  type: 'number',
+  unit,
+  says,
+  min: 0,
+  ...limits,
+});
+export const whole = (unit: string, says: string, limits: Limits): Parameter => ({
+  ...number(unit, says, limits),
+  isWhole: true,
+});
 
 /** A length of time, one day at most. */
 export const milliseconds = (says: string, initial?: number): Parameter =>
   number('ms', says, { max: MS_PER_DAY, ...(initial === undefined ? {} : { initial }) });
 
-const plain = (type: ParameterType) => (says: string): Parameter => ({ type, says });
+const plain =
+  (type: ParameterType) =>
+  (says: string): Parameter => ({ type, says });
 export const flag: (says: string) => Parameter = plain('flag');
 export const target: (says: string) => Parameter = plain('target');
 export const groups: (says: string) => Parameter = plain('groups');
@@ -76,7 +99,11 @@ export const name: (says: string) => Parameter = plain('name');
 export const place: (says: string) => Parameter = plain('place');
 export const address: (says: string) => Parameter = plain('address');
 export const oneByteText: (says: string) => Parameter = plain('bytes');
-export const text = (says: string, oneOf?: readonly string[]): Parameter => ({ type: 'text', says, ...(oneOf === undefined ? {} : { oneOf }) });
+export const text = (says: string, oneOf?: readonly string[]): Parameter => ({
+  type: 'text',
+  says,
+  ...(oneOf === undefined ? {} : { oneOf }),
+});
 
 const PORT = '0*(?:[1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5])';
 const OCTET = '(?:25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])';
@@ -93,8 +120,10 @@ export const PATTERNS: Readonly<Record<'text' | 'bytes' | 'name' | 'place' | 'ad
 const isText = (value: unknown, type: keyof typeof PATTERNS = 'text'): value is string =>
   typeof value === 'string' && value.length <= TEXT_MAX && PATTERNS[type].test(value);
 
-const isListOf = (value: unknown, isOne: (item: unknown) => boolean): boolean => Array.isArray(value) && value.length <= WORDS_MAX && value.every(isOne);
-const isGroups = (value: unknown): value is readonly (readonly string[])[] => isListOf(value, (group) => isListOf(group, (one) => isText(one)));
+const isListOf = (value: unknown, isOne: (item: unknown) => boolean): boolean =>
+  Array.isArray(value) && value.length <= WORDS_MAX && value.every(isOne);
+const isGroups = (value: unknown): value is readonly (readonly string[])[] =>
+  isListOf(value, (group) => isListOf(group, (one) => isText(one)));
 
 const isWord = (word: unknown): boolean => isText(word) && isBytes(word);
 const isCommandWord = (word: unknown): boolean => isWord(word) || (isNodeIdOf(word) && isText(word.idOf));
@@ -102,7 +131,11 @@ const isCommandWord = (word: unknown): boolean => isWord(word) || (isNodeIdOf(wo
 const FITS: Readonly<Record<ParameterType, (value: unknown, parameter: Parameter) => boolean>> = {
   number: (value, { min = -Infinity, max = Infinity, isWhole }) =>
     typeof value === 'number' && value >= min && value <= max && (isWhole !== true || Number.isSafeInteger(value)),
-  text: (value, { oneOf, min = 0, isLookedUp, isFree }) => typeof value === 'string' && (isFree === true || isText(value)) && value.length >= min && (isLookedUp === true || oneOf?.includes(value) !== false),
+  text: (value, { oneOf, min = 0, isLookedUp, isFree }) =>
+    typeof value === 'string' &&
+    (isFree === true || isText(value)) &&
+    value.length >= min &&
+    (isLookedUp === true || oneOf?.includes(value) !== false),
   bytes: (value) => isText(value, 'bytes'),
   name: (value) => isText(value, 'name'),
   place: (value) => isText(value, 'place'),
@@ -116,8 +149,16 @@ const FITS: Readonly<Record<ParameterType, (value: unknown, parameter: Parameter
 };
 
 const NAMES: Readonly<Record<Exclude<ParameterType, 'number'>, Said>> = {
-  text: said`text`, bytes: said`text of one-byte characters`, name: said`a name of letters, digits, dots, dashes and underscores`, place: said`host:port`,
-  address: said`an IPv4 address`, flag: said`true or false`, target: said`a name or a role`, groups: said`lists of names`, words: said`a list of words`, command: said`a list of words`,
+  text: said`text`,
+  bytes: said`text of one-byte characters`,
+  name: said`a name of letters, digits, dots, dashes and underscores`,
+  place: said`host:port`,
+  address: said`an IPv4 address`,
+  flag: said`true or false`,
+  target: said`a name or a role`,
+  groups: said`lists of names`,
+  words: said`a list of words`,
+  command: said`a list of words`,
   slots: said`a count or a range`,
 };
 
@@ -125,20 +166,32 @@ const NAMES: Readonly<Record<Exclude<ParameterType, 'number'>, Said>> = {
 export const describeParameter = ({ type, unit = '', min = 0, max = Infinity, isWhole, oneOf }: Parameter): Said => {
   if (type !== 'number') return oneOf === undefined ? NAMES[type] : said`one of ${oneOf.join(', ')}`;
   if (unit === '') return said`a whole number from ${min} to ${max}`;
-  return isWhole === true ? said`a whole number from ${min} to ${max} (${new Said(unit, {})})` : said`a number from ${min} to ${max} (${new Said(unit, {})})`;
+  return isWhole === true
+    ? said`a whole number from ${min} to ${max} (${new Said(unit, {})})`
+    : said`a number from ${min} to ${max} (${new Said(unit, {})})`;
 };
 
 /** What the value must be instead; null: it is valid. */
 export const misfit = (parameter: Parameter, value: unknown): Sentence | null => {
   if (FITS[parameter.type](value, parameter)) return null;
-  if ((parameter.type === 'words' || parameter.type === 'command') && isListOf(value, (word) => isText(word)) && (value as readonly unknown[]).length > 0) return said`a list of words of one-byte characters`;
+  if (
+    (parameter.type === 'words' || parameter.type === 'command') &&
+    isListOf(value, (word) => isText(word)) &&
+    (value as readonly unknown[]).length > 0
+  )
+    return said`a list of words of one-byte characters`;
   const isWrongText = parameter.type === 'text' && typeof value === 'string' && !isText(value);
-  return isWrongText ? said`text of up to ${TEXT_MAX} characters, without control characters` : describeParameter(parameter);
+  return isWrongText
+    ? said`text of up to ${TEXT_MAX} characters, without control characters`
+    : describeParameter(parameter);
 };
 
-/** The nearest number within the bounds. Older saved plans may exceed them; such values always had the effect of the bound. */
+/**
+ * The nearest number within the bounds. Older saved plans may exceed them; such values always had the effect of the
+ * bound.
+ */
 export const withinBounds = ({ type, min = -Infinity, max = Infinity }: Parameter, value: PlanValue): PlanValue =>
-  (type === 'number' && typeof value === 'number' ? Math.min(max, Math.max(min, value)) : value);
+  type === 'number' && typeof value === 'number' ? Math.min(max, Math.max(min, value)) : value;
 
 /** The names and roles that a parameter means. */
 export const targetsIn = ({ type }: Parameter, value: PlanValue): readonly string[] => {

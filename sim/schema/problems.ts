@@ -16,13 +16,15 @@ class ScenarioErrors extends ScenarioError {
 }
 
 const errorOf = (problems: readonly Sentence[]): ScenarioError =>
-  (problems.length === 1 ? new ScenarioError(problems[0] as Sentence) : new ScenarioErrors(problems));
+  problems.length === 1 ? new ScenarioError(problems[0] as Sentence) : new ScenarioErrors(problems);
 
 /** Each thing that an error tells. */
-export const problemsOf = (error: ScenarioError): readonly Sentence[] => (error instanceof ScenarioErrors ? error.problems : [error.said]);
+export const problemsOf = (error: ScenarioError): readonly Sentence[] =>
+  error instanceof ScenarioErrors ? error.problems : [error.said];
 
 /** The same error, with the name of the file in front of everything that it tells. */
-export const inFile = (file: string, error: ScenarioError): ScenarioError => errorOf(problemsOf(error).map((problem) => said`${file}: ${problem}`));
+export const inFile = (file: string, error: ScenarioError): ScenarioError =>
+  errorOf(problemsOf(error).map((problem) => said`${file}: ${problem}`));
 
 /** Calls `read`, and puts the name of the file before every problem that it throws. */
 export const readingFile = <Value>(file: string, read: () => Value): Value => {

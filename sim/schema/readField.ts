@@ -1,9 +1,9 @@
 /**
- * Reads unknown JSON by the description of its fields. Everything that is wrong is kept, with its place, what was found there and what may
- * stand there.
+ * Reads unknown JSON by the description of its fields. Everything that is wrong is kept, with its place, what was found
+ * there and what may stand there.
  *
- * Always holds: the result is built anew of what was described, so nothing unchecked travels along except in an open object; a value with a problem in it is
- * `undefined`.
+ * Always holds: the result is built anew of what was described, so nothing unchecked travels along except in an open
+ * object; a value with a problem in it is `undefined`.
  */
 import { type Sentence, said } from '../../engine/core/said.ts';
 import { describeParameter, misfit } from './parameters.ts';
@@ -28,13 +28,19 @@ export const describeField = (field: Field): Sentence => {
 
 const describeForm = (field: Field): Sentence => {
   switch (field.type) {
-    case 'list': return said`a list`;
+    case 'list':
+      return said`a list`;
     case 'map':
-    case 'object': return said`an object`;
-    case 'either': return [...new Map(field.forms.map((form) => [String(describeField(form)), describeField(form)])).values()]
-      .reduce((before, next) => said`${before} or ${next}`);
-    case 'made': return said`what Faultline has written itself`;
-    default: return describeParameter(field);
+    case 'object':
+      return said`an object`;
+    case 'either':
+      return [
+        ...new Map(field.forms.map((form) => [String(describeField(form)), describeField(form)])).values(),
+      ].reduce((before, next) => said`${before} or ${next}`);
+    case 'made':
+      return said`what Faultline has written itself`;
+    default:
+      return describeParameter(field);
   }
 };
 
@@ -46,8 +52,13 @@ export const shownValue = (value: unknown): Sentence => {
   return text.length > SHOWN_MAX ? `${text.slice(0, SHOWN_MAX)}…` : text;
 };
 
-const wrong = (problems: Problems, path: string, field: Field, value: unknown, what: Sentence = describeField(field)): undefined =>
-  problems.add(path, said`must be ${what}, not ${shownValue(value)}`) as undefined;
+const wrong = (
+  problems: Problems,
+  path: string,
+  field: Field,
+  value: unknown,
+  what: Sentence = describeField(field),
+): undefined => problems.add(path, said`must be ${what}, not ${shownValue(value)}`) as undefined;
 
 /** Reads a whole value. Throws one `ScenarioError` with everything that is wrong. */
 export const readAs = <Value>(field: Field, value: unknown, path: string): Value => {
@@ -61,10 +72,14 @@ export const readField = (field: Field, value: unknown, path: string, reading: R
   const { problems } = reading;
   if (value === null && field.orNull === true) return null;
   switch (field.type) {
-    case 'list': return readList(field, value, path, reading);
-    case 'map': return readMap(field, value, path, reading);
-    case 'object': return readObject(field, value, path, reading);
-    case 'either': return readField(field.formOf(value), value, path, reading);
+    case 'list':
+      return readList(field, value, path, reading);
+    case 'map':
+      return readMap(field, value, path, reading);
+    case 'object':
+      return readObject(field, value, path, reading);
+    case 'either':
+      return readField(field.formOf(value), value, path, reading);
     case 'made': {
       let read: unknown;
       problems.during(() => {
@@ -74,7 +89,9 @@ export const readField = (field: Field, value: unknown, path: string, reading: R
     }
     default: {
       const what = misfit(field, value);
-      return what === null ? value : wrong(problems, path, field, value, field.orNull === true ? said`${what} or null` : what);
+      return what === null
+        ? value
+        : wrong(problems, path, field, value, field.orNull === true ? said`${what} or null` : what);
     }
   }
 };
@@ -89,7 +106,8 @@ const readList = (field: ListField, value: unknown, path: string, reading: Readi
   return problems.count === before ? items : undefined;
 };
 
-const isObject = (value: unknown): value is Readonly<Record<string, unknown>> => typeof value === 'object' && value !== null && !Array.isArray(value);
+const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const readMap = (field: MapField, value: unknown, path: string, reading: Reading): unknown => {
   const { problems } = reading;
@@ -109,26 +127,42 @@ const readObject = (field: ObjectField, value: unknown, path: string, reading: R
   const { problems } = reading;
   const before = problems.count;
   const described = readFields(field, value, path, reading);
-  const values = field.isOpen === true ? { ...value as object, ...described } : described;
+  const values = field.isOpen === true ? { ...(value as object), ...described } : described;
   if (problems.count > before || field.finish === undefined) return problems.count > before ? undefined : values;
-  const done = field.finish(values as never, { ...reading, path, wrong: (name, what) => problems.add(placeIn(path, name), what) });
+  const done = field.finish(values as never, {
+    ...reading,
+    path,
+    wrong: (name, what) => problems.add(placeIn(path, name), what),
+  });
   return problems.count === before ? done : undefined;
 };
 
 /** The fields of an object that are valid, with what stands for missing ones. */
-export const readFields = (field: ObjectField, value: unknown, path: string, reading: Reading): Readonly<Record<string, unknown>> => {
+export const readFields = (
+  field: ObjectField,
+  value: unknown,
+  path: string,
+  reading: Reading,
+): Readonly<Record<string, unknown>> => {
   const { problems } = reading;
   const { fields } = field;
   if (!isObject(value)) return wrong(problems, path, field, value) ?? {};
-  for (const name of (field.isOpen === true ? [] : Object.keys(value)).filter((one) => !Object.hasOwn(fields, one)).slice(0, UNKNOWN_MAX)) {
+  for (const name of (field.isOpen === true ? [] : Object.keys(value))
+    .filter((one) => !Object.hasOwn(fields, one))
+    .slice(0, UNKNOWN_MAX)) {
     const shown = name.slice(0, SHOWN_MAX);
     problems.add(placeIn(path, shown), unknownName(said`field`, shown, Object.keys(fields)));
   }
-  return Object.fromEntries(Object.entries(fields).flatMap(([name, one]) => {
-    const found = Object.hasOwn(value, name) ? value[name] : undefined;
-    const read = found === undefined ? missing(one, placeIn(path, name), problems) : readField(one, found, placeIn(path, name), reading);
-    return read === undefined ? [] : [[name, read] as const];
-  }));
+  return Object.fromEntries(
+    Object.entries(fields).flatMap(([name, one]) => {
+      const found = Object.hasOwn(value, name) ? value[name] : undefined;
+      const read =
+        found === undefined
+          ? missing(one, placeIn(path, name), problems)
+          : readField(one, found, placeIn(path, name), reading);
+      return read === undefined ? [] : [[name, read] as const];
+    }),
+  );
 };
 
 const missing = (field: Field, path: string, problems: Problems): unknown => {

@@ -15,11 +15,22 @@ export const entries = (max: number, value: Field): Field => ({ ...map('', max, 
 
 /** An object that must have all of `required`, may have `optional`, and has nothing else. */
 export const record = (required: Fields, optional: Fields = {}): ObjectField =>
-  object('', '', { ...Object.fromEntries(Object.entries(required).map(([name, field]) => [name, needed(field)])), ...optional });
+  object('', '', {
+    ...Object.fromEntries(Object.entries(required).map(([name, field]) => [name, needed(field)])),
+    ...optional,
+  });
 
-/** An object with the fields of `model` and their types, and with `required` and `optional` as in `record`. Other fields are kept. */
-export const like = (model: object, required: Fields = {}, optional: Fields = {}): ObjectField =>
-  ({ ...record({ ...Object.fromEntries(Object.entries(model).map(([name, value]) => [name, typeOf(value)])), ...required }, optional), isOpen: true });
+/**
+ * An object with the fields of `model` and their types, and with `required` and `optional` as in `record`. Other fields
+ * are kept.
+ */
+export const like = (model: object, required: Fields = {}, optional: Fields = {}): ObjectField => ({
+  ...record(
+    { ...Object.fromEntries(Object.entries(model).map(([name, value]) => [name, typeOf(value)])), ...required },
+    optional,
+  ),
+  isOpen: true,
+});
 
 const typeOf = (model: unknown): Field => {
   if (typeof model === 'number') return count(Number.MIN_SAFE_INTEGER);

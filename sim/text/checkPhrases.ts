@@ -1,6 +1,6 @@
 /**
- * What checks say of a run, in English. `compared.` names what a check looked at, and stands behind its number, or behind 'no' where there
- * was nothing; all others are findings, by what they are about.
+ * What checks say of a run, in English. `compared.` names what a check looked at, and stands behind its number, or
+ * behind 'no' where there was nothing; all others are findings, by what they are about.
  */
 
 const THINGS = {
@@ -38,7 +38,8 @@ const THINGS = {
 export const COMPARED: Readonly<Record<keyof typeof THINGS, string>> = THINGS;
 
 export const FINDINGS = {
-  'compared.minorityUntil': '{count|write of a primary|writes of primaries} without a majority, the last {afterMs,} ms after it was lost, {limitMs,} at most',
+  'compared.minorityUntil':
+    '{count|write of a primary|writes of primaries} without a majority, the last {afterMs,} ms after it was lost, {limitMs,} at most',
   'stated.broken': 'false at {atMs,} ms',
   'stated.brokenBy': '{detail}, at {atMs,} ms',
   'stated.always': 'true {made,} {made|time|times}',
@@ -54,14 +55,16 @@ export const FINDINGS = {
   'replication.neverProduced': '{node} applied {place}, which its primary never produced',
   'replication.otherBytes': '{node} applied other bytes than its primary produced for {place}',
   'replication.otherHistory': '{node} went on from {place} under {id}, which shares less with it',
-  'replication.tooFewAttached': '{node} executed a write at {place} with {attached} {attached|replica|replicas} attached, {needed} {needed|is|are} needed',
+  'replication.tooFewAttached':
+    '{node} executed a write at {place} with {attached} {attached|replica|replicas} attached, {needed} {needed|is|are} needed',
   'replication.waitedForNobody': 'WAIT answered {answered} for {place}, which nobody else has had',
   'replication.waitedForFew': 'WAIT answered {answered} for {place}, which {nodes} has had',
   'replication.only': 'only {node}',
 
   'disk.notSynced': '{node} acknowledged {place} before it was synced',
   'disk.cameBackWithout': '{node} came back without {place}, which it had acknowledged',
-  'disk.windowExceeded': '{node} lost power {ageMs,} ms after it had acknowledged {place}, which was not synced; the window is {windowMs,} ms',
+  'disk.windowExceeded':
+    '{node} lost power {ageMs,} ms after it had acknowledged {place}, which was not synced; the window is {windowMs,} ms',
   'disk.neverThere': '{node} loaded {place}, where it had never been',
   'disk.otherData': '{node} loaded other data than it had at {place}',
   'disk.damagedLoad': '{node} loaded what its disk had damaged, and calls it {place}',
@@ -78,15 +81,18 @@ export const FINDINGS = {
   'election.fewGiven': '{leads}, but {given} {given|sentinel|sentinels} voted for it and it needs {needed}',
   'election.notDown': '{leads} of a primary that was not objectively down',
   'election.noQuorum': '{leads}, but {agreed} agreed that it is down, and the quorum is {quorum}',
-  'election.noMajority': '{node} took over in epoch {epoch} with {votes} {votes|vote|votes}, of which {given} {given|was|were} given; {needed} of {known} {needed|is|are} needed',
+  'election.noMajority':
+    '{node} took over in epoch {epoch} with {votes} {votes|vote|votes}, of which {given} {given|was|were} given; {needed} of {known} {needed|is|are} needed',
   'election.oldData': '{node} asked for votes with data {ageMs,} ms old, {limitMs,} ms at most',
   'election.priorityZero': '{node} chose {replica}, whose priority is 0',
   'election.noDataNode': '{node} chose {replica}, where there is no data node',
   'election.stranger': '{node} chose {replica}, which no primary of {name} ever had as its replica',
 
-  'slots.newerClaim': '{node} holds {owner} to own slot {slot} with epoch {epoch}, but {claimant} had claimed it with epoch {claimed}',
+  'slots.newerClaim':
+    '{node} holds {owner} to own slot {slot} with epoch {epoch}, but {claimant} had claimed it with epoch {claimed}',
   'slots.twoOwners': '{node} holds {owner} to own slot {slot} in epoch {epoch}, in which {other} did',
-  'slots.epochBack': '{node} holds {owner} to own slot {slot} with epoch {epoch}, and held an owner with epoch {before} before',
+  'slots.epochBack':
+    '{node} holds {owner} to own slot {slot} with epoch {epoch}, and held an owner with epoch {before} before',
   'slots.mapsDiffer': '{node} holds {owner} to own slot {slot}, {other} holds {otherOwner}',
   'slots.unowned': 'nobody owns slot {slot}',
   'slots.ownerIsReplica': 'slot {slot} belongs to {node}, which is a replica',
@@ -103,7 +109,8 @@ export const FINDINGS = {
   'slots.missingKey': '{node} lacks {key}, which the ledger says it has',
   'slots.noKeyMoved': 'no key was moved',
   'slots.nothingMoved': 'nothing was moved',
-  'slots.keysMoved': '{moved,} {moved|key|keys} moved; {count,} {count|key,|keys, each} with the owner of its slot or where that is open',
+  'slots.keysMoved':
+    '{moved,} {moved|key|keys} moved; {count,} {count|key,|keys, each} with the owner of its slot or where that is open',
 
   'primary.fewNodes': 'fewer than two nodes live',
   'primary.none': 'no primary serves',
@@ -139,7 +146,8 @@ export const FINDINGS = {
   'reads.older': '{client} found {value} in {key}, older than {known}',
   'reads.lower': '{client} found {value} in {key}, after {known}',
   'reads.noOrder': '{key}: no order explains {count,} of its {all,} {all|call|calls}',
-  'reads.noOrderAs': '{key}: no order explains {count,} of its {all,} {all|call|calls}, as {client} had {result} for {call}',
+  'reads.noOrderAs':
+    '{key}: no order explains {count,} of its {all,} {all|call|calls}, as {client} had {result} for {call}',
   'reads.gaveUp': 'gave up after {steps,} {steps|step|steps} over {keys}',
   'reads.unread': 'nobody could read {keys} in the end',
   'values.twoHolders': '{key} was held by {first} and by {second} at {atMs,} ms, together for {togetherMs,} ms',
@@ -147,7 +155,8 @@ export const FINDINGS = {
     '{missing,} of {all,} acknowledged {all|element|elements} of {key} {missing|is|are} gone, {open,} of them perhaps by pops without an answer; the first: {element}',
   'values.deliveredAgain': '{element} of {key} was delivered {count,} {count|time|times}',
   'values.stillThere': '{element} of {key} was delivered, and lies there again',
-  'values.miscounted': '{key} is {value} in the end; {sure,} {sure|was|were} acknowledged, {perhaps,} more {perhaps|is|are} unknown',
+  'values.miscounted':
+    '{key} is {value} in the end; {sure,} {sure|was|were} acknowledged, {perhaps,} more {perhaps|is|are} unknown',
   'values.nobodyWrote': '{key} is {value}, which nobody wrote',
   'values.nobodyPushed': '{key} holds {element}, which nobody pushed',
   'values.tooMuch': '{key} is {value}; all increments together make {most,}',
@@ -178,8 +187,8 @@ export const FINDINGS = {
   'service.takesWrites': '{nodes} takes writes',
   'service.takeWrites': '{nodes} take writes',
 
-  'way.noSentinels': '{client} asks the sentinels for \'{name}\', and there are none',
-  'way.notWatched': '{client} asks the sentinels for \'{name}\', and they watch {watched}',
+  'way.noSentinels': "{client} asks the sentinels for '{name}', and there are none",
+  'way.notWatched': "{client} asks the sentinels for '{name}', and they watch {watched}",
   'way.otherPlace': '{client} looks for {places}, and there is {known}',
   'way.otherPlaces': '{client} looks for {places}, and there are {known}',
   'way.bound': '{node} listens on {addresses} alone (bind), where no other machine reaches it',

@@ -1,14 +1,16 @@
 /** The summary, requirements and table labels of `check`, in English. */
 export const GATE = {
   'gate.only': "Only the {count|fault|faults} whose name contains '{only}' {count|is|are} selected: {count} of {all}.",
-  'gate.notRun': 'Incomplete: only {count} of {selected} faults {count|was|were} run. Nothing is known about the others.',
+  'gate.notRun':
+    'Incomplete: only {count} of {selected} faults {count|was|were} run. Nothing is known about the others.',
   'gate.partlyRun': '{count} {count|fault was|faults were} run with only some of the seeds.',
   'gate.unfinishedFindings': 'Time ran out before these suspected problems were fully examined: {names}.',
   'gate.incomplete': '{count} {count|fault was|faults were} not run with all seeds',
   'gate.omissions': 'Not modelled: {names}. The results hold only for the deployment without that; see the warnings.',
   'gate.unserved': 'no client is served, even without a fault: {why}',
   'gate.notChecked': 'NOT CHECKED: it serves no client, though nothing is broken: {why}',
-  'gate.survives': 'Writes continue or recover in {count} of {all} {all|fault|faults}, with at most {time} of downtime ({fault}).',
+  'gate.survives':
+    'Writes continue or recover in {count} of {all} {all|fault|faults}, with at most {time} of downtime ({fault}).',
   'gate.uninterrupted': 'Writes continue or recover in {count} of {all} {all|fault|faults}, without downtime.',
   'gate.survivesNone': 'Writes continue or recover in {count} of {all} {all|fault|faults}.',
   'gate.down': 'Writes do not recover within {within} after {faults}.',
@@ -25,12 +27,14 @@ export const GATE = {
   'gate.othersIntact': 'No acknowledged write was lost in the other {count} {count|fault|faults}.',
   'gate.restarted': 'After {faults}, the stopped servers had to be restarted to read the data back.',
   'gate.findingLoses': 'In further runs, {count} {count|finding shows|findings show} data loss: {names}.',
-  'gate.findingDown': 'In further runs, {count} {count|finding shows|findings show} downtime without automatic recovery: {names}.',
+  'gate.findingDown':
+    'In further runs, {count} {count|finding shows|findings show} downtime without automatic recovery: {names}.',
   'gate.noReplicas': 'It has no replicas.',
   'gate.degraded': 'Redundancy is never restored after {faults}.',
   'gate.inSync': 'All replicas stay in sync.',
   'gate.resynced': 'All replicas are in sync again after at most {time} ({fault}).',
-  'gate.resyncedAfterRepair': 'All replicas are in sync again once the fault has ended, at most {time} after it began ({fault}).',
+  'gate.resyncedAfterRepair':
+    'All replicas are in sync again once the fault has ended, at most {time} after it began ({fault}).',
   'gate.sharedPlacement': '{placement} (containers share a Docker host)',
   'gate.scope': 'Scope: {scope}; faults last {within}.',
   'gate.scopeWithLag': 'Scope: {scope}; faults last {within}; replicas lag {lag} in lag-then-crash.',
@@ -45,15 +49,20 @@ export const GATE = {
   'require.noEvidence': 'not enough evidence',
   'require.breach': '{faults}: {reason}',
   'require.unserved': 'no fault could be run: first make the deployment serve its clients',
-  'require.noFault': 'no selected fault is of the required kind: change --only, or give zones and machines with --place',
-  'require.notRun': '{count} of the required faults {count|was|were} not run with all seeds: raise --budget, lower --seeds, or select faults with --only',
-  'require.omitted': "'{name}' is not modelled, and can change the result (see the warnings): pass --accept {name} to judge the deployment without it",
-  'require.lossUnknown': 'data loss is not measured: {why}. Run the fault with --show to see why the deployment does not recover',
+  'require.noFault':
+    'no selected fault is of the required kind: change --only, or give zones and machines with --place',
+  'require.notRun':
+    '{count} of the required faults {count|was|were} not run with all seeds: raise --budget, lower --seeds, or select faults with --only',
+  'require.omitted':
+    "'{name}' is not modelled, and can change the result (see the warnings): pass --accept {name} to judge the deployment without it",
+  'require.lossUnknown':
+    'data loss is not measured: {why}. Run the fault with --show to see why the deployment does not recover',
   'require.downtimeUnknown': 'downtime is not measured: {why}. The application must keep working after an error',
   'require.rpoUnbounded': 'the loss has no bound in time, at worst {extent}',
   'require.rpo': 'the RPO is up to {seconds} s: {extent}',
   'require.lost': 'up to {percent} % of the acknowledged writes are lost: {extent}',
-  'require.host': 'the containers share one Docker host. If they do not, pass --spread or --place, or set the label faultline.machine',
+  'require.host':
+    'the containers share one Docker host. If they do not, pass --spread or --place, or set the label faultline.machine',
   'require.down': 'writes do not recover while the fault lasts',
   'require.appDown': 'the application {app} does not recover while the fault lasts',
   'require.rto': 'the downtime is up to {seconds} s',

@@ -61,32 +61,42 @@ export const LOSS_STEPS = {
 
 export const LOSS_RULES = {
   'rule.memoryOnly': 'memory is gone with its process, and no snapshot on its disk held the write',
-  'rule.aofNotRead': 'appendonly was switched on in memory alone: the next start reads the snapshot, and that did not hold the write',
+  'rule.aofNotRead':
+    'appendonly was switched on in memory alone: the next start reads the snapshot, and that did not hold the write',
   'rule.notStarted': 'its disk held the write, but it does not run again',
   'rule.everysecPower':
     'appendfsync everysec: what was written since the last sync began is not on the disk yet, normally a second or two, longer behind a slow disk',
-  'rule.everysecKill': 'appendfsync everysec: while a sync runs the write itself waits in memory, for two to three seconds',
-  'rule.writeFailed': 'the disk refused a write: it was acknowledged, the next ones were not (MISCONF), and it waited in memory',
+  'rule.everysecKill':
+    'appendfsync everysec: while a sync runs the write itself waits in memory, for two to three seconds',
+  'rule.writeFailed':
+    'the disk refused a write: it was acknowledged, the next ones were not (MISCONF), and it waited in memory',
   'rule.noSync': 'appendfsync no: the kernel writes back in its own time, within 30 seconds',
   'rule.syncSuspended': 'no-appendfsync-on-rewrite: nothing is synced while a child writes',
-  'rule.aofStopped': 'after a full synchronisation the append-only file is made anew; until that is done the disk has the old one',
+  'rule.aofStopped':
+    'after a full synchronisation the append-only file is made anew; until that is done the disk has the old one',
   'rule.diskLied': 'the disk had reported a sync that it did not make',
   'rule.syncFailed': 'a sync had failed: the kernel gave those pages up, and no later sync covers them',
   'rule.diskDamaged': 'the disk damaged the file',
   'rule.containerReplaced': 'its data directory was on no volume: it went with its container',
-  'rule.resynchronised': 'a replica gives up its own data for its primary\'s at a full resynchronisation',
-  'rule.emptied': 'a replica that loads a snapshot as it arrives, or cannot keep its file, has removed its own data by then',
+  'rule.resynchronised': "a replica gives up its own data for its primary's at a full resynchronisation",
+  'rule.emptied':
+    'a replica that loads a snapshot as it arrives, or cannot keep its file, has removed its own data by then',
   'rule.notServing': 'another node serves: clients are not sent here',
   'rule.notResynchronised': 'it has not resynchronised with the serving primary yet',
   'rule.asynchronous': 'replication is asynchronous: a replica is promoted with what it has',
-  'rule.notTold': 'a primary that was replaced goes on accepting writes until a sentinel reaches it and makes it a replica',
-  'rule.minority': 'a primary that was replaced goes on accepting writes until it hears of that, or has missed the majority for a node timeout',
-  'rule.migrated': 'MIGRATE deletes a key when the other node has acknowledged it, and that node\'s replicas are not waited for',
-  'rule.overwritten': 'MIGRATE with REPLACE puts what it brings over what the node has: whoever moves the slot has asked for that',
+  'rule.notTold':
+    'a primary that was replaced goes on accepting writes until a sentinel reaches it and makes it a replica',
+  'rule.minority':
+    'a primary that was replaced goes on accepting writes until it hears of that, or has missed the majority for a node timeout',
+  'rule.migrated':
+    "MIGRATE deletes a key when the other node has acknowledged it, and that node's replicas are not waited for",
+  'rule.overwritten':
+    'MIGRATE with REPLACE puts what it brings over what the node has: whoever moves the slot has asked for that',
   'rule.slotTaken': 'a node that hears of a newer owner of a slot deletes the keys that it has there',
   'rule.moveForgotten':
     'who is promoted in the middle of a move knows nothing of it (Redis 7.0): the keys stay with the node that imported them, and clients are not sent there',
-  'rule.leftOut': 'replica-ignore-maxmemory no: a replica whose memory is full refuses what its primary writes, and counts it as applied',
+  'rule.leftOut':
+    'replica-ignore-maxmemory no: a replica whose memory is full refuses what its primary writes, and counts it as applied',
   'rule.evicted': 'maxmemory-policy: a primary whose memory is full deletes keys, and its replicas follow',
   'rule.evictedOwn': 'replica-ignore-maxmemory no: a replica whose memory is full deletes keys that its primary has',
   'rule.commanded': 'a command that deletes or overwrites data is replicated and persisted like any other write',

@@ -1,4 +1,7 @@
-/** Messages for unknown names: they suggest similar names, by edit distance or since one contains the other, and list what there is. */
+/**
+ * Messages for unknown names: they suggest similar names, by edit distance or since one contains the other, and list
+ * what there is.
+ */
 import { type Said, type Sentence, oneOf, said } from '../../engine/core/said.ts';
 
 const SUGGESTIONS_MAX = 3;
@@ -12,7 +15,8 @@ export const unknownName = (what: Sentence, name: string, choices: readonly stri
   const shown = choices.slice(0, CHOICES_MAX).join(', ');
   const all = more > 0 ? said`${shown} and ${more} more` : shown;
   if (choices.length === 0) return said`no ${what} is called '${name}'; there is none`;
-  return near.length === 0 ? said`no ${what} is called '${name}'; there are ${all}`
+  return near.length === 0
+    ? said`no ${what} is called '${name}'; there are ${all}`
     : said`no ${what} is called '${name}'; did you mean ${oneOf(near)}? There are ${all}`;
 };
 
@@ -29,13 +33,15 @@ export const nearest = (name: string, candidates: readonly string[]): readonly s
 const distanceTo = (name: string, candidate: string): number => {
   if (name !== '' && candidate.includes(name)) return 0;
   const parts = [candidate, candidate.slice(candidate.lastIndexOf('/') + 1)];
-  return Math.min(...parts.map((part) => {
-    const most = Math.max(1, Math.floor(part.length / 2));
-    // Each character too many is a change.
-    if (Math.abs(name.length - part.length) > most) return Infinity;
-    const distance = editDistance(name, part);
-    return distance <= most ? distance : Infinity;
-  }));
+  return Math.min(
+    ...parts.map((part) => {
+      const most = Math.max(1, Math.floor(part.length / 2));
+      // Each character too many is a change.
+      if (Math.abs(name.length - part.length) > most) return Infinity;
+      const distance = editDistance(name, part);
+      return distance <= most ? distance : Infinity;
+    }),
+  );
 };
 
 const editDistance = (left: string, right: string): number => {

@@ -22,7 +22,8 @@ export const OUTCOME = {
   'extent.none': 'nothing',
   'extent.recent': 'the last {time} of writes on {node}',
   'extent.isolated': 'everything that {clients} wrote to the isolated {node} for {time}',
-  'extent.isolatedThroughout': 'everything that {clients} wrote to the isolated {node} for {time}, throughout the partition',
+  'extent.isolatedThroughout':
+    'everything that {clients} wrote to the isolated {node} for {time}, throughout the partition',
   'extent.snapshot': 'everything since the last RDB snapshot (up to {time} of writes at this rate)',
   'extent.evicted': 'keys that {node} evicted because its memory was full',
   'extent.scattered': 'part of what was written over {time}',
@@ -56,8 +57,10 @@ export const OUTCOME = {
   'why.noFailover': 'no automatic failover was completed',
 
   unmeasured: 'not measured: {reason}',
-  'unmeasured.unread': '{count,} of {acknowledged,} acknowledged {acknowledged|write|writes} could not be read back, because no server serves them at the end',
-  'unmeasured.unreadAndLost': '{lost,} of {acknowledged,} acknowledged writes {lost|is|are} lost, and {count,} more could not be read back',
+  'unmeasured.unread':
+    '{count,} of {acknowledged,} acknowledged {acknowledged|write|writes} could not be read back, because no server serves them at the end',
+  'unmeasured.unreadAndLost':
+    '{lost,} of {acknowledged,} acknowledged writes {lost|is|are} lost, and {count,} more could not be read back',
   'unmeasured.unfollowed': 'the write ledger does not follow the writes of {clients}; see the invariants',
   'unmeasured.noWrites': 'no write was acknowledged',
   'unmeasured.noClients': 'no client wrote anything',

@@ -13,13 +13,34 @@ import { MOMENTS } from './momentPhrases.ts';
 import { OUTCOME } from './outcomePhrases.ts';
 import { STRIKE_OUTCOMES } from './strikePhrases.ts';
 
-type Phrases = typeof LOSS_CAUSES & typeof LOSS_STEPS & typeof LOSS_RULES & typeof STRIKE_OUTCOMES & typeof COMPARED & typeof FINDINGS
-  & typeof EXCUSES & typeof FAILURES & typeof MOMENTS & typeof JOINED & typeof OUTCOME & typeof GATE;
+type Phrases = typeof LOSS_CAUSES &
+  typeof LOSS_STEPS &
+  typeof LOSS_RULES &
+  typeof STRIKE_OUTCOMES &
+  typeof COMPARED &
+  typeof FINDINGS &
+  typeof EXCUSES &
+  typeof FAILURES &
+  typeof MOMENTS &
+  typeof JOINED &
+  typeof OUTCOME &
+  typeof GATE;
 
 const JOINED = { both: '{first}; {second}', list: '{first}, {second}' } as const;
 
 export const ENGLISH: Phrases = {
-  ...LOSS_CAUSES, ...LOSS_STEPS, ...LOSS_RULES, ...STRIKE_OUTCOMES, ...COMPARED, ...FINDINGS, ...EXCUSES, ...FAILURES, ...MOMENTS, ...JOINED, ...OUTCOME, ...GATE,
+  ...LOSS_CAUSES,
+  ...LOSS_STEPS,
+  ...LOSS_RULES,
+  ...STRIKE_OUTCOMES,
+  ...COMPARED,
+  ...FINDINGS,
+  ...EXCUSES,
+  ...FAILURES,
+  ...MOMENTS,
+  ...JOINED,
+  ...OUTCOME,
+  ...GATE,
 };
 
 export type PhraseCode = keyof Phrases;
@@ -27,19 +48,27 @@ export type PhraseCode = keyof Phrases;
 export type { Phrase, PhraseTable, Wording };
 
 /** The names between braces. */
-type Places<Template extends string> = Template extends `${string}{${infer Name}}${infer Rest}` ? ValueOf<Name> | Places<Rest> : never;
-type ValueOf<Place extends string> = Place extends `${infer Name}|${string}` ? Name : Place extends `${infer Name},` ? Name : Place;
+type Places<Template extends string> = Template extends `${string}{${infer Name}}${infer Rest}`
+  ? ValueOf<Name> | Places<Rest>
+  : never;
+type ValueOf<Place extends string> = Place extends `${infer Name}|${string}`
+  ? Name
+  : Place extends `${infer Name},`
+    ? Name
+    : Place;
 type PlacesOf<Code extends PhraseCode> = Places<Phrases[Code]>;
 
 /** `phrase('cause.migrated', { cause })`: a value for each place of the template. */
 export const phrase = <Code extends PhraseCode>(
-  code: Code, ...[values]: [PlacesOf<Code>] extends [never] ? [] : [Readonly<Record<PlacesOf<Code>, string | number | Phrase>>]
+  code: Code,
+  ...[values]: [PlacesOf<Code>] extends [never] ? [] : [Readonly<Record<PlacesOf<Code>, string | number | Phrase>>]
 ): Phrase => ({ code, values: values ?? {} });
 
 const IN_ENGLISH: PhraseTable = { ...ENGLISH, ...causeTable(CAUSE_WORDS) };
 
 /** In English, or by another language's table. */
-export const inWords = (message: Wording, table: PhraseTable = IN_ENGLISH): string => render(message, table, IN_ENGLISH);
+export const inWords = (message: Wording, table: PhraseTable = IN_ENGLISH): string =>
+  render(message, table, IN_ENGLISH);
 
 /** One behind the other, each once; `list` puts commas between them. */
 export const allOf = (said: readonly Wording[], join: 'both' | 'list' = 'both'): Wording => {
@@ -48,4 +77,5 @@ export const allOf = (said: readonly Wording[], join: 'both' | 'list' = 'both'):
 };
 
 /** What stands in a report beside the English words; nothing where these are nobody's phrase. */
-export const phraseOf = (said: Wording): { readonly phrase?: Phrase } => (typeof said === 'string' ? {} : { phrase: said });
+export const phraseOf = (said: Wording): { readonly phrase?: Phrase } =>
+  typeof said === 'string' ? {} : { phrase: said };

@@ -1,6 +1,6 @@
 /**
- * The English by which releases 7248f32 and fa176cb identified failures. Their files have no codes, only this text, so the fields `check` and
- * `cause` are still written with it.
+ * The English by which releases 7248f32 and fa176cb identified failures. Their files have no codes, only this text, so
+ * the fields `check` and `cause` are still written with it.
  *
  * Always holds: no text here changes. Reword a message in `sim/text`; a new message needs no entry.
  */
@@ -8,9 +8,18 @@ import type { FigureName } from '../outcome/figures.ts';
 
 /** The value of `check` for a figure that is out of bounds. A figure that is not listed has its name there. */
 export const RELEASED_FIGURES: Readonly<Partial<Record<FigureName, string>>> = {
-  acknowledged: 'writes acknowledged', lost: 'lost writes', bugs: 'writes lost without a permitted cause', unknown: 'writes of unknown fate',
-  unavailableMs: 'unavailable ms', waitedLost: 'lost writes that WAIT had acknowledged', fullSyncs: 'full synchronisations', staleMs: 'stale ms',
-  failovers: 'failovers', failoverMs: 'longest failover ms', refused: 'refused plan entries', violated: 'checks violated',
+  acknowledged: 'writes acknowledged',
+  lost: 'lost writes',
+  bugs: 'writes lost without a permitted cause',
+  unknown: 'writes of unknown fate',
+  unavailableMs: 'unavailable ms',
+  waitedLost: 'lost writes that WAIT had acknowledged',
+  fullSyncs: 'full synchronisations',
+  staleMs: 'stale ms',
+  failovers: 'failovers',
+  failoverMs: 'longest failover ms',
+  refused: 'refused plan entries',
+  violated: 'checks violated',
 };
 
 /** Templates by code, for every message that can be part of a cause. */
@@ -32,7 +41,8 @@ export const RELEASED_WORDS: Readonly<Record<string, string>> = {
   'compared.clusterElections': 'elections in a cluster',
   'compared.ages': 'requests for votes compared with the age of the data',
   'compared.minority': 'writes of primaries without a majority',
-  'compared.minorityUntil': 'writes of primaries without a majority, the last {afterMs} ms after it was lost, {limitMs} at most',
+  'compared.minorityUntil':
+    'writes of primaries without a majority, the last {afterMs} ms after it was lost, {limitMs} at most',
   'compared.mapChanges': 'changes of the slot map',
   'compared.maps': 'slot maps at the end',
   'compared.owners': 'slots that changed their owners',
@@ -60,13 +70,15 @@ export const RELEASED_WORDS: Readonly<Record<string, string>> = {
   'replication.neverProduced': '{node} applied {place}, which its primary never produced',
   'replication.otherBytes': '{node} applied other bytes than its primary produced for {place}',
   'replication.otherHistory': '{node} went on from {place} under {id}, which shares less with it',
-  'replication.tooFewAttached': '{node} executed a write at {place} with {attached} replicas attached, {needed} are needed',
+  'replication.tooFewAttached':
+    '{node} executed a write at {place} with {attached} replicas attached, {needed} are needed',
   'replication.waitedForNobody': 'WAIT answered {answered} for {place}, which nobody else has had',
   'replication.waitedForFew': 'WAIT answered {answered} for {place}, which {nodes} has had',
   'replication.only': 'only {node}',
   'disk.notSynced': '{node} acknowledged {place} before it was synced',
   'disk.cameBackWithout': '{node} came back without {place}, which it had acknowledged',
-  'disk.windowExceeded': '{node} lost power {ageMs} ms after it had acknowledged {place}, which was not synced; the window is {windowMs} ms',
+  'disk.windowExceeded':
+    '{node} lost power {ageMs} ms after it had acknowledged {place}, which was not synced; the window is {windowMs} ms',
   'disk.neverThere': '{node} loaded {place}, where it had never been',
   'disk.otherData': '{node} loaded other data than it had at {place}',
   'disk.damagedLoad': '{node} loaded what its disk had damaged, and calls it {place}',
@@ -82,14 +94,17 @@ export const RELEASED_WORDS: Readonly<Record<string, string>> = {
   'election.fewGiven': '{leads}, but {given} sentinels voted for it and it needs {needed}',
   'election.notDown': '{leads} of a primary that was not objectively down',
   'election.noQuorum': '{leads}, but {agreed} agreed that it is down, and the quorum is {quorum}',
-  'election.noMajority': '{node} took over in epoch {epoch} with {votes} votes, of which {given} were given; {needed} of {known} are needed',
+  'election.noMajority':
+    '{node} took over in epoch {epoch} with {votes} votes, of which {given} were given; {needed} of {known} are needed',
   'election.oldData': '{node} asked for votes with data {ageMs} ms old, {limitMs} ms at most',
   'election.priorityZero': '{node} chose {replica}, whose priority is 0',
   'election.noDataNode': '{node} chose {replica}, where there is no data node',
   'election.stranger': '{node} chose {replica}, which no primary of {name} ever had as its replica',
-  'slots.newerClaim': '{node} holds {owner} to own slot {slot} with epoch {epoch}, but {claimant} had claimed it with epoch {claimed}',
+  'slots.newerClaim':
+    '{node} holds {owner} to own slot {slot} with epoch {epoch}, but {claimant} had claimed it with epoch {claimed}',
   'slots.twoOwners': '{node} holds {owner} to own slot {slot} in epoch {epoch}, in which {other} did',
-  'slots.epochBack': '{node} holds {owner} to own slot {slot} with epoch {epoch}, and held an owner with epoch {before} before',
+  'slots.epochBack':
+    '{node} holds {owner} to own slot {slot} with epoch {epoch}, and held an owner with epoch {before} before',
   'slots.mapsDiffer': '{node} holds {owner} to own slot {slot}, {other} holds {otherOwner}',
   'slots.unowned': 'nobody owns slot {slot}',
   'slots.ownerIsReplica': 'slot {slot} belongs to {node}, which is a replica',
@@ -175,8 +190,8 @@ export const RELEASED_WORDS: Readonly<Record<string, string>> = {
   'service.stillFail': 'writes still fail from {zones}',
   'service.takesWrites': '{nodes} takes writes',
   'service.takeWrites': '{nodes} take writes',
-  'way.noSentinels': '{client} asks the sentinels for \'{name}\', and there are none',
-  'way.notWatched': '{client} asks the sentinels for \'{name}\', and they watch {watched}',
+  'way.noSentinels': "{client} asks the sentinels for '{name}', and there are none",
+  'way.notWatched': "{client} asks the sentinels for '{name}', and they watch {watched}",
   'way.otherPlace': '{client} looks for {places}, and there is {known}',
   'way.otherPlaces': '{client} looks for {places}, and there are {known}',
   'way.bound': '{node} listens on {addresses} alone (bind), where no other machine reaches it',
@@ -199,14 +214,18 @@ export const RELEASED_WORDS: Readonly<Record<string, string>> = {
   'stall.nobodyReplaces': '{why}; without sentinels nobody replaces it',
   'stall.follows': '{node} follows {primary}: {why}',
   'stall.waitsFor': '{node} waits for {primary}: {why}',
-  'stall.failedSync': 'the last sync of {node} failed: it refuses writes until one succeeds, and makes none while nothing is written',
-  'stall.clockBack': 'the clock of {node} went back by {seconds} s at {at} s: what it waits for since before is not over',
-  'stall.newerSnapshots': '{node} is {version} and cannot read the snapshots of its primary {primary}, which is {newer}',
+  'stall.failedSync':
+    'the last sync of {node} failed: it refuses writes until one succeeds, and makes none while nothing is written',
+  'stall.clockBack':
+    'the clock of {node} went back by {seconds} s at {at} s: what it waits for since before is not over',
+  'stall.newerSnapshots':
+    '{node} is {version} and cannot read the snapshots of its primary {primary}, which is {newer}',
   'stall.replicaOf': 'a replica of {primary}',
   'stall.aPrimary': 'a primary',
   'stall.asConfigured':
-    '{node} is {role}, as its configuration makes it at each start; roles were last set by \'{entry}\' at {at} s, and nobody but a human sets them here',
-  'stall.asLeft': '{node} is {role}, as a human left it; roles were last set by \'{entry}\' at {at} s, and nobody but a human sets them here',
+    "{node} is {role}, as its configuration makes it at each start; roles were last set by '{entry}' at {at} s, and nobody but a human sets them here",
+  'stall.asLeft':
+    "{node} is {role}, as a human left it; roles were last set by '{entry}' at {at} s, and nobody but a human sets them here",
   'stall.fewPrimaries': '{left} of {all} primaries with slots are left, and {needed} must agree: {why}',
   'stall.slotsOf': 'nobody has the slots of {node}: {why}',
   'stall.noFailover': '{node} may not be elected: cluster-replica-no-failover is yes',
@@ -221,19 +240,23 @@ export const RELEASED_WORDS: Readonly<Record<string, string>> = {
   'stall.noReplica': 'it has no replica',
   'stall.noneEligible': 'no replica can be promoted: {why}',
   'stall.outOfMemory': 'the data of {node} take more than maxmemory, and it may evict none of them: it refuses writes',
-  'stall.notDemoted': 'the memory of {node} is full: before Redis 7.4 and Valkey 8 it then refuses to become a replica, since sentinels ask by MULTI',
-  'stall.triedBefore': 'sentinels have tried a failover at {at} s, and begin no other for {seconds} s, twice the failover-timeout',
-  'stall.full': 'the memory of {node} is full: before Redis 7.4 and Valkey 8 it then refuses to be promoted, since sentinels ask by MULTI',
+  'stall.notDemoted':
+    'the memory of {node} is full: before Redis 7.4 and Valkey 8 it then refuses to become a replica, since sentinels ask by MULTI',
+  'stall.triedBefore':
+    'sentinels have tried a failover at {at} s, and begin no other for {seconds} s, twice the failover-timeout',
+  'stall.full':
+    'the memory of {node} is full: before Redis 7.4 and Valkey 8 it then refuses to be promoted, since sentinels ask by MULTI',
   'stall.priorityZero': '{node} has replica-priority 0',
-  'stall.staleReplica': '{node} had lost its link at {at} s, too long before the sentinels lost the primary: its data are too old',
+  'stall.staleReplica':
+    '{node} had lost its link at {at} s, too long before the sentinels lost the primary: its data are too old',
   'stall.unknownAddress': 'no sentinel knows {node} at its present address {address}',
   'stall.leftAlone': '{node} follows {primary}, and sentinels leave that as it is for failover-timeout, {seconds} s',
   'stall.minReplicas': '{node} takes no writes with fewer than {needed} replicas: {why}',
   'stall.nobodyThere': 'nobody is at {place}, where the sentinels hold the primary of {name} to be',
   'dead.byHand': '{node} was stopped by hand, and nobody started it again',
-  'dead.noRestart': '{node} is dead, and its restart policy is \'no\'',
-  'dead.withMachine': '{node} went with its machine, and its restart policy is \'on-failure\'',
-  'dead.endedWell': '{node} ended with status 0, and its restart policy is \'on-failure\'',
+  'dead.noRestart': "{node} is dead, and its restart policy is 'no'",
+  'dead.withMachine': "{node} went with its machine, and its restart policy is 'on-failure'",
+  'dead.endedWell': "{node} ended with status 0, and its restart policy is 'on-failure'",
   'dead.usedUp': '{node} ended again, and had been started again {count} times, as often as its restart policy allows',
   'dead.endsItself': '{node} ends itself with status {status} whenever it is started: {why}',
   'dead.newerSnapshot': 'a newer server has made its snapshot, which {version} cannot read',
@@ -248,7 +271,7 @@ export const RELEASED_WORDS: Readonly<Record<string, string>> = {
   'failure.follows': '{node} follows {found} at the end, expected {expected}',
   'failure.clientOutage': '{client} had no answer for {value} ms, expected {min} to {max}',
   'failure.clientErrors': '{client} got {error} {value} times, expected {min} to {max}',
-  'failure.logged': 'lines with \'{text}\' in the logs: {value}, expected {min} to {max}',
+  'failure.logged': "lines with '{text}' in the logs: {value}, expected {min} to {max}",
   'failure.orderNever': 'expected in order: {event} never came',
   'failure.orderMissing': 'expected in order: {event} did not come after {before}, which came at {beforeMs} ms',
   'failure.orderEarly': 'expected in order: {event} came too early, at {atMs} ms; {before} came at {beforeMs} ms',

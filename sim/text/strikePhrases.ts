@@ -1,4 +1,7 @@
-/** What became of the entries of a plan, in English: `strike.` for the entry itself, `admin.` for why a redis-cli gave up, `end.` for why the platform ended a process. */
+/**
+ * What became of the entries of a plan, in English: `strike.` for the entry itself, `admin.` for why a redis-cli gave
+ * up, `end.` for why the platform ended a process.
+ */
 
 export const STRIKE_OUTCOMES = {
   'strike.neverCame': 'its time never came',

@@ -12,15 +12,18 @@ const NAMES_MAX = 3;
 export const instant = (ms: number): Phrase => phrase('unit.seconds', { value: msAsSeconds(ms, 1) });
 
 /** `5.5 s`, `40 ms`. */
-export const duration = (ms: number): Phrase => (ms > 0 && ms < SECONDS_FROM_MS ? phrase('unit.ms', { value: Math.ceil(ms) }) : instant(ms));
+export const duration = (ms: number): Phrase =>
+  ms > 0 && ms < SECONDS_FROM_MS ? phrase('unit.ms', { value: Math.ceil(ms) }) : instant(ms);
 
 /** `a, b, c and 2 more`. */
 export const listed = (names: readonly Wording[], max: number = NAMES_MAX): Wording =>
-  (names.length <= max ? allOf(names, 'list') : phrase('list.more', { names: allOf(names.slice(0, max), 'list'), count: names.length - max }));
+  names.length <= max
+    ? allOf(names, 'list')
+    : phrase('list.more', { names: allOf(names.slice(0, max), 'list'), count: names.length - max });
 
 /** A measurement in words, or why there is none. */
 export const described = <Value>(measurement: Measurement<Value>, describe: (value: Value) => Phrase): Phrase =>
-  (measurement.measured ? describe(measurement.value) : phrase('unmeasured', { reason: measurement.reason.phrase }));
+  measurement.measured ? describe(measurement.value) : phrase('unmeasured', { reason: measurement.reason.phrase });
 
 /** What is gone, as a noun: `the whole dataset`. */
 export const extentPhrase = ({ extent, spanMs, rpoMs, node, clients }: DataLoss): Phrase => {
@@ -29,16 +32,25 @@ export const extentPhrase = ({ extent, spanMs, rpoMs, node, clients }: DataLoss)
 };
 
 export const downtimePhrase = (downtime: Downtime): Phrase => {
-  if ('totalMs' in downtime) return downtime.recovery === 'uninterrupted' ? phrase('downtime.none') : duration(downtime.totalMs);
+  if ('totalMs' in downtime)
+    return downtime.recovery === 'uninterrupted' ? phrase('downtime.none') : duration(downtime.totalMs);
   const since = instant(downtime.sinceMs);
-  const outage = downtime.recovery === 'never' ? phrase('downtime.never', { since }) : phrase('downtime.afterRepair', { since, until: instant(downtime.untilMs) });
+  const outage =
+    downtime.recovery === 'never'
+      ? phrase('downtime.never', { since })
+      : phrase('downtime.afterRepair', { since, until: instant(downtime.untilMs) });
   return downtime.otherMs === 0 ? outage : phrase('downtime.andOthers', { outage, time: duration(downtime.otherMs) });
 };
 
 export const redundancyPhrase = (redundancy: Redundancy): Phrase => {
   switch (redundancy.state) {
-    case 'none': case 'kept': return phrase(`redundancy.${redundancy.state}`);
-    case 'restored': return phrase(redundancy.isAfterRepair ? 'redundancy.afterRepair' : 'redundancy.restored', { at: instant(redundancy.atMs) });
+    case 'none':
+    case 'kept':
+      return phrase(`redundancy.${redundancy.state}`);
+    case 'restored':
+      return phrase(redundancy.isAfterRepair ? 'redundancy.afterRepair' : 'redundancy.restored', {
+        at: instant(redundancy.atMs),
+      });
     case 'degraded': {
       const { inSync, replicas, missing } = redundancy;
       const counted = phrase('redundancy.degraded', { inSync, replicas });
@@ -48,5 +60,12 @@ export const redundancyPhrase = (redundancy: Redundancy): Phrase => {
 };
 
 /** `placement` replaces the count of machines and zones. */
-export const scopePhrase = ({ versions, chart, machines, zones, operationsPerSecond }: Scope, placement: Phrase = phrase('scope.placement', { machines, zones })): Phrase =>
-  phrase('scope', { software: allOf([...versions, ...(chart === null ? [] : [phrase('scope.chart', { chart })])], 'list'), placement, rate: operationsPerSecond });
+export const scopePhrase = (
+  { versions, chart, machines, zones, operationsPerSecond }: Scope,
+  placement: Phrase = phrase('scope.placement', { machines, zones }),
+): Phrase =>
+  phrase('scope', {
+    software: allOf([...versions, ...(chart === null ? [] : [phrase('scope.chart', { chart })])], 'list'),
+    placement,
+    rate: operationsPerSecond,
+  });

@@ -95,8 +95,10 @@ export class EventQueue {
       const right = below + 1;
       if (right < length) {
         const rightTime = times[right] as number;
-        if (rightTime < childTime
-          || (rightTime === childTime && (sequences[right] as number) < (sequences[below] as number))) {
+        if (
+          rightTime < childTime ||
+          (rightTime === childTime && (sequences[right] as number) < (sequences[below] as number))
+        ) {
           below = right;
           childTime = rightTime;
         }

@@ -40,8 +40,8 @@ export class Kernel {
   readonly seedLanes: Readonly<Lanes>;
   readonly streams: Streams;
   /**
-   * What correct clocks show at the start, in microseconds since 1970. It is not a whole second: otherwise everything that servers do
-   * once a second (everysec, lags) would always be in phase with the plan.
+   * What correct clocks show at the start, in microseconds since 1970. It is not a whole second: otherwise everything
+   * that servers do once a second (everysec, lags) would always be in phase with the plan.
    */
   readonly startMicros: number;
   /** Events fired so far, by kind. Observations are not counted here. */
@@ -134,7 +134,8 @@ export class Kernel {
   }
 
   /**
-   * Records something at the current time. `detail` is needed only while `tracing`. Returns its ID; the current record stays the same.
+   * Records something at the current time. `detail` is needed only while `tracing`. Returns its ID; the current record
+   * stays the same.
    */
   observe(kind: number, node: number, a: number, b: number, detail: TraceDetail | null): CauseId {
     const id = this.record(kind, node, a, b);
@@ -191,7 +192,13 @@ export class Kernel {
   }
 
   private write(
-    id: number, parent: number, kind: number, node: number, a: number, b: number, detail: TraceDetail | null,
+    id: number,
+    parent: number,
+    kind: number,
+    node: number,
+    a: number,
+    b: number,
+    detail: TraceDetail | null,
   ): void {
     const name = KIND_NAMES[kind] as KindName;
     this.sink?.record({ id, at: this.now, parent, kind: name, node: this.nodeName(node), a, b, detail });

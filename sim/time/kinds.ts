@@ -6,18 +6,60 @@
  */
 export const KIND_NAMES = [
   // Events.
-  'start', 'timer', 'segment', 'retransmit', 'window', 'syn', 'synAnswer', 'synRetry', 'rst', 'keepAlive',
-  'listening', 'connectFailed', 'resolved', 'resume', 'fileSync', 'writeBack', 'childSlice', 'childDone', 'plan',
-  'world', 'probe', 'boot',
+  'start',
+  'timer',
+  'segment',
+  'retransmit',
+  'window',
+  'syn',
+  'synAnswer',
+  'synRetry',
+  'rst',
+  'keepAlive',
+  'listening',
+  'connectFailed',
+  'resolved',
+  'resume',
+  'fileSync',
+  'writeBack',
+  'childSlice',
+  'childDone',
+  'plan',
+  'world',
+  'probe',
+  'boot',
   // Observations.
-  'drop', 'giveUp', 'log', 'note', 'kill', 'power', 'up', 'pause', 'unpause', 'slow', 'exit', 'cut', 'heal',
-  'link', 'clock', 'disk', 'name', 'fault', 'action', 'invoke', 'complete', 'verdict', 'mark', 'script',
+  'drop',
+  'giveUp',
+  'log',
+  'note',
+  'kill',
+  'power',
+  'up',
+  'pause',
+  'unpause',
+  'slow',
+  'exit',
+  'cut',
+  'heal',
+  'link',
+  'clock',
+  'disk',
+  'name',
+  'fault',
+  'action',
+  'invoke',
+  'complete',
+  'verdict',
+  'mark',
+  'script',
 ] as const;
 
 export type KindName = (typeof KIND_NAMES)[number];
 
 /** The number of each kind. */
 export const KIND: Readonly<Record<KindName, number>> = Object.freeze(
-  Object.fromEntries(KIND_NAMES.map((name, index) => [name, index])) as Record<KindName, number>);
+  Object.fromEntries(KIND_NAMES.map((name, index) => [name, index])) as Record<KindName, number>,
+);
 
 export const KIND_COUNT: number = KIND_NAMES.length;

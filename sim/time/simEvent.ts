@@ -1,7 +1,7 @@
 /**
  * Something that happens at a point of virtual time. The common kinds (segments, timers, callbacks) are subclasses that
- * override `fire` and carry what they need in their own fields; everything else is a `Later` with a closure. There are so few
- * classes because the kernel reads the fields of all: V8 does that fast for up to four classes in one place.
+ * override `fire` and carry what they need in their own fields; everything else is a `Later` with a closure. There are
+ * so few classes because the kernel reads the fields of all: V8 does that fast for up to four classes in one place.
  *
  * An event stands in the queue at most once. One that has fired may be scheduled again; one that was cancelled may not,
  * since it is still in the heap until its time comes.
@@ -31,8 +31,8 @@ export abstract class SimEvent {
   declare state: number;
 
   /**
-   * The fields are declared and then assigned, not initialised as class fields. Defining fields in many subclasses would cost V8 more
-   * time than everything else about an event.
+   * The fields are declared and then assigned, not initialised as class fields. Defining fields in many subclasses
+   * would cost V8 more time than everything else about an event.
    */
   constructor(kind: number, node: number, a: number, b: number) {
     this.time = micros(0);
@@ -60,7 +60,12 @@ export class Later extends SimEvent {
 
   /** `describe`: see `SimEvent.detail`. */
   constructor(
-    kind: number, node: number, a: number, b: number, happen: () => void, describe: (() => TraceDetail) | null = null,
+    kind: number,
+    node: number,
+    a: number,
+    b: number,
+    happen: () => void,
+    describe: (() => TraceDetail) | null = null,
   ) {
     super(kind, node, a, b);
     this.happen = happen;

@@ -1,4 +1,7 @@
-/** Texts as Secrets hold them. Nothing here has `atob`: Node and browsers have it, the language has not. Source: RFC 4648, section 4; RFC 3629 for the bytes in them. */
+/**
+ * Texts as Secrets hold them. Nothing here has `atob`: Node and browsers have it, the language has not. Source: RFC
+ * 4648, section 4; RFC 3629 for the bytes in them.
+ */
 import type { Bytes } from '../../engine/core/bytes.ts';
 
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
@@ -25,7 +28,10 @@ export const fromBase64 = (text: string): string | null => {
 };
 
 /** With padding. */
-export const toBase64 = (raw: Bytes): string => raw.replace(/.{1,3}/gs, (group) => {
-  const bits = (group.charCodeAt(0) << 16) | (group.charCodeAt(1) << 8) | group.charCodeAt(2);
-  return [18, 12, 6, 0].map((shift, index) => (index > group.length ? '=' : DIGITS.charAt((bits >> shift) & 63))).join('');
-});
+export const toBase64 = (raw: Bytes): string =>
+  raw.replace(/.{1,3}/gs, (group) => {
+    const bits = (group.charCodeAt(0) << 16) | (group.charCodeAt(1) << 8) | group.charCodeAt(2);
+    return [18, 12, 6, 0]
+      .map((shift, index) => (index > group.length ? '=' : DIGITS.charAt((bits >> shift) & 63)))
+      .join('');
+  });

@@ -1,8 +1,9 @@
 /**
- * Makes a topology of what somebody has written: adds machines, addresses, ports and lines of configuration that go without saying, and tells
- * what does not fit together.
+ * Makes a topology of what somebody has written: adds machines, addresses, ports and lines of configuration that go
+ * without saying, and tells what does not fit together.
  *
- * Always holds: a topology that says all of it comes out as it is; names are unique, addresses too, and every process has its machine.
+ * Always holds: a topology that says all of it comes out as it is; names are unique, addresses too, and every process
+ * has its machine.
  */
 import { SLOTS } from '../../engine/index.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
@@ -11,8 +12,22 @@ import type { Place } from '../schema/field.ts';
 import { unknownName } from '../text/nearest.ts';
 import { addressAt } from './addresses.ts';
 import { clusterParts } from './clusterSetup.ts';
-import { DOWN_AFTER_MS_DEFAULT, FAILOVER_TIMEOUT_MS_DEFAULT, SENTINEL_PORT, type SentinelConfiguration, sentinelDirectives } from './sentinelDirectives.ts';
-import { type ClusterPart, type ClusterSetup, type MachineSpec, type ProcessSpec, type Topology, directiveOf, isClusterNode } from './topology.ts';
+import {
+  DOWN_AFTER_MS_DEFAULT,
+  FAILOVER_TIMEOUT_MS_DEFAULT,
+  SENTINEL_PORT,
+  type SentinelConfiguration,
+  sentinelDirectives,
+} from './sentinelDirectives.ts';
+import {
+  type ClusterPart,
+  type ClusterSetup,
+  type MachineSpec,
+  type ProcessSpec,
+  type Topology,
+  directiveOf,
+  isClusterNode,
+} from './topology.ts';
 
 const PORT = 6379;
 const ZONE = 'zone-a';
@@ -46,22 +61,40 @@ type Placed = WrittenProcess & Pick<ProcessSpec, 'machine' | 'port'>;
 
 export const topologyByHand = (written: WrittenTopology, place: Place): Topology => {
   const { name, machines: _machines, processes: _processes, cluster, watch, ...rest } = written;
-  const placed = written.processes.map((process): Placed => (
-    { ...process, machine: process.machine ?? process.name, port: process.port ?? (process.kind === 'sentinel' ? SENTINEL_PORT : PORT) }));
+  const placed = written.processes.map((process): Placed => ({
+    ...process,
+    machine: process.machine ?? process.name,
+    port: process.port ?? (process.kind === 'sentinel' ? SENTINEL_PORT : PORT),
+  }));
   checkDistinct(written.machines ?? [], 'machines', place);
   checkDistinct(placed, 'processes', place);
-  const machines = addressed([...written.machines ?? [], ...impliedMachines(written)], place);
+  const machines = addressed([...(written.machines ?? []), ...impliedMachines(written)], place);
   checkPlaces(machines, placed, place);
-  const create = cluster?.create ?? (cluster === undefined ? [] : placed.filter(({ kind }) => kind === 'redis').map(({ name }) => name));
-  const nodes = placed.map((process, index) => dataNode(process, { placed, machines, isMember: create.includes(process.name) }, index, place));
+  const create =
+    cluster?.create ??
+    (cluster === undefined ? [] : placed.filter(({ kind }) => kind === 'redis').map(({ name }) => name));
+  const nodes = placed.map((process, index) =>
+    dataNode(process, { placed, machines, isMember: create.includes(process.name) }, index, place),
+  );
   const watched = watchedIn(nodes, machines);
   const sentinels = nodes.filter(({ kind }) => kind === 'sentinel').length;
   const processes = nodes.map((process): ProcessSpec => {
     const { follows: _follows, zone: _zone, ...spec } = process;
-    return { ...spec, directives: process.directives ?? watching(process.port, watched, sentinels, watch), origin: process.origin ?? `${written.name}: ${process.name}` };
+    return {
+      ...spec,
+      directives: process.directives ?? watching(process.port, watched, sentinels, watch),
+      origin: process.origin ?? `${written.name}: ${process.name}`,
+    };
   });
-  if (watch !== undefined && nodes.every(({ directives }) => directives !== undefined)) place.wrong('watch', said`is for sentinels without directives, and there is none`);
-  return { name, machines, processes, ...(cluster === undefined ? {} : { cluster: clusterOf({ ...cluster, create }, processes, place) }), ...rest };
+  if (watch !== undefined && nodes.every(({ directives }) => directives !== undefined))
+    place.wrong('watch', said`is for sentinels without directives, and there is none`);
+  return {
+    name,
+    machines,
+    processes,
+    ...(cluster === undefined ? {} : { cluster: clusterOf({ ...cluster, create }, processes, place) }),
+    ...rest,
+  };
 };
 
 const checkDistinct = (all: readonly { readonly name: string }[], list: string, { wrong }: Place): void => {
@@ -101,9 +134,19 @@ const checkPlaces = (machines: readonly MachineSpec[], processes: readonly Place
   const ports = new Set<string>();
   for (const [index, { name, machine, port, zone }] of processes.entries()) {
     const found = machines.find((one) => one.name === machine);
-    if (found === undefined) wrong(`processes[${index}].machine`, unknownName(said`machine`, machine, machines.map((one) => one.name)));
-    else if (zone !== undefined && found.zone !== zone) wrong(`processes[${index}].zone`, said`is ${zone}, and its machine ${machine} stands in ${found.zone}`);
-    if (ports.has(`${machine}:${port}`)) wrong(`processes[${index}].port`, said`${`${machine}:${port}`} is taken by another process than ${name}`);
+    if (found === undefined)
+      wrong(
+        `processes[${index}].machine`,
+        unknownName(
+          said`machine`,
+          machine,
+          machines.map((one) => one.name),
+        ),
+      );
+    else if (zone !== undefined && found.zone !== zone)
+      wrong(`processes[${index}].zone`, said`is ${zone}, and its machine ${machine} stands in ${found.zone}`);
+    if (ports.has(`${machine}:${port}`))
+      wrong(`processes[${index}].port`, said`${`${machine}:${port}`} is taken by another process than ${name}`);
     ports.add(`${machine}:${port}`);
   }
 };
@@ -116,27 +159,48 @@ interface Surroundings {
 }
 
 /** With the lines that its other fields stand for. Sentinels stay as they are. */
-const dataNode = (process: Placed, { placed, machines, isMember }: Surroundings, index: number, { wrong }: Place): Placed => {
+const dataNode = (
+  process: Placed,
+  { placed, machines, isMember }: Surroundings,
+  index: number,
+  { wrong }: Place,
+): Placed => {
   const { kind, port, follows, directives = [] } = process;
   if (kind === 'sentinel') return process;
   const has = (name: string): boolean => directiveOf({ directives }, name) !== null;
   const primary = placed.find((one) => one.name === follows && one.kind === 'redis' && one !== process);
   if (follows !== undefined && primary === undefined) {
-    wrong(`processes[${index}].follows`, unknownName(said`other data node`, follows, placed.filter((one) => one.kind === 'redis' && one !== process).map(({ name }) => name)));
+    wrong(
+      `processes[${index}].follows`,
+      unknownName(
+        said`other data node`,
+        follows,
+        placed.filter((one) => one.kind === 'redis' && one !== process).map(({ name }) => name),
+      ),
+    );
   }
-  return { ...process, directives: [
-    ...(port === PORT || has('port') ? [] : [['port', String(port)]]), ...(!isMember || has('cluster-enabled') ? [] : [['cluster-enabled', 'yes']]), ...directives,
-    ...(primary === undefined ? [] : followLines(primary, machines, has('masterauth'))),
-  ] };
+  return {
+    ...process,
+    directives: [
+      ...(port === PORT || has('port') ? [] : [['port', String(port)]]),
+      ...(!isMember || has('cluster-enabled') ? [] : [['cluster-enabled', 'yes']]),
+      ...directives,
+      ...(primary === undefined ? [] : followLines(primary, machines, has('masterauth'))),
+    ],
+  };
 };
 
 /** A replica must know the password of its primary. */
 const followLines = (primary: Placed, machines: readonly MachineSpec[], knowsPassword: boolean): Directives => {
   const [password] = directiveOf({ directives: primary.directives ?? [] }, 'requirepass') ?? [];
-  return [...(password === undefined || knowsPassword ? [] : [['masterauth', password]]), ['replicaof', addressOf(primary, machines), String(primary.port)]];
+  return [
+    ...(password === undefined || knowsPassword ? [] : [['masterauth', password]]),
+    ['replicaof', addressOf(primary, machines), String(primary.port)],
+  ];
 };
 
-const addressOf = ({ machine }: Placed, machines: readonly MachineSpec[]): string => machines.find(({ name }) => name === machine)?.address ?? machine;
+const addressOf = ({ machine }: Placed, machines: readonly MachineSpec[]): string =>
+  machines.find(({ name }) => name === machine)?.address ?? machine;
 
 type Watched = Pick<SentinelConfiguration, 'primaryName' | 'primaryHost' | 'primaryPort' | 'primaryPassword'>;
 
@@ -144,16 +208,34 @@ type Watched = Pick<SentinelConfiguration, 'primaryName' | 'primaryHost' | 'prim
 const watchedIn = (processes: readonly Placed[], machines: readonly MachineSpec[]): readonly Watched[] =>
   processes.flatMap((process) => {
     const { kind, name, port, directives = [] } = process;
-    return kind === 'sentinel' || directiveOf({ directives }, 'replicaof') !== null ? []
-      : [{ primaryName: name, primaryHost: addressOf(process, machines), primaryPort: port, primaryPassword: directiveOf({ directives }, 'requirepass')?.[0] }];
+    return kind === 'sentinel' || directiveOf({ directives }, 'replicaof') !== null
+      ? []
+      : [
+          {
+            primaryName: name,
+            primaryHost: addressOf(process, machines),
+            primaryPort: port,
+            primaryPassword: directiveOf({ directives }, 'requirepass')?.[0],
+          },
+        ];
   });
 
-const watching = (port: number, watched: readonly Watched[], sentinels: number, watch: WrittenTopology['watch'] = {}): Directives =>
+const watching = (
+  port: number,
+  watched: readonly Watched[],
+  sentinels: number,
+  watch: WrittenTopology['watch'] = {},
+): Directives =>
   watched.flatMap((primary, index) => {
     const lines = sentinelDirectives({
-      ...primary, port, quorum: watch.quorum ?? Math.floor(sentinels / 2) + 1, downAfterMs: watch.downAfterMs ?? DOWN_AFTER_MS_DEFAULT,
-      failoverTimeoutMs: watch.failoverTimeoutMs ?? FAILOVER_TIMEOUT_MS_DEFAULT, parallelSyncs: watch.parallelSyncs ?? 1,
-      resolvesNames: false, announcesNames: false,
+      ...primary,
+      port,
+      quorum: watch.quorum ?? Math.floor(sentinels / 2) + 1,
+      downAfterMs: watch.downAfterMs ?? DOWN_AFTER_MS_DEFAULT,
+      failoverTimeoutMs: watch.failoverTimeoutMs ?? FAILOVER_TIMEOUT_MS_DEFAULT,
+      parallelSyncs: watch.parallelSyncs ?? 1,
+      resolvesNames: false,
+      announcesNames: false,
     });
     return index === 0 ? lines : lines.filter(([name]) => name === 'sentinel');
   });
@@ -164,9 +246,14 @@ const clusterOf = (cluster: ClusterSetup, processes: readonly ProcessSpec[], { w
   const seen = new Set<string>();
   for (const [index, name] of create.entries()) {
     const node = processes.find((process) => process.name === name);
-    if (node === undefined || !isClusterNode(node)) wrong(`cluster.create[${index}]`, said`'${name}' is no process with cluster-enabled yes`);
-    const place = parts === undefined ? node?.machine ?? name : name;
-    if (seen.has(place)) wrong(`cluster.create[${index}]`, said`'${name}' is given twice, or shares its machine with another node: then 'parts' must say who is what`);
+    if (node === undefined || !isClusterNode(node))
+      wrong(`cluster.create[${index}]`, said`'${name}' is no process with cluster-enabled yes`);
+    const place = parts === undefined ? (node?.machine ?? name) : name;
+    if (seen.has(place))
+      wrong(
+        `cluster.create[${index}]`,
+        said`'${name}' is given twice, or shares its machine with another node: then 'parts' must say who is what`,
+      );
     seen.add(place);
   }
   if (parts !== undefined) checkParts(parts, create.length, wrong);
@@ -187,14 +274,17 @@ const checkParts = (parts: readonly ClusterPart[], nodes: number, wrong: Place['
   const taken = new Uint8Array(SLOTS);
   for (const [index, part] of parts.entries()) {
     if (part.kind === 'replica') {
-      if (parts[part.primary]?.kind !== 'primary') wrong(`cluster.parts[${index}].primary`, said`${part.primary} is no primary`);
+      if (parts[part.primary]?.kind !== 'primary')
+        wrong(`cluster.parts[${index}].primary`, said`${part.primary} is no primary`);
       continue;
     }
-    const twice = part.slots.map(({ first, last }) => {
-      const place = taken.subarray(first, last + 1).indexOf(1);
-      taken.fill(1, first, last + 1);
-      return place < 0 ? null : first + place;
-    }).find((slot) => slot !== null);
+    const twice = part.slots
+      .map(({ first, last }) => {
+        const place = taken.subarray(first, last + 1).indexOf(1);
+        taken.fill(1, first, last + 1);
+        return place < 0 ? null : first + place;
+      })
+      .find((slot) => slot !== null);
     if (twice !== undefined) wrong(`cluster.parts[${index}].slots`, said`the slot ${twice} is given twice`);
   }
 };

@@ -1,6 +1,6 @@
 /**
- * Which node gets which slots, and which replica follows which primary, when a cluster is created: what `redis-cli --cluster create`
- * decides for nodes on machines of their own.
+ * Which node gets which slots, and which replica follows which primary, when a cluster is created: what `redis-cli
+ * --cluster create` decides for nodes on machines of their own.
  *
  * Source: clusterManagerCommandCreate in redis-cli.c of Redis 7.0, read for its behaviour.
  */
@@ -8,7 +8,14 @@ import { SLOTS, ScenarioError, bytes, keySlot } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { unknownName } from '../text/nearest.ts';
 import {
-  type ClusterPart, type ClusterSetup, type ProcessSpec, type SlotRange, type Topology, directiveOf, isClusterNode, passwordOf,
+  type ClusterPart,
+  type ClusterSetup,
+  type ProcessSpec,
+  type SlotRange,
+  type Topology,
+  directiveOf,
+  isClusterNode,
+  passwordOf,
 } from './topology.ts';
 
 /** redis-cli refuses to create smaller clusters: they would have no majority after a failure. */
@@ -18,23 +25,35 @@ const NODE_TIMEOUT_MS_DEFAULT = 15_000;
 
 /** The roles and slots of the nodes in the topology's cluster, in their order; empty if it creates none. */
 export const partsOf = ({ cluster }: Topology): readonly ClusterPart[] =>
-  (cluster === undefined ? [] : cluster.parts ?? clusterParts(cluster.create.length, cluster.replicas));
+  cluster === undefined ? [] : (cluster.parts ?? clusterParts(cluster.create.length, cluster.replicas));
 
 /**
- * For nodes that share a machine the roles must be given: redis-cli would exchange replicas to get them onto other machines. Throws
- * `ScenarioError` for a cluster whose replicas would never get any data.
+ * For nodes that share a machine the roles must be given: redis-cli would exchange replicas to get them onto other
+ * machines. Throws `ScenarioError` for a cluster whose replicas would never get any data.
  */
 export const withParts = (cluster: ClusterSetup, processes: readonly ProcessSpec[]): ClusterSetup => {
-  const closed = processes.find((process) => cluster.replicas > 0 && cluster.create.includes(process.name) && passwordOf(process) !== null && directiveOf(process, 'masterauth') === null);
-  if (closed !== undefined) throw new ScenarioError(said`${closed.origin}: wants a password (requirepass) and has no masterauth: no replica of the cluster could log in to its primary`);
+  const closed = processes.find(
+    (process) =>
+      cluster.replicas > 0 &&
+      cluster.create.includes(process.name) &&
+      passwordOf(process) !== null &&
+      directiveOf(process, 'masterauth') === null,
+  );
+  if (closed !== undefined)
+    throw new ScenarioError(
+      said`${closed.origin}: wants a password (requirepass) and has no masterauth: no replica of the cluster could log in to its primary`,
+    );
   const machines = new Set(processes.filter(({ name }) => cluster.create.includes(name)).map(({ machine }) => machine));
-  return machines.size === cluster.create.length ? cluster : { ...cluster, parts: clusterParts(cluster.create.length, cluster.replicas) };
+  return machines.size === cluster.create.length
+    ? cluster
+    : { ...cluster, parts: clusterParts(cluster.create.length, cluster.replicas) };
 };
 
 /** Roles and slots for so many nodes, in their order. Throws `ScenarioError` if there are too few. */
 export const clusterParts = (nodes: number, replicas: number): readonly ClusterPart[] => {
   const primaries = Math.floor(nodes / (replicas + 1));
-  if (primaries < 1) throw new ScenarioError(said`a cluster of ${nodes} nodes with ${replicas} replicas each has no primary`);
+  if (primaries < 1)
+    throw new ScenarioError(said`a cluster of ${nodes} nodes with ${replicas} replicas each has no primary`);
   const parts: ClusterPart[] = [];
   for (let index = 0; index < primaries; index++) parts.push(rangeOf(index, primaries));
   // redis-cli rotates the list by one, so the first of the remaining nodes comes last.
@@ -43,7 +62,8 @@ export const clusterParts = (nodes: number, replicas: number): readonly ClusterP
   if (first !== undefined) others.push(first);
   // Each primary takes its replicas in turn; spare nodes are given out in a second round.
   for (const [place, node] of others.entries()) {
-    const primary = place < primaries * replicas ? Math.floor(place / replicas) : (place - primaries * replicas) % primaries;
+    const primary =
+      place < primaries * replicas ? Math.floor(place / replicas) : (place - primaries * replicas) % primaries;
     parts[node] = { kind: 'replica', primary };
   }
   return parts;
@@ -52,11 +72,15 @@ export const clusterParts = (nodes: number, replicas: number): readonly ClusterP
 /** Equal shares, with the ends of ranges rounded. */
 const rangeOf = (index: number, primaries: number): ClusterPart => {
   const share = SLOTS / primaries;
-  const endOf = (place: number): number => (place === primaries - 1 ? SLOTS - 1 : Math.floor(place * share + share - 1 + 0.5));
+  const endOf = (place: number): number =>
+    place === primaries - 1 ? SLOTS - 1 : Math.floor(place * share + share - 1 + 0.5);
   return { kind: 'primary', slots: [{ first: index === 0 ? 0 : endOf(index - 1) + 1, last: endOf(index) }] };
 };
 
-/** For each primary of a new cluster with slots: a hash tag, `{0}`, `{1}`, …, whose keys belong to it, in the order of slots. */
+/**
+ * For each primary of a new cluster with slots: a hash tag, `{0}`, `{1}`, …, whose keys belong to it, in the order of
+ * slots.
+ */
 export const rangeKeys = (topology: Topology): readonly string[] => {
   const tags: string[] = [];
   for (const part of partsOf(topology)) {
@@ -68,21 +92,34 @@ export const rangeKeys = (topology: Topology): readonly string[] => {
   return tags;
 };
 
-const isIn = (slot: number, ranges: readonly SlotRange[]): boolean => ranges.some(({ first, last }) => slot >= first && slot <= last);
+const isIn = (slot: number, ranges: readonly SlotRange[]): boolean =>
+  ranges.some(({ first, last }) => slot >= first && slot <= last);
 
 /** `host:port` of the nodes from which the topology's cluster is created; empty if it creates none. */
-export const clusterPlaces = ({ cluster, processes }: Topology): readonly string[] => (cluster?.create ?? []).map((name) => {
-  const process = processes.find((one) => one.name === name);
-  if (process === undefined) throw new ScenarioError(said`${'cluster'}: ${unknownName(said`process`, name, processes.map((one) => one.name))}`);
-  return `${name}:${process.port}`;
-});
+export const clusterPlaces = ({ cluster, processes }: Topology): readonly string[] =>
+  (cluster?.create ?? []).map((name) => {
+    const process = processes.find((one) => one.name === name);
+    if (process === undefined)
+      throw new ScenarioError(
+        said`${'cluster'}: ${unknownName(
+          said`process`,
+          name,
+          processes.map((one) => one.name),
+        )}`,
+      );
+    return `${name}:${process.port}`;
+  });
 
 /** The password of the cluster's nodes; undefined: there is none, or no cluster to create. */
 export const clusterPassword = ({ cluster, processes }: Topology): string | undefined => {
   const first = processes.find(({ name }) => name === cluster?.create[0]);
-  return first === undefined ? undefined : passwordOf(first) ?? undefined;
+  return first === undefined ? undefined : (passwordOf(first) ?? undefined);
 };
 
 /** By process: `cluster-node-timeout` of each cluster node. */
-export const nodeTimeouts = ({ processes }: Topology): ReadonlyMap<string, number> => new Map(processes.filter(isClusterNode)
-  .map((spec) => [spec.name, Number(directiveOf(spec, 'cluster-node-timeout')?.[0] ?? NODE_TIMEOUT_MS_DEFAULT)]));
+export const nodeTimeouts = ({ processes }: Topology): ReadonlyMap<string, number> =>
+  new Map(
+    processes
+      .filter(isClusterNode)
+      .map((spec) => [spec.name, Number(directiveOf(spec, 'cluster-node-timeout')?.[0] ?? NODE_TIMEOUT_MS_DEFAULT)]),
+  );

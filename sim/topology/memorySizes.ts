@@ -1,7 +1,8 @@
 /**
  * Sizes of memory as deployment files write them, in bytes.
  *
- * Source: Docker, "Resource constraints" (units of 1024, the least limit); Kubernetes, "Quantity" (`m` is a thousandth).
+ * Source: Docker, "Resource constraints" (units of 1024, the least limit); Kubernetes, "Quantity" (`m` is a
+ * thousandth).
  */
 import { type ScenarioError, bytes, parseMemory } from '../../engine/index.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
@@ -21,7 +22,19 @@ const DOCKER_UNITS: Readonly<Record<string, number>> = { '': 1, k: KIBI, m: MEBI
 
 const QUANTITY = /^(\d{1,18}(?:\.\d{0,9})?)(?:e([+-]?\d{1,2})|(m|[kMGTPE]|[KMGTPE]i))?$/;
 const QUANTITY_UNITS: Readonly<Record<string, number>> = {
-  m: 0.001, k: 1e3, M: 1e6, G: 1e9, T: 1e12, P: 1e15, E: 1e18, Ki: KIBI, Mi: MEBI, Gi: GIBI, Ti: TEBI, Pi: 1024 * TEBI, Ei: 1024 * 1024 * TEBI,
+  m: 0.001,
+  k: 1e3,
+  M: 1e6,
+  G: 1e9,
+  T: 1e12,
+  P: 1e15,
+  E: 1e18,
+  Ki: KIBI,
+  Mi: MEBI,
+  Gi: GIBI,
+  Ti: TEBI,
+  Pi: 1024 * TEBI,
+  Ei: 1024 * 1024 * TEBI,
 };
 
 /** `512m`, `1.5g`, `64MB`; null: it is no size. */
@@ -34,15 +47,20 @@ export const dockerBytes = (text: string): number | null => {
 export const quantityBytes = (text: string): number | null => {
   const [, number, exponent, unit] = QUANTITY.exec(text.trim()) ?? [];
   if (number === undefined) return null;
-  return Number(number) * (exponent === undefined ? (unit === undefined ? 1 : QUANTITY_UNITS[unit] ?? 1) : Number(`1e${exponent}`));
+  return (
+    Number(number) *
+    (exponent === undefined ? (unit === undefined ? 1 : (QUANTITY_UNITS[unit] ?? 1)) : Number(`1e${exponent}`))
+  );
 };
 
 /** The limit, if the text is one. `wrong` makes the error with its place. */
 export const checkMemory = (text: string, size: number | null, wrong: (message: Sentence) => ScenarioError): number => {
   if (size === null) throw wrong(said`'${text}' is no size of memory`);
-  if (size < LIMIT_BYTES_MIN) throw wrong(said`'${text}' is ${size} bytes, and no container starts with less than 6 MB`);
+  if (size < LIMIT_BYTES_MIN)
+    throw wrong(said`'${text}' is ${size} bytes, and no container starts with less than 6 MB`);
   return Math.min(size, LIMIT_BYTES_MAX);
 };
 
 /** The line `maxmemory` of a server; 0: there is none, or it says so. */
-export const maxmemoryOf = (process: Pick<ProcessSpec, 'directives'>): number => parseMemory(bytes(directiveOf(process, 'maxmemory')?.[0] ?? '0')) ?? 0;
+export const maxmemoryOf = (process: Pick<ProcessSpec, 'directives'>): number =>
+  parseMemory(bytes(directiveOf(process, 'maxmemory')?.[0] ?? '0')) ?? 0;

@@ -1,9 +1,12 @@
 /**
- * What the entrypoint of Bitnami's cluster image does before each start of a node: it looks up the names of all nodes, waits for those that
- * nobody has, and puts new addresses into nodes.conf in the place of old ones. So a cluster survives that all its containers move at once.
+ * What the entrypoint of Bitnami's cluster image does before each start of a node: it looks up the names of all nodes,
+ * waits for those that nobody has, and puts new addresses into nodes.conf in the place of old ones. So a cluster
+ * survives that all its containers move at once.
  *
- * Always holds: old addresses are those of this node's own last start. One that the node has heard of since then is not replaced.
- * Source: bitnami/containers, `librediscluster.sh` (redis_cluster_update_ips) and `libnet.sh` (wait_for_dns_lookup), read for their behaviour.
+ * Always holds: old addresses are those of this node's own last start. One that the node has heard of since then is not
+ * replaced.
+ * Source: bitnami/containers, `librediscluster.sh` (redis_cluster_update_ips) and `libnet.sh` (wait_for_dns_lookup),
+ * read for their behaviour.
  */
 import { type Bytes, EMPTY, type Host, bytes, ms } from '../../engine/index.ts';
 import type { NodeNames } from './topology.ts';
@@ -16,9 +19,14 @@ export interface Container {
   read(file: Bytes): Bytes | null;
   /** It is on the disk before anything else happens. */
   write(file: Bytes, text: Bytes): void;
-  /** What the sentinel in the same pod has written about its primary in an earlier life; null: there is none, or it never ran. */
+  /**
+   * What the sentinel in the same pod has written about its primary in an earlier life; null: there is none, or it
+   * never ran.
+   */
   sentinelConf(): Bytes | null;
-  /** The address that a container's name has now; null: nobody has it. `whileRunning`: names go with their containers. */
+  /**
+   * The address that a container's name has now; null: nobody has it. `whileRunning`: names go with their containers.
+   */
   addressOf(name: string, whileRunning: boolean): Bytes | null;
   /** Those of these `host:port` to which a service of the platform hands connections now. */
   served(places: readonly string[]): readonly string[];
@@ -56,14 +64,19 @@ export const prepareNodes = (host: Host, container: Container, nodes: NodeNames,
 };
 
 const correct = (container: Container, found: ReadonlyMap<string, Bytes>): void => {
-  const moved = new Map((container.read(KNOWN_FILE) ?? EMPTY).split('\n').flatMap((line): readonly (readonly [string, Bytes])[] => {
-    const [name = '', old = ''] = line.split(' ');
-    const address = found.get(name);
-    return address === undefined || old === '' || address === old ? [] : [[old, address]];
-  }));
+  const moved = new Map(
+    (container.read(KNOWN_FILE) ?? EMPTY).split('\n').flatMap((line): readonly (readonly [string, Bytes])[] => {
+      const [name = '', old = ''] = line.split(' ');
+      const address = found.get(name);
+      return address === undefined || old === '' || address === old ? [] : [[old, address]];
+    }),
+  );
   const text = container.read(NODES_FILE);
   if (text !== null && moved.size > 0) {
-    container.write(NODES_FILE, bytes(text.replace(/ ([0-9.]+):/g, (whole, old: string) => (moved.has(old) ? ` ${moved.get(old)}:` : whole))));
+    container.write(
+      NODES_FILE,
+      bytes(text.replace(/ ([0-9.]+):/g, (whole, old: string) => (moved.has(old) ? ` ${moved.get(old)}:` : whole))),
+    );
   }
   remember(container, found);
 };

@@ -1,12 +1,16 @@
 /**
- * What the platform does with containers and pods, as data of a topology: when it starts them again, how it looks whether they live, and how it
- * ends them. Importers write it; whoever lacks a field is treated as by Docker, which asks nobody.
+ * What the platform does with containers and pods, as data of a topology: when it starts them again, how it looks
+ * whether they live, and how it ends them. Importers write it; whoever lacks a field is treated as by Docker, which
+ * asks nobody.
  *
- * Source: Kubernetes, "Pod Lifecycle", "Liveness, Readiness, and Startup Probes", "Container Lifecycle Hooks" and "Disruptions"; Docker, "Start
- * containers automatically".
+ * Source: Kubernetes, "Pod Lifecycle", "Liveness, Readiness, and Startup Probes", "Container Lifecycle Hooks" and
+ * "Disruptions"; Docker, "Start containers automatically".
  */
 
-/** How long a container that has ended waits for its next start: first `firstMs`, then `nextMs` and twice as long each time. */
+/**
+ * How long a container that has ended waits for its next start: first `firstMs`, then `nextMs` and twice as long each
+ * time.
+ */
 export interface RestartDelays {
   readonly firstMs: number;
   readonly nextMs: number;
@@ -43,7 +47,8 @@ export interface HealthProbe {
 }
 
 /** From the last answer of a container that hangs until the probe has failed, at least. */
-export const patienceMs = ({ everyMs, timeoutMs, failures }: HealthProbe): number => (failures - 1) * Math.max(everyMs, timeoutMs) + timeoutMs;
+export const patienceMs = ({ everyMs, timeoutMs, failures }: HealthProbe): number =>
+  (failures - 1) * Math.max(everyMs, timeoutMs) + timeoutMs;
 
 /** The probes of a container. Until `startup` has succeeded, the others wait. */
 export interface HealthProbes {

@@ -11,7 +11,9 @@ const DEPTH_MAX = 8;
 
 const phraseAt = (depth: number): Field => {
   const inner = depth < DEPTH_MAX ? phraseAt(depth + 1) : TEXT;
-  const value = either('', [TEXT, inner], (one) => (typeof one === 'number' ? ANYTHING : typeof one === 'object' ? inner : TEXT));
+  const value = either('', [TEXT, inner], (one) =>
+    typeof one === 'number' ? ANYTHING : typeof one === 'object' ? inner : TEXT,
+  );
   return record({ code: TEXT, values: entries(VALUES_MAX, value) });
 };
 
@@ -19,4 +21,9 @@ const PHRASES = entries(PHRASES_MAX, phraseAt(0));
 
 /** By their English words. */
 export const readPhrases = (value: unknown, path: string): Readonly<Record<string, Phrase>> =>
-  Object.fromEntries(Object.entries(readAs<Record<string, Phrase>>(PHRASES, value, path)).map(([line, phrase]) => [line.slice(0, TEXT_MAX), phrase]));
+  Object.fromEntries(
+    Object.entries(readAs<Record<string, Phrase>>(PHRASES, value, path)).map(([line, phrase]) => [
+      line.slice(0, TEXT_MAX),
+      phrase,
+    ]),
+  );

@@ -1,8 +1,9 @@
 /**
- * Makes a sentinel's configuration in the form that topologies have: a list of words for each line. Importers and scenario scripts all
- * use it, so the order is always the same.
+ * Makes a sentinel's configuration in the form that topologies have: a list of words for each line. Importers and
+ * scenario scripts all use it, so the order is always the same.
  *
- * Always holds: settings about host names come before the first `sentinel monitor`, since that line already resolves a name.
+ * Always holds: settings about host names come before the first `sentinel monitor`, since that line already resolves a
+ * name.
  * Source: sentinel.conf of Redis 7.0.
  */
 import type { ProcessSpec } from './topology.ts';
@@ -48,9 +49,9 @@ const KNOWN_REPLICA = 'known-replica';
 export const sentinelDirectives = (wanted: SentinelConfiguration): Directives => {
   const name = wanted.primaryName;
   const own = (words: readonly (string | number)[], isGiven: boolean = true): Directives =>
-    (isGiven ? [['sentinel', ...words.map(String)]] : []);
+    isGiven ? [['sentinel', ...words.map(String)]] : [];
   const given = (option: string, value: string | number | undefined): Directives =>
-    (value === undefined ? [] : own([option, value]));
+    value === undefined ? [] : own([option, value]);
   return [
     ['port', String(wanted.port)],
     ...(wanted.password === undefined ? [] : [['requirepass', wanted.password]]),
@@ -77,7 +78,9 @@ export const monitoredServer = (directives: Directives): { readonly host: string
   return words === undefined ? null : { host: words[3] ?? '', port: Number(words[4]) };
 };
 
-/** The same configuration with the primary at another place. If that was a known replica, the old primary becomes one. */
+/**
+ * The same configuration with the primary at another place. If that was a known replica, the old primary becomes one.
+ */
 export const withMonitored = (directives: Directives, host: string, port: number): Directives => {
   const old = monitoredServer(directives);
   return directives.map((words) => {

@@ -1,6 +1,6 @@
 /**
- * What clients must know of a deployment's sentinels: their addresses, and the names under which they monitor primaries. It is read from
- * the configuration, so it works for imported and for built deployments.
+ * What clients must know of a deployment's sentinels: their addresses, and the names under which they monitor
+ * primaries. It is read from the configuration, so it works for imported and for built deployments.
  */
 import type { SentinelService } from '../scenario.ts';
 import type { ProcessSpec, Topology } from './topology.ts';
@@ -8,13 +8,20 @@ import { passwordOf } from './topology.ts';
 
 /** One service for each monitored name, in the order of the topology; empty without sentinels. */
 export const sentinelServices = ({ processes }: Topology): readonly SentinelService[] => {
-  const watched = processes.filter(({ kind }) => kind === 'sentinel').map((process) => ({ place: `${process.name}:${process.port}`, names: new Set(watchedNames(process)), password: passwordOf(process) }));
+  const watched = processes
+    .filter(({ kind }) => kind === 'sentinel')
+    .map((process) => ({
+      place: `${process.name}:${process.port}`,
+      names: new Set(watchedNames(process)),
+      password: passwordOf(process),
+    }));
   const names = [...new Set(watched.flatMap((sentinel) => [...sentinel.names]))];
   return names.map((name) => {
     const watching = watched.filter((sentinel) => sentinel.names.has(name));
     const password = watching.map((sentinel) => sentinel.password).find((known) => known !== null);
     return {
-      name, sentinels: watching.map(({ place }) => place),
+      name,
+      sentinels: watching.map(({ place }) => place),
       ...(password === undefined || password === null ? {} : { password }),
     };
   });

@@ -1,6 +1,6 @@
 /**
- * How a client reaches a deployment's service: finds the right way from the configuration, and tells what is wrong with one that cannot
- * work.
+ * How a client reaches a deployment's service: finds the right way from the configuration, and tells what is wrong with
+ * one that cannot work.
  */
 import { ScenarioError } from '../../engine/index.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
@@ -16,17 +16,23 @@ const NAMES_SHOWN_MAX = 12;
 /** By its sentinels, as a cluster, or directly to its primary. Throws if several services are possible. */
 export const serviceWay = (topology: Topology): Locator | ScenarioError => {
   const wrong = (why: Sentence): ScenarioError => new ScenarioError(said`${topology.name}: ${why}`);
-  const primaries = topology.processes.filter((process) => process.kind === 'redis' && directiveOf(process, 'replicaof') === null);
+  const primaries = topology.processes.filter(
+    (process) => process.kind === 'redis' && directiveOf(process, 'replicaof') === null,
+  );
   const [primary] = primaries;
   if (primary === undefined) return wrong(said`no primary that clients could go to`);
   const password = passwordOf(primary);
   const login = password === null ? {} : { password };
   if (topology.cluster !== undefined) return { cluster: { nodes: clusterPlaces(topology) }, ...login };
   const [service, ...others] = sentinelServices(topology);
-  if (others.length > 0) return wrong(said`its sentinels watch ${others.length + 1} primaries; give each of these deployments alone`);
+  if (others.length > 0)
+    return wrong(said`its sentinels watch ${others.length + 1} primaries; give each of these deployments alone`);
   if (service !== undefined) return { sentinel: { ...service, listens: false }, ...login };
-  return primaries.length === 1 ? { server: placeOf(primary), ...login }
-    : wrong(said`${primaries.length} primaries (${primaries.map(({ name }) => name).join(', ')}), and neither sentinels nor a cluster; give each of them in a file of its own`);
+  return primaries.length === 1
+    ? { server: placeOf(primary), ...login }
+    : wrong(
+        said`${primaries.length} primaries (${primaries.map(({ name }) => name).join(', ')}), and neither sentinels nor a cluster; give each of them in a file of its own`,
+      );
 };
 
 const placeOf = ({ name, aliases, port }: ProcessSpec): string => `${aliases[0] ?? name}:${port}`;
@@ -38,13 +44,16 @@ export const wrongWay = (topology: Topology, client: Pick<ClientSpec, 'name'> & 
   if (service !== undefined) {
     const known = sentinelServices(topology).map((one) => one.name);
     if (!known.includes(service.name)) {
-      return known.length === 0 ? phrase('way.noSentinels', { client: name, name: service.name })
+      return known.length === 0
+        ? phrase('way.noSentinels', { client: name, name: service.name })
         : phrase('way.notWatched', { client: name, name: service.name, watched: listed(known) });
     }
     return strangers(topology, 'sentinel', name, service.sentinels);
   }
   const places = cluster?.nodes ?? [server ?? ''];
-  return strangers(topology, 'redis', name, places) ?? whyClosed(topology, places) ?? wrongPassword(topology, client, places);
+  return (
+    strangers(topology, 'redis', name, places) ?? whyClosed(topology, places) ?? wrongPassword(topology, client, places)
+  );
 };
 
 /** All `host:port` of a process: its names, those of its machine, and its address. */
@@ -54,17 +63,24 @@ const placesOf = ({ machines }: Topology, { name, aliases, machine, port }: Proc
 };
 
 /** A client tries several places in turn, so it is an error only if none of them exists. */
-const strangers = (topology: Topology, kind: ProcessSpec['kind'], client: string, places: readonly string[]): Wording | null => {
+const strangers = (
+  topology: Topology,
+  kind: ProcessSpec['kind'],
+  client: string,
+  places: readonly string[],
+): Wording | null => {
   const processes = topology.processes.filter((process) => process.kind === kind);
   const known = new Set(processes.flatMap((process) => placesOf(topology, process)));
-  return places.some((place) => known.has(place)) ? null
-    : processes.length === 1 ? phrase('way.otherPlace', { client, places: listed(places), known: listed(processes.map(placeOf)) })
+  return places.some((place) => known.has(place))
+    ? null
+    : processes.length === 1
+      ? phrase('way.otherPlace', { client, places: listed(places), known: listed(processes.map(placeOf)) })
       : phrase('way.otherPlaces', { client, places: listed(places), known: listed(processes.map(placeOf)) });
 };
 
 /**
- * Why a server cannot be reached from another machine, or refuses clients from there; null: it can, and accepts them. Source: bind,
- * protected-mode and cluster-announce-ip of Redis 7.0's redis.conf.
+ * Why a server cannot be reached from another machine, or refuses clients from there; null: it can, and accepts them.
+ * Source: bind, protected-mode and cluster-announce-ip of Redis 7.0's redis.conf.
  */
 const whyClosed = (topology: Topology, places: readonly string[]): Wording | null => {
   const process = processAt(topology, places);
@@ -74,7 +90,11 @@ const whyClosed = (topology: Topology, places: readonly string[]): Wording | nul
     return phrase('way.bound', { node: process.name, addresses: addresses.join(', ') });
   }
   const announced = directiveOf(process, 'cluster-announce-ip')?.[0];
-  if (announced !== undefined && LOOPBACK.test(announced) && topology.processes.some(({ machine }) => machine !== process.machine)) {
+  if (
+    announced !== undefined &&
+    LOOPBACK.test(announced) &&
+    topology.processes.some(({ machine }) => machine !== process.machine)
+  ) {
     return phrase('way.announced', { node: process.name, address: announced });
   }
   const isProtected = directiveOf(process, 'protected-mode')?.[0] === 'yes' && passwordOf(process) === null;
@@ -84,13 +104,20 @@ const whyClosed = (topology: Topology, places: readonly string[]): Wording | nul
 const LOOPBACK = /^-?(?:127\.|::1$|localhost$)/;
 
 const processAt = (topology: Topology, places: readonly string[]): ProcessSpec | undefined =>
-  topology.processes.find((one) => one.kind === 'redis' && placesOf(topology, one).some((place) => places.includes(place)));
+  topology.processes.find(
+    (one) => one.kind === 'redis' && placesOf(topology, one).some((place) => places.includes(place)),
+  );
 
-const wrongPassword = (topology: Topology, { name, password }: Pick<ClientSpec, 'name'> & Locator, places: readonly string[]): Wording | null => {
+const wrongPassword = (
+  topology: Topology,
+  { name, password }: Pick<ClientSpec, 'name'> & Locator,
+  places: readonly string[],
+): Wording | null => {
   const process = processAt(topology, places);
   const wanted = process === undefined ? null : passwordOf(process);
   if (process === undefined || wanted === null || password === wanted) return null;
-  return password === undefined ? phrase('way.noPassword', { node: process.name, client: name })
+  return password === undefined
+    ? phrase('way.noPassword', { node: process.name, client: name })
     : phrase('way.wrongPassword', { node: process.name, client: name });
 };
 
@@ -100,4 +127,3 @@ const listed = (names: readonly string[]): Wording => {
   const shown = names.slice(0, NAMES_SHOWN_MAX).join(', ');
   return more > 0 ? phrase('way.more', { names: shown, count: more }) : shown;
 };
-

@@ -1,6 +1,6 @@
 /**
- * What is deployed, and on which machines: the data that a scenario starts from. Importers make it from Compose files and others; it may
- * also come from JSON.
+ * What is deployed, and on which machines: the data that a scenario starts from. Importers make it from Compose files
+ * and others; it may also come from JSON.
  */
 import { ScenarioError, type VersionName, configName } from '../../engine/index.ts';
 import type { Phrase } from '../text/phrase.ts';
@@ -16,8 +16,8 @@ export interface MachineSpec {
   /** IPv4 address; an action of the plan can change it at a restart. */
   readonly address: string;
   /**
-   * The computer that it shares with other machines. Containers on one host have different addresses, and lose power together. If
-   * missing, the machine is a computer of its own.
+   * The computer that it shares with other machines. Containers on one host have different addresses, and lose power
+   * together. If missing, the machine is a computer of its own.
    */
   readonly host?: string;
   /** How far its wall clock is ahead (negative: behind) at the start; 0 if missing. */
@@ -32,7 +32,7 @@ export type ProcessKind = 'redis' | 'sentinel';
 /** The container's restart policy, which acts after the process or the machine went down. */
 export const RESTART_POLICIES = ['no', 'always', 'on-failure', 'unless-stopped'] as const;
 
-export type RestartPolicy = typeof RESTART_POLICIES[number];
+export type RestartPolicy = (typeof RESTART_POLICIES)[number];
 
 /** What the image's entrypoint does with the configuration file at a later start. */
 export type ConfigFileKeeping =
@@ -45,8 +45,8 @@ export type ConfigFileKeeping =
   /** It writes the file once; after that only the node changes it. */
   | 'kept'
   /**
-   * An init container writes it, and does what `entrypoint` says, when the pod is made and when its machine boots. A container that starts
-   * again in its pod finds the file as it was left.
+   * An init container writes it, and does what `entrypoint` says, when the pod is made and when its machine boots. A
+   * container that starts again in its pod finds the file as it was left.
    */
   | 'ofPod';
 
@@ -62,17 +62,24 @@ export interface AskSentinels {
   readonly tries: number;
   readonly pauseMs: number;
   /**
-   * If none answers: `exit` ends the process with status 1; `primary` takes the one that the sentinel on this machine knew in its earlier
-   * life, or else this process, for a sentinel the data node on its machine; `directives` starts it with its own directives, as for the first time.
+   * If none answers: `exit` ends the process with status 1; `primary` takes the one that the sentinel on this machine
+   * knew in its earlier life, or else this process, for a sentinel the data node on its machine; `directives` starts it
+   * with its own directives, as for the first time.
    */
   readonly otherwise: 'exit' | 'primary' | 'directives';
-  /** The primary that they name must take connections. If it does not, they are asked again, and in the end the process ends with status 1. */
+  /**
+   * The primary that they name must take connections. If it does not, they are asked again, and in the end the process
+   * ends with status 1.
+   */
   readonly mustAnswer?: boolean;
   /** If missing, it asks each of them. */
   readonly service?: AskedService;
 }
 
-/** The sentinels behind a service of the platform: it hands each question to one of the pods that it takes for ready, be it dead by now. */
+/**
+ * The sentinels behind a service of the platform: it hands each question to one of the pods that it takes for ready, be
+ * it dead by now.
+ */
 export interface AskedService {
   /** How long one question may last. */
   readonly timeoutMs: number;
@@ -81,8 +88,8 @@ export interface AskedService {
 }
 
 /**
- * What the image's entrypoint does over the network before the process starts. The first start skips it and uses `directives`. See
- * `entrypoint.ts`.
+ * What the image's entrypoint does over the network before the process starts. The first start skips it and uses
+ * `directives`. See `entrypoint.ts`.
  */
 export interface Entrypoint {
   /** Null: it asks nobody, and the primary is the one in `directives`. */
@@ -92,8 +99,8 @@ export interface Entrypoint {
   /** Of a cluster node whose image corrects nodes.conf: see `nodeAddresses.ts`. */
   readonly nodes?: NodeNames;
   /**
-   * Whom a data node follows at a later start, as `host:port`; null: nobody. For nodes whose primary in `directives` is an order that somebody
-   * gave once, such as an operator. If missing: that primary.
+   * Whom a data node follows at a later start, as `host:port`; null: nobody. For nodes whose primary in `directives` is
+   * an order that somebody gave once, such as an operator. If missing: that primary.
    */
   readonly follows?: string | null;
 }
@@ -116,7 +123,10 @@ export interface ProcessSpec {
   readonly port: number;
   /** Names in DNS for the process's machine: service, container and host name. */
   readonly aliases: readonly string[];
-  /** Directives that the image's entrypoint gives the server at every start, in order: `['replicaof', 'redis-main', '6379']`. */
+  /**
+   * Directives that the image's entrypoint gives the server at every start, in order: `['replicaof', 'redis-main',
+   * '6379']`.
+   */
   readonly directives: readonly (readonly string[])[];
   /** If missing: `none` for a data node, `kept` for a sentinel, which needs a file. */
   readonly configFile?: ConfigFileKeeping;
@@ -128,15 +138,18 @@ export interface ProcessSpec {
   /** Whether the data directory outlives the container (a volume). It always outlives a reboot of the machine. */
   readonly persistentData: boolean;
   /**
-   * It is the main process of a container, which ends with it. If missing or false, a child that saves a snapshot goes on for a while after
-   * `kill -9`.
+   * It is the main process of a container, which ends with it. If missing or false, a child that saves a snapshot goes
+   * on for a while after `kill -9`.
    */
   readonly isContainer?: boolean;
   /** Where it comes from, for messages: `replication.compose.yaml: services.redis-main`. */
   readonly origin: string;
   /** Of Redis or Valkey; if missing: Redis 7.0. An action of the plan can change it. */
   readonly version?: VersionName;
-  /** What its container may take of the machine's memory: a server that needs more is killed. If missing: all that there is. */
+  /**
+   * What its container may take of the machine's memory: a server that needs more is killed. If missing: all that there
+   * is.
+   */
   readonly memoryBytesMax?: number;
   /** If missing: those of Docker. */
   readonly restartDelays?: RestartDelays;
@@ -175,13 +188,23 @@ export interface LeftOut {
 }
 
 /**
- * Parts of a deployment that the simulation can leave out: a `proxy` in front of Redis, an `operator`, a Kustomize `patch`, a `sidecar` that
- * restarts servers, a `service` that may run Redis, a `script` (start script, probe or hook), a `setting`,
- * `storage` that is emptied more often than a container is replaced, or a `file` that was not given.
+ * Parts of a deployment that the simulation can leave out: a `proxy` in front of Redis, an `operator`, a Kustomize
+ * `patch`, a `sidecar` that restarts servers, a `service` that may run Redis, a `script` (start script, probe or hook),
+ * a `setting`, `storage` that is emptied more often than a container is replaced, or a `file` that was not given.
  */
-export const OMISSION_NAMES = ['proxy', 'operator', 'patch', 'sidecar', 'service', 'script', 'setting', 'storage', 'file'] as const;
+export const OMISSION_NAMES = [
+  'proxy',
+  'operator',
+  'patch',
+  'sidecar',
+  'service',
+  'script',
+  'setting',
+  'storage',
+  'file',
+] as const;
 
-export type OmissionName = typeof OMISSION_NAMES[number];
+export type OmissionName = (typeof OMISSION_NAMES)[number];
 
 /** Something that is not modelled, and can change data loss or downtime. */
 export interface Omission {
@@ -214,20 +237,27 @@ export interface Topology {
   /** The Helm chart whose behaviour is modelled. */
   readonly chart?: string;
   /**
-   * Machines that are containers of one Compose project, and whose host nothing names. Runs treat each as a computer of its own; `check` also
-   * fails those of a zone together, as one Docker host.
+   * Machines that are containers of one Compose project, and whose host nothing names. Runs treat each as a computer of
+   * its own; `check` also fails those of a zone together, as one Docker host.
    */
   readonly unplaced?: readonly string[];
   /** What is true of the model for any file: its version of Redis, and the differences to that of the images. */
   readonly notes?: readonly string[];
   /** Name, warnings and notes for other languages, by their English words. */
   readonly phrases?: Readonly<Record<string, Phrase>>;
-  /** Present if the passwords are placeholders: the real ones by their placeholders. JSON has an empty object here. See `secrets/placeholders.ts`. */
+  /**
+   * Present if the passwords are placeholders: the real ones by their placeholders. JSON has an empty object here. See
+   * `secrets/placeholders.ts`.
+   */
   readonly redacted?: ReadonlyMap<string, string> | Readonly<Record<string, never>>;
 }
 
 /** Passwords that importers assume where the files do not have the real one. They are no secrets. */
-export const ASSUMED_PASSWORDS = { ofChart: 'drawn-by-the-chart', ofSecret: 'from-a-secret', ofHash: 'given-as-a-hash' } as const;
+export const ASSUMED_PASSWORDS = {
+  ofChart: 'drawn-by-the-chart',
+  ofSecret: 'from-a-secret',
+  ofHash: 'given-as-a-hash',
+} as const;
 
 /** Limits for topologies from unknown sources. */
 export const TOPOLOGY_MACHINES_MAX = 256;
@@ -250,8 +280,8 @@ export const isClusterNode = (process: ProcessSpec): boolean =>
   process.kind === 'redis' && directiveOf(process, 'cluster-enabled')?.[0] === 'yes';
 
 /**
- * The password that clients of the default user need; null: none. Users are loaded last, so a line `user default …` has precedence over
- * `requirepass`.
+ * The password that clients of the default user need; null: none. Users are loaded last, so a line `user default …` has
+ * precedence over `requirepass`.
  */
 export const passwordOf = (process: Pick<ProcessSpec, 'directives'>): string | null => {
   const rules = process.directives.findLast(([word, name]) => word === 'user' && name === 'default')?.slice(2);
@@ -261,7 +291,9 @@ export const passwordOf = (process: Pick<ProcessSpec, 'directives'>): string | n
 
 /** ACL rules apply in their order. */
 const passwordIn = (rules: readonly string[]): string | undefined => {
-  const last = rules.findLast((rule) => rule.startsWith('>') || ['nopass', 'resetpass', 'reset'].includes(rule.toLowerCase()));
+  const last = rules.findLast(
+    (rule) => rule.startsWith('>') || ['nopass', 'resetpass', 'reset'].includes(rule.toLowerCase()),
+  );
   return last?.startsWith('>') === true ? last.slice(1) : undefined;
 };
 

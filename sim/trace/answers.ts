@@ -29,14 +29,30 @@ export const traceAnswers = ({ kernel, history, processes, silenced }: Answered)
     const client = processes.get(ended.client);
     if (client === undefined) throw new InvariantError(`a call of ${ended.client}, which is no client`);
     const { index, outcome, invokedAt } = ended;
-    kernel.observe(KIND.complete, client.node, index, OUTCOMES.indexOf(outcome),
-      kernel.tracing ? { outcome, operation: what(), invokedAt, ...more(client) } : null);
+    kernel.observe(
+      KIND.complete,
+      client.node,
+      index,
+      OUTCOMES.indexOf(outcome),
+      kernel.tracing ? { outcome, operation: what(), invokedAt, ...more(client) } : null,
+    );
   };
-  history.onCompleted((operation) => record(operation, () => describeOperation(operation), (client) => {
-    const because = operation.outcome === 'unknown' ? silenced(client, operation.invokedAt) : [];
-    return because.length === 0 ? {} : { because };
-  }));
+  history.onCompleted((operation) =>
+    record(
+      operation,
+      () => describeOperation(operation),
+      (client) => {
+        const because = operation.outcome === 'unknown' ? silenced(client, operation.invokedAt) : [];
+        return because.length === 0 ? {} : { because };
+      },
+    ),
+  );
   history.onReadCompleted((read) => record(read, () => `read ${read.key}`));
-  history.onCallCompleted((call) => record(call, () => describeCall(call),
-    () => (call.outcome === 'ok' && call.result !== null ? { result: describeResult(call.result) } : {})));
+  history.onCallCompleted((call) =>
+    record(
+      call,
+      () => describeCall(call),
+      () => (call.outcome === 'ok' && call.result !== null ? { result: describeResult(call.result) } : {}),
+    ),
+  );
 };

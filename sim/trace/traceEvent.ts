@@ -1,8 +1,8 @@
 /**
  * The schema of a trace: a header, then one record for each event and for each note that was made in one.
  *
- * Ids count 1, 2, 3… without a gap; a parent's id is smaller than its child's (0: it has no parent). Removing a field or changing its
- * meaning needs a new version; new fields and new kinds do not.
+ * Ids count 1, 2, 3… without a gap; a parent's id is smaller than its child's (0: it has no parent). Removing a field
+ * or changing its meaning needs a new version; new fields and new kinds do not.
  */
 import type { KindName } from '../time/kinds.ts';
 

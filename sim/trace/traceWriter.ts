@@ -1,6 +1,6 @@
 /**
- * Writes a trace as JSON lines: the header first, then one record per line. Fields have a fixed order, so equal runs give equal bytes.
- * The caller decides where the lines go.
+ * Writes a trace as JSON lines: the header first, then one record per line. Fields have a fixed order, so equal runs
+ * give equal bytes. The caller decides where the lines go.
  */
 import { InvariantError } from '../../engine/core/errors.ts';
 import { TRACE_VERSION, type TraceDetail, type TraceHeader, type TraceRecord, type TraceSink } from './traceEvent.ts';

@@ -1,6 +1,6 @@
 /**
- * Whether clients stand where there is something, and ask for somebody who is there. Only for scenarios that somebody writes: saved runs go
- * on as they were.
+ * Whether clients stand where there is something, and ask for somebody who is there. Only for scenarios that somebody
+ * writes: saved runs go on as they were.
  */
 import { said } from '../../engine/core/said.ts';
 import { Problems } from '../schema/problems.ts';
@@ -17,26 +17,46 @@ export const checkClientPlaces = (scenario: ResolvedScenario): void => {
 
 /** The same for those who look for other problems too. */
 export const findClientPlaces = (
-  { topology: { machines, processes, distances = [] }, workload, plan }: Pick<ResolvedScenario, 'topology' | 'workload' | 'plan'>, problems: Problems,
+  {
+    topology: { machines, processes, distances = [] },
+    workload,
+    plan,
+  }: Pick<ResolvedScenario, 'topology' | 'workload' | 'plan'>,
+  problems: Problems,
 ): void => {
   // Whoever measures a zone without machines means it.
   const zones = [...new Set([...machines, ...workload.probes].map(({ zone }) => zone))];
   // An operator may give names during the run.
-  const given = Array.isArray(plan) ? plan.flatMap((entry) => (typeof entry.with?.['name'] === 'string' ? [entry.with['name']] : [])) : [];
-  const hosts = [...new Set([...processes.flatMap(({ name, aliases }) => [name, ...aliases]), ...machines.map(({ name }) => name), ...given])];
+  const given = Array.isArray(plan)
+    ? plan.flatMap((entry) => (typeof entry.with?.['name'] === 'string' ? [entry.with['name']] : []))
+    : [];
+  const hosts = [
+    ...new Set([
+      ...processes.flatMap(({ name, aliases }) => [name, ...aliases]),
+      ...machines.map(({ name }) => name),
+      ...given,
+    ]),
+  ];
   for (const [index, distance] of distances.entries()) {
-    for (const zone of distance.zones) if (!zones.includes(zone)) problems.add(`topology.distances[${index}].zones`, unknownName(said`zone`, zone, zones));
+    for (const zone of distance.zones)
+      if (!zones.includes(zone))
+        problems.add(`topology.distances[${index}].zones`, unknownName(said`zone`, zone, zones));
   }
   for (const section of ['clients', 'probes'] as const) {
     for (const [index, spec] of workload[section].entries()) {
       const path = `workload.${section}[${index}]`;
       if (!zones.includes(spec.zone)) problems.add(`${path}.zone`, unknownName(said`zone`, spec.zone, zones));
-      const unknown = placesOf(spec).map((place) => place.replace(/:\d+$/, '')).find((host) => !isAddress(host) && !hosts.includes(host));
+      const unknown = placesOf(spec)
+        .map((place) => place.replace(/:\d+$/, ''))
+        .find((host) => !isAddress(host) && !hosts.includes(host));
       if (unknown !== undefined) problems.add(path, unknownName(said`host`, unknown, hosts));
     }
   }
 };
 
 /** `host:port` of all that it is told of. */
-const placesOf = ({ server, sentinel, sentinelOnce, cluster }: ClientSpec | ProbeSpec): readonly string[] =>
-  [...(server === undefined ? [] : [server]), ...(sentinel ?? sentinelOnce)?.sentinels ?? [], ...cluster?.nodes ?? []];
+const placesOf = ({ server, sentinel, sentinelOnce, cluster }: ClientSpec | ProbeSpec): readonly string[] => [
+  ...(server === undefined ? [] : [server]),
+  ...((sentinel ?? sentinelOnce)?.sentinels ?? []),
+  ...(cluster?.nodes ?? []),
+];

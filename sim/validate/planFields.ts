@@ -9,7 +9,20 @@ import { KINDS, type KindRow } from '../fault/kinds.ts';
 import { WORDS_MAX, flag, name, target, text, whole } from '../schema/parameters.ts';
 import { unknownName } from '../text/nearest.ts';
 import type { EventPattern, PlanEntry, PlanGenerator, PlanTime, PlanValue } from '../scenario.ts';
-import { type EitherField, type Field, type ObjectField, type Variant, either, hasField, list, made, map, needed, object, or } from '../schema/field.ts';
+import {
+  type EitherField,
+  type Field,
+  type ObjectField,
+  type Variant,
+  either,
+  hasField,
+  list,
+  made,
+  map,
+  needed,
+  object,
+  or,
+} from '../schema/field.ts';
 import { TEXT, listOf, record } from '../schema/stored.ts';
 import { readAs } from '../schema/readField.ts';
 
@@ -20,15 +33,21 @@ const PARAMETERS_MAX = 16;
 const PATTERN_FIELDS_MAX = 16;
 const OCCURRENCES_MAX = 1_000_000;
 
-export const PATTERN: ObjectField = object<EventPattern>('Event', 'an event of a process, by its kind and what it tells', {
-  kind: needed({ ...text('what has happened', EVENT_NAMES), isLookedUp: true }),
-  node: name('the process that it happened to; without it any'),
-  fields: map('what the event must tell, as text', PATTERN_FIELDS_MAX, text('the value')),
-});
+export const PATTERN: ObjectField = object<EventPattern>(
+  'Event',
+  'an event of a process, by its kind and what it tells',
+  {
+    kind: needed({ ...text('what has happened', EVENT_NAMES), isLookedUp: true }),
+    node: name('the process that it happened to; without it any'),
+    fields: map('what the event must tell, as text', PATTERN_FIELDS_MAX, text('the value')),
+  },
+);
 
 type Form<Name extends string> = Extract<PlanTime, { readonly [Key in Name]: unknown }>;
 
-const AT_MS: ObjectField = object<Form<'atMs'>>('AtMs', 'a time of the run', { atMs: needed(whole('ms', 'from the start of the run', { max: DURATION_MS_MAX })) });
+const AT_MS: ObjectField = object<Form<'atMs'>>('AtMs', 'a time of the run', {
+  atMs: needed(whole('ms', 'from the start of the run', { max: DURATION_MS_MAX })),
+});
 const AT_MICROS: ObjectField = object<Form<'atMicros'>>('AtMicros', 'the same to the microsecond', {
   atMicros: needed(whole('µs', 'from the start of the run', { max: DURATION_MS_MAX * 1000 })),
 });
@@ -44,31 +63,60 @@ const WHEN: EitherField = either('when it happens', [AT_MS, AFTER, AT_MICROS], (
 });
 
 const variantOf = ({ name: kind, says, needsTarget, isOver, parameters, takes }: KindRow): Variant => {
-  const fields = Object.fromEntries(Object.entries(takes).map(([one, taken]): [string, Field] => [one, parameters.includes(one) ? needed(taken) : taken]));
+  const fields = Object.fromEntries(
+    Object.entries(takes).map(([one, taken]): [string, Field] => [
+      one,
+      parameters.includes(one) ? needed(taken) : taken,
+    ]),
+  );
   const isEmpty = Object.keys(takes).length === 0;
   return {
-    name: kind, says, needs: [...(needsTarget ? ['target'] : []), ...(parameters.length === 0 ? [] : ['with'])],
+    name: kind,
+    says,
+    needs: [...(needsTarget ? ['target'] : []), ...(parameters.length === 0 ? [] : ['with'])],
     refuses: [...(isOver === null ? [] : ['forMs']), ...(isEmpty ? ['with'] : [])],
     fields: isEmpty ? {} : { with: object<Record<string, PlanValue>>('With', 'its parameters', fields) },
   };
 };
 
-export const ENTRY: ObjectField = object<PlanEntry>('PlanEntry', 'something that happens to the deployment', {
-  when: needed(WHEN),
-  do: needed({ ...text('the fault or the action', KINDS.map((kind) => kind.name)), isLookedUp: true }),
-  target: target('whom it strikes: a process, a machine, or a role, which is looked up at that moment'),
-  forMs: whole('ms', 'how long a fault lasts; without it until another entry or the end of the plan ends it', { min: 1, max: DURATION_MS_MAX }),
-  with: map('its parameters', PARAMETERS_MAX, made('a value', (value, path) => readValue(value, path))),
-  mayMiss: flag('the run is no failure where it finds nobody or is refused'),
-}, (entry, { path, problems, isSaved }) => {
-  if (!isSaved) checkForm(entry, path, problems);
-  const { mayMiss, ...rest } = entry;
-  return mayMiss ? entry : rest;
-}, { by: 'do', rows: KINDS.map(variantOf) });
+export const ENTRY: ObjectField = object<PlanEntry>(
+  'PlanEntry',
+  'something that happens to the deployment',
+  {
+    when: needed(WHEN),
+    do: needed({
+      ...text(
+        'the fault or the action',
+        KINDS.map((kind) => kind.name),
+      ),
+      isLookedUp: true,
+    }),
+    target: target('whom it strikes: a process, a machine, or a role, which is looked up at that moment'),
+    forMs: whole('ms', 'how long a fault lasts; without it until another entry or the end of the plan ends it', {
+      min: 1,
+      max: DURATION_MS_MAX,
+    }),
+    with: map(
+      'its parameters',
+      PARAMETERS_MAX,
+      made('a value', (value, path) => readValue(value, path)),
+    ),
+    mayMiss: flag('the run is no failure where it finds nobody or is refused'),
+  },
+  (entry, { path, problems, isSaved }) => {
+    if (!isSaved) checkForm(entry, path, problems);
+    const { mayMiss, ...rest } = entry;
+    return mayMiss ? entry : rest;
+  },
+  { by: 'do', rows: KINDS.map(variantOf) },
+);
 
 const ID_OF = record({ idOf: TEXT });
 /** Only a command may contain an object. */
-const WORDS = listOf(either('', [TEXT, ID_OF], (word) => (typeof word === 'object' ? ID_OF : TEXT)), WORDS_MAX);
+const WORDS = listOf(
+  either('', [TEXT, ID_OF], (word) => (typeof word === 'object' ? ID_OF : TEXT)),
+  WORDS_MAX,
+);
 const GROUPS = listOf(listOf(TEXT, WORDS_MAX), WORDS_MAX);
 
 /** A parameter, whatever its kind will make of it: texts are bounded. */
@@ -78,20 +126,37 @@ const readValue = (value: unknown, path: string): PlanValue => {
     if (!Number.isFinite(value)) throw new ScenarioError(said`${path}: must be a finite number`);
     return value;
   }
-  return readAs(!Array.isArray(value) ? TEXT : value.every((item) => Array.isArray(item)) ? GROUPS : WORDS, value, path);
+  return readAs(
+    !Array.isArray(value) ? TEXT : value.every((item) => Array.isArray(item)) ? GROUPS : WORDS,
+    value,
+    path,
+  );
 };
 
-const GENERATOR: ObjectField = object<PlanGenerator>('Chaos', 'each seed draws a plan of its own', {
-  generate: needed(text('the generator', ['chaos'])),
-  kinds: list('what it draws from; without it all that this deployment can show', CHAOS_KINDS.length, { ...text('a fault or an action', CHAOS_KINDS), isLookedUp: true }),
-  entriesMax: whole('entries', 'that a plan has at most; without it 14', { max: CHAOS_BOUNDS.entriesMax }),
-}, (generator, { wrong }) => {
-  for (const [index, kind] of (generator.kinds ?? []).entries()) {
-    if (!CHAOS_KINDS.includes(kind)) wrong(`kinds[${index}]`, unknownName(said`kind of chaos`, kind, CHAOS_KINDS));
-  }
-  return generator;
-});
+const GENERATOR: ObjectField = object<PlanGenerator>(
+  'Chaos',
+  'each seed draws a plan of its own',
+  {
+    generate: needed(text('the generator', ['chaos'])),
+    kinds: list('what it draws from; without it all that this deployment can show', CHAOS_KINDS.length, {
+      ...text('a fault or an action', CHAOS_KINDS),
+      isLookedUp: true,
+    }),
+    entriesMax: whole('entries', 'that a plan has at most; without it 14', { max: CHAOS_BOUNDS.entriesMax }),
+  },
+  (generator, { wrong }) => {
+    for (const [index, kind] of (generator.kinds ?? []).entries()) {
+      if (!CHAOS_KINDS.includes(kind)) wrong(`kinds[${index}]`, unknownName(said`kind of chaos`, kind, CHAOS_KINDS));
+    }
+    return generator;
+  },
+);
 
 const ENTRIES: Field = list('what happens, in any order', PLAN_ENTRIES_MAX, ENTRY);
 
-export const PLAN: EitherField = or([], either('what happens to the deployment', [ENTRIES, GENERATOR], (value) => (Array.isArray(value) || !hasField(value, 'generate') ? ENTRIES : GENERATOR)));
+export const PLAN: EitherField = or(
+  [],
+  either('what happens to the deployment', [ENTRIES, GENERATOR], (value) =>
+    Array.isArray(value) || !hasField(value, 'generate') ? ENTRIES : GENERATOR,
+  ),
+);

@@ -11,7 +11,9 @@ const FILE: ObjectField = object<{ readonly file: string }>('File', 'a deploymen
   file: needed(name('a Compose file, Kubernetes manifests, Helm values, redis.conf or nodes.conf')),
 });
 
-const DEPLOYMENT: EitherField = either('what is deployed', [TOPOLOGY, FILE], (value) => (hasField(value, 'file') ? FILE : TOPOLOGY));
+const DEPLOYMENT: EitherField = either('what is deployed', [TOPOLOGY, FILE], (value) =>
+  hasField(value, 'file') ? FILE : TOPOLOGY,
+);
 
 /** As somebody writes it. */
 export interface WrittenScenario extends Omit<Scenario, 'workload'> {
@@ -29,7 +31,10 @@ export const SCENARIO: ObjectField = object<WrittenScenario>('Scenario', 'a scen
   workload: WORKLOAD,
   plan: PLAN,
   durationMs: or(60_000, whole('ms', 'how long clients work and the plan goes on', { min: 1, max: DURATION_MS_MAX })),
-  settlingMs: or(60_000, whole('ms', 'that the deployment then has to recover, without faults', { max: DURATION_MS_MAX })),
+  settlingMs: or(
+    60_000,
+    whole('ms', 'that the deployment then has to recover, without faults', { max: DURATION_MS_MAX }),
+  ),
   restartsIfDown: flag('if some data cannot be read back at the end, the servers that are down are started first'),
   expects: EXPECTS,
 });

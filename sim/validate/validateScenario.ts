@@ -1,6 +1,6 @@
 /**
- * A scenario from a file, a link or a program, checked and bounded before it runs. The result is built anew from the fields that were read,
- * so nothing unchecked travels along.
+ * A scenario from a file, a link or a program, checked and bounded before it runs. The result is built anew from the
+ * fields that were read, so nothing unchecked travels along.
  *
  * All that is wrong comes in one `ScenarioError`: `origin: path.of.the.field: message`.
  */
@@ -28,34 +28,44 @@ const OPERATIONS_MAX = 5_000_000;
 const VALUES_BYTES_MAX = 134_217_728;
 
 /** Takes what JSON.parse gave. `origin` names the file in messages. Throws `ScenarioError`. */
-export const validateScenario = (value: unknown, origin: string): Scenario => inOrigin(origin, (problems) => read(value, { problems, isSaved: false }).scenario);
+export const validateScenario = (value: unknown, origin: string): Scenario =>
+  inOrigin(origin, (problems) => read(value, { problems, isSaved: false }).scenario);
 
 /** The same of a saved run: its plan may have parameters that once had no effect. */
-export const validateSaved = (value: unknown, origin: string): Scenario => inOrigin(origin, (problems) => read(value, { problems, isSaved: true }).scenario);
+export const validateSaved = (value: unknown, origin: string): Scenario =>
+  inOrigin(origin, (problems) => read(value, { problems, isSaved: true }).scenario);
 
 /**
- * A scenario that somebody has written in a file. `deployed`: what the file that it names holds; null: it has its topology itself. `isAlone`:
- * nothing takes part that the scenario does not know.
+ * A scenario that somebody has written in a file. `deployed`: what the file that it names holds; null: it has its
+ * topology itself. `isAlone`: nothing takes part that the scenario does not know.
  */
-export const validateWritten = (value: unknown, origin: string, deployed: Topology | null, isAlone: boolean): ResolvedScenario => inOrigin(origin, (problems) => {
-  const { scenario, topology } = read(value, { problems, isSaved: false }, deployed);
-  const { workload } = scenario;
-  if (topology !== null && workload !== undefined) {
-    findClientPlaces({ topology, workload, plan: scenario.plan ?? [] }, problems);
-    const { expects } = scenario;
-    if (expects !== undefined) problems.during(() => checkExpected({ expects, workload, topology }));
-    // Where all else is well, whoever sets the run up finds them.
-    if (problems.count > 0 && isAlone) findTargets({ ...scenario, topology, workload, plan: [], expects: { verdicts: {} } }, value, problems);
-  }
-  return { ...scenario, topology: topology as Topology };
-});
+export const validateWritten = (
+  value: unknown,
+  origin: string,
+  deployed: Topology | null,
+  isAlone: boolean,
+): ResolvedScenario =>
+  inOrigin(origin, (problems) => {
+    const { scenario, topology } = read(value, { problems, isSaved: false }, deployed);
+    const { workload } = scenario;
+    if (topology !== null && workload !== undefined) {
+      findClientPlaces({ topology, workload, plan: scenario.plan ?? [] }, problems);
+      const { expects } = scenario;
+      if (expects !== undefined) problems.during(() => checkExpected({ expects, workload, topology }));
+      // Where all else is well, whoever sets the run up finds them.
+      if (problems.count > 0 && isAlone)
+        findTargets({ ...scenario, topology, workload, plan: [], expects: { verdicts: {} } }, value, problems);
+    }
+    return { ...scenario, topology: topology as Topology };
+  });
 
-const inOrigin = <Kind>(origin: string, check: (problems: Problems) => Kind): Kind => readingFile(origin, () => {
-  const problems = new Problems();
-  const result = check(problems);
-  problems.throwAll();
-  return result;
-});
+const inOrigin = <Kind>(origin: string, check: (problems: Problems) => Kind): Kind =>
+  readingFile(origin, () => {
+    const problems = new Problems();
+    const result = check(problems);
+    problems.throwAll();
+    return result;
+  });
 
 interface Read {
   /** Where there are problems, fields may be missing. */
@@ -68,29 +78,50 @@ const read = (value: unknown, reading: Reading, deployed: Topology | null = null
   const { $schema: _, ...written } = readFields(SCENARIO, value, '', reading) as unknown as WrittenScenario;
   const topology = written.topology === undefined || 'file' in written.topology ? deployed : written.topology;
   // What is there and was not read is wrong, and was told.
-  const isUnread = (name: 'topology' | 'workload'): boolean => written[name] === undefined && (name === 'topology' || hasField(value, name));
-  const workload = isUnread('topology') || isUnread('workload') ? undefined : workloadOf(written.workload ?? {}, topology, problems);
+  const isUnread = (name: 'topology' | 'workload'): boolean =>
+    written[name] === undefined && (name === 'topology' || hasField(value, name));
+  const workload =
+    isUnread('topology') || isUnread('workload') ? undefined : workloadOf(written.workload ?? {}, topology, problems);
   if (workload !== undefined && written.durationMs !== undefined) checkAmount(workload, written.durationMs, problems);
   return { scenario: { ...written, workload } as Scenario, topology };
 };
 
 /** With what goes without saying where the topology is known; undefined: something is wrong. */
-const workloadOf = ({ clients, probes, apps = [] }: WrittenWorkload, topology: Topology | null, problems: Problems): WorkloadSpec | undefined => {
+const workloadOf = (
+  { clients, probes, apps = [] }: WrittenWorkload,
+  topology: Topology | null,
+  problems: Problems,
+): WorkloadSpec | undefined => {
   const before = problems.count;
-  const usual = clients !== undefined && probes !== undefined ? null : usualOf(topology, clients === undefined ? 'workload.clients' : 'workload.probes', problems);
+  const usual =
+    clients !== undefined && probes !== undefined
+      ? null
+      : usualOf(topology, clients === undefined ? 'workload.clients' : 'workload.probes', problems);
   const zone = topology?.machines[0]?.zone ?? CLIENT_DEFAULTS.zone;
-  const whole = <Spec extends ClientSpec | ProbeSpec>(specs: readonly Written<Spec>[], part: 'clients' | 'probes'): readonly Spec[] =>
-    specs.map((spec, index) => ({ ...spec, zone: spec.zone ?? zone, ...wayOf(spec, topology, `workload.${part}[${index}]`, problems) }) as unknown as Spec);
+  const whole = <Spec extends ClientSpec | ProbeSpec>(
+    specs: readonly Written<Spec>[],
+    part: 'clients' | 'probes',
+  ): readonly Spec[] =>
+    specs.map(
+      (spec, index) =>
+        ({
+          ...spec,
+          zone: spec.zone ?? zone,
+          ...wayOf(spec, topology, `workload.${part}[${index}]`, problems),
+        }) as unknown as Spec,
+    );
   const workload: WorkloadSpec = {
-    clients: clients === undefined ? usual?.clients ?? [] : whole<ClientSpec>(clients, 'clients'),
-    probes: probes === undefined ? usual?.probes ?? [] : whole<ProbeSpec>(probes, 'probes'), ...(apps.length === 0 ? {} : { apps }),
+    clients: clients === undefined ? (usual?.clients ?? []) : whole<ClientSpec>(clients, 'clients'),
+    probes: probes === undefined ? (usual?.probes ?? []) : whole<ProbeSpec>(probes, 'probes'),
+    ...(apps.length === 0 ? {} : { apps }),
   };
   return problems.count > before ? undefined : workload;
 };
 
 const usualOf = (topology: Topology | null, part: string, problems: Problems): WorkloadSpec | null => {
   let usual: WorkloadSpec | null = null;
-  if (topology === null) problems.add('workload', said`must have clients and probes where the deployment file was not read`);
+  if (topology === null)
+    problems.add('workload', said`must have clients and probes where the deployment file was not read`);
   else {
     try {
       usual = clientsFor(topology, zonesOf(topology));
@@ -107,9 +138,12 @@ const wayOf = (client: WrittenWay, topology: Topology | null, path: string, prob
   if (WAYS.some((way) => client[way] !== undefined)) return {};
   const way = topology === null ? null : serviceWay(topology);
   if (way === null) problems.add(`${path}.server`, said`is missing, and so are ${allOf(WAYS.slice(1))}`);
-  else if (way instanceof ScenarioError) problems.add(`${path}.server`, said`is missing, and the deployment does not tell: ${way.said}`);
-  else if ('readsFrom' in client && way.sentinel === undefined) problems.add(`${path}.readsFrom`, said`needs sentinel, which lists the replicas`);
-  else if ('like' in client && way.cluster !== undefined) problems.add(`${path}.like`, said`is for clients with server or sentinel, not with ${'cluster'}`);
+  else if (way instanceof ScenarioError)
+    problems.add(`${path}.server`, said`is missing, and the deployment does not tell: ${way.said}`);
+  else if ('readsFrom' in client && way.sentinel === undefined)
+    problems.add(`${path}.readsFrom`, said`needs sentinel, which lists the replicas`);
+  else if ('like' in client && way.cluster !== undefined)
+    problems.add(`${path}.like`, said`is for clients with server or sentinel, not with ${'cluster'}`);
   else return way;
   return {};
 };
@@ -117,14 +151,23 @@ const wayOf = (client: WrittenWay, topology: Topology | null, path: string, prob
 /** What all clients ask for is bounded. */
 const checkAmount = ({ clients }: WorkloadSpec, durationMs: number, problems: Problems): void => {
   for (const [index, { fromMs = 0, rates = [] }] of clients.entries()) {
-    const times = [['fromMs', fromMs] as const, ...rates.map(({ atMs }, place) => [`rates[${place}].atMs`, atMs] as const)];
+    const times = [
+      ['fromMs', fromMs] as const,
+      ...rates.map(({ atMs }, place) => [`rates[${place}].atMs`, atMs] as const),
+    ];
     for (const [field, ms] of times) {
-      if (ms >= durationMs) problems.add(`workload.clients[${index}].${field}`, said`must be before the end of the run, which lasts ${durationMs} ms`);
+      if (ms >= durationMs)
+        problems.add(
+          `workload.clients[${index}].${field}`,
+          said`must be before the end of the run, which lasts ${durationMs} ms`,
+        );
     }
   }
-  const operations = (client: ClientSpec): number => Math.max(operationsIn(client, durationMs), client.thinkMs === undefined ? 0 : durationMs / client.thinkMs);
+  const operations = (client: ClientSpec): number =>
+    Math.max(operationsIn(client, durationMs), client.thinkMs === undefined ? 0 : durationMs / client.thinkMs);
   const sum = (of: (client: ClientSpec) => number): number => clients.reduce((total, client) => total + of(client), 0);
-  if (sum(operations) > OPERATIONS_MAX) problems.add('workload.clients', said`ask for more than ${OPERATIONS_MAX} operations in ${durationMs} ms`);
+  if (sum(operations) > OPERATIONS_MAX)
+    problems.add('workload.clients', said`ask for more than ${OPERATIONS_MAX} operations in ${durationMs} ms`);
   if (sum((client) => operations(client) * (client.valueBytes ?? 0)) > VALUES_BYTES_MAX) {
     problems.add('workload.clients', said`write more than ${VALUES_BYTES_MAX} bytes of values in ${durationMs} ms`);
   }

@@ -55,7 +55,9 @@ export const bareHeapRate = (events: number): number => {
   let state = 12345;
   let seq = 0;
   let ran = 0;
-  const fn = (): void => { ran++; };
+  const fn = (): void => {
+    ran++;
+  };
   const delay = (): number => {
     state = (Math.imul(state, 1103515245) + 12345) | 0;
     return (state >>> 8) & 0xffff;

@@ -1,9 +1,10 @@
 /**
- * The speed of clusters in the virtual world: 60 seconds of the deployment that users bring, a hundred nodes, and what one message of
- * the bus costs among a hundred nodes against among six.
+ * The speed of clusters in the virtual world: 60 seconds of the deployment that users bring, a hundred nodes, and what
+ * one message of the bus costs among a hundred nodes against among six.
  *
- * Always holds: in the worlds that are compared every node hears about as many messages a second (the node timeouts differ for that),
- * so that timers weigh the same in both; their nodes are primaries without clients, so that every segment is a message of the bus.
+ * Always holds: in the worlds that are compared every node hears about as many messages a second (the node timeouts
+ * differ for that), so that timers weigh the same in both; their nodes are primaries without clients, so that every
+ * segment is a message of the bus.
  */
 import { hundredNodes } from '../../scenarios/catalog/cluster/hundredNodes.ts';
 import { clusterClients } from '../../scenarios/catalog/cluster/deployment.ts';
@@ -24,8 +25,14 @@ const CLIENTS = 3;
 const HUNDRED_TARGET = 1;
 
 const deployment: Scenario = {
-  name: 'bench/cluster', teaches: '', topology: { file: 'cluster.compose.yaml' }, workload: { clients: [], probes: [] }, plan: [],
-  durationMs: CLUSTER_MS, settlingMs: 0, expects: { verdicts: {} },
+  name: 'bench/cluster',
+  teaches: '',
+  topology: { file: 'cluster.compose.yaml' },
+  workload: { clients: [], probes: [] },
+  plan: [],
+  durationMs: CLUSTER_MS,
+  settlingMs: 0,
+  expects: { verdicts: {} },
 };
 
 /** Three clients at 10 operations a second, and a probe for each range of slots. */
@@ -55,8 +62,14 @@ const MICROS_PER_MS = 1000;
 /** Microseconds of this machine for a message. */
 const messageCost = (primaries: number, nodeTimeoutMs: number, durationMs: number, seed: number): number => {
   const scenario: ResolvedScenario = {
-    name: 'bench/bus', teaches: '', topology: clusterTopology({ primaries, replicasEach: 0, nodeTimeoutMs }),
-    workload: { clients: [], probes: [] }, plan: [], durationMs: UNTIL_MADE_MS + durationMs, settlingMs: 0, expects: { verdicts: {} },
+    name: 'bench/bus',
+    teaches: '',
+    topology: clusterTopology({ primaries, replicasEach: 0, nodeTimeoutMs }),
+    workload: { clients: [], probes: [] },
+    plan: [],
+    durationMs: UNTIL_MADE_MS + durationMs,
+    settlingMs: 0,
+    expects: { verdicts: {} },
   };
   const world = new World(scenario, seed, NO_ENGINE_BUGS, null);
   world.start();
@@ -76,7 +89,8 @@ export const busMessageBench = (onProgress: Progress): BenchRow => {
     const few = messageCost(FEW, FEW_TIMEOUT_MS, FEW_MS, repetition + 1);
     const many = messageCost(MANY, MANY_TIMEOUT_MS, MANY_MS, repetition + 1);
     onProgress(`a message of the bus: ${few.toFixed(1)} µs among ${FEW} nodes, ${many.toFixed(1)} among ${MANY}`);
-    if (repetition > 0) repetitions.push({ value: MESSAGE_TARGET * few, against: many, ratio: (MESSAGE_TARGET * few) / many });
+    if (repetition > 0)
+      repetitions.push({ value: MESSAGE_TARGET * few, against: many, ratio: (MESSAGE_TARGET * few) / many });
   }
   const median = repetitions.sort((left, right) => left.ratio - right.ratio)[Math.floor(REPETITIONS / 2)];
   if (median === undefined) throw new Error('no repetition was measured');

@@ -1,6 +1,6 @@
 /**
- * The event queue, and the whole kernel, at the same work as the bare heap: 256 pending. Target: the queue keeps 60 % of
- * the bare heap's rate of the same run.
+ * The event queue, and the whole kernel, at the same work as the bare heap: 256 pending. Target: the queue keeps 60 %
+ * of the bare heap's rate of the same run.
  */
 import { micros } from '../../engine/core/units.ts';
 import { EventQueue } from '../../sim/time/eventQueue.ts';

@@ -1,7 +1,7 @@
 /**
- * The speed of the linearizability checker: 10,000 operations of five concurrent clients on 10 keys, in all one second of a machine whose
- * bare heap makes 4.5 million events a second. Registers whose values are unique need no search; counters do, and are the slower ones,
- * so half of the keys are these.
+ * The speed of the linearizability checker: 10,000 operations of five concurrent clients on 10 keys, in all one second
+ * of a machine whose bare heap makes 4.5 million events a second. Registers whose values are unique need no search;
+ * counters do, and are the slower ones, so half of the keys are these.
  */
 import { judge } from '../../sim/check/consistency/linearizability.ts';
 import { counterModel, registerModel } from '../../sim/check/consistency/models.ts';
@@ -19,7 +19,9 @@ const BARE_HEAP_EVENTS = 2_000_000;
 /** One of so many is never answered. */
 const OPEN_EVERY = 200;
 
-/** Five clients, each asking again as soon as it is answered; every operation takes effect at some instant in between. */
+/**
+ * Five clients, each asking again as soon as it is answered; every operation takes effect at some instant in between.
+ */
 const history = (model: 'register' | 'counter', seed: number): readonly Call[] => {
   let state = seed;
   const below = (count: number): number => {
@@ -36,22 +38,42 @@ const history = (model: 'register' | 'counter', seed: number): readonly Call[] =
   });
   let value: string | null = null;
   let count = 0;
-  return [...drawn].sort((left, right) => left.at - right.at || left.index - right.index).map(({ index, client, from, to, choice }): Call => {
-    const isOpen = index % OPEN_EVERY === OPEN_EVERY - 1;
-    const common = {
-      index, client: `C${client}`, process: 1, key: bytes('k'), model, leaseMs: 0, invokedAt: micros(from),
-      completedAt: isOpen ? null : micros(to), outcome: isOpen ? 'unknown' : 'ok', completedBy: NO_CAUSE,
-    } as const;
-    if (model === 'counter') {
-      const what = choice === 0 ? 'read' : 'increment';
-      if (what === 'increment') count++;
-      return { ...common, what, argument: what === 'read' ? null : bytes('1'), result: isOpen ? null : bytes(String(count)) };
-    }
-    const found = value === null ? null : bytes(value);
-    if (choice <= 1) return { ...common, what: 'read', argument: null, result: isOpen ? null : found };
-    value = `v${index}`;
-    return { ...common, what: choice === 2 ? 'cas' : 'write', argument: bytes(value), result: choice === 2 ? found : null };
-  });
+  return [...drawn]
+    .sort((left, right) => left.at - right.at || left.index - right.index)
+    .map(({ index, client, from, to, choice }): Call => {
+      const isOpen = index % OPEN_EVERY === OPEN_EVERY - 1;
+      const common = {
+        index,
+        client: `C${client}`,
+        process: 1,
+        key: bytes('k'),
+        model,
+        leaseMs: 0,
+        invokedAt: micros(from),
+        completedAt: isOpen ? null : micros(to),
+        outcome: isOpen ? 'unknown' : 'ok',
+        completedBy: NO_CAUSE,
+      } as const;
+      if (model === 'counter') {
+        const what = choice === 0 ? 'read' : 'increment';
+        if (what === 'increment') count++;
+        return {
+          ...common,
+          what,
+          argument: what === 'read' ? null : bytes('1'),
+          result: isOpen ? null : bytes(String(count)),
+        };
+      }
+      const found = value === null ? null : bytes(value);
+      if (choice <= 1) return { ...common, what: 'read', argument: null, result: isOpen ? null : found };
+      value = `v${index}`;
+      return {
+        ...common,
+        what: choice === 2 ? 'cas' : 'write',
+        argument: bytes(value),
+        result: choice === 2 ? found : null,
+      };
+    });
 };
 
 export const linearizabilityBench = (onProgress: (line: string) => void): BenchRow => {

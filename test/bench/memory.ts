@@ -1,6 +1,6 @@
 /**
- * What a million small keys take: the resident memory of our process against redis-server's, each filled by the same requests and
- * measured before and after. Target: at most four times Redis's.
+ * What a million small keys take: the resident memory of our process against redis-server's, each filled by the same
+ * requests and measured before and after. Target: at most four times Redis's.
  */
 import { readFileSync } from 'node:fs';
 import { ErrorReply } from '../../engine/protocol/reply.ts';
@@ -26,10 +26,15 @@ const residentBytes = (server: ServerProcess): number => {
 const fill = async (client: RawClient): Promise<void> => {
   let flying: Promise<unknown>[] = [];
   for (let first = 0; first < KEYS; first += BATCH) {
-    const words = Array.from({ length: BATCH }, (_, index) => [`key:${first + index}`, `value:${first + index}`]).flat();
-    flying.push(client.run('MSET', ...words).then((reply) => {
-      if (reply instanceof ErrorReply) throw new Error(reply.text);
-    }));
+    const words = Array.from({ length: BATCH }, (_, index) => [
+      `key:${first + index}`,
+      `value:${first + index}`,
+    ]).flat();
+    flying.push(
+      client.run('MSET', ...words).then((reply) => {
+        if (reply instanceof ErrorReply) throw new Error(reply.text);
+      }),
+    );
     if (flying.length < WINDOW) continue;
     await Promise.all(flying);
     flying = [];
@@ -44,7 +49,7 @@ const bytesPerKey = async (kind: ServerKind): Promise<number> => {
   try {
     const before = residentBytes(server);
     await fill(client);
-    if (await client.run('DBSIZE') !== KEYS) throw new Error(`${kind} has not all keys`);
+    if ((await client.run('DBSIZE')) !== KEYS) throw new Error(`${kind} has not all keys`);
     return (residentBytes(server) - before) / KEYS;
   } finally {
     client.close();
@@ -58,7 +63,14 @@ export const memoryBench = async (progress: (line: string) => void): Promise<Ben
   const ours = await bytesPerKey('faultline');
   const theirs = await bytesPerKey('redis');
   progress(`memory: ${Math.round(ours)} bytes for a small key, redis-server ${Math.round(theirs)}`);
-  const value = KIB * KIB / ours;
-  const against = KIB * KIB / theirs;
-  return { name: 'memory, a million small keys', value, unit: 'keys/MiB', target: TARGET, against, ratio: value / against };
+  const value = (KIB * KIB) / ours;
+  const against = (KIB * KIB) / theirs;
+  return {
+    name: 'memory, a million small keys',
+    value,
+    unit: 'keys/MiB',
+    target: TARGET,
+    against,
+    ratio: value / against,
+  };
 };

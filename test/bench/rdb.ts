@@ -1,6 +1,6 @@
 /**
- * Loading and saving an RDB file of a million keys, ours against redis-server: the time from the start of the process until
- * it answers PING with the file in its directory, and the time of SAVE. Target: a third of Redis's rate.
+ * Loading and saving an RDB file of a million keys, ours against redis-server: the time from the start of the process
+ * until it answers PING with the file in its directory, and the time of SAVE. Target: a third of Redis's rate.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -48,7 +48,8 @@ const valueAt = (index: number, limits: EncodingLimits): Value => {
       for (const [place, member] of members.entries()) set.set(member, place * 1.5, limits);
       return set;
     }
-    default: return bytes(`value:${index}:${'x'.repeat(index % 40)}`);
+    default:
+      return bytes(`value:${index}:${'x'.repeat(index % 40)}`);
   }
 };
 
@@ -70,7 +71,7 @@ const timesOf = async (kind: ServerKind, directory: string): Promise<Times> => {
   const loadMs = performance.now() - started;
   const client = await RawClient.open(server.port);
   try {
-    if (await client.run('DBSIZE') !== KEYS) throw new Error(`${kind} did not load all keys`);
+    if ((await client.run('DBSIZE')) !== KEYS) throw new Error(`${kind} did not load all keys`);
     const begun = performance.now();
     const reply = await client.run('SAVE');
     const saveMs = performance.now() - begun;
@@ -86,8 +87,8 @@ const median = (values: readonly number[]): number =>
   [...values].sort((left, right) => left - right)[Math.floor(values.length / 2)] ?? 0;
 
 const row = (what: string, ours: readonly number[], theirs: readonly number[]): BenchRow => {
-  const value = KEYS / median(ours) * MS_PER_SECOND;
-  const against = KEYS / median(theirs) * MS_PER_SECOND;
+  const value = (KEYS / median(ours)) * MS_PER_SECOND;
+  const against = (KEYS / median(theirs)) * MS_PER_SECOND;
   return { name: `RDB ${what}, ${KEYS} keys`, value, unit: 'keys/s', target: TARGET, against, ratio: value / against };
 };
 
@@ -104,12 +105,22 @@ export const measure = async (progress: (line: string) => void = () => {}): Prom
       ours.push(await timesOf('faultline', directory));
       theirs.push(await timesOf('redis', directory));
       const [own, other] = [ours[repetition] as Times, theirs[repetition] as Times];
-      progress(`RDB of ${KEYS} keys: load ${Math.round(own.loadMs)} ms, redis-server ${Math.round(other.loadMs)} ms; `
-        + `save ${Math.round(own.saveMs)} ms, redis-server ${Math.round(other.saveMs)} ms`);
+      progress(
+        `RDB of ${KEYS} keys: load ${Math.round(own.loadMs)} ms, redis-server ${Math.round(other.loadMs)} ms; ` +
+          `save ${Math.round(own.saveMs)} ms, redis-server ${Math.round(other.saveMs)} ms`,
+      );
     }
     return [
-      row('load', ours.map((times) => times.loadMs), theirs.map((times) => times.loadMs)),
-      row('save', ours.map((times) => times.saveMs), theirs.map((times) => times.saveMs)),
+      row(
+        'load',
+        ours.map((times) => times.loadMs),
+        theirs.map((times) => times.loadMs),
+      ),
+      row(
+        'save',
+        ours.map((times) => times.saveMs),
+        theirs.map((times) => times.saveMs),
+      ),
     ];
   } finally {
     rmSync(directory, { recursive: true, force: true });

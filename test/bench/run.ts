@@ -39,7 +39,13 @@ const againstBareHeap = (name: string, target: number, rate: (events: number) =>
 const main = async (): Promise<void> => {
   // As the command does.
   compileLightly();
-  const scenarios = [replicationBench(progress), sentinelBench(progress), await appsBench(progress), clusterBench(progress), hundredNodesBench(progress)];
+  const scenarios = [
+    replicationBench(progress),
+    sentinelBench(progress),
+    await appsBench(progress),
+    clusterBench(progress),
+    hundredNodesBench(progress),
+  ];
   const rows: BenchRow[] = [
     againstBareHeap('event queue, 256 pending', 0.6, eventQueueRate),
     // No target of its own: it shows what numbering, causes and the hash cost.
@@ -65,7 +71,11 @@ const main = async (): Promise<void> => {
 const text = (rows: readonly BenchRow[], scenarios: readonly ScenarioRow[]): string => {
   const style = styleFor(process.stdout);
   const lines = rows.map((row) => [
-    row.name, String(Math.round(row.value)), row.unit, String(Math.round(row.against)), row.ratio.toFixed(2),
+    row.name,
+    String(Math.round(row.value)),
+    row.unit,
+    String(Math.round(row.against)),
+    row.ratio.toFixed(2),
     ...(row.target === 0 ? ['-', '-'] : [String(row.target), row.ratio >= row.target ? 'reached' : 'falls short']),
   ]);
   return [
@@ -73,7 +83,12 @@ const text = (rows: readonly BenchRow[], scenarios: readonly ScenarioRow[]): str
     '',
     ...scenarios.flatMap(({ name, eventsPerVirtualSecond }) => [
       `Events per virtual second of the ${name}`,
-      table(style, ['kind', 'events'], Object.entries(eventsPerVirtualSecond).map(([kind, rate]) => [kind, String(rate)])), '',
+      table(
+        style,
+        ['kind', 'events'],
+        Object.entries(eventsPerVirtualSecond).map(([kind, rate]) => [kind, String(rate)]),
+      ),
+      '',
     ]),
   ].join('\n');
 };

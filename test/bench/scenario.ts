@@ -1,11 +1,12 @@
 /**
- * The speed of the whole virtual world: virtual seconds per wall second, on one core, with three clients at 10 operations a
- * second, hash and online checks on: `replication/primary-power-loss` as it is, and 60 seconds of the deployment with sentinels.
+ * The speed of the whole virtual world: virtual seconds per wall second, on one core, with three clients at 10
+ * operations a second, hash and online checks on: `replication/primary-power-loss` as it is, and 60 seconds of the
+ * deployment with sentinels.
  *
- * The targets, 2000 and 1500, were set on a machine whose bare heap made 4.5 million events a second; here it is scaled by the bare
- * heap of the same moment, so the ratio says the same on any machine. Three processes of an application with ioredis have a target of 200: 60
- * seconds in 0.3. Events per virtual second by kind stand beside it:
- * the cheapest way to be fast is to do less, and a drop there must be explained.
+ * The targets, 2000 and 1500, were set on a machine whose bare heap made 4.5 million events a second; here it is scaled
+ * by the bare heap of the same moment, so the ratio says the same on any machine. Three processes of an application
+ * with ioredis have a target of 200: 60 seconds in 0.3. Events per virtual second by kind stand beside it: the cheapest
+ * way to be fast is to do less, and a drop there must be explained.
  */
 import { fileURLToPath } from 'node:url';
 import { appWorkloads } from '../../scenarios/node/app/js/appWorkload.ts';
@@ -35,20 +36,37 @@ export interface ScenarioRow extends BenchRow {
 export const replicationBench = (onProgress: Progress): ScenarioRow =>
   measure('replication scenario, three clients', primaryPowerLoss, REPLICATION_TARGET, onProgress);
 
-export const sentinelBench = (onProgress: Progress): ScenarioRow => measure('sentinel deployment, three clients',
-  { ...primaryKilled, plan: [], durationMs: SENTINEL_MS, settlingMs: 0 }, SENTINEL_TARGET, onProgress);
+export const sentinelBench = (onProgress: Progress): ScenarioRow =>
+  measure(
+    'sentinel deployment, three clients',
+    { ...primaryKilled, plan: [], durationMs: SENTINEL_MS, settlingMs: 0 },
+    SENTINEL_TARGET,
+    onProgress,
+  );
 
 /** 10 increments a second each. */
 export const appsBench = async (onProgress: Progress): Promise<ScenarioRow> => {
-  const app = await loadApp(fileURLToPath(new URL('../../../test/support/apps/counter.cjs', import.meta.url)), { instances: 3 });
-  return measure('sentinel deployment, three processes with ioredis', {
-    ...primaryKilled, workload: { clients: [], probes: [] }, plan: [], durationMs: SENTINEL_MS, settlingMs: 0,
-  }, APPS_TARGET, onProgress, { workloads: appWorkloads(app) });
+  const app = await loadApp(fileURLToPath(new URL('../../../test/support/apps/counter.cjs', import.meta.url)), {
+    instances: 3,
+  });
+  return measure(
+    'sentinel deployment, three processes with ioredis',
+    { ...primaryKilled, workload: { clients: [], probes: [] }, plan: [], durationMs: SENTINEL_MS, settlingMs: 0 },
+    APPS_TARGET,
+    onProgress,
+    { workloads: appWorkloads(app) },
+  );
 };
 
 export type Progress = (line: string) => void;
 
-export const measure = (name: string, unresolved: Scenario, target: number, onProgress: Progress, own: OwnParts = {}): ScenarioRow => {
+export const measure = (
+  name: string,
+  unresolved: Scenario,
+  target: number,
+  onProgress: Progress,
+  own: OwnParts = {},
+): ScenarioRow => {
   const scenario = resolve(unresolved, readerIn(null));
   const repetitions = [];
   let seed = 1;
@@ -67,8 +85,15 @@ export const measure = (name: string, unresolved: Scenario, target: number, onPr
   if (median === undefined) throw new Error('no repetition was measured');
   const report = runScenario(scenario, 1, own);
   return {
-    name, unit: 'virtual seconds/second', target: 1, ...median,
-    eventsPerVirtualSecond: Object.fromEntries(Object.entries(report.eventsByKind).map(
-      ([kind, count]) => [kind, Math.round((count * 100_000) / report.virtualMs) / 100])),
+    name,
+    unit: 'virtual seconds/second',
+    target: 1,
+    ...median,
+    eventsPerVirtualSecond: Object.fromEntries(
+      Object.entries(report.eventsByKind).map(([kind, count]) => [
+        kind,
+        Math.round((count * 100_000) / report.virtualMs) / 100,
+      ]),
+    ),
   };
 };

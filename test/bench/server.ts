@@ -1,7 +1,7 @@
 /**
- * Our server on real TCP against redis-server on the same machine: every default test of redis-benchmark, 50 connections, without
- * pipelining and with 16 commands in flight. The two take turns, test by test, so that what else the machine does hits both alike.
- * Targets: Redis's rate without pipelining, 0.6 of it with.
+ * Our server on real TCP against redis-server on the same machine: every default test of redis-benchmark, 50
+ * connections, without pipelining and with 16 commands in flight. The two take turns, test by test, so that what else
+ * the machine does hits both alike. Targets: Redis's rate without pipelining, 0.6 of it with.
  */
 import { execFile } from 'node:child_process';
 import { type ServerProcess, hasRedis, startServerProcess } from '../support/redisServer.ts';
@@ -22,7 +22,21 @@ const CLIENTS = 50;
 const BENCHMARK_MS_MAX = 60_000;
 /** As `-t` takes them. LRANGE brings the LPUSH that fills its list. */
 const SHORT: readonly string[] = [
-  'ping_inline', 'ping_mbulk', 'set', 'get', 'incr', 'lpush', 'rpush', 'lpop', 'rpop', 'sadd', 'hset', 'spop', 'zadd', 'zpopmin', 'mset',
+  'ping_inline',
+  'ping_mbulk',
+  'set',
+  'get',
+  'incr',
+  'lpush',
+  'rpush',
+  'lpop',
+  'rpop',
+  'sadd',
+  'hset',
+  'spop',
+  'zadd',
+  'zpopmin',
+  'mset',
 ];
 const LONG: readonly string[] = ['lrange_100', 'lrange_300', 'lrange_500', 'lrange_600'];
 const TESTS: readonly string[] = [...SHORT, ...LONG];
@@ -47,7 +61,7 @@ export const serverBench = async (repetitions = 5): Promise<readonly BenchRow[] 
   const redis = await startServerProcess('redis');
   try {
     const rows: BenchRow[] = [];
-    for (const load of LOADS) rows.push(...await compare(ours, redis, load, repetitions));
+    for (const load of LOADS) rows.push(...(await compare(ours, redis, load, repetitions)));
     return rows;
   } finally {
     await ours.stop();
@@ -56,7 +70,10 @@ export const serverBench = async (repetitions = 5): Promise<readonly BenchRow[] 
 };
 
 const compare = async (
-  ours: ServerProcess, redis: ServerProcess, load: Load, repetitions: number,
+  ours: ServerProcess,
+  redis: ServerProcess,
+  load: Load,
+  repetitions: number,
 ): Promise<readonly BenchRow[]> => {
   const rows: BenchRow[] = [];
   for (const test of TESTS) {
@@ -69,7 +86,12 @@ const compare = async (
     }
     const median = measured.toSorted((left, right) => left.ratio - right.ratio)[Math.floor(measured.length / 2)];
     if (median === undefined) throw new Error('no repetition was measured');
-    rows.push({ name: `server ${test.toUpperCase()}, ${CLIENTS} connections, pipeline ${load.pipeline}`, unit: 'requests/s', target: load.target, ...median });
+    rows.push({
+      name: `server ${test.toUpperCase()}, ${CLIENTS} connections, pipeline ${load.pipeline}`,
+      unit: 'requests/s',
+      target: load.target,
+      ...median,
+    });
   }
   return rows;
 };
@@ -80,14 +102,30 @@ const rate = async (server: ServerProcess, load: Load, test: string): Promise<nu
   // LPUSH makes a list of as many as it has requests: it is to be the same for each LRANGE.
   server.cli('FLUSHALL');
   const text = await output('redis-benchmark', [
-    '-p', String(server.port), '-c', String(CLIENTS), '-P', String(load.pipeline), '-n', String(requests), '-t', test, '--csv',
+    '-p',
+    String(server.port),
+    '-c',
+    String(CLIENTS),
+    '-P',
+    String(load.pipeline),
+    '-n',
+    String(requests),
+    '-t',
+    test,
+    '--csv',
   ]);
-  const lines = text.trim().split('\n').map((line) => line.split(',').map((cell) => cell.replaceAll('"', '')));
+  const lines = text
+    .trim()
+    .split('\n')
+    .map((line) => line.split(',').map((cell) => cell.replaceAll('"', '')));
   const found = lines.find(([name]) => name?.split(' ')[0]?.toLowerCase() === test && !name.includes('needed'));
   if (found === undefined) throw new Error(`redis-benchmark said nothing of ${test}: ${text}`);
   return Number(found[1]);
 };
 
-const output = (program: string, words: readonly string[]): Promise<string> => new Promise((resolve, reject) => {
-  execFile(program, words, { timeout: BENCHMARK_MS_MAX }, (error, text) => error === null ? resolve(text) : reject(error));
-});
+const output = (program: string, words: readonly string[]): Promise<string> =>
+  new Promise((resolve, reject) => {
+    execFile(program, words, { timeout: BENCHMARK_MS_MAX }, (error, text) =>
+      error === null ? resolve(text) : reject(error),
+    );
+  });

@@ -1,7 +1,7 @@
 /**
- * How a campaign scales: runs a second of `sentinel/chaos` with two workers over those with one, against what two bare workers that
- * do nothing but compute give over one, measured in turn. The target: nine tenths of that. A machine without two free cores scales
- * neither.
+ * How a campaign scales: runs a second of `sentinel/chaos` with two workers over those with one, against what two bare
+ * workers that do nothing but compute give over one, measured in turn. The target: nine tenths of that. A machine
+ * without two free cores scales neither.
  */
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
@@ -35,12 +35,19 @@ const poolOf = (workers: number): WorkerPool<ExploreJob, ExploreResult> => {
   compileLightly();
   const scenario = findScenario(SCENARIO);
   if (scenario === null) throw new Error(`no scenario is called ${SCENARIO}`);
-  return seedPool<'explore'>({ scenarios: [resolve(scenario, readerIn(null))], planted: [], own: NOTHING_OWN }, workers);
+  return seedPool<'explore'>(
+    { scenarios: [resolve(scenario, readerIn(null))], planted: [], own: NOTHING_OWN },
+    workers,
+  );
 };
 
 /** Runs a second; the same seeds for each worker count, so that the work is the same. */
 const campaignRate = async (pool: WorkerPool<ExploreJob, ExploreResult>): Promise<number> => {
-  const jobs = Array.from({ length: RUNS_EACH }, (_, seed): ExploreJob => ({ kind: 'run', scenario: 0, candidate: { seed } }));
+  const jobs = Array.from({ length: RUNS_EACH }, (_, seed): ExploreJob => ({
+    kind: 'run',
+    scenario: 0,
+    candidate: { seed },
+  }));
   const started = performance.now();
   await pool.run(jobs);
   return (RUNS_EACH * 1000) / (performance.now() - started);
@@ -48,10 +55,15 @@ const campaignRate = async (pool: WorkerPool<ExploreJob, ExploreResult>): Promis
 
 const bareRate = async (bare: readonly Worker[]): Promise<number> => {
   const started = performance.now();
-  await Promise.all(bare.map((worker) => new Promise((done) => {
-    worker.once('message', done);
-    worker.postMessage(BARE_STEPS / bare.length);
-  })));
+  await Promise.all(
+    bare.map(
+      (worker) =>
+        new Promise((done) => {
+          worker.once('message', done);
+          worker.postMessage(BARE_STEPS / bare.length);
+        }),
+    ),
+  );
   return 1000 / (performance.now() - started);
 };
 
@@ -62,12 +74,17 @@ export const workersBench = async (onProgress: (line: string) => void): Promise<
   try {
     // The first one starts the workers and warms up their compilers.
     for (let repetition = 0; repetition <= REPETITIONS; repetition++) {
-      const [one, two] = [await campaignRate(pools[0] as typeof pools[number]), await campaignRate(pools[1] as typeof pools[number])];
+      const [one, two] = [
+        await campaignRate(pools[0] as (typeof pools)[number]),
+        await campaignRate(pools[1] as (typeof pools)[number]),
+      ];
       const [bareOne, bareTwo] = [await bareRate(bare[0] ?? []), await bareRate(bare[1] ?? [])];
       const value = (100 * two) / one;
       const against = (100 * bareTwo) / bareOne;
       if (repetition > 0) repetitions.push({ value, against, ratio: value / against });
-      onProgress(`workers: ${one.toFixed(1)} and ${two.toFixed(1)} runs a second, bare workers come to ${Math.round(against)} % of one`);
+      onProgress(
+        `workers: ${one.toFixed(1)} and ${two.toFixed(1)} runs a second, bare workers come to ${Math.round(against)} % of one`,
+      );
     }
   } finally {
     await Promise.all([...pools.map((pool) => pool.close()), ...bare.flat().map((worker) => worker.terminate())]);
@@ -80,5 +97,7 @@ export const workersBench = async (onProgress: (line: string) => void): Promise<
 /** `node build/test/bench/workers.js`: this figure alone. */
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const { value, against, ratio } = await workersBench((line) => process.stderr.write(`${line}\n`));
-  process.stdout.write(`two workers: ${Math.round(value)} % of one, bare ones ${Math.round(against)} %, ratio ${ratio.toFixed(2)} (target ${TARGET})\n`);
+  process.stdout.write(
+    `two workers: ${Math.round(value)} % of one, bare ones ${Math.round(against)} %, ratio ${ratio.toFixed(2)} (target ${TARGET})\n`,
+  );
 }

@@ -1,7 +1,7 @@
 /**
- * axe-core over the whole page: what it begins with, a run with everything open, the menu and the sheet of keys, a lesson; light in
- * English, dark in Korean; no serious or critical violation. And a phone: 375 pixels wide, by touch. Needs `dist/page` (npm run build)
- * and chromium.
+ * axe-core over the whole page: what it begins with, a run with everything open, the menu and the sheet of keys, a
+ * lesson; light in English, dark in Korean; no serious or critical violation. And a phone: 375 pixels wide, by touch.
+ * Needs `dist/page` (npm run build) and chromium.
  */
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -18,9 +18,12 @@ interface PageGlobals {
 }
 
 const shown = (page: Page): Promise<unknown> =>
-  page.waitForFunction(() => (globalThis as unknown as PageGlobals).faultline?.current !== null && 'faultline' in globalThis);
+  page.waitForFunction(
+    () => (globalThis as unknown as PageGlobals).faultline?.current !== null && 'faultline' in globalThis,
+  );
 
-const scrollsAside = (page: Page): Promise<boolean> => page.evaluate(() => document.documentElement.scrollWidth > window.innerWidth);
+const scrollsAside = (page: Page): Promise<boolean> =>
+  page.evaluate(() => document.documentElement.scrollWidth > window.innerWidth);
 
 /** Every panel, filled and in sight at once, as no person sees them: so that one look checks all. */
 const openAll = async (page: Page): Promise<void> => {
@@ -60,45 +63,56 @@ describeInChromium('for everybody', () => {
     return context.newPage();
   };
 
-  test.each([['light', 'en'], ['dark', 'ko']] as const)('%s, %s: axe finds nothing grave, whatever is open', async (colorScheme, lang) => {
-    const page = await newPage({ viewport: { width: 1200, height: 900 }, colorScheme });
-    await page.goto(`${server.address}?lang=${lang}`);
-    await page.waitForSelector('#welcome .way');
-    expect(await violations(page)).toEqual([]);
-    for (const [way, found] of [['learn', '.lesson-list li'], ['test', '.drop-here'], ['explore', '#explore .card']] as const) {
-      await page.click(`.way[data-way=${way}]`);
-      await page.waitForSelector(found);
-      if (lang === 'en') expect(await violations(page)).toEqual([]);
-      await page.keyboard.press('Escape');
-    }
+  test.each([
+    ['light', 'en'],
+    ['dark', 'ko'],
+  ] as const)(
+    '%s, %s: axe finds nothing grave, whatever is open',
+    async (colorScheme, lang) => {
+      const page = await newPage({ viewport: { width: 1200, height: 900 }, colorScheme });
+      await page.goto(`${server.address}?lang=${lang}`);
+      await page.waitForSelector('#welcome .way');
+      expect(await violations(page)).toEqual([]);
+      for (const [way, found] of [
+        ['learn', '.lesson-list li'],
+        ['test', '.drop-here'],
+        ['explore', '#explore .card'],
+      ] as const) {
+        await page.click(`.way[data-way=${way}]`);
+        await page.waitForSelector(found);
+        if (lang === 'en') expect(await violations(page)).toEqual([]);
+        await page.keyboard.press('Escape');
+      }
 
-    await page.goto(`${server.address}?${RUN}&lang=${lang}`);
-    await shown(page);
-    await showEveryLane(page);
-    await openAll(page);
-    await page.locator('.names .lane', { hasText: /^n1$/ }).focus();
-    await page.keyboard.press('m');
-    await page.waitForSelector('.menu [role=menuitem]');
-    expect(await violations(page)).toEqual([]);
-    await page.keyboard.press('Escape');
-    await page.keyboard.press('?');
-    await page.waitForSelector('dialog.keys[open]');
-    expect(await violations(page)).toEqual([]);
-    await page.keyboard.press('Escape');
-    await choose(page, 'report');
-    expect(await violations(page)).toEqual([]);
-  }, 90_000);
+      await page.goto(`${server.address}?${RUN}&lang=${lang}`);
+      await shown(page);
+      await showEveryLane(page);
+      await openAll(page);
+      await page.locator('.names .lane', { hasText: /^n1$/ }).focus();
+      await page.keyboard.press('m');
+      await page.waitForSelector('.menu [role=menuitem]');
+      expect(await violations(page)).toEqual([]);
+      await page.keyboard.press('Escape');
+      await page.keyboard.press('?');
+      await page.waitForSelector('dialog.keys[open]');
+      expect(await violations(page)).toEqual([]);
+      await page.keyboard.press('Escape');
+      await choose(page, 'report');
+      expect(await violations(page)).toEqual([]);
+    },
+    90_000,
+  );
 
   test('axe finds nothing grave in a lesson, neither at its question nor at its end', async () => {
     const page = await newPage({ viewport: { width: 1200, height: 900 }, colorScheme: 'dark' });
     await page.goto(`${server.address}?lesson=manual-failover&lang=en`);
     await page.waitForSelector('body[data-lesson=open]');
-    while (await page.textContent('.places [aria-current]') !== '?') await page.click('.moves button.primary');
+    while ((await page.textContent('.places [aria-current]')) !== '?') await page.click('.moves button.primary');
     expect(await violations(page)).toEqual([]);
     await page.emulateMedia({ colorScheme: 'light' });
     await page.check('.prediction input >> nth=0');
     await page.click('.prediction button');
-    while (await page.textContent('.places [aria-current]') !== 'A | B') await page.click('.moves button.primary');
+    while ((await page.textContent('.places [aria-current]')) !== 'A | B') await page.click('.moves button.primary');
     await page.waitForSelector('.conclusion');
     expect(await violations(page)).toEqual([]);
   }, 60_000);
@@ -119,7 +133,10 @@ describeInChromium('for everybody', () => {
     if (box === null) throw new Error('there is no picture');
     const fingers = await page.context().newCDPSession(page);
     const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', ...at: readonly number[]): Promise<unknown> =>
-      fingers.send('Input.dispatchTouchEvent', { type, touchPoints: at.map((x, id) => ({ x: box.x + x, y: box.y + 100, id })) });
+      fingers.send('Input.dispatchTouchEvent', {
+        type,
+        touchPoints: at.map((x, id) => ({ x: box.x + x, y: box.y + 100, id })),
+      });
     const [from, to] = await windowOf();
     await touch('touchStart', 150);
     for (const x of [130, 110, 90]) await touch('touchMove', x);

@@ -1,6 +1,6 @@
 /**
- * What a browser loads: the page stays under 300 kB gzipped, the worker is measured apart, and what a first picture does not need
- * (importers, exports) is in parts of its own. Needs `dist/page` (npm run build).
+ * What a browser loads: the page stays under 300 kB gzipped, the worker is measured apart, and what a first picture
+ * does not need (importers, exports) is in parts of its own. Needs `dist/page` (npm run build).
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -11,19 +11,31 @@ const ASSETS = fileURLToPath(new URL('../../dist/page/assets/', import.meta.url)
 const PAGE_BYTES_MAX = 300_000;
 /** What a part on demand holds, by a text that stands nowhere else. */
 const ON_DEMAND: readonly (readonly [string, string])[] = [
-  ['files', 'MULTILINE_IMPLICIT_KEY'], ['luaEngine', 'attempt to yield'], ['exports', 'displayTimeUnit'], ['exportSvg', 'http://www.w3.org/2000/svg"'], ['exportPng', 'image/png'],
-  ['checking', 'MULTILINE_IMPLICIT_KEY'], ['exportFilm', 'NETSCAPE2.0'],
+  ['files', 'MULTILINE_IMPLICIT_KEY'],
+  ['luaEngine', 'attempt to yield'],
+  ['exports', 'displayTimeUnit'],
+  ['exportSvg', 'http://www.w3.org/2000/svg"'],
+  ['exportPng', 'image/png'],
+  ['checking', 'MULTILINE_IMPLICIT_KEY'],
+  ['exportFilm', 'NETSCAPE2.0'],
 ];
 
 describe('the bundle', () => {
   const files = readdirSync(ASSETS);
-  const contentOf = (name: string): string => files.filter((file) => file.startsWith(`${name}-`) && file.endsWith('.js'))
-    .map((file) => readFileSync(`${ASSETS}${file}`, 'utf8')).join('');
+  const contentOf = (name: string): string =>
+    files
+      .filter((file) => file.startsWith(`${name}-`) && file.endsWith('.js'))
+      .map((file) => readFileSync(`${ASSETS}${file}`, 'utf8'))
+      .join('');
 
   test('all that the first picture needs is under 300 kB gzipped', () => {
-    const page = [...readFileSync(`${ASSETS}../index.html`, 'utf8').matchAll(/assets\/([\w.-]+\.(?:js|css))"/g)].map(([, file = '']) => file);
+    const page = [...readFileSync(`${ASSETS}../index.html`, 'utf8').matchAll(/assets\/([\w.-]+\.(?:js|css))"/g)].map(
+      ([, file = '']) => file,
+    );
     expect(new Set(page.map((file) => file.split('.').at(-1)))).toEqual(new Set(['css', 'js']));
-    const bytes = page.map((file) => gzipSync(readFileSync(`${ASSETS}${file}`), { level: 9 }).length).reduce((sum, each) => sum + each);
+    const bytes = page
+      .map((file) => gzipSync(readFileSync(`${ASSETS}${file}`), { level: 9 }).length)
+      .reduce((sum, each) => sum + each);
     expect(bytes).toBeLessThan(PAGE_BYTES_MAX);
   });
 

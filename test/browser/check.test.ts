@@ -1,7 +1,7 @@
 /**
- * The report of `faultline check --html`, opened from its file: the map of failures, and a cell's worst run, which comes to the hash that the
- * command line gives for it. And a check that the page makes by itself, which comes to what the command line does. Needs `dist/` (npm run
- * build) and chromium.
+ * The report of `faultline check --html`, opened from its file: the map of failures, and a cell's worst run, which
+ * comes to the hash that the command line gives for it. And a check that the page makes by itself, which comes to what
+ * the command line does. Needs `dist/` (npm run build) and chromium.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -31,7 +31,10 @@ interface PageGlobals {
 }
 
 const faultline = (...argv: readonly string[]): string => {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...argv], { encoding: 'utf8', maxBuffer: 1 << 26 });
+  const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...argv], {
+    encoding: 'utf8',
+    maxBuffer: 1 << 26,
+  });
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
   return stdout;
 };
@@ -42,9 +45,9 @@ describeInChromium('the report of a check', () => {
     const browser = await launchChromium();
     try {
       const html = join(directory, 'check.html');
-      const report = JSON.parse(faultline('check', FILE, '--only', 'redis-main/', '--seeds', '2', '--no-findings', '--json', '--html', html)) as {
-        readonly faults: readonly { readonly cell: string; readonly verdict: string; readonly seed: number }[];
-      };
+      const report = JSON.parse(
+        faultline('check', FILE, '--only', 'redis-main/', '--seeds', '2', '--no-findings', '--json', '--html', html),
+      ) as { readonly faults: readonly { readonly cell: string; readonly verdict: string; readonly seed: number }[] };
       const page = await (await browser.newContext({ viewport: { width: 375, height: 700 } })).newPage();
       const requests: string[] = [];
       page.on('request', (request) => requests.push(request.url()));
@@ -55,9 +58,15 @@ describeInChromium('the report of a check', () => {
       const worst = report.faults.find(({ verdict }) => verdict === 'loses data');
       if (worst === undefined) throw new Error('nothing loses data');
       await page.click('#check button.cell.loses');
-      await page.waitForFunction(() => 'faultline' in window && (window as unknown as PageGlobals).faultline.current !== null);
-      const hash = await page.evaluate(() => (globalThis as unknown as PageGlobals).faultline.current?.report.traceHash);
-      const shown = JSON.parse(faultline('check', FILE, '--show', worst.cell, '--seed', String(worst.seed), '--json')) as { readonly traceHash: string };
+      await page.waitForFunction(
+        () => 'faultline' in window && (window as unknown as PageGlobals).faultline.current !== null,
+      );
+      const hash = await page.evaluate(
+        () => (globalThis as unknown as PageGlobals).faultline.current?.report.traceHash,
+      );
+      const shown = JSON.parse(
+        faultline('check', FILE, '--show', worst.cell, '--seed', String(worst.seed), '--json'),
+      ) as { readonly traceHash: string };
       expect(hash).toBe(shown.traceHash);
       expect(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth)).toBe(true);
       expect(requests.filter((address) => !/^(?:file|blob|data):/.test(address))).toEqual([]);
@@ -86,20 +95,33 @@ describeInChromium('the report of a check', () => {
       await page.click('.way[data-way=test]');
       // Without the file that it mounts nothing can be said of it.
       await page.setInputFiles('#deployment', compose);
-      await page.waitForFunction(() => document.querySelector('#test [role=alert]')?.textContent?.includes('redis.conf') ?? false);
+      await page.waitForFunction(
+        () => document.querySelector('#test [role=alert]')?.textContent?.includes('redis.conf') ?? false,
+      );
       await page.setInputFiles('#deployment', [compose, mounted]);
       await page.waitForSelector('#check .finding', { timeout: 120_000 });
       expect(await page.textContent('.check-progress')).toContain('conf/redis.conf: taken to be redis.conf');
       const { faults, findings } = JSON.parse(faultline('check', compose, '--seeds', '3', '--json')) as {
-        readonly faults: readonly { readonly cell: string; readonly verdict: string; readonly seed: number }[]; readonly findings: readonly { readonly id: string; readonly says: string }[];
+        readonly faults: readonly { readonly cell: string; readonly verdict: string; readonly seed: number }[];
+        readonly findings: readonly { readonly id: string; readonly says: string }[];
       };
-      const titles = await page.locator('#check button.cell').evaluateAll((cells) => cells.map((cell) => (cell as HTMLElement).title));
-      const VERDICTS: Readonly<Record<string, string>> = { 'serves on': 'available', 'needs a hand': 'manual recovery' };
+      const titles = await page
+        .locator('#check button.cell')
+        .evaluateAll((cells) => cells.map((cell) => (cell as HTMLElement).title));
+      const VERDICTS: Readonly<Record<string, string>> = {
+        'serves on': 'available',
+        'needs a hand': 'manual recovery',
+      };
       for (const { cell, verdict, seed } of faults) {
-        expect(titles.find((title) => title.startsWith(`${cell}: ${VERDICTS[verdict] ?? verdict};`)), cell).toMatch(new RegExp(`seed ${seed}$`));
+        expect(
+          titles.find((title) => title.startsWith(`${cell}: ${VERDICTS[verdict] ?? verdict};`)),
+          cell,
+        ).toMatch(new RegExp(`seed ${seed}$`));
       }
       expect(titles).toHaveLength(faults.length);
-      expect(await page.locator('.finding summary').allTextContents()).toEqual(findings.map(({ id, says }) => `${id} ${says}`));
+      expect(await page.locator('.finding summary').allTextContents()).toEqual(
+        findings.map(({ id, says }) => `${id} ${says}`),
+      );
       await page.click('#check button.cell.hand');
       await page.waitForSelector('.story li');
       await page.click('#back');

@@ -1,7 +1,7 @@
 /**
  * The same bundle run in a real browser comes to the same trace hashes as on Node: no engine's floating point, sorting,
- * hashing or text handling leaks into a run. Some of each room; `determinismOfAll.test.ts` has the others. Needs `dist/page`
- * (npm run build) and chromium.
+ * hashing or text handling leaks into a run. Some of each room; `determinismOfAll.test.ts` has the others. Needs
+ * `dist/page` (npm run build) and chromium.
  */
 import { expect, test } from 'vitest';
 import { useHashPage } from '../support/hashInPage.ts';
@@ -10,8 +10,13 @@ import { describeInChromium } from '../support/inChromium.ts';
 
 const MAIN_JOB = 'replication/primary-power-loss';
 const SOME: readonly string[] = [
-  'replication/chaos', 'persistence/chaos', 'persistence/power-loss-everysec', 'sentinel/chaos', 'sentinel/helm-three-pods',
-  'cluster/primary-killed', 'cluster/resharding',
+  'replication/chaos',
+  'persistence/chaos',
+  'persistence/power-loss-everysec',
+  'sentinel/chaos',
+  'sentinel/helm-three-pods',
+  'cluster/primary-killed',
+  'cluster/resharding',
 ];
 
 describeInChromium('in the browser', () => {
@@ -48,7 +53,9 @@ describeInChromium('in the browser', () => {
     await page().waitForSelector('#report code', { state: 'attached' });
     const report = await page().textContent('#report');
     expect(report).toContain(hashOnNode(MAIN_JOB, 1));
-    for (const said of ['전원이 끊김', '프라이머리가 죽을 때 아직 복제되지 않음', '비교한 복제 이력 ', '모두 설명됨']) expect(report).toContain(said);
-    for (const said of ['power lost', 'not yet replicated', 'compared', 'explained']) expect(report).not.toContain(said);
+    for (const said of ['전원이 끊김', '프라이머리가 죽을 때 아직 복제되지 않음', '비교한 복제 이력 ', '모두 설명됨'])
+      expect(report).toContain(said);
+    for (const said of ['power lost', 'not yet replicated', 'compared', 'explained'])
+      expect(report).not.toContain(said);
   });
 });

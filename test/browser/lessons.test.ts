@@ -1,6 +1,7 @@
 /**
- * Each lesson in a real browser, from its first step to its end: what follows the question is covered until it is answered, B runs, the
- * figures are those that the lesson tells of, and the browser remembers what is done. Needs `dist/page` (npm run build) and chromium.
+ * Each lesson in a real browser, from its first step to its end: what follows the question is covered until it is
+ * answered, B runs, the figures are those that the lesson tells of, and the browser remembers what is done. Needs
+ * `dist/page` (npm run build) and chromium.
  */
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -9,7 +10,6 @@ import type { Lesson, LessonClaim } from '../../scenarios/index.ts';
 import { hashOnNode } from '../support/hashOnNode.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
-
 
 /** What the page offers to tests; `viz/main.ts` declares the same for itself. */
 interface PageGlobals {
@@ -59,7 +59,7 @@ describeInChromium('lessons in the browser', () => {
 
   /** To the question, through it, and to the comparison; by keyboard alone. */
   const take = async ({ prediction }: Lesson, answer: string): Promise<void> => {
-    while (await place() !== '?') await goOn();
+    while ((await place()) !== '?') await goOn();
     expect(await page.getAttribute('body', 'data-covered')).toBe('');
     expect(await page.locator('.places button:disabled').count()).toBeGreaterThan(1);
     expect(await page.isVisible('#ledger')).toBe(false);
@@ -69,16 +69,19 @@ describeInChromium('lessons in the browser', () => {
     await page.keyboard.press('Enter');
     await page.waitForSelector('.verdict');
     expect(await page.getAttribute('body', 'data-covered')).toBeNull();
-    while (await place() !== 'A | B') await goOn();
+    while ((await place()) !== 'A | B') await goOn();
     await page.waitForSelector('.conclusion');
   };
 
   test.each(lessons.map((lesson) => [lesson.name, lesson] as const))('%s runs to its end', async (name, lesson) => {
     await open(`lesson=${name}&lang=en`);
-    expect(await page.evaluate(() => (globalThis as unknown as PageGlobals).faultline.current.report.traceHash))
-      .toBe(hashOnNode(lesson.scenario.name, lesson.seed));
+    expect(await page.evaluate(() => (globalThis as unknown as PageGlobals).faultline.current.report.traceHash)).toBe(
+      hashOnNode(lesson.scenario.name, lesson.seed),
+    );
     await take(lesson, lesson.prediction.answer);
-    const rows = await page.locator('.narration tbody tr').evaluateAll((found) => found.map((row) => [...row.children].map((cell) => cell.textContent)));
+    const rows = await page
+      .locator('.narration tbody tr')
+      .evaluateAll((found) => found.map((row) => [...row.children].map((cell) => cell.textContent)));
     expect(rows).toHaveLength(lesson.comparisons.length);
     lesson.comparisons.forEach(({ figure, a, b }, index) => {
       const [title, left = '', right = ''] = rows[index] ?? [];
@@ -95,7 +98,7 @@ describeInChromium('lessons in the browser', () => {
     expect(await page.getAttribute('html', 'lang')).toBe('ko');
     expect(await page.textContent('.lesson-list .done')).toContain(`${lessons.length}개 중 ${lessons.length}개 완료`);
     const wrong = lesson.prediction.options.find((option) => option !== lesson.prediction.answer) ?? '';
-    while (await place() !== '?') await goOn();
+    while ((await place()) !== '?') await goOn();
     await page.check(`.prediction input[value="${wrong}"]`);
     await page.click('.prediction button');
     expect(await page.textContent('.verdict')).toContain('정답');

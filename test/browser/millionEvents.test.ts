@@ -1,7 +1,7 @@
 /**
- * A run of a million events in the page, in a real browser: panning and zooming keep the pace of the screen at every scale, a look at a
- * node does not begin at the start of the run each time, and a run that takes long can be stopped. Needs `dist/` (npm run build) and
- * chromium. Frame times are measured between animation frames; figures are printed.
+ * A run of a million events in the page, in a real browser: panning and zooming keep the pace of the screen at every
+ * scale, a look at a node does not begin at the start of the run each time, and a run that takes long can be stopped.
+ * Needs `dist/` (npm run build) and chromium. Frame times are measured between animation frames; figures are printed.
  */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -29,14 +29,31 @@ const longScenario = (): string => {
   const base = resolvedScenario('sentinel/primary-killed');
   const { clients } = base.workload;
   return JSON.stringify({
-    ...base, name: 'a-million-events', durationMs: SECONDS * 1000, settlingMs: 5000, expects: { verdicts: {} },
-    plan: Array.from({ length: 6 }, (_, index) => ({ when: { atMs: 20_000 + index * 40_000 }, do: 'pause', target: 'the primary', forMs: 12_000 })),
-    workload: { ...base.workload, clients: Array.from({ length: CLIENTS }, (_, index) => (
-      { ...clients[index % clients.length], name: `C${index + 1}`, operationsPerSecond: 50 })) },
+    ...base,
+    name: 'a-million-events',
+    durationMs: SECONDS * 1000,
+    settlingMs: 5000,
+    expects: { verdicts: {} },
+    plan: Array.from({ length: 6 }, (_, index) => ({
+      when: { atMs: 20_000 + index * 40_000 },
+      do: 'pause',
+      target: 'the primary',
+      forMs: 12_000,
+    })),
+    workload: {
+      ...base.workload,
+      clients: Array.from({ length: CLIENTS }, (_, index) => ({
+        ...clients[index % clients.length],
+        name: `C${index + 1}`,
+        operationsPerSecond: 50,
+      })),
+    },
   });
 };
 
-/** Frame times while a person does something: `zoom` wheel steps into the run first, then `gesture` before each frame. */
+/**
+ * Frame times while a person does something: `zoom` wheel steps into the run first, then `gesture` before each frame.
+ */
 interface Gesture {
   readonly name: string;
   readonly zoom: number;
@@ -54,16 +71,42 @@ const GESTURES: readonly Gesture[] = [
 ];
 
 /** Runs in the page: milliseconds from frame to frame, sorted. */
-const frameTimes = async ({ zoom, gesture, frames }: { zoom: number; gesture: Gesture['gesture']; frames: number }): Promise<number[]> => {
+const frameTimes = async ({
+  zoom,
+  gesture,
+  frames,
+}: {
+  zoom: number;
+  gesture: Gesture['gesture'];
+  frames: number;
+}): Promise<number[]> => {
   const stage = document.querySelector('.stage') as HTMLElement;
   const box = stage.getBoundingClientRect();
-  const wheel = (deltaX: number, deltaY: number): void => void stage.dispatchEvent(new WheelEvent('wheel', {
-    deltaX, deltaY, clientX: box.left + box.width / 2, clientY: box.top + 60, bubbles: true, cancelable: true }));
-  const pointer = (type: string, x: number): void => void stage.dispatchEvent(new PointerEvent(type, {
-    pointerId: 1, button: 0, clientX: box.left + box.width / 2 + x, clientY: box.top + 60, bubbles: true }));
-  const nextFrame = (): Promise<number> => new Promise((resolve) => {
-    requestAnimationFrame(resolve);
-  });
+  const wheel = (deltaX: number, deltaY: number): void =>
+    void stage.dispatchEvent(
+      new WheelEvent('wheel', {
+        deltaX,
+        deltaY,
+        clientX: box.left + box.width / 2,
+        clientY: box.top + 60,
+        bubbles: true,
+        cancelable: true,
+      }),
+    );
+  const pointer = (type: string, x: number): void =>
+    void stage.dispatchEvent(
+      new PointerEvent(type, {
+        pointerId: 1,
+        button: 0,
+        clientX: box.left + box.width / 2 + x,
+        clientY: box.top + 60,
+        bubbles: true,
+      }),
+    );
+  const nextFrame = (): Promise<number> =>
+    new Promise((resolve) => {
+      requestAnimationFrame(resolve);
+    });
   // A synthetic pointer cannot be captured.
   stage.setPointerCapture = () => undefined;
   document.body.dispatchEvent(new KeyboardEvent('keydown', { key: '0', bubbles: true }));
@@ -141,18 +184,24 @@ describeInChromium('a million events in the browser', () => {
     expect(await page.getByRole('button', { name: 'Stop', exact: true }).count()).toBe(0);
   });
 
-  test('is opened', async () => {
-    const began = performance.now();
-    expect(await open()).toBeGreaterThanOrEqual(EVENTS_MIN);
-    print(`a million events were run and shown in ${Math.round(performance.now() - began)} ms`);
-    await showEveryLane(page);
-  }, OPENING_MS_MAX);
+  test(
+    'is opened',
+    async () => {
+      const began = performance.now();
+      expect(await open()).toBeGreaterThanOrEqual(EVENTS_MIN);
+      print(`a million events were run and shown in ${Math.round(performance.now() - began)} ms`);
+      await showEveryLane(page);
+    },
+    OPENING_MS_MAX,
+  );
 
   // Other work of the machine may take its frames: what fails is measured once more.
   test.each(GESTURES)('$name: frames come in time', { retry: 1 }, async ({ name, zoom, mode, gesture }) => {
     await page.selectOption('#mode', mode);
     const times = await page.evaluate(frameTimes, { zoom, gesture, frames: FRAMES });
-    print(`${name}: frames of ${median(times).toFixed(1)} ms at the median, ${(times[Math.floor(FRAMES * 0.95)] as number).toFixed(1)} at p95`);
+    print(
+      `${name}: frames of ${median(times).toFixed(1)} ms at the median, ${(times[Math.floor(FRAMES * 0.95)] as number).toFixed(1)} at p95`,
+    );
     expect(median(times)).toBeLessThan(FRAME_MS_MAX);
   });
 

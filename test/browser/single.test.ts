@@ -1,6 +1,6 @@
 /**
- * What the command line hands to a browser: the one page of `run --html`, opened from `file://`, and a file served by `view`. Needs
- * `dist/` (npm run build) and chromium.
+ * What the command line hands to a browser: the one page of `run --html`, opened from `file://`, and a file served by
+ * `view`. Needs `dist/` (npm run build) and chromium.
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -18,7 +18,9 @@ const SEED = 7;
 
 /** What the page offers to tests; `viz/main.ts` declares the same for itself. */
 interface PageGlobals {
-  readonly faultline: { readonly current: { readonly report: { readonly traceHash: string; readonly seed: number } } | null };
+  readonly faultline: {
+    readonly current: { readonly report: { readonly traceHash: string; readonly seed: number } } | null;
+  };
 }
 
 describeInChromium('a run handed to the browser', () => {
@@ -30,8 +32,22 @@ describeInChromium('a run handed to the browser', () => {
 
   beforeAll(async () => {
     directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
-    const { status, stdout } = spawnSync(process.execPath,
-      [COMMAND, 'run', SCENARIO, '--seed', String(SEED), '--html', file('run.html'), '--save', file('my run.json'), '--json'], { encoding: 'utf8' });
+    const { status, stdout } = spawnSync(
+      process.execPath,
+      [
+        COMMAND,
+        'run',
+        SCENARIO,
+        '--seed',
+        String(SEED),
+        '--html',
+        file('run.html'),
+        '--save',
+        file('my run.json'),
+        '--json',
+      ],
+      { encoding: 'utf8' },
+    );
     expect(status).toBe(0);
     hash = (JSON.parse(stdout) as { readonly traceHash: string }).traceHash;
     browser = await launchChromium();
@@ -61,11 +77,13 @@ describeInChromium('a run handed to the browser', () => {
     return { page, requests, errors };
   };
 
-  const shown = (page: Page): Promise<unknown> => page.waitForFunction(() => 'faultline' in window && (window as unknown as PageGlobals).faultline.current !== null);
-  const shownRun = (page: Page): Promise<unknown> => page.evaluate(() => {
-    const { seed, traceHash } = (globalThis as unknown as PageGlobals).faultline.current?.report ?? {};
-    return { seed, traceHash };
-  });
+  const shown = (page: Page): Promise<unknown> =>
+    page.waitForFunction(() => 'faultline' in window && (window as unknown as PageGlobals).faultline.current !== null);
+  const shownRun = (page: Page): Promise<unknown> =>
+    page.evaluate(() => {
+      const { seed, traceHash } = (globalThis as unknown as PageGlobals).faultline.current?.report ?? {};
+      return { seed, traceHash };
+    });
 
   test('the page of a run opens from its file, comes to the same hash, and asks no network', async () => {
     const { page, requests, errors } = await visit(pathToFileURL(file('run.html')).href);
@@ -78,15 +96,19 @@ describeInChromium('a run handed to the browser', () => {
     expect(await shownRun(page)).toEqual({ seed: SEED, traceHash: hash });
     expect(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth)).toBe(true);
     expect(requests.filter((address) => !/^(?:file|blob|data):/.test(address))).toEqual([]);
-    expect(requests.filter((address) => address.startsWith('file:')).map((address) => new URL(address).pathname))
-      .toEqual(Array.from({ length: 2 }, () => pathToFileURL(file('run.html')).pathname));
+    expect(
+      requests.filter((address) => address.startsWith('file:')).map((address) => new URL(address).pathname),
+    ).toEqual(Array.from({ length: 2 }, () => pathToFileURL(file('run.html')).pathname));
     expect(errors).toEqual([]);
     await page.close();
   });
 
   test('a page whose run was changed says that it is not what was saved', async () => {
     const changed = file('changed.html');
-    writeFileSync(changed, readFileSync(file('run.html'), 'utf8').replace(`"traceHash":"${hash}"`, `"traceHash":"${'0'.repeat(16)}"`));
+    writeFileSync(
+      changed,
+      readFileSync(file('run.html'), 'utf8').replace(`"traceHash":"${hash}"`, `"traceHash":"${'0'.repeat(16)}"`),
+    );
     const { page } = await visit(pathToFileURL(changed).href);
     expect(await page.textContent('#status')).toContain('0'.repeat(16));
     await page.close();
@@ -94,7 +116,7 @@ describeInChromium('a run handed to the browser', () => {
 
   test('view serves the page with the file opened, from itself alone, and ends by an interrupt', async () => {
     view = spawn(process.execPath, [COMMAND, 'view', file('my run.json')], { stdio: ['ignore', 'pipe', 'inherit'] });
-    const [line] = await once(view.stdout as NodeJS.ReadableStream, 'data') as [Buffer];
+    const [line] = (await once(view.stdout as NodeJS.ReadableStream, 'data')) as [Buffer];
     const address = line.toString('utf8').trim();
     expect(address).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/\?open=my%20run\.json$/);
     const { page, requests, errors } = await visit(address);

@@ -1,6 +1,6 @@
 /**
- * What teachers do with the page: a link to a moment, a lesson of their own that goes with its run, a projector, and the story as a film. Needs
- * `dist/page` (npm run build) and chromium.
+ * What teachers do with the page: a link to a moment, a lesson of their own that goes with its run, a projector, and
+ * the story as a film. Needs `dist/page` (npm run build) and chromium.
  */
 import { readFileSync } from 'node:fs';
 import type { Browser, Page } from 'playwright-core';
@@ -19,7 +19,9 @@ describeInChromium('a class room', () => {
   beforeAll(async () => {
     server = await servePage();
     browser = await launchChromium();
-    page = await (await browser.newContext({ locale: 'en-GB', reducedMotion: 'reduce', acceptDownloads: true })).newPage();
+    page = await (
+      await browser.newContext({ locale: 'en-GB', reducedMotion: 'reduce', acceptDownloads: true })
+    ).newPage();
     page.setDefaultTimeout(50_000);
   });
 
@@ -42,11 +44,18 @@ describeInChromium('a class room', () => {
     await page.getByLabel('Answers, one on each line').fill('Nothing\nA failover');
     await page.getByLabel('This one is right').selectOption('1');
     await page.getByLabel('What is said then').fill('So it is.');
-    const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save it as a file' }).click()]);
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: 'Save it as a file' }).click(),
+    ]);
     expect(download.suggestedFilename()).toBe('Who-is-next-.lesson.json');
 
     await page.goto(server.address);
-    await page.setInputFiles('#panel-files input[type=file]', { name: 'mine.json', mimeType: 'application/json', buffer: readFileSync(await download.path()) });
+    await page.setInputFiles('#panel-files input[type=file]', {
+      name: 'mine.json',
+      mimeType: 'application/json',
+      buffer: readFileSync(await download.path()),
+    });
     await page.waitForSelector('body[data-lesson=open] .places');
     expect(await page.textContent('#lesson h2')).toBe('Who is next?');
     expect(await page.getAttribute('body', 'data-covered')).toBe('');
@@ -77,7 +86,10 @@ describeInChromium('a class room', () => {
 
   test('the story is saved as a film that slide programs take', async () => {
     await openPanel(page, 'files');
-    const [download] = await Promise.all([page.waitForEvent('download', { timeout: 170_000 }), page.getByRole('button', { name: /film of the story/ }).click()]);
+    const [download] = await Promise.all([
+      page.waitForEvent('download', { timeout: 170_000 }),
+      page.getByRole('button', { name: /film of the story/ }).click(),
+    ]);
     const film = readFileSync(await download.path());
     expect(film.subarray(0, 6).toString('latin1')).toBe('GIF89a');
     expect([film.readUInt16LE(6), film.readUInt16LE(8)]).toEqual([960, 540]);

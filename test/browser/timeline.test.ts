@@ -1,6 +1,7 @@
 /**
- * What a person does with the timeline, in a real browser and mostly by keyboard: forks, links, looking at a node, files, search, the
- * list of events. What comes of it is held against the command line and against runs on Node. Needs `dist/` (npm run build) and chromium.
+ * What a person does with the timeline, in a real browser and mostly by keyboard: forks, links, looking at a node,
+ * files, search, the list of events. What comes of it is held against the command line and against runs on Node. Needs
+ * `dist/` (npm run build) and chromium.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -57,7 +58,7 @@ describeInChromium('the timeline in the browser', () => {
       const { current } = (globalThis as unknown as PageGlobals).faultline ?? { current: null };
       return current !== null && current.report.traceHash !== old;
     }, before);
-    return await hashShown() as string;
+    return (await hashShown()) as string;
   };
 
   const open = async (address: string): Promise<string> => {
@@ -72,7 +73,10 @@ describeInChromium('the timeline in the browser', () => {
 
   const save = async (label: string): Promise<string> => {
     await openPanel(page, 'files');
-    const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: label }).click()]);
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: label }).click(),
+    ]);
     const path = join(files, download.suggestedFilename());
     await download.saveAs(path);
     return path;
@@ -99,7 +103,12 @@ describeInChromium('the timeline in the browser', () => {
 
     forkFile = await save('Save as: run for npx faultline replay (JSON)');
     const saved = JSON.parse(readFileSync(forkFile, 'utf8')) as SavedRun;
-    expect(saved.scenario.plan).toContainEqual({ when: { atMicros: FORK_MICROS + 1 }, do: 'pause', target: 'redis-replica-1', forMs: 900 });
+    expect(saved.scenario.plan).toContainEqual({
+      when: { atMicros: FORK_MICROS + 1 },
+      do: 'pause',
+      target: 'redis-replica-1',
+      forMs: 900,
+    });
     const { stdout } = spawnSync(process.execPath, [COMMAND, 'run', forkFile, '--json'], { encoding: 'utf8' });
     expect((JSON.parse(stdout) as RunReport).traceHash).toBe(forkHash);
   });
@@ -157,12 +166,20 @@ describeInChromium('the timeline in the browser', () => {
     expect(await look()).toEqual(first);
     const theatre = new Theatre();
     const run = finished(theatre.open(resolvedScenario(NAME), 5));
-    expect(first).toEqual(theatre.ask(run.id, at, 'redis-replica-2', titles.map((title) => title.split(' '))));
+    expect(first).toEqual(
+      theatre.ask(
+        run.id,
+        at,
+        'redis-replica-2',
+        titles.map((title) => title.split(' ')),
+      ),
+    );
   });
 
   test('events go from one to the next by keys, and the list and the search go with them', async () => {
     await page.locator('h1').click();
-    const titleOf = (): Promise<string | null> => page.evaluate(() => document.querySelector('#inspector h2')?.textContent ?? null);
+    const titleOf = (): Promise<string | null> =>
+      page.evaluate(() => document.querySelector('#inspector h2')?.textContent ?? null);
     const before = await titleOf();
     await page.keyboard.press(',');
     await page.waitForFunction((old) => document.querySelector('#inspector h2')?.textContent !== old, before);
@@ -170,7 +187,9 @@ describeInChromium('the timeline in the browser', () => {
     expect(last).toMatch(/^#\d+ at 6\.2\d+ s$/);
     await page.keyboard.press('e');
     await page.waitForSelector('.event[aria-selected=true]');
-    expect(`#${Number(await page.getAttribute('.event[aria-selected=true]', 'data-row')) + 1}`).toBe(last?.split(' ')[0]);
+    expect(`#${Number(await page.getAttribute('.event[aria-selected=true]', 'data-row')) + 1}`).toBe(
+      last?.split(' ')[0],
+    );
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Enter');
     await page.waitForFunction((old) => document.querySelector('#inspector h2')?.textContent !== old, last);
@@ -180,18 +199,25 @@ describeInChromium('the timeline in the browser', () => {
     await page.keyboard.press('Enter');
     await page.waitForSelector('.results li[aria-current]');
     expect(await page.textContent('.results li')).toContain('redis-main was killed');
-    await page.waitForFunction((row) => document.querySelector('#inspector h2')?.textContent?.startsWith(`#${Number(row) + 1} `),
-      await page.getAttribute('.results li', 'data-row'));
+    await page.waitForFunction(
+      (row) => document.querySelector('#inspector h2')?.textContent?.startsWith(`#${Number(row) + 1} `),
+      await page.getAttribute('.results li', 'data-row'),
+    );
   });
 
   test('a message, a lane and a time can be acted upon, by key and by the right button; each forks, and the difference is shown', async () => {
     const theatre = new Theatre();
     const recording = theatre.recording(finished(theatre.open(resolvedScenario(NAME), 5)).id);
-    const row = recording.firstAt(FORK_MICROS) + [...recording.rows.message.subarray(recording.firstAt(FORK_MICROS))].findIndex((message) => message >= 0);
+    const row =
+      recording.firstAt(FORK_MICROS) +
+      [...recording.rows.message.subarray(recording.firstAt(FORK_MICROS))].findIndex((message) => message >= 0);
     const at = recording.rows.at[row] as number;
-    const title = async (): Promise<string> => await page.textContent('.menu .title') ?? '';
+    const title = async (): Promise<string> => (await page.textContent('.menu .title')) ?? '';
     const compared = async (part: string): Promise<void> => {
-      await page.waitForFunction((wanted) => document.querySelector('.comparison')?.textContent?.includes(wanted) ?? false, part);
+      await page.waitForFunction(
+        (wanted) => document.querySelector('.comparison')?.textContent?.includes(wanted) ?? false,
+        part,
+      );
     };
     const seconds = (micros: number): string => `until ${(micros / 1e6).toFixed(6)} s`;
     await open(`${server.address}?scenario=${NAME}&seed=5&from=${at - 3000}&to=${at + 3000}&row=${row}`);
@@ -215,7 +241,11 @@ describeInChromium('the timeline in the browser', () => {
     const commanded = await another(delayed);
     await compared('until');
     expect(await page.locator('.fork').count()).toBe(3);
-    expect(await page.evaluate(() => (globalThis as unknown as PageGlobals).faultline.current?.report.strikes.at(-1)?.outcome)).toBe('OK');
+    expect(
+      await page.evaluate(
+        () => (globalThis as unknown as PageGlobals).faultline.current?.report.strikes.at(-1)?.outcome,
+      ),
+    ).toBe('OK');
 
     await page.locator('#timeline .stage').click({ button: 'right', position: { x: 200, y: 4 } });
     expect(await title()).toMatch(/^At \d/);
@@ -228,7 +258,9 @@ describeInChromium('the timeline in the browser', () => {
     await openPanel(page, 'filters');
     await page.getByLabel('client', { exact: true }).uncheck();
     await page.getByLabel('redis-replica-1', { exact: true }).uncheck();
-    await page.waitForFunction(() => location.search.includes('hide=client') && location.search.includes('hideNode=redis-replica-1'));
+    await page.waitForFunction(
+      () => location.search.includes('hide=client') && location.search.includes('hideNode=redis-replica-1'),
+    );
     const address = page.url();
     await open(address);
     await statusSays('these are the same bytes');
@@ -240,8 +272,14 @@ describeInChromium('the timeline in the browser', () => {
   test('the pictures and logs that it saves are what they say', async () => {
     const svg = readFileSync(await save('Save as: picture (SVG)'), 'utf8');
     expect(svg.startsWith('<svg xmlns="http://www.w3.org/2000/svg"') && svg.includes('>redis-main</text>')).toBe(true);
-    expect(readFileSync(await save('Save as: picture (PNG)')).subarray(1, 4).toString('latin1')).toBe('PNG');
-    const trace = JSON.parse(readFileSync(await save('Save as: trace for Perfetto (JSON)'), 'utf8')) as { readonly traceEvents: readonly unknown[] };
+    expect(
+      readFileSync(await save('Save as: picture (PNG)'))
+        .subarray(1, 4)
+        .toString('latin1'),
+    ).toBe('PNG');
+    const trace = JSON.parse(readFileSync(await save('Save as: trace for Perfetto (JSON)'), 'utf8')) as {
+      readonly traceEvents: readonly unknown[];
+    };
     expect(trace.traceEvents.length).toBeGreaterThan(1000);
     expect(errors).toEqual([]);
   });

@@ -4,7 +4,10 @@ import { type ServerProcess, eventually } from '../support/redisServer.ts';
 
 /** `commands`: one a line, with redis-cli's quotes, all over one connection. */
 export const answersOf = (port: number, commands: string): string => {
-  const printed = execFileSync('redis-cli', ['-p', String(port), '--no-raw'], { input: Buffer.from(commands, 'latin1'), encoding: 'latin1' });
+  const printed = execFileSync('redis-cli', ['-p', String(port), '--no-raw'], {
+    input: Buffer.from(commands, 'latin1'),
+    encoding: 'latin1',
+  });
   // It tells how long an answer took where that is more than half a second.
   return printed.replace(/^\(\d+\.\d+s\)\n/gm, '');
 };
@@ -18,6 +21,8 @@ export const giveTo = (port: number, commands: string): void => {
 /** Resolves when the append-only file has been written anew. */
 export const rewriteLog = async (server: ServerProcess): Promise<void> => {
   server.cli('BGREWRITEAOF');
-  await eventually(() => server.cli('INFO', 'persistence'), (info) =>
-    info.includes('aof_rewrite_in_progress:0') && info.includes('aof_rewrite_scheduled:0'));
+  await eventually(
+    () => server.cli('INFO', 'persistence'),
+    (info) => info.includes('aof_rewrite_in_progress:0') && info.includes('aof_rewrite_scheduled:0'),
+  );
 };

@@ -15,19 +15,45 @@ export interface Deployed {
 
 /** Files that are one deployment, from the folder of a generation. */
 const TOGETHER: readonly (readonly string[])[] = [
-  ['deployments/shop.compose.yaml'], ['deployments/shop.values.yaml'], ['deployments/alone.conf'],
-  ['deployments/primary.conf', 'deployments/replica.conf', 'deployments/sentinel.conf'], ['data/nodes.conf'],
-  ['deployments/mixed.compose.yaml'], ['deployments/store.manifests.yaml'],
+  ['deployments/shop.compose.yaml'],
+  ['deployments/shop.values.yaml'],
+  ['deployments/alone.conf'],
+  ['deployments/primary.conf', 'deployments/replica.conf', 'deployments/sentinel.conf'],
+  ['data/nodes.conf'],
+  ['deployments/mixed.compose.yaml'],
+  ['deployments/store.manifests.yaml'],
 ];
 
-const presentIn = (directory: string): typeof TOGETHER => TOGETHER.filter((paths) => paths.every((path) => existsSync(join(directory, path))));
+const presentIn = (directory: string): typeof TOGETHER =>
+  TOGETHER.filter((paths) => paths.every((path) => existsSync(join(directory, path))));
 
 /** By the names of the files. */
-export const deployedIn = (directory: string): Readonly<Record<string, Deployed>> => Object.fromEntries(presentIn(directory).map((paths) => {
-  const files = paths.map((path) => ({ file: path.slice(path.indexOf('/') + 1), text: readFileSync(join(directory, path), 'utf8') }));
-  const { processes, machines, cluster = null } = importDeployment(files, readerBeside(join(directory, paths[0] ?? '', '..')));
-  return [paths.join(' '), {
-    cluster, processes: processes.map(({ name, kind, machine, port, restart, directives }) => (
-      { name, kind, machine, zone: machines.find((one) => one.name === machine)?.zone ?? '', port, restart, directives: directives.map((words) => words.join(' ')) })),
-  }];
-}));
+export const deployedIn = (directory: string): Readonly<Record<string, Deployed>> =>
+  Object.fromEntries(
+    presentIn(directory).map((paths) => {
+      const files = paths.map((path) => ({
+        file: path.slice(path.indexOf('/') + 1),
+        text: readFileSync(join(directory, path), 'utf8'),
+      }));
+      const {
+        processes,
+        machines,
+        cluster = null,
+      } = importDeployment(files, readerBeside(join(directory, paths[0] ?? '', '..')));
+      return [
+        paths.join(' '),
+        {
+          cluster,
+          processes: processes.map(({ name, kind, machine, port, restart, directives }) => ({
+            name,
+            kind,
+            machine,
+            zone: machines.find((one) => one.name === machine)?.zone ?? '',
+            port,
+            restart,
+            directives: directives.map((words) => words.join(' ')),
+          })),
+        },
+      ];
+    }),
+  );

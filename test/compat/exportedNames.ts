@@ -1,6 +1,7 @@
 /**
- * A TypeScript program that names all that an entry of the package exports: every value, every type, and the fields of each interface and
- * class. It compiles, and runs, for as long as none of them is gone. Read from the declarations, as they are laid out by tsc.
+ * A TypeScript program that names all that an entry of the package exports: every value, every type, and the fields of
+ * each interface and class. It compiles, and runs, for as long as none of them is gone. Read from the declarations, as
+ * they are laid out by tsc.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -18,15 +19,31 @@ export const namesProgram = (specifier: string, declarations: string): string =>
   const names = [...exportsOf(declarations)].sort(([left], [right]) => (left < right ? -1 : 1));
   const imported = names.map(([name, { isValue }]) => `${isValue ? '' : 'type '}${name}`);
   const values = names.filter(([, { isValue }]) => isValue).map(([name]) => name);
-  const kept = names.filter(([, { fields }]) => fields.length > 0)
+  const kept = names
+    .filter(([, { fields }]) => fields.length > 0)
     .map(([name, { fields }]) => `  Has<${name}, ${fields.map((field) => `'${field}'`).join(' | ')}>,`);
   const others = names.filter(([, { isValue, fields }]) => !isValue && fields.length === 0).map(([name]) => name);
   return [
-    `/** All that ${specifier} exports. */`, `import {`, ...wrapped(imported), `} from '${specifier}';`, '',
-    'type Has<Type, Field extends Type extends unknown ? keyof Type : never> = Field;', '',
-    'export type Fields = [', ...kept, '];', '', 'export type Others = [', ...wrapped(others), '];', '',
-    'export const values: readonly unknown[] = [', ...wrapped(values), '];',
-    "if (values.includes(undefined)) throw new Error('a value is not there');", '',
+    `/** All that ${specifier} exports. */`,
+    `import {`,
+    ...wrapped(imported),
+    `} from '${specifier}';`,
+    '',
+    'type Has<Type, Field extends Type extends unknown ? keyof Type : never> = Field;',
+    '',
+    'export type Fields = [',
+    ...kept,
+    '];',
+    '',
+    'export type Others = [',
+    ...wrapped(others),
+    '];',
+    '',
+    'export const values: readonly unknown[] = [',
+    ...wrapped(values),
+    '];',
+    "if (values.includes(undefined)) throw new Error('a value is not there');",
+    '',
   ].join('\n');
 };
 
@@ -52,19 +69,26 @@ const exportsOf = (file: string): Names => {
   const exported = new Map<string, Exported>();
   for (const { 1: isExported, 2: kind = '', 3: name = '', 4: generic, index } of text.matchAll(DECLARED)) {
     const hasFields = (kind === 'interface' || kind === 'class') && generic === undefined;
-    const found = { isValue: kind !== 'interface' && kind !== 'type', fields: hasFields ? fieldsIn(text.slice(index)) : [] };
+    const found = {
+      isValue: kind !== 'interface' && kind !== 'type',
+      fields: hasFields ? fieldsIn(text.slice(index)) : [],
+    };
     declared.set(name, found);
     if (isExported !== undefined) exported.set(name, found);
   }
   for (const [, onlyTypes, list, source] of text.matchAll(LISTED)) {
     const names = source === undefined ? declared : exportsOf(declarationsOf(join(dirname(file), source)));
     if (list === undefined) for (const [name, found] of names) exported.set(name, found);
-    else for (const item of list.split(',').map((one) => one.trim()).filter((one) => one !== '')) {
-      const [, type, own = '', other = own] = /^(type )?(\w+)(?: as (\w+))?$/.exec(item) ?? [];
-      const found = names.get(own);
-      if (found === undefined) throw new Error(`${file}: ${item} is declared nowhere`);
-      exported.set(other, onlyTypes === undefined && type === undefined ? found : { ...found, isValue: false });
-    }
+    else
+      for (const item of list
+        .split(',')
+        .map((one) => one.trim())
+        .filter((one) => one !== '')) {
+        const [, type, own = '', other = own] = /^(type )?(\w+)(?: as (\w+))?$/.exec(item) ?? [];
+        const found = names.get(own);
+        if (found === undefined) throw new Error(`${file}: ${item} is declared nowhere`);
+        exported.set(other, onlyTypes === undefined && type === undefined ? found : { ...found, isValue: false });
+      }
   }
   return exported;
 };

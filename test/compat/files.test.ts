@@ -1,4 +1,6 @@
-/** Files of earlier builds, opened by this one: they mean what they meant, and runs of them come to the same verdicts. */
+/**
+ * Files of earlier builds, opened by this one: they mean what they meant, and runs of them come to the same verdicts.
+ */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -13,7 +15,10 @@ import { type Deployed, deployedIn } from './deployments.ts';
 import { CORPUS, GENERATIONS } from './generations.ts';
 import { type Flags, flagsOf, namesNow } from './names.ts';
 
-/** For `JSON.parse`. Chaos once drew kills with a duration: there was nothing that could end, so it meant nothing, and may go. */
+/**
+ * For `JSON.parse`. Chaos once drew kills with a duration: there was nothing that could end, so it meant nothing, and
+ * may go.
+ */
 const withoutLastingKills = (_name: string, value: unknown): unknown => {
   if (typeof value !== 'object' || value === null || !('do' in value) || value.do !== 'kill') return value;
   return Object.fromEntries(Object.entries(value).filter(([name]) => name !== 'forMs'));
@@ -24,24 +29,36 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
   const textOf = (file: string): string => readFileSync(join(directory, file), 'utf8');
   const read = <Value>(file: string): Value => JSON.parse(textOf(file)) as Value;
   const filesIn = (folder: string): readonly string[] =>
-    (existsSync(join(directory, folder)) ? readdirSync(join(directory, folder)) : []).filter((name) => name.endsWith('.json')).map((name) => `${folder}/${name}`);
+    (existsSync(join(directory, folder)) ? readdirSync(join(directory, folder)) : [])
+      .filter((name) => name.endsWith('.json'))
+      .map((name) => `${folder}/${name}`);
 
   test.each(filesIn('scenarios'))('%s says what it said', (file) => {
     expect(validateScenario(read(file), file)).toMatchObject(read<object>(file));
   });
 
   // Those of `failures/own` need modules, which a file alone never loads: installed.test.ts.
-  test.each([...filesIn('runs'), ...filesIn('failures'), ...filesIn('failures/planted')])('%s is judged as it was', (file) => {
-    const saved = readSavedRun(read(file), file);
-    expect(saved).toMatchObject(JSON.parse(textOf(file), withoutLastingKills) as object);
-    const { scenario, seed, planted = [], failure } = saved;
-    const report = runScenario(scenario, seed, { bugs: planted });
-    if (failure !== undefined) expect(failureClasses(report)).toSatisfy((classes: typeof failure[]) => classes.some((one) => sameFailure(one, failure)));
-    // A search saves its notable runs without their failures, and every run of `compat/mistaken` fails.
-    else if (planted.length === 0) expect(report.ok, report.failures.join('\n')).toBe(scenario.name !== 'compat/mistaken');
-    // Recordings play to their end: the applications are not there.
-    if (file === 'runs/application.json') expect(report.apps?.map(({ writes, silentFromMs }) => (writes?.acknowledged ?? 0) > 0 && silentFromMs === undefined)).toEqual([true, true]);
-  });
+  test.each([...filesIn('runs'), ...filesIn('failures'), ...filesIn('failures/planted')])(
+    '%s is judged as it was',
+    (file) => {
+      const saved = readSavedRun(read(file), file);
+      expect(saved).toMatchObject(JSON.parse(textOf(file), withoutLastingKills) as object);
+      const { scenario, seed, planted = [], failure } = saved;
+      const report = runScenario(scenario, seed, { bugs: planted });
+      if (failure !== undefined)
+        expect(failureClasses(report)).toSatisfy((classes: (typeof failure)[]) =>
+          classes.some((one) => sameFailure(one, failure)),
+        );
+      // A search saves its notable runs without their failures, and every run of `compat/mistaken` fails.
+      else if (planted.length === 0)
+        expect(report.ok, report.failures.join('\n')).toBe(scenario.name !== 'compat/mistaken');
+      // Recordings play to their end: the applications are not there.
+      if (file === 'runs/application.json')
+        expect(
+          report.apps?.map(({ writes, silentFromMs }) => (writes?.acknowledged ?? 0) > 0 && silentFromMs === undefined),
+        ).toEqual([true, true]);
+    },
+  );
 
   test.each([...filesIn('reports'), ...filesIn('runs')])('the page opens %s', (file) => {
     const { scenario, seed } = readSource(textOf(file), file, 99, readerIn(null));
@@ -57,15 +74,27 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
   test('the page opens traces, to the last record', () => {
     const file = 'traces/short.jsonl';
     const view = finished(new Theatre().openSource(readSource(textOf(file), file, 1, readerIn(null))));
-    expect(view).toMatchObject({ origin: { kind: 'traceAlone' }, records: textOf(file).trimEnd().split('\n').length - 1 });
+    expect(view).toMatchObject({
+      origin: { kind: 'traceAlone' },
+      records: textOf(file).trimEnd().split('\n').length - 1,
+    });
     expect(view.lanes.map(({ name }) => name)).toEqual(expect.arrayContaining(['C1', 'n1']));
   });
 
-  test.each(Object.entries(read<Readonly<Record<string, Deployed>>>('deployments.json')))('%s is the same deployment', (files, before) => {
-    const now = deployedIn(directory)[files];
-    // An importer may come to know more of an image; what it knew stays.
-    expect(now).toMatchObject({ ...before, processes: before.processes.map((process) => ({ ...process, directives: expect.arrayContaining([...process.directives]) as unknown })) });
-  });
+  test.each(Object.entries(read<Readonly<Record<string, Deployed>>>('deployments.json')))(
+    '%s is the same deployment',
+    (files, before) => {
+      const now = deployedIn(directory)[files];
+      // An importer may come to know more of an image; what it knew stays.
+      expect(now).toMatchObject({
+        ...before,
+        processes: before.processes.map((process) => ({
+          ...process,
+          directives: expect.arrayContaining([...process.directives]) as unknown,
+        })),
+      });
+    },
+  );
 
   test('names that files use are still there', () => {
     const now = namesNow();
@@ -74,7 +103,10 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
     }
   });
 
-  test.each(Object.entries(read<Readonly<Record<string, Flags>>>('flags.json')))('%s takes the flags that it took', async (command, before) => {
-    expect(await flagsOf(command)).toMatchObject(before);
-  });
+  test.each(Object.entries(read<Readonly<Record<string, Flags>>>('flags.json')))(
+    '%s takes the flags that it took',
+    async (command, before) => {
+      expect(await flagsOf(command)).toMatchObject(before);
+    },
+  );
 });

@@ -18,7 +18,22 @@ import { makeLesson, makeLinks } from './makeLinks.ts';
 import { flagsOf, namesNow } from './names.ts';
 import { type Line, judgedIn, shapeOf } from './shape.ts';
 
-const COMMANDS = ['run', 'list', 'replay', 'explore', 'shrink', 'compare', 'quorum', 'check', 'claims', 'view', 'merge', 'worker', 'new', 'schema'];
+const COMMANDS = [
+  'run',
+  'list',
+  'replay',
+  'explore',
+  'shrink',
+  'compare',
+  'quorum',
+  'check',
+  'claims',
+  'view',
+  'merge',
+  'worker',
+  'new',
+  'schema',
+];
 /** What is made anew; everything else in a generation's folder is written by hand. */
 const MADE = ['runs', 'failures', 'campaigns', 'reports', 'traces', 'shards', 'checks', 'lessons', 'programs/names'];
 
@@ -96,7 +111,8 @@ const LINES: readonly string[] = [
 const inCopyOf = <Result>(directory: string, use: (copy: string) => Result): Result => {
   const copy = mkdtempSync(join(directory, 'copy-'));
   try {
-    for (const name of readdirSync(directory)) if (!name.startsWith('copy-')) cpSync(join(directory, name), join(copy, name), { recursive: true });
+    for (const name of readdirSync(directory))
+      if (!name.startsWith('copy-')) cpSync(join(directory, name), join(copy, name), { recursive: true });
     return use(copy);
   } finally {
     rmSync(copy, { recursive: true });
@@ -104,38 +120,60 @@ const inCopyOf = <Result>(directory: string, use: (copy: string) => Result): Res
 };
 
 /** What the lines come to in `directory`, which is as before when they are over. */
-const recorded = (directory: string, lines: readonly string[]): readonly Line[] => inCopyOf(directory, (copy) => {
-  const listed = (): readonly string[] => readdirSync(copy, { recursive: true, encoding: 'utf8' });
-  return lines.map((line) => {
-    const before = new Set(listed());
-    const { status, stdout } = spawnSync(process.execPath, [COMMAND, ...line.split(' ')], { cwd: copy, encoding: 'utf8' });
-    const document: unknown = line.endsWith(' --json') ? JSON.parse(stdout) : null;
-    return { line, status, shape: document === null ? null : shapeOf(document), judged: judgedIn(document), files: listed().filter((name) => !before.has(name)) };
+const recorded = (directory: string, lines: readonly string[]): readonly Line[] =>
+  inCopyOf(directory, (copy) => {
+    const listed = (): readonly string[] => readdirSync(copy, { recursive: true, encoding: 'utf8' });
+    return lines.map((line) => {
+      const before = new Set(listed());
+      const { status, stdout } = spawnSync(process.execPath, [COMMAND, ...line.split(' ')], {
+        cwd: copy,
+        encoding: 'utf8',
+      });
+      const document: unknown = line.endsWith(' --json') ? JSON.parse(stdout) : null;
+      return {
+        line,
+        status,
+        shape: document === null ? null : shapeOf(document),
+        judged: judgedIn(document),
+        files: listed().filter((name) => !before.has(name)),
+      };
+    });
   });
-});
 
 /** The document that `check --html` embeds in its page. */
-const checkDocumentOf = (directory: string, line: string): string => inCopyOf(directory, (copy) => {
-  spawnSync(process.execPath, [COMMAND, ...line.split(' '), '--html', 'check.html'], { cwd: copy });
-  const [, document] = /<script type="application\/json" id="given">(\{"faultlineCheck".*?)<\/script>/s.exec(readFileSync(join(copy, 'check.html'), 'utf8')) ?? [];
-  if (document === undefined) throw new Error(`${line}: the page has no document`);
-  return document;
-});
+const checkDocumentOf = (directory: string, line: string): string =>
+  inCopyOf(directory, (copy) => {
+    spawnSync(process.execPath, [COMMAND, ...line.split(' '), '--html', 'check.html'], { cwd: copy });
+    const [, document] =
+      /<script type="application\/json" id="given">(\{"faultlineCheck".*?)<\/script>/s.exec(
+        readFileSync(join(copy, 'check.html'), 'utf8'),
+      ) ?? [];
+    if (document === undefined) throw new Error(`${line}: the page has no document`);
+    return document;
+  });
 
 /** A search saves only the first failure of a run. This saves the run in `file` once for each of its other failures. */
 const saveOtherFailures = (file: string): void => {
   const { scenario, seed, planted = [] } = readSavedRun(JSON.parse(readFileSync(file, 'utf8')), file);
   const report = runScenario(scenario, seed, { bugs: planted });
   for (const [index, failure] of failureClasses(report).entries()) {
-    if (index > 0) writeFileSync(file.replace(/\.json$/, `.${index + 1}.json`), savedRunText(saveRun(scenario, seed, report.traceHash, { failure, planted })));
+    if (index > 0)
+      writeFileSync(
+        file.replace(/\.json$/, `.${index + 1}.json`),
+        savedRunText(saveRun(scenario, seed, report.traceHash, { failure, planted })),
+      );
   }
 };
 
 const make = async (generation: string): Promise<void> => {
   const directory = join(CORPUS, generation);
-  const write = (file: string, value: unknown): void => writeFileSync(join(directory, file), `${JSON.stringify(value, null, 1)}\n`);
+  const write = (file: string, value: unknown): void =>
+    writeFileSync(join(directory, file), `${JSON.stringify(value, null, 1)}\n`);
   const faultline = (line: string): string => {
-    const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...line.split(' ')], { cwd: directory, encoding: 'utf8' });
+    const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...line.split(' ')], {
+      cwd: directory,
+      encoding: 'utf8',
+    });
     if (status === 2 || stderr.includes('internal error')) throw new Error(`${line}: ${stderr}`);
     return stdout;
   };
@@ -148,26 +186,46 @@ const make = async (generation: string): Promise<void> => {
   writeFileSync(join(directory, 'reports/shipped.json'), faultline('run persistence/power-loss-always --json'));
   saveOtherFailures(join(directory, 'failures/compat-mistaken-seed1-convergence.json'));
   for (const [name, line] of Object.entries(SHARDED)) {
-    for (const index of [1, 2]) writeFileSync(join(directory, `shards/${name}-${index}.json`), faultline(`${line} --shard ${index}/2 --json`));
-    writeFileSync(join(directory, `shards/${name}-merged.json`), faultline(`merge shards/${name}-1.json shards/${name}-2.json --out failures/planted --json`));
+    for (const index of [1, 2])
+      writeFileSync(join(directory, `shards/${name}-${index}.json`), faultline(`${line} --shard ${index}/2 --json`));
+    writeFileSync(
+      join(directory, `shards/${name}-merged.json`),
+      faultline(`merge shards/${name}-1.json shards/${name}-2.json --out failures/planted --json`),
+    );
   }
   // Searches also save notable runs that did not fail; `failures` has enough of them.
-  for (const name of readdirSync(join(directory, 'failures/planted'))) if (!name.includes('-seed')) rmSync(join(directory, 'failures/planted', name));
-  writeFileSync(join(directory, 'checks/fixed.json'), checkDocumentOf(directory, 'check scenarios/guarded.compose.yaml --only cache --seeds 1 --fix'));
-  writeFileSync(join(directory, 'checks/pods.json'), checkDocumentOf(directory, 'check deployments/shop.values.yaml --only redis-node-0/kill --seeds 1 --no-findings'));
+  for (const name of readdirSync(join(directory, 'failures/planted')))
+    if (!name.includes('-seed')) rmSync(join(directory, 'failures/planted', name));
+  writeFileSync(
+    join(directory, 'checks/fixed.json'),
+    checkDocumentOf(directory, 'check scenarios/guarded.compose.yaml --only cache --seeds 1 --fix'),
+  );
+  writeFileSync(
+    join(directory, 'checks/pods.json'),
+    checkDocumentOf(directory, 'check deployments/shop.values.yaml --only redis-node-0/kill --seeds 1 --no-findings'),
+  );
   const { file, address } = await makeLesson(join(directory, 'failures/compat-mistaken-seed1-convergence.json'));
   writeFileSync(join(directory, 'lessons/custom.lesson.json'), file);
   writeFileSync(join(directory, 'lessons/custom.link.txt'), `${address}\n`);
   write('lines.json', recorded(directory, LINES));
-  write('flags.json', Object.fromEntries(await Promise.all(COMMANDS.map(async (command) => [command, await flagsOf(command)]))));
+  write(
+    'flags.json',
+    Object.fromEntries(await Promise.all(COMMANDS.map(async (command) => [command, await flagsOf(command)]))),
+  );
   write('names.json', namesNow());
   write('deployments.json', deployedIn(directory));
   write('links.json', await makeLinks(join(directory, 'runs/by-hand.json')));
   for (const [name, specifier, declarations] of [
-    ['main', 'faultline', 'scenarios/api/library'], ['sim', 'faultline/sim', 'sim/index'], ['engine', 'faultline/engine', 'engine/index'],
-    ['arbitraries', 'faultline/arbitraries', 'scenarios/api/arbitraries'], ['browser', 'faultline', 'scenarios/index'],
+    ['main', 'faultline', 'scenarios/api/library'],
+    ['sim', 'faultline/sim', 'sim/index'],
+    ['engine', 'faultline/engine', 'engine/index'],
+    ['arbitraries', 'faultline/arbitraries', 'scenarios/api/arbitraries'],
+    ['browser', 'faultline', 'scenarios/index'],
   ] as const) {
-    writeFileSync(join(directory, `programs/names/${name}.ts`), namesProgram(specifier, join(packageRoot(), 'build', `${declarations}.d.ts`)));
+    writeFileSync(
+      join(directory, `programs/names/${name}.ts`),
+      namesProgram(specifier, join(packageRoot(), 'build', `${declarations}.d.ts`)),
+    );
   }
   await makeData(join(directory, 'data'));
 };

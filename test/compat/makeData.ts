@@ -1,6 +1,7 @@
 /**
- * The data directories of a generation, as servers and a sentinel of this build leave them behind. What was written is in
- * `data/written.redis`, what is asked in `data/asked.redis`, each a command a line; the answers are kept beside them.
+ * The data directories of a generation, as servers and a sentinel of this build leave them behind. What was written is
+ * in `data/written.redis`, what is asked in `data/asked.redis`, each a command a line; the answers are kept beside
+ * them.
  *
  * Ports and directories of this machine are replaced: servers stand on 7001 and on, in `.`.
  */
@@ -13,7 +14,9 @@ import { Deployment } from '../support/sentinelDeployment.ts';
 import { answersOf, giveTo, rewriteLog } from './dataSet.ts';
 
 const FIRST_PORT = 7001;
-/** Before this command the append-only file of one directory is rewritten: it holds a snapshot, and commands behind it. */
+/**
+ * Before this command the append-only file of one directory is rewritten: it holds a snapshot, and commands behind it.
+ */
 const MIDDLE = 'XACK';
 
 /** Writes into `directory`, which holds the two lists of commands. */
@@ -30,15 +33,25 @@ export const makeData = async (directory: string): Promise<void> => {
     writeFileSync(place('answers.txt'), answersOf(server.port, asked), 'latin1');
   });
   rmSync(place('snapshot/server.log'));
-  await leftBy(['--appendonly', 'yes', '--aof-timestamp-enabled', 'yes'], place('append-only'), ['appendonlydir'], async (server) => {
-    giveTo(server.port, written.slice(0, middle));
-    await rewriteLog(server);
-    giveTo(server.port, written.slice(middle));
-  });
-  await leftBy(['--appendonly', 'yes', '--aof-use-rdb-preamble', 'no'], place('append-only-text'), ['appendonlydir'], async (server) => {
-    giveTo(server.port, written);
-    await rewriteLog(server);
-  });
+  await leftBy(
+    ['--appendonly', 'yes', '--aof-timestamp-enabled', 'yes'],
+    place('append-only'),
+    ['appendonlydir'],
+    async (server) => {
+      giveTo(server.port, written.slice(0, middle));
+      await rewriteLog(server);
+      giveTo(server.port, written.slice(middle));
+    },
+  );
+  await leftBy(
+    ['--appendonly', 'yes', '--aof-use-rdb-preamble', 'no'],
+    place('append-only-text'),
+    ['appendonlydir'],
+    async (server) => {
+      giveTo(server.port, written);
+      await rewriteLog(server);
+    },
+  );
   await makeConfiguration(place('configuration'));
   await makeSentinel(place('sentinel.conf'));
   await makeNodes(place('nodes.conf'));
@@ -46,7 +59,10 @@ export const makeData = async (directory: string): Promise<void> => {
 
 /** Starts a server, and keeps these of its files when it has ended. */
 const leftBy = async (
-  directives: readonly string[], place: string, files: readonly string[], use: (server: ServerProcess) => Promise<void>,
+  directives: readonly string[],
+  place: string,
+  files: readonly string[],
+  use: (server: ServerProcess) => Promise<void>,
 ): Promise<void> => {
   rmSync(place, { recursive: true, force: true });
   mkdirSync(place, { recursive: true });
@@ -69,38 +85,70 @@ const makeConfiguration = async (place: string): Promise<void> => {
   writeFileSync(join(directory, 'users.acl'), 'user default on nopass ~* &* +@all\n');
   await withServers([startServerProcess('faultline', [], [], [file], null, directory)], async (server) => {
     giveTo(server.port, readFileSync(join(place, 'changed.redis'), 'latin1'));
-    writeFileSync(join(place, 'redis.conf'), anonymous(readFileSync(file, 'latin1'), directory, [server.port]), 'latin1');
+    writeFileSync(
+      join(place, 'redis.conf'),
+      anonymous(readFileSync(file, 'latin1'), directory, [server.port]),
+      'latin1',
+    );
     copyFileSync(join(directory, 'users.acl'), join(place, 'users.acl'));
   });
   rmSync(directory, { recursive: true });
 };
 
 /** A primary, two replicas and two sentinels, after a failover. */
-const makeSentinel = (file: string): Promise<void> => Deployment.with({
-  servers: ['faultline', 'faultline', 'faultline'], sentinels: ['faultline', 'faultline'], quorum: 2,
-  lines: ['sentinel parallel-syncs mymain 2', 'sentinel auth-user mymain watcher', 'sentinel auth-pass mymain secret', 'sentinel resolve-hostnames yes'],
-}, async ({ servers, sentinels }) => {
-  const [watcher] = sentinels;
-  const old = servers[0]?.port ?? 0;
-  if (watcher === undefined) throw new Error('no sentinel was started');
-  watcher.cli('SENTINEL', 'FAILOVER', 'mymain');
-  await eventually(() => watcher.configuration(), (text) => /config-epoch mymain [1-9]/.test(text) && text.includes(`known-replica mymain 127.0.0.1 ${old}`));
-  const ports = [...servers.map(({ port }) => port), ...sentinels.map(({ port }) => port)];
-  writeFileSync(file, anonymous(watcher.configuration(), join(watcher.file, '..'), ports), 'latin1');
-});
+const makeSentinel = (file: string): Promise<void> =>
+  Deployment.with(
+    {
+      servers: ['faultline', 'faultline', 'faultline'],
+      sentinels: ['faultline', 'faultline'],
+      quorum: 2,
+      lines: [
+        'sentinel parallel-syncs mymain 2',
+        'sentinel auth-user mymain watcher',
+        'sentinel auth-pass mymain secret',
+        'sentinel resolve-hostnames yes',
+      ],
+    },
+    async ({ servers, sentinels }) => {
+      const [watcher] = sentinels;
+      const old = servers[0]?.port ?? 0;
+      if (watcher === undefined) throw new Error('no sentinel was started');
+      watcher.cli('SENTINEL', 'FAILOVER', 'mymain');
+      await eventually(
+        () => watcher.configuration(),
+        (text) => /config-epoch mymain [1-9]/.test(text) && text.includes(`known-replica mymain 127.0.0.1 ${old}`),
+      );
+      const ports = [...servers.map(({ port }) => port), ...sentinels.map(({ port }) => port)];
+      writeFileSync(file, anonymous(watcher.configuration(), join(watcher.file, '..'), ports), 'latin1');
+    },
+  );
 
 /** Three primaries, one of which has begun to give a slot away, and a replica. */
-const makeNodes = (file: string): Promise<void> => withNodes(['faultline', 'faultline', 'faultline'], async (nodes) => {
-  await makeCluster(nodes);
-  const [first, second] = nodes;
-  if (first === undefined || second === undefined) throw new Error('no nodes were started');
-  first.cli('CLUSTER', 'SETSLOT', '42', 'MIGRATING', second.name);
-  first.cli('CLUSTER', 'SAVECONFIG');
-  writeFileSync(file, anonymous(readFileSync(join(first.directory, 'nodes.conf'), 'latin1'), first.directory, nodes.map(({ port }) => port)), 'latin1');
-});
+const makeNodes = (file: string): Promise<void> =>
+  withNodes(['faultline', 'faultline', 'faultline'], async (nodes) => {
+    await makeCluster(nodes);
+    const [first, second] = nodes;
+    if (first === undefined || second === undefined) throw new Error('no nodes were started');
+    first.cli('CLUSTER', 'SETSLOT', '42', 'MIGRATING', second.name);
+    first.cli('CLUSTER', 'SAVECONFIG');
+    writeFileSync(
+      file,
+      anonymous(
+        readFileSync(join(first.directory, 'nodes.conf'), 'latin1'),
+        first.directory,
+        nodes.map(({ port }) => port),
+      ),
+      'latin1',
+    );
+  });
 
 const BUS_OFFSET = 10_000;
 
-const anonymous = (text: string, directory: string, ports: readonly number[]): string => ports.reduce(
-  (all, port, index) => all.replaceAll(String(port + BUS_OFFSET), String(FIRST_PORT + index + BUS_OFFSET)).replaceAll(String(port), String(FIRST_PORT + index)),
-  text.replaceAll(directory, '.'));
+const anonymous = (text: string, directory: string, ports: readonly number[]): string =>
+  ports.reduce(
+    (all, port, index) =>
+      all
+        .replaceAll(String(port + BUS_OFFSET), String(FIRST_PORT + index + BUS_OFFSET))
+        .replaceAll(String(port), String(FIRST_PORT + index)),
+    text.replaceAll(directory, '.'),
+  );

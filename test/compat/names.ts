@@ -1,4 +1,6 @@
-/** The names that files, links and command lines use, and the flags of each command: what later builds are held against. */
+/**
+ * The names that files, links and command lines use, and the flags of each command: what later builds are held against.
+ */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { MARKS } from '../../engine/index.ts';
@@ -15,7 +17,10 @@ export const namesNow = (): Readonly<Record<string, readonly string[]>> => ({
   'deployment files': readdirSync(join(packageRoot(), 'scenarios/seeds')).filter((name) => name.endsWith('.yaml')),
   lessons: lessons.map(({ name }) => name),
   claims: claims.map(({ n }) => String(n)),
-  'kinds of a plan, and what they need': PLAN_KINDS.flatMap(({ name, parameters }) => [name, ...parameters.map((parameter) => `${name}.${parameter}`)]),
+  'kinds of a plan, and what they need': PLAN_KINDS.flatMap(({ name, parameters }) => [
+    name,
+    ...parameters.map((parameter) => `${name}.${parameter}`),
+  ]),
   'kinds of chaos': CHAOS_KINDS,
   'planted bugs': Object.keys(NO_ENGINE_BUGS),
   marks: Object.keys(MARKS),
@@ -28,8 +33,12 @@ export type Flags = Readonly<Record<string, 'nothing' | 'value' | 'values'>>;
 export const flagsOf = async (command: string): Promise<Flags> => {
   const help = await printedBy(() => runProgram([command, '--help']));
   const rows = [...help.matchAll(/^ {2}(?:-\w, )?(--[\w-]+)(?: <[^>]*?(\.\.\.)?(>))?(?: |$)/gm)];
-  return Object.fromEntries(rows.map(([, flag = '', dots, value]) =>
-    [flag, value === undefined ? 'nothing' : dots === undefined ? 'value' : 'values']));
+  return Object.fromEntries(
+    rows.map(([, flag = '', dots, value]) => [
+      flag,
+      value === undefined ? 'nothing' : dots === undefined ? 'value' : 'values',
+    ]),
+  );
 };
 
 /** What `run` writes to standard output; that it then throws, as commander does behind a help text, is no matter. */

@@ -1,4 +1,7 @@
-/** What people have of the page of earlier builds: links that they sent each other, and lessons that their browsers keep as done. */
+/**
+ * What people have of the page of earlier builds: links that they sent each other, and lessons that their browsers keep
+ * as done.
+ */
 import { describe, expect, test, vi } from 'vitest';
 import { LessonProgress } from '../../viz/lessons/lessonProgress.ts';
 import { lessonIn, linkIn } from '../../viz/app/link.ts';
@@ -18,7 +21,9 @@ const lessons = import.meta.glob<string>('./v*/lessons/*', { eager: true, query:
 const noFiles = (file: string): string => {
   throw new Error(`${file}: no link here needs a file`);
 };
-const cases = Object.entries(generations).flatMap(([file, links]) => links.map((kept, index) => [`${file} ${index + 1}`, kept] as const));
+const cases = Object.entries(generations).flatMap(([file, links]) =>
+  links.map((kept, index) => [`${file} ${index + 1}`, kept] as const),
+);
 
 describe('the page of earlier builds', () => {
   test('there are links', () => expect(cases.length).toBeGreaterThan(0));
@@ -26,30 +31,45 @@ describe('the page of earlier builds', () => {
   test.each(cases)('%s opens what it opened', async (_name, { address, link }) => {
     const opened = await linkIn(address);
     if (opened === null) throw new Error('the link opens nothing');
-    expect(JSON.parse(JSON.stringify(opened, (_, value: unknown) => (value instanceof Set ? [...value] : value)))).toMatchObject(link);
+    expect(
+      JSON.parse(JSON.stringify(opened, (_, value: unknown) => (value instanceof Set ? [...value] : value))),
+    ).toMatchObject(link);
     const { source, seed, forks, shown } = opened;
     const theatre = new Theatre();
-    const root = finished('scenario' in source ? theatre.open(namedScenario(source.scenario, noFiles), seed)
-      : theatre.openSource(readSource(source.run, 'link', seed, noFiles)));
+    const root = finished(
+      'scenario' in source
+        ? theatre.open(namedScenario(source.scenario, noFiles), seed)
+        : theatre.openSource(readSource(source.run, 'link', seed, noFiles)),
+    );
     const views: RunView[] = [root];
     for (const { parent, change } of forks) views.push(finished(theatre.fork(views[parent]?.id ?? 0, change)));
     expect(views[shown]?.records).toBeGreaterThan(0);
   });
 
-  test.each(Object.keys(lessons).filter((file) => file.endsWith('.lesson.json')))('%s opens with its run, as a file and as a link', async (file) => {
-    const [text = '', address = ''] = [lessons[file], lessons[file.replace('.lesson.json', '.link.txt')]?.trim()];
-    const { faultlineLesson, run, ...lesson } = JSON.parse(text) as { readonly faultlineLesson: number; readonly run: string };
-    expect(readOwnLessonFile(text)).toMatchObject({ faultlineLesson, run, ...lesson });
-    expect(await lessonIn(address)).toMatchObject(lesson);
-    for (const href of [address, new URL(run, address).href]) {
-      const opened = await linkIn(href);
-      if (opened === null || !('run' in opened.source)) throw new Error('the lesson has no run');
-      expect(finished(new Theatre().openSource(readSource(opened.source.run, file, opened.seed, noFiles))).records).toBeGreaterThan(0);
-    }
-  });
+  test.each(Object.keys(lessons).filter((file) => file.endsWith('.lesson.json')))(
+    '%s opens with its run, as a file and as a link',
+    async (file) => {
+      const [text = '', address = ''] = [lessons[file], lessons[file.replace('.lesson.json', '.link.txt')]?.trim()];
+      const { faultlineLesson, run, ...lesson } = JSON.parse(text) as {
+        readonly faultlineLesson: number;
+        readonly run: string;
+      };
+      expect(readOwnLessonFile(text)).toMatchObject({ faultlineLesson, run, ...lesson });
+      expect(await lessonIn(address)).toMatchObject(lesson);
+      for (const href of [address, new URL(run, address).href]) {
+        const opened = await linkIn(href);
+        if (opened === null || !('run' in opened.source)) throw new Error('the lesson has no run');
+        expect(
+          finished(new Theatre().openSource(readSource(opened.source.run, file, opened.seed, noFiles))).records,
+        ).toBeGreaterThan(0);
+      }
+    },
+  );
 
   test('lessons stay done', () => {
-    vi.stubGlobal('localStorage', { getItem: (key: string) => (key === 'faultline.lessons' ? '["two-sentinels","split-brain"]' : null) });
+    vi.stubGlobal('localStorage', {
+      getItem: (key: string) => (key === 'faultline.lessons' ? '["two-sentinels","split-brain"]' : null),
+    });
     try {
       expect([...new LessonProgress().done]).toEqual(['two-sentinels', 'split-brain']);
     } finally {

@@ -14,23 +14,30 @@ export const shapeOf = (document: unknown): Shape => {
     if (Array.isArray(value)) for (const item of value) visit(item, `${path}[]`);
     else if (typeof value === 'object' && value !== null) {
       const isMap = MAPS.some((name) => path === name || path.endsWith(`.${name}`));
-      for (const [name, inner] of Object.entries(value)) visit(inner, `${path === '' ? '' : `${path}.`}${isMap ? '*' : name}`);
+      for (const [name, inner] of Object.entries(value))
+        visit(inner, `${path === '' ? '' : `${path}.`}${isMap ? '*' : name}`);
     }
   };
   visit(document, '');
-  return Object.fromEntries([...found].sort(([left], [right]) => (left < right ? -1 : 1)).map(([path, kinds]) => [path, [...kinds].sort()]));
+  return Object.fromEntries(
+    [...found].sort(([left], [right]) => (left < right ? -1 : 1)).map(([path, kinds]) => [path, [...kinds].sort()]),
+  );
 };
 
-/** What readers of the older document would miss, or be surprised by, in the newer one: a line each. What is new there is none of it. */
-export const brokenIn = (newer: Shape, older: Shape): readonly string[] => Object.entries(older).flatMap(([path, kinds]) => {
-  // The keys of `phrases` are sentences, which may be reworded.
-  if (/(?:^|\.)phrases\./.test(path)) return [];
-  const now = newer[path];
-  if (now === undefined) return [`${path} is gone`];
-  // Where it never was anything but null, nobody knows what it would have been.
-  const strange = kinds.join() === 'null' ? [] : now.filter((kind) => !kinds.includes(kind));
-  return strange.length === 0 ? [] : [`${path} is ${strange.join(' or ')}, and was ${kinds.join(' or ')}`];
-});
+/**
+ * What readers of the older document would miss, or be surprised by, in the newer one: a line each. What is new there
+ * is none of it.
+ */
+export const brokenIn = (newer: Shape, older: Shape): readonly string[] =>
+  Object.entries(older).flatMap(([path, kinds]) => {
+    // The keys of `phrases` are sentences, which may be reworded.
+    if (/(?:^|\.)phrases\./.test(path)) return [];
+    const now = newer[path];
+    if (now === undefined) return [`${path} is gone`];
+    // Where it never was anything but null, nobody knows what it would have been.
+    const strange = kinds.join() === 'null' ? [] : now.filter((kind) => !kinds.includes(kind));
+    return strange.length === 0 ? [] : [`${path} is ${strange.join(' or ')}, and was ${kinds.join(' or ')}`];
+  });
 
 /** A run as its reader understood it. */
 export interface Judged {
@@ -49,9 +56,14 @@ interface Report extends Pick<Judged, 'scenario' | 'ok'> {
 
 /** The runs that a document reports, one or a list of them. */
 export const judgedIn = (document: unknown): readonly Judged[] =>
-  [document].flat().filter((one): one is Report => typeof one === 'object' && one !== null && 'strikes' in one).map(
-    ({ scenario, ok, strikes, verdicts }) => ({
-      scenario, ok, struck: strikes.map(({ entry, resolved }) => `${entry.do}: ${resolved ?? 'nobody'}`), checks: verdicts.map(({ name }) => name),
+  [document]
+    .flat()
+    .filter((one): one is Report => typeof one === 'object' && one !== null && 'strikes' in one)
+    .map(({ scenario, ok, strikes, verdicts }) => ({
+      scenario,
+      ok,
+      struck: strikes.map(({ entry, resolved }) => `${entry.do}: ${resolved ?? 'nobody'}`),
+      checks: verdicts.map(({ name }) => name),
     }));
 
 /** A command line, and what came of it. */

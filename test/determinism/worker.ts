@@ -1,4 +1,6 @@
-/** A worker thread of the determinism campaign: gets seeds one at a time, answers each with the hashes of its two runs. */
+/**
+ * A worker thread of the determinism campaign: gets seeds one at a time, answers each with the hashes of its two runs.
+ */
 import { parentPort } from 'node:worker_threads';
 import { runTwice } from './twice.ts';
 

@@ -7,24 +7,33 @@ import type { Loss, Replicas, Service, Truth } from './oracle.ts';
 
 /** The oracle sees a change of a replica at the next poll but one, and may have to connect first. */
 const SYNC_TOLERANCE_MS = 2 * POLL_MS + TIMEOUT_MS;
-/** Two clients see each end of a loss up to a write apart. A built-in client of a cluster writes to a shard only every few times. */
+/**
+ * Two clients see each end of a loss up to a write apart. A built-in client of a cluster writes to a shard only every
+ * few times.
+ */
 export const LOSS_TOLERANCE_MS = 6 * WRITE_MS;
 /** Summaries round to tenths of a second. */
 const ROUNDING_MS = 100;
 
 const EXTENTS: Readonly<Record<Loss['kind'], readonly DataLoss['extent'][]>> = {
-  none: ['none'], tail: ['recent', 'snapshot'], discarded: ['isolated', 'recent'], shard: ['shard'], dataset: ['dataset'],
+  none: ['none'],
+  tail: ['recent', 'snapshot'],
+  discarded: ['isolated', 'recent'],
+  shard: ['shard'],
+  dataset: ['dataset'],
 };
 
-const shown = (value: unknown): string => JSON.stringify(value, (key, part: unknown) => (key === 'phrase' ? undefined : part));
+const shown = (value: unknown): string =>
+  JSON.stringify(value, (key, part: unknown) => (key === 'phrase' ? undefined : part));
 
 const unless = (agrees: boolean, what: string, reported: unknown, truth: unknown): readonly string[] =>
-  (agrees ? [] : [`${what}: Faultline reports ${shown(reported)}, the oracle saw ${shown(truth)}`]);
+  agrees ? [] : [`${what}: Faultline reports ${shown(reported)}, the oracle saw ${shown(truth)}`];
 
 const isNear = (left: number, right: number, toleranceMs: number): boolean => Math.abs(left - right) <= toleranceMs;
 
 /** Less than one write interval of data can be lost without every client losing a write. */
-export const isSlight = ({ kind, spanMs }: Loss): boolean => kind === 'none' || ((kind === 'tail' || kind === 'discarded') && spanMs < WRITE_MS);
+export const isSlight = ({ kind, spanMs }: Loss): boolean =>
+  kind === 'none' || ((kind === 'tail' || kind === 'discarded') && spanMs < WRITE_MS);
 
 const agreesOnLoss = (data: Measurement<DataLoss>, loss: Loss | null): boolean => {
   if (!data.measured || loss === null) return !data.measured && loss === null;
@@ -34,25 +43,39 @@ const agreesOnLoss = (data: Measurement<DataLoss>, loss: Loss | null): boolean =
   if (!EXTENTS[loss.kind].includes(extent)) return false;
   if (loss.kind === 'dataset' || loss.kind === 'shard' || loss.isOngoing) return rpoMs === null;
   // The RPO of snapshots is their period, of which one run shows only a part.
-  return isNear(spanMs, loss.spanMs, LOSS_TOLERANCE_MS) && rpoMs !== null && rpoMs >= loss.spanMs - WRITE_MS
-    && (extent === 'snapshot' || rpoMs <= loss.spanMs + LOSS_TOLERANCE_MS);
+  return (
+    isNear(spanMs, loss.spanMs, LOSS_TOLERANCE_MS) &&
+    rpoMs !== null &&
+    rpoMs >= loss.spanMs - WRITE_MS &&
+    (extent === 'snapshot' || rpoMs <= loss.spanMs + LOSS_TOLERANCE_MS)
+  );
 };
 
-const agreesOnDowntime = (downtime: Measurement<Downtime>, { recovery, totalMs, sinceMs, toleranceMs }: Service): boolean => {
+const agreesOnDowntime = (
+  downtime: Measurement<Downtime>,
+  { recovery, totalMs, sinceMs, toleranceMs }: Service,
+): boolean => {
   if (!downtime.measured) return false;
   const { value } = downtime;
-  return 'totalMs' in value ? recovery === 'recovered' && isNear(value.totalMs, totalMs, toleranceMs) : recovery === value.recovery && isNear(value.sinceMs, sinceMs, toleranceMs);
+  return 'totalMs' in value
+    ? recovery === 'recovered' && isNear(value.totalMs, totalMs, toleranceMs)
+    : recovery === value.recovery && isNear(value.sinceMs, sinceMs, toleranceMs);
 };
 
 const agreesOnRedundancy = (redundancy: Measurement<Redundancy>, replicas: Replicas): boolean => {
   if (!redundancy.measured) return false;
   const { value } = redundancy;
   if (value.state !== 'restored') return value.state === replicas.state;
-  return replicas.state === 'restored' ? isNear(value.atMs, replicas.atMs, SYNC_TOLERANCE_MS) : replicas.state === 'kept' && value.afterMs <= SYNC_TOLERANCE_MS;
+  return replicas.state === 'restored'
+    ? isNear(value.atMs, replicas.atMs, SYNC_TOLERANCE_MS)
+    : replicas.state === 'kept' && value.afterMs <= SYNC_TOLERANCE_MS;
 };
 
 /** For a row of `check` that has one run. */
-const rowDisagreements = ({ data, downtime, redundancy, restarted }: Omit<RowOutcome, 'application' | 'stranded'>, truth: Truth): readonly string[] => [
+const rowDisagreements = (
+  { data, downtime, redundancy, restarted }: Omit<RowOutcome, 'application' | 'stranded'>,
+  truth: Truth,
+): readonly string[] => [
   ...unless(agreesOnLoss(data, truth.loss), 'data', data, truth.loss),
   ...unless(agreesOnDowntime(downtime, truth.service), 'downtime', downtime, truth.service),
   ...unless(agreesOnRedundancy(redundancy, truth.replicas), 'redundancy', redundancy, truth.replicas),
@@ -62,37 +85,68 @@ const rowDisagreements = ({ data, downtime, redundancy, restarted }: Omit<RowOut
 /** For a run: the same, and each group of clients that is cut off. */
 export const runDisagreements = (outcome: RunOutcome, truth: Truth): readonly string[] => [
   ...rowDisagreements({ ...outcome, downtime: outcome.availability.downtime }, truth),
-  ...truth.writers.filter(({ isCutOff }) => isCutOff).flatMap((writer) => {
-    const group = outcome.availability.groups.find(({ members }) => members.includes(writer.twins[0] ?? ''));
-    const agrees = group !== undefined && (agreesOnDowntime(group.downtime, writer) || (!group.downtime.measured && writer.recovery !== 'recovered'));
-    return unless(agrees, `downtime of ${writer.twins.join(', ')}`, group?.downtime, writer);
-  }),
+  ...truth.writers
+    .filter(({ isCutOff }) => isCutOff)
+    .flatMap((writer) => {
+      const group = outcome.availability.groups.find(({ members }) => members.includes(writer.twins[0] ?? ''));
+      const agrees =
+        group !== undefined &&
+        (agreesOnDowntime(group.downtime, writer) || (!group.downtime.measured && writer.recovery !== 'recovered'));
+      return unless(agrees, `downtime of ${writer.twins.join(', ')}`, group?.downtime, writer);
+    }),
 ];
 
 /** The milliseconds that the first group of `pattern` gives in seconds; NaN if it does not match. */
 const msIn = (text: string, pattern: RegExp): number => Number(pattern.exec(text)?.[1]) * 1000;
 
 const describesLoss = (text: string, loss: Loss): boolean => {
-  const hasSpan = (pattern: RegExp): boolean => isNear(msIn(text, pattern), loss.spanMs, LOSS_TOLERANCE_MS + ROUNDING_MS);
+  const hasSpan = (pattern: RegExp): boolean =>
+    isNear(msIn(text, pattern), loss.spanMs, LOSS_TOLERANCE_MS + ROUNDING_MS);
   if (loss.kind === 'dataset') return text.includes('the whole dataset');
   if (loss.kind === 'shard') return text.includes('all data of the shard');
   if (loss.isOngoing) return text.includes('throughout the partition');
-  return hasSpan(/the last ([\d.]+) s of writes/)
-    || (loss.kind === 'discarded' ? hasSpan(/to the isolated \S+ for ([\d.]+) s/) : msIn(text, /last RDB snapshot \(up to ([\d.]+) s/) >= loss.spanMs - WRITE_MS);
+  return (
+    hasSpan(/the last ([\d.]+) s of writes/) ||
+    (loss.kind === 'discarded'
+      ? hasSpan(/to the isolated \S+ for ([\d.]+) s/)
+      : msIn(text, /last RDB snapshot \(up to ([\d.]+) s/) >= loss.spanMs - WRITE_MS)
+  );
 };
 
 /** For the English summary of a run, as the terminal shows it. */
 export const runTextDisagreements = (text: string, { loss, service, writers, replicas }: Truth): readonly string[] => {
-  const [data = '', downtime = '', redundancy = ''] = ['Data loss', 'Downtime', 'Redundancy'].map((topic) => new RegExp(`^${topic}: (.*(?:\\n  \\S.*)*)`, 'm').exec(text)?.[1]?.replaceAll('\n ', ''));
-  const describesData = loss === null ? data.includes('not measured') : (isSlight(loss) && data.startsWith('none of')) || describesLoss(data, loss);
+  const [data = '', downtime = '', redundancy = ''] = ['Data loss', 'Downtime', 'Redundancy'].map((topic) =>
+    new RegExp(`^${topic}: (.*(?:\\n  \\S.*)*)`, 'm').exec(text)?.[1]?.replaceAll('\n ', ''),
+  );
+  const describesData =
+    loss === null
+      ? data.includes('not measured')
+      : (isSlight(loss) && data.startsWith('none of')) || describesLoss(data, loss);
   // With several groups of clients, the line has a part for each.
-  const describesDowntime = downtime.split('; ').filter((part) => !writers.some(({ isCutOff, twins }) => isCutOff && part.endsWith(`(${twins.join(', ')})`))).some((part) => ({
-    recovered: isNear(part.startsWith('none') ? 0 : msIn(part, /^([\d.]+) s/), service.totalMs, service.toleranceMs + ROUNDING_MS),
-    afterRepair: part.includes('into the recovery phase'), never: part.includes('never recovered'),
-  })[service.recovery]);
-  const describesReplicas = { none: /no replicas/, kept: /stayed in sync|in sync again/, restored: /in sync again/, degraded: /never restored/ }[replicas.state].test(redundancy);
+  const describesDowntime = downtime
+    .split('; ')
+    .filter((part) => !writers.some(({ isCutOff, twins }) => isCutOff && part.endsWith(`(${twins.join(', ')})`)))
+    .some(
+      (part) =>
+        ({
+          recovered: isNear(
+            part.startsWith('none') ? 0 : msIn(part, /^([\d.]+) s/),
+            service.totalMs,
+            service.toleranceMs + ROUNDING_MS,
+          ),
+          afterRepair: part.includes('into the recovery phase'),
+          never: part.includes('never recovered'),
+        })[service.recovery],
+    );
+  const describesReplicas = {
+    none: /no replicas/,
+    kept: /stayed in sync|in sync again/,
+    restored: /in sync again/,
+    degraded: /never restored/,
+  }[replicas.state].test(redundancy);
   return [
-    ...unless(describesData, 'summary of data', data, loss), ...unless(describesDowntime, 'summary of downtime', downtime, service),
+    ...unless(describesData, 'summary of data', data, loss),
+    ...unless(describesDowntime, 'summary of downtime', downtime, service),
     ...unless(describesReplicas, 'summary of redundancy', redundancy, replicas),
   ];
 };
@@ -107,17 +161,53 @@ const checkTextDisagreements = (printed: string, truths: ReadonlyMap<string, Tru
   const toleranceMs = Math.max(0, ...survived.map((service) => service.toleranceMs)) + ROUNDING_MS;
   const losses = all.flatMap(({ loss }) => (loss === null ? [] : [loss]));
   const losing = count(/loses acknowledged writes in (\d+) of/);
-  const examples = [.../loses acknowledged writes in [^:]*: (.*?)\.(?: [A-Z\d]|$)/.exec(text)?.[1]?.matchAll(/after (\S+), ([^;]*)/g) ?? []];
+  const examples = [
+    ...(/loses acknowledged writes in [^:]*: (.*?)\.(?: [A-Z\d]|$)/
+      .exec(text)?.[1]
+      ?.matchAll(/after (\S+), ([^;]*)/g) ?? []),
+  ];
   const claims: readonly (readonly [what: string, agrees: boolean, truth: unknown])[] = [
-    ['faults that writes recover from', text.includes(`Writes continue or recover in ${survived.length} of ${all.length} `), survived.length],
-    ['longest downtime', isNear(count(/with at most ([\d.]+) s of downtime/) * 1000, longestMs, toleranceMs), longestMs],
-    ['faults without recovery', text.includes('Writes do not recover') === survived.length < all.length, all.length - survived.length],
+    [
+      'faults that writes recover from',
+      text.includes(`Writes continue or recover in ${survived.length} of ${all.length} `),
+      survived.length,
+    ],
+    [
+      'longest downtime',
+      isNear(count(/with at most ([\d.]+) s of downtime/) * 1000, longestMs, toleranceMs),
+      longestMs,
+    ],
+    [
+      'faults without recovery',
+      text.includes('Writes do not recover') === survived.length < all.length,
+      all.length - survived.length,
+    ],
     // A loss that is shorter than the write interval is a matter of chance.
-    ['faults that lose writes', losing >= losses.filter((loss) => !isSlight(loss)).length && (losing > 0) === (examples.length > 0), losses],
-    ['claim that nothing is lost', text.includes('No acknowledged write was lost in the') === (losing === 0 && losses.length > 0), losses],
-    ['loss of the dataset', text.includes('the whole dataset') === losses.some(({ kind }) => kind === 'dataset'), losses],
-    ['unverified writes', text.includes('Data loss is not measured') === losses.length < all.length, all.length - losses.length],
-    ['redundancy', text.includes('Redundancy is never restored') === all.some(({ replicas }) => replicas.state === 'degraded'), all.map(({ replicas }) => replicas)],
+    [
+      'faults that lose writes',
+      losing >= losses.filter((loss) => !isSlight(loss)).length && losing > 0 === examples.length > 0,
+      losses,
+    ],
+    [
+      'claim that nothing is lost',
+      text.includes('No acknowledged write was lost in the') === (losing === 0 && losses.length > 0),
+      losses,
+    ],
+    [
+      'loss of the dataset',
+      text.includes('the whole dataset') === losses.some(({ kind }) => kind === 'dataset'),
+      losses,
+    ],
+    [
+      'unverified writes',
+      text.includes('Data loss is not measured') === losses.length < all.length,
+      all.length - losses.length,
+    ],
+    [
+      'redundancy',
+      text.includes('Redundancy is never restored') === all.some(({ replicas }) => replicas.state === 'degraded'),
+      all.map(({ replicas }) => replicas),
+    ],
     ...examples.map(([, fault = '', extent = '']) => {
       const loss = truths.get(fault)?.loss ?? null;
       return [`loss after ${fault}`, loss !== null && describesLoss(extent, loss), loss] as const;
@@ -126,10 +216,13 @@ const checkTextDisagreements = (printed: string, truths: ReadonlyMap<string, Tru
   return claims.flatMap(([what, agrees, truth]) => unless(agrees, `summary, ${what}`, text, truth));
 };
 
-export const textOf = ({ summary }: { readonly summary: readonly { readonly text: string }[] }): string => summary.map(({ text }) => text).join('\n');
+export const textOf = ({ summary }: { readonly summary: readonly { readonly text: string }[] }): string =>
+  summary.map(({ text }) => text).join('\n');
 
 /** For a check: its rows and its summary. */
 export const checkDisagreements = ({ report, truths }: ObservedCheck): readonly string[] => [
-  ...report.faults.flatMap(({ cell, outcome }) => rowDisagreements(outcome, truths.get(cell) as Truth).map((sentence) => `${cell}: ${sentence}`)),
+  ...report.faults.flatMap(({ cell, outcome }) =>
+    rowDisagreements(outcome, truths.get(cell) as Truth).map((sentence) => `${cell}: ${sentence}`),
+  ),
   ...checkTextDisagreements(textOf(report.outcome), truths),
 ];

@@ -8,7 +8,10 @@ import { countOf } from '../support/shares.ts';
 export interface Settings {
   readonly kind: 'standalone' | 'replication' | 'sentinel' | 'cluster';
   readonly persistence: keyof typeof PERSISTENCE;
-  /** Otherwise the files are in /tmp: the image has an anonymous volume at /data, which Compose keeps when it replaces a container. */
+  /**
+   * Otherwise the files are in /tmp: the image has an anonymous volume at /data, which Compose keeps when it replaces a
+   * container.
+   */
   readonly hasVolumes: boolean;
   readonly restart: 'no' | 'always';
   /** Of the primary; a cluster has one for each of its three primaries. Default: 1. */
@@ -29,52 +32,112 @@ const PERSISTENCE = {
 
 const IMAGE = 'redis:7.2';
 
-export const anySettings = (kind: Settings['kind']): fc.Arbitrary<Settings> => fc.record({
-  kind: fc.constant(kind), persistence: fc.constantFrom('none', 'rdb', 'everysec', 'always'), hasVolumes: fc.boolean(), restart: fc.constantFrom('no', 'always'),
-  replicas: fc.constantFrom(1, 2), needsReplica: kind === 'standalone' ? fc.constant(false) : fc.boolean(),
-}, { noNullPrototype: true });
+export const anySettings = (kind: Settings['kind']): fc.Arbitrary<Settings> =>
+  fc.record(
+    {
+      kind: fc.constant(kind),
+      persistence: fc.constantFrom('none', 'rdb', 'everysec', 'always'),
+      hasVolumes: fc.boolean(),
+      restart: fc.constantFrom('no', 'always'),
+      replicas: fc.constantFrom(1, 2),
+      needsReplica: kind === 'standalone' ? fc.constant(false) : fc.boolean(),
+    },
+    { noNullPrototype: true },
+  );
 
 /**
- * The parameters of a property that is tried on `all` cases, and on the `first` of them in `npm test`. Properties with different names get
- * different cases. A run takes too long for shrinking.
+ * The parameters of a property that is tried on `all` cases, and on the `first` of them in `npm test`. Properties with
+ * different names get different cases. A run takes too long for shrinking.
  */
-export const sampled = <Case>(name: string, all: number, first: number): fc.Parameters<Case> =>
-  ({ seed: SEED ^ fc.hash(name), numRuns: countOf(all, first), endOnFailure: true, unbiased: true });
+export const sampled = <Case>(name: string, all: number, first: number): fc.Parameters<Case> => ({
+  seed: SEED ^ fc.hash(name),
+  numRuns: countOf(all, first),
+  endOnFailure: true,
+  unbiased: true,
+});
 
-/** The services are `main`, `copy1`… and `watch1`…, or `node1` to `node6`. `rename` gives them other names, and `reorder` another order. */
+/**
+ * The services are `main`, `copy1`… and `watch1`…, or `node1` to `node6`. `rename` gives them other names, and
+ * `reorder` another order.
+ */
 export const composeFile = (
-  settings: Settings, rename = (name: string): string => name, reorder = <Item>(services: readonly Item[]): readonly Item[] => services,
+  settings: Settings,
+  rename = (name: string): string => name,
+  reorder = <Item>(services: readonly Item[]): readonly Item[] => services,
 ): DeploymentFile => {
   const services = reorder(servicesOf(settings, rename));
   const volumes = services.flatMap(([name, service]) => ('volumes' in service ? [[`${name}-data`, {}]] : []));
-  return { file: 'compose.yaml', text: stringify({ services: Object.fromEntries(services), volumes: Object.fromEntries(volumes) }, { lineWidth: 0 }) };
+  return {
+    file: 'compose.yaml',
+    text: stringify({ services: Object.fromEntries(services), volumes: Object.fromEntries(volumes) }, { lineWidth: 0 }),
+  };
 };
 
 type Service = readonly [name: string, definition: object];
 
 const servicesOf = (settings: Settings, rename: (name: string) => string): readonly Service[] => {
-  const { kind, persistence, hasVolumes, restart, replicas = 1, needsReplica = false, sentinels = 3, downAfterMs = 2000 } = settings;
-  const numbered = (prefix: string, count: number): readonly string[] => Array.from({ length: count }, (_, index) => rename(`${prefix}${index + 1}`));
-  const server = (name: string, flags = ''): Service => [name, {
-    image: IMAGE, restart, ...(hasVolumes ? { volumes: [`${name}-data:/data`] } : {}),
-    command: [
-      'redis-server', PERSISTENCE[persistence], hasVolumes ? '' : '--dir /tmp', needsReplica ? '--min-replicas-to-write 1 --min-replicas-max-lag 2' : '', flags,
-    ].filter((part) => part !== '').join(' '),
-  }];
+  const {
+    kind,
+    persistence,
+    hasVolumes,
+    restart,
+    replicas = 1,
+    needsReplica = false,
+    sentinels = 3,
+    downAfterMs = 2000,
+  } = settings;
+  const numbered = (prefix: string, count: number): readonly string[] =>
+    Array.from({ length: count }, (_, index) => rename(`${prefix}${index + 1}`));
+  const server = (name: string, flags = ''): Service => [
+    name,
+    {
+      image: IMAGE,
+      restart,
+      ...(hasVolumes ? { volumes: [`${name}-data:/data`] } : {}),
+      command: [
+        'redis-server',
+        PERSISTENCE[persistence],
+        hasVolumes ? '' : '--dir /tmp',
+        needsReplica ? '--min-replicas-to-write 1 --min-replicas-max-lag 2' : '',
+        flags,
+      ]
+        .filter((part) => part !== '')
+        .join(' '),
+    },
+  ];
   if (kind === 'cluster') {
     const nodes = numbered('node', 6);
     return [
       ...nodes.map((name) => server(name, `--cluster-enabled yes --cluster-node-timeout ${downAfterMs}`)),
-      [rename('create'), { image: IMAGE, command: `redis-cli --cluster create ${nodes.map((name) => `${name}:6379`).join(' ')} --cluster-replicas 1 --cluster-yes` }],
+      [
+        rename('create'),
+        {
+          image: IMAGE,
+          command: `redis-cli --cluster create ${nodes.map((name) => `${name}:6379`).join(' ')} --cluster-replicas 1 --cluster-yes`,
+        },
+      ],
     ];
   }
   const main = rename('main');
   const configuration = [
-    'resolve-hostnames yes', `monitor shop ${main} 6379 ${Math.min(2, sentinels)}`, `down-after-milliseconds shop ${downAfterMs}`, 'failover-timeout shop 4000',
-  ].map((line) => `sentinel ${line}\n`).join('');
-  const command = ['sh', '-c', `cat > /tmp/sentinel.conf <<END\n${configuration}END\nexec redis-sentinel /tmp/sentinel.conf`];
+    'resolve-hostnames yes',
+    `monitor shop ${main} 6379 ${Math.min(2, sentinels)}`,
+    `down-after-milliseconds shop ${downAfterMs}`,
+    'failover-timeout shop 4000',
+  ]
+    .map((line) => `sentinel ${line}\n`)
+    .join('');
+  const command = [
+    'sh',
+    '-c',
+    `cat > /tmp/sentinel.conf <<END\n${configuration}END\nexec redis-sentinel /tmp/sentinel.conf`,
+  ];
   return [
-    server(main), ...numbered('copy', kind === 'standalone' ? 0 : replicas).map((name) => server(name, `--replicaof ${main} 6379`)),
-    ...numbered('watch', kind === 'sentinel' ? sentinels : 0).map((name): Service => [name, { image: IMAGE, restart, command: [...command] }]),
+    server(main),
+    ...numbered('copy', kind === 'standalone' ? 0 : replicas).map((name) => server(name, `--replicaof ${main} 6379`)),
+    ...numbered('watch', kind === 'sentinel' ? sentinels : 0).map((name): Service => [
+      name,
+      { image: IMAGE, restart, command: [...command] },
+    ]),
   ];
 };

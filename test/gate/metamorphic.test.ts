@@ -3,7 +3,12 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type CellOutcome, runCheckCell } from '../../scenarios/check/cellRun.ts';
-import { type CheckDeploymentOptions, type CheckRunner, type DeploymentCheck, checkDeployment } from '../../scenarios/check/checkDeployment.ts';
+import {
+  type CheckDeploymentOptions,
+  type CheckRunner,
+  type DeploymentCheck,
+  checkDeployment,
+} from '../../scenarios/check/checkDeployment.ts';
 import type { DeploymentFile } from '../../sim/index.ts';
 import { countOf, shareOf } from '../support/shares.ts';
 import { type Settings, anySettings, composeFile, sampled } from './deployments.ts';
@@ -31,8 +36,25 @@ class Runs {
   }
 }
 
-const LOSS_REQUIREMENTS = ['lost<=0%', 'lost<=1%', 'lost<=30%', 'lost<=99%', 'rpo<=0s', 'rpo<=1s', 'rpo<=10s', 'rpo<=60m'];
-const REQUIREMENTS = [...LOSS_REQUIREMENTS, 'rto<=100ms', 'rto<=1s', 'rto<=60s', 'survives=1process', 'survives=1machine', 'survives=1failure,rpo<=1s'];
+const LOSS_REQUIREMENTS = [
+  'lost<=0%',
+  'lost<=1%',
+  'lost<=30%',
+  'lost<=99%',
+  'rpo<=0s',
+  'rpo<=1s',
+  'rpo<=10s',
+  'rpo<=60m',
+];
+const REQUIREMENTS = [
+  ...LOSS_REQUIREMENTS,
+  'rto<=100ms',
+  'rto<=1s',
+  'rto<=60s',
+  'survives=1process',
+  'survives=1machine',
+  'survives=1failure,rpo<=1s',
+];
 
 test('on a single server, removing persistence never turns a failed loss requirement into a met one', async () => {
   const made = new Runs();
@@ -40,71 +62,98 @@ test('on a single server, removing persistence never turns a failed loss require
   // The first example makes sure that some requirement fails with persistence.
   const lossy: Settings = { kind: 'standalone', persistence: 'rdb', hasVolumes: true, restart: 'no' };
   let failed = 0;
-  await fc.assert(fc.asyncProperty(persistent, fc.constantFrom('kill', 'replace', 'power', 'pause'), fc.integer({ min: 1, max: 1000 }), async (settings, only, firstSeed) => {
-    for (const require of LOSS_REQUIREMENTS) {
-      const isMet = async (change: Partial<Settings>): Promise<boolean> => (await made.check(composeFile({ ...settings, ...change }), { only, firstSeed, require })).ok;
-      if (await isMet({})) continue;
-      failed++;
-      expect([await isMet({ persistence: 'none' }), await isMet({ hasVolumes: false })], require).toEqual([false, false]);
-    }
-  }), { ...sampled('persistence', 10, 2), examples: [[lossy, 'kill', 1]] });
+  await fc.assert(
+    fc.asyncProperty(
+      persistent,
+      fc.constantFrom('kill', 'replace', 'power', 'pause'),
+      fc.integer({ min: 1, max: 1000 }),
+      async (settings, only, firstSeed) => {
+        for (const require of LOSS_REQUIREMENTS) {
+          const isMet = async (change: Partial<Settings>): Promise<boolean> =>
+            (await made.check(composeFile({ ...settings, ...change }), { only, firstSeed, require })).ok;
+          if (await isMet({})) continue;
+          failed++;
+          expect([await isMet({ persistence: 'none' }), await isMet({ hasVolumes: false })], require).toEqual([
+            false,
+            false,
+          ]);
+        }
+      },
+    ),
+    { ...sampled('persistence', 10, 2), examples: [[lossy, 'kill', 1]] },
+  );
   expect(failed).toBeGreaterThan(0);
 });
 
 describe.each(shareOf(['standalone', 'replication'] as const))('of a %s deployment', (kind) => {
   test('a smaller budget never turns a failure into a pass', async () => {
-    await fc.assert(fc.asyncProperty(anySettings(kind), async (settings) => {
-      const made = new Runs();
-      const file = composeFile(settings);
-      const verdicts = new Set<boolean>();
-      for (const require of [...REQUIREMENTS, 'lost<=100%']) {
-        const options = { only: 'main/', seeds: kind === 'standalone' ? countOf(2, 1) : 1, require };
-        const { ok } = await made.check(file, options);
-        const all = made.asked;
-        const passes: boolean[] = [];
-        for (let budget = 0; budget < all; budget++) {
-          const partial = await made.check(file, options, budget);
-          passes.push(partial.ok);
-          expect(partial.report.outcome.data.measured, `loss after ${budget} of ${all} runs`).toBe(false);
+    await fc.assert(
+      fc.asyncProperty(anySettings(kind), async (settings) => {
+        const made = new Runs();
+        const file = composeFile(settings);
+        const verdicts = new Set<boolean>();
+        for (const require of [...REQUIREMENTS, 'lost<=100%']) {
+          const options = { only: 'main/', seeds: kind === 'standalone' ? countOf(2, 1) : 1, require };
+          const { ok } = await made.check(file, options);
+          const all = made.asked;
+          const passes: boolean[] = [];
+          for (let budget = 0; budget < all; budget++) {
+            const partial = await made.check(file, options, budget);
+            passes.push(partial.ok);
+            expect(partial.report.outcome.data.measured, `loss after ${budget} of ${all} runs`).toBe(false);
+          }
+          passes.push(ok);
+          verdicts.add(ok);
+          expect(passes, require).toEqual(passes.toSorted());
         }
-        passes.push(ok);
-        verdicts.add(ok);
-        expect(passes, require).toEqual(passes.toSorted());
-      }
-      expect(verdicts.size, 'some requirements are met, and some are not').toBe(2);
-    }), sampled(`budget of ${kind}`, 1, 1));
+        expect(verdicts.size, 'some requirements are met, and some are not').toBe(2);
+      }),
+      sampled(`budget of ${kind}`, 1, 1),
+    );
   });
 });
 
 /** They sort in another order than the original names, and say the opposite of what the services are. */
-const misleading = (name: string): string => name.replace('main', 'z-replica').replace('copy', 'primary').replace('watch', 'app').replace(/node(\d)/, (_, digit: string) => `n${9 - Number(digit)}`);
+const misleading = (name: string): string =>
+  name
+    .replace('main', 'z-replica')
+    .replace('copy', 'primary')
+    .replace('watch', 'app')
+    .replace(/node(\d)/, (_, digit: string) => `n${9 - Number(digit)}`);
 
 describe.each(shareOf(['replication', 'sentinel', 'cluster'] as const))('in a %s deployment', (kind) => {
   test('renaming and reordering the services changes no verdict on which all seeds agree', async () => {
     const faults = fc.constantFrom('kill', 'pause', 'restart', 'replace', 'power', 'partition-with-clients');
     const order = fc.shuffledSubarray([0, 1, 2, 3, 4, 5, 6], { minLength: 7 });
     let compared = 0;
-    await fc.assert(fc.asyncProperty(anySettings(kind), faults, order, async (settings, fault, places) => {
-      const made = new Runs();
-      const primary = kind === 'cluster' ? 'node1' : 'main';
-      /** For each requirement its verdict, or null if the seeds disagree. */
-      const verdictsOf = async (file: DeploymentFile, name: string): Promise<readonly (boolean | null)[]> => {
-        const verdicts: (boolean | null)[] = [];
-        for (const require of ROBUST_REQUIREMENTS) {
-          const oks = new Set<boolean>();
-          for (const firstSeed of [1, 2]) oks.add((await made.check(file, { only: `${name}/${fault}`, firstSeed, require, withinMs: 20_000 })).ok);
-          verdicts.push(oks.size === 1 ? oks.has(true) : null);
+    await fc.assert(
+      fc.asyncProperty(anySettings(kind), faults, order, async (settings, fault, places) => {
+        const made = new Runs();
+        const primary = kind === 'cluster' ? 'node1' : 'main';
+        /** For each requirement its verdict, or null if the seeds disagree. */
+        const verdictsOf = async (file: DeploymentFile, name: string): Promise<readonly (boolean | null)[]> => {
+          const verdicts: (boolean | null)[] = [];
+          for (const require of ROBUST_REQUIREMENTS) {
+            const oks = new Set<boolean>();
+            for (const firstSeed of [1, 2])
+              oks.add((await made.check(file, { only: `${name}/${fault}`, firstSeed, require, withinMs: 20_000 })).ok);
+            verdicts.push(oks.size === 1 ? oks.has(true) : null);
+          }
+          return verdicts;
+        };
+        const before = await verdictsOf(composeFile(settings), primary);
+        const after = await verdictsOf(
+          composeFile(settings, misleading, (services) => places.flatMap((place) => services.slice(place, place + 1))),
+          misleading(primary),
+        );
+        for (const [index, require] of ROBUST_REQUIREMENTS.entries()) {
+          if (before[index] === null || after[index] === null) continue;
+          compared++;
+          expect(after[index], require).toBe(before[index]);
         }
-        return verdicts;
-      };
-      const before = await verdictsOf(composeFile(settings), primary);
-      const after = await verdictsOf(composeFile(settings, misleading, (services) => places.flatMap((place) => services.slice(place, place + 1))), misleading(primary));
-      for (const [index, require] of ROBUST_REQUIREMENTS.entries()) {
-        if (before[index] === null || after[index] === null) continue;
-        compared++;
-        expect(after[index], require).toBe(before[index]);
-      }
-    }), sampled(`names of ${kind}`, 2, 1));
+      }),
+      sampled(`names of ${kind}`, 2, 1),
+    );
     expect(compared).toBeGreaterThan(0);
   });
 });
@@ -112,9 +161,15 @@ describe.each(shareOf(['replication', 'sentinel', 'cluster'] as const))('in a %s
 /** Two seeds can agree by chance on whether one write is lost, but not on these. */
 const ROBUST_REQUIREMENTS = ['survives=1failure', 'rto<=1500ms', 'rto<=19s', 'rpo<=15s', 'lost<=50%'];
 
-describe.each(shareOf([
-  ['one-host.compose.yaml', 'main/partition-with', 'isolated'], ['unknown-writes.compose.yaml', 'kill', 'dataset'],
-], 0))('%s', (name, only, extent) => {
+describe.each(
+  shareOf(
+    [
+      ['one-host.compose.yaml', 'main/partition-with', 'isolated'],
+      ['unknown-writes.compose.yaml', 'kill', 'dataset'],
+    ],
+    0,
+  ),
+)('%s', (name, only, extent) => {
   test('what is lost does not depend on how long the fault lasts', async () => {
     const file = { file: name, text: readFileSync(`test/gate/cases/${name}`, 'utf8') };
     for (const withinMs of [20_000, 120_000]) {

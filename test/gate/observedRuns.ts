@@ -4,7 +4,12 @@ import { fileURLToPath } from 'node:url';
 import { transformWithOxc } from 'vite';
 import { runCheckCell } from '../../scenarios/check/cellRun.ts';
 import { STRIKE_MS } from '../../scenarios/check/cellScenario.ts';
-import { type CheckDeploymentOptions, type CheckRunner, type DeploymentCheck, checkDeployment } from '../../scenarios/check/checkDeployment.ts';
+import {
+  type CheckDeploymentOptions,
+  type CheckRunner,
+  type DeploymentCheck,
+  checkDeployment,
+} from '../../scenarios/check/checkDeployment.ts';
 import type { DeploymentFile, ResolvedScenario } from '../../sim/index.ts';
 import type { Programs } from '../support/appRun.ts';
 import { type Said, faultline } from '../support/programs.ts';
@@ -24,26 +29,45 @@ export const observedCheck = async (file: DeploymentFile, options: CheckDeployme
       const { scenario, writers } = withWriters(job.scenario);
       const seen = noObservations();
       done(index, runCheckCell(scenario, job.seed, phase === 'faults' ? observers(writers, seen) : []));
-      if (phase === 'faults') truths.set(scenario.name.slice(`${scenario.topology.name}: `.length), truthOf(seen, writers, STRIKE_MS, scenario.durationMs));
+      if (phase === 'faults')
+        truths.set(
+          scenario.name.slice(`${scenario.topology.name}: `.length),
+          truthOf(seen, writers, STRIKE_MS, scenario.durationMs),
+        );
       // Vitest's worker must reply to its parent during a long check.
       await new Promise(setImmediate);
     }
   };
-  return { ...await checkDeployment([file], { ...options, seeds: 1, findings: false, runner }), truths };
+  return { ...(await checkDeployment([file], { ...options, seeds: 1, findings: false, runner })), truths };
 };
 
 /** Calls the command with `words` and the oracle's witness as a module. `scenario` is what those words run. */
 export const witnessedCommand = async (
-  { write }: Programs, words: readonly string[], { workload, durationMs }: ResolvedScenario, faultMs: number,
+  { write }: Programs,
+  words: readonly string[],
+  { workload, durationMs }: ResolvedScenario,
+  faultMs: number,
 ): Promise<Said & { readonly truth: Truth }> => {
   const source = fileURLToPath(new URL('./observers.ts', import.meta.url));
   const result = write('observations.json', '');
-  const said = faultline(...words, '--module', write('witness.mjs', `${(await transformWithOxc(readFileSync(source, 'utf8'), source)).code}
+  const said = faultline(
+    ...words,
+    '--module',
+    write(
+      'witness.mjs',
+      `${(await transformWithOxc(readFileSync(source, 'utf8'), source)).code}
     import { writeFileSync } from 'node:fs';
     const seen = noObservations();
     export const workload = witness(seen);
-    process.on('exit', () => writeFileSync(${JSON.stringify(result)}, JSON.stringify(seen)));`));
+    process.on('exit', () => writeFileSync(${JSON.stringify(result)}, JSON.stringify(seen)));`,
+    ),
+  );
   if (said.errors !== '') throw new Error(said.errors);
-  const writers = workload.clients.filter(({ kind }) => kind === 'setAdd').map(({ name, zone }) => ({ name, zone, twins: [name], isCutOff: false }));
-  return { ...said, truth: truthOf(JSON.parse(readFileSync(result, 'utf8')) as Observations, writers, faultMs, durationMs) };
+  const writers = workload.clients
+    .filter(({ kind }) => kind === 'setAdd')
+    .map(({ name, zone }) => ({ name, zone, twins: [name], isCutOff: false }));
+  return {
+    ...said,
+    truth: truthOf(JSON.parse(readFileSync(result, 'utf8')) as Observations, writers, faultMs, durationMs),
+  };
 };

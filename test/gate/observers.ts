@@ -1,6 +1,7 @@
 /**
- * The oracle's clients. Writers SET unique keys and record each reply. A reader asks every server for INFO replication once a second, and
- * reads all keys back at the end. They send raw commands, which the write ledger does not follow, and they draw no conclusions.
+ * The oracle's clients. Writers SET unique keys and record each reply. A reader asks every server for INFO replication
+ * once a second, and reads all keys back at the end. They send raw commands, which the write ledger does not follow,
+ * and they draw no conclusions.
  *
  * This file imports only types, so that the command can load it with `--module`.
  */
@@ -57,30 +58,55 @@ export const noObservations = (): Observations => ({ writes: [], polls: [], read
 
 /** One workload for each writer, and one for the reader. */
 export const observers = (writers: readonly Writer[], seen: Observations): readonly WorkloadFactory[] => [
-  ...writers.map(({ name, zone }): WorkloadFactory => (context) => ({ name, zone, program: (host) => write(new Session(context, host), name, seen) })),
-  (context) => ({ name: 'oracle-reader', zone: writers[0]?.zone ?? 'zone-a', program: (host) => {
-    const session = new Session(context, host);
-    poll(session, seen);
-    for (const endMs of [session.endMs, session.endMs + context.scenario.settlingMs]) session.after(endMs - READ_MS - session.now(), () => readBack(session, seen));
-  } }),
+  ...writers.map(({ name, zone }): WorkloadFactory => (context) => ({
+    name,
+    zone,
+    program: (host) => write(new Session(context, host), name, seen),
+  })),
+  (context) => ({
+    name: 'oracle-reader',
+    zone: writers[0]?.zone ?? 'zone-a',
+    program: (host) => {
+      const session = new Session(context, host);
+      poll(session, seen);
+      for (const endMs of [session.endMs, session.endMs + context.scenario.settlingMs])
+        session.after(endMs - READ_MS - session.now(), () => readBack(session, seen));
+    },
+  }),
 ];
 
 /**
- * For a run that more writes would change. It writes nothing, and takes the replies to the SADDs of the built-in clients from their history.
- * It reads their sets back itself.
+ * For a run that more writes would change. It writes nothing, and takes the replies to the SADDs of the built-in
+ * clients from their history. It reads their sets back itself.
  */
-export const witness = (seen: Observations): WorkloadFactory => (context) => ({ name: 'oracle-reader', zone: 'zone-a', program: (host) => {
-  const session = new Session(context, host);
-  poll(session, seen);
-  session.after(session.endMs - READ_MS, () => {
-    const additions = context.recorder.history.operations.filter(({ kind }) => kind === 'setAdd');
-    const members: string[] = [];
-    seen.reads.push({ all: members });
-    seen.writes.push(...additions.map(({ client, token, invokedAt, completedAt, outcome }) => (
-      { writer: client, shard: 'all', key: token, sentMs: invokedAt / 1000, repliedMs: (completedAt ?? invokedAt) / 1000, isAcknowledged: outcome === 'ok' })));
-    session.sender()(['SUNION', ...new Set(additions.map(({ key }) => key))], ({ reply }) => members.push(...reply as readonly string[]));
+export const witness =
+  (seen: Observations): WorkloadFactory =>
+  (context) => ({
+    name: 'oracle-reader',
+    zone: 'zone-a',
+    program: (host) => {
+      const session = new Session(context, host);
+      poll(session, seen);
+      session.after(session.endMs - READ_MS, () => {
+        const additions = context.recorder.history.operations.filter(({ kind }) => kind === 'setAdd');
+        const members: string[] = [];
+        seen.reads.push({ all: members });
+        seen.writes.push(
+          ...additions.map(({ client, token, invokedAt, completedAt, outcome }) => ({
+            writer: client,
+            shard: 'all',
+            key: token,
+            sentMs: invokedAt / 1000,
+            repliedMs: (completedAt ?? invokedAt) / 1000,
+            isAcknowledged: outcome === 'ok',
+          })),
+        );
+        session.sender()(['SUNION', ...new Set(additions.map(({ key }) => key))], ({ reply }) =>
+          members.push(...(reply as readonly string[])),
+        );
+      });
+    },
   });
-} });
 
 type Send = (words: readonly string[], replied: (answer: OwnAnswer) => void) => void;
 
@@ -126,7 +152,9 @@ const write = (session: Session, writer: string, { writes }: Observations): void
       const sentMs = session.now();
       if (sentMs >= session.endMs - READ_MS - TIMEOUT_MS) return;
       const key = `{${shard}}${writer}:${count}`;
-      send(['SET', key, '1'], ({ outcome }) => writes.push({ writer, shard, key, sentMs, repliedMs: session.now(), isAcknowledged: outcome === 'ok' }));
+      send(['SET', key, '1'], ({ outcome }) =>
+        writes.push({ writer, shard, key, sentMs, repliedMs: session.now(), isAcknowledged: outcome === 'ok' }),
+      );
       session.after(session.isRecoveryPhase ? POLL_MS : WRITE_MS, () => next(count + 1));
     };
     next(0);
@@ -135,19 +163,29 @@ const write = (session: Session, writer: string, { writes }: Observations): void
 
 const poll = (session: Session, { polls }: Observations): void => {
   const { processes, machines } = session.context.scenario.topology;
-  const servers = processes.filter(({ kind }) => kind === 'redis').map(({ name, machine, port, directives }) => {
-    // A new pod has another address. A plan may point the name of any other server elsewhere.
-    const { address, pod } = machines.find((one) => one.name === machine) ?? {};
-    const password = directives.findLast(([directive]) => directive === 'requirepass')?.[1];
-    return { name, send: session.sender({ to: { server: `${pod === undefined ? address : name}:${port}`, ...(password ? { password } : {}) } }) };
-  });
+  const servers = processes
+    .filter(({ kind }) => kind === 'redis')
+    .map(({ name, machine, port, directives }) => {
+      // A new pod has another address. A plan may point the name of any other server elsewhere.
+      const { address, pod } = machines.find((one) => one.name === machine) ?? {};
+      const password = directives.findLast(([directive]) => directive === 'requirepass')?.[1];
+      return {
+        name,
+        send: session.sender({
+          to: { server: `${pod === undefined ? address : name}:${port}`, ...(password ? { password } : {}) },
+        }),
+      };
+    });
   const next = (): void => {
     if (session.now() >= session.endMs - TIMEOUT_MS) return;
     const replies: Poll = { atMs: session.now(), servers: {} };
     polls.push(replies);
     for (const { name, send } of servers) {
       send(['INFO', 'replication'], ({ reply }) => {
-        if (typeof reply === 'string') replies.servers[name] = Object.fromEntries(reply.split('\r\n').map((line) => line.split(':', 2) as [string, string]));
+        if (typeof reply === 'string')
+          replies.servers[name] = Object.fromEntries(
+            reply.split('\r\n').map((line) => line.split(':', 2) as [string, string]),
+          );
       });
     }
     session.after(POLL_MS, next);

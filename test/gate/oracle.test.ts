@@ -1,4 +1,7 @@
-/** Summaries, JSON and exit statuses agree with the naive oracle: over generated deployments and faults, and for `npm start`. */
+/**
+ * Summaries, JSON and exit statuses agree with the naive oracle: over generated deployments and faults, and for `npm
+ * start`.
+ */
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -13,7 +16,14 @@ import type { RunOutcome } from '../../sim/outcome/outcome.ts';
 import { programs } from '../support/appRun.ts';
 import { faultline } from '../support/programs.ts';
 import { isSlow, shareOf } from '../support/shares.ts';
-import { LOSS_TOLERANCE_MS, checkDisagreements, isSlight, runDisagreements, runTextDisagreements, textOf } from './agreement.ts';
+import {
+  LOSS_TOLERANCE_MS,
+  checkDisagreements,
+  isSlight,
+  runDisagreements,
+  runTextDisagreements,
+  textOf,
+} from './agreement.ts';
 import { type Settings, anySettings, composeFile, sampled } from './deployments.ts';
 import { observedCheck, witnessedCommand } from './observedRuns.ts';
 import { noObservations, observers } from './observers.ts';
@@ -33,60 +43,111 @@ interface Case {
 }
 
 /** Three of four faults hit a primary. */
-const anyCase = (kind: Settings['kind']): fc.Arbitrary<Case> => anySettings(kind).chain((settings) => {
-  const file = composeFile(settings);
-  const topology = loadDeployment({ files: [file], place: null }, {});
-  const cells = singleFailures(topology);
-  const severe = cells.filter(({ name }) => /^(?:main|node[123]|docker-host)\//.test(name));
-  return fc.record({ cell: fc.oneof({ arbitrary: fc.constantFrom(...severe), weight: 3 }, fc.constantFrom(...cells)), seed: fc.integer({ min: 1, max: 1000 }) })
-    .map((drawn) => ({ file, topology, ...drawn, [fc.toStringMethod]: () => `${drawn.cell.name}, seed ${drawn.seed}, of ${JSON.stringify(settings)}` }));
-});
+const anyCase = (kind: Settings['kind']): fc.Arbitrary<Case> =>
+  anySettings(kind).chain((settings) => {
+    const file = composeFile(settings);
+    const topology = loadDeployment({ files: [file], place: null }, {});
+    const cells = singleFailures(topology);
+    const severe = cells.filter(({ name }) => /^(?:main|node[123]|docker-host)\//.test(name));
+    return fc
+      .record({
+        cell: fc.oneof({ arbitrary: fc.constantFrom(...severe), weight: 3 }, fc.constantFrom(...cells)),
+        seed: fc.integer({ min: 1, max: 1000 }),
+      })
+      .map((drawn) => ({
+        file,
+        topology,
+        ...drawn,
+        [fc.toStringMethod]: () => `${drawn.cell.name}, seed ${drawn.seed}, of ${JSON.stringify(settings)}`,
+      }));
+  });
 
 describe.each(KINDS)('a generated %s deployment', (kind) => {
   test('has the outcome and the summary that the oracle sees in the same run', () => {
-    fc.assert(fc.property(anyCase(kind), ({ topology, cell, seed }) => {
-      const { scenario, writers } = withWriters(cellScenario(topology, cell, WITHIN_MS));
-      const seen = noObservations();
-      const outcome = runScenario(scenario, seed, { workloads: observers(writers, seen) }).outcome as RunOutcome;
-      const truth = truthOf(seen, writers, STRIKE_MS, scenario.durationMs);
-      expect([...runDisagreements(outcome, truth), ...runTextDisagreements(textOf(outcome), truth)]).toEqual([]);
-    }), sampled(kind, 8, 1));
+    fc.assert(
+      fc.property(anyCase(kind), ({ topology, cell, seed }) => {
+        const { scenario, writers } = withWriters(cellScenario(topology, cell, WITHIN_MS));
+        const seen = noObservations();
+        const outcome = runScenario(scenario, seed, { workloads: observers(writers, seen) }).outcome as RunOutcome;
+        const truth = truthOf(seen, writers, STRIKE_MS, scenario.durationMs);
+        expect([...runDisagreements(outcome, truth), ...runTextDisagreements(textOf(outcome), truth)]).toEqual([]);
+      }),
+      sampled(kind, 8, 1),
+    );
   });
 });
 
 describe.each(shareOf(KINDS))('check of a generated %s deployment', (kind) => {
   test('exits with 0 exactly if the oracle sees the requirement met', async () => {
-    await fc.assert(fc.asyncProperty(anyCase(kind), fc.constantFrom(...REQUIREMENTS), async ({ file, cell, seed }, { text, isMet }) => {
-      const observed = await observedCheck(file, { only: cell.name, firstSeed: seed, withinMs: WITHIN_MS, require: text });
-      expect(checkDisagreements(observed)).toEqual([]);
-      const verdicts = [...observed.truths.values()].map(isMet);
-      // A bound on downtime alone does not apply to the Docker host.
-      fc.pre(!verdicts.includes(null) && !(cell.name.startsWith('docker-host') && text.startsWith('rto')));
-      const isOk = verdicts.every(Boolean);
-      expect(observed.ok).toBe(isOk);
-      const { status, out } = faultline('check', scratch.write(file.file, file.text), '--only', cell.name, '--seed', String(seed), '--within', `${WITHIN_MS / 1000}s`,
-        '--require', text, '--seeds', '1', '--no-findings', '--workers', '1', '--json');
-      const report = JSON.parse(out) as CheckReport & { readonly ok: boolean };
-      expect({ status, ok: report.ok }).toEqual({ status: isOk ? 0 : 1, ok: isOk });
-      expect(report.faults.map(({ cell: name, recovered }) => [name, recovered === 1]).sort())
-        .toEqual([...observed.truths].map(([name, { service }]) => [name, service.recovery === 'recovered']).sort());
-    }), sampled(`check of ${kind}`, 2, 1));
+    await fc.assert(
+      fc.asyncProperty(
+        anyCase(kind),
+        fc.constantFrom(...REQUIREMENTS),
+        async ({ file, cell, seed }, { text, isMet }) => {
+          const observed = await observedCheck(file, {
+            only: cell.name,
+            firstSeed: seed,
+            withinMs: WITHIN_MS,
+            require: text,
+          });
+          expect(checkDisagreements(observed)).toEqual([]);
+          const verdicts = [...observed.truths.values()].map(isMet);
+          // A bound on downtime alone does not apply to the Docker host.
+          fc.pre(!verdicts.includes(null) && !(cell.name.startsWith('docker-host') && text.startsWith('rto')));
+          const isOk = verdicts.every(Boolean);
+          expect(observed.ok).toBe(isOk);
+          const { status, out } = faultline(
+            'check',
+            scratch.write(file.file, file.text),
+            '--only',
+            cell.name,
+            '--seed',
+            String(seed),
+            '--within',
+            `${WITHIN_MS / 1000}s`,
+            '--require',
+            text,
+            '--seeds',
+            '1',
+            '--no-findings',
+            '--workers',
+            '1',
+            '--json',
+          );
+          const report = JSON.parse(out) as CheckReport & { readonly ok: boolean };
+          expect({ status, ok: report.ok }).toEqual({ status: isOk ? 0 : 1, ok: isOk });
+          expect(report.faults.map(({ cell: name, recovered }) => [name, recovered === 1]).sort()).toEqual(
+            [...observed.truths].map(([name, { service }]) => [name, service.recovery === 'recovered']).sort(),
+          );
+        },
+      ),
+      sampled(`check of ${kind}`, 2, 1),
+    );
   });
 });
 
 /**
- * The command's runs do not contain the oracle's clients, so fsyncs and elections fall differently. The bounds are therefore far from what
- * these deployments reach. `isMet` returns null where chance still decides.
+ * The command's runs do not contain the oracle's clients, so fsyncs and elections fall differently. The bounds are
+ * therefore far from what these deployments reach. `isMet` returns null where chance still decides.
  */
 const REQUIREMENTS: readonly { readonly text: string; readonly isMet: (truth: Truth) => boolean | null }[] = [
   { text: 'rto<=19s', isMet: ({ service }) => service.recovery === 'recovered' },
-  { text: 'rto<=1s', isMet: ({ service: { totalMs, toleranceMs } }) => (totalMs < 1000 - toleranceMs ? true : totalMs > 1000 + toleranceMs ? false : null) },
-  { text: 'rpo<=15s', isMet: ({ loss }) => loss !== null && loss.kind !== 'dataset' && loss.kind !== 'shard' && !loss.isOngoing },
+  {
+    text: 'rto<=1s',
+    isMet: ({ service: { totalMs, toleranceMs } }) =>
+      totalMs < 1000 - toleranceMs ? true : totalMs > 1000 + toleranceMs ? false : null,
+  },
+  {
+    text: 'rpo<=15s',
+    isMet: ({ loss }) => loss !== null && loss.kind !== 'dataset' && loss.kind !== 'shard' && !loss.isOngoing,
+  },
   { text: 'lost<=0%', isMet: ({ loss }) => (loss === null || loss.spanMs > 2 * LOSS_TOLERANCE_MS ? false : null) },
 ];
 
 describe('npm start', () => {
-  const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { readonly scripts: { readonly start: string } };
+  const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as {
+    readonly scripts: { readonly start: string };
+  };
   const words = scripts.start.split(' ').slice(2);
   const scenario = resolve(findScenario(words[1] ?? '') as Scenario, readerIn(null));
   const { when } = stepsOf(scenario).find((step) => step.do === 'power') ?? {};
@@ -96,7 +157,9 @@ describe('npm start', () => {
     const { status, out, truth } = await witnessedCommand(scratch, words, scenario, faultMs);
     const plain = faultline(...words);
     expect(runTextDisagreements(plain.out, truth)).toEqual([]);
-    expect(/^Data loss: .*\nDowntime: .*$/m.exec(plain.out)?.[0], 'the witness changes nothing').toSatisfy((lines: string) => out.includes(lines));
+    expect(/^Data loss: .*\nDowntime: .*$/m.exec(plain.out)?.[0], 'the witness changes nothing').toSatisfy(
+      (lines: string) => out.includes(lines),
+    );
     expect(truth.loss === null || isSlight(truth.loss), 'the scenario is about lost writes').toBe(false);
     expect([plain.status, status]).toEqual([0, 0]);
   });

@@ -1,6 +1,6 @@
 /**
- * A naive oracle: what a run did to data, service and redundancy, concluded only from what its own clients saw (`observers.ts`) and from the
- * time of the fault. It shares no code with the write ledger or `sim/outcome`.
+ * A naive oracle: what a run did to data, service and redundancy, concluded only from what its own clients saw
+ * (`observers.ts`) and from the time of the fault. It shares no code with the write ledger or `sim/outcome`.
  */
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import { type Observations, POLL_MS, type Poll, TIMEOUT_MS, WRITE_MS, type Write, type Writer } from './observers.ts';
@@ -19,11 +19,16 @@ export interface Service {
   /** The sum of all outages, and the start of the last one. */
   readonly totalMs: number;
   readonly sinceMs: number;
-  /** How far another client's downtime may differ: at each outage, a write interval at both ends and a failed attempt to connect. */
+  /**
+   * How far another client's downtime may differ: at each outage, a write interval at both ends and a failed attempt to
+   * connect.
+   */
   readonly toleranceMs: number;
 }
 
-export type Replicas = { readonly state: 'none' | 'kept' | 'degraded' } | { readonly state: 'restored'; readonly atMs: number };
+export type Replicas =
+  | { readonly state: 'none' | 'kept' | 'degraded' }
+  | { readonly state: 'restored'; readonly atMs: number };
 
 export interface Truth {
   /** Null: some keys could not be read back. */
@@ -36,20 +41,29 @@ export interface Truth {
   readonly needsRestart: boolean;
 }
 
-/** The scenario with a writer for each place in which it has clients. A writer goes behind the same partitions as its twins. */
-export const withWriters = (scenario: ResolvedScenario): { readonly scenario: ResolvedScenario; readonly writers: readonly Writer[] } => {
+/**
+ * The scenario with a writer for each place in which it has clients. A writer goes behind the same partitions as its
+ * twins.
+ */
+export const withWriters = (
+  scenario: ResolvedScenario,
+): { readonly scenario: ResolvedScenario; readonly writers: readonly Writer[] } => {
   const steps = stepsOf(scenario);
   const partitioned = steps.flatMap(groupsOf).flat();
   const places = new Map<string, Writer>();
   for (const { name, zone } of [...scenario.workload.clients, ...scenario.workload.probes]) {
     const isCutOff = partitioned.includes(name);
     const place = `oracle-${zone}${isCutOff ? '-cut-off' : ''}`;
-    places.set(place, { name: place, zone, isCutOff, twins: [...places.get(place)?.twins ?? [], name] });
+    places.set(place, { name: place, zone, isCutOff, twins: [...(places.get(place)?.twins ?? []), name] });
   }
   const writers = [...places.values()];
-  const widened = (group: readonly string[]): readonly string[] =>
-    [...group, ...writers.filter(({ twins }) => twins.some((twin) => group.includes(twin))).map(({ name }) => name)];
-  const plan = steps.map((step) => (groupsOf(step).length === 0 ? step : { ...step, with: { ...step.with, groups: groupsOf(step).map(widened) } }));
+  const widened = (group: readonly string[]): readonly string[] => [
+    ...group,
+    ...writers.filter(({ twins }) => twins.some((twin) => group.includes(twin))).map(({ name }) => name),
+  ];
+  const plan = steps.map((step) =>
+    groupsOf(step).length === 0 ? step : { ...step, with: { ...step.with, groups: groupsOf(step).map(widened) } },
+  );
   return { scenario: { ...scenario, plan }, writers };
 };
 
@@ -58,33 +72,62 @@ export const stepsOf = ({ name, plan }: ResolvedScenario): readonly PlanEntry[] 
   return plan as readonly PlanEntry[];
 };
 
-const groupsOf = (step: PlanEntry): readonly (readonly string[])[] => (step.with?.['groups'] ?? []) as readonly (readonly string[])[];
+const groupsOf = (step: PlanEntry): readonly (readonly string[])[] =>
+  (step.with?.['groups'] ?? []) as readonly (readonly string[])[];
 
 /** `faultMs`: when the fault was injected. `repairMs`: when the recovery phase began. */
-export const truthOf = ({ writes, polls, reads }: Observations, writers: readonly Writer[], faultMs: number, repairMs: number): Truth => {
+export const truthOf = (
+  { writes, polls, reads }: Observations,
+  writers: readonly Writer[],
+  faultMs: number,
+  repairMs: number,
+): Truth => {
   const shards = [...new Set(writes.map(({ shard }) => shard))];
   const [first = {}, last = first] = reads;
   const found = new Set(Object.values(last).flat());
   const isLost = ({ isAcknowledged, shard, key }: Write): boolean => isAcknowledged && shard in last && !found.has(key);
-  const wiped = shards.filter((shard) => writes.filter((one) => one.shard === shard && one.isAcknowledged && one.repliedMs < faultMs).every(isLost));
+  const wiped = shards.filter((shard) =>
+    writes.filter((one) => one.shard === shard && one.isAcknowledged && one.repliedMs < faultMs).every(isLost),
+  );
   // What a crash destroys was service until then. A shard that lost everything crashed after its last lost write.
   const isDiscarded = (one: Write): boolean => isLost(one) && one.sentMs > faultMs && !wiped.includes(one.shard);
   const lost = writes.filter((one) => isLost(one) && one.sentMs < repairMs);
   const times = lost.map(({ repliedMs }) => repliedMs);
   const loss: Loss = {
-    kind: lost.length === 0 ? 'none' : wiped.length === shards.length ? 'dataset' : wiped.length > 0 ? 'shard' : lost.some(isDiscarded) ? 'discarded' : 'tail',
+    kind:
+      lost.length === 0
+        ? 'none'
+        : wiped.length === shards.length
+          ? 'dataset'
+          : wiped.length > 0
+            ? 'shard'
+            : lost.some(isDiscarded)
+              ? 'discarded'
+              : 'tail',
     spanMs: lost.length === 0 ? 0 : Math.max(...times) - Math.min(...times),
     isOngoing: lost.some(({ sentMs }) => sentMs >= repairMs - WRITE_MS),
   };
   const served = writers.map((writer) => {
-    const lanes = shards.map((shard) => writes.filter((one) => one.writer === writer.name && one.shard === shard).sort((left, right) => left.sentMs - right.sentMs));
+    const lanes = shards.map((shard) =>
+      writes
+        .filter((one) => one.writer === writer.name && one.shard === shard)
+        .sort((left, right) => left.sentMs - right.sentMs),
+    );
     return { ...writer, ...serviceOf(lanes, (one) => one.isAcknowledged && !isDiscarded(one), repairMs) };
   });
-  const [service] = served.filter(({ isCutOff }) => !isCutOff)
-    .sort((left, right) => RECOVERIES.indexOf(right.recovery) - RECOVERIES.indexOf(left.recovery) || right.totalMs - left.totalMs);
-  if (service === undefined || !writes.some((one) => one.isAcknowledged && one.repliedMs < faultMs)) throw new Error('the oracle was not served before the fault');
+  const [service] = served
+    .filter(({ isCutOff }) => !isCutOff)
+    .sort(
+      (left, right) =>
+        RECOVERIES.indexOf(right.recovery) - RECOVERIES.indexOf(left.recovery) || right.totalMs - left.totalMs,
+    );
+  if (service === undefined || !writes.some((one) => one.isAcknowledged && one.repliedMs < faultMs))
+    throw new Error('the oracle was not served before the fault');
   return {
-    loss: shards.every((shard) => shard in last) ? loss : null, service, writers: served, replicas: replicasOf(polls, shards.length, faultMs),
+    loss: shards.every((shard) => shard in last) ? loss : null,
+    service,
+    writers: served,
+    replicas: replicasOf(polls, shards.length, faultMs),
     needsRestart: !shards.every((shard) => shard in first),
   };
 };
@@ -97,10 +140,16 @@ interface Outage {
 }
 
 /** `lanes`: the writes to each shard, in order. A writer has no service while any shard has none. */
-const serviceOf = (lanes: readonly (readonly Write[])[], isService: (write: Write) => boolean, repairMs: number): Service => {
+const serviceOf = (
+  lanes: readonly (readonly Write[])[],
+  isService: (write: Write) => boolean,
+  repairMs: number,
+): Service => {
   const started = lanes.map((lane) => lane.slice(lane.findIndex(({ isAcknowledged }) => isAcknowledged) + 1));
   const outages: Outage[] = [];
-  for (const outage of started.flatMap((lane) => outagesOf(lane, isService)).sort((left, right) => left.fromMs - right.fromMs)) {
+  for (const outage of started
+    .flatMap((lane) => outagesOf(lane, isService))
+    .sort((left, right) => left.fromMs - right.fromMs)) {
     const previous = outages.at(-1);
     if (previous !== undefined && outage.fromMs <= previous.toMs) previous.toMs = Math.max(previous.toMs, outage.toMs);
     else outages.push(outage);
@@ -108,12 +157,22 @@ const serviceOf = (lanes: readonly (readonly Write[])[], isService: (write: Writ
   // An outage that begins in the recovery phase is caused by the repair, when the scenario's clients have stopped.
   const counted = outages.filter(({ fromMs, toMs }) => fromMs < repairMs || toMs === Infinity);
   const { fromMs = 0, toMs = 0 } = counted.at(-1) ?? {};
-  const waitMs = Math.min(TIMEOUT_MS, Math.max(...started.flat().filter(({ sentMs }) => sentMs < repairMs).map(({ sentMs, repliedMs }) => repliedMs - sentMs)));
+  const waitMs = Math.min(
+    TIMEOUT_MS,
+    Math.max(
+      ...started
+        .flat()
+        .filter(({ sentMs }) => sentMs < repairMs)
+        .map(({ sentMs, repliedMs }) => repliedMs - sentMs),
+    ),
+  );
   // A client of a cluster can wait for a dead node twice: for its slot map, and to write.
   const attempts = lanes.length > 1 ? 2 : 1;
   return {
-    recovery: toMs === Infinity ? 'never' : toMs > repairMs ? 'afterRepair' : 'recovered', sinceMs: fromMs,
-    totalMs: counted.reduce((sum, outage) => sum + outage.toMs - outage.fromMs, 0), toleranceMs: Math.max(1, counted.length) * (2 * WRITE_MS + attempts * waitMs),
+    recovery: toMs === Infinity ? 'never' : toMs > repairMs ? 'afterRepair' : 'recovered',
+    sinceMs: fromMs,
+    totalMs: counted.reduce((sum, outage) => sum + outage.toMs - outage.fromMs, 0),
+    toleranceMs: Math.max(1, counted.length) * (2 * WRITE_MS + attempts * waitMs),
   };
 };
 
@@ -131,15 +190,36 @@ const outagesOf = (lane: readonly Write[], isService: (write: Write) => boolean)
 const replicasOf = (polls: readonly Poll[], shards: number, faultMs: number): Replicas => {
   const servers = Math.max(0, ...polls.map((poll) => Object.keys(poll.servers).length));
   if (servers <= shards) return { state: 'none' };
-  const lastBad = polls.findLast((poll, index) => poll.atMs > faultMs && !isInSync(poll, polls[index - 1], servers, shards));
-  return lastBad === undefined ? { state: 'kept' } : lastBad === polls.at(-1) ? { state: 'degraded' } : { state: 'restored', atMs: lastBad.atMs + POLL_MS / 2 };
+  const lastBad = polls.findLast(
+    (poll, index) => poll.atMs > faultMs && !isInSync(poll, polls[index - 1], servers, shards),
+  );
+  return lastBad === undefined
+    ? { state: 'kept' }
+    : lastBad === polls.at(-1)
+      ? { state: 'degraded' }
+      : { state: 'restored', atMs: lastBad.atMs + POLL_MS / 2 };
 };
 
 /** All servers reply, each shard has one primary, and each replica has what its primary had at the previous poll. */
 const isInSync = (poll: Poll, previous: Poll | undefined, servers: number, shards: number): boolean => {
   const infos = Object.entries(poll.servers);
   const primaries = infos.filter(([, info]) => info['role'] === 'master');
-  return infos.length === servers && primaries.length === shards && infos.every(([, info]) => info['role'] === 'master' || (
-    info['master_link_status'] === 'up' && primaries.some(([name, primary]) => primary['master_replid'] === info['master_replid']
-      && Number(info['slave_repl_offset']) >= Math.min(Number(primary['master_repl_offset']), Number(previous?.servers[name]?.['master_repl_offset'] ?? 0)))));
+  return (
+    infos.length === servers &&
+    primaries.length === shards &&
+    infos.every(
+      ([, info]) =>
+        info['role'] === 'master' ||
+        (info['master_link_status'] === 'up' &&
+          primaries.some(
+            ([name, primary]) =>
+              primary['master_replid'] === info['master_replid'] &&
+              Number(info['slave_repl_offset']) >=
+                Math.min(
+                  Number(primary['master_repl_offset']),
+                  Number(previous?.servers[name]?.['master_repl_offset'] ?? 0),
+                ),
+          )),
+    )
+  );
 };

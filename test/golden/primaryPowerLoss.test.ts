@@ -1,6 +1,7 @@
 /**
- * The story of `replication/primary-power-loss` with seed 7, as a text that a person can read and a reviewer can compare: every
- * change of role, history and synchronisation. A difference is either a bug or a change of behaviour that somebody meant; then
+ * The story of `replication/primary-power-loss` with seed 7, as a text that a person can read and a reviewer can
+ * compare: every change of role, history and synchronisation. A difference is either a bug or a change of behaviour
+ * that somebody meant; then
  *
  *     FAULTLINE_GOLDEN=write npx vitest run test/golden
  *
@@ -30,25 +31,31 @@ class Names {
 
 const line = (note: Note): string | null => {
   switch (note.kind) {
-    case 'role': return note.role === 'primary' ? 'role: primary' : `role: replica of ${note.primary}`;
-    case 'sync': return `sync: ${note.state} (${note.detail})`;
-    case 'replica': return `replica ${note.replica}: ${note.event} at ${note.offset}${note.detail === '' ? '' : ` (${note.detail})`}`;
+    case 'role':
+      return note.role === 'primary' ? 'role: primary' : `role: replica of ${note.primary}`;
+    case 'sync':
+      return `sync: ${note.state} (${note.detail})`;
+    case 'replica':
+      return `replica ${note.replica}: ${note.event} at ${note.offset}${note.detail === '' ? '' : ` (${note.detail})`}`;
     case 'history': {
       const from = note.parent === null || note.parent === note.id ? '' : ` from ${note.parent}:${note.parentOffset}`;
       return `history: ${note.reason} to ${note.id}:${note.offset}${from}`;
     }
-    default: return null;
+    default:
+      return null;
   }
 };
 
 const story = (): string => {
   const names = new Names();
   const lines: string[] = [];
-  const sink = { record: ({ kind, at, node, detail }: TraceRecord): void => {
-    const text = kind === 'note' && detail !== null ? line(detail['note'] as Note) : null;
-    const seconds = `${Math.floor(at / 1_000_000)}.${String(at % 1_000_000).padStart(6, '0')}`;
-    if (text !== null) lines.push(`${seconds.padStart(10)}  ${node.padEnd(15)}  ${names.shorten(text)}`);
-  } };
+  const sink = {
+    record: ({ kind, at, node, detail }: TraceRecord): void => {
+      const text = kind === 'note' && detail !== null ? line(detail['note'] as Note) : null;
+      const seconds = `${Math.floor(at / 1_000_000)}.${String(at % 1_000_000).padStart(6, '0')}`;
+      if (text !== null) lines.push(`${seconds.padStart(10)}  ${node.padEnd(15)}  ${names.shorten(text)}`);
+    },
+  };
   const report = runScenario(resolvedScenario('replication/primary-power-loss'), SEED, { sink });
   expect(report.failures).toEqual([]);
   return `${lines.join('\n')}\n`;

@@ -22,6 +22,10 @@ test('the page of reports shows what the main job prints', () => {
   const [shown = ''] = SHOWN.exec(text) ?? [];
   const [speed = ''] = SPEED.exec(shown) ?? [];
   const found = `${runReportText(styleFor({}), scenario, runScenario(scenario, 1)).replace(SPEED, speed)}\n`;
-  if (process.env['FAULTLINE_GOLDEN'] === 'write') writeFileSync(PAGE, text.replace(SHOWN, () => found));
+  if (process.env['FAULTLINE_GOLDEN'] === 'write')
+    writeFileSync(
+      PAGE,
+      text.replace(SHOWN, () => found),
+    );
   else expect(shown).toBe(found);
 });

@@ -1,4 +1,7 @@
-/** docs/versions.md has every difference between versions. `FAULTLINE_GOLDEN=write npx vitest run test/golden/versions.test.ts` writes them anew. */
+/**
+ * docs/versions.md has every difference between versions. `FAULTLINE_GOLDEN=write npx vitest run
+ * test/golden/versions.test.ts` writes them anew.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { CHANGES, VERSION_NAMES, versionOf } from '../../engine/versions.ts';
@@ -7,12 +10,25 @@ const PAGE = new URL('../../docs/versions.md', import.meta.url);
 const TABLE = /(<!-- changes: .* -->\n).*?(<!-- end -->)/s;
 
 const firstOf = (product: 'redis' | 'valkey', change: keyof typeof CHANGES): string =>
-  VERSION_NAMES.find((name) => versionOf(name).product === product && versionOf(name).behaviour[change])?.slice(product.length + 1) ?? '–';
+  VERSION_NAMES.find((name) => versionOf(name).product === product && versionOf(name).behaviour[change])?.slice(
+    product.length + 1,
+  ) ?? '–';
 
 test('docs/versions.md has every change', () => {
-  const rows = (Object.keys(CHANGES) as (keyof typeof CHANGES)[]).map((change) => ({ redis: firstOf('redis', change), valkey: firstOf('valkey', change), noticed: CHANGES[change].noticed }))
-    .toSorted((one, other) => `${one.redis} ${one.valkey} ${one.noticed}`.localeCompare(`${other.redis} ${other.valkey} ${other.noticed}`));
-  const table = ['| Redis | Valkey | |', '|---|---|---|', ...rows.map(({ redis, valkey, noticed }) => `| ${redis} | ${valkey} | ${noticed} |`)].join('\n');
+  const rows = (Object.keys(CHANGES) as (keyof typeof CHANGES)[])
+    .map((change) => ({
+      redis: firstOf('redis', change),
+      valkey: firstOf('valkey', change),
+      noticed: CHANGES[change].noticed,
+    }))
+    .toSorted((one, other) =>
+      `${one.redis} ${one.valkey} ${one.noticed}`.localeCompare(`${other.redis} ${other.valkey} ${other.noticed}`),
+    );
+  const table = [
+    '| Redis | Valkey | |',
+    '|---|---|---|',
+    ...rows.map(({ redis, valkey, noticed }) => `| ${redis} | ${valkey} | ${noticed} |`),
+  ].join('\n');
   const page = readFileSync(PAGE, 'utf8');
   const made = page.replace(TABLE, (_whole, head: string, end: string) => `${head}${table}\n${end}`);
   if (process.env['FAULTLINE_GOLDEN'] === 'write') writeFileSync(PAGE, made);

@@ -1,4 +1,7 @@
-/** The command as somebody types it who has installed the package: `npx faultline` in the project's folder, and the lines that it prints itself. */
+/**
+ * The command as somebody types it who has installed the package: `npx faultline` in the project's folder, and the
+ * lines that it prints itself.
+ */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,11 +30,17 @@ describe('npx faultline', () => {
   });
 
   test('checks a file, and writes a page of a run of it', () => {
-    writeFileSync(join(PROJECT, 'compose.yaml'), readFileSync(join(PROJECT, 'node_modules/faultline/scenarios/seeds/replication.compose.yaml')));
+    writeFileSync(
+      join(PROJECT, 'compose.yaml'),
+      readFileSync(join(PROJECT, 'node_modules/faultline/scenarios/seeds/replication.compose.yaml')),
+    );
     expect(type('npx faultline check compose.yaml --only redis-main/kill --seeds 1 --no-findings')).toMatchObject({
-      status: 0, out: expect.stringMatching(/redis-main +kill/) as string,
+      status: 0,
+      out: expect.stringMatching(/redis-main +kill/) as string,
     });
     expect(type('npx faultline run compose.yaml --html run.html')).toMatchObject({ status: 0 });
-    expect(readFileSync(join(PROJECT, 'run.html'), 'utf8')).toContain('<script type="application/json" id="given">{"faultline');
+    expect(readFileSync(join(PROJECT, 'run.html'), 'utf8')).toContain(
+      '<script type="application/json" id="given">{"faultline',
+    );
   });
 });

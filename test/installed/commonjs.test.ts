@@ -13,12 +13,13 @@ const INSTALL_MS = 600_000;
 describe('a service in CommonJS', () => {
   const project = join(inject('fromTarball'), '../commonjs');
 
-  const npm = (...words: readonly string[]): Promise<string> => new Promise((resolve, reject) => {
-    execFile('npm', words, { cwd: project, env: { ...process.env, NO_COLOR: '1' } }, (failure, out, errors) => {
-      if (failure === null) resolve(out + errors);
-      else reject(new Error(`${failure.message}\n${out}${errors}`));
+  const npm = (...words: readonly string[]): Promise<string> =>
+    new Promise((resolve, reject) => {
+      execFile('npm', words, { cwd: project, env: { ...process.env, NO_COLOR: '1' } }, (failure, out, errors) => {
+        if (failure === null) resolve(out + errors);
+        else reject(new Error(`${failure.message}\n${out}${errors}`));
+      });
     });
-  });
 
   beforeAll(async () => {
     cpSync(SOURCES, project, { recursive: true });
@@ -26,7 +27,7 @@ describe('a service in CommonJS', () => {
     await npm('install', '--no-save', '--no-audit', '--no-fund', inject('tarball'));
   }, INSTALL_MS);
 
-  test('compiles', async () => void await npm('run', 'types'));
+  test('compiles', async () => void (await npm('run', 'types')));
 
   test('runs under Jest', async () => {
     expect(await npm('test')).toContain('4 passed, 4 total');

@@ -1,7 +1,8 @@
 /**
- * Vitest's global setup of `npm run test:installed`: installs this package into two empty folders, from the tarball that would be published and
- * from a git URL, as npm does it for everybody. The project's own tools (Vitest, TypeScript) are linked to ours. What runs in the tests
- * besides is the installed package too: `test/support/programs.ts` looks where it is.
+ * Vitest's global setup of `npm run test:installed`: installs this package into two empty folders, from the tarball
+ * that would be published and from a git URL, as npm does it for everybody. The project's own tools (Vitest,
+ * TypeScript) are linked to ours. What runs in the tests besides is the installed package too:
+ * `test/support/programs.ts` looks where it is.
  */
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -29,9 +30,14 @@ const directory = realpathSync(mkdtempSync(join(tmpdir(), 'faultline-installed-'
 
 const run = (cwd: string, program: string, ...words: readonly string[]): string => {
   // What npm told this process about our own project is not for the npm of another one.
-  const environment = Object.entries(process.env).filter(([name]) => !/^npm_(?!config_(?:registry|cache|userconfig)$)/i.test(name));
+  const environment = Object.entries(process.env).filter(
+    ([name]) => !/^npm_(?!config_(?:registry|cache|userconfig)$)/i.test(name),
+  );
   return execFileSync(program, words, {
-    cwd, env: { ...Object.fromEntries(environment), npm_config_loglevel: 'error' }, encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'],
+    cwd,
+    env: { ...Object.fromEntries(environment), npm_config_loglevel: 'error' },
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'inherit'],
   });
 };
 
@@ -43,14 +49,28 @@ const repository = (): string => {
   }
   run(copy, 'git', 'init', '--quiet');
   run(copy, 'git', 'add', '--all');
-  run(copy, 'git', '-c', 'user.name=test', '-c', 'user.email=test@localhost', 'commit', '--quiet', '--message', 'As it is');
+  run(
+    copy,
+    'git',
+    '-c',
+    'user.name=test',
+    '-c',
+    'user.email=test@localhost',
+    'commit',
+    '--quiet',
+    '--message',
+    'As it is',
+  );
   return `git+file://${copy}`;
 };
 
 const install = (name: string, source: string): string => {
   const project = join(directory, name);
   mkdirSync(project);
-  writeFileSync(join(project, 'package.json'), JSON.stringify({ name: 'somebody-else', private: true, type: 'module' }));
+  writeFileSync(
+    join(project, 'package.json'),
+    JSON.stringify({ name: 'somebody-else', private: true, type: 'module' }),
+  );
   run(project, 'npm', 'install', '--save-dev', '--no-audit', '--no-fund', source);
   for (const owned of OWN_PACKAGES) {
     const link = join(project, 'node_modules', owned);

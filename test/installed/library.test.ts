@@ -1,6 +1,7 @@
 /**
- * The library in somebody's project: in plain JavaScript, under `node --test` and under Vitest, where the manual's example runs; its types
- * under strict TypeScript; checks and workloads as modules on several threads, and a failure as its reader sees it.
+ * The library in somebody's project: in plain JavaScript, under `node --test` and under Vitest, where the manual's
+ * example runs; its types under strict TypeScript; checks and workloads as modules on several threads, and a failure as
+ * its reader sees it.
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -41,113 +42,201 @@ describe('the installed library', () => {
     const [, example] = EXAMPLE.exec(readFileSync(join(packageRoot(), 'docs', 'library.md'), 'utf8')) ?? [];
     if (example === undefined) throw new Error('the manual has no example');
     writeFileSync(join(directory, 'example.test.ts'), example);
-    const vitest = spawnSync(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', '--root', '.', 'example.test.ts'],
-      { cwd: directory, encoding: 'utf8', env: { ...process.env, NO_COLOR: '1' } });
+    const vitest = spawnSync(
+      process.execPath,
+      ['node_modules/vitest/vitest.mjs', 'run', '--root', '.', 'example.test.ts'],
+      { cwd: directory, encoding: 'utf8', env: { ...process.env, NO_COLOR: '1' } },
+    );
     expect(vitest.stdout + vitest.stderr).toContain('1 passed');
     expect(vitest.status).toBe(0);
   });
 
-  test.each([['nodenext', 'nodenext'], ['node16', 'node16'], ['esnext', 'bundler']])('its types hold under strict TypeScript: module %s, resolution %s', (module, resolution) => {
+  test.each([
+    ['nodenext', 'nodenext'],
+    ['node16', 'node16'],
+    ['esnext', 'bundler'],
+  ])('its types hold under strict TypeScript: module %s, resolution %s', (module, resolution) => {
     writeFileSync(join(directory, 'types.ts'), TYPED);
-    const { stdout } = spawnSync(process.execPath, [join(directory, 'node_modules/typescript/bin/tsc'),
-      '--noEmit', '--strict', '--module', module, '--moduleResolution', resolution, '--target', 'es2023', '--types', '', 'types.ts',
-    ], { cwd: directory, encoding: 'utf8' });
+    const { stdout } = spawnSync(
+      process.execPath,
+      [
+        join(directory, 'node_modules/typescript/bin/tsc'),
+        '--noEmit',
+        '--strict',
+        '--module',
+        module,
+        '--moduleResolution',
+        resolution,
+        '--target',
+        'es2023',
+        '--types',
+        '',
+        'types.ts',
+      ],
+      { cwd: directory, encoding: 'utf8' },
+    );
     expect(stdout).toBe('');
   });
 
   test('a bundler for browsers takes it with nothing of Node, and the run is the same', () => {
-    writeFileSync(join(directory, 'page.js'), [
-      "import { findScenario, resolve } from 'faultline';",
-      "import { runScenario } from 'faultline/sim';",
-      'console.log(runScenario(resolve(findScenario(NAME), () => FILE), 1).traceHash);',
-    ].join('\n'));
-    writeFileSync(join(directory, 'vite.config.mjs'), `export default ${JSON.stringify({
-      define: { NAME: JSON.stringify(SCENARIO), FILE: JSON.stringify(readFileSync(join(directory, 'node_modules/faultline/scenarios/seeds/replication.compose.yaml'), 'utf8')) },
-      build: { outDir: 'page', chunkSizeWarningLimit: 2300, rolldownOptions: { input: 'page.js', output: { entryFileNames: 'page.js' } } },
-    })}`);
-    const built = spawnSync(process.execPath, [join(packageRoot(), 'node_modules/vite/bin/vite.js'), 'build', '--logLevel', 'warn'], { cwd: directory, encoding: 'utf8' });
+    writeFileSync(
+      join(directory, 'page.js'),
+      [
+        "import { findScenario, resolve } from 'faultline';",
+        "import { runScenario } from 'faultline/sim';",
+        'console.log(runScenario(resolve(findScenario(NAME), () => FILE), 1).traceHash);',
+      ].join('\n'),
+    );
+    writeFileSync(
+      join(directory, 'vite.config.mjs'),
+      `export default ${JSON.stringify({
+        define: {
+          NAME: JSON.stringify(SCENARIO),
+          FILE: JSON.stringify(
+            readFileSync(join(directory, 'node_modules/faultline/scenarios/seeds/replication.compose.yaml'), 'utf8'),
+          ),
+        },
+        build: {
+          outDir: 'page',
+          chunkSizeWarningLimit: 2300,
+          rolldownOptions: { input: 'page.js', output: { entryFileNames: 'page.js' } },
+        },
+      })}`,
+    );
+    const built = spawnSync(
+      process.execPath,
+      [join(packageRoot(), 'node_modules/vite/bin/vite.js'), 'build', '--logLevel', 'warn'],
+      { cwd: directory, encoding: 'utf8' },
+    );
     expect(built.stdout + built.stderr).toBe('');
     const { stdout } = spawnSync(process.execPath, ['page/page.js'], { cwd: directory, encoding: 'utf8' });
-    const onNode = run('onNode.js', `import { explore } from 'faultline';
-      let hash = ''; await explore({ scenario: '${SCENARIO}', seeds: 1, property: (report) => { hash = report.traceHash; } }); console.log(hash);`);
+    const onNode = run(
+      'onNode.js',
+      `import { explore } from 'faultline';
+      let hash = ''; await explore({ scenario: '${SCENARIO}', seeds: 1, property: (report) => { hash = report.traceHash; } }); console.log(hash);`,
+    );
     expect(stdout).toBe(onNode);
   });
 
   test('runs under node --test', () => {
-    writeFileSync(join(directory, 'survives.test.js'), [
-      "import assert from 'node:assert/strict';",
-      "import test from 'node:test';",
-      "import { explore } from 'faultline';",
-      "test('survives', async () => assert.deepEqual((await explore({ scenario: 'sentinel/primary-killed', seeds: 2 })).failed, []));",
-    ].join('\n'));
-    const { status, stdout } = spawnSync(process.execPath, ['--test', 'survives.test.js'], { cwd: directory, encoding: 'utf8', env: { ...process.env, NODE_OPTIONS: '' } });
+    writeFileSync(
+      join(directory, 'survives.test.js'),
+      [
+        "import assert from 'node:assert/strict';",
+        "import test from 'node:test';",
+        "import { explore } from 'faultline';",
+        "test('survives', async () => assert.deepEqual((await explore({ scenario: 'sentinel/primary-killed', seeds: 2 })).failed, []));",
+      ].join('\n'),
+    );
+    const { status, stdout } = spawnSync(process.execPath, ['--test', 'survives.test.js'], {
+      cwd: directory,
+      encoding: 'utf8',
+      env: { ...process.env, NODE_OPTIONS: '' },
+    });
     expect(stdout).toMatch(/pass 1\b/);
     expect(status).toBe(0);
   });
 
   test('own checks and workloads are loaded by each worker; a failure says all that is needed', () => {
-    writeFileSync(join(directory, 'own.mjs'), [
-      'export const check = ({ history }) => ({',
-      "  name: 'nobody-ever-writes', isSafety: true,",
-      "  finish: () => ({ verdict: history.operations.length > 0 ? 'violated' : 'holds', detail: `${history.operations.length} writes`, comparisons: 1 }),",
-      '});',
-    ].join('\n'));
-    writeFileSync(join(directory, 'work.mjs'),
-      "export const workload = () => ({ name: 'idler', zone: 'zone-a', keys: [], program: () => { throw new Error('idle'); } });");
-    const text = run('own.js', [
-      "import { expectHolds, explore } from 'faultline';",
-      "const found = await explore({ scenario: 'replication/link-cut', seeds: [3, 5], workers: 2,",
-      "  checks: [new URL('./own.mjs', import.meta.url)], saveTo: 'kept' });",
-      'let message = null;',
-      'try { expectHolds(found); } catch (failure) { message = `${failure.name} ${failure.message}`; }',
-      "const work = await explore({ scenario: 'replication/link-cut', seeds: 2, workers: 2, saveTo: 'kept', workloads: [new URL('./work.mjs', import.meta.url)] });",
-      'const worked = work.failed.map(({ failures, replay }) => [...failures, replay]);',
-      'console.log(JSON.stringify({ message, worked, notes: found.notes, failed: found.failed.map(({ seed }) => seed) }));',
-    ].join('\n'));
+    writeFileSync(
+      join(directory, 'own.mjs'),
+      [
+        'export const check = ({ history }) => ({',
+        "  name: 'nobody-ever-writes', isSafety: true,",
+        "  finish: () => ({ verdict: history.operations.length > 0 ? 'violated' : 'holds', detail: `${history.operations.length} writes`, comparisons: 1 }),",
+        '});',
+      ].join('\n'),
+    );
+    writeFileSync(
+      join(directory, 'work.mjs'),
+      "export const workload = () => ({ name: 'idler', zone: 'zone-a', keys: [], program: () => { throw new Error('idle'); } });",
+    );
+    const text = run(
+      'own.js',
+      [
+        "import { expectHolds, explore } from 'faultline';",
+        "const found = await explore({ scenario: 'replication/link-cut', seeds: [3, 5], workers: 2,",
+        "  checks: [new URL('./own.mjs', import.meta.url)], saveTo: 'kept' });",
+        'let message = null;',
+        'try { expectHolds(found); } catch (failure) { message = `${failure.name} ${failure.message}`; }',
+        "const work = await explore({ scenario: 'replication/link-cut', seeds: 2, workers: 2, saveTo: 'kept', workloads: [new URL('./work.mjs', import.meta.url)] });",
+        'const worked = work.failed.map(({ failures, replay }) => [...failures, replay]);',
+        'console.log(JSON.stringify({ message, worked, notes: found.notes, failed: found.failed.map(({ seed }) => seed) }));',
+      ].join('\n'),
+    );
     const told = JSON.parse(text) as { message: string; worked: unknown; notes: string[]; failed: number[] };
-    expect(told.worked).toEqual([1, 2].map((seed) => [
-      'Error: idle', `npx faultline replay kept/replication-link-cut-seed-${seed}.json --module work.mjs`]));
+    expect(told.worked).toEqual(
+      [1, 2].map((seed) => [
+        'Error: idle',
+        `npx faultline replay kept/replication-link-cut-seed-${seed}.json --module work.mjs`,
+      ]),
+    );
     expect(told.failed).toEqual([3, 5]);
     expect(told.notes).toEqual([]);
-    for (const part of ['FoundFailure', '2 of 2 runs', 'seed 3', 'nobody-ever-writes: violated', 'the plan:', 'npx faultline replay kept/replication-link-cut-seed-3.json --module own.mjs']) {
+    for (const part of [
+      'FoundFailure',
+      '2 of 2 runs',
+      'seed 3',
+      'nobody-ever-writes: violated',
+      'the plan:',
+      'npx faultline replay kept/replication-link-cut-seed-3.json --module own.mjs',
+    ]) {
       expect(told.message).toContain(part);
     }
-    const replayed = spawnSync(process.execPath, [
-      'node_modules/faultline/bin/faultline', 'replay', 'kept/replication-link-cut-seed-3.json', '--module', 'own.mjs', '--quiet',
-    ], { cwd: directory, encoding: 'utf8' });
+    const replayed = spawnSync(
+      process.execPath,
+      [
+        'node_modules/faultline/bin/faultline',
+        'replay',
+        'kept/replication-link-cut-seed-3.json',
+        '--module',
+        'own.mjs',
+        '--quiet',
+      ],
+      { cwd: directory, encoding: 'utf8' },
+    );
     // It fails again, in the same way.
     expect(replayed.stdout + replayed.stderr).toContain('nobody-ever-writes');
     expect(replayed.status).toBe(1);
   });
 
   test('functions stay on one thread, and the result says so; options that make no sense are refused', () => {
-    const text = run('closures.js', [
-      "import { explore } from 'faultline';",
-      'let seen = 0;',
-      "const check = () => ({ name: 'counts', isSafety: true, finish: () => { seen++; return { verdict: 'holds', detail: 'counted' }; } });",
-      "const { notes, failed, never } = await explore({ scenario: 'replication/link-cut', seeds: 2, workers: 2, checks: [check] });",
-      "const refused = await explore({ seeds: 1 }).catch((failure) => `${failure.name}: ${failure.message}`);",
-      "const missing = await explore({ scenario: 'replication/link-cut', seeds: 2, checks: [new URL('./none.mjs', import.meta.url)] }).catch((failure) => failure.name);",
-      'console.log(JSON.stringify({ seen, notes, failed: failed.length, marks: never.marks.length, refused, missing }));',
-    ].join('\n'));
+    const text = run(
+      'closures.js',
+      [
+        "import { explore } from 'faultline';",
+        'let seen = 0;',
+        "const check = () => ({ name: 'counts', isSafety: true, finish: () => { seen++; return { verdict: 'holds', detail: 'counted' }; } });",
+        "const { notes, failed, never } = await explore({ scenario: 'replication/link-cut', seeds: 2, workers: 2, checks: [check] });",
+        'const refused = await explore({ seeds: 1 }).catch((failure) => `${failure.name}: ${failure.message}`);',
+        "const missing = await explore({ scenario: 'replication/link-cut', seeds: 2, checks: [new URL('./none.mjs', import.meta.url)] }).catch((failure) => failure.name);",
+        'console.log(JSON.stringify({ seen, notes, failed: failed.length, marks: never.marks.length, refused, missing }));',
+      ].join('\n'),
+    );
     expect(JSON.parse(text)).toMatchObject({
-      seen: 2, notes: [expect.stringContaining('one thread')], failed: 0, missing: 'ScenarioError',
+      seen: 2,
+      notes: [expect.stringContaining('one thread')],
+      failed: 0,
+      missing: 'ScenarioError',
       refused: 'ScenarioError: explore: give exactly one of scenario and topology',
     });
   });
 
   test("fast-check's arbitraries are there", () => {
-    const text = run('arbitraries.js', [
-      "import fc from 'fast-check';",
-      "import { scenarios } from 'faultline/arbitraries';",
-      "import { runScenario } from 'faultline';",
-      'let runs = 0;',
-      'fc.assert(fc.property(scenarios({ durationMs: 8000 }), fc.nat(1000), (scenario, seed) => {',
-      '  runs++;',
-      '  return runScenario({ ...scenario, settlingMs: 5000 }, seed).ledger.bugs === 0;',
-      '}), { numRuns: 5, seed: 42 });',
-      'console.log(runs);',
-    ].join('\n'));
+    const text = run(
+      'arbitraries.js',
+      [
+        "import fc from 'fast-check';",
+        "import { scenarios } from 'faultline/arbitraries';",
+        "import { runScenario } from 'faultline';",
+        'let runs = 0;',
+        'fc.assert(fc.property(scenarios({ durationMs: 8000 }), fc.nat(1000), (scenario, seed) => {',
+        '  runs++;',
+        '  return runScenario({ ...scenario, settlingMs: 5000 }, seed).ledger.bugs === 0;',
+        '}), { numRuns: 5, seed: 42 });',
+        'console.log(runs);',
+      ].join('\n'),
+    );
     expect(Number(text)).toBe(5);
   });
 });

@@ -1,4 +1,7 @@
-/** The package itself: what publint says of it, that it is the same by whichever way it came, and that nothing is in it that nobody needs. */
+/**
+ * The package itself: what publint says of it, that it is the same by whichever way it came, and that nothing is in it
+ * that nobody needs.
+ */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { cpSync, existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
@@ -14,11 +17,20 @@ const FROM_GIT = join(inject('fromGit'), INSTALLED);
 const BYTES_MAX = 13_500_000;
 
 const filesOf = (directory: string): readonly string[] =>
-  readdirSync(directory, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile())
-    .map((entry) => relative(directory, join(entry.parentPath, entry.name))).sort();
+  readdirSync(directory, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => relative(directory, join(entry.parentPath, entry.name)))
+    .sort();
 
-const contentsOf = (directory: string): Readonly<Record<string, string>> => Object.fromEntries(filesOf(directory).map((file) =>
-  [file, createHash('sha256').update(readFileSync(join(directory, file))).digest('hex')]));
+const contentsOf = (directory: string): Readonly<Record<string, string>> =>
+  Object.fromEntries(
+    filesOf(directory).map((file) => [
+      file,
+      createHash('sha256')
+        .update(readFileSync(join(directory, file)))
+        .digest('hex'),
+    ]),
+  );
 
 describe('the installed package', () => {
   test('publint has nothing against it', async () => {
@@ -31,7 +43,9 @@ describe('the installed package', () => {
   });
 
   test('brings no other package, no records of its making, and stays small', () => {
-    const { dependencies = {} } = JSON.parse(readFileSync(join(FROM_TARBALL, 'package.json'), 'utf8')) as { readonly dependencies?: object };
+    const { dependencies = {} } = JSON.parse(readFileSync(join(FROM_TARBALL, 'package.json'), 'utf8')) as {
+      readonly dependencies?: object;
+    };
     expect(dependencies).toEqual({});
     const files = filesOf(FROM_TARBALL);
     expect(files.filter((file) => /\.map$|\.tsbuildinfo$|\.cache$|\.test\.|(?:^|\/)\./.test(file))).toEqual([]);
@@ -39,7 +53,9 @@ describe('the installed package', () => {
   });
 
   test('has all pages that the README names', () => {
-    const links = [...readFileSync(join(FROM_TARBALL, 'README.md'), 'utf8').matchAll(/(?<!!\[[^\]]*)\]\((?!#)([^)]+)\)/g)].map(([, path = '']) => path);
+    const links = [
+      ...readFileSync(join(FROM_TARBALL, 'README.md'), 'utf8').matchAll(/(?<!!\[[^\]]*)\]\((?!#)([^)]+)\)/g),
+    ].map(([, path = '']) => path);
     expect(links.length).toBeGreaterThan(5);
     expect(links.filter((path) => !existsSync(join(FROM_TARBALL, path)))).toEqual([]);
   });
@@ -47,14 +63,19 @@ describe('the installed package', () => {
   test('says what to do where npm was told to run no scripts, and so did not build it', () => {
     const bare = join(FROM_TARBALL, '../bare');
     for (const part of ['bin', 'package.json']) cpSync(join(FROM_TARBALL, part), join(bare, part), { recursive: true });
-    const { status, stdout, stderr } = spawnSync(process.execPath, ['bin/faultline', 'list'], { cwd: bare, encoding: 'utf8' });
+    const { status, stdout, stderr } = spawnSync(process.execPath, ['bin/faultline', 'list'], {
+      cwd: bare,
+      encoding: 'utf8',
+    });
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
     expect(stderr).toMatch(/^faultline: .*--ignore-scripts=false\n$/);
   });
 
   test('has the launchers in the place of redis-server, and one command', () => {
     for (const name of ['redis-server', 'redis-sentinel']) {
-      expect(execFileSync(join(FROM_TARBALL, 'bin', name), ['--version'], { encoding: 'utf8' })).toMatch(/^Redis server v=7\.0\.15 /);
+      expect(execFileSync(join(FROM_TARBALL, 'bin', name), ['--version'], { encoding: 'utf8' })).toMatch(
+        /^Redis server v=7\.0\.15 /,
+      );
     }
     const { bin } = JSON.parse(readFileSync(join(FROM_TARBALL, 'package.json'), 'utf8')) as { readonly bin: object };
     expect(Object.keys(bin)).toEqual(['faultline']);

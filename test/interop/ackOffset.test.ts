@@ -1,10 +1,17 @@
 /**
- * What a primary knows of a replica that has just got its snapshot: until the first ACK nothing, whatever the snapshot held. WAIT, INFO
- * and ROLE of both kinds of server say the same before it, after it, and after one that goes back or beyond the stream.
+ * What a primary knows of a replica that has just got its snapshot: until the first ACK nothing, whatever the snapshot
+ * held. WAIT, INFO and ROLE of both kinds of server say the same before it, after it, and after one that goes back or
+ * beyond the stream.
  */
 import { Redis } from 'ioredis';
 import { expect, it } from 'vitest';
-import { type ServerKind, type ServerProcess, eventually, withServers, startServerProcess } from '../support/redisServer.ts';
+import {
+  type ServerKind,
+  type ServerProcess,
+  eventually,
+  withServers,
+  startServerProcess,
+} from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { StreamTap } from './streamTap.ts';
 
@@ -12,7 +19,10 @@ const DIRECTIVES: readonly string[] = ['--repl-diskless-sync', 'no', '--repl-pin
 
 type Said = Readonly<Record<string, string>>;
 
-/** What the server says of its replica; WAIT, to the client that wrote last. Seconds since the last ACK are the test's pace. */
+/**
+ * What the server says of its replica; WAIT, to the client that wrote last. Seconds since the last ACK are the test's
+ * pace.
+ */
 const said = async (server: ServerProcess, writer: Redis, waitMs: number): Promise<Said> => {
   const wait = String(await writer.wait(1, waitMs));
   const info = server.cli('INFO', 'replication');
@@ -37,7 +47,11 @@ const observe = async (server: ServerProcess): Promise<readonly Said[]> => {
   };
   const acknowledged = async (offset: number): Promise<void> => {
     tap.acknowledge(offset);
-    await eventually(() => server.cli('INFO', 'replication'), (text) => text.includes(`,offset=${offset},`), 5000);
+    await eventually(
+      () => server.cli('INFO', 'replication'),
+      (text) => text.includes(`,offset=${offset},`),
+      5000,
+    );
     await look();
   };
   try {
@@ -62,12 +76,15 @@ const observe = async (server: ServerProcess): Promise<readonly Said[]> => {
 requireRedis(() => {
   it('is the same from both kinds of server', async () => {
     const kinds: readonly ServerKind[] = ['redis', 'faultline'];
-    await withServers(kinds.map((kind) => startServerProcess(kind, DIRECTIVES)), async (...servers) => {
-      const [real, ours] = await Promise.all(servers.map(observe));
-      expect(ours).toEqual(real);
-      // What was written before there was a stream ends at offset 0, and that is acknowledged by saying nothing.
-      expect(real?.map(({ wait }) => wait)).toEqual(['1', '0', '0', '0', '1', '1', '1']);
-      expect(real?.[1]?.['slave0']).toContain('state=online,offset=0');
-    });
+    await withServers(
+      kinds.map((kind) => startServerProcess(kind, DIRECTIVES)),
+      async (...servers) => {
+        const [real, ours] = await Promise.all(servers.map(observe));
+        expect(ours).toEqual(real);
+        // What was written before there was a stream ends at offset 0, and that is acknowledged by saying nothing.
+        expect(real?.map(({ wait }) => wait)).toEqual(['1', '0', '0', '0', '1', '1', '1']);
+        expect(real?.[1]?.['slave0']).toContain('state=online,offset=0');
+      },
+    );
   }, 30_000);
 });

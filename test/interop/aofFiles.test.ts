@@ -1,6 +1,7 @@
 /**
- * Which append-only files there are, by which names and numbers, while the file is switched on and off, and rewrites and saves run, fail and get
- * in each other's way: a real server and ours are taken through the same steps, and are the same after each.
+ * Which append-only files there are, by which names and numbers, while the file is switched on and off, and rewrites
+ * and saves run, fail and get in each other's way: a real server and ours are taken through the same steps, and are the
+ * same after each.
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +13,10 @@ import { count, fields, until } from './serverState.ts';
 
 type Step = (server: ServerProcess) => Promise<string> | string;
 
-const runs = (...words: readonly string[]): Step => (server) => server.cli(...words);
+const runs =
+  (...words: readonly string[]): Step =>
+  (server) =>
+    server.cli(...words);
 
 const killed = ({ log }: ServerProcess): number => log().split('terminated by signal 9').length;
 
@@ -20,17 +24,22 @@ const killed = ({ log }: ServerProcess): number => log().split('terminated by si
 const killChild: Step = async (server) => {
   const before = killed(server);
   process.kill(Number([...server.log().matchAll(/started by pid (\d+)/g)].at(-1)?.[1]), 'SIGKILL');
-  await until(() => Promise.resolve(killed(server)), (now) => now > before);
+  await until(
+    () => Promise.resolve(killed(server)),
+    (now) => now > before,
+  );
   return '';
 };
 
-const inTransaction = (...words: readonly string[]): Step => async ({ port }) => {
-  const client = await RawClient.open(port);
-  for (const argv of [['MULTI'], ['INCR', 'counter'], words, ['INCR', 'counter']]) await client.run(...argv);
-  const replies = JSON.stringify(await client.run('EXEC'));
-  client.close();
-  return replies;
-};
+const inTransaction =
+  (...words: readonly string[]): Step =>
+  async ({ port }) => {
+    const client = await RawClient.open(port);
+    for (const argv of [['MULTI'], ['INCR', 'counter'], words, ['INCR', 'counter']]) await client.run(...argv);
+    const replies = JSON.stringify(await client.run('EXEC'));
+    client.close();
+    return replies;
+  };
 
 const STEPS = {
   on: runs('CONFIG', 'SET', 'appendonly', 'yes'),
@@ -47,9 +56,20 @@ const STEPS = {
   write: runs('INCR', 'counter'),
   load: (server) => `${server.cli('DEBUG', 'LOADAOF')} ${server.cli('DBSIZE')} ${server.cli('GET', 'counter')}`,
   fail: killChild,
-  begun: async (server) => String(await until(() => count(server, 'aof_rewrite_in_progress'), (isRunning) => isRunning === 1)),
-  idle: async (server) => String(await until(
-    () => fields(server, 'aof_rewrite_in_progress', 'aof_rewrite_scheduled', 'rdb_bgsave_in_progress'), (busy) => busy.join('') === '000')),
+  begun: async (server) =>
+    String(
+      await until(
+        () => count(server, 'aof_rewrite_in_progress'),
+        (isRunning) => isRunning === 1,
+      ),
+    ),
+  idle: async (server) =>
+    String(
+      await until(
+        () => fields(server, 'aof_rewrite_in_progress', 'aof_rewrite_scheduled', 'rdb_bgsave_in_progress'),
+        (busy) => busy.join('') === '000',
+      ),
+    ),
 } satisfies Readonly<Record<string, Step>>;
 
 const COURSES: readonly string[] = [
@@ -65,30 +85,52 @@ const COURSES: readonly string[] = [
 const files = async (server: ServerProcess): Promise<string> => {
   const directory = join(server.directory, 'appendonlydir');
   const manifest = join(directory, 'appendonly.aof.manifest');
-  const figures = await fields(server, 'aof_enabled', 'aof_last_bgrewrite_status', 'aof_rewrites', 'aof_rewrites_consecutive_failures');
+  const figures = await fields(
+    server,
+    'aof_enabled',
+    'aof_last_bgrewrite_status',
+    'aof_rewrites',
+    'aof_rewrites_consecutive_failures',
+  );
   return [
-    ...existsSync(directory) ? readdirSync(directory).sort() : [], existsSync(manifest) ? readFileSync(manifest, 'utf8') : 'no manifest', ...figures,
+    ...(existsSync(directory) ? readdirSync(directory).sort() : []),
+    existsSync(manifest) ? readFileSync(manifest, 'utf8') : 'no manifest',
+    ...figures,
   ].join('\n');
 };
 
-describe('append-only files beside those of redis-server', () => requireRedis(() => {
-  it.each(COURSES)('%s', (course) => withServers(
-    (['redis', 'faultline'] as const).map((kind) => startServerProcess(kind, ['--enable-debug-command', 'local'])), async (theirs, ours) => {
-      if (theirs === undefined || ours === undefined) return;
-      for (const server of [theirs, ours]) server.cli('DEBUG', 'POPULATE', '100');
-      for (const name of course.split(' ')) {
-        const step: Step = STEPS[name as keyof typeof STEPS];
-        expect(await step(ours), name).toBe(await step(theirs));
-        // Files are removed in the background.
-        const found = await until(() => Promise.all([theirs, ours].map(files)), ([first, second]) => first === second);
-        expect(found[0], name).toBe(found[1]);
-      }
-    }));
+describe('append-only files beside those of redis-server', () =>
+  requireRedis(() => {
+    it.each(COURSES)('%s', (course) =>
+      withServers(
+        (['redis', 'faultline'] as const).map((kind) => startServerProcess(kind, ['--enable-debug-command', 'local'])),
+        async (theirs, ours) => {
+          if (theirs === undefined || ours === undefined) return;
+          for (const server of [theirs, ours]) server.cli('DEBUG', 'POPULATE', '100');
+          for (const name of course.split(' ')) {
+            const step: Step = STEPS[name as keyof typeof STEPS];
+            expect(await step(ours), name).toBe(await step(theirs));
+            // Files are removed in the background.
+            const found = await until(
+              () => Promise.all([theirs, ours].map(files)),
+              ([first, second]) => first === second,
+            );
+            expect(found[0], name).toBe(found[1]);
+          }
+        },
+      ),
+    );
 
-  it.each(['redis', 'faultline'] as const)('DEBUG LOADAOF ends a process that has none: %s', (kind) => withServers(
-    [startServerProcess(kind, ['--enable-debug-command', 'local'])], async (server) => {
-      if (server === undefined) return;
-      expect(() => server.cli('DEBUG', 'LOADAOF')).toThrow('Server closed the connection');
-      expect(await until(() => Promise.resolve(server.how()), (how) => how !== null)).toBe(1);
-    }));
-}));
+    it.each(['redis', 'faultline'] as const)('DEBUG LOADAOF ends a process that has none: %s', (kind) =>
+      withServers([startServerProcess(kind, ['--enable-debug-command', 'local'])], async (server) => {
+        if (server === undefined) return;
+        expect(() => server.cli('DEBUG', 'LOADAOF')).toThrow('Server closed the connection');
+        expect(
+          await until(
+            () => Promise.resolve(server.how()),
+            (how) => how !== null,
+          ),
+        ).toBe(1);
+      }),
+    );
+  }));

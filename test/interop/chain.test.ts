@@ -1,7 +1,7 @@
 /**
- * A chain of four, real and ours in turn, under random writes: every link is cut, by CLIENT KILL and by a reset on the wire,
- * and is mended by a partial resynchronisation; at the end all four hold the same data. Then the second is promoted, and
- * the subtree below it goes on without a snapshot.
+ * A chain of four, real and ours in turn, under random writes: every link is cut, by CLIENT KILL and by a reset on the
+ * wire, and is mended by a partial resynchronisation; at the end all four hold the same data. Then the second is
+ * promoted, and the subtree below it goes on without a snapshot.
  */
 import { describe, expect, it } from 'vitest';
 import { type ServerKind, type ServerProcess, startServerProcess, withServers } from '../support/redisServer.ts';
@@ -17,7 +17,14 @@ const TEST_MS = 90_000 + ROUNDS * 30_000;
 const KINDS: readonly ServerKind[] = ['redis', 'faultline', 'redis', 'faultline'];
 /** The backlog holds what passes while a link is down for a second or two. */
 const DIRECTIVES: readonly string[] = [
-  '--repl-diskless-sync-delay', '0', '--repl-backlog-size', '256mb', '--enable-debug-command', 'local', '--repl-timeout', '10',
+  '--repl-diskless-sync-delay',
+  '0',
+  '--repl-backlog-size',
+  '256mb',
+  '--enable-debug-command',
+  'local',
+  '--repl-timeout',
+  '10',
 ];
 
 interface Chain {
@@ -71,43 +78,60 @@ const cutAndMend = async ({ nodes, links }: Chain, place: number, way: 'wire' | 
   const before = await count(above, 'sync_partial_ok');
   if (way === 'wire') expect((links[place - 1] as TcpProxy).cut()).toBe(1);
   else expect(node.cli('CLIENT', 'KILL', 'TYPE', 'master')).toBe('1');
-  await until(() => count(above, 'sync_partial_ok'), (mended) => mended > before);
+  await until(
+    () => count(above, 'sync_partial_ok'),
+    (mended) => mended > before,
+  );
   await untilLinked(node);
 };
 
-describe('a chain of real servers and ours', () => requireRedis(() => {
-  for (const kinds of [KINDS, KINDS.map((_, place) => KINDS[place + 1] ?? 'redis')]) {
-    it(`keeps its data through cuts of every link: ${kinds.join(' -> ')}`, async () => {
-      await withChain(kinds, async (chain) => {
-        const { nodes } = chain;
-        const [top, second] = nodes as readonly [ServerProcess, ServerProcess];
-        const load = new Load(top.port, SEED);
-        try {
-          const full = await fullSyncs(nodes);
-          for (let round = 0; round < ROUNDS; round++) {
-            for (let place = 1; place < nodes.length; place++) await cutAndMend(chain, place, round % 2 === 0 ? 'wire' : 'kill');
-          }
-          await load.stop();
-          expect(load.answered, `seed ${SEED}`).toBeGreaterThan(1000);
-          await expectEqual(nodes);
-          expect(await fullSyncs(nodes), 'full synchronisations').toEqual(full);
-          // The second leaves in the middle of what the first goes on writing.
-          const before = new Load(top.port, SEED + CONNECTIONS);
-          await until(async () => before.answered, (answered) => answered > 500);
-          second.cli('REPLICAOF', 'NO', 'ONE');
-          await before.stop();
-          const after = new Load(second.port, SEED + 2 * CONNECTIONS);
-          await until(async () => after.answered, (answered) => answered > 500);
-          await after.stop();
-          await expectEqual(nodes.slice(1));
-          expect(await fullSyncs(nodes), 'full synchronisations after the promotion').toEqual(full);
-          expect(await field(nodes[3] as ServerProcess, 'master_replid')).toBe(await field(second, 'master_replid'));
-        } catch (error) {
-          throw new Error(`FAULTLINE_INTEROP_SEED=${SEED}: ${String(error)}`, { cause: error });
-        } finally {
-          await load.stop();
-        }
-      });
-    }, TEST_MS);
-  }
-}));
+describe('a chain of real servers and ours', () =>
+  requireRedis(() => {
+    for (const kinds of [KINDS, KINDS.map((_, place) => KINDS[place + 1] ?? 'redis')]) {
+      it(
+        `keeps its data through cuts of every link: ${kinds.join(' -> ')}`,
+        async () => {
+          await withChain(kinds, async (chain) => {
+            const { nodes } = chain;
+            const [top, second] = nodes as readonly [ServerProcess, ServerProcess];
+            const load = new Load(top.port, SEED);
+            try {
+              const full = await fullSyncs(nodes);
+              for (let round = 0; round < ROUNDS; round++) {
+                for (let place = 1; place < nodes.length; place++)
+                  await cutAndMend(chain, place, round % 2 === 0 ? 'wire' : 'kill');
+              }
+              await load.stop();
+              expect(load.answered, `seed ${SEED}`).toBeGreaterThan(1000);
+              await expectEqual(nodes);
+              expect(await fullSyncs(nodes), 'full synchronisations').toEqual(full);
+              // The second leaves in the middle of what the first goes on writing.
+              const before = new Load(top.port, SEED + CONNECTIONS);
+              await until(
+                async () => before.answered,
+                (answered) => answered > 500,
+              );
+              second.cli('REPLICAOF', 'NO', 'ONE');
+              await before.stop();
+              const after = new Load(second.port, SEED + 2 * CONNECTIONS);
+              await until(
+                async () => after.answered,
+                (answered) => answered > 500,
+              );
+              await after.stop();
+              await expectEqual(nodes.slice(1));
+              expect(await fullSyncs(nodes), 'full synchronisations after the promotion').toEqual(full);
+              expect(await field(nodes[3] as ServerProcess, 'master_replid')).toBe(
+                await field(second, 'master_replid'),
+              );
+            } catch (error) {
+              throw new Error(`FAULTLINE_INTEROP_SEED=${SEED}: ${String(error)}`, { cause: error });
+            } finally {
+              await load.stop();
+            }
+          });
+        },
+        TEST_MS,
+      );
+    }
+  }));

@@ -1,6 +1,7 @@
 /**
- * Two client libraries on a cluster of our nodes, both writing all the time, while a primary is killed: what was acknowledged after
- * its replica took over can be read, by the library that wrote it and by the other one. What got no answer may be gone.
+ * Two client libraries on a cluster of our nodes, both writing all the time, while a primary is killed: what was
+ * acknowledged after its replica took over can be read, by the library that wrote it and by the other one. What got no
+ * answer may be gone.
  */
 import { execFileSync } from 'node:child_process';
 import { Cluster } from 'ioredis';
@@ -32,11 +33,17 @@ interface Library {
 }
 
 const ioredis = (nodes: readonly ClusterProcess[]): Library => {
-  const client = new Cluster(nodes.map(({ port }) => ({ host: '127.0.0.1', port })), { clusterRetryStrategy: () => 100 });
+  const client = new Cluster(
+    nodes.map(({ port }) => ({ host: '127.0.0.1', port })),
+    { clusterRetryStrategy: () => 100 },
+  );
   // Without a listener the loss of a connection ends the process.
   client.on('error', () => {});
   return {
-    name: 'ioredis', set: (key, value) => client.set(key, value), get: (key) => client.get(key), close: () => client.disconnect(),
+    name: 'ioredis',
+    set: (key, value) => client.set(key, value),
+    get: (key) => client.get(key),
+    close: () => client.disconnect(),
   };
 };
 
@@ -49,7 +56,10 @@ const nodeRedis = async (nodes: readonly ClusterProcess[]): Promise<Library> => 
   client.on('error', () => {});
   await client.connect();
   return {
-    name: 'node-redis', set: (key, value) => client.set(key, value), get: (key) => client.get(key), close: () => client.destroy(),
+    name: 'node-redis',
+    set: (key, value) => client.set(key, value),
+    get: (key) => client.get(key),
+    close: () => client.destroy(),
   };
 };
 
@@ -87,14 +97,18 @@ class Load {
     while (!this.isOver) {
       const key = `${this.library.name}:${this.written++}`;
       const invokedMs = Date.now();
-      const answer = this.library.set(key, key).then((reply) => reply === 'OK', () => false);
+      const answer = this.library.set(key, key).then(
+        (reply) => reply === 'OK',
+        () => false,
+      );
       if (await Promise.race([answer, after(ANSWER_MS_MAX)])) this.acknowledged.push({ key, invokedMs });
       await after(PAUSE_MS);
     }
   }
 }
 
-const after = (durationMs: number): Promise<false> => new Promise((resolve) => setTimeout(() => resolve(false), durationMs));
+const after = (durationMs: number): Promise<false> =>
+  new Promise((resolve) => setTimeout(() => resolve(false), durationMs));
 
 const hasEnough = ({ first, others }: { readonly first: number; readonly others: number }): boolean =>
   first >= WRITES_ENOUGH && others >= WRITES_ENOUGH;
@@ -104,40 +118,61 @@ const untilEnough = async (loads: readonly Load[], sinceMs: number): Promise<voi
   const until = Date.now() + TEST_MS / 3;
   while (!loads.every((load) => hasEnough(load.acknowledgedSince(sinceMs)))) {
     if (Date.now() > until) {
-      throw new Error(`too few writes: ${JSON.stringify(loads.map((load) => [load.library.name, load.acknowledgedSince(sinceMs)]))}`);
+      throw new Error(
+        `too few writes: ${JSON.stringify(loads.map((load) => [load.library.name, load.acknowledgedSince(sinceMs)]))}`,
+      );
     }
     await after(20);
   }
 };
 
-requireRedis(() => it('ioredis and node-redis go on writing through a failover of our nodes', async () => {
-  await withNodes(Array.from({ length: 6 }, () => 'faultline' as const), async (nodes) => {
-    const places = nodes.map(({ port }) => `127.0.0.1:${port}`);
-    execFileSync('redis-cli', ['--cluster', 'create', ...places, '--cluster-replicas', '1', '--cluster-yes'], { stdio: 'pipe' });
-    await untilServing(nodes, nodes.length);
-    const [first, ...others] = nodes as readonly [ClusterProcess, ...ClusterProcess[]];
-    for (const node of others.slice(2)) {
-      await eventually(() => node.cli('INFO', 'replication'), (text) => text.includes('master_link_status:up'));
-    }
-    const libraries = [ioredis(nodes), await nodeRedis(nodes)];
-    const loads = libraries.map((library) => new Load(library));
-    try {
-      await untilEnough(loads, 0);
-      await first.stop('SIGKILL');
-      // Six nodes were given the epochs 1 to 6: the election has the next.
-      const isTaken = (text: string): boolean => text.includes('cluster_state:ok') && text.includes('cluster_slots_ok:16384\r')
-        && /cluster_current_epoch:([7-9]|\d\d)\r/.test(text);
-      for (const node of others) await eventually(() => node.cli('CLUSTER', 'INFO'), isTaken, TEST_MS / 3);
-      const takenMs = Date.now();
-      await untilEnough(loads, takenMs);
-      await Promise.all(loads.map((load) => load.end()));
-      const written = loads.flatMap((load) => load.acknowledged.filter(({ invokedMs }) => invokedMs >= takenMs)).map(({ key }) => key);
-      for (const library of libraries) {
-        expect(await Promise.all(written.map((key) => library.get(key))), library.name).toEqual(written);
-      }
-    } finally {
-      await Promise.all(loads.map((load) => load.end()));
-      await Promise.all(libraries.map((library) => library.close()));
-    }
-  }, TIMEOUT);
-}, TEST_MS));
+requireRedis(() =>
+  it(
+    'ioredis and node-redis go on writing through a failover of our nodes',
+    async () => {
+      await withNodes(
+        Array.from({ length: 6 }, () => 'faultline' as const),
+        async (nodes) => {
+          const places = nodes.map(({ port }) => `127.0.0.1:${port}`);
+          execFileSync('redis-cli', ['--cluster', 'create', ...places, '--cluster-replicas', '1', '--cluster-yes'], {
+            stdio: 'pipe',
+          });
+          await untilServing(nodes, nodes.length);
+          const [first, ...others] = nodes as readonly [ClusterProcess, ...ClusterProcess[]];
+          for (const node of others.slice(2)) {
+            await eventually(
+              () => node.cli('INFO', 'replication'),
+              (text) => text.includes('master_link_status:up'),
+            );
+          }
+          const libraries = [ioredis(nodes), await nodeRedis(nodes)];
+          const loads = libraries.map((library) => new Load(library));
+          try {
+            await untilEnough(loads, 0);
+            await first.stop('SIGKILL');
+            // Six nodes were given the epochs 1 to 6: the election has the next.
+            const isTaken = (text: string): boolean =>
+              text.includes('cluster_state:ok') &&
+              text.includes('cluster_slots_ok:16384\r') &&
+              /cluster_current_epoch:([7-9]|\d\d)\r/.test(text);
+            for (const node of others) await eventually(() => node.cli('CLUSTER', 'INFO'), isTaken, TEST_MS / 3);
+            const takenMs = Date.now();
+            await untilEnough(loads, takenMs);
+            await Promise.all(loads.map((load) => load.end()));
+            const written = loads
+              .flatMap((load) => load.acknowledged.filter(({ invokedMs }) => invokedMs >= takenMs))
+              .map(({ key }) => key);
+            for (const library of libraries) {
+              expect(await Promise.all(written.map((key) => library.get(key))), library.name).toEqual(written);
+            }
+          } finally {
+            await Promise.all(loads.map((load) => load.end()));
+            await Promise.all(libraries.map((library) => library.close()));
+          }
+        },
+        TIMEOUT,
+      );
+    },
+    TEST_MS,
+  ),
+);

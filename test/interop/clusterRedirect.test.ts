@@ -1,6 +1,7 @@
 /**
- * Where requests are sent, beside redis-server: three nodes (two primaries and a replica of the first) are taken through the same
- * conversation, all real, all ours, and mixed both ways. The answers are the same, byte for byte, but for ports and names.
+ * Where requests are sent, beside redis-server: three nodes (two primaries and a replica of the first) are taken
+ * through the same conversation, all real, all ours, and mixed both ways. The answers are the same, byte for byte, but
+ * for ports and names.
  */
 import { describe, expect, it } from 'vitest';
 import { encodeReply } from '../../engine/protocol/encode.ts';
@@ -11,14 +12,16 @@ import { requireRedis } from '../support/requireRedis.ts';
 
 const ALL_REAL: readonly ServerKind[] = ['redis', 'redis', 'redis'];
 const OTHERS: readonly (readonly ServerKind[])[] = [
-  ['faultline', 'faultline', 'faultline'], ['faultline', 'redis', 'faultline'], ['redis', 'faultline', 'redis'],
+  ['faultline', 'faultline', 'faultline'],
+  ['faultline', 'redis', 'faultline'],
+  ['redis', 'faultline', 'redis'],
 ];
 const HALF = 8192;
 
 /**
- * One line a step: who asks, then the words. `@A` is the name of node A, `%A` its port, `""` an empty word. `name>` begins a request whose
- * answer comes later, and stands where `name<` does; `stop` and `go` are about the process of a node.
- * Slots: {b} is in 3300 and {bar} in 5061, of node A; {a} in 15495 and {foo} in 12182, of node B.
+ * One line a step: who asks, then the words. `@A` is the name of node A, `%A` its port, `""` an empty word. `name>`
+ * begins a request whose answer comes later, and stands where `name<` does; `stop` and `go` are about the process of a
+ * node. Slots: {b} is in 3300 and {bar} in 5061, of node A; {a} in 15495 and {foo} in 12182, of node B.
  */
 const CONVERSATION = `
 a SET {b}1 x
@@ -235,7 +238,9 @@ a GET {a}1
 a MGET {a}1 {b}1
 a CONFIG SET cluster-allow-reads-when-down no
 a BLPOP {bar}queue 0
-`.trim().split('\n');
+`
+  .trim()
+  .split('\n');
 
 type Sessions = Readonly<Record<string, RawClient>>;
 
@@ -248,26 +253,46 @@ const join = async ([a, b, replica]: readonly ClusterProcess[]): Promise<void> =
   for (const other of [b, replica]) a.cli('CLUSTER', 'MEET', '127.0.0.1', String(other.port));
   await untilServing([a, b, replica], 3);
   replica.cli('CLUSTER', 'REPLICATE', a.name);
-  await eventually(() => replica.cli('INFO', 'replication'), (info) => info.includes('master_link_status:up'));
+  await eventually(
+    () => replica.cli('INFO', 'replication'),
+    (info) => info.includes('master_link_status:up'),
+  );
   for (const node of [a, b]) {
-    await eventually(() => node.cli('CLUSTER', 'NODES'),
-      (text) => text.split('\n').some((line) => line.startsWith(replica.name) && line.includes(` ${a.name} `)));
+    await eventually(
+      () => node.cli('CLUSTER', 'NODES'),
+      (text) => text.split('\n').some((line) => line.startsWith(replica.name) && line.includes(` ${a.name} `)),
+    );
   }
 };
 
 /** The whole conversation, a line for each answer. */
 const talk = async (nodes: readonly ClusterProcess[], sessions: Sessions): Promise<readonly string[]> => {
   const letters = ['A', 'B', 'R'] as const;
-  const nodeOf = (letter: string | undefined): ClusterProcess => nodes[letters.indexOf(letter as 'A')] as ClusterProcess;
+  const nodeOf = (letter: string | undefined): ClusterProcess =>
+    nodes[letters.indexOf(letter as 'A')] as ClusterProcess;
   const said: string[] = [];
   const later = new Map<string, Promise<string>>();
-  const blank = (text: string): string => nodes.reduce((left, node, index) => left
-    .replaceAll(`127.0.0.1:${node.port}`, `<${letters[index]}>`).replaceAll(`:${node.port}`, `:<${letters[index]}>`)
-    .replaceAll(node.name, `<${letters[index]}>`), text).replace(/^(\$2\r\nid\r\n):[0-9]+/m, '$1:<id>');
+  const blank = (text: string): string =>
+    nodes
+      .reduce(
+        (left, node, index) =>
+          left
+            .replaceAll(`127.0.0.1:${node.port}`, `<${letters[index]}>`)
+            .replaceAll(`:${node.port}`, `:<${letters[index]}>`)
+            .replaceAll(node.name, `<${letters[index]}>`),
+        text,
+      )
+      .replace(/^(\$2\r\nid\r\n):[0-9]+/m, '$1:<id>');
   for (const line of CONVERSATION) {
-    const [who = '', ...words] = line.split(' ').map((word) => word === '""' ? ''
-      : word.replace(/^@(.)$/, (_whole, letter: string) => nodeOf(letter).name)
-        .replace(/^%(.)$/, (_whole, letter: string) => String(nodeOf(letter).port)));
+    const [who = '', ...words] = line
+      .split(' ')
+      .map((word) =>
+        word === '""'
+          ? ''
+          : word
+              .replace(/^@(.)$/, (_whole, letter: string) => nodeOf(letter).name)
+              .replace(/^%(.)$/, (_whole, letter: string) => String(nodeOf(letter).port)),
+      );
     if (who === 'stop' || who === 'go') {
       process.kill(nodeOf(words[0]).pid, who === 'stop' ? 'SIGSTOP' : 'SIGCONT');
       continue;
@@ -276,7 +301,7 @@ const talk = async (nodes: readonly ClusterProcess[], sessions: Sessions): Promi
     const ask = async (): Promise<string> =>
       blank(encodeReply(await ((sessions[name] ?? sessions[name.slice(0, -1)]) as RawClient).run(...words), 2));
     if (who.endsWith('>')) later.set(name, ask());
-    else said.push(`${line} => ${who.endsWith('<') ? await later.get(name) ?? '' : await ask()}`);
+    else said.push(`${line} => ${who.endsWith('<') ? ((await later.get(name)) ?? '') : await ask()}`);
   }
   return said;
 };
@@ -297,10 +322,11 @@ const answers = async (kinds: readonly ServerKind[]): Promise<readonly string[]>
   return said;
 };
 
-describe('redirection and migration beside redis-server', () => requireRedis(() => {
-  it('answers as redis-server does, among its own and mixed', async () => {
-    const expected = await answers(ALL_REAL);
-    expect(expected.filter((line) => line.includes('MOVED')).length).toBeGreaterThan(10);
-    for (const kinds of OTHERS) expect({ kinds, said: await answers(kinds) }).toEqual({ kinds, said: expected });
-  });
-}));
+describe('redirection and migration beside redis-server', () =>
+  requireRedis(() => {
+    it('answers as redis-server does, among its own and mixed', async () => {
+      const expected = await answers(ALL_REAL);
+      expect(expected.filter((line) => line.includes('MOVED')).length).toBeGreaterThan(10);
+      for (const kinds of OTHERS) expect({ kinds, said: await answers(kinds) }).toEqual({ kinds, said: expected });
+    });
+  }));

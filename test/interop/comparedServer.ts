@@ -19,9 +19,22 @@ const WAITERS = 3;
 /** Questions until a state is taken for not reached. */
 const ATTEMPTS_MAX = 2000;
 const DIRECTIVES: readonly string[] = [
-  '--repl-diskless-sync', 'no', '--repl-ping-replica-period', '3600', '--repl-timeout', '3600', '--appendonly', 'yes',
-  '--appendfsync', 'no', '--auto-aof-rewrite-percentage', '0', '--enable-debug-command', 'local',
-  '--hz', '200',
+  '--repl-diskless-sync',
+  'no',
+  '--repl-ping-replica-period',
+  '3600',
+  '--repl-timeout',
+  '3600',
+  '--appendonly',
+  'yes',
+  '--appendfsync',
+  'no',
+  '--auto-aof-rewrite-percentage',
+  '0',
+  '--enable-debug-command',
+  'local',
+  '--hz',
+  '200',
 ];
 
 interface Waiter {
@@ -43,7 +56,11 @@ export class ComparedServer {
   private told: (Reply | undefined)[] = [];
 
   private constructor(
-    kind: VersionedKind, server: ServerProcess, clients: readonly RawClient[], waiters: readonly Waiter[], tap: StreamTap,
+    kind: VersionedKind,
+    server: ServerProcess,
+    clients: readonly RawClient[],
+    waiters: readonly Waiter[],
+    tap: StreamTap,
   ) {
     const [control, ...others] = clients;
     if (control === undefined) throw new Error('no client to control the server with');
@@ -139,7 +156,8 @@ export class ComparedServer {
   }
 
   async stop(): Promise<void> {
-    for (const client of [this.control, ...this.clients, ...this.waiters.map((waiter) => waiter.client)]) client.close();
+    for (const client of [this.control, ...this.clients, ...this.waiters.map((waiter) => waiter.client)])
+      client.close();
     this.tap.close();
     await this.server.stop();
   }

@@ -1,12 +1,18 @@
 /**
- * CONFIG REWRITE beside redis-server 7.0: the same file and the same changes, and the file that comes out. New directives
- * come in the order of a hash table there, so the lines behind the signature are compared sorted.
+ * CONFIG REWRITE beside redis-server 7.0: the same file and the same changes, and the file that comes out. New
+ * directives come in the order of a hash table there, so the lines behind the signature are compared sorted.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { type ServerKind, type ServerProcess, freePort, startServerProcess, withServers } from '../support/redisServer.ts';
+import {
+  type ServerKind,
+  type ServerProcess,
+  freePort,
+  startServerProcess,
+  withServers,
+} from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
@@ -33,7 +39,11 @@ interface Rewritten {
 }
 
 /** Starts a server on the file, runs the commands, rewriting where `rewrite` stands. */
-const rewrite = async (kind: ServerKind, text: string, commands: readonly (readonly string[])[]): Promise<Rewritten> => {
+const rewrite = async (
+  kind: ServerKind,
+  text: string,
+  commands: readonly (readonly string[])[],
+): Promise<Rewritten> => {
   const directory = makeDirectory();
   const path = join(directory, 'redis.conf');
   writeFileSync(path, text, 'latin1');
@@ -51,80 +61,160 @@ const rewrite = async (kind: ServerKind, text: string, commands: readonly (reado
 const REWRITE = ['CONFIG', 'REWRITE'] as const;
 
 const CASES: readonly [string, string, readonly (readonly string[])[]][] = [
-  ['an empty file', '', [REWRITE, REWRITE, ['CONFIG', 'SET', 'hz', '50'], REWRITE, ['CONFIG', 'SET', 'hz', '10'], REWRITE]],
-  ['comments, order and what is not understood', `# ours\n\n\n\n   # indented\t\nHZ    15\r\n\nmaxclients 500\n# between\nrename-command FLUSHALL ""\nappendfsync EverySec\nlogfile ""\nunixsocketperm 700\n#end`,
-    [['CONFIG', 'SET', 'maxclients', '600', 'repl-timeout', '77'], REWRITE]],
-  ['a directive several times, under both names', 'slave-priority 5\nreplica-priority 7\nslave-priority 9\ntimeout 3\ntimeout 4\n',
-    [REWRITE, ['CONFIG', 'SET', 'replica-priority', '100'], REWRITE]],
-  ['replicaof follows the role', 'SlaveOf   127.0.0.1  1\n# between\nreplicaof 127.0.0.1 2\n',
-    [REWRITE, ['REPLICAOF', '127.0.0.1', '3'], REWRITE, ['REPLICAOF', 'NO', 'ONE'], REWRITE, ['REPLICAOF', '127.0.0.1', '4'], REWRITE]],
-  ['replicaof where there was none', 'timeout 3\n', [['REPLICAOF', '127.0.0.1', '1'], REWRITE, ['REPLICAOF', 'NO', 'ONE'], REWRITE]],
-  ['save points', 'save 900 1\nsave 300 10\n', [['CONFIG', 'SET', 'save', '900 1 300 10 60 5'], REWRITE, ['CONFIG', 'SET', 'save', '100 1'], REWRITE, ['CONFIG', 'SET', 'save', ''], REWRITE]],
-  ['texts and their quotes', `masterauth "x\\"y\\x01"\ndbfilename dump.rdb\nreplica-announce-ip ""\n`,
-    [['CONFIG', 'SET', 'masteruser', 'tab\there', 'requirepass', 'foo bar'], ['-a', 'foo bar', ...REWRITE],
-      ['-a', 'foo bar', 'CONFIG', 'SET', 'requirepass', ''], REWRITE,
-      ['CONFIG', 'SET', 'masterauth', '', 'replica-announce-ip', '127.0.0.9', 'proc-title-template', '{title} {listen-addr}'], REWRITE]],
-  ['sizes', 'repl-backlog-size 5000kb\nproto-max-bulk-len 3gb\nmaxmemory 0\nclient-query-buffer-limit 1500000\nhash-max-listpack-value 1024\n',
-    [REWRITE, ['CONFIG', 'SET', 'repl-backlog-size', '1048576', 'auto-aof-rewrite-min-size', '1gb'], REWRITE]],
-  ['output limits', 'client-output-buffer-limit normal 1mb 1kb 10\n', [['CONFIG', 'SET', 'client-output-buffer-limit', 'replica 0 0 0'], REWRITE,
-    ['CONFIG', 'SET', 'client-output-buffer-limit', 'normal 0 0 0'], REWRITE]],
-  ['lists', 'bind 127.0.0.1 -::1\noom-score-adj-values 1 2 3\nlatency-tracking-info-percentiles 50 75\nshutdown-on-sigterm save now\n',
-    [['CONFIG', 'SET', 'oom-score-adj-values', '0 200 800'], REWRITE]],
-  ['a default user', 'user default on nopass ~* &* +@all\nrequirepass x\n', [REWRITE, ['CONFIG', 'SET', 'requirepass', 'y'], ['-a', 'y', ...REWRITE]]],
+  [
+    'an empty file',
+    '',
+    [REWRITE, REWRITE, ['CONFIG', 'SET', 'hz', '50'], REWRITE, ['CONFIG', 'SET', 'hz', '10'], REWRITE],
+  ],
+  [
+    'comments, order and what is not understood',
+    `# ours\n\n\n\n   # indented\t\nHZ    15\r\n\nmaxclients 500\n# between\nrename-command FLUSHALL ""\nappendfsync EverySec\nlogfile ""\nunixsocketperm 700\n#end`,
+    [['CONFIG', 'SET', 'maxclients', '600', 'repl-timeout', '77'], REWRITE],
+  ],
+  [
+    'a directive several times, under both names',
+    'slave-priority 5\nreplica-priority 7\nslave-priority 9\ntimeout 3\ntimeout 4\n',
+    [REWRITE, ['CONFIG', 'SET', 'replica-priority', '100'], REWRITE],
+  ],
+  [
+    'replicaof follows the role',
+    'SlaveOf   127.0.0.1  1\n# between\nreplicaof 127.0.0.1 2\n',
+    [
+      REWRITE,
+      ['REPLICAOF', '127.0.0.1', '3'],
+      REWRITE,
+      ['REPLICAOF', 'NO', 'ONE'],
+      REWRITE,
+      ['REPLICAOF', '127.0.0.1', '4'],
+      REWRITE,
+    ],
+  ],
+  [
+    'replicaof where there was none',
+    'timeout 3\n',
+    [['REPLICAOF', '127.0.0.1', '1'], REWRITE, ['REPLICAOF', 'NO', 'ONE'], REWRITE],
+  ],
+  [
+    'save points',
+    'save 900 1\nsave 300 10\n',
+    [
+      ['CONFIG', 'SET', 'save', '900 1 300 10 60 5'],
+      REWRITE,
+      ['CONFIG', 'SET', 'save', '100 1'],
+      REWRITE,
+      ['CONFIG', 'SET', 'save', ''],
+      REWRITE,
+    ],
+  ],
+  [
+    'texts and their quotes',
+    `masterauth "x\\"y\\x01"\ndbfilename dump.rdb\nreplica-announce-ip ""\n`,
+    [
+      ['CONFIG', 'SET', 'masteruser', 'tab\there', 'requirepass', 'foo bar'],
+      ['-a', 'foo bar', ...REWRITE],
+      ['-a', 'foo bar', 'CONFIG', 'SET', 'requirepass', ''],
+      REWRITE,
+      [
+        'CONFIG',
+        'SET',
+        'masterauth',
+        '',
+        'replica-announce-ip',
+        '127.0.0.9',
+        'proc-title-template',
+        '{title} {listen-addr}',
+      ],
+      REWRITE,
+    ],
+  ],
+  [
+    'sizes',
+    'repl-backlog-size 5000kb\nproto-max-bulk-len 3gb\nmaxmemory 0\nclient-query-buffer-limit 1500000\nhash-max-listpack-value 1024\n',
+    [REWRITE, ['CONFIG', 'SET', 'repl-backlog-size', '1048576', 'auto-aof-rewrite-min-size', '1gb'], REWRITE],
+  ],
+  [
+    'output limits',
+    'client-output-buffer-limit normal 1mb 1kb 10\n',
+    [
+      ['CONFIG', 'SET', 'client-output-buffer-limit', 'replica 0 0 0'],
+      REWRITE,
+      ['CONFIG', 'SET', 'client-output-buffer-limit', 'normal 0 0 0'],
+      REWRITE,
+    ],
+  ],
+  [
+    'lists',
+    'bind 127.0.0.1 -::1\noom-score-adj-values 1 2 3\nlatency-tracking-info-percentiles 50 75\nshutdown-on-sigterm save now\n',
+    [['CONFIG', 'SET', 'oom-score-adj-values', '0 200 800'], REWRITE],
+  ],
+  [
+    'a default user',
+    'user default on nopass ~* &* +@all\nrequirepass x\n',
+    [REWRITE, ['CONFIG', 'SET', 'requirepass', 'y'], ['-a', 'y', ...REWRITE]],
+  ],
 ];
 
-describe('CONFIG REWRITE beside redis-server 7.0', () => requireRedis(() => {
-  afterAll(() => {
-    for (const directory of directories) rmSync(directory, { recursive: true });
-  });
-
-  test.each(CASES)('%s', async (_name, text, commands) => {
-    const [theirs, ours] = await Promise.all(KINDS.map((kind) => rewrite(kind, text, commands)));
-    expect(ours).toEqual(theirs);
-    expect(ours?.files).not.toEqual([]);
-  }, 60_000);
-
-  test('what was rewritten is what the next start reads', async () => {
-    const directory = makeDirectory();
-    const path = join(directory, 'redis.conf');
-    const port = await freePort();
-    writeFileSync(path, '# mine\n');
-    const shown = ['maxclients', 'save', 'requirepass', 'replicaof', 'client-output-buffer-limit'];
-    let before: readonly string[] = [];
-    await withServers([startServerProcess('faultline', [], [], [path], null, directory)], async (server) => {
-      const first = server as ServerProcess;
-      first.cli('REPLICAOF', '127.0.0.1', String(port));
-      first.cli('CONFIG', 'SET', 'maxclients', '55', 'save', '77 7', 'client-output-buffer-limit', 'pubsub 1mb 0 0');
-      first.cli('CONFIG', 'REWRITE');
-      before = shown.map((name) => first.cli('CONFIG', 'GET', name));
+describe('CONFIG REWRITE beside redis-server 7.0', () =>
+  requireRedis(() => {
+    afterAll(() => {
+      for (const directory of directories) rmSync(directory, { recursive: true });
     });
-    // The test's own options would win over the file's: without them.
-    const second = readFileSync(path, 'latin1');
-    expect(second).toContain(`replicaof 127.0.0.1 ${port}\n`);
-    // In the same directory: that is in the file too, and there must be one.
-    await withServers([startServerProcess('faultline', [], [], [path], null, directory)], async (server) => {
-      const saved = shown.filter((name) => name !== 'save');
-      expect(saved.map((name) => (server as ServerProcess).cli('CONFIG', 'GET', name))).toEqual(before.filter((_one, index) => shown[index] !== 'save'));
-    });
-  }, 60_000);
 
-  test('without a file, and where it cannot be written', async () => {
-    const replies = await Promise.all(KINDS.map(async (kind) => {
-      const said: string[] = [];
-      await withServers([startServerProcess(kind)], async (server) => {
-        said.push((server as ServerProcess).cli(...REWRITE));
-      });
-      const directory = mkdtempSync(join(tmpdir(), 'faultline-rewrite-'));
+    test.each(CASES)(
+      '%s',
+      async (_name, text, commands) => {
+        const [theirs, ours] = await Promise.all(KINDS.map((kind) => rewrite(kind, text, commands)));
+        expect(ours).toEqual(theirs);
+        expect(ours?.files).not.toEqual([]);
+      },
+      60_000,
+    );
+
+    test('what was rewritten is what the next start reads', async () => {
+      const directory = makeDirectory();
       const path = join(directory, 'redis.conf');
-      writeFileSync(path, 'timeout 3\n');
-      await withServers([startServerProcess(kind, [], [], [path])], async (server) => {
-        rmSync(directory, { recursive: true });
-        said.push((server as ServerProcess).cli(...REWRITE));
+      const port = await freePort();
+      writeFileSync(path, '# mine\n');
+      const shown = ['maxclients', 'save', 'requirepass', 'replicaof', 'client-output-buffer-limit'];
+      let before: readonly string[] = [];
+      await withServers([startServerProcess('faultline', [], [], [path], null, directory)], async (server) => {
+        const first = server as ServerProcess;
+        first.cli('REPLICAOF', '127.0.0.1', String(port));
+        first.cli('CONFIG', 'SET', 'maxclients', '55', 'save', '77 7', 'client-output-buffer-limit', 'pubsub 1mb 0 0');
+        first.cli('CONFIG', 'REWRITE');
+        before = shown.map((name) => first.cli('CONFIG', 'GET', name));
       });
-      return said;
-    }));
-    expect(replies[1]).toEqual(replies[0]);
-    expect(replies[0]?.[0]).toContain('The server is running without a config file');
-    expect(replies[0]?.[1]).toContain('Rewriting config file: ');
-  }, 60_000);
-}));
+      // The test's own options would win over the file's: without them.
+      const second = readFileSync(path, 'latin1');
+      expect(second).toContain(`replicaof 127.0.0.1 ${port}\n`);
+      // In the same directory: that is in the file too, and there must be one.
+      await withServers([startServerProcess('faultline', [], [], [path], null, directory)], async (server) => {
+        const saved = shown.filter((name) => name !== 'save');
+        expect(saved.map((name) => (server as ServerProcess).cli('CONFIG', 'GET', name))).toEqual(
+          before.filter((_one, index) => shown[index] !== 'save'),
+        );
+      });
+    }, 60_000);
+
+    test('without a file, and where it cannot be written', async () => {
+      const replies = await Promise.all(
+        KINDS.map(async (kind) => {
+          const said: string[] = [];
+          await withServers([startServerProcess(kind)], async (server) => {
+            said.push((server as ServerProcess).cli(...REWRITE));
+          });
+          const directory = mkdtempSync(join(tmpdir(), 'faultline-rewrite-'));
+          const path = join(directory, 'redis.conf');
+          writeFileSync(path, 'timeout 3\n');
+          await withServers([startServerProcess(kind, [], [], [path])], async (server) => {
+            rmSync(directory, { recursive: true });
+            said.push((server as ServerProcess).cli(...REWRITE));
+          });
+          return said;
+        }),
+      );
+      expect(replies[1]).toEqual(replies[0]);
+      expect(replies[0]?.[0]).toContain('The server is running without a config file');
+      expect(replies[0]?.[1]).toContain('Rewriting config file: ');
+    }, 60_000);
+  }));

@@ -1,4 +1,7 @@
-/** SENTINEL FAILOVER … COORDINATED by sentinels of Valkey 9 and ours, over servers of both: no write is lost, and the same is said. */
+/**
+ * SENTINEL FAILOVER … COORDINATED by sentinels of Valkey 9 and ours, over servers of both: no write is lost, and the
+ * same is said.
+ */
 import { Redis } from 'ioredis';
 import { describe, expect, it } from 'vitest';
 import { eventually } from '../support/redisServer.ts';
@@ -20,7 +23,11 @@ class Load {
   private readonly writers: readonly Promise<void>[];
 
   constructor(sentinels: readonly { readonly port: number }[]) {
-    this.client = new Redis({ sentinels: sentinels.map(({ port }) => ({ host: '127.0.0.1', port })), name: NAME, maxRetriesPerRequest: null });
+    this.client = new Redis({
+      sentinels: sentinels.map(({ port }) => ({ host: '127.0.0.1', port })),
+      name: NAME,
+      maxRetriesPerRequest: null,
+    });
     this.client.on('error', () => {});
     this.writers = Array.from({ length: WRITERS }, (_, index) => this.write(String(index)));
   }
@@ -29,7 +36,13 @@ class Load {
     for (let count = 0; !this.isOver; count++) {
       const member = `${name}:${count}`;
       // Who is refused because its node has just been demoted has written nothing.
-      if (await this.client.sadd('written', member).then(() => true, () => false)) this.acknowledged.push(member);
+      if (
+        await this.client.sadd('written', member).then(
+          () => true,
+          () => false,
+        )
+      )
+        this.acknowledged.push(member);
     }
   }
 
@@ -43,40 +56,71 @@ class Load {
 /** What the acting sentinel published, until the switch. */
 const coordinated = async (servers: VersionedKind, sentinels: VersionedKind): Promise<readonly string[]> => {
   let events: readonly string[] = [];
-  await Deployment.with({ servers: [servers, servers, servers], sentinels: [sentinels, sentinels, sentinels], quorum: 2, failoverTimeoutMs: 20_000 }, async (deployment) => {
-    const load = new Load(deployment.sentinels);
-    await eventually(() => load.acknowledged.length, (count) => count > WRITES_BEFORE);
-    const [acting] = deployment.sentinels;
-    const begin = acting?.events.length ?? 0;
-    const old = deployment.servers[0]?.port ?? 0;
-    expect(acting?.cli('SENTINEL', 'FAILOVER', NAME, 'COORDINATED')).toBe('OK');
-    const primary = deployment.server(await deployment.switched(old));
-    const then = load.acknowledged.length;
-    await eventually(() => load.acknowledged.length, (count) => count > then + WRITES_BEFORE);
-    await load.end();
-    const kept = new Set(primary.cli('SMEMBERS', 'written').split('\n'));
-    expect(load.acknowledged.filter((member) => !kept.has(member))).toEqual([]);
-    const seen = await eventually(() => acting?.events.slice(begin).map(({ event }) => event) ?? [], (names) => names.includes('+switch-master'));
-    events = seen.slice(0, seen.indexOf('+switch-master') + 1).filter((event) => event !== '__sentinel__:hello');
-  });
+  await Deployment.with(
+    {
+      servers: [servers, servers, servers],
+      sentinels: [sentinels, sentinels, sentinels],
+      quorum: 2,
+      failoverTimeoutMs: 20_000,
+    },
+    async (deployment) => {
+      const load = new Load(deployment.sentinels);
+      await eventually(
+        () => load.acknowledged.length,
+        (count) => count > WRITES_BEFORE,
+      );
+      const [acting] = deployment.sentinels;
+      const begin = acting?.events.length ?? 0;
+      const old = deployment.servers[0]?.port ?? 0;
+      expect(acting?.cli('SENTINEL', 'FAILOVER', NAME, 'COORDINATED')).toBe('OK');
+      const primary = deployment.server(await deployment.switched(old));
+      const then = load.acknowledged.length;
+      await eventually(
+        () => load.acknowledged.length,
+        (count) => count > then + WRITES_BEFORE,
+      );
+      await load.end();
+      const kept = new Set(primary.cli('SMEMBERS', 'written').split('\n'));
+      expect(load.acknowledged.filter((member) => !kept.has(member))).toEqual([]);
+      const seen = await eventually(
+        () => acting?.events.slice(begin).map(({ event }) => event) ?? [],
+        (names) => names.includes('+switch-master'),
+      );
+      events = seen.slice(0, seen.indexOf('+switch-master') + 1).filter((event) => event !== '__sentinel__:hello');
+    },
+  );
   return events;
 };
 
-requireVersions(() => describe('a coordinated failover', () => {
-  it('loses nothing, and has the events of real sentinels', async () => {
-    const real = await coordinated(REAL, REAL);
-    expect(real).toContain('+switch-master');
-    expect(await coordinated(OURS, REAL)).toEqual(real);
-    expect(await coordinated(REAL, OURS)).toEqual(real);
-    expect(await coordinated(OURS, OURS)).toEqual(real);
-  }, TEST_MS * 4);
+requireVersions(() =>
+  describe('a coordinated failover', () => {
+    it(
+      'loses nothing, and has the events of real sentinels',
+      async () => {
+        const real = await coordinated(REAL, REAL);
+        expect(real).toContain('+switch-master');
+        expect(await coordinated(OURS, REAL)).toEqual(real);
+        expect(await coordinated(REAL, OURS)).toEqual(real);
+        expect(await coordinated(OURS, OURS)).toEqual(real);
+      },
+      TEST_MS * 4,
+    );
 
-  it.each<VersionedKind>([REAL, OURS])('%s refuses what it cannot do', async (kind) => {
-    await Deployment.with({ servers: [kind, kind], sentinels: [kind], quorum: 1 }, async ({ sentinels: [sentinel] }) => {
-      const say = (...words: readonly string[]): string | undefined => sentinel?.cli('SENTINEL', 'FAILOVER', ...words);
-      expect(say()).toMatch(/^ERR wrong number of arguments for 'sentinel\|failover' command/);
-      expect(say('other', 'COORDINATED')).toMatch(/^ERR No such master with that name/);
-      expect(say(NAME, 'GENTLY')).toMatch(/^ERR Unknown failover option specified/);
-    });
-  }, TEST_MS);
-}));
+    it.each<VersionedKind>([REAL, OURS])(
+      '%s refuses what it cannot do',
+      async (kind) => {
+        await Deployment.with(
+          { servers: [kind, kind], sentinels: [kind], quorum: 1 },
+          async ({ sentinels: [sentinel] }) => {
+            const say = (...words: readonly string[]): string | undefined =>
+              sentinel?.cli('SENTINEL', 'FAILOVER', ...words);
+            expect(say()).toMatch(/^ERR wrong number of arguments for 'sentinel\|failover' command/);
+            expect(say('other', 'COORDINATED')).toMatch(/^ERR No such master with that name/);
+            expect(say(NAME, 'GENTLY')).toMatch(/^ERR Unknown failover option specified/);
+          },
+        );
+      },
+      TEST_MS,
+    );
+  }),
+);

@@ -1,4 +1,6 @@
-/** What redis-server takes of the machine beside a child that saves: the estimate by which containers run out of memory. */
+/**
+ * What redis-server takes of the machine beside a child that saves: the estimate by which containers run out of memory.
+ */
 import { execFileSync, spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,33 +14,69 @@ const KEYS = 20_000;
 /** The factor by which an estimate may be wrong. */
 const TOLERANCE = 2;
 
-describe('memory beside a child', () => requireRedis(() => {
-  test('used_memory is what the process takes, and each write copies pages until all are copied', async () => {
-    const directory = mkdtempSync(join(tmpdir(), 'faultline-copied-'));
-    const port = await freePort();
-    const server = spawn('redis-server', ['--port', String(port), '--bind', '127.0.0.1', '--dir', directory, '--save', '', '--rdb-key-save-delay', '10', '--enable-debug-command', 'yes'], { stdio: 'ignore' });
-    const cli = (words: readonly string[], input?: string): string => execFileSync('redis-cli', ['-p', String(port), ...words], { encoding: 'latin1', stdio: 'pipe', input }).trimEnd();
-    const figure = (section: string, name: string): number => Number(new RegExp(`^${name}:(\\d+)`, 'm').exec(cli(['INFO', section]))?.[1]);
-    try {
-      await eventually(() => cli(['PING']), (answer) => answer === 'PONG');
-      cli(['DEBUG', 'POPULATE', String(KEYS), 'k', '500']);
-      const used = figure('memory', 'used_memory');
-      const resident = Number(/^RssAnon:\s+(\d+) kB/m.exec(readFileSync(`/proc/${server.pid}/status`, 'utf8'))?.[1]) * 1024;
-      expect(resident / used).toBeGreaterThan(0.9);
-      expect(resident / used).toBeLessThan(1.2);
-      for (const writes of [500, 3000, 20_000]) {
-        cli(['BGSAVE']);
-        // A prime steps through all keys as if at random.
-        cli(['--pipe'], Array.from({ length: writes }, (_, index) => `SET k:${(index * 7919) % KEYS} ${'y'.repeat(500)}\r\n`).join(''));
-        await eventually(() => figure('persistence', 'rdb_bgsave_in_progress'), (count) => count === 0);
-        const measured = figure('persistence', 'rdb_last_cow_size');
-        const share = copiedBytes(used, writes) / measured;
-        expect(share, `${writes} writes: ${measured} copied`).toBeGreaterThan(1 / TOLERANCE);
-        expect(share, `${writes} writes: ${measured} copied`).toBeLessThan(TOLERANCE);
+describe('memory beside a child', () =>
+  requireRedis(() => {
+    test('used_memory is what the process takes, and each write copies pages until all are copied', async () => {
+      const directory = mkdtempSync(join(tmpdir(), 'faultline-copied-'));
+      const port = await freePort();
+      const server = spawn(
+        'redis-server',
+        [
+          '--port',
+          String(port),
+          '--bind',
+          '127.0.0.1',
+          '--dir',
+          directory,
+          '--save',
+          '',
+          '--rdb-key-save-delay',
+          '10',
+          '--enable-debug-command',
+          'yes',
+        ],
+        { stdio: 'ignore' },
+      );
+      const cli = (words: readonly string[], input?: string): string =>
+        execFileSync('redis-cli', ['-p', String(port), ...words], {
+          encoding: 'latin1',
+          stdio: 'pipe',
+          input,
+        }).trimEnd();
+      const figure = (section: string, name: string): number =>
+        Number(new RegExp(`^${name}:(\\d+)`, 'm').exec(cli(['INFO', section]))?.[1]);
+      try {
+        await eventually(
+          () => cli(['PING']),
+          (answer) => answer === 'PONG',
+        );
+        cli(['DEBUG', 'POPULATE', String(KEYS), 'k', '500']);
+        const used = figure('memory', 'used_memory');
+        const resident =
+          Number(/^RssAnon:\s+(\d+) kB/m.exec(readFileSync(`/proc/${server.pid}/status`, 'utf8'))?.[1]) * 1024;
+        expect(resident / used).toBeGreaterThan(0.9);
+        expect(resident / used).toBeLessThan(1.2);
+        for (const writes of [500, 3000, 20_000]) {
+          cli(['BGSAVE']);
+          // A prime steps through all keys as if at random.
+          cli(
+            ['--pipe'],
+            Array.from({ length: writes }, (_, index) => `SET k:${(index * 7919) % KEYS} ${'y'.repeat(500)}\r\n`).join(
+              '',
+            ),
+          );
+          await eventually(
+            () => figure('persistence', 'rdb_bgsave_in_progress'),
+            (count) => count === 0,
+          );
+          const measured = figure('persistence', 'rdb_last_cow_size');
+          const share = copiedBytes(used, writes) / measured;
+          expect(share, `${writes} writes: ${measured} copied`).toBeGreaterThan(1 / TOLERANCE);
+          expect(share, `${writes} writes: ${measured} copied`).toBeLessThan(TOLERANCE);
+        }
+      } finally {
+        server.kill('SIGKILL');
+        rmSync(directory, { recursive: true, force: true });
       }
-    } finally {
-      server.kill('SIGKILL');
-      rmSync(directory, { recursive: true, force: true });
-    }
-  });
-}));
+    });
+  }));

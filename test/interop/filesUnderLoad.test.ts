@@ -1,6 +1,6 @@
 /**
- * Snapshots and append-only files made in the middle of random writes: redis-check-rdb and redis-check-aof accept what ours
- * writes, and each kind of server loads what the other one left, to an equal digest.
+ * Snapshots and append-only files made in the middle of random writes: redis-check-rdb and redis-check-aof accept what
+ * ours writes, and each kind of server loads what the other one left, to an equal digest.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -46,13 +46,16 @@ const checkAof = (directory: string): string =>
   verdict('redis-check-aof', join(directory, 'appendonlydir/appendonly.aof.manifest'));
 
 const ask = async (server: ServerProcess, name: 'BGSAVE' | 'BGREWRITEAOF'): Promise<void> => {
-  const [running, status, done] = name === 'BGSAVE'
-    ? ['rdb_bgsave_in_progress', 'rdb_last_bgsave_status', 'rdb_saves']
-    : ['aof_rewrite_in_progress', 'aof_last_bgrewrite_status', 'aof_rewrites'];
+  const [running, status, done] =
+    name === 'BGSAVE'
+      ? ['rdb_bgsave_in_progress', 'rdb_last_bgsave_status', 'rdb_saves']
+      : ['aof_rewrite_in_progress', 'aof_last_bgrewrite_status', 'aof_rewrites'];
   const before = await count(server, done as string);
   server.cli(name);
-  const answer = await until(() => fields(server, running as string, status as string, done as string),
-    ([isRunning, , saves]) => isRunning === '0' && Number(saves) > before);
+  const answer = await until(
+    () => fields(server, running as string, status as string, done as string),
+    ([isRunning, , saves]) => isRunning === '0' && Number(saves) > before,
+  );
   expect(answer[1], name).toBe('ok');
 };
 
@@ -65,36 +68,42 @@ const loadedBy = async (kind: ServerKind, directory: string, appends: 'yes' | 'n
   return found;
 };
 
-describe('files written under load', () => requireRedis(() => {
-  for (const kind of KINDS) {
-    const other: ServerKind = kind === 'redis' ? 'faultline' : 'redis';
-    it.each(FORMS)(`by ${kind} are sound, and ${other} loads them: %s %s %s %s`, (...form) => withDirectory(async (directory) => {
-      const because = `FAULTLINE_INTEROP_SEED=${SEED}`;
-      let expected = '';
-      await withServers([start(kind, directory, '--appendonly', 'yes', ...form)], async (server) => {
-        if (server === undefined) return;
-        const load = new Load(server.port, SEED);
-        try {
-          for (let round = 0; round < ROUNDS; round++) {
-            await ask(server, 'BGSAVE');
+describe('files written under load', () =>
+  requireRedis(() => {
+    for (const kind of KINDS) {
+      const other: ServerKind = kind === 'redis' ? 'faultline' : 'redis';
+      it.each(FORMS)(
+        `by ${kind} are sound, and ${other} loads them: %s %s %s %s`,
+        (...form) =>
+          withDirectory(async (directory) => {
+            const because = `FAULTLINE_INTEROP_SEED=${SEED}`;
+            let expected = '';
+            await withServers([start(kind, directory, '--appendonly', 'yes', ...form)], async (server) => {
+              if (server === undefined) return;
+              const load = new Load(server.port, SEED);
+              try {
+                for (let round = 0; round < ROUNDS; round++) {
+                  await ask(server, 'BGSAVE');
+                  expect(checkRdb(directory), because).toBe('sound');
+                  await ask(server, 'BGREWRITEAOF');
+                }
+              } finally {
+                await load.stop();
+              }
+              expect(load.answered, because).toBeGreaterThan(500);
+              await untilNothingRunsOut(server);
+              expected = await digest(server);
+              expect(server.cli('SAVE')).toBe('OK');
+              await server.stop('SIGTERM');
+            });
             expect(checkRdb(directory), because).toBe('sound');
-            await ask(server, 'BGREWRITEAOF');
-          }
-        } finally {
-          await load.stop();
-        }
-        expect(load.answered, because).toBeGreaterThan(500);
-        await untilNothingRunsOut(server);
-        expected = await digest(server);
-        expect(server.cli('SAVE')).toBe('OK');
-        await server.stop('SIGTERM');
-      });
-      expect(checkRdb(directory), because).toBe('sound');
-      expect(checkAof(directory), because).toBe('sound');
-      expect(await loadedBy(other, directory, 'no'), `${because}: the snapshot`).toBe(expected);
-      expect(await loadedBy(other, directory, 'yes'), `${because}: the append-only file`).toBe(expected);
-      expect(checkAof(directory), `${because}: after ${other} had it`).toBe('sound');
-      expect(await loadedBy(kind, directory, 'yes'), `${because}: back again`).toBe(expected);
-    }), TEST_MS);
-  }
-}));
+            expect(checkAof(directory), because).toBe('sound');
+            expect(await loadedBy(other, directory, 'no'), `${because}: the snapshot`).toBe(expected);
+            expect(await loadedBy(other, directory, 'yes'), `${because}: the append-only file`).toBe(expected);
+            expect(checkAof(directory), `${because}: after ${other} had it`).toBe('sound');
+            expect(await loadedBy(kind, directory, 'yes'), `${because}: back again`).toBe(expected);
+          }),
+        TEST_MS,
+      );
+    }
+  }));

@@ -1,4 +1,7 @@
-/** Scripts that want too much: the same bytes back as from redis-server 7.0, and a server that goes on whatever it was asked. */
+/**
+ * Scripts that want too much: the same bytes back as from redis-server 7.0, and a server that goes on whatever it was
+ * asked.
+ */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { OK } from '../../engine/protocol/reply.ts';
 import { RawClient } from '../support/rawClient.ts';
@@ -12,51 +15,101 @@ import { HOSTILE_SCRIPTS } from './hostileTable.ts';
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 
-describe('hostile scripts beside redis-server 7.0', () => requireRedis(() => {
-  let servers: readonly ServerProcess[];
+describe('hostile scripts beside redis-server 7.0', () =>
+  requireRedis(() => {
+    let servers: readonly ServerProcess[];
 
-  beforeAll(async () => {
-    servers = await Promise.all(KINDS.map((kind) => startServerProcess(kind)));
-  });
+    beforeAll(async () => {
+      servers = await Promise.all(KINDS.map((kind) => startServerProcess(kind)));
+    });
 
-  afterAll(() => Promise.all((servers ?? []).map((server) => server.stop())));
+    afterAll(() => Promise.all((servers ?? []).map((server) => server.stop())));
 
-  test.each(Object.entries(HOSTILE_SCRIPTS))('%s', async (_about, scripts) => {
-    for (const script of scripts) {
-      for (const version of ['2', '3']) {
-        const [theirs, ours] = await Promise.all(servers.map(({ port }) => wireText(port, ['HELLO', version], ['CLIENT', 'REPLY', 'ON'], ['EVAL', script, '0'])));
-        const isSame = answerOf(ours) === answerOf(theirs);
-        expect(isSame, `${script}\nredis-server: ${shown(theirs)}\nours: ${shown(ours)}`).toBe(true);
+    test.each(Object.entries(HOSTILE_SCRIPTS))('%s', async (_about, scripts) => {
+      for (const script of scripts) {
+        for (const version of ['2', '3']) {
+          const [theirs, ours] = await Promise.all(
+            servers.map(({ port }) =>
+              wireText(port, ['HELLO', version], ['CLIENT', 'REPLY', 'ON'], ['EVAL', script, '0']),
+            ),
+          );
+          const isSame = answerOf(ours) === answerOf(theirs);
+          expect(isSame, `${script}\nredis-server: ${shown(theirs)}\nours: ${shown(ours)}`).toBe(true);
+        }
       }
-    }
-  });
-}));
+    });
+  }));
 
 /** What redis-server does not survive, or never ends. */
 const EXHAUSTING: readonly (readonly [about: string, script: string, answer: RegExp])[] = [
   ['a text that doubles', "local s = 'x' while true do s = s .. s end", /^-ERR not enough memory/],
   ['many texts', "local t = {} while true do t[#t + 1] = string.rep('x', 1e6):upper() end", /^-ERR not enough memory/],
   ['a text beyond any memory', "return string.rep('x', 1e9)", /^-ERR not enough memory/],
-  ['JSON of any depth', "cjson.decode_max_depth(1e9) return cjson.decode(string.rep('[', 1e6))", /^-ERR not enough memory/],
-  ['many values in MessagePack', "return {cmsgpack.unpack(string.rep('\\144', 1e6))}", /^-ERR user_script:1: stack overflow/],
-  ['a list that is longer than its text', "return {cmsgpack.unpack('\\221\\255\\255\\255\\255')}", /^-ERR user_script:1: Missing bytes in input/],
+  [
+    'JSON of any depth',
+    "cjson.decode_max_depth(1e9) return cjson.decode(string.rep('[', 1e6))",
+    /^-ERR not enough memory/,
+  ],
+  [
+    'many values in MessagePack',
+    "return {cmsgpack.unpack(string.rep('\\144', 1e6))}",
+    /^-ERR user_script:1: stack overflow/,
+  ],
+  [
+    'a list that is longer than its text',
+    "return {cmsgpack.unpack('\\221\\255\\255\\255\\255')}",
+    /^-ERR user_script:1: Missing bytes in input/,
+  ],
   ['a pattern that tries for ever', "return ('a'):rep(30):find(('a-'):rep(30) .. 'b')", /^-ERR pattern too complex/],
-  ['a long pattern', "return string.find(string.rep('a', 300000), string.rep('a?', 300000))", /^-ERR user_script:1: pattern too complex/],
-  ['a place far before a list', 'return table.insert({}, -2147483648, 1)', /^-ERR user_script:1: too many places to move/],
-  ['an error that is a table', 'error({})', /^-ERR unknown error/], ['an error whose text is none', 'error({err = {}})', /^-ERR unknown error/],
+  [
+    'a long pattern',
+    "return string.find(string.rep('a', 300000), string.rep('a?', 300000))",
+    /^-ERR user_script:1: pattern too complex/,
+  ],
+  [
+    'a place far before a list',
+    'return table.insert({}, -2147483648, 1)',
+    /^-ERR user_script:1: too many places to move/,
+  ],
+  ['an error that is a table', 'error({})', /^-ERR unknown error/],
+  ['an error whose text is none', 'error({err = {}})', /^-ERR unknown error/],
   // These take seconds.
-  ['a text that is kept at each length', "local s, t = 'x', {} while true do s = s .. 'y' t[#t + 1] = s end", /^-ERR not enough memory/],
+  [
+    'a text that is kept at each length',
+    "local s, t = 'x', {} while true do s = s .. 'y' t[#t + 1] = s end",
+    /^-ERR not enough memory/,
+  ],
   ['tables in tables', 'local t = {} while true do t = {t} end', /^-ERR not enough memory/],
-  ['coroutines', 'local t = {} while true do t[#t + 1] = coroutine.create(function() end) end', /^-ERR not enough memory/],
-  ['a reply of a million millions', 'local t = {1} for i = 1, 40 do t = {t, t} end return t', /^-ERR not enough memory/],
-  ['the same as JSON', 'local t = {1} for i = 1, 40 do t = {t, t} end return cjson.encode(t)', /^-ERR not enough memory/],
-  ['the same in MessagePack', 'local t = {1} for i = 1, 15 do t = {t, t, t, t, t, t, t, t} end return cmsgpack.pack(t)', /^-ERR not enough memory/],
+  [
+    'coroutines',
+    'local t = {} while true do t[#t + 1] = coroutine.create(function() end) end',
+    /^-ERR not enough memory/,
+  ],
+  [
+    'a reply of a million millions',
+    'local t = {1} for i = 1, 40 do t = {t, t} end return t',
+    /^-ERR not enough memory/,
+  ],
+  [
+    'the same as JSON',
+    'local t = {1} for i = 1, 40 do t = {t, t} end return cjson.encode(t)',
+    /^-ERR not enough memory/,
+  ],
+  [
+    'the same in MessagePack',
+    'local t = {1} for i = 1, 15 do t = {t, t, t, t, t, t, t, t} end return cmsgpack.pack(t)',
+    /^-ERR not enough memory/,
+  ],
 ];
 
 /** They can be ended by SCRIPT KILL alone. */
 const ENDLESS: readonly string[] = [
-  'while true do end', 'while true do pcall(error) end', 'while true do xpcall(error, function() end) end', "while true do pcall(string.find, string.rep('a', 1e5), '.-b') end",
-  'local co = coroutine.wrap(function() while true do pcall(error) coroutine.yield() end end) while true do co() end', 'local f f = function() pcall(f) pcall(f) end f()',
+  'while true do end',
+  'while true do pcall(error) end',
+  'while true do xpcall(error, function() end) end',
+  "while true do pcall(string.find, string.rep('a', 1e5), '.-b') end",
+  'local co = coroutine.wrap(function() while true do pcall(error) coroutine.yield() end end) while true do co() end',
+  'local f f = function() pcall(f) pcall(f) end f()',
   "local t = {} while true do pcall(function() while true do t[#t + 1] = string.rep('x', 1e6) end end) end",
 ];
 
@@ -77,7 +130,7 @@ describe('a server that is asked for too much', () => {
   test.each(ENDLESS)('can be rid of %s', async (script) => {
     const answer = wireText(server.port, ['EVAL', script, '0']);
     const other = await RawClient.open(server.port);
-    while (await other.run('SCRIPT', 'KILL') !== OK);
+    while ((await other.run('SCRIPT', 'KILL')) !== OK);
     other.close();
     expect(await answer).toMatch(/^-ERR Script killed by user with SCRIPT KILL/);
   });

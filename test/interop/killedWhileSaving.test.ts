@@ -1,6 +1,6 @@
 /**
- * `kill -9` while a child saves: who hears of it when, and which file is left. A real server, and the engine in the virtual world, where the
- * process is in no container.
+ * `kill -9` while a child saves: who hears of it when, and which file is left. A real server, and the engine in the
+ * virtual world, where the process is in no container.
  */
 import { connect } from 'node:net';
 import { readdirSync } from 'node:fs';
@@ -29,24 +29,31 @@ interface Save {
 }
 
 /** The name of a temporary file has the child's process ID. */
-const withoutPid = (files: readonly string[]): readonly string[] => files.filter((name) => name.endsWith('.rdb')).map((name) => name.replace(/\d+/, 'PID'));
+const withoutPid = (files: readonly string[]): readonly string[] =>
+  files.filter((name) => name.endsWith('.rdb')).map((name) => name.replace(/\d+/, 'PID'));
 
 const real = async ({ keys, keyDelay }: Save): Promise<Left> => {
   let left: Left | null = null;
-  await withServers([startServerProcess('redis', ['--rdb-key-save-delay', String(keyDelay), '--enable-debug-command', 'local'])], async (server) => {
-    if (server === undefined) return;
-    server.cli('DEBUG', 'POPULATE', String(keys));
-    const closed = new Promise<number>((resolve) => {
-      const socket = connect(server.port, '127.0.0.1', () => socket.write('BGSAVE\r\n'));
-      socket.resume().on('close', () => resolve(performance.now()));
-    });
-    await new Promise((resolve) => setTimeout(resolve, KILLED_AFTER_MS));
-    const killedAt = performance.now();
-    process.kill(server.pid, 'SIGKILL');
-    left = { heardMs: await closed - killedAt, files: withoutPid(readdirSync(server.directory)) };
-    // Whoever has ended leaves the directory to the test.
-    await until(() => Promise.resolve(server.how()), (how) => how !== null);
-  });
+  await withServers(
+    [startServerProcess('redis', ['--rdb-key-save-delay', String(keyDelay), '--enable-debug-command', 'local'])],
+    async (server) => {
+      if (server === undefined) return;
+      server.cli('DEBUG', 'POPULATE', String(keys));
+      const closed = new Promise<number>((resolve) => {
+        const socket = connect(server.port, '127.0.0.1', () => socket.write('BGSAVE\r\n'));
+        socket.resume().on('close', () => resolve(performance.now()));
+      });
+      await new Promise((resolve) => setTimeout(resolve, KILLED_AFTER_MS));
+      const killedAt = performance.now();
+      process.kill(server.pid, 'SIGKILL');
+      left = { heardMs: (await closed) - killedAt, files: withoutPid(readdirSync(server.directory)) };
+      // Whoever has ended leaves the directory to the test.
+      await until(
+        () => Promise.resolve(server.how()),
+        (how) => how !== null,
+      );
+    },
+  );
   if (left === null) throw new Error('no server was started');
   return left;
 };
@@ -59,14 +66,24 @@ const virtual = ({ keys, keyDelay }: Save): Left => {
   });
   server.start();
   let closedAt = 0;
-  world.process('client', (host) => {
-    const handlers = { onData: () => undefined, onWritable: () => undefined, onClose: () => { closedAt = world.kernel.now; } };
-    host.setTimer(ms(10), () => host.connect(server.machine.address, PORT, { keepAliveMs: ms(0), bind: null }, handlers, (connection) => {
-      if (typeof connection === 'string') throw new Error(connection);
-      connection.write(encodeCommand(['DEBUG', 'POPULATE', String(keys)].map((word) => bytes(word))));
-      connection.write(encodeCommand([bytes('BGSAVE')]));
-    }));
-  }).start();
+  world
+    .process('client', (host) => {
+      const handlers = {
+        onData: () => undefined,
+        onWritable: () => undefined,
+        onClose: () => {
+          closedAt = world.kernel.now;
+        },
+      };
+      host.setTimer(ms(10), () =>
+        host.connect(server.machine.address, PORT, { keepAliveMs: ms(0), bind: null }, handlers, (connection) => {
+          if (typeof connection === 'string') throw new Error(connection);
+          connection.write(encodeCommand(['DEBUG', 'POPULATE', String(keys)].map((word) => bytes(word))));
+          connection.write(encodeCommand([bytes('BGSAVE')]));
+        }),
+      );
+    })
+    .start();
   world.run(KILLED_AFTER_MS / 1000);
   const killedAt = world.kernel.now;
   server.kill();
@@ -74,15 +91,21 @@ const virtual = ({ keys, keyDelay }: Save): Left => {
   return { heardMs: (closedAt - killedAt) / (SECOND / 1000), files: withoutPid(server.directory.list(bytes(''))) };
 };
 
-describe('a server that is killed while a child saves', () => requireRedis(() => {
-  it.each([
-    ['has the snapshot that the child finished without it', { keys: 100, keyDelay: 10_000 }, ['dump.rdb'], 400],
-    ['has half a file, where the child would have reported to it', { keys: 100_000, keyDelay: 100 }, ['temp-PID.rdb'], 500],
-  ] as const)('%s', async (_, save, files, leastMs) => {
-    for (const left of [await real(save), virtual(save)]) {
-      expect(left.files).toEqual(files);
-      expect(left.heardMs).toBeGreaterThan(leastMs);
-      expect(left.heardMs).toBeLessThan(4 * leastMs);
-    }
-  });
-}));
+describe('a server that is killed while a child saves', () =>
+  requireRedis(() => {
+    it.each([
+      ['has the snapshot that the child finished without it', { keys: 100, keyDelay: 10_000 }, ['dump.rdb'], 400],
+      [
+        'has half a file, where the child would have reported to it',
+        { keys: 100_000, keyDelay: 100 },
+        ['temp-PID.rdb'],
+        500,
+      ],
+    ] as const)('%s', async (_, save, files, leastMs) => {
+      for (const left of [await real(save), virtual(save)]) {
+        expect(left.files).toEqual(files);
+        expect(left.heardMs).toBeGreaterThan(leastMs);
+        expect(left.heardMs).toBeLessThan(4 * leastMs);
+      }
+    });
+  }));

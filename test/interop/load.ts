@@ -1,6 +1,6 @@
 /**
- * Random writes to one server at full speed, from several connections, until they are stopped. What is sent follows from
- * the seed; how the connections interleave does not.
+ * Random writes to one server at full speed, from several connections, until they are stopped. What is sent follows
+ * from the seed; how the connections interleave does not.
  */
 import fc from 'fast-check';
 import { ErrorReply } from '../../engine/protocol/reply.ts';
@@ -16,8 +16,13 @@ const BATCH = 20;
 
 const anyBatch: fc.Arbitrary<readonly Words[]> = fc.oneof(
   { weight: 12, arbitrary: fc.oneof({ weight: 8, arbitrary: anyWrite }, anySelect).map((argv) => [argv]) },
-  { weight: 3, arbitrary: anyTransaction }, { weight: 1, arbitrary: anyShortLived },
-  { weight: 2, arbitrary: fc.nat({ max: 5000 }).map((size): Words[] => [['SET', `filler:${size % 50}`, 'z'.repeat(size)]]) });
+  { weight: 3, arbitrary: anyTransaction },
+  { weight: 1, arbitrary: anyShortLived },
+  {
+    weight: 2,
+    arbitrary: fc.nat({ max: 5000 }).map((size): Words[] => [['SET', `filler:${size % 50}`, 'z'.repeat(size)]]),
+  },
+);
 
 export class Load {
   private isOver = false;
@@ -28,7 +33,9 @@ export class Load {
 
   constructor(port: number, seed: number) {
     for (let index = 0; index < CONNECTIONS; index++) {
-      const commands = fc.sample(anyBatch, { seed: seed + index, numRuns: COMMANDS }).flat()
+      const commands = fc
+        .sample(anyBatch, { seed: seed + index, numRuns: COMMANDS })
+        .flat()
         // FLUSHDB takes a third of the data often enough.
         .filter(([name]) => name !== 'FLUSHALL');
       this.ends.push(this.send(port, index, commands));

@@ -1,6 +1,6 @@
 /**
- * What MIGRATE sends, and what it makes of the answers, beside redis-server: the target is a socket of the test that notes the commands
- * of each connection and answers as told.
+ * What MIGRATE sends, and what it makes of the answers, beside redis-server: the target is a socket of the test that
+ * notes the commands of each connection and answers as told.
  */
 import { type Server, type Socket, createServer } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -45,8 +45,13 @@ class Target {
   }
 
   async dropAll(): Promise<void> {
-    await Promise.all(this.sockets.splice(0).map((socket) => socket.destroyed ? null
-      : new Promise<void>((resolve) => socket.once('close', () => resolve()).destroy())));
+    await Promise.all(
+      this.sockets
+        .splice(0)
+        .map((socket) =>
+          socket.destroyed ? null : new Promise<void>((resolve) => socket.once('close', () => resolve()).destroy()),
+        ),
+    );
   }
 
   async close(): Promise<void> {
@@ -88,7 +93,9 @@ const compare = async (use: (bench: Bench) => Promise<void>): Promise<void> => {
     const client = await RawClient.open(servers[kind].port);
     const said: string[] = [];
     const run = async (...words: readonly string[]): Promise<void> => {
-      said.push(`${words.join(' ').replaceAll(target.port, '<port>')} => ${encodeReply(await client.run(...words), 2)}`);
+      said.push(
+        `${words.join(' ').replaceAll(target.port, '<port>')} => ${encodeReply(await client.run(...words), 2)}`,
+      );
     };
     try {
       await run('FLUSHALL');
@@ -103,107 +110,118 @@ const compare = async (use: (bench: Bench) => Promise<void>): Promise<void> => {
   expect(outcomes.faultline).toEqual(outcomes.redis);
 };
 
-describe('MIGRATE beside redis-server', () => requireRedis(() => {
-  beforeAll(async () => {
-    const [redis, faultline] = await Promise.all(KINDS.map((kind) => startServerProcess(kind)));
-    if (redis === undefined || faultline === undefined) throw new Error('both are needed');
-    servers = { redis, faultline };
-  });
-  afterAll(async () => {
-    await Promise.all(Object.values(servers).map((server) => server.stop()));
-  });
+describe('MIGRATE beside redis-server', () =>
+  requireRedis(() => {
+    beforeAll(async () => {
+      const [redis, faultline] = await Promise.all(KINDS.map((kind) => startServerProcess(kind)));
+      if (redis === undefined || faultline === undefined) throw new Error('both are needed');
+      servers = { redis, faultline };
+    });
+    afterAll(async () => {
+      await Promise.all(Object.values(servers).map((server) => server.stop()));
+    });
 
-  it('sends RESTORE over one connection, and SELECT only when the database changes', () => compare(async ({ run, migrate }) => {
-    await run('SET', 'a', '1');
-    await run('SET', 'b', '2', 'PX', FAR_MS);
-    await run('RPUSH', 'c', '1', 'x', '3.5');
-    await run('SADD', 'd', '1', '2');
-    await migrate('a', '0', '1000');
-    await migrate('b', '0', '1000', 'COPY');
-    await migrate('b', '3', '0', 'COPY', 'REPLACE');
-    await migrate('', '3', '1000', 'KEYS', 'b', 'none', 'c', 'd');
-    await run('DBSIZE');
+    it('sends RESTORE over one connection, and SELECT only when the database changes', () =>
+      compare(async ({ run, migrate }) => {
+        await run('SET', 'a', '1');
+        await run('SET', 'b', '2', 'PX', FAR_MS);
+        await run('RPUSH', 'c', '1', 'x', '3.5');
+        await run('SADD', 'd', '1', '2');
+        await migrate('a', '0', '1000');
+        await migrate('b', '0', '1000', 'COPY');
+        await migrate('b', '3', '0', 'COPY', 'REPLACE');
+        await migrate('', '3', '1000', 'KEYS', 'b', 'none', 'c', 'd');
+        await run('DBSIZE');
+      }));
+
+    it('keeps the keys that the target refuses', () =>
+      compare(async ({ target, run, migrate }) => {
+        await run('MSET', 'a', '1', 'b', '2', 'c', '3');
+        target.answer = (argv) => (argv[1] === 'b' ? '-BUSYKEY Target key name already exists.\r\n' : '+OK\r\n');
+        await migrate('', '0', '1000', 'KEYS', 'a', 'b', 'c');
+        await run('EXISTS', 'a', 'c');
+        await run('EXISTS', 'b');
+        await migrate('b', '0', '1000');
+      }));
+
+    it('passes the password on, and keeps the keys where it is wrong', () =>
+      compare(async ({ target, run, migrate }) => {
+        await run('MSET', 'a', '1', 'b', '2');
+        target.answer = (argv) => (argv[0] === 'AUTH' && argv.length === 3 ? '-WRONGPASS no\r\n' : '+OK\r\n');
+        await migrate('a', '0', '1000', 'AUTH', 'secret');
+        await migrate('b', '0', '1000', 'AUTH2', 'user', 'secret');
+        await run('EXISTS', 'b');
+        target.answer = (argv) => (argv[0] === 'SELECT' ? '-ERR DB index is out of range\r\n' : '+OK\r\n');
+        await migrate('b', '99', '1000', 'COPY');
+      }));
+
+    it('tries again where the connection ends before the first answer, and once only', () =>
+      compare(async ({ target, run, migrate }) => {
+        await run('SET', 'a', '1');
+        let drops = 1;
+        target.answer = (argv) => (argv[0] === 'RESTORE' && drops-- > 0 ? 'close' : '+OK\r\n');
+        await migrate('a', '0', '1000');
+        await run('SET', 'a', '1');
+        drops = 2;
+        await migrate('a', '0', '1000');
+        await run('EXISTS', 'a');
+      }));
+
+    it('deletes what was acknowledged before the connection ended, and no more', () =>
+      compare(async ({ target, run, migrate }) => {
+        await run('MSET', 'a', '1', 'b', '2', 'c', '3');
+        target.answer = (argv) => (argv[1] === 'b' ? 'close' : '+OK\r\n');
+        await migrate('', '0', '1000', 'KEYS', 'a', 'b', 'c');
+        await run('EXISTS', 'a');
+        await run('EXISTS', 'b', 'c');
+      }));
+
+    it('opens a new connection where the old one was closed meanwhile', () =>
+      compare(async ({ target, run, migrate }) => {
+        await run('MSET', 'a', '1', 'b', '2');
+        await migrate('a', '0', '1000');
+        await target.dropAll();
+        await migrate('b', '0', '1000');
+        await run('DBSIZE');
+      }));
+
+    it('gives up where the target says nothing in time', () =>
+      compare(async ({ target, run, migrate }) => {
+        await run('SET', 'a', '1');
+        target.answer = () => null;
+        await migrate('a', '0', '100');
+        await run('EXISTS', 'a');
+      }));
+
+    it('lets nobody see a key that is on its way', async () => {
+      for (const kind of KINDS) {
+        const target = await Target.open();
+        const [mover, reader] = await Promise.all([
+          RawClient.open(servers[kind].port),
+          RawClient.open(servers[kind].port),
+        ]);
+        await mover.run('SET', 'k', '1');
+        const order: string[] = [];
+        const read = new Promise<void>((resolve) => {
+          target.answer = (argv) => {
+            if (argv[0] !== 'RESTORE') return '+OK\r\n';
+            void reader.run('GET', 'k').then((reply) => {
+              order.push(`read ${String(reply)}`);
+              resolve();
+            });
+            answerLater(target, 100);
+            return null;
+          };
+        });
+        await mover.run('MIGRATE', '127.0.0.1', target.port, 'k', '0', '5000').then(() => order.push('moved'));
+        await read;
+        expect({ kind, order }).toEqual({ kind, order: ['moved', 'read null'] });
+        mover.close();
+        reader.close();
+        await target.close();
+      }
+    });
   }));
-
-  it('keeps the keys that the target refuses', () => compare(async ({ target, run, migrate }) => {
-    await run('MSET', 'a', '1', 'b', '2', 'c', '3');
-    target.answer = (argv) => (argv[1] === 'b' ? '-BUSYKEY Target key name already exists.\r\n' : '+OK\r\n');
-    await migrate('', '0', '1000', 'KEYS', 'a', 'b', 'c');
-    await run('EXISTS', 'a', 'c');
-    await run('EXISTS', 'b');
-    await migrate('b', '0', '1000');
-  }));
-
-  it('passes the password on, and keeps the keys where it is wrong', () => compare(async ({ target, run, migrate }) => {
-    await run('MSET', 'a', '1', 'b', '2');
-    target.answer = (argv) => (argv[0] === 'AUTH' && argv.length === 3 ? '-WRONGPASS no\r\n' : '+OK\r\n');
-    await migrate('a', '0', '1000', 'AUTH', 'secret');
-    await migrate('b', '0', '1000', 'AUTH2', 'user', 'secret');
-    await run('EXISTS', 'b');
-    target.answer = (argv) => (argv[0] === 'SELECT' ? '-ERR DB index is out of range\r\n' : '+OK\r\n');
-    await migrate('b', '99', '1000', 'COPY');
-  }));
-
-  it('tries again where the connection ends before the first answer, and once only', () => compare(async ({ target, run, migrate }) => {
-    await run('SET', 'a', '1');
-    let drops = 1;
-    target.answer = (argv) => (argv[0] === 'RESTORE' && drops-- > 0 ? 'close' : '+OK\r\n');
-    await migrate('a', '0', '1000');
-    await run('SET', 'a', '1');
-    drops = 2;
-    await migrate('a', '0', '1000');
-    await run('EXISTS', 'a');
-  }));
-
-  it('deletes what was acknowledged before the connection ended, and no more', () => compare(async ({ target, run, migrate }) => {
-    await run('MSET', 'a', '1', 'b', '2', 'c', '3');
-    target.answer = (argv) => (argv[1] === 'b' ? 'close' : '+OK\r\n');
-    await migrate('', '0', '1000', 'KEYS', 'a', 'b', 'c');
-    await run('EXISTS', 'a');
-    await run('EXISTS', 'b', 'c');
-  }));
-
-  it('opens a new connection where the old one was closed meanwhile', () => compare(async ({ target, run, migrate }) => {
-    await run('MSET', 'a', '1', 'b', '2');
-    await migrate('a', '0', '1000');
-    await target.dropAll();
-    await migrate('b', '0', '1000');
-    await run('DBSIZE');
-  }));
-
-  it('gives up where the target says nothing in time', () => compare(async ({ target, run, migrate }) => {
-    await run('SET', 'a', '1');
-    target.answer = () => null;
-    await migrate('a', '0', '100');
-    await run('EXISTS', 'a');
-  }));
-
-  it('lets nobody see a key that is on its way', async () => {
-    for (const kind of KINDS) {
-      const target = await Target.open();
-      const [mover, reader] = await Promise.all([RawClient.open(servers[kind].port), RawClient.open(servers[kind].port)]);
-      await mover.run('SET', 'k', '1');
-      const order: string[] = [];
-      const read = new Promise<void>((resolve) => {
-        target.answer = (argv) => {
-          if (argv[0] !== 'RESTORE') return '+OK\r\n';
-          void reader.run('GET', 'k').then((reply) => {
-            order.push(`read ${String(reply)}`);
-            resolve();
-          });
-          answerLater(target, 100);
-          return null;
-        };
-      });
-      await mover.run('MIGRATE', '127.0.0.1', target.port, 'k', '0', '5000').then(() => order.push('moved'));
-      await read;
-      expect({ kind, order }).toEqual({ kind, order: ['moved', 'read null'] });
-      mover.close();
-      reader.close();
-      await target.close();
-    }
-  });
-}));
 
 /** Answers some turns of the event loop later: the question of the reader has long left by then. */
 const answerLater = (target: Target, turns: number): void => {

@@ -1,6 +1,6 @@
 /**
- * The world's own redis-cli beside the real one: both meet the same situation, each on a cluster of its own, and what came of it must be the
- * same. The nodes are real.
+ * The world's own redis-cli beside the real one: both meet the same situation, each on a cluster of its own, and what
+ * came of it must be the same. The nodes are real.
  */
 import { execFile } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
@@ -10,7 +10,15 @@ import { type AdminTask, adminProgram } from '../../sim/client/cluster/clusterAd
 import { addNode } from '../../sim/client/cluster/memberChanges.ts';
 import { reshard } from '../../sim/client/cluster/resharder.ts';
 import { fixSlots } from '../../sim/client/cluster/slotFixer.ts';
-import { type ClusterProcess, SLOTS, follow, freeNodePort, makeCluster, startNode, untilServing } from '../support/clusterNodes.ts';
+import {
+  type ClusterProcess,
+  SLOTS,
+  follow,
+  freeNodePort,
+  makeCluster,
+  startNode,
+  untilServing,
+} from '../support/clusterNodes.ts';
 import { eventually } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 
@@ -30,24 +38,45 @@ interface Operator {
   add(node: ClusterProcess, member: ClusterProcess): Promise<boolean>;
 }
 
-const manage = (command: string, ...words: readonly string[]): Promise<boolean> => new Promise((resolve) => {
-  const child = execFile('redis-cli', ['--cluster', command, ...words], { timeout: 60_000 }, (error) => resolve(error === null));
-  // `--cluster-yes` does not answer all of its questions.
-  child.stdin?.on('error', () => {});
-  child.stdin?.end('yes\n'.repeat(3));
-});
+const manage = (command: string, ...words: readonly string[]): Promise<boolean> =>
+  new Promise((resolve) => {
+    const child = execFile('redis-cli', ['--cluster', command, ...words], { timeout: 60_000 }, (error) =>
+      resolve(error === null),
+    );
+    // `--cluster-yes` does not answer all of its questions.
+    child.stdin?.on('error', () => {});
+    child.stdin?.end('yes\n'.repeat(3));
+  });
 
 const theirs: Operator = {
   fix: (entry, withUnreachable) =>
-    manage('fix', placeOf(entry), '--cluster-yes', ...(withUnreachable ? ['--cluster-fix-with-unreachable-masters'] : [])),
+    manage(
+      'fix',
+      placeOf(entry),
+      '--cluster-yes',
+      ...(withUnreachable ? ['--cluster-fix-with-unreachable-masters'] : []),
+    ),
   reshard: (from, to) =>
-    manage('reshard', placeOf(from), '--cluster-from', from.name, '--cluster-to', to.name, '--cluster-slots', String(MOVED), '--cluster-yes'),
+    manage(
+      'reshard',
+      placeOf(from),
+      '--cluster-from',
+      from.name,
+      '--cluster-to',
+      to.name,
+      '--cluster-slots',
+      String(MOVED),
+      '--cluster-yes',
+    ),
   add: (node, member) => manage('add-node', placeOf(node), placeOf(member)),
 };
 
-const play = (script: AdminTask['script']): Promise<boolean> => new Promise((resolve) => {
-  adminProgram({ name: 'test', password: undefined, script, ended: (_outcome, isRefused) => resolve(!isRefused) })(new NodeHost());
-});
+const play = (script: AdminTask['script']): Promise<boolean> =>
+  new Promise((resolve) => {
+    adminProgram({ name: 'test', password: undefined, script, ended: (_outcome, isRefused) => resolve(!isRefused) })(
+      new NodeHost(),
+    );
+  });
 
 const ours: Operator = {
   fix: (entry, withUnreachable) => play(() => fixSlots({ first: placeOf(entry), options: OPTIONS, withUnreachable })),
@@ -57,7 +86,13 @@ const ours: Operator = {
 
 /** How many slots a node says are its own, and those that it has open. */
 const slotsOf = (node: ClusterProcess): { readonly count: number; readonly open: number } => {
-  const own = node.cli('CLUSTER', 'NODES').split('\n').find((line) => line.includes('myself'))?.split(' ').slice(8) ?? [];
+  const own =
+    node
+      .cli('CLUSTER', 'NODES')
+      .split('\n')
+      .find((line) => line.includes('myself'))
+      ?.split(' ')
+      .slice(8) ?? [];
   const ranges = own.filter((word) => !word.startsWith('['));
   return {
     open: own.length - ranges.length,
@@ -68,11 +103,14 @@ const slotsOf = (node: ClusterProcess): { readonly count: number; readonly open:
   };
 };
 
-const knownBy = (node: ClusterProcess): string => /cluster_known_nodes:(\d+)/.exec(node.cli('CLUSTER', 'INFO'))?.[1] ?? '';
+const knownBy = (node: ClusterProcess): string =>
+  /cluster_known_nodes:(\d+)/.exec(node.cli('CLUSTER', 'INFO'))?.[1] ?? '';
 
 /** Starts nodes, has an operator meet them, and stops them all. */
 const meet = async <Result>(
-  operator: Operator, directives: readonly (readonly string[])[], use: (operator: Operator, nodes: readonly ClusterProcess[]) => Promise<Result>,
+  operator: Operator,
+  directives: readonly (readonly string[])[],
+  use: (operator: Operator, nodes: readonly ClusterProcess[]) => Promise<Result>,
 ): Promise<Result> => {
   const nodes = await Promise.all(directives.map((own) => startNode('redis', [...QUICK, ...own])));
   try {
@@ -88,7 +126,13 @@ type Nodes = readonly [ClusterProcess, ClusterProcess, ClusterProcess, ClusterPr
 const deadShard = async (operator: Operator, nodes: readonly ClusterProcess[]): Promise<unknown> => {
   const [first, second, third, replica] = nodes as Nodes;
   // redis-cli gives slots away one by one, which takes its time.
-  for (const [index, [node, from, to]] of ([[first, 0, 8191], [second, 8192, SLOTS - DEAD - 1], [third, SLOTS - DEAD, SLOTS - 1]] as const).entries()) {
+  for (const [index, [node, from, to]] of (
+    [
+      [first, 0, 8191],
+      [second, 8192, SLOTS - DEAD - 1],
+      [third, SLOTS - DEAD, SLOTS - 1],
+    ] as const
+  ).entries()) {
     node.cli('CLUSTER', 'SET-CONFIG-EPOCH', String(index + 1));
     node.cli('CLUSTER', 'ADDSLOTSRANGE', String(from), String(to));
     if (index > 0) first.cli('CLUSTER', 'MEET', '127.0.0.1', String(node.port));
@@ -96,7 +140,10 @@ const deadShard = async (operator: Operator, nodes: readonly ClusterProcess[]): 
   await untilServing([first, second, third], 3);
   await follow(replica, third);
   await Promise.all([third.stop(), replica.stop()]);
-  await eventually(() => first.cli('CLUSTER', 'INFO'), (info) => /cluster_slots_fail:[1-9]/.test(info));
+  await eventually(
+    () => first.cli('CLUSTER', 'INFO'),
+    (info) => /cluster_slots_fail:[1-9]/.test(info),
+  );
   const alone = () => slotsOf(first).count + slotsOf(second).count;
   const before = [await operator.fix(first, false), alone()];
   return [before, await operator.fix(first, true), alone()];
@@ -107,7 +154,12 @@ const holes = async (operator: Operator, nodes: readonly ClusterProcess[]): Prom
   const [first, second, newcomer] = nodes as Nodes;
   await makeCluster([first, second]);
   for (const node of [first, second]) node.cli('CLUSTER', 'DELSLOTS', '1', '2');
-  return [await operator.reshard(first, second), slotsOf(second), await operator.add(newcomer, first), knownBy(newcomer)];
+  return [
+    await operator.reshard(first, second),
+    slotsOf(second),
+    await operator.add(newcomer, first),
+    knownBy(newcomer),
+  ];
 };
 
 /** An open slot that nobody owns, or has keys of. */
@@ -123,33 +175,56 @@ const ownBusPort = async (operator: Operator, nodes: readonly ClusterProcess[]):
   const [member, newcomer] = nodes as Nodes;
   await makeCluster([member]);
   const isDone = await operator.add(newcomer, member);
-  await eventually(() => knownBy(member), (count) => count === '2');
+  await eventually(
+    () => knownBy(member),
+    (count) => count === '2',
+  );
   return [isDone, knownBy(newcomer)];
 };
 
-describe('two operators', () => requireRedis(() => {
-  it('cover the slots of a dead shard, if they may', async () => {
-    const found = await Promise.all([theirs, ours].map((operator) => meet(operator, [[], [], [], []], deadShard)));
-    expect(found[0]).toEqual([[false, SLOTS - DEAD], true, SLOTS]);
-    expect(found[1]).toEqual(found[0]);
-  }, TEST_MS);
+describe('two operators', () =>
+  requireRedis(() => {
+    it(
+      'cover the slots of a dead shard, if they may',
+      async () => {
+        const found = await Promise.all([theirs, ours].map((operator) => meet(operator, [[], [], [], []], deadShard)));
+        expect(found[0]).toEqual([[false, SLOTS - DEAD], true, SLOTS]);
+        expect(found[1]).toEqual(found[0]);
+      },
+      TEST_MS,
+    );
 
-  it('refuse to move slots and to add nodes while slots have no owner', async () => {
-    const found = await Promise.all([theirs, ours].map((operator) => meet(operator, [[], [], []], holes)));
-    expect(found[0]).toEqual([false, { count: SLOTS / 2, open: 0 }, false, '1']);
-    expect(found[1]).toEqual(found[0]);
-  }, TEST_MS);
+    it(
+      'refuse to move slots and to add nodes while slots have no owner',
+      async () => {
+        const found = await Promise.all([theirs, ours].map((operator) => meet(operator, [[], [], []], holes)));
+        expect(found[0]).toEqual([false, { count: SLOTS / 2, open: 0 }, false, '1']);
+        expect(found[1]).toEqual(found[0]);
+      },
+      TEST_MS,
+    );
 
-  it('give an open slot without owner and keys to the first primary', async () => {
-    const found = await Promise.all([theirs, ours].map((operator) => meet(operator, [[], []], orphan)));
-    expect(found[0]).toEqual([true, { count: SLOTS / 2, open: 0 }, { count: SLOTS / 2, open: 0 }]);
-    expect(found[1]).toEqual(found[0]);
-  }, TEST_MS);
+    it(
+      'give an open slot without owner and keys to the first primary',
+      async () => {
+        const found = await Promise.all([theirs, ours].map((operator) => meet(operator, [[], []], orphan)));
+        expect(found[0]).toEqual([true, { count: SLOTS / 2, open: 0 }, { count: SLOTS / 2, open: 0 }]);
+        expect(found[1]).toEqual(found[0]);
+      },
+      TEST_MS,
+    );
 
-  it('add nodes to one whose bus has a port of its own', async () => {
-    const found = await Promise.all([theirs, ours].map(async (operator) =>
-      meet(operator, [['--cluster-port', String(await freeNodePort())], []], ownBusPort)));
-    expect(found[0]).toEqual([true, '2']);
-    expect(found[1]).toEqual(found[0]);
-  }, TEST_MS);
-}));
+    it(
+      'add nodes to one whose bus has a port of its own',
+      async () => {
+        const found = await Promise.all(
+          [theirs, ours].map(async (operator) =>
+            meet(operator, [['--cluster-port', String(await freeNodePort())], []], ownBusPort),
+          ),
+        );
+        expect(found[0]).toEqual([true, '2']);
+        expect(found[1]).toEqual(found[0]);
+      },
+      TEST_MS,
+    );
+  }));

@@ -1,4 +1,7 @@
-/** Errors in which a server says its name, of real Valkeys and ours: while a script runs, when data cannot be saved, and while they are loaded. */
+/**
+ * Errors in which a server says its name, of real Valkeys and ours: while a script runs, when data cannot be saved, and
+ * while they are loaded.
+ */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -9,7 +12,17 @@ import { requireVersions } from '../support/versionPrograms.ts';
 import { until } from './serverState.ts';
 
 const OPTIONS: readonly string[] = [
-  '--enable-protected-configs', 'yes', '--busy-reply-threshold', '1', '--save', '3600', '1', '--key-load-delay', '20000', '--loading-process-events-interval-bytes', '1024',
+  '--enable-protected-configs',
+  'yes',
+  '--busy-reply-threshold',
+  '1',
+  '--save',
+  '3600',
+  '1',
+  '--key-load-delay',
+  '20000',
+  '--loading-process-events-interval-bytes',
+  '1024',
 ];
 
 const errorsOf = async ({ port, directory }: ServerProcess, primary: ServerProcess): Promise<readonly string[]> => {
@@ -18,7 +31,11 @@ const errorsOf = async ({ port, directory }: ServerProcess, primary: ServerProce
     const reply = await client.run(...words);
     return reply instanceof ErrorReply ? reply.text : '';
   };
-  const refused = (...words: readonly string[]): Promise<string> => until(() => answer(...words), (text) => text !== '');
+  const refused = (...words: readonly string[]): Promise<string> =>
+    until(
+      () => answer(...words),
+      (text) => text !== '',
+    );
   const errors: string[] = [];
   const script = other.run('EVAL', 'while true do end', '0');
   errors.push(await refused('PING'), await answer('FUNCTION', 'KILL'));
@@ -37,12 +54,22 @@ const errorsOf = async ({ port, directory }: ServerProcess, primary: ServerProce
   return errors;
 };
 
-requireVersions(() => test.each(['valkey-8', 'valkey-9'] as const)('%s says its name', async (version) => {
-  const kinds = [startServerProcess('redis', ['--repl-diskless-sync', 'no', '--enable-debug-command', 'yes']), startServerProcess(`real ${version}`, OPTIONS), startServerProcess(`our ${version}`, OPTIONS)];
-  await withServers(kinds, async (primary, ...servers) => {
-    primary?.cli('DEBUG', 'POPULATE', '500', 'key', '500');
-    const [theirs, ours] = await Promise.all(servers.map((server) => errorsOf(server, primary as ServerProcess)));
-    expect(ours).toEqual(theirs);
-    expect(ours?.filter((text) => text.includes(' Valkey is '))).toHaveLength(6);
-  });
-}, 40_000));
+requireVersions(() =>
+  test.each(['valkey-8', 'valkey-9'] as const)(
+    '%s says its name',
+    async (version) => {
+      const kinds = [
+        startServerProcess('redis', ['--repl-diskless-sync', 'no', '--enable-debug-command', 'yes']),
+        startServerProcess(`real ${version}`, OPTIONS),
+        startServerProcess(`our ${version}`, OPTIONS),
+      ];
+      await withServers(kinds, async (primary, ...servers) => {
+        primary?.cli('DEBUG', 'POPULATE', '500', 'key', '500');
+        const [theirs, ours] = await Promise.all(servers.map((server) => errorsOf(server, primary as ServerProcess)));
+        expect(ours).toEqual(theirs);
+        expect(ours?.filter((text) => text.includes(' Valkey is '))).toHaveLength(6);
+      });
+    },
+    40_000,
+  ),
+);

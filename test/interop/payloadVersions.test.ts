@@ -6,50 +6,69 @@ import { RawClient } from '../support/rawClient.ts';
 import { type ServerProcess, startServerProcess } from '../support/redisServer.ts';
 import { REAL_VERSIONS, type VersionedKind, requireVersions } from '../support/versionPrograms.ts';
 
-const KINDS: readonly VersionedKind[] = REAL_VERSIONS.flatMap((version): readonly VersionedKind[] => [`real ${version}`, `our ${version}`]);
+const KINDS: readonly VersionedKind[] = REAL_VERSIONS.flatMap((version): readonly VersionedKind[] => [
+  `real ${version}`,
+  `our ${version}`,
+]);
 const VALUES: readonly (readonly string[])[] = [
-  ['SET', 'text', 'x'], ['RPUSH', 'list', 'a', '1', 'b'], ['SADD', 'numbers', '1', '2'], ['SADD', 'words', 'a', 'b'], ['HSET', 'hash', 'f', 'v'], ['ZADD', 'zset', '1', 'a'],
+  ['SET', 'text', 'x'],
+  ['RPUSH', 'list', 'a', '1', 'b'],
+  ['SADD', 'numbers', '1', '2'],
+  ['SADD', 'words', 'a', 'b'],
+  ['HSET', 'hash', 'f', 'v'],
+  ['ZADD', 'zset', '1', 'a'],
   ['XADD', 'stream', '1-1', 'f', 'v'],
 ];
 const textOf = (reply: Reply): string => (reply instanceof ErrorReply ? reply.text : 'taken');
 
-requireVersions(() => describe('values between versions', () => {
-  const servers = new Map<VersionedKind, ServerProcess>();
-  const clients = new Map<VersionedKind, RawClient>();
-  const run = (kind: VersionedKind, ...words: readonly string[]): Promise<Reply> => (clients.get(kind) as RawClient).run(...words);
+requireVersions(() =>
+  describe('values between versions', () => {
+    const servers = new Map<VersionedKind, ServerProcess>();
+    const clients = new Map<VersionedKind, RawClient>();
+    const run = (kind: VersionedKind, ...words: readonly string[]): Promise<Reply> =>
+      (clients.get(kind) as RawClient).run(...words);
 
-  beforeAll(async () => {
-    for (const kind of KINDS) {
-      servers.set(kind, await startServerProcess(kind));
-      clients.set(kind, await RawClient.open((servers.get(kind) as ServerProcess).port));
-      for (const value of VALUES) await run(kind, ...value);
-    }
-  }, 60_000);
-  afterAll(async () => {
-    for (const client of clients.values()) client.close();
-    await Promise.all([...servers.values()].map((server) => server.stop()));
-  });
+    beforeAll(async () => {
+      for (const kind of KINDS) {
+        servers.set(kind, await startServerProcess(kind));
+        clients.set(kind, await RawClient.open((servers.get(kind) as ServerProcess).port));
+        for (const value of VALUES) await run(kind, ...value);
+      }
+    }, 60_000);
+    afterAll(async () => {
+      for (const client of clients.values()) client.close();
+      await Promise.all([...servers.values()].map((server) => server.stop()));
+    });
 
-  /** What becomes of each value of each writer. */
-  const takes = async (writers: readonly VersionedKind[], command: (writer: VersionedKind, key: string) => Promise<Reply>): Promise<readonly string[]> => {
-    const answers: string[] = [];
-    for (const writer of writers) for (const [, key = ''] of VALUES) answers.push(`${writer} ${key}: ${textOf(await command(writer, key))}`);
-    return answers;
-  };
+    /** What becomes of each value of each writer. */
+    const takes = async (
+      writers: readonly VersionedKind[],
+      command: (writer: VersionedKind, key: string) => Promise<Reply>,
+    ): Promise<readonly string[]> => {
+      const answers: string[] = [];
+      for (const writer of writers)
+        for (const [, key = ''] of VALUES) answers.push(`${writer} ${key}: ${textOf(await command(writer, key))}`);
+      return answers;
+    };
 
-  test.each(REAL_VERSIONS)('RESTORE of %s', async (version: VersionName) => {
-    const restoredBy = (reader: VersionedKind): Promise<readonly string[]> =>
-      takes(KINDS, async (writer, key) => run(reader, 'RESTORE', `${key}:restored`, '0', String(await run(writer, 'DUMP', key)), 'REPLACE'));
-    const theirs = await restoredBy(`real ${version}`);
-    expect(await restoredBy(`our ${version}`)).toEqual(theirs);
-    expect(theirs.some((answer) => answer.endsWith('taken'))).toBe(true);
-  });
+    test.each(REAL_VERSIONS)('RESTORE of %s', async (version: VersionName) => {
+      const restoredBy = (reader: VersionedKind): Promise<readonly string[]> =>
+        takes(KINDS, async (writer, key) =>
+          run(reader, 'RESTORE', `${key}:restored`, '0', String(await run(writer, 'DUMP', key)), 'REPLACE'),
+        );
+      const theirs = await restoredBy(`real ${version}`);
+      expect(await restoredBy(`our ${version}`)).toEqual(theirs);
+      expect(theirs.some((answer) => answer.endsWith('taken'))).toBe(true);
+    });
 
-  test.each(REAL_VERSIONS)('MIGRATE to %s', async (version: VersionName) => {
-    // Nobody can move a key to itself.
-    const others = KINDS.filter((kind) => !kind.endsWith(version));
-    const movedTo = (reader: VersionedKind): Promise<readonly string[]> => takes(others, (writer, key) =>
-      run(writer, 'MIGRATE', '127.0.0.1', String(servers.get(reader)?.port), key, '1', '5000', 'COPY', 'REPLACE'));
-    expect(await movedTo(`our ${version}`)).toEqual(await movedTo(`real ${version}`));
-  });
-}));
+    test.each(REAL_VERSIONS)('MIGRATE to %s', async (version: VersionName) => {
+      // Nobody can move a key to itself.
+      const others = KINDS.filter((kind) => !kind.endsWith(version));
+      const movedTo = (reader: VersionedKind): Promise<readonly string[]> =>
+        takes(others, (writer, key) =>
+          run(writer, 'MIGRATE', '127.0.0.1', String(servers.get(reader)?.port), key, '1', '5000', 'COPY', 'REPLACE'),
+        );
+      expect(await movedTo(`our ${version}`)).toEqual(await movedTo(`real ${version}`));
+    });
+  }),
+);

@@ -1,6 +1,6 @@
 /**
- * Values in the encodings of older versions, made by hand: RESTORE of redis-server 7.0 and ours take the same ones, to equal
- * digests. Ziplists, zipmaps, plain lists, sorted sets with scores as text, lists of ziplists.
+ * Values in the encodings of older versions, made by hand: RESTORE of redis-server 7.0 and ours take the same ones, to
+ * equal digests. Ziplists, zipmaps, plain lists, sorted sets with scores as text, lists of ziplists.
  */
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -55,8 +55,11 @@ const ziplist = (elements: readonly string[]): string => {
 
 const zipmapLength = (size: number): string => (size < 254 ? code(size) : code(254) + little(size, 4));
 const zipmap = (pairs: readonly (readonly [string, string])[]): string =>
-  code(Math.min(pairs.length, 254))
-  + pairs.map(([field, value]) => `${zipmapLength(field.length)}${field}${zipmapLength(value.length)}\0${value}`).join('') + code(0xff);
+  code(Math.min(pairs.length, 254)) +
+  pairs
+    .map(([field, value]) => `${zipmapLength(field.length)}${field}${zipmapLength(value.length)}\0${value}`)
+    .join('') +
+  code(0xff);
 
 const textScore = (score: number): string => {
   if (Number.isFinite(score)) return code(String(score).length) + String(score);
@@ -64,15 +67,26 @@ const textScore = (score: number): string => {
 };
 
 const element = fc.oneof(
-  fc.string({ maxLength: 10, unit: 'grapheme-ascii' }), fc.integer().map(String), fc.integer({ min: -130, max: 130 }).map(String),
-  fc.bigInt({ min: -(10n ** 17n), max: 10n ** 17n }).map(String), fc.integer({ min: 60, max: 300 }).map((size) => 'x'.repeat(size)));
+  fc.string({ maxLength: 10, unit: 'grapheme-ascii' }),
+  fc.integer().map(String),
+  fc.integer({ min: -130, max: 130 }).map(String),
+  fc.bigInt({ min: -(10n ** 17n), max: 10n ** 17n }).map(String),
+  fc.integer({ min: 60, max: 300 }).map((size) => 'x'.repeat(size)),
+);
 const elements = fc.array(element, { minLength: 1, maxLength: 12 });
 const pairs = fc.uniqueArray(fc.tuple(element, element), { minLength: 1, maxLength: 12, selector: ([field]) => field });
 const scores = fc.uniqueArray(
-  fc.tuple(element, fc.oneof(fc.integer({ min: -9, max: 9 }), fc.double({ noNaN: true, min: -1e6, max: 1e6 }), fc.constantFrom(Infinity, -Infinity))),
-  { minLength: 1, maxLength: 12, selector: ([member]) => member });
-const scoreText = (score: number): string =>
-  (Number.isFinite(score) ? String(score) : score > 0 ? 'inf' : '-inf');
+  fc.tuple(
+    element,
+    fc.oneof(
+      fc.integer({ min: -9, max: 9 }),
+      fc.double({ noNaN: true, min: -1e6, max: 1e6 }),
+      fc.constantFrom(Infinity, -Infinity),
+    ),
+  ),
+  { minLength: 1, maxLength: 12, selector: ([member]) => member },
+);
+const scoreText = (score: number): string => (Number.isFinite(score) ? String(score) : score > 0 ? 'inf' : '-inf');
 const byScore = (items: readonly (readonly [string, number])[]): (readonly [string, number])[] =>
   items.toSorted((left, right) => (left[1] === right[1] ? (left[0] < right[0] ? -1 : 1) : left[1] < right[1] ? -1 : 1));
 
@@ -80,12 +94,19 @@ const byScore = (items: readonly (readonly [string, number])[]): (readonly [stri
 const body: fc.Arbitrary<string> = fc.oneof(
   elements.map((all) => code(1) + length(all.length) + all.map(string).join('')),
   elements.map((all) => code(10) + string(ziplist(all))),
-  fc.array(elements, { minLength: 1, maxLength: 4 }).map((nodes) => code(14) + length(nodes.length) + nodes.map((node) => string(ziplist(node))).join('')),
+  fc
+    .array(elements, { minLength: 1, maxLength: 4 })
+    .map((nodes) => code(14) + length(nodes.length) + nodes.map((node) => string(ziplist(node))).join('')),
   pairs.map((all) => code(4) + length(all.length) + all.flat().map(string).join('')),
   pairs.map((all) => code(9) + string(zipmap(all))),
   pairs.map((all) => code(13) + string(ziplist(all.flat()))),
-  scores.map((all) => code(3) + length(all.length) + all.map(([member, score]) => string(member) + textScore(score)).join('')),
-  scores.map((all) => code(12) + string(ziplist(byScore(all).flatMap(([member, score]) => [member, scoreText(score)])))));
+  scores.map(
+    (all) => code(3) + length(all.length) + all.map(([member, score]) => string(member) + textScore(score)).join(''),
+  ),
+  scores.map(
+    (all) => code(12) + string(ziplist(byScore(all).flatMap(([member, score]) => [member, scoreText(score)]))),
+  ),
+);
 
 const payload = (content: string): string => {
   const crc = new Crc64();
@@ -94,39 +115,43 @@ const payload = (content: string): string => {
   return checked + crc.digest();
 };
 
-describe('values of older versions beside redis-server 7.0', () => requireRedis(() => {
-  let server: ServerProcess;
-  let client: RawClient;
+describe('values of older versions beside redis-server 7.0', () =>
+  requireRedis(() => {
+    let server: ServerProcess;
+    let client: RawClient;
 
-  beforeAll(async () => {
-    server = await startServerProcess('redis', ['--enable-debug-command', 'local']);
-    client = await RawClient.open(server.port);
-  }, 30_000);
+    beforeAll(async () => {
+      server = await startServerProcess('redis', ['--enable-debug-command', 'local']);
+      client = await RawClient.open(server.port);
+    }, 30_000);
 
-  afterAll(async () => {
-    client?.close();
-    await server?.stop();
-  });
+    afterAll(async () => {
+      client?.close();
+      await server?.stop();
+    });
 
-  test('both take them to equal values and encodings', async () => {
-    await fc.assert(fc.asyncProperty(body, async (content) => {
+    test('both take them to equal values and encodings', async () => {
+      await fc.assert(
+        fc.asyncProperty(body, async (content) => {
+          const direct = new DirectCall();
+          const theirs = (await client.run('RESTORE', 'k', '0', payload(content), 'REPLACE')) as Status | ErrorReply;
+          const ours = direct.run('RESTORE', 'k', '0', payload(content)) as Status | ErrorReply;
+          expect(ours.text).toBe(theirs.text);
+          expect(ours.text).toBe('OK');
+          const [digest] = (await client.run('DEBUG', 'DIGEST-VALUE', 'k')) as readonly Status[];
+          expect(redisValueDigest(direct.keyspace.database(0).peek('k' as Bytes))).toBe(digest?.text);
+          expect(direct.run('OBJECT', 'ENCODING', 'k')).toBe(await client.run('OBJECT', 'ENCODING', 'k'));
+        }),
+        { numRuns: 400 },
+      );
+    });
+
+    test('what is not built is refused by name', () => {
       const direct = new DirectCall();
-      const theirs = await client.run('RESTORE', 'k', '0', payload(content), 'REPLACE') as Status | ErrorReply;
-      const ours = direct.run('RESTORE', 'k', '0', payload(content)) as Status | ErrorReply;
-      expect(ours.text).toBe(theirs.text);
-      expect(ours.text).toBe('OK');
-      const [digest] = await client.run('DEBUG', 'DIGEST-VALUE', 'k') as readonly Status[];
-      expect(redisValueDigest(direct.keyspace.database(0).peek('k' as Bytes))).toBe(digest?.text);
-      expect(direct.run('OBJECT', 'ENCODING', 'k')).toBe(await client.run('OBJECT', 'ENCODING', 'k'));
-    }), { numRuns: 400 });
-  });
-
-  test('what is not built is refused by name', () => {
-    const direct = new DirectCall();
-    for (const type of [6, 7, 15, 19, 99]) {
-      const reply = direct.run('RESTORE', 'k', '0', payload(code(type) + string('anything')));
-      expect(reply).toBeInstanceOf(ErrorReply);
-    }
-    expect(direct.run('EXISTS', 'k')).toBe(0);
-  });
-}));
+      for (const type of [6, 7, 15, 19, 99]) {
+        const reply = direct.run('RESTORE', 'k', '0', payload(code(type) + string('anything')));
+        expect(reply).toBeInstanceOf(ErrorReply);
+      }
+      expect(direct.run('EXISTS', 'k')).toBe(0);
+    });
+  }));

@@ -1,4 +1,7 @@
-/** An application as an ordinary process beside real Redis, in both networks: what it prints, and what a plan does to it. */
+/**
+ * An application as an ordinary process beside real Redis, in both networks: what it prints, and what a plan does to
+ * it.
+ */
 import { spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,41 +17,70 @@ import { requireRedis } from '../support/requireRedis.ts';
 
 const APP = fileURLToPath(new URL('../support/apps/counting.ts', import.meta.url));
 const scenario: Scenario = {
-  name: 'real/app', teaches: 'An application is killed, and then stands still.', topology: topologyOf('one server', [{ name: 'redis' }]),
+  name: 'real/app',
+  teaches: 'An application is killed, and then stands still.',
+  topology: topologyOf('one server', [{ name: 'redis' }]),
   workload: { clients: [], probes: [{ name: 'P1', zone: 'zone-a', server: 'redis:6379' }] },
-  plan: [kill(at(2500), 'counting'), pause(at(5000), 'counting', 2000)], durationMs: 9000, settlingMs: 500, expects: { verdicts: {} },
+  plan: [kill(at(2500), 'counting'), pause(at(5000), 'counting', 2000)],
+  durationMs: 9000,
+  settlingMs: 500,
+  expects: { verdicts: {} },
 };
 const directory = mkdtempSync(join(tmpdir(), 'real-apps-test-'));
 const file = join(directory, 'app.json');
 writeFileSync(file, JSON.stringify(scenario));
 afterAll(() => rmSync(directory, { recursive: true }));
 
-const run = (network: string): Promise<RealReport> => new Promise((resolve, reject) => {
-  const words = [COMMAND, 'run', file, '--world', 'real', '--network', network, '--app', APP, '--env', 'COLOUR=red', '--json'];
-  const child = spawn(process.execPath, words, { stdio: ['ignore', 'pipe', 'inherit'] });
-  let output = '';
-  child.stdout.on('data', (chunk: Buffer) => {
-    output += chunk.toString();
+const run = (network: string): Promise<RealReport> =>
+  new Promise((resolve, reject) => {
+    const words = [
+      COMMAND,
+      'run',
+      file,
+      '--world',
+      'real',
+      '--network',
+      network,
+      '--app',
+      APP,
+      '--env',
+      'COLOUR=red',
+      '--json',
+    ];
+    const child = spawn(process.execPath, words, { stdio: ['ignore', 'pipe', 'inherit'] });
+    let output = '';
+    child.stdout.on('data', (chunk: Buffer) => {
+      output += chunk.toString();
+    });
+    child.on('close', () =>
+      output === '' ? reject(new Error('no report')) : resolve(JSON.parse(output) as RealReport),
+    );
   });
-  child.on('close', () => (output === '' ? reject(new Error('no report')) : resolve(JSON.parse(output) as RealReport)));
-});
 
 /** Namespaces need root, and one that may have them. */
-const networks = process.getuid?.() === 0 && spawnSync('unshare', ['--net', 'true']).status === 0 ? ['proxies', 'namespaces'] : ['proxies'];
+const networks =
+  process.getuid?.() === 0 && spawnSync('unshare', ['--net', 'true']).status === 0
+    ? ['proxies', 'namespaces']
+    : ['proxies'];
 
-requireRedis(() => describe.concurrent('an application on real Redis', () => {
-  it.each(networks)('is killed, starts again, stands still, and goes on: %s', async (network) => {
-    const { applications: [app] = [], notDone } = await run(network);
-    expect(notDone).toEqual([]);
-    expect(app).toMatchObject({ name: 'counting', starts: 2, linesLeftOut: 0 });
-    const lines = app?.output ?? [];
-    expect(lines.map(({ text }) => text)).toEqual(lines.map((_, index) => `${index + 1} from red`));
-    const pauses = lines.map(({ atMs }, index) => atMs - (lines[index - 1]?.atMs ?? atMs));
-    expect(Math.max(...pauses)).toBeGreaterThan(1900);
-    expect(lines.at(-1)?.atMs).toBeGreaterThan(8000);
-  });
+requireRedis(() =>
+  describe.concurrent('an application on real Redis', () => {
+    it.each(networks)('is killed, starts again, stands still, and goes on: %s', async (network) => {
+      const { applications: [app] = [], notDone } = await run(network);
+      expect(notDone).toEqual([]);
+      expect(app).toMatchObject({ name: 'counting', starts: 2, linesLeftOut: 0 });
+      const lines = app?.output ?? [];
+      expect(lines.map(({ text }) => text)).toEqual(lines.map((_, index) => `${index + 1} from red`));
+      const pauses = lines.map(({ atMs }, index) => atMs - (lines[index - 1]?.atMs ?? atMs));
+      expect(Math.max(...pauses)).toBeGreaterThan(1900);
+      expect(lines.at(-1)?.atMs).toBeGreaterThan(8000);
+    });
 
-  it('has no use for stand-ins', () => {
-    expect(faultline('run', file, '--world', 'real', '--app', APP, '--stand-ins', APP)).toMatchObject({ status: 2, errors: 'faultline: --stand-ins: are for what the virtual world lacks; a real process finds the originals\n' });
-  });
-}));
+    it('has no use for stand-ins', () => {
+      expect(faultline('run', file, '--world', 'real', '--app', APP, '--stand-ins', APP)).toMatchObject({
+        status: 2,
+        errors: 'faultline: --stand-ins: are for what the virtual world lacks; a real process finds the originals\n',
+      });
+    });
+  }),
+);

@@ -17,12 +17,18 @@ interface Mix {
 const mixesOf = (real: VersionedKind, ours: VersionedKind): readonly Mix[] => [
   { what: 'our sentinels over real servers', servers: [real, real, real], sentinels: [ours, ours, ours] },
   { what: 'real sentinels over our servers', servers: [ours, ours, ours], sentinels: [real, real, real] },
-  { what: 'two real sentinels and ours over mixed servers', servers: [real, ours, real], sentinels: [real, real, ours] },
+  {
+    what: 'two real sentinels and ours over mixed servers',
+    servers: [real, ours, real],
+    sentinels: [real, real, ours],
+  },
 ];
 
 /** A sentinel that shall lead asks first: the others find the primary down a little later. */
 const led = (deployment: Deployment): readonly string[] =>
-  deployment.sentinels.filter((sentinel) => sentinel.events.some(({ event }) => event === '+elected-leader')).map(({ kind }) => kind);
+  deployment.sentinels
+    .filter((sentinel) => sentinel.events.some(({ event }) => event === '+elected-leader'))
+    .map(({ kind }) => kind);
 
 const killPrimary = async (deployment: Deployment): Promise<ServerProcess> => {
   const old = deployment.servers[0] as ServerProcess;
@@ -31,38 +37,67 @@ const killPrimary = async (deployment: Deployment): Promise<ServerProcess> => {
 };
 
 const failOver = ({ what, servers, sentinels }: Mix): void => {
-  it(`${what} fail over a killed primary`, async () => {
-    await Deployment.with({ servers, sentinels, quorum: 2 }, async (deployment) => {
-      const primary = await killPrimary(deployment);
-      expect(led(deployment)).toHaveLength(1);
-      await eventually(() => primary.cli('INFO', 'replication'), (text) =>
-        text.includes('role:master') && text.includes('connected_slaves:1'));
-      await eventually(() => deployment.sentinels.map((sentinel) => sentinel.cli('SENTINEL', 'CKQUORUM', NAME)), (answers) =>
-        answers.every((answer) => answer.startsWith('OK 3 usable Sentinels')));
-    });
-  }, TEST_MS);
+  it(
+    `${what} fail over a killed primary`,
+    async () => {
+      await Deployment.with({ servers, sentinels, quorum: 2 }, async (deployment) => {
+        const primary = await killPrimary(deployment);
+        expect(led(deployment)).toHaveLength(1);
+        await eventually(
+          () => primary.cli('INFO', 'replication'),
+          (text) => text.includes('role:master') && text.includes('connected_slaves:1'),
+        );
+        await eventually(
+          () => deployment.sentinels.map((sentinel) => sentinel.cli('SENTINEL', 'CKQUORUM', NAME)),
+          (answers) => answers.every((answer) => answer.startsWith('OK 3 usable Sentinels')),
+        );
+      });
+    },
+    TEST_MS,
+  );
 };
 
-requireVersions(() => describe.each(['redis-7.2', 'redis-8.2', 'redis-8.8', 'valkey-8', 'valkey-9'] as const)('sentinels of both kinds of %s', (version) => {
-  const mixes = mixesOf(`real ${version}`, `our ${version}`);
-  // What Valkey 8 does is in 7.2 or in 9 too: both kinds together are enough.
-  (version === 'valkey-8' ? mixes.slice(-1) : mixes).forEach(failOver);
-}));
+requireVersions(() =>
+  describe.each(['redis-7.2', 'redis-8.2', 'redis-8.8', 'valkey-8', 'valkey-9'] as const)(
+    'sentinels of both kinds of %s',
+    (version) => {
+      const mixes = mixesOf(`real ${version}`, `our ${version}`);
+      // What Valkey 8 does is in 7.2 or in 9 too: both kinds together are enough.
+      (version === 'valkey-8' ? mixes.slice(-1) : mixes).forEach(failOver);
+    },
+  ),
+);
 
-requireRedis(() => describe('sentinels of both kinds', () => {
-  mixesOf('redis', 'faultline').forEach(failOver);
+requireRedis(() =>
+  describe('sentinels of both kinds', () => {
+    mixesOf('redis', 'faultline').forEach(failOver);
 
-  for (const leader of ['redis', 'faultline'] as const) {
-    it(`two real sentinels and ours agree when ${leader === 'redis' ? 'a real one' : 'ours'} leads`, async () => {
-      const plan: DeploymentPlan = { servers: ['redis', 'redis', 'faultline'], sentinels: ['redis', 'redis', 'faultline'], quorum: 1 };
-      await Deployment.with(plan, async (deployment) => {
-        // With quorum 1 whoever finds the primary down first leads; the others still vote.
-        for (const sentinel of deployment.sentinels) {
-          sentinel.cli('SENTINEL', 'SET', NAME, 'down-after-milliseconds', sentinel.kind === leader ? '1000' : '8000');
-        }
-        await killPrimary(deployment);
-        expect(led(deployment)).toEqual([leader]);
-      });
-    }, TEST_MS);
-  }
-}));
+    for (const leader of ['redis', 'faultline'] as const) {
+      it(
+        `two real sentinels and ours agree when ${leader === 'redis' ? 'a real one' : 'ours'} leads`,
+        async () => {
+          const plan: DeploymentPlan = {
+            servers: ['redis', 'redis', 'faultline'],
+            sentinels: ['redis', 'redis', 'faultline'],
+            quorum: 1,
+          };
+          await Deployment.with(plan, async (deployment) => {
+            // With quorum 1 whoever finds the primary down first leads; the others still vote.
+            for (const sentinel of deployment.sentinels) {
+              sentinel.cli(
+                'SENTINEL',
+                'SET',
+                NAME,
+                'down-after-milliseconds',
+                sentinel.kind === leader ? '1000' : '8000',
+              );
+            }
+            await killPrimary(deployment);
+            expect(led(deployment)).toEqual([leader]);
+          });
+        },
+        TEST_MS,
+      );
+    }
+  }),
+);

@@ -1,6 +1,7 @@
 /**
- * A sentinel whose failover is still open while the others fail over once more, back to the old primary: `incidents/redis-7145`, on real
- * servers. Real sentinels make two nodes follow each other; ours do the same, and with `end-overtaken-failovers` they do not.
+ * A sentinel whose failover is still open while the others fail over once more, back to the old primary:
+ * `incidents/redis-7145`, on real servers. Real sentinels make two nodes follow each other; ours do the same, and with
+ * `end-overtaken-failovers` they do not.
  */
 import { describe, expect, it } from 'vitest';
 import { type ServerKind, type ServerProcess, eventually } from '../support/redisServer.ts';
@@ -11,51 +12,81 @@ const TEST_MS = 120_000;
 const SECOND_MS = 1000;
 
 const roleOf = (server: ServerProcess): string => server.cli('ROLE').split('\n')[0] ?? '';
-const wait = (ms: number): Promise<void> => new Promise((resolve) => {
-  setTimeout(resolve, ms);
-});
+const wait = (ms: number): Promise<void> =>
+  new Promise((resolve) => {
+    setTimeout(resolve, ms);
+  });
 
 /** The roles of both nodes that have been the primary, after each has stood still for a while. */
 const failInTurn = async (sentinels: ServerKind, lines: readonly string[]): Promise<readonly string[]> => {
   let roles: readonly string[] = [];
   const kinds: readonly ServerKind[] = [sentinels, sentinels, sentinels];
-  await Deployment.with({ servers: ['redis', 'redis', 'redis'], sentinels: kinds, quorum: 2, failoverTimeoutMs: 60_000, lines }, async (deployment) => {
-    const [first, second, third] = deployment.servers as [ServerProcess, ServerProcess, ServerProcess];
-    second.cli('CONFIG', 'SET', 'replica-priority', '10');
-    third.cli('CONFIG', 'SET', 'replica-priority', '200');
-    // Its next primary has no password, and refuses this one: the first failover does not end.
-    third.cli('CONFIG', 'SET', 'masterauth', 'nobody knows it');
-    await eventually(() => deployment.sentinels.map((sentinel) => sentinel.cli('SENTINEL', 'REPLICAS', NAME)), (answers) =>
-      answers.every((text) => /^slave-priority\n10$/m.test(text) && /^slave-priority\n200$/m.test(text)), 20 * SECOND_MS);
+  await Deployment.with(
+    { servers: ['redis', 'redis', 'redis'], sentinels: kinds, quorum: 2, failoverTimeoutMs: 60_000, lines },
+    async (deployment) => {
+      const [first, second, third] = deployment.servers as [ServerProcess, ServerProcess, ServerProcess];
+      second.cli('CONFIG', 'SET', 'replica-priority', '10');
+      third.cli('CONFIG', 'SET', 'replica-priority', '200');
+      // Its next primary has no password, and refuses this one: the first failover does not end.
+      third.cli('CONFIG', 'SET', 'masterauth', 'nobody knows it');
+      await eventually(
+        () => deployment.sentinels.map((sentinel) => sentinel.cli('SENTINEL', 'REPLICAS', NAME)),
+        (answers) => answers.every((text) => /^slave-priority\n10$/m.test(text) && /^slave-priority\n200$/m.test(text)),
+        20 * SECOND_MS,
+      );
 
-    process.kill(first.pid, 'SIGSTOP');
-    await eventually(() => deployment.sentinels.filter((sentinel) => deployment.primaryPort(sentinel) === second.port).length, (count) => count >= 2);
-    process.kill(first.pid, 'SIGCONT');
-    await eventually(() => first.cli('INFO', 'replication'), (text) =>
-      text.includes(`master_port:${second.port}`) && text.includes('master_link_status:up'), 30 * SECOND_MS);
+      process.kill(first.pid, 'SIGSTOP');
+      await eventually(
+        () => deployment.sentinels.filter((sentinel) => deployment.primaryPort(sentinel) === second.port).length,
+        (count) => count >= 2,
+      );
+      process.kill(first.pid, 'SIGCONT');
+      await eventually(
+        () => first.cli('INFO', 'replication'),
+        (text) => text.includes(`master_port:${second.port}`) && text.includes('master_link_status:up'),
+        30 * SECOND_MS,
+      );
 
-    process.kill(second.pid, 'SIGSTOP');
-    await eventually(() => deployment.sentinels.filter((sentinel) => deployment.primaryPort(sentinel) === first.port).length, (count) => count >= 2);
-    // The sentinel that led the first failover hears of the second one.
-    await wait(3 * SECOND_MS);
-    third.cli('CONFIG', 'SET', 'masterauth', '');
-    process.kill(second.pid, 'SIGCONT');
-    await wait(15 * SECOND_MS);
-    roles = [roleOf(first), roleOf(second)];
-  });
+      process.kill(second.pid, 'SIGSTOP');
+      await eventually(
+        () => deployment.sentinels.filter((sentinel) => deployment.primaryPort(sentinel) === first.port).length,
+        (count) => count >= 2,
+      );
+      // The sentinel that led the first failover hears of the second one.
+      await wait(3 * SECOND_MS);
+      third.cli('CONFIG', 'SET', 'masterauth', '');
+      process.kill(second.pid, 'SIGCONT');
+      await wait(15 * SECOND_MS);
+      roles = [roleOf(first), roleOf(second)];
+    },
+  );
   return roles;
 };
 
-requireRedis(() => describe('a failover that others have overtaken', () => {
-  it('leaves two nodes that follow each other', async () => {
-    expect(await failInTurn('redis', [])).toEqual(['slave', 'slave']);
-  }, TEST_MS);
+requireRedis(() =>
+  describe('a failover that others have overtaken', () => {
+    it(
+      'leaves two nodes that follow each other',
+      async () => {
+        expect(await failInTurn('redis', [])).toEqual(['slave', 'slave']);
+      },
+      TEST_MS,
+    );
 
-  it('does the same with our sentinels', async () => {
-    expect(await failInTurn('faultline', [])).toEqual(['slave', 'slave']);
-  }, TEST_MS);
+    it(
+      'does the same with our sentinels',
+      async () => {
+        expect(await failInTurn('faultline', [])).toEqual(['slave', 'slave']);
+      },
+      TEST_MS,
+    );
 
-  it('ends with end-overtaken-failovers', async () => {
-    expect(await failInTurn('faultline', ['sentinel end-overtaken-failovers yes'])).toEqual(['master', 'slave']);
-  }, TEST_MS);
-}));
+    it(
+      'ends with end-overtaken-failovers',
+      async () => {
+        expect(await failInTurn('faultline', ['sentinel end-overtaken-failovers yes'])).toEqual(['master', 'slave']);
+      },
+      TEST_MS,
+    );
+  }),
+);

@@ -56,15 +56,21 @@ export const areExpiredGone = async (client: RawClient): Promise<boolean> => {
 /** Waits until the data of a primary that takes no writes stay as they are: nothing short-lived is left. */
 export const untilNothingRunsOut = async (server: Listening): Promise<void> => {
   await new Promise((resolve) => setTimeout(resolve, SHORT_LIFE_MS + 2));
-  await until(() => asking(server, areExpiredGone), (areGone) => areGone);
+  await until(
+    () => asking(server, areExpiredGone),
+    (areGone) => areGone,
+  );
 };
 
 /** DEBUG DIGEST: the same in both kinds for equal data. */
 export const digest = (server: Listening): Promise<string> =>
-  asking(server, async (client) => (await client.run('DEBUG', 'DIGEST') as Status).text);
+  asking(server, async (client) => ((await client.run('DEBUG', 'DIGEST')) as Status).text);
 
 export const untilLinked = (replica: Listening): Promise<string> =>
-  until(() => field(replica, 'master_link_status'), (status) => status === 'up');
+  until(
+    () => field(replica, 'master_link_status'),
+    (status) => status === 'up',
+  );
 
 /** Waits until every link is up and every replica stands where the first server does, which takes no writes now. */
 export const untilInStep = async (primary: Listening, replicas: readonly Listening[]): Promise<void> => {
@@ -73,6 +79,7 @@ export const untilInStep = async (primary: Listening, replicas: readonly Listeni
     await untilLinked(replica);
     await until(
       async () => [await field(primary, 'master_repl_offset'), await field(replica, 'master_repl_offset')],
-      ([first, second]) => first === second);
+      ([first, second]) => first === second,
+    );
   }
 };

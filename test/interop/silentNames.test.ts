@@ -1,6 +1,6 @@
 /**
- * Servers and sentinels whose name server is silent: they stand still while they look a name up. Each is started with a `resolv.conf` of its
- * own, in a mount namespace, which takes root on Linux.
+ * Servers and sentinels whose name server is silent: they stand still while they look a name up. Each is started with a
+ * `resolv.conf` of its own, in a mount namespace, which takes root on Linux.
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { type Socket, createSocket } from 'node:dgram';
@@ -20,7 +20,10 @@ const NAME = 'primary.test';
 const RESOLVER = 'nameserver 127.0.0.1\noptions timeout:1 attempts:2\n';
 const STILL_MS = 1500;
 
-const canMount = process.platform === 'linux' && process.getuid?.() === 0 && spawnSync('unshare', ['--mount', 'true'], { stdio: 'ignore' }).status === 0;
+const canMount =
+  process.platform === 'linux' &&
+  process.getuid?.() === 0 &&
+  spawnSync('unshare', ['--mount', 'true'], { stdio: 'ignore' }).status === 0;
 
 const directory = mkdtempSync(join(tmpdir(), 'faultline-names-'));
 const programs: ChildProcess[] = [];
@@ -29,10 +32,18 @@ let names: Socket;
 const launch = (...words: readonly string[]): void => {
   const resolver = join(directory, 'resolv.conf');
   writeFileSync(resolver, RESOLVER);
-  programs.push(spawn('unshare', ['--mount', 'sh', '-c', 'mount --bind "$0" /etc/resolv.conf && exec "$@"', resolver, ...words], { stdio: 'ignore' }));
+  programs.push(
+    spawn('unshare', ['--mount', 'sh', '-c', 'mount --bind "$0" /etc/resolv.conf && exec "$@"', resolver, ...words], {
+      stdio: 'ignore',
+    }),
+  );
 };
 
-const connected = (port: number): Promise<RawClient> => until(() => RawClient.open(port).catch(() => null), (client) => client !== null) as Promise<RawClient>;
+const connected = (port: number): Promise<RawClient> =>
+  until(
+    () => RawClient.open(port).catch(() => null),
+    (client) => client !== null,
+  ) as Promise<RawClient>;
 
 /** How long PING waits on one connection while another one asks for this. */
 const standstill = async (port: number, ...command: readonly string[]): Promise<number> => {

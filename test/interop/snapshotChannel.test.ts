@@ -1,4 +1,7 @@
-/** A replica of Redis 8 takes the stream while it loads its snapshot: real servers of 8.2 and 8.8 and ours, in either role. */
+/**
+ * A replica of Redis 8 takes the stream while it loads its snapshot: real servers of 8.2 and 8.8 and ours, in either
+ * role.
+ */
 import { describe, expect, test } from 'vitest';
 import { type ServerProcess, eventually, startServerProcess, withServers } from '../support/redisServer.ts';
 import { type VersionedKind, requireVersions } from '../support/versionPrograms.ts';
@@ -6,66 +9,157 @@ import { type VersionedKind, requireVersions } from '../support/versionPrograms.
 const TEST_MS = 60_000;
 const KEYS = 300;
 /** The snapshot takes more than a second. */
-const SLOW: readonly string[] = ['--rdb-key-save-delay', '5000', '--repl-diskless-sync-delay', '0', '--enable-debug-command', 'yes'];
+const SLOW: readonly string[] = [
+  '--rdb-key-save-delay',
+  '5000',
+  '--repl-diskless-sync-delay',
+  '0',
+  '--enable-debug-command',
+  'yes',
+];
 const VALUE = 'x'.repeat(1000);
 
-requireVersions(() => describe('a snapshot over a connection of its own', () => {
-  test.each<readonly [VersionedKind, VersionedKind]>([['real redis-8.2', 'our redis-8.2'], ['our redis-8.2', 'real redis-8.2'], ['our redis-8.2', 'our redis-8.2'], ['real redis-8.8', 'our redis-8.8'], ['our redis-8.8', 'real redis-8.8']])('%s sends %s both at once', async (first, second) => {
-    await withServers([startServerProcess(first, SLOW), startServerProcess(second)], async (...servers) => {
-      const [primary, replica] = servers as readonly [ServerProcess, ServerProcess];
-      primary.cli('DEBUG', 'POPULATE', String(KEYS));
-      replica.cli('REPLICAOF', '127.0.0.1', String(primary.port));
-      await eventually(() => primary.cli('INFO', 'replication'), (text) => text.includes('state=send_bulk_and_stream'));
-      expect(primary.cli('INFO', 'replication')).toContain('connected_slaves:1');
-      for (let index = 0; index < 50; index++) primary.cli('SET', `during:${index}`, VALUE);
-      expect(primary.cli('INFO', 'replication')).toContain('state=send_bulk_and_stream');
-      await eventually(() => replica.cli('INFO', 'replication'), (text) => text.includes('master_link_status:up'));
-      await eventually(() => replica.cli('DBSIZE'), (text) => text === String(KEYS + 50));
-      await eventually(() => primary.cli('INFO', 'replication'), (text) => text.includes('state=online'));
-      expect(primary.cli('INFO', 'stats')).toContain('sync_full:1');
-      const offset = (server: ServerProcess): string => /master_repl_offset:(\d+)/.exec(server.cli('INFO', 'replication'))?.[1] ?? '';
-      await eventually(() => [offset(primary), offset(replica)], ([one, other]) => one === other);
-      primary.cli('SET', 'after', '1');
-      await eventually(() => replica.cli('GET', 'after'), (text) => text === '1');
-    });
-  }, TEST_MS);
+requireVersions(() =>
+  describe('a snapshot over a connection of its own', () => {
+    test.each<readonly [VersionedKind, VersionedKind]>([
+      ['real redis-8.2', 'our redis-8.2'],
+      ['our redis-8.2', 'real redis-8.2'],
+      ['our redis-8.2', 'our redis-8.2'],
+      ['real redis-8.8', 'our redis-8.8'],
+      ['our redis-8.8', 'real redis-8.8'],
+    ])(
+      '%s sends %s both at once',
+      async (first, second) => {
+        await withServers([startServerProcess(first, SLOW), startServerProcess(second)], async (...servers) => {
+          const [primary, replica] = servers as readonly [ServerProcess, ServerProcess];
+          primary.cli('DEBUG', 'POPULATE', String(KEYS));
+          replica.cli('REPLICAOF', '127.0.0.1', String(primary.port));
+          await eventually(
+            () => primary.cli('INFO', 'replication'),
+            (text) => text.includes('state=send_bulk_and_stream'),
+          );
+          expect(primary.cli('INFO', 'replication')).toContain('connected_slaves:1');
+          for (let index = 0; index < 50; index++) primary.cli('SET', `during:${index}`, VALUE);
+          expect(primary.cli('INFO', 'replication')).toContain('state=send_bulk_and_stream');
+          await eventually(
+            () => replica.cli('INFO', 'replication'),
+            (text) => text.includes('master_link_status:up'),
+          );
+          await eventually(
+            () => replica.cli('DBSIZE'),
+            (text) => text === String(KEYS + 50),
+          );
+          await eventually(
+            () => primary.cli('INFO', 'replication'),
+            (text) => text.includes('state=online'),
+          );
+          expect(primary.cli('INFO', 'stats')).toContain('sync_full:1');
+          const offset = (server: ServerProcess): string =>
+            /master_repl_offset:(\d+)/.exec(server.cli('INFO', 'replication'))?.[1] ?? '';
+          await eventually(
+            () => [offset(primary), offset(replica)],
+            ([one, other]) => one === other,
+          );
+          primary.cli('SET', 'after', '1');
+          await eventually(
+            () => replica.cli('GET', 'after'),
+            (text) => text === '1',
+          );
+        });
+      },
+      TEST_MS,
+    );
 
-  test.each<readonly [VersionedKind, VersionedKind]>([['real redis-8.2', 'our redis-8.2'], ['our redis-8.2', 'real redis-8.2']])('%s sends %s one after the other, if one of them wants no such connection', async (first, second) => {
-    const none = ['--repl-rdb-channel', 'no'];
-    await withServers([startServerProcess(first, SLOW), startServerProcess(second, none), startServerProcess(first, [...SLOW, ...none]), startServerProcess(second)], async (...servers) => {
-      for (const place of [0, 2]) {
-        const [primary, replica] = servers.slice(place) as readonly ServerProcess[] as readonly [ServerProcess, ServerProcess];
-        primary.cli('DEBUG', 'POPULATE', String(KEYS));
-        replica.cli('REPLICAOF', '127.0.0.1', String(primary.port));
-        const states = new Set<string | undefined>();
-        await eventually(() => states.add(/state=([^,]+)/.exec(primary.cli('INFO', 'replication'))?.[1]), (seen) => seen.has('online'));
-        expect([...states]).not.toContain('send_bulk_and_stream');
-        await eventually(() => replica.cli('INFO', 'replication'), (text) => text.includes('master_link_status:up'));
-      }
-    });
-  }, TEST_MS);
+    test.each<readonly [VersionedKind, VersionedKind]>([
+      ['real redis-8.2', 'our redis-8.2'],
+      ['our redis-8.2', 'real redis-8.2'],
+    ])(
+      '%s sends %s one after the other, if one of them wants no such connection',
+      async (first, second) => {
+        const none = ['--repl-rdb-channel', 'no'];
+        await withServers(
+          [
+            startServerProcess(first, SLOW),
+            startServerProcess(second, none),
+            startServerProcess(first, [...SLOW, ...none]),
+            startServerProcess(second),
+          ],
+          async (...servers) => {
+            for (const place of [0, 2]) {
+              const [primary, replica] = servers.slice(place) as readonly ServerProcess[] as readonly [
+                ServerProcess,
+                ServerProcess,
+              ];
+              primary.cli('DEBUG', 'POPULATE', String(KEYS));
+              replica.cli('REPLICAOF', '127.0.0.1', String(primary.port));
+              const states = new Set<string | undefined>();
+              await eventually(
+                () => states.add(/state=([^,]+)/.exec(primary.cli('INFO', 'replication'))?.[1]),
+                (seen) => seen.has('online'),
+              );
+              expect([...states]).not.toContain('send_bulk_and_stream');
+              await eventually(
+                () => replica.cli('INFO', 'replication'),
+                (text) => text.includes('master_link_status:up'),
+              );
+            }
+          },
+        );
+      },
+      TEST_MS,
+    );
 
-  test.each<VersionedKind>(['real redis-8.8', 'our redis-8.8'])('%s waits for a snapshot that begins later than repl-timeout', async (kind) => {
-    await withServers([startServerProcess('real redis-8.8', ['--repl-diskless-sync-delay', '5']), startServerProcess(kind, ['--repl-timeout', '3'])], async (...servers) => {
-      const [primary, replica] = servers as readonly [ServerProcess, ServerProcess];
-      replica.cli('REPLICAOF', '127.0.0.1', String(primary.port));
-      await eventually(() => replica.cli('INFO', 'replication'), (text) => text.includes('master_link_status:up'));
-      expect(replica.log()).not.toContain('Timeout');
-      expect(primary.cli('INFO', 'stats')).toContain('sync_full:1');
-    });
-  }, TEST_MS);
+    test.each<VersionedKind>(['real redis-8.8', 'our redis-8.8'])(
+      '%s waits for a snapshot that begins later than repl-timeout',
+      async (kind) => {
+        await withServers(
+          [
+            startServerProcess('real redis-8.8', ['--repl-diskless-sync-delay', '5']),
+            startServerProcess(kind, ['--repl-timeout', '3']),
+          ],
+          async (...servers) => {
+            const [primary, replica] = servers as readonly [ServerProcess, ServerProcess];
+            replica.cli('REPLICAOF', '127.0.0.1', String(primary.port));
+            await eventually(
+              () => replica.cli('INFO', 'replication'),
+              (text) => text.includes('master_link_status:up'),
+            );
+            expect(replica.log()).not.toContain('Timeout');
+            expect(primary.cli('INFO', 'stats')).toContain('sync_full:1');
+          },
+        );
+      },
+      TEST_MS,
+    );
 
-  test('a replica that goes meanwhile leaves nothing behind, and comes again', async () => {
-    await withServers([startServerProcess('our redis-8.2', SLOW), startServerProcess('our redis-8.2')], async (...servers) => {
-      const [primary, replica] = servers as readonly [ServerProcess, ServerProcess];
-      primary.cli('DEBUG', 'POPULATE', String(KEYS));
-      replica.cli('REPLICAOF', '127.0.0.1', String(primary.port));
-      await eventually(() => primary.cli('INFO', 'replication'), (text) => text.includes('state=send_bulk_and_stream'));
-      replica.cli('REPLICAOF', 'NO', 'ONE');
-      await eventually(() => primary.cli('CLIENT', 'LIST', 'TYPE', 'replica'), (text) => text === '');
-      replica.cli('REPLICAOF', '127.0.0.1', String(primary.port));
-      await eventually(() => replica.cli('INFO', 'replication'), (text) => text.includes('master_link_status:up'));
-      expect(replica.cli('DBSIZE')).toBe(String(KEYS));
-    });
-  }, TEST_MS);
-}));
+    test(
+      'a replica that goes meanwhile leaves nothing behind, and comes again',
+      async () => {
+        await withServers(
+          [startServerProcess('our redis-8.2', SLOW), startServerProcess('our redis-8.2')],
+          async (...servers) => {
+            const [primary, replica] = servers as readonly [ServerProcess, ServerProcess];
+            primary.cli('DEBUG', 'POPULATE', String(KEYS));
+            replica.cli('REPLICAOF', '127.0.0.1', String(primary.port));
+            await eventually(
+              () => primary.cli('INFO', 'replication'),
+              (text) => text.includes('state=send_bulk_and_stream'),
+            );
+            replica.cli('REPLICAOF', 'NO', 'ONE');
+            await eventually(
+              () => primary.cli('CLIENT', 'LIST', 'TYPE', 'replica'),
+              (text) => text === '',
+            );
+            replica.cli('REPLICAOF', '127.0.0.1', String(primary.port));
+            await eventually(
+              () => replica.cli('INFO', 'replication'),
+              (text) => text.includes('master_link_status:up'),
+            );
+            expect(replica.cli('DBSIZE')).toBe(String(KEYS));
+          },
+        );
+      },
+      TEST_MS,
+    );
+  }),
+);

@@ -1,40 +1,70 @@
-/** Replicas that get a whole snapshot and cannot use it: their old data are gone all the same, and a file that is too new stays. */
+/**
+ * Replicas that get a whole snapshot and cannot use it: their old data are gone all the same, and a file that is too
+ * new stays.
+ */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { type ServerKind, type ServerProcess, eventually, startServerProcess, withServers } from '../support/redisServer.ts';
+import {
+  type ServerKind,
+  type ServerProcess,
+  eventually,
+  startServerProcess,
+  withServers,
+} from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { type VersionedKind, requireVersions } from '../support/versionPrograms.ts';
 
 const REFUSED = /Failed trying to [^:]*/;
 
-requireRedis(() => it.each<ServerKind>(['redis', 'faultline'])('%s', (kind) => withServers(
-  [startServerProcess('redis', ['--repl-diskless-sync-delay', '0']), startServerProcess(kind)], async (primary, replica) => {
-    if (primary === undefined || replica === undefined) return;
-    // No file can take the place of a directory.
-    mkdirSync(join(replica.directory, 'dump.rdb', 'inside'), { recursive: true });
-    replica.cli('SET', 'old', 'data');
-    replica.cli('REPLICAOF', '127.0.0.1', String(primary.port));
-    const log = await eventually(replica.log, (text) => REFUSED.test(text));
-    expect(REFUSED.exec(log)?.[0]).toBe('Failed trying to rename the temp DB into dump.rdb in MASTER <-> REPLICA synchronization');
-    const steps = ['Flushing old data', 'Loading DB in memory', 'Failed trying to rename'].map((step) => log.indexOf(step));
-    expect(steps).toEqual(steps.toSorted((left, right) => left - right));
-    expect(replica.cli('REPLICAOF', 'NO', 'ONE')).toBe('OK');
-    expect(replica.cli('DBSIZE')).toBe('0');
-  })));
+requireRedis(() =>
+  it.each<ServerKind>(['redis', 'faultline'])('%s', (kind) =>
+    withServers(
+      [startServerProcess('redis', ['--repl-diskless-sync-delay', '0']), startServerProcess(kind)],
+      async (primary, replica) => {
+        if (primary === undefined || replica === undefined) return;
+        // No file can take the place of a directory.
+        mkdirSync(join(replica.directory, 'dump.rdb', 'inside'), { recursive: true });
+        replica.cli('SET', 'old', 'data');
+        replica.cli('REPLICAOF', '127.0.0.1', String(primary.port));
+        const log = await eventually(replica.log, (text) => REFUSED.test(text));
+        expect(REFUSED.exec(log)?.[0]).toBe(
+          'Failed trying to rename the temp DB into dump.rdb in MASTER <-> REPLICA synchronization',
+        );
+        const steps = ['Flushing old data', 'Loading DB in memory', 'Failed trying to rename'].map((step) =>
+          log.indexOf(step),
+        );
+        expect(steps).toEqual(steps.toSorted((left, right) => left - right));
+        expect(replica.cli('REPLICAOF', 'NO', 'ONE')).toBe('OK');
+        expect(replica.cli('DBSIZE')).toBe('0');
+      },
+    ),
+  ),
+);
 
-requireVersions(() => it.each<VersionedKind>(['real redis-7.2', 'our redis-7.2'])('%s does not start again with the snapshot of a newer primary', async (kind) => {
-  const directory = mkdtempSync(join(tmpdir(), 'faultline-newer-'));
-  try {
-    await withServers([startServerProcess('real redis-8.8', ['--repl-diskless-sync-delay', '0'])], async (primary) => {
-      const start = (): Promise<ServerProcess> => startServerProcess(kind, ['--replicaof', '127.0.0.1', String(primary?.port)], [], [], null, directory);
-      const replica = await start();
-      await eventually(replica.log, (text) => text.includes('Failed trying to load the MASTER synchronization DB from disk'));
-      await replica.stop();
-      await expect(start()).rejects.toThrow(/exited with status 1\n[^]*Can't handle RDB format version 14/);
-    });
-  } finally {
-    rmSync(directory, { recursive: true, force: true });
-  }
-}));
+requireVersions(() =>
+  it.each<VersionedKind>(['real redis-7.2', 'our redis-7.2'])(
+    '%s does not start again with the snapshot of a newer primary',
+    async (kind) => {
+      const directory = mkdtempSync(join(tmpdir(), 'faultline-newer-'));
+      try {
+        await withServers(
+          [startServerProcess('real redis-8.8', ['--repl-diskless-sync-delay', '0'])],
+          async (primary) => {
+            const start = (): Promise<ServerProcess> =>
+              startServerProcess(kind, ['--replicaof', '127.0.0.1', String(primary?.port)], [], [], null, directory);
+            const replica = await start();
+            await eventually(replica.log, (text) =>
+              text.includes('Failed trying to load the MASTER synchronization DB from disk'),
+            );
+            await replica.stop();
+            await expect(start()).rejects.toThrow(/exited with status 1\n[^]*Can't handle RDB format version 14/);
+          },
+        );
+      } finally {
+        rmSync(directory, { recursive: true, force: true });
+      }
+    },
+  ),
+);

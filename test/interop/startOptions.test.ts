@@ -1,6 +1,7 @@
 /**
- * Command lines and configuration files beside redis-server 7.0: what is in force afterwards, or the error, word for word. A
- * redis-server that got through its configuration without a place to listen at says so and ends, or it is asked over a unix socket.
+ * Command lines and configuration files beside redis-server 7.0: what is in force afterwards, or the error, word for
+ * word. A redis-server that got through its configuration without a place to listen at says so and ends, or it is asked
+ * over a unix socket.
  */
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -22,7 +23,8 @@ const FILES: Readonly<Record<string, string>> = {
   'wrong.conf': 'port 0\ninclude broken.conf\n',
   'broken.conf': 'hz 20\n\nhz x\n',
   'quotes.conf': 'port 0\nrequirepass "open\n',
-  'old.conf': 'port 0\nslave-priority 7\nmin-slaves-to-write 2\nlua-time-limit 99\nlist-max-ziplist-entries 5\nhash-max-ziplist-entries 6\n',
+  'old.conf':
+    'port 0\nslave-priority 7\nmin-slaves-to-write 2\nlua-time-limit 99\nlist-max-ziplist-entries 5\nhash-max-ziplist-entries 6\n',
   'clear.conf': 'port 0\nsave 60 1\nsave ""\nsave 70 2\n',
   'sentinel-line.conf': 'port 0\nsentinel monitor a 127.0.0.1 1 1\n',
 };
@@ -109,80 +111,115 @@ old.conf
 --shutdown-on-sigterm|now force save|--latency-tracking-info-percentiles|50|99.90|--dir|/tmp
 --bind|127.0.0.1 -::1|--SENTINEL|--save|60 1 120 2|--loglevel|VERBOSE`.split('\n');
 
-const SHOWN: readonly string[] = ['hz', 'timeout', 'save', 'slave-priority', 'min-replicas-to-write', 'busy-reply-threshold', 'lua-time-limit',
-  'hash-max-listpack-entries', 'slaveof', 'client-output-buffer-limit', 'maxmemory', 'requirepass', 'appendfsync', 'shutdown-on-sigterm',
-  'latency-tracking-info-percentiles', 'bind', 'loglevel', 'dir', 'port', 'unixsocketperm'];
+const SHOWN: readonly string[] = [
+  'hz',
+  'timeout',
+  'save',
+  'slave-priority',
+  'min-replicas-to-write',
+  'busy-reply-threshold',
+  'lua-time-limit',
+  'hash-max-listpack-entries',
+  'slaveof',
+  'client-output-buffer-limit',
+  'maxmemory',
+  'requirepass',
+  'appendfsync',
+  'shutdown-on-sigterm',
+  'latency-tracking-info-percentiles',
+  'bind',
+  'loglevel',
+  'dir',
+  'port',
+  'unixsocketperm',
+];
 
 /** Both begin with the process's ID and the time. */
 const unstamped = (log: string): string => log.replace(/^.*? [#*] /gm, '').trim();
 
-describe('command lines and configuration files beside redis-server 7.0', () => requireRedis(() => {
-  const home = process.cwd();
-  let directory = '';
+describe('command lines and configuration files beside redis-server 7.0', () =>
+  requireRedis(() => {
+    const home = process.cwd();
+    let directory = '';
 
-  beforeAll(() => {
-    directory = mkdtempSync(join(tmpdir(), 'faultline-start-'));
-    for (const [name, text] of Object.entries(FILES)) writeFileSync(join(directory, name), text);
-  });
+    beforeAll(() => {
+      directory = mkdtempSync(join(tmpdir(), 'faultline-start-'));
+      for (const [name, text] of Object.entries(FILES)) writeFileSync(join(directory, name), text);
+    });
 
-  afterAll(() => {
-    process.chdir(home);
-    rmSync(directory, { recursive: true });
-  });
+    afterAll(() => {
+      process.chdir(home);
+      rmSync(directory, { recursive: true });
+    });
 
-  /** What ours makes of it, in this process. */
-  const ours = (argv: readonly string[]): string => {
-    process.chdir(directory);
-    const command = parseCommandLine(argv);
-    if (command.kind !== 'start') return command.kind;
-    try {
-      const { config } = loadConfiguration(command);
-      const shown = new Map([...config.list()].map(({ name, value }) => [name, name === 'dir' ? process.cwd() : value as string]));
-      return SHOWN.map((name) => `${name} ${shown.get(name)}`).join('\n');
-    } catch (error) {
-      if (!(error instanceof ConfigError)) throw error;
-      return error instanceof UnreadableFile ? error.message : configErrorText(error).trim();
-    }
-  };
-
-  const real = (argv: readonly string[]): Promise<string> => new Promise((resolve) => {
-    const child = spawn('redis-server', argv, { cwd: directory, stdio: ['ignore', 'pipe', 'pipe'] });
-    let log = '';
-    let errors = '';
-    child.stdout.on('data', (text: Buffer) => { log += text.toString('latin1'); });
-    child.stderr.on('data', (text: Buffer) => { errors += text.toString('latin1'); });
-    child.on('close', (status) => resolve(`${status}: ${errors === '' ? unstamped(log) : errors.trim()}`));
-  });
-
-  /** Both words of a line go in front of the rest, behind a configuration file. */
-  const withPortZero = (line: string, ...more: readonly string[]): string[] => {
-    const words = line.split('|');
-    const file = words[0]?.endsWith('.conf') === true ? words.splice(0, 1) : [];
-    return [...file, '--port', '0', ...more, ...words];
-  };
-
-  test('what cannot be used is refused in the same words', async () => {
-    const said: string[] = [];
-    for (let from = 0; from < LINES.length; from += 8) {
-      said.push(...await Promise.all(LINES.slice(from, from + 8).map((line) => real(withPortZero(line)))));
-    }
-    expect(LINES.map((line) => `${line} -> 1: ${ours(withPortZero(line))}`))
-      .toEqual(LINES.map((line, index) => `${line} -> ${(said[index] as string)}`));
-  });
-
-  test('what can be used is in force', async () => {
-    const asked = await Promise.all(ASKED.map(async (line, index) => {
-      const socket = join(directory, `${index}.sock`);
-      const child = spawn('redis-server', withPortZero(line, '--unixsocket', socket), { cwd: directory, stdio: 'ignore' });
+    /** What ours makes of it, in this process. */
+    const ours = (argv: readonly string[]): string => {
+      process.chdir(directory);
+      const command = parseCommandLine(argv);
+      if (command.kind !== 'start') return command.kind;
       try {
-        return await askConfig(socket, line.includes('--secret') ? '--secret' : null);
-      } finally {
-        child.kill('SIGKILL');
+        const { config } = loadConfiguration(command);
+        const shown = new Map(
+          [...config.list()].map(({ name, value }) => [name, name === 'dir' ? process.cwd() : (value as string)]),
+        );
+        return SHOWN.map((name) => `${name} ${shown.get(name)}`).join('\n');
+      } catch (error) {
+        if (!(error instanceof ConfigError)) throw error;
+        return error instanceof UnreadableFile ? error.message : configErrorText(error).trim();
       }
-    }));
-    expect(ASKED.map((line) => `${line}\n${ours(withPortZero(line))}`)).toEqual(ASKED.map((line, index) => `${line}\n${asked[index] as string}`));
-  });
-}));
+    };
+
+    const real = (argv: readonly string[]): Promise<string> =>
+      new Promise((resolve) => {
+        const child = spawn('redis-server', argv, { cwd: directory, stdio: ['ignore', 'pipe', 'pipe'] });
+        let log = '';
+        let errors = '';
+        child.stdout.on('data', (text: Buffer) => {
+          log += text.toString('latin1');
+        });
+        child.stderr.on('data', (text: Buffer) => {
+          errors += text.toString('latin1');
+        });
+        child.on('close', (status) => resolve(`${status}: ${errors === '' ? unstamped(log) : errors.trim()}`));
+      });
+
+    /** Both words of a line go in front of the rest, behind a configuration file. */
+    const withPortZero = (line: string, ...more: readonly string[]): string[] => {
+      const words = line.split('|');
+      const file = words[0]?.endsWith('.conf') === true ? words.splice(0, 1) : [];
+      return [...file, '--port', '0', ...more, ...words];
+    };
+
+    test('what cannot be used is refused in the same words', async () => {
+      const said: string[] = [];
+      for (let from = 0; from < LINES.length; from += 8) {
+        said.push(...(await Promise.all(LINES.slice(from, from + 8).map((line) => real(withPortZero(line))))));
+      }
+      expect(LINES.map((line) => `${line} -> 1: ${ours(withPortZero(line))}`)).toEqual(
+        LINES.map((line, index) => `${line} -> ${said[index] as string}`),
+      );
+    });
+
+    test('what can be used is in force', async () => {
+      const asked = await Promise.all(
+        ASKED.map(async (line, index) => {
+          const socket = join(directory, `${index}.sock`);
+          const child = spawn('redis-server', withPortZero(line, '--unixsocket', socket), {
+            cwd: directory,
+            stdio: 'ignore',
+          });
+          try {
+            return await askConfig(socket, line.includes('--secret') ? '--secret' : null);
+          } finally {
+            child.kill('SIGKILL');
+          }
+        }),
+      );
+      expect(ASKED.map((line) => `${line}\n${ours(withPortZero(line))}`)).toEqual(
+        ASKED.map((line, index) => `${line}\n${asked[index] as string}`),
+      );
+    });
+  }));
 
 /** CONFIG GET of each, once the server answers; values follow their names. */
 const askConfig = async (path: string, password: string | null): Promise<string> => {
@@ -191,11 +228,16 @@ const askConfig = async (path: string, password: string | null): Promise<string>
     const answer = await new Promise<string>((resolve) => {
       let text = '';
       const socket = createConnection(path, () => socket.write(request));
-      socket.on('data', (chunk) => { text += chunk.toString('latin1'); });
+      socket.on('data', (chunk) => {
+        text += chunk.toString('latin1');
+      });
       socket.on('error', () => resolve(''));
       socket.on('close', () => resolve(text));
     });
-    if (answer !== '') return [...answer.matchAll(/\*2\r\n\$\d+\r\n(.*)\r\n\$\d+\r\n(.*)\r\n/g)].map(([, name, value]) => `${name} ${value}`).join('\n');
+    if (answer !== '')
+      return [...answer.matchAll(/\*2\r\n\$\d+\r\n(.*)\r\n\$\d+\r\n(.*)\r\n/g)]
+        .map(([, name, value]) => `${name} ${value}`)
+        .join('\n');
     await new Promise((resolve) => setTimeout(resolve, 20));
   }
   throw new Error(`nobody answers at ${path}`);

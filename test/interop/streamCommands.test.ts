@@ -24,7 +24,8 @@ const IDLE_STEP_MS = 100_000;
 const WRAPPING = new Set(['MULTI', 'EXEC', 'SELECT', 'PING']);
 
 const writer = new ValueWriter({ compression: false, listMaxListpackSize: -2 });
-const payloadOf = (value: StreamValue): Bytes => sealPayload(bytes(String.fromCharCode(writer.type(value)) + writer.value(value)));
+const payloadOf = (value: StreamValue): Bytes =>
+  sealPayload(bytes(String.fromCharCode(writer.type(value)) + writer.value(value)));
 
 /** The value without its times. */
 const timeless = (value: StreamValue): Bytes => {
@@ -38,12 +39,16 @@ const timeless = (value: StreamValue): Bytes => {
 
 const isIdle = (argv: Words, path: readonly (string | number)[]): boolean => {
   const name = upper(argv[0] as Bytes);
-  return (name === 'XPENDING' && path.length === 2 && path[1] === 2) || (name === 'XINFO' && path[path.length - 1] === 'idle');
+  return (
+    (name === 'XPENDING' && path.length === 2 && path[1] === 2) ||
+    (name === 'XINFO' && path[path.length - 1] === 'idle')
+  );
 };
 
 /** Times by the word, idle times in steps. */
 const masked = (argv: Words, reply: Reply, path: readonly (string | number)[] = []): Reply => {
-  if (Array.isArray(reply)) return (reply as readonly Reply[]).map((item, place) => masked(argv, item, [...path, place]));
+  if (Array.isArray(reply))
+    return (reply as readonly Reply[]).map((item, place) => masked(argv, item, [...path, place]));
   if (reply instanceof MapReply) {
     return new MapReply(reply.entries.map(([name, value]) => [name, masked(argv, value, [...path, String(name)])]));
   }
@@ -60,95 +65,133 @@ const sorted = (reply: Reply): Reply => {
 
 /** RESP2 has no maps: XINFO's idle times are found in RESP3 only. */
 const show = (argv: Words, reply: Reply, protocol: 2 | 3): string =>
-  (reply instanceof ErrorReply ? `-${reply.text}` : encodeReply(argv[0] === 'SCAN' ? sorted(reply) : masked(argv, reply), protocol));
+  reply instanceof ErrorReply
+    ? `-${reply.text}`
+    : encodeReply(argv[0] === 'SCAN' ? sorted(reply) : masked(argv, reply), protocol);
 
-const lines = (commands: readonly (readonly Bytes[])[]): string[] => commands
-  .filter((argv) => !WRAPPING.has(upper(argv[0] as Bytes)))
-  .map((argv) => argv.map((item) => (TIME.test(item) ? 'TIME' : item)).join(' '));
+const lines = (commands: readonly (readonly Bytes[])[]): string[] =>
+  commands
+    .filter((argv) => !WRAPPING.has(upper(argv[0] as Bytes)))
+    .map((argv) => argv.map((item) => (TIME.test(item) ? 'TIME' : item)).join(' '));
 
 const valueOf = (direct: DirectCall, key: string): StreamValue | undefined => {
   const value = direct.keyspace.database(0).peek(key as Bytes)?.value;
   return value instanceof StreamValue ? value : undefined;
 };
 
-describe('stream commands beside redis-server 7.0', () => requireRedis(() => {
-  let server: ServerProcess;
-  let client: RawClient;
-  let stream: RawStream;
-  let events: RawEvents;
-  let round = 0;
+describe('stream commands beside redis-server 7.0', () =>
+  requireRedis(() => {
+    let server: ServerProcess;
+    let client: RawClient;
+    let stream: RawStream;
+    let events: RawEvents;
+    let round = 0;
 
-  beforeAll(async () => {
-    server = await startServerProcess('redis', ['--repl-diskless-sync', 'no', '--repl-ping-replica-period', '3600', '--enable-debug-command', 'local',
-      '--rdbcompression', 'no', '--sanitize-dump-payload', 'yes']);
-    client = await RawClient.open(server.port);
-    stream = await RawStream.open(server.port);
-    await client.run('CONFIG', 'SET', 'notify-keyspace-events', 'Eg$lshzxemtn');
-    events = await RawEvents.open(server.port);
-  }, 30_000);
+    beforeAll(async () => {
+      server = await startServerProcess('redis', [
+        '--repl-diskless-sync',
+        'no',
+        '--repl-ping-replica-period',
+        '3600',
+        '--enable-debug-command',
+        'local',
+        '--rdbcompression',
+        'no',
+        '--sanitize-dump-payload',
+        'yes',
+      ]);
+      client = await RawClient.open(server.port);
+      stream = await RawStream.open(server.port);
+      await client.run('CONFIG', 'SET', 'notify-keyspace-events', 'Eg$lshzxemtn');
+      events = await RawEvents.open(server.port);
+    }, 30_000);
 
-  afterAll(async () => {
-    client?.close();
-    stream?.close();
-    events?.close();
-    await server?.stop();
-  });
+    afterAll(async () => {
+      client?.close();
+      stream?.close();
+      events?.close();
+      await server?.stop();
+    });
 
-  const begin = async (nodeBytes: number, nodeEntries: number, protocol: 2 | 3): Promise<DirectCall> => {
-    await client.run('CONFIG', 'SET', 'stream-node-max-bytes', String(nodeBytes), 'stream-node-max-entries', String(nodeEntries));
-    await client.run('HELLO', String(protocol));
-    await client.run('FLUSHALL');
-    const direct = new DirectCall();
-    direct.client.protocol = protocol;
-    direct.keyspace.limits.streamNodeMaxBytes = nodeBytes;
-    direct.keyspace.limits.streamNodeMaxEntries = nodeEntries;
-    return direct;
-  };
+    const begin = async (nodeBytes: number, nodeEntries: number, protocol: 2 | 3): Promise<DirectCall> => {
+      await client.run(
+        'CONFIG',
+        'SET',
+        'stream-node-max-bytes',
+        String(nodeBytes),
+        'stream-node-max-entries',
+        String(nodeEntries),
+      );
+      await client.run('HELLO', String(protocol));
+      await client.run('FLUSHALL');
+      const direct = new DirectCall();
+      direct.client.protocol = protocol;
+      direct.keyspace.limits.streamNodeMaxBytes = nodeBytes;
+      direct.keyspace.limits.streamNodeMaxEntries = nodeEntries;
+      return direct;
+    };
 
-  /** The same value on both sides, and each loads what the other saved. */
-  const compareValues = async (direct: DirectCall): Promise<void> => {
-    for (const key of STREAM_KEYS) {
-      const theirs = await client.run('DUMP', key);
-      const value = valueOf(direct, key);
-      if (value === undefined) {
-        if (theirs !== null) expect((await client.run('TYPE', key) as Status).text, key).not.toBe('stream');
-        continue;
+    /** The same value on both sides, and each loads what the other saved. */
+    const compareValues = async (direct: DirectCall): Promise<void> => {
+      for (const key of STREAM_KEYS) {
+        const theirs = await client.run('DUMP', key);
+        const value = valueOf(direct, key);
+        if (value === undefined) {
+          if (theirs !== null) expect(((await client.run('TYPE', key)) as Status).text, key).not.toBe('stream');
+          continue;
+        }
+        const other = new DirectCall();
+        expect(other.run('RESTORE', key, '0', theirs as string), `the payload of ${key}`).toHaveProperty('text', 'OK');
+        const loaded = valueOf(other, key) as StreamValue;
+        expect(payloadOf(loaded), 'loaded and saved again').toBe(theirs);
+        expect(timeless(value), `the value of ${key}`).toBe(timeless(loaded));
+        const ours = payloadOf(value);
+        expect(await client.run('RESTORE', 'copy', '0', ours, 'REPLACE')).toHaveProperty('text', 'OK');
+        expect(await client.run('DUMP', 'copy')).toBe(ours);
+        expect(((await client.run('DEBUG', 'DIGEST-VALUE', key)) as readonly Status[])[0]?.text).toBe(
+          redisValueDigest(direct.keyspace.database(0).peek(key as Bytes)),
+        );
       }
-      const other = new DirectCall();
-      expect(other.run('RESTORE', key, '0', theirs as string), `the payload of ${key}`).toHaveProperty('text', 'OK');
-      const loaded = valueOf(other, key) as StreamValue;
-      expect(payloadOf(loaded), 'loaded and saved again').toBe(theirs);
-      expect(timeless(value), `the value of ${key}`).toBe(timeless(loaded));
-      const ours = payloadOf(value);
-      expect(await client.run('RESTORE', 'copy', '0', ours, 'REPLACE')).toHaveProperty('text', 'OK');
-      expect(await client.run('DUMP', 'copy')).toBe(ours);
-      expect((await client.run('DEBUG', 'DIGEST-VALUE', key) as readonly Status[])[0]?.text)
-        .toBe(redisValueDigest(direct.keyspace.database(0).peek(key as Bytes)));
-    }
-    await client.run('DEL', 'copy');
-  };
+      await client.run('DEL', 'copy');
+    };
 
-  const compareRun = async (sequence: readonly Words[], nodeBytes: number, nodeEntries: number, protocol: 2 | 3): Promise<void> => {
-    const marker = `marker${round++}`;
-    const direct = await begin(nodeBytes, nodeEntries, protocol);
-    await client.run('SET', marker, 'from');
-    await stream.takeUntil('SET', marker, 'from');
-    await events.takeUntil(`0 set ${marker}`);
-    const usable = sequence.filter((argv) => protocol === 3 || argv[0] !== 'XINFO' || argv[1] !== 'CONSUMERS');
-    const replies = await Promise.all(usable.map((argv) => client.run(...argv)));
-    for (const [index, argv] of usable.entries()) {
-      direct.nowMs = Date.now();
-      expect(show(argv, direct.run(...argv), protocol), `reply to ${JSON.stringify(argv)}`).toBe(show(argv, replies[index] as Reply, protocol));
-    }
-    await client.run('SET', marker, 'to');
-    expect(direct.events).toEqual((await events.takeUntil(`0 set ${marker}`)).filter((event) => !event.endsWith(marker)));
-    expect(lines(direct.stream)).toEqual(lines(await stream.takeUntil('SET', marker, 'to')));
-    await compareValues(direct);
-  };
+    const compareRun = async (
+      sequence: readonly Words[],
+      nodeBytes: number,
+      nodeEntries: number,
+      protocol: 2 | 3,
+    ): Promise<void> => {
+      const marker = `marker${round++}`;
+      const direct = await begin(nodeBytes, nodeEntries, protocol);
+      await client.run('SET', marker, 'from');
+      await stream.takeUntil('SET', marker, 'from');
+      await events.takeUntil(`0 set ${marker}`);
+      const usable = sequence.filter((argv) => protocol === 3 || argv[0] !== 'XINFO' || argv[1] !== 'CONSUMERS');
+      const replies = await Promise.all(usable.map((argv) => client.run(...argv)));
+      for (const [index, argv] of usable.entries()) {
+        direct.nowMs = Date.now();
+        expect(show(argv, direct.run(...argv), protocol), `reply to ${JSON.stringify(argv)}`).toBe(
+          show(argv, replies[index] as Reply, protocol),
+        );
+      }
+      await client.run('SET', marker, 'to');
+      expect(direct.events).toEqual(
+        (await events.takeUntil(`0 set ${marker}`)).filter((event) => !event.endsWith(marker)),
+      );
+      expect(lines(direct.stream)).toEqual(lines(await stream.takeUntil('SET', marker, 'to')));
+      await compareValues(direct);
+    };
 
-  test('random sequences agree in replies, in the stream, and in what they leave', async () => {
-    await fc.assert(fc.asyncProperty(
-      streamSequences, fc.constantFrom(4096, 150, 0), fc.constantFrom(100, 4, 0), fc.constantFrom(2, 3), compareRun,
-    ), { numRuns: RUNS });
-  }, 60_000);
-}));
+    test('random sequences agree in replies, in the stream, and in what they leave', async () => {
+      await fc.assert(
+        fc.asyncProperty(
+          streamSequences,
+          fc.constantFrom(4096, 150, 0),
+          fc.constantFrom(100, 4, 0),
+          fc.constantFrom(2, 3),
+          compareRun,
+        ),
+        { numRuns: RUNS },
+      );
+    }, 60_000);
+  }));

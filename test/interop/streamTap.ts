@@ -1,6 +1,7 @@
 /**
- * A replica that applies nothing: it introduces itself, skips the snapshot, acknowledges, and keeps the stream as it came,
- * byte for byte. The server is to have `repl-diskless-sync no`, since a snapshot of unknown length is not asked for.
+ * A replica that applies nothing: it introduces itself, skips the snapshot, acknowledges, and keeps the stream as it
+ * came, byte for byte. The server is to have `repl-diskless-sync no`, since a snapshot of unknown length is not asked
+ * for.
  */
 import { type Socket, connect } from 'node:net';
 

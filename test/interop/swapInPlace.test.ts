@@ -1,8 +1,8 @@
 /**
- * A running deployment, real and ours mixed, is changed over one process at a time: each is stopped with SIGTERM, and one of
- * the other kind starts on the same directory, port and configuration file. Meanwhile clients write without a pause.
- * Replication IDs and data carry over, synchronisations stay partial where Redis keeps them, and no write that was
- * acknowledged is missing anywhere at the end.
+ * A running deployment, real and ours mixed, is changed over one process at a time: each is stopped with SIGTERM, and
+ * one of the other kind starts on the same directory, port and configuration file. Meanwhile clients write without a
+ * pause. Replication IDs and data carry over, synchronisations stay partial where Redis keeps them, and no write that
+ * was acknowledged is missing anywhere at the end.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -61,7 +61,10 @@ class Place {
 
   async changeOver(): Promise<void> {
     // After a full synchronisation the file is written anew, and until then a server refuses to end.
-    await until(() => fields(this, 'aof_rewrite_in_progress', 'aof_rewrite_scheduled'), (states) => states.join() === '0,0');
+    await until(
+      () => fields(this, 'aof_rewrite_in_progress', 'aof_rewrite_scheduled'),
+      (states) => states.join() === '0,0',
+    );
     expect(await this.running?.stop('SIGTERM'), `${this.kind} as ${this.name} ends in order`).toBe(0);
     this.kind = this.kind === 'redis' ? 'faultline' : 'redis';
     await this.start();
@@ -87,10 +90,15 @@ class Writer {
 
   constructor(name: string, port: number, seed: number) {
     this.client = new Redis(port, '127.0.0.1', {
-      enableReadyCheck: false, maxRetriesPerRequest: 0, retryStrategy: () => 20, autoResendUnfulfilledCommands: false,
+      enableReadyCheck: false,
+      maxRetriesPerRequest: 0,
+      retryStrategy: () => 20,
+      autoResendUnfulfilledCommands: false,
     });
     this.client.on('error', () => {});
-    const others = fc.sample(anyWrite, { seed, numRuns: OTHER_WRITES }).filter(([command]) => !SWEEPING.has(command ?? ''));
+    const others = fc
+      .sample(anyWrite, { seed, numRuns: OTHER_WRITES })
+      .filter(([command]) => !SWEEPING.has(command ?? ''));
     this.end = this.write(name, others);
   }
 
@@ -105,7 +113,10 @@ class Writer {
       const [command = 'PING', ...words] = others[index % others.length] ?? [];
       await this.client.call(command, ...words.map((word) => Buffer.from(word, 'latin1'))).catch(() => {});
       const member = `${name}:${index}`;
-      const isDone = await this.client.sadd('written', member).then((added) => added === 1, () => false);
+      const isDone = await this.client.sadd('written', member).then(
+        (added) => added === 1,
+        () => false,
+      );
       if (isDone) this.acknowledged.push(member);
       else await new Promise((resolve) => setTimeout(resolve, 20));
     }
@@ -118,7 +129,10 @@ interface Deployment {
   readonly writers: readonly Writer[];
 }
 
-const withDeployment = async (directives: readonly string[], use: (deployment: Deployment) => Promise<void>): Promise<void> => {
+const withDeployment = async (
+  directives: readonly string[],
+  use: (deployment: Deployment) => Promise<void>,
+): Promise<void> => {
   const root = mkdtempSync(join(tmpdir(), 'faultline-swap-'));
   writeFileSync(join(root, 'redis.conf'), CONFIGURATION);
   const primary = new Place('primary', root, await freePort(), 'redis', directives);
@@ -148,8 +162,10 @@ const total = (writers: readonly Writer[]): number =>
 /** The service is there: every writer gets on, and both replicas follow. */
 const untilWriting = async ({ writers, replicas }: Deployment): Promise<void> => {
   const before = writers.map((writer) => writer.acknowledged.length);
-  await until(async () => writers.map((writer) => writer.acknowledged.length), (now) =>
-    now.every((size, place) => size > (before[place] as number) + WRITES_BETWEEN / WRITERS));
+  await until(
+    async () => writers.map((writer) => writer.acknowledged.length),
+    (now) => now.every((size, place) => size > (before[place] as number) + WRITES_BETWEEN / WRITERS),
+  );
   for (const replica of replicas) await untilLinked(replica);
 };
 
@@ -172,49 +188,66 @@ const expectNothingLost = async ({ primary, replicas, writers }: Deployment): Pr
   }
 };
 
-describe('a running deployment is changed over in place', () => requireRedis(() => {
-  it('with snapshots: histories go on, every synchronisation is partial, nothing is lost', () => withDeployment([],
-    async (deployment) => {
-      const { primary, replicas, writers } = deployment;
-      await untilWriting(deployment);
-      for (let round = 0; round < ROUNDS; round++) {
-        for (const replica of replicas) {
-          const before = await syncs(primary);
-          const [id] = await fields(primary, 'master_replid');
-          await replica.changeOver();
+describe('a running deployment is changed over in place', () =>
+  requireRedis(() => {
+    it(
+      'with snapshots: histories go on, every synchronisation is partial, nothing is lost',
+      () =>
+        withDeployment([], async (deployment) => {
+          const { primary, replicas, writers } = deployment;
           await untilWriting(deployment);
-          expect(await syncs(primary), `${replica.name} is ${replica.kind}`)
-            .toEqual({ full: before.full, partial: before.partial + 1 });
-          expect(await fields(replica, 'master_replid')).toEqual([id]);
-        }
-        const [id] = await fields(primary, 'master_replid');
-        await primary.changeOver();
-        await untilWriting(deployment);
-        expect(await syncs(primary), `the primary is ${primary.kind}`).toEqual({ full: 0, partial: replicas.length });
-        const [fresh, second] = await fields(primary, 'master_replid', 'master_replid2');
-        expect(second).toBe(id);
-        for (const replica of replicas) expect(await fields(replica, 'master_replid', 'master_replid2')).toEqual([fresh, id]);
-      }
-      expect(total(writers)).toBeGreaterThan(ROUNDS * WRITES_BETWEEN);
-      await expectNothingLost(deployment);
-    }), TEST_MS);
+          for (let round = 0; round < ROUNDS; round++) {
+            for (const replica of replicas) {
+              const before = await syncs(primary);
+              const [id] = await fields(primary, 'master_replid');
+              await replica.changeOver();
+              await untilWriting(deployment);
+              expect(await syncs(primary), `${replica.name} is ${replica.kind}`).toEqual({
+                full: before.full,
+                partial: before.partial + 1,
+              });
+              expect(await fields(replica, 'master_replid')).toEqual([id]);
+            }
+            const [id] = await fields(primary, 'master_replid');
+            await primary.changeOver();
+            await untilWriting(deployment);
+            expect(await syncs(primary), `the primary is ${primary.kind}`).toEqual({
+              full: 0,
+              partial: replicas.length,
+            });
+            const [fresh, second] = await fields(primary, 'master_replid', 'master_replid2');
+            expect(second).toBe(id);
+            for (const replica of replicas)
+              expect(await fields(replica, 'master_replid', 'master_replid2')).toEqual([fresh, id]);
+          }
+          expect(total(writers)).toBeGreaterThan(ROUNDS * WRITES_BETWEEN);
+          await expectNothingLost(deployment);
+        }),
+      TEST_MS,
+    );
 
-  it('with the append-only file: data carry over, synchronisations are full, nothing is lost', () => withDeployment(
-    ['--appendonly', 'yes'], async (deployment) => {
-      const { primary, replicas } = deployment;
-      await untilWriting(deployment);
-      for (let round = 0; round < ROUNDS; round++) {
-        for (const replica of replicas) {
-          const before = await syncs(primary);
-          await replica.changeOver();
+    it(
+      'with the append-only file: data carry over, synchronisations are full, nothing is lost',
+      () =>
+        withDeployment(['--appendonly', 'yes'], async (deployment) => {
+          const { primary, replicas } = deployment;
           await untilWriting(deployment);
-          expect(await syncs(primary), `${replica.name} is ${replica.kind}`)
-            .toEqual({ full: before.full + 1, partial: before.partial });
-        }
-        await primary.changeOver();
-        await untilWriting(deployment);
-        expect((await syncs(primary)).partial, `the primary is ${primary.kind}`).toBe(0);
-      }
-      await expectNothingLost(deployment);
-    }), TEST_MS);
-}));
+          for (let round = 0; round < ROUNDS; round++) {
+            for (const replica of replicas) {
+              const before = await syncs(primary);
+              await replica.changeOver();
+              await untilWriting(deployment);
+              expect(await syncs(primary), `${replica.name} is ${replica.kind}`).toEqual({
+                full: before.full + 1,
+                partial: before.partial,
+              });
+            }
+            await primary.changeOver();
+            await untilWriting(deployment);
+            expect((await syncs(primary)).partial, `the primary is ${primary.kind}`).toBe(0);
+          }
+          await expectNothingLost(deployment);
+        }),
+      TEST_MS,
+    );
+  }));

@@ -1,4 +1,7 @@
-/** A link between two servers that a test can cut, or disturb: bytes pass as they are, on demand others come between, or both ends are reset. */
+/**
+ * A link between two servers that a test can cut, or disturb: bytes pass as they are, on demand others come between, or
+ * both ends are reset.
+ */
 import { type Server, type Socket, connect, createServer } from 'node:net';
 import { freePort } from '../support/redisServer.ts';
 
@@ -14,7 +17,10 @@ export class TcpProxy {
       const far = connect(targetPort, '127.0.0.1');
       this.callers.add(near);
       near.on('close', () => this.callers.delete(near));
-      for (const [from, to] of [[near, far], [far, near]] as const) {
+      for (const [from, to] of [
+        [near, far],
+        [far, near],
+      ] as const) {
         this.sockets.add(from);
         from.setNoDelay(true);
         from.pipe(to);

@@ -1,6 +1,6 @@
 /**
- * What an error costs that nobody foresaw: one request, or the process where data may be half changed. The error is planted under the running
- * server: COMMAND DOCS reads JSON, and JSON cannot be read there.
+ * What an error costs that nobody foresaw: one request, or the process where data may be half changed. The error is
+ * planted under the running server: COMMAND DOCS reads JSON, and JSON cannot be read there.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -27,7 +27,10 @@ describe('an unforeseen error', () => {
 
   afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-  const withServer = async (directives: readonly string[], use: (server: ServerProcess) => Promise<void>): Promise<void> => {
+  const withServer = async (
+    directives: readonly string[],
+    use: (server: ServerProcess) => Promise<void>,
+  ): Promise<void> => {
     const server = await startServerProcess('faultline', directives, preload);
     try {
       await use(server);
@@ -36,17 +39,29 @@ describe('an unforeseen error', () => {
     }
   };
 
-  test('costs the request that met it, and what is behind it in the pipeline runs', () => withServer([], async (server) => {
-    const answers = await wireText(server.port, ['SET', 'a', '1'], FAILING, ['INCR', 'a'], ['MULTI'], ['INCR', 'a'], ['EXEC']);
-    expect(answers).toBe('+OK\r\n-ERR internal error: the log of the server says more\r\n:2\r\n+OK\r\n+QUEUED\r\n*1\r\n:3\r\n');
-    expect(server.log()).toMatch(/An unforeseen error has cost one request: RangeError: planted\n +at /);
-    expect(server.how()).toBeNull();
-  }));
+  test('costs the request that met it, and what is behind it in the pipeline runs', () =>
+    withServer([], async (server) => {
+      const answers = await wireText(
+        server.port,
+        ['SET', 'a', '1'],
+        FAILING,
+        ['INCR', 'a'],
+        ['MULTI'],
+        ['INCR', 'a'],
+        ['EXEC'],
+      );
+      expect(answers).toBe(
+        '+OK\r\n-ERR internal error: the log of the server says more\r\n:2\r\n+OK\r\n+QUEUED\r\n*1\r\n:3\r\n',
+      );
+      expect(server.log()).toMatch(/An unforeseen error has cost one request: RangeError: planted\n +at /);
+      expect(server.how()).toBeNull();
+    }));
 
-  test('costs a transaction that has changed nothing its connection, since it was told half of the answer', () => withServer([], async (server) => {
-    await expect(wireText(server.port, ['MULTI'], ['GET', 'a'], FAILING, ['EXEC'])).rejects.toThrow('closed');
-    expect(await wireText(server.port, ['SET', 'a', '1'])).toBe('+OK\r\n');
-  }));
+  test('costs a transaction that has changed nothing its connection, since it was told half of the answer', () =>
+    withServer([], async (server) => {
+      await expect(wireText(server.port, ['MULTI'], ['GET', 'a'], FAILING, ['EXEC'])).rejects.toThrow('closed');
+      expect(await wireText(server.port, ['SET', 'a', '1'])).toBe('+OK\r\n');
+    }));
 
   test('ends the process where data were changed already, with a report; what was acknowledged is on the disk', async () => {
     const data = mkdtempSync(join(tmpdir(), 'faultline-always-'));
@@ -63,9 +78,15 @@ describe('an unforeseen error', () => {
         });
       };
       for (let each = 0; each < 20; each++) writeOn();
-      await eventually(() => acknowledged, (count) => count > 500);
+      await eventually(
+        () => acknowledged,
+        (count) => count > 500,
+      );
       await expect(wireText(server.port, ['MULTI'], ['SET', 'half', '1'], FAILING, ['EXEC'])).rejects.toThrow();
-      await eventually(() => server.how(), (how) => how !== null);
+      await eventually(
+        () => server.how(),
+        (how) => how !== null,
+      );
       expect(server.how()).toBe(1);
       expect(server.log()).toMatch(/=== REDIS BUG REPORT START[^]*Crashed: RangeError: planted\n +at /);
       const again = await start();

@@ -1,6 +1,6 @@
 /**
- * The table of versions (`engine/versions.ts`) beside servers of these versions: what they call themselves, their defaults, how their snapshots begin, and who
- * can follow whom. `.ci/run` puts the servers into `build/servers`.
+ * The table of versions (`engine/versions.ts`) beside servers of these versions: what they call themselves, their
+ * defaults, how their snapshots begin, and who can follow whom. `.ci/run` puts the servers into `build/servers`.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,60 +11,95 @@ import { type ServerProcess, eventually, startServerProcess } from '../support/r
 import { turnOf } from '../support/shares.ts';
 import { REAL_VERSIONS, type VersionedKind, requireVersions } from '../support/versionPrograms.ts';
 
-const KINDS: readonly VersionedKind[] = REAL_VERSIONS.flatMap((version): readonly VersionedKind[] => [`real ${version}`, `our ${version}`]);
+const KINDS: readonly VersionedKind[] = REAL_VERSIONS.flatMap((version): readonly VersionedKind[] => [
+  `real ${version}`,
+  `our ${version}`,
+]);
 /** Of replica and primary one is real, the other ours; those of one version come first. */
-const PAIRS = REAL_VERSIONS.flatMap((_, apart) => REAL_VERSIONS.flatMap((replica, index) => {
-  const primary = REAL_VERSIONS[(index + apart) % REAL_VERSIONS.length] as VersionName;
-  return [[`real ${replica}`, `our ${primary}`], [`our ${replica}`, `real ${primary}`]] as const;
-}));
+const PAIRS = REAL_VERSIONS.flatMap((_, apart) =>
+  REAL_VERSIONS.flatMap((replica, index) => {
+    const primary = REAL_VERSIONS[(index + apart) % REAL_VERSIONS.length] as VersionName;
+    return [
+      [`real ${replica}`, `our ${primary}`],
+      [`our ${replica}`, `real ${primary}`],
+    ] as const;
+  }),
+);
 const versionIn = (kind: VersionedKind): VersionName => kind.slice(kind.indexOf(' ') + 1) as VersionName;
 
-requireVersions(() => describe('versions beside real servers', () => {
-  const servers = new Map<VersionedKind, ServerProcess>();
-  const of = (kind: VersionedKind): ServerProcess => servers.get(kind) as ServerProcess;
+requireVersions(() =>
+  describe('versions beside real servers', () => {
+    const servers = new Map<VersionedKind, ServerProcess>();
+    const of = (kind: VersionedKind): ServerProcess => servers.get(kind) as ServerProcess;
 
-  beforeAll(async () => {
-    for (const kind of KINDS) servers.set(kind, await startServerProcess(kind, ['--repl-diskless-sync-delay', '0', '--enable-debug-command', 'yes']));
-  }, 60_000);
-  afterAll(() => Promise.all([...servers.values()].map((server) => server.stop())));
+    beforeAll(async () => {
+      for (const kind of KINDS)
+        servers.set(
+          kind,
+          await startServerProcess(kind, ['--repl-diskless-sync-delay', '0', '--enable-debug-command', 'yes']),
+        );
+    }, 60_000);
+    afterAll(() => Promise.all([...servers.values()].map((server) => server.stop())));
 
-  test.each(REAL_VERSIONS)('%s: number, defaults, and how its snapshots begin', (name) => {
-    const { number, compatible, defaults, snapshots } = versionOf(name);
-    const { cli, directory } = of(`real ${name}`);
-    expect(cli('INFO', 'server')).toContain(`redis_version:${compatible}`);
-    expect(cli('INFO', 'server')).toContain(`_version:${number}`);
-    const own = new Map(pairsOf(of(`our ${name}`)));
-    const before = new Map(pairsOf(of('real redis-7.0')));
-    const theirs = pairsOf(of(`real ${name}`)).filter(([directive]) => own.has(directive) && configName(directive) === directive && !PLACES.includes(directive));
-    expect(Object.fromEntries(theirs.filter(([directive, value]) => before.has(directive) && before.get(directive) !== value))).toEqual(defaults);
-    expect(theirs.filter(([directive, value]) => own.get(directive) !== value)).toEqual([]);
-    // Directives of 7.0 that a later version has given up are still known here.
-    expect([...own.keys()].filter((directive) => !before.has(directive) && !theirs.some(([known]) => known === directive))).toEqual([]);
-    expect(cli('SAVE')).toBe('OK');
-    expect(readFileSync(join(directory, 'dump.rdb'), 'latin1').slice(0, snapshots.signature.length)).toBe(snapshots.signature);
-  });
+    test.each(REAL_VERSIONS)('%s: number, defaults, and how its snapshots begin', (name) => {
+      const { number, compatible, defaults, snapshots } = versionOf(name);
+      const { cli, directory } = of(`real ${name}`);
+      expect(cli('INFO', 'server')).toContain(`redis_version:${compatible}`);
+      expect(cli('INFO', 'server')).toContain(`_version:${number}`);
+      const own = new Map(pairsOf(of(`our ${name}`)));
+      const before = new Map(pairsOf(of('real redis-7.0')));
+      const theirs = pairsOf(of(`real ${name}`)).filter(
+        ([directive]) => own.has(directive) && configName(directive) === directive && !PLACES.includes(directive),
+      );
+      expect(
+        Object.fromEntries(
+          theirs.filter(([directive, value]) => before.has(directive) && before.get(directive) !== value),
+        ),
+      ).toEqual(defaults);
+      expect(theirs.filter(([directive, value]) => own.get(directive) !== value)).toEqual([]);
+      // Directives of 7.0 that a later version has given up are still known here.
+      expect(
+        [...own.keys()].filter((directive) => !before.has(directive) && !theirs.some(([known]) => known === directive)),
+      ).toEqual([]);
+      expect(cli('SAVE')).toBe('OK');
+      expect(readFileSync(join(directory, 'dump.rdb'), 'latin1').slice(0, snapshots.signature.length)).toBe(
+        snapshots.signature,
+      );
+    });
 
-  test.each(turnOf(PAIRS, REAL_VERSIONS.length * 2))('%s follows %s', async (replica, primary) => {
-    const [follower, leader] = [of(replica), of(primary)];
-    // They may have a history in common, and would go on from there without a snapshot.
-    expect(leader.cli('DEBUG', 'CHANGE-REPL-ID')).toBe('OK');
-    follower.cli('REPLICAOF', '127.0.0.1', String(leader.port));
-    try {
-      const attempts = (): number => Number(/sync_full:(\d+)/.exec(leader.cli('INFO', 'stats'))?.[1] ?? 0);
-      const before = attempts();
-      // Who cannot read the snapshot asks again at once.
-      const isUp = await eventually(() => (follower.cli('INFO', 'replication').includes('master_link_status:up') ? true : attempts() > before + 2 ? false : null), (answer) => answer !== null);
-      expect(isUp).toBe(readsSnapshotsOf(versionIn(replica), versionIn(primary)));
-    } finally {
-      follower.cli('REPLICAOF', 'NO', 'ONE');
-    }
-  });
-}));
+    test.each(turnOf(PAIRS, REAL_VERSIONS.length * 2))('%s follows %s', async (replica, primary) => {
+      const [follower, leader] = [of(replica), of(primary)];
+      // They may have a history in common, and would go on from there without a snapshot.
+      expect(leader.cli('DEBUG', 'CHANGE-REPL-ID')).toBe('OK');
+      follower.cli('REPLICAOF', '127.0.0.1', String(leader.port));
+      try {
+        const attempts = (): number => Number(/sync_full:(\d+)/.exec(leader.cli('INFO', 'stats'))?.[1] ?? 0);
+        const before = attempts();
+        // Who cannot read the snapshot asks again at once.
+        const isUp = await eventually(
+          () =>
+            follower.cli('INFO', 'replication').includes('master_link_status:up')
+              ? true
+              : attempts() > before + 2
+                ? false
+                : null,
+          (answer) => answer !== null,
+        );
+        expect(isUp).toBe(readsSnapshotsOf(versionIn(replica), versionIn(primary)));
+      } finally {
+        follower.cli('REPLICAOF', 'NO', 'ONE');
+      }
+    });
+  }),
+);
 
 /** Each server has its own, or all are told the same. */
 const PLACES: readonly string[] = ['port', 'dir', 'bind', 'repl-diskless-sync-delay', 'pidfile', 'logfile', 'save'];
 
 const pairsOf = ({ cli }: ServerProcess): readonly (readonly [string, string])[] => {
   const words = cli('CONFIG', 'GET', '*').split('\n');
-  return Array.from({ length: Math.floor(words.length / 2) }, (_, index) => [words[index * 2] ?? '', words[index * 2 + 1] ?? ''] as const);
+  return Array.from(
+    { length: Math.floor(words.length / 2) },
+    (_, index) => [words[index * 2] ?? '', words[index * 2 + 1] ?? ''] as const,
+  );
 };

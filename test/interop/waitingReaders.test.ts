@@ -1,4 +1,7 @@
-/** Who waits for entries of streams at a replica while that gets a new snapshot, in versions before and after the change beside ours. */
+/**
+ * Who waits for entries of streams at a replica while that gets a new snapshot, in versions before and after the change
+ * beside ours.
+ */
 import { expect, test } from 'vitest';
 import { encodeReply } from '../../engine/protocol/encode.ts';
 import { RawClient } from '../support/rawClient.ts';
@@ -11,33 +14,67 @@ const DIRECTIVES: readonly string[] = ['--repl-diskless-sync-delay', '0', '--ena
 /** What the readers of a stream that was there before, and of a new one, are told. */
 const told = async (kind: VersionedKind): Promise<readonly string[]> => {
   const answers: string[] = [];
-  await withServers([startServerProcess(kind, DIRECTIVES), startServerProcess(kind, DIRECTIVES)], async (...servers) => {
-    const [primary, replica] = servers as [ServerProcess, ServerProcess];
-    replica.cli('REPLICAOF', '127.0.0.1', String(primary.port));
-    primary.cli('XADD', 'known', '1-1', 'f', 'v');
-    await until(() => count(replica, 'master_repl_offset'), (offset) => offset > 0);
-    await untilInStep(primary, [replica]);
-    const [first, second, writer] = [await RawClient.open(replica.port), await RawClient.open(replica.port), await RawClient.open(primary.port)];
-    const known = first.run('XREAD', 'BLOCK', '0', 'STREAMS', 'known', '$');
-    const fresh = second.run('XREAD', 'BLOCK', '0', 'STREAMS', 'fresh', '0');
-    await until(() => count(replica, 'blocked_clients'), (clients) => clients === 2);
-    const syncs = await count(primary, 'sync_full');
-    await writer.run('MULTI');
-    for (const words of [['DEBUG', 'CHANGE-REPL-ID'], ['CLIENT', 'KILL', 'TYPE', 'replica'], ['XADD', 'known', '2-1', 'f', 'v'], ['XADD', 'fresh', '2-1', 'f', 'v']]) await writer.run(...words);
-    await writer.run('EXEC');
-    await until(() => count(primary, 'sync_full'), (now) => now > syncs);
-    await untilInStep(primary, [replica]);
-    for (const [key, answer] of [['fresh', fresh], ['known', known]] as const) {
-      await writer.run('XADD', key, '3-1', 'f', 'v');
-      answers.push(encodeReply(await answer, 2));
-    }
-    for (const client of [first, second, writer]) client.close();
-  });
+  await withServers(
+    [startServerProcess(kind, DIRECTIVES), startServerProcess(kind, DIRECTIVES)],
+    async (...servers) => {
+      const [primary, replica] = servers as [ServerProcess, ServerProcess];
+      replica.cli('REPLICAOF', '127.0.0.1', String(primary.port));
+      primary.cli('XADD', 'known', '1-1', 'f', 'v');
+      await until(
+        () => count(replica, 'master_repl_offset'),
+        (offset) => offset > 0,
+      );
+      await untilInStep(primary, [replica]);
+      const [first, second, writer] = [
+        await RawClient.open(replica.port),
+        await RawClient.open(replica.port),
+        await RawClient.open(primary.port),
+      ];
+      const known = first.run('XREAD', 'BLOCK', '0', 'STREAMS', 'known', '$');
+      const fresh = second.run('XREAD', 'BLOCK', '0', 'STREAMS', 'fresh', '0');
+      await until(
+        () => count(replica, 'blocked_clients'),
+        (clients) => clients === 2,
+      );
+      const syncs = await count(primary, 'sync_full');
+      await writer.run('MULTI');
+      for (const words of [
+        ['DEBUG', 'CHANGE-REPL-ID'],
+        ['CLIENT', 'KILL', 'TYPE', 'replica'],
+        ['XADD', 'known', '2-1', 'f', 'v'],
+        ['XADD', 'fresh', '2-1', 'f', 'v'],
+      ])
+        await writer.run(...words);
+      await writer.run('EXEC');
+      await until(
+        () => count(primary, 'sync_full'),
+        (now) => now > syncs,
+      );
+      await untilInStep(primary, [replica]);
+      for (const [key, answer] of [
+        ['fresh', fresh],
+        ['known', known],
+      ] as const) {
+        await writer.run('XADD', key, '3-1', 'f', 'v');
+        answers.push(encodeReply(await answer, 2));
+      }
+      for (const client of [first, second, writer]) client.close();
+    },
+  );
   return answers;
 };
 
-requireVersions(() => test.concurrent.each([['redis-7.0', false], ['valkey-8', true]] as const)('readers at a replica of %s', async (version, waits) => {
-  const [theirs, ours] = [await told(`real ${version}`), await told(`our ${version}`)];
-  expect(ours).toEqual(theirs);
-  expect(ours[1]?.includes('3-1')).toBe(waits);
-}, 40_000));
+requireVersions(() =>
+  test.concurrent.each([
+    ['redis-7.0', false],
+    ['valkey-8', true],
+  ] as const)(
+    'readers at a replica of %s',
+    async (version, waits) => {
+      const [theirs, ours] = [await told(`real ${version}`), await told(`our ${version}`)];
+      expect(ours).toEqual(theirs);
+      expect(ours[1]?.includes('3-1')).toBe(waits);
+    },
+    40_000,
+  ),
+);

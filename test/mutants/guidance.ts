@@ -1,6 +1,6 @@
 /**
- * What guidance brings: how many runs a search needs until it sees a planted bug, with fresh seeds alone and with half of the plans made from
- * those of interesting runs.
+ * What guidance brings: how many runs a search needs until it sees a planted bug, with fresh seeds alone and with half
+ * of the plans made from those of interesting runs.
  */
 import { Campaign, type CampaignSetup } from '../../sim/explore/campaign.ts';
 import { scenarioOf } from '../../sim/explore/candidate.ts';
@@ -27,7 +27,10 @@ const runsUntilSeen = (hunted: Hunted, setup: CampaignSetup, runsMax: number): n
     const summaries: RunSummary[] = [];
     for (const candidate of round) {
       runs++;
-      const { checks, report } = tryAgainst({ ...hunted, scenario: scenarioOf(hunted.scenario, candidate) }, candidate.seed);
+      const { checks, report } = tryAgainst(
+        { ...hunted, scenario: scenarioOf(hunted.scenario, candidate) },
+        candidate.seed,
+      );
       if (checks.length > 0 || report === null) return runs;
       summaries.push(summaryOf(hunted.scenario, candidate, report));
     }
@@ -38,12 +41,29 @@ const runsUntilSeen = (hunted: Hunted, setup: CampaignSetup, runsMax: number): n
 const median = (values: readonly number[]): number => {
   const sorted = [...values].sort((left, right) => left - right);
   const middle = sorted.length >> 1;
-  return sorted.length % 2 === 1 ? sorted[middle] as number : ((sorted[middle - 1] as number) + (sorted[middle] as number)) / 2;
+  return sorted.length % 2 === 1
+    ? (sorted[middle] as number)
+    : ((sorted[middle - 1] as number) + (sorted[middle] as number)) / 2;
 };
 
 export const guidanceFor = (hunted: Hunted, searches: number, runsMax: number): Guidance => {
-  const runs = (mutates: boolean): number => median(Array.from({ length: searches }, (_, ordinal) => runsUntilSeen(hunted, {
-    scenario: hunted.scenario, firstSeed: 1 + ordinal * SEEDS_APART, shard: 0, shards: 1, objective: null, mutates, roundRuns: ROUND_RUNS,
-  }, runsMax)));
+  const runs = (mutates: boolean): number =>
+    median(
+      Array.from({ length: searches }, (_, ordinal) =>
+        runsUntilSeen(
+          hunted,
+          {
+            scenario: hunted.scenario,
+            firstSeed: 1 + ordinal * SEEDS_APART,
+            shard: 0,
+            shards: 1,
+            objective: null,
+            mutates,
+            roundRuns: ROUND_RUNS,
+          },
+          runsMax,
+        ),
+      ),
+    );
   return { fresh: runs(false), guided: runs(true) };
 };

@@ -1,6 +1,6 @@
 /**
- * Workloads and a check of the tests' own, brought along as a user of the library would: keys that expire, and pairs of keys that are
- * written in one transaction and read from a replica, which must never see half of one.
+ * Workloads and a check of the tests' own, brought along as a user of the library would: keys that expire, and pairs of
+ * keys that are written in one transaction and read from a replica, which must never see half of one.
  */
 import { RedisClient, type CheckFactory, type OwnWorkload, Violations, type WorkloadFactory } from '../../sim/index.ts';
 import { type Bytes, type Host, bytes, causeId, ms } from '../../engine/index.ts';
@@ -13,8 +13,15 @@ const KEYS = 20;
 const VALUE_BYTES = 20_000;
 
 /** Calls `tick` with an open connection to the server, once a period. */
-const clientOf = (name: string, server: string, periodMs: number, tick: (client: RedisClient, count: number) => void): OwnWorkload => ({
-  name, zone: 'zone-a', keys: [],
+const clientOf = (
+  name: string,
+  server: string,
+  periodMs: number,
+  tick: (client: RedisClient, count: number) => void,
+): OwnWorkload => ({
+  name,
+  zone: 'zone-a',
+  keys: [],
   program: (host: Host) => {
     const client = new RedisClient(host, CONNECT_TIMEOUT_MS, {});
     let count = 0;
@@ -30,21 +37,26 @@ const clientOf = (name: string, server: string, periodMs: number, tick: (client:
 const ignore = (): void => {};
 
 /** Each key lives for a fifth of a second. */
-export const expiringKeys: WorkloadFactory = () => clientOf('expiring', 'redis-main', PERIOD_MS, (client, count) => {
-  client.send([bytes('SET'), bytes(`short:${count % KEYS}`), bytes(String(count)), bytes('PX'), bytes('200')], ignore);
-});
+export const expiringKeys: WorkloadFactory = () =>
+  clientOf('expiring', 'redis-main', PERIOD_MS, (client, count) => {
+    client.send(
+      [bytes('SET'), bytes(`short:${count % KEYS}`), bytes(String(count)), bytes('PX'), bytes('200')],
+      ignore,
+    );
+  });
 
 const PAIR: readonly [Bytes, Bytes] = [bytes('pair:left'), bytes('pair:right')];
 
 const pairValue = (count: number): Bytes => bytes(`${count}:`.padEnd(VALUE_BYTES, '.'));
 
 /** The same value into two keys, in one transaction. */
-export const pairWriter: WorkloadFactory = () => clientOf('pairs', 'redis-main', PERIOD_MS, (client, count) => {
-  const value = pairValue(count);
-  client.send([bytes('MULTI')], ignore);
-  for (const key of PAIR) client.send([bytes('SET'), key, value], ignore);
-  client.send([bytes('EXEC')], ignore);
-});
+export const pairWriter: WorkloadFactory = () =>
+  clientOf('pairs', 'redis-main', PERIOD_MS, (client, count) => {
+    const value = pairValue(count);
+    client.send([bytes('MULTI')], ignore);
+    for (const key of PAIR) client.send([bytes('SET'), key, value], ignore);
+    client.send([bytes('EXEC')], ignore);
+  });
 
 /** A reader of the pair at a replica, and the check that hears what it saw: made together, for one run. */
 export const wholePairs = (): { readonly check: CheckFactory; readonly workload: WorkloadFactory } => {
@@ -56,17 +68,22 @@ export const wholePairs = (): { readonly check: CheckFactory; readonly workload:
       violations = new Violations();
       read = 0;
       return {
-        name: 'transactions-are-whole', isSafety: true,
+        name: 'transactions-are-whole',
+        isSafety: true,
         finish: () => violations.result(read, 'pairs read from a replica'),
       };
     },
-    workload: () => clientOf('pair-reader', 'redis-replica-1', PAIR_READ_MS, (client) => {
-      client.send([bytes('MGET'), ...PAIR], (reply) => {
-        if (!Array.isArray(reply)) return;
-        read++;
-        const [left, right] = reply.map((value) => (typeof value === 'string' ? value.slice(0, value.indexOf(':')) : 'nothing'));
-        if (left !== right) violations.add(`a replica showed ${left} beside ${right}, which one transaction wrote`, causeId(0));
-      });
-    }),
+    workload: () =>
+      clientOf('pair-reader', 'redis-replica-1', PAIR_READ_MS, (client) => {
+        client.send([bytes('MGET'), ...PAIR], (reply) => {
+          if (!Array.isArray(reply)) return;
+          read++;
+          const [left, right] = reply.map((value) =>
+            typeof value === 'string' ? value.slice(0, value.indexOf(':')) : 'nothing',
+          );
+          if (left !== right)
+            violations.add(`a replica showed ${left} beside ${right}, which one transaction wrote`, causeId(0));
+        });
+      }),
   };
 };

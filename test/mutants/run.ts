@@ -1,6 +1,6 @@
 /**
- * `npm run mutants`: plants every bug of the table, one after the other, and lets chaos look for it. Prints the bug, the scenario, how
- * many seeds it took and which checks saw it. Exit status 1 where one was not found.
+ * `npm run mutants`: plants every bug of the table, one after the other, and lets chaos look for it. Prints the bug,
+ * the scenario, how many seeds it took and which checks saw it. Exit status 1 where one was not found.
  *
  *     npm run mutants -- [--seeds N] [--searches N] [BUG …]
  *
@@ -15,7 +15,8 @@ import { MUTANTS, type Mutant } from './table.ts';
 const SEEDS_DEFAULT = '100';
 
 const { values, positionals } = flagsOf({
-  options: { seeds: { type: 'string', default: SEEDS_DEFAULT }, searches: { type: 'string' } }, allowPositionals: true,
+  options: { seeds: { type: 'string', default: SEEDS_DEFAULT }, searches: { type: 'string' } },
+  allowPositionals: true,
 });
 const seedsMax = countOf('seeds', values.seeds);
 const searches = values.searches === undefined ? null : countOf('searches', values.searches);

@@ -1,12 +1,20 @@
 /**
- * Looks for a planted bug as a campaign would: seed after seed, until a check that holds at the same seed without the bug is
- * violated with it.
+ * Looks for a planted bug as a campaign would: seed after seed, until a check that holds at the same seed without the
+ * bug is violated with it.
  */
 import { type OwnParts, type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
 
 /** What ends well or not for reasons of the plan: a bug is caught by what must always hold. */
-const LIVENESS: readonly string[] = ['convergence', 'service-restored', 'fresh-reads', 'sentinels-agree', 'one-writable-primary',
-  'slot-maps-agree', 'config-epochs-unique', 'model-agrees'];
+const LIVENESS: readonly string[] = [
+  'convergence',
+  'service-restored',
+  'fresh-reads',
+  'sentinels-agree',
+  'one-writable-primary',
+  'slot-maps-agree',
+  'config-epochs-unique',
+  'model-agrees',
+];
 
 export interface Catch {
   readonly seed: number;
@@ -14,8 +22,10 @@ export interface Catch {
   readonly checks: readonly string[];
 }
 
-const violated = (report: RunReport): readonly string[] => report.verdicts
-  .filter(({ name, verdict }) => verdict === 'violated' && !LIVENESS.includes(name)).map(({ name }) => name);
+const violated = (report: RunReport): readonly string[] =>
+  report.verdicts
+    .filter(({ name, verdict }) => verdict === 'violated' && !LIVENESS.includes(name))
+    .map(({ name }) => name);
 
 /** What is looked at, and with which workloads and checks beside those that are always there. */
 export interface Hunted {

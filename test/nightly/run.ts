@@ -1,7 +1,8 @@
 /**
- * `npm run nightly [-- --budget 60 --state DIRECTORY]`: searches all chaos scenarios for what nobody planted, as every version, with every client library, and with
- * settings that are drawn anew for each run, for so many minutes in all. The state of each search is kept, so that the next night goes on from there. Exit status 1
- * where one finds a violation that no earlier night has found.
+ * `npm run nightly [-- --budget 60 --state DIRECTORY]`: searches all chaos scenarios for what nobody planted, as every
+ * version, with every client library, and with settings that are drawn anew for each run, for so many minutes in all.
+ * The state of each search is kept, so that the next night goes on from there. Exit status 1 where one finds a
+ * violation that no earlier night has found.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -24,43 +25,80 @@ interface Night {
 const CHAOS = ['replication/chaos', 'persistence/chaos', 'sentinel/chaos', 'cluster/chaos'] as const;
 
 const NIGHTS: readonly Night[] = [
-  ...CHAOS.flatMap((scenario) => VERSION_NAMES.map((version): Night => ({ name: `${scenario} ${version}`, words: [scenario, '--as', version] }))),
-  ...CHAOS.slice(2).flatMap((scenario) => ['ioredis', 'node-redis'].map((client): Night => (
-    { name: `${scenario} ${client}`, words: [scenario, '--app', `scenarios/clients/${client}.mjs`] }))),
+  ...CHAOS.flatMap((scenario) =>
+    VERSION_NAMES.map((version): Night => ({ name: `${scenario} ${version}`, words: [scenario, '--as', version] })),
+  ),
+  ...CHAOS.slice(2).flatMap((scenario) =>
+    ['ioredis', 'node-redis'].map((client): Night => ({
+      name: `${scenario} ${client}`,
+      words: [scenario, '--app', `scenarios/clients/${client}.mjs`],
+    })),
+  ),
 ];
 
-const { values } = flagsOf({ options: { budget: { type: 'string', default: '60' }, state: { type: 'string', default: 'faultline-nightly' } } });
+const { values } = flagsOf({
+  options: { budget: { type: 'string', default: '60' }, state: { type: 'string', default: 'faultline-nightly' } },
+});
 const seconds = (positiveOf('budget', values.budget) * SECONDS_PER_MINUTE) / (NIGHTS.length + CHAOS.length);
 const directory = absolute(values.state);
 mkdirSync(directory, { recursive: true });
 const knownFile = join(directory, 'known.json');
-const known = new Set<string>(existsSync(knownFile) ? JSON.parse(readFileSync(knownFile, 'utf8')) as readonly string[] : []);
+const known = new Set<string>(
+  existsSync(knownFile) ? (JSON.parse(readFileSync(knownFile, 'utf8')) as readonly string[]) : [],
+);
 
 const fresh: string[] = [];
 const tell = (name: string, runs: number, found: readonly { readonly id: string; readonly again: string }[]): void => {
   const unknown = found.filter(({ id }) => !known.has(id));
   for (const { id } of unknown) known.add(id);
   fresh.push(...unknown.map(({ id, again }) => `${id}\n    ${again}`));
-  process.stdout.write(`${name.padEnd(34)} ${String(runs).padStart(7)} runs  ${unknown.length === 0 ? 'nothing new' : `${unknown.length} new`}\n`);
+  process.stdout.write(
+    `${name.padEnd(34)} ${String(runs).padStart(7)} runs  ${unknown.length === 0 ? 'nothing new' : `${unknown.length} new`}\n`,
+  );
   writeFileSync(knownFile, JSON.stringify([...known], null, 2));
 };
 
 for (const { name, words } of NIGHTS) {
   const state = join(directory, `${name.replaceAll(/[/ ]/g, '-')}.json`);
-  const { status, stdout } = spawnSync(process.execPath, [
-    'bin/faultline', 'explore', ...words, '--budget', `${Math.ceil(seconds)}s`, '--resume', state, '--out', join(directory, 'failures'), '--json', '--quiet',
-  ], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'], maxBuffer: 256 * 1024 * 1024 });
+  const { status, stdout } = spawnSync(
+    process.execPath,
+    [
+      'bin/faultline',
+      'explore',
+      ...words,
+      '--budget',
+      `${Math.ceil(seconds)}s`,
+      '--resume',
+      state,
+      '--out',
+      join(directory, 'failures'),
+      '--json',
+      '--quiet',
+    ],
+    { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'], maxBuffer: 256 * 1024 * 1024 },
+  );
   // An interrupted search, or one that could not begin, ends the night.
   if (!VERDICTS.includes(status)) process.exit(status ?? 1);
   const { runs, failed } = JSON.parse(stdout) as Pick<ExploreReport, 'runs' | 'failed'>;
-  tell(name, runs, failed.map(({ check, cause, file }) => ({ id: `${name}: ${check}: ${cause}`, again: file === undefined ? '' : `npx faultline replay ${file}` })));
+  tell(
+    name,
+    runs,
+    failed.map(({ check, cause, file }) => ({
+      id: `${name}: ${check}: ${cause}`,
+      again: file === undefined ? '' : `npx faultline replay ${file}`,
+    })),
+  );
 }
 
 /** The last seed of each scenario with drawn settings. */
 const settingsFile = join(directory, 'settings.json');
-const reached = existsSync(settingsFile) ? JSON.parse(readFileSync(settingsFile, 'utf8')) as Record<string, number> : {};
+const reached = existsSync(settingsFile)
+  ? (JSON.parse(readFileSync(settingsFile, 'utf8')) as Record<string, number>)
+  : {};
 for (const name of CHAOS) {
-  const scenario = resolve(findScenario(name) as Scenario, (file) => readFileSync(join('scenarios/seeds', file), 'utf8'));
+  const scenario = resolve(findScenario(name) as Scenario, (file) =>
+    readFileSync(join('scenarios/seeds', file), 'utf8'),
+  );
   const found: { id: string; again: string }[] = [];
   const from = reached[name] ?? 0;
   let seed = from;
@@ -71,7 +109,10 @@ for (const name of CHAOS) {
     const file = join(directory, `${name.replace('/', '-')}-settings-${seed}.json`);
     writeFileSync(file, JSON.stringify(drawn, null, 2));
     // What a check says differs from run to run, by its names and numbers.
-    found.push({ id: `${name} settings: ${failure.replace(/[0-9]+/g, 'N')}`, again: `npx faultline run ${file} --seed ${seed}` });
+    found.push({
+      id: `${name} settings: ${failure.replace(/[0-9]+/g, 'N')}`,
+      again: `npx faultline run ${file} --seed ${seed}`,
+    });
   }
   reached[name] = seed;
   writeFileSync(settingsFile, JSON.stringify(reached));

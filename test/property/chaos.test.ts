@@ -1,6 +1,6 @@
 /**
- * The plan generator over many seeds: what it draws validates, keeps its bounds, shows every kind that the deployment can show, and
- * is the same for the same seed.
+ * The plan generator over many seeds: what it draws validates, keeps its bounds, shows every kind that the deployment
+ * can show, and is the same for the same seed.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -8,7 +8,12 @@ import { chaosOn } from '../../scenarios/authoring/chaosOn.ts';
 import { checkScenario } from '../../sim/validate/checkScenario.ts';
 import { mutatePlan } from '../../sim/explore/mutatePlan.ts';
 import {
-  CHAOS_BOUNDS, type ExpandedScenario, type PlanEntry, chaosKinds, expandScenario, validateScenario,
+  CHAOS_BOUNDS,
+  type ExpandedScenario,
+  type PlanEntry,
+  chaosKinds,
+  expandScenario,
+  validateScenario,
 } from '../../sim/index.ts';
 import { RandomStream } from '../../sim/random/streams.ts';
 import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
@@ -25,7 +30,8 @@ describe.each(NAMES)('%s', (name) => {
 
   test('every plan validates, and is the same again', () => {
     for (const [seed, expanded] of drawn.entries()) {
-      if (seed % 25 === 0) expect(validateScenario(JSON.parse(JSON.stringify(expanded)), 'x').plan).toEqual(expanded.plan);
+      if (seed % 25 === 0)
+        expect(validateScenario(JSON.parse(JSON.stringify(expanded)), 'x').plan).toEqual(expanded.plan);
       expect(JSON.stringify(expandScenario(scenario, seed).plan), `seed ${seed}`).toBe(JSON.stringify(expanded.plan));
     }
     expect(new Set(drawn.map(({ plan }) => JSON.stringify(plan))).size).toBeGreaterThan(SEEDS * 0.98);
@@ -34,12 +40,19 @@ describe.each(NAMES)('%s', (name) => {
   test('bounds hold', () => {
     for (const { plan } of drawn) {
       expect([plan.length > 0, plan.length <= CHAOS_BOUNDS.entriesMaxDefault]).toEqual([true, true]);
-      const damaged = new Set(plan.filter(({ do: kind }) => ['lyingFsync', 'tornWrites', 'bitRot'].includes(kind)).map(({ target }) => target));
+      const damaged = new Set(
+        plan
+          .filter(({ do: kind }) => ['lyingFsync', 'tornWrites', 'bitRot'].includes(kind))
+          .map(({ target }) => target),
+      );
       expect(damaged.size).toBeLessThanOrEqual(CHAOS_BOUNDS.damagedDisksMax);
       for (const entry of plan) {
         const at = atMsOf(entry) ?? CHAOS_BOUNDS.firstMsMin;
-        const isWithin = (entry.forMs ?? 0) <= CHAOS_BOUNDS.faultMsMax && entry.mayMiss === true
-          && at % CHAOS_BOUNDS.gapMsMin === 0 && at >= CHAOS_BOUNDS.firstMsMin;
+        const isWithin =
+          (entry.forMs ?? 0) <= CHAOS_BOUNDS.faultMsMax &&
+          entry.mayMiss === true &&
+          at % CHAOS_BOUNDS.gapMsMin === 0 &&
+          at >= CHAOS_BOUNDS.firstMsMin;
         if (!isWithin) expect.fail(JSON.stringify(entry));
       }
     }
@@ -61,8 +74,23 @@ describe.each(NAMES)('%s', (name) => {
 });
 
 /** Has entries of its own name. */
-const isPlain = (kind: string): boolean => !['save', 'rewrite', 'setting', 'sentinelFailover', 'clusterFailover', 'failover', 'repair',
-  'partitionWhileSyncing', 'powerInFailover', 'pauseLeader', 'clockJumpOnVoter', 'killAtSave', 'twoAtOnce', 'faultInHealing'].includes(kind);
+const isPlain = (kind: string): boolean =>
+  ![
+    'save',
+    'rewrite',
+    'setting',
+    'sentinelFailover',
+    'clusterFailover',
+    'failover',
+    'repair',
+    'partitionWhileSyncing',
+    'powerInFailover',
+    'pauseLeader',
+    'clockJumpOnVoter',
+    'killAtSave',
+    'twoAtOnce',
+    'faultInHealing',
+  ].includes(kind);
 
 test('a kind left out leaves the others as they were', () => {
   const scenario = resolvedScenario('sentinel/chaos');
@@ -73,7 +101,10 @@ test('a kind left out leaves the others as they were', () => {
   for (let seed = 0; seed < 60; seed++) {
     const whole = planOf(all, seed);
     const clogs = whole.filter(({ do: kind }) => kind === 'clog');
-    const without = planOf(all.filter((kind) => kind !== 'pause'), seed).filter(({ do: kind }) => kind === 'clog');
+    const without = planOf(
+      all.filter((kind) => kind !== 'pause'),
+      seed,
+    ).filter(({ do: kind }) => kind === 'clog');
     // Where nothing else was drawn, one kind is taken all the same.
     if (clogs.length === 0 || clogs.length === whole.length) continue;
     compared++;
@@ -84,26 +115,43 @@ test('a kind left out leaves the others as they were', () => {
 
 test('a kind that a deployment cannot show is refused by name', () => {
   const scenario = resolvedScenario('replication/chaos');
-  expect(() => expandScenario({ ...scenario, plan: { generate: 'chaos', kinds: ['pauseLeader'] } }, 1)).toThrow(ScenarioError);
-  expect(() => expandScenario({ ...scenario, plan: { generate: 'chaos', kinds: ['pauseLeader'] } }, 1)).toThrow(/pauseLeader/);
+  expect(() => expandScenario({ ...scenario, plan: { generate: 'chaos', kinds: ['pauseLeader'] } }, 1)).toThrow(
+    ScenarioError,
+  );
+  expect(() => expandScenario({ ...scenario, plan: { generate: 'chaos', kinds: ['pauseLeader'] } }, 1)).toThrow(
+    /pauseLeader/,
+  );
 });
 
-test('a stranger\'s generator is validated', () => {
+test("a stranger's generator is validated", () => {
   const scenario = resolvedScenario('replication/chaos');
-  const read = (plan: unknown): unknown => validateScenario(JSON.parse(JSON.stringify({ ...scenario, plan })), 'x').plan;
-  expect(read({ generate: 'chaos', kinds: ['power'], entriesMax: 3 })).toEqual({ generate: 'chaos', kinds: ['power'], entriesMax: 3 });
+  const read = (plan: unknown): unknown =>
+    validateScenario(JSON.parse(JSON.stringify({ ...scenario, plan })), 'x').plan;
+  expect(read({ generate: 'chaos', kinds: ['power'], entriesMax: 3 })).toEqual({
+    generate: 'chaos',
+    kinds: ['power'],
+    entriesMax: 3,
+  });
   expect(() => read({ generate: 'order' })).toThrow(/^x: plan\.generate: /);
-  expect(() => read({ generate: 'chaos', kinds: ['nothing'] })).toThrow(/^x: plan\.kinds\[0\]: no kind of chaos is called 'nothing'/);
+  expect(() => read({ generate: 'chaos', kinds: ['nothing'] })).toThrow(
+    /^x: plan\.kinds\[0\]: no kind of chaos is called 'nothing'/,
+  );
   expect(() => read({ generate: 'chaos', entriesMax: CHAOS_BOUNDS.entriesMax + 1 })).toThrow(/^x: plan\.entriesMax: /);
 });
 
 describe('on the deployments that come along', () => {
-  const read = (file: string): string => readFileSync(new URL(`../../scenarios/seeds/${file}`, import.meta.url), 'utf8');
-  test.each(['kubernetes.values.yaml', 'five-pods.values.yaml', 'sentinel.compose.yaml', 'cluster.compose.yaml', 'standalone.compose.yaml'])(
-    '%s: whoever a plan aims at is there', (file) => {
-      const scenario = chaosOn(importDeployment([{ file, text: read(file) }], noOtherFiles));
-      for (let seed = 0; seed < SEEDS / 5; seed++) checkScenario(expandScenario(scenario, seed));
-    });
+  const read = (file: string): string =>
+    readFileSync(new URL(`../../scenarios/seeds/${file}`, import.meta.url), 'utf8');
+  test.each([
+    'kubernetes.values.yaml',
+    'five-pods.values.yaml',
+    'sentinel.compose.yaml',
+    'cluster.compose.yaml',
+    'standalone.compose.yaml',
+  ])('%s: whoever a plan aims at is there', (file) => {
+    const scenario = chaosOn(importDeployment([{ file, text: read(file) }], noOtherFiles));
+    for (let seed = 0; seed < SEEDS / 5; seed++) checkScenario(expandScenario(scenario, seed));
+  });
 });
 
 /** What makes a disk forget, or damages what it holds. */
@@ -114,8 +162,12 @@ test('plans that a search makes of others spare the disks of sentinels too, and 
   const scenario = resolvedScenario('sentinel/chaos');
   const stream = new RandomStream('mutants');
   let plans = Array.from({ length: 300 }, (_, seed) => expandScenario(scenario, seed).plan);
-  for (let generation = 0; generation < 10; generation++) plans = plans.map((plan) => mutatePlan(scenario, plan, stream.pick(plans), stream));
+  for (let generation = 0; generation < 10; generation++)
+    plans = plans.map((plan) => mutatePlan(scenario, plan, stream.pick(plans), stream));
   const harmed = plans.map((plan) => plan.filter(({ do: kind }) => FORGETFUL.includes(kind)));
   expect(new Set(harmed.flat().map(({ target }) => target))).toEqual(new Set(['n1', 'n2', 'n3']));
-  for (const plan of harmed) expect(new Set(plan.filter(({ do: kind }) => LASTING.includes(kind)).map(({ target }) => target)).size).toBeLessThan(2);
+  for (const plan of harmed)
+    expect(
+      new Set(plan.filter(({ do: kind }) => LASTING.includes(kind)).map(({ target }) => target)).size,
+    ).toBeLessThan(2);
 });

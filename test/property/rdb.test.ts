@@ -22,7 +22,8 @@ const filled = (commands: readonly (readonly string[])[]): DirectCall => {
 };
 
 /** One that keeps digests takes every collection apart when it is loaded, the other leaves small ones packed. */
-const newKeyspace = (keepsDigest: boolean): Keyspace => new Keyspace(16, { touched: () => {}, expired: () => {} }, keepsDigest);
+const newKeyspace = (keepsDigest: boolean): Keyspace =>
+  new Keyspace(16, { touched: () => {}, expired: () => {} }, keepsDigest);
 
 /** The digest of what a file loads to, at once or later; null for a refusal, whose offset is checked. */
 const load = (file: string, checksum: boolean): string | null => {
@@ -45,35 +46,53 @@ const loadInto = (keyspace: Keyspace, file: string, checksum: boolean): string |
 
 /** Small, with every encoding that is written. */
 const small: readonly (readonly string[])[] = [
-  ['SET', 'text', 'some text'], ['SET', 'number', '-70000'], ['SET', 'long', 'abc'.repeat(20)], ['PEXPIREAT', 'text', '4000000000000'],
-  ['RPUSH', 'list', 'one', '2', '-300', '70000', 'x'.repeat(70)], ['SADD', 'ints', '1', '-5', '70000'], ['SADD', 'set', 'a', '2'],
-  ['HSET', 'pack', 'f', 'v', 'g', '12'], ['HSET', 'table', 'f', 'y'.repeat(65)], ['ZADD', 'scores', '1', 'a', '2.5', 'b', '-inf', 'c'],
+  ['SET', 'text', 'some text'],
+  ['SET', 'number', '-70000'],
+  ['SET', 'long', 'abc'.repeat(20)],
+  ['PEXPIREAT', 'text', '4000000000000'],
+  ['RPUSH', 'list', 'one', '2', '-300', '70000', 'x'.repeat(70)],
+  ['SADD', 'ints', '1', '-5', '70000'],
+  ['SADD', 'set', 'a', '2'],
+  ['HSET', 'pack', 'f', 'v', 'g', '12'],
+  ['HSET', 'table', 'f', 'y'.repeat(65)],
+  ['ZADD', 'scores', '1', 'a', '2.5', 'b', '-inf', 'c'],
   ['ZADD', 'skip', '1e300', 'z'.repeat(65)],
 ];
 
 /** A stream with everything that one can have. */
 const stream: readonly (readonly string[])[] = [
-  ['XADD', 'stream', '1-1', 'f', 'v'], ['XADD', 'stream', '5-0', 'g', '300', 'f', 'w'], ['XDEL', 'stream', '1-1'], ['XGROUP', 'CREATE', 'stream', 'g', '0'],
+  ['XADD', 'stream', '1-1', 'f', 'v'],
+  ['XADD', 'stream', '5-0', 'g', '300', 'f', 'w'],
+  ['XDEL', 'stream', '1-1'],
+  ['XGROUP', 'CREATE', 'stream', 'g', '0'],
   ['XREADGROUP', 'GROUP', 'g', 'c', 'STREAMS', 'stream', '>'],
 ];
 
 describe('RDB files', () => {
   test('what is written is read again', () => {
-    fc.assert(fc.property(randomData(5), fc.boolean(), (commands, compresses) => {
-      const direct = filled(commands);
-      const file = saveRdb(direct.keyspace, compresses);
-      expect(load(file, true)).toBe(redisDigest(direct.keyspace));
-    }), { numRuns: 100 });
+    fc.assert(
+      fc.property(randomData(5), fc.boolean(), (commands, compresses) => {
+        const direct = filled(commands);
+        const file = saveRdb(direct.keyspace, compresses);
+        expect(load(file, true)).toBe(redisDigest(direct.keyspace));
+      }),
+      { numRuns: 100 },
+    );
   });
 
   test('what is saved again without being asked for is the same, and so is a copy of it as commands', () => {
-    fc.assert(fc.property(randomData(5), (commands) => {
-      const direct = filled(commands);
-      const [opened, packed] = [newKeyspace(true), newKeyspace(false)];
-      for (const keyspace of [opened, packed]) loadRdb(saveRdb(direct.keyspace), keyspace);
-      expect([...writeAofBase(packed.openSnapshot(), EMPTY)].join('')).toBe([...writeAofBase(opened.openSnapshot(), EMPTY)].join(''));
-      expect(saveRdb(packed)).toBe(saveRdb(opened));
-    }), { numRuns: 100 });
+    fc.assert(
+      fc.property(randomData(5), (commands) => {
+        const direct = filled(commands);
+        const [opened, packed] = [newKeyspace(true), newKeyspace(false)];
+        for (const keyspace of [opened, packed]) loadRdb(saveRdb(direct.keyspace), keyspace);
+        expect([...writeAofBase(packed.openSnapshot(), EMPTY)].join('')).toBe(
+          [...writeAofBase(opened.openSnapshot(), EMPTY)].join(''),
+        );
+        expect(saveRdb(packed)).toBe(saveRdb(opened));
+      }),
+      { numRuns: 100 },
+    );
   });
 
   test('a truncated file is refused wherever it ends', () => {
@@ -104,14 +123,20 @@ describe('RDB files', () => {
   });
 
   test('damage behind a checksum that was made to fit is survived too', () => {
-    fc.assert(fc.property(randomData(3), fc.array(fc.tuple(fc.nat(), fc.integer({ min: 0, max: 255 })), { minLength: 1, maxLength: 4 }),
-      (commands, changes) => {
-        const codes = [...saveRdb(filled(commands).keyspace)].slice(0, -8);
-        for (const [at, value] of changes) codes[at % codes.length] = String.fromCharCode(value);
-        const body = codes.join('') as Bytes;
-        const crc = new Crc64();
-        crc.update(body);
-        load(body + crc.digest(), true);
-      }), { numRuns: 300 });
+    fc.assert(
+      fc.property(
+        randomData(3),
+        fc.array(fc.tuple(fc.nat(), fc.integer({ min: 0, max: 255 })), { minLength: 1, maxLength: 4 }),
+        (commands, changes) => {
+          const codes = [...saveRdb(filled(commands).keyspace)].slice(0, -8);
+          for (const [at, value] of changes) codes[at % codes.length] = String.fromCharCode(value);
+          const body = codes.join('') as Bytes;
+          const crc = new Crc64();
+          crc.update(body);
+          load(body + crc.digest(), true);
+        },
+      ),
+      { numRuns: 300 },
+    );
   });
 });

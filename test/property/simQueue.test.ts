@@ -22,28 +22,32 @@ it('pops in (time, sequence) order whatever is pushed, popped and cancelled in b
   const operation = fc.oneof(
     { weight: 5, arbitrary: fc.record({ kind: fc.constant('push' as const), value: fc.nat(20) }) },
     { weight: 2, arbitrary: fc.record({ kind: fc.constant('pop' as const), value: fc.nat(0) }) },
-    { weight: 3, arbitrary: fc.record({ kind: fc.constant('cancel' as const), value: fc.nat(1000) }) });
-  fc.assert(fc.property(fc.array(operation, { maxLength: 600, size: 'max' }), (operations) => {
-    const queue = new EventQueue();
-    let model: Plain[] = [];
-    let sequence = 0;
-    for (const { kind, value } of operations) {
-      if (kind === 'push') {
-        const event = new Plain(micros(value), ++sequence);
-        queue.push(event);
-        model.push(event);
-        model.sort((left, right) => left.time - right.time || left.sequence - right.sequence);
-      } else if (kind === 'pop') {
-        expect(queue.pop()).toBe(model.shift() ?? null);
-      } else if (model.length > 0) {
-        const event = model[value % model.length] as Plain;
-        expect(queue.cancel(event)).toBe(true);
-        expect(queue.cancel(event)).toBe(false);
-        model = model.filter((other) => other !== event);
+    { weight: 3, arbitrary: fc.record({ kind: fc.constant('cancel' as const), value: fc.nat(1000) }) },
+  );
+  fc.assert(
+    fc.property(fc.array(operation, { maxLength: 600, size: 'max' }), (operations) => {
+      const queue = new EventQueue();
+      let model: Plain[] = [];
+      let sequence = 0;
+      for (const { kind, value } of operations) {
+        if (kind === 'push') {
+          const event = new Plain(micros(value), ++sequence);
+          queue.push(event);
+          model.push(event);
+          model.sort((left, right) => left.time - right.time || left.sequence - right.sequence);
+        } else if (kind === 'pop') {
+          expect(queue.pop()).toBe(model.shift() ?? null);
+        } else if (model.length > 0) {
+          const event = model[value % model.length] as Plain;
+          expect(queue.cancel(event)).toBe(true);
+          expect(queue.cancel(event)).toBe(false);
+          model = model.filter((other) => other !== event);
+        }
+        expect(queue.size).toBe(model.length);
       }
-      expect(queue.size).toBe(model.length);
-    }
-    for (const event of model) expect(queue.pop()).toBe(event);
-    expect(queue.pop()).toBeNull();
-  }), { numRuns: 100 });
+      for (const event of model) expect(queue.pop()).toBe(event);
+      expect(queue.pop()).toBeNull();
+    }),
+    { numRuns: 100 },
+  );
 });

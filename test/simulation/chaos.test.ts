@@ -1,4 +1,7 @@
-/** Chaos over a few seeds of each deployment: nothing is violated, every stall is excused; and a bug that only liveness shows is caught. */
+/**
+ * Chaos over a few seeds of each deployment: nothing is violated, every stall is excused; and a bug that only liveness
+ * shows is caught.
+ */
 import { describe, expect, test } from 'vitest';
 import { runScenario } from '../../sim/index.ts';
 import { isSlow, shareOf } from '../support/shares.ts';
@@ -18,17 +21,34 @@ const FOUND: readonly (readonly [string, number, string])[] = [
 test.each(['replication/chaos', 'persistence/chaos', 'sentinel/chaos', 'cluster/chaos'])('%s', (name) => {
   for (const seed of SEEDS) {
     const report = runScenario(resolvedScenario(name), seed);
-    expect({ replay: report.replay, failures: report.failures, problems: safetyProblems(report) })
-      .toEqual({ replay: report.replay, failures: [], problems: [] });
+    expect({ replay: report.replay, failures: report.failures, problems: safetyProblems(report) }).toEqual({
+      replay: report.replay,
+      failures: [],
+      problems: [],
+    });
   }
 });
 
-test.each(shareOf(['replication/chaos', 'sentinel/chaos', 'cluster/chaos', 'persistence/chaos'].flatMap((name) => [[name, 'redis-8.2'], [name, 'valkey-9']] as const)))('%s on %s', (name, version) => {
+test.each(
+  shareOf(
+    ['replication/chaos', 'sentinel/chaos', 'cluster/chaos', 'persistence/chaos'].flatMap(
+      (name) =>
+        [
+          [name, 'redis-8.2'],
+          [name, 'valkey-9'],
+        ] as const,
+    ),
+  ),
+)('%s on %s', (name, version) => {
   for (const seed of SEEDS) {
     const scenario = resolvedScenario(name);
     const processes = scenario.topology.processes.map((process) => ({ ...process, version }));
     const report = runScenario({ ...scenario, topology: { ...scenario.topology, processes } }, seed);
-    expect({ seed, failures: report.failures, problems: safetyProblems(report) }).toEqual({ seed, failures: [], problems: [] });
+    expect({ seed, failures: report.failures, problems: safetyProblems(report) }).toEqual({
+      seed,
+      failures: [],
+      problems: [],
+    });
   }
 });
 
@@ -41,7 +61,11 @@ describe('a sentinel that never begins a failover', () => {
   test.runIf(isSlow)('is caught by chaos: a stall that nothing excuses', () => {
     const stops = { ...resolvedScenario('sentinel/chaos'), plan: { generate: 'chaos', kinds: ['stop'] } } as const;
     const seeds = Array.from({ length: 12 }, (_, seed) => seed);
-    const caught = seeds.filter((seed) => runScenario(stops, seed, { bugs: ['neverFailsOver'] }).failures.some((failure) => failure.startsWith('stall-is-excusable')));
+    const caught = seeds.filter((seed) =>
+      runScenario(stops, seed, { bugs: ['neverFailsOver'] }).failures.some((failure) =>
+        failure.startsWith('stall-is-excusable'),
+      ),
+    );
     expect(caught.length).toBeGreaterThan(0);
     for (const seed of caught.slice(0, 2)) expect(runScenario(stops, seed).failures).toEqual([]);
   });

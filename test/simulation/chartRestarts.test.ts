@@ -7,8 +7,16 @@ const VALUES = 'sentinel: { enabled: true }\nreplica: { replicaCount: 3 }\nauth:
 
 test('they find the primary of their earlier life in the file of their own sentinel', () => {
   const topology = importDeployment([{ file: 'values.yaml', text: VALUES }], noOtherFiles);
-  const plan = topology.machines.map(({ name }): PlanEntry => ({ when: { atMs: 30_000 }, do: 'power', target: name, forMs: 5000 }));
-  const { unavailableMs, ledger, nodes } = runScenario({ ...scenarioFor(topology), plan, durationMs: 90_000, expects: { verdicts: {} } }, 1);
+  const plan = topology.machines.map(({ name }): PlanEntry => ({
+    when: { atMs: 30_000 },
+    do: 'power',
+    target: name,
+    forMs: 5000,
+  }));
+  const { unavailableMs, ledger, nodes } = runScenario(
+    { ...scenarioFor(topology), plan, durationMs: 90_000, expects: { verdicts: {} } },
+    1,
+  );
   expect(nodes.map(({ role }) => role)).toEqual(['primary', 'replica', 'replica']);
   expect(unavailableMs).toBeLessThan(20_000);
   expect(ledger.bugs).toBe(0);

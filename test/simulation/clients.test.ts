@@ -1,5 +1,6 @@
 /**
- * `docs/clients.md`: it is made of what was measured, what it recommends is what the rows show, and a share of the rows comes out again.
+ * `docs/clients.md`: it is made of what was measured, what it recommends is what the rows show, and a share of the rows
+ * comes out again.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,7 +8,16 @@ import { describe, expect, test } from 'vitest';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
 import { appWorkloads } from '../../scenarios/node/app/js/appWorkload.ts';
 import { type Advice, LEAVE, type Shown, TAKE } from '../../scenarios/tools/clients/clientAdvice.ts';
-import { CELLS, type ClientCell, type ClientFigures, type MeasuredCell, differencesOf, isSameCell, medianOf, nameOf } from '../../scenarios/tools/clients/clientFigures.ts';
+import {
+  CELLS,
+  type ClientCell,
+  type ClientFigures,
+  type MeasuredCell,
+  differencesOf,
+  isSameCell,
+  medianOf,
+  nameOf,
+} from '../../scenarios/tools/clients/clientFigures.ts';
 import { CELLS_ON_REAL_REDIS } from '../../scenarios/tools/clients/clientRows.ts';
 import { jobsOf, pageFacts } from '../../scenarios/tools/clients/clientRuns.ts';
 import { clientsPage } from '../../scenarios/tools/clients/clientsPage.ts';
@@ -20,19 +30,26 @@ const read = (...place: readonly string[]): string => readFileSync(join(packageR
 const RECORD = read('scenarios', 'clients', 'figures.jsonl');
 const cells = readRecord(RECORD);
 const cellOf = (world: MeasuredCell['world'], cell: ClientCell): MeasuredCell =>
-  cells.find((one) => one.world === world && isSameCell(cell)(one)) ?? expect.fail(`${nameOf(cell)} is not measured: npm run clients`);
-const named = (name: string): ClientCell => CELLS.find((cell) => nameOf(cell) === name) ?? expect.fail(`${name} is no row`);
+  cells.find((one) => one.world === world && isSameCell(cell)(one)) ??
+  expect.fail(`${nameOf(cell)} is not measured: npm run clients`);
+const named = (name: string): ClientCell =>
+  CELLS.find((cell) => nameOf(cell) === name) ?? expect.fail(`${name} is no row`);
 
 test('the page is made of what was measured, with the packages that are installed', () => {
   expect(`${recordText(cells)}\n`).toBe(RECORD);
   expect(`${clientsPage(cells, pageFacts())}\n`).toBe(read('docs', 'clients.md'));
   for (const cell of CELLS) expect(cellOf('virtual', cell).runs.length, nameOf(cell)).toBeGreaterThanOrEqual(3);
-  for (const name of CELLS_ON_REAL_REDIS) expect(cellOf('real', named(name)).runs.length, name).toBeGreaterThanOrEqual(2);
+  for (const name of CELLS_ON_REAL_REDIS)
+    expect(cellOf('real', named(name)).runs.length, name).toBeGreaterThanOrEqual(2);
 });
 
 describe('what it recommends, and what not', () => {
-  const change = ({ because: _because, better: _better, worse: _worse, ...setting }: Advice, { failure, figure }: Shown): number =>
-    medianOf(cellOf('virtual', { ...setting, failure }).runs, figure) - medianOf(cellOf('virtual', { ...setting, settings: '', failure }).runs, figure);
+  const change = (
+    { because: _because, better: _better, worse: _worse, ...setting }: Advice,
+    { failure, figure }: Shown,
+  ): number =>
+    medianOf(cellOf('virtual', { ...setting, failure }).runs, figure) -
+    medianOf(cellOf('virtual', { ...setting, settings: '', failure }).runs, figure);
 
   test.each([...TAKE, ...LEAVE])('$library: $settings', (advice) => {
     for (const one of advice.better) expect(change(advice, one), `${one.figure} in ${one.failure}`).toBeLessThan(0);
@@ -41,15 +58,26 @@ describe('what it recommends, and what not', () => {
 });
 
 test('no setting of node-redis behind sentinels shortens an outage', () => {
-  for (const cell of CELLS.filter(({ library, way, settings }) => library === 'node-redis' && way === 'sentinels' && settings !== '')) {
-    const [usual, own] = [{ ...cell, settings: '' }, cell].map((one) => medianOf(cellOf('virtual', one).runs, 'outageMs'));
+  for (const cell of CELLS.filter(
+    ({ library, way, settings }) => library === 'node-redis' && way === 'sentinels' && settings !== '',
+  )) {
+    const [usual, own] = [{ ...cell, settings: '' }, cell].map((one) =>
+      medianOf(cellOf('virtual', one).runs, 'outageMs'),
+    );
     expect(isWithin(usual ?? NaN, own ?? NaN, 'ms') || (own ?? NaN) > (usual ?? NaN), nameOf(cell)).toBe(true);
   }
 });
 
 const SHARE = [
-  'ioredis failoverDetector: true power', 'node-redis defaults killed', 'bullmq defaults resets', 'ioredis commandTimeout: 2000 power', 'ioredis defaults isolated',
-  'node-redis defaults isolated', 'ioredis socketTimeout: 2000 hiccups', 'ioredis defaults cluster-killed', 'bullmq defaults cluster-failover',
+  'ioredis failoverDetector: true power',
+  'node-redis defaults killed',
+  'bullmq defaults resets',
+  'ioredis commandTimeout: 2000 power',
+  'ioredis defaults isolated',
+  'node-redis defaults isolated',
+  'ioredis socketTimeout: 2000 hiccups',
+  'ioredis defaults cluster-killed',
+  'bullmq defaults cluster-failover',
 ];
 
 test.each(shareOf(SHARE, 3))('again: %s', async (name) => {
@@ -61,5 +89,7 @@ test.each(shareOf(SHARE, 3))('again: %s', async (name) => {
   expect(differencesOf(cellOf('virtual', cell).runs.slice(0, 1), [again])).toEqual([]);
   // The report, which reads the program's calls and connections, has counted the same.
   expect(app?.calls).toMatchObject({ neverSettled: again.neverSettled });
-  expect(Object.values(app?.calls?.errors ?? {}).reduce((sum, times) => sum + times, 0)).toBeGreaterThanOrEqual(again.failed);
+  expect(Object.values(app?.calls?.errors ?? {}).reduce((sum, times) => sum + times, 0)).toBeGreaterThanOrEqual(
+    again.failed,
+  );
 });

@@ -8,13 +8,17 @@ test('fix covers the slots of a dead shard, once it is told that nobody will com
   // n7 joins, and gets 101 slots.
   const [joins, moves] = listedScenario('cluster/adding-a-node').plan;
   const plan = [
-    ...[joins, moves].flatMap((entry) => entry ?? []), kill(at(26_000), 'n7'), fixSlots(at(35_000), 'n2'),
+    ...[joins, moves].flatMap((entry) => entry ?? []),
+    kill(at(26_000), 'n7'),
+    fixSlots(at(35_000), 'n2'),
     fixSlots(at(36_000), 'n2', { withUnreachable: true }),
   ];
   const report = runScenario(withPlan('cluster/adding-a-node', plan, 50_000, 15_000), 1);
   expect(safetyProblems(report), report.replay).toEqual([]);
   expect(report.strikes.slice(-2).map(({ outcome }) => outcome)).toEqual([
-    'failed: 1 primary does not answer: fixing slots would be dangerous', '101 slots without an owner got one']);
+    'failed: 1 primary does not answer: fixing slots would be dangerous',
+    '101 slots without an owner got one',
+  ]);
   expect(report.verdicts.find(({ name }) => name === 'service-restored')?.verdict).toBe('holds');
   expect(report.ledger.lost).toBeGreaterThan(0);
   // From the kill to the second fix, which takes a second.

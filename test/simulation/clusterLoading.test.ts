@@ -1,4 +1,7 @@
-/** A primary restarts: it keeps its slots where it has its data before the others have missed it, else its replica has taken them. */
+/**
+ * A primary restarts: it keeps its slots where it has its data before the others have missed it, else its replica has
+ * taken them.
+ */
 import { expect, test } from 'vitest';
 import { MOVED_TAG, clusterClients, threeAndThree } from '../../scenarios/catalog/cluster/deployment.ts';
 import { at, command, kill, start } from '../../scenarios/authoring/plan.ts';
@@ -9,11 +12,16 @@ import { listedScenario, resolvedScenario, safetyProblems } from './resolved.ts'
 /** n1 is away for a second, and then loads; each of its keys takes so long. */
 const restarted = (microsEach: number): RunReport => {
   const base = listedScenario('cluster/primary-killed');
-  const processes = base.topology.processes.map((process) => (
-    { ...process, directives: [...process.directives, ['appendonly', 'yes'], ['key-load-delay', String(microsEach)]] }));
+  const processes = base.topology.processes.map((process) => ({
+    ...process,
+    directives: [...process.directives, ['appendonly', 'yes'], ['key-load-delay', String(microsEach)]],
+  }));
   const rewrite: PlanEntry = { when: at(9000), do: 'command', target: 'n1', with: { argv: ['BGREWRITEAOF'] } };
   const plan = [rewrite, kill(at(10_000), 'n1'), start(at(11_000), 'n1')];
-  return runScenario({ ...base, topology: { ...base.topology, processes }, plan, durationMs: 40_000, expects: { verdicts: {} } }, 1);
+  return runScenario(
+    { ...base, topology: { ...base.topology, processes }, plan, durationMs: 40_000, expects: { verdicts: {} } },
+    1,
+  );
 };
 
 const rolesOf = (report: RunReport): readonly string[] => report.nodes.map(({ name, role }) => `${name} ${role}`);
@@ -37,22 +45,47 @@ test('one that loads for longer than the node timeout is replaced, and follows i
 
 test('a replica that hears of another primary while it loads a snapshot follows that one afterwards', () => {
   const base = resolvedScenario('cluster/chaos');
-  const plain = threeAndThree({ replicasEach: 2, directives: [['save', ''], ['repl-backlog-size', '16kb']], zones: ['zone-a'] });
-  const slowly = [['key-load-delay', '50000'], ['loading-process-events-interval-bytes', '1024']];
+  const plain = threeAndThree({
+    replicasEach: 2,
+    directives: [
+      ['save', ''],
+      ['repl-backlog-size', '16kb'],
+    ],
+    zones: ['zone-a'],
+  });
+  const slowly = [
+    ['key-load-delay', '50000'],
+    ['loading-process-events-interval-bytes', '1024'],
+  ];
   const processes = plain.processes.map((process) =>
-    (process.name === 'n5' ? { ...process, directives: [...process.directives, ...slowly] } : process));
+    process.name === 'n5' ? { ...process, directives: [...process.directives, ...slowly] } : process,
+  );
   const topology = { ...plain, processes };
   // n5 and n6 follow n1. What n5 misses is more than the backlog holds, and takes five seconds to load.
   const fill = "for i = 1, 100 do redis.call('SET', KEYS[1] .. i, string.rep('x', 500)) end";
   const plan = [
-    kill(at(8000), 'n5'), command(at(9000), 'n1', 'EVAL', fill, '1', `{${MOVED_TAG}}`), start(at(10_000), 'n5'),
+    kill(at(8000), 'n5'),
+    command(at(9000), 'n1', 'EVAL', fill, '1', `{${MOVED_TAG}}`),
+    start(at(10_000), 'n5'),
     command(at(14_000), 'n6', 'CLUSTER', 'FAILOVER', 'FORCE'),
   ];
-  const scenario = { ...base, topology, workload: clusterClients(topology), plan, durationMs: 25_000, settlingMs: 5000, expects: { verdicts: {} } };
+  const scenario = {
+    ...base,
+    topology,
+    workload: clusterClients(topology),
+    plan,
+    durationMs: 25_000,
+    settlingMs: 5000,
+    expects: { verdicts: {} },
+  };
   const report = runScenario(scenario, 1);
   expect(safetyProblems(report), report.replay).toEqual([]);
   const heir = report.nodes.find(({ name }) => name === 'n6');
   expect(heir?.role).toBe('primary');
-  expect(report.nodes.find(({ name }) => name === 'n5'))
-    .toMatchObject({ state: 'running', role: 'replica', primary: '10.0.0.6:6379', offset: heir?.offset });
+  expect(report.nodes.find(({ name }) => name === 'n5')).toMatchObject({
+    state: 'running',
+    role: 'replica',
+    primary: '10.0.0.6:6379',
+    offset: heir?.offset,
+  });
 });

@@ -14,7 +14,8 @@ import { resolvedScenario, safetyProblems } from './resolved.ts';
 
 const SEEDS = shareOf([1, 2, 3]);
 
-const verdictOf = (report: RunReport, name: string): string => report.verdicts.find((one) => one.name === name)?.verdict ?? 'no such check';
+const verdictOf = (report: RunReport, name: string): string =>
+  report.verdicts.find((one) => one.name === name)?.verdict ?? 'no such check';
 
 const run = rememberedRuns();
 /** Those about slots that move are in `reshardingScenarios.test.ts`. */
@@ -27,40 +28,58 @@ test.each(shareOf(['cluster/hundred-nodes'], 0))('%s replace a dead primary', (n
 });
 
 /** What nodes noted in the run of a scenario. */
-const notesOf = (scenario: ResolvedScenario, seed: number): readonly { readonly node: string; readonly note: Note }[] => {
+const notesOf = (
+  scenario: ResolvedScenario,
+  seed: number,
+): readonly { readonly node: string; readonly note: Note }[] => {
   const notes: { node: string; note: Note }[] = [];
-  runScenario(scenario, seed, { sink: { record: ({ node, detail }) => {
-    const note = detail?.['note'];
-    if (note !== undefined) notes.push({ node, note: note as Note });
-  } } });
+  runScenario(scenario, seed, {
+    sink: {
+      record: ({ node, detail }) => {
+        const note = detail?.['note'];
+        if (note !== undefined) notes.push({ node, note: note as Note });
+      },
+    },
+  });
   return notes;
 };
 
 describe('what the scenarios say happens does happen', () => {
   test('an epoch is claimed twice, and one of the two takes another', () => {
     const claims = notesOf(resolvedScenario('cluster/epoch-collision'), 2).flatMap(({ node, note }) =>
-      (note.kind === 'epoch' && note.config > 6 ? [`${node} ${note.config}`] : []));
+      note.kind === 'epoch' && note.config > 6 ? [`${node} ${note.config}`] : [],
+    );
     expect(claims).toEqual(expect.arrayContaining(['n4 7', 'n5 7']));
     expect(claims.filter((claim) => claim.endsWith(' 8'))).toHaveLength(1);
   });
 
   test('each of two deaf primaries suspects the other, and nobody is found to have failed', () => {
     const decided = notesOf(resolvedScenario('cluster/one-way-partition'), 2).flatMap(({ node, note }) =>
-      (note.kind === 'cluster' && (note.event === 'pfail' || note.event === 'fail') ? [`${node} ${note.event}`] : []));
+      note.kind === 'cluster' && (note.event === 'pfail' || note.event === 'fail') ? [`${node} ${note.event}`] : [],
+    );
     expect(new Set(decided)).toEqual(new Set(['n1 pfail', 'n2 pfail']));
   });
 
   test('without migration the orphan dies with its slots', () => {
     const scenario = resolvedScenario('cluster/replica-migration');
-    const processes = scenario.topology.processes.map((process) => (
-      { ...process, directives: [...process.directives, ['cluster-allow-replica-migration', 'no']] }));
+    const processes = scenario.topology.processes.map((process) => ({
+      ...process,
+      directives: [...process.directives, ['cluster-allow-replica-migration', 'no']],
+    }));
     const report = runScenario(
-      { ...scenario, topology: { ...scenario.topology, processes }, expects: { verdicts: {} } }, 1);
+      { ...scenario, topology: { ...scenario.topology, processes }, expects: { verdicts: {} } },
+      1,
+    );
     expect(verdictOf(report, 'service-restored')).toBe('violated');
   });
 
   test('one range is not served without its primary', () => {
-    for (const seed of SEEDS) expect(run('cluster/partial-coverage', seed).zones.map(({ writeMs }) => writeMs > 25_000)).toEqual([true, false, false]);
+    for (const seed of SEEDS)
+      expect(run('cluster/partial-coverage', seed).zones.map(({ writeMs }) => writeMs > 25_000)).toEqual([
+        true,
+        false,
+        false,
+      ]);
   });
 });
 
@@ -72,11 +91,20 @@ test('the Compose file of a cluster survives the power loss of a primary', () =>
 
 test('without full coverage the other ranges are served on', () => {
   const topology = clusterTopology({
-    primaries: 3, replicasEach: 0, nodeTimeoutMs: 2000, directives: [['cluster-require-full-coverage', 'no']],
+    primaries: 3,
+    replicasEach: 0,
+    nodeTimeoutMs: 2000,
+    directives: [['cluster-require-full-coverage', 'no']],
   });
   const scenario: ResolvedScenario = {
-    name: 'part', teaches: 'part', topology, workload: clusterClients(topology), plan: [kill(at(10_000), 'n1')], durationMs: 25_000,
-    settlingMs: 10_000, expects: { verdicts: {} },
+    name: 'part',
+    teaches: 'part',
+    topology,
+    workload: clusterClients(topology),
+    plan: [kill(at(10_000), 'n1')],
+    durationMs: 25_000,
+    settlingMs: 10_000,
+    expects: { verdicts: {} },
   };
   const report = runScenario(scenario, 1);
   expect(safetyProblems(report)).toEqual([]);

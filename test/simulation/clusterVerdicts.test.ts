@@ -1,4 +1,7 @@
-/** What Redis Cluster really does is no violation: a target that ignores claims for the slot it imports, and a replica that reuses its votes. */
+/**
+ * What Redis Cluster really does is no violation: a target that ignores claims for the slot it imports, and a replica
+ * that reuses its votes.
+ */
 import { describe, expect, test } from 'vitest';
 import { clusterFailoverText } from '../../scenarios/cli/output/clusterReport.ts';
 import { styleFor } from '../../scenarios/cli/output/tables.ts';
@@ -6,7 +9,11 @@ import { clusterFailovers } from '../../sim/report.ts';
 import { shareOf } from '../support/shares.ts';
 import { causesOf, command, runCase, verdictOf } from './reportedCase.ts';
 
-const VARIANTS = shareOf([{ seed: 1, version: 'redis-7.0' }, { seed: 2, version: 'redis-8.2' }, { seed: 3, version: 'redis-7.2' }]);
+const VARIANTS = shareOf([
+  { seed: 1, version: 'redis-7.0' },
+  { seed: 2, version: 'redis-8.2' },
+  { seed: 3, version: 'redis-7.2' },
+]);
 
 describe('the source of a slot move dies', () => {
   test.each(VARIANTS)('the loss is permitted, and the stall is explained: %j', (variant) => {
@@ -14,22 +21,31 @@ describe('the source of a slot move dies', () => {
     expect(report.failures).toEqual([]);
     expect(verdictOf(report, 'newest-claim-stays')?.verdict).toBe('holds');
     expect(causesOf(report)).toContain('migrated, then held by the node that imports the slot and does not own it');
-    expect(verdictOf(report, 'slot-maps-agree')?.excuse).toMatch(/^n2 still imports slot 3300, so it ignores that n\d owns/);
+    expect(verdictOf(report, 'slot-maps-agree')?.excuse).toMatch(
+      /^n2 still imports slot 3300, so it ignores that n\d owns/,
+    );
   });
 
   const importing = command(12_000, 'n3', 'CLUSTER', 'SETSLOT', '3300', 'IMPORTING', { idOf: 'n1' });
   const expects = { verdicts: { 'stall-is-excusable': 'holds' } };
 
   test.each([
-    ['stays down', { do: 'stop' }], ['returns as a replica', { do: 'kill', forMs: 9000 }],
+    ['stays down', { do: 'stop' }],
+    ['returns as a replica', { do: 'kill', forMs: 9000 }],
   ])('the same for a slot that is opened manually, if the source %s', (_, fault) => {
-    const report = runCase('move-source-dies-redis', { with: { plan: [importing, { when: { atMs: 13_000 }, target: 'n1', ...fault }], settlingMs: 5000, expects } });
+    const report = runCase('move-source-dies-redis', {
+      with: { plan: [importing, { when: { atMs: 13_000 }, target: 'n1', ...fault }], settlingMs: 5000, expects },
+    });
     expect(report.failures).toEqual([]);
     expect(verdictOf(report, 'stall-is-excusable')?.detail).toMatch(/^n3 still imports slot 3300/);
   });
 
   test('the target learns of the new owner when the slot is closed', () => {
-    const plan = [importing, { when: { atMs: 13_000 }, do: 'stop', target: 'n1' }, command(22_000, 'n3', 'CLUSTER', 'SETSLOT', '3300', 'STABLE')];
+    const plan = [
+      importing,
+      { when: { atMs: 13_000 }, do: 'stop', target: 'n1' },
+      command(22_000, 'n3', 'CLUSTER', 'SETSLOT', '3300', 'STABLE'),
+    ];
     const report = runCase('move-source-dies-redis', { with: { plan, settlingMs: 5000, expects: {} } });
     expect(report.failures).toEqual([]);
     expect(verdictOf(report, 'slot-maps-agree')?.verdict).toBe('holds');
@@ -46,19 +62,24 @@ describe('a replica wins again with the votes of its last election', () => {
     expect(third).toMatchObject({ replica: 'n4', name: 'n1', epoch: first?.epoch, isByHand: true, reusesVotes: true });
     expect(third.steppedDownMs).toBeGreaterThan(third.atMs);
     expect(third.because.at(-1)).toMatch(/^because at 30.000 s command: n4/);
-    expect(clusterFailoverText(styleFor({ isTTY: false, columns: 400 }), third)).toMatch(/reused the votes of epoch \d+, as Redis does [^]* n4\s+stepped down at 30/);
+    expect(clusterFailoverText(styleFor({ isTTY: false, columns: 400 }), third)).toMatch(
+      /reused the votes of epoch \d+, as Redis does [^]* n4\s+stepped down at 30/,
+    );
     expect(verdictOf(report, 'elected-by-majority')?.comparisons).toBe(2);
   });
 
   const twice = [command(12_000, 'n4', 'CLUSTER', 'FAILOVER'), command(15_000, 'n1', 'CLUSTER', 'FAILOVER')];
 
   test.each([
-    ['is forced', command(21_000, 'n4', 'CLUSTER', 'FAILOVER', 'FORCE'), true], ['is automatic', { when: { atMs: 16_000 }, do: 'stop', target: 'n1' }, false],
+    ['is forced', command(21_000, 'n4', 'CLUSTER', 'FAILOVER', 'FORCE'), true],
+    ['is automatic', { when: { atMs: 16_000 }, do: 'stop', target: 'n1' }, false],
   ])('also if the third failover %s', (_, third, isByHand) => {
     const report = runCase('failover-thrice-redis', { with: { plan: [...twice, third], settlingMs: 45_000 } });
     expect(report.failures).toEqual([]);
     expect(clusterFailovers(report)[2]).toMatchObject({ reusesVotes: true, isByHand });
     // As in Redis 7.0.15: without its old primary the replica never steps down, and the cluster stays down.
-    expect(verdictOf(report, 'stall-is-excusable')?.detail).toMatch(isByHand ? /^no stall$/ : /^n4 took over with the votes of the outdated epoch/);
+    expect(verdictOf(report, 'stall-is-excusable')?.detail).toMatch(
+      isByHand ? /^no stall$/ : /^n4 took over with the votes of the outdated epoch/,
+    );
   });
 });

@@ -1,6 +1,6 @@
 /**
- * What CONFIG REWRITE wrote, after a restart: it depends on what the deployment does with the file, and decides who comes
- * back as what. Also under power loss, and with a file that was damaged.
+ * What CONFIG REWRITE wrote, after a restart: it depends on what the deployment does with the file, and decides who
+ * comes back as what. Also under power loss, and with a file that was damaged.
  */
 import { describe, expect, test } from 'vitest';
 import { at } from '../../scenarios/authoring/plan.ts';
@@ -14,37 +14,65 @@ const FOLLOWS_MAIN = ['replicaof', '10.0.0.10', String(PORT)];
 
 const topology = (configFile: ConfigFileKeeping): Topology => ({
   name: 'two nodes',
-  machines: ['redis-main', 'redis-replica-1'].map((name, index) => ({ name, zone: 'zone-a', address: `10.0.0.1${index}` })),
+  machines: ['redis-main', 'redis-replica-1'].map((name, index) => ({
+    name,
+    zone: 'zone-a',
+    address: `10.0.0.1${index}`,
+  })),
   processes: ['redis-main', 'redis-replica-1'].map((name, index) => ({
-    name, kind: 'redis', machine: name, port: PORT, aliases: [], restart: 'always', persistentData: true, configFile,
+    name,
+    kind: 'redis',
+    machine: name,
+    port: PORT,
+    aliases: [],
+    restart: 'always',
+    persistentData: true,
+    configFile,
     directives: [['save', ''], ['appendonly', 'yes'], ['maxclients', '500'], ...(index === 0 ? [] : [FOLLOWS_MAIN])],
     origin: `the test's ${name}`,
   })),
   warnings: [],
 });
 
-const command = (atMs: number, target: string, ...argv: readonly string[]): PlanEntry =>
-  ({ when: at(atMs), do: 'command', target, with: { argv } });
+const command = (atMs: number, target: string, ...argv: readonly string[]): PlanEntry => ({
+  when: at(atMs),
+  do: 'command',
+  target,
+  with: { argv },
+});
 
 /** The roles are exchanged by hand, which both nodes write down; then both go and come back. */
 const exchanged = (configFile: ConfigFileKeeping, ending: readonly PlanEntry[]): ResolvedScenario => ({
-  ...resolvedScenario('replication/primary-power-loss'), name: `configuration file: ${configFile}`,
-  topology: topology(configFile), workload: { clients: [], probes: [] },
+  ...resolvedScenario('replication/primary-power-loss'),
+  name: `configuration file: ${configFile}`,
+  topology: topology(configFile),
+  workload: { clients: [], probes: [] },
   plan: [
     { when: at(3000), do: 'promote', target: 'redis-replica-1' },
     { when: at(3500), do: 'follow', target: 'redis-main', with: { primary: 'redis-replica-1' } },
     command(5000, 'redis-main', 'CONFIG', 'SET', 'maxclients', '600'),
     command(5000, 'redis-replica-1', 'CONFIG', 'SET', 'hz', '20'),
-    command(5500, 'redis-main', 'CONFIG', 'REWRITE'), command(5500, 'redis-replica-1', 'CONFIG', 'REWRITE'),
+    command(5500, 'redis-main', 'CONFIG', 'REWRITE'),
+    command(5500, 'redis-replica-1', 'CONFIG', 'REWRITE'),
     ...ending,
     command(12_000, 'redis-main', 'CONFIG', 'GET', 'maxclients'),
   ],
-  durationMs: 15_000, settlingMs: 10_000, expects: { verdicts: {} },
+  durationMs: 15_000,
+  settlingMs: 10_000,
+  expects: { verdicts: {} },
 });
 
-const KILLED: readonly PlanEntry[] = ['redis-main', 'redis-replica-1'].map((target) => ({ when: at(7000), do: 'kill', target }));
-const WITHOUT_POWER: readonly PlanEntry[] =
-  ['redis-main', 'redis-replica-1'].map((target) => ({ when: at(5700), do: 'power', target, forMs: 1000 }));
+const KILLED: readonly PlanEntry[] = ['redis-main', 'redis-replica-1'].map((target) => ({
+  when: at(7000),
+  do: 'kill',
+  target,
+}));
+const WITHOUT_POWER: readonly PlanEntry[] = ['redis-main', 'redis-replica-1'].map((target) => ({
+  when: at(5700),
+  do: 'power',
+  target,
+  forMs: 1000,
+}));
 
 const rolesAfter = (scenario: ResolvedScenario, seed: number): string[] =>
   runScenario(scenario, seed).nodes.map((node) => `${node.name}: ${node.role}`);
@@ -54,7 +82,9 @@ const EXCHANGED = ['redis-main: replica', 'redis-replica-1: primary'];
 
 describe('who comes back as what after CONFIG REWRITE', () => {
   test.each<[ConfigFileKeeping, readonly string[]]>([
-    ['none', AS_AT_FIRST], ['rewritten', AS_AT_FIRST], ['kept', EXCHANGED],
+    ['none', AS_AT_FIRST],
+    ['rewritten', AS_AT_FIRST],
+    ['kept', EXCHANGED],
     // The entrypoint finds no replicaof to set in the file of a node that was promoted.
     ['set', EXCHANGED],
   ])('%s, killed', (configFile, roles) => expect(rolesAfter(exchanged(configFile, KILLED), 1)).toEqual(roles));
@@ -65,8 +95,12 @@ describe('who comes back as what after CONFIG REWRITE', () => {
 
   test('without a file it is refused', () => {
     const report = runScenario(exchanged('none', KILLED), 1);
-    const outcomes = report.strikes.filter(({ entry }) => JSON.stringify(entry).includes('REWRITE')).map(({ outcome }) => outcome);
-    expect(outcomes).toEqual(Array.from({ length: 2 }, () => expect.stringContaining('The server is running without a config file')));
+    const outcomes = report.strikes
+      .filter(({ entry }) => JSON.stringify(entry).includes('REWRITE'))
+      .map(({ outcome }) => outcome);
+    expect(outcomes).toEqual(
+      Array.from({ length: 2 }, () => expect.stringContaining('The server is running without a config file')),
+    );
   });
 
   test('the run is the same every time', () => {
@@ -75,13 +109,35 @@ describe('who comes back as what after CONFIG REWRITE', () => {
   });
 });
 
-test.each(['none', 'rewritten', 'kept'] as const)('appendonly that is switched on in memory alone does not help the next start, and the report says so: %s', (configFile) => {
-  const made = topology(configFile);
-  const report = runScenario({
-    ...resolvedScenario('replication/primary-power-loss'), expects: { verdicts: {} }, durationMs: 12_000, settlingMs: 6000,
-    topology: { ...made, processes: made.processes.slice(0, 1).map((spec) => ({ ...spec, port: 6379, directives: [['port', '6379'], ['save', '']] })) },
-    plan: [command(3000, 'redis-main', 'CONFIG', 'SET', 'appendonly', 'yes'), { when: at(8000), do: 'kill', target: 'redis-main' }],
-  }, 1);
-  expect(safetyProblems(report)).toEqual([]);
-  expect(report.ledger.lost).toBeGreaterThan(0);
-});
+test.each(['none', 'rewritten', 'kept'] as const)(
+  'appendonly that is switched on in memory alone does not help the next start, and the report says so: %s',
+  (configFile) => {
+    const made = topology(configFile);
+    const report = runScenario(
+      {
+        ...resolvedScenario('replication/primary-power-loss'),
+        expects: { verdicts: {} },
+        durationMs: 12_000,
+        settlingMs: 6000,
+        topology: {
+          ...made,
+          processes: made.processes.slice(0, 1).map((spec) => ({
+            ...spec,
+            port: 6379,
+            directives: [
+              ['port', '6379'],
+              ['save', ''],
+            ],
+          })),
+        },
+        plan: [
+          command(3000, 'redis-main', 'CONFIG', 'SET', 'appendonly', 'yes'),
+          { when: at(8000), do: 'kill', target: 'redis-main' },
+        ],
+      },
+      1,
+    );
+    expect(safetyProblems(report)).toEqual([]);
+    expect(report.ledger.lost).toBeGreaterThan(0);
+  },
+);

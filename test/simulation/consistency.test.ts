@@ -1,4 +1,7 @@
-/** Workloads on shared keys, each way to a server, with all checks of consistency on; and the scenarios that show what breaks them. */
+/**
+ * Workloads on shared keys, each way to a server, with all checks of consistency on; and the scenarios that show what
+ * breaks them.
+ */
 import { describe, expect, test } from 'vitest';
 import { client } from '../../scenarios/authoring/plan.ts';
 import { PRIMARY_NAME, clusterTopology, sentinelTopology, topologyOf } from '../../scenarios/authoring/topologies.ts';
@@ -6,13 +9,25 @@ import type { ClientSpec, Locator, ResolvedScenario, RunReport, Verdict, Workloa
 import { type Topology, runScenario } from '../../sim/index.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';
 
-const CHECKS = ['linearizable', 'read-your-writes', 'monotonic-reads', 'lock-mutual-exclusion', 'queue-no-loss', 'queue-no-duplicates', 'counter-exact'];
+const CHECKS = [
+  'linearizable',
+  'read-your-writes',
+  'monotonic-reads',
+  'lock-mutual-exclusion',
+  'queue-no-loss',
+  'queue-no-duplicates',
+  'counter-exact',
+];
 
 const clientsOf = (locator: Locator): readonly ClientSpec[] => {
   const two = (kind: WorkloadKind, names: readonly string[]): readonly ClientSpec[] =>
-    names.map((name, index) => client(name, kind, { ...locator, ...(index === 0 ? {} : { loop: 'closed', thinkMs: 30 }) }));
+    names.map((name, index) =>
+      client(name, kind, { ...locator, ...(index === 0 ? {} : { loop: 'closed', thinkMs: 30 }) }),
+    );
   return [
-    ...two('sharedRegister', ['S1', 'S2']), ...two('counter', ['I1', 'I2']), ...two('multiKey', ['M1', 'M2']),
+    ...two('sharedRegister', ['S1', 'S2']),
+    ...two('counter', ['I1', 'I2']),
+    ...two('multiKey', ['M1', 'M2']),
     client('Q1', 'queue', { ...locator, queue: { side: 'producer' } }),
     client('Q2', 'queue', { ...locator, queue: { side: 'consumer' } }),
     client('Q3', 'queue', { ...locator, queue: { side: 'consumer', takesBy: 'BLPOP' } }),
@@ -23,15 +38,22 @@ const clientsOf = (locator: Locator): readonly ClientSpec[] => {
 };
 
 const quiet = (topology: Topology, locator: Locator): ResolvedScenario => ({
-  name: 'quiet', teaches: 'quiet', topology, workload: { clients: clientsOf(locator), probes: [] }, plan: [], durationMs: 12_000,
-  settlingMs: 3000, expects: { verdicts: Object.fromEntries(CHECKS.map((name): [string, Verdict] => [name, 'holds'])) },
+  name: 'quiet',
+  teaches: 'quiet',
+  topology,
+  workload: { clients: clientsOf(locator), probes: [] },
+  plan: [],
+  durationMs: 12_000,
+  settlingMs: 3000,
+  expects: { verdicts: Object.fromEntries(CHECKS.map((name): [string, Verdict] => [name, 'holds'])) },
 });
 
 const sentinels = sentinelTopology({ replicas: 1, sentinels: 3, quorum: 2, placement: 'apart' });
 const service = { name: PRIMARY_NAME, sentinels: ['s1:26379', 's2:26379', 's3:26379'] };
 const cluster = clusterTopology({ primaries: 3, replicasEach: 0, nodeTimeoutMs: 2000 });
 
-const verdictOf = (report: RunReport, name: string): string => report.verdicts.find((one) => one.name === name)?.verdict ?? 'no such check';
+const verdictOf = (report: RunReport, name: string): string =>
+  report.verdicts.find((one) => one.name === name)?.verdict ?? 'no such check';
 
 describe.each<[string, Topology, Locator]>([
   ['server', topologyOf('one', [{ name: 'n1' }]), { server: 'n1:6379' }],
@@ -43,13 +65,18 @@ describe.each<[string, Topology, Locator]>([
     const report = runScenario(quiet(topology, locator), 3);
     expect([...report.failures, ...safetyProblems(report)]).toEqual([]);
     expect(verdictOf(report, 'model-agrees')).toBe('holds');
-    for (const name of CHECKS) expect(report.verdicts.find((one) => one.name === name)?.comparisons ?? 0, name).toBeGreaterThan(5);
+    for (const name of CHECKS)
+      expect(report.verdicts.find((one) => one.name === name)?.comparisons ?? 0, name).toBeGreaterThan(5);
   });
 });
 
 describe.each([
-  'replication/one-node-is-linearizable', 'replication/not-linearizable-reads', 'sentinel/lock-held-twice', 'sentinel/queue-loses-jobs',
-  'sentinel/counter-goes-back', 'sentinel/register-not-linearizable',
+  'replication/one-node-is-linearizable',
+  'replication/not-linearizable-reads',
+  'sentinel/lock-held-twice',
+  'sentinel/queue-loses-jobs',
+  'sentinel/counter-goes-back',
+  'sentinel/register-not-linearizable',
 ])('%s', (name) => {
   test('is as expected', () => {
     const report = runScenario(resolvedScenario(name), 1);

@@ -1,4 +1,7 @@
-/** Two moves of slots at once between the same two nodes, in opposite directions. Redis 7.0 ends as this does: slots that no node claims, until somebody fixes that. */
+/**
+ * Two moves of slots at once between the same two nodes, in opposite directions. Redis 7.0 ends as this does: slots
+ * that no node claims, until somebody fixes that.
+ */
 import { expect, test } from 'vitest';
 import { at, fixSlots, moveSlots } from '../../scenarios/authoring/plan.ts';
 import type { PlanEntry, RunReport } from '../../sim/index.ts';
@@ -6,18 +9,34 @@ import { runScenario } from '../../sim/index.ts';
 import { shareOf } from '../support/shares.ts';
 import { safetyProblems, withPlan } from './resolved.ts';
 
-const run = (seed: number, ...then: readonly PlanEntry[]): RunReport => runScenario(withPlan('cluster/resharding', [
-  moveSlots(at(15_000), 'n1', 'n2', '1500-1650', { perMigrate: 1, pauseMs: 5 }),
-  moveSlots(at(15_000), 'n2', 'n1', '6000-6150', { perMigrate: 1, pauseMs: 5 }), ...then,
-], 35_000, 15_000), seed);
+const run = (seed: number, ...then: readonly PlanEntry[]): RunReport =>
+  runScenario(
+    withPlan(
+      'cluster/resharding',
+      [
+        moveSlots(at(15_000), 'n1', 'n2', '1500-1650', { perMigrate: 1, pauseMs: 5 }),
+        moveSlots(at(15_000), 'n2', 'n1', '6000-6150', { perMigrate: 1, pauseMs: 5 }),
+        ...then,
+      ],
+      35_000,
+      15_000,
+    ),
+    seed,
+  );
 
-test.each(shareOf([1, 2, 3, 4, 5, 6]))('seed %i: slots without an owner, for a known reason; fix gives them one', (seed) => {
-  const left = run(seed);
-  expect(safetyProblems(left), left.replay).toEqual([]);
-  const maps = left.verdicts.find(({ name }) => name === 'slot-maps-agree');
-  expect(maps?.verdict).toBe('violated');
-  expect(maps?.excuse).toMatch(/^no node claims slot \d+: n\d was told to give it to n\d/);
-  const mended = run(seed, fixSlots(at(28_000), 'n3'));
-  expect(safetyProblems(mended), mended.replay).toEqual([]);
-  expect(mended.verdicts.find(({ name }) => name === 'slot-maps-agree')?.verdict, JSON.stringify(mended.strikes)).toBe('holds');
-});
+test.each(shareOf([1, 2, 3, 4, 5, 6]))(
+  'seed %i: slots without an owner, for a known reason; fix gives them one',
+  (seed) => {
+    const left = run(seed);
+    expect(safetyProblems(left), left.replay).toEqual([]);
+    const maps = left.verdicts.find(({ name }) => name === 'slot-maps-agree');
+    expect(maps?.verdict).toBe('violated');
+    expect(maps?.excuse).toMatch(/^no node claims slot \d+: n\d was told to give it to n\d/);
+    const mended = run(seed, fixSlots(at(28_000), 'n3'));
+    expect(safetyProblems(mended), mended.replay).toEqual([]);
+    expect(
+      mended.verdicts.find(({ name }) => name === 'slot-maps-agree')?.verdict,
+      JSON.stringify(mended.strikes),
+    ).toBe('holds');
+  },
+);

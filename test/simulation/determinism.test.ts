@@ -1,4 +1,7 @@
-/** The same scenario and seed give the same run, whoever watches; and taking one client away leaves the others' luck alone. */
+/**
+ * The same scenario and seed give the same run, whoever watches; and taking one client away leaves the others' luck
+ * alone.
+ */
 import { describe, expect, test } from 'vitest';
 import { type RunReport, type TraceRecord, runScenario, verifyScenario } from '../../sim/index.ts';
 import { runInSteps } from '../../sim/run/run.ts';
@@ -8,18 +11,38 @@ import { listedScenario, resolvedScenario } from './resolved.ts';
 const SEED = 7;
 /** Differs from the first only beyond 32 bits. */
 const OTHER_SEED = 4_294_967_296 + SEED;
-/** One of each room is repeated in every way; the others once, with a trace: what is asked beyond that does not depend on the scenario. */
+/**
+ * One of each room is repeated in every way; the others once, with a trace: what is asked beyond that does not depend
+ * on the scenario.
+ */
 const IN_EVERY_WAY: readonly string[] = [
-  'replication/primary-power-loss', 'persistence/power-loss-everysec', 'sentinel/primary-killed', 'cluster/primary-killed', 'sentinel/chaos',
+  'replication/primary-power-loss',
+  'persistence/power-loss-everysec',
+  'sentinel/primary-killed',
+  'cluster/primary-killed',
+  'sentinel/chaos',
 ];
 
 /** Every kind of deployment and of client; `.ci/run` verifies these and all others by `run --verify`. */
-const REPEATED: readonly string[] = shareOf([
-  'replication/primary-power-loss', 'persistence/chaos', 'sentinel/clock-jump', 'cluster/epoch-collision',
-  ...IN_EVERY_WAY.slice(1), 'replication/chaos', 'replication/chained-subtree', 'replication/not-linearizable-reads',
-  'persistence/full-disk-primary', 'sentinel/helm-three-pods', 'sentinel/lock-held-twice', 'cluster/chaos', 'cluster/resharding',
-  'cluster/replica-migration',
-], 4);
+const REPEATED: readonly string[] = shareOf(
+  [
+    'replication/primary-power-loss',
+    'persistence/chaos',
+    'sentinel/clock-jump',
+    'cluster/epoch-collision',
+    ...IN_EVERY_WAY.slice(1),
+    'replication/chaos',
+    'replication/chained-subtree',
+    'replication/not-linearizable-reads',
+    'persistence/full-disk-primary',
+    'sentinel/helm-three-pods',
+    'sentinel/lock-held-twice',
+    'cluster/chaos',
+    'cluster/resharding',
+    'cluster/replica-migration',
+  ],
+  4,
+);
 
 describe.each(REPEATED)('%s', (name) => {
   const scenario = resolvedScenario(name);
@@ -55,7 +78,9 @@ describe('the trace', () => {
       return lines;
     });
     expect(traces[0]).toEqual(traces[1]);
-    const records = (traces[0] as string[]).slice(1).map((line) => JSON.parse(line) as { id: number; at: number; parent: number });
+    const records = (traces[0] as string[])
+      .slice(1)
+      .map((line) => JSON.parse(line) as { id: number; at: number; parent: number });
     let before = 0;
     records.forEach((record, index) => {
       expect(record.id).toBe(index + 1);
@@ -79,12 +104,19 @@ describe('a client more or less', () => {
     const clients = scenario.workload.clients.filter((client) => client.name !== without);
     const kept = ['redis-main', 'redis-replica-1', 'redis-replica-2', ...clients.map((client) => client.name), 'P1'];
     const plan = scenario.plan.map((entry) => ({
-      ...entry, with: { groups: [['redis-replica-1'], kept.filter((one) => one !== 'redis-replica-1')] } }));
+      ...entry,
+      with: { groups: [['redis-replica-1'], kept.filter((one) => one !== 'redis-replica-1')] },
+    }));
     const found = new Map<string, string[]>(kept.map((one) => [one, []]));
-    const sink = { record: ({ kind, node, at, a, b }: TraceRecord): void => {
-      if (kind === 'syn' || kind === 'synAnswer' || (kind === 'segment' && node.startsWith('C'))) found.get(node)?.push(`${at} ${a} ${b}`);
-    } };
-    const report: RunReport = runScenario({ ...scenario, plan, workload: { ...scenario.workload, clients } }, 11, { sink });
+    const sink = {
+      record: ({ kind, node, at, a, b }: TraceRecord): void => {
+        if (kind === 'syn' || kind === 'synAnswer' || (kind === 'segment' && node.startsWith('C')))
+          found.get(node)?.push(`${at} ${a} ${b}`);
+      },
+    };
+    const report: RunReport = runScenario({ ...scenario, plan, workload: { ...scenario.workload, clients } }, 11, {
+      sink,
+    });
     expect(report.failures).toEqual([]);
     return found;
   };
@@ -98,7 +130,9 @@ describe('a client more or less', () => {
       expect(before.length).toBeGreaterThan(500);
       expect(before.length).toBe(after.length);
       // The primary may have been busy with C2 for some microseconds; the draws of the network are the same.
-      const moved = before.filter((line, index) => Math.abs(Number(line.split(' ')[0]) - Number(after[index]?.split(' ')[0])) > 200);
+      const moved = before.filter(
+        (line, index) => Math.abs(Number(line.split(' ')[0]) - Number(after[index]?.split(' ')[0])) > 200,
+      );
       expect(moved).toEqual([]);
     }
   });

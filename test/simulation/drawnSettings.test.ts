@@ -1,4 +1,7 @@
-/** Chaos over deployments that are configured in many ways: whatever the settings, nothing is violated, and every stall and loss has its reason. */
+/**
+ * Chaos over deployments that are configured in many ways: whatever the settings, nothing is violated, and every stall
+ * and loss has its reason.
+ */
 import { expect, test } from 'vitest';
 import { runScenario } from '../../sim/index.ts';
 import { shareOf } from '../support/shares.ts';
@@ -7,7 +10,12 @@ import { resolvedScenario, safetyProblems } from './resolved.ts';
 
 const CHAOS = ['replication/chaos', 'persistence/chaos', 'sentinel/chaos', 'cluster/chaos'] as const;
 
-test.each(shareOf([6, 1].flatMap((seed) => CHAOS.map((name) => [name, seed] as const)), 4))('%s, seed %i', (name, seed) => {
+test.each(
+  shareOf(
+    [6, 1].flatMap((seed) => CHAOS.map((name) => [name, seed] as const)),
+    4,
+  ),
+)('%s, seed %i', (name, seed) => {
   const report = runScenario(withDrawnSettings(resolvedScenario(name), seed), seed);
   expect({ failures: report.failures, problems: safetyProblems(report) }).toEqual({ failures: [], problems: [] });
 });

@@ -1,4 +1,6 @@
-/** A small share of `npm run determinism`: drawn worlds, each run twice, with equal hashes; and different seeds differ. */
+/**
+ * A small share of `npm run determinism`: drawn worlds, each run twice, with equal hashes; and different seeds differ.
+ */
 import { describe, expect, test } from 'vitest';
 import { runTwice } from '../determinism/twice.ts';
 import { shareOf } from '../support/shares.ts';

@@ -7,22 +7,52 @@ import { type PlanEntry, type RunReport, runScenario } from '../../sim/index.ts'
 const CAUSE = 'replicated, then removed by a replica for a snapshot that it never got whole';
 const PARTED = [['n1'], ['n2']];
 
-/** The replica is cut off, and asks for everything at 22 s; then something happens to the snapshot, and the replica is all that is left. */
+/**
+ * The replica is cut off, and asks for everything at 22 s; then something happens to the snapshot, and the replica is
+ * all that is left.
+ */
 const promotedWithout = (directives: readonly (readonly string[])[], ...plan: readonly PlanEntry[]): RunReport => {
   const topology = topologyOf('emptied', [{ name: 'n1' }, { name: 'n2', follows: 'n1' }]);
-  const common = [['save', ''], ['repl-backlog-size', '16384'], ['repl-diskless-sync-delay', '0'], ['rdbcompression', 'no']];
+  const common = [
+    ['save', ''],
+    ['repl-backlog-size', '16384'],
+    ['repl-diskless-sync-delay', '0'],
+    ['rdbcompression', 'no'],
+  ];
   const processes = topology.processes.map((process) => ({
-    ...process, version: 'redis-8.8' as const, directives: [...process.directives, ...common, ...(process.name === 'n2' ? directives : [])],
+    ...process,
+    version: 'redis-8.8' as const,
+    directives: [...process.directives, ...common, ...(process.name === 'n2' ? directives : [])],
   }));
-  return runScenario({
-    name: 'emptied', teaches: 'What a replica loses that makes room first.', topology: { ...topology, processes },
-    workload: { clients: [{ ...client('C1', 'register', { server: 'n1:6379', keys: 1000, operationsPerSecond: 100, valueBytes: 2000 }), untilMs: 19_000 }], probes: [] },
-    plan: [
-      partition(at(15_000), PARTED, 5500), command(at(15_100), 'n1', 'CLIENT', 'KILL', 'TYPE', 'replica'), command(at(15_200), 'n2', 'CLIENT', 'KILL', 'TYPE', 'master'),
-      ...plan, { when: at(34_000), do: 'stop', target: 'n1' }, promote(at(50_000), 'n2'), point(at(50_100), 'n1', 'n2'),
-    ],
-    durationMs: 60_000, settlingMs: 60_000, expects: { verdicts: {} },
-  }, 1);
+  return runScenario(
+    {
+      name: 'emptied',
+      teaches: 'What a replica loses that makes room first.',
+      topology: { ...topology, processes },
+      workload: {
+        clients: [
+          {
+            ...client('C1', 'register', { server: 'n1:6379', keys: 1000, operationsPerSecond: 100, valueBytes: 2000 }),
+            untilMs: 19_000,
+          },
+        ],
+        probes: [],
+      },
+      plan: [
+        partition(at(15_000), PARTED, 5500),
+        command(at(15_100), 'n1', 'CLIENT', 'KILL', 'TYPE', 'replica'),
+        command(at(15_200), 'n2', 'CLIENT', 'KILL', 'TYPE', 'master'),
+        ...plan,
+        { when: at(34_000), do: 'stop', target: 'n1' },
+        promote(at(50_000), 'n2'),
+        point(at(50_100), 'n1', 'n2'),
+      ],
+      durationMs: 60_000,
+      settlingMs: 60_000,
+      expects: { verdicts: {} },
+    },
+    1,
+  );
 };
 
 describe('what a replica has removed', () => {
@@ -33,12 +63,23 @@ describe('what a replica has removed', () => {
   };
 
   test('for a snapshot that it loads as it arrives is lost if the primary dies meanwhile', () => {
-    const slow: PlanEntry = { when: { atMs: 15_000 }, do: 'bandwidth', with: { from: 'n1', to: 'n2', bytesPerSecond: 1000 }, forMs: 60_000 };
+    const slow: PlanEntry = {
+      when: { atMs: 15_000 },
+      do: 'bandwidth',
+      with: { from: 'n1', to: 'n2', bytesPerSecond: 1000 },
+      forMs: 60_000,
+    };
     expectAllLost(promotedWithout([['repl-diskless-load', 'flushdb']], slow, partition(at(33_000), PARTED, 60_000)));
   });
 
   test('for a snapshot that the disk refuses at the end is lost too', () => {
-    const refused: PlanEntry = { when: { atMs: 16_000 }, do: 'ioError', target: 'n2', with: { on: 'sync', times: 1000 }, forMs: 60_000 };
+    const refused: PlanEntry = {
+      when: { atMs: 16_000 },
+      do: 'ioError',
+      target: 'n2',
+      with: { on: 'sync', times: 1000 },
+      forMs: 60_000,
+    };
     expectAllLost(promotedWithout([], refused));
   });
 });

@@ -19,18 +19,27 @@ export const rememberedRuns = (): RunByName => {
 };
 
 /** Then nobody can tell what became of the writes. */
-const endsWithoutService = (name: string): boolean => resolvedScenario(name).expects.verdicts['service-restored'] === 'violated';
+const endsWithoutService = (name: string): boolean =>
+  resolvedScenario(name).expects.verdicts['service-restored'] === 'violated';
 
 /** `npm test` runs so many of each room, `npm run test:slow` all. */
 const SCENARIOS_FIRST = 5;
 
 /** A test for each scenario whose name is meant: what it expects comes out, and nothing is violated beside. */
 export const testEveryScenario = (isMeant: RegExp, seeds: readonly number[], run: RunByName): void => {
-  test.each(shareOf(scenarios.map(({ name }) => name).filter((name) => isMeant.test(name)), SCENARIOS_FIRST))('%s is as expected', (name) => {
+  test.each(
+    shareOf(
+      scenarios.map(({ name }) => name).filter((name) => isMeant.test(name)),
+      SCENARIOS_FIRST,
+    ),
+  )('%s is as expected', (name) => {
     for (const seed of seeds) {
       const report = run(name, seed);
-      expect({ replay: report.replay, failures: report.failures, problems: safetyProblems(report) })
-        .toEqual({ replay: report.replay, failures: [], problems: [] });
+      expect({ replay: report.replay, failures: report.failures, problems: safetyProblems(report) }).toEqual({
+        replay: report.replay,
+        failures: [],
+        problems: [],
+      });
       expect(report.ledger).toMatchObject(endsWithoutService(name) ? { bugs: 0 } : { bugs: 0, unknown: 0 });
     }
   });

@@ -1,4 +1,7 @@
-/** Deployments whose data do not fit into `maxmemory`: what is evicted is lost, with the reason; what must then be refused is excused. */
+/**
+ * Deployments whose data do not fit into `maxmemory`: what is evicted is lost, with the reason; what must then be
+ * refused is excused.
+ */
 import { describe, expect, test } from 'vitest';
 import { type RunReport, runScenario } from '../../sim/index.ts';
 import type { ClientSpec } from '../../sim/scenario.ts';
@@ -9,35 +12,78 @@ const EVICTED = 'evicted, because the memory of its primary was full';
 const SEEDS = shareOf([1, 2, 3]);
 
 /** The scenario with so much memory for each data node, and one more client, whose values take 2.4 MB. */
-const run = (name: string, seed: number, directives: readonly (readonly string[])[], change: object = {}): RunReport => {
+const run = (
+  name: string,
+  seed: number,
+  directives: readonly (readonly string[])[],
+  change: object = {},
+): RunReport => {
   const scenario = resolvedScenario(name);
-  const processes = scenario.topology.processes.map((process) => (process.kind === 'sentinel' ? process
-    : { ...process, directives: [...process.directives, ...directives] }));
+  const processes = scenario.topology.processes.map((process) =>
+    process.kind === 'sentinel' ? process : { ...process, directives: [...process.directives, ...directives] },
+  );
   const [first] = scenario.workload.clients;
-  const big = { ...first, name: 'big', kind: 'register', keys: 600, valueBytes: 4000, operationsPerSecond: 40 } as ClientSpec;
+  const big = {
+    ...first,
+    name: 'big',
+    kind: 'register',
+    keys: 600,
+    valueBytes: 4000,
+    operationsPerSecond: 40,
+  } as ClientSpec;
   const workload = { ...scenario.workload, clients: [...scenario.workload.clients, big] };
   return runScenario({ ...scenario, topology: { ...scenario.topology, processes }, workload, ...change }, seed);
 };
 
-const LRU = [['maxmemory', '2500000'], ['maxmemory-policy', 'allkeys-lru']];
+const LRU = [
+  ['maxmemory', '2500000'],
+  ['maxmemory-policy', 'allkeys-lru'],
+];
 
 describe('evicted keys', () => {
-  test.each(shareOf(['cluster/chaos', 'sentinel/chaos', 'replication/chaos', 'persistence/chaos'], 2))('%s: are lost with a reason, whatever strikes', (name) => {
-    let evicted = 0;
-    for (const seed of SEEDS) {
-      const report = run(name, seed, LRU);
-      expect({ seed, failures: report.failures, problems: safetyProblems(report) }).toEqual({ seed, failures: [], problems: [] });
-      evicted += report.ledger.lostWrites.filter(({ cause }) => cause === EVICTED).length;
-    }
-    expect(evicted).toBeGreaterThan(0);
-  });
+  test.each(shareOf(['cluster/chaos', 'sentinel/chaos', 'replication/chaos', 'persistence/chaos'], 2))(
+    '%s: are lost with a reason, whatever strikes',
+    (name) => {
+      let evicted = 0;
+      for (const seed of SEEDS) {
+        const report = run(name, seed, LRU);
+        expect({ seed, failures: report.failures, problems: safetyProblems(report) }).toEqual({
+          seed,
+          failures: [],
+          problems: [],
+        });
+        evicted += report.ledger.lostWrites.filter(({ cause }) => cause === EVICTED).length;
+      }
+      expect(evicted).toBeGreaterThan(0);
+    },
+  );
 
   test('of a register only the last value is lost, and a reader who finds nothing is not told old data', () => {
     const clients = resolvedScenario('replication/chaos').workload.clients.slice(0, 1);
-    const often = { ...clients[0], name: 'often', kind: 'register', keys: 1, valueBytes: 4000, operationsPerSecond: 100, untilMs: 5000 };
-    const big = { ...clients[0], name: 'big', kind: 'register', keys: 600, valueBytes: 4000, operationsPerSecond: 100, fromMs: 6000 };
+    const often = {
+      ...clients[0],
+      name: 'often',
+      kind: 'register',
+      keys: 1,
+      valueBytes: 4000,
+      operationsPerSecond: 100,
+      untilMs: 5000,
+    };
+    const big = {
+      ...clients[0],
+      name: 'big',
+      kind: 'register',
+      keys: 600,
+      valueBytes: 4000,
+      operationsPerSecond: 100,
+      fromMs: 6000,
+    };
     const reader = { ...clients[0], name: 'R', kind: 'reader', operationsPerSecond: 10 };
-    const { ledger, staleness, failures } = run('replication/chaos', 1, LRU, { plan: [], durationMs: 20_000, workload: { clients: [often, big, reader], probes: [] } });
+    const { ledger, staleness, failures } = run('replication/chaos', 1, LRU, {
+      plan: [],
+      durationMs: 20_000,
+      workload: { clients: [often, big, reader], probes: [] },
+    });
     expect(failures).toEqual([]);
     expect(ledger.lostWrites.filter(({ client }) => client === 'often')).toHaveLength(1);
     expect(staleness).toMatchObject({ stale: 0 });
@@ -45,7 +91,8 @@ describe('evicted keys', () => {
 
   test('of a replica alone are lost where it is promoted, and excuse that its data differ', () => {
     const report = run('sentinel/chaos', 1, [], {
-      plan: [{ when: { atMs: 30_000 }, do: 'stop', target: 'n1' }], durationMs: 40_000,
+      plan: [{ when: { atMs: 30_000 }, do: 'stop', target: 'n1' }],
+      durationMs: 40_000,
       topology: withMemory(['n2', 'n3'], [...LRU, ['replica-ignore-maxmemory', 'no']]),
     });
     expect(safetyProblems(report)).toEqual([]);
@@ -56,28 +103,42 @@ describe('evicted keys', () => {
 
 const withMemory = (names: readonly string[], lines: readonly (readonly string[])[]): object => {
   const { topology } = resolvedScenario('sentinel/chaos');
-  return { ...topology, processes: topology.processes.map((process) => (names.includes(process.name)
-    ? { ...process, directives: [...process.directives, ...lines] } : process)) };
+  return {
+    ...topology,
+    processes: topology.processes.map((process) =>
+      names.includes(process.name) ? { ...process, directives: [...process.directives, ...lines] } : process,
+    ),
+  };
 };
 
 /** The primary is cut off for a while, and a replica is promoted meanwhile. Nobody may evict anything. */
 const full = (version: string): RunReport => {
   const { topology } = resolvedScenario('sentinel/chaos');
   const processes = topology.processes.map((process) => ({
-    ...process, version, directives: process.kind === 'sentinel' ? process.directives : [...process.directives, ['maxmemory', '2500000']],
+    ...process,
+    version,
+    directives: process.kind === 'sentinel' ? process.directives : [...process.directives, ['maxmemory', '2500000']],
   }));
   const groups = [['n1'], ['n2', 'n3', 's1', 's2', 's3']];
-  return run('sentinel/chaos', 1, [], { plan: [{ when: { atMs: 30_000 }, do: 'partition', with: { groups }, forMs: 20_000 }], topology: { ...topology, processes } });
+  return run('sentinel/chaos', 1, [], {
+    plan: [{ when: { atMs: 30_000 }, do: 'partition', with: { groups }, forMs: 20_000 }],
+    topology: { ...topology, processes },
+  });
 };
 
 describe('a primary that may evict nothing', () => {
-  const detail = (report: RunReport, name: string): string | undefined => report.verdicts.find((verdict) => verdict.name === name)?.detail;
+  const detail = (report: RunReport, name: string): string | undefined =>
+    report.verdicts.find((verdict) => verdict.name === name)?.detail;
 
   test('takes no writes, and stays a primary when another one was promoted: Redis before 7.4 refuses MULTI then', () => {
     const report = full('redis-7.0');
     expect(report.failures).toEqual([]);
-    expect(detail(report, 'service-restored')).toContain('the data of n2 take more than maxmemory, and it may evict none of them: it refuses writes');
-    expect(detail(report, 'one-writable-primary')).toContain('the memory of n1 is full: before Redis 7.4 and Valkey 8 it then refuses to become a replica');
+    expect(detail(report, 'service-restored')).toContain(
+      'the data of n2 take more than maxmemory, and it may evict none of them: it refuses writes',
+    );
+    expect(detail(report, 'one-writable-primary')).toContain(
+      'the memory of n1 is full: before Redis 7.4 and Valkey 8 it then refuses to become a replica',
+    );
   });
 
   test('becomes a replica from 7.4 on', () => {

@@ -1,4 +1,7 @@
-/** A run in which nothing happened is no success: each way to test nothing ends with what was not tested, and what to do. */
+/**
+ * A run in which nothing happened is no success: each way to test nothing ends with what was not tested, and what to
+ * do.
+ */
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../engine/index.ts';
 import { kill } from '../../scenarios/authoring/plan.ts';
@@ -6,24 +9,49 @@ import { replicationChaos } from '../../scenarios/catalog/replication/chaos.ts';
 import { sentinelChaos } from '../../scenarios/catalog/sentinel/chaos.ts';
 import { untestedOf } from '../../sim/run/judge.ts';
 import type { OwnParts } from '../../sim/run/own.ts';
-import { type Expectations, type PlanEntry, type ResolvedScenario, type Topology, runScenario, validateScenario } from '../../sim/index.ts';
+import {
+  type Expectations,
+  type PlanEntry,
+  type ResolvedScenario,
+  type Topology,
+  runScenario,
+  validateScenario,
+} from '../../sim/index.ts';
 
 const at = (atMs: number): PlanEntry['when'] => ({ atMs });
 const short = { durationMs: 12_000, settlingMs: 8000 } as const;
 const NOTHING: Expectations = { verdicts: {} };
 
-const replicated: ResolvedScenario = { ...replicationChaos, topology: replicationChaos.topology as Topology, plan: [], ...short, expects: NOTHING };
-const watched: ResolvedScenario = { ...sentinelChaos, topology: sentinelChaos.topology as Topology, plan: [], durationMs: 20_000, settlingMs: 10_000, expects: NOTHING };
+const replicated: ResolvedScenario = {
+  ...replicationChaos,
+  topology: replicationChaos.topology as Topology,
+  plan: [],
+  ...short,
+  expects: NOTHING,
+};
+const watched: ResolvedScenario = {
+  ...sentinelChaos,
+  topology: sentinelChaos.topology as Topology,
+  plan: [],
+  durationMs: 20_000,
+  settlingMs: 10_000,
+  expects: NOTHING,
+};
 
-const untested = (changes: Partial<ResolvedScenario>): readonly string[] => untestedOf(runScenario({ ...replicated, ...changes }, 1));
+const untested = (changes: Partial<ResolvedScenario>): readonly string[] =>
+  untestedOf(runScenario({ ...replicated, ...changes }, 1));
 
-const failuresOf = (scenario: ResolvedScenario, changes: Partial<ResolvedScenario> = {}, own: OwnParts = {}): readonly string[] =>
-  runScenario({ ...scenario, ...changes }, 1, own).failures;
+const failuresOf = (
+  scenario: ResolvedScenario,
+  changes: Partial<ResolvedScenario> = {},
+  own: OwnParts = {},
+): readonly string[] => runScenario({ ...scenario, ...changes }, 1, own).failures;
 
 const led = (scenario: ResolvedScenario, change: (name: string) => string): ResolvedScenario['workload'] => {
   const { clients, probes } = scenario.workload;
-  return JSON.parse(JSON.stringify({ clients, probes }), (key, value: unknown) => (
-    (key === 'server' || key === 'name') && typeof value === 'string' ? change(value) : value)) as ResolvedScenario['workload'];
+  return JSON.parse(JSON.stringify({ clients, probes }), (key, value: unknown) =>
+    (key === 'server' || key === 'name') && typeof value === 'string' ? change(value) : value,
+  ) as ResolvedScenario['workload'];
 };
 
 describe('clients that nobody served', () => {
@@ -33,8 +61,12 @@ describe('clients that nobody served', () => {
   });
 
   test('a server that does not exist: says where the client looked, and what there is', () => {
-    const [first] = failuresOf(replicated, { workload: led(replicated, (name) => name.replace('redis-main', 'redis-mian')) });
-    expect(first).toMatch(/^clients-served: violated \(none of \d+ requests was served: C1 looks for redis-mian:6379, and there are redis-main:6379, /);
+    const [first] = failuresOf(replicated, {
+      workload: led(replicated, (name) => name.replace('redis-main', 'redis-mian')),
+    });
+    expect(first).toMatch(
+      /^clients-served: violated \(none of \d+ requests was served: C1 looks for redis-mian:6379, and there are redis-main:6379, /,
+    );
   });
 
   test('a name that no sentinel watches: says which they do', () => {
@@ -45,8 +77,13 @@ describe('clients that nobody served', () => {
 
   test('a password that the client does not give', () => {
     const { topology } = replicated;
-    const processes = topology.processes.map((process) => ({ ...process, directives: [...process.directives, ['requirepass', 's'], ['masterauth', 's']] }));
-    expect(failuresOf(replicated, { topology: { ...topology, processes } })[0]).toContain('redis-main wants a password (requirepass), and C1 gives none');
+    const processes = topology.processes.map((process) => ({
+      ...process,
+      directives: [...process.directives, ['requirepass', 's'], ['masterauth', 's']],
+    }));
+    expect(failuresOf(replicated, { topology: { ...topology, processes } })[0]).toContain(
+      'redis-main wants a password (requirepass), and C1 gives none',
+    );
   });
 
   test('a fault that comes before anybody was served', () => {
@@ -69,12 +106,25 @@ describe('clients that nobody served', () => {
 
   test('own workloads alone: their keys are read back where the deployment has them', () => {
     const workload = { clients: [], probes: [] };
-    const own: OwnParts = { workloads: [({ recorder }) => ({
-      name: 'mine', zone: 'zone-a', keys: [{ key: bytes('mine'), isSet: false }],
-      program: (): void => {
-        recorder.history.invoke('mine', 'register', bytes('mine'), bytes('mine:0'), recorder.now() as never, 0 as never);
-      },
-    })] };
+    const own: OwnParts = {
+      workloads: [
+        ({ recorder }) => ({
+          name: 'mine',
+          zone: 'zone-a',
+          keys: [{ key: bytes('mine'), isSet: false }],
+          program: (): void => {
+            recorder.history.invoke(
+              'mine',
+              'register',
+              bytes('mine'),
+              bytes('mine:0'),
+              recorder.now() as never,
+              0 as never,
+            );
+          },
+        }),
+      ],
+    };
     const report = runScenario({ ...replicated, workload }, 1, own);
     expect(report.failures[0]).toContain('clients-served: violated (none of 1 request was served');
     expect(report.verdicts.find(({ name }) => name === 'service-restored')).toMatchObject({ verdict: 'holds' });
@@ -83,10 +133,15 @@ describe('clients that nobody served', () => {
 
 test('what was not tested is what a report says first', () => {
   expect(untested({})).toEqual([]);
-  expect(untested({ workload: { clients: [], probes: [] } })[0]).toMatch(/^NOTHING WAS TESTED: no client asked anything/);
-  expect(untested({ plan: [{ when: at(8000), do: 'stop', target: 'redis-main' }] })).toEqual([expect.stringMatching(/^NOT TESTED: service-restored: .* acknowledged writes is unknown/)]);
-  expect(untested({ plan: [{ when: at(5000), do: 'command', target: 'redis-main', with: { argv: ['SETT', 'a'] } }] })).toEqual([
-    expect.stringMatching(/^NOT TESTED: plan entry 'command' came to nothing: /)]);
+  expect(untested({ workload: { clients: [], probes: [] } })[0]).toMatch(
+    /^NOTHING WAS TESTED: no client asked anything/,
+  );
+  expect(untested({ plan: [{ when: at(8000), do: 'stop', target: 'redis-main' }] })).toEqual([
+    expect.stringMatching(/^NOT TESTED: service-restored: .* acknowledged writes is unknown/),
+  ]);
+  expect(
+    untested({ plan: [{ when: at(5000), do: 'command', target: 'redis-main', with: { argv: ['SETT', 'a'] } }] }),
+  ).toEqual([expect.stringMatching(/^NOT TESTED: plan entry 'command' came to nothing: /)]);
   expect(untested({ expects: { verdicts: { convergence: 'violated' } } })).toEqual([]);
 });
 
@@ -95,7 +150,9 @@ describe('a service that is dead at the end', () => {
 
   test('is no success, even where nobody could have helped it: nobody knows what became of the writes', () => {
     const [first] = failuresOf(replicated, dead);
-    expect(first).toMatch(/^service-restored: violated \(.*redis-main was stopped by hand.*what became of the \d+ acknowledged writes is unknown/);
+    expect(first).toMatch(
+      /^service-restored: violated \(.*redis-main was stopped by hand.*what became of the \d+ acknowledged writes is unknown/,
+    );
   });
 
   test('is what a scenario may want to show, or may not care about', () => {
@@ -109,24 +166,39 @@ describe('a plan that came to nothing', () => {
   const wrong: PlanEntry = { when: at(5000), do: 'command', target: 'redis-main', with: { argv: ['SETT', 'a'] } };
 
   test('a command that was answered with an error', () => {
-    expect(failuresOf(replicated, { plan: [wrong] })[0]).toMatch(/^plan entry 'command' came to nothing: redis-main answered: ERR unknown command 'SETT'/);
-    expect(failuresOf(replicated, { plan: [wrong], expects: { verdicts: {}, refused: { min: 1, max: 1 } } })).toEqual([]);
+    expect(failuresOf(replicated, { plan: [wrong] })[0]).toMatch(
+      /^plan entry 'command' came to nothing: redis-main answered: ERR unknown command 'SETT'/,
+    );
+    expect(failuresOf(replicated, { plan: [wrong], expects: { verdicts: {}, refused: { min: 1, max: 1 } } })).toEqual(
+      [],
+    );
     expect(failuresOf(replicated, { plan: [{ ...wrong, mayMiss: true }] })).toEqual([]);
   });
 
   test('a kill that a restart policy undoes before a sentinel misses the primary', () => {
     const { topology } = watched;
-    const restarted = { ...topology, processes: topology.processes.map((process) => ({ ...process, restart: 'always' as const })) };
-    const primary = topology.processes.find(({ kind, directives }) => kind === 'redis' && !directives.some(([name]) => name === 'replicaof'))?.name ?? '';
+    const restarted = {
+      ...topology,
+      processes: topology.processes.map((process) => ({ ...process, restart: 'always' as const })),
+    };
+    const primary =
+      topology.processes.find(
+        ({ kind, directives }) => kind === 'redis' && !directives.some(([name]) => name === 'replicaof'),
+      )?.name ?? '';
     const plan = [kill(at(10_000), primary)];
     expect(failuresOf(watched, { topology: restarted, plan })[0]).toContain(
-      `plan entry 'kill' tested no failover: the restart policy of ${primary} had it back before anybody missed it`);
-    expect(failuresOf(watched, { topology: restarted, plan, expects: { verdicts: {}, failovers: { max: 0 } } })).toEqual([]);
+      `plan entry 'kill' tested no failover: the restart policy of ${primary} had it back before anybody missed it`,
+    );
+    expect(
+      failuresOf(watched, { topology: restarted, plan, expects: { verdicts: {}, failovers: { max: 0 } } }),
+    ).toEqual([]);
   });
 });
 
 test('what is new in expectations is read from JSON, and what is not there is refused', () => {
   const scenario = { ...replicated, expects: { verdicts: { 'service-restored': 'any' }, refused: { max: 1 } } };
   expect(validateScenario(JSON.parse(JSON.stringify(scenario)), 'scenario').expects).toEqual(scenario.expects);
-  expect(() => validateScenario({ ...scenario, expects: { verdicts: { convergence: 'sometimes' } } }, 'scenario')).toThrow('any');
+  expect(() =>
+    validateScenario({ ...scenario, expects: { verdicts: { convergence: 'sometimes' } } }, 'scenario'),
+  ).toThrow('any');
 });

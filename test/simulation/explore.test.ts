@@ -10,31 +10,58 @@ import { shareOf } from '../support/shares.ts';
 import { resolvedScenario } from './resolved.ts';
 import { sentinelScenario } from './sentinelWorld.ts';
 
-const chaosOf = (scenario: ResolvedScenario): ResolvedScenario =>
-  ({ ...scenario, plan: { generate: 'chaos' }, durationMs: 20_000, settlingMs: 10_000, expects: { verdicts: {} } });
+const chaosOf = (scenario: ResolvedScenario): ResolvedScenario => ({
+  ...scenario,
+  plan: { generate: 'chaos' },
+  durationMs: 20_000,
+  settlingMs: 10_000,
+  expects: { verdicts: {} },
+});
 
 /** The first failures of each way of failing, of the first runs. */
-const search = (scenario: ResolvedScenario, bug: string, check: string, runsMax: number): { seed: number; entries: number } | null => {
+const search = (
+  scenario: ResolvedScenario,
+  bug: string,
+  check: string,
+  runsMax: number,
+): { seed: number; entries: number } | null => {
   const setup: CampaignSetup = { scenario, firstSeed: 1, shard: 0, shards: 1, objective: null, mutates: true };
   const campaign = new Campaign(setup);
   const round = campaign.nextRound(runsMax);
-  campaign.absorb(round, round.map((candidate) =>
-    summaryOf(scenario, candidate, runScenario(scenarioOf(scenario, candidate), candidate.seed, { bugs: [bug] }))));
+  campaign.absorb(
+    round,
+    round.map((candidate) =>
+      summaryOf(scenario, candidate, runScenario(scenarioOf(scenario, candidate), candidate.seed, { bugs: [bug] })),
+    ),
+  );
   const group = campaign.state.groups.find((one) => one.check === check);
   const [run] = group?.runs ?? [];
   return run === undefined ? null : { ...candidateOf(run), entries: run.entries };
 };
 
-describe.each(shareOf([
-  { bug: 'offsetNotAdvanced', check: 'history-prefix', scenario: chaosOf(resolvedScenario('replication/chaos')), runs: 3 },
-  { bug: 'electsWithoutMajority', check: 'failover-needs-quorum-and-majority', scenario: chaosOf(sentinelScenario([])), runs: 10 },
-]))('$bug', ({ bug, check, scenario, runs }) => {
+describe.each(
+  shareOf([
+    {
+      bug: 'offsetNotAdvanced',
+      check: 'history-prefix',
+      scenario: chaosOf(resolvedScenario('replication/chaos')),
+      runs: 3,
+    },
+    {
+      bug: 'electsWithoutMajority',
+      check: 'failover-needs-quorum-and-majority',
+      scenario: chaosOf(sentinelScenario([])),
+      runs: 10,
+    },
+  ]),
+)('$bug', ({ bug, check, scenario, runs }) => {
   test('is found by chaos, and shrunk to at most three entries that fail in the same way', () => {
     expect(runs).toBeLessThanOrEqual(ROUND_RUNS);
     const found = search(scenario, bug, check, runs);
     if (found === null) throw new Error(`${bug} was not found in ${runs} runs`);
     const failing = expandedOf(scenario, { seed: found.seed });
-    const run = (smaller: ResolvedScenario, seed: number): ReturnType<typeof runScenario> => runScenario(smaller, seed, { bugs: [bug] });
+    const run = (smaller: ResolvedScenario, seed: number): ReturnType<typeof runScenario> =>
+      runScenario(smaller, seed, { bugs: [bug] });
     const failure = failureClasses(run(failing, found.seed)).find((one) => one.check === check);
     const shrunk = shrink(failing, found.seed, failure ?? null, run);
     expect(shrunk.scenario.plan.length).toBeLessThanOrEqual(3);

@@ -1,23 +1,33 @@
-/** Every rule of `faultline check` on a deployment that it is about: a run shows it, and a run of the mended files shows it no more. */
+/**
+ * Every rule of `faultline check` on a deployment that it is about: a run shows it, and a run of the mended files shows
+ * it no more.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { CellOutcome } from '../../scenarios/check/cellRun.ts';
 import { runCheckCell } from '../../scenarios/check/cellRun.ts';
 import { FINDING_RULES, findingOf, suspectsOf, verified } from '../../scenarios/check/findings/findingRules.ts';
 import { editFiles, placementText } from '../../sim/importers/fix/editFiles.ts';
-import { type DeploymentFile, importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
+import {
+  type DeploymentFile,
+  importDeployment,
+  noOtherFiles,
+} from '../../sim/importers/deployment/importDeployment.ts';
 import { applyPlacement } from '../../sim/importers/deployment/placement.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import { shareOf } from '../support/shares.ts';
 
-const seedFile = (file: string): string => readFileSync(new URL(`../../scenarios/seeds/${file}`, import.meta.url), 'utf8');
+const seedFile = (file: string): string =>
+  readFileSync(new URL(`../../scenarios/seeds/${file}`, import.meta.url), 'utf8');
 const SENTINELS = seedFile('sentinel.compose.yaml');
 const CLUSTER = seedFile('cluster.compose.yaml');
 const HELM = seedFile('kubernetes.values.yaml');
 /** Sentinels find each other within seconds all the same; failovers are quick. */
 const variable = (text: string, name: string, value: string): string => {
   const known = new RegExp(`${name}=.*`);
-  return known.test(text) ? text.replace(known, `${name}=${value}`) : text.replace('REDIS_MASTER_SET=mymain', `REDIS_MASTER_SET=mymain\n      - ${name}=${value}`);
+  return known.test(text)
+    ? text.replace(known, `${name}=${value}`)
+    : text.replace('REDIS_MASTER_SET=mymain', `REDIS_MASTER_SET=mymain\n      - ${name}=${value}`);
 };
 
 interface Fixture {
@@ -28,39 +38,78 @@ interface Fixture {
   readonly isHopeless?: true;
 }
 
-const compose = (text: string, place?: string): Fixture => ({ file: 'compose.yaml', text, ...(place === undefined ? {} : { place }) });
+const compose = (text: string, place?: string): Fixture => ({
+  file: 'compose.yaml',
+  text,
+  ...(place === undefined ? {} : { place }),
+});
 const oneByOne = (names: readonly string[]): string => names.map((name) => `  ${name}: [${name}]\n`).join('');
 const CLUSTER_NODES = [0, 1, 2, 3, 4, 5].map((index) => `redis-node-${index}`);
 
 const FIXTURES: Readonly<Record<string, Fixture>> = {
   'no-sentinels': compose(seedFile('replication.compose.yaml')),
   'too-few-sentinels': compose(SENTINELS.replace(/replicas: 3/, 'replicas: 2')),
-  'sentinels-share-a-machine': compose(SENTINELS, 'machines:\n  m1: [redis-main, redis-sentinel-1, redis-sentinel-2]\n'),
+  'sentinels-share-a-machine': compose(
+    SENTINELS,
+    'machines:\n  m1: [redis-main, redis-sentinel-1, redis-sentinel-2]\n',
+  ),
   'quorum-too-high': compose(variable(SENTINELS, 'REDIS_SENTINEL_QUORUM', '3')),
   'quorum-too-low': compose(variable(SENTINELS, 'REDIS_SENTINEL_QUORUM', '1')),
-  'only-replicas-of-priority-0': compose(SENTINELS.replace('REDIS_MASTER_HOST=redis-main', 'REDIS_MASTER_HOST=redis-main\n      - REDIS_EXTRA_FLAGS=--replica-priority 0')),
+  'only-replicas-of-priority-0': compose(
+    SENTINELS.replace(
+      'REDIS_MASTER_HOST=redis-main',
+      'REDIS_MASTER_HOST=redis-main\n      - REDIS_EXTRA_FLAGS=--replica-priority 0',
+    ),
+  ),
   'down-after-too-short': compose(variable(SENTINELS, 'REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS', '1000')),
   'down-after-too-long': { file: 'values.yaml', text: HELM },
-  'pods-may-share-a-node': { file: 'values.yaml', text: HELM.replace('replicaCount: 3', 'replicaCount: 3\n    podAntiAffinityPreset: ""') },
+  'pods-may-share-a-node': {
+    file: 'values.yaml',
+    text: HELM.replace('replicaCount: 3', 'replicaCount: 3\n    podAntiAffinityPreset: ""'),
+  },
   // This chart writes no budget by itself, and its hook comes too late: the sentinel beside it is gone.
   'disruption-budget-too-wide': { file: 'values.yaml', text: 'replicas: 3\nredis: { masterGroupName: mymaster }\n' },
-  'probe-ends-slow-nodes': { file: 'values.yaml', text: HELM.replace('replicaCount: 3', 'replicaCount: 3\n    livenessProbe: { periodSeconds: 3, timeoutSeconds: 1, failureThreshold: 2 }') },
+  'probe-ends-slow-nodes': {
+    file: 'values.yaml',
+    text: HELM.replace(
+      'replicaCount: 3',
+      'replicaCount: 3\n    livenessProbe: { periodSeconds: 3, timeoutSeconds: 1, failureThreshold: 2 }',
+    ),
+  },
   'forgotten-sentinels': { file: 'values.yaml', text: HELM, isHopeless: true },
   'failover-timeout-too-long': compose(variable(SENTINELS, 'REDIS_SENTINEL_FAILOVER_TIMEOUT', '180000')),
   'memory-limit-kills': compose(SENTINELS.replaceAll('image:', 'mem_limit: 256m\n    image:')),
   'single-node': { ...compose(seedFile('standalone.compose.yaml')), isHopeless: true },
-  'restarts-empty': compose(seedFile('replication.compose.yaml').replaceAll('ALLOW_EMPTY_PASSWORD=yes', 'ALLOW_EMPTY_PASSWORD=yes\n      - REDIS_AOF_ENABLED=no')
-    .replace('hostname: redis-main', 'hostname: redis-main\n    restart: always')),
+  'restarts-empty': compose(
+    seedFile('replication.compose.yaml')
+      .replaceAll('ALLOW_EMPTY_PASSWORD=yes', 'ALLOW_EMPTY_PASSWORD=yes\n      - REDIS_AOF_ENABLED=no')
+      .replace('hostname: redis-main', 'hostname: redis-main\n    restart: always'),
+  ),
   'no-volume': compose(seedFile('replication.compose.yaml')),
   'no-restart-policy': compose(seedFile('replication.compose.yaml')),
   'min-replicas-unset': compose(SENTINELS),
-  'min-replicas-needs-every-replica': compose(SENTINELS.replace('replicas: 2', 'replicas: 1').replaceAll(
-    'ALLOW_EMPTY_PASSWORD=yes', 'ALLOW_EMPTY_PASSWORD=yes\n      - REDIS_EXTRA_FLAGS=--min-replicas-to-write 1')),
+  'min-replicas-needs-every-replica': compose(
+    SENTINELS.replace('replicas: 2', 'replicas: 1').replaceAll(
+      'ALLOW_EMPTY_PASSWORD=yes',
+      'ALLOW_EMPTY_PASSWORD=yes\n      - REDIS_EXTRA_FLAGS=--min-replicas-to-write 1',
+    ),
+  ),
   'empty-password': compose(SENTINELS),
-  'cluster-without-replicas': { ...compose(CLUSTER.replaceAll(/REDIS_CLUSTER_REPLICAS=\d/g, 'REDIS_CLUSTER_REPLICAS=0')), isHopeless: true },
-  'primaries-share-a-machine': compose(CLUSTER, `machines:\n  m1: [${CLUSTER_NODES.slice(0, 2).join(', ')}]\n${oneByOne(CLUSTER_NODES.slice(2))}`),
-  'primaries-in-one-zone': compose(CLUSTER, `machines:\n${oneByOne(CLUSTER_NODES)}zones:\n  zone-a: [${CLUSTER_NODES.slice(0, 3).join(', ')}]\n  zone-b: [${
-    CLUSTER_NODES.slice(3, 5).join(', ')}]\n  zone-c: [${CLUSTER_NODES.slice(5).join(', ')}]\n`),
+  'cluster-without-replicas': {
+    ...compose(CLUSTER.replaceAll(/REDIS_CLUSTER_REPLICAS=\d/g, 'REDIS_CLUSTER_REPLICAS=0')),
+    isHopeless: true,
+  },
+  'primaries-share-a-machine': compose(
+    CLUSTER,
+    `machines:\n  m1: [${CLUSTER_NODES.slice(0, 2).join(', ')}]\n${oneByOne(CLUSTER_NODES.slice(2))}`,
+  ),
+  'primaries-in-one-zone': compose(
+    CLUSTER,
+    `machines:\n${oneByOne(CLUSTER_NODES)}zones:\n  zone-a: [${CLUSTER_NODES.slice(0, 3).join(', ')}]\n  zone-b: [${CLUSTER_NODES.slice(
+      3,
+      5,
+    ).join(', ')}]\n  zone-c: [${CLUSTER_NODES.slice(5).join(', ')}]\n`,
+  ),
 };
 
 /** Redis-cli makes no cluster of fewer than three primaries, and importers read what it makes. */
@@ -73,7 +122,11 @@ const load = (files: readonly DeploymentFile[], place: string | null): Topology 
 
 describe('findings', () => {
   test('every rule has its deployment here', () => {
-    expect(Object.keys(FIXTURES).sort()).toEqual(FINDING_RULES.map(({ id }) => id).filter((id) => !NO_FILE_SAYS_IT.includes(id)).sort());
+    expect(Object.keys(FIXTURES).sort()).toEqual(
+      FINDING_RULES.map(({ id }) => id)
+        .filter((id) => !NO_FILE_SAYS_IT.includes(id))
+        .sort(),
+    );
   });
 
   test.each(shareOf(Object.entries(FIXTURES), 5))('%s', (id, { file, text, place = null, isHopeless }) => {
@@ -88,7 +141,8 @@ describe('findings', () => {
     expect(mend === null).toBe(isHopeless === true);
     if (mend === null) return;
     const mendedFiles = mend.kind === 'place' ? files : editFiles(files, mend);
-    const again = mendedFiles === null ? null : proof(load(mendedFiles, mend.kind === 'place' ? placementText(mend) : place));
+    const again =
+      mendedFiles === null ? null : proof(load(mendedFiles, mend.kind === 'place' ? placementText(mend) : place));
     expect(again).not.toBeNull();
     if (again === null) return;
     const outcomes = run(again.scenario);
@@ -97,8 +151,13 @@ describe('findings', () => {
   });
 
   test('a long failover-timeout is not blamed for an outage that min-replicas-to-write makes', () => {
-    const text = HELM.replace('quorum: 2', 'quorum: 2\n    downAfterMilliseconds: 5000').replace('save ""', 'save ""\n    min-replicas-to-write 1');
-    const suspect = suspectsOf(load([{ file: 'values.yaml', text }], null)).find(({ id }) => id === 'failover-timeout-too-long');
+    const text = HELM.replace('quorum: 2', 'quorum: 2\n    downAfterMilliseconds: 5000').replace(
+      'save ""',
+      'save ""\n    min-replicas-to-write 1',
+    );
+    const suspect = suspectsOf(load([{ file: 'values.yaml', text }], null)).find(
+      ({ id }) => id === 'failover-timeout-too-long',
+    );
     if (suspect === undefined) throw new Error('nothing suspects it');
     const outcome = runCheckCell(suspect.proof.scenario, 1);
     expect(outcome.writeOutageMs).toBeGreaterThan(40_000);

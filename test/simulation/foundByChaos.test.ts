@@ -9,7 +9,11 @@ const SEEDS = [1, 2, 3, 4];
 const reset = (atMs: number, target: string): PlanEntry => ({ when: at(atMs), do: 'reset', target });
 
 test('a replica that stands still while its link is reset has a stream without a hole', () => {
-  const plan = [clog(at(6000), 'redis-main', 'redis-replica-1', 100), pause(at(8000), 'redis-replica-1', 3000), reset(10_000, 'redis-main')];
+  const plan = [
+    clog(at(6000), 'redis-main', 'redis-replica-1', 100),
+    pause(at(8000), 'redis-replica-1', 3000),
+    reset(10_000, 'redis-main'),
+  ];
   const scenario = withPlan('replication/chaos', plan, 14_000, 2000);
   for (const seed of SEEDS) expect(safetyProblems(runScenario(scenario, seed)), `seed ${seed}`).toEqual([]);
 });
@@ -22,15 +26,28 @@ test('a node that slept reads old gossip and new: for a moment it holds two owne
 
 test('a primary whose clock went back an hour holds the cluster to be down for an hour, which is no bug', () => {
   const plan = [clockJump(at(15_000), 'n2', -3_600_000), power(at(20_000), 'n1', 15_000)];
-  const report = runScenario({ ...withPlan('cluster/chaos', plan, 40_000, 5000), expects: { verdicts: { 'stall-is-excusable': 'holds' } } }, 1);
+  const report = runScenario(
+    { ...withPlan('cluster/chaos', plan, 40_000, 5000), expects: { verdicts: { 'stall-is-excusable': 'holds' } } },
+    1,
+  );
   expect(report.failures).toEqual([]);
-  expect(report.verdicts.find(({ name }) => name === 'service-restored')?.detail).toContain('excused: the clock of n2 went back by 3600 s');
+  expect(report.verdicts.find(({ name }) => name === 'service-restored')?.detail).toContain(
+    'excused: the clock of n2 went back by 3600 s',
+  );
 });
 
 test('a replica that still waits for its first snapshot is listed by the primary, and may be promoted', () => {
   const base = withPlan('sentinel/chaos', [power(at(3500), 'n1')], 20_000, 1000);
-  const processes = base.topology.processes.map((process) => (process.kind === 'sentinel' ? process : {
-    ...process, directives: process.directives.map(([word = '', ...rest]) => (word === 'repl-diskless-sync-delay' ? [word, '60'] : [word, ...rest])) }));
+  const processes = base.topology.processes.map((process) =>
+    process.kind === 'sentinel'
+      ? process
+      : {
+          ...process,
+          directives: process.directives.map(([word = '', ...rest]) =>
+            word === 'repl-diskless-sync-delay' ? [word, '60'] : [word, ...rest],
+          ),
+        },
+  );
   const report = runScenario({ ...base, topology: { ...base.topology, processes } }, 1);
   expect(safetyProblems(report)).toEqual([]);
   expect(report.syncs.full).toBe(0);

@@ -1,4 +1,7 @@
-/** Replicas that refuse what their primary writes, for lack of memory: Redis behaves so, and the reports say what comes of it. */
+/**
+ * Replicas that refuse what their primary writes, for lack of memory: Redis behaves so, and the reports say what comes
+ * of it.
+ */
 import { describe, expect, test } from 'vitest';
 import type { VersionName } from '../../engine/index.ts';
 import { sentinelTopology } from '../../scenarios/authoring/topologies.ts';
@@ -8,26 +11,50 @@ import { clientsFor, zonesOf } from '../../sim/client/usualClients.ts';
 
 /** The primary is killed; `full` replicas have so much memory. */
 const run = (full: readonly string[], maxmemory: number, version?: VersionName): RunReport => {
-  const lines = [['maxmemory', String(maxmemory)], ['replica-ignore-maxmemory', 'no']];
+  const lines = [
+    ['maxmemory', String(maxmemory)],
+    ['replica-ignore-maxmemory', 'no'],
+  ];
   const made = sentinelTopology({
-    replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', downAfterMs: 2000, failoverTimeoutMs: 10_000,
-    directives: [['repl-diskless-sync-delay', '0']], directivesOf: Object.fromEntries(full.map((name) => [name, lines])),
+    replicas: 2,
+    sentinels: 3,
+    quorum: 2,
+    placement: 'apart',
+    downAfterMs: 2000,
+    failoverTimeoutMs: 10_000,
+    directives: [['repl-diskless-sync-delay', '0']],
+    directivesOf: Object.fromEntries(full.map((name) => [name, lines])),
   });
-  const topology = { ...made, processes: made.processes.map((process) => ({ ...process, ...(version === undefined ? {} : { version }) })) };
-  return runScenario({
-    name: 'full-replica', teaches: 'What a replica without memory leaves out.', topology, workload: clientsFor(topology, zonesOf(topology)),
-    durationMs: 20_000, settlingMs: 20_000, plan: [{ when: { atMs: 8000 }, do: 'kill', target: 'n1' }], expects: { verdicts: { 'service-restored': 'any' } },
-  }, 1);
+  const topology = {
+    ...made,
+    processes: made.processes.map((process) => ({ ...process, ...(version === undefined ? {} : { version }) })),
+  };
+  return runScenario(
+    {
+      name: 'full-replica',
+      teaches: 'What a replica without memory leaves out.',
+      topology,
+      workload: clientsFor(topology, zonesOf(topology)),
+      durationMs: 20_000,
+      settlingMs: 20_000,
+      plan: [{ when: { atMs: 8000 }, do: 'kill', target: 'n1' }],
+      expects: { verdicts: { 'service-restored': 'any' } },
+    },
+    1,
+  );
 };
 
-const verdict = (report: RunReport, name: string): string | undefined => report.verdicts.find((one) => one.name === name)?.verdict;
+const verdict = (report: RunReport, name: string): string | undefined =>
+  report.verdicts.find((one) => one.name === name)?.verdict;
 
 describe('a replica whose memory is full', () => {
   test('is promoted without what it had no memory for: lost, with the reason, and no bug', () => {
     const report = run(['n2', 'n3'], 1_100_000);
     expect(safetyProblems(report)).toEqual([]);
     expect(report.ledger.lost).toBeGreaterThan(0);
-    expect(new Set(report.ledger.lostWrites.map(({ cause }) => cause))).toEqual(new Set(['left out by a replica whose memory was full, and that serves now']));
+    expect(new Set(report.ledger.lostWrites.map(({ cause }) => cause))).toEqual(
+      new Set(['left out by a replica whose memory was full, and that serves now']),
+    );
     expect(verdict(report, 'convergence')).toBe('holds');
   });
 

@@ -13,7 +13,8 @@ import { safetyProblems } from './resolved.ts';
 
 const SEED = 1;
 
-const mainJob = (text: string): ResolvedScenario => scenarioFor(importDeployment([{ file: 'mine.yaml', text }], noOtherFiles));
+const mainJob = (text: string): ResolvedScenario =>
+  scenarioFor(importDeployment([{ file: 'mine.yaml', text }], noOtherFiles));
 
 const services = (...lines: readonly string[]): string => `services:\n${lines.map((line) => `  ${line}\n`).join('')}`;
 
@@ -31,16 +32,38 @@ const GUARDED = '--requirepass s --masterauth s';
 
 describe('the main job fits', () => {
   test.each<[string, string, readonly string[]]>([
-    ['replicas that want a password', services(`main: { image: redis, command: redis-server ${GUARDED} }`,
-      `replica: { image: redis, command: redis-server ${GUARDED} --replicaof main 6379, scale: 2 }`),
-    ['lossy', 'lossy', 'power', 'promote', 'follow', 'point', 'boot', 'follow']],
+    [
+      'replicas that want a password',
+      services(
+        `main: { image: redis, command: redis-server ${GUARDED} }`,
+        `replica: { image: redis, command: redis-server ${GUARDED} --replicaof main 6379, scale: 2 }`,
+      ),
+      ['lossy', 'lossy', 'power', 'promote', 'follow', 'point', 'boot', 'follow'],
+    ],
     ["the chart's defaults", 'architecture: replication\n', ['power']],
-    ['replicas on the computer of their primary', services('main: { image: redis, network_mode: host, restart: always }',
-      'replica: { image: redis, network_mode: host, command: redis-server --port 6380 --replicaof 127.0.0.1 6379, restart: always }'), ['power']],
-    ['sentinels without a replica', services('main: { image: bitnami/redis, environment: [ALLOW_EMPTY_PASSWORD=yes], restart: always }',
-      'sentinel: { image: bitnami/redis-sentinel, environment: [REDIS_MASTER_HOST=main], scale: 3 }'), ['power']],
-    ['a cluster without replicas', services(...['a', 'b', 'c'].map((name) => `${name}: { image: redis, command: redis-server --cluster-enabled yes }`)),
-      ['power', 'start']],
+    [
+      'replicas on the computer of their primary',
+      services(
+        'main: { image: redis, network_mode: host, restart: always }',
+        'replica: { image: redis, network_mode: host, command: redis-server --port 6380 --replicaof 127.0.0.1 6379, restart: always }',
+      ),
+      ['power'],
+    ],
+    [
+      'sentinels without a replica',
+      services(
+        'main: { image: bitnami/redis, environment: [ALLOW_EMPTY_PASSWORD=yes], restart: always }',
+        'sentinel: { image: bitnami/redis-sentinel, environment: [REDIS_MASTER_HOST=main], scale: 3 }',
+      ),
+      ['power'],
+    ],
+    [
+      'a cluster without replicas',
+      services(
+        ...['a', 'b', 'c'].map((name) => `${name}: { image: redis, command: redis-server --cluster-enabled yes }`),
+      ),
+      ['power', 'start'],
+    ],
   ])('%s', (_what, text, plan) => {
     const scenario = mainJob(text);
     expect(planOf(scenario).map(([kind]) => kind)).toEqual(plan);
@@ -51,12 +74,17 @@ describe('the main job fits', () => {
     const text = readFileSync(new URL('../../scenarios/seeds/standalone.compose.yaml', import.meta.url), 'utf8');
     const outageOf = (report: RunReport): number => Math.round(report.unavailableMs / 1000);
     const scenario = mainJob(text);
-    expect(planOf(scenario)).toEqual([['power', 'redis'], ['start', 'redis']]);
+    expect(planOf(scenario)).toEqual([
+      ['power', 'redis'],
+      ['start', 'redis'],
+    ]);
     expect(validateScenario(JSON.parse(JSON.stringify(scenario)), 'x')).toEqual(scenario);
     const byHand = runScenario(scenario, SEED);
     expect(byHand.failures).toEqual([]);
     expect(outageOf(byHand)).toBe(30);
-    expect([...new Set(byHand.ledger.lostWrites.map(({ cause }) => cause))]).toEqual(['not on the disk of the only server when that started again']);
+    expect([...new Set(byHand.ledger.lostWrites.map(({ cause }) => cause))]).toEqual([
+      'not on the disk of the only server when that started again',
+    ]);
     const restarted = runScenario(mainJob(text.replace('    container_name: redis\n', '    restart: always\n')), SEED);
     expect(restarted.failures).toEqual([]);
     expect(outageOf(restarted)).toBe(20);
@@ -64,28 +92,56 @@ describe('the main job fits', () => {
 
   test('everything that shares the computer of the primary goes down with it', () => {
     const on = (machine: string): string => `labels: { faultline.machine: ${machine} }`;
-    expect(planOf(mainJob(services(`main: { image: redis, ${on('m1')} }`, `beside: { image: redis, command: redis-server --replicaof main 6379, ${on('m1')} }`,
-      `apart: { image: redis, command: redis-server --replicaof main 6379, ${on('m2')} }`))).filter(([kind]) => kind === 'power' || kind === 'boot'))
-      .toEqual([['power', 'the primary'], ['power', 'beside'], ['boot', 'main'], ['boot', 'beside']]);
+    expect(
+      planOf(
+        mainJob(
+          services(
+            `main: { image: redis, ${on('m1')} }`,
+            `beside: { image: redis, command: redis-server --replicaof main 6379, ${on('m1')} }`,
+            `apart: { image: redis, command: redis-server --replicaof main 6379, ${on('m2')} }`,
+          ),
+        ),
+      ).filter(([kind]) => kind === 'power' || kind === 'boot'),
+    ).toEqual([
+      ['power', 'the primary'],
+      ['power', 'beside'],
+      ['boot', 'main'],
+      ['boot', 'beside'],
+    ]);
   });
 
   test('of several services the largest, and the others are named', () => {
-    const { topology } = mainJob(services('cache: { image: redis }', 'queue: { image: redis }', 'standby: { image: redis, command: redis-server --replicaof queue 6379 }'));
+    const { topology } = mainJob(
+      services(
+        'cache: { image: redis }',
+        'queue: { image: redis }',
+        'standby: { image: redis, command: redis-server --replicaof queue 6379 }',
+      ),
+    );
     expect(topology.processes.map(({ name }) => name)).toEqual(['queue', 'standby']);
     expect(topology.machines).toHaveLength(2);
     expect(topology.warnings).toEqual([
-      'mine.yaml: has 2 primaries that know nothing of each other; this run is of queue, standby. Give cache in a file of its own']);
+      'mine.yaml: has 2 primaries that know nothing of each other; this run is of queue, standby. Give cache in a file of its own',
+    ]);
   });
 });
 
 describe('six nodes that never become a cluster: nothing was tested, and the report says why', () => {
-  const six = (flags: (node: number) => string): string => services(...[1, 2, 3, 4, 5, 6].map((node) =>
-    `n${node}: { image: redis, command: redis-server --cluster-enabled yes ${flags(node)} }`));
+  const six = (flags: (node: number) => string): string =>
+    services(
+      ...[1, 2, 3, 4, 5, 6].map(
+        (node) => `n${node}: { image: redis, command: redis-server --cluster-enabled yes ${flags(node)} }`,
+      ),
+    );
   test.each<[string, string, RegExp]>([
     ['they listen on the loopback alone', six(() => '--bind 127.0.0.1'), /n1 listens on 127\.0\.0\.1 alone \(bind\)/],
     ['their passwords differ', six((node) => `--requirepass ${node} --masterauth ${node}`), /the password was refused/],
     ['protected mode', six(() => '--protected-mode yes'), /n1 is in protected mode and has no password/],
-    ['they announce the loopback', six(() => '--cluster-announce-ip 127.0.0.1'), /n1 announces 127\.0\.0\.1 \(cluster-announce-ip\)/],
+    [
+      'they announce the loopback',
+      six(() => '--cluster-announce-ip 127.0.0.1'),
+      /n1 announces 127\.0\.0\.1 \(cluster-announce-ip\)/,
+    ],
   ])('%s', (_what, text, why) => {
     const [first] = untestedOf(runScenario(mainJob(text), SEED));
     expect(first).toMatch(/^NOTHING WAS TESTED: the cluster was never made: /);
@@ -94,8 +150,12 @@ describe('six nodes that never become a cluster: nothing was tested, and the rep
 });
 
 test('sentinels that elect nobody are no success', () => {
-  const scenario = mainJob(services('main: { image: bitnami/redis, environment: [ALLOW_EMPTY_PASSWORD=yes] }',
-    'replica: { image: bitnami/redis, environment: [ALLOW_EMPTY_PASSWORD=yes, REDIS_REPLICATION_MODE=slave, REDIS_MASTER_HOST=main] }',
-    'sentinel: { image: bitnami/redis-sentinel, environment: [REDIS_MASTER_HOST=main, REDIS_SENTINEL_QUORUM=2] }'));
+  const scenario = mainJob(
+    services(
+      'main: { image: bitnami/redis, environment: [ALLOW_EMPTY_PASSWORD=yes] }',
+      'replica: { image: bitnami/redis, environment: [ALLOW_EMPTY_PASSWORD=yes, REDIS_REPLICATION_MODE=slave, REDIS_MASTER_HOST=main] }',
+      'sentinel: { image: bitnami/redis-sentinel, environment: [REDIS_MASTER_HOST=main, REDIS_SENTINEL_QUORUM=2] }',
+    ),
+  );
   expect(runScenario(scenario, SEED).failures).toEqual(['failovers: 0, expected 1 to any']);
 });

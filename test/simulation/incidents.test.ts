@@ -1,6 +1,6 @@
 /**
- * Every incident shows what its report says, or that it is mended: each runs as expected. `.ci/run` does it over more seeds.
- * And where a report speaks of a share or of an order, that is looked for too.
+ * Every incident shows what its report says, or that it is mended: each runs as expected. `.ci/run` does it over more
+ * seeds. And where a report speaks of a share or of an order, that is looked for too.
  */
 import { describe, expect, test } from 'vitest';
 import { SENTINEL_EVENT } from '../../engine/protocol/sentinelNames.ts';
@@ -28,7 +28,12 @@ const run = (name: string): RunReport => {
 
 const outcomes = (report: RunReport): readonly string[] => sentinelFailovers(report).map(({ outcome }) => outcome);
 
-test.each(shareOf(incidents.map(({ scenario }) => scenario.name).filter((name) => !LONG.test(name)), 10))('%s is as its report says', (name) => {
+test.each(
+  shareOf(
+    incidents.map(({ scenario }) => scenario.name).filter((name) => !LONG.test(name)),
+    10,
+  ),
+)('%s is as its report says', (name) => {
   const report = run(name.slice('incidents/'.length));
   expect({ replay: report.replay, problems: problems(report) }).toEqual({ replay: report.replay, problems: [] });
   expect(report.ledger.bugs).toBe(0);
@@ -58,7 +63,9 @@ describe('what the reports say beside that', () => {
   });
 
   test('12570: the second failover takes the one that had been dead', () => {
-    const chosen = sentinelFailovers(run('redis-12570')).filter(({ outcome }) => outcome === 'switched').map((failover) => failover.chosen);
+    const chosen = sentinelFailovers(run('redis-12570'))
+      .filter(({ outcome }) => outcome === 'switched')
+      .map((failover) => failover.chosen);
     expect(chosen).toEqual(['10.0.0.2:6379', '10.0.0.1:6379']);
   });
 

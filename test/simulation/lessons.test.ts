@@ -1,6 +1,7 @@
 /**
- * Every lesson is true: its scenario runs as expected, its anchors are found in the order of its steps, the prediction's answer is
- * what the report proves, and with the one setting changed the same seed gives what the lesson says of B.
+ * Every lesson is true: its scenario runs as expected, its anchors are found in the order of its steps, the
+ * prediction's answer is what the report proves, and with the one setting changed the same seed gives what the lesson
+ * says of B.
  */
 import { describe, expect, test } from 'vitest';
 import { lessons } from '../../scenarios/index.ts';
@@ -17,7 +18,12 @@ test('there are thirteen, with names of their own, and each is listed', () => {
   for (const { name, scenario } of lessons) expect(scenario.name).toBe(`lessons/${name}`);
 });
 
-describe.each(shareOf(lessons.map((lesson) => [lesson.name, lesson] as const), 4))('%s', (_name, lesson) => {
+describe.each(
+  shareOf(
+    lessons.map((lesson) => [lesson.name, lesson] as const),
+    4,
+  ),
+)('%s', (_name, lesson) => {
   const theatre = new Theatre();
   let a: RunView;
   let b: RunView;
@@ -32,8 +38,13 @@ describe.each(shareOf(lessons.map((lesson) => [lesson.name, lesson] as const), 4
   });
 
   test('every step is tied to an event, one after the other', () => {
-    const found = findAnchors(theatre.recording(a.id), lesson.steps.map(({ when }) => when));
-    expect(found.map((anchor, index) => (anchor === null ? lesson.steps[index]?.key : ''))).toEqual(lesson.steps.map(() => ''));
+    const found = findAnchors(
+      theatre.recording(a.id),
+      lesson.steps.map(({ when }) => when),
+    );
+    expect(found.map((anchor, index) => (anchor === null ? lesson.steps[index]?.key : ''))).toEqual(
+      lesson.steps.map(() => ''),
+    );
     const rows = found.map((anchor) => anchor?.row ?? -1);
     expect(rows).toEqual([...rows].sort((left, right) => left - right));
     const lanes = new Set(a.lanes.map(({ name }) => name));
@@ -46,7 +57,8 @@ describe.each(shareOf(lessons.map((lesson) => [lesson.name, lesson] as const), 4
     expect(lesson.steps.at(-1)?.key).not.toBe(after);
     expect(options).toContain(answer);
     expect(proof.length).toBeGreaterThan(0);
-    for (const claim of proof) expect(claimHolds(a, claim), `${claim.figure} is ${figureOf(a, claim.figure)}`).toBe(true);
+    for (const claim of proof)
+      expect(claimHolds(a, claim), `${claim.figure} is ${figureOf(a, claim.figure)}`).toBe(true);
   });
 
   test('A and B differ as told', () => {

@@ -1,7 +1,7 @@
 /**
- * A world that goes on must not grow by what it does, only by what must be remembered. Probes overwrite a fixed set of keys
- * and keep only a few numbers of each write; what the disks hold (append-only files) is subtracted. What is left per write are the
- * streams and digests that checks compare with, and backlogs up to their bound.
+ * A world that goes on must not grow by what it does, only by what must be remembered. Probes overwrite a fixed set of
+ * keys and keep only a few numbers of each write; what the disks hold (append-only files) is subtracted. What is left
+ * per write are the streams and digests that checks compare with, and backlogs up to their bound.
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';

@@ -1,6 +1,7 @@
 /**
- * Persistence over seeds: the scenarios that come with the project, and plans of random kills, power losses and disk faults
- * under each fsync policy. Whatever they lose must be explained, and every node must come back to a place of its own history.
+ * Persistence over seeds: the scenarios that come with the project, and plans of random kills, power losses and disk
+ * faults under each fsync policy. Whatever they lose must be explained, and every node must come back to a place of its
+ * own history.
  */
 import { describe, expect, test } from 'vitest';
 import { at, threeClients } from '../../scenarios/authoring/plan.ts';
@@ -35,13 +36,17 @@ const randomScenario = (policy: 'always' | 'everysec' | 'no', plan: number, lone
   const names = ['redis-main', 'redis-replica-1', 'redis-replica-2'];
   const entries = Array.from({ length: 3 + draw(4) }, (): PlanEntry => {
     const fault = FAULTS[draw(FAULTS.length)] as (typeof FAULTS)[number];
-    return { when: at(3000 + draw(17_000)), target: lone ? 'redis-main' : names[draw(3)] as string, ...fault(draw) };
+    return { when: at(3000 + draw(17_000)), target: lone ? 'redis-main' : (names[draw(3)] as string), ...fault(draw) };
   });
   const directives = [...appendOnly(policy), ['auto-aof-rewrite-min-size', '8kb']];
   return {
-    name: `random plan ${plan} under ${policy}`, teaches: 'nothing in particular',
+    name: `random plan ${plan} under ${policy}`,
+    teaches: 'nothing in particular',
     topology: lone ? loneNode(directives) : primaryWithReplicas(directives),
-    workload: threeClients('redis-main:6379'), plan: entries, durationMs: 22_000, settlingMs: 15_000,
+    workload: threeClients('redis-main:6379'),
+    plan: entries,
+    durationMs: 22_000,
+    settlingMs: 15_000,
     expects: { verdicts: {} },
   };
 };

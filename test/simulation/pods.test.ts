@@ -1,4 +1,6 @@
-/** Pods of charts in what people do to them each week, and under their probes: each outcome is that of the real chart. */
+/**
+ * Pods of charts in what people do to them each week, and under their probes: each outcome is that of the real chart.
+ */
 import { describe, expect, test } from 'vitest';
 import { runCheckCell } from '../../scenarios/check/cellRun.ts';
 import { suspectsOf } from '../../scenarios/check/findings/findingRules.ts';
@@ -16,34 +18,70 @@ interface PodRun {
 }
 
 /** `before`: what happens five seconds earlier. */
-const runPods = (values: string, entry: Omit<PlanEntry, 'when'>, seconds: number, before: readonly Omit<PlanEntry, 'when'>[] = [], seed = 1): PodRun => {
+const runPods = (
+  values: string,
+  entry: Omit<PlanEntry, 'when'>,
+  seconds: number,
+  before: readonly Omit<PlanEntry, 'when'>[] = [],
+  seed = 1,
+): PodRun => {
   const topology = importDeployment([{ file: 'values.yaml', text: values }], noOtherFiles);
   const records: TraceRecord[] = [];
-  const report = runScenario({
-    ...scenarioFor(topology), plan: [{ when: { atMs: STRIKE_MS }, ...entry }, ...before.map((one) => ({ when: { atMs: STRIKE_MS - 5000 }, ...one }))], durationMs: STRIKE_MS + seconds * 1000, settlingMs: 20_000, expects: { verdicts: {} },
-  }, seed, { sink: { record: (record) => void records.push(record) } });
-  return { report, seconds: (kind, node) => records.filter((record) => record.kind === kind && record.node === node && record.at > STRIKE_MS * 1000)
-    .map(({ at }) => Math.round(at / 1_000_000 - STRIKE_MS / 1000)) };
+  const report = runScenario(
+    {
+      ...scenarioFor(topology),
+      plan: [
+        { when: { atMs: STRIKE_MS }, ...entry },
+        ...before.map((one) => ({ when: { atMs: STRIKE_MS - 5000 }, ...one })),
+      ],
+      durationMs: STRIKE_MS + seconds * 1000,
+      settlingMs: 20_000,
+      expects: { verdicts: {} },
+    },
+    seed,
+    { sink: { record: (record) => void records.push(record) } },
+  );
+  return {
+    report,
+    seconds: (kind, node) =>
+      records
+        .filter((record) => record.kind === kind && record.node === node && record.at > STRIKE_MS * 1000)
+        .map(({ at }) => Math.round(at / 1_000_000 - STRIKE_MS / 1000)),
+  };
 };
 
 describe('the chart with sentinels', () => {
   test("a deleted primary's hook hands over: two seconds without writes, nothing lost, and the pod is back at another address", () => {
-    const { report: { strikes, unavailableMs, ledger, nodes, failures }, seconds } = runPods(SENTINELS, { do: 'deletePod', target: 'redis-node-0' }, 40);
+    const {
+      report: { strikes, unavailableMs, ledger, nodes, failures },
+      seconds,
+    } = runPods(SENTINELS, { do: 'deletePod', target: 'redis-node-0' }, 40);
     expect(strikes[0]?.outcome).toBe('1 pod replaced after 22.0 s');
-    expect({ lost: ledger.lost, failures, roles: nodes.map(({ role }) => role).sort() }).toEqual({ lost: 0, failures: [], roles: ['primary', 'replica', 'replica'] });
+    expect({ lost: ledger.lost, failures, roles: nodes.map(({ role }) => role).sort() }).toEqual({
+      lost: 0,
+      failures: [],
+      roles: ['primary', 'replica', 'replica'],
+    });
     expect(unavailableMs).toBeLessThan(3000);
     expect(seconds('start', 'redis-node-0')).toEqual([22]);
   });
 
   test('without the hook it is a minute until somebody notices', () => {
     const hook = 'lifecycleHooks: { preStop: { exec: { command: ["true"] } } }';
-    const { report } = runPods(`${SENTINELS}replica: { ${hook} }\n`.replace('enabled: true }', `enabled: true, ${hook} }`), { do: 'drain', target: 'redis-node-0', with: { startMs: 90_000 } }, 100);
+    const { report } = runPods(
+      `${SENTINELS}replica: { ${hook} }\n`.replace('enabled: true }', `enabled: true, ${hook} }`),
+      { do: 'drain', target: 'redis-node-0', with: { startMs: 90_000 } },
+      100,
+    );
     expect(report.unavailableMs).toBeGreaterThan(55_000);
   });
 
   test('a rolling update goes from the last pod to the first, and waits for each', () => {
     const { report, seconds } = runPods(SENTINELS, { do: 'rollingUpdate', target: 'a replica' }, 120);
-    expect(report.strikes[0]).toMatchObject({ resolved: 'redis-node-0 redis-node-1 redis-node-2', outcome: '3 pods replaced after 98.0 s' });
+    expect(report.strikes[0]).toMatchObject({
+      resolved: 'redis-node-0 redis-node-1 redis-node-2',
+      outcome: '3 pods replaced after 98.0 s',
+    });
     const [last = 0, middle = 0, first = 0] = [2, 1, 0].map((pod) => seconds('up', `machine/redis-node-${pod}`)[0]);
     // A readiness probe succeeds 20 s after the start at the earliest.
     expect([last, middle - last > 20, first - middle > 20]).toEqual([2, true, true]);
@@ -53,7 +91,13 @@ describe('the chart with sentinels', () => {
 
   test('a pod that starts beside a dead one may ask that one, and wait for a minute and a half', () => {
     const dead = { do: 'power', target: 'redis-node-2' };
-    const starts = [1, 3].map((seed) => runPods(SENTINELS, { do: 'deletePod', target: 'redis-node-1' }, 120, [dead], seed).seconds('listening', 'redis-node-1')[0]);
+    const starts = [1, 3].map(
+      (seed) =>
+        runPods(SENTINELS, { do: 'deletePod', target: 'redis-node-1' }, 120, [dead], seed).seconds(
+          'listening',
+          'redis-node-1',
+        )[0],
+    );
     expect(starts).toEqual([97, 2]);
   });
 
@@ -65,24 +109,44 @@ describe('the chart with sentinels', () => {
 });
 
 test('scaled up and back, the sentinels still count those that are gone, and elect nobody', () => {
-  const suspects = (pods: number): readonly string[] => suspectsOf(importDeployment([{ file: 'values.yaml', text: `${SENTINELS}replica: { replicaCount: ${pods} }\n` }], noOtherFiles)).map(({ id }) => id);
+  const suspects = (pods: number): readonly string[] =>
+    suspectsOf(
+      importDeployment(
+        [{ file: 'values.yaml', text: `${SENTINELS}replica: { replicaCount: ${pods} }\n` }],
+        noOtherFiles,
+      ),
+    ).map(({ id }) => id);
   expect([3, 4, 5].filter((pods) => suspects(pods).includes('forgotten-sentinels'))).toEqual([3, 4]);
-  const { suspicion, proof } = suspectsOf(importDeployment([{ file: 'values.yaml', text: SENTINELS }], noOtherFiles)).find(({ id }) => id === 'forgotten-sentinels') ?? expect.fail('not suspected');
+  const { suspicion, proof } =
+    suspectsOf(importDeployment([{ file: 'values.yaml', text: SENTINELS }], noOtherFiles)).find(
+      ({ id }) => id === 'forgotten-sentinels',
+    ) ?? expect.fail('not suspected');
   const outcome = runCheckCell(proof.scenario, 1);
   expect(outcome.strikes).toEqual(['scaled to 5', 'scaled to 3', 'power lost']);
-  expect({ isBad: suspicion.isBad(outcome), shows: String(suspicion.shows(outcome)), problems: outcome.problems })
-    .toEqual({ isBad: true, shows: 'no writes until the failure is repaired', problems: [] });
+  expect({
+    isBad: suspicion.isBad(outcome),
+    shows: String(suspicion.shows(outcome)),
+    problems: outcome.problems,
+  }).toEqual({ isBad: true, shows: 'no writes until the failure is repaired', problems: [] });
 });
 
 test('without sentinels a primary that was killed is back at once, and reached when its readiness probe has succeeded', () => {
-  const { report, seconds } = runPods('architecture: replication\nauth: { enabled: false }\n', { do: 'kill', target: 'redis-master-0' }, 50);
+  const { report, seconds } = runPods(
+    'architecture: replication\nauth: { enabled: false }\n',
+    { do: 'kill', target: 'redis-master-0' },
+    50,
+  );
   expect(seconds('start', 'redis-master-0')[0] ?? 0).toBeLessThan(1);
   expect(report.unavailableMs).toBeGreaterThan(20_000);
   expect(report.unavailableMs).toBeLessThan(30_000);
 });
 
 test('without sentinels replicas are ended and started again while their primary is away', () => {
-  const { seconds } = runPods('architecture: replication\nauth: { enabled: false }\n', { do: 'power', target: 'redis-master-0' }, 50);
+  const { seconds } = runPods(
+    'architecture: replication\nauth: { enabled: false }\n',
+    { do: 'power', target: 'redis-master-0' },
+    50,
+  );
   const [first = 0] = seconds('exit', 'redis-replicas-0');
   expect(first).toBeGreaterThanOrEqual(25);
   expect(first).toBeLessThanOrEqual(36);

@@ -1,4 +1,7 @@
-/** A share of the availability tables: cells of up to four sentinels, two seeds each, and of up to three primaries, against counting. */
+/**
+ * A share of the availability tables: cells of up to four sentinels, two seeds each, and of up to three primaries,
+ * against counting.
+ */
 import { expect, test } from 'vitest';
 import { clusterCells } from '../../scenarios/catalog/quorum/clusterCells.ts';
 import { runClusterCell } from '../../scenarios/catalog/quorum/clusterCellRun.ts';
@@ -9,9 +12,19 @@ import { quorumReport, quorumRow } from '../../scenarios/catalog/quorum/table.ts
 import { shareOf } from '../support/shares.ts';
 
 test.each(shareOf([3, 4]))('every cell of up to %i sentinels is as counting says', (sentinelsMax) => {
-  const rows = quorumCells(sentinelsMax).map((cell) => quorumRow(cell, [1, 2].map((seed) => runCell(cell, seed))));
-  expect(rows.flatMap(({ sentinels, quorum, failed, differs }) => differs.map(({ seed, what }) =>
-    `${sentinels} sentinels, quorum ${quorum}, ${failed} failed, seed ${seed}: ${what}`))).toEqual([]);
+  const rows = quorumCells(sentinelsMax).map((cell) =>
+    quorumRow(
+      cell,
+      [1, 2].map((seed) => runCell(cell, seed)),
+    ),
+  );
+  expect(
+    rows.flatMap(({ sentinels, quorum, failed, differs }) =>
+      differs.map(
+        ({ seed, what }) => `${sentinels} sentinels, quorum ${quorum}, ${failed} failed, seed ${seed}: ${what}`,
+      ),
+    ),
+  ).toEqual([]);
   expect(quorumReport(rows).document.filter(({ verdict }) => verdict === 'right')).toHaveLength(sentinelsMax);
 });
 
@@ -20,8 +33,15 @@ test('a run of a cell is a function of its seed', () => {
   expect(runCell(cell, 7)).toEqual(runCell(cell, 7));
 });
 
-test.each(shareOf([1, 3]))('every cell of a cluster of up to three primaries that loses up to %i is as counting says', (failedMax) => {
-  const rows = clusterCells(3).filter(({ failed }) => failed <= failedMax).map((cell) => clusterRow(cell, [runClusterCell(cell, 1)]));
-  expect(rows.flatMap(({ differs, ...row }) => differs.map(({ what }) => `${JSON.stringify(row)}: ${what}`))).toEqual([]);
-  expect(new Set(rows.map(({ state }) => state))).toEqual(new Set(['all', 'part', 'nothing']));
-});
+test.each(shareOf([1, 3]))(
+  'every cell of a cluster of up to three primaries that loses up to %i is as counting says',
+  (failedMax) => {
+    const rows = clusterCells(3)
+      .filter(({ failed }) => failed <= failedMax)
+      .map((cell) => clusterRow(cell, [runClusterCell(cell, 1)]));
+    expect(rows.flatMap(({ differs, ...row }) => differs.map(({ what }) => `${JSON.stringify(row)}: ${what}`))).toEqual(
+      [],
+    );
+    expect(new Set(rows.map(({ state }) => state))).toEqual(new Set(['all', 'part', 'nothing']));
+  },
+);

@@ -1,6 +1,14 @@
-/** The replication scenarios: each meets its expectations, and what it teaches is seen in the figures of its reports. */
+/**
+ * The replication scenarios: each meets its expectations, and what it teaches is seen in the figures of its reports.
+ */
 import { describe, expect, test } from 'vitest';
-import { type ExpandedScenario, type ResolvedScenario, type RunReport, type TraceRecord, runScenario } from '../../sim/index.ts';
+import {
+  type ExpandedScenario,
+  type ResolvedScenario,
+  type RunReport,
+  type TraceRecord,
+  runScenario,
+} from '../../sim/index.ts';
 import { shareOf } from '../support/shares.ts';
 import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
 import { listedScenario, resolvedScenario, safetyProblems } from './resolved.ts';
@@ -61,12 +69,19 @@ describe('min-replicas', () => {
   });
 
   test('a longer lag loses more', () => {
-    const withLag = (lag: string) => (scenario: ExpandedScenario): ResolvedScenario => ({
-      ...scenario,
-      plan: scenario.plan.map((entry) => (entry.do === 'command'
-        ? { ...entry, with: { argv: ['CONFIG', 'SET', 'min-replicas-to-write', '1', 'min-replicas-max-lag', lag] } } : entry)),
-    });
-    const [short, long] = ['1', '8'].map((lag) => changed('replication/min-replicas', withLag(lag)).map(({ ledger }) => ledger.lost));
+    const withLag =
+      (lag: string) =>
+      (scenario: ExpandedScenario): ResolvedScenario => ({
+        ...scenario,
+        plan: scenario.plan.map((entry) =>
+          entry.do === 'command'
+            ? { ...entry, with: { argv: ['CONFIG', 'SET', 'min-replicas-to-write', '1', 'min-replicas-max-lag', lag] } }
+            : entry,
+        ),
+      });
+    const [short, long] = ['1', '8'].map((lag) =>
+      changed('replication/min-replicas', withLag(lag)).map(({ ledger }) => ledger.lost),
+    );
     for (const lost of short ?? []) expect(lost).toBeLessThanOrEqual(30);
     for (const lost of long ?? []) {
       expect(lost).toBeGreaterThanOrEqual(70);
@@ -76,12 +91,17 @@ describe('min-replicas', () => {
 });
 
 describe('slow-replica', () => {
-  test.each([['dropped', 1, 0], ['resumes', 0, 1]])('%s: one more full synchronisation %i, partial %i', (name, full, partial) => {
+  test.each([
+    ['dropped', 1, 0],
+    ['resumes', 0, 1],
+  ])('%s: one more full synchronisation %i, partial %i', (name, full, partial) => {
     let dropped = 0;
-    const sink = { record: ({ detail }: TraceRecord): void => {
-      const note = detail?.['note'] as { kind?: string; event?: string } | undefined;
-      if (note?.kind === 'replica' && note.event === 'dropped') dropped++;
-    } };
+    const sink = {
+      record: ({ detail }: TraceRecord): void => {
+        const note = detail?.['note'] as { kind?: string; event?: string } | undefined;
+        if (note?.kind === 'replica' && note.event === 'dropped') dropped++;
+      },
+    };
     const report = runScenario(resolvedScenario(`replication/slow-replica-${name}`), 1, { sink });
     expect(outcomeOf(report, 'command')).toEqual(['OK', 'OK']);
     expect(report.syncs).toEqual({ full: 2 + full, partialOk: partial, partialRefused: full });
@@ -90,14 +110,19 @@ describe('slow-replica', () => {
 
   test('with room for its output it is not dropped at all', () => {
     const { plan, ...rest } = listedScenario('replication/slow-replica-dropped');
-    const { syncs } = runScenario({ ...rest, plan: plan.filter((entry) => entry.do === 'pause'), expects: { verdicts: {} } }, 1);
+    const { syncs } = runScenario(
+      { ...rest, plan: plan.filter((entry) => entry.do === 'pause'), expects: { verdicts: {} } },
+      1,
+    );
     expect(syncs).toEqual({ full: 2, partialOk: 0, partialRefused: 0 });
   });
 });
 
 describe('promotions', () => {
   test.each([
-    ['replication/promotion-keeps-partial-sync', 1, 2], ['replication/chained-subtree', 2, 3], ['replication/manual-failover', 2, 2],
+    ['replication/promotion-keeps-partial-sync', 1, 2],
+    ['replication/chained-subtree', 2, 3],
+    ['replication/manual-failover', 2, 2],
   ])('%s: %i partial synchronisations, and only the %i first full ones', (name, partialOk, full) => {
     for (const report of reports(name)) {
       expect(report.syncs).toEqual({ full, partialOk, partialRefused: 0 });
@@ -106,8 +131,11 @@ describe('promotions', () => {
 
   test('promoting the replica that lags costs the other one its place', () => {
     const wrong = (scenario: ExpandedScenario): ResolvedScenario => ({
-      ...scenario, expects: { verdicts: {} },
-      plan: scenario.plan.map((entry) => (entry.do === 'promote' ? { ...entry, target: 'the least advanced replica' } : entry)),
+      ...scenario,
+      expects: { verdicts: {} },
+      plan: scenario.plan.map((entry) =>
+        entry.do === 'promote' ? { ...entry, target: 'the least advanced replica' } : entry,
+      ),
     });
     const runs = changed('replication/promotion-keeps-partial-sync', wrong);
     for (const report of runs) expect(safetyProblems(report)).toEqual([]);
@@ -141,11 +169,18 @@ describe('stale-replica-reads', () => {
 
   test('a reader of the primary is never behind', () => {
     const atPrimary = (scenario: ResolvedScenario): ResolvedScenario => ({
-      ...scenario, expects: { verdicts: { 'fresh-reads': 'holds' } },
+      ...scenario,
+      expects: { verdicts: { 'fresh-reads': 'holds' } },
       workload: {
         ...scenario.workload,
-        clients: scenario.workload.clients.map(({ name, zone, kind, operationsPerSecond, timeoutMs }) => (
-          { name, zone, kind, operationsPerSecond, timeoutMs, server: 'redis-main:6379' })),
+        clients: scenario.workload.clients.map(({ name, zone, kind, operationsPerSecond, timeoutMs }) => ({
+          name,
+          zone,
+          kind,
+          operationsPerSecond,
+          timeoutMs,
+          server: 'redis-main:6379',
+        })),
       },
     });
     for (const report of changed('replication/stale-replica-reads', atPrimary)) {
@@ -158,11 +193,24 @@ describe('stale-replica-reads', () => {
 describe('bounds', () => {
   test('each figure that is out of its bounds is named', () => {
     const scenario = resolvedScenario('replication/wait-and-still-lost');
-    const report = runScenario({
-      ...scenario, expects: { verdicts: { 'fresh-reads': 'holds' }, waitedLost: { max: 1 }, fullSyncs: { max: 1 }, staleMs: { min: 1 } },
-    }, 1);
+    const report = runScenario(
+      {
+        ...scenario,
+        expects: {
+          verdicts: { 'fresh-reads': 'holds' },
+          waitedLost: { max: 1 },
+          fullSyncs: { max: 1 },
+          staleMs: { min: 1 },
+        },
+      },
+      1,
+    );
     expect(report.ok).toBe(false);
     expect(report.failures.map((line) => line.split(':')[0])).toEqual([
-      'fresh-reads', 'lost writes that WAIT had acknowledged', 'full synchronisations', 'stale ms']);
+      'fresh-reads',
+      'lost writes that WAIT had acknowledged',
+      'full synchronisations',
+      'stale ms',
+    ]);
   });
 });

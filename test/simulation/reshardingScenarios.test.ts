@@ -1,4 +1,7 @@
-/** Slots that move under traffic, nodes that come and go, and crashes in the middle: that what the scenarios teach does happen. */
+/**
+ * Slots that move under traffic, nodes that come and go, and crashes in the middle: that what the scenarios teach does
+ * happen.
+ */
 import { describe, expect, test } from 'vitest';
 import { clusterTopology } from '../../scenarios/authoring/topologies.ts';
 import { slotClients } from '../../scenarios/catalog/cluster/deployment.ts';
@@ -8,7 +11,8 @@ import { shareOf } from '../support/shares.ts';
 import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';
 
-const detailOf = (report: RunReport, name: string): string => report.verdicts.find((one) => one.name === name)?.detail ?? 'no such check';
+const detailOf = (report: RunReport, name: string): string =>
+  report.verdicts.find((one) => one.name === name)?.detail ?? 'no such check';
 const outcomesOf = (report: RunReport): readonly string[] => report.strikes.map(({ outcome }) => outcome);
 
 const SEEDS = shareOf([1, 2, 3]);
@@ -16,18 +20,24 @@ const [FIRST = 1] = SEEDS;
 const run = rememberedRuns();
 testEveryScenario(/^cluster\/(?:resharding$|adding-|removing-)/, SEEDS, run);
 /** What becomes of a slot whose source dies is the most that can go wrong. */
-for (const crashes of shareOf([/^cluster\/resharding-crash-source/, /^cluster\/resharding-crash/])) testEveryScenario(crashes, SEEDS, run);
+for (const crashes of shareOf([/^cluster\/resharding-crash-source/, /^cluster\/resharding-crash/]))
+  testEveryScenario(crashes, SEEDS, run);
 
-test.each(['cluster/resharding', 'cluster/adding-a-node', 'cluster/removing-a-node'])('%s moves keys, and none is lost', (name) => {
-  for (const seed of SEEDS) expect(detailOf(run(name, seed), 'no-key-lost-or-doubled')).toMatch(/^(?:17|34) keys moved; 43 keys/);
-});
+test.each(['cluster/resharding', 'cluster/adding-a-node', 'cluster/removing-a-node'])(
+  '%s moves keys, and none is lost',
+  (name) => {
+    for (const seed of SEEDS)
+      expect(detailOf(run(name, seed), 'no-key-lost-or-doubled')).toMatch(/^(?:17|34) keys moved; 43 keys/);
+  },
+);
 
 describe('what the scenarios say happens does happen', () => {
   test('a source that dies between two MIGRATEs: the moved half stays with the target, and each lost write says so', () => {
     const report = run('cluster/resharding-crash-source-keys', FIRST);
     expect(outcomesOf(report).at(-1)).toMatch(/both nodes have the keys/);
     expect(new Set(report.ledger.lostWrites.map(({ cause }) => cause))).toContain(
-      'migrated, then held by the node that imports the slot and does not own it');
+      'migrated, then held by the node that imports the slot and does not own it',
+    );
     expect(report.ledger.lostWrites.every(({ chain }) => chain.length > 0)).toBe(true);
     expect(report.ledger.bugs).toBe(0);
   });
@@ -46,19 +56,33 @@ describe('what the scenarios say happens does happen', () => {
 });
 
 /** Three primaries alone: what is lost with one of them is not to be had again. */
-const alone = clusterTopology({ primaries: 3, replicasEach: 0, nodeTimeoutMs: 2000, directives: [['cluster-require-full-coverage', 'no']] });
+const alone = clusterTopology({
+  primaries: 3,
+  replicasEach: 0,
+  nodeTimeoutMs: 2000,
+  directives: [['cluster-require-full-coverage', 'no']],
+});
 
 test('a target without a replica that dies with the keys: each is lost, explained by the move and the death', () => {
   const scenario: ResolvedScenario = {
-    name: 'gone', teaches: 'gone', topology: alone, workload: slotClients(alone),
+    name: 'gone',
+    teaches: 'gone',
+    topology: alone,
+    workload: slotClients(alone),
     plan: [
-      moveSlots(at(8000), 'n1', 'n2', '1584', { pauseMs: 200, perMigrate: 100 }), kill(afterStep('empty'), 'n2'),
-      { when: at(12_000), do: 'start', target: 'n2' }, fixSlots(at(14_000), 'n3'),
+      moveSlots(at(8000), 'n1', 'n2', '1584', { pauseMs: 200, perMigrate: 100 }),
+      kill(afterStep('empty'), 'n2'),
+      { when: at(12_000), do: 'start', target: 'n2' },
+      fixSlots(at(14_000), 'n3'),
     ],
-    durationMs: 17_000, settlingMs: 8000, expects: { verdicts: {} },
+    durationMs: 17_000,
+    settlingMs: 8000,
+    expects: { verdicts: {} },
   };
   const report = runScenario(scenario, 1);
-  const moved = report.ledger.lostWrites.filter(({ cause }) => cause.startsWith('migrated, then not yet replicated when its primary died'));
+  const moved = report.ledger.lostWrites.filter(({ cause }) =>
+    cause.startsWith('migrated, then not yet replicated when its primary died'),
+  );
   expect(moved.length).toBeGreaterThan(50);
   expect(safetyProblems(report)).toEqual([]);
 });

@@ -1,10 +1,17 @@
 /**
- * The scenarios of Sentinel: each meets its expectations, and what it teaches is seen in its reports, in the figures that its line is
- * about, and in a plan or a deployment apart in one thing alone, where the opposite comes out.
+ * The scenarios of Sentinel: each meets its expectations, and what it teaches is seen in its reports, in the figures
+ * that its line is about, and in a plan or a deployment apart in one thing alone, where the opposite comes out.
  */
 import { describe, expect, test } from 'vitest';
 import { clientsOf, watched } from '../../scenarios/catalog/sentinel/deployment.ts';
-import type { ExpandedScenario, FailoverReport, PlanEntry, ResolvedScenario, RunReport, Topology } from '../../sim/index.ts';
+import type {
+  ExpandedScenario,
+  FailoverReport,
+  PlanEntry,
+  ResolvedScenario,
+  RunReport,
+  Topology,
+} from '../../sim/index.ts';
 import { runScenario } from '../../sim/index.ts';
 import { sentinelFailovers } from '../../sim/report.ts';
 import { shareOf } from '../support/shares.ts';
@@ -19,46 +26,59 @@ const run = rememberedRuns();
 const reports = (name: string): readonly RunReport[] => SEEDS.map((seed) => run(name, seed));
 
 /** Another scenario that comes of it: nothing is expected but safety. */
-const changed = (name: string, change: Change): readonly RunReport[] => SEEDS.map((seed) => {
-  const report = runScenario({ ...change(listedScenario(name)), expects: { verdicts: {} } }, seed);
-  expect({ seed, problems: safetyProblems(report) }).toEqual({ seed, problems: [] });
-  return report;
-});
+const changed = (name: string, change: Change): readonly RunReport[] =>
+  SEEDS.map((seed) => {
+    const report = runScenario({ ...change(listedScenario(name)), expects: { verdicts: {} } }, seed);
+    expect({ seed, problems: safetyProblems(report) }).toEqual({ seed, problems: [] });
+    return report;
+  });
 
-const withPlan = (change: (plan: readonly PlanEntry[]) => readonly PlanEntry[]): Change =>
+const withPlan =
+  (change: (plan: readonly PlanEntry[]) => readonly PlanEntry[]): Change =>
   (scenario) => ({ ...scenario, plan: change(scenario.plan) });
 
-const onTopology = (topology: Topology): Change => (scenario) => ({ ...scenario, topology, workload: clientsOf(topology) });
+const onTopology =
+  (topology: Topology): Change =>
+  (scenario) => ({ ...scenario, topology, workload: clientsOf(topology) });
 
 type Directives = ResolvedScenario['topology']['processes'][number]['directives'];
 
 /** Those processes get `directives` in place of their own of the same names. */
-const withDirectivesOf = (isMeant: (name: string) => boolean, directives: Directives): Change => (scenario) => ({
-  ...scenario,
-  topology: {
-    ...scenario.topology,
-    processes: scenario.topology.processes.map((process) => (isMeant(process.name)
-      ? { ...process, directives: [...process.directives, ...directives] } : process)),
-  },
-});
+const withDirectivesOf =
+  (isMeant: (name: string) => boolean, directives: Directives): Change =>
+  (scenario) => ({
+    ...scenario,
+    topology: {
+      ...scenario.topology,
+      processes: scenario.topology.processes.map((process) =>
+        isMeant(process.name) ? { ...process, directives: [...process.directives, ...directives] } : process,
+      ),
+    },
+  });
 
 /** The data nodes are `n1`, `n2`, … */
-const withDirectives = (...directives: Directives): Change => withDirectivesOf((name) => /^n\d+$/.test(name), directives);
+const withDirectives = (...directives: Directives): Change =>
+  withDirectivesOf((name) => /^n\d+$/.test(name), directives);
 
 const failovers = (report: RunReport): readonly FailoverReport[] => sentinelFailovers(report);
 const switched = (report: RunReport): readonly FailoverReport[] =>
   failovers(report).filter(({ switchedMs }) => switchedMs !== null);
 const roleOf = (report: RunReport, node: string): string | null | undefined =>
   report.nodes.find(({ name }) => name === node)?.role;
-const writeMs = (report: RunReport, zone: string): number => report.zones.find((one) => one.zone === zone)?.writeMs ?? -1;
-const losers = (report: RunReport): readonly string[] => [...new Set(report.ledger.lostWrites.map(({ client }) => client))].sort();
+const writeMs = (report: RunReport, zone: string): number =>
+  report.zones.find((one) => one.zone === zone)?.writeMs ?? -1;
+const losers = (report: RunReport): readonly string[] =>
+  [...new Set(report.ledger.lostWrites.map(({ client }) => client))].sort();
 
 testEveryScenario(/^sentinel\/(?!chaos)/, SEEDS, run);
 
 describe('the primary dies', () => {
   test.each([
-    ['sentinel/primary-killed', 'redis-main'], ['sentinel/primary-power-loss', 'redis-main'], ['sentinel/primary-paused', 'n1'],
-    ['sentinel/primary-isolated', 'redis-main'], ['sentinel/primary-disk-full', 'n1'],
+    ['sentinel/primary-killed', 'redis-main'],
+    ['sentinel/primary-power-loss', 'redis-main'],
+    ['sentinel/primary-paused', 'n1'],
+    ['sentinel/primary-isolated', 'redis-main'],
+    ['sentinel/primary-disk-full', 'n1'],
   ])('%s: %s comes back and is made a replica of one that was not it', (name, primary) => {
     for (const report of reports(name)) {
       expect(roleOf(report, primary)).toBe('replica');
@@ -80,7 +100,9 @@ describe('the primary dies', () => {
   test('isolated: what is lost are writes of the client that went along, accepted beside the new primary', () => {
     for (const report of reports('sentinel/primary-isolated')) {
       expect(losers(report)).toEqual(['C1']);
-      const beside = report.ledger.lostWrites.filter(({ cause }) => cause.startsWith('accepted by a primary that had been replaced'));
+      const beside = report.ledger.lostWrites.filter(({ cause }) =>
+        cause.startsWith('accepted by a primary that had been replaced'),
+      );
       expect(beside.length * 2).toBeGreaterThan(report.ledger.lost);
     }
   });
@@ -112,8 +134,12 @@ describe('minority-primary', () => {
       expect(writeMs(report, 'minority')).toBeGreaterThan(45_000);
     }
     const one = changed('sentinel/minority-primary-min-replicas', withDirectives(['min-replicas-to-write', '1']));
-    for (const [index, { ledger }] of one.entries()) expect(ledger.lost * 10).toBeGreaterThan((unbounded[index] ?? 0) * 9);
-    for (const report of changed('sentinel/minority-primary-min-replicas', withDirectives(['min-replicas-to-write', '3']))) {
+    for (const [index, { ledger }] of one.entries())
+      expect(ledger.lost * 10).toBeGreaterThan((unbounded[index] ?? 0) * 9);
+    for (const report of changed(
+      'sentinel/minority-primary-min-replicas',
+      withDirectives(['min-replicas-to-write', '3']),
+    )) {
       expect(writeMs(report, 'majority')).toBeGreaterThan(45_000);
     }
   });
@@ -134,8 +160,11 @@ describe('who must live', () => {
       expect(failovers(report).length).toBeGreaterThan(0);
       expect(switched(report)).toEqual([]);
     }
-    const twoDead = withPlan((plan) => plan.map((entry) => (entry.target === 'a majority of the sentinels'
-      ? { ...entry, target: 'a minority of the sentinels' } : entry)));
+    const twoDead = withPlan((plan) =>
+      plan.map((entry) =>
+        entry.target === 'a majority of the sentinels' ? { ...entry, target: 'a minority of the sentinels' } : entry,
+      ),
+    );
     for (const report of changed('sentinel/quorum-against-majority', twoDead)) expect(switched(report).length).toBe(1);
   });
 
@@ -149,10 +178,18 @@ describe('who must live', () => {
     }
   });
 
-  test.each([['sentinel/helm-three-pods', 1], ['sentinel/helm-five-pods', 2]])('%s survives %i pods, and not one more', (name, pods) => {
+  test.each([
+    ['sentinel/helm-three-pods', 1],
+    ['sentinel/helm-five-pods', 2],
+  ])('%s survives %i pods, and not one more', (name, pods) => {
     for (const report of reports(name)) expect(switched(report).length).toBe(1);
-    const another = withPlan((plan) => plan.flatMap((entry) => (entry.do === 'power' && entry.target === 'redis-node-0'
-      ? [entry, { ...entry, target: `redis-node-${pods}` }] : [entry])));
+    const another = withPlan((plan) =>
+      plan.flatMap((entry) =>
+        entry.do === 'power' && entry.target === 'redis-node-0'
+          ? [entry, { ...entry, target: `redis-node-${pods}` }]
+          : [entry],
+      ),
+    );
     for (const report of changed(name, another)) expect(switched(report)).toEqual([]);
   });
 });
@@ -186,8 +223,13 @@ describe('who is promoted', () => {
 describe('clients', () => {
   test('SENTINEL FAILOVER: clients that listen to the news lose until its leader has finished, and not much longer', () => {
     const listening: Change = (scenario) => ({
-      ...scenario, workload: { ...scenario.workload, clients: scenario.workload.clients.map((client) => (
-        client.sentinel === undefined ? client : { ...client, sentinel: { ...client.sentinel, listens: true } })) },
+      ...scenario,
+      workload: {
+        ...scenario.workload,
+        clients: scenario.workload.clients.map((client) =>
+          client.sentinel === undefined ? client : { ...client, sentinel: { ...client.sentinel, listens: true } },
+        ),
+      },
     });
     const deaf = reports('sentinel/manual-failover-under-load');
     for (const [index, { ledger }] of changed('sentinel/manual-failover-under-load', listening).entries()) {
@@ -224,8 +266,9 @@ describe('what sentinels do not see, or must not trust', () => {
       expect(switched(report)[0]?.atMs).toBeGreaterThan(50_000);
       expect(report.sentinels?.some(({ isTilted }) => isTilted)).toBe(false);
     }
-    const few = withPlan((plan) => plan.map((entry) => (entry.do === 'clockJump'
-      ? { ...entry, target: 'a minority of the sentinels' } : entry)));
+    const few = withPlan((plan) =>
+      plan.map((entry) => (entry.do === 'clockJump' ? { ...entry, target: 'a minority of the sentinels' } : entry)),
+    );
     for (const report of changed('sentinel/clock-jump', few)) expect(report.unavailableMs).toBeLessThan(9000);
   });
 });

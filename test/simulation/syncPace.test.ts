@@ -1,16 +1,38 @@
-/** How soon a full synchronisation that failed is tried again: at the primary's next cron, as between real servers (`test/interop/replicaLinks.test.ts`). */
+/**
+ * How soon a full synchronisation that failed is tried again: at the primary's next cron, as between real servers
+ * (`test/interop/replicaLinks.test.ts`).
+ */
 import { expect, test } from 'vitest';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { runScenario } from '../../sim/index.ts';
 import { clientsFor, zonesOf } from '../../sim/client/usualClients.ts';
 
-test.each([['n1', 'no'], ['n2', 'no'], ['n2', 'yes']])('%s has no room for the snapshot, repl-diskless-sync %s: ten tries a second', (full, diskless) => {
-  const directives = [['repl-diskless-sync', diskless], ['repl-diskless-sync-delay', '0']];
-  const topology = topologyOf('pace', [{ name: 'n1', directives }, { name: 'n2', follows: 'n1', directives }]);
-  const { syncs } = runScenario({
-    name: 'pace', teaches: 'x', topology, workload: clientsFor(topology, zonesOf(topology)), durationMs: 5000, settlingMs: 1000,
-    plan: [{ when: { atMs: 0 }, do: 'fullDisk', target: full, forMs: 4000 }], expects: { verdicts: {} },
-  }, 1);
+test.each([
+  ['n1', 'no'],
+  ['n2', 'no'],
+  ['n2', 'yes'],
+])('%s has no room for the snapshot, repl-diskless-sync %s: ten tries a second', (full, diskless) => {
+  const directives = [
+    ['repl-diskless-sync', diskless],
+    ['repl-diskless-sync-delay', '0'],
+  ];
+  const topology = topologyOf('pace', [
+    { name: 'n1', directives },
+    { name: 'n2', follows: 'n1', directives },
+  ]);
+  const { syncs } = runScenario(
+    {
+      name: 'pace',
+      teaches: 'x',
+      topology,
+      workload: clientsFor(topology, zonesOf(topology)),
+      durationMs: 5000,
+      settlingMs: 1000,
+      plan: [{ when: { atMs: 0 }, do: 'fullDisk', target: full, forMs: 4000 }],
+      expects: { verdicts: {} },
+    },
+    1,
+  );
   expect(syncs.full).toBeGreaterThan(38);
   expect(syncs.full).toBeLessThan(43);
 });

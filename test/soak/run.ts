@@ -1,7 +1,7 @@
 /**
- * `npm run soak [-- --minutes 10 --every 10]`: our server under load with `appendfsync always`, killed with SIGKILL every so many seconds
- * and started again on its files, which are rewritten meanwhile. After each start every key must stand at a step that was acknowledged, or
- * at one that was under way. Exit status 1 with the keys where one does not.
+ * `npm run soak [-- --minutes 10 --every 10]`: our server under load with `appendfsync always`, killed with SIGKILL
+ * every so many seconds and started again on its files, which are rewritten meanwhile. After each start every key must
+ * stand at a step that was acknowledged, or at one that was under way. Exit status 1 with the keys where one does not.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -17,14 +17,21 @@ const KEYS_EACH = 50;
 /** Requests that one writer has in flight. */
 const WINDOW = 16;
 const DIRECTIVES: readonly string[] = [
-  '--appendonly', 'yes', '--appendfsync', 'always', '--auto-aof-rewrite-min-size', '2mb', '--auto-aof-rewrite-percentage', '50',
+  '--appendonly',
+  'yes',
+  '--appendfsync',
+  'always',
+  '--auto-aof-rewrite-min-size',
+  '2mb',
+  '--auto-aof-rewrite-percentage',
+  '50',
 ];
 const MS_PER_SECOND = 1000;
 const SECONDS_PER_MINUTE = 60;
 
-const { values } = flagsOf({ options: {
-  minutes: { type: 'string', default: '10' }, every: { type: 'string', default: '10' },
-} });
+const { values } = flagsOf({
+  options: { minutes: { type: 'string', default: '10' }, every: { type: 'string', default: '10' } },
+});
 const durationMs = positiveOf('minutes', values.minutes) * SECONDS_PER_MINUTE * MS_PER_SECOND;
 const everyMs = positiveOf('every', values.every) * MS_PER_SECOND;
 
@@ -62,7 +69,12 @@ interface Total {
 }
 
 /** One life of the server: verified, loaded, killed. */
-const live = async (server: ServerProcess, writers: readonly (readonly StepKey[])[], lifeMs: number, total: Total): Promise<void> => {
+const live = async (
+  server: ServerProcess,
+  writers: readonly (readonly StepKey[])[],
+  lifeMs: number,
+  total: Total,
+): Promise<void> => {
   const client = await RawClient.open(server.port);
   for (const key of writers.flat()) {
     const problem = await verify(client, key).catch((failure: unknown) => `${key.name}: ${String(failure)}`);
@@ -85,29 +97,44 @@ const live = async (server: ServerProcess, writers: readonly (readonly StepKey[]
 
 const main = async (): Promise<void> => {
   const directory = mkdtempSync(join(tmpdir(), 'faultline-soak-'));
-  const writers = Array.from({ length: WRITERS }, (_, writer) => Array.from({ length: KEYS_EACH }, (__, index): StepKey => {
-    const kind = KINDS[index % KINDS.length] as typeof KINDS[number];
-    return { name: `${kind}:${writer}:${index}`, kind, acknowledged: 0, sent: 0 };
-  }));
+  const writers = Array.from({ length: WRITERS }, (_, writer) =>
+    Array.from({ length: KEYS_EACH }, (__, index): StepKey => {
+      const kind = KINDS[index % KINDS.length] as (typeof KINDS)[number];
+      return { name: `${kind}:${writer}:${index}`, kind, acknowledged: 0, sent: 0 };
+    }),
+  );
   const total: Total = { kills: 0, acknowledged: 0, rewrites: 0, wrong: [] };
   const until = Date.now() + durationMs;
   const port = await freePort();
   // Each life has a log of its own, so that its words are counted once.
-  const start = (): Promise<ServerProcess> => startServerProcess(
-    'faultline', [...DIRECTIVES, '--logfile', join(directory, 'server.log')], [], [], port, directory);
+  const start = (): Promise<ServerProcess> =>
+    startServerProcess(
+      'faultline',
+      [...DIRECTIVES, '--logfile', join(directory, 'server.log')],
+      [],
+      [],
+      port,
+      directory,
+    );
   while (Date.now() < until && total.wrong.length === 0) {
     rmSync(join(directory, 'server.log'), { force: true });
     await live(await start(), writers, Math.min(everyMs, Math.max(1, until - Date.now())), total);
-    process.stderr.write(`${total.kills} kills, ${total.acknowledged} writes acknowledged, ${total.rewrites} rewrites, ${total.wrong.length} wrong\n`);
+    process.stderr.write(
+      `${total.kills} kills, ${total.acknowledged} writes acknowledged, ${total.rewrites} rewrites, ${total.wrong.length} wrong\n`,
+    );
   }
   // The last kill is looked at too.
   if (total.wrong.length === 0) await live(await start(), writers, 1, total);
   if (total.wrong.length === 0) {
     rmSync(directory, { recursive: true, force: true });
-    process.stdout.write(`soak: ${total.kills} kills, ${total.acknowledged} acknowledged writes, ${total.rewrites} rewrites of the file, none lost\n`);
+    process.stdout.write(
+      `soak: ${total.kills} kills, ${total.acknowledged} acknowledged writes, ${total.rewrites} rewrites of the file, none lost\n`,
+    );
     return;
   }
-  process.stdout.write(`soak: LOST, the files are in ${directory}\n${total.wrong.map((line) => `  ${line}\n`).join('')}`);
+  process.stdout.write(
+    `soak: LOST, the files are in ${directory}\n${total.wrong.map((line) => `  ${line}\n`).join('')}`,
+  );
   process.exitCode = 1;
 };
 

@@ -9,8 +9,14 @@ import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
 
 export const scenario: ResolvedScenario = {
-  name: 'own/app', teaches: 'An application alone.', topology: topologyOf('one server', [{ name: 'redis' }]), workload: { clients: [], probes: [] },
-  plan: [], durationMs: 5000, settlingMs: 1000, expects: { verdicts: {} },
+  name: 'own/app',
+  teaches: 'An application alone.',
+  topology: topologyOf('one server', [{ name: 'redis' }]),
+  workload: { clients: [], probes: [] },
+  plan: [],
+  durationMs: 5000,
+  settlingMs: 1000,
+  expects: { verdicts: {} },
 };
 
 export interface Programs {
@@ -38,4 +44,5 @@ export const programs = (): Programs => {
   };
 };
 
-export const linesOf = ({ apps = [] }: RunReport): readonly string[] => apps.flatMap(({ output }) => output.map(({ text }) => text));
+export const linesOf = ({ apps = [] }: RunReport): readonly string[] =>
+  apps.flatMap(({ output }) => output.map(({ text }) => text));

@@ -8,8 +8,15 @@ const GRAVE: readonly string[] = ['serious', 'critical'];
 
 interface AxeGlobals {
   readonly axe: {
-    run(root: Document, options: object): Promise<{
-      readonly violations: readonly { readonly id: string; readonly impact: string; readonly nodes: readonly { readonly html: string }[] }[];
+    run(
+      root: Document,
+      options: object,
+    ): Promise<{
+      readonly violations: readonly {
+        readonly id: string;
+        readonly impact: string;
+        readonly nodes: readonly { readonly html: string }[];
+      }[];
     }>;
   };
 }
@@ -21,5 +28,13 @@ export const violations = async (page: Page): Promise<readonly string[]> => {
     const globals = globalThis as unknown as AxeGlobals;
     return (await globals.axe.run(document, { resultTypes: ['violations'] })).violations;
   });
-  return found.filter(({ impact }) => GRAVE.includes(impact)).map(({ id, impact, nodes }) => `${impact} ${id}: ${nodes.slice(0, 3).map(({ html }) => html.slice(0, 120)).join(' ')}`);
+  return found
+    .filter(({ impact }) => GRAVE.includes(impact))
+    .map(
+      ({ id, impact, nodes }) =>
+        `${impact} ${id}: ${nodes
+          .slice(0, 3)
+          .map(({ html }) => html.slice(0, 120))
+          .join(' ')}`,
+    );
 };

@@ -15,15 +15,46 @@ export interface Certificates {
 
 export const makeCertificates = (directory: string): Certificates => {
   const path = (name: string): string => join(directory, name);
-  const openssl = (...words: readonly string[]): void => void execFileSync('openssl', words, { stdio: 'pipe', cwd: directory });
+  const openssl = (...words: readonly string[]): void =>
+    void execFileSync('openssl', words, { stdio: 'pipe', cwd: directory });
   const keys = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes'];
   openssl('req', '-x509', ...keys, '-keyout', 'ca.key', '-out', 'ca.crt', '-days', '2', '-subj', '/CN=authority');
   openssl('req', ...keys, '-keyout', 'node.key', '-out', 'node.csr', '-subj', '/CN=node');
-  openssl('x509', '-req', '-in', 'node.csr', '-CA', 'ca.crt', '-CAkey', 'ca.key', '-CAcreateserial', '-out', 'node.crt', '-days', '2');
+  openssl(
+    'x509',
+    '-req',
+    '-in',
+    'node.csr',
+    '-CA',
+    'ca.crt',
+    '-CAkey',
+    'ca.key',
+    '-CAcreateserial',
+    '-out',
+    'node.crt',
+    '-days',
+    '2',
+  );
   openssl('ec', '-in', 'node.key', '-aes256', '-passout', 'pass:secret', '-out', 'locked.key');
-  openssl('req', '-x509', ...keys, '-keyout', 'stranger.key', '-out', 'stranger.crt', '-days', '2', '-subj', '/CN=stranger');
+  openssl(
+    'req',
+    '-x509',
+    ...keys,
+    '-keyout',
+    'stranger.key',
+    '-out',
+    'stranger.crt',
+    '-days',
+    '2',
+    '-subj',
+    '/CN=stranger',
+  );
   return {
-    authority: path('ca.crt'), certificate: path('node.crt'), key: path('node.key'), lockedKey: path('locked.key'),
-    strangerCertificate: path('stranger.crt'), strangerKey: path('stranger.key'),
+    authority: path('ca.crt'),
+    certificate: path('node.crt'),
+    key: path('node.key'),
+    lockedKey: path('locked.key'),
+    strangerCertificate: path('stranger.crt'),
+    strangerKey: path('stranger.key'),
   };
 };

@@ -1,5 +1,6 @@
 /**
- * Nodes of a cluster as processes, for tests: real ones and ours. Their ports leave room for the bus, which stands 10000 above.
+ * Nodes of a cluster as processes, for tests: real ones and ours. Their ports leave room for the bus, which stands
+ * 10000 above.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,7 +16,14 @@ export interface ClusterProcess extends ServerProcess {
 }
 
 const DIRECTIVES: readonly string[] = [
-  '--cluster-enabled', 'yes', '--cluster-node-timeout', '5000', '--repl-diskless-sync-delay', '0', '--hz', '50',
+  '--cluster-enabled',
+  'yes',
+  '--cluster-node-timeout',
+  '5000',
+  '--repl-diskless-sync-delay',
+  '0',
+  '--hz',
+  '50',
 ];
 
 /** A free port whose bus port is free too. */
@@ -28,10 +36,19 @@ export const freeNodePort = async (): Promise<number> => {
 
 /** `ownPlace` is where another node was, or will be: its directory is not removed. */
 export const startNode = async (
-  kind: VersionedKind, directives: readonly string[] = [], ownPlace: { readonly port?: number; readonly directory: string } | null = null,
+  kind: VersionedKind,
+  directives: readonly string[] = [],
+  ownPlace: { readonly port?: number; readonly directory: string } | null = null,
 ): Promise<ClusterProcess> => {
-  const port = ownPlace?.port ?? await freeNodePort();
-  const server = await startServerProcess(kind, [...DIRECTIVES, ...directives], [], [], port, ownPlace?.directory ?? null);
+  const port = ownPlace?.port ?? (await freeNodePort());
+  const server = await startServerProcess(
+    kind,
+    [...DIRECTIVES, ...directives],
+    [],
+    [],
+    port,
+    ownPlace?.directory ?? null,
+  );
   return { ...server, kind, name: server.cli('CLUSTER', 'MYID') };
 };
 
@@ -44,7 +61,9 @@ export const changeKind = async (node: ClusterProcess, directives: readonly stri
 
 /** Starts the nodes, all at once, and stops every one, however `use` ends. */
 export const withNodes = async (
-  kinds: readonly VersionedKind[], use: (nodes: readonly ClusterProcess[]) => Promise<void>, directives: readonly string[] = [],
+  kinds: readonly VersionedKind[],
+  use: (nodes: readonly ClusterProcess[]) => Promise<void>,
+  directives: readonly string[] = [],
 ): Promise<void> => {
   const results = await Promise.allSettled(kinds.map((kind) => startNode(kind, directives)));
   const nodes = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
@@ -59,8 +78,10 @@ export const withNodes = async (
 /** Until each of them serves, and knows of so many nodes. */
 export const untilServing = async (nodes: readonly ClusterProcess[], known: number): Promise<void> => {
   for (const node of nodes) {
-    await eventually(() => node.cli('CLUSTER', 'INFO'),
-      (info) => info.includes('cluster_state:ok') && info.includes(`cluster_known_nodes:${known}\r`));
+    await eventually(
+      () => node.cli('CLUSTER', 'INFO'),
+      (info) => info.includes('cluster_state:ok') && info.includes(`cluster_known_nodes:${known}\r`),
+    );
   }
 };
 
@@ -80,16 +101,31 @@ export const makeCluster = async (nodes: readonly ClusterProcess[]): Promise<voi
 /** Makes a node follow a primary, and waits until it has the primary's data and the primary knows it. */
 export const follow = async (replica: ClusterProcess, primary: ClusterProcess): Promise<void> => {
   replica.cli('CLUSTER', 'MEET', '127.0.0.1', String(primary.port));
-  await eventually(() => replica.cli('CLUSTER', 'REPLICATE', primary.name), (answer) => answer === 'OK');
-  await eventually(() => replica.cli('INFO', 'replication'), (text) => text.includes('master_link_status:up'));
-  await eventually(() => lineOf(primary, replica), (line) => line.includes(` ${primary.name} `));
+  await eventually(
+    () => replica.cli('CLUSTER', 'REPLICATE', primary.name),
+    (answer) => answer === 'OK',
+  );
+  await eventually(
+    () => replica.cli('INFO', 'replication'),
+    (text) => text.includes('master_link_status:up'),
+  );
+  await eventually(
+    () => lineOf(primary, replica),
+    (line) => line.includes(` ${primary.name} `),
+  );
 };
 
 /** What CLUSTER NODES of one node says of another. */
 export const lineOf = (by: ClusterProcess, node: ClusterProcess): string =>
-  by.cli('CLUSTER', 'NODES').split('\n').find((line) => line.startsWith(node.name)) ?? '';
+  by
+    .cli('CLUSTER', 'NODES')
+    .split('\n')
+    .find((line) => line.startsWith(node.name)) ?? '';
 
-/** A directory that outlives the process, for a node that is started again in it; `use` gets it, and it is gone afterwards. */
+/**
+ * A directory that outlives the process, for a node that is started again in it; `use` gets it, and it is gone
+ * afterwards.
+ */
 export const withDirectory = async (use: (directory: string) => Promise<void>): Promise<void> => {
   const directory = mkdtempSync(join(tmpdir(), 'faultline-node-'));
   try {

@@ -2,8 +2,8 @@
  * A conversation of several connections with one server, step by step, and the bytes that each connection was sent. For
  * comparing servers where what one client does reaches others.
  *
- * Each step is processed before the next is sent: a question on a connection of its own, asked behind the step, is answered
- * only in a round of the server's loop that had the step too.
+ * Each step is processed before the next is sent: a question on a connection of its own, asked behind the step, is
+ * answered only in a round of the server's loop that had the step too.
  */
 import { type Socket, connect } from 'node:net';
 import type { Bytes } from '../../engine/core/bytes.ts';
@@ -66,19 +66,20 @@ class Speaker {
 }
 
 /**
- * What each connection was sent, by its name; `<closed>` at the end where the server closed it. `@name` in a word stands for
- * the address of that connection.
+ * What each connection was sent, by its name; `<closed>` at the end where the server closed it. `@name` in a word
+ * stands for the address of that connection.
  */
 export const converse = async (port: number, steps: readonly Step[]): Promise<Record<string, string>> => {
   const speakers = new Map<string, Speaker>();
   const clock = await Speaker.open(port);
-  const spoken = (word: string): string => word.replace(/@(\w+)/, (all, name: string) => {
-    const other = speakers.get(name);
-    return other === undefined ? all : `127.0.0.1:${other.localPort}`;
-  });
+  const spoken = (word: string): string =>
+    word.replace(/@(\w+)/, (all, name: string) => {
+      const other = speakers.get(name);
+      return other === undefined ? all : `127.0.0.1:${other.localPort}`;
+    });
   try {
     for (const [index, [who, ...words]] of steps.entries()) {
-      const speaker = speakers.get(who) ?? await Speaker.open(port);
+      const speaker = speakers.get(who) ?? (await Speaker.open(port));
       speakers.set(who, speaker);
       speaker.say(words.map(spoken));
       clock.say(['PING', `step ${index}`]);

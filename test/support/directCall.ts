@@ -19,7 +19,11 @@ export const familyRows: readonly CommandRow[] = dataCommands.flat();
 
 /** The server's own also saves the empty data set. */
 const flushall: CommandRow = {
-  name: 'flushall', arity: -1, flags: ['write'], keys: NO_KEYS, since: '1.0.0',
+  name: 'flushall',
+  arity: -1,
+  flags: ['write'],
+  keys: NO_KEYS,
+  since: '1.0.0',
   handler: (call, argv) => {
     const removed = flush(call, argv, -1);
     return typeof removed === 'number' ? OK : removed;
@@ -28,11 +32,19 @@ const flushall: CommandRow = {
 
 const ROWS: ReadonlyMap<string, CommandRow> = new Map([...familyRows, flushall].map((row) => [row.name, row]));
 const CONTAINERS: ReadonlySet<string> = new Set(
-  familyRows.filter((row) => row.name.includes('|')).map((row) => row.name.slice(0, row.name.indexOf('|'))));
+  familyRows.filter((row) => row.name.includes('|')).map((row) => row.name.slice(0, row.name.indexOf('|'))),
+);
 
 const deafConnection: Connection = {
-  localAddress: bytes('127.0.0.1'), localPort: 1, remoteAddress: bytes('127.0.0.1'), remotePort: 2,
-  write: () => true, close: () => {}, reset: () => {}, pause: () => {}, resume: () => {},
+  localAddress: bytes('127.0.0.1'),
+  localPort: 1,
+  remoteAddress: bytes('127.0.0.1'),
+  remotePort: 2,
+  write: () => true,
+  close: () => {},
+  reset: () => {},
+  pause: () => {},
+  resume: () => {},
 };
 
 interface Waiting {
@@ -67,13 +79,17 @@ export class DirectCall {
 
   constructor(databaseCount = 16, seed = 'twelve bytes') {
     this.random = new Random(bytes(seed));
-    this.keyspace = new Keyspace(databaseCount, {
-      touched: (database, key, isNew) => {
-        this.touched.push(key);
-        if (isNew || this.hasLostStream(database, key)) this.ready.add(key);
+    this.keyspace = new Keyspace(
+      databaseCount,
+      {
+        touched: (database, key, isNew) => {
+          this.touched.push(key);
+          if (isNew || this.hasLostStream(database, key)) this.ready.add(key);
+        },
+        expired: (_database, key) => this.stream.push([bytes('DEL'), key]),
       },
-      expired: (_database, key) => this.stream.push([bytes('DEL'), key]),
-    }, true);
+      true,
+    );
     this.keyspace.keyEvents = (databaseId, _kind, event, key) => this.events.push(`${databaseId} ${event} ${key}`);
   }
 
@@ -105,14 +121,18 @@ export class DirectCall {
       this.ready = new Set();
       if (this.waiting.length === 0) return;
       for (const key of keys) {
-        for (const waiting of this.waiting.filter(({ blocking }) => blocking.keys.includes(key))) this.retry(waiting, key);
+        for (const waiting of this.waiting.filter(({ blocking }) => blocking.keys.includes(key)))
+          this.retry(waiting, key);
       }
     }
   }
 
   /** Somebody waits for a stream that is none any more. */
   private hasLostStream(database: Database, key: Bytes): boolean {
-    return this.waiting.some(({ blocking }) => blocking.needsStream === true) && !(database.peek(key)?.value instanceof StreamValue);
+    return (
+      this.waiting.some(({ blocking }) => blocking.needsStream === true) &&
+      !(database.peek(key)?.value instanceof StreamValue)
+    );
   }
 
   private retry(waiting: Waiting, key: Bytes): void {
@@ -138,8 +158,13 @@ export class DirectCall {
     let instead: readonly (readonly Bytes[])[] | null = null;
     this.keyspace.nowMs = this.nowMs;
     const call: Call = {
-      keyspace: this.keyspace, client: this.client, db: this.keyspace.database(this.databaseId), nowMs: this.nowMs,
-      random: this.random, denyBlocking: false, fromStream: this.fromStream,
+      keyspace: this.keyspace,
+      client: this.client,
+      db: this.keyspace.database(this.databaseId),
+      nowMs: this.nowMs,
+      random: this.random,
+      denyBlocking: false,
+      fromStream: this.fromStream,
       changed: (count) => {
         changes += count;
       },

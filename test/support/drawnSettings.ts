@@ -1,6 +1,7 @@
 /**
- * A scenario with other settings, drawn from a seed: the directives of data nodes that decide what replicas, files and memory do, those of sentinels, versions,
- * and clients that make these matter. What a checker says of such a run must hold however somebody has configured his servers.
+ * A scenario with other settings, drawn from a seed: the directives of data nodes that decide what replicas, files and
+ * memory do, those of sentinels, versions, and clients that make these matter. What a checker says of such a run must
+ * hold however somebody has configured his servers.
  */
 import type { ClientSpec, ResolvedScenario } from '../../sim/scenario.ts';
 import { VERSION_NAMES, type VersionName } from '../../engine/versions.ts';
@@ -11,23 +12,52 @@ import { Streams } from '../../sim/random/streams.ts';
 type Choice = readonly [directive: string, values: readonly string[]];
 
 const CHOICES: readonly Choice[] = [
-  ['appendonly', ['yes', 'no']], ['appendfsync', ['always', 'everysec', 'no']], ['save', ['', '5 1']],
-  ['repl-diskless-sync', ['yes', 'no']], ['repl-diskless-load', ['disabled', 'on-empty-db', 'swapdb']],
-  ['repl-diskless-sync-delay', ['0', '5']], ['repl-backlog-size', ['16384', '1048576']], ['repl-backlog-ttl', ['1', '3600']],
-  ['repl-timeout', ['3', '10', '60']], ['repl-ping-replica-period', ['1', '10']], ['min-replicas-to-write', ['0', '1']], ['min-replicas-max-lag', ['1', '10']],
-  ['maxmemory', ['0', '2500000']], ['maxmemory-policy', ['noeviction', 'allkeys-lru', 'volatile-ttl', 'allkeys-random']], ['replica-ignore-maxmemory', ['yes', 'no']],
-  ['replica-serve-stale-data', ['yes', 'no']], ['replica-priority', ['100', '10', '0']], ['rdb-del-sync-files', ['yes', 'no']], ['no-appendfsync-on-rewrite', ['yes', 'no']],
-  ['auto-aof-rewrite-min-size', ['16384', '67108864']], ['aof-use-rdb-preamble', ['yes', 'no']],
+  ['appendonly', ['yes', 'no']],
+  ['appendfsync', ['always', 'everysec', 'no']],
+  ['save', ['', '5 1']],
+  ['repl-diskless-sync', ['yes', 'no']],
+  ['repl-diskless-load', ['disabled', 'on-empty-db', 'swapdb']],
+  ['repl-diskless-sync-delay', ['0', '5']],
+  ['repl-backlog-size', ['16384', '1048576']],
+  ['repl-backlog-ttl', ['1', '3600']],
+  ['repl-timeout', ['3', '10', '60']],
+  ['repl-ping-replica-period', ['1', '10']],
+  ['min-replicas-to-write', ['0', '1']],
+  ['min-replicas-max-lag', ['1', '10']],
+  ['maxmemory', ['0', '2500000']],
+  ['maxmemory-policy', ['noeviction', 'allkeys-lru', 'volatile-ttl', 'allkeys-random']],
+  ['replica-ignore-maxmemory', ['yes', 'no']],
+  ['replica-serve-stale-data', ['yes', 'no']],
+  ['replica-priority', ['100', '10', '0']],
+  ['rdb-del-sync-files', ['yes', 'no']],
+  ['no-appendfsync-on-rewrite', ['yes', 'no']],
+  ['auto-aof-rewrite-min-size', ['16384', '67108864']],
+  ['aof-use-rdb-preamble', ['yes', 'no']],
   ['client-output-buffer-limit', ['replica 262144 65536 2', 'replica 268435456 67108864 60']],
-  ['hz', ['1', '10', '100']], ['timeout', ['0', '3']], ['replica-lazy-flush', ['yes', 'no']], ['stop-writes-on-bgsave-error', ['yes', 'no']], ['aof-load-truncated', ['yes', 'no']],
-  ['propagation-error-behavior', ['ignore', 'panic-on-replicas']], ['replica-ignore-disk-write-errors', ['yes', 'no']], ['lazyfree-lazy-eviction', ['yes', 'no']], ['rdbcompression', ['yes', 'no']],
+  ['hz', ['1', '10', '100']],
+  ['timeout', ['0', '3']],
+  ['replica-lazy-flush', ['yes', 'no']],
+  ['stop-writes-on-bgsave-error', ['yes', 'no']],
+  ['aof-load-truncated', ['yes', 'no']],
+  ['propagation-error-behavior', ['ignore', 'panic-on-replicas']],
+  ['replica-ignore-disk-write-errors', ['yes', 'no']],
+  ['lazyfree-lazy-eviction', ['yes', 'no']],
+  ['rdbcompression', ['yes', 'no']],
 ];
 const OF_CLUSTERS: readonly Choice[] = [
-  ['cluster-require-full-coverage', ['yes', 'no']], ['cluster-allow-reads-when-down', ['yes', 'no']], ['cluster-migration-barrier', ['0', '1']],
-  ['cluster-replica-validity-factor', ['0', '10']], ['cluster-allow-replica-migration', ['yes', 'no']], ['cluster-node-timeout', ['1000', '5000', '15000']],
+  ['cluster-require-full-coverage', ['yes', 'no']],
+  ['cluster-allow-reads-when-down', ['yes', 'no']],
+  ['cluster-migration-barrier', ['0', '1']],
+  ['cluster-replica-validity-factor', ['0', '10']],
+  ['cluster-allow-replica-migration', ['yes', 'no']],
+  ['cluster-node-timeout', ['1000', '5000', '15000']],
   ['cluster-replica-no-failover', ['no', 'no', 'yes']],
 ];
-const OF_SENTINELS: readonly Choice[] = [['parallel-syncs', ['1', '3']], ['failover-timeout', ['1000', '10000', '60000']], ['down-after-milliseconds', ['500', '2000', '8000']]];
+const OF_SENTINELS: readonly Choice[] = [
+  ['parallel-syncs', ['1', '3']],
+  ['failover-timeout', ['1000', '10000', '60000']],
+  ['down-after-milliseconds', ['500', '2000', '8000']],
+];
 /** One directive in so many is set. */
 const SET_ONE_IN = 4;
 
@@ -40,40 +70,80 @@ export const withDrawnSettings = (scenario: ResolvedScenario, seed: number): Res
   const isMixed = oneIn(3);
   const versionOfOne = (): VersionName => (isMixed ? pick(VERSION_NAMES) : common);
   const choices = topology.cluster === undefined ? CHOICES : [...CHOICES, ...OF_CLUSTERS];
-  const drawn = choices.flatMap(([directive, values]) => (oneIn(SET_ONE_IN) ? [[directive, ...pick(values).split(' ')]] : []));
+  const drawn = choices.flatMap(([directive, values]) =>
+    oneIn(SET_ONE_IN) ? [[directive, ...pick(values).split(' ')]] : [],
+  );
   const nodes = topology.processes.filter(({ kind }) => kind === 'redis');
   /** In a third of the deployments one node is configured unlike the others. */
   const only = oneIn(3) ? pick(nodes).name : null;
-  const ofSentinels = OF_SENTINELS.flatMap(([option, values]) => (oneIn(2) ? [['sentinel', option, PRIMARY_NAME, pick(values)]] : []));
+  const ofSentinels = OF_SENTINELS.flatMap(([option, values]) =>
+    oneIn(2) ? [['sentinel', option, PRIMARY_NAME, pick(values)]] : [],
+  );
   const processes = topology.processes.map((process) => {
     const version = versionOfOne();
     if (process.kind === 'sentinel') {
-      return { ...process, version, directives: [...process.directives.filter(([, option]) => !ofSentinels.some(([, name]) => name === option)), ...ofSentinels] };
+      return {
+        ...process,
+        version,
+        directives: [
+          ...process.directives.filter(([, option]) => !ofSentinels.some(([, name]) => name === option)),
+          ...ofSentinels,
+        ],
+      };
     }
     if (only !== null && process.name !== only) return { ...process, version };
-    return { ...process, version, directives: [...process.directives.filter(([directive]) => !drawn.some(([name]) => name === directive)), ...drawn] };
+    return {
+      ...process,
+      version,
+      directives: [
+        ...process.directives.filter(([directive]) => !drawn.some(([name]) => name === directive)),
+        ...drawn,
+      ],
+    };
   });
   const library = topology.cluster === undefined && oneIn(3) ? pick(['ioredis', 'node-redis'] as const) : null;
   // Where a primary wants replicas that cannot follow it, nobody is ever served.
   const expects = { ...scenario.expects, verdicts: { ...scenario.expects.verdicts, 'clients-served': 'any' } } as const;
-  return { ...scenario, expects, topology: { ...topology, processes }, workload: { ...workload, clients: clientsOf(workload.clients, library, oneIn, pick) } };
+  return {
+    ...scenario,
+    expects,
+    topology: { ...topology, processes },
+    workload: { ...workload, clients: clientsOf(workload.clients, library, oneIn, pick) },
+  };
 };
 
-/** Larger values, and often clients that fill the memory, whose keys expire, who wait for replicas, or who share a queue. */
+/**
+ * Larger values, and often clients that fill the memory, whose keys expire, who wait for replicas, or who share a
+ * queue.
+ */
 const clientsOf = (
-  clients: readonly ClientSpec[], library: ClientSpec['like'] | null, oneIn: (count: number) => boolean, pick: <Item>(items: readonly Item[]) => Item,
+  clients: readonly ClientSpec[],
+  library: ClientSpec['like'] | null,
+  oneIn: (count: number) => boolean,
+  pick: <Item>(items: readonly Item[]) => Item,
 ): readonly ClientSpec[] => {
   const { valueBytes: _, keys: _keys, ...like } = clients[0] as ClientSpec;
   const also = (name: string, more: Partial<ClientSpec>): ClientSpec => ({ ...like, name, ...more }) as ClientSpec;
   return [
-    ...clients.map((client) => (client.kind === 'setAdd' || client.kind === 'register'
-      ? { ...client, valueBytes: 500, ...(library === null ? {} : { like: library }) } as ClientSpec : client)),
+    ...clients.map((client) =>
+      client.kind === 'setAdd' || client.kind === 'register'
+        ? ({ ...client, valueBytes: 500, ...(library === null ? {} : { like: library }) } as ClientSpec)
+        : client,
+    ),
     ...(oneIn(2) ? [also('big', { kind: 'register', keys: 600, valueBytes: 4000, operationsPerSecond: 40 })] : []),
-    ...(oneIn(3) ? [also('brief', { kind: 'register', keys: 10, valueBytes: 100, operationsPerSecond: 40, ttlMs: 3000 })] : []),
+    ...(oneIn(3)
+      ? [also('brief', { kind: 'register', keys: 10, valueBytes: 100, operationsPerSecond: 40, ttlMs: 3000 })]
+      : []),
     ...(oneIn(3) ? [also('careful', { kind: 'setAdd', valueBytes: 500, wait: { replicas: 1, timeoutMs: 500 } })] : []),
-    ...(oneIn(3) ? [
-      also('producer', { kind: 'queue', queue: { side: 'producer' }, operationsPerSecond: 20 }),
-      also('consumer', { kind: 'queue', queue: { side: 'consumer', takesBy: pick(['LPOP', 'BLPOP', 'LMOVE']) }, operationsPerSecond: 20 }),
-    ] : []),
+    ...(oneIn(3)
+      ? [
+          also('producer', { kind: 'queue', queue: { side: 'producer' }, operationsPerSecond: 20 }),
+          also('consumer', {
+            kind: 'queue',
+            queue: { side: 'consumer', takesBy: pick(['LPOP', 'BLPOP', 'LMOVE']) },
+            operationsPerSecond: 20,
+          }),
+        ]
+      : []),
   ];
 };

@@ -2,7 +2,12 @@
 import { type Bytes, EMPTY, bytes } from '../../engine/core/bytes.ts';
 import { Random } from '../../engine/core/random.ts';
 import { ClusterNode } from '../../engine/cluster/clusterNode.ts';
-import { type ClusterBugs, type ClusterServices, ClusterState, NO_CLUSTER_BUGS } from '../../engine/cluster/clusterState.ts';
+import {
+  type ClusterBugs,
+  type ClusterServices,
+  ClusterState,
+  NO_CLUSTER_BUGS,
+} from '../../engine/cluster/clusterState.ts';
 import { keySlot } from '../../engine/cluster/slots.ts';
 import { Keyspace } from '../../engine/keyspace/keyspace.ts';
 import { FakeHost } from './fakeHost.ts';
@@ -14,8 +19,14 @@ export class FakeClusterServices implements ClusterServices {
   readonly bugs: ClusterBugs = NO_CLUSTER_BUGS;
   readonly keyspace: Keyspace = new Keyspace(1, { touched: () => {}, expired: () => {} }, false, keySlot);
   readonly values: Map<string, string | number | boolean> = new Map<string, string | number | boolean>([
-    ['cluster-allow-replica-migration', true], ['cluster-require-full-coverage', true], ['cluster-node-timeout', 2000],
-    ['cluster-announce-port', 0], ['cluster-announce-bus-port', 0], ['cluster-link-sendbuf-limit', 0], ['cluster-port', 0], ['port', 7000],
+    ['cluster-allow-replica-migration', true],
+    ['cluster-require-full-coverage', true],
+    ['cluster-node-timeout', 2000],
+    ['cluster-announce-port', 0],
+    ['cluster-announce-bus-port', 0],
+    ['cluster-link-sendbuf-limit', 0],
+    ['cluster-port', 0],
+    ['port', 7000],
   ]);
   /** In order: `follow 10.0.0.2:7000`, `promote`, `pause`, `resume`, `lost 5`. */
   readonly asked: string[] = [];
@@ -74,9 +85,14 @@ export class FakeClusterServices implements ClusterServices {
 }
 
 /** A state with further nodes, named by 40 times their letter, at 10.0.0.1, 10.0.0.2, … */
-export const fakeCluster = (...letters: readonly string[]): { readonly state: ClusterState; readonly services: FakeClusterServices } => fakeClusterOf('redis-7.0', ...letters);
+export const fakeCluster = (
+  ...letters: readonly string[]
+): { readonly state: ClusterState; readonly services: FakeClusterServices } => fakeClusterOf('redis-7.0', ...letters);
 
-export const fakeClusterOf = (version: VersionName, ...letters: readonly string[]): { readonly state: ClusterState; readonly services: FakeClusterServices } => {
+export const fakeClusterOf = (
+  version: VersionName,
+  ...letters: readonly string[]
+): { readonly state: ClusterState; readonly services: FakeClusterServices } => {
   const services = new FakeClusterServices();
   services.settings = { ...services.settings, version: versionOf(version) };
   const state = new ClusterState(services, nameOf('m'));

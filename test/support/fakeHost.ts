@@ -1,12 +1,19 @@
 /**
- * A Host for one program under test: a clock that the test moves, a network of scripted answerers, scripts that end when the
- * test says so; what was logged and noted is kept. Files and children are not there: who asks for them fails.
+ * A Host for one program under test: a clock that the test moves, a network of scripted answerers, scripts that end
+ * when the test says so; what was logged and noted is kept. Files and children are not there: who asks for them fails.
  */
 import { type Bytes, bytes } from '../../engine/core/bytes.ts';
 import type { Note } from '../../engine/core/notes.ts';
 import { type CauseId, NO_CAUSE, type Ms, micros, unixMs } from '../../engine/core/units.ts';
 import type {
-  Connection, ConnectionHandlers, Host, LogLevel, NetError, RunningScript, ScriptResult, Timer,
+  Connection,
+  ConnectionHandlers,
+  Host,
+  LogLevel,
+  NetError,
+  RunningScript,
+  ScriptResult,
+  Timer,
 } from '../../engine/host.ts';
 import { encodeReply } from '../../engine/protocol/encode.ts';
 import type { Reply } from '../../engine/protocol/reply.ts';
@@ -140,7 +147,8 @@ export class FakeHost implements Host {
   /** All that is due now. */
   settle(): void {
     for (;;) {
-      const due = this.waiting.filter((one) => one.dueMs <= this.nowMs)
+      const due = this.waiting
+        .filter((one) => one.dueMs <= this.nowMs)
         .sort((left, right) => left.dueMs - right.dueMs || left.ordinal - right.ordinal)[0];
       if (due === undefined) return;
       this.waiting = this.waiting.filter((one) => one !== due);
@@ -166,7 +174,11 @@ export class FakeHost implements Host {
   }
 
   connect(
-    address: Bytes, port: number, _options: unknown, handlers: ConnectionHandlers, opened: (result: Connection | NetError) => void,
+    address: Bytes,
+    port: number,
+    _options: unknown,
+    handlers: ConnectionHandlers,
+    opened: (result: Connection | NetError) => void,
   ): { cancel(): void } {
     const attempt = this.later(0, () => {
       const answer = this.answerers.get(`${address}:${port}`);
@@ -191,7 +203,12 @@ export class FakeHost implements Host {
       if (this.scriptPid === null) return null;
       const started: StartedScript = { path, args, end: done, isKilled: false };
       this.scriptsStarted.push(started);
-      return { pid: this.scriptPid++, kill: () => { started.isKilled = true; } };
+      return {
+        pid: this.scriptPid++,
+        kill: () => {
+          started.isKilled = true;
+        },
+      };
     },
   };
 

@@ -18,7 +18,9 @@ export const flagsOf = <Config extends ParseArgsConfig>(config: Config): ReturnT
 /** A whole number from 1. */
 export const countOf = (name: string, text: string): number => {
   const value = Number(text);
-  return Number.isSafeInteger(value) && value >= 1 ? value : refuse(`--${name}: '${text}' is not a whole number from 1`);
+  return Number.isSafeInteger(value) && value >= 1
+    ? value
+    : refuse(`--${name}: '${text}' is not a whole number from 1`);
 };
 
 /** A number above 0. */

@@ -11,8 +11,20 @@ export interface FuzzedServer extends ServerProcess {
 /** Far above what the data, the buffers and the engine need together under these limits. */
 const MEMORY_MB_MAX = 1500;
 const LIMITS: readonly string[] = [
-  '--maxmemory', '100mb', '--maxmemory-policy', 'allkeys-random', '--client-query-buffer-limit', '16mb', '--proto-max-bulk-len', '16mb',
-  '--client-output-buffer-limit', 'normal 32mb 0 0', '--timeout', '5', '--busy-reply-threshold', '200',
+  '--maxmemory',
+  '100mb',
+  '--maxmemory-policy',
+  'allkeys-random',
+  '--client-query-buffer-limit',
+  '16mb',
+  '--proto-max-bulk-len',
+  '16mb',
+  '--client-output-buffer-limit',
+  'normal 32mb 0 0',
+  '--timeout',
+  '5',
+  '--busy-reply-threshold',
+  '200',
 ];
 
 export const startFuzzedServer = async (): Promise<FuzzedServer> => {

@@ -5,17 +5,26 @@ import type { VersionedKind } from './versionPrograms.ts';
 type OfKey = (server: ServerProcess, key: string) => void;
 
 /**
- * Starts `reader` on the files that `writer` leaves, and checks two keys there: one that was in the last rewrite, and one that came after it. `appendonly no`: both are
- * in the snapshot.
+ * Starts `reader` on the files that `writer` leaves, and checks two keys there: one that was in the last rewrite, and
+ * one that came after it. `appendonly no`: both are in the snapshot.
  */
-export const handOverFiles = async (writer: VersionedKind, reader: VersionedKind, appendonly: 'no' | 'yes', fill: OfKey, check: OfKey): Promise<void> => {
+export const handOverFiles = async (
+  writer: VersionedKind,
+  reader: VersionedKind,
+  appendonly: 'no' | 'yes',
+  fill: OfKey,
+  check: OfKey,
+): Promise<void> => {
   await withDirectory(async (directory) => {
     const options = ['--appendonly', appendonly, '--aof-use-rdb-preamble', 'no', '--save', '3600', '1'];
     const first = await startServerProcess(writer, options, [], [], null, directory);
     fill(first, 'rewritten');
     if (appendonly === 'yes') {
       first.cli('BGREWRITEAOF');
-      await eventually(() => first.cli('INFO', 'persistence'), (text) => /aof_rewrite_in_progress:0\r?\naof_rewrite_scheduled:0/.test(text));
+      await eventually(
+        () => first.cli('INFO', 'persistence'),
+        (text) => /aof_rewrite_in_progress:0\r?\naof_rewrite_scheduled:0/.test(text),
+      );
     }
     fill(first, 'appended');
     await first.stop('SIGTERM');

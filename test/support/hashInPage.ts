@@ -36,12 +36,16 @@ export const useHashPage = (): HashPage => {
     server.close();
   });
   return {
-    page: () => page, errors,
+    page: () => page,
+    errors,
     hashes: async (scenario, seed) => {
-      const asked = page.evaluate(async ({ name, number }) => {
-        const { faultline } = globalThis as unknown as PageGlobals;
-        return (await faultline.run(name, number)).traceHash;
-      }, { name: scenario, number: seed });
+      const asked = page.evaluate(
+        async ({ name, number }) => {
+          const { faultline } = globalThis as unknown as PageGlobals;
+          return (await faultline.run(name, number)).traceHash;
+        },
+        { name: scenario, number: seed },
+      );
       const onNode = hashOnNode(scenario, seed);
       return { inPage: await asked, onNode };
     },

@@ -1,6 +1,6 @@
 /**
- * An empty project outside the checkout that has the package installed, as a link to this one: commands are typed into a shell there as
- * they are printed.
+ * An empty project outside the checkout that has the package installed, as a link to this one: commands are typed into
+ * a shell there as they are printed.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -30,12 +30,17 @@ export const outsideProject = (): OutsideProject => {
   symlinkSync(ROOT, join(modules, 'faultline'), 'dir');
   symlinkSync(COMMAND, join(modules, '.bin', 'faultline'));
   symlinkSync(join(ROOT, 'node_modules', 'vitest'), join(modules, 'vitest'), 'dir');
-  writeFileSync(join(directory, 'package.json'), JSON.stringify({ name: 'somebody-else', private: true, type: 'module' }));
+  writeFileSync(
+    join(directory, 'package.json'),
+    JSON.stringify({ name: 'somebody-else', private: true, type: 'module' }),
+  );
   return {
     directory,
     type: (line) => {
       const { status, stdout, stderr } = spawnSync('sh', ['-c', line], {
-        cwd: directory, encoding: 'utf8', env: { ...process.env, NO_COLOR: '1', npm_config_offline: 'true', npm_config_update_notifier: 'false' },
+        cwd: directory,
+        encoding: 'utf8',
+        env: { ...process.env, NO_COLOR: '1', npm_config_offline: 'true', npm_config_update_notifier: 'false' },
       });
       return { status, out: stdout, errors: stderr };
     },

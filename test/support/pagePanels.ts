@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 
 export const openPanel = async (page: Page, name: string): Promise<void> => {
   const tab = page.locator(`#tab-${name}`);
-  if (await tab.getAttribute('aria-selected') === 'true') return;
+  if ((await tab.getAttribute('aria-selected')) === 'true') return;
   if (await tab.isVisible()) await tab.click();
   else await choose(page, name);
 };
@@ -16,5 +16,5 @@ export const choose = async (page: Page, name: string): Promise<void> => {
 
 /** Every lane with its marks, in the place of the bands. */
 export const showEveryLane = async (page: Page): Promise<void> => {
-  if (await page.getAttribute('#every', 'aria-pressed') !== 'true') await page.click('#every');
+  if ((await page.getAttribute('#every', 'aria-pressed')) !== 'true') await page.click('#every');
 };

@@ -8,7 +8,9 @@ import { fileURLToPath } from 'node:url';
 const PAGE_ROOT = fileURLToPath(new URL('../../dist/page', import.meta.url));
 
 const TYPES: Readonly<Record<string, string>> = {
-  '.html': 'text/html; charset=utf-8', '.js': 'text/javascript', '.css': 'text/css',
+  '.html': 'text/html; charset=utf-8',
+  '.js': 'text/javascript',
+  '.css': 'text/css',
 };
 
 export interface PageServer {
@@ -18,7 +20,8 @@ export interface PageServer {
 
 /** `more` is asked first; true: it has answered. `change` may put something into the page itself. */
 export const servePage = async (
-  more: (request: IncomingMessage, response: ServerResponse) => boolean = () => false, change: (html: string) => string = (html) => html,
+  more: (request: IncomingMessage, response: ServerResponse) => boolean = () => false,
+  change: (html: string) => string = (html) => html,
 ): Promise<PageServer> => {
   const server: Server = createServer((request, response) => {
     if (more(request, response)) return;
@@ -29,7 +32,8 @@ export const servePage = async (
       return;
     }
     const body = readFileSync(file);
-    response.writeHead(200, { 'content-type': TYPES[extname(file)] ?? 'application/octet-stream' })
+    response
+      .writeHead(200, { 'content-type': TYPES[extname(file)] ?? 'application/octet-stream' })
       .end(path === '/' ? change(body.toString('utf8')) : body);
   });
   await new Promise<void>((resolve) => {

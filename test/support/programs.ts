@@ -1,6 +1,6 @@
 /**
- * The programs as users start them, for tests that run them in processes of their own: from what is built here (`builtParts.ts` sees to it),
- * or from an installed package (`test/installed/install.ts`).
+ * The programs as users start them, for tests that run them in processes of their own: from what is built here
+ * (`builtParts.ts` sees to it), or from an installed package (`test/installed/install.ts`).
  */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';

@@ -6,12 +6,13 @@ import type { Reply } from '../../engine/protocol/reply.ts';
 import { ReplyDecoder } from '../../engine/protocol/replyDecoder.ts';
 import { RequestDecoder } from '../../engine/protocol/requestDecoder.ts';
 
-const open = (port: number): Promise<Socket> => new Promise((resolve, reject) => {
-  const socket = connect(port, '127.0.0.1', () => resolve(socket));
-  socket.once('error', reject);
-  socket.setNoDelay(true);
-  socket.setEncoding('latin1');
-});
+const open = (port: number): Promise<Socket> =>
+  new Promise((resolve, reject) => {
+    const socket = connect(port, '127.0.0.1', () => resolve(socket));
+    socket.once('error', reject);
+    socket.setNoDelay(true);
+    socket.setEncoding('latin1');
+  });
 
 /** A client connection: commands go out at once, replies come back in order. */
 export class RawClient {
@@ -45,7 +46,10 @@ export class RawClient {
   }
 }
 
-/** What subscribers hear of keys: the server is to have `notify-keyspace-events` with E and the classes that are asked about. */
+/**
+ * What subscribers hear of keys: the server is to have `notify-keyspace-events` with E and the classes that are asked
+ * about.
+ */
 export class RawEvents {
   private readonly socket: Socket;
   private readonly decoder = new ReplyDecoder();

@@ -7,13 +7,28 @@ import { type RdbContents, readRdb } from '../../engine/persistence/rdbReader.ts
 import { writeRdb } from '../../engine/persistence/rdbWriter.ts';
 import { OWN_VERSION } from '../../engine/versions.ts';
 
-export const saveRdb = (keyspace: Keyspace, compression = true): Bytes => join([...writeRdb(keyspace.openSnapshot(), {
-  signature: 'REDIS0010', redisVersion: '7.0.15', createdUnixSeconds: 1_700_000_000, usedMemory: 1048576, isAofBase: false, parts: WHOLE, replication: null,
-  checksum: true, chunkForEachKey: false, notePosition: null, compression, listMaxListpackSize: keyspace.limits.listMaxListpackSize,
-})]);
+export const saveRdb = (keyspace: Keyspace, compression = true): Bytes =>
+  join([
+    ...writeRdb(keyspace.openSnapshot(), {
+      signature: 'REDIS0010',
+      redisVersion: '7.0.15',
+      createdUnixSeconds: 1_700_000_000,
+      usedMemory: 1048576,
+      isAofBase: false,
+      parts: WHOLE,
+      replication: null,
+      checksum: true,
+      chunkForEachKey: false,
+      notePosition: null,
+      compression,
+      listMaxListpackSize: keyspace.limits.listMaxListpackSize,
+    }),
+  ]);
 
-const sourceOf = (file: Bytes): RdbSource =>
-  ({ size: file.length, read: (from, length) => bytes(file.slice(from, from + length)) });
+const sourceOf = (file: Bytes): RdbSource => ({
+  size: file.length,
+  read: (from, length) => bytes(file.slice(from, from + length)),
+});
 
 /** Reads it all. Throws `RdbError`. */
 export const loadRdb = (file: Bytes, keyspace: Keyspace, checksum = true): RdbContents => {

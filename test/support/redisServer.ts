@@ -32,25 +32,42 @@ export type { ServerKind };
 export const hasRedis: boolean = !missingTools.includes('redis-server');
 
 /**
- * Starts a server with these directives (`--name value …`) and waits until it answers. `nodeOptions` go to the process of
- * ours (a profiler, say); `files` is a configuration file or none; `fixedPort` and `ownDirectory` are for one that takes
- * another's place: that directory stays when the process is gone.
+ * Starts a server with these directives (`--name value …`) and waits until it answers. `nodeOptions` go to the process
+ * of ours (a profiler, say); `files` is a configuration file or none; `fixedPort` and `ownDirectory` are for one that
+ * takes another's place: that directory stays when the process is gone.
  */
 export const startServerProcess = async (
-  kind: VersionedKind, directives: readonly string[] = [], nodeOptions: readonly string[] = [],
-  files: readonly string[] = [], fixedPort: number | null = null, ownDirectory: string | null = null,
+  kind: VersionedKind,
+  directives: readonly string[] = [],
+  nodeOptions: readonly string[] = [],
+  files: readonly string[] = [],
+  fixedPort: number | null = null,
+  ownDirectory: string | null = null,
 ): Promise<ServerProcess> => {
-  const port = fixedPort ?? await freePort();
+  const port = fixedPort ?? (await freePort());
   const directory = ownDirectory ?? mkdtempSync(join(tmpdir(), `faultline-${kind.replace(' ', '-')}-`));
   const logFile = join(directory, 'server.log');
   const options = [
-    ...files, '--port', String(port), '--bind', '127.0.0.1', '--dir', directory, '--logfile', logFile, '--save', '',
+    ...files,
+    '--port',
+    String(port),
+    '--bind',
+    '127.0.0.1',
+    '--dir',
+    directory,
+    '--logfile',
+    logFile,
+    '--save',
+    '',
     ...directives,
   ];
   const program = programOf(kind, 'server');
-  const child = spawn(program.file, [...nodeOptions, ...program.words, ...options],
-    { stdio: ['ignore', 'ignore', program.words.length === 0 ? 'ignore' : 'inherit'], cwd: directory, env: program.environment });
-  const log = (): string => existsSync(logFile) ? readFileSync(logFile, 'latin1') : '';
+  const child = spawn(program.file, [...nodeOptions, ...program.words, ...options], {
+    stdio: ['ignore', 'ignore', program.words.length === 0 ? 'ignore' : 'inherit'],
+    cwd: directory,
+    env: program.environment,
+  });
+  const log = (): string => (existsSync(logFile) ? readFileSync(logFile, 'latin1') : '');
   const stop = async (signal: NodeJS.Signals = 'SIGKILL'): Promise<number | null> => {
     const status = await stopProcess(child, signal);
     if (ownDirectory === null) rmSync(directory, { recursive: true, force: true });
@@ -74,10 +91,11 @@ export const runOurServer = (words: readonly string[]): SpawnSyncReturns<string>
 
 /** Runs `servers` and stops every one of them, however `use` ends. */
 export const withServers = async (
-  servers: readonly Promise<ServerProcess>[], use: (...started: readonly ServerProcess[]) => Promise<void>,
+  servers: readonly Promise<ServerProcess>[],
+  use: (...started: readonly ServerProcess[]) => Promise<void>,
 ): Promise<void> => {
   const results = await Promise.allSettled(servers);
-  const started = results.flatMap((result) => result.status === 'fulfilled' ? [result.value] : []);
+  const started = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
   try {
     for (const result of results) if (result.status === 'rejected') throw result.reason;
     await use(...started);
@@ -96,7 +114,9 @@ const attempt = <Value>(ask: () => Value): { readonly value: Value } | { readonl
 
 /** Asks again until the answer is right; the last answer is in the error when it never is. */
 export const eventually = async <Value>(
-  ask: () => Value, isRight: (value: Value) => boolean, withinMs = 20_000,
+  ask: () => Value,
+  isRight: (value: Value) => boolean,
+  withinMs = 20_000,
 ): Promise<Value> => {
   const until = Date.now() + withinMs;
   for (;;) {
@@ -113,10 +133,16 @@ export const eventually = async <Value>(
 
 const pause = (durationMs: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, durationMs));
 
-/** Below those that systems give to outgoing connections, as are the bus ports, and above the numbers of slots, so that a test can tell them apart. */
+/**
+ * Below those that systems give to outgoing connections, as are the bus ports, and above the numbers of slots, so that
+ * a test can tell them apart.
+ */
 const PORT_FIRST = 17_000;
 const PORTS = 5000;
-/** Whoever has taken a port listens so far above it, until his process ends: two that look for one at the same time never take the same. */
+/**
+ * Whoever has taken a port listens so far above it, until his process ends: two that look for one at the same time
+ * never take the same.
+ */
 const CLAIM_ABOVE = PORTS;
 /** Processes begin at different places: what one of them has left may still be closing. */
 const PORT_STEP = 61;
@@ -126,24 +152,26 @@ const given = { count: (process.pid * PORT_STEP) % PORTS };
 export const freePort = async (): Promise<number> => {
   for (let tries = 0; tries < PORTS; tries++) {
     const port = PORT_FIRST + (given.count++ % PORTS);
-    if (await claimed(port) && await isFree(port)) return port;
+    if ((await claimed(port)) && (await isFree(port))) return port;
   }
   throw new Error(`none of ${PORTS} ports is free`);
 };
 
 /** From now on it is ours; false: it is somebody else's. */
-const claimed = (port: number): Promise<boolean> => new Promise((resolve) => {
-  const claim = createServer();
-  claim.on('error', () => resolve(false));
-  claim.listen(port + CLAIM_ABOVE, '127.0.0.1', () => resolve(true)).unref();
-});
+const claimed = (port: number): Promise<boolean> =>
+  new Promise((resolve) => {
+    const claim = createServer();
+    claim.on('error', () => resolve(false));
+    claim.listen(port + CLAIM_ABOVE, '127.0.0.1', () => resolve(true)).unref();
+  });
 
 /** Nobody listens on it. */
-export const isFree = (port: number): Promise<boolean> => new Promise((resolve) => {
-  const probe = createServer();
-  probe.on('error', () => resolve(false));
-  probe.listen(port, '127.0.0.1', () => probe.close(() => resolve(true)));
-});
+export const isFree = (port: number): Promise<boolean> =>
+  new Promise((resolve) => {
+    const probe = createServer();
+    probe.on('error', () => resolve(false));
+    probe.listen(port, '127.0.0.1', () => probe.close(() => resolve(true)));
+  });
 
 const waitUntilReady = async (child: ChildProcess, port: number): Promise<void> => {
   const until = Date.now() + START_MS_MAX;
@@ -154,16 +182,17 @@ const waitUntilReady = async (child: ChildProcess, port: number): Promise<void> 
   }
 };
 
-const answersPing = (port: number): Promise<boolean> => new Promise((resolve) => {
-  const socket = createConnection(port, '127.0.0.1', () => socket.write('PING\r\n'));
-  const answer = (good: boolean): void => {
-    socket.destroy();
-    resolve(good);
-  };
-  socket.on('data', (chunk) => answer(chunk.toString('latin1').startsWith('+PONG')));
-  socket.on('error', () => answer(false));
-  socket.on('close', () => answer(false));
-});
+const answersPing = (port: number): Promise<boolean> =>
+  new Promise((resolve) => {
+    const socket = createConnection(port, '127.0.0.1', () => socket.write('PING\r\n'));
+    const answer = (good: boolean): void => {
+      socket.destroy();
+      resolve(good);
+    };
+    socket.on('data', (chunk) => answer(chunk.toString('latin1').startsWith('+PONG')));
+    socket.on('error', () => answer(false));
+    socket.on('close', () => answer(false));
+  });
 
 const stopProcess = async (child: ChildProcess, signal: NodeJS.Signals): Promise<number | null> => {
   if (child.exitCode === null && child.signalCode === null) {

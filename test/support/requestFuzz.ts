@@ -1,6 +1,6 @@
 /**
- * Random and mutated requests for a server to survive: well-formed commands, commands with bytes changed, lengths that lie, inline lines,
- * rubbish; cut into chunks anywhere. Everything is drawn from a seed, so a crash can be had again.
+ * Random and mutated requests for a server to survive: well-formed commands, commands with bytes changed, lengths that
+ * lie, inline lines, rubbish; cut into chunks anywhere. Everything is drawn from a seed, so a crash can be had again.
  */
 import { type Socket, connect } from 'node:net';
 import { Streams } from '../../sim/random/streams.ts';
@@ -29,14 +29,66 @@ const REQUESTS_PER_CONNECTION = 60;
 /** A connection that owes answers for this long is given up. */
 const DRAIN_MS = 300;
 /** Commands that end, hold or hush the server by design. */
-const LEFT_OUT: readonly string[] = ['shutdown', 'debug', 'monitor', 'sync', 'psync', 'replicaof', 'slaveof', 'failover', 'cluster',
-  'client|pause'];
+const LEFT_OUT: readonly string[] = [
+  'shutdown',
+  'debug',
+  'monitor',
+  'sync',
+  'psync',
+  'replicaof',
+  'slaveof',
+  'failover',
+  'cluster',
+  'client|pause',
+];
 const KEYS = ['a', 'b', 'list', 'hash', 'set', 'zset', 'stream', 'hll', '', '\0', 'k'.repeat(300)];
-const WORDS = ['0', '1', '-1', '2147483648', '9223372036854775807', '-9223372036854775808', '1e308', 'nan', 'inf', '-inf', '0.1', '*',
-  '[a', '(1',
-  '-', '+', '$', '>', '~', 'MAXLEN', 'LIMIT', 'WITHSCORES', 'GET', 'SET', 'EX', 'PX', 'NX', 'XX', 'COUNT', 'MATCH', 'BY', 'STORE',
-  'STREAMS', 'GROUP',
-  'BLOCK', 'u8', 'i64', 'OVERFLOW', '#1', 'AND', 'return 1', 'return redis.call(KEYS[1])', '%s%n', '\xff\xfe\x00', 'x'.repeat(5000)];
+const WORDS = [
+  '0',
+  '1',
+  '-1',
+  '2147483648',
+  '9223372036854775807',
+  '-9223372036854775808',
+  '1e308',
+  'nan',
+  'inf',
+  '-inf',
+  '0.1',
+  '*',
+  '[a',
+  '(1',
+  '-',
+  '+',
+  '$',
+  '>',
+  '~',
+  'MAXLEN',
+  'LIMIT',
+  'WITHSCORES',
+  'GET',
+  'SET',
+  'EX',
+  'PX',
+  'NX',
+  'XX',
+  'COUNT',
+  'MATCH',
+  'BY',
+  'STORE',
+  'STREAMS',
+  'GROUP',
+  'BLOCK',
+  'u8',
+  'i64',
+  'OVERFLOW',
+  '#1',
+  'AND',
+  'return 1',
+  'return redis.call(KEYS[1])',
+  '%s%n',
+  '\xff\xfe\x00',
+  'x'.repeat(5000),
+];
 
 const pick = <Item>(items: readonly Item[], draw: Draw): Item => items[draw(items.length)] as Item;
 
@@ -69,10 +121,22 @@ const mutated = (text: string, draw: Draw): string => {
 };
 
 const LIES: readonly string[] = [
-  '*-1\r\n', '*0\r\n', '*1\r\n$-1\r\n', '*2147483647\r\n$1\r\nx\r\n', '*3\r\n$3\r\nGET\r\n', '*1\r\n$536870912\r\nx',
+  '*-1\r\n',
+  '*0\r\n',
+  '*1\r\n$-1\r\n',
+  '*2147483647\r\n$1\r\nx\r\n',
+  '*3\r\n$3\r\nGET\r\n',
+  '*1\r\n$536870912\r\nx',
   '*99999999999999999999\r\n',
-  '*1\r\n$99999999999999999999\r\n', '*1\r\n:3\r\n', '*+1\r\n$+4\r\nPING\r\n', '*1\r\n$4\r\nPINGxx', '*\r\n', '$3\r\nabc\r\n',
-  '+OK\r\n', '*1\r\n$ 4\r\nPING\r\n', '\r\n\r\n',
+  '*1\r\n$99999999999999999999\r\n',
+  '*1\r\n:3\r\n',
+  '*+1\r\n$+4\r\nPING\r\n',
+  '*1\r\n$4\r\nPINGxx',
+  '*\r\n',
+  '$3\r\nabc\r\n',
+  '+OK\r\n',
+  '*1\r\n$ 4\r\nPING\r\n',
+  '\r\n\r\n',
 ];
 
 /** One thing to send. */
@@ -86,14 +150,16 @@ const noise = (commands: readonly string[], draw: Draw): string => {
   return Array.from({ length: draw(400) }, () => String.fromCharCode(draw(256))).join('');
 };
 
-const sleep = (delayMs: number): Promise<void> => new Promise((resolve) => {
-  setTimeout(resolve, delayMs);
-});
+const sleep = (delayMs: number): Promise<void> =>
+  new Promise((resolve) => {
+    setTimeout(resolve, delayMs);
+  });
 
-const open = (port: number): Promise<Socket> => new Promise((resolve, reject) => {
-  const socket = connect(port, '127.0.0.1', () => resolve(socket));
-  socket.once('error', reject);
-});
+const open = (port: number): Promise<Socket> =>
+  new Promise((resolve, reject) => {
+    const socket = connect(port, '127.0.0.1', () => resolve(socket));
+    socket.once('error', reject);
+  });
 
 /** Sends the noise of one connection, cut anywhere; whatever is answered is thrown away. */
 const shout = async (port: number, texts: readonly string[], draw: Draw): Promise<void> => {
@@ -126,7 +192,8 @@ const pingMs = async (port: number): Promise<number> => {
       socket.once('data', (chunk) => resolve(chunk.toString('latin1')));
       socket.once('close', () => resolve('closed'));
       socket.write('*1\r\n$4\r\nPING\r\n');
-    }), sleep(10_000).then(() => 'nothing'),
+    }),
+    sleep(10_000).then(() => 'nothing'),
   ]);
   socket.destroy();
   if (!/^[+-]/.test(answer)) throw new Error(`PING was answered by: ${answer}`);
@@ -141,15 +208,17 @@ export const fuzz = async ({ port, seed, durationMs, commands }: FuzzOptions): P
   const report = { requests: 0, bytes: 0, connections: 0, slowestPingMs: 0 };
   try {
     for (let round = 0; Date.now() < until; round++) {
-      await Promise.all(Array.from({ length: CONNECTIONS }, async (_, ordinal) => {
-        const stream = streams.named(`${round}/${ordinal}`);
-        const draw: Draw = (below) => stream.below(below);
-        const texts = Array.from({ length: 1 + draw(REQUESTS_PER_CONNECTION) }, () => noise(used, draw));
-        report.connections++;
-        report.requests += texts.length;
-        report.bytes += texts.reduce((sum, text) => sum + text.length, 0);
-        await shout(port, texts, draw);
-      }));
+      await Promise.all(
+        Array.from({ length: CONNECTIONS }, async (_, ordinal) => {
+          const stream = streams.named(`${round}/${ordinal}`);
+          const draw: Draw = (below) => stream.below(below);
+          const texts = Array.from({ length: 1 + draw(REQUESTS_PER_CONNECTION) }, () => noise(used, draw));
+          report.connections++;
+          report.requests += texts.length;
+          report.bytes += texts.reduce((sum, text) => sum + text.length, 0);
+          await shout(port, texts, draw);
+        }),
+      );
       report.slowestPingMs = Math.max(report.slowestPingMs, await pingMs(port));
     }
   } catch (failure) {

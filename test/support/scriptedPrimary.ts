@@ -1,14 +1,15 @@
 /**
- * A primary that does as it is told: it answers the handshake of a replica, then treats the snapshot as the script says, one
- * step for each PSYNC. Behind the last step PSYNC is not answered any more, so that what an attempt has left can be looked at.
+ * A primary that does as it is told: it answers the handshake of a replica, then treats the snapshot as the script
+ * says, one step for each PSYNC. Behind the last step PSYNC is not answered any more, so that what an attempt has left
+ * can be looked at.
  */
 import { type Server, type Socket, createServer } from 'node:net';
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { RequestDecoder } from '../../engine/protocol/requestDecoder.ts';
 
 /**
- * `whole`: the snapshot, as it should be. `half`: half of it, then the connection goes. `damaged`: a byte in its middle is
- * another one. `wrongMark`: other bytes than the mark stand behind it. `stands`: nothing follows its first half.
+ * `whole`: the snapshot, as it should be. `half`: half of it, then the connection goes. `damaged`: a byte in its middle
+ * is another one. `wrongMark`: other bytes than the mark stand behind it. `stands`: nothing follows its first half.
  * `refuses`: PSYNC is a command that it does not know; SYNC is the next step.
  */
 export type ScriptedStep = 'whole' | 'half' | 'stands' | 'refuses' | 'damaged' | 'wrongMark';
@@ -28,7 +29,9 @@ const OLD = 'SYNC';
 
 /** `id`: its replication ID, asked for at each PSYNC; its stream stands at 1000. */
 export const startScriptedPrimary = async (
-  snapshot: Buffer, id: () => string, script: readonly ScriptedStep[],
+  snapshot: Buffer,
+  id: () => string,
+  script: readonly ScriptedStep[],
 ): Promise<ScriptedPrimary> => {
   const requests: string[] = [];
   const sockets = new Set<Socket>();
@@ -46,10 +49,12 @@ export const startScriptedPrimary = async (
     }
     socket.write(`${request === OLD ? '' : `+FULLRESYNC ${id()} 1000\r\n`}$EOF:${MARK}\r\n`);
     if (step === 'half') {
-      socket.write(snapshot.subarray(0, snapshot.length >> 1), () => setTimeout(() => {
-        socket.destroy();
-        done();
-      }, 100));
+      socket.write(snapshot.subarray(0, snapshot.length >> 1), () =>
+        setTimeout(() => {
+          socket.destroy();
+          done();
+        }, 100),
+      );
       return;
     }
     if (step === 'stands') {
@@ -86,7 +91,8 @@ export const startScriptedPrimary = async (
   const address = server.address();
   if (address === null || typeof address === 'string') throw new Error('no port');
   return {
-    port: address.port, requests,
+    port: address.port,
+    requests,
     get stepsDone() {
       return stepsDone;
     },

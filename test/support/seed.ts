@@ -1,6 +1,7 @@
 /**
- * What random tests draw with, as Vitest's setup file for each of them: the same on every run, so that luck has no say in whether a commit
- * passes. FAULTLINE_INTEROP_SEED is another seed, or `new`, to find what nobody knows yet. Each failing test prints its seed.
+ * What random tests draw with, as Vitest's setup file for each of them: the same on every run, so that luck has no say
+ * in whether a commit passes. FAULTLINE_INTEROP_SEED is another seed, or `new`, to find what nobody knows yet. Each
+ * failing test prints its seed.
  */
 import fc from 'fast-check';
 import { isSlow } from './shares.ts';

@@ -1,6 +1,6 @@
 /**
- * Every sentence that the sources say to people, as the tables of other languages have it: the templates of said`…` and say`…`, the nouns
- * that are counted, and the heads of tables.
+ * Every sentence that the sources say to people, as the tables of other languages have it: the templates of said`…` and
+ * say`…`, the nouns that are counted, and the heads of tables.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -26,33 +26,65 @@ const isNode = (value: unknown): value is Node => typeof value === 'object' && v
 const childrenOf = (node: Node): readonly Node[] => Object.values(node).flat().filter(isNode);
 
 const codeOf = (template: Node): string => {
-  const parts = (template['quasis'] as readonly { readonly value: { readonly cooked: string } }[]).map(({ value }) => value.cooked);
+  const parts = (template['quasis'] as readonly { readonly value: { readonly cooked: string } }[]).map(
+    ({ value }) => value.cooked,
+  );
   return parts.reduce((code, part, index) => `${code}{${index - 1}}${part}`);
 };
 
 const textsIn = (node: Node): readonly string[] =>
-  (node.type === 'Literal' ? typeof node['value'] === 'string' ? [node['value']] : [] : childrenOf(node).flatMap(textsIn));
+  node.type === 'Literal'
+    ? typeof node['value'] === 'string'
+      ? [node['value']]
+      : []
+    : childrenOf(node).flatMap(textsIn);
 
 const nameOf = (node: unknown): unknown => (isNode(node) ? node['name'] : undefined);
 
 /** `isCommand`: a file of the command line, whose tables and counted nouns are translated too. */
 const codesIn = (node: Node, isCommand: boolean): readonly string[] => {
-  const { tag, quasi, callee, arguments: given = [] } = node as { readonly tag?: Node; readonly quasi?: Node; readonly callee?: Node; readonly arguments?: readonly Node[] };
-  const own = node.type === 'TaggedTemplateExpression' && TAGS.includes(String(nameOf(tag))) && quasi !== undefined ? [codeOf(quasi)]
-    : !isCommand || node.type !== 'CallExpression' || given[1] === undefined ? []
-      : nameOf(callee) === 'plural' ? textsIn(given[1]).map((noun) => `{0,} {0|${noun}|${given[2] === undefined ? `${noun}s` : textsIn(given[2]).join()}}`)
-        : nameOf(callee) === 'table' ? textsIn(given[1]) : [];
+  const {
+    tag,
+    quasi,
+    callee,
+    arguments: given = [],
+  } = node as {
+    readonly tag?: Node;
+    readonly quasi?: Node;
+    readonly callee?: Node;
+    readonly arguments?: readonly Node[];
+  };
+  const own =
+    node.type === 'TaggedTemplateExpression' && TAGS.includes(String(nameOf(tag))) && quasi !== undefined
+      ? [codeOf(quasi)]
+      : !isCommand || node.type !== 'CallExpression' || given[1] === undefined
+        ? []
+        : nameOf(callee) === 'plural'
+          ? textsIn(given[1]).map(
+              (noun) => `{0,} {0|${noun}|${given[2] === undefined ? `${noun}s` : textsIn(given[2]).join()}}`,
+            )
+          : nameOf(callee) === 'table'
+            ? textsIn(given[1])
+            : [];
   return [...own, ...childrenOf(node).flatMap((child) => codesIn(child, isCommand))];
 };
 
 /** Each once, with the first file that says it. What is all values and signs is the same everywhere. */
 export const sentencesInSources = (): readonly Sentence[] => {
   const found = new Map<string, string>();
-  const files = ROOMS.flatMap((room) => readdirSync(join(ROOT, room), { recursive: true, encoding: 'utf8' }).map((file) => `${room}/${file}`)).filter((file) => file.endsWith('.ts')).sort();
+  const files = ROOMS.flatMap((room) =>
+    readdirSync(join(ROOT, room), { recursive: true, encoding: 'utf8' }).map((file) => `${room}/${file}`),
+  )
+    .filter((file) => file.endsWith('.ts'))
+    .sort();
   for (const file of files) {
     const text = readFileSync(join(ROOT, file), 'utf8');
     if (!/\b(?:said|say)`|\b(?:plural|table)\(/.test(text)) continue;
-    for (const code of codesIn(parseSync(file, text).program as unknown as Node, /^scenarios\/(?:node|api|cli|tools)\//.test(file))) if (/\p{L}/u.test(code.replace(/\{\d+\}/g, '')) && !found.has(code)) found.set(code, file);
+    for (const code of codesIn(
+      parseSync(file, text).program as unknown as Node,
+      /^scenarios\/(?:node|api|cli|tools)\//.test(file),
+    ))
+      if (/\p{L}/u.test(code.replace(/\{\d+\}/g, '')) && !found.has(code)) found.set(code, file);
   }
   return [...found].map(([code, file]) => ({ code, file }));
 };

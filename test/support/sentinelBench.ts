@@ -1,6 +1,6 @@
 /**
- * One sentinel on a fake host, with fake Redis nodes and fake other sentinels around it: what it says to them is kept, what
- * they answer is the test's to choose.
+ * One sentinel on a fake host, with fake Redis nodes and fake other sentinels around it: what it says to them is kept,
+ * what they answer is the test's to choose.
  */
 import { type Bytes, bytes, lower } from '../../engine/core/bytes.ts';
 import { Random } from '../../engine/core/random.ts';
@@ -46,28 +46,41 @@ export class FakeNode {
     this.said.push(argv.join(' '));
     if (this.isSilent) return null;
     switch (lower(argv[0] as Bytes)) {
-      case 'ping': return this.ping;
-      case 'info': return bytes(this.info());
+      case 'ping':
+        return this.ping;
+      case 'info':
+        return bytes(this.info());
       case 'subscribe':
         this.hearers.push(connection);
         return [bytes('subscribe'), argv[1] as Bytes, 1];
       case 'publish':
         this.hello(argv[2] as Bytes);
         return this.hearers.length;
-      default: return OK;
+      default:
+        return OK;
     }
   }
 
   /** What others say on the hello channel. */
   hello(text: string): void {
-    for (const connection of this.hearers) connection.deliver([bytes('message'), bytes('__sentinel__:hello'), bytes(text)]);
+    for (const connection of this.hearers)
+      connection.deliver([bytes('message'), bytes('__sentinel__:hello'), bytes(text)]);
   }
 
   private info(): string {
-    const lines = ['# Server', `run_id:${this.runId}`, '# Replication', `role:${this.role === 'primary' ? 'master' : 'slave'}`];
+    const lines = [
+      '# Server',
+      `run_id:${this.runId}`,
+      '# Replication',
+      `role:${this.role === 'primary' ? 'master' : 'slave'}`,
+    ];
     if (this.role === 'replica') {
       const [host, port] = (this.follows ?? '?:0').split(':');
-      lines.push(`master_host:${host}`, `master_port:${port}`, `master_link_status:${this.linkDownSeconds === null ? 'up' : 'down'}`);
+      lines.push(
+        `master_host:${host}`,
+        `master_port:${port}`,
+        `master_link_status:${this.linkDownSeconds === null ? 'up' : 'down'}`,
+      );
       if (this.linkDownSeconds !== null) lines.push(`master_link_down_since_seconds:${this.linkDownSeconds}`);
       lines.push(`slave_priority:${this.priority}`, `slave_repl_offset:${this.offset}`, 'replica_announced:1');
     }
@@ -99,7 +112,8 @@ export class FakePeer {
     if (lower(argv[0] as Bytes) !== 'sentinel') return OK;
     this.asked.push(argv.join(' '));
     const candidate = argv[5] as Bytes;
-    const leader = candidate === '*' || this.votesFor === null ? '*' : this.votesFor === 'asker' ? candidate : this.votesFor;
+    const leader =
+      candidate === '*' || this.votesFor === null ? '*' : this.votesFor === 'asker' ? candidate : this.votesFor;
     return [this.isDown ? 1 : 0, bytes(leader), leader === '*' ? 0 : Number(argv[4])];
   }
 }
@@ -124,7 +138,8 @@ export class SentinelBench {
 
   constructor({ lines = [], bugs = {}, quorum = 2, version }: BenchOptions = {}) {
     this.sentinel = new Sentinel({
-      host: this.host, random: new Random(bytes('twelve bytes')),
+      host: this.host,
+      random: new Random(bytes('twelve bytes')),
       settings: { version: versionOf(version), number: () => 26379, flag: () => false, text: () => bytes('') },
       publish: (channel, message) => this.published.push(`${channel} ${message}`),
       answerLater: () => (reply) => this.answered.push(reply),
@@ -135,8 +150,13 @@ export class SentinelBench {
       bugs: { ...NO_SENTINEL_BUGS, ...bugs },
     });
     const [ip, port] = PRIMARY.split(':');
-    this.configure(`myid ${OWN_ID}`, `monitor one ${ip} ${port} ${quorum}`, 'down-after-milliseconds one 5000',
-      'failover-timeout one 20000', ...lines);
+    this.configure(
+      `myid ${OWN_ID}`,
+      `monitor one ${ip} ${port} ${quorum}`,
+      'down-after-milliseconds one 5000',
+      'failover-timeout one 20000',
+      ...lines,
+    );
     this.rows = new Map(sentinelCommands(this.sentinel).map((row) => [row.name, row]));
   }
 
@@ -145,9 +165,15 @@ export class SentinelBench {
   }
 
   configure(...lines: readonly string[]): void {
-    applySentinelDirectives(this.sentinel, lines.map((line) => ({
-      name: bytes('sentinel'), values: (line === '' ? [] : line.split(' ')) as Bytes[], place: 'the test',
-    })), ({ values }, reason) => new Error(`${values.join(' ')}: ${reason}`));
+    applySentinelDirectives(
+      this.sentinel,
+      lines.map((line) => ({
+        name: bytes('sentinel'),
+        values: (line === '' ? [] : line.split(' ')) as Bytes[],
+        place: 'the test',
+      })),
+      ({ values }, reason) => new Error(`${values.join(' ')}: ${reason}`),
+    );
   }
 
   /** Starts the timer and lets connections be made. */
@@ -205,7 +231,9 @@ export class SentinelBench {
 
   /** The events since the last call, by name and text. */
   events(): readonly string[] {
-    return this.host.notes.splice(0).flatMap((note) => (note.kind === 'sentinel' ? [`${note.event} ${note.detail}`] : []));
+    return this.host.notes
+      .splice(0)
+      .flatMap((note) => (note.kind === 'sentinel' ? [`${note.event} ${note.detail}`] : []));
   }
 
   eventNames(): readonly string[] {

@@ -1,4 +1,7 @@
-/** One primary, its replicas and the sentinels that watch it, as processes of either kind. Everything is stopped at the end. */
+/**
+ * One primary, its replicas and the sentinels that watch it, as processes of either kind. Everything is stopped at the
+ * end.
+ */
 import { type ServerProcess, eventually, startServerProcess } from './redisServer.ts';
 import { type SentinelProcess, startSentinelProcess } from './sentinelProcess.ts';
 import type { VersionedKind } from './versionPrograms.ts';
@@ -46,27 +49,42 @@ export class Deployment {
     const primary = await startServerProcess(first, common);
     this.servers.push(primary);
     const follows = ['--replicaof', '127.0.0.1', String(primary.port)];
-    await startAll(this.servers, others.map((kind) => startServerProcess(kind, [...common, ...follows])));
-    await eventually(() => primary.cli('INFO', 'replication'), (text) =>
-      (text.match(/state=online/g) ?? []).length === plan.servers.length - 1);
+    await startAll(
+      this.servers,
+      others.map((kind) => startServerProcess(kind, [...common, ...follows])),
+    );
+    await eventually(
+      () => primary.cli('INFO', 'replication'),
+      (text) => (text.match(/state=online/g) ?? []).length === plan.servers.length - 1,
+    );
     const lines = [
       `sentinel monitor ${NAME} 127.0.0.1 ${primary.port} ${plan.quorum}`,
       `sentinel down-after-milliseconds ${NAME} ${plan.downAfterMs ?? DOWN_AFTER_MS}`,
       `sentinel failover-timeout ${NAME} ${plan.failoverTimeoutMs ?? 6000}`,
-      ...plan.lines ?? [],
+      ...(plan.lines ?? []),
     ];
-    await startAll(this.sentinels, plan.sentinels.map((kind) => startSentinelProcess(kind, lines)));
+    await startAll(
+      this.sentinels,
+      plan.sentinels.map((kind) => startSentinelProcess(kind, lines)),
+    );
     await this.everybodyKnown(plan.servers.length - 1);
   }
 
   /** Until every sentinel has seen all others and `replicas` replicas, whose INFO it has. */
   async everybodyKnown(replicas: number): Promise<void> {
     for (const sentinel of this.sentinels) {
-      await eventually(() => fields(sentinel.cli('SENTINEL', 'MASTER', NAME)), (known) =>
-        known.get('num-other-sentinels') === String(this.sentinels.length - 1) && known.get('num-slaves') === String(replicas)
-        && known.get('flags') === 'master');
-      await eventually(() => sentinel.cli('SENTINEL', 'REPLICAS', NAME), (text) =>
-        (text.match(/^master-link-status\nok$/gm) ?? []).length === replicas && !/disconnected|s_down/.test(text));
+      await eventually(
+        () => fields(sentinel.cli('SENTINEL', 'MASTER', NAME)),
+        (known) =>
+          known.get('num-other-sentinels') === String(this.sentinels.length - 1) &&
+          known.get('num-slaves') === String(replicas) &&
+          known.get('flags') === 'master',
+      );
+      await eventually(
+        () => sentinel.cli('SENTINEL', 'REPLICAS', NAME),
+        (text) =>
+          (text.match(/^master-link-status\nok$/gm) ?? []).length === replicas && !/disconnected|s_down/.test(text),
+      );
     }
   }
 
@@ -78,8 +96,11 @@ export class Deployment {
   /** Until every running sentinel agrees on a primary other than `old`; its port. */
   async switched(old: number, withinMs = 30_000): Promise<number> {
     const running = this.sentinels.filter((sentinel) => sentinel.isRunning());
-    const ports = await eventually(() => running.map((sentinel) => this.primaryPort(sentinel)), (seen) =>
-      new Set(seen).size === 1 && seen[0] !== old, withinMs);
+    const ports = await eventually(
+      () => running.map((sentinel) => this.primaryPort(sentinel)),
+      (seen) => new Set(seen).size === 1 && seen[0] !== old,
+      withinMs,
+    );
     return ports[0] as number;
   }
 
@@ -101,6 +122,7 @@ const startAll = async <Process>(started: Process[], starting: readonly Promise<
 export const fields = (text: string): ReadonlyMap<string, string> => {
   const lines = text.split('\n');
   const found = new Map<string, string>();
-  for (let index = 0; index + 1 < lines.length; index += 2) found.set(lines[index] as string, lines[index + 1] as string);
+  for (let index = 0; index + 1 < lines.length; index += 2)
+    found.set(lines[index] as string, lines[index + 1] as string);
   return found;
 };

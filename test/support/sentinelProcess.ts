@@ -1,6 +1,6 @@
 /**
- * Sentinels as processes, for tests: a real redis-sentinel, or ours from dist, each with a configuration file of its own that
- * it rewrites, and everything that it publishes recorded with the time of its arrival.
+ * Sentinels as processes, for tests: a real redis-sentinel, or ours from dist, each with a configuration file of its
+ * own that it rewrites, and everything that it publishes recorded with the time of its arrival.
  */
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -38,40 +38,72 @@ export interface SentinelProcess {
 }
 
 /**
- * Starts one on a free port. `lines` follow the port in its configuration file. `password`: what its clients must say; redis-cli
- * takes it from REDISCLI_AUTH.
+ * Starts one on a free port. `lines` follow the port in its configuration file. `password`: what its clients must say;
+ * redis-cli takes it from REDISCLI_AUTH.
  */
 export const startSentinelProcess = async (
-  kind: VersionedKind, lines: readonly string[], password: string | null = null,
+  kind: VersionedKind,
+  lines: readonly string[],
+  password: string | null = null,
 ): Promise<SentinelProcess> => {
   const port = await freePort();
   const directory = mkdtempSync(join(tmpdir(), `faultline-sentinel-${kind.replace(' ', '-')}-`));
   const file = join(directory, 'sentinel.conf');
-  writeFileSync(file, [`port ${port}`, 'bind 127.0.0.1', `dir ${directory}`, `logfile ${join(directory, 'sentinel.log')}`, ...lines, ''].join('\n'));
+  writeFileSync(
+    file,
+    [
+      `port ${port}`,
+      'bind 127.0.0.1',
+      `dir ${directory}`,
+      `logfile ${join(directory, 'sentinel.log')}`,
+      ...lines,
+      '',
+    ].join('\n'),
+  );
   return run(kind, port, directory, file, password);
 };
 
 const run = async (
-  kind: VersionedKind, port: number, directory: string, file: string, password: string | null,
+  kind: VersionedKind,
+  port: number,
+  directory: string,
+  file: string,
+  password: string | null,
 ): Promise<SentinelProcess> => {
   const program = programOf(kind, 'sentinel');
-  const child = spawn(program.file, [...program.words, file, '--sentinel'],
-    { stdio: ['ignore', 'ignore', program.words.length === 0 ? 'ignore' : 'inherit'], cwd: directory, env: program.environment });
-  const log = (): string => (existsSync(join(directory, 'sentinel.log')) ? readFileSync(join(directory, 'sentinel.log'), 'latin1') : '');
+  const child = spawn(program.file, [...program.words, file, '--sentinel'], {
+    stdio: ['ignore', 'ignore', program.words.length === 0 ? 'ignore' : 'inherit'],
+    cwd: directory,
+    env: program.environment,
+  });
+  const log = (): string =>
+    existsSync(join(directory, 'sentinel.log')) ? readFileSync(join(directory, 'sentinel.log'), 'latin1') : '';
   const recorder = new Recorder();
   try {
-    await eventually(() => child.exitCode ?? 'running', () => {
-      if (child.exitCode !== null) throw new Error(`exited with status ${child.exitCode}\n${log()}`);
-      return canConnect(port);
-    });
+    await eventually(
+      () => child.exitCode ?? 'running',
+      () => {
+        if (child.exitCode !== null) throw new Error(`exited with status ${child.exitCode}\n${log()}`);
+        return canConnect(port);
+      },
+    );
     await recorder.open(port, password);
   } catch (error) {
     child.kill('SIGKILL');
     throw error;
   }
   return {
-    kind, port, file, events: recorder.events, log, pid: child.pid ?? 0,
-    cli: (...words) => execFileSync('redis-cli', ['-p', String(port), ...words], { encoding: 'latin1', stdio: 'pipe' }).replace(/\n$/, ''),
+    kind,
+    port,
+    file,
+    events: recorder.events,
+    log,
+    pid: child.pid ?? 0,
+    cli: (...words) =>
+      execFileSync('redis-cli', ['-p', String(port), ...words], { encoding: 'latin1', stdio: 'pipe' }).replace(
+        /\n$/,
+        '',
+      ),
     configuration: () => readFileSync(file, 'latin1'),
     isRunning: () => child.exitCode === null && child.signalCode === null,
     stop: (signal = 'SIGKILL') => {
@@ -85,19 +117,22 @@ const run = async (
 
 const canConnect = (port: number): boolean => {
   try {
-    return execFileSync('redis-cli', ['-p', String(port), 'PING'], { encoding: 'latin1', stdio: 'pipe' }).startsWith('PONG');
+    return execFileSync('redis-cli', ['-p', String(port), 'PING'], { encoding: 'latin1', stdio: 'pipe' }).startsWith(
+      'PONG',
+    );
   } catch {
     return false;
   }
 };
 
-const ended = (child: ChildProcess, signal: NodeJS.Signals): Promise<void> => new Promise((resolve) => {
-  if (child.exitCode !== null || child.signalCode !== null) resolve();
-  else {
-    child.once('exit', () => resolve());
-    child.kill(signal);
-  }
-});
+const ended = (child: ChildProcess, signal: NodeJS.Signals): Promise<void> =>
+  new Promise((resolve) => {
+    if (child.exitCode !== null || child.signalCode !== null) resolve();
+    else {
+      child.once('exit', () => resolve());
+      child.kill(signal);
+    }
+  });
 
 /** Listens to every channel of a sentinel. */
 class Recorder {

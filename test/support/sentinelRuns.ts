@@ -14,19 +14,22 @@ export interface SentinelRun {
 }
 
 /** Runs until it ends, or says that it monitors something, or has an identity. */
-export const runSentinel = (kind: ServerKind, file: string, directory: string): Promise<SentinelRun> => new Promise((resolve) => {
-  const child = kind === 'redis' ? spawn('redis-server', [file, '--sentinel'], { cwd: directory })
-    : spawn(process.execPath, [SENTINEL, file], { cwd: directory });
-  let said = '';
-  const late = setTimeout(() => child.kill('SIGKILL'), RUN_MS_MAX);
-  const take = (chunk: string): void => {
-    said += chunk;
-    if (said.includes('Sentinel ID is')) child.kill('SIGKILL');
-  };
-  child.stdout.setEncoding('latin1').on('data', take);
-  child.stderr.setEncoding('latin1').on('data', take);
-  child.on('close', (status) => {
-    clearTimeout(late);
-    resolve({ status, said });
+export const runSentinel = (kind: ServerKind, file: string, directory: string): Promise<SentinelRun> =>
+  new Promise((resolve) => {
+    const child =
+      kind === 'redis'
+        ? spawn('redis-server', [file, '--sentinel'], { cwd: directory })
+        : spawn(process.execPath, [SENTINEL, file], { cwd: directory });
+    let said = '';
+    const late = setTimeout(() => child.kill('SIGKILL'), RUN_MS_MAX);
+    const take = (chunk: string): void => {
+      said += chunk;
+      if (said.includes('Sentinel ID is')) child.kill('SIGKILL');
+    };
+    child.stdout.setEncoding('latin1').on('data', take);
+    child.stderr.setEncoding('latin1').on('data', take);
+    child.on('close', (status) => {
+      clearTimeout(late);
+      resolve({ status, said });
+    });
   });
-});

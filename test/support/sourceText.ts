@@ -1,7 +1,7 @@
 /**
  * Source text split into what a simple rule can be held against: the code with comments and the contents of strings
- * blanked out (lines and columns stay where they are), and the strings by themselves. A tokeniser, not a parser: it knows
- * comments, quotes, templates and regular expressions.
+ * blanked out (lines and columns stay where they are), and the strings by themselves. A tokeniser, not a parser: it
+ * knows comments, quotes, templates and regular expressions.
  */
 export interface SourceText {
   /** Comments blank, strings and regular expressions without their contents. */

@@ -18,16 +18,25 @@ export const filesIn = (folder: string): readonly string[] =>
     .map((entry) => relative(ROOT, join(entry.parentPath, entry.name)))
     .sort();
 
-export const sources: readonly Source[] = ['engine', 'sim', 'scenarios', 'viz'].flatMap(filesIn).filter((path) => path.endsWith('.ts')).map((path) => {
-  const text = readFileSync(join(ROOT, path), 'utf8');
-  return { path, text, ...readSource(text) };
-});
+export const sources: readonly Source[] = ['engine', 'sim', 'scenarios', 'viz']
+  .flatMap(filesIn)
+  .filter((path) => path.endsWith('.ts'))
+  .map((path) => {
+    const text = readFileSync(join(ROOT, path), 'utf8');
+    return { path, text, ...readSource(text) };
+  });
 
 /** Whether the file is in a folder that may use Node.js. */
-export const needsNode = (path: string): boolean => /^(?:engine\/node|scenarios\/(?:node|api|cli|tools)|viz\/bundling)\//.test(path);
+export const needsNode = (path: string): boolean =>
+  /^(?:engine\/node|scenarios\/(?:node|api|cli|tools)|viz\/bundling)\//.test(path);
 
 /** Every match of `pattern` in the chosen text, as `path:line: message`. */
-export const findAll = (source: Source, text: string, pattern: RegExp, message: (match: RegExpExecArray) => string | null): string[] =>
+export const findAll = (
+  source: Source,
+  text: string,
+  pattern: RegExp,
+  message: (match: RegExpExecArray) => string | null,
+): string[] =>
   [...text.matchAll(pattern)].flatMap((match) => {
     const complaint = message(match);
     return complaint === null ? [] : [`${source.path}:${lineAt(text, match.index)}: ${complaint}`];

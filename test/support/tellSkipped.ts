@@ -5,8 +5,13 @@ import { missingTools, toInstall } from './tools.ts';
 export const setup = ({ vitest }: TestProject): void => {
   const isWhole = vitest.projects.some(({ name }) => name.endsWith('-slow'));
   const skipped = [
-    ...(isWhole ? [] : ['comparisons in real time, and further seeds, plans and scenarios, which take too long for every commit (npm run test:slow)']),
-    ...(missingTools.length === 0 || process.env['CI'] !== undefined ? []
+    ...(isWhole
+      ? []
+      : [
+          'comparisons in real time, and further seeds, plans and scenarios, which take too long for every commit (npm run test:slow)',
+        ]),
+    ...(missingTools.length === 0 || process.env['CI'] !== undefined
+      ? []
       : [`what needs ${missingTools.join(', ')}, not installed here (${toInstall(missingTools)})`]),
   ];
   if (skipped.length > 0) process.stdout.write(`Skipped: ${skipped.join('; ')}\n`);

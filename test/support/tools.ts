@@ -6,7 +6,8 @@ export type Tool = 'redis-server' | 'chromium' | 'firefox-esr' | 'openssl';
 
 const TOOLS: readonly Tool[] = ['redis-server', 'chromium', 'firefox-esr', 'openssl'];
 
-const isInstalled = (tool: Tool): boolean => (process.env['PATH'] ?? '').split(delimiter).some((directory) => existsSync(join(directory, tool)));
+const isInstalled = (tool: Tool): boolean =>
+  (process.env['PATH'] ?? '').split(delimiter).some((directory) => existsSync(join(directory, tool)));
 
 export const missingTools: readonly Tool[] = TOOLS.filter((tool) => !isInstalled(tool));
 

@@ -1,4 +1,7 @@
-/** How a server or sentinel of a kind is started: a real one, or ours, also as another version. `.ci/run` puts the real ones into `build/servers`. */
+/**
+ * How a server or sentinel of a kind is started: a real one, or ours, also as another version. `.ci/run` puts the real
+ * ones into `build/servers`.
+ */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { it } from 'vitest';
@@ -11,10 +14,20 @@ export type ServerKind = 'redis' | 'faultline';
 export type VersionedKind = ServerKind | `real ${VersionName}` | `our ${VersionName}`;
 
 /** The real servers that tests can have; 7.0 is the one on the path. */
-export const REAL_VERSIONS = ['redis-7.0', 'redis-7.2', 'redis-7.4', 'redis-8.2', 'redis-8.8', 'valkey-8', 'valkey-9'] as const satisfies readonly VersionName[];
+export const REAL_VERSIONS = [
+  'redis-7.0',
+  'redis-7.2',
+  'redis-7.4',
+  'redis-8.2',
+  'redis-8.8',
+  'valkey-8',
+  'valkey-9',
+] as const satisfies readonly VersionName[];
 
 const serverOf = (version: VersionName): string =>
-  (version === 'redis-7.0' ? 'redis-server' : resolve(`build/servers/${version}/bin/${versionOf(version).product}-server`));
+  version === 'redis-7.0'
+    ? 'redis-server'
+    : resolve(`build/servers/${version}/bin/${versionOf(version).product}-server`);
 
 interface Program {
   readonly file: string;
@@ -28,14 +41,16 @@ export const programOf = (kind: VersionedKind, role: 'server' | 'sentinel'): Pro
     return { file: serverOf(version ?? 'redis-7.0'), words: [], environment: process.env };
   }
   return {
-    file: process.execPath, words: [role === 'server' ? SERVER : SENTINEL],
+    file: process.execPath,
+    words: [role === 'server' ? SERVER : SENTINEL],
     environment: version === undefined ? process.env : { ...process.env, FAULTLINE_VERSION: version },
   };
 };
 
 /** The gate in front of tests that need real servers of all versions. */
-export const requireVersions = (tests: () => void): void => requireRedis(() => {
-  const missing = REAL_VERSIONS.filter((name) => name !== 'redis-7.0' && !existsSync(serverOf(name)));
-  if (missing.length === 0) tests();
-  else it.skip(`needs ${missing.join(' and ')}: .ci/run gets them`, () => {});
-});
+export const requireVersions = (tests: () => void): void =>
+  requireRedis(() => {
+    const missing = REAL_VERSIONS.filter((name) => name !== 'redis-7.0' && !existsSync(serverOf(name)));
+    if (missing.length === 0) tests();
+    else it.skip(`needs ${missing.join(' and ')}: .ci/run gets them`, () => {});
+  });

@@ -1,6 +1,6 @@
 /**
- * The address bar: it names the run that is shown, its forks and the view as soon as the page rests, and what it names is opened.
- * Whether the run is the same bytes as where the link was made, its hash tells.
+ * The address bar: it names the run that is shown, its forks and the view as soon as the page rests, and what it names
+ * is opened. Whether the run is the same bytes as where the link was made, its hash tells.
  */
 import { type Link, type LinkFork, addressOf, bareAddress, hasLesson, linkIn } from './link.ts';
 import type { Forking } from './forking.ts';
@@ -62,7 +62,9 @@ export class AddressBar {
 
   /** The address of the run that is shown, at the moment that is, whatever the bar says; null: none can hold it. */
   address(): Promise<string | null> {
-    return this.link().then((link) => (link === null ? null : addressOf(link, location.href))).catch(() => null);
+    return this.link()
+      .then((link) => (link === null ? null : addressOf(link, location.href)))
+      .catch(() => null);
   }
 
   /** The address of what is shown; null, and an address that names no run, where none can. A lesson has its own. */
@@ -80,19 +82,45 @@ export class AddressBar {
     const { current, branches, source } = session;
     const scene = timeline.scene();
     const [root] = branches;
-    if (current === null || source === null || scene === null || root === undefined || root.view.origin.kind === 'traceAlone') return null;
-    const forks = branches.slice(1).map(({ parent, change }): LinkFork =>
-      ({ parent: parent === null ? 0 : branches.indexOf(parent), change: change as ForkChange }));
+    if (
+      current === null ||
+      source === null ||
+      scene === null ||
+      root === undefined ||
+      root.view.origin.kind === 'traceAlone'
+    )
+      return null;
+    const forks = branches
+      .slice(1)
+      .map(({ parent, change }): LinkFork => ({
+        parent: parent === null ? 0 : branches.indexOf(parent),
+        change: change as ForkChange,
+      }));
     return {
       source: source.kind === 'named' ? { scenario: source.scenario } : { run: await this.savedRoot(root) },
-      seed: root.view.report.seed, forks, shown: branches.indexOf(current), traceHash: current.view.report.traceHash,
-      view: { isDetailed: stage.isDetailed, mode: stage.mode, from: timeAt(scene, 0), to: timeAt(scene, scene.width), now: timeline.now, row: timeline.selected, slot: stage.slots.slot, filter: this.parts.filter() },
+      seed: root.view.report.seed,
+      forks,
+      shown: branches.indexOf(current),
+      traceHash: current.view.report.traceHash,
+      view: {
+        isDetailed: stage.isDetailed,
+        mode: stage.mode,
+        from: timeAt(scene, 0),
+        to: timeAt(scene, scene.width),
+        now: timeline.now,
+        row: timeline.selected,
+        slot: stage.slots.slot,
+        filter: this.parts.filter(),
+      },
     };
   }
 
   private savedRoot(root: Branch): Promise<string> {
     if (this.rootText?.root !== root) {
-      const { session, stage: { client } } = this.parts;
+      const {
+        session,
+        stage: { client },
+      } = this.parts;
       const saved = session.idOf(root).then((run) => client.ask('export', { run, format: 'run', from: 0, to: 0 }));
       this.rootText = { root, text: saved };
     }
@@ -109,8 +137,14 @@ export class AddressBar {
     const { player } = stage;
     const running = (virtualMs: number): void => stage.running(virtualMs);
     stage.say(text('page.running'));
-    stage.show(await session.open('scenario' in source ? { kind: 'named', scenario: source.scenario, seed }
-      : { kind: 'text', name: 'link', text: source.run, seed }, running));
+    stage.show(
+      await session.open(
+        'scenario' in source
+          ? { kind: 'named', scenario: source.scenario, seed }
+          : { kind: 'text', name: 'link', text: source.run, seed },
+        running,
+      ),
+    );
     for (const { parent, change } of forks) await session.fork(change, session.branches[parent] ?? null, running);
     const branch = session.branches[shown];
     if (branch === undefined) return;
@@ -126,6 +160,7 @@ export class AddressBar {
       if (view.now !== null) player.seek(view.now);
     }
     const got = branch.view.report.traceHash;
-    if (traceHash !== null) stage.say(got === traceHash ? text('link.same') : text('link.mismatch', { wanted: traceHash, got }));
+    if (traceHash !== null)
+      stage.say(got === traceHash ? text('link.same') : text('link.mismatch', { wanted: traceHash, got }));
   }
 }

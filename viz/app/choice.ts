@@ -13,19 +13,42 @@ interface Card {
 }
 
 /** Rooms in the order in which people get to know them. */
-const ROOMS: readonly string[] = ['sentinel', 'replication', 'cluster', 'persistence', 'lessons', 'incidents', 'claims'];
+const ROOMS: readonly string[] = [
+  'sentinel',
+  'replication',
+  'cluster',
+  'persistence',
+  'lessons',
+  'incidents',
+  'claims',
+];
 
 /** What people look for, and the scenarios call otherwise. */
 const ALSO: readonly (readonly [RegExp, string])[] = [
-  [/partition|minority|two primaries/i, 'split brain splitbrain 스플릿 브레인'], [/kill|power|dies|dead/i, 'crash outage failure 장애'], [/promot|replaced|failover/i, 'failover 페일오버 장애조치'],
-  [/lost|loses/i, 'data loss 데이터 유실'], [/slot/i, 'sharding resharding 샤딩'],
+  [/partition|minority|two primaries/i, 'split brain splitbrain 스플릿 브레인'],
+  [/kill|power|dies|dead/i, 'crash outage failure 장애'],
+  [/promot|replaced|failover/i, 'failover 페일오버 장애조치'],
+  [/lost|loses/i, 'data loss 데이터 유실'],
+  [/slot/i, 'sharding resharding 샤딩'],
 ];
 
 const roomOf = (name: string): string => name.slice(0, name.indexOf('/'));
 
 export class Choice {
-  private readonly search = element('input', { type: 'search', id: 'scenario', name: 'scenario', autocomplete: 'off', spellcheck: 'false' });
-  private readonly seed = element('input', { id: 'seed', name: 'seed', inputmode: 'numeric', value: '1', required: '' });
+  private readonly search = element('input', {
+    type: 'search',
+    id: 'scenario',
+    name: 'scenario',
+    autocomplete: 'off',
+    spellcheck: 'false',
+  });
+  private readonly seed = element('input', {
+    id: 'seed',
+    name: 'seed',
+    inputmode: 'numeric',
+    value: '1',
+    required: '',
+  });
   private readonly problem = element('p', { class: 'bad', role: 'alert' });
   private readonly none = element('p', { class: 'quiet', hidden: '' }, text('explore.none'));
   private readonly cards: readonly Card[];
@@ -36,10 +59,23 @@ export class Choice {
     this.cards = scenarios.map(({ name, teaches }) => this.card(name, teachesOf(name, teaches), teaches));
     this.rooms = ROOMS.map((room) => {
       const cards = this.cards.filter(({ name }) => roomOf(name) === room);
-      return { cards, made: element('section', { class: 'cards' }, element('h3', {}, textOf(`room.${room}`)), ...cards.map(({ made }) => made)) };
+      return {
+        cards,
+        made: element(
+          'section',
+          { class: 'cards' },
+          element('h3', {}, textOf(`room.${room}`)),
+          ...cards.map(({ made }) => made),
+        ),
+      };
     });
-    const form = element('form', { id: 'choice' }, element('label', { class: 'wide' }, text('explore.search'), this.search),
-      element('label', {}, text('page.seed'), this.seed), element('button', { type: 'submit', class: 'primary' }, text('page.run')));
+    const form = element(
+      'form',
+      { id: 'choice' },
+      element('label', { class: 'wide' }, text('explore.search'), this.search),
+      element('label', {}, text('page.seed'), this.seed),
+      element('button', { type: 'submit', class: 'primary' }, text('page.run')),
+    );
     form.addEventListener('submit', (event) => {
       event.preventDefault();
       const [first] = this.seen;
@@ -78,9 +114,22 @@ export class Choice {
 
   /** `said`: the same in English, which is found in either language. */
   private card(name: string, teaches: string, said: string): Card {
-    const made = element('button', { type: 'button', class: 'card' }, element('span', {}, teaches), element('small', {}, name));
+    const made = element(
+      'button',
+      { type: 'button', class: 'card' },
+      element('span', {}, teaches),
+      element('small', {}, name),
+    );
     made.addEventListener('click', () => this.choose(name));
-    return { name, made, words: `${name} ${teaches} ${said} ${teachesKorean[name] ?? ''} ${ALSO.filter(([wanted]) => wanted.test(`${name} ${said}`)).map(([, word]) => word).join(' ')}`.toLowerCase() };
+    return {
+      name,
+      made,
+      words: `${name} ${teaches} ${said} ${teachesKorean[name] ?? ''} ${ALSO.filter(([wanted]) =>
+        wanted.test(`${name} ${said}`),
+      )
+        .map(([, word]) => word)
+        .join(' ')}`.toLowerCase(),
+    };
   }
 
   private choose(name: string): void {
@@ -94,7 +143,10 @@ export class Choice {
   }
 
   private filter(): void {
-    const words = this.search.value.toLowerCase().split(/\s+/).filter((word) => word !== '');
+    const words = this.search.value
+      .toLowerCase()
+      .split(/\s+/)
+      .filter((word) => word !== '');
     for (const { made, words: said } of this.cards) made.hidden = !words.every((word) => said.includes(word));
     for (const { made, cards } of this.rooms) made.hidden = cards.every((card) => card.made.hidden);
     this.none.hidden = this.cards.some(({ made }) => !made.hidden);

@@ -7,8 +7,12 @@ import { text } from '../texts/text.ts';
 export const controls = (stage: Stage, step: (by: 1 | -1) => void): readonly HTMLElement[] => {
   const { timeline } = stage;
   return [
-    button('◁', text('control.back'), () => step(-1)), button('▷', text('control.on'), () => step(1)),
-    button('+', text('control.zoomIn'), () => timeline.zoom(0.5)), button('−', text('control.zoomOut'), () => timeline.zoom(2)),
-    button('▭', text('control.whole'), () => timeline.look({ from: 0, to: 1 })), stage.modes, stage.slots.root,
+    button('◁', text('control.back'), () => step(-1)),
+    button('▷', text('control.on'), () => step(1)),
+    button('+', text('control.zoomIn'), () => timeline.zoom(0.5)),
+    button('−', text('control.zoomOut'), () => timeline.zoom(2)),
+    button('▭', text('control.whole'), () => timeline.look({ from: 0, to: 1 })),
+    stage.modes,
+    stage.slots.root,
   ];
 };

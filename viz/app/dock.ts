@@ -1,11 +1,23 @@
 /**
- * The dock at the right: one panel at a time, always in view. Its tabs are what people ask for most; what is rarely used has its place behind
- * "More", and a tab while it is open.
+ * The dock at the right: one panel at a time, always in view. Its tabs are what people ask for most; what is rarely
+ * used has its place behind "More", and a tab while it is open.
  */
 import { element } from '../ui/dom.ts';
 import { text } from '../texts/text.ts';
 
-export type PanelName = 'story' | 'why' | 'ledger' | 'forks' | 'node' | 'lanes' | 'search' | 'events' | 'filters' | 'files' | 'own' | 'legend';
+export type PanelName =
+  | 'story'
+  | 'why'
+  | 'ledger'
+  | 'forks'
+  | 'node'
+  | 'lanes'
+  | 'search'
+  | 'events'
+  | 'filters'
+  | 'files'
+  | 'own'
+  | 'legend';
 
 /** `lanes`: on a phone the bands are a panel too. */
 const TABS: readonly PanelName[] = ['story', 'why', 'ledger', 'forks', 'node', 'lanes'];
@@ -21,18 +33,43 @@ export class Dock {
   opened: (name: PanelName) => void = () => undefined;
 
   constructor(root: HTMLElement) {
-    this.panels = new Map(ALL.map((name) => [name, element('section', {
-      id: `panel-${name}`, class: 'panel', role: 'tabpanel', tabindex: '0', 'aria-labelledby': `tab-${name}`, ...(name === 'story' ? {} : { hidden: '' }),
-    })]));
-    this.tabs = new Map(ALL.map((name) => {
-      const made = element('button', {
-        type: 'button', role: 'tab', id: `tab-${name}`, 'aria-controls': `panel-${name}`, 'aria-selected': String(name === 'story'),
-        tabindex: name === 'story' ? '0' : '-1', ...(FURTHER.includes(name) ? { hidden: '' } : {}),
-      }, text(`dock.${name}`));
-      made.addEventListener('click', () => this.show(name));
-      return [name, made];
-    }));
-    const bar = element('div', { class: 'tabs', role: 'tablist', 'aria-label': text('dock.label') }, ...this.tabs.values());
+    this.panels = new Map(
+      ALL.map((name) => [
+        name,
+        element('section', {
+          id: `panel-${name}`,
+          class: 'panel',
+          role: 'tabpanel',
+          tabindex: '0',
+          'aria-labelledby': `tab-${name}`,
+          ...(name === 'story' ? {} : { hidden: '' }),
+        }),
+      ]),
+    );
+    this.tabs = new Map(
+      ALL.map((name) => {
+        const made = element(
+          'button',
+          {
+            type: 'button',
+            role: 'tab',
+            id: `tab-${name}`,
+            'aria-controls': `panel-${name}`,
+            'aria-selected': String(name === 'story'),
+            tabindex: name === 'story' ? '0' : '-1',
+            ...(FURTHER.includes(name) ? { hidden: '' } : {}),
+          },
+          text(`dock.${name}`),
+        );
+        made.addEventListener('click', () => this.show(name));
+        return [name, made];
+      }),
+    );
+    const bar = element(
+      'div',
+      { class: 'tabs', role: 'tablist', 'aria-label': text('dock.label') },
+      ...this.tabs.values(),
+    );
     bar.addEventListener('keydown', (event) => this.key(event));
     root.append(this.greeting, bar, element('div', { class: 'panels' }, ...this.panels.values()));
   }

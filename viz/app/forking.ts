@@ -1,6 +1,6 @@
 /**
- * Forks of a run: made, shown where their parent was looked at, listed as a tree, and held against each other; by the menu or by a
- * changed setting.
+ * Forks of a run: made, shown where their parent was looked at, listed as a tree, and held against each other; by the
+ * menu or by a changed setting.
  */
 import { element } from '../ui/dom.ts';
 import { NONE } from '../model/recording.ts';
@@ -36,15 +36,25 @@ export class Forking {
     const { session, tree } = this.parts;
     // Another root: nothing of the old one is compared any more.
     if (session.branches.length === 1) this.comparison.replaceChildren();
-    tree.replaceChildren(...forkTree(session.branches, session.current, this.comparison, {
-      show: (branch) => this.start(this.showBranch(branch)), compare: (left, right) => this.start(this.compare(left, right)),
-    }));
+    tree.replaceChildren(
+      ...forkTree(session.branches, session.current, this.comparison, {
+        show: (branch) => this.start(this.showBranch(branch)),
+        compare: (left, right) => this.start(this.compare(left, right)),
+      }),
+    );
   }
 
   /** The form of a changed setting, for the run that is shown. */
   async fillSetting(): Promise<void> {
-    const { session, setting: panel, stage: { client } } = this.parts;
-    const servers = session.current?.view.lanes.filter(({ kind }) => kind === 'data' || kind === 'sentinel').map(({ name }) => name) ?? [];
+    const {
+      session,
+      setting: panel,
+      stage: { client },
+    } = this.parts;
+    const servers =
+      session.current?.view.lanes
+        .filter(({ kind }) => kind === 'data' || kind === 'sentinel')
+        .map(({ name }) => name) ?? [];
     try {
       const presets = await session.ask((run) => client.ask('presets', { run }));
       panel.replaceChildren(...settingForm(presets, servers, (change) => this.fork(change)));
@@ -59,7 +69,9 @@ export class Forking {
     const parent = session.current;
     if (parent === null) return;
     stage.say(text('tool.running'));
-    const branch = await session.fork(change, parent, (virtualMs) => stage.running(virtualMs)).finally(() => stage.say(''));
+    const branch = await session
+      .fork(change, parent, (virtualMs) => stage.running(virtualMs))
+      .finally(() => stage.say(''));
     await this.showBranch(branch);
     reveal();
     await this.compare(parent, branch);
@@ -80,7 +92,9 @@ export class Forking {
 
   /** Virtual microseconds at the edges. */
   look(from: number, to: number): void {
-    const { stage: { timeline } } = this.parts;
+    const {
+      stage: { timeline },
+    } = this.parts;
     const map = timeline.scene()?.map;
     if (map !== undefined && to > from) timeline.look({ from: map.place(from), to: map.place(to) });
   }
@@ -94,8 +108,15 @@ export class Forking {
       const row = difference?.row ?? NONE;
       const run = await session.idOf(branch);
       const record = row === NONE || row >= branch.view.records ? null : await client.ask('record', { run, row });
-      const jump = (): void => this.start(this.showBranch(branch, record?.at ?? null).then(() => stage.openRecord(row)));
-      return { letter: letterOf(session.branches.indexOf(branch)), name: changeText(branch.change), view: branch.view, record, jump };
+      const jump = (): void =>
+        this.start(this.showBranch(branch, record?.at ?? null).then(() => stage.openRecord(row)));
+      return {
+        letter: letterOf(session.branches.indexOf(branch)),
+        name: changeText(branch.change),
+        view: branch.view,
+        record,
+        jump,
+      };
     };
     const sides = [await side(left), await side(right)] as const;
     this.comparison.replaceChildren(...comparePanel(...sides, difference));

@@ -1,13 +1,13 @@
 /**
- * A run in the address bar: what was opened, from which seed, every fork, what is looked at, and the hash that it must come to. What
- * is short and speaks for itself stands in the query; what is long (a scenario of one's own, the forks) is compressed and stands in
- * the fragment, which no server ever sees.
+ * A run in the address bar: what was opened, from which seed, every fork, what is looked at, and the hash that it must
+ * come to. What is short and speaks for itself stands in the query; what is long (a scenario of one's own, the forks)
+ * is compressed and stands in the fragment, which no server ever sees.
  *
  *   ?scenario=sentinel/primary-killed&seed=1&shown=2&hash=…&mode=real&from=0&to=105000000&now=20000000&row=17&hide=bus&hideWord=PING#forks=…
  *   ?seed=1&…#run=…&lesson=…
  *
- * Always holds: a link from a stranger opens nothing but a bounded simulation. Lengths are bounded here, before and after
- * decompression; what the texts say is validated where it is run (`source.ts`, `Theatre.fork`).
+ * Always holds: a link from a stranger opens nothing but a bounded simulation. Lengths are bounded here, before and
+ * after decompression; what the texts say is validated where it is run (`source.ts`, `Theatre.fork`).
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -66,7 +66,22 @@ export interface Link {
 }
 
 /** Names in the query that are ours; all others (the language, a lesson) stay as they are. */
-const OWN: readonly string[] = ['scenario', 'seed', 'shown', 'hash', 'mode', 'from', 'to', 'now', 'row', 'slot', 'lanes', 'hide', 'hideWord', 'hideNode'];
+const OWN: readonly string[] = [
+  'scenario',
+  'seed',
+  'shown',
+  'hash',
+  'mode',
+  'from',
+  'to',
+  'now',
+  'row',
+  'slot',
+  'lanes',
+  'hide',
+  'hideWord',
+  'hideNode',
+];
 
 /** In the fragment: a lesson of somebody's own, which goes with its run. */
 const LESSON = 'lesson';
@@ -99,7 +114,10 @@ export const bareAddress = (base: string): string => {
   return address.href;
 };
 
-/** The address that opens `link`, on the page that stands at `base`. Rejects with `ScenarioError` for what is too long for one. */
+/**
+ * The address that opens `link`, on the page that stands at `base`. Rejects with `ScenarioError` for what is too long
+ * for one.
+ */
 export const addressOf = async (link: Link, base: string): Promise<string> => {
   const address = new URL(bareAddress(base));
   const { source, seed, forks, shown, traceHash, view } = link;
@@ -113,8 +131,25 @@ export const addressOf = async (link: Link, base: string): Promise<string> => {
   }
   if (traceHash !== null) address.searchParams.set('hash', traceHash);
   if (view !== null) {
-    const { isDetailed, mode, from, to, now, row, slot, filter: { hiddenFamilies, hiddenWords, hiddenNodes } } = view;
-    for (const [name, value] of Object.entries({ mode, from: Math.floor(from), to: Math.ceil(to), now, row, slot: slot === 0 ? null : slot, lanes: isDetailed ? null : BANDS })) {
+    const {
+      isDetailed,
+      mode,
+      from,
+      to,
+      now,
+      row,
+      slot,
+      filter: { hiddenFamilies, hiddenWords, hiddenNodes },
+    } = view;
+    for (const [name, value] of Object.entries({
+      mode,
+      from: Math.floor(from),
+      to: Math.ceil(to),
+      now,
+      row,
+      slot: slot === 0 ? null : slot,
+      lanes: isDetailed ? null : BANDS,
+    })) {
       if (value !== null) address.searchParams.set(name, typeof value === 'number' ? String(Math.round(value)) : value);
     }
     if (hiddenFamilies.size > 0) address.searchParams.set('hide', [...hiddenFamilies].join(','));
@@ -132,30 +167,48 @@ export const linkIn = async (href: string): Promise<Link | null> => {
   const fragment = new URLSearchParams(hash.slice(1));
   const packed = fragment.get('run');
   const scenario = searchParams.get('scenario');
-  if ((packed === null && scenario === null && searchParams.has('seed')) || (searchParams.has('shown') && !fragment.has('forks'))) {
-    throw new ScenarioError(said`the link has lost its end: what stands behind its # holds the run, and some programs cut it off; ask for the whole link, or for the run as a file`);
+  if (
+    (packed === null && scenario === null && searchParams.has('seed')) ||
+    (searchParams.has('shown') && !fragment.has('forks'))
+  ) {
+    throw new ScenarioError(
+      said`the link has lost its end: what stands behind its # holds the run, and some programs cut it off; ask for the whole link, or for the run as a file`,
+    );
   }
   if (packed === null && scenario === null) return null;
-  if (packed === null && !NAME.test(scenario ?? '')) throw new ScenarioError(said`the link names no scenario that could be one`);
+  if (packed === null && !NAME.test(scenario ?? ''))
+    throw new ScenarioError(said`the link names no scenario that could be one`);
   const forks = readForks(fragment.get('forks') === null ? '[]' : await unpack(fragment.get('forks') as string));
   const traceHash = searchParams.get('hash');
   if (traceHash !== null && !HASH.test(traceHash)) throw new ScenarioError(said`the link names a hash that is none`);
   return {
     source: packed === null ? { scenario: scenario ?? '' } : { run: await unpack(packed) },
-    seed: integerIn(searchParams, 'seed', Number.MAX_SAFE_INTEGER) ?? 1, forks,
-    shown: integerIn(searchParams, 'shown', forks.length) ?? 0, traceHash, view: viewIn(searchParams),
+    seed: integerIn(searchParams, 'seed', Number.MAX_SAFE_INTEGER) ?? 1,
+    forks,
+    shown: integerIn(searchParams, 'shown', forks.length) ?? 0,
+    traceHash,
+    view: viewIn(searchParams),
   };
 };
 
 const viewIn = (searchParams: URLSearchParams): LinkView | null => {
-  const [from, to] = [integerIn(searchParams, 'from', Number.MAX_SAFE_INTEGER, -Number.MAX_SAFE_INTEGER),
-    integerIn(searchParams, 'to', Number.MAX_SAFE_INTEGER)];
+  const [from, to] = [
+    integerIn(searchParams, 'from', Number.MAX_SAFE_INTEGER, -Number.MAX_SAFE_INTEGER),
+    integerIn(searchParams, 'to', Number.MAX_SAFE_INTEGER),
+  ];
   if (from === null || to === null) return null;
   if (to <= from) throw new ScenarioError(said`the link: to must be after from`);
   const mode = MODES.find((one) => one === searchParams.get('mode')) ?? 'real';
-  return { isDetailed: searchParams.get('lanes') !== BANDS, mode, from, to, now: integerIn(searchParams, 'now', Number.MAX_SAFE_INTEGER), row: integerIn(searchParams, 'row', Number.MAX_SAFE_INTEGER),
+  return {
+    isDetailed: searchParams.get('lanes') !== BANDS,
+    mode,
+    from,
+    to,
+    now: integerIn(searchParams, 'now', Number.MAX_SAFE_INTEGER),
+    row: integerIn(searchParams, 'row', Number.MAX_SAFE_INTEGER),
     slot: integerIn(searchParams, 'slot', SLOT_MAX) ?? 0,
-    filter: filterIn(searchParams) };
+    filter: filterIn(searchParams),
+  };
 };
 
 /** A name that the run does not have hides nothing. */
@@ -164,12 +217,15 @@ const filterIn = (searchParams: URLSearchParams): Filter => {
   const names = (parameter: string): ReadonlySet<string> => {
     const found = searchParams.getAll(parameter);
     if (found.length > FILTER_NAMES_MAX || found.some(({ length }) => length > FILTER_NAME_LENGTH_MAX)) {
-      throw new ScenarioError(said`the link: ${parameter} must be at most ${FILTER_NAMES_MAX} names of at most ${FILTER_NAME_LENGTH_MAX} characters`);
+      throw new ScenarioError(
+        said`the link: ${parameter} must be at most ${FILTER_NAMES_MAX} names of at most ${FILTER_NAME_LENGTH_MAX} characters`,
+      );
     }
     return new Set(found);
   };
   return {
-    hiddenFamilies: new Set(MESSAGE_FAMILIES.filter((family) => families.includes(family))), hiddenWords: names('hideWord'),
+    hiddenFamilies: new Set(MESSAGE_FAMILIES.filter((family) => families.includes(family))),
+    hiddenWords: names('hideWord'),
     hiddenNodes: names('hideNode'),
   };
 };
@@ -179,7 +235,8 @@ const integerIn = (searchParams: URLSearchParams, name: string, max: number, min
   const digits = searchParams.get(name);
   if (digits === null) return null;
   const value = Number(digits);
-  if (!/^-?\d{1,16}$/.test(digits) || value < min || value > max) throw new ScenarioError(said`the link: ${name} must be a whole number from ${min} to ${max}`);
+  if (!/^-?\d{1,16}$/.test(digits) || value < min || value > max)
+    throw new ScenarioError(said`the link: ${name} must be a whole number from ${min} to ${max}`);
   return value;
 };
 
@@ -190,7 +247,8 @@ const readForks = (json: string): readonly LinkFork[] => {
   } catch {
     throw new ScenarioError(said`the link: its forks are not JSON`);
   }
-  if (!Array.isArray(forks) || forks.length > LINK_FORKS_MAX) throw new ScenarioError(said`the link: must have at most ${LINK_FORKS_MAX} forks`);
+  if (!Array.isArray(forks) || forks.length > LINK_FORKS_MAX)
+    throw new ScenarioError(said`the link: must have at most ${LINK_FORKS_MAX} forks`);
   return forks.map((value: unknown, index) => {
     const { parent, change } = (value ?? {}) as { readonly parent?: unknown; readonly change?: unknown };
     if (typeof parent !== 'number' || !Number.isInteger(parent) || parent < 0 || parent > index) {
@@ -205,24 +263,33 @@ const readChange = (value: unknown, index: number): ForkChange => {
   const isText = (one: unknown): one is string => typeof one === 'string' && one.length <= TEXT_MAX;
   // The entries themselves are validated with the scenario that they make.
   if (kind === 'plan' && Array.isArray(entries)) return { kind, entries };
-  if (kind === 'setting' && isText(process) && isText(directive) && isText(set)) return { kind, process, directive, value: set };
+  if (kind === 'setting' && isText(process) && isText(directive) && isText(set))
+    return { kind, process, directive, value: set };
   throw new ScenarioError(said`the link: fork ${index + 1} is neither a plan nor a setting`);
 };
 
 /** Deflated, in the letters that an address takes as they are. */
 export const pack = async (text: string): Promise<string> => {
-  const packed = new Uint8Array(await new Response(new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'))).arrayBuffer());
+  const packed = new Uint8Array(
+    await new Response(new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'))).arrayBuffer(),
+  );
   const encoded = btoa(Array.from(packed, (byte) => String.fromCharCode(byte)).join(''))
-    .replace(/\+/g, '-').replace(/\//g, '_').replace(/=+$/, '');
-  if (encoded.length > PACKED_LENGTH_MAX) throw new ScenarioError(said`the run is too long for a link: save it as a file instead`);
+    .replace(/\+/g, '-')
+    .replace(/\//g, '_')
+    .replace(/=+$/, '');
+  if (encoded.length > PACKED_LENGTH_MAX)
+    throw new ScenarioError(said`the run is too long for a link: save it as a file instead`);
   return encoded;
 };
 
 /** Rejects with `ScenarioError` for what is no packed text, or too long. */
 export const unpack = async (encoded: string): Promise<string> => {
-  if (encoded.length > PACKED_LENGTH_MAX || !/^[\w-]*$/.test(encoded)) throw new ScenarioError(said`the link is damaged, or too long`);
+  if (encoded.length > PACKED_LENGTH_MAX || !/^[\w-]*$/.test(encoded))
+    throw new ScenarioError(said`the link is damaged, or too long`);
   try {
-    const packed = Uint8Array.from(atob(encoded.replace(/-/g, '+').replace(/_/g, '/')), (character) => character.charCodeAt(0));
+    const packed = Uint8Array.from(atob(encoded.replace(/-/g, '+').replace(/_/g, '/')), (character) =>
+      character.charCodeAt(0),
+    );
     return await inflated(packed);
   } catch (error) {
     if (error instanceof ScenarioError) throw error;

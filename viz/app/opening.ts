@@ -1,6 +1,6 @@
 /**
- * The run that the first screen plays while the engine is still loaded. A build puts the recording of one here (`openingBuild.ts`); the
- * one-file page, which has a run of its own, has none.
+ * The run that the first screen plays while the engine is still loaded. A build puts the recording of one here
+ * (`openingBuild.ts`); the one-file page, which has a run of its own, has none.
  */
 import type { Recorded } from './stage.ts';
 

@@ -1,4 +1,7 @@
-/** The report as a page: the same facts as on the terminal, in the same order. Text is always set as text, never as HTML. */
+/**
+ * The report as a page: the same facts as on the terminal, in the same order. Text is always set as text, never as
+ * HTML.
+ */
 import type { RunReport } from '../../sim/report.ts';
 import { targetText } from '../texts/actionTexts.ts';
 import { figureText } from '../texts/figureTexts.ts';
@@ -10,25 +13,71 @@ type Cell = string | number;
 /** `isNamed`: the command line makes this run from its scenario's name and seed; any other must be saved first. */
 export const showReport = (section: HTMLElement, report: RunReport, isNamed: boolean): void => {
   section.replaceChildren();
-  const outcome = element('p', report.ok ? text('report.ok') : text('report.notOk', { failures: report.failures.map((failure, index) => phrased(report.failurePhrases?.[index], failure)).join('; ') }));
+  const outcome = element(
+    'p',
+    report.ok
+      ? text('report.ok')
+      : text('report.notOk', {
+          failures: report.failures
+            .map((failure, index) => phrased(report.failurePhrases?.[index], failure))
+            .join('; '),
+        }),
+  );
   outcome.className = report.ok ? '' : 'bad';
   section.append(summaryView(report.outcome?.summary ?? []), outcome);
   section.append(
     heading(text('report.plan')),
-    table([text('report.at'), text('report.do'), text('report.target'), text('report.was'), text('report.outcome')], report.strikes.map((strike) => [
-      strike.atMs === null ? text('report.never') : seconds(strike.atMs), strike.entry.do, targetText(strike.entry),
-      strike.resolved ?? '', phrased(strike.phrase, strike.outcome)])),
+    table(
+      [text('report.at'), text('report.do'), text('report.target'), text('report.was'), text('report.outcome')],
+      report.strikes.map((strike) => [
+        strike.atMs === null ? text('report.never') : seconds(strike.atMs),
+        strike.entry.do,
+        targetText(strike.entry),
+        strike.resolved ?? '',
+        phrased(strike.phrase, strike.outcome),
+      ]),
+    ),
     ...ledger(report),
     ...readsAndSyncs(report),
     heading(text('report.notAvailable')),
-    table([text('report.zone'), text('report.noWrites'), text('report.discarded'), text('report.noReads')], report.zones.map(
-      (zone) => [zone.zone, seconds(zone.writeMs), seconds(zone.discardedMs ?? 0), seconds(zone.readMs)])),
+    table(
+      [text('report.zone'), text('report.noWrites'), text('report.discarded'), text('report.noReads')],
+      report.zones.map((zone) => [
+        zone.zone,
+        seconds(zone.writeMs),
+        seconds(zone.discardedMs ?? 0),
+        seconds(zone.readMs),
+      ]),
+    ),
     heading(text('report.nodes')),
-    table([text('report.node'), text('report.state'), text('report.role'), text('report.follows'), text('report.offset'), text('report.data')], report.nodes.map((node) => [
-      node.name, text(`state.${node.state}`), node.role === null ? '' : text(`state.${node.role}`), node.primary ?? '', node.offset ?? '', node.digest ?? ''])),
+    table(
+      [
+        text('report.node'),
+        text('report.state'),
+        text('report.role'),
+        text('report.follows'),
+        text('report.offset'),
+        text('report.data'),
+      ],
+      report.nodes.map((node) => [
+        node.name,
+        text(`state.${node.state}`),
+        node.role === null ? '' : text(`state.${node.role}`),
+        node.primary ?? '',
+        node.offset ?? '',
+        node.digest ?? '',
+      ]),
+    ),
     heading(text('report.checks')),
-    table([text('report.check'), text('report.verdict'), text('report.expected'), text('report.detail')], report.verdicts.map(
-      (each) => [each.name, text(`verdict.${each.verdict}`), each.expected === null ? '' : text(`verdict.${each.expected}`), phrased(each.phrase, each.detail)])),
+    table(
+      [text('report.check'), text('report.verdict'), text('report.expected'), text('report.detail')],
+      report.verdicts.map((each) => [
+        each.name,
+        text(`verdict.${each.verdict}`),
+        each.expected === null ? '' : text(`verdict.${each.expected}`),
+        phrased(each.phrase, each.detail),
+      ]),
+    ),
     ...bounds(report),
     ...footer(report, isNamed),
   );
@@ -43,43 +92,87 @@ const ledger = (report: RunReport): readonly HTMLElement[] => {
   }
   return [
     heading(text('ledger.title')),
-    table([text('ledger.acknowledged'), text('ledger.survived'), text('ledger.superseded'), text('ledger.lost'), text('ledger.unknown'),
-      text('ledger.permitted'), text('ledger.bugs')], [[
-      sums.acknowledged, sums.survived, sums.superseded, sums.lost, sums.unknown, sums.permitted, sums.bugs]]),
-    ...(sums.waited.acknowledged === 0 ? [] : [
-      table([text('ledger.waited'), text('ledger.waitedLost')], [[sums.waited.acknowledged, sums.waited.lost]])]),
-    ...(byCause.size === 0 ? [] : [table([text('ledger.lost'), text('ledger.because')], [...byCause].map(([cause, count]) => [count, cause]))]),
+    table(
+      [
+        text('ledger.acknowledged'),
+        text('ledger.survived'),
+        text('ledger.superseded'),
+        text('ledger.lost'),
+        text('ledger.unknown'),
+        text('ledger.permitted'),
+        text('ledger.bugs'),
+      ],
+      [[sums.acknowledged, sums.survived, sums.superseded, sums.lost, sums.unknown, sums.permitted, sums.bugs]],
+    ),
+    ...(sums.waited.acknowledged === 0
+      ? []
+      : [table([text('ledger.waited'), text('ledger.waitedLost')], [[sums.waited.acknowledged, sums.waited.lost]])]),
+    ...(byCause.size === 0
+      ? []
+      : [
+          table(
+            [text('ledger.lost'), text('ledger.because')],
+            [...byCause].map(([cause, count]) => [count, cause]),
+          ),
+        ]),
   ];
 };
 
 /** Figures that the scenario bounds. */
-const bounds = ({ bounds: bounded = [] }: RunReport): readonly HTMLElement[] => (bounded.length === 0 ? [] : [
-  heading(text('report.bounds')),
-  table([text('pair.figure'), text('report.value'), text('report.atLeast'), text('report.atMost')], bounded.map(
-    (bound) => [figureText(bound), bound.value, bound.min ?? '', bound.max ?? ''])),
-]);
+const bounds = ({ bounds: bounded = [] }: RunReport): readonly HTMLElement[] =>
+  bounded.length === 0
+    ? []
+    : [
+        heading(text('report.bounds')),
+        table(
+          [text('pair.figure'), text('report.value'), text('report.atLeast'), text('report.atMost')],
+          bounded.map((bound) => [figureText(bound), bound.value, bound.min ?? '', bound.max ?? '']),
+        ),
+      ];
 
 /** Only what there was. */
 const readsAndSyncs = ({ staleness, syncs }: RunReport): readonly HTMLElement[] => [
-  ...(staleness.reads === 0 ? [] : [
-    heading(text('report.reads')),
-    table([text('report.readsCount'), text('report.stale'), text('report.atMost'), text('report.median')], [[
-      staleness.reads, staleness.stale, seconds(staleness.maxMs), seconds(staleness.medianMs)]]),
-  ]),
-  ...(syncs.full + syncs.partialOk + syncs.partialRefused === 0 ? [] : [
-    heading(text('report.syncs')),
-    table([text('report.full'), text('report.partial'), text('report.refused')], [[syncs.full, syncs.partialOk, syncs.partialRefused]]),
-  ]),
+  ...(staleness.reads === 0
+    ? []
+    : [
+        heading(text('report.reads')),
+        table(
+          [text('report.readsCount'), text('report.stale'), text('report.atMost'), text('report.median')],
+          [[staleness.reads, staleness.stale, seconds(staleness.maxMs), seconds(staleness.medianMs)]],
+        ),
+      ]),
+  ...(syncs.full + syncs.partialOk + syncs.partialRefused === 0
+    ? []
+    : [
+        heading(text('report.syncs')),
+        table(
+          [text('report.full'), text('report.partial'), text('report.refused')],
+          [[syncs.full, syncs.partialOk, syncs.partialRefused]],
+        ),
+      ]),
 ];
 
 /** A command is the same in every language. */
 const REPLAY = 'npx faultline replay run.json';
 
 const footer = (report: RunReport, isNamed: boolean): readonly HTMLElement[] => [
-  element('p', report.wallMs === 0 ? text('report.eventsOnly', { events: number(report.events), virtual: report.virtualMs / 1000 })
-    : text('report.events', { events: number(report.events), virtual: report.virtualMs / 1000, wall: report.wallMs / 1000 })),
+  element(
+    'p',
+    report.wallMs === 0
+      ? text('report.eventsOnly', { events: number(report.events), virtual: report.virtualMs / 1000 })
+      : text('report.events', {
+          events: number(report.events),
+          virtual: report.virtualMs / 1000,
+          wall: report.wallMs / 1000,
+        }),
+  ),
   element('p', `${text('report.traceHash')} `, element('code', report.traceHash)),
-  isNamed ? element('p', `${text('report.again')} `, element('code', `npx faultline run ${report.scenario} --seed ${report.seed}`))
+  isNamed
+    ? element(
+        'p',
+        `${text('report.again')} `,
+        element('code', `npx faultline run ${report.scenario} --seed ${report.seed}`),
+      )
     : element('p', `${text('report.againSaved')} `, element('code', REPLAY)),
 ];
 

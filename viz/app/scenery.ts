@@ -1,6 +1,6 @@
 /**
- * What is seen of a run at a time without asking the worker: the whiteboard with its caption, and the bands. So a recorded run can be shown
- * while the engine is still being loaded.
+ * What is seen of a run at a time without asking the worker: the whiteboard with its caption, and the bands. So a
+ * recorded run can be shown while the engine is still being loaded.
  */
 import { element, find } from '../ui/dom.ts';
 import type { BoardSource } from '../model/story/boardState.ts';
@@ -19,7 +19,8 @@ export interface SceneryEvents {
 }
 
 /** The moment that the story is at: the last that has begun. Null: none has. */
-export const momentAt = (story: readonly StoryMoment[], now: number): number => story.findLastIndex(({ at }) => at <= now + 1);
+export const momentAt = (story: readonly StoryMoment[], now: number): number =>
+  story.findLastIndex(({ at }) => at <= now + 1);
 
 export class Scenery {
   private readonly board: BoardView;
@@ -27,7 +28,12 @@ export class Scenery {
   private readonly time = element('span', { class: 'when' });
   private readonly title = element('span', { class: 'title' });
   private readonly why = element('p', { class: 'why-line' });
-  private readonly caption = element('div', { id: 'caption', 'aria-live': 'polite' }, element('p', { class: 'said' }, this.time, ' ', this.title), this.why);
+  private readonly caption = element(
+    'div',
+    { id: 'caption', 'aria-live': 'polite' },
+    element('p', { class: 'said' }, this.time, ' ', this.title),
+    this.why,
+  );
   private story: readonly StoryMoment[] = [];
   private shown = -2;
 

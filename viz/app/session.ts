@@ -1,6 +1,6 @@
 /**
- * The runs of the page as a tree: a root that was opened, and forks of it. Every run is kept as data (what it was opened from, what
- * changed), so one that the worker has forgotten is made again when it is wanted.
+ * The runs of the page as a tree: a root that was opened, and forks of it. Every run is kept as data (what it was
+ * opened from, what changed), so one that the worker has forgotten is made again when it is wanted.
  *
  * Always holds: a branch's parent stands before it; the same changes from the same root make the same runs.
  */
@@ -53,19 +53,22 @@ export class Session {
     return this.opened;
   }
 
-  /** Hears of every run that is shown, whoever opened it: a fork of a known one joins the tree, any other begins a new one. */
+  /**
+   * Hears of every run that is shown, whoever opened it: a fork of a known one joins the tree, any other begins a new
+   * one.
+   */
   note(view: RunView): Branch {
     const known = this.tree.find((branch) => branch.view.id === view.id);
-    if (known !== undefined) return this.shown = known;
+    if (known !== undefined) return (this.shown = known);
     const parent = view.fork === null ? undefined : this.tree.find((branch) => branch.view.id === view.fork?.parent);
     if (view.fork !== null && parent !== undefined) {
-      return this.shown = this.add({ parent, change: view.fork.change, view });
+      return (this.shown = this.add({ parent, change: view.fork.change, view }));
     }
     const { scenario, seed } = view.report;
     this.opened = this.pending?.view === view ? this.pending.opened : { kind: 'named', scenario, seed };
     this.pending = null;
     this.tree = [];
-    return this.shown = this.add({ parent: null, change: null, view });
+    return (this.shown = this.add({ parent: null, change: null, view }));
   }
 
   /** The run is not shown yet: whoever shows it calls `note`. Rejects with one line. */
@@ -78,7 +81,8 @@ export class Session {
   /** A fork of `parent`, by default of the run that is shown; it is in the tree, but not shown yet. */
   async fork(change: ForkChange, parent: Branch | null = this.shown, onProgress?: Progress): Promise<Branch> {
     if (parent === null) throw new Error('no run to fork from');
-    if (this.tree.length >= BRANCHES_MAX) throw new ScenarioError(said`a run has at most ${BRANCHES_MAX - 1} forks here`);
+    if (this.tree.length >= BRANCHES_MAX)
+      throw new ScenarioError(said`a run has at most ${BRANCHES_MAX - 1} forks here`);
     const id = await this.idOf(parent, onProgress);
     const view = await this.client.ask('fork', { parent: id, change }, onProgress);
     return this.add({ parent, change, view });
@@ -117,7 +121,8 @@ export class Session {
   }
 
   private run(opened: Opened, onProgress?: Progress): Promise<Questions['open']['answer']> {
-    return opened.kind === 'named' ? this.client.ask('open', { scenario: opened.scenario, seed: opened.seed }, onProgress)
+    return opened.kind === 'named'
+      ? this.client.ask('open', { scenario: opened.scenario, seed: opened.seed }, onProgress)
       : this.client.ask('openText', { text: opened.text, name: opened.name, seed: opened.seed }, onProgress);
   }
 }

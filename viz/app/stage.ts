@@ -1,6 +1,6 @@
 /**
- * Where a run is seen: whiteboard, bands and lanes with the moment that they all show, and the panels of the dock that speak of it. Tools
- * and lessons act on it, and hear of what people do there.
+ * Where a run is seen: whiteboard, bands and lanes with the moment that they all show, and the panels of the dock that
+ * speak of it. Tools and lessons act on it, and hear of what people do there.
  */
 import type { Dock } from './dock.ts';
 import { element, find } from '../ui/dom.ts';
@@ -38,10 +38,18 @@ export interface StageListener {
   openMenu(hit: Hit, x: number, y: number): void;
 }
 
-const NOBODY: StageListener = { shown: () => undefined, recordOpened: () => undefined, moved: () => undefined, openMenu: () => undefined };
+const NOBODY: StageListener = {
+  shown: () => undefined,
+  recordOpened: () => undefined,
+  moved: () => undefined,
+  openMenu: () => undefined,
+};
 
 /** What can be shown without a worker: a run as it was recorded. */
-export type Recorded = Pick<RunView, 'report' | 'lanes' | 'beliefs' | 'faults' | 'timers' | 'names' | 'nodes' | 'endAt' | 'board'>;
+export type Recorded = Pick<
+  RunView,
+  'report' | 'lanes' | 'beliefs' | 'faults' | 'timers' | 'names' | 'nodes' | 'endAt' | 'board'
+>;
 
 export class Stage {
   readonly client: TheatreClient;
@@ -53,15 +61,24 @@ export class Stage {
   readonly storyPanel: StoryPanel;
   /** Fields of the toolbar: of which slot a cluster's nodes are asked, and by which clock the lanes are drawn. */
   readonly slots: SlotField = new SlotField(() => void this.showBeliefs());
-  readonly modes: HTMLSelectElement = element('select', { id: 'mode', 'aria-label': text('control.timeScale') },
-    new Option(text('control.real'), 'real'), new Option(text('control.warped'), 'warped'), new Option(text('control.steps'), 'steps'));
+  readonly modes: HTMLSelectElement = element(
+    'select',
+    { id: 'mode', 'aria-label': text('control.timeScale') },
+    new Option(text('control.real'), 'real'),
+    new Option(text('control.warped'), 'warped'),
+    new Option(text('control.steps'), 'steps'),
+  );
   listener: StageListener = NOBODY;
   /** Somebody wants to know more of a run that is only a recording. */
   onRecordedAsked: () => void = () => undefined;
   private readonly session: Session;
   private readonly scenery: Scenery;
   private readonly overview: Overview;
-  private readonly inspector = element('section', { id: 'inspector', 'aria-live': 'polite', 'aria-label': text('inspector.title') });
+  private readonly inspector = element('section', {
+    id: 'inspector',
+    'aria-live': 'polite',
+    'aria-label': text('inspector.title'),
+  });
   /** Calls that cannot all be right, where a check found some. */
   private readonly evidence = element('div', { id: 'evidence' });
   private readonly node = element('section', { id: 'node', 'aria-live': 'polite', 'aria-label': text('dock.node') });
@@ -87,15 +104,20 @@ export class Stage {
       this.listener.moved();
     });
     this.transport = new Transport(find('transport', HTMLElement), this.player);
-    this.storyPanel = new StoryPanel(find('story', HTMLElement), { go: (moment) => this.transport.go(moment), explain: (row) => void this.explain(row) });
+    this.storyPanel = new StoryPanel(find('story', HTMLElement), {
+      go: (moment) => this.transport.go(moment),
+      explain: (row) => void this.explain(row),
+    });
     this.scenery = new Scenery({
       seek: (at) => {
         this.player.pause();
         this.player.seek(at);
       },
       chosen: (name) => (this.run === null ? this.onRecordedAsked() : void this.ask(name, this.player.now)),
-      menu: (lane, at, x, y) => (this.run === null ? this.onRecordedAsked()
-        : this.listener.openMenu({ row: null, lane, at: at ?? this.player.now, text: '' }, x, y)),
+      menu: (lane, at, x, y) =>
+        this.run === null
+          ? this.onRecordedAsked()
+          : this.listener.openMenu({ row: null, lane, at: at ?? this.player.now, text: '' }, x, y),
     });
     this.modes.addEventListener('change', () => this.timeline.setMode(this.mode));
     this.every.addEventListener('click', () => {
@@ -150,14 +172,21 @@ export class Stage {
     this.ledger.replaceChildren(...ledgerPanel(run, (row) => void this.explain(row)));
     this.listener.shown(run);
     const { current: branch, source } = this.session;
-    this.top.show({ report: run.report, file: source?.kind === 'text' ? source.name : null, changes: changesOf(branch) });
+    this.top.show({
+      report: run.report,
+      file: source?.kind === 'text' ? source.name : null,
+      changes: changesOf(branch),
+    });
     showReport(this.report, run.report, branch?.parent === null && source?.kind === 'named');
     this.showViolation(run);
   }
 
   /** Whiteboard, bands, story and bars, from the first moment on. */
   play(recorded: Recorded): void {
-    const { endAt, board: { story } } = recorded;
+    const {
+      endAt,
+      board: { story },
+    } = recorded;
     const pace = paceOf(story, endAt);
     document.body.dataset['shown'] = this.run === null ? 'recorded' : 'run';
     this.scenery.show(recorded, pace);
@@ -235,7 +264,9 @@ export class Stage {
     this.player.seek(record.at);
     this.listener.recordOpened(record);
     const sign = markOf(run.moments.find((moment) => moment.row === row)?.kind ?? 'mark');
-    this.inspector.replaceChildren(...recordPanel(record, sign === null ? null : text(sign.says), (other) => void this.openRecord(other)));
+    this.inspector.replaceChildren(
+      ...recordPanel(record, sign === null ? null : text(sign.says), (other) => void this.openRecord(other)),
+    );
   }
 
   /** A node is asked its own commands, in its panel. */
@@ -297,7 +328,12 @@ export class Stage {
   }
 
   private showTimeline(run: RunView): void {
-    this.timeline.show(run, { clients: text('lane.clients'), zone: text('lane.zone'), beliefs: text('lane.beliefs') }, new Map(run.names), this.mode);
+    this.timeline.show(
+      run,
+      { clients: text('lane.clients'), zone: text('lane.zone'), beliefs: text('lane.beliefs') },
+      new Map(run.names),
+      this.mode,
+    );
   }
 }
 
@@ -306,6 +342,8 @@ export const messageOf = async (error: unknown): Promise<string> => errorText(er
 
 /** All that was changed on the way from the root. */
 const changesOf = (branch: Branch | null): string =>
-  (branch === null || branch.change === null ? '' : [changesOf(branch.parent), changeText(branch.change)].filter((said) => said !== '').join(' + '));
+  branch === null || branch.change === null
+    ? ''
+    : [changesOf(branch.parent), changeText(branch.change)].filter((said) => said !== '').join(' + ');
 
 const isCluster = (run: RunView): boolean => run.nodes.includes('cluster-creator');

@@ -7,9 +7,10 @@ export const offerStop = (stop: HTMLButtonElement, client: TheatreClient): void 
   let patience = 0;
   client.onRunning = (isRunning) => {
     clearTimeout(patience);
-    if (isRunning) patience = window.setTimeout(() => {
-      stop.hidden = false;
-    }, PATIENCE_MS);
+    if (isRunning)
+      patience = window.setTimeout(() => {
+        stop.hidden = false;
+      }, PATIENCE_MS);
     else stop.hidden = true;
   };
   stop.addEventListener('click', () => client.stop());

@@ -23,7 +23,9 @@ export const startTheme = (): void => {
 };
 
 export const toggleTheme = (): void => {
-  const now = document.documentElement.style.colorScheme || (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
+  const now =
+    document.documentElement.style.colorScheme ||
+    (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
   const theme = now === 'dark' ? 'light' : 'dark';
   apply(theme);
   try {

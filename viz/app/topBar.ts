@@ -41,6 +41,9 @@ export class TopBar {
 const sentenceOf = ({ scenario, plan }: RunReport, file: string | null): string => {
   const ours = scenarios.find(({ name }) => name === scenario);
   // What a fork adds stands behind it, and is said beside the name.
-  const isOurs = ours !== undefined && (file === null || ('length' in ours.plan && JSON.stringify(ours.plan) === JSON.stringify(plan.slice(0, ours.plan.length))));
+  const isOurs =
+    ours !== undefined &&
+    (file === null ||
+      ('length' in ours.plan && JSON.stringify(ours.plan) === JSON.stringify(plan.slice(0, ours.plan.length))));
   return isOurs ? teachesOf(ours.name, ours.teaches) : scenario.replace(FOLDERS, '');
 };

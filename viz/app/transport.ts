@@ -13,7 +13,12 @@ export const prefersStillness = (): boolean => matchMedia('(prefers-reduced-moti
 
 export class Transport {
   private readonly player: Player;
-  private readonly toggle = element('button', { type: 'button', id: 'play', 'aria-label': text('control.play'), title: text('control.play') });
+  private readonly toggle = element('button', {
+    type: 'button',
+    id: 'play',
+    'aria-label': text('control.play'),
+    title: text('control.play'),
+  });
   private readonly clock = element('output', { id: 'clock' });
   private readonly length = element('span', { class: 'length' });
   private readonly before = element('button', { type: 'button', class: 'moment before' });
@@ -23,16 +28,26 @@ export class Transport {
 
   constructor(root: HTMLElement, player: Player) {
     this.player = player;
-    const speed = element('select', { 'aria-label': text('control.speed'), id: 'speed' }, new Option(text('control.storySpeed'), ''),
-      ...SPEEDS.map((each) => new Option(`${each}×`, String(each))));
+    const speed = element(
+      'select',
+      { 'aria-label': text('control.speed'), id: 'speed' },
+      new Option(text('control.storySpeed'), ''),
+      ...SPEEDS.map((each) => new Option(`${each}×`, String(each))),
+    );
     speed.addEventListener('change', () => {
       player.speed = speed.value === '' ? null : Number(speed.value);
     });
     this.toggle.addEventListener('click', () => this.playOrPause());
     this.before.addEventListener('click', () => this.step(-1));
     this.after.addEventListener('click', () => this.step(1));
-    root.prepend(this.toggle, element('div', { class: 'clock' }, this.clock, this.length), this.before, this.after, speed,
-      button('?', text('tool.keys'), () => document.querySelector<HTMLDialogElement>('dialog.keys')?.showModal()));
+    root.prepend(
+      this.toggle,
+      element('div', { class: 'clock' }, this.clock, this.length),
+      this.before,
+      this.after,
+      speed,
+      button('?', text('tool.keys'), () => document.querySelector<HTMLDialogElement>('dialog.keys')?.showModal()),
+    );
     this.seek(0);
     player.onPlaying = (isPlaying) => {
       document.body.toggleAttribute('data-playing', isPlaying);

@@ -1,6 +1,6 @@
 /**
- * What can be done with a run beside looking at it: forks by menu and by a changed setting, comparison, search, the list of events,
- * filters, keys, the address bar, files. The parts know nothing of each other; here they meet.
+ * What can be done with a run beside looking at it: forks by menu and by a changed setting, comparison, search, the
+ * list of events, filters, keys, the address bar, files. The parts know nothing of each other; here they meet.
  */
 import { KIND_NAMES } from '../../sim/time/kinds.ts';
 import { AddressBar } from './addressBar.ts';
@@ -78,13 +78,16 @@ export class Use {
     this.session = session;
     this.dock = dock;
     this.searching = new SearchPanel({
-      search: (query) => this.session.ask((run) => client.ask('search', { run, text: query })), go: (row) => void stage.openRecord(row),
+      search: (query) => this.session.ask((run) => client.ask('search', { run, text: query })),
+      go: (row) => void stage.openRecord(row),
     });
     this.list = new EventListView({
-      ask: (request) => this.session.ask((run) => client.ask('events', { run, request })), go: (row) => void stage.openRecord(row),
+      ask: (request) => this.session.ask((run) => client.ask('events', { run, request })),
+      go: (row) => void stage.openRecord(row),
     });
     this.menu = new Menu(document.body, {
-      chosen: (entries) => void this.forking.fork({ kind: 'plan', entries }).catch((error: unknown) => this.sayError(error)),
+      chosen: (entries) =>
+        void this.forking.fork({ kind: 'plan', entries }).catch((error: unknown) => this.sayError(error)),
       record: () => {
         const row = this.hit?.row ?? null;
         return row === null ? null : () => void stage.openRecord(row);
@@ -102,16 +105,30 @@ export class Use {
     dock.panel('legend').append(...legend());
     dock.panel('own').append(this.editor.root);
     const tree = element('section', { id: 'forks' });
-    dock.panel('forks').append(tree, element('details', { class: 'setting' }, element('summary', {}, text('tool.setting')), this.setting));
+    dock
+      .panel('forks')
+      .append(
+        tree,
+        element('details', { class: 'setting' }, element('summary', {}, text('tool.setting')), this.setting),
+      );
     dock.opened = (name) => this.fill(name);
-    acceptDrops((transfer) => void this.testing?.drop(transfer).catch((error: unknown) => this.sayError(error)), this.files.say);
+    acceptDrops(
+      (transfer) => void this.testing?.drop(transfer).catch((error: unknown) => this.sayError(error)),
+      this.files.say,
+    );
     find('tools', HTMLElement).prepend(this.shareButton(), this.more());
     document.querySelector('.stage')?.setAttribute('aria-label', text('key.picture'));
     this.forking = new Forking({ stage, session, tree, setting: this.setting, reveal: () => dock.show('forks') });
-    this.address = new AddressBar({ stage, session, forking: this.forking, filter: () => this.filter, refilter: (filter) => {
-      this.apply(filter);
-      if (dock.current === 'filters') void this.fillFilters();
-    } });
+    this.address = new AddressBar({
+      stage,
+      session,
+      forking: this.forking,
+      filter: () => this.filter,
+      refilter: (filter) => {
+        this.apply(filter);
+        if (dock.current === 'filters') void this.fillFilters();
+      },
+    });
   }
 
   shown(run: RunView): void {
@@ -148,11 +165,16 @@ export class Use {
   async step(by: 1 | -1): Promise<void> {
     const run = this.session.current?.view;
     if (run === undefined) return;
-    const isOpen = this.opened !== null && this.opened.row === this.timeline.selected && this.opened.at === this.player.now;
+    const isOpen =
+      this.opened !== null && this.opened.row === this.timeline.selected && this.opened.at === this.player.now;
     let row = (this.opened?.row ?? 0) + by;
     if (!isOpen) {
-      const { nowPlace } = await this.session.ask((id) => this.client.ask('events', {
-        run: id, request: { node: '', kind: '', word: '', text: '', from: null, around: this.player.now, count: 0 } }));
+      const { nowPlace } = await this.session.ask((id) =>
+        this.client.ask('events', {
+          run: id,
+          request: { node: '', kind: '', word: '', text: '', from: null, around: this.player.now, count: 0 },
+        }),
+      );
       row = by < 0 ? nowPlace : nowPlace + 1;
     }
     if (row > NONE && row < run.records) await this.stage.explain(row);
@@ -175,8 +197,11 @@ export class Use {
 
   private more(): HTMLElement {
     const { dock, stage } = this;
-    const panels = (['search', 'events', 'filters', 'files', 'own', 'legend'] as const).map((name) =>
-      ({ name, said: text(`dock.${name}`), chosen: () => dock.show(name) }));
+    const panels = (['search', 'events', 'filters', 'files', 'own', 'legend'] as const).map((name) => ({
+      name,
+      said: text(`dock.${name}`),
+      chosen: () => dock.show(name),
+    }));
     return moreMenu([
       { name: 'explore', said: text('explore.title'), chosen: () => this.choice.open() },
       { name: 'lessons', said: text('lessons.title'), chosen: () => openSheet('lessons') },
@@ -185,11 +210,19 @@ export class Use {
       ...panels,
       { name: 'projector', said: text('tool.projector'), chosen: () => stage.project() },
       { name: 'violation', said: text('control.violation'), chosen: () => stage.jumpToViolation() },
-      ...LANGUAGES.filter(([other]) => other !== language).map(([other, name]) => ({ name: other, said: name, chosen: () => speak(other) })),
-      { name: 'theme', said: text('tool.theme'), chosen: () => {
-        toggleTheme();
-        this.timeline.repaint();
-      } },
+      ...LANGUAGES.filter(([other]) => other !== language).map(([other, name]) => ({
+        name: other,
+        said: name,
+        chosen: () => speak(other),
+      })),
+      {
+        name: 'theme',
+        said: text('tool.theme'),
+        chosen: () => {
+          toggleTheme();
+          this.timeline.repaint();
+        },
+      },
       { name: 'keys', said: text('tool.keys'), chosen: () => this.sheet.showModal() },
     ]);
   }
@@ -199,36 +232,68 @@ export class Use {
     if (run.origin.kind === 'traceAlone') return;
     const presets = await this.session.ask((id) => this.client.ask('presets', { run: id })).catch(() => []);
     if (this.stage.current() !== run) return;
-    this.stage.storyPanel.follow(remedyBox(remedyFor(run, presets), ({ change }) => void this.forking.fork(change).catch((error: unknown) => this.sayError(error)),
-      () => this.openMenuByKey()));
+    this.stage.storyPanel.follow(
+      remedyBox(
+        remedyFor(run, presets),
+        ({ change }) => void this.forking.fork(change).catch((error: unknown) => this.sayError(error)),
+        () => this.openMenuByKey(),
+      ),
+    );
   }
 
   private openMenuByKey(): void {
     const scene = this.timeline.scene();
     if (scene === null) return;
     const at = this.timeline.now ?? timeAt(scene, scene.width / 2);
-    const focused = document.activeElement instanceof HTMLElement && document.activeElement.classList.contains('lane')
-      ? document.activeElement.title : null;
+    const focused =
+      document.activeElement instanceof HTMLElement && document.activeElement.classList.contains('lane')
+        ? document.activeElement.title
+        : null;
     const isOpen = focused === null && this.opened !== null && this.opened.row === this.timeline.selected;
     const box = document.querySelector(this.stage.isDetailed ? '.stage' : '#picture')?.getBoundingClientRect();
-    const hit: Hit = isOpen && this.opened !== null
-      ? { row: this.opened.row, lane: this.opened.node, at: this.opened.at, text: '' } : { row: null, lane: focused, at, text: '' };
+    const hit: Hit =
+      isOpen && this.opened !== null
+        ? { row: this.opened.row, lane: this.opened.node, at: this.opened.at, text: '' }
+        : { row: null, lane: focused, at, text: '' };
     const top = scene.layout.laneRows.get(hit.lane ?? '')?.top ?? 0;
-    this.openMenu(hit, (box?.left ?? 0) + Math.max(0, Math.min(scene.width, xOf(scene, hit.at))), (box?.top ?? 0) + top);
+    this.openMenu(
+      hit,
+      (box?.left ?? 0) + Math.max(0, Math.min(scene.width, xOf(scene, hit.at))),
+      (box?.top ?? 0) + top,
+    );
   }
 
   private keys(): readonly KeyRow[] {
     const { timeline, player, stage } = this;
     return [
       { keys: [' '], shown: '␣', says: 'key.play', press: () => stage.transport.playOrPause() },
-      { keys: ['ArrowLeft', 'ArrowRight'], shown: '← →', says: 'key.pan', press: (key) => timeline.pan(key === 'ArrowLeft' ? -PAN_STEP : PAN_STEP) },
-      { keys: ['+', '=', '-', '_'], shown: '+ −', says: 'key.zoom', press: (key) => timeline.zoom(key === '+' || key === '=' ? 0.5 : 2) },
+      {
+        keys: ['ArrowLeft', 'ArrowRight'],
+        shown: '← →',
+        says: 'key.pan',
+        press: (key) => timeline.pan(key === 'ArrowLeft' ? -PAN_STEP : PAN_STEP),
+      },
+      {
+        keys: ['+', '=', '-', '_'],
+        shown: '+ −',
+        says: 'key.zoom',
+        press: (key) => timeline.zoom(key === '+' || key === '=' ? 0.5 : 2),
+      },
       { keys: ['0'], shown: '0', says: 'key.whole', press: () => timeline.look({ from: 0, to: 1 }) },
-      { keys: ['Home', 'End'], shown: 'Home End', says: 'key.ends',
-        press: (key) => player.seek(key === 'Home' ? 0 : this.session.current?.view.endAt ?? 0) },
+      {
+        keys: ['Home', 'End'],
+        shown: 'Home End',
+        says: 'key.ends',
+        press: (key) => player.seek(key === 'Home' ? 0 : (this.session.current?.view.endAt ?? 0)),
+      },
       { keys: [',', '.'], shown: ', .', says: 'key.step', press: (key) => void this.step(key === ',' ? -1 : 1) },
       // A presenter's remote sends the latter two.
-      { keys: ['n', 'p', 'PageDown', 'PageUp'], shown: 'n p', says: 'key.moment', press: (key) => stage.transport.step(key === 'n' || key === 'PageDown' ? 1 : -1) },
+      {
+        keys: ['n', 'p', 'PageDown', 'PageUp'],
+        shown: 'n p',
+        says: 'key.moment',
+        press: (key) => stage.transport.step(key === 'n' || key === 'PageDown' ? 1 : -1),
+      },
       { keys: ['b'], shown: 'b', says: 'tool.projector', press: () => stage.project() },
       { keys: ['v'], shown: 'v', says: 'key.violation', press: () => stage.jumpToViolation() },
       { keys: ['l'], shown: 'l', says: 'key.loss', press: () => this.jumpToLoss() },
@@ -280,7 +345,9 @@ export class Use {
   private async fillFilters(): Promise<void> {
     const words = await this.session.ask((run) => this.client.ask('messageWords', { run }));
     const names = this.session.current?.view.lanes.map(({ name }) => name) ?? [];
-    this.dock.panel('filters').replaceChildren(...filterPanel(words, names, this.filter, (filter) => this.apply(filter)));
+    this.dock
+      .panel('filters')
+      .replaceChildren(...filterPanel(words, names, this.filter, (filter) => this.apply(filter)));
   }
 
   private apply(filter: Filter): void {
@@ -301,23 +368,44 @@ export class Use {
       return { at, text: words === null ? '' : `${words.title} ${words.why}` };
     },
     seek: (at) => this.player.seek(at),
-    take: (lesson) => void this.lessonAddress(lesson).then((address) => {
-      if (address !== null) openAnew(address);
-    }),
+    take: (lesson) =>
+      void this.lessonAddress(lesson).then((address) => {
+        if (address !== null) openAnew(address);
+      }),
     link: (lesson) => void copyLink({ link: () => this.lessonAddress(lesson), say: this.files.say }),
-    save: (lesson) => void this.lessonAddress(null).then((address) => {
-      if (address === null) return;
-      const { search, hash } = new URL(address);
-      saveFile(`${lesson.title.replace(/[^\p{L}\p{N}]+/gu, '-')}.lesson.json`, new Blob([ownLessonText(`${search}${hash}`, lesson)], { type: 'application/json' }));
-    }),
+    save: (lesson) =>
+      void this.lessonAddress(null).then((address) => {
+        if (address === null) return;
+        const { search, hash } = new URL(address);
+        saveFile(
+          `${lesson.title.replace(/[^\p{L}\p{N}]+/gu, '-')}.lesson.json`,
+          new Blob([ownLessonText(`${search}${hash}`, lesson)], { type: 'application/json' }),
+        );
+      }),
   });
 
   /** The run that the first screen plays, at the moment that is seen. */
   private openingAddress(endAt: number): Promise<string> {
-    return addressOf({
-      source: { scenario: OPENING.scenario }, seed: OPENING.seed, forks: [], shown: 0, traceHash: null,
-      view: { isDetailed: false, mode: 'real', from: 0, to: endAt, now: this.player.now, row: null, slot: 0, filter: NO_FILTER },
-    }, location.href);
+    return addressOf(
+      {
+        source: { scenario: OPENING.scenario },
+        seed: OPENING.seed,
+        forks: [],
+        shown: 0,
+        traceHash: null,
+        view: {
+          isDetailed: false,
+          mode: 'real',
+          from: 0,
+          to: endAt,
+          now: this.player.now,
+          row: null,
+          slot: 0,
+          filter: NO_FILTER,
+        },
+      },
+      location.href,
+    );
   }
 
   /** The address of the run with this lesson; null: nothing is shown, or it is too long for a link, which is said. */
@@ -328,14 +416,22 @@ export class Use {
   }
 
   private readonly files = {
-    link: (): Promise<string | null> => (this.session.current === null && opening !== null ? this.openingAddress(opening.endAt) : this.address.write()),
+    link: (): Promise<string | null> =>
+      this.session.current === null && opening !== null ? this.openingAddress(opening.endAt) : this.address.write(),
     open: (name: string, content: string): void => void this.openFile(name, content),
     save: (format: SaveFormat): void => void this.save(format).catch((error: unknown) => this.sayError(error)),
     say: (message: string): void => this.stage.say(message),
   };
 
-  /** A file of any kind that `source.ts` reads. `seed`: for one that brings none along; without it the one that is shown. */
-  async openFile(name: string, content: string, seed: number = this.session.current?.view.report.seed ?? 1): Promise<void> {
+  /**
+   * A file of any kind that `source.ts` reads. `seed`: for one that brings none along; without it the one that is
+   * shown.
+   */
+  async openFile(
+    name: string,
+    content: string,
+    seed: number = this.session.current?.view.report.seed ?? 1,
+  ): Promise<void> {
     try {
       const lesson = readOwnLessonFile(content);
       if (lesson !== null) {
@@ -343,7 +439,9 @@ export class Use {
         return;
       }
       this.stage.say(text('page.running'));
-      const view = await this.session.open({ kind: 'text', name, text: content, seed }, (virtualMs) => this.stage.running(virtualMs));
+      const view = await this.session.open({ kind: 'text', name, text: content, seed }, (virtualMs) =>
+        this.stage.running(virtualMs),
+      );
       this.stage.say('');
       this.stage.show(view);
     } catch (error) {
@@ -360,12 +458,17 @@ export class Use {
       const run = this.session.current?.view;
       if (run === undefined) return;
       const { filmOf } = await import('../export/exportFilm.ts');
-      const film = await filmOf(run, report.scenario, (share) => this.stage.say(text('files.filming', { percent: Math.round(share * 100) })));
+      const film = await filmOf(run, report.scenario, (share) =>
+        this.stage.say(text('files.filming', { percent: Math.round(share * 100) })),
+      );
       this.stage.say('');
       saveFile(`${name}.gif`, film);
     } else if (format === 'svg') {
       const { sceneSvg } = await import('../export/exportSvg.ts');
-      saveFile(`${name}.svg`, new Blob([sceneSvg(scene, `${report.scenario}, seed ${report.seed}`)], { type: 'image/svg+xml' }));
+      saveFile(
+        `${name}.svg`,
+        new Blob([sceneSvg(scene, `${report.scenario}, seed ${report.seed}`)], { type: 'image/svg+xml' }),
+      );
     } else if (format === 'png') {
       const { scenePng } = await import('../export/exportPng.ts');
       saveFile(`${name}.png`, await scenePng(scene));
@@ -394,18 +497,33 @@ const placeOf = ({ row, lane, at }: Hit, { slice: seen, layout, run }: Scene): P
   const names = [...layout.laneRows.keys()];
   const arrow = row === null || slice?.kind !== 'arrows' ? NONE : slice.row.indexOf(row);
   if (arrow !== NONE && slice?.kind === 'arrows') {
-    return { at, what: 'link', node: '', from: names[slice.fromLane[arrow] as number] ?? '', to: names[slice.toLane[arrow] as number] ?? '' };
+    return {
+      at,
+      what: 'link',
+      node: '',
+      from: names[slice.fromLane[arrow] as number] ?? '',
+      to: names[slice.toLane[arrow] as number] ?? '',
+    };
   }
   const kind = run.lanes.find(({ name }) => name === lane)?.kind;
-  const what = kind === undefined || kind === 'other' ? 'time' : kind === 'client' || kind === 'probe' ? 'client' : 'server';
-  return { at, what, node: what === 'time' ? '' : lane ?? '', from: '', to: '' };
+  const what =
+    kind === undefined || kind === 'other' ? 'time' : kind === 'client' || kind === 'probe' ? 'client' : 'server';
+  return { at, what, node: what === 'time' ? '' : (lane ?? ''), from: '', to: '' };
 };
 
 const noticeOf = (origin: Origin, { report: { traceHash } }: RunView): string => {
   switch (origin.kind) {
-    case 'fresh': return '';
-    case 'saved': return origin.traceHash === traceHash ? text('origin.same') : text('origin.mismatch', { wanted: origin.traceHash, got: traceHash });
-    case 'trace': return origin.differsAt === null ? text('origin.trace') : text('origin.traceDiffers', { number: origin.differsAt });
-    case 'traceAlone': return text('origin.traceAlone');
+    case 'fresh':
+      return '';
+    case 'saved':
+      return origin.traceHash === traceHash
+        ? text('origin.same')
+        : text('origin.mismatch', { wanted: origin.traceHash, got: traceHash });
+    case 'trace':
+      return origin.differsAt === null
+        ? text('origin.trace')
+        : text('origin.traceDiffers', { number: origin.differsAt });
+    case 'traceAlone':
+      return text('origin.traceAlone');
   }
 };

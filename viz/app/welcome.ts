@@ -12,8 +12,17 @@ export interface Ways {
 }
 
 export const welcome = (ways: Ways): readonly HTMLElement[] => {
-  const way = (name: 'learn' | 'test' | 'explore' | 'look', chosen: () => void, values: Readonly<Record<string, string>> = {}): HTMLElement => {
-    const made = element('button', { type: 'button', class: 'way', 'data-way': name }, element('b', {}, text(`welcome.${name}`)), element('span', {}, text(`welcome.${name}.why`, values)));
+  const way = (
+    name: 'learn' | 'test' | 'explore' | 'look',
+    chosen: () => void,
+    values: Readonly<Record<string, string>> = {},
+  ): HTMLElement => {
+    const made = element(
+      'button',
+      { type: 'button', class: 'way', 'data-way': name },
+      element('b', {}, text(`welcome.${name}`)),
+      element('span', {}, text(`welcome.${name}.why`, values)),
+    );
     made.addEventListener('click', chosen);
     return made;
   };

@@ -1,6 +1,6 @@
 /**
- * The bands below the whiteboard: the whole run in a few rows, fitted to its story, with the same playhead. A click or a drag goes to a time;
- * a name asks that node.
+ * The bands below the whiteboard: the whole run in a few rows, fitted to its story, with the same playhead. A click or
+ * a drag goes to a time; a name asks that node.
  */
 import { element } from '../ui/dom.ts';
 import { type Band, type BandSpan, buildBands } from '../model/story/bands.ts';
@@ -35,7 +35,12 @@ export class BandsView {
   private readonly root: HTMLElement;
   private readonly names: HTMLElement = element('div', { class: 'band-names' });
   private readonly drawing: SVGSVGElement = svg('svg', { class: 'bands', 'aria-hidden': 'true' });
-  private readonly head: SVGGElement = svg('g', { class: 'playhead' }, svg('line'), svg('circle', { r: 6, cy: AXIS - 6 }));
+  private readonly head: SVGGElement = svg(
+    'g',
+    { class: 'playhead' },
+    svg('line'),
+    svg('circle', { r: 6, cy: AXIS - 6 }),
+  );
   private readonly events: BandsEvents;
   private source: BoardSource | null = null;
   private bands: readonly Band[] = [];
@@ -66,7 +71,11 @@ export class BandsView {
   private build(): void {
     if (this.source === null) return;
     this.bands = buildBands(this.source, this.coveredFrom ?? Infinity);
-    this.shown = new Map(['clients', 'nodes', 'beliefs'].flatMap((kind) => [...shortNames(this.bands.filter((band) => band.kind === kind).flatMap(({ names }) => names))]));
+    this.shown = new Map(
+      ['clients', 'nodes', 'beliefs'].flatMap((kind) => [
+        ...shortNames(this.bands.filter((band) => band.kind === kind).flatMap(({ names }) => names)),
+      ]),
+    );
     this.redraw();
   }
 
@@ -87,7 +96,7 @@ export class BandsView {
   }
 
   private xOf(at: number): number {
-    return this.pace === null ? 0 : MARGIN + this.pace.seconds(at) / this.pace.length * (this.width - 2 * MARGIN);
+    return this.pace === null ? 0 : MARGIN + (this.pace.seconds(at) / this.pace.length) * (this.width - 2 * MARGIN);
   }
 
   /** How things stand where the cover begins is seen as well: what has just begun would have no width. */
@@ -116,7 +125,11 @@ export class BandsView {
         top += HEADING;
       }
       names.push(this.nameOf(band, high));
-      rows.push(...band.spans.filter(({ from, to }) => this.rightOf(to) - this.xOf(from) > BAR_MIN).map((span) => this.bar(band, span, top, high)));
+      rows.push(
+        ...band.spans
+          .filter(({ from, to }) => this.rightOf(to) - this.xOf(from) > BAR_MIN)
+          .map((span) => this.bar(band, span, top, high)),
+      );
       top += high;
     }
     this.names.replaceChildren(...names);
@@ -130,9 +143,23 @@ export class BandsView {
     const whole = names.join(', ');
     const isAll = names.length > 1 && this.bands.filter((band) => band.kind === kind).length === 1;
     const short = names.map((name) => shown.get(name) ?? name).join(', ');
-    const said = names.length <= 3 && whole.length * LABEL_LETTER < NAMES_WIDTH ? whole
-      : isAll && short.length * LABEL_LETTER > NAMES_WIDTH ? text('bands.all', { count: names.length }) : names.length > 3 ? text('bands.many', { first: shown.get(names[0] ?? '') ?? '', last: shown.get(names.at(-1) ?? '') ?? '', count: names.length }) : short;
-    const made = element('button', { type: 'button', class: 'band-name', title: names.join(', '), style: `height:${height}px` }, said);
+    const said =
+      names.length <= 3 && whole.length * LABEL_LETTER < NAMES_WIDTH
+        ? whole
+        : isAll && short.length * LABEL_LETTER > NAMES_WIDTH
+          ? text('bands.all', { count: names.length })
+          : names.length > 3
+            ? text('bands.many', {
+                first: shown.get(names[0] ?? '') ?? '',
+                last: shown.get(names.at(-1) ?? '') ?? '',
+                count: names.length,
+              })
+            : short;
+    const made = element(
+      'button',
+      { type: 'button', class: 'band-name', title: names.join(', '), style: `height:${height}px` },
+      said,
+    );
     const first = (names[0] ?? '').split(' ')[0] ?? '';
     made.addEventListener('click', () => this.events.chosen(first));
     made.addEventListener('contextmenu', (event) => {
@@ -144,20 +171,43 @@ export class BandsView {
 
   private bar({ kind }: Band, { what, from, to }: BandSpan, top: number, height: number): SVGElement {
     const [left, right] = [this.xOf(from), this.rightOf(to)];
-    const said = kind === 'beliefs' ? what : kind === 'clients' || what === 'behind' ? textOf(`bands.${what}`) : textOf(`state.${what}`);
+    const said =
+      kind === 'beliefs'
+        ? what
+        : kind === 'clients' || what === 'behind'
+          ? textOf(`bands.${what}`)
+          : textOf(`state.${what}`);
     const owner = this.owners.get(what);
-    const bar = svg('g', { class: `band ${kind} ${kind !== 'beliefs' ? what : owner === undefined ? 'nobody' : `owner${owner + 1}`}` },
-      svg('title', {}, said), svg('rect', { x: left, y: top + 2, width: Math.max(1, right - left), height: height - 4, rx: 3 }));
-    const isWorthSaying = kind === 'beliefs' || (kind === 'nodes' ? what !== 'replica' && what !== 'behind' : what === 'lost' || what === 'failed');
-    if (isWorthSaying && said.length * LABEL_LETTER + 12 < right - left && height > ROW_MIN) bar.append(svg('text', { x: left + 7, y: top + height / 2 + 4.6 }, said));
+    const bar = svg(
+      'g',
+      { class: `band ${kind} ${kind !== 'beliefs' ? what : owner === undefined ? 'nobody' : `owner${owner + 1}`}` },
+      svg('title', {}, said),
+      svg('rect', { x: left, y: top + 2, width: Math.max(1, right - left), height: height - 4, rx: 3 }),
+    );
+    const isWorthSaying =
+      kind === 'beliefs' ||
+      (kind === 'nodes' ? what !== 'replica' && what !== 'behind' : what === 'lost' || what === 'failed');
+    if (isWorthSaying && said.length * LABEL_LETTER + 12 < right - left && height > ROW_MIN)
+      bar.append(svg('text', { x: left + 7, y: top + height / 2 + 4.6 }, said));
     return bar;
   }
 
   private faults(height: number): readonly SVGElement[] {
-    return this.source?.faults.filter(({ from, to, isAction }) => !isAction && to > from).map(({ from, to, kind }) => {
-      const [left, right] = [this.xOf(from), this.xOf(to)];
-      return svg('rect', { class: 'fault', x: left, y: AXIS - 2, width: Math.max(2, right - left), height: height - AXIS, 'data-kind': kind });
-    }) ?? [];
+    return (
+      this.source?.faults
+        .filter(({ from, to, isAction }) => !isAction && to > from)
+        .map(({ from, to, kind }) => {
+          const [left, right] = [this.xOf(from), this.xOf(to)];
+          return svg('rect', {
+            class: 'fault',
+            x: left,
+            y: AXIS - 2,
+            width: Math.max(2, right - left),
+            height: height - AXIS,
+            'data-kind': kind,
+          });
+        }) ?? []
+    );
   }
 
   /** The moments of the story are the ticks: each says its time, where there is room. */
@@ -165,30 +215,45 @@ export class BandsView {
     const { source, coveredFrom } = this;
     let end = -Infinity;
     let before = '';
-    return source?.board.story.filter(({ at, code }) => coveredFrom === null || (at < coveredFrom && code !== 'doomed')).map(({ at, code, values, tone }) => {
-      const x = this.xOf(at);
-      const reach = Math.min(this.width - TICK_WIDTH / 2, Math.max(TICK_WIDTH / 2 - 6, x));
-      const said = text('report.seconds', { seconds: number(at / 1e6, 1) });
-      const hasRoom = reach - TICK_WIDTH / 2 >= end && said !== before;
-      before = said;
-      if (hasRoom) end = reach + TICK_WIDTH / 2;
-      return svg('g', { class: `tick ${tone}` }, svg('title', {}, storyWords({ code, values }).title), svg('line', { x1: x, x2: x, y1: AXIS - 6, y2: height }),
-        svg('circle', { cx: x, cy: AXIS - 6, r: 3.5 }), ...(hasRoom ? [svg('text', { x: reach, y: 16, 'text-anchor': 'middle' }, said)] : []));
-    }) ?? [];
+    return (
+      source?.board.story
+        .filter(({ at, code }) => coveredFrom === null || (at < coveredFrom && code !== 'doomed'))
+        .map(({ at, code, values, tone }) => {
+          const x = this.xOf(at);
+          const reach = Math.min(this.width - TICK_WIDTH / 2, Math.max(TICK_WIDTH / 2 - 6, x));
+          const said = text('report.seconds', { seconds: number(at / 1e6, 1) });
+          const hasRoom = reach - TICK_WIDTH / 2 >= end && said !== before;
+          before = said;
+          if (hasRoom) end = reach + TICK_WIDTH / 2;
+          return svg(
+            'g',
+            { class: `tick ${tone}` },
+            svg('title', {}, storyWords({ code, values }).title),
+            svg('line', { x1: x, x2: x, y1: AXIS - 6, y2: height }),
+            svg('circle', { cx: x, cy: AXIS - 6, r: 3.5 }),
+            ...(hasRoom ? [svg('text', { x: reach, y: 16, 'text-anchor': 'middle' }, said)] : []),
+          );
+        }) ?? []
+    );
   }
 
   private covered(height: number): readonly SVGElement[] {
     if (this.coveredFrom === null) return [];
     const x = this.xOf(this.coveredFrom) + PRESENT;
     const width = Math.max(0, this.width - x);
-    return [svg('rect', { class: 'covered', x, y: AXIS - 3, width, height }), svg('text', { class: 'unknown', x: x + width / 2, y: (AXIS + height) / 2 + 14, 'text-anchor': 'middle' }, '?')];
+    return [
+      svg('rect', { class: 'covered', x, y: AXIS - 3, width, height }),
+      svg('text', { class: 'unknown', x: x + width / 2, y: (AXIS + height) / 2 + 14, 'text-anchor': 'middle' }, '?'),
+    ];
   }
 
   private listen(): void {
     const { drawing } = this;
     const atOf = (event: MouseEvent): number => {
       const box = drawing.getBoundingClientRect();
-      return this.pace === null ? 0 : this.pace.at((event.clientX - box.left - MARGIN) / Math.max(1, box.width - 2 * MARGIN) * this.pace.length);
+      return this.pace === null
+        ? 0
+        : this.pace.at(((event.clientX - box.left - MARGIN) / Math.max(1, box.width - 2 * MARGIN)) * this.pace.length);
     };
     drawing.addEventListener('pointerdown', (event) => {
       if (event.button !== 0) return;

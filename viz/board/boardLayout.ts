@@ -1,6 +1,6 @@
 /**
- * Where everybody stands on the whiteboard. With a partition in the run each side has its own half from the beginning, so that nobody moves
- * when the network is cut. Pure; pixels.
+ * Where everybody stands on the whiteboard. With a partition in the run each side has its own half from the beginning,
+ * so that nobody moves when the network is cut. Pure; pixels.
  */
 import type { BoardSource } from '../model/story/boardState.ts';
 import type { FaultSpan } from '../model/faults.ts';
@@ -62,55 +62,128 @@ const CLIENT_WIDTH_MIN = 46;
 const CLIENT_WIDTH_MAX = 120;
 const LETTER = 8.6;
 
-/** The partition whose sides are drawn at a time: the one that stands, else the next, else the last. Null: none parts all servers. */
+/**
+ * The partition whose sides are drawn at a time: the one that stands, else the next, else the last. Null: none parts
+ * all servers.
+ */
 export const partitionAt = ({ faults, lanes }: BoardSource, at: number): FaultSpan | null => {
   const servers = lanes.filter(({ kind }) => kind === 'data');
-  const parting = faults.filter(({ groups }) => groups.length > 1 && groups.length <= 3
-    && groups.filter((names) => servers.some((lane) => isOf(lane, names))).length > 1
-    && servers.every((lane) => groups.some((names) => isOf(lane, names))));
-  return parting.find(({ from, to }) => from <= at && at < to) ?? parting.find(({ from }) => from > at) ?? parting.at(-1) ?? null;
+  const parting = faults.filter(
+    ({ groups }) =>
+      groups.length > 1 &&
+      groups.length <= 3 &&
+      groups.filter((names) => servers.some((lane) => isOf(lane, names))).length > 1 &&
+      servers.every((lane) => groups.some((names) => isOf(lane, names))),
+  );
+  return (
+    parting.find(({ from, to }) => from <= at && at < to) ??
+    parting.find(({ from }) => from > at) ??
+    parting.at(-1) ??
+    null
+  );
 };
 
-const isOf = ({ name, machine }: Lane, names: readonly string[]): boolean => names.includes(name) || names.includes(machine);
+const isOf = ({ name, machine }: Lane, names: readonly string[]): boolean =>
+  names.includes(name) || names.includes(machine);
 
-export const layOutBoard = (source: BoardSource, partition: FaultSpan | null, width: number, height: number): BoardLayout => {
+export const layOutBoard = (
+  source: BoardSource,
+  partition: FaultSpan | null,
+  width: number,
+  height: number,
+): BoardLayout => {
   const lanes = source.lanes.filter(({ kind }) => kind !== 'probe' && kind !== 'other');
-  const groups = partition === null ? [lanes] : partition.groups.map((names) => lanes.filter((lane) => isOf(lane, names)));
+  const groups =
+    partition === null ? [lanes] : partition.groups.map((names) => lanes.filter((lane) => isOf(lane, names)));
   const strays = lanes.filter((lane) => !groups.some((group) => group.includes(lane)));
-  const sides = groups.map((group, index) => (index === groups.length - 1 ? [...group, ...strays] : group)).filter((group) => group.length > 0);
+  const sides = groups
+    .map((group, index) => (index === groups.length - 1 ? [...group, ...strays] : group))
+    .filter((group) => group.length > 0);
   const families = familiesOf(source, lanes);
-  const weights = sides.map((side) => Math.max(1.6, columnsOf(side, families), side.filter(({ kind }) => kind === 'client').length * 0.55));
+  const weights = sides.map((side) =>
+    Math.max(1.6, columnsOf(side, families), side.filter(({ kind }) => kind === 'client').length * 0.55),
+  );
   const total = weights.reduce((sum, weight) => sum + weight, 0);
   const room = width - GAP * (sides.length - 1);
   const hasEyes = lanes.some((lane) => lane.kind === 'sentinel' && !isBeside(lane, lanes));
   const isLow = height < LOW;
   const above = partition === null ? 0 : isLow ? TOP_LOW : TOP;
-  const top = above + (hasEyes ? isLow ? EYES_HEIGHT_LOW : EYES_HEIGHT : lanes.some(({ kind }) => kind === 'sentinel') && !isLow ? SEES_HEIGHT : 8);
-  const bottom = height - (lanes.some(({ kind }) => kind === 'client') ? isLow ? CLIENTS_HEIGHT_LOW : CLIENTS_HEIGHT : 10);
+  const top =
+    above +
+    (hasEyes
+      ? isLow
+        ? EYES_HEIGHT_LOW
+        : EYES_HEIGHT
+      : lanes.some(({ kind }) => kind === 'sentinel') && !isLow
+        ? SEES_HEIGHT
+        : 8);
+  const bottom =
+    height - (lanes.some(({ kind }) => kind === 'client') ? (isLow ? CLIENTS_HEIGHT_LOW : CLIENTS_HEIGHT) : 10);
   const rows = Math.max(...sides.map((side) => rowsOf(side, families)), 1);
-  const wideOf = (index: number): number => room * (weights[index] as number) / total / columnsOf(sides[index] as readonly Lane[], families);
+  const wideOf = (index: number): number =>
+    (room * (weights[index] as number)) / total / columnsOf(sides[index] as readonly Lane[], families);
   const words = isLow ? WORDS_HEIGHT_LOW : families.count === 1 ? WORDS_HEIGHT : WORDS_HEIGHT_CLUSTER;
-  const radius = Math.max(RADIUS_MIN, Math.min(RADIUS_MAX, ((bottom - top) / (families.count === 1 && rows === 2 ? ZIGZAG_ROWS : rows) - words) / 2, ...sides.map((_, index) => wideOf(index) / 2.7)));
-  const cell = Math.min(...sides.map((_, index) => wideOf(index))) * (families.count === 1 && rows === 2 && !isLow ? ZIGZAG_ROOM : 1);
-  const made = { sides: [] as Side[], servers: new Map<string, Place>(), beside: new Set<string>(), clients: new Map<string, Place>() };
+  const radius = Math.max(
+    RADIUS_MIN,
+    Math.min(
+      RADIUS_MAX,
+      ((bottom - top) / (families.count === 1 && rows === 2 ? ZIGZAG_ROWS : rows) - words) / 2,
+      ...sides.map((_, index) => wideOf(index) / 2.7),
+    ),
+  );
+  const cell =
+    Math.min(...sides.map((_, index) => wideOf(index))) *
+    (families.count === 1 && rows === 2 && !isLow ? ZIGZAG_ROOM : 1);
+  const made = {
+    sides: [] as Side[],
+    servers: new Map<string, Place>(),
+    beside: new Set<string>(),
+    clients: new Map<string, Place>(),
+  };
   const longest = Math.max(0, ...lanes.filter(({ kind }) => kind === 'client').map(({ name }) => name.length));
   let clientWidth = Math.min(CLIENT_WIDTH_MAX, Math.max(CLIENT_WIDTH_MIN, longest * LETTER + 14));
   let left = 0;
   sides.forEach((side, index) => {
-    const wide = room * (weights[index] as number) / total;
+    const wide = (room * (weights[index] as number)) / total;
     const clients = side.filter(({ kind }) => kind === 'client');
     placeServers(side, lanes, families, { left, wide, above, top, bottom, radius, words }, made);
-    clients.forEach(({ name }, place) => made.clients.set(name, { x: left + wide * (place + 0.5) / clients.length, y: height - (isLow ? 36 : 44) }));
+    clients.forEach(({ name }, place) =>
+      made.clients.set(name, { x: left + (wide * (place + 0.5)) / clients.length, y: height - (isLow ? 36 : 44) }),
+    );
     clientWidth = Math.min(clientWidth, wide / Math.max(1, clients.length) - 4);
-    made.sides.push({ names: side.map(({ name }) => name), left, width: wide, machines: new Set(side.filter(({ kind }) => kind !== 'client').map(({ machine }) => machine)).size });
+    made.sides.push({
+      names: side.map(({ name }) => name),
+      left,
+      width: wide,
+      machines: new Set(side.filter(({ kind }) => kind !== 'client').map(({ machine }) => machine)).size,
+    });
     left += wide + GAP;
   });
-  return { ...made, cramped: isLow ? new Set(made.servers.keys()) : crampedOf(made, radius), radius, cell, clientWidth: Math.max(6, clientWidth), width, height };
+  return {
+    ...made,
+    cramped: isLow ? new Set(made.servers.keys()) : crampedOf(made, radius),
+    radius,
+    cell,
+    clientWidth: Math.max(6, clientWidth),
+    width,
+    height,
+  };
 };
 
 /** Somebody else stands where the words would. */
-const crampedOf = ({ servers }: { readonly servers: ReadonlyMap<string, Place> }, radius: number): ReadonlySet<string> => new Set([...servers].filter(([, { x, y }]) =>
-  [...servers.values()].some((other) => other.y > y && Math.abs(other.x - x) < radius + HALF_WORD && other.y - radius < y + radius + LINE)).map(([name]) => name));
+const crampedOf = (
+  { servers }: { readonly servers: ReadonlyMap<string, Place> },
+  radius: number,
+): ReadonlySet<string> =>
+  new Set(
+    [...servers]
+      .filter(([, { x, y }]) =>
+        [...servers.values()].some(
+          (other) => other.y > y && Math.abs(other.x - x) < radius + HALF_WORD && other.y - radius < y + radius + LINE,
+        ),
+      )
+      .map(([name]) => name),
+  );
 
 const HALF_WORD = 16;
 const LINE = 18;
@@ -127,20 +200,36 @@ interface Room {
 }
 
 const placeServers = (
-  side: readonly Lane[], all: readonly Lane[], families: Families, { left, wide, above, top, bottom, radius, words }: Room,
+  side: readonly Lane[],
+  all: readonly Lane[],
+  families: Families,
+  { left, wide, above, top, bottom, radius, words }: Room,
   { servers, beside }: { readonly servers: Map<string, Place>; readonly beside: Set<string> },
 ): void => {
   const lone = side.filter((lane) => lane.kind === 'sentinel' && !isBeside(lane, all));
-  lone.forEach(({ name }, index) => servers.set(name, { x: left + wide * (index + 0.5) / lone.length, y: above + 18 }));
+  lone.forEach(({ name }, index) =>
+    servers.set(name, { x: left + (wide * (index + 0.5)) / lone.length, y: above + 18 }),
+  );
   const columns = gridOf(side, families);
   const zigzags = families.count === 1 && columns.length > 1 && columns.every((column) => column.length === 1);
-  columns.forEach((column, place) => column.forEach(({ name, machine }, row) => {
-    const share = zigzags ? place % 2 === 0 ? 0.94 : 0.06 : columns.length === 1 && column.length === 1 ? 0.5 : (row + 0.5) / Math.max(...columns.map(({ length }) => length));
-    const [first, last] = [top + radius, bottom - radius - words];
-    const hasEye = all.some((lane) => lane.kind === 'sentinel' && lane.machine === machine);
-    const [from, to] = [left + EDGE, left + wide - (hasEye ? EDGE + EYE_ROOM : EDGE)];
-    servers.set(name, { x: Math.min(to, Math.max(from, left + wide * (place + 0.5) / columns.length - (hasEye ? EYE_ROOM / 2 : 0))), y: zigzags ? first + share * Math.max(0, last - first) : top + share * (bottom - top) - words / 2 + 4 });
-  }));
+  columns.forEach((column, place) =>
+    column.forEach(({ name, machine }, row) => {
+      const share = zigzags
+        ? place % 2 === 0
+          ? 0.94
+          : 0.06
+        : columns.length === 1 && column.length === 1
+          ? 0.5
+          : (row + 0.5) / Math.max(...columns.map(({ length }) => length));
+      const [first, last] = [top + radius, bottom - radius - words];
+      const hasEye = all.some((lane) => lane.kind === 'sentinel' && lane.machine === machine);
+      const [from, to] = [left + EDGE, left + wide - (hasEye ? EDGE + EYE_ROOM : EDGE)];
+      servers.set(name, {
+        x: Math.min(to, Math.max(from, left + (wide * (place + 0.5)) / columns.length - (hasEye ? EYE_ROOM / 2 : 0))),
+        y: zigzags ? first + share * Math.max(0, last - first) : top + share * (bottom - top) - words / 2 + 4,
+      });
+    }),
+  );
   for (const lane of side) {
     if (lane.kind !== 'sentinel' || !isBeside(lane, all)) continue;
     const host = all.find(({ kind, machine }) => kind === 'data' && machine === lane.machine);
@@ -150,7 +239,8 @@ const placeServers = (
   }
 };
 
-const isBeside = (lane: Lane, all: readonly Lane[]): boolean => all.some(({ kind, machine }) => kind === 'data' && machine === lane.machine);
+const isBeside = (lane: Lane, all: readonly Lane[]): boolean =>
+  all.some(({ kind, machine }) => kind === 'data' && machine === lane.machine);
 
 /** Who belongs together: a primary of the beginning, and its replicas. */
 interface Families {
@@ -161,10 +251,16 @@ interface Families {
 const familiesOf = ({ beliefs, names, board }: BoardSource, lanes: readonly Lane[]): Families => {
   const at = board.story[0]?.at ?? 0;
   const known = new Map(names);
-  const of = new Map(lanes.filter(({ kind }) => kind === 'data').map(({ name }) => {
-    const primary = beliefs.find(({ believer }) => believer === name)?.spans.find(({ from, to }) => from <= at && at < to)?.primary ?? null;
-    return [name, primary === null ? name : known.get(primary) ?? name];
-  }));
+  const of = new Map(
+    lanes
+      .filter(({ kind }) => kind === 'data')
+      .map(({ name }) => {
+        const primary =
+          beliefs.find(({ believer }) => believer === name)?.spans.find(({ from, to }) => from <= at && at < to)
+            ?.primary ?? null;
+        return [name, primary === null ? name : (known.get(primary) ?? name)];
+      }),
+  );
   return { of, count: new Set(of.values()).size };
 };
 
@@ -179,7 +275,9 @@ const gridOf = (side: readonly Lane[], { of, count }: Families): readonly (reado
   const data = side.filter(({ kind }) => kind === 'data');
   if (count === 1) {
     const rows = Math.ceil(data.length / ROW_MAX);
-    return Array.from({ length: Math.ceil(data.length / rows) || 0 }, (_, column) => data.slice(column * rows, (column + 1) * rows));
+    return Array.from({ length: Math.ceil(data.length / rows) || 0 }, (_, column) =>
+      data.slice(column * rows, (column + 1) * rows),
+    );
   }
   const columns = new Map<string, Lane[]>();
   for (const lane of data) {
@@ -194,7 +292,9 @@ const gridOf = (side: readonly Lane[], { of, count }: Families): readonly (reado
   if (found.length <= COLUMNS_MAX) return found;
   // A large cluster: a block of nodes, whoever belongs to whom.
   const rows = Math.ceil(Math.sqrt(data.length / 3));
-  return Array.from({ length: Math.ceil(data.length / rows) }, (_, column) => data.slice(column * rows, (column + 1) * rows));
+  return Array.from({ length: Math.ceil(data.length / rows) }, (_, column) =>
+    data.slice(column * rows, (column + 1) * rows),
+  );
 };
 
 const COLUMNS_MAX = 10;

@@ -14,40 +14,87 @@ export interface Link {
 }
 
 /** Between the two a partition stands; one way counts too. */
-const isParted = (cuts: readonly FaultSpan[], one: readonly string[], other: readonly string[]): boolean => cuts.some(({ groups }) => {
-  const sideOf = (names: readonly string[]): number => groups.findIndex((group) => names.some((name) => group.includes(name)));
-  const [left, right] = [sideOf(one), sideOf(other)];
-  return left >= 0 && right >= 0 && left !== right;
-});
+const isParted = (cuts: readonly FaultSpan[], one: readonly string[], other: readonly string[]): boolean =>
+  cuts.some(({ groups }) => {
+    const sideOf = (names: readonly string[]): number =>
+      groups.findIndex((group) => names.some((name) => group.includes(name)));
+    const [left, right] = [sideOf(one), sideOf(other)];
+    return left >= 0 && right >= 0 && left !== right;
+  });
 
-export const linksOf = ({ servers, clients, cuts }: BoardState, layout: BoardLayout, machineOf: ReadonlyMap<string, string>): readonly Link[] => {
+export const linksOf = (
+  { servers, clients, cuts }: BoardState,
+  layout: BoardLayout,
+  machineOf: ReadonlyMap<string, string>,
+): readonly Link[] => {
   const named = (name: string): readonly string[] => [name, machineOf.get(name) ?? name];
   const states = new Map(servers.map((server) => [server.name, server.state]));
   const copies = servers.flatMap(({ name, kind, state, holds }): readonly Link[] => {
     const [from, to] = [layout.servers.get(holds ?? ''), layout.servers.get(name)];
-    if (kind !== 'data' || state === 'dead' || holds === null || holds === name || from === undefined || to === undefined) return [];
+    if (
+      kind !== 'data' ||
+      state === 'dead' ||
+      holds === null ||
+      holds === name ||
+      from === undefined ||
+      to === undefined
+    )
+      return [];
     const isCut = isParted(cuts, named(name), named(holds));
-    return [{ key: `${holds} ${name}`, kind: state === 'replica' && !isCut && states.get(holds) !== 'dead' ? 'copies' : 'waits', isCut, from, to }];
+    return [
+      {
+        key: `${holds} ${name}`,
+        kind: state === 'replica' && !isCut && states.get(holds) !== 'dead' ? 'copies' : 'waits',
+        isCut,
+        from,
+        to,
+      },
+    ];
   });
   const asks = clients.flatMap(({ name, server, told }): readonly Link[] => {
     const [from, to] = [layout.clients.get(name), layout.servers.get(server ?? '')];
     if (server === null || from === undefined || to === undefined) return [];
-    return [{ key: `${name} ${server}`, kind: `asks ${told ?? 'silent'}`, isCut: isParted(cuts, [name], named(server)), from: { x: from.x, y: from.y - 13 }, to }];
+    return [
+      {
+        key: `${name} ${server}`,
+        kind: `asks ${told ?? 'silent'}`,
+        isCut: isParted(cuts, [name], named(server)),
+        from: { x: from.x, y: from.y - 13 },
+        to,
+      },
+    ];
   });
   return [...copies, ...asks];
 };
 
-/** Clients of a cluster talk to several nodes: a pale line to each that they asked a moment ago, since there are many. */
-export const askedBy = ({ board: { flights }, nodes }: BoardSource, { clients }: BoardState, layout: BoardLayout, now: number): readonly Link[] => {
+/**
+ * Clients of a cluster talk to several nodes: a pale line to each that they asked a moment ago, since there are many.
+ */
+export const askedBy = (
+  { board: { flights }, nodes }: BoardSource,
+  { clients }: BoardState,
+  layout: BoardLayout,
+  now: number,
+): readonly Link[] => {
   const free = new Map(clients.filter(({ server }) => server === null).map((client) => [client.name, client]));
   const found = new Map<string, Link>();
   if (free.size === 0) return [];
-  for (let place = firstAtLeast(flights.at, now - ASKED_MICROS, 0, flights.at.length); place < flights.at.length && (flights.at[place] as number) <= now; place++) {
+  for (
+    let place = firstAtLeast(flights.at, now - ASKED_MICROS, 0, flights.at.length);
+    place < flights.at.length && (flights.at[place] as number) <= now;
+    place++
+  ) {
     const [name, server] = [nodes[flights.from[place] as number] ?? '', nodes[flights.to[place] as number] ?? ''];
     const client = free.get(name);
     const [from, to] = [layout.clients.get(name), layout.servers.get(server)];
     if (client === undefined || from === undefined || to === undefined) continue;
-    found.set(`${name} ${server}`, { key: `${name} ${server}`, kind: `asks several ${client.told ?? 'silent'}`, isCut: false, from: { x: from.x, y: from.y - 13 }, to });
+    found.set(`${name} ${server}`, {
+      key: `${name} ${server}`,
+      kind: `asks several ${client.told ?? 'silent'}`,
+      isCut: false,
+      from: { x: from.x, y: from.y - 13 },
+      to,
+    });
   }
   return [...found.values()];
 };
@@ -64,7 +111,8 @@ const bowOf = (from: Place, to: Place, radius: number): Place => {
 /** On the same line, after that share of the way. */
 const onLine = (from: Place, to: Place, radius: number, share: number): Place => {
   const bow = bowOf(from, to, radius);
-  const at = (start: number, middle: number, end: number): number => (1 - share) ** 2 * start + 2 * (1 - share) * share * middle + share ** 2 * end;
+  const at = (start: number, middle: number, end: number): number =>
+    (1 - share) ** 2 * start + 2 * (1 - share) * share * middle + share ** 2 * end;
   return { x: at(from.x, bow.x, to.x), y: at(from.y, bow.y, to.y) };
 };
 
@@ -73,7 +121,7 @@ export const pathOf = ({ from, to }: Link, radius: number): string => {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const away = Math.max(1, Math.hypot(dx, dy));
   const inset = Math.min(radius + 3, away / 3);
-  const end = { x: to.x - dx / away * inset, y: to.y - dy / away * inset };
+  const end = { x: to.x - (dx / away) * inset, y: to.y - (dy / away) * inset };
   const middle = bowOf(from, to, radius);
   return `M${from.x.toFixed(1)} ${from.y.toFixed(1)} Q${middle.x.toFixed(1)} ${middle.y.toFixed(1)} ${end.x.toFixed(1)} ${end.y.toFixed(1)}`;
 };
@@ -89,26 +137,48 @@ export interface Dot {
 const SEEN_SECONDS = 0.9;
 const DOTS_MAX = 60;
 
-/** `speed`: virtual seconds in one of the viewer's. Of many on one link only as many as can be told apart; nothing crosses a cut, or reaches the dead. */
+/**
+ * `speed`: virtual seconds in one of the viewer's. Of many on one link only as many as can be told apart; nothing
+ * crosses a cut, or reaches the dead.
+ */
 export const dotsAt = (
-  { board: { flights }, nodes }: BoardSource, { cuts, servers }: BoardState, layout: BoardLayout, machineOf: ReadonlyMap<string, string>, now: number, speed: number,
+  { board: { flights }, nodes }: BoardSource,
+  { cuts, servers }: BoardState,
+  layout: BoardLayout,
+  machineOf: ReadonlyMap<string, string>,
+  now: number,
+  speed: number,
 ): readonly Dot[] => {
   const named = (node: number): readonly string[] => [nodes[node] ?? '', machineOf.get(nodes[node] ?? '') ?? ''];
   const span = Math.max(20_000, SEEN_SECONDS * speed * 1e6);
-  const placeOf = (node: number): Place | undefined => layout.servers.get(nodes[node] ?? '') ?? layout.clients.get(nodes[node] ?? '');
+  const placeOf = (node: number): Place | undefined =>
+    layout.servers.get(nodes[node] ?? '') ?? layout.clients.get(nodes[node] ?? '');
   const dead = new Set(servers.filter(({ state }) => state === 'dead').map(({ name }) => name));
   const { at, from, to, kind } = flights;
   const found: Dot[] = [];
   const last = new Map<string, number>();
-  for (let place = firstAtLeast(at, now - span, 0, at.length); place < at.length && (at[place] as number) <= now && found.length < DOTS_MAX; place++) {
+  for (
+    let place = firstAtLeast(at, now - span, 0, at.length);
+    place < at.length && (at[place] as number) <= now && found.length < DOTS_MAX;
+    place++
+  ) {
     const [start, end] = [placeOf(from[place] as number), placeOf(to[place] as number)];
-    if (start === undefined || end === undefined || isParted(cuts, named(from[place] as number), named(to[place] as number))) continue;
+    if (
+      start === undefined ||
+      end === undefined ||
+      isParted(cuts, named(from[place] as number), named(to[place] as number))
+    )
+      continue;
     if (dead.has(nodes[from[place] as number] ?? '') || dead.has(nodes[to[place] as number] ?? '')) continue;
     const link = `${from[place]} ${to[place]} ${kind[place]}`;
     if ((at[place] as number) - (last.get(link) ?? -Infinity) < span / 2) continue;
     last.set(link, at[place] as number);
     const share = (now - (at[place] as number)) / span;
-    found.push({ key: String(place), kind: FLIGHT_KINDS[kind[place] as number] as FlightKind, ...onLine(start, end, layout.radius, share) });
+    found.push({
+      key: String(place),
+      kind: FLIGHT_KINDS[kind[place] as number] as FlightKind,
+      ...onLine(start, end, layout.radius, share),
+    });
   }
   return found;
 };

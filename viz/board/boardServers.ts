@@ -1,4 +1,7 @@
-/** Data nodes and sentinels on the whiteboard. Filled is a primary, a ring a replica, crossed out is dead; a sentinel is an eye. */
+/**
+ * Data nodes and sentinels on the whiteboard. Filled is a primary, a ring a replica, crossed out is dead; a sentinel is
+ * an eye.
+ */
 import type { BoardServer } from '../model/story/boardState.ts';
 import type { LaneState } from '../model/lanes.ts';
 import { text } from '../texts/text.ts';
@@ -16,18 +19,41 @@ const TIMER_RADIUS = 17;
 const WORDS_RADIUS = 12;
 
 /** A primary that stands still is one all the same: it will wake up as one. */
-const isPrimary = ({ state, holds, name }: BoardServer): boolean => state === 'primary' || (state === 'paused' && holds === name);
+const isPrimary = ({ state, holds, name }: BoardServer): boolean =>
+  state === 'primary' || (state === 'paused' && holds === name);
 
 const lookOf = (server: BoardServer): string => (isPrimary(server) ? `primary ${server.state}` : server.state);
 
 /** Between texts, so that they are words of their own to whoever reads them without the picture. */
 export const BETWEEN = ' ';
 
-export const newServer = (kind: 'data' | 'sentinel'): SVGGElement => (kind === 'sentinel'
-  ? svg('g', { class: 'eye', tabindex: '0', role: 'button' }, svg('title'), svg('circle', { class: 'reach', r: 18 }), svg('circle', { class: 'timer', r: TIMER_RADIUS }), svg('path', { class: 'lid', d: EYE }),
-    svg('circle', { class: 'pupil', r: 4.2 }), svg('path', { class: 'cross', d: 'M-10 -8 L10 8 M10 -8 L-10 8' }), svg('text', { class: 'sees' }))
-  : svg('g', { class: 'server', tabindex: '0', role: 'button' }, svg('title'), svg('circle', { class: 'body' }), svg('circle', { class: 'timer' }), svg('path', { class: 'cross' }), svg('path', { class: 'bars' }),
-    svg('text', { class: 'name' }), BETWEEN, svg('text', { class: 'role' }), BETWEEN, svg('text', { class: 'more' })));
+export const newServer = (kind: 'data' | 'sentinel'): SVGGElement =>
+  kind === 'sentinel'
+    ? svg(
+        'g',
+        { class: 'eye', tabindex: '0', role: 'button' },
+        svg('title'),
+        svg('circle', { class: 'reach', r: 18 }),
+        svg('circle', { class: 'timer', r: TIMER_RADIUS }),
+        svg('path', { class: 'lid', d: EYE }),
+        svg('circle', { class: 'pupil', r: 4.2 }),
+        svg('path', { class: 'cross', d: 'M-10 -8 L10 8 M10 -8 L-10 8' }),
+        svg('text', { class: 'sees' }),
+      )
+    : svg(
+        'g',
+        { class: 'server', tabindex: '0', role: 'button' },
+        svg('title'),
+        svg('circle', { class: 'body' }),
+        svg('circle', { class: 'timer' }),
+        svg('path', { class: 'cross' }),
+        svg('path', { class: 'bars' }),
+        svg('text', { class: 'name' }),
+        BETWEEN,
+        svg('text', { class: 'role' }),
+        BETWEEN,
+        svg('text', { class: 'more' }),
+      );
 
 const part = (group: SVGGElement, name: string): SVGElement => group.querySelector(`.${name}`) as SVGElement;
 
@@ -40,32 +66,56 @@ export const callIt = (group: SVGGElement, said: string): void => {
 /** The ring that runs down: what is left of it. */
 const runDown = (ring: SVGElement, radius: number, timeLeft: number | null): void => {
   const around = 2 * Math.PI * radius;
-  set(ring, { r: radius, 'stroke-dasharray': `${((timeLeft ?? 0) * around).toFixed(1)} ${around.toFixed(1)}`, visibility: timeLeft === null ? 'hidden' : 'visible' });
+  set(ring, {
+    r: radius,
+    'stroke-dasharray': `${((timeLeft ?? 0) * around).toFixed(1)} ${around.toFixed(1)}`,
+    visibility: timeLeft === null ? 'hidden' : 'visible',
+  });
 };
 
 const stateText = (state: LaneState): string => text(`state.${state}`);
 
-export const updateServer = (group: SVGGElement, server: BoardServer, { radius, servers, cramped }: BoardLayout, shown: string): void => {
+export const updateServer = (
+  group: SVGGElement,
+  server: BoardServer,
+  { radius, servers, cramped }: BoardLayout,
+  shown: string,
+): void => {
   const { name, state, slots, troubles } = server;
   const place = servers.get(name) as Place;
   // In a cluster it matters more which slots a primary has.
-  const role = state === 'primary' && slots !== '' ? slots : isPrimary(server) && state === 'paused' ? `${stateText('primary')}, ${stateText(state)}` : stateText(state);
-  const trouble = troubles.filter((one) => one !== 'pause' && one !== 'power' && one !== 'kill').map((what) => text('board.trouble', { what })).join(', ');
+  const role =
+    state === 'primary' && slots !== ''
+      ? slots
+      : isPrimary(server) && state === 'paused'
+        ? `${stateText('primary')}, ${stateText(state)}`
+        : stateText(state);
+  const trouble = troubles
+    .filter((one) => one !== 'pause' && one !== 'power' && one !== 'kill')
+    .map((what) => text('board.trouble', { what }))
+    .join(', ');
   // What is read aloud begins with what is seen.
-  const said = [role, trouble, state === 'primary' && slots !== '' ? stateText(state) : ''].filter((one) => one !== '').join(' ');
-  set(group, { transform: `translate(${place.x.toFixed(1)},${place.y.toFixed(1)})`, class: `server ${lookOf(server)}` });
+  const said = [role, trouble, state === 'primary' && slots !== '' ? stateText(state) : '']
+    .filter((one) => one !== '')
+    .join(' ');
+  set(group, {
+    transform: `translate(${place.x.toFixed(1)},${place.y.toFixed(1)})`,
+    class: `server ${lookOf(server)}`,
+  });
   callIt(group, text('board.server', { name, said }));
   set(part(group, 'body'), { r: radius });
   runDown(part(group, 'timer'), radius + 5, server.timeLeft);
   const reach = radius * 0.62;
   set(part(group, 'cross'), { d: `M${-reach} ${-reach} L${reach} ${reach} M${reach} ${-reach} L${-reach} ${reach}` });
   const bar = radius * 0.3;
-  set(part(group, 'bars'), { d: `M${-bar} ${-radius * 0.45} V${radius * 0.45} M${bar} ${-radius * 0.45} V${radius * 0.45}` });
+  set(part(group, 'bars'), {
+    d: `M${-bar} ${-radius * 0.45} V${radius * 0.45} M${bar} ${-radius * 0.45} V${radius * 0.45}`,
+  });
   const isInside = shown.length <= INSIDE_MAX && radius >= INSIDE_RADIUS && state !== 'paused' && state !== 'dead';
   const hasWords = radius >= WORDS_RADIUS && !cramped.has(name);
   let y = radius + 17;
   const line = (element: SVGElement, words: string): void => {
-    say(element, hasWords || element.classList.contains('name') && radius >= RADIUS_NAMED ? words : '');
+    say(element, hasWords || (element.classList.contains('name') && radius >= RADIUS_NAMED) ? words : '');
     set(element, { y });
     if (words !== '') y += 16;
   };
@@ -84,16 +134,26 @@ export const updateServer = (group: SVGGElement, server: BoardServer, { radius, 
 const RADIUS_NAMED = 7;
 
 /** `room`: whether there is any for words beside it. */
-export const updateEye = (group: SVGGElement, server: BoardServer, { servers, beside }: BoardLayout, hasRoom: boolean): void => {
+export const updateEye = (
+  group: SVGGElement,
+  server: BoardServer,
+  { servers, beside }: BoardLayout,
+  hasRoom: boolean,
+): void => {
   const { name, holds, state } = server;
   const place = servers.get(name) as Place;
   const seen = holds === null ? undefined : servers.get(holds);
-  const said = holds === null ? stateText(state) : text(state === 'leader' ? 'board.leads' : 'board.sees', { primary: holds });
+  const said =
+    holds === null ? stateText(state) : text(state === 'leader' ? 'board.leads' : 'board.sees', { primary: holds });
   set(group, { transform: `translate(${place.x.toFixed(1)},${place.y.toFixed(1)})`, class: `eye ${state}` });
   callIt(group, text('board.sentinel', { name, said }));
   const [dx, dy] = seen === undefined ? [0, 0] : [seen.x - place.x, seen.y - place.y];
   const away = Math.max(1, Math.hypot(dx, dy));
-  set(part(group, 'pupil'), { cx: dx / away * GAZE * 1.3, cy: dy / away * GAZE * 0.6, visibility: state === 'dead' || state === 'paused' ? 'hidden' : 'visible' });
+  set(part(group, 'pupil'), {
+    cx: (dx / away) * GAZE * 1.3,
+    cy: (dy / away) * GAZE * 0.6,
+    visibility: state === 'dead' || state === 'paused' ? 'hidden' : 'visible',
+  });
   runDown(part(group, 'timer'), TIMER_RADIUS, server.timeLeft);
   const isBeside = beside.has(name);
   say(part(group, 'sees'), hasRoom ? said : '');

@@ -1,6 +1,7 @@
 /**
- * What every build needs for fengari, the Lua in the engine, and for seedrandom: behind `typeof process` they hold branches for Node, whose
- * modules no browser has. The engine wants none of it on Node either (scripts have no files), so these branches are left out everywhere.
+ * What every build needs for fengari, the Lua in the engine, and for seedrandom: behind `typeof process` they hold
+ * branches for Node, whose modules no browser has. The engine wants none of it on Node either (scripts have no files),
+ * so these branches are left out everywhere.
  */
 import type { Plugin } from 'vite';
 
@@ -12,8 +13,10 @@ export const withoutNode = (): Plugin => ({
   name: 'without-node',
   enforce: 'pre',
   resolveId: (source, importer) => (NODE_ONLY.test(source) && FOR_BOTH_WORLDS.test(importer ?? '') ? NO_MODULE : null),
-  transform: (code, id) => (FOR_BOTH_WORLDS.test(id)
-    ? code.replaceAll('typeof process', "'undefined'").replaceAll('process.env.FENGARICONF', 'undefined') : null),
+  transform: (code, id) =>
+    FOR_BOTH_WORLDS.test(id)
+      ? code.replaceAll('typeof process', "'undefined'").replaceAll('process.env.FENGARICONF', 'undefined')
+      : null,
 });
 
 const ENGINE = /\/engine\/index\.ts$/;
@@ -23,5 +26,6 @@ const ON_DEMAND = new URL('../worker/lua.ts', import.meta.url).pathname;
 export const luaOnDemand = (): Plugin => ({
   name: 'lua-on-demand',
   enforce: 'pre',
-  resolveId: (source, importer) => (source === './scripting/luaEngine.ts' && ENGINE.test(importer ?? '') ? ON_DEMAND : null),
+  resolveId: (source, importer) =>
+    source === './scripting/luaEngine.ts' && ENGINE.test(importer ?? '') ? ON_DEMAND : null,
 });

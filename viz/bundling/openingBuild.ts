@@ -1,4 +1,7 @@
-/** Puts a recording of the first screen's run into the page: it is made anew with each build, by the engine that the page has. */
+/**
+ * Puts a recording of the first screen's run into the page: it is made anew with each build, by the engine that the
+ * page has.
+ */
 import type { Plugin } from 'vite';
 import { findScenario } from '../../scenarios/index.ts';
 import type { RunReport } from '../../sim/report.ts';
@@ -13,7 +16,16 @@ const MODULE = /\/viz\/app\/opening\.ts$/;
 /** What the page shows of a report before anybody asks for more. */
 const shortReport = (report: RunReport): Partial<RunReport> => {
   const { scenario, seed, ok, outcome, unavailableMs, ledger, failures, verdicts } = report;
-  return { scenario, seed, ok, ...(outcome === undefined ? {} : { outcome: { ...outcome, summary: [] } }), unavailableMs, failures, ledger: { ...ledger, lostWrites: [] }, verdicts: verdicts.filter(({ verdict }) => verdict === 'violated') };
+  return {
+    scenario,
+    seed,
+    ok,
+    ...(outcome === undefined ? {} : { outcome: { ...outcome, summary: [] } }),
+    unavailableMs,
+    failures,
+    ledger: { ...ledger, lostWrites: [] },
+    verdicts: verdicts.filter(({ verdict }) => verdict === 'violated'),
+  };
 };
 
 /** Typed columns as plain lists; times as whole milliseconds, which is less than a frame. */
@@ -25,10 +37,23 @@ const record = (): string => {
   while (step.done !== true) step = steps.next();
   const { report, lanes, beliefs, faults, timers, names, nodes, endAt, board } = step.value;
   const { at, from, to, kind } = board.flights;
-  const flights = { at: Array.from(at, (micros) => Math.round(micros / MICROS_PER_MS) * MICROS_PER_MS), from: [...Array.from(from)], to: [...Array.from(to)], kind: [...Array.from(kind)] };
+  const flights = {
+    at: Array.from(at, (micros) => Math.round(micros / MICROS_PER_MS) * MICROS_PER_MS),
+    from: [...Array.from(from)],
+    to: [...Array.from(to)],
+    kind: [...Array.from(kind)],
+  };
   const told = board.told.map(({ client, strip }) => ({ client, strip: [...Array.from(strip)] }));
   return JSON.stringify({
-    report: shortReport(report), lanes, beliefs, faults, timers: timers.filter(({ kind: what }) => what === 'down-after'), names, nodes, endAt, board: { ...board, flights, told },
+    report: shortReport(report),
+    lanes,
+    beliefs,
+    faults,
+    timers: timers.filter(({ kind: what }) => what === 'down-after'),
+    names,
+    nodes,
+    endAt,
+    board: { ...board, flights, told },
   });
 };
 

@@ -1,12 +1,16 @@
 /**
- * The build of the one-file page, `dist/single/index.html.gz`: scripts, style and worker are in it, so that it opens from `file://`.
- * `faultline run --html` puts a run into a copy of it (`scenarios/cli/output/singlePage.ts`); `given.ts` finds it there.
+ * The build of the one-file page, `dist/single/index.html.gz`: scripts, style and worker are in it, so that it opens
+ * from `file://`. `faultline run --html` puts a run into a copy of it (`scenarios/cli/output/singlePage.ts`);
+ * `given.ts` finds it there.
  */
 import { gzipSync } from 'node:zlib';
 import type { Plugin, UserConfig } from 'vite';
 import { luaOnDemand, withoutNode } from './luaBuild.ts';
 
-/** Everything that the page would load is put where it loads it. Whatever is left over is an error: the page would lack it. */
+/**
+ * Everything that the page would load is put where it loads it. Whatever is left over is an error: the page would lack
+ * it.
+ */
 const intoOneFile = (): Plugin => ({
   name: 'into-one-file',
   enforce: 'post',
@@ -19,11 +23,16 @@ const intoOneFile = (): Plugin => ({
       let html = String(page.source);
       for (const [file, made] of Object.entries(bundle)) {
         if (file === 'index.html') continue;
-        const place = new RegExp(`<(script|link)\\b[^>]*\\b(?:src|href)="\\./${file.replaceAll('.', '\\.')}"[^>]*>(?:</script>)?`);
+        const place = new RegExp(
+          `<(script|link)\\b[^>]*\\b(?:src|href)="\\./${file.replaceAll('.', '\\.')}"[^>]*>(?:</script>)?`,
+        );
         if (!place.test(html)) throw new Error(`${file}: the page does not name it, so it cannot go into it`);
         // A function, since the texts hold dollar signs.
-        html = html.replace(place, () => (made.type === 'chunk' ? `<script type="module">${inScript(made.code)}</script>`
-          : `<style>${String(made.source)}</style>`));
+        html = html.replace(place, () =>
+          made.type === 'chunk'
+            ? `<script type="module">${inScript(made.code)}</script>`
+            : `<style>${String(made.source)}</style>`,
+        );
         delete bundle[file];
       }
       delete bundle['index.html'];
@@ -46,12 +55,20 @@ const withInlineWorker = (): Plugin => ({
 const config: UserConfig = {
   base: './',
   build: {
-    outDir: '../dist/single', emptyOutDir: true, target: 'es2022', modulePreload: false, assetsInlineLimit: Number.MAX_SAFE_INTEGER,
+    outDir: '../dist/single',
+    emptyOutDir: true,
+    target: 'es2022',
+    modulePreload: false,
+    assetsInlineLimit: Number.MAX_SAFE_INTEGER,
     cssCodeSplit: false,
     // What is loaded on demand elsewhere is in the page from the beginning.
     rolldownOptions: { output: { codeSplitting: false }, checks: { pluginTimings: false } },
   },
-  worker: { format: 'iife', plugins: () => [withoutNode(), luaOnDemand()], rolldownOptions: { output: { codeSplitting: false }, checks: { pluginTimings: false } } },
+  worker: {
+    format: 'iife',
+    plugins: () => [withoutNode(), luaOnDemand()],
+    rolldownOptions: { output: { codeSplitting: false }, checks: { pluginTimings: false } },
+  },
   plugins: [withoutNode(), withInlineWorker(), intoOneFile()],
 };
 

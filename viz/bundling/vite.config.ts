@@ -7,10 +7,18 @@ const config: UserConfig = {
   base: './',
   build: {
     // The simulator is one chunk, as every page runs it.
-    outDir: '../dist/page', emptyOutDir: true, target: 'es2022', chunkSizeWarningLimit: 1200, license: { fileName: 'licenses.md' },
+    outDir: '../dist/page',
+    emptyOutDir: true,
+    target: 'es2022',
+    chunkSizeWarningLimit: 1200,
+    license: { fileName: 'licenses.md' },
     rolldownOptions: { checks: { pluginTimings: false } },
   },
-  worker: { format: 'es', plugins: () => [withoutNode(), luaOnDemand()], rolldownOptions: { checks: { pluginTimings: false } } },
+  worker: {
+    format: 'es',
+    plugins: () => [withoutNode(), luaOnDemand()],
+    rolldownOptions: { checks: { pluginTimings: false } },
+  },
   plugins: [withoutNode(), luaOnDemand(), recordedOpening()],
   server: { host: '127.0.0.1' },
 };

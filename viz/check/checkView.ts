@@ -1,13 +1,22 @@
 /**
- * The report of `faultline check`: component against failure as a map, coloured by what becomes of the service; pairs as a map of
- * failure against failure; what is wrong, and what mends it. A cell opens its worst run on the stage.
+ * The report of `faultline check`: component against failure as a map, coloured by what becomes of the service; pairs
+ * as a map of failure against failure; what is wrong, and what mends it. A cell opens its worst run on the stage.
  */
 import type { Sentence } from '../../engine/core/said.ts';
 import { cellScenario } from '../../scenarios/check/cellScenario.ts';
 import type { CheckDocument } from '../../scenarios/check/checkDocument.ts';
 import { type Cell, cellCalled } from '../../scenarios/check/failures.ts';
 import type { Finding } from '../../scenarios/check/findings/finding.ts';
-import { NOTHING, SHOWN_VERDICTS, type ShownVerdict, downtimeLabel, lossLabel, redundancyLabel, shownVerdict, verdictLabel } from '../../scenarios/check/rowLabels.ts';
+import {
+  NOTHING,
+  SHOWN_VERDICTS,
+  type ShownVerdict,
+  downtimeLabel,
+  lossLabel,
+  redundancyLabel,
+  shownVerdict,
+  verdictLabel,
+} from '../../scenarios/check/rowLabels.ts';
 import type { CheckReport, CheckRow } from '../../scenarios/check/table.ts';
 import { described, extentPhrase } from '../../sim/text/wording.ts';
 import { type Child, element } from '../ui/dom.ts';
@@ -20,87 +29,230 @@ import { MS_PER_SECOND } from '../../engine/core/units.ts';
 export type OpenRun = (name: string, scenario: string, seed: number) => void;
 
 /** A sign for each verdict, beside its colour. */
-const SIGN: Readonly<Record<ShownVerdict, string>> = { 'serves on': '●', recovers: '◐', 'not measured': '?', 'needs a hand': '▲', 'loses data': '✖' };
+const SIGN: Readonly<Record<ShownVerdict, string>> = {
+  'serves on': '●',
+  recovers: '◐',
+  'not measured': '?',
+  'needs a hand': '▲',
+  'loses data': '✖',
+};
 const CLASS: Readonly<Record<ShownVerdict, string>> = {
-  'serves on': 'serves', recovers: 'recovers', 'not measured': 'hand', 'needs a hand': 'hand', 'loses data': 'loses',
+  'serves on': 'serves',
+  recovers: 'recovers',
+  'not measured': 'hand',
+  'needs a hand': 'hand',
+  'loses data': 'loses',
 };
 
 /** What a cell shows, most important first. */
 const figures = ({ outcome: { data, downtime } }: CheckRow, speak: Speak): string =>
-  [...new Set([lossLabel(data), downtimeLabel(downtime)].filter((label) => label !== NOTHING).map((label) => speak(label)))].join(' · ');
+  [
+    ...new Set(
+      [lossLabel(data), downtimeLabel(downtime)].filter((label) => label !== NOTHING).map((label) => speak(label)),
+    ),
+  ].join(' · ');
 
-const describe = (row: CheckRow, speak: Speak): string => text('check.cell', {
-  failure: row.cell, verdict: speak(verdictLabel(shownVerdict(row))), recovered: row.recovered, runs: row.runs, loss: described(row.outcome.data, extentPhrase),
-  downtime: speak(downtimeLabel(row.outcome.downtime)), inSync: speak(redundancyLabel(row.outcome.redundancy)), seed: row.seed,
-});
+const describe = (row: CheckRow, speak: Speak): string =>
+  text('check.cell', {
+    failure: row.cell,
+    verdict: speak(verdictLabel(shownVerdict(row))),
+    recovered: row.recovered,
+    runs: row.runs,
+    loss: described(row.outcome.data, extentPhrase),
+    downtime: speak(downtimeLabel(row.outcome.downtime)),
+    inSync: speak(redundancyLabel(row.outcome.redundancy)),
+    seed: row.seed,
+  });
 
-/** `speak`: for the sentences of importers and findings. `cells`: failures that are still to be run, beside those whose rows are there; none: the report is whole. */
-export const checkView = (document: CheckDocument, open: OpenRun, speak: Speak, cells: readonly Cell[] = []): readonly Node[] => {
+/**
+ * `speak`: for the sentences of importers and findings. `cells`: failures that are still to be run, beside those whose
+ * rows are there; none: the report is whole.
+ */
+export const checkView = (
+  document: CheckDocument,
+  open: OpenRun,
+  speak: Speak,
+  cells: readonly Cell[] = [],
+): readonly Node[] => {
   const { report, mended, findings, topology } = document;
   const said = (english: string): string => speak((report.phrases?.[english] ?? english) as Sentence);
   const cell = (row: CheckRow, isShort = false): HTMLElement => {
     // The name begins with what is seen.
-    const made = element('button', { type: 'button', class: `cell ${CLASS[shownVerdict(row)]}`, title: describe(row, speak) },
-      element('span', { 'aria-hidden': 'true' }, SIGN[shownVerdict(row)]), ...(isShort || figures(row, speak) === '' ? [] : [` ${figures(row, speak)}`]),
-      element('span', { class: 'unseen' }, ` ${describe(row, speak)}`));
-    made.addEventListener('click', () => open(
-      `${row.cell}.json`, JSON.stringify(cellScenario(topology, cellCalled(topology, row.cell), report.withinMs)), row.seed));
+    const made = element(
+      'button',
+      { type: 'button', class: `cell ${CLASS[shownVerdict(row)]}`, title: describe(row, speak) },
+      element('span', { 'aria-hidden': 'true' }, SIGN[shownVerdict(row)]),
+      ...(isShort || figures(row, speak) === '' ? [] : [` ${figures(row, speak)}`]),
+      element('span', { class: 'unseen' }, ` ${describe(row, speak)}`),
+    );
+    made.addEventListener('click', () =>
+      open(
+        `${row.cell}.json`,
+        JSON.stringify(cellScenario(topology, cellCalled(topology, row.cell), report.withinMs)),
+        row.seed,
+      ),
+    );
     return made;
   };
   const pairs = report.faults.filter(({ kinds }) => kinds.length === 2);
   return [
     element('h2', {}, text('check.title', { topology: report.topology })),
     summaryView(report.outcome.summary, speak),
-    element('p', { class: 'quiet' }, text('check.explains', { seconds: report.withinMs / MS_PER_SECOND, runs: report.seeds.singles })),
+    element(
+      'p',
+      { class: 'quiet' },
+      text('check.explains', { seconds: report.withinMs / MS_PER_SECOND, runs: report.seeds.singles }),
+    ),
     legend(speak),
     ...singlesMap(report, mended, cell, cells, speak),
-    ...(pairs.length === 0 ? [] : [element('h3', {}, text('check.pairs', { runs: report.seeds.pairs })), pairsMap(pairs, cell)]),
-    ...(findings.length === 0 ? [] : [element('h3', {}, text('check.findings')), ...findings.map((finding) => findingView(finding, speak))]),
-    ...(report.warnings.length + report.notes.length === 0 ? [] : [element('h3', {}, text('check.warnings')),
-      element('ul', {}, ...[...report.warnings, ...report.notes].map((warning) => element('li', {}, said(warning))))]),
+    ...(pairs.length === 0
+      ? []
+      : [element('h3', {}, text('check.pairs', { runs: report.seeds.pairs })), pairsMap(pairs, cell)]),
+    ...(findings.length === 0
+      ? []
+      : [element('h3', {}, text('check.findings')), ...findings.map((finding) => findingView(finding, speak))]),
+    ...(report.warnings.length + report.notes.length === 0
+      ? []
+      : [
+          element('h3', {}, text('check.warnings')),
+          element(
+            'ul',
+            {},
+            ...[...report.warnings, ...report.notes].map((warning) => element('li', {}, said(warning))),
+          ),
+        ]),
   ];
 };
 
-const legend = (speak: Speak): HTMLElement => element('ul', { class: 'check-legend' }, ...SHOWN_VERDICTS.map((verdict) =>
-  element('li', {}, element('span', { class: `cell ${CLASS[verdict]}`, 'aria-hidden': 'true' }, SIGN[verdict]), ` ${speak(verdictLabel(verdict))}`)));
+const legend = (speak: Speak): HTMLElement =>
+  element(
+    'ul',
+    { class: 'check-legend' },
+    ...SHOWN_VERDICTS.map((verdict) =>
+      element(
+        'li',
+        {},
+        element('span', { class: `cell ${CLASS[verdict]}`, 'aria-hidden': 'true' }, SIGN[verdict]),
+        ` ${speak(verdictLabel(verdict))}`,
+      ),
+    ),
+  );
 
 /** Rows are components, columns what strikes them; mended tables have what became of the cell below it. */
-const singlesMap = (report: CheckReport, mended: CheckReport | null, cell: (row: CheckRow) => HTMLElement, cells: readonly Cell[], speak: Speak): readonly Node[] => {
+const singlesMap = (
+  report: CheckReport,
+  mended: CheckReport | null,
+  cell: (row: CheckRow) => HTMLElement,
+  cells: readonly Cell[],
+  speak: Speak,
+): readonly Node[] => {
   const rows = report.faults.filter(({ kinds }) => kinds.length === 1);
-  const waiting = cells.flatMap(({ name, failures }): readonly Place[] => (rows.some((row) => row.cell === name) ? []
-    : failures.map(({ component, fault }) => ({ component: component.name, kinds: [component.kind], fault }))));
-  const faults = [...new Set([...rows, ...waiting].map(({ fault }) => fault))].sort((left, right) => FAULTS.indexOf(left) - FAULTS.indexOf(right));
-  const components = [...new Map([...rows, ...waiting].map((row) => [`${row.kinds[0] ?? ''} ${row.component}`, row])).values()];
+  const waiting = cells.flatMap(({ name, failures }): readonly Place[] =>
+    rows.some((row) => row.cell === name)
+      ? []
+      : failures.map(({ component, fault }) => ({ component: component.name, kinds: [component.kind], fault })),
+  );
+  const faults = [...new Set([...rows, ...waiting].map(({ fault }) => fault))].sort(
+    (left, right) => FAULTS.indexOf(left) - FAULTS.indexOf(right),
+  );
+  const components = [
+    ...new Map([...rows, ...waiting].map((row) => [`${row.kinds[0] ?? ''} ${row.component}`, row])).values(),
+  ];
   const after = (name: string): readonly Child[] => {
     const row = mended?.faults.find((one) => one.cell === name);
     const before = report.faults.find((one) => one.cell === name);
-    const isSame = row?.verdict === before?.verdict && (row === undefined || before === undefined || figures(row, speak) === figures(before, speak));
-    return row === undefined || isSame ? [] : [element('div', { class: 'after' }, '→ ',
-      element('span', { class: `cell ${CLASS[shownVerdict(row)]}`, title: describe(row, speak) }, `${SIGN[shownVerdict(row)]} ${figures(row, speak)}`))];
+    const isSame =
+      row?.verdict === before?.verdict &&
+      (row === undefined || before === undefined || figures(row, speak) === figures(before, speak));
+    return row === undefined || isSame
+      ? []
+      : [
+          element(
+            'div',
+            { class: 'after' },
+            '→ ',
+            element(
+              'span',
+              { class: `cell ${CLASS[shownVerdict(row)]}`, title: describe(row, speak) },
+              `${SIGN[shownVerdict(row)]} ${figures(row, speak)}`,
+            ),
+          ),
+        ];
   };
-  const map = (shown: readonly Place[]): HTMLElement => scrolled(element('table', { class: 'check-map' },
-    element('thead', {}, element('tr', {}, element('th', { scope: 'col' }, text('check.component')),
-      ...faults.map((fault) => element('th', { scope: 'col' }, speak(fault))))),
-    element('tbody', {}, ...shown.map(({ component, kinds }) => element('tr', {},
-      element('th', { scope: 'row' }, component, element('small', {}, ` ${speak(kinds[0] ?? '')}`)),
-      ...faults.map((fault) => {
-        const row = rows.find((one) => one.component === component && one.kinds[0] === kinds[0] && one.fault === fault);
-        if (row !== undefined) return element('td', {}, element('div', {}, cell(row), ...after(row.cell)));
-        const isWaiting = waiting.some((one) => one.component === component && one.kinds[0] === kinds[0] && one.fault === fault);
-        return element('td', {}, ...(isWaiting ? [element('span', { class: 'cell waiting' }, '…')] : []));
-      }))))), text('check.singles'));
+  const map = (shown: readonly Place[]): HTMLElement =>
+    scrolled(
+      element(
+        'table',
+        { class: 'check-map' },
+        element(
+          'thead',
+          {},
+          element(
+            'tr',
+            {},
+            element('th', { scope: 'col' }, text('check.component')),
+            ...faults.map((fault) => element('th', { scope: 'col' }, speak(fault))),
+          ),
+        ),
+        element(
+          'tbody',
+          {},
+          ...shown.map(({ component, kinds }) =>
+            element(
+              'tr',
+              {},
+              element('th', { scope: 'row' }, component, element('small', {}, ` ${speak(kinds[0] ?? '')}`)),
+              ...faults.map((fault) => {
+                const row = rows.find(
+                  (one) => one.component === component && one.kinds[0] === kinds[0] && one.fault === fault,
+                );
+                if (row !== undefined) return element('td', {}, element('div', {}, cell(row), ...after(row.cell)));
+                const isWaiting = waiting.some(
+                  (one) => one.component === component && one.kinds[0] === kinds[0] && one.fault === fault,
+                );
+                return element('td', {}, ...(isWaiting ? [element('span', { class: 'cell waiting' }, '…')] : []));
+              }),
+            ),
+          ),
+        ),
+      ),
+      text('check.singles'),
+    );
   // Links that nobody misses are many.
-  const idle = waiting.length > 0 ? [] : components.filter(({ component, kinds }) => kinds[0] === 'links'
-    && rows.every((row) => row.component !== component || row.kinds[0] !== 'links' || shownVerdict(row) === 'serves on'));
+  const idle =
+    waiting.length > 0
+      ? []
+      : components.filter(
+          ({ component, kinds }) =>
+            kinds[0] === 'links' &&
+            rows.every(
+              (row) => row.component !== component || row.kinds[0] !== 'links' || shownVerdict(row) === 'serves on',
+            ),
+        );
   const folded = idle.length < FOLDED_MIN ? [] : idle;
-  return [map(components.filter((row) => !folded.includes(row))), ...(folded.length === 0 ? [] : [
-    element('details', {}, element('summary', {}, text('check.links', { count: folded.length })), map(folded))])];
+  return [
+    map(components.filter((row) => !folded.includes(row))),
+    ...(folded.length === 0
+      ? []
+      : [element('details', {}, element('summary', {}, text('check.links', { count: folded.length })), map(folded))]),
+  ];
 };
 
 type Place = Pick<CheckRow, 'component' | 'kinds' | 'fault'>;
 
 /** In the order of the columns. */
-const FAULTS: readonly string[] = ['rolling update', 'drain', 'kill', 'pause', 'restart', 'replace', 'power', 'lag then crash', 'partition', 'partition with clients'];
+const FAULTS: readonly string[] = [
+  'rolling update',
+  'drain',
+  'kill',
+  'pause',
+  'restart',
+  'replace',
+  'power',
+  'lag then crash',
+  'partition',
+  'partition with clients',
+];
 
 /** Fewer than this are shown as they are. */
 const FOLDED_MIN = 4;
@@ -109,14 +261,38 @@ const FOLDED_MIN = 4;
 const pairsMap = (rows: readonly CheckRow[], cell: (row: CheckRow, isShort: boolean) => HTMLElement): HTMLElement => {
   const known = new Map(rows.map((row) => [row.cell, row]));
   const names = [...new Set(rows.flatMap((row) => row.cell.split(' + ')))];
-  return scrolled(element('table', { class: 'check-map pairs' },
-    element('thead', {}, element('tr', {}, element('td', {}), ...names.slice(0, -1).map((name) =>
-      element('th', { scope: 'col' }, element('span', {}, name))))),
-    element('tbody', {}, ...names.slice(1).map((name, index) => element('tr', {}, element('th', { scope: 'row' }, name),
-      ...names.slice(0, index + 1).map((other) => {
-        const row = known.get(`${other} + ${name}`) ?? known.get(`${name} + ${other}`);
-        return element('td', {}, ...(row === undefined ? [] : [cell(row, true)]));
-      }))))), text('check.pairsLabel'));
+  return scrolled(
+    element(
+      'table',
+      { class: 'check-map pairs' },
+      element(
+        'thead',
+        {},
+        element(
+          'tr',
+          {},
+          element('td', {}),
+          ...names.slice(0, -1).map((name) => element('th', { scope: 'col' }, element('span', {}, name))),
+        ),
+      ),
+      element(
+        'tbody',
+        {},
+        ...names.slice(1).map((name, index) =>
+          element(
+            'tr',
+            {},
+            element('th', { scope: 'row' }, name),
+            ...names.slice(0, index + 1).map((other) => {
+              const row = known.get(`${other} + ${name}`) ?? known.get(`${name} + ${other}`);
+              return element('td', {}, ...(row === undefined ? [] : [cell(row, true)]));
+            }),
+          ),
+        ),
+      ),
+    ),
+    text('check.pairsLabel'),
+  );
 };
 
 /** A wide table scrolls by itself, by keyboard too. */
@@ -125,12 +301,36 @@ const scrolled = (table: HTMLElement, label: string): HTMLElement =>
 
 const findingView = ({ id, says, where, proof, mend, advice, phrases }: Finding, speak: Speak): HTMLElement => {
   const said = (english: string): string => speak((phrases?.[english] ?? english) as Sentence);
-  const mending = mend === null ? advice === undefined ? text('check.noMend') : text('check.byHand', { advice: said(advice) })
-    : text(mend.verified ? 'check.mend' : 'check.mendFails', { change: said(mend.change), evidence: said(mend.evidence) });
-  return element('details', { class: 'finding' },
+  const mending =
+    mend === null
+      ? advice === undefined
+        ? text('check.noMend')
+        : text('check.byHand', { advice: said(advice) })
+      : text(mend.verified ? 'check.mend' : 'check.mendFails', {
+          change: said(mend.change),
+          evidence: said(mend.evidence),
+        });
+  return element(
+    'details',
+    { class: 'finding' },
     element('summary', {}, element('b', {}, id), ` ${said(says)}`),
     element('p', {}, text('check.where', { where: where.join('; ') })),
-    element('p', {}, text('check.shown', { failure: said(proof.failure), seed: proof.seed, evidence: said(proof.evidence) })),
+    element(
+      'p',
+      {},
+      text('check.shown', { failure: said(proof.failure), seed: proof.seed, evidence: said(proof.evidence) }),
+    ),
     element('p', {}, mending),
-    ...(mend?.verified === true ? [element('pre', { tabindex: '0' }, mend.edits.map(({ file, line, text: words, indent = 0 }) => `${file}:${line}: ${' '.repeat(indent)}${words}`).join('\n'))] : []));
+    ...(mend?.verified === true
+      ? [
+          element(
+            'pre',
+            { tabindex: '0' },
+            mend.edits
+              .map(({ file, line, text: words, indent = 0 }) => `${file}:${line}: ${' '.repeat(indent)}${words}`)
+              .join('\n'),
+          ),
+        ]
+      : []),
+  );
 };

@@ -1,4 +1,7 @@
-/** `checkDeployment` in the web UI, on its own workers. Loaded when a deployment is handed over, since it brings the importers along. */
+/**
+ * `checkDeployment` in the web UI, on its own workers. Loaded when a deployment is handed over, since it brings the
+ * importers along.
+ */
 import { type CheckRunner, checkDeployment, loadDeployment } from '../../scenarios/check/checkDeployment.ts';
 import { type CheckDocument, checkDocument } from '../../scenarios/check/checkDocument.ts';
 import type { Cell } from '../../scenarios/check/failures.ts';
@@ -48,13 +51,21 @@ export class Checking {
   async run(): Promise<void> {
     const runner: CheckRunner = (jobs, _phase, done) => this.pool.run(jobs, done);
     const { topology, report, findings } = await checkDeployment(this.files, {
-      read: this.read, seeds: SEEDS, runner,
-      onProgress: (progress) => this.show({
-        document: checkDocument(progress.topology, progress.report(), [], null), cells: progress.cells, phase: progress.phase === 'findings' ? 'findings' : 'table',
-        runs: progress.runs, wanted: progress.planned, assumed: [...this.assumed],
-      }),
+      read: this.read,
+      seeds: SEEDS,
+      runner,
+      onProgress: (progress) =>
+        this.show({
+          document: checkDocument(progress.topology, progress.report(), [], null),
+          cells: progress.cells,
+          phase: progress.phase === 'findings' ? 'findings' : 'table',
+          runs: progress.runs,
+          wanted: progress.planned,
+          assumed: [...this.assumed],
+        }),
     }).finally(() => this.pool.close());
-    if (this.last !== null) this.show({ ...this.last, document: checkDocument(topology, report, findings, null), cells: [], phase: 'done' });
+    if (this.last !== null)
+      this.show({ ...this.last, document: checkDocument(topology, report, findings, null), cells: [], phase: 'done' });
   }
 
   private show(state: CheckState): void {

@@ -1,6 +1,6 @@
 /**
- * The files of a deployment as people hand them over: chosen, or dropped with their folders. What they mean is found when a check is asked for, since
- * that brings the importers along (`deploymentFiles.ts`).
+ * The files of a deployment as people hand them over: chosen, or dropped with their folders. What they mean is found
+ * when a check is asked for, since that brings the importers along (`deploymentFiles.ts`).
  */
 import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
 
@@ -11,9 +11,19 @@ const FILES_MAX = 2000;
 const NOT_ENTERED = /^(?:node_modules|\.git|\.venv|venv|vendor|dist|build|target)$/;
 
 /** All files of a choice, by their paths. */
-export const filesOfChoice = async (chosen: readonly File[]): Promise<readonly DeploymentFile[]> => Promise.all(chosen
-  .filter(({ size, webkitRelativePath: path }) => size <= BYTES_MAX && !path.split('/').some((part) => NOT_ENTERED.test(part))).slice(0, FILES_MAX)
-  .map(async (file) => ({ file: file.webkitRelativePath === '' ? file.name : file.webkitRelativePath, text: await file.text() })));
+export const filesOfChoice = async (chosen: readonly File[]): Promise<readonly DeploymentFile[]> =>
+  Promise.all(
+    chosen
+      .filter(
+        ({ size, webkitRelativePath: path }) =>
+          size <= BYTES_MAX && !path.split('/').some((part) => NOT_ENTERED.test(part)),
+      )
+      .slice(0, FILES_MAX)
+      .map(async (file) => ({
+        file: file.webkitRelativePath === '' ? file.name : file.webkitRelativePath,
+        text: await file.text(),
+      })),
+  );
 
 /** All files of a drop, those in its folders too. To be called while the event lasts. */
 export const filesOfDrop = async ({ items }: DataTransfer): Promise<readonly DeploymentFile[]> => {

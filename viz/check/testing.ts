@@ -1,6 +1,6 @@
 /**
- * "Test my deployment": files that are chosen or dropped are checked in the page, and the report fills while the runs come in. A cell opens its
- * worst run on the stage; a button of the bar leads back.
+ * "Test my deployment": files that are chosen or dropped are checked in the page, and the report fills while the runs
+ * come in. A cell opens its worst run on the stage; a button of the bar leads back.
  */
 import { isCheckDocument } from '../../scenarios/check/isCheckDocument.ts';
 import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
@@ -48,7 +48,10 @@ export class Testing {
 
   /** Shows the document of a check that was made elsewhere. Rejects with `ScenarioError` if it is damaged. */
   async show(json: string): Promise<void> {
-    const [{ readCheckDocument }, { checkView: view }] = await Promise.all([import('../../scenarios/check/checkDocument.ts'), import('./checkView.ts')]);
+    const [{ readCheckDocument }, { checkView: view }] = await Promise.all([
+      import('../../scenarios/check/checkDocument.ts'),
+      import('./checkView.ts'),
+    ]);
     const document = readCheckDocument(json);
     if (document === null) return;
     this.section.replaceChildren(...view(document, this.open, await speaker(language)));
@@ -118,19 +121,39 @@ export class Testing {
   }
 
   private progress({ phase, runs, wanted, assumed }: CheckState): HTMLElement {
-    const said = phase === 'table' ? text('test.running', { runs: number(runs), wanted: number(wanted) }) : text(phase === 'findings' ? 'test.findings' : 'test.done');
-    return element('div', { class: 'check-progress' },
-      element('p', { role: 'status' }, said), element('progress', { max: String(wanted), value: String(phase === 'table' ? runs : wanted), 'aria-label': said }),
-      ...(phase === 'done' ? [button(text('test.again'), text('test.again'), () => this.ask())]
+    const said =
+      phase === 'table'
+        ? text('test.running', { runs: number(runs), wanted: number(wanted) })
+        : text(phase === 'findings' ? 'test.findings' : 'test.done');
+    return element(
+      'div',
+      { class: 'check-progress' },
+      element('p', { role: 'status' }, said),
+      element('progress', {
+        max: String(wanted),
+        value: String(phase === 'table' ? runs : wanted),
+        'aria-label': said,
+      }),
+      ...(phase === 'done'
+        ? [button(text('test.again'), text('test.again'), () => this.ask())]
         : [button(text('page.stop'), text('page.stop'), () => this.checking?.stop())]),
-      ...(assumed.length === 0 ? [] : [element('ul', { class: 'quiet' }, ...assumed.map(([asked, taken]) => element('li', {}, text('test.assumed', { asked, taken }))))]));
+      ...(assumed.length === 0
+        ? []
+        : [
+            element(
+              'ul',
+              { class: 'quiet' },
+              ...assumed.map(([asked, taken]) => element('li', {}, text('test.assumed', { asked, taken }))),
+            ),
+          ]),
+    );
   }
 
   private choice(): HTMLElement {
     const input = (attributes: Readonly<Record<string, string>>, said: string): HTMLElement => {
       const made = element('input', { type: 'file', multiple: '', ...attributes });
       made.addEventListener('change', () => {
-        const chosen = [...made.files ?? []];
+        const chosen = [...(made.files ?? [])];
         const files = filesOfChoice(chosen);
         made.value = '';
         if (chosen.length > 0) void this.take(files);
@@ -139,15 +162,45 @@ export class Testing {
     };
     const example = (name: string): HTMLElement => {
       const made = element('button', { type: 'button', class: 'link' }, name);
-      made.addEventListener('click', () => void import('../worker/files.ts').then(({ readSeedFile }) => this.check([{ file: name, text: readSeedFile(name) }])));
+      made.addEventListener(
+        'click',
+        () =>
+          void import('../worker/files.ts').then(({ readSeedFile }) =>
+            this.check([{ file: name, text: readSeedFile(name) }]),
+          ),
+      );
       return made;
     };
-    return element('div', { class: 'test' }, element('p', {}, text('test.about')),
-      element('div', { class: 'drop-here' }, element('b', {}, text('test.drop')), element('div', { class: 'row' },
-        input({ id: 'deployment' }, text('test.files')), input({ webkitdirectory: '' }, text('test.folder')))),
-      this.problem, element('p', { class: 'quiet' }, text('test.private')),
-      element('p', { class: 'row' }, element('span', { class: 'quiet' }, text('test.examples')), ...EXAMPLES.map(example)));
+    return element(
+      'div',
+      { class: 'test' },
+      element('p', {}, text('test.about')),
+      element(
+        'div',
+        { class: 'drop-here' },
+        element('b', {}, text('test.drop')),
+        element(
+          'div',
+          { class: 'row' },
+          input({ id: 'deployment' }, text('test.files')),
+          input({ webkitdirectory: '' }, text('test.folder')),
+        ),
+      ),
+      this.problem,
+      element('p', { class: 'quiet' }, text('test.private')),
+      element(
+        'p',
+        { class: 'row' },
+        element('span', { class: 'quiet' }, text('test.examples')),
+        ...EXAMPLES.map(example),
+      ),
+    );
   }
 }
 
-const EXAMPLES: readonly string[] = ['replication.compose.yaml', 'sentinel.compose.yaml', 'cluster.compose.yaml', 'kubernetes.values.yaml'];
+const EXAMPLES: readonly string[] = [
+  'replication.compose.yaml',
+  'sentinel.compose.yaml',
+  'cluster.compose.yaml',
+  'kubernetes.values.yaml',
+];

@@ -1,6 +1,6 @@
 /**
- * The story as a short film for a slide: the whiteboard with its sentences, drawn by what draws the page, as an animated GIF. It is made in the
- * page, without a network.
+ * The story as a short film for a slide: the whiteboard with its sentences, drawn by what draws the page, as an
+ * animated GIF. It is made in the page, without a network.
  */
 import type { BoardSource } from '../model/story/boardState.ts';
 import { storyWords } from '../texts/storyWords.ts';
@@ -24,8 +24,8 @@ export const filmOf = async (source: BoardSource, title: string, told: (share: n
   const { story } = source.board;
   const pace = paceOf(story, source.endAt);
   const begin = pace.seconds(story[0]?.at ?? 0);
-  const frames = Math.ceil((pace.length - begin) / HASTE * FRAMES_PER_SECOND);
-  const timeOf = (frame: number): number => pace.at(begin + frame / FRAMES_PER_SECOND * HASTE);
+  const frames = Math.ceil(((pace.length - begin) / HASTE) * FRAMES_PER_SECOND);
+  const timeOf = (frame: number): number => pace.at(begin + (frame / FRAMES_PER_SECOND) * HASTE);
   const room = document.createElement('div');
   room.style.cssText = `position: fixed; left: -9999px; width: ${WIDTH - 2 * MARGIN}px; height: ${HEIGHT - CAPTION - MARGIN}px; color-scheme: light`;
   document.body.append(room);
@@ -52,7 +52,10 @@ export const filmOf = async (source: BoardSource, title: string, told: (share: n
     };
     const counts = new Map<number, number>();
     for (const { at } of story) count(await drawn(at + 100_000), counts);
-    const palette = [...counts].sort((left, right) => right[1] - left[1]).slice(0, COLOURS_MAX).map(([colour]) => rgbOf(colour));
+    const palette = [...counts]
+      .sort((left, right) => right[1] - left[1])
+      .slice(0, COLOURS_MAX)
+      .map(([colour]) => rgbOf(colour));
     const nearest = new Map<number, number>();
     const made: GifFrame[] = [];
     for (let frame = 0; frame < frames; frame++) {
@@ -65,43 +68,84 @@ export const filmOf = async (source: BoardSource, title: string, told: (share: n
   }
 };
 
-const pictureAt = ({ board: { story } }: BoardSource, title: string, at: number, room: HTMLElement, style: string): string => {
+const pictureAt = (
+  { board: { story } }: BoardSource,
+  title: string,
+  at: number,
+  room: HTMLElement,
+  style: string,
+): string => {
   const moment = story.findLast((one) => one.at <= at + 1);
   const words = moment === undefined ? { title, why: '' } : storyWords(moment);
-  const colour = moment?.tone === 'loss' ? '--bad' : moment?.tone === 'outage' ? '--warn' : moment?.tone === 'good' ? '--good' : '--text';
+  const colour =
+    moment?.tone === 'loss'
+      ? '--bad'
+      : moment?.tone === 'outage'
+        ? '--warn'
+        : moment?.tone === 'good'
+          ? '--good'
+          : '--text';
   const inner = (room.firstElementChild as SVGSVGElement).cloneNode(true) as SVGSVGElement;
   inner.setAttribute('x', String(MARGIN));
   inner.setAttribute('y', String(CAPTION));
-  const line = (y: number, size: number, weight: number, fill: string, said: string): SVGElement => svg('text', {
-    x: MARGIN, y, 'font-size': Math.min(size, (WIDTH - 2 * MARGIN) / Math.max(1, said.length) * 1.75), 'font-weight': weight, style: `fill: var(${fill})`, 'font-family': 'system-ui, sans-serif' }, said);
+  const line = (y: number, size: number, weight: number, fill: string, said: string): SVGElement =>
+    svg(
+      'text',
+      {
+        x: MARGIN,
+        y,
+        'font-size': Math.min(size, ((WIDTH - 2 * MARGIN) / Math.max(1, said.length)) * 1.75),
+        'font-weight': weight,
+        style: `fill: var(${fill})`,
+        'font-family': 'system-ui, sans-serif',
+      },
+      said,
+    );
   const sheet = document.createElementNS('http://www.w3.org/2000/svg', 'style');
   sheet.textContent = style;
-  const whole = svg('svg', { xmlns: 'http://www.w3.org/2000/svg', width: WIDTH, height: HEIGHT, viewBox: `0 0 ${WIDTH} ${HEIGHT}` }, sheet,
+  const whole = svg(
+    'svg',
+    { xmlns: 'http://www.w3.org/2000/svg', width: WIDTH, height: HEIGHT, viewBox: `0 0 ${WIDTH} ${HEIGHT}` },
+    sheet,
     svg('rect', { width: WIDTH, height: HEIGHT, fill: '#ffffff' }),
-    line(44, 30, 700, colour, `${text('report.seconds', { seconds: number(at / 1e6, 1) })}  ${words.title}`), line(74, 19, 400, '--quiet', words.why), inner);
+    line(44, 30, 700, colour, `${text('report.seconds', { seconds: number(at / 1e6, 1) })}  ${words.title}`),
+    line(74, 19, 400, '--quiet', words.why),
+    inner,
+  );
   return new XMLSerializer().serializeToString(whole);
 };
 
 /** The rules of the whiteboard, and every colour as what it comes to in light. */
 const styleOf = (room: HTMLElement): string => {
-  const rules = [...document.styleSheets].flatMap((sheet) => [...sheet.cssRules]).filter((rule) => rule instanceof CSSStyleRule);
-  const names = new Set(rules.filter(({ selectorText }) => selectorText === ':root').flatMap(({ style }) => [...style].filter((name) => name.startsWith('--'))));
+  const rules = [...document.styleSheets]
+    .flatMap((sheet) => [...sheet.cssRules])
+    .filter((rule) => rule instanceof CSSStyleRule);
+  const names = new Set(
+    rules
+      .filter(({ selectorText }) => selectorText === ':root')
+      .flatMap(({ style }) => [...style].filter((name) => name.startsWith('--'))),
+  );
   const probe = room.appendChild(document.createElement('span'));
   const colours = [...names].map((name) => {
     probe.style.color = `var(${name})`;
     return `${name}: ${getComputedStyle(probe).color};`;
   });
   probe.remove();
-  return `svg { ${colours.join(' ')} }\n${rules.filter(({ selectorText }) => PART_OF_BOARD.test(selectorText)).map(({ cssText }) => cssText).join('\n')}`;
+  return `svg { ${colours.join(' ')} }\n${rules
+    .filter(({ selectorText }) => PART_OF_BOARD.test(selectorText))
+    .map(({ cssText }) => cssText)
+    .join('\n')}`;
 };
 
 /** Colours of five bits each: what differs by less looks the same on a slide. */
 const coarse = (data: Uint8ClampedArray, place: number): number =>
-  (data[place] as number) >> 3 << 10 | (data[place + 1] as number) >> 3 << 5 | (data[place + 2] as number) >> 3;
+  (((data[place] as number) >> 3) << 10) |
+  (((data[place + 1] as number) >> 3) << 5) |
+  ((data[place + 2] as number) >> 3);
 
 const rgbOf = (colour: number): readonly [number, number, number] => {
-  const whole = (five: number): number => five << 3 | five >> 2;
-  return [whole(colour >> 10), whole(colour >> 5 & 31), whole(colour & 31)];
+  const whole = (five: number): number => (five << 3) | (five >> 2);
+  return [whole(colour >> 10), whole((colour >> 5) & 31), whole(colour & 31)];
 };
 
 const count = (data: Uint8ClampedArray, counts: Map<number, number>): void => {
@@ -111,18 +155,25 @@ const count = (data: Uint8ClampedArray, counts: Map<number, number>): void => {
   }
 };
 
-const placesOf = (data: Uint8ClampedArray, palette: readonly (readonly [number, number, number])[], nearest: Map<number, number>): Uint8Array => {
+const placesOf = (
+  data: Uint8ClampedArray,
+  palette: readonly (readonly [number, number, number])[],
+  nearest: Map<number, number>,
+): Uint8Array => {
   const places = new Uint8Array(data.length / 4);
   for (let pixel = 0; pixel < places.length; pixel++) {
     const colour = coarse(data, pixel * 4);
     let place = nearest.get(colour);
-    if (place === undefined) nearest.set(colour, place = nearestIn(palette, rgbOf(colour)));
+    if (place === undefined) nearest.set(colour, (place = nearestIn(palette, rgbOf(colour))));
     places[pixel] = place;
   }
   return places;
 };
 
-const nearestIn = (palette: readonly (readonly [number, number, number])[], [red, green, blue]: readonly [number, number, number]): number => {
+const nearestIn = (
+  palette: readonly (readonly [number, number, number])[],
+  [red, green, blue]: readonly [number, number, number],
+): number => {
   let [best, bestDistance] = [0, Infinity];
   palette.forEach(([r, g, b], place) => {
     const away = (r - red) ** 2 + (g - green) ** 2 + (b - blue) ** 2;

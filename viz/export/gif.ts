@@ -1,7 +1,9 @@
 /**
- * An animated GIF, which every browser and every slide program shows: frames of one palette, each with only what has changed since the one before.
+ * An animated GIF, which every browser and every slide program shows: frames of one palette, each with only what has
+ * changed since the one before.
  *
- * Source: GIF89a, the specification of CompuServe; frames are compressed as it says there (LZW with codes of growing width).
+ * Source: GIF89a, the specification of CompuServe; frames are compressed as it says there (LZW with codes of growing
+ * width).
  */
 
 export interface GifFrame {
@@ -17,18 +19,46 @@ const CODE_BITS = 8;
 const CODES_MAX = 4096;
 
 /** `palette`: red, green, blue of each colour. */
-export const gifOf = (width: number, height: number, palette: readonly (readonly [number, number, number])[], frames: readonly GifFrame[]): Uint8Array<ArrayBuffer> => {
+export const gifOf = (
+  width: number,
+  height: number,
+  palette: readonly (readonly [number, number, number])[],
+  frames: readonly GifFrame[],
+): Uint8Array<ArrayBuffer> => {
   const bytes: number[] = [];
   const word = (value: number): readonly number[] => [value & 0xff, value >> 8];
   const table = Array.from({ length: 256 }, (_, place) => palette[place] ?? [0, 0, 0]).flat();
-  bytes.push(...Array.from('GIF89a', (letter) => letter.charCodeAt(0)), ...word(width), ...word(height), 0xf7, 0, 0, ...table);
+  bytes.push(
+    ...Array.from('GIF89a', (letter) => letter.charCodeAt(0)),
+    ...word(width),
+    ...word(height),
+    0xf7,
+    0,
+    0,
+    ...table,
+  );
   // For ever.
   bytes.push(0x21, 0xff, 11, ...Array.from('NETSCAPE2.0', (letter) => letter.charCodeAt(0)), 3, 1, 0, 0, 0);
   let before: Uint8Array | null = null;
   for (const { pixels, delayMs } of frames) {
     const { left, top, wide, high, changed } = changedPart(pixels, before, width, height);
     before = pixels;
-    bytes.push(0x21, 0xf9, 4, 0x05, ...word(Math.round(delayMs / 10)), SAME, 0, 0x2c, ...word(left), ...word(top), ...word(wide), ...word(high), 0, CODE_BITS);
+    bytes.push(
+      0x21,
+      0xf9,
+      4,
+      0x05,
+      ...word(Math.round(delayMs / 10)),
+      SAME,
+      0,
+      0x2c,
+      ...word(left),
+      ...word(top),
+      ...word(wide),
+      ...word(high),
+      0,
+      CODE_BITS,
+    );
     const packed = compressed(changed);
     for (let from = 0; from < packed.length; from += 255) {
       const part = packed.slice(from, from + 255);
@@ -42,8 +72,17 @@ export const gifOf = (width: number, height: number, palette: readonly (readonly
 };
 
 /** The smallest part of the picture that holds all that is another than before; a pixel where nothing is. */
-const changedPart = (pixels: Uint8Array, before: Uint8Array | null, width: number, height: number): {
-  readonly left: number; readonly top: number; readonly wide: number; readonly high: number; readonly changed: Uint8Array;
+const changedPart = (
+  pixels: Uint8Array,
+  before: Uint8Array | null,
+  width: number,
+  height: number,
+): {
+  readonly left: number;
+  readonly top: number;
+  readonly wide: number;
+  readonly high: number;
+  readonly changed: Uint8Array;
 } => {
   if (before === null) return { left: 0, top: 0, wide: width, high: height, changed: pixels };
   let [left, top, right, bottom] = [width, height, -1, -1];
@@ -62,7 +101,7 @@ const changedPart = (pixels: Uint8Array, before: Uint8Array | null, width: numbe
   for (let y = 0; y < high; y++) {
     for (let x = 0; x < wide; x++) {
       const place = (top + y) * width + left + x;
-      changed[y * wide + x] = pixels[place] === before[place] ? SAME : pixels[place] as number;
+      changed[y * wide + x] = pixels[place] === before[place] ? SAME : (pixels[place] as number);
     }
   }
   return { left, top, wide, high, changed };
@@ -89,7 +128,7 @@ export const compressed = (pixels: Uint8Array): Uint8Array => {
   let code = pixels[0] as number;
   for (let place = 1; place < pixels.length; place++) {
     const pixel = pixels[place] as number;
-    const longer = known.get(code << CODE_BITS | pixel);
+    const longer = known.get((code << CODE_BITS) | pixel);
     if (longer !== undefined) {
       code = longer;
       continue;
@@ -97,7 +136,7 @@ export const compressed = (pixels: Uint8Array): Uint8Array => {
     put(code);
     if (next < CODES_MAX) {
       if (next === 1 << width) width++;
-      known.set(code << CODE_BITS | pixel, next++);
+      known.set((code << CODE_BITS) | pixel, next++);
     } else {
       put(clear);
       known = new Map();

@@ -1,6 +1,6 @@
 /**
- * A lesson in the page: opens its run, goes from step to step along its events, covers what follows the question until it is
- * answered, and runs B, the same seed with one setting changed.
+ * A lesson in the page: opens its run, goes from step to step along its events, covers what follows the question until
+ * it is answered, and runs B, the same seed with one setting changed.
  *
  * Always holds: nothing behind the question's event is shown, played to or opened before there is an answer.
  */
@@ -107,7 +107,8 @@ export class LessonPlay {
     if (place.kind !== 'compare') this.show(this.a);
     if (place.kind === 'step') this.playTo(place.index);
     else if (place.kind === 'intro') this.look(0, this.anchors[0]?.at ?? 0, new Set());
-    else if (place.kind === 'compare') this.compare().catch((error: unknown) => this.stage.say(error instanceof Error ? error.message : String(error)));
+    else if (place.kind === 'compare')
+      this.compare().catch((error: unknown) => this.stage.say(error instanceof Error ? error.message : String(error)));
     this.draw();
   }
 
@@ -117,7 +118,7 @@ export class LessonPlay {
     if (anchor === undefined || anchor === null || step === undefined) return;
     const { player } = this.stage;
     const from = Math.min(player.now, anchor.at);
-    this.look(from, anchor.at, new Set([anchor.node, ...step.about ?? []]));
+    this.look(from, anchor.at, new Set([anchor.node, ...(step.about ?? [])]));
     player.playTo(anchor.at, prefersStillness() ? 0 : PLAY_SECONDS, () => this.open());
   }
 
@@ -170,16 +171,22 @@ export class LessonPlay {
       },
       open: () => this.open(true),
     };
-    root.replaceChildren(...lessonPanel({ lesson, places, at, furthest, stepAt: anchor?.at ?? null, answer, a, compared }, events));
+    root.replaceChildren(
+      ...lessonPanel({ lesson, places, at, furthest, stepAt: anchor?.at ?? null, answer, a, compared }, events),
+    );
     this.drawStrips();
-    if (hadFocus) root.querySelector<HTMLElement>('.prediction input, .moves button.primary:not([hidden]), .moves a, h2')?.focus();
+    if (hadFocus)
+      root.querySelector<HTMLElement>('.prediction input, .moves button.primary:not([hidden]), .moves a, h2')?.focus();
   }
 
   /** The whole of A above the whole of B. */
   private drawStrips(): void {
     const strips = this.root.querySelector<HTMLElement>('.strips');
     if (strips === null || this.a === null || this.compared === null) return;
-    for (const [name, run] of [['A', this.a], ['B', this.compared.b]] as const) {
+    for (const [name, run] of [
+      ['A', this.a],
+      ['B', this.compared.b],
+    ] as const) {
       const row = document.createElement('div');
       const strip = document.createElement('div');
       strip.className = 'strip';
@@ -198,6 +205,7 @@ export class LessonPlay {
 const placesOf = ({ steps, prediction }: Lesson): readonly Place[] => [
   { kind: 'intro' },
   ...steps.flatMap(({ key }, index): readonly Place[] =>
-    (key === prediction.after ? [{ kind: 'step', index }, { kind: 'question' }] : [{ kind: 'step', index }])),
+    key === prediction.after ? [{ kind: 'step', index }, { kind: 'question' }] : [{ kind: 'step', index }],
+  ),
   { kind: 'compare' },
 ];

@@ -1,4 +1,7 @@
-/** The lessons as cards in their order, with what is done. Each is a link: it can be copied, opened beside, gone back from. */
+/**
+ * The lessons as cards in their order, with what is done. Each is a link: it can be copied, opened beside, gone back
+ * from.
+ */
 import { lessons } from '../../scenarios/catalog/lessons/index.ts';
 import { button, element } from '../ui/dom.ts';
 import type { LessonProgress } from './lessonProgress.ts';
@@ -9,7 +12,10 @@ export const lessonTitle = (name: string): string => textOf(`lesson.${name}.titl
 /** The page with this lesson, in the language of now; null: without any. */
 export const lessonAddress = (name: string | null): string => {
   const lang = new URLSearchParams(location.search).get('lang');
-  const query = new URLSearchParams({ ...(name === null ? {} : { lesson: name }), ...(lang === null ? {} : { lang }) }).toString();
+  const query = new URLSearchParams({
+    ...(name === null ? {} : { lesson: name }),
+    ...(lang === null ? {} : { lang }),
+  }).toString();
   return query === '' ? location.pathname : `?${query}`;
 };
 
@@ -26,10 +32,25 @@ export const lessonList = (progress: LessonProgress): { readonly root: HTMLEleme
     const finished = lessons.filter(({ name }) => done.has(name)).length;
     summary.textContent = text('lessons.open', { done: finished, all: lessons.length });
     forget.hidden = finished === 0;
-    list.replaceChildren(...lessons.map(({ name }, place) => element('li', {}, element('a', { href: lessonAddress(name), class: done.has(name) ? 'card taken' : 'card' },
-      element('b', {}, `${place + 1}. ${lessonTitle(name)}`), element('span', {}, textOf(`lesson.${name}.question`)),
-      ...(done.has(name) ? [element('small', { class: 'good' }, `✓ ${text('lessons.done')}`)] : [])))));
+    list.replaceChildren(
+      ...lessons.map(({ name }, place) =>
+        element(
+          'li',
+          {},
+          element(
+            'a',
+            { href: lessonAddress(name), class: done.has(name) ? 'card taken' : 'card' },
+            element('b', {}, `${place + 1}. ${lessonTitle(name)}`),
+            element('span', {}, textOf(`lesson.${name}.question`)),
+            ...(done.has(name) ? [element('small', { class: 'good' }, `✓ ${text('lessons.done')}`)] : []),
+          ),
+        ),
+      ),
+    );
   };
   fill();
-  return { root: element('div', { class: 'lesson-list' }, element('div', { class: 'row' }, summary, forget), list), fill };
+  return {
+    root: element('div', { class: 'lesson-list' }, element('div', { class: 'row' }, summary, forget), list),
+    fill,
+  };
 };

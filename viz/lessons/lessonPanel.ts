@@ -1,6 +1,6 @@
 /**
- * The words of a lesson: where one is, the narration, the question, the comparison. It draws what it is given and says what was
- * pressed; `lesson.ts` knows the course of it.
+ * The words of a lesson: where one is, the narration, the question, the comparison. It draws what it is given and says
+ * what was pressed; `lesson.ts` knows the course of it.
  */
 import { lessons } from '../../scenarios/catalog/lessons/index.ts';
 import type { Lesson, LessonFigure } from '../../scenarios/catalog/lessons/lesson.ts';
@@ -52,10 +52,13 @@ export const lessonPanel = (state: PanelState, events: PanelEvents): readonly HT
   const { lesson } = state;
   const ordinal = lessons.indexOf(lesson) + 1;
   return [
-    element('header', {},
+    element(
+      'header',
+      {},
       element('p', { class: 'quiet' }, text('lessons.number', { number: ordinal, all: lessons.length })),
       element('h2', { tabindex: '-1' }, lessonTitle(lesson.name)),
-      element('a', { href: lessonAddress(null) }, text('lessons.leave'))),
+      element('a', { href: lessonAddress(null) }, text('lessons.leave')),
+    ),
     placesBar(state, events),
     element('div', { class: 'narration', 'aria-live': 'polite' }, ...placeBody(state, events)),
     movesBar(state, events),
@@ -64,61 +67,99 @@ export const lessonPanel = (state: PanelState, events: PanelEvents): readonly HT
 
 const placeLabel = (place: Place): string => {
   switch (place.kind) {
-    case 'intro': return '•';
-    case 'step': return String(place.index + 1);
-    case 'question': return '?';
-    case 'compare': return 'A | B';
+    case 'intro':
+      return '•';
+    case 'step':
+      return String(place.index + 1);
+    case 'question':
+      return '?';
+    case 'compare':
+      return 'A | B';
   }
 };
 
 const placeName = ({ lesson }: PanelState, place: Place): string => {
   switch (place.kind) {
-    case 'intro': return lessonTitle(lesson.name);
-    case 'step': return text('lessons.step', { number: place.index + 1, all: lesson.steps.length });
-    case 'question': return text('lessons.predict');
+    case 'intro':
+      return lessonTitle(lesson.name);
+    case 'step':
+      return text('lessons.step', { number: place.index + 1, all: lesson.steps.length });
+    case 'question':
+      return text('lessons.predict');
     // What is read aloud begins with what is seen.
-    case 'compare': return `A | B: ${text('lessons.compare')}`;
+    case 'compare':
+      return `A | B: ${text('lessons.compare')}`;
   }
 };
 
-const placesBar = (state: PanelState, events: PanelEvents): HTMLElement => element('nav', { 'aria-label': text('lessons.title') },
-  element('ol', { class: 'places' }, ...state.places.map((place, index) => {
-    const made = button(placeLabel(place), placeName(state, place), () => events.go(index));
-    made.disabled = index > state.furthest;
-    if (index === state.at) made.setAttribute('aria-current', 'step');
-    return element('li', {}, made);
-  })));
+const placesBar = (state: PanelState, events: PanelEvents): HTMLElement =>
+  element(
+    'nav',
+    { 'aria-label': text('lessons.title') },
+    element(
+      'ol',
+      { class: 'places' },
+      ...state.places.map((place, index) => {
+        const made = button(placeLabel(place), placeName(state, place), () => events.go(index));
+        made.disabled = index > state.furthest;
+        if (index === state.at) made.setAttribute('aria-current', 'step');
+        return element('li', {}, made);
+      }),
+    ),
+  );
 
 const placeBody = (state: PanelState, events: PanelEvents): readonly HTMLElement[] => {
   const { lesson } = state;
   const place = state.places[state.at];
   switch (place?.kind) {
-    case 'step': return [stepBody(state, place.index, events)];
-    case 'question': return questionBody(state, events);
-    case 'compare': return compareBody(state, events);
-    default: return [element('p', {}, say(lesson, 'intro'))];
+    case 'step':
+      return [stepBody(state, place.index, events)];
+    case 'question':
+      return questionBody(state, events);
+    case 'compare':
+      return compareBody(state, events);
+    default:
+      return [element('p', {}, say(lesson, 'intro'))];
   }
 };
 
 const stepBody = ({ lesson, stepAt }: PanelState, index: number, events: PanelEvents): HTMLElement => {
   const why = element('button', { type: 'button', class: 'link' }, text('lessons.why'));
   why.addEventListener('click', () => events.open());
-  return element('p', {},
+  return element(
+    'p',
+    {},
     ...(stepAt === null ? [] : [element('b', {}, text('lessons.stepAt', { seconds: number(stepAt / 1e6, 3) })), ' ']),
-    say(lesson, `step.${lesson.steps[index]?.key ?? ''}`), ' ', why);
+    say(lesson, `step.${lesson.steps[index]?.key ?? ''}`),
+    ' ',
+    why,
+  );
 };
 
 const questionBody = (state: PanelState, events: PanelEvents): readonly HTMLElement[] => {
   const { lesson, answer } = state;
   if (answer !== null) return answeredBody(lesson, answer);
   const problem = element('p', { role: 'alert', class: 'bad' });
-  const form = element('form', { class: 'prediction' },
-    element('fieldset', {},
+  const form = element(
+    'form',
+    { class: 'prediction' },
+    element(
+      'fieldset',
+      {},
       element('legend', {}, say(lesson, 'question')),
-      ...lesson.prediction.options.map((option) => element('label', {},
-        element('input', { type: 'radio', name: 'prediction', value: option }), say(lesson, `option.${option}`)))),
-    element('p', { class: 'quiet' }, text('lessons.covered')), problem,
-    element('button', { type: 'submit' }, text('lessons.answer')));
+      ...lesson.prediction.options.map((option) =>
+        element(
+          'label',
+          {},
+          element('input', { type: 'radio', name: 'prediction', value: option }),
+          say(lesson, `option.${option}`),
+        ),
+      ),
+    ),
+    element('p', { class: 'quiet' }, text('lessons.covered')),
+    problem,
+    element('button', { type: 'submit' }, text('lessons.answer')),
+  );
   form.addEventListener('submit', (event) => {
     event.preventDefault();
     const chosen = new FormData(form).get('prediction');
@@ -134,8 +175,11 @@ const answeredBody = (lesson: Lesson, answer: string): readonly HTMLElement[] =>
   return [
     element('p', {}, say(lesson, 'question')),
     element('p', { class: 'quiet' }, text('lessons.yours', { answer: say(lesson, `option.${answer}`) })),
-    element('p', { class: isRight ? 'good verdict' : 'bad verdict' }, isRight ? text('lessons.right')
-      : text('lessons.wrong', { answer: say(lesson, `option.${prediction.answer}`) })),
+    element(
+      'p',
+      { class: isRight ? 'good verdict' : 'bad verdict' },
+      isRight ? text('lessons.right') : text('lessons.wrong', { answer: say(lesson, `option.${prediction.answer}`) }),
+    ),
     element('p', {}, say(lesson, 'reveal')),
   ];
 };
@@ -150,20 +194,49 @@ const compareBody = (state: PanelState, events: PanelEvents): readonly HTMLEleme
   const { b, difference } = compared;
   const rows = lesson.comparisons.map(({ figure }) => {
     const [left, right] = [shown(a, figure), shown(b, figure)];
-    return element('tr', left === right ? {} : { class: 'differs' }, element('th', { scope: 'row' }, textOf(`figure.${figure}`)),
-      element('td', { class: 'number' }, left), element('td', { class: 'number' }, right));
+    return element(
+      'tr',
+      left === right ? {} : { class: 'differs' },
+      element('th', { scope: 'row' }, textOf(`figure.${figure}`)),
+      element('td', { class: 'number' }, left),
+      element('td', { class: 'number' }, right),
+    );
   });
   const lookAt = (run: RunView, label: string): HTMLElement => button(label, label, () => events.look(run));
   return [
     ...change,
-    element('div', { class: 'scroll', tabindex: '0' }, element('table', {},
-      element('thead', {}, element('tr', {}, element('th', { scope: 'col' }, text('lessons.figure')),
-        ...['A', 'B'].map((name) => element('th', { scope: 'col', class: 'number' }, name)))),
-      element('tbody', {}, ...rows))),
+    element(
+      'div',
+      { class: 'scroll', tabindex: '0' },
+      element(
+        'table',
+        {},
+        element(
+          'thead',
+          {},
+          element(
+            'tr',
+            {},
+            element('th', { scope: 'col' }, text('lessons.figure')),
+            ...['A', 'B'].map((name) => element('th', { scope: 'col', class: 'number' }, name)),
+          ),
+        ),
+        element('tbody', {}, ...rows),
+      ),
+    ),
     element('div', { class: 'strips' }),
     element('p', { class: 'row' }, lookAt(a, text('lessons.showA')), lookAt(b, text('lessons.showB'))),
-    ...(difference === null ? [] : [element('p', { class: 'quiet' }, difference.at < AT_ONCE_MICROS ? text('lessons.differenceAtOnce')
-      : text('lessons.difference', { seconds: number(difference.at / 1e6, 3) }))]),
+    ...(difference === null
+      ? []
+      : [
+          element(
+            'p',
+            { class: 'quiet' },
+            difference.at < AT_ONCE_MICROS
+              ? text('lessons.differenceAtOnce')
+              : text('lessons.difference', { seconds: number(difference.at / 1e6, 3) }),
+          ),
+        ]),
     element('p', { class: 'conclusion' }, say(lesson, 'conclusion')),
   ];
 };
@@ -184,8 +257,17 @@ const movesBar = (state: PanelState, events: PanelEvents): HTMLElement => {
   on.disabled = at >= furthest;
   on.hidden = at === places.length - 1 || (places[at]?.kind === 'question' && state.answer === null);
   const next = lessons[lessons.indexOf(lesson) + 1];
-  const after = at < places.length - 1 || state.compared === null ? []
-    : [next === undefined ? element('p', { class: 'good' }, text('lessons.last'))
-      : element('a', { href: lessonAddress(next.name), class: 'next' }, text('lessons.next', { title: lessonTitle(next.name) }))];
+  const after =
+    at < places.length - 1 || state.compared === null
+      ? []
+      : [
+          next === undefined
+            ? element('p', { class: 'good' }, text('lessons.last'))
+            : element(
+                'a',
+                { href: lessonAddress(next.name), class: 'next' },
+                text('lessons.next', { title: lessonTitle(next.name) }),
+              ),
+        ];
   return element('p', { class: 'moves' }, back, on, ...after);
 };

@@ -1,4 +1,7 @@
-/** Which lessons are done, kept in the browser. A browser that keeps nothing forgets them with the page, and that is all. */
+/**
+ * Which lessons are done, kept in the browser. A browser that keeps nothing forgets them with the page, and that is
+ * all.
+ */
 const KEPT = 'faultline.lessons';
 
 export class LessonProgress {

@@ -1,4 +1,7 @@
-/** Plays a lesson of somebody's own on the stage: from moment to moment, with what follows its question covered until there is an answer. */
+/**
+ * Plays a lesson of somebody's own on the stage: from moment to moment, with what follows its question covered until
+ * there is an answer.
+ */
 import { button, element } from '../ui/dom.ts';
 import type { OwnLesson } from '../model/ownLesson.ts';
 import type { Stage } from '../app/stage.ts';
@@ -25,7 +28,8 @@ export class OwnLessonPlay {
     this.stage = stage;
     this.edit = edit;
     this.places = lesson.steps.flatMap((_, index): readonly Place[] =>
-      (index === lesson.question?.after ? [{ kind: 'step', index }, { kind: 'question' }] : [{ kind: 'step', index }]));
+      index === lesson.question?.after ? [{ kind: 'step', index }, { kind: 'question' }] : [{ kind: 'step', index }],
+    );
   }
 
   start(): void {
@@ -41,8 +45,11 @@ export class OwnLessonPlay {
   }
 
   private cover(): void {
-    const { lesson: { question, steps }, stage } = this;
-    const last = question === null || this.answer !== null ? null : steps[question.after]?.at ?? null;
+    const {
+      lesson: { question, steps },
+      stage,
+    } = this;
+    const last = question === null || this.answer !== null ? null : (steps[question.after]?.at ?? null);
     stage.player.limit = last ?? Infinity;
     document.body.toggleAttribute('data-covered', last !== null);
     stage.cover(last === null ? null : last + 1);
@@ -52,7 +59,12 @@ export class OwnLessonPlay {
     const place = this.places[at];
     if (place === undefined || at > this.furthest) return;
     this.at = at;
-    if (place.kind === 'step') this.stage.player.playTo(this.lesson.steps[place.index]?.at ?? 0, prefersStillness() ? 0 : PLAY_SECONDS, () => undefined);
+    if (place.kind === 'step')
+      this.stage.player.playTo(
+        this.lesson.steps[place.index]?.at ?? 0,
+        prefersStillness() ? 0 : PLAY_SECONDS,
+        () => undefined,
+      );
     this.draw();
   }
 
@@ -68,21 +80,63 @@ export class OwnLessonPlay {
     on.classList.add('primary');
     const leave = element('a', { href: location.pathname }, text('lessons.leave'));
     root.replaceChildren(
-      element('header', {}, element('p', { class: 'quiet' }, text('own.label')), element('h2', {}, lesson.title), leave),
-      element('nav', { 'aria-label': text('lessons.title') }, element('ol', { class: 'places' }, ...places.map((one, index) => {
-        const label = one.kind === 'question' ? '?' : String(one.index + 1);
-        const made = button(label, one.kind === 'question' ? text('lessons.predict') : text('lessons.step', { number: label, all: lesson.steps.length }), () => this.go(index));
-        made.disabled = index > furthest;
-        if (index === at) made.setAttribute('aria-current', 'step');
-        return element('li', {}, made);
-      }))),
-      element('div', { class: 'narration', 'aria-live': 'polite' }, ...(place?.kind === 'question' ? this.question() : this.step(place?.index ?? 0))),
-      element('p', { class: 'moves' }, move(-1, 'lessons.backward'), on, ...(at === places.length - 1 && (lesson.question === null || this.answer !== null) ? [button(text('own.edit'), text('own.edit'), this.edit)] : [])));
+      element(
+        'header',
+        {},
+        element('p', { class: 'quiet' }, text('own.label')),
+        element('h2', {}, lesson.title),
+        leave,
+      ),
+      element(
+        'nav',
+        { 'aria-label': text('lessons.title') },
+        element(
+          'ol',
+          { class: 'places' },
+          ...places.map((one, index) => {
+            const label = one.kind === 'question' ? '?' : String(one.index + 1);
+            const made = button(
+              label,
+              one.kind === 'question'
+                ? text('lessons.predict')
+                : text('lessons.step', { number: label, all: lesson.steps.length }),
+              () => this.go(index),
+            );
+            made.disabled = index > furthest;
+            if (index === at) made.setAttribute('aria-current', 'step');
+            return element('li', {}, made);
+          }),
+        ),
+      ),
+      element(
+        'div',
+        { class: 'narration', 'aria-live': 'polite' },
+        ...(place?.kind === 'question' ? this.question() : this.step(place?.index ?? 0)),
+      ),
+      element(
+        'p',
+        { class: 'moves' },
+        move(-1, 'lessons.backward'),
+        on,
+        ...(at === places.length - 1 && (lesson.question === null || this.answer !== null)
+          ? [button(text('own.edit'), text('own.edit'), this.edit)]
+          : []),
+      ),
+    );
   }
 
   private step(index: number): readonly HTMLElement[] {
     const step = this.lesson.steps[index];
-    return step === undefined ? [] : [element('p', { class: 'own' }, element('b', {}, text('report.seconds', { seconds: number(step.at / 1e6, 1) })), ` ${step.text}`)];
+    return step === undefined
+      ? []
+      : [
+          element(
+            'p',
+            { class: 'own' },
+            element('b', {}, text('report.seconds', { seconds: number(step.at / 1e6, 1) })),
+            ` ${step.text}`,
+          ),
+        ];
   }
 
   private question(): readonly HTMLElement[] {
@@ -92,14 +146,35 @@ export class OwnLessonPlay {
     if (this.answer !== null) {
       const isRight = this.answer === right;
       return [
-        element('p', {}, asked), element('p', { class: 'quiet' }, text('lessons.yours', { answer: options[this.answer] ?? '' })),
-        element('p', { class: isRight ? 'good verdict' : 'bad verdict' }, isRight ? text('lessons.right') : text('lessons.wrong', { answer: options[right] ?? '' })),
+        element('p', {}, asked),
+        element('p', { class: 'quiet' }, text('lessons.yours', { answer: options[this.answer] ?? '' })),
+        element(
+          'p',
+          { class: isRight ? 'good verdict' : 'bad verdict' },
+          isRight ? text('lessons.right') : text('lessons.wrong', { answer: options[right] ?? '' }),
+        ),
         element('p', { class: 'own' }, reveal),
       ];
     }
-    const form = element('form', { class: 'prediction' }, element('fieldset', {}, element('legend', {}, asked), ...options.map((option, index) =>
-      element('label', {}, element('input', { type: 'radio', name: 'own', value: String(index), required: '' }), option))),
-    element('p', { class: 'quiet' }, text('lessons.covered')), element('button', { type: 'submit' }, text('lessons.answer')));
+    const form = element(
+      'form',
+      { class: 'prediction' },
+      element(
+        'fieldset',
+        {},
+        element('legend', {}, asked),
+        ...options.map((option, index) =>
+          element(
+            'label',
+            {},
+            element('input', { type: 'radio', name: 'own', value: String(index), required: '' }),
+            option,
+          ),
+        ),
+      ),
+      element('p', { class: 'quiet' }, text('lessons.covered')),
+      element('button', { type: 'submit' }, text('lessons.answer')),
+    );
     form.addEventListener('submit', (event) => {
       event.preventDefault();
       this.answer = Number(new FormData(form).get('own'));

@@ -1,9 +1,9 @@
 /**
- * What a person may do to a run at a place and a time, as plain data: which choices there are, what each asks for, and the plan
- * entries that a choice becomes. The menu draws them; a fork takes the entries.
+ * What a person may do to a run at a place and a time, as plain data: which choices there are, what each asks for, and
+ * the plan entries that a choice becomes. The menu draws them; a fork takes the entries.
  *
- * Most come from the table of kinds itself (`sim/fault`): whatever has a label there is offered, with its parameters. What stands here are
- * the forms that one kind has for people: partitions, and commands as they are typed.
+ * Most come from the table of kinds itself (`sim/fault`): whatever has a label there is offered, with its parameters.
+ * What stands here are the forms that one kind has for people: partitions, and commands as they are typed.
  *
  * Always holds: what is done at an event of time T strikes at T + 1 µs, so the event itself stays as it was.
  */
@@ -29,8 +29,8 @@ export interface Place {
 }
 
 /**
- * `ms`: a length of time; empty where it may be: until settling. `node`: one of the others, or empty: all of them. `nodes`: those of
- * one side, the rest is the other.
+ * `ms`: a length of time; empty where it may be: until settling. `node`: one of the others, or empty: all of them.
+ * `nodes`: those of one side, the rest is the other.
  */
 export type FieldKind = 'ms' | 'number' | 'node' | 'nodes' | 'text';
 
@@ -61,14 +61,18 @@ interface ActionRow extends Action {
 }
 
 const field = (
-  name: string, label: string, kind: FieldKind, initial: string, { isOptional = false, min = 1, max = MS_PER_DAY } = {},
+  name: string,
+  label: string,
+  kind: FieldKind,
+  initial: string,
+  { isOptional = false, min = 1, max = MS_PER_DAY } = {},
 ): ActionField => ({ name, label, kind, initial, isOptional, min, max });
 
 const FOR_MS = field('forMs', 'for ms (empty: until settling)', 'ms', '', { isOptional: true });
 const TO = field('to', 'between it and', 'node', '', { isOptional: true });
 
 const lasting = (values: ActionValues): { readonly forMs?: number } =>
-  ((values['forMs'] ?? '').trim() === '' ? {} : { forMs: numberIn(values, FOR_MS) });
+  (values['forMs'] ?? '').trim() === '' ? {} : { forMs: numberIn(values, FOR_MS) };
 
 const SERVER = ['server'] as const;
 const LINKS = ['link', 'server', 'client'] as const;
@@ -76,17 +80,49 @@ const ANYWHERE = ['time', 'server', 'client', 'link'] as const;
 
 /** Forms of one kind that stand for what people mean by it. */
 const FORMS: readonly ActionRow[] = [
-  { name: 'cutOneWay', label: 'Cut this direction', on: ['link'], fields: [FOR_MS],
-    build: ({ from, to }, values) => ({ do: 'partition', with: { groups: [[from], [to]], oneWay: true }, ...lasting(values) }) },
-  { name: 'cut', label: 'Cut this link, both ways', on: ['link'], fields: [FOR_MS],
-    build: ({ from, to }, values) => ({ do: 'partition', with: { groups: [[from], [to]] }, ...lasting(values) }) },
-  { name: 'isolate', label: 'Cut off from all others', on: ['server', 'client'], fields: [FOR_MS],
-    build: ({ node }, values) => ({ do: 'partition', with: { groups: [[node], [THE_OTHERS]] }, ...lasting(values) }) },
-  { name: 'split', label: 'Partition into two sides', on: ['time', 'server', 'client'],
+  {
+    name: 'cutOneWay',
+    label: 'Cut this direction',
+    on: ['link'],
+    fields: [FOR_MS],
+    build: ({ from, to }, values) => ({
+      do: 'partition',
+      with: { groups: [[from], [to]], oneWay: true },
+      ...lasting(values),
+    }),
+  },
+  {
+    name: 'cut',
+    label: 'Cut this link, both ways',
+    on: ['link'],
+    fields: [FOR_MS],
+    build: ({ from, to }, values) => ({ do: 'partition', with: { groups: [[from], [to]] }, ...lasting(values) }),
+  },
+  {
+    name: 'isolate',
+    label: 'Cut off from all others',
+    on: ['server', 'client'],
+    fields: [FOR_MS],
+    build: ({ node }, values) => ({ do: 'partition', with: { groups: [[node], [THE_OTHERS]] }, ...lasting(values) }),
+  },
+  {
+    name: 'split',
+    label: 'Partition into two sides',
+    on: ['time', 'server', 'client'],
     fields: [field('side', 'one side (all others are the other one)', 'nodes', ''), FOR_MS],
-    build: (_place, values) => ({ do: 'partition', with: { groups: [sideOf(values), [THE_OTHERS]] }, ...lasting(values) }) },
-  { name: 'command', label: 'Run a command', on: SERVER, fields: [field('command', 'command', 'text', 'DEBUG SLEEP 5', { max: 400 })],
-    build: ({ node }, values) => ({ do: 'command', target: node, with: { argv: wordsOf(values) } }) },
+    build: (_place, values) => ({
+      do: 'partition',
+      with: { groups: [sideOf(values), [THE_OTHERS]] },
+      ...lasting(values),
+    }),
+  },
+  {
+    name: 'command',
+    label: 'Run a command',
+    on: SERVER,
+    fields: [field('command', 'command', 'text', 'DEBUG SLEEP 5', { max: 400 })],
+    build: ({ node }, values) => ({ do: 'command', target: node, with: { argv: wordsOf(values) } }),
+  },
 ];
 
 /** The row of a kind that people can choose: it asks for the numbers that it needs, and for how long. */
@@ -98,13 +134,22 @@ const rowOf = ({ name, label, takes, parameters, needsTarget, isOver }: KindRow)
     return field(parameter, `${unit} ${says}`, 'number', String(initial), { min, max });
   });
   return {
-    name, label, on: isOnLinks ? LINKS : needsTarget ? SERVER : ANYWHERE,
+    name,
+    label,
+    on: isOnLinks ? LINKS : needsTarget ? SERVER : ANYWHERE,
     fields: [...numbers, ...(isOnLinks ? [TO] : []), ...(isOver === null ? [FOR_MS] : [])],
     build: (place, values) => {
-      const given: Record<string, PlanValue> = Object.fromEntries(numbers.map((one) => [one.name, numberIn(values, one)]));
+      const given: Record<string, PlanValue> = Object.fromEntries(
+        numbers.map((one) => [one.name, numberIn(values, one)]),
+      );
       const ends = isOnLinks ? endsOf(place, values) : {};
       const parameterised = Object.keys(ends).length + numbers.length === 0 ? {} : { with: { ...ends, ...given } };
-      return { do: name, ...(needsTarget || (isOnLinks && place.what !== 'link') ? { target: place.node } : {}), ...parameterised, ...(isOver === null ? lasting(values) : {}) };
+      return {
+        do: name,
+        ...(needsTarget || (isOnLinks && place.what !== 'link') ? { target: place.node } : {}),
+        ...parameterised,
+        ...(isOver === null ? lasting(values) : {}),
+      };
     },
   };
 };
@@ -120,13 +165,17 @@ export const ACTIONS: readonly ActionRow[] = [...KINDS.flatMap((kind) => rowOf(k
 
 /** What can be done there, with what each asks for. The ends of a link are known: it asks for no other. */
 export const actionsAt = ({ what }: Place): readonly Action[] =>
-  ACTIONS.filter(({ on }) => on.includes(what))
-    .map(({ name, label, fields }) => ({ name, label, fields: what === 'link' ? fields.filter(({ kind }) => kind !== 'node') : fields }));
+  ACTIONS.filter(({ on }) => on.includes(what)).map(({ name, label, fields }) => ({
+    name,
+    label,
+    fields: what === 'link' ? fields.filter(({ kind }) => kind !== 'node') : fields,
+  }));
 
 /** The entries that a choice becomes. Throws `ScenarioError`, one line, for what is filled in wrong. */
 export const entriesFor = (name: string, place: Place, values: ActionValues): readonly PlanEntry[] => {
   const row = ACTIONS.find((one) => one.name === name);
-  if (row === undefined || !row.on.includes(place.what)) throw new ScenarioError(said`${name} cannot be done to a ${place.what}`);
+  if (row === undefined || !row.on.includes(place.what))
+    throw new ScenarioError(said`${name} cannot be done to a ${place.what}`);
   return [{ when: { atMicros: Math.max(0, Math.floor(place.at)) + 1 }, ...row.build(place, values) }];
 };
 

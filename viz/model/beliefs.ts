@@ -1,6 +1,6 @@
 /**
- * Belief lanes: whom each sentinel, node and client holds to be the primary, from when to when. In a cluster the question is
- * asked of one slot: whom each node holds to own it.
+ * Belief lanes: whom each sentinel, node and client holds to be the primary, from when to when. In a cluster the
+ * question is asked of one slot: whom each node holds to own it.
  *
  * Always holds: the spans of one believer follow each other without overlap; a dead process believes nothing.
  */
@@ -31,17 +31,20 @@ interface OpenBelief {
 }
 
 /**
- * `slot`: whose owner is asked for in a cluster. `addressOf`: `address:port` of a data node by its name. `processesOn`: who dies when this
- * node of the trace loses its power.
+ * `slot`: whose owner is asked for in a cluster. `addressOf`: `address:port` of a data node by its name. `processesOn`:
+ * who dies when this node of the trace loses its power.
  */
 export const buildBeliefs = (
-  recording: Recording, slot: number, addressOf: (node: string) => string | null, processesOn: (machine: string) => readonly string[] = () => [],
+  recording: Recording,
+  slot: number,
+  addressOf: (node: string) => string | null,
+  processesOn: (machine: string) => readonly string[] = () => [],
 ): readonly Belief[] => {
   const open = new Map<string, OpenBelief>();
   const believe = (node: string, primary: string | null, row: number): void => {
     const at = recording.rows.at[row] as number;
     let belief = open.get(node);
-    if (belief === undefined) open.set(node, belief = { spans: [], primary: null, since: 0, row, isOpen: false });
+    if (belief === undefined) open.set(node, (belief = { spans: [], primary: null, since: 0, row, isOpen: false }));
     if (belief.isOpen && belief.primary === primary) return;
     close(belief, at);
     Object.assign(belief, { primary, since: at, row, isOpen: true });

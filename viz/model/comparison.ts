@@ -28,19 +28,23 @@ export interface Comparison {
 
 /** What neither run has to show is left out. */
 export const compareReports = (left: RunReport, right: RunReport): Comparison => {
-  const figures = FIGURES.filter(({ name }) => name !== 'unavailableMs').map(({ name, what, of, isMs, isBad }): FigurePair => {
-    const [one, other] = [of(left), of(right)];
-    return { name, what, left: one, right: other, isMs, better: betterOf(one, other, isBad) };
-  }).filter((pair) => pair.left !== null || pair.right !== null);
+  const figures = FIGURES.filter(({ name }) => name !== 'unavailableMs')
+    .map(({ name, what, of, isMs, isBad }): FigurePair => {
+      const [one, other] = [of(left), of(right)];
+      return { name, what, left: one, right: other, isMs, better: betterOf(one, other, isBad) };
+    })
+    .filter((pair) => pair.left !== null || pair.right !== null);
   const names = [...new Set([...left.verdicts, ...right.verdicts].map(({ name }) => name))];
-  const verdicts = names.map((name): VerdictPair => ({ name, left: verdictOf(left, name), right: verdictOf(right, name) }))
+  const verdicts = names
+    .map((name): VerdictPair => ({ name, left: verdictOf(left, name), right: verdictOf(right, name) }))
     .filter((pair) => pair.left !== pair.right);
   return { figures, verdicts };
 };
 
 const betterOf = (left: number | null, right: number | null, isBad: boolean | null): FigurePair['better'] => {
   if (left === null || right === null || isBad === null || left === right) return null;
-  return (left < right) === isBad ? 'left' : 'right';
+  return left < right === isBad ? 'left' : 'right';
 };
 
-const verdictOf = ({ verdicts }: RunReport, name: string): string => verdicts.find((one) => one.name === name)?.verdict ?? '–';
+const verdictOf = ({ verdicts }: RunReport, name: string): string =>
+  verdicts.find((one) => one.name === name)?.verdict ?? '–';

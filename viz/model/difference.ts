@@ -13,8 +13,14 @@ export const firstDifference = (left: Recording, right: Recording): Difference |
   const shared = Math.min(left.count, right.count);
   const [a, b] = [left.rows, right.rows];
   for (let row = 0; row < shared; row++) {
-    if (a.at[row] === b.at[row] && a.kind[row] === b.kind[row] && a.a[row] === b.a[row] && a.b[row] === b.b[row]
-      && left.nodeName(row) === right.nodeName(row)) continue;
+    if (
+      a.at[row] === b.at[row] &&
+      a.kind[row] === b.kind[row] &&
+      a.a[row] === b.a[row] &&
+      a.b[row] === b.b[row] &&
+      left.nodeName(row) === right.nodeName(row)
+    )
+      continue;
     return { row, at: Math.min(a.at[row] as number, b.at[row] as number) };
   }
   if (left.count === right.count) return null;

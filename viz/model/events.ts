@@ -1,6 +1,6 @@
 /**
- * The events of a run as text, a window at a time: the list that says in words what the picture shows. A filter is a search's
- * pattern; the rows that it leaves are kept for the next window.
+ * The events of a run as text, a window at a time: the list that says in words what the picture shows. A filter is a
+ * search's pattern; the rows that it leaves are kept for the next window.
  */
 import { KIND } from '../../sim/time/kinds.ts';
 import type { PhraseTable } from '../../engine/core/message.ts';
@@ -70,13 +70,15 @@ export class EventList {
     const from = Math.max(0, Math.min(total - count, wanted));
     const length = Math.min(count, total - from);
     return {
-      total, from, nowPlace,
+      total,
+      from,
+      nowPlace,
       rows: Array.from({ length }, (_, index) => eventRow(recording, this.rowAt(from + index), this.sentences)),
     };
   }
 
   private rowAt(place: number): number {
-    return this.rows === null ? place : this.rows[place] as number;
+    return this.rows === null ? place : (this.rows[place] as number);
   }
 
   /** The last place whose event lies at or before `at`. */
@@ -97,8 +99,13 @@ export class EventList {
     if (key === this.filter) return;
     this.filter = key;
     const pattern: Pattern = {
-      node: node.toLowerCase(), kind: kind.toLowerCase(), word: word.toLowerCase(),
-      words: text.toLowerCase().split(/\s+/).filter((each) => each !== ''),
+      node: node.toLowerCase(),
+      kind: kind.toLowerCase(),
+      word: word.toLowerCase(),
+      words: text
+        .toLowerCase()
+        .split(/\s+/)
+        .filter((each) => each !== ''),
     };
     if (node + kind + word + text.trim() === '') {
       this.rows = null;
@@ -112,7 +119,11 @@ export class EventList {
 }
 
 export const eventRow = (recording: Recording, row: number, sentences: PhraseTable): EventRow => ({
-  row, at: recording.rows.at[row] as number, node: recording.nodeName(row), kind: recording.kindName(row), text: describe(recording, row, sentences),
+  row,
+  at: recording.rows.at[row] as number,
+  node: recording.nodeName(row),
+  kind: recording.kindName(row),
+  text: describe(recording, row, sentences),
 });
 
 /** What messages there are, the most frequent first. */
@@ -124,6 +135,7 @@ export const messageWords = (recording: Recording): readonly WordCount[] => {
     const word = recording.word(row);
     counts.set(word, (counts.get(word) ?? 0) + 1);
   }
-  return [...counts].map(([word, count]) => ({ word, count }))
+  return [...counts]
+    .map(([word, count]) => ({ word, count }))
     .sort((left, right) => right.count - left.count || (left.word < right.word ? -1 : 1));
 };

@@ -27,7 +27,11 @@ export interface FaultSpan {
 const STRUCK = 1;
 const ENDED = 2;
 
-export const buildFaults = (recording: Recording, { strikes }: RunReport, lanes: readonly Lane[]): readonly FaultSpan[] => {
+export const buildFaults = (
+  recording: Recording,
+  { strikes }: RunReport,
+  lanes: readonly Lane[],
+): readonly FaultSpan[] => {
   const begun = new Map<number, number>();
   const ended = new Map<number, number>();
   for (let row = 0; row < recording.count; row++) {
@@ -46,12 +50,24 @@ export const buildFaults = (recording: Recording, { strikes }: RunReport, lanes:
 };
 
 /** Without power is a machine only until somebody boots it, whatever the plan still has open. */
-const bootedAt = (lanes: readonly Lane[], { names, from }: FaultSpan): number => Math.min(...lanes
-  .filter(({ name, machine }) => names.includes(name) || names.includes(machine))
-  .flatMap(({ spans }) => spans.filter((span) => span.from > from && span.state !== 'dead').slice(0, 1).map((span) => span.from)));
+const bootedAt = (lanes: readonly Lane[], { names, from }: FaultSpan): number =>
+  Math.min(
+    ...lanes
+      .filter(({ name, machine }) => names.includes(name) || names.includes(machine))
+      .flatMap(({ spans }) =>
+        spans
+          .filter((span) => span.from > from && span.state !== 'dead')
+          .slice(0, 1)
+          .map((span) => span.from),
+      ),
+  );
 
 const spanOf = (
-  { entry, resolved, outcome }: StrikeReport, ordinal: number, row: number, endRow: number, recording: Recording,
+  { entry, resolved, outcome }: StrikeReport,
+  ordinal: number,
+  row: number,
+  endRow: number,
+  recording: Recording,
 ): FaultSpan => {
   const from = recording.rows.at[row] as number;
   const kind = findKind(entry.do);
@@ -59,8 +75,15 @@ const spanOf = (
   const isInstant = typeof kind?.isOver === 'string' || (entry.do === 'kill' && entry.forMs === undefined);
   const groups = entry.do === 'partition' ? (resolved ?? '').split(' | ').map((side) => side.split(' ')) : [];
   return {
-    ordinal, kind: entry.do, isAction: kind?.isFault === false, names: groups.length > 0 ? groups.flat() : (resolved ?? '').split(' '), groups,
-    isOneWay: entry.with?.['oneWay'] === true, from,
-    to: endRow !== NONE ? recording.rows.at[endRow] as number : isInstant ? from : recording.endAt, row, outcome,
+    ordinal,
+    kind: entry.do,
+    isAction: kind?.isFault === false,
+    names: groups.length > 0 ? groups.flat() : (resolved ?? '').split(' '),
+    groups,
+    isOneWay: entry.with?.['oneWay'] === true,
+    from,
+    to: endRow !== NONE ? (recording.rows.at[endRow] as number) : isInstant ? from : recording.endAt,
+    row,
+    outcome,
   };
 };

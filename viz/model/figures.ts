@@ -1,4 +1,6 @@
-/** The figures of a run that lessons speak of, read from what the page is told of it; and whether a claim holds of them. */
+/**
+ * The figures of a run that lessons speak of, read from what the page is told of it; and whether a claim holds of them.
+ */
 import type { LessonFigure } from '../../scenarios/catalog/lessons/lesson.ts';
 import type { RunView } from './theatre.ts';
 
@@ -11,13 +13,20 @@ const SUCCEEDED: readonly string[] = ['switched', 'serves'];
 export const figureOf = ({ report, moments, names }: Figured, figure: LessonFigure): number | string | null => {
   const succeeded = (report.failovers ?? []).filter(({ outcome }) => SUCCEEDED.includes(outcome));
   switch (figure) {
-    case 'acknowledged': return report.ledger.acknowledged;
-    case 'lost': return report.ledger.lost;
-    case 'waitedLost': return report.ledger.waited.lost;
-    case 'unavailable': return refusedMs(report);
-    case 'odown': return moments.filter(({ phrase }) => phrase?.code === 'moment.odown').length;
-    case 'leaders': return moments.filter(({ kind }) => kind === 'leader').length;
-    case 'failovers': return succeeded.length;
+    case 'acknowledged':
+      return report.ledger.acknowledged;
+    case 'lost':
+      return report.ledger.lost;
+    case 'waitedLost':
+      return report.ledger.waited.lost;
+    case 'unavailable':
+      return refusedMs(report);
+    case 'odown':
+      return moments.filter(({ phrase }) => phrase?.code === 'moment.odown').length;
+    case 'leaders':
+      return moments.filter(({ kind }) => kind === 'leader').length;
+    case 'failovers':
+      return succeeded.length;
     case 'chosen': {
       const last = succeeded.at(-1);
       if (last === undefined) return null;
@@ -27,8 +36,13 @@ export const figureOf = ({ report, moments, names }: Figured, figure: LessonFigu
   }
 };
 
-/** For how long clients that no fault cut off got no acknowledgement. Lessons compare this with the writes that were lost, so it leaves those out. */
+/**
+ * For how long clients that no fault cut off got no acknowledgement. Lessons compare this with the writes that were
+ * lost, so it leaves those out.
+ */
 const refusedMs = ({ zones, outcome, unavailableMs }: Figured['report']): number => {
-  const reached = zones.filter(({ zone }) => outcome?.availability.groups.some(({ kind, name, isCutOff }) => kind === 'zone' && name === zone && !isCutOff));
+  const reached = zones.filter(({ zone }) =>
+    outcome?.availability.groups.some(({ kind, name, isCutOff }) => kind === 'zone' && name === zone && !isCutOff),
+  );
   return reached.length === 0 ? unavailableMs : Math.min(...reached.map(({ writeMs }) => writeMs));
 };

@@ -7,7 +7,8 @@
  *   any --pause--> paused --unpause--> what it was;   any --kill, exit, power--> dead
  *   client: idle --first answer--> served <--answers--> outage
  *
- * Always holds: the spans of a lane follow each other without a gap from 0 to the end of the run, and neighbours differ.
+ * Always holds: the spans of a lane follow each other without a gap from 0 to the end of the run, and neighbours
+ * differ.
  */
 import type { Note } from '../../engine/core/notes.ts';
 import { SENTINEL_EVENT } from '../../engine/protocol/sentinelNames.ts';
@@ -16,9 +17,20 @@ import { KIND } from '../../sim/time/kinds.ts';
 import type { Recording } from './recording.ts';
 
 export type LaneState =
-  | 'dead' | 'starting' | 'primary' | 'replica' | 'waiting' | 'syncing' | 'candidate' | 'paused'
-  | 'sentinel' | 'leader' | 'tilt'
-  | 'idle' | 'served' | 'outage';
+  | 'dead'
+  | 'starting'
+  | 'primary'
+  | 'replica'
+  | 'waiting'
+  | 'syncing'
+  | 'candidate'
+  | 'paused'
+  | 'sentinel'
+  | 'leader'
+  | 'tilt'
+  | 'idle'
+  | 'served'
+  | 'outage';
 
 export type LaneKind = 'data' | 'sentinel' | 'client' | 'probe' | 'other';
 
@@ -40,7 +52,11 @@ export interface Lane {
 }
 
 /** What ends a sentinel's time as a leader. */
-const FAILOVER_OVER: readonly string[] = [SENTINEL_EVENT.failoverEnd, SENTINEL_EVENT.failoverEndForTimeout, SENTINEL_EVENT.switchPrimary];
+const FAILOVER_OVER: readonly string[] = [
+  SENTINEL_EVENT.failoverEnd,
+  SENTINEL_EVENT.failoverEndForTimeout,
+  SENTINEL_EVENT.switchPrimary,
+];
 
 class OpenLane {
   readonly name: string;
@@ -90,14 +106,18 @@ export const buildLanes = (recording: Recording, scenario: ExpandedScenario): re
   const { topology, workload } = scenario;
   const zoneOf = new Map(topology.machines.map(({ name, zone }) => [name, zone]));
   const open = [
-    ...[...workload.clients, ...workload.apps ?? []].map(({ name, zone }) => new OpenLane(name, 'client', name, zone)),
+    ...[...workload.clients, ...(workload.apps ?? [])].map(
+      ({ name, zone }) => new OpenLane(name, 'client', name, zone),
+    ),
     ...workload.probes.map(({ name, zone }) => new OpenLane(name, 'probe', name, zone)),
-    ...topology.processes.map(({ name, machine, kind }) =>
-      new OpenLane(name, kind === 'sentinel' ? 'sentinel' : 'data', machine, zoneOf.get(machine) ?? '')),
+    ...topology.processes.map(
+      ({ name, machine, kind }) =>
+        new OpenLane(name, kind === 'sentinel' ? 'sentinel' : 'data', machine, zoneOf.get(machine) ?? ''),
+    ),
   ];
   const byNode = new Map<string, OpenLane[]>();
   for (const lane of open) {
-    for (const key of [lane.name, `machine/${lane.machine}`]) byNode.set(key, [...byNode.get(key) ?? [], lane]);
+    for (const key of [lane.name, `machine/${lane.machine}`]) byNode.set(key, [...(byNode.get(key) ?? []), lane]);
   }
   const lanesOf = recording.nodes.map((name) => byNode.get(name) ?? []);
   const { rows, count } = recording;
@@ -106,7 +126,9 @@ export const buildLanes = (recording: Recording, scenario: ExpandedScenario): re
     for (const lane of lanes) apply(lane, recording, row);
   }
   for (const lane of open) lane.end(recording.endAt);
-  return open.map(({ name, kind, machine, zone, spans }) => ({ name, kind, machine, zone, spans })).sort(inDrawingOrder);
+  return open
+    .map(({ name, kind, machine, zone, spans }) => ({ name, kind, machine, zone, spans }))
+    .sort(inDrawingOrder);
 };
 
 const apply = (lane: OpenLane, recording: Recording, row: number): void => {
@@ -131,7 +153,8 @@ const apply = (lane: OpenLane, recording: Recording, row: number): void => {
       break;
     }
     case KIND.complete: {
-      if (lane.kind === 'client') lane.change(recording.detail(row)?.['outcome'] === 'ok' ? 'served' : 'outage', at, row);
+      if (lane.kind === 'client')
+        lane.change(recording.detail(row)?.['outcome'] === 'ok' ? 'served' : 'outage', at, row);
       break;
     }
     case KIND.note: {
@@ -153,7 +176,11 @@ const applyNote = (lane: OpenLane, note: Note, at: number, row: number): void =>
     if (note.kind === 'leader') lane.change('leader', at, row);
     else if (note.kind === 'sentinel') {
       if (note.event === SENTINEL_EVENT.tilt) lane.change('tilt', at, row);
-      else if (note.event === SENTINEL_EVENT.noTilt || FAILOVER_OVER.includes(note.event) || note.event.startsWith('-failover-abort')) {
+      else if (
+        note.event === SENTINEL_EVENT.noTilt ||
+        FAILOVER_OVER.includes(note.event) ||
+        note.event.startsWith('-failover-abort')
+      ) {
         lane.change('sentinel', at, row);
       }
     }
@@ -162,7 +189,10 @@ const applyNote = (lane: OpenLane, note: Note, at: number, row: number): void =>
 
 /** Clients above, then zone by zone. Names hold digits, so `node-10` comes behind `node-9`. */
 const inDrawingOrder = (left: Lane, right: Lane): number =>
-  rank(left) - rank(right) || byText(left.zone, right.zone) || byText(left.machine, right.machine) || byText(left.name, right.name);
+  rank(left) - rank(right) ||
+  byText(left.zone, right.zone) ||
+  byText(left.machine, right.machine) ||
+  byText(left.name, right.name);
 
 const rank = ({ kind }: Lane): number => (kind === 'client' ? 0 : kind === 'probe' ? 1 : 2);
 

@@ -1,6 +1,7 @@
 /**
- * What led to a record and what followed from it: its parent, what its decision rested on (`because`), and the other way round. A note causes
- * nothing by itself: what its node did next in the same turn followed from it, and what it did next as the leader of a failover.
+ * What led to a record and what followed from it: its parent, what its decision rested on (`because`), and the other
+ * way round. A note causes nothing by itself: what its node did next in the same turn followed from it, and what it did
+ * next as the leader of a failover.
  *
  * Always holds: causes have smaller rows, effects have larger ones.
  */
@@ -13,7 +14,12 @@ import { NONE, type Recording } from './recording.ts';
 const LIT_MAX = 2000;
 
 const STEPS_OF_LEADER: ReadonlySet<string> = new Set<string>([
-  SENTINEL_EVENT.selectedReplica, SENTINEL_EVENT.promotedReplica, SENTINEL_EVENT.switchPrimary, SENTINEL_EVENT.abortNoGoodReplica, SENTINEL_EVENT.abortReplicaTimeout, SENTINEL_EVENT.abortPrimaryTimeout,
+  SENTINEL_EVENT.selectedReplica,
+  SENTINEL_EVENT.promotedReplica,
+  SENTINEL_EVENT.switchPrimary,
+  SENTINEL_EVENT.abortNoGoodReplica,
+  SENTINEL_EVENT.abortReplicaTimeout,
+  SENTINEL_EVENT.abortPrimaryTimeout,
 ]);
 
 export class Links {
@@ -59,22 +65,28 @@ export class Links {
 
   children(row: number): readonly number[] {
     const found: number[] = [];
-    for (let child = this.firstChild[row] as number; child !== NONE; child = this.nextSibling[child] as number) found.push(child);
-    return [...found, ...this.reasonsFor.get(row) ?? []];
+    for (let child = this.firstChild[row] as number; child !== NONE; child = this.nextSibling[child] as number)
+      found.push(child);
+    return [...found, ...(this.reasonsFor.get(row) ?? [])];
   }
 
   /** All that led to `row`, nearest first, without itself. */
   causes(row: number): readonly number[] {
     return this.reach(row, (from) => {
       const reasons = this.because(from);
-      return [...reasons, ...reasons.flatMap((reason) => this.notedIn(reason, from)), this.parent(from)].filter((cause) => cause >= 0);
+      return [...reasons, ...reasons.flatMap((reason) => this.notedIn(reason, from)), this.parent(from)].filter(
+        (cause) => cause >= 0,
+      );
     });
   }
 
-  /** What was noted inside an event before `row`: a decision rests on the vote, not on the message that asked for it. */
+  /**
+   * What was noted inside an event before `row`: a decision rests on the vote, not on the message that asked for it.
+   */
   private notedIn(event: number, row: number): readonly number[] {
-    return this.children(event).filter((child) => child < row && this.recording.rows.kind[child] === KIND.note
-      && this.recording.detail(child) !== null);
+    return this.children(event).filter(
+      (child) => child < row && this.recording.rows.kind[child] === KIND.note && this.recording.detail(child) !== null,
+    );
   }
 
   /** All that followed from `row`, nearest first, without itself. */
@@ -86,11 +98,15 @@ export class Links {
   /** What came behind a note in the same turn of its node. */
   private behind(row: number): readonly number[] {
     const found: number[] = [];
-    for (let next = this.nextSibling[row] as number; next !== NONE; next = this.nextSibling[next] as number) found.push(next);
+    for (let next = this.nextSibling[row] as number; next !== NONE; next = this.nextSibling[next] as number)
+      found.push(next);
     return found;
   }
 
-  /** The steps of the failover that an elected sentinel leads: timers begin them, so no parent ties them to the election. */
+  /**
+   * The steps of the failover that an elected sentinel leads: timers begin them, so no parent ties them to the
+   * election.
+   */
   private ledBy(row: number): readonly number[] {
     const { recording } = this;
     if (recording.word(row) !== 'leader') return [];

@@ -1,6 +1,6 @@
 /**
- * The messages that a filter leaves, in the order of their arrival, and the same lane by lane: made once for a filter, so that a
- * window of time is found in them and never searched for.
+ * The messages that a filter leaves, in the order of their arrival, and the same lane by lane: made once for a filter,
+ * so that a window of time is found in them and never searched for.
  */
 import type { Recording } from './recording.ts';
 
@@ -21,7 +21,13 @@ export class MessageIndex {
   private readonly laneOf: Int16Array;
 
   /** `words`, `laneOf`, `talkers`: see `SliceRequest`. What has no lane at either end is not shown. */
-  constructor({ rows, messages, messageCount }: Recording, words: Uint8Array, laneOf: Int16Array, lanes: number, talkers: Uint8Array = ALL) {
+  constructor(
+    { rows, messages, messageCount }: Recording,
+    words: Uint8Array,
+    laneOf: Int16Array,
+    lanes: number,
+    talkers: Uint8Array = ALL,
+  ) {
     this.words = words;
     this.talkers = talkers;
     this.laneOf = laneOf;
@@ -32,12 +38,18 @@ export class MessageIndex {
       const row = messages.row[message] as number;
       const [from, to] = [messages.from[message] as number, rows.node[row] as number];
       const lane = laneOf[to] as number;
-      const isShown = words[rows.word[row] as number] === 1 && lane >= 0 && (laneOf[from] as number) >= 0 && talkers[from] !== 0 && talkers[to] !== 0;
+      const isShown =
+        words[rows.word[row] as number] === 1 &&
+        lane >= 0 &&
+        (laneOf[from] as number) >= 0 &&
+        talkers[from] !== 0 &&
+        talkers[to] !== 0;
       if (!isShown) continue;
       shown[count++] = message;
       laneStarts[lane + 1] = (laneStarts[lane + 1] as number) + 1;
     }
-    for (let lane = 0; lane < lanes; lane++) laneStarts[lane + 1] = (laneStarts[lane + 1] as number) + (laneStarts[lane] as number);
+    for (let lane = 0; lane < lanes; lane++)
+      laneStarts[lane + 1] = (laneStarts[lane + 1] as number) + (laneStarts[lane] as number);
     this.shown = shown.slice(0, count);
     this.count = count;
     this.at = new Float64Array(count);
@@ -56,7 +68,12 @@ export class MessageIndex {
 
   /** It was made for these. */
   isFor(words: Uint8Array, laneOf: Int16Array, lanes: number, talkers: Uint8Array = ALL): boolean {
-    return lanes + 1 === this.laneStarts.length && isSame(words, this.words) && isSame(talkers, this.talkers) && isSame(laneOf, this.laneOf);
+    return (
+      lanes + 1 === this.laneStarts.length &&
+      isSame(words, this.words) &&
+      isSame(talkers, this.talkers) &&
+      isSame(laneOf, this.laneOf)
+    );
   }
 }
 

@@ -2,8 +2,8 @@
  * Operations of the clients with their fates: what was acknowledged, what failed, what nobody knows, and what was
  * acknowledged and lost all the same. Each lost write points to the record that doomed it and the one that took it.
  *
- * Always holds: a client's operations stand together, in the order of their completion. A run has a hundred thousand of them, so they
- * are columns, and what is gravest in a stretch is found by blocks: see `gravest`.
+ * Always holds: a client's operations stand together, in the order of their completion. A run has a hundred thousand of
+ * them, so they are columns, and what is gravest in a stretch is found by blocks: see `gravest`.
  */
 import type { LostWrite, RunReport } from '../../sim/report.ts';
 import { KIND } from '../../sim/time/kinds.ts';
@@ -45,7 +45,10 @@ const LARGE_BLOCK = BLOCK * BLOCK;
 /** What the page is told of all of them at once; the others come by windows of time. */
 export interface OperationsView {
   readonly losses: readonly Loss[];
-  /** The gravest of all clients in each of `STRIP_COLUMNS` equal parts of the run: its place in `FATES` and one more, 0 for none. */
+  /**
+   * The gravest of all clients in each of `STRIP_COLUMNS` equal parts of the run: its place in `FATES` and one more, 0
+   * for none.
+   */
   readonly strip: Uint8Array;
 }
 
@@ -68,7 +71,8 @@ export const buildOperations = (recording: Recording, report: RunReport): Operat
     const place = (rows.node[row] as number) + 1;
     starts[place] = (starts[place] as number) + 1;
   }
-  for (let node = 0; node < nodes.length; node++) starts[node + 1] = (starts[node + 1] as number) + (starts[node] as number);
+  for (let node = 0; node < nodes.length; node++)
+    starts[node + 1] = (starts[node + 1] as number) + (starts[node] as number);
   const next = starts.slice();
   const at = new Float64Array(completions.length);
   const fate = new Uint8Array(completions.length);
@@ -81,25 +85,36 @@ export const buildOperations = (recording: Recording, report: RunReport): Operat
     row[place] = completion;
     const detail = recording.detail(completion);
     const outcome = detail?.['outcome'];
-    const loss = outcome === 'ok' && lost.size > 0 ? lost.get(keyOf(nodes[node] as string, String(detail?.['operation']))) : undefined;
+    const loss =
+      outcome === 'ok' && lost.size > 0
+        ? lost.get(keyOf(nodes[node] as string, String(detail?.['operation'])))
+        : undefined;
     if (loss !== undefined) ackRows[loss] = completion;
     fate[place] = loss !== undefined ? LOST : outcome === 'ok' ? 0 : outcome === 'failed' ? 1 : 2;
   }
   const losses = lostWrites.map((write, index): Loss => {
-    const chain = write.chain.map(({ event }) => event - 1).filter((event) => event >= 0).sort((left, right) => left - right);
+    const chain = write.chain
+      .map(({ event }) => event - 1)
+      .filter((event) => event >= 0)
+      .sort((left, right) => left - right);
     return { write, row: ackRows[index] ?? NONE, doomedRow: chain[0] ?? NONE, lostRow: chain.at(-1) ?? NONE };
   });
-  const blocks = gravestOf(fate, Int32Array.from(fate, (_, index) => index));
+  const blocks = gravestOf(
+    fate,
+    Int32Array.from(fate, (_, index) => index),
+  );
   const columns = { starts, at, fate, row, blocks, largeBlocks: gravestOf(fate, blocks) };
   return { columns, losses, strip: stripOf(columns, recording) };
 };
 
 const stripOf = (columns: OperationColumns, { endAt, nodes }: Recording): Uint8Array => {
   const strip = new Uint8Array(STRIP_COLUMNS);
-  const edges = Float64Array.from({ length: STRIP_COLUMNS + 1 }, (_, edge) => edge * (endAt + 1) / STRIP_COLUMNS);
-  nodes.forEach((_, node) => gravestByColumn(columns, node, edges, (operation, column) => {
-    strip[column] = Math.max(strip[column] as number, (columns.fate[operation] as number) + 1);
-  }));
+  const edges = Float64Array.from({ length: STRIP_COLUMNS + 1 }, (_, edge) => (edge * (endAt + 1)) / STRIP_COLUMNS);
+  nodes.forEach((_, node) =>
+    gravestByColumn(columns, node, edges, (operation, column) => {
+      strip[column] = Math.max(strip[column] as number, (columns.fate[operation] as number) + 1);
+    }),
+  );
   return strip;
 };
 
@@ -134,9 +149,15 @@ export const gravest = ({ fate, blocks, largeBlocks }: OperationColumns, from: n
   return best;
 };
 
-/** Calls `found` with the gravest operation of a client in each column that has one; `edges`: times that bound the columns. */
+/**
+ * Calls `found` with the gravest operation of a client in each column that has one; `edges`: times that bound the
+ * columns.
+ */
 export const gravestByColumn = (
-  columns: OperationColumns, node: number, edges: Float64Array, found: (operation: number, column: number) => void,
+  columns: OperationColumns,
+  node: number,
+  edges: Float64Array,
+  found: (operation: number, column: number) => void,
 ): void => {
   const { starts, at } = columns;
   const end = starts[node + 1] as number;

@@ -1,6 +1,7 @@
 /**
- * A lesson of somebody's own: moments of a run with their words, and a question behind one of them. It travels in the link of its run, or as a
- * file that holds that link. Either may come from a stranger: everything is checked, and bounded.
+ * A lesson of somebody's own: moments of a run with their words, and a question behind one of them. It travels in the
+ * link of its run, or as a file that holds that link. Either may come from a stranger: everything is checked, and
+ * bounded.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
@@ -41,12 +42,20 @@ export const TEXT_MAX = 2000;
 /** Throws `ScenarioError`, one line. */
 export const readOwnLesson = (value: unknown): OwnLesson => {
   const { title, steps, question } = fieldsOf(value, said`the lesson`);
-  if (!Array.isArray(steps) || steps.length === 0 || steps.length > STEPS_MAX) throw new ScenarioError(said`the lesson: steps must be 1 to ${STEPS_MAX} moments`);
+  if (!Array.isArray(steps) || steps.length === 0 || steps.length > STEPS_MAX)
+    throw new ScenarioError(said`the lesson: steps must be 1 to ${STEPS_MAX} moments`);
   const read = steps.map((step: unknown, index): OwnStep => {
     const { at, text } = fieldsOf(step, said`the lesson: step ${index + 1}`);
-    return { at: wholeIn(at, Number.MAX_SAFE_INTEGER, `step ${index + 1}: at`), text: textIn(text, `step ${index + 1}`) };
+    return {
+      at: wholeIn(at, Number.MAX_SAFE_INTEGER, `step ${index + 1}: at`),
+      text: textIn(text, `step ${index + 1}`),
+    };
   });
-  return { title: textIn(title, 'title'), steps: read, question: question === null || question === undefined ? null : questionIn(question, read.length) };
+  return {
+    title: textIn(title, 'title'),
+    steps: read,
+    question: question === null || question === undefined ? null : questionIn(question, read.length),
+  };
 };
 
 /** Null: the text is no such file. Throws `ScenarioError` where it is one, and is broken. */
@@ -60,32 +69,41 @@ export const readOwnLessonFile = (text: string): OwnLessonFile | null => {
   }
   const { faultlineLesson, run } = fieldsOf(value, said`the lesson`);
   if (faultlineLesson !== 1) throw new ScenarioError(said`a lesson of another version`);
-  if (typeof run !== 'string' || !/^\?[^#]*(?:#.*)?$/s.test(run)) throw new ScenarioError(said`the lesson: run must be the query of a link`);
+  if (typeof run !== 'string' || !/^\?[^#]*(?:#.*)?$/s.test(run))
+    throw new ScenarioError(said`the lesson: run must be the query of a link`);
   return { faultlineLesson: 1, run, ...readOwnLesson(value) };
 };
 
-export const ownLessonText = (run: string, lesson: OwnLesson): string => `${JSON.stringify({ faultlineLesson: 1, run, ...lesson } satisfies OwnLessonFile, null, 2)}\n`;
+export const ownLessonText = (run: string, lesson: OwnLesson): string =>
+  `${JSON.stringify({ faultlineLesson: 1, run, ...lesson } satisfies OwnLessonFile, null, 2)}\n`;
 
 const questionIn = (value: unknown, steps: number): OwnQuestion => {
   const { after, text, options, answer, reveal } = fieldsOf(value, said`the lesson: question`);
-  if (!Array.isArray(options) || options.length < 2 || options.length > OPTIONS_MAX) throw new ScenarioError(said`the lesson: a question has 2 to ${OPTIONS_MAX} answers`);
+  if (!Array.isArray(options) || options.length < 2 || options.length > OPTIONS_MAX)
+    throw new ScenarioError(said`the lesson: a question has 2 to ${OPTIONS_MAX} answers`);
   return {
-    after: wholeIn(after, steps - 1, 'question: after'), text: textIn(text, 'question'), options: options.map((option: unknown) => textIn(option, 'an answer')),
-    answer: wholeIn(answer, options.length - 1, 'question: answer'), reveal: textIn(reveal, 'question: reveal'),
+    after: wholeIn(after, steps - 1, 'question: after'),
+    text: textIn(text, 'question'),
+    options: options.map((option: unknown) => textIn(option, 'an answer')),
+    answer: wholeIn(answer, options.length - 1, 'question: answer'),
+    reveal: textIn(reveal, 'question: reveal'),
   };
 };
 
 const fieldsOf = (value: unknown, what: Said): Readonly<Record<string, unknown>> => {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) throw new ScenarioError(said`${what}: must be an object`);
+  if (typeof value !== 'object' || value === null || Array.isArray(value))
+    throw new ScenarioError(said`${what}: must be an object`);
   return value as Readonly<Record<string, unknown>>;
 };
 
 const textIn = (value: unknown, what: string): string => {
-  if (typeof value !== 'string' || value.length > TEXT_MAX) throw new ScenarioError(said`the lesson: ${what}: must be text of at most ${TEXT_MAX} characters`);
+  if (typeof value !== 'string' || value.length > TEXT_MAX)
+    throw new ScenarioError(said`the lesson: ${what}: must be text of at most ${TEXT_MAX} characters`);
   return value;
 };
 
 const wholeIn = (value: unknown, max: number, what: string): number => {
-  if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 0 || value > max) throw new ScenarioError(said`the lesson: ${what}: must be a whole number from 0 to ${max}`);
+  if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 0 || value > max)
+    throw new ScenarioError(said`the lesson: ${what}: must be a whole number from 0 to ${max}`);
   return value;
 };

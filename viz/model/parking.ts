@@ -1,9 +1,11 @@
 /**
- * Live worlds parked along a run, so that a look at one of its instants does not begin at its start. A world cannot be copied and does
- * not go back: one that is looked at goes on to the instant, and if it was asked something it is gone. Others are brought up in its place,
- * a little at each `tend`: some at equal distances along the run, some right before what was looked at last, where the next look goes.
+ * Live worlds parked along a run, so that a look at one of its instants does not begin at its start. A world cannot be
+ * copied and does not go back: one that is looked at goes on to the instant, and if it was asked something it is gone.
+ * Others are brought up in its place, a little at each `tend`: some at equal distances along the run, some right before
+ * what was looked at last, where the next look goes.
  *
- * Always holds: a parked world has seen nothing but the run, so it does not matter from which of them an instant is reached.
+ * Always holds: a parked world has seen nothing but the run, so it does not matter from which of them an instant is
+ * reached.
  */
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { TraceDetail, TraceSink } from '../../sim/trace/traceEvent.ts';
@@ -13,8 +15,8 @@ import type { Recording } from './recording.ts';
 /** Worlds at equal distances along a run, at most. */
 export const LADDER_MAX = 6;
 /**
- * A world grows with its history, by some 70 bytes a row: the rows behind all of the ladder together are no more than this. The longest
- * run that a page opens keeps one there, and one near the last look.
+ * A world grows with its history, by some 70 bytes a row: the rows behind all of the ladder together are no more than
+ * this. The longest run that a page opens keeps one there, and one near the last look.
  */
 const LADDER_ROWS_MAX = 3_500_000;
 /** How many rows before the last look the near worlds stand. */
@@ -64,9 +66,11 @@ export class Parking {
     const { rows, count } = this.recording;
     const at = rows.at[row] as number;
     const found = new Map<number, TraceDetail | null>();
-    const sink: TraceSink = { record: ({ id, detail }) => {
-      if (id - 1 >= row - DETAILS_BEFORE) found.set(id - 1, detail);
-    } };
+    const sink: TraceSink = {
+      record: ({ id, detail }) => {
+        if (id - 1 >= row - DETAILS_BEFORE) found.set(id - 1, detail);
+      },
+    };
     const visit = this.nearest(at - 1) ?? this.begin(sink);
     visit.attach(sink);
     visit.advance(rows.at[Math.min(count - 1, row + DETAILS_BEHIND)] as number);
@@ -79,7 +83,10 @@ export class Parking {
     return found.get(row) ?? null;
   }
 
-  /** Brings a world a little nearer to a place that has none. False: every place has its world, or nobody has looked yet. */
+  /**
+   * Brings a world a little nearer to a place that has none. False: every place has its world, or nobody has looked
+   * yet.
+   */
   tend(): boolean {
     this.moving ??= this.next();
     if (this.moving === null) return false;
@@ -121,10 +128,12 @@ export class Parking {
   /** The next looks will be about `row`. `end`: no visit gets further, virtual microseconds. */
   private wantNear(row: number, end: number): void {
     const { rows, count } = this.recording;
-    const timesOf = (wanted: readonly number[]): readonly number[] => [...new Set(wanted.filter((each) => each > 0 && each < count)
-      .map((each) => rows.at[each] as number))].filter((at) => at < end);
-    const steps = Math.min(LADDER_MAX, Math.max(1, Math.floor(2 * LADDER_ROWS_MAX / Math.max(1, count)) - 1));
-    this.ladder = timesOf(Array.from({ length: steps }, (_, step) => Math.floor(count * (step + 1) / (steps + 1))));
+    const timesOf = (wanted: readonly number[]): readonly number[] =>
+      [...new Set(wanted.filter((each) => each > 0 && each < count).map((each) => rows.at[each] as number))].filter(
+        (at) => at < end,
+      );
+    const steps = Math.min(LADDER_MAX, Math.max(1, Math.floor((2 * LADDER_ROWS_MAX) / Math.max(1, count)) - 1));
+    this.ladder = timesOf(Array.from({ length: steps }, (_, step) => Math.floor((count * (step + 1)) / (steps + 1))));
     this.near = timesOf(NEAR_ROWS.slice(0, this.isLong ? 1 : NEAR_ROWS.length).map((before) => row - before));
     if (this.moving === null) return;
     // What is near comes first: who was on the way elsewhere waits.
@@ -132,7 +141,10 @@ export class Parking {
     this.moving = null;
   }
 
-  /** What to bring up next: first what is near. From the nearest world that has no place of its own, else from the start. */
+  /**
+   * What to bring up next: first what is near. From the nearest world that has no place of its own, else from the
+   * start.
+   */
   private next(): Parking['moving'] {
     const places = new Set([...this.near, ...this.ladder]);
     const to = [...places].find((place) => this.parked.every(({ at }) => at !== place));
@@ -143,11 +155,16 @@ export class Parking {
     return { visit: spare, to };
   }
 
-  /** Puts a world where it stands. Of those without a place this one is kept, and of a run that is not long the one that has come furthest. */
+  /**
+   * Puts a world where it stands. Of those without a place this one is kept, and of a run that is not long the one that
+   * has come furthest.
+   */
   private park(visit: Visit): void {
     const places = new Set([...this.near, ...this.ladder]);
     const others = this.parked.filter(({ at }) => at !== visit.at);
     const furthest = this.isLong ? undefined : others.findLast(({ at }) => !places.has(at));
-    this.parked = [...others.filter((other) => places.has(other.at) || other === furthest), visit].sort((left, right) => left.at - right.at);
+    this.parked = [...others.filter((other) => places.has(other.at) || other === furthest), visit].sort(
+      (left, right) => left.at - right.at,
+    );
   }
 }

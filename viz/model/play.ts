@@ -12,7 +12,10 @@ export interface Played {
   readonly report: RunReport;
 }
 
-/** Runs in steps of a virtual second; each says how many virtual ms have passed. Throws `ScenarioError` where it cannot be run. */
+/**
+ * Runs in steps of a virtual second; each says how many virtual ms have passed. Throws `ScenarioError` where it cannot
+ * be run.
+ */
 export function* play(resolved: ResolvedScenario, seed: number): Generator<number, Played> {
   const scenario = expandScenario(resolved, seed);
   const recording = new Recording();

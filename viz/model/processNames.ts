@@ -9,7 +9,9 @@ const CLUSTER_ID_LENGTH = 40;
 export const namesOf = ({ scenario: { topology }, recording }: Played): readonly (readonly [string, string])[] => {
   const places = topology.processes.flatMap(({ name, machine, port, aliases }) => {
     const address = topology.machines.find((one) => one.name === machine)?.address;
-    return [...aliases, name, ...(address === undefined ? [] : [address])].map((host) => [`${host}:${port}`, name] as const);
+    return [...aliases, name, ...(address === undefined ? [] : [address])].map(
+      (host) => [`${host}:${port}`, name] as const,
+    );
   });
   return [...places, ...clusterIds(recording)];
 };

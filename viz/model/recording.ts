@@ -1,6 +1,7 @@
 /**
- * A run as the timeline keeps it: every record of the trace as a row of typed columns, and the details of the rare ones.
- * The details of the common ones (bytes of a stream, answers of a poll) are not kept: who wants one runs again up to it.
+ * A run as the timeline keeps it: every record of the trace as a row of typed columns, and the details of the rare
+ * ones. The details of the common ones (bytes of a stream, answers of a poll) are not kept: who wants one runs again up
+ * to it.
  *
  * Always holds: row i is record i + 1 of the trace; a parent's row is before its child's; times never go back.
  */
@@ -16,7 +17,14 @@ export const RECORDS_MAX: number = SHOWN_EVENTS_MAX;
 /** Notes that come with every write: they are rows without a detail. */
 const COMMON_NOTES: ReadonlySet<string> = new Set(['stream', 'write', 'logged']);
 /** Kinds whose details say nothing that the columns do not. */
-const PLAIN_KINDS: ReadonlySet<KindName> = new Set<KindName>(['segment', 'timer', 'invoke', 'fileSync', 'window', 'keepAlive']);
+const PLAIN_KINDS: ReadonlySet<KindName> = new Set<KindName>([
+  'segment',
+  'timer',
+  'invoke',
+  'fileSync',
+  'window',
+  'keepAlive',
+]);
 export const NONE = -1;
 
 /** Messages that arrived, in the order of their arrival. */
@@ -49,13 +57,21 @@ export class Recording implements TraceSink {
   count = 0;
   messageCount = 0;
   rows: RowColumns = {
-    at: new Float64Array(ROWS_FIRST), parent: new Int32Array(ROWS_FIRST), kind: new Uint8Array(ROWS_FIRST),
-    word: new Uint16Array(ROWS_FIRST), node: new Uint16Array(ROWS_FIRST), a: new Float64Array(ROWS_FIRST),
-    b: new Float64Array(ROWS_FIRST), message: new Int32Array(ROWS_FIRST),
+    at: new Float64Array(ROWS_FIRST),
+    parent: new Int32Array(ROWS_FIRST),
+    kind: new Uint8Array(ROWS_FIRST),
+    word: new Uint16Array(ROWS_FIRST),
+    node: new Uint16Array(ROWS_FIRST),
+    a: new Float64Array(ROWS_FIRST),
+    b: new Float64Array(ROWS_FIRST),
+    message: new Int32Array(ROWS_FIRST),
   };
   messages: MessageColumns = {
-    row: new Int32Array(MESSAGES_FIRST), sentAt: new Float64Array(MESSAGES_FIRST), from: new Uint16Array(MESSAGES_FIRST),
-    bytes: new Int32Array(MESSAGES_FIRST), connection: new Int32Array(MESSAGES_FIRST),
+    row: new Int32Array(MESSAGES_FIRST),
+    sentAt: new Float64Array(MESSAGES_FIRST),
+    from: new Uint16Array(MESSAGES_FIRST),
+    bytes: new Int32Array(MESSAGES_FIRST),
+    connection: new Int32Array(MESSAGES_FIRST),
   };
   readonly nodes: string[] = [];
   readonly words: string[] = [''];
@@ -66,7 +82,8 @@ export class Recording implements TraceSink {
   record({ id, at, parent, kind, node, a, b, detail }: TraceRecord): void {
     const row = this.count;
     if (id !== row + 1) throw new Error(`record ${id} follows ${row}`);
-    if (row === RECORDS_MAX) throw new ScenarioError(said`the run has more than ${RECORDS_MAX} events: too many for this page`);
+    if (row === RECORDS_MAX)
+      throw new ScenarioError(said`the run has more than ${RECORDS_MAX} events: too many for this page`);
     if (row === this.rows.at.length) this.rows = grown(this.rows);
     this.count++;
     const { rows } = this;
@@ -127,7 +144,7 @@ export class Recording implements TraceSink {
 
   /** Time of the last record. */
   get endAt(): number {
-    return this.count === 0 ? 0 : this.rows.at[this.count - 1] as number;
+    return this.count === 0 ? 0 : (this.rows.at[this.count - 1] as number);
   }
 
   /** Gives a name its index; the same for the same name. */
@@ -154,7 +171,8 @@ export class Recording implements TraceSink {
   }
 }
 
-const isPlain = (kind: KindName, word: string): boolean => PLAIN_KINDS.has(kind) || (kind === 'note' && COMMON_NOTES.has(word));
+const isPlain = (kind: KindName, word: string): boolean =>
+  PLAIN_KINDS.has(kind) || (kind === 'note' && COMMON_NOTES.has(word));
 
 const interned = (name: string, names: string[], index: Map<string, number>): number => {
   const known = index.get(name);

@@ -1,6 +1,14 @@
 /** A server's reply as redis-cli shows it to a person. */
 import {
-  BooleanReply, DoubleReply, ErrorReply, MapReply, PushReply, type Reply, SetReply, Status, VerbatimReply,
+  BooleanReply,
+  DoubleReply,
+  ErrorReply,
+  MapReply,
+  PushReply,
+  type Reply,
+  SetReply,
+  Status,
+  VerbatimReply,
 } from '../../engine/index.ts';
 
 /** Texts with line feeds (INFO) come as they are; lists are numbered, nested ones indented. */
@@ -12,15 +20,18 @@ export const replyText = (reply: Reply, indent: string = ''): string => {
   if (reply instanceof ErrorReply) return `(error) ${reply.text}`;
   if (reply instanceof MapReply) return listText(reply.entries.flat(), indent);
   if (reply instanceof SetReply || reply instanceof PushReply) return listText(reply.items, indent);
-  if (reply instanceof DoubleReply || reply instanceof BooleanReply || reply instanceof VerbatimReply) return JSON.stringify(reply);
+  if (reply instanceof DoubleReply || reply instanceof BooleanReply || reply instanceof VerbatimReply)
+    return JSON.stringify(reply);
   return Array.isArray(reply) ? listText(reply as readonly Reply[], indent) : '(nil)';
 };
 
 const listText = (items: readonly Reply[], indent: string): string => {
   if (items.length === 0) return '(empty array)';
   const width = String(items.length).length;
-  return items.map((item, index) => {
-    const lead = `${String(index + 1).padStart(width)}) `;
-    return `${index === 0 ? '' : indent}${lead}${replyText(item, indent + ' '.repeat(lead.length))}`;
-  }).join('\n');
+  return items
+    .map((item, index) => {
+      const lead = `${String(index + 1).padStart(width)}) `;
+      return `${index === 0 ? '' : indent}${lead}${replyText(item, indent + ' '.repeat(lead.length))}`;
+    })
+    .join('\n');
 };

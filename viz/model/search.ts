@@ -1,6 +1,6 @@
 /**
- * Search over the records of a run. A pattern is words, and `node:`, `kind:`, `word:` for exact fields; two patterns with
- * `not followed by` find what did not happen:
+ * Search over the records of a run. A pattern is words, and `node:`, `kind:`, `word:` for exact fields; two patterns
+ * with `not followed by` find what did not happen:
  *
  *   vote node:redis-sentinel-2
  *   kind:complete failed
@@ -21,7 +21,10 @@ export const MATCHES_MAX = 10_000;
 /** Patterns come from links too. */
 const QUERY_LENGTH_MAX = 300;
 
-/** Every field that is not empty must fit; every one of `words` must stand somewhere in the record's text. All in lower case. */
+/**
+ * Every field that is not empty must fit; every one of `words` must stand somewhere in the record's text. All in lower
+ * case.
+ */
 export interface Pattern {
   readonly node: string;
   readonly kind: string;
@@ -47,15 +50,19 @@ const ABSENT = /^(.*?)\s+not followed by\s+(.*?)\s+within\s+(\d+(?:\.\d+)?)\s*(m
 
 /** Throws `ScenarioError`, one line, for what is no pattern. */
 export const parseQuery = (text: string): Query => {
-  if (text.length > QUERY_LENGTH_MAX) throw new ScenarioError(said`a search has at most ${QUERY_LENGTH_MAX} characters`);
+  if (text.length > QUERY_LENGTH_MAX)
+    throw new ScenarioError(said`a search has at most ${QUERY_LENGTH_MAX} characters`);
   const found = ABSENT.exec(text.trim());
   if (found === null) {
-    if (/not followed by/i.test(text)) throw new ScenarioError("say for how long: X not followed by Y within 5000 ms");
+    if (/not followed by/i.test(text)) throw new ScenarioError('say for how long: X not followed by Y within 5000 ms');
     return { find: parsePattern(text), absent: null };
   }
   const [, first = '', then = '', number = '', unit = '', where = 'any'] = found;
   const withinMs = Number(number) * (unit.toLowerCase() === 's' ? 1000 : 1);
-  return { find: parsePattern(first), absent: { pattern: parsePattern(then), withinMs, isSameNode: where.toLowerCase() === 'the same' } };
+  return {
+    find: parsePattern(first),
+    absent: { pattern: parsePattern(then), withinMs, isSameNode: where.toLowerCase() === 'the same' },
+  };
 };
 
 const parsePattern = (text: string): Pattern => {
@@ -66,20 +73,25 @@ const parsePattern = (text: string): Pattern => {
     if ((name === 'node' || name === 'kind' || name === 'word') && rest.length > 0) fields[name] = rest.join(':');
     else if (word !== '') words.push(word);
   }
-  if (words.length === 0 && Object.values(fields).every((value) => value === '')) throw new ScenarioError(said`say what to look for`);
+  if (words.length === 0 && Object.values(fields).every((value) => value === ''))
+    throw new ScenarioError(said`say what to look for`);
   return { ...fields, words };
 };
 
 /** True for the rows that a pattern means, whose texts are those of `sentences`. Names are looked up once. */
 export const matcherOf = (
-  recording: Recording, { node, kind, word, words }: Pattern, sentences: PhraseTable = SENTENCES.en,
+  recording: Recording,
+  { node, kind, word, words }: Pattern,
+  sentences: PhraseTable = SENTENCES.en,
 ): ((row: number) => boolean) => {
   const { rows } = recording;
   const nodes = recording.nodes.map((name) => node === '' || name.toLowerCase() === node);
   const wordsFit = recording.words.map((name) => word === '' || name.toLowerCase() === word);
-  return (row) => nodes[rows.node[row] as number] === true && wordsFit[rows.word[row] as number] === true
-    && (kind === '' || recording.kindName(row).toLowerCase() === kind)
-    && (words.length === 0 || includesAll(textOf(recording, row, sentences), words));
+  return (row) =>
+    nodes[rows.node[row] as number] === true &&
+    wordsFit[rows.word[row] as number] === true &&
+    (kind === '' || recording.kindName(row).toLowerCase() === kind) &&
+    (words.length === 0 || includesAll(textOf(recording, row, sentences), words));
 };
 
 /** What a person may look for in a record, in lower case. */
@@ -91,7 +103,11 @@ const textOf = (recording: Recording, row: number, sentences: PhraseTable): stri
 
 const includesAll = (text: string, words: readonly string[]): boolean => words.every((word) => text.includes(word));
 
-export const search = (recording: Recording, { find, absent }: Query, sentences: PhraseTable = SENTENCES.en): Matches => {
+export const search = (
+  recording: Recording,
+  { find, absent }: Query,
+  sentences: PhraseTable = SENTENCES.en,
+): Matches => {
   const isMatch = matcherOf(recording, find, sentences);
   const found: number[] = [];
   if (absent === null) {
@@ -106,7 +122,7 @@ export const search = (recording: Recording, { find, absent }: Query, sentences:
   let undecided = 0;
   for (let row = recording.count - 1; row >= 0; row--) {
     const at = rows.at[row] as number;
-    const place = absent.isSameNode ? rows.node[row] as number : -1;
+    const place = absent.isSameNode ? (rows.node[row] as number) : -1;
     if (isMatch(row) && (nextAt.get(place) ?? Infinity) > at + within) {
       if (at + within > recording.endAt) undecided++;
       else found.push(row);

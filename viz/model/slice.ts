@@ -1,6 +1,7 @@
 /**
- * What is seen in a window of time. Messages: the arrows themselves while they can be told apart, else how many of them there were,
- * lane by lane and column by column. Operations: the gravest of each lane and column. The page never gets more than it can draw.
+ * What is seen in a window of time. Messages: the arrows themselves while they can be told apart, else how many of them
+ * there were, lane by lane and column by column. Operations: the gravest of each lane and column. The page never gets
+ * more than it can draw.
  */
 import type { MessageIndex } from './messageIndex.ts';
 import { type OperationColumns, gravestByColumn } from './operations.ts';
@@ -50,7 +51,9 @@ export type MessageSlice = Arrows | Density;
 
 /** One operation for each lane and column that has any: the gravest. */
 export interface OperationSlice {
-  /** Where the operations of a lane begin; one more than there are lanes. Within a lane they stand in the order of time. */
+  /**
+   * Where the operations of a lane begin; one more than there are lanes. Within a lane they stand in the order of time.
+   */
   readonly starts: Int32Array;
   readonly columns: number;
   readonly column: Uint16Array;
@@ -69,11 +72,18 @@ export interface Slice {
 }
 
 const COUNT_LIMIT = 0xffff;
-/** How far behind the window's end an arrival may lie whose departure is inside it: the longest that is still looked for. */
+/**
+ * How far behind the window's end an arrival may lie whose departure is inside it: the longest that is still looked
+ * for.
+ */
 const LATENCY_LOOK_MICROS = 2_000_000;
 
 /** `index` must have been made for the request's words and lanes. */
-export const sliceMessages = (recording: Recording, index: MessageIndex, { edges, laneOf, lanes }: SliceRequest): MessageSlice => {
+export const sliceMessages = (
+  recording: Recording,
+  index: MessageIndex,
+  { edges, laneOf, lanes }: SliceRequest,
+): MessageSlice => {
   const { rows, messages } = recording;
   const [from, to] = [edges[0] as number, edges[edges.length - 1] as number];
   const first = firstAtLeast(index.at, from, 0, index.count);
@@ -89,8 +99,13 @@ export const sliceMessages = (recording: Recording, index: MessageIndex, { edges
   }
   const total = seen.length;
   const arrows: Arrows = {
-    kind: 'arrows', row: new Int32Array(total), sentAt: new Float64Array(total), at: new Float64Array(total),
-    fromLane: new Int16Array(total), toLane: new Int16Array(total), word: new Uint16Array(total),
+    kind: 'arrows',
+    row: new Int32Array(total),
+    sentAt: new Float64Array(total),
+    at: new Float64Array(total),
+    fromLane: new Int16Array(total),
+    toLane: new Int16Array(total),
+    word: new Uint16Array(total),
   };
   seen.forEach((message, place) => {
     const row = messages.row[message] as number;
@@ -125,7 +140,9 @@ const density = ({ laneStarts, laneAt }: MessageIndex, edges: Float64Array, lane
 };
 
 export const sliceOperations = (
-  recording: Recording, operations: OperationColumns, { edges, laneOf, lanes }: SliceRequest,
+  recording: Recording,
+  operations: OperationColumns,
+  { edges, laneOf, lanes }: SliceRequest,
 ): OperationSlice => {
   const nodeOf = new Int32Array(lanes).fill(NONE);
   laneOf.forEach((lane, node) => {
@@ -136,21 +153,28 @@ export const sliceOperations = (
   const columns: number[] = [];
   for (let lane = 0; lane < lanes; lane++) {
     const node = nodeOf[lane] as number;
-    if (node >= 0) gravestByColumn(operations, node, edges, (operation, column) => {
-      found.push(operation);
-      columns.push(column);
-    });
+    if (node >= 0)
+      gravestByColumn(operations, node, edges, (operation, column) => {
+        found.push(operation);
+        columns.push(column);
+      });
     starts[lane + 1] = found.length;
   }
   const row = Int32Array.from(found, (operation) => operations.row[operation] as number);
   return {
-    starts, row, columns: edges.length - 1, column: Uint16Array.from(columns), at: Float64Array.from(found, (operation) => operations.at[operation] as number),
+    starts,
+    row,
+    columns: edges.length - 1,
+    column: Uint16Array.from(columns),
+    at: Float64Array.from(found, (operation) => operations.at[operation] as number),
     fate: Uint8Array.from(found, (operation) => operations.fate[operation] as number),
-    texts: found.length > TEXTS_MAX ? [] : Array.from(row, (each) => String(recording.detail(each)?.['operation'] ?? '')),
+    texts:
+      found.length > TEXTS_MAX ? [] : Array.from(row, (each) => String(recording.detail(each)?.['operation'] ?? '')),
   };
 };
 
 /** Memory that a slice may hand over instead of copying it. */
 export const buffersOf = ({ messages, operations }: Slice): ArrayBuffer[] =>
-  [...Object.values(messages), ...Object.values(operations)]
-    .flatMap((value: unknown) => (ArrayBuffer.isView(value) && value.buffer instanceof ArrayBuffer ? [value.buffer] : []));
+  [...Object.values(messages), ...Object.values(operations)].flatMap((value: unknown) =>
+    ArrayBuffer.isView(value) && value.buffer instanceof ArrayBuffer ? [value.buffer] : [],
+  );

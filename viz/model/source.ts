@@ -1,6 +1,6 @@
 /**
- * What a person opens: a file or a link's text becomes a scenario and a seed, or a trace. Everything comes from strangers, so all of
- * it is validated and bounded; what is wrong is one line.
+ * What a person opens: a file or a link's text becomes a scenario and a seed, or a trace. Everything comes from
+ * strangers, so all of it is validated and bounded; what is wrong is one line.
  *
  *   a saved run or a failure      its scenario and seed, and the hash that it must come to
  *   a report (`run --json`)       the scenario of that name with the report's plan and seed, and its hash
@@ -40,10 +40,13 @@ export const namedScenario = (name: string, readText: ReadText): ResolvedScenari
 
 /** `seed`: for what brings none along. Throws `ScenarioError`. */
 export const readSource = (text: string, name: string, seed: number, readText: ReadText): Source => {
-  if (text.length > SOURCE_LENGTH_MAX) throw new ScenarioError(said`${name}: larger than ${SOURCE_LENGTH_MAX} characters`);
+  if (text.length > SOURCE_LENGTH_MAX)
+    throw new ScenarioError(said`${name}: larger than ${SOURCE_LENGTH_MAX} characters`);
   const trace = readTraceHeader(text, name);
-  if (trace !== null) return { scenario: planned(trace.scenario, trace.plan, name, readText), seed: trace.seed, traceHash: null, trace };
-  if (/\.(?:ya?ml|conf)$/i.test(name)) return fresh(scenarioFor(importDeployment([{ file: name, text }], noOtherFiles)), seed);
+  if (trace !== null)
+    return { scenario: planned(trace.scenario, trace.plan, name, readText), seed: trace.seed, traceHash: null, trace };
+  if (/\.(?:ya?ml|conf)$/i.test(name))
+    return fresh(scenarioFor(importDeployment([{ file: name, text }], noOtherFiles)), seed);
   let value: unknown;
   try {
     value = JSON.parse(text);
@@ -55,15 +58,24 @@ export const readSource = (text: string, name: string, seed: number, readText: R
   return report ?? fresh(readScenario(value, name, readText), seed);
 };
 
-const fresh = (scenario: ResolvedScenario, seed: number): Source => ({ scenario: redactSecrets(scenario), seed, traceHash: null, trace: null });
+const fresh = (scenario: ResolvedScenario, seed: number): Source => ({
+  scenario: redactSecrets(scenario),
+  seed,
+  traceHash: null,
+  trace: null,
+});
 
 const fromSavedRun = (value: unknown, name: string): Source => {
   const { scenario, seed, traceHash, planted = [], own: { workloads = [] } = {} } = readSavedRun(value, name);
   if (planted.length > 0) {
-    throw new ScenarioError(said`${name}: was made with bugs that were planted (${planted.join(', ')}); npx faultline replay plays it, this page has none`);
+    throw new ScenarioError(
+      said`${name}: was made with bugs that were planted (${planted.join(', ')}); npx faultline replay plays it, this page has none`,
+    );
   }
   if (workloads.length > 0) {
-    throw new ScenarioError(said`${name}: was made with workloads of somebody's own (${workloads.join(', ')}); npx faultline replay plays it, this page has none`);
+    throw new ScenarioError(
+      said`${name}: was made with workloads of somebody's own (${workloads.join(', ')}); npx faultline replay plays it, this page has none`,
+    );
   }
   return { scenario, seed, traceHash, trace: null };
 };
@@ -72,11 +84,20 @@ const fromSavedRun = (value: unknown, name: string): Source => {
 const fromReport = (value: unknown, name: string, readText: ReadText): Source | null => {
   if (typeof value !== 'object' || value === null || !('ledger' in value) || !('traceHash' in value)) return null;
   const { scenario, seed, traceHash, plan } = value as { readonly [name: string]: unknown };
-  if (typeof scenario !== 'string' || typeof traceHash !== 'string' || typeof seed !== 'number' || !Number.isSafeInteger(seed) || seed < 0) {
+  if (
+    typeof scenario !== 'string' ||
+    typeof traceHash !== 'string' ||
+    typeof seed !== 'number' ||
+    !Number.isSafeInteger(seed) ||
+    seed < 0
+  ) {
     throw new ScenarioError(said`${name}: a report without scenario, seed or hash`);
   }
   const found = planned(scenario, plan, name, readText);
-  if (found === null) throw new ScenarioError(said`${name}: a report of '${scenario.slice(0, 80)}', which does not come with this page; a saved run would bring it along`);
+  if (found === null)
+    throw new ScenarioError(
+      said`${name}: a report of '${scenario.slice(0, 80)}', which does not come with this page; a saved run would bring it along`,
+    );
   return { scenario: found, seed, traceHash, trace: null };
 };
 

@@ -1,6 +1,6 @@
 /**
- * What the page's worker holds: the runs that were opened, as a tree of forks, and the answers to all that the page asks of
- * them. No DOM, no worker: the tests call it directly.
+ * What the page's worker holds: the runs that were opened, as a tree of forks, and the answers to all that the page
+ * asks of them. No DOM, no worker: the tests call it directly.
  *
  * Always holds: a run is never changed; a fork is a new run whose plan or setting differs from its parent's.
  */
@@ -14,7 +14,15 @@ import { ask } from '../../sim/run/visit.ts';
 import { type Belief, buildBeliefs } from './beliefs.ts';
 import { type BoardFacts, buildBoard } from './story/boardFacts.ts';
 import { type Difference, firstDifference } from './difference.ts';
-import { EventList, type EventRequest, type EventRow, type EventWindow, type WordCount, eventRow, messageWords } from './events.ts';
+import {
+  EventList,
+  type EventRequest,
+  type EventRow,
+  type EventWindow,
+  type WordCount,
+  eventRow,
+  messageWords,
+} from './events.ts';
 import { type FaultSpan, buildFaults } from './faults.ts';
 import { type Lane, buildLanes } from './lanes.ts';
 import { Links } from './links.ts';
@@ -42,8 +50,15 @@ export const RUNS_MAX = 12;
 /** What changed between a run and its parent. */
 export type ForkChange =
   | { readonly kind: 'plan'; readonly entries: readonly PlanEntry[] }
-  /** A directive of a process, or of all of a kind: `min-replicas-to-write`, `sentinel down-after-milliseconds mymain`. */
-  | { readonly kind: 'setting'; readonly process: string | 'data' | 'sentinels'; readonly directive: string; readonly value: string };
+  /**
+   * A directive of a process, or of all of a kind: `min-replicas-to-write`, `sentinel down-after-milliseconds mymain`.
+   */
+  | {
+      readonly kind: 'setting';
+      readonly process: string | 'data' | 'sentinels';
+      readonly directive: string;
+      readonly value: string;
+    };
 
 export interface Fork {
   readonly parent: number;
@@ -148,7 +163,7 @@ export class Theatre {
   }
 
   /** What a file or a link holds. Throws `ScenarioError`. */
-  * openSource({ scenario, seed, traceHash, trace }: Source): Opening {
+  *openSource({ scenario, seed, traceHash, trace }: Source): Opening {
     if (scenario !== null) {
       const view = yield* this.keep(scenario, seed, null);
       if (trace === null) return { ...view, origin: traceHash === null ? view.origin : { kind: 'saved', traceHash } };
@@ -160,10 +175,14 @@ export class Theatre {
   }
 
   /** A new run from `parent`: everything is as there, except for `change`. */
-  * fork(parent: number, change: ForkChange): Opening {
-    const { played: { scenario, seed } } = this.runnable(parent);
-    const source = change.kind === 'plan' ? { ...scenario, plan: [...scenario.plan, ...change.entries] }
-      : { ...scenario, topology: withSetting(scenario, change) };
+  *fork(parent: number, change: ForkChange): Opening {
+    const {
+      played: { scenario, seed },
+    } = this.runnable(parent);
+    const source =
+      change.kind === 'plan'
+        ? { ...scenario, plan: [...scenario.plan, ...change.entries] }
+        : { ...scenario, topology: withSetting(scenario, change) };
     // A change may come from a link: what it makes is as bounded as any scenario of a stranger.
     const checked = validateScenario(source, 'fork');
     return yield* this.keep({ ...source, plan: checked.plan }, seed, { parent, change });
@@ -173,9 +192,11 @@ export class Theatre {
     const opened = this.run(run);
     const { recording } = opened.played;
     const { words, laneOf, lanes, talkers } = request;
-    if (opened.messages?.isFor(words, laneOf, lanes, talkers) !== true) opened.messages = new MessageIndex(recording, words, laneOf, lanes, talkers);
+    if (opened.messages?.isFor(words, laneOf, lanes, talkers) !== true)
+      opened.messages = new MessageIndex(recording, words, laneOf, lanes, talkers);
     return {
-      messages: sliceMessages(recording, opened.messages, request), operations: sliceOperations(recording, opened.operations.columns, request),
+      messages: sliceMessages(recording, opened.messages, request),
+      operations: sliceOperations(recording, opened.operations.columns, request),
     };
   }
 
@@ -183,19 +204,27 @@ export class Theatre {
   record(run: number, row: number): RecordView {
     const opened = this.run(run);
     const { recording } = opened.played;
-    const again = (): unknown => (opened.isTraceAlone || !recording.hasDropped(row) ? null : this.worldsOf(opened).detail(row));
+    const again = (): unknown =>
+      opened.isTraceAlone || !recording.hasDropped(row) ? null : this.worldsOf(opened).detail(row);
     if (row < 0 || row >= recording.count) throw new RangeError(`the run has no record #${row + 1}`);
     opened.links ??= new Links(recording);
     opened.decisions ??= decisionsOf(recording);
     return {
-      row, at: recording.rows.at[row] as number, node: recording.nodeName(row), kind: recording.kindName(row),
-      text: describe(recording, row, this.sentences), detail: JSON.stringify(recording.detail(row) ?? again(), null, 1),
-      why: why(recording, opened.decisions, row, this.sentences), causes: opened.links.causes(row),
+      row,
+      at: recording.rows.at[row] as number,
+      node: recording.nodeName(row),
+      kind: recording.kindName(row),
+      text: describe(recording, row, this.sentences),
+      detail: JSON.stringify(recording.detail(row) ?? again(), null, 1),
+      why: why(recording, opened.decisions, row, this.sentences),
+      causes: opened.links.causes(row),
       effects: [...lostLater(opened.operations, row), ...opened.links.effects(row)],
     };
   }
 
-  /** What the server would answer to `commands` right behind `atMicros`, each as a text; why not, where it says nothing. */
+  /**
+   * What the server would answer to `commands` right behind `atMicros`, each as a text; why not, where it says nothing.
+   */
   ask(run: number, atMicros: number, name: string, commands: readonly (readonly string[])[]): readonly string[] {
     const { world } = this.worldsOf(this.runnable(run)).take(Math.floor(atMicros));
     const answers = ask(world, name, commands);
@@ -238,7 +267,12 @@ export class Theatre {
   search(run: number, text: string): SearchView {
     const { recording } = this.run(run).played;
     const { rows, isCut, undecided } = search(recording, parseQuery(text), this.sentences);
-    return { rows, isCut, undecided, first: [...rows.subarray(0, MATCHES_SHOWN)].map((row) => eventRow(recording, row, this.sentences)) };
+    return {
+      rows,
+      isCut,
+      undecided,
+      first: [...rows.subarray(0, MATCHES_SHOWN)].map((row) => eventRow(recording, row, this.sentences)),
+    };
   }
 
   messageWords(run: number): readonly WordCount[] {
@@ -257,7 +291,10 @@ export class Theatre {
   /** One that can be run again. */
   private runnable(id: number): Opened {
     const run = this.run(id);
-    if (run.isTraceAlone) throw new ScenarioError(said`this run is shown from its trace alone: its scenario is not known, so nothing can be run`);
+    if (run.isTraceAlone)
+      throw new ScenarioError(
+        said`this run is shown from its trace alone: its scenario is not known, so nothing can be run`,
+      );
     return run;
   }
 
@@ -275,7 +312,7 @@ export class Theatre {
     return this.parking.worlds;
   }
 
-  private * keep(source: ResolvedScenario, seed: number, fork: Fork | null): Opening {
+  private *keep(source: ResolvedScenario, seed: number, fork: Fork | null): Opening {
     const played = yield* play(source, seed);
     return this.add(source, played, fork, { kind: 'fresh' });
   }
@@ -283,18 +320,42 @@ export class Theatre {
   private add(source: ResolvedScenario, played: Played, fork: Fork | null, origin: Origin): RunView {
     const id = ++this.opened;
     const operations = buildOperations(played.recording, played.report);
-    this.runs.set(id, { id, fork, source, played, operations, messages: null, links: null, decisions: null, events: null, isTraceAlone: origin.kind === 'traceAlone' });
+    this.runs.set(id, {
+      id,
+      fork,
+      source,
+      played,
+      operations,
+      messages: null,
+      links: null,
+      decisions: null,
+      events: null,
+      isTraceAlone: origin.kind === 'traceAlone',
+    });
     this.makeRoom();
     const { scenario, recording, report } = played;
     const lanes = buildLanes(recording, scenario);
     const told = {
-      report, lanes, moments: buildMoments(recording, report), faults: buildFaults(recording, report, lanes),
-      operations: { losses: operations.losses, strip: operations.strip }, timers: buildTimers(recording, scenario),
-      beliefs: beliefsOf(played, 0), names: namesOf(played), endAt: recording.endAt,
+      report,
+      lanes,
+      moments: buildMoments(recording, report),
+      faults: buildFaults(recording, report, lanes),
+      operations: { losses: operations.losses, strip: operations.strip },
+      timers: buildTimers(recording, scenario),
+      beliefs: beliefsOf(played, 0),
+      names: namesOf(played),
+      endAt: recording.endAt,
     };
     return {
-      ...told, id, fork, origin, nodes: recording.nodes, words: recording.words, records: recording.count,
-      steps: stepsOf(recording), board: buildBoard(recording, operations.columns, told),
+      ...told,
+      id,
+      fork,
+      origin,
+      nodes: recording.nodes,
+      words: recording.words,
+      records: recording.count,
+      steps: stepsOf(recording),
+      board: buildBoard(recording, operations.columns, told),
     };
   }
 
@@ -319,12 +380,20 @@ const STEPS = 4096;
 
 const stepsOf = ({ rows, count }: Recording): Float64Array => {
   const steps = Math.min(STEPS, count);
-  return Float64Array.from({ length: steps }, (_, index) => rows.at[Math.floor(index * (count - 1) / Math.max(1, steps - 1))] as number);
+  return Float64Array.from(
+    { length: steps },
+    (_, index) => rows.at[Math.floor((index * (count - 1)) / Math.max(1, steps - 1))] as number,
+  );
 };
 
 const beliefsOf = ({ recording, scenario: { topology } }: Played, slot: number): readonly Belief[] =>
-  buildBeliefs(recording, slot, (name) => {
-    const process = topology.processes.find((one) => one.name === name);
-    const machine = topology.machines.find((one) => one.name === process?.machine);
-    return process === undefined || machine === undefined ? null : `${machine.address}:${process.port}`;
-  }, (node) => topology.processes.filter(({ machine }) => node === `machine/${machine}`).map(({ name }) => name));
+  buildBeliefs(
+    recording,
+    slot,
+    (name) => {
+      const process = topology.processes.find((one) => one.name === name);
+      const machine = topology.machines.find((one) => one.name === process?.machine);
+      return process === undefined || machine === undefined ? null : `${machine.address}:${process.port}`;
+    },
+    (node) => topology.processes.filter(({ machine }) => node === `machine/${machine}`).map(({ name }) => name),
+  );

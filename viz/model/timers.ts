@@ -1,6 +1,7 @@
 /**
- * Times that must pass before somebody decides: down-after-milliseconds until SDOWN, the node timeout until PFAIL, and the time
- * that a failover may take. Each begins with the record that set it and ends with the decision, or with its time.
+ * Times that must pass before somebody decides: down-after-milliseconds until SDOWN, the node timeout until PFAIL, and
+ * the time that a failover may take. Each begins with the record that set it and ends with the decision, or with its
+ * time.
  */
 import type { Note } from '../../engine/core/notes.ts';
 import { SENTINEL_EVENT } from '../../engine/protocol/sentinelNames.ts';
@@ -31,10 +32,12 @@ export const buildTimers = (recording: Recording, scenario: ExpandedScenario): r
     const at = recording.rows.at[row] as number;
     if (note.kind === 'sentinel' && note.event === SENTINEL_EVENT.sdown) {
       const from = heardAt(recording, note.because, at);
-      if (from !== null) timers.push({ node, kind: 'down-after', from, to: at, row, label: `down-after: ${note.instance ?? ''}` });
+      if (from !== null)
+        timers.push({ node, kind: 'down-after', from, to: at, row, label: `down-after: ${note.instance ?? ''}` });
     } else if (note.kind === 'cluster' && note.event === 'pfail') {
       const from = heardAt(recording, note.because, at);
-      if (from !== null) timers.push({ node, kind: 'node-timeout', from, to: at, row, label: `node timeout: ${note.node.slice(0, 8)}` });
+      if (from !== null)
+        timers.push({ node, kind: 'node-timeout', from, to: at, row, label: `node timeout: ${note.node.slice(0, 8)}` });
     } else if (note.kind === 'leader') {
       const to = at + failoverTimeoutMs(scenario, node, note.name) * MICROS_PER_MS;
       timers.push({ node, kind: 'failover-timeout', from: at, to, row, label: `failover-timeout of ${note.name}` });
@@ -45,12 +48,17 @@ export const buildTimers = (recording: Recording, scenario: ExpandedScenario): r
 
 /** When the last word came that the decision rests on: the earliest of its reasons. */
 const heardAt = (recording: Recording, because: readonly number[], before: number): number | null => {
-  const times = because.filter((id) => id > 0).map((id) => recording.rows.at[id - 1] as number).filter((at) => at < before);
+  const times = because
+    .filter((id) => id > 0)
+    .map((id) => recording.rows.at[id - 1] as number)
+    .filter((at) => at < before);
   return times.length === 0 ? null : Math.min(...times);
 };
 
 const failoverTimeoutMs = ({ topology }: ExpandedScenario, node: string, primary: string): number => {
   const process = topology.processes.find(({ name }) => name === node);
-  const words = process?.directives.findLast(([first, what, name]) => first === 'sentinel' && what === 'failover-timeout' && name === primary);
+  const words = process?.directives.findLast(
+    ([first, what, name]) => first === 'sentinel' && what === 'failover-timeout' && name === primary,
+  );
   return Number(words?.[3] ?? FAILOVER_TIMEOUT_MS_DEFAULT);
 };

@@ -1,8 +1,9 @@
 /**
- * A trace that the command line wrote (`--trace FILE`): read line by line, held against a run of the same plan and seed, or, where
- * its scenario is not one of ours, shown from its records alone.
+ * A trace that the command line wrote (`--trace FILE`): read line by line, held against a run of the same plan and
+ * seed, or, where its scenario is not one of ours, shown from its records alone.
  *
- * Source: `sim/trace/traceWriter.ts`. A trace comes from strangers: every field that is used is checked, and its size is bounded.
+ * Source: `sim/trace/traceWriter.ts`. A trace comes from strangers: every field that is used is checked, and its size
+ * is bounded.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
@@ -31,10 +32,13 @@ export const readTraceHeader = (text: string, name: string): TraceFile | null =>
   const header = parseLine(text.slice(0, endOfLine(text, 0)), name, 1);
   if (header['trace'] !== 'faultline') return null;
   if (header['version'] !== TRACE_VERSION) {
-    throw new ScenarioError(said`${name}: a trace of version ${String(header['version'])}, this page reads version ${TRACE_VERSION}`);
+    throw new ScenarioError(
+      said`${name}: a trace of version ${String(header['version'])}, this page reads version ${TRACE_VERSION}`,
+    );
   }
   const { seed, scenario, plan } = header;
-  if (typeof seed !== 'number' || !Number.isSafeInteger(seed) || seed < 0) throw new ScenarioError(said`${name}: line 1: no seed`);
+  if (typeof seed !== 'number' || !Number.isSafeInteger(seed) || seed < 0)
+    throw new ScenarioError(said`${name}: line 1: no seed`);
   return { name, seed, scenario: typeof scenario === 'string' ? scenario : '', plan, text };
 };
 
@@ -43,9 +47,14 @@ export const differenceFromFile = (recording: Recording, file: TraceFile): numbe
   let row = 0;
   for (const record of recordsOf(file)) {
     const { rows } = recording;
-    const isSame = row < recording.count && record.at === rows.at[row] && record.parent === rows.parent[row]
-      && KIND[record.kind] === rows.kind[row] && record.node === recording.nodeName(row)
-      && record.a === rows.a[row] && record.b === rows.b[row];
+    const isSame =
+      row < recording.count &&
+      record.at === rows.at[row] &&
+      record.parent === rows.parent[row] &&
+      KIND[record.kind] === rows.kind[row] &&
+      record.node === recording.nodeName(row) &&
+      record.a === rows.a[row] &&
+      record.b === rows.b[row];
     if (!isSame) return row + 1;
     row++;
   }
@@ -68,8 +77,12 @@ function* recordsOf({ text, name }: TraceFile): Generator<TraceRecord> {
     const end = endOfLine(text, start);
     line++;
     if (end > start) {
-      const record = recordIn(parseLine(text.slice(start, end), name, line, end === text.length), said`${name}: line ${line}`);
-      if (record.id !== ++id) throw new ScenarioError(said`${name}: line ${line}: record ${record.id} where ${id} was expected`);
+      const record = recordIn(
+        parseLine(text.slice(start, end), name, line, end === text.length),
+        said`${name}: line ${line}`,
+      );
+      if (record.id !== ++id)
+        throw new ScenarioError(said`${name}: line ${line}: record ${record.id} where ${id} was expected`);
       yield record;
     }
     start = end + 1;
@@ -81,24 +94,35 @@ const endOfLine = (text: string, from: number): number => {
   return end < 0 ? text.length : end;
 };
 
-const parseLine = (line: string, name: string, number: number, isLast: boolean = false): Readonly<Record<string, unknown>> => {
+const parseLine = (
+  line: string,
+  name: string,
+  number: number,
+  isLast: boolean = false,
+): Readonly<Record<string, unknown>> => {
   try {
     const value: unknown = JSON.parse(line);
     if (typeof value === 'object' && value !== null) return value as Readonly<Record<string, unknown>>;
   } catch {
     // Said below.
   }
-  throw new ScenarioError(isLast ? said`${name}: line ${number}: is not whole: the file was cut off there` : said`${name}: line ${number}: not a JSON object`);
+  throw new ScenarioError(
+    isLast
+      ? said`${name}: line ${number}: is not whole: the file was cut off there`
+      : said`${name}: line ${number}: not a JSON object`,
+  );
 };
 
 const recordIn = (fields: Readonly<Record<string, unknown>>, where: Said): TraceRecord => {
   const { kind, node } = fields;
   const integer = (name: string): number => {
     const value = fields[name];
-    if (typeof value !== 'number' || !Number.isFinite(value)) throw new ScenarioError(said`${where}: ${name} must be a number`);
+    if (typeof value !== 'number' || !Number.isFinite(value))
+      throw new ScenarioError(said`${where}: ${name} must be a number`);
     return value;
   };
-  if (typeof kind !== 'string' || !Object.hasOwn(KIND, kind)) throw new ScenarioError(said`${where}: no kind of record is called '${String(kind)}'`);
+  if (typeof kind !== 'string' || !Object.hasOwn(KIND, kind))
+    throw new ScenarioError(said`${where}: no kind of record is called '${String(kind)}'`);
   if (typeof node !== 'string') throw new ScenarioError(said`${where}: node must be text`);
   const [id, at, parent] = [integer('id'), integer('at'), integer('parent')];
   if (parent < 0 || parent >= id) throw new ScenarioError(said`${where}: a parent comes before its child`);
@@ -112,9 +136,14 @@ const recordIn = (fields: Readonly<Record<string, unknown>>, where: Said): Trace
 const checkDetail = (kind: KindName, detail: Readonly<Record<string, unknown>> | null, where: Said): void => {
   if (detail === null) return;
   const note = detail['note'] as { readonly kind?: unknown } | null | undefined;
-  if (kind === 'note' && typeof note?.kind !== 'string') throw new ScenarioError(said`${where}: a note without its kind`);
+  if (kind === 'note' && typeof note?.kind !== 'string')
+    throw new ScenarioError(said`${where}: a note without its kind`);
   if (kind !== 'segment') return;
-  if (typeof detail['from'] !== 'string' || typeof detail['message'] !== 'string' || typeof detail['sent'] !== 'number') {
+  if (
+    typeof detail['from'] !== 'string' ||
+    typeof detail['message'] !== 'string' ||
+    typeof detail['sent'] !== 'number'
+  ) {
     throw new ScenarioError(said`${where}: a segment without from, message or sent`);
   }
 };
@@ -131,16 +160,43 @@ const scenarioOf = ({ scenario }: TraceFile, recording: Recording): ExpandedScen
     else if (word === 'sentinel' || word === 'vote' || word === 'leader') kinds.set(node, 'sentinel');
   }
   const named = [...kinds];
-  const processes = named.filter(([, kind]) => kind !== 'client').map(([name, kind]): ProcessSpec => ({
-    name, kind: kind === 'sentinel' ? 'sentinel' : 'redis', machine: name, port: 0, aliases: [], directives: [], restart: 'no',
-    persistentData: false, origin: scenario,
-  }));
-  const clients = named.filter(([, kind]) => kind === 'client')
-    .map(([name]): ClientSpec => ({ name, zone: '', kind: 'setAdd', operationsPerSecond: 1, timeoutMs: 1, server: name }));
+  const processes = named
+    .filter(([, kind]) => kind !== 'client')
+    .map(([name, kind]): ProcessSpec => ({
+      name,
+      kind: kind === 'sentinel' ? 'sentinel' : 'redis',
+      machine: name,
+      port: 0,
+      aliases: [],
+      directives: [],
+      restart: 'no',
+      persistentData: false,
+      origin: scenario,
+    }));
+  const clients = named
+    .filter(([, kind]) => kind === 'client')
+    .map(([name]): ClientSpec => ({
+      name,
+      zone: '',
+      kind: 'setAdd',
+      operationsPerSecond: 1,
+      timeoutMs: 1,
+      server: name,
+    }));
   return {
-    name: scenario, teaches: '', durationMs: Math.ceil(recording.endAt / 1000), settlingMs: 0, expects: { verdicts: {} },
-    topology: { name: scenario, machines: processes.map(({ name }) => ({ name, zone: '', address: name })), processes, warnings: [] },
-    workload: { clients, probes: [] }, plan: [],
+    name: scenario,
+    teaches: '',
+    durationMs: Math.ceil(recording.endAt / 1000),
+    settlingMs: 0,
+    expects: { verdicts: {} },
+    topology: {
+      name: scenario,
+      machines: processes.map(({ name }) => ({ name, zone: '', address: name })),
+      processes,
+      warnings: [],
+    },
+    workload: { clients, probes: [] },
+    plan: [],
   };
 };
 
@@ -157,15 +213,41 @@ const reportOf = ({ scenario, seed, name }: TraceFile, recording: Recording): Ru
   }
   const note = `shown from ${name} alone: nothing was run, and nothing is judged`;
   return {
-    scenario, seed, ok: false, traceHash: '', virtualMs: recording.endAt / 1000, wallMs: 1, events: recording.count, eventsByKind,
-    plan: [], strikes: strikesOf(recording), fired: {}, marks: {}, replay: '',
+    scenario,
+    seed,
+    ok: false,
+    traceHash: '',
+    virtualMs: recording.endAt / 1000,
+    wallMs: 1,
+    events: recording.count,
+    eventsByKind,
+    plan: [],
+    strikes: strikesOf(recording),
+    fired: {},
+    marks: {},
+    replay: '',
     // Nobody followed the writes: what became of them is not known.
     ledger: {
-      acknowledged, survived: 0, superseded: 0, lost: 0, permitted: 0, bugs: 0, unknown: acknowledged, unacknowledged,
-      unacknowledgedEffective: 0, waited: { acknowledged: 0, lost: 0 }, lostWrites: [],
+      acknowledged,
+      survived: 0,
+      superseded: 0,
+      lost: 0,
+      permitted: 0,
+      bugs: 0,
+      unknown: acknowledged,
+      unacknowledged,
+      unacknowledgedEffective: 0,
+      waited: { acknowledged: 0, lost: 0 },
+      lostWrites: [],
     },
-    staleness: { reads: 0, stale: 0, maxMs: 0, medianMs: 0 }, syncs: { full: 0, partialOk: 0, partialRefused: 0 },
-    unavailableMs: 0, zones: [], nodes: [], verdicts: [], failures: [note], warnings: [],
+    staleness: { reads: 0, stale: 0, maxMs: 0, medianMs: 0 },
+    syncs: { full: 0, partialOk: 0, partialRefused: 0 },
+    unavailableMs: 0,
+    zones: [],
+    nodes: [],
+    verdicts: [],
+    failures: [note],
+    warnings: [],
   };
 };
 
@@ -175,12 +257,23 @@ const strikesOf = (recording: Recording): readonly StrikeReport[] => {
   for (const [row, detail] of recording.detailed()) {
     const kind = recording.rows.kind[row];
     const ordinal = recording.rows.a[row] as number;
-    if ((kind !== KIND.fault && kind !== KIND.action) || detail['ends'] === true || !Number.isInteger(ordinal) || ordinal < 0
-      || ordinal >= STRIKES_MAX) continue;
+    if (
+      (kind !== KIND.fault && kind !== KIND.action) ||
+      detail['ends'] === true ||
+      !Number.isInteger(ordinal) ||
+      ordinal < 0 ||
+      ordinal >= STRIKES_MAX
+    )
+      continue;
     const at = recording.rows.at[row] as number;
     const resolved = typeof detail['resolved'] === 'string' ? detail['resolved'] : null;
     while (strikes.length < ordinal) strikes.push(MISSED);
-    strikes[ordinal] = { entry: { when: { atMicros: at }, do: String(detail['do']) }, atMs: at / 1000, resolved, outcome: '' };
+    strikes[ordinal] = {
+      entry: { when: { atMicros: at }, do: String(detail['do']) },
+      atMs: at / 1000,
+      resolved,
+      outcome: '',
+    };
   }
   return strikes;
 };

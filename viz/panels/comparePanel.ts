@@ -20,34 +20,101 @@ export interface Side {
 
 export const comparePanel = (left: Side, right: Side, difference: Difference | null): readonly HTMLElement[] => {
   const { figures, verdicts } = compareReports(left.view.report, right.view.report);
-  const head = (first: string): HTMLElement => element('thead', {}, element('tr', {},
-    ...[first, left.letter, right.letter].map((name) => element('th', { scope: 'col' }, name))));
-  const silent = [left, right].flatMap(({ letter, view: { board: { apps } } }) => apps.flatMap(({ name, silentFrom }) => (silentFrom === null ? []
-    : [element('p', { class: 'note' }, `${letter}: ${text('app.silent', { name, seconds: number(silentFrom / 1e6, 1) })}`)])));
+  const head = (first: string): HTMLElement =>
+    element(
+      'thead',
+      {},
+      element('tr', {}, ...[first, left.letter, right.letter].map((name) => element('th', { scope: 'col' }, name))),
+    );
+  const silent = [left, right].flatMap(
+    ({
+      letter,
+      view: {
+        board: { apps },
+      },
+    }) =>
+      apps.flatMap(({ name, silentFrom }) =>
+        silentFrom === null
+          ? []
+          : [
+              element(
+                'p',
+                { class: 'note' },
+                `${letter}: ${text('app.silent', { name, seconds: number(silentFrom / 1e6, 1) })}`,
+              ),
+            ],
+      ),
+  );
   return [
     ...silent,
-    element('div', { class: 'scroll', tabindex: '0' },
-      element('table', { class: 'figures' }, head(text('pair.figure')), element('tbody', {}, ...figures.map(figureRow)))),
-    ...(verdicts.length === 0 ? [] : [element('div', { class: 'scroll', tabindex: '0' }, element('table', {}, head(text('report.check')),
-      element('tbody', {}, ...verdicts.map((pair) => element('tr', {}, element('td', {}, pair.name),
-        element('td', verdictClass(pair.left), verdictText(pair.left)), element('td', verdictClass(pair.right), verdictText(pair.right)))))))]),
+    element(
+      'div',
+      { class: 'scroll', tabindex: '0' },
+      element(
+        'table',
+        { class: 'figures' },
+        head(text('pair.figure')),
+        element('tbody', {}, ...figures.map(figureRow)),
+      ),
+    ),
+    ...(verdicts.length === 0
+      ? []
+      : [
+          element(
+            'div',
+            { class: 'scroll', tabindex: '0' },
+            element(
+              'table',
+              {},
+              head(text('report.check')),
+              element(
+                'tbody',
+                {},
+                ...verdicts.map((pair) =>
+                  element(
+                    'tr',
+                    {},
+                    element('td', {}, pair.name),
+                    element('td', verdictClass(pair.left), verdictText(pair.left)),
+                    element('td', verdictClass(pair.right), verdictText(pair.right)),
+                  ),
+                ),
+              ),
+            ),
+          ),
+        ]),
     ...differenceRows(left, right, difference),
   ];
 };
 
-const verdictClass = (verdict: string): Readonly<Record<string, string>> => (verdict === 'violated' ? { class: 'bad' } : {});
+const verdictClass = (verdict: string): Readonly<Record<string, string>> =>
+  verdict === 'violated' ? { class: 'bad' } : {};
 
 /** A check that one of the two does not have is a dash. */
 const verdictText = (verdict: string): string => (/^[a-z ]+$/.test(verdict) ? textOf(`verdict.${verdict}`) : verdict);
 
 const figureRow = (pair: FigurePair): HTMLElement => {
   const cell = (value: number | null, isBetter: boolean): HTMLElement => {
-    const shown = value === null ? text('pair.nothing') : pair.isMs ? text('report.seconds', { seconds: number(value / 1000, 3) }) : number(value);
-    return element('td', { class: isBetter ? 'number good' : 'number' }, isBetter ? `${shown} ✓` : shown,
-      ...(isBetter ? [element('span', { class: 'unseen' }, ` ${text('pair.better')}`)] : []));
+    const shown =
+      value === null
+        ? text('pair.nothing')
+        : pair.isMs
+          ? text('report.seconds', { seconds: number(value / 1000, 3) })
+          : number(value);
+    return element(
+      'td',
+      { class: isBetter ? 'number good' : 'number' },
+      isBetter ? `${shown} ✓` : shown,
+      ...(isBetter ? [element('span', { class: 'unseen' }, ` ${text('pair.better')}`)] : []),
+    );
   };
-  return element('tr', {}, element('td', {}, figureText(pair)), cell(pair.left, pair.better === 'left'),
-    cell(pair.right, pair.better === 'right'));
+  return element(
+    'tr',
+    {},
+    element('td', {}, figureText(pair)),
+    cell(pair.left, pair.better === 'left'),
+    cell(pair.right, pair.better === 'right'),
+  );
 };
 
 const differenceRows = (left: Side, right: Side, difference: Difference | null): readonly HTMLElement[] => {
@@ -55,12 +122,28 @@ const differenceRows = (left: Side, right: Side, difference: Difference | null):
   const column = ({ letter, name, record, jump }: Side): HTMLElement => {
     const show = element('button', { type: 'button' }, text('fork.jump'));
     show.addEventListener('click', jump);
-    return element('div', {}, element('h3', {}, `${letter} ${name}`),
-      element('p', {}, record === null ? text('fork.ended') : `${text('report.seconds', { seconds: microsAsSeconds(record.at, 6) })}  ${record.text}`),
-      ...(record === null ? [] : [...(record.detail === 'null' ? [] : [element('pre', { tabindex: '0' }, record.detail)]), show]));
+    return element(
+      'div',
+      {},
+      element('h3', {}, `${letter} ${name}`),
+      element(
+        'p',
+        {},
+        record === null
+          ? text('fork.ended')
+          : `${text('report.seconds', { seconds: microsAsSeconds(record.at, 6) })}  ${record.text}`,
+      ),
+      ...(record === null
+        ? []
+        : [...(record.detail === 'null' ? [] : [element('pre', { tabindex: '0' }, record.detail)]), show]),
+    );
   };
   return [
-    element('p', {}, text('fork.difference', { seconds: microsAsSeconds(difference.at, 6), number: difference.row + 1 })),
+    element(
+      'p',
+      {},
+      text('fork.difference', { seconds: microsAsSeconds(difference.at, 6), number: difference.row + 1 }),
+    ),
     element('div', { class: 'pair' }, column(left), column(right)),
   ];
 };

@@ -1,6 +1,6 @@
 /**
- * The events of a run as a list of texts: what the picture shows, for those who do not see it, and for everybody who wants words. The
- * list is as long as the run; only the rows in sight exist.
+ * The events of a run as a list of texts: what the picture shows, for those who do not see it, and for everybody who
+ * wants words. The list is as long as the run; only the rows in sight exist.
  *
  * Keys in the list: up, down, page up, page down, Home, End move; Enter opens the event.
  */
@@ -29,7 +29,12 @@ export class EventListView {
   private readonly words: HTMLInputElement = element('input', { type: 'search', maxlength: '200' });
   private readonly follow: HTMLInputElement = element('input', { type: 'checkbox', checked: '' });
   private readonly count: HTMLElement = element('p', { class: 'quiet', role: 'status' });
-  private readonly box: HTMLElement = element('div', { class: 'events', role: 'listbox', tabindex: '0', 'aria-label': text('events.label') });
+  private readonly box: HTMLElement = element('div', {
+    class: 'events',
+    role: 'listbox',
+    tabindex: '0',
+    'aria-label': text('events.label'),
+  });
   private readonly spacer: HTMLElement = element('div', { class: 'spacer', role: 'presentation' });
   private total = 0;
   private from = 0;
@@ -43,11 +48,19 @@ export class EventListView {
 
   constructor(events: EventListEvents) {
     this.events = events;
-    const field = (key: 'events.node' | 'events.kind' | 'events.text', input: HTMLElement): HTMLElement => element('label', {}, text(key), input);
-    const form = element('form', {}, field('events.node', this.node), field('events.kind', this.kind), field('events.text', this.words),
-      element('label', { class: 'check' }, this.follow, text('events.follow')));
+    const field = (key: 'events.node' | 'events.kind' | 'events.text', input: HTMLElement): HTMLElement =>
+      element('label', {}, text(key), input);
+    const form = element(
+      'form',
+      {},
+      field('events.node', this.node),
+      field('events.kind', this.kind),
+      field('events.text', this.words),
+      element('label', { class: 'check' }, this.follow, text('events.follow')),
+    );
     form.addEventListener('submit', (event) => event.preventDefault());
-    for (const input of [this.node, this.kind, this.words]) input.addEventListener('change', () => void this.show(null));
+    for (const input of [this.node, this.kind, this.words])
+      input.addEventListener('change', () => void this.show(null));
     this.box.append(this.spacer);
     this.box.style.height = `${ROW_HEIGHT * ROWS_SEEN}px`;
     this.box.addEventListener('scroll', () => void this.scrolled());
@@ -57,7 +70,10 @@ export class EventListView {
 
   /** Another run. */
   load(nodes: readonly string[], kinds: readonly string[]): void {
-    const options = (names: readonly string[]): readonly HTMLOptionElement[] => [new Option(text('events.all'), ''), ...names.map((name) => new Option(name))];
+    const options = (names: readonly string[]): readonly HTMLOptionElement[] => [
+      new Option(text('events.all'), ''),
+      ...names.map((name) => new Option(name)),
+    ];
     this.node.replaceChildren(...options(nodes.filter((name) => name !== '')));
     this.kind.replaceChildren(...options(kinds));
     this.selected = null;
@@ -92,7 +108,12 @@ export class EventListView {
   private async show(from: number | null): Promise<void> {
     const asked = ++this.asked;
     const window = await this.events.ask({
-      node: this.node.value, kind: this.kind.value, word: '', text: this.words.value, from, around: this.now,
+      node: this.node.value,
+      kind: this.kind.value,
+      word: '',
+      text: this.words.value,
+      from,
+      around: this.now,
       count: Math.min(EVENTS_MAX, ROWS_SEEN + 1),
     });
     if (asked !== this.asked) return;
@@ -101,9 +122,11 @@ export class EventListView {
     this.rows = window.rows;
     const shown = this.rows.findIndex(({ row }) => row === this.selected);
     this.chosen = shown >= 0 ? window.from + shown : from === null ? window.nowPlace : this.chosen;
-    this.count.textContent = window.total === 0 ? text('events.empty') : text('events.count', { total: number(window.total) });
+    this.count.textContent =
+      window.total === 0 ? text('events.empty') : text('events.count', { total: number(window.total) });
     this.spacer.style.height = `${this.height}px`;
-    if (from === null) this.box.scrollTop = this.from / Math.max(1, this.total - ROWS_SEEN) * (this.height - ROW_HEIGHT * ROWS_SEEN);
+    if (from === null)
+      this.box.scrollTop = (this.from / Math.max(1, this.total - ROWS_SEEN)) * (this.height - ROW_HEIGHT * ROWS_SEEN);
     this.draw();
   }
 
@@ -113,7 +136,7 @@ export class EventListView {
 
   private async scrolled(): Promise<void> {
     const room = this.height - ROW_HEIGHT * ROWS_SEEN;
-    const from = room <= 0 ? 0 : Math.round(this.box.scrollTop / room * Math.max(0, this.total - ROWS_SEEN));
+    const from = room <= 0 ? 0 : Math.round((this.box.scrollTop / room) * Math.max(0, this.total - ROWS_SEEN));
     if (Math.abs(from - this.from) > 1 || this.rows.length === 0) await this.show(from);
   }
 
@@ -121,10 +144,20 @@ export class EventListView {
     const top = this.box.scrollTop;
     const made = this.rows.map(({ row, at, text: said }, index) => {
       const place = this.from + index;
-      const option = element('div', {
-        class: 'event', role: 'option', id: `event-${row}`, 'aria-posinset': String(place + 1), 'aria-setsize': String(this.total),
-        'aria-selected': String(place === this.chosen), 'data-row': String(row),
-      }, element('span', { class: 'time' }, microsAsSeconds(at, 6)), said);
+      const option = element(
+        'div',
+        {
+          class: 'event',
+          role: 'option',
+          id: `event-${row}`,
+          'aria-posinset': String(place + 1),
+          'aria-setsize': String(this.total),
+          'aria-selected': String(place === this.chosen),
+          'data-row': String(row),
+        },
+        element('span', { class: 'time' }, microsAsSeconds(at, 6)),
+        said,
+      );
       option.style.top = `${top + index * ROW_HEIGHT}px`;
       option.addEventListener('click', () => {
         this.chosen = place;
@@ -141,7 +174,12 @@ export class EventListView {
   private key(event: KeyboardEvent): void {
     const page = ROWS_SEEN - 1;
     const steps: Readonly<Record<string, number>> = {
-      ArrowDown: 1, ArrowUp: -1, PageDown: page, PageUp: -page, Home: -this.total, End: this.total,
+      ArrowDown: 1,
+      ArrowUp: -1,
+      PageDown: page,
+      PageUp: -page,
+      Home: -this.total,
+      End: this.total,
     };
     const step = steps[event.key];
     if (event.key === 'Enter') {
@@ -161,7 +199,7 @@ export class EventListView {
     else {
       const from = Math.max(0, Math.min(this.total - ROWS_SEEN, place - Math.floor(ROWS_SEEN / 2)));
       await this.show(from);
-      this.box.scrollTop = from / Math.max(1, this.total - ROWS_SEEN) * (this.height - ROW_HEIGHT * ROWS_SEEN);
+      this.box.scrollTop = (from / Math.max(1, this.total - ROWS_SEEN)) * (this.height - ROW_HEIGHT * ROWS_SEEN);
       this.draw();
     }
   }

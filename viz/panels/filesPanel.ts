@@ -22,12 +22,22 @@ export const filesPanel = (events: FilesEvents): readonly HTMLElement[] => {
     if (chosen !== undefined) void openFile(chosen, events);
   });
   return [
-    element('div', { class: 'row' }, button(text('files.copy'), text('files.copy'), () => void copyLink(events)),
-      element('span', { class: 'quiet' }, text('files.linkHint'))),
+    element(
+      'div',
+      { class: 'row' },
+      button(text('files.copy'), text('files.copy'), () => void copyLink(events)),
+      element('span', { class: 'quiet' }, text('files.linkHint')),
+    ),
     element('label', {}, text('files.load'), file),
     element('p', { class: 'quiet' }, text('files.loadHint')),
-    element('div', { class: 'row', role: 'group', 'aria-label': text('files.save') }, element('span', { class: 'quiet' }, text('files.save')),
-      ...FORMATS.map((format) => button(text(`files.${format}`), `${text('files.save')}: ${text(`files.${format}`)}`, () => events.save(format)))),
+    element(
+      'div',
+      { class: 'row', role: 'group', 'aria-label': text('files.save') },
+      element('span', { class: 'quiet' }, text('files.save')),
+      ...FORMATS.map((format) =>
+        button(text(`files.${format}`), `${text('files.save')}: ${text(`files.${format}`)}`, () => events.save(format)),
+      ),
+    ),
   ];
 };
 

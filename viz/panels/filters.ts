@@ -15,12 +15,16 @@ export const NO_FILTER: Filter = { hiddenFamilies: new Set(), hiddenWords: new S
 
 /** `changed` hears of the whole filter after each change. */
 export const filterPanel = (
-  words: readonly WordCount[], names: readonly string[], filter: Filter, changed: (filter: Filter) => void,
+  words: readonly WordCount[],
+  names: readonly string[],
+  filter: Filter,
+  changed: (filter: Filter) => void,
 ): readonly HTMLElement[] => {
   const families = new Set(filter.hiddenFamilies);
   const hidden = new Set(filter.hiddenWords);
   const nodes = new Set(filter.hiddenNodes);
-  const tell = (): void => changed({ hiddenFamilies: new Set(families), hiddenWords: new Set(hidden), hiddenNodes: new Set(nodes) });
+  const tell = (): void =>
+    changed({ hiddenFamilies: new Set(families), hiddenWords: new Set(hidden), hiddenNodes: new Set(nodes) });
   const box = <Name extends string>(name: Name, set: Set<Name>, shown: string): HTMLElement => {
     const input = element('input', { type: 'checkbox' });
     input.checked = !set.has(name);
@@ -32,7 +36,11 @@ export const filterPanel = (
     return element('label', { class: 'check' }, input, shown);
   };
   /** A group of boxes with the two buttons that set them all. */
-  const group = <Name extends string>(title: string, set: Set<Name>, entries: readonly (readonly [Name, string])[]): HTMLElement => {
+  const group = <Name extends string>(
+    title: string,
+    set: Set<Name>,
+    entries: readonly (readonly [Name, string])[],
+  ): HTMLElement => {
     const boxes = entries.map(([name, shown]) => box(name, set, shown));
     const all = (isShown: boolean): void => {
       for (const [name] of entries) {
@@ -42,14 +50,36 @@ export const filterPanel = (
       for (const label of boxes) (label.firstChild as HTMLInputElement).checked = isShown;
       tell();
     };
-    return element('fieldset', {}, element('legend', {}, title),
-      element('div', { class: 'row' }, button(text('filter.all'), text('filter.all'), () => all(true)),
-        button(text('filter.none'), text('filter.none'), () => all(false))), ...boxes);
+    return element(
+      'fieldset',
+      {},
+      element('legend', {}, title),
+      element(
+        'div',
+        { class: 'row' },
+        button(text('filter.all'), text('filter.all'), () => all(true)),
+        button(text('filter.none'), text('filter.none'), () => all(false)),
+      ),
+      ...boxes,
+    );
   };
   return [
-    group(text('filter.families'), families, MESSAGE_FAMILIES.map((family) => [family, text(`family.${family}`)] as const)),
-    group(text('filter.nodes'), nodes, names.map((name) => [name, name] as const)),
-    group(text('filter.words'), hidden, words.map(({ word, count }) =>
-      [word, `${word === '' ? text('filter.plain') : word} (${number(count)})`] as const)),
+    group(
+      text('filter.families'),
+      families,
+      MESSAGE_FAMILIES.map((family) => [family, text(`family.${family}`)] as const),
+    ),
+    group(
+      text('filter.nodes'),
+      nodes,
+      names.map((name) => [name, name] as const),
+    ),
+    group(
+      text('filter.words'),
+      hidden,
+      words.map(
+        ({ word, count }) => [word, `${word === '' ? text('filter.plain') : word} (${number(count)})`] as const,
+      ),
+    ),
   ];
 };

@@ -1,4 +1,6 @@
-/** The runs of the page as a tree: what changed, when, and what came of it; a click shows one; any two can be compared. */
+/**
+ * The runs of the page as a tree: what changed, when, and what came of it; a click shows one; any two can be compared.
+ */
 import type { PlanEntry } from '../../sim/scenario.ts';
 import { element } from '../ui/dom.ts';
 import type { ForkChange } from '../model/theatre.ts';
@@ -14,44 +16,67 @@ export interface ForkTreeEvents {
 
 /** `comparison`: what was found last, below the tree. */
 export const forkTree = (
-  branches: readonly Branch[], current: Branch | null, comparison: HTMLElement, events: ForkTreeEvents,
+  branches: readonly Branch[],
+  current: Branch | null,
+  comparison: HTMLElement,
+  events: ForkTreeEvents,
 ): readonly HTMLElement[] => {
   const [root] = branches;
   if (root === undefined) return [];
   const below = (parent: Branch): HTMLElement => {
     const forks = branches.filter((branch) => branch.parent === parent);
-    return element('li', {}, entry(parent, branches.indexOf(parent), parent === current, events),
-      ...(forks.length === 0 ? [] : [element('ul', {}, ...forks.map(below))]));
+    return element(
+      'li',
+      {},
+      entry(parent, branches.indexOf(parent), parent === current, events),
+      ...(forks.length === 0 ? [] : [element('ul', {}, ...forks.map(below))]),
+    );
   };
   return [
     element('h2', {}, text('fork.title')),
     element('ul', { class: 'forks' }, below(root)),
-    ...(branches.length < 2 ? [element('p', { class: 'quiet' }, text('fork.none'))] : [choice(branches, current, events)]),
+    ...(branches.length < 2
+      ? [element('p', { class: 'quiet' }, text('fork.none'))]
+      : [choice(branches, current, events)]),
     comparison,
   ];
 };
 
 /** A letter for the tree and the tables: A is the root. */
-export const letterOf = (place: number): string => (place < LETTERS ? String.fromCharCode(FIRST_LETTER + place) : `#${place + 1}`);
+export const letterOf = (place: number): string =>
+  place < LETTERS ? String.fromCharCode(FIRST_LETTER + place) : `#${place + 1}`;
 
 const FIRST_LETTER = 65;
 const LETTERS = 26;
 
 const entry = (branch: Branch, place: number, isShown: boolean, { show }: ForkTreeEvents): HTMLElement => {
-  const made = element('button', { type: 'button', class: 'fork', ...(isShown ? { 'aria-current': 'true' } : {}) },
-    element('b', {}, letterOf(place)), ` ${changeText(branch.change)} `,
-    element('span', { class: 'outcome' }, ...outcomeOf(branch)));
+  const made = element(
+    'button',
+    { type: 'button', class: 'fork', ...(isShown ? { 'aria-current': 'true' } : {}) },
+    element('b', {}, letterOf(place)),
+    ` ${changeText(branch.change)} `,
+    element('span', { class: 'outcome' }, ...outcomeOf(branch)),
+  );
   made.title = text('fork.hash', { hash: branch.view.report.traceHash });
   made.addEventListener('click', () => show(branch));
   return made;
 };
 
 /** Red for loss alone, amber for an outage, as everywhere. */
-const outcomeOf = ({ view: { report: { ledger, verdicts }, board } }: Branch): readonly HTMLElement[] => {
+const outcomeOf = ({
+  view: {
+    report: { ledger, verdicts },
+    board,
+  },
+}: Branch): readonly HTMLElement[] => {
   const violated = verdicts.filter(({ verdict }) => verdict === 'violated').length;
   return [
     element('span', { class: ledger.lost > 0 ? 'bad' : 'good' }, text('fork.lost', { count: number(ledger.lost) })),
-    element('span', { class: board.outageMs >= OUTAGE_MS_MIN ? 'warn' : 'good' }, text('fork.outage', { seconds: number(board.outageMs / 1000, 1) })),
+    element(
+      'span',
+      { class: board.outageMs >= OUTAGE_MS_MIN ? 'warn' : 'good' },
+      text('fork.outage', { seconds: number(board.outageMs / 1000, 1) }),
+    ),
     ...(violated === 0 ? [] : [element('span', { class: 'warn' }, text('fork.violated', { count: violated }))]),
   ];
 };
@@ -61,7 +86,12 @@ const OUTAGE_MS_MIN = 1000;
 export const changeText = (change: ForkChange | null): string => {
   if (change === null) return text('fork.original');
   if (change.kind === 'plan') return change.entries.map(entryText).join(', ');
-  const process = change.process === 'data' ? text('setting.data') : change.process === 'sentinels' ? text('setting.sentinels') : change.process;
+  const process =
+    change.process === 'data'
+      ? text('setting.data')
+      : change.process === 'sentinels'
+        ? text('setting.sentinels')
+        : change.process;
   return text('fork.setting', { process, directive: change.directive, value: change.value });
 };
 
@@ -74,17 +104,34 @@ const entryText = (entry: PlanEntry): string => {
 };
 
 const choice = (branches: readonly Branch[], current: Branch | null, { compare }: ForkTreeEvents): HTMLElement => {
-  const select = (chosen: number, label: string): HTMLSelectElement => element('select', { 'aria-label': label },
-    ...branches.map(({ change }, place) => {
-      const option = new Option(`${letterOf(place)} ${changeText(change)}`, String(place), place === chosen, place === chosen);
-      return option;
-    }));
+  const select = (chosen: number, label: string): HTMLSelectElement =>
+    element(
+      'select',
+      { 'aria-label': label },
+      ...branches.map(({ change }, place) => {
+        const option = new Option(
+          `${letterOf(place)} ${changeText(change)}`,
+          String(place),
+          place === chosen,
+          place === chosen,
+        );
+        return option;
+      }),
+    );
   const right = current === null || current.parent === null ? branches.length - 1 : branches.indexOf(current);
   const left = branches[right]?.parent;
   const [first, second] = [
-    select(left === undefined || left === null ? 0 : branches.indexOf(left), text('fork.compare')), select(right, text('fork.with'))];
-  const form = element('form', { class: 'row' }, first, element('span', {}, text('fork.with')), second,
-    element('button', { type: 'submit' }, text('fork.compare')));
+    select(left === undefined || left === null ? 0 : branches.indexOf(left), text('fork.compare')),
+    select(right, text('fork.with')),
+  ];
+  const form = element(
+    'form',
+    { class: 'row' },
+    first,
+    element('span', {}, text('fork.with')),
+    second,
+    element('button', { type: 'submit' }, text('fork.compare')),
+  );
   form.addEventListener('submit', (event) => {
     event.preventDefault();
     const [one, other] = [branches[Number(first.value)], branches[Number(second.value)]];

@@ -10,37 +10,60 @@ import { microsAsSeconds } from '../../engine/core/units.ts';
 const COMMANDS: Readonly<Record<'data' | 'cluster' | 'sentinel', readonly (readonly string[])[]>> = {
   data: [['ROLE'], ['INFO', 'replication'], ['INFO', 'persistence'], ['DBSIZE'], ['SCAN', '0', 'COUNT', '100']],
   cluster: [['ROLE'], ['CLUSTER', 'INFO'], ['CLUSTER', 'NODES'], ['INFO', 'replication'], ['DBSIZE']],
-  sentinel: [['SENTINEL', SENTINEL_COMMAND.primaries], ['INFO', 'sentinel']],
+  sentinel: [
+    ['SENTINEL', SENTINEL_COMMAND.primaries],
+    ['INFO', 'sentinel'],
+  ],
 };
 
 export const commandsFor = (kind: LaneKind, isCluster: boolean): readonly (readonly string[])[] =>
-  (kind === 'sentinel' ? COMMANDS.sentinel : kind === 'data' ? isCluster ? COMMANDS.cluster : COMMANDS.data : []);
+  kind === 'sentinel' ? COMMANDS.sentinel : kind === 'data' ? (isCluster ? COMMANDS.cluster : COMMANDS.data) : [];
 
 /** `sign`: what its mark is called; null: it has none. */
-export const recordPanel = (record: RecordView, sign: string | null, go: (row: number) => void): readonly HTMLElement[] => {
+export const recordPanel = (
+  record: RecordView,
+  sign: string | null,
+  go: (row: number) => void,
+): readonly HTMLElement[] => {
   const link = (row: number): HTMLElement => {
     const made = element('button', { type: 'button', class: 'link' }, `#${row + 1}`);
     made.addEventListener('click', () => go(row));
     return made;
   };
-  const list = (title: string, rows: readonly number[]): HTMLElement => element('p', {}, `${title}: `,
-    ...rows.slice(0, 12).flatMap((row) => [link(row), ' ']), rows.length > 12 ? text('record.inAll', { count: rows.length }) : rows.length === 0 ? text('record.none') : '');
+  const list = (title: string, rows: readonly number[]): HTMLElement =>
+    element(
+      'p',
+      {},
+      `${title}: `,
+      ...rows.slice(0, 12).flatMap((row) => [link(row), ' ']),
+      rows.length > 12 ? text('record.inAll', { count: rows.length }) : rows.length === 0 ? text('record.none') : '',
+    );
   const [first, ...chain] = record.why;
   return [
     element('h2', {}, text('record.title', { number: record.row + 1, seconds: microsAsSeconds(record.at, 6) })),
     ...(sign === null ? [] : [element('p', { class: 'quiet' }, sign)]),
     element('p', { class: 'why' }, first ?? record.text),
     ...(chain.length === 0 ? [] : [element('ol', { class: 'chain' }, ...chain.map((line) => element('li', {}, line)))]),
-    list(text('record.causes'), record.causes), list(text('record.effects'), record.effects),
-    element('details', {}, element('summary', {}, text('record.decoded')), element('pre', { tabindex: '0' }, record.detail)),
+    list(text('record.causes'), record.causes),
+    list(text('record.effects'), record.effects),
+    element(
+      'details',
+      {},
+      element('summary', {}, text('record.decoded')),
+      element('pre', { tabindex: '0' }, record.detail),
+    ),
   ];
 };
 
 export const nodePanel = (
-  name: string, at: number, commands: readonly (readonly string[])[], answers: readonly string[],
+  name: string,
+  at: number,
+  commands: readonly (readonly string[])[],
+  answers: readonly string[],
 ): readonly HTMLElement[] => [
   element('h2', {}, text('node.title', { node: name, seconds: microsAsSeconds(at, 6) })),
   ...commands.flatMap((argv, index) => [
-    element('h3', {}, argv.join(' ')), element('pre', { tabindex: '0' }, answers[index] ?? ''),
+    element('h3', {}, argv.join(' ')),
+    element('pre', { tabindex: '0' }, answers[index] ?? ''),
   ]),
 ];

@@ -22,8 +22,12 @@ export const listenForKeys = (rows: readonly KeyRow[]): void => {
   document.addEventListener('keydown', (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return;
     const { target } = event;
-    if (target instanceof Element && (target.closest(OWN_KEYS) !== null
-      || (target.closest('button, a, summary') !== null && BUTTON_KEYS.includes(event.key)))) return;
+    if (
+      target instanceof Element &&
+      (target.closest(OWN_KEYS) !== null ||
+        (target.closest('button, a, summary') !== null && BUTTON_KEYS.includes(event.key)))
+    )
+      return;
     const row = byKey.get(event.key);
     if (row === undefined) return;
     event.preventDefault();
@@ -38,8 +42,19 @@ export const keySheet = (rows: readonly KeyRow[]): HTMLDialogElement => {
   close.addEventListener('click', () => made.close());
   const entry = (shown: string, says: TextKey): HTMLElement =>
     element('div', {}, element('dt', {}, element('kbd', {}, shown)), element('dd', {}, text(says)));
-  made.append(element('h2', {}, text('key.title')),
-    element('dl', {}, ...rows.map(({ shown, says }) => entry(shown, says)), entry('Esc', 'key.escape'), entry('Tab', 'key.lanes'),
-      entry('↑ ↓ PgUp PgDn', 'key.inList'), entry(text('key.pointer'), 'key.pointerSays'), entry(text('key.press'), 'key.menu')), close);
+  made.append(
+    element('h2', {}, text('key.title')),
+    element(
+      'dl',
+      {},
+      ...rows.map(({ shown, says }) => entry(shown, says)),
+      entry('Esc', 'key.escape'),
+      entry('Tab', 'key.lanes'),
+      entry('↑ ↓ PgUp PgDn', 'key.inList'),
+      entry(text('key.pointer'), 'key.pointerSays'),
+      entry(text('key.press'), 'key.menu'),
+    ),
+    close,
+  );
   return made;
 };

@@ -1,4 +1,7 @@
-/** The write ledger: the sums, and the lost writes by their causes, each with the moments at which it was doomed and lost. */
+/**
+ * The write ledger: the sums, and the lost writes by their causes, each with the moments at which it was doomed and
+ * lost.
+ */
 import type { Loss } from '../model/operations.ts';
 import type { RunView } from '../model/theatre.ts';
 import { NONE } from '../model/recording.ts';
@@ -9,35 +12,86 @@ import { msAsSeconds } from '../../engine/core/units.ts';
 /** Of one cause. */
 const SHOWN_MAX = 100;
 
-export const ledgerPanel = ({ report: { ledger }, operations: { losses } }: RunView, go: (row: number) => void): readonly HTMLElement[] => {
+export const ledgerPanel = (
+  { report: { ledger }, operations: { losses } }: RunView,
+  go: (row: number) => void,
+): readonly HTMLElement[] => {
   const jump = (row: number, label: string): Node => {
     if (row === NONE) return document.createTextNode('–');
     const made = element('button', { type: 'button', class: 'link' }, label);
     made.addEventListener('click', () => go(row));
     return made;
   };
-  const sums: readonly (readonly [TextKey, number])[] = [['ledger.acknowledged', ledger.acknowledged], ['ledger.survived', ledger.survived],
-    ['ledger.superseded', ledger.superseded], ['ledger.lost', ledger.lost], ['ledger.ofTheseBugs', ledger.bugs],
-    ['ledger.unknown', ledger.unknown]];
-  const head = element('dl', { class: 'sums' }, ...sums.map(([name, count]) =>
-    element('div', count > 0 && (name === 'ledger.lost' || name === 'ledger.ofTheseBugs') ? { class: 'bad' } : {},
-      element('dt', {}, text(name)), element('dd', {}, number(count)))));
+  const sums: readonly (readonly [TextKey, number])[] = [
+    ['ledger.acknowledged', ledger.acknowledged],
+    ['ledger.survived', ledger.survived],
+    ['ledger.superseded', ledger.superseded],
+    ['ledger.lost', ledger.lost],
+    ['ledger.ofTheseBugs', ledger.bugs],
+    ['ledger.unknown', ledger.unknown],
+  ];
+  const head = element(
+    'dl',
+    { class: 'sums' },
+    ...sums.map(([name, count]) =>
+      element(
+        'div',
+        count > 0 && (name === 'ledger.lost' || name === 'ledger.ofTheseBugs') ? { class: 'bad' } : {},
+        element('dt', {}, text(name)),
+        element('dd', {}, number(count)),
+      ),
+    ),
+  );
   if (losses.length === 0) return [element('h2', {}, text('ledger.title')), head];
   const causes = new Map<string, Loss[]>();
   for (const loss of losses) {
     const { permitted, phrase, cause } = loss.write;
     const said = `${permitted ? '' : `${text('ledger.bug')}: `}${phrased(phrase, cause)}`;
-    causes.set(said, [...causes.get(said) ?? [], loss]);
+    causes.set(said, [...(causes.get(said) ?? []), loss]);
   }
-  const groups = [...causes].sort(([, left], [, right]) => right.length - left.length).map(([cause, found], index) => {
-    const rows = found.slice(0, SHOWN_MAX).map(({ write, row, doomedRow, lostRow }) => element('tr', {},
-      element('td', {}, jump(row, text('report.seconds', { seconds: msAsSeconds(write.acknowledgedMs, 3) }))), element('td', {}, `${write.client} ${write.operation}`),
-      element('td', {}, jump(doomedRow, text('ledger.doomed'))), element('td', {}, jump(lostRow, text('ledger.lost')))));
-    return element('details', { class: 'losses', ...(index === 0 ? { open: '' } : {}) }, element('summary', {}, element('b', { class: 'bad' }, number(found.length)), ` ${cause}`),
-      element('div', { class: 'scroll', tabindex: '0' }, element('table', {},
-        element('thead', {}, element('tr', {}, ...[text('ledger.acknowledged'), text('ledger.write'), text('ledger.doomed'), text('ledger.lost')].map((title) => element('th', { scope: 'col' }, title)))),
-        element('tbody', {}, ...rows))),
-      ...(found.length > SHOWN_MAX ? [element('p', { class: 'quiet' }, text('ledger.more', { count: number(found.length - SHOWN_MAX) }))] : []));
-  });
+  const groups = [...causes]
+    .sort(([, left], [, right]) => right.length - left.length)
+    .map(([cause, found], index) => {
+      const rows = found
+        .slice(0, SHOWN_MAX)
+        .map(({ write, row, doomedRow, lostRow }) =>
+          element(
+            'tr',
+            {},
+            element('td', {}, jump(row, text('report.seconds', { seconds: msAsSeconds(write.acknowledgedMs, 3) }))),
+            element('td', {}, `${write.client} ${write.operation}`),
+            element('td', {}, jump(doomedRow, text('ledger.doomed'))),
+            element('td', {}, jump(lostRow, text('ledger.lost'))),
+          ),
+        );
+      return element(
+        'details',
+        { class: 'losses', ...(index === 0 ? { open: '' } : {}) },
+        element('summary', {}, element('b', { class: 'bad' }, number(found.length)), ` ${cause}`),
+        element(
+          'div',
+          { class: 'scroll', tabindex: '0' },
+          element(
+            'table',
+            {},
+            element(
+              'thead',
+              {},
+              element(
+                'tr',
+                {},
+                ...[text('ledger.acknowledged'), text('ledger.write'), text('ledger.doomed'), text('ledger.lost')].map(
+                  (title) => element('th', { scope: 'col' }, title),
+                ),
+              ),
+            ),
+            element('tbody', {}, ...rows),
+          ),
+        ),
+        ...(found.length > SHOWN_MAX
+          ? [element('p', { class: 'quiet' }, text('ledger.more', { count: number(found.length - SHOWN_MAX) }))]
+          : []),
+      );
+    });
   return [element('h2', {}, text('ledger.title')), head, ...groups];
 };

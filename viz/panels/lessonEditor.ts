@@ -27,19 +27,34 @@ export class LessonEditor {
 
   constructor(events: EditorEvents) {
     this.events = events;
-    const field = (says: Parameters<typeof text>[0], input: HTMLElement): HTMLElement => element('label', { class: 'wide' }, text(says), input);
-    const done = (says: 'own.take' | 'own.link' | 'own.save', then: (lesson: OwnLesson) => void): HTMLButtonElement => button(text(says), text(says), () => {
-      const lesson = this.read();
-      if (lesson !== null) then(lesson);
-    });
+    const field = (says: Parameters<typeof text>[0], input: HTMLElement): HTMLElement =>
+      element('label', { class: 'wide' }, text(says), input);
+    const done = (says: 'own.take' | 'own.link' | 'own.save', then: (lesson: OwnLesson) => void): HTMLButtonElement =>
+      button(text(says), text(says), () => {
+        const lesson = this.read();
+        if (lesson !== null) then(lesson);
+      });
     const take = done('own.take', events.take);
     take.classList.add('primary');
     this.options.addEventListener('input', () => this.fillChoices());
-    this.root.append(element('p', { class: 'quiet' }, text('own.about')), field('own.title', this.title), this.list,
+    this.root.append(
+      element('p', { class: 'quiet' }, text('own.about')),
+      field('own.title', this.title),
+      this.list,
       button(text('own.add'), text('own.add'), () => this.add()),
-      element('details', {}, element('summary', {}, text('own.question')), field('own.asked', this.question), field('own.options', this.options),
-        field('own.answer', this.answer), field('own.reveal', this.reveal), field('own.after', this.after)),
-      this.problem, element('p', { class: 'row' }, take, done('own.link', events.link), done('own.save', events.save)));
+      element(
+        'details',
+        {},
+        element('summary', {}, text('own.question')),
+        field('own.asked', this.question),
+        field('own.options', this.options),
+        field('own.answer', this.answer),
+        field('own.reveal', this.reveal),
+        field('own.after', this.after),
+      ),
+      this.problem,
+      element('p', { class: 'row' }, take, done('own.link', events.link), done('own.save', events.save)),
+    );
     this.draw();
   }
 
@@ -64,24 +79,39 @@ export class LessonEditor {
   }
 
   private draw(): void {
-    this.list.replaceChildren(...this.steps.map((step, index) => {
-      const time = text('report.seconds', { seconds: number(step.at / 1e6, 1) });
-      const words = element('textarea', { rows: '2', maxlength: String(TEXT_MAX), 'aria-label': text('own.words', { time }) });
-      words.value = step.text;
-      words.addEventListener('input', () => {
-        this.steps = this.steps.with(index, { ...step, text: words.value });
-      });
-      return element('li', {}, button(time, text('own.show', { time }), () => this.events.seek(step.at)), words,
-        button('✕', text('own.remove', { time }), () => {
-          this.steps = this.steps.filter((_, place) => place !== index);
-          this.draw();
-        }));
-    }));
+    this.list.replaceChildren(
+      ...this.steps.map((step, index) => {
+        const time = text('report.seconds', { seconds: number(step.at / 1e6, 1) });
+        const words = element('textarea', {
+          rows: '2',
+          maxlength: String(TEXT_MAX),
+          'aria-label': text('own.words', { time }),
+        });
+        words.value = step.text;
+        words.addEventListener('input', () => {
+          this.steps = this.steps.with(index, { ...step, text: words.value });
+        });
+        return element(
+          'li',
+          {},
+          button(time, text('own.show', { time }), () => this.events.seek(step.at)),
+          words,
+          button('✕', text('own.remove', { time }), () => {
+            this.steps = this.steps.filter((_, place) => place !== index);
+            this.draw();
+          }),
+        );
+      }),
+    );
     this.fillChoices();
   }
 
   private get answers(): readonly string[] {
-    return this.options.value.split('\n').map((option) => option.trim()).filter((option) => option !== '').slice(0, OPTIONS_MAX);
+    return this.options.value
+      .split('\n')
+      .map((option) => option.trim())
+      .filter((option) => option !== '')
+      .slice(0, OPTIONS_MAX);
   }
 
   private fillChoices(): void {
@@ -91,7 +121,10 @@ export class LessonEditor {
       if (Number(value) < names.length) select.value = value;
     };
     fill(this.answer, this.answers);
-    fill(this.after, this.steps.map(({ at }) => text('report.seconds', { seconds: number(at / 1e6, 1) })));
+    fill(
+      this.after,
+      this.steps.map(({ at }) => text('report.seconds', { seconds: number(at / 1e6, 1) })),
+    );
   }
 
   /** Null: something is missing, and is said. */
@@ -100,9 +133,21 @@ export class LessonEditor {
     const asked = this.question.value.trim();
     const missing = steps.length === 0 ? 'own.noSteps' : asked !== '' && answers.length < 2 ? 'own.noOptions' : null;
     this.problem.textContent = missing === null ? '' : text(missing);
-    return missing !== null ? null : {
-      title: this.title.value.trim() || text('own.untitled'), steps,
-      question: asked === '' ? null : { after: Number(this.after.value), text: asked, options: answers, answer: Number(this.answer.value), reveal: this.reveal.value.trim() },
-    };
+    return missing !== null
+      ? null
+      : {
+          title: this.title.value.trim() || text('own.untitled'),
+          steps,
+          question:
+            asked === ''
+              ? null
+              : {
+                  after: Number(this.after.value),
+                  text: asked,
+                  options: answers,
+                  answer: Number(this.answer.value),
+                  reveal: this.reveal.value.trim(),
+                },
+        };
   }
 }

@@ -1,12 +1,19 @@
 /**
- * The menu of what can happen at a place and a time: by the right button or a key. A choice that needs to know more asks for it in a
- * small form; what comes of it are plan entries, which the page makes a fork of.
+ * The menu of what can happen at a place and a time: by the right button or a key. A choice that needs to know more
+ * asks for it in a small form; what comes of it are plan entries, which the page makes a fork of.
  *
  * Keys: up, down, Home, End move; Enter chooses; Escape goes back to where the focus was.
  */
 import type { PlanEntry } from '../../sim/scenario.ts';
 import { button, element } from '../ui/dom.ts';
-import { type Action, type ActionField, type ActionValues, type Place, actionsAt, entriesFor } from '../model/actions.ts';
+import {
+  type Action,
+  type ActionField,
+  type ActionValues,
+  type Place,
+  actionsAt,
+  entriesFor,
+} from '../model/actions.ts';
 import { actionText, fieldText } from '../texts/actionTexts.ts';
 import { errorText, speaker } from '../texts/spoken.ts';
 import { language, text } from '../texts/text.ts';
@@ -66,31 +73,57 @@ export class Menu {
       made.addEventListener('click', pressed);
       return made;
     };
-    const close = (then: () => void): (() => void) => () => {
-      this.close();
-      then();
-    };
-    const menu = element('div', { role: 'menu', 'aria-label': titleOf(place) },
+    const close =
+      (then: () => void): (() => void) =>
+      () => {
+        this.close();
+        then();
+      };
+    const menu = element(
+      'div',
+      { role: 'menu', 'aria-label': titleOf(place) },
       ...(record === null ? [] : [item(text('menu.record'), close(record))]),
-      ...(place.what === 'server' ? [item(text('menu.inspect'), close(() => this.events.inspect(place.node, place.at)))] : []),
-      ...actionsAt(place).map((action) => item(actionText(action), () => {
-        if (action.fields.length > 0) this.form(place, action);
-        else this.choose(place, action.name, {});
-      })));
-    this.box.replaceChildren(element('p', { class: 'title' }, titleOf(place)), element('p', { class: 'quiet' }, text('menu.hint')), menu);
+      ...(place.what === 'server'
+        ? [
+            item(
+              text('menu.inspect'),
+              close(() => this.events.inspect(place.node, place.at)),
+            ),
+          ]
+        : []),
+      ...actionsAt(place).map((action) =>
+        item(actionText(action), () => {
+          if (action.fields.length > 0) this.form(place, action);
+          else this.choose(place, action.name, {});
+        }),
+      ),
+    );
+    this.box.replaceChildren(
+      element('p', { class: 'title' }, titleOf(place)),
+      element('p', { class: 'quiet' }, text('menu.hint')),
+      menu,
+    );
   }
 
   private form(place: Place, action: Action): void {
     const others = this.events.nodes().filter((node) => node !== place.node);
     const inputs = action.fields.map((field) => ({ field, input: inputOf(field, others) }));
     const error = element('p', { class: 'bad', role: 'alert' });
-    const form = element('form', { 'aria-label': actionText(action) },
-      ...inputs.map(({ field, input }) => element('label', {}, fieldText(field), input)), error,
-      element('div', { class: 'row' }, element('button', { type: 'submit' }, text('menu.fork')),
+    const form = element(
+      'form',
+      { 'aria-label': actionText(action) },
+      ...inputs.map(({ field, input }) => element('label', {}, fieldText(field), input)),
+      error,
+      element(
+        'div',
+        { class: 'row' },
+        element('button', { type: 'submit' }, text('menu.fork')),
         button(text('menu.back'), text('menu.back'), () => {
           this.list(place);
           this.focus(0);
-        })));
+        }),
+      ),
+    );
     form.addEventListener('submit', (event) => {
       event.preventDefault();
       const values: ActionValues = Object.fromEntries(inputs.map(({ field, input }) => [field.name, valueOf(input)]));
@@ -127,8 +160,12 @@ export class Menu {
   private key(event: KeyboardEvent): void {
     const at = this.items.findIndex((item) => item === document.activeElement);
     const moves: Readonly<Record<string, () => void>> = {
-      Escape: () => this.close(), ArrowDown: () => this.focus(at + 1), ArrowUp: () => this.focus(at - 1),
-      Home: () => this.focus(0), End: () => this.focus(-1), Tab: () => this.close(),
+      Escape: () => this.close(),
+      ArrowDown: () => this.focus(at + 1),
+      ArrowUp: () => this.focus(at - 1),
+      Home: () => this.focus(0),
+      End: () => this.focus(-1),
+      Tab: () => this.close(),
     };
     // In a form the arrows and the tabulator belong to its fields.
     if (at < 0 && event.key !== 'Escape') {
@@ -152,17 +189,25 @@ const titleOf = (place: Place): string => {
 type Input = HTMLInputElement | HTMLSelectElement;
 
 const inputOf = ({ kind, initial, min, max, isOptional }: ActionField, others: readonly string[]): Input => {
-  if (kind === 'node') return element('select', {}, new Option(text('menu.everybody'), ''), ...others.map((name) => new Option(name)));
+  if (kind === 'node')
+    return element('select', {}, new Option(text('menu.everybody'), ''), ...others.map((name) => new Option(name)));
   if (kind === 'nodes') {
-    const made = element('select', { multiple: '', size: String(Math.min(10, others.length)) }, ...others.map((name) => new Option(name)));
+    const made = element(
+      'select',
+      { multiple: '', size: String(Math.min(10, others.length)) },
+      ...others.map((name) => new Option(name)),
+    );
     made.required = true;
     return made;
   }
-  const made = element('input', kind === 'text' ? { maxlength: String(max) } : { type: 'number', min: String(min), max: String(max), step: '1' });
+  const made = element(
+    'input',
+    kind === 'text' ? { maxlength: String(max) } : { type: 'number', min: String(min), max: String(max), step: '1' },
+  );
   made.required = !isOptional;
   made.value = initial;
   return made;
 };
 
 const valueOf = (input: Input): string =>
-  (input instanceof HTMLSelectElement ? [...input.selectedOptions].map(({ value }) => value).join('\n') : input.value);
+  input instanceof HTMLSelectElement ? [...input.selectedOptions].map(({ value }) => value).join('\n') : input.value;

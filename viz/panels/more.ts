@@ -10,15 +10,24 @@ export interface Choice {
 }
 
 export const moreMenu = (choices: readonly Choice[]): HTMLElement => {
-  const list = element('div', { class: 'list' }, ...choices.map(({ name, said, chosen }) => {
-    const made = element('button', { type: 'button', 'data-choice': name }, said);
-    made.addEventListener('click', () => {
-      root.open = false;
-      chosen();
-    });
-    return made;
-  }));
-  const root = element('details', { class: 'more' }, element('summary', { 'aria-label': text('tool.more'), title: text('tool.more') }, '⋯'), list);
+  const list = element(
+    'div',
+    { class: 'list' },
+    ...choices.map(({ name, said, chosen }) => {
+      const made = element('button', { type: 'button', 'data-choice': name }, said);
+      made.addEventListener('click', () => {
+        root.open = false;
+        chosen();
+      });
+      return made;
+    }),
+  );
+  const root = element(
+    'details',
+    { class: 'more' },
+    element('summary', { 'aria-label': text('tool.more'), title: text('tool.more') }, '⋯'),
+    list,
+  );
   document.addEventListener('pointerdown', ({ target }) => {
     if (target instanceof Node && !root.contains(target)) root.open = false;
   });

@@ -20,13 +20,26 @@ export class SearchPanel {
 
   constructor(events: SearchEvents) {
     this.events = events;
-    this.field = element('input', { type: 'search', maxlength: '300', spellcheck: 'false', list: 'searches', class: 'wide' });
+    this.field = element('input', {
+      type: 'search',
+      maxlength: '300',
+      spellcheck: 'false',
+      list: 'searches',
+      class: 'wide',
+    });
     const examples = element('datalist', { id: 'searches' }, ...EXAMPLES.map((example) => new Option(example)));
     this.count = element('span', { role: 'status' });
     this.list = element('ol', { class: 'results', 'aria-label': text('search.results') });
-    const form = element('form', { role: 'search' }, element('label', { class: 'wide' }, text('search.label'), this.field), examples,
+    const form = element(
+      'form',
+      { role: 'search' },
+      element('label', { class: 'wide' }, text('search.label'), this.field),
+      examples,
       element('button', { type: 'submit' }, text('search.go')),
-      button('‹', text('search.previous'), () => this.step(-1)), button('›', text('search.next'), () => this.step(1)), this.count);
+      button('‹', text('search.previous'), () => this.step(-1)),
+      button('›', text('search.next'), () => this.step(1)),
+      this.count,
+    );
     form.addEventListener('submit', (event) => {
       event.preventDefault();
       void this.search();
@@ -56,11 +69,17 @@ export class SearchPanel {
       return;
     }
     const { first, rows, isCut, undecided } = this.found;
-    this.list.replaceChildren(...first.map(({ row, at, text: said }, place) => {
-      const made = element('button', { type: 'button', class: 'link' }, `${text('report.seconds', { seconds: microsAsSeconds(at, 6) })}  ${said}`);
-      made.addEventListener('click', () => this.choose(place));
-      return element('li', { value: String(place + 1), 'data-row': String(row) }, made);
-    }));
+    this.list.replaceChildren(
+      ...first.map(({ row, at, text: said }, place) => {
+        const made = element(
+          'button',
+          { type: 'button', class: 'link' },
+          `${text('report.seconds', { seconds: microsAsSeconds(at, 6) })}  ${said}`,
+        );
+        made.addEventListener('click', () => this.choose(place));
+        return element('li', { value: String(place + 1), 'data-row': String(row) }, made);
+      }),
+    );
     const notes = [
       ...(rows.length > first.length ? [text('search.more', { count: number(first.length) })] : []),
       ...(undecided > 0 ? [text('search.undecided', { count: number(undecided) })] : []),
@@ -72,7 +91,8 @@ export class SearchPanel {
 
   private step(by: number): void {
     if (this.found === null) void this.search();
-    else if (this.found.rows.length > 0) this.choose((this.place + by + this.found.rows.length) % this.found.rows.length);
+    else if (this.found.rows.length > 0)
+      this.choose((this.place + by + this.found.rows.length) % this.found.rows.length);
   }
 
   private choose(place: number): void {
@@ -94,6 +114,10 @@ export class SearchPanel {
 }
 
 const EXAMPLES: readonly string[] = [
-  'vote', 'kind:complete failed', 'word:sentinel +sdown', 'word:sentinel +sdown not followed by word:odown within 5000 ms on the same node',
-  'kind:drop', 'word:role primary',
+  'vote',
+  'kind:complete failed',
+  'word:sentinel +sdown',
+  'word:sentinel +sdown not followed by word:odown within 5000 ms on the same node',
+  'kind:drop',
+  'word:role primary',
 ];

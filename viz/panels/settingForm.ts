@@ -6,12 +6,26 @@ import { text } from '../texts/text.ts';
 
 /** `servers`: names of single processes. `run` gets the change; what it rejects with is said in the form. */
 export const settingForm = (
-  presets: readonly Preset[], servers: readonly string[], run: (change: ForkChange) => Promise<void>,
+  presets: readonly Preset[],
+  servers: readonly string[],
+  run: (change: ForkChange) => Promise<void>,
 ): readonly HTMLElement[] => {
-  const preset = element('select', {}, ...presets.map(({ label, process, value }, place) =>
-    new Option(`${label} = ${value} (${text(`setting.${process}`)})`, String(place))), new Option(text('setting.other'), ''));
-  const process = element('select', {}, new Option(text('setting.data'), 'data'), new Option(text('setting.sentinels'), 'sentinels'),
-    ...servers.map((name) => new Option(name)));
+  const preset = element(
+    'select',
+    {},
+    ...presets.map(
+      ({ label, process, value }, place) =>
+        new Option(`${label} = ${value} (${text(`setting.${process}`)})`, String(place)),
+    ),
+    new Option(text('setting.other'), ''),
+  );
+  const process = element(
+    'select',
+    {},
+    new Option(text('setting.data'), 'data'),
+    new Option(text('setting.sentinels'), 'sentinels'),
+    ...servers.map((name) => new Option(name)),
+  );
   const directive = element('input', { maxlength: '200', required: '', spellcheck: 'false' });
   const value = element('input', { maxlength: '200', spellcheck: 'false' });
   const error = element('p', { class: 'bad', role: 'alert' });
@@ -26,9 +40,15 @@ export const settingForm = (
   preset.addEventListener('change', fill);
   fill();
   const submit = element('button', { type: 'submit' }, text('setting.run'));
-  const form = element('form', {},
-    element('label', {}, text('setting.preset'), preset), element('label', {}, text('setting.process'), process),
-    element('label', {}, text('setting.directive'), directive), element('label', {}, text('setting.value'), value), submit);
+  const form = element(
+    'form',
+    {},
+    element('label', {}, text('setting.preset'), preset),
+    element('label', {}, text('setting.process'), process),
+    element('label', {}, text('setting.directive'), directive),
+    element('label', {}, text('setting.value'), value),
+    submit,
+  );
   form.addEventListener('submit', (event) => {
     event.preventDefault();
     const one = chosen();
@@ -38,10 +58,16 @@ export const settingForm = (
     }
     submit.disabled = true;
     error.textContent = '';
-    void run({ kind: 'setting', process: process.value, directive: directive.value.trim(), value: `${one?.lead ?? ''}${value.value.trim()}` })
+    void run({
+      kind: 'setting',
+      process: process.value,
+      directive: directive.value.trim(),
+      value: `${one?.lead ?? ''}${value.value.trim()}`,
+    })
       .catch((reason: unknown) => {
         error.textContent = reason instanceof Error ? reason.message : String(reason);
-      }).finally(() => {
+      })
+      .finally(() => {
         submit.disabled = false;
       });
   });

@@ -1,4 +1,7 @@
-/** In a cluster it is asked of one slot whom each node holds to be its owner: this field says of which. Elsewhere it is not there. */
+/**
+ * In a cluster it is asked of one slot whom each node holds to be its owner: this field says of which. Elsewhere it is
+ * not there.
+ */
 import { element } from '../ui/dom.ts';
 import { text } from '../texts/text.ts';
 
@@ -6,7 +9,14 @@ const SLOT_MAX = 16_383;
 
 export class SlotField {
   readonly root: HTMLElement;
-  private readonly input: HTMLInputElement = element('input', { type: 'number', min: '0', max: String(SLOT_MAX), step: '1', value: '0', id: 'slot' });
+  private readonly input: HTMLInputElement = element('input', {
+    type: 'number',
+    min: '0',
+    max: String(SLOT_MAX),
+    step: '1',
+    value: '0',
+    id: 'slot',
+  });
 
   /** `changed` hears of another slot. */
   constructor(changed: () => void) {

@@ -1,6 +1,7 @@
 /**
- * The story as a list: a click goes to a moment; below it what would have helped. Where there is no room for every reason they are cut to one
- * line, or only the moment that is shown keeps its own, so that the whole story stays in sight.
+ * The story as a list: a click goes to a moment; below it what would have helped. Where there is no room for every
+ * reason they are cut to one line, or only the moment that is shown keeps its own, so that the whole story stays in
+ * sight.
  */
 import { element } from '../ui/dom.ts';
 import { NONE } from '../model/recording.ts';
@@ -72,12 +73,21 @@ export class StoryPanel {
     const made = element('li', { class: moment.tone });
     // Two at nearly the same time: it is written once.
     const isSame = before !== undefined && timeText(before) === timeText(moment);
-    const go = element('button', { type: 'button', class: 'go' }, element('span', { class: isSame ? 'when same' : 'when' }, timeText(moment)),
-      element('span', { class: 'dot', 'aria-hidden': 'true' }), element('span', { class: 'said' }, element('b', {}, title), ' ', element('span', { class: 'reason' }, why)));
+    const go = element(
+      'button',
+      { type: 'button', class: 'go' },
+      element('span', { class: isSame ? 'when same' : 'when' }, timeText(moment)),
+      element('span', { class: 'dot', 'aria-hidden': 'true' }),
+      element('span', { class: 'said' }, element('b', {}, title), ' ', element('span', { class: 'reason' }, why)),
+    );
     go.addEventListener('click', () => this.events.go(moment));
     made.append(go);
     if (moment.row !== NONE) {
-      const explain = element('button', { type: 'button', class: 'explain', 'aria-label': text('story.explain', { title }) }, text('story.explainShort'));
+      const explain = element(
+        'button',
+        { type: 'button', class: 'explain', 'aria-label': text('story.explain', { title }) },
+        text('story.explainShort'),
+      );
       explain.addEventListener('click', () => this.events.explain(moment.row));
       made.append(explain);
     }

@@ -4,8 +4,20 @@ import type { Phrase } from '../../sim/text/phrase.ts';
 import { element } from '../ui/dom.ts';
 import { phrased } from '../texts/text.ts';
 
-const CLASS: Readonly<Record<SummaryLine<string>['tone'], string>> = { good: 'good', neutral: '', warning: 'warn', bad: 'bad' };
+const CLASS: Readonly<Record<SummaryLine<string>['tone'], string>> = {
+  good: 'good',
+  neutral: '',
+  warning: 'warn',
+  bad: 'bad',
+};
 
 /** `speak` renders the messages. */
-export const summaryView = (lines: readonly SummaryLine<string>[], speak: (message: Phrase) => string = phrased): HTMLElement =>
-  element('div', { class: 'summary' }, ...lines.map(({ tone, phrase }) => element('p', { class: CLASS[tone] }, speak(phrase))));
+export const summaryView = (
+  lines: readonly SummaryLine<string>[],
+  speak: (message: Phrase) => string = phrased,
+): HTMLElement =>
+  element(
+    'div',
+    { class: 'summary' },
+    ...lines.map(({ tone, phrase }) => element('p', { class: CLASS[tone] }, speak(phrase))),
+  );

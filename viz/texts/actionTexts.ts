@@ -1,6 +1,6 @@
 /**
- * What can be done to a run, as the menu calls it. English comes from the table of kinds; here is its Korean. What has none yet is shown in
- * English: a new kind of fault can be chosen before somebody has translated it.
+ * What can be done to a run, as the menu calls it. English comes from the table of kinds; here is its Korean. What has
+ * none yet is shown in English: a new kind of fault can be chosen before somebody has translated it.
  */
 import { describeTarget } from '../../scenarios/authoring/describeEntry.ts';
 import { targetsKorean } from '../../scenarios/locale/ko/targets.ts';
@@ -53,12 +53,19 @@ const KOREAN_FIELDS: Readonly<Record<string, string>> = {
 
 /** With an ellipsis where it asks for more. */
 export const actionText = ({ name, label, fields }: Action): string =>
-  `${language === 'ko' ? KOREAN_ACTIONS[name] ?? label : label}${fields.length === 0 ? '' : '…'}`;
+  `${language === 'ko' ? (KOREAN_ACTIONS[name] ?? label) : label}${fields.length === 0 ? '' : '…'}`;
 
-export const fieldText = ({ name, label }: ActionField): string => (language === 'ko' ? KOREAN_FIELDS[name] ?? label : label);
+export const fieldText = ({ name, label }: ActionField): string =>
+  language === 'ko' ? (KOREAN_FIELDS[name] ?? label) : label;
 
 /** What an entry of a plan is aimed at, with its parameters. */
-export const targetText = (entry: PlanEntry): string => describeTarget(entry, (seconds) => text('report.lasting', { seconds }), (target) => {
-  const role = language === 'ko' ? targetPhrase(target) : null;
-  return role === null ? target : inWords(role, targetsKorean);
-}, (count) => text('report.groups', { count }));
+export const targetText = (entry: PlanEntry): string =>
+  describeTarget(
+    entry,
+    (seconds) => text('report.lasting', { seconds }),
+    (target) => {
+      const role = language === 'ko' ? targetPhrase(target) : null;
+      return role === null ? target : inWords(role, targetsKorean);
+    },
+    (count) => text('report.groups', { count }),
+  );

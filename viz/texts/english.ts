@@ -14,7 +14,8 @@ export const english = {
   'page.runningAt': 'Running… {seconds} s',
   'page.badSeed': 'The seed must be a decimal whole number below 2^53.',
   'page.noViolation': 'No check was violated in this run.',
-  'page.welcome': 'Choose a lesson, or a scenario and a seed: the run appears here as a timeline. Click what you want to know more of; right-click (or press m) what you want to break. ? lists the keys.',
+  'page.welcome':
+    'Choose a lesson, or a scenario and a seed: the run appears here as a timeline. Click what you want to know more of; right-click (or press m) what you want to break. ? lists the keys.',
   'page.clickSomething': 'Click a mark, a message or a lane: what it is, why it happened, what followed.',
   'page.asking': 'Asking {node}…',
 
@@ -43,7 +44,8 @@ export const english = {
   'record.none': 'none',
   'record.inAll': '… {count} in all',
   'record.decoded': 'Decoded',
-  'node.client': '{node} is a client: it has no commands of its own. Its operations are the marks on its lane; click one.',
+  'node.client':
+    '{node} is a client: it has no commands of its own. Its operations are the marks on its lane; click one.',
   'node.title': '{node} at {seconds} s',
 
   'ledger.title': 'The write ledger',
@@ -229,13 +231,15 @@ export const english = {
   'figure.nobody': 'nobody',
 
   'check.title': 'What {topology} survives, and what it loses',
-  'check.explains': 'Each fault lasts {seconds} s and is run with {runs} {runs|seed|seeds}, while clients write. A cell shows the worst data loss and downtime of its runs. Click it to see the worst run.',
+  'check.explains':
+    'Each fault lasts {seconds} s and is run with {runs} {runs|seed|seeds}, while clients write. A cell shows the worst data loss and downtime of its runs. Click it to see the worst run.',
   'check.component': 'component',
   'check.singles': 'One failure at a time',
   'check.links': '{count} links whose cut goes unnoticed',
   'check.pairs': 'Two failures at once ({runs} runs each)',
   'check.pairsLabel': 'Two failures at once',
-  'check.cell': '{failure}: {verdict}; recovered in {recovered} of {runs} runs; data loss: {loss}; downtime: {downtime}; in sync: {inSync}; seed {seed}',
+  'check.cell':
+    '{failure}: {verdict}; recovered in {recovered} of {runs} runs; data loss: {loss}; downtime: {downtime}; in sync: {inSync}; seed {seed}',
   'check.findings': 'What is wrong with it, each shown by a run',
   'check.where': 'Where: {where}',
   'check.shown': 'Shown by {failure}, seed {seed}: {evidence}',

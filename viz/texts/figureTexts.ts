@@ -1,4 +1,7 @@
-/** Figures of runs as the page calls them. English comes from their table; here is its Korean. What has none yet is shown in English. */
+/**
+ * Figures of runs as the page calls them. English comes from their table; here is its Korean. What has none yet is
+ * shown in English.
+ */
 import { language } from './text.ts';
 
 const KOREAN: Readonly<Record<string, string>> = {
@@ -17,4 +20,5 @@ const KOREAN: Readonly<Record<string, string>> = {
   refused: '거절된 계획 항목',
 };
 
-export const figureText = ({ name, what }: { readonly name: string; readonly what: string }): string => (language === 'ko' ? KOREAN[name] ?? what : what.replace(/ ms$/, ''));
+export const figureText = ({ name, what }: { readonly name: string; readonly what: string }): string =>
+  language === 'ko' ? (KOREAN[name] ?? what) : what.replace(/ ms$/, '');

@@ -16,7 +16,8 @@ export const korean: Readonly<Record<keyof typeof english, string>> = {
   'page.runningAt': '실행 중… {seconds}초',
   'page.badSeed': '시드는 2^53보다 작은 10진 정수여야 합니다.',
   'page.noViolation': '이번 실행에서 위반된 검사는 없습니다.',
-  'page.welcome': '학습을 고르거나 시나리오와 시드를 고르세요. 실행이 여기에 타임라인으로 나타납니다. 알고 싶은 것은 클릭하고, 망가뜨리고 싶은 것은 오른쪽 버튼(또는 m)으로 고르세요. ?를 누르면 단축키가 나옵니다.',
+  'page.welcome':
+    '학습을 고르거나 시나리오와 시드를 고르세요. 실행이 여기에 타임라인으로 나타납니다. 알고 싶은 것은 클릭하고, 망가뜨리고 싶은 것은 오른쪽 버튼(또는 m)으로 고르세요. ?를 누르면 단축키가 나옵니다.',
   'page.clickSomething': '표식, 메시지, 레인을 클릭하면 무엇인지, 왜 일어났는지, 무엇이 뒤따랐는지 보여 줍니다.',
   'page.asking': '{node}에 묻는 중…',
 
@@ -231,13 +232,15 @@ export const korean: Readonly<Record<keyof typeof english, string>> = {
   'figure.nobody': '없음',
 
   'check.title': '{topology}: 무엇을 견디고 무엇을 잃는가',
-  'check.explains': '각 장애는 {seconds}초 동안 지속되며 클라이언트가 쓰는 동안 시드 {runs}개로 실행합니다. 칸에는 가장 나쁜 데이터 유실과 중단 시간이 나옵니다. 누르면 가장 나쁜 실행을 볼 수 있습니다.',
+  'check.explains':
+    '각 장애는 {seconds}초 동안 지속되며 클라이언트가 쓰는 동안 시드 {runs}개로 실행합니다. 칸에는 가장 나쁜 데이터 유실과 중단 시간이 나옵니다. 누르면 가장 나쁜 실행을 볼 수 있습니다.',
   'check.component': '구성 요소',
   'check.singles': '한 번에 하나의 장애',
   'check.links': '끊겨도 영향이 없는 링크 {count}개',
   'check.pairs': '동시에 두 장애 (각 {runs}회 실행)',
   'check.pairsLabel': '동시에 두 장애',
-  'check.cell': '{failure}: {verdict}. {runs}회 중 {recovered}회 복구. 데이터 유실: {loss}. 중단 시간: {downtime}. 동기화: {inSync}. 시드 {seed}',
+  'check.cell':
+    '{failure}: {verdict}. {runs}회 중 {recovered}회 복구. 데이터 유실: {loss}. 중단 시간: {downtime}. 동기화: {inSync}. 시드 {seed}',
   'check.findings': '문제점(각각 실행으로 입증됨)',
   'check.where': '위치: {where}',
   'check.shown': '{failure}, 시드 {seed}에서 확인: {evidence}',

@@ -1,6 +1,6 @@
 /**
- * The messages that describe records of a trace, a table for each language. The worker renders and searches them, so they are apart from the
- * tables of the web UI.
+ * The messages that describe records of a trace, a table for each language. The worker renders and searches them, so
+ * they are apart from the tables of the web UI.
  */
 import { type PhraseTable, prefixed } from '../../engine/core/message.ts';
 import { causesKorean } from '../../scenarios/locale/ko/causes.ts';

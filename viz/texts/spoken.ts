@@ -1,6 +1,6 @@
 /**
- * What engine, importers and checks say is written in English where it is said. Its Korean comes with the command line's tables, which are
- * loaded when the first such sentence is needed.
+ * What engine, importers and checks say is written in English where it is said. Its Korean comes with the command
+ * line's tables, which are loaded when the first such sentence is needed.
  */
 import type { Sentence } from '../../engine/core/said.ts';
 import { type PhraseTable, type Wording, inWords } from '../../sim/text/phrase.ts';
@@ -15,9 +15,9 @@ export const speaker = async (language: Language): Promise<Speak> => {
   if (language !== 'ko') return inEnglish;
   const table: PhraseTable = (await import('../../scenarios/locale/ko/index.ts')).korean;
   // Words of a closed set, such as the name of a fault, are their own code.
-  return (said) => (typeof said === 'string' ? table[said] ?? said : inWords(said, table));
+  return (said) => (typeof said === 'string' ? (table[said] ?? said) : inWords(said, table));
 };
 
 /** An error that keeps its values apart, or any other as it is. */
 export const errorText = (error: unknown, speak: Speak): string =>
-  speak(error instanceof Error ? 'said' in error ? error.said as Sentence : error.message : String(error));
+  speak(error instanceof Error ? ('said' in error ? (error.said as Sentence) : error.message) : String(error));

@@ -3,13 +3,16 @@ export const storyEnglish = {
   'story.title': 'Story',
   'story.and': '{names} and {count} more',
   'story.begins': '{primaries} is the primary.',
-  'story.begins.why': 'It takes the writes of {clients} {clients|client|clients} and copies them to {replicas} {replicas|replica|replicas}.',
+  'story.begins.why':
+    'It takes the writes of {clients} {clients|client|clients} and copies them to {replicas} {replicas|replica|replicas}.',
   'story.begins.cluster': '{primaries} share the slots.',
-  'story.begins.cluster.why': '{clients} {clients|client writes|clients write}; {replicas} {replicas|replica stands|replicas stand} by.',
+  'story.begins.cluster.why':
+    '{clients} {clients|client writes|clients write}; {replicas} {replicas|replica stands|replicas stand} by.',
   'story.begins.alone': '{primaries} serves all alone.',
   'story.begins.alone.why': '{clients} {clients|client writes|clients write} to it, and nobody else has a copy.',
   'story.begins.none': 'Nobody is the primary yet.',
-  'story.begins.none.why': '{replicas} {replicas|node begins|nodes begin}, {clients} {clients|client waits|clients wait}.',
+  'story.begins.none.why':
+    '{replicas} {replicas|node begins|nodes begin}, {clients} {clients|client waits|clients wait}.',
 
   'story.partition': 'The network splits.',
   'story.partition.why': '{left} on one side, {right} on the other.',
@@ -85,11 +88,13 @@ export const storyEnglish = {
   'story.promoted': '{node} is the primary now.',
   'story.promoted.why': 'It takes the place of {old}. No acknowledged write is lost by that.',
   'story.promoted.lacking': '{node} is the primary now.',
-  'story.promoted.lacking.why': 'It takes the place of {old} with what it has: {lost} acknowledged {lost|write is|writes are} missing.',
+  'story.promoted.lacking.why':
+    'It takes the place of {old} with what it has: {lost} acknowledged {lost|write is|writes are} missing.',
   'story.promoted.byHand': 'An operator promotes {node}.',
   'story.promoted.byHand.why': 'It takes the place of {old}. No acknowledged write is lost by that.',
   'story.promoted.byHand.lacking': 'An operator promotes {node}.',
-  'story.promoted.byHand.lacking.why': 'It takes the place of {old} with what it has: {lost} acknowledged {lost|write is|writes are} missing.',
+  'story.promoted.byHand.lacking.why':
+    'It takes the place of {old} with what it has: {lost} acknowledged {lost|write is|writes are} missing.',
   'story.promoted.paused': '{node} is the primary now.',
   'story.promoted.paused.why': '{old} stands still, and will wake up believing to be the primary.',
   'story.twoPrimaries': 'There are two primaries now.',

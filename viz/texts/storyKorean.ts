@@ -125,7 +125,8 @@ export const storyKorean: Readonly<Record<keyof typeof storyEnglish, string>> = 
   'story.ends': '유실된 쓰기가 없습니다.',
   'story.ends.why': 'OK로 응답한 쓰기 {acknowledged}건이 모두 남아 있고, 서비스도 중단되지 않았습니다.',
   'story.ends.outage': '유실된 쓰기가 없습니다.',
-  'story.ends.outage.why': 'OK로 응답한 쓰기 {acknowledged}건이 모두 남아 있습니다. {seconds}초 동안은 아무도 쓰지 못했습니다.',
+  'story.ends.outage.why':
+    'OK로 응답한 쓰기 {acknowledged}건이 모두 남아 있습니다. {seconds}초 동안은 아무도 쓰지 못했습니다.',
   'story.ends.lost': '결국 쓰기 {lost}건이 사라졌습니다.',
   'story.ends.lost.why': 'OK로 응답한 쓰기는 {acknowledged}건이었습니다. 사라진 것은 어느 노드에도 없습니다.',
   'story.ends.down': '서비스가 멈춘 채로 끝납니다.',

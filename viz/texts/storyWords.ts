@@ -12,12 +12,18 @@ export interface StoryWords {
 const NAMES_SHOWN = 5;
 
 export const storyWords = ({ code, values }: Pick<StoryMoment, 'code' | 'values'>): StoryWords => {
-  const said = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, { code: '{words}', values: { words: wordsOf(value), count: countOf(value) } }]));
+  const said = Object.fromEntries(
+    Object.entries(values).map(([name, value]) => [
+      name,
+      { code: '{words}', values: { words: wordsOf(value), count: countOf(value) } },
+    ]),
+  );
   return { title: capitalised(textOf(`story.${code}`, said)), why: capitalised(textOf(`story.${code}.why`, said)) };
 };
 
 /** English verbs go with the number of names, or with the number itself. */
-const countOf = (value: StoryValue | undefined): number => (Array.isArray(value) ? value.length : typeof value === 'number' ? value : 1);
+const countOf = (value: StoryValue | undefined): number =>
+  Array.isArray(value) ? value.length : typeof value === 'number' ? value : 1;
 
 const wordsOf = (value: StoryValue): string => {
   if (typeof value === 'number') return number(value, Number.isInteger(value) ? 0 : 1);
@@ -30,9 +36,14 @@ const isNames = (value: Phrase | readonly string[]): value is readonly string[] 
 /** `n1, n2 and n3`. */
 const listed = (names: readonly string[]): string => {
   const sorted = [...names].sort((left, right) => left.localeCompare(right, language, { numeric: true }));
-  if (sorted.length > NAMES_SHOWN) return text('story.and', { names: sorted.slice(0, NAMES_SHOWN - 2).join(', '), count: sorted.length - NAMES_SHOWN + 2 });
+  if (sorted.length > NAMES_SHOWN)
+    return text('story.and', {
+      names: sorted.slice(0, NAMES_SHOWN - 2).join(', '),
+      count: sorted.length - NAMES_SHOWN + 2,
+    });
   return language === 'en' ? new Intl.ListFormat('en-GB', { type: 'conjunction' }).format(sorted) : sorted.join(', ');
 };
 
 /** Outcomes begin small, and names of nodes must stay as they are. */
-const capitalised = (said: string): string => (/^[a-z]+(?:[ ,]|: )/.test(said) ? said.charAt(0).toUpperCase() + said.slice(1) : said);
+const capitalised = (said: string): string =>
+  /^[a-z]+(?:[ ,]|: )/.test(said) ? said.charAt(0).toUpperCase() + said.slice(1) : said;

@@ -1,9 +1,9 @@
 /**
- * What people read on the page, in their language: `text('key', values)`. One table a language, all with the same keys; what Redis
- * itself says (event names, commands, replies) is in no table and stays as it is.
+ * What people read on the page, in their language: `text('key', values)`. One table a language, all with the same keys;
+ * what Redis itself says (event names, commands, replies) is in no table and stays as it is.
  *
- * Always holds: the language is settled before the first text is asked for and stays for the life of the page; another one is a
- * new load of the same address.
+ * Always holds: the language is settled before the first text is asked for and stays for the life of the page; another
+ * one is a new load of the same address.
  */
 import { causesKorean } from '../../scenarios/locale/ko/causes.ts';
 import { phrasesKorean } from '../../scenarios/locale/ko/phrases.ts';
@@ -22,14 +22,22 @@ import { storyKorean } from './storyKorean.ts';
 import { useEnglish } from './useEnglish.ts';
 import { useKorean } from './useKorean.ts';
 
-export type TextKey = keyof typeof english | keyof typeof lessonsEnglish | keyof typeof useEnglish | keyof typeof storyEnglish
+export type TextKey =
+  | keyof typeof english
+  | keyof typeof lessonsEnglish
+  | keyof typeof useEnglish
+  | keyof typeof storyEnglish
   | keyof typeof boardEnglish;
 
 /** Each in its own language, for the switch. */
-export const LANGUAGES: readonly (readonly [Language, string])[] = [['en', 'English'], ['ko', '한국어']];
+export const LANGUAGES: readonly (readonly [Language, string])[] = [
+  ['en', 'English'],
+  ['ko', '한국어'],
+];
 
 export const TABLES: Readonly<Record<Language, Readonly<Record<TextKey, string>>>> = {
-  en: { ...english, ...lessonsEnglish, ...useEnglish, ...storyEnglish, ...boardEnglish }, ko: { ...korean, ...lessonsKorean, ...useKorean, ...storyKorean, ...boardKorean },
+  en: { ...english, ...lessonsEnglish, ...useEnglish, ...storyEnglish, ...boardEnglish },
+  ko: { ...korean, ...lessonsKorean, ...useKorean, ...storyKorean, ...boardKorean },
 };
 
 const REMEMBERED = 'faultline.language';
@@ -58,10 +66,12 @@ const chosenLanguage = (): Language => {
 export const language: Language = chosenLanguage();
 
 /** The templates of the web UI and of reports, in the chosen language. */
-const TABLE: PhraseTable = language === 'ko' ? { ...phrasesKorean, ...causeTable(causesKorean), ...TABLES.ko } : TABLES.en;
+const TABLE: PhraseTable =
+  language === 'ko' ? { ...phrasesKorean, ...causeTable(causesKorean), ...TABLES.ko } : TABLES.en;
 
 /** A message in the chosen language; `english` if there is none, as in a report of an earlier build. */
-export const phrased = (message: Wording | undefined, english: string = ''): string => inWords(message ?? english, TABLE);
+export const phrased = (message: Wording | undefined, english: string = ''): string =>
+  inWords(message ?? english, TABLE);
 
 export const text = (code: TextKey, values: Phrase['values'] = {}): string => phrased({ code, values });
 
@@ -72,7 +82,8 @@ export const textOf = (key: string, values: Phrase['values'] = {}): string => {
 };
 
 /** What a scenario teaches; `said` in its own words. */
-export const teachesOf = (name: string, said: string): string => (language === 'ko' ? teachesKorean[name] ?? said : said);
+export const teachesOf = (name: string, said: string): string =>
+  language === 'ko' ? (teachesKorean[name] ?? said) : said;
 
 /** A whole number with separators, or one with so many digits behind the point. */
 export const number = (value: number, digits: number = 0): string =>
@@ -81,7 +92,8 @@ export const number = (value: number, digits: number = 0): string =>
 /** Puts the texts into what the page's HTML marks by `data-text` and `data-label`. */
 export const translatePage = (): void => {
   document.documentElement.lang = language;
-  for (const element of document.querySelectorAll<HTMLElement>('[data-text]')) element.textContent = textOf(element.dataset['text'] ?? '');
+  for (const element of document.querySelectorAll<HTMLElement>('[data-text]'))
+    element.textContent = textOf(element.dataset['text'] ?? '');
   for (const element of document.querySelectorAll<HTMLElement>('[data-label]')) {
     element.setAttribute('aria-label', textOf(element.dataset['label'] ?? ''));
   }

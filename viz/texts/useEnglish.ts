@@ -1,4 +1,7 @@
-/** What the tools of the page say, in English: menu, forks, comparison, search, list of events, filters, links and files. */
+/**
+ * What the tools of the page say, in English: menu, forks, comparison, search, list of events, filters, links and
+ * files.
+ */
 export const useEnglish = {
   'tool.forks': 'Forks',
   'tool.setting': 'Change a setting',
@@ -88,7 +91,8 @@ export const useEnglish = {
   'files.noLink': 'This cannot be put into a link: save it as a file instead.',
   'files.linkHint': 'The address bar always holds this run, its forks and this view.',
   'files.load': 'Open a file',
-  'files.loadHint': 'A saved run or failure, a trace, a report, a scenario (JSON), a Compose file or Helm values. Or drop it on the page.',
+  'files.loadHint':
+    'A saved run or failure, a trace, a report, a scenario (JSON), a Compose file or Helm values. Or drop it on the page.',
   'files.save': 'Save as',
   'files.film': 'film of the story for a slide (GIF)',
   'files.filming': 'Drawing the film… {percent} %',
@@ -106,7 +110,8 @@ export const useEnglish = {
   'origin.same': 'The file’s hash is met: these are the same bytes.',
   'origin.mismatch': 'The file was made by another version: its hash is {wanted}, this version comes to {got}.',
   'origin.trace': 'The run is the same as the trace, record by record.',
-  'origin.traceDiffers': 'This version comes to another run: the first record that differs from the trace is #{number}.',
+  'origin.traceDiffers':
+    'This version comes to another run: the first record that differs from the trace is #{number}.',
   'origin.traceAlone': 'The trace’s scenario does not come with this page: its records are shown, nothing is judged.',
 
   'key.title': 'Keys',

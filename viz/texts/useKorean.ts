@@ -33,7 +33,8 @@ export const useKorean: Readonly<Record<keyof typeof useEnglish, string>> = {
   'fork.compare': '비교',
   'fork.with': '상대',
   'fork.comparing': '비교하는 중…',
-  'fork.none': '아직 분기가 없습니다. 레인, 메시지, 시각에서 오른쪽 버튼을 누르거나 m을 누르세요. 설정을 바꿔도 됩니다.',
+  'fork.none':
+    '아직 분기가 없습니다. 레인, 메시지, 시각에서 오른쪽 버튼을 누르거나 m을 누르세요. 설정을 바꿔도 됩니다.',
   'fork.difference': '두 실행은 {seconds}초까지 기록 하나하나 같고, #{number}에서 갈라집니다.',
   'fork.same': '두 실행은 기록 하나하나 같습니다.',
   'fork.jump': '보기',
@@ -58,7 +59,8 @@ export const useKorean: Readonly<Record<keyof typeof useEnglish, string>> = {
   'setting.same': 'A가 이미 그 값입니다.',
 
   'search.label': '찾을 것',
-  'search.hint': '단어 또는 node:이름, kind:종류, word:단어. ‘X not followed by Y within 5000 ms on the same node’라고 쓰면 X 뒤에 Y가 없었던 곳을 찾습니다.',
+  'search.hint':
+    '단어 또는 node:이름, kind:종류, word:단어. ‘X not followed by Y within 5000 ms on the same node’라고 쓰면 X 뒤에 Y가 없었던 곳을 찾습니다.',
   'search.go': '검색',
   'search.next': '다음',
   'search.previous': '이전',
@@ -90,7 +92,8 @@ export const useKorean: Readonly<Record<keyof typeof useEnglish, string>> = {
   'files.noLink': '링크에 담을 수 없습니다. 파일로 저장하세요.',
   'files.linkHint': '주소창에는 항상 이 실행과 분기, 지금 화면이 들어 있습니다.',
   'files.load': '파일 열기',
-  'files.loadHint': '저장한 실행이나 실패, 트레이스, 보고서, 시나리오(JSON), Compose 파일, Helm 값. 페이지에 끌어다 놓아도 됩니다.',
+  'files.loadHint':
+    '저장한 실행이나 실패, 트레이스, 보고서, 시나리오(JSON), Compose 파일, Helm 값. 페이지에 끌어다 놓아도 됩니다.',
   'files.save': '저장',
   'files.film': '슬라이드용 이야기 영상(GIF)',
   'files.filming': '영상을 그리는 중… {percent}%',

@@ -21,7 +21,11 @@ const drawArrows = (context: CanvasRenderingContext2D, scene: Scene, arrows: Arr
   for (let index = 0; index < count; index++) {
     const row = arrows.row[index] as number;
     if (row === scene.selected || scene.causes.has(row) || scene.effects.has(row)) lit.push(index);
-    const family = scene.family(arrows.word[index] as number, arrows.fromLane[index] as number, arrows.toLane[index] as number);
+    const family = scene.family(
+      arrows.word[index] as number,
+      arrows.fromLane[index] as number,
+      arrows.toLane[index] as number,
+    );
     if (scene.hiddenFamilies.has(family)) continue;
     trace(paths.get(family) as Path2D, scene, arrows, index, count <= HEADS_MAX);
   }

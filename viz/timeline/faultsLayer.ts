@@ -23,18 +23,28 @@ export const drawFaults = (context: CanvasRenderingContext2D, scene: Scene): voi
 };
 
 const shade = (
-  context: CanvasRenderingContext2D, scene: Scene, { names }: FaultSpan, fill: string | CanvasPattern, left: number, right: number,
+  context: CanvasRenderingContext2D,
+  scene: Scene,
+  { names }: FaultSpan,
+  fill: string | CanvasPattern,
+  left: number,
+  right: number,
 ): void => {
   const [shownLeft, shownRight] = [Math.max(0, left), Math.min(scene.width, right)];
   context.globalAlpha = 0.55;
   context.fillStyle = fill;
-  for (const { top, height } of rowsNamed(scene.layout, names)) context.fillRect(shownLeft, top + 1, shownRight - shownLeft, height - 2);
+  for (const { top, height } of rowsNamed(scene.layout, names))
+    context.fillRect(shownLeft, top + 1, shownRight - shownLeft, height - 2);
   context.globalAlpha = 1;
 };
 
 /** A line between neighbouring lanes of different sides, and the sides tinted alike. */
 const drawCut = (
-  context: CanvasRenderingContext2D, scene: Scene, { groups, isOneWay }: FaultSpan, left: number, right: number,
+  context: CanvasRenderingContext2D,
+  scene: Scene,
+  { groups, isOneWay }: FaultSpan,
+  left: number,
+  right: number,
 ): void => {
   const sides = new Map<LaneRow, number>();
   groups.forEach((names, side) => {

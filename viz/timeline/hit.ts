@@ -26,7 +26,10 @@ export const hitAt = (scene: Scene, x: number, y: number): Hit => {
   if (row?.kind === 'belief') return { ...bare, row: beliefAt(scene, row.name, at), text: '' };
   const mark = lane === null ? null : markAt(scene, lane, x);
   if (mark !== null) {
-    const { moment: { row: markRow, at: markedAt, phrase, label }, sign } = mark;
+    const {
+      moment: { row: markRow, at: markedAt, phrase, label },
+      sign,
+    } = mark;
     return { row: markRow, lane, at: markedAt, text: `${text(sign.says)}: ${phrased(phrase, label)}` };
   }
   const operation = lane === null ? null : operationAt(scene, lane, x);
@@ -63,7 +66,11 @@ const operationAt = (scene: Scene, lane: string, x: number): Omit<Hit, 'lane'> |
   const end = starts[number + 1] as number;
   let best = -1;
   let bestDistance = ARROW_REACH;
-  for (let place = firstAtLeast(at, timeAt(scene, x - ARROW_REACH), starts[number] as number, end); place < end; place++) {
+  for (
+    let place = firstAtLeast(at, timeAt(scene, x - ARROW_REACH), starts[number] as number, end);
+    place < end;
+    place++
+  ) {
     const away = xOf(scene, at[place] as number) - x;
     if (away > ARROW_REACH) break;
     if (Math.abs(away) <= bestDistance) [best, bestDistance] = [place, Math.abs(away)];
@@ -81,14 +88,28 @@ const arrowAt = (scene: Scene, x: number, y: number): Omit<Hit, 'lane'> | null =
   let best = -1;
   let bestDistance = ARROW_REACH;
   for (let index = 0; index < slice.row.length; index++) {
-    const family = scene.family(slice.word[index] as number, slice.fromLane[index] as number, slice.toLane[index] as number);
+    const family = scene.family(
+      slice.word[index] as number,
+      slice.fromLane[index] as number,
+      slice.toLane[index] as number,
+    );
     if (scene.hiddenFamilies.has(family)) continue;
-    const away = distanceToLine(x, y, xOf(scene, slice.sentAt[index] as number), scene.laneTops[slice.fromLane[index] as number] as number,
-      xOf(scene, slice.at[index] as number), scene.laneTops[slice.toLane[index] as number] as number);
+    const away = distanceToLine(
+      x,
+      y,
+      xOf(scene, slice.sentAt[index] as number),
+      scene.laneTops[slice.fromLane[index] as number] as number,
+      xOf(scene, slice.at[index] as number),
+      scene.laneTops[slice.toLane[index] as number] as number,
+    );
     if (away < bestDistance) [best, bestDistance] = [index, away];
   }
   if (best < 0) return null;
-  return { row: slice.row[best] as number, at: slice.at[best] as number, text: scene.run.words[slice.word[best] as number] ?? '' };
+  return {
+    row: slice.row[best] as number,
+    at: slice.at[best] as number,
+    text: scene.run.words[slice.word[best] as number] ?? '',
+  };
 };
 
 const distanceToLine = (x: number, y: number, x0: number, y0: number, x1: number, y1: number): number => {

@@ -34,7 +34,11 @@ interface Span {
 }
 
 /** Of spans that follow each other, those that are seen; of many in one pixel the first, and whatever `isGrave`. */
-const seenSpans = <Seen extends Span>(scene: Scene, spans: readonly Seen[], isGrave: (span: Seen) => boolean): readonly Seen[] => {
+const seenSpans = <Seen extends Span>(
+  scene: Scene,
+  spans: readonly Seen[],
+  isGrave: (span: Seen) => boolean,
+): readonly Seen[] => {
   const [from, to] = [timeAt(scene, 0), timeAt(scene, scene.width)];
   const first = firstNot(spans, (span) => span.to <= from);
   const end = firstNot(spans, (span) => span.from < to);
@@ -85,7 +89,11 @@ const besideMarks = (scene: Scene, row: LaneRow, left: number, right: number): n
   const { moments } = scene.run;
   let x = left + LABEL_INSET;
   let tries = MARKS_PASSED_MAX;
-  for (let place = firstNot(moments, ({ at }) => xOf(scene, at) < left - MARK_REACH); place < moments.length && tries > 0; place++, tries--) {
+  for (
+    let place = firstNot(moments, ({ at }) => xOf(scene, at) < left - MARK_REACH);
+    place < moments.length && tries > 0;
+    place++, tries--
+  ) {
     const { at, node } = moments[place] as Moment;
     const mark = xOf(scene, at);
     if (mark > x + LABEL_WIDTH_MIN) break;
@@ -99,7 +107,8 @@ const drawBelief = (context: CanvasRenderingContext2D, scene: Scene, row: Belief
     const left = Math.max(0, xOf(scene, from));
     const right = Math.min(scene.width, xOf(scene, to));
     if (right <= left) continue;
-    context.fillStyle = primary === null ? scene.palette.line : scene.owners.get(scene.nameOf(primary)) ?? scene.palette.quiet;
+    context.fillStyle =
+      primary === null ? scene.palette.line : (scene.owners.get(scene.nameOf(primary)) ?? scene.palette.quiet);
     context.fillRect(left, row.top + 2, Math.max(1, right - left - 1), row.height - 4);
     if (row.height < 14 || right - left < LABEL_WIDTH_MIN) continue;
     context.save();

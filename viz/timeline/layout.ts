@@ -1,6 +1,6 @@
 /**
- * Where each lane lies: clients above, then zone by zone and machine by machine, then the beliefs. The page asks for a height;
- * lanes give way when there are many of them.
+ * Where each lane lies: clients above, then zone by zone and machine by machine, then the beliefs. The page asks for a
+ * height; lanes give way when there are many of them.
  */
 import type { Belief } from '../model/beliefs.ts';
 import type { Lane } from '../model/lanes.ts';
@@ -63,12 +63,20 @@ export const layOut = (lanes: readonly Lane[], beliefs: readonly Belief[], texts
   };
   const heading = (name: string): void => add({ kind: 'heading', name, top, height: HEADING_HEIGHT });
   const servers = lanes.filter(({ kind }) => kind === 'data' || kind === 'sentinel').length;
-  const serverHeight = servers <= ROOMY_SERVERS ? SERVER_HEIGHT
-    : Math.max(SERVER_HEIGHT_MIN, Math.floor(SERVER_HEIGHT * ROOMY_SERVERS / servers));
+  const serverHeight =
+    servers <= ROOMY_SERVERS
+      ? SERVER_HEIGHT
+      : Math.max(SERVER_HEIGHT_MIN, Math.floor((SERVER_HEIGHT * ROOMY_SERVERS) / servers));
   let group = '';
   for (const lane of lanes) {
     const isClient = lane.kind === 'client' || lane.kind === 'probe';
-    const name = isClient ? texts.clients : lane.zone === '' ? texts.zone : /^zone\b/i.test(lane.zone) ? lane.zone : `${texts.zone} ${lane.zone}`;
+    const name = isClient
+      ? texts.clients
+      : lane.zone === ''
+        ? texts.zone
+        : /^zone\b/i.test(lane.zone)
+          ? lane.zone
+          : `${texts.zone} ${lane.zone}`;
     if (name !== group) heading(name);
     group = name;
     add({ kind: 'lane', name: lane.name, lane, top, height: isClient ? CLIENT_HEIGHT : serverHeight });

@@ -1,4 +1,7 @@
-/** What a lesson adds to the picture: a frame around the lanes that it speaks of, and a cover over what is not to be seen yet. */
+/**
+ * What a lesson adds to the picture: a frame around the lanes that it speaks of, and a cover over what is not to be
+ * seen yet.
+ */
 import { patternFill } from '../ui/palette.ts';
 import { type Scene, xOf } from './scene.ts';
 import { patternOf } from '../ui/signs.ts';
@@ -29,7 +32,11 @@ export const drawCover = (context: CanvasRenderingContext2D, scene: Scene): void
   context.fillStyle = patternFill(context, palette, 'stripes', palette.line);
   context.fillRect(left, 0, width - left, height);
   context.globalAlpha = 1;
-  for (const { lane: { spans, kind }, top, height: high } of scene.layout.laneRows.values()) {
+  for (const {
+    lane: { spans, kind },
+    top,
+    height: high,
+  } of scene.layout.laneRows.values()) {
     const now = spans.findLast(({ from }) => from < coveredFrom);
     if (now === undefined || kind === 'client' || kind === 'probe' || patternOf(now.state) === 'line') continue;
     context.fillStyle = patternFill(context, palette, patternOf(now.state), palette.states[now.state]);

@@ -1,4 +1,7 @@
-/** Operations of clients by their fate, and the marks of what happened on each lane. Of many in one pixel the gravest is seen. */
+/**
+ * Operations of clients by their fate, and the marks of what happened on each lane. Of many in one pixel the gravest is
+ * seen.
+ */
 import type { Moment } from '../model/moments.ts';
 import { FATES, type Fate } from '../model/operations.ts';
 import { firstAtLeast, firstNot } from '../model/sorted.ts';
@@ -19,7 +22,9 @@ export const drawMarks = (context: CanvasRenderingContext2D, scene: Scene): void
   drawMoments(context, scene);
 };
 
-/** Neighbours of one fate are one stroke, so that a full lane costs no more than an empty one. The gravest come last. */
+/**
+ * Neighbours of one fate are one stroke, so that a full lane costs no more than an empty one. The gravest come last.
+ */
 const drawOperations = (context: CanvasRenderingContext2D, scene: Scene): void => {
   if (scene.slice === null) return;
   for (const { fate, lane, x, width } of operationStrokes(scene)) {
@@ -55,7 +60,11 @@ export const operationStrokes = (scene: Scene): readonly OperationStroke[] => {
       place++;
       // One that is drawn on its own is a pixel wide, however wide its column is for the moment.
       if (step > 1.5) right = x + 1;
-      while (place < to && shownFate(fate[place] as number, scene) === known && Math.round(left + (column[place] as number) * step) <= right) {
+      while (
+        place < to &&
+        shownFate(fate[place] as number, scene) === known &&
+        Math.round(left + (column[place] as number) * step) <= right
+      ) {
         right = Math.max(right, Math.round(left + (column[place] as number) * step) + 1);
         place++;
       }
@@ -66,7 +75,8 @@ export const operationStrokes = (scene: Scene): readonly OperationStroke[] => {
 };
 
 /** That a write is lost shows only later: under a lesson's cover nobody knows it yet. */
-const shownFate = (fate: number, { coveredFrom }: Scene): number => (coveredFrom !== null && FATES[fate] === 'lost' ? 0 : fate);
+const shownFate = (fate: number, { coveredFrom }: Scene): number =>
+  coveredFrom !== null && FATES[fate] === 'lost' ? 0 : fate;
 
 /** A mark as it is drawn: where, and how. */
 export interface SeenMark {
@@ -99,7 +109,10 @@ export const seenMarks = (scene: Scene): readonly SeenMark[] => {
     last.set(moment.node, x);
     found.push({ moment, sign, isLoud, x, y: row.top + row.height / 2 });
   };
-  const seen = run.moments.slice(firstNot(run.moments, ({ at }) => at < from), firstNot(run.moments, ({ at }) => at <= to));
+  const seen = run.moments.slice(
+    firstNot(run.moments, ({ at }) => at < from),
+    firstNot(run.moments, ({ at }) => at <= to),
+  );
   for (const moment of seen) if (LOUD_MARKS.has(moment.kind)) add(moment, true);
   for (const moment of seen) if (!LOUD_MARKS.has(moment.kind)) add(moment, false);
   return found;
@@ -107,7 +120,13 @@ export const seenMarks = (scene: Scene): readonly SeenMark[] => {
 
 const drawMoments = (context: CanvasRenderingContext2D, scene: Scene): void => {
   const { palette, selected, causes, effects } = scene;
-  for (const { moment: { row, kind }, sign, isLoud, x, y } of seenMarks(scene)) {
+  for (const {
+    moment: { row, kind },
+    sign,
+    isLoud,
+    x,
+    y,
+  } of seenMarks(scene)) {
     const isLit = row === selected || causes.has(row) || effects.has(row);
     const colour = isLit ? palette.accent : kind === 'violation' || kind === 'exit' ? palette.bad : palette.text;
     drawSign(context, palette, { sign: sign.drawn, isLoud, colour, x, y });

@@ -1,4 +1,7 @@
-/** The whole run in a strip: faults, losses, failed operations, violations, and the window that is seen, which can be dragged. */
+/**
+ * The whole run in a strip: faults, losses, failed operations, violations, and the window that is seen, which can be
+ * dragged.
+ */
 import { FATES, STRIP_COLUMNS } from '../model/operations.ts';
 import type { RunView } from '../model/theatre.ts';
 import { readPalette } from '../ui/palette.ts';
@@ -78,7 +81,12 @@ export class Overview {
       const fate = FATES[gravest - 1];
       if (fate === undefined || fate === 'acknowledged') return;
       context.fillStyle = palette.fates[fate];
-      context.fillRect(x((column + 0.5) * (run.endAt + 1) / STRIP_COLUMNS), fate === 'lost' ? HEIGHT / 2 : HEIGHT * 0.75, 1.5, HEIGHT / 2);
+      context.fillRect(
+        x(((column + 0.5) * (run.endAt + 1)) / STRIP_COLUMNS),
+        fate === 'lost' ? HEIGHT / 2 : HEIGHT * 0.75,
+        1.5,
+        HEIGHT / 2,
+      );
     });
     for (const { at, kind } of run.moments) {
       if (kind !== 'promotion' && kind !== 'violation' && kind !== 'switch') continue;

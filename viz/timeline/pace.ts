@@ -1,6 +1,6 @@
 /**
- * How a story is played: moments get time to be read, what lies between is played in a few seconds, however long it took. The bands below
- * the whiteboard have the same measure, so the playhead goes through them evenly.
+ * How a story is played: moments get time to be read, what lies between is played in a few seconds, however long it
+ * took. The bands below the whiteboard have the same measure, so the playhead goes through them evenly.
  */
 import type { StoryMoment } from '../model/story/storyMoment.ts';
 import { piecewise } from './timeMap.ts';
@@ -39,7 +39,12 @@ export const paceOf = (story: readonly Pick<StoryMoment, 'at'>[], endAt: number)
   add(Math.max(1, endAt), travelSeconds(endAt - (breaks.at(-1) as number)));
   const map = piecewise('real', breaks, seconds);
   const length = seconds.at(-1) as number;
-  return { length, at: (after) => Math.min(endAt, Math.max(0, map.at(after))), seconds: (at) => Math.min(length, Math.max(0, map.place(at))) };
+  return {
+    length,
+    at: (after) => Math.min(endAt, Math.max(0, map.at(after))),
+    seconds: (at) => Math.min(length, Math.max(0, map.place(at))),
+  };
 };
 
-const travelSeconds = (micros: number): number => Math.min(TRAVEL_MAX, TRAVEL_MIN + Math.log2(1 + Math.max(0, micros) / 1e6) * 0.45);
+const travelSeconds = (micros: number): number =>
+  Math.min(TRAVEL_MAX, TRAVEL_MIN + Math.log2(1 + Math.max(0, micros) / 1e6) * 0.45);

@@ -1,4 +1,7 @@
-/** Plays a run: moves the moment that counts as now along the virtual clock, at a speed or at the pace of the story, until the end. */
+/**
+ * Plays a run: moves the moment that counts as now along the virtual clock, at a speed or at the pace of the story,
+ * until the end.
+ */
 import type { Pace } from './pace.ts';
 
 export const SPEEDS: readonly number[] = [0.01, 0.1, 0.5, 1, 2, 5, 10, 30];

@@ -1,4 +1,7 @@
-/** What the picture is drawn from: the run, the layout, the window of time, and what is chosen. Plain data; layers read it. */
+/**
+ * What the picture is drawn from: the run, the layout, the window of time, and what is chosen. Plain data; layers read
+ * it.
+ */
 import type { Slice } from '../model/slice.ts';
 import type { RunView } from '../model/theatre.ts';
 import type { Layout } from './layout.ts';
@@ -47,16 +50,17 @@ export interface Scene {
 
 /** Pixels from the left edge for a time. */
 export const xOf = ({ map, window, width }: Pick<Scene, 'map' | 'window' | 'width'>, at: number): number =>
-  (map.place(at) - window.from) / (window.to - window.from) * width;
+  ((map.place(at) - window.from) / (window.to - window.from)) * width;
 
 /** The time at a pixel. */
 export const timeAt = ({ map, window, width }: Pick<Scene, 'map' | 'window' | 'width'>, x: number): number =>
-  map.at(window.from + x / width * (window.to - window.from));
+  map.at(window.from + (x / width) * (window.to - window.from));
 
 /** Of a slice's columns: pixels from the left edge to the first one, and from each to the next. */
 export const columnsOf = (
-  { sliceFrom, sliceTo, window, width }: Pick<Scene, 'sliceFrom' | 'sliceTo' | 'window' | 'width'>, columns: number,
+  { sliceFrom, sliceTo, window, width }: Pick<Scene, 'sliceFrom' | 'sliceTo' | 'window' | 'width'>,
+  columns: number,
 ): { readonly left: number; readonly step: number } => {
   const scale = width / (window.to - window.from);
-  return { left: (sliceFrom - window.from) * scale, step: (sliceTo - sliceFrom) * scale / Math.max(1, columns) };
+  return { left: (sliceFrom - window.from) * scale, step: ((sliceTo - sliceFrom) * scale) / Math.max(1, columns) };
 };

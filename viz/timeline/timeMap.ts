@@ -1,6 +1,6 @@
 /**
- * How virtual time lies on the picture: as it is, with idle gaps shrunk, or so that every record takes the same room. Each is a
- * monotone map from virtual microseconds to a place between 0 and 1, piecewise linear, and back.
+ * How virtual time lies on the picture: as it is, with idle gaps shrunk, or so that every record takes the same room.
+ * Each is a monotone map from virtual microseconds to a place between 0 and 1, piecewise linear, and back.
  */
 import type { Moment } from '../model/moments.ts';
 
@@ -32,7 +32,11 @@ export const warpedTime = (endAt: number, moments: readonly Pick<Moment, 'at'>[]
     breaks.push(at);
     sums.push(sum);
   }
-  return piecewise('warped', breaks, sums.map((each) => each / Math.max(1, sum)));
+  return piecewise(
+    'warped',
+    breaks,
+    sums.map((each) => each / Math.max(1, sum)),
+  );
 };
 
 /** `samples`: times of records at equal distances, first and last included. */
@@ -53,7 +57,9 @@ export const stepOrder = (samples: Float64Array): TimeMap => {
 
 /** Linear from break to break. */
 export const piecewise = (mode: TimeMode, breaks: readonly number[], places: readonly number[]): TimeMap => ({
-  mode, place: (at) => interpolate(breaks, places, at), at: (place) => interpolate(places, breaks, place),
+  mode,
+  place: (at) => interpolate(breaks, places, at),
+  at: (place) => interpolate(places, breaks, place),
 });
 
 /** Linear between `from[i]` and `from[i + 1]`; beyond the ends it goes on as in the outermost piece. */
@@ -67,5 +73,5 @@ const interpolate = (from: readonly number[], to: readonly number[], value: numb
     else high = middle;
   }
   const [x0, x1, y0, y1] = [from[low], from[high], to[low], to[high]] as [number, number, number, number];
-  return x1 === x0 ? y0 : y0 + (value - x0) * (y1 - y0) / (x1 - x0);
+  return x1 === x0 ? y0 : y0 + ((value - x0) * (y1 - y0)) / (x1 - x0);
 };

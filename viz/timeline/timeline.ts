@@ -1,6 +1,7 @@
 /**
- * The picture as a part of the page: canvas, names of lanes, axis, hint; wheel, drag, fingers and keys. It asks the worker for
- * what happened in the window that is seen and beside it, one question at a time, and draws what it has meanwhile.
+ * The picture as a part of the page: canvas, names of lanes, axis, hint; wheel, drag, fingers and keys. It asks the
+ * worker for what happened in the window that is seen and beside it, one question at a time, and draws what it has
+ * meanwhile.
  */
 import { scaleLinear, select } from 'd3';
 import { COLUMNS_MAX, type Slice, type SliceRequest } from '../model/slice.ts';
@@ -119,12 +120,16 @@ export class Timeline {
     const { run } = this;
     if (run === null) return;
     const middle = timeAt(this.frame(), this.width / 2);
-    this.map = mode === 'real' ? realTime(run.endAt)
-      : mode === 'warped' ? warpedTime(run.endAt, [...run.moments, ...run.faults.flatMap(({ from, to }) => [{ at: from }, { at: to }])])
-        : stepOrder(run.steps);
+    this.map =
+      mode === 'real'
+        ? realTime(run.endAt)
+        : mode === 'warped'
+          ? warpedTime(run.endAt, [...run.moments, ...run.faults.flatMap(({ from, to }) => [{ at: from }, { at: to }])])
+          : stepOrder(run.steps);
     const span = this.window.to - this.window.from;
     this.slice = null;
-    if (span < 1) this.window = panned({ from: this.map.place(middle) - span / 2, to: this.map.place(middle) + span / 2 }, 0);
+    if (span < 1)
+      this.window = panned({ from: this.map.place(middle) - span / 2, to: this.map.place(middle) + span / 2 }, 0);
     this.changed();
   }
 
@@ -148,7 +153,13 @@ export class Timeline {
   }
 
   zoom(factor: number): void {
-    this.look(zoomed(this.window, factor, this.now === null ? (this.window.from + this.window.to) / 2 : this.map.place(this.now)));
+    this.look(
+      zoomed(
+        this.window,
+        factor,
+        this.now === null ? (this.window.from + this.window.to) / 2 : this.map.place(this.now),
+      ),
+    );
   }
 
   pan(by: number): void {
@@ -161,12 +172,25 @@ export class Timeline {
     if (run === null) return null;
     const lanes = [...this.layout.laneRows.values()];
     return {
-      ...this.frame(), run, layout: this.layout, height: this.layout.height, palette: this.palette, slice: this.slice,
-      sliceFrom: this.sliceFrom, sliceTo: this.sliceTo, now: this.now, about: this.about,
-      coveredFrom: this.coveredFrom, selected: this.selected, causes: this.causes,
-      effects: this.effects, hiddenFamilies: this.hiddenFamilies,
-      laneTops: this.laneTops, owners: this.owners,
-      family: (word, from, to) => familyOf(run.words[word] ?? '', lanes[from]?.lane.kind ?? '', lanes[to]?.lane.kind ?? ''),
+      ...this.frame(),
+      run,
+      layout: this.layout,
+      height: this.layout.height,
+      palette: this.palette,
+      slice: this.slice,
+      sliceFrom: this.sliceFrom,
+      sliceTo: this.sliceTo,
+      now: this.now,
+      about: this.about,
+      coveredFrom: this.coveredFrom,
+      selected: this.selected,
+      causes: this.causes,
+      effects: this.effects,
+      hiddenFamilies: this.hiddenFamilies,
+      laneTops: this.laneTops,
+      owners: this.owners,
+      family: (word, from, to) =>
+        familyOf(run.words[word] ?? '', lanes[from]?.lane.kind ?? '', lanes[to]?.lane.kind ?? ''),
       nameOf: (primary) => this.nameOf(primary),
     };
   }
@@ -224,9 +248,12 @@ export class Timeline {
     const { run, slice, sliceFrom, sliceTo } = this;
     if (run === null || slice === null) return false;
     const beside = BESIDE_MIN * (to - from);
-    const perPixel = (sliceTo - sliceFrom) / slice.operations.columns * this.width / (to - from);
-    return (sliceFrom <= from - beside || sliceFrom <= PLACES.from) && (sliceTo >= to + beside || sliceTo >= PLACES.to)
-      && Math.abs(perPixel - 1) < ZOOM_TOLERANCE;
+    const perPixel = (((sliceTo - sliceFrom) / slice.operations.columns) * this.width) / (to - from);
+    return (
+      (sliceFrom <= from - beside || sliceFrom <= PLACES.from) &&
+      (sliceTo >= to + beside || sliceTo >= PLACES.to) &&
+      Math.abs(perPixel - 1) < ZOOM_TOLERANCE
+    );
   }
 
   private askForSlice(): void {
@@ -238,14 +265,19 @@ export class Timeline {
     }
     this.isAsking = true;
     this.isStale = false;
-    const { map, window: { from: left, to: right } } = this;
+    const {
+      map,
+      window: { from: left, to: right },
+    } = this;
     const beside = BESIDE * (right - left);
     const from = Math.max(PLACES.from, left - beside);
     const to = Math.min(PLACES.to, right + beside);
-    const columns = Math.min(COLUMNS_MAX, Math.max(1, Math.round(this.width * (to - from) / (right - left))));
+    const columns = Math.min(COLUMNS_MAX, Math.max(1, Math.round((this.width * (to - from)) / (right - left))));
     const request: SliceRequest = {
-      edges: Float64Array.from({ length: columns + 1 }, (_, edge) => map.at(from + edge * (to - from) / columns)),
-      lanes: this.layout.laneRows.size, laneOf: this.laneOf, words: Uint8Array.from(run.words, (word) => (this.isWordShown(word) ? 1 : 0)),
+      edges: Float64Array.from({ length: columns + 1 }, (_, edge) => map.at(from + (edge * (to - from)) / columns)),
+      lanes: this.layout.laneRows.size,
+      laneOf: this.laneOf,
+      words: Uint8Array.from(run.words, (word) => (this.isWordShown(word) ? 1 : 0)),
       talkers: Uint8Array.from(run.nodes, (name) => (this.hiddenNodes.has(name) ? 0 : 1)),
     };
     const done = (): void => {
@@ -270,24 +302,27 @@ export class Timeline {
   }
 
   private drawNames(): void {
-    this.names.replaceChildren(...this.layout.rows.map((row) => {
-      const isLane = row.kind === 'lane';
-      const name: HTMLElement = document.createElement(isLane ? 'button' : 'div');
-      name.className = row.kind;
-      name.textContent = row.height >= 12 ? row.name : '';
-      name.title = row.name;
-      name.style.height = `${row.height}px`;
-      if (isLane) {
-        // Without a time that is shown a node is looked at as the run left it; what is done to it is done in what is seen.
-        const hit = (otherwise: number): Hit => ({ row: null, lane: row.name, at: this.now ?? otherwise, text: '' });
-        name.addEventListener('click', () => this.events.chosen(hit(this.run?.endAt ?? 0)));
-        name.addEventListener('contextmenu', (event) => {
-          event.preventDefault();
-          this.events.menu(hit(timeAt(this.frame(), this.width / 2)), event.clientX, event.clientY);
-        });
-      }
-      return name;
-    }));
+    this.names.replaceChildren(
+      ...this.layout.rows.map((row) => {
+        const isLane = row.kind === 'lane';
+        const name: HTMLElement = document.createElement(isLane ? 'button' : 'div');
+        name.className = row.kind;
+        name.textContent = row.height >= 12 ? row.name : '';
+        name.title = row.name;
+        name.style.height = `${row.height}px`;
+        if (isLane) {
+          // Without a time that is shown a node is looked at as the run left it; what is done to it is done in what is
+          // seen.
+          const hit = (otherwise: number): Hit => ({ row: null, lane: row.name, at: this.now ?? otherwise, text: '' });
+          name.addEventListener('click', () => this.events.chosen(hit(this.run?.endAt ?? 0)));
+          name.addEventListener('contextmenu', (event) => {
+            event.preventDefault();
+            this.events.menu(hit(timeAt(this.frame(), this.width / 2)), event.clientX, event.clientY);
+          });
+        }
+        return name;
+      }),
+    );
   }
 
   private drawAxis(): void {
@@ -298,30 +333,42 @@ export class Timeline {
     const span = to - from;
     const digits = span > 20 ? 0 : span > 2 ? 1 : span > 0.2 ? 2 : span > 0.02 ? 3 : 6;
     // Ticks stand at round times, wherever the time map puts those.
-    const places = scaleLinear().domain([from, to]).ticks(Math.max(2, Math.floor(width / 110)))
+    const places = scaleLinear()
+      .domain([from, to])
+      .ticks(Math.max(2, Math.floor(width / 110)))
       .map((seconds) => ({ seconds, x: xOf(this.frame(), seconds * 1e6) }));
-    const ticks = select(this.axis).selectAll<SVGGElement, unknown>('g').data(places).join((enter) => {
-      const tick = enter.append('g');
-      tick.append('line').attr('y2', 6);
-      tick.append('text').attr('y', 18);
-      return tick;
-    });
+    const ticks = select(this.axis)
+      .selectAll<SVGGElement, unknown>('g')
+      .data(places)
+      .join((enter) => {
+        const tick = enter.append('g');
+        tick.append('line').attr('y2', 6);
+        tick.append('text').attr('y', 18);
+        return tick;
+      });
     ticks.attr('transform', ({ x }) => `translate(${x},0)`);
     // At the edges a text would be cut in half.
-    ticks.select('text').attr('text-anchor', ({ x }) => (x < TICK_REACH ? 'start' : x > width - TICK_REACH ? 'end' : 'middle')).text(({ seconds }) => text('report.seconds', { seconds: seconds.toFixed(digits) }));
+    ticks
+      .select('text')
+      .attr('text-anchor', ({ x }) => (x < TICK_REACH ? 'start' : x > width - TICK_REACH ? 'end' : 'middle'))
+      .text(({ seconds }) => text('report.seconds', { seconds: seconds.toFixed(digits) }));
   }
 
   private listen(): void {
     const { stage } = this;
-    stage.addEventListener('wheel', (event) => {
-      event.preventDefault();
-      const isPan = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
-      if (isPan) this.pan((event.deltaX + event.deltaY) / this.width);
-      else {
-        const x = event.clientX - stage.getBoundingClientRect().left;
-        this.look(zoomed(this.window, event.deltaY > 0 ? 1 / ZOOM_STEP : ZOOM_STEP, this.placeAt(x)));
-      }
-    }, { passive: false });
+    stage.addEventListener(
+      'wheel',
+      (event) => {
+        event.preventDefault();
+        const isPan = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
+        if (isPan) this.pan((event.deltaX + event.deltaY) / this.width);
+        else {
+          const x = event.clientX - stage.getBoundingClientRect().left;
+          this.look(zoomed(this.window, event.deltaY > 0 ? 1 / ZOOM_STEP : ZOOM_STEP, this.placeAt(x)));
+        }
+      },
+      { passive: false },
+    );
     const fingers = new Map<number, number>();
     let hasMoved = false;
     stage.addEventListener('pointerdown', (event) => {
@@ -366,7 +413,7 @@ export class Timeline {
   }
 
   private placeAt(x: number): number {
-    return this.window.from + x / this.width * (this.window.to - this.window.from);
+    return this.window.from + (x / this.width) * (this.window.to - this.window.from);
   }
 
   private hit(event: MouseEvent): Hit {
@@ -375,7 +422,8 @@ export class Timeline {
     const [x, y] = [event.clientX - box.left, event.clientY - box.top];
     if (scene === null) return { row: null, lane: null, at: 0, text: '' };
     const hit = hitAt(scene, x, y);
-    return this.coveredFrom === null || hit.at < this.coveredFrom ? hit
+    return this.coveredFrom === null || hit.at < this.coveredFrom
+      ? hit
       : { ...hit, row: null, text: '', at: this.coveredFrom - 1 };
   }
 
@@ -389,4 +437,3 @@ export class Timeline {
     this.hint.style.top = `${event.clientY - box.top + 14}px`;
   }
 }
-

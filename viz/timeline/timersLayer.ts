@@ -16,11 +16,20 @@ export const drawTimers = (context: CanvasRenderingContext2D, scene: Scene): voi
     if (right < 0 || left > width || right - left < WIDTH_MIN) continue;
     const middle = (left + right) / 2;
     const high = Math.min(HIGH_MAX, row.height / 2);
-    const angleAt = (x: number): number => 2 * Math.PI - Math.acos(Math.min(1, Math.max(-1, (x - middle) / (right - left) * 2)));
+    const angleAt = (x: number): number =>
+      2 * Math.PI - Math.acos(Math.min(1, Math.max(-1, ((x - middle) / (right - left)) * 2)));
     const arcUpTo = (end: number): void => {
       context.beginPath();
       // Only what is seen: dashes along an arc of ten thousand screens would take seconds.
-      context.ellipse(middle, row.top + row.height / 2, (right - left) / 2, high, 0, angleAt(-BESIDE), angleAt(Math.min(end, width + BESIDE)));
+      context.ellipse(
+        middle,
+        row.top + row.height / 2,
+        (right - left) / 2,
+        high,
+        0,
+        angleAt(-BESIDE),
+        angleAt(Math.min(end, width + BESIDE)),
+      );
       context.stroke();
     };
     context.strokeStyle = palette.quiet;

@@ -1,6 +1,6 @@
 /**
- * The window of time that is seen, in places of the time map: zoom around a place, pan, keep inside. Pure; the page decides
- * what wheel, finger and key mean.
+ * The window of time that is seen, in places of the time map: zoom around a place, pan, keep inside. Pure; the page
+ * decides what wheel, finger and key mean.
  */
 import type { Window } from './scene.ts';
 
@@ -27,7 +27,7 @@ export const panned = ({ from, to }: Window, by: number): Window =>
 export const revealing = (window: Window, place: number): Window => {
   const { from, to } = window;
   if (place >= from && place <= to) return window;
-  return kept({ from: place - (to - from) / 3, to: place + (to - from) * 2 / 3 });
+  return kept({ from: place - (to - from) / 3, to: place + ((to - from) * 2) / 3 });
 };
 
 const kept = ({ from, to }: Window): Window => {

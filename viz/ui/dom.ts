@@ -3,7 +3,9 @@
 export type Child = string | Node;
 
 export const element = <Name extends keyof HTMLElementTagNameMap>(
-  name: Name, attributes: Readonly<Record<string, string>> = {}, ...children: readonly Child[]
+  name: Name,
+  attributes: Readonly<Record<string, string>> = {},
+  ...children: readonly Child[]
 ): HTMLElementTagNameMap[Name] => {
   const made = document.createElement(name);
   for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, value);

@@ -1,6 +1,6 @@
 /**
- * Colours and patterns: each state has both, so that nobody needs to tell colours apart. Colours stand in the style sheet,
- * once for light and once for dark; a canvas reads them here.
+ * Colours and patterns: each state has both, so that nobody needs to tell colours apart. Colours stand in the style
+ * sheet, once for light and once for dark; a canvas reads them here.
  */
 import type { Belief } from '../model/beliefs.ts';
 import type { LaneState } from '../model/lanes.ts';
@@ -10,7 +10,14 @@ export type Pattern = 'solid' | 'stripes' | 'dots' | 'bars' | 'crosses' | 'line'
 
 export type MessageFamily = 'client' | 'reply' | 'replication' | 'sentinel' | 'bus' | 'connection';
 
-export const MESSAGE_FAMILIES: readonly MessageFamily[] = ['client', 'reply', 'replication', 'sentinel', 'bus', 'connection'];
+export const MESSAGE_FAMILIES: readonly MessageFamily[] = [
+  'client',
+  'reply',
+  'replication',
+  'sentinel',
+  'bus',
+  'connection',
+];
 
 /** Family of a message by its word and by who stands at its ends. */
 export const familyOf = (word: string, fromKind: string, toKind: string): MessageFamily => {
@@ -40,8 +47,22 @@ export interface Palette {
   readonly stamps: Map<string, OffscreenCanvas>;
 }
 
-const STATES: readonly LaneState[] = ['dead', 'starting', 'primary', 'replica', 'waiting', 'syncing', 'candidate', 'paused', 'sentinel', 'leader', 'tilt',
-  'idle', 'served', 'outage'];
+const STATES: readonly LaneState[] = [
+  'dead',
+  'starting',
+  'primary',
+  'replica',
+  'waiting',
+  'syncing',
+  'candidate',
+  'paused',
+  'sentinel',
+  'leader',
+  'tilt',
+  'idle',
+  'served',
+  'outage',
+];
 const OWNERS = 8;
 
 export const readPalette = (element: Element): Palette => {
@@ -54,16 +75,32 @@ export const readPalette = (element: Element): Palette => {
   const table = <Name extends string>(names: readonly Name[], prefix: string): Record<Name, string> =>
     Object.fromEntries(names.map((name) => [name, colour(`${prefix}-${name}`)])) as Record<Name, string>;
   const palette: Palette = {
-    ground: colour('ground'), text: colour('text'), quiet: colour('quiet'), line: colour('line'), bad: colour('bad'),
-    fault: colour('fault'), accent: colour('accent'), states: table(STATES, 'state'), families: table(MESSAGE_FAMILIES, 'message'),
-    fates: table(FATES, 'fate'), owners: Array.from({ length: OWNERS }, (_, index) => colour(`owner-${index + 1}`)), fills: new Map(), stamps: new Map(),
+    ground: colour('ground'),
+    text: colour('text'),
+    quiet: colour('quiet'),
+    line: colour('line'),
+    bad: colour('bad'),
+    fault: colour('fault'),
+    accent: colour('accent'),
+    states: table(STATES, 'state'),
+    families: table(MESSAGE_FAMILIES, 'message'),
+    fates: table(FATES, 'fate'),
+    owners: Array.from({ length: OWNERS }, (_, index) => colour(`owner-${index + 1}`)),
+    fills: new Map(),
+    stamps: new Map(),
   };
   probe.remove();
   return palette;
 };
 
-/** Primaries that somebody believes in, each with the place of its colour: in the order of first belief. An address that is nobody's has none. */
-export const ownerPlaces = (beliefs: readonly Belief[], nameOf: (primary: string) => string | undefined): ReadonlyMap<string, number> => {
+/**
+ * Primaries that somebody believes in, each with the place of its colour: in the order of first belief. An address that
+ * is nobody's has none.
+ */
+export const ownerPlaces = (
+  beliefs: readonly Belief[],
+  nameOf: (primary: string) => string | undefined,
+): ReadonlyMap<string, number> => {
   const found = new Map<string, number>();
   for (const { primary } of beliefs.flatMap(({ spans }) => spans).sort((left, right) => left.from - right.from)) {
     const name = primary === null ? undefined : nameOf(primary);
@@ -73,14 +110,20 @@ export const ownerPlaces = (beliefs: readonly Belief[], nameOf: (primary: string
 };
 
 export const ownersOf = (
-  beliefs: readonly Belief[], { owners }: Palette, nameOf: (primary: string) => string | undefined,
-): ReadonlyMap<string, string> => new Map([...ownerPlaces(beliefs, nameOf)].map(([name, place]) => [name, owners[place] as string]));
+  beliefs: readonly Belief[],
+  { owners }: Palette,
+  nameOf: (primary: string) => string | undefined,
+): ReadonlyMap<string, string> =>
+  new Map([...ownerPlaces(beliefs, nameOf)].map(([name, place]) => [name, owners[place] as string]));
 
 const TILE = 6;
 
 /** A pattern as a fill: colour on the ground. Made once for each pair and kept with the palette. */
 export const patternFill = (
-  context: CanvasRenderingContext2D, { fills }: Pick<Palette, 'fills'>, pattern: Pattern, colour: string,
+  context: CanvasRenderingContext2D,
+  { fills }: Pick<Palette, 'fills'>,
+  pattern: Pattern,
+  colour: string,
 ): string | CanvasPattern => {
   if (pattern === 'solid' || pattern === 'line' || pattern === 'none') return colour;
   const key = `${pattern} ${colour}`;

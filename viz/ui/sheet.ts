@@ -1,4 +1,7 @@
-/** Large panels above the page: the browser's own dialogs keep the focus inside and close by Escape; a click beside one closes it too. */
+/**
+ * Large panels above the page: the browser's own dialogs keep the focus inside and close by Escape; a click beside one
+ * closes it too.
+ */
 import { element, find } from './dom.ts';
 import { text } from '../texts/text.ts';
 
@@ -8,7 +11,12 @@ export const sheet = (name: SheetName): HTMLDialogElement => find(name, HTMLDial
 
 /** Gives each its title and its way out. */
 export const prepareSheets = (): void => {
-  for (const [name, title] of [['explore', 'explore.title'], ['lessons', 'lessons.title'], ['test', 'test.title'], ['reports', 'report.title']] as const) {
+  for (const [name, title] of [
+    ['explore', 'explore.title'],
+    ['lessons', 'lessons.title'],
+    ['test', 'test.title'],
+    ['reports', 'report.title'],
+  ] as const) {
     const made = sheet(name);
     const close = element('button', { type: 'button', class: 'close', 'aria-label': text('tool.close') }, '✕');
     close.addEventListener('click', () => made.close());

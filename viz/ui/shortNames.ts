@@ -1,6 +1,6 @@
 /**
- * Names without what all of them begin or end with: `redis-main` and `redis-replica-1` are `main` and `replica-1` where room is scarce,
- * `n1-sentinel` and `n2-sentinel` are `n1` and `n2`.
+ * Names without what all of them begin or end with: `redis-main` and `redis-replica-1` are `main` and `replica-1` where
+ * room is scarce, `n1-sentinel` and `n2-sentinel` are `n1` and `n2`.
  */
 
 const LENGTH_MAX = 6;
@@ -8,15 +8,21 @@ const SLOT = / \(slot \d+\)$/;
 
 export const shortNames = (names: readonly string[]): ReadonlyMap<string, string> => {
   const plain = names.map((name) => name.replace(SLOT, ''));
-  if (plain.length < 2 || plain.every(({ length }) => length <= LENGTH_MAX)) return new Map(names.map((name, place) => [name, plain[place] as string]));
+  if (plain.length < 2 || plain.every(({ length }) => length <= LENGTH_MAX))
+    return new Map(names.map((name, place) => [name, plain[place] as string]));
   const [first = ''] = plain;
   /** From a hyphen to a hyphen; what is left must still begin with a letter. */
-  const isShared = (from: number, to: number): boolean => plain.every((name) => {
-    const rest = name.slice(from, name.length - to);
-    return name.startsWith(first.slice(0, from)) && name.endsWith(first.slice(first.length - to)) && /^[A-Za-z]/.test(rest);
-  });
+  const isShared = (from: number, to: number): boolean =>
+    plain.every((name) => {
+      const rest = name.slice(from, name.length - to);
+      return (
+        name.startsWith(first.slice(0, from)) && name.endsWith(first.slice(first.length - to)) && /^[A-Za-z]/.test(rest)
+      );
+    });
   const hyphens = [...first.matchAll(/-/g)].map(({ index }) => index);
   const from = hyphens.map((place) => place + 1).findLast((place) => isShared(place, 0)) ?? 0;
   const to = hyphens.map((place) => first.length - place).find((place) => isShared(from, place)) ?? 0;
-  return new Map(names.map((name, place) => [name, (plain[place] as string).slice(from, (plain[place] as string).length - to)]));
+  return new Map(
+    names.map((name, place) => [name, (plain[place] as string).slice(from, (plain[place] as string).length - to)]),
+  );
 };

@@ -1,6 +1,6 @@
 /**
- * Every sign of the page, one row each: how it is drawn and what it is called. Legend, hints, panels and what is read aloud all take the name
- * from here, and what has no row is neither drawn nor found under the pointer.
+ * Every sign of the page, one row each: how it is drawn and what it is called. Legend, hints, panels and what is read
+ * aloud all take the name from here, and what has no row is neither drawn nor found under the pointer.
  */
 import type { FlightKind } from '../model/story/flights.ts';
 import type { LaneState } from '../model/lanes.ts';
@@ -22,50 +22,102 @@ export interface Sign {
 type Table<Name extends string, Drawn extends string = string> = Readonly<Record<Name, readonly [Drawn, TextKey]>>;
 
 /** On the whiteboard: how nodes and sentinels look. */
-const STAGE: Table<'primary' | 'replica' | 'waiting' | 'syncing' | 'paused' | 'dead' | 'sentinel' | 'leader' | 'timer' | 'tear'> = {
-  primary: ['server primary', 'state.primary'], replica: ['server replica', 'state.replica'], waiting: ['server waiting', 'state.waiting'],
-  syncing: ['server syncing', 'state.syncing'], paused: ['server paused', 'state.paused'], dead: ['server dead', 'state.dead'],
-  sentinel: ['eye sentinel', 'sign.eye'], leader: ['eye leader', 'state.leader'], timer: ['timer', 'sign.timer'], tear: ['tear', 'sign.tear'],
+const STAGE: Table<
+  'primary' | 'replica' | 'waiting' | 'syncing' | 'paused' | 'dead' | 'sentinel' | 'leader' | 'timer' | 'tear'
+> = {
+  primary: ['server primary', 'state.primary'],
+  replica: ['server replica', 'state.replica'],
+  waiting: ['server waiting', 'state.waiting'],
+  syncing: ['server syncing', 'state.syncing'],
+  paused: ['server paused', 'state.paused'],
+  dead: ['server dead', 'state.dead'],
+  sentinel: ['eye sentinel', 'sign.eye'],
+  leader: ['eye leader', 'state.leader'],
+  timer: ['timer', 'sign.timer'],
+  tear: ['tear', 'sign.tear'],
 };
 
 const DOTS: Table<FlightKind> = {
-  ask: ['ask', 'flight.ask'], copy: ['copy', 'flight.copy'], vote: ['vote', 'flight.vote'], order: ['order', 'flight.order'],
+  ask: ['ask', 'flight.ask'],
+  copy: ['copy', 'flight.copy'],
+  vote: ['vote', 'flight.vote'],
+  order: ['order', 'flight.order'],
 };
 
 const LANES: Table<LaneState, Pattern> = {
-  primary: ['solid', 'state.primary'], replica: ['solid', 'state.replica'], waiting: ['bars', 'state.waiting'], syncing: ['stripes', 'state.syncing'],
-  candidate: ['dots', 'state.candidate'], sentinel: ['line', 'state.sentinel'], leader: ['solid', 'state.leader'], paused: ['bars', 'state.paused'],
-  tilt: ['bars', 'state.tilt'], starting: ['dots', 'state.starting'], dead: ['crosses', 'state.dead'], idle: ['none', 'state.idle'],
-  served: ['line', 'state.served'], outage: ['stripes', 'state.outage'],
+  primary: ['solid', 'state.primary'],
+  replica: ['solid', 'state.replica'],
+  waiting: ['bars', 'state.waiting'],
+  syncing: ['stripes', 'state.syncing'],
+  candidate: ['dots', 'state.candidate'],
+  sentinel: ['line', 'state.sentinel'],
+  leader: ['solid', 'state.leader'],
+  paused: ['bars', 'state.paused'],
+  tilt: ['bars', 'state.tilt'],
+  starting: ['dots', 'state.starting'],
+  dead: ['crosses', 'state.dead'],
+  idle: ['none', 'state.idle'],
+  served: ['line', 'state.served'],
+  outage: ['stripes', 'state.outage'],
 };
 
 const WRITES: Table<Fate> = {
-  acknowledged: ['solid', 'fate.acknowledged'], failed: ['solid', 'fate.failed'], unknown: ['solid', 'fate.unknown'], lost: ['solid', 'fate.lost'],
+  acknowledged: ['solid', 'fate.acknowledged'],
+  failed: ['solid', 'fate.failed'],
+  unknown: ['solid', 'fate.unknown'],
+  lost: ['solid', 'fate.lost'],
 };
 
 const MESSAGES: Table<MessageFamily> = {
-  client: ['line', 'family.client'], reply: ['line', 'family.reply'], replication: ['line', 'family.replication'], sentinel: ['line', 'family.sentinel'],
-  bus: ['line', 'family.bus'], connection: ['line', 'family.connection'],
+  client: ['line', 'family.client'],
+  reply: ['line', 'family.reply'],
+  replication: ['line', 'family.replication'],
+  sentinel: ['line', 'family.sentinel'],
+  bus: ['line', 'family.bus'],
+  connection: ['line', 'family.connection'],
 };
 
 /** Opposites have signs of their own. What a test has named (`mark`) is in the list of events alone. */
 const MARKS: Table<Exclude<MomentKind, 'mark'>> = {
-  sdown: ['▽', 'sign.sdown'], answers: ['○', 'sign.answers'], odown: ['▼', 'sign.odown'], notDown: ['●', 'sign.notDown'], vote: ['V', 'sign.vote'],
-  leader: ['★', 'sign.leader'], epoch: ['E', 'sign.epoch'], promotion: ['▲', 'sign.promotion'], demotion: ['△', 'sign.demotion'],
-  switch: ['⇄', 'sign.switch'], sync: ['⇣', 'sign.sync'], election: ['?', 'sign.election'], fail: ['◆', 'sign.fail'], slots: ['#', 'sign.slots'],
-  unserved: ['∅', 'sign.unserved'], tilt: ['~', 'sign.tilt'], noTilt: ['=', 'sign.noTilt'], exit: ['✕', 'sign.exit'], violation: ['!', 'sign.violation'],
+  sdown: ['▽', 'sign.sdown'],
+  answers: ['○', 'sign.answers'],
+  odown: ['▼', 'sign.odown'],
+  notDown: ['●', 'sign.notDown'],
+  vote: ['V', 'sign.vote'],
+  leader: ['★', 'sign.leader'],
+  epoch: ['E', 'sign.epoch'],
+  promotion: ['▲', 'sign.promotion'],
+  demotion: ['△', 'sign.demotion'],
+  switch: ['⇄', 'sign.switch'],
+  sync: ['⇣', 'sign.sync'],
+  election: ['?', 'sign.election'],
+  fail: ['◆', 'sign.fail'],
+  slots: ['#', 'sign.slots'],
+  unserved: ['∅', 'sign.unserved'],
+  tilt: ['~', 'sign.tilt'],
+  noTilt: ['=', 'sign.noTilt'],
+  exit: ['✕', 'sign.exit'],
+  violation: ['!', 'sign.violation'],
 };
 
 /** What stands over several lanes. */
 const SPANS: Table<'fault' | 'cut' | 'timer' | 'now'> = {
-  fault: ['stripes', 'span.fault'], cut: ['cut', 'span.cut'], timer: ['arc', 'span.timer'], now: ['line', 'span.now'],
+  fault: ['stripes', 'span.fault'],
+  cut: ['cut', 'span.cut'],
+  timer: ['arc', 'span.timer'],
+  now: ['line', 'span.now'],
 };
 
 const rows = (group: SignGroup, table: Table<string>): readonly Sign[] =>
   Object.entries(table).map(([name, [drawn, says]]) => ({ group, name, drawn, says }));
 
 export const SIGNS: readonly Sign[] = [
-  ...rows('stage', STAGE), ...rows('dots', DOTS), ...rows('lanes', LANES), ...rows('writes', WRITES), ...rows('messages', MESSAGES), ...rows('marks', MARKS),
+  ...rows('stage', STAGE),
+  ...rows('dots', DOTS),
+  ...rows('lanes', LANES),
+  ...rows('writes', WRITES),
+  ...rows('messages', MESSAGES),
+  ...rows('marks', MARKS),
   ...rows('spans', SPANS),
 ];
 
@@ -81,4 +133,12 @@ export const markOf = (kind: MomentKind): Sign | null => {
 export const flightText = (kind: FlightKind): TextKey => DOTS[kind][1];
 
 /** Marks that are drawn large, and never give way. */
-export const LOUD_MARKS: ReadonlySet<MomentKind> = new Set<MomentKind>(['odown', 'fail', 'leader', 'switch', 'promotion', 'violation', 'exit']);
+export const LOUD_MARKS: ReadonlySet<MomentKind> = new Set<MomentKind>([
+  'odown',
+  'fail',
+  'leader',
+  'switch',
+  'promotion',
+  'violation',
+  'exit',
+]);

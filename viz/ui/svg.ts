@@ -5,7 +5,9 @@ const SPACE = 'http://www.w3.org/2000/svg';
 export type Attributes = Readonly<Record<string, string | number>>;
 
 export const svg = <Name extends keyof SVGElementTagNameMap>(
-  name: Name, attributes: Attributes = {}, ...children: readonly (SVGElement | string)[]
+  name: Name,
+  attributes: Attributes = {},
+  ...children: readonly (SVGElement | string)[]
 ): SVGElementTagNameMap[Name] => {
   const made = document.createElementNS(SPACE, name);
   set(made, attributes);

@@ -1,6 +1,6 @@
 /**
- * What the worker needs of files: the deployments that come with the page, their importers, saved runs and traces. Loaded when the
- * first is opened: a lesson, or a scenario whose topology is built, needs none of it.
+ * What the worker needs of files: the deployments that come with the page, their importers, saved runs and traces.
+ * Loaded when the first is opened: a lesson, or a scenario whose topology is built, needs none of it.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -32,4 +32,5 @@ export const readSeedFile = (file: string): string => {
 export const scenarioWithFile = (name: string): ResolvedScenario => namedScenario(name, readSeedFile);
 
 /** What a person opens; `seed` for what names none. Throws `ScenarioError`. */
-export const openedSource = (text: string, name: string, seed: number): Source => readSource(text, name, seed, readSeedFile);
+export const openedSource = (text: string, name: string, seed: number): Source =>
+  readSource(text, name, seed, readSeedFile);

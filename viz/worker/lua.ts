@@ -1,6 +1,7 @@
 /**
- * Lua in the page: loaded when the first script of a run asks for it. The builds put this in the place of the engine's own
- * (`luaBuild.ts`). Whoever runs something hears of `LuaNotLoaded`, loads it, and begins again: a run is the same the second time.
+ * Lua in the page: loaded when the first script of a run asks for it. The builds put this in the place of the engine's
+ * own (`luaBuild.ts`). Whoever runs something hears of `LuaNotLoaded`, loads it, and begins again: a run is the same
+ * the second time.
  */
 import type { CreateScriptEngine } from '../../engine/index.ts';
 
@@ -39,4 +40,4 @@ export const withLua = <Made>(work: () => Maybe<Made>): Maybe<Made> => {
 
 /** `again` begins anew what `error` stopped; null: it was stopped by something else. */
 export const afterLua = <Made>(error: unknown, again: () => Maybe<Made>): Promise<Made> | null =>
-  (error instanceof LuaNotLoaded ? load().then(again) : null);
+  error instanceof LuaNotLoaded ? load().then(again) : null;

@@ -16,36 +16,58 @@ import type { ExportFormat, ForkChange, RecordView, RunView, SearchView } from '
 export interface Questions {
   /** Where in a run the steps of a lesson are. */
   readonly anchors: {
-    readonly ask: { readonly run: number; readonly anchors: readonly LessonAnchor[] }; readonly answer: readonly (FoundAnchor | null)[];
+    readonly ask: { readonly run: number; readonly anchors: readonly LessonAnchor[] };
+    readonly answer: readonly (FoundAnchor | null)[];
   };
   /** Runs a scenario of ours without keeping anything but the report. */
   readonly report: { readonly ask: { readonly scenario: string; readonly seed: number }; readonly answer: RunReport };
   readonly open: { readonly ask: { readonly scenario: string; readonly seed: number }; readonly answer: RunView };
   /** What `source.ts` reads, as text; `seed` for what names none. */
-  readonly openText: { readonly ask: { readonly text: string; readonly name: string; readonly seed: number }; readonly answer: RunView };
+  readonly openText: {
+    readonly ask: { readonly text: string; readonly name: string; readonly seed: number };
+    readonly answer: RunView;
+  };
   readonly fork: { readonly ask: { readonly parent: number; readonly change: ForkChange }; readonly answer: RunView };
   readonly slice: { readonly ask: { readonly run: number; readonly request: SliceRequest }; readonly answer: Slice };
   readonly record: { readonly ask: { readonly run: number; readonly row: number }; readonly answer: RecordView };
   readonly console: {
-    readonly ask: { readonly run: number; readonly at: number; readonly node: string; readonly commands: readonly (readonly string[])[] };
+    readonly ask: {
+      readonly run: number;
+      readonly at: number;
+      readonly node: string;
+      readonly commands: readonly (readonly string[])[];
+    };
     readonly answer: readonly string[];
   };
-  readonly beliefs: { readonly ask: { readonly run: number; readonly slot: number }; readonly answer: readonly Belief[] };
-  readonly events: { readonly ask: { readonly run: number; readonly request: EventRequest }; readonly answer: EventWindow };
+  readonly beliefs: {
+    readonly ask: { readonly run: number; readonly slot: number };
+    readonly answer: readonly Belief[];
+  };
+  readonly events: {
+    readonly ask: { readonly run: number; readonly request: EventRequest };
+    readonly answer: EventWindow;
+  };
   readonly search: { readonly ask: { readonly run: number; readonly text: string }; readonly answer: SearchView };
   readonly messageWords: { readonly ask: { readonly run: number }; readonly answer: readonly WordCount[] };
   readonly presets: { readonly ask: { readonly run: number }; readonly answer: readonly Preset[] };
   /** Text of a file; `from` and `to` are the window that is seen, virtual microseconds. */
   readonly export: {
-    readonly ask: { readonly run: number; readonly format: ExportFormat; readonly from: number; readonly to: number }; readonly answer: string;
+    readonly ask: { readonly run: number; readonly format: ExportFormat; readonly from: number; readonly to: number };
+    readonly answer: string;
   };
   /** In which language the worker speaks of records. */
   readonly speak: { readonly ask: { readonly language: Language }; readonly answer: null };
   /** One run of a check, and what of it its table needs. */
-  readonly outcome: { readonly ask: { readonly scenario: ResolvedScenario; readonly seed: number }; readonly answer: CellOutcome };
+  readonly outcome: {
+    readonly ask: { readonly scenario: ResolvedScenario; readonly seed: number };
+    readonly answer: CellOutcome;
+  };
   /** Ids of the runs that are still open. */
   readonly openRuns: { readonly ask: Readonly<Record<string, never>>; readonly answer: readonly number[] };
-  readonly difference: { readonly ask: { readonly left: number; readonly right: number }; readonly answer: Difference | null };
+  readonly difference: {
+    readonly ask: { readonly left: number; readonly right: number };
+    readonly answer: Difference | null;
+  };
 }
 
 export type QuestionName = keyof Questions;

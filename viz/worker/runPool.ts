@@ -18,15 +18,19 @@ export class RunPool {
     this.clients = Array.from({ length: workers }, () => new TheatreClient());
   }
 
-  /** `done` hears of each outcome as it comes. Stops early when the pool is closed. Rejects with what a run failed of. */
+  /**
+   * `done` hears of each outcome as it comes. Stops early when the pool is closed. Rejects with what a run failed of.
+   */
   async run(jobs: readonly PoolJob[], done: (index: number, outcome: CellOutcome) => void): Promise<void> {
     let next = 0;
-    await Promise.all(this.clients.map(async (client) => {
-      while (next < jobs.length && !this.isClosed) {
-        const index = next++;
-        done(index, await client.ask('outcome', jobs[index] as PoolJob));
-      }
-    }));
+    await Promise.all(
+      this.clients.map(async (client) => {
+        while (next < jobs.length && !this.isClosed) {
+          const index = next++;
+          done(index, await client.ask('outcome', jobs[index] as PoolJob));
+        }
+      }),
+    );
   }
 
   close(): void {

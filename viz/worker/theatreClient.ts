@@ -33,12 +33,14 @@ export class TheatreClient {
       this.onRunning(false);
     });
     worker.postMessage({ id: 0, name: 'speak', ask: { language } } satisfies Said);
-    return this.worker = worker;
+    return (this.worker = worker);
   }
 
   /** Rejects with what the worker says went wrong. */
   ask<Name extends QuestionName>(
-    name: Name, ask: Questions[Name]['ask'], onProgress?: (virtualMs: number) => void,
+    name: Name,
+    ask: Questions[Name]['ask'],
+    onProgress?: (virtualMs: number) => void,
   ): Promise<Questions[Name]['answer']> {
     const id = ++this.questions;
     return new Promise((resolve, reject) => {

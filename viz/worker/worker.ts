@@ -1,4 +1,6 @@
-/** Runs simulations away from the page, so that it stays responsive. The same modules as on Node, hence the same hashes. */
+/**
+ * Runs simulations away from the page, so that it stays responsive. The same modules as on Node, hence the same hashes.
+ */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { runCheckCell } from '../../scenarios/check/cellRun.ts';
@@ -61,7 +63,8 @@ const handlers: Handlers = {
   search: ({ run, text }) => theatre.search(run, text),
   messageWords: ({ run }) => theatre.messageWords(run),
   presets: ({ run }) => theatre.presets(run),
-  export: async ({ run, format, from, to }) => (await import('../model/export/exports.ts')).exportText(theatre.played(run, format === 'run'), format, from, to),
+  export: async ({ run, format, from, to }) =>
+    (await import('../model/export/exports.ts')).exportText(theatre.played(run, format === 'run'), format, from, to),
   outcome: ({ scenario, seed }) => runCheckCell(scenario, seed),
   openRuns: () => theatre.openRuns(),
   speak: ({ language: chosen }) => {
@@ -145,7 +148,11 @@ const hear = ({ id, name, ask }: Request): void => {
   }
   const handle = handlers[name] as (asked: Request['ask']) => Maybe<Questions[ShortName]['answer']>;
   const answer = withLua(() => handle(ask));
-  if (answer instanceof Promise) answer.then((made) => say({ id, kind: 'answer', answer: made }), (error: unknown) => fail(id, error));
+  if (answer instanceof Promise)
+    answer.then(
+      (made) => say({ id, kind: 'answer', answer: made }),
+      (error: unknown) => fail(id, error),
+    );
   else say({ id, kind: 'answer', answer }, name === 'slice' ? buffersOf(answer as Slice) : []);
 };
 
@@ -158,9 +165,13 @@ const load = (id: number, opening: Promise<Opening>, again: () => Maybe<Opening>
     then();
     wake();
   };
-  opening.then((run) => loaded(() => {
-    openings = [...openings, { id, run, again }];
-  }), (error: unknown) => loaded(() => fail(id, error)));
+  opening.then(
+    (run) =>
+      loaded(() => {
+        openings = [...openings, { id, run, again }];
+      }),
+    (error: unknown) => loaded(() => fail(id, error)),
+  );
 };
 
 addEventListener('message', ({ data }: MessageEvent<Said>) => {

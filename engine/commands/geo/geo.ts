@@ -36,14 +36,16 @@ const geoadd: Handler = (call, argv) => {
 };
 
 /** Answers for each member with `show` of its position, or with `missing`. */
-const each = (missing: Reply, show: (call: Call, place: Place) => Reply): Handler => (call, argv) => {
-  const set = readKind(call, argv[1] as Bytes, SortedSetValue);
-  if (set instanceof ErrorReply) return set;
-  return argv.slice(2).map((member) => {
-    const score = set?.score(member);
-    return score === undefined ? missing : show(call, decodePlace(score));
-  });
-};
+const each =
+  (missing: Reply, show: (call: Call, place: Place) => Reply): Handler =>
+  (call, argv) => {
+    const set = readKind(call, argv[1] as Bytes, SortedSetValue);
+    if (set instanceof ErrorReply) return set;
+    return argv.slice(2).map((member) => {
+      const score = set?.score(member);
+      return score === undefined ? missing : show(call, decodePlace(score));
+    });
+  };
 
 const geodist: Handler = (call, argv) => {
   if (argv.length > 5) return SYNTAX_ERROR;
@@ -63,7 +65,11 @@ export const geoCommands: readonly CommandRow[] = [
   { name: 'geoadd', arity: -5, flags: ['write', 'denyoom'], keys: ONE_KEY, since: '3.2.0', handler: geoadd },
   { name: 'geopos', arity: -2, flags: READ, keys: ONE_KEY, since: '3.2.0', handler: each(NULL_ARRAY, placeReply) },
   {
-    name: 'geohash', arity: -2, flags: READ, keys: ONE_KEY, since: '3.2.0',
+    name: 'geohash',
+    arity: -2,
+    flags: READ,
+    keys: ONE_KEY,
+    since: '3.2.0',
     handler: each(null, (_call, place) => bytes(geohashText(place))),
   },
   { name: 'geodist', arity: -4, flags: READ, keys: ONE_KEY, since: '3.2.0', handler: geodist },

@@ -15,7 +15,7 @@ const UNKNOWN_UNIT = error('ERR unsupported unit provided. please use M, KM, FT,
 /** Returns the number of metres in a unit. */
 export const readUnit = (argument: Bytes): number | ErrorReply => {
   const name = argument.toLowerCase();
-  return Object.hasOwn(METRES, name) ? METRES[name] as number : UNKNOWN_UNIT;
+  return Object.hasOwn(METRES, name) ? (METRES[name] as number) : UNKNOWN_UNIT;
 };
 
 export const readPlace = (longitudeText: Bytes, latitudeText: Bytes): Place | ErrorReply => {
@@ -43,5 +43,7 @@ const coordinateReply = (call: Call, value: number): Reply => {
   return call.client.protocol === 3 ? new RawReply(`,${text}\r\n`) : text;
 };
 
-export const placeReply = (call: Call, { longitude, latitude }: Place): Reply =>
-  [coordinateReply(call, longitude), coordinateReply(call, latitude)];
+export const placeReply = (call: Call, { longitude, latitude }: Place): Reply => [
+  coordinateReply(call, longitude),
+  coordinateReply(call, latitude),
+];

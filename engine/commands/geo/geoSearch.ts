@@ -43,7 +43,10 @@ interface Request {
 type SourceSet = Readonly<SortedSetValue> | undefined;
 
 /** Reads a length, which must not be negative, and its unit; returns metres. */
-const readRadius = (radiusText: Bytes, unitText: Bytes): { readonly radius: number; readonly unit: number } | ErrorReply => {
+const readRadius = (
+  radiusText: Bytes,
+  unitText: Bytes,
+): { readonly radius: number; readonly unit: number } | ErrorReply => {
   const radius = readDouble(radiusText, 'ERR need numeric radius');
   if (radius instanceof ErrorReply) return radius;
   if (radius < 0) return error('ERR radius cannot be negative');
@@ -90,7 +93,9 @@ const setPlace = (request: Request, longitude: Bytes, latitude: Bytes): ErrorRep
   return null;
 };
 
-/** Reads the arguments before the options: centre, and for GEORADIUS the radius. Returns the index of the first option. */
+/**
+ * Reads the arguments before the options: centre, and for GEORADIUS the radius. Returns the index of the first option.
+ */
 const readFixed = (form: Form, set: SourceSet, argv: readonly Bytes[], request: Request): number | ErrorReply => {
   if (form.source === 'search') return form.stores === 'always' ? 3 : 2;
   const at = form.source === 'coordinates' ? 4 : 3;
@@ -105,19 +110,39 @@ const readFixed = (form: Form, set: SourceSet, argv: readonly Bytes[], request: 
 };
 
 /** Reads the option at `at`. Returns its number of words, or the error. */
-const readOption = (form: Form, set: SourceSet, argv: readonly Bytes[], at: number, request: Request): number | ErrorReply => {
+const readOption = (
+  form: Form,
+  set: SourceSet,
+  argv: readonly Bytes[],
+  at: number,
+  request: Request,
+): number | ErrorReply => {
   const word: string = lower(argv[at] as Bytes);
   const [, one, two, three] = argv.slice(at) as [Bytes, Bytes | undefined, Bytes | undefined, Bytes | undefined];
   const isSearch = form.source === 'search';
   switch (word) {
-    case 'withdist': request.withDistance = true; return 1;
-    case 'withhash': request.withHash = true; return 1;
-    case 'withcoord': request.withPlace = true; return 1;
-    case 'any': request.any = true; return 1;
-    case 'asc': request.order = 'ascending'; return 1;
-    case 'desc': request.order = 'descending'; return 1;
-    case 'count': return one === undefined ? SYNTAX_ERROR : readCount(request, one);
-    case 'store': case 'storedist':
+    case 'withdist':
+      request.withDistance = true;
+      return 1;
+    case 'withhash':
+      request.withHash = true;
+      return 1;
+    case 'withcoord':
+      request.withPlace = true;
+      return 1;
+    case 'any':
+      request.any = true;
+      return 1;
+    case 'asc':
+      request.order = 'ascending';
+      return 1;
+    case 'desc':
+      request.order = 'descending';
+      return 1;
+    case 'count':
+      return one === undefined ? SYNTAX_ERROR : readCount(request, one);
+    case 'store':
+    case 'storedist':
       if (isSearch) {
         if (word === 'store' || form.stores !== 'always') return SYNTAX_ERROR;
         request.storesDistance = true;
@@ -137,9 +162,11 @@ const readOption = (form: Form, set: SourceSet, argv: readonly Bytes[], at: numb
       if (!isSearch || one === undefined || two === undefined || request.sides !== null) return SYNTAX_ERROR;
       return setRadius(request, one, two) ?? 3;
     case 'bybox':
-      if (!isSearch || one === undefined || two === undefined || three === undefined || request.radius !== null) return SYNTAX_ERROR;
+      if (!isSearch || one === undefined || two === undefined || three === undefined || request.radius !== null)
+        return SYNTAX_ERROR;
       return setSides(request, one, two, three) ?? 4;
-    default: return SYNTAX_ERROR;
+    default:
+      return SYNTAX_ERROR;
   }
 };
 
@@ -153,8 +180,19 @@ const readCount = (request: Request, word: Bytes): number | ErrorReply => {
 
 const readRequest = (form: Form, set: SourceSet, argv: readonly Bytes[]): Request | ErrorReply => {
   const request: Request = {
-    center: null, centerKind: null, radius: null, sides: null, unit: 1, withDistance: false, withHash: false,
-    withPlace: false, any: false, count: 0, order: null, target: form.stores === 'always' ? argv[1] as Bytes : null, storesDistance: false,
+    center: null,
+    centerKind: null,
+    radius: null,
+    sides: null,
+    unit: 1,
+    withDistance: false,
+    withHash: false,
+    withPlace: false,
+    any: false,
+    count: 0,
+    order: null,
+    target: form.stores === 'always' ? (argv[1] as Bytes) : null,
+    storesDistance: false,
   };
   const first = readFixed(form, set, argv, request);
   if (first instanceof ErrorReply) return first;
@@ -203,29 +241,34 @@ const search = (call: Call, set: Readonly<SortedSetValue>, shape: Shape, limit: 
 
 const shapeOf = ({ center, radius, sides }: Request): Shape => {
   const middle = center ?? { longitude: 0, latitude: 0 };
-  return sides === null ? { kind: 'circle', center: middle, radius: radius ?? 0 }
+  return sides === null
+    ? { kind: 'circle', center: middle, radius: radius ?? 0 }
     : { kind: 'box', center: middle, width: sides.width, height: sides.height };
 };
 
-const searchAs = (form: Form): Handler => (call, argv): Reply => {
-  const set = readKind(call, argv[form.stores === 'always' ? 2 : 1] as Bytes, SortedSetValue);
-  if (set instanceof ErrorReply) return set;
-  const request = readRequest(form, set, argv);
-  if (request instanceof ErrorReply) return request;
-  const { target, count, any } = request;
-  if (set === undefined) {
-    if (target === null) return [];
-    removeTarget(call, target);
-    return 0;
-  }
-  const found = search(call, set, shapeOf(request), any ? count : 0);
-  // If only some members are wanted, they must be the nearest.
-  const order = request.order ?? (count > 0 && !any ? 'ascending' : null);
-  const sign = order === 'ascending' ? 1 : -1;
-  if (order !== null) found.sort((left, right) => sign * (left.distance - right.distance));
-  const chosen = count > 0 ? found.slice(0, count) : found;
-  return target === null ? chosen.map((item) => shown(call, item, request)) : store(call, form, target, chosen, request);
-};
+const searchAs =
+  (form: Form): Handler =>
+  (call, argv): Reply => {
+    const set = readKind(call, argv[form.stores === 'always' ? 2 : 1] as Bytes, SortedSetValue);
+    if (set instanceof ErrorReply) return set;
+    const request = readRequest(form, set, argv);
+    if (request instanceof ErrorReply) return request;
+    const { target, count, any } = request;
+    if (set === undefined) {
+      if (target === null) return [];
+      removeTarget(call, target);
+      return 0;
+    }
+    const found = search(call, set, shapeOf(request), any ? count : 0);
+    // If only some members are wanted, they must be the nearest.
+    const order = request.order ?? (count > 0 && !any ? 'ascending' : null);
+    const sign = order === 'ascending' ? 1 : -1;
+    if (order !== null) found.sort((left, right) => sign * (left.distance - right.distance));
+    const chosen = count > 0 ? found.slice(0, count) : found;
+    return target === null
+      ? chosen.map((item) => shown(call, item, request))
+      : store(call, form, target, chosen, request);
+  };
 
 const shown = (call: Call, { member, score, place, distance }: Found, request: Request): Reply => {
   const more: Reply[] = [];
@@ -236,8 +279,17 @@ const shown = (call: Call, { member, score, place, distance }: Found, request: R
 };
 
 const store = (call: Call, form: Form, target: Bytes, chosen: readonly Found[], request: Request): Reply => {
-  const items = chosen.map(({ member, score, distance }) => ({ member, score: request.storesDistance ? distance / request.unit : score }));
-  const count = storeSortedSet(call, target, items, true, form.source === 'search' ? 'geosearchstore' : 'georadiusstore');
+  const items = chosen.map(({ member, score, distance }) => ({
+    member,
+    score: request.storesDistance ? distance / request.unit : score,
+  }));
+  const count = storeSortedSet(
+    call,
+    target,
+    items,
+    true,
+    form.source === 'search' ? 'geosearchstore' : 'georadiusstore',
+  );
   if (count > 1) call.changed(count - 1);
   return count;
 };
@@ -257,25 +309,54 @@ const WRITE = ['write', 'denyoom'] as const;
 const RADIUS = ['write', 'denyoom', 'movablekeys'] as const;
 
 export const geoSearchCommands: readonly CommandRow[] = [
-  { name: 'geosearch', arity: -7, flags: READ, keys: ONE_KEY, since: '6.2.0', handler: searchAs({ source: 'search', stores: 'never' }) },
   {
-    name: 'geosearchstore', arity: -8, flags: WRITE, keys: TWO_KEYS, since: '6.2.0',
+    name: 'geosearch',
+    arity: -7,
+    flags: READ,
+    keys: ONE_KEY,
+    since: '6.2.0',
+    handler: searchAs({ source: 'search', stores: 'never' }),
+  },
+  {
+    name: 'geosearchstore',
+    arity: -8,
+    flags: WRITE,
+    keys: TWO_KEYS,
+    since: '6.2.0',
     handler: searchAs({ source: 'search', stores: 'always' }),
   },
   {
-    name: 'georadius', arity: -6, flags: RADIUS, keys: ONE_KEY, movableKeys: radiusKeys, since: '3.2.0',
+    name: 'georadius',
+    arity: -6,
+    flags: RADIUS,
+    keys: ONE_KEY,
+    movableKeys: radiusKeys,
+    since: '3.2.0',
     handler: searchAs({ source: 'coordinates', stores: 'option' }),
   },
   {
-    name: 'georadius_ro', arity: -6, flags: READ, keys: ONE_KEY, since: '3.2.10',
+    name: 'georadius_ro',
+    arity: -6,
+    flags: READ,
+    keys: ONE_KEY,
+    since: '3.2.10',
     handler: searchAs({ source: 'coordinates', stores: 'never' }),
   },
   {
-    name: 'georadiusbymember', arity: -5, flags: RADIUS, keys: ONE_KEY, movableKeys: radiusKeys, since: '3.2.0',
+    name: 'georadiusbymember',
+    arity: -5,
+    flags: RADIUS,
+    keys: ONE_KEY,
+    movableKeys: radiusKeys,
+    since: '3.2.0',
     handler: searchAs({ source: 'member', stores: 'option' }),
   },
   {
-    name: 'georadiusbymember_ro', arity: -5, flags: READ, keys: ONE_KEY, since: '3.2.10',
+    name: 'georadiusbymember_ro',
+    arity: -5,
+    flags: READ,
+    keys: ONE_KEY,
+    since: '3.2.10',
     handler: searchAs({ source: 'member', stores: 'never' }),
   },
 ];

@@ -1,9 +1,9 @@
 /**
- * Encodes positions as 52-bit numbers: longitude and latitude are each halved 26 times, and the resulting bits alternate. Also finds the
- * ranges of these numbers that cover the surroundings of a position.
+ * Encodes positions as 52-bit numbers: longitude and latitude are each halved 26 times, and the resulting bits
+ * alternate. Also finds the ranges of these numbers that cover the surroundings of a position.
  *
- * A box is given by its column and row in a grid of 2^step x 2^step boxes. Positions on the eastern or northern edge of the map have a
- * column or row beyond the last one.
+ * A box is given by its column and row in a grid of 2^step x 2^step boxes. Positions on the eastern or northern edge of
+ * the map have a column or row beyond the last one.
  * Source: geohash.c and geohash_helper.c of Redis 7.0, for which boxes are searched and in which order.
  */
 import { PI, asin, cos, sin } from '../../core/math.ts';
@@ -38,7 +38,9 @@ export interface ScoreRange {
   readonly max: number;
 }
 
-/** Alternates the bits of `row` and `column`, beginning with the column. At the edge of the map each may have 27 bits. */
+/**
+ * Alternates the bits of `row` and `column`, beginning with the column. At the edge of the map each may have 27 bits.
+ */
 const interleave = (column: number, row: number): number => {
   let value = 0;
   for (let bit = STEPS; bit >= 0; bit--) {
@@ -54,7 +56,8 @@ const powerOfTwo = (exponent: number): number => (exponent < 30 ? 1 << exponent 
 const encodeBox = ({ longitude, latitude }: Place, step: number, latitudeMax: number): Box => {
   const boxes = powerOfTwo(step);
   return {
-    step, column: Math.floor(((longitude + LONGITUDE_MAX) / (2 * LONGITUDE_MAX)) * boxes),
+    step,
+    column: Math.floor(((longitude + LONGITUDE_MAX) / (2 * LONGITUDE_MAX)) * boxes),
     row: Math.floor(((latitude + latitudeMax) / (2 * latitudeMax)) * boxes),
   };
 };
@@ -92,11 +95,13 @@ export const decodePlace = (score: number): Place => {
 };
 
 const edge = (place: number, boxes: number, limit: number): number => -limit + (place / boxes) * (2 * limit);
-const middle = (place: number, boxes: number, limit: number): number => (edge(place, boxes, limit) + edge(place + 1, boxes, limit)) / 2;
+const middle = (place: number, boxes: number, limit: number): number =>
+  (edge(place, boxes, limit) + edge(place + 1, boxes, limit)) / 2;
 const clamped = (value: number, limit: number): number => Math.max(-limit, Math.min(limit, value));
 
 /** Distance in metres between positions of the same longitude. */
-const latitudeDistance = (one: number, other: number): number => EARTH_RADIUS_METRES * Math.abs(other * DEGREE - one * DEGREE);
+const latitudeDistance = (one: number, other: number): number =>
+  EARTH_RADIUS_METRES * Math.abs(other * DEGREE - one * DEGREE);
 
 /** Distance in metres on the sphere (haversine formula). */
 export const distanceBetween = (one: Place, other: Place): number => {
@@ -140,7 +145,9 @@ interface Bounds {
 }
 
 const boundsOf = (shape: Shape): Bounds => {
-  const { center: { longitude, latitude } } = shape;
+  const {
+    center: { longitude, latitude },
+  } = shape;
   const halfHeight = shape.kind === 'circle' ? shape.radius : shape.height / 2;
   const halfWidth = shape.kind === 'circle' ? shape.radius : shape.width / 2;
   const up = halfHeight / EARTH_RADIUS_METRES / DEGREE;
@@ -153,8 +160,10 @@ const boundsOf = (shape: Shape): Bounds => {
 const areaOf = ({ step, column, row }: Box): Bounds => {
   const boxes = powerOfTwo(step);
   return {
-    west: edge(column, boxes, LONGITUDE_MAX), east: edge(column + 1, boxes, LONGITUDE_MAX),
-    south: edge(row, boxes, LATITUDE_MAX), north: edge(row + 1, boxes, LATITUDE_MAX),
+    west: edge(column, boxes, LONGITUDE_MAX),
+    east: edge(column + 1, boxes, LONGITUDE_MAX),
+    south: edge(row, boxes, LATITUDE_MAX),
+    north: edge(row + 1, boxes, LATITUDE_MAX),
   };
 };
 
@@ -162,21 +171,33 @@ const areaOf = ({ step, column, row }: Box): Bounds => {
 const neighbour = ({ step, column, row }: Box, columns: number, rows: number): Box => {
   const boxes = powerOfTwo(step);
   return {
-    step, column: columns === 0 ? column : (column + columns + boxes) % boxes, row: rows === 0 ? row : (row + rows + boxes) % boxes,
+    step,
+    column: columns === 0 ? column : (column + columns + boxes) % boxes,
+    row: rows === 0 ? row : (row + rows + boxes) % boxes,
   };
 };
 
 /** The box itself and its neighbours, in search order: columns to the east, rows to the north. */
 const AROUND: readonly (readonly [columns: number, rows: number])[] = [
-  [0, 0], [0, 1], [0, -1], [1, 0], [-1, 0], [1, 1], [-1, 1], [1, -1], [-1, -1],
+  [0, 0],
+  [0, 1],
+  [0, -1],
+  [1, 0],
+  [-1, 0],
+  [1, 1],
+  [-1, 1],
+  [1, -1],
+  [-1, -1],
 ];
 
 /** The ranges of scores that cover the shape, in Redis's search order. */
 export const rangesFor = (shape: Shape): readonly ScoreRange[] => {
   const bounds = boundsOf(shape);
   const { center } = shape;
-  const reach = shape.kind === 'circle' ? shape.radius
-    : Math.sqrt((shape.width / 2) * (shape.width / 2) + (shape.height / 2) * (shape.height / 2));
+  const reach =
+    shape.kind === 'circle'
+      ? shape.radius
+      : Math.sqrt((shape.width / 2) * (shape.width / 2) + (shape.height / 2) * (shape.height / 2));
   let box = encodeBox(center, stepFor(reach, center.latitude), LATITUDE_MAX);
   if (box.step > 1 && !reachesFar(box, bounds)) box = encodeBox(center, box.step - 1, LATITUDE_MAX);
   const area = areaOf(box);
@@ -198,13 +219,17 @@ export const rangesFor = (shape: Shape): readonly ScoreRange[] => {
 
 /** Whether the neighbours reach the bounds on all four sides. */
 const reachesFar = (box: Box, bounds: Bounds): boolean =>
-  areaOf(neighbour(box, 0, 1)).north >= bounds.north && areaOf(neighbour(box, 0, -1)).south <= bounds.south
-  && areaOf(neighbour(box, 1, 0)).east >= bounds.east && areaOf(neighbour(box, -1, 0)).west <= bounds.west;
+  areaOf(neighbour(box, 0, 1)).north >= bounds.north &&
+  areaOf(neighbour(box, 0, -1)).south <= bounds.south &&
+  areaOf(neighbour(box, 1, 0)).east >= bounds.east &&
+  areaOf(neighbour(box, -1, 0)).west <= bounds.west;
 
 /** The middle box already covers the bounds on that side, so the neighbour is not needed. */
 const isNeedless = (area: Bounds, bounds: Bounds, columns: number, rows: number): boolean =>
-  (rows < 0 && area.south < bounds.south) || (rows > 0 && area.north > bounds.north)
-  || (columns < 0 && area.west < bounds.west) || (columns > 0 && area.east > bounds.east);
+  (rows < 0 && area.south < bounds.south) ||
+  (rows > 0 && area.north > bounds.north) ||
+  (columns < 0 && area.west < bounds.west) ||
+  (columns > 0 && area.east > bounds.east);
 
 const ALPHABET = '0123456789bcdefghjkmnpqrstuvwxyz';
 const TEXT_LENGTH = 11;

@@ -1,6 +1,6 @@
 /**
- * Reads the words of commands about fields that expire: `FIELDS number field …`, times and conditions. Since Redis 8.8 they stand in any order in HEXPIRE, HSETEX
- * and HGETEX; before, FIELDS is the last of them.
+ * Reads the words of commands about fields that expire: `FIELDS number field …`, times and conditions. Since Redis 8.8
+ * they stand in any order in HEXPIRE, HSETEX and HGETEX; before, FIELDS is the last of them.
  * Source: t_hash.c of Redis 7.4, for behaviour; a Redis 8.8.0 that was asked.
  */
 import { type Bytes, bytes, lower } from '../../core/bytes.ts';
@@ -23,7 +23,11 @@ const NEGATIVE = error('ERR invalid expire time, must be >= 0');
 const FIELDS = bytes('FIELDS');
 
 /** `FIELDS number field …` from `at` on, to the end. */
-export const readFields = (argv: readonly Bytes[], at: number, invalid: ErrorReply = POSITIVE_NUMBER): readonly Bytes[] | ErrorReply => {
+export const readFields = (
+  argv: readonly Bytes[],
+  at: number,
+  invalid: ErrorReply = POSITIVE_NUMBER,
+): readonly Bytes[] | ErrorReply => {
   if (!isWord(argv[at], 'fields')) return FIELDS_MISSING;
   const count = parseInt64(argv[at + 1] ?? bytes(''));
   if (count === null || count < 1n) return invalid;
@@ -31,7 +35,11 @@ export const readFields = (argv: readonly Bytes[], at: number, invalid: ErrorRep
   return BigInt(fields.length) === count ? fields : WRONG_NUMBER;
 };
 
-export const fieldWords = (fields: readonly Bytes[]): readonly Bytes[] => [FIELDS, bytes(String(fields.length)), ...fields];
+export const fieldWords = (fields: readonly Bytes[]): readonly Bytes[] => [
+  FIELDS,
+  bytes(String(fields.length)),
+  ...fields,
+];
 
 /** Unix time in ms. */
 export const readWhen = (call: Call, argument: Bytes, form: ExpiryForm, name: string): bigint | ErrorReply => {
@@ -53,7 +61,12 @@ const FIELDS_MAX = 0x7fffffffn;
 const unknown = (word: Bytes): ErrorReply => error(`ERR unknown argument: ${word}`);
 
 /** Reads the words after `FIELDS number`, which stands at `at`; each field has `parts`. */
-export type ReadCounted = (argv: readonly Bytes[], at: number, parts: number, invalid?: ErrorReply) => readonly Bytes[] | ErrorReply;
+export type ReadCounted = (
+  argv: readonly Bytes[],
+  at: number,
+  parts: number,
+  invalid?: ErrorReply,
+) => readonly Bytes[] | ErrorReply;
 
 export const readCounted: ReadCounted = (argv, at, parts, invalid = INVALID_NUMBER) => {
   const count = parseInt64(argv[at + 1] ?? bytes(''));
@@ -68,7 +81,10 @@ export interface ConditionalFields<Condition> {
 }
 
 /** From HEXPIRE's third argument on. */
-export const readConditionalFields = <Condition extends string>(argv: readonly Bytes[], conditions: readonly Condition[]): ConditionalFields<Condition> | ErrorReply => {
+export const readConditionalFields = <Condition extends string>(
+  argv: readonly Bytes[],
+  conditions: readonly Condition[],
+): ConditionalFields<Condition> | ErrorReply => {
   const found = new Set<Condition>();
   let fields: readonly Bytes[] | null = null;
   for (let at = 3; at < argv.length; at++) {
@@ -99,7 +115,11 @@ const ONE_CONDITION = error('ERR Only one of FXX or FNX arguments can be specifi
 
 /** From the second argument of HSETEX (`keepttl`) or HGETEX (`persist`) on. */
 export const readTimedFields = <Word extends 'keepttl' | 'persist'>(
-  call: Call, argv: readonly Bytes[], name: 'hsetex' | 'hgetex', instead: Word, readWords: ReadCounted = readCounted,
+  call: Call,
+  argv: readonly Bytes[],
+  name: 'hsetex' | 'hgetex',
+  instead: Word,
+  readWords: ReadCounted = readCounted,
 ): TimedFields<Word> | ErrorReply => {
   let condition: 'fnx' | 'fxx' | null = null;
   let when: bigint | Word | null = null;
@@ -118,7 +138,8 @@ export const readTimedFields = <Word extends 'keepttl' | 'persist'>(
       if (condition !== null) return ONE_CONDITION;
       condition = word;
     } else if (word === instead || form !== undefined) {
-      if (when !== null) return error(`ERR Only one of EX, PX, EXAT, PXAT or ${instead.toUpperCase()} arguments can be specified`);
+      if (when !== null)
+        return error(`ERR Only one of EX, PX, EXAT, PXAT or ${instead.toUpperCase()} arguments can be specified`);
       const given = argv[at + 1];
       if (form !== undefined && given === undefined) return NO_TIME;
       const read = form === undefined ? instead : readWhen(call, argv[++at] as Bytes, form, name);

@@ -1,4 +1,7 @@
-/** The hash at a key as commands see it: without fields that have expired. Those are removed first, where this node may do so. */
+/**
+ * The hash at a key as commands see it: without fields that have expired. Those are removed first, where this node may
+ * do so.
+ */
 import type { Bytes } from '../../core/bytes.ts';
 import { removeExpiredFields, withoutExpiredFields } from '../../keyspace/fieldExpiry.ts';
 import { HashValue } from '../../keyspace/hashValue.ts';

@@ -1,5 +1,6 @@
 /**
- * HINCRBY and HINCRBYFLOAT. The latter is propagated as HSET or HSETEX with the result, because replicas might round differently.
+ * HINCRBY and HINCRBYFLOAT. The latter is propagated as HSET or HSETEX with the result, because replicas might round
+ * differently.
  * Source: t_hash.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
@@ -27,7 +28,12 @@ const FIELDS = bytes('FIELDS');
 const ONE = bytes('1');
 
 const store = (
-  call: Call, key: Bytes, target: Writable<HashValue> | undefined, field: Bytes, value: Bytes, event: string,
+  call: Call,
+  key: Bytes,
+  target: Writable<HashValue> | undefined,
+  field: Bytes,
+  value: Bytes,
+  event: string,
 ): void => {
   const hash = target === undefined ? new HashValue() : target.value;
   hash.set(field, value, call.keyspace.limits, true);
@@ -52,12 +58,23 @@ const hincrby: Handler = (call, argv) => {
 };
 
 /** What sets the field in the stream. HSET would end its expiry. */
-const stored = ({ keyspace }: Call, key: Bytes, field: Bytes, value: Bytes, expireAtMs: number | null): readonly (readonly Bytes[])[] => {
+const stored = (
+  { keyspace }: Call,
+  key: Bytes,
+  field: Bytes,
+  value: Bytes,
+  expireAtMs: number | null,
+): readonly (readonly Bytes[])[] => {
   const { keepsFieldExpiry, setsExpiringFields } = keyspace.version.behaviour;
   if (keepsFieldExpiry) return [[HSETEX, key, KEEPTTL, FIELDS, ONE, field, value]];
   if (expireAtMs === null) return [[HSET, key, field, value]];
   const at = msText(BigInt(expireAtMs));
-  return setsExpiringFields ? [[HSETEX, key, PXAT, at, FIELDS, ONE, field, value]] : [[HSET, key, field, value], [HPEXPIREAT, key, at, FIELDS, ONE, field]];
+  return setsExpiringFields
+    ? [[HSETEX, key, PXAT, at, FIELDS, ONE, field, value]]
+    : [
+        [HSET, key, field, value],
+        [HPEXPIREAT, key, at, FIELDS, ONE, field],
+      ];
 };
 
 const hincrbyfloat: Handler = (call, argv) => {
@@ -73,7 +90,9 @@ const hincrbyfloat: Handler = (call, argv) => {
   if (sum === null) return NOT_FINITE;
   const value = longDoubleText(sum);
   store(call, argv[1] as Bytes, target, argv[2] as Bytes, value, 'hincrbyfloat');
-  call.propagate(...stored(call, argv[1] as Bytes, argv[2] as Bytes, value, target?.value.expiryOf(argv[2] as Bytes) ?? null));
+  call.propagate(
+    ...stored(call, argv[1] as Bytes, argv[2] as Bytes, value, target?.value.expiryOf(argv[2] as Bytes) ?? null),
+  );
   return value;
 };
 

@@ -1,6 +1,6 @@
 /**
- * Commands about the expiry of a hash's fields. What they set is propagated with absolute times; a time that has passed removes the field, which is propagated as
- * HDEL.
+ * Commands about the expiry of a hash's fields. What they set is propagated with absolute times; a time that has passed
+ * removes the field, which is propagated as HDEL.
  * Source: t_hash.c of Redis 7.4 (hexpireGenericCommand, httlGenericCommand, hpersistCommand), for behaviour.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
@@ -9,7 +9,14 @@ import { ErrorReply, type Reply } from '../../protocol/reply.ts';
 import { type Writable, finishChange, isWord } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
 import { EX, EXAT, type ExpiryForm, PX, PXAT, isAlreadyPast, msText } from '../keys/expireTime.ts';
-import { type ConditionalFields, NOT_ABOVE_ZERO, fieldWords, readConditionalFields, readFields, readWhen } from './fieldWords.ts';
+import {
+  type ConditionalFields,
+  NOT_ABOVE_ZERO,
+  fieldWords,
+  readConditionalFields,
+  readFields,
+  readWhen,
+} from './fieldWords.ts';
 import { readHash, writeHash } from './hashAccess.ts';
 
 export const HDEL: Bytes = bytes('HDEL');
@@ -23,30 +30,39 @@ const DONE = 1;
 const REMOVED = 2;
 
 const CONDITIONS = ['nx', 'xx', 'gt', 'lt'] as const;
-type Condition = typeof CONDITIONS[number];
+type Condition = (typeof CONDITIONS)[number];
 
 /** A field that never expires counts as one that expires infinitely late. */
 const holds = (condition: Condition | null, before: number | null, when: number): boolean => {
   switch (condition) {
-    case 'nx': return before === null;
-    case 'xx': return before !== null;
-    case 'gt': return before !== null && when > before;
-    case 'lt': return before === null || when < before;
-    case null: return true;
+    case 'nx':
+      return before === null;
+    case 'xx':
+      return before !== null;
+    case 'gt':
+      return before !== null && when > before;
+    case 'lt':
+      return before === null || when < before;
+    case null:
+      return true;
   }
 };
 
-const expireAs = (name: string, form: ExpiryForm): Handler => (call, argv) => {
-  const key = argv[1] as Bytes;
-  const target = writeHash(call, key);
-  if (target instanceof ErrorReply) return target;
-  const when = readWhen(call, argv[2] as Bytes, form, name);
-  if (when instanceof ErrorReply) return when;
-  const request = call.keyspace.version.behaviour.placesFieldsAnywhere ? readConditionalFields(argv, CONDITIONS) : readLastFields(argv);
-  if (request instanceof ErrorReply) return request;
-  const { fields, condition } = request;
-  return target === undefined ? fields.map(() => NO_FIELD) : expireFields(call, target, fields, condition, when);
-};
+const expireAs =
+  (name: string, form: ExpiryForm): Handler =>
+  (call, argv) => {
+    const key = argv[1] as Bytes;
+    const target = writeHash(call, key);
+    if (target instanceof ErrorReply) return target;
+    const when = readWhen(call, argv[2] as Bytes, form, name);
+    if (when instanceof ErrorReply) return when;
+    const request = call.keyspace.version.behaviour.placesFieldsAnywhere
+      ? readConditionalFields(argv, CONDITIONS)
+      : readLastFields(argv);
+    if (request instanceof ErrorReply) return request;
+    const { fields, condition } = request;
+    return target === undefined ? fields.map(() => NO_FIELD) : expireFields(call, target, fields, condition, when);
+  };
 
 const readLastFields = (argv: readonly Bytes[]): ConditionalFields<Condition> | ErrorReply => {
   const condition = CONDITIONS.find((word) => isWord(argv[3], word)) ?? null;
@@ -55,9 +71,16 @@ const readLastFields = (argv: readonly Bytes[]): ConditionalFields<Condition> | 
 };
 
 export const expireFields = (
-  call: Call, target: Writable<HashValue>, fields: readonly Bytes[], condition: Condition | null, when: bigint,
+  call: Call,
+  target: Writable<HashValue>,
+  fields: readonly Bytes[],
+  condition: Condition | null,
+  when: bigint,
 ): readonly number[] => {
-  const { value: hash, entry: { key } } = target;
+  const {
+    value: hash,
+    entry: { key },
+  } = target;
   const isPast = isAlreadyPast(call, when);
   const done: Bytes[] = [];
   const answers = fields.map((field) => {
@@ -83,17 +106,19 @@ export const finishExpiry = (call: Call, target: Writable<HashValue>, event: str
   call.db.watchFields(target.entry.key, target.value);
 };
 
-const ttlAs = (show: (atMs: number, nowMs: number) => number): Handler => (call, argv) => {
-  const hash = readHash(call, argv[1] as Bytes);
-  if (hash instanceof ErrorReply) return hash;
-  const fields = readFields(argv, 2);
-  if (fields instanceof ErrorReply) return fields;
-  return fields.map((field) => {
-    if (hash === undefined || !hash.has(field)) return NO_FIELD;
-    const atMs = hash.expiryOf(field);
-    return atMs === null ? NO_EXPIRY : show(atMs, call.nowMs);
-  });
-};
+const ttlAs =
+  (show: (atMs: number, nowMs: number) => number): Handler =>
+  (call, argv) => {
+    const hash = readHash(call, argv[1] as Bytes);
+    if (hash instanceof ErrorReply) return hash;
+    const fields = readFields(argv, 2);
+    if (fields instanceof ErrorReply) return fields;
+    return fields.map((field) => {
+      if (hash === undefined || !hash.has(field)) return NO_FIELD;
+      const atMs = hash.expiryOf(field);
+      return atMs === null ? NO_EXPIRY : show(atMs, call.nowMs);
+    });
+  };
 
 const inSeconds = (durationMs: number): number => Math.ceil(durationMs / 1000);
 
@@ -106,7 +131,10 @@ const persist: Handler = (call, argv): Reply => {
 };
 
 export const persistFields = (call: Call, target: Writable<HashValue>, fields: readonly Bytes[]): readonly number[] => {
-  const { value: hash, entry: { key } } = target;
+  const {
+    value: hash,
+    entry: { key },
+  } = target;
   const done: Bytes[] = [];
   const answers = fields.map((field) => {
     if (!hash.has(field)) return NO_FIELD;
@@ -127,11 +155,45 @@ const WRITE = ['write', 'fast'] as const;
 const READ = ['readonly', 'fast'] as const;
 
 export const hashExpiryCommands: readonly CommandRow[] = [
-  ...([['hexpire', EX], ['hpexpire', PX], ['hexpireat', EXAT], ['hpexpireat', PXAT]] as const).map(([name, form]): CommandRow =>
-    ({ name, arity: -6, flags: [...WRITE, 'denyoom'], keys: ONE_KEY, since: '7.4.0', handler: expireAs(name, form) })),
+  ...(
+    [
+      ['hexpire', EX],
+      ['hpexpire', PX],
+      ['hexpireat', EXAT],
+      ['hpexpireat', PXAT],
+    ] as const
+  ).map(([name, form]): CommandRow => ({
+    name,
+    arity: -6,
+    flags: [...WRITE, 'denyoom'],
+    keys: ONE_KEY,
+    since: '7.4.0',
+    handler: expireAs(name, form),
+  })),
   { name: 'hpersist', arity: -5, flags: WRITE, keys: ONE_KEY, since: '7.4.0', handler: persist },
-  { name: 'httl', arity: -5, flags: READ, keys: ONE_KEY, since: '7.4.0', handler: ttlAs((atMs, nowMs) => inSeconds(atMs - nowMs)) },
-  { name: 'hpttl', arity: -5, flags: READ, keys: ONE_KEY, since: '7.4.0', handler: ttlAs((atMs, nowMs) => atMs - nowMs) },
-  { name: 'hexpiretime', arity: -5, flags: READ, keys: ONE_KEY, since: '7.4.0', handler: ttlAs((atMs) => inSeconds(atMs)) },
+  {
+    name: 'httl',
+    arity: -5,
+    flags: READ,
+    keys: ONE_KEY,
+    since: '7.4.0',
+    handler: ttlAs((atMs, nowMs) => inSeconds(atMs - nowMs)),
+  },
+  {
+    name: 'hpttl',
+    arity: -5,
+    flags: READ,
+    keys: ONE_KEY,
+    since: '7.4.0',
+    handler: ttlAs((atMs, nowMs) => atMs - nowMs),
+  },
+  {
+    name: 'hexpiretime',
+    arity: -5,
+    flags: READ,
+    keys: ONE_KEY,
+    since: '7.4.0',
+    handler: ttlAs((atMs) => inSeconds(atMs)),
+  },
   { name: 'hpexpiretime', arity: -5, flags: READ, keys: ONE_KEY, since: '7.4.0', handler: ttlAs((atMs) => atMs) },
 ];

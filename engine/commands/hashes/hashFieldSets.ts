@@ -9,7 +9,16 @@ import { ErrorReply, type Reply } from '../../protocol/reply.ts';
 import { arityError, finishChange, isWord } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
 import { expiryForm, isAlreadyPast, msText } from '../keys/expireTime.ts';
-import { INVALID_NUMBER, type ReadCounted, type TimedFields, fieldWords, readCounted, readFields, readTimedFields, readWhen } from './fieldWords.ts';
+import {
+  INVALID_NUMBER,
+  type ReadCounted,
+  type TimedFields,
+  fieldWords,
+  readCounted,
+  readFields,
+  readTimedFields,
+  readWhen,
+} from './fieldWords.ts';
 import { writeHash } from './hashAccess.ts';
 import { HDEL, expireFields, finishExpiry, persistFields } from './hashExpiry.ts';
 
@@ -29,7 +38,13 @@ const fieldsOf = (pairs: readonly Bytes[]): readonly Bytes[] => pairs.filter((_w
 
 const hsetex: Handler = (call, argv) => {
   const key = argv[1] as Bytes;
-  const request = readTimedFields(call, argv, 'hsetex', 'keepttl', call.keyspace.version.behaviour.placesFieldsAnywhere ? readCounted : readLastPairs);
+  const request = readTimedFields(
+    call,
+    argv,
+    'hsetex',
+    'keepttl',
+    call.keyspace.version.behaviour.placesFieldsAnywhere ? readCounted : readLastPairs,
+  );
   if (request instanceof ErrorReply) return request;
   const target = writeHash(call, key);
   if (target instanceof ErrorReply) return target;
@@ -64,7 +79,10 @@ const hsetex: Handler = (call, argv) => {
   return 1;
 };
 
-const readGetRequest = (call: Call, argv: readonly Bytes[]): Pick<TimedFields<'persist'>, 'fields' | 'when'> | ErrorReply => {
+const readGetRequest = (
+  call: Call,
+  argv: readonly Bytes[],
+): Pick<TimedFields<'persist'>, 'fields' | 'when'> | ErrorReply => {
   const word = argv[2] as Bytes;
   const form = expiryForm(word);
   const when = form === undefined ? null : readWhen(call, argv[3] as Bytes, form, 'hgetex');
@@ -76,7 +94,9 @@ const readGetRequest = (call: Call, argv: readonly Bytes[]): Pick<TimedFields<'p
 const hgetex: Handler = (call, argv): Reply => {
   const target = writeHash(call, argv[1] as Bytes);
   if (target instanceof ErrorReply) return target;
-  const request = call.keyspace.version.behaviour.placesFieldsAnywhere ? readTimedFields(call, argv, 'hgetex', 'persist') : readGetRequest(call, argv);
+  const request = call.keyspace.version.behaviour.placesFieldsAnywhere
+    ? readTimedFields(call, argv, 'hgetex', 'persist')
+    : readGetRequest(call, argv);
   if (request instanceof ErrorReply) return request;
   const { when, fields } = request;
   if (target === undefined) return fields.map(() => null);

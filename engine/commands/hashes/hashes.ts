@@ -53,14 +53,18 @@ const hsetnx: Handler = (call, argv) => {
 };
 
 /** Handler that answers with `show` of the hash at argv[1], or with `none` if there is none. */
-const about = (none: () => Reply, show: (hash: Readonly<HashValue>, argv: readonly Bytes[], call: Call) => Reply): Handler =>
+const about =
+  (none: () => Reply, show: (hash: Readonly<HashValue>, argv: readonly Bytes[], call: Call) => Reply): Handler =>
   (call, argv) => {
     const hash = readHash(call, argv[1] as Bytes);
     if (hash === undefined) return none();
     return hash instanceof ErrorReply ? hash : show(hash, argv, call);
   };
 
-const hget: Handler = about(() => null, (hash, argv) => hash.get(argv[2] as Bytes) ?? null);
+const hget: Handler = about(
+  () => null,
+  (hash, argv) => hash.get(argv[2] as Bytes) ?? null,
+);
 
 const hmget: Handler = (call, argv) => {
   const hash = readHash(call, argv[1] as Bytes);
@@ -68,17 +72,20 @@ const hmget: Handler = (call, argv) => {
   return argv.slice(2).map((field) => hash?.get(field) ?? null);
 };
 
-const hgetall: Handler = about(() => new MapReply([]), (hash, _argv, call) => {
-  call.cost(hash.size);
-  const values = hash.values();
-  return new MapReply(hash.fields().map((field, place) => [field, values[place] as Bytes]));
-});
+const hgetall: Handler = about(
+  () => new MapReply([]),
+  (hash, _argv, call) => {
+    call.cost(hash.size);
+    const values = hash.values();
+    return new MapReply(hash.fields().map((field, place) => [field, values[place] as Bytes]));
+  },
+);
 
 const hrandfield: Handler = (call, argv) => {
   if (argv.length === 2) {
     const hash = readHash(call, argv[1] as Bytes);
     if (hash === undefined) return null;
-    return hash instanceof ErrorReply ? hash : hash.fields()[call.random.below(hash.size)] as Bytes;
+    return hash instanceof ErrorReply ? hash : (hash.fields()[call.random.below(hash.size)] as Bytes);
   }
   const count = readSignedCount(argv[2] as Bytes);
   if (count instanceof ErrorReply) return count;
@@ -93,7 +100,10 @@ const hrandfield: Handler = (call, argv) => {
   const fields = hash.fields();
   if (!withValues) return places.map((place) => fields[place] as Bytes);
   const values = hash.values();
-  return pairsReply(call, places.map((place) => [fields[place] as Bytes, values[place] as Bytes]));
+  return pairsReply(
+    call,
+    places.map((place) => [fields[place] as Bytes, values[place] as Bytes]),
+  );
 };
 
 const hscan: Handler = (call, argv) => {
@@ -129,15 +139,21 @@ const scanDownPlaces = (size: number, cursor: number, count: number, out: number
   return end;
 };
 
-const hkeys: Handler = about(() => [], (hash, _argv, call) => {
-  call.cost(hash.size);
-  return [...hash.fields()];
-});
+const hkeys: Handler = about(
+  () => [],
+  (hash, _argv, call) => {
+    call.cost(hash.size);
+    return [...hash.fields()];
+  },
+);
 
-const hvals: Handler = about(() => [], (hash, _argv, call) => {
-  call.cost(hash.size);
-  return [...hash.values()];
-});
+const hvals: Handler = about(
+  () => [],
+  (hash, _argv, call) => {
+    call.cost(hash.size);
+    return [...hash.values()];
+  },
+);
 
 const READ = ['readonly'] as const;
 const READ_FAST = ['readonly', 'fast'] as const;
@@ -150,21 +166,52 @@ export const hashCommands: readonly CommandRow[] = [
   { name: 'hget', arity: 3, flags: READ_FAST, keys: ONE_KEY, since: '2.0.0', handler: hget },
   { name: 'hmget', arity: -3, flags: READ_FAST, keys: ONE_KEY, since: '2.0.0', handler: hmget },
   { name: 'hgetall', arity: 2, flags: READ, keys: ONE_KEY, since: '2.0.0', handler: hgetall },
-  { name: 'hdel', arity: -3, flags: ['write', 'fast'], keys: ONE_KEY, since: '2.0.0', handler: removeMembersOf(writeHash, 'h', 'hdel') },
   {
-    name: 'hlen', arity: 2, flags: READ_FAST, keys: ONE_KEY, since: '2.0.0', handler: about(() => 0, (hash) => hash.size),
+    name: 'hdel',
+    arity: -3,
+    flags: ['write', 'fast'],
+    keys: ONE_KEY,
+    since: '2.0.0',
+    handler: removeMembersOf(writeHash, 'h', 'hdel'),
   },
   {
-    name: 'hstrlen', arity: 3, flags: READ_FAST, keys: ONE_KEY, since: '3.2.0',
-    handler: about(() => 0, (hash, argv) => hash.get(argv[2] as Bytes)?.length ?? 0),
+    name: 'hlen',
+    arity: 2,
+    flags: READ_FAST,
+    keys: ONE_KEY,
+    since: '2.0.0',
+    handler: about(
+      () => 0,
+      (hash) => hash.size,
+    ),
   },
   {
-    name: 'hexists', arity: 3, flags: READ_FAST, keys: ONE_KEY, since: '2.0.0',
-    handler: about(() => 0, (hash, argv) => (hash.has(argv[2] as Bytes) ? 1 : 0)),
+    name: 'hstrlen',
+    arity: 3,
+    flags: READ_FAST,
+    keys: ONE_KEY,
+    since: '3.2.0',
+    handler: about(
+      () => 0,
+      (hash, argv) => hash.get(argv[2] as Bytes)?.length ?? 0,
+    ),
+  },
+  {
+    name: 'hexists',
+    arity: 3,
+    flags: READ_FAST,
+    keys: ONE_KEY,
+    since: '2.0.0',
+    handler: about(
+      () => 0,
+      (hash, argv) => (hash.has(argv[2] as Bytes) ? 1 : 0),
+    ),
   },
   { name: 'hkeys', arity: 2, flags: READ, keys: ONE_KEY, since: '2.0.0', handler: hkeys },
   { name: 'hvals', arity: 2, flags: READ, keys: ONE_KEY, since: '2.0.0', handler: hvals },
   { name: 'hrandfield', arity: -2, flags: READ, keys: ONE_KEY, since: '6.2.0', handler: hrandfield },
   { name: 'hscan', arity: -3, flags: READ, keys: ONE_KEY, since: '2.8.0', handler: hscan },
-  ...hashCounterCommands, ...hashExpiryCommands, ...hashFieldSetCommands,
+  ...hashCounterCommands,
+  ...hashExpiryCommands,
+  ...hashFieldSetCommands,
 ];

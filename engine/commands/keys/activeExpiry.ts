@@ -1,9 +1,10 @@
 /**
- * Active expiry: deletes expired keys even if nobody accesses them. The slow cycle runs in the server's cron, the fast one at the end of a
- * turn.
+ * Active expiry: deletes expired keys even if nobody accesses them. The slow cycle runs in the server's cron, the fast
+ * one at the end of a turn.
  *
- * Redis limits the cycles by time (25 % of a cron period, 1 ms). Here they are limited by a number of keys, so that a run does not depend
- * on the machine. Each database has a cursor, from which samples are taken in the order of the list, similar to Redis's buckets.
+ * Redis limits the cycles by time (25 % of a cron period, 1 ms). Here they are limited by a number of keys, so that a
+ * run does not depend on the machine. Each database has a cursor, from which samples are taken in the order of the
+ * list, similar to Redis's buckets.
  * Source: activeExpireCycle in expire.c of Redis 7.0, for behaviour.
  */
 import type { Database } from '../../keyspace/database.ts';
@@ -38,7 +39,10 @@ export interface ExpiryCycleResult {
 }
 
 export class ActiveExpiry {
-  /** Estimated percentage of keys that have expired but still exist: `expired_stale_perc` in INFO. Nothing depends on it. */
+  /**
+   * Estimated percentage of keys that have expired but still exist: `expired_stale_perc` in INFO. Nothing depends on
+   * it.
+   */
   stalePercent = 0;
   /** Number of cycles that have reached the limit: `expired_time_cap_reached_count` in INFO. */
   capReachedCount = 0;
@@ -52,7 +56,8 @@ export class ActiveExpiry {
     const extra = pace.effort - 1;
     const fastKeysMax = FAST_CYCLE_KEYS_MAX + (FAST_CYCLE_KEYS_MAX / 4) * extra;
     if (kind === 'fast' && !this.fastIsDue(keyspace.nowMs, fastKeysMax)) return { expired: 0, sampled: 0 };
-    const budget = kind === 'fast' ? fastKeysMax : Math.floor(((SLOW_CYCLE_PERCENT + 2 * extra) * MICROS_PER_PERCENT) / pace.hz);
+    const budget =
+      kind === 'fast' ? fastKeysMax : Math.floor(((SLOW_CYCLE_PERCENT + 2 * extra) * MICROS_PER_PERCENT) / pace.hz);
     const perLoop = KEYS_PER_LOOP + (KEYS_PER_LOOP / 4) * extra;
     const count = keyspace.databases.length;
     const visits = this.wasCapped ? count : Math.min(DATABASES_PER_CALL, count);

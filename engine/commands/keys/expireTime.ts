@@ -19,7 +19,12 @@ export const PX: ExpiryForm = { inSeconds: false, isRelative: true };
 export const EXAT: ExpiryForm = { inSeconds: true, isRelative: false };
 export const PXAT: ExpiryForm = { inSeconds: false, isRelative: false };
 
-const FORMS: ReadonlyMap<string, ExpiryForm> = new Map([['ex', EX], ['px', PX], ['exat', EXAT], ['pxat', PXAT]]);
+const FORMS: ReadonlyMap<string, ExpiryForm> = new Map([
+  ['ex', EX],
+  ['px', PX],
+  ['exat', EXAT],
+  ['pxat', PXAT],
+]);
 
 /** Of the word in front of a time; undefined: it is none. */
 export const expiryForm = (argument: Bytes): ExpiryForm | undefined => {
@@ -34,9 +39,7 @@ export const invalidExpireTime = (commandName: string): ErrorReply =>
   error(`ERR invalid expire time in '${commandName}' command`);
 
 /** Reads an expiry that must be positive (SET, GETEX and similar commands). Returns Unix time in ms. */
-export const readExpiry = (
-  call: Call, argument: Bytes, form: ExpiryForm, commandName: string,
-): bigint | ErrorReply => {
+export const readExpiry = (call: Call, argument: Bytes, form: ExpiryForm, commandName: string): bigint | ErrorReply => {
   const value = parseInt64(argument);
   if (value === null) return NOT_AN_INTEGER;
   if (value <= 0n) return invalidExpireTime(commandName);
@@ -53,10 +56,12 @@ export const toUnixMs = (call: Call, value: bigint, form: ExpiryForm): bigint | 
 };
 
 /** The time as the keyspace stores it. Times before 1970, which only replicas store, must not look like "no expiry". */
-export const storedMs = (when: bigint): number =>
-  Math.max(0, Math.min(Number(when), STORED_MS_MAX));
+export const storedMs = (when: bigint): number => Math.max(0, Math.min(Number(when), STORED_MS_MAX));
 
-/** Whether the time has passed and this node may delete the key. Replicas wait for the DEL of their primary, and so does loading. */
+/**
+ * Whether the time has passed and this node may delete the key. Replicas wait for the DEL of their primary, and so does
+ * loading.
+ */
 export const isAlreadyPast = ({ keyspace: { expiryMode }, nowMs }: Call, when: bigint): boolean =>
   (expiryMode === 'delete' || expiryMode === 'pause') && when <= BigInt(nowMs);
 

@@ -1,6 +1,6 @@
 /**
- * EXPIRE, TTL and PERSIST. Expiry times are propagated as absolute times. If the time has passed already, the key is deleted, and DEL is
- * propagated.
+ * EXPIRE, TTL and PERSIST. Expiry times are propagated as absolute times. If the time has passed already, the key is
+ * deleted, and DEL is propagated.
  * Source: expireGenericCommand, checkAlreadyExpired and ttlGenericCommand in expire.c of Redis 7.0.
  */
 import { type Bytes, bytes, lower } from '../../core/bytes.ts';
@@ -10,7 +10,17 @@ import { ErrorReply, NOT_AN_INTEGER, type Reply, error } from '../../protocol/re
 import { glance } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
 import {
-  EX, EXAT, type ExpiryForm, PX, PXAT, invalidExpireTime, isAlreadyPast, msText, removePast, storedMs, toUnixMs,
+  EX,
+  EXAT,
+  type ExpiryForm,
+  PX,
+  PXAT,
+  invalidExpireTime,
+  isAlreadyPast,
+  msText,
+  removePast,
+  storedMs,
+  toUnixMs,
 } from './expireTime.ts';
 
 const INCOMPATIBLE = error('ERR NX and XX, GT or LT options at the same time are not compatible');
@@ -49,38 +59,42 @@ const holds = (conditions: Conditions, entry: Readonly<Entry>, when: bigint): bo
   return !(conditions.lt && hasExpiry && when >= BigInt(entry.expireAtMs));
 };
 
-const expireAs = (commandName: string, form: ExpiryForm): Handler => (call, argv) => {
-  const key = argv[1] as Bytes;
-  const conditions = readConditions(argv);
-  if (conditions instanceof ErrorReply) return conditions;
-  const value = parseInt64(argv[2] as Bytes);
-  if (value === null) return NOT_AN_INTEGER;
-  const when = toUnixMs(call, value, form);
-  if (when === null) return invalidExpireTime(commandName);
-  const entry = call.db.lookupWrite(key);
-  if (entry === undefined || !holds(conditions, entry, when)) return 0;
-  if (isAlreadyPast(call, when)) {
-    removePast(call, key);
+const expireAs =
+  (commandName: string, form: ExpiryForm): Handler =>
+  (call, argv) => {
+    const key = argv[1] as Bytes;
+    const conditions = readConditions(argv);
+    if (conditions instanceof ErrorReply) return conditions;
+    const value = parseInt64(argv[2] as Bytes);
+    if (value === null) return NOT_AN_INTEGER;
+    const when = toUnixMs(call, value, form);
+    if (when === null) return invalidExpireTime(commandName);
+    const entry = call.db.lookupWrite(key);
+    if (entry === undefined || !holds(conditions, entry, when)) return 0;
+    if (isAlreadyPast(call, when)) {
+      removePast(call, key);
+      return 1;
+    }
+    call.changed(1);
+    call.db.setExpiry(entry, storedMs(when));
+    call.db.notify('g', 'expire', key);
+    if (form !== PXAT) call.propagate([PEXPIREAT, key, msText(when), ...argv.slice(3)]);
     return 1;
-  }
-  call.changed(1);
-  call.db.setExpiry(entry, storedMs(when));
-  call.db.notify('g', 'expire', key);
-  if (form !== PXAT) call.propagate([PEXPIREAT, key, msText(when), ...argv.slice(3)]);
-  return 1;
-};
+  };
 
 const NO_KEY = -2;
 const NO_TTL = -1;
 
 /** Handler that answers with `show` of the expiry time. */
-const ttlAs = (show: (expireAtMs: number, nowMs: number) => number): Handler => (call: Call, argv): Reply => {
-  const entry = glance(call, argv[1] as Bytes);
-  if (entry === undefined) return NO_KEY;
-  if (entry.expireAtMs === NO_EXPIRY) return NO_TTL;
-  const shown = show(entry.expireAtMs, call.nowMs);
-  return Number.isSafeInteger(shown) ? shown : BigInt(shown);
-};
+const ttlAs =
+  (show: (expireAtMs: number, nowMs: number) => number): Handler =>
+  (call: Call, argv): Reply => {
+    const entry = glance(call, argv[1] as Bytes);
+    if (entry === undefined) return NO_KEY;
+    if (entry.expireAtMs === NO_EXPIRY) return NO_TTL;
+    const shown = show(entry.expireAtMs, call.nowMs);
+    return Number.isSafeInteger(shown) ? shown : BigInt(shown);
+  };
 
 const left = (expireAtMs: number, nowMs: number): number => Math.max(0, expireAtMs - nowMs);
 const inSeconds = (durationMs: number): number => Math.floor((durationMs + 500) / 1000);
@@ -97,11 +111,23 @@ const persist: Handler = (call, argv) => {
 const WRITE = ['write', 'fast'] as const;
 const READ = ['readonly', 'fast'] as const;
 
-const expireRow = (name: string, form: ExpiryForm, since: string): CommandRow =>
-  ({ name, arity: -3, flags: WRITE, keys: ONE_KEY, since, handler: expireAs(name, form) });
+const expireRow = (name: string, form: ExpiryForm, since: string): CommandRow => ({
+  name,
+  arity: -3,
+  flags: WRITE,
+  keys: ONE_KEY,
+  since,
+  handler: expireAs(name, form),
+});
 
-const ttlRow = (name: string, since: string, show: (expireAtMs: number, nowMs: number) => number): CommandRow =>
-  ({ name, arity: 2, flags: READ, keys: ONE_KEY, since, handler: ttlAs(show) });
+const ttlRow = (name: string, since: string, show: (expireAtMs: number, nowMs: number) => number): CommandRow => ({
+  name,
+  arity: 2,
+  flags: READ,
+  keys: ONE_KEY,
+  since,
+  handler: ttlAs(show),
+});
 
 export const expiryCommands: readonly CommandRow[] = [
   expireRow('expire', EX, '1.0.0'),

@@ -23,20 +23,22 @@ const NO_TYPE = new Status('none');
 /** Number of random draws in RANDOMKEY before it searches the whole database. */
 const RANDOM_KEY_TRIES_MAX = 100;
 
-const removing = (isUnlink: boolean): Handler => (call, argv) => {
-  const isLazy = isUnlink || call.keyspace.deletionNames.userDel === UNLINK;
-  let removed = 0;
-  for (let index = 1; index < argv.length; index++) {
-    const key = argv[index] as Bytes;
-    // An expired key is deleted here if that is ours to do, and does not count then; on a writable replica it counts.
-    call.db.has(key);
-    if (!call.db.remove(key, isLazy)) continue;
-    call.db.notify('g', 'del', key);
-    removed++;
-  }
-  if (removed > 0) call.changed(removed);
-  return removed;
-};
+const removing =
+  (isUnlink: boolean): Handler =>
+  (call, argv) => {
+    const isLazy = isUnlink || call.keyspace.deletionNames.userDel === UNLINK;
+    let removed = 0;
+    for (let index = 1; index < argv.length; index++) {
+      const key = argv[index] as Bytes;
+      // An expired key is deleted here if that is ours to do, and does not count then; on a writable replica it counts.
+      call.db.has(key);
+      if (!call.db.remove(key, isLazy)) continue;
+      call.db.notify('g', 'del', key);
+      removed++;
+    }
+    if (removed > 0) call.changed(removed);
+    return removed;
+  };
 
 const exists: Handler = (call, argv) => {
   let found = 0;
@@ -106,23 +108,25 @@ const place = (db: Database, key: Bytes, value: Value, like: Readonly<Pick<Entry
   if (like.expireAtMs !== NO_EXPIRY) db.setExpiry(entry, like.expireAtMs);
 };
 
-const renameAs = (onlyIfNew: boolean): Handler => (call, argv) => {
-  const from = argv[1] as Bytes;
-  const to = argv[2] as Bytes;
-  const source = call.db.lookupWrite(from);
-  if (source === undefined) return NO_SUCH_KEY;
-  if (from === to) return onlyIfNew ? 0 : OK;
-  const target = call.db.lookupWrite(to);
-  if (target !== undefined && onlyIfNew) return 0;
-  // The target is removed first, so that it counts as new for blocked clients.
-  if (target !== undefined) call.db.remove(to);
-  call.db.remove(from);
-  place(call.db, to, source.value, source);
-  call.db.notify('g', 'rename_from', from);
-  call.db.notify('g', 'rename_to', to);
-  call.changed(1);
-  return onlyIfNew ? 1 : OK;
-};
+const renameAs =
+  (onlyIfNew: boolean): Handler =>
+  (call, argv) => {
+    const from = argv[1] as Bytes;
+    const to = argv[2] as Bytes;
+    const source = call.db.lookupWrite(from);
+    if (source === undefined) return NO_SUCH_KEY;
+    if (from === to) return onlyIfNew ? 0 : OK;
+    const target = call.db.lookupWrite(to);
+    if (target !== undefined && onlyIfNew) return 0;
+    // The target is removed first, so that it counts as new for blocked clients.
+    if (target !== undefined) call.db.remove(to);
+    call.db.remove(from);
+    place(call.db, to, source.value, source);
+    call.db.notify('g', 'rename_from', from);
+    call.db.notify('g', 'rename_to', to);
+    call.changed(1);
+    return onlyIfNew ? 1 : OK;
+  };
 
 /** The database whose number is the argument. */
 const readDatabase = (call: Call, argument: Bytes): Database | ErrorReply => {

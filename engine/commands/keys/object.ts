@@ -10,12 +10,14 @@ import type { Call, CommandRow, Handler, KeyRange } from '../command.ts';
 import { NO_KEYS } from '../command.ts';
 
 const NO_LFU = error(
-  'ERR An LFU maxmemory policy is not selected, access frequency not tracked. Please note that when switching between '
-  + 'policies at runtime LRU and LFU data will take some time to adjust.');
+  'ERR An LFU maxmemory policy is not selected, access frequency not tracked. Please note that when switching between ' +
+    'policies at runtime LRU and LFU data will take some time to adjust.',
+);
 
 const NO_IDLE_TIME = error(
-  'ERR An LFU maxmemory policy is selected, idle time not tracked. Please note that when switching between '
-  + 'policies at runtime LRU and LFU data will take some time to adjust.');
+  'ERR An LFU maxmemory policy is selected, idle time not tracked. Please note that when switching between ' +
+    'policies at runtime LRU and LFU data will take some time to adjust.',
+);
 
 /** Longest string with the encoding `embstr`. */
 const EMBEDDED_LENGTH_MAX = 44;
@@ -42,14 +44,16 @@ const isShared = (entry: Readonly<Entry>): boolean => {
 };
 
 /** Handler that answers with `show` of the entry, or null if the key does not exist. */
-const about = (show: (entry: Readonly<Entry>, call: Call) => Reply): Handler => (call, argv) => {
-  const key = argv[2] as Bytes;
-  const entry = call.db.has(key) ? call.db.peek(key) : undefined;
-  // It counts as a lookup, but nobody is told of a miss.
-  if (entry === undefined) call.keyspace.misses++;
-  else call.keyspace.hits++;
-  return entry === undefined ? null : show(entry, call);
-};
+const about =
+  (show: (entry: Readonly<Entry>, call: Call) => Reply): Handler =>
+  (call, argv) => {
+    const key = argv[2] as Bytes;
+    const entry = call.db.has(key) ? call.db.peek(key) : undefined;
+    // It counts as a lookup, but nobody is told of a miss.
+    if (entry === undefined) call.keyspace.misses++;
+    else call.keyspace.hits++;
+    return entry === undefined ? null : show(entry, call);
+  };
 
 const HELP: readonly string[] = [
   'OBJECT <subcommand> [<arg> [value] [opt] ...]. Subcommands are:',
@@ -72,16 +76,28 @@ const HELP: readonly string[] = [
 const KEY_AT_TWO: KeyRange = { first: 2, last: 2, step: 1 };
 const READ = ['readonly'] as const;
 
-const row = (name: string, since: string, show: (entry: Readonly<Entry>, call: Call) => Reply): CommandRow =>
-  ({ name: `object|${name}`, arity: 3, flags: READ, keys: KEY_AT_TWO, since, handler: about(show) });
+const row = (name: string, since: string, show: (entry: Readonly<Entry>, call: Call) => Reply): CommandRow => ({
+  name: `object|${name}`,
+  arity: 3,
+  flags: READ,
+  keys: KEY_AT_TWO,
+  since,
+  handler: about(show),
+});
 
 export const objectCommands: readonly CommandRow[] = [
   row('encoding', '2.2.3', (entry) => bytes(encodingName(entry))),
   row('freq', '4.0.0', (entry, call) => call.keyspace.lfu?.frequency(entry.accessedMs, call.nowMs) ?? NO_LFU),
-  row('idletime', '2.2.3', (entry, call) => (call.keyspace.lfu !== null ? NO_IDLE_TIME : Math.max(0, Math.floor((call.nowMs - entry.accessedMs) / 1000)))),
+  row('idletime', '2.2.3', (entry, call) =>
+    call.keyspace.lfu !== null ? NO_IDLE_TIME : Math.max(0, Math.floor((call.nowMs - entry.accessedMs) / 1000)),
+  ),
   row('refcount', '2.2.3', referencesOf),
   {
-    name: 'object|help', arity: 2, flags: ['loading', 'stale'], keys: NO_KEYS, since: '6.2.0',
+    name: 'object|help',
+    arity: 2,
+    flags: ['loading', 'stale'],
+    keys: NO_KEYS,
+    since: '6.2.0',
     handler: () => HELP.map((line) => new Status(line)),
   },
 ];

@@ -21,8 +21,8 @@ export interface ScanOptions {
 }
 
 /**
- * Reads a cursor like C's strtoul: the text ends at a zero byte, empty text is 0, negative numbers wrap. A cursor that no scan has returned
- * starts at the end of the list.
+ * Reads a cursor like C's strtoul: the text ends at a zero byte, empty text is 0, negative numbers wrap. A cursor that
+ * no scan has returned starts at the end of the list.
  */
 export const readCursor = (argument: Bytes): number | ErrorReply => {
   const zero = argument.indexOf('\0');
@@ -36,9 +36,7 @@ export const readCursor = (argument: Bytes): number | ErrorReply => {
 };
 
 /** Reads MATCH, COUNT and, for SCAN, TYPE. */
-export const readScanOptions = (
-  argv: readonly Bytes[], from: number, takesType: boolean,
-): ScanOptions | ErrorReply => {
+export const readScanOptions = (argv: readonly Bytes[], from: number, takesType: boolean): ScanOptions | ErrorReply => {
   let count = COUNT_DEFAULT;
   let pattern: Bytes | null = null;
   let type: Bytes | null = null;

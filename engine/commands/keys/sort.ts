@@ -1,8 +1,8 @@
 /**
  * SORT and SORT_RO: sort the elements of a list, set or sorted set, or look up other keys for them.
  *
- * Always holds: elements with equal numbers are ordered by their bytes, so the result does not depend on the encoding. Only with ALPHA do
- * elements with equal weights keep their original order. Texts are compared as bytes (the C locale).
+ * Always holds: elements with equal numbers are ordered by their bytes, so the result does not depend on the encoding.
+ * Only with ALPHA do elements with equal weights keep their original order. Texts are compared as bytes (the C locale).
  * Source: sortCommandGeneric, sortCompare and lookupKeyByPattern in sort.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, EMPTY, bytes, compare, slice } from '../../core/bytes.ts';
@@ -36,14 +36,23 @@ interface SortOptions {
 /** Number of words after each option. */
 const OPTION_WORDS: Readonly<Record<string, number>> = { asc: 0, desc: 0, alpha: 0, limit: 2, store: 1, by: 1, get: 1 };
 
-const optionName = (argument: Bytes): string | undefined => Object.keys(OPTION_WORDS).find((name) => isWord(argument, name));
+const optionName = (argument: Bytes): string | undefined =>
+  Object.keys(OPTION_WORDS).find((name) => isWord(argument, name));
 
 /** `isBlind`: the client may not read all keys, so patterns for keys are not allowed. */
 const readOptions = (argv: readonly Bytes[], isReadOnly: boolean, isBlind: boolean): SortOptions | ErrorReply => {
-  const options: SortOptions = { isDescending: false, isAlpha: false, offset: 0, count: -1, by: null, gets: [], store: null };
+  const options: SortOptions = {
+    isDescending: false,
+    isAlpha: false,
+    offset: 0,
+    count: -1,
+    by: null,
+    gets: [],
+    store: null,
+  };
   for (let index = 2; index < argv.length; index++) {
     const name = optionName(argv[index] as Bytes);
-    const words = name === undefined ? 0 : OPTION_WORDS[name] as number;
+    const words = name === undefined ? 0 : (OPTION_WORDS[name] as number);
     const value = argv[index + 1] ?? EMPTY;
     if (name === undefined || index + words >= argv.length || (name === 'store' && isReadOnly)) return SYNTAX_ERROR;
     if (name === 'asc' || name === 'desc') options.isDescending = name === 'desc';
@@ -55,8 +64,7 @@ const readOptions = (argv: readonly Bytes[], isReadOnly: boolean, isBlind: boole
     } else if (name === 'get') {
       if (isBlind) return GET_DENIED;
       options.gets.push(value);
-    }
-    else {
+    } else {
       const offset = readLong(value);
       if (offset instanceof ErrorReply) return offset;
       const count = readLong(argv[index + 2] as Bytes);
@@ -80,7 +88,7 @@ const lookUp = (call: Call, pattern: Bytes, element: Bytes): Bytes | null => {
   const key = bytes(pattern.slice(0, star) + element + pattern.slice(star + 1, end));
   const value = call.db.lookupRead(key)?.value;
   if (value === undefined) return null;
-  if (hasField) return value instanceof HashValue ? value.get(slice(pattern, arrow + 2)) ?? null : null;
+  if (hasField) return value instanceof HashValue ? (value.get(slice(pattern, arrow + 2)) ?? null) : null;
   return typeof value === 'string' ? value : null;
 };
 
@@ -134,7 +142,11 @@ const inOrder = (weighed: readonly Weighed[], { isAlpha, isDescending }: SortOpt
 };
 
 /** All elements in the requested order. A pattern without a star means that they are not sorted. */
-const ordered = (call: Call, value: Readonly<Sortable> | undefined, options: SortOptions): readonly Bytes[] | ErrorReply => {
+const ordered = (
+  call: Call,
+  value: Readonly<Sortable> | undefined,
+  options: SortOptions,
+): readonly Bytes[] | ErrorReply => {
   if (value === undefined) return [];
   const elements = elementsOf(value);
   call.cost(elements.length);
@@ -145,7 +157,10 @@ const ordered = (call: Call, value: Readonly<Sortable> | undefined, options: Sor
   if (!(value instanceof SetValue)) return options.isDescending ? elements.toReversed() : elements;
   // What is stored, or what a script may write, must be the same on all nodes.
   if (options.store === null && call.client.scriptTargets === null) return elements;
-  return inOrder(elements.map((element) => ({ element, score: 0, text: element })), { ...options, isAlpha: true });
+  return inOrder(
+    elements.map((element) => ({ element, score: 0, text: element })),
+    { ...options, isAlpha: true },
+  );
 };
 
 const limited = (elements: readonly Bytes[], { offset, count }: SortOptions): readonly Bytes[] => {
@@ -176,15 +191,19 @@ const sort = (call: Call, argv: readonly Bytes[], isReadOnly: boolean): Reply =>
   const elements = ordered(call, value, options);
   if (elements instanceof ErrorReply) return elements;
   const chosen = limited(elements, options);
-  const items = options.gets.length === 0 ? chosen
-    : chosen.flatMap((element) => options.gets.map((pattern) => lookUp(call, pattern, element)));
+  const items =
+    options.gets.length === 0
+      ? chosen
+      : chosen.flatMap((element) => options.gets.map((pattern) => lookUp(call, pattern, element)));
   return options.store === null ? items : store(call, options.store, items);
 };
 
 const isBlind = ({ client: { user } }: Call, argv: readonly Bytes[], isReadOnly: boolean): boolean => {
   if (user === null || user.isUnrestricted) return false;
-  const keys = (isReadOnly ? [argv[1] as Bytes] : sortKeys(argv))
-    .map((key, index) => ({ key, flags: index === 0 ? ['access'] : ['update'] }));
+  const keys = (isReadOnly ? [argv[1] as Bytes] : sortKeys(argv)).map((key, index) => ({
+    key,
+    flags: index === 0 ? ['access'] : ['update'],
+  }));
   return !user.mayReadEveryKey({ name: isReadOnly ? 'sort_ro' : 'sort', argv, isFree: false, keys: () => keys });
 };
 
@@ -204,8 +223,22 @@ const sortKeys = (argv: readonly Bytes[]): readonly Bytes[] => {
 };
 
 export const sortCommands: readonly CommandRow[] = [
-  { name: 'sort', arity: -2, flags: ['write', 'denyoom', 'movablekeys'], keys: ONE_KEY, movableKeys: sortKeys, since: '1.0.0',
-    handler: (call, argv) => sort(call, argv, false) },
-  { name: 'sort_ro', arity: -2, flags: ['readonly', 'movablekeys'], keys: ONE_KEY, movableKeys: (argv) => [argv[1] as Bytes],
-    since: '7.0.0', handler: (call, argv) => sort(call, argv, true) },
+  {
+    name: 'sort',
+    arity: -2,
+    flags: ['write', 'denyoom', 'movablekeys'],
+    keys: ONE_KEY,
+    movableKeys: sortKeys,
+    since: '1.0.0',
+    handler: (call, argv) => sort(call, argv, false),
+  },
+  {
+    name: 'sort_ro',
+    arity: -2,
+    flags: ['readonly', 'movablekeys'],
+    keys: ONE_KEY,
+    movableKeys: (argv) => [argv[1] as Bytes],
+    since: '7.0.0',
+    handler: (call, argv) => sort(call, argv, true),
+  },
 ];

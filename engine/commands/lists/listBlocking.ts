@@ -20,14 +20,17 @@ const popOne = (call: Call, keys: readonly Bytes[], side: Side, skipsWrongType: 
   return null;
 };
 
-const popOrWait = (side: Side): Handler => (call, argv): Reply => {
-  const timeoutMs = readTimeout(call, argv[argv.length - 1] as Bytes);
-  if (timeoutMs instanceof ErrorReply) return timeoutMs;
-  const keys = argv.slice(1, -1);
-  return popOne(call, keys, side, false) ?? call.block({
-    keys, timeoutMs, timeoutReply: NULL_ARRAY, retry: (later, key) => popOne(later, [key], side, true),
-  });
-};
+const popOrWait =
+  (side: Side): Handler =>
+  (call, argv): Reply => {
+    const timeoutMs = readTimeout(call, argv[argv.length - 1] as Bytes);
+    if (timeoutMs instanceof ErrorReply) return timeoutMs;
+    const keys = argv.slice(1, -1);
+    return (
+      popOne(call, keys, side, false) ??
+      call.block({ keys, timeoutMs, timeoutReply: NULL_ARRAY, retry: (later, key) => popOne(later, [key], side, true) })
+    );
+  };
 
 const KEYS: KeyRange = { first: 1, last: -2, step: 1 };
 const BLOCKING = ['write', 'noscript', 'blocking'] as const;

@@ -1,6 +1,6 @@
 /**
- * LMOVE, RPOPLPUSH, LMPOP and their blocking variants. What a blocked client gets is propagated as the command without blocking. Source:
- * lmoveGenericCommand and mpopGenericCommand in t_list.c of Redis 7.0, for behaviour.
+ * LMOVE, RPOPLPUSH, LMPOP and their blocking variants. What a blocked client gets is propagated as the command without
+ * blocking. Source: lmoveGenericCommand and mpopGenericCommand in t_list.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import { ListValue } from '../../keyspace/listValue.ts';
@@ -49,7 +49,13 @@ const rpoplpush: Handler = (call, argv) =>
   moveElement(call, { from: argv[1] as Bytes, to: argv[2] as Bytes, fromSide: 'right', toSide: 'left' });
 
 /** Moves an element, or blocks the client. `plain`: the command to propagate after the move. */
-const moveOrWait = (call: Call, move: Move, timeout: Bytes, plain: readonly Bytes[], whenServed: readonly Bytes[]): Reply => {
+const moveOrWait = (
+  call: Call,
+  move: Move,
+  timeout: Bytes,
+  plain: readonly Bytes[],
+  whenServed: readonly Bytes[],
+): Reply => {
   const timeoutMs = readTimeout(call, timeout);
   if (timeoutMs instanceof ErrorReply) return timeoutMs;
   const element = moveElement(call, move);
@@ -60,7 +66,9 @@ const moveOrWait = (call: Call, move: Move, timeout: Bytes, plain: readonly Byte
   // In a transaction the reply is a plain null, after a timeout a null array.
   if (call.denyBlocking) return null;
   return call.block({
-    keys: [move.from], timeoutMs, timeoutReply: NULL_ARRAY,
+    keys: [move.from],
+    timeoutMs,
+    timeoutReply: NULL_ARRAY,
     retry: (later) => {
       const source = writeKind(later, move.from, ListValue);
       if (source === undefined || source instanceof ErrorReply) return null;
@@ -78,8 +86,13 @@ const blmove: Handler = (call, argv) => {
   if (toSide instanceof ErrorReply) return toSide;
   const [, from = bytes(''), to = bytes(''), first = bytes(''), second = bytes('')] = argv;
   const plain = [bytes('LMOVE'), from, to, first, second];
-  return moveOrWait(call, { from, to, fromSide, toSide }, argv[5] as Bytes, plain,
-    call.keyspace.version.behaviour.keepsCapitals ? plain : [bytes('LMOVE'), from, to, bytes(fromSide), bytes(toSide)]);
+  return moveOrWait(
+    call,
+    { from, to, fromSide, toSide },
+    argv[5] as Bytes,
+    plain,
+    call.keyspace.version.behaviour.keepsCapitals ? plain : [bytes('LMOVE'), from, to, bytes(fromSide), bytes(toSide)],
+  );
 };
 
 const brpoplpush: Handler = (call, argv) => {
@@ -90,7 +103,11 @@ const brpoplpush: Handler = (call, argv) => {
 
 /** Takes up to `count` elements from the first list that has any; null if none has. */
 const popFirst = (
-  call: Call, keys: readonly Bytes[], side: Side, count: number, skipsWrongType: boolean,
+  call: Call,
+  keys: readonly Bytes[],
+  side: Side,
+  count: number,
+  skipsWrongType: boolean,
 ): Reply | null => {
   for (const key of keys) {
     const target = writeKind(call, key, ListValue);
@@ -115,9 +132,15 @@ const blmpop: Handler = (call, argv) => {
   if (request instanceof ErrorReply) return request;
   if (timeoutMs instanceof ErrorReply) return timeoutMs;
   const { keys, end, count } = request;
-  return popFirst(call, keys, end, count, false) ?? call.block({
-    keys, timeoutMs, timeoutReply: NULL_ARRAY, retry: (later, key) => popFirst(later, [key], end, count, true),
-  });
+  return (
+    popFirst(call, keys, end, count, false) ??
+    call.block({
+      keys,
+      timeoutMs,
+      timeoutReply: NULL_ARRAY,
+      retry: (later, key) => popFirst(later, [key], end, count, true),
+    })
+  );
 };
 
 const TWO_KEYS: KeyRange = { first: 1, last: 2, step: 1 };
@@ -130,11 +153,21 @@ export const listMoveCommands: readonly CommandRow[] = [
   { name: 'blmove', arity: 6, flags: GROW_BLOCKING, keys: TWO_KEYS, since: '6.2.0', handler: blmove },
   { name: 'brpoplpush', arity: 4, flags: GROW_BLOCKING, keys: TWO_KEYS, since: '2.2.0', handler: brpoplpush },
   {
-    name: 'lmpop', arity: -4, flags: ['write', 'movablekeys'], keys: NO_KEYS, movableKeys: countedKeysAt(1), since: '7.0.0',
+    name: 'lmpop',
+    arity: -4,
+    flags: ['write', 'movablekeys'],
+    keys: NO_KEYS,
+    movableKeys: countedKeysAt(1),
+    since: '7.0.0',
     handler: lmpop,
   },
   {
-    name: 'blmpop', arity: -5, flags: ['write', 'blocking', 'movablekeys'], keys: NO_KEYS, movableKeys: countedKeysAt(2),
-    since: '7.0.0', handler: blmpop,
+    name: 'blmpop',
+    arity: -5,
+    flags: ['write', 'blocking', 'movablekeys'],
+    keys: NO_KEYS,
+    movableKeys: countedKeysAt(2),
+    since: '7.0.0',
+    handler: blmpop,
   },
 ];

@@ -1,11 +1,19 @@
 /**
- * List commands except moving and blocking, and the rows of the whole family. Source: t_list.c of Redis 7.0, for behaviour.
+ * List commands except moving and blocking, and the rows of the whole family. Source: t_list.c of Redis 7.0, for
+ * behaviour.
  */
 import type { Bytes } from '../../core/bytes.ts';
 import { ListValue } from '../../keyspace/listValue.ts';
 import { ErrorReply, NO_SUCH_KEY, NULL_ARRAY, OK, type Reply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
 import {
-  arityError, finishChange, isWord, readKind, readLong, readPositive, readSignedCount, writeKind,
+  arityError,
+  finishChange,
+  isWord,
+  readKind,
+  readLong,
+  readPositive,
+  readSignedCount,
+  writeKind,
 } from '../arguments.ts';
 import { type CommandRow, type Handler, ONE_KEY } from '../command.ts';
 import { listBlockingCommands } from './listBlocking.ts';
@@ -15,32 +23,36 @@ import { lpos } from './lpos.ts';
 
 const INDEX_OUT_OF_RANGE = error('ERR index out of range');
 
-const pushAs = (side: Side, onlyIfThere: boolean): Handler => (call, argv) => {
-  const key = argv[1] as Bytes;
-  const target = writeKind(call, key, ListValue);
-  if (target instanceof ErrorReply) return target;
-  if (target === undefined && onlyIfThere) return 0;
-  const list = target === undefined ? new ListValue() : target.value;
-  for (let index = 2; index < argv.length; index++) pushTo(list, side, argv[index] as Bytes);
-  if (target === undefined) call.db.put(key, list);
-  else call.db.changed(target.entry);
-  call.db.notify('l', side === 'left' ? 'lpush' : 'rpush', key);
-  call.changed(argv.length - 2);
-  return list.size;
-};
+const pushAs =
+  (side: Side, onlyIfThere: boolean): Handler =>
+  (call, argv) => {
+    const key = argv[1] as Bytes;
+    const target = writeKind(call, key, ListValue);
+    if (target instanceof ErrorReply) return target;
+    if (target === undefined && onlyIfThere) return 0;
+    const list = target === undefined ? new ListValue() : target.value;
+    for (let index = 2; index < argv.length; index++) pushTo(list, side, argv[index] as Bytes);
+    if (target === undefined) call.db.put(key, list);
+    else call.db.changed(target.entry);
+    call.db.notify('l', side === 'left' ? 'lpush' : 'rpush', key);
+    call.changed(argv.length - 2);
+    return list.size;
+  };
 
-const popAs = (side: Side): Handler => (call, argv): Reply => {
-  if (argv.length > 3) return arityError(side === 'left' ? 'lpop' : 'rpop');
-  const hasCount = argv.length === 3;
-  const count = hasCount ? readPositive(argv[2] as Bytes) : 1;
-  if (count instanceof ErrorReply) return count;
-  const target = writeKind(call, argv[1] as Bytes, ListValue);
-  if (target === undefined) return hasCount ? NULL_ARRAY : null;
-  if (target instanceof ErrorReply) return target;
-  if (count === 0) return [];
-  const elements = popSome(call, target, side, count);
-  return hasCount ? elements : elements[0] as Bytes;
-};
+const popAs =
+  (side: Side): Handler =>
+  (call, argv): Reply => {
+    if (argv.length > 3) return arityError(side === 'left' ? 'lpop' : 'rpop');
+    const hasCount = argv.length === 3;
+    const count = hasCount ? readPositive(argv[2] as Bytes) : 1;
+    if (count instanceof ErrorReply) return count;
+    const target = writeKind(call, argv[1] as Bytes, ListValue);
+    if (target === undefined) return hasCount ? NULL_ARRAY : null;
+    if (target instanceof ErrorReply) return target;
+    if (count === 0) return [];
+    const elements = popSome(call, target, side, count);
+    return hasCount ? elements : (elements[0] as Bytes);
+  };
 
 const llen: Handler = (call, argv) => {
   const list = readKind(call, argv[1] as Bytes, ListValue);
@@ -99,7 +111,11 @@ const linsert: Handler = (call, argv) => {
 };
 
 /** First and last index for LRANGE and LTRIM, limited to the list; the range is empty if first > last. */
-const rangeOf = (list: Readonly<ListValue>, start: number, end: number): { readonly from: number; readonly to: number } => ({
+const rangeOf = (
+  list: Readonly<ListValue>,
+  start: number,
+  end: number,
+): { readonly from: number; readonly to: number } => ({
   from: Math.max(0, start < 0 ? list.size + start : start),
   to: Math.min(list.size - 1, end < 0 ? list.size + end : end),
 });

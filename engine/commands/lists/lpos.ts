@@ -5,8 +5,10 @@ import { ErrorReply, type Reply, SYNTAX_ERROR, error } from '../../protocol/repl
 import { isWord, readKind, readPositive, readSignedCount } from '../arguments.ts';
 import type { Call } from '../command.ts';
 
-const RANK_IS_ZERO = error("ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ... or use "
-  + 'negative to start from the end of the list');
+const RANK_IS_ZERO = error(
+  "ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ... or use " +
+    'negative to start from the end of the list',
+);
 
 interface LposOptions {
   /** The first match to return; negative: count matches from the right. */
@@ -48,12 +50,12 @@ export const lpos = (call: Call, argv: readonly Bytes[]): Reply => {
   const list = readKind(call, argv[1] as Bytes, ListValue);
   if (list instanceof ErrorReply) return list;
   const places = list === undefined ? [] : findPlaces(call, list, argv[2] as Bytes, options);
-  return options.count === null ? places[0] ?? null : places;
+  return options.count === null ? (places[0] ?? null) : places;
 };
 
 const findPlaces = (call: Call, list: Readonly<ListValue>, element: Bytes, options: LposOptions): number[] => {
   const fromRight = options.rank < 0;
-  const wanted = options.count === 0 ? Infinity : options.count ?? 1;
+  const wanted = options.count === 0 ? Infinity : (options.count ?? 1);
   const compared = Math.min(list.size, options.comparedMax === 0 ? Infinity : options.comparedMax);
   const elements = fromRight ? list.slice(list.size - compared, list.size) : list.slice(0, compared);
   call.cost(compared);

@@ -1,10 +1,10 @@
 /**
- * Subscriptions to channels, patterns and shard channels, and the delivery of messages. It depends on clients only, so every kind of
- * process can use it.
+ * Subscriptions to channels, patterns and shard channels, and the delivery of messages. It depends on clients only, so
+ * every kind of process can use it.
  *
- * Always holds: a client is registered under a name exactly if the name is in its `subscriptions`; names without subscribers are removed;
- * messages are delivered in the order of subscription, first for channels, then for patterns. Source: pubsub.c of Redis 7.0, for behaviour.
- * Redis serves patterns in the order of a hash table.
+ * Always holds: a client is registered under a name exactly if the name is in its `subscriptions`; names without
+ * subscribers are removed; messages are delivered in the order of subscription, first for channels, then for patterns.
+ * Source: pubsub.c of Redis 7.0, for behaviour. Redis serves patterns in the order of a hash table.
  */
 import { type Bytes, EMPTY, bytes } from '../../core/bytes.ts';
 import { type RespVersion, encodeReply } from '../../protocol/encode.ts';
@@ -23,19 +23,33 @@ const KINDS: readonly SubscriptionKind[] = ['channel', 'shard', 'pattern'];
 
 /** Commands that a RESP2 client can use while it is subscribed. */
 const ALLOWED_WHILE_SUBSCRIBED: readonly string[] = [
-  'ping', 'subscribe', 'unsubscribe', 'psubscribe', 'punsubscribe', 'ssubscribe', 'sunsubscribe', 'quit', 'reset',
+  'ping',
+  'subscribe',
+  'unsubscribe',
+  'psubscribe',
+  'punsubscribe',
+  'ssubscribe',
+  'sunsubscribe',
+  'quit',
+  'reset',
 ];
 
-/** The error if a subscribed client may not run this command, else null. `name`: the full name, also for subcommands. */
+/**
+ * The error if a subscribed client may not run this command, else null. `name`: the full name, also for subcommands.
+ */
 export const refusalWhileSubscribed = (client: Client, name: string): ErrorReply | null => {
   if (!client.isSubscriber || client.protocol === 3 || ALLOWED_WHILE_SUBSCRIBED.includes(name)) return null;
-  return error(`ERR Can't execute '${name}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed `
-    + 'in this context');
+  return error(
+    `ERR Can't execute '${name}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed ` +
+      'in this context',
+  );
 };
 
 export class PubSub {
   private readonly listeners: Readonly<Record<SubscriptionKind, Map<Bytes, Set<Client>>>> = {
-    channel: new Map(), pattern: new Map(), shard: new Map(),
+    channel: new Map(),
+    pattern: new Map(),
+    shard: new Map(),
   };
 
   /** Adds a subscription if it is new, and confirms it. */
@@ -57,7 +71,7 @@ export class PubSub {
 
   /** Ends all subscriptions of a kind and confirms each. If there are none, sends one confirmation without a name. */
   unsubscribeAll(client: Client, kind: SubscriptionKind): void {
-    const names = [...client.subscriptions?.[kind] ?? []];
+    const names = [...(client.subscriptions?.[kind] ?? [])];
     for (const name of names) this.unsubscribe(client, kind, name);
     if (names.length === 0) confirm(client, kind, 'end', null);
   }
@@ -78,7 +92,8 @@ export class PubSub {
   publish(channel: Bytes, message: Bytes): number {
     let receivers = deliver(this.listeners.channel.get(channel), [WORDS.channel.message, channel, message]);
     for (const [pattern, clients] of this.listeners.pattern) {
-      if (globMatch(pattern, channel)) receivers += deliver(clients, [WORDS.pattern.message, pattern, channel, message]);
+      if (globMatch(pattern, channel))
+        receivers += deliver(clients, [WORDS.pattern.message, pattern, channel, message]);
     }
     return receivers;
   }
@@ -124,7 +139,9 @@ const countFor = ({ subscriptions }: Client, kind: SubscriptionKind): number => 
   return kind === 'shard' ? subscriptions.shard.size : subscriptions.channel.size + subscriptions.pattern.size;
 };
 
-/** Clients that are closing or have become replicas get nothing and are not counted. A replica may only get its stream. */
+/**
+ * Clients that are closing or have become replicas get nothing and are not counted. A replica may only get its stream.
+ */
 const deliver = (clients: ReadonlySet<Client> | undefined, items: readonly Reply[]): number => {
   if (clients === undefined) return 0;
   const message = new PushReply(items);

@@ -1,5 +1,6 @@
 /**
- * SUBSCRIBE and similar commands, PUBLISH, PUBSUB. Subscriptions are confirmed by one message per name, so these commands have no reply.
+ * SUBSCRIBE and similar commands, PUBLISH, PUBSUB. Subscriptions are confirmed by one message per name, so these
+ * commands have no reply.
  * Source: pubsub.c of Redis 7.0, for behaviour.
  */
 import type { Bytes } from '../../core/bytes.ts';
@@ -35,7 +36,13 @@ const confirmed = (client: Client): Reply => {
 export type PublishToPeers = (channel: Bytes, message: Bytes, isShard: boolean) => void;
 
 /** In a cluster, the bus brings the message to all nodes including replicas; else the replication stream does. */
-const publish = (pubsub: PubSub, peers: PublishToPeers | null, isShard: boolean, call: Call, argv: readonly Bytes[]): Reply => {
+const publish = (
+  pubsub: PubSub,
+  peers: PublishToPeers | null,
+  isShard: boolean,
+  call: Call,
+  argv: readonly Bytes[],
+): Reply => {
   const [, channel, message] = argv as readonly [Bytes, Bytes, Bytes];
   const receivers = isShard ? pubsub.publishToShard(channel, message) : pubsub.publish(channel, message);
   if (peers === null) call.propagateToReplicas();
@@ -76,26 +83,48 @@ const HELP: readonly string[] = [
 export const pubsubCommands = (pubsub: PubSub, peers: PublishToPeers | null = null): readonly CommandRow[] => {
   const listen = (name: string, kind: SubscriptionKind, since: string, keys: KeyRange): readonly CommandRow[] => [
     {
-      name, arity: -2, flags: ['pubsub', 'noscript', 'loading', 'stale'], keys, since,
+      name,
+      arity: -2,
+      flags: ['pubsub', 'noscript', 'loading', 'stale'],
+      keys,
+      since,
       handler: (call, argv) => subscribe(pubsub, kind, call, argv),
     },
     {
-      name: name.replace('sub', 'unsub'), arity: -1, flags: ['pubsub', 'noscript', 'loading', 'stale'], keys, since,
+      name: name.replace('sub', 'unsub'),
+      arity: -1,
+      flags: ['pubsub', 'noscript', 'loading', 'stale'],
+      keys,
+      since,
       handler: (call, argv) => unsubscribe(pubsub, kind, call, argv),
     },
   ];
-  const ask = (name: string, arity: number, since: string, handler: CommandRow['handler']): CommandRow =>
-    ({ name: `pubsub|${name}`, arity, flags: ['pubsub', 'loading', 'stale'], keys: NO_KEYS, since, handler });
+  const ask = (name: string, arity: number, since: string, handler: CommandRow['handler']): CommandRow => ({
+    name: `pubsub|${name}`,
+    arity,
+    flags: ['pubsub', 'loading', 'stale'],
+    keys: NO_KEYS,
+    since,
+    handler,
+  });
   return [
     ...listen('subscribe', 'channel', '2.0.0', NO_KEYS),
     ...listen('psubscribe', 'pattern', '2.0.0', NO_KEYS),
     ...listen('ssubscribe', 'shard', '7.0.0', ALL_KEYS),
     {
-      name: 'publish', arity: 3, flags: ['pubsub', 'loading', 'stale', 'fast', 'may_replicate'], keys: NO_KEYS, since: '2.0.0',
+      name: 'publish',
+      arity: 3,
+      flags: ['pubsub', 'loading', 'stale', 'fast', 'may_replicate'],
+      keys: NO_KEYS,
+      since: '2.0.0',
       handler: (call, argv) => publish(pubsub, peers, false, call, argv),
     },
     {
-      name: 'spublish', arity: 3, flags: ['pubsub', 'loading', 'stale', 'fast', 'may_replicate'], keys: ONE_KEY, since: '7.0.0',
+      name: 'spublish',
+      arity: 3,
+      flags: ['pubsub', 'loading', 'stale', 'fast', 'may_replicate'],
+      keys: ONE_KEY,
+      since: '7.0.0',
       handler: (call, argv) => publish(pubsub, peers, true, call, argv),
     },
     ask('channels', -2, '2.8.0', (_call, argv) => channels(pubsub, 'channel', argv)),
@@ -104,7 +133,11 @@ export const pubsubCommands = (pubsub: PubSub, peers: PublishToPeers | null = nu
     ask('shardnumsub', -2, '7.0.0', (_call, argv) => subscriberCounts(pubsub, 'shard', argv)),
     ask('numpat', 2, '2.8.0', () => pubsub.count('pattern')),
     {
-      name: 'pubsub|help', arity: 2, flags: ['loading', 'stale'], keys: NO_KEYS, since: '6.2.0',
+      name: 'pubsub|help',
+      arity: 2,
+      flags: ['loading', 'stale'],
+      keys: NO_KEYS,
+      since: '6.2.0',
       handler: () => HELP.map((line) => new Status(line)),
     },
   ];

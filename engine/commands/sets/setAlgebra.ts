@@ -59,29 +59,33 @@ const difference: Algebra = (call, sets) => {
   return first.list().filter((member) => !others.some((set) => set !== undefined && set.has(member)));
 };
 
-const show = (algebra: Algebra): Handler => (call, argv): Reply => {
-  const sets = readSets(call, argv.slice(1));
-  return sets instanceof ErrorReply ? sets : new SetReply(algebra(call, sets));
-};
+const show =
+  (algebra: Algebra): Handler =>
+  (call, argv): Reply => {
+    const sets = readSets(call, argv.slice(1));
+    return sets instanceof ErrorReply ? sets : new SetReply(algebra(call, sets));
+  };
 
 /** Replaces the target by the result, or removes it if the result is empty. */
-const store = (algebra: Algebra): Handler => (call, argv): Reply => {
-  const target = argv[1] as Bytes;
-  const sets = readSets(call, argv.slice(2));
-  if (sets instanceof ErrorReply) return sets;
-  const members = algebra(call, sets);
-  if (members.length === 0) {
-    removeTarget(call, target);
-    return 0;
-  }
-  call.db.lookupWrite(target);
-  const result = new SetValue();
-  for (const member of members) result.add(member, call.keyspace.limits);
-  call.db.put(target, result);
-  call.db.notify('s', lower(argv[0] as Bytes), target);
-  call.changed(1);
-  return members.length;
-};
+const store =
+  (algebra: Algebra): Handler =>
+  (call, argv): Reply => {
+    const target = argv[1] as Bytes;
+    const sets = readSets(call, argv.slice(2));
+    if (sets instanceof ErrorReply) return sets;
+    const members = algebra(call, sets);
+    if (members.length === 0) {
+      removeTarget(call, target);
+      return 0;
+    }
+    call.db.lookupWrite(target);
+    const result = new SetValue();
+    for (const member of members) result.add(member, call.keyspace.limits);
+    call.db.put(target, result);
+    call.db.notify('s', lower(argv[0] as Bytes), target);
+    call.changed(1);
+    return members.length;
+  };
 
 /** The keys of SINTERCARD, whose number is its first argument; none if that is invalid. */
 const countedKeys = (argv: readonly Bytes[]): readonly Bytes[] => {
@@ -115,7 +119,12 @@ export const setAlgebraCommands: readonly CommandRow[] = [
   { name: 'sunionstore', arity: -3, flags: WRITE, keys: ALL_KEYS, since: '1.0.0', handler: store(union) },
   { name: 'sdiffstore', arity: -3, flags: WRITE, keys: ALL_KEYS, since: '1.0.0', handler: store(difference) },
   {
-    name: 'sintercard', arity: -3, flags: ['readonly', 'movablekeys'], keys: NO_KEYS, movableKeys: countedKeys,
-    since: '7.0.0', handler: sintercard,
+    name: 'sintercard',
+    arity: -3,
+    flags: ['readonly', 'movablekeys'],
+    keys: NO_KEYS,
+    movableKeys: countedKeys,
+    since: '7.0.0',
+    handler: sintercard,
   },
 ];

@@ -62,7 +62,9 @@ const spopCount = (call: Call, argv: readonly Bytes[]): Reply => {
   call.cost(count);
   call.changed(count);
   const together = call.keyspace.version.behaviour.popsTogether ? REMOVED_TOGETHER_MAX : 1;
-  const batches = Array.from({ length: Math.ceil(members.length / together) }, (_, index) => members.slice(index * together, (index + 1) * together));
+  const batches = Array.from({ length: Math.ceil(members.length / together) }, (_, index) =>
+    members.slice(index * together, (index + 1) * together),
+  );
   call.propagate(...batches.map((batch) => [SREM, key, ...batch]));
   return new SetReply(members);
 };

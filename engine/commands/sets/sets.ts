@@ -106,7 +106,14 @@ const WRITE_FAST = ['write', 'fast'] as const;
 
 export const setCommands: readonly CommandRow[] = [
   { name: 'sadd', arity: -3, flags: ['write', 'denyoom', 'fast'], keys: ONE_KEY, since: '1.0.0', handler: sadd },
-  { name: 'srem', arity: -3, flags: WRITE_FAST, keys: ONE_KEY, since: '1.0.0', handler: removeMembers(SetValue, 's', 'srem') },
+  {
+    name: 'srem',
+    arity: -3,
+    flags: WRITE_FAST,
+    keys: ONE_KEY,
+    since: '1.0.0',
+    handler: removeMembers(SetValue, 's', 'srem'),
+  },
   { name: 'smembers', arity: 2, flags: READ, keys: ONE_KEY, since: '1.0.0', handler: smembers },
   { name: 'sismember', arity: 3, flags: READ_FAST, keys: ONE_KEY, since: '1.0.0', handler: sismember },
   { name: 'smismember', arity: -3, flags: READ_FAST, keys: ONE_KEY, since: '6.2.0', handler: smismember },

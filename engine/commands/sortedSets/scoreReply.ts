@@ -2,4 +2,5 @@
 import { DoubleReply } from '../../protocol/reply.ts';
 import type { Call } from '../command.ts';
 
-export const scoreReply = ({ keyspace }: Call, score: number): DoubleReply => new DoubleReply(score, keyspace.version.behaviour.showsShortScores);
+export const scoreReply = ({ keyspace }: Call, score: number): DoubleReply =>
+  new DoubleReply(score, keyspace.version.behaviour.showsShortScores);

@@ -62,7 +62,11 @@ const scoreToSet = (old: number | undefined, given: number, options: AddOptions)
 };
 
 /** Runs ZADD or ZINCRBY. `changes`: number of changes. */
-export const addMembers = (call: Call, argv: readonly Bytes[], incr: boolean): { readonly reply: Reply; readonly changes: number } => {
+export const addMembers = (
+  call: Call,
+  argv: readonly Bytes[],
+  incr: boolean,
+): { readonly reply: Reply; readonly changes: number } => {
   const refused = (reply: Reply): { readonly reply: Reply; readonly changes: number } => ({ reply, changes: 0 });
   const key = argv[1] as Bytes;
   const request = readRequest(argv, incr);
@@ -89,7 +93,10 @@ export const addMembers = (call: Call, argv: readonly Bytes[], incr: boolean): {
   return { reply: options.ch ? changes : counts.added, changes };
 };
 
-const addAs = (incr: boolean): Handler => (call, argv) => addMembers(call, argv, incr).reply;
+const addAs =
+  (incr: boolean): Handler =>
+  (call, argv) =>
+    addMembers(call, argv, incr).reply;
 
 const FLAGS = ['write', 'denyoom', 'fast'] as const;
 

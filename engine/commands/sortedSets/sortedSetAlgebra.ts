@@ -1,5 +1,6 @@
 /**
- * ZUNION, ZINTER and ZDIFF for sorted sets and sets, their STORE variants, and ZINTERCARD. Members of sets have the score 1.
+ * ZUNION, ZINTER and ZDIFF for sorted sets and sets, their STORE variants, and ZINTERCARD. Members of sets have the
+ * score 1.
  * Source: zunionInterDiffGenericCommand in t_zset.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, lower } from '../../core/bytes.ts';
@@ -63,7 +64,11 @@ const readCombination = (call: Call, argv: readonly Bytes[], form: Form): Combin
 };
 
 const readOptions = (
-  argv: readonly Bytes[], from: number, { operation, result }: Form, combination: Combination, mayCount: boolean,
+  argv: readonly Bytes[],
+  from: number,
+  { operation, result }: Form,
+  combination: Combination,
+  mayCount: boolean,
 ): ErrorReply | null => {
   const weighs = operation !== 'diff' && result !== 'count';
   const { sources } = combination;
@@ -115,7 +120,8 @@ const scoreIn = ({ value }: Source, member: Bytes): number | undefined => {
 /** Infinities of opposite signs add up to 0, and infinity times zero is 0. */
 const orZero = (score: number): number => (Number.isNaN(score) ? 0 : score);
 
-const weigh = ({ weight }: Source, score: number, aggregate: Aggregate): number => orZero(aggregate === 'count' ? weight : weight * score);
+const weigh = ({ weight }: Source, score: number, aggregate: Aggregate): number =>
+  orZero(aggregate === 'count' ? weight : weight * score);
 
 /** Combines two scores, with the same comparisons as Redis. */
 const combine = (left: number, right: number, aggregate: Aggregate): number => {
@@ -150,7 +156,8 @@ const intersect = (call: Call, { sources, aggregate, limit }: Combination): Scor
     let sum = weigh(smallest, score, aggregate);
     const isInAll = others.every((other) => {
       const found = scoreIn(other, member);
-      if (found !== undefined) sum = combine(sum, aggregate === 'count' ? other.weight : other.weight * found, aggregate);
+      if (found !== undefined)
+        sum = combine(sum, aggregate === 'count' ? other.weight : other.weight * found, aggregate);
       return found !== undefined;
     });
     if (isInAll) out.push({ member, score: sum });
@@ -167,39 +174,60 @@ const subtract = (call: Call, { sources }: Combination): Scored[] => {
 };
 
 const OPERATIONS: Readonly<Record<Operation, (call: Call, combination: Combination) => Scored[]>> = {
-  union: unite, inter: intersect, diff: subtract,
+  union: unite,
+  inter: intersect,
+  diff: subtract,
 };
 
-const algebra = (form: Form): Handler => (call, argv): Reply => {
-  const combination = readCombination(call, argv, form);
-  if (combination instanceof ErrorReply) return combination;
-  const items = OPERATIONS[form.operation](call, combination);
-  if (form.result === 'count') return items.length;
-  items.sort(compareScored);
-  if (form.result === 'store') return storeSortedSet(call, argv[1] as Bytes, items, true, lower(argv[0] as Bytes));
-  return scoredReply(call, items, combination.withScores);
-};
+const algebra =
+  (form: Form): Handler =>
+  (call, argv): Reply => {
+    const combination = readCombination(call, argv, form);
+    if (combination instanceof ErrorReply) return combination;
+    const items = OPERATIONS[form.operation](call, combination);
+    if (form.result === 'count') return items.length;
+    items.sort(compareScored);
+    if (form.result === 'store') return storeSortedSet(call, argv[1] as Bytes, items, true, lower(argv[0] as Bytes));
+    return scoredReply(call, items, combination.withScores);
+  };
 
 const showRow = (name: string, operation: Operation): CommandRow => ({
-  name, arity: -3, flags: ['readonly', 'movablekeys'], keys: NO_KEYS, movableKeys: countedKeysAt(1), since: '6.2.0',
+  name,
+  arity: -3,
+  flags: ['readonly', 'movablekeys'],
+  keys: NO_KEYS,
+  movableKeys: countedKeysAt(1),
+  since: '6.2.0',
   handler: algebra({ operation, at: 1, result: 'show' }),
 });
 
 const storeRow = (name: string, since: string, operation: Operation): CommandRow => ({
-  name, arity: -4, flags: ['write', 'denyoom', 'movablekeys'], keys: ONE_KEY,
+  name,
+  arity: -4,
+  flags: ['write', 'denyoom', 'movablekeys'],
+  keys: ONE_KEY,
   movableKeys: (argv) => {
     const sources = countedKeysAt(2)(argv);
     return sources.length === 0 ? [] : [argv[1] as Bytes, ...sources];
-  }, since,
+  },
+  since,
   handler: algebra({ operation, at: 2, result: 'store' }),
 });
 
 export const sortedSetAlgebraCommands: readonly CommandRow[] = [
-  showRow('zunion', 'union'), showRow('zinter', 'inter'), showRow('zdiff', 'diff'),
-  storeRow('zunionstore', '2.0.0', 'union'), storeRow('zinterstore', '2.0.0', 'inter'),
+  showRow('zunion', 'union'),
+  showRow('zinter', 'inter'),
+  showRow('zdiff', 'diff'),
+  storeRow('zunionstore', '2.0.0', 'union'),
+  storeRow('zinterstore', '2.0.0', 'inter'),
   storeRow('zdiffstore', '6.2.0', 'diff'),
   {
-    name: 'zintercard', arity: -3, flags: ['readonly', 'movablekeys'], keys: NO_KEYS, movableKeys: countedKeysAt(1),
-    since: '7.0.0', handler: algebra({ operation: 'inter', at: 1, result: 'count' }),
+    name: 'zintercard',
+    arity: -3,
+    flags: ['readonly', 'movablekeys'],
+    keys: NO_KEYS,
+    movableKeys: countedKeysAt(1),
+    since: '7.0.0',
+    handler: algebra({ operation: 'inter', at: 1, result: 'count' }),
   },
 ];

@@ -1,6 +1,6 @@
 /**
- * ZPOPMIN, ZPOPMAX, ZMPOP and their blocking variants. What a blocked client gets is propagated as the command without blocking. Source:
- * genericZpopCommand in t_zset.c of Redis 7.0, for behaviour.
+ * ZPOPMIN, ZPOPMAX, ZMPOP and their blocking variants. What a blocked client gets is propagated as the command without
+ * blocking. Source: genericZpopCommand in t_zset.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import type { Scored } from '../../keyspace/scoreTree.ts';
@@ -19,8 +19,10 @@ const popName = (end: End): Bytes => bytes(end === 'min' ? 'ZPOPMIN' : 'ZPOPMAX'
 /** Removes up to `count` members from one end, and the key if the set becomes empty. */
 const popSome = (call: Call, target: Writable<SortedSetValue>, end: End, count: number): Scored[] => {
   const { value } = target;
-  const items = end === 'min' ? value.slice(0, Math.min(count, value.size))
-    : value.slice(Math.max(0, value.size - count)).reverse();
+  const items =
+    end === 'min'
+      ? value.slice(0, Math.min(count, value.size))
+      : value.slice(Math.max(0, value.size - count)).reverse();
   for (const { member } of items) value.delete(member);
   finishChange(call, target, 'z', end === 'min' ? 'zpopmin' : 'zpopmax');
   call.cost(items.length);
@@ -28,23 +30,28 @@ const popSome = (call: Call, target: Writable<SortedSetValue>, end: End, count: 
   return items;
 };
 
-const popAs = (end: End): Handler => (call, argv): Reply => {
-  if (argv.length > 3) return SYNTAX_ERROR;
-  const hasCount = argv.length === 3;
-  const count = hasCount ? readPositive(argv[2] as Bytes) : 1;
-  if (count instanceof ErrorReply) return count;
-  const target = writeKind(call, argv[1] as Bytes, SortedSetValue);
-  if (target === undefined) return [];
-  if (target instanceof ErrorReply) return target;
-  if (count === 0) return [];
-  const items = popSome(call, target, end, count);
-  if (hasCount) return scoredReply(call, items, true);
-  return items.flatMap(({ member, score }) => [member, scoreReply(call, score)]);
-};
+const popAs =
+  (end: End): Handler =>
+  (call, argv): Reply => {
+    if (argv.length > 3) return SYNTAX_ERROR;
+    const hasCount = argv.length === 3;
+    const count = hasCount ? readPositive(argv[2] as Bytes) : 1;
+    if (count instanceof ErrorReply) return count;
+    const target = writeKind(call, argv[1] as Bytes, SortedSetValue);
+    if (target === undefined) return [];
+    if (target instanceof ErrorReply) return target;
+    if (count === 0) return [];
+    const items = popSome(call, target, end, count);
+    if (hasCount) return scoredReply(call, items, true);
+    return items.flatMap(({ member, score }) => [member, scoreReply(call, score)]);
+  };
 
 /** Calls `take` for the first sorted set that exists; null if there is none. */
 const popFirst = (
-  call: Call, keys: readonly Bytes[], skipsWrongType: boolean, take: (target: Writable<SortedSetValue>) => Reply,
+  call: Call,
+  keys: readonly Bytes[],
+  skipsWrongType: boolean,
+  take: (target: Writable<SortedSetValue>) => Reply,
 ): Reply | null => {
   for (const key of keys) {
     const target = writeKind(call, key, SortedSetValue);
@@ -55,29 +62,41 @@ const popFirst = (
 };
 
 /** Takes one member; answers with key, member and score. */
-const takeOne = (call: Call, end: End) => (target: Writable<SortedSetValue>): Reply => {
-  const { key } = target.entry;
-  const [item] = popSome(call, target, end, 1);
-  call.propagate([popName(end), key]);
-  return [key, (item as Scored).member, scoreReply(call, (item as Scored).score)];
-};
+const takeOne =
+  (call: Call, end: End) =>
+  (target: Writable<SortedSetValue>): Reply => {
+    const { key } = target.entry;
+    const [item] = popSome(call, target, end, 1);
+    call.propagate([popName(end), key]);
+    return [key, (item as Scored).member, scoreReply(call, (item as Scored).score)];
+  };
 
 /** Takes up to `count` members; answers with the key and pairs. */
-const takeSome = (call: Call, end: End, count: number) => (target: Writable<SortedSetValue>): Reply => {
-  const { key } = target.entry;
-  const items = popSome(call, target, end, count);
-  call.propagate([popName(end), key, bytes(String(items.length))]);
-  return [key, items.map(({ member, score }) => [member, scoreReply(call, score)])];
-};
+const takeSome =
+  (call: Call, end: End, count: number) =>
+  (target: Writable<SortedSetValue>): Reply => {
+    const { key } = target.entry;
+    const items = popSome(call, target, end, count);
+    call.propagate([popName(end), key, bytes(String(items.length))]);
+    return [key, items.map(({ member, score }) => [member, scoreReply(call, score)])];
+  };
 
-const popOneOrWait = (end: End): Handler => (call, argv): Reply => {
-  const timeoutMs = readTimeout(call, argv[argv.length - 1] as Bytes);
-  if (timeoutMs instanceof ErrorReply) return timeoutMs;
-  const keys = argv.slice(1, -1);
-  return popFirst(call, keys, false, takeOne(call, end)) ?? call.block({
-    keys, timeoutMs, timeoutReply: NULL_ARRAY, retry: (later, key) => popFirst(later, [key], true, takeOne(later, end)),
-  });
-};
+const popOneOrWait =
+  (end: End): Handler =>
+  (call, argv): Reply => {
+    const timeoutMs = readTimeout(call, argv[argv.length - 1] as Bytes);
+    if (timeoutMs instanceof ErrorReply) return timeoutMs;
+    const keys = argv.slice(1, -1);
+    return (
+      popFirst(call, keys, false, takeOne(call, end)) ??
+      call.block({
+        keys,
+        timeoutMs,
+        timeoutReply: NULL_ARRAY,
+        retry: (later, key) => popFirst(later, [key], true, takeOne(later, end)),
+      })
+    );
+  };
 
 const readEnd = (argument: Bytes | undefined): End | ErrorReply => {
   if (isWord(argument, 'min')) return 'min';
@@ -96,9 +115,15 @@ const bzmpop: Handler = (call, argv) => {
   const timeoutMs = readTimeout(call, argv[1] as Bytes);
   if (timeoutMs instanceof ErrorReply) return timeoutMs;
   const { keys, end, count } = request;
-  return popFirst(call, keys, false, takeSome(call, end, count)) ?? call.block({
-    keys, timeoutMs, timeoutReply: NULL_ARRAY, retry: (later, key) => popFirst(later, [key], true, takeSome(later, end, count)),
-  });
+  return (
+    popFirst(call, keys, false, takeSome(call, end, count)) ??
+    call.block({
+      keys,
+      timeoutMs,
+      timeoutReply: NULL_ARRAY,
+      retry: (later, key) => popFirst(later, [key], true, takeSome(later, end, count)),
+    })
+  );
 };
 
 const KEYS_BEFORE_TIMEOUT: KeyRange = { first: 1, last: -2, step: 1 };
@@ -108,14 +133,38 @@ const BLOCKING = ['write', 'noscript', 'blocking', 'fast'] as const;
 export const sortedSetPopCommands: readonly CommandRow[] = [
   { name: 'zpopmin', arity: -2, flags: FAST, keys: ONE_KEY, since: '5.0.0', handler: popAs('min') },
   { name: 'zpopmax', arity: -2, flags: FAST, keys: ONE_KEY, since: '5.0.0', handler: popAs('max') },
-  { name: 'bzpopmin', arity: -3, flags: BLOCKING, keys: KEYS_BEFORE_TIMEOUT, since: '5.0.0', handler: popOneOrWait('min') },
-  { name: 'bzpopmax', arity: -3, flags: BLOCKING, keys: KEYS_BEFORE_TIMEOUT, since: '5.0.0', handler: popOneOrWait('max') },
   {
-    name: 'zmpop', arity: -4, flags: ['write', 'movablekeys'], keys: NO_KEYS, movableKeys: countedKeysAt(1), since: '7.0.0',
+    name: 'bzpopmin',
+    arity: -3,
+    flags: BLOCKING,
+    keys: KEYS_BEFORE_TIMEOUT,
+    since: '5.0.0',
+    handler: popOneOrWait('min'),
+  },
+  {
+    name: 'bzpopmax',
+    arity: -3,
+    flags: BLOCKING,
+    keys: KEYS_BEFORE_TIMEOUT,
+    since: '5.0.0',
+    handler: popOneOrWait('max'),
+  },
+  {
+    name: 'zmpop',
+    arity: -4,
+    flags: ['write', 'movablekeys'],
+    keys: NO_KEYS,
+    movableKeys: countedKeysAt(1),
+    since: '7.0.0',
     handler: zmpop,
   },
   {
-    name: 'bzmpop', arity: -5, flags: ['write', 'blocking', 'movablekeys'], keys: NO_KEYS, movableKeys: countedKeysAt(2),
-    since: '7.0.0', handler: bzmpop,
+    name: 'bzmpop',
+    arity: -5,
+    flags: ['write', 'blocking', 'movablekeys'],
+    keys: NO_KEYS,
+    movableKeys: countedKeysAt(2),
+    since: '7.0.0',
+    handler: bzmpop,
   },
 ];

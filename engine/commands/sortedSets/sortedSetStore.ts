@@ -6,11 +6,15 @@ import { removeTarget } from '../arguments.ts';
 import type { Call } from '../command.ts';
 
 /**
- * Replaces the target by a sorted set, or removes it if the result is empty. `choosesAfresh`: choose the encoding once for the whole set.
- * `event`: name of the notification. Returns the number of members.
+ * Replaces the target by a sorted set, or removes it if the result is empty. `choosesAfresh`: choose the encoding once
+ * for the whole set. `event`: name of the notification. Returns the number of members.
  */
 export const storeSortedSet = (
-  call: Call, target: Bytes, items: readonly Scored[], choosesAfresh: boolean, event: string,
+  call: Call,
+  target: Bytes,
+  items: readonly Scored[],
+  choosesAfresh: boolean,
+  event: string,
 ): number => {
   if (items.length === 0) {
     removeTarget(call, target);

@@ -1,5 +1,6 @@
 /**
- * Sorted set commands about members, scores and ranks, and the rows of the whole family. The other commands are in the neighbouring files.
+ * Sorted set commands about members, scores and ranks, and the rows of the whole family. The other commands are in the
+ * neighbouring files.
  * Source: t_zset.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, bytes, lower } from '../../core/bytes.ts';
@@ -22,7 +23,8 @@ import { scoredReply, sortedSetRangeCommands } from './sortedSetRange.ts';
 const OUT_OF_RANGE = error('ERR value is out of range');
 
 /** Handler that answers with `show` of the sorted set at argv[1], or with `none` if there is none. */
-const about = (none: Reply, show: (set: Readonly<SortedSetValue>, argv: readonly Bytes[], call: Call) => Reply): Handler =>
+const about =
+  (none: Reply, show: (set: Readonly<SortedSetValue>, argv: readonly Bytes[], call: Call) => Reply): Handler =>
   (call, argv) => {
     const set = readKind(call, argv[1] as Bytes, SortedSetValue);
     if (set === undefined) return none;
@@ -35,17 +37,19 @@ const scoreOf = (call: Call, set: Readonly<SortedSetValue> | undefined, member: 
 };
 
 /** WITHSCORE came with Redis 7.2: before, the command takes no fourth word. */
-const rank = (from: (set: Readonly<SortedSetValue>, place: number) => number): Handler => (call, argv) => {
-  const [name, key, member, option] = argv as readonly [Bytes, Bytes, Bytes, Bytes?];
-  if (argv.length > 4) return error(`ERR wrong number of arguments for '${lower(name)}' command`);
-  if (option !== undefined && !isWord(option, 'withscore')) return SYNTAX_ERROR;
-  const none = option === undefined ? null : NULL_ARRAY;
-  const set = readKind(call, key, SortedSetValue);
-  if (set === undefined || set instanceof ErrorReply) return set ?? none;
-  const place = set.rank(member);
-  if (place === undefined) return none;
-  return option === undefined ? from(set, place) : [from(set, place), scoreOf(call, set, member)];
-};
+const rank =
+  (from: (set: Readonly<SortedSetValue>, place: number) => number): Handler =>
+  (call, argv) => {
+    const [name, key, member, option] = argv as readonly [Bytes, Bytes, Bytes, Bytes?];
+    if (argv.length > 4) return error(`ERR wrong number of arguments for '${lower(name)}' command`);
+    if (option !== undefined && !isWord(option, 'withscore')) return SYNTAX_ERROR;
+    const none = option === undefined ? null : NULL_ARRAY;
+    const set = readKind(call, key, SortedSetValue);
+    if (set === undefined || set instanceof ErrorReply) return set ?? none;
+    const place = set.rank(member);
+    if (place === undefined) return none;
+    return option === undefined ? from(set, place) : [from(set, place), scoreOf(call, set, member)];
+  };
 
 const zmscore: Handler = (call, argv) => {
   const set = readKind(call, argv[1] as Bytes, SortedSetValue);
@@ -68,7 +72,11 @@ const zrandmember: Handler = (call, argv) => {
   if (set === undefined) return [];
   if (set instanceof ErrorReply) return set;
   call.cost(Math.min(Math.abs(count), REPEATED_MEMBERS_MAX));
-  return scoredReply(call, randomPlaces(set.size, count, call.random).map((rank) => set.at(rank)), withScores);
+  return scoredReply(
+    call,
+    randomPlaces(set.size, count, call.random).map((rank) => set.at(rank)),
+    withScores,
+  );
 };
 
 const zscan: Handler = (call, argv) => {
@@ -79,7 +87,11 @@ const zscan: Handler = (call, argv) => {
   if (set instanceof ErrorReply) return set;
   const options = readScanOptions(argv, 3, false);
   if (options instanceof ErrorReply) return options;
-  const show = call.keyspace.version.behaviour.showsShortScores ? shortDoubleText : set.encoding === 'listpack' ? storedScoreText : doubleText;
+  const show = call.keyspace.version.behaviour.showsShortScores
+    ? shortDoubleText
+    : set.encoding === 'listpack'
+      ? storedScoreText
+      : doubleText;
   const out: Bytes[] = [];
   const next = set.scan(cursor, options.count, ({ member, score }: Scored) => {
     if (scanMatches(options, member)) out.push(member, bytes(show(score)));
@@ -93,21 +105,31 @@ const READ_FAST = ['readonly', 'fast'] as const;
 
 export const sortedSetCommands: readonly CommandRow[] = [
   ...sortedSetAddCommands,
-  { name: 'zrem', arity: -3, flags: ['write', 'fast'], keys: ONE_KEY, since: '1.2.0', handler: removeMembers(SortedSetValue, 'z', 'zrem') },
   {
-    name: 'zcard', arity: 2, flags: READ_FAST, keys: ONE_KEY, since: '1.2.0', handler: about(0, (set) => set.size),
+    name: 'zrem',
+    arity: -3,
+    flags: ['write', 'fast'],
+    keys: ONE_KEY,
+    since: '1.2.0',
+    handler: removeMembers(SortedSetValue, 'z', 'zrem'),
   },
+  { name: 'zcard', arity: 2, flags: READ_FAST, keys: ONE_KEY, since: '1.2.0', handler: about(0, (set) => set.size) },
   {
-    name: 'zscore', arity: 3, flags: READ_FAST, keys: ONE_KEY, since: '1.2.0',
+    name: 'zscore',
+    arity: 3,
+    flags: READ_FAST,
+    keys: ONE_KEY,
+    since: '1.2.0',
     handler: about(null, (set, argv, call) => scoreOf(call, set, argv[2] as Bytes)),
   },
   { name: 'zmscore', arity: -3, flags: READ_FAST, keys: ONE_KEY, since: '6.2.0', handler: zmscore },
+  { name: 'zrank', arity: 3, flags: READ_FAST, keys: ONE_KEY, since: '2.0.0', handler: rank((_set, place) => place) },
   {
-    name: 'zrank', arity: 3, flags: READ_FAST, keys: ONE_KEY, since: '2.0.0',
-    handler: rank((_set, place) => place),
-  },
-  {
-    name: 'zrevrank', arity: 3, flags: READ_FAST, keys: ONE_KEY, since: '2.0.0',
+    name: 'zrevrank',
+    arity: 3,
+    flags: READ_FAST,
+    keys: ONE_KEY,
+    since: '2.0.0',
     handler: rank((set, place) => set.size - 1 - place),
   },
   { name: 'zrandmember', arity: -2, flags: READ, keys: ONE_KEY, since: '6.2.0', handler: zrandmember },

@@ -1,11 +1,22 @@
 /**
  * XADD, XDEL and XSETID. XADD is propagated with the ID that was generated.
- * Source: t_stream.c of Redis 7.0 (xaddCommand, streamAppendItem, streamNextID, xdelCommand, xsetidCommand), for behaviour.
+ * Source: t_stream.c of Redis 7.0 (xaddCommand, streamAppendItem, streamNextID, xdelCommand, xsetidCommand), for
+ * behaviour.
  */
 import type { Bytes } from '../../core/bytes.ts';
 import { narrow } from '../../core/integers.ts';
 import {
-  ID_MAX, ID_MIN, type StreamId, WIDE_MAX, type Wide, compareIds, idAfter, idText, isZeroId, plusSigned, plusUnsigned,
+  ID_MAX,
+  ID_MIN,
+  type StreamId,
+  WIDE_MAX,
+  type Wide,
+  compareIds,
+  idAfter,
+  idText,
+  isZeroId,
+  plusSigned,
+  plusUnsigned,
 } from '../../keyspace/streamId.ts';
 import { BLOCK_BYTES_MAX, StreamValue } from '../../keyspace/streamValue.ts';
 import { ErrorReply, NO_SUCH_KEY, OK, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
@@ -27,7 +38,7 @@ const BELOW_LENGTH = error('ERR The entries_added specified in XSETID is smaller
 
 /** The ID of the next entry, which must be greater than the last one. */
 const nextId = (lastId: StreamId, given: GivenId | null, nowMs: number): StreamId | ErrorReply => {
-  if (given === null) return nowMs > lastId.ms ? { ms: nowMs, seq: 0 } : idAfter(lastId) ?? EXHAUSTED;
+  if (given === null) return nowMs > lastId.ms ? { ms: nowMs, seq: 0 } : (idAfter(lastId) ?? EXHAUSTED);
   const { id, isOpen } = given;
   if (isOpen && id.ms === lastId.ms) {
     // There is no sequence number left in this millisecond. Redis reports this as elements that are too large.

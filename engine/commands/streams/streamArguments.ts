@@ -1,11 +1,21 @@
 /**
- * What the stream commands have in common: reading IDs and ranges, finding streams and groups, formatting entries. Source: t_stream.c
- * (streamGenericParseIDOrReply, streamParseIntervalIDOrReply) and util.c (string2ull) of Redis 7.0, for behaviour.
+ * What the stream commands have in common: reading IDs and ranges, finding streams and groups, formatting entries.
+ * Source: t_stream.c (streamGenericParseIDOrReply, streamParseIntervalIDOrReply) and util.c (string2ull) of Redis 7.0,
+ * for behaviour.
  */
 import { type Bytes, bytes, upper } from '../../core/bytes.ts';
 import { narrow, parseInt64 } from '../../core/integers.ts';
 import type { StreamEntry } from '../../keyspace/streamBlock.ts';
-import { ID_MAX, ID_MIN, type StreamId, WIDE_MAX, type Wide, idAfter, idBefore, idText } from '../../keyspace/streamId.ts';
+import {
+  ID_MAX,
+  ID_MIN,
+  type StreamId,
+  WIDE_MAX,
+  type Wide,
+  idAfter,
+  idBefore,
+  idText,
+} from '../../keyspace/streamId.ts';
 import { StreamValue } from '../../keyspace/streamValue.ts';
 import { ErrorReply, type Reply, error } from '../../protocol/reply.ts';
 import { type Writable, writeKind } from '../arguments.ts';
@@ -44,7 +54,8 @@ export interface GivenId {
 const parse = (argument: Bytes, missing: Wide, isStrict: boolean, takesOpen: boolean): GivenId | ErrorReply => {
   if (argument.length > ID_LENGTH_MAX) return INVALID_ID;
   const text = cText(argument);
-  if (text === '-' || text === '+') return isStrict ? INVALID_ID : { id: text === '-' ? ID_MIN : ID_MAX, isOpen: false };
+  if (text === '-' || text === '+')
+    return isStrict ? INVALID_ID : { id: text === '-' ? ID_MIN : ID_MAX, isOpen: false };
   const dash = text.indexOf('-');
   const ms = readUnsigned(dash < 0 ? text : text.slice(0, dash));
   if (ms === null) return INVALID_ID;
@@ -82,7 +93,12 @@ export const readIds = (argv: readonly Bytes[], from: number): StreamId[] | Erro
 };
 
 /** The IDs after their number, which stands at index `at`. `wrongNumber` and `tooFew`: what the command says then. */
-export const readCountedIds = (argv: readonly Bytes[], at: number, wrongNumber: ErrorReply, tooFew: ErrorReply): readonly StreamId[] | ErrorReply => {
+export const readCountedIds = (
+  argv: readonly Bytes[],
+  at: number,
+  wrongNumber: ErrorReply,
+  tooFew: ErrorReply,
+): readonly StreamId[] | ErrorReply => {
   const count = parseInt64(argv[at] as Bytes);
   if (count === null || count < 1n) return wrongNumber;
   if (count > BigInt(argv.length - at - 1)) return tooFew;
@@ -90,12 +106,15 @@ export const readCountedIds = (argv: readonly Bytes[], at: number, wrongNumber: 
 };
 
 const readBound = (
-  argument: Bytes, missing: Wide, beside: (id: StreamId) => StreamId | null, none: ErrorReply,
+  argument: Bytes,
+  missing: Wide,
+  beside: (id: StreamId) => StreamId | null,
+  none: ErrorReply,
 ): StreamId | ErrorReply => {
   const isExclusive = argument.length > 1 && argument.startsWith('(');
   const given = parse(isExclusive ? bytes(argument.slice(1)) : argument, missing, isExclusive, false);
   if (given instanceof ErrorReply) return given;
-  return isExclusive ? beside(given.id) ?? none : given.id;
+  return isExclusive ? (beside(given.id) ?? none) : given.id;
 };
 
 /** The start of a range. With `(` the ID itself is excluded. */
@@ -121,6 +140,8 @@ export const entryReply = ({ id, fields, values }: StreamEntry): readonly Reply[
 export const noGroup = (text: string): ErrorReply => error(`NOGROUP ${text}`);
 
 /** The error for a subcommand with invalid arguments. */
-export const subcommandSyntaxError = (argv: readonly Bytes[]): ErrorReply => error(
-  `ERR unknown subcommand or wrong number of arguments for '${cText(argv[1] as Bytes).slice(0, 128)}'. `
-  + `Try ${upper(cText(argv[0] as Bytes))} HELP.`);
+export const subcommandSyntaxError = (argv: readonly Bytes[]): ErrorReply =>
+  error(
+    `ERR unknown subcommand or wrong number of arguments for '${cText(argv[1] as Bytes).slice(0, 128)}'. ` +
+      `Try ${upper(cText(argv[0] as Bytes))} HELP.`,
+  );

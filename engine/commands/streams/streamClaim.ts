@@ -1,11 +1,19 @@
 /**
- * XCLAIM and XAUTOCLAIM: give pending entries to another consumer. Entries that have been deleted from the stream are removed from the
- * pending ones. Source: t_stream.c of Redis 7.0 (xclaimCommand, xautoclaimCommand), for behaviour.
+ * XCLAIM and XAUTOCLAIM: give pending entries to another consumer. Entries that have been deleted from the stream are
+ * removed from the pending ones. Source: t_stream.c of Redis 7.0 (xclaimCommand, xautoclaimCommand), for behaviour.
  */
 import type { Bytes } from '../../core/bytes.ts';
 import { INT64_MAX, narrow, parseInt64 } from '../../core/integers.ts';
 import type { StreamConsumer, StreamGroup } from '../../keyspace/streamGroup.ts';
-import { ID_MIN, type StreamId, type Wide, compareIds, idAfter, idText, plusUnsigned } from '../../keyspace/streamId.ts';
+import {
+  ID_MIN,
+  type StreamId,
+  type Wide,
+  compareIds,
+  idAfter,
+  idText,
+  plusUnsigned,
+} from '../../keyspace/streamId.ts';
 import type { StreamValue } from '../../keyspace/streamValue.ts';
 import { ErrorReply, type Reply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
 import { type Writable, isWord } from '../arguments.ts';
@@ -30,7 +38,10 @@ interface Claiming extends Writable<StreamValue> {
 }
 
 /** Finds the stream and its group. `target`: the value of the key. */
-const find = (argv: readonly Bytes[], target: Writable<StreamValue> | undefined | ErrorReply): Claiming | ErrorReply => {
+const find = (
+  argv: readonly Bytes[],
+  target: Writable<StreamValue> | undefined | ErrorReply,
+): Claiming | ErrorReply => {
   const key = argv[1] as Bytes;
   if (target instanceof ErrorReply) return target;
   const group = target?.value.groups.get(argv[2] as Bytes);
@@ -118,7 +129,9 @@ const xclaim: Handler = (call, argv) => {
   if (call.keyspace.version.behaviour.seesIdleConsumers) seeConsumer(call, key, group, consumerName);
   const movesOn = compareIds(options.lastId, group.lastId) > 0;
   if (movesOn) group.lastId = options.lastId;
-  const replies = ids.flatMap((id, place) => claimOne(call, claiming, id, argv[5 + place] as Bytes, idleMsMin, options));
+  const replies = ids.flatMap((id, place) =>
+    claimOne(call, claiming, id, argv[5 + place] as Bytes, idleMsMin, options),
+  );
   // If an entry was claimed, its command contains the last ID already.
   if (movesOn && out.commands.length === 0) {
     out.groupId(key, group);
@@ -132,7 +145,11 @@ const xclaim: Handler = (call, argv) => {
 
 /** Claims one entry. Returns a list with its reply, or an empty list. `asked`: the ID as the client wrote it. */
 const claimOne = (
-  call: Call, { value: stream, group, key, consumerName, out }: Claiming, id: StreamId, asked: Bytes, idleMsMin: number,
+  call: Call,
+  { value: stream, group, key, consumerName, out }: Claiming,
+  id: StreamId,
+  asked: Bytes,
+  idleMsMin: number,
   { deliveredMs, retryCount, force, justId }: ClaimOptions,
 ): Reply[] => {
   const known = group.pending.get(id);
@@ -144,13 +161,15 @@ const claimOne = (
     return [];
   }
   if (known === undefined && !force) return [];
-  if (known !== undefined && known.consumer !== null && idleMsMin !== 0 && call.nowMs - known.deliveredMs < idleMsMin) return [];
+  if (known !== undefined && known.consumer !== null && idleMsMin !== 0 && call.nowMs - known.deliveredMs < idleMsMin)
+    return [];
   const consumer = seeConsumer(call, key, group, consumerName);
   const before = known?.deliveries ?? 1;
   const counted = justId ? before : plusUnsigned(before, 1);
   const isSound = deliveredMs !== null && deliveredMs >= 0 && deliveredMs <= call.nowMs;
   const entry = group.assign(id, consumer, {
-    deliveredMs: isSound ? deliveredMs : call.nowMs, deliveries: retryCount >= 0 ? retryCount : counted,
+    deliveredMs: isSound ? deliveredMs : call.nowMs,
+    deliveries: retryCount >= 0 ? retryCount : counted,
   });
   consumer.activeMs = call.nowMs;
   out.claim(key, group, entry, asked);
@@ -196,7 +215,9 @@ const xautoclaim: Handler = (call, argv) => {
   const { idleMsMin, justId } = options;
   const claimed: Reply[] = [];
   const deleted: Reply[] = [];
-  let consumer: StreamConsumer | null = call.keyspace.version.behaviour.seesIdleConsumers ? seeConsumer(call, key, group, consumerName) : null;
+  let consumer: StreamConsumer | null = call.keyspace.version.behaviour.seesIdleConsumers
+    ? seeConsumer(call, key, group, consumerName)
+    : null;
   let next = group.pending.atOrAfter(options.start);
   for (let attempts = options.count * ATTEMPTS_PER_ENTRY; attempts > 0 && next !== undefined; attempts--) {
     if (claimed.length + deleted.length >= options.count) break;
@@ -211,7 +232,12 @@ const xautoclaim: Handler = (call, argv) => {
       consumer ??= seeConsumer(call, key, group, consumerName);
       consumer.activeMs = call.nowMs;
       const deliveries = justId ? entry.deliveries : plusUnsigned(entry.deliveries, 1);
-      out.claim(key, group, group.assign(entry.id, consumer, { deliveredMs: call.nowMs, deliveries }), idText(entry.id));
+      out.claim(
+        key,
+        group,
+        group.assign(entry.id, consumer, { deliveredMs: call.nowMs, deliveries }),
+        idText(entry.id),
+      );
       claimed.push(claimedReply(stream, entry.id, justId));
       call.changed(1);
     }

@@ -1,6 +1,7 @@
 /**
- * XDELEX and XACKDEL: delete entries with regard to what groups know of them. KEEPREF leaves them pending, DELREF takes them from all groups, and ACKED deletes only
- * what every group has got and acknowledged. Source: a Redis 8.2.3 that was asked.
+ * XDELEX and XACKDEL: delete entries with regard to what groups know of them. KEEPREF leaves them pending, DELREF takes
+ * them from all groups, and ACKED deletes only what every group has got and acknowledged. Source: a Redis 8.2.3 that
+ * was asked.
  */
 import type { Bytes } from '../../core/bytes.ts';
 import { type StreamId, compareIds } from '../../keyspace/streamId.ts';
@@ -18,10 +19,11 @@ const WRONG_NUMBER = error('ERR Number of IDs must be a positive integer');
 const TOO_FEW = error('ERR The `numids` parameter must match the number of arguments');
 
 const WAYS = ['keepref', 'delref', 'acked'] as const;
-export type DeletionWay = typeof WAYS[number];
+export type DeletionWay = (typeof WAYS)[number];
 
 /** The way that a word names; undefined: none. */
-export const deletionWay = (argument: Bytes | undefined): DeletionWay | undefined => WAYS.find((word) => isWord(argument, word));
+export const deletionWay = (argument: Bytes | undefined): DeletionWay | undefined =>
+  WAYS.find((word) => isWord(argument, word));
 
 interface Request {
   readonly way: DeletionWay;

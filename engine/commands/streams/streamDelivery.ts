@@ -1,6 +1,6 @@
 /**
- * Delivers entries to a consumer: new ones, which become pending, or its pending ones again. Source: t_stream.c of Redis 7.0
- * (streamReplyWithRange, streamReplyWithRangeFromConsumerPEL), for behaviour.
+ * Delivers entries to a consumer: new ones, which become pending, or its pending ones again. Source: t_stream.c of
+ * Redis 7.0 (streamReplyWithRange, streamReplyWithRangeFromConsumerPEL), for behaviour.
  */
 import type { Bytes } from '../../core/bytes.ts';
 import { advance } from '../../keyspace/streamCounters.ts';
@@ -39,14 +39,27 @@ export const seeConsumer = (call: Call, key: Bytes, group: StreamGroup, name: By
   return group.addConsumer(name, call.nowMs);
 };
 
-/** The same for reading. With NOACK no XCLAIM is propagated that would create the consumer on replicas, so its creation is propagated. */
-export const seeReader = (call: Call, { key, group, consumerName, noAck }: GroupReading, out: GroupPropagation): StreamConsumer => {
-  if (noAck && !group.consumers.has(consumerName) && !call.keyspace.version.behaviour.sharesConsumers) out.newConsumer(key, group, consumerName);
+/**
+ * The same for reading. With NOACK no XCLAIM is propagated that would create the consumer on replicas, so its creation
+ * is propagated.
+ */
+export const seeReader = (
+  call: Call,
+  { key, group, consumerName, noAck }: GroupReading,
+  out: GroupPropagation,
+): StreamConsumer => {
+  if (noAck && !group.consumers.has(consumerName) && !call.keyspace.version.behaviour.sharesConsumers)
+    out.newConsumer(key, group, consumerName);
   return seeConsumer(call, key, group, consumerName);
 };
 
 /** Runs `deliver`, and tells replicas of a consumer that it has made if no XCLAIM does. */
-export const withReader = <Result>(call: Call, { key, group, consumerName }: GroupReading, out: GroupPropagation, deliver: () => Result): Result => {
+export const withReader = <Result>(
+  call: Call,
+  { key, group, consumerName }: GroupReading,
+  out: GroupPropagation,
+  deliver: () => Result,
+): Result => {
   const isNew = call.keyspace.version.behaviour.sharesConsumers && !group.consumers.has(consumerName);
   const { claims } = out;
   const result = deliver();
@@ -79,18 +92,29 @@ export const deliverNew = (call: Call, reading: GroupReading, out: GroupPropagat
   return reading.claimMs === null ? entries.map(entryReply) : entries.map((entry) => [...entryReply(entry), 0, 0]);
 };
 
-/** XREADGROUP with CLAIM: first what others have left pending, then new entries; each with how long it was pending, and how often it was delivered. */
+/**
+ * XREADGROUP with CLAIM: first what others have left pending, then new entries; each with how long it was pending, and
+ * how often it was delivered.
+ */
 export const deliverClaimed = (call: Call, reading: GroupReading, out: GroupPropagation): readonly Reply[] => {
   const { key, stream, group, claimMs, max } = reading;
   if (claimMs === null) return [];
-  const idle = group.idle(call.nowMs, claimMs).filter(({ id }) => stream.has(id)).slice(0, max);
+  const idle = group
+    .idle(call.nowMs, claimMs)
+    .filter(({ id }) => stream.has(id))
+    .slice(0, max);
   if (idle.length === 0) return [];
   const consumer = seeReader(call, reading, out);
   consumer.activeMs = call.nowMs;
   call.cost(idle.length);
   return idle.map((pending) => {
     const before: readonly Reply[] = [call.nowMs - pending.deliveredMs, pending.deliveries];
-    out.claim(key, group, group.assign(pending.id, consumer, { deliveredMs: call.nowMs, deliveries: plusUnsigned(pending.deliveries, 1) }), idText(pending.id));
+    out.claim(
+      key,
+      group,
+      group.assign(pending.id, consumer, { deliveredMs: call.nowMs, deliveries: plusUnsigned(pending.deliveries, 1) }),
+      idText(pending.id),
+    );
     const [entry] = stream.entries(pending.id, pending.id, 1);
     return [...(entry === undefined ? [] : entryReply(entry)), ...before];
   });

@@ -1,6 +1,7 @@
 /**
- * XNACK: a consumer gives entries back. They stay pending without anybody who has them, and whoever claims next gets them. SILENT takes the delivery back, and FATAL
- * marks an entry as one that nobody can handle. Source: a Redis 8.8.0 that was asked.
+ * XNACK: a consumer gives entries back. They stay pending without anybody who has them, and whoever claims next gets
+ * them. SILENT takes the delivery back, and FATAL marks an entry as one that nobody can handle. Source: a Redis 8.8.0
+ * that was asked.
  */
 import type { Bytes } from '../../core/bytes.ts';
 import { INT64_MAX, narrow } from '../../core/integers.ts';
@@ -12,12 +13,12 @@ import { askForStream, cText, noGroup, readCountedIds } from './streamArguments.
 
 const WRONG_MODE = error('ERR mode must be SILENT, FAIL, or FATAL');
 const WRONG_NUMBER = error('ERR numids must be a positive integer');
-const TOO_FEW = error('ERR number of IDs doesn\'t match numids');
+const TOO_FEW = error("ERR number of IDs doesn't match numids");
 const NO_IDS = error('ERR syntax error, expected IDS keyword');
 const NEGATIVE = error('ERR Invalid RETRYCOUNT value, must be >= 0');
 
 const MODES = ['silent', 'fail', 'fatal'] as const;
-type Mode = typeof MODES[number];
+type Mode = (typeof MODES)[number];
 
 interface Request {
   ids: readonly StreamId[];

@@ -10,10 +10,20 @@ import { StreamValue } from '../../keyspace/streamValue.ts';
 import { ErrorReply, OK, type Reply, Status, error } from '../../protocol/reply.ts';
 import { type Writable, isWord, readInt64, writeKind } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, type KeyRange, NO_KEYS, ONE_KEY } from '../command.ts';
-import { askForStream, cText, noGroup, readId, readIds, readLooseId, subcommandSyntaxError } from './streamArguments.ts';
+import {
+  askForStream,
+  cText,
+  noGroup,
+  readId,
+  readIds,
+  readLooseId,
+  subcommandSyntaxError,
+} from './streamArguments.ts';
 
-const NO_STREAM = error('ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may want to use the '
-  + 'MKSTREAM option to create an empty stream automatically.');
+const NO_STREAM = error(
+  'ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may want to use the ' +
+    'MKSTREAM option to create an empty stream automatically.',
+);
 const BUSY_GROUP = error('BUSYGROUP Consumer Group name already exists');
 const WRONG_ENTRIES_READ = error('ERR value for ENTRIESREAD must be positive or -1');
 
@@ -40,8 +50,10 @@ const readOptions = (argv: readonly Bytes[], mayMake: boolean): Options | ErrorR
 
 /** The ID that `$` or an argument stands for. */
 const placeOf = (
-  argument: Bytes, stream: StreamValue | undefined, read: (argument: Bytes) => StreamId | ErrorReply,
-): StreamId | ErrorReply => (cText(argument) === '$' ? stream?.lastId ?? ID_MIN : read(argument));
+  argument: Bytes,
+  stream: StreamValue | undefined,
+  read: (argument: Bytes) => StreamId | ErrorReply,
+): StreamId | ErrorReply => (cText(argument) === '$' ? (stream?.lastId ?? ID_MIN) : read(argument));
 
 const noSuchGroup = (argv: readonly Bytes[]): ErrorReply =>
   noGroup(`No such consumer group '${cText(argv[3] as Bytes)}' for key name '${cText(argv[2] as Bytes)}'`);

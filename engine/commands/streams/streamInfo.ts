@@ -1,7 +1,14 @@
 /** XINFO: describes a stream, its groups and their consumers. Source: xinfoCommand in t_stream.c of Redis 7.0. */
 import { type Bytes, EMPTY, bytes } from '../../core/bytes.ts';
 import { lagOf } from '../../keyspace/streamCounters.ts';
-import { ENTRIES_READ_UNKNOWN, NEVER_ACTIVE, type PendingEntry, type StreamConsumer, type StreamGroup, inNameOrder } from '../../keyspace/streamGroup.ts';
+import {
+  ENTRIES_READ_UNKNOWN,
+  NEVER_ACTIVE,
+  type PendingEntry,
+  type StreamConsumer,
+  type StreamGroup,
+  inNameOrder,
+} from '../../keyspace/streamGroup.ts';
 import { ID_MAX, ID_MIN, idText, rawId } from '../../keyspace/streamId.ts';
 import type { ProducerLimits, StreamProducers } from '../../keyspace/streamProducers.ts';
 import { StreamValue } from '../../keyspace/streamValue.ts';
@@ -18,7 +25,8 @@ const FULL_COUNT = 10;
 const map = (...pairs: readonly (readonly [string, Reply])[]): MapReply =>
   new MapReply(pairs.map(([name, value]) => [bytes(name), value]));
 
-const readGroupCount = ({ entriesRead }: StreamGroup): Reply => (entriesRead === ENTRIES_READ_UNKNOWN ? null : entriesRead);
+const readGroupCount = ({ entriesRead }: StreamGroup): Reply =>
+  entriesRead === ENTRIES_READ_UNKNOWN ? null : entriesRead;
 
 /** The first `max` pending entries. */
 const pendingList = (entries: Iterable<PendingEntry>, max: number, show: (entry: PendingEntry) => Reply): Reply => {
@@ -30,17 +38,45 @@ const pendingList = (entries: Iterable<PendingEntry>, max: number, show: (entry:
   return replies;
 };
 
-const fullConsumer = ({ name, seenMs, activeMs, pending }: StreamConsumer, max: number, { behaviour }: Version): Reply => map(
-  ['name', name], ['seen-time', seenMs], ...(behaviour.seesIdleConsumers ? [['active-time', activeMs]] as const : []), ['pel-count', pending.size],
-  ['pending', pendingList(pending.from(ID_MIN), max, ({ id, deliveredMs, deliveries }) => [idText(id), deliveredMs, deliveries])]);
+const fullConsumer = (
+  { name, seenMs, activeMs, pending }: StreamConsumer,
+  max: number,
+  { behaviour }: Version,
+): Reply =>
+  map(
+    ['name', name],
+    ['seen-time', seenMs],
+    ...(behaviour.seesIdleConsumers ? ([['active-time', activeMs]] as const) : []),
+    ['pel-count', pending.size],
+    [
+      'pending',
+      pendingList(pending.from(ID_MIN), max, ({ id, deliveredMs, deliveries }) => [
+        idText(id),
+        deliveredMs,
+        deliveries,
+      ]),
+    ],
+  );
 
-const fullGroup = (stream: Readonly<StreamValue>, group: StreamGroup, max: number, version: Version): Reply => map(
-  ['name', group.name], ['last-delivered-id', idText(group.lastId)], ['entries-read', readGroupCount(group)],
-  ['lag', lagOf(stream, group, version.behaviour)], ['pel-count', group.pending.size],
-  ...(version.behaviour.givesEntriesBack ? [['nacked-count', group.givenBack.size]] as const : []),
-  ['pending', pendingList(group.pending.from(ID_MIN), max, ({ id, consumer, deliveredMs, deliveries }) =>
-    [idText(id), consumer?.name ?? EMPTY, deliveredMs, deliveries])],
-  ['consumers', inNameOrder(group.consumers).map((consumer) => fullConsumer(consumer, max, version))]);
+const fullGroup = (stream: Readonly<StreamValue>, group: StreamGroup, max: number, version: Version): Reply =>
+  map(
+    ['name', group.name],
+    ['last-delivered-id', idText(group.lastId)],
+    ['entries-read', readGroupCount(group)],
+    ['lag', lagOf(stream, group, version.behaviour)],
+    ['pel-count', group.pending.size],
+    ...(version.behaviour.givesEntriesBack ? ([['nacked-count', group.givenBack.size]] as const) : []),
+    [
+      'pending',
+      pendingList(group.pending.from(ID_MIN), max, ({ id, consumer, deliveredMs, deliveries }) => [
+        idText(id),
+        consumer?.name ?? EMPTY,
+        deliveredMs,
+        deliveries,
+      ]),
+    ],
+    ['consumers', inNameOrder(group.consumers).map((consumer) => fullConsumer(consumer, max, version))],
+  );
 
 /** The count of FULL; null: FULL was not given. */
 const readFull = (argv: readonly Bytes[]): number | null | ErrorReply => {
@@ -55,17 +91,26 @@ const readFull = (argv: readonly Bytes[]): number | null | ErrorReply => {
 };
 
 /** Handler that answers with `show` of the stream at argv[2]. */
-const about = (show: (stream: Readonly<StreamValue>, argv: readonly Bytes[], call: Call) => Reply): Handler => (call, argv) => {
-  const stream = readKind(call, argv[2] as Bytes, StreamValue);
-  if (stream === undefined) return NO_SUCH_KEY;
-  return stream instanceof ErrorReply ? stream : show(stream, argv, call);
-};
+const about =
+  (show: (stream: Readonly<StreamValue>, argv: readonly Bytes[], call: Call) => Reply): Handler =>
+  (call, argv) => {
+    const stream = readKind(call, argv[2] as Bytes, StreamValue);
+    if (stream === undefined) return NO_SUCH_KEY;
+    return stream instanceof ErrorReply ? stream : show(stream, argv, call);
+  };
 
-const producersInfo = (producers: StreamProducers | null, limits: Readonly<ProducerLimits>): readonly (readonly [string, Reply])[] => {
+const producersInfo = (
+  producers: StreamProducers | null,
+  limits: Readonly<ProducerLimits>,
+): readonly (readonly [string, Reply])[] => {
   const { durationSeconds, idsMax } = producers?.limits ?? limits;
   return [
-    ['idmp-duration', durationSeconds], ['idmp-maxsize', idsMax], ['pids-tracked', producers?.byName.size ?? 0], ['iids-tracked', producers?.size ?? 0],
-    ['iids-added', producers?.added ?? 0], ['iids-duplicates', producers?.duplicates ?? 0],
+    ['idmp-duration', durationSeconds],
+    ['idmp-maxsize', idsMax],
+    ['pids-tracked', producers?.byName.size ?? 0],
+    ['iids-tracked', producers?.size ?? 0],
+    ['iids-added', producers?.added ?? 0],
+    ['iids-duplicates', producers?.duplicates ?? 0],
   ];
 };
 
@@ -73,26 +118,48 @@ const streamInfo = about((stream, argv, call) => {
   const full = readFull(argv);
   if (full instanceof ErrorReply) return full;
   const head: readonly (readonly [string, Reply])[] = [
-    ['length', stream.size], ['radix-tree-keys', stream.blocks.length],
-    ['radix-tree-nodes', radixNodes(stream.blocks.map(({ id }) => rawId(id)))], ['last-generated-id', idText(stream.lastId)],
-    ['max-deleted-entry-id', idText(stream.maxDeletedId)], ['entries-added', stream.entriesAdded],
-    ['recorded-first-entry-id', idText(stream.firstId)], ...(call.keyspace.version.behaviour.knowsProducers ? producersInfo(stream.producers, call.keyspace.producerLimits) : []),
+    ['length', stream.size],
+    ['radix-tree-keys', stream.blocks.length],
+    ['radix-tree-nodes', radixNodes(stream.blocks.map(({ id }) => rawId(id)))],
+    ['last-generated-id', idText(stream.lastId)],
+    ['max-deleted-entry-id', idText(stream.maxDeletedId)],
+    ['entries-added', stream.entriesAdded],
+    ['recorded-first-entry-id', idText(stream.firstId)],
+    ...(call.keyspace.version.behaviour.knowsProducers
+      ? producersInfo(stream.producers, call.keyspace.producerLimits)
+      : []),
   ];
   call.cost(stream.blocks.length);
   const groups = inNameOrder(stream.groups);
   if (full !== null) {
-    return map(...head, ['entries', stream.entries(ID_MIN, ID_MAX, full).map(entryReply)],
-      ['groups', groups.map((group) => fullGroup(stream, group, full, call.keyspace.version))]);
+    return map(
+      ...head,
+      ['entries', stream.entries(ID_MIN, ID_MAX, full).map(entryReply)],
+      ['groups', groups.map((group) => fullGroup(stream, group, full, call.keyspace.version))],
+    );
   }
   const [first] = stream.entries(ID_MIN, ID_MAX, 1);
   const [last] = stream.entries(ID_MIN, ID_MAX, 1, true);
-  return map(...head, ['groups', groups.length], ['first-entry', first === undefined ? null : entryReply(first)],
-    ['last-entry', last === undefined ? null : entryReply(last)]);
+  return map(
+    ...head,
+    ['groups', groups.length],
+    ['first-entry', first === undefined ? null : entryReply(first)],
+    ['last-entry', last === undefined ? null : entryReply(last)],
+  );
 });
 
-const groupsInfo = about((stream, _argv, call) => inNameOrder(stream.groups).map((group) => map(
-  ['name', group.name], ['consumers', group.consumers.size], ['pending', group.pending.size],
-  ['last-delivered-id', idText(group.lastId)], ['entries-read', readGroupCount(group)], ['lag', lagOf(stream, group, call.keyspace.version.behaviour)])));
+const groupsInfo = about((stream, _argv, call) =>
+  inNameOrder(stream.groups).map((group) =>
+    map(
+      ['name', group.name],
+      ['consumers', group.consumers.size],
+      ['pending', group.pending.size],
+      ['last-delivered-id', idText(group.lastId)],
+      ['entries-read', readGroupCount(group)],
+      ['lag', lagOf(stream, group, call.keyspace.version.behaviour)],
+    ),
+  ),
+);
 
 const consumersInfo = about((stream, argv, call) => {
   const group = stream.groups.get(argv[3] as Bytes);
@@ -100,9 +167,16 @@ const consumersInfo = about((stream, argv, call) => {
     return noGroup(`No such consumer group '${cText(argv[3] as Bytes)}' for key name '${cText(argv[2] as Bytes)}'`);
   }
   const { seesIdleConsumers } = call.keyspace.version.behaviour;
-  return inNameOrder(group.consumers).map(({ name, seenMs, activeMs, pending }) => map(
-    ['name', name], ['pending', pending.size], ['idle', Math.max(0, call.nowMs - seenMs)],
-    ...(seesIdleConsumers ? [['inactive', activeMs === NEVER_ACTIVE ? NEVER_ACTIVE : Math.max(0, call.nowMs - activeMs)]] as const : [])));
+  return inNameOrder(group.consumers).map(({ name, seenMs, activeMs, pending }) =>
+    map(
+      ['name', name],
+      ['pending', pending.size],
+      ['idle', Math.max(0, call.nowMs - seenMs)],
+      ...(seesIdleConsumers
+        ? ([['inactive', activeMs === NEVER_ACTIVE ? NEVER_ACTIVE : Math.max(0, call.nowMs - activeMs)]] as const)
+        : []),
+    ),
+  );
 });
 
 const HELP: readonly string[] = [
@@ -125,7 +199,11 @@ export const streamInfoCommands: readonly CommandRow[] = [
   { name: 'xinfo|groups', arity: 3, flags: READ, keys: KEY_AT_TWO, since: '5.0.0', handler: groupsInfo },
   { name: 'xinfo|consumers', arity: 4, flags: READ, keys: KEY_AT_TWO, since: '5.0.0', handler: consumersInfo },
   {
-    name: 'xinfo|help', arity: 2, flags: ['loading', 'stale'], keys: NO_KEYS, since: '5.0.0',
+    name: 'xinfo|help',
+    arity: 2,
+    flags: ['loading', 'stale'],
+    keys: NO_KEYS,
+    since: '5.0.0',
     handler: () => HELP.map((line) => new Status(line)),
   },
 ];

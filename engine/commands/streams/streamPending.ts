@@ -1,4 +1,7 @@
-/** XPENDING: shows entries that were delivered to consumers and not acknowledged. Source: xpendingCommand in t_stream.c of Redis 7.0. */
+/**
+ * XPENDING: shows entries that were delivered to consumers and not acknowledged. Source: xpendingCommand in t_stream.c
+ * of Redis 7.0.
+ */
 import { type Bytes, EMPTY, bytes } from '../../core/bytes.ts';
 import { type PendingEntry, type StreamGroup, inNameOrder } from '../../keyspace/streamGroup.ts';
 import { type StreamId, compareIds, idText } from '../../keyspace/streamId.ts';
@@ -45,7 +48,9 @@ const summary = (group: StreamGroup): Reply => {
   if (first === undefined || last === undefined) return [0, null, null, NULL_ARRAY];
   const owners = inNameOrder(group.consumers).filter(({ pending }) => pending.size > 0);
   return [
-    group.pending.size, idText(first.id), idText(last.id),
+    group.pending.size,
+    idText(first.id),
+    idText(last.id),
     owners.map(({ name, pending }): Reply => [name, bytes(String(pending.size))]),
   ];
 };
@@ -60,7 +65,11 @@ const details = (call: Call, group: StreamGroup, { start, end, count, idleMsMin,
   }
   call.cost(found.length);
   return found.map((entry): Reply => [
-    idText(entry.id), entry.consumer?.name ?? EMPTY, entry.consumer === null ? NO_IDLE : Math.max(0, call.nowMs - entry.deliveredMs), entry.deliveries]);
+    idText(entry.id),
+    entry.consumer?.name ?? EMPTY,
+    entry.consumer === null ? NO_IDLE : Math.max(0, call.nowMs - entry.deliveredMs),
+    entry.deliveries,
+  ]);
 };
 
 const xpending: Handler = (call, argv) => {

@@ -1,6 +1,6 @@
 /**
- * The producers of a stream: what XADD says of them with IDMP, and the commands that configure and restore what is remembered. With IDMPAUTO the content of an entry
- * stands for the producer's ID. Source: a Redis 8.8.0 that was asked.
+ * The producers of a stream: what XADD says of them with IDMP, and the commands that configure and restore what is
+ * remembered. With IDMPAUTO the content of an entry stands for the producer's ID. Source: a Redis 8.8.0 that was asked.
  */
 import { type Bytes, bytes, join } from '../../core/bytes.ts';
 import { sha1 } from '../../core/sha1.ts';
@@ -34,7 +34,11 @@ export interface Producer {
 }
 
 /** The words of `IDMP producer id` or `IDMPAUTO producer` at `at`; null: there are none. */
-export const readProducer = (argv: readonly Bytes[], at: number, known: Producer | null): Producer | ErrorReply | null => {
+export const readProducer = (
+  argv: readonly Bytes[],
+  at: number,
+  known: Producer | null,
+): Producer | ErrorReply | null => {
   const isAuto = isWord(argv[at], 'idmpauto');
   if (!isAuto && !isWord(argv[at], 'idmp')) return null;
   if (known !== null) return TWICE;
@@ -42,7 +46,7 @@ export const readProducer = (argv: readonly Bytes[], at: number, known: Producer
   if (name === undefined || (!isAuto && id === undefined)) return null;
   if (name.length === 0) return isAuto ? NO_PRODUCER_AUTO : NO_PRODUCER;
   if (!isAuto && id?.length === 0) return NO_ID;
-  return { name, id: isAuto ? null : id as Bytes };
+  return { name, id: isAuto ? null : (id as Bytes) };
 };
 
 export const idOf = ({ id }: Producer, words: readonly Bytes[]): Bytes =>
@@ -102,5 +106,12 @@ const xidmprecord: Handler = (call, argv) => {
 
 export const streamProducerCommands: readonly CommandRow[] = [
   { name: 'xcfgset', arity: -2, flags: ['write', 'fast'], keys: ONE_KEY, since: '8.6.0', handler: xcfgset },
-  { name: 'xidmprecord', arity: 5, flags: ['write', 'denyoom', 'fast'], keys: ONE_KEY, since: '8.6.2', handler: xidmprecord },
+  {
+    name: 'xidmprecord',
+    arity: 5,
+    flags: ['write', 'denyoom', 'fast'],
+    keys: ONE_KEY,
+    since: '8.6.2',
+    handler: xidmprecord,
+  },
 ];

@@ -1,6 +1,8 @@
 /**
- * Propagates reading by a group as its effects, one command per entry, so that replicas and files do not depend on what there was to read.
- * Source: t_stream.c of Redis 7.0 (streamPropagateXCLAIM, streamPropagateGroupID, streamPropagateConsumerCreation), for behaviour.
+ * Propagates reading by a group as its effects, one command per entry, so that replicas and files do not depend on what
+ * there was to read.
+ * Source: t_stream.c of Redis 7.0 (streamPropagateXCLAIM, streamPropagateGroupID, streamPropagateConsumerCreation), for
+ * behaviour.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import type { PendingEntry, StreamGroup } from '../../keyspace/streamGroup.ts';
@@ -26,24 +28,50 @@ export class GroupPropagation {
   claims = 0;
 
   /**
-   * An entry was delivered to its consumer, or removed from the pending ones because it was deleted; if nobody had it, that is an XACK.
-   * `id`: as the client wrote it. `lastId`: where the group is said to stand.
+   * An entry was delivered to its consumer, or removed from the pending ones because it was deleted; if nobody had it,
+   * that is an XACK. `id`: as the client wrote it. `lastId`: where the group is said to stand.
    */
-  claim(key: Bytes, group: StreamGroup, { consumer, deliveredMs, deliveries }: PendingEntry, id: Bytes, lastId: StreamId = group.lastId): void {
+  claim(
+    key: Bytes,
+    group: StreamGroup,
+    { consumer, deliveredMs, deliveries }: PendingEntry,
+    id: Bytes,
+    lastId: StreamId = group.lastId,
+  ): void {
     if (consumer === null) {
       this.commands.push([XACK, key, group.name, id]);
       return;
     }
     this.claims++;
     this.commands.push([
-      XCLAIM, key, group.name, consumer.name, ZERO, id, TIME, bytes(String(deliveredMs)), RETRYCOUNT, bytes(String(deliveries)),
-      FORCE, JUSTID, LASTID, idText(lastId),
+      XCLAIM,
+      key,
+      group.name,
+      consumer.name,
+      ZERO,
+      id,
+      TIME,
+      bytes(String(deliveredMs)),
+      RETRYCOUNT,
+      bytes(String(deliveries)),
+      FORCE,
+      JUSTID,
+      LASTID,
+      idText(lastId),
     ]);
   }
 
   /** The group's last ID has changed, and no XCLAIM contains it. */
   groupId(key: Bytes, group: StreamGroup): void {
-    this.commands.push([XGROUP, SETID, key, group.name, idText(group.lastId), ENTRIESREAD, bytes(String(group.entriesRead))]);
+    this.commands.push([
+      XGROUP,
+      SETID,
+      key,
+      group.name,
+      idText(group.lastId),
+      ENTRIESREAD,
+      bytes(String(group.entriesRead)),
+    ]);
   }
 
   newConsumer(key: Bytes, group: StreamGroup, consumer: Bytes): void {

@@ -12,27 +12,29 @@ const xlen: Handler = (call, argv) => {
   return stream instanceof ErrorReply ? stream : stream.size;
 };
 
-const rangeAs = (isReverse: boolean): Handler => (call, argv) => {
-  const start = readStart(argv[isReverse ? 3 : 2] as Bytes);
-  if (start instanceof ErrorReply) return start;
-  const end = readEnd(argv[isReverse ? 2 : 3] as Bytes);
-  if (end instanceof ErrorReply) return end;
-  let count = Infinity;
-  for (let at = 4; at < argv.length; at += 2) {
-    const value = argv[at + 1];
-    if (value === undefined || !isWord(argv[at], 'count')) return SYNTAX_ERROR;
-    const given = readLong(value);
-    if (given instanceof ErrorReply) return given;
-    count = Math.max(0, given);
-  }
-  const stream = readKind(call, argv[1] as Bytes, StreamValue);
-  if (stream === undefined) return [];
-  if (stream instanceof ErrorReply) return stream;
-  if (count === 0) return NULL_ARRAY;
-  const entries = stream.entries(start, end, count, isReverse);
-  call.cost(entries.length);
-  return entries.map(entryReply);
-};
+const rangeAs =
+  (isReverse: boolean): Handler =>
+  (call, argv) => {
+    const start = readStart(argv[isReverse ? 3 : 2] as Bytes);
+    if (start instanceof ErrorReply) return start;
+    const end = readEnd(argv[isReverse ? 2 : 3] as Bytes);
+    if (end instanceof ErrorReply) return end;
+    let count = Infinity;
+    for (let at = 4; at < argv.length; at += 2) {
+      const value = argv[at + 1];
+      if (value === undefined || !isWord(argv[at], 'count')) return SYNTAX_ERROR;
+      const given = readLong(value);
+      if (given instanceof ErrorReply) return given;
+      count = Math.max(0, given);
+    }
+    const stream = readKind(call, argv[1] as Bytes, StreamValue);
+    if (stream === undefined) return [];
+    if (stream instanceof ErrorReply) return stream;
+    if (count === 0) return NULL_ARRAY;
+    const entries = stream.entries(start, end, count, isReverse);
+    call.cost(entries.length);
+    return entries.map(entryReply);
+  };
 
 const READ = ['readonly'] as const;
 

@@ -1,8 +1,8 @@
 /**
- * XREAD and XREADGROUP: read entries after an ID from several streams, and wait if there are none. A blocked client gets entries of only
- * one stream. A client that waits for a group gets an error if the group or the stream is deleted.
- * Source: t_stream.c (xreadCommand) and blocked.c (serveClientsBlockedOnStreamKey, unblockDeletedStreamReadgroupClients) of
- * Redis 7.0, for behaviour.
+ * XREAD and XREADGROUP: read entries after an ID from several streams, and wait if there are none. A blocked client
+ * gets entries of only one stream. A client that waits for a group gets an error if the group or the stream is deleted.
+ * Source: t_stream.c (xreadCommand) and blocked.c (serveClientsBlockedOnStreamKey,
+ * unblockDeletedStreamReadgroupClients) of Redis 7.0, for behaviour.
  */
 import type { Bytes } from '../../core/bytes.ts';
 import { ID_MAX, type StreamId, compareIds, idAfter } from '../../keyspace/streamId.ts';
@@ -11,10 +11,22 @@ import { ErrorReply, MapReply, NULL_ARRAY, type Reply, error } from '../../proto
 import { writeKind } from '../arguments.ts';
 import { type Blocking, type Call, type CommandRow, type Handler, NO_KEYS } from '../command.ts';
 import { entryReply, noGroup } from './streamArguments.ts';
-import { type GroupReading, deliverAgain, deliverClaimed, deliverNew, seeReader, withReader } from './streamDelivery.ts';
+import {
+  type GroupReading,
+  deliverAgain,
+  deliverClaimed,
+  deliverNew,
+  seeReader,
+  withReader,
+} from './streamDelivery.ts';
 import { GroupPropagation } from './streamPropagation.ts';
 import {
-  type GroupNames, type ReadOptions, type Source, keysOfRead, readReadOptions, readSources,
+  type GroupNames,
+  type ReadOptions,
+  type Source,
+  keysOfRead,
+  readReadOptions,
+  readSources,
 } from './streamReadArguments.ts';
 
 /** Largest number of entries for a blocked client without COUNT, because its ID may be old by then. */
@@ -25,7 +37,7 @@ const GROUP_GONE = noGroup('the consumer group this client was blocked on no lon
 
 /** Streams with their entries, in the client's protocol version. */
 const streamsReply = (call: Call, streams: readonly (readonly [Bytes, Reply])[]): Reply =>
-  (call.client.protocol === 3 ? new MapReply(streams) : streams);
+  call.client.protocol === 3 ? new MapReply(streams) : streams;
 
 const startAfter = (id: StreamId): StreamId => idAfter(id) ?? ID_MAX;
 
@@ -42,18 +54,28 @@ const readPlain = (call: Call, stream: StreamValue, after: StreamId, max: number
 
 /** Entries of one stream for XREADGROUP; null: there are none. With an ID other than `>` there is always a reply. */
 const readAsGroup = (
-  call: Call, options: ReadOptions, { key, stream, after, group }: Source, out: GroupPropagation,
+  call: Call,
+  options: ReadOptions,
+  { key, stream, after, group }: Source,
+  out: GroupPropagation,
 ): Reply | null => {
   const { names, noAck, count, claimMs } = options;
   if (stream === undefined || group === null || names === null) return null;
   const isHistory = compareIds(after, ID_MAX) !== 0;
   const reading = {
-    key, stream, group, noAck, claimMs: isHistory ? null : claimMs, consumerName: names.consumer, max: count ?? Infinity,
+    key,
+    stream,
+    group,
+    noAck,
+    claimMs: isHistory ? null : claimMs,
+    consumerName: names.consumer,
+    max: count ?? Infinity,
     start: startAfter(isHistory ? after : group.lastId),
   };
   const reply = withReader(call, reading, out, () => {
     const claimed = deliverClaimed(call, reading, out);
-    if (claimed.length > 0 || isHistory || hasBehind(stream, group.lastId)) return isHistory ? deliverAgain(call, reading, out) : withNew(call, reading, claimed, out);
+    if (claimed.length > 0 || isHistory || hasBehind(stream, group.lastId))
+      return isHistory ? deliverAgain(call, reading, out) : withNew(call, reading, claimed, out);
     if (call.keyspace.version.behaviour.seesIdleConsumers) seeReader(call, reading, out);
     return null;
   });
@@ -63,9 +85,16 @@ const readAsGroup = (
   return reply;
 };
 
-const withNew = (call: Call, reading: GroupReading, claimed: readonly Reply[], out: GroupPropagation): readonly Reply[] => {
+const withNew = (
+  call: Call,
+  reading: GroupReading,
+  claimed: readonly Reply[],
+  out: GroupPropagation,
+): readonly Reply[] => {
   const max = reading.max - claimed.length;
-  return max <= 0 || !hasBehind(reading.stream, reading.group.lastId) ? claimed : [...claimed, ...deliverNew(call, { ...reading, max }, out)];
+  return max <= 0 || !hasBehind(reading.stream, reading.group.lastId)
+    ? claimed
+    : [...claimed, ...deliverNew(call, { ...reading, max }, out)];
 };
 
 const changedAt = (call: Call, key: Bytes): void => {
@@ -83,14 +112,29 @@ const retryPlain = (call: Call, key: Bytes, after: StreamId, max: number): Reply
 };
 
 /** Runs a blocked XREADGROUP again. It returns an error if the group or the stream is gone. */
-const retryAsGroup = (call: Call, key: Bytes, names: GroupNames, { noAck, claimMs }: ReadOptions, max: number): Reply | null => {
+const retryAsGroup = (
+  call: Call,
+  key: Bytes,
+  names: GroupNames,
+  { noAck, claimMs }: ReadOptions,
+  max: number,
+): Reply | null => {
   const target = writeKind(call, key, StreamValue);
   if (target === undefined || target instanceof ErrorReply) return STREAM_GONE;
   const { value: stream, entry } = target;
   const group = stream.groups.get(names.group);
   if (group === undefined) return GROUP_GONE;
   const out = new GroupPropagation();
-  const reading = { key, stream, group, noAck, claimMs, max, consumerName: names.consumer, start: startAfter(group.lastId) };
+  const reading = {
+    key,
+    stream,
+    group,
+    noAck,
+    claimMs,
+    max,
+    consumerName: names.consumer,
+    start: startAfter(group.lastId),
+  };
   const reply = withReader(call, reading, out, () => {
     const claimed = deliverClaimed(call, reading, out);
     if (claimed.length > 0) return withNew(call, reading, claimed, out);
@@ -107,46 +151,68 @@ const waiting = (options: ReadOptions, sources: readonly Source[], timeoutMs: nu
   const max = count ?? WAITED_COUNT;
   if (names !== null) {
     return {
-      keys, timeoutMs, timeoutReply: NULL_ARRAY, needsStream: true,
+      keys,
+      timeoutMs,
+      timeoutReply: NULL_ARRAY,
+      needsStream: true,
       retry: (later, key) => retryAsGroup(later, key, names, options, max),
-      ...(claimMs === null ? {} : { wakeAtMs: () => Math.min(...sources.map(({ group }) => (group?.oldestDeliveryMs ?? Infinity) + claimMs)) }),
+      ...(claimMs === null
+        ? {}
+        : { wakeAtMs: () => Math.min(...sources.map(({ group }) => (group?.oldestDeliveryMs ?? Infinity) + claimMs)) }),
     };
   }
   const afters = new Map<Bytes, StreamId>();
   // If a key is repeated, its first ID counts.
   for (const { key, after } of sources) if (!afters.has(key)) afters.set(key, after);
   return {
-    keys, timeoutMs, timeoutReply: NULL_ARRAY, retry: (later, key) => retryPlain(later, key, afters.get(key) as StreamId, max),
+    keys,
+    timeoutMs,
+    timeoutReply: NULL_ARRAY,
+    retry: (later, key) => retryPlain(later, key, afters.get(key) as StreamId, max),
   };
 };
 
-const readAs = (isGroup: boolean): Handler => (call, argv) => {
-  const options = readReadOptions(call, argv, isGroup);
-  if (options instanceof ErrorReply) return options;
-  const sources = readSources(call, options);
-  if (sources instanceof ErrorReply) return sources;
-  const out = new GroupPropagation();
-  const replies: (readonly [Bytes, Reply])[] = [];
-  for (const source of sources) {
-    const { key, stream, after } = source;
-    // Redis looks the key up a second time, which counts as another access.
-    call.db.countRead(key, stream !== undefined);
-    if (stream === undefined) continue;
-    const reply = isGroup ? readAsGroup(call, options, source, out) : readPlain(call, stream, after, options.count ?? Infinity);
-    if (reply !== null) replies.push([key, reply]);
-  }
-  if (isGroup) call.propagate(...out.commands);
-  if (replies.length > 0) return streamsReply(call, replies);
-  return options.timeoutMs === null ? NULL_ARRAY : call.block(waiting(options, sources, options.timeoutMs));
-};
+const readAs =
+  (isGroup: boolean): Handler =>
+  (call, argv) => {
+    const options = readReadOptions(call, argv, isGroup);
+    if (options instanceof ErrorReply) return options;
+    const sources = readSources(call, options);
+    if (sources instanceof ErrorReply) return sources;
+    const out = new GroupPropagation();
+    const replies: (readonly [Bytes, Reply])[] = [];
+    for (const source of sources) {
+      const { key, stream, after } = source;
+      // Redis looks the key up a second time, which counts as another access.
+      call.db.countRead(key, stream !== undefined);
+      if (stream === undefined) continue;
+      const reply = isGroup
+        ? readAsGroup(call, options, source, out)
+        : readPlain(call, stream, after, options.count ?? Infinity);
+      if (reply !== null) replies.push([key, reply]);
+    }
+    if (isGroup) call.propagate(...out.commands);
+    if (replies.length > 0) return streamsReply(call, replies);
+    return options.timeoutMs === null ? NULL_ARRAY : call.block(waiting(options, sources, options.timeoutMs));
+  };
 
 export const streamReadCommands: readonly CommandRow[] = [
   {
-    name: 'xread', arity: -4, flags: ['readonly', 'blocking', 'movablekeys'], keys: NO_KEYS, movableKeys: keysOfRead, since: '5.0.0',
+    name: 'xread',
+    arity: -4,
+    flags: ['readonly', 'blocking', 'movablekeys'],
+    keys: NO_KEYS,
+    movableKeys: keysOfRead,
+    since: '5.0.0',
     handler: readAs(false),
   },
   {
-    name: 'xreadgroup', arity: -7, flags: ['write', 'blocking', 'movablekeys'], keys: NO_KEYS, movableKeys: keysOfRead,
-    since: '5.0.0', handler: readAs(true),
+    name: 'xreadgroup',
+    arity: -7,
+    flags: ['write', 'blocking', 'movablekeys'],
+    keys: NO_KEYS,
+    movableKeys: keysOfRead,
+    since: '5.0.0',
+    handler: readAs(true),
   },
 ];

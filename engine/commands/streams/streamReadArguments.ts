@@ -12,16 +12,20 @@ import { isWord, readKind, readLong } from '../arguments.ts';
 import type { Call } from '../command.ts';
 import { askForStream, cText, noGroup, readId } from './streamArguments.ts';
 
-const UNBALANCED = error('ERR Unbalanced XREAD list of streams: for each stream key an ID or \'$\' must be specified.');
+const UNBALANCED = error("ERR Unbalanced XREAD list of streams: for each stream key an ID or '$' must be specified.");
 const GROUP_IN_XREAD = error('ERR The GROUP option is only supported by XREADGROUP. You called XREAD instead.');
 const NOACK_IN_XREAD = error('ERR The NOACK option is only supported by XREADGROUP. You called XREAD instead.');
 const CLAIM_IN_XREAD = error('ERR The CLAIM option is only supported by XREADGROUP. You called XREAD instead.');
 const NOT_AN_IDLE_TIME = error('ERR min-idle-time is not an integer or out of range');
 const NEGATIVE_IDLE_TIME = error('ERR min-idle-time must be a positive integer');
 const MISSING_GROUP = error('ERR Missing GROUP option for XREADGROUP');
-const DOLLAR_IN_GROUP = error('ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history of this '
-  + 'consumer by specifying a proper ID, or use the > ID to get new messages. The $ ID would just return an empty result set.');
-const NEW_WITHOUT_GROUP = error('ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> <consumer> option.');
+const DOLLAR_IN_GROUP = error(
+  'ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history of this ' +
+    'consumer by specifying a proper ID, or use the > ID to get new messages. The $ ID would just return an empty result set.',
+);
+const NEW_WITHOUT_GROUP = error(
+  'ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> <consumer> option.',
+);
 const NOT_A_TIMEOUT = error('ERR timeout is not an integer or out of range');
 const NEGATIVE_TIMEOUT = error('ERR timeout is negative');
 const TIMEOUT_OUT_OF_RANGE = error('ERR timeout is out of range');
@@ -74,7 +78,13 @@ const blockInScript = (argv: readonly Bytes[]): ErrorReply =>
   error(`ERR ${cText(argv[0] as Bytes)} command is not allowed with BLOCK option from scripts`);
 
 /** Reads one option. Returns its number of words, or an error. */
-const readOption = (call: Call, argv: readonly Bytes[], at: number, isGroup: boolean, out: Reading): number | ErrorReply => {
+const readOption = (
+  call: Call,
+  argv: readonly Bytes[],
+  at: number,
+  isGroup: boolean,
+  out: Reading,
+): number | ErrorReply => {
   const word = argv[at];
   const value = argv[at + 1];
   if (value !== undefined && isWord(word, 'block')) {
@@ -130,12 +140,12 @@ export const readReadOptions = (call: Call, argv: readonly Bytes[], isGroup: boo
 
 /** The group for reading a stream, or an error. */
 const groupOf = (key: Bytes, stream: StreamValue | undefined, name: Bytes): StreamGroup | ErrorReply =>
-  stream?.groups.get(name) ?? noGroup(
-    `No such key '${cText(key)}' or consumer group '${cText(name)}' in XREADGROUP with GROUP option`);
+  stream?.groups.get(name) ??
+  noGroup(`No such key '${cText(key)}' or consumer group '${cText(name)}' in XREADGROUP with GROUP option`);
 
 const afterOf = (argument: Bytes, stream: StreamValue | undefined, isGroup: boolean): StreamId | ErrorReply => {
   const text = cText(argument);
-  if (text === '$') return isGroup ? DOLLAR_IN_GROUP : stream?.lastId ?? ID_MIN;
+  if (text === '$') return isGroup ? DOLLAR_IN_GROUP : (stream?.lastId ?? ID_MIN);
   // The greatest ID stands for entries that were not delivered to the group yet.
   if (text === '>') return isGroup ? ID_MAX : NEW_WITHOUT_GROUP;
   return readId(argument);

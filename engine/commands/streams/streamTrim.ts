@@ -1,8 +1,9 @@
 /**
- * XTRIM, and the options that XADD has in common with it. An approximate trim, or one with a limit, is propagated as an exact one with the
- * resulting length, so that replicas with other blocks remove the same entries.
- * With DELREF and ACKED (Redis 8.2) entries go one by one, as `streamDelete.ts` says.
- * Source: t_stream.c of Redis 7.0 (streamParseAddOrTrimArgsOrReply, streamRewriteTrimArgument, xtrimCommand), for behaviour.
+ * XTRIM, and the options that XADD has in common with it. An approximate trim, or one with a limit, is propagated as an
+ * exact one with the resulting length, so that replicas with other blocks remove the same entries. With DELREF and
+ * ACKED (Redis 8.2) entries go one by one, as `streamDelete.ts` says.
+ * Source: t_stream.c of Redis 7.0 (streamParseAddOrTrimArgsOrReply, streamRewriteTrimArgument, xtrimCommand), for
+ * behaviour.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import { ID_MAX, compareIds, idText } from '../../keyspace/streamId.ts';
@@ -105,7 +106,15 @@ const finishLimit = (call: Call, reading: Reading): number | ErrorReply => {
 
 const readOptions = (call: Call, argv: readonly Bytes[], isAdd: boolean): AddOptions | ErrorReply => {
   const reading: Reading = {
-    target: null, targetAt: 0, wholeBlocks: false, limit: 0, hasLimit: false, makesStream: true, producer: null, way: null, at: 2,
+    target: null,
+    targetAt: 0,
+    wholeBlocks: false,
+    limit: 0,
+    hasLimit: false,
+    makesStream: true,
+    producer: null,
+    way: null,
+    at: 2,
   };
   let given: GivenId | null = null;
   for (; reading.at < argv.length; reading.at++) {
@@ -113,14 +122,16 @@ const readOptions = (call: Call, argv: readonly Bytes[], isAdd: boolean): AddOpt
     const hasMore = reading.at + 1 < argv.length;
     let problem: ErrorReply | null = null;
     if (isAdd && cText(word) === '*') break;
-    const producer = isAdd && call.keyspace.version.behaviour.knowsProducers ? readProducer(argv, reading.at, reading.producer) : null;
+    const producer =
+      isAdd && call.keyspace.version.behaviour.knowsProducers ? readProducer(argv, reading.at, reading.producer) : null;
     if (producer instanceof ErrorReply) return producer;
     if (producer !== null) {
       reading.producer = producer;
       reading.at += producer.id === null ? 1 : 2;
       continue;
     }
-    const way = reading.way === null && call.keyspace.version.behaviour.deletesAcknowledged ? deletionWay(word) : undefined;
+    const way =
+      reading.way === null && call.keyspace.version.behaviour.deletesAcknowledged ? deletionWay(word) : undefined;
     if (way !== undefined) reading.way = way;
     else if (hasMore && (isWord(word, 'maxlen') || isWord(word, 'minid'))) problem = readTarget(argv, reading);
     else if (hasMore && isWord(word, 'limit')) problem = readLimit(argv, reading);
@@ -138,11 +149,18 @@ const readOptions = (call: Call, argv: readonly Bytes[], isAdd: boolean): AddOpt
   const limit = finishLimit(call, reading);
   if (limit instanceof ErrorReply) return limit;
   const { target, targetAt, wholeBlocks, makesStream, producer, way, at } = reading;
-  return { trim: { target, targetAt, wholeBlocks, limit, way: way ?? 'keepref' }, makesStream, producer, idAt: at, given };
+  return {
+    trim: { target, targetAt, wholeBlocks, limit, way: way ?? 'keepref' },
+    makesStream,
+    producer,
+    idAt: at,
+    given,
+  };
 };
 
 /** Reads XADD's options before the ID. */
-export const readAddOptions = (call: Call, argv: readonly Bytes[]): AddOptions | ErrorReply => readOptions(call, argv, true);
+export const readAddOptions = (call: Call, argv: readonly Bytes[]): AddOptions | ErrorReply =>
+  readOptions(call, argv, true);
 
 /** Ends with the first block that would not go as a whole, though all of its entries may be needed. */
 const trimOneByOne = (stream: StreamValue, target: TrimTarget, limit: number, way: DeletionWay): number => {
@@ -150,7 +168,8 @@ const trimOneByOne = (stream: StreamValue, target: TrimTarget, limit: number, wa
   let deleted = 0;
   for (const block of [...stream.blocks]) {
     if (('length' in target && stream.size <= target.length) || (limit !== 0 && deleted + block.live > limit)) break;
-    const goes = 'length' in target ? stream.size - block.live >= target.length : compareIds(block.lastId, target.from) < 0;
+    const goes =
+      'length' in target ? stream.size - block.live >= target.length : compareIds(block.lastId, target.from) < 0;
     for (const { id } of block.entries.filter(({ isDeleted }) => !isDeleted)) {
       if (!goes && ('length' in target ? stream.size <= target.length : compareIds(id, target.from) >= 0)) break;
       if (deleteAs(stream, id, way)) deleted++;
@@ -163,9 +182,16 @@ const trimOneByOne = (stream: StreamValue, target: TrimTarget, limit: number, wa
 };
 
 /** Trims a stream. Returns the number of removed entries. */
-export const trimStream = (call: Call, key: Bytes, stream: StreamValue, { target, wholeBlocks, limit, way }: TrimOptions): number => {
-  if (target === null || (way !== 'keepref' && wholeBlocks && !call.keyspace.version.behaviour.trimsWithReferences)) return 0;
-  const deleted = way === 'keepref' ? stream.trim(target, wholeBlocks, limit) : trimOneByOne(stream, target, limit, way);
+export const trimStream = (
+  call: Call,
+  key: Bytes,
+  stream: StreamValue,
+  { target, wholeBlocks, limit, way }: TrimOptions,
+): number => {
+  if (target === null || (way !== 'keepref' && wholeBlocks && !call.keyspace.version.behaviour.trimsWithReferences))
+    return 0;
+  const deleted =
+    way === 'keepref' ? stream.trim(target, wholeBlocks, limit) : trimOneByOne(stream, target, limit, way);
   if (deleted > 0) call.db.notify('t', 'xtrim', key);
   call.cost(deleted);
   return deleted;
@@ -175,8 +201,8 @@ export const trimStream = (call: Call, key: Bytes, stream: StreamValue, { target
 export const exactTrim = (argv: readonly Bytes[], stream: StreamValue, { target, targetAt }: TrimOptions): Bytes[] => {
   const exact = [...argv];
   exact[targetAt - 1] = EQUALS;
-  exact[targetAt] = target !== null && 'length' in target
-    ? bytes(String(stream.size)) : idText(stream.edge(true)?.id ?? ID_MAX);
+  exact[targetAt] =
+    target !== null && 'length' in target ? bytes(String(stream.size)) : idText(stream.edge(true)?.id ?? ID_MAX);
   return exact;
 };
 

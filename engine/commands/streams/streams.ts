@@ -13,6 +13,15 @@ import { streamReadCommands } from './streamRead.ts';
 import { streamTrimCommands } from './streamTrim.ts';
 
 export const streamCommands: readonly CommandRow[] = [
-  ...streamAddCommands, ...streamTrimCommands, ...streamRangeCommands, ...streamReadCommands, ...streamGroupCommands,
-  ...streamDeleteCommands, ...streamGiveBackCommands, ...streamProducerCommands, ...streamPendingCommands, ...streamClaimCommands, ...streamInfoCommands,
+  ...streamAddCommands,
+  ...streamTrimCommands,
+  ...streamRangeCommands,
+  ...streamReadCommands,
+  ...streamGroupCommands,
+  ...streamDeleteCommands,
+  ...streamGiveBackCommands,
+  ...streamProducerCommands,
+  ...streamPendingCommands,
+  ...streamClaimCommands,
+  ...streamInfoCommands,
 ];

@@ -1,5 +1,6 @@
 /**
- * Common functions of the bit commands: reading offsets, and strings as arrays of bytes. Bit 0 is the highest bit of the first byte.
+ * Common functions of the bit commands: reading offsets, and strings as arrays of bytes. Bit 0 is the highest bit of
+ * the first byte.
  * Source: bitops.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, EMPTY, bytes } from '../../core/bytes.ts';
@@ -12,10 +13,12 @@ const BAD_OFFSET = error('ERR bit offset is not an integer or out of range');
 
 /** An offset in bits. If `width` is given, `#3` means three times that many bits. */
 export const readBitOffset = (
-  argument: Bytes, width: number | null = null, bytesMax: number = FRAME_LENGTH_MAX,
+  argument: Bytes,
+  width: number | null = null,
+  bytesMax: number = FRAME_LENGTH_MAX,
 ): number | ErrorReply => {
   const isUnits = width !== null && argument.charCodeAt(0) === 35;
-  const parsed = parseInt64(isUnits ? argument.slice(1) as Bytes : argument);
+  const parsed = parseInt64(isUnits ? (argument.slice(1) as Bytes) : argument);
   if (parsed === null) return BAD_OFFSET;
   const offset = isUnits ? parsed * BigInt(width) : parsed;
   return offset < 0n || offset / 8n >= BigInt(bytesMax) ? BAD_OFFSET : Number(offset);
@@ -38,7 +41,8 @@ const PART = 8192;
 
 export const packed = (content: Uint8Array): Bytes => {
   const parts: string[] = [];
-  for (let from = 0; from < content.length; from += PART) parts.push(String.fromCharCode(...content.subarray(from, from + PART)));
+  for (let from = 0; from < content.length; from += PART)
+    parts.push(String.fromCharCode(...content.subarray(from, from + PART)));
   return bytes(parts.join(''));
 };
 

@@ -24,7 +24,9 @@ interface Operation {
   readonly overflow: Overflow;
 }
 
-const BAD_TYPE = error('ERR Invalid bitfield type. Use something like i16 u8. Note that u64 is not supported but i64 is.');
+const BAD_TYPE = error(
+  'ERR Invalid bitfield type. Use something like i16 u8. Note that u64 is not supported but i64 is.',
+);
 const BAD_OVERFLOW = error('ERR Invalid OVERFLOW type specified');
 const READ_ONLY = error('ERR BITFIELD_RO only supports the GET subcommand');
 
@@ -62,7 +64,10 @@ const readOperations = (argv: readonly Bytes[], isReadOnly: boolean): Operation[
 };
 
 const readOperation = (
-  kind: Operation['kind'], argv: readonly Bytes[], index: number, overflow: Overflow,
+  kind: Operation['kind'],
+  argv: readonly Bytes[],
+  index: number,
+  overflow: Overflow,
 ): Operation | ErrorReply => {
   const type = readType(argv[index + 1] as Bytes);
   if (type instanceof ErrorReply) return type;
@@ -79,7 +84,7 @@ const bitsOf = (content: Uint8Array, offset: number, width: number): bigint => {
     const at = Math.floor(bit / 8);
     const inByte = bit % 8;
     const taken = Math.min(8 - inByte, offset + width - bit);
-    const byte = at < content.length ? content[at] as number : 0;
+    const byte = at < content.length ? (content[at] as number) : 0;
     value = (value << BigInt(taken)) | BigInt((byte >> (8 - inByte - taken)) & ((1 << taken) - 1));
     bit += taken;
   }
@@ -113,38 +118,54 @@ const fitted = ({ type: { isSigned, width }, overflow, kind }: Operation, wanted
   return isSigned ? BigInt.asIntN(width, value) : BigInt.asUintN(width, value);
 };
 
-const bitfieldAs = (isReadOnly: boolean) => (call: Call, argv: readonly Bytes[]): Reply => {
-  const operations = readOperations(argv, isReadOnly);
-  if (operations instanceof ErrorReply) return operations;
-  const key = argv[1] as Bytes;
-  const writes = operations.filter(({ kind }) => kind !== 'get');
-  const entry = writes.length > 0 ? call.db.lookupWrite(key) : undefined;
-  const old = (writes.length > 0 ? entry : call.db.lookupRead(key))?.value ?? EMPTY;
-  if (typeof old !== 'string') return WRONG_TYPE;
-  // Writing extends the string up to the last field, even if no value fits.
-  const bitsMax = writes.reduce((most, { offset, type }) => Math.max(most, offset + type.width), 0);
-  const content = unpacked(old, Math.ceil(bitsMax / 8));
-  const isGrown = content.length > old.length;
-  let changes = 0;
-  const replies = operations.map((operation): Reply => {
-    const before = read(content, operation);
-    if (operation.kind === 'get') return narrow(before);
-    const after = fitted(operation, operation.kind === 'set' ? operation.value : before + operation.value);
-    if (after === null) return null;
-    setBits(content, operation.offset, operation.type.width, after);
-    if (isGrown || after !== before) changes++;
-    return narrow(operation.kind === 'set' ? before : after);
-  });
-  if (changes > 0 || isGrown) call.db.put(key, packed(content), true).form = 'raw';
-  else if (entry !== undefined) entry.form = 'raw';
-  if (changes > 0) {
-    call.changed(changes);
-    call.db.notify('$', 'setbit', key);
-  }
-  return replies;
-};
+const bitfieldAs =
+  (isReadOnly: boolean) =>
+  (call: Call, argv: readonly Bytes[]): Reply => {
+    const operations = readOperations(argv, isReadOnly);
+    if (operations instanceof ErrorReply) return operations;
+    const key = argv[1] as Bytes;
+    const writes = operations.filter(({ kind }) => kind !== 'get');
+    const entry = writes.length > 0 ? call.db.lookupWrite(key) : undefined;
+    const old = (writes.length > 0 ? entry : call.db.lookupRead(key))?.value ?? EMPTY;
+    if (typeof old !== 'string') return WRONG_TYPE;
+    // Writing extends the string up to the last field, even if no value fits.
+    const bitsMax = writes.reduce((most, { offset, type }) => Math.max(most, offset + type.width), 0);
+    const content = unpacked(old, Math.ceil(bitsMax / 8));
+    const isGrown = content.length > old.length;
+    let changes = 0;
+    const replies = operations.map((operation): Reply => {
+      const before = read(content, operation);
+      if (operation.kind === 'get') return narrow(before);
+      const after = fitted(operation, operation.kind === 'set' ? operation.value : before + operation.value);
+      if (after === null) return null;
+      setBits(content, operation.offset, operation.type.width, after);
+      if (isGrown || after !== before) changes++;
+      return narrow(operation.kind === 'set' ? before : after);
+    });
+    if (changes > 0 || isGrown) call.db.put(key, packed(content), true).form = 'raw';
+    else if (entry !== undefined) entry.form = 'raw';
+    if (changes > 0) {
+      call.changed(changes);
+      call.db.notify('$', 'setbit', key);
+    }
+    return replies;
+  };
 
 export const bitfieldCommands: readonly CommandRow[] = [
-  { name: 'bitfield', arity: -2, flags: ['write', 'denyoom'], keys: ONE_KEY, since: '3.2.0', handler: bitfieldAs(false) },
-  { name: 'bitfield_ro', arity: -2, flags: ['readonly', 'fast'], keys: ONE_KEY, since: '6.0.0', handler: bitfieldAs(true) },
+  {
+    name: 'bitfield',
+    arity: -2,
+    flags: ['write', 'denyoom'],
+    keys: ONE_KEY,
+    since: '3.2.0',
+    handler: bitfieldAs(false),
+  },
+  {
+    name: 'bitfield_ro',
+    arity: -2,
+    flags: ['readonly', 'fast'],
+    keys: ONE_KEY,
+    since: '6.0.0',
+    handler: bitfieldAs(true),
+  },
 ];

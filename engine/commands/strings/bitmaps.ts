@@ -60,11 +60,16 @@ interface BitRange {
 }
 
 /**
- * Reads `start [end [BYTE|BIT]]` from index `from` on, for a string of `length` bytes. Without an end the range ends with the string.
- * `isStrict`: two negative ends in the wrong order are always an empty range, even if both lie before the string, and the unit is read
- * last.
+ * Reads `start [end [BYTE|BIT]]` from index `from` on, for a string of `length` bytes. Without an end the range ends
+ * with the string. `isStrict`: two negative ends in the wrong order are always an empty range, even if both lie before
+ * the string, and the unit is read last.
  */
-const readRange = (argv: readonly Bytes[], from: number, length: number, isStrict: boolean): BitRange | null | ErrorReply => {
+const readRange = (
+  argv: readonly Bytes[],
+  from: number,
+  length: number,
+  isStrict: boolean,
+): BitRange | null | ErrorReply => {
   const start = readLong(argv[from] as Bytes);
   if (start instanceof ErrorReply) return start;
   const unit = argv[from + 2];
@@ -135,13 +140,15 @@ const firstBit = (text: Bytes, { first, last }: BitRange, isSet: boolean): numbe
 type BitOperation = (left: number, right: number) => number;
 
 const OPERATIONS: Readonly<Record<string, BitOperation>> = {
-  and: (left, right) => left & right, or: (left, right) => left | right, xor: (left, right) => left ^ right,
+  and: (left, right) => left & right,
+  or: (left, right) => left | right,
+  xor: (left, right) => left ^ right,
   not: (left) => ~left & 0xff,
 };
 
 const bitop = (call: Call, argv: readonly Bytes[]): Reply => {
   const name = lower(argv[1] as Bytes) as string;
-  const operation = Object.hasOwn(OPERATIONS, name) ? OPERATIONS[name] as BitOperation : null;
+  const operation = Object.hasOwn(OPERATIONS, name) ? (OPERATIONS[name] as BitOperation) : null;
   if (operation === null) return SYNTAX_ERROR;
   if (name === 'not' && argv.length !== 4) return NOT_TAKES_ONE;
   const target = argv[2] as Bytes;

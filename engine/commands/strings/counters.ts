@@ -1,6 +1,6 @@
 /**
- * INCR and similar commands: strings as numbers. Integers are exact in the whole 64-bit range. Floats are added like Redis's `long double`,
- * and the result is propagated as SET, because replicas might round differently.
+ * INCR and similar commands: strings as numbers. Integers are exact in the whole 64-bit range. Floats are added like
+ * Redis's `long double`, and the result is propagated as SET, because replicas might round differently.
  * Source: t_string.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';

@@ -1,9 +1,12 @@
 /**
- * A HyperLogLog in Redis's format: a string with a header of 16 bytes (HYLL, encoding, cached count) and 16384 registers, either with 6
- * bits each (dense) or as runs (sparse). The bytes must be the same as in Redis, because GET, DUMP and replication show them.
+ * A HyperLogLog in Redis's format: a string with a header of 16 bytes (HYLL, encoding, cached count) and 16384
+ * registers, either with 6 bits each (dense) or as runs (sparse). The bytes must be the same as in Redis, because GET,
+ * DUMP and replication show them.
  *
- * Always holds: `content` is valid as far as it has been read. For invalid strings functions return null or -1, and never throw.
- * Source: hyperloglog.c of Redis 7.0, for the format and for when runs are split and joined; Otmar Ertl's estimator (arXiv 1702.01284).
+ * Always holds: `content` is valid as far as it has been read. For invalid strings functions return null or -1, and
+ * never throw.
+ * Source: hyperloglog.c of Redis 7.0, for the format and for when runs are split and joined; Otmar Ertl's estimator
+ * (arXiv 1702.01284).
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import { murmur64 } from '../../core/murmur.ts';
@@ -137,8 +140,9 @@ export class HyperLogLog {
 
   /** The runs in the format of PFDEBUG DECODE. */
   decode(): string {
-    return [...this.runs()].map(({ value, length, size }) =>
-      (value > 0 ? `v:${value},${length}` : `${size === 1 ? 'z' : 'Z'}:${length}`)).join(' ');
+    return [...this.runs()]
+      .map(({ value, length, size }) => (value > 0 ? `v:${value},${length}` : `${size === 1 ? 'z' : 'Z'}:${length}`))
+      .join(' ');
   }
 
   invalidate(): void {
@@ -154,7 +158,8 @@ export class HyperLogLog {
   }
 
   cacheCount(count: number): void {
-    for (let at = COUNT_AT, rest = count; at <= STALE_AT; at++, rest = Math.floor(rest / 256)) this.content[at] = rest % 256;
+    for (let at = COUNT_AT, rest = count; at <= STALE_AT; at++, rest = Math.floor(rest / 256))
+      this.content[at] = rest % 256;
   }
 
   private *runs(): Generator<Run, void> {
@@ -182,7 +187,8 @@ export class HyperLogLog {
     if (run.value >= rank) return 0;
     const behind = first + run.length - 1 - index;
     const replacement = [
-      ...(index > first ? encodeRun(run.value, index - first) : []), ...encodeRun(rank, 1),
+      ...(index > first ? encodeRun(run.value, index - first) : []),
+      ...encodeRun(rank, 1),
       ...(behind > 0 ? encodeRun(run.value, behind) : []),
     ];
     const growth = replacement.length - run.size;

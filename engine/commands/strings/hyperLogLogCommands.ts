@@ -1,5 +1,6 @@
 /**
- * PFADD, PFCOUNT, PFMERGE, PFDEBUG, PFSELFTEST. PFCOUNT caches the count in the string; if that changes it, the command is propagated.
+ * PFADD, PFCOUNT, PFMERGE, PFDEBUG, PFSELFTEST. PFCOUNT caches the count in the string; if that changes it, the command
+ * is propagated.
  * Source: hyperloglog.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, bytes, lower } from '../../core/bytes.ts';
@@ -48,7 +49,10 @@ const pfadd = (call: Call, argv: readonly Bytes[]): Reply => {
 };
 
 /** For each register the maximum over several keys. Missing keys count as empty. */
-const merged = (call: Call, keys: readonly Bytes[]): { readonly registers: Uint8Array; readonly anyDense: boolean } | ErrorReply => {
+const merged = (
+  call: Call,
+  keys: readonly Bytes[],
+): { readonly registers: Uint8Array; readonly anyDense: boolean } | ErrorReply => {
   const registers = new Uint8Array(REGISTERS);
   let anyDense = false;
   for (const key of keys) {
@@ -122,12 +126,13 @@ const pfdebug = (call: Call, argv: readonly Bytes[]): Reply => {
   if (log instanceof ErrorReply) return log;
   if (log === null) return NO_KEY;
   const name: string = lower(argv[1] as Bytes);
-  if (!['getreg', 'decode', 'encoding', 'todense'].includes(name)) return error(`ERR Unknown PFDEBUG subcommand '${argv[1] as Bytes}'`);
+  if (!['getreg', 'decode', 'encoding', 'todense'].includes(name))
+    return error(`ERR Unknown PFDEBUG subcommand '${argv[1] as Bytes}'`);
   if (name === 'encoding') return new Status(log.encoding);
   if (name === 'decode') return log.encoding === 'sparse' ? bytes(log.decode()) : NOT_SPARSE;
   const wasSparse = log.encoding === 'sparse';
   if (wasSparse && !makeDense(call, key, log)) return CORRUPTED;
-  return name === 'todense' ? (wasSparse ? 1 : 0) : [...log.registers() as Uint8Array];
+  return name === 'todense' ? (wasSparse ? 1 : 0) : [...(log.registers() as Uint8Array)];
 };
 
 /** Both forms must give the same count for the same elements, and it must be close to the real one. */
@@ -146,7 +151,9 @@ const pfselftest = (call: Call): Reply => {
     return error('ERR TESTFAILED sparse and dense registers differ');
   }
   const count = estimate(right);
-  return Math.abs(count - SELF_TEST_ELEMENTS) * 20 > SELF_TEST_ELEMENTS ? error(`ERR TESTFAILED Too big error: ${count}`) : OK;
+  return Math.abs(count - SELF_TEST_ELEMENTS) * 20 > SELF_TEST_ELEMENTS
+    ? error(`ERR TESTFAILED Too big error: ${count}`)
+    : OK;
 };
 
 const SELF_TEST_ELEMENTS = 1000;
@@ -154,8 +161,22 @@ const KEY_AT_TWO: KeyRange = { first: 2, last: 2, step: 1 };
 
 export const hyperLogLogCommands: readonly CommandRow[] = [
   { name: 'pfadd', arity: -2, flags: ['write', 'denyoom', 'fast'], keys: ONE_KEY, since: '2.8.9', handler: pfadd },
-  { name: 'pfcount', arity: -2, flags: ['readonly', 'may_replicate'], keys: ALL_KEYS, since: '2.8.9', handler: pfcount },
+  {
+    name: 'pfcount',
+    arity: -2,
+    flags: ['readonly', 'may_replicate'],
+    keys: ALL_KEYS,
+    since: '2.8.9',
+    handler: pfcount,
+  },
   { name: 'pfmerge', arity: -2, flags: ['write', 'denyoom'], keys: ALL_KEYS, since: '2.8.9', handler: pfmerge },
-  { name: 'pfdebug', arity: 3, flags: ['write', 'denyoom', 'admin'], keys: KEY_AT_TWO, since: '2.8.9', handler: pfdebug },
+  {
+    name: 'pfdebug',
+    arity: 3,
+    flags: ['write', 'denyoom', 'admin'],
+    keys: KEY_AT_TWO,
+    since: '2.8.9',
+    handler: pfdebug,
+  },
   { name: 'pfselftest', arity: 1, flags: ['admin'], keys: NO_KEYS, since: '2.8.9', handler: pfselftest },
 ];

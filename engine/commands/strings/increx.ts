@@ -1,18 +1,41 @@
 /**
- * INCREX: adds to a number within bounds, and sets its time to live. A result beyond the bounds is refused, or with SATURATE the bound itself. Propagated as the SET
- * that it comes to. Source: a Redis 8.8.0 that was asked.
+ * INCREX: adds to a number within bounds, and sets its time to live. A result beyond the bounds is refused, or with
+ * SATURATE the bound itself. Propagated as the SET that it comes to. Source: a Redis 8.8.0 that was asked.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import { INT64_MAX, INT64_MIN, narrow, parseInt64 } from '../../core/integers.ts';
-import { ErrorReply, NOT_AN_INTEGER, NOT_A_FLOAT, type Reply, SYNTAX_ERROR, WRONG_TYPE, error } from '../../protocol/reply.ts';
+import {
+  ErrorReply,
+  NOT_AN_INTEGER,
+  NOT_A_FLOAT,
+  type Reply,
+  SYNTAX_ERROR,
+  WRONG_TYPE,
+  error,
+} from '../../protocol/reply.ts';
 import { fitsInt64, isWord } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
-import { type ExpiryForm, expiryForm, isAlreadyPast, msText, readExpiry, removePast, storedMs } from '../keys/expireTime.ts';
-import { LONG_DOUBLE_ZERO, type LongDouble, addLongDouble, longDoubleText, negated, parseLongDouble } from '../longDouble.ts';
+import {
+  type ExpiryForm,
+  expiryForm,
+  isAlreadyPast,
+  msText,
+  readExpiry,
+  removePast,
+  storedMs,
+} from '../keys/expireTime.ts';
+import {
+  LONG_DOUBLE_ZERO,
+  type LongDouble,
+  addLongDouble,
+  longDoubleText,
+  negated,
+  parseLongDouble,
+} from '../longDouble.ts';
 import { NO_EXPIRY } from '../../keyspace/entry.ts';
 
 const INFINITE = error('ERR BYFLOAT increment cannot be Infinity');
-const TURNED_BOUNDS = error('ERR LBOUND can\'t be greater than UBOUND');
+const TURNED_BOUNDS = error("ERR LBOUND can't be greater than UBOUND");
 const NO_TIME = error('ERR ENX flag requires an expiration');
 const TOO_FAR = error('ERR applied increment would overflow');
 
@@ -36,7 +59,17 @@ interface Request {
 
 /** Nothing may be said twice. */
 const readRequest = (argv: readonly Bytes[]): Readonly<Request> | ErrorReply => {
-  const request: Request = { isFloat: false, by: null, lower: null, upper: null, saturates: false, persists: false, onlyFirst: false, form: null, time: null };
+  const request: Request = {
+    isFloat: false,
+    by: null,
+    lower: null,
+    upper: null,
+    saturates: false,
+    persists: false,
+    onlyFirst: false,
+    form: null,
+    time: null,
+  };
   for (let at = 2; at < argv.length; at++) {
     const word = argv[at] as Bytes;
     const value = argv[at + 1];
@@ -87,7 +120,9 @@ const integerAdder = ({ by, lower, upper, saturates }: Readonly<Request>): Adder
     const bounded = wanted < least ? least : wanted > most ? most : wanted;
     const isRefused = bounded !== wanted && !saturates;
     const after = isRefused ? before : bounded;
-    return fitsInt64(after - before) ? { text: bytes(String(after)), reply: [narrow(after), narrow(after - before)], isRefused } : TOO_FAR;
+    return fitsInt64(after - before)
+      ? { text: bytes(String(after)), reply: [narrow(after), narrow(after - before)], isRefused }
+      : TOO_FAR;
   };
 };
 
@@ -100,7 +135,10 @@ const floatAdder = ({ by, lower, upper, saturates }: Readonly<Request>): Adder |
   const step = parseLongDouble(by ?? ONE);
   if (step === null) return error('ERR Increment is not a valid float');
   if (step === 'infinite') return INFINITE;
-  const [least, most] = [lower, upper].map((bound) => (bound === null ? 'infinite' : parseLongDouble(bound))) as [ReturnType<typeof parseLongDouble>, ReturnType<typeof parseLongDouble>];
+  const [least, most] = [lower, upper].map((bound) => (bound === null ? 'infinite' : parseLongDouble(bound))) as [
+    ReturnType<typeof parseLongDouble>,
+    ReturnType<typeof parseLongDouble>,
+  ];
   if (least === null) return error('ERR LBOUND is not a valid float');
   if (most === null) return error('ERR UBOUND is not a valid float');
   if (least !== 'infinite' && most !== 'infinite' && isBelow(most, least)) return TURNED_BOUNDS;
@@ -108,11 +146,22 @@ const floatAdder = ({ by, lower, upper, saturates }: Readonly<Request>): Adder |
     const before = old === undefined ? LONG_DOUBLE_ZERO : parseLongDouble(old);
     if (before === null || before === 'infinite') return NOT_A_FLOAT;
     const wanted = addLongDouble(before, step);
-    const bounded = wanted === null ? null : least !== 'infinite' && isBelow(wanted, least) ? least : most !== 'infinite' && isBelow(most, wanted) ? most : wanted;
+    const bounded =
+      wanted === null
+        ? null
+        : least !== 'infinite' && isBelow(wanted, least)
+          ? least
+          : most !== 'infinite' && isBelow(most, wanted)
+            ? most
+            : wanted;
     const isRefused = bounded === null || (bounded !== wanted && !saturates);
     const after = isRefused ? before : bounded;
     const text = longDoubleText(after);
-    return { text, reply: [text, longDoubleText(addLongDouble(after, negated(before)) ?? LONG_DOUBLE_ZERO)], isRefused };
+    return {
+      text,
+      reply: [text, longDoubleText(addLongDouble(after, negated(before)) ?? LONG_DOUBLE_ZERO)],
+      isRefused,
+    };
   };
 };
 
@@ -138,7 +187,14 @@ const increx: Handler = (call, argv): Reply => {
   return sum.reply;
 };
 
-const store = (call: Call, key: Bytes, text: Bytes, { isFloat, persists }: Readonly<Request>, when: bigint | null, hadTime: boolean): void => {
+const store = (
+  call: Call,
+  key: Bytes,
+  text: Bytes,
+  { isFloat, persists }: Readonly<Request>,
+  when: bigint | null,
+  hadTime: boolean,
+): void => {
   const entry = call.db.put(key, text, !persists);
   if (isFloat) entry.form = 'printed';
   call.db.notify('$', isFloat ? 'incrbyfloat' : 'incrby', key);

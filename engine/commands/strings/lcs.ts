@@ -1,6 +1,6 @@
 /**
- * LCS: the longest common subsequence of two strings, as text, as a length, or as matching ranges. Source: lcsCommand in t_string.c of
- * Redis 7.0, for behaviour. If there are several solutions, the result is the same one.
+ * LCS: the longest common subsequence of two strings, as text, as a length, or as matching ranges. Source: lcsCommand
+ * in t_string.c of Redis 7.0, for behaviour. If there are several solutions, the result is the same one.
  */
 import { type Bytes, EMPTY, bytes } from '../../core/bytes.ts';
 import { ErrorReply, MapReply, type Reply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
@@ -50,7 +50,10 @@ export const lcs = (call: Call, argv: readonly Bytes[]): Reply => {
   if (options.wantsLength) return length;
   const walk = walkBack(left, right, table, options);
   if (!options.wantsRanges) return walk.text;
-  return new MapReply([[bytes('matches'), walk.ranges], [bytes('len'), length]]);
+  return new MapReply([
+    [bytes('matches'), walk.ranges],
+    [bytes('len'), length],
+  ]);
 };
 
 /** Cell (i, j) is the result's length for the first i bytes of `left` and the first j of `right`. */
@@ -61,9 +64,10 @@ const fillTable = (left: Bytes, right: Bytes): Uint32Array => {
     const code = left.charCodeAt(row - 1);
     for (let column = 1; column < width; column++) {
       const cell = row * width + column;
-      table[cell] = code === right.charCodeAt(column - 1)
-        ? (table[cell - width - 1] as number) + 1
-        : Math.max(table[cell - width] as number, table[cell - 1] as number);
+      table[cell] =
+        code === right.charCodeAt(column - 1)
+          ? (table[cell - width - 1] as number) + 1
+          : Math.max(table[cell - width] as number, table[cell - 1] as number);
     }
   }
   return table;
@@ -71,7 +75,10 @@ const fillTable = (left: Bytes, right: Bytes): Uint32Array => {
 
 /** Follows the table from the last cell to the first and collects the text and the matching ranges. */
 const walkBack = (
-  left: Bytes, right: Bytes, table: Uint32Array, options: LcsOptions,
+  left: Bytes,
+  right: Bytes,
+  table: Uint32Array,
+  options: LcsOptions,
 ): { readonly text: Bytes; readonly ranges: readonly Reply[] } => {
   const width = right.length + 1;
   const text: string[] = [];
@@ -81,7 +88,10 @@ const walkBack = (
   let run = 0;
   const endRun = (): void => {
     if (run > 0 && run >= options.matchLengthMin) {
-      const pair: Reply[] = [[row, row + run - 1], [column, column + run - 1]];
+      const pair: Reply[] = [
+        [row, row + run - 1],
+        [column, column + run - 1],
+      ];
       ranges.push(options.withMatchLength ? [...pair, run] : pair);
     }
     run = 0;

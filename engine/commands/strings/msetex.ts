@@ -1,4 +1,7 @@
-/** MSETEX: sets several keys with one time to live, all of them or none. Source: a Redis 8.8.0 and a Valkey 9.1.0 that were asked. */
+/**
+ * MSETEX: sets several keys with one time to live, all of them or none. Source: a Redis 8.8.0 and a Valkey 9.1.0 that
+ * were asked.
+ */
 import { type Bytes, bytes, detach } from '../../core/bytes.ts';
 import { parseInt64 } from '../../core/integers.ts';
 import { ErrorReply, type Reply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
@@ -56,7 +59,8 @@ const msetex: Handler = (call, argv): Reply => {
   const { condition, keepsTtl, form, at } = options;
   const when = form === null ? null : readExpiry(call, argv[at] as Bytes, form, 'msetex');
   if (when instanceof ErrorReply) return when;
-  if (condition !== null && keys.some((key) => (call.db.lookupWrite(key) === undefined) === (condition === 'xx'))) return 0;
+  if (condition !== null && keys.some((key) => (call.db.lookupWrite(key) === undefined) === (condition === 'xx')))
+    return 0;
   for (const [place, key] of keys.entries()) {
     const entry = call.db.put(key, detach(argv[3 + place * 2] as Bytes), keepsTtl, call.db.lookupWrite(key));
     if (when !== null) {
@@ -66,10 +70,19 @@ const msetex: Handler = (call, argv): Reply => {
     call.db.notify('$', 'set', key);
   }
   call.changed(keys.length);
-  if (when !== null && form?.isRelative === true) call.propagate(argv.map((word, place) => (place === at - 1 ? PXAT_WORD : place === at ? msText(when) : word)));
+  if (when !== null && form?.isRelative === true)
+    call.propagate(argv.map((word, place) => (place === at - 1 ? PXAT_WORD : place === at ? msText(when) : word)));
   return 1;
 };
 
 export const msetexCommands: readonly CommandRow[] = [
-  { name: 'msetex', arity: -4, flags: ['write', 'denyoom', 'movablekeys'], keys: NO_KEYS, movableKeys: keysOf, since: '8.4.0', handler: msetex },
+  {
+    name: 'msetex',
+    arity: -4,
+    flags: ['write', 'denyoom', 'movablekeys'],
+    keys: NO_KEYS,
+    movableKeys: keysOf,
+    since: '8.4.0',
+    handler: msetex,
+  },
 ];

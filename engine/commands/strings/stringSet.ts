@@ -1,6 +1,6 @@
 /**
- * SET, GETEX and other string commands with an expiry. Expiry times are propagated as absolute times, so that replicas that apply them
- * later get the same result.
+ * SET, GETEX and other string commands with an expiry. Expiry times are propagated as absolute times, so that replicas
+ * that apply them later get the same result.
  * Source: setGenericCommand and getexCommand in t_string.c of Redis 7.0, for behaviour; a Redis 8.8.0 that was asked.
  */
 import { type Bytes, bytes, detach } from '../../core/bytes.ts';
@@ -9,7 +9,16 @@ import { ErrorReply, OK, type Reply, SYNTAX_ERROR, WRONG_TYPE } from '../../prot
 import { isWord } from '../arguments.ts';
 import { type Call, type CommandRow, ONE_KEY } from '../command.ts';
 import {
-  EX, type ExpiryForm, PX, PXAT, expiryForm, isAlreadyPast, msText, readExpiry, removePast, storedMs,
+  EX,
+  type ExpiryForm,
+  PX,
+  PXAT,
+  expiryForm,
+  isAlreadyPast,
+  msText,
+  readExpiry,
+  removePast,
+  storedMs,
 } from '../keys/expireTime.ts';
 import { type ValueCondition, comparingWord, holdsFor, isMetByNothing } from './valueConditions.ts';
 
@@ -31,14 +40,25 @@ interface SetOptions {
 }
 
 const NO_OPTIONS: Readonly<SetOptions> = {
-  condition: null, comparison: null, returnsOld: false, keepsTtl: false, persists: false, form: null, expiry: null,
+  condition: null,
+  comparison: null,
+  returnsOld: false,
+  keepsTtl: false,
+  persists: false,
+  form: null,
+  expiry: null,
 };
 
 /** Valkey knows IFEQ, and neither NX nor XX besides. */
 type Comparing = 'redis' | 'valkey' | null;
 
 /** Reads the options from index `from` on. Returns null if one is unknown or conflicts with another. */
-const readOptions = (argv: readonly Bytes[], from: number, command: 'set' | 'getex', comparesAs: Comparing = null): Readonly<SetOptions> | null => {
+const readOptions = (
+  argv: readonly Bytes[],
+  from: number,
+  command: 'set' | 'getex',
+  comparesAs: Comparing = null,
+): Readonly<SetOptions> | null => {
   if (argv.length === from) return NO_OPTIONS;
   const options: SetOptions = { ...NO_OPTIONS };
   for (let index = from; index < argv.length; index++) {
@@ -48,7 +68,12 @@ const readOptions = (argv: readonly Bytes[], from: number, command: 'set' | 'get
       const { condition, comparison } = options;
       const operand = argv[++index];
       if (condition !== null || operand === undefined) return null;
-      if (comparesAs === 'valkey' ? comparison !== null || word !== 'ifeq' : comparison !== null && comparison.word !== word) return null;
+      if (
+        comparesAs === 'valkey'
+          ? comparison !== null || word !== 'ifeq'
+          : comparison !== null && comparison.word !== word
+      )
+        return null;
       options.comparison = { word, operand };
     } else if (form !== undefined) {
       // The same unit may be repeated, but not combined with another.
@@ -80,7 +105,8 @@ const readFlag = (argument: Bytes, options: SetOptions, command: 'set' | 'getex'
 const set = (call: Call, argv: readonly Bytes[]): Reply => {
   const key = argv[1] as Bytes;
   const value = argv[2] as Bytes;
-  const { comparesEqual, comparesValues, freesPastForServer, keepsPxat, keepsSetWord, setsNothingPast } = call.keyspace.version.behaviour;
+  const { comparesEqual, comparesValues, freesPastForServer, keepsPxat, keepsSetWord, setsNothingPast } =
+    call.keyspace.version.behaviour;
   const options = readOptions(argv, 3, 'set', comparesValues ? 'redis' : comparesEqual ? 'valkey' : null);
   if (options === null) return SYNTAX_ERROR;
   let when: bigint | null = null;
@@ -98,12 +124,14 @@ const set = (call: Call, argv: readonly Bytes[]): Reply => {
   }
   if (options.comparison !== null) {
     if (old !== undefined && typeof old.value !== 'string') return WRONG_TYPE;
-    const holds = old === undefined ? isMetByNothing(options.comparison) : holdsFor(old.value as Bytes, options.comparison);
+    const holds =
+      old === undefined ? isMetByNothing(options.comparison) : holdsFor(old.value as Bytes, options.comparison);
     if (holds instanceof ErrorReply) return holds;
     if (!holds) return options.returnsOld ? oldValue : null;
   }
   if (when !== null && setsNothingPast && isAlreadyPast(call, when)) {
-    if (old !== undefined) removePast(call, key, freesPastForServer ? call.keyspace.deletionNames.serverDel : undefined);
+    if (old !== undefined)
+      removePast(call, key, freesPastForServer ? call.keyspace.deletionNames.serverDel : undefined);
     return options.returnsOld ? oldValue : OK;
   }
   const entry = call.db.put(key, detach(value), options.keepsTtl, old);
@@ -112,7 +140,7 @@ const set = (call: Call, argv: readonly Bytes[]): Reply => {
   if (when !== null) {
     call.db.setExpiry(entry, storedMs(when));
     call.db.notify('g', 'expire', key);
-    const word = keepsSetWord && argv.length === 5 ? argv[0] as Bytes : SET;
+    const word = keepsSetWord && argv.length === 5 ? (argv[0] as Bytes) : SET;
     if (options.form !== PXAT || !keepsPxat) call.propagate([word, key, value, PXAT_WORD, msText(when)]);
   }
   if (!options.returnsOld) return OK;

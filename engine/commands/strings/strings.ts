@@ -121,15 +121,16 @@ const WRITE = ['write', 'denyoom'] as const;
 
 export const stringCommands: readonly CommandRow[] = [
   ...stringSetCommands,
-  ...counterCommands, ...increxCommands, ...msetexCommands, ...valueConditionCommands,
+  ...counterCommands,
+  ...increxCommands,
+  ...msetexCommands,
+  ...valueConditionCommands,
   { name: 'get', arity: 2, flags: READ_FAST, keys: ONE_KEY, since: '1.0.0', handler: get },
   { name: 'mget', arity: -2, flags: READ_FAST, keys: ALL_KEYS, since: '1.0.0', handler: mget },
   { name: 'mset', arity: -3, flags: WRITE, keys: PAIRS, since: '1.0.1', handler: mset },
   { name: 'msetnx', arity: -3, flags: WRITE, keys: PAIRS, since: '1.0.1', handler: msetnx },
   { name: 'strlen', arity: 2, flags: READ_FAST, keys: ONE_KEY, since: '2.2.0', handler: strlen },
-  {
-    name: 'append', arity: 3, flags: ['write', 'denyoom', 'fast'], keys: ONE_KEY, since: '2.0.0', handler: append,
-  },
+  { name: 'append', arity: 3, flags: ['write', 'denyoom', 'fast'], keys: ONE_KEY, since: '2.0.0', handler: append },
   { name: 'setrange', arity: 4, flags: WRITE, keys: ONE_KEY, since: '2.2.0', handler: setrange },
   { name: 'getrange', arity: 4, flags: READ, keys: ONE_KEY, since: '2.4.0', handler: getrange },
   { name: 'substr', arity: 4, flags: READ, keys: ONE_KEY, since: '1.0.0', handler: getrange },

@@ -1,6 +1,7 @@
 /**
- * Conditions about the value of a string: IFEQ and IFNE name a value, IFDEQ and IFDNE its digest. SET takes them from Redis 8.8 on, and DELEX, which deletes; in
- * Valkey 9 SET takes IFEQ, and DELIFEQ deletes. Source: a Redis 8.8.0 and a Valkey 9.1.0 that were asked.
+ * Conditions about the value of a string: IFEQ and IFNE name a value, IFDEQ and IFDNE its digest. SET takes them from
+ * Redis 8.8 on, and DELEX, which deletes; in Valkey 9 SET takes IFEQ, and DELIFEQ deletes. Source: a Redis 8.8.0 and a
+ * Valkey 9.1.0 that were asked.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import { xxh3 } from '../../core/xxh3.ts';
@@ -9,7 +10,7 @@ import { arityError, isWord, readString } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
 
 const WORDS = ['ifeq', 'ifne', 'ifdeq', 'ifdne'] as const;
-export type ComparingWord = typeof WORDS[number];
+export type ComparingWord = (typeof WORDS)[number];
 
 export interface ValueCondition {
   readonly word: ComparingWord;
@@ -23,7 +24,8 @@ const NOT_A_STRING = error('ERR Key should be of string type if conditions are s
 
 const DEL = bytes('DEL');
 
-export const comparingWord = (argument: Bytes | undefined): ComparingWord | undefined => WORDS.find((word) => isWord(argument, word));
+export const comparingWord = (argument: Bytes | undefined): ComparingWord | undefined =>
+  WORDS.find((word) => isWord(argument, word));
 
 const digestOf = (value: Bytes): Bytes => bytes(xxh3(value).toString(16).padStart(DIGEST_LENGTH, '0'));
 

@@ -1,9 +1,11 @@
 /**
  * Access control: the users of a process, and the rights of clients.
  *
- * Always holds: there is a user `default`, and every connection has its rights until it authenticates. It is the same object all the time,
- * because clients refer to it. A client without a user (our primary, a file that is being loaded) may do everything.
- * Source: acl.c of Redis 7.0 (ACLInit, ACLSetUser, ACLLoadFromFile, ACLAuthenticateUser, ACLCheckAllPerm), for behaviour.
+ * Always holds: there is a user `default`, and every connection has its rights until it authenticates. It is the same
+ * object all the time, because clients refer to it. A client without a user (our primary, a file that is being loaded)
+ * may do everything.
+ * Source: acl.c of Redis 7.0 (ACLInit, ACLSetUser, ACLLoadFromFile, ACLAuthenticateUser, ACLCheckAllPerm), for
+ * behaviour.
  */
 import { type Bytes, bytes, compare } from '../../core/bytes.ts';
 import { assert } from '../../core/errors.ts';
@@ -11,9 +13,7 @@ import type { AskedCommand } from '../../commands/actingUser.ts';
 import type { Client } from '../../commands/client.ts';
 import type { Settings } from '../../commands/settings.ts';
 import { AclLog, type AclLogEntry } from './aclLog.ts';
-import {
-  type AclSurroundings, type Denial, UNKNOWN_COMMAND, hasSpaces, isChannelAllowed,
-} from './aclSelector.ts';
+import { type AclSurroundings, type Denial, UNKNOWN_COMMAND, hasSpaces, isChannelAllowed } from './aclSelector.ts';
 import { CommandUniverse } from './aclUniverse.ts';
 import { User } from './aclUser.ts';
 import { describeClient } from '../state/clientDescription.ts';
@@ -37,7 +37,7 @@ export class Acl {
   private known: CommandUniverse | null = null;
   private users: Map<Bytes, User> = new Map();
   /** Created only if some user has limited rights. */
-  private readonly universe = (): CommandUniverse => this.known ??= new CommandUniverse(this.facts);
+  private readonly universe = (): CommandUniverse => (this.known ??= new CommandUniverse(this.facts));
 
   /** `facts`: the commands that rights can be given for. */
   constructor(settings: Settings, facts: readonly string[]) {
@@ -75,7 +75,10 @@ export class Acl {
   /** Adds a user, or gives its rights to the existing one of that name. Returns the object that clients refer to. */
   set(user: User): User {
     const present = this.users.get(user.name) ?? user;
-    assert(user.name !== DEFAULT_USER || present === this.defaultUser, 'the default user must always be the same object');
+    assert(
+      user.name !== DEFAULT_USER || present === this.defaultUser,
+      'the default user must always be the same object',
+    );
     if (present !== user) present.become(user);
     this.users.set(user.name, present);
     return present;
@@ -126,19 +129,33 @@ export class Acl {
   }
 
   /** Why the client may not run the command, or null. A refusal is recorded in ACL LOG. */
-  refusal(client: Client, command: Command, argv: readonly Bytes[], context: AclLogEntry['context'], nowMs: number): Denial | null {
+  refusal(
+    client: Client,
+    command: Command,
+    argv: readonly Bytes[],
+    context: AclLogEntry['context'],
+    nowMs: number,
+  ): Denial | null {
     return this.refusalOf(client, client, command, argv, context, nowMs);
   }
 
   /** The same if `client` runs the command for `asker`, as a script does. */
   refusalOf(
-    asker: Client, client: Client, command: Command, argv: readonly Bytes[], context: AclLogEntry['context'], nowMs: number,
+    asker: Client,
+    client: Client,
+    command: Command,
+    argv: readonly Bytes[],
+    context: AclLogEntry['context'],
+    nowMs: number,
   ): Denial | null {
     const { user } = client;
     if (!(user instanceof User) || user.isUnrestricted) return null;
     const denial = user.denial(asked(command, argv));
     if (denial === null) return null;
-    this.write({ reason: denial.reason, context, object: denial.object, user: user.name, client: describeClient(asker, nowMs) }, nowMs);
+    this.write(
+      { reason: denial.reason, context, object: denial.object, user: user.name, client: describeClient(asker, nowMs) },
+      nowMs,
+    );
     return denial;
   }
 
@@ -170,8 +187,12 @@ export class Acl {
   }
 }
 
-const asked = (command: Command, argv: readonly Bytes[]): AskedCommand =>
-  ({ name: command.name, argv, isFree: command.needsNoAuth, keys: () => keysAndFlags(command, argv) });
+const asked = (command: Command, argv: readonly Bytes[]): AskedCommand => ({
+  name: command.name,
+  argv,
+  isFree: command.needsNoAuth,
+  keys: () => keysAndFlags(command, argv),
+});
 
 /** Joins words in parentheses to one rule. If a parenthesis is not closed, returns its word. */
 export const joinSelectors = (rules: readonly Bytes[]): readonly Bytes[] | { readonly unclosed: Bytes } => {
@@ -190,20 +211,25 @@ export const joinSelectors = (rules: readonly Bytes[]): readonly Bytes[] | { rea
 };
 
 /** Whether the client is subscribed to a channel that it may not use any more. */
-export const listensToForbidden = ({ subscriptions }: Client, patterns: readonly Bytes[]): boolean => subscriptions !== null && (
-  [...subscriptions.channel, ...subscriptions.shard].some((channel) => !isChannelAllowed(patterns, channel, false))
-  || [...subscriptions.pattern].some((pattern) => !isChannelAllowed(patterns, pattern, true)));
+export const listensToForbidden = ({ subscriptions }: Client, patterns: readonly Bytes[]): boolean =>
+  subscriptions !== null &&
+  ([...subscriptions.channel, ...subscriptions.shard].some((channel) => !isChannelAllowed(patterns, channel, false)) ||
+    [...subscriptions.pattern].some((pattern) => !isChannelAllowed(patterns, pattern, true)));
 
 /** The channel patterns that a user still has after a change of its rules; null: none was removed. */
 export const channelsLeft = (before: User, after: User): readonly Bytes[] | null => {
   if (after.selectors.some(({ allChannels }) => allChannels)) return null;
   const left = after.selectors.flatMap(({ channels }) => channels);
-  const isSubset = before.selectors.every(({ allChannels, channels }) =>
-    !allChannels && channels.every((pattern) => left.includes(pattern)));
+  const isSubset = before.selectors.every(
+    ({ allChannels, channels }) => !allChannels && channels.every((pattern) => left.includes(pattern)),
+  );
   return isSubset ? null : left;
 };
 
-/** Creates the user of a `user` line in a configuration file. `words` begin with the name. Returns a text if it is invalid. */
+/**
+ * Creates the user of a `user` line in a configuration file. `words` begin with the name. Returns a text if it is
+ * invalid.
+ */
 export const userOfLine = (acl: Acl, words: readonly Bytes[]): User | string => {
   const [name = bytes(''), ...rules] = words;
   if (hasSpaces(name)) return 'Spaces not allowed in ACL usernames';
@@ -211,6 +237,7 @@ export const userOfLine = (acl: Acl, words: readonly Bytes[]): User | string => 
   if ('unclosed' in joined) return `Unmatched parenthesis in acl selector starting at '${joined.unclosed}'.`;
   const user = acl.make(name, name === DEFAULT_USER ? [bytes('reset'), ...joined] : joined);
   if (user instanceof User) return user;
-  if (user.reason === UNKNOWN_COMMAND) return `Error loading ACL rule '${user.rule}' for the user named '${name}': ${user.reason}`;
+  if (user.reason === UNKNOWN_COMMAND)
+    return `Error loading ACL rule '${user.rule}' for the user named '${name}': ${user.reason}`;
   return `Error in user declaration '${user.rule}': ${user.reason}`;
 };

@@ -33,11 +33,17 @@ const GENERATED_BITS = 256;
 const GENERATED_BITS_MAX = 4096;
 const BITS_PER_DIGIT = 4;
 
-const NO_FILE = error('ERR This Redis instance is not configured to use an ACL file. You may want to specify users via the ACL SETUSER '
-  + 'command and then issue a CONFIG REWRITE (assuming you have a Redis configuration file set) in order to store users in the Redis '
-  + 'configuration.');
-const NOT_SAVED = error('ERR There was an error trying to save the ACLs. Please check the server logs for more information');
-const BAD_BITS = error('ERR ACL GENPASS argument must be the number of bits for the output password, a positive number up to 4096');
+const NO_FILE = error(
+  'ERR This Redis instance is not configured to use an ACL file. You may want to specify users via the ACL SETUSER ' +
+    'command and then issue a CONFIG REWRITE (assuming you have a Redis configuration file set) in order to store users in the Redis ' +
+    'configuration.',
+);
+const NOT_SAVED = error(
+  'ERR There was an error trying to save the ACLs. Please check the server logs for more information',
+);
+const BAD_BITS = error(
+  'ERR ACL GENPASS argument must be the number of bits for the output password, a positive number up to 4096',
+);
 
 /** `word`: the subcommand as the client wrote it. */
 const wrongNumber = (word: Bytes | undefined): Reply =>
@@ -71,7 +77,8 @@ const setUser = (parts: AclParts, { client: asker }: Call, name: Bytes, rules: r
   const user = acl.set(made);
   if (left === null) return OK;
   for (const client of [...parts.state.clients.values()]) {
-    if (client.user === user && listensToForbidden(client, left)) end(parts, client, asker, 'it may not listen to its channels any more');
+    if (client.user === user && listensToForbidden(client, left))
+      end(parts, client, asker, 'it may not listen to its channels any more');
   }
   return OK;
 };
@@ -93,11 +100,24 @@ const getUser = ({ config: { acl } }: AclParts, name: Bytes): Reply => {
   const user = acl.user(name);
   if (user === undefined) return null;
   const described = user.selectors.map((selector) => selector.describe(() => acl.commands));
-  const pairs = ({ keys, channels, commands }: { keys: string; channels: string; commands: string }): (readonly [Bytes, Reply])[] =>
-    [[bytes('commands'), bytes(commands)], [bytes('keys'), bytes(keys)], [bytes('channels'), bytes(channels)]];
+  const pairs = ({
+    keys,
+    channels,
+    commands,
+  }: {
+    keys: string;
+    channels: string;
+    commands: string;
+  }): (readonly [Bytes, Reply])[] => [
+    [bytes('commands'), bytes(commands)],
+    [bytes('keys'), bytes(keys)],
+    [bytes('channels'), bytes(channels)],
+  ];
   const [root, ...others] = described.map(pairs);
   return new MapReply([
-    [bytes('flags'), new SetReply(user.flags.map(bytes))], [bytes('passwords'), [...user.hashes]], ...(root ?? []),
+    [bytes('flags'), new SetReply(user.flags.map(bytes))],
+    [bytes('passwords'), [...user.hashes]],
+    ...(root ?? []),
     [bytes('selectors'), others.map((one) => new MapReply(one))],
   ]);
 };
@@ -172,9 +192,19 @@ const save = ({ config, host }: AclParts): Reply => {
 
 export const aclCommands = (parts: AclParts): readonly CommandRow[] => {
   const { acl } = parts.config;
-  const row = (name: string, arity: number, since: string, isAdmin: boolean, handler: CommandRow['handler']): CommandRow => ({
-    name: `acl|${name}`, arity, flags: [...(isAdmin ? ['admin'] as const : []), 'noscript', 'loading', 'stale'],
-    keys: NO_KEYS, since, handler,
+  const row = (
+    name: string,
+    arity: number,
+    since: string,
+    isAdmin: boolean,
+    handler: CommandRow['handler'],
+  ): CommandRow => ({
+    name: `acl|${name}`,
+    arity,
+    flags: [...(isAdmin ? (['admin'] as const) : []), 'noscript', 'loading', 'stale'],
+    keys: NO_KEYS,
+    since,
+    handler,
   });
   return [
     row('whoami', 2, '6.0.0', false, ({ client }) => client.user?.name ?? null),

@@ -1,9 +1,10 @@
 /**
- * Describes a set of allowed commands as rules: the categories that fit best, then single commands for the differences. As in Redis 7.0 the
- * original rules are not kept, so LIST, GETUSER and configuration files show this description.
+ * Describes a set of allowed commands as rules: the categories that fit best, then single commands for the differences.
+ * As in Redis 7.0 the original rules are not kept, so LIST, GETUSER and configuration files show this description.
  *
- * Always holds: applying the rules in their order gives the same set again. Source: acl.c of Redis 7.0 (ACLDescribeSelectorCommandRules),
- * for behaviour. Redis lists single commands in the order of a hash table, we sort them by name.
+ * Always holds: applying the rules in their order gives the same set again. Source: acl.c of Redis 7.0
+ * (ACLDescribeSelectorCommandRules), for behaviour. Redis lists single commands in the order of a hash table, we sort
+ * them by name.
  */
 import type { Bytes } from '../../core/bytes.ts';
 import { type AclCommand, CATEGORIES, type CommandUniverse } from './aclUniverse.ts';
@@ -16,7 +17,10 @@ export interface AllowedCommands {
   readonly firstArguments: ReadonlyMap<number, readonly Bytes[]>;
 }
 
-export const describeCommands = (universe: CommandUniverse, { allowed, future, firstArguments }: AllowedCommands): string => {
+export const describeCommands = (
+  universe: CommandUniverse,
+  { allowed, future, firstArguments }: AllowedCommands,
+): string => {
   const rules = [future ? '+@all' : '-@all'];
   /** The set that the rules so far describe. */
   const given = new Uint8Array(allowed.length).fill(future ? 1 : 0);
@@ -44,8 +48,16 @@ export const describeCommands = (universe: CommandUniverse, { allowed, future, f
   return rules.join(' ');
 };
 
-/** The category with the fewest wrong commands, then with the most right ones. More than half of its commands must be right. */
-const bestCategory = (universe: CommandUniverse, left: Uint8Array, unsaid: ReadonlySet<string>, wanted: number): string | null => {
+/**
+ * The category with the fewest wrong commands, then with the most right ones. More than half of its commands must be
+ * right.
+ */
+const bestCategory = (
+  universe: CommandUniverse,
+  left: Uint8Array,
+  unsaid: ReadonlySet<string>,
+  wanted: number,
+): string | null => {
   let best: string | null = null;
   let fewestWrong = Infinity;
   let mostRight = 0;

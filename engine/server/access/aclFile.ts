@@ -11,9 +11,10 @@ import { UNKNOWN_COMMAND, hasSpaces } from './aclSelector.ts';
 import { User } from './aclUser.ts';
 import type { AccessSettings } from './accessSettings.ts';
 
-const BOTH_SOURCES = 'Configuring Redis with users defined in redis.conf and at the same setting an ACL file path is invalid. This setup '
-  + 'is very likely to lead to configuration errors and security holes, please define either an ACL file or declare users directly in your '
-  + 'redis.conf, but not both.';
+const BOTH_SOURCES =
+  'Configuring Redis with users defined in redis.conf and at the same setting an ACL file path is invalid. This setup ' +
+  'is very likely to lead to configuration errors and security holes, please define either an ACL file or declare users directly in your ' +
+  'redis.conf, but not both.';
 const UNCHANGED = 'WARNING: ACL errors detected, no change to the previously active ACL rules was performed';
 
 /** Reads the users from the file, or returns what is wrong with it. */
@@ -40,7 +41,8 @@ export const readAclFile = (host: Host, acl: Acl, path: Bytes): ReadonlyMap<Byte
 
 const userOf = (acl: Acl, line: string, place: string): User | string => {
   const [word, name, ...rules] = line.split(' ').map(bytes);
-  if (word !== 'user' || name === undefined) return `${place} should start with user keyword followed by the username. `;
+  if (word !== 'user' || name === undefined)
+    return `${place} should start with user keyword followed by the username. `;
   if (hasSpaces(name)) return `${place}: username '${name}' contains invalid characters. `;
   const joined = joinSelectors(rules);
   if ('unclosed' in joined) return `${place}: Unmatched parentheses in selector definition.`;
@@ -56,7 +58,8 @@ const complaintsOf = (acl: Acl, name: Bytes, rules: readonly Bytes[], place: str
   for (const rule of rules) {
     const user: ReturnType<Acl['make']> = acl.make(name, [rule], good);
     if (user instanceof User) good = user;
-    else if (user.reason === UNKNOWN_COMMAND) complaints += `${place}: Error in applying operation '${rule}': ${user.reason}. `;
+    else if (user.reason === UNKNOWN_COMMAND)
+      complaints += `${place}: Error in applying operation '${rule}': ${user.reason}. `;
     else if (!hasOther) {
       complaints += `${place}: ${user.reason}. `;
       hasOther = true;

@@ -10,9 +10,12 @@ import type { Denial } from './aclSelector.ts';
 import type { Command } from '../catalogue/commandTable.ts';
 
 const NO_KEY_PERMISSION = error('NOPERM this user has no permissions to access one of the keys used as arguments');
-const NO_CHANNEL_PERMISSION = error('NOPERM this user has no permissions to access one of the channels used as arguments');
+const NO_CHANNEL_PERMISSION = error(
+  'NOPERM this user has no permissions to access one of the channels used as arguments',
+);
 const REASONS_IN_EXEC: Readonly<Record<Denial['reason'], string>> = {
-  command: 'no permission to execute the command or subcommand', key: 'no permission to touch the specified keys',
+  command: 'no permission to execute the command or subcommand',
+  key: 'no permission to touch the specified keys',
   channel: 'no permission to access one of the channels used as arguments to the command',
 };
 
@@ -20,19 +23,34 @@ export const NO_AUTH: ErrorReply = error('NOAUTH Authentication required.');
 
 /** The error if the client's user may not run the command, else null. A refusal is recorded in ACL LOG. */
 export const refusalByAcl = (
-  acl: Acl, client: Client, command: Command, argv: readonly Bytes[], nowMs: () => number,
+  acl: Acl,
+  client: Client,
+  command: Command,
+  argv: readonly Bytes[],
+  nowMs: () => number,
 ): ErrorReply | null => {
   // The usual case: no restrictions.
   if (client.user === null || client.user.isUnrestricted) return null;
   const denial = acl.refusal(client, command, argv, client.transaction === null ? 'toplevel' : 'multi', nowMs());
   if (denial === null) return null;
-  if (denial.reason === 'command') return error(`NOPERM this user has no permissions to run the '${command.name}' command`);
+  if (denial.reason === 'command')
+    return error(`NOPERM this user has no permissions to run the '${command.name}' command`);
   return denial.reason === 'key' ? NO_KEY_PERMISSION : NO_CHANNEL_PERMISSION;
 };
 
 /** The same for EXEC, since rights may have changed after the command was queued. */
-export const refusalInExec = (acl: Acl, client: Client, command: Command, argv: readonly Bytes[], nowMs: number): ErrorReply | null => {
+export const refusalInExec = (
+  acl: Acl,
+  client: Client,
+  command: Command,
+  argv: readonly Bytes[],
+  nowMs: number,
+): ErrorReply | null => {
   const denial = acl.refusal(client, command, argv, 'multi', nowMs);
-  return denial === null ? null : error('NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC call. '
-    + `This command is no longer allowed for the following reason: ${REASONS_IN_EXEC[denial.reason]}`);
+  return denial === null
+    ? null
+    : error(
+        'NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC call. ' +
+          `This command is no longer allowed for the following reason: ${REASONS_IN_EXEC[denial.reason]}`,
+      );
 };

@@ -1,5 +1,6 @@
 /**
- * ACL LOG: refused commands and failed authentications, latest first. If one is repeated within a minute, its count is increased.
+ * ACL LOG: refused commands and failed authentications, latest first. If one is repeated within a minute, its count is
+ * increased.
  * Source: acl.c of Redis 7.0 (addACLLogEntry, ACLLogMatchEntry), for behaviour.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
@@ -44,13 +45,23 @@ export class AclLog {
   }
 
   reply(count: number, nowMs: number): readonly Reply[] {
-    return this.entries.slice(0, count).map(({ entry, count: times, atMs }) => new MapReply([
-      [bytes('count'), times], [bytes('reason'), bytes(entry.reason)], [bytes('context'), bytes(entry.context)],
-      [bytes('object'), entry.object], [bytes('username'), entry.user],
-      [bytes('age-seconds'), new DoubleReply((nowMs - atMs) / 1000)], [bytes('client-info'), entry.client],
-    ]));
+    return this.entries.slice(0, count).map(
+      ({ entry, count: times, atMs }) =>
+        new MapReply([
+          [bytes('count'), times],
+          [bytes('reason'), bytes(entry.reason)],
+          [bytes('context'), bytes(entry.context)],
+          [bytes('object'), entry.object],
+          [bytes('username'), entry.user],
+          [bytes('age-seconds'), new DoubleReply((nowMs - atMs) / 1000)],
+          [bytes('client-info'), entry.client],
+        ]),
+    );
   }
 }
 
 const isSame = (left: AclLogEntry, right: AclLogEntry): boolean =>
-  left.reason === right.reason && left.context === right.context && left.object === right.object && left.user === right.user;
+  left.reason === right.reason &&
+  left.context === right.context &&
+  left.object === right.object &&
+  left.user === right.user;

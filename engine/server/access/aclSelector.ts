@@ -1,6 +1,6 @@
 /**
- * A selector: a set of rights for commands, keys and channels. A user has one as its root, and possibly more in parentheses. A command is
- * allowed if at least one selector allows all of it.
+ * A selector: a set of rights for commands, keys and channels. A user has one as its root, and possibly more in
+ * parentheses. A command is allowed if at least one selector allows all of it.
  *
  * Always holds: if `isUnrestricted` is true, every check succeeds.
  * Source: acl.c of Redis 7.0 (ACLSetSelector, ACLSelectorCheckCmd, ACLSelectorCheckKey), for behaviour.
@@ -31,10 +31,12 @@ export interface Denial {
 
 export const UNKNOWN_COMMAND = 'Unknown command or category name in ACL';
 export const RULE_SYNTAX = 'Syntax error';
-const PATTERN_BEHIND_ALL_KEYS = "Adding a pattern after the * pattern (or the 'allkeys' flag) is not valid and does not have any effect. "
-  + "Try 'resetkeys' to start with an empty list of patterns";
-const PATTERN_BEHIND_ALL_CHANNELS = "Adding a pattern after the * pattern (or the 'allchannels' flag) is not valid and does not have any "
-  + "effect. Try 'resetchannels' to start with an empty list of channels";
+const PATTERN_BEHIND_ALL_KEYS =
+  "Adding a pattern after the * pattern (or the 'allkeys' flag) is not valid and does not have any effect. " +
+  "Try 'resetkeys' to start with an empty list of patterns";
+const PATTERN_BEHIND_ALL_CHANNELS =
+  "Adding a pattern after the * pattern (or the 'allchannels' flag) is not valid and does not have any " +
+  "effect. Try 'resetchannels' to start with an empty list of channels";
 const FIRST_ARGUMENT_OF_SUBCOMMAND = 'Allowing first-arg of a subcommand is not supported';
 
 interface KeyPattern {
@@ -45,8 +47,11 @@ interface KeyPattern {
 
 /** For commands with channels: where they are, and whether they are patterns. */
 const CHANNELS: Readonly<Partial<Record<string, { readonly isPattern: boolean; readonly isOne: boolean }>>> = {
-  subscribe: { isPattern: false, isOne: false }, ssubscribe: { isPattern: false, isOne: false },
-  psubscribe: { isPattern: true, isOne: false }, publish: { isPattern: false, isOne: true }, spublish: { isPattern: false, isOne: true },
+  subscribe: { isPattern: false, isOne: false },
+  ssubscribe: { isPattern: false, isOne: false },
+  psubscribe: { isPattern: true, isOne: false },
+  publish: { isPattern: false, isOne: true },
+  spublish: { isPattern: false, isOne: true },
 };
 
 const WRITING_FLAGS: readonly string[] = ['insert', 'delete', 'update'];
@@ -91,13 +96,30 @@ export class Selector {
   /** Applies a rule. Returns null, or why it is invalid. */
   apply(rule: Bytes, surroundings: AclSurroundings): string | null {
     switch (lower(rule) as string) {
-      case 'allkeys': case '~*': this.setKeys(true); return null;
-      case 'resetkeys': this.setKeys(false); return null;
-      case 'allchannels': case '&*': this.setChannels(true); return null;
-      case 'resetchannels': this.setChannels(false); return null;
-      case 'allcommands': case '+@all': this.setAllCommands(true); return null;
-      case 'nocommands': case '-@all': this.setAllCommands(false); return null;
-      default: break;
+      case 'allkeys':
+      case '~*':
+        this.setKeys(true);
+        return null;
+      case 'resetkeys':
+        this.setKeys(false);
+        return null;
+      case 'allchannels':
+      case '&*':
+        this.setChannels(true);
+        return null;
+      case 'resetchannels':
+        this.setChannels(false);
+        return null;
+      case 'allcommands':
+      case '+@all':
+        this.setAllCommands(true);
+        return null;
+      case 'nocommands':
+      case '-@all':
+        this.setAllCommands(false);
+        return null;
+      default:
+        break;
     }
     if (/^[~%]/.test(rule)) return this.addKeyPattern(rule);
     if (rule.startsWith('&')) return this.addChannel(slice(rule, 1));
@@ -125,7 +147,8 @@ export class Selector {
 
   /** Returns null if the command may run. */
   check(asked: AskedCommand, universe: () => CommandUniverse): Denial | null {
-    if (!asked.isFree && !this.mayRun(asked, universe)) return { reason: 'command', ordinal: 0, object: bytes(asked.name) };
+    if (!asked.isFree && !this.mayRun(asked, universe))
+      return { reason: 'command', ordinal: 0, object: bytes(asked.name) };
     if (!this.allKeys) {
       const ordinal = asked.keys().findIndex((key) => !this.mayTouch(key));
       if (ordinal >= 0) return { reason: 'key', ordinal, object: (asked.keys()[ordinal] as FlaggedKey).key };
@@ -143,14 +166,25 @@ export class Selector {
   }
 
   /** Its rules for GETUSER and LIST. */
-  describe(universe: () => CommandUniverse): { readonly keys: string; readonly channels: string; readonly commands: string } {
-    const keys = this.allKeys ? ['~*'] : this.keys.map(({ pattern, reads, writes }) =>
-      `${reads && writes ? '' : reads ? '%R' : '%W'}~${pattern}`);
+  describe(universe: () => CommandUniverse): {
+    readonly keys: string;
+    readonly channels: string;
+    readonly commands: string;
+  } {
+    const keys = this.allKeys
+      ? ['~*']
+      : this.keys.map(({ pattern, reads, writes }) => `${reads && writes ? '' : reads ? '%R' : '%W'}~${pattern}`);
     const channels = this.allChannels ? ['&*'] : this.channelPatterns.map((pattern) => `&${pattern}`);
-    const commands = this.allowed === null && this.firstArguments.size === 0 ? (this.future ? '+@all' : '-@all')
-      : describeCommands(universe(), {
-        allowed: this.bits(universe()), future: this.future, firstArguments: this.firstArguments,
-      });
+    const commands =
+      this.allowed === null && this.firstArguments.size === 0
+        ? this.future
+          ? '+@all'
+          : '-@all'
+        : describeCommands(universe(), {
+            allowed: this.bits(universe()),
+            future: this.future,
+            firstArguments: this.firstArguments,
+          });
     return { keys: keys.join(' '), channels: channels.join(' '), commands };
   }
 
@@ -170,17 +204,20 @@ export class Selector {
     if (flags.includes('not_key')) return true;
     const needsRead = flags.includes('access');
     const needsWrite = flags.some((flag) => WRITING_FLAGS.includes(flag));
-    return this.keys.some(({ pattern, reads, writes }) =>
-      (reads || !needsRead) && (writes || !needsWrite) && globMatch(pattern, key, false));
+    return this.keys.some(
+      ({ pattern, reads, writes }) =>
+        (reads || !needsRead) && (writes || !needsWrite) && globMatch(pattern, key, false),
+    );
   }
 
   private bits(universe: CommandUniverse): Uint8Array {
-    return this.allowed ??= new Uint8Array(universe.commands.length).fill(this.future ? 1 : 0);
+    return (this.allowed ??= new Uint8Array(universe.commands.length).fill(this.future ? 1 : 0));
   }
 
   private addKeyPattern(rule: Bytes): string | null {
     if (this.allKeys) return PATTERN_BEHIND_ALL_KEYS;
-    // Permissions after a percent sign, at most once each, then a tilde and the pattern. Without a tilde the pattern is empty.
+    // Permissions after a percent sign, at most once each, then a tilde and the pattern. Without a tilde the pattern is
+    // empty.
     const parts = rule.startsWith('~') ? ['', 'RW', rule.slice(1)] : /^%([RrWw]{1,2})(?:~([^]*))?$/.exec(rule);
     const permissions = (parts?.[1] ?? '').toUpperCase();
     if (permissions === '' || permissions === 'RR' || permissions === 'WW') return RULE_SYNTAX;
@@ -258,4 +295,4 @@ export class Selector {
 
 /** A subscription to a pattern is allowed only if exactly this pattern is allowed. */
 export const isChannelAllowed = (patterns: readonly Bytes[], channel: Bytes, isPattern: boolean): boolean =>
-  (isPattern ? patterns.includes(channel) : patterns.some((pattern) => globMatch(pattern, channel, false)));
+  isPattern ? patterns.includes(channel) : patterns.some((pattern) => globMatch(pattern, channel, false));

@@ -1,6 +1,6 @@
 /**
- * All commands that rights can be given for, numbered, with their categories and subcommands. Servers use the complete list of redis-server
- * 7.0, including commands that we lack, so that rules have the same meaning here.
+ * All commands that rights can be given for, numbered, with their categories and subcommands. Servers use the complete
+ * list of redis-server 7.0, including commands that we lack, so that rules have the same meaning here.
  *
  * Always holds: a command's number is its index in `commands`; subcommands come after their container.
  * Source: acl.c and commands.def of Redis 7.0, for behaviour.
@@ -10,8 +10,27 @@ import { bytes, lower } from '../../core/bytes.ts';
 
 /** In the order of ACL CAT. If several categories describe a user equally well, the first one is used. */
 export const CATEGORIES: readonly string[] = [
-  'keyspace', 'read', 'write', 'set', 'sortedset', 'list', 'hash', 'string', 'bitmap', 'hyperloglog', 'geo', 'stream', 'pubsub', 'admin',
-  'fast', 'slow', 'blocking', 'dangerous', 'connection', 'transaction', 'scripting',
+  'keyspace',
+  'read',
+  'write',
+  'set',
+  'sortedset',
+  'list',
+  'hash',
+  'string',
+  'bitmap',
+  'hyperloglog',
+  'geo',
+  'stream',
+  'pubsub',
+  'admin',
+  'fast',
+  'slow',
+  'blocking',
+  'dangerous',
+  'connection',
+  'transaction',
+  'scripting',
 ];
 
 export interface AclCommand {

@@ -12,7 +12,10 @@ import type { CommandUniverse } from './aclUniverse.ts';
 const NO_SUCH_PASSWORD = 'The password you are trying to remove from the user does not exist';
 const BAD_HASH = 'The password hash must be exactly 64 characters and contain only lowercase hexadecimal characters';
 
-/** If all selectors refuse a command, the refusal with the highest number here is reported; among equal ones, the last argument. */
+/**
+ * If all selectors refuse a command, the refusal with the highest number here is reported; among equal ones, the last
+ * argument.
+ */
 const GRAVITY: Readonly<Record<DenialReason, number>> = { command: 1, key: 2, channel: 3 };
 
 export class User implements ActingUser {
@@ -72,8 +75,12 @@ export class User implements ActingUser {
     for (const selector of this.selectors) {
       const denial = selector.check(asked, this.universe);
       if (denial === null) return null;
-      if (gravest === null || GRAVITY[denial.reason] > GRAVITY[gravest.reason]
-        || (denial.reason === gravest.reason && denial.ordinal > gravest.ordinal)) gravest = denial;
+      if (
+        gravest === null ||
+        GRAVITY[denial.reason] > GRAVITY[gravest.reason] ||
+        (denial.reason === gravest.reason && denial.ordinal > gravest.ordinal)
+      )
+        gravest = denial;
     }
     return gravest;
   }
@@ -85,7 +92,8 @@ export class User implements ActingUser {
 
   get flags(): readonly string[] {
     return [
-      this.isEnabled ? 'on' : 'off', ...(this.needsNoPassword ? ['nopass'] : []),
+      this.isEnabled ? 'on' : 'off',
+      ...(this.needsNoPassword ? ['nopass'] : []),
       ...(this.sanitizes === null ? [] : [this.sanitizes ? 'sanitize-payload' : 'skip-sanitize-payload']),
     ];
   }
@@ -93,21 +101,41 @@ export class User implements ActingUser {
   /** Its rules as a configuration file contains them. */
   describe(): Bytes {
     const [root, ...others] = this.selectors.map((selector) => describeSelector(selector, this.universe));
-    return bytes([...this.flags, ...this.hashes.map((hash) => `#${hash}`), root, ...others.map((rules) => `(${rules})`)].join(' '));
+    return bytes(
+      [...this.flags, ...this.hashes.map((hash) => `#${hash}`), root, ...others.map((rules) => `(${rules})`)].join(' '),
+    );
   }
 
   private applyOwn(rule: Bytes, surroundings: AclSurroundings): string | null {
     switch (lower(rule) as string) {
-      case '': return null;
-      case 'on': this.isEnabled = true; return null;
-      case 'off': this.isEnabled = false; return null;
-      case 'nopass': this.setPassword(bytes('')); return null;
-      case 'resetpass': this.clearPasswords(); return null;
-      case 'sanitize-payload': this.sanitizes = true; return null;
-      case 'skip-sanitize-payload': this.sanitizes = false; return null;
-      case 'clearselectors': this.selectors = [this.root]; return null;
-      case 'reset': this.reset(surroundings); return null;
-      default: break;
+      case '':
+        return null;
+      case 'on':
+        this.isEnabled = true;
+        return null;
+      case 'off':
+        this.isEnabled = false;
+        return null;
+      case 'nopass':
+        this.setPassword(bytes(''));
+        return null;
+      case 'resetpass':
+        this.clearPasswords();
+        return null;
+      case 'sanitize-payload':
+        this.sanitizes = true;
+        return null;
+      case 'skip-sanitize-payload':
+        this.sanitizes = false;
+        return null;
+      case 'clearselectors':
+        this.selectors = [this.root];
+        return null;
+      case 'reset':
+        this.reset(surroundings);
+        return null;
+      default:
+        break;
     }
     if (/^[>#]/.test(rule)) return this.addPassword(rule);
     if (/^[<!]/.test(rule)) return this.removePassword(rule);

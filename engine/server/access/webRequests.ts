@@ -1,6 +1,6 @@
 /**
- * A web page can make a browser send HTTP to any port, with lines in its body that would run as commands. So whoever sends a word that HTTP
- * has and Redis has not is disconnected before them.
+ * A web page can make a browser send HTTP to any port, with lines in its body that would run as commands. So whoever
+ * sends a word that HTTP has and Redis has not is disconnected before them.
  * Source: processCommand in server.c and securityWarningCommand in networking.c of Redis 7.0; the text of its log.
  */
 import { type Bytes, lower } from '../../core/bytes.ts';
@@ -13,7 +13,9 @@ const LOG_PAUSE_MS = 60_000;
 
 /** Every request comes by here, and hardly any command has the second letter of both words. */
 export const isWebRequest = (word: Bytes): boolean =>
-  (word.charCodeAt(1) | LOWER_CASE) === LETTER_O && (word.length === 4 || word.length === 5) && HTTP_WORDS.includes(lower(word));
+  (word.charCodeAt(1) | LOWER_CASE) === LETTER_O &&
+  (word.length === 4 || word.length === 5) &&
+  HTTP_WORDS.includes(lower(word));
 
 /** Logs them, once a minute at most. */
 export class WebRequestLog {
@@ -22,7 +24,10 @@ export class WebRequestLog {
   add(host: Host): void {
     if (host.wallMs() <= this.loggedMs + LOG_PAUSE_MS) return;
     this.loggedMs = host.wallMs();
-    host.log('warning', 'Possible SECURITY ATTACK detected. It looks like somebody is sending POST or Host: commands to Redis. This is likely due to an '
-      + 'attacker attempting to use Cross Protocol Scripting to compromise your Redis instance. Connection aborted.');
+    host.log(
+      'warning',
+      'Possible SECURITY ATTACK detected. It looks like somebody is sending POST or Host: commands to Redis. This is likely due to an ' +
+        'attacker attempting to use Cross Protocol Scripting to compromise your Redis instance. Connection aborted.',
+    );
   }
 }

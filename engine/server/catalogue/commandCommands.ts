@@ -23,21 +23,35 @@ const statuses = (words: readonly string[]): SetReply => new SetReply(words.map(
 const pairs = (entries: readonly (readonly [string, Reply])[]): MapReply =>
   new MapReply(entries.map(([name, value]) => [bytes(name), value]));
 
-const specReply = ({ flags, begin, find, notes }: KeySpec): Reply => pairs([
-  ...(notes === null ? [] : [['notes', bytes(notes)] as const]), ['flags', statuses(flags)],
-  ['begin_search', stepReply(begin)], ['find_keys', stepReply(find)],
-]);
+const specReply = ({ flags, begin, find, notes }: KeySpec): Reply =>
+  pairs([
+    ...(notes === null ? [] : [['notes', bytes(notes)] as const]),
+    ['flags', statuses(flags)],
+    ['begin_search', stepReply(begin)],
+    ['find_keys', stepReply(find)],
+  ]);
 
 const stepReply = ({ type, values }: KeySpec['begin']): Reply =>
-  pairs([['type', bytes(type)], ['spec', pairs(values.map(([name, value]) => [name, typeof value === 'number' ? value : bytes(value)]))]]);
+  pairs([
+    ['type', bytes(type)],
+    ['spec', pairs(values.map(([name, value]) => [name, typeof value === 'number' ? value : bytes(value)]))],
+  ]);
 
-/** A row of COMMAND's reply: name, arity, flags, first key, last key, step, categories, tips, key specs, subcommands. */
+/**
+ * A row of COMMAND's reply: name, arity, flags, first key, last key, step, categories, tips, key specs, subcommands.
+ */
 const commandRow = (command: Command): Reply => {
   const fact: CommandFact = factOf(command.name);
   return [
-    bytes(command.name), command.arity, statuses(command.flags.filter((flag) => !UNSHOWN_FLAGS.includes(flag))),
-    command.keys.first, command.keys.last, command.keys.step, statuses(fact.categories.map((name) => `@${name}`)),
-    new SetReply(fact.tips.map((tip) => bytes(tip))), new SetReply(fact.keySpecs.map(specReply)),
+    bytes(command.name),
+    command.arity,
+    statuses(command.flags.filter((flag) => !UNSHOWN_FLAGS.includes(flag))),
+    command.keys.first,
+    command.keys.last,
+    command.keys.step,
+    statuses(fact.categories.map((name) => `@${name}`)),
+    new SetReply(fact.tips.map((tip) => bytes(tip))),
+    new SetReply(fact.keySpecs.map(specReply)),
     // Redis sends a set if it is empty, else an array.
     command.subcommands === null ? new SetReply([]) : [...command.subcommands.values()].map((one) => commandRow(one)),
   ];
@@ -63,28 +77,40 @@ const info = (table: Table, names: readonly Bytes[]): Reply => {
 const docs = (table: Table, lines: readonly string[], names: readonly Bytes[]): Reply => {
   const wanted = names.length === 0 ? [...table.values()] : names.flatMap((name) => named(table, name) ?? []);
   const documented = documentation(lines);
-  return new MapReply(wanted.flatMap((command) => {
-    const text = documented(command);
-    return text === null ? [] : [[bytes(command.name), text] as const];
-  }));
+  return new MapReply(
+    wanted.flatMap((command) => {
+      const text = documented(command);
+      return text === null ? [] : [[bytes(command.name), text] as const];
+    }),
+  );
 };
 
 const withSubcommands = (table: Table): readonly Command[] =>
-  [...table.values()].flatMap((command) => [command, ...command.subcommands?.values() ?? []]);
+  [...table.values()].flatMap((command) => [command, ...(command.subcommands?.values() ?? [])]);
 
 /** There are no modules here, so filtering by module finds nothing. */
 const list = (table: Table, [keyword, kind, pattern, ...others]: readonly Bytes[]): Reply => {
   if (keyword === undefined) return withSubcommands(table).map(({ name }) => bytes(name));
-  if (!isWord(keyword, 'filterby') || kind === undefined || pattern === undefined || others.length > 0) return SYNTAX_ERROR;
+  if (!isWord(keyword, 'filterby') || kind === undefined || pattern === undefined || others.length > 0)
+    return SYNTAX_ERROR;
   if (isWord(kind, 'module')) return [];
-  const isWanted = isWord(kind, 'aclcat') ? (name: string): boolean => factOf(name).categories.includes(lower(pattern))
-    : isWord(kind, 'pattern') ? (name: string): boolean => globMatch(pattern, bytes(name), true) : null;
+  const isWanted = isWord(kind, 'aclcat')
+    ? (name: string): boolean => factOf(name).categories.includes(lower(pattern))
+    : isWord(kind, 'pattern')
+      ? (name: string): boolean => globMatch(pattern, bytes(name), true)
+      : null;
   if (isWanted === null) return SYNTAX_ERROR;
-  return withSubcommands(table).filter(({ name }) => isWanted(name)).map(({ name }) => bytes(name));
+  return withSubcommands(table)
+    .filter(({ name }) => isWanted(name))
+    .map(({ name }) => bytes(name));
 };
 
 /** Finds the keys in a complete request; `show` formats them. */
-const getKeys = (table: Table, argv: readonly Bytes[], show: (command: Command, argv: readonly Bytes[]) => readonly Reply[]): Reply => {
+const getKeys = (
+  table: Table,
+  argv: readonly Bytes[],
+  show: (command: Command, argv: readonly Bytes[]) => readonly Reply[],
+): Reply => {
   const found = table.get(lower(argv[0] as Bytes));
   const subcommands = found?.subcommands ?? null;
   const command = subcommands === null ? found : subcommands.get(lower(argv[1] ?? EMPTY));
@@ -95,7 +121,9 @@ const getKeys = (table: Table, argv: readonly Bytes[], show: (command: Command, 
   }
   if (!hasArity(command, argv.length)) return error('ERR Invalid number of arguments specified for command');
   const keys = show(command, argv);
-  return keys.length === 0 && !command.flags.includes('no_mandatory_keys') ? error('ERR Invalid arguments specified for command') : keys;
+  return keys.length === 0 && !command.flags.includes('no_mandatory_keys')
+    ? error('ERR Invalid arguments specified for command')
+    : keys;
 };
 
 const showFlags = (command: Command, argv: readonly Bytes[]): readonly Reply[] =>
@@ -104,10 +132,22 @@ const showFlags = (command: Command, argv: readonly Bytes[]): readonly Reply[] =
 /** `table` is a function, because the table is complete only after all families have been added. */
 export const commandCommands = (table: () => Table, docLines: readonly string[]): readonly CommandRow[] => {
   const row = (name: string, arity: number, since: string, run: (words: readonly Bytes[]) => Reply): CommandRow => ({
-    name: `command|${name}`, arity, flags: ['loading', 'stale'], keys: NO_KEYS, since, handler: (_call, argv) => run(argv.slice(2)),
+    name: `command|${name}`,
+    arity,
+    flags: ['loading', 'stale'],
+    keys: NO_KEYS,
+    since,
+    handler: (_call, argv) => run(argv.slice(2)),
   });
   return [
-    { name: 'command', arity: -1, flags: ['loading', 'stale'], keys: NO_KEYS, since: '2.8.13', handler: () => info(table(), []) },
+    {
+      name: 'command',
+      arity: -1,
+      flags: ['loading', 'stale'],
+      keys: NO_KEYS,
+      since: '2.8.13',
+      handler: () => info(table(), []),
+    },
     row('count', 2, '2.8.13', () => table().size),
     row('list', -2, '7.0.0', (words) => list(table(), words)),
     row('info', -2, '2.8.13', (words) => info(table(), words)),

@@ -17,7 +17,8 @@ const field = (name: string, value: Json, command: Command | null): Reply => {
   if (Array.isArray(value)) {
     const items = value as readonly Json[];
     if (FLAG_LISTS.includes(name)) return new SetReply(items.map((item) => new Status(String(item))));
-    if (name === 'history') return new SetReply(items.map((item) => (item as readonly string[]).map((word) => bytes(word))));
+    if (name === 'history')
+      return new SetReply(items.map((item) => (item as readonly string[]).map((word) => bytes(word))));
     return items.map((item) => fields(item, null));
   }
   return name === 'subcommands' ? subcommands(value, command) : fields(value, null);
@@ -27,8 +28,14 @@ const fields = (value: Json, command: Command | null): Reply =>
   new MapReply(Object.entries(value ?? {}).map(([name, one]) => [bytes(name), field(name, one as Json, command)]));
 
 /** Only subcommands that we have. */
-const subcommands = (value: Json, command: Command | null): Reply => new MapReply(Object.entries(value ?? {}).flatMap(([name, one]) =>
-  (command?.subcommands?.has(name.slice(name.indexOf('|') + 1)) === true ? [[bytes(name), fields(one as Json, null)] as const] : [])));
+const subcommands = (value: Json, command: Command | null): Reply =>
+  new MapReply(
+    Object.entries(value ?? {}).flatMap(([name, one]) =>
+      command?.subcommands?.has(name.slice(name.indexOf('|') + 1)) === true
+        ? [[bytes(name), fields(one as Json, null)] as const]
+        : [],
+    ),
+  );
 
 /** The documentation of a command or subcommand; null: there is none. */
 export const documentation = (lines: readonly string[]): ((command: Command) => Reply | null) => {

@@ -1,6 +1,7 @@
 /**
- * Reads `commandFacts.ts`: categories, tips and key specifications of a command. From the key specifications it finds the keys in a request
- * and what the command does to them. Source: getKeysUsingKeySpecs in db.c of Redis 7.0, for behaviour.
+ * Reads `commandFacts.ts`: categories, tips and key specifications of a command. From the key specifications it finds
+ * the keys in a request and what the command does to them. Source: getKeysUsingKeySpecs in db.c of Redis 7.0, for
+ * behaviour.
  */
 import { type Bytes, lower } from '../../core/bytes.ts';
 import type { FlaggedKey } from '../../commands/actingUser.ts';
@@ -12,8 +13,8 @@ import { laterFactOf } from './laterCommands.ts';
 import type { Command } from './commandTable.ts';
 
 /**
- * One of the two steps of a key specification: where to begin, and how to find the keys from there. The kind (`index`, `keyword`, `range`,
- * `keynum` or `unknown`) and its numbers.
+ * One of the two steps of a key specification: where to begin, and how to find the keys from there. The kind (`index`,
+ * `keyword`, `range`, `keynum` or `unknown`) and its numbers.
  */
 export interface SpecStep {
   readonly type: string;
@@ -36,8 +37,11 @@ export interface CommandFact {
 const NO_FACT: CommandFact = Object.freeze({ categories: [], tips: [], keySpecs: [] });
 
 const FIGURES: Readonly<Record<string, readonly string[]>> = {
-  index: ['index'], keyword: ['keyword', 'startfrom'], range: ['lastkey', 'keystep', 'limit'],
-  keynum: ['keynumidx', 'firstkey', 'keystep'], unknown: [],
+  index: ['index'],
+  keyword: ['keyword', 'startfrom'],
+  range: ['lastkey', 'keystep', 'limit'],
+  keynum: ['keynumidx', 'firstkey', 'keystep'],
+  unknown: [],
 };
 
 const readWords = (text: string): readonly string[] => text.split(' ').filter((word) => word !== '');
@@ -45,7 +49,10 @@ const readWords = (text: string): readonly string[] => text.split(' ').filter((w
 const readStep = (text: string): SpecStep => {
   const [type = '', ...words] = readWords(text);
   const names = FIGURES[type] ?? [];
-  return { type, values: names.map((name, index) => [name, name === 'keyword' ? words[index] as string : Number(words[index])]) };
+  return {
+    type,
+    values: names.map((name, index) => [name, name === 'keyword' ? (words[index] as string) : Number(words[index])]),
+  };
 };
 
 const readSpec = (text: string): KeySpec => {
@@ -56,7 +63,8 @@ const readSpec = (text: string): KeySpec => {
 const readLine = (line: string): CommandFact => {
   const [, categories = '', tips = '', specs = ''] = line.split(';');
   return {
-    categories: readWords(categories), tips: readWords(tips),
+    categories: readWords(categories),
+    tips: readWords(tips),
     keySpecs: specs.trim() === '' ? [] : specs.split('|').map((spec) => readSpec(spec.trim())),
   };
 };
@@ -83,10 +91,14 @@ const nameOf = (place: number): string => {
   return line.slice(0, line.indexOf(';'));
 };
 
-/** The keys of a request, and what the command does to each. If the specifications are incomplete, the command's row gives the keys. */
+/**
+ * The keys of a request, and what the command does to each. If the specifications are incomplete, the command's row
+ * gives the keys.
+ */
 export const keysAndFlags = (command: Command, argv: readonly Bytes[]): readonly FlaggedKey[] => {
-  const { keySpecs } = command.fact ??= factOf(command.name);
-  const flagsOf = (spec: KeySpec | undefined): readonly string[] => (spec === undefined ? [] : shownFlags(command, spec, argv));
+  const { keySpecs } = (command.fact ??= factOf(command.name));
+  const flagsOf = (spec: KeySpec | undefined): readonly string[] =>
+    spec === undefined ? [] : shownFlags(command, spec, argv);
   const byRow = (): readonly FlaggedKey[] =>
     keysOf(command, argv).map((key, index) => ({ key, flags: flagsOf(index === 0 ? keySpecs[0] : keySpecs.at(-1)) }));
   if (keySpecs.some(({ flags, begin }) => begin.type === 'unknown' || flags.includes('incomplete'))) return byRow();
@@ -159,5 +171,7 @@ const lastOf = (find: SpecStep, first: number, count: number): number => {
 const counted = (find: SpecStep, first: number, argv: readonly Bytes[]): readonly [from: number, last: number] => {
   const count = Number(argv[first + figure(find, 'keynumidx')]);
   const from = first + figure(find, 'firstkey');
-  return Number.isSafeInteger(count) && count > 0 ? [from, from + (count - 1) * figure(find, 'keystep')] : [from, from - 1];
+  return Number.isSafeInteger(count) && count > 0
+    ? [from, from + (count - 1) * figure(find, 'keystep')]
+    : [from, from - 1];
 };

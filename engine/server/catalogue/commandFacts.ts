@@ -1,9 +1,10 @@
 /**
- * What redis-server 7.0.15 says about each command in addition to its row: ACL categories, tips, and where its keys are. Data, copied once
- * from its answer to COMMAND; a test compares it with the server. Commands that we lack are included, but have no effect.
+ * What redis-server 7.0.15 says about each command in addition to its row: ACL categories, tips, and where its keys
+ * are. Data, copied once from its answer to COMMAND; a test compares it with the server. Commands that we lack are
+ * included, but have no effect.
  *
- * The format of a line is `name; categories; tips; key specifications`. Key specifications are separated by `|`. Each is `flags > where to
- * begin > how to find the keys > notes`; the notes may be missing.
+ * The format of a line is `name; categories; tips; key specifications`. Key specifications are separated by `|`. Each
+ * is `flags > where to begin > how to find the keys > notes`; the notes may be missing.
  */
 export const COMMAND_FACTS: readonly string[] = [
   'acl; slow; ;',
@@ -290,8 +291,8 @@ export const COMMAND_FACTS: readonly string[] = [
   'smembers; read set slow; nondeterministic_output_order; RO access > index 1 > range 0 1 0',
   'smismember; read set fast; ; RO access > index 1 > range 0 1 0',
   'smove; write set fast; ; RW access delete > index 1 > range 0 1 0 | RW insert > index 2 > range 0 1 0',
-  'sort; write set sortedset list slow dangerous; ; RO access > index 1 > range 0 1 0 | RO access > unknown > unknown > For the optional BY/GET keyword. It is marked \'unknown\' because the key names derive from the content of the key we sort | OW update > unknown > unknown > For the optional STORE keyword. It is marked \'unknown\' because the keyword can appear anywhere in the argument array',
-  'sort_ro; read set sortedset list slow dangerous; ; RO access > index 1 > range 0 1 0 | RO access > unknown > unknown > For the optional BY/GET keyword. It is marked \'unknown\' because the key names derive from the content of the key we sort',
+  "sort; write set sortedset list slow dangerous; ; RO access > index 1 > range 0 1 0 | RO access > unknown > unknown > For the optional BY/GET keyword. It is marked 'unknown' because the key names derive from the content of the key we sort | OW update > unknown > unknown > For the optional STORE keyword. It is marked 'unknown' because the keyword can appear anywhere in the argument array",
+  "sort_ro; read set sortedset list slow dangerous; ; RO access > index 1 > range 0 1 0 | RO access > unknown > unknown > For the optional BY/GET keyword. It is marked 'unknown' because the key names derive from the content of the key we sort",
   'spop; write set fast; nondeterministic_output; RW access delete > index 1 > range 0 1 0',
   'spublish; pubsub fast; ; not_key > index 1 > range 0 1 0',
   'srandmember; read set slow; nondeterministic_output; RO access > index 1 > range 0 1 0',

@@ -1,8 +1,14 @@
-/** Finds the keys of a request, or its shard channels, which have positions like keys. Source: getKeysFromCommand in db.c of Redis 7.0. */
+/**
+ * Finds the keys of a request, or its shard channels, which have positions like keys. Source: getKeysFromCommand in
+ * db.c of Redis 7.0.
+ */
 import type { Bytes } from '../../core/bytes.ts';
 import type { Command } from './commandTable.ts';
 
-export const keysOf = ({ keys: { first, last, step }, movableKeys }: Command, argv: readonly Bytes[]): readonly Bytes[] => {
+export const keysOf = (
+  { keys: { first, last, step }, movableKeys }: Command,
+  argv: readonly Bytes[],
+): readonly Bytes[] => {
   if (movableKeys !== undefined) return movableKeys(argv);
   if (first === 0) return NO_WORDS;
   const end = last < 0 ? argv.length + last : last;

@@ -1,4 +1,7 @@
-/** Finds the command for an argument list, or the error if there is none. Source: server.c of Redis 7.0 (processCommand). */
+/**
+ * Finds the command for an argument list, or the error if there is none. Source: server.c of Redis 7.0
+ * (processCommand).
+ */
 import { type Bytes, EMPTY, lower } from '../../core/bytes.ts';
 import type { Client } from '../../commands/client.ts';
 import type { Connection } from '../../host.ts';
@@ -15,7 +18,8 @@ export const isAllowed = (setting: Bytes, client: Client): boolean =>
   setting === 'yes' || (setting === 'local' && isLocal(client.connection));
 
 /** Connections through a unix socket are always local; they have no port. */
-export const isLocal = ({ remoteAddress, remotePort }: Connection): boolean => LOOPBACK.includes(remoteAddress) || (remotePort === 0 && remoteAddress !== EMPTY);
+export const isLocal = ({ remoteAddress, remotePort }: Connection): boolean =>
+  LOOPBACK.includes(remoteAddress) || (remotePort === 0 && remoteAddress !== EMPTY);
 
 /** Returns the command or subcommand that `argv` names, or an error. */
 export const lookUp = (table: CommandTable, argv: readonly Bytes[]): Command | ErrorReply => {
@@ -26,16 +30,21 @@ export const lookUp = (table: CommandTable, argv: readonly Bytes[]): Command | E
 
 /** Returns null if the number of words is valid. */
 export const arityError = (command: Command, words: number): ErrorReply | null =>
-  (hasArity(command, words) ? null : error(`ERR wrong number of arguments for '${command.name}' command`));
+  hasArity(command, words) ? null : error(`ERR wrong number of arguments for '${command.name}' command`);
 
 export const hasArity = (command: Pick<Command, 'arity'>, words: number): boolean =>
-  (command.arity > 0 ? words === command.arity : words >= -command.arity);
+  command.arity > 0 ? words === command.arity : words >= -command.arity;
 
 const subcommand = (container: Command, argv: readonly Bytes[]): Command | ErrorReply => {
   if (argv.length < 2) return error(`ERR wrong number of arguments for '${container.name}' command`);
   const found = container.subcommands?.get(lower(argv[1] as Bytes));
-  return found ?? error(`ERR unknown subcommand '${(argv[1] as Bytes).slice(0, QUOTED_ARGUMENTS_MAX)}'. `
-    + `Try ${container.name.toUpperCase()} HELP.`);
+  return (
+    found ??
+    error(
+      `ERR unknown subcommand '${(argv[1] as Bytes).slice(0, QUOTED_ARGUMENTS_MAX)}'. ` +
+        `Try ${container.name.toUpperCase()} HELP.`,
+    )
+  );
 };
 
 const unknownCommand = (argv: readonly Bytes[]): ErrorReply => {

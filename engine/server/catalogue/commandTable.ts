@@ -1,5 +1,12 @@
 /** All commands by name. They are defined in the files of their families. */
-import { type CommandFlag, type CommandRow, type Handler, type KeyRange, NO_KEYS, type RequestEffects } from '../../commands/command.ts';
+import {
+  type CommandFlag,
+  type CommandRow,
+  type Handler,
+  type KeyRange,
+  NO_KEYS,
+  type RequestEffects,
+} from '../../commands/command.ts';
 import { type Bytes, EMPTY, detach, lower, upper } from '../../core/bytes.ts';
 import { InvariantError } from '../../core/errors.ts';
 import type { CommandFact } from './commandFactReader.ts';
@@ -155,7 +162,11 @@ export class CommandTable {
 
 /** A container usually does nothing itself: dispatch calls its subcommands. */
 const containerRow = (name: string): CommandRow => ({
-  name, arity: -2, flags: [], keys: NO_KEYS, since: '2.0.0',
+  name,
+  arity: -2,
+  flags: [],
+  keys: NO_KEYS,
+  since: '2.0.0',
   handler: () => {
     throw new InvariantError(`the container ${name} was called`);
   },

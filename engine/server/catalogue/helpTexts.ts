@@ -1,13 +1,17 @@
 /**
- * The answers of HELP for the containers that are defined here. The lines are exactly those of redis-server 7.0, because tools and tests
- * compare them.
+ * The answers of HELP for the containers that are defined here. The lines are exactly those of redis-server 7.0,
+ * because tools and tests compare them.
  */
 import { type CommandRow, NO_KEYS } from '../../commands/command.ts';
 import { Status } from '../../protocol/reply.ts';
 
 /** `CONTAINER HELP`. */
 export const helpRow = (container: string, lines: readonly string[], since = '6.2.0'): CommandRow => ({
-  name: `${container}|help`, arity: 2, flags: ['loading', 'stale'], keys: NO_KEYS, since,
+  name: `${container}|help`,
+  arity: 2,
+  flags: ['loading', 'stale'],
+  keys: NO_KEYS,
+  since,
   handler: () => lines.map((line) => new Status(line)),
 });
 

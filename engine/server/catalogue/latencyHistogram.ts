@@ -1,8 +1,9 @@
 /**
- * Counts the durations of a command in classes with two significant digits, so that percentiles are accurate to one part in 128.
+ * Counts the durations of a command in classes with two significant digits, so that percentiles are accurate to one
+ * part in 128.
  *
- * Always holds: the key of a class is the smallest duration in it, and only classes that occurred are stored, because a command's durations
- * are usually similar. Source: HdrHistogram as latency.c of Redis 7.0 uses it, for behaviour.
+ * Always holds: the key of a class is the smallest duration in it, and only classes that occurred are stored, because a
+ * command's durations are usually similar. Source: HdrHistogram as latency.c of Redis 7.0 uses it, for behaviour.
  */
 import { NANOS_PER_MICRO } from '../../core/units.ts';
 
@@ -35,7 +36,10 @@ export class LatencyHistogram {
     this.calls++;
   }
 
-  /** Pairs of a duration in microseconds and the number of calls that took at most that long. Steps without new calls are left out. */
+  /**
+   * Pairs of a duration in microseconds and the number of calls that took at most that long. Steps without new calls
+   * are left out.
+   */
   steps(): (readonly [micros: number, calls: number])[] {
     const steps: (readonly [number, number])[] = [];
     const sorted = this.sorted();

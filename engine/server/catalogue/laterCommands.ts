@@ -1,6 +1,7 @@
 /**
- * Commands that came after Redis 7.0, and what became of older ones, by the change that brought it (`engine/versions.ts`). A server without the change has
- * none of that. Source: COMMAND's reply of Redis 8.2.3 and 8.8.0 and Valkey 9.1.2, and commands/*.json of Redis 7.2 and 7.4.
+ * Commands that came after Redis 7.0, and what became of older ones, by the change that brought it
+ * (`engine/versions.ts`). A server without the change has none of that. Source: COMMAND's reply of Redis 8.2.3 and
+ * 8.8.0 and Valkey 9.1.2, and commands/*.json of Redis 7.2 and 7.4.
  */
 import type { CommandFlag, CommandRow } from '../../commands/command.ts';
 import type { Behaviour, ChangeName } from '../../versions.ts';
@@ -43,20 +44,29 @@ const LATER_COMMANDS: Readonly<Partial<Record<ChangeName, readonly string[]>>> =
     'hgetex; write hash fast; ; RW access update > index 1 > range 0 1 0 > RW and UPDATE because it changes the TTL',
     'hsetex; write hash fast; ; RW update > index 1 > range 0 1 0',
   ],
-  setsKeysTogether: ['msetex; write string slow; request_policy:multi_shard response_policy:all_succeeded; OW update > index 1 > keynum 0 1 2'],
+  setsKeysTogether: [
+    'msetex; write string slow; request_policy:multi_shard response_policy:all_succeeded; OW update > index 1 > keynum 0 1 2',
+  ],
   waitsForFiles: ['waitaof; slow blocking connection; request_policy:all_shards response_policy:agg_min;'],
-  saysPrimary: ['get-primary-addr-by-name', 'is-primary-down-by-addr', 'primaries', 'primary'].map((name) => `sentinel|${name}; admin slow dangerous; ;`),
+  saysPrimary: ['get-primary-addr-by-name', 'is-primary-down-by-addr', 'primaries', 'primary'].map(
+    (name) => `sentinel|${name}; admin slow dangerous; ;`,
+  ),
 };
 
 type Alteration = Partial<Pick<CommandRow, 'arity'>> & { readonly gains?: CommandFlag; readonly loses?: CommandFlag };
 
-const altered = (names: readonly string[], alteration: Alteration): Readonly<Record<string, Alteration>> => Object.fromEntries(names.map((name) => [name, alteration]));
+const altered = (names: readonly string[], alteration: Alteration): Readonly<Record<string, Alteration>> =>
+  Object.fromEntries(names.map((name) => [name, alteration]));
 
 /** If two changes concern a command, the later one says all. */
 const ALTERED_COMMANDS: Readonly<Partial<Record<ChangeName, Readonly<Record<string, Alteration>>>>> = {
   abortsNested: altered(['multi', 'watch'], { gains: 'no_multi' }),
-  answersWhileLoading: altered(['cluster|info', 'cluster|myid', 'cluster|myshardid', 'cluster|nodes'], { gains: 'loading' }),
-  blocksInScripts: altered(['blmove', 'blpop', 'brpop', 'brpoplpush', 'bzpopmax', 'bzpopmin', 'wait'], { loses: 'noscript' }),
+  answersWhileLoading: altered(['cluster|info', 'cluster|myid', 'cluster|myshardid', 'cluster|nodes'], {
+    gains: 'loading',
+  }),
+  blocksInScripts: altered(['blmove', 'blpop', 'brpop', 'brpoplpush', 'bzpopmax', 'bzpopmin', 'wait'], {
+    loses: 'noscript',
+  }),
   expiresFieldsWhenFull: altered(['hexpire', 'hexpireat', 'hpexpire', 'hpexpireat'], { loses: 'denyoom' }),
   mapsWhileLoading: altered(['cluster|shards', 'cluster|slots'], { gains: 'loading' }),
   ranksWithScore: altered(['zrank', 'zrevrank'], { arity: -3 }),
@@ -67,22 +77,37 @@ const CHANGES_WITH_COMMANDS = Object.entries(LATER_COMMANDS) as readonly (readon
 
 const nameOf = (fact: string): string => fact.slice(0, fact.indexOf(';'));
 
-const FACTS_BY_NAME: ReadonlyMap<string, string> = new Map(CHANGES_WITH_COMMANDS.flatMap(([, facts]) => facts.map((fact) => [nameOf(fact), fact] as const)));
+const FACTS_BY_NAME: ReadonlyMap<string, string> = new Map(
+  CHANGES_WITH_COMMANDS.flatMap(([, facts]) => facts.map((fact) => [nameOf(fact), fact] as const)),
+);
 
 export const laterFactOf = (name: string): string | undefined => FACTS_BY_NAME.get(name);
 
 /** What servers and sentinels of that behaviour have beyond Redis 7.0. */
-export const laterFacts = (behaviour: Behaviour): readonly string[] => CHANGES_WITH_COMMANDS.flatMap(([change, facts]) => (behaviour[change] ? facts : []));
+export const laterFacts = (behaviour: Behaviour): readonly string[] =>
+  CHANGES_WITH_COMMANDS.flatMap(([change, facts]) => (behaviour[change] ? facts : []));
 
 /** Leaves out the commands that a server of that behaviour does not know, and gives it the others as it has them. */
 export const knownCommands = (behaviour: Behaviour): ((rows: readonly CommandRow[]) => readonly CommandRow[]) => {
-  const unknown = new Set(CHANGES_WITH_COMMANDS.flatMap(([change, facts]) => (behaviour[change] ? [] : facts.map(nameOf))));
-  const alterations = new Map(Object.entries(ALTERED_COMMANDS).flatMap(([change, commands]) => (behaviour[change as ChangeName] ? Object.entries(commands) : [])));
-  return (rows) => rows.filter(({ name }) => !unknown.has(name)).map((row) => {
-    const alteration = alterations.get(row.name);
-    return alteration === undefined ? row : alter(row, alteration);
-  });
+  const unknown = new Set(
+    CHANGES_WITH_COMMANDS.flatMap(([change, facts]) => (behaviour[change] ? [] : facts.map(nameOf))),
+  );
+  const alterations = new Map(
+    Object.entries(ALTERED_COMMANDS).flatMap(([change, commands]) =>
+      behaviour[change as ChangeName] ? Object.entries(commands) : [],
+    ),
+  );
+  return (rows) =>
+    rows
+      .filter(({ name }) => !unknown.has(name))
+      .map((row) => {
+        const alteration = alterations.get(row.name);
+        return alteration === undefined ? row : alter(row, alteration);
+      });
 };
 
-const alter = (row: CommandRow, { arity = row.arity, gains, loses }: Alteration): CommandRow =>
-  ({ ...row, arity, flags: [...row.flags.filter((flag) => flag !== loses), ...(gains === undefined ? [] : [gains])] });
+const alter = (row: CommandRow, { arity = row.arity, gains, loses }: Alteration): CommandRow => ({
+  ...row,
+  arity,
+  flags: [...row.flags.filter((flag) => flag !== loses), ...(gains === undefined ? [] : [gains])],
+});

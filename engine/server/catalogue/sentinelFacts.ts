@@ -13,8 +13,9 @@ const isLater = (name: string): boolean => laterFactOf(name) !== undefined;
 export const sentinelFacts = (behaviour: Behaviour): readonly string[] => [
   ...laterFacts(behaviour).filter(isForSentinels),
   ...COMMAND_FACTS.filter((fact) => SENTINEL_COMMANDS.includes(fact.slice(0, fact.indexOf(';')))),
-  ...SENTINEL_COMMANDS.filter((name) => name.startsWith('sentinel'))
-    .map((name) => `${name}; ${name === 'sentinel|help' ? 'slow' : 'admin slow dangerous'}; ;`),
+  ...SENTINEL_COMMANDS.filter((name) => name.startsWith('sentinel')).map(
+    (name) => `${name}; ${name === 'sentinel|help' ? 'slow' : 'admin slow dangerous'}; ;`,
+  ),
 ];
 
 /** Leaves out what a sentinel of that behaviour does not know. */

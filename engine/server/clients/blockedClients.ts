@@ -1,6 +1,6 @@
 /**
- * Blocked clients. They wait for keys, for replicas, for the end of a pause, or for the host. Their input is not processed meanwhile.
- * Deadlines are wall-clock times and are checked at the end of a turn.
+ * Blocked clients. They wait for keys, for replicas, for the end of a pause, or for the host. Their input is not
+ * processed meanwhile. Deadlines are wall-clock times and are checked at the end of a turn.
  * Source: blocked.c of Redis 7.0 (signalKeyAsReady, handleClientsBlockedOnKeys, disconnectAllBlockedClients), timeout.c
  * (handleBlockedClientsTimeout), db.c (signalFlushedDb), replication.c (waitCommand, processClientsWaitingReplicas).
  */
@@ -62,12 +62,18 @@ export class BlockedClients {
     return this.clients.size;
   }
 
-  /** Whether clients are blocked, or replicas still have to be asked for their offsets. The client may have timed out before that. */
+  /**
+   * Whether clients are blocked, or replicas still have to be asked for their offsets. The client may have timed out
+   * before that.
+   */
   get hasWork(): boolean {
     return this.clients.size > 0 || this.wantsAcks;
   }
 
-  /** Whether a client has begun to wait for replicas since the last call, so that replicas must be asked for their offsets. */
+  /**
+   * Whether a client has begun to wait for replicas since the last call, so that replicas must be asked for their
+   * offsets.
+   */
   takeAckRequest(): boolean {
     const { wantsAcks } = this;
     this.wantsAcks = false;
@@ -109,13 +115,18 @@ export class BlockedClients {
   }
 
   /**
-   * A key was changed, replaced or removed. `isNew`: it did not exist before, or has new elements for waiting clients; or it was a stream, and
-   * its database was emptied: our primary's snapshot may bring it back.
+   * A key was changed, replaced or removed. `isNew`: it did not exist before, or has new elements for waiting clients;
+   * or it was a stream, and its database was emptied: our primary's snapshot may bring it back.
    */
   touched(database: Database, key: Bytes, isNew: boolean): void {
     if (this.byKey.size === 0) return;
     const value = database.peek(key)?.value;
-    const mayServe = isNew && (value === undefined || value instanceof ListValue || value instanceof SortedSetValue || value instanceof StreamValue);
+    const mayServe =
+      isNew &&
+      (value === undefined ||
+        value instanceof ListValue ||
+        value instanceof SortedSetValue ||
+        value instanceof StreamValue);
     if (!mayServe && (this.needingStream === 0 || value instanceof StreamValue)) return;
     const name = keyName(database.id, key);
     if (this.byKey.has(name)) this.ready.add(name);
@@ -129,7 +140,7 @@ export class BlockedClients {
       this.ready = new Set();
       for (const name of ready) {
         const key = slice(name, name.indexOf(':') + 1);
-        for (const client of [...this.byKey.get(name) ?? []]) {
+        for (const client of [...(this.byKey.get(name) ?? [])]) {
           const { blocked } = client;
           if (blocked?.kind !== 'keys') continue;
           if (this.events.retry(client, blocked.blocking, blocked.argv, key)) this.release(client);
@@ -162,7 +173,9 @@ export class BlockedClients {
   /** The answer to a client that does not wait any longer, except for a pause or the host. */
   answerInTime(blocked: TimedBlock): Reply {
     if (blocked.kind === 'keys') return blocked.blocking.timeoutReply;
-    return blocked.kind === 'disks' ? disksReply(this.events.disksAt(blocked.offset)) : this.events.replicasAt(blocked.offset);
+    return blocked.kind === 'disks'
+      ? disksReply(this.events.disksAt(blocked.offset))
+      : this.events.replicasAt(blocked.offset);
   }
 
   /** Whose time has come is served with those whose keys have changed. */

@@ -91,7 +91,8 @@ const readKillOption = (acl: Acl, filter: KillFilter, option: string, value: Byt
       filter.skipsMe = word === 'yes';
       return null;
     }
-    default: return SYNTAX_ERROR;
+    default:
+      return SYNTAX_ERROR;
   }
 };
 
@@ -128,7 +129,8 @@ const replyMode = (client: Client, word: Bytes): Reply => {
     case 'skip':
       if (client.replyMode === 'on') client.replyMode = 'skip';
       return NO_REPLY;
-    default: return SYNTAX_ERROR;
+    default:
+      return SYNTAX_ERROR;
   }
 };
 
@@ -141,9 +143,19 @@ const setInfo = (client: Client, option: Bytes, value: Bytes): Reply => {
 };
 
 export const clientCommands = (acl: Acl, state: ProcessState, drop: Drop): readonly CommandRow[] => {
-  const row = (name: string, arity: number, since: string, handler: CommandRow['handler'], admin = false): CommandRow => ({
-    name: `client|${name}`, arity, flags: [...(admin ? ['admin'] as const : []), 'noscript', 'loading', 'stale'],
-    keys: NO_KEYS, since, handler,
+  const row = (
+    name: string,
+    arity: number,
+    since: string,
+    handler: CommandRow['handler'],
+    admin = false,
+  ): CommandRow => ({
+    name: `client|${name}`,
+    arity,
+    flags: [...(admin ? (['admin'] as const) : []), 'noscript', 'loading', 'stale'],
+    keys: NO_KEYS,
+    since,
+    handler,
   });
   return [
     row('id', 2, '5.0.0', (call) => call.client.id),
@@ -160,12 +172,18 @@ export const clientCommands = (acl: Acl, state: ProcessState, drop: Drop): reado
     row('list', -2, '2.4.0', (call, argv) => list(state, call, argv), true),
     row('kill', -3, '2.4.0', (call, argv) => kill(acl, state, drop, call, argv), true),
     row('reply', 3, '3.2.0', (call, argv) => replyMode(call.client, argv[2] as Bytes)),
-    row('no-evict', 3, '7.0.0', (call, argv) => {
-      const word = lower(argv[2] as Bytes);
-      if (word !== 'on' && word !== 'off') return SYNTAX_ERROR;
-      call.client.noEvict = word === 'on';
-      return OK;
-    }, true),
+    row(
+      'no-evict',
+      3,
+      '7.0.0',
+      (call, argv) => {
+        const word = lower(argv[2] as Bytes);
+        if (word !== 'on' && word !== 'off') return SYNTAX_ERROR;
+        call.client.noEvict = word === 'on';
+        return OK;
+      },
+      true,
+    ),
     row('no-touch', 3, '7.2.0', (call, argv) => {
       const word = lower(argv[2] as Bytes);
       if (word !== 'on' && word !== 'off') return SYNTAX_ERROR;

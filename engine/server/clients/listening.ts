@@ -1,9 +1,10 @@
 /**
- * The server's listening sockets: one for each address in `bind`, reopened when CONFIG SET changes `port` or `bind`, and the unix socket,
- * which never changes.
+ * The server's listening sockets: one for each address in `bind`, reopened when CONFIG SET changes `port` or `bind`,
+ * and the unix socket, which never changes.
  *
- * Always holds: only one change at a time; after a failed change no socket is open, so the caller must restore the old values and open the
- * sockets again. Source: server.c and config.c of Redis 7.0 (listenToPort, changeListenPort, changeBindAddr).
+ * Always holds: only one change at a time; after a failed change no socket is open, so the caller must restore the old
+ * values and open the sockets again. Source: server.c and config.c of Redis 7.0 (listenToPort, changeListenPort,
+ * changeBindAddr).
  */
 import type { Connection, ConnectionHandlers, Host, Listener, NetError } from '../../host.ts';
 import { type Bytes, EMPTY, bytes } from '../../core/bytes.ts';
@@ -46,20 +47,29 @@ export class Listening {
 
   /** `ports`: used instead of `port` and `tls-port`; port 0 is skipped. */
   constructor(
-    host: Host, settings: Settings, accept: (connection: Connection) => ConnectionHandlers, ports?: () => readonly ListeningPort[],
+    host: Host,
+    settings: Settings,
+    accept: (connection: Connection) => ConnectionHandlers,
+    ports?: () => readonly ListeningPort[],
   ) {
     this.host = host;
     this.settings = settings;
     this.accept = accept;
-    this.ports = ports ?? ((): readonly ListeningPort[] => [
-      { port: settings.number('port'), isTls: false }, { port: settings.number('tls-port'), isTls: true },
-    ]);
+    this.ports =
+      ports ??
+      ((): readonly ListeningPort[] => [
+        { port: settings.number('port'), isTls: false },
+        { port: settings.number('tls-port'), isTls: true },
+      ]);
   }
 
-  /** Opens the sockets, then calls `ready`. If that fails or there is nothing to open, the process exits with status 1. */
+  /**
+   * Opens the sockets, then calls `ready`. If that fails or there is nothing to open, the process exits with status 1.
+   */
   open(ready: () => void): void {
     this.openAll((failed) => {
-      if (failed !== null) this.fail(`Failed listening on port ${failed.port} (${failed.isTls ? 'TLS' : 'TCP'}), aborting.`);
+      if (failed !== null)
+        this.fail(`Failed listening on port ${failed.port} (${failed.isTls ? 'TLS' : 'TCP'}), aborting.`);
       else this.openUnix(ready);
     });
   }
@@ -96,8 +106,8 @@ export class Listening {
   }
 
   /**
-   * Reopens the sockets with the present values of `port` and `bind`. If that fails, `undo` restores the old values and the sockets are
-   * opened with those. `done` is told whether the change worked. Call it only from `whenIdle`.
+   * Reopens the sockets with the present values of `port` and `bind`. If that fails, `undo` restores the old values and
+   * the sockets are opened with those. `done` is told whether the change worked. Call it only from `whenIdle`.
    */
   change(directive: ListeningDirective, undo: () => void, done: (hasWorked: boolean) => void): void {
     const finish = (hasWorked: boolean): void => {
@@ -113,11 +123,14 @@ export class Listening {
         return;
       }
       if (directive === 'bind') this.host.log('warning', 'Failed to bind');
-      this.host.log('warning',
-        `Failed applying new configuration. Possibly related to new ${directive} setting. Restoring previous settings.`);
+      this.host.log(
+        'warning',
+        `Failed applying new configuration. Possibly related to new ${directive} setting. Restoring previous settings.`,
+      );
       undo();
       this.reopen((isRestored) => {
-        if (!isRestored) this.host.log('warning', 'Failed restoring failed CONFIG SET command. No socket is listened on.');
+        if (!isRestored)
+          this.host.log('warning', 'Failed restoring failed CONFIG SET command. No socket is listened on.');
         finish(false);
       });
     });
@@ -149,7 +162,8 @@ export class Listening {
   private openAll(done: (failed: ListeningSocket | null) => void): void {
     assert(this.listeners.length === 0, 'the old sockets must be closed before new ones are opened');
     const addresses = bindAddresses(this.settings.text('bind'));
-    const sockets: readonly ListeningSocket[] = this.ports().filter(({ port }) => port !== 0)
+    const sockets: readonly ListeningSocket[] = this.ports()
+      .filter(({ port }) => port !== 0)
       .flatMap((at) => addresses.map((address) => ({ ...at, address })));
     let waiting = sockets.length;
     let failed: ListeningSocket | null = null;
@@ -157,8 +171,11 @@ export class Listening {
     const settle = (socket: ListeningSocket, isOptional: boolean, result: Listener | NetError): void => {
       if (typeof result !== 'string') this.listeners.push(result);
       else if (failed === null) {
-        this.host.log('warning', `Warning: Could not create server TCP listening socket ${socket.address.name}:${socket.port}: `
-          + `bind: ${netErrorText(result)}`);
+        this.host.log(
+          'warning',
+          `Warning: Could not create server TCP listening socket ${socket.address.name}:${socket.port}: ` +
+            `bind: ${netErrorText(result)}`,
+        );
         if (result !== 'badAddress' || !isOptional) failed ??= socket;
       }
       waiting--;
@@ -168,7 +185,11 @@ export class Listening {
       done(failed);
     };
     for (const socket of sockets) {
-      const { address: { name, isOptional }, port, isTls } = socket;
+      const {
+        address: { name, isOptional },
+        port,
+        isTls,
+      } = socket;
       const opened = (result: Listener | NetError): void => settle(socket, isOptional, result);
       // An empty name is invalid here, although the system would bind to all addresses.
       if (name === EMPTY) settle(socket, false, 'badAddress');
@@ -183,10 +204,13 @@ export class Listening {
   }
 }
 
-const bindAddresses = (text: Bytes): readonly BindAddress[] => (text === EMPTY ? [] : text.split(' ').map((word) => {
-  const isOptional = word.startsWith('-');
-  return { name: bytes(isOptional ? word.slice(1) : word), isOptional };
-}));
+const bindAddresses = (text: Bytes): readonly BindAddress[] =>
+  text === EMPTY
+    ? []
+    : text.split(' ').map((word) => {
+        const isOptional = word.startsWith('-');
+        return { name: bytes(isOptional ? word.slice(1) : word), isOptional };
+      });
 
 /** `unixsocketperm` is octal; 0 keeps the system's default. */
 const fileMode = (octal: Bytes): number => [...octal].reduce((mode, digit) => mode * 8 + Number(digit), 0);

@@ -1,9 +1,10 @@
 /**
  * The clients of a process: connections, input, output and limits. The owner decides what requests mean.
  *
- * Always holds: after a client is closed, its input is ignored and nothing refers to it any more; output is sent at the end of a turn.
- * Source: networking.c of Redis 7.0 (acceptCommonHandler, readQueryFromClient, handleClientsWithPendingWrites), server.c (clientsCron),
- * timeout.c (clientsCronHandleTimeout).
+ * Always holds: after a client is closed, its input is ignored and nothing refers to it any more; output is sent at the
+ * end of a turn.
+ * Source: networking.c of Redis 7.0 (acceptCommonHandler, readQueryFromClient, handleClientsWithPendingWrites),
+ * server.c (clientsCron), timeout.c (clientsCronHandleTimeout).
  */
 import type { Connection, ConnectionHandlers, Host } from '../../host.ts';
 import { type Bytes, bytes } from '../../core/bytes.ts';
@@ -78,7 +79,10 @@ export class Networking {
   }
 
   accept(connection: Connection): ConnectionHandlers {
-    const refusal = this.state.clients.size >= this.config.number('maxclients') ? FULL : refusalByProtectedMode(this.config, connection);
+    const refusal =
+      this.state.clients.size >= this.config.number('maxclients')
+        ? FULL
+        : refusalByProtectedMode(this.config, connection);
     if (refusal !== null) {
       this.state.stats.rejectedConnections++;
       connection.write(refusal);
@@ -90,7 +94,13 @@ export class Networking {
 
   /** Creates a client for a connection. */
   adopt(connection: Connection): Client {
-    const client = new Client(this.nextClientId++, connection, this.host.wallMs(), this.addPending, this.config.version.behaviour.knowsLibraries);
+    const client = new Client(
+      this.nextClientId++,
+      connection,
+      this.host.wallMs(),
+      this.addPending,
+      this.config.version.behaviour.knowsLibraries,
+    );
     this.config.acl.begin(client);
     client.decoder.bulkLengthMax = this.config.number('proto-max-bulk-len');
     client.outputGrown = this.checkGrown;
@@ -118,7 +128,10 @@ export class Networking {
   private checkQueryBuffer(client: Client): void {
     const bytesMax = Math.min(this.config.number('client-query-buffer-limit'), FRAME_LENGTH_MAX);
     if (client.decoder.unparsed <= bytesMax || client.kind === 'primary' || client.closed) return;
-    this.host.log('warning', `Closing client that reached max query buffer length: ${describeClient(client, this.host.wallMs())}`);
+    this.host.log(
+      'warning',
+      `Closing client that reached max query buffer length: ${describeClient(client, this.host.wallMs())}`,
+    );
     client.connection.close();
     this.forget(client);
   }
@@ -198,8 +211,8 @@ export class Networking {
   }
 
   /**
-   * Called `hz` times a second: disconnects clients that have been idle for too long, or have too much output waiting. It looks at so many that each
-   * has its turn once a second.
+   * Called `hz` times a second: disconnects clients that have been idle for too long, or have too much output waiting.
+   * It looks at so many that each has its turn once a second.
    */
   cron(hz: number): void {
     const { clients } = this.state;
@@ -215,7 +228,10 @@ export class Networking {
         this.drop(client, 'idle');
       } else if (client.outputBytes > 0 && this.isOverLimit(client)) {
         this.endOverLimit(client);
-        this.host.log('warning', `Client ${describeClient(client, nowMs)} closed for overcoming of output buffer limits.`);
+        this.host.log(
+          'warning',
+          `Client ${describeClient(client, nowMs)} closed for overcoming of output buffer limits.`,
+        );
       }
     }
   }
@@ -236,7 +252,10 @@ export class Networking {
   private readonly checkGrown = (client: Client): void => {
     this.state.clientsBytes = null;
     if (client.isOverLimit || !this.isOverLimit(client)) return;
-    this.host.log('warning', `Client ${describeClient(client, this.host.wallMs())} scheduled to be closed ASAP for overcoming of output buffer limits.`);
+    this.host.log(
+      'warning',
+      `Client ${describeClient(client, this.host.wallMs())} scheduled to be closed ASAP for overcoming of output buffer limits.`,
+    );
     client.isOverLimit = true;
     client.closing = true;
   };
@@ -256,8 +275,11 @@ export class Networking {
 }
 
 /** In whole seconds, as `timeout` is. Replicas, subscribers, monitors and clients that wait may be silent. */
-const isIdle = (client: Client, nowMs: number, seconds: number): boolean => client.type === 'normal' && !client.isMonitor && client.blocked === null
-  && Math.floor(nowMs / MS_PER_SECOND) - Math.floor(client.lastInteractionMs / MS_PER_SECOND) > seconds;
+const isIdle = (client: Client, nowMs: number, seconds: number): boolean =>
+  client.type === 'normal' &&
+  !client.isMonitor &&
+  client.blocked === null &&
+  Math.floor(nowMs / MS_PER_SECOND) - Math.floor(client.lastInteractionMs / MS_PER_SECOND) > seconds;
 
 /** The callbacks of one accepted connection. */
 class ClientHandlers implements ConnectionHandlers {

@@ -1,6 +1,6 @@
 /**
- * `client-output-buffer-limit`: how much output may wait for a client of each kind. Above the hard limit the client is disconnected at
- * once, above the soft limit after some time.
+ * `client-output-buffer-limit`: how much output may wait for a client of each kind. Above the hard limit the client is
+ * disconnected at once, above the soft limit after some time.
  * Source: networking.c of Redis 7.0 (checkClientOutputBufferLimits, closeClientOnOutputBufferLimitReached).
  */
 import type { Client } from '../../commands/client.ts';
@@ -8,7 +8,10 @@ import type { OutputLimits } from '../config/outputLimitValues.ts';
 
 /** Whether the client must be disconnected. For replicas the hard limit is at least the size of the backlog. */
 export const overOutputLimit = (client: Client, limits: OutputLimits, backlogBytes: number, nowMs: number): boolean => {
-  const { type, outputMemory: { bytes } } = client;
+  const {
+    type,
+    outputMemory: { bytes },
+  } = client;
   const { hardBytes, softBytes, softSeconds } = limits[type === 'primary' ? 'normal' : type];
   if (hardBytes > 0 && bytes >= (type === 'replica' ? Math.max(hardBytes, backlogBytes) : hardBytes)) return true;
   if (softBytes === 0 || bytes < softBytes) {

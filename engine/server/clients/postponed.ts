@@ -20,7 +20,10 @@ export class PostponedRequests {
     this.handle = handle;
   }
 
-  /** Returns whether the request must wait; it is handled later then. A sentinel has no writes, so only a pause of everything counts. */
+  /**
+   * Returns whether the request must wait; it is handled later then. A sentinel has no writes, so only a pause of
+   * everything counts.
+   */
   postpones(client: Client, argv: readonly Bytes[]): boolean {
     if (this.waiting.length === 0 && !this.isPaused()) return false;
     if (this.waiting.length === 0) this.look();

@@ -1,22 +1,26 @@
-/** Commands about the connection itself: PING, ECHO, SELECT, HELLO, AUTH, QUIT, RESET. Source: Redis 7.0, for behaviour. */
+/**
+ * Commands about the connection itself: PING, ECHO, SELECT, HELLO, AUTH, QUIT, RESET. Source: Redis 7.0, for behaviour.
+ */
 import { type Bytes, EMPTY, bytes, lower } from '../../core/bytes.ts';
 import { parseSafeInteger } from '../../core/integers.ts';
 import type { Client } from '../../commands/client.ts';
 import { type Call, type CommandRow, NO_KEYS } from '../../commands/command.ts';
-import {
-  MapReply, NOT_AN_INTEGER, OK, PONG, type Reply, SYNTAX_ERROR, Status, error,
-} from '../../protocol/reply.ts';
+import { MapReply, NOT_AN_INTEGER, OK, PONG, type Reply, SYNTAX_ERROR, Status, error } from '../../protocol/reply.ts';
 import { type Role, roleWord } from '../../protocol/wireNames.ts';
 import type { PubSub } from '../../commands/pubsub/pubsub.ts';
 import type { Config } from '../config/config.ts';
 import { DEFAULT_USER } from '../access/acl.ts';
 import type { Watches } from './transactions.ts';
 
-const NO_PASSWORD = error('ERR AUTH <password> called without any password configured for the default user. '
-  + 'Are you sure your configuration is correct?');
+const NO_PASSWORD = error(
+  'ERR AUTH <password> called without any password configured for the default user. ' +
+    'Are you sure your configuration is correct?',
+);
 
-const HELLO_NO_AUTH = error('NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO '
-  + 'AUTH <user> <pass> option can be used to authenticate the client and select the RESP protocol version at the same time');
+const HELLO_NO_AUTH = error(
+  'NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO ' +
+    'AUTH <user> <pass> option can be used to authenticate the client and select the RESP protocol version at the same time',
+);
 
 /** Names must not contain spaces, newlines or other characters that would break CLIENT LIST. */
 export const isClientName = (name: Bytes): boolean => /^[!-~]*$/.test(name);
@@ -35,7 +39,7 @@ const WRONG_PASSWORD = error('WRONGPASS invalid username-password pair or user i
 const auth = ({ acl }: Config, call: Call, word: Bytes, words: readonly Bytes[]): Reply => {
   if (words.length > 2) return SYNTAX_ERROR;
   if (words.length === 1 && acl.defaultUser.needsNoPassword) return NO_PASSWORD;
-  const [name, password] = words.length === 1 ? [DEFAULT_USER, words[0] as Bytes] : words as readonly [Bytes, Bytes];
+  const [name, password] = words.length === 1 ? [DEFAULT_USER, words[0] as Bytes] : (words as readonly [Bytes, Bytes]);
   return acl.authenticate(call.client, name, password, word, call.nowMs) ? OK : WRONG_PASSWORD;
 };
 
@@ -97,29 +101,48 @@ const hello = (parts: SessionParts, call: Call, argv: readonly Bytes[]): Reply =
 
 export const sessionCommands = (parts: SessionParts): readonly CommandRow[] => [
   {
-    name: 'ping', arity: -1, flags: ['fast'], keys: NO_KEYS, since: '1.0.0',
+    name: 'ping',
+    arity: -1,
+    flags: ['fast'],
+    keys: NO_KEYS,
+    since: '1.0.0',
     handler: ({ client }, argv) => {
       if (argv.length > 2) return error("ERR wrong number of arguments for 'ping' command");
       // A RESP2 subscriber could confuse a plain answer with a message.
       if (client.isSubscriber && client.protocol === 2) return [bytes('pong'), argv[1] ?? EMPTY];
-      return argv.length === 1 ? PONG : argv[1] as Bytes;
+      return argv.length === 1 ? PONG : (argv[1] as Bytes);
     },
   },
   {
-    name: 'echo', arity: 2, flags: ['loading', 'stale', 'fast'], keys: NO_KEYS, since: '1.0.0',
+    name: 'echo',
+    arity: 2,
+    flags: ['loading', 'stale', 'fast'],
+    keys: NO_KEYS,
+    since: '1.0.0',
     handler: (_call, argv) => argv[1] as Bytes,
   },
   { name: 'select', arity: 2, flags: ['loading', 'stale', 'fast'], keys: NO_KEYS, since: '1.0.0', handler: select },
   {
-    name: 'hello', arity: -1, flags: ['noscript', 'loading', 'stale', 'fast', 'no_auth', 'allow_busy'], keys: NO_KEYS,
-    since: '6.0.0', handler: (call, argv) => hello(parts, call, argv),
+    name: 'hello',
+    arity: -1,
+    flags: ['noscript', 'loading', 'stale', 'fast', 'no_auth', 'allow_busy'],
+    keys: NO_KEYS,
+    since: '6.0.0',
+    handler: (call, argv) => hello(parts, call, argv),
   },
   {
-    name: 'auth', arity: -2, flags: ['noscript', 'loading', 'stale', 'fast', 'no_auth', 'allow_busy'], keys: NO_KEYS,
-    since: '1.0.0', handler: (call, argv) => auth(parts.config, call, argv[0] as Bytes, argv.slice(1)),
+    name: 'auth',
+    arity: -2,
+    flags: ['noscript', 'loading', 'stale', 'fast', 'no_auth', 'allow_busy'],
+    keys: NO_KEYS,
+    since: '1.0.0',
+    handler: (call, argv) => auth(parts.config, call, argv[0] as Bytes, argv.slice(1)),
   },
   {
-    name: 'quit', arity: -1, flags: ['noscript', 'loading', 'stale', 'fast', 'no_auth', 'allow_busy'], keys: NO_KEYS,
+    name: 'quit',
+    arity: -1,
+    flags: ['noscript', 'loading', 'stale', 'fast', 'no_auth', 'allow_busy'],
+    keys: NO_KEYS,
     since: '1.0.0',
     handler: (call) => {
       call.client.closing = true;
@@ -127,7 +150,10 @@ export const sessionCommands = (parts: SessionParts): readonly CommandRow[] => [
     },
   },
   {
-    name: 'reset', arity: 1, flags: ['noscript', 'loading', 'stale', 'fast', 'no_auth', 'allow_busy'], keys: NO_KEYS,
+    name: 'reset',
+    arity: 1,
+    flags: ['noscript', 'loading', 'stale', 'fast', 'no_auth', 'allow_busy'],
+    keys: NO_KEYS,
     since: '6.2.0',
     handler: (call) => {
       const client = call.client;

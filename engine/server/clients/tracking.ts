@@ -1,9 +1,10 @@
 /**
- * Client-side caching: remembers which clients have read which keys, and tells them when these change. In broadcast mode nothing is
- * remembered: clients name prefixes, and at the end of each turn they are told which keys with these prefixes have changed.
+ * Client-side caching: remembers which clients have read which keys, and tells them when these change. In broadcast
+ * mode nothing is remembered: clients name prefixes, and at the end of each turn they are told which keys with these
+ * prefixes have changed.
  *
- * Always holds: a key is in the table only until its clients have been told of a change. If a client changes a key itself, the message is
- * sent after its reply. Source: tracking.c of Redis 7.0, for behaviour.
+ * Always holds: a key is in the table only until its clients have been told of a change. If a client changes a key
+ * itself, the message is sent after its reply. Source: tracking.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, EMPTY, bytes, compare, detach } from '../../core/bytes.ts';
 import { assert } from '../../core/errors.ts';
@@ -55,7 +56,10 @@ export class Tracking {
   enable(client: Client, state: TrackingState, prefixes: readonly Bytes[]): void {
     const known = client.tracking?.prefixes ?? [];
     const named = !state.isBroadcast ? [] : prefixes.length > 0 ? prefixes : known.length > 0 ? [] : [EMPTY];
-    client.tracking = { ...state, prefixes: [...known, ...named.filter((prefix) => !known.includes(prefix))].sort(compare) };
+    client.tracking = {
+      ...state,
+      prefixes: [...known, ...named.filter((prefix) => !known.includes(prefix))].sort(compare),
+    };
     for (const prefix of named) {
       const broadcast = this.prefixes.get(prefix) ?? { clients: new Set(), changed: new Map() };
       broadcast.clients.add(client);
@@ -141,7 +145,10 @@ export class Tracking {
     }
   }
 
-  /** If there are more than `tracking-table-max-keys`, removes the oldest keys, and tells their clients as if they had changed. */
+  /**
+   * If there are more than `tracking-table-max-keys`, removes the oldest keys, and tells their clients as if they had
+   * changed.
+   */
   limit(keysMax: number): void {
     if (keysMax === 0) return;
     for (let count = this.table.size - keysMax, round = 0; count > 0 && round < FORGOTTEN_PER_ROUND; count--, round++) {
@@ -180,4 +187,5 @@ export class Tracking {
   }
 }
 
-const push = (client: Client, items: readonly Reply[]): void => client.push(encodeReply(new PushReply(items), client.protocol));
+const push = (client: Client, items: readonly Reply[]): void =>
+  client.push(encodeReply(new PushReply(items), client.protocol));

@@ -1,5 +1,6 @@
 /**
- * CLIENT TRACKING, CACHING, TRACKINGINFO and GETREDIR. Conflicting options are refused, also if they conflict with the present mode.
+ * CLIENT TRACKING, CACHING, TRACKINGINFO and GETREDIR. Conflicting options are refused, also if they conflict with the
+ * present mode.
  * Source: clientCommand in networking.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, bytes, lower } from '../../core/bytes.ts';
@@ -12,13 +13,19 @@ import type { Tracking } from './tracking.ts';
 const ONE_TARGET = error('ERR A client can only redirect to a single other client');
 const NO_TARGET = error('ERR The client ID you want redirect to does not exist');
 const PREFIX_NEEDS_BROADCAST = error('ERR PREFIX option requires BCAST mode to be enabled');
-const MODE_STAYS = error("ERR You can't switch BCAST mode on/off before disabling tracking for this client, and then re-enabling it with "
-  + 'a different mode.');
+const MODE_STAYS = error(
+  "ERR You can't switch BCAST mode on/off before disabling tracking for this client, and then re-enabling it with " +
+    'a different mode.',
+);
 const OPTS_WITHOUT_BROADCAST = error('ERR OPTIN and OPTOUT are not compatible with BCAST');
 const ONE_OPT = error("ERR You can't specify both OPTIN mode and OPTOUT mode");
-const OPT_STAYS = error("ERR You can't switch OPTIN/OPTOUT mode before disabling tracking for this client, and then re-enabling it with "
-  + 'a different mode.');
-const NO_CACHING = error('ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or OPTOUT mode enabled');
+const OPT_STAYS = error(
+  "ERR You can't switch OPTIN/OPTOUT mode before disabling tracking for this client, and then re-enabling it with " +
+    'a different mode.',
+);
+const NO_CACHING = error(
+  'ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or OPTOUT mode enabled',
+);
 const ONLY_OPT_IN = error('ERR CLIENT CACHING YES is only valid when tracking is enabled in OPTIN mode.');
 const ONLY_OPT_OUT = error('ERR CLIENT CACHING NO is only valid when tracking is enabled in OPTOUT mode.');
 
@@ -71,12 +78,16 @@ const collision = (present: readonly Bytes[], given: readonly Bytes[]): ErrorRep
   for (const [index, prefix] of given.entries()) {
     const known = present.find((one) => overlap(one, prefix));
     if (known !== undefined) {
-      return error(`ERR Prefix '${prefix}' overlaps with an existing prefix '${known}'. Prefixes for a single client must not overlap.`);
+      return error(
+        `ERR Prefix '${prefix}' overlaps with an existing prefix '${known}'. Prefixes for a single client must not overlap.`,
+      );
     }
     const other = given.slice(index + 1).find((one) => overlap(one, prefix));
     if (other !== undefined) {
-      return error(`ERR Prefix '${prefix}' overlaps with another provided prefix '${other}'. `
-        + 'Prefixes for a single client must not overlap.');
+      return error(
+        `ERR Prefix '${prefix}' overlaps with another provided prefix '${other}'. ` +
+          'Prefixes for a single client must not overlap.',
+      );
     }
   }
   return null;
@@ -93,10 +104,19 @@ const track = (tracking: Tracking, client: Client, argv: readonly Bytes[]): Repl
   if (mode !== 'on') return SYNTAX_ERROR;
   const problem = contradiction(client.tracking, options);
   if (problem !== null) return problem;
-  tracking.enable(client, {
-    redirect: options.redirect, isBroadcast: options.isBroadcast, isNoLoop: options.isNoLoop,
-    opts: options.in ? 'in' : options.out ? 'out' : null, caching: false, isBroken: false, prefixes: [],
-  }, options.prefixes);
+  tracking.enable(
+    client,
+    {
+      redirect: options.redirect,
+      isBroadcast: options.isBroadcast,
+      isNoLoop: options.isNoLoop,
+      opts: options.in ? 'in' : options.out ? 'out' : null,
+      caching: false,
+      isBroken: false,
+      prefixes: [],
+    },
+    options.prefixes,
+  );
   return OK;
 };
 
@@ -116,20 +136,34 @@ const flagsOf = (tracking: TrackingState | null): readonly string[] => {
   if (tracking === null) return ['off'];
   const { isBroadcast, opts, isNoLoop, isBroken } = tracking;
   return [
-    'on', ...(isBroadcast ? ['bcast'] : []), ...(opts === null ? [] : [`opt${opts}`]),
-    ...(tracking.caching ? [opts === 'in' ? 'caching-yes' : 'caching-no'] : []), ...(isNoLoop ? ['noloop'] : []),
+    'on',
+    ...(isBroadcast ? ['bcast'] : []),
+    ...(opts === null ? [] : [`opt${opts}`]),
+    ...(tracking.caching ? [opts === 'in' ? 'caching-yes' : 'caching-no'] : []),
+    ...(isNoLoop ? ['noloop'] : []),
     ...(isBroken ? ['broken_redirect'] : []),
   ];
 };
 
-const describe = ({ tracking }: Client): Reply => new MapReply([
-  [bytes('flags'), new SetReply(flagsOf(tracking).map((flag) => bytes(flag)))],
-  [bytes('redirect'), tracking?.redirect ?? -1], [bytes('prefixes'), tracking?.prefixes ?? []],
-]);
+const describe = ({ tracking }: Client): Reply =>
+  new MapReply([
+    [bytes('flags'), new SetReply(flagsOf(tracking).map((flag) => bytes(flag)))],
+    [bytes('redirect'), tracking?.redirect ?? -1],
+    [bytes('prefixes'), tracking?.prefixes ?? []],
+  ]);
 
 export const trackingCommands = (tracking: Tracking): readonly CommandRow[] => {
-  const row = (name: string, arity: number, since: string, run: (client: Client, argv: readonly Bytes[]) => Reply): CommandRow => ({
-    name: `client|${name}`, arity, flags: ['noscript', 'loading', 'stale'], keys: NO_KEYS, since,
+  const row = (
+    name: string,
+    arity: number,
+    since: string,
+    run: (client: Client, argv: readonly Bytes[]) => Reply,
+  ): CommandRow => ({
+    name: `client|${name}`,
+    arity,
+    flags: ['noscript', 'loading', 'stale'],
+    keys: NO_KEYS,
+    since,
     handler: ({ client }, argv) => run(client, argv),
   });
   return [

@@ -16,9 +16,7 @@ export class Watches {
   watch(client: Client, database: Database, key: Bytes): void {
     if (client.watched.some((watched) => watched.key === key && watched.database === database.id)) return;
     const entry = database.peek(key);
-    client.watched.push({
-      database: database.id, key, expired: entry !== undefined && database.isExpired(entry),
-    });
+    client.watched.push({ database: database.id, key, expired: entry !== undefined && database.isExpired(entry) });
     const name = watchName(database.id, key);
     const set = this.watchers.get(name) ?? new Set<Client>();
     set.add(client);
@@ -37,8 +35,9 @@ export class Watches {
   }
 
   /**
-   * A key was changed, added or removed. For a client that watched it when it had expired, its deletion is no change. If it is there still, which
-   * only RESTORE brings about, neither that client hears of the change nor those that came to watch later.
+   * A key was changed, added or removed. For a client that watched it when it had expired, its deletion is no change.
+   * If it is there still, which only RESTORE brings about, neither that client hears of the change nor those that came
+   * to watch later.
    */
   touched(database: Database, key: Bytes): void {
     if (this.watchers.size === 0) return;
@@ -54,11 +53,17 @@ export class Watches {
     }
   }
 
-  /** The database with this number was another one before (SWAPDB). A key that is in neither has not changed, and an expired one is absent. */
+  /**
+   * The database with this number was another one before (SWAPDB). A key that is in neither has not changed, and an
+   * expired one is absent.
+   */
   replaced(id: number, before: Database, after: Database): void {
-    const clients = new Set([...this.watchers].filter(([name]) => name.startsWith(`${id}:`)).flatMap(([, watching]) => [...watching]));
+    const clients = new Set(
+      [...this.watchers].filter(([name]) => name.startsWith(`${id}:`)).flatMap(([, watching]) => [...watching]),
+    );
     for (const client of clients) {
-      for (const watched of client.watched) if (watched.database === id && hasChanged(watched, before, after)) client.dirty = true;
+      for (const watched of client.watched)
+        if (watched.database === id && hasChanged(watched, before, after)) client.dirty = true;
     }
   }
 
@@ -89,8 +94,9 @@ const hasChanged = (watched: WatchedKey, before: Database, after: Database): boo
 const watchName = (database: number, key: Bytes): Bytes => `${database}:${key}` as Bytes;
 
 /**
- * Runs the queued commands. Each reply is sent at once, because messages that a command sends to its own client belong between them. After
- * a CLIENT KILL of the client itself no more replies are sent. If nobody gets the replies, they are returned as an array.
+ * Runs the queued commands. Each reply is sent at once, because messages that a command sends to its own client belong
+ * between them. After a CLIENT KILL of the client itself no more replies are sent. If nobody gets the replies, they are
+ * returned as an array.
  */
 const runQueued = (dispatch: Dispatch, client: Client, { queue }: Transaction, finish: () => void): Reply => {
   const replies: Reply[] = [];
@@ -149,22 +155,39 @@ export const transactionCommands = (dispatch: Dispatch, watches: Watches): reado
   };
   return [
     {
-      name: 'multi', arity: 1, flags: ['noscript', 'loading', 'stale', 'fast', 'allow_busy'], keys: NO_KEYS, since: '1.2.0',
+      name: 'multi',
+      arity: 1,
+      flags: ['noscript', 'loading', 'stale', 'fast', 'allow_busy'],
+      keys: NO_KEYS,
+      since: '1.2.0',
       handler: (call) => {
         if (call.client.transaction !== null) return error('ERR MULTI calls can not be nested');
         call.client.transaction = {
-          queue: [], aborted: false, writes: false, allowedWhileLoading: true, allowedWhenStale: true,
-          mayReachReplicas: false, refusedInAsyncLoading: false, deniesOom: false,
+          queue: [],
+          aborted: false,
+          writes: false,
+          allowedWhileLoading: true,
+          allowedWhenStale: true,
+          mayReachReplicas: false,
+          refusedInAsyncLoading: false,
+          deniesOom: false,
         };
         return OK;
       },
     },
     {
-      name: 'exec', arity: 1, flags: ['noscript', 'loading', 'stale', 'skip_slowlog'], keys: NO_KEYS, since: '1.2.0',
+      name: 'exec',
+      arity: 1,
+      flags: ['noscript', 'loading', 'stale', 'skip_slowlog'],
+      keys: NO_KEYS,
+      since: '1.2.0',
       handler: exec,
     },
     {
-      name: 'discard', arity: 1, flags: ['noscript', 'loading', 'stale', 'fast', 'allow_busy'], keys: NO_KEYS,
+      name: 'discard',
+      arity: 1,
+      flags: ['noscript', 'loading', 'stale', 'fast', 'allow_busy'],
+      keys: NO_KEYS,
       since: '2.0.0',
       handler: (call) => {
         if (call.client.transaction === null) return error('ERR DISCARD without MULTI');
@@ -173,7 +196,10 @@ export const transactionCommands = (dispatch: Dispatch, watches: Watches): reado
       },
     },
     {
-      name: 'watch', arity: -2, flags: ['noscript', 'loading', 'stale', 'fast', 'allow_busy'], keys: ALL_KEYS,
+      name: 'watch',
+      arity: -2,
+      flags: ['noscript', 'loading', 'stale', 'fast', 'allow_busy'],
+      keys: ALL_KEYS,
       since: '2.2.0',
       handler: (call, argv) => {
         if (call.client.transaction !== null) return error('ERR WATCH inside MULTI is not allowed');
@@ -182,7 +208,10 @@ export const transactionCommands = (dispatch: Dispatch, watches: Watches): reado
       },
     },
     {
-      name: 'unwatch', arity: 1, flags: ['noscript', 'loading', 'stale', 'fast', 'allow_busy'], keys: NO_KEYS,
+      name: 'unwatch',
+      arity: 1,
+      flags: ['noscript', 'loading', 'stale', 'fast', 'allow_busy'],
+      keys: NO_KEYS,
       since: '2.2.0',
       handler: (call) => {
         watches.unwatch(call.client);

@@ -18,11 +18,15 @@ export interface WaitParts {
   readonly pause: Pause;
 }
 
-const ON_REPLICA = error('ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 if a '
-  + 'replica is configured to be writable (which is not the default) writes to replicas are just local and are not '
-  + 'propagated.');
-const NO_DISKS_ON_REPLICA = error('ERR WAITAOF cannot be used with replica instances. Please also note that writes to replicas are just local and are '
-  + 'not propagated.');
+const ON_REPLICA = error(
+  'ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 if a ' +
+    'replica is configured to be writable (which is not the default) writes to replicas are just local and are not ' +
+    'propagated.',
+);
+const NO_DISKS_ON_REPLICA = error(
+  'ERR WAITAOF cannot be used with replica instances. Please also note that writes to replicas are just local and are ' +
+    'not propagated.',
+);
 const UNBLOCKED = error('UNBLOCKED client unblocked via CLIENT UNBLOCK');
 
 const readTimeout = (text: Bytes): number | ReturnType<typeof error> => {
@@ -55,7 +59,8 @@ const waitForDisks = ({ primarySide, replicaSide, blocked }: WaitParts, call: Ca
   if (replicaSide.primary !== null) return NO_DISKS_ON_REPLICA;
   const reached = primarySide.disksAt(call.client.writeOffset);
   if (own === 1 && reached.own === null) return NO_FILE;
-  if ((reached.replicas >= count && (own === 0 || reached.own === true)) || call.denyBlocking) return disksReply(reached);
+  if ((reached.replicas >= count && (own === 0 || reached.own === true)) || call.denyBlocking)
+    return disksReply(reached);
   blocked.blockOnDisks(call.client, own === 1, count, timeout, call.nowMs);
   return NO_REPLY;
 };
@@ -70,7 +75,9 @@ const clientPause = (pause: Pause, call: Call, argv: readonly Bytes[]): Reply =>
 };
 
 /** The client's ID and how it is to be released. */
-const readUnblock = (argv: readonly Bytes[]): { readonly id: number; readonly how: 'timeout' | 'error' } | ErrorReply => {
+const readUnblock = (
+  argv: readonly Bytes[],
+): { readonly id: number; readonly how: 'timeout' | 'error' } | ErrorReply => {
   if (argv.length > 4) return SYNTAX_ERROR;
   const id = parseSafeInteger(argv[2] as Bytes);
   if (id === null) return NOT_AN_INTEGER;
@@ -97,28 +104,62 @@ const unblock = ({ state, blocked }: WaitParts, argv: readonly Bytes[]): Reply =
 
 const ADMIN = ['admin', 'noscript', 'loading', 'stale'] as const;
 
-const unblockCommand = (run: (argv: readonly Bytes[]) => Reply): CommandRow =>
-  ({ name: 'client|unblock', arity: -3, flags: ADMIN, keys: NO_KEYS, since: '5.0.0', handler: (_call, argv) => run(argv) });
+const unblockCommand = (run: (argv: readonly Bytes[]) => Reply): CommandRow => ({
+  name: 'client|unblock',
+  arity: -3,
+  flags: ADMIN,
+  keys: NO_KEYS,
+  since: '5.0.0',
+  handler: (_call, argv) => run(argv),
+});
 
 const pauseCommands = (pause: Pause): readonly CommandRow[] => [
-  { name: 'client|pause', arity: -3, flags: ADMIN, keys: NO_KEYS, since: '3.0.0',
-    handler: (call, argv) => (argv.length > 4 ? SYNTAX_ERROR : clientPause(pause, call, argv)) },
-  { name: 'client|unpause', arity: 2, flags: ADMIN, keys: NO_KEYS, since: '6.2.0',
+  {
+    name: 'client|pause',
+    arity: -3,
+    flags: ADMIN,
+    keys: NO_KEYS,
+    since: '3.0.0',
+    handler: (call, argv) => (argv.length > 4 ? SYNTAX_ERROR : clientPause(pause, call, argv)),
+  },
+  {
+    name: 'client|unpause',
+    arity: 2,
+    flags: ADMIN,
+    keys: NO_KEYS,
+    since: '6.2.0',
     handler: () => {
       pause.end('client');
       return OK;
-    } },
+    },
+  },
 ];
 
 export const waitCommands = (parts: WaitParts): readonly CommandRow[] => [
-  { name: 'wait', arity: 3, flags: ['noscript'], keys: NO_KEYS, since: '3.0.0', handler: (call, argv) => wait(parts, call, argv) },
-  { name: 'waitaof', arity: 4, flags: ['noscript'], keys: NO_KEYS, since: '7.2.0', handler: (call, argv) => waitForDisks(parts, call, argv) },
-  ...pauseCommands(parts.pause), unblockCommand((argv) => unblock(parts, argv)),
+  {
+    name: 'wait',
+    arity: 3,
+    flags: ['noscript'],
+    keys: NO_KEYS,
+    since: '3.0.0',
+    handler: (call, argv) => wait(parts, call, argv),
+  },
+  {
+    name: 'waitaof',
+    arity: 4,
+    flags: ['noscript'],
+    keys: NO_KEYS,
+    since: '7.2.0',
+    handler: (call, argv) => waitForDisks(parts, call, argv),
+  },
+  ...pauseCommands(parts.pause),
+  unblockCommand((argv) => unblock(parts, argv)),
 ];
 
 /** What a sentinel has of them. No client of it is ever blocked. */
 export const sentinelWaitCommands = (pause: Pause): readonly CommandRow[] => [
-  ...pauseCommands(pause), unblockCommand((argv) => {
+  ...pauseCommands(pause),
+  unblockCommand((argv) => {
     const asked = readUnblock(argv);
     return asked instanceof ErrorReply ? asked : 0;
   }),

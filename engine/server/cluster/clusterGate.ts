@@ -1,6 +1,6 @@
 /**
- * Before a request runs on a node of a cluster: does it belong here? And do the clients that wait for keys still wait in the right
- * place? Source: processCommand in server.c and clientsCronHandleTimeout in timeout.c of Redis 7.0.
+ * Before a request runs on a node of a cluster: does it belong here? And do the clients that wait for keys still wait
+ * in the right place? Source: processCommand in server.c and clientsCronHandleTimeout in timeout.c of Redis 7.0.
  */
 import type { Host } from '../../host.ts';
 import type { Bytes } from '../../core/bytes.ts';
@@ -22,7 +22,12 @@ export class ClusterGate {
   private readonly keyspace: Keyspace;
   private readonly find: (argv: readonly Bytes[]) => Command | undefined;
 
-  constructor(state: ClusterState, host: Host, keyspace: Keyspace, find: (argv: readonly Bytes[]) => Command | undefined) {
+  constructor(
+    state: ClusterState,
+    host: Host,
+    keyspace: Keyspace,
+    find: (argv: readonly Bytes[]) => Command | undefined,
+  ) {
     this.state = state;
     this.host = host;
     this.keyspace = keyspace;
@@ -33,17 +38,22 @@ export class ClusterGate {
   redirection(client: Client, command: Command, argv: readonly Bytes[]): ErrorReply | null {
     if (client.kind === 'primary') return null;
     const queued = command.name === 'exec' ? client.transaction : null;
-    const keys = queued === null ? keysOf(command, argv) : queued.queue.flatMap((words) => keysOf(this.command(words), words));
+    const keys =
+      queued === null ? keysOf(command, argv) : queued.queue.flatMap((words) => keysOf(this.command(words), words));
     if (keys.length === 0 || (keys.length === 1 && isPlainlyHere(this.state, keys[0] as Bytes))) return null;
-    return redirection(this.state, {
-      keys,
-      isWrite: command.effectsOf(argv).isWrite,
-      queuedWrites: queued?.writes ?? false,
-      isShardPubsub: SHARD_COMMANDS.includes(command.name),
-      isMigrate: command.name === 'migrate',
-      isAsking: client.isAsking || command.flags.includes('asking'),
-      isReadOnlyClient: client.isReadOnly,
-    }, (key) => this.exists(key));
+    return redirection(
+      this.state,
+      {
+        keys,
+        isWrite: command.effectsOf(argv).isWrite,
+        queuedWrites: queued?.writes ?? false,
+        isShardPubsub: SHARD_COMMANDS.includes(command.name),
+        isMigrate: command.name === 'migrate',
+        isAsking: client.isAsking || command.flags.includes('asking'),
+        isReadOnlyClient: client.isReadOnly,
+      },
+      (key) => this.exists(key),
+    );
   }
 
   /** Why a client that waits for keys waits in vain; null: it does not, or does not wait for keys. */

@@ -1,7 +1,7 @@
 /**
- * What a node of a cluster refuses, since it has one database and follows whom the cluster says. The rows of the families are wrapped, so
- * that these know nothing of clusters. Source: selectCommand, moveCommand, copyCommand, swapdbCommand, sortCommandGeneric,
- * replicaofCommand and failoverCommand of Redis 7.0.
+ * What a node of a cluster refuses, since it has one database and follows whom the cluster says. The rows of the
+ * families are wrapped, so that these know nothing of clusters. Source: selectCommand, moveCommand, copyCommand,
+ * swapdbCommand, sortCommandGeneric, replicaofCommand and failoverCommand of Redis 7.0.
  */
 import type { Bytes } from '../../core/bytes.ts';
 import { isWord, readLong } from '../../commands/arguments.ts';
@@ -43,7 +43,7 @@ const sortRefusal: Refusal = (argv) => {
     const option = argv[index];
     const value = argv[index + 1];
     if (isWord(option, 'limit')) {
-      if ([1, 2].some((place) => typeof readLong(argv[index + place] ?? '' as Bytes) !== 'number')) return null;
+      if ([1, 2].some((place) => typeof readLong(argv[index + place] ?? ('' as Bytes)) !== 'number')) return null;
       index += 2;
     } else if (value !== undefined && isWord(option, 'by')) {
       if (value.includes('*')) return BY_REFUSED;
@@ -67,8 +67,12 @@ const REFUSALS: Readonly<Record<string, Refusal>> = {
 };
 
 /** The same commands, for a node of a cluster. */
-export const withinCluster = (family: readonly CommandRow[]): readonly CommandRow[] => family.map((row) => {
-  const refusal = Object.hasOwn(REFUSALS, row.name) ? REFUSALS[row.name] : undefined;
-  if (refusal === undefined) return row;
-  return { ...row, handler: (call, argv) => refusal(argv, call.keyspace.databases.length) ?? row.handler(call, argv) };
-});
+export const withinCluster = (family: readonly CommandRow[]): readonly CommandRow[] =>
+  family.map((row) => {
+    const refusal = Object.hasOwn(REFUSALS, row.name) ? REFUSALS[row.name] : undefined;
+    if (refusal === undefined) return row;
+    return {
+      ...row,
+      handler: (call, argv) => refusal(argv, call.keyspace.databases.length) ?? row.handler(call, argv),
+    };
+  });

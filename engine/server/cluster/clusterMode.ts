@@ -52,8 +52,12 @@ export class ClusterMode {
         return null;
       });
     }
-    this.bus = new Listening(host, busSettings(config), (connection) => this.cluster.accept(connection),
-      () => [{ port: this.cluster.state.busPort, isTls: config.flag('tls-cluster') }]);
+    this.bus = new Listening(
+      host,
+      busSettings(config),
+      (connection) => this.cluster.accept(connection),
+      () => [{ port: this.cluster.state.busPort, isTls: config.flag('tls-cluster') }],
+    );
   }
 
   /** Opens the bus. Where that fails the process ends, as for the other sockets. */
@@ -68,7 +72,11 @@ export class ClusterMode {
 
 /** Directives that say what others are told of us: in force at once. */
 const ANNOUNCED = [
-  'cluster-announce-ip', 'cluster-announce-hostname', 'cluster-announce-port', 'cluster-announce-bus-port', 'cluster-replica-no-failover',
+  'cluster-announce-ip',
+  'cluster-announce-hostname',
+  'cluster-announce-port',
+  'cluster-announce-bus-port',
+  'cluster-replica-no-failover',
 ] as const;
 
 /** The bus listens where clients are listened to, at its own port and on no unix socket. */
@@ -80,9 +88,22 @@ const busSettings = (config: Config): Settings => ({
 });
 
 const servicesOf = (parts: ClusterModeParts): ClusterServices => {
-  const { host, config, random, keyspace, keyspace: { slotKeys }, state, replicaSide, pause, pubsub } = parts;
+  const {
+    host,
+    config,
+    random,
+    keyspace,
+    keyspace: { slotKeys },
+    state,
+    replicaSide,
+    pause,
+    pubsub,
+  } = parts;
   return {
-    host, random, settings: config, bugs: parts.bugs ?? NO_CLUSTER_BUGS,
+    host,
+    random,
+    settings: config,
+    bugs: parts.bugs ?? NO_CLUSTER_BUGS,
     isLoading: () => state.loading,
     // A replica without its primary's data has no offset: others see from that that it loads.
     offset: () => (replicaSide.primary !== null && !replicaSide.hasHistory ? 0 : state.history.offset),

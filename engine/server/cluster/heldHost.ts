@@ -1,17 +1,30 @@
 /**
- * A Host whose program can be held: until it is released, nothing reaches the program, as when a process waits inside one
- * call. MIGRATE uses it, which in Redis blocks the whole process while it talks to the other node: no client, no
- * replication, no bus and no timer goes on, and so nobody sees keys that are half moved. Looking up a name blocks in the same way, so a
- * silent name server stops servers and sentinels, and puts these into TILT.
+ * A Host whose program can be held: until it is released, nothing reaches the program, as when a process waits inside
+ * one call. MIGRATE uses it, which in Redis blocks the whole process while it talks to the other node: no client, no
+ * replication, no bus and no timer goes on, and so nobody sees keys that are half moved. Looking up a name blocks in
+ * the same way, so a silent name server stops servers and sentinels, and puts these into TILT.
  *
- * Always holds: what happens while the program is held reaches it at the release, in the order in which it happened, unless
- * it was called off before; whoever holds talks through `inner`, and is not held himself. Snapshot children and file
- * syncs, which in Redis run beside the process, go on.
+ * Always holds: what happens while the program is held reaches it at the release, in the order in which it happened,
+ * unless it was called off before; whoever holds talks through `inner`, and is not held himself. Snapshot children and
+ * file syncs, which in Redis run beside the process, go on.
  * Source: migrateCommand in cluster.c, syncio.c and anetResolve in anet.c of Redis 7.0, for behaviour.
  */
 import type {
-  Child, ChildResult, ChildTarget, ConnectOptions, Connection, ConnectionHandlers, CostKind, Files, Host, HostTls, Listener, LogLevel,
-  NetError, Scripts, Timer,
+  Child,
+  ChildResult,
+  ChildTarget,
+  ConnectOptions,
+  Connection,
+  ConnectionHandlers,
+  CostKind,
+  Files,
+  Host,
+  HostTls,
+  Listener,
+  LogLevel,
+  NetError,
+  Scripts,
+  Timer,
 } from '../../host.ts';
 import type { Bytes } from '../../core/bytes.ts';
 import { assert } from '../../core/errors.ts';
@@ -49,11 +62,14 @@ export class HeldHost implements Host {
     this.inner = inner;
     this.pid = inner.pid;
     const { tls } = inner;
-    this.tls = tls === null ? null : {
-      configure: (settings) => tls.configure(settings),
-      listen: (address, port, accept, listening) =>
-        tls.listen(address, port, this.heldAccept(accept), (result) => this.later(() => listening(result))),
-    };
+    this.tls =
+      tls === null
+        ? null
+        : {
+            configure: (settings) => tls.configure(settings),
+            listen: (address, port, accept, listening) =>
+              tls.listen(address, port, this.heldAccept(accept), (result) => this.later(() => listening(result))),
+          };
   }
 
   get files(): Files {
@@ -81,8 +97,8 @@ export class HeldHost implements Host {
   }
 
   /**
-   * What happened meanwhile happens now; it may hold the program again. Before that, what was sent so far leaves: a program that is held again
-   * and again must not keep its answers.
+   * What happened meanwhile happens now; it may hold the program again. Before that, what was sent so far leaves: a
+   * program that is held again and again must not keep its answers.
    */
   release(): void {
     assert(this.isHeld, 'only a held program is released');
@@ -169,13 +185,17 @@ export class HeldHost implements Host {
   }
 
   listen(
-    address: Bytes, port: number, accept: (connection: Connection) => ConnectionHandlers,
+    address: Bytes,
+    port: number,
+    accept: (connection: Connection) => ConnectionHandlers,
     listening: (result: Listener | NetError) => void,
   ): void {
     this.inner.listen(address, port, this.heldAccept(accept), (result) => this.later(() => listening(result)));
   }
 
-  private heldAccept(accept: (connection: Connection) => ConnectionHandlers): (accepted: Connection) => ConnectionHandlers {
+  private heldAccept(
+    accept: (connection: Connection) => ConnectionHandlers,
+  ): (accepted: Connection) => ConnectionHandlers {
     return (accepted) => {
       const connection = new HeldConnection(accepted);
       const handlers = new HeldHandlers(this, connection);
@@ -185,14 +205,19 @@ export class HeldHost implements Host {
   }
 
   listenUnix(
-    path: Bytes, mode: number, accept: (connection: Connection) => ConnectionHandlers,
+    path: Bytes,
+    mode: number,
+    accept: (connection: Connection) => ConnectionHandlers,
     listening: (result: Listener | { readonly problem: string }) => void,
   ): void {
     this.inner.listenUnix(path, mode, this.heldAccept(accept), (result) => this.later(() => listening(result)));
   }
 
   connect(
-    address: Bytes, port: number, options: ConnectOptions, handlers: ConnectionHandlers,
+    address: Bytes,
+    port: number,
+    options: ConnectOptions,
+    handlers: ConnectionHandlers,
     opened: (result: Connection | NetError) => void,
   ): { cancel(): void } {
     let isCancelled = false;
@@ -215,9 +240,8 @@ export class HeldHost implements Host {
   }
 
   startChild(chunks: Iterator<Bytes, void>, target: ChildTarget, done: (result: ChildResult) => void): Child {
-    const heldTarget: ChildTarget = target.kind === 'file' ? target : {
-      ...target, onChunk: (chunk) => this.later(() => target.onChunk(chunk)),
-    };
+    const heldTarget: ChildTarget =
+      target.kind === 'file' ? target : { ...target, onChunk: (chunk) => this.later(() => target.onChunk(chunk)) };
     return this.inner.startChild(chunks, heldTarget, (result) => this.later(() => done(result)));
   }
 

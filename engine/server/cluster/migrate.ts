@@ -1,9 +1,10 @@
 /**
  * MIGRATE: keys go to another node and are deleted here once it has acknowledged them.
  *
- * In Redis the process waits within the command, so that nobody sees the keys in between. Here the process is held (`HeldHost`)
- * until the other node has answered or the time is over: no client, no timer and no message of the bus is taken up meanwhile.
- * From MULTI it is refused, since the commands behind it could not wait; redis-server runs it there.
+ * In Redis the process waits within the command, so that nobody sees the keys in between. Here the process is held
+ * (`HeldHost`) until the other node has answered or the time is over: no client, no timer and no message of the bus is
+ * taken up meanwhile. From MULTI it is refused, since the commands behind it could not wait; redis-server runs it
+ * there.
  *
  * Always holds: a key is deleted, and its DEL propagated, only after the target said that it has it.
  * Source: migrateCommand and migrateGetKeys in cluster.c and db.c of Redis 7.0.
@@ -114,8 +115,14 @@ const parse = (argv: readonly Bytes[]): Request | ErrorReply => {
   const databaseId = readLong(argv[4] as Bytes);
   if (databaseId instanceof ErrorReply) return databaseId;
   return {
-    host: argv[1] as Bytes, port: argv[2] as Bytes, databaseId, timeoutMs: timeoutMs <= 0 ? TIMEOUT_MS_DEFAULT : timeoutMs,
-    copies, replaces, credentials, keys: migrateKeys(argv),
+    host: argv[1] as Bytes,
+    port: argv[2] as Bytes,
+    databaseId,
+    timeoutMs: timeoutMs <= 0 ? TIMEOUT_MS_DEFAULT : timeoutMs,
+    copies,
+    replaces,
+    credentials,
+    keys: migrateKeys(argv),
   };
 };
 
@@ -139,10 +146,17 @@ export class Migrations {
   }
 
   get commands(): readonly CommandRow[] {
-    return [{
-      name: 'migrate', arity: -6, flags: ['write', 'movablekeys'], keys: { first: 3, last: 3, step: 1 }, movableKeys: migrateKeys,
-      since: '2.6.0', handler: (call, argv) => this.begin(call, argv),
-    }];
+    return [
+      {
+        name: 'migrate',
+        arity: -6,
+        flags: ['write', 'movablekeys'],
+        keys: { first: 3, last: 3, step: 1 },
+        movableKeys: migrateKeys,
+        since: '2.6.0',
+        handler: (call, argv) => this.begin(call, argv),
+      },
+    ];
   }
 
   private begin(call: Call, argv: readonly Bytes[]): Reply {
@@ -207,22 +221,35 @@ export class Migrations {
     const ttl = entry.expireAtMs === NO_EXPIRY ? 0 : Math.max(1, ttlMs);
     const payload = dumpPayload(entry.value, keyspace);
     return [
-      isClustered ? RESTORE_ASKING : RESTORE, key, bytes(String(ttl)), payload, ...(request.replaces ? [REPLACE] : []),
+      isClustered ? RESTORE_ASKING : RESTORE,
+      key,
+      bytes(String(ttl)),
+      payload,
+      ...(request.replaces ? [REPLACE] : []),
     ];
   }
 
   /** `before` replies stand before those about the keys `sent`. */
-  private answered(task: Task, socket: MigrateSocket, before: number, sent: readonly Bytes[], { replies, failure }: TalkResult): void {
+  private answered(
+    task: Task,
+    socket: MigrateSocket,
+    before: number,
+    sent: readonly Bytes[],
+    { replies, failure }: TalkResult,
+  ): void {
     const restored = replies.slice(before);
     if (failure !== null && restored.length === 0 && task.mayRetry && !failure.isTimeout) {
       this.retry(task);
       return;
     }
     const refusedBefore = replies.slice(0, before).find((reply) => reply instanceof ErrorReply);
-    const refusal = restored.length === 0 ? undefined : refusedBefore ?? restored.find((reply) => reply instanceof ErrorReply);
+    const refusal =
+      restored.length === 0 ? undefined : (refusedBefore ?? restored.find((reply) => reply instanceof ErrorReply));
     socket.database = refusal === undefined ? task.request.databaseId : -1;
-    const moved = refusedBefore !== undefined || task.request.copies ? []
-      : sent.filter((_key, index) => index < restored.length && !(restored[index] instanceof ErrorReply));
+    const moved =
+      refusedBefore !== undefined || task.request.copies
+        ? []
+        : sent.filter((_key, index) => index < restored.length && !(restored[index] instanceof ErrorReply));
     if (refusal instanceof ErrorReply) {
       this.finish(task, moved, error(`ERR Target instance replied with error: ${refusal.text}`));
     } else this.finish(task, moved, failure === null ? OK : failure.stage === 'writing' ? WRITE_FAILED : READ_FAILED);
@@ -242,10 +269,24 @@ export class Migrations {
     host.release();
   }
 
-  private note(stage: 'sent' | 'deleted', keys: readonly Bytes[], checksums: readonly Bytes[], { request }: Task): void {
-    const { host, state: { history } } = this.parts;
+  private note(
+    stage: 'sent' | 'deleted',
+    keys: readonly Bytes[],
+    checksums: readonly Bytes[],
+    { request }: Task,
+  ): void {
+    const {
+      host,
+      state: { history },
+    } = this.parts;
     host.note({
-      kind: 'moved', stage, id: history.id, offset: history.position, keys, checksums, target: bytes(`${request.host}:${request.port}`),
+      kind: 'moved',
+      stage,
+      id: history.id,
+      offset: history.position,
+      keys,
+      checksums,
+      target: bytes(`${request.host}:${request.port}`),
     });
   }
 }

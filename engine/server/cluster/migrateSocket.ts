@@ -1,5 +1,6 @@
 /**
- * The connections that MIGRATE keeps to other nodes, and one conversation over such a connection: requests out, so many replies in.
+ * The connections that MIGRATE keeps to other nodes, and one conversation over such a connection: requests out, so many
+ * replies in.
  *
  * Always holds: one conversation at a time; a connection that failed is in the cache no more.
  * Source: migrateGetSocket, migrateCloseTimedoutSockets and migrateCommand in cluster.c, and syncio.c, of Redis 7.0.
@@ -170,17 +171,22 @@ export class MigrateSockets {
       this.host.clearTimer(timer);
       done(result);
     };
-    const attempt = connectToPrimary(this.host, { host: name, port, isTls: this.isTls() }, socket.handlers, (result) => {
-      if (typeof result === 'string') {
-        end(result === 'unknownName' ? 'badAddress' : result);
-        return;
-      }
-      this.makeRoom();
-      socket.opened(result);
-      socket.usedSeconds = this.seconds;
-      this.sockets.set(place, socket);
-      end(socket);
-    });
+    const attempt = connectToPrimary(
+      this.host,
+      { host: name, port, isTls: this.isTls() },
+      socket.handlers,
+      (result) => {
+        if (typeof result === 'string') {
+          end(result === 'unknownName' ? 'badAddress' : result);
+          return;
+        }
+        this.makeRoom();
+        socket.opened(result);
+        socket.usedSeconds = this.seconds;
+        this.sockets.set(place, socket);
+        end(socket);
+      },
+    );
     const timer = this.host.setTimer(ms(timeoutMs), () => {
       attempt.cancel();
       done('timeout');
@@ -190,7 +196,8 @@ export class MigrateSockets {
 
   /** Once a second: connections that nobody used for a while are closed. */
   closeIdle(): void {
-    for (const socket of [...this.sockets.values()]) if (this.seconds - socket.usedSeconds > IDLE_SECONDS_MAX) socket.close();
+    for (const socket of [...this.sockets.values()])
+      if (this.seconds - socket.usedSeconds > IDLE_SECONDS_MAX) socket.close();
   }
 
   private makeRoom(): void {

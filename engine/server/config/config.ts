@@ -25,7 +25,11 @@ const SENTINEL = 'sentinel';
 
 /** Directives that CONFIG GET shows only if they are named exactly. */
 const HIDDEN: readonly string[] = [
-  'use-exit-on-panic', 'key-load-delay', 'rdb-key-save-delay', 'loading-process-events-interval-bytes', 'repl-rdb-channel',
+  'use-exit-on-panic',
+  'key-load-delay',
+  'rdb-key-save-delay',
+  'loading-process-events-interval-bytes',
+  'repl-rdb-channel',
 ];
 
 export const LOADING_PROBLEM = 'LOADING Redis is loading the dataset in memory';
@@ -52,10 +56,14 @@ export interface CommandRename {
   readonly to: Bytes;
 }
 
-const PARAMETERS_BY_NAME: ReadonlyMap<string, Parameter> = new Map(PARAMETERS.map((parameter) => [parameter.name, parameter]));
+const PARAMETERS_BY_NAME: ReadonlyMap<string, Parameter> = new Map(
+  PARAMETERS.map((parameter) => [parameter.name, parameter]),
+);
 
 /** Parsed once for all instances. */
-const DEFAULT_VALUES: ReadonlyMap<string, Value> = new Map(PARAMETERS.map((parameter) => [parameter.name, defaultValue(parameter, parameter.default)]));
+const DEFAULT_VALUES: ReadonlyMap<string, Value> = new Map(
+  PARAMETERS.map((parameter) => [parameter.name, defaultValue(parameter, parameter.default)]),
+);
 
 function defaultValue(parameter: Parameter, text: string): Value {
   const value = parseValue(parameter, bytes(text));
@@ -78,13 +86,21 @@ export class Config implements Settings {
   /** `facts`: the commands that users can be given rights for; without it, those of a server. */
   constructor(facts?: readonly string[], version: Version = OWN_VERSION) {
     this.version = version;
-    this.acl = new Acl(this, facts ?? [...COMMAND_FACTS, ...laterFacts(version.behaviour).filter((fact) => !fact.startsWith('sentinel|'))]);
+    this.acl = new Acl(
+      this,
+      facts ?? [...COMMAND_FACTS, ...laterFacts(version.behaviour).filter((fact) => !fact.startsWith('sentinel|'))],
+    );
     this.values = new Map(DEFAULT_VALUES);
     const parameters = parametersOf(version);
-    this.parameters = parameters === PARAMETERS ? PARAMETERS_BY_NAME : new Map(parameters.map((parameter) => [parameter.name, parameter]));
-    for (const parameter of parameters.slice(PARAMETERS.length)) this.values.set(parameter.name, defaultValue(parameter, parameter.default));
+    this.parameters =
+      parameters === PARAMETERS
+        ? PARAMETERS_BY_NAME
+        : new Map(parameters.map((parameter) => [parameter.name, parameter]));
+    for (const parameter of parameters.slice(PARAMETERS.length))
+      this.values.set(parameter.name, defaultValue(parameter, parameter.default));
     this.laterNames = laterNames(version);
-    for (const [name, text] of Object.entries(version.defaults)) this.values.set(name, defaultValue(PARAMETERS_BY_NAME.get(name) as Parameter, text));
+    for (const [name, text] of Object.entries(version.defaults))
+      this.values.set(name, defaultValue(PARAMETERS_BY_NAME.get(name) as Parameter, text));
   }
 
   number(name: string): number {
@@ -99,7 +115,10 @@ export class Config implements Settings {
     return this.values.get(name) as Bytes;
   }
 
-  /** Calls `listener` after each change of a directive. If it returns an error, the change is undone. One listener per directive. */
+  /**
+   * Calls `listener` after each change of a directive. If it returns an error, the change is undone. One listener per
+   * directive.
+   */
   onChange(name: string, listener: Listener): void {
     this.listeners.set(name, listener);
   }
@@ -125,8 +144,10 @@ export class Config implements Settings {
       if (parameter === undefined) {
         throw directiveError(directive, 'Bad directive or wrong number of arguments');
       }
-      const isWrong = name === 'replicaof' ? directive.values.length === 0
-        : parameter.kind.kind !== 'words' && directive.values.length !== 1;
+      const isWrong =
+        name === 'replicaof'
+          ? directive.values.length === 0
+          : parameter.kind.kind !== 'words' && directive.values.length !== 1;
       if (isWrong) throw directiveError(directive, 'wrong number of arguments');
       let value: Bytes = directive.values.join(' ') as Bytes;
       if (name === 'save') {
@@ -146,8 +167,9 @@ export class Config implements Settings {
   }
 
   /**
-   * CONFIG SET: changes all directives or none. Returns null, or the error text after `ERR `; `LOADING_PROBLEM` is the whole of it.
-   * `mayChangeProtected`: protected directives may be changed too. `isLoading`: some must not be changed now.
+   * CONFIG SET: changes all directives or none. Returns null, or the error text after `ERR `; `LOADING_PROBLEM` is the
+   * whole of it. `mayChangeProtected`: protected directives may be changed too. `isLoading`: some must not be changed
+   * now.
    */
   set(pairs: readonly (readonly [Bytes, Bytes])[], mayChangeProtected = false, isLoading = false): string | null {
     const failed = (spelled: Bytes, problem: string): string =>
@@ -171,7 +193,8 @@ export class Config implements Settings {
       this.restore(before);
       return failed(names[index] as Bytes, problem);
     }
-    if (names.includes(BACKLOG_SIZE)) this.values.set(BACKLOG_SIZE, Math.max(this.number(BACKLOG_SIZE), BACKLOG_BYTES_MIN));
+    if (names.includes(BACKLOG_SIZE))
+      this.values.set(BACKLOG_SIZE, Math.max(this.number(BACKLOG_SIZE), BACKLOG_BYTES_MIN));
     for (const [index, { name }] of chosen.entries()) {
       const problem = this.listeners.get(name)?.() ?? null;
       if (problem === null) continue;
@@ -203,7 +226,12 @@ export class Config implements Settings {
     for (const parameter of this.parameters.values()) {
       const computed = this.computed.get(parameter.name);
       const value = computed?.() ?? format(this.values.get(parameter.name) as Value);
-      yield { parameter, value, isDefault: value === (this.version.defaults[parameter.name] ?? parameter.default), isComputed: computed !== undefined };
+      yield {
+        parameter,
+        value,
+        isDefault: value === (this.version.defaults[parameter.name] ?? parameter.default),
+        isComputed: computed !== undefined,
+      };
     }
   }
 
@@ -236,7 +264,9 @@ export class Config implements Settings {
     for (const directive of directives) {
       const [name] = directive.values;
       if (name === undefined) throw directiveError(directive, 'Bad directive or wrong number of arguments');
-      const user = names.includes(name) ? `Error in user declaration '${name}': ${DUPLICATE_USER}` : userOfLine(this.acl, directive.values);
+      const user = names.includes(name)
+        ? `Error in user declaration '${name}': ${DUPLICATE_USER}`
+        : userOfLine(this.acl, directive.values);
       if (typeof user === 'string') throw directiveError(directive, user);
       names.push(name);
       this.acl.set(user);
@@ -253,7 +283,10 @@ export class Config implements Settings {
 
   /** Kinds of clients that are not in `value` keep their limits. */
   private mergeOutputLimits(value: Bytes): Bytes {
-    const limits = parseOutputLimits(`${this.values.get(OUTPUT_LIMITS) as Bytes} ${lower(value)}` as Bytes, parseMemory);
+    const limits = parseOutputLimits(
+      `${this.values.get(OUTPUT_LIMITS) as Bytes} ${lower(value)}` as Bytes,
+      parseMemory,
+    );
     if (limits === null) throw new InvariantError('limits are checked before they are merged');
     return formatOutputLimits(limits);
   }
@@ -271,4 +304,3 @@ const DUPLICATE_USER = 'Duplicate user found. A user can only be defined once in
 
 const format = (value: Value): Bytes =>
   typeof value === 'boolean' ? bytes(value ? 'yes' : 'no') : bytes(String(value));
-

@@ -1,6 +1,6 @@
 /**
- * CONFIG. After a change of `port` or `bind` the client waits until the host has opened the new sockets; other such changes wait until
- * then. In MULTI, where clients cannot wait, it is refused.
+ * CONFIG. After a change of `port` or `bind` the client waits until the host has opened the new sockets; other such
+ * changes wait until then. In MULTI, where clients cannot wait, it is refused.
  * Source: config.c of Redis 7.0 (configSetCommand, configGetCommand, configRewriteCommand).
  */
 import { type Bytes, EMPTY, bytes, lower } from '../../core/bytes.ts';
@@ -27,18 +27,23 @@ type Pair = readonly [Bytes, Bytes];
 
 const UNABLE_TO_LISTEN = 'Unable to listen on this port. Check server logs.';
 const LISTENING_PROBLEMS: Readonly<Record<ListeningDirective, string>> = {
-  port: UNABLE_TO_LISTEN, 'tls-port': UNABLE_TO_LISTEN, bind: 'Failed to bind to specified addresses.',
+  port: UNABLE_TO_LISTEN,
+  'tls-port': UNABLE_TO_LISTEN,
+  bind: 'Failed to bind to specified addresses.',
 };
 const NOT_FROM_MULTI = error("ERR CONFIG SET of port or bind isn't allowed for DENY BLOCKING client");
 /** A directive that is named without wildcards is shown with the name in the request, even if patterns skip it. */
 const configGet = (config: Config, patterns: readonly Bytes[]): Reply => {
   const found: (readonly [Reply, Reply])[] = [];
   const globs = patterns.filter((pattern) => /[*?[]/.test(pattern));
-  const exact = new Map(patterns.filter((pattern) => !globs.includes(pattern)).map((name) => [lower(name) as string, name]));
+  const exact = new Map(
+    patterns.filter((pattern) => !globs.includes(pattern)).map((name) => [lower(name) as string, name]),
+  );
   for (const { name, value, isHidden } of config.list()) {
     const asked = exact.get(name);
     if (asked !== undefined) found.push([asked, value]);
-    else if (!isHidden && globs.some((pattern) => globMatch(lower(pattern), bytes(name), false))) found.push([bytes(name), value]);
+    else if (!isHidden && globs.some((pattern) => globMatch(lower(pattern), bytes(name), false)))
+      found.push([bytes(name), value]);
   }
   return new MapReply(found);
 };
@@ -70,21 +75,39 @@ const setListening = (parts: ConfigParts, client: Client, pairs: readonly Pair[]
   const before = pairs.map(([name]): Pair => [name, config.presentText(name) ?? EMPTY]);
   const reply = setNow(parts, client, pairs);
   // An unchanged port needs no new sockets; a new `bind` always does.
-  const spelled = reply !== OK ? undefined : pairs.find(([name], index) =>
-    lower(name) === 'bind' || (isListening(name) && config.presentText(name) !== before[index]?.[1]))?.[0];
+  const spelled =
+    reply !== OK
+      ? undefined
+      : pairs.find(
+          ([name], index) =>
+            lower(name) === 'bind' || (isListening(name) && config.presentText(name) !== before[index]?.[1]),
+        )?.[0];
   if (spelled === undefined) {
     dispatch.answer(client, reply);
     return;
   }
   const directive: ListeningDirective = lower(spelled) as string as ListeningDirective;
-  listening.change(directive, () => config.set(before, true), (hasWorked) => {
-    dispatch.answer(client, hasWorked ? OK
-      : error(`ERR CONFIG SET failed (possibly related to argument '${directive}') - ${LISTENING_PROBLEMS[directive]}`));
-  });
+  listening.change(
+    directive,
+    () => config.set(before, true),
+    (hasWorked) => {
+      dispatch.answer(
+        client,
+        hasWorked
+          ? OK
+          : error(
+              `ERR CONFIG SET failed (possibly related to argument '${directive}') - ${LISTENING_PROBLEMS[directive]}`,
+            ),
+      );
+    },
+  );
 };
 
 /** Returns null, or why the file could not be written; the old file is then unchanged. */
-export const rewriteConfigFile = ({ config, host, state }: Pick<ConfigParts, 'config' | 'host' | 'state'>, forcesAll: boolean): string | null => {
+export const rewriteConfigFile = (
+  { config, host, state }: Pick<ConfigParts, 'config' | 'host' | 'state'>,
+  forcesAll: boolean,
+): string | null => {
   const path = state.configFile;
   // The system's error for a file without a name.
   if (path === EMPTY) return 'Bad address';
@@ -109,8 +132,14 @@ const configRewrite = (parts: ConfigParts): Reply => {
 };
 
 export const configCommands = (parts: ConfigParts): readonly CommandRow[] => {
-  const row = (name: string, arity: number, since: string, handler: CommandRow['handler']): CommandRow =>
-    ({ name: `config|${name}`, arity, flags: ['admin', 'noscript', 'loading', 'stale'], keys: NO_KEYS, since, handler });
+  const row = (name: string, arity: number, since: string, handler: CommandRow['handler']): CommandRow => ({
+    name: `config|${name}`,
+    arity,
+    flags: ['admin', 'noscript', 'loading', 'stale'],
+    keys: NO_KEYS,
+    since,
+    handler,
+  });
   return [
     row('get', -3, '2.0.0', (_call, argv) => configGet(parts.config, argv.slice(2))),
     row('set', -4, '2.0.0', (call, argv) => configSet(parts, call, argv)),

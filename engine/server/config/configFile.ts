@@ -1,9 +1,10 @@
 /**
- * Parses the text of a configuration file, or of the command line, into a list of directives. `engine/node` reads the files and follows
- * `include`.
+ * Parses the text of a configuration file, or of the command line, into a list of directives. `engine/node` reads the
+ * files and follows `include`.
  *
- * Always holds: names are in lower case, values are unquoted, the order is that of the text (the last one counts). Every directive has its
- * place, so that errors can name it. Source: redis.conf of Redis 7.0, config.c loadServerConfigFromString, read for its behaviour.
+ * Always holds: names are in lower case, values are unquoted, the order is that of the text (the last one counts).
+ * Every directive has its place, so that errors can name it. Source: redis.conf of Redis 7.0, config.c
+ * loadServerConfigFromString, read for its behaviour.
  */
 import { type Bytes, EMPTY, bytes, lower, quote } from '../../core/bytes.ts';
 import { ConfigError } from '../../core/errors.ts';
@@ -19,8 +20,8 @@ export interface Directive {
 }
 
 /**
- * Returns the directives of `text`. `origin`: name of the file, for error messages. `linesBefore`: number of lines before this text, as
- * Redis counts them. Throws `ConfigError`.
+ * Returns the directives of `text`. `origin`: name of the file, for error messages. `linesBefore`: number of lines
+ * before this text, as Redis counts them. Throws `ConfigError`.
  */
 export const parseConfigText = (text: Bytes, origin: string, linesBefore = 0): Directive[] => {
   const directives: Directive[] = [];
@@ -43,7 +44,10 @@ export const parseConfigText = (text: Bytes, origin: string, linesBefore = 0): D
 
 /** An error about a directive, with its place, its text and the reason. */
 export const directiveError = ({ name, values, place, written }: Directive, reason: string): ConfigError =>
-  new ConfigError(complaint(formatDirective(name, values), place, reason), written === undefined ? null : { ...written, reason });
+  new ConfigError(
+    complaint(formatDirective(name, values), place, reason),
+    written === undefined ? null : { ...written, reason },
+  );
 
 /** One line of a configuration file. Values are quoted if they could not be read back otherwise. */
 export const formatDirective = (name: Bytes, values: readonly Bytes[]): Bytes => {

@@ -10,9 +10,20 @@ import { PARAMETERS, type Parameter } from './parameters.ts';
 
 /** Directives that are left out if they are empty. */
 const ABSENT_WHEN_EMPTY: readonly string[] = [
-  'unixsocket', 'pidfile', 'replica-announce-ip', 'masteruser', 'masterauth', 'requirepass', 'bind-source-addr',
-  'server_cpulist', 'bio_cpulist', 'aof_rewrite_cpulist', 'bgsave_cpulist', 'cluster-announce-ip',
-  'cluster-announce-hostname', 'replicaof',
+  'unixsocket',
+  'pidfile',
+  'replica-announce-ip',
+  'masteruser',
+  'masterauth',
+  'requirepass',
+  'bind-source-addr',
+  'server_cpulist',
+  'bio_cpulist',
+  'aof_rewrite_cpulist',
+  'bgsave_cpulist',
+  'cluster-announce-ip',
+  'cluster-announce-hostname',
+  'replicaof',
 ];
 /** Numbers and choices that we store as text. They are not quoted. */
 const UNQUOTED: readonly string[] = ['unixsocketperm', 'maxmemory-clients', 'syslog-facility'];
@@ -20,7 +31,11 @@ const UNQUOTED: readonly string[] = ['unixsocketperm', 'maxmemory-clients', 'sys
 /** Directives that exist only in files. Their lines are kept. */
 const ONLY_IN_FILES: readonly string[] = ['include', 'rename-command', 'user', 'loadmodule'];
 
-const UNITS: readonly (readonly [number, string])[] = [[1073741824, 'gb'], [1048576, 'mb'], [1024, 'kb']];
+const UNITS: readonly (readonly [number, string])[] = [
+  [1073741824, 'gb'],
+  [1048576, 'mb'],
+  [1024, 'kb'],
+];
 
 /** A size in the largest unit that divides it. */
 const memory = (text: string): string => {
@@ -37,31 +52,53 @@ export const configLines = (config: Config): RewrittenOption[] => [
     const usual = isDefault && !isComputed && value === parameter.default ? DEFAULT_OPTIONS.get(parameter) : undefined;
     if (usual !== undefined) return usual;
     // In a cluster nodes.conf says who is whose replica, and `replicaof` would be refused at the start.
-    return { name: parameter.name, lines: parameter.name === 'replicaof' && config.flag('cluster-enabled') ? [] : linesOf(present) };
+    return {
+      name: parameter.name,
+      lines: parameter.name === 'replicaof' && config.flag('cluster-enabled') ? [] : linesOf(present),
+    };
   }),
-  { name: 'user', lines: config.text('aclfile') !== EMPTY ? [] : config.acl.list().map((user) =>
-    ({ text: bytes(`user ${user.name} ${user.describe()}`), isForced: true })) },
+  {
+    name: 'user',
+    lines:
+      config.text('aclfile') !== EMPTY
+        ? []
+        : config.acl.list().map((user) => ({ text: bytes(`user ${user.name} ${user.describe()}`), isForced: true })),
+  },
 ];
 
 /** The directive that a line of the old file belongs to. */
-export const optionOf = (config: Config): OptionOf => (words) => {
-  const name = config.nameOf(words[0] as Bytes);
-  return config.isKnown(name) || ONLY_IN_FILES.includes(name) ? name : null;
-};
+export const optionOf =
+  (config: Config): OptionOf =>
+  (words) => {
+    const name = config.nameOf(words[0] as Bytes);
+    return config.isKnown(name) || ONLY_IN_FILES.includes(name) ? name : null;
+  };
 
 const linesOf = (present: PresentValue): readonly RewrittenLine[] => {
-  const { parameter: { name, kind }, value, isDefault } = present;
+  const {
+    parameter: { name, kind },
+    value,
+    isDefault,
+  } = present;
   if (value === EMPTY && (ABSENT_WHEN_EMPTY.includes(name) || name.startsWith('tls-'))) return [];
-  const one = (text: string, isForced = !isDefault): readonly RewrittenLine[] => [{ text: bytes(`${name} ${text}`), isForced }];
+  const one = (text: string, isForced = !isDefault): readonly RewrittenLine[] => [
+    { text: bytes(`${name} ${text}`), isForced },
+  ];
   switch (name) {
-    case 'save': return saveLines(value);
-    case 'client-output-buffer-limit': return outputLimitLines(present);
-    case 'bind': return isDefault ? [] : one(value === EMPTY ? '""' : value);
+    case 'save':
+      return saveLines(value);
+    case 'client-output-buffer-limit':
+      return outputLimitLines(present);
+    case 'bind':
+      return isDefault ? [] : one(value === EMPTY ? '""' : value);
     // An empty value must be quoted, or Redis would use the default.
-    case 'latency-tracking-info-percentiles': return one(value === EMPTY ? '""' : value, true);
+    case 'latency-tracking-info-percentiles':
+      return one(value === EMPTY ? '""' : value, true);
     // Always written, because relative paths depend on it.
-    case 'dir': return one(quoted(value), present.isComputed || !isDefault);
-    default: break;
+    case 'dir':
+      return one(quoted(value), present.isComputed || !isDefault);
+    default:
+      break;
   }
   if (kind.kind === 'memory') return one(memory(value));
   if (kind.kind === 'text' && !UNQUOTED.includes(name)) return one(quoted(value));
@@ -72,8 +109,10 @@ const linesOf = (present: PresentValue): readonly RewrittenLine[] => {
 const saveLines = (value: Bytes): readonly RewrittenLine[] => {
   const words = value.split(' ');
   if (value === EMPTY) return [{ text: bytes('save ""'), isForced: true }];
-  return Array.from({ length: words.length / 2 }, (_, index) =>
-    ({ text: bytes(`save ${words[index * 2]} ${words[index * 2 + 1]}`), isForced: true }));
+  return Array.from({ length: words.length / 2 }, (_, index) => ({
+    text: bytes(`save ${words[index * 2]} ${words[index * 2 + 1]}`),
+    isForced: true,
+  }));
 };
 
 /** One line per kind of client: kind, hard limit, soft limit, seconds. */
@@ -88,6 +127,12 @@ const outputLimitLines = ({ parameter, value }: PresentValue): readonly Rewritte
   });
 };
 
-const DEFAULT_OPTIONS: ReadonlyMap<Parameter, RewrittenOption> = new Map(PARAMETERS.map((parameter) => [parameter, {
-  name: parameter.name, lines: linesOf({ parameter, value: bytes(parameter.default), isDefault: true, isComputed: false }),
-}]));
+const DEFAULT_OPTIONS: ReadonlyMap<Parameter, RewrittenOption> = new Map(
+  PARAMETERS.map((parameter) => [
+    parameter,
+    {
+      name: parameter.name,
+      lines: linesOf({ parameter, value: bytes(parameter.default), isDefault: true, isComputed: false }),
+    },
+  ]),
+);

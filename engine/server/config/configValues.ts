@@ -37,7 +37,9 @@ export const parseValue = (parameter: Parameter, value: Bytes): Value | Problem 
       const number = parseSafeInteger(value);
       if (number === null) return new Problem("argument couldn't be parsed into an integer");
       if (number < kind.min || number > kind.max) {
-        return new Problem(`argument must be between ${kind.min} and ${kind.max === LONG_MAX ? LONG_MAX_TEXT : kind.max} inclusive`);
+        return new Problem(
+          `argument must be between ${kind.min} and ${kind.max === LONG_MAX ? LONG_MAX_TEXT : kind.max} inclusive`,
+        );
       }
       // Values outside the range are replaced by the nearest valid one.
       return parameter.name === 'hz' ? Math.min(Math.max(number, HZ_MIN), HZ_MAX) : number;
@@ -45,14 +47,17 @@ export const parseValue = (parameter: Parameter, value: Bytes): Value | Problem 
     case 'memory': {
       const size = parseMemory(value);
       if (size === null) return new Problem('argument must be a memory value');
-      return size < kind.min ? new Problem(`argument must be between ${kind.min} and ${LONG_MAX_TEXT} inclusive`) : size;
+      return size < kind.min
+        ? new Problem(`argument must be between ${kind.min} and ${LONG_MAX_TEXT} inclusive`)
+        : size;
     }
     case 'choice': {
       const word = lower(value);
       if (kind.choices.includes(word)) return word;
       return new Problem(`argument(s) must be one of the following: ${kind.choices.join(', ')}`);
     }
-    case 'text': case 'words':
+    case 'text':
+    case 'words':
       return OWN_RULES[parameter.name]?.(value) ?? value;
   }
 };
@@ -60,7 +65,9 @@ export const parseValue = (parameter: Parameter, value: Bytes): Value | Problem 
 /** It is sent on the cluster bus and written to nodes.conf, so its characters are limited. */
 const parseHostname = (value: Bytes): Bytes | Problem => {
   if (value.length > HOSTNAME_BYTES_MAX) return new Problem('Hostnames must be less than 256 characters');
-  return /^[-.0-9A-Za-z]*$/.test(value) ? value : new Problem('Hostnames may only contain alphanumeric characters, hyphens or dots');
+  return /^[-.0-9A-Za-z]*$/.test(value)
+    ? value
+    : new Problem('Hostnames may only contain alphanumeric characters, hyphens or dots');
 };
 
 const UNKNOWN_EVENT_CLASS = "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.";
@@ -91,7 +98,14 @@ const parseSave = (value: Bytes): Bytes | Problem => {
 };
 
 const MEMORY_UNITS: Readonly<Record<string, number>> = {
-  '': 1, b: 1, k: 1000, kb: 1024, m: 1000000, mb: 1048576, g: 1000000000, gb: 1073741824,
+  '': 1,
+  b: 1,
+  k: 1000,
+  kb: 1024,
+  m: 1000000,
+  mb: 1048576,
+  g: 1000000000,
+  gb: 1073741824,
 };
 
 /** A size in bytes, possibly with a unit; null if it is invalid. */
@@ -116,16 +130,20 @@ const parseMemoryOrPercent = (value: Bytes): Bytes | Problem => {
 };
 
 /** A file name without a directory. */
-const fileName = (name: string, what: 'filename' | 'dirname', mayBeEmpty: boolean) => (value: Bytes): Bytes | Problem => {
-  if (value === '' && !mayBeEmpty) return new Problem(`${name} can't be empty`);
-  return value.includes('/') ? new Problem(`${name} can't be a path, just a ${what}`) : value;
-};
+const fileName =
+  (name: string, what: 'filename' | 'dirname', mayBeEmpty: boolean) =>
+  (value: Bytes): Bytes | Problem => {
+    if (value === '' && !mayBeEmpty) return new Problem(`${name} can't be empty`);
+    return value.includes('/') ? new Problem(`${name} can't be a path, just a ${what}`) : value;
+  };
 
 const parseBind = (value: Bytes): Bytes | Problem =>
-  (value.split(' ').length > BIND_ADDRESSES_MAX ? new Problem('Too many bind addresses specified.') : value);
+  value.split(' ').length > BIND_ADDRESSES_MAX ? new Problem('Too many bind addresses specified.') : value;
 
 const parseFileMode = (value: Bytes): Bytes | Problem =>
-  (/^[0-7]{1,4}$/.test(value) ? value.replace(/^0+(?=.)/, '') as Bytes : new Problem("argument couldn't be parsed as an octal number"));
+  /^[0-7]{1,4}$/.test(value)
+    ? (value.replace(/^0+(?=.)/, '') as Bytes)
+    : new Problem("argument couldn't be parsed as an octal number");
 
 const SHUTDOWN_WORDS: readonly string[] = ['default', 'save', 'nosave', 'now', 'force'];
 
@@ -134,13 +152,20 @@ const parseShutdownWords = (value: Bytes): Bytes | Problem => {
   if (!words.every((word) => SHUTDOWN_WORDS.includes(word))) {
     return new Problem(`argument(s) must be one of the following: ${SHUTDOWN_WORDS.join(', ')}`);
   }
-  if (words.includes('save') && words.includes('nosave')) return new Problem("shutdown options SAVE and NOSAVE can't be used simultaneously");
-  return SHUTDOWN_WORDS.filter((word) => words.includes(word) && (word !== 'default' || words.every((one) => one === word))).join(' ') as Bytes;
+  if (words.includes('save') && words.includes('nosave'))
+    return new Problem("shutdown options SAVE and NOSAVE can't be used simultaneously");
+  return SHUTDOWN_WORDS.filter(
+    (word) => words.includes(word) && (word !== 'default' || words.every((one) => one === word)),
+  ).join(' ') as Bytes;
 };
 
 const parsePercentiles = (value: Bytes): Bytes | Problem => {
-  const numbers = value.split(' ').filter((word) => word !== '').map((word) => (/^-?[0-9]+(\.[0-9]*)?$/.test(word) ? Number(word) : NaN));
-  if (numbers.some((number) => number !== number)) return new Problem('Invalid latency-tracking-info-percentiles parameters');
+  const numbers = value
+    .split(' ')
+    .filter((word) => word !== '')
+    .map((word) => (/^-?[0-9]+(\.[0-9]*)?$/.test(word) ? Number(word) : NaN));
+  if (numbers.some((number) => number !== number))
+    return new Problem('Invalid latency-tracking-info-percentiles parameters');
   if (numbers.some((number) => number < 0 || number > 100)) {
     return new Problem('latency-tracking-info-percentiles parameters should sit between [0.0,100.0]');
   }
@@ -157,7 +182,8 @@ const parseOomScores = (value: Bytes): Bytes | Problem => {
     const score = parseSafeInteger(word);
     return score !== null && score >= -OOM_SCORE_MAX && score <= OOM_SCORE_MAX;
   };
-  return words.every(isScore) ? value
+  return words.every(isScore)
+    ? value
     : new Problem(`Invalid oom-score-adj-values, elements must be between -${OOM_SCORE_MAX} and ${OOM_SCORE_MAX}.`);
 };
 
@@ -167,7 +193,8 @@ const parseOutputLimitGroups = (value: Bytes): Bytes | Problem => {
   if (words.length % 4 !== 0) return new Problem('Wrong number of arguments in buffer limit configuration.');
   for (let index = 0; index < words.length; index += 4) {
     const [kind, hard, soft, seconds] = words.slice(index, index + 4) as [Bytes, Bytes, Bytes, Bytes];
-    if (!LIMITED_CLIENTS.includes(lower(kind))) return new Problem('Invalid client class specified in buffer limit configuration.');
+    if (!LIMITED_CLIENTS.includes(lower(kind)))
+      return new Problem('Invalid client class specified in buffer limit configuration.');
     if (parseMemory(hard) === null || parseMemory(soft) === null || !/^[0-9]{1,9}$/.test(seconds)) {
       return new Problem('Error in hard, soft or soft_seconds setting in buffer limit configuration.');
     }
@@ -177,10 +204,20 @@ const parseOutputLimitGroups = (value: Bytes): Bytes | Problem => {
 
 const LIMITED_CLIENTS: readonly string[] = ['normal', CLIENT_TYPE_REPLICA_OLD, 'replica', 'pubsub'];
 
-const TITLE_VARIABLES: readonly string[] = ['title', 'listen-addr', 'server-mode', 'port', 'tls-port', 'unixsocket', 'config-file'];
+const TITLE_VARIABLES: readonly string[] = [
+  'title',
+  'listen-addr',
+  'server-mode',
+  'port',
+  'tls-port',
+  'unixsocket',
+  'config-file',
+];
 
 const parseTitleTemplate = (value: Bytes): Bytes | Problem => {
-  const isKnown = [...value.matchAll(/\{([^}]*)\}?/g)].every(([whole, name = '']) => whole.endsWith('}') && TITLE_VARIABLES.includes(name));
+  const isKnown = [...value.matchAll(/\{([^}]*)\}?/g)].every(
+    ([whole, name = '']) => whole.endsWith('}') && TITLE_VARIABLES.includes(name),
+  );
   return value !== '' && isKnown ? value : new Problem('template format is invalid or contains unknown variables');
 };
 

@@ -10,15 +10,23 @@ import type { Config } from './config.ts';
 
 /** The directive of each limit. */
 const LIMITS: Readonly<Record<keyof EncodingLimits, string>> = {
-  setMaxIntsetEntries: 'set-max-intset-entries', hashMaxListpackEntries: 'hash-max-listpack-entries',
-  hashMaxListpackValue: 'hash-max-listpack-value', zsetMaxListpackEntries: 'zset-max-listpack-entries',
-  zsetMaxListpackValue: 'zset-max-listpack-value', listMaxListpackSize: 'list-max-listpack-size',
-  streamNodeMaxBytes: 'stream-node-max-bytes', streamNodeMaxEntries: 'stream-node-max-entries',
+  setMaxIntsetEntries: 'set-max-intset-entries',
+  hashMaxListpackEntries: 'hash-max-listpack-entries',
+  hashMaxListpackValue: 'hash-max-listpack-value',
+  zsetMaxListpackEntries: 'zset-max-listpack-entries',
+  zsetMaxListpackValue: 'zset-max-listpack-value',
+  listMaxListpackSize: 'list-max-listpack-size',
+  streamNodeMaxBytes: 'stream-node-max-bytes',
+  streamNodeMaxEntries: 'stream-node-max-entries',
   hllSparseMaxBytes: 'hll-sparse-max-bytes',
 };
 
 const NAMES: readonly string[] = [
-  'lazyfree-lazy-expire', 'lazyfree-lazy-user-del', 'lazyfree-lazy-server-del', 'lazyfree-lazy-eviction', 'lazyfree-lazy-user-flush',
+  'lazyfree-lazy-expire',
+  'lazyfree-lazy-user-del',
+  'lazyfree-lazy-server-del',
+  'lazyfree-lazy-eviction',
+  'lazyfree-lazy-user-flush',
 ];
 
 const DURATION = 'stream-idmp-duration';
@@ -28,24 +36,30 @@ const SIZE = 'stream-idmp-maxsize';
 export const followKeyspaceSettings = (config: Config, keyspace: Keyspace): void => {
   const { knowsProducers, unlinksForServer } = config.version.behaviour;
   const apply = (): void => {
-    for (const limit of Object.keys(LIMITS) as (keyof EncodingLimits)[]) keyspace.limits[limit] = config.number(LIMITS[limit]);
+    for (const limit of Object.keys(LIMITS) as (keyof EncodingLimits)[])
+      keyspace.limits[limit] = config.number(LIMITS[limit]);
     const nameOf = (directive: string): Bytes => (config.flag(directive) ? UNLINK : DEL);
     keyspace.deletionNames.expire = nameOf('lazyfree-lazy-expire');
     keyspace.deletionNames.eviction = nameOf('lazyfree-lazy-eviction');
     keyspace.deletionNames.userDel = unlinksForServer ? DEL : nameOf('lazyfree-lazy-user-del');
     keyspace.deletionNames.serverDel = unlinksForServer ? nameOf('lazyfree-lazy-server-del') : DEL;
-    if (knowsProducers) keyspace.producerLimits = { durationSeconds: config.number(DURATION), idsMax: config.number(SIZE) };
+    if (knowsProducers)
+      keyspace.producerLimits = { durationSeconds: config.number(DURATION), idsMax: config.number(SIZE) };
     keyspace.flushesLazily = config.flag('lazyfree-lazy-user-flush');
   };
   keyspace.version = config.version;
-  for (const name of [...Object.values(LIMITS), ...NAMES, ...(knowsProducers ? [DURATION, SIZE] : [])]) config.onChange(name, apply);
+  for (const name of [...Object.values(LIMITS), ...NAMES, ...(knowsProducers ? [DURATION, SIZE] : [])])
+    config.onChange(name, apply);
   apply();
 };
 
 /** `notify-keyspace-events`, now and whenever CONFIG SET changes it. */
 export const followKeyEvents = (config: Config, keyspace: Keyspace, pubsub: PubSub): void => {
   const apply = (): void => {
-    keyspace.keyEvents = keyEventListener(config.text(KEY_EVENTS), (channel, message) => void pubsub.publish(channel, message));
+    keyspace.keyEvents = keyEventListener(
+      config.text(KEY_EVENTS),
+      (channel, message) => void pubsub.publish(channel, message),
+    );
   };
   config.onChange(KEY_EVENTS, apply);
   apply();

@@ -1,4 +1,7 @@
-/** `client-output-buffer-limit` as text and as numbers. Source: config.c of Redis 7.0 (setConfigOutputBufferLimitOption). */
+/**
+ * `client-output-buffer-limit` as text and as numbers. Source: config.c of Redis 7.0
+ * (setConfigOutputBufferLimitOption).
+ */
 import type { Bytes } from '../../core/bytes.ts';
 import { CLIENT_TYPE_REPLICA, CLIENT_TYPE_REPLICA_OLD } from '../../protocol/wireNames.ts';
 
@@ -20,8 +23,13 @@ export const parseOutputLimits = (text: Bytes, parseBytes: (word: Bytes) => numb
     const hardBytes = parseBytes(hard);
     const softBytes = parseBytes(soft);
     const name = kind === CLIENT_TYPE_REPLICA_OLD ? CLIENT_TYPE_REPLICA : kind;
-    if (hardBytes === null || softBytes === null || !/^[0-9]{1,9}$/.test(seconds)
-      || (name !== 'normal' && name !== 'replica' && name !== 'pubsub')) return null;
+    if (
+      hardBytes === null ||
+      softBytes === null ||
+      !/^[0-9]{1,9}$/.test(seconds) ||
+      (name !== 'normal' && name !== 'replica' && name !== 'pubsub')
+    )
+      return null;
     limits[name] = { hardBytes, softBytes, softSeconds: Number(seconds) };
   }
   const none: OutputLimit = { hardBytes: 0, softBytes: 0, softSeconds: 0 };
@@ -32,6 +40,9 @@ export const parseOutputLimits = (text: Bytes, parseBytes: (word: Bytes) => numb
 export const formatOutputLimits = (limits: OutputLimits): Bytes => {
   const words = (name: string, limit: OutputLimit): string =>
     `${name} ${limit.hardBytes} ${limit.softBytes} ${limit.softSeconds}`;
-  return [words('normal', limits.normal), words(CLIENT_TYPE_REPLICA_OLD, limits.replica), words('pubsub', limits.pubsub)]
-    .join(' ') as Bytes;
+  return [
+    words('normal', limits.normal),
+    words(CLIENT_TYPE_REPLICA_OLD, limits.replica),
+    words('pubsub', limits.pubsub),
+  ].join(' ') as Bytes;
 };

@@ -8,10 +8,25 @@ import type { Config } from './config.ts';
 
 /** Directives after whose change keys and certificates are loaded again. */
 const CONTEXT_DIRECTIVES = [
-  'tls-cert-file', 'tls-key-file', 'tls-key-file-pass', 'tls-client-cert-file', 'tls-client-key-file', 'tls-client-key-file-pass',
-  'tls-ca-cert-file', 'tls-ca-cert-dir', 'tls-dh-params-file', 'tls-protocols', 'tls-ciphers', 'tls-ciphersuites',
-  'tls-prefer-server-ciphers', 'tls-auth-clients', 'tls-session-caching', 'tls-session-cache-size', 'tls-session-cache-timeout',
-  'tls-replication', 'tls-cluster',
+  'tls-cert-file',
+  'tls-key-file',
+  'tls-key-file-pass',
+  'tls-client-cert-file',
+  'tls-client-key-file',
+  'tls-client-key-file-pass',
+  'tls-ca-cert-file',
+  'tls-ca-cert-dir',
+  'tls-dh-params-file',
+  'tls-protocols',
+  'tls-ciphers',
+  'tls-ciphersuites',
+  'tls-prefer-server-ciphers',
+  'tls-auth-clients',
+  'tls-session-caching',
+  'tls-session-cache-size',
+  'tls-session-cache-timeout',
+  'tls-replication',
+  'tls-cluster',
 ] as const;
 
 const NOT_UPDATED = 'Unable to update TLS configuration. Check server logs.';
@@ -20,14 +35,22 @@ const isWanted = (config: Config): boolean =>
   config.number('tls-port') !== 0 || config.flag('tls-replication') || config.flag('tls-cluster');
 
 const settingsOf = (config: Config): TlsSettings => ({
-  certFile: config.text('tls-cert-file'), keyFile: config.text('tls-key-file'), keyFilePass: config.text('tls-key-file-pass'),
-  clientCertFile: config.text('tls-client-cert-file'), clientKeyFile: config.text('tls-client-key-file'),
-  clientKeyFilePass: config.text('tls-client-key-file-pass'), caCertFile: config.text('tls-ca-cert-file'),
-  caCertDir: config.text('tls-ca-cert-dir'), dhParamsFile: config.text('tls-dh-params-file'), protocols: config.text('tls-protocols'),
-  ciphers: config.text('tls-ciphers'), ciphersuites: config.text('tls-ciphersuites'),
+  certFile: config.text('tls-cert-file'),
+  keyFile: config.text('tls-key-file'),
+  keyFilePass: config.text('tls-key-file-pass'),
+  clientCertFile: config.text('tls-client-cert-file'),
+  clientKeyFile: config.text('tls-client-key-file'),
+  clientKeyFilePass: config.text('tls-client-key-file-pass'),
+  caCertFile: config.text('tls-ca-cert-file'),
+  caCertDir: config.text('tls-ca-cert-dir'),
+  dhParamsFile: config.text('tls-dh-params-file'),
+  protocols: config.text('tls-protocols'),
+  ciphers: config.text('tls-ciphers'),
+  ciphersuites: config.text('tls-ciphersuites'),
   prefersServerCiphers: config.flag('tls-prefer-server-ciphers'),
   authClients: config.text('tls-auth-clients') as string as TlsSettings['authClients'],
-  keepsSessions: config.flag('tls-session-caching'), sessionSeconds: config.number('tls-session-cache-timeout'),
+  keepsSessions: config.flag('tls-session-caching'),
+  sessionSeconds: config.number('tls-session-cache-timeout'),
 });
 
 /** Returns null if TLS is set up or not wanted, else the error. */
@@ -36,17 +59,20 @@ const configure = (host: Host, config: Config): string | null => {
   if (host.tls === null) return 'TLS is not modelled in the virtual world';
   if (config.text('tls-cert-file') === '') return 'No tls-cert-file configured!';
   if (config.text('tls-key-file') === '') return 'No tls-key-file configured!';
-  const isChecked = config.flag('tls-cluster') || config.flag('tls-replication') || config.text('tls-auth-clients') !== 'no';
+  const isChecked =
+    config.flag('tls-cluster') || config.flag('tls-replication') || config.text('tls-auth-clients') !== 'no';
   if (isChecked && config.text('tls-ca-cert-file') === '' && config.text('tls-ca-cert-dir') === '') {
-    return 'Either tls-ca-cert-file or tls-ca-cert-dir must be specified when tls-cluster, tls-replication or tls-auth-clients are '
-      + 'enabled!';
+    return (
+      'Either tls-ca-cert-file or tls-ca-cert-dir must be specified when tls-cluster, tls-replication or tls-auth-clients are ' +
+      'enabled!'
+    );
   }
   return host.tls.configure(settingsOf(config));
 };
 
 /**
- * Sets up TLS at the start. Returns false if it failed: the reason is logged, and the process exits. Throws `ConfigError` if the host has
- * no TLS, as in the simulation.
+ * Sets up TLS at the start. Returns false if it failed: the reason is logged, and the process exits. Throws
+ * `ConfigError` if the host has no TLS, as in the simulation.
  */
 export const startTls = (host: Host, config: Config): boolean => {
   const problem = configure(host, config);

@@ -1,10 +1,11 @@
 /**
- * `maxmemory`: before each command, evicts keys by the policy until the data fit. If no key can be evicted, commands that need memory are
- * refused. Memory is the estimate of `memoryUse.ts`, without output for replicas and the buffer of the append-only file.
+ * `maxmemory`: before each command, evicts keys by the policy until the data fit. If no key can be evicted, commands
+ * that need memory are refused. Memory is the estimate of `memoryUse.ts`, without output for replicas and the buffer of
+ * the append-only file.
  *
- * Redis limits a round by time, we limit it by the number of keys; the next one follows when everybody was served. By default a replica does not
- * evict, because its primary does. Source: performEvictions, isSafeToPerformEvictions and evictionPoolPopulate in
- * evict.c of Redis 7.0.
+ * Redis limits a round by time, we limit it by the number of keys; the next one follows when everybody was served. By
+ * default a replica does not evict, because its primary does. Source: performEvictions, isSafeToPerformEvictions and
+ * evictionPoolPopulate in evict.c of Redis 7.0.
  */
 import type { Bytes } from '../../core/bytes.ts';
 import { mark } from '../../core/marks.ts';
@@ -70,7 +71,13 @@ export class Eviction {
   constructor(parts: EvictionParts) {
     this.parts = parts;
     const { config } = parts;
-    for (const name of ['maxmemory-policy', 'maxmemory-samples', 'maxmemory-clients', 'lfu-log-factor', 'lfu-decay-time']) {
+    for (const name of [
+      'maxmemory-policy',
+      'maxmemory-samples',
+      'maxmemory-clients',
+      'lfu-log-factor',
+      'lfu-decay-time',
+    ]) {
       config.onChange(name, () => this.follow());
     }
     config.onChange('maxmemory', () => {
@@ -122,8 +129,11 @@ export class Eviction {
     if (this.limit === 0) return;
     const used = this.parts.memory.counted();
     if (used > this.limit) {
-      this.parts.host.log('warning', `WARNING: the new maxmemory value set via CONFIG SET (${this.limit}) is smaller than the current memory usage `
-        + `(${used}). This will result in key eviction and/or the inability to accept new write commands depending on the maxmemory-policy.`);
+      this.parts.host.log(
+        'warning',
+        `WARNING: the new maxmemory value set via CONFIG SET (${this.limit}) is smaller than the current memory usage ` +
+          `(${used}). This will result in key eviction and/or the inability to accept new write commands depending on the maxmemory-policy.`,
+      );
     }
     this.continueSoon();
   }
@@ -150,7 +160,8 @@ export class Eviction {
     const { host, memory, state, drop } = this.parts;
     if (this.clientsLimit === 0 || memory.clients < this.clientsLimit) return;
     const nowMs = host.wallMs();
-    const held = [...state.clients.values()].filter((client) => client.kind === 'normal' && !client.closing)
+    const held = [...state.clients.values()]
+      .filter((client) => client.kind === 'normal' && !client.closing)
       .map((client) => ({ client, size: clientMemory(client, nowMs).total }))
       .sort((left, right) => right.size - left.size || left.client.id - right.client.id);
     let total = held.reduce((sum, { size }) => sum + size, 0);
@@ -174,7 +185,9 @@ export class Eviction {
     const clientsLimit = memoryOrPercent(config.text('maxmemory-clients'), this.limit) ?? 0;
     this.clientsLimit = clientsLimit === 0 ? 0 : Math.max(clientsLimit, CLIENTS_LIMIT_MIN);
     this.pool = [];
-    keyspace.lfu = this.policy.endsWith('lfu') ? new Lfu(random, config.number('lfu-log-factor'), config.number('lfu-decay-time')) : null;
+    keyspace.lfu = this.policy.endsWith('lfu')
+      ? new Lfu(random, config.number('lfu-log-factor'), config.number('lfu-decay-time'))
+      : null;
     keyspace.ignoresReads = this.policy.endsWith('lrm');
     if (this.limit === 0) keyspace.ledger = null;
     else if (keyspace.ledger === null) {
@@ -233,7 +246,10 @@ export class Eviction {
     const { pool } = this;
     const count = Math.min(this.samples, entries.length);
     for (let drawn = 0; drawn < count; drawn++) {
-      const entry = count === entries.length ? entries[drawn] as Entry : entries[this.parts.random.below(entries.length)] as Entry;
+      const entry =
+        count === entries.length
+          ? (entries[drawn] as Entry)
+          : (entries[this.parts.random.below(entries.length)] as Entry);
       const merit = this.merit(entry);
       if (pool.some((one) => one.key === entry.key && one.database === database)) continue;
       if (pool.length >= POOL_MAX && merit <= (pool[0] as Candidate).merit) continue;

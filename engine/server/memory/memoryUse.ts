@@ -1,9 +1,9 @@
 /**
- * Estimates the memory of the process: a constant for the program, each key's estimate, and what clients and replication need. Used by
- * INFO, MEMORY and `maxmemory`.
+ * Estimates the memory of the process: a constant for the program, each key's estimate, and what clients and
+ * replication need. Used by INFO, MEMORY and `maxmemory`.
  *
- * It never looks at all keys: either the sum is kept up to date (`keyspace/memoryLedger.ts`), or it is extrapolated from a fixed number of
- * keys. Source: getMemoryOverheadData in object.c of Redis 7.0, for what counts.
+ * It never looks at all keys: either the sum is kept up to date (`keyspace/memoryLedger.ts`), or it is extrapolated
+ * from a fixed number of keys. Source: getMemoryOverheadData in object.c of Redis 7.0, for what counts.
  */
 import type { Keyspace } from '../../keyspace/keyspace.ts';
 import { entryBytes, tablesBytes } from '../../keyspace/memoryEstimate.ts';
@@ -54,9 +54,13 @@ export class MemoryUse {
 
   figures(): MemoryFigures {
     const { keyspace, state, persistence } = this.parts;
-    const databases = keyspace.databases.filter((database) => database.size > 0).map((database) => ({
-      id: database.id, keys: tablesBytes(database.size, 0), expiring: tablesBytes(0, database.expiringSize),
-    }));
+    const databases = keyspace.databases
+      .filter((database) => database.size > 0)
+      .map((database) => ({
+        id: database.id,
+        keys: tablesBytes(database.size, 0),
+        expiring: tablesBytes(0, database.expiringSize),
+      }));
     const tables = databases.reduce((sum, { keys, expiring }) => sum + keys + expiring, 0);
     const entries = this.entriesBytes();
     const replicas = this.clientsBytes(true);
@@ -68,35 +72,59 @@ export class MemoryUse {
     this.peak = Math.max(this.peak, total);
     state.clientsBytes = clients;
     return {
-      total, peak: this.peak, startup: STARTUP_BYTES, dataset: entries, overhead, backlog, replicas, clients, aofBuffer,
-      keys: keyspace.size, databases,
+      total,
+      peak: this.peak,
+      startup: STARTUP_BYTES,
+      dataset: entries,
+      overhead,
+      backlog,
+      replicas,
+      clients,
+      aofBuffer,
+      keys: keyspace.size,
+      databases,
     };
   }
 
   /**
-   * The figure that is compared with `maxmemory`. It excludes output for replicas and the buffer of the append-only file. What clients take
-   * is added up by the cron, and whenever one of them has begun or ended to need much.
+   * The figure that is compared with `maxmemory`. It excludes output for replicas and the buffer of the append-only
+   * file. What clients take is added up by the cron, and whenever one of them has begun or ended to need much.
    */
   counted(): number {
     return STARTUP_BYTES + this.dataBytes() + (this.parts.state.history.backlog?.length ?? 0) + this.clients;
   }
 
-  /** What the process takes of the machine, with the pages that were copied because a child still needs them as they were. Changes no figure. */
+  /**
+   * What the process takes of the machine, with the pages that were copied because a child still needs them as they
+   * were. Changes no figure.
+   */
   held(): number {
     const { state, persistence } = this.parts;
     const data = this.dataBytes();
-    return STARTUP_BYTES + data + copiedBytes(data, state.saver.changesBeside) + (state.history.backlog?.length ?? 0) + this.clientsBytes(true) + this.clientsBytes(false) + persistence.aof.writer.bufferLength;
+    return (
+      STARTUP_BYTES +
+      data +
+      copiedBytes(data, state.saver.changesBeside) +
+      (state.history.backlog?.length ?? 0) +
+      this.clientsBytes(true) +
+      this.clientsBytes(false) +
+      persistence.aof.writer.bufferLength
+    );
   }
 
   /** What all clients take but replicas. */
   get clients(): number {
-    return this.parts.state.clientsBytes ??= this.clientsBytes(false);
+    return (this.parts.state.clientsBytes ??= this.clientsBytes(false));
   }
 
   private clientsBytes(areReplicas: boolean): number {
-    const { keyspace: { nowMs }, state } = this.parts;
+    const {
+      keyspace: { nowMs },
+      state,
+    } = this.parts;
     let sum = 0;
-    for (const client of state.clients.values()) if ((client.kind === 'replica') === areReplicas) sum += clientMemory(client, nowMs).total;
+    for (const client of state.clients.values())
+      if ((client.kind === 'replica') === areReplicas) sum += clientMemory(client, nowMs).total;
     return sum;
   }
 

@@ -1,9 +1,9 @@
 /**
- * DEBUG, as far as tests of replication and persistence use it. Commands with an effect do what redis-server does; figures that do not
- * exist here, such as addresses in memory, are shown as 0.
+ * DEBUG, as far as tests of replication and persistence use it. Commands with an effect do what redis-server does;
+ * figures that do not exist here, such as addresses in memory, are shown as 0.
  *
- * RELOAD and LOADAOF load everything at once, without serving anybody. LOADAOF runs commands itself, so it starts after the DEBUG command
- * has ended, and its client waits. Source: debug.c of Redis 7.0, for behaviour.
+ * RELOAD and LOADAOF load everything at once, without serving anybody. LOADAOF runs commands itself, so it starts after
+ * the DEBUG command has ended, and its client waits. Source: debug.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, EMPTY, bytes, lower } from '../../core/bytes.ts';
 import { ms } from '../../core/units.ts';
@@ -18,7 +18,17 @@ import { encodingName, referencesOf } from '../../commands/keys/object.ts';
 import { redisDigest, redisValueDigest } from '../../keyspace/redisDigest.ts';
 import { ValueWriter } from '../../persistence/rdbValueWriter.ts';
 import { encodeCommand } from '../../protocol/encode.ts';
-import { ErrorReply, NOT_AN_INTEGER, NO_REPLY, NO_SUCH_KEY, OK, type Reply, Status, VerbatimReply, error } from '../../protocol/reply.ts';
+import {
+  ErrorReply,
+  NOT_AN_INTEGER,
+  NO_REPLY,
+  NO_SUCH_KEY,
+  OK,
+  type Reply,
+  Status,
+  VerbatimReply,
+  error,
+} from '../../protocol/reply.ts';
 import { parseMemory } from '../config/configValues.ts';
 import { protocolSample } from './debugReplies.ts';
 import { databaseStatistics, valueStatistics } from './debugTables.ts';
@@ -71,13 +81,18 @@ const object = (call: Call, key: Bytes): Reply => {
   if (entry === undefined) return NO_SUCH_KEY;
   const writer = new ValueWriter({ compression: true, listMaxListpackSize: call.keyspace.limits.listMaxListpackSize });
   const accessed = Math.floor(entry.accessedMs / 1000);
-  return new Status(`Value at:0x0 refcount:${referencesOf(entry)} encoding:${encodingName(entry)} `
-    + `serializedlength:${writer.value(entry.value).length} lru:${accessed % LRU_CLOCK_MODULUS} `
-    + `lru_seconds_idle:${Math.max(0, Math.floor(call.nowMs / 1000) - accessed)}`);
+  return new Status(
+    `Value at:0x0 refcount:${referencesOf(entry)} encoding:${encodingName(entry)} ` +
+      `serializedlength:${writer.value(entry.value).length} lru:${accessed % LRU_CLOCK_MODULUS} ` +
+      `lru_seconds_idle:${Math.max(0, Math.floor(call.nowMs / 1000) - accessed)}`,
+  );
 };
 
 /** Adds test keys. Existing keys stay unchanged, and nothing goes into the stream. */
-const populate = (call: Call, [countText = EMPTY, prefix = bytes('key'), sizeText = bytes('0')]: readonly Bytes[]): Reply => {
+const populate = (
+  call: Call,
+  [countText = EMPTY, prefix = bytes('key'), sizeText = bytes('0')]: readonly Bytes[],
+): Reply => {
   const count = readPositive(countText);
   if (count instanceof ErrorReply) return count;
   const size = readPositive(sizeText);
@@ -102,7 +117,10 @@ const reload = ({ persistence }: DebugParts, words: readonly Bytes[]): Reply => 
   return problem === null ? OK : error(problem);
 };
 
-/** Writes the words into the stream unchanged, in whatever database is selected there. Replicas may then have other data than we. */
+/**
+ * Writes the words into the stream unchanged, in whatever database is selected there. Replicas may then have other data
+ * than we.
+ */
 const replicate = ({ primarySide, replicaSide }: DebugParts, words: readonly Bytes[]): Reply => {
   if (replicaSide.primary === null) primarySide.feedBytes(encodeCommand(words), 'primary');
   return OK;
@@ -119,7 +137,8 @@ const htstatsKey = (call: Call, key: Bytes): Reply => {
   const entry = call.db.peek(key);
   if (entry === undefined) return NO_SUCH_KEY;
   const text = valueStatistics(entry);
-  return text === null ? error('ERR The value stored at the specified key is not represented using an hash table')
+  return text === null
+    ? error('ERR The value stored at the specified key is not represented using an hash table')
     : new VerbatimReply('txt', text);
 };
 
@@ -127,14 +146,16 @@ const htstatsKey = (call: Call, key: Bytes): Reply => {
 const packedThreshold = (word: Bytes): Reply => {
   const size = parseMemory(word);
   return size === null || size > PACKED_THRESHOLD_MAX
-    ? error('ERR argument must be a memory value bigger than 1 and smaller than 4gb') : OK;
+    ? error('ERR argument must be a memory value bigger than 1 and smaller than 4gb')
+    : OK;
 };
 
 const replyBuffer = ({ state: { bufferResizing } }: DebugParts, [what, word]: readonly Bytes[]): Reply | null => {
   const asked = lower(what as Bytes);
   if (asked === 'resizing') bufferResizing.isOn = Number.parseInt(word as Bytes, 10) > 0;
   else if (asked === 'peak-reset-time') {
-    const time = { never: -1n, reset: BigInt(PEAK_RESET_MS) }[lower(word as Bytes) as string] ?? parseInt64(word as Bytes);
+    const time =
+      { never: -1n, reset: BigInt(PEAK_RESET_MS) }[lower(word as Bytes) as string] ?? parseInt64(word as Bytes);
     if (time === null) return NOT_AN_INTEGER;
     bufferResizing.peakResetMs = Number(time);
   } else return null;
@@ -165,7 +186,10 @@ const sleep = ({ host }: DebugParts, seconds: Bytes): Reply => {
 const isOn = (word: Bytes | undefined): boolean => word !== undefined && (parseInt64(word) ?? 0n) !== 0n;
 
 const setting = (help: readonly string[], set: (parts: DebugParts, on: boolean) => void): Subcommand => ({
-  least: 1, most: 1, help, run: (parts, _call, [word]) => {
+  least: 1,
+  most: 1,
+  help,
+  run: (parts, _call, [word]) => {
     set(parts, isOn(word));
     return OK;
   },
@@ -173,7 +197,8 @@ const setting = (help: readonly string[], set: (parts: DebugParts, on: boolean) 
 
 const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   'aof-flush-sleep': {
-    least: 1, most: 1,
+    least: 1,
+    most: 1,
     help: ['AOF-FLUSH-SLEEP <microsec>', '    Sleep so long before the AOF is written, for tests.'],
     run: ({ state }, _call, [word]) => {
       state.aofFlushSleepMicros = Number(/^[0-9]{1,9}/.exec(word as Bytes)?.[0] ?? 0);
@@ -181,122 +206,203 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     },
   },
   assert: {
-    least: 0, most: 0, run: (parts) => crash(parts, '=== ASSERTION FAILED ===', true),
+    least: 0,
+    most: 0,
+    run: (parts) => crash(parts, '=== ASSERTION FAILED ===', true),
     help: ['ASSERT', '    End the process as a failed assertion does.'],
   },
   'config-rewrite-force-all': {
-    least: 0, most: 0, run: (parts) => rewriteAll(parts),
+    least: 0,
+    most: 0,
+    run: (parts) => rewriteAll(parts),
     help: ['CONFIG-REWRITE-FORCE-ALL', '    CONFIG REWRITE with every directive, default values included.'],
   },
   htstats: {
-    least: 1, most: 1, run: (parts, _call, [word]) => htstats(parts, word as Bytes),
+    least: 1,
+    most: 1,
+    run: (parts, _call, [word]) => htstats(parts, word as Bytes),
     help: ['HTSTATS <dbid>', '    Statistics of the hash table of a database.'],
   },
   'htstats-key': {
-    least: 1, most: 1, run: (_parts, call, [key]) => htstatsKey(call, key as Bytes),
+    least: 1,
+    most: 1,
+    run: (_parts, call, [key]) => htstatsKey(call, key as Bytes),
     help: ['HTSTATS-KEY <key>', '    The same for the value of a key.'],
   },
-  leak: { least: 1, most: 1, run: () => OK, help: ['LEAK <string>', '    Nothing leaks here: the string is forgotten.'] },
+  leak: {
+    least: 1,
+    most: 1,
+    run: () => OK,
+    help: ['LEAK <string>', '    Nothing leaks here: the string is forgotten.'],
+  },
   panic: {
-    least: 0, most: 0, run: (parts) => crash(parts, 'Guru Meditation: called by user', true),
+    least: 0,
+    most: 0,
+    run: (parts) => crash(parts, 'Guru Meditation: called by user', true),
     help: ['PANIC', '    End the process as a panic does.'],
   },
   protocol: {
-    least: 1, most: 1, run: (_parts, { client }, [type]) => protocolSample(type as Bytes, client.protocol, (reply) => client.reply(reply)),
-    help: ['PROTOCOL <type>', '    A reply of that type: string, integer, double, bignum, null, array, set,',
-      '    map, attrib, push, verbatim, true, false.'],
+    least: 1,
+    most: 1,
+    run: (_parts, { client }, [type]) => protocolSample(type as Bytes, client.protocol, (reply) => client.reply(reply)),
+    help: [
+      'PROTOCOL <type>',
+      '    A reply of that type: string, integer, double, bignum, null, array, set,',
+      '    map, attrib, push, verbatim, true, false.',
+    ],
   },
   'quicklist-packed-threshold': {
-    least: 1, most: 1, run: (_parts, _call, [word]) => packedThreshold(word as Bytes),
+    least: 1,
+    most: 1,
+    run: (_parts, _call, [word]) => packedThreshold(word as Bytes),
     help: ['QUICKLIST-PACKED-THRESHOLD <size>', '    Accepted; lists are kept in one way here.'],
   },
   replicate: {
-    least: 1, most: Infinity, run: (parts, _call, words) => replicate(parts, words),
+    least: 1,
+    most: Infinity,
+    run: (parts, _call, words) => replicate(parts, words),
     help: ['REPLICATE <string>', '    Sends the words to replicas, and executes nothing: data may part.'],
   },
   segfault: {
-    least: 0, most: 0, run: (parts) => crash(parts, 'Redis crashed by signal: 11, si_code: 0', false),
+    least: 0,
+    most: 0,
+    run: (parts) => crash(parts, 'Redis crashed by signal: 11, si_code: 0', false),
     help: ['SEGFAULT', '    End the process by SIGSEGV.'],
   },
-  'set-disable-deny-scripts': setting(['SET-DISABLE-DENY-SCRIPTS <0|1>', '    1 lets scripts run commands that are not for scripts.'],
+  'set-disable-deny-scripts': setting(
+    ['SET-DISABLE-DENY-SCRIPTS <0|1>', '    1 lets scripts run commands that are not for scripts.'],
     ({ state }, on) => {
       state.scriptsMayRunAll = on;
-    }),
+    },
+  ),
   replybuffer: {
-    least: 2, most: 2,
+    least: 2,
+    most: 2,
     run: (parts, _call, words) => replyBuffer(parts, words) ?? unknown(bytes('REPLYBUFFER')),
-    help: ['REPLYBUFFER PEAK-RESET-TIME <NEVER|RESET|time>', 'REPLYBUFFER RESIZING <0|1>', '    How the buffers that CLIENT LIST shows as rbs follow their use.'],
+    help: [
+      'REPLYBUFFER PEAK-RESET-TIME <NEVER|RESET|time>',
+      'REPLYBUFFER RESIZING <0|1>',
+      '    How the buffers that CLIENT LIST shows as rbs follow their use.',
+    ],
   },
   clusterlink: {
-    least: 3, most: 3, run: ({ cluster }, _call, words) => killClusterLink(cluster, words),
-    help: ['CLUSTERLINK KILL <to|from|all> <node-id>',
-      '    Kills the link based on the direction to/from (both) with the provided node.'],
+    least: 3,
+    most: 3,
+    run: ({ cluster }, _call, words) => killClusterLink(cluster, words),
+    help: [
+      'CLUSTERLINK KILL <to|from|all> <node-id>',
+      '    Kills the link based on the direction to/from (both) with the provided node.',
+    ],
   },
   'drop-cluster-packet-filter': {
-    least: 1, most: 1, run: ({ cluster }, _call, [type]) => dropClusterPackets(cluster, type as Bytes),
-    help: ['DROP-CLUSTER-PACKET-FILTER <packet-type>',
-      '    Drop all packets that match the filtered type. Set to -1 allow all packets.'],
+    least: 1,
+    most: 1,
+    run: ({ cluster }, _call, [type]) => dropClusterPackets(cluster, type as Bytes),
+    help: [
+      'DROP-CLUSTER-PACKET-FILTER <packet-type>',
+      '    Drop all packets that match the filtered type. Set to -1 allow all packets.',
+    ],
   },
   'change-repl-id': {
-    least: 0, most: 0, run: changeReplicationId,
-    help: ['CHANGE-REPL-ID', '    Change the replication IDs of the instance.',
-      '    Dangerous: should be used only for testing the replication subsystem.'],
+    least: 0,
+    most: 0,
+    run: changeReplicationId,
+    help: [
+      'CHANGE-REPL-ID',
+      '    Change the replication IDs of the instance.',
+      '    Dangerous: should be used only for testing the replication subsystem.',
+    ],
   },
   digest: {
-    least: 0, most: 0, help: ['DIGEST', '    Output a hex signature representing the current DB content.'],
+    least: 0,
+    most: 0,
+    help: ['DIGEST', '    Output a hex signature representing the current DB content.'],
     run: ({ keyspace }) => new Status(redisDigest(keyspace)),
   },
   'digest-value': {
-    least: 0, most: Infinity,
+    least: 0,
+    most: Infinity,
     help: ['DIGEST-VALUE <key> [<key> ...]', '    Output a hex signature of the values of all the specified keys.'],
-    run: (_parts, call, keys) => keys.map((key) => new Status(redisValueDigest(call.db.peek(key), call.keyspace.version))),
+    run: (_parts, call, keys) =>
+      keys.map((key) => new Status(redisValueDigest(call.db.peek(key), call.keyspace.version))),
   },
   error: {
-    least: 1, most: 1, run: (_parts, _call, [text]) => error((text as Bytes).replace(/[\r\n]/g, ' ')),
-    help: ['ERROR <string>', '    Return a Redis protocol error with <string> as message. Useful for clients',
-      '    unit tests to simulate Redis errors.'],
+    least: 1,
+    most: 1,
+    run: (_parts, _call, [text]) => error((text as Bytes).replace(/[\r\n]/g, ' ')),
+    help: [
+      'ERROR <string>',
+      '    Return a Redis protocol error with <string> as message. Useful for clients',
+      '    unit tests to simulate Redis errors.',
+    ],
   },
   log: {
-    least: 1, most: 1, help: ['LOG <message>', '    Write <message> to the server log.'],
+    least: 1,
+    most: 1,
+    help: ['LOG <message>', '    Write <message> to the server log.'],
     run: ({ host }, _call, [text]) => {
       host.log('warning', `DEBUG LOG: ${text as Bytes}`);
       return OK;
     },
   },
   loadaof: {
-    least: 0, most: Infinity, run: loadAof,
+    least: 0,
+    most: Infinity,
+    run: loadAof,
     help: ['LOADAOF', '    Flush the AOF buffers on disk and reload the AOF in memory.'],
   },
   object: {
-    least: 1, most: 2, run: (_parts, call, [key]) => object(call, key as Bytes),
+    least: 1,
+    most: 2,
+    run: (_parts, call, [key]) => object(call, key as Bytes),
     help: ['OBJECT <key>', '    Show low level info about `key` and associated value.'],
   },
   populate: {
-    least: 1, most: 3, run: (_parts, call, words) => populate(call, words),
-    help: ['POPULATE <count> [<prefix>] [<size>]',
+    least: 1,
+    most: 3,
+    run: (_parts, call, words) => populate(call, words),
+    help: [
+      'POPULATE <count> [<prefix>] [<size>]',
       '    Create <count> string keys named key:<num>. If <prefix> is specified then',
       "    it is used instead of the 'key' prefix. These are not propagated to",
       '    replicas. Cluster slots are not respected so keys not belonging to the',
-      '    current node can be created in cluster mode.'],
+      '    current node can be created in cluster mode.',
+    ],
   },
   reload: {
-    least: 0, most: Infinity, run: (parts, _call, words) => reload(parts, words),
-    help: ['RELOAD [NOSAVE] [NOFLUSH] [MERGE]', '    Save the RDB on disk and reload it back to memory; with NOSAVE reload',
+    least: 0,
+    most: Infinity,
+    run: (parts, _call, words) => reload(parts, words),
+    help: [
+      'RELOAD [NOSAVE] [NOFLUSH] [MERGE]',
+      '    Save the RDB on disk and reload it back to memory; with NOSAVE reload',
       '    what was saved before, with NOFLUSH beside the data that are there: a key that',
-      '    both have ends the server, unless MERGE lets that of the file win.'],
+      '    both have ends the server, unless MERGE lets that of the file win.',
+    ],
   },
-  'set-active-expire': setting(['SET-ACTIVE-EXPIRE <0|1>',
-    '    Setting it to 0 disables expiring keys (and hash-fields) in background', '    when they are not accessed.'],
-  ({ state }, on) => {
-    state.activeExpiry = on;
-  }),
-  'set-skip-checksum-validation': setting(['SET-SKIP-CHECKSUM-VALIDATION <0|1>',
-    '    Enables or disables checksum checks for RDB files and RESTORE\'s payload'],
-  ({ keyspace }, on) => {
-    keyspace.skipsChecksums = on;
-  }),
+  'set-active-expire': setting(
+    [
+      'SET-ACTIVE-EXPIRE <0|1>',
+      '    Setting it to 0 disables expiring keys (and hash-fields) in background',
+      '    when they are not accessed.',
+    ],
+    ({ state }, on) => {
+      state.activeExpiry = on;
+    },
+  ),
+  'set-skip-checksum-validation': setting(
+    [
+      'SET-SKIP-CHECKSUM-VALIDATION <0|1>',
+      "    Enables or disables checksum checks for RDB files and RESTORE's payload",
+    ],
+    ({ keyspace }, on) => {
+      keyspace.skipsChecksums = on;
+    },
+  ),
   sleep: {
-    least: 1, most: 1, run: (parts, _call, [seconds]) => sleep(parts, seconds as Bytes),
+    least: 1,
+    most: 1,
+    run: (parts, _call, [seconds]) => sleep(parts, seconds as Bytes),
     help: ['SLEEP <seconds>', '    Stop the server for <seconds>. Decimals allowed.'],
   },
   'pause-cron': setting(['PAUSE-CRON <0|1>', '    Stop periodic cron job processing.'], ({ state }, on) => {
@@ -307,10 +413,13 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
 const unknown = (spelled: Bytes): Reply =>
   error(`ERR unknown subcommand or wrong number of arguments for '${spelled}'. Try DEBUG HELP.`);
 
-const helpLines = (): Reply => [
-  'DEBUG <subcommand> [<arg> [value] [opt] ...]. Subcommands are:',
-  ...Object.values(SUBCOMMANDS).flatMap(({ help }) => help), 'HELP', '    Prints this help.',
-].map((line) => new Status(line));
+const helpLines = (): Reply =>
+  [
+    'DEBUG <subcommand> [<arg> [value] [opt] ...]. Subcommands are:',
+    ...Object.values(SUBCOMMANDS).flatMap(({ help }) => help),
+    'HELP',
+    '    Prints this help.',
+  ].map((line) => new Status(line));
 
 const debug = (parts: DebugParts, call: Call, argv: readonly Bytes[]): Reply => {
   const name = lower(argv[1] as Bytes) as string;
@@ -324,6 +433,12 @@ const debug = (parts: DebugParts, call: Call, argv: readonly Bytes[]): Reply => 
 };
 
 export const debugCommands = (parts: DebugParts): readonly CommandRow[] => [
-  { name: 'debug', arity: -2, flags: ['admin', 'noscript', 'loading', 'stale'], keys: NO_KEYS, since: '1.0.0',
-    handler: (call, argv) => debug(parts, call, argv) },
+  {
+    name: 'debug',
+    arity: -2,
+    flags: ['admin', 'noscript', 'loading', 'stale'],
+    keys: NO_KEYS,
+    since: '1.0.0',
+    handler: (call, argv) => debug(parts, call, argv),
+  },
 ];

@@ -1,6 +1,7 @@
 /**
- * DEBUG HTSTATS and HTSTATS-KEY: statistics of the hash table that Redis would have for the same keys. JavaScript's maps do not show
- * theirs, so our own hash distributes the keys. Table sizes are those of Redis; chain lengths are similar.
+ * DEBUG HTSTATS and HTSTATS-KEY: statistics of the hash table that Redis would have for the same keys. JavaScript's
+ * maps do not show theirs, so our own hash distributes the keys. Table sizes are those of Redis; chain lengths are
+ * similar.
  * Source: dictGetStats in dict.c and debugCommand of Redis 7.0, for the layout.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
@@ -50,8 +51,9 @@ const tableStatistics = (keys: readonly string[]): string => {
   }
   const used = slots - (lengths[0] as number);
   const average = (keys.length / used).toFixed(2);
-  let text = `${head} table size: ${slots}\n number of elements: ${keys.length}\n different slots: ${used}\n max chain length: ${longest}\n`
-    + ` avg chain length (counted): ${average}\n avg chain length (computed): ${average}\n Chain length distribution:\n`;
+  let text =
+    `${head} table size: ${slots}\n number of elements: ${keys.length}\n different slots: ${used}\n max chain length: ${longest}\n` +
+    ` avg chain length (counted): ${average}\n avg chain length (computed): ${average}\n Chain length distribution:\n`;
   for (const [length, count] of lengths.entries()) {
     if (count > 0) text += `   ${length}: ${count} (${((count / slots) * 100).toFixed(2)}%)\n`;
   }

@@ -1,5 +1,6 @@
 /**
- * Latency spikes by kind of event: samples of at least `latency-monitor-threshold`, at most one a second, up to a fixed number.
+ * Latency spikes by kind of event: samples of at least `latency-monitor-threshold`, at most one a second, up to a fixed
+ * number.
  * Source: latency.c of Redis 7.0 (latencyAddSample, analyzeLatencyForEvent), for behaviour.
  */
 import type { Bytes } from '../../core/bytes.ts';
@@ -7,7 +8,10 @@ import type { Host } from '../../host.ts';
 import type { Settings } from '../../commands/settings.ts';
 import type { Database } from '../../keyspace/database.ts';
 
-/** `fast-command` is for commands with the flag `fast`, `command` for the others. `…-cycle` run between commands, `…-del` is one key of them. */
+/**
+ * `fast-command` is for commands with the flag `fast`, `command` for the others. `…-cycle` run between commands,
+ * `…-del` is one key of them.
+ */
 export type LatencyEvent = 'command' | 'fast-command' | 'expire-cycle' | 'eviction-cycle' | DeletionEvent;
 
 export type DeletionEvent = 'expire-del' | 'eviction-del';
@@ -99,6 +103,12 @@ export class LatencyMonitor {
     const averageMs = Math.floor(samples.reduce((sum, { ms }) => sum + ms, 0) / count);
     const deviationMs = Math.floor(samples.reduce((sum, { ms }) => sum + Math.abs(ms - averageMs), 0) / count);
     const spanSeconds = Math.max(1, Math.floor(nowMs / 1000) - first.unixSeconds);
-    return { samples: count, averageMs, deviationMs, periodSeconds: spanSeconds / count, highestMs: this.highestMs(event) };
+    return {
+      samples: count,
+      averageMs,
+      deviationMs,
+      periodSeconds: spanSeconds / count,
+      highestMs: this.highestMs(event),
+    };
   }
 }

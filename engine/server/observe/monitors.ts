@@ -1,8 +1,8 @@
 /**
  * MONITOR: sends every command that has run to some connections, except administrative commands.
  *
- * A monitor gets its own commands after their replies, so lines are collected until the reply of the present command is complete. Source:
- * replicationFeedMonitors in replication.c of Redis 7.0, for behaviour.
+ * A monitor gets its own commands after their replies, so lines are collected until the reply of the present command is
+ * complete. Source: replicationFeedMonitors in replication.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, bytes, lower, quote } from '../../core/bytes.ts';
 import type { Client } from '../../commands/client.ts';
@@ -46,22 +46,33 @@ export class Monitors {
 
 const REDACTED = bytes('(redacted)');
 /** Directives with secret values. */
-const SECRET_DIRECTIVES: readonly string[] = ['requirepass', 'masterauth', 'masteruser', 'tls-key-file-pass', 'tls-client-key-file-pass'];
+const SECRET_DIRECTIVES: readonly string[] = [
+  'requirepass',
+  'masterauth',
+  'masteruser',
+  'tls-key-file-pass',
+  'tls-client-key-file-pass',
+];
 
 /** The words of a command without its passwords, for logs and monitors. */
 export const redacted = (name: string, argv: readonly Bytes[]): readonly Bytes[] => {
   switch (name) {
-    case 'auth': return argv.map((word, index) => (index === 0 ? word : REDACTED));
-    case 'acl|setuser': return argv.map((word, index) => (index < 2 ? word : REDACTED));
+    case 'auth':
+      return argv.map((word, index) => (index === 0 ? word : REDACTED));
+    case 'acl|setuser':
+      return argv.map((word, index) => (index < 2 ? word : REDACTED));
     case 'hello': {
       const at = argv.findIndex((word) => lower(word) === 'auth');
       return at < 0 ? argv : argv.map((word, index) => (index === at + 1 || index === at + 2 ? REDACTED : word));
     }
     case 'config|set':
       return argv.map((word, index) =>
-        (index > 2 && index % 2 === 1 && SECRET_DIRECTIVES.includes(lower(argv[index - 1] as Bytes)) ? REDACTED : word));
-    case 'migrate': return argv.map((word, index) => (index > 5 && isPasswordOfMigrate(argv, index) ? REDACTED : word));
-    default: return argv;
+        index > 2 && index % 2 === 1 && SECRET_DIRECTIVES.includes(lower(argv[index - 1] as Bytes)) ? REDACTED : word,
+      );
+    case 'migrate':
+      return argv.map((word, index) => (index > 5 && isPasswordOfMigrate(argv, index) ? REDACTED : word));
+    default:
+      return argv;
   }
 };
 
@@ -70,12 +81,18 @@ const isPasswordOfMigrate = (argv: readonly Bytes[], index: number): boolean => 
   return before(1) === 'auth' || before(1) === 'auth2' || before(2) === 'auth2';
 };
 
-export const monitorCommands = (monitors: Monitors): readonly CommandRow[] => [{
-  name: 'monitor', arity: 1, flags: ['admin', 'noscript', 'loading', 'stale'], keys: NO_KEYS, since: '1.0.0',
-  handler: ({ client, denyBlocking }) => {
-    if (denyBlocking) return error("ERR MONITOR isn't allowed for DENY BLOCKING client");
-    if (client.isMonitor || client.kind !== 'normal') return NO_REPLY;
-    monitors.add(client);
-    return OK;
+export const monitorCommands = (monitors: Monitors): readonly CommandRow[] => [
+  {
+    name: 'monitor',
+    arity: 1,
+    flags: ['admin', 'noscript', 'loading', 'stale'],
+    keys: NO_KEYS,
+    since: '1.0.0',
+    handler: ({ client, denyBlocking }) => {
+      if (denyBlocking) return error("ERR MONITOR isn't allowed for DENY BLOCKING client");
+      if (client.isMonitor || client.kind !== 'normal') return NO_REPLY;
+      monitors.add(client);
+      return OK;
+    },
   },
-}];
+];

@@ -1,6 +1,6 @@
 /**
- * Reports each command that has run, with its duration, to the slow log, the latency monitor, the histograms and MONITOR. This has no
- * influence on commands.
+ * Reports each command that has run, with its duration, to the slow log, the latency monitor, the histograms and
+ * MONITOR. This has no influence on commands.
  * Source: call in server.c of Redis 7.0, for behaviour.
  */
 import type { Host } from '../../host.ts';
@@ -44,11 +44,16 @@ export class Observation {
   }
 
   /**
-   * A command has run. `begun`: its client is blocked, so it is not complete. `resumed`: a blocked command has run again; monitors have
-   * seen it already. `fromScript`: a script called it.
+   * A command has run. `begun`: its client is blocked, so it is not complete. `resumed`: a blocked command has run
+   * again; monitors have seen it already. `fromScript`: a script called it.
    */
   ran(
-    client: Client, command: Command, argv: readonly Bytes[], micros: number, step: 'whole' | 'begun' | 'resumed', fromScript = false,
+    client: Client,
+    command: Command,
+    argv: readonly Bytes[],
+    micros: number,
+    step: 'whole' | 'begun' | 'resumed',
+    fromScript = false,
   ): void {
     command.micros += micros;
     if (this.tracksLatency) (command.latency ??= new LatencyHistogram()).record(micros);

@@ -20,7 +20,16 @@ export interface ObservingParts {
   commands(): ReadonlyMap<string, Command>;
 }
 
-export const observingCommands = ({ config, observation, memory, tracking, commands }: ObservingParts): (readonly CommandRow[])[] => [
-  slowlogCommands(observation.slowlog), monitorCommands(observation.monitors), memoryCommands(memory), trackingCommands(tracking),
+export const observingCommands = ({
+  config,
+  observation,
+  memory,
+  tracking,
+  commands,
+}: ObservingParts): (readonly CommandRow[])[] => [
+  slowlogCommands(observation.slowlog),
+  monitorCommands(observation.monitors),
+  memoryCommands(memory),
+  trackingCommands(tracking),
   latencyCommands({ monitor: observation.latency, settings: config, commands }),
 ];

@@ -21,18 +21,25 @@ export const sentinelInfoText = (parts: SentinelInfoParts, asked: readonly Bytes
   sectionsText(asked, SECTIONS, SECTIONS, (name) => {
     const lines = section(parts, name);
     const { host, machine, pace, state } = parts;
-    return lines === null || machine === null ? lines
+    return lines === null || machine === null
+      ? lines
       : withMachineLines(name, lines, machine(), pace, Math.floor((host.wallMs() - state.startedMs) / 1000), {});
   });
 
 const section = (parts: SentinelInfoParts, name: string): readonly InfoLine[] | null => {
   switch (name) {
-    case 'server': return serverLines(parts, 'sentinel');
-    case 'clients': return clientLines(parts, 0);
-    case 'stats': return stats(parts);
-    case 'cpu': return [];
-    case 'sentinel': return sentinelInfoLines(parts.sentinel);
-    default: return null;
+    case 'server':
+      return serverLines(parts, 'sentinel');
+    case 'clients':
+      return clientLines(parts, 0);
+    case 'stats':
+      return stats(parts);
+    case 'cpu':
+      return [];
+    case 'sentinel':
+      return sentinelInfoLines(parts.sentinel);
+    default:
+      return null;
   }
 };
 
@@ -40,11 +47,32 @@ const section = (parts: SentinelInfoParts, name: string): readonly InfoLine[] | 
 const none = (...names: readonly string[]): InfoLine[] => names.map((name): InfoLine => [name, 0]);
 
 const stats = ({ pubsub, state: { stats: counted } }: SentinelInfoParts): InfoLine[] => [
-  ['total_connections_received', counted.connections], ['total_commands_processed', counted.commands],
-  ['total_net_input_bytes', counted.bytesIn], ['total_net_output_bytes', counted.bytesOut],
-  ['rejected_connections', counted.rejectedConnections], ...none('sync_full', 'sync_partial_ok', 'sync_partial_err', 'expired_keys',
-    'evicted_keys', 'evicted_clients', 'keyspace_hits', 'keyspace_misses'), ['pubsub_channels', pubsub.count('channel')],
-  ['pubsub_patterns', pubsub.count('pattern')], ...none('pubsubshard_channels', 'total_forks', 'migrate_cached_sockets',
-    'tracking_total_keys', 'tracking_total_items', 'tracking_total_prefixes'), ['total_error_replies', counted.errorReplies],
-  ['total_reads_processed', counted.readsProcessed], ['total_writes_processed', counted.writesProcessed],
+  ['total_connections_received', counted.connections],
+  ['total_commands_processed', counted.commands],
+  ['total_net_input_bytes', counted.bytesIn],
+  ['total_net_output_bytes', counted.bytesOut],
+  ['rejected_connections', counted.rejectedConnections],
+  ...none(
+    'sync_full',
+    'sync_partial_ok',
+    'sync_partial_err',
+    'expired_keys',
+    'evicted_keys',
+    'evicted_clients',
+    'keyspace_hits',
+    'keyspace_misses',
+  ),
+  ['pubsub_channels', pubsub.count('channel')],
+  ['pubsub_patterns', pubsub.count('pattern')],
+  ...none(
+    'pubsubshard_channels',
+    'total_forks',
+    'migrate_cached_sockets',
+    'tracking_total_keys',
+    'tracking_total_items',
+    'tracking_total_prefixes',
+  ),
+  ['total_error_replies', counted.errorReplies],
+  ['total_reads_processed', counted.readsProcessed],
+  ['total_writes_processed', counted.writesProcessed],
 ];

@@ -43,8 +43,12 @@ export class Slowlog {
     const kept = this.settings.number('slowlog-max-len');
     if (limit < 0 || micros < limit) return;
     this.entries.push({
-      id: this.nextId++, unixSeconds: Math.floor(nowMs / 1000), micros, argv: shortened(argv, this.cut),
-      address: client.address, name: client.name,
+      id: this.nextId++,
+      unixSeconds: Math.floor(nowMs / 1000),
+      micros,
+      argv: shortened(argv, this.cut),
+      address: client.address,
+      name: client.name,
     });
     if (this.entries.length > kept) this.entries.splice(0, this.entries.length - kept);
   }
@@ -52,7 +56,10 @@ export class Slowlog {
   private get cut(): Cut {
     const { settings } = this;
     if (!settings.version.behaviour.cutsSlowCommands) return USUAL_CUT;
-    return { argumentsMax: settings.number('slowlog-entry-max-argc'), bytesMax: settings.number('slowlog-entry-max-string-len') };
+    return {
+      argumentsMax: settings.number('slowlog-entry-max-argc'),
+      bytesMax: settings.number('slowlog-entry-max-string-len'),
+    };
   }
 
   get length(): number {
@@ -61,8 +68,10 @@ export class Slowlog {
 
   /** The newest entries, newest first. */
   newest(count: number): readonly Reply[] {
-    return this.entries.slice(Math.max(0, this.entries.length - count)).reverse().map((entry) =>
-      [entry.id, entry.unixSeconds, entry.micros, entry.argv, entry.address, entry.name]);
+    return this.entries
+      .slice(Math.max(0, this.entries.length - count))
+      .reverse()
+      .map((entry) => [entry.id, entry.unixSeconds, entry.micros, entry.argv, entry.address, entry.name]);
   }
 
   reset(): void {
@@ -74,13 +83,17 @@ export class Slowlog {
 const shortened = (argv: readonly Bytes[], { argumentsMax, bytesMax }: Cut): readonly Bytes[] => {
   const isLong = argv.length > argumentsMax;
   const kept = (isLong ? argv.slice(0, argumentsMax - 1) : argv).map((argument) =>
-    (argument.length <= bytesMax ? detach(argument) : bytes(`${slice(argument, 0, bytesMax)}... (${argument.length - bytesMax} more bytes)`)));
+    argument.length <= bytesMax
+      ? detach(argument)
+      : bytes(`${slice(argument, 0, bytesMax)}... (${argument.length - bytesMax} more bytes)`),
+  );
   if (isLong) kept.push(bytes(`... (${argv.length - argumentsMax + 1} more arguments)`));
   return kept;
 };
 
 const get = (slowlog: Slowlog, [, spelled, word, ...others]: readonly Bytes[]): Reply => {
-  if (others.length > 0) return error(`ERR unknown subcommand or wrong number of arguments for '${spelled}'. Try SLOWLOG HELP.`);
+  if (others.length > 0)
+    return error(`ERR unknown subcommand or wrong number of arguments for '${spelled}'. Try SLOWLOG HELP.`);
   if (word === undefined) return slowlog.newest(SHOWN_DEFAULT);
   const count = readLong(word);
   if (count instanceof ErrorReply || count < -1) return error('ERR count should be greater than or equal to -1');
@@ -89,7 +102,12 @@ const get = (slowlog: Slowlog, [, spelled, word, ...others]: readonly Bytes[]): 
 
 export const slowlogCommands = (slowlog: Slowlog): readonly CommandRow[] => {
   const row = (name: string, arity: number, handler: CommandRow['handler']): CommandRow => ({
-    name: `slowlog|${name}`, arity, flags: ['admin', 'loading', 'stale'], keys: NO_KEYS, since: '2.2.12', handler,
+    name: `slowlog|${name}`,
+    arity,
+    flags: ['admin', 'loading', 'stale'],
+    keys: NO_KEYS,
+    since: '2.2.12',
+    handler,
   });
   return [
     row('get', -2, (_call, argv) => get(slowlog, argv)),

@@ -1,6 +1,6 @@
 /**
- * A replica empties itself before it loads the snapshot of its primary. From Redis 8 on its clients hear LOADING meanwhile; before, they hear nothing until all
- * keys are gone.
+ * A replica empties itself before it loads the snapshot of its primary. From Redis 8 on its clients hear LOADING
+ * meanwhile; before, they hear nothing until all keys are gone.
  * Source: replicationEmptyDbCallback in replication.c of Redis 8, emptyData in db.c.
  */
 import type { Host } from '../../host.ts';

@@ -1,5 +1,6 @@
 /**
- * The client that runs the commands of append-only files. It has no connection, gets no replies, and has the rights of our primary.
+ * The client that runs the commands of append-only files. It has no connection, gets no replies, and has the rights of
+ * our primary.
  * Source: aof.c of Redis 7.0 (createAOFClient).
  */
 import type { Connection } from '../../host.ts';
@@ -38,6 +39,13 @@ const fileClient = (): Client => {
 
 /** The connection of a client that is not connected. */
 export const NO_CONNECTION: Connection = {
-  localAddress: EMPTY, localPort: 0, remoteAddress: EMPTY, remotePort: 0,
-  write: () => true, close: () => {}, reset: () => {}, pause: () => {}, resume: () => {},
+  localAddress: EMPTY,
+  localPort: 0,
+  remoteAddress: EMPTY,
+  remotePort: 0,
+  write: () => true,
+  close: () => {},
+  reset: () => {},
+  pause: () => {},
+  resume: () => {},
 };

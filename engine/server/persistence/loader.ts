@@ -1,6 +1,6 @@
 /**
- * Loads files into the keyspace, in slices of `loading-process-events-interval-bytes`. Between slices clients are served: most commands get
- * -LOADING, INFO and a few others work.
+ * Loads files into the keyspace, in slices of `loading-process-events-interval-bytes`. Between slices clients are
+ * served: most commands get -LOADING, INFO and a few others work.
  * Source: rdb.c and aof.c of Redis 7.0 (rdbLoad, loadAppendOnlyFiles, startLoading, stopLoading).
  */
 import { type File, type Host, HostFileError } from '../../host.ts';
@@ -20,8 +20,8 @@ import type { ServerState } from '../state/serverState.ts';
 type Pace = 'slices' | 'at once';
 
 /**
- * What happens to existing data: `flush` removes them first, `merge` replaces only keys and function libraries that are in the file, `keep`
- * makes such keys and libraries an error.
+ * What happens to existing data: `flush` removes them first, `merge` replaces only keys and function libraries that are
+ * in the file, `keep` makes such keys and libraries an error.
  */
 export type BeforeLoading = 'flush' | 'merge' | 'keep';
 
@@ -47,9 +47,15 @@ export class Loader {
     this.state = state;
   }
 
-  /** Replaces the data set by that of a file. `skipExpiredBeforeMs`: skip keys that had expired by then; null: load all keys. */
+  /**
+   * Replaces the data set by that of a file. `skipExpiredBeforeMs`: skip keys that had expired by then; null: load all
+   * keys.
+   */
   load(
-    path: Bytes, skipExpiredBeforeMs: number | null, done: (result: LoadResult) => void, pace: Pace = 'slices',
+    path: Bytes,
+    skipExpiredBeforeMs: number | null,
+    done: (result: LoadResult) => void,
+    pace: Pace = 'slices',
     before: BeforeLoading = 'flush',
   ): void {
     const { host, keyspace } = this;
@@ -66,33 +72,45 @@ export class Loader {
     }
     const expired: { readonly database: number; readonly key: Bytes }[] = [];
     const slices = readRdb(source, keyspace, {
-      version: this.settings.version, skipExpiredBeforeMs, merges: before === 'merge', checksum: this.settings.flag('rdbchecksum') && !keyspace.skipsChecksums,
-      expired: (database, key) => expired.push({ database, key }), ...this.pace(),
+      version: this.settings.version,
+      skipExpiredBeforeMs,
+      merges: before === 'merge',
+      checksum: this.settings.flag('rdbchecksum') && !keyspace.skipsChecksums,
+      expired: (database, key) => expired.push({ database, key }),
+      ...this.pace(),
       ...(before === 'flush' ? {} : { library: (code) => this.addLibrary(code, before === 'merge') }),
     });
-    this.run<RdbContents>(slices, (outcome) => {
-      file.close();
-      if ('failure' in outcome) {
-        const { failure } = outcome;
-        if (failure instanceof LibraryRefused) {
-          done({ ok: false, reason: failure.message, isDamaged: false });
+    this.run<RdbContents>(
+      slices,
+      (outcome) => {
+        file.close();
+        if ('failure' in outcome) {
+          const { failure } = outcome;
+          if (failure instanceof LibraryRefused) {
+            done({ ok: false, reason: failure.message, isDamaged: false });
+            return;
+          }
+          if (!(failure instanceof RdbError) && !(failure instanceof HostFileError)) throw failure;
+          if (failure instanceof RdbError) logDamage(host, failure);
+          done({
+            ok: false,
+            reason: failure instanceof RdbError ? damageReason(failure) : failure.message,
+            isDamaged: failure instanceof RdbError && !(failure instanceof RdbHeaderError),
+          });
           return;
         }
-        if (!(failure instanceof RdbError) && !(failure instanceof HostFileError)) throw failure;
-        if (failure instanceof RdbError) logDamage(host, failure);
-        done({ ok: false, reason: failure instanceof RdbError ? damageReason(failure) : failure.message, isDamaged: failure instanceof RdbError && !(failure instanceof RdbHeaderError) });
-        return;
-      }
-      const { keys, auxiliary, libraries } = outcome.result;
-      const problem = before === 'flush' ? keyspace.libraries.replaceAll(libraries) : null;
-      if (problem !== null) {
-        done({ ok: false, reason: `Failed loading functions: ${problem}`, isDamaged: true });
-        return;
-      }
-      this.countKeys(keys, outcome.result.expired);
-      logLoaded(host, outcome.result);
-      done({ ok: true, auxiliary, expired });
-    }, pace);
+        const { keys, auxiliary, libraries } = outcome.result;
+        const problem = before === 'flush' ? keyspace.libraries.replaceAll(libraries) : null;
+        if (problem !== null) {
+          done({ ok: false, reason: `Failed loading functions: ${problem}`, isDamaged: true });
+          return;
+        }
+        this.countKeys(keys, outcome.result.expired);
+        logLoaded(host, outcome.result);
+        done({ ok: true, auxiliary, expired });
+      },
+      pace,
+    );
   }
 
   private addLibrary(code: Bytes, replaces: boolean): void {
@@ -102,18 +120,31 @@ export class Loader {
 
   /** Replaces the data set by that of the append-only files. */
   loadAof(
-    directory: Bytes, manifest: AofManifest, replay: AofReplay, done: (result: AofLoadResult) => void, pace: Pace = 'slices',
+    directory: Bytes,
+    manifest: AofManifest,
+    replay: AofReplay,
+    done: (result: AofLoadResult) => void,
+    pace: Pace = 'slices',
   ): void {
     const { host, keyspace, settings } = this;
     keyspace.flush(-1);
     const parts = {
-      host, keyspace, settings, replay, bugs: this.bugs, pace: this.pace(),
+      host,
+      keyspace,
+      settings,
+      replay,
+      bugs: this.bugs,
+      pace: this.pace(),
       countKeys: (loaded: number, expired: number): void => this.countKeys(loaded, expired),
     };
-    this.run(loadAofFiles(parts, directory, manifest), (outcome) => {
-      if ('failure' in outcome) throw outcome.failure;
-      done(outcome.result);
-    }, pace);
+    this.run(
+      loadAofFiles(parts, directory, manifest),
+      (outcome) => {
+        if ('failure' in outcome) throw outcome.failure;
+        done(outcome.result);
+      },
+      pace,
+    );
   }
 
   private pace(): Pick<RdbReadOptions, 'sliceBytes' | 'spend'> {
@@ -124,14 +155,15 @@ export class Loader {
       sliceBytes: settings.number('loading-process-events-interval-bytes'),
       spend: (keys) => {
         host.cost('keyLoaded', keys);
-        if (delayMicros > 0) host.block(ms(delayMicros * keys / 1000));
+        if (delayMicros > 0) host.block(ms((delayMicros * keys) / 1000));
       },
     };
   }
 
   private run<Result>(
     slices: Generator<void, Result>,
-    done: (outcome: { readonly result: Result } | { readonly failure: unknown }) => void, pace: Pace,
+    done: (outcome: { readonly result: Result } | { readonly failure: unknown }) => void,
+    pace: Pace,
   ): void {
     const { host, state } = this;
     state.loading = true;

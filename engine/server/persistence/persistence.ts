@@ -1,6 +1,6 @@
 /**
- * What a server saves to disk, and when: loading at the start, save points, the append-only file, its restart after a full synchronisation,
- * and the last save before the exit.
+ * What a server saves to disk, and when: loading at the start, save points, the append-only file, its restart after a
+ * full synchronisation, and the last save before the exit.
  * Source: server.c of Redis 7.0 (loadDataFromDisk, serverCron, finishShutdown), replication.c (restartAOFAfterSYNC).
  */
 import type { Host } from '../../host.ts';
@@ -59,7 +59,12 @@ export class Persistence {
     this.parts = parts;
     this.loader = new Loader(host, keyspace, config, state, parts.bugs);
     this.aof = new Aof({
-      host, settings: config, saver: state.saver, annotates: keyspace.keepsDigest, bugs: parts.bugs, position: () => this.position(),
+      host,
+      settings: config,
+      saver: state.saver,
+      annotates: keyspace.keepsDigest,
+      bugs: parts.bugs,
+      position: () => this.position(),
       offset: () => state.history.offset,
     });
     this.savePoints = parseSavePoints(config.text('save'));
@@ -74,7 +79,10 @@ export class Persistence {
     });
   }
 
-  /** Loads the data. `ready` is told whether they are a known point of a replication history, and which database was selected there. */
+  /**
+   * Loads the data. `ready` is told whether they are a known point of a replication history, and which database was
+   * selected there.
+   */
   start(ready: (continues: boolean, database: number) => void): void {
     const { config } = this.parts;
     if (!this.readManifest()) return;
@@ -103,10 +111,17 @@ export class Persistence {
     return this.aof.writer.hasFailed;
   }
 
-  /** Called before the replies of a turn are sent. Returns false if they must not be sent because the process is exiting. */
+  /**
+   * Called before the replies of a turn are sent. Returns false if they must not be sent because the process is
+   * exiting.
+   */
   endOfTurn(): boolean {
-    const { aof, parts: { host, state } } = this;
-    if (aof.state !== 'off' && state.aofFlushSleepMicros > 0 && aof.writer.isWaiting) host.block(ms(state.aofFlushSleepMicros / 1000));
+    const {
+      aof,
+      parts: { host, state },
+    } = this;
+    if (aof.state !== 'off' && state.aofFlushSleepMicros > 0 && aof.writer.isWaiting)
+      host.block(ms(state.aofFlushSleepMicros / 1000));
     if (aof.state !== 'off') aof.writer.flush(false);
     return !this.hasFailed;
   }
@@ -124,12 +139,14 @@ export class Persistence {
       host.log('notice', `Starting automatic rewriting of AOF on ${growth}% growth`);
       aof.rewrite();
     }
-    if (aof.state !== 'off' && (aof.writer.isPostponed || (isSecond && aof.writer.hasWriteError))) aof.writer.flush(false);
+    if (aof.state !== 'off' && (aof.writer.isPostponed || (isSecond && aof.writer.hasWriteError)))
+      aof.writer.flush(false);
     if (saver.activeKind === null && this.isSaveScheduled && mayRetry(saver.stats, this.unixSeconds())) {
       this.isSaveScheduled = false;
       saver.saveToFile(() => {});
     }
-    // A failed synchronisation leaves the append-only file off. If we have become a primary since, it is switched on again.
+    // A failed synchronisation leaves the append-only file off. If we have become a primary since, it is switched on
+    // again.
     if (isSecond && aof.state === 'off' && this.parts.config.flag('appendonly') && !this.parts.isReplica()) {
       this.restartAof();
     }
@@ -175,14 +192,20 @@ export class Persistence {
 
   /** Called before our primary's snapshot replaces the data: stops the append-only file and running saves. */
   stopSaving(from: 'a file' | 'the socket'): void {
-    const { host, state: { saver } } = this.parts;
+    const {
+      host,
+      state: { saver },
+    } = this.parts;
     if (this.aof.state !== 'off') this.aof.stop();
     else this.aof.abandonRewrite();
     if (saver.activeKind === 'socket') saver.kill();
     if (saver.activeKind !== 'disk') return;
     if (from === 'a file') {
-      host.log('notice', 'Replica is about to load the RDB file received from the master, but there is a pending RDB child '
-        + `running. Killing process ${saver.child?.pid ?? 0} and removing its temp file to avoid any race`);
+      host.log(
+        'notice',
+        'Replica is about to load the RDB file received from the master, but there is a pending RDB child ' +
+          `running. Killing process ${saver.child?.pid ?? 0} and removing its temp file to avoid any race`,
+      );
     }
     saver.abandon('disk');
   }
@@ -214,9 +237,15 @@ export class Persistence {
     this.synchronised();
   }
 
-  /** FLUSHALL has emptied the data set: a running save of the old one is given up. Returns whether the empty one was saved. */
+  /**
+   * FLUSHALL has emptied the data set: a running save of the old one is given up. Returns whether the empty one was
+   * saved.
+   */
   saveEmptied(): boolean {
-    const { host, state: { saver } } = this.parts;
+    const {
+      host,
+      state: { saver },
+    } = this.parts;
     if (saver.activeKind !== 'rewrite') saver.kill();
     if (this.savePoints.length === 0) return false;
     try {
@@ -230,7 +259,11 @@ export class Persistence {
 
   /** DEBUG RELOAD: saves the data set and loads it again; expired keys are skipped. Returns null, or the error. */
   reload(saves: boolean, before: BeforeLoading): string | null {
-    const { host, config, state: { saver } } = this.parts;
+    const {
+      host,
+      config,
+      state: { saver },
+    } = this.parts;
     try {
       if (saves) saver.saveNow();
     } catch (failure) {
@@ -239,12 +272,18 @@ export class Persistence {
     }
     let problem: string | null = null;
     const isThere = host.files.exists(config.text('dbfilename'));
-    this.loader.load(config.text('dbfilename'), this.parts.isReplica() ? null : host.wallMs(), (result) => {
-      problem = result.ok ? null : 'ERR Error trying to load the RDB dump';
-      host.log('warning', result.ok ? 'DB reloaded by DEBUG RELOAD' : result.reason);
-      // Half of the file is loaded, and a key existed already: Redis panics.
-      if (!result.ok && isThere && before === 'keep' && result.isDamaged) host.exit(1);
-    }, 'at once', before);
+    this.loader.load(
+      config.text('dbfilename'),
+      this.parts.isReplica() ? null : host.wallMs(),
+      (result) => {
+        problem = result.ok ? null : 'ERR Error trying to load the RDB dump';
+        host.log('warning', result.ok ? 'DB reloaded by DEBUG RELOAD' : result.reason);
+        // Half of the file is loaded, and a key existed already: Redis panics.
+        if (!result.ok && isThere && before === 'keep' && result.isDamaged) host.exit(1);
+      },
+      'at once',
+      before,
+    );
     return problem;
   }
 
@@ -258,8 +297,8 @@ export class Persistence {
   }
 
   /**
-   * DEBUG LOADAOF: loads the data set from the append-only files that are there, also if none is being written. If there are none, the process
-   * exits, as it does after an error, and false is returned.
+   * DEBUG LOADAOF: loads the data set from the append-only files that are there, also if none is being written. If
+   * there are none, the process exits, as it does after an error, and false is returned.
    */
   reloadAof(): boolean {
     const { host, replay, state } = this.parts;
@@ -268,16 +307,22 @@ export class Persistence {
     if (!this.readManifest()) return false;
     aof.removeHistory();
     let isLoaded = false;
-    this.loader.loadAof(aof.directory, aof.files, replay, (result) => {
-      if (!result.ok || !result.exists) {
-        host.log('warning', 'Error trying to load the AOF files, check server logs.');
-        host.exit(1);
-        return;
-      }
-      state.saver.stats.dirty = 0;
-      host.log('warning', 'Append Only File loaded by DEBUG LOADAOF');
-      isLoaded = true;
-    }, 'at once');
+    this.loader.loadAof(
+      aof.directory,
+      aof.files,
+      replay,
+      (result) => {
+        if (!result.ok || !result.exists) {
+          host.log('warning', 'Error trying to load the AOF files, check server logs.');
+          host.exit(1);
+          return;
+        }
+        state.saver.stats.dirty = 0;
+        host.log('warning', 'Append Only File loaded by DEBUG LOADAOF');
+        isLoaded = true;
+      },
+      'at once',
+    );
     return isLoaded;
   }
 
@@ -285,7 +330,10 @@ export class Persistence {
     if (this.parts.config.flag('appendonly')) this.restartAof();
   }
 
-  /** Saves before the exit; returns whether the process may exit. `save`: whether to save; null: if there are save points. */
+  /**
+   * Saves before the exit; returns whether the process may exit. `save`: whether to save; null: if there are save
+   * points.
+   */
   saveBeforeExit(save: boolean | null, isForced: boolean): boolean {
     const { host, state } = this.parts;
     const { saver } = state;
@@ -379,20 +427,31 @@ export class Persistence {
       const { auxiliary } = result;
       const continues = this.adoptLoadedHistory(auxiliary, following);
       const noteId = auxiliary.get(bytes(AUX_NOTE_ID)) ?? null;
-      primarySide.noteHistory('load', noteId ?? (continues ? state.history.secondId : null),
-        Number(auxiliary.get(bytes(AUX_NOTE_POSITION)) ?? state.history.offset));
+      primarySide.noteHistory(
+        'load',
+        noteId ?? (continues ? state.history.secondId : null),
+        Number(auxiliary.get(bytes(AUX_NOTE_POSITION)) ?? state.history.offset),
+      );
       // Replicas that continue from this snapshot still have the keys that we skipped as expired.
       if (continues && !following) for (const { database, key } of result.expired) this.parts.expired(database, key);
       ready(continues, Number(auxiliary.get(bytes('repl-stream-db')) ?? 0));
     });
   }
 
-  /** If the snapshot names its history, a replica can continue there, and other nodes can continue from us if we are a primary. */
+  /**
+   * If the snapshot names its history, a replica can continue there, and other nodes can continue from us if we are a
+   * primary.
+   */
   private adoptLoadedHistory(auxiliary: ReadonlyMap<Bytes, Bytes>, following: boolean): boolean {
     const id = auxiliary.get(bytes('repl-id'));
     const offsetText = auxiliary.get(bytes('repl-offset'));
-    if (id === undefined || id.length !== REPLICATION_ID_LENGTH || offsetText === undefined
-      || !/^[0-9]{1,15}$/.test(offsetText)) return false;
+    if (
+      id === undefined ||
+      id.length !== REPLICATION_ID_LENGTH ||
+      offsetText === undefined ||
+      !/^[0-9]{1,15}$/.test(offsetText)
+    )
+      return false;
     const { history } = this.parts.state;
     const offset = replOffset(Number(offsetText));
     mark(this.parts.host, 'historyTakenFromSnapshot');
@@ -428,17 +487,26 @@ export class Persistence {
     }
     this.restartTries++;
     if (this.restartTries === RESTART_TRIES_MAX) {
-      host.log('warning', 'FATAL: this replica instance finished the synchronization with its master, but the AOF can\'t be '
-        + 'turned on. Exiting now.');
+      host.log(
+        'warning',
+        "FATAL: this replica instance finished the synchronization with its master, but the AOF can't be " +
+          'turned on. Exiting now.',
+      );
       host.exit(1);
       return;
     }
-    host.log('warning', 'Failed enabling the AOF after successful master synchronization! Trying it again in one second.');
+    host.log(
+      'warning',
+      'Failed enabling the AOF after successful master synchronization! Trying it again in one second.',
+    );
     host.setTimer(ms(MS_PER_SECOND), () => this.restartAof());
   }
 
   private saveWhenDue(): void {
-    const { host, state: { saver } } = this.parts;
+    const {
+      host,
+      state: { saver },
+    } = this.parts;
     const due = this.savePoints.find((point) => savePointReached(point, saver.stats, this.unixSeconds()));
     if (due === undefined) return;
     host.log('notice', `${due.changes} changes in ${due.seconds} seconds. Saving...`);

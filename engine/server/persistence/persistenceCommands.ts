@@ -1,4 +1,6 @@
-/** SAVE, BGSAVE, BGREWRITEAOF, LASTSAVE, FLUSHALL, SHUTDOWN. Source: rdb.c, aof.c and db.c of Redis 7.0, for behaviour. */
+/**
+ * SAVE, BGSAVE, BGREWRITEAOF, LASTSAVE, FLUSHALL, SHUTDOWN. Source: rdb.c, aof.c and db.c of Redis 7.0, for behaviour.
+ */
 import type { Host } from '../../host.ts';
 import { type Bytes, lower } from '../../core/bytes.ts';
 import { type Call, type CommandRow, NO_KEYS } from '../../commands/command.ts';
@@ -43,8 +45,10 @@ const bgsave = (parts: PersistenceCommandParts, argv: readonly Bytes[]): Reply =
   const inTransaction = parts.isInTransaction();
   if (saver.activeKind !== null || inTransaction) {
     if (!isScheduled && !inTransaction) {
-      return error("ERR Another child process is active (AOF?): can't BGSAVE right now. Use BGSAVE SCHEDULE in order to "
-        + 'schedule a BGSAVE whenever possible.');
+      return error(
+        "ERR Another child process is active (AOF?): can't BGSAVE right now. Use BGSAVE SCHEDULE in order to " +
+          'schedule a BGSAVE whenever possible.',
+      );
     }
     persistence.isSaveScheduled = true;
     return new Status('Background saving scheduled');
@@ -62,7 +66,10 @@ const flushall = ({ persistence }: PersistenceCommandParts, call: Call, argv: re
 };
 
 const bgrewriteaof = (parts: PersistenceCommandParts): Reply => {
-  const { saver, persistence: { aof } } = parts;
+  const {
+    saver,
+    persistence: { aof },
+  } = parts;
   if (saver.activeKind === 'rewrite') return error('ERR Background append only file rewriting already in progress');
   if (saver.activeKind !== null || parts.isInTransaction()) {
     aof.isRewriteScheduled = true;
@@ -88,23 +95,64 @@ const shutdown = (parts: PersistenceCommandParts, call: Call, argv: readonly Byt
   const busy = parts.busyReply();
   // Saving is not possible while a script is interrupted.
   if (busy !== null && !has('nosave')) return busy;
-  parts.shutdown.request({
-    save: has('save') ? true : has('nosave') ? false : null, isNow: has('now') || busy !== null, isForced: has('force'),
-  }, call.client);
+  parts.shutdown.request(
+    {
+      save: has('save') ? true : has('nosave') ? false : null,
+      isNow: has('now') || busy !== null,
+      isForced: has('force'),
+    },
+    call.client,
+  );
   return NO_REPLY;
 };
 
 export const persistenceCommands = (parts: PersistenceCommandParts): readonly CommandRow[] => [
-  { name: 'save', arity: 1, flags: ['admin', 'noscript', 'no_async_loading', 'no_multi'], keys: NO_KEYS, since: '1.0.0',
-    handler: () => save(parts) },
-  { name: 'bgsave', arity: -1, flags: ['admin', 'noscript', 'no_async_loading'], keys: NO_KEYS, since: '1.0.0',
-    handler: (_call, argv) => bgsave(parts, argv) },
-  { name: 'bgrewriteaof', arity: 1, flags: ['admin', 'noscript', 'no_async_loading'], keys: NO_KEYS, since: '1.0.0',
-    handler: () => bgrewriteaof(parts) },
-  { name: 'lastsave', arity: 1, flags: ['loading', 'stale', 'fast'], keys: NO_KEYS, since: '1.0.0',
-    handler: () => parts.saver.stats.lastSaveUnixSeconds },
-  { name: 'flushall', arity: -1, flags: ['write'], keys: NO_KEYS, since: '1.0.0',
-    handler: (call, argv) => flushall(parts, call, argv) },
-  { name: 'shutdown', arity: -1, flags: ['admin', 'noscript', 'loading', 'stale', 'no_multi', 'allow_busy'],
-    keys: NO_KEYS, since: '1.0.0', handler: (call, argv) => shutdown(parts, call, argv) },
+  {
+    name: 'save',
+    arity: 1,
+    flags: ['admin', 'noscript', 'no_async_loading', 'no_multi'],
+    keys: NO_KEYS,
+    since: '1.0.0',
+    handler: () => save(parts),
+  },
+  {
+    name: 'bgsave',
+    arity: -1,
+    flags: ['admin', 'noscript', 'no_async_loading'],
+    keys: NO_KEYS,
+    since: '1.0.0',
+    handler: (_call, argv) => bgsave(parts, argv),
+  },
+  {
+    name: 'bgrewriteaof',
+    arity: 1,
+    flags: ['admin', 'noscript', 'no_async_loading'],
+    keys: NO_KEYS,
+    since: '1.0.0',
+    handler: () => bgrewriteaof(parts),
+  },
+  {
+    name: 'lastsave',
+    arity: 1,
+    flags: ['loading', 'stale', 'fast'],
+    keys: NO_KEYS,
+    since: '1.0.0',
+    handler: () => parts.saver.stats.lastSaveUnixSeconds,
+  },
+  {
+    name: 'flushall',
+    arity: -1,
+    flags: ['write'],
+    keys: NO_KEYS,
+    since: '1.0.0',
+    handler: (call, argv) => flushall(parts, call, argv),
+  },
+  {
+    name: 'shutdown',
+    arity: -1,
+    flags: ['admin', 'noscript', 'loading', 'stale', 'no_multi', 'allow_busy'],
+    keys: NO_KEYS,
+    since: '1.0.0',
+    handler: (call, argv) => shutdown(parts, call, argv),
+  },
 ];

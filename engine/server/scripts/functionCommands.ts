@@ -1,5 +1,6 @@
 /**
- * FCALL and FUNCTION: functions that libraries registered. Libraries are data: they are replicated, saved and loaded with the keys.
+ * FCALL and FUNCTION: functions that libraries registered. Libraries are data: they are replicated, saved and loaded
+ * with the keys.
  * Source: functions.c of Redis 7.0, for behaviour and messages.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
@@ -37,29 +38,53 @@ const list = (libraries: FunctionLibraries, argv: readonly Bytes[]): Reply => {
     } else return error(`ERR Unknown argument ${argv[index] as Bytes}`);
   }
   const wanted = pattern;
-  return libraries.all.filter(({ name }) => wanted === null || globMatch(wanted, name, true))
+  return libraries.all
+    .filter(({ name }) => wanted === null || globMatch(wanted, name, true))
     .map((library) => described(library, showsCode));
 };
 
-const described = ({ name, code, loaded }: Library, showsCode: boolean): Reply => new MapReply([
-  [bytes('library_name'), name],
-  [bytes('engine'), bytes('LUA')],
-  [bytes('functions'), loaded.functions.map((one) => new MapReply([
-    [bytes('name'), one.name], [bytes('description'), one.description],
-    [bytes('flags'), new SetReply(one.flags.map((flag) => new Status(flag)))],
-  ]))],
-  ...(showsCode ? [[bytes('library_code'), code] as const] : []),
-]);
+const described = ({ name, code, loaded }: Library, showsCode: boolean): Reply =>
+  new MapReply([
+    [bytes('library_name'), name],
+    [bytes('engine'), bytes('LUA')],
+    [
+      bytes('functions'),
+      loaded.functions.map(
+        (one) =>
+          new MapReply([
+            [bytes('name'), one.name],
+            [bytes('description'), one.description],
+            [bytes('flags'), new SetReply(one.flags.map((flag) => new Status(flag)))],
+          ]),
+      ),
+    ],
+    ...(showsCode ? [[bytes('library_code'), code] as const] : []),
+  ]);
 
 const stats = (libraries: FunctionLibraries, runner: ScriptRunner): Reply => {
   const { current } = runner;
-  const running = current === null || current.kind !== 'function' ? null : new MapReply([
-    [bytes('name'), current.name], [bytes('command'), current.argv], [bytes('duration_ms'), current.elapsedMs],
-  ]);
+  const running =
+    current === null || current.kind !== 'function'
+      ? null
+      : new MapReply([
+          [bytes('name'), current.name],
+          [bytes('command'), current.argv],
+          [bytes('duration_ms'), current.elapsedMs],
+        ]);
   return new MapReply([
     [bytes('running_script'), running],
-    [bytes('engines'), new MapReply([[bytes('LUA'), new MapReply([
-      [bytes('libraries_count'), libraries.all.length], [bytes('functions_count'), libraries.functionCount]])]])],
+    [
+      bytes('engines'),
+      new MapReply([
+        [
+          bytes('LUA'),
+          new MapReply([
+            [bytes('libraries_count'), libraries.all.length],
+            [bytes('functions_count'), libraries.functionCount],
+          ]),
+        ],
+      ]),
+    ],
   ]);
 };
 
@@ -102,59 +127,103 @@ const restore = (libraries: FunctionLibraries, call: Call, argv: readonly Bytes[
 
 const HELP: readonly string[] = [
   'FUNCTION <subcommand> [<arg> [value] [opt] ...]. Subcommands are:',
-  'LOAD [REPLACE] <FUNCTION CODE>', '    Create a new library with the given library name and code.',
-  'DELETE <LIBRARY NAME>', '    Delete the given library.',
-  'LIST [LIBRARYNAME PATTERN] [WITHCODE]', '    Return general information on all the libraries:',
-  '    * Library name', '    * The engine used to run the Library', '    * Library description', '    * Functions list',
+  'LOAD [REPLACE] <FUNCTION CODE>',
+  '    Create a new library with the given library name and code.',
+  'DELETE <LIBRARY NAME>',
+  '    Delete the given library.',
+  'LIST [LIBRARYNAME PATTERN] [WITHCODE]',
+  '    Return general information on all the libraries:',
+  '    * Library name',
+  '    * The engine used to run the Library',
+  '    * Library description',
+  '    * Functions list',
   '    * Library code (if WITHCODE is given)',
   '    It also possible to get only function that matches a pattern using LIBRARYNAME argument.',
-  'STATS', '    Return information about the current function running:', '    * Function name', '    * Command used to run the function',
-  '    * Duration in MS that the function is running', '    If no function is running, return nil', '    In addition, returns a list of available engines.',
-  'KILL', '    Kill the current running function.',
-  'FLUSH [ASYNC|SYNC]', '    Delete all the libraries.',
+  'STATS',
+  '    Return information about the current function running:',
+  '    * Function name',
+  '    * Command used to run the function',
+  '    * Duration in MS that the function is running',
+  '    If no function is running, return nil',
+  '    In addition, returns a list of available engines.',
+  'KILL',
+  '    Kill the current running function.',
+  'FLUSH [ASYNC|SYNC]',
+  '    Delete all the libraries.',
   '    When called without the optional mode argument, the behavior is determined by the',
   '    lazyfree-lazy-user-flush configuration directive. Valid modes are:',
-  '    * ASYNC: Asynchronously flush the libraries.', '    * SYNC: Synchronously flush the libraries.',
-  'DUMP', '    Return a serialized payload representing the current libraries, can be restored using FUNCTION RESTORE command',
-  'RESTORE <PAYLOAD> [FLUSH|APPEND|REPLACE]', '    Restore the libraries represented by the given payload, it is possible to give a restore policy to',
+  '    * ASYNC: Asynchronously flush the libraries.',
+  '    * SYNC: Synchronously flush the libraries.',
+  'DUMP',
+  '    Return a serialized payload representing the current libraries, can be restored using FUNCTION RESTORE command',
+  'RESTORE <PAYLOAD> [FLUSH|APPEND|REPLACE]',
+  '    Restore the libraries represented by the given payload, it is possible to give a restore policy to',
   '    control how to handle existing libraries (default APPEND):',
   '    * FLUSH: delete all existing libraries.',
   '    * APPEND: appends the restored libraries to the existing libraries. On collision, abort.',
   '    * REPLACE: appends the restored libraries to the existing libraries, On collision, replace the old',
   '      libraries with the new libraries (notice that even on this option there is a chance of failure',
   '      in case of functions name collision with another library).',
-  'HELP', '    Prints this help.',
+  'HELP',
+  '    Prints this help.',
 ];
 
 export const functionCommands = (
-  libraries: FunctionLibraries, runner: ScriptRunner, engine: () => ScriptEngine | null,
+  libraries: FunctionLibraries,
+  runner: ScriptRunner,
+  engine: () => ScriptEngine | null,
 ): readonly CommandRow[] => {
-  const callFunction = (isReadOnlyCommand: boolean): Handler => (call, argv) => {
-    const found = libraries.find(argv[1] as Bytes);
-    const lua = engine();
-    if (found === undefined || lua === null) return NO_FUNCTION;
-    const { name } = found.registered;
-    const split = splitKeys(argv, BAD_KEY_COUNT);
-    if (split instanceof ErrorReply) return split;
-    const { client } = call;
-    return runner.run({
-      client, kind: 'function', name, argv, keys: split.keys, flags: found.registered.flags as readonly ScriptFlag[], isReadOnlyCommand,
-      start: () => lua.startFunction(found.library.loaded, name, split.keys, split.args, client.protocol),
-    });
-  };
+  const callFunction =
+    (isReadOnlyCommand: boolean): Handler =>
+    (call, argv) => {
+      const found = libraries.find(argv[1] as Bytes);
+      const lua = engine();
+      if (found === undefined || lua === null) return NO_FUNCTION;
+      const { name } = found.registered;
+      const split = splitKeys(argv, BAD_KEY_COUNT);
+      if (split instanceof ErrorReply) return split;
+      const { client } = call;
+      return runner.run({
+        client,
+        kind: 'function',
+        name,
+        argv,
+        keys: split.keys,
+        flags: found.registered.flags as readonly ScriptFlag[],
+        isReadOnlyCommand,
+        start: () => lua.startFunction(found.library.loaded, name, split.keys, split.args, client.protocol),
+      });
+    };
   const running = (name: string, handler: Handler, flag: CommandFlag): CommandRow => ({
-    name, arity: -3, flags: [flag, ...RUNNING_FLAGS], keys: NO_KEYS, movableKeys: declaredKeys, since: '7.0.0', handler,
-    effects: (argv) => effectsOf(libraries.find(argv[1] as Bytes)?.registered.flags as readonly ScriptFlag[] | undefined),
+    name,
+    arity: -3,
+    flags: [flag, ...RUNNING_FLAGS],
+    keys: NO_KEYS,
+    movableKeys: declaredKeys,
+    since: '7.0.0',
+    handler,
+    effects: (argv) =>
+      effectsOf(libraries.find(argv[1] as Bytes)?.registered.flags as readonly ScriptFlag[] | undefined),
   });
-  const row = (name: string, arity: number, handler: Handler, flags: readonly CommandFlag[] = ['noscript']): CommandRow =>
-    ({ name: `function|${name}`, arity, flags, keys: NO_KEYS, since: '7.0.0', handler });
+  const row = (
+    name: string,
+    arity: number,
+    handler: Handler,
+    flags: readonly CommandFlag[] = ['noscript'],
+  ): CommandRow => ({ name: `function|${name}`, arity, flags, keys: NO_KEYS, since: '7.0.0', handler });
   return [
-    running('fcall', callFunction(false), 'may_replicate'), running('fcall_ro', callFunction(true), 'readonly'),
-    row('delete', 3, (call, argv) => {
-      if (!libraries.delete(argv[2] as Bytes)) return NO_LIBRARY;
-      call.changed(1);
-      return OK;
-    }, ['write', 'noscript']),
+    running('fcall', callFunction(false), 'may_replicate'),
+    running('fcall_ro', callFunction(true), 'readonly'),
+    row(
+      'delete',
+      3,
+      (call, argv) => {
+        if (!libraries.delete(argv[2] as Bytes)) return NO_LIBRARY;
+        call.changed(1);
+        return OK;
+      },
+      ['write', 'noscript'],
+    ),
     row('dump', 2, ({ keyspace }) => sealPayload(libraries.dump(), keyspace.version)),
     row('flush', -2, (call, argv) => flush(libraries, call, argv), ['write', 'noscript']),
     row('help', 2, () => HELP.map((line) => new Status(line)), ['loading', 'stale']),

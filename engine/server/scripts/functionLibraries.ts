@@ -1,8 +1,11 @@
 /**
- * The function libraries of one server: their code, what they registered, and the payload in which FUNCTION DUMP hands them on.
+ * The function libraries of one server: their code, what they registered, and the payload in which FUNCTION DUMP hands
+ * them on.
  *
- * Always holds: names of libraries are unique, and names of functions among all libraries; a change that fails changes nothing.
- * Source: functions.c of Redis 7.0 (functionsCreateWithLibraryCtx, functionRestoreCommand, rdbFunctionLoad), for behaviour.
+ * Always holds: names of libraries are unique, and names of functions among all libraries; a change that fails changes
+ * nothing.
+ * Source: functions.c of Redis 7.0 (functionsCreateWithLibraryCtx, functionRestoreCommand, rdbFunctionLoad), for
+ * behaviour.
  */
 import { type Bytes, bytes, lower } from '../../core/bytes.ts';
 import type { LibraryCodes } from '../../keyspace/libraries.ts';
@@ -90,7 +93,11 @@ export class FunctionLibraries implements LibraryCodes {
   /** The body of a DUMP. */
   dump(): Bytes {
     const writer = new ValueWriter({ compression: true, listMaxListpackSize: LIST_LISTPACK_SIZE });
-    return bytes(this.codes().map((code) => String.fromCharCode(OPCODE_FUNCTION2) + writer.string(code)).join(''));
+    return bytes(
+      this.codes()
+        .map((code) => String.fromCharCode(OPCODE_FUNCTION2) + writer.string(code))
+        .join(''),
+    );
   }
 
   /** Null, or why the body of a DUMP cannot be taken. */
@@ -125,7 +132,10 @@ export class FunctionLibraries implements LibraryCodes {
     return typeof loaded === 'string' ? `ERR ${loaded}` : { name: head.name, code, loaded };
   }
 
-  /** These are all there are, unless two have functions of one name. Within one library, names may differ in their case alone. */
+  /**
+   * These are all there are, unless two have functions of one name. Within one library, names may differ in their case
+   * alone.
+   */
   private adopt(libraries: readonly Library[]): string | null {
     const functions = new Map<string, FoundFunction>();
     for (const library of libraries) {
@@ -143,7 +153,10 @@ export class FunctionLibraries implements LibraryCodes {
 }
 
 const readDump = (body: Bytes): readonly Bytes[] | null => {
-  const input = new RdbInput({ size: body.length, read: (from, length) => bytes(body.slice(from, from + length)) }, false);
+  const input = new RdbInput(
+    { size: body.length, read: (from, length) => bytes(body.slice(from, from + length)) },
+    false,
+  );
   const codes: Bytes[] = [];
   try {
     while (input.position < body.length) {

@@ -1,6 +1,6 @@
 /**
- * What a running script asks of the server. Its commands run as those of a client of its own, after checks in Redis's order; what they
- * write belongs to the execution unit of the command that runs the script.
+ * What a running script asks of the server. Its commands run as those of a client of its own, after checks in Redis's
+ * order; what they write belongs to the execution unit of the command that runs the script.
  * Source: script.c of Redis 7.0 (scriptCall and the scriptVerify functions), for behaviour and messages.
  */
 import type { Host } from '../../host.ts';
@@ -19,8 +19,10 @@ import type { Dispatch, DispatchParts } from '../dispatch.ts';
 import { OUT_OF_MEMORY } from '../memory/eviction.ts';
 import { NO_CONNECTION } from '../persistence/fileReplay.ts';
 
-export interface ScriptCallParts extends Pick<DispatchParts,
-  'config' | 'eviction' | 'persistence' | 'primarySide' | 'replicaSide' | 'state' | 'tracking'> {
+export interface ScriptCallParts extends Pick<
+  DispatchParts,
+  'config' | 'eviction' | 'persistence' | 'primarySide' | 'replicaSide' | 'state' | 'tracking'
+> {
   readonly host: Host;
   readonly dispatch: Dispatch;
   readonly isClustered: boolean;
@@ -46,7 +48,9 @@ const CROSS_SLOT = error('ERR Script attempted to access keys that do not hash t
 
 const DENIALS: Readonly<Record<Denial['reason'], ErrorReply>> = {
   command: error("ERR The user executing the script can't run this command or subcommand"),
-  key: error("ERR The user executing the script can't access at least one of the keys mentioned in the command arguments"),
+  key: error(
+    "ERR The user executing the script can't access at least one of the keys mentioned in the command arguments",
+  ),
   channel: error("ERR The user executing the script can't publish to the channel mentioned in the command"),
 };
 
@@ -136,11 +140,13 @@ export class ScriptCalls implements ScriptServices {
     const { config, replicaSide } = this.parts;
     if (!hasArity(command, argv.length)) return WRONG_ARITY;
     if (command.flags.includes('noscript') && !this.parts.state.scriptsMayRunAll) return NOT_ALLOWED;
-    const isStale = replicaSide.primary !== null && replicaSide.state !== 'connected' && !config.flag('replica-serve-stale-data');
+    const isStale =
+      replicaSide.primary !== null && replicaSide.state !== 'connected' && !config.flag('replica-serve-stale-data');
     if (isStale && !command.allowedWhenStale) return STALE;
     const denial = config.acl.refusalOf(this.caller, this.client, command, argv, 'lua', this.parts.host.wallMs());
     if (denial !== null) return DENIALS[denial.reason];
-    const lacksMemory = command.deniesOom && !this.parts.eviction.hasRoom && !this.rights.mayExceedMemory && !this.isObeyed;
+    const lacksMemory =
+      command.deniesOom && !this.parts.eviction.hasRoom && !this.rights.mayExceedMemory && !this.isObeyed;
     // In the middle of what it began to write it cannot be stopped.
     if (lacksMemory && !this.hasWritten && !this.rights.isReadOnly) return OUT_OF_MEMORY;
     // What replicas may be told of counts as a write here.
@@ -177,7 +183,13 @@ const scriptClient = (): Client => {
   client.scriptTargets = REPLICATE_TO_ALL;
   // A client between MULTI and EXEC may not wait, and neither may this one.
   client.transaction = {
-    queue: [], aborted: false, writes: false, mayReachReplicas: false, allowedWhileLoading: true, allowedWhenStale: true, refusedInAsyncLoading: false,
+    queue: [],
+    aborted: false,
+    writes: false,
+    mayReachReplicas: false,
+    allowedWhileLoading: true,
+    allowedWhenStale: true,
+    refusedInAsyncLoading: false,
     deniesOom: false,
   };
   return client;

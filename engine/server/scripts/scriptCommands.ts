@@ -61,7 +61,8 @@ export class ScriptCache {
 
 /** Keys and further arguments behind a count of keys; an error reply for a wrong count. */
 export const splitKeys = (
-  argv: readonly Bytes[], notANumber: ErrorReply = NOT_AN_INTEGER,
+  argv: readonly Bytes[],
+  notANumber: ErrorReply = NOT_AN_INTEGER,
 ): { readonly keys: readonly Bytes[]; readonly args: readonly Bytes[] } | ErrorReply => {
   const count = readInt64(argv[2] as Bytes);
   if (typeof count !== 'bigint') return notANumber;
@@ -79,15 +80,22 @@ export const declaredKeys = (argv: readonly Bytes[]): readonly Bytes[] => {
 
 const HELP: readonly string[] = [
   'SCRIPT <subcommand> [<arg> [value] [opt] ...]. Subcommands are:',
-  'DEBUG (YES|SYNC|NO)', '    Set the debug mode for subsequent scripts executed.',
-  'EXISTS <sha1> [<sha1> ...]', '    Return information about the existence of the scripts in the script cache.',
-  'FLUSH [ASYNC|SYNC]', '    Flush the Lua scripts cache. Very dangerous on replicas.',
+  'DEBUG (YES|SYNC|NO)',
+  '    Set the debug mode for subsequent scripts executed.',
+  'EXISTS <sha1> [<sha1> ...]',
+  '    Return information about the existence of the scripts in the script cache.',
+  'FLUSH [ASYNC|SYNC]',
+  '    Flush the Lua scripts cache. Very dangerous on replicas.',
   '    When called without the optional mode argument, the behavior is determined by the',
   '    lazyfree-lazy-user-flush configuration directive. Valid modes are:',
-  '    * ASYNC: Asynchronously flush the scripts cache.', '    * SYNC: Synchronously flush the scripts cache.',
-  'KILL', '    Kill the currently executing Lua script.',
-  'LOAD <script>', '    Load a script into the scripts cache without executing it.',
-  'HELP', '    Prints this help.',
+  '    * ASYNC: Asynchronously flush the scripts cache.',
+  '    * SYNC: Synchronously flush the scripts cache.',
+  'KILL',
+  '    Kill the currently executing Lua script.',
+  'LOAD <script>',
+  '    Load a script into the scripts cache without executing it.',
+  'HELP',
+  '    Prints this help.',
 ];
 
 const flush = (cache: ScriptCache, argv: readonly Bytes[]): Reply => {
@@ -103,10 +111,18 @@ const headFlags = (body: Bytes): ScriptFlags | undefined => {
 };
 
 /** Flags of everything that runs scripts. */
-export const RUNNING_FLAGS: readonly CommandFlag[] = ['noscript', 'stale', 'skip_monitor', 'no_mandatory_keys', 'movablekeys'];
+export const RUNNING_FLAGS: readonly CommandFlag[] = [
+  'noscript',
+  'stale',
+  'skip_monitor',
+  'no_mandatory_keys',
+  'movablekeys',
+];
 
 export const scriptCommands = (
-  cache: ScriptCache, runner: ScriptRunner, engine: () => ScriptEngine | null,
+  cache: ScriptCache,
+  runner: ScriptRunner,
+  engine: () => ScriptEngine | null,
 ): readonly CommandRow[] => {
   const runCached = (call: Call, argv: readonly Bytes[], sha: Bytes, isReadOnlyCommand: boolean): Reply => {
     const split = splitKeys(argv);
@@ -116,36 +132,76 @@ export const scriptCommands = (
     if (flags === undefined || lua === null) return namedErrors(call.keyspace.version).noScript;
     const { client } = call;
     return runner.run({
-      client, kind: 'script', name: sha, argv, keys: split.keys, flags, isReadOnlyCommand,
+      client,
+      kind: 'script',
+      name: sha,
+      argv,
+      keys: split.keys,
+      flags,
+      isReadOnlyCommand,
       start: () => lua.start(sha, split.keys, split.args, client.protocol),
     });
   };
-  const evaluate = (isReadOnlyCommand: boolean): Handler => (call, argv) => {
-    const split = splitKeys(argv);
-    if (split instanceof ErrorReply) return split;
-    const sha = cache.add(argv[1] as Bytes);
-    return sha instanceof ErrorReply ? sha : runCached(call, argv, sha, isReadOnlyCommand);
-  };
-  const evaluateCached = (isReadOnlyCommand: boolean): Handler => (call, argv) => {
-    const sha = lower(argv[1] as Bytes);
-    return sha.length === SHA_LENGTH ? runCached(call, argv, sha, isReadOnlyCommand) : namedErrors(call.keyspace.version).noScript;
-  };
-  const running = (name: string, since: string, handler: Handler, flagsOf: (script: Bytes) => ScriptFlags | undefined, flag: CommandFlag): CommandRow => ({
-    name, arity: -3, flags: [flag, ...RUNNING_FLAGS], keys: NO_KEYS, movableKeys: declaredKeys, since, handler,
+  const evaluate =
+    (isReadOnlyCommand: boolean): Handler =>
+    (call, argv) => {
+      const split = splitKeys(argv);
+      if (split instanceof ErrorReply) return split;
+      const sha = cache.add(argv[1] as Bytes);
+      return sha instanceof ErrorReply ? sha : runCached(call, argv, sha, isReadOnlyCommand);
+    };
+  const evaluateCached =
+    (isReadOnlyCommand: boolean): Handler =>
+    (call, argv) => {
+      const sha = lower(argv[1] as Bytes);
+      return sha.length === SHA_LENGTH
+        ? runCached(call, argv, sha, isReadOnlyCommand)
+        : namedErrors(call.keyspace.version).noScript;
+    };
+  const running = (
+    name: string,
+    since: string,
+    handler: Handler,
+    flagsOf: (script: Bytes) => ScriptFlags | undefined,
+    flag: CommandFlag,
+  ): CommandRow => ({
+    name,
+    arity: -3,
+    flags: [flag, ...RUNNING_FLAGS],
+    keys: NO_KEYS,
+    movableKeys: declaredKeys,
+    since,
+    handler,
     effects: (argv) => effectsOf(flagsOf(argv[1] as Bytes)),
   });
   const cachedFlags = (sha: Bytes): ScriptFlags | undefined => cache.flagsOf(lower(sha));
-  const row = (name: string, arity: number, handler: Handler, more: readonly CommandFlag[] = []): CommandRow =>
-    ({ name: `script|${name}`, arity, flags: ['noscript', ...more], keys: NO_KEYS, since: '2.6.0', handler });
+  const row = (name: string, arity: number, handler: Handler, more: readonly CommandFlag[] = []): CommandRow => ({
+    name: `script|${name}`,
+    arity,
+    flags: ['noscript', ...more],
+    keys: NO_KEYS,
+    since: '2.6.0',
+    handler,
+  });
   return [
-    running('eval', '2.6.0', evaluate(false), headFlags, 'may_replicate'), running('evalsha', '2.6.0', evaluateCached(false), cachedFlags, 'may_replicate'),
-    running('eval_ro', '7.0.0', evaluate(true), headFlags, 'readonly'), running('evalsha_ro', '7.0.0', evaluateCached(true), cachedFlags, 'readonly'),
+    running('eval', '2.6.0', evaluate(false), headFlags, 'may_replicate'),
+    running('evalsha', '2.6.0', evaluateCached(false), cachedFlags, 'may_replicate'),
+    running('eval_ro', '7.0.0', evaluate(true), headFlags, 'readonly'),
+    running('evalsha_ro', '7.0.0', evaluateCached(true), cachedFlags, 'readonly'),
     row('kill', 2, () => runner.kill('script'), ['allow_busy']),
     row('exists', -3, (_call, argv) => argv.slice(2).map((sha) => (cache.flagsOf(lower(sha)) === undefined ? 0 : 1))),
     row('flush', -2, (_call, argv) => flush(cache, argv)),
     row('load', 3, (_call, argv) => cache.add(argv[2] as Bytes), ['stale']),
-    row('debug', 3, (_call, argv) => (['yes', 'sync', 'no'].includes(lower(argv[2] as Bytes)) ? NO_DEBUGGER : WRONG_DEBUG)),
-    { name: 'script|help', arity: 2, flags: ['loading', 'stale'], keys: NO_KEYS, since: '5.0.0',
-      handler: () => HELP.map((line) => new Status(bytes(line))) },
+    row('debug', 3, (_call, argv) =>
+      ['yes', 'sync', 'no'].includes(lower(argv[2] as Bytes)) ? NO_DEBUGGER : WRONG_DEBUG,
+    ),
+    {
+      name: 'script|help',
+      arity: 2,
+      flags: ['loading', 'stale'],
+      keys: NO_KEYS,
+      since: '5.0.0',
+      handler: () => HELP.map((line) => new Status(bytes(line))),
+    },
   ];
 };

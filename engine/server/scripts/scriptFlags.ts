@@ -1,6 +1,7 @@
 /**
  * What a script says of itself in its first line, and what follows for where it may run.
- * Source: evalExtractShebangFlags in eval.c, functionExtractLibMetaData in functions.c and scriptPrepareForRun in script.c of Redis 7.0.
+ * Source: evalExtractShebangFlags in eval.c, functionExtractLibMetaData in functions.c and scriptPrepareForRun in
+ * script.c of Redis 7.0.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import type { RequestEffects } from '../../commands/command.ts';
@@ -18,7 +19,12 @@ export type ScriptFlags = readonly ScriptFlag[] | typeof COMPATIBLE;
 export const effectsOf = (flags: ScriptFlags | undefined): RequestEffects | null => {
   if (flags === undefined || flags === COMPATIBLE) return null;
   const isWrite = !flags.includes('no-writes');
-  return { isWrite, deniesOom: isWrite && !flags.includes('allow-oom'), allowedWhenStale: flags.includes('allow-stale'), mayReachReplicas: isWrite };
+  return {
+    isWrite,
+    deniesOom: isWrite && !flags.includes('allow-oom'),
+    allowedWhenStale: flags.includes('allow-stale'),
+    mayReachReplicas: isWrite,
+  };
 };
 
 export interface ScriptHead {
@@ -39,10 +45,13 @@ export const readScriptHead = (body: Bytes): ScriptHead | string => {
   let flags: readonly ScriptFlag[] = [];
   for (const word of (words ?? []).slice(1)) {
     if (!word.startsWith('flags=')) return `ERR Unknown lua shebang option: ${word}`;
-    const named = word.slice('flags='.length).split(',').filter((flag, index, all) => flag !== '' || all.length > 1 || index > 0);
+    const named = word
+      .slice('flags='.length)
+      .split(',')
+      .filter((flag, index, all) => flag !== '' || all.length > 1 || index > 0);
     const unknown = named.find((flag) => !FLAGS.includes(flag));
     if (unknown !== undefined) return `ERR Unexpected flag in script shebang: ${unknown}`;
-    flags = [...flags, ...named as ScriptFlag[]];
+    flags = [...flags, ...(named as ScriptFlag[])];
   }
   return { flags, code: bytes(body.slice(end)) };
 };

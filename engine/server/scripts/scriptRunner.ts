@@ -1,6 +1,6 @@
 /**
- * Runs scripts and functions, one at a time. One that takes longer than `busy-reply-threshold` goes on in slices, and the server answers
- * others BUSY in between; it can be killed as long as it has not written.
+ * Runs scripts and functions, one at a time. One that takes longer than `busy-reply-threshold` goes on in slices, and
+ * the server answers others BUSY in between; it can be killed as long as it has not written.
  *
  *     none --begin--> running --(over within the threshold)--> none
  *                        '--(threshold)--> slow --(over, or killed)--> none
@@ -28,7 +28,10 @@ const SLICE_INSTRUCTIONS = 100_000;
 
 export type ScriptKind = 'script' | 'function';
 
-export interface ScriptRunnerParts extends Pick<DispatchParts, 'eviction' | 'persistence' | 'primarySide' | 'replicaSide' | 'state'> {
+export interface ScriptRunnerParts extends Pick<
+  DispatchParts,
+  'eviction' | 'persistence' | 'primarySide' | 'replicaSide' | 'state'
+> {
   readonly host: Host;
   readonly config: Config;
   readonly blocked: BlockedClients;
@@ -62,14 +65,20 @@ interface Running extends ScriptOrder {
 }
 
 const NOT_BUSY = error('NOTBUSY No scripts in execution right now.');
-const OF_PRIMARY = error('UNKILLABLE The busy script was sent by a master instance in the context of replication and cannot be killed.');
-const HAS_WRITTEN = error('UNKILLABLE Sorry the script already executed write commands against the dataset. You can either wait the '
-  + 'script termination or kill the server in a hard way using the SHUTDOWN NOSAVE command.');
+const OF_PRIMARY = error(
+  'UNKILLABLE The busy script was sent by a master instance in the context of replication and cannot be killed.',
+);
+const HAS_WRITTEN = error(
+  'UNKILLABLE Sorry the script already executed write commands against the dataset. You can either wait the ' +
+    'script termination or kill the server in a hard way using the SHUTDOWN NOSAVE command.',
+);
 const KILL_COMMAND: Readonly<Record<ScriptKind, string>> = { script: 'SCRIPT KILL', function: 'FUNCTION KILL' };
 
 const NO_CLUSTER = error("ERR Can not run script on cluster, 'no-cluster' flag is set.");
-const STALE = error('MASTERDOWN Link with MASTER is down, replica-serve-stale-data is set to \'no\' and \'allow-stale\' flag is not set '
-  + 'on the script.');
+const STALE = error(
+  "MASTERDOWN Link with MASTER is down, replica-serve-stale-data is set to 'no' and 'allow-stale' flag is not set " +
+    'on the script.',
+);
 const STALE_COMPATIBLE = error(PRIMARY_DOWN_ERROR);
 const READ_ONLY_REPLICA = error('READONLY Can not run script with write flag on readonly replica');
 const WRITES_BY_READ_ONLY = error('ERR Can not execute a script with write flag using *_ro command.');
@@ -91,11 +100,15 @@ export class ScriptRunner {
     const refusal = this.refusal(order);
     if (refusal !== null) return refusal;
     const { calls, host } = this.parts;
-    calls.begin(order.client, {
-      isReadOnly: order.isReadOnlyCommand || (order.flags !== COMPATIBLE && order.flags.includes('no-writes')),
-      mayCrossSlots: order.flags === COMPATIBLE || order.flags.includes('allow-cross-slot-keys'),
-      mayExceedMemory: order.flags !== COMPATIBLE && order.flags.includes('allow-oom'),
-    }, order.keys);
+    calls.begin(
+      order.client,
+      {
+        isReadOnly: order.isReadOnlyCommand || (order.flags !== COMPATIBLE && order.flags.includes('no-writes')),
+        mayCrossSlots: order.flags === COMPATIBLE || order.flags.includes('allow-cross-slot-keys'),
+        mayExceedMemory: order.flags !== COMPATIBLE && order.flags.includes('allow-oom'),
+      },
+      order.keys,
+    );
     return this.firstSteps({ ...order, run: order.start(), startedMicros: host.monotonicMicros(), isKilled: false });
   }
 
@@ -112,9 +125,15 @@ export class ScriptRunner {
   }
 
   /** What runs, for FUNCTION STATS. */
-  get current(): { readonly name: Bytes; readonly argv: readonly Bytes[]; readonly elapsedMs: number; readonly kind: ScriptKind } | null {
+  get current(): {
+    readonly name: Bytes;
+    readonly argv: readonly Bytes[];
+    readonly elapsedMs: number;
+    readonly kind: ScriptKind;
+  } | null {
     const { running } = this;
-    return running === null ? null
+    return running === null
+      ? null
       : { name: running.name, argv: running.argv, elapsedMs: this.elapsedMs(running), kind: running.kind };
   }
 
@@ -126,8 +145,11 @@ export class ScriptRunner {
       const step = running.run.step(SLICE_INSTRUCTIONS);
       if (step.done) return step.reply;
       if (!maySuspend || this.elapsedMs(running) < config.number('busy-reply-threshold')) continue;
-      host.log('warning', `Slow script detected: still in execution after ${this.elapsedMs(running)} milliseconds. You can try killing `
-        + `the script using the ${KILL_COMMAND[running.kind]} command. Script name is: ${running.name}.`);
+      host.log(
+        'warning',
+        `Slow script detected: still in execution after ${this.elapsedMs(running)} milliseconds. You can try killing ` +
+          `the script using the ${KILL_COMMAND[running.kind]} command. Script name is: ${running.name}.`,
+      );
       suspension.busyReply = namedErrors(config.version).busy[running.kind];
       suspension.ask(null);
       this.running = running;

@@ -1,4 +1,6 @@
-/** Everything that runs scripts on one server, put together. The engine is made when the first script or library comes. */
+/**
+ * Everything that runs scripts on one server, put together. The engine is made when the first script or library comes.
+ */
 import type { CommandRow } from '../../commands/command.ts';
 import type { CreateScriptEngine, ScriptEngine } from '../../scripting/scriptEngine.ts';
 import type { Dispatch, DispatchParts } from '../dispatch.ts';
@@ -22,13 +24,20 @@ export class Scripting {
     this.calls = new ScriptCalls({ ...parts, dispatch, isClustered });
     const engine = (): ScriptEngine | null => this.engine();
     const runner = new ScriptRunner({
-      ...parts, suspension: dispatch.suspension, isClustered, calls: this.calls,
-      wake: (reply) => dispatch.wake(reply), answerUnforeseen: (failure, isChanged) => dispatch.answerUnforeseen(failure, isChanged),
+      ...parts,
+      suspension: dispatch.suspension,
+      isClustered,
+      calls: this.calls,
+      wake: (reply) => dispatch.wake(reply),
+      answerUnforeseen: (failure, isChanged) => dispatch.answerUnforeseen(failure, isChanged),
     });
     this.cache = new ScriptCache(engine);
     this.libraries = new FunctionLibraries(engine);
     parts.keyspace.libraries = this.libraries;
-    this.commands = [...scriptCommands(this.cache, runner, engine), ...functionCommands(this.libraries, runner, engine)];
+    this.commands = [
+      ...scriptCommands(this.cache, runner, engine),
+      ...functionCommands(this.libraries, runner, engine),
+    ];
   }
 
   private engine(): ScriptEngine | null {

@@ -1,6 +1,6 @@
 /**
- * Commands that are not over when their handler returns: a script that takes long, and the EXEC around it. Their execution unit stays open
- * while the server answers others.
+ * Commands that are not over when their handler returns: a script that takes long, and the EXEC around it. Their
+ * execution unit stays open while the server answers others.
  *
  * Always holds: the innermost comes first; as many are kept as the unit is deep; they end in that order.
  * Source: blockingOperationStarts and processEventsWhileBlocked of Redis 7.0, for behaviour.
@@ -72,10 +72,13 @@ export class Suspension {
   }
 
   /**
-   * The innermost has its reply. `end` closes a command and says what it is answered. The outermost with its answer; null: one of
-   * them was suspended again.
+   * The innermost has its reply. `end` closes a command and says what it is answered. The outermost with its answer;
+   * null: one of them was suspended again.
    */
-  wake(reply: Reply, end: (begun: BegunCommand, reply: Reply) => Reply): { readonly client: Client; readonly reply: Reply } | null {
+  wake(
+    reply: Reply,
+    end: (begun: BegunCommand, reply: Reply) => Reply,
+  ): { readonly client: Client; readonly reply: Reply } | null {
     const { frames } = this;
     this.frames = [];
     let answer = reply;

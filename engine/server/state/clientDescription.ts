@@ -1,9 +1,12 @@
-/** A client as CLIENT LIST and ACL LOG show it. Source: networking.c of Redis 7.0 (catClientInfoString), for behaviour. */
+/**
+ * A client as CLIENT LIST and ACL LOG show it. Source: networking.c of Redis 7.0 (catClientInfoString), for behaviour.
+ */
 import { type Bytes, EMPTY, bytes } from '../../core/bytes.ts';
 import type { Client, SubscriptionKind } from '../../commands/client.ts';
 import { clientMemory } from './clientMemory.ts';
 
-export const localAddress = ({ connection }: Client): Bytes => bytes(`${connection.localAddress}:${connection.localPort}`);
+export const localAddress = ({ connection }: Client): Bytes =>
+  bytes(`${connection.localAddress}:${connection.localPort}`);
 
 /** Unix sockets have their path as the address at both ends, and no port. */
 const isUnix = ({ connection }: Client): boolean => connection.remotePort === 0 && connection.remoteAddress !== EMPTY;
@@ -29,7 +32,8 @@ const flagLetters = (client: Client): string => {
   return letters === '' ? 'N' : letters;
 };
 
-const libraryOf = ({ library }: Client): string => (library === null ? '' : ` lib-name=${library.name} lib-ver=${library.version}`);
+const libraryOf = ({ library }: Client): string =>
+  library === null ? '' : ` lib-name=${library.name} lib-ver=${library.version}`;
 
 /** One line of CLIENT LIST. Sizes are those that redis-server would need. */
 export const describeClient = (client: Client, nowMs: number): Bytes => {
@@ -38,11 +42,13 @@ export const describeClient = (client: Client, nowMs: number): Bytes => {
   const { outputMemory } = client;
   const memory = clientMemory(client, nowMs);
   const multi = client.transaction === null ? -1 : client.transaction.queue.length;
-  return bytes(`id=${client.id} addr=${client.address} laddr=${localAddress(client)} fd=0 name=${client.name} `
-    + `age=${seconds(client.createdMs)} idle=${seconds(client.lastInteractionMs)} flags=${flagLetters(client)} `
-    + `db=${client.databaseId} sub=${listens('channel')} psub=${listens('pattern')} ssub=${listens('shard')} multi=${multi} `
-    + `qbuf=${memory.input} qbuf-free=${memory.inputFree} argv-mem=${memory.words} multi-mem=${memory.queued} `
-    + `rbs=${outputMemory.bufferBytes} rbp=${outputMemory.peak} obl=${outputMemory.buffered} `
-    + `oll=${outputMemory.nodes} omem=${outputMemory.bytes} tot-mem=${memory.total} events=r `
-    + `cmd=${client.lastCommand} user=${client.user?.name ?? '(superuser)'} redir=${client.tracking?.redirect ?? -1} resp=${client.protocol}${libraryOf(client)}`);
+  return bytes(
+    `id=${client.id} addr=${client.address} laddr=${localAddress(client)} fd=0 name=${client.name} ` +
+      `age=${seconds(client.createdMs)} idle=${seconds(client.lastInteractionMs)} flags=${flagLetters(client)} ` +
+      `db=${client.databaseId} sub=${listens('channel')} psub=${listens('pattern')} ssub=${listens('shard')} multi=${multi} ` +
+      `qbuf=${memory.input} qbuf-free=${memory.inputFree} argv-mem=${memory.words} multi-mem=${memory.queued} ` +
+      `rbs=${outputMemory.bufferBytes} rbp=${outputMemory.peak} obl=${outputMemory.buffered} ` +
+      `oll=${outputMemory.nodes} omem=${outputMemory.bytes} tot-mem=${memory.total} events=r ` +
+      `cmd=${client.lastCommand} user=${client.user?.name ?? '(superuser)'} redir=${client.tracking?.redirect ?? -1} resp=${client.protocol}${libraryOf(client)}`,
+  );
 };

@@ -1,5 +1,6 @@
 /**
- * What a client would take in redis-server: its input, the words of its request, what it has queued and subscribed to, and its output.
+ * What a client would take in redis-server: its input, the words of its request, what it has queued and subscribed to,
+ * and its output.
  * Source: getClientMemoryUsage and readQueryFromClient in networking.c, multiStateMemOverhead in multi.c of Redis 7.0.
  */
 import type { Client } from '../../commands/client.ts';
@@ -44,7 +45,8 @@ const tableBytes = (size: number): number => {
 /** The allocated size of the buffer for input, and what of it is free. */
 const inputBuffer = (client: Client, used: number, nowMs: number): { readonly size: number; readonly free: number } => {
   const idleSeconds = Math.floor(nowMs / 1000) - Math.floor(client.lastInteractionMs / 1000);
-  if (idleSeconds > IDLE_SECONDS_MAX) return { size: used === 0 ? UNUSED_INPUT_BYTES : allocated(used + TEXT_HEADER_BYTES), free: 0 };
+  if (idleSeconds > IDLE_SECONDS_MAX)
+    return { size: used === 0 ? UNUSED_INPUT_BYTES : allocated(used + TEXT_HEADER_BYTES), free: 0 };
   const isUnused = used === 0 && client.lastCommand === 'NULL';
   if (isUnused) return { size: UNUSED_INPUT_BYTES, free: UNUSED_INPUT_BYTES / 2 };
   const usual = allocated(READ_BYTES + TEXT_HEADER_BYTES);
@@ -64,11 +66,27 @@ export const clientMemory = (client: Client, nowMs: number): ClientMemory => {
   while (places < queue.length) places *= 2;
   // Once one has changed, the others do not matter.
   const watched = client.dirty ? 0 : client.watched.length;
-  const listens = subscriptions === null ? 0
-    : tableBytes(subscriptions.channel.size) + tableBytes(subscriptions.shard.size) + subscriptions.pattern.size * LIST_NODE_BYTES;
-  const prefixes = tracking === null || tracking.prefixes.length === 0 ? 0
-    : (1 + tracking.prefixes.filter((prefix) => prefix !== '').length) * RADIX_NODE_BYTES;
-  const total = CLIENT_BYTES + buffer.size + outputMemory.bufferBytes + outputMemory.bytes + wordBytes + words.length * POINTER_BYTES
-    + queued + places * QUEUED_COMMAND_BYTES + watched * WATCHED_KEY_BYTES + listens + prefixes;
+  const listens =
+    subscriptions === null
+      ? 0
+      : tableBytes(subscriptions.channel.size) +
+        tableBytes(subscriptions.shard.size) +
+        subscriptions.pattern.size * LIST_NODE_BYTES;
+  const prefixes =
+    tracking === null || tracking.prefixes.length === 0
+      ? 0
+      : (1 + tracking.prefixes.filter((prefix) => prefix !== '').length) * RADIX_NODE_BYTES;
+  const total =
+    CLIENT_BYTES +
+    buffer.size +
+    outputMemory.bufferBytes +
+    outputMemory.bytes +
+    wordBytes +
+    words.length * POINTER_BYTES +
+    queued +
+    places * QUEUED_COMMAND_BYTES +
+    watched * WATCHED_KEY_BYTES +
+    listens +
+    prefixes;
   return { input, inputFree: buffer.free, words: wordBytes, queued, total };
 };

@@ -1,7 +1,8 @@
 /**
- * The commands that one unit of execution (a command, or an EXEC) adds to the stream. They are collected while it runs. A single command is
- * written as it is, even from MULTI; two or more are wrapped in MULTI and EXEC. PUBLISH goes to replicas only, but counts for the unit, so the
- * append-only file has MULTI and EXEC around what is left, even around nothing.
+ * The commands that one unit of execution (a command, or an EXEC) adds to the stream. They are collected while it runs.
+ * A single command is written as it is, even from MULTI; two or more are wrapped in MULTI and EXEC. PUBLISH goes to
+ * replicas only, but counts for the unit, so the append-only file has MULTI and EXEC around what is left, even around
+ * nothing.
  * Source: server.c of Redis 7.0 (propagatePendingCommands, alsoPropagate).
  */
 import type { Bytes } from '../../core/bytes.ts';
@@ -59,7 +60,9 @@ export class ExecutionUnit {
     const { commands, frame } = this;
     this.commands = [];
     this.frame = null;
-    return frame !== null && commands.length === 1 ? new RequestUnit(commands, frame) : new StreamUnit(commands, wrap, this.selectsWithin);
+    return frame !== null && commands.length === 1
+      ? new RequestUnit(commands, frame)
+      : new StreamUnit(commands, wrap, this.selectsWithin);
   }
 }
 
@@ -78,8 +81,8 @@ class RequestUnit extends StreamUnit {
 }
 
 /**
- * Whether our own encoding of the request would give the same bytes: an array of bulk strings, each ending with CR LF (the decoder does not
- * check these).
+ * Whether our own encoding of the request would give the same bytes: an array of bulk strings, each ending with CR LF
+ * (the decoder does not check these).
  */
 const isAsEncoded = (frame: Bytes, argv: readonly Bytes[]): boolean => {
   if (frame.charCodeAt(0) !== STAR) return false;

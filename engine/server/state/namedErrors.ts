@@ -20,12 +20,16 @@ const errorsOf = (name: string, noScript: string): NamedErrors => ({
     script: error(`BUSY ${name} is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.`),
     function: error(`BUSY ${name} is busy running a script. You can only call FUNCTION KILL or SHUTDOWN NOSAVE.`),
   },
-  notSaved: error(`MISCONF ${name} is configured to save RDB snapshots, but it's currently unable to persist to disk. `
-    + 'Commands that may modify the data set are disabled, because this instance is configured to report errors during '
-    + `writes if RDB snapshotting fails (stop-writes-on-bgsave-error option). Please check the ${name} logs for details `
-    + 'about the RDB error.'),
-  notSavedForScripts: error(`MISCONF ${name} is configured to save RDB snapshots, but it's currently unable to persist to disk. Writable `
-    + "scripts are blocked. Use 'no-writes' flag for read only scripts."),
+  notSaved: error(
+    `MISCONF ${name} is configured to save RDB snapshots, but it's currently unable to persist to disk. ` +
+      'Commands that may modify the data set are disabled, because this instance is configured to report errors during ' +
+      `writes if RDB snapshotting fails (stop-writes-on-bgsave-error option). Please check the ${name} logs for details ` +
+      'about the RDB error.',
+  ),
+  notSavedForScripts: error(
+    `MISCONF ${name} is configured to save RDB snapshots, but it's currently unable to persist to disk. Writable ` +
+      "scripts are blocked. Use 'no-writes' flag for read only scripts.",
+  ),
   noScript: error(noScript),
 });
 

@@ -33,8 +33,20 @@ export class ProcessState {
   /** Number of error replies by their first word. */
   readonly errors: Map<string, number> = new Map();
   readonly stats: ProcessStats = {
-    connections: 0, commands: 0, bytesIn: 0, bytesOut: 0, rejectedConnections: 0, expiredKeys: 0, evictedKeys: 0, evictedClients: 0,
-    errorReplies: 0, unexpectedErrors: 0, readsProcessed: 0, writesProcessed: 0, keysLoaded: 0, keysLoadExpired: 0,
+    connections: 0,
+    commands: 0,
+    bytesIn: 0,
+    bytesOut: 0,
+    rejectedConnections: 0,
+    expiredKeys: 0,
+    evictedKeys: 0,
+    evictedClients: 0,
+    errorReplies: 0,
+    unexpectedErrors: 0,
+    readsProcessed: 0,
+    writesProcessed: 0,
+    keysLoaded: 0,
+    keysLoadExpired: 0,
   };
 
   constructor(runId: Bytes, startedMs: number, configFile: Bytes) {

@@ -1,6 +1,6 @@
 /**
- * Bugs of ours: a broken invariant, or an exception of JavaScript. If the request had not changed anything yet, it alone fails; otherwise the
- * process ends, since half-changed data must neither be served nor saved.
+ * Bugs of ours: a broken invariant, or an exception of JavaScript. If the request had not changed anything yet, it
+ * alone fails; otherwise the process ends, since half-changed data must neither be served nor saved.
  */
 import type { Host } from '../../host.ts';
 import { type ErrorReply, error } from '../../protocol/reply.ts';
@@ -14,4 +14,5 @@ export const unforeseenError = (host: Host, failure: unknown): ErrorReply => {
 };
 
 /** Where it came from, as far as that is known. */
-export const traceOf = (failure: unknown): string => (failure instanceof Error ? failure.stack ?? failure.message : String(failure));
+export const traceOf = (failure: unknown): string =>
+  failure instanceof Error ? (failure.stack ?? failure.message) : String(failure);

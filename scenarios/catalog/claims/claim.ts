@@ -1,9 +1,9 @@
 /**
- * What a claim is: a statement of the operator's notes (`seeds/claims.md`), the runs that put it to the test, and what to look at in
- * them. Data and pure functions: who runs it hands in how scenarios get their files.
+ * What a claim is: a statement of the operator's notes (`seeds/claims.md`), the runs that put it to the test, and what
+ * to look at in them. Data and pure functions: who runs it hands in how scenarios get their files.
  *
- * Always holds: a verdict follows from what the runs showed, by `judge` alone. `expected` is what the record says of it: where a run
- * says something else, `faultline claims` fails, and the record is never what is printed.
+ * Always holds: a verdict follows from what the runs showed, by `judge` alone. `expected` is what the record says of
+ * it: where a run says something else, `faultline claims` fails, and the record is never what is printed.
  */
 import type { Sentence } from '../../../engine/core/said.ts';
 import type { Phrase } from '../../../sim/text/phrase.ts';
@@ -19,8 +19,8 @@ export const CLAIM_GROUPS = ['standalone', 'replication', 'sentinel', 'cluster',
 export type ClaimGroup = (typeof CLAIM_GROUPS)[number];
 
 /**
- * `holds`: in all cases. `holds if`: only where the claim's condition is met. `refuted`: not even there, or a case without a
- * condition speaks against it.
+ * `holds`: in all cases. `holds if`: only where the claim's condition is met. `refuted`: not even there, or a case
+ * without a condition speaks against it.
  */
 export type ClaimVerdict = 'holds' | 'holds if' | 'refuted';
 
@@ -102,7 +102,9 @@ export interface ClaimResult {
 }
 
 /** The verdict that follows from the cases, and the case that decided. */
-export const judge = (cases: readonly CaseResult[]): { readonly verdict: ClaimVerdict; readonly decisive: CaseResult | undefined } => {
+export const judge = (
+  cases: readonly CaseResult[],
+): { readonly verdict: ClaimVerdict; readonly decisive: CaseResult | undefined } => {
   const against = cases.find(({ condition, holds }) => condition !== 'not met' && !holds);
   if (against !== undefined) return { verdict: 'refuted', decisive: against };
   const unmet = cases.find(({ condition, holds }) => condition === 'not met' && !holds);

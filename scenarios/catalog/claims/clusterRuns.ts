@@ -13,30 +13,53 @@ const byRange = (topology: Topology): WorkloadSpec => {
 const primaryDies = (name: string, coverage: 'yes' | 'no', teaches: string): Scenario => {
   const topology = threeAndThree({ directives: [['cluster-require-full-coverage', coverage]] });
   return {
-    name, teaches, topology, workload: byRange(topology), plan: [kill(at(20_000), 'n1')],
-    durationMs: 40_000, settlingMs: 20_000, expects: { verdicts: { 'service-restored': 'holds' } },
+    name,
+    teaches,
+    topology,
+    workload: byRange(topology),
+    plan: [kill(at(20_000), 'n1')],
+    durationMs: 40_000,
+    settlingMs: 20_000,
+    expects: { verdicts: { 'service-restored': 'holds' } },
   };
 };
 
 export const dyingFullCoverage: Scenario = primaryDies(
-  'claims/dying-full-coverage', 'yes', 'By default all slots stop between the failure of a primary and the election of its replica.');
+  'claims/dying-full-coverage',
+  'yes',
+  'By default all slots stop between the failure of a primary and the election of its replica.',
+);
 
 export const dyingPartialCoverage: Scenario = primaryDies(
-  'claims/dying-partial-coverage', 'no', 'Without full coverage only the slots of the dead primary stop until its replica is elected.');
+  'claims/dying-partial-coverage',
+  'no',
+  'Without full coverage only the slots of the dead primary stop until its replica is elected.',
+);
 
 const persisted = threeAndThree({ directives: [['appendonly', 'yes']] });
 
 const comesBack = (name: string, afterMs: number, teaches: string): Scenario => ({
-  name, teaches, topology: persisted, workload: clusterClients(persisted),
+  name,
+  teaches,
+  topology: persisted,
+  workload: clusterClients(persisted),
   plan: [kill(at(20_000), 'n1'), start(at(20_000 + afterMs), 'n1')],
-  durationMs: 50_000, settlingMs: 20_000, expects: { verdicts: { 'service-restored': 'holds' } },
+  durationMs: 50_000,
+  settlingMs: 20_000,
+  expects: { verdicts: { 'service-restored': 'holds' } },
 });
 
 export const primaryComesBackLate: Scenario = comesBack(
-  'claims/primary-comes-back-late', 20_000, 'A primary whose slots were taken over comes back as a replica of the new owner.');
+  'claims/primary-comes-back-late',
+  20_000,
+  'A primary whose slots were taken over comes back as a replica of the new owner.',
+);
 
 export const primaryComesBackSoon: Scenario = comesBack(
-  'claims/primary-comes-back-soon', 1500, 'A primary that is back before anybody was elected is the primary still.');
+  'claims/primary-comes-back-soon',
+  1500,
+  'A primary that is back before anybody was elected is the primary still.',
+);
 
 const asked = threeAndThree();
 /** Slot 12182: the third range, that of n3. */
@@ -45,7 +68,8 @@ const KEY = 'foo';
 /** A cluster is asked for what it says of itself; then the first range loses its primary and its replica. */
 export const clusterInfo: Scenario = {
   name: 'claims/cluster-info',
-  teaches: 'What a cluster says of itself, of its ports and of keys that another node serves; and what it says when slots are gone.',
+  teaches:
+    'What a cluster says of itself, of its ports and of keys that another node serves; and what it says when slots are gone.',
   topology: asked,
   workload: { clients: [], probes: [] },
   plan: [

@@ -9,7 +9,12 @@ import { countingClaims } from './sentinelCounting.ts';
 import { standaloneClaims } from './standalone.ts';
 
 export const claims: readonly Claim[] = [
-  ...standaloneClaims, ...replicationClaims, ...sentinelClaims, ...countingClaims, ...clusterClaims, ...persistenceClaims,
+  ...standaloneClaims,
+  ...replicationClaims,
+  ...sentinelClaims,
+  ...countingClaims,
+  ...clusterClaims,
+  ...persistenceClaims,
   ...kubernetesClaims,
 ].sort((left, right) => left.n - right.n);
 

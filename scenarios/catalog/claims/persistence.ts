@@ -22,13 +22,15 @@ const sizes = (run: SeenRun, nth: number): { readonly base: number; readonly who
 };
 
 const outage = ({ report: { unavailableMs } }: SeenRun): Said =>
-  (unavailableMs === 0 ? said`no outage` : said`${seconds(unavailableMs)} without writes`);
+  unavailableMs === 0 ? said`no outage` : said`${seconds(unavailableMs)} without writes`;
 
 const kilobytes = (count: number): number => Math.floor(count / BYTES_PER_KB);
 
 export const persistenceClaims: readonly Claim[] = [
   {
-    n: 32, group: 'persistence', expected: 'holds',
+    n: 32,
+    group: 'persistence',
+    expected: 'holds',
     statement: said`RDB: a snapshot; what was written after it is lost at a crash; loads faster than AOF.`,
     cases: [
       {
@@ -39,7 +41,8 @@ export const persistenceClaims: readonly Claim[] = [
         }),
       },
       {
-        scenario: loadsSnapshot, against: loadsLog,
+        scenario: loadsSnapshot,
+        against: loadsLog,
         // Both times are virtual: what commands and keys cost stands in one table.
         observe: (snapshot, _runs, log) => {
           const [fast, slow] = [loadedMs(snapshot), loadedMs(log)];
@@ -52,25 +55,31 @@ export const persistenceClaims: readonly Claim[] = [
     ],
   },
   {
-    n: 33, group: 'persistence', expected: 'holds if',
+    n: 33,
+    group: 'persistence',
+    expected: 'holds if',
     statement: said`AOF: every write is logged and replayed at start; larger on disk than RDB.`,
     condition: said`it has grown since it was last rewritten: by default a rewritten file begins with a snapshot`,
     cases: [
       {
-        condition: 'met', scenario: persistedRestart,
+        condition: 'met',
+        scenario: persistedRestart,
         observe: ({ report: { ledger } }) => ({
-          holds: ledger.lost === 0, evidence: said`killed and started again: ${ledger.lost} of ${ledger.acknowledged} lost`,
+          holds: ledger.lost === 0,
+          evidence: said`killed and started again: ${ledger.lost} of ${ledger.acknowledged} lost`,
         }),
       },
       {
-        condition: 'met', scenario: logAndSnapshot,
+        condition: 'met',
+        scenario: logAndSnapshot,
         observe: (run) => ({
           holds: sizes(run, 0).whole > sizes(run, 1).base * 2,
           evidence: said`after 30 s of writing ${kilobytes(sizes(run, 0).whole)} kB, a snapshot of that ${kilobytes(sizes(run, 1).base)} kB`,
         }),
       },
       {
-        condition: 'not met', scenario: logAndSnapshot,
+        condition: 'not met',
+        scenario: logAndSnapshot,
         observe: (run) => {
           const { base, whole } = sizes(run, 1);
           return {
@@ -82,14 +91,18 @@ export const persistenceClaims: readonly Claim[] = [
     ],
   },
   {
-    n: 34, group: 'persistence', expected: 'refuted',
+    n: 34,
+    group: 'persistence',
+    expected: 'refuted',
     statement: said`With replication or Sentinel, no persistence is needed since a restarted node is filled again by replication.`,
-    cases: [{
-      scenario: unpersistedPrimaryReborn,
-      observe: (run) => ({
-        holds: run.report.ledger.lost === 0,
-        evidence: said`the primary was back, empty, before it was found down: ${switches(run)} failovers, ${outage(run)}, and ${run.report.ledger.lost} of ${run.report.ledger.acknowledged} acknowledged writes lost on all copies`,
-      }),
-    }],
+    cases: [
+      {
+        scenario: unpersistedPrimaryReborn,
+        observe: (run) => ({
+          holds: run.report.ledger.lost === 0,
+          evidence: said`the primary was back, empty, before it was found down: ${switches(run)} failovers, ${outage(run)}, and ${run.report.ledger.lost} of ${run.report.ledger.acknowledged} acknowledged writes lost on all copies`,
+        }),
+      },
+    ],
   },
 ];

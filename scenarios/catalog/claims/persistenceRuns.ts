@@ -8,19 +8,26 @@ const SERVER = 'redis-main:6379';
 /** Keys that are set again and again: a log of that is longer than its result. */
 const rewriters: WorkloadSpec = {
   clients: ['C1', 'C2', 'C3'].map((name) =>
-    client(name, 'register', { server: SERVER, operationsPerSecond: 100, keys: 300, valueBytes: 100 })),
+    client(name, 'register', { server: SERVER, operationsPerSecond: 100, keys: 300, valueBytes: 100 }),
+  ),
   probes: [],
 };
 
 const common = {
-  workload: rewriters, durationMs: 40_000, settlingMs: 10_000, expects: { verdicts: { 'service-restored': 'holds' } },
+  workload: rewriters,
+  durationMs: 40_000,
+  settlingMs: 10_000,
+  expects: { verdicts: { 'service-restored': 'holds' } },
 } as const;
 
 export const loadsSnapshot: Scenario = {
   ...common,
   name: 'claims/loads-snapshot',
   teaches: 'A snapshot holds each key once, and is loaded in the time that takes.',
-  topology: loneNode([['save', '3600 1'], ['appendonly', 'no']]),
+  topology: loneNode([
+    ['save', '3600 1'],
+    ['appendonly', 'no'],
+  ]),
   plan: [command(at(30_000), 'redis-main', 'SAVE'), kill(at(30_200), 'redis-main')],
 };
 

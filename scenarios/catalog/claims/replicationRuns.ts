@@ -21,7 +21,8 @@ export const oneNodeDies: Scenario = {
 /** A write before and one after the link to the first replica is cut, each read from both replicas. */
 export const readFromReplicas: Scenario = {
   name: 'claims/read-from-replicas',
-  teaches: 'A write can be read from a replica as soon as it has arrived there; one that is cut off answers with what it had.',
+  teaches:
+    'A write can be read from a replica as soon as it has arrived there; one that is cut off answers with what it had.',
   topology: REPLICATION,
   workload: threeClients('redis-main:6379'),
   plan: [
@@ -41,14 +42,17 @@ export const readFromReplicas: Scenario = {
 /** Two minutes without a primary, until an operator promotes a replica and changes the name's entry. */
 export const nobodyPromotes: Scenario = {
   name: 'claims/nobody-promotes',
-  teaches: 'Without Sentinel a dead primary stays dead: for two minutes no replica promotes itself, until an operator does it.',
+  teaches:
+    'Without Sentinel a dead primary stays dead: for two minutes no replica promotes itself, until an operator does it.',
   topology: REPLICATION,
   workload: {
     clients: [client('C1', 'setAdd', { server: 'redis-main:6379' })],
     probes: [{ name: 'P1', zone: 'zone-a', server: 'redis-main:6379' }],
   },
   plan: [
-    kill(at(15_000), 'redis-main'), promote(at(135_000), 'redis-replica-1'), point(at(135_500), 'redis-main', 'redis-replica-1'),
+    kill(at(15_000), 'redis-main'),
+    promote(at(135_000), 'redis-replica-1'),
+    point(at(135_500), 'redis-main', 'redis-replica-1'),
   ],
   durationMs: 150_000,
   settlingMs: 20_000,

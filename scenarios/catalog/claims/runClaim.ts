@@ -38,22 +38,47 @@ export const runClaim = (claim: Claim, readText: ReadText): ClaimResult => {
   };
   const cases = claim.cases.map((one): CaseResult => {
     const { holds, evidence } = observe(one, runOf);
-    return { ...(one.condition === undefined ? {} : { condition: one.condition }), holds, evidence: inEnglish(evidence), replay: replayOf(one) };
+    return {
+      ...(one.condition === undefined ? {} : { condition: one.condition }),
+      holds,
+      evidence: inEnglish(evidence),
+      replay: replayOf(one),
+    };
   });
   const { verdict, decisive } = judge(cases);
   return {
-    n, group, statement: inEnglish(statement), verdict, ...(verdict === 'holds if' && condition !== undefined ? { condition: inEnglish(condition) } : {}),
-    evidence: cases.map(({ evidence }) => evidence).join('; '), replay: decisive?.replay ?? '', expected, cases, phrases,
+    n,
+    group,
+    statement: inEnglish(statement),
+    verdict,
+    ...(verdict === 'holds if' && condition !== undefined ? { condition: inEnglish(condition) } : {}),
+    evidence: cases.map(({ evidence }) => evidence).join('; '),
+    replay: decisive?.replay ?? '',
+    expected,
+    cases,
+    phrases,
   };
 };
 
 const observe = (one: ClaimCase, runOf: (scenario: Scenario, seed: number) => SeenRun): Observation => {
   if (one.sentinelCells !== undefined) {
-    return one.observe(one.sentinelCells.map((cell) => quorumRow(cell, overSeeds(CELL_SEEDS, (seed) => runCell(cell, seed)))));
+    return one.observe(
+      one.sentinelCells.map((cell) =>
+        quorumRow(
+          cell,
+          overSeeds(CELL_SEEDS, (seed) => runCell(cell, seed)),
+        ),
+      ),
+    );
   }
   if (one.clusterCells !== undefined) {
     return one.observe(
-      one.clusterCells.map((cell) => clusterRow(cell, overSeeds(CLUSTER_CELL_SEEDS, (seed) => runClusterCell(cell, seed))))
+      one.clusterCells.map((cell) =>
+        clusterRow(
+          cell,
+          overSeeds(CLUSTER_CELL_SEEDS, (seed) => runClusterCell(cell, seed)),
+        ),
+      ),
     );
   }
   const first = runOf(one.scenario, SEED);

@@ -1,6 +1,6 @@
 /**
- * What claims look at in a run: its report, what the nodes noted and logged, what its clients heard, and what servers answered to the
- * operator's commands.
+ * What claims look at in a run: its report, what the nodes noted and logged, what its clients heard, and what servers
+ * answered to the operator's commands.
  */
 import type { Note } from '../../../engine/core/notes.ts';
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
@@ -47,9 +47,12 @@ export const see = (scenario: ResolvedScenario, seed: number): SeenRun => {
       if (note !== undefined && !LEFT_OUT.has(note.kind)) notes.push({ atMs, node, note });
     } else if (kind === 'log') log.push({ atMs, node, message: String(detail?.['message']) });
   };
-  const report = runScenario(scenario, seed, { sink: { record }, onEnd: ({ history }) => {
-    ({ operations } = history);
-  } });
+  const report = runScenario(scenario, seed, {
+    sink: { record },
+    onEnd: ({ history }) => {
+      ({ operations } = history);
+    },
+  });
   return { seed, topology: scenario.topology, report, notes, log, operations };
 };
 
@@ -57,9 +60,14 @@ type NoteOf<Kind extends Note['kind']> = SeenNote & { readonly note: Extract<Not
 
 /** The notes of a kind that `isMeant` picks. */
 export const notesOf = <Kind extends Note['kind']>(
-  run: SeenRun, kind: Kind, isMeant: (note: Extract<Note, { readonly kind: Kind }>) => boolean = () => true,
-): readonly NoteOf<Kind>[] => run.notes.filter((seen): seen is NoteOf<Kind> =>
-  seen.note.kind === kind && isMeant(seen.note as Extract<Note, { readonly kind: Kind }>));
+  run: SeenRun,
+  kind: Kind,
+  isMeant: (note: Extract<Note, { readonly kind: Kind }>) => boolean = () => true,
+): readonly NoteOf<Kind>[] =>
+  run.notes.filter(
+    (seen): seen is NoteOf<Kind> =>
+      seen.note.kind === kind && isMeant(seen.note as Extract<Note, { readonly kind: Kind }>),
+  );
 
 /** Events of sentinels by their names, `+sdown`; about the primary alone where that is asked for. */
 export const sentinelEvents = (run: SeenRun, event: string): readonly NoteOf<'sentinel'>[] =>
@@ -74,15 +82,20 @@ export const promotions = (run: SeenRun, afterMs: number): readonly NoteOf<'role
   notesOf(run, 'role', ({ role }) => role === 'primary').filter(({ atMs }) => atMs > afterMs);
 
 /** When the n-th entry of the plan struck, from 0; past all times where it never did. */
-export const struckMs = ({ report }: SeenRun, index: number): number => report.strikes[index]?.atMs ?? Number.MAX_SAFE_INTEGER;
+export const struckMs = ({ report }: SeenRun, index: number): number =>
+  report.strikes[index]?.atMs ?? Number.MAX_SAFE_INTEGER;
 
 /** What the target answered to the operator's command, the n-th time from 0; empty where it was never asked. */
 export const answer = ({ report }: SeenRun, target: string, command: string, nth: number = 0): string =>
-  report.strikes.filter(({ entry }) => entry.target === target && commandText(entry.with?.['argv']) === command)[nth]?.outcome ?? '';
+  report.strikes.filter(({ entry }) => entry.target === target && commandText(entry.with?.['argv']) === command)[nth]
+    ?.outcome ?? '';
 
 /** A field of an answer in the form of INFO (`name:value`); empty where it is not there. */
 export const field = (info: string, name: string): string =>
-  info.split(/\r?\n/).find((line) => line.startsWith(`${name}:`))?.slice(name.length + 1) ?? '';
+  info
+    .split(/\r?\n/)
+    .find((line) => line.startsWith(`${name}:`))
+    ?.slice(name.length + 1) ?? '';
 
 /** A field of a list of names and values, as SENTINEL MASTER answers; empty where it is not there. */
 export const listed = (answered: string, name: string): string => {
@@ -90,21 +103,26 @@ export const listed = (answered: string, name: string): string => {
   return words[words.indexOf(name) + 1] ?? '';
 };
 
-export const nodeOf = ({ report }: SeenRun, name: string): NodeReport | undefined => report.nodes.find((node) => node.name === name);
+export const nodeOf = ({ report }: SeenRun, name: string): NodeReport | undefined =>
+  report.nodes.find((node) => node.name === name);
 
 /** The process at this `host:port`; the place itself where there is none. */
 export const processAt = ({ topology }: SeenRun, place: string | null): string => {
   const [host, port] = (place ?? '').split(':');
   const machine = topology.machines.find(({ address, name }) => address === host || name === host);
-  const found = topology.processes.find((process) => process.machine === machine?.name && String(process.port) === port);
+  const found = topology.processes.find(
+    (process) => process.machine === machine?.name && String(process.port) === port,
+  );
   return found?.name ?? place ?? 'nobody';
 };
 
 /** For how long nothing could be written from this zone, in ms. */
-export const outageOf = ({ report }: SeenRun, zone: string): number => report.zones.find((one) => one.zone === zone)?.writeMs ?? 0;
+export const outageOf = ({ report }: SeenRun, zone: string): number =>
+  report.zones.find((one) => one.zone === zone)?.writeMs ?? 0;
 
 /** Failovers that came to a new primary whom clients were told of. */
-export const switches = ({ report }: SeenRun): number => (report.failovers ?? []).filter(({ switchedMs }) => switchedMs !== null).length;
+export const switches = ({ report }: SeenRun): number =>
+  (report.failovers ?? []).filter(({ switchedMs }) => switchedMs !== null).length;
 
 export const seconds = (ms: number): Said => said`${msAsSeconds(ms, 1)} s`;
 
@@ -112,7 +130,8 @@ export const seconds = (ms: number): Said => said`${msAsSeconds(ms, 1)} s`;
 export const counted = (count: number, one: Said, several: Said): Said => (count === 1 ? one : several);
 
 /** As which a node ended. */
-export const roleOf = (run: SeenRun, name: string): Said => (nodeOf(run, name)?.role === 'primary' ? said`primary` : said`replica`);
+export const roleOf = (run: SeenRun, name: string): Said =>
+  nodeOf(run, name)?.role === 'primary' ? said`primary` : said`replica`;
 
 /** One behind the other. */
 export const inSeries = (sentences: readonly Sentence[]): Sentence =>

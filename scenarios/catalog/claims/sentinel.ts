@@ -1,4 +1,7 @@
-/** The claims about Sentinel: what it watches, when it acts, and whom it promotes. Those about counting are in `sentinelCounting.ts`. */
+/**
+ * The claims about Sentinel: what it watches, when it acts, and whom it promotes. Those about counting are in
+ * `sentinelCounting.ts`.
+ */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { SENTINEL_EVENT, SENTINEL_FIELD } from '../../../sim/wireWords.ts';
 import { whichReplica } from '../lessons/promotion.ts';
@@ -7,11 +10,30 @@ import { besideEachRedis, twoSentinels } from '../sentinel/quorum.ts';
 import { replicaPriorities } from '../sentinel/whoIsPromoted.ts';
 import type { Claim } from './claim.ts';
 import {
-  type SeenRun, answer, counted, inTurn, listed, nodeOf, notesOf, primaryEvents, processAt, promotions, seconds, sentinelEvents,
-  struckMs, switches,
+  type SeenRun,
+  answer,
+  counted,
+  inTurn,
+  listed,
+  nodeOf,
+  notesOf,
+  primaryEvents,
+  processAt,
+  promotions,
+  seconds,
+  sentinelEvents,
+  struckMs,
+  switches,
 } from './seen.ts';
 import {
-  ASK_ADDRESS, ASK_PRIMARY, infoUnanswered, sdownAlone, secondLevelKnown, secondLevelUnknown, sentinelDuties, sentinelsMeet,
+  ASK_ADDRESS,
+  ASK_PRIMARY,
+  infoUnanswered,
+  sdownAlone,
+  secondLevelKnown,
+  secondLevelUnknown,
+  sentinelDuties,
+  sentinelsMeet,
   sentinelsOnOneMachine,
   sentinelsWithoutPubSub,
 } from './sentinelRuns.ts';
@@ -28,63 +50,85 @@ const promoted = (run: SeenRun): string => {
 
 const failedOver = (run: SeenRun): boolean => switches(run) > 0;
 
-const outcome = (run: SeenRun): Said => (failedOver(run) ? said`${promoted(run)} was promoted` : said`nobody was promoted`);
+const outcome = (run: SeenRun): Said =>
+  failedOver(run) ? said`${promoted(run)} was promoted` : said`nobody was promoted`;
 
-const known = (run: SeenRun): readonly string[] => ['s1', 's2', 's3']
-  .map((sentinel) => listed(answer(run, sentinel, WATCHED), 'num-other-sentinels'));
+const known = (run: SeenRun): readonly string[] =>
+  ['s1', 's2', 's3'].map((sentinel) => listed(answer(run, sentinel, WATCHED), 'num-other-sentinels'));
 
 export const sentinelClaims: readonly Claim[] = [
   {
-    n: 10, group: 'sentinel', expected: 'holds',
+    n: 10,
+    group: 'sentinel',
+    expected: 'holds',
     statement: said`Sentinels monitor primary and replicas, notify, fail over automatically, and tell clients the primary's address.`,
-    cases: [{
-      scenario: sentinelDuties,
-      observe: (run) => {
-        const killedMs = struckMs(run, 1);
-        const downMs = (primaryEvents(run, '+sdown')[0]?.atMs ?? killedMs) - killedMs;
-        const published = sentinelEvents(run, SENTINEL_EVENT.switchPrimary).length;
-        const [before, after] = [0, 1].map((nth) => answer(run, 'redis-sentinel-3', WHERE, nth));
-        return {
-          holds: downMs > 0 && published === 3 && failedOver(run) && before !== after && run.report.unavailableMs < 10_000,
-          evidence: said`down after ${seconds(downMs)}, ${promoted(run)} promoted, ${SENTINEL_EVENT.switchPrimary} published by ${published} sentinels; asked for the address they said ${before ?? ''}, then ${after ?? ''}; clients wrote again after ${seconds(run.report.unavailableMs)}`,
-        };
+    cases: [
+      {
+        scenario: sentinelDuties,
+        observe: (run) => {
+          const killedMs = struckMs(run, 1);
+          const downMs = (primaryEvents(run, '+sdown')[0]?.atMs ?? killedMs) - killedMs;
+          const published = sentinelEvents(run, SENTINEL_EVENT.switchPrimary).length;
+          const [before, after] = [0, 1].map((nth) => answer(run, 'redis-sentinel-3', WHERE, nth));
+          return {
+            holds:
+              downMs > 0 && published === 3 && failedOver(run) && before !== after && run.report.unavailableMs < 10_000,
+            evidence: said`down after ${seconds(downMs)}, ${promoted(run)} promoted, ${SENTINEL_EVENT.switchPrimary} published by ${published} sentinels; asked for the address they said ${before ?? ''}, then ${after ?? ''}; clients wrote again after ${seconds(run.report.unavailableMs)}`,
+          };
+        },
       },
-    }],
+    ],
   },
   {
-    n: 12, group: 'sentinel', statement: said`The other replicas are reconfigured to follow the new primary.`, expected: 'holds',
-    cases: [{
-      scenario: primaryKilled,
-      observe: (run) => {
-        const chosen = promoted(run);
-        const others = run.report.nodes.filter(({ name }) => name !== chosen && name !== MAIN);
-        const follow = others.filter(({ primary }) => processAt(run, primary) === chosen);
-        const atMs = Math.min(...sentinelEvents(run, SENTINEL_EVENT.reconfDone).map((seen) => seen.atMs));
-        return {
-          holds: others.length > 0 && follow.length === others.length,
-          evidence: said`${follow.length} of ${others.length} other replicas followed ${chosen}, ${seconds(atMs - struckMs(run, 0))} after the kill`,
-        };
+    n: 12,
+    group: 'sentinel',
+    statement: said`The other replicas are reconfigured to follow the new primary.`,
+    expected: 'holds',
+    cases: [
+      {
+        scenario: primaryKilled,
+        observe: (run) => {
+          const chosen = promoted(run);
+          const others = run.report.nodes.filter(({ name }) => name !== chosen && name !== MAIN);
+          const follow = others.filter(({ primary }) => processAt(run, primary) === chosen);
+          const atMs = Math.min(...sentinelEvents(run, SENTINEL_EVENT.reconfDone).map((seen) => seen.atMs));
+          return {
+            holds: others.length > 0 && follow.length === others.length,
+            evidence: said`${follow.length} of ${others.length} other replicas followed ${chosen}, ${seconds(atMs - struckMs(run, 0))} after the kill`,
+          };
+        },
       },
-    }],
+    ],
   },
   {
-    n: 14, group: 'sentinel', statement: said`Only first-level replicas can be promoted, never a replica of a replica.`, expected: 'holds if',
+    n: 14,
+    group: 'sentinel',
+    statement: said`Only first-level replicas can be promoted, never a replica of a replica.`,
+    expected: 'holds if',
     condition: said`the primary never listed it: Sentinel knows replicas from the primary's INFO, and forgets none`,
     cases: [
       {
-        condition: 'met', scenario: secondLevelUnknown,
-        observe: (run) => ({ holds: !failedOver(run), evidence: said`n3 followed n2 from its start, n2 had priority 0: ${outcome(run)}` }),
+        condition: 'met',
+        scenario: secondLevelUnknown,
+        observe: (run) => ({
+          holds: !failedOver(run),
+          evidence: said`n3 followed n2 from its start, n2 had priority 0: ${outcome(run)}`,
+        }),
       },
       {
-        condition: 'not met', scenario: secondLevelKnown,
+        condition: 'not met',
+        scenario: secondLevelKnown,
         observe: (run) => ({
-          holds: promoted(run) !== 'n3', evidence: said`n3 had been the primary's own before it was sent behind n2: ${outcome(run)}`,
+          holds: promoted(run) !== 'n3',
+          evidence: said`n3 had been the primary's own before it was sent behind n2: ${outcome(run)}`,
         }),
       },
     ],
   },
   {
-    n: 15, group: 'sentinel', expected: 'holds',
+    n: 15,
+    group: 'sentinel',
+    expected: 'holds',
     statement: said`The replica with the smallest replica-priority is chosen; 0 is never promoted; ties are broken by the engine.`,
     cases: [
       {
@@ -112,11 +156,17 @@ export const sentinelClaims: readonly Claim[] = [
     ],
   },
   {
-    n: 16, group: 'sentinel', statement: said`Three or more sentinels, on machines that fail independently.`, expected: 'holds',
+    n: 16,
+    group: 'sentinel',
+    statement: said`Three or more sentinels, on machines that fail independently.`,
+    expected: 'holds',
     cases: [
       {
         scenario: besideEachRedis,
-        observe: (run) => ({ holds: failedOver(run), evidence: said`three on three machines, one lost: ${outcome(run)}` }),
+        observe: (run) => ({
+          holds: failedOver(run),
+          evidence: said`three on three machines, one lost: ${outcome(run)}`,
+        }),
       },
       {
         scenario: twoSentinels,
@@ -124,30 +174,39 @@ export const sentinelClaims: readonly Claim[] = [
       },
       {
         scenario: sentinelsOnOneMachine,
-        observe: (run) => ({ holds: !failedOver(run), evidence: said`three on the primary's machine, which was lost: ${outcome(run)}` }),
+        observe: (run) => ({
+          holds: !failedOver(run),
+          evidence: said`three on the primary's machine, which was lost: ${outcome(run)}`,
+        }),
       },
     ],
   },
   {
-    n: 17, group: 'sentinel', statement: said`Sentinels find each other and talk through Redis Pub/Sub.`, expected: 'holds if',
+    n: 17,
+    group: 'sentinel',
+    statement: said`Sentinels find each other and talk through Redis Pub/Sub.`,
+    expected: 'holds if',
     condition: said`to talk means to make oneself and a new configuration known; that the primary is down, and votes, they ask of each other directly`,
     cases: [
       {
-        condition: 'met', scenario: sentinelsMeet,
+        condition: 'met',
+        scenario: sentinelsMeet,
         observe: (run) => ({
           holds: known(run).every((count) => count === '2'),
           evidence: said`cut off from each other from the start, they knew ${inTurn(known(run))} others`,
         }),
       },
       {
-        condition: 'met', scenario: sentinelsWithoutPubSub,
+        condition: 'met',
+        scenario: sentinelsWithoutPubSub,
         observe: (run) => ({
           holds: known(run).every((count) => count === '0'),
           evidence: said`without PUBLISH on the data nodes they knew ${inTurn(known(run))}`,
         }),
       },
       {
-        condition: 'not met', scenario: sentinelsMeet,
+        condition: 'not met',
+        scenario: sentinelsMeet,
         observe: (run) => {
           const healMs = struckMs(run, 0) + 60_000;
           const alone = promotions(run, struckMs(run, 4)).filter(({ atMs }) => atMs < healMs);
@@ -161,11 +220,14 @@ export const sentinelClaims: readonly Claim[] = [
     ],
   },
   {
-    n: 18, group: 'sentinel', expected: 'holds',
+    n: 18,
+    group: 'sentinel',
+    expected: 'holds',
     statement: said`Writes made during the failure may be lost, because replication is asynchronous.`,
     cases: [
       {
-        scenario: primaryPowerLoss, seeds: 3,
+        scenario: primaryPowerLoss,
+        seeds: 3,
         observe: (_first, runs) => {
           const lost = runs.map(({ report }) => report.ledger.lost);
           return {
@@ -184,45 +246,62 @@ export const sentinelClaims: readonly Claim[] = [
     ],
   },
   {
-    n: 19, group: 'sentinel', statement: said`A sentinel may run on the same machine as a Redis node or on its own.`, expected: 'holds',
+    n: 19,
+    group: 'sentinel',
+    statement: said`A sentinel may run on the same machine as a Redis node or on its own.`,
+    expected: 'holds',
     cases: [
       {
         scenario: besideEachRedis,
         observe: (run) => ({
-          holds: failedOver(run), evidence: said`beside each Redis: ${outcome(run)} after ${seconds(run.report.unavailableMs)}`,
+          holds: failedOver(run),
+          evidence: said`beside each Redis: ${outcome(run)} after ${seconds(run.report.unavailableMs)}`,
         }),
       },
       {
         scenario: primaryKilled,
         observe: (run) => ({
-          holds: failedOver(run), evidence: said`on machines of their own: ${outcome(run)} after ${seconds(run.report.unavailableMs)}`,
+          holds: failedOver(run),
+          evidence: said`on machines of their own: ${outcome(run)} after ${seconds(run.report.unavailableMs)}`,
         }),
       },
     ],
   },
   {
-    n: 20, group: 'sentinel', expected: 'holds if',
+    n: 20,
+    group: 'sentinel',
+    expected: 'holds if',
     statement: said`SDOWN: one sentinel got no valid reply to PING/INFO for 3 seconds (its configured time); SDOWN alone starts no failover.`,
     condition: said`it is PING that goes unanswered; INFO alone does not count`,
     cases: [
       {
-        condition: 'met', scenario: sdownAlone,
+        condition: 'met',
+        scenario: sdownAlone,
         observe: (run) => {
           const [down] = primaryEvents(run, '+sdown');
           const agreed = primaryEvents(run, '+odown').length;
           const afterMs = (down?.atMs ?? 0) - struckMs(run, 0);
           return {
-            holds: down?.node === 's1' && afterMs >= 2000 && afterMs < 5000 && agreed === 0 && (run.report.failovers ?? []).length === 0,
+            holds:
+              down?.node === 's1' &&
+              afterMs >= 2000 &&
+              afterMs < 5000 &&
+              agreed === 0 &&
+              (run.report.failovers ?? []).length === 0,
             evidence: said`${down?.node ?? ''} was cut off for 40 s: SDOWN after ${seconds(afterMs)}, ${agreed} ODOWN, no failover`,
           };
         },
       },
       {
-        condition: 'not met', scenario: infoUnanswered,
+        condition: 'not met',
+        scenario: infoUnanswered,
         observe: (run) => {
           const down = primaryEvents(run, '+sdown').length;
           const refreshed = listed(answer(run, 's1', WATCHED), SENTINEL_FIELD.replicaCount);
-          return { holds: down > 0, evidence: said`every INFO refused for a minute (${refreshed} replicas found): ${down} SDOWN` };
+          return {
+            holds: down > 0,
+            evidence: said`every INFO refused for a minute (${refreshed} replicas found): ${down} SDOWN`,
+          };
         },
       },
     ],

@@ -12,7 +12,9 @@ const cell = (sentinels: number, quorum: number, failed: number): QuorumCell => 
 /** `quorum 2 of 5, 3 dead: held down, nobody promoted`. */
 const told = (row: QuorumRow): Said => {
   const odown = row.odown ? 'ODOWN' : said`no ODOWN`;
-  const primary = row.failover ? said`a new primary after ${seconds(row.failoverMs?.median ?? 0)}` : said`no new primary`;
+  const primary = row.failover
+    ? said`a new primary after ${seconds(row.failoverMs?.median ?? 0)}`
+    : said`no new primary`;
   return said`quorum ${row.quorum} of ${row.sentinels}, ${row.failed} dead: ${odown}, ${primary}`;
 };
 
@@ -21,22 +23,31 @@ const tell = (rows: readonly QuorumRow[]): Sentence => inSeries(rows.map(told));
 /** Of five sentinels, each quorum with as many dead as a majority allows, and one more. */
 const OF_FIVE: readonly QuorumCell[] = [1, 2, 3, 4, 5].flatMap((quorum) => [cell(5, quorum, 2), cell(5, quorum, 3)]);
 
-const everyFailure = ({ servers, quorum }: { readonly servers: number; readonly quorum: number }): readonly QuorumCell[] =>
-  Array.from({ length: servers + 1 }, (_, failed) => cell(servers, quorum, failed));
+const everyFailure = ({
+  servers,
+  quorum,
+}: {
+  readonly servers: number;
+  readonly quorum: number;
+}): readonly QuorumCell[] => Array.from({ length: servers + 1 }, (_, failed) => cell(servers, quorum, failed));
 
 export const countingClaims: readonly Claim[] = [
   {
-    n: 11, group: 'sentinel', expected: 'holds if',
+    n: 11,
+    group: 'sentinel',
+    expected: 'holds if',
     statement: said`When a majority of sentinels agrees that the primary failed, a replica is promoted and the old primary is demoted to a replica when it comes back.`,
     condition: said`the quorum is not above the majority`,
     cases: [
       {
-        condition: 'met', scenario: primaryKilled,
+        condition: 'met',
+        scenario: primaryKilled,
         observe: (run) => {
           const [first] = promotions(run, struckMs(run, 0));
           const backMs = struckMs(run, 1);
           const demoted = run.notes.find(
-            ({ node, atMs, note }) => node === 'redis-main' && atMs > backMs && note.kind === 'role' && note.role === 'replica'
+            ({ node, atMs, note }) =>
+              node === 'redis-main' && atMs > backMs && note.kind === 'role' && note.role === 'replica',
           );
           return {
             holds: switches(run) === 1 && nodeOf(run, 'redis-main')?.role === 'replica',
@@ -45,45 +56,60 @@ export const countingClaims: readonly Claim[] = [
         },
       },
       {
-        condition: 'not met', sentinelCells: [cell(5, 4, 2)],
+        condition: 'not met',
+        sentinelCells: [cell(5, 4, 2)],
         observe: (rows) => ({ holds: rows.every(({ failover }) => failover), evidence: tell(rows) }),
       },
     ],
   },
   {
-    n: 13, group: 'sentinel', expected: 'holds',
+    n: 13,
+    group: 'sentinel',
+    expected: 'holds',
     statement: said`Quorum is the number of sentinels that must agree that the primary is down; set it to a majority.`,
-    cases: [{
-      sentinelCells: OF_FIVE,
-      observe: (rows) => {
-        const agreed = rows.every(({ odown, sentinels, failed, quorum }) => odown === (sentinels - failed >= quorum));
-        const survives = (quorum: number): boolean => rows.some((row) => row.quorum === quorum && row.failed === 2 && row.failover);
-        const [held, lost] = [[1, 2, 3, 4, 5].filter(survives), [1, 2, 3, 4, 5].filter((quorum) => !survives(quorum))];
-        const withMinority = rows.filter(({ failed, failover }) => failed === 3 && failover).length;
-        return {
-          holds: agreed && withMinority === 0 && Math.max(...held) === 3 && lost.length === 2,
-          evidence: said`in all ${rows.length} cells of five sentinels ODOWN came just where as many as the quorum lived; with two dead quorums ${held.join(', ')} failed over and ${lost.join(', ')} did not; with three dead none did: a quorum below the majority gains nothing, one above it costs`,
-        };
+    cases: [
+      {
+        sentinelCells: OF_FIVE,
+        observe: (rows) => {
+          const agreed = rows.every(({ odown, sentinels, failed, quorum }) => odown === sentinels - failed >= quorum);
+          const survives = (quorum: number): boolean =>
+            rows.some((row) => row.quorum === quorum && row.failed === 2 && row.failover);
+          const [held, lost] = [
+            [1, 2, 3, 4, 5].filter(survives),
+            [1, 2, 3, 4, 5].filter((quorum) => !survives(quorum)),
+          ];
+          const withMinority = rows.filter(({ failed, failover }) => failed === 3 && failover).length;
+          return {
+            holds: agreed && withMinority === 0 && Math.max(...held) === 3 && lost.length === 2,
+            evidence: said`in all ${rows.length} cells of five sentinels ODOWN came just where as many as the quorum lived; with two dead quorums ${held.join(', ')} failed over and ${lost.join(', ')} did not; with three dead none did: a quorum below the majority gains nothing, one above it costs`,
+          };
+        },
       },
-    }],
+    ],
   },
   {
-    n: 21, group: 'sentinel', expected: 'holds if',
+    n: 21,
+    group: 'sentinel',
+    expected: 'holds if',
     statement: said`ODOWN: at least \`quorum\` sentinels hold the primary down; the failover starts.`,
     condition: said`a majority of all sentinels lives to authorise it`,
     cases: [
       {
-        condition: 'met', sentinelCells: [cell(3, 2, 1)],
+        condition: 'met',
+        sentinelCells: [cell(3, 2, 1)],
         observe: (rows) => ({ holds: rows.every(({ odown, failover }) => odown && failover), evidence: tell(rows) }),
       },
       {
-        condition: 'not met', sentinelCells: [cell(5, 2, 3), cell(2, 1, 1)],
+        condition: 'not met',
+        sentinelCells: [cell(5, 2, 3), cell(2, 1, 1)],
         observe: (rows) => ({ holds: !rows.every(({ odown, failover }) => odown && !failover), evidence: tell(rows) }),
       },
     ],
   },
   {
-    n: 22, group: 'sentinel', expected: 'holds',
+    n: 22,
+    group: 'sentinel',
+    expected: 'holds',
     statement: said`The table of servers, quorum and failures survived: (1, 1, 0), (2, 2, 0), (3, 2, 1), (4, 3, 1), (5, 3, 2); hence "use five".`,
     cases: [
       {
@@ -106,23 +132,28 @@ export const countingClaims: readonly Claim[] = [
     ],
   },
   {
-    n: 23, group: 'sentinel', expected: 'holds if',
+    n: 23,
+    group: 'sentinel',
+    expected: 'holds if',
     statement: said`With sentinels as sidecars, surviving the loss of two pods takes quorum 3 and five pods.`,
     condition: said`quorum 3 is read as the largest that will do: a smaller one survives two pods as well`,
     cases: [
       {
-        condition: 'met', scenario: helmFivePods,
+        condition: 'met',
+        scenario: helmFivePods,
         observe: (run) => ({
           holds: switches(run) === 1,
           evidence: said`five pods, quorum 3, two of them lost with the primary: ${counted(switches(run), said`1 failover`, said`${switches(run)} failovers`)}, writes again after ${seconds(run.report.unavailableMs)}`,
         }),
       },
       {
-        condition: 'met', sentinelCells: [cell(3, 2, 2), cell(4, 3, 2), cell(5, 4, 2)],
+        condition: 'met',
+        sentinelCells: [cell(3, 2, 2), cell(4, 3, 2), cell(5, 4, 2)],
         observe: (rows) => ({ holds: rows.every(({ failover }) => !failover), evidence: tell(rows) }),
       },
       {
-        condition: 'not met', sentinelCells: [cell(5, 2, 2)],
+        condition: 'not met',
+        sentinelCells: [cell(5, 2, 2)],
         observe: (rows) => ({ holds: rows.every(({ failover }) => !failover), evidence: tell(rows) }),
       },
     ],

@@ -11,8 +11,10 @@ import { PRIMARY_NAME } from '../../authoring/topologies.ts';
 export const ASK_ADDRESS: readonly string[] = ['SENTINEL', SENTINEL_COMMAND.primaryAddress, PRIMARY_NAME];
 export const ASK_PRIMARY: readonly string[] = ['SENTINEL', SENTINEL_COMMAND.primary, PRIMARY_NAME];
 
-const withProcesses = (topology: Topology, change: (process: ProcessSpec) => ProcessSpec): Topology =>
-  ({ ...topology, processes: topology.processes.map(change) });
+const withProcesses = (topology: Topology, change: (process: ProcessSpec) => ProcessSpec): Topology => ({
+  ...topology,
+  processes: topology.processes.map(change),
+});
 
 /** Clients listen to the news of the sentinels, and ask them. */
 export const sentinelDuties: Scenario = {
@@ -32,12 +34,24 @@ export const sentinelDuties: Scenario = {
 
 /** n3 is a replica of n2, and n2 must not be promoted. */
 const twoLevels = watched({
-  replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED, directivesOf: { n2: [['replica-priority', '0']] },
+  replicas: 2,
+  sentinels: 3,
+  quorum: 2,
+  placement: 'apart',
+  directives: PERSISTED,
+  directivesOf: { n2: [['replica-priority', '0']] },
 });
 const SECOND_LEVEL = 'n3';
-const chain = withProcesses(twoLevels, (process) => (process.name === SECOND_LEVEL
-  ? { ...process, directives: process.directives.map((words) => (words[0] === 'replicaof' ? ['replicaof', '10.0.0.2', '6379'] : words)) }
-    : process));
+const chain = withProcesses(twoLevels, (process) =>
+  process.name === SECOND_LEVEL
+    ? {
+        ...process,
+        directives: process.directives.map((words) =>
+          words[0] === 'replicaof' ? ['replicaof', '10.0.0.2', '6379'] : words,
+        ),
+      }
+    : process,
+);
 
 const secondLevel = { durationMs: 50_000, settlingMs: 20_000, expects: { verdicts: {} } } as const;
 
@@ -54,7 +68,8 @@ export const secondLevelUnknown: Scenario = {
 export const secondLevelKnown: Scenario = {
   ...secondLevel,
   name: 'claims/second-level-known',
-  teaches: 'A replica that the primary once listed stays a candidate: moved behind another replica it is promoted all the same.',
+  teaches:
+    'A replica that the primary once listed stays a candidate: moved behind another replica it is promoted all the same.',
   topology: twoLevels,
   workload: clientsOf(twoLevels),
   plan: [follow(at(22_000), SECOND_LEVEL, 'n2'), kill(at(25_000), 'n1')],
@@ -67,14 +82,16 @@ const together = withProcesses(apart, (process) => {
   if (process.kind !== 'sentinel') return process;
   const port = SENTINEL_PORT + Number(process.name.slice(1)) - 1;
   return {
-    ...process, machine: 'n1', port,
+    ...process,
+    machine: 'n1',
+    port,
     directives: process.directives.map((words) => (words[0] === 'port' ? ['port', String(port)] : words)),
   };
 });
 
 export const sentinelsOnOneMachine: Scenario = {
   name: 'claims/sentinels-on-one-machine',
-  teaches: 'Three sentinels on the primary\'s machine are lost with it: nobody is left to fail over.',
+  teaches: "Three sentinels on the primary's machine are lost with it: nobody is left to fail over.",
   topology: together,
   workload: clientsOf(together),
   plan: [power(at(20_000), 'n1'), boot(at(50_000), 'n1')],
@@ -84,12 +101,14 @@ export const sentinelsOnOneMachine: Scenario = {
 };
 
 const askKnown: readonly PlanEntry[] = ['s1', 's2', 's3'].map((sentinel) =>
-  command(at(20_000), sentinel, ...ASK_PRIMARY));
+  command(at(20_000), sentinel, ...ASK_PRIMARY),
+);
 
 /** The sentinels reach the data nodes and not each other, from the start on. */
 export const sentinelsMeet: Scenario = {
   name: 'claims/sentinels-meet',
-  teaches: 'Sentinels find each other by what they publish on the primary; to agree and to vote they must reach each other.',
+  teaches:
+    'Sentinels find each other by what they publish on the primary; to agree and to vote they must reach each other.',
   topology: apart,
   workload: clientsOf(apart),
   plan: [partition(at(0), [['s1'], ['s2'], ['s3']], 60_000), ...askKnown, kill(at(25_000), 'n1')],
@@ -99,12 +118,17 @@ export const sentinelsMeet: Scenario = {
 };
 
 const speechless = watched({
-  replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: [...PERSISTED, ['rename-command', 'PUBLISH', '']],
+  replicas: 2,
+  sentinels: 3,
+  quorum: 2,
+  placement: 'apart',
+  directives: [...PERSISTED, ['rename-command', 'PUBLISH', '']],
 });
 
 export const sentinelsWithoutPubSub: Scenario = {
   name: 'claims/sentinels-without-pubsub',
-  teaches: 'Where PUBLISH is taken away from the data nodes, sentinels never hear of each other, and none can be elected.',
+  teaches:
+    'Where PUBLISH is taken away from the data nodes, sentinels never hear of each other, and none can be elected.',
   topology: speechless,
   workload: clientsOf(speechless),
   plan: [...askKnown, kill(at(25_000), 'n1')],
@@ -122,13 +146,23 @@ export const sdownAlone: Scenario = {
   plan: [partition(at(20_000), [['s1'], ['n1', 'n2', 'n3']], 40_000)],
   durationMs: 65_000,
   settlingMs: 30_000,
-  expects: { verdicts: { 'service-restored': 'holds' }, failovers: { max: 0 }, lost: { max: 0 }, unavailableMs: { max: 0 } },
+  expects: {
+    verdicts: { 'service-restored': 'holds' },
+    failovers: { max: 0 },
+    lost: { max: 0 },
+    unavailableMs: { max: 0 },
+  },
 };
 
 const infoRefused = watched({
-  replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED,
-  directivesOf: Object.fromEntries(['s1', 's2', 's3'].map((name) =>
-    [name, [['sentinel', 'rename-command', PRIMARY_NAME, 'INFO', 'NOSUCH']]])),
+  replicas: 2,
+  sentinels: 3,
+  quorum: 2,
+  placement: 'apart',
+  directives: PERSISTED,
+  directivesOf: Object.fromEntries(
+    ['s1', 's2', 's3'].map((name) => [name, [['sentinel', 'rename-command', PRIMARY_NAME, 'INFO', 'NOSUCH']]]),
+  ),
 });
 
 /** The primary answers PING, and each INFO with an error. */

@@ -4,13 +4,16 @@ import { CHAOS } from '../../authoring/chaos.ts';
 import { clusterClients, threeAndThree } from './deployment.ts';
 
 const topology = threeAndThree({
-  directives: [['appendonly', 'yes']], restart: 'always', zones: ['zone-a', 'zone-b', 'zone-c'],
+  directives: [['appendonly', 'yes']],
+  restart: 'always',
+  zones: ['zone-a', 'zone-b', 'zone-c'],
 });
 
 export const clusterChaos: Scenario = {
   ...CHAOS,
   name: 'cluster/chaos',
-  teaches: 'Whatever strikes, no slot has two owners in one epoch, and a majority of the primaries brings all slots back.',
+  teaches:
+    'Whatever strikes, no slot has two owners in one epoch, and a majority of the primaries brings all slots back.',
   topology,
   workload: clusterClients(topology, ['zone-a']),
 };

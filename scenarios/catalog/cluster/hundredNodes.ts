@@ -1,6 +1,6 @@
 /**
- * Fifty primaries with a replica each: a node's gossip is about ten others, and still all hear of each other, of a dead primary and of
- * who replaced it. There are many more voters, and it takes no more time than with three.
+ * Fifty primaries with a replica each: a node's gossip is about ten others, and still all hear of each other, of a dead
+ * primary and of who replaced it. There are many more voters, and it takes no more time than with three.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { rangeKeys } from '../../../sim/topology/clusterSetup.ts';

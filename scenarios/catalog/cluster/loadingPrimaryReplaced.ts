@@ -1,6 +1,6 @@
 /**
- * A primary is back after a second, with all of its data on its disk. While it loads them nobody can connect to its bus, so to the others
- * it is as dead as before, and its replica is elected.
+ * A primary is back after a second, with all of its data on its disk. While it loads them nobody can connect to its
+ * bus, so to the others it is as dead as before, and its replica is elected.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
@@ -10,7 +10,10 @@ import { clusterClients, threeAndThree } from './deployment.ts';
 /** Stands for a large data set: n1 has a few keys, and each takes so long. */
 const LOAD_MICROS_EACH = '700000';
 
-const topology = threeAndThree({ directives: [['appendonly', 'yes']], directivesOf: { n1: [['key-load-delay', LOAD_MICROS_EACH]] } });
+const topology = threeAndThree({
+  directives: [['appendonly', 'yes']],
+  directivesOf: { n1: [['key-load-delay', LOAD_MICROS_EACH]] },
+});
 
 export const loadingPrimaryReplaced: Scenario = {
   name: 'cluster/loading-primary-replaced',

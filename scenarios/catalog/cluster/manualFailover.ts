@@ -1,6 +1,6 @@
 /**
- * CLUSTER FAILOVER with everything in good order: the primary pauses its writers, the replica catches up with it and is elected by
- * the other primaries. The paused writes are redirected; none that was acknowledged is lost.
+ * CLUSTER FAILOVER with everything in good order: the primary pauses its writers, the replica catches up with it and is
+ * elected by the other primaries. The paused writes are redirected; none that was acknowledged is lost.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
@@ -11,7 +11,8 @@ const topology = threeAndThree();
 
 export const clusterManualFailover: Scenario = {
   name: 'cluster/manual-failover',
-  teaches: 'CLUSTER FAILOVER loses nothing and takes less than a second: the primary stops its writers until the replica has all.',
+  teaches:
+    'CLUSTER FAILOVER loses nothing and takes less than a second: the primary stops its writers until the replica has all.',
   topology,
   workload: clusterClients(topology),
   plan: [command(at(20_000), 'n5', 'CLUSTER', 'FAILOVER')],

@@ -1,6 +1,7 @@
 /**
- * Nodes that come and go under traffic. A new node has no slots: it serves nobody until some are moved to it. One that leaves must
- * have none; then every other node is told to forget it, within the minute for which a forgotten node is not let in again.
+ * Nodes that come and go under traffic. A new node has no slots: it serves nobody until some are moved to it. One that
+ * leaves must have none; then every other node is told to forget it, within the minute for which a forgotten node is
+ * not let in again.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { slotsChangeHands } from '../../authoring/expectations.ts';
@@ -16,7 +17,11 @@ export const addingANode: Scenario = {
   teaches: 'A node that joins serves nobody until slots are moved to it; a second one joins as its replica.',
   topology,
   workload: slotClients(topology),
-  plan: [addNode(at(12_000), 'n7', 'n1'), moveSlots(at(20_000), 'n1', 'n7', SLOTS), addNode(at(28_000), 'n8', 'n1', 'n7')],
+  plan: [
+    addNode(at(12_000), 'n7', 'n1'),
+    moveSlots(at(20_000), 'n1', 'n7', SLOTS),
+    addNode(at(28_000), 'n8', 'n1', 'n7'),
+  ],
   durationMs: 40_000,
   settlingMs: 15_000,
   // Measured over 50 seeds: no probe noticed anything.
@@ -25,11 +30,14 @@ export const addingANode: Scenario = {
 
 export const removingANode: Scenario = {
   name: 'cluster/removing-a-node',
-  teaches: 'A node that leaves gives its slots away first; then all others are told to forget it, and it is alone again.',
+  teaches:
+    'A node that leaves gives its slots away first; then all others are told to forget it, and it is alone again.',
   topology,
   workload: slotClients(topology),
   plan: [
-    addNode(at(12_000), 'n7', 'n1'), moveSlots(at(20_000), 'n1', 'n7', SLOTS), moveSlots(at(28_000), 'n7', 'n2', SLOTS),
+    addNode(at(12_000), 'n7', 'n1'),
+    moveSlots(at(20_000), 'n1', 'n7', SLOTS),
+    moveSlots(at(28_000), 'n7', 'n2', SLOTS),
     removeNode(at(36_000), 'n7'),
   ],
   durationMs: 42_000,

@@ -1,7 +1,8 @@
 /**
- * A primary is parted from all other nodes, together with half of the clients. For a node timeout it goes on accepting their writes;
- * then it misses the majority and refuses. By that time, or soon after, its replica has been elected on the other side. When the
- * partition heals it learns of that and becomes its replica's replica; what it had accepted alone is gone.
+ * A primary is parted from all other nodes, together with half of the clients. For a node timeout it goes on accepting
+ * their writes; then it misses the majority and refuses. By that time, or soon after, its replica has been elected on
+ * the other side. When the partition heals it learns of that and becomes its replica's replica; what it had accepted
+ * alone is gone.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
@@ -19,12 +20,20 @@ const probesOf = (zone: string): readonly string[] => [1, 2, 3].map((range) => `
 
 export const minorityPartition: Scenario = {
   name: 'cluster/minority-partition',
-  teaches: 'A primary without a majority stops accepting writes after the node timeout: what it accepted until then is lost.',
+  teaches:
+    'A primary without a majority stops accepting writes after the node timeout: what it accepted until then is lost.',
   topology,
   workload: clusterClients(topology, ['minority', 'majority']),
-  plan: [partition(at(PARTITION_AT_MS), [
-    ['n1', 'C1', 'C3', ...probesOf('minority')], ['n2', 'n3', 'n4', 'n5', 'n6', 'C2', 'C4', ...probesOf('majority')],
-  ], PARTITION_MS)],
+  plan: [
+    partition(
+      at(PARTITION_AT_MS),
+      [
+        ['n1', 'C1', 'C3', ...probesOf('minority')],
+        ['n2', 'n3', 'n4', 'n5', 'n6', 'C2', 'C4', ...probesOf('majority')],
+      ],
+      PARTITION_MS,
+    ),
+  ],
   durationMs: 65_000,
   settlingMs: 20_000,
   expects: {

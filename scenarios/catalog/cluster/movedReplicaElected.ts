@@ -1,7 +1,7 @@
 /**
- * An operator gives a replica to another primary, which dies before the first copy is complete. Until then the replica has the data of
- * its old primary, and the age of its data counts from when it left that one: so it may be elected, and serves slots without any of their
- * keys.
+ * An operator gives a replica to another primary, which dies before the first copy is complete. Until then the replica
+ * has the data of its old primary, and the age of its data counts from when it left that one: so it may be elected, and
+ * serves slots without any of their keys.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
@@ -14,7 +14,8 @@ const topology = clusterTopology({ primaries: 3, replicasEach: 1, nodeTimeoutMs:
 
 export const movedReplicaElected: Scenario = {
   name: 'cluster/moved-replica-elected',
-  teaches: 'A replica that was just given to another primary can be elected in its place before it has any of its data.',
+  teaches:
+    'A replica that was just given to another primary can be elected in its place before it has any of its data.',
   topology,
   workload: clusterClients(topology),
   plan: [
@@ -25,9 +26,12 @@ export const movedReplicaElected: Scenario = {
   ],
   durationMs: 45_000,
   settlingMs: 20_000,
-  // Measured over 20 seeds: 8 percent of all acknowledged writes are lost, and two runs of redis-server lost as many; 6.8 to 9.3 s. What n5
+  // Measured over 20 seeds: 8 percent of all acknowledged writes are lost, and two runs of redis-server lost as many;
+  // 6.8 to 9.3 s. What n5
   // holds of its old primary's keys is there still.
   expects: {
-    verdicts: { ...clusterHolds, 'no-key-lost-or-doubled': 'violated' }, lost: { min: 150, max: 400 }, unavailableMs: { min: 5500, max: 12_000 },
+    verdicts: { ...clusterHolds, 'no-key-lost-or-doubled': 'violated' },
+    lost: { min: 150, max: 400 },
+    unavailableMs: { min: 5500, max: 12_000 },
   },
 };

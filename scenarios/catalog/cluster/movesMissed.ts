@@ -1,7 +1,7 @@
 /**
- * Slots move from n1 to n2 while n3 cannot hear either; then n1 gets an epoch that is newer than that of n2. Afterwards n3 hears n1 first,
- * which does not claim the moved slots any more. When n2 dies, its replica needs the vote of n3, and gets it only if n3 knows by then whose
- * the slots are.
+ * Slots move from n1 to n2 while n3 cannot hear either; then n1 gets an epoch that is newer than that of n2. Afterwards
+ * n3 hears n1 first, which does not claim the moved slots any more. When n2 dies, its replica needs the vote of n3, and
+ * gets it only if n3 knows by then whose the slots are.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
@@ -12,7 +12,8 @@ const topology = threeAndThree();
 
 export const movesMissed: Scenario = {
   name: 'cluster/moves-missed',
-  teaches: 'A node that missed how slots moved learns whose they are afterwards, and votes for the replica of their new owner.',
+  teaches:
+    'A node that missed how slots moved learns whose they are afterwards, and votes for the replica of their new owner.',
   topology,
   workload: slotClients(topology),
   plan: [

@@ -1,7 +1,7 @@
 /**
- * What one primary sends to another is lost on the way; the other direction works, and so do all other links. Each of the
- * two hears no answers and holds the other to be failing. Gossip tells that to everybody, and nobody agrees: it takes a majority of the
- * primaries to fail one, so there is no failover, and all slots are served.
+ * What one primary sends to another is lost on the way; the other direction works, and so do all other links. Each of
+ * the two hears no answers and holds the other to be failing. Gossip tells that to everybody, and nobody agrees: it
+ * takes a majority of the primaries to fail one, so there is no failover, and all slots are served.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterUnelected } from '../../authoring/expectations.ts';

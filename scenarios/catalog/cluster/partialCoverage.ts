@@ -1,6 +1,6 @@
 /**
- * One primary of three dies that has no replica. With `cluster-require-full-coverage no` the other two go on serving their own
- * slots: only a third of the keys has to wait until it is back. By default all of them would.
+ * One primary of three dies that has no replica. With `cluster-require-full-coverage no` the other two go on serving
+ * their own slots: only a third of the keys has to wait until it is back. By default all of them would.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterUnelected } from '../../authoring/expectations.ts';
@@ -11,12 +11,19 @@ const KILLED_MS = 20_000;
 const BACK_MS = 45_000;
 
 const topology = threeAndThree({
-  replicasEach: 0, directives: [['appendonly', 'yes'], ['cluster-require-full-coverage', 'no']],
+  replicasEach: 0,
+  directives: [
+    ['appendonly', 'yes'],
+    ['cluster-require-full-coverage', 'no'],
+  ],
 });
 
 const workload = clusterClients(topology);
 
-/** Each probe stands in a zone of its own: what counts is the zone that was served best, which is one of the other two ranges. */
+/**
+ * Each probe stands in a zone of its own: what counts is the zone that was served best, which is one of the other two
+ * ranges.
+ */
 export const partialCoverage: Scenario = {
   name: 'cluster/partial-coverage',
   teaches: 'Without full coverage a dead primary takes down its own slots only: the others are served on.',
@@ -28,6 +35,7 @@ export const partialCoverage: Scenario = {
   // Measured over 20 seeds: nothing lost, no pause at all in the other two ranges; 27.1 s in the dead one.
   expects: {
     verdicts: { ...clusterUnelected, 'history-prefix': 'not exercised', 'equal-offset-equal-data': 'not exercised' },
-    lost: { max: 0 }, unavailableMs: { max: 1000 },
+    lost: { max: 0 },
+    unavailableMs: { max: 1000 },
   },
 };

@@ -8,7 +8,8 @@ const topology = threeAndThree();
 
 export const primaryKilled: Scenario = {
   name: 'cluster/primary-killed',
-  teaches: 'The slots of a dead primary are not served until two others have missed it for the node timeout and elected its replica.',
+  teaches:
+    'The slots of a dead primary are not served until two others have missed it for the node timeout and elected its replica.',
   topology,
   workload: clusterClients(topology),
   plan: [kill(at(20_000), 'n1')],

@@ -1,7 +1,7 @@
 /**
- * A primary loses both of its replicas, while the others have two each. One of theirs moves to it by itself: when the orphan dies
- * half a minute later, that one is elected, and its slots are served on. With `cluster-allow-replica-migration no` they would
- * be gone with it.
+ * A primary loses both of its replicas, while the others have two each. One of theirs moves to it by itself: when the
+ * orphan dies half a minute later, that one is elected, and its slots are served on. With
+ * `cluster-allow-replica-migration no` they would be gone with it.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
@@ -16,7 +16,8 @@ const topology = threeAndThree({ replicasEach: 2 });
 
 export const replicaMigration: Scenario = {
   name: 'cluster/replica-migration',
-  teaches: 'A primary that lost its replicas is given one of those that have two: so its own death later on is survived.',
+  teaches:
+    'A primary that lost its replicas is given one of those that have two: so its own death later on is survived.',
   topology,
   workload: clusterClients(topology),
   plan: [kill(at(ORPHANED_MS), 'n7'), kill(at(ORPHANED_MS), 'n8'), kill(at(KILLED_MS), 'n2')],

@@ -1,6 +1,7 @@
 /**
- * Slots with everything in them go from one primary to another while clients write. Each key is somewhere at every moment: who asks
- * the source for one that has left is sent on by ASK, and by MOVED when the whole slot has. No client loses anything.
+ * Slots with everything in them go from one primary to another while clients write. Each key is somewhere at every
+ * moment: who asks the source for one that has left is sent on by ASK, and by MOVED when the whole slot has. No client
+ * loses anything.
  *
  * One of the slots holds all keys of two clients, and its keys go one by one.
  */
@@ -13,7 +14,8 @@ const topology = threeAndThree();
 
 export const resharding: Scenario = {
   name: 'cluster/resharding',
-  teaches: 'Slots move under traffic without a loss: ASK leads to keys that have left already, MOVED to slots that have.',
+  teaches:
+    'Slots move under traffic without a loss: ASK leads to keys that have left already, MOVED to slots that have.',
   topology,
   workload: slotClients(topology),
   plan: [moveSlots(at(15_000), 'n1', 'n2', '1500-1650', { perMigrate: 1, pauseMs: 5 })],

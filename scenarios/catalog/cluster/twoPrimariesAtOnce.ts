@@ -1,7 +1,7 @@
 /**
- * Two primaries of three die in one instant. The third one alone is no majority: nobody can be found to have failed and nobody can
- * be elected, though both have replicas that live. It stops serving its own slots too. When one of the two comes back, with its data,
- * there is a majority again: it serves its own slots, and the other's replica is elected.
+ * Two primaries of three die in one instant. The third one alone is no majority: nobody can be found to have failed and
+ * nobody can be elected, though both have replicas that live. It stops serving its own slots too. When one of the two
+ * comes back, with its data, there is a majority again: it serves its own slots, and the other's replica is elected.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
@@ -16,7 +16,8 @@ const topology = threeAndThree({ directives: [['appendonly', 'yes']] });
 
 export const twoPrimariesAtOnce: Scenario = {
   name: 'cluster/two-primaries-at-once',
-  teaches: 'Two dead primaries of three take all slots down, replicas or not: a majority of the primaries must live to elect one.',
+  teaches:
+    'Two dead primaries of three take all slots down, replicas or not: a majority of the primaries must live to elect one.',
   topology,
   workload: clusterClients(topology),
   plan: [kill(at(STRIKE_MS), 'n1'), kill(at(STRIKE_MS), 'n2'), start(at(BACK_MS), 'n1')],

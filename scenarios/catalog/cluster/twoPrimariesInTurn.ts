@@ -1,6 +1,7 @@
 /**
- * Two primaries of three die, one twenty seconds after the other. Each time two primaries are left of three: the replica that took
- * over from the first votes on the second. What cannot be survived in one instant can be survived in turn.
+ * Two primaries of three die, one twenty seconds after the other. Each time two primaries are left of three: the
+ * replica that took over from the first votes on the second. What cannot be survived in one instant can be survived in
+ * turn.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
@@ -14,12 +15,14 @@ const topology = threeAndThree();
 
 export const twoPrimariesInTurn: Scenario = {
   name: 'cluster/two-primaries-one-after-the-other',
-  teaches: 'Two dead primaries of three are survived if the second dies after the first was replaced: who was elected votes.',
+  teaches:
+    'Two dead primaries of three are survived if the second dies after the first was replaced: who was elected votes.',
   topology,
   workload: clusterClients(topology),
   plan: [kill(at(FIRST_MS), 'n1'), kill(at(SECOND_MS), 'n2')],
   durationMs: 65_000,
   settlingMs: 20_000,
-  // Measured over 20 seeds: nothing lost, 7.5 to 10.1 s for the worst range: its own election, and the other's from FAIL on.
+  // Measured over 20 seeds: nothing lost, 7.5 to 10.1 s for the worst range: its own election, and the other's from
+  // FAIL on.
   expects: { verdicts: clusterHolds, lost: { max: 10 }, unavailableMs: { min: 5500, max: 12_000 } },
 };

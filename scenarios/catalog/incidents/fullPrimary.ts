@@ -1,7 +1,8 @@
 /**
- * https://github.com/redis/redis/issues/9926: while more memory is used than `maxmemory` allows, everything that comes in a transaction is
- * refused, whatever it does. Sentinels tell a server by MULTI whom it shall follow. So an old primary whose memory is full cannot be
- * demoted, and stays beside the new one until somebody gives it memory. Mended in Redis 7.4 and Valkey 8.
+ * https://github.com/redis/redis/issues/9926: while more memory is used than `maxmemory` allows, everything that comes
+ * in a transaction is refused, whatever it does. Sentinels tell a server by MULTI whom it shall follow. So an old
+ * primary whose memory is full cannot be demoted, and stays beside the new one until somebody gives it memory. Mended
+ * in Redis 7.4 and Valkey 8.
  */
 import { at, client, command, partition } from '../../authoring/plan.ts';
 import { clientsOf, sentinelsOf, watched } from '../sentinel/deployment.ts';
@@ -9,12 +10,21 @@ import { PRIMARY_NAME } from '../../authoring/topologies.ts';
 import type { Incident } from './incident.ts';
 
 const topology = watched({
-  replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: [['maxmemory', '2500000']], downAfterMs: 3000, failoverTimeoutMs: 10_000,
+  replicas: 2,
+  sentinels: 3,
+  quorum: 2,
+  placement: 'apart',
+  directives: [['maxmemory', '2500000']],
+  downAfterMs: 3000,
+  failoverTimeoutMs: 10_000,
 });
 const { clients, probes } = clientsOf(topology);
 /** Its values take almost as much as there is. */
 const catalogue = client('catalogue', 'register', {
-  sentinel: { name: PRIMARY_NAME, sentinels: sentinelsOf(topology), listens: false }, keys: 600, valueBytes: 4000, operationsPerSecond: 40,
+  sentinel: { name: PRIMARY_NAME, sentinels: sentinelsOf(topology), listens: false },
+  keys: 600,
+  valueBytes: 4000,
+  operationsPerSecond: 40,
 });
 
 export const fullPrimary: Incident = {
@@ -23,18 +33,22 @@ export const fullPrimary: Incident = {
   today: 'shown',
   scenario: {
     name: 'incidents/redis-9926',
-    teaches: 'A primary whose memory is full refuses to become a replica: after a failover there are two primaries, until it gets more memory.',
+    teaches:
+      'A primary whose memory is full refuses to become a replica: after a failover there are two primaries, until it gets more memory.',
     topology,
     workload: { clients: [...clients, catalogue], probes },
     plan: [
       partition(at(30_000), [['n1'], ['n2', 'n3', 's1', 's2', 's3']], 10_000),
       ...['n2', 'n3'].map((name) => command(at(50_000), name, 'CONFIG', 'SET', 'maxmemory', '100mb')),
     ],
-    durationMs: 70_000, settlingMs: 20_000,
+    durationMs: 70_000,
+    settlingMs: 20_000,
     expects: {
       verdicts: { 'service-restored': 'holds', 'one-writable-primary': 'violated', convergence: 'violated' },
       failovers: { min: 1, max: 1 },
     },
   },
-  notes: ['More memory for the old primary (`CONFIG SET maxmemory`) ends it at once. `--as redis-7.4` shows that it does not happen there.'],
+  notes: [
+    'More memory for the old primary (`CONFIG SET maxmemory`) ends it at once. `--as redis-7.4` shows that it does not happen there.',
+  ],
 };

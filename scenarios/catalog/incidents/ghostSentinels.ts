@@ -1,9 +1,10 @@
 /**
  * Sentinels that lose their file, and with it their ID: to the others each is one more.
  *
- * https://github.com/redis/redis/issues/6194, https://github.com/redis/redis/issues/8786: at the same address, and both were counted. That
- * is mended: since 7.0 the old one is forgotten. https://github.com/redis/redis/issues/7753: containers that come back elsewhere are still
- * counted again and again, until a majority of all that were ever known is more than there are. SENTINEL RESET forgets them.
+ * https://github.com/redis/redis/issues/6194, https://github.com/redis/redis/issues/8786: at the same address, and both
+ * were counted. That is mended: since 7.0 the old one is forgotten. https://github.com/redis/redis/issues/7753:
+ * containers that come back elsewhere are still counted again and again, until a majority of all that were ever known
+ * is more than there are. SENTINEL RESET forgets them.
  */
 import type { PlanEntry } from '../../../sim/scenario.ts';
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
@@ -19,7 +20,8 @@ const fileless = (placement: 'apart' | 'beside'): Topology => {
   return {
     ...kept,
     processes: kept.processes.map((process): ProcessSpec =>
-      (process.kind === 'sentinel' ? { ...process, persistentData: false } : process)),
+      process.kind === 'sentinel' ? { ...process, persistentData: false } : process,
+    ),
   };
 };
 
@@ -34,17 +36,26 @@ export const sameAddressForgotten: Incident = {
   scenario: {
     ...times,
     name: 'incidents/redis-6194',
-    teaches: 'A sentinel with a new ID at an old address takes the old one\'s place: three are known, and two of them fail over.',
+    teaches:
+      "A sentinel with a new ID at an old address takes the old one's place: three are known, and two of them fail over.",
     topology: sidecars,
     workload: clientsOf(sidecars),
     plan: [recreate(at(15_000), 'n1-sentinel', 2000), power(at(40_000), 'n1'), boot(at(80_000), 'n1')],
-    expects: { verdicts: sentinelsHold, failovers: { min: 1, max: 1 }, lost: { max: 3 }, unavailableMs: { min: 3000, max: 12_000 } },
+    expects: {
+      verdicts: sentinelsHold,
+      failovers: { min: 1, max: 1 },
+      lost: { max: 3 },
+      unavailableMs: { min: 3000, max: 12_000 },
+    },
   },
 };
 
 const apart = fileless('apart');
 /** The container is made anew while its machine, a pod, comes back at another address. */
-const elsewhere: readonly PlanEntry[] = [recreate(at(14_000), 's1', 4000), newAddress(at(15_000), 's1', '10.0.0.61', 2000)];
+const elsewhere: readonly PlanEntry[] = [
+  recreate(at(14_000), 's1', 4000),
+  newAddress(at(15_000), 's1', '10.0.0.61', 2000),
+];
 const twoDie: readonly PlanEntry[] = [kill(at(40_000), 's1'), kill(at(40_000), 'n1'), start(at(80_000), 'n1')];
 
 export const ghostSentinels: Incident = {
@@ -54,13 +65,16 @@ export const ghostSentinels: Incident = {
   scenario: {
     ...times,
     name: 'incidents/redis-7753',
-    teaches: 'A sentinel that came back once with a new ID and address counts as two: when it dies, two of three are no majority of four.',
+    teaches:
+      'A sentinel that came back once with a new ID and address counts as two: when it dies, two of three are no majority of four.',
     topology: apart,
     workload: clientsOf(apart),
     plan: [...elsewhere, ...twoDie],
     // Only the primary's own return ends it.
     expects: {
-      verdicts: { 'service-restored': 'holds' }, failovers: { max: 0 }, lost: { max: 0 },
+      verdicts: { 'service-restored': 'holds' },
+      failovers: { max: 0 },
+      lost: { max: 0 },
       unavailableMs: { min: 39_000, max: 48_000 },
     },
   },
@@ -76,7 +90,16 @@ export const ghostsForgotten: Incident = {
     teaches: 'After SENTINEL RESET only those that live are known: two of three elect a leader.',
     topology: apart,
     workload: clientsOf(apart),
-    plan: [...elsewhere, ...['s2', 's3'].map((name) => command(at(25_000), name, 'SENTINEL', 'RESET', PRIMARY_NAME)), ...twoDie],
-    expects: { verdicts: sentinelsHold, failovers: { min: 1, max: 1 }, lost: { max: 0 }, unavailableMs: { min: 3000, max: 12_000 } },
+    plan: [
+      ...elsewhere,
+      ...['s2', 's3'].map((name) => command(at(25_000), name, 'SENTINEL', 'RESET', PRIMARY_NAME)),
+      ...twoDie,
+    ],
+    expects: {
+      verdicts: sentinelsHold,
+      failovers: { min: 1, max: 1 },
+      lost: { max: 0 },
+      unavailableMs: { min: 3000, max: 12_000 },
+    },
   },
 };

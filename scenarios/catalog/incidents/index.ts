@@ -1,5 +1,10 @@
 /** The incidents, by what went wrong. Data only; each one's scenario is listed with all others. */
-import { emptyAfterRestart, fasterThanDetection, snapshotOfSynchronisation, volumeLostWithPod } from './emptyPrimaries.ts';
+import {
+  emptyAfterRestart,
+  fasterThanDetection,
+  snapshotOfSynchronisation,
+  volumeLostWithPod,
+} from './emptyPrimaries.ts';
 import { forgottenMigration } from './forgottenMigration.ts';
 import { fullPrimary } from './fullPrimary.ts';
 import { ghostSentinels, ghostsForgotten, sameAddressForgotten } from './ghostSentinels.ts';
@@ -19,10 +24,33 @@ import { stalePrimaryAgain } from './stalePrimaryAgain.ts';
 import { tiltByStalls } from './tiltByStalls.ts';
 
 export const incidents: readonly Incident[] = [
-  jepsen2013, manualFailoverRollback, stalePrimaryAgain, neverSynced,
-  emptyAfterRestart, snapshotOfSynchronisation, fasterThanDetection, volumeLostWithPod,
-  twoPrimariesAfterNewAddress, chartAsksFirst, reusedAddress,
-  sameAddressForgotten, ghostSentinels, ghostsForgotten, noGoodReplica, goodReplicaInTime, rebootWhileLoading, rebootIsDown, tiltByStalls, fullPrimary,
-  twoOfThreePrimaries, primariesInOneLab, twoPrimariesOnOneMachine, slotlessPrimaries, restartedReplica, restartedReplicaAnyAge,
-  forgottenMigration, oldLeader, oldLeaderEnds,
+  jepsen2013,
+  manualFailoverRollback,
+  stalePrimaryAgain,
+  neverSynced,
+  emptyAfterRestart,
+  snapshotOfSynchronisation,
+  fasterThanDetection,
+  volumeLostWithPod,
+  twoPrimariesAfterNewAddress,
+  chartAsksFirst,
+  reusedAddress,
+  sameAddressForgotten,
+  ghostSentinels,
+  ghostsForgotten,
+  noGoodReplica,
+  goodReplicaInTime,
+  rebootWhileLoading,
+  rebootIsDown,
+  tiltByStalls,
+  fullPrimary,
+  twoOfThreePrimaries,
+  primariesInOneLab,
+  twoPrimariesOnOneMachine,
+  slotlessPrimaries,
+  restartedReplica,
+  restartedReplicaAnyAge,
+  forgottenMigration,
+  oldLeader,
+  oldLeaderEnds,
 ];

@@ -1,7 +1,7 @@
 /**
- * https://github.com/redis/redis/issues/4561: a primary is restarted and loads its data for minutes. It answers PING with LOADING, which
- * counts as alive; so it is not replaced, and nobody is served. Redis 7.0 has `master-reboot-down-after-period` for that
- * (https://github.com/redis/redis/pull/9438), 0 by default: as before.
+ * https://github.com/redis/redis/issues/4561: a primary is restarted and loads its data for minutes. It answers PING
+ * with LOADING, which counts as alive; so it is not replaced, and nobody is served. Redis 7.0 has
+ * `master-reboot-down-after-period` for that (https://github.com/redis/redis/pull/9438), 0 by default: as before.
  *
  * Data that take long to load are stood for by a primary that is slow in everything for so long.
  */
@@ -15,15 +15,29 @@ import type { Incident } from './incident.ts';
 
 const PERIOD_MS = 200;
 
-const loading = (name: string, teaches: string, sentinelLines: readonly (readonly string[])[], expects: Scenario['expects']): Scenario => {
+const loading = (
+  name: string,
+  teaches: string,
+  sentinelLines: readonly (readonly string[])[],
+  expects: Scenario['expects'],
+): Scenario => {
   const directivesOf: NonNullable<SentinelPlan['directivesOf']> = Object.fromEntries(
-    ['s1', 's2', 's3'].map((sentinel) => [sentinel, sentinelLines]));
+    ['s1', 's2', 's3'].map((sentinel) => [sentinel, sentinelLines]),
+  );
   const topology = watched({
-    replicas: 1, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED, directivesOf, downAfterMs: 8000,
+    replicas: 1,
+    sentinels: 3,
+    quorum: 2,
+    placement: 'apart',
+    directives: PERSISTED,
+    directivesOf,
+    downAfterMs: 8000,
   });
   const locator = { sentinel: { name: PRIMARY_NAME, sentinels: sentinelsOf(topology), listens: true } };
   return {
-    name, teaches, topology,
+    name,
+    teaches,
+    topology,
     workload: {
       clients: ['C1', 'C2'].map((one) => client(one, 'setAdd', { ...locator, operationsPerSecond: 1000 })),
       probes: clientsOf(topology).probes,
@@ -41,11 +55,15 @@ export const rebootWhileLoading: Incident = {
   today: 'shown',
   scenario: loading(
     'incidents/redis-4561',
-    'A primary that answers LOADING is alive to its sentinels: as long as it loads, nobody is served and nobody replaces it.', [],
+    'A primary that answers LOADING is alive to its sentinels: as long as it loads, nobody is served and nobody replaces it.',
+    [],
     {
-      verdicts: { ...nothingNoticed, 'loads-own-prefix': 'holds' }, failovers: { max: 0 }, lost: { max: 0 },
+      verdicts: { ...nothingNoticed, 'loads-own-prefix': 'holds' },
+      failovers: { max: 0 },
+      lost: { max: 0 },
       unavailableMs: { min: 11_000 },
-    }),
+    },
+  ),
 };
 
 export const rebootIsDown: Incident = {
@@ -53,7 +71,9 @@ export const rebootIsDown: Incident = {
   says: 'Sentinel gets a period after which a primary that was restarted, and answers LOADING still, counts as down.',
   today: 'mended',
   scenario: loading(
-    'incidents/redis-9438', 'With master-reboot-down-after-period a restarted primary that goes on loading is replaced like a dead one.',
+    'incidents/redis-9438',
+    'With master-reboot-down-after-period a restarted primary that goes on loading is replaced like a dead one.',
     [['sentinel', SENTINEL_DIRECTIVE.rebootPeriod, PRIMARY_NAME, String(PERIOD_MS)]],
-    { verdicts: sentinelsHold, failovers: { min: 1, max: 1 }, unavailableMs: { min: 2000, max: 14_000 } }),
+    { verdicts: sentinelsHold, failovers: { min: 1, max: 1 }, unavailableMs: { min: 2000, max: 14_000 } },
+  ),
 };

@@ -1,7 +1,8 @@
 /**
- * https://github.com/redis/redis/issues/13234, https://github.com/redis/redis/issues/3914: a primary of a cluster and its replica stop
- * together; only the replica is started again, with all data, and is never promoted. A replica that has not heard of its primary since
- * its own start has data of unknown age: older than any limit. With `cluster-replica-validity-factor 0` no age is too old.
+ * https://github.com/redis/redis/issues/13234, https://github.com/redis/redis/issues/3914: a primary of a cluster and
+ * its replica stop together; only the replica is started again, with all data, and is never promoted. A replica that
+ * has not heard of its primary since its own start has data of unknown age: older than any limit. With
+ * `cluster-replica-validity-factor 0` no age is too old.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterClients, threeAndThree } from '../cluster/deployment.ts';
@@ -12,11 +13,21 @@ import type { Incident } from './incident.ts';
 const REPORTS = ['https://github.com/redis/redis/issues/13234', 'https://github.com/redis/redis/issues/3914'] as const;
 
 const onlyReplicaReturns = (name: string, teaches: string, factor: string, expects: Scenario['expects']): Scenario => {
-  const topology = threeAndThree({ directives: [['appendonly', 'yes'], ['cluster-replica-validity-factor', factor]] });
+  const topology = threeAndThree({
+    directives: [
+      ['appendonly', 'yes'],
+      ['cluster-replica-validity-factor', factor],
+    ],
+  });
   return {
-    name, teaches, topology, workload: clusterClients(topology),
+    name,
+    teaches,
+    topology,
+    workload: clusterClients(topology),
     plan: [kill(at(20_000), 'n1'), kill(at(20_000), 'n5'), start(at(30_000), 'n5'), start(at(70_000), 'n1')],
-    durationMs: 85_000, settlingMs: 20_000, expects,
+    durationMs: 85_000,
+    settlingMs: 20_000,
+    expects,
   };
 };
 
@@ -26,11 +37,14 @@ export const restartedReplica: Incident = {
   today: 'shown',
   scenario: onlyReplicaReturns(
     'incidents/redis-13234',
-    'A replica that was started after its primary had died does not know how old its data are: it is never elected.', '10',
+    'A replica that was started after its primary had died does not know how old its data are: it is never elected.',
+    '10',
     {
-      verdicts: { 'service-restored': 'holds', 'one-elected-per-epoch': 'not exercised', 'ledger-no-bugs': 'holds' }, lost: { max: 80 },
+      verdicts: { 'service-restored': 'holds', 'one-elected-per-epoch': 'not exercised', 'ledger-no-bugs': 'holds' },
+      lost: { max: 80 },
       unavailableMs: { min: 49_000, max: 60_000 },
-    }),
+    },
+  ),
 };
 
 export const restartedReplicaAnyAge: Incident = {
@@ -39,6 +53,12 @@ export const restartedReplicaAnyAge: Incident = {
   today: 'shown',
   scenario: onlyReplicaReturns(
     'incidents/redis-13234-any-age',
-    'With cluster-replica-validity-factor 0 the restarted replica is elected, with what its own file had.', '0',
-    { verdicts: { ...clusterHolds, 'loads-own-prefix': 'holds' }, lost: { max: 80 }, unavailableMs: { min: 10_000, max: 30_000 } }),
+    'With cluster-replica-validity-factor 0 the restarted replica is elected, with what its own file had.',
+    '0',
+    {
+      verdicts: { ...clusterHolds, 'loads-own-prefix': 'holds' },
+      lost: { max: 80 },
+      unavailableMs: { min: 10_000, max: 30_000 },
+    },
+  ),
 };

@@ -1,6 +1,7 @@
 /**
- * https://github.com/redis/redis/issues/12570: the primary A stops, B is promoted and written to; minutes later B stops, and A is
- * started. A calls itself a primary, so no broken link speaks against it: the sentinels choose it, and all that B was told is lost.
+ * https://github.com/redis/redis/issues/12570: the primary A stops, B is promoted and written to; minutes later B
+ * stops, and A is started. A calls itself a primary, so no broken link speaks against it: the sentinels choose it, and
+ * all that B was told is lost.
  */
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, kill, start } from '../../authoring/plan.ts';
@@ -8,7 +9,12 @@ import { PERSISTED, clientsOf, watched } from '../sentinel/deployment.ts';
 import type { Incident } from './incident.ts';
 
 const pair = watched({
-  replicas: 1, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED, failoverTimeoutMs: 5000,
+  replicas: 1,
+  sentinels: 3,
+  quorum: 2,
+  placement: 'apart',
+  directives: PERSISTED,
+  failoverTimeoutMs: 5000,
 });
 
 export const stalePrimaryAgain: Incident = {
@@ -17,8 +23,9 @@ export const stalePrimaryAgain: Incident = {
   today: 'shown',
   scenario: {
     name: 'incidents/redis-12570',
-    teaches: 'An old primary that is started while the new one is down is promoted with its old data: a replica of that age would be'
-      + ' refused.',
+    teaches:
+      'An old primary that is started while the new one is down is promoted with its old data: a replica of that age would be' +
+      ' refused.',
     topology: pair,
     workload: clientsOf(pair),
     // The first attempt finds nobody; the second comes after twice failover-timeout.

@@ -1,5 +1,6 @@
 /**
- * What an acknowledgement is worth: WAIT counts replicas and chooses nobody; and a primary that keeps nothing empties all others.
+ * What an acknowledgement is worth: WAIT counts replicas and chooses nobody; and a primary that keeps nothing empties
+ * all others.
  */
 import { everythingHolds, nothingNoticed } from '../../authoring/expectations.ts';
 import { at, boot, client, follow, heal, kill, partition, point, power, promote } from '../../authoring/plan.ts';
@@ -9,7 +10,10 @@ import { LESSON_SEED, type Lesson, onNote, onStrike } from './lesson.ts';
 
 const server = 'n1:6379';
 const wait = { replicas: 1, timeoutMs: 50 } as const;
-const prompt: readonly (readonly string[])[] = [['repl-diskless-sync-delay', '0'], ['min-replicas-max-lag', '2']];
+const prompt: readonly (readonly string[])[] = [
+  ['repl-diskless-sync-delay', '0'],
+  ['min-replicas-max-lag', '2'],
+];
 
 /** n2 confirms every write, and dies with the primary; n3, which is left, was cut off. */
 export const waitIsNotConsensus: Lesson = {
@@ -19,11 +23,16 @@ export const waitIsNotConsensus: Lesson = {
     name: 'lessons/wait-is-not-consensus',
     teaches: 'WAIT 1 says that some replica has the write, not that the one to be promoted has it.',
     topology: topologyOf('one primary, two replicas', [
-      { name: 'n1', directives: prompt }, { name: 'n2', follows: 'n1', directives: prompt },
+      { name: 'n1', directives: prompt },
+      { name: 'n2', follows: 'n1', directives: prompt },
       { name: 'n3', follows: 'n1', directives: prompt },
     ]),
     workload: {
-      clients: [client('C1', 'setAdd', { server, wait }), client('C2', 'setAdd', { server, wait }), client('C3', 'register', { server, wait })],
+      clients: [
+        client('C1', 'setAdd', { server, wait }),
+        client('C2', 'setAdd', { server, wait }),
+        client('C3', 'register', { server, wait }),
+      ],
       probes: [{ name: 'P1', zone: 'zone-a', server }],
     },
     plan: [
@@ -42,7 +51,8 @@ export const waitIsNotConsensus: Lesson = {
     expects: {
       verdicts: everythingHolds,
       // Three clients, ten writes a second each, for eight seconds.
-      lost: { min: 200, max: 260 }, waitedLost: { min: 200, max: 260 },
+      lost: { min: 200, max: 260 },
+      waitedLost: { min: 200, max: 260 },
     },
   },
   steps: [
@@ -52,7 +62,9 @@ export const waitIsNotConsensus: Lesson = {
     { key: 'follows', when: onStrike(7), about: ['n1'] },
   ],
   prediction: {
-    after: 'power', options: ['all-there', 'all-gone', 'half'], answer: 'all-gone',
+    after: 'power',
+    options: ['all-there', 'all-gone', 'half'],
+    answer: 'all-gone',
     proof: [{ figure: 'waitedLost', min: 200 }],
   },
   change: { kind: 'setting', process: 'data', directive: 'min-replicas-to-write', value: '2' },
@@ -71,7 +83,8 @@ export const unpersistedPrimary: Lesson = {
   seed: LESSON_SEED,
   scenario: {
     name: 'lessons/unpersisted-primary',
-    teaches: 'A primary that keeps nothing on disk and restarts by itself comes back empty, and its replicas copy that.',
+    teaches:
+      'A primary that keeps nothing on disk and restarts by itself comes back empty, and its replicas copy that.',
     topology: reborn,
     workload: clientsOf(reborn),
     plan: [kill(at(12_000), 'n1')],
@@ -79,9 +92,11 @@ export const unpersistedPrimary: Lesson = {
     settlingMs: 15_000,
     expects: {
       // Too short to see sentinels agree for as long as that check wants.
-      verdicts: { ...nothingNoticed, 'sentinels-agree': 'not exercised' }, failovers: { max: 0 },
+      verdicts: { ...nothingNoticed, 'sentinels-agree': 'not exercised' },
+      failovers: { max: 0 },
       // Everything of twelve seconds.
-      lost: { min: 340, max: 370 }, unavailableMs: { max: 1000 },
+      lost: { min: 340, max: 370 },
+      unavailableMs: { max: 1000 },
     },
   },
   steps: [
@@ -91,8 +106,13 @@ export const unpersistedPrimary: Lesson = {
     { key: 'emptied', when: onNote('history', { reason: 'full-sync' }, 2, 'n2'), about: ['n1', 'n3'] },
   ],
   prediction: {
-    after: 'restart', options: ['fills', 'emptied', 'failover'], answer: 'emptied',
-    proof: [{ figure: 'lost', min: 340 }, { figure: 'failovers', max: 0 }],
+    after: 'restart',
+    options: ['fills', 'emptied', 'failover'],
+    answer: 'emptied',
+    proof: [
+      { figure: 'lost', min: 340 },
+      { figure: 'failovers', max: 0 },
+    ],
   },
   change: { kind: 'setting', process: 'data', directive: 'appendonly', value: 'yes' },
   comparisons: [

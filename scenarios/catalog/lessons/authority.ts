@@ -1,6 +1,6 @@
 /**
- * Who must live for a failover: the quorum finds the primary down, a majority of all known sentinels authorises its replacement,
- * and neither takes the other's place.
+ * Who must live for a failover: the quorum finds the primary down, a majority of all known sentinels authorises its
+ * replacement, and neither takes the other's place.
  */
 import { nothingNoticed, nobodyElected } from '../../authoring/expectations.ts';
 import { at, boot, kill, power, start } from '../../authoring/plan.ts';
@@ -15,14 +15,17 @@ export const quorumAndMajority: Lesson = {
   seed: LESSON_SEED,
   scenario: {
     name: 'lessons/quorum-and-majority',
-    teaches: 'A quorum above what is left alive: three of five sentinels see the primary dead, and nobody may begin a failover.',
+    teaches:
+      'A quorum above what is left alive: three of five sentinels see the primary dead, and nobody may begin a failover.',
     topology: five,
     workload: clientsOf(five),
     plan: [kill(at(8000), 's4'), kill(at(8000), 's5'), kill(at(12_000), 'n1'), start(at(26_000), 'n1')],
     durationMs: 34_000,
     settlingMs: 15_000,
     expects: {
-      verdicts: nothingNoticed, failovers: { max: 0 }, lost: { max: 0 },
+      verdicts: nothingNoticed,
+      failovers: { max: 0 },
+      lost: { max: 0 },
       // From the kill to the start.
       unavailableMs: { min: 13_000, max: 17_000 },
     },
@@ -35,8 +38,14 @@ export const quorumAndMajority: Lesson = {
     { key: 'returns', when: onStrike(3), about: ['n1'] },
   ],
   prediction: {
-    after: 'third-sdown', options: ['failover', 'nothing', 'refused'], answer: 'nothing',
-    proof: [{ figure: 'odown', max: 0 }, { figure: 'leaders', max: 0 }, { figure: 'failovers', max: 0 }],
+    after: 'third-sdown',
+    options: ['failover', 'nothing', 'refused'],
+    answer: 'nothing',
+    proof: [
+      { figure: 'odown', max: 0 },
+      { figure: 'leaders', max: 0 },
+      { figure: 'failovers', max: 0 },
+    ],
   },
   change: withQuorum(2),
   comparisons: [
@@ -63,7 +72,9 @@ export const twoSentinels: Lesson = {
     settlingMs: 20_000,
     expects: {
       // Too short to see sentinels agree for as long as that check wants.
-      verdicts: { ...nobodyElected, 'sentinels-agree': 'not exercised' }, failovers: { max: 0 }, lost: { max: 70 },
+      verdicts: { ...nobodyElected, 'sentinels-agree': 'not exercised' },
+      failovers: { max: 0 },
+      lost: { max: 70 },
       unavailableMs: { min: 19_000, max: 25_000 },
     },
   },
@@ -76,8 +87,14 @@ export const twoSentinels: Lesson = {
     { key: 'boot', when: onStrike(1), about: ['n1', 'n1-sentinel'] },
   ],
   prediction: {
-    after: 'odown', options: ['promotes', 'not-elected', 'waits'], answer: 'not-elected',
-    proof: [{ figure: 'odown', min: 1 }, { figure: 'leaders', max: 0 }, { figure: 'failovers', max: 0 }],
+    after: 'odown',
+    options: ['promotes', 'not-elected', 'waits'],
+    answer: 'not-elected',
+    proof: [
+      { figure: 'odown', min: 1 },
+      { figure: 'leaders', max: 0 },
+      { figure: 'failovers', max: 0 },
+    ],
   },
   change: withQuorum(2),
   comparisons: [

@@ -1,6 +1,6 @@
 /**
- * Redis Cluster: primaries elect, so a majority of them must live at the same time; and one range of slots that nobody may
- * take over stops all others, as long as full coverage is asked for.
+ * Redis Cluster: primaries elect, so a majority of them must live at the same time; and one range of slots that nobody
+ * may take over stops all others, as long as full coverage is asked for.
  */
 import type { WorkloadSpec } from '../../../sim/scenario.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
@@ -23,7 +23,8 @@ export const lostMajority: Lesson = {
   seed: LESSON_SEED,
   scenario: {
     name: 'lessons/lost-majority',
-    teaches: 'A second primary that dies before the first was replaced takes the majority with it: no replica can be elected.',
+    teaches:
+      'A second primary that dies before the first was replaced takes the majority with it: no replica can be elected.',
     topology: patient,
     workload: twoClients(patient),
     plan: [kill(at(6000), 'n1'), kill(at(10_000), 'n2'), start(at(18_000), 'n1')],
@@ -41,7 +42,9 @@ export const lostMajority: Lesson = {
     { key: 'elected', when: onNote('role', { role: 'primary' }, 2, 'n6') },
   ],
   prediction: {
-    after: 'pfail', options: ['both', 'one', 'none'], answer: 'none',
+    after: 'pfail',
+    options: ['both', 'one', 'none'],
+    answer: 'none',
     proof: [{ figure: 'unavailable', min: 12_000 }],
   },
   change: { kind: 'setting', process: 'data', directive: 'cluster-node-timeout', value: '1000' },
@@ -51,13 +54,21 @@ export const lostMajority: Lesson = {
   ],
 };
 
-/** The limit of age: once the period of the primary's pings, and as many node timeouts as the factor says. By default 10. */
+/**
+ * The limit of age: once the period of the primary's pings, and as many node timeouts as the factor says. By default
+ * 10.
+ */
 const VALIDITY_FACTOR = 5;
 const NODE_TIMEOUT_MS = 1000;
 
 const covered = threeAndThree({
-  nodeTimeoutMs: NODE_TIMEOUT_MS, directives: [['appendonly', 'yes'], ['repl-ping-replica-period', '1'], ['repl-timeout', '3'],
-    ['cluster-replica-validity-factor', String(VALIDITY_FACTOR)]],
+  nodeTimeoutMs: NODE_TIMEOUT_MS,
+  directives: [
+    ['appendonly', 'yes'],
+    ['repl-ping-replica-period', '1'],
+    ['repl-timeout', '3'],
+    ['cluster-replica-validity-factor', String(VALIDITY_FACTOR)],
+  ],
 });
 
 /** n5 has not heard of n1 for eleven seconds when n1 dies. */
@@ -83,8 +94,13 @@ export const coverageAndValidity: Lesson = {
     { key: 'returns', when: onStrike(2), about: ['n1'] },
   ],
   prediction: {
-    after: 'kill', options: ['takes-over', 'two-thirds', 'nothing'], answer: 'nothing',
-    proof: [{ figure: 'failovers', max: 0 }, { figure: 'unavailable', min: 7500 }],
+    after: 'kill',
+    options: ['takes-over', 'two-thirds', 'nothing'],
+    answer: 'nothing',
+    proof: [
+      { figure: 'failovers', max: 0 },
+      { figure: 'unavailable', min: 7500 },
+    ],
   },
   change: { kind: 'setting', process: 'data', directive: 'cluster-replica-validity-factor', value: '0' },
   comparisons: [

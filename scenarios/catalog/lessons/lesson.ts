@@ -1,17 +1,15 @@
 /**
- * What a lesson is: a scenario with a seed, a narration tied to events of its run, a prediction that the learner makes before
- * the rest is shown, and one changed setting with what it changes. Data only: the words stand in the page's tables of texts, under
- * `lesson.NAME.…`, so that a lesson speaks every language of the page.
+ * What a lesson is: a scenario with a seed, a narration tied to events of its run, a prediction that the learner makes
+ * before the rest is shown, and one changed setting with what it changes. Data only: the words stand in the page's
+ * tables of texts, under `lesson.NAME.…`, so that a lesson speaks every language of the page.
  *
- * Always holds, and `test/simulation/lessons.test.ts` runs each lesson to see it: every anchor is found, in the order of the steps;
- * the prediction's answer is what the report proves; A and B differ as told.
+ * Always holds, and `test/simulation/lessons.test.ts` runs each lesson to see it: every anchor is found, in the order
+ * of the steps; the prediction's answer is what the report proves; A and B differ as told.
  */
 import type { EventPattern, PlanEntry, Scenario } from '../../../sim/scenario.ts';
 
 /** Where in a run: the strike of the plan's entry at this place, or the n-th record that matches (1 when absent). */
-export type LessonAnchor =
-  | { readonly strike: number }
-  | { readonly event: EventPattern; readonly nth?: number };
+export type LessonAnchor = { readonly strike: number } | { readonly event: EventPattern; readonly nth?: number };
 
 export interface LessonStep {
   /** The text `lesson.NAME.step.KEY`. */
@@ -23,7 +21,14 @@ export interface LessonStep {
 
 /** Figures of a run that a lesson speaks of; see `figureOf` of the page for how each is read. */
 export const LESSON_FIGURES = [
-  'acknowledged', 'lost', 'waitedLost', 'unavailable', 'odown', 'leaders', 'failovers', 'chosen',
+  'acknowledged',
+  'lost',
+  'waitedLost',
+  'unavailable',
+  'odown',
+  'leaders',
+  'failovers',
+  'chosen',
 ] as const;
 
 export type LessonFigure = (typeof LESSON_FIGURES)[number];
@@ -77,14 +82,23 @@ export const LESSON_SEED = 1;
 
 export const onStrike = (strike: number): LessonAnchor => ({ strike });
 
-export const onNote = (kind: string, fields: Readonly<Record<string, string>> = {}, nth: number = 1, node?: string): LessonAnchor =>
-  ({ event: { kind: `note.${kind}`, fields, ...(node === undefined ? {} : { node }) }, nth });
+export const onNote = (
+  kind: string,
+  fields: Readonly<Record<string, string>> = {},
+  nth: number = 1,
+  node?: string,
+): LessonAnchor => ({ event: { kind: `note.${kind}`, fields, ...(node === undefined ? {} : { node }) }, nth });
 
 /** The first primary of a topology that was built, as sentinels name it. */
 export const FIRST_PRIMARY = '10.0.0.1:6379';
 
 /** The n-th sentinel that holds the first primary to be down. */
-export const onDown = (nth: number = 1): LessonAnchor => onNote('sentinel', { event: '+sdown', instance: FIRST_PRIMARY }, nth);
+export const onDown = (nth: number = 1): LessonAnchor =>
+  onNote('sentinel', { event: '+sdown', instance: FIRST_PRIMARY }, nth);
 
-export const withQuorum = (quorum: number): LessonChange =>
-  ({ kind: 'setting', process: 'sentinels', directive: 'sentinel monitor mymain', value: `${FIRST_PRIMARY.replace(':', ' ')} ${quorum}` });
+export const withQuorum = (quorum: number): LessonChange => ({
+  kind: 'setting',
+  process: 'sentinels',
+  directive: 'sentinel monitor mymain',
+  value: `${FIRST_PRIMARY.replace(':', ' ')} ${quorum}`,
+});

@@ -1,6 +1,6 @@
 /**
- * Who becomes the primary, and what the one before does meanwhile: priority goes before data, and SENTINEL FAILOVER asks nobody to
- * stop writing.
+ * Who becomes the primary, and what the one before does meanwhile: priority goes before data, and SENTINEL FAILOVER
+ * asks nobody to stop writing.
  */
 import { failoverForced, sentinelsHold } from '../../authoring/expectations.ts';
 import { at, command, kill, partition, start } from '../../authoring/plan.ts';
@@ -8,7 +8,11 @@ import { PERSISTED, clientsOf, watched } from '../sentinel/deployment.ts';
 import { LESSON_SEED, type Lesson, onNote, onStrike } from './lesson.ts';
 
 const ranked = watched({
-  replicas: 3, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED,
+  replicas: 3,
+  sentinels: 3,
+  quorum: 2,
+  placement: 'apart',
+  directives: PERSISTED,
   directivesOf: { n4: [['replica-priority', '0']] },
 });
 
@@ -18,14 +22,17 @@ export const whichReplica: Lesson = {
   seed: LESSON_SEED,
   scenario: {
     name: 'lessons/which-replica',
-    teaches: 'Of equal priorities the replica with the most data is promoted; a lower priority goes before any data, and 0 never.',
+    teaches:
+      'Of equal priorities the replica with the most data is promoted; a lower priority goes before any data, and 0 never.',
     topology: ranked,
     workload: clientsOf(ranked),
     plan: [partition(at(8000), [['n1'], ['n3']], 20_000), kill(at(14_000), 'n1'), start(at(28_000), 'n1')],
     durationMs: 36_000,
     settlingMs: 20_000,
     expects: {
-      verdicts: sentinelsHold, failovers: { min: 1, max: 1 }, lost: { max: 0 },
+      verdicts: sentinelsHold,
+      failovers: { min: 1, max: 1 },
+      lost: { max: 0 },
       unavailableMs: { min: 3000, max: 8000 },
     },
   },
@@ -37,8 +44,13 @@ export const whichReplica: Lesson = {
     { key: 'promoted', when: onNote('role', { role: 'primary' }, 2) },
   ],
   prediction: {
-    after: 'leader', options: ['n2', 'n3', 'n4', 'any'], answer: 'n2',
-    proof: [{ figure: 'chosen', is: 'n2' }, { figure: 'lost', max: 0 }],
+    after: 'leader',
+    options: ['n2', 'n3', 'n4', 'any'],
+    answer: 'n2',
+    proof: [
+      { figure: 'chosen', is: 'n2' },
+      { figure: 'lost', max: 0 },
+    ],
   },
   change: { kind: 'setting', process: 'n3', directive: 'replica-priority', value: '10' },
   comparisons: [
@@ -47,7 +59,13 @@ export const whichReplica: Lesson = {
   ],
 };
 
-const served = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: [['min-replicas-max-lag', '3']] });
+const served = watched({
+  replicas: 2,
+  sentinels: 3,
+  quorum: 2,
+  placement: 'apart',
+  directives: [['min-replicas-max-lag', '3']],
+});
 
 /** Everything is in good order, and thirty writes a second go to where they will not stay. */
 export const manualFailover: Lesson = {
@@ -55,16 +73,19 @@ export const manualFailover: Lesson = {
   seed: LESSON_SEED,
   scenario: {
     name: 'lessons/manual-failover',
-    teaches: 'SENTINEL FAILOVER stops no writers: the old primary accepts writes until the sentinels demote it, and they are lost.',
+    teaches:
+      'SENTINEL FAILOVER stops no writers: the old primary accepts writes until the sentinels demote it, and they are lost.',
     topology: served,
     workload: clientsOf(served),
     plan: [command(at(10_000), 'a sentinel', 'SENTINEL', 'FAILOVER', 'mymain')],
     durationMs: 32_000,
     settlingMs: 20_000,
     expects: {
-      verdicts: failoverForced, failovers: { min: 1, max: 1 },
+      verdicts: failoverForced,
+      failovers: { min: 1, max: 1 },
       // Thirty a second for the eleven seconds until it is demoted.
-      lost: { min: 250, max: 420 }, unavailableMs: { max: 1000 },
+      lost: { min: 250, max: 420 },
+      unavailableMs: { max: 1000 },
     },
   },
   steps: [
@@ -75,8 +96,13 @@ export const manualFailover: Lesson = {
     { key: 'demoted', when: onNote('role', { role: 'replica' }, 1, 'n1') },
   ],
   prediction: {
-    after: 'promoted', options: ['none', 'few', 'seconds'], answer: 'seconds',
-    proof: [{ figure: 'lost', min: 250 }, { figure: 'unavailable', max: 1000 }],
+    after: 'promoted',
+    options: ['none', 'few', 'seconds'],
+    answer: 'seconds',
+    proof: [
+      { figure: 'lost', min: 250 },
+      { figure: 'unavailable', max: 1000 },
+    ],
   },
   change: { kind: 'setting', process: 'data', directive: 'min-replicas-to-write', value: '1' },
   comparisons: [

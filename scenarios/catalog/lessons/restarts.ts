@@ -1,4 +1,6 @@
-/** Two restarts, one after the other, and a failover that has not ended in between: `incidents/redis-7145` step by step. */
+/**
+ * Two restarts, one after the other, and a failover that has not ended in between: `incidents/redis-7145` step by step.
+ */
 import { oldLeader, restartsInTurn } from '../incidents/oldLeader.ts';
 import { LESSON_SEED, type Lesson, onNote, onStrike } from './lesson.ts';
 
@@ -9,7 +11,8 @@ export const oneRestartAtATime: Lesson = {
     ...oldLeader.scenario,
     plan: restartsInTurn,
     name: 'lessons/one-restart-at-a-time',
-    teaches: 'A failover that still waits for one replica is not over: a second restart in that time can leave no primary at all.',
+    teaches:
+      'A failover that still waits for one replica is not over: a second restart in that time can leave no primary at all.',
   },
   steps: [
     { key: 'cut', when: onStrike(0), about: ['n2', 'n3'] },
@@ -23,8 +26,13 @@ export const oneRestartAtATime: Lesson = {
     { key: 'third', when: onNote('leader', {}, 3) },
   ],
   prediction: {
-    after: 'again', options: ['n1', 'n2', 'both', 'nobody'], answer: 'nobody',
-    proof: [{ figure: 'unavailable', min: 30_000 }, { figure: 'failovers', min: 3 }],
+    after: 'again',
+    options: ['n1', 'n2', 'both', 'nobody'],
+    answer: 'nobody',
+    proof: [
+      { figure: 'unavailable', min: 30_000 },
+      { figure: 'failovers', min: 3 },
+    ],
   },
   change: { kind: 'setting', process: 'sentinels', directive: 'sentinel failover-timeout mymain', value: '10000' },
   comparisons: [

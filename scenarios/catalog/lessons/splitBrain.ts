@@ -17,11 +17,21 @@ export const splitBrain: Lesson = {
     teaches: 'A primary behind a partition goes on answering OK beside its successor; what it accepted is thrown away.',
     topology,
     workload: clientsOf(topology),
-    plan: [partition(at(10_000), [['n1', 'C1'], ['n2', 'n3', 'the sentinels', 'C2', 'C3', 'P1']], 15_000)],
+    plan: [
+      partition(
+        at(10_000),
+        [
+          ['n1', 'C1'],
+          ['n2', 'n3', 'the sentinels', 'C2', 'C3', 'P1'],
+        ],
+        15_000,
+      ),
+    ],
     durationMs: 45_000,
     settlingMs: 20_000,
     expects: {
-      verdicts: sentinelsHold, failovers: { min: 1, max: 1 },
+      verdicts: sentinelsHold,
+      failovers: { min: 1, max: 1 },
       lost: { min: 150, max: 350 },
       unavailableMs: { min: 3000, max: 9000 },
     },
@@ -35,10 +45,20 @@ export const splitBrain: Lesson = {
     { key: 'overwritten', when: onNote('history', { reason: 'full-sync' }, 1, 'n1') },
   ],
   prediction: {
-    after: 'promoted', options: ['merged', 'discarded', 'refused'], answer: 'discarded',
-    proof: [{ figure: 'lost', min: 150 }, { figure: 'failovers', min: 1 }],
+    after: 'promoted',
+    options: ['merged', 'discarded', 'refused'],
+    answer: 'discarded',
+    proof: [
+      { figure: 'lost', min: 150 },
+      { figure: 'failovers', min: 1 },
+    ],
   },
-  change: { kind: 'setting', process: 'sentinels', directive: 'sentinel down-after-milliseconds mymain', value: '30000' },
+  change: {
+    kind: 'setting',
+    process: 'sentinels',
+    directive: 'sentinel down-after-milliseconds mymain',
+    value: '30000',
+  },
   comparisons: [
     { figure: 'failovers', a: { min: 1, max: 1 }, b: { max: 0 } },
     { figure: 'lost', a: { min: 150 }, b: { max: 0 } },
@@ -49,8 +69,14 @@ export const splitBrain: Lesson = {
 const MAX_LAG_S = 5;
 
 const five = watched({
-  replicas: 4, sentinels: 5, quorum: 3, placement: 'beside',
-  directives: [['min-replicas-to-write', '1'], ['min-replicas-max-lag', String(MAX_LAG_S)]],
+  replicas: 4,
+  sentinels: 5,
+  quorum: 3,
+  placement: 'beside',
+  directives: [
+    ['min-replicas-to-write', '1'],
+    ['min-replicas-max-lag', String(MAX_LAG_S)],
+  ],
 });
 
 /** The replica on the primary's own side is enough for it. */
@@ -62,11 +88,21 @@ export const minReplicas: Lesson = {
     teaches: 'min-replicas-to-write 1 bounds nothing when one replica is cut off together with the primary.',
     topology: five,
     workload: fiveClients(five),
-    plan: [partition(at(10_000), [['n1', 'n2', 'C1', 'C2', 'P1'], ['n3', 'n4', 'n5', 'C3', 'C4', 'C5', 'P2']], 20_000)],
+    plan: [
+      partition(
+        at(10_000),
+        [
+          ['n1', 'n2', 'C1', 'C2', 'P1'],
+          ['n3', 'n4', 'n5', 'C3', 'C4', 'C5', 'P2'],
+        ],
+        20_000,
+      ),
+    ],
     durationMs: 45_000,
     settlingMs: 30_000,
     expects: {
-      verdicts: sentinelsHold, failovers: { min: 1, max: 1 },
+      verdicts: sentinelsHold,
+      failovers: { min: 1, max: 1 },
       lost: { min: 350, max: 800 },
       // While the first replicas come: the side of the primary notices nothing of the partition.
       unavailableMs: { max: 1000 },
@@ -78,7 +114,9 @@ export const minReplicas: Lesson = {
     { key: 'demoted', when: onNote('role', { role: 'replica' }, 1, 'n1') },
   ],
   prediction: {
-    after: 'promoted', options: ['after-lag', 'goes-on', 'at-once'], answer: 'goes-on',
+    after: 'promoted',
+    options: ['after-lag', 'goes-on', 'at-once'],
+    answer: 'goes-on',
     proof: [{ figure: 'lost', min: 400 }],
   },
   change: { kind: 'setting', process: 'data', directive: 'min-replicas-to-write', value: '2' },

@@ -1,6 +1,6 @@
 /**
- * Times that decide: `down-after-milliseconds` says how slow a primary may be, `failover-timeout` how long the others wait for a
- * leader that has died.
+ * Times that decide: `down-after-milliseconds` says how slow a primary may be, `failover-timeout` how long the others
+ * wait for a leader that has died.
  */
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, command, kill, start } from '../../authoring/plan.ts';
@@ -8,7 +8,11 @@ import { clientsOf, watched } from '../sentinel/deployment.ts';
 import { LESSON_SEED, type Lesson, onDown, onNote, onStrike } from './lesson.ts';
 
 const sleepers = watched({
-  replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: [['enable-debug-command', 'yes']],
+  replicas: 2,
+  sentinels: 3,
+  quorum: 2,
+  placement: 'apart',
+  directives: [['enable-debug-command', 'yes']],
 });
 
 /** It is alive and busy; from outside that is the same as dead. */
@@ -24,7 +28,9 @@ export const slowCommand: Lesson = {
     durationMs: 32_000,
     settlingMs: 20_000,
     expects: {
-      verdicts: sentinelsHold, failovers: { min: 1, max: 1 }, lost: { max: 0 },
+      verdicts: sentinelsHold,
+      failovers: { min: 1, max: 1 },
+      lost: { max: 0 },
       unavailableMs: { min: 3000, max: 8000 },
     },
   },
@@ -36,10 +42,17 @@ export const slowCommand: Lesson = {
     { key: 'demoted', when: onNote('role', { role: 'replica' }, 1, 'n1') },
   ],
   prediction: {
-    after: 'sdown', options: ['waits', 'replaced', 'killed'], answer: 'replaced',
+    after: 'sdown',
+    options: ['waits', 'replaced', 'killed'],
+    answer: 'replaced',
     proof: [{ figure: 'failovers', min: 1, max: 1 }],
   },
-  change: { kind: 'setting', process: 'sentinels', directive: 'sentinel down-after-milliseconds mymain', value: '15000' },
+  change: {
+    kind: 'setting',
+    process: 'sentinels',
+    directive: 'sentinel down-after-milliseconds mymain',
+    value: '15000',
+  },
   comparisons: [
     { figure: 'odown', a: { min: 1 }, b: { max: 0 } },
     { figure: 'failovers', a: { min: 1, max: 1 }, b: { max: 0 } },
@@ -56,7 +69,8 @@ export const failoverTimeout: Lesson = {
   seed: LESSON_SEED,
   scenario: {
     name: 'lessons/failover-timeout',
-    teaches: 'When the elected leader dies, who voted for it waits for twice failover-timeout before it tries by itself.',
+    teaches:
+      'When the elected leader dies, who voted for it waits for twice failover-timeout before it tries by itself.',
     topology: crowd,
     workload: clientsOf(crowd),
     plan: [
@@ -67,7 +81,9 @@ export const failoverTimeout: Lesson = {
     durationMs: 50_000,
     settlingMs: 20_000,
     expects: {
-      verdicts: sentinelsHold, failovers: { min: 1, max: 1 }, lost: { max: 0 },
+      verdicts: sentinelsHold,
+      failovers: { min: 1, max: 1 },
+      lost: { max: 0 },
       unavailableMs: { min: 26_000, max: 33_000 },
     },
   },
@@ -80,9 +96,14 @@ export const failoverTimeout: Lesson = {
     { key: 'promoted', when: onNote('role', { role: 'primary' }, 2) },
   ],
   prediction: {
-    after: 'leader-dies', options: ['at-once', 'after-timeout', 'after-twice', 'never'], answer: 'after-twice',
+    after: 'leader-dies',
+    options: ['at-once', 'after-timeout', 'after-twice', 'never'],
+    answer: 'after-twice',
     // 3 s until the first election, and 24 s from there.
-    proof: [{ figure: 'unavailable', min: 26_000 }, { figure: 'failovers', min: 1, max: 1 }],
+    proof: [
+      { figure: 'unavailable', min: 26_000 },
+      { figure: 'failovers', min: 1, max: 1 },
+    ],
   },
   change: { kind: 'setting', process: 'sentinels', directive: 'sentinel failover-timeout mymain', value: '3000' },
   comparisons: [

@@ -7,7 +7,8 @@ import { appendOnly, primaryWithReplicas } from './deployment.ts';
 export const persistenceChaos: Scenario = {
   ...CHAOS,
   name: 'persistence/chaos',
-  teaches: 'Whatever strikes an append-only file: what a disk was told to keep it keeps, unless the disk itself lied or rotted.',
+  teaches:
+    'Whatever strikes an append-only file: what a disk was told to keep it keeps, unless the disk itself lied or rotted.',
   topology: primaryWithReplicas(appendOnly('everysec')),
   workload: threeClients('redis-main:6379'),
 };

@@ -1,7 +1,7 @@
 /**
- * One lesson in three parts: a lone node loses power for five seconds, and what it lost is what its disk did not have. With
- * snapshots that is everything since the last one that was complete; with `everysec` the last second or two; with `always`
- * nothing, at the price of a sync before every reply.
+ * One lesson in three parts: a lone node loses power for five seconds, and what it lost is what its disk did not have.
+ * With snapshots that is everything since the last one that was complete; with `everysec` the last second or two; with
+ * `always` nothing, at the price of a sync before every reply.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
@@ -19,7 +19,10 @@ const common: Pick<Scenario, 'workload' | 'plan' | 'durationMs' | 'settlingMs'> 
 
 /** There is nobody to agree with. */
 const alone = {
-  ...everythingHolds, 'history-prefix': 'not exercised', 'equal-offset-equal-data': 'not exercised', convergence: 'not exercised',
+  ...everythingHolds,
+  'history-prefix': 'not exercised',
+  'equal-offset-equal-data': 'not exercised',
+  convergence: 'not exercised',
   'loads-own-prefix': 'holds',
 } as const;
 
@@ -27,7 +30,10 @@ export const powerLossSnapshots: Scenario = {
   ...common,
   name: 'persistence/power-loss-snapshots',
   teaches: 'Save points lose everything since the last snapshot: minutes of writes, not seconds.',
-  topology: loneNode([['save', '15 1'], ['appendonly', 'no']]),
+  topology: loneNode([
+    ['save', '15 1'],
+    ['appendonly', 'no'],
+  ]),
   expects: {
     verdicts: alone,
     // The snapshot is taken 15 to 16 s after the start; two clients add ten a second each, registers are overwritten.

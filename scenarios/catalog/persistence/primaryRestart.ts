@@ -1,7 +1,7 @@
 /**
- * A primary is killed and its container runtime starts it again within a tenth of a second, before anybody notices. Without
- * persistence it comes back empty, its replicas ask it for a synchronisation, and replace what they have by nothing. With
- * an append-only file it comes back with its data, and the same restart costs a moment of service.
+ * A primary is killed and its container runtime starts it again within a tenth of a second, before anybody notices.
+ * Without persistence it comes back empty, its replicas ask it for a synchronisation, and replace what they have by
+ * nothing. With an append-only file it comes back with its data, and the same restart costs a moment of service.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
@@ -28,5 +28,9 @@ export const persistedRestart: Scenario = {
   name: 'persistence/persisted-restart',
   teaches: 'With an append-only file the primary comes back with its data: what was written survives a kill.',
   topology: primaryWithReplicas(appendOnly('everysec')),
-  expects: { verdicts: { ...everythingHolds, 'loads-own-prefix': 'holds' }, lost: { max: 0 }, unavailableMs: { max: 3000 } },
+  expects: {
+    verdicts: { ...everythingHolds, 'loads-own-prefix': 'holds' },
+    lost: { max: 0 },
+    unavailableMs: { max: 3000 },
+  },
 };

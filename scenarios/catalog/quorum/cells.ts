@@ -1,6 +1,6 @@
 /**
- * The cells of the availability table: so many sentinels, such a quorum, so many of them dead at the moment the primary dies.
- * And what follows from counting alone, to hold the runs against.
+ * The cells of the availability table: so many sentinels, such a quorum, so many of them dead at the moment the primary
+ * dies. And what follows from counting alone, to hold the runs against.
  *
  * Source: the Sentinel documentation of Redis (quorum and majority); the rows of the source document of this project.
  */
@@ -29,7 +29,9 @@ const majorityOf = (sentinels: number): number => Math.floor(sentinels / 2) + 1;
 /** The living can agree that the primary is down. */
 export const canDetect = ({ sentinels, quorum, failed }: QuorumCell): boolean => sentinels - failed >= quorum;
 
-/** The living can elect a leader: a majority of all that are known, dead ones included, and no fewer than the quorum. */
+/**
+ * The living can elect a leader: a majority of all that are known, dead ones included, and no fewer than the quorum.
+ */
 export const canFailOver = ({ sentinels, quorum, failed }: QuorumCell): boolean =>
   sentinels - failed >= Math.max(quorum, majorityOf(sentinels));
 
@@ -45,8 +47,11 @@ export interface DocumentRow {
 }
 
 export const DOCUMENT_ROWS: readonly DocumentRow[] = [
-  { servers: 1, quorum: 1, survives: 0 }, { servers: 2, quorum: 2, survives: 0 }, { servers: 3, quorum: 2, survives: 1 },
-  { servers: 4, quorum: 3, survives: 1 }, { servers: 5, quorum: 3, survives: 2 },
+  { servers: 1, quorum: 1, survives: 0 },
+  { servers: 2, quorum: 2, survives: 0 },
+  { servers: 3, quorum: 2, survives: 1 },
+  { servers: 4, quorum: 3, survives: 1 },
+  { servers: 5, quorum: 3, survives: 2 },
 ];
 
 /** Under what the table holds: part of its text. */
@@ -62,15 +67,24 @@ export const PREMISES: readonly string[] = [
 export const MISREADINGS: readonly { readonly text: string; readonly shows: readonly QuorumCell[] }[] = [
   {
     text: 'Quorum 2 of 5 detects with two living, and still needs three to fail over.',
-    shows: [{ sentinels: 5, quorum: 2, failed: 3 }, { sentinels: 5, quorum: 2, failed: 2 }],
+    shows: [
+      { sentinels: 5, quorum: 2, failed: 3 },
+      { sentinels: 5, quorum: 2, failed: 2 },
+    ],
   },
   {
     text: 'Quorum 4 of 5 needs four: more than the majority.',
-    shows: [{ sentinels: 5, quorum: 4, failed: 2 }, { sentinels: 5, quorum: 4, failed: 1 }],
+    shows: [
+      { sentinels: 5, quorum: 4, failed: 2 },
+      { sentinels: 5, quorum: 4, failed: 1 },
+    ],
   },
   {
     text: 'Votes are given without an own SDOWN: quorum 1 of 5 needs one observer and three voters.',
-    shows: [{ sentinels: 5, quorum: 1, failed: 3 }, { sentinels: 5, quorum: 1, failed: 2 }],
+    shows: [
+      { sentinels: 5, quorum: 1, failed: 3 },
+      { sentinels: 5, quorum: 1, failed: 2 },
+    ],
   },
   {
     text: 'A second sentinel buys nothing: with quorum 1 of 2 one failure detects and cannot authorise.',
@@ -78,6 +92,9 @@ export const MISREADINGS: readonly { readonly text: string; readonly shows: read
   },
   {
     text: 'A sentinel beside its Redis dies with it: count the machine that dies with the primary among the failed.',
-    shows: [{ sentinels: 3, quorum: 2, failed: 1 }, { sentinels: 2, quorum: 1, failed: 1 }],
+    shows: [
+      { sentinels: 3, quorum: 2, failed: 1 },
+      { sentinels: 2, quorum: 1, failed: 1 },
+    ],
   },
 ];

@@ -1,4 +1,6 @@
-/** One run of one cell of the cluster's table: primaries fail at once, or one by one, each 40 s after the one before. */
+/**
+ * One run of one cell of the cluster's table: primaries fail at once, or one by one, each 40 s after the one before.
+ */
 import { type ClusterOutcome, type PlanEntry, type ResolvedScenario, observeCluster } from '../../../sim/index.ts';
 import { at, kill } from '../../authoring/plan.ts';
 import { clusterTopology } from '../../authoring/topologies.ts';
@@ -21,11 +23,18 @@ const HORIZON_MS = 60_000;
 
 export const runClusterCell = (cell: ClusterCell, seed: number): ClusterCellRun => {
   const firstStrikeMs = STRIKE_MS_MIN + ((seed * STRIKE_MS_STEP) % STRIKE_MS_SPREAD);
-  const times = Array.from({ length: cell.failed }, (_, index) => firstStrikeMs + (cell.order === 'at once' ? 0 : index * BETWEEN_MS));
+  const times = Array.from(
+    { length: cell.failed },
+    (_, index) => firstStrikeMs + (cell.order === 'at once' ? 0 : index * BETWEEN_MS),
+  );
   const lastStrikeMs = times.at(-1) ?? firstStrikeMs;
-  return { seed, ...observeCluster({
-    scenario: clusterCellScenario(cell, times), firstStrikeMs, lastStrikeMs, horizonMs: HORIZON_MS,
-  }, seed) };
+  return {
+    seed,
+    ...observeCluster(
+      { scenario: clusterCellScenario(cell, times), firstStrikeMs, lastStrikeMs, horizonMs: HORIZON_MS },
+      seed,
+    ),
+  };
 };
 
 /** The cell as a scenario: data that `faultline run` takes too. */
@@ -33,9 +42,14 @@ const clusterCellScenario = (cell: ClusterCell, timesMs: readonly number[]): Res
   name: `quorum/cluster-${cell.primaries}-${cell.replicas}-${cell.failed}-${cell.order.replaceAll(' ', '-')}`,
   teaches: `${cell.primaries} primaries with ${cell.replicas} replicas each: ${cell.failed} of them fail ${cell.order}`,
   topology: clusterTopology({
-    primaries: cell.primaries, replicasEach: cell.replicas, nodeTimeoutMs: CLUSTER_NODE_TIMEOUT_MS,
-    directives: [['repl-diskless-sync-delay', '0'], ['cluster-require-full-coverage', cell.fullCoverage ? 'yes' : 'no'],
-      ['cluster-allow-replica-migration', 'no']],
+    primaries: cell.primaries,
+    replicasEach: cell.replicas,
+    nodeTimeoutMs: CLUSTER_NODE_TIMEOUT_MS,
+    directives: [
+      ['repl-diskless-sync-delay', '0'],
+      ['cluster-require-full-coverage', cell.fullCoverage ? 'yes' : 'no'],
+      ['cluster-allow-replica-migration', 'no'],
+    ],
   }),
   workload: { clients: [], probes: [] },
   plan: timesMs.map((timeMs, index): PlanEntry => kill(at(timeMs), `n${index + 1}`)),

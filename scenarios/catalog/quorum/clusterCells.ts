@@ -1,6 +1,6 @@
 /**
- * The cells of the cluster's availability table: so many primaries with so many replicas each, so many primaries failing at once
- * or one after the other; and what follows from counting alone.
+ * The cells of the cluster's availability table: so many primaries with so many replicas each, so many primaries
+ * failing at once or one after the other; and what follows from counting alone.
  *
  * Source: the Redis Cluster specification (majority of primaries, one replica of each failed one).
  */
@@ -24,7 +24,10 @@ export interface ClusterCell {
   readonly fullCoverage: boolean;
 }
 
-export const clusterCells = (primariesMax: number = PRIMARIES_MAX, replicasMax: number = REPLICAS_MAX): readonly ClusterCell[] => {
+export const clusterCells = (
+  primariesMax: number = PRIMARIES_MAX,
+  replicasMax: number = REPLICAS_MAX,
+): readonly ClusterCell[] => {
   const cells: ClusterCell[] = [];
   for (let primaries = 1; primaries <= primariesMax; primaries++) {
     for (let replicas = 0; replicas <= replicasMax; replicas++) {
@@ -32,7 +35,8 @@ export const clusterCells = (primariesMax: number = PRIMARIES_MAX, replicasMax: 
         for (const fullCoverage of [true, false]) {
           // One failure is the same in either order.
           const least = order === 'at once' ? 1 : 2;
-          for (let failed = least; failed <= primaries; failed++) cells.push({ primaries, replicas, failed, order, fullCoverage });
+          for (let failed = least; failed <= primaries; failed++)
+            cells.push({ primaries, replicas, failed, order, fullCoverage });
         }
       }
     }

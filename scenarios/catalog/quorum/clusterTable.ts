@@ -19,10 +19,17 @@ export const clusterRow = (cell: ClusterCell, runs: readonly ClusterCellRun[]): 
   const expected = expectedService(cell);
   const states = new Set(runs.map(({ served }) => served));
   const [first] = states;
-  const times = runs.map(({ recoveredMs }) => recoveredMs).filter((time) => time !== null).sort((left, right) => left - right);
+  const times = runs
+    .map(({ recoveredMs }) => recoveredMs)
+    .filter((time) => time !== null)
+    .sort((left, right) => left - right);
   return {
-    ...cell, expected, seeds: runs.length, state: states.size === 1 && first !== undefined ? first : 'mixed',
-    recoveredMs: times.length === 0 ? null : { median: times[(times.length - 1) >> 1] as number, max: times.at(-1) as number },
+    ...cell,
+    expected,
+    seeds: runs.length,
+    state: states.size === 1 && first !== undefined ? first : 'mixed',
+    recoveredMs:
+      times.length === 0 ? null : { median: times[(times.length - 1) >> 1] as number, max: times.at(-1) as number },
     differs: runs.flatMap((run) => [
       ...(run.served === expected ? [] : [{ seed: run.seed, what: `served ${run.served}, counting says ${expected}` }]),
       ...run.violated.map((name) => ({ seed: run.seed, what: `${name} violated` })),

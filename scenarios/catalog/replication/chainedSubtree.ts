@@ -1,7 +1,7 @@
 /**
- * A chain: the primary feeds one replica, and that one feeds two more. The primary dies and the one in the middle is promoted:
- * it drops its replicas so that they learn the new ID, and both take up the stream where they left it. The whole subtree moves
- * without one snapshot.
+ * A chain: the primary feeds one replica, and that one feeds two more. The primary dies and the one in the middle is
+ * promoted: it drops its replicas so that they learn the new ID, and both take up the stream where they left it. The
+ * whole subtree moves without one snapshot.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
@@ -10,7 +10,8 @@ import { topologyOf } from '../../authoring/topologies.ts';
 
 export const chainedSubtree: Scenario = {
   name: 'replication/chained-subtree',
-  teaches: 'Replicas of a promoted replica follow it into its new history: a whole subtree keeps its data and its place.',
+  teaches:
+    'Replicas of a promoted replica follow it into its new history: a whole subtree keeps its data and its place.',
   topology: topologyOf('a chain of replicas', [
     { name: 'redis-main' },
     { name: 'redis-middle', follows: 'redis-main' },

@@ -7,7 +7,8 @@ import { threeClients } from '../../authoring/plan.ts';
 export const replicationChaos: Scenario = {
   ...CHAOS,
   name: 'replication/chaos',
-  teaches: 'Whatever strikes a replicated Redis without sentinels: every loss has its reason, and only a human ends an outage.',
+  teaches:
+    'Whatever strikes a replicated Redis without sentinels: every loss has its reason, and only a human ends an outage.',
   topology: primaryWithReplicas(UNPERSISTED),
   workload: threeClients('redis-main:6379'),
 };

@@ -1,7 +1,8 @@
 /**
- * What "consistent" means, and where it ends. One node executes one command after the other, so every key is linearizable, even
- * when it stands still and its clients give up: a write without an answer may take effect later, or never, and nobody may be surprised.
- * Reads of a replica are none of that: not fresh, and not even monotonic for a client that asks the primary and the replica in turn.
+ * What "consistent" means, and where it ends. One node executes one command after the other, so every key is
+ * linearizable, even when it stands still and its clients give up: a write without an answer may take effect later, or
+ * never, and nobody may be surprised. Reads of a replica are none of that: not fresh, and not even monotonic for a
+ * client that asks the primary and the replica in turn.
  */
 import type { ProbeSpec, Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds, noLedger } from '../../authoring/expectations.ts';
@@ -42,9 +43,17 @@ export const oneNodeIsLinearizable: Scenario = {
     verdicts: {
       ...everythingHolds,
       // Nobody follows it.
-      'history-prefix': 'not exercised', 'equal-offset-equal-data': 'not exercised', convergence: 'not exercised',
-      linearizable: 'holds', 'read-your-writes': 'holds', 'monotonic-reads': 'holds', 'monotonic-writes': 'holds',
-      'writes-follow-reads': 'holds', 'lock-mutual-exclusion': 'holds', 'queue-no-loss': 'holds', 'queue-no-duplicates': 'holds',
+      'history-prefix': 'not exercised',
+      'equal-offset-equal-data': 'not exercised',
+      convergence: 'not exercised',
+      linearizable: 'holds',
+      'read-your-writes': 'holds',
+      'monotonic-reads': 'holds',
+      'monotonic-writes': 'holds',
+      'writes-follow-reads': 'holds',
+      'lock-mutual-exclusion': 'holds',
+      'queue-no-loss': 'holds',
+      'queue-no-duplicates': 'holds',
       'counter-exact': 'holds',
     },
     lost: { max: 0 },
@@ -55,7 +64,8 @@ const DELAY_MS = 1500;
 
 export const replicaReadsNotLinearizable: Scenario = {
   name: 'replication/not-linearizable-reads',
-  teaches: 'With reads from a replica nothing is lost, and yet no order explains what clients saw; two servers, and time runs backwards.',
+  teaches:
+    'With reads from a replica nothing is lost, and yet no order explains what clients saw; two servers, and time runs backwards.',
   topology: topologyOf('a primary and a replica', [
     { name: 'redis-main', directives: [['repl-diskless-sync-delay', '0']] },
     { name: 'redis-replica-1', follows: 'redis-main' },
@@ -74,8 +84,11 @@ export const replicaReadsNotLinearizable: Scenario = {
   settlingMs: 10_000,
   expects: {
     verdicts: {
-      ...everythingHolds, ...noLedger,
-      linearizable: 'violated', 'monotonic-reads': 'violated', 'fresh-reads': 'violated',
+      ...everythingHolds,
+      ...noLedger,
+      linearizable: 'violated',
+      'monotonic-reads': 'violated',
+      'fresh-reads': 'violated',
       // Whoever writes reads from the primary here.
       'read-your-writes': 'holds',
     },

@@ -1,6 +1,6 @@
 /**
- * Split brain by hand. The primary is cut off together with client C1, which goes on writing to it; on the other side the
- * operator promotes a replica. When the partition heals and the old primary is made a replica, everything that it
+ * Split brain by hand. The primary is cut off together with client C1, which goes on writing to it; on the other side
+ * the operator promotes a replica. When the partition heals and the old primary is made a replica, everything that it
  * accepted meanwhile is thrown away: acknowledged, and lost.
  */
 import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
@@ -22,7 +22,8 @@ export const primaryIsolatedPlan: readonly PlanEntry[] = [
 
 export const primaryIsolated: Scenario = {
   name: 'replication/primary-isolated',
-  teaches: 'An isolated primary goes on accepting writes; once it is made a replica of the promoted one, they are discarded.',
+  teaches:
+    'An isolated primary goes on accepting writes; once it is made a replica of the promoted one, they are discarded.',
   topology: { file: 'replication.compose.yaml' },
   workload: threeClients('redis-main:6379'),
   plan: primaryIsolatedPlan,

@@ -1,10 +1,11 @@
 /**
  * The first lesson of replication: it is asynchronous, and nobody is promoted until somebody does it.
  *
- * On a network that loses segments the replicas lag by a few retransmissions, and the primary loses power in mid-traffic.
- * Five seconds later an operator promotes the replica that has most, sends the other one after it and changes the DNS
- * entry. The old primary comes back empty-handed and is made a replica. What it had acknowledged and no replica had
- * received is lost, and that is permitted. (On a flawless network of one zone the window is well below a millisecond.)
+ * On a network that loses segments the replicas lag by a few retransmissions, and the primary loses power in
+ * mid-traffic. Five seconds later an operator promotes the replica that has most, sends the other one after it and
+ * changes the DNS entry. The old primary comes back empty-handed and is made a replica. What it had acknowledged and no
+ * replica had received is lost, and that is permitted. (On a flawless network of one zone the window is well below a
+ * millisecond.)
  */
 import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
@@ -27,7 +28,8 @@ export const primaryPowerLossPlan = (primary: string): readonly PlanEntry[] => [
 
 export const primaryPowerLoss: Scenario = {
   name: 'replication/primary-power-loss',
-  teaches: 'Replication is asynchronous: the writes that a dying primary had not yet sent are lost, and only a human promotes.',
+  teaches:
+    'Replication is asynchronous: the writes that a dying primary had not yet sent are lost, and only a human promotes.',
   topology: { file: 'replication.compose.yaml' },
   workload: threeClients('redis-main:6379'),
   plan: primaryPowerLossPlan('redis-main'),

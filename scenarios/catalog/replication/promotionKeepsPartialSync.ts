@@ -1,7 +1,7 @@
 /**
- * What the second replication ID is for. A promoted replica has a new ID, and remembers the old one up to the place where it
- * left it. Its sibling asks for the old ID, at a place that the new primary has passed: it gets the bytes that it lacks and
- * the new name of the same history, and no snapshot.
+ * What the second replication ID is for. A promoted replica has a new ID, and remembers the old one up to the place
+ * where it left it. Its sibling asks for the old ID, at a place that the new primary has passed: it gets the bytes that
+ * it lacks and the new name of the same history, and no snapshot.
  *
  * Only while it is not ahead: of two replicas that lag differently the most advanced has to be promoted.
  */
@@ -11,7 +11,8 @@ import { at, follow, lossy, point, power, promote, threeClients } from '../../au
 
 export const promotionKeepsPartialSync: Scenario = {
   name: 'replication/promotion-keeps-partial-sync',
-  teaches: 'A promotion changes the replication ID and keeps the old one as the second: the other replica resumes without a snapshot.',
+  teaches:
+    'A promotion changes the replication ID and keeps the old one as the second: the other replica resumes without a snapshot.',
   topology: { file: 'replication.compose.yaml' },
   workload: threeClients('redis-main:6379'),
   plan: [

@@ -1,10 +1,11 @@
 /**
- * A replica that does not read. Its process stands still; the kernels between take seven megabytes, then the primary gathers
- * its output, and drops it for `client-output-buffer-limit`. What happens when it comes back depends on one number more: whether
- * the backlog still holds what it missed. Two scenarios with one plan, apart in `repl-backlog-size` alone.
+ * A replica that does not read. Its process stands still; the kernels between take seven megabytes, then the primary
+ * gathers its output, and drops it for `client-output-buffer-limit`. What happens when it comes back depends on one
+ * number more: whether the backlog still holds what it missed. Two scenarios with one plan, apart in
+ * `repl-backlog-size` alone.
  *
- * (The limit is a soft one: a hard one is never taken for less than the backlog's size, so that a replica dropped for it
- * has always missed more than the backlog holds.)
+ * (The limit is a soft one: a hard one is never taken for less than the backlog's size, so that a replica dropped for
+ * it has always missed more than the backlog holds.)
  */
 import type { PlanEntry, Scenario, WorkloadSpec } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
@@ -26,7 +27,8 @@ const plan = (backlogSize: string): readonly PlanEntry[] => [
 
 export const slowReplicaDropped: Scenario = {
   name: 'replication/slow-replica-dropped',
-  teaches: 'A replica too slow for its output buffer is dropped; having missed more than the backlog holds, it starts from a snapshot.',
+  teaches:
+    'A replica too slow for its output buffer is dropped; having missed more than the backlog holds, it starts from a snapshot.',
   topology: { file: 'replication.compose.yaml' },
   workload,
   plan: plan('1mb'),
@@ -44,7 +46,8 @@ export const slowReplicaDropped: Scenario = {
 export const slowReplicaResumes: Scenario = {
   ...slowReplicaDropped,
   name: 'replication/slow-replica-resumes',
-  teaches: 'The same slow replica, and a backlog larger than what it missed: dropped as well, it goes on where it stopped.',
+  teaches:
+    'The same slow replica, and a backlog larger than what it missed: dropped as well, it goes on where it stopped.',
   plan: plan('64mb'),
   expects: { ...slowReplicaDropped.expects, fullSyncs: { min: 2, max: 2 } },
 };

@@ -1,9 +1,10 @@
 /**
- * A replica answers reads however far it is behind. The link to one of two replicas gets two seconds of delay for ten seconds:
- * nothing fails, nothing is reported, and every read there is out of date, by up to those two seconds. Reads of the other
- * replica stay fresh: on a good link the stream is hardly slower than the acknowledgement.
+ * A replica answers reads however far it is behind. The link to one of two replicas gets two seconds of delay for ten
+ * seconds: nothing fails, nothing is reported, and every read there is out of date, by up to those two seconds. Reads
+ * of the other replica stay fresh: on a good link the stream is hardly slower than the acknowledgement.
  *
- * The first snapshots are sent without delay here: until it has one, a replica answers that there is nothing, which is stale too.
+ * The first snapshots are sent without delay here: until it has one, a replica answers that there is nothing, which is
+ * stale too.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';

@@ -1,9 +1,10 @@
 /**
- * WAIT counts replicas; it does not choose the one that is promoted. One replica is cut off from the primary and falls behind
- * without anybody noticing; every write is acknowledged by WAIT 1, because the other replica has it. Then the primary and that
- * replica lose power together, and the operator promotes the one that is left.
+ * WAIT counts replicas; it does not choose the one that is promoted. One replica is cut off from the primary and falls
+ * behind without anybody noticing; every write is acknowledged by WAIT 1, because the other replica has it. Then the
+ * primary and that replica lose power together, and the operator promotes the one that is left.
  *
- * Beside every write stands what WAIT said of it, so the report tells how many of the lost had been "acknowledged by a replica".
+ * Beside every write stands what WAIT said of it, so the report tells how many of the lost had been "acknowledged by a
+ * replica".
  */
 import type { Scenario, WaitSpec } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
@@ -15,7 +16,8 @@ const wait: WaitSpec = { replicas: 1, timeoutMs: 50 };
 
 export const waitAndStillLost: Scenario = {
   name: 'replication/wait-and-still-lost',
-  teaches: 'WAIT 1 says that some replica has the write, not that the one to be promoted has it: it is lost all the same.',
+  teaches:
+    'WAIT 1 says that some replica has the write, not that the one to be promoted has it: it is lost all the same.',
   topology: { file: 'replication.compose.yaml' },
   workload: {
     clients: [

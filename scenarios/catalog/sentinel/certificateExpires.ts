@@ -1,4 +1,7 @@
-/** A deployment with TLS whose certificates end in the middle of the run: connections that are open go on, and no new one opens. */
+/**
+ * A deployment with TLS whose certificates end in the middle of the run: connections that are open go on, and no new
+ * one opens.
+ */
 import type { Scenario } from '../../../sim/scenario.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { withTls } from '../../../sim/importers/tlsLines.ts';
@@ -10,7 +13,12 @@ const topology: Topology = { ...plain, processes: plain.processes.map(withTls), 
 
 export const certificateExpires: Scenario = {
   name: 'sentinel/certificate-expires',
-  teaches: 'An expired certificate breaks nothing that is connected: the outage begins with the next restart, and no failover ends it.',
-  topology, workload: clientsOf(topology), plan: [kill(at(40_000), 'n1'), start(at(55_000), 'n1')], durationMs: 80_000, settlingMs: 30_000,
+  teaches:
+    'An expired certificate breaks nothing that is connected: the outage begins with the next restart, and no failover ends it.',
+  topology,
+  workload: clientsOf(topology),
+  plan: [kill(at(40_000), 'n1'), start(at(55_000), 'n1')],
+  durationMs: 80_000,
+  settlingMs: 30_000,
   expects: { verdicts: { 'service-restored': 'violated' } },
 };

@@ -1,10 +1,18 @@
-/** Drawn faults and actions on a primary, two replicas and three sentinels in three zones, all of which start again by themselves. */
+/**
+ * Drawn faults and actions on a primary, two replicas and three sentinels in three zones, all of which start again by
+ * themselves.
+ */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { CHAOS } from '../../authoring/chaos.ts';
 import { PERSISTED, clientsOf, watched } from './deployment.ts';
 
 const topology = watched({
-  replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED, restart: 'always',
+  replicas: 2,
+  sentinels: 3,
+  quorum: 2,
+  placement: 'apart',
+  directives: PERSISTED,
+  restart: 'always',
   zones: ['zone-a', 'zone-b', 'zone-c'],
 });
 

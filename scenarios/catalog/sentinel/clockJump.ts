@@ -1,7 +1,7 @@
 /**
  * A sentinel that finds its clock to have jumped trusts nothing that it measured: for 30 seconds (TILT) it starts no
- * failover and tells others that the primary is fine. If a majority of the sentinels is in TILT when the primary dies, the
- * failover waits for the end of that time.
+ * failover and tells others that the primary is fine. If a majority of the sentinels is in TILT when the primary dies,
+ * the failover waits for the end of that time.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
@@ -13,7 +13,8 @@ const JUMP_MS = 60_000;
 
 export const clockJumpTilt: Scenario = {
   name: 'sentinel/clock-jump',
-  teaches: 'A clock that jumps puts a sentinel into TILT for 30 s: a primary that dies meanwhile waits that long for a failover.',
+  teaches:
+    'A clock that jumps puts a sentinel into TILT for 30 s: a primary that dies meanwhile waits that long for a failover.',
   topology: COMPOSE,
   workload: composeClients(),
   plan: [
@@ -24,9 +25,11 @@ export const clockJumpTilt: Scenario = {
   durationMs: 80_000,
   settlingMs: 45_000,
   expects: {
-    verdicts: sentinelsHold, failovers: { min: 1, max: 1 },
+    verdicts: sentinelsHold,
+    failovers: { min: 1, max: 1 },
     lost: { max: 0 },
-    // Measured: 28.7 to 30.5 s: what is left of the 30 s at the kill is 28. The margin is for two more attempts of a client.
+    // Measured: 28.7 to 30.5 s: what is left of the 30 s at the kill is 28. The margin is for two more attempts of a
+    // client.
     unavailableMs: { min: 28_000, max: 34_000 },
   },
 };

@@ -1,6 +1,7 @@
 /**
- * What the scenarios of Sentinel are deployed on: the project's own Compose file (a primary, two replicas, three sentinels
- * with quorum 2, each on a machine of its own), or a topology built with the same times; and the clients that go with either.
+ * What the scenarios of Sentinel are deployed on: the project's own Compose file (a primary, two replicas, three
+ * sentinels with quorum 2, each on a machine of its own), or a topology built with the same times; and the clients that
+ * go with either.
  */
 import type { ClientSpec, Locator, ProbeSpec, WorkloadSpec } from '../../../sim/scenario.ts';
 import { SENTINEL_PORT } from '../../../sim/topology/sentinelDirectives.ts';
@@ -27,8 +28,10 @@ export const watched = (plan: WatchedPlan): Topology =>
   sentinelTopology({ ...TIMES, ...plan, directives: [...PROMPT, ...(plan.directives ?? [])] });
 
 /** `host:port` of every sentinel of a topology. */
-export const sentinelsOf = (topology: Topology): readonly string[] => topology.processes
-  .filter((process) => process.kind === 'sentinel').map((process) => `${process.machine}:${process.port}`);
+export const sentinelsOf = (topology: Topology): readonly string[] =>
+  topology.processes
+    .filter((process) => process.kind === 'sentinel')
+    .map((process) => `${process.machine}:${process.port}`);
 
 const COMPOSE_SENTINELS: readonly string[] = [1, 2, 3].map((ordinal) => `redis-sentinel-${ordinal}:${SENTINEL_PORT}`);
 
@@ -45,8 +48,13 @@ export const fiveClients = (topology: Topology): WorkloadSpec => {
   const locator: Locator = { sentinel: { name: PRIMARY_NAME, sentinels: sentinelsOf(topology), listens: false } };
   const zoneOf = (ordinal: number): string => (ordinal <= 2 ? 'minority' : 'majority');
   const clients = [1, 2, 3, 4, 5].map((ordinal): ClientSpec =>
-    client(`C${ordinal}`, 'setAdd', { ...locator, zone: zoneOf(ordinal) }));
-  const probes = ['minority', 'majority'].map((zone, index): ProbeSpec => ({ name: `P${index + 1}`, zone, ...locator }));
+    client(`C${ordinal}`, 'setAdd', { ...locator, zone: zoneOf(ordinal) }),
+  );
+  const probes = ['minority', 'majority'].map((zone, index): ProbeSpec => ({
+    name: `P${index + 1}`,
+    zone,
+    ...locator,
+  }));
   return { clients, probes };
 };
 
@@ -56,7 +64,13 @@ export const stubbornAndAsking = (): WorkloadSpec => {
   const stubborn: Locator = { sentinelOnce: service };
   const asking: Locator = { sentinel: { ...service, listens: false } };
   return {
-    clients: [client('C1', 'setAdd', { ...stubborn, zone: 'stubborn' }), client('C2', 'setAdd', { ...asking, zone: 'asking' })],
-    probes: [{ name: 'P1', zone: 'stubborn', ...stubborn }, { name: 'P2', zone: 'asking', ...asking }],
+    clients: [
+      client('C1', 'setAdd', { ...stubborn, zone: 'stubborn' }),
+      client('C2', 'setAdd', { ...asking, zone: 'asking' }),
+    ],
+    probes: [
+      { name: 'P1', zone: 'stubborn', ...stubborn },
+      { name: 'P2', zone: 'asking', ...asking },
+    ],
   };
 };

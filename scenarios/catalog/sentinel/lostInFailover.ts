@@ -1,10 +1,11 @@
 /**
- * What an asynchronous failover costs those who build on Redis: a lock is held twice, jobs are lost and others run twice, a counter
- * goes back, a register forgets. For a while the replicas fall behind, as they do on a bad day; then the primary loses power, and the
- * sentinels promote what they have. All of it is as Redis promises: nothing here is a bug, and no check of the engine complains.
+ * What an asynchronous failover costs those who build on Redis: a lock is held twice, jobs are lost and others run
+ * twice, a counter goes back, a register forgets. For a while the replicas fall behind, as they do on a bad day; then
+ * the primary loses power, and the sentinels promote what they have. All of it is as Redis promises: nothing here is a
+ * bug, and no check of the engine complains.
  *
- * Source for the lock: "Distributed Locks with Redis", "Why Failover-based Implementations Are Not Enough"; Martin Kleppmann, "How to do
- * distributed locking" (2016).
+ * Source for the lock: "Distributed Locks with Redis", "Why Failover-based Implementations Are Not Enough"; Martin
+ * Kleppmann, "How to do distributed locking" (2016).
  */
 import type { ClientSpec, Locator, Scenario, Verdict, WorkloadKind } from '../../../sim/scenario.ts';
 import { noLedger, sentinelsHold } from '../../authoring/expectations.ts';
@@ -32,10 +33,15 @@ const behindAndGone = (fromMs: number): Scenario['plan'] => [
 
 const common = { topology: COMPOSE, durationMs: 60_000, settlingMs: 45_000 } as const;
 
-const judged = (verdicts: Readonly<Record<string, Verdict>>): Scenario['expects'] =>
-  ({ verdicts: { ...sentinelsHold, ...noLedger, ...verdicts }, failovers: { min: 1, max: 1 } });
+const judged = (verdicts: Readonly<Record<string, Verdict>>): Scenario['expects'] => ({
+  verdicts: { ...sentinelsHold, ...noLedger, ...verdicts },
+  failovers: { min: 1, max: 1 },
+});
 
-/** The first hold lasts until about 15 s, the second one would until 30 s; the third begins at the new primary before 27 s. */
+/**
+ * The first hold lasts until about 15 s, the second one would until 30 s; the third begins at the new primary before 27
+ * s.
+ */
 const lock = { leaseMs: 20_000, holdMs: 15_000 } as const;
 
 export const lockHeldTwice: Scenario = {
@@ -51,7 +57,8 @@ export const lockHeldTwice: Scenario = {
 export const queueLosesJobs: Scenario = {
   ...common,
   name: 'sentinel/queue-loses-jobs',
-  teaches: 'Failover loses the jobs that were just queued, and brings back those that were just taken: lost, and run twice.',
+  teaches:
+    'Failover loses the jobs that were just queued, and brings back those that were just taken: lost, and run twice.',
   workload: {
     clients: [
       asking('C1', 'queue', { queue: { side: 'producer' } }),
@@ -72,7 +79,10 @@ export const counterGoesBack: Scenario = {
   workload: { clients: ['C1', 'C2', 'C3'].map((name) => asking(name, 'counter')), probes },
   plan: behindAndGone(15_000),
   expects: judged({
-    'counter-exact': 'violated', 'read-your-writes': 'violated', 'monotonic-reads': 'violated', linearizable: 'violated',
+    'counter-exact': 'violated',
+    'read-your-writes': 'violated',
+    'monotonic-reads': 'violated',
+    linearizable: 'violated',
   }),
 };
 
@@ -80,13 +90,21 @@ export const counterGoesBack: Scenario = {
 export const registerNotLinearizable: Scenario = {
   ...common,
   name: 'sentinel/register-not-linearizable',
-  teaches: 'Behind a partition two primaries serve one register: each client sees its own writes, and no order explains both.',
-  workload: { clients: ['C1', 'C2'].map((name) => asking(name, 'sharedRegister', { loop: 'closed', thinkMs: 50 })), probes },
+  teaches:
+    'Behind a partition two primaries serve one register: each client sees its own writes, and no order explains both.',
+  workload: {
+    clients: ['C1', 'C2'].map((name) => asking(name, 'sharedRegister', { loop: 'closed', thinkMs: 50 })),
+    probes,
+  },
   plan: [
-    partition(at(POWER_AT_MS), [
-      ['redis-main', 'C1'],
-      ['redis-replica-1', 'redis-replica-2', 'the sentinels', 'C2', 'P1'],
-    ], 20_000),
+    partition(
+      at(POWER_AT_MS),
+      [
+        ['redis-main', 'C1'],
+        ['redis-replica-1', 'redis-replica-2', 'the sentinels', 'C2', 'P1'],
+      ],
+      20_000,
+    ),
   ],
   expects: judged({ linearizable: 'violated' }),
 };

@@ -1,10 +1,11 @@
 /**
- * The primary of the Compose file goes, and the sentinels promote a replica without anybody's help: killed, without power on a
- * network that loses segments, and standing still in a command that takes longer than `down-after-milliseconds`. Each time the
- * old primary comes back, calls itself a primary, and is made a replica by the sentinels.
+ * The primary of the Compose file goes, and the sentinels promote a replica without anybody's help: killed, without
+ * power on a network that loses segments, and standing still in a command that takes longer than
+ * `down-after-milliseconds`. Each time the old primary comes back, calls itself a primary, and is made a replica by the
+ * sentinels.
  *
- * How long it takes: 3 s of silence, a tenth to one of a second until the leader begins, an election, the promotion, and the
- * time in which clients ask again.
+ * How long it takes: 3 s of silence, a tenth to one of a second until the leader begins, an election, the promotion,
+ * and the time in which clients ask again.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
@@ -12,8 +13,8 @@ import { at, boot, command, kill, lossy, partition, power, start } from '../../a
 import { COMPOSE, clientsOf, composeClients, watched } from './deployment.ts';
 
 /**
- * No sooner than 3 s after the last sign of life, and none took longer than 6.3 s in 200 runs: the margin above is for a client
- * that needs two more attempts of a second each.
+ * No sooner than 3 s after the last sign of life, and none took longer than 6.3 s in 200 runs: the margin above is for
+ * a client that needs two more attempts of a second each.
  */
 const OUTAGE_MS = { min: 3000, max: 9000 } as const;
 
@@ -25,7 +26,8 @@ export const primaryKilled: Scenario = {
   teaches: 'A killed primary is replaced within seconds, by majority; when it comes back it is made a replica.',
   plan: [kill(at(20_000), 'the primary'), start(at(40_000), 'redis-main')],
   expects: {
-    verdicts: sentinelsHold, failovers: { min: 1, max: 1 },
+    verdicts: sentinelsHold,
+    failovers: { min: 1, max: 1 },
     // Its kernel still sends what it had acknowledged.
     lost: { max: 0 },
     // Measured: 4.2 to 4.6 s.
@@ -47,7 +49,8 @@ export const primaryPowerLoss: Scenario = {
     boot(at(40_000), 'redis-main'),
   ],
   expects: {
-    verdicts: sentinelsHold, failovers: { min: 1, max: 1 },
+    verdicts: sentinelsHold,
+    failovers: { min: 1, max: 1 },
     // Measured: 0 to 63, half of the runs below 6. Not more than was written while segments were lost.
     lost: { max: 150 },
     // Measured: 4.9 to 6.3 s: clients of a silent machine wait for their second to pass.
@@ -56,7 +59,11 @@ export const primaryPowerLoss: Scenario = {
 };
 
 const sleepers = watched({
-  replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: [['enable-debug-command', 'yes']],
+  replicas: 2,
+  sentinels: 3,
+  quorum: 2,
+  placement: 'apart',
+  directives: [['enable-debug-command', 'yes']],
 });
 const SLEEP_SECONDS = 10;
 
@@ -69,7 +76,8 @@ export const primaryPaused: Scenario = {
   // Between two full seconds: struck at one, some outages would end just before and others just after a probe's second.
   plan: [command(at(20_400), 'the primary', 'DEBUG', 'SLEEP', String(SLEEP_SECONDS))],
   expects: {
-    verdicts: sentinelsHold, failovers: { min: 1, max: 1 },
+    verdicts: sentinelsHold,
+    failovers: { min: 1, max: 1 },
     // Whatever waits in the sleeper's kernel is executed after its clients gave up: never acknowledged.
     lost: { max: 0 },
     // Measured: 4.9 s.
@@ -83,13 +91,18 @@ export const primaryIsolated: Scenario = {
   name: 'sentinel/primary-isolated',
   teaches: 'Behind a partition the old primary goes on accepting writes beside the new one; all of them are discarded.',
   plan: [
-    partition(at(20_000), [
-      ['redis-main', 'C1'],
-      ['redis-replica-1', 'redis-replica-2', 'the sentinels', 'C2', 'C3', 'P1'],
-    ], 25_000),
+    partition(
+      at(20_000),
+      [
+        ['redis-main', 'C1'],
+        ['redis-replica-1', 'redis-replica-2', 'the sentinels', 'C2', 'C3', 'P1'],
+      ],
+      25_000,
+    ),
   ],
   expects: {
-    verdicts: sentinelsHold, failovers: { min: 1, max: 1 },
+    verdicts: sentinelsHold,
+    failovers: { min: 1, max: 1 },
     // Measured: 370 to 374: ten a second, for 25 s of partition and the 12 s until the sentinels reach and demote it.
     lost: { min: 300, max: 450 },
     unavailableMs: OUTAGE_MS,

@@ -1,6 +1,7 @@
 /**
- * A primary whose disk is full answers PING with MISCONF, which is no valid answer: the sentinels hold it to be down and replace
- * it, though its process lives and its network is fine. The same disk, without sentinels, is `persistence/full-disk-primary`.
+ * A primary whose disk is full answers PING with MISCONF, which is no valid answer: the sentinels hold it to be down
+ * and replace it, though its process lives and its network is fine. The same disk, without sentinels, is
+ * `persistence/full-disk-primary`.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
@@ -8,8 +9,13 @@ import { at, fullDisk } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, watched } from './deployment.ts';
 
 const topology = watched({
-  replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', restart: 'always',
-  // Redis's own delay: without it a replica that cannot write the snapshot asks for the next one at once, hundreds a second.
+  replicas: 2,
+  sentinels: 3,
+  quorum: 2,
+  placement: 'apart',
+  restart: 'always',
+  // Redis's own delay: without it a replica that cannot write the snapshot asks for the next one at once, hundreds a
+  // second.
   directives: [...PERSISTED, ['repl-diskless-sync-delay', '5']],
 });
 
@@ -22,7 +28,8 @@ export const primaryDiskFull: Scenario = {
   durationMs: 60_000,
   settlingMs: 50_000,
   expects: {
-    verdicts: sentinelsHold, failovers: { min: 1, max: 1 },
+    verdicts: sentinelsHold,
+    failovers: { min: 1, max: 1 },
     // Nothing is acknowledged that was not sent to the replicas.
     lost: { max: 0 },
     // Measured: 4.8 to 5.2 s. No sooner than 3 s after the last PONG; the margin is for two more attempts of a client.

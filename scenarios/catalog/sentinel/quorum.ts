@@ -1,7 +1,8 @@
 /**
- * Who must live for a failover. The quorum says how many must find the primary down; a majority of all sentinels that are
- * known, dead ones included, must elect the leader. Two sentinels of which one dies with the primary can do nothing, whatever
- * the quorum; three machines survive the loss of one; and quorum 2 of 5 with three dead finds the primary down, and no more.
+ * Who must live for a failover. The quorum says how many must find the primary down; a majority of all sentinels that
+ * are known, dead ones included, must elect the leader. Two sentinels of which one dies with the primary can do
+ * nothing, whatever the quorum; three machines survive the loss of one; and quorum 2 of 5 with three dead finds the
+ * primary down, and no more.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { nobodyElected, sentinelsHold } from '../../authoring/expectations.ts';
@@ -12,15 +13,18 @@ const two = watched({ replicas: 1, sentinels: 2, quorum: 1, placement: 'beside',
 
 export const twoSentinels: Scenario = {
   name: 'sentinel/two-sentinels',
-  teaches: 'Of two sentinels the one left cannot elect a leader, not even with quorum 1: nothing happens until the other returns.',
+  teaches:
+    'Of two sentinels the one left cannot elect a leader, not even with quorum 1: nothing happens until the other returns.',
   topology: two,
   workload: clientsOf(two),
   plan: [power(at(20_000), 'n1'), boot(at(50_000), 'n1')],
   durationMs: 70_000,
   settlingMs: 45_000,
   expects: {
-    verdicts: nobodyElected, failovers: { max: 0 },
-    // Measured: 1 to 30. The primary returns with what its append-only file has (everysec), and its replica gives up the rest.
+    verdicts: nobodyElected,
+    failovers: { max: 0 },
+    // Measured: 1 to 30. The primary returns with what its append-only file has (everysec), and its replica gives up
+    // the rest.
     lost: { max: 70 },
     // From the power loss to the boot, and a second of the clients'.
     unavailableMs: { min: 30_000, max: 36_000 },
@@ -31,14 +35,16 @@ const three = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'beside
 
 export const besideEachRedis: Scenario = {
   name: 'sentinel/beside-each-redis',
-  teaches: 'A sentinel beside each Redis on three machines survives one machine: two sentinels of three are a majority.',
+  teaches:
+    'A sentinel beside each Redis on three machines survives one machine: two sentinels of three are a majority.',
   topology: three,
   workload: clientsOf(three),
   plan: [power(at(20_000), 'n1'), boot(at(45_000), 'n1')],
   durationMs: 60_000,
   settlingMs: 50_000,
   expects: {
-    verdicts: sentinelsHold, failovers: { min: 1, max: 1 },
+    verdicts: sentinelsHold,
+    failovers: { min: 1, max: 1 },
     // Measured: none. On a flawless network the window is below a millisecond.
     lost: { max: 3 },
     // Measured: 5.2 to 6.6 s; none sooner than 3 s after the last sign of life.
@@ -62,7 +68,8 @@ export const quorumAgainstMajority: Scenario = {
   durationMs: 65_000,
   settlingMs: 50_000,
   expects: {
-    verdicts: nobodyElected, failovers: { max: 0 },
+    verdicts: nobodyElected,
+    failovers: { max: 0 },
     lost: { max: 0 },
     // From the kill to the start of the same primary.
     unavailableMs: { min: 30_000, max: 33_000 },

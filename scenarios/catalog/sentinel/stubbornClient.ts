@@ -1,7 +1,8 @@
 /**
- * Two clients, one deployment, one failure. C1 asks the sentinels once, at its start, and keeps the address for ever; C2 asks
- * again before each connect. The primary is killed and started again ten seconds later, when another one serves: C1 finds its
- * server back and writes to it, until the sentinels make that a replica. So its writes are first lost and then refused, for ever.
+ * Two clients, one deployment, one failure. C1 asks the sentinels once, at its start, and keeps the address for ever;
+ * C2 asks again before each connect. The primary is killed and started again ten seconds later, when another one
+ * serves: C1 finds its server back and writes to it, until the sentinels make that a replica. So its writes are first
+ * lost and then refused, for ever.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
@@ -10,7 +11,8 @@ import { COMPOSE, stubbornAndAsking } from './deployment.ts';
 
 export const stubbornClient: Scenario = {
   name: 'sentinel/stubborn-client',
-  teaches: 'A client that keeps the address of its start loses writes to the old primary, and then writes nowhere any more.',
+  teaches:
+    'A client that keeps the address of its start loses writes to the old primary, and then writes nowhere any more.',
   topology: COMPOSE,
   workload: stubbornAndAsking(),
   plan: [kill(at(20_000), 'redis-main'), start(at(30_000), 'redis-main')],

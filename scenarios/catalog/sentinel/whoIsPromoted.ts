@@ -1,7 +1,7 @@
 /**
- * Which replica a leader may promote. The one with the lowest `replica-priority`, never one with 0; and none whose link to the
- * primary has been down for longer than ten times `down-after-milliseconds` and the time that the primary is held to be down:
- * rather no primary than one with data of long ago.
+ * Which replica a leader may promote. The one with the lowest `replica-priority`, never one with 0; and none whose link
+ * to the primary has been down for longer than ten times `down-after-milliseconds` and the time that the primary is
+ * held to be down: rather no primary than one with data of long ago.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { nobodyChosen, sentinelsHold } from '../../authoring/expectations.ts';
@@ -9,7 +9,12 @@ import { at, kill, partition, start } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, watched } from './deployment.ts';
 
 const ranked = watched({
-  replicas: 3, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED, failoverTimeoutMs: 10_000,
+  replicas: 3,
+  sentinels: 3,
+  quorum: 2,
+  placement: 'apart',
+  directives: PERSISTED,
+  failoverTimeoutMs: 10_000,
   directivesOf: { n3: [['replica-priority', '10']], n4: [['replica-priority', '0']] },
 });
 
@@ -30,7 +35,8 @@ export const replicaPriorities: Scenario = {
   durationMs: 95_000,
   settlingMs: 45_000,
   expects: {
-    verdicts: sentinelsHold, failovers: { min: 1, max: 1 },
+    verdicts: sentinelsHold,
+    failovers: { min: 1, max: 1 },
     lost: { max: 0 },
     // Measured: 28.7 to 29.7 s: a failover, and the 25 s until the last primary is started again.
     unavailableMs: { min: 27_000, max: 35_000 },
@@ -38,7 +44,12 @@ export const replicaPriorities: Scenario = {
 };
 
 const lone = watched({
-  replicas: 1, sentinels: 3, quorum: 2, placement: 'apart', downAfterMs: 1000, failoverTimeoutMs: 10_000,
+  replicas: 1,
+  sentinels: 3,
+  quorum: 2,
+  placement: 'apart',
+  downAfterMs: 1000,
+  failoverTimeoutMs: 10_000,
   // By default a replica takes a silent link to be up for a minute, and would be promoted.
   directives: [...PERSISTED, ['repl-timeout', '5']],
 });
@@ -48,15 +59,12 @@ export const staleReplicaRefused: Scenario = {
   teaches: 'A replica cut off for longer than 10 x down-after is not promoted: an outage instead of a long loss.',
   topology: lone,
   workload: clientsOf(lone),
-  plan: [
-    partition(at(15_000), [['n1'], ['n2']], 50_000),
-    kill(at(45_000), 'n1'),
-    start(at(62_000), 'n1'),
-  ],
+  plan: [partition(at(15_000), [['n1'], ['n2']], 50_000), kill(at(45_000), 'n1'), start(at(62_000), 'n1')],
   durationMs: 75_000,
   settlingMs: 45_000,
   expects: {
-    verdicts: nobodyChosen, failovers: { max: 0 },
+    verdicts: nobodyChosen,
+    failovers: { max: 0 },
     lost: { max: 0 },
     // From the kill to the start, 17 s.
     unavailableMs: { min: 16_500, max: 20_000 },

@@ -6,14 +6,20 @@ import { at, kill, moveSlots, start } from '../../authoring/plan.ts';
 import { clientsOf, watched } from '../sentinel/deployment.ts';
 import { withVersions } from '../../authoring/topologies.ts';
 
-const sentinels = withVersions(watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart' }), { s2: 'redis-8.2', s3: 'valkey-9' });
+const sentinels = withVersions(watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart' }), {
+  s2: 'redis-8.2',
+  s3: 'valkey-9',
+});
 
 export const mixedSentinels: Scenario = {
   name: 'upgrade/mixed-sentinels',
-  teaches: 'Sentinels of Redis 7.0, 8.2 and Valkey 9 vote for one another: they may be upgraded in any order, and a failover in between is like any other.',
-  topology: sentinels, workload: clientsOf(sentinels),
+  teaches:
+    'Sentinels of Redis 7.0, 8.2 and Valkey 9 vote for one another: they may be upgraded in any order, and a failover in between is like any other.',
+  topology: sentinels,
+  workload: clientsOf(sentinels),
   plan: [kill(at(15_000), 'n1'), start(at(35_000), 'n1')],
-  durationMs: 50_000, settlingMs: 30_000,
+  durationMs: 50_000,
+  settlingMs: 30_000,
   expects: { verdicts: sentinelsHold, failovers: { min: 1, max: 1 } },
 };
 
@@ -22,9 +28,15 @@ const cluster = withVersions(threeAndThree(), { n1: 'redis-8.2', n5: 'redis-8.2'
 
 export const slotsToOlderNode: Scenario = {
   name: 'upgrade/slots-to-an-older-node',
-  teaches: 'Slots go from older nodes to newer ones, and not back: an older node refuses the keys of a newer one, and the slot stays open in the middle of its move.',
-  topology: cluster, workload: slotClients(cluster),
-  plan: [moveSlots(at(15_000), 'n2', 'n1', '6000-6010'), { ...moveSlots(at(22_000), 'n1', 'n2', '1580-1590', { perMigrate: 1, pauseMs: 5 }), mayMiss: true }],
-  durationMs: 35_000, settlingMs: 20_000,
+  teaches:
+    'Slots go from older nodes to newer ones, and not back: an older node refuses the keys of a newer one, and the slot stays open in the middle of its move.',
+  topology: cluster,
+  workload: slotClients(cluster),
+  plan: [
+    moveSlots(at(15_000), 'n2', 'n1', '6000-6010'),
+    { ...moveSlots(at(22_000), 'n1', 'n2', '1580-1590', { perMigrate: 1, pauseMs: 5 }), mayMiss: true },
+  ],
+  durationMs: 35_000,
+  settlingMs: 20_000,
   expects: { verdicts: slotsChangeHands, lost: { max: 0 } },
 };

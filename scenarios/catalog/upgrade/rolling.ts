@@ -1,6 +1,6 @@
 /**
- * A primary, two replicas and three sentinels go from Redis 7.0 to 8.2, one node after the other. Snapshots decide which order works: a newer server reads
- * those of an older one, and not the other way round.
+ * A primary, two replicas and three sentinels go from Redis 7.0 to 8.2, one node after the other. Snapshots decide
+ * which order works: a newer server reads those of an older one, and not the other way round.
  */
 import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
 import { sentinelsHold, serviceHolds } from '../../authoring/expectations.ts';
@@ -15,39 +15,58 @@ const USUAL_DELAY: readonly string[] = ['repl-diskless-sync-delay', '5'];
 
 const topology = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: [USUAL_DELAY] });
 /** A failover by hand needs no election. */
-const nobodyVotes = { 'one-leader-per-epoch': 'not exercised', 'failover-needs-quorum-and-majority': 'not exercised' } as const;
+const nobodyVotes = {
+  'one-leader-per-epoch': 'not exercised',
+  'failover-needs-quorum-and-majority': 'not exercised',
+} as const;
 
 const common = { topology, workload: clientsOf(topology), durationMs: 80_000, settlingMs: 45_000 } as const;
 
 export const replicasFirst: Scenario = {
   ...common,
   name: 'upgrade/replicas-first',
-  teaches: 'The order that works: first all replicas, then a failover to one of them, the old primary last. What a failover loses, it loses all the same.',
+  teaches:
+    'The order that works: first all replicas, then a failover to one of them, the old primary last. What a failover loses, it loses all the same.',
   plan: [
-    upgrade(at(15_000), 'n2', NEWER), upgrade(at(25_000), 'n3', NEWER), command(at(40_000), 's1', 'SENTINEL', 'FAILOVER', 'mymain'), upgrade(at(55_000), 'n1', NEWER),
+    upgrade(at(15_000), 'n2', NEWER),
+    upgrade(at(25_000), 'n3', NEWER),
+    command(at(40_000), 's1', 'SENTINEL', 'FAILOVER', 'mymain'),
+    upgrade(at(55_000), 'n1', NEWER),
   ],
   expects: { verdicts: { ...sentinelsHold, ...nobodyVotes }, failovers: { min: 1, max: 1 } },
 };
 
-/** The only upgraded replica has the greater chance: the sentinels take the one with more data, and that may be either. */
+/**
+ * The only upgraded replica has the greater chance: the sentinels take the one with more data, and that may be either.
+ */
 const preferred: PlanEntry = command(at(25_000), 'n3', 'CONFIG', 'SET', 'replica-priority', '200');
 
 export const failoverTooEarly: Scenario = {
   ...common,
   name: 'upgrade/failover-too-early',
-  teaches: 'A failover to the first newer node: the old primary comes back, empties itself for a snapshot that it cannot read, and asks again for ever.',
+  teaches:
+    'A failover to the first newer node: the old primary comes back, empties itself for a snapshot that it cannot read, and asks again for ever.',
   plan: [upgrade(at(15_000), 'n2', NEWER), preferred, kill(at(35_000), 'n1'), start(at(50_000), 'n1')],
-  expects: { verdicts: { ...serviceHolds, convergence: 'not exercised' }, primary: 'n2', logs: [{ text: "Can't handle RDB format version 12", node: 'n1' }] },
+  expects: {
+    verdicts: { ...serviceHolds, convergence: 'not exercised' },
+    primary: 'n2',
+    logs: [{ text: "Can't handle RDB format version 12", node: 'n1' }],
+  },
 };
 
 const alone = topologyOf('one node with snapshots', [{ name: 'n1', directives: [['save', '5 1']] }]);
 
 export const backAgain: Scenario = {
   name: 'upgrade/back-again',
-  teaches: 'There is no way back over the files: the older server does not read what the newer one has saved, and ends.',
+  teaches:
+    'There is no way back over the files: the older server does not read what the newer one has saved, and ends.',
   topology: { ...alone, processes: alone.processes.map((process) => ({ ...process, persistentData: true })) },
   workload: threeClients('n1:6379'),
   plan: [upgrade(at(10_000), 'n1', NEWER), upgrade(at(25_000), 'n1', 'redis-7.0')],
-  durationMs: 40_000, settlingMs: 10_000,
-  expects: { verdicts: { 'service-restored': 'violated' }, logs: [{ text: "Can't handle RDB format version 12", node: 'n1' }] },
+  durationMs: 40_000,
+  settlingMs: 10_000,
+  expects: {
+    verdicts: { 'service-restored': 'violated' },
+    logs: [{ text: "Can't handle RDB format version 12", node: 'n1' }],
+  },
 };

@@ -5,14 +5,26 @@ import type { CellOutcome } from '../cellRun.ts';
 import { STRIKE_MS } from '../cellScenario.ts';
 import type { FindingRule } from './finding.ts';
 import {
-  cellProof, cellProofOf, dataNodesOf, isDown, lostShareOf, originsOf, planProof, primaryOf, replicasOf, sentinelsOf, showsLoss, showsOutage,
+  cellProof,
+  cellProofOf,
+  dataNodesOf,
+  isDown,
+  lostShareOf,
+  originsOf,
+  planProof,
+  primaryOf,
+  replicasOf,
+  sentinelsOf,
+  showsLoss,
+  showsOutage,
 } from './proofs.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
 /** Of what was acknowledged before the failure: what no replication lag explains. */
 const SHARE_OF_EMPTIED = 0.5;
 const isEmptied = ({ before: { acknowledged, lost } }: CellOutcome): boolean => lost > acknowledged * SHARE_OF_EMPTIED;
-const showsEmptied = ({ before: { acknowledged, lost } }: CellOutcome): Said => said`${lost} of the ${acknowledged} writes of the ${STRIKE_MS / MS_PER_SECOND} s before it lost`;
+const showsEmptied = ({ before: { acknowledged, lost } }: CellOutcome): Said =>
+  said`${lost} of the ${acknowledged} writes of the ${STRIKE_MS / MS_PER_SECOND} s before it lost`;
 /** What an isolated primary may lose that refuses writes in time: a few seconds' worth. */
 const SHARE_OF_ISOLATED = 0.12;
 
@@ -20,7 +32,8 @@ const keepsData = (process: Parameters<typeof directiveOf>[0]): boolean =>
   directiveOf(process, 'appendonly')?.[0] === 'yes';
 
 /** Redis has save points where nothing is said; `save ""` takes them away. */
-const savesSnapshots = (process: Parameters<typeof directiveOf>[0]): boolean => (directiveOf(process, 'save') ?? ['3600', '1']).join('') !== '';
+const savesSnapshots = (process: Parameters<typeof directiveOf>[0]): boolean =>
+  (directiveOf(process, 'save') ?? ['3600', '1']).join('') !== '';
 
 /** A primary that comes back empty before anybody has noticed empties its replicas. */
 const restartsEmpty: FindingRule = {
@@ -28,12 +41,16 @@ const restartsEmpty: FindingRule = {
   suspect: (topology) => {
     const primary = primaryOf(topology);
     if (primary === null || keepsData(primary) || primary.restart === 'no') return null;
-    const comesBack = savesSnapshots(primary) ? said`no append-only file and a restart policy: the primary comes back with its last snapshot, which may be old, or none`
+    const comesBack = savesSnapshots(primary)
+      ? said`no append-only file and a restart policy: the primary comes back with its last snapshot, which may be old, or none`
       : said`no append-only file and a restart policy: the primary comes back empty`;
     return {
       says: replicasOf(topology).length === 0 ? comesBack : said`${comesBack}, and its replicas take that over`,
-      where: originsOf([primary]), proof: cellProof(`${primary.name}/kill`),
-      isBad: isEmptied, shows: showsEmptied, mend: { kind: 'appendOnly' },
+      where: originsOf([primary]),
+      proof: cellProof(`${primary.name}/kill`),
+      isBad: isEmptied,
+      shows: showsEmptied,
+      mend: { kind: 'appendOnly' },
     };
   },
 };
@@ -47,8 +64,12 @@ const noVolume: FindingRule = {
     return {
       says: said`the data directory is on no volume: what replaces the container, such as an update, brings it back empty`,
       where: originsOf(dataNodesOf(topology).filter(({ persistentData }) => !persistentData)),
-      proof: planProof(said`the container of ${primary.name} is replaced`, () => [{ do: 'recreate', target: primary.name, forMs: RECREATED_WITHIN_MS }]),
-      isBad: isEmptied, shows: showsEmptied, mend: { kind: 'volume' },
+      proof: planProof(said`the container of ${primary.name} is replaced`, () => [
+        { do: 'recreate', target: primary.name, forMs: RECREATED_WITHIN_MS },
+      ]),
+      isBad: isEmptied,
+      shows: showsEmptied,
+      mend: { kind: 'volume' },
     };
   },
 };
@@ -63,11 +84,14 @@ const minReplicasUnset: FindingRule = {
     const primary = primaryOf(topology);
     const replicas = replicasOf(topology);
     const words = primary === null ? null : directiveOf(primary, 'min-replicas-to-write');
-    if (primary === null || replicas.length < 2 || sentinelsOf(topology).length === 0 || Number(words?.[0] ?? 0) > 0) return null;
+    if (primary === null || replicas.length < 2 || sentinelsOf(topology).length === 0 || Number(words?.[0] ?? 0) > 0)
+      return null;
     return {
       says: said`min-replicas-to-write is not set: a primary that is cut off with some clients accepts their writes, and all of them are lost`,
-      where: originsOf(dataNodesOf(topology)), proof: cellProof(`${hostOf(topology, primary)}/partition-with-clients`),
-      isBad: (outcome) => lostShareOf(outcome) > SHARE_OF_ISOLATED, shows: showsLoss,
+      where: originsOf(dataNodesOf(topology)),
+      proof: cellProof(`${hostOf(topology, primary)}/partition-with-clients`),
+      isBad: (outcome) => lostShareOf(outcome) > SHARE_OF_ISOLATED,
+      shows: showsLoss,
       mend: { kind: 'directive', words: ['min-replicas-to-write', '1'] },
     };
   },
@@ -75,7 +99,8 @@ const minReplicasUnset: FindingRule = {
 
 /** One replica, and writes that need it. */
 const minReplicasNeedsAll: FindingRule = {
-  id: 'min-replicas-needs-every-replica', lacks: 'redis',
+  id: 'min-replicas-needs-every-replica',
+  lacks: 'redis',
   suspect: (topology) => {
     const primary = primaryOf(topology);
     const replicas = replicasOf(topology);
@@ -83,7 +108,14 @@ const minReplicasNeedsAll: FindingRule = {
     if (primary === null || replicas.length === 0 || wanted < replicas.length) return null;
     return {
       says: said`min-replicas-to-write ${wanted} with ${replicas.length} replicas: one replica less, and nothing can be written`,
-      where: originsOf([primary]), proof: cellProofOf((one) => replicasOf(one).slice(0, 1).map((replica) => `${hostOf(one, replica)}/power`)), isBad: isDown, shows: showsOutage,
+      where: originsOf([primary]),
+      proof: cellProofOf((one) =>
+        replicasOf(one)
+          .slice(0, 1)
+          .map((replica) => `${hostOf(one, replica)}/power`),
+      ),
+      isBad: isDown,
+      shows: showsOutage,
       mend: { kind: 'replicas', count: wanted + 1 },
     };
   },
@@ -91,27 +123,37 @@ const minReplicasNeedsAll: FindingRule = {
 
 /** One node: whatever ends it ends the service. */
 const singleNode: FindingRule = {
-  id: 'single-node', lacks: 'redis',
+  id: 'single-node',
+  lacks: 'redis',
   suspect: (topology) => {
     const primary = primaryOf(topology);
     if (primary === null || replicasOf(topology).length > 0) return null;
     return {
-      says: said`one node without replicas: nothing takes its place`, where: originsOf([primary]), proof: cellProof(`${hostOf(topology, primary)}/power`),
-      isBad: isDown, shows: showsOutage, mend: null, advice: said`two replicas, and three sentinels on machines of their own`,
+      says: said`one node without replicas: nothing takes its place`,
+      where: originsOf([primary]),
+      proof: cellProof(`${hostOf(topology, primary)}/power`),
+      isBad: isDown,
+      shows: showsOutage,
+      mend: null,
+      advice: said`two replicas, and three sentinels on machines of their own`,
     };
   },
 };
 
 /** What ends stays ended. */
 const noRestartPolicy: FindingRule = {
-  id: 'no-restart-policy', lacks: 'sentinel',
+  id: 'no-restart-policy',
+  lacks: 'sentinel',
   suspect: (topology) => {
     const primary = primaryOf(topology);
     if (primary === null || primary.restart !== 'no' || sentinelsOf(topology).length > 0) return null;
     return {
       says: said`no restart policy, and nobody to promote a replica: a server that ends stays ended until somebody starts it`,
-      where: originsOf(topology.processes.filter(({ restart }) => restart === 'no')), proof: cellProof(`${primary.name}/kill`),
-      isBad: isDown, shows: showsOutage, mend: { kind: 'restart' },
+      where: originsOf(topology.processes.filter(({ restart }) => restart === 'no')),
+      proof: cellProof(`${primary.name}/kill`),
+      isBad: isDown,
+      shows: showsOutage,
+      mend: { kind: 'restart' },
     };
   },
 };
@@ -129,8 +171,11 @@ const emptyPassword: FindingRule = {
     return {
       says: said`no password: whoever reaches the port may read, change and delete everything, and reconfigure the server`,
       where: originsOf(open),
-      proof: planProof(said`a stranger sends ${first.name} ${STRANGER.join(' ')}`, () => [{ do: 'command', target: first.name, with: { argv: STRANGER, stranger: true }, mayMiss: true }]),
-      isBad: (outcome) => answer(outcome) === 'OK', shows: (outcome) => said`a client that never authenticated was answered '${answer(outcome)}'`,
+      proof: planProof(said`a stranger sends ${first.name} ${STRANGER.join(' ')}`, () => [
+        { do: 'command', target: first.name, with: { argv: STRANGER, stranger: true }, mayMiss: true },
+      ]),
+      isBad: (outcome) => answer(outcome) === 'OK',
+      shows: (outcome) => said`a client that never authenticated was answered '${answer(outcome)}'`,
       mend: { kind: 'password', password: 'change-me' },
       advice: said`requirepass and masterauth at every node, sentinel auth-pass at every sentinel`,
     };
@@ -138,5 +183,11 @@ const emptyPassword: FindingRule = {
 };
 
 export const DATA_RULES: readonly FindingRule[] = [
-  singleNode, restartsEmpty, noVolume, noRestartPolicy, minReplicasUnset, minReplicasNeedsAll, emptyPassword,
+  singleNode,
+  restartsEmpty,
+  noVolume,
+  noRestartPolicy,
+  minReplicasUnset,
+  minReplicasNeedsAll,
+  emptyPassword,
 ];

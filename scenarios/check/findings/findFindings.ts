@@ -1,4 +1,7 @@
-/** Proves what looks wrong with a deployment, mends a copy of its files, and proves that the mended ones show it no more. */
+/**
+ * Proves what looks wrong with a deployment, mends a copy of its files, and proves that the mended ones show it no
+ * more.
+ */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
@@ -52,37 +55,68 @@ export const findFindings = async (deployment: Deployment, tools: FindingsTools)
     const fresh = next.findings.filter(({ id }) => found.findings.every((known) => known.id !== id));
     const unfinished = [...new Set([...found.unfinished, ...next.unfinished])];
     if (fresh.length === 0) return { ...found, unfinished };
-    found = { unfinished, findings: [...found.findings, ...fresh.map((finding) => ({ ...finding, afterMends: true as const }))], mended: next.mended ?? found.mended };
+    found = {
+      unfinished,
+      findings: [...found.findings, ...fresh.map((finding) => ({ ...finding, afterMends: true as const }))],
+      mended: next.mended ?? found.mended,
+    };
   }
   return found;
 };
 
 const oneRound = async (deployment: Deployment, tools: FindingsTools): Promise<Found> => {
   const suspects = suspectsOf(tools.load(deployment));
-  const shown = await tools.run(suspects.map(({ proof }) => proof), PROOF_SEEDS);
+  const shown = await tools.run(
+    suspects.map(({ proof }) => proof),
+    PROOF_SEEDS,
+  );
   const mendings = suspects.flatMap((suspect, index): readonly Mending[] => {
     const finding = findingOf(suspect, shown[index] ?? []);
     return finding === null ? [] : [mendingOf(suspect, finding, deployment, tools)];
   });
   const tried = mendings.filter(({ proof }) => proof !== null);
-  const again = await tools.run(tried.flatMap(({ proof }) => (proof === null ? [] : [proof])), PROOF_SEEDS);
+  const again = await tools.run(
+    tried.flatMap(({ proof }) => (proof === null ? [] : [proof])),
+    PROOF_SEEDS,
+  );
   const findings = mendings.map((mending): Finding => {
     const outcomes = again[tried.indexOf(mending)];
-    if (mending.mend === null || mending.deployment === null || outcomes === undefined || outcomes.length < PROOF_SEEDS) return { ...mending.finding, mend: null };
+    if (mending.mend === null || mending.deployment === null || outcomes === undefined || outcomes.length < PROOF_SEEDS)
+      return { ...mending.finding, mend: null };
     const change = describeMend(mending.mend);
     const { verified: isVerified, evidence } = verified(mending.suspect, outcomes);
     return {
-      ...mending.finding, phrases: { ...mending.finding.phrases, ...phrasesOf([change, evidence]) },
-      mend: { change: String(change), edits: changesOf(deployment, mending.deployment), verified: isVerified, evidence: String(evidence) },
+      ...mending.finding,
+      phrases: { ...mending.finding.phrases, ...phrasesOf([change, evidence]) },
+      mend: {
+        change: String(change),
+        edits: changesOf(deployment, mending.deployment),
+        verified: isVerified,
+        evidence: String(evidence),
+      },
     };
   });
   const good = mendings.filter((_, index) => findings[index]?.mend?.verified === true);
-  const isShort = (runs: readonly (readonly CellOutcome[])[]) => (_: unknown, index: number): boolean => (runs[index]?.length ?? 0) < PROOF_SEEDS;
-  const unfinished = [...new Set([...suspects.filter(isShort(shown)), ...tried.filter(isShort(again)).map(({ suspect }) => suspect)].map(({ id }) => id))];
+  const isShort =
+    (runs: readonly (readonly CellOutcome[])[]) =>
+    (_: unknown, index: number): boolean =>
+      (runs[index]?.length ?? 0) < PROOF_SEEDS;
+  const unfinished = [
+    ...new Set(
+      [...suspects.filter(isShort(shown)), ...tried.filter(isShort(again)).map(({ suspect }) => suspect)].map(
+        ({ id }) => id,
+      ),
+    ),
+  ];
   return { unfinished, findings, mended: good.length === 0 ? null : withAll(deployment, good, tools) };
 };
 
-const mendingOf = (suspect: Suspect, finding: Mending['finding'], deployment: Deployment, { load }: FindingsTools): Mending => {
+const mendingOf = (
+  suspect: Suspect,
+  finding: Mending['finding'],
+  deployment: Deployment,
+  { load }: FindingsTools,
+): Mending => {
   const { mend, proof } = suspect.suspicion;
   const mended = mend === null ? null : withMend(deployment, mend);
   if (mended === null) return { suspect, finding, mend, deployment: null, proof: null };
@@ -119,5 +153,7 @@ const PLACE_FILE = 'placement file';
 
 const changesOf = (before: Deployment, after: Deployment): NonNullable<Finding['mend']>['edits'] => [
   ...editsOf(before.files, after.files),
-  ...(after.place === null || after.place === before.place ? [] : editsOf([{ file: PLACE_FILE, text: before.place ?? '' }], [{ file: PLACE_FILE, text: after.place }])),
+  ...(after.place === null || after.place === before.place
+    ? []
+    : editsOf([{ file: PLACE_FILE, text: before.place ?? '' }], [{ file: PLACE_FILE, text: after.place }])),
 ];

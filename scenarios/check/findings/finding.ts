@@ -1,6 +1,6 @@
 /**
- * What is wrong with a deployment: a rule suspects something from the configuration alone; only a run that shows it makes it a finding,
- * and only a run of the mended files that shows it no more makes the change one.
+ * What is wrong with a deployment: a rule suspects something from the configuration alone; only a run that shows it
+ * makes it a finding, and only a run of the mended files that shows it no more makes the change one.
  */
 import type { Sentence } from '../../../engine/core/said.ts';
 import type { Phrase } from '../../../sim/text/phrase.ts';
@@ -48,8 +48,17 @@ export interface Finding {
   /** Only the mends of those before it bring it up: the files as they are do not have it. */
   readonly afterMends?: true;
   /** The run that proves it. */
-  readonly proof: { readonly failure: string; readonly seed: number; readonly evidence: string; readonly runs: number; readonly bad: number };
-  /** What that run shows: acknowledged writes are lost; writes do not recover while the fault lasts. Missing in reports of earlier versions. */
+  readonly proof: {
+    readonly failure: string;
+    readonly seed: number;
+    readonly evidence: string;
+    readonly runs: number;
+    readonly bad: number;
+  };
+  /**
+   * What that run shows: acknowledged writes are lost; writes do not recover while the fault lasts. Missing in reports
+   * of earlier versions.
+   */
   readonly harm?: { readonly losesData: boolean; readonly staysDown: boolean };
   /** What to do by hand, where `mend` is null. */
   readonly advice?: string;

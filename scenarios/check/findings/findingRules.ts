@@ -13,7 +13,14 @@ import { POD_RULES } from './podRules.ts';
 import { isDown } from './proofs.ts';
 import { SENTINEL_RULES } from './sentinelRules.ts';
 
-export const FINDING_RULES: readonly FindingRule[] = [...SENTINEL_RULES, overtakenFailover, ...DATA_RULES, ...CLUSTER_RULES, ...POD_RULES, ...MEMORY_RULES];
+export const FINDING_RULES: readonly FindingRule[] = [
+  ...SENTINEL_RULES,
+  overtakenFailover,
+  ...DATA_RULES,
+  ...CLUSTER_RULES,
+  ...POD_RULES,
+  ...MEMORY_RULES,
+];
 
 /** A suspicion with the run that would show it. */
 export interface Suspect {
@@ -23,31 +30,50 @@ export interface Suspect {
 }
 
 /** What the configuration alone gives reason to look at. */
-export const suspectsOf = (topology: Topology): readonly Suspect[] => FINDING_RULES.flatMap(({ id, lacks, suspect }) => {
-  const mayBeThere = topology.leftOut?.some(({ kind }) => kind === lacks) ?? false;
-  const suspicion = mayBeThere ? null : suspect(topology);
-  const proof = suspicion?.proof(topology) ?? null;
-  return suspicion === null || proof === null ? [] : [{ id, suspicion, proof }];
-});
+export const suspectsOf = (topology: Topology): readonly Suspect[] =>
+  FINDING_RULES.flatMap(({ id, lacks, suspect }) => {
+    const mayBeThere = topology.leftOut?.some(({ kind }) => kind === lacks) ?? false;
+    const suspicion = mayBeThere ? null : suspect(topology);
+    const proof = suspicion?.proof(topology) ?? null;
+    return suspicion === null || proof === null ? [] : [{ id, suspicion, proof }];
+  });
 
 /** The finding, as far as its runs show one; null: nothing happened, so nothing is claimed. */
-export const findingOf = ({ id, suspicion, proof }: Suspect, outcomes: readonly CellOutcome[]): Omit<Finding, 'mend'> | null => {
+export const findingOf = (
+  { id, suspicion, proof }: Suspect,
+  outcomes: readonly CellOutcome[],
+): Omit<Finding, 'mend'> | null => {
   const bad = outcomes.filter((outcome) => suspicion.isBad(outcome));
   const [first] = bad;
   if (first === undefined) return null;
   const advice = suspicion.advice ?? (suspicion.mend === null ? null : describeMend(suspicion.mend));
   const evidence = suspicion.shows(first);
   return {
-    id, says: String(suspicion.says), where: suspicion.where, ...(advice === null ? {} : { advice: String(advice) }),
-    proof: { failure: String(proof.name), seed: first.seed, evidence: String(evidence), runs: outcomes.length, bad: bad.length },
+    id,
+    says: String(suspicion.says),
+    where: suspicion.where,
+    ...(advice === null ? {} : { advice: String(advice) }),
+    proof: {
+      failure: String(proof.name),
+      seed: first.seed,
+      evidence: String(evidence),
+      runs: outcomes.length,
+      bad: bad.length,
+    },
     harm: { losesData: first.lost > 0, staysDown: isDown(first) },
     phrases: phrasesOf([suspicion.says, advice ?? '', proof.name, evidence]),
   };
 };
 
 /** Whether the runs on the mended files show it no more, and what they show instead. */
-export const verified = ({ suspicion }: Suspect, outcomes: readonly CellOutcome[]): { readonly verified: boolean; readonly evidence: Sentence } => {
+export const verified = (
+  { suspicion }: Suspect,
+  outcomes: readonly CellOutcome[],
+): { readonly verified: boolean; readonly evidence: Sentence } => {
   const bad = outcomes.find((outcome) => suspicion.isBad(outcome));
   const shown = bad ?? outcomes[0];
-  return { verified: bad === undefined && shown !== undefined, evidence: shown === undefined ? said`nothing was run` : suspicion.shows(shown) };
+  return {
+    verified: bad === undefined && shown !== undefined,
+    evidence: shown === undefined ? said`nothing was run` : suspicion.shows(shown),
+  };
 };

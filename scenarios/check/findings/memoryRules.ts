@@ -18,8 +18,12 @@ const FILLER = { operationsPerSecond: 100, valueBytes: 5000 } as const;
 
 const isDead = ({ readOutageMs }: CellOutcome): boolean => readOutageMs > MS_PER_SECOND;
 
-const showsReads = (outcome: CellOutcome): Said => (isDead(outcome) ? said`not even reads are answered for ${msAsSeconds(outcome.readOutageMs, 1)} s`
-  : outcome.writeOutageMs === 0 ? said`writes go on` : said`writes are refused, and reads go on`);
+const showsReads = (outcome: CellOutcome): Said =>
+  isDead(outcome)
+    ? said`not even reads are answered for ${msAsSeconds(outcome.readOutageMs, 1)} s`
+    : outcome.writeOutageMs === 0
+      ? said`writes go on`
+      : said`writes are refused, and reads go on`;
 
 /** Every node has the same data, so all of them are killed, and again when they have loaded them. */
 const memoryLimitKills: FindingRule = {
@@ -32,9 +36,14 @@ const memoryLimitKills: FindingRule = {
     if (maxmemory > 0 && maxmemory <= limit * SHARE_OF_DATA) return null;
     const allowed = Math.floor(limit / BYTES_PER_MIB);
     return {
-      says: maxmemory === 0 ? said`the container may take ${allowed} MB, and maxmemory is not set: when the data have grown to that, every node is killed, and killed again when it has loaded them`
-        : said`the container may take ${allowed} MB, and maxmemory is ${Math.floor(maxmemory / BYTES_PER_MIB)} MB: buffers and what a child copies do not fit in besides, and the server is killed`,
-      where: originsOf(dataNodesOf(topology)), proof: filled, isBad: isDead, shows: showsReads,
+      says:
+        maxmemory === 0
+          ? said`the container may take ${allowed} MB, and maxmemory is not set: when the data have grown to that, every node is killed, and killed again when it has loaded them`
+          : said`the container may take ${allowed} MB, and maxmemory is ${Math.floor(maxmemory / BYTES_PER_MIB)} MB: buffers and what a child copies do not fit in besides, and the server is killed`,
+      where: originsOf(dataNodesOf(topology)),
+      proof: filled,
+      isBad: isDead,
+      shows: showsReads,
       mend: { kind: 'directive', words: ['maxmemory', `${Math.floor((limit * SHARE_OF_DATA) / BYTES_PER_MIB)}mb`] },
     };
   },
@@ -44,13 +53,21 @@ const filled = (topology: Topology): Proof | null => {
   const limit = primaryOf(topology)?.memoryBytesMax;
   if (limit === undefined) return null;
   const share = Math.min(1, PROOF_BYTES / limit);
-  const scenario = wholeScenario({ ...topology, processes: topology.processes.map((process) => scaled(process, share)) });
+  const scenario = wholeScenario({
+    ...topology,
+    processes: topology.processes.map((process) => scaled(process, share)),
+  });
   const { clients } = scenario.workload;
-  const fillers = clients.slice(0, 1).map((client): ClientSpec => ({ ...client, ...FILLER, name: 'filler', kind: 'setAdd' }));
+  const fillers = clients
+    .slice(0, 1)
+    .map((client): ClientSpec => ({ ...client, ...FILLER, name: 'filler', kind: 'setAdd' }));
   return {
     name: said`writes fill the memory, which is ${Math.floor((limit * share) / BYTES_PER_MIB)} MB in this run`,
     scenario: {
-      ...scenario, name: `${topology.name}: memory is full`, durationMs: STRIKE_MS + withinOf(topology), workload: { ...scenario.workload, clients: [...clients, ...fillers] },
+      ...scenario,
+      name: `${topology.name}: memory is full`,
+      durationMs: STRIKE_MS + withinOf(topology),
+      workload: { ...scenario.workload, clients: [...clients, ...fillers] },
       expects: { verdicts: { [SERVICE_CHECK]: 'any' }, failovers: { min: 0 } },
     },
   };
@@ -59,10 +76,16 @@ const filled = (topology: Topology): Proof | null => {
 const scaled = (process: ProcessSpec, share: number): ProcessSpec => {
   const { memoryBytesMax } = process;
   const maxmemory = maxmemoryOf(process);
-  return memoryBytesMax === undefined || process.kind !== 'redis' ? process : {
-    ...process, memoryBytesMax: Math.floor(memoryBytesMax * share),
-    directives: maxmemory === 0 ? process.directives : [...process.directives, ['maxmemory', String(Math.floor(maxmemory * share))]],
-  };
+  return memoryBytesMax === undefined || process.kind !== 'redis'
+    ? process
+    : {
+        ...process,
+        memoryBytesMax: Math.floor(memoryBytesMax * share),
+        directives:
+          maxmemory === 0
+            ? process.directives
+            : [...process.directives, ['maxmemory', String(Math.floor(maxmemory * share))]],
+      };
 };
 
 export const MEMORY_RULES: readonly FindingRule[] = [memoryLimitKills];

@@ -1,6 +1,6 @@
 /**
- * A long `failover-timeout`: a failover stays open while one replica cannot follow. If the new primary fails in that time, the sentinel
- * that leads it and the others end with different primaries; see `incidents/redis-7145`.
+ * A long `failover-timeout`: a failover stays open while one replica cannot follow. If the new primary fails in that
+ * time, the sentinel that leads it and the others end with different primaries; see `incidents/redis-7145`.
  */
 import { said } from '../../../engine/core/said.ts';
 import type { PlanEntry } from '../../../sim/scenario.ts';
@@ -25,7 +25,10 @@ const CUT_BEFORE_MS = 2000;
 const AFTERWARDS_MS = 60_000;
 /** Of one failover, beyond down-after-milliseconds, at most. */
 const SWITCH_MS = 15_000;
-/** One for each primary that fails. One more undoes the second: that is the failover that stayed open, and no other cause of an outage. */
+/**
+ * One for each primary that fails. One more undoes the second: that is the failover that stayed open, and no other
+ * cause of an outage.
+ */
 const SWITCHES_EXPECTED = 2;
 
 const failoverTimeoutOf = (topology: Topology): number | null => {
@@ -34,28 +37,49 @@ const failoverTimeoutOf = (topology: Topology): number | null => {
   return sentinel === undefined ? null : Number(words?.[3] ?? FAILOVER_TIMEOUT_MS_DEFAULT);
 };
 
-const priorityOf = (replica: ProcessSpec): number => Number(directiveOf(replica, 'replica-priority')?.[0] ?? PRIORITY_DEFAULT);
+const priorityOf = (replica: ProcessSpec): number =>
+  Number(directiveOf(replica, 'replica-priority')?.[0] ?? PRIORITY_DEFAULT);
 
 /** Null: no replica could be kept from the others without cutting off more than it. */
 const proof = (topology: Topology): Proof | null => {
   const primary = primaryOf(topology);
-  const [favourite, ...kept] = replicasOf(topology).filter((replica) => priorityOf(replica) > 0)
+  const [favourite, ...kept] = replicasOf(topology)
+    .filter((replica) => priorityOf(replica) > 0)
     .sort((left, right) => priorityOf(left) - priorityOf(right));
   if (primary === null || favourite === undefined || kept.length === 0) return null;
   const away = kept.map(({ machine }) => machine);
-  const others = dataNodesOf(topology).map(({ machine }) => machine).filter((machine) => !away.includes(machine));
+  const others = dataNodesOf(topology)
+    .map(({ machine }) => machine)
+    .filter((machine) => !away.includes(machine));
   if (!others.includes(favourite.machine) || !others.includes(primary.machine)) return null;
   const downAfter = downAfterMsOf(topology);
   const downMs = downAfter + BEYOND_DOWN_AFTER_MS;
   const secondMs = STRIKE_MS + downMs + BACK_IN_STEP_MS;
   const plan: readonly PlanEntry[] = [
-    { when: at(STRIKE_MS - CUT_BEFORE_MS), do: 'partition', forMs: secondMs - STRIKE_MS, with: { groups: [away, others] } },
-    ...[STRIKE_MS, secondMs].map((atMs): PlanEntry => ({ when: at(atMs), do: 'pause', target: 'the primary', forMs: downMs })),
+    {
+      when: at(STRIKE_MS - CUT_BEFORE_MS),
+      do: 'partition',
+      forMs: secondMs - STRIKE_MS,
+      with: { groups: [away, others] },
+    },
+    ...[STRIKE_MS, secondMs].map((atMs): PlanEntry => ({
+      when: at(atMs),
+      do: 'pause',
+      target: 'the primary',
+      forMs: downMs,
+    })),
   ];
   const scenario = wholeScenario(topology);
   const name = said`two primaries fail in turn, and ${kept.map((replica) => replica.name).join(', ')} cannot follow the first new one`;
   return {
-    name, scenario: { ...scenario, name: `${topology.name}: ${name}`, plan, durationMs: secondMs + downMs + AFTERWARDS_MS, settlingMs: AFTERWARDS_MS },
+    name,
+    scenario: {
+      ...scenario,
+      name: `${topology.name}: ${name}`,
+      plan,
+      durationMs: secondMs + downMs + AFTERWARDS_MS,
+      settlingMs: AFTERWARDS_MS,
+    },
   };
 };
 
@@ -63,12 +87,19 @@ export const overtakenFailover: FindingRule = {
   id: 'failover-timeout-too-long',
   suspect: (topology) => {
     const failoverTimeout = failoverTimeoutOf(topology);
-    if (failoverTimeout === null || failoverTimeout <= FAILOVER_TIMEOUT_MS_WANTED || sentinelsOf(topology).length < SENTINELS_WANTED) return null;
+    if (
+      failoverTimeout === null ||
+      failoverTimeout <= FAILOVER_TIMEOUT_MS_WANTED ||
+      sentinelsOf(topology).length < SENTINELS_WANTED
+    )
+      return null;
     const expectedMs = 2 * (downAfterMsOf(topology) + SWITCH_MS);
     return {
       says: said`failover-timeout ${failoverTimeout}: a failover that waits for one replica stays open that long; if the new primary fails meanwhile, the sentinels can end with two primaries that are told to follow each other`,
-      where: originsOf(sentinelsOf(topology)), proof,
-      isBad: ({ writeOutageMs, switches }) => writeOutageMs > expectedMs && switches > SWITCHES_EXPECTED, shows: showsOutage,
+      where: originsOf(sentinelsOf(topology)),
+      proof,
+      isBad: ({ writeOutageMs, switches }) => writeOutageMs > expectedMs && switches > SWITCHES_EXPECTED,
+      shows: showsOutage,
       mend: { kind: 'failoverTimeout', ms: FAILOVER_TIMEOUT_MS_WANTED },
     };
   },

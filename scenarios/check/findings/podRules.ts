@@ -7,7 +7,16 @@ import type { Topology } from '../../../sim/topology/topology.ts';
 import { at } from '../../authoring/plan.ts';
 import { STRIKE_MS, replacedWithinMs, wholeScenario, withinOf } from '../cellScenario.ts';
 import type { FindingRule, Proof } from './finding.ts';
-import { downAfterOf, isDown, originsOf, planProof, primaryOf, sentinelsOf, showsOutage, showsSwitches } from './proofs.ts';
+import {
+  downAfterOf,
+  isDown,
+  originsOf,
+  planProof,
+  primaryOf,
+  sentinelsOf,
+  showsOutage,
+  showsSwitches,
+} from './proofs.ts';
 
 /** So many pods come and go. */
 const ADDED = 2;
@@ -15,17 +24,21 @@ const ADDED = 2;
 const KNOWN_MS = 10_000;
 
 /** That of the pod with that name. */
-const setOf = (topology: Topology, name: string | undefined): string | undefined => topology.machines.find((machine) => machine.name === name)?.pod?.set;
+const setOf = (topology: Topology, name: string | undefined): string | undefined =>
+  topology.machines.find((machine) => machine.name === name)?.pod?.set;
 
 /** The set with the primary and all sentinels; null: they are not in one set. */
 const sentinelSetOf = (topology: Topology): string | null => {
   const set = setOf(topology, primaryOf(topology)?.machine);
-  return set !== undefined && sentinelsOf(topology).every(({ machine }) => setOf(topology, machine) === set) ? set : null;
+  return set !== undefined && sentinelsOf(topology).every(({ machine }) => setOf(topology, machine) === set)
+    ? set
+    : null;
 };
 
 /** Sentinels never forget one another: whoever is scaled away counts for every majority after that. */
 const forgottenSentinels: FindingRule = {
-  id: 'forgotten-sentinels', lacks: 'sentinel',
+  id: 'forgotten-sentinels',
+  lacks: 'sentinel',
   suspect: (topology) => {
     const count = sentinelsOf(topology).length;
     const majority = Math.floor((count + ADDED) / 2) + 1;
@@ -33,7 +46,11 @@ const forgottenSentinels: FindingRule = {
     if (count < 2 || sentinelSetOf(topology) === null || count - 1 >= majority) return null;
     return {
       says: said`scaled from ${count} to ${count + ADDED} pods and back, the sentinels still count those that are gone: ${majority} of ${count + ADDED} must vote, and without the primary's pod ${count - 1} are left`,
-      where: originsOf(sentinelsOf(topology)), proof: scaledAndBack, isBad: isDown, shows: showsOutage, mend: null,
+      where: originsOf(sentinelsOf(topology)),
+      proof: scaledAndBack,
+      isBad: isDown,
+      shows: showsOutage,
+      mend: null,
       advice: said`after scaling down, send SENTINEL RESET to each sentinel, one after another with 30 s between them`,
     };
   },
@@ -51,9 +68,12 @@ const scaledAndBack = (topology: Topology): Proof | null => {
   return {
     name: said`kubectl scale takes ${set} to ${count + ADDED} pods and back, then ${target} loses its power`,
     scenario: {
-      ...wholeScenario(scaled), name: `${topology.name}: scaled and back`, durationMs: lostMs + withinOf(topology),
+      ...wholeScenario(scaled),
+      name: `${topology.name}: scaled and back`,
+      durationMs: lostMs + withinOf(topology),
       plan: [
-        { when: at(STRIKE_MS), do: 'scale', target, with: { pods: count + ADDED } }, { when: at(downMs), do: 'scale', target, with: { pods: count } },
+        { when: at(STRIKE_MS), do: 'scale', target, with: { pods: count + ADDED } },
+        { when: at(downMs), do: 'scale', target, with: { pods: count } },
         { when: at(lostMs), do: 'power', target },
       ],
       expects: { verdicts: { [SERVICE_CHECK]: 'any' }, failovers: { min: 0 } },
@@ -63,7 +83,8 @@ const scaledAndBack = (topology: Topology): Proof | null => {
 
 /** The primary's node dies, and two of the sentinels' pods with it: those that are left elect nobody. */
 const podsMayShareNode: FindingRule = {
-  id: 'pods-may-share-a-node', lacks: 'sentinel',
+  id: 'pods-may-share-a-node',
+  lacks: 'sentinel',
   suspect: (topology) => {
     const sentinels = sentinelsOf(topology);
     const sharing = sharingWithPrimary(topology);
@@ -71,13 +92,21 @@ const podsMayShareNode: FindingRule = {
     const left = sentinels.filter(({ machine }) => !sharing.includes(machine)).length;
     if (set === undefined || sharing.length < 2 || left > sentinels.length / 2) return null;
     return {
-      says: sentinelSetOf(topology) === null
-        ? said`nothing keeps the pods of ${set} apart: two may be on the primary's node, and when that dies the other sentinels are no majority`
-        : said`nothing keeps the pods of ${set} apart: two may share a node, and when that dies the sentinels of the others are no majority`,
-      where: originsOf(sentinels), isBad: isDown, shows: showsOutage, mend: { kind: 'apart' },
+      says:
+        sentinelSetOf(topology) === null
+          ? said`nothing keeps the pods of ${set} apart: two may be on the primary's node, and when that dies the other sentinels are no majority`
+          : said`nothing keeps the pods of ${set} apart: two may share a node, and when that dies the sentinels of the others are no majority`,
+      where: originsOf(sentinels),
+      isBad: isDown,
+      shows: showsOutage,
+      mend: { kind: 'apart' },
       proof: (one) => {
         const targets = sharingWithPrimary(one);
-        return targets.length === 0 ? null : planProof(said`the node of ${targets.join(', ')} loses its power`, () => targets.map((target) => ({ do: 'power', target })))(one);
+        return targets.length === 0
+          ? null
+          : planProof(said`the node of ${targets.join(', ')} loses its power`, () =>
+              targets.map((target) => ({ do: 'power', target })),
+            )(one);
       },
     };
   },
@@ -88,7 +117,9 @@ const sharingWithPrimary = (topology: Topology): readonly string[] => {
   const primary = primaryOf(topology)?.machine;
   const set = setOf(topology, sentinelsOf(topology)[0]?.machine);
   if (primary === undefined) return [];
-  const others = topology.machines.filter(({ name, pod }) => name !== primary && pod?.set === set && pod?.mayShare === true);
+  const others = topology.machines.filter(
+    ({ name, pod }) => name !== primary && pod?.set === set && pod?.mayShare === true,
+  );
   return [primary, ...others.slice(0, setOf(topology, primary) === set ? 1 : 2).map(({ name }) => name)];
 };
 
@@ -98,7 +129,8 @@ const OUTAGE_MS_LONG = 30_000;
 
 /** Nodes are drained two at a time, and nothing holds the second one back. */
 const budgetTooWide: FindingRule = {
-  id: 'disruption-budget-too-wide', lacks: 'sentinel',
+  id: 'disruption-budget-too-wide',
+  lacks: 'sentinel',
   suspect: (topology) => {
     const primary = primaryOf(topology);
     const set = sentinelSetOf(topology);
@@ -108,12 +140,23 @@ const budgetTooWide: FindingRule = {
     if (primary === null || set === null || count < 3 || awayMax <= spared) return null;
     return {
       says: said`${awayMax} of ${count} pods of ${set} may be away at once: while nodes are drained too few sentinels are left to elect a primary`,
-      where: originsOf(sentinelsOf(topology)), isBad: ({ writeOutageMs }) => writeOutageMs > OUTAGE_MS_LONG, shows: showsOutage, mend: { kind: 'budget', away: spared },
-      proof: planProof(said`${spared + 1} nodes are drained at once, and there is no room for new pods for ${NO_ROOM_MS / 1000} s`, (one) => {
-        const machine = primaryOf(one)?.machine;
-        const others = one.machines.filter(({ name, pod }) => pod?.set === set && name !== machine).map(({ name }) => name).reverse();
-        return [machine ?? '', ...others].slice(0, spared + 1).map((target) => ({ do: 'drain', target, with: { startMs: NO_ROOM_MS } }));
-      }),
+      where: originsOf(sentinelsOf(topology)),
+      isBad: ({ writeOutageMs }) => writeOutageMs > OUTAGE_MS_LONG,
+      shows: showsOutage,
+      mend: { kind: 'budget', away: spared },
+      proof: planProof(
+        said`${spared + 1} nodes are drained at once, and there is no room for new pods for ${NO_ROOM_MS / 1000} s`,
+        (one) => {
+          const machine = primaryOf(one)?.machine;
+          const others = one.machines
+            .filter(({ name, pod }) => pod?.set === set && name !== machine)
+            .map(({ name }) => name)
+            .reverse();
+          return [machine ?? '', ...others]
+            .slice(0, spared + 1)
+            .map((target) => ({ do: 'drain', target, with: { startMs: NO_ROOM_MS } }));
+        },
+      ),
     };
   },
 };
@@ -130,14 +173,29 @@ const probeEndsSlowNodes: FindingRule = {
     const primary = primaryOf(topology);
     const liveness = primary?.probes?.liveness;
     const patience = liveness === undefined ? Infinity : patienceMs(liveness);
-    if (primary === null || liveness === undefined || patience >= HICCUP_MS || (downAfterOf(topology) ?? 0) <= HICCUP_MS) return null;
+    if (
+      primary === null ||
+      liveness === undefined ||
+      patience >= HICCUP_MS ||
+      (downAfterOf(topology) ?? 0) <= HICCUP_MS
+    )
+      return null;
     return {
       says: said`the liveness probe ends a server that stands still for ${patience / 1000} s: one slow command, and the primary loses its role`,
-      where: originsOf([primary]), isBad: ({ switches }) => switches > 0, shows: showsSwitches,
-      proof: planProof(said`${primary.name} stands still for ${HICCUP_MS / 1000} s`, () => [{ do: 'pause', target: primary.name, forMs: HICCUP_MS }]),
+      where: originsOf([primary]),
+      isBad: ({ switches }) => switches > 0,
+      shows: showsSwitches,
+      proof: planProof(said`${primary.name} stands still for ${HICCUP_MS / 1000} s`, () => [
+        { do: 'pause', target: primary.name, forMs: HICCUP_MS },
+      ]),
       mend: { kind: 'liveness', failures: Math.ceil(PATIENCE_MS / Math.max(liveness.everyMs, liveness.timeoutMs)) + 1 },
     };
   },
 };
 
-export const POD_RULES: readonly FindingRule[] = [podsMayShareNode, budgetTooWide, probeEndsSlowNodes, forgottenSentinels];
+export const POD_RULES: readonly FindingRule[] = [
+  podsMayShareNode,
+  budgetTooWide,
+  probeEndsSlowNodes,
+  forgottenSentinels,
+];

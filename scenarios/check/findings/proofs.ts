@@ -13,57 +13,95 @@ import type { Proof } from './finding.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 
 /** The run of that cell; null where the deployment has no such thing. */
-export const cellProof = (...names: readonly string[]) => (topology: Topology): Proof | null => {
-  const cells = names.length === 1 ? singleFailures(topology) : pairedFailures(topology);
-  const cell = cells.find(({ failures }) => failures.length === names.length && failures.every(({ component, fault }) =>
-    names.includes(`${component.name}/${fault.replaceAll(' ', '-')}`)));
-  return cell === undefined ? null : { name: cell.name, scenario: cellScenario(topology, cell, withinOf(topology)) };
-};
+export const cellProof =
+  (...names: readonly string[]) =>
+  (topology: Topology): Proof | null => {
+    const cells = names.length === 1 ? singleFailures(topology) : pairedFailures(topology);
+    const cell = cells.find(
+      ({ failures }) =>
+        failures.length === names.length &&
+        failures.every(({ component, fault }) => names.includes(`${component.name}/${fault.replaceAll(' ', '-')}`)),
+    );
+    return cell === undefined ? null : { name: cell.name, scenario: cellScenario(topology, cell, withinOf(topology)) };
+  };
 
 /** The same where the names depend on the deployment: a service that is given more replicas names them anew. */
-export const cellProofOf = (namesOf: (topology: Topology) => readonly (string | undefined)[]) => (topology: Topology): Proof | null => {
-  const names = namesOf(topology).filter((name) => name !== undefined);
-  return names.length === 0 ? null : cellProof(...names)(topology);
-};
+export const cellProofOf =
+  (namesOf: (topology: Topology) => readonly (string | undefined)[]) =>
+  (topology: Topology): Proof | null => {
+    const names = namesOf(topology).filter((name) => name !== undefined);
+    return names.length === 0 ? null : cellProof(...names)(topology);
+  };
 
 /** A run with a plan of the rule's own, which strikes when a cell's would. */
-export const planProof = (name: Sentence, entries: (topology: Topology) => readonly Omit<PlanEntry, 'when'>[]) => (topology: Topology): Proof | null => {
-  const cell = singleFailures(topology).find(({ failures }) => !failures.some(isUpkeep));
-  if (cell === undefined) return null;
-  const scenario = cellScenario(topology, cell, withinOf(topology));
-  return { name, scenario: { ...scenario, name: `${topology.name}: ${name}`, plan: entries(topology).map((entry) => ({ when: at(STRIKE_MS), ...entry })) } };
-};
+export const planProof =
+  (name: Sentence, entries: (topology: Topology) => readonly Omit<PlanEntry, 'when'>[]) =>
+  (topology: Topology): Proof | null => {
+    const cell = singleFailures(topology).find(({ failures }) => !failures.some(isUpkeep));
+    if (cell === undefined) return null;
+    const scenario = cellScenario(topology, cell, withinOf(topology));
+    return {
+      name,
+      scenario: {
+        ...scenario,
+        name: `${topology.name}: ${name}`,
+        plan: entries(topology).map((entry) => ({ when: at(STRIKE_MS), ...entry })),
+      },
+    };
+  };
 
-export const isDown = ({ availability }: CellOutcome): boolean => availability === 'when repaired' || availability === 'not even repaired';
+export const isDown = ({ availability }: CellOutcome): boolean =>
+  availability === 'when repaired' || availability === 'not even repaired';
 
 const AVAILABILITY_WORDS: Readonly<Record<Exclude<CellOutcome['availability'], 'recovers'>, Said>> = {
-  'serves on': said`writes go on`, 'when repaired': said`no writes until the failure is repaired`,
+  'serves on': said`writes go on`,
+  'when repaired': said`no writes until the failure is repaired`,
   'not even repaired': said`no writes, not even when the failure is repaired`,
 };
 
 /** How writes fared, in words. */
 export const showsOutage = ({ availability, writeOutageMs }: CellOutcome): Said =>
-  (availability === 'recovers' ? said`writes come back by themselves after ${msAsSeconds(writeOutageMs, 1)} s` : AVAILABILITY_WORDS[availability]);
+  availability === 'recovers'
+    ? said`writes come back by themselves after ${msAsSeconds(writeOutageMs, 1)} s`
+    : AVAILABILITY_WORDS[availability];
 
-export const lostShareOf = ({ acknowledged, lost }: CellOutcome): number => (acknowledged === 0 ? 0 : lost / acknowledged);
+export const lostShareOf = ({ acknowledged, lost }: CellOutcome): number =>
+  acknowledged === 0 ? 0 : lost / acknowledged;
 
 /** What was lost, in words. */
-export const showsLoss = ({ lost, outcome: { data } }: CellOutcome): Said => said`${lost} acknowledged {0|write|writes} lost: ${described(data, extentPhrase)}`;
+export const showsLoss = ({ lost, outcome: { data } }: CellOutcome): Said =>
+  said`${lost} acknowledged {0|write|writes} lost: ${described(data, extentPhrase)}`;
 
 export const showsSwitches = ({ switches, lost, writeOutageMs }: CellOutcome): Said =>
   said`${switches === 0 ? said`no failover` : switches === 1 ? said`one failover` : said`${switches} failovers`}, ${msAsSeconds(writeOutageMs, 1)} s without writes, ${lost} writes lost`;
 
 // What of a deployment the rules speak of.
 
-export const sentinelsOf = ({ processes }: Topology): readonly ProcessSpec[] => processes.filter(({ kind }) => kind === 'sentinel');
-export const dataNodesOf = ({ processes }: Topology): readonly ProcessSpec[] => processes.filter(({ kind }) => kind === 'redis');
+export const sentinelsOf = ({ processes }: Topology): readonly ProcessSpec[] =>
+  processes.filter(({ kind }) => kind === 'sentinel');
+export const dataNodesOf = ({ processes }: Topology): readonly ProcessSpec[] =>
+  processes.filter(({ kind }) => kind === 'redis');
 
-/** The primary that everybody starts with; null in a cluster. Of several the one that sentinels watch; null without them. */
+/**
+ * The primary that everybody starts with; null in a cluster. Of several the one that sentinels watch; null without
+ * them.
+ */
 export const primaryOf = (topology: Topology): ProcessSpec | null => {
   if (topology.cluster !== undefined) return null;
   const primaries = dataNodesOf(topology).filter((process) => directiveOf(process, 'replicaof') === null);
-  const watched = primaries.length < 2 ? primaries : primaries.filter((process) => sentinelsOf(topology).flatMap(({ directives }) => directives)
-    .some((words) => words[0] === 'sentinel' && words[1] === 'monitor' && dataNodeAt(topology, words[3], words[4]) === process));
+  const watched =
+    primaries.length < 2
+      ? primaries
+      : primaries.filter((process) =>
+          sentinelsOf(topology)
+            .flatMap(({ directives }) => directives)
+            .some(
+              (words) =>
+                words[0] === 'sentinel' &&
+                words[1] === 'monitor' &&
+                dataNodeAt(topology, words[3], words[4]) === process,
+            ),
+        );
   const [primary, ...others] = watched;
   return primary === undefined || others.length > 0 ? null : primary;
 };
@@ -73,11 +111,14 @@ export const replicasOf = (topology: Topology): readonly ProcessSpec[] => {
   const replicas = dataNodesOf(topology).filter((process) => directiveOf(process, 'replicaof') !== null);
   const primary = primaryOf(topology);
   const roots = dataNodesOf(topology).length - replicas.length;
-  // A replica of a replica is one of the primary too; of several primaries only those that name this one can be told apart.
-  return primary === null || roots < 2 ? replicas : replicas.filter((process) => {
-    const [host, port] = directiveOf(process, 'replicaof') ?? [];
-    return dataNodeAt(topology, host, port) === primary;
-  });
+  // A replica of a replica is one of the primary too; of several primaries only those that name this one can be told
+  // apart.
+  return primary === null || roots < 2
+    ? replicas
+    : replicas.filter((process) => {
+        const [host, port] = directiveOf(process, 'replicaof') ?? [];
+        return dataNodeAt(topology, host, port) === primary;
+      });
 };
 
 /** The primaries that a cluster is made with; none elsewhere. */
@@ -89,36 +130,49 @@ export const clusterPrimariesOf = ({ cluster, processes }: Topology): readonly P
 
 /** The quorum of the first sentinel that watches anything; null without one. */
 export const quorumOf = (topology: Topology): number | null => {
-  const words = sentinelsOf(topology).flatMap(({ directives }) => directives).find((one) => one[0] === 'sentinel' && one[1] === 'monitor');
+  const words = sentinelsOf(topology)
+    .flatMap(({ directives }) => directives)
+    .find((one) => one[0] === 'sentinel' && one[1] === 'monitor');
   return words === undefined ? null : Number(words[5]);
 };
 
 /** `down-after-milliseconds` of the first sentinel. */
 export const downAfterOf = (topology: Topology): number | null => {
   if (sentinelsOf(topology).length === 0) return null;
-  const words = sentinelsOf(topology).flatMap(({ directives }) => directives).find((one) => one[1] === 'down-after-milliseconds');
+  const words = sentinelsOf(topology)
+    .flatMap(({ directives }) => directives)
+    .find((one) => one[1] === 'down-after-milliseconds');
   return Number(words?.[3] ?? DOWN_AFTER_MS_DEFAULT);
 };
 
 const DOWN_AFTER_MS_DEFAULT = 30_000;
 
 /** A placement in which each of `moved` has a computer of its own, and everybody else stays where they are. */
-export const placedApart = (topology: Topology, moved: readonly ProcessSpec[]): Mend => placed(topology, (process) => (
-  { host: moved.includes(process) ? process.name : hostOf(topology, process), zone: zoneOf(topology, process) }));
+export const placedApart = (topology: Topology, moved: readonly ProcessSpec[]): Mend =>
+  placed(topology, (process) => ({
+    host: moved.includes(process) ? process.name : hostOf(topology, process),
+    zone: zoneOf(topology, process),
+  }));
 
 /** A placement that says of every process where it is. */
-export const placed = ({ processes }: Topology, placeOf: (process: ProcessSpec) => { readonly host: string; readonly zone: string }): Mend => {
+export const placed = (
+  { processes }: Topology,
+  placeOf: (process: ProcessSpec) => { readonly host: string; readonly zone: string },
+): Mend => {
   const machines: Record<string, string[]> = {};
   const zones: Record<string, string[]> = {};
   for (const process of processes) {
     const { host, zone } = placeOf(process);
     (machines[host] ??= []).push(process.name);
-    const hosts = zones[zone] ??= [];
+    const hosts = (zones[zone] ??= []);
     if (!hosts.includes(host)) hosts.push(host);
   }
   return { kind: 'place', machines, zones };
 };
 
-export const zoneOf = ({ machines }: Topology, { machine }: ProcessSpec): string => machines.find(({ name }) => name === machine)?.zone ?? '';
+export const zoneOf = ({ machines }: Topology, { machine }: ProcessSpec): string =>
+  machines.find(({ name }) => name === machine)?.zone ?? '';
 
-export const originsOf = (processes: readonly ProcessSpec[]): readonly string[] => [...new Set(processes.map(({ origin }) => origin))];
+export const originsOf = (processes: readonly ProcessSpec[]): readonly string[] => [
+  ...new Set(processes.map(({ origin }) => origin)),
+];

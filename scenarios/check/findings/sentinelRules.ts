@@ -3,7 +3,19 @@ import { said } from '../../../engine/core/said.ts';
 import { type Topology, directiveOf, hostOf } from '../../../sim/topology/topology.ts';
 import type { FindingRule } from './finding.ts';
 import {
-  cellProof, cellProofOf, downAfterOf, isDown, originsOf, placedApart, planProof, primaryOf, quorumOf, replicasOf, sentinelsOf, showsOutage, showsSwitches,
+  cellProof,
+  cellProofOf,
+  downAfterOf,
+  isDown,
+  originsOf,
+  placedApart,
+  planProof,
+  primaryOf,
+  quorumOf,
+  replicasOf,
+  sentinelsOf,
+  showsOutage,
+  showsSwitches,
 } from './proofs.ts';
 
 const SENTINELS_WANTED = 3;
@@ -11,26 +23,37 @@ const majorityOf = (count: number): number => Math.floor(count / 2) + 1;
 
 /** One or two sentinels: with one of them gone nobody can be elected. */
 const tooFewSentinels: FindingRule = {
-  id: 'too-few-sentinels', lacks: 'sentinel',
+  id: 'too-few-sentinels',
+  lacks: 'sentinel',
   suspect: (topology) => {
     const sentinels = sentinelsOf(topology);
     const primary = primaryOf(topology);
     if (primary === null || sentinels.length === 0 || sentinels.length >= SENTINELS_WANTED) return null;
     const isShared = sentinels.some((sentinel) => hostOf(topology, sentinel) === hostOf(topology, primary));
-    const apart = (one: Topology): string => sentinelsOf(one).map((sentinel) => hostOf(one, sentinel)).find((host) => host !== hostOf(one, primary)) ?? '';
+    const apart = (one: Topology): string =>
+      sentinelsOf(one)
+        .map((sentinel) => hostOf(one, sentinel))
+        .find((host) => host !== hostOf(one, primary)) ?? '';
     return {
-      says: sentinels.length === 1 ? said`one sentinel: without it there is no majority, and a dead primary is not replaced`
-        : said`two sentinels: without one of them there is no majority, and a dead primary is not replaced`,
+      says:
+        sentinels.length === 1
+          ? said`one sentinel: without it there is no majority, and a dead primary is not replaced`
+          : said`two sentinels: without one of them there is no majority, and a dead primary is not replaced`,
       where: originsOf(sentinels),
-      proof: isShared ? cellProof(`${hostOf(topology, primary)}/power`) : cellProofOf((one) => [`${apart(one)}/power`, `${hostOf(topology, primary)}/power`]),
-      isBad: isDown, shows: showsOutage, mend: { kind: 'sentinels', count: SENTINELS_WANTED, quorum: 2 },
+      proof: isShared
+        ? cellProof(`${hostOf(topology, primary)}/power`)
+        : cellProofOf((one) => [`${apart(one)}/power`, `${hostOf(topology, primary)}/power`]),
+      isBad: isDown,
+      shows: showsOutage,
+      mend: { kind: 'sentinels', count: SENTINELS_WANTED, quorum: 2 },
     };
   },
 };
 
 /** A quorum above the majority: sentinels that could elect a leader cannot agree that the primary is down. */
 const quorumTooHigh: FindingRule = {
-  id: 'quorum-too-high', lacks: 'sentinel',
+  id: 'quorum-too-high',
+  lacks: 'sentinel',
   suspect: (topology) => {
     const sentinels = sentinelsOf(topology);
     const primary = primaryOf(topology);
@@ -43,8 +66,13 @@ const quorumTooHigh: FindingRule = {
     return {
       says: said`quorum ${quorum} of ${sentinels.length} sentinels: ${majority} could elect a leader, but may not find the primary to be down`,
       where: originsOf(sentinels),
-      proof: sentinels.length - shared < quorum ? cellProof(`${hostOf(topology, primary)}/power`) : cellProof(`${hostOf(topology, other)}/power`, `${hostOf(topology, primary)}/power`),
-      isBad: isDown, shows: showsOutage, mend: { kind: 'quorum', quorum: majority },
+      proof:
+        sentinels.length - shared < quorum
+          ? cellProof(`${hostOf(topology, primary)}/power`)
+          : cellProof(`${hostOf(topology, other)}/power`, `${hostOf(topology, primary)}/power`),
+      isBad: isDown,
+      shows: showsOutage,
+      mend: { kind: 'quorum', quorum: majority },
     };
   },
 };
@@ -56,20 +84,25 @@ const quorumTooLow: FindingRule = {
     const sentinels = sentinelsOf(topology);
     const primary = primaryOf(topology);
     const outside = sentinels.find(({ machine }) => machine !== primary?.machine);
-    if (primary === null || outside === undefined || quorumOf(topology) !== 1 || sentinels.length < SENTINELS_WANTED) return null;
+    if (primary === null || outside === undefined || quorumOf(topology) !== 1 || sentinels.length < SENTINELS_WANTED)
+      return null;
     return {
       says: said`quorum 1 of ${sentinels.length} sentinels: one that alone has lost sight of a healthy primary starts a failover`,
       where: originsOf(sentinels),
       proof: planProof(said`${outside.name} does not see ${primary.name}`, () => [
-        { do: 'partition', with: { groups: [[outside.machine], [primary.machine]] } }]),
-      isBad: ({ switches }) => switches > 0, shows: showsSwitches, mend: { kind: 'quorum', quorum: majorityOf(sentinels.length) },
+        { do: 'partition', with: { groups: [[outside.machine], [primary.machine]] } },
+      ]),
+      isBad: ({ switches }) => switches > 0,
+      shows: showsSwitches,
+      mend: { kind: 'quorum', quorum: majorityOf(sentinels.length) },
     };
   },
 };
 
 /** The machine of the primary takes so many sentinels along that the others are no majority. */
 const sentinelsShareMachine: FindingRule = {
-  id: 'sentinels-share-a-machine', lacks: 'sentinel',
+  id: 'sentinels-share-a-machine',
+  lacks: 'sentinel',
   suspect: (topology) => {
     const sentinels = sentinelsOf(topology);
     const primary = primaryOf(topology);
@@ -78,7 +111,10 @@ const sentinelsShareMachine: FindingRule = {
     if (sentinels.length - beside.length >= majorityOf(sentinels.length)) return null;
     return {
       says: said`${beside.length} of ${sentinels.length} sentinels are on the machine of the primary: when it dies the others are no majority`,
-      where: originsOf(beside), proof: cellProof(`${hostOf(topology, primary)}/power`), isBad: isDown, shows: showsOutage,
+      where: originsOf(beside),
+      proof: cellProof(`${hostOf(topology, primary)}/power`),
+      isBad: isDown,
+      shows: showsOutage,
       mend: placedApart(topology, beside),
     };
   },
@@ -97,8 +133,12 @@ const downAfterTooShort: FindingRule = {
     return {
       says: said`down-after-milliseconds ${downAfter}: a healthy primary that stands still for ${HICCUP_MS / 1000} s, in a slow command or a fork, loses its role`,
       where: originsOf(sentinelsOf(topology)),
-      proof: planProof(said`${primary.name} stands still for ${HICCUP_MS / 1000} s`, () => [{ do: 'pause', target: primary.name, forMs: HICCUP_MS }]),
-      isBad: ({ switches }) => switches > 0, shows: showsSwitches, mend: { kind: 'downAfter', ms: DOWN_AFTER_MS_WANTED },
+      proof: planProof(said`${primary.name} stands still for ${HICCUP_MS / 1000} s`, () => [
+        { do: 'pause', target: primary.name, forMs: HICCUP_MS },
+      ]),
+      isBad: ({ switches }) => switches > 0,
+      shows: showsSwitches,
+      mend: { kind: 'downAfter', ms: DOWN_AFTER_MS_WANTED },
     };
   },
 };
@@ -115,8 +155,10 @@ const downAfterTooLong: FindingRule = {
     if (primary === null || downAfter === null || downAfter < DOWN_AFTER_MS_LONG) return null;
     return {
       says: said`down-after-milliseconds ${downAfter}: for that long nobody does anything about a dead primary`,
-      where: originsOf(sentinelsOf(topology)), proof: cellProof(`${hostOf(topology, primary)}/power`),
-      isBad: (outcome) => !isDown(outcome) && outcome.writeOutageMs > OUTAGE_MS_LONG, shows: showsOutage,
+      where: originsOf(sentinelsOf(topology)),
+      proof: cellProof(`${hostOf(topology, primary)}/power`),
+      isBad: (outcome) => !isDown(outcome) && outcome.writeOutageMs > OUTAGE_MS_LONG,
+      shows: showsOutage,
       mend: { kind: 'downAfter', ms: DOWN_AFTER_MS_WANTED },
     };
   },
@@ -124,7 +166,8 @@ const downAfterTooLong: FindingRule = {
 
 /** Nobody may be promoted. */
 const priorityZeroOnly: FindingRule = {
-  id: 'only-replicas-of-priority-0', lacks: 'redis',
+  id: 'only-replicas-of-priority-0',
+  lacks: 'redis',
   suspect: (topology) => {
     const primary = primaryOf(topology);
     const replicas = replicasOf(topology);
@@ -132,7 +175,10 @@ const priorityZeroOnly: FindingRule = {
     if (replicas.some((replica) => directiveOf(replica, 'replica-priority')?.[0] !== '0')) return null;
     return {
       says: said`every replica has replica-priority 0: none may be promoted, and a dead primary is not replaced`,
-      where: originsOf(replicas), proof: cellProof(`${hostOf(topology, primary)}/power`), isBad: isDown, shows: showsOutage,
+      where: originsOf(replicas),
+      proof: cellProof(`${hostOf(topology, primary)}/power`),
+      isBad: isDown,
+      shows: showsOutage,
       mend: { kind: 'directive', words: ['replica-priority', '100'] },
     };
   },
@@ -140,19 +186,32 @@ const priorityZeroOnly: FindingRule = {
 
 /** Replicas and nobody who would promote one. */
 const noSentinels: FindingRule = {
-  id: 'no-sentinels', lacks: 'sentinel',
+  id: 'no-sentinels',
+  lacks: 'sentinel',
   suspect: (topology) => {
     const primary = primaryOf(topology);
     if (primary === null || replicasOf(topology).length === 0 || sentinelsOf(topology).length > 0) return null;
     return {
       says: said`replicas without sentinels: after the primary has died nothing is promoted until somebody does it by hand`,
-      where: originsOf([primary]), isBad: isDown, shows: showsOutage, mend: { kind: 'sentinels', count: SENTINELS_WANTED, quorum: 2 },
+      where: originsOf([primary]),
+      isBad: isDown,
+      shows: showsOutage,
+      mend: { kind: 'sentinels', count: SENTINELS_WANTED, quorum: 2 },
       // A chart names its pods anew once they have sentinels.
-      proof: cellProofOf((one) => [primaryOf(one)].flatMap((now) => (now === null ? [] : [`${hostOf(one, now)}/power`]))),
+      proof: cellProofOf((one) =>
+        [primaryOf(one)].flatMap((now) => (now === null ? [] : [`${hostOf(one, now)}/power`])),
+      ),
     };
   },
 };
 
 export const SENTINEL_RULES: readonly FindingRule[] = [
-  noSentinels, tooFewSentinels, sentinelsShareMachine, quorumTooHigh, quorumTooLow, priorityZeroOnly, downAfterTooShort, downAfterTooLong,
+  noSentinels,
+  tooFewSentinels,
+  sentinelsShareMachine,
+  quorumTooHigh,
+  quorumTooLow,
+  priorityZeroOnly,
+  downAfterTooShort,
+  downAfterTooLong,
 ];

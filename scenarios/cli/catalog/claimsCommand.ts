@@ -1,6 +1,6 @@
 /**
- * `faultline claims`: runs what the operator's notes say, and prints for each statement whether it holds, with the figures that say
- * so and the command that shows it again. Writes the page of docs, and holds a page against a new run.
+ * `faultline claims`: runs what the operator's notes say, and prints for each statement whether it holds, with the
+ * figures that say so and the command that shows it again. Writes the page of docs, and holds a page against a new run.
  *
  * Exit status 1 where a verdict is another than the record expects, or where the page says something else than the run.
  */
@@ -31,28 +31,48 @@ export interface ClaimsFlags {
 }
 
 export const claimsCommand = async (flags: ClaimsFlags): Promise<number> => {
-  const workers = flags.workers === undefined ? availableParallelism() : parseCount(flags.workers, '--workers', WORKERS_MAX);
+  const workers =
+    flags.workers === undefined ? availableParallelism() : parseCount(flags.workers, '--workers', WORKERS_MAX);
   const numbers = flags.only === undefined ? claims.map(({ n }) => n) : parseNumbers(flags.only);
   if (flags.only !== undefined && (flags.page !== undefined || flags.check !== undefined)) {
     throw new ConfigError(said`--only: --page and --check are about all claims`);
   }
-  if (flags.check !== undefined && !existsSync(flags.check)) throw new ConfigError(said`${flags.check}: no such file; --page writes it`);
+  if (flags.check !== undefined && !existsSync(flags.check))
+    throw new ConfigError(said`${flags.check}: no such file; --page writes it`);
   checkOutput('--page', flags.page);
   const bar = progressBar(numbers.length, flags.quiet === true, 'claims');
-  const results = await new WorkerPool<number, ClaimResult>({ program: builtProgram('claimsWorker'), setup: null, workers })
-    .runAndClose(numbers, (done) => bar.update(done)).finally(() => bar.stop());
+  const results = await new WorkerPool<number, ClaimResult>({
+    program: builtProgram('claimsWorker'),
+    setup: null,
+    workers,
+  })
+    .runAndClose(numbers, (done) => bar.update(done))
+    .finally(() => bar.stop());
   const outputs = new Outputs();
   if (flags.page !== undefined) outputs.write(flags.page, () => claimsPage(results));
   const differs = flags.check === undefined ? null : firstDifference(readTextFile(flags.check), claimsPage(results));
   const asExpected = results.every(({ verdict, expected }) => verdict === expected);
   process.stdout.write(
-    `${flags.json === true ? JSON.stringify(results.map(({ phrases: _phrases, ...result }) => result), null, 2) : claimsText(styleFor(process.stdout), results, flags.quiet === true)}\n`
+    `${
+      flags.json === true
+        ? JSON.stringify(
+            results.map(({ phrases: _phrases, ...result }) => result),
+            null,
+            2,
+          )
+        : claimsText(styleFor(process.stdout), results, flags.quiet === true)
+    }\n`,
   );
   if (flags.check !== undefined && differs !== null) {
-    process.stderr.write([
-      say`${flags.check}: line ${differs.line} differs from what was run just now`, `  ${say`page: ${differs.page}`}`, `  ${say`run:  ${differs.run}`}`,
-      say`again: ${`npx faultline claims --page ${flags.check}`}`, '',
-    ].join('\n'));
+    process.stderr.write(
+      [
+        say`${flags.check}: line ${differs.line} differs from what was run just now`,
+        `  ${say`page: ${differs.page}`}`,
+        `  ${say`run:  ${differs.run}`}`,
+        say`again: ${`npx faultline claims --page ${flags.check}`}`,
+        '',
+      ].join('\n'),
+    );
   }
   return outputs.finish(asExpected && differs === null ? 0 : 1);
 };
@@ -61,6 +81,9 @@ export const claimsCommand = async (flags: ClaimsFlags): Promise<number> => {
 const parseNumbers = (text: string): readonly number[] => {
   const numbers = text.split(',').map((word) => (/^\d{1,3}$/.test(word.trim()) ? Number(word) : 0));
   const unknown = numbers.findIndex((number) => !claims.some(({ n }) => n === number));
-  if (unknown >= 0) throw new ConfigError(said`--only: '${text.split(',')[unknown] ?? ''}' is not the number of a claim, 1 to ${claims.length}`);
+  if (unknown >= 0)
+    throw new ConfigError(
+      said`--only: '${text.split(',')[unknown] ?? ''}' is not the number of a claim, 1 to ${claims.length}`,
+    );
   return [...new Set(numbers)].sort((left, right) => left - right);
 };

@@ -6,7 +6,11 @@
 import { CLAIM_GROUPS, type ClaimGroup, type ClaimResult, type ClaimVerdict } from '../../catalog/claims/claim.ts';
 
 const TITLES: Readonly<Record<ClaimGroup, string>> = {
-  standalone: 'Standalone', replication: 'Replication', sentinel: 'Sentinel', cluster: 'Cluster', persistence: 'Persistence',
+  standalone: 'Standalone',
+  replication: 'Replication',
+  sentinel: 'Sentinel',
+  cluster: 'Cluster',
+  persistence: 'Persistence',
   kubernetes: 'Kubernetes',
 };
 
@@ -22,21 +26,26 @@ what the runs showed. This page is made by \`npx faultline claims --page docs/cl
 
 export const claimsPage = (results: readonly ClaimResult[]): string => {
   const count = (verdict: ClaimVerdict): number => results.filter((result) => result.verdict === verdict).length;
-  const groups = CLAIM_GROUPS.map((group) => ({ group, members: results.filter((result) => result.group === group) }))
-    .filter(({ members }) => members.length > 0);
+  const groups = CLAIM_GROUPS.map((group) => ({
+    group,
+    members: results.filter((result) => result.group === group),
+  })).filter(({ members }) => members.length > 0);
   return [
     HEAD,
-    `Of ${results.length} statements ${count('holds')} hold, ${count('holds if')} hold under a condition, and ${count('refuted')}`
-      + ' are refuted.',
+    `Of ${results.length} statements ${count('holds')} hold, ${count('holds if')} hold under a condition, and ${count('refuted')}` +
+      ' are refuted.',
     ...groups.flatMap(({ group, members }) => [`## ${TITLES[group]}`, ...members.map(section)]),
-  ].join('\n\n').replaceAll('\n\n\n', '\n\n');
+  ]
+    .join('\n\n')
+    .replaceAll('\n\n\n', '\n\n');
 };
 
-const section = (result: ClaimResult): string => [
-  `### ${result.n}. ${result.statement}`,
-  `**${result.verdict}**${result.condition === undefined ? '' : ` ${result.condition}.`}`,
-  result.cases.map(({ evidence, replay }) => `- ${evidence}. \`${replay}\``).join('\n'),
-].join('\n\n');
+const section = (result: ClaimResult): string =>
+  [
+    `### ${result.n}. ${result.statement}`,
+    `**${result.verdict}**${result.condition === undefined ? '' : ` ${result.condition}.`}`,
+    result.cases.map(({ evidence, replay }) => `- ${evidence}. \`${replay}\``).join('\n'),
+  ].join('\n\n');
 
 export interface PageDifference {
   /** From 1. */

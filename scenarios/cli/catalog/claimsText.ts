@@ -7,10 +7,11 @@ import { type Style, indent, plural, wrap } from '../output/tables.ts';
 /** Of the second and further lines of what is wrapped. */
 const HANGING = 2;
 
-export const claimsText = (style: Style, results: readonly ClaimResult[], isQuiet: boolean): string => [
-  ...(isQuiet ? results.map((result) => line(style, result)) : results.map((result) => block(style, result))),
-  summary(results),
-].join(isQuiet ? '\n' : '\n\n');
+export const claimsText = (style: Style, results: readonly ClaimResult[], isQuiet: boolean): string =>
+  [
+    ...(isQuiet ? results.map((result) => line(style, result)) : results.map((result) => block(style, result))),
+    summary(results),
+  ].join(isQuiet ? '\n' : '\n\n');
 
 const VERDICTS: readonly ClaimVerdict[] = ['holds', 'holds if', 'refuted'];
 
@@ -25,11 +26,13 @@ const line = (style: Style, result: ClaimResult): string => {
   return `${String(result.n).padStart(2)}  ${coloured(style, result.verdict, word)}${' '.repeat(room)}  ${inTheirWords(result.statement, result.phrases)}${unexpected(result)}`;
 };
 
-const unexpected = ({ verdict, expected }: ClaimResult): string => (verdict === expected ? '' : ` ${say`(expected: ${worded(undefined, expected)})`}`);
+const unexpected = ({ verdict, expected }: ClaimResult): string =>
+  verdict === expected ? '' : ` ${say`(expected: ${worded(undefined, expected)})`}`;
 
 const block = (style: Style, result: ClaimResult): string => {
   const { verdict, condition, phrases } = result;
-  const judged = condition === undefined ? worded(undefined, verdict) : say`holds if ${inTheirWords(condition, phrases)}`;
+  const judged =
+    condition === undefined ? worded(undefined, verdict) : say`holds if ${inTheirWords(condition, phrases)}`;
   return [
     style.colours.bold(wrap(style, `${result.n}. ${inTheirWords(result.statement, phrases)}`, HANGING)),
     indent(wrap(style, `${coloured(style, verdict, judged)}${unexpected(result)}`, HANGING)),

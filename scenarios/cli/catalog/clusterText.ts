@@ -1,4 +1,6 @@
-/** The cluster's availability table as text: a line for each deployment and order, a column for each number of failures. */
+/**
+ * The cluster's availability table as text: a line for each deployment and order, a column for each number of failures.
+ */
 import type { ClusterRow } from '../../catalog/quorum/clusterTable.ts';
 import { say, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, table } from '../output/tables.ts';
@@ -9,16 +11,31 @@ const DIFFERENCES_SHOWN = 3;
 export const clusterText = (style: Style, rows: readonly ClusterRow[], seeds: number, quiet: boolean): string => {
   const { bold, dim, green, red } = style.colours;
   const differing = rows.filter(({ differs }) => differs.length > 0);
-  const verdict = differing.length === 0
-    ? green(`${say`ok`}  ${say`all ${rows.length} cells of the cluster are as counting says (${plural(seeds, 'seed')} each)`}`)
-    : red(`${say`FAILED`}  ${say`${plural(differing.length, 'cell')} of ${rows.length} of the cluster not as counting says`}`);
+  const verdict =
+    differing.length === 0
+      ? green(
+          `${say`ok`}  ${say`all ${rows.length} cells of the cluster are as counting says (${plural(seeds, 'seed')} each)`}`,
+        )
+      : red(
+          `${say`FAILED`}  ${say`${plural(differing.length, 'cell')} of ${rows.length} of the cluster not as counting says`}`,
+        );
   if (quiet) return verdict;
   return [
-    bold(say`What a cluster serves after some of its primaries failed`), '',
-    grid(style, rows), '',
-    indent(dim(say`a time: all slots are served again so long after the last failure, median; node timeout 5000 ms`)), '',
-    ...differing.flatMap((row) => row.differs.slice(0, DIFFERENCES_SHOWN).map(({ seed, what }) =>
-      red(say`${row.primaries} primaries, ${row.replicas} replicas each, ${row.failed} failed ${worded(undefined, row.order)}, full coverage ${yesOrNo(row.fullCoverage)}, seed ${seed}: ${what}`))),
+    bold(say`What a cluster serves after some of its primaries failed`),
+    '',
+    grid(style, rows),
+    '',
+    indent(dim(say`a time: all slots are served again so long after the last failure, median; node timeout 5000 ms`)),
+    '',
+    ...differing.flatMap((row) =>
+      row.differs
+        .slice(0, DIFFERENCES_SHOWN)
+        .map(({ seed, what }) =>
+          red(
+            say`${row.primaries} primaries, ${row.replicas} replicas each, ${row.failed} failed ${worded(undefined, row.order)}, full coverage ${yesOrNo(row.fullCoverage)}, seed ${seed}: ${what}`,
+          ),
+        ),
+    ),
     verdict,
   ].join('\n');
 };
@@ -29,16 +46,26 @@ const grid = (style: Style, rows: readonly ClusterRow[]): string => {
   const lines = new Map<string, ClusterRow[]>();
   for (const row of rows) {
     const key = `${row.primaries}/${row.replicas}/${row.fullCoverage}/${row.order}`;
-    lines.set(key, [...lines.get(key) ?? [], row]);
+    lines.set(key, [...(lines.get(key) ?? []), row]);
   }
-  return table(style, ['primaries', 'replicas each', 'full coverage', 'they fail', ...numbers], [...lines.values()].map((cells) => {
-    const [first] = cells as [ClusterRow];
-    const texts = Array.from({ length: failedMax }, (_, index) => {
-      const cell = cells.find(({ failed }) => failed === index + 1);
-      return cell === undefined ? '' : cellText(style, cell);
-    });
-    return [String(first.primaries), String(first.replicas), yesOrNo(first.fullCoverage), worded(undefined, first.order), ...texts];
-  }));
+  return table(
+    style,
+    ['primaries', 'replicas each', 'full coverage', 'they fail', ...numbers],
+    [...lines.values()].map((cells) => {
+      const [first] = cells as [ClusterRow];
+      const texts = Array.from({ length: failedMax }, (_, index) => {
+        const cell = cells.find(({ failed }) => failed === index + 1);
+        return cell === undefined ? '' : cellText(style, cell);
+      });
+      return [
+        String(first.primaries),
+        String(first.replicas),
+        yesOrNo(first.fullCoverage),
+        worded(undefined, first.order),
+        ...texts,
+      ];
+    }),
+  );
 };
 
 const yesOrNo = (isSo: boolean): string => (isSo ? say`yes` : say`no`);
@@ -46,9 +73,13 @@ const yesOrNo = (isSo: boolean): string => (isSo ? say`yes` : say`no`);
 const cellText = (style: Style, row: ClusterRow): string => {
   const { green, red, yellow } = style.colours;
   switch (row.state) {
-    case 'all': return green(row.recoveredMs === null ? say`all` : say`${msAsSeconds(row.recoveredMs.median, 1)} s`);
-    case 'part': return yellow(say`part`);
-    case 'nothing': return red(say`nothing`);
-    case 'mixed': return red(say`mixed`);
+    case 'all':
+      return green(row.recoveredMs === null ? say`all` : say`${msAsSeconds(row.recoveredMs.median, 1)} s`);
+    case 'part':
+      return yellow(say`part`);
+    case 'nothing':
+      return red(say`nothing`);
+    case 'mixed':
+      return red(say`mixed`);
   }
 };

@@ -1,22 +1,39 @@
-/** `faultline list --faults`: every fault and action that a plan can name, with its parameters. The reference of plans. */
+/**
+ * `faultline list --faults`: every fault and action that a plan can name, with its parameters. The reference of plans.
+ */
 import { KINDS, type KindRow } from '../../../sim/fault/kinds.ts';
 import { type Parameter, describeParameter } from '../../../sim/schema/parameters.ts';
 import { say, worded } from '../../node/io/language.ts';
 import { type Style, indent, styleFor, wrap } from '../output/tables.ts';
 
 const documentOf = ({ name, says, isFault, isOver, isHealed, needsTarget, parameters, takes }: KindRow): unknown => ({
-  name, says, kind: isFault ? 'fault' : 'action', needsTarget, takesForMs: isOver === null, isHealed,
-  parameters: Object.entries(takes).map(([parameter, row]) => ({ name: parameter, isNeeded: parameters.includes(parameter), ...row })),
+  name,
+  says,
+  kind: isFault ? 'fault' : 'action',
+  needsTarget,
+  takesForMs: isOver === null,
+  isHealed,
+  parameters: Object.entries(takes).map(([parameter, row]) => ({
+    name: parameter,
+    isNeeded: parameters.includes(parameter),
+    ...row,
+  })),
 });
 
 const textOf = (style: Style, { name, says, isOver, needsTarget, parameters, takes }: KindRow): string => {
-  const asks = [...(needsTarget ? [say`a target`] : []), ...(isOver === null ? [say`forMs, or it lasts until settling`] : [])];
+  const asks = [
+    ...(needsTarget ? [say`a target`] : []),
+    ...(isOver === null ? [say`forMs, or it lasts until settling`] : []),
+  ];
   const meaning = ([parameter, row]: readonly [string, Parameter]): string => {
     const [what, means] = [describeParameter(row), worded(undefined, row.says)];
-    return parameters.includes(parameter) ? say`with.${parameter}, ${what}: ${means}` : say`with.${parameter}, if given ${what}: ${means}`;
+    return parameters.includes(parameter)
+      ? say`with.${parameter}, ${what}: ${means}`
+      : say`with.${parameter}, if given ${what}: ${means}`;
   };
   return [
-    `${style.colours.bold(name)}${asks.length === 0 ? '' : style.colours.dim(`  ${asks.join('; ')}`)}`, indent(wrap(style, worded(undefined, says), 2)),
+    `${style.colours.bold(name)}${asks.length === 0 ? '' : style.colours.dim(`  ${asks.join('; ')}`)}`,
+    indent(wrap(style, worded(undefined, says), 2)),
     ...Object.entries(takes).map((taken) => indent(indent(wrap(style, meaning(taken), 4)))),
   ].join('\n');
 };
@@ -25,6 +42,12 @@ export const faultList = (json: boolean): string => {
   if (json) return JSON.stringify(KINDS.map(documentOf), null, 2);
   const style = styleFor(process.stdout);
   const part = (title: string, isFault: boolean): string =>
-    [style.colours.bold(title), ...KINDS.filter((row) => row.isFault === isFault).map((row) => textOf(style, row))].join('\n\n');
-  return [part(say`Faults: the environment does them, and settling ends them`, true), part(say`Actions: a human does them, and they stay`, false)].join('\n\n');
+    [
+      style.colours.bold(title),
+      ...KINDS.filter((row) => row.isFault === isFault).map((row) => textOf(style, row)),
+    ].join('\n\n');
+  return [
+    part(say`Faults: the environment does them, and settling ends them`, true),
+    part(say`Actions: a human does them, and they stay`, false),
+  ].join('\n\n');
 };

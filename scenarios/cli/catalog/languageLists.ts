@@ -13,7 +13,11 @@ interface Row {
 const cellsOf = ({ name, says, of }: Row): readonly string[] => [name, worded(undefined, of), worded(undefined, says)];
 
 export const targetList = (json: boolean): string =>
-  (json ? JSON.stringify(TARGETS, null, 2) : table(styleFor(process.stdout), ['target', 'in', 'whom it means'], TARGETS.map(cellsOf)));
+  json
+    ? JSON.stringify(TARGETS, null, 2)
+    : table(styleFor(process.stdout), ['target', 'in', 'whom it means'], TARGETS.map(cellsOf));
 
 export const checkList = (json: boolean): string =>
-  (json ? JSON.stringify(CHECKS, null, 2) : table(styleFor(process.stdout), ['check', 'judged in', 'what it promises'], CHECKS.map(cellsOf)));
+  json
+    ? JSON.stringify(CHECKS, null, 2)
+    : table(styleFor(process.stdout), ['check', 'judged in', 'what it promises'], CHECKS.map(cellsOf));

@@ -31,10 +31,20 @@ export const listCommand = ({ json = false, ...flags }: ListFlags): number => {
     process.stdout.write(`${PARTS[part](json)}\n`);
     return 0;
   }
-  const rows = scenarios.map(({ name, teaches, durationMs, settlingMs }) => ({ name, teaches, durationMs, settlingMs, ...reportsOf(name) }));
+  const rows = scenarios.map(({ name, teaches, durationMs, settlingMs }) => ({
+    name,
+    teaches,
+    durationMs,
+    settlingMs,
+    ...reportsOf(name),
+  }));
   const text = json
     ? JSON.stringify(rows, null, 2)
-    : table(styleFor(process.stdout), ['scenario', 'what it teaches'], rows.map((row) => [row.name, teachesText(row)]));
+    : table(
+        styleFor(process.stdout),
+        ['scenario', 'what it teaches'],
+        rows.map((row) => [row.name, teachesText(row)]),
+      );
   process.stdout.write(`${text}\n`);
   return 0;
 };

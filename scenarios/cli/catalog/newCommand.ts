@@ -1,6 +1,6 @@
 /**
- * `faultline new`: writes a scenario that runs at once, for somebody to change. JSON has no comments: editors explain each field by the
- * schema that the file names.
+ * `faultline new`: writes a scenario that runs at once, for somebody to change. JSON has no comments: editors explain
+ * each field by the schema that the file names.
  */
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -19,20 +19,32 @@ import { scenarioText } from './scenarioText.ts';
 export const newCommand = (name: string, deployment?: string): number => {
   const path = pathOf(name, deployment);
   const scenario = {
-    $schema: schemaFrom(dirname(path)), name: basename(path, '.json'),
+    $schema: schemaFrom(dirname(path)),
+    name: basename(path, '.json'),
     ...(deployment === undefined ? withoutDeployment() : onDeployment(deployment)),
   };
   readScenario(scenario, path, readerIn(dirname(path)));
   try {
     writeFileSync(path, `${scenarioText(scenario)}\n`, { flag: 'wx' });
   } catch (error) {
-    throw new ScenarioError(codeOf(error) === 'EEXIST' ? said`${path}: is there already; give the new scenario another name` : said`${path}: ${reasonOf(error)}`);
+    throw new ScenarioError(
+      codeOf(error) === 'EEXIST'
+        ? said`${path}: is there already; give the new scenario another name`
+        : said`${path}: ${reasonOf(error)}`,
+    );
   }
-  process.stdout.write([
-    say`${path} is written, and runs as it is:`, `  npx faultline run ${quoteArgument(path)}`, '',
-    say`An editor explains its fields and completes names. The terminal has the names too:`,
-    '  npx faultline list --faults', '  npx faultline list --targets', '  npx faultline list --checks', '',
-  ].join('\n'));
+  process.stdout.write(
+    [
+      say`${path} is written, and runs as it is:`,
+      `  npx faultline run ${quoteArgument(path)}`,
+      '',
+      say`An editor explains its fields and completes names. The terminal has the names too:`,
+      '  npx faultline list --faults',
+      '  npx faultline list --targets',
+      '  npx faultline list --checks',
+      '',
+    ].join('\n'),
+  );
   return 0;
 };
 
@@ -50,15 +62,25 @@ const pathOf = (name: string, deployment: string | undefined): string => {
   if (deployment === undefined) return file;
   const directory = dirname(deployment);
   if (basename(file) === file) return join(directory, file);
-  if (dirname(file) !== directory) throw new ConfigError(said`new: a scenario lies beside its deployment file; ${deployment} is in another directory than ${file}`);
+  if (dirname(file) !== directory)
+    throw new ConfigError(
+      said`new: a scenario lies beside its deployment file; ${deployment} is in another directory than ${file}`,
+    );
   return file;
 };
 
 const withoutDeployment = (): object => {
   const { $schema: _schema, name: _name, topology, ...rest } = SENTINEL_EXAMPLE;
   return {
-    teaches: 'Three data nodes and three sentinels; the primary loses its power for half a minute.', topology,
-    workload: { clients: [{ name: 'C1', kind: 'setAdd' }, { name: 'C2', kind: 'register', operationsPerSecond: 50 }] }, ...rest,
+    teaches: 'Three data nodes and three sentinels; the primary loses its power for half a minute.',
+    topology,
+    workload: {
+      clients: [
+        { name: 'C1', kind: 'setAdd' },
+        { name: 'C2', kind: 'register', operationsPerSecond: 50 },
+      ],
+    },
+    ...rest,
   };
 };
 
@@ -66,6 +88,11 @@ const withoutDeployment = (): object => {
 const onDeployment = (path: string): object => {
   const topology = importDeployment([{ file: basename(path), text: readTextFile(path) }], readerBeside(dirname(path)));
   const { teaches, workload, plan, durationMs, settlingMs, expects } = scenarioFor(topology);
-  const clients = workload.clients.map(({ name, kind, keys, zone }) => ({ name, kind, zone, ...(keys === undefined ? {} : { keys }) }));
+  const clients = workload.clients.map(({ name, kind, keys, zone }) => ({
+    name,
+    kind,
+    zone,
+    ...(keys === undefined ? {} : { keys }),
+  }));
   return { teaches, topology: { file: basename(path) }, workload: { clients }, plan, durationMs, settlingMs, expects };
 };

@@ -1,4 +1,7 @@
-/** `faultline quorum`: runs every cell of the availability tables and prints them. Exit status 1 where a run differs from counting. */
+/**
+ * `faultline quorum`: runs every cell of the availability tables and prints them. Exit status 1 where a run differs
+ * from counting.
+ */
 import { availableParallelism } from 'node:os';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -34,21 +37,37 @@ const TABLES = ['sentinel', 'cluster'] as const;
 export const quorumCommand = async (flags: QuorumFlags): Promise<number> => {
   const seeds = flags.seeds === undefined ? SEEDS_DEFAULT : parseCount(flags.seeds, '--seeds', SEEDS_MAX);
   const firstSeed = flags.seed === undefined ? 1 : parseSeed(flags.seed);
-  if (!Number.isSafeInteger(firstSeed + seeds)) throw new ConfigError(said`--seed: ${firstSeed} leaves no room for ${seeds} seeds`);
-  const sentinels = flags.sentinels === undefined ? SENTINELS_MAX : parseCount(flags.sentinels, '--sentinels', SENTINELS_MAX);
-  const primaries = flags.primaries === undefined ? PRIMARIES_MAX : parseCount(flags.primaries, '--primaries', PRIMARIES_MAX);
-  const workers = flags.workers === undefined ? availableParallelism() : parseCount(flags.workers, '--workers', WORKERS_MAX);
+  if (!Number.isSafeInteger(firstSeed + seeds))
+    throw new ConfigError(said`--seed: ${firstSeed} leaves no room for ${seeds} seeds`);
+  const sentinels =
+    flags.sentinels === undefined ? SENTINELS_MAX : parseCount(flags.sentinels, '--sentinels', SENTINELS_MAX);
+  const primaries =
+    flags.primaries === undefined ? PRIMARIES_MAX : parseCount(flags.primaries, '--primaries', PRIMARIES_MAX);
+  const workers =
+    flags.workers === undefined ? availableParallelism() : parseCount(flags.workers, '--workers', WORKERS_MAX);
   const tables = TABLES.filter((table) => flags.only === undefined || flags.only === table);
-  if (tables.length === 0) throw new ConfigError(said`--only: '${flags.only ?? ''}' is neither ${TABLES[0]} nor ${TABLES[1]}`);
+  if (tables.length === 0)
+    throw new ConfigError(said`--only: '${flags.only ?? ''}' is neither ${TABLES[0]} nor ${TABLES[1]}`);
   // The cells with most processes take longest: they come first, so that no worker is left with one at the end.
   const jobs: readonly QuorumJob[] = [
-    ...(tables.includes('cluster') ? clusterCells(primaries).map((cell): QuorumJob => ({ kind: 'cluster', cell })) : []).reverse(),
-    ...(tables.includes('sentinel') ? quorumCells(sentinels).map((cell): QuorumJob => ({ kind: 'sentinel', cell })) : []).reverse(),
+    ...(tables.includes('cluster')
+      ? clusterCells(primaries).map((cell): QuorumJob => ({ kind: 'cluster', cell }))
+      : []
+    ).reverse(),
+    ...(tables.includes('sentinel')
+      ? quorumCells(sentinels).map((cell): QuorumJob => ({ kind: 'sentinel', cell }))
+      : []
+    ).reverse(),
   ];
   const clusterSeeds = Math.ceil(seeds / CLUSTER_SEEDS_SHARE);
   const bar = progressBar(jobs.length, flags.quiet === true, 'cells');
-  const results = await new WorkerPool<QuorumJob, QuorumResult>({ program: builtProgram('quorumWorker'), setup: { firstSeed, seeds, clusterSeeds } satisfies QuorumSetup, workers })
-    .runAndClose(jobs, (done) => bar.update(done)).finally(() => bar.stop());
+  const results = await new WorkerPool<QuorumJob, QuorumResult>({
+    program: builtProgram('quorumWorker'),
+    setup: { firstSeed, seeds, clusterSeeds } satisfies QuorumSetup,
+    workers,
+  })
+    .runAndClose(jobs, (done) => bar.update(done))
+    .finally(() => bar.stop());
   const inOrder = [...results].reverse();
   const report = quorumReport(inOrder.flatMap((result) => (result.kind === 'sentinel' ? [result.row] : [])));
   const cluster = inOrder.flatMap((result) => (result.kind === 'cluster' ? [result.row] : []));

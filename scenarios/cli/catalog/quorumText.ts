@@ -1,4 +1,6 @@
-/** The availability table as text for a terminal: a line for each quorum, a column for each number of failed sentinels. */
+/**
+ * The availability table as text for a terminal: a line for each quorum, a column for each number of failed sentinels.
+ */
 import { PREMISES } from '../../catalog/quorum/cells.ts';
 import type { QuorumReport, QuorumRow } from '../../catalog/quorum/table.ts';
 import { say, worded } from '../../node/io/language.ts';
@@ -8,21 +10,43 @@ import { msAsSeconds } from '../../../engine/core/units.ts';
 export const quorumText = (style: Style, report: QuorumReport, seeds: number, quiet: boolean): string => {
   const { bold, dim, green, red } = style.colours;
   const differing = report.sentinel.filter(({ differs }) => differs.length > 0);
-  const verdict = differing.length === 0
-    ? green(`${say`ok`}  ${say`all ${report.sentinel.length} cells are as counting says (${plural(seeds, 'seed')} each)`}`)
-    : red(`${say`FAILED`}  ${say`${plural(differing.length, 'cell')} of ${report.sentinel.length} not as counting says`}`);
+  const verdict =
+    differing.length === 0
+      ? green(
+          `${say`ok`}  ${say`all ${report.sentinel.length} cells are as counting says (${plural(seeds, 'seed')} each)`}`,
+        )
+      : red(
+          `${say`FAILED`}  ${say`${plural(differing.length, 'cell')} of ${report.sentinel.length} not as counting says`}`,
+        );
   if (quiet) return verdict;
   return [
-    bold(say`Which failures of sentinels a quorum survives, when the primary dies with them`), '',
-    grid(style, report.sentinel), '',
+    bold(say`Which failures of sentinels a quorum survives, when the primary dies with them`),
+    '',
+    grid(style, report.sentinel),
+    '',
     indent(dim(say`a time: the failover happened, median over the seeds; no ODOWN: too few to detect it;`)),
-    indent(dim(say`no majority: detected, but too few to elect a leader; none left: no sentinel lives`)), '',
-    bold(say`The source document`), documentTable(style, report), '',
+    indent(dim(say`no majority: detected, but too few to elect a leader; none left: no sentinel lives`)),
+    '',
+    bold(say`The source document`),
+    documentTable(style, report),
+    '',
     bold(say`Where the quorum is read as more than it is`),
-    ...report.misreadings.map(({ text, verdict: shown }) => indent(wrap(style, `${mark(style, shown)}  ${worded(undefined, text)}`, 2))), '',
-    bold(say`Premises`), ...PREMISES.map((premise) => indent(wrap(style, `- ${worded(undefined, premise)}`, 2))), '',
-    ...differing.flatMap((row) => row.differs.slice(0, DIFFERENCES_SHOWN).map(({ seed, what }) =>
-      red(say`${row.sentinels} sentinels, quorum ${row.quorum}, ${row.failed} failed, seed ${seed}: ${what}; again: ${`npx faultline quorum --only sentinel --sentinels ${row.sentinels} --seed ${seed} --seeds 1`}`))),
+    ...report.misreadings.map(({ text, verdict: shown }) =>
+      indent(wrap(style, `${mark(style, shown)}  ${worded(undefined, text)}`, 2)),
+    ),
+    '',
+    bold(say`Premises`),
+    ...PREMISES.map((premise) => indent(wrap(style, `- ${worded(undefined, premise)}`, 2))),
+    '',
+    ...differing.flatMap((row) =>
+      row.differs
+        .slice(0, DIFFERENCES_SHOWN)
+        .map(({ seed, what }) =>
+          red(
+            say`${row.sentinels} sentinels, quorum ${row.quorum}, ${row.failed} failed, seed ${seed}: ${what}; again: ${`npx faultline quorum --only sentinel --sentinels ${row.sentinels} --seed ${seed} --seeds 1`}`,
+          ),
+        ),
+    ),
     verdict,
   ].join('\n');
 };
@@ -30,7 +54,11 @@ export const quorumText = (style: Style, report: QuorumReport, seeds: number, qu
 const DIFFERENCES_SHOWN = 3;
 
 const mark = (style: Style, verdict: string): string =>
-  (verdict === 'shown' ? style.colours.green(say`shown`) : verdict === 'not run' ? style.colours.dim(say`not run`) : style.colours.red(say`not shown`));
+  verdict === 'shown'
+    ? style.colours.green(say`shown`)
+    : verdict === 'not run'
+      ? style.colours.dim(say`not run`)
+      : style.colours.red(say`not shown`);
 
 const grid = (style: Style, rows: readonly QuorumRow[]): string => {
   const failedMax = Math.max(...rows.map(({ failed }) => failed));
@@ -38,13 +66,22 @@ const grid = (style: Style, rows: readonly QuorumRow[]): string => {
   const lines = new Map<string, QuorumRow[]>();
   for (const row of rows) {
     const key = `${row.sentinels}/${row.quorum}`;
-    lines.set(key, [...lines.get(key) ?? [], row]);
+    lines.set(key, [...(lines.get(key) ?? []), row]);
   }
-  return table(style, ['sentinels', 'quorum', 'needs', ...numbers], [...lines.values()].map((cells) => {
-    const [first] = cells as [QuorumRow];
-    const needs = Math.max(first.quorum, Math.floor(first.sentinels / 2) + 1);
-    return [String(first.sentinels), String(first.quorum), say`${needs} living`, ...cells.map((cell) => cellText(style, cell))];
-  }));
+  return table(
+    style,
+    ['sentinels', 'quorum', 'needs', ...numbers],
+    [...lines.values()].map((cells) => {
+      const [first] = cells as [QuorumRow];
+      const needs = Math.max(first.quorum, Math.floor(first.sentinels / 2) + 1);
+      return [
+        String(first.sentinels),
+        String(first.quorum),
+        say`${needs} living`,
+        ...cells.map((cell) => cellText(style, cell)),
+      ];
+    }),
+  );
 };
 
 const cellText = (style: Style, row: QuorumRow): string => {
@@ -57,7 +94,18 @@ const cellText = (style: Style, row: QuorumRow): string => {
 };
 
 const documentTable = (style: Style, report: QuorumReport): string =>
-  table(style, ['servers', 'quorum', 'said to survive', 'measured', 'the document is'], report.document.map((row) => [
-    String(row.servers), String(row.quorum), String(row.survives), row.measured === null ? '-' : String(row.measured),
-    row.verdict === 'right' ? style.colours.green(say`right`) : row.verdict === 'wrong' ? style.colours.red(say`wrong`) : worded(undefined, row.verdict),
-  ]));
+  table(
+    style,
+    ['servers', 'quorum', 'said to survive', 'measured', 'the document is'],
+    report.document.map((row) => [
+      String(row.servers),
+      String(row.quorum),
+      String(row.survives),
+      row.measured === null ? '-' : String(row.measured),
+      row.verdict === 'right'
+        ? style.colours.green(say`right`)
+        : row.verdict === 'wrong'
+          ? style.colours.red(say`wrong`)
+          : worded(undefined, row.verdict),
+    ]),
+  );

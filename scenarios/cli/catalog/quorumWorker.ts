@@ -27,8 +27,21 @@ const { firstSeed, seeds, clusterSeeds } = workerData as QuorumSetup;
 const over = <Run>(count: number, run: (seed: number) => Run): readonly Run[] =>
   Array.from({ length: count }, (_, index) => run(firstSeed + index));
 
-const work = (job: QuorumJob): QuorumResult => (job.kind === 'sentinel'
-  ? { kind: 'sentinel', row: quorumRow(job.cell, over(seeds, (seed) => runCell(job.cell, seed))) }
-  : { kind: 'cluster', row: clusterRow(job.cell, over(clusterSeeds, (seed) => runClusterCell(job.cell, seed))) });
+const work = (job: QuorumJob): QuorumResult =>
+  job.kind === 'sentinel'
+    ? {
+        kind: 'sentinel',
+        row: quorumRow(
+          job.cell,
+          over(seeds, (seed) => runCell(job.cell, seed)),
+        ),
+      }
+    : {
+        kind: 'cluster',
+        row: clusterRow(
+          job.cell,
+          over(clusterSeeds, (seed) => runClusterCell(job.cell, seed)),
+        ),
+      };
 
 parentPort?.on('message', (job: QuorumJob) => parentPort?.postMessage(work(job)));

@@ -5,11 +5,16 @@ const SCHEMA = './node_modules/faultline/scenario.schema.json';
 
 /** Three data nodes, and three sentinels that watch them. */
 export const SENTINEL_EXAMPLE: ScenarioFile = {
-  $schema: SCHEMA, name: 'primary-loses-power',
+  $schema: SCHEMA,
+  name: 'primary-loses-power',
   topology: {
     processes: [
-      { name: 'n1' }, { name: 'n2', follows: 'n1' }, { name: 'n3', follows: 'n1' },
-      { name: 's1', kind: 'sentinel' }, { name: 's2', kind: 'sentinel' }, { name: 's3', kind: 'sentinel' },
+      { name: 'n1' },
+      { name: 'n2', follows: 'n1' },
+      { name: 'n3', follows: 'n1' },
+      { name: 's1', kind: 'sentinel' },
+      { name: 's2', kind: 'sentinel' },
+      { name: 's3', kind: 'sentinel' },
     ],
     watch: { downAfterMs: 5000 },
   },
@@ -18,19 +23,25 @@ export const SENTINEL_EXAMPLE: ScenarioFile = {
 };
 
 export const EXAMPLES: readonly { readonly says: string; readonly scenario: ScenarioFile }[] = [
-  { says: 'Three data nodes, and three sentinels that watch them. The primary loses its power for half a minute.', scenario: SENTINEL_EXAMPLE },
+  {
+    says: 'Three data nodes, and three sentinels that watch them. The primary loses its power for half a minute.',
+    scenario: SENTINEL_EXAMPLE,
+  },
   {
     says: 'A cluster with clients of its own. A replica dies as soon as it is elected, and somebody starts the dead nodes again.',
     scenario: {
-      $schema: SCHEMA, name: 'elected-and-killed', teaches: 'The slots wait for the next election, or for the node.',
+      $schema: SCHEMA,
+      name: 'elected-and-killed',
+      teaches: 'The slots wait for the next election, or for the node.',
       topology: {
-        processes: [
-          { name: 'n1' }, { name: 'n2' }, { name: 'n3' }, { name: 'n4' }, { name: 'n5' }, { name: 'n6' },
-        ],
+        processes: [{ name: 'n1' }, { name: 'n2' }, { name: 'n3' }, { name: 'n4' }, { name: 'n5' }, { name: 'n6' }],
         cluster: { replicas: 1 },
       },
       workload: {
-        clients: [{ name: 'C1', kind: 'register', keys: 12 }, { name: 'C2', kind: 'counter', operationsPerSecond: 50 }],
+        clients: [
+          { name: 'C1', kind: 'register', keys: 12 },
+          { name: 'C2', kind: 'counter', operationsPerSecond: 50 },
+        ],
       },
       plan: [
         { when: { atMs: 20_000 }, do: 'stop', target: 'the primary of slot 0' },
@@ -44,29 +55,57 @@ export const EXAMPLES: readonly { readonly says: string; readonly scenario: Scen
   {
     says: 'A client asks more and more often for ten seconds, and a burst of another one meets the failover, which must go its way.',
     scenario: {
-      $schema: SCHEMA, name: 'rush-hour',
-      topology: { processes: [{ name: 'n1' }, { name: 'n2', follows: 'n1' }, { name: 's1', kind: 'sentinel' }], watch: { downAfterMs: 3000 } },
+      $schema: SCHEMA,
+      name: 'rush-hour',
+      topology: {
+        processes: [{ name: 'n1' }, { name: 'n2', follows: 'n1' }, { name: 's1', kind: 'sentinel' }],
+        watch: { downAfterMs: 3000 },
+      },
       workload: {
         clients: [
           { name: 'shop', rates: [{ atMs: 10_000, operationsPerSecond: 200, overMs: 10_000 }] },
-          { name: 'jobs', kind: 'register', rates: [{ atMs: 20_000, operationsPerSecond: 300 }, { atMs: 25_000, operationsPerSecond: 10 }] },
+          {
+            name: 'jobs',
+            kind: 'register',
+            rates: [
+              { atMs: 20_000, operationsPerSecond: 300 },
+              { atMs: 25_000, operationsPerSecond: 10 },
+            ],
+          },
         ],
       },
       plan: [{ when: { atMs: 22_000 }, do: 'stop', target: 'n1' }],
       durationMs: 40_000,
       expects: {
-        primary: 'n2', acknowledged: { min: 4000 },
-        order: [{ kind: 'note.odown' }, { kind: 'note.leader', node: 's1' }, { kind: 'note.role', node: 'n2', fields: { role: 'primary' } }],
+        primary: 'n2',
+        acknowledged: { min: 4000 },
+        order: [
+          { kind: 'note.odown' },
+          { kind: 'note.leader', node: 's1' },
+          { kind: 'note.role', node: 'n2', fields: { role: 'primary' } },
+        ],
       },
     },
   },
   {
     says: 'An operator gives a replica to another primary. CLUSTER REPLICATE wants a node ID, which nobody knows before the run.',
     scenario: {
-      $schema: SCHEMA, name: 'replica-given-away',
-      topology: { processes: [{ name: 'n1' }, { name: 'n2' }, { name: 'n3' }, { name: 'n4' }, { name: 'n5' }, { name: 'n6' }], cluster: { replicas: 1 } },
-      plan: [{ when: { atMs: 20_000 }, do: 'command', target: 'n5', with: { argv: ['CLUSTER', 'REPLICATE', { idOf: 'n2' }] } }],
-      durationMs: 30_000, expects: { follows: { n5: 'n2' } },
+      $schema: SCHEMA,
+      name: 'replica-given-away',
+      topology: {
+        processes: [{ name: 'n1' }, { name: 'n2' }, { name: 'n3' }, { name: 'n4' }, { name: 'n5' }, { name: 'n6' }],
+        cluster: { replicas: 1 },
+      },
+      plan: [
+        {
+          when: { atMs: 20_000 },
+          do: 'command',
+          target: 'n5',
+          with: { argv: ['CLUSTER', 'REPLICATE', { idOf: 'n2' }] },
+        },
+      ],
+      durationMs: 30_000,
+      expects: { follows: { n5: 'n2' } },
     },
   },
 ];

@@ -1,6 +1,6 @@
 /**
- * `faultline check`: reads files and flags, calls `checkDeployment`, and prints and writes its result. The exit status is 1 if a
- * requirement is not met, or if the check itself failed.
+ * `faultline check`: reads files and flags, calls `checkDeployment`, and prints and writes its result. The exit status
+ * is 1 if a requirement is not met, or if the check itself failed.
  */
 import { existsSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
@@ -8,7 +8,12 @@ import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { cellScenario, withinOf } from '../../check/cellScenario.ts';
-import { type DeploymentCheck, type LoadOptions, checkDeployment, loadDeployment } from '../../check/checkDeployment.ts';
+import {
+  type DeploymentCheck,
+  type LoadOptions,
+  checkDeployment,
+  loadDeployment,
+} from '../../check/checkDeployment.ts';
 import { checkDocument } from '../../check/checkDocument.ts';
 import { type PlacedApp, cellCalled } from '../../check/failures.ts';
 import type { Deployment } from '../../check/findings/findFindings.ts';
@@ -32,8 +37,11 @@ import { checkProgress } from '../output/progress.ts';
 
 export const checkCommand = async (named: readonly string[], flags: CheckFlags): Promise<number> => {
   const options = parseCheckFlags(flags);
-  const paths = [...named, ...flags.file ?? []];
-  if (paths.length === 0) throw new ConfigError(said`check: name the files of your deployment: a compose file, Helm values, Kubernetes manifests, redis.conf, sentinel.conf`);
+  const paths = [...named, ...(flags.file ?? [])];
+  if (paths.length === 0)
+    throw new ConfigError(
+      said`check: name the files of your deployment: a compose file, Helm values, Kubernetes manifests, redis.conf, sentinel.conf`,
+    );
   const files = deploymentFiles(named, flags);
   const place = options.place === null ? null : { file: options.place, text: readTextFile(options.place) };
   const deployment: Deployment = { files, place: place?.text ?? null };
@@ -41,18 +49,33 @@ export const checkCommand = async (named: readonly string[], flags: CheckFlags):
   const read = readerBeside('.');
   const choice = choiceOf(flags);
   const programs = await appsOf(flags, () => ({ files, read, choice }), true);
-  const loading: LoadOptions = { ...choice, read, services: servicesIn(programs), spread: flags.spread === true, ...(place === null ? {} : { place }) };
+  const loading: LoadOptions = {
+    ...choice,
+    read,
+    services: servicesIn(programs),
+    spread: flags.spread === true,
+    ...(place === null ? {} : { place }),
+  };
   const topology = loadDeployment(deployment, loading);
   const apps = placedIn(topology, programs);
   const again = commandLine(named, flags, apps, topology);
   if (flags.upgradeTo !== undefined) return upgradeCommand(topology, flags, options, again);
   if (flags.show !== undefined) {
     const cell = cellCalled(topology, flags.show);
-    return showRun(cellScenario(topology, cell, options.asked.withinMs ?? withinOf(topology), placesOf(apps)), cell.name, again, flags, apps);
+    return showRun(
+      cellScenario(topology, cell, options.asked.withinMs ?? withinOf(topology), placesOf(apps)),
+      cell.name,
+      again,
+      flags,
+      apps,
+    );
   }
-  if (options.asked.require !== undefined && options.asked.accept?.includes('service') !== true) refuseUnknown(topology);
+  if (options.asked.require !== undefined && options.asked.accept?.includes('service') !== true)
+    refuseUnknown(topology);
   if (options.html !== null && apps.length > 0) {
-    throw new ConfigError(said`--html: the page makes a cell's run by itself, and cannot run your application; --show 'NODE/FAILURE' --html FILE writes one run with it`);
+    throw new ConfigError(
+      said`--html: the page makes a cell's run by itself, and cannot run your application; --show 'NODE/FAILURE' --html FILE writes one run with it`,
+    );
   }
   // Before the runs, so that nobody waits for files that cannot be written.
   const targets = flags.fix === true ? mendedNames(paths, options) : null;
@@ -60,31 +83,63 @@ export const checkCommand = async (named: readonly string[], flags: CheckFlags):
   checkOutput('--junit', options.junit);
   const page = options.html === null ? null : readSinglePage();
   const runs = new CheckRuns({ ...options, progress: checkProgress(options.quiet), apps });
-  const result = await checkDeployment(files, { ...loading, ...options.asked, apps: placesOf(apps), runner: runs.runner }).finally(() => runs.close());
+  const result = await checkDeployment(files, {
+    ...loading,
+    ...options.asked,
+    apps: placesOf(apps),
+    runner: runs.runner,
+  }).finally(() => runs.close());
   const { report, findings, fixed } = result;
-  const printed: Printed = { ...result, written: targets === null ? [] : writeFixed(deployment, result, targets), show: (cell) => `${again} --show '${cell}'` };
+  const printed: Printed = {
+    ...result,
+    written: targets === null ? [] : writeFixed(deployment, result, targets),
+    show: (cell) => `${again} --show '${cell}'`,
+  };
   const outputs = new Outputs();
-  if (options.html !== null && page !== null) outputs.write(options.html, () => withCheck(page, checkDocument(result.topology, report, findings, fixed?.report ?? null)));
+  if (options.html !== null && page !== null)
+    outputs.write(options.html, () =>
+      withCheck(page, checkDocument(result.topology, report, findings, fixed?.report ?? null)),
+    );
   if (options.junit !== null) outputs.write(options.junit, () => checkJunitText(printed));
-  process.stdout.write(`${options.json ? checkJson(printed) : checkText(styleFor(process.stdout), printed, options.quiet)}\n`);
+  process.stdout.write(
+    `${options.json ? checkJson(printed) : checkText(styleFor(process.stdout), printed, options.quiet)}\n`,
+  );
   return outputs.finish(result.ok ? 0 : 1);
 };
 
 /** The flags that decide what one run is. */
-const commandLine = (named: readonly string[], flags: CheckFlags, apps: readonly AppSpec[], topology: Topology): string => [
-  'npx faultline check', ...deploymentWords(named, flags, apps.length > 0, topology), ...(flags.place === undefined ? [] : [`--place ${quoteArgument(flags.place)}`]),
-  ...(flags.within === undefined ? [] : [`--within ${flags.within}`]), ...appFlags(apps),
-].join(' ');
+const commandLine = (
+  named: readonly string[],
+  flags: CheckFlags,
+  apps: readonly AppSpec[],
+  topology: Topology,
+): string =>
+  [
+    'npx faultline check',
+    ...deploymentWords(named, flags, apps.length > 0, topology),
+    ...(flags.place === undefined ? [] : [`--place ${quoteArgument(flags.place)}`]),
+    ...(flags.within === undefined ? [] : [`--within ${flags.within}`]),
+    ...appFlags(apps),
+  ].join(' ');
 
 /** Without a sentinel that the deployment may have, the runs would say nothing about its failovers. */
 const refuseUnknown = ({ name, leftOut = [] }: Topology): void => {
   const sentinel = leftOut.find(({ kind }) => kind === 'sentinel');
   if (sentinel === undefined) return;
-  throw new ConfigError(said`--require: ${name}: ${sentinel.name} is built from sources and may be a sentinel, so nobody can say what the deployment survives; give it an image that is known, or pass --accept service`);
+  throw new ConfigError(
+    said`--require: ${name}: ${sentinel.name} is built from sources and may be a sentinel, so nobody can say what the deployment survives; give it an image that is known, or pass --accept service`,
+  );
 };
 
 const placesOf = (apps: readonly AppSpec[]): readonly PlacedApp[] =>
-  apps.flatMap((app) => instanceNames(app).map((name) => ({ name, zone: app.zone, host: app.service?.host ?? null, file: shownPath(app.file) })));
+  apps.flatMap((app) =>
+    instanceNames(app).map((name) => ({
+      name,
+      zone: app.zone,
+      host: app.service?.host ?? null,
+      file: shownPath(app.file),
+    })),
+  );
 
 /** Where fixed files go; none of them may exist already. */
 interface MendedNames {
@@ -93,7 +148,8 @@ interface MendedNames {
 }
 
 const mendedNames = (files: readonly string[], { place }: CheckOptions): MendedNames => {
-  const mended = (file: string): string => join(dirname(file), `${basename(file, extname(file))}.mended${extname(file)}`);
+  const mended = (file: string): string =>
+    join(dirname(file), `${basename(file, extname(file))}.mended${extname(file)}`);
   const names = { files: files.map(mended), place: mended(place ?? join(dirname(files[0] ?? ''), 'place.yaml')) };
   const there = [...names.files, names.place].find((name) => existsSync(name));
   if (there !== undefined) throw new ConfigError(said`--fix: ${there} is there already; move it away first`);
@@ -104,12 +160,15 @@ const mendedNames = (files: readonly string[], { place }: CheckOptions): MendedN
 const writeFixed = (before: Deployment, { fixed, report }: DeploymentCheck, names: MendedNames): readonly string[] => {
   if (fixed === null) {
     // On the other stream: a JSON document is alone on its own.
-    if (report.unserved === undefined) process.stderr.write(`faultline: ${say`--fix: no fix was found for these files; no file is written`}\n`);
+    if (report.unserved === undefined)
+      process.stderr.write(`faultline: ${say`--fix: no fix was found for these files; no file is written`}\n`);
     return [];
   }
   const { files, place } = fixed.deployment;
   const changed = [
-    ...files.flatMap(({ file, text }, index) => (text === before.files[index]?.text ? [] : [{ path: names.files[index] ?? file, text }])),
+    ...files.flatMap(({ file, text }, index) =>
+      text === before.files[index]?.text ? [] : [{ path: names.files[index] ?? file, text }],
+    ),
     ...(place === null || place === before.place ? [] : [{ path: names.place, text: place }]),
   ];
   writeTextFiles(changed.map(({ path, text }) => ({ path, text: text.trimEnd() })));

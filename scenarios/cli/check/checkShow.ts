@@ -8,8 +8,27 @@ import { runInputs } from '../run/runCommand.ts';
 
 /** `again`: the command without `--show`. */
 export const showRun = (
-  scenario: ResolvedScenario, name: string, again: string, { seed, html, save, json, quiet, verbose }: CheckFlags, apps: readonly AppSpec[] = [],
-): Promise<number> => runInputs(
-  [{ scenario, argument: name, seed: null, planted: [], failure: null, again: `${again} --show '${name}'`, own: { ...NOTHING_OWN, apps } }],
-  parseRunFlags(Object.fromEntries(Object.entries({ seed, html, save, json, quiet, verbose }).filter(([, value]) => value !== undefined))),
-);
+  scenario: ResolvedScenario,
+  name: string,
+  again: string,
+  { seed, html, save, json, quiet, verbose }: CheckFlags,
+  apps: readonly AppSpec[] = [],
+): Promise<number> =>
+  runInputs(
+    [
+      {
+        scenario,
+        argument: name,
+        seed: null,
+        planted: [],
+        failure: null,
+        again: `${again} --show '${name}'`,
+        own: { ...NOTHING_OWN, apps },
+      },
+    ],
+    parseRunFlags(
+      Object.fromEntries(
+        Object.entries({ seed, html, save, json, quiet, verbose }).filter(([, value]) => value !== undefined),
+      ),
+    ),
+  );

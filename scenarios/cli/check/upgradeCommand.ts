@@ -1,11 +1,21 @@
-/** `faultline check … --upgrade-to VERSION`: the way of a deployment to another version, with a failure at each step of it. */
+/**
+ * `faultline check … --upgrade-to VERSION`: the way of a deployment to another version, with a failure at each step of
+ * it.
+ */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { unknownName } from '../../../sim/text/nearest.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { wholeScenario, withinOf } from '../../check/cellScenario.ts';
 import { runSeeds } from '../../check/checkDeployment.ts';
-import { type UpgradeCourse, type UpgradeRow, type VersionName, upgradeCourses, upgradeGist, upgradeRow } from '../../check/upgrade.ts';
+import {
+  type UpgradeCourse,
+  type UpgradeRow,
+  type VersionName,
+  upgradeCourses,
+  upgradeGist,
+  upgradeRow,
+} from '../../check/upgrade.ts';
 import type { CheckFlags, CheckOptions } from '../options/checkOptions.ts';
 import { CheckRuns } from '../../node/runner/checkRuns.ts';
 import { showRun } from './checkShow.ts';
@@ -19,25 +29,53 @@ import { checkProgress } from '../output/progress.ts';
 const SEEDS_DEFAULT = 3;
 
 /** `again`: the command without `--show`. */
-export const upgradeCommand = async (topology: Topology, flags: CheckFlags, options: CheckOptions, again: string): Promise<number> => {
+export const upgradeCommand = async (
+  topology: Topology,
+  flags: CheckFlags,
+  options: CheckOptions,
+  again: string,
+): Promise<number> => {
   const to = versionNamed('--upgrade-to', flags.upgradeTo ?? '');
   const withinMs = options.asked.withinMs ?? withinOf(topology);
   const runs = new CheckRuns({ ...options, progress: checkProgress(options.quiet), budgetMs: null });
   const how = { runner: runs.runner, firstSeed: options.asked.firstSeed };
   try {
     const [[whole] = []] = await runSeeds([{ scenario: wholeScenario(topology), seeds: 1 }], 'baseline', how);
-    if (whole === undefined || whole.unserved !== null) throw new ScenarioError(said`${topology.name}: it serves no client, though nothing is broken: ${whole?.unserved?.text ?? ''}`);
+    if (whole === undefined || whole.unserved !== null)
+      throw new ScenarioError(
+        said`${topology.name}: it serves no client, though nothing is broken: ${whole?.unserved?.text ?? ''}`,
+      );
     const courses = upgradeCourses(topology, to, whole.primaries, withinMs);
     const repeat = `${again} --upgrade-to ${to}`;
     if (flags.show !== undefined) return await show(courses, flags, repeat);
     const seeds = options.asked.seeds ?? SEEDS_DEFAULT;
-    const outcomes = await runSeeds(courses.map(({ scenario }) => ({ scenario, seeds })), 'faults', how);
+    const outcomes = await runSeeds(
+      courses.map(({ scenario }) => ({ scenario, seeds })),
+      'faults',
+      how,
+    );
     const rows = courses.map((course, index) => upgradeRow(course, outcomes[index] ?? []));
     const ok = rows.every(({ problems }) => problems.length === 0);
-    const replay = ({ name, seed }: Pick<UpgradeRow, 'name' | 'seed'>): string => `${repeat} --show '${name}' --seed ${seed}`;
-    process.stdout.write(`${options.json
-      ? JSON.stringify({ topology: topology.name, to, seeds, gist: upgradeGist(rows, to).map(String), steps: rows.map(({ phrase: _phrase, ...row }) => ({ ...row, replay: replay(row) })), ok }, null, 2)
-      : upgradeText(styleFor(process.stdout), topology, to, seeds, rows, replay)}\n`);
+    const replay = ({ name, seed }: Pick<UpgradeRow, 'name' | 'seed'>): string =>
+      `${repeat} --show '${name}' --seed ${seed}`;
+    process.stdout.write(
+      `${
+        options.json
+          ? JSON.stringify(
+              {
+                topology: topology.name,
+                to,
+                seeds,
+                gist: upgradeGist(rows, to).map(String),
+                steps: rows.map(({ phrase: _phrase, ...row }) => ({ ...row, replay: replay(row) })),
+                ok,
+              },
+              null,
+              2,
+            )
+          : upgradeText(styleFor(process.stdout), topology, to, seeds, rows, replay)
+      }\n`,
+    );
     return ok ? 0 : 1;
   } finally {
     await runs.close();
@@ -47,21 +85,52 @@ export const upgradeCommand = async (topology: Topology, flags: CheckFlags, opti
 const show = (courses: readonly UpgradeCourse[], flags: CheckFlags, again: string): Promise<number> => {
   const name = flags.show ?? '';
   const course = courses.find((one) => one.name === name);
-  if (course === undefined) throw new ConfigError(said`--show: ${unknownName(said`step`, name, courses.map((one) => one.name))}`);
+  if (course === undefined)
+    throw new ConfigError(
+      said`--show: ${unknownName(
+        said`step`,
+        name,
+        courses.map((one) => one.name),
+      )}`,
+    );
   return showRun(course.scenario, name, again, flags);
 };
 
-const upgradeText = (style: Style, { name, warnings, phrases = {} }: Topology, to: VersionName, seeds: number, rows: readonly UpgradeRow[], replay: (row: UpgradeRow) => string): string => {
+const upgradeText = (
+  style: Style,
+  { name, warnings, phrases = {} }: Topology,
+  to: VersionName,
+  seeds: number,
+  rows: readonly UpgradeRow[],
+  replay: (row: UpgradeRow) => string,
+): string => {
   const { colours } = style;
-  const [worst] = rows.filter(({ leftBehind, verdict }) => leftBehind.length > 0 || verdict === 'loses data').sort((left, right) => right.lostShare.max - left.lostShare.max);
+  const [worst] = rows
+    .filter(({ leftBehind, verdict }) => leftBehind.length > 0 || verdict === 'loses data')
+    .sort((left, right) => right.lostShare.max - left.lostShare.max);
   return [
-    colours.bold(say`${name}, upgraded to ${to}`), ...upgradeGist(rows, to).map((sentence) => wrap(style, worded(typeof sentence === 'string' ? undefined : sentence, String(sentence)))),
-    ...warnings.map((warning) => indent(wrap(style, `! ${inTheirWords(warning, phrases)}`, 2))), '',
+    colours.bold(say`${name}, upgraded to ${to}`),
+    ...upgradeGist(rows, to).map((sentence) =>
+      wrap(style, worded(typeof sentence === 'string' ? undefined : sentence, String(sentence))),
+    ),
+    ...warnings.map((warning) => indent(wrap(style, `! ${inTheirWords(warning, phrases)}`, 2))),
+    '',
     colours.bold(say`Node after node, ${plural(seeds, 'seed')} each`),
-    table(style, ['verdict', 'data loss', 'downtime', 'left behind', 'seed', 'while'], rows.map((row) => [
-      verdictText(colours, row), lossText(row), downtimeText(row), row.leftBehind.length === 0 ? '-' : colours.red(row.leftBehind.join(', ')), String(row.seed), worded(row.phrase),
-    ])),
+    table(
+      style,
+      ['verdict', 'data loss', 'downtime', 'left behind', 'seed', 'while'],
+      rows.map((row) => [
+        verdictText(colours, row),
+        lossText(row),
+        downtimeText(row),
+        row.leftBehind.length === 0 ? '-' : colours.red(row.leftBehind.join(', ')),
+        String(row.seed),
+        worded(row.phrase),
+      ]),
+    ),
     ...(worst === undefined ? [] : ['', colours.bold(say`The worst, in full`), `  ${replay(worst)}`]),
-    ...rows.flatMap((row) => row.problems.map((problem, index) => say`PROBLEM  ${row.name}: ${worded(row.problemPhrases?.[index], problem)}`)),
+    ...rows.flatMap((row) =>
+      row.problems.map((problem, index) => say`PROBLEM  ${row.name}: ${worded(row.problemPhrases?.[index], problem)}`),
+    ),
   ].join('\n');
 };

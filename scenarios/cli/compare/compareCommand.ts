@@ -1,6 +1,7 @@
 /**
- * `faultline compare`: the same scenarios in the virtual world and on real processes, side by side. Exit status 1 where a verdict,
- * an order of events or a median differs, or the virtual runs tested nothing; 2 where there could be no real run.
+ * `faultline compare`: the same scenarios in the virtual world and on real processes, side by side. Exit status 1 where
+ * a verdict, an order of events or a median differs, or the virtual runs tested nothing; 2 where there could be no real
+ * run.
  */
 import { availableParallelism } from 'node:os';
 import { ConfigError } from '../../../engine/core/errors.ts';
@@ -57,10 +58,11 @@ export interface CompareOptions {
 }
 
 export const compareCommand = async (targets: readonly string[], flags: CompareFlags): Promise<number> => {
-  if (targets.length === 0) throw new ConfigError(said`compare: name a scenario; 'npx faultline list' shows the scenarios`);
+  if (targets.length === 0)
+    throw new ConfigError(said`compare: name a scenario; 'npx faultline list' shows the scenarios`);
   const inputs = await loadInputs(targets, undefined, flags.as === undefined ? {} : { as: flags.as });
   const count = (text: string | undefined, flag: string, otherwise: number, max: number): number =>
-    (text === undefined ? otherwise : parseCount(text, flag, max));
+    text === undefined ? otherwise : parseCount(text, flag, max);
   const runs = count(flags.runs, '--runs', RUNS_DEFAULT, RUNS_MAX);
   const seeds = count(flags.seeds, '--seeds', SEEDS_DEFAULT, SEEDS_MAX);
   const firstSeed = flags.seed === undefined ? 1 : parseSeed(flags.seed);
@@ -73,9 +75,13 @@ export const compareCommand = async (targets: readonly string[], flags: CompareF
   const total = inputs.reduce((sum, { scenario }) => sum + lengthSeconds(scenario), 0) * runs * worlds.length;
   const bar = progressBar(total, flags.quiet === true, 'seconds');
   const comparisons = await compareInputs(inputs, {
-    runs, seeds: Array.from({ length: seeds }, (_, index) => firstSeed + index), worlds, network,
+    runs,
+    seeds: Array.from({ length: seeds }, (_, index) => firstSeed + index),
+    worlds,
+    network,
     parallel: count(flags.parallel, '--parallel', 1, PARALLEL_MAX),
-    workers: count(flags.workers, '--workers', availableParallelism(), WORKERS_MAX), onProgress: (seconds) => bar.update(Math.min(total, seconds)),
+    workers: count(flags.workers, '--workers', availableParallelism(), WORKERS_MAX),
+    onProgress: (seconds) => bar.update(Math.min(total, seconds)),
   }).finally(() => bar.stop());
   if (flags.json === true) {
     const versions = Object.fromEntries(worlds.map(({ name, programs }) => [name, programs.versions]));
@@ -83,7 +89,9 @@ export const compareCommand = async (targets: readonly string[], flags: CompareF
     process.stdout.write(`${JSON.stringify(documents.length === 1 ? documents[0] : documents, null, 2)}\n`);
   } else {
     const style = styleFor(process.stdout);
-    process.stdout.write(`${comparisons.map((comparison) => comparisonText(style, comparison, flags.quiet === true)).join('\n\n')}\n`);
+    process.stdout.write(
+      `${comparisons.map((comparison) => comparisonText(style, comparison, flags.quiet === true)).join('\n\n')}\n`,
+    );
   }
   return comparisons.every(({ ok }) => ok) ? 0 : 1;
 };
@@ -94,29 +102,41 @@ export const ownPrograms = (): Programs => {
   return findPrograms(`${process.execPath} ${main} server`, null);
 };
 
-const lengthSeconds = ({ durationMs, settlingMs }: Input['scenario']): number => Math.ceil((durationMs + settlingMs) / MS_PER_SECOND);
+const lengthSeconds = ({ durationMs, settlingMs }: Input['scenario']): number =>
+  Math.ceil((durationMs + settlingMs) / MS_PER_SECOND);
 
 /** One comparison for each input, in their order. */
 const compareInputs = async (inputs: readonly Input[], options: CompareOptions): Promise<readonly Comparison[]> => {
   // Before the real runs, which a busy machine would disturb.
   const virtual = await virtualRuns(inputs, options);
-  const jobs = inputs.flatMap((input) => options.worlds.flatMap((world) =>
-    Array.from({ length: options.runs }, () => ({ input, world }))));
+  const jobs = inputs.flatMap((input) =>
+    options.worlds.flatMap((world) => Array.from({ length: options.runs }, () => ({ input, world }))),
+  );
   const results = await realRuns(jobs, options);
   return inputs.map((input, place) => {
     const columns = options.worlds.map((world): Column => ({
       world: world.name,
       runs: results.filter((_, index) => jobs[index]?.input === input && jobs[index].world === world).map(measured),
     }));
-    return compareWorlds(input.scenario.name, [{ world: 'virtual', runs: virtual[place] ?? [] }, ...columns],
-      input.scenario.expects.tolerance);
+    return compareWorlds(
+      input.scenario.name,
+      [{ world: 'virtual', runs: virtual[place] ?? [] }, ...columns],
+      input.scenario.expects.tolerance,
+    );
   });
 };
 
 /** For each input the runs of all seeds. */
-export const virtualRuns = async (inputs: readonly Input[], { seeds, workers }: Pick<CompareOptions, 'seeds' | 'workers'>): Promise<readonly (readonly MeasuredRun[])[]> => {
+export const virtualRuns = async (
+  inputs: readonly Input[],
+  { seeds, workers }: Pick<CompareOptions, 'seeds' | 'workers'>,
+): Promise<readonly (readonly MeasuredRun[])[]> => {
   const jobs = inputs.flatMap((_, place) => seeds.map((seed): VirtualJob => ({ place, seed })));
-  const results = await new WorkerPool<VirtualJob, MeasuredRun>({ program: builtProgram('compareWorker'), setup: inputs.map(({ scenario }) => scenario), workers }).runAndClose(jobs);
+  const results = await new WorkerPool<VirtualJob, MeasuredRun>({
+    program: builtProgram('compareWorker'),
+    setup: inputs.map(({ scenario }) => scenario),
+    workers,
+  }).runAndClose(jobs);
   return inputs.map((_, place) => results.filter((_run, index) => jobs[index]?.place === place));
 };
 
@@ -125,7 +145,10 @@ interface Job {
   readonly world: CompareOptions['worlds'][number];
 }
 
-const realRuns = async (jobs: readonly Job[], { parallel, seeds, network, onProgress }: CompareOptions): Promise<readonly RealReport[]> => {
+const realRuns = async (
+  jobs: readonly Job[],
+  { parallel, seeds, network, onProgress }: CompareOptions,
+): Promise<readonly RealReport[]> => {
   const results: RealReport[] = [];
   const progress = jobs.map(() => 0);
   const seed = seeds[0] ?? 1;
@@ -135,7 +158,11 @@ const realRuns = async (jobs: readonly Job[], { parallel, seeds, network, onProg
       const index = next++;
       const { input, world } = jobs[index] as Job;
       results[index] = await runner.run({
-        scenario: input.scenario, seed, programs: world.programs, network, replay: `${replayLine(input.argument, seed)} --world real`,
+        scenario: input.scenario,
+        seed,
+        programs: world.programs,
+        network,
+        replay: `${replayLine(input.argument, seed)} --world real`,
         onProgress: (ms) => {
           progress[index] = ms / MS_PER_SECOND;
           onProgress(Math.floor(progress.reduce((sum, one) => sum + one, 0)));
@@ -148,6 +175,7 @@ const realRuns = async (jobs: readonly Job[], { parallel, seeds, network, onProg
 
 /** What is compared of a real run. */
 export const measured = ({ verdicts, figures, notDone }: RealReport): MeasuredRun => ({
-  verdicts: Object.fromEntries(verdicts.map(({ name, verdict }) => [name, verdict])), figures,
+  verdicts: Object.fromEntries(verdicts.map(({ name, verdict }) => [name, verdict])),
+  figures,
   notDone: notDone.map(({ entry, reason }) => `${entry.do}: ${reason}`),
 });

@@ -1,4 +1,7 @@
-/** A worker thread of `faultline compare`: gets a scenario and a seed at a time, answers each with a virtual run's measures. */
+/**
+ * A worker thread of `faultline compare`: gets a scenario and a seed at a time, answers each with a virtual run's
+ * measures.
+ */
 import { parentPort, workerData } from 'node:worker_threads';
 import { InvariantError } from '../../../engine/core/errors.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';

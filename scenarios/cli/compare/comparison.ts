@@ -1,10 +1,11 @@
 /**
- * Two worlds side by side: verdicts, figures and the order of events of many runs of one scenario, and whether they differ.
+ * Two worlds side by side: verdicts, figures and the order of events of many runs of one scenario, and whether they
+ * differ.
  *
- * A verdict differs when a world shows one that the first never showed; what a world cannot observe, or had no occasion to judge,
- * contradicts nothing. A figure differs when the medians are further apart than the tolerance, by share and by amount. An order differs
- * when one world always has an event before another and the other world always after it, or when every run of one world has an event
- * and no run of the other.
+ * A verdict differs when a world shows one that the first never showed; what a world cannot observe, or had no occasion
+ * to judge, contradicts nothing. A figure differs when the medians are further apart than the tolerance, by share and
+ * by amount. An order differs when one world always has an event before another and the other world always after it, or
+ * when every run of one world has an event and no run of the other.
  */
 import type { Tolerance, Verdict } from '../../../sim/scenario.ts';
 import type { Figures } from '../../node/real/figures.ts';
@@ -72,7 +73,11 @@ export interface Comparison {
 /** Where the scenario does not say otherwise. */
 const TOLERANCE: Required<Tolerance> = { percent: 20, ms: 500, points: 1 };
 
-const FIGURES: readonly { readonly name: string; readonly unit: FigureRow['unit']; readonly of: (figures: Figures) => number | null }[] = [
+const FIGURES: readonly {
+  readonly name: string;
+  readonly unit: FigureRow['unit'];
+  readonly of: (figures: Figures) => number | null;
+}[] = [
   { name: 'acknowledged writes lost', unit: '%', of: ({ lostPercent }) => lostPercent },
   { name: 'failover', unit: 'ms', of: ({ failoverMs }) => failoverMs },
   { name: 'write outage', unit: 'ms', of: ({ unavailableMs }) => unavailableMs },
@@ -83,26 +88,57 @@ export const compareWorlds = (scenario: string, columns: readonly Column[], stat
   const tolerance = { ...TOLERANCE, ...stated };
   const verdicts = verdictRows(columns);
   const figures = FIGURES.map(({ name, unit, of }) => figureRow({ name, unit, tolerance }, columns, of));
-  const parts = new Map(columns.map(({ world, runs }) => [world, partsOf(runs.map((run) => run.figures.orders))] as const));
+  const parts = new Map(
+    columns.map(({ world, runs }) => [world, partsOf(runs.map((run) => run.figures.orders))] as const),
+  );
   const [first, ...others] = columns;
-  const orderLines = first === undefined ? [] : others.flatMap(({ world }) =>
-    orderDifferences(parts.get(first.world) ?? [], parts.get(world) ?? []).map((line) => `${first.world} and ${world}: ${line}`));
-  const untested = first !== undefined && first.runs.every((run) => (run.untested ?? []).length > 0) ? first.runs[0]?.untested?.[0] ?? null : null;
+  const orderLines =
+    first === undefined
+      ? []
+      : others.flatMap(({ world }) =>
+          orderDifferences(parts.get(first.world) ?? [], parts.get(world) ?? []).map(
+            (line) => `${first.world} and ${world}: ${line}`,
+          ),
+        );
+  const untested =
+    first !== undefined && first.runs.every((run) => (run.untested ?? []).length > 0)
+      ? (first.runs[0]?.untested?.[0] ?? null)
+      : null;
   const differences = [
-    ...verdicts.filter(({ differs }) => differs).map(({ name, counts }) => `${name}: ${columns.map(({ world }) =>
-      `${world} ${Object.keys(counts[world] ?? {}).join(' or ')}`).join(', ')}`),
-    ...figures.filter(({ differs }) => differs).map((row) => `${row.name}: ${columns.map(({ world }) =>
-      `${world} ${shown(row.spreads[world] ?? null, row.unit)}`).join(', ')} in the median`),
+    ...verdicts
+      .filter(({ differs }) => differs)
+      .map(
+        ({ name, counts }) =>
+          `${name}: ${columns
+            .map(({ world }) => `${world} ${Object.keys(counts[world] ?? {}).join(' or ')}`)
+            .join(', ')}`,
+      ),
+    ...figures
+      .filter(({ differs }) => differs)
+      .map(
+        (row) =>
+          `${row.name}: ${columns
+            .map(({ world }) => `${world} ${shown(row.spreads[world] ?? null, row.unit)}`)
+            .join(', ')} in the median`,
+      ),
     ...orderLines,
   ];
   return {
-    scenario, worlds: columns.map(({ world }) => world), tolerance, verdicts, figures, orders: orderRows(columns, parts),
-    notDone: [...new Set(columns.flatMap(({ runs }) => runs.flatMap(({ notDone }) => notDone)))], untested, differences,
+    scenario,
+    worlds: columns.map(({ world }) => world),
+    tolerance,
+    verdicts,
+    figures,
+    orders: orderRows(columns, parts),
+    notDone: [...new Set(columns.flatMap(({ runs }) => runs.flatMap(({ notDone }) => notDone)))],
+    untested,
+    differences,
     ok: untested === null && differences.length === 0,
   };
 };
 
-const shown = (spread: Spread | null, unit: string): string => (spread === null ? 'none' : `${rounded(spread.median)} ${unit}`);
+const shown = (spread: Spread | null, unit: string): string =>
+  spread === null ? 'none' : `${rounded(spread.median)} ${unit}`;
 
 export const rounded = (value: number): number => Math.round(value * 100) / 100;
 
@@ -118,20 +154,30 @@ const verdictRows = (columns: readonly Column[]): readonly VerdictRow[] => {
       }
       counts[world] = count;
     }
-    const seen = columns.map(({ world }) => Object.keys(counts[world] ?? {}).flatMap((verdict) => comparable(verdict) ?? []));
+    const seen = columns.map(({ world }) =>
+      Object.keys(counts[world] ?? {}).flatMap((verdict) => comparable(verdict) ?? []),
+    );
     const [first = [], ...others] = seen;
-    return { name, counts, differs: first.length > 0 && others.some((other) => other.some((verdict) => !first.includes(verdict))) };
+    return {
+      name,
+      counts,
+      differs: first.length > 0 && others.some((other) => other.some((verdict) => !first.includes(verdict))),
+    };
   });
 };
 
-/** What a verdict says that another world's can contradict. A check that had nothing to judge found nothing wrong. Null: nothing. */
+/**
+ * What a verdict says that another world's can contradict. A check that had nothing to judge found nothing wrong. Null:
+ * nothing.
+ */
 const comparable = (verdict: string): string | null => {
   if (verdict === 'not observable') return null;
   return verdict === 'not exercised' ? 'holds' : verdict;
 };
 
 const figureRow = (
-  { name, unit, tolerance }: Pick<FigureRow, 'name' | 'unit'> & Pick<Comparison, 'tolerance'>, columns: readonly Column[],
+  { name, unit, tolerance }: Pick<FigureRow, 'name' | 'unit'> & Pick<Comparison, 'tolerance'>,
+  columns: readonly Column[],
   of: (figures: Figures) => number | null,
 ): FigureRow => {
   const values = columns.map(({ runs }) => sorted(runs.flatMap(({ figures }) => of(figures) ?? [])));
@@ -149,7 +195,9 @@ const figureRow = (
     if (index === 0) continue;
     if (spread === null || base === null) {
       // It never came about in one world, and in every run of the other.
-      differs ||= (spread === null) !== (base === null) && (own.length === columns[index]?.runs.length || first.length === columns[0]?.runs.length);
+      differs ||=
+        (spread === null) !== (base === null) &&
+        (own.length === columns[index]?.runs.length || first.length === columns[0]?.runs.length);
       continue;
     }
     differences[world] = rounded(spread.median - base.median);
@@ -173,16 +221,23 @@ const medianOf = (values: readonly number[]): number => {
   return ((values[Math.floor(middle)] ?? 0) + (values[Math.ceil(middle)] ?? 0)) / 2;
 };
 
-export const isWithin = (left: number, right: number, unit: FigureRow['unit'], tolerance: Required<Tolerance> = TOLERANCE): boolean => {
+export const isWithin = (
+  left: number,
+  right: number,
+  unit: FigureRow['unit'],
+  tolerance: Required<Tolerance> = TOLERANCE,
+): boolean => {
   const apart = Math.abs(left - right);
-  return apart <= (unit === 'ms' ? tolerance.ms : tolerance.points) || apart <= (Math.abs(left) * tolerance.percent) / 100;
+  return (
+    apart <= (unit === 'ms' ? tolerance.ms : tolerance.points) || apart <= (Math.abs(left) * tolerance.percent) / 100
+  );
 };
 
 const NORMAL_95 = 1.96;
 
 /**
- * How far the true median may lie from that of these runs, 19 times of 20: by order statistics, of which few runs have none but
- * the outermost.
+ * How far the true median may lie from that of these runs, 19 times of 20: by order statistics, of which few runs have
+ * none but the outermost.
  */
 const uncertainty = (values: readonly number[]): number => {
   const count = values.length;
@@ -191,10 +246,15 @@ const uncertainty = (values: readonly number[]): number => {
   return Math.max(median - (values[below] ?? median), (values[count - 1 - below] ?? median) - median);
 };
 
-const orderRows = (columns: readonly Column[], parts: ReadonlyMap<string, readonly PartOrders[]>): Comparison['orders'] => {
+const orderRows = (
+  columns: readonly Column[],
+  parts: ReadonlyMap<string, readonly PartOrders[]>,
+): Comparison['orders'] => {
   const names = [...new Set([...parts.values()].flat().map(({ part }) => part))].sort();
   return names.map((part) => ({
-    part, orders: Object.fromEntries(columns.map(({ world }) =>
-      [world, parts.get(world)?.find((one) => one.part === part)?.usual ?? []])),
+    part,
+    orders: Object.fromEntries(
+      columns.map(({ world }) => [world, parts.get(world)?.find((one) => one.part === part)?.usual ?? []]),
+    ),
   }));
 };

@@ -6,41 +6,73 @@ import { type Comparison, type FigureRow, type Spread, rounded } from './compari
 export const comparisonText = (style: Style, comparison: Comparison, isQuiet: boolean): string => {
   const { colours } = style;
   const { scenario, ok, differences, notDone, untested, worlds } = comparison;
-  const outcome = ok ? colours.green(say`the same`) : colours.red(untested === null ? say`DIFFERENT` : say`NOT COMPARED`);
-  const head = [`${outcome}  ${colours.bold(scenario)}  ${worlds.join(', ')}`, ...(untested === null ? [] : [indent(colours.red(wrap(style, untested, 2)))])].join('\n');
+  const outcome = ok
+    ? colours.green(say`the same`)
+    : colours.red(untested === null ? say`DIFFERENT` : say`NOT COMPARED`);
+  const head = [
+    `${outcome}  ${colours.bold(scenario)}  ${worlds.join(', ')}`,
+    ...(untested === null ? [] : [indent(colours.red(wrap(style, untested, 2)))]),
+  ].join('\n');
   const end = differences.map((line) => indent(colours.red(wrap(style, line, 2))));
   if (isQuiet) return [head, ...end].join('\n');
   return [
     head,
     ...notDone.map((line) => indent(colours.yellow(wrap(style, `! ${say`not done: ${line}`}`, 2)))),
-    figuresText(style, comparison), verdictsText(style, comparison), ordersText(style, comparison), ...end,
-  ].filter((text) => text !== '').join('\n');
+    figuresText(style, comparison),
+    verdictsText(style, comparison),
+    ordersText(style, comparison),
+    ...end,
+  ]
+    .filter((text) => text !== '')
+    .join('\n');
 };
 
 const spreadText = (spread: Spread | null): string =>
-  (spread === null ? say`none` : say`${rounded(spread.median)} (${rounded(spread.min)} to ${rounded(spread.max)}; ${spread.runs})`);
+  spread === null
+    ? say`none`
+    : say`${rounded(spread.median)} (${rounded(spread.min)} to ${rounded(spread.max)}; ${spread.runs})`;
 
 const figuresText = (style: Style, { figures, worlds, tolerance }: Comparison): string => {
   const others = worlds.slice(1);
   const list = (row: FigureRow, of: (world: string) => string): string => others.map(of).join('; ') || row.unit;
-  return table(style, ['figure', ...worlds, 'differ by', 'rank', 'shown from'], figures.map((row) => [
-    `${worded(undefined, row.name)}, ${worded(undefined, row.unit)}`, ...worlds.map((world) => spreadText(row.spreads[world] ?? null)),
-    list(row, (world) => String(row.differences[world] ?? '-') + (row.differs ? ' !' : '')),
-    list(row, (world) => (row.ranks[world] === undefined ? '-' : `${row.ranks[world]} %`)),
-    list(row, (world) => String(row.smallestShown[world] ?? '-')),
-  ])) + `\n${indent(wrap(style, say`median (least to most; runs); medians may differ by ${tolerance.percent} %, or by ${tolerance.ms} ms or ${plural(tolerance.points, 'percentage point')}; 'rank': share of the virtual runs that are not above the median; 'shown from': a smaller difference could not have been told by so many runs`))}`;
+  return (
+    table(
+      style,
+      ['figure', ...worlds, 'differ by', 'rank', 'shown from'],
+      figures.map((row) => [
+        `${worded(undefined, row.name)}, ${worded(undefined, row.unit)}`,
+        ...worlds.map((world) => spreadText(row.spreads[world] ?? null)),
+        list(row, (world) => String(row.differences[world] ?? '-') + (row.differs ? ' !' : '')),
+        list(row, (world) => (row.ranks[world] === undefined ? '-' : `${row.ranks[world]} %`)),
+        list(row, (world) => String(row.smallestShown[world] ?? '-')),
+      ]),
+    ) +
+    `\n${indent(wrap(style, say`median (least to most; runs); medians may differ by ${tolerance.percent} %, or by ${tolerance.ms} ms or ${plural(tolerance.points, 'percentage point')}; 'rank': share of the virtual runs that are not above the median; 'shown from': a smaller difference could not have been told by so many runs`))}`
+  );
 };
 
 const verdictsText = (style: Style, { verdicts, worlds }: Comparison): string =>
-  table(style, ['check', ...worlds], verdicts.map(({ name, counts, differs }) => [
-    differs ? style.colours.red(name) : name,
-    ...worlds.map((world) => Object.entries(counts[world] ?? {}).map(([verdict, count]) => `${worded({ code: `verdict.${verdict}`, values: {} })} ${count}`).join(', ') || '-'),
-  ]));
+  table(
+    style,
+    ['check', ...worlds],
+    verdicts.map(({ name, counts, differs }) => [
+      differs ? style.colours.red(name) : name,
+      ...worlds.map(
+        (world) =>
+          Object.entries(counts[world] ?? {})
+            .map(([verdict, count]) => `${worded({ code: `verdict.${verdict}`, values: {} })} ${count}`)
+            .join(', ') || '-',
+      ),
+    ]),
+  );
 
-const ordersText = (style: Style, { orders, worlds }: Comparison): string => (orders.length === 0 ? '' : [
-  indent(say`the commonest order of events`),
-  ...orders.flatMap(({ part, orders: byWorld }) => [
-    indent(`  ${worded(undefined, part)}`),
-    ...worlds.map((world) => indent(indent(wrap(style, `  ${world}: ${byWorld[world]?.join(', ') ?? ''}`, 6)))),
-  ]),
-].join('\n'));
+const ordersText = (style: Style, { orders, worlds }: Comparison): string =>
+  orders.length === 0
+    ? ''
+    : [
+        indent(say`the commonest order of events`),
+        ...orders.flatMap(({ part, orders: byWorld }) => [
+          indent(`  ${worded(undefined, part)}`),
+          ...worlds.map((world) => indent(indent(wrap(style, `  ${world}: ${byWorld[world]?.join(', ') ?? ''}`, 6)))),
+        ]),
+      ].join('\n');

@@ -18,9 +18,12 @@ export const measureVirtual = (scenario: ResolvedScenario, seed: number): Measur
   const lines: LoggedLine[] = [];
   const seen: { readonly history: History; readonly read: FinalReadResult }[] = [];
   const report = runScenario(scenario, seed, {
-    sink: { record: ({ at, kind, node, detail }) => {
-      if (kind === 'log' && LEVELS.includes(detail?.['level'])) lines.push({ node, atMs: at / MICROS_PER_MS, message: String(detail?.['message']) });
-    } },
+    sink: {
+      record: ({ at, kind, node, detail }) => {
+        if (kind === 'log' && LEVELS.includes(detail?.['level']))
+          lines.push({ node, atMs: at / MICROS_PER_MS, message: String(detail?.['message']) });
+      },
+    },
     onEnd: (end) => seen.push(end),
   });
   const [end] = seen;
@@ -28,6 +31,8 @@ export const measureVirtual = (scenario: ResolvedScenario, seed: number): Measur
   const ledger = observedLedger(end.history, end.read);
   return {
     verdicts: Object.fromEntries(report.verdicts.map(({ name, verdict }) => [name, verdict])),
-    figures: figuresOf({ ledger, unavailableMs: report.unavailableMs, strikes: report.strikes, lines }), notDone: [], untested: untestedOf(report),
+    figures: figuresOf({ ledger, unavailableMs: report.unavailableMs, strikes: report.strikes, lines }),
+    notDone: [],
+    untested: untestedOf(report),
   };
 };

@@ -1,6 +1,6 @@
 /**
- * The order of events on nodes that play the same part: which sentinel leads differs from run to run, what a leader goes through
- * does not.
+ * The order of events on nodes that play the same part: which sentinel leads differs from run to run, what a leader
+ * goes through does not.
  */
 import { SENTINEL_EVENT } from '../../../engine/index.ts';
 
@@ -17,12 +17,15 @@ export interface PartOrders {
 
 /** What makes a part, the first that fits: an event that only it has. */
 const PARTS: readonly (readonly [string, string])[] = [
-  [SENTINEL_EVENT.electedLeader, 'leading sentinel'], ['election-won', 'elected replica'], ['promoted', 'promoted replica'],
+  [SENTINEL_EVENT.electedLeader, 'leading sentinel'],
+  ['election-won', 'elected replica'],
+  ['promoted', 'promoted replica'],
 ];
 const SENTINEL = /^[+-]/;
 
 const partOf = (order: readonly string[]): string =>
-  PARTS.find(([event]) => order.includes(event))?.[1] ?? (order.some((event) => SENTINEL.test(event)) ? 'other sentinel' : 'other node');
+  PARTS.find(([event]) => order.includes(event))?.[1] ??
+  (order.some((event) => SENTINEL.test(event)) ? 'other sentinel' : 'other node');
 
 /** Fewer observations of a pair say nothing about its order. */
 const OBSERVATIONS_MIN = 3;
@@ -33,19 +36,25 @@ export const partsOf = (runs: readonly Readonly<Record<string, readonly string[]
   for (const [place, run] of runs.entries()) {
     for (const order of Object.values(run)) {
       const part = partOf(order);
-      orders.set(part, [...orders.get(part) ?? [], order]);
+      orders.set(part, [...(orders.get(part) ?? []), order]);
       const sets = perRun.get(part) ?? runs.map(() => new Set<string>());
       perRun.set(part, sets);
       for (const event of order) sets[place]?.add(event);
     }
   }
-  return [...orders].map(([part, all]) => ({ part, orders: all, perRun: perRun.get(part) ?? [], usual: commonest(all) }));
+  return [...orders].map(([part, all]) => ({
+    part,
+    orders: all,
+    perRun: perRun.get(part) ?? [],
+    usual: commonest(all),
+  }));
 };
 
 const commonest = (orders: readonly (readonly string[])[]): readonly string[] => {
   const counts = new Map<string, number>();
   for (const order of orders) counts.set(order.join(' '), (counts.get(order.join(' ')) ?? 0) + 1);
-  const [best = ''] = [...counts].sort(([left, one], [right, other]) => other - one || (left < right ? -1 : 1))[0] ?? [];
+  const [best = ''] =
+    [...counts].sort(([left, one], [right, other]) => other - one || (left < right ? -1 : 1))[0] ?? [];
   return best === '' ? [] : best.split(' ');
 };
 
@@ -58,12 +67,14 @@ export const orderDifferences = (left: readonly PartOrders[], right: readonly Pa
 
 const contradictions = (left: PartOrders, right: PartOrders): readonly string[] => {
   const events = [...new Set(left.orders.flat())].sort();
-  return events.flatMap((first, index) => events.slice(index + 1).flatMap((second) => {
-    const here = precedence(left, first, second);
-    const there = precedence(right, first, second);
-    if (here === null || there === null || here === there) return [];
-    return [`${left.part}: ${first} comes ${here} ${second} in the one, ${there} it in the other`];
-  }));
+  return events.flatMap((first, index) =>
+    events.slice(index + 1).flatMap((second) => {
+      const here = precedence(left, first, second);
+      const there = precedence(right, first, second);
+      if (here === null || there === null || here === there) return [];
+      return [`${left.part}: ${first} comes ${here} ${second} in the one, ${there} it in the other`];
+    }),
+  );
 };
 
 /** `before` or `after` in every run; null: either, or too seldom seen together. */
@@ -77,7 +88,8 @@ const precedence = ({ orders }: PartOrders, first: string, second: string): 'bef
 /** Events that every run of one world has, and none of the other. */
 const missing = (having: PartOrders, lacking: PartOrders): readonly string[] => {
   if (having.perRun.length < OBSERVATIONS_MIN || lacking.perRun.length < OBSERVATIONS_MIN) return [];
-  const all = [...having.perRun[0] ?? []].filter((event) => having.perRun.every((run) => run.has(event)));
-  return all.filter((event) => lacking.perRun.every((run) => !run.has(event)))
+  const all = [...(having.perRun[0] ?? [])].filter((event) => having.perRun.every((run) => run.has(event)));
+  return all
+    .filter((event) => lacking.perRun.every((run) => !run.has(event)))
     .map((event) => `${having.part}: ${event} comes in every run of the one and in none of the other`);
 };

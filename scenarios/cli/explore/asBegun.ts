@@ -1,6 +1,7 @@
 /**
- * A search goes on with the deployment as it was begun. For importers of earlier builds Redis 8.2 was the newest there is; before that they ran everything as Redis 7.0,
- * and told neither of memory limits nor of the health checks of a swarm. What they made of a file is made of it again.
+ * A search goes on with the deployment as it was begun. For importers of earlier builds Redis 8.2 was the newest there
+ * is; before that they ran everything as Redis 7.0, and told neither of memory limits nor of the health checks of a
+ * swarm. What they made of a file is made of it again.
  */
 import { existsSync } from 'node:fs';
 import { type CampaignFile } from '../../../sim/explore/campaignState.ts';
@@ -16,7 +17,9 @@ const EARLIER: readonly DeploymentFlags[] = [{ newest: 'redis-8.2' }, { as: VERS
 
 /** `load`: the same inputs with other versions. Rejects with what is wrong with the file of the state. */
 export const asBegun = async (
-  inputs: readonly Input[], search: Search, load: (choice: DeploymentFlags) => Promise<readonly Input[]>,
+  inputs: readonly Input[],
+  search: Search,
+  load: (choice: DeploymentFlags) => Promise<readonly Input[]>,
 ): Promise<readonly Input[]> => {
   const { resume } = search;
   if (resume === null || !existsSync(resume)) return inputs;
@@ -24,27 +27,50 @@ export const asBegun = async (
   const isBegun = (input: Input): boolean => isOf(saved, input, search);
   if (inputs.every(isBegun)) return inputs;
   const earlier = await Promise.all(EARLIER.map(load));
-  return inputs.map((input, place) => [input, ...earlier.map((those) => those[place] ?? input)].flatMap(withoutStorage).flatMap((one) => [one, withoutLimits(one)]).find(isBegun) ?? input);
+  return inputs.map(
+    (input, place) =>
+      [input, ...earlier.map((those) => those[place] ?? input)]
+        .flatMap(withoutStorage)
+        .flatMap((one) => [one, withoutLimits(one)])
+        .find(isBegun) ?? input,
+  );
 };
 
 const isOf = ({ campaigns }: CampaignFile, { scenario }: Input, search: Search): boolean =>
-  campaigns.some((saved) => saved.scenario === scenario.name && isOfSearch(saved.digest, setupOf(scenario, search), search));
+  campaigns.some(
+    (saved) => saved.scenario === scenario.name && isOfSearch(saved.digest, setupOf(scenario, search), search),
+  );
 
-/** The input itself, and as importers had it that did not warn of data directories, and kept those of pods without a volume. */
+/**
+ * The input itself, and as importers had it that did not warn of data directories, and kept those of pods without a
+ * volume.
+ */
 const withoutStorage = (input: Input): readonly Input[] => {
   const { topology } = input.scenario;
-  const newer = (topology.omissions ?? []).map(({ text }) => text).filter((text) => text.includes(': the data directory is '));
+  const newer = (topology.omissions ?? [])
+    .map(({ text }) => text)
+    .filter((text) => text.includes(': the data directory is '));
   if (newer.length === 0) return [input];
   const phrases = Object.fromEntries(Object.entries(topology.phrases ?? {}).filter(([text]) => !newer.includes(text)));
   const silent = { ...topology, warnings: topology.warnings.filter((text) => !newer.includes(text)), phrases };
-  const kept = { ...silent, processes: topology.processes.map((process) => (process.kind === 'redis' ? { ...process, persistentData: true } : process)) };
-  return [input, ...[silent, kept].map((earlier) => ({ ...input, scenario: { ...input.scenario, topology: earlier } }))];
+  const kept = {
+    ...silent,
+    processes: topology.processes.map((process) =>
+      process.kind === 'redis' ? { ...process, persistentData: true } : process,
+    ),
+  };
+  return [
+    input,
+    ...[silent, kept].map((earlier) => ({ ...input, scenario: { ...input.scenario, topology: earlier } })),
+  ];
 };
 
 const withoutLimits = (input: Input): Input => {
   const { topology } = input.scenario;
   const hasPods = topology.machines.some(({ pod }) => pod !== undefined);
-  const processes = topology.processes.map(({ memoryBytesMax: _memory, ...process }): ProcessSpec => (hasPods ? process : withoutCare(process)));
+  const processes = topology.processes.map(({ memoryBytesMax: _memory, ...process }): ProcessSpec =>
+    hasPods ? process : withoutCare(process),
+  );
   return { ...input, scenario: { ...input.scenario, topology: { ...topology, processes } } };
 };
 

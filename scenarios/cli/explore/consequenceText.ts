@@ -4,12 +4,13 @@ import { say, targetText } from '../../node/io/language.ts';
 import { seconds } from '../output/tables.ts';
 
 /** A line for each entry that says more than that something was done. */
-export const consequenceLines = (consequences: readonly Consequence[]): readonly string[] => consequences.map(({ entry, first, instead }) => {
-  const target = targetText(entry);
-  const what = `${entry.do}${target === '' ? '' : ` ${target}`}`;
-  if (first === null && instead === null) return say`without '${what}' every node says the same`;
-  return say`because of '${what}': ${told(first)}; without it ${told(instead)}`;
-});
+export const consequenceLines = (consequences: readonly Consequence[]): readonly string[] =>
+  consequences.map(({ entry, first, instead }) => {
+    const target = targetText(entry);
+    const what = `${entry.do}${target === '' ? '' : ` ${target}`}`;
+    if (first === null && instead === null) return say`without '${what}' every node says the same`;
+    return say`because of '${what}': ${told(first)}; without it ${told(instead)}`;
+  });
 
 /** Some lines of a log are paragraphs; --json has them whole. */
 const MESSAGE_SHOWN_MAX = 120;

@@ -1,6 +1,6 @@
 /**
- * `faultline explore`: searches seeds and plans for violations, and for the worst that can happen; shrinks what it finds. Exit status
- * 1 where some run failed, 130 where it was interrupted.
+ * `faultline explore`: searches seeds and plans for violations, and for the worst that can happen; shrinks what it
+ * finds. Exit status 1 where some run failed, 130 where it was interrupted.
  */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -22,35 +22,62 @@ const INTERRUPTED_STATUS = 130;
 
 export const exploreCommand = async (targets: readonly string[], flags: ExploreFlags): Promise<number> => {
   const options = parseExploreFlags(flags);
-  if (targets.length === 0) throw new ConfigError(said`explore: name a scenario or a file; 'npx faultline list' shows the scenarios`);
+  if (targets.length === 0)
+    throw new ConfigError(said`explore: name a scenario or a file; 'npx faultline list' shows the scenarios`);
   const twice = targets.find((target, index) => targets.indexOf(target) !== index);
   if (twice !== undefined) throw new ConfigError(said`explore: ${twice} is named twice`);
   const { junit } = options;
   checkOutput('--junit', junit);
   checkOutput('--resume', options.resume);
   checkOutputDirectory('--out', options.out);
-  const own = { ...await ownModules(options.modules, options.property), apps: await appsOf(flags, () => deploymentIn(targets)) };
+  const own = {
+    ...(await ownModules(options.modules, options.property)),
+    apps: await appsOf(flags, () => deploymentIn(targets)),
+  };
   const progress = new ExploreProgress(options.quiet);
   const load = (choice: DeploymentFlags): Promise<readonly Input[]> => loadInputs(targets, own, choice);
   const loaded = await load(flags.as === undefined ? {} : { as: flags.as });
-  const search: Search = { ...options, own: { ...own, apps: withSecretNames(own.apps, loaded.map(({ scenario }) => scenario.topology)) } };
+  const search: Search = {
+    ...options,
+    own: {
+      ...own,
+      apps: withSecretNames(
+        own.apps,
+        loaded.map(({ scenario }) => scenario.topology),
+      ),
+    },
+  };
   const inputs = flags.as === undefined ? await asBegun(loaded, search, load) : loaded;
-  const queue = options.queue === null ? null : await (await import('./queue/queuePool.ts')).openQueue(options.queue, exploreSetup(inputs, search), progress);
+  const queue =
+    options.queue === null
+      ? null
+      : await (await import('./queue/queuePool.ts')).openQueue(options.queue, exploreSetup(inputs, search), progress);
   const exploration = await explorationOf(() => new Exploration(inputs, search, progress, queue), queue);
   const started = performance.now();
   const runsBefore = exploration.runs;
   const explored = await untilInterrupted(exploration);
   if (explored === null) {
     progress.stop();
-    process.stderr.write(`faultline: ${options.resume === null ? say`interrupted; nothing was saved: --resume FILE keeps the rounds that are finished`
-      : say`interrupted; ${exploration.runs} runs are in ${options.resume}, --resume goes on from there`}\n`);
+    process.stderr.write(
+      `faultline: ${
+        options.resume === null
+          ? say`interrupted; nothing was saved: --resume FILE keeps the rounds that are finished`
+          : say`interrupted; ${exploration.runs} runs are in ${options.resume}, --resume goes on from there`
+      }\n`,
+    );
     return INTERRUPTED_STATUS;
   }
-  return printExplored(explored, search, exploration.outputs, { wallMs: Math.round(performance.now() - started), runs: exploration.runs - runsBefore });
+  return printExplored(explored, search, exploration.outputs, {
+    wallMs: Math.round(performance.now() - started),
+    runs: exploration.runs - runsBefore,
+  });
 };
 
 /** A state that cannot be gone on from leaves no connection behind. */
-const explorationOf = async (make: () => Exploration, queue: { close(): Promise<void> } | null): Promise<Exploration> => {
+const explorationOf = async (
+  make: () => Exploration,
+  queue: { close(): Promise<void> } | null,
+): Promise<Exploration> => {
   try {
     return make();
   } catch (error) {

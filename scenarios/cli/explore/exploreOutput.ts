@@ -9,21 +9,33 @@ import { neverTrueText } from '../output/neverTrueText.ts';
 import type { Outputs } from '../../node/io/outputs.ts';
 import { styleFor } from '../output/tables.ts';
 
-/** Runs that this process has made, and how long it took; runs of an earlier one, which it went on from, are not among them. */
+/**
+ * Runs that this process has made, and how long it took; runs of an earlier one, which it went on from, are not among
+ * them.
+ */
 export interface Pace {
   readonly wallMs: number;
   readonly runs: number;
 }
 
 /** Answers with the exit status. `pace`: null: the runs were made elsewhere. */
-export const printExplored = async (explored: readonly Explored[], options: Search, outputs: Outputs, pace: Pace | null): Promise<number> => {
+export const printExplored = async (
+  explored: readonly Explored[],
+  options: Search,
+  outputs: Outputs,
+  pace: Pace | null,
+): Promise<number> => {
   const reports: ExploreReport[] = [];
   for (const one of explored) reports.push(await exploreReport(one, options, outputs));
   if (options.junit !== null) outputs.write(options.junit, () => junitText(reports).trimEnd());
   if (options.json) print(JSON.stringify(reports.length === 1 ? reports[0] : reports, null, 2));
   else if (options.quiet) {
     for (const { scenario, ok, runs, failedRuns, failed, neverTrue } of reports) {
-      print(ok ? `${say`ok`}  ${scenario}  ${say`${runs} runs`}` : `${say`FAILED`}  ${scenario}  ${say`${runs} runs, ${failedRuns} failed`}`);
+      print(
+        ok
+          ? `${say`ok`}  ${scenario}  ${say`${runs} runs`}`
+          : `${say`FAILED`}  ${scenario}  ${say`${runs} runs, ${failedRuns} failed`}`,
+      );
       neverTrueText(runs, neverTrue).forEach(print);
       for (const { check, seed, replay } of failed) print(say`${check}, seed ${seed}, again: ${replay}`);
     }
@@ -32,7 +44,8 @@ export const printExplored = async (explored: readonly Explored[], options: Sear
     print(reports.map((one, index) => exploreText(style, one, explored[index] as Explored, pace)).join('\n\n'));
   }
   // Standard output holds the document alone.
-  if (options.github) for (const line of githubLines(reports)) (options.json ? process.stderr : process.stdout).write(`${line}\n`);
+  if (options.github)
+    for (const line of githubLines(reports)) (options.json ? process.stderr : process.stdout).write(`${line}\n`);
   return outputs.finish(reports.every(({ ok }) => ok) ? 0 : 1);
 };
 

@@ -1,4 +1,7 @@
-/** What a search says: the JSON document that others build on. Everything in it follows from the runs, nothing from the clock. */
+/**
+ * What a search says: the JSON document that others build on. Everything in it follows from the runs, nothing from the
+ * clock.
+ */
 import { type CampaignState, detailIn, tallyFrom } from '../../../sim/explore/campaignState.ts';
 import { candidateOf } from '../../../sim/explore/campaign.ts';
 import { expandedOf } from '../../../sim/explore/candidate.ts';
@@ -23,7 +26,10 @@ export interface FailedRow extends FailureClass, Detail {
   /** Runs of the search that failed in this way, and the seeds of the first ones. */
   readonly runs: number;
   readonly seeds: readonly number[];
-  /** The saved run, as small as it could be made; null with `--no-shrink`, or where it fails only with its own plan's expectations. */
+  /**
+   * The saved run, as small as it could be made; null with `--no-shrink`, or where it fails only with its own plan's
+   * expectations.
+   */
   readonly shrunk: string | null;
   /** The saved run: the shrunk one, else as it was found. */
   readonly file: string;
@@ -84,7 +90,10 @@ export interface ExploreReport {
 
 /** Makes the report, and writes the files that it names. */
 export const exploreReport = async (explored: Explored, options: Search, outputs: Outputs): Promise<ExploreReport> => {
-  const { input: { scenario }, state } = explored;
+  const {
+    input: { scenario },
+    state,
+  } = explored;
   const { marks, kinds, checks, sometimes = [] } = neverExercised(state.coverage, scenario);
   // Where other shards search too, one of them may have such a run.
   const untested = options.shard.count > 1 ? [] : sometimes;
@@ -94,19 +103,34 @@ export const exploreReport = async (explored: Explored, options: Search, outputs
   const worst: Partial<Record<Objective, WorstRow | null>> = {};
   for (const objective of OBJECTIVES) worst[objective] = await worstRow(explored, objective, options, outputs);
   return {
-    scenario: scenario.name, runs: state.runs, rounds: state.rounds, ok: state.failedRuns === 0 && untested.length === 0, failedRuns: state.failedRuns,
-    failed, worst: worst as ExploreReport['worst'],
+    scenario: scenario.name,
+    runs: state.runs,
+    rounds: state.rounds,
+    ok: state.failedRuns === 0 && untested.length === 0,
+    failedRuns: state.failedRuns,
+    failed,
+    worst: worst as ExploreReport['worst'],
     notExercised: [
       ...marks.map(({ name, means }): NotExercised => ({ kind: 'mark', name, means })),
       ...kinds.map((name): NotExercised => ({ kind: 'fault', name })),
       ...checks.map((name): NotExercised => ({ kind: 'check', name })),
       ...sometimes.map((name): NotExercised => ({ kind: 'sometimes', name })),
     ],
-    ...(state.coverage.sometimes === undefined ? {} : { sometimes: Object.entries(state.coverage.sometimes).map(([name, runs]) => ({ name, runs })) }), ...(untested.length === 0 ? {} : { neverTrue: untested }),
-    excuses: state.excuses, lost: distribution(tallyFrom(state.tallies.lost)), unavailableMs: distribution(tallyFrom(state.tallies.unavailableMs)),
-    failoverMs: distribution(tallyFrom(state.tallies.failoverMs)), signatures: Object.keys(state.signatures).length,
-    bugs: state.bugs, virtualMs: state.virtualMs, events: state.events,
-    ...(options.json && options.shard.count > 1 && explored.setup !== null ? { shard: shardPart(explored, explored.setup, options) } : {}),
+    ...(state.coverage.sometimes === undefined
+      ? {}
+      : { sometimes: Object.entries(state.coverage.sometimes).map(([name, runs]) => ({ name, runs })) }),
+    ...(untested.length === 0 ? {} : { neverTrue: untested }),
+    excuses: state.excuses,
+    lost: distribution(tallyFrom(state.tallies.lost)),
+    unavailableMs: distribution(tallyFrom(state.tallies.unavailableMs)),
+    failoverMs: distribution(tallyFrom(state.tallies.failoverMs)),
+    signatures: Object.keys(state.signatures).length,
+    bugs: state.bugs,
+    virtualMs: state.virtualMs,
+    events: state.events,
+    ...(options.json && options.shard.count > 1 && explored.setup !== null
+      ? { shard: shardPart(explored, explored.setup, options) }
+      : {}),
   };
 };
 
@@ -118,33 +142,80 @@ interface Writing {
 }
 
 const failedRow = async (
-  { input: { scenario } }: Explored, { group, shrunk }: ExploredFailure, { options, outputs, used }: Writing,
+  { input: { scenario } }: Explored,
+  { group, shrunk }: ExploredFailure,
+  { options, outputs, used }: Writing,
 ): Promise<FailedRow> => {
   const { check, smallest: run } = group;
   const said = detailIn(run);
   // Of an error in somebody's own code the search knows the place.
-  const saved = shrunk !== null ? { ...shrunk, ...(check === INTERNAL_CHECK ? said : {}) } : { scenario: expandedOf(scenario, candidateOf(run)), seed: run.seed, traceHash: run.traceHash, ...classIn(group), ...said };
+  const saved =
+    shrunk !== null
+      ? { ...shrunk, ...(check === INTERNAL_CHECK ? said : {}) }
+      : {
+          scenario: expandedOf(scenario, candidateOf(run)),
+          seed: run.seed,
+          traceHash: run.traceHash,
+          ...classIn(group),
+          ...said,
+        };
   const key = `${check} ${run.seed}`;
   const ordinal = used.get(key) ?? 0;
   used.set(key, ordinal + 1);
   const files = await writeFailure(options.out, saved, options, outputs, ordinal);
   return {
-    seed: run.seed, ...classIn(group), detail: saved.detail, ...(saved.detailPhrase === undefined ? {} : { detailPhrase: saved.detailPhrase }), runs: group.count, seeds: group.runs.map(({ seed }) => seed),
-    shrunk: shrunk === null ? null : files.file, file: files.file, test: files.test, entries: saved.scenario.plan.length,
-    entriesFound: run.entries, processes: saved.scenario.topology.processes.length, clients: saved.scenario.workload.clients.length,
-    shrinkRuns: shrunk?.runs ?? 0, steps: shrunk?.steps ?? [], consequences: shrunk?.consequences ?? [], replay: files.replay,
+    seed: run.seed,
+    ...classIn(group),
+    detail: saved.detail,
+    ...(saved.detailPhrase === undefined ? {} : { detailPhrase: saved.detailPhrase }),
+    runs: group.count,
+    seeds: group.runs.map(({ seed }) => seed),
+    shrunk: shrunk === null ? null : files.file,
+    file: files.file,
+    test: files.test,
+    entries: saved.scenario.plan.length,
+    entriesFound: run.entries,
+    processes: saved.scenario.topology.processes.length,
+    clients: saved.scenario.workload.clients.length,
+    shrinkRuns: shrunk?.runs ?? 0,
+    steps: shrunk?.steps ?? [],
+    consequences: shrunk?.consequences ?? [],
+    replay: files.replay,
   };
 };
 
 /** A seed as it is runs again by its number; a plan of the search's own, and planted bugs, need a file. */
-const worstRow = async ({ input, state }: Explored, objective: Objective, options: Search, outputs: Outputs): Promise<WorstRow | null> => {
+const worstRow = async (
+  { input, state }: Explored,
+  objective: Objective,
+  options: Search,
+  outputs: Outputs,
+): Promise<WorstRow | null> => {
   const worst = worstOf(state, objective);
   if (worst === undefined) return null;
   const { seed, plan, lost, unavailableMs, entries, signature } = worst;
-  const needsFile = plan !== undefined || options.planted.length > 0 || options.modules.length > 0 || options.property !== null || (options.own.apps ?? []).length > 0;
-  const replay = needsFile ? replayFile(await writeInteresting(
-    options.out, objective, expandedOf(input.scenario, candidateOf(worst)), seed, worst.traceHash, options, outputs), options.own)
-    : input.again === undefined ? replayLine(input.argument, seed) : `${input.again} --seed ${seed}`;
+  const needsFile =
+    plan !== undefined ||
+    options.planted.length > 0 ||
+    options.modules.length > 0 ||
+    options.property !== null ||
+    (options.own.apps ?? []).length > 0;
+  const replay = needsFile
+    ? replayFile(
+        await writeInteresting(
+          options.out,
+          objective,
+          expandedOf(input.scenario, candidateOf(worst)),
+          seed,
+          worst.traceHash,
+          options,
+          outputs,
+        ),
+        options.own,
+      )
+    : input.again === undefined
+      ? replayLine(input.argument, seed)
+      : `${input.again} --seed ${seed}`;
   return { seed, lost, unavailableMs, entries, signature, rarity: rarity(worst, state.features), replay };
 };
 
@@ -152,7 +223,10 @@ const worstRow = async ({ input, state }: Explored, objective: Objective, option
 const worstOf = ({ best, firsts, features }: CampaignState, objective: Objective): Interesting | undefined => {
   if (objective !== 'rare') return best[objective][0];
   const [first, ...others] = firsts;
-  return others.reduce((rarest, one) => (rarity(one, features) < rarity(rarest as Interesting, features) ? one : rarest), first);
+  return others.reduce(
+    (rarest, one) => (rarity(one, features) < rarity(rarest as Interesting, features) ? one : rarest),
+    first,
+  );
 };
 
 const rarity = ({ features }: Interesting, counts: Readonly<Record<string, number>>): number =>

@@ -1,10 +1,10 @@
 /**
- * A campaign of `faultline explore` over worker threads: round after round until the seeds or the budget are used up, the state saved
- * after each round; then one run of each group of failures is shrunk. The budget is for both.
+ * A campaign of `faultline explore` over worker threads: round after round until the seeds or the budget are used up,
+ * the state saved after each round; then one run of each group of failures is shrunk. The budget is for both.
  *
- * Always holds: the state file is whole. A round that was not finished is in it as it was before, with the results that are known: who goes
- * on makes the other runs, and comes to what an uninterrupted search would have found. Wall time decides when a search ends, never what
- * it runs.
+ * Always holds: the state file is whole. A round that was not finished is in it as it was before, with the results that
+ * are known: who goes on makes the other runs, and comes to what an uninterrupted search would have found. Wall time
+ * decides when a search ends, never what it runs.
  */
 import { existsSync } from 'node:fs';
 import { ConfigError } from '../../../engine/core/errors.ts';
@@ -12,8 +12,13 @@ import { said } from '../../../engine/core/said.ts';
 import { Campaign, type CampaignSetup, ROUND_RUNS } from '../../../sim/explore/campaign.ts';
 import type { Candidate } from '../../../sim/explore/candidate.ts';
 import {
-  CAMPAIGN_VERSION, type CampaignFile, type CampaignState, NEW_CAMPAIGN, type SavedCampaign,
-  isOfSetup, setupDigest,
+  CAMPAIGN_VERSION,
+  type CampaignFile,
+  type CampaignState,
+  NEW_CAMPAIGN,
+  type SavedCampaign,
+  isOfSetup,
+  setupDigest,
 } from '../../../sim/explore/campaignState.ts';
 import type { RunSummary } from '../../../sim/explore/runSummary.ts';
 import { Budget } from '../../node/io/budget.ts';
@@ -41,20 +46,46 @@ export interface Explored {
   readonly failures: readonly ExploredFailure[];
 }
 
-export const setupOf = (scenario: Input['scenario'], { seed, shard, objective, mutates, machines }: Search): CampaignSetup => ({
-  scenario, firstSeed: seed, shard: shard.index - 1, shards: shard.count, objective, mutates, ...(machines === 1 ? {} : { roundRuns: ROUND_RUNS * machines }),
+export const setupOf = (
+  scenario: Input['scenario'],
+  { seed, shard, objective, mutates, machines }: Search,
+): CampaignSetup => ({
+  scenario,
+  firstSeed: seed,
+  shard: shard.index - 1,
+  shards: shard.count,
+  objective,
+  mutates,
+  ...(machines === 1 ? {} : { roundRuns: ROUND_RUNS * machines }),
 });
 
 /** What decides a search beside its setup. */
-const decisiveFlags = ({ planted, modules, property, own: { apps = [] } }: Search, ofApps: readonly string[] = appFlags(apps)): readonly string[] =>
-  [...planted, ...modules, ...(property === null ? [] : [`property ${property}`]), ...ofApps];
+const decisiveFlags = (
+  { planted, modules, property, own: { apps = [] } }: Search,
+  ofApps: readonly string[] = appFlags(apps),
+): readonly string[] => [...planted, ...modules, ...(property === null ? [] : [`property ${property}`]), ...ofApps];
 
-/** Whether a state with this digest was begun by the same search. Earlier releases made the digest with the real passwords. */
-export const isOfSearch = (digest: string, setup: CampaignSetup, search: Search): boolean => isOfSetup(digest, setup, decisiveFlags(search))
-  || isOfSetup(digest, { ...setup, scenario: revealSecrets(setup.scenario) }, decisiveFlags(search, appFlags(search.own.apps ?? [], () => false)));
+/**
+ * Whether a state with this digest was begun by the same search. Earlier releases made the digest with the real
+ * passwords.
+ */
+export const isOfSearch = (digest: string, setup: CampaignSetup, search: Search): boolean =>
+  isOfSetup(digest, setup, decisiveFlags(search)) ||
+  isOfSetup(
+    digest,
+    { ...setup, scenario: revealSecrets(setup.scenario) },
+    decisiveFlags(
+      search,
+      appFlags(search.own.apps ?? [], () => false),
+    ),
+  );
 
 /** What workers are started with. */
-export const exploreSetup = (inputs: readonly Input[], { planted, own }: Search): SeedSetup => ({ scenarios: inputs.map(({ scenario }) => scenario), planted, own });
+export const exploreSetup = (inputs: readonly Input[], { planted, own }: Search): SeedSetup => ({
+  scenarios: inputs.map(({ scenario }) => scenario),
+  planted,
+  own,
+});
 
 /** The state before it, and what is known of its runs. */
 interface BegunRound {
@@ -77,13 +108,20 @@ export class Exploration {
   readonly outputs: Outputs = new Outputs();
 
   /** `elsewhere`: makes the runs in the place of threads of this process. */
-  constructor(inputs: readonly Input[], options: Search, progress: ExploreProgress, elsewhere: JobPool<ExploreJob, ExploreResult> | null = null) {
+  constructor(
+    inputs: readonly Input[],
+    options: Search,
+    progress: ExploreProgress,
+    elsewhere: JobPool<ExploreJob, ExploreResult> | null = null,
+  ) {
     this.inputs = inputs;
     this.options = options;
     this.progress = progress;
     this.setups = inputs.map(({ scenario }) => setupOf(scenario, options));
-    const saved = options.resume !== null && existsSync(options.resume)
-      ? readCampaignFile(parseJson(readTextFile(options.resume), options.resume), options.resume) : null;
+    const saved =
+      options.resume !== null && existsSync(options.resume)
+        ? readCampaignFile(parseJson(readTextFile(options.resume), options.resume), options.resume)
+        : null;
     const known = this.setups.map((setup) => (saved === null ? null : this.savedIn(saved, setup)));
     this.campaigns = this.setups.map((setup, place) => new Campaign(setup, known[place]?.state ?? NEW_CAMPAIGN));
     this.begun = known.map((one) => (one?.begun === undefined ? null : { state: one.state, results: one.begun }));
@@ -107,8 +145,18 @@ export class Exploration {
         const budget = new Budget(leftMs === null ? null : leftMs / (this.campaigns.length - place));
         await this.explore(place, campaign, budget);
         const { state } = campaign;
-        const failures = await shrinkGroups(state, this.options.shrinks, { pool: this.pool, place, budget, progress: this.progress });
-        explored.push({ input: this.inputs[place] as Input, setup: this.setups[place] as CampaignSetup, state, failures });
+        const failures = await shrinkGroups(state, this.options.shrinks, {
+          pool: this.pool,
+          place,
+          budget,
+          progress: this.progress,
+        });
+        explored.push({
+          input: this.inputs[place] as Input,
+          setup: this.setups[place] as CampaignSetup,
+          state,
+          failures,
+        });
       }
       return explored;
     } finally {
@@ -138,7 +186,10 @@ export class Exploration {
         return summary === null ? [] : [{ candidate, summary }];
       });
       isStopped = done.length < round.length;
-      campaign.absorb(done.map(({ candidate }) => candidate), done.map(({ summary }) => summary));
+      campaign.absorb(
+        done.map(({ candidate }) => candidate),
+        done.map(({ summary }) => summary),
+      );
       this.begun[place] = isStopped ? { state, results } : null;
       this.save();
     }
@@ -147,7 +198,10 @@ export class Exploration {
 
   /** The results of a round, as far as it came: null where a run was not made. */
   private async runRound(
-    place: number, round: readonly Candidate[], { runs, failedRuns }: CampaignState, budget: Budget,
+    place: number,
+    round: readonly Candidate[],
+    { runs, failedRuns }: CampaignState,
+    budget: Budget,
   ): Promise<readonly (RunSummary | null)[]> {
     const known = this.begun[place]?.results ?? [];
     const results = round.map((_, at) => known[at] ?? null);
@@ -155,20 +209,24 @@ export class Exploration {
     let done = runs + round.length - missing.length;
     let failed = failedRuns + results.filter(hasFailed).length;
     let firstFailure = round.length;
-    await this.pool.runSome(missing.map((at): ExploreJob => ({ kind: 'run', scenario: place, candidate: round[at] as Candidate })), {
-      onResult: (result, job) => {
-        if (result.kind !== 'run') return;
-        const at = missing[job] as number;
-        results[at] = result.summary;
-        if (hasFailed(result.summary)) {
-          failed++;
-          firstFailure = Math.min(firstFailure, at);
-        }
-        this.progress.update(++done, failed);
+    await this.pool.runSome(
+      missing.map((at): ExploreJob => ({ kind: 'run', scenario: place, candidate: round[at] as Candidate })),
+      {
+        onResult: (result, job) => {
+          if (result.kind !== 'run') return;
+          const at = missing[job] as number;
+          results[at] = result.summary;
+          if (hasFailed(result.summary)) {
+            failed++;
+            firstFailure = Math.min(firstFailure, at);
+          }
+          this.progress.update(++done, failed);
+        },
+        isOver: () => budget.isSearchOver(failed > 0) || (this.options.stopsAtFirst && firstFailure < round.length),
+        endsAt: budget.givenUpAt,
+        needsOne: runs === 0,
       },
-      isOver: () => budget.isSearchOver(failed > 0) || (this.options.stopsAtFirst && firstFailure < round.length),
-      endsAt: budget.givenUpAt, needsOne: runs === 0,
-    });
+    );
     // What other workers had begun behind it depends on their number.
     return this.options.stopsAtFirst ? results.map((result, at) => (at > firstFailure ? null : result)) : results;
   }
@@ -180,7 +238,11 @@ export class Exploration {
       campaigns: this.campaigns.map((campaign, place) => {
         const setup = this.setups[place] as CampaignSetup;
         const begun = this.begun[place] ?? null;
-        const saved = { scenario: setup.scenario.name, digest: setupDigest(setup, decisiveFlags(this.options)), state: begun?.state ?? campaign.state };
+        const saved = {
+          scenario: setup.scenario.name,
+          digest: setupDigest(setup, decisiveFlags(this.options)),
+          state: begun?.state ?? campaign.state,
+        };
         return begun === null ? saved : { ...saved, begun: begun.results };
       }),
     };
@@ -192,10 +254,14 @@ export class Exploration {
     const saved = file.campaigns.find(({ scenario }) => scenario === name);
     if (saved === undefined) {
       const known = file.campaigns.map(({ scenario }) => scenario).join(', ');
-      throw new ConfigError(said`--resume: ${this.options.resume ?? ''} is of ${known === '' ? 'nothing' : known}, not of ${name}`);
+      throw new ConfigError(
+        said`--resume: ${this.options.resume ?? ''} is of ${known === '' ? 'nothing' : known}, not of ${name}`,
+      );
     }
     if (!isOfSearch(saved.digest, setup, this.options)) {
-      throw new ConfigError(said`--resume: ${this.options.resume ?? ''} is of another search of ${name}: the scenario, --seed, --shard, --machines, --objective, --no-mutate, --plant, --module, --property or --app differ`);
+      throw new ConfigError(
+        said`--resume: ${this.options.resume ?? ''} is of another search of ${name}: the scenario, --seed, --shard, --machines, --objective, --no-mutate, --plant, --module, --property or --app differ`,
+      );
     }
     return saved;
   }

@@ -1,4 +1,7 @@
-/** What a search says, as text: failures by the way in which they fail, distributions, the most interesting runs, what was not tried. */
+/**
+ * What a search says, as text: failures by the way in which they fail, distributions, the most interesting runs, what
+ * was not tried.
+ */
 import { labelsOf } from '../../../sim/explore/failureClass.ts';
 import { tallyFrom } from '../../../sim/explore/campaignState.ts';
 import { histogram } from '../../../sim/explore/histogram.ts';
@@ -18,46 +21,77 @@ import { grouped, indent, plural, seconds, table, wrap } from '../output/tables.
 const SEEDS_SHOWN_MAX = 8;
 const MARKS_SHOWN_MAX = 20;
 
-const TITLES: Readonly<Record<Objective, string>> = { loss: 'worst loss', outage: 'longest outage', rare: 'rarest course' };
+const TITLES: Readonly<Record<Objective, string>> = {
+  loss: 'worst loss',
+  outage: 'longest outage',
+  rare: 'rarest course',
+};
 
-export const exploreText = (style: Style, report: ExploreReport, { state, input: { own } }: Explored, pace: Pace | null): string => {
+export const exploreText = (
+  style: Style,
+  report: ExploreReport,
+  { state, input: { own } }: Explored,
+  pace: Pace | null,
+): string => {
   const { colours } = style;
   const { lost, unavailableMs, failoverMs } = state.tallies;
   const charts: readonly (readonly [string, Readonly<Record<string, number>>])[] = [
-    [say`Lost writes a run`, lost], [say`Milliseconds in which the least affected zone had no write acknowledged`, unavailableMs], [say`Milliseconds from the begin of a failover to its switch`, failoverMs],
+    [say`Lost writes a run`, lost],
+    [say`Milliseconds in which the least affected zone had no write acknowledged`, unavailableMs],
+    [say`Milliseconds from the begin of a failover to its switch`, failoverMs],
   ];
   return [
     `${colours.bold(report.scenario)}  ${say`${plural(report.runs, 'run')} in ${plural(report.rounds, 'round')}`}`,
     ...report.failed.map((row) => failureText(style, row, appFlags(own?.apps ?? []))),
-    ...charts.filter(([, counts]) => Object.keys(counts).length > 0)
+    ...charts
+      .filter(([, counts]) => Object.keys(counts).length > 0)
       .map(([title, counts]) => `${colours.bold(title)}\n${indent(histogram(tallyFrom(counts)).join('\n'))}`),
     excuseText(style, report.excuses),
     interestingText(style, report),
     sometimesText(style, report),
     notExercisedText(style, report.notExercised),
     [
-      report.ok ? colours.green(say`OK: no failure in ${plural(report.runs, 'run')} with ${plural(report.signatures, 'signature')}`)
-        : report.failedRuns === 0 ? '' : colours.red(say`NOT OK: ${plural(report.failedRuns, 'run')} of ${grouped(report.runs)} failed in ${plural(report.failed.length, 'way')}`),
+      report.ok
+        ? colours.green(
+            say`OK: no failure in ${plural(report.runs, 'run')} with ${plural(report.signatures, 'signature')}`,
+          )
+        : report.failedRuns === 0
+          ? ''
+          : colours.red(
+              say`NOT OK: ${plural(report.failedRuns, 'run')} of ${grouped(report.runs)} failed in ${plural(report.failed.length, 'way')}`,
+            ),
       ...neverTrueText(report.runs, report.neverTrue).map(colours.red),
-      pace === null ? say`${seconds(report.virtualMs)} of virtual time, ${plural(report.events, 'event')}`
+      pace === null
+        ? say`${seconds(report.virtualMs)} of virtual time, ${plural(report.events, 'event')}`
         : say`${seconds(report.virtualMs)} of virtual time, ${plural(report.events, 'event')}; ${plural(pace.runs, 'run')} in ${seconds(pace.wallMs)} (${((pace.runs * 1000) / Math.max(1, pace.wallMs)).toFixed(1)} a second)`,
-    ].filter((line) => line !== '').join('\n'),
-  ].filter((section) => section !== '').join('\n\n');
+    ]
+      .filter((line) => line !== '')
+      .join('\n'),
+  ]
+    .filter((section) => section !== '')
+    .join('\n\n');
 };
 
 const failureText = (style: Style, row: FailedRow, apps: readonly string[]): string => {
   const { colours } = style;
   const { check, cause } = labelsOf(row);
   const seeds = row.seeds.slice(0, SEEDS_SHOWN_MAX).join(', ');
-  const size = [plural(row.entries, 'entry', 'entries'), plural(row.processes, 'process', 'processes'), plural(row.clients, 'client')].join(', ');
+  const size = [
+    plural(row.entries, 'entry', 'entries'),
+    plural(row.processes, 'process', 'processes'),
+    plural(row.clients, 'client'),
+  ].join(', ');
   return [
     colours.red(`${check}  ${plural(row.runs, 'run')}`),
     // Elsewhere the line below says it, of one run.
     ...(isEnglish() || row.detailPhrase === undefined ? [indent(wrap(style, cause))] : []),
     indent(wrap(style, say`the smallest: ${worded(row.detailPhrase, row.detail)}`, 2)),
     indent(say`seeds ${`${seeds}${row.runs > SEEDS_SHOWN_MAX ? ', …' : ''}`}`),
-    indent(row.shrunk === null ? say`not shrunk: ${size}`
-      : say`shrunk from ${grouped(row.entriesFound)} to ${size} in ${plural(row.shrinkRuns, 'run')}`),
+    indent(
+      row.shrunk === null
+        ? say`not shrunk: ${size}`
+        : say`shrunk from ${grouped(row.entriesFound)} to ${size} in ${plural(row.shrinkRuns, 'run')}`,
+    ),
     ...consequenceLines(row.consequences).map((line) => indent(wrap(style, line, 2))),
     indent(say`test: ${row.test}`),
     indent(say`again: ${row.replay}`),
@@ -70,31 +104,55 @@ const interestingText = (style: Style, { worst }: ExploreReport): string => {
     const row = worst[objective];
     return row === null ? [] : [{ title: worded(undefined, TITLES[objective]), row }];
   });
-  return found.length === 0 ? '' : [
-    style.colours.bold(say`The most interesting runs`),
-    table(style, ['', 'lost', 'no writes for', 'entries', 'shared by'], found.map(({ title, row }) =>
-      [title, grouped(row.lost), seconds(row.unavailableMs), String(row.entries), grouped(row.rarity)])),
-    // Below the table: its columns break lines, and nobody could paste these.
-    ...found.map(({ title, row }) => indent(say`${title}, again: ${row.replay}`)),
-  ].join('\n');
+  return found.length === 0
+    ? ''
+    : [
+        style.colours.bold(say`The most interesting runs`),
+        table(
+          style,
+          ['', 'lost', 'no writes for', 'entries', 'shared by'],
+          found.map(({ title, row }) => [
+            title,
+            grouped(row.lost),
+            seconds(row.unavailableMs),
+            String(row.entries),
+            grouped(row.rarity),
+          ]),
+        ),
+        // Below the table: its columns break lines, and nobody could paste these.
+        ...found.map(({ title, row }) => indent(say`${title}, again: ${row.replay}`)),
+      ].join('\n');
 };
 
-const sometimesText = (style: Style, { sometimes = [] }: ExploreReport): string => (sometimes.length === 0 ? ''
-  : table(style, ['sometimes', 'true in runs'], sometimes.map(({ name, runs }) => [shown(name), runs === 0 ? style.colours.red(say`never`) : grouped(runs)])));
+const sometimesText = (style: Style, { sometimes = [] }: ExploreReport): string =>
+  sometimes.length === 0
+    ? ''
+    : table(
+        style,
+        ['sometimes', 'true in runs'],
+        sometimes.map(({ name, runs }) => [shown(name), runs === 0 ? style.colours.red(say`never`) : grouped(runs)]),
+      );
 
 const notExercisedText = (style: Style, all: readonly NotExercised[]): string => {
   const list = all.filter(({ kind }) => kind !== 'sometimes');
   if (list.length === 0) return '';
-  const names = (kind: NotExercised['kind']): readonly string[] => list.flatMap((one) => (one.kind === kind ? [one.name] : []));
+  const names = (kind: NotExercised['kind']): readonly string[] =>
+    list.flatMap((one) => (one.kind === kind ? [one.name] : []));
   const marks = list.flatMap((one) => (one.kind === 'mark' ? [[one.name, markText(one.name, one.means)]] : []));
   const line = (title: string, given: readonly string[]): readonly string[] =>
-    (given.length === 0 ? [] : [indent(wrap(style, `${title}: ${given.join(', ')}`, 2))]);
+    given.length === 0 ? [] : [indent(wrap(style, `${title}: ${given.join(', ')}`, 2))];
   return [
     style.colours.bold(say`Never exercised`),
     ...line(say`faults and actions`, names('fault')),
     ...line(say`checks`, names('check')),
-    ...(marks.length === 0 ? [] : [indent(say`states that this deployment could reach:`),
-      table(style, ['state', 'what it means'], marks.slice(0, MARKS_SHOWN_MAX))]),
-    ...(marks.length > MARKS_SHOWN_MAX ? [indent(say`and ${marks.length - MARKS_SHOWN_MAX} more (--json has them all)`)] : []),
+    ...(marks.length === 0
+      ? []
+      : [
+          indent(say`states that this deployment could reach:`),
+          table(style, ['state', 'what it means'], marks.slice(0, MARKS_SHOWN_MAX)),
+        ]),
+    ...(marks.length > MARKS_SHOWN_MAX
+      ? [indent(say`and ${marks.length - MARKS_SHOWN_MAX} more (--json has them all)`)]
+      : []),
   ].join('\n');
 };

@@ -1,6 +1,6 @@
 /**
- * `faultline merge`: makes of the reports of all shards of a search the one report that a single machine would have printed. Runs are made
- * only where one machine would have shrunk another failure than the shards did.
+ * `faultline merge`: makes of the reports of all shards of a search the one report that a single machine would have
+ * printed. Runs are made only where one machine would have shrunk another failure than the shards did.
  */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -27,7 +27,21 @@ import { loadInput } from '../options/inputs.ts';
 import type { ShrunkFailure } from '../../node/runner/exploreJob.ts';
 import { seedPool } from '../../node/runner/seedPool.ts';
 
-export type MergeFlags = Pick<ExploreFlags, 'json' | 'junit' | 'github' | 'quiet' | 'out' | 'workers' | 'module' | 'property' | 'app' | 'instances' | 'env' | 'standIns'>;
+export type MergeFlags = Pick<
+  ExploreFlags,
+  | 'json'
+  | 'junit'
+  | 'github'
+  | 'quiet'
+  | 'out'
+  | 'workers'
+  | 'module'
+  | 'property'
+  | 'app'
+  | 'instances'
+  | 'env'
+  | 'standIns'
+>;
 
 type Shards = readonly Told<ShardPart>[];
 
@@ -39,13 +53,19 @@ export const mergeCommand = async (files: readonly string[], flags: MergeFlags):
   const isOfRun = documents.map(([first]) => hasRuns(first?.shard));
   if (isOfRun.includes(true)) {
     const other = isOfRun.indexOf(false);
-    if (other >= 0) throw new ConfigError(said`${files[other] ?? ''}: is of explore, and ${files[isOfRun.indexOf(true)] ?? ''} of run`);
+    if (other >= 0)
+      throw new ConfigError(
+        said`${files[other] ?? ''}: is of explore, and ${files[isOfRun.indexOf(true)] ?? ''} of run`,
+      );
     return mergeRuns(documents, options);
   }
   const searches = shardsOf(documents, readShardPart);
   const first = searches[0]?.[0] as Told<ShardPart>;
   const apps = await appsOf(flags, () => deploymentIn([first.target]));
-  const own = { ...await ownModules(options.modules, options.property), apps: apps.length === 0 ? apps : withSecretNames(apps, deployedAt(first.target)) };
+  const own = {
+    ...(await ownModules(options.modules, options.property)),
+    apps: apps.length === 0 ? apps : withSecretNames(apps, deployedAt(first.target)),
+  };
   checkOwn(first, [...ownCode(own), ...settingsOf(own)]);
   const search: Search = { ...options, own, planted: first.run.planted ?? [] };
   return printExplored(await mergeAll(searches, search), search, new Outputs(), null);
@@ -65,10 +85,17 @@ const deployedAt = (target: string): readonly Topology[] => {
 const checkOwn = ({ file, own }: Told<ShardPart>, given: readonly OwnCode[]): void => {
   const hashes = (code: readonly OwnCode[]): string => code.map(({ hash }) => hash).join();
   if (hashes(own) === hashes(given)) return;
-  const flags = own.map(({ flag }) => flag).filter((flag) => flag !== '').join(' ');
-  throw new ConfigError(own.length === 0 ? said`merge: ${file} was made without code of your own: leave out ${given.map(({ flag }) => flag).join(' ')}`
-    : given.length === 0 ? said`merge: ${file} was made with code of your own, which no file loads by itself: add ${flags}`
-      : said`merge: ${file} was made with ${flags}, and what is given here is other code`);
+  const flags = own
+    .map(({ flag }) => flag)
+    .filter((flag) => flag !== '')
+    .join(' ');
+  throw new ConfigError(
+    own.length === 0
+      ? said`merge: ${file} was made without code of your own: leave out ${given.map(({ flag }) => flag).join(' ')}`
+      : given.length === 0
+        ? said`merge: ${file} was made with code of your own, which no file loads by itself: add ${flags}`
+        : said`merge: ${file} was made with ${flags}, and what is given here is other code`,
+  );
 };
 
 const mergeAll = async (searches: readonly Shards[], search: Search): Promise<readonly Explored[]> => {
@@ -78,11 +105,24 @@ const mergeAll = async (searches: readonly Shards[], search: Search): Promise<re
   try {
     const explored: Explored[] = [];
     for (const [place, shards] of searches.entries()) {
-      const { run: { scenario }, target, shrinks } = shards[0] as ShardPart;
+      const {
+        run: { scenario },
+        target,
+        shrinks,
+      } = shards[0] as ShardPart;
       const state = mergeCampaigns(shards.map((shard) => shard.state));
-      const failures = await shrinkGroups(state, shrinks, { pool, place, budget: new Budget(null), progress, known: (group) => shrunkIn(shards, group) });
+      const failures = await shrinkGroups(state, shrinks, {
+        pool,
+        place,
+        budget: new Budget(null),
+        progress,
+        known: (group) => shrunkIn(shards, group),
+      });
       explored.push({
-        input: { scenario, argument: target, seed: null, planted: [], failure: null, own: search.own }, setup: null, state, failures,
+        input: { scenario, argument: target, seed: null, planted: [], failure: null, own: search.own },
+        setup: null,
+        state,
+        failures,
       });
     }
     return explored;

@@ -8,8 +8,12 @@ import { readRunsPart } from '../run/runsPart.ts';
 import { type ShardDocument, shardsOf } from '../run/shardReports.ts';
 
 /** Answers with the exit status. */
-export const mergeRuns = (documents: readonly (readonly ShardDocument[])[], { json, quiet, junit, github }: ExploreOptions): number => {
-  if (junit !== null || github) throw new ConfigError(said`merge: ${junit === null ? '--github' : '--junit'} is for reports of explore`);
+export const mergeRuns = (
+  documents: readonly (readonly ShardDocument[])[],
+  { json, quiet, junit, github }: ExploreOptions,
+): number => {
+  if (junit !== null || github)
+    throw new ConfigError(said`merge: ${junit === null ? '--github' : '--junit'} is for reports of explore`);
   const reports: CampaignReport[] = [];
   for (const [place, shards] of shardsOf(documents, readRunsPart).entries()) {
     const runs = shards.flatMap((shard) => shard.runs).sort((left, right) => left.seed - right.seed);

@@ -1,7 +1,9 @@
 /**
- * What the report of a shard of `explore` tells `faultline merge`: which part of which search it is, and what it knows of its runs.
+ * What the report of a shard of `explore` tells `faultline merge`: which part of which search it is, and what it knows
+ * of its runs.
  *
- * Always holds: it loads no code. A report may come from anybody, so it is read as saved runs and states of searches are.
+ * Always holds: it loads no code. A report may come from anybody, so it is read as saved runs and states of searches
+ * are.
  */
 import { type CampaignState, setupDigest } from '../../../sim/explore/campaignState.ts';
 import type { CampaignSetup } from '../../../sim/explore/campaign.ts';
@@ -35,26 +37,54 @@ export interface ShardPart extends ShardHead {
 
 const OWN_MAX = 1000;
 
-export const shardPart = ({ input, state, failures }: Explored, setup: CampaignSetup, { shard, seed, seeds, planted, own, shrinks }: Search): ShardPart => {
+export const shardPart = (
+  { input, state, failures }: Explored,
+  setup: CampaignSetup,
+  { shard, seed, seeds, planted, own, shrinks }: Search,
+): ShardPart => {
   const code = [...ownCode(own), ...settingsOf(own)];
   const { loss, outage } = state.best;
   return {
-    ...shard, build: buildName(), seed, seeds, search: setupDigest({ ...setup, shard: 0 }, [...planted, String(shrinks), ...code.map(({ hash }) => hash)]),
-    target: input.argument, own: code, shrinks, run: saveRun(setup.scenario, seed, '', { planted }),
-    state: { ...state, best: { loss: loss.slice(0, 1), outage: outage.slice(0, 1), rare: [] } }, shrunk: failures.map(({ shrunk }) => shrunk),
+    ...shard,
+    build: buildName(),
+    seed,
+    seeds,
+    search: setupDigest({ ...setup, shard: 0 }, [...planted, String(shrinks), ...code.map(({ hash }) => hash)]),
+    target: input.argument,
+    own: code,
+    shrinks,
+    run: saveRun(setup.scenario, seed, '', { planted }),
+    state: { ...state, best: { loss: loss.slice(0, 1), outage: outage.slice(0, 1), rare: [] } },
+    shrunk: failures.map(({ shrunk }) => shrunk),
   };
 };
 
 /** Takes the field `shard` of a report. Throws a `ScenarioError` of one line that names the file. */
-export const readShardPart = (value: unknown, origin: string): ShardPart => readingFile(origin, () => {
-  const part = readShard<ShardPart>(value, {
-    target: TEXT, own: listOf(like({}, { flag: TEXT, hash: TEXT }), OWN_MAX), shrinks: flag(''),
-    run: made('', (run, path) => inOrderOf(run, readSavedRun(run, path))), state: STATE, shrunk: ANYTHING,
+export const readShardPart = (value: unknown, origin: string): ShardPart =>
+  readingFile(origin, () => {
+    const part = readShard<ShardPart>(value, {
+      target: TEXT,
+      own: listOf(like({}, { flag: TEXT, hash: TEXT }), OWN_MAX),
+      shrinks: flag(''),
+      run: made('', (run, path) => inOrderOf(run, readSavedRun(run, path))),
+      state: STATE,
+      shrunk: ANYTHING,
+    });
+    return {
+      ...part,
+      shrunk: readAs(listOf(orNull(made('', readShrunk)), part.state.groups.length), part.shrunk, 'shard.shrunk'),
+    };
   });
-  return { ...part, shrunk: readAs(listOf(orNull(made('', readShrunk)), part.state.groups.length), part.shrunk, 'shard.shrunk') };
-});
 
-const SHRUNK = classLike({ seed: 0, traceHash: '', detail: '', runs: 0, steps: [], consequences: [], scenario: { plan: [] } });
+const SHRUNK = classLike({
+  seed: 0,
+  traceHash: '',
+  detail: '',
+  runs: 0,
+  steps: [],
+  consequences: [],
+  scenario: { plan: [] },
+});
 
 const readShrunk = (value: unknown, path: string): ShrunkFailure => {
   const shrunk = readAs<ShrunkFailure>(SHRUNK, value, path);
@@ -62,11 +92,19 @@ const readShrunk = (value: unknown, path: string): ShrunkFailure => {
   return { ...shrunk, scenario: inOrderOf(shrunk.scenario, scenario as ExpandedScenario) };
 };
 
-/** What was read has its fields where the file has them, so that files which are made of it are the shard's own, to the byte. */
+/**
+ * What was read has its fields where the file has them, so that files which are made of it are the shard's own, to the
+ * byte.
+ */
 const inOrderOf = <Value>(given: unknown, value: Value): Value => {
   if (typeof value !== 'object' || value === null || typeof given !== 'object' || given === null) return value;
   const fieldOf = (name: string): unknown => (given as Readonly<Record<string, unknown>>)[name];
-  if (Array.isArray(value)) return value.map((item: unknown, index) => inOrderOf(fieldOf(String(index)), item)) as Value;
-  const names = [...new Set([...Object.keys(given), ...Object.keys(value)])].filter((name) => Object.hasOwn(value, name));
-  return Object.fromEntries(names.map((name) => [name, inOrderOf(fieldOf(name), (value as Readonly<Record<string, unknown>>)[name])])) as Value;
+  if (Array.isArray(value))
+    return value.map((item: unknown, index) => inOrderOf(fieldOf(String(index)), item)) as Value;
+  const names = [...new Set([...Object.keys(given), ...Object.keys(value)])].filter((name) =>
+    Object.hasOwn(value, name),
+  );
+  return Object.fromEntries(
+    names.map((name) => [name, inOrderOf(fieldOf(name), (value as Readonly<Record<string, unknown>>)[name])]),
+  ) as Value;
 };

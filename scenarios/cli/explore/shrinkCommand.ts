@@ -1,13 +1,21 @@
 /**
- * `faultline shrink`: the smallest plan, workload and deployment with which a run still fails in the same way. Exit status 1 where it
- * was shrunk (the failure stands), 2 where there is no failure to shrink.
+ * `faultline shrink`: the smallest plan, workload and deployment with which a run still fails in the same way. Exit
+ * status 1 where it was shrunk (the failure stands), 2 where there is no failure to shrink.
  */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { type AppFlags, appsOf, deploymentIn } from '../options/appFlags.ts';
 import { type Consequence, consequencesOf } from '../../../sim/explore/consequences.ts';
 import { type FailureClass, classIn, labelsOf } from '../../../sim/explore/failureClass.ts';
-import { SHRINK_PARTS, SHRINK_RUNS_MAX, type ShrinkPart, type ShrinkStep, type Shrunk, failuresOf, shrink } from '../../../sim/explore/shrink.ts';
+import {
+  SHRINK_PARTS,
+  SHRINK_RUNS_MAX,
+  type ShrinkPart,
+  type ShrinkStep,
+  type Shrunk,
+  failuresOf,
+  shrink,
+} from '../../../sim/explore/shrink.ts';
 import { expandScenario } from '../../../sim/fault/expandPlan.ts';
 import { unknownName } from '../../../sim/text/nearest.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
@@ -39,34 +47,48 @@ const RUNS_MAX = 100_000;
 
 export const shrinkCommand = async (target: string, flags: ShrinkFlags): Promise<number> => {
   const keeps = (flags.keep ?? []).map(parseKept);
-  const own = { ...await ownModules(flags.module ?? [], flags.property ?? null), apps: await appsOf(flags, () => deploymentIn([target])) };
+  const own = {
+    ...(await ownModules(flags.module ?? [], flags.property ?? null)),
+    apps: await appsOf(flags, () => deploymentIn([target])),
+  };
   const [input] = await loadInputs([target], own);
   if (input === undefined) throw new ConfigError(said`shrink: name a saved run or a scenario`);
   const runsMax = flags.runs === undefined ? SHRINK_RUNS_MAX : parseCount(flags.runs, '--runs', RUNS_MAX);
   const planted = flags.plant === undefined ? input.planted : parsePlanted(flags.plant);
-  if (flags.seed !== undefined && input.seed !== null) throw new ConfigError(said`--seed: ${target} is a saved run and has its own, ${input.seed}`);
+  if (flags.seed !== undefined && input.seed !== null)
+    throw new ConfigError(said`--seed: ${target} is a saved run and has its own, ${input.seed}`);
   const [tape] = input.scenario.workload.apps ?? [];
   if (tape !== undefined) {
-    throw new ConfigError(said`${target}: an application took part, and its tape knows this one run only; name the program too: --app ${input.appFiles?.[0] ?? said`FILE (it was called ${tape.name})`}`);
+    throw new ConfigError(
+      said`${target}: an application took part, and its tape knows this one run only; name the program too: --app ${input.appFiles?.[0] ?? said`FILE (it was called ${tape.name})`}`,
+    );
   }
   const seed = input.seed ?? (flags.seed === undefined ? 1 : parseSeed(flags.seed));
   const runWith = { planted, own: input.own ?? own };
   checkOutputDirectory('--out', flags.out ?? OUT_DEFAULT);
   const run = await runnerFor(runWith);
   const scenario = expandScenario(input.scenario, seed);
-  if (input.unjudged !== undefined && input.unjudged !== null && flags.check === undefined) throw new ConfigError(said`${target}: ${input.unjudged}`);
+  if (input.unjudged !== undefined && input.unjudged !== null && flags.check === undefined)
+    throw new ConfigError(said`${target}: ${input.unjudged}`);
   const failure = flags.check === undefined ? input.failure : failureAt(flags.check, scenario, seed, run);
   const isShown = flags.quiet !== true && flags.json !== true;
   const result = shrink(scenario, seed, failure, (smaller, at) => run(smaller, at), {
-    runsMax, keeps, onProgress: (step) => {
+    runsMax,
+    keeps,
+    onProgress: (step) => {
       if (isShown) process.stderr.write(`${stepText(step)}\n`);
     },
   });
   const outputs = new Outputs();
   const files = await writeFailure(flags.out ?? OUT_DEFAULT, result, runWith, outputs);
   const consequences = consequencesOf(result.scenario, (one, sink) => run(one, seed, sink));
-  process.stdout.write(`${flags.json === true ? JSON.stringify({ ...document(result, files, scenario.plan.length), consequences }, null, 2)
-    : text(result, files, scenario.plan.length, consequences)}\n`);
+  process.stdout.write(
+    `${
+      flags.json === true
+        ? JSON.stringify({ ...document(result, files, scenario.plan.length), consequences }, null, 2)
+        : text(result, files, scenario.plan.length, consequences)
+    }\n`,
+  );
   return outputs.finish(1);
 };
 
@@ -76,13 +98,17 @@ const failureAt = (check: string, scenario: ExpandedScenario, seed: number, run:
   const found = failures.find((failure) => failure.check === check || labelsOf(failure).check === check);
   if (found !== undefined) return found;
   const known = [...new Set(failures.map((failure) => failure.check))].join(', ');
-  throw new ConfigError(known === '' ? said`--check: ${scenario.name} with seed ${seed} does not fail`
-    : said`--check: ${scenario.name} with seed ${seed} does not fail at ${check}; it does at ${known}`);
+  throw new ConfigError(
+    known === ''
+      ? said`--check: ${scenario.name} with seed ${seed} does not fail`
+      : said`--check: ${scenario.name} with seed ${seed} does not fail at ${check}; it does at ${known}`,
+  );
 };
 
 const parseKept = (text: string): ShrinkPart => {
   const found = SHRINK_PARTS.find((part) => part === text);
-  if (found === undefined) throw new ConfigError(said`${'--keep'}: ${unknownName(said`part of a run`, text, SHRINK_PARTS)}`);
+  if (found === undefined)
+    throw new ConfigError(said`${'--keep'}: ${unknownName(said`part of a run`, text, SHRINK_PARTS)}`);
   return found;
 };
 
@@ -90,27 +116,53 @@ const stepText = ({ pass, runs, entries, processes, clients }: ShrinkStep): stri
   say`run ${runs}: ${worded(undefined, pass)}: ${entries} entries, ${processes} processes, ${clients} clients`;
 
 const document = ({ steps, ...result }: Shrunk, files: FailureFiles, entriesFound: number) => ({
-  seed: result.seed, ...classIn(result), detail: result.detail, shrunk: files.file, test: files.test,
-  entries: result.scenario.plan.length, entriesFound, runs: result.runs, steps, traceHash: result.traceHash,
-  scenario: result.scenario, replay: files.replay,
+  seed: result.seed,
+  ...classIn(result),
+  detail: result.detail,
+  shrunk: files.file,
+  test: files.test,
+  entries: result.scenario.plan.length,
+  entriesFound,
+  runs: result.runs,
+  steps,
+  traceHash: result.traceHash,
+  scenario: result.scenario,
+  replay: files.replay,
 });
 
-const text = (result: Shrunk, files: FailureFiles, entriesFound: number, consequences: readonly Consequence[]): string => {
+const text = (
+  result: Shrunk,
+  files: FailureFiles,
+  entriesFound: number,
+  consequences: readonly Consequence[],
+): string => {
   const { scenario, seed, detail, detailPhrase, runs } = result;
   const { check, cause } = labelsOf(result);
   const style = styleFor(process.stdout);
   const rows = scenario.plan.map((entry) => [
-    'atMs' in entry.when ? seconds(entry.when.atMs) : 'atMicros' in entry.when ? seconds(entry.when.atMicros / 1000) : say`after ${entry.when.after.kind}`,
-    entry.do, targetText(entry),
+    'atMs' in entry.when
+      ? seconds(entry.when.atMs)
+      : 'atMicros' in entry.when
+        ? seconds(entry.when.atMicros / 1000)
+        : say`after ${entry.when.after.kind}`,
+    entry.do,
+    targetText(entry),
   ]);
   return [
-    style.colours.bold(`${scenario.name}  ${say`seed ${seed}`}: ${check}`), ...(isEnglish() || detailPhrase === undefined ? [`  ${cause}`] : []), `  ${worded(detailPhrase, detail)}`, '',
+    style.colours.bold(`${scenario.name}  ${say`seed ${seed}`}: ${check}`),
+    ...(isEnglish() || detailPhrase === undefined ? [`  ${cause}`] : []),
+    `  ${worded(detailPhrase, detail)}`,
+    '',
     say`From ${entriesFound} to ${scenario.plan.length} {1|entry|entries} in ${runs} {2|run|runs}`,
-    ...(rows.length === 0 ? [`  ${say`nothing needs to be done to it`}`] : [table(style, ['at', 'do', 'target'], rows)]),
+    ...(rows.length === 0
+      ? [`  ${say`nothing needs to be done to it`}`]
+      : [table(style, ['at', 'do', 'target'], rows)]),
     ...consequenceLines(consequences).map((line) => `  ${line}`),
     say`Deployed: ${scenario.topology.processes.map(({ name }) => name).join(', ')}`,
     say`Clients: ${scenario.workload.clients.map(({ name }) => name).join(', ') || say`none`}`,
-    say`${seconds(scenario.durationMs)} of faults, ${seconds(scenario.settlingMs)} of settling`, '',
-    say`test: ${files.test}`, say`again: ${files.replay}`,
+    say`${seconds(scenario.durationMs)} of faults, ${seconds(scenario.settlingMs)} of settling`,
+    '',
+    say`test: ${files.test}`,
+    say`again: ${files.replay}`,
   ].join('\n');
 };

@@ -27,20 +27,29 @@ export interface Shrinking {
 
 /** One for each group, in the same order; `shrinks`: false leaves all as they were found. */
 export const shrinkGroups = async (
-  { groups }: CampaignState, shrinks: boolean, { pool, place, budget, progress, known = () => null }: Shrinking,
+  { groups }: CampaignState,
+  shrinks: boolean,
+  { pool, place, budget, progress, known = () => null }: Shrinking,
 ): Promise<readonly ExploredFailure[]> => {
   const found = groups.map((group, index) => (shrinks && index < SHRUNK_GROUPS_MAX ? known(group) : null));
   const missing = shrinks ? groups.slice(0, SHRUNK_GROUPS_MAX).filter((_, index) => found[index] === null) : [];
-  const jobs = missing.map((group): ExploreJob => (
-    { kind: 'shrink', scenario: place, candidate: group.smallest, failure: classIn(group), endsAtWall: budget.endsAtWall }));
+  const jobs = missing.map((group): ExploreJob => ({
+    kind: 'shrink',
+    scenario: place,
+    candidate: group.smallest,
+    failure: classIn(group),
+    endsAtWall: budget.endsAtWall,
+  }));
   progress.startShrinking(jobs.length);
   let done = 0;
   const results = await pool.runSome(jobs, {
-    onResult: () => progress.update(++done, 0), isOver: () => budget.isOver(), endsAt: budget.givenUpAt,
+    onResult: () => progress.update(++done, 0),
+    isOver: () => budget.isOver(),
+    endsAt: budget.givenUpAt,
   });
   progress.stop();
   return groups.map((group, index) => {
     const result = results[missing.indexOf(group)];
-    return { group, shrunk: result?.kind === 'shrink' ? result.shrunk : found[index] ?? null };
+    return { group, shrunk: result?.kind === 'shrink' ? result.shrunk : (found[index] ?? null) };
   });
 };

@@ -30,46 +30,62 @@ export interface DeploymentTexts {
 }
 
 /**
- * `deployment` is asked where an application takes the place of a service; it throws where there is none. Rejects with a `ConfigError` or
- * `ScenarioError` that names the flag or the file. `hasDeployment`: variables are for its files too.
+ * `deployment` is asked where an application takes the place of a service; it throws where there is none. Rejects with
+ * a `ConfigError` or `ScenarioError` that names the flag or the file. `hasDeployment`: variables are for its files too.
  */
 export const appsOf = async (
-  { app = [], instances, env = [], standIns }: AppFlags, deployment: () => DeploymentTexts = noDeployment, hasDeployment: boolean = false,
+  { app = [], instances, env = [], standIns }: AppFlags,
+  deployment: () => DeploymentTexts = noDeployment,
+  hasDeployment: boolean = false,
 ): Promise<readonly AppSpec[]> => {
   if (app.length === 0) {
     if (instances !== undefined) throw new ConfigError(said`--instances: is for --app`);
-    if (env.length > 0 && !hasDeployment) throw new ConfigError(said`--env: is for --app, and for variables in deployment files`);
+    if (env.length > 0 && !hasDeployment)
+      throw new ConfigError(said`--env: is for --app, and for variables in deployment files`);
     if (standIns !== undefined) throw new ConfigError(said`--stand-ins: is for --app`);
     return [];
   }
   const options = {
-    env: Object.fromEntries(env.map(variableOf)), ...(instances === undefined ? {} : { instances: parseCount(instances, '--instances', INSTANCES_MAX) }),
+    env: Object.fromEntries(env.map(variableOf)),
+    ...(instances === undefined ? {} : { instances: parseCount(instances, '--instances', INSTANCES_MAX) }),
     ...(standIns === undefined ? {} : { standIns }),
   };
   const apps: AppSpec[] = [];
   for (const text of app) {
     const { service, file } = partsOf(text);
-    if (service !== null && apps.some((other) => other.service?.name === service)) throw new ConfigError(said`--app: the service ${service} is given twice`);
-    apps.push(service === null ? await loadApp(file, options) : await deployedApp(service, file, options, deployment()));
+    if (service !== null && apps.some((other) => other.service?.name === service))
+      throw new ConfigError(said`--app: the service ${service} is given twice`);
+    apps.push(
+      service === null ? await loadApp(file, options) : await deployedApp(service, file, options, deployment()),
+    );
   }
   return apps;
 };
 
 /** The one file whose service an application can be. */
-export const deploymentIn = ([path = '', ...others]: readonly string[], flags: DeploymentFlags = {}): DeploymentTexts => {
+export const deploymentIn = (
+  [path = '', ...others]: readonly string[],
+  flags: DeploymentFlags = {},
+): DeploymentTexts => {
   const choice = choiceOf(flags);
-  if (path === '' && flags.file !== undefined) return { files: deploymentFiles([], flags), read: readerBeside('.'), choice };
-  if (others.length > 0 || !/\.(?:ya?ml|conf)$/.test(path)) throw new ConfigError(said`--app SERVICE=FILE: takes the place of a service, so run one deployment file with it; --app FILE goes with any scenario`);
+  if (path === '' && flags.file !== undefined)
+    return { files: deploymentFiles([], flags), read: readerBeside('.'), choice };
+  if (others.length > 0 || !/\.(?:ya?ml|conf)$/.test(path))
+    throw new ConfigError(
+      said`--app SERVICE=FILE: takes the place of a service, so run one deployment file with it; --app FILE goes with any scenario`,
+    );
   return { files: [{ file: basename(path), text: readTextFile(path) }], read: readerBeside(dirname(path)), choice };
 };
 
 const noDeployment = (): never => {
-  throw new ConfigError(said`--app SERVICE=FILE: takes the place of a service, so it needs a deployment file that has one`);
+  throw new ConfigError(
+    said`--app SERVICE=FILE: takes the place of a service, so it needs a deployment file that has one`,
+  );
 };
 
 /** `SERVICE=FILE`, or a file alone, whose name may have such a sign in it too. */
 const partsOf = (text: string): { readonly service: string | null; readonly file: string } => {
-  const [, service = null, file = text] = existsSync(text) ? [] : /^([A-Za-z0-9._-]{1,63})=(.+)$/s.exec(text) ?? [];
+  const [, service = null, file = text] = existsSync(text) ? [] : (/^([A-Za-z0-9._-]{1,63})=(.+)$/s.exec(text) ?? []);
   return { service, file };
 };
 
@@ -80,25 +96,44 @@ interface Given {
 }
 
 /** What the command line says counts before what the file says of the service. */
-const deployedApp = async (service: string, file: string, { instances, env, ...given }: Given, { files, read, choice }: DeploymentTexts): Promise<AppSpec> => {
+const deployedApp = async (
+  service: string,
+  file: string,
+  { instances, env, ...given }: Given,
+  { files, read, choice }: DeploymentTexts,
+): Promise<AppSpec> => {
   const { environment, replicas, restart, zone, host, fromSecrets } = importApplication(files, service, read, choice);
   const app = await loadApp(file, {
-    ...given, name: service, instances: instances ?? replicas, env: { ...environment, ...env }, restart, ...(zone === null ? {} : { zone }),
+    ...given,
+    name: service,
+    instances: instances ?? replicas,
+    env: { ...environment, ...env },
+    restart,
+    ...(zone === null ? {} : { zone }),
   });
   // A value that the file takes from `--env` is not the file's own: the flag is needed to run it again.
-  const inFile = Object.entries(environment).filter(([name, value]) => env[name] !== value || choice.variables?.[name] !== value);
+  const inFile = Object.entries(environment).filter(
+    ([name, value]) => env[name] !== value || choice.variables?.[name] !== value,
+  );
   const own = { name: service, env: Object.fromEntries(inFile), instances: replicas, host, zone };
-  return fromSecrets === undefined ? { ...app, service: own } : { ...app, secretNames: fromSecrets, service: { ...own, fromSecrets } };
+  return fromSecrets === undefined
+    ? { ...app, service: own }
+    : { ...app, secretNames: fromSecrets, service: { ...own, fromSecrets } };
 };
 
 /** The services whose places the applications take. */
-export const servicesIn = (apps: readonly AppSpec[]): readonly string[] => apps.flatMap(({ service }) => service?.name ?? []);
+export const servicesIn = (apps: readonly AppSpec[]): readonly string[] =>
+  apps.flatMap(({ service }) => service?.name ?? []);
 
-/** The applications where their machines are, now that these are known: in their host's zone, or else in the first. They know which variables hold its passwords. */
-export const placedIn = (topology: Topology, apps: readonly AppSpec[]): readonly AppSpec[] => withSecretNames(apps, [topology]).map((app) => {
-  const { machines } = topology;
-  const { service } = app;
-  if (service === undefined || service.zone !== null) return app;
-  const beside = machines.find(({ name, host = name }) => host === service.host) ?? machines[0];
-  return beside === undefined ? app : { ...app, zone: beside.zone };
-});
+/**
+ * The applications where their machines are, now that these are known: in their host's zone, or else in the first. They
+ * know which variables hold its passwords.
+ */
+export const placedIn = (topology: Topology, apps: readonly AppSpec[]): readonly AppSpec[] =>
+  withSecretNames(apps, [topology]).map((app) => {
+    const { machines } = topology;
+    const { service } = app;
+    if (service === undefined || service.zone !== null) return app;
+    const beside = machines.find(({ name, host = name }) => host === service.host) ?? machines[0];
+    return beside === undefined ? app : { ...app, zone: beside.zone };
+  });

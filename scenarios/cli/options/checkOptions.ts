@@ -55,28 +55,46 @@ const MS_PER: Readonly<Record<string, number>> = { s: 1000, m: 60_000 };
 export const parseCheckFlags = (flags: CheckFlags): CheckOptions => {
   if (flags.require !== undefined) parseRequirements(flags.require);
   const firstSeed = flags.seed === undefined ? 1 : parseSeed(flags.seed);
-  if (!Number.isSafeInteger(firstSeed + SEEDS_MAX)) throw new ConfigError(said`--seed: ${firstSeed} leaves no room for more seeds`);
-  if (flags.save !== undefined && flags.show === undefined) throw new ConfigError(said`--save: saves one run, so it goes with --show`);
-  if (flags.upgradeTo !== undefined && flags.require !== undefined) throw new ConfigError(said`--require: is about faults, so it does not go with --upgrade-to`);
-  if (flags.fix === true && flags.findings === false) throw new ConfigError(said`--fix: mends what is found, so it does not go with --no-findings`);
-  const pairSeeds = flags.pairSeeds === undefined ? flags.pairs === true ? PAIR_SEEDS_DEFAULT : null : parseCount(flags.pairSeeds, '--pair-seeds', SEEDS_MAX);
+  if (!Number.isSafeInteger(firstSeed + SEEDS_MAX))
+    throw new ConfigError(said`--seed: ${firstSeed} leaves no room for more seeds`);
+  if (flags.save !== undefined && flags.show === undefined)
+    throw new ConfigError(said`--save: saves one run, so it goes with --show`);
+  if (flags.upgradeTo !== undefined && flags.require !== undefined)
+    throw new ConfigError(said`--require: is about faults, so it does not go with --upgrade-to`);
+  if (flags.fix === true && flags.findings === false)
+    throw new ConfigError(said`--fix: mends what is found, so it does not go with --no-findings`);
+  const pairSeeds =
+    flags.pairSeeds === undefined
+      ? flags.pairs === true
+        ? PAIR_SEEDS_DEFAULT
+        : null
+      : parseCount(flags.pairSeeds, '--pair-seeds', SEEDS_MAX);
   return {
     asked: {
-      firstSeed, findings: flags.findings !== false, fix: flags.fix === true,
+      firstSeed,
+      findings: flags.findings !== false,
+      fix: flags.fix === true,
       accept: (flags.accept ?? []).flatMap((names) => names.split(',').map((name) => name.trim() as OmissionName)),
-      ...(flags.seeds === undefined ? {} : { seeds: parseCount(flags.seeds, '--seeds', SEEDS_MAX) }), ...(pairSeeds === null ? {} : { pairSeeds }),
+      ...(flags.seeds === undefined ? {} : { seeds: parseCount(flags.seeds, '--seeds', SEEDS_MAX) }),
+      ...(pairSeeds === null ? {} : { pairSeeds }),
       ...(flags.within === undefined ? {} : { withinMs: parseTime(flags.within, '--within') }),
-      ...(flags.only === undefined ? {} : { only: flags.only }), ...(flags.require === undefined ? {} : { require: flags.require }),
+      ...(flags.only === undefined ? {} : { only: flags.only }),
+      ...(flags.require === undefined ? {} : { require: flags.require }),
     },
-    budgetMs: flags.budget === undefined ? null : parseBudget(flags.budget), place: flags.place ?? null, junit: flags.junit ?? null,
+    budgetMs: flags.budget === undefined ? null : parseBudget(flags.budget),
+    place: flags.place ?? null,
+    junit: flags.junit ?? null,
     workers: flags.workers === undefined ? availableParallelism() : parseCount(flags.workers, '--workers', WORKERS_MAX),
-    html: flags.html ?? null, json: flags.json === true, quiet: flags.quiet === true,
+    html: flags.html ?? null,
+    json: flags.json === true,
+    quiet: flags.quiet === true,
   };
 };
 
 const parseTime = (text: string, flag: string): number => {
   const match = /^(\d{1,6})(s|m)$/.exec(text);
   const ms = Number(match?.[1] ?? 0) * (MS_PER[match?.[2] ?? ''] ?? 0);
-  if (ms < 1000 || ms > WITHIN_MS_MAX) throw new ConfigError(said`${flag}: '${text}' is not a time from 1s to 60m, such as 90s`);
+  if (ms < 1000 || ms > WITHIN_MS_MAX)
+    throw new ConfigError(said`${flag}: '${text}' is not a time from 1s to 60m, such as 90s`);
   return ms;
 };

@@ -20,23 +20,47 @@ export interface DeploymentFlags {
 }
 
 /** `files` stand alone; those of `-f` belong together, and change what was given before. Throws `ScenarioError`. */
-export const deploymentFiles = (files: readonly string[], { file: together = [] }: DeploymentFlags): readonly DeploymentFile[] =>
-  [...files, ...together].map((file, index): DeploymentFile => ({ file, text: readTextFile(file), ...(index > 0 && index >= files.length ? { isChange: true } : {}) }));
+export const deploymentFiles = (
+  files: readonly string[],
+  { file: together = [] }: DeploymentFlags,
+): readonly DeploymentFile[] =>
+  [...files, ...together].map((file, index): DeploymentFile => ({
+    file,
+    text: readTextFile(file),
+    ...(index > 0 && index >= files.length ? { isChange: true } : {}),
+  }));
 
 /** `--as` alone. Throws `ConfigError`. */
-export const versionChoice = ({ as }: { readonly as?: string | undefined }): Pick<DeploymentChoice, 'as'> => (as === undefined ? {} : { as: versionNamed('--as', as) });
+export const versionChoice = ({ as }: { readonly as?: string | undefined }): Pick<DeploymentChoice, 'as'> =>
+  as === undefined ? {} : { as: versionNamed('--as', as) };
 
 /** Variables come from the shell, as they do for `docker compose`. Throws `ConfigError`. */
 export const choiceOf = ({ env = [], profile = [], as, newest }: DeploymentFlags): DeploymentChoice => ({
-  ...versionChoice({ as }), ...(newest === undefined ? {} : { newest }),
+  ...versionChoice({ as }),
+  ...(newest === undefined ? {} : { newest }),
   profiles: profile,
-  variables: Object.fromEntries([...Object.entries(process.env).flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const])), ...env.map(variableOf)]),
+  variables: Object.fromEntries([
+    ...Object.entries(process.env).flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const])),
+    ...env.map(variableOf),
+  ]),
 });
 
-/** The same, to be typed again. `hasApps`: their flags name the variables. `topology`: what the files were loaded as. */
-export const deploymentWords = (files: readonly string[], { file = [], profile = [], env = [], as }: DeploymentFlags, hasApps: boolean, topology: Topology): readonly string[] => [
-  ...files.map(quoteArgument), ...file.map((path) => `-f ${quoteArgument(path)}`), ...profile.map((name) => `--profile ${quoteArgument(name)}`),
-  ...(hasApps ? [] : env.map(variableOf).map(([name, value]) => envFlag(name, holdsSecret(name, value, [topology]) ? null : value))), ...(as === undefined ? [] : [`--as ${as}`]),
+/**
+ * The same, to be typed again. `hasApps`: their flags name the variables. `topology`: what the files were loaded as.
+ */
+export const deploymentWords = (
+  files: readonly string[],
+  { file = [], profile = [], env = [], as }: DeploymentFlags,
+  hasApps: boolean,
+  topology: Topology,
+): readonly string[] => [
+  ...files.map(quoteArgument),
+  ...file.map((path) => `-f ${quoteArgument(path)}`),
+  ...profile.map((name) => `--profile ${quoteArgument(name)}`),
+  ...(hasApps
+    ? []
+    : env.map(variableOf).map(([name, value]) => envFlag(name, holdsSecret(name, value, [topology]) ? null : value))),
+  ...(as === undefined ? [] : [`--as ${as}`]),
 ];
 
 /** `NAME=value`, or `NAME` for the value in the environment. Throws `ConfigError`. */

@@ -1,4 +1,6 @@
-/** The values of the flags of `explore` and `shrink`: each is checked, and what is wrong is a `ConfigError` of one line. */
+/**
+ * The values of the flags of `explore` and `shrink`: each is checked, and what is wrong is a `ConfigError` of one line.
+ */
 import { availableParallelism } from 'node:os';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -78,13 +80,15 @@ const UNITS_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, 
 export const parseBudget = (text: string): number => {
   const match = /^(\d{1,9})(ms|s|m|h)$/.exec(text);
   const ms = Number(match?.[1] ?? 0) * (UNITS_MS[match?.[2] ?? ''] ?? 0);
-  if (ms < 1 || ms > BUDGET_MS_MAX) throw new ConfigError(said`--budget: '${text}' is not a time such as 500ms, 60s, 5m or 1h (a week at most)`);
+  if (ms < 1 || ms > BUDGET_MS_MAX)
+    throw new ConfigError(said`--budget: '${text}' is not a time such as 500ms, 60s, 5m or 1h (a week at most)`);
   return ms;
 };
 
 const parseObjective = (text: string): Objective => {
   const found = OBJECTIVES.find((objective) => objective === text);
-  if (found === undefined) throw new ConfigError(said`${'--objective'}: ${unknownName(said`objective`, text, OBJECTIVES)}`);
+  if (found === undefined)
+    throw new ConfigError(said`${'--objective'}: ${unknownName(said`objective`, text, OBJECTIVES)}`);
   return found;
 };
 
@@ -92,7 +96,8 @@ const parseObjective = (text: string): Objective => {
 export const parsePlanted = (text: string | undefined): readonly string[] => {
   const names = text === undefined ? [] : text.split(',').map((name) => name.trim());
   const unknown = names.find((name) => !Object.hasOwn(NO_ENGINE_BUGS, name));
-  if (unknown !== undefined) throw new ConfigError(said`${'--plant'}: ${unknownName(said`bug`, unknown, Object.keys(NO_ENGINE_BUGS))}`);
+  if (unknown !== undefined)
+    throw new ConfigError(said`${'--plant'}: ${unknownName(said`bug`, unknown, Object.keys(NO_ENGINE_BUGS))}`);
   return names;
 };
 
@@ -101,19 +106,37 @@ export const parseExploreFlags = (flags: ExploreFlags): ExploreOptions => {
   const budgetMs = flags.budget === undefined ? null : parseBudget(flags.budget);
   const most = budgetMs === null ? SEEDS_DEFAULT : SEEDS_MAX;
   const seeds = flags.seeds === undefined ? most : parseCount(flags.seeds, '--seeds', SEEDS_MAX);
-  if (!Number.isSafeInteger(seed + seeds)) throw new ConfigError(said`--seed: ${seed} leaves no room for ${seeds} seeds`);
+  if (!Number.isSafeInteger(seed + seeds))
+    throw new ConfigError(said`--seed: ${seed} leaves no room for ${seeds} seeds`);
   const shard = flags.shard === undefined ? { index: 1, count: 1 } : parseShard(flags.shard);
   if (shard.index > seeds) throw new ConfigError(said`--shard: has no seed of ${seeds}`);
   const machines = flags.machines === undefined ? 1 : parseCount(flags.machines, '--machines', MACHINES_MAX);
-  if (shard.count > 1 && (flags.queue !== undefined || machines > 1)) throw new ConfigError(said`--shard: is for machines that do not know of each other; leave out ${flags.queue === undefined ? '--machines' : '--queue'}`);
-  if (flags.queue !== undefined && flags.workers !== undefined) throw new ConfigError(said`--workers: no run is made here with --queue; give it to npx faultline worker`);
+  if (shard.count > 1 && (flags.queue !== undefined || machines > 1))
+    throw new ConfigError(
+      said`--shard: is for machines that do not know of each other; leave out ${flags.queue === undefined ? '--machines' : '--queue'}`,
+    );
+  if (flags.queue !== undefined && flags.workers !== undefined)
+    throw new ConfigError(said`--workers: no run is made here with --queue; give it to npx faultline worker`);
   return {
-    seed, seeds, shard, budgetMs,
+    seed,
+    seeds,
+    shard,
+    budgetMs,
     workers: flags.workers === undefined ? availableParallelism() : parseCount(flags.workers, '--workers', WORKERS_MAX),
-    resume: flags.resume ?? null, junit: flags.junit ?? null, github: flags.github === true, json: flags.json === true,
-    quiet: flags.quiet === true, objective: flags.objective === undefined ? null : parseObjective(flags.objective),
-    out: flags.out ?? OUT_DEFAULT, planted: parsePlanted(flags.plant), modules: flags.module ?? [],
+    resume: flags.resume ?? null,
+    junit: flags.junit ?? null,
+    github: flags.github === true,
+    json: flags.json === true,
+    quiet: flags.quiet === true,
+    objective: flags.objective === undefined ? null : parseObjective(flags.objective),
+    out: flags.out ?? OUT_DEFAULT,
+    planted: parsePlanted(flags.plant),
+    modules: flags.module ?? [],
     property: flags.property ?? null,
-    shrinks: flags.shrink !== false, mutates: flags.mutate !== false, stopsAtFirst: flags.stopAtFirst === true, queue: flags.queue ?? null, machines,
+    shrinks: flags.shrink !== false,
+    mutates: flags.mutate !== false,
+    stopsAtFirst: flags.stopAtFirst === true,
+    queue: flags.queue ?? null,
+    machines,
   };
 };

@@ -50,14 +50,34 @@ export interface Input {
 const FRESH = { seed: null, planted: [], failure: null } as const;
 
 /** Throws `ConfigError` where modules are missing that it was made with. */
-export const savedInput = ({ scenario, seed, planted, failure, own = {} }: SavedRun, argument: string, given: OwnModules): Input => ({
-  scenario: (given.apps ?? []).length === 0 ? scenario : withoutTapes(scenario), argument, seed, planted: planted ?? [], failure: failure ?? null,
-  own: ownFor(argument, own, given), appFiles: (own.apps ?? []).map((file) => shownPath(join(dirname(argument), file))), unjudged: unjudged(own, given, seed),
+export const savedInput = (
+  { scenario, seed, planted, failure, own = {} }: SavedRun,
+  argument: string,
+  given: OwnModules,
+): Input => ({
+  scenario: (given.apps ?? []).length === 0 ? scenario : withoutTapes(scenario),
+  argument,
+  seed,
+  planted: planted ?? [],
+  failure: failure ?? null,
+  own: ownFor(argument, own, given),
+  appFiles: (own.apps ?? []).map((file) => shownPath(join(dirname(argument), file))),
+  unjudged: unjudged(own, given, seed),
 });
 
-/** Every target, and each checked: a plan that cannot be is told before anything runs. Rejects with `ScenarioError` or `ConfigError`. */
-export const loadInputs = async (targets: readonly string[], given: OwnModules = NOTHING_OWN, flags: DeploymentFlags = {}): Promise<readonly Input[]> => {
-  const inputs = [...targets.map((target) => loadInput(target, given, flags)), ...(flags.file === undefined ? [] : [loadTogether(flags.file, given, flags)])];
+/**
+ * Every target, and each checked: a plan that cannot be is told before anything runs. Rejects with `ScenarioError` or
+ * `ConfigError`.
+ */
+export const loadInputs = async (
+  targets: readonly string[],
+  given: OwnModules = NOTHING_OWN,
+  flags: DeploymentFlags = {},
+): Promise<readonly Input[]> => {
+  const inputs = [
+    ...targets.map((target) => loadInput(target, given, flags)),
+    ...(flags.file === undefined ? [] : [loadTogether(flags.file, given, flags)]),
+  ];
   for (const input of inputs) await checkInput(input);
   return inputs;
 };
@@ -83,22 +103,44 @@ export const isDeploymentFile = (path: string): boolean => /\.(?:ya?ml|conf)$/i.
 /** `given`: the modules that the command was given. Throws `ScenarioError` or `ConfigError`. */
 export const loadInput = (argument: string, given: OwnModules = NOTHING_OWN, flags: DeploymentFlags = {}): Input => {
   const scenario = findScenario(argument);
-  if (scenario !== null) return asWanted({ scenario: resolve(scenario, readerIn(null), versionChoice(flags).as), argument, ...FRESH, own: given }, flags);
+  if (scenario !== null)
+    return asWanted(
+      { scenario: resolve(scenario, readerIn(null), versionChoice(flags).as), argument, ...FRESH, own: given },
+      flags,
+    );
   if (/\.(?:ya?ml|json)$/.test(argument) || existsSync(argument)) return loadFile(argument, given, flags);
-  const names = nearest(argument, scenarios.map(({ name }) => name));
-  throw new ScenarioError(names.length === 0 ? said`unknown scenario '${argument}': 'npx faultline list' shows what there is`
-    : said`unknown scenario '${argument}': did you mean ${oneOf(names)}? 'npx faultline list' shows what there is`);
+  const names = nearest(
+    argument,
+    scenarios.map(({ name }) => name),
+  );
+  throw new ScenarioError(
+    names.length === 0
+      ? said`unknown scenario '${argument}': 'npx faultline list' shows what there is`
+      : said`unknown scenario '${argument}': did you mean ${oneOf(names)}? 'npx faultline list' shows what there is`,
+  );
 };
 
 const loadFile = (path: string, given: OwnModules, flags: DeploymentFlags): Input => {
   const text = readTextFile(path);
   if (!path.endsWith('.json')) {
-    const input = deployed(importDeployment([{ file: basename(path), text }], readerBeside(dirname(path)), servicesIn(given.apps ?? []), choiceOf(flags)), path, given);
-    return flags.env === undefined && flags.profile === undefined && flags.as === undefined ? input : withAgain(input, [path], { ...flags, file: [] });
+    const input = deployed(
+      importDeployment(
+        [{ file: basename(path), text }],
+        readerBeside(dirname(path)),
+        servicesIn(given.apps ?? []),
+        choiceOf(flags),
+      ),
+      path,
+      given,
+    );
+    return flags.env === undefined && flags.profile === undefined && flags.as === undefined
+      ? input
+      : withAgain(input, [path], { ...flags, file: [] });
   }
   const value = parseJson(text, path);
   if (isSavedRun(value)) {
-    if (flags.as !== undefined) throw new ConfigError(said`--as: ${path} is a saved run, whose versions are those that it was made with`);
+    if (flags.as !== undefined)
+      throw new ConfigError(said`--as: ${path} is a saved run, whose versions are those that it was made with`);
     return savedInput(readSavedRun(value, path), path, given);
   }
   const isAlone = given.workloads.length + (given.apps ?? []).length === 0;
@@ -108,31 +150,62 @@ const loadFile = (path: string, given: OwnModules, flags: DeploymentFlags): Inpu
 };
 
 /** With `--as` all servers of a scenario are of that version. */
-const asWanted = (input: Input, { as }: DeploymentFlags): Input => (as === undefined ? input : {
-  ...input, scenario: runAs(input.scenario, versionNamed('--as', as)), again: ['npx faultline run', quoteArgument(input.argument), `--as ${as}`, ...ownFlags(input.own ?? NOTHING_OWN)].join(' '),
-});
+const asWanted = (input: Input, { as }: DeploymentFlags): Input =>
+  as === undefined
+    ? input
+    : {
+        ...input,
+        scenario: runAs(input.scenario, versionNamed('--as', as)),
+        again: [
+          'npx faultline run',
+          quoteArgument(input.argument),
+          `--as ${as}`,
+          ...ownFlags(input.own ?? NOTHING_OWN),
+        ].join(' '),
+      };
 
 /** Files of `-f`, which are one deployment. */
 const loadTogether = (files: readonly string[], given: OwnModules, flags: DeploymentFlags): Input => {
-  const topology = importDeployment(deploymentFiles([], flags), readerBeside('.'), servicesIn(given.apps ?? []), choiceOf(flags));
+  const topology = importDeployment(
+    deploymentFiles([], flags),
+    readerBeside('.'),
+    servicesIn(given.apps ?? []),
+    choiceOf(flags),
+  );
   return withAgain(deployed(topology, files.join(' '), given), [], flags);
 };
 
 const deployed = (imported: Topology, argument: string, given: OwnModules): Input => {
   const topology = redactTopology(imported);
   const { apps = [] } = given;
-  return { scenario: scenarioFor(topology), argument, ...FRESH, own: apps.length === 0 ? given : { ...given, apps: placedIn(topology, apps) } };
+  return {
+    scenario: scenarioFor(topology),
+    argument,
+    ...FRESH,
+    own: apps.length === 0 ? given : { ...given, apps: placedIn(topology, apps) },
+  };
 };
 
 const withAgain = (input: Input, files: readonly string[], flags: DeploymentFlags): Input => {
-  const { scenario: { topology }, own = NOTHING_OWN } = input;
-  return { ...input, again: ['npx faultline run', ...deploymentWords(files, flags, (own.apps ?? []).length > 0, topology), ...ownFlags(own)].join(' ') };
+  const {
+    scenario: { topology },
+    own = NOTHING_OWN,
+  } = input;
+  return {
+    ...input,
+    again: [
+      'npx faultline run',
+      ...deploymentWords(files, flags, (own.apps ?? []).length > 0, topology),
+      ...ownFlags(own),
+    ].join(' '),
+  };
 };
 
 /** Reads a saved run. Throws `ScenarioError` for anything else. */
 export const loadSavedRun = (path: string): SavedRun => {
   const value = parseJson(readTextFile(path), path);
-  if (!isSavedRun(value)) throw new ScenarioError(said`${path}: not a saved run; 'npx faultline run --save FILE' writes one`);
+  if (!isSavedRun(value))
+    throw new ScenarioError(said`${path}: not a saved run; 'npx faultline run --save FILE' writes one`);
   return readSavedRun(value, path);
 };
 
@@ -140,7 +213,8 @@ export const parseJson = (text: string, path: string): unknown => {
   try {
     return JSON.parse(text.replace(/^\uFEFF/, ''));
   } catch (error) {
-    if (error instanceof SyntaxError) throw new ScenarioError(said`${path}: not JSON: ${error.message.replaceAll('\n', ' ')}`);
+    if (error instanceof SyntaxError)
+      throw new ScenarioError(said`${path}: not JSON: ${error.message.replaceAll('\n', ' ')}`);
     throw error;
   }
 };

@@ -93,7 +93,8 @@ export const parseRunFlags = (flags: RunFlags): RunOptions => {
   if (seeds === null && flags.workers !== undefined) throw new ConfigError(said`--workers: needs --seeds`);
   if (seeds === null && flags.csv !== undefined) throw new ConfigError(said`--csv: needs --seeds`);
   for (const name of ['trace', 'save', 'html'] as const) {
-    if (seeds !== null && flags[name] !== undefined) throw new ConfigError(said`--${name}: is for one run, not for --seeds`);
+    if (seeds !== null && flags[name] !== undefined)
+      throw new ConfigError(said`--${name}: is for one run, not for --seeds`);
   }
   const seed = flags.seed === undefined ? DEFAULT_SEED : parseSeed(flags.seed);
   if (seeds !== null && !Number.isSafeInteger(seed + seeds)) {

@@ -13,5 +13,10 @@ export const versionNamed = (flag: string, name: string): VersionName => {
 };
 
 /** The same with all servers of that version. */
-export const runAs = (scenario: ResolvedScenario, version: VersionName): ResolvedScenario =>
-  ({ ...scenario, topology: { ...scenario.topology, processes: scenario.topology.processes.map((process) => ({ ...process, version })) } });
+export const runAs = (scenario: ResolvedScenario, version: VersionName): ResolvedScenario => ({
+  ...scenario,
+  topology: {
+    ...scenario.topology,
+    processes: scenario.topology.processes.map((process) => ({ ...process, version })),
+  },
+});

@@ -1,4 +1,7 @@
-/** What is told of an application in figures, one row each: by instance in a report, by value of a variable with `--vary`. */
+/**
+ * What is told of an application in figures, one row each: by instance in a report, by value of a variable with
+ * `--vary`.
+ */
 import type { AppReport } from '../../../sim/report.ts';
 import { worded } from '../../node/io/language.ts';
 import { grouped, seconds } from './tables.ts';
@@ -20,8 +23,13 @@ export type Column = (figure: AppFigure) => number | null;
 
 const ALWAYS_SHOWN = -1;
 
-const figure = (key: string, title: string, of: AppFigure['of'], usual: number = ALWAYS_SHOWN): AppFigure =>
-  ({ key, title, isMs: key.endsWith('Ms'), usual, of });
+const figure = (key: string, title: string, of: AppFigure['of'], usual: number = ALWAYS_SHOWN): AppFigure => ({
+  key,
+  title,
+  isMs: key.endsWith('Ms'),
+  usual,
+  of,
+});
 
 export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
@@ -48,7 +56,12 @@ export const figureRows = (columns: readonly Column[]): readonly (readonly strin
   APP_FIGURES.flatMap((one): readonly (readonly string[])[] => {
     const values = columns.map((column) => column(one));
     if (values.every((value) => value === null || value <= one.usual)) return [];
-    return [[worded(undefined, one.title), ...values.map((value) => (value === null ? '-' : one.isMs ? seconds(value) : grouped(value)))]];
+    return [
+      [
+        worded(undefined, one.title),
+        ...values.map((value) => (value === null ? '-' : one.isMs ? seconds(value) : grouped(value))),
+      ],
+    ];
   });
 
 /** Columns that fit a terminal. */
@@ -56,4 +69,7 @@ const COLUMNS_MAX = 5;
 
 /** So many columns, in as many tables as they need: the first of each, and the one behind its last. */
 export const sideBySide = (count: number): readonly (readonly [number, number])[] =>
-  Array.from({ length: Math.ceil(count / COLUMNS_MAX) }, (_, index) => [index * COLUMNS_MAX, (index + 1) * COLUMNS_MAX] as const);
+  Array.from(
+    { length: Math.ceil(count / COLUMNS_MAX) },
+    (_, index) => [index * COLUMNS_MAX, (index + 1) * COLUMNS_MAX] as const,
+  );

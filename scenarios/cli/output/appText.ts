@@ -1,4 +1,7 @@
-/** The part of a report that says what applications did: a column for each instance, the errors that they got, and what they printed. */
+/**
+ * The part of a report that says what applications did: a column for each instance, the errors that they got, and what
+ * they printed.
+ */
 import { downtimePhrase } from '../../../sim/text/wording.ts';
 import type { AppReport, RunReport } from '../../../sim/report.ts';
 import { type Column, figureRows, sideBySide } from './appFigures.ts';
@@ -12,27 +15,52 @@ export const appsText = (style: Style, { apps = [], outcome }: RunReport): strin
   if (apps.length === 0) return '';
   const tables = sideBySide(apps.length).map(([from, to]) => {
     const some = apps.slice(from, to);
-    const groups = some.map(({ name }) => outcome?.availability.groups.find((group) => group.kind === 'application' && group.name === name));
-    const downtimes = groups.flatMap((group) => (group === undefined ? [] : [group.downtime.measured ? worded(downtimePhrase(group.downtime.value)) : say`not measured`]));
+    const groups = some.map(({ name }) =>
+      outcome?.availability.groups.find((group) => group.kind === 'application' && group.name === name),
+    );
+    const downtimes = groups.flatMap((group) =>
+      group === undefined
+        ? []
+        : [group.downtime.measured ? worded(downtimePhrase(group.downtime.value)) : say`not measured`],
+    );
     // Reports of real processes have no outcome, and keep the application's own figure.
     const hasOutcome = downtimes.length === some.length;
-    const rows = figureRows(some.map((app): Column => (figure) => (hasOutcome && figure.key === 'outageMs' ? null : figure.of(app))));
-    return table(style, ['', ...some.map(({ name }) => name)], hasOutcome ? [[say`downtime`, ...downtimes], ...rows] : rows);
+    const rows = figureRows(
+      some.map(
+        (app): Column =>
+          (figure) =>
+            hasOutcome && figure.key === 'outageMs' ? null : figure.of(app),
+      ),
+    );
+    return table(
+      style,
+      ['', ...some.map(({ name }) => name)],
+      hasOutcome ? [[say`downtime`, ...downtimes], ...rows] : rows,
+    );
   });
-  return [style.colours.bold(say`The application`), ...tables, ...apps.flatMap((app) => [...errorsOf(style, app), ...outputOf(style, app)])].join('\n');
+  return [
+    style.colours.bold(say`The application`),
+    ...tables,
+    ...apps.flatMap((app) => [...errorsOf(style, app), ...outputOf(style, app)]),
+  ].join('\n');
 };
 
 const errorsOf = (style: Style, { name, errors, calls }: AppReport): readonly string[] => [
-  ...listed(style, say`${name} got`, calls?.errors ?? {}), ...listed(style, say`servers answered ${name}`, errors),
+  ...listed(style, say`${name} got`, calls?.errors ?? {}),
+  ...listed(style, say`servers answered ${name}`, errors),
 ];
 
 const listed = (style: Style, what: string, errors: Readonly<Record<string, number>>): readonly string[] =>
-  Object.entries(errors).map(([text, times]) => indent(wrap(style, `${what}, ${plural(times, 'time')}: ${shown(text)}`, 4)));
+  Object.entries(errors).map(([text, times]) =>
+    indent(wrap(style, `${what}, ${plural(times, 'time')}: ${shown(text)}`, 4)),
+  );
 
 const outputOf = (style: Style, { name, output, linesLeftOut }: AppReport): readonly string[] => {
   const more = output.length - LINES_SHOWN + linesLeftOut;
   return [
-    ...output.slice(0, LINES_SHOWN).map(({ atMs, text }) => indent(wrap(style, `${seconds(atMs)}  ${name}: ${shown(text)}`, 4))),
+    ...output
+      .slice(0, LINES_SHOWN)
+      .map(({ atMs, text }) => indent(wrap(style, `${seconds(atMs)}  ${name}: ${shown(text)}`, 4))),
     ...(more > 0 ? [indent(style.colours.dim(say`and ${plural(more, 'line')} more of ${name}`))] : []),
   ];
 };

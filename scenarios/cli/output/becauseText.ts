@@ -17,7 +17,9 @@ export const becauseLines = (style: Style, { because, becausePhrases = [] }: Cha
     const same = reason === null ? 1 : reasons.filter((other) => other === reason).length;
     if (index === 0 || (same > SAME_MAX && reasons.indexOf(reason) < index)) return [];
     const words = worded(becausePhrases[index], line);
-    return [indent(indent(wrap(style, same > SAME_MAX ? say`${words}; ${same - 1} more nodes say the same` : words, 2)))];
+    return [
+      indent(indent(wrap(style, same > SAME_MAX ? say`${words}; ${same - 1} more nodes say the same` : words, 2))),
+    ];
   });
 };
 

@@ -6,9 +6,20 @@ import { type Style, grouped, seconds, table } from './tables.ts';
 /** Only where one went through anything. */
 export const clientsText = (style: Style, { clients = [] }: RunReport): string => {
   const rows = clients.filter(({ outageMs, errors }) => outageMs > 0 || Object.keys(errors).length > 0);
-  return rows.length === 0 ? '' : [
-    style.colours.bold(say`What clients went through`),
-    table(style, ['client', 'no answer for', 'operations that ended with'], rows.map(({ name, outageMs, errors }) =>
-      [name, seconds(outageMs), Object.entries(errors).map(([error, count]) => `${error}: ${grouped(count)}`).join(', ')])),
-  ].join('\n');
+  return rows.length === 0
+    ? ''
+    : [
+        style.colours.bold(say`What clients went through`),
+        table(
+          style,
+          ['client', 'no answer for', 'operations that ended with'],
+          rows.map(({ name, outageMs, errors }) => [
+            name,
+            seconds(outageMs),
+            Object.entries(errors)
+              .map(([error, count]) => `${error}: ${grouped(count)}`)
+              .join(', '),
+          ]),
+        ),
+      ].join('\n');
 };

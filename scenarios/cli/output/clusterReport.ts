@@ -1,4 +1,7 @@
-/** What a run's report says of one failover of a cluster: whose slots went to whom, with whose votes, how long that took, and why. */
+/**
+ * What a run's report says of one failover of a cluster: whose slots went to whom, with whose votes, how long that
+ * took, and why.
+ */
 import { phrase } from '../../../sim/text/phrase.ts';
 import type { ClusterFailoverReport } from '../../../sim/report.ts';
 import { say, worded } from '../../node/io/language.ts';
@@ -11,19 +14,40 @@ const RANGES_SHOWN = 3;
 export const clusterFailoverText = (style: Style, failover: ClusterFailoverReport): string => {
   const { name, replica, atMs, epoch, isByHand, votes, switchedMs, outcome } = failover;
   const attempt = [
-    say`${replica} for ${name}`, say`epoch ${epoch}`, ...(isByHand ? [say`by hand`] : []),
-    ...(votes !== null ? [say`${votes.given} of ${plural(votes.primaries, 'vote')}`] : isByHand && switchedMs !== null ? [say`no votes asked`] : []),
+    say`${replica} for ${name}`,
+    say`epoch ${epoch}`,
+    ...(isByHand ? [say`by hand`] : []),
+    ...(votes !== null
+      ? [say`${votes.given} of ${plural(votes.primaries, 'vote')}`]
+      : isByHand && switchedMs !== null
+        ? [say`no votes asked`]
+        : []),
   ].join(', ');
-  const done = switchedMs === null ? style.colours.yellow(worded(undefined, outcome)) : style.colours.green(servesText(failover, switchedMs));
-  return [indent(wrap(style, `${seconds(atMs)}  ${attempt}: ${done}`, 2)), ...reuseLines(style, failover), ...becauseLines(style, failover)].join('\n');
+  const done =
+    switchedMs === null
+      ? style.colours.yellow(worded(undefined, outcome))
+      : style.colours.green(servesText(failover, switchedMs));
+  return [
+    indent(wrap(style, `${seconds(atMs)}  ${attempt}: ${done}`, 2)),
+    ...reuseLines(style, failover),
+    ...becauseLines(style, failover),
+  ].join('\n');
 };
 
 /** Why a failover without an election happened, and what came of it. */
-const reuseLines = (style: Style, { name, replica, epoch, reusesVotes, steppedDownMs = null }: ClusterFailoverReport): readonly string[] => {
+const reuseLines = (
+  style: Style,
+  { name, replica, epoch, reusesVotes, steppedDownMs = null }: ClusterFailoverReport,
+): readonly string[] => {
   if (reusesVotes !== true) return [];
   const reused = phrase('failover.reusedVotes', { replica, epoch });
-  const all = steppedDownMs === null ? reused
-    : phrase('both', { first: reused, second: phrase('failover.steppedDown', { replica, at: seconds(steppedDownMs), primary: name }) });
+  const all =
+    steppedDownMs === null
+      ? reused
+      : phrase('both', {
+          first: reused,
+          second: phrase('failover.steppedDown', { replica, at: seconds(steppedDownMs), primary: name }),
+        });
   return [indent(indent(style.colours.yellow(wrap(style, worded(all), 2))))];
 };
 
@@ -35,6 +59,8 @@ const servesText = (failover: ClusterFailoverReport, switchedMs: number): string
 
 const slotsText = ({ slots }: ClusterFailoverReport): string => {
   const count = slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
-  const ranges = slots.slice(0, RANGES_SHOWN).map(([first, last]) => (first === last ? String(first) : `${first}-${last}`));
+  const ranges = slots
+    .slice(0, RANGES_SHOWN)
+    .map(([first, last]) => (first === last ? String(first) : `${first}-${last}`));
   return `${plural(count, 'slot')} (${ranges.join(', ')}${slots.length > RANGES_SHOWN ? ', …' : ''})`;
 };

@@ -6,20 +6,31 @@ import { type Style, indent, plural, wrap } from './tables.ts';
 const SEEDS_SHOWN_MAX = 12;
 
 /** Empty where nothing was. */
-export const excuseText = (style: Style, excuses: readonly ExcuseGroup[]): string => (excuses.length === 0 ? '' : [
-  style.colours.bold(say`Forgiven`),
-  ...excuses.flatMap(({ check, cause, label = cause, detail, detailPhrase, count, seeds }) => [
-    indent(wrap(style, `${check}, ${plural(count, 'run')}${isEnglish() || detailPhrase === undefined ? `: ${label}` : ''}`, 2)),
-    indent(indent(wrap(style, say`the first: ${worded(detailPhrase, detail)}`, 2))),
-    indent(indent(seedsText(count, seeds))),
-  ]),
-].join('\n'));
+export const excuseText = (style: Style, excuses: readonly ExcuseGroup[]): string =>
+  excuses.length === 0
+    ? ''
+    : [
+        style.colours.bold(say`Forgiven`),
+        ...excuses.flatMap(({ check, cause, label = cause, detail, detailPhrase, count, seeds }) => [
+          indent(
+            wrap(
+              style,
+              `${check}, ${plural(count, 'run')}${isEnglish() || detailPhrase === undefined ? `: ${label}` : ''}`,
+              2,
+            ),
+          ),
+          indent(indent(wrap(style, say`the first: ${worded(detailPhrase, detail)}`, 2))),
+          indent(indent(seedsText(count, seeds))),
+        ]),
+      ].join('\n');
 
 const seedsText = (count: number, seeds: readonly number[]): string => {
   const shown = seeds.slice(0, SEEDS_SHOWN_MAX).join(', ');
   const changed = count - seeds.length;
   const parts = [
-    ...(seeds.length === 0 ? [] : [seeds.length > SEEDS_SHOWN_MAX ? say`seeds ${shown}, … (--json has them all)` : say`seeds ${shown}`]),
+    ...(seeds.length === 0
+      ? []
+      : [seeds.length > SEEDS_SHOWN_MAX ? say`seeds ${shown}, … (--json has them all)` : say`seeds ${shown}`]),
     ...(changed === 0 ? [] : [plural(changed, 'changed plan')]),
   ];
   return parts.length < 2 ? parts.join('') : say`${parts[0] ?? ''}, and ${parts[1] ?? ''}`;

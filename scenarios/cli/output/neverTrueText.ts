@@ -4,4 +4,4 @@ import { plural } from './tables.ts';
 
 /** A line, or nothing where there are none. */
 export const neverTrueText = (runs: number, names: readonly string[] = []): readonly string[] =>
-  (names.length === 0 ? [] : [say`NOT OK: never true in ${plural(runs, 'run')}: ${names.map(shown).join(', ')}`]);
+  names.length === 0 ? [] : [say`NOT OK: never true in ${plural(runs, 'run')}: ${names.map(shown).join(', ')}`];

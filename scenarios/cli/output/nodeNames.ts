@@ -7,6 +7,11 @@ const PLACE = /\b\d{1,3}(?:\.\d{1,3}){3}:\d{1,5}\b/g;
 export const withNodeNames = (report: RunReport): RunReport => {
   const { addresses = {}, outcome, failovers, nodes, sentinels, verdicts, failures, failurePhrases } = report;
   const named = <Value>(value: Value): Value =>
-    JSON.parse(JSON.stringify(value).replace(PLACE, (place) => JSON.stringify(addresses[place] ?? place).slice(1, -1))) as Value;
-  return { ...report, ...named({ outcome, failovers, nodes, sentinels, verdicts, failures, failurePhrases }) as Partial<RunReport> };
+    JSON.parse(
+      JSON.stringify(value).replace(PLACE, (place) => JSON.stringify(addresses[place] ?? place).slice(1, -1)),
+    ) as Value;
+  return {
+    ...report,
+    ...(named({ outcome, failovers, nodes, sentinels, verdicts, failures, failurePhrases }) as Partial<RunReport>),
+  };
 };

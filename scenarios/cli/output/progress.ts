@@ -36,7 +36,10 @@ export const progressBar = (total: number, quiet: boolean, noun = 'seeds'): Prog
   if (quiet) return SILENT;
   if (!isTerminal()) {
     const lines = new Lines();
-    return { update: (done) => lines.say(() => say`${done} of ${total} ${worded(undefined, noun)}`), stop: () => undefined };
+    return {
+      update: (done) => lines.say(() => say`${done} of ${total} ${worded(undefined, noun)}`),
+      stop: () => undefined,
+    };
   }
   const bar = newBar(say`{bar} {value}/{total} ${worded(undefined, noun)}, {eta_formatted} to go`);
   bar.start(total, 0);
@@ -44,9 +47,16 @@ export const progressBar = (total: number, quiet: boolean, noun = 'seeds'): Prog
 };
 
 /** What the progress bar counts. */
-const NOUNS: Readonly<Record<CheckPhase, string>> = { baseline: 'runs with nothing broken', faults: 'runs', findings: 'runs of findings' };
+const NOUNS: Readonly<Record<CheckPhase, string>> = {
+  baseline: 'runs with nothing broken',
+  faults: 'runs',
+  findings: 'runs of findings',
+};
 
-export const checkProgress = (quiet: boolean) => (total: number, phase: CheckPhase): Progress => progressBar(total, quiet, NOUNS[phase]);
+export const checkProgress =
+  (quiet: boolean) =>
+  (total: number, phase: CheckPhase): Progress =>
+    progressBar(total, quiet, NOUNS[phase]);
 
 /** What a search shows while it runs: how far it is, how fast, and how many runs failed. */
 export class ExploreProgress {
@@ -74,8 +84,11 @@ export class ExploreProgress {
     this.startedAt = performance.now();
     this.runsBefore = null;
     this.budgetMs = budgetMs;
-    this.show(budgetMs === null ? say`${scenario} {bar} {value}/{total} runs, {rate} a second{where}, {found} failed, {eta_formatted} to go`
-      : say`${scenario} {bar} {value}/{total} s, {runs} runs, {rate} a second{where}, {found} failed`);
+    this.show(
+      budgetMs === null
+        ? say`${scenario} {bar} {value}/{total} runs, {rate} a second{where}, {found} failed, {eta_formatted} to go`
+        : say`${scenario} {bar} {value}/{total} s, {runs} runs, {rate} a second{where}, {found} failed`,
+    );
   }
 
   setMachines(machines: number): void {
@@ -99,7 +112,8 @@ export class ExploreProgress {
     this.bar?.update(value, { runs, rate, found: failed, where });
     this.lines?.say(() => {
       if (this.what === null) return say`shrinking: ${value} of ${this.total} failures`;
-      return this.budgetMs === null ? say`${this.what}: ${value} of ${this.total} runs, ${rate} a second${where}, ${failed} failed`
+      return this.budgetMs === null
+        ? say`${this.what}: ${value} of ${this.total} runs, ${rate} a second${where}, ${failed} failed`
         : say`${this.what}: ${value} of ${this.total} s, ${runs} runs, ${rate} a second${where}, ${failed} failed`;
     });
   }

@@ -1,6 +1,6 @@
 /**
- * A run's report as text. It leads with the answer: at most six lines of summary, then a timeline, and the verdict at the end.
- * `verbose` adds the tables of `runTables.ts`.
+ * A run's report as text. It leads with the answer: at most six lines of summary, then a timeline, and the verdict at
+ * the end. `verbose` adds the tables of `runTables.ts`.
  */
 import { untestedPhrases } from '../../../sim/run/judge.ts';
 import type { RunOutcome, RunTopic } from '../../../sim/outcome/outcome.ts';
@@ -19,10 +19,17 @@ const STEPS_MAX = 8;
 const WARNINGS_MAX = 3;
 
 /** A report without an outcome, which real processes give, always has the tables. */
-export const runReportText = (style: Style, scenario: ResolvedScenario, given: RunReport, verbose: boolean = false): string => {
+export const runReportText = (
+  style: Style,
+  scenario: ResolvedScenario,
+  given: RunReport,
+  verbose: boolean = false,
+): string => {
   const report = withNodeNames(given);
   const hasTables = verbose || report.outcome === undefined;
-  const steps = report.strikes.filter(({ atMs, resolved }) => atMs !== null && resolved !== null).sort((left, right) => (left.atMs ?? 0) - (right.atMs ?? 0));
+  const steps = report.strikes
+    .filter(({ atMs, resolved }) => atMs !== null && resolved !== null)
+    .sort((left, right) => (left.atMs ?? 0) - (right.atMs ?? 0));
   return [
     lead(style, report, hasTables),
     report.outcome === undefined ? '' : timelineText(style, report, steps),
@@ -30,40 +37,69 @@ export const runReportText = (style: Style, scenario: ResolvedScenario, given: R
     background(style, scenario, report, hasTables),
     ...(hasTables ? runTables(style, scenario, report) : [appsText(style, report), evidenceText(style, report)]),
     footer(style, scenario, report, hasTables),
-  ].filter((section) => section !== '').join('\n\n');
+  ]
+    .filter((section) => section !== '')
+    .join('\n\n');
 };
 
 const linesOf = (style: Style, { outcome }: RunReport, topics: readonly RunTopic[]): readonly string[] =>
-  (outcome?.summary ?? []).filter(({ topic }) => topics.includes(topic)).map(({ tone, phrase }) => toned(style, tone, worded(phrase)));
+  (outcome?.summary ?? [])
+    .filter(({ topic }) => topics.includes(topic))
+    .map(({ tone, phrase }) => toned(style, tone, worded(phrase)));
 
 /** Its lines are not wrapped, so that there are six at most. A failure takes the place of the cause. */
 const lead = (style: Style, report: RunReport, hasTables: boolean): string => {
   const { colours } = style;
   const [untested] = untestedPhrases(report);
   const [failure] = report.failures;
-  const failed = untested === undefined && failure !== undefined ? say`NOT OK: ${worded(report.failurePhrases?.[0], failure)}` : null;
+  const failed =
+    untested === undefined && failure !== undefined
+      ? say`NOT OK: ${worded(report.failurePhrases?.[0], failure)}`
+      : null;
   return [
-    ...(untested === undefined ? [] : [colours.red(worded(untested))]), `${colours.bold(shown(report.scenario))}  ${say`seed ${report.seed}`}`,
-    ...linesOf(style, report, ['faults', 'data', 'downtime', ...(report.ok ? ['cause' as const] : [])]), ...(failed === null ? [] : [colours.red(failed.replaceAll('\n', ' '))]),
-    ...(report.outcome === undefined ? [] : [hasTables ? say`Next: ${report.replay} --html run.html` : say`Next: ${report.replay} --verbose`]),
+    ...(untested === undefined ? [] : [colours.red(worded(untested))]),
+    `${colours.bold(shown(report.scenario))}  ${say`seed ${report.seed}`}`,
+    ...linesOf(style, report, ['faults', 'data', 'downtime', ...(report.ok ? ['cause' as const] : [])]),
+    ...(failed === null ? [] : [colours.red(failed.replaceAll('\n', ' '))]),
+    ...(report.outcome === undefined
+      ? []
+      : [hasTables ? say`Next: ${report.replay} --html run.html` : say`Next: ${report.replay} --verbose`]),
   ].join('\n');
 };
 
-const stepsText = (style: Style, steps: RunReport['strikes']): string => indent([
-  ...steps.slice(0, STEPS_MAX).map(({ entry, atMs, resolved, phrase, outcome }, index) =>
-    wrap(style, `${stepMark(index)}  ${seconds(atMs ?? 0)}  ${entry.do} ${shown(resolved ?? '')}: ${worded(phrase, outcome)}`, 3)),
-  ...(steps.length > STEPS_MAX ? [style.colours.dim(say`and ${plural(steps.length - STEPS_MAX, 'step')} more`)] : []),
-].join('\n'));
+const stepsText = (style: Style, steps: RunReport['strikes']): string =>
+  indent(
+    [
+      ...steps
+        .slice(0, STEPS_MAX)
+        .map(({ entry, atMs, resolved, phrase, outcome }, index) =>
+          wrap(
+            style,
+            `${stepMark(index)}  ${seconds(atMs ?? 0)}  ${entry.do} ${shown(resolved ?? '')}: ${worded(phrase, outcome)}`,
+            3,
+          ),
+        ),
+      ...(steps.length > STEPS_MAX
+        ? [style.colours.dim(say`and ${plural(steps.length - STEPS_MAX, 'step')} more`)]
+        : []),
+    ].join('\n'),
+  );
 
 const background = (style: Style, scenario: ResolvedScenario, report: RunReport, hasTables: boolean): string => {
   const { warnings, phrases = {} } = scenario.topology;
   const listed = hasTables ? [] : warnings.slice(0, WARNINGS_MAX);
   return [
     ...(scenario.teaches === '' ? [] : [wrap(style, teachesText(scenario))]),
-    ...incidents.filter((incident) => incident.scenario.name === report.scenario).map(({ reports }) => say`Reported: ${reports.join('\n          ')}`),
-    ...linesOf(style, report, [...(report.ok ? [] : ['cause' as const]), 'redundancy', 'scope']).map((line) => wrap(style, line, 2)),
+    ...incidents
+      .filter((incident) => incident.scenario.name === report.scenario)
+      .map(({ reports }) => say`Reported: ${reports.join('\n          ')}`),
+    ...linesOf(style, report, [...(report.ok ? [] : ['cause' as const]), 'redundancy', 'scope']).map((line) =>
+      wrap(style, line, 2),
+    ),
     ...listed.map((warning) => indent(style.colours.yellow(wrap(style, `! ${inTheirWords(warning, phrases)}`, 2)))),
-    ...(hasTables || warnings.length === listed.length ? [] : [indent(style.colours.dim(say`and ${plural(warnings.length - listed.length, 'warning')} more`))]),
+    ...(hasTables || warnings.length === listed.length
+      ? []
+      : [indent(style.colours.dim(say`and ${plural(warnings.length - listed.length, 'warning')} more`))]),
   ].join('\n');
 };
 
@@ -77,10 +113,16 @@ const invariantsText = (style: Style, { verdicts }: RunReport): string => {
 
 /** What a run that matches its expectations has suffered all the same; empty if nothing. */
 export const harmOf = ({ data, availability: { groups } }: RunOutcome): readonly string[] => {
-  const stranded = groups.filter(({ downtime }) => downtime.measured && downtime.value.recovery === 'never').map(({ kind, name }) => (kind === 'zone' ? say`clients in ${name}` : shown(name)));
+  const stranded = groups
+    .filter(({ downtime }) => downtime.measured && downtime.value.recovery === 'never')
+    .map(({ kind, name }) => (kind === 'zone' ? say`clients in ${name}` : shown(name)));
   const unknown = groups.filter(({ downtime }) => !downtime.measured).map(({ name }) => shown(name));
   return [
-    ...(!data.measured ? [say`data loss not measured`] : data.value.writes === 0 ? [] : [say`${plural(data.value.writes, 'acknowledged write')} lost`]),
+    ...(!data.measured
+      ? [say`data loss not measured`]
+      : data.value.writes === 0
+        ? []
+        : [say`${plural(data.value.writes, 'acknowledged write')} lost`]),
     ...(stranded.length === 0 ? [] : [say`${stranded.join(', ')} never recovered`]),
     ...(groups.length === 0 ? [say`downtime not measured`] : []),
     ...(unknown.length === 0 ? [] : [say`downtime of ${unknown.join(', ')} not measured`]),
@@ -90,9 +132,14 @@ export const harmOf = ({ data, availability: { groups } }: RunOutcome): readonly
 const verdictText = (style: Style, { ok, outcome, ledger: { lost }, verdicts }: RunReport): string => {
   const { colours } = style;
   if (!ok) return colours.red(say`NOT OK`);
-  const harm = outcome !== undefined ? harmOf(outcome) : lost === 0 ? [] : [say`${plural(lost, 'acknowledged write')} lost`];
-  const violated = harm.length > 0 ? [] : verdicts.filter(({ verdict }) => verdict === 'violated').map(({ name }) => say`${shown(name)} violated`);
-  return harm.length + violated.length === 0 ? colours.green(say`OK: the run matches the scenario's expectations`)
+  const harm =
+    outcome !== undefined ? harmOf(outcome) : lost === 0 ? [] : [say`${plural(lost, 'acknowledged write')} lost`];
+  const violated =
+    harm.length > 0
+      ? []
+      : verdicts.filter(({ verdict }) => verdict === 'violated').map(({ name }) => say`${shown(name)} violated`);
+  return harm.length + violated.length === 0
+    ? colours.green(say`OK: the run matches the scenario's expectations`)
     : colours.yellow(wrap(style, say`${[...harm, ...violated].join('; ')}. The scenario's expectations allow this.`));
 };
 
@@ -101,8 +148,11 @@ const footer = (style: Style, scenario: ResolvedScenario, report: RunReport, has
   const warnings = report.warnings.filter((warning) => !imported.includes(warning));
   const run = say`trace hash ${report.traceHash}, ${plural(report.events, 'event')}, ${seconds(report.virtualMs)} of virtual time in ${seconds(report.wallMs)}`;
   return [
-    ...(hasTables ? [] : [invariantsText(style, report)]), verdictText(style, report),
-    ...report.failures.map((failure, index) => indent(style.colours.red(wrap(style, worded(report.failurePhrases?.[index], failure), 2)))),
+    ...(hasTables ? [] : [invariantsText(style, report)]),
+    verdictText(style, report),
+    ...report.failures.map((failure, index) =>
+      indent(style.colours.red(wrap(style, worded(report.failurePhrases?.[index], failure), 2))),
+    ),
     ...warnings.map((warning) => indent(style.colours.yellow(wrap(style, `! ${inTheirWords(warning, phrases)}`, 2)))),
     report.wallMs === 0 ? run : say`${run} (${grouped(Math.round(report.virtualMs / report.wallMs))} times real time)`,
     say`again: ${report.replay}`,

@@ -1,4 +1,7 @@
-/** The tables of a verbose report: the deployment, the injected faults, the ledger, downtime, the nodes at the end, and the invariants. */
+/**
+ * The tables of a verbose report: the deployment, the injected faults, the ledger, downtime, the nodes at the end, and
+ * the invariants.
+ */
 import { rateRange } from '../../../sim/client/rates.ts';
 import { isWithin } from '../../../sim/run/judge.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
@@ -41,15 +44,22 @@ const topology = (style: Style, scenario: ResolvedScenario): string => {
     const machine = machines.find(({ name }) => name === process.machine);
     const primary = process.directives.find(([name]) => name === 'replicaof');
     return [
-      process.name, machine?.zone ?? '?', `${machine?.address ?? '?'}:${process.port}`,
-      process.kind === 'sentinel' ? watchText(process) : clusterText(scenario.topology, process.name)
-        ?? (primary === undefined ? say`primary` : say`replica of ${primary.slice(1).join(':')}`),
+      process.name,
+      machine?.zone ?? '?',
+      `${machine?.address ?? '?'}:${process.port}`,
+      process.kind === 'sentinel'
+        ? watchText(process)
+        : (clusterText(scenario.topology, process.name) ??
+          (primary === undefined ? say`primary` : say`replica of ${primary.slice(1).join(':')}`)),
     ];
   });
-  const clients = scenario.workload.clients.map(
-    (client) => [client.name, client.zone, '', describeClient(client)]);
+  const clients = scenario.workload.clients.map((client) => [client.name, client.zone, '', describeClient(client)]);
   const probes = groupBy(scenario.workload.probes, ({ zone }) => zone).map(([{ name, zone }, ...others]) => [
-    name, zone, '', others.length === 0 ? say`availability probe` : say`availability probe, and ${others.length} more for other slots`]);
+    name,
+    zone,
+    '',
+    others.length === 0 ? say`availability probe` : say`availability probe, and ${others.length} more for other slots`,
+  ]);
   return [
     title(style, say`Deployed from ${inTheirWords(file, phrases)}`),
     table(style, ['node', 'zone', 'address', 'starts as'], [...rows, ...clients, ...probes]),
@@ -65,21 +75,40 @@ const clusterText = (topology: Topology, name: string): string | null => {
   if (cluster === undefined || place < 0) return null;
   const part = partsOf(topology)[place];
   if (part?.kind !== 'primary') return say`replica of ${cluster.create[part?.primary ?? 0] ?? '?'}`;
-  return part.slots.length === 0 ? say`primary without slots` : say`primary of the slots ${part.slots.map(({ first, last }) => `${first}-${last}`).join(', ')}`;
+  return part.slots.length === 0
+    ? say`primary without slots`
+    : say`primary of the slots ${part.slots.map(({ first, last }) => `${first}-${last}`).join(', ')}`;
 };
 
-const describeClient = (
-  { kind, operationsPerSecond, rates, loop, wait, valueBytes, servers, readsFrom, queue, lock, ...locator }: ClientSpec,
-): string => [
-  say`client: ${kind}`, loop === 'closed' ? say`one at a time` : rateText(rateRange({ operationsPerSecond, ...(rates === undefined ? {} : { rates }) })),
-  ...(queue === undefined ? [] : [queue.takesBy === undefined ? queue.side : say`${queue.side} by ${queue.takesBy}`]),
-  ...(lock === undefined ? [] : [say`for ${seconds(lock.holdMs)} of ${seconds(lock.leaseMs)}`]),
-  ...(kind === 'reader' || locator.server === undefined ? [wayText(kind === 'reader', readsFrom === 'replicas', servers?.join(', ') ?? locatorText(locator))] : []),
-  ...(valueBytes === undefined ? [] : [say`values of ${grouped(valueBytes)} bytes`]),
-  ...(wait === undefined ? [] : [`WAIT ${wait.replicas} ${wait.timeoutMs}`]),
-].join(', ');
+const describeClient = ({
+  kind,
+  operationsPerSecond,
+  rates,
+  loop,
+  wait,
+  valueBytes,
+  servers,
+  readsFrom,
+  queue,
+  lock,
+  ...locator
+}: ClientSpec): string =>
+  [
+    say`client: ${kind}`,
+    loop === 'closed'
+      ? say`one at a time`
+      : rateText(rateRange({ operationsPerSecond, ...(rates === undefined ? {} : { rates }) })),
+    ...(queue === undefined ? [] : [queue.takesBy === undefined ? queue.side : say`${queue.side} by ${queue.takesBy}`]),
+    ...(lock === undefined ? [] : [say`for ${seconds(lock.holdMs)} of ${seconds(lock.leaseMs)}`]),
+    ...(kind === 'reader' || locator.server === undefined
+      ? [wayText(kind === 'reader', readsFrom === 'replicas', servers?.join(', ') ?? locatorText(locator))]
+      : []),
+    ...(valueBytes === undefined ? [] : [say`values of ${grouped(valueBytes)} bytes`]),
+    ...(wait === undefined ? [] : [`WAIT ${wait.replicas} ${wait.timeoutMs}`]),
+  ].join(', ');
 
-const rateText = ([least, most]: readonly [number, number]): string => (least === most ? say`${least} a second` : say`${least} to ${most} a second`);
+const rateText = ([least, most]: readonly [number, number]): string =>
+  least === most ? say`${least} a second` : say`${least} to ${most} a second`;
 
 const wayText = (isReader: boolean, isOfReplicas: boolean, place: string): string => {
   const whole = isOfReplicas ? say`the replicas of ${place}` : place;
@@ -98,13 +127,17 @@ const injected = (style: Style, report: RunReport): string => {
   const inOrder = [...report.strikes].sort((left, right) => (left.atMs ?? Infinity) - (right.atMs ?? Infinity));
   return [
     title(style, say`Injected faults`),
-    table(style, ['at', 'do', 'target', 'resolved to', 'outcome'], inOrder.map((strike) => [
-      strike.atMs === null ? style.colours.yellow(say`never`) : seconds(strike.atMs),
-      strike.entry.do,
-      targetText(strike.entry),
-      strike.resolved ?? '-',
-      worded(strike.phrase, strike.outcome),
-    ])),
+    table(
+      style,
+      ['at', 'do', 'target', 'resolved to', 'outcome'],
+      inOrder.map((strike) => [
+        strike.atMs === null ? style.colours.yellow(say`never`) : seconds(strike.atMs),
+        strike.entry.do,
+        targetText(strike.entry),
+        strike.resolved ?? '-',
+        worded(strike.phrase, strike.outcome),
+      ]),
+    ),
   ].join('\n');
 };
 
@@ -113,13 +146,18 @@ const ledger = (style: Style, report: RunReport): string => {
   const bugs = plural(sums.bugs, 'bug');
   return [
     title(style, say`The write ledger`),
-    indent([
-      say`${grouped(sums.acknowledged)} acknowledged = ${grouped(sums.survived)} survived + ${grouped(sums.superseded)} superseded + ${grouped(sums.lost)} lost + ${grouped(sums.unknown)} unknown`,
-      say`${grouped(sums.lost)} lost = ${grouped(sums.permitted)} permitted + ${sums.bugs === 0 ? bugs : style.colours.red(bugs)}`,
-      say`${grouped(sums.unacknowledged)} not acknowledged, ${grouped(sums.unacknowledgedEffective)} of which took effect`,
-      ...(sums.waited.acknowledged === 0 ? [] : [
-        say`${grouped(sums.waited.acknowledged)} acknowledged by WAIT too, ${grouped(sums.waited.lost)} of which were lost`]),
-    ].join('\n')),
+    indent(
+      [
+        say`${grouped(sums.acknowledged)} acknowledged = ${grouped(sums.survived)} survived + ${grouped(sums.superseded)} superseded + ${grouped(sums.lost)} lost + ${grouped(sums.unknown)} unknown`,
+        say`${grouped(sums.lost)} lost = ${grouped(sums.permitted)} permitted + ${sums.bugs === 0 ? bugs : style.colours.red(bugs)}`,
+        say`${grouped(sums.unacknowledged)} not acknowledged, ${grouped(sums.unacknowledgedEffective)} of which took effect`,
+        ...(sums.waited.acknowledged === 0
+          ? []
+          : [
+              say`${grouped(sums.waited.acknowledged)} acknowledged by WAIT too, ${grouped(sums.waited.lost)} of which were lost`,
+            ]),
+      ].join('\n'),
+    ),
   ].join('\n');
 };
 
@@ -129,7 +167,11 @@ const staleReads = (style: Style, { staleness }: RunReport): string => {
   const stale = say`${grouped(staleness.stale)} of ${plural(staleness.reads, 'read')} were out of date`;
   return [
     title(style, say`What readers saw`),
-    indent(staleness.stale === 0 ? stale : say`${stale}: up to ${seconds(staleness.maxMs)}, in the median ${seconds(staleness.medianMs)}`),
+    indent(
+      staleness.stale === 0
+        ? stale
+        : say`${stale}: up to ${seconds(staleness.maxMs)}, in the median ${seconds(staleness.medianMs)}`,
+    ),
   ].join('\n');
 };
 
@@ -138,7 +180,9 @@ const syncs = (style: Style, { syncs: counts }: RunReport): string => {
   if (counts.full + counts.partialOk + counts.partialRefused === 0) return '';
   return [
     title(style, say`Synchronisations`),
-    indent(say`${grouped(counts.full)} full, ${grouped(counts.partialOk)} partial, ${plural(counts.partialRefused, 'request')} to resume refused`),
+    indent(
+      say`${grouped(counts.full)} full, ${grouped(counts.partialOk)} partial, ${plural(counts.partialRefused, 'request')} to resume refused`,
+    ),
   ].join('\n');
 };
 
@@ -151,8 +195,10 @@ const lostWrites = (style: Style, report: RunReport): string => {
     if (group === undefined) groups.set(key, [write]);
     else group.push(write);
   }
-  const sorted = [...groups.values()].sort((left, right) =>
-    Number(left[0]?.permitted ?? true) - Number(right[0]?.permitted ?? true) || right.length - left.length);
+  const sorted = [...groups.values()].sort(
+    (left, right) =>
+      Number(left[0]?.permitted ?? true) - Number(right[0]?.permitted ?? true) || right.length - left.length,
+  );
   if (sorted.length === 0) return '';
   return [title(style, say`Lost, and why`), ...sorted.map((group) => lostGroup(style, group))].join('\n');
 };
@@ -162,27 +208,41 @@ const lostGroup = (style: Style, group: readonly LostWrite[]): string => {
   if (first === undefined) return '';
   const word = first.permitted ? style.colours.green(say`permitted`) : style.colours.red(say`BUG`);
   const chain = first.chain.map((step) => [
-    step.node, seconds(step.atMs), `#${step.event}`,
+    step.node,
+    seconds(step.atMs),
+    `#${step.event}`,
     `${worded(step.phrase, step.what)} [${step.rule === null ? style.colours.red(say`no rule permits it`) : worded(step.rulePhrase, step.rule)}]`,
   ]);
   const write = say`${first.client} ${first.operation}, acknowledged at ${seconds(first.acknowledgedMs)}`;
-  const waited = first.acknowledgedBy === null ? write : say`${write}, by WAIT for ${plural(first.acknowledgedBy, 'replica')}`;
+  const waited =
+    first.acknowledgedBy === null ? write : say`${write}, by WAIT for ${plural(first.acknowledgedBy, 'replica')}`;
   return [
     indent(`${plural(group.length, 'write')}: ${worded(first.phrase, first.cause)}, ${word}`),
     indent(indent(wrap(style, say`the first: ${waited} (${first.position ?? say`never executed`})`, 2))),
-    ...(chain.length === 0 ? [] : [indent(table(
-      { ...style, width: style.width - 2 }, ['copy', 'at', 'event', 'what became of it'], chain))]),
+    ...(chain.length === 0
+      ? []
+      : [indent(table({ ...style, width: style.width - 2 }, ['copy', 'at', 'event', 'what became of it'], chain))]),
   ].join('\n');
 };
 
 /** Only where availability probes ran. */
 const availability = (style: Style, { zones }: RunReport): string => {
   const hasDiscarded = zones.some(({ discardedMs }) => discardedMs !== undefined);
-  return zones.length === 0 ? '' : [
-    title(style, say`Availability probes, from the start to the end of the run`),
-    table(style, ['zone', 'no writes for', ...(hasDiscarded ? ['writes discarded for'] : []), 'no reads for'], zones.map(
-      ({ zone, writeMs, readMs, discardedMs = 0 }) => [zone, seconds(writeMs), ...(hasDiscarded ? [seconds(discardedMs)] : []), seconds(readMs)])),
-  ].join('\n');
+  return zones.length === 0
+    ? ''
+    : [
+        title(style, say`Availability probes, from the start to the end of the run`),
+        table(
+          style,
+          ['zone', 'no writes for', ...(hasDiscarded ? ['writes discarded for'] : []), 'no reads for'],
+          zones.map(({ zone, writeMs, readMs, discardedMs = 0 }) => [
+            zone,
+            seconds(writeMs),
+            ...(hasDiscarded ? [seconds(discardedMs)] : []),
+            seconds(readMs),
+          ]),
+        ),
+      ].join('\n');
 };
 
 const nodes = (style: Style, scenario: ResolvedScenario, report: RunReport): string => {
@@ -190,11 +250,22 @@ const nodes = (style: Style, scenario: ResolvedScenario, report: RunReport): str
   const primaries = report.nodes.filter(({ role }) => role === 'primary').length;
   return [
     title(style, say`The nodes at the end`),
-    table(style, ['node', 'state', 'role', 'follows', 'replication ID', 'offset', 'data'], report.nodes.map((node) => [
-      node.name, worded(undefined, node.state), node.role === null ? '-' : worded(undefined, node.role), node.primary ?? '-', node.replicationId?.slice(0, 12) ?? '-',
-      node.offset === null ? '-' : grouped(node.offset), node.digest?.slice(0, 16) ?? '-',
-    ])),
-    indent(dataText(digests.size, primaries, scenario) ?? style.colours.yellow(say`${digests.size} different data sets`)),
+    table(
+      style,
+      ['node', 'state', 'role', 'follows', 'replication ID', 'offset', 'data'],
+      report.nodes.map((node) => [
+        node.name,
+        worded(undefined, node.state),
+        node.role === null ? '-' : worded(undefined, node.role),
+        node.primary ?? '-',
+        node.replicationId?.slice(0, 12) ?? '-',
+        node.offset === null ? '-' : grouped(node.offset),
+        node.digest?.slice(0, 16) ?? '-',
+      ]),
+    ),
+    indent(
+      dataText(digests.size, primaries, scenario) ?? style.colours.yellow(say`${digests.size} different data sets`),
+    ),
   ].join('\n');
 };
 
@@ -204,36 +275,73 @@ const dataText = (dataSets: number, primaries: number, { topology: { cluster } }
   return cluster !== undefined && dataSets === primaries ? say`${dataSets} data sets, one for each primary` : null;
 };
 
-const verdicts = (style: Style, report: RunReport): string => [
-  title(style, say`Invariants`),
-  table(style, ['', 'check', 'verdict', 'expected', 'detail'], report.verdicts.map((each) => {
-    // What a world cannot show is no failure of the scenario's.
-    const met = each.expected === null || each.verdict === 'not observable' ? each.verdict !== 'violated' : each.verdict === each.expected;
-    return [
-      met && each.verdict !== 'holds' && each.verdict !== 'violated' ? '-' : markOf(style, met), each.name, verdictText(each.verdict), each.expected === null ? '-' : verdictText(each.expected), worded(each.phrase, each.detail),
-    ];
-  })),
-].join('\n');
+const verdicts = (style: Style, report: RunReport): string =>
+  [
+    title(style, say`Invariants`),
+    table(
+      style,
+      ['', 'check', 'verdict', 'expected', 'detail'],
+      report.verdicts.map((each) => {
+        // What a world cannot show is no failure of the scenario's.
+        const met =
+          each.expected === null || each.verdict === 'not observable'
+            ? each.verdict !== 'violated'
+            : each.verdict === each.expected;
+        return [
+          met && each.verdict !== 'holds' && each.verdict !== 'violated' ? '-' : markOf(style, met),
+          each.name,
+          verdictText(each.verdict),
+          each.expected === null ? '-' : verdictText(each.expected),
+          worded(each.phrase, each.detail),
+        ];
+      }),
+    ),
+  ].join('\n');
 
 const verdictText = (verdict: Verdict): string => worded(phrase(`verdict.${verdict}`));
 
 /** Figures that the scenario bounds. */
-const bounds = (style: Style, { bounds: bounded = [] }: RunReport): string => (bounded.length === 0 ? '' : [
-  title(style, say`What the scenario expects of figures`),
-  table(style, ['', 'figure', 'value', 'at least', 'at most'], bounded.map((bound) => [
-    markOf(style, isWithin(bound)), worded(undefined, bound.what), grouped(bound.value), bound.min === null ? '-' : grouped(bound.min),
-    bound.max === null ? '-' : grouped(bound.max),
-  ])),
-].join('\n'));
+const bounds = (style: Style, { bounds: bounded = [] }: RunReport): string =>
+  bounded.length === 0
+    ? ''
+    : [
+        title(style, say`What the scenario expects of figures`),
+        table(
+          style,
+          ['', 'figure', 'value', 'at least', 'at most'],
+          bounded.map((bound) => [
+            markOf(style, isWithin(bound)),
+            worded(undefined, bound.what),
+            grouped(bound.value),
+            bound.min === null ? '-' : grouped(bound.min),
+            bound.max === null ? '-' : grouped(bound.max),
+          ]),
+        ),
+      ].join('\n');
 
 const markOf = (style: Style, isMet: boolean): string => (isMet ? style.colours.green('✓') : style.colours.red('✗'));
 
 /** The calls that show why a consistency check was violated. */
-export const evidenceText = (style: Style, report: RunReport): string => report.verdicts.flatMap(({ name, evidence: calls = [] }) => (
-  calls.length === 0 ? [] : [[
-    title(style, say`What cannot all be right: ${name}`),
-    table(style, ['client', 'asked at', 'answered at', 'call', 'result'], calls.map((call) => [
-      call.process === 0 ? call.client : `${call.client}/${call.process}`, seconds(call.invokedMs),
-      call.completedMs === null ? say`never` : seconds(call.completedMs), call.call, call.result ?? '',
-    ])),
-  ].join('\n')])).join('\n\n');
+export const evidenceText = (style: Style, report: RunReport): string =>
+  report.verdicts
+    .flatMap(({ name, evidence: calls = [] }) =>
+      calls.length === 0
+        ? []
+        : [
+            [
+              title(style, say`What cannot all be right: ${name}`),
+              table(
+                style,
+                ['client', 'asked at', 'answered at', 'call', 'result'],
+                calls.map((call) => [
+                  call.process === 0 ? call.client : `${call.client}/${call.process}`,
+                  seconds(call.invokedMs),
+                  call.completedMs === null ? say`never` : seconds(call.completedMs),
+                  call.call,
+                  call.result ?? '',
+                ]),
+              ),
+            ].join('\n'),
+          ],
+    )
+    .join('\n\n');

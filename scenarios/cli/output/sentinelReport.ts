@@ -1,4 +1,7 @@
-/** What a run's report says of sentinels: whom they watch, the failovers that they began and why, what they hold at the end. */
+/**
+ * What a run's report says of sentinels: whom they watch, the failovers that they began and why, what they hold at the
+ * end.
+ */
 import type { FailoverReport, RunReport } from '../../../sim/report.ts';
 import type { ProcessSpec } from '../../../sim/topology/topology.ts';
 import { becauseLines } from './becauseText.ts';
@@ -17,14 +20,25 @@ export const failoversText = (style: Style, { failovers }: RunReport): string =>
   if (failovers === undefined) return '';
   const title = style.colours.bold(say`Failovers`);
   if (failovers.length === 0) return [title, indent(say`none was begun`)].join('\n');
-  return [title, ...failovers.map((failover) => (
-    'sentinel' in failover ? failoverText(style, failover) : clusterFailoverText(style, failover)))].join('\n');
+  return [
+    title,
+    ...failovers.map((failover) =>
+      'sentinel' in failover ? failoverText(style, failover) : clusterFailoverText(style, failover),
+    ),
+  ].join('\n');
 };
 
 const failoverText = (style: Style, failover: FailoverReport): string => {
   const { name, sentinel, atMs, epoch, chosen, switchedMs, outcome } = failover;
-  const done = switchedMs === null ? style.colours.yellow(worded(undefined, outcome)) : style.colours.green(say`switched at ${seconds(switchedMs)}`);
-  const attempt = [say`${sentinel} for ${name}`, ...(epoch === null ? [] : [say`epoch ${epoch}`]), ...(chosen === null ? [] : [say`chose ${chosen}`])];
+  const done =
+    switchedMs === null
+      ? style.colours.yellow(worded(undefined, outcome))
+      : style.colours.green(say`switched at ${seconds(switchedMs)}`);
+  const attempt = [
+    say`${sentinel} for ${name}`,
+    ...(epoch === null ? [] : [say`epoch ${epoch}`]),
+    ...(chosen === null ? [] : [say`chose ${chosen}`]),
+  ];
   return [indent(`${seconds(atMs)}  ${attempt.join(', ')}: ${done}`), ...becauseLines(style, failover)].join('\n');
 };
 
@@ -33,11 +47,21 @@ export const sentinelsText = (style: Style, { sentinels }: RunReport): string =>
   if (sentinels === undefined) return '';
   return [
     style.colours.bold(say`The sentinels at the end`),
-    table(style, ['sentinel', 'state', 'watches', 'holds to be the primary', 'epoch', 'of its configuration'], sentinels.flatMap((one) => {
-      const state = `${worded(undefined, one.state)}${one.isTilted ? ', TILT' : ''}`;
-      if (one.watched.length === 0) return [[one.name, state, '-', '-', '-', '-']];
-      return one.watched.map((watched) => [
-        one.name, state, watched.name, watched.primary ?? '-', String(watched.currentEpoch), String(watched.configEpoch)]);
-    })),
+    table(
+      style,
+      ['sentinel', 'state', 'watches', 'holds to be the primary', 'epoch', 'of its configuration'],
+      sentinels.flatMap((one) => {
+        const state = `${worded(undefined, one.state)}${one.isTilted ? ', TILT' : ''}`;
+        if (one.watched.length === 0) return [[one.name, state, '-', '-', '-', '-']];
+        return one.watched.map((watched) => [
+          one.name,
+          state,
+          watched.name,
+          watched.primary ?? '-',
+          String(watched.currentEpoch),
+          String(watched.configEpoch),
+        ]);
+      }),
+    ),
   ].join('\n');
 };

@@ -1,6 +1,7 @@
 /**
- * The one-file page of a run (`faultline run --html`), or of a check: the built page with the saved run in it, which the page plays again
- * when it is opened. It needs no server and loads nothing. `viz/app/given.ts` reads what stands here.
+ * The one-file page of a run (`faultline run --html`), or of a check: the built page with the saved run in it, which
+ * the page plays again when it is opened. It needs no server and loads nothing. `viz/app/given.ts` reads what stands
+ * here.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
 /**
- * Text as a terminal shows it: colours where there is a terminal that wants them, tables that fit its width, numbers and
- * times the way people read them.
+ * Text as a terminal shows it: colours where there is a terminal that wants them, tables that fit its width, numbers
+ * and times the way people read them.
  */
 import Table from 'cli-table3';
 import pico from 'picocolors';
@@ -38,10 +38,24 @@ export const styleFor = (stream: { readonly isTTY?: boolean; readonly columns?: 
 export const table = (style: Style, head: readonly string[], rows: readonly (readonly string[])[]): string => {
   const titles = head.map((title) => worded(undefined, title));
   const widths = columnWidths(style, titles, rows);
-  const none = Object.fromEntries([
-    'top', 'top-mid', 'top-left', 'top-right', 'bottom', 'bottom-mid', 'bottom-left', 'bottom-right', 'left',
-    'left-mid', 'mid', 'mid-mid', 'right', 'right-mid',
-  ].map((name) => [name, '']));
+  const none = Object.fromEntries(
+    [
+      'top',
+      'top-mid',
+      'top-left',
+      'top-right',
+      'bottom',
+      'bottom-mid',
+      'bottom-left',
+      'bottom-right',
+      'left',
+      'left-mid',
+      'mid',
+      'mid-mid',
+      'right',
+      'right-mid',
+    ].map((name) => [name, '']),
+  );
   const drawn = new Table({
     head: titles.map((title) => style.colours.dim(title)),
     colWidths: widths,
@@ -55,31 +69,42 @@ export const table = (style: Style, head: readonly string[], rows: readonly (rea
 
 const columnWidths = (style: Style, head: readonly string[], rows: readonly (readonly string[])[]): number[] => {
   const natural = head.map((title, column) =>
-    Math.max(stringWidth(title), ...rows.map((row) => stringWidth(row[column] ?? '')), 1));
+    Math.max(stringWidth(title), ...rows.map((row) => stringWidth(row[column] ?? '')), 1),
+  );
   const room = style.width - INDENT - GAP * (head.length - 1);
   const fixed = natural.slice(0, -1).reduce((sum, width) => sum + width, 0);
   const last = natural.length - 1;
   // A word that does not fit would be cut off.
-  const longest = Math.max(...rows.flatMap((row) => (row[last] ?? '').split(' ').map((word) => stringWidth(word))), LAST_WIDTH_MIN);
+  const longest = Math.max(
+    ...rows.flatMap((row) => (row[last] ?? '').split(' ').map((word) => stringWidth(word))),
+    LAST_WIDTH_MIN,
+  );
   natural[last] = Math.max(Math.min(longest, LAST_WORD_MAX), Math.min(natural[last] ?? 1, room - fixed));
   return natural;
 };
 
 /** Colours a line of a summary. */
 export const toned = ({ colours }: Style, tone: SummaryLine<string>['tone'], text: string): string =>
-  (tone === 'neutral' ? text : { good: colours.green, warning: colours.yellow, bad: colours.red }[tone](text));
+  tone === 'neutral' ? text : { good: colours.green, warning: colours.yellow, bad: colours.red }[tone](text);
 
 export const indent = (text: string): string =>
-  text.split('\n').map((line) => (' '.repeat(INDENT) + line).trimEnd()).join('\n');
+  text
+    .split('\n')
+    .map((line) => (' '.repeat(INDENT) + line).trimEnd())
+    .join('\n');
 
 const SPACE_BEFORE_UNIT = / (?=(?:m?s|%)(?![\w'-]))/g;
 const NO_BREAK_SPACE = '\u00a0';
 
-/** Breaks a text at spaces to fit the style's width, and indents the later lines by `hanging`. A unit stays with its number. */
+/**
+ * Breaks a text at spaces to fit the style's width, and indents the later lines by `hanging`. A unit stays with its
+ * number.
+ */
 export const wrap = (style: Style, text: string, hanging: number = 0): string => {
   if (stringWidth(text) <= style.width - INDENT) return text;
   return wrapAnsi(text.replace(SPACE_BEFORE_UNIT, NO_BREAK_SPACE), style.width - INDENT - hanging)
-    .replaceAll(NO_BREAK_SPACE, ' ').replaceAll('\n', `\n${' '.repeat(hanging)}`);
+    .replaceAll(NO_BREAK_SPACE, ' ')
+    .replaceAll('\n', `\n${' '.repeat(hanging)}`);
 };
 
 /** 1234567 as 1,234,567, the same in every locale. */
@@ -89,4 +114,5 @@ export const grouped = (value: number): string => String(value).replace(/\B(?=(\
 export const seconds = (ms: number): string => say`${msAsSeconds(ms, 3)} s`;
 
 /** `3 writes`. */
-export const plural = (count: number, noun: string, nouns: string = `${noun}s`): string => worded({ code: `{0,} {0|${noun}|${nouns}}`, values: { 0: count } });
+export const plural = (count: number, noun: string, nouns: string = `${noun}s`): string =>
+  worded({ code: `{0,} {0|${noun}|${nouns}}`, values: { 0: count } });

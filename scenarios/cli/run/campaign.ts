@@ -29,5 +29,16 @@ export interface CampaignOptions extends CampaignSetup {
 }
 
 /** Runs every seed. Rejects only when a worker itself breaks down. */
-export const runCampaign = ({ scenario, planted, own, verify, seeds, workers, onProgress }: CampaignOptions): Promise<readonly CampaignRun[]> =>
-  seedPool<'campaign'>({ scenarios: [scenario], planted, own }, workers).runAndClose(seeds.map((seed) => ({ kind: 'campaign', scenario: 0, seed, verify })), onProgress);
+export const runCampaign = ({
+  scenario,
+  planted,
+  own,
+  verify,
+  seeds,
+  workers,
+  onProgress,
+}: CampaignOptions): Promise<readonly CampaignRun[]> =>
+  seedPool<'campaign'>({ scenarios: [scenario], planted, own }, workers).runAndClose(
+    seeds.map((seed) => ({ kind: 'campaign', scenario: 0, seed, verify })),
+    onProgress,
+  );

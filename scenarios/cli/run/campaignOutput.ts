@@ -6,10 +6,20 @@ import { plural, styleFor } from '../output/tables.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 
 /** `replay`: the line that runs a seed again. */
-export const printCampaign = (report: CampaignReport, runs: readonly CampaignRun[], isQuiet: boolean, replay: (seed: number) => string): void => {
-  const lines = !isQuiet ? [campaignText(styleFor(process.stdout), report, runs, replay)] : [
-    [report.ok ? say`ok` : say`FAILED`, report.scenario, plural(report.runs, 'seed'), ...campaignHarm(report)].join('  '),
-    ...report.failed.map((seed) => say`again: ${replay(seed)}`), ...neverTrueText(report.runs, report.neverTrue),
-  ];
+export const printCampaign = (
+  report: CampaignReport,
+  runs: readonly CampaignRun[],
+  isQuiet: boolean,
+  replay: (seed: number) => string,
+): void => {
+  const lines = !isQuiet
+    ? [campaignText(styleFor(process.stdout), report, runs, replay)]
+    : [
+        [report.ok ? say`ok` : say`FAILED`, report.scenario, plural(report.runs, 'seed'), ...campaignHarm(report)].join(
+          '  ',
+        ),
+        ...report.failed.map((seed) => say`again: ${replay(seed)}`),
+        ...neverTrueText(report.runs, report.neverTrue),
+      ];
   process.stdout.write(`${lines.join('\n')}\n`);
 };

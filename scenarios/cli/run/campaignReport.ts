@@ -62,7 +62,12 @@ export interface CampaignReport {
 }
 
 /** `isWhole`: no other shard can have runs in which a statement was true. */
-export const campaignReport = (scenario: string, runs: readonly CampaignRun[], wallMs: number, isWhole: boolean = true): CampaignReport => {
+export const campaignReport = (
+  scenario: string,
+  runs: readonly CampaignRun[],
+  wallMs: number,
+  isWhole: boolean = true,
+): CampaignReport => {
   const sometimes = sometimesRows(runs);
   const untested = isWhole ? sometimes.filter((row) => row.runs === 0).map(({ name }) => name) : [];
   const having = (caveat: Caveat): number => runs.filter(({ caveats = [] }) => caveats.includes(caveat)).length;
@@ -74,20 +79,27 @@ export const campaignReport = (scenario: string, runs: readonly CampaignRun[], w
     unavailableMs: distribution(tallyOf(runs.map((run) => run.figures.unavailableMs ?? 0))),
     outcomes: {
       lostData: runs.filter(({ figures: { lost = 0 } }) => lost > 0).length,
-      lossUnmeasured: having('lossUnmeasured'), downtimeUnmeasured: having('downtimeUnmeasured'), neverRecovered: having('neverRecovered'),
+      lossUnmeasured: having('lossUnmeasured'),
+      downtimeUnmeasured: having('downtimeUnmeasured'),
+      neverRecovered: having('neverRecovered'),
     },
     failed: runs.filter((run) => !run.ok).map((run) => run.seed),
-    figures: Object.fromEntries(FIGURES.flatMap(({ name }) => {
-      const spread = spreadOf(runs, name);
-      return spread === null ? [] : [[name, spread]];
-    })),
+    figures: Object.fromEntries(
+      FIGURES.flatMap(({ name }) => {
+        const spread = spreadOf(runs, name);
+        return spread === null ? [] : [[name, spread]];
+      }),
+    ),
     violated: violatedChecks(runs),
     bugs: runs.reduce((sum, run) => sum + (run.figures.bugs ?? 0), 0),
     excuses: runs.reduce<readonly ExcuseGroup[]>(
-      (groups, run) => run.excuses.reduce((all, excuse) => addExcuse(all, { seed: run.seed }, excuse), groups), []),
+      (groups, run) => run.excuses.reduce((all, excuse) => addExcuse(all, { seed: run.seed }, excuse), groups),
+      [],
+    ),
     virtualMs: runs.reduce((sum, run) => sum + run.virtualMs, 0),
     wallMs,
-    ...(sometimes.length === 0 ? {} : { sometimes }), ...(untested.length === 0 ? {} : { neverTrue: untested }),
+    ...(sometimes.length === 0 ? {} : { sometimes }),
+    ...(untested.length === 0 ? {} : { neverTrue: untested }),
   };
 };
 
@@ -112,7 +124,8 @@ const spreadOf = (runs: readonly CampaignRun[], figure: FigureName): FigureSprea
 const violatedChecks = (runs: readonly CampaignRun[]): readonly ViolatedCheck[] => {
   const checks = new Map<string, ViolatedCheck>();
   for (const { seed, violated } of runs) {
-    for (const check of violated) checks.set(check, { check, seed: checks.get(check)?.seed ?? seed, runs: (checks.get(check)?.runs ?? 0) + 1 });
+    for (const check of violated)
+      checks.set(check, { check, seed: checks.get(check)?.seed ?? seed, runs: (checks.get(check)?.runs ?? 0) + 1 });
   }
   return [...checks.values()].sort((left, right) => right.runs - left.runs);
 };
@@ -130,16 +143,20 @@ const ROWS: readonly (readonly [name: FigureName, title: () => string, format: (
 /** Shown even if they are 0 in all runs. */
 const SHOWN_ALWAYS: readonly FigureName[] = ['lost', 'downtimeMs'];
 
-const figureRows = ({ figures }: CampaignReport): readonly (readonly string[])[] => ROWS.flatMap(([name, title, format]) => {
-  const spread = figures[name];
-  if (spread === undefined || (spread.max === 0 && !SHOWN_ALWAYS.includes(name))) return [];
-  const { median, p90, max, seed } = spread;
-  // A value that half the runs had is no extreme.
-  return [[title(), format(median), format(p90), format(max), max === median ? '' : String(seed)]];
-});
+const figureRows = ({ figures }: CampaignReport): readonly (readonly string[])[] =>
+  ROWS.flatMap(([name, title, format]) => {
+    const spread = figures[name];
+    if (spread === undefined || (spread.max === 0 && !SHOWN_ALWAYS.includes(name))) return [];
+    const { median, p90, max, seed } = spread;
+    // A value that half the runs had is no extreme.
+    return [[title(), format(median), format(p90), format(max), max === median ? '' : String(seed)]];
+  });
 
 /** What the runs suffered, whether their scenario expects it or not. */
-export const campaignHarm = ({ runs, outcomes: { lostData, lossUnmeasured, downtimeUnmeasured, neverRecovered } }: CampaignReport): readonly string[] => [
+export const campaignHarm = ({
+  runs,
+  outcomes: { lostData, lossUnmeasured, downtimeUnmeasured, neverRecovered },
+}: CampaignReport): readonly string[] => [
   ...(lostData === 0 ? [] : [say`acknowledged writes were lost in ${grouped(lostData)} of ${plural(runs, 'run')}`]),
   ...(lossUnmeasured === 0 ? [] : [say`data loss was not fully measured in ${plural(lossUnmeasured, 'run')}`]),
   ...(neverRecovered === 0 ? [] : [say`some clients never recovered in ${plural(neverRecovered, 'run')}`]),
@@ -147,7 +164,10 @@ export const campaignHarm = ({ runs, outcomes: { lostData, lossUnmeasured, downt
 ];
 
 export const campaignText = (
-  style: Style, report: CampaignReport, runs: readonly CampaignRun[], replay: (seed: number) => string,
+  style: Style,
+  report: CampaignReport,
+  runs: readonly CampaignRun[],
+  replay: (seed: number) => string,
 ): string => {
   const { colours } = style;
   const failed = runs.filter((run) => !run.ok);
@@ -155,24 +175,59 @@ export const campaignText = (
     `${colours.bold(report.scenario)}  ${plural(report.runs, 'seed')}`,
     ...campaignHarm(report).map(colours.yellow),
     table(style, ['', 'median', 'p90', 'max', 'seed of the max'], figureRows(report)),
-    ...(report.violated.length === 0 ? [] : [table(style, ['violated check', 'runs', 'first seed'], report.violated.map(({ check, runs: times, seed }) =>
-      [shown(check), grouped(times), String(seed)]))]),
-    ...(report.sometimes === undefined ? [] : [table(style, ['sometimes', 'true in runs', 'first seed'], report.sometimes.map(({ name, runs: times, seed }) =>
-      [shown(name), grouped(times), seed === null ? colours.red(say`never`) : String(seed)]))]),
+    ...(report.violated.length === 0
+      ? []
+      : [
+          table(
+            style,
+            ['violated check', 'runs', 'first seed'],
+            report.violated.map(({ check, runs: times, seed }) => [shown(check), grouped(times), String(seed)]),
+          ),
+        ]),
+    ...(report.sometimes === undefined
+      ? []
+      : [
+          table(
+            style,
+            ['sometimes', 'true in runs', 'first seed'],
+            report.sometimes.map(({ name, runs: times, seed }) => [
+              shown(name),
+              grouped(times),
+              seed === null ? colours.red(say`never`) : String(seed),
+            ]),
+          ),
+        ]),
     colours.bold(say`Lost writes a run`),
     indent(histogram(tallyOf(runs.map((run) => run.figures.lost ?? 0))).join('\n')),
-    ...(report.figures.downtimeMs === undefined ? [] : [
-      colours.bold(say`Milliseconds of downtime`), indent(histogram(tallyOf(runs.flatMap((run) => run.figures.downtimeMs ?? []))).join('\n'))]),
-    ...failed.slice(0, FAILED_SHOWN_MAX).map((run) => [
-      colours.red(say`seed ${run.seed} failed`), ...run.failures.map((failure, index) => indent(worded(run.failurePhrases?.[index], failure))),
-      indent(say`again: ${replay(run.seed)}`),
-    ].join('\n')),
+    ...(report.figures.downtimeMs === undefined
+      ? []
+      : [
+          colours.bold(say`Milliseconds of downtime`),
+          indent(histogram(tallyOf(runs.flatMap((run) => run.figures.downtimeMs ?? []))).join('\n')),
+        ]),
+    ...failed
+      .slice(0, FAILED_SHOWN_MAX)
+      .map((run) =>
+        [
+          colours.red(say`seed ${run.seed} failed`),
+          ...run.failures.map((failure, index) => indent(worded(run.failurePhrases?.[index], failure))),
+          indent(say`again: ${replay(run.seed)}`),
+        ].join('\n'),
+      ),
     ...(failed.length > FAILED_SHOWN_MAX ? [say`and ${failed.length - FAILED_SHOWN_MAX} more failed seeds`] : []),
     ...(report.excuses.length === 0 ? [] : [excuseText(style, report.excuses)]),
-    report.ok && campaignHarm(report).length > 0 ? colours.yellow(wrap(style, say`${campaignHarm(report).join('; ')}. The scenario's expectations allow this.`))
-      : report.ok ? colours.green(say`OK: all ${plural(report.runs, 'run')} as expected, ${report.bugs} bugs`)
-      : failed.length === 0 ? '' : colours.red(say`NOT OK: ${failed.length} of ${plural(report.runs, 'run')} failed, ${plural(report.bugs, 'bug')}`),
+    report.ok && campaignHarm(report).length > 0
+      ? colours.yellow(wrap(style, say`${campaignHarm(report).join('; ')}. The scenario's expectations allow this.`))
+      : report.ok
+        ? colours.green(say`OK: all ${plural(report.runs, 'run')} as expected, ${report.bugs} bugs`)
+        : failed.length === 0
+          ? ''
+          : colours.red(
+              say`NOT OK: ${failed.length} of ${plural(report.runs, 'run')} failed, ${plural(report.bugs, 'bug')}`,
+            ),
     ...neverTrueText(report.runs, report.neverTrue).map(colours.red),
     say`${seconds(report.virtualMs)} of virtual time in ${seconds(report.wallMs)}`,
-  ].filter((line) => line !== '').join('\n');
+  ]
+    .filter((line) => line !== '')
+    .join('\n');
 };

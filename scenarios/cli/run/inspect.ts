@@ -1,4 +1,7 @@
-/** `--inspect`: a debugger attaches to this process, and the application stops at its first line. Virtual time stands still with it. */
+/**
+ * `--inspect`: a debugger attaches to this process, and the application stops at its first line. Virtual time stands
+ * still with it.
+ */
 import inspector from 'node:inspector';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -8,7 +11,8 @@ import type { AppSpec } from '../../node/app/appSpec.ts';
 export const waitForDebugger = (): void => {
   if (inspector.url() === undefined) inspector.open(undefined, undefined, true);
   else inspector.waitForDebugger();
-  if (inspector.url() === undefined) throw new ConfigError(said`--inspect: the port is taken; NODE_OPTIONS=--inspect-port=0 takes any that is free`);
+  if (inspector.url() === undefined)
+    throw new ConfigError(said`--inspect: the port is taken; NODE_OPTIONS=--inspect-port=0 takes any that is free`);
 };
 
 export const stopping = (apps: readonly AppSpec[]): readonly AppSpec[] => {

@@ -1,10 +1,16 @@
 /**
- * `faultline replay`: a saved run again. It is judged as any run is, by its verdicts, and a saved failure by whether it is still there.
- * That another build comes to other events is said, and is no failure.
+ * `faultline replay`: a saved run again. It is judged as any run is, by its verdicts, and a saved failure by whether it
+ * is still there. That another build comes to other events is said, and is no failure.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import type { RunReport } from '../../../sim/report.ts';
-import { type FailureClass, errorClass, failureClasses, labelsOf, sameFailure } from '../../../sim/explore/failureClass.ts';
+import {
+  type FailureClass,
+  errorClass,
+  failureClasses,
+  labelsOf,
+  sameFailure,
+} from '../../../sim/explore/failureClass.ts';
 import type { SavedRun } from '../../index.ts';
 import { type Input, checkInput, loadSavedRun, savedInput } from '../options/inputs.ts';
 import { isEnglish, say, worded } from '../../node/io/language.ts';
@@ -14,7 +20,10 @@ import { placedMessage } from '../../node/app/js/ownErrors.ts';
 import { type Outcome, runOnce } from './runCommand.ts';
 import { runnerFor } from '../../node/runner/runWith.ts';
 
-export const replayCommand = async (path: string, flags: Pick<RunFlags, 'json' | 'quiet' | 'module' | 'property'>): Promise<number> => {
+export const replayCommand = async (
+  path: string,
+  flags: Pick<RunFlags, 'json' | 'quiet' | 'module' | 'property'>,
+): Promise<number> => {
   const saved = loadSavedRun(path);
   const input = savedInput(saved, path, await ownModules(flags.module ?? [], flags.property ?? null));
   await checkInput(input);
@@ -26,11 +35,13 @@ export const replayCommand = async (path: string, flags: Pick<RunFlags, 'json' |
   const failures = failureClasses(report);
   const isThere = failure !== undefined && failures.some((one) => sameFailure(one, failure));
   // Where what found it is not here, nobody can say that it is gone.
-  const failsAsSaved = failure === undefined || (!isThere && input.unjudged !== undefined && input.unjudged !== null) ? null : isThere;
+  const failsAsSaved =
+    failure === undefined || (!isThere && input.unjudged !== undefined && input.unjudged !== null) ? null : isThere;
   // A run that ended in an error came to no hash.
   const other = hashAsSaved || saved.traceHash === '' ? null : await whyOtherEvents(input, saved, report);
   const broken = other?.isFailure === true ? { ok: false, failures: [...report.failures, String(other.text)] } : {};
-  if (flags.json === true) print(JSON.stringify({ ...report, ...broken, replayed: { hashAsSaved, failsAsSaved } }, null, 2));
+  if (flags.json === true)
+    print(JSON.stringify({ ...report, ...broken, replayed: { hashAsSaved, failsAsSaved } }, null, 2));
   else {
     if (other !== null) print(worded(other.text));
     if (failure !== undefined && failsAsSaved !== null) print(failureLine(failure, failures));
@@ -40,15 +51,30 @@ export const replayCommand = async (path: string, flags: Pick<RunFlags, 'json' |
 
 /** Null: it ended in the error that it was saved for. */
 const runAgain = async (
-  input: Input, { seed, failure }: SavedRun, flags: Pick<RunFlags, 'json' | 'quiet'>,
+  input: Input,
+  { seed, failure }: SavedRun,
+  flags: Pick<RunFlags, 'json' | 'quiet'>,
 ): Promise<Outcome<RunReport> | null> => {
   try {
     return await runOnce(input, { ...parseRunFlags(flags), seed });
   } catch (error) {
     if (failure === undefined || !sameFailure(errorClass(error), failure)) throw error;
     const text = placedMessage(error);
-    print(flags.json === true ? JSON.stringify({ scenario: input.scenario.name, seed, ok: false, failures: [text], replayed: { hashAsSaved: true, failsAsSaved: true } }, null, 2)
-      : `${text}\n${failureLine(failure, [failure])}`);
+    print(
+      flags.json === true
+        ? JSON.stringify(
+            {
+              scenario: input.scenario.name,
+              seed,
+              ok: false,
+              failures: [text],
+              replayed: { hashAsSaved: true, failsAsSaved: true },
+            },
+            null,
+            2,
+          )
+        : `${text}\n${failureLine(failure, [failure])}`,
+    );
     return null;
   }
 };
@@ -64,18 +90,30 @@ const failureLine = (saved: FailureClass, failures: readonly FailureClass[]): st
   return other === undefined ? gone : say`${gone}; but it fails at ${check} (${labelsOf(other).cause})`;
 };
 
-/** Whoever comes to the same events twice is another build; who does not is not deterministic, and that is a failure of its own. */
+/**
+ * Whoever comes to the same events twice is another build; who does not is not deterministic, and that is a failure of
+ * its own.
+ */
 const whyOtherEvents = async (
-  { scenario, planted, own = NOTHING_OWN }: Input, { seed, traceHash }: SavedRun, report: RunReport,
+  { scenario, planted, own = NOTHING_OWN }: Input,
+  { seed, traceHash }: SavedRun,
+  report: RunReport,
 ): Promise<{ readonly text: Said; readonly isFailure: boolean }> => {
   const run = await runnerFor({ planted, own });
   const second = run(scenario, seed).traceHash;
   if (second !== report.traceHash) {
-    return { isFailure: true, text: said`not deterministic: ${report.traceHash}, then ${second}; something in it depends on more than its seed` };
+    return {
+      isFailure: true,
+      text: said`not deterministic: ${report.traceHash}, then ${second}; something in it depends on more than its seed`,
+    };
   }
   const isOwn = own.checks.length + own.workloads.length > 0;
-  return { isFailure: false, text: isOwn ? said`saved by another build, or with other modules: its events came to ${traceHash} there; it is judged by its verdicts`
-    : said`saved by another build, or changed since: its events came to ${traceHash} there; it is judged by its verdicts` };
+  return {
+    isFailure: false,
+    text: isOwn
+      ? said`saved by another build, or with other modules: its events came to ${traceHash} there; it is judged by its verdicts`
+      : said`saved by another build, or changed since: its events came to ${traceHash} there; it is judged by its verdicts`,
+  };
 };
 
 const print = (text: string): void => {

@@ -1,6 +1,6 @@
 /**
- * `faultline run`: load what was named, run it, report, and answer with the exit status: 0 as expected, 1 when an expectation or
- * invariant failed. Bad input throws before anything is written.
+ * `faultline run`: load what was named, run it, report, and answer with the exit status: 0 as expected, 1 when an
+ * expectation or invariant failed. Bad input throws before anything is written.
  */
 import { dirname } from 'node:path';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
@@ -48,20 +48,31 @@ export const runCommand = async (targets: readonly string[], flags: RunFlags): P
     if (flags.csv !== undefined) throw new ConfigError(said`--csv: is for runs of the virtual world only`);
     if (flags.html !== undefined) throw new ConfigError(said`--html: the page shows runs of the virtual world only`);
     if (flags.vary !== undefined) throw new ConfigError(said`--vary: compares runs of the virtual world only`);
-    if (flags.module !== undefined || flags.property !== undefined) throw new ConfigError(said`--module and --property are for runs of the virtual world only`);
+    if (flags.module !== undefined || flags.property !== undefined)
+      throw new ConfigError(said`--module and --property are for runs of the virtual world only`);
     if (flags.inspect === true) throw new ConfigError(said`--inspect: is for runs of the virtual world only`);
     return (await import('./runReal.ts')).runReal(targets, flags);
   }
   for (const name of ['network', 'server', 'sentinelServer'] as const) {
-    if (flags[name] !== undefined) throw new ConfigError(said`--${name === 'sentinelServer' ? 'sentinel-server' : name}: is for --world real`);
+    if (flags[name] !== undefined)
+      throw new ConfigError(said`--${name === 'sentinelServer' ? 'sentinel-server' : name}: is for --world real`);
   }
   const options = parseRunFlags(flags);
-  if (targets.length === 0 && flags.file === undefined) throw new ConfigError(said`run: name a scenario or a file; 'npx faultline list' shows the scenarios`);
-  if (targets.length + (flags.file === undefined ? 0 : 1) > 1 && (options.trace !== null || options.save !== null || options.html !== null)) {
+  if (targets.length === 0 && flags.file === undefined)
+    throw new ConfigError(said`run: name a scenario or a file; 'npx faultline list' shows the scenarios`);
+  if (
+    targets.length + (flags.file === undefined ? 0 : 1) > 1 &&
+    (options.trace !== null || options.save !== null || options.html !== null)
+  ) {
     throw new ConfigError(said`--trace, --save and --html are for one scenario`);
   }
-  const named = await appsOf(flags, () => deploymentIn(targets, flags), flags.file !== undefined || targets.some(isDeploymentFile));
-  if (flags.inspect === true && (options.seeds !== null || flags.vary !== undefined)) throw new ConfigError(said`--inspect: follows one run; leave out --seeds and --vary`);
+  const named = await appsOf(
+    flags,
+    () => deploymentIn(targets, flags),
+    flags.file !== undefined || targets.some(isDeploymentFile),
+  );
+  if (flags.inspect === true && (options.seeds !== null || flags.vary !== undefined))
+    throw new ConfigError(said`--inspect: follows one run; leave out --seeds and --vary`);
   const apps = flags.inspect === true ? stopping(named) : named;
   const own = await ownModules(flags.module ?? [], flags.property ?? null);
   const variation = flags.vary === undefined ? null : variationFor(flags.vary, options);
@@ -83,7 +94,11 @@ export const runInputs = async (inputs: readonly Input[], options: RunOptions): 
   const campaigns: CampaignRuns[] = [];
   for (const [index, input] of inputs.entries()) {
     if (index > 0 && !options.json) print('');
-    outcomes.push(options.seeds === null ? await runOnce(input, options, outputs) : await runMany(input, options, options.seeds, campaigns));
+    outcomes.push(
+      options.seeds === null
+        ? await runOnce(input, options, outputs)
+        : await runMany(input, options, options.seeds, campaigns),
+    );
   }
   if (options.csv !== null) outputs.write(options.csv, () => campaignCsv(campaigns));
   if (options.json) {
@@ -101,11 +116,18 @@ const print = (text: string): void => {
 const replayOf = ({ argument, seed: savedSeed, again, own = NOTHING_OWN }: Input, seed: number): string => {
   if (again !== undefined) return `${again} --seed ${seed}`;
   if (savedSeed !== null && (own.apps ?? []).length === 0) return replayFile(argument, own);
-  return [savedSeed === null ? replayLine(argument, seed) : `npx faultline run ${quoteArgument(argument)}`, ...ownFlags(own)].join(' ');
+  return [
+    savedSeed === null ? replayLine(argument, seed) : `npx faultline run ${quoteArgument(argument)}`,
+    ...ownFlags(own),
+  ].join(' ');
 };
 
 /** One run, reported. Rejects where it cannot be made, or ends in an error. */
-export const runOnce = async (input: Input, options: RunOptions, outputs: Outputs = new Outputs()): Promise<Outcome<RunReport>> => {
+export const runOnce = async (
+  input: Input,
+  options: RunOptions,
+  outputs: Outputs = new Outputs(),
+): Promise<Outcome<RunReport>> => {
   const seed = input.seed ?? options.seed;
   const page = options.html === null ? null : pageFor(input);
   const own = await loadOwn(input.own ?? NOTHING_OWN);
@@ -115,19 +137,40 @@ export const runOnce = async (input: Input, options: RunOptions, outputs: Output
   const others = [...differs, ...(input.unjudged === undefined || input.unjudged === null ? [] : [input.unjudged])];
   const failures = [...report.failures, ...others.map(String)];
   const ok = report.ok && failures.length === 0;
-  const final: RunReport = { ...report, ok, failures, ...(others.length === 0 ? {} : { failurePhrases: [...report.failurePhrases ?? report.failures, ...others] }) };
+  const final: RunReport = {
+    ...report,
+    ok,
+    failures,
+    ...(others.length === 0 ? {} : { failurePhrases: [...(report.failurePhrases ?? report.failures), ...others] }),
+  };
   const { save, html } = options;
   if (save !== null) outputs.write(save, () => savedRunText(savedOf(input, report, dirname(save), tapes)));
   if (html !== null && page !== null) {
     outputs.write(html, () => {
-      if (report.events > SHOWN_EVENTS_MAX) throw new ScenarioError(said`${html}: the page shows runs of up to ${SHOWN_EVENTS_MAX} events, and this one has ${report.events}; make it shorter, or its clients fewer or slower`);
+      if (report.events > SHOWN_EVENTS_MAX)
+        throw new ScenarioError(
+          said`${html}: the page shows runs of up to ${SHOWN_EVENTS_MAX} events, and this one has ${report.events}; make it shorter, or its clients fewer or slower`,
+        );
       return withRun(page, savedOf(input, report, dirname(html), tapes));
     });
   }
   if (!options.json) {
-    const summary = [ok ? say`ok` : say`FAILED`, final.scenario, say`seed ${seed}`, final.traceHash, ...(final.outcome === undefined ? [] : harmOf(final.outcome))].join('  ');
-    print(options.quiet ? [summary, ...failures.map((failure, index) => worded(final.failurePhrases?.[index], failure)), ...(ok ? [] : [say`again: ${final.replay}`])].join('\n')
-      : runReportText(styleFor(process.stdout), input.scenario, final, options.verbose));
+    const summary = [
+      ok ? say`ok` : say`FAILED`,
+      final.scenario,
+      say`seed ${seed}`,
+      final.traceHash,
+      ...(final.outcome === undefined ? [] : harmOf(final.outcome)),
+    ].join('  ');
+    print(
+      options.quiet
+        ? [
+            summary,
+            ...failures.map((failure, index) => worded(final.failurePhrases?.[index], failure)),
+            ...(ok ? [] : [say`again: ${final.replay}`]),
+          ].join('\n')
+        : runReportText(styleFor(process.stdout), input.scenario, final, options.verbose),
+    );
     if (options.verify && ok) print(say`verified: two further runs gave the same trace`);
   }
   return { ok, json: final };
@@ -135,27 +178,51 @@ export const runOnce = async (input: Input, options: RunOptions, outputs: Output
 
 /** The page that the run will be put into. Before the run, so that nobody waits for one that cannot be shown. */
 const pageFor = ({ planted, own = NOTHING_OWN }: Input): string => {
-  if (own.workloads.length > 0) throw new ConfigError(said`--html: the page has no workloads of your own, and this run is made with one`);
-  if (planted.length > 0) throw new ConfigError(said`--html: the page has no planted bugs, and this run is made with ${planted.join(', ')}`);
+  if (own.workloads.length > 0)
+    throw new ConfigError(said`--html: the page has no workloads of your own, and this run is made with one`);
+  if (planted.length > 0)
+    throw new ConfigError(said`--html: the page has no planted bugs, and this run is made with ${planted.join(', ')}`);
   return readSinglePage();
 };
 
 /** As a file in `directory`. A generator's plan is saved as the list that the seed made of it. */
-const savedOf = ({ scenario, planted, own = NOTHING_OWN }: Input, report: RunReport, directory: string, tapes: Tapes | null): SavedRun => {
+const savedOf = (
+  { scenario, planted, own = NOTHING_OWN }: Input,
+  report: RunReport,
+  directory: string,
+  tapes: Tapes | null,
+): SavedRun => {
   const [failure] = failureClasses(report);
-  return saveRun({ ...(tapes === null ? scenario : withTapes(scenario, tapes)), plan: report.plan }, report.seed, report.traceHash, { planted, own: namesFrom(directory, own), ...(failure === undefined ? {} : { failure }) });
+  return saveRun(
+    { ...(tapes === null ? scenario : withTapes(scenario, tapes)), plan: report.plan },
+    report.seed,
+    report.traceHash,
+    { planted, own: namesFrom(directory, own), ...(failure === undefined ? {} : { failure }) },
+  );
 };
 
 const timedRun = (
-  input: Input, seed: number, options: RunOptions, { checks, workloads, property }: LoadedOwn, { tapes, outputs }: { readonly tapes: Tapes | null; readonly outputs: Outputs },
+  input: Input,
+  seed: number,
+  options: RunOptions,
+  { checks, workloads, property }: LoadedOwn,
+  { tapes, outputs }: { readonly tapes: Tapes | null; readonly outputs: Outputs },
 ): RunReport => {
   const writer = options.trace === null ? null : new FileWriter(options.trace);
   try {
     const started = performance.now();
-    const report = runWatched(input.scenario, seed, {
-      checks, workloads, bugs: input.planted, ...(writer === null ? {} : { writeTrace: (line: string): void => writer.line(line) }),
-      ...(tapes === null ? {} : { tapes }),
-    }, options.quiet);
+    const report = runWatched(
+      input.scenario,
+      seed,
+      {
+        checks,
+        workloads,
+        bugs: input.planted,
+        ...(writer === null ? {} : { writeTrace: (line: string): void => writer.line(line) }),
+        ...(tapes === null ? {} : { tapes }),
+      },
+      options.quiet,
+    );
     const wallMs = Math.max(1, Math.round(performance.now() - started));
     if (writer !== null) outputs.tried(() => writer.commit());
     return withProperty(property, { ...report, wallMs, replay: replayOf(input, seed) });
@@ -165,23 +232,54 @@ const timedRun = (
   }
 };
 
-const verifyFailures = (input: Input, seed: number, traceHash: string, { checks, workloads }: LoadedOwn): readonly Sentence[] => {
+const verifyFailures = (
+  input: Input,
+  seed: number,
+  traceHash: string,
+  { checks, workloads }: LoadedOwn,
+): readonly Sentence[] => {
   const result = verifyScenario(input.scenario, seed, input.planted, { checks, workloads });
   if (!result.equal) return [describeDifference(result, input.own?.apps)];
   return result.traceHash === traceHash ? [] : [said`not deterministic: ${traceHash}, then ${result.traceHash}`];
 };
 
 /** Adds its runs to `campaigns`. */
-const runMany = async (input: Input, options: RunOptions, count: number, campaigns: CampaignRuns[]): Promise<Outcome> => {
+const runMany = async (
+  input: Input,
+  options: RunOptions,
+  count: number,
+  campaigns: CampaignRuns[],
+): Promise<Outcome> => {
   const seeds = campaignSeeds(options.seed, count, options.shard);
   if (seeds.length === 0) throw new ConfigError(said`--shard: has no seed of ${count}`);
   const bar = progressBar(seeds.length, options.quiet);
   const started = performance.now();
-  const setup = { scenario: input.scenario, planted: input.planted, own: input.own ?? NOTHING_OWN, verify: options.verify };
-  const runs = await runCampaign({ ...setup, seeds, workers: options.workers, onProgress: (done) => bar.update(done) }).finally(() => bar.stop());
+  const setup = {
+    scenario: input.scenario,
+    planted: input.planted,
+    own: input.own ?? NOTHING_OWN,
+    verify: options.verify,
+  };
+  const runs = await runCampaign({
+    ...setup,
+    seeds,
+    workers: options.workers,
+    onProgress: (done) => bar.update(done),
+  }).finally(() => bar.stop());
   if (options.csv !== null) campaigns.push({ scenario: input.scenario.name, runs });
-  const report = campaignReport(input.scenario.name, runs, Math.max(1, Math.round(performance.now() - started)), options.shard.count === 1);
+  const report = campaignReport(
+    input.scenario.name,
+    runs,
+    Math.max(1, Math.round(performance.now() - started)),
+    options.shard.count === 1,
+  );
   const replay = (seed: number): string => replayOf(input, seed);
   if (!options.json) printCampaign(report, runs, options.quiet, replay);
-  return { ok: report.ok, json: options.json && options.shard.count > 1 ? { ...report, shard: runsPart(setup, runs, report.wallMs, options, replay) } : report };
+  return {
+    ok: report.ok,
+    json:
+      options.json && options.shard.count > 1
+        ? { ...report, shard: runsPart(setup, runs, report.wallMs, options, replay) }
+        : report,
+  };
 };

@@ -1,4 +1,6 @@
-/** `faultline run … --world real`: every target on real processes, in turn; the same report, and what could not be done. */
+/**
+ * `faultline run … --world real`: every target on real processes, in turn; the same report, and what could not be done.
+ */
 import { join } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -39,8 +41,10 @@ export interface RealFlags extends AppFlags {
 /** Answers with the exit status. Throws `ConfigError` or `ScenarioError` when there was no run. */
 export const runReal = async (targets: readonly string[], flags: RealFlags): Promise<number> => {
   if (flags.world !== 'real') throw new ConfigError(said`--world: '${flags.world ?? ''}' is neither virtual nor real`);
-  if (targets.length === 0) throw new ConfigError(said`run: name a scenario or a file; 'npx faultline list' shows the scenarios`);
-  if (flags.standIns !== undefined) throw new ConfigError(said`--stand-ins: are for what the virtual world lacks; a real process finds the originals`);
+  if (targets.length === 0)
+    throw new ConfigError(said`run: name a scenario or a file; 'npx faultline list' shows the scenarios`);
+  if (flags.standIns !== undefined)
+    throw new ConfigError(said`--stand-ins: are for what the virtual world lacks; a real process finds the originals`);
   const apps = await appsOf(flags, () => deploymentIn(targets));
   const inputs = await loadInputs(targets, { ...NOTHING_OWN, apps });
   const seed = flags.seed === undefined ? 1 : parseSeed(flags.seed);
@@ -48,7 +52,10 @@ export const runReal = async (targets: readonly string[], flags: RealFlags): Pro
   const network = networkKindOf(flags.network);
   await checkGround(network);
   const { trace } = flags;
-  if (trace !== undefined) process.stderr.write(`--trace: real processes tell of no events: ${trace} is not written; ${trace}.logs gets the servers' logs\n`);
+  if (trace !== undefined)
+    process.stderr.write(
+      `--trace: real processes tell of no events: ${trace} is not written; ${trace}.logs gets the servers' logs\n`,
+    );
   const logsFor = (name: string, report: RealReport | null): string | null => {
     if (trace !== undefined) return inputs.length === 1 ? `${trace}.logs` : join(`${trace}.logs`, safeName(name));
     return report === null || report.ok ? null : join(OUT_DEFAULT, `${safeName(name)}-real-seed${seed}-logs`);
@@ -59,54 +66,92 @@ export const runReal = async (targets: readonly string[], flags: RealFlags): Pro
     for (const { scenario, argument, own = NOTHING_OWN } of inputs) {
       const lastsMs = scenario.durationMs + scenario.settlingMs;
       const bar = progressBar(Math.ceil(lastsMs / MS_PER_SECOND), flags.quiet === true, 'seconds');
-      const report = await withRealPasswords(scenario, own.apps ?? [], (revealed) => runner.run({
-        scenario: revealed, apps: own.apps ?? [], seed, programs, network, replay: realReplayLine(argument, seed, flags, own),
-        logsFor: (report) => logsFor(scenario.name, report),
-        onProgress: (ms) => bar.update(Math.min(Math.ceil(lastsMs / MS_PER_SECOND), Math.floor(ms / MS_PER_SECOND))),
-      })).finally(() => bar.stop());
+      const report = await withRealPasswords(scenario, own.apps ?? [], (revealed) =>
+        runner.run({
+          scenario: revealed,
+          apps: own.apps ?? [],
+          seed,
+          programs,
+          network,
+          replay: realReplayLine(argument, seed, flags, own),
+          logsFor: (report) => logsFor(scenario.name, report),
+          onProgress: (ms) => bar.update(Math.min(Math.ceil(lastsMs / MS_PER_SECOND), Math.floor(ms / MS_PER_SECOND))),
+        }),
+      ).finally(() => bar.stop());
       reports.push(report);
       if (flags.json === true) continue;
-      process.stdout.write(`${flags.quiet === true ? summary(report) : realReportText(styleFor(process.stdout), scenario, report)}\n`);
+      process.stdout.write(
+        `${flags.quiet === true ? summary(report) : realReportText(styleFor(process.stdout), scenario, report)}\n`,
+      );
     }
   } finally {
     runner.close();
   }
-  if (flags.json === true) process.stdout.write(`${JSON.stringify(reports.length === 1 ? reports[0] : reports, null, 2)}\n`);
+  if (flags.json === true)
+    process.stdout.write(`${JSON.stringify(reports.length === 1 ? reports[0] : reports, null, 2)}\n`);
   return reports.every(({ ok }) => ok) ? 0 : 1;
 };
 
-/** Nothing translates between a real application and a real server, so their run has the real passwords. Its report does not. */
-const withRealPasswords = async (scenario: Input['scenario'], apps: readonly AppSpec[], run: (scenario: Input['scenario']) => Promise<RealReport>): Promise<RealReport> => {
+/**
+ * Nothing translates between a real application and a real server, so their run has the real passwords. Its report does
+ * not.
+ */
+const withRealPasswords = async (
+  scenario: Input['scenario'],
+  apps: readonly AppSpec[],
+  run: (scenario: Input['scenario']) => Promise<RealReport>,
+): Promise<RealReport> => {
   if (apps.length === 0) return run(scenario);
   const { topology } = scenario;
   const placeholders = Placeholders.of(topology, scenario);
   const redactor = new Redactor([...placeholders.real.values(), ...apps.flatMap(secretsOf)], namesIn(topology));
   const report = await run(revealSecrets(scenario));
-  return JSON.parse(JSON.stringify(mapPasswords(report, (password) => placeholders.for(password))), (_, value: unknown) => (typeof value === 'string' ? redactor.text(value) : value)) as RealReport;
+  return JSON.parse(
+    JSON.stringify(mapPasswords(report, (password) => placeholders.for(password))),
+    (_, value: unknown) => (typeof value === 'string' ? redactor.text(value) : value),
+  ) as RealReport;
 };
 
-const realReplayLine = (argument: string, seed: number, { server, sentinelServer, network }: RealFlags, own: NonNullable<Input['own']>): string => [
-  replayLine(argument, seed), ...ownFlags(own), '--world real',
-  ...(server === undefined ? [] : [`--server ${quoteArgument(server)}`]),
-  ...(sentinelServer === undefined ? [] : [`--sentinel-server ${quoteArgument(sentinelServer)}`]),
-  ...(network === undefined ? [] : [`--network ${network}`]),
-].join(' ');
+const realReplayLine = (
+  argument: string,
+  seed: number,
+  { server, sentinelServer, network }: RealFlags,
+  own: NonNullable<Input['own']>,
+): string =>
+  [
+    replayLine(argument, seed),
+    ...ownFlags(own),
+    '--world real',
+    ...(server === undefined ? [] : [`--server ${quoteArgument(server)}`]),
+    ...(sentinelServer === undefined ? [] : [`--sentinel-server ${quoteArgument(sentinelServer)}`]),
+    ...(network === undefined ? [] : [`--network ${network}`]),
+  ].join(' ');
 
-const summary = (report: RealReport): string => [
-  `${report.ok ? 'ok' : 'FAILED'}  ${report.scenario}  real  ${report.ledger.lost} lost  ${report.unavailableMs} ms without writes`,
-  ...report.failures, ...(report.logs === undefined ? [] : [`the servers' logs: ${report.logs}`]), ...(report.ok ? [] : [`again: ${report.replay}`]),
-].join('\n');
+const summary = (report: RealReport): string =>
+  [
+    `${report.ok ? 'ok' : 'FAILED'}  ${report.scenario}  real  ${report.ledger.lost} lost  ${report.unavailableMs} ms without writes`,
+    ...report.failures,
+    ...(report.logs === undefined ? [] : [`the servers' logs: ${report.logs}`]),
+    ...(report.ok ? [] : [`again: ${report.replay}`]),
+  ].join('\n');
 
 /** The report of any run, and above it what is said of this world alone. */
-const realReportText = (style: Style, scenario: Parameters<typeof runReportText>[1], report: RealReport): string => [
-  style.colours.bold('On real processes'),
-  indent(`${report.versions.server}${report.versions.sentinel === report.versions.server ? '' : `; sentinels: ${report.versions.sentinel}`}`),
-  indent(wrap(style, `network: ${report.network}`, 2)),
-  ...report.limits.map((limit) => indent(wrap(style, `- ${limit}`, 2))),
-  indent(wrap(style, `disks: ${report.disks}`, 2)),
-  ...(report.logs === undefined ? [] : [indent(`the servers' logs: ${report.logs}`)]),
-  ...report.notDone.map(({ entry, reason }) => indent(style.colours.yellow(wrap(style, `! not done: ${entry.do}: ${reason}`, 2)))),
-  ...(report.applications ?? []).flatMap(({ name, output }) => output.map(({ atMs, text }) => indent(wrap(style, `${seconds(atMs)}  ${name}: ${text}`, 4)))),
-  '',
-  runReportText(style, scenario, report),
-].join('\n');
+const realReportText = (style: Style, scenario: Parameters<typeof runReportText>[1], report: RealReport): string =>
+  [
+    style.colours.bold('On real processes'),
+    indent(
+      `${report.versions.server}${report.versions.sentinel === report.versions.server ? '' : `; sentinels: ${report.versions.sentinel}`}`,
+    ),
+    indent(wrap(style, `network: ${report.network}`, 2)),
+    ...report.limits.map((limit) => indent(wrap(style, `- ${limit}`, 2))),
+    indent(wrap(style, `disks: ${report.disks}`, 2)),
+    ...(report.logs === undefined ? [] : [indent(`the servers' logs: ${report.logs}`)]),
+    ...report.notDone.map(({ entry, reason }) =>
+      indent(style.colours.yellow(wrap(style, `! not done: ${entry.do}: ${reason}`, 2))),
+    ),
+    ...(report.applications ?? []).flatMap(({ name, output }) =>
+      output.map(({ atMs, text }) => indent(wrap(style, `${seconds(atMs)}  ${name}: ${text}`, 4))),
+    ),
+    '',
+    runReportText(style, scenario, report),
+  ].join('\n');

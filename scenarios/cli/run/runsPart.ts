@@ -24,18 +24,32 @@ const RUNS_MAX = 10_000_000;
 const DIGITS = 16;
 
 export const runsPart = (
-  { scenario, planted, own, verify }: CampaignSetup, runs: readonly CampaignRun[], wallMs: number,
-  { shard, seed, seeds }: RunOptions, replay: (seed: number) => string,
+  { scenario, planted, own, verify }: CampaignSetup,
+  runs: readonly CampaignRun[],
+  wallMs: number,
+  { shard, seed, seeds }: RunOptions,
+  replay: (seed: number) => string,
 ): RunsPart => ({
-  ...shard, wallMs, build: buildName(), seed, seeds: seeds ?? 1,
-  search: createHash('sha256').update(JSON.stringify([scenario, planted, verify, [...ownCode(own), ...settingsOf(own)].map(({ hash }) => hash)])).digest('hex').slice(0, DIGITS),
+  ...shard,
+  wallMs,
+  build: buildName(),
+  seed,
+  seeds: seeds ?? 1,
+  search: createHash('sha256')
+    .update(JSON.stringify([scenario, planted, verify, [...ownCode(own), ...settingsOf(own)].map(({ hash }) => hash)]))
+    .digest('hex')
+    .slice(0, DIGITS),
   runs: runs.map((run) => (run.ok ? run : { ...run, replay: replay(run.seed) })),
 });
 
 /** True for such a part, false for one of `explore`. */
 export const hasRuns = (shard: unknown): boolean => typeof shard === 'object' && shard !== null && 'runs' in shard;
 
-const RUN = like({ seed: 0, figures: {}, violated: [], traceHash: '', failures: [], excuses: [] }, { ok: flag(''), virtualMs: number('ms', '', { max: Infinity }) });
+const RUN = like(
+  { seed: 0, figures: {}, violated: [], traceHash: '', failures: [], excuses: [] },
+  { ok: flag(''), virtualMs: number('ms', '', { max: Infinity }) },
+);
 
 /** Throws a `ScenarioError` that names the file. */
-export const readRunsPart = (value: unknown, origin: string): RunsPart => readingFile(origin, () => readShard(value, { wallMs: count(), runs: listOf(RUN, RUNS_MAX) }));
+export const readRunsPart = (value: unknown, origin: string): RunsPart =>
+  readingFile(origin, () => readShard(value, { wallMs: count(), runs: listOf(RUN, RUNS_MAX) }));

@@ -37,41 +37,66 @@ export const shardDocuments = (files: readonly string[]): readonly (readonly Sha
     const document = parseJson(readTextFile(file, REPORT_BYTES_MAX), file);
     const reports = (Array.isArray(document) ? document : [document]).map((report: unknown): ShardDocument => {
       if (typeof report !== 'object' || report === null || !('shard' in report) || !('scenario' in report)) {
-        throw new ScenarioError(said`${file}: not the report of a shard: 'npx faultline explore … --shard I/N --json' prints one`);
+        throw new ScenarioError(
+          said`${file}: not the report of a shard: 'npx faultline explore … --shard I/N --json' prints one`,
+        );
       }
       return { file, scenario: String(report.scenario), shard: report.shard };
     });
     if (reports.length === 0) throw new ScenarioError(said`${file}: holds no report`);
     return reports;
   });
-  const namesOf = (reports: readonly ShardDocument[] = []): string => reports.map(({ scenario }) => scenario).join(', ');
+  const namesOf = (reports: readonly ShardDocument[] = []): string =>
+    reports.map(({ scenario }) => scenario).join(', ');
   for (const reports of all) {
-    if (namesOf(reports) !== namesOf(all[0])) throw new ConfigError(said`${reports[0]?.file ?? ''}: is of ${namesOf(reports)}, and ${files[0] ?? ''} of ${namesOf(all[0])}`);
+    if (namesOf(reports) !== namesOf(all[0]))
+      throw new ConfigError(
+        said`${reports[0]?.file ?? ''}: is of ${namesOf(reports)}, and ${files[0] ?? ''} of ${namesOf(all[0])}`,
+      );
   }
   return all;
 };
 
 /** By scenario: its shards in their order, each once. Throws `ConfigError` where they are not those of one search. */
 export const shardsOf = <Part extends ShardHead>(
-  documents: readonly (readonly ShardDocument[])[], read: (shard: unknown, file: string) => Part,
-): readonly (readonly Told<Part>[])[] => (documents[0] ?? []).map((_, place) => inOrder(documents.map((reports) => {
-  const document = reports[place] as ShardDocument;
-  return { ...document, ...read(document.shard, document.file) };
-})));
+  documents: readonly (readonly ShardDocument[])[],
+  read: (shard: unknown, file: string) => Part,
+): readonly (readonly Told<Part>[])[] =>
+  (documents[0] ?? []).map((_, place) =>
+    inOrder(
+      documents.map((reports) => {
+        const document = reports[place] as ShardDocument;
+        return { ...document, ...read(document.shard, document.file) };
+      }),
+    ),
+  );
 
 const inOrder = <Part extends ShardHead>(shards: readonly Told<Part>[]): readonly Told<Part>[] => {
   const first = shards[0] as Told<Part>;
   const build = buildName();
   for (const { file, build: other, seed, seeds, count, search } of shards) {
-    if (other !== build) throw new ConfigError(said`${file}: comes from build ${other}, and this is ${build}: merge with the build that ran it`);
-    if (seed !== first.seed || seeds !== first.seeds) throw new ConfigError(said`${file}: has ${seeds} seeds from ${seed}, and ${first.file} ${first.seeds} from ${first.seed}`);
-    if (count !== first.count) throw new ConfigError(said`${file}: is one of ${count} shards, and ${first.file} one of ${first.count}`);
-    if (search !== first.search) throw new ConfigError(said`${file}: is of another search than ${first.file}: the scenario's file, --objective, --no-mutate, --no-shrink, --plant, --module, --property or --app differ`);
+    if (other !== build)
+      throw new ConfigError(
+        said`${file}: comes from build ${other}, and this is ${build}: merge with the build that ran it`,
+      );
+    if (seed !== first.seed || seeds !== first.seeds)
+      throw new ConfigError(
+        said`${file}: has ${seeds} seeds from ${seed}, and ${first.file} ${first.seeds} from ${first.seed}`,
+      );
+    if (count !== first.count)
+      throw new ConfigError(said`${file}: is one of ${count} shards, and ${first.file} one of ${first.count}`);
+    if (search !== first.search)
+      throw new ConfigError(
+        said`${file}: is of another search than ${first.file}: the scenario's file, --objective, --no-mutate, --no-shrink, --plant, --module, --property or --app differ`,
+      );
   }
   return Array.from({ length: first.count }, (_, place) => {
     const [found, twice] = shards.filter(({ index }) => index === place + 1);
     if (found === undefined) throw new ConfigError(said`merge: shard ${place + 1}/${first.count} is missing`);
-    if (twice !== undefined) throw new ConfigError(said`merge: shard ${place + 1}/${first.count} is there twice: ${found.file} and ${twice.file}`);
+    if (twice !== undefined)
+      throw new ConfigError(
+        said`merge: shard ${place + 1}/${first.count} is there twice: ${found.file} and ${twice.file}`,
+      );
     return found;
   });
 };
@@ -80,6 +105,18 @@ const SHARDS_MAX = 99_999;
 
 /** A shard's part of a report: the fields of `ShardHead`, and `more`. */
 export const readShard = <Part extends ShardHead>(value: unknown, more: Fields): Part => {
-  const part = readAs<Part>(record({ index: ANYTHING, count: count(2, SHARDS_MAX), build: TEXT, seed: count(), seeds: count(1), search: TEXT, ...more }), value, 'shard');
+  const part = readAs<Part>(
+    record({
+      index: ANYTHING,
+      count: count(2, SHARDS_MAX),
+      build: TEXT,
+      seed: count(),
+      seeds: count(1),
+      search: TEXT,
+      ...more,
+    }),
+    value,
+    'shard',
+  );
   return { ...part, index: readAs(count(1, part.count), part.index, 'shard.index') };
 };

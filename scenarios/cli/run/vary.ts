@@ -1,6 +1,6 @@
 /**
- * `--vary env.NAME=a,b,c`: the same run once for each value of an environment variable, and what the application made of it side by side.
- * `--vary as=redis-7.0,valkey-9`: once as each version, and what came of it.
+ * `--vary env.NAME=a,b,c`: the same run once for each value of an environment variable, and what the application made
+ * of it side by side. `--vary as=redis-7.0,valkey-9`: once as each version, and what came of it.
  */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -51,8 +51,12 @@ const VALUES_MAX = 50;
 export const parseVariation = (text: string): Variation => {
   const [, variable, list = ''] = /^(?:env\.([^=]+)|as)=(.*)$/s.exec(text) ?? [];
   const values = [...new Set(list.split(','))];
-  if (values.length < 2) throw new ConfigError(said`--vary: '${variable !== undefined && holdsSecret(variable, list, []) ? `env.${variable}=${REDACTED}` : text}' is neither env.NAME=value,value,… nor as=VERSION,VERSION,…`);
-  if (values.length > VALUES_MAX) throw new ConfigError(said`--vary: ${values.length} values; there can be ${VALUES_MAX}`);
+  if (values.length < 2)
+    throw new ConfigError(
+      said`--vary: '${variable !== undefined && holdsSecret(variable, list, []) ? `env.${variable}=${REDACTED}` : text}' is neither env.NAME=value,value,… nor as=VERSION,VERSION,…`,
+    );
+  if (values.length > VALUES_MAX)
+    throw new ConfigError(said`--vary: ${values.length} values; there can be ${VALUES_MAX}`);
   if (variable === undefined) for (const value of values) versionNamed('--vary', value);
   return variable === undefined ? { name: 'as', values, isVersion: true } : { name: variable, values };
 };
@@ -60,87 +64,149 @@ export const parseVariation = (text: string): Variation => {
 /** Throws `ConfigError` for flags that would have no effect beside it. */
 export const variationFor = (text: string, { verify, trace, shard, csv }: RunOptions): Variation => {
   if (csv !== null) throw new ConfigError(said`--csv: is for the runs of one campaign, not for --vary`);
-  if (verify || trace !== null || shard.count > 1) throw new ConfigError(said`--vary: compares whole runs; leave out --verify, --trace and --shard`);
+  if (verify || trace !== null || shard.count > 1)
+    throw new ConfigError(said`--vary: compares whole runs; leave out --verify, --trace and --shard`);
   return parseVariation(text);
 };
 
 /** Rejects where a run ends in an error. */
-const vary = async (input: Input, { name, values, isVersion = false }: Variation, seeds: readonly number[], progress: Progress): Promise<readonly VariedRow[]> => {
+const vary = async (
+  input: Input,
+  { name, values, isVersion = false }: Variation,
+  seeds: readonly number[],
+  progress: Progress,
+): Promise<readonly VariedRow[]> => {
   const { apps = [], ...modules } = input.own ?? NOTHING_OWN;
   const { checks, workloads: others } = await loadOwn(modules);
   const compiled = apps.map(() => new CompiledModules());
   const rows: VariedRow[] = [];
   const isSecret = !isVersion && values.some((value) => holdsSecret(name, value, [input.scenario.topology]));
   for (const value of values) {
-    const workloads = [...others, ...apps.flatMap((app, index) => appWorkloads(isVersion ? app : { ...app, env: { ...app.env, [name]: value } }, compiled[index]))];
+    const workloads = [
+      ...others,
+      ...apps.flatMap((app, index) =>
+        appWorkloads(isVersion ? app : { ...app, env: { ...app.env, [name]: value } }, compiled[index]),
+      ),
+    ];
     const scenario = isVersion ? runAs(input.scenario, versionNamed('--vary', value)) : input.scenario;
     const reports: RunReport[] = [];
     for (const seed of seeds) {
       reports.push(runScenario(scenario, seed, { checks, workloads, bugs: input.planted }));
       progress.update(rows.length * seeds.length + reports.length);
     }
-    rows.push({ ...rowOf(isSecret && value !== '' ? `[value ${rows.length + 1}]` : value, reports), ...(isVersion ? { run: runFigures(reports) } : {}) });
+    rows.push({
+      ...rowOf(isSecret && value !== '' ? `[value ${rows.length + 1}]` : value, reports),
+      ...(isVersion ? { run: runFigures(reports) } : {}),
+    });
   }
   return rows;
 };
 
 const rowOf = (value: string, reports: readonly RunReport[]): VariedRow => {
   const apps = reports.flatMap((report) => report.apps ?? []);
-  const figures = Object.fromEntries(APP_FIGURES.flatMap((figure) => {
-    const together = over(reports, figure);
-    return together === null ? [] : [[figure.key, together]];
-  }));
+  const figures = Object.fromEntries(
+    APP_FIGURES.flatMap((figure) => {
+      const together = over(reports, figure);
+      return together === null ? [] : [[figure.key, together]];
+    }),
+  );
   const { commands = 0, unanswered = 0, sentAgain = 0, outageMs = 0 } = figures;
   return {
-    value, figures, commands, answered: sum(apps.map(({ answered }) => answered)), unanswered, sentAgain, outageMs,
-    errors: sum(apps.flatMap(({ errors }) => Object.values(errors))), failedRuns: reports.filter(({ ok }) => !ok).length,
+    value,
+    figures,
+    commands,
+    answered: sum(apps.map(({ answered }) => answered)),
+    unanswered,
+    sentAgain,
+    outageMs,
+    errors: sum(apps.flatMap(({ errors }) => Object.values(errors))),
+    failedRuns: reports.filter(({ ok }) => !ok).length,
     said: (reports[0]?.apps ?? []).flatMap(({ output }) => output.at(-1)?.text ?? []),
   };
 };
 
 /** Counts are added up; of times the median counts. */
-const runFigures = (reports: readonly RunReport[]): Readonly<Record<string, number>> => Object.fromEntries(FIGURES.flatMap((figure) => {
-  const values = reports.flatMap((report) => figure.of(report) ?? []).sort((left, right) => left - right);
-  return values.length === 0 ? [] : [[figure.name, figure.isMs ? values[values.length >> 1] ?? 0 : sum(values)]];
-}));
+const runFigures = (reports: readonly RunReport[]): Readonly<Record<string, number>> =>
+  Object.fromEntries(
+    FIGURES.flatMap((figure) => {
+      const values = reports.flatMap((report) => figure.of(report) ?? []).sort((left, right) => left - right);
+      return values.length === 0 ? [] : [[figure.name, figure.isMs ? (values[values.length >> 1] ?? 0) : sum(values)]];
+    }),
+  );
 
-const runRows = (rows: readonly VariedRow[]): readonly (readonly string[])[] => FIGURES.flatMap(({ name, what, isMs }) => {
-  const values = rows.map(({ run }) => run?.[name] ?? null);
-  const title = worded(undefined, what).replace(/ ms$/, '');
-  return values.every((value) => value === null || value === 0) ? [] : [[title, ...values.map((value) => (value === null ? '-' : isMs ? seconds(value) : grouped(value)))]];
-});
+const runRows = (rows: readonly VariedRow[]): readonly (readonly string[])[] =>
+  FIGURES.flatMap(({ name, what, isMs }) => {
+    const values = rows.map(({ run }) => run?.[name] ?? null);
+    const title = worded(undefined, what).replace(/ ms$/, '');
+    return values.every((value) => value === null || value === 0)
+      ? []
+      : [[title, ...values.map((value) => (value === null ? '-' : isMs ? seconds(value) : grouped(value)))]];
+  });
 
 /** Null: no instance has it. */
 const over = (reports: readonly RunReport[], figure: AppFigure): number | null => {
-  const byRun = reports.map(({ apps = [] }) => apps.flatMap((app) => figure.of(app) ?? [])).filter((values) => values.length > 0);
+  const byRun = reports
+    .map(({ apps = [] }) => apps.flatMap((app) => figure.of(app) ?? []))
+    .filter((values) => values.length > 0);
   if (byRun.length === 0) return null;
   if (!figure.isMs) return sum(byRun.flat());
   const worst = byRun.map((values) => Math.max(...values)).sort((left, right) => left - right);
   return worst[worst.length >> 1] ?? null;
 };
 
-const variedText = (style: Style, scenario: string, { name }: Variation, rows: readonly VariedRow[], runs: number): string => [
-  `${style.colours.bold(scenario)}  ${say`${plural(runs, 'run')} for each value`}`,
-  ...sideBySide(rows.length).map(([from, to]) => {
-    const some = rows.slice(from, to);
-    return table(style, [name, ...some.map(({ value }) => (value === '' ? say`(empty)` : value))], [
-      ...runRows(some), ...figureRows(some.map(({ figures }): Column => ({ key }) => figures[key] ?? null)),
-      [say`runs that failed`, ...some.map(({ failedRuns }) => String(failedRuns))],
-    ]);
-  }),
-  ...rows.flatMap(({ value, said }) => said.map((line) => indent(wrap(style, `${name}=${value}: ${line}`, 4)))),
-].join('\n');
+const variedText = (
+  style: Style,
+  scenario: string,
+  { name }: Variation,
+  rows: readonly VariedRow[],
+  runs: number,
+): string =>
+  [
+    `${style.colours.bold(scenario)}  ${say`${plural(runs, 'run')} for each value`}`,
+    ...sideBySide(rows.length).map(([from, to]) => {
+      const some = rows.slice(from, to);
+      return table(
+        style,
+        [name, ...some.map(({ value }) => (value === '' ? say`(empty)` : value))],
+        [
+          ...runRows(some),
+          ...figureRows(
+            some.map(
+              ({ figures }): Column =>
+                ({ key }) =>
+                  figures[key] ?? null,
+            ),
+          ),
+          [say`runs that failed`, ...some.map(({ failedRuns }) => String(failedRuns))],
+        ],
+      );
+    }),
+    ...rows.flatMap(({ value, said }) => said.map((line) => indent(wrap(style, `${name}=${value}: ${line}`, 4)))),
+  ].join('\n');
 
 /** Every target in turn. The exit status: differences are no failures. */
-export const varyInputs = async (inputs: readonly Input[], { seed: first, seeds, json, quiet }: RunOptions, variation: Variation): Promise<number> => {
+export const varyInputs = async (
+  inputs: readonly Input[],
+  { seed: first, seeds, json, quiet }: RunOptions,
+  variation: Variation,
+): Promise<number> => {
   const list = Array.from({ length: seeds ?? 1 }, (_, index) => first + index);
-  const documents: { readonly scenario: string; readonly varied: string; readonly seeds: readonly number[]; readonly rows: readonly VariedRow[] }[] = [];
+  const documents: {
+    readonly scenario: string;
+    readonly varied: string;
+    readonly seeds: readonly number[];
+    readonly rows: readonly VariedRow[];
+  }[] = [];
   for (const input of inputs) {
-    if (variation.isVersion !== true && (input.own?.apps ?? []).length === 0) throw new ConfigError(said`--vary: changes the environment of an application: name one by --app`);
+    if (variation.isVersion !== true && (input.own?.apps ?? []).length === 0)
+      throw new ConfigError(said`--vary: changes the environment of an application: name one by --app`);
     const bar = progressBar(variation.values.length * list.length, quiet, 'runs');
     const rows = await vary(input, variation, list, bar).finally(() => bar.stop());
     documents.push({ scenario: input.scenario.name, varied: variation.name, seeds: list, rows });
-    if (!json) process.stdout.write(`${variedText(styleFor(process.stdout), input.scenario.name, variation, rows, list.length)}\n`);
+    if (!json)
+      process.stdout.write(
+        `${variedText(styleFor(process.stdout), input.scenario.name, variation, rows, list.length)}\n`,
+      );
   }
   if (json) process.stdout.write(`${JSON.stringify(documents.length === 1 ? documents[0] : documents, null, 2)}\n`);
   return 0;

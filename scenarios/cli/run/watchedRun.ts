@@ -1,4 +1,7 @@
-/** One run as the command line makes it: with its progress where it takes long, and an end in words where memory does not hold it. */
+/**
+ * One run as the command line makes it: with its progress where it takes long, and an end in words where memory does
+ * not hold it.
+ */
 import { getHeapSpaceStatistics, getHeapStatistics } from 'node:v8';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -16,7 +19,12 @@ const HEAP_SHARE_MAX = 0.9;
 const YOUNG_BYTES = 48 * BYTES_PER_MIB;
 
 /** Throws `ScenarioError`. */
-export const runWatched = (scenario: ResolvedScenario, seed: number, options: RunOptions, quiet: boolean): RunReport => {
+export const runWatched = (
+  scenario: ResolvedScenario,
+  seed: number,
+  options: RunOptions,
+  quiet: boolean,
+): RunReport => {
   const wholeMs = scenario.durationMs + scenario.settlingMs;
   const startedAt = performance.now();
   const steps = runInSteps(scenario, seed, options);
@@ -24,7 +32,8 @@ export const runWatched = (scenario: ResolvedScenario, seed: number, options: Ru
   try {
     let step = steps.next();
     for (; step.done !== true; step = steps.next()) {
-      if (progress === null && performance.now() - startedAt > SHOWN_AFTER_MS) progress = progressBar(Math.ceil(wholeMs / MS_PER_SECOND), quiet, 'virtual seconds');
+      if (progress === null && performance.now() - startedAt > SHOWN_AFTER_MS)
+        progress = progressBar(Math.ceil(wholeMs / MS_PER_SECOND), quiet, 'virtual seconds');
       progress?.update(Math.floor(step.value / MS_PER_SECOND));
       checkMemory(step.value, wholeMs);
     }
@@ -36,7 +45,12 @@ export const runWatched = (scenario: ResolvedScenario, seed: number, options: Ru
 
 const checkMemory = (reachedMs: number, wholeMs: number): void => {
   const limit = getHeapStatistics().heap_size_limit - YOUNG_BYTES;
-  const used = getHeapSpaceStatistics().reduce((sum, { space_name: name, space_used_size: bytes }) => sum + (name.startsWith('new') ? 0 : bytes), 0);
+  const used = getHeapSpaceStatistics().reduce(
+    (sum, { space_name: name, space_used_size: bytes }) => sum + (name.startsWith('new') ? 0 : bytes),
+    0,
+  );
   if (used < limit * HEAP_SHARE_MAX) return;
-  throw new ScenarioError(said`the run needs more than the ${Math.round(limit / BYTES_PER_MIB)} MB that Node gives it: it came to ${Math.floor(reachedMs / MS_PER_SECOND)} s of ${Math.ceil(wholeMs / MS_PER_SECOND)} s; make it shorter, or its clients fewer or slower, or give it more: NODE_OPTIONS=--max-old-space-size=${2 * Math.round(limit / BYTES_PER_MIB)}`);
+  throw new ScenarioError(
+    said`the run needs more than the ${Math.round(limit / BYTES_PER_MIB)} MB that Node gives it: it came to ${Math.floor(reachedMs / MS_PER_SECOND)} s of ${Math.ceil(wholeMs / MS_PER_SECOND)} s; make it shorter, or its clients fewer or slower, or give it more: NODE_OPTIONS=--max-old-space-size=${2 * Math.round(limit / BYTES_PER_MIB)}`,
+  );
 };

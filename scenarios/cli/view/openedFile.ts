@@ -1,6 +1,7 @@
 /**
- * What `faultline view FILE` hands to the page: any file that a run can be made of. It is checked here, so that a wrong one is told in
- * the terminal; the page checks it again, as it checks whatever it opens (`viz/model/source.ts` knows the same kinds).
+ * What `faultline view FILE` hands to the page: any file that a run can be made of. It is checked here, so that a wrong
+ * one is told in the terminal; the page checks it again, as it checks whatever it opens (`viz/model/source.ts` knows
+ * the same kinds).
  */
 import { basename, dirname } from 'node:path';
 import { ScenarioError } from '../../../engine/core/errors.ts';
@@ -34,10 +35,14 @@ export const readOpened = (path: string): OpenedFile => {
   if (isSavedRun(value)) {
     const { planted = [], own: { workloads = [] } = {} } = readSavedRun(value, path);
     if (planted.length > 0) {
-      throw new ScenarioError(said`${path}: was made with bugs that were planted (${planted.join(', ')}); 'npx faultline replay' plays it, the page has none`);
+      throw new ScenarioError(
+        said`${path}: was made with bugs that were planted (${planted.join(', ')}); 'npx faultline replay' plays it, the page has none`,
+      );
     }
     if (workloads.length > 0) {
-      throw new ScenarioError(said`${path}: was made with workloads of somebody's own (${workloads.join(', ')}); 'npx faultline replay' plays it, the page has none`);
+      throw new ScenarioError(
+        said`${path}: was made with workloads of somebody's own (${workloads.join(', ')}); 'npx faultline replay' plays it, the page has none`,
+      );
     }
     return { name, text };
   }
@@ -46,24 +51,37 @@ export const readOpened = (path: string): OpenedFile => {
   return { name, text: JSON.stringify(redactSecrets(readScenario(value, path, readerIn(dirname(path))))) };
 };
 
-/** What lies beside a deployment file is not beside the page: with what it refers to it goes there as a scenario. So does a file with passwords. */
+/**
+ * What lies beside a deployment file is not beside the page: with what it refers to it goes there as a scenario. So
+ * does a file with passwords.
+ */
 const openedDeployment = (path: string, name: string, text: string): OpenedFile => {
   const read = readerBeside(dirname(path));
   let refersToOthers = false;
-  const topology = redactTopology(importDeployment([{ file: name, text }], (file) => {
-    const found = read(file);
-    refersToOthers = true;
-    return found;
-  }));
-  return refersToOthers || topology.redacted !== undefined ? { name: `${name}.json`, text: JSON.stringify(scenarioFor(topology)) } : { name, text };
+  const topology = redactTopology(
+    importDeployment([{ file: name, text }], (file) => {
+      const found = read(file);
+      refersToOthers = true;
+      return found;
+    }),
+  );
+  return refersToOthers || topology.redacted !== undefined
+    ? { name: `${name}.json`, text: JSON.stringify(scenarioFor(topology)) }
+    : { name, text };
 };
 
 const checkTrace = (text: string, path: string): void => {
   const end = text.indexOf('\n');
-  const { trace, version } = parseJson(end < 0 ? text : text.slice(0, end), path) as { readonly trace?: unknown; readonly version?: unknown };
+  const { trace, version } = parseJson(end < 0 ? text : text.slice(0, end), path) as {
+    readonly trace?: unknown;
+    readonly version?: unknown;
+  };
   if (trace !== 'faultline' || version !== TRACE_VERSION) {
-    throw new ScenarioError(said`${path}: not a trace of version ${TRACE_VERSION}; 'npx faultline run --trace FILE' writes one`);
+    throw new ScenarioError(
+      said`${path}: not a trace of version ${TRACE_VERSION}; 'npx faultline run --trace FILE' writes one`,
+    );
   }
 };
 
-const isReport = (value: unknown): boolean => typeof value === 'object' && value !== null && 'ledger' in value && 'traceHash' in value;
+const isReport = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null && 'ledger' in value && 'traceHash' in value;

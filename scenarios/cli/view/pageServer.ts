@@ -1,6 +1,7 @@
 /**
- * Serves the built page (`dist/page`) and one opened file beside it on 127.0.0.1, and nothing else: what can be asked for is a list
- * made at the start. A request that names another host is refused, since a name of a stranger's can lead here.
+ * Serves the built page (`dist/page`) and one opened file beside it on 127.0.0.1, and nothing else: what can be asked
+ * for is a list made at the start. A request that names another host is refused, since a name of a stranger's can lead
+ * here.
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { type IncomingMessage, type Server, type ServerResponse, createServer } from 'node:http';
@@ -21,11 +22,14 @@ export interface PageServer {
 /** As `viz/app/given.ts` asks for it. */
 const OPENED_PATH = '/opened';
 const TYPES: Readonly<Record<string, string>> = {
-  '.html': 'text/html; charset=utf-8', '.js': 'text/javascript; charset=utf-8', '.css': 'text/css; charset=utf-8',
+  '.html': 'text/html; charset=utf-8',
+  '.js': 'text/javascript; charset=utf-8',
+  '.css': 'text/css; charset=utf-8',
 };
 const HEADERS: Readonly<Record<string, string>> = {
   'cache-control': 'no-cache',
-  'content-security-policy': "default-src 'self'; img-src 'self' data: blob:; style-src 'self' 'unsafe-inline'; frame-ancestors 'none'",
+  'content-security-policy':
+    "default-src 'self'; img-src 'self' data: blob:; style-src 'self' 'unsafe-inline'; frame-ancestors 'none'",
   'x-content-type-options': 'nosniff',
 };
 
@@ -44,10 +48,11 @@ export const servePage = async (port: number, opened: OpenedFile | null): Promis
   const asked = opened === null ? '' : `?open=${encodeURIComponent(opened.name)}`;
   return {
     address: `http://127.0.0.1:${got}/${asked}`,
-    close: () => new Promise((resolve) => {
-      server.close(() => resolve());
-      server.closeAllConnections();
-    }),
+    close: () =>
+      new Promise((resolve) => {
+        server.close(() => resolve());
+        server.closeAllConnections();
+      }),
   };
 };
 
@@ -55,11 +60,15 @@ const pageFiles = (): Map<string, Served> => {
   const root = join(packageRoot(), 'dist', 'page');
   if (!existsSync(join(root, 'index.html'))) throw new ConfigError(said`${root}: has no page; npm run build makes it`);
   const files = readdirSync(root, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
-  const served = new Map<string, Served>(files.map((entry) => {
-    const file = join(entry.parentPath, entry.name);
-    return [`/${relative(root, file).split(sep).join('/')}`,
-      { type: TYPES[extname(file)] ?? 'application/octet-stream', body: () => readFileSync(file) }];
-  }));
+  const served = new Map<string, Served>(
+    files.map((entry) => {
+      const file = join(entry.parentPath, entry.name);
+      return [
+        `/${relative(root, file).split(sep).join('/')}`,
+        { type: TYPES[extname(file)] ?? 'application/octet-stream', body: () => readFileSync(file) },
+      ];
+    }),
+  );
   served.set('/', served.get('/index.html') as Served);
   return served;
 };
@@ -81,9 +90,16 @@ const answer = (served: ReadonlyMap<string, Served>, request: IncomingMessage, r
   response.end(request.method === 'HEAD' ? undefined : body);
 };
 
-const listen = (server: Server, port: number): Promise<void> => new Promise((resolve, reject) => {
-  server.once('error', (error: NodeJS.ErrnoException) => {
-    reject(new ConfigError(error.code === 'EADDRINUSE' ? said`--port: ${port} is in use` : said`--port: ${port} cannot be listened on (${error.code ?? error.message})`));
+const listen = (server: Server, port: number): Promise<void> =>
+  new Promise((resolve, reject) => {
+    server.once('error', (error: NodeJS.ErrnoException) => {
+      reject(
+        new ConfigError(
+          error.code === 'EADDRINUSE'
+            ? said`--port: ${port} is in use`
+            : said`--port: ${port} cannot be listened on (${error.code ?? error.message})`,
+        ),
+      );
+    });
+    server.listen(port, '127.0.0.1', resolve);
   });
-  server.listen(port, '127.0.0.1', resolve);
-});

@@ -1,4 +1,7 @@
-/** `faultline view`: the browser timeline on 127.0.0.1, with a file opened in it, until somebody ends it. Ctrl-C is no failure. */
+/**
+ * `faultline view`: the browser timeline on 127.0.0.1, with a file opened in it, until somebody ends it. Ctrl-C is no
+ * failure.
+ */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { say } from '../../node/io/language.ts';
@@ -14,7 +17,8 @@ const PORT_MAX = 65_535;
 /** A whole number up to 65535; 0: any port that is free. */
 export const parsePort = (text: string): number => {
   const port = /^\d{1,5}$/.test(text) ? Number(text) : -1;
-  if (port < 0 || port > PORT_MAX) throw new ConfigError(said`--port: '${text}' is not a whole number from 0 to ${PORT_MAX}`);
+  if (port < 0 || port > PORT_MAX)
+    throw new ConfigError(said`--port: '${text}' is not a whole number from 0 to ${PORT_MAX}`);
   return port;
 };
 
@@ -30,6 +34,7 @@ export const viewCommand = async (path: string | undefined, flags: ViewFlags): P
   return 0;
 };
 
-const interrupted = (): Promise<void> => new Promise((resolve) => {
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
-});
+const interrupted = (): Promise<void> =>
+  new Promise((resolve) => {
+    for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
+  });

@@ -1,4 +1,7 @@
-/** What a plan can do, and its parameters, in Korean: the reference of `faultline list --faults`. By the English of `sim/fault`. */
+/**
+ * What a plan can do, and its parameters, in Korean: the reference of `faultline list --faults`. By the English of
+ * `sim/fault`.
+ */
 export const faultsKorean: Readonly<Record<string, string>> = {
   'The machine loses its power; what was not on its disk is gone. With forMs it boots again by itself.':
     '서버의 전원이 끊깁니다. 디스크에 없던 데이터는 사라집니다. forMs를 주면 스스로 다시 부팅합니다.',
@@ -8,10 +11,13 @@ export const faultsKorean: Readonly<Record<string, string>> = {
     'SIGSTOP처럼 프로세스가 멈춥니다. 커널은 계속 연결과 입력을 받습니다.',
   'All that the process does takes longer.': '프로세스가 하는 모든 일이 느려집니다.',
   'as long as usual': '평소보다 몇 배 걸리는지',
-  'The wall clock of the machine jumps, forward or back, and goes on from there.': '서버의 시계가 앞이나 뒤로 건너뛰고, 거기서부터 계속 갑니다.',
-  'a clock that has jumped goes on from there; another jump takes it back': '건너뛴 시계는 거기서부터 계속 갑니다. 되돌리려면 한 번 더 건너뛰게 하세요',
+  'The wall clock of the machine jumps, forward or back, and goes on from there.':
+    '서버의 시계가 앞이나 뒤로 건너뛰고, 거기서부터 계속 갑니다.',
+  'a clock that has jumped goes on from there; another jump takes it back':
+    '건너뛴 시계는 거기서부터 계속 갑니다. 되돌리려면 한 번 더 건너뛰게 하세요',
   'forward, or with a minus back': '앞으로, 음수면 뒤로',
-  'The clocks of the machine run fast, or slow, and so do its timers.': '서버의 시계가 빠르거나 느리게 가고, 타이머도 그렇게 됩니다.',
+  'The clocks of the machine run fast, or slow, and so do its timers.':
+    '서버의 시계가 빠르거나 느리게 가고, 타이머도 그렇게 됩니다.',
   'too fast, or with a minus too slow': '빠른 정도, 음수면 느린 정도',
   'Machines in different groups cannot reach each other; a machine in no group reaches all.':
     '서로 다른 그룹의 서버끼리는 통신할 수 없습니다. 어느 그룹에도 없는 서버는 모두와 통신합니다.',
@@ -19,7 +25,8 @@ export const faultsKorean: Readonly<Record<string, string>> = {
   'only what the first group sends is lost': '첫 번째 그룹이 보내는 것만 유실됨',
   'Segments arrive later.': '세그먼트가 늦게 도착합니다.',
   'more than the link takes': '링크의 지연에 더할 시간',
-  'one end, where the entry has no target: then one direction alone is changed': '항목에 target이 없을 때 한쪽 끝. 이때는 한 방향만 바뀜',
+  'one end, where the entry has no target: then one direction alone is changed':
+    '항목에 target이 없을 때 한쪽 끝. 이때는 한 방향만 바뀜',
   'the other end; all others where it is missing': '다른 쪽 끝. 없으면 나머지 전부',
   'Segments arrive later, each by a different time.': '세그먼트가 저마다 다른 시간만큼 늦게 도착합니다.',
   'more than the link takes, at most': '링크의 지연에 더할 최대 시간',
@@ -27,14 +34,16 @@ export const faultsKorean: Readonly<Record<string, string>> = {
   'of the segments': '유실되는 세그먼트의 비율',
   'The link has less bandwidth.': '링크의 대역폭이 줄어듭니다.',
   'at most, in each direction': '방향마다 최대',
-  'Open connections are reset, and data under way are lost.': '열린 연결이 끊기고(RST), 전송 중이던 데이터는 유실됩니다.',
+  'Open connections are reset, and data under way are lost.':
+    '열린 연결이 끊기고(RST), 전송 중이던 데이터는 유실됩니다.',
   'connections are reset once, and opened again': '연결은 한 번 끊긴 뒤 다시 열립니다',
   'The name server answers nobody.': '네임 서버가 아무에게도 응답하지 않습니다.',
   'The name server answers late.': '네임 서버가 늦게 응답합니다.',
   'later than usual': '평소보다 늦는 시간',
   'The name server gives a wrong answer for a name.': '네임 서버가 이름 하나에 틀린 주소를 응답합니다.',
   'the name': '이름',
-  'whose address it gives; without it nobody has that name': '대신 주소를 알려 줄 서버. 없으면 그런 이름이 없다고 응답함',
+  'whose address it gives; without it nobody has that name':
+    '대신 주소를 알려 줄 서버. 없으면 그런 이름이 없다고 응답함',
   'An operator changes the entry of a name.': '운영자가 이름이 가리키는 주소를 바꿉니다.',
   'what it does is done once, and stays': '한 번 실행하면 그대로 남습니다',
   'the machine that it leads to from then on': '그때부터 가리킬 서버',
@@ -46,10 +55,12 @@ export const faultsKorean: Readonly<Record<string, string>> = {
   'Operations on files fail.': '파일 작업이 실패합니다.',
   'what fails': '실패하는 작업',
   'that fail; 1 where it is missing': '실패하는 횟수. 없으면 1',
-  'Syncs report success without writing anything; a power loss shows it.': '동기화(fsync)가 아무것도 쓰지 않고 성공했다고 알립니다. 전원이 끊기면 드러납니다.',
+  'Syncs report success without writing anything; a power loss shows it.':
+    '동기화(fsync)가 아무것도 쓰지 않고 성공했다고 알립니다. 전원이 끊기면 드러납니다.',
   'After a power loss any of the sectors that were not synced may be on the disk, not just the first ones.':
     '전원이 끊긴 뒤, 동기화하지 않은 섹터 중 앞부분만이 아니라 아무 섹터나 디스크에 남을 수 있습니다.',
-  'A power loss undoes renames of files if the directory was not synced.': '디렉터리를 동기화하지 않았으면 전원이 끊길 때 파일 이름 변경이 취소됩니다.',
+  'A power loss undoes renames of files if the directory was not synced.':
+    '디렉터리를 동기화하지 않았으면 전원이 끊길 때 파일 이름 변경이 취소됩니다.',
   'A bit of a file flips.': '파일의 비트 하나가 뒤집힙니다.',
   'a flipped bit stays as it is': '뒤집힌 비트는 그대로 남습니다',
   "its path in the server's directory": '서버의 디렉터리 안에서의 경로',
@@ -72,11 +83,15 @@ export const faultsKorean: Readonly<Record<string, string>> = {
     '노드를 비웁니다(drain). 파드가 다른 곳의 새 파드로 교체되며, 한꺼번에 몇 개까지인지는 세트의 중단 예산(PodDisruptionBudget)을 따릅니다.',
   'The set is scaled: pods are added one by one, each when the one before is ready, or taken away from the last on. Nobody tells the others that these are gone.':
     '세트의 크기를 바꿉니다. 파드를 하나씩, 앞의 파드가 준비되면 추가하거나 마지막부터 없앱니다. 없어진 파드를 나머지에게 알리는 일은 없습니다.',
-  'that it has then; more than the topology has for it are not made': '바뀐 뒤의 파드 수. 토폴로지에 있는 것보다 많이 만들지는 않음',
-  'until the containers of a new pod start; 2000 without it': '새 파드의 컨테이너가 시작할 때까지 걸리는 시간. 없으면 2000',
+  'that it has then; more than the topology has for it are not made':
+    '바뀐 뒤의 파드 수. 토폴로지에 있는 것보다 많이 만들지는 않음',
+  'until the containers of a new pod start; 2000 without it':
+    '새 파드의 컨테이너가 시작할 때까지 걸리는 시간. 없으면 2000',
   'the platform puts a new pod in its place by itself': '플랫폼이 스스로 새 파드를 만듭니다',
-  'An operator stops the process, so that no restart policy starts it again.': '운영자가 프로세스를 멈춥니다. 재시작 정책으로도 다시 시작하지 않습니다.',
-  'Moves slots from the target to another node, as redis-cli --cluster reshard does.': 'redis-cli --cluster reshard처럼 대상의 슬롯을 다른 노드로 옮깁니다.',
+  'An operator stops the process, so that no restart policy starts it again.':
+    '운영자가 프로세스를 멈춥니다. 재시작 정책으로도 다시 시작하지 않습니다.',
+  'Moves slots from the target to another node, as redis-cli --cluster reshard does.':
+    'redis-cli --cluster reshard처럼 대상의 슬롯을 다른 노드로 옮깁니다.',
   'who gets them': '슬롯을 받을 노드',
   'how many of its first ones, or first-last': '앞에서부터 옮길 개수, 또는 처음-끝',
   'between two steps': '두 단계 사이의 시간',
@@ -88,9 +103,11 @@ export const faultsKorean: Readonly<Record<string, string>> = {
   'The target, an empty node, joins the cluster.': '빈 노드인 대상이 클러스터에 들어옵니다.',
   'any node of the cluster': '클러스터의 아무 노드',
   'whose replica it becomes': '복제할 프라이머리',
-  'The target, a replica, follows another primary, by CLUSTER REPLICATE.': '복제본인 대상이 CLUSTER REPLICATE로 다른 프라이머리를 복제합니다.',
+  'The target, a replica, follows another primary, by CLUSTER REPLICATE.':
+    '복제본인 대상이 CLUSTER REPLICATE로 다른 프라이머리를 복제합니다.',
   'its new primary': '새 프라이머리',
-  'The target leaves the cluster; a node with slots is not removed.': '대상이 클러스터에서 나갑니다. 슬롯이 있는 노드는 제거되지 않습니다.',
+  'The target leaves the cluster; a node with slots is not removed.':
+    '대상이 클러스터에서 나갑니다. 슬롯이 있는 노드는 제거되지 않습니다.',
   'the node that its slots are moved to first': '먼저 슬롯을 넘겨받을 노드',
   'Somebody turns the machine on and starts its processes.': '서버를 켜고 프로세스를 시작합니다.',
   'Somebody starts the process, on a machine that is on.': '켜져 있는 서버에서 프로세스를 시작합니다.',
@@ -98,8 +115,10 @@ export const faultsKorean: Readonly<Record<string, string>> = {
   'the command and its arguments; `{"idOf": "n3"}` stands for the node ID that n3 has in its cluster by then':
     '명령과 인수. `{"idOf": "n3"}`는 그 시점에 n3이 클러스터에서 갖는 노드 ID를 뜻합니다',
   'it comes from somebody who does not know the password': '비밀번호를 모르는 사람이 보냄',
-  'An operator makes the server a primary, by REPLICAOF NO ONE.': '운영자가 REPLICAOF NO ONE으로 노드를 프라이머리로 승격합니다.',
-  'An operator makes the server follow another one, by REPLICAOF.': '운영자가 REPLICAOF로 노드가 다른 노드를 복제하게 합니다.',
+  'An operator makes the server a primary, by REPLICAOF NO ONE.':
+    '운영자가 REPLICAOF NO ONE으로 노드를 프라이머리로 승격합니다.',
+  'An operator makes the server follow another one, by REPLICAOF.':
+    '운영자가 REPLICAOF로 노드가 다른 노드를 복제하게 합니다.',
   'Ends every fault of links that stands.': '링크에 남아 있는 장애를 모두 없앱니다.',
 
   // The frame of the reference, and what a value can be.
@@ -127,6 +146,8 @@ export const faultsKorean: Readonly<Record<string, string>> = {
   syncs: '번',
   keys: '개',
   pods: '개',
-  'Each application completed commands, and did not stop working after an error.': '모든 애플리케이션이 명령을 완료했고, 오류 뒤에도 작업을 멈추지 않았습니다.',
-  'how long the old one may take to end after SIGTERM; without it, it is killed': 'SIGTERM 뒤 이전 컨테이너가 종료될 때까지 기다리는 시간. 없으면 바로 강제 종료',
+  'Each application completed commands, and did not stop working after an error.':
+    '모든 애플리케이션이 명령을 완료했고, 오류 뒤에도 작업을 멈추지 않았습니다.',
+  'how long the old one may take to end after SIGTERM; without it, it is killed':
+    'SIGTERM 뒤 이전 컨테이너가 종료될 때까지 기다리는 시간. 없으면 바로 강제 종료',
 };

@@ -48,14 +48,17 @@ export const gateKorean: Readonly<Record<keyof typeof GATE, string>> = {
   'require.breach': '{faults}: {reason}',
   'require.unserved': '장애를 실행할 수 없음. 먼저 클라이언트가 응답을 받도록 구성을 고치세요',
   'require.noFault': '선택한 장애 중 요구한 종류가 없음. --only를 바꾸거나 --place로 존과 서버를 지정하세요',
-  'require.notRun': '요구한 장애 중 {count}가지를 모든 시드로 실행하지 못함. --budget을 늘리거나 --seeds를 줄이거나 --only로 장애를 고르세요',
-  'require.omitted': "'{name}'{:은} 모델링하지 않았으며 결과를 바꿀 수 있음(경고 참고). 이를 빼고 판정하려면 --accept {name}",
+  'require.notRun':
+    '요구한 장애 중 {count}가지를 모든 시드로 실행하지 못함. --budget을 늘리거나 --seeds를 줄이거나 --only로 장애를 고르세요',
+  'require.omitted':
+    "'{name}'{:은} 모델링하지 않았으며 결과를 바꿀 수 있음(경고 참고). 이를 빼고 판정하려면 --accept {name}",
   'require.lossUnknown': '데이터 유실을 측정하지 못함: {why}. 복구되지 않는 이유는 --show로 확인하세요',
   'require.downtimeUnknown': '중단 시간을 측정하지 못함: {why}. 애플리케이션이 오류 뒤에도 계속 동작해야 합니다',
   'require.rpoUnbounded': '유실에 시간 한도가 없음. 최악의 경우 {extent}',
   'require.rpo': 'RPO가 최대 {seconds}초: {extent}',
   'require.lost': 'OK로 응답한 쓰기의 최대 {percent}%가 유실됨: {extent}',
-  'require.host': '컨테이너가 Docker 호스트 하나를 공유함. 그렇지 않다면 --spread나 --place를 쓰거나 faultline.machine 레이블을 지정하세요',
+  'require.host':
+    '컨테이너가 Docker 호스트 하나를 공유함. 그렇지 않다면 --spread나 --place를 쓰거나 faultline.machine 레이블을 지정하세요',
   'require.down': '장애가 지속되는 동안 쓰기가 복구되지 않음',
   'require.appDown': '장애가 지속되는 동안 애플리케이션 {app:이} 복구되지 않음',
   'require.rto': '중단 시간이 최대 {seconds}초',

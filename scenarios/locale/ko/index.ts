@@ -21,8 +21,27 @@ import { teachesKorean } from './teaches.ts';
 import { wordsKorean } from './words.ts';
 
 /** Sentences that are known by their English. */
-export const SENTENCES: readonly Readonly<Record<string, string>>[] = [wordsKorean, targetsKorean, reportsKorean, checksKorean, errorsKorean, deploymentsKorean, kubernetesKorean, helpKorean, faultsKorean, scenariosKorean, claimsKorean, pagesKorean];
+export const SENTENCES: readonly Readonly<Record<string, string>>[] = [
+  wordsKorean,
+  targetsKorean,
+  reportsKorean,
+  checksKorean,
+  errorsKorean,
+  deploymentsKorean,
+  kubernetesKorean,
+  helpKorean,
+  faultsKorean,
+  scenariosKorean,
+  claimsKorean,
+  pagesKorean,
+];
 
 export const korean: PhraseTable = {
-  ...retiredKorean, ...phrasesKorean, ...gateKorean, ...causeTable(causesKorean), ...prefixed('teaches', teachesKorean), ...prefixed('mark', marksKorean), ...Object.assign({}, ...SENTENCES),
+  ...retiredKorean,
+  ...phrasesKorean,
+  ...gateKorean,
+  ...causeTable(causesKorean),
+  ...prefixed('teaches', teachesKorean),
+  ...prefixed('mark', marksKorean),
+  ...Object.assign({}, ...SENTENCES),
 };

@@ -1,4 +1,7 @@
-/** States that a search looks for, in Korean, by the name of their mark. In English `engine/core/marks.ts` says them itself. */
+/**
+ * States that a search looks for, in Korean, by the name of their mark. In English `engine/core/marks.ts` says them
+ * itself.
+ */
 import type { MarkName } from '../../../engine/core/marks.ts';
 
 export const marksKorean: Readonly<Record<MarkName, string>> = {

@@ -12,7 +12,8 @@ export const pagesKorean: Readonly<Record<string, string>> = {
   'the link: must have at most {0} forks': '링크: 분기는 {0}개까지입니다',
   'the link: fork {0} has no parent before it': '링크: {0}번째 분기의 부모가 그 앞에 없습니다',
   'the link: fork {0} is neither a plan nor a setting': '링크: {0}번째 분기가 계획도 설정도 아닙니다',
-  'the run is too long for a link: save it as a file instead': '실행이 너무 길어 링크에 담을 수 없습니다. 파일로 저장하세요',
+  'the run is too long for a link: save it as a file instead':
+    '실행이 너무 길어 링크에 담을 수 없습니다. 파일로 저장하세요',
   'the link is damaged, or too long': '링크가 손상되었거나 너무 깁니다',
   'the link is damaged: a part of it is missing or was changed': '링크가 손상되었습니다. 일부가 없거나 바뀌었습니다',
   'the link holds more than {0} characters': '링크에 담긴 내용이 {0,}자를 넘습니다',
@@ -27,7 +28,8 @@ export const pagesKorean: Readonly<Record<string, string>> = {
   'a search has at most {0} characters': '검색어는 {0}자까지입니다',
   'say what to look for': '찾을 것을 입력하세요',
   'run {0} is not open any more': '{0}번 실행은 이미 닫혔습니다',
-  'the run has more than {0} events: too many for this page': '실행의 이벤트가 {0,}개를 넘어 이 페이지에서 볼 수 없습니다',
+  'the run has more than {0} events: too many for this page':
+    '실행의 이벤트가 {0,}개를 넘어 이 페이지에서 볼 수 없습니다',
 
   'a run has at most {0} forks here': '여기서 실행 하나의 분기는 {0}개까지입니다',
 
@@ -49,22 +51,27 @@ export const pagesKorean: Readonly<Record<string, string>> = {
   "unknown scenario '{0}'": "'{0}'{:이라}는 시나리오는 없습니다",
   '{0}: larger than {1} characters': '{0}: {1,}자보다 큽니다',
   '{0}: not JSON': '{0}: JSON이 아닙니다',
-  '{0}: was made with bugs that were planted ({1}); npx faultline replay plays it, this page has none': '{0}: 버그({1})를 심고 만든 실행입니다. 이 페이지에는 그런 버그가 없으니 npx faultline replay로 재생하세요',
+  '{0}: was made with bugs that were planted ({1}); npx faultline replay plays it, this page has none':
+    '{0}: 버그({1})를 심고 만든 실행입니다. 이 페이지에는 그런 버그가 없으니 npx faultline replay로 재생하세요',
   "{0}: was made with workloads of somebody's own ({1}); npx faultline replay plays it, this page has none":
     '{0}: 사용자 워크로드({1})로 만든 실행입니다. 이 페이지에는 없으니 npx faultline replay로 재생하세요',
   '{0}: a report without scenario, seed or hash': '{0}: 시나리오, 시드, 해시 중 빠진 것이 있는 보고서입니다',
   "{0}: a report of '{1}', which does not come with this page; a saved run would bring it along":
     "{0}: '{1}'의 보고서인데, 이 페이지에는 그 시나리오가 없습니다. 저장한 실행에는 시나리오도 들어 있으니 그것을 여세요",
   'neither a scenario nor a trace': '시나리오도 트레이스도 아닙니다',
-  'this run is shown from its trace alone: its scenario is not known, so nothing can be run': '트레이스만으로 보여 주는 실행입니다. 시나리오를 몰라서 아무것도 실행할 수 없습니다',
+  'this run is shown from its trace alone: its scenario is not known, so nothing can be run':
+    '트레이스만으로 보여 주는 실행입니다. 시나리오를 몰라서 아무것도 실행할 수 없습니다',
 
   // Traces.
-  '{0}: a trace of version {1}, this page reads version {2}': '{0}: 버전 {1}의 트레이스입니다. 이 페이지는 버전 {2:을} 읽습니다',
+  '{0}: a trace of version {1}, this page reads version {2}':
+    '{0}: 버전 {1}의 트레이스입니다. 이 페이지는 버전 {2:을} 읽습니다',
   '{0}: line 1: no seed': '{0}: 1번째 줄: 시드가 없습니다',
   '{0}: the trace has no records': '{0}: 트레이스에 기록이 없습니다',
   '{0}: line {1}': '{0}: {1}번째 줄',
-  '{0}: line {1}: record {2} where {3} was expected': '{0}: {1}번째 줄: {3}번 기록이 있어야 할 곳에 {2}번 기록이 있습니다',
-  '{0}: line {1}: is not whole: the file was cut off there': '{0}: {1}번째 줄이 온전하지 않습니다. 파일이 거기서 잘렸습니다',
+  '{0}: line {1}: record {2} where {3} was expected':
+    '{0}: {1}번째 줄: {3}번 기록이 있어야 할 곳에 {2}번 기록이 있습니다',
+  '{0}: line {1}: is not whole: the file was cut off there':
+    '{0}: {1}번째 줄이 온전하지 않습니다. 파일이 거기서 잘렸습니다',
   '{0}: line {1}: not a JSON object': '{0}: {1}번째 줄: JSON 객체가 아닙니다',
   '{0}: {1} must be a number': '{0}: {1:은} 수여야 합니다',
   "{0}: no kind of record is called '{1}'": "{0}: '{1}'{:이라}는 종류의 기록은 없습니다",

@@ -1,6 +1,7 @@
 /**
- * What the simulator says in reports, in Korean. In English a replica is told from a slave by name; here 프라이머리 and 복제본 stand for what
- * most Korean pages call 마스터 and 레플리카. Particles are chosen by `{node:은}`, thousands have commas by `{count,}`: see `fill.ts`.
+ * What the simulator says in reports, in Korean. In English a replica is told from a slave by name; here 프라이머리 and 복제본
+ * stand for what most Korean pages call 마스터 and 레플리카. Particles are chosen by `{node:은}`, thousands have commas by
+ * `{count,}`: see `fill.ts`.
  */
 import type { GATE } from '../../../sim/text/gatePhrases.ts';
 import type { PhraseCode } from '../../../sim/text/phrase.ts';
@@ -67,9 +68,11 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'rule.memoryOnly': '메모리는 프로세스와 함께 사라지고, 디스크의 스냅샷에도 이 쓰기가 없었음',
   'rule.aofNotRead': 'appendonly를 실행 중에만 켰음: 다음 시작 때 읽는 스냅샷에는 이 쓰기가 없었음',
   'rule.notStarted': '디스크에는 있었지만 노드가 다시 실행되지 않음',
-  'rule.everysecPower': 'appendfsync everysec: 마지막 동기화가 시작된 뒤의 쓰기는 아직 디스크에 없음, 보통 1~2초분이고 디스크가 느리면 더 많음',
+  'rule.everysecPower':
+    'appendfsync everysec: 마지막 동기화가 시작된 뒤의 쓰기는 아직 디스크에 없음, 보통 1~2초분이고 디스크가 느리면 더 많음',
   'rule.everysecKill': 'appendfsync everysec: 동기화하는 동안에는 쓰기 자체가 2~3초까지 메모리에서 기다림',
-  'rule.writeFailed': '디스크가 쓰기를 거부함: 이 쓰기는 OK로 응답한 뒤 메모리에 남았고, 다음 쓰기부터 MISCONF로 거절됨',
+  'rule.writeFailed':
+    '디스크가 쓰기를 거부함: 이 쓰기는 OK로 응답한 뒤 메모리에 남았고, 다음 쓰기부터 MISCONF로 거절됨',
   'rule.noSync': 'appendfsync no: 커널이 30초 안에 알아서 디스크에 씀',
   'rule.syncSuspended': 'no-appendfsync-on-rewrite: 자식 프로세스가 쓰는 동안에는 동기화하지 않음',
   'rule.aofStopped': '전체 동기화 뒤에는 AOF를 새로 만들고, 다 만들 때까지 디스크에는 이전 파일이 있음',
@@ -78,17 +81,21 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'rule.diskDamaged': '디스크가 파일을 손상시킴',
   'rule.containerReplaced': '데이터 디렉터리가 볼륨에 없어서 컨테이너와 함께 사라짐',
   'rule.resynchronised': '전체 재동기화 때 복제본은 자기 데이터를 버리고 프라이머리의 데이터를 받음',
-  'rule.emptied': '스냅샷을 받는 대로 읽어 들이거나 그 파일을 저장하지 못한 복제본은 그때 이미 자기 데이터를 지운 상태임',
+  'rule.emptied':
+    '스냅샷을 받는 대로 읽어 들이거나 그 파일을 저장하지 못한 복제본은 그때 이미 자기 데이터를 지운 상태임',
   'rule.notServing': '다른 노드가 서비스함: 클라이언트는 이 노드로 오지 않음',
   'rule.notResynchronised': '서비스 중인 프라이머리와 아직 재동기화하지 않음',
   'rule.asynchronous': '복제는 비동기임: 복제본은 그때까지 받은 데이터로 승격됨',
   'rule.notTold': '교체된 프라이머리는 센티널이 복제본으로 바꿀 때까지 계속 쓰기를 받음',
-  'rule.minority': '교체된 프라이머리는 교체된 것을 알게 되거나 노드 타임아웃 동안 과반수와 연락이 끊길 때까지 계속 쓰기를 받음',
+  'rule.minority':
+    '교체된 프라이머리는 교체된 것을 알게 되거나 노드 타임아웃 동안 과반수와 연락이 끊길 때까지 계속 쓰기를 받음',
   'rule.migrated': 'MIGRATE는 상대 노드가 응답하면 키를 삭제하고, 그 노드의 복제본은 기다리지 않음',
   'rule.overwritten': 'REPLACE를 쓴 MIGRATE는 상대 노드의 값을 덮어씀: 슬롯을 옮기는 쪽이 요청한 것임',
   'rule.slotTaken': '슬롯의 새 소유자를 알게 된 노드는 거기 있던 키를 삭제함',
-  'rule.moveForgotten': '이동 중에 승격된 노드는 이동을 모름(Redis 7.0): 키는 가져온 노드에 남고 클라이언트는 그리로 안내되지 않음',
-  'rule.leftOut': 'replica-ignore-maxmemory no: 메모리가 가득 찬 복제본은 프라이머리의 쓰기를 거부하고도 적용한 것으로 셈',
+  'rule.moveForgotten':
+    '이동 중에 승격된 노드는 이동을 모름(Redis 7.0): 키는 가져온 노드에 남고 클라이언트는 그리로 안내되지 않음',
+  'rule.leftOut':
+    'replica-ignore-maxmemory no: 메모리가 가득 찬 복제본은 프라이머리의 쓰기를 거부하고도 적용한 것으로 셈',
   'rule.evicted': 'maxmemory-policy: 메모리가 가득 찬 프라이머리는 키를 삭제하고, 복제본도 이를 따름',
   'rule.evictedOwn': 'replica-ignore-maxmemory no: 메모리가 가득 찬 복제본은 프라이머리에 있는 키도 삭제함',
   'rule.commanded': '데이터를 지우거나 덮어쓰는 명령도 다른 쓰기처럼 복제되고 디스크에 기록됨',
@@ -229,14 +236,16 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'replication.neverProduced': '{node:이} 프라이머리가 만든 적 없는 {place:을} 적용함',
   'replication.otherBytes': '{node:이} {place}에 프라이머리와 다른 바이트를 적용함',
   'replication.otherHistory': '{node:이} {place}부터 {id} 이력을 이어 갔지만, 두 이력이 같은 구간은 그보다 짧음',
-  'replication.tooFewAttached': '{node:이} 복제본 {attached}개만 연결된 채 {place}의 쓰기를 실행함, {needed}개가 필요함',
+  'replication.tooFewAttached':
+    '{node:이} 복제본 {attached}개만 연결된 채 {place}의 쓰기를 실행함, {needed}개가 필요함',
   'replication.waitedForNobody': '{place}에 대한 WAIT의 응답이 {answered}인데, 이를 받은 복제본이 없음',
   'replication.waitedForFew': '{place}에 대한 WAIT의 응답이 {answered}인데, 이를 받은 복제본은 {nodes}',
   'replication.only': '{node}뿐',
 
   'disk.notSynced': '{node:이} {place:을} 디스크에 동기화하기 전에 OK로 응답함',
   'disk.cameBackWithout': '{node:이} OK로 응답했던 {place} 없이 돌아옴',
-  'disk.windowExceeded': '{node:이} {place}에 OK로 응답하고 {ageMs,}ms가 지나도록 동기화하지 못한 채 전원이 끊김, 허용 범위는 {windowMs,}ms',
+  'disk.windowExceeded':
+    '{node:이} {place}에 OK로 응답하고 {ageMs,}ms가 지나도록 동기화하지 못한 채 전원이 끊김, 허용 범위는 {windowMs,}ms',
   'disk.neverThere': '{node:이} 자신이 있었던 적 없는 {place:을} 읽어 들임',
   'disk.otherData': '{node:이} {place}에서 가졌던 것과 다른 데이터를 읽어 들임',
   'disk.damagedLoad': '{node:이} 디스크가 손상시킨 데이터를 읽어 들이고 {place:이라}고 함',
@@ -253,15 +262,19 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'election.fewGiven': '{leads}, 그러나 실제로 투표한 센티널은 {given}개이고 {needed}개가 필요함',
   'election.notDown': '{leads}, 그러나 프라이머리는 객관적 다운(ODOWN)이 아니었음',
   'election.noQuorum': '{leads}, 그러나 다운에 동의한 센티널은 {agreed}개이고 쿼럼은 {quorum}',
-  'election.noMajority': '{node:이} 에포크 {epoch}에서 {votes}표로 자리를 넘겨받음, 실제로 던져진 표는 {given}표, 필요한 표는 {known}표 중 {needed}표',
+  'election.noMajority':
+    '{node:이} 에포크 {epoch}에서 {votes}표로 자리를 넘겨받음, 실제로 던져진 표는 {given}표, 필요한 표는 {known}표 중 {needed}표',
   'election.oldData': '{node:이} {ageMs,}ms 지난 데이터로 투표를 요청함, 최대 {limitMs,}ms',
   'election.priorityZero': '{node:이} replica-priority가 0인 {replica:을} 고름',
   'election.noDataNode': '{node:이} 데이터 노드가 없는 {replica:을} 고름',
   'election.stranger': '{node:이} 고른 {replica:은} {name}의 어느 프라이머리의 복제본도 아니었음',
 
-  'slots.newerClaim': '{node:은} 슬롯 {slot}의 소유자를 에포크 {epoch}의 {owner:으로} 알지만, {claimant:이} 에포크 {claimed:으로} 이미 차지했음',
-  'slots.twoOwners': '{node:은} 에포크 {epoch}에서 슬롯 {slot}의 소유자를 {owner:으로} 알지만, 같은 에포크의 소유자는 {other:이었}음',
-  'slots.epochBack': '{node:이} 아는 슬롯 {slot}의 소유자는 에포크 {epoch}의 {owner}, 전에는 에포크 {before}의 소유자를 알았음',
+  'slots.newerClaim':
+    '{node:은} 슬롯 {slot}의 소유자를 에포크 {epoch}의 {owner:으로} 알지만, {claimant:이} 에포크 {claimed:으로} 이미 차지했음',
+  'slots.twoOwners':
+    '{node:은} 에포크 {epoch}에서 슬롯 {slot}의 소유자를 {owner:으로} 알지만, 같은 에포크의 소유자는 {other:이었}음',
+  'slots.epochBack':
+    '{node:이} 아는 슬롯 {slot}의 소유자는 에포크 {epoch}의 {owner}, 전에는 에포크 {before}의 소유자를 알았음',
   'slots.mapsDiffer': '슬롯 {slot}의 소유자를 {node:은} {owner:으로}, {other:은} {otherOwner:으로} 알고 있음',
   'slots.unowned': '슬롯 {slot}에 소유자가 없음',
   'slots.ownerIsReplica': '슬롯 {slot}의 소유자 {node:이} 복제본임',
@@ -314,11 +327,13 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'reads.older': '{client:이} {key}에서 {known}보다 오래된 {value:을} 읽음',
   'reads.lower': '{client:이} {key}에서 {known} 다음에 {value:을} 읽음',
   'reads.noOrder': '{key}: 호출 {all,}건 중 {count,}건을 설명하는 순서가 없음',
-  'reads.noOrderAs': '{key}: 호출 {all,}건 중 {count,}건을 설명하는 순서가 없음, {client:이} 받은 {call} 결과가 {result}',
+  'reads.noOrderAs':
+    '{key}: 호출 {all,}건 중 {count,}건을 설명하는 순서가 없음, {client:이} 받은 {call} 결과가 {result}',
   'reads.gaveUp': '{steps,}단계 뒤에 판단을 그만둠: {keys}',
   'reads.unread': '끝에 아무도 읽지 못함: {keys}',
   'values.twoHolders': '{atMs,}ms에 {first:과} {second:이} 함께 {key:을} 잡고 있었음, {togetherMs,}ms 동안',
-  'values.elementsGone': '{key}: OK로 응답한 원소 {all,}개 중 {missing,}개가 사라짐, 그중 {open,}개는 응답 없는 꺼내기 때문일 수 있음, 첫 원소: {element}',
+  'values.elementsGone':
+    '{key}: OK로 응답한 원소 {all,}개 중 {missing,}개가 사라짐, 그중 {open,}개는 응답 없는 꺼내기 때문일 수 있음, 첫 원소: {element}',
   'values.deliveredAgain': '{key}의 {element:이} {count,}번 전달됨',
   'values.stillThere': '{key}에서 전달된 {element:이} 다시 들어 있음',
   'values.miscounted': '{key}: 마지막 값 {value}, OK로 응답한 합 {sure,}, 결과를 모르는 것 {perhaps,}',
@@ -376,29 +391,38 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'stall.nobodyReplaces': '{why}, 센티널이 없어 아무도 교체하지 않음',
   'stall.follows': '{node:이} {primary:을} 따름: {why}',
   'stall.waitsFor': '{node:이} {primary:을} 기다림: {why}',
-  'stall.failedSync': '{node}의 마지막 디스크 동기화가 실패함: 성공할 때까지 쓰기를 거부하고, 쓰기가 없는 동안에는 동기화도 하지 않음',
+  'stall.failedSync':
+    '{node}의 마지막 디스크 동기화가 실패함: 성공할 때까지 쓰기를 거부하고, 쓰기가 없는 동안에는 동기화도 하지 않음',
   'stall.clockBack': '{node}의 시계가 {at}초에 {seconds}초 뒤로 감: 그전부터 기다리던 일이 아직 끝나지 않음',
   'stall.newerSnapshots': '{node:은} {version}이어서 프라이머리 {primary}({newer})의 스냅샷을 읽지 못함',
   'stall.replicaOf': '{primary}의 복제본',
   'stall.aPrimary': '프라이머리',
-  'stall.asConfigured': '{node:은} 시작할 때마다 설정대로 {role}임; 역할은 {at}초에 \'{entry}\'{:으로} 마지막으로 정해졌고, 여기서는 사람만 정함',
-  'stall.asLeft': '{node:은} 사람이 정해 둔 대로 {role}임; 역할은 {at}초에 \'{entry}\'{:으로} 마지막으로 정해졌고, 여기서는 사람만 정함',
+  'stall.asConfigured':
+    "{node:은} 시작할 때마다 설정대로 {role}임; 역할은 {at}초에 '{entry}'{:으로} 마지막으로 정해졌고, 여기서는 사람만 정함",
+  'stall.asLeft':
+    "{node:은} 사람이 정해 둔 대로 {role}임; 역할은 {at}초에 '{entry}'{:으로} 마지막으로 정해졌고, 여기서는 사람만 정함",
   'stall.fewPrimaries': '슬롯을 가진 프라이머리 {all,}개 중 {left}개만 남았고 {needed}개가 동의해야 함: {why}',
   'stall.slotsOf': '{node}의 슬롯을 가진 노드가 없음: {why}',
   'stall.noFailover': '{node:은} 선출될 수 없음: cluster-replica-no-failover가 yes임',
   'stall.oldData': '{node:은} 프라이머리가 이미 사라진 뒤에 시작됨: 데이터가 너무 오래되어 선출될 수 없음',
-  'stall.unclaimed': '슬롯 {slot:을} 자기 것이라고 하는 노드가 없음: {node:이} 넘기라는 명령을 받았을 때 {taker:은} 이미 더 새로운 에포크에 밀려 그 슬롯을 잃은 뒤였음. redis-cli --cluster fix가 필요함',
-  'stall.importing': '{node:이} 아직 슬롯 {slot:을} 가져오는 중이어서 {owner:이} 새 소유자라는 것을 무시함. redis-cli --cluster fix가 필요함',
-  'stall.outdatedWin': '{node:이} 이미 지난 에포크 {epoch}의 표로 승격되어 다른 노드들은 여전히 {owner:을} 슬롯 소유자로 봄: {why}',
-  'stall.dividedEpoch': '{name}의 프라이머리를 {first:은} {firstPrimary:으로}, {second:은} {secondPrimary:으로} 앎, 설정 에포크가 둘 다 {epoch:이라} 헬로 메시지로는 어느 쪽도 바뀌지 않음',
+  'stall.unclaimed':
+    '슬롯 {slot:을} 자기 것이라고 하는 노드가 없음: {node:이} 넘기라는 명령을 받았을 때 {taker:은} 이미 더 새로운 에포크에 밀려 그 슬롯을 잃은 뒤였음. redis-cli --cluster fix가 필요함',
+  'stall.importing':
+    '{node:이} 아직 슬롯 {slot:을} 가져오는 중이어서 {owner:이} 새 소유자라는 것을 무시함. redis-cli --cluster fix가 필요함',
+  'stall.outdatedWin':
+    '{node:이} 이미 지난 에포크 {epoch}의 표로 승격되어 다른 노드들은 여전히 {owner:을} 슬롯 소유자로 봄: {why}',
+  'stall.dividedEpoch':
+    '{name}의 프라이머리를 {first:은} {firstPrimary:으로}, {second:은} {secondPrimary:으로} 앎, 설정 에포크가 둘 다 {epoch:이라} 헬로 메시지로는 어느 쪽도 바뀌지 않음',
   'stall.isReplica': '센티널은 {node:을} 프라이머리로 알지만 실제로는 복제본임',
   'stall.fewSentinels': '센티널 {all,}개 중 {left}개만 남았고 {needed}개가 필요함: {why}',
   'stall.tilt': '{node:이} TILT 상태임',
   'stall.noReplica': '복제본이 없음',
   'stall.noneEligible': '승격할 수 있는 복제본이 없음: {why}',
   'stall.outOfMemory': '{node}의 데이터가 maxmemory보다 크고 제거할 수 있는 키도 없어 쓰기를 거부함',
-  'stall.notDemoted': '{node}의 메모리가 가득 참: Redis 7.4와 Valkey 8 이전에는 센티널이 MULTI로 보내는 강등 명령을 거부함',
-  'stall.triedBefore': '센티널이 {at}초에 페일오버를 시도했으므로 {seconds}초(failover-timeout의 두 배) 동안은 새로 시작하지 않음',
+  'stall.notDemoted':
+    '{node}의 메모리가 가득 참: Redis 7.4와 Valkey 8 이전에는 센티널이 MULTI로 보내는 강등 명령을 거부함',
+  'stall.triedBefore':
+    '센티널이 {at}초에 페일오버를 시도했으므로 {seconds}초(failover-timeout의 두 배) 동안은 새로 시작하지 않음',
   'stall.full': '{node}의 메모리가 가득 참: Redis 7.4와 Valkey 8 이전에는 센티널이 MULTI로 보내는 승격 명령을 거부함',
   'stall.priorityZero': '{node}의 replica-priority가 0임',
   'stall.staleReplica': '{node}의 연결은 센티널이 프라이머리를 잃기 훨씬 전인 {at}초에 끊김: 데이터가 너무 오래됨',
@@ -407,9 +431,9 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'stall.minReplicas': '{node:은} 복제본이 {needed}개보다 적으면 쓰기를 받지 않음: {why}',
   'stall.nobodyThere': '센티널이 {name}의 프라이머리로 아는 {place}에 아무도 없음',
   'dead.byHand': '{node:은} 사람이 멈춘 뒤 아무도 다시 시작하지 않음',
-  'dead.noRestart': '{node:이} 죽었고 재시작 정책이 \'no\'임',
-  'dead.withMachine': '{node:이} 서버와 함께 꺼졌고 재시작 정책이 \'on-failure\'임',
-  'dead.endedWell': '{node:이} 상태 0으로 종료됐고 재시작 정책이 \'on-failure\'임',
+  'dead.noRestart': "{node:이} 죽었고 재시작 정책이 'no'임",
+  'dead.withMachine': "{node:이} 서버와 함께 꺼졌고 재시작 정책이 'on-failure'임",
+  'dead.endedWell': "{node:이} 상태 0으로 종료됐고 재시작 정책이 'on-failure'임",
   'dead.usedUp': '{node:이} 다시 종료됐고 재시작 정책의 한도 {count,}번을 다 씀',
   'dead.endsItself': '{node:이} 시작될 때마다 상태 {status:으로} 스스로 종료됨: {why}',
   'dead.newerSnapshot': '스냅샷을 더 새로운 서버가 만들어 {version:은} 읽을 수 없음',
@@ -421,7 +445,8 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
 
   'failure.unexpected': '{check}: {verdict}, 예상은 {expected}({detail})',
   'failure.violated': '{check}: 위반({detail})',
-  'failure.unserved': '{check}: 위반({detail}. 이것을 보려는 시나리오라면 expects.verdicts에 "{check}": "violated"라고 쓰세요)',
+  'failure.unserved':
+    '{check}: 위반({detail}. 이것을 보려는 시나리오라면 expects.verdicts에 "{check}": "violated"라고 쓰세요)',
   'failure.fatesUnknown': '{detail}; 그래서 OK로 응답한 쓰기 {count,}건이 어떻게 되었는지 알 수 없음',
   'failure.because': '{detail}: {why}',
   'failure.bound': '{what}: {value,}, 예상은 {min,}~{max,}',
@@ -431,7 +456,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'failure.nobody': '없음',
   'failure.clientOutage': '{client:이} {value,}ms 동안 응답을 받지 못함, 예상은 {min,}~{max,}',
   'failure.clientErrors': '{client:이} {error} 오류를 {value,}번 받음, 예상은 {min,}~{max,}',
-  'failure.logged': '로그에 \'{text}\'{:이} 있는 줄: {value,}, 예상은 {min,}~{max,}',
+  'failure.logged': "로그에 '{text}'{:이} 있는 줄: {value,}, 예상은 {min,}~{max,}",
   'stated.broken': '{atMs,}ms에 거짓',
   'stated.brokenBy': '{detail}, {atMs,}ms 시점',
   'stated.always': '{made,}번 모두 참',
@@ -441,10 +466,11 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'failure.orderEarly': '예상한 순서: {event:이} 너무 일찍 {atMs,}ms에 일어남. {before:은} {beforeMs,}ms에 일어남',
   'failure.ofSeed': '시드 {seed}: {failure}',
   'failure.property': '{check}: {wrong}',
-  'failure.notExercised': '계획의 \'{entry}\'{:이} 시험되지 않음: {outcome}',
-  'failure.notDone': '계획의 \'{entry}\'{:을} 하지 못함: {why}',
-  'failure.refused': '계획의 \'{entry}\'{:이} 아무 일도 하지 못함, {node}의 응답: {outcome}',
-  'failure.noFailover': '계획의 \'kill\'이 페일오버를 시험하지 못함: 아무도 알아채기 전에 재시작 정책이 {node:을} 다시 시작함. \'power\'나 \'pause\'를 쓰거나, 이것을 보려는 시나리오라면 expects에 "failovers": {bound:이라}고 쓰세요',
+  'failure.notExercised': "계획의 '{entry}'{:이} 시험되지 않음: {outcome}",
+  'failure.notDone': "계획의 '{entry}'{:을} 하지 못함: {why}",
+  'failure.refused': "계획의 '{entry}'{:이} 아무 일도 하지 못함, {node}의 응답: {outcome}",
+  'failure.noFailover':
+    "계획의 'kill'이 페일오버를 시험하지 못함: 아무도 알아채기 전에 재시작 정책이 {node:을} 다시 시작함. 'power'나 'pause'를 쓰거나, 이것을 보려는 시나리오라면 expects에 \"failovers\": {bound:이라}고 쓰세요",
   'untested.part': '시험되지 않음: {what}',
   'untested.all': '아무것도 시험되지 않음: {what}',
   'verdict.holds': '성립',
@@ -452,7 +478,8 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'verdict.unknown': '알 수 없음',
   'verdict.not exercised': '시험되지 않음',
   'verdict.not observable': '관측 불가',
-  'failover.reusedVotes': '{replica:은} 새 선거 없이 에포크 {epoch}의 표를 다시 씀: Redis는 선거 뒤 노드 타임아웃의 두 배 동안 이렇게 동작함',
+  'failover.reusedVotes':
+    '{replica:은} 새 선거 없이 에포크 {epoch}의 표를 다시 씀: Redis는 선거 뒤 노드 타임아웃의 두 배 동안 이렇게 동작함',
   'failover.steppedDown': '이미 지난 에포크여서 {replica:은} {at}에 물러나고 {primary:이} 슬롯을 유지함',
 
   'moment.vote': '에포크 {epoch}에서 {candidate}에 투표',

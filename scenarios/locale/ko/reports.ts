@@ -127,7 +127,8 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   '{0} by its sentinels': '{0}(센티널에 물어봄)',
   never: '없음',
   'The write ledger': '쓰기 원장',
-  '{0} acknowledged = {1} survived + {2} superseded + {3} lost + {4} unknown': 'OK로 응답 {0} = 보존 {1} + 덮어씀 {2} + 유실 {3} + 알 수 없음 {4}',
+  '{0} acknowledged = {1} survived + {2} superseded + {3} lost + {4} unknown':
+    'OK로 응답 {0} = 보존 {1} + 덮어씀 {2} + 유실 {3} + 알 수 없음 {4}',
   '{0} lost = {1} permitted + {2}': '유실 {0} = 허용된 유실 {1} + {2}',
   '{0} not acknowledged, {1} of which took effect': 'OK로 응답하지 않은 쓰기 {0}건, 그중 {1}건은 반영됨',
   '{0} acknowledged by WAIT too, {1} of which were lost': 'WAIT로도 확인된 쓰기 {0}건, 그중 {1}건 유실',
@@ -174,7 +175,8 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   '{0}; but it fails at {1} ({2})': '{0}. 하지만 {1}({2})에서 실패함',
   'saved by another build, or with other modules: its events came to {0} there; it is judged by its verdicts':
     '다른 빌드나 다른 모듈로 저장한 실행임: 거기서는 이벤트의 해시가 {0:이었}음. 판정으로 비교함',
-  'saved by another build, or changed since: its events came to {0} there; it is judged by its verdicts': '다른 빌드에서 저장했거나 그 뒤에 바뀐 실행임: 거기서는 이벤트의 해시가 {0:이었}음. 판정으로 비교함',
+  'saved by another build, or changed since: its events came to {0} there; it is judged by its verdicts':
+    '다른 빌드에서 저장했거나 그 뒤에 바뀐 실행임: 거기서는 이벤트의 해시가 {0:이었}음. 판정으로 비교함',
 
   // Many runs.
   'lost writes': '유실된 쓰기',
@@ -212,7 +214,8 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   "because of '{0}': {1}; without it {2}": "'{0}' 때문에: {1}. 없으면: {2}",
   'nothing more is said': '더 나오는 로그 없음',
   'at {0} {1} says "{2}"': '{0}에 {1} "{2}"',
-  'run {0}: {1}: {2} entries, {3} processes, {4} clients': '실행 {0}회: {1}: 항목 {2}개, 프로세스 {3}개, 클라이언트 {4}개',
+  'run {0}: {1}: {2} entries, {3} processes, {4} clients':
+    '실행 {0}회: {1}: 항목 {2}개, 프로세스 {3}개, 클라이언트 {4}개',
   'after {0}': '{0} 뒤',
   'From {0} to {1} {1|entry|entries} in {2} {2|run|runs}': '실행 {2}회로 항목을 {0}개에서 {1}개로 줄임',
   'nothing needs to be done to it': '아무 일도 일으키지 않아도 됨',
@@ -220,36 +223,47 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'Clients: {0}': '클라이언트: {0}',
   '{0} of faults, {1} of settling': '장애 {0}, 안정화 {1}',
   'Ctrl-C ends it': 'Ctrl-C로 종료',
-  'interrupted; nothing was saved: --resume FILE keeps the rounds that are finished': '중단되었고 저장한 것이 없습니다. --resume FILE을 쓰면 끝난 라운드가 저장됩니다',
-  'interrupted; {0} runs are in {1}, --resume goes on from there': '중단되었습니다. 실행 {0}회가 {1}에 있고, --resume으로 이어 갈 수 있습니다',
+  'interrupted; nothing was saved: --resume FILE keeps the rounds that are finished':
+    '중단되었고 저장한 것이 없습니다. --resume FILE을 쓰면 끝난 라운드가 저장됩니다',
+  'interrupted; {0} runs are in {1}, --resume goes on from there':
+    '중단되었습니다. 실행 {0}회가 {1}에 있고, --resume으로 이어 갈 수 있습니다',
 
   // Progress.
   '{0} of {1} {2}': '{2} {0}/{1}',
   '{bar} {value}/{total} {0}, {eta_formatted} to go': '{0} {bar} {value}/{total}, 남은 시간 {eta_formatted}',
-  '{0} {bar} {value}/{total} runs, {rate} a second{where}, {found} failed, {eta_formatted} to go': '{0} {bar} {value}/{total}회 실행, 초당 {rate}회{where}, 실패 {found}회, 남은 시간 {eta_formatted}',
-  '{0} {bar} {value}/{total} s, {runs} runs, {rate} a second{where}, {found} failed': '{0} {bar} {value}/{total}초, {runs}회 실행, 초당 {rate}회{where}, 실패 {found}회',
+  '{0} {bar} {value}/{total} runs, {rate} a second{where}, {found} failed, {eta_formatted} to go':
+    '{0} {bar} {value}/{total}회 실행, 초당 {rate}회{where}, 실패 {found}회, 남은 시간 {eta_formatted}',
+  '{0} {bar} {value}/{total} s, {runs} runs, {rate} a second{where}, {found} failed':
+    '{0} {bar} {value}/{total}초, {runs}회 실행, 초당 {rate}회{where}, 실패 {found}회',
   'shrinking {bar} {value}/{total} failures': '실패 줄이는 중 {bar} {value}/{total}',
   'shrinking: {0} of {1} failures': '실패 줄이는 중: {1}개 중 {0}개',
   '{0}: {1} of {2} runs, {3} a second{4}, {5} failed': '{0}: {2}회 중 {1}회 실행, 초당 {3}회{4}, 실패 {5}회',
-  '{0}: {1} of {2} s, {3} runs, {4} a second{5}, {6} failed': '{0}: {2}초 중 {1}초, {3}회 실행, 초당 {4}회{5}, 실패 {6}회',
+  '{0}: {1} of {2} s, {3} runs, {4} a second{5}, {6} failed':
+    '{0}: {2}초 중 {1}초, {3}회 실행, 초당 {4}회{5}, 실패 {6}회',
   '{0,} {0|machine|machines}': '컴퓨터 {0,}대',
   '{0,} {0|thread|threads}': '스레드 {0,}개',
   'takes runs from {0}, with {1}': '{0}에서 실행을 받아 {1:으로} 처리합니다',
-  'ends when its runs have ended; once more, and it ends at once': '하던 실행이 끝나면 종료합니다. 한 번 더 누르면 바로 종료합니다',
-  'no worker yet: npx faultline worker {0}, on as many machines as you like': '아직 작업자가 없습니다. 원하는 만큼 많은 컴퓨터에서 npx faultline worker {0:을} 실행하세요',
+  'ends when its runs have ended; once more, and it ends at once':
+    '하던 실행이 끝나면 종료합니다. 한 번 더 누르면 바로 종료합니다',
+  'no worker yet: npx faultline worker {0}, on as many machines as you like':
+    '아직 작업자가 없습니다. 원하는 만큼 많은 컴퓨터에서 npx faultline worker {0:을} 실행하세요',
 
   '(empty)': '(빈 값)',
 
   // Tables of quorums.
   'all {0} cells are as counting says ({1} each)': '칸 {0}개가 모두 계산과 같음(칸마다 {1})',
   '{0} of {1} not as counting says': '{1}개 중 {0:이} 계산과 다름',
-  'Which failures of sentinels a quorum survives, when the primary dies with them': '프라이머리와 함께 센티널이 죽을 때 쿼럼이 견디는 장애',
-  'a time: the failover happened, median over the seeds; no ODOWN: too few to detect it;': '시간: 페일오버가 일어남, 시드들의 중앙값. ODOWN 안 됨: 감지할 센티널이 모자람.',
-  'no majority: detected, but too few to elect a leader; none left: no sentinel lives': '과반수 안 됨: 감지했지만 리더를 뽑을 센티널이 모자람. 남지 않음: 살아 있는 센티널이 없음',
+  'Which failures of sentinels a quorum survives, when the primary dies with them':
+    '프라이머리와 함께 센티널이 죽을 때 쿼럼이 견디는 장애',
+  'a time: the failover happened, median over the seeds; no ODOWN: too few to detect it;':
+    '시간: 페일오버가 일어남, 시드들의 중앙값. ODOWN 안 됨: 감지할 센티널이 모자람.',
+  'no majority: detected, but too few to elect a leader; none left: no sentinel lives':
+    '과반수 안 됨: 감지했지만 리더를 뽑을 센티널이 모자람. 남지 않음: 살아 있는 센티널이 없음',
   'The source document': '원본 문서',
   'Where the quorum is read as more than it is': '쿼럼을 실제보다 크게 읽기 쉬운 곳',
   Premises: '전제',
-  '{0} sentinels, quorum {1}, {2} failed, seed {3}: {4}; again: {5}': '센티널 {0}개, 쿼럼 {1}, {2}개 장애, 시드 {3}: {4}; 다시 실행: {5}',
+  '{0} sentinels, quorum {1}, {2} failed, seed {3}: {4}; again: {5}':
+    '센티널 {0}개, 쿼럼 {1}, {2}개 장애, 시드 {3}: {4}; 다시 실행: {5}',
   shown: '확인됨',
   'not run': '실행 안 함',
   'not shown': '확인 안 됨',
@@ -270,8 +284,10 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'all {0} cells of the cluster are as counting says ({1} each)': '클러스터의 칸 {0}개가 모두 계산과 같음(칸마다 {1})',
   '{0} of {1} of the cluster not as counting says': '클러스터의 칸 {1}개 중 {0:이} 계산과 다름',
   'What a cluster serves after some of its primaries failed': '프라이머리 일부가 죽은 뒤 클러스터가 서비스하는 슬롯',
-  'a time: all slots are served again so long after the last failure, median; node timeout 5000 ms': '시간: 마지막 장애 뒤 모든 슬롯이 다시 서비스될 때까지, 중앙값. 노드 타임아웃 5000ms',
-  '{0} primaries, {1} replicas each, {2} failed {3}, full coverage {4}, seed {5}: {6}': '프라이머리 {0}개, 복제본 {1}개씩, {2}개 장애({3}), 전체 커버리지 {4}, 시드 {5}: {6}',
+  'a time: all slots are served again so long after the last failure, median; node timeout 5000 ms':
+    '시간: 마지막 장애 뒤 모든 슬롯이 다시 서비스될 때까지, 중앙값. 노드 타임아웃 5000ms',
+  '{0} primaries, {1} replicas each, {2} failed {3}, full coverage {4}, seed {5}: {6}':
+    '프라이머리 {0}개, 복제본 {1}개씩, {2}개 장애({3}), 전체 커버리지 {4}, 시드 {5}: {6}',
   primaries: '프라이머리',
   'replicas each': '복제본(각각)',
   'full coverage': '전체 커버리지',
@@ -314,7 +330,8 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'and {0} more': '그 밖에 {0}',
   '{0,} {0|step|steps}': '단계 {0,}개',
   '{0,} {0|warning|warnings}': '경고 {0,}개',
-  'Invariants: {0} hold, {1} not exercised or undecided, {2} violated': '불변 조건: {0}개 성립, {1}개 확인하지 못함, {2}개 위반',
+  'Invariants: {0} hold, {1} not exercised or undecided, {2} violated':
+    '불변 조건: {0}개 성립, {1}개 확인하지 못함, {2}개 위반',
   'clients in {0}': '{0}의 클라이언트',
   'data loss not measured': '데이터 유실 측정 못 함',
   '{0} lost': '{0} 유실',
@@ -336,6 +353,7 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   served: '정상',
   'writes discarded': '쓰기 버려짐',
   'Milliseconds of downtime': '중단 시간(밀리초)',
-  'Milliseconds in which the least affected zone had no write acknowledged': '가장 영향이 적은 존에서 쓰기가 OK 응답을 받지 못한 시간(밀리초)',
+  'Milliseconds in which the least affected zone had no write acknowledged':
+    '가장 영향이 적은 존에서 쓰기가 OK 응답을 받지 못한 시간(밀리초)',
   'downtime not measured': '중단 시간 측정 못 함',
 };

@@ -122,28 +122,43 @@ export const wordsKorean: Readonly<Record<string, string>> = {
   'one server': '노드 하나',
   'a lone node': '노드 하나',
   'two deployments in one network': '한 네트워크의 두 배포',
-  'a primary with all slots, its replica, and two nodes to come': '모든 슬롯을 가진 프라이머리와 그 복제본, 나중에 들어올 노드 둘',
+  'a primary with all slots, its replica, and two nodes to come':
+    '모든 슬롯을 가진 프라이머리와 그 복제본, 나중에 들어올 노드 둘',
 
   // What a deployment file's own scenarios teach.
   'What this deployment survives, and what it loses.': '이 배포가 무엇을 견디고 무엇을 잃는지 봅니다.',
   'What this deployment makes of whatever strikes it.': '무슨 일이 닥치든 이 배포가 어떻게 되는지 봅니다.',
-  'What this deployment does by itself when the machine of its primary loses power, and comes back.': '프라이머리가 있는 서버의 전원이 끊겼다가 돌아올 때 이 배포가 스스로 어떻게 되는지 봅니다.',
-  'What this cluster does by itself when the machine of a primary loses power, and comes back.': '한 프라이머리가 있는 서버의 전원이 끊겼다가 돌아올 때 이 클러스터가 스스로 어떻게 되는지 봅니다.',
-  'Nobody takes the place of this server: there is no service until it is back, with what its disk has.': '이 노드를 대신할 노드가 없습니다. 디스크에 있던 데이터로 돌아올 때까지 서비스가 중단됩니다.',
-  'All servers are on one computer: there is no service until it is back, with what its disk has.': '모든 노드가 서버 한 대에 있습니다. 디스크에 있던 데이터로 돌아올 때까지 서비스가 중단됩니다.',
-  'Nobody takes over the slots of this primary: there is no service until it is back, with what its disk has.': '이 프라이머리의 슬롯을 이어받을 노드가 없습니다. 디스크에 있던 데이터로 돌아올 때까지 서비스가 중단됩니다.',
+  'What this deployment does by itself when the machine of its primary loses power, and comes back.':
+    '프라이머리가 있는 서버의 전원이 끊겼다가 돌아올 때 이 배포가 스스로 어떻게 되는지 봅니다.',
+  'What this cluster does by itself when the machine of a primary loses power, and comes back.':
+    '한 프라이머리가 있는 서버의 전원이 끊겼다가 돌아올 때 이 클러스터가 스스로 어떻게 되는지 봅니다.',
+  'Nobody takes the place of this server: there is no service until it is back, with what its disk has.':
+    '이 노드를 대신할 노드가 없습니다. 디스크에 있던 데이터로 돌아올 때까지 서비스가 중단됩니다.',
+  'All servers are on one computer: there is no service until it is back, with what its disk has.':
+    '모든 노드가 서버 한 대에 있습니다. 디스크에 있던 데이터로 돌아올 때까지 서비스가 중단됩니다.',
+  'Nobody takes over the slots of this primary: there is no service until it is back, with what its disk has.':
+    '이 프라이머리의 슬롯을 이어받을 노드가 없습니다. 디스크에 있던 데이터로 돌아올 때까지 서비스가 중단됩니다.',
 
   // The premises of the tables of quorums, and how quorums are misread.
-  'Every sentinel knew all others and the replicas before the fault.': '장애 전에 모든 센티널이 서로와 복제본을 알고 있었습니다.',
-  'The living reach each other, an eligible replica lives, nobody is in TILT.': '살아 있는 것들은 서로 연결되고, 승격할 수 있는 복제본이 살아 있고, TILT인 센티널이 없습니다.',
-  'The primary dies at the same moment as the failed sentinels.': '프라이머리는 장애가 난 센티널과 같은 순간에 죽습니다.',
-  'A failover "happens" within three tries: a lost or split vote waits 2 x failover-timeout for the next.': '페일오버가 세 번의 시도 안에 일어나면 "일어남"으로 봅니다. 표가 모자라거나 갈리면 다음 시도까지 failover-timeout의 두 배를 기다립니다.',
-  'down-after-milliseconds 3000, failover-timeout 18000.': 'down-after-milliseconds 3000, failover-timeout 18000입니다.',
-  'Quorum 2 of 5 detects with two living, and still needs three to fail over.': '5개 중 쿼럼 2이면 둘만 살아 있어도 감지하지만, 페일오버에는 셋이 필요합니다.',
+  'Every sentinel knew all others and the replicas before the fault.':
+    '장애 전에 모든 센티널이 서로와 복제본을 알고 있었습니다.',
+  'The living reach each other, an eligible replica lives, nobody is in TILT.':
+    '살아 있는 것들은 서로 연결되고, 승격할 수 있는 복제본이 살아 있고, TILT인 센티널이 없습니다.',
+  'The primary dies at the same moment as the failed sentinels.':
+    '프라이머리는 장애가 난 센티널과 같은 순간에 죽습니다.',
+  'A failover "happens" within three tries: a lost or split vote waits 2 x failover-timeout for the next.':
+    '페일오버가 세 번의 시도 안에 일어나면 "일어남"으로 봅니다. 표가 모자라거나 갈리면 다음 시도까지 failover-timeout의 두 배를 기다립니다.',
+  'down-after-milliseconds 3000, failover-timeout 18000.':
+    'down-after-milliseconds 3000, failover-timeout 18000입니다.',
+  'Quorum 2 of 5 detects with two living, and still needs three to fail over.':
+    '5개 중 쿼럼 2이면 둘만 살아 있어도 감지하지만, 페일오버에는 셋이 필요합니다.',
   'Quorum 4 of 5 needs four: more than the majority.': '5개 중 쿼럼 4이면 넷이 필요합니다. 과반수보다 많습니다.',
-  'Votes are given without an own SDOWN: quorum 1 of 5 needs one observer and three voters.': '스스로 SDOWN으로 보지 않아도 투표합니다. 5개 중 쿼럼 1이면 감지하는 하나와 투표하는 셋이 필요합니다.',
-  'A second sentinel buys nothing: with quorum 1 of 2 one failure detects and cannot authorise.': '센티널을 둘로 늘려도 소용없습니다. 2개 중 쿼럼 1이면 하나가 죽었을 때 감지는 해도 페일오버를 승인하지 못합니다.',
-  'A sentinel beside its Redis dies with it: count the machine that dies with the primary among the failed.': 'Redis 옆에 둔 센티널은 함께 죽습니다. 프라이머리와 함께 죽는 서버의 센티널도 장애에 넣어 세세요.',
+  'Votes are given without an own SDOWN: quorum 1 of 5 needs one observer and three voters.':
+    '스스로 SDOWN으로 보지 않아도 투표합니다. 5개 중 쿼럼 1이면 감지하는 하나와 투표하는 셋이 필요합니다.',
+  'A second sentinel buys nothing: with quorum 1 of 2 one failure detects and cannot authorise.':
+    '센티널을 둘로 늘려도 소용없습니다. 2개 중 쿼럼 1이면 하나가 죽었을 때 감지는 해도 페일오버를 승인하지 못합니다.',
+  'A sentinel beside its Redis dies with it: count the machine that dies with the primary among the failed.':
+    'Redis 옆에 둔 센티널은 함께 죽습니다. 프라이머리와 함께 죽는 서버의 센티널도 장애에 넣어 세세요.',
   restart: '재시작',
   replace: '교체',
   'lag then crash': '복제 지연 뒤 정지',

@@ -5,7 +5,9 @@ import type { RestartPolicy } from '../../../sim/topology/topology.ts';
 export interface AppModule {
   /** Absolute path. */
   readonly file: string;
-  /** The module and what must be translated of others, as one text; null: Node's `require` could take the file as it is. */
+  /**
+   * The module and what must be translated of others, as one text; null: Node's `require` could take the file as it is.
+   */
   readonly bundle: string | null;
 }
 
@@ -41,4 +43,4 @@ export interface AppService {
 }
 
 export const instanceNames = ({ name, instances }: Pick<AppSpec, 'name' | 'instances'>): readonly string[] =>
-  (instances === 1 ? [name] : Array.from({ length: instances }, (_, index) => `${name}-${index + 1}`));
+  instances === 1 ? [name] : Array.from({ length: instances }, (_, index) => `${name}-${index + 1}`);

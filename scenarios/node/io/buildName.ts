@@ -10,9 +10,13 @@ const DIGITS = 12;
 export const buildName = (): string => {
   const directory = dirname(builtProgram('seedWorker'));
   const hash = createHash('sha256');
-  for (const file of readdirSync(directory, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.cjs')).sort()) {
+  for (const file of readdirSync(directory, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.cjs'))
+    .sort()) {
     hash.update(`\0${file.replaceAll('\\', '/')}\0`).update(readFileSync(join(directory, file)));
   }
-  const { version } = JSON.parse(readFileSync(join(packageRoot(), 'package.json'), 'utf8')) as { readonly version: string };
+  const { version } = JSON.parse(readFileSync(join(packageRoot(), 'package.json'), 'utf8')) as {
+    readonly version: string;
+  };
   return `${version}-${hash.digest('hex').slice(0, DIGITS)}`;
 };

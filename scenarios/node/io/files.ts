@@ -33,19 +33,25 @@ export const readTextFile = (path: string, bytesMax: number = FILE_BYTES_MAX): s
 };
 
 /** Reads deployment files by their bare names: from `directory` if it holds one, else from those that come with us. */
-export const readerIn = (directory: string | null): ReadText => (file) => {
-  if (basename(file) !== file) throw new ScenarioError(said`${file}: must be a file name without a directory`);
-  const own = directory === null ? null : join(directory, file);
-  const ours = join(packageRoot(), 'scenarios', 'seeds', file);
-  if (own !== null && !existsSync(own) && !existsSync(ours)) throw new ScenarioError(said`${own}: no such file or directory`);
-  return readTextFile(own !== null && existsSync(own) ? own : ours);
-};
+export const readerIn =
+  (directory: string | null): ReadText =>
+  (file) => {
+    if (basename(file) !== file) throw new ScenarioError(said`${file}: must be a file name without a directory`);
+    const own = directory === null ? null : join(directory, file);
+    const ours = join(packageRoot(), 'scenarios', 'seeds', file);
+    if (own !== null && !existsSync(own) && !existsSync(ours))
+      throw new ScenarioError(said`${own}: no such file or directory`);
+    return readTextFile(own !== null && existsSync(own) ? own : ours);
+  };
 
 /** Largest file that a deployment file refers to (a mounted configuration, say). */
 const REFERRED_BYTES_MAX = 1024 * 1024;
 
 /** Reads what a user's deployment files refer to, by paths that begin in `directory`. */
-export const readerBeside = (directory: string): ReadText => (file) => readTextFile(resolve(directory, file), REFERRED_BYTES_MAX);
+export const readerBeside =
+  (directory: string): ReadText =>
+  (file) =>
+    readTextFile(resolve(directory, file), REFERRED_BYTES_MAX);
 
 export const codeOf = (error: unknown): string => (error instanceof Error && 'code' in error ? String(error.code) : '');
 

@@ -1,11 +1,22 @@
 /**
  * Files that the command writes: where it is told to, whole or not at all.
  *
- * Always holds: nobody sees half of a file, and an interrupted command leaves nothing behind: until it is whole, a text is in a file without a
- * name. A link keeps its target, a file its permissions. Devices and pipes are written to as they are.
+ * Always holds: nobody sees half of a file, and an interrupted command leaves nothing behind: until it is whole, a text
+ * is in a file without a name. A link keeps its target, a file its permissions. Devices and pipes are written to as
+ * they are.
  */
 import {
-  accessSync, chmodSync, closeSync, constants, openSync, readSync, readlinkSync, renameSync, rmSync, statSync, writeSync,
+  accessSync,
+  chmodSync,
+  closeSync,
+  constants,
+  openSync,
+  readSync,
+  readlinkSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
@@ -49,7 +60,10 @@ const linkEnd = (path: string, links: number = 0): string => {
   }
 };
 
-/** Asked before the work begins, so that nobody waits for a file that cannot be written. Throws `ConfigError` that names the flag. */
+/**
+ * Asked before the work begins, so that nobody waits for a file that cannot be written. Throws `ConfigError` that names
+ * the flag.
+ */
 export const checkOutput = (flag: string, path: string | null | undefined): void => {
   if (path === null || path === undefined) return;
   try {
@@ -57,7 +71,9 @@ export const checkOutput = (flag: string, path: string | null | undefined): void
     if (place.mode !== null) accessSync(place.path, constants.W_OK);
     if (!place.isStream) accessSync(dirname(place.path), constants.W_OK);
   } catch (error) {
-    throw new ConfigError(said`${flag}: ${error instanceof ScenarioError ? error.said : said`${path}: ${reasonOf(error)}`}`);
+    throw new ConfigError(
+      said`${flag}: ${error instanceof ScenarioError ? error.said : said`${path}: ${reasonOf(error)}`}`,
+    );
   }
 };
 
@@ -69,7 +85,9 @@ export const checkOutputDirectory = (flag: string, path: string): void => {
     if (!statSync(there).isDirectory()) throw new ScenarioError(said`${path}: not a directory`);
     accessSync(there, constants.W_OK);
   } catch (error) {
-    throw new ConfigError(said`${flag}: ${error instanceof ScenarioError ? error.said : said`${path}: ${reasonOf(error)}`}`);
+    throw new ConfigError(
+      said`${flag}: ${error instanceof ScenarioError ? error.said : said`${path}: ${reasonOf(error)}`}`,
+    );
   }
 };
 
@@ -173,7 +191,7 @@ export class FileWriter {
 
 /** A pipe may be full for a while. */
 const writeAll = (descriptor: number, bytes: Uint8Array): void => {
-  for (let written = 0; written < bytes.length; ) {
+  for (let written = 0; written < bytes.length;) {
     try {
       written += writeSync(descriptor, bytes, written);
     } catch (error) {
@@ -199,7 +217,9 @@ export const writeTextFiles = (files: readonly { readonly path: string; readonly
   for (const writer of writers) writer.commit();
 };
 
-/** Files that go with a report. The report comes out whether or not they can be written; then a line says what failed. */
+/**
+ * Files that go with a report. The report comes out whether or not they can be written; then a line says what failed.
+ */
 export class Outputs {
   /** Each once, by its English text. */
   private readonly problems: Map<string, Sentence> = new Map();
@@ -219,7 +239,8 @@ export class Outputs {
 
   /** Behind the report. Answers with the exit status. */
   finish(status: number): number {
-    for (const problem of this.problems.values()) process.stderr.write(`faultline: ${worded(said`not written: ${problem}`)}\n`);
+    for (const problem of this.problems.values())
+      process.stderr.write(`faultline: ${worded(said`not written: ${problem}`)}\n`);
     return this.problems.size > 0 ? 2 : status;
   }
 }

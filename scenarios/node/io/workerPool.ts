@@ -1,8 +1,9 @@
 /**
  * Worker threads that stay, and jobs for them, one at a time each.
  *
- * Always holds: results stand in the order of their jobs, whatever the number of workers and whoever finished first. Workers start
- * with the first jobs and are used again by later ones: what a worker has loaded and compiled is not thrown away between rounds.
+ * Always holds: results stand in the order of their jobs, whatever the number of workers and whoever finished first.
+ * Workers start with the first jobs and are used again by later ones: what a worker has loaded and compiled is not
+ * thrown away between rounds.
  */
 import { Worker } from 'node:worker_threads';
 
@@ -44,7 +45,9 @@ export class WorkerPool<Job, Result> implements JobPool<Job, Result> {
     this.options = options;
   }
 
-  /** Runs every job. Rejects only when a worker itself breaks down, or is ended by `close`. Not twice at the same time. */
+  /**
+   * Runs every job. Rejects only when a worker itself breaks down, or is ended by `close`. Not twice at the same time.
+   */
   async run(jobs: readonly Job[], onProgress: (done: number) => void = () => undefined): Promise<readonly Result[]> {
     let done = 0;
     const results = await this.runSome(jobs, { onResult: () => onProgress(++done) });
@@ -57,7 +60,10 @@ export class WorkerPool<Job, Result> implements JobPool<Job, Result> {
   }
 
   /** Like `run`, but it may stop early: what was not done has no result. */
-  async runSome(jobs: readonly Job[], { onResult, isOver = () => false, endsAt = null, needsOne = false }: Stop<Result>): Promise<readonly (Result | undefined)[]> {
+  async runSome(
+    jobs: readonly Job[],
+    { onResult, isOver = () => false, endsAt = null, needsOne = false }: Stop<Result>,
+  ): Promise<readonly (Result | undefined)[]> {
     while (this.workers.length < Math.min(this.options.workers, jobs.length)) this.workers.push(this.start());
     const results = new Array<Result | undefined>(jobs.length).fill(undefined);
     const busy = new Map<Worker, () => void>();
@@ -68,31 +74,32 @@ export class WorkerPool<Job, Result> implements JobPool<Job, Result> {
       isLate = true;
       if (hasResult || !needsOne) this.giveUp(busy);
     };
-    const drive = (worker: Worker): Promise<void> => new Promise((resolve, reject) => {
-      let current = 0;
-      const leave = (): void => {
-        worker.off('message', onMessage).off('error', reject).off('exit', onExit);
-        busy.delete(worker);
-        resolve();
-      };
-      const giveWork = (): void => {
-        current = next;
-        if (current >= jobs.length || isOver()) return leave();
-        next += 1;
-        worker.postMessage(jobs[current]);
-      };
-      const onMessage = (result: Result): void => {
-        results[current] = result;
-        hasResult = true;
-        onResult?.(result, current);
+    const drive = (worker: Worker): Promise<void> =>
+      new Promise((resolve, reject) => {
+        let current = 0;
+        const leave = (): void => {
+          worker.off('message', onMessage).off('error', reject).off('exit', onExit);
+          busy.delete(worker);
+          resolve();
+        };
+        const giveWork = (): void => {
+          current = next;
+          if (current >= jobs.length || isOver()) return leave();
+          next += 1;
+          worker.postMessage(jobs[current]);
+        };
+        const onMessage = (result: Result): void => {
+          results[current] = result;
+          hasResult = true;
+          onResult?.(result, current);
+          giveWork();
+          if (isLate) giveUp();
+        };
+        const onExit = (status: number): void => reject(new Error(`a worker ended with status ${status}`));
+        worker.on('message', onMessage).on('error', reject).on('exit', onExit);
+        busy.set(worker, leave);
         giveWork();
-        if (isLate) giveUp();
-      };
-      const onExit = (status: number): void => reject(new Error(`a worker ended with status ${status}`));
-      worker.on('message', onMessage).on('error', reject).on('exit', onExit);
-      busy.set(worker, leave);
-      giveWork();
-    });
+      });
     const timer = endsAt === null ? undefined : setTimeout(giveUp, Math.max(0, endsAt - performance.now()));
     try {
       await Promise.all(this.workers.map(drive));
@@ -120,7 +127,8 @@ export class WorkerPool<Job, Result> implements JobPool<Job, Result> {
 
   private start(): Worker {
     return new Worker(this.options.program, {
-      workerData: this.options.setup, resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
+      workerData: this.options.setup,
+      resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
     });
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Takes away what a real run leaves: its processes, namespaces, mounts and files. Works from names alone, so it serves a run that
- * ended well, one whose process was killed, and leftovers that are found days later.
+ * Takes away what a real run leaves: its processes, namespaces, mounts and files. Works from names alone, so it serves
+ * a run that ended well, one whose process was killed, and leftovers that are found days later.
  */
 import { existsSync, readFileSync, readdirSync, readlinkSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -27,7 +27,10 @@ export const clearAway = async (id: string): Promise<readonly string[]> => {
   // A tool that was at work when its run was ended may still have made one more.
   for (let round = 0; round < ROUNDS_MAX; round++) {
     // First the world's, with the process that starts the others; the names sort it to the end.
-    const namespaces = entries(NAMESPACES).filter((name) => isOf(id, name)).sort().reverse();
+    const namespaces = entries(NAMESPACES)
+      .filter((name) => isOf(id, name))
+      .sort()
+      .reverse();
     if (namespaces.length === 0) break;
     complaints.length = 0;
     for (const name of namespaces) await attempt(() => endProcesses(name));
@@ -36,7 +39,8 @@ export const clearAway = async (id: string): Promise<readonly string[]> => {
       rmSync(join(NAMESPACE_FILES, name), { recursive: true, force: true });
     }
   }
-  for (const name of entries(NAMESPACE_FILES).filter((one) => isOf(id, one))) await attempt(async () => rmSync(join(NAMESPACE_FILES, name), { recursive: true, force: true }));
+  for (const name of entries(NAMESPACE_FILES).filter((one) => isOf(id, one)))
+    await attempt(async () => rmSync(join(NAMESPACE_FILES, name), { recursive: true, force: true }));
   const directory = join(tmpdir(), id);
   await endProcessesBelow(directory);
   for (const place of mountsBelow(directory)) await attempt(() => run('umount', ['-l', place]));
@@ -47,7 +51,9 @@ export const clearAway = async (id: string): Promise<readonly string[]> => {
 /** Kills everything that works in the directory or below it, as all processes of a run do; ourselves excepted. */
 const endProcessesBelow = async (directory: string): Promise<void> => {
   for (let round = 0; round < KILL_ROUNDS_MAX; round++) {
-    const pids = entries('/proc').map(Number).filter((pid) => pid > 0 && pid !== process.pid && worksIn(pid, directory));
+    const pids = entries('/proc')
+      .map(Number)
+      .filter((pid) => pid > 0 && pid !== process.pid && worksIn(pid, directory));
     if (pids.length === 0) return;
     for (const pid of pids) killQuietly(pid);
     await new Promise((resolve) => {
@@ -81,7 +87,10 @@ export const clearLeftovers = async (): Promise<void> => {
 export const endProcesses = async (namespace: string): Promise<void> => {
   for (let round = 0; round < KILL_ROUNDS_MAX; round++) {
     const output = await run('ip', ['netns', 'pids', namespace]);
-    const pids = output.split('\n').map(Number).filter((pid) => pid > 0 && pid !== process.pid);
+    const pids = output
+      .split('\n')
+      .map(Number)
+      .filter((pid) => pid > 0 && pid !== process.pid);
     if (pids.length === 0) return;
     for (const pid of pids) killQuietly(pid);
     await new Promise((resolve) => {
@@ -107,5 +116,9 @@ const isAlive = (pid: number): boolean => {
   }
 };
 
-const mountsBelow = (directory: string): readonly string[] => readFileSync('/proc/mounts', 'utf8').split('\n')
-  .map((line) => line.split(' ')[1] ?? '').filter((place) => place.startsWith(`${directory}/`)).reverse();
+const mountsBelow = (directory: string): readonly string[] =>
+  readFileSync('/proc/mounts', 'utf8')
+    .split('\n')
+    .map((line) => line.split(' ')[1] ?? '')
+    .filter((place) => place.startsWith(`${directory}/`))
+    .reverse();

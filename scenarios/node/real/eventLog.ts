@@ -1,6 +1,6 @@
 /**
- * What servers log, as events that two worlds can be compared by: Sentinel's by their own names, those of Cluster and replication by
- * the sentence that announces them. The engine logs in Redis's words, so one reader serves both worlds.
+ * What servers log, as events that two worlds can be compared by: Sentinel's by their own names, those of Cluster and
+ * replication by the sentence that announces them. The engine logs in Redis's words, so one reader serves both worlds.
  *
  * Source: the log calls of sentinel.c, cluster.c and replication.c of Redis 7.0.
  */

@@ -20,15 +20,23 @@ export interface Figures {
 const CHANGEOVERS: readonly string[] = [SENTINEL_EVENT.switchPrimary, 'election-won'];
 
 export const figuresOf = (run: {
-  readonly ledger: LedgerReport; readonly unavailableMs: number; readonly strikes: readonly StrikeReport[];
+  readonly ledger: LedgerReport;
+  readonly unavailableMs: number;
+  readonly strikes: readonly StrikeReport[];
   readonly lines: readonly LoggedLine[];
 }): Figures => {
   const { acknowledged, lost } = run.ledger;
-  const struckAt = Math.min(...run.strikes.flatMap(({ atMs, resolved }) => (atMs === null || resolved === null ? [] : [atMs])));
+  const struckAt = Math.min(
+    ...run.strikes.flatMap(({ atMs, resolved }) => (atMs === null || resolved === null ? [] : [atMs])),
+  );
   const after = run.lines.filter(({ atMs }) => atMs >= struckAt);
   const changeover = after.find(({ message }) => CHANGEOVERS.includes(eventOf(message) ?? ''));
   return {
-    acknowledged, lost, lostPercent: acknowledged === 0 ? 0 : (lost * PER_CENT) / acknowledged, unavailableMs: run.unavailableMs,
-    failoverMs: changeover === undefined ? null : changeover.atMs - struckAt, orders: Object.fromEntries(ordersOf(after)),
+    acknowledged,
+    lost,
+    lostPercent: acknowledged === 0 ? 0 : (lost * PER_CENT) / acknowledged,
+    unavailableMs: run.unavailableMs,
+    failoverMs: changeover === undefined ? null : changeover.atMs - struckAt,
+    orders: Object.fromEntries(ordersOf(after)),
   };
 };

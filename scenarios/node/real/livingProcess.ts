@@ -120,7 +120,9 @@ export abstract class LivingProcess {
     this.end();
   }
 
-  /** As `docker stop` does. `ended` hears of the end; the answer starts it again, at once or when the old one has ended. */
+  /**
+   * As `docker stop` does. `ended` hears of the end; the answer starts it again, at once or when the old one has ended.
+   */
   terminate(graceMs: number, ended: (outcome: string) => void): () => void {
     this.isStoppedByHand = true;
     const { child } = this;
@@ -191,11 +193,16 @@ export abstract class LivingProcess {
   protected launch({ words, directory, env }: Command): void {
     this.isStarting = false;
     const [program = '', ...rest] = this.place.network.commandOn(this.machine, words);
-    const child = spawn(program, rest, { cwd: directory, stdio: ['ignore', 'pipe', 'pipe'], ...(env === undefined ? {} : { env }) });
+    const child = spawn(program, rest, {
+      cwd: directory,
+      stdio: ['ignore', 'pipe', 'pipe'],
+      ...(env === undefined ? {} : { env }),
+    });
     this.child = child;
     if (child.pid !== undefined) this.runsAs(child.pid);
     this.startedAt = performance.now();
-    for (const stream of [child.stdout, child.stderr]) createInterface({ input: stream }).on('line', (line) => this.printed(line));
+    for (const stream of [child.stdout, child.stderr])
+      createInterface({ input: stream }).on('line', (line) => this.printed(line));
     child.on('error', () => undefined);
     child.on('exit', (status, signal) => this.exited(child, status, signal));
   }
@@ -244,7 +251,10 @@ export abstract class LivingProcess {
 
 const childrenOf = (pid: number): readonly number[] => {
   try {
-    return readFileSync(`/proc/${pid}/task/${pid}/children`, 'latin1').split(' ').filter((word) => word !== '').map(Number);
+    return readFileSync(`/proc/${pid}/task/${pid}/children`, 'latin1')
+      .split(' ')
+      .filter((word) => word !== '')
+      .map(Number);
   } catch {
     return [];
   }

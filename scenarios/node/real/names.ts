@@ -1,4 +1,6 @@
-/** What the things of one real run are called, so that whoever comes later can tell whose they are, and clear them away. */
+/**
+ * What the things of one real run are called, so that whoever comes later can tell whose they are, and clear them away.
+ */
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 

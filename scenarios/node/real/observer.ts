@@ -1,8 +1,18 @@
 /**
- * Looks on: asks nodes and sentinels what they are, from an address that no partition cuts off. What a node answers is all that a
- * real run knows of it, besides its log.
+ * Looks on: asks nodes and sentinels what they are, from an address that no partition cuts off. What a node answers is
+ * all that a real run knows of it, besides its log.
  */
-import { type Bytes, ErrorReply, type Host, type Reply, type Role, SENTINEL_COMMAND, bytes, roleOfWord, utf8 } from '../../../engine/index.ts';
+import {
+  type Bytes,
+  ErrorReply,
+  type Host,
+  type Reply,
+  type Role,
+  SENTINEL_COMMAND,
+  bytes,
+  roleOfWord,
+  utf8,
+} from '../../../engine/index.ts';
 import { authGreetings } from '../../../sim/client/greetings.ts';
 import { RedisClient } from '../../../sim/client/redisClient.ts';
 import { type SlotClaim, claimOf, nodeIdOf } from './clusterRoles.ts';
@@ -46,18 +56,26 @@ export class Observer {
         resolve(result);
       };
       const timer = setTimeout(() => end(null), ANSWER_MS_MAX);
-      const client: RedisClient = new RedisClient(this.host, ANSWER_MS_MAX, {
-        opened: () => {
-          for (const words of requests) {
-            client.send(words.map((word) => utf8(word)), (reply) => {
-              if (reply === undefined) return;
-              replies.push(reply);
-              if (replies.length === requests.length) end(replies);
-            });
-          }
+      const client: RedisClient = new RedisClient(
+        this.host,
+        ANSWER_MS_MAX,
+        {
+          opened: () => {
+            for (const words of requests) {
+              client.send(
+                words.map((word) => utf8(word)),
+                (reply) => {
+                  if (reply === undefined) return;
+                  replies.push(reply);
+                  if (replies.length === requests.length) end(replies);
+                },
+              );
+            }
+          },
+          lost: () => end(null),
         },
-        lost: () => end(null),
-      }, authGreetings(password ?? undefined));
+        authGreetings(password ?? undefined),
+      );
       client.open({ host: bytes(address), port });
     });
   }
@@ -84,10 +102,12 @@ export class Observer {
   async slotMap(place: Place): Promise<readonly string[] | null> {
     const reply = (await this.ask(place, [['CLUSTER', 'SLOTS']]))?.[0];
     if (!Array.isArray(reply)) return null;
-    return (reply as readonly (readonly Reply[])[]).map(([first, last, owner]) => {
-      const name = Array.isArray(owner) ? String(owner[2]) : '';
-      return `${String(first)}-${String(last)} ${name}`;
-    }).sort();
+    return (reply as readonly (readonly Reply[])[])
+      .map(([first, last, owner]) => {
+        const name = Array.isArray(owner) ? String(owner[2]) : '';
+        return `${String(first)}-${String(last)} ${name}`;
+      })
+      .sort();
   }
 }
 
@@ -98,10 +118,14 @@ const readNode = (role: Reply, info: Reply): NodeAnswer | null => {
   const kind = roleOfWord(String(words[0]));
   // The first of two lines that end so: the second is the one before the last promotion.
   const replicationId = /_replid:([0-9a-f]{40})/.exec(info as Bytes)?.[1] ?? null;
-  if (kind === 'primary') return { role: kind, primary: null, isConnected: true, offset: Number(words[1]), replicationId };
+  if (kind === 'primary')
+    return { role: kind, primary: null, isConnected: true, offset: Number(words[1]), replicationId };
   if (kind !== 'replica') return null;
   return {
-    role: kind, primary: `${String(words[1])}:${String(words[2])}`, isConnected: words[3] === 'connected', offset: Number(words[4]),
+    role: kind,
+    primary: `${String(words[1])}:${String(words[2])}`,
+    isConnected: words[3] === 'connected',
+    offset: Number(words[4]),
     replicationId,
   };
 };

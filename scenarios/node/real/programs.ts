@@ -22,7 +22,9 @@ export const findPrograms = (server: string | null, sentinel: string | null): Pr
   const serverWords = wordsOf(server ?? SERVER_DEFAULT);
   const sentinelWords = sentinel === null ? serverWords : wordsOf(sentinel);
   return {
-    server: serverWords, sentinel: sentinelWords, sentinelFlag: sentinel === null || !/sentinel[^/]*$/.test(sentinelWords[0] ?? ''),
+    server: serverWords,
+    sentinel: sentinelWords,
+    sentinelFlag: sentinel === null || !/sentinel[^/]*$/.test(sentinelWords[0] ?? ''),
     versions: { server: versionOf(serverWords, '--server'), sentinel: versionOf(sentinelWords, '--sentinel-server') },
   };
 };
@@ -31,7 +33,11 @@ const versionOf = ([program = '', ...words]: readonly string[], flag: string): s
   const { error, status, stdout } = spawnSync(program, [...words, '--version'], { encoding: 'utf8', timeout: 10_000 });
   if (error !== undefined || status !== 0) {
     const complaint = said`${flag}: '${[program, ...words].join(' ')}' does not run as a Redis server`;
-    throw new ConfigError(program === SERVER_DEFAULT ? said`${complaint}; 'apt-get install redis-server' installs it, --server names another one` : complaint);
+    throw new ConfigError(
+      program === SERVER_DEFAULT
+        ? said`${complaint}; 'apt-get install redis-server' installs it, --server names another one`
+        : complaint,
+    );
   }
   return stdout.trim().split('\n')[0] ?? '';
 };

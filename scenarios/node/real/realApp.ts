@@ -1,6 +1,6 @@
 /**
- * One instance of an application as an ordinary process, with a machine of its own: what runs is the text that the virtual world runs
- * too, by Node itself.
+ * One instance of an application as an ordinary process, with a machine of its own: what runs is the text that the
+ * virtual world runs too, by Node itself.
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -37,14 +37,22 @@ const NETWORKS = 250;
 /** The scenario with a machine for each instance. Throws `ScenarioError` where a name is taken. */
 export const withAppMachines = (scenario: ExpandedScenario, apps: readonly AppSpec[]): ExpandedScenario => {
   const { topology } = scenario;
-  const taken = new Set([...topology.machines, ...topology.processes, ...scenario.workload.clients, ...scenario.workload.probes].map(({ name }) => name));
+  const taken = new Set(
+    [...topology.machines, ...topology.processes, ...scenario.workload.clients, ...scenario.workload.probes].map(
+      ({ name }) => name,
+    ),
+  );
   const free = addressesBeside(topology.machines.map(({ address }) => address));
-  const machines = apps.flatMap((app) => instanceNames(app).map((name) => ({ name, zone: app.zone }))).map(({ name, zone }) => {
-    if (taken.has(name)) throw new ScenarioError(said`two machines or clients are called '${name}'`);
-    taken.add(name);
-    return { name, zone, address: free.next().value as string };
-  });
-  return machines.length === 0 ? scenario : { ...scenario, topology: { ...topology, machines: [...topology.machines, ...machines] } };
+  const machines = apps
+    .flatMap((app) => instanceNames(app).map((name) => ({ name, zone: app.zone })))
+    .map(({ name, zone }) => {
+      if (taken.has(name)) throw new ScenarioError(said`two machines or clients are called '${name}'`);
+      taken.add(name);
+      return { name, zone, address: free.next().value as string };
+    });
+  return machines.length === 0
+    ? scenario
+    : { ...scenario, topology: { ...topology, machines: [...topology.machines, ...machines] } };
 };
 
 /** The deployment may use addresses of that network already. */
@@ -56,8 +64,11 @@ function* addressesBeside(taken: readonly string[]): Generator<string> {
 }
 
 /** As in the virtual world: a service has what its file says, any other is told where Redis is. */
-export const envOf = ({ service, env }: AppSpec, { topology }: ExpandedScenario): Readonly<Record<string, string>> =>
-  ({ NODE_ENV: 'production', ...(service === undefined ? serviceEnv(topology) : {}), ...env });
+export const envOf = ({ service, env }: AppSpec, { topology }: ExpandedScenario): Readonly<Record<string, string>> => ({
+  NODE_ENV: 'production',
+  ...(service === undefined ? serviceEnv(topology) : {}),
+  ...env,
+});
 
 export class RealApp extends LivingProcess {
   private readonly spec: AppSpec;
@@ -79,7 +90,11 @@ export class RealApp extends LivingProcess {
     const directory = join(this.parts.directory, this.name);
     mkdirSync(directory, { recursive: true });
     const { network, env } = this.parts;
-    this.launch({ words: [process.execPath, '--enable-source-maps', this.fileIn(directory)], directory, env: network.environmentOn(env) });
+    this.launch({
+      words: [process.execPath, '--enable-source-maps', this.fileIn(directory)],
+      directory,
+      env: network.environmentOn(env),
+    });
   }
 
   protected override loseData(): void {
@@ -105,7 +120,10 @@ export class RealApp extends LivingProcess {
     if (bundle === null) return file;
     const place = join(directory, 'program.cjs');
     const [own, home] = [file, dirname(file)].map((path) => JSON.stringify(path));
-    writeFileSync(place, `'use strict'; require = require('node:module').createRequire(${own}); __filename = ${own}; __dirname = ${home}; ${bundle}`);
+    writeFileSync(
+      place,
+      `'use strict'; require = require('node:module').createRequire(${own}); __filename = ${own}; __dirname = ${home}; ${bundle}`,
+    );
     return place;
   }
 }

@@ -1,7 +1,7 @@
 /**
- * The checks that real processes can be judged by: those that need the clients' history, the final read, the nodes' answers at the
- * end or their logs, and nothing of what goes on inside. Each says what it needs; every other check that a scenario names is
- * `not observable` here, and never said to hold.
+ * The checks that real processes can be judged by: those that need the clients' history, the final read, the nodes'
+ * answers at the end or their logs, and nothing of what goes on inside. Each says what it needs; every other check that
+ * a scenario names is `not observable` here, and never said to hold.
  */
 import { SENTINEL_EVENT } from '../../../engine/index.ts';
 import type { History } from '../../../sim/client/history.ts';
@@ -70,12 +70,16 @@ const disagreement = (node: EndNode, all: readonly EndNode[], serving: readonly 
   if (answer === null) return `${name} does not answer`;
   if (differingKeys !== null && differingKeys.length > 0) return `${name} holds other data (${differingKeys[0] ?? ''})`;
   if (serving.includes(node)) return null;
-  if (answer.role !== 'replica') return serving.length > 1 || all.length === 1 ? null : `${name} is a primary of its own`;
+  if (answer.role !== 'replica')
+    return serving.length > 1 || all.length === 1 ? null : `${name} is a primary of its own`;
   if (!answer.isConnected) return `${name} is not connected to a primary`;
   const above = all.find(({ places }) => answer.primary !== null && places.includes(answer.primary));
-  if (above?.answer === undefined || above.answer === null) return `${name} follows ${answer.primary ?? 'nobody'}, which does not answer`;
+  if (above?.answer === undefined || above.answer === null)
+    return `${name} follows ${answer.primary ?? 'nobody'}, which does not answer`;
   if (above.answer.replicationId !== answer.replicationId) return `${name} follows another history`;
-  return above.answer.offset === answer.offset ? null : `${name} stands at offset ${answer.offset}, not ${above.answer.offset}`;
+  return above.answer.offset === answer.offset
+    ? null
+    : `${name} stands at offset ${answer.offset}, not ${above.answer.offset}`;
 };
 
 /** Why the nodes do not agree yet, a line each. */
@@ -98,7 +102,11 @@ const serviceRestored: RealCheck['judge'] = (end) => {
   const unserved = history.operations.find(({ key }) => !read.values.has(key));
   if (unserved !== undefined) return violated(`nobody serves ${unserved.key}`);
   if (failingZones.length > 0) return violated(`writes still fail from ${failingZones.join(', ')}`);
-  return holds(`${servingNodes(end).map(({ name }) => name).join(', ')} takes writes`);
+  return holds(
+    `${servingNodes(end)
+      .map(({ name }) => name)
+      .join(', ')} takes writes`,
+  );
 };
 
 const oneWritablePrimary: RealCheck['judge'] = ({ nodes, beliefs, hasSentinels }) => {
@@ -107,9 +115,11 @@ const oneWritablePrimary: RealCheck['judge'] = ({ nodes, beliefs, hasSentinels }
   const primaries = nodes.filter(({ isAlive, answer }) => isAlive && answer?.role === 'primary');
   const [primary] = primaries;
   if (primary === undefined) return violated('there is no primary');
-  if (primaries.length > 1) return violated(`there are several primaries: ${primaries.map(({ name }) => name).join(', ')}`);
+  if (primaries.length > 1)
+    return violated(`there are several primaries: ${primaries.map(({ name }) => name).join(', ')}`);
   const other = beliefs.find(({ place }) => place !== null && !primary.places.includes(place));
-  return other === undefined ? holds(`${primary.name}, at the end`)
+  return other === undefined
+    ? holds(`${primary.name}, at the end`)
     : violated(`${primary.name} is the primary, ${other.sentinel} holds ${other.place ?? ''} to be it`);
 };
 
@@ -117,8 +127,11 @@ const sentinelsAgree: RealCheck['judge'] = ({ beliefs, nodes, hasSentinels }) =>
   if (!hasSentinels) return null;
   const known = beliefs.filter(({ place }) => place !== null);
   if (known.length < 2) return notExercised('fewer than two sentinels answer');
-  const names = new Set(known.map(({ place }) => nodes.find(({ places }) => places.includes(place ?? ''))?.name ?? place));
-  return names.size === 1 ? holds(`${known.length} sentinels agree on ${[...names][0] ?? ''}`)
+  const names = new Set(
+    known.map(({ place }) => nodes.find(({ places }) => places.includes(place ?? ''))?.name ?? place),
+  );
+  return names.size === 1
+    ? holds(`${known.length} sentinels agree on ${[...names][0] ?? ''}`)
     : violated(known.map(({ sentinel, place }) => `${sentinel} holds ${place ?? 'nobody'}`).join('; '));
 };
 
@@ -128,7 +141,9 @@ const slotMapsAgree: RealCheck['judge'] = ({ slotMaps, isCluster }) => {
   const [first] = known;
   if (first === undefined || known.length < 2) return notExercised('fewer than two nodes answer');
   const other = known.find(({ map }) => map !== first.map);
-  return other === undefined ? holds(`${known.length} nodes have the same map`) : violated(`${other.node} and ${first.node} have different maps`);
+  return other === undefined
+    ? holds(`${known.length} nodes have the same map`)
+    : violated(`${other.node} and ${first.node} have different maps`);
 };
 
 /** In each epoch a sentinel votes for one: `+vote-for-leader ID EPOCH`. */
@@ -172,7 +187,9 @@ const ledgerNoBugs: RealCheck['judge'] = ({ ledger }) => {
 const REAL_CHECKS: readonly RealCheck[] = [
   { name: 'convergence', isSafety: false, needs: ['final read', 'answers of the nodes'], judge: convergence },
   {
-    name: 'fresh-reads', isSafety: false, needs: ['history'],
+    name: 'fresh-reads',
+    isSafety: false,
+    needs: ['history'],
     judge: ({ history }) => new FreshReads(history).finish(),
   },
   { name: 'one-vote-per-epoch', isSafety: true, needs: ['logs'], judge: oneVotePerEpoch },
@@ -191,10 +208,12 @@ export interface JudgedCheck extends CheckResult {
 
 /** What each check of a run needs to see; those that are not observable need the notes of the processes. */
 export const needsOf = (judged: readonly JudgedCheck[]): Readonly<Record<string, readonly Observation[]>> =>
-  Object.fromEntries(judged.map(({ name, verdict }) => {
-    const known = REAL_CHECKS.find((check) => check.name === name)?.needs;
-    return [name, known ?? (verdict === 'not observable' ? ['notes'] : ['history'])];
-  }));
+  Object.fromEntries(
+    judged.map(({ name, verdict }) => {
+      const known = REAL_CHECKS.find((check) => check.name === name)?.needs;
+      return [name, known ?? (verdict === 'not observable' ? ['notes'] : ['history'])];
+    }),
+  );
 
 /** Every check that can be judged, and every other one that the scenario names. */
 export const judgeReal = (end: EndOfRun, expected: Expectations['verdicts']): readonly JudgedCheck[] => {
@@ -203,8 +222,14 @@ export const judgeReal = (end: EndOfRun, expected: Expectations['verdicts']): re
     return result === null ? [] : [{ name, isSafety, ...result }];
   });
   const names = Object.keys(expected);
-  for (const check of consistencyChecks(end.history, names)) judged.push({ name: check.name, isSafety: check.isSafety, ...check.finish() });
-  const unseen = names.filter((name) => judged.every((one) => one.name !== name))
-    .map((name): JudgedCheck => ({ name, isSafety: true, ...notObservable('it needs what goes on inside of the processes') }));
+  for (const check of consistencyChecks(end.history, names))
+    judged.push({ name: check.name, isSafety: check.isSafety, ...check.finish() });
+  const unseen = names
+    .filter((name) => judged.every((one) => one.name !== name))
+    .map((name): JudgedCheck => ({
+      name,
+      isSafety: true,
+      ...notObservable('it needs what goes on inside of the processes'),
+    }));
   return [...judged, ...unseen];
 };

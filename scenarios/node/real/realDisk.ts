@@ -1,9 +1,11 @@
 /**
- * The disk of a machine whose power, or whose disk, a plan may strike: a file system of its own in a file. What that file holds at the instant of the
- * power loss is what had reached the disk (synced, or written back by the kernel), so that is what the machine finds at its next
- * boot, after the file system has replayed its journal. A real file system tells what a power loss leaves; nothing is guessed.
+ * The disk of a machine whose power, or whose disk, a plan may strike: a file system of its own in a file. What that
+ * file holds at the instant of the power loss is what had reached the disk (synced, or written back by the kernel), so
+ * that is what the machine finds at its next boot, after the file system has replayed its journal. A real file system
+ * tells what a power loss leaves; nothing is guessed.
  *
- * Machines of other plans have a plain directory, and so have those of a run without root: there a power loss leaves what was written.
+ * Machines of other plans have a plain directory, and so have those of a run without root: there a power loss leaves
+ * what was written.
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -50,12 +52,17 @@ export class RealDisk {
     if (this.isOwn) await this.mount();
   }
 
-  /** Leaves room for so many bytes, or little more: a file system keeps some blocks to itself, so the last are felt for. */
+  /**
+   * Leaves room for so many bytes, or little more: a file system keeps some blocks to itself, so the last are felt for.
+   */
   async fill(roomBytes: number): Promise<void> {
     const free = Number((await run('df', ['--output=avail', '-B1', this.directory])).trim().split('\n').at(-1));
     let size = 0;
     for (let step = free - roomBytes; step >= BLOCK_BYTES; step = Math.floor(step / 2)) {
-      const isTaken = await run('fallocate', ['-l', String(size + step), this.filler]).then(() => true, () => false);
+      const isTaken = await run('fallocate', ['-l', String(size + step), this.filler]).then(
+        () => true,
+        () => false,
+      );
       if (isTaken) size += step;
     }
   }

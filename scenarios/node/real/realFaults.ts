@@ -1,6 +1,6 @@
 /**
- * What a plan's entry does to real processes, machines and links; and what it cannot do, with the reason. Strikes are made at their
- * time by the wall clock; what takes longer (taking a disk back, a new namespace) goes on beside the run.
+ * What a plan's entry does to real processes, machines and links; and what it cannot do, with the reason. Strikes are
+ * made at their time by the wall clock; what takes longer (taking a disk back, a new namespace) goes on beside the run.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -62,11 +62,17 @@ type Strike = (parts: FaultParts, entry: PlanEntry, report: Report) => StrikeRes
 
 /** Kinds that no real process, kernel or disk can be made to show here. */
 const UNABLE: Readonly<Record<string, string>> = {
-  clockJump: 'processes of one kernel share its clock', drift: 'processes of one kernel share its clock',
+  clockJump: 'processes of one kernel share its clock',
+  drift: 'processes of one kernel share its clock',
   slowNames: 'a hosts file answers at once',
-  slow: 'a real process cannot be made slower by a factor', lyingFsync: 'the disk does what it says',
-  slowDisk: 'the disk cannot be slowed', stuckDisk: 'the disk cannot be stopped',
-  ioError: 'the disk does not fail', tornWrites: 'the disk keeps its order', bitRot: 'the disk keeps its bits', undoneRename: 'the disk keeps its names',
+  slow: 'a real process cannot be made slower by a factor',
+  lyingFsync: 'the disk does what it says',
+  slowDisk: 'the disk cannot be slowed',
+  stuckDisk: 'the disk cannot be stopped',
+  ioError: 'the disk does not fail',
+  tornWrites: 'the disk keeps its order',
+  bitRot: 'the disk keeps its bits',
+  undoneRename: 'the disk keeps its names',
 };
 
 /** Faults that are the environment's, and end with settling. */
@@ -76,25 +82,33 @@ export const isHealed = (entry: PlanEntry): boolean => findKind(entry.do)?.isHea
 
 const UNKNOWN_ROLE = (target: string): NotDone => ({ notDone: `nobody outside of the simulator knows '${target}'` });
 
-const onProcesses = (act: (process: LivingProcess, entry: PlanEntry, report: Report) => Omit<RealStrike, 'resolved'>): Strike => (parts, entry, report) => {
-  const found = parts.everyProcess(entry.target ?? '');
-  if (found === null) return UNKNOWN_ROLE(entry.target ?? '');
-  return together(found.map((process) => ({ resolved: process.name, ...act(process, entry, report) })));
-};
+const onProcesses =
+  (act: (process: LivingProcess, entry: PlanEntry, report: Report) => Omit<RealStrike, 'resolved'>): Strike =>
+  (parts, entry, report) => {
+    const found = parts.everyProcess(entry.target ?? '');
+    if (found === null) return UNKNOWN_ROLE(entry.target ?? '');
+    return together(found.map((process) => ({ resolved: process.name, ...act(process, entry, report) })));
+  };
 
-const onMachines = (act: (machine: RealMachineState, entry: PlanEntry) => Omit<RealStrike, 'resolved'>): Strike => (parts, entry) => {
-  const names = parts.machineNames(entry.target ?? '');
-  if (names === null) return UNKNOWN_ROLE(entry.target ?? '');
-  const machines = names.map((name) => parts.machine(name));
-  if (machines.some((machine) => machine === undefined)) return { notDone: "a client's machine has no power of its own here" };
-  return together((machines as RealMachineState[]).map((machine) => ({ resolved: machine.real.name, ...act(machine, entry) })));
-};
+const onMachines =
+  (act: (machine: RealMachineState, entry: PlanEntry) => Omit<RealStrike, 'resolved'>): Strike =>
+  (parts, entry) => {
+    const names = parts.machineNames(entry.target ?? '');
+    if (names === null) return UNKNOWN_ROLE(entry.target ?? '');
+    const machines = names.map((name) => parts.machine(name));
+    if (machines.some((machine) => machine === undefined))
+      return { notDone: "a client's machine has no power of its own here" };
+    return together(
+      (machines as RealMachineState[]).map((machine) => ({ resolved: machine.real.name, ...act(machine, entry) })),
+    );
+  };
 
 const together = (strikes: readonly RealStrike[]): StrikeResult => {
   if (strikes.length === 0) return 'nobody';
   const undos = strikes.flatMap(({ undo }) => undo ?? []);
   return {
-    resolved: strikes.map(({ resolved }) => resolved).join(' '), outcome: [...new Set(strikes.map(({ outcome }) => outcome))].join('; '),
+    resolved: strikes.map(({ resolved }) => resolved).join(' '),
+    outcome: [...new Set(strikes.map(({ outcome }) => outcome))].join('; '),
     ...(undos.length === 0 ? {} : { undo: (): void => undos.forEach((undo) => undo()) }),
   };
 };
@@ -112,7 +126,10 @@ const namesOf = (parts: FaultParts, words: readonly string[]): readonly string[]
 const isNotDone = (value: object): value is NotDone => 'notDone' in value;
 
 /** A machine that two words mean stands in the first of their groups; whoever stands in none may be a group too. */
-const groupsOf = (parts: FaultParts, words: readonly (readonly string[])[]): readonly (readonly string[])[] | NotDone => {
+const groupsOf = (
+  parts: FaultParts,
+  words: readonly (readonly string[])[],
+): readonly (readonly string[])[] | NotDone => {
   const taken = new Set<string>();
   const groups: (readonly string[])[] = [];
   for (const group of words) {
@@ -153,14 +170,19 @@ const sidesOf = (parts: FaultParts, entry: PlanEntry): Sides | NotDone | 'nobody
   return from.length === 0 || to.length === 0 ? 'nobody' : { from, to };
 };
 
-const linkChange = (effectOf: (entry: PlanEntry) => LinkEffect): Strike => (parts, entry) => {
-  const sides = sidesOf(parts, entry);
-  if (sides === 'nobody' || isNotDone(sides)) return sides;
-  const { from, to } = sides;
-  const effect = effectOf(entry);
-  const undos = [parts.addEffect(from, to, effect), ...(entry.target === undefined ? [] : [parts.addEffect(to, from, effect)])];
-  return { resolved: from.join(' '), outcome: 'links changed', undo: () => undos.forEach((undo) => undo()) };
-};
+const linkChange =
+  (effectOf: (entry: PlanEntry) => LinkEffect): Strike =>
+  (parts, entry) => {
+    const sides = sidesOf(parts, entry);
+    if (sides === 'nobody' || isNotDone(sides)) return sides;
+    const { from, to } = sides;
+    const effect = effectOf(entry);
+    const undos = [
+      parts.addEffect(from, to, effect),
+      ...(entry.target === undefined ? [] : [parts.addEffect(to, from, effect)]),
+    ];
+    return { resolved: from.join(' '), outcome: 'links changed', undo: () => undos.forEach((undo) => undo()) };
+  };
 
 const reset: Strike = (parts, entry) => {
   const sides = sidesOf(parts, entry);
@@ -172,25 +194,32 @@ const reset: Strike = (parts, entry) => {
 const wrongName: Strike = (parts, entry) => {
   const name = String(entry.with?.['name'] ?? '');
   const target = entry.with?.['to'];
-  if (target === undefined) return { resolved: name, outcome: `${name} does not resolve`, undo: parts.network.names.lie(name, []) };
+  if (target === undefined)
+    return { resolved: name, outcome: `${name} does not resolve`, undo: parts.network.names.lie(name, []) };
   const found = parts.machineNames(String(target));
   if (found === null) return UNKNOWN_ROLE(String(target));
   const machine = found[0] === undefined ? undefined : parts.machine(found[0]);
   if (machine === undefined) return 'nobody';
   const { address } = machine.real;
-  return { resolved: machine.real.name, outcome: `${name} resolves to ${machine.real.name} (${address})`, undo: parts.network.names.lie(name, [address]) };
+  return {
+    resolved: machine.real.name,
+    outcome: `${name} resolves to ${machine.real.name} (${address})`,
+    undo: parts.network.names.lie(name, [address]),
+  };
 };
 
-const operated = (wordsOf: (parts: FaultParts, entry: PlanEntry) => readonly string[] | NotDone | 'nobody'): Strike => (parts, entry, report) => {
-  const found = parts.processes(entry.target ?? '');
-  if (found === null) return UNKNOWN_ROLE(entry.target ?? '');
-  const [process] = found;
-  const words = wordsOf(parts, entry);
-  if (words === 'nobody' || process === undefined) return 'nobody';
-  if (isNotDone(words)) return words;
-  parts.operate(process, words, isStranger(entry) ? null : passwordOf(process.spec), report);
-  return { resolved: process.name, outcome: `${words.join(' ')}: no answer yet` };
-};
+const operated =
+  (wordsOf: (parts: FaultParts, entry: PlanEntry) => readonly string[] | NotDone | 'nobody'): Strike =>
+  (parts, entry, report) => {
+    const found = parts.processes(entry.target ?? '');
+    if (found === null) return UNKNOWN_ROLE(entry.target ?? '');
+    const [process] = found;
+    const words = wordsOf(parts, entry);
+    if (words === 'nobody' || process === undefined) return 'nobody';
+    if (isNotDone(words)) return words;
+    parts.operate(process, words, isStranger(entry) ? null : passwordOf(process.spec), report);
+    return { resolved: process.name, outcome: `${words.join(' ')}: no answer yet` };
+  };
 
 const followWords = (parts: FaultParts, entry: PlanEntry): readonly string[] | NotDone | 'nobody' => {
   const target = String(entry.with?.['primary'] ?? '');
@@ -239,9 +268,12 @@ const killProcess: Strike = onProcesses((process, { forMs, mayMiss }) => {
     return { outcome: 'killed' };
   }
   process.stop();
-  return { outcome: 'killed', undo: () => {
-    if (process.isIdle) process.start();
-  } };
+  return {
+    outcome: 'killed',
+    undo: () => {
+      if (process.isIdle) process.start();
+    },
+  };
 });
 
 const number = (entry: PlanEntry, name: string): number => {
@@ -271,20 +303,30 @@ const STRIKES: Readonly<Record<string, Strike>> = {
     process.stop();
     return { outcome: 'stopped for good' };
   }),
-  terminate: onProcesses((process, entry, report) => (
-    { outcome: 'asked to end by SIGTERM', undo: process.terminate(numberOf(entry, 'graceMs', GRACE_MS), report) })),
+  terminate: onProcesses((process, entry, report) => ({
+    outcome: 'asked to end by SIGTERM',
+    undo: process.terminate(numberOf(entry, 'graceMs', GRACE_MS), report),
+  })),
   recreate: onProcesses((process) => {
     const undo = process.recreate();
-    return { outcome: process.keepsData ? 'container replaced, its data are on a volume' : 'container replaced, its data are gone', undo };
+    return {
+      outcome: process.keepsData
+        ? 'container replaced, its data are on a volume'
+        : 'container replaced, its data are gone',
+      undo,
+    };
   }),
   newAddress: onMachines((machine, entry) => {
     const address = String(entry.with?.['address'] ?? '');
-    if (!IPV4.test(address)) throw new ScenarioError(said`plan: 'newAddress' needs with.address as an IPv4 address here, not '${address}'`);
+    if (!IPV4.test(address))
+      throw new ScenarioError(said`plan: 'newAddress' needs with.address as an IPv4 address here, not '${address}'`);
     machine.losePower(address);
     return { outcome: `goes, and comes back as ${address}`, undo: () => machine.powerOn('by itself') };
   }),
-  fullDisk: (parts, entry, report) => (parts.network.hasOwnDisks ? fullDisk(parts, entry, report)
-    : { notDone: "without root a machine's disk is a directory, which has no size" }),
+  fullDisk: (parts, entry, report) =>
+    parts.network.hasOwnDisks
+      ? fullDisk(parts, entry, report)
+      : { notDone: "without root a machine's disk is a directory, which has no size" },
   silentNames: (parts) => ({ resolved: 'the name server', outcome: 'silent', undo: parts.network.names.silence() }),
   wrongName,
   reset,
@@ -304,12 +346,16 @@ const STRIKES: Readonly<Record<string, Strike>> = {
   command: operated((parts, entry) => {
     const words = entry.with?.['argv'];
     if (!Array.isArray(words)) return { notDone: "'command' needs with.argv as a list of words" };
-    const unknown = (words as readonly CommandWord[]).find((word) => isNodeIdOf(word) && parts.processes(word.idOf) === null);
+    const unknown = (words as readonly CommandWord[]).find(
+      (word) => isNodeIdOf(word) && parts.processes(word.idOf) === null,
+    );
     if (isNodeIdOf(unknown)) return UNKNOWN_ROLE(unknown.idOf);
-    return wordsToSend(words as readonly CommandWord[], (target) => {
-      const process = parts.processes(target)?.[0];
-      return process === undefined ? null : parts.nodeIdOf(process);
-    }) ?? 'nobody';
+    return (
+      wordsToSend(words as readonly CommandWord[], (target) => {
+        const process = parts.processes(target)?.[0];
+        return process === undefined ? null : parts.nodeIdOf(process);
+      }) ?? 'nobody'
+    );
   }),
   promote: operated(() => ['REPLICAOF', 'NO', 'ONE']),
   follow: operated(followWords),

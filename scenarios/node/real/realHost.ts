@@ -1,8 +1,18 @@
 /**
- * The Host of one of the simulator's own programs (client, probe, entrypoint) in the real world: `NodeHost`, at an address of its
- * own, and with the run's names in the place of the system's.
+ * The Host of one of the simulator's own programs (client, probe, entrypoint) in the real world: `NodeHost`, at an
+ * address of its own, and with the run's names in the place of the system's.
  */
-import type { Bytes, ConnectOptions, Connection, ConnectionHandlers, Host, Ms, NetError, Note, Timer } from '../../../engine/index.ts';
+import type {
+  Bytes,
+  ConnectOptions,
+  Connection,
+  ConnectionHandlers,
+  Host,
+  Ms,
+  NetError,
+  Note,
+  Timer,
+} from '../../../engine/index.ts';
 import { bytes } from '../../../engine/core/bytes.ts';
 import { NodeHost } from '../../../engine/node/nodeHost.ts';
 import type { LookedUp } from './net/nameBook.ts';
@@ -37,7 +47,10 @@ export class RealHost extends NodeHost implements Host {
   }
 
   override connect(
-    address: Bytes, port: number, options: ConnectOptions, handlers: ConnectionHandlers,
+    address: Bytes,
+    port: number,
+    options: ConnectOptions,
+    handlers: ConnectionHandlers,
     opened: (result: Connection | NetError) => void,
   ): { cancel(): void } {
     return super.connect(address, port, { ...options, bind: bytes(this.own.address) }, handlers, (result) => {

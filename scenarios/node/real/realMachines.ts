@@ -3,7 +3,8 @@
  *
  *     on --losePower--> off (silent at once; processes, disk and namespace follow, and those of the next boot are made ready) --powerOn--> on
  *
- * Always holds: what must come after another (a disk after the processes, a boot after the loss) does, however fast a plan is.
+ * Always holds: what must come after another (a disk after the processes, a boot after the loss) does, however fast a
+ * plan is.
  */
 import type { LinkRules } from './net/linkRules.ts';
 import type { RealDisk } from './realDisk.ts';
@@ -48,7 +49,8 @@ export class RealMachineState {
     this.enqueue(async () => {
       await network.removeMachine(this.real);
       await disk.losePower();
-      // Until it may speak nobody sees of it; made at the boot they would take longer than a machine's kernel takes to answer.
+      // Until it may speak nobody sees of it; made at the boot they would take longer than a machine's kernel takes to
+      // answer.
       await disk.powerOn();
       // Somebody else may have it by now: the machine keeps its own.
       if (address !== null && this.parts.isFree(address)) {

@@ -1,6 +1,6 @@
 /**
- * The process of one real run: it lives in the run's world namespace, gets its task from the process that started it and answers
- * with progress and the report. When that process goes, it clears the run away and ends.
+ * The process of one real run: it lives in the run's world namespace, gets its task from the process that started it
+ * and answers with progress and the report. When that process goes, it clears the run away and ends.
  */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { expandScenario } from '../../../sim/index.ts';
@@ -29,21 +29,30 @@ export type RealMessage =
   /** `isOurs`: a fault of the program, not of what it was given. */
   | { readonly kind: 'failed'; readonly message: string; readonly isOurs: boolean };
 
-const tell = (message: RealMessage): Promise<void> => new Promise((resolve) => {
-  if (process.connected !== true || process.send === undefined) resolve();
-  else process.send(message, () => resolve());
-});
+const tell = (message: RealMessage): Promise<void> =>
+  new Promise((resolve) => {
+    if (process.connected !== true || process.send === undefined) resolve();
+    else process.send(message, () => resolve());
+  });
 
 const work = async ({ scenario, apps, seed, programs, names, replay, network }: RealTask): Promise<void> => {
   try {
     const report = await realRun({
-      scenario: expandScenario(scenario, seed), apps, seed, programs, names, replay, network, onProgress: (ms) => void tell({ kind: 'progress', ms }),
+      scenario: expandScenario(scenario, seed),
+      apps,
+      seed,
+      programs,
+      names,
+      replay,
+      network,
+      onProgress: (ms) => void tell({ kind: 'progress', ms }),
     });
     await tell({ kind: 'report', report });
   } catch (error) {
     const isOurs = !(error instanceof ConfigError || error instanceof ScenarioError);
     const message = error instanceof Error ? `${isOurs ? `${error.name}: ` : ''}${error.message}` : String(error);
-    if (isOurs && process.env['FAULTLINE_DEBUG'] === '1' && error instanceof Error) process.stderr.write(`${error.stack ?? ''}\n`);
+    if (isOurs && process.env['FAULTLINE_DEBUG'] === '1' && error instanceof Error)
+      process.stderr.write(`${error.stack ?? ''}\n`);
     await tell({ kind: 'failed', message, isOurs });
   }
 };

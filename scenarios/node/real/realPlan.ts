@@ -1,6 +1,6 @@
 /**
- * Strikes the entries of a plan on real processes: by the wall clock, or when a log tells of what the entry waits for. Keeps what
- * each did, and which could not be done.
+ * Strikes the entries of a plan on real processes: by the wall clock, or when a log tells of what the entry waits for.
+ * Keeps what each did, and which could not be done.
  */
 import { SENTINEL_EVENT, type StepNote } from '../../../engine/index.ts';
 import { EventOrder } from '../../../sim/check/evidence/eventOrder.ts';
@@ -53,8 +53,14 @@ export class RealPlan {
     this.order = new EventOrder(order.filter(isHeard));
     this.unheard = order.filter((pattern) => !isHeard(pattern));
     this.steps = world.scenario.plan.map((entry) => ({
-      entry, awaited: 'after' in entry.when ? entry.when.nth ?? 1 : 0, atMs: null, resolved: null, outcome: null,
-      isRefused: false, notDone: null, undo: null,
+      entry,
+      awaited: 'after' in entry.when ? (entry.when.nth ?? 1) : 0,
+      atMs: null,
+      resolved: null,
+      outcome: null,
+      isRefused: false,
+      notDone: null,
+      undo: null,
     }));
   }
 
@@ -78,7 +84,10 @@ export class RealPlan {
 
   reports(): StrikeReport[] {
     return this.steps.map(({ entry, atMs, resolved, outcome, isRefused, notDone }) => ({
-      entry, atMs, resolved, outcome: notDone === null ? outcome ?? 'its time never came' : `not done: ${notDone}`,
+      entry,
+      atMs,
+      resolved,
+      outcome: notDone === null ? (outcome ?? 'its time never came') : `not done: ${notDone}`,
       ...(isRefused ? { refused: true } : {}),
     }));
   }
@@ -95,12 +104,16 @@ export class RealPlan {
   /** A redis-cli of the plan tells its steps itself. */
   private stepped(tool: string, note: StepNote): void {
     const told: Readonly<Record<string, unknown>> = { ...note };
-    this.happened(tool, ({ kind, fields }) => kind === STEP
-      && Object.entries(fields ?? {}).every(([name, value]) => String(told[name]) === value));
+    this.happened(
+      tool,
+      ({ kind, fields }) =>
+        kind === STEP && Object.entries(fields ?? {}).every(([name, value]) => String(told[name]) === value),
+    );
   }
 
   private happened(node: string, isOfThem: (pattern: EventPattern) => boolean): void {
-    const isMeant = (pattern: EventPattern): boolean => isOfThem(pattern) && (pattern.node === undefined || pattern.node === node);
+    const isMeant = (pattern: EventPattern): boolean =>
+      isOfThem(pattern) && (pattern.node === undefined || pattern.node === node);
     this.order.happened(this.world.now() / MICROS_PER_MS, isMeant);
     for (const step of this.steps) {
       const { when } = step.entry;
@@ -115,7 +128,9 @@ export class RealPlan {
   private schedule(step: Step, atMs: number): void {
     const now = this.world.now() / MICROS_PER_MS;
     this.timer(Math.max(0, atMs - LOOK_MS - now), () => {
-      this.last = this.last.then(() => this.prepareAndStrike(step, atMs)).catch((error: unknown) => this.world.fail(error));
+      this.last = this.last
+        .then(() => this.prepareAndStrike(step, atMs))
+        .catch((error: unknown) => this.world.fail(error));
     });
   }
 
@@ -170,11 +185,17 @@ const isHeard = (pattern: EventPattern): boolean => pattern.kind === STEP || eve
 /** The event of a log that stands for a note of the simulator's; null: none does. */
 const eventFor = ({ kind, fields }: EventPattern): string | null => {
   switch (kind) {
-    case 'note.leader': return SENTINEL_EVENT.electedLeader;
-    case 'note.vote': return SENTINEL_EVENT.voteForLeader;
-    case 'note.selected': return SENTINEL_EVENT.selectedReplica;
-    case 'note.mark': return fields?.['name'] === 'failoverHandedOver' ? 'handed-over' : null;
-    case 'note.sentinel': return fields?.['event'] ?? null;
-    default: return null;
+    case 'note.leader':
+      return SENTINEL_EVENT.electedLeader;
+    case 'note.vote':
+      return SENTINEL_EVENT.voteForLeader;
+    case 'note.selected':
+      return SENTINEL_EVENT.selectedReplica;
+    case 'note.mark':
+      return fields?.['name'] === 'failoverHandedOver' ? 'handed-over' : null;
+    case 'note.sentinel':
+      return fields?.['event'] ?? null;
+    default:
+      return null;
   }
 };

@@ -1,5 +1,15 @@
 /** One server of the topology as a real process: its entrypoint, its configuration, and what it logs. */
-import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  closeSync,
+  existsSync,
+  fsyncSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { bytes } from '../../../engine/core/bytes.ts';
 import { keepingAt, preparedText } from '../../../sim/machine/configFile.ts';
@@ -49,21 +59,31 @@ export class RealProcess extends LivingProcess {
     const host = new RealHost({ address: this.parts.entrypointAddress, lookUp: this.parts.lookUp, exited: failed });
     const isPrepared = this.starts === 1 || (configFileOf(this.spec) === 'ofPod' && !this.isNewPod);
     const pathOf = (file: string): string => join(this.parts.directory, this.name, file);
-    runEntrypoint(host, this.spec, {
-      address: bytes(this.machine.address), addressOf: this.parts.addressOf,
-      read: (file) => (existsSync(pathOf(file)) ? bytes(readFileSync(pathOf(file), 'latin1')) : null),
-      write: (file, text) => {
-        mkdirSync(dirname(pathOf(file)), { recursive: true });
-        writeDurably(pathOf(file), text);
+    runEntrypoint(
+      host,
+      this.spec,
+      {
+        address: bytes(this.machine.address),
+        addressOf: this.parts.addressOf,
+        read: (file) => (existsSync(pathOf(file)) ? bytes(readFileSync(pathOf(file), 'latin1')) : null),
+        write: (file, text) => {
+          mkdirSync(dirname(pathOf(file)), { recursive: true });
+          writeDurably(pathOf(file), text);
+        },
+        served: (places) => places,
+        sentinelConf: () => {
+          const found = readdirSync(this.parts.directory)
+            .map((name) => join(this.parts.directory, name, 'sentinel.conf'))
+            .find((path) => existsSync(path));
+          return found === undefined ? null : bytes(readFileSync(found, 'latin1'));
+        },
       },
-      served: (places) => places,
-      sentinelConf: () => {
-        const found = readdirSync(this.parts.directory).map((name) => join(this.parts.directory, name, 'sentinel.conf')).find((path) => existsSync(path));
-        return found === undefined ? null : bytes(readFileSync(found, 'latin1'));
+      isPrepared,
+      (directives) => {
+        if (isCurrent())
+          this.launchWith(this.parts.network.directivesOn(this.machine, this.spec, this.withOwn(directives)));
       },
-    }, isPrepared, (directives) => {
-      if (isCurrent()) this.launchWith(this.parts.network.directivesOn(this.machine, this.spec, this.withOwn(directives)));
-    });
+    );
   }
 
   protected override loseData(): void {
@@ -84,12 +104,16 @@ export class RealProcess extends LivingProcess {
     this.parts.endedByItself(status, signal);
   }
 
-  /** The topology's port, where the directives say none; and what clients of another machine need of a Redis without a password. */
+  /**
+   * The topology's port, where the directives say none; and what clients of another machine need of a Redis without a
+   * password.
+   */
   private withOwn(given: ProcessSpec['directives']): ProcessSpec['directives'] {
     const has = (name: string): boolean => given.some(([first]) => first === name);
     return [
       ...(has('port') ? [] : [['port', String(this.spec.port)]]),
-      ...(this.spec.kind === 'sentinel' || has('protected-mode') ? [] : [['protected-mode', 'no']]), ...given,
+      ...(this.spec.kind === 'sentinel' || has('protected-mode') ? [] : [['protected-mode', 'no']]),
+      ...given,
     ];
   }
 
@@ -98,7 +122,7 @@ export class RealProcess extends LivingProcess {
     const data = join(directory, this.name);
     mkdirSync(data, { recursive: true });
     const keeping = keepingAt(this.spec, this.isNewPod);
-    const words = [...this.spec.kind === 'sentinel' ? programs.sentinel : programs.server];
+    const words = [...(this.spec.kind === 'sentinel' ? programs.sentinel : programs.server)];
     if (keeping === 'none') words.push(...directives.flatMap(([name, ...values]) => [`--${name ?? ''}`, ...values]));
     else {
       const file = join(data, this.spec.kind === 'sentinel' ? 'sentinel.conf' : 'redis.conf');
@@ -112,7 +136,10 @@ export class RealProcess extends LivingProcess {
   }
 }
 
-/** As an image's file is on the disk before anything runs: the file, its name and that of its directory outlive a power loss. */
+/**
+ * As an image's file is on the disk before anything runs: the file, its name and that of its directory outlive a power
+ * loss.
+ */
 const writeDurably = (file: string, text: string): void => {
   writeFileSync(file, text, { encoding: 'latin1', flush: true });
   for (const directory of [dirname(file), dirname(dirname(file))]) {

@@ -1,11 +1,31 @@
-/** What a run on real processes says at its end: the document of `faultline run`, with what this world cannot know left empty. */
+/**
+ * What a run on real processes says at its end: the document of `faultline run`, with what this world cannot know left
+ * empty.
+ */
 import type { FinalReadResult } from '../../../sim/check/ledger/finalRead.ts';
 import { judgeReads, staleness } from '../../../sim/check/consistency/staleReads.ts';
 import type { FigureName, Measured } from '../../../sim/outcome/figures.ts';
 import type { History } from '../../../sim/client/history.ts';
 import { inWords, phrase } from '../../../sim/text/phrase.ts';
-import type { BoundReport, LedgerReport, NodeReport, RunReport, StrikeReport, SyncsReport, VerdictReport, ZoneOutage } from '../../../sim/report.ts';
-import { boundFailures, boundsOf, endingFailures, expectedOf, firedKinds, judge, planFailures } from '../../../sim/run/judge.ts';
+import type {
+  BoundReport,
+  LedgerReport,
+  NodeReport,
+  RunReport,
+  StrikeReport,
+  SyncsReport,
+  VerdictReport,
+  ZoneOutage,
+} from '../../../sim/report.ts';
+import {
+  boundFailures,
+  boundsOf,
+  endingFailures,
+  expectedOf,
+  firedKinds,
+  judge,
+  planFailures,
+} from '../../../sim/run/judge.ts';
 import { clientReports } from '../../../sim/run/runReport.ts';
 import type { Expectations, ExpandedScenario, LogExpectation } from '../../../sim/scenario.ts';
 import { type LoggedLine, eventOf } from './eventLog.ts';
@@ -53,10 +73,12 @@ export interface RealEnd extends EndOfRun {
 
 const NO_HASH = 'none: real time';
 const NO_POWER = 'no power was lost';
-const POWER_WITHOUT_DISKS = 'without root a power loss is a kill on a machine that falls silent: the kernel keeps all that was written, synced or '
-  + 'not, so what only a sync would have saved is not lost here';
-const POWER = 'after a power loss a machine finds what its file system had put on the disk by then: what was synced, and what the '
-  + 'kernel had written back; its journal is replayed at boot';
+const POWER_WITHOUT_DISKS =
+  'without root a power loss is a kill on a machine that falls silent: the kernel keeps all that was written, synced or ' +
+  'not, so what only a sync would have saved is not lost here';
+const POWER =
+  'after a power loss a machine finds what its file system had put on the disk by then: what was synced, and what the ' +
+  'kernel had written back; its journal is replayed at boot';
 
 /** What a run knows besides what happened in it. */
 export interface RealRunFacts {
@@ -67,12 +89,16 @@ export interface RealRunFacts {
 }
 
 const disksText = (strikes: readonly StrikeReport[], { hasOwnDisks }: RealRunFacts['network']): string => {
-  if (!strikes.some(({ entry, resolved }) => ['power', 'newAddress'].includes(entry.do) && resolved !== null)) return NO_POWER;
+  if (!strikes.some(({ entry, resolved }) => ['power', 'newAddress'].includes(entry.do) && resolved !== null))
+    return NO_POWER;
   return hasOwnDisks ? POWER : POWER_WITHOUT_DISKS;
 };
 
 export const realReport = (
-  scenario: ExpandedScenario, end: RealEnd, plan: RealPlan, { versions, seed, replay, network }: RealRunFacts,
+  scenario: ExpandedScenario,
+  end: RealEnd,
+  plan: RealPlan,
+  { versions, seed, replay, network }: RealRunFacts,
 ): RealReport => {
   const { ledger, history, zones, lines, apps } = end;
   const { expects } = scenario;
@@ -87,29 +113,73 @@ export const realReport = (
   const observed = judged.filter(({ verdict }) => verdict !== 'not observable');
   const seen = new Set(observed.map(({ name }) => name));
   const verdicts = judged.map(({ name, verdict, detail, comparisons }): VerdictReport => ({
-    name, verdict, expected: expectedOf(expects.verdicts, name), detail, ...(comparisons === undefined ? {} : { comparisons }),
+    name,
+    verdict,
+    expected: expectedOf(expects.verdicts, name),
+    detail,
+    ...(comparisons === undefined ? {} : { comparisons }),
   }));
   const bounds = boundsOfReal({ ledger, unavailableMs, syncs, staleness: stale, strikes: done, verdicts }, expects);
   const clients = clientReports(history, scenario);
   const ending = {
-    primaries: servingNodes(end).map(({ name }) => name), clients, order: plan.order.failure(),
-    follows: new Map(end.nodes.map(({ name, answer }) => [name, end.nodes.find(({ places }) => places.includes(answer?.primary ?? ''))?.name ?? answer?.primary ?? null])),
-    logged: ({ text, node }: LogExpectation) => lines.filter((line) => line.message.includes(text) && (node === undefined || line.node === node)).length,
+    primaries: servingNodes(end).map(({ name }) => name),
+    clients,
+    order: plan.order.failure(),
+    follows: new Map(
+      end.nodes.map(({ name, answer }) => [
+        name,
+        end.nodes.find(({ places }) => places.includes(answer?.primary ?? ''))?.name ?? answer?.primary ?? null,
+      ]),
+    ),
+    logged: ({ text, node }: LogExpectation) =>
+      lines.filter((line) => line.message.includes(text) && (node === undefined || line.node === node)).length,
   };
   const failures = [
     ...judge(observed, Object.fromEntries(Object.entries(expects.verdicts).filter(([name]) => seen.has(name))), ledger),
-    ...boundFailures(bounds), ...endingFailures(ending, expects),
+    ...boundFailures(bounds),
+    ...endingFailures(ending, expects),
     ...notDone.map(({ entry, reason }) => phrase('failure.notDone', { entry: entry.do, why: reason })),
     ...planFailures(done, expects),
   ];
   return {
-    world: 'real', versions, network: network.kind, limits: network.limits, notDone, disks: disksText(strikes, network),
-    figures, stallMs: end.stallMs, needs: needsOf(judged), scenario: scenario.name, seed, ok: failures.length === 0, traceHash: NO_HASH, virtualMs: end.ranMs, wallMs: end.wallMs,
-    events: 0, eventsByKind: {}, plan: scenario.plan, strikes, fired: firedKinds(strikes), marks: {}, replay, ledger, staleness: stale,
-    syncs, unavailableMs, zones, clients, nodes: end.nodes.map((node) => nodeReport(node, end.states)),
-    ...(apps.length === 0 ? {} : { applications: apps }), verdicts, ...(bounds.length === 0 ? {} : { bounds }),
-    failures: failures.map((failure) => inWords(failure)), failurePhrases: failures,
-    warnings: [...scenario.topology.warnings, ...plan.unheard.map(({ kind }) => `expects.order: no log tells of '${kind}', so it is not judged here`)],
+    world: 'real',
+    versions,
+    network: network.kind,
+    limits: network.limits,
+    notDone,
+    disks: disksText(strikes, network),
+    figures,
+    stallMs: end.stallMs,
+    needs: needsOf(judged),
+    scenario: scenario.name,
+    seed,
+    ok: failures.length === 0,
+    traceHash: NO_HASH,
+    virtualMs: end.ranMs,
+    wallMs: end.wallMs,
+    events: 0,
+    eventsByKind: {},
+    plan: scenario.plan,
+    strikes,
+    fired: firedKinds(strikes),
+    marks: {},
+    replay,
+    ledger,
+    staleness: stale,
+    syncs,
+    unavailableMs,
+    zones,
+    clients,
+    nodes: end.nodes.map((node) => nodeReport(node, end.states)),
+    ...(apps.length === 0 ? {} : { applications: apps }),
+    verdicts,
+    ...(bounds.length === 0 ? {} : { bounds }),
+    failures: failures.map((failure) => inWords(failure)),
+    failurePhrases: failures,
+    warnings: [
+      ...scenario.topology.warnings,
+      ...plan.unheard.map(({ kind }) => `expects.order: no log tells of '${kind}', so it is not judged here`),
+    ],
   };
 };
 
@@ -117,11 +187,18 @@ export const realReport = (
 const UNSEEN: readonly string[] = ['failovers', 'failoverMs', 'downtimeMs'] satisfies readonly FigureName[];
 const LOSSES: readonly string[] = ['lost', 'waitedLost'] satisfies readonly FigureName[];
 
-/** A register shows its last value only: what is superseded may have been lost first, so the true count lies between two. */
-const boundsOfReal = (run: Measured, expects: Expectations): readonly BoundReport[] => boundsOf(run, expects)
-  .filter(({ name }) => !UNSEEN.includes(name))
-  .map((bound) => (!LOSSES.includes(bound.name) || bound.min === null || bound.value >= bound.min ? bound
-    : { ...bound, value: Math.min(bound.min, bound.value + run.ledger.superseded) }));
+/**
+ * A register shows its last value only: what is superseded may have been lost first, so the true count lies between
+ * two.
+ */
+const boundsOfReal = (run: Measured, expects: Expectations): readonly BoundReport[] =>
+  boundsOf(run, expects)
+    .filter(({ name }) => !UNSEEN.includes(name))
+    .map((bound) =>
+      !LOSSES.includes(bound.name) || bound.min === null || bound.value >= bound.min
+        ? bound
+        : { ...bound, value: Math.min(bound.min, bound.value + run.ledger.superseded) },
+    );
 
 /** Nobody hears a PSYNC's answer from outside; replicas log what they were granted, primaries what they refused. */
 const syncsOf = (lines: readonly LoggedLine[]): SyncsReport => {
@@ -130,6 +207,11 @@ const syncsOf = (lines: readonly LoggedLine[]): SyncsReport => {
 };
 
 const nodeReport = ({ name, answer }: EndNode, states: RealEnd['states']): NodeReport => ({
-  name, state: states.get(name) ?? 'dead', role: answer?.role ?? null, primary: answer?.primary ?? null,
-  replicationId: answer?.replicationId ?? null, offset: answer?.offset ?? null, digest: null,
+  name,
+  state: states.get(name) ?? 'dead',
+  role: answer?.role ?? null,
+  primary: answer?.primary ?? null,
+  replicationId: answer?.replicationId ?? null,
+  offset: answer?.offset ?? null,
+  digest: null,
 });

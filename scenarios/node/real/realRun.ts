@@ -1,12 +1,18 @@
 /**
- * One run on real processes, from the first machine to the report: faults, settling, the final read, the verdicts. The same phases
- * as `sim/run/run.ts`, by the wall clock.
+ * One run on real processes, from the first machine to the report: faults, settling, the final read, the verdicts. The
+ * same phases as `sim/run/run.ts`, by the wall clock.
  */
 import { mkdirSync } from 'node:fs';
 import { type IntervalHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
 import { lastReader } from '../../../sim/check/ledger/clusterFinalRead.ts';
 import { recordFinalReads } from '../../../sim/check/consistency/keyHistories.ts';
-import { type FinalReadResult, type WantedKey, newFinalRead, readingOf, valueOf } from '../../../sim/check/ledger/finalRead.ts';
+import {
+  type FinalReadResult,
+  type WantedKey,
+  newFinalRead,
+  readingOf,
+  valueOf,
+} from '../../../sim/check/ledger/finalRead.ts';
 import { observedLedger } from '../../../sim/check/ledger/observedLedger.ts';
 import { keptKeys } from '../../../sim/client/work/keys.ts';
 import { isWriter } from '../../../sim/client/workload.ts';
@@ -64,7 +70,10 @@ export const realRun = async (options: RealRunOptions): Promise<RealReport> => {
   // Whoever waits hears of it; without anybody it is no error of its own.
   failure.catch(() => undefined);
   const failed = (error: unknown): void => fail(error);
-  const { scenario, network, rules, faces } = await groundOf({ ...options, scenario: withAppMachines(options.scenario, apps) }, failed);
+  const { scenario, network, rules, faces } = await groundOf(
+    { ...options, scenario: withAppMachines(options.scenario, apps) },
+    failed,
+  );
   const world = new RealWorld({ scenario, apps, programs, names, network, rules, failed });
   try {
     await Promise.race([failure, world.prepare()]);
@@ -94,22 +103,31 @@ export const realRun = async (options: RealRunOptions): Promise<RealReport> => {
 
 /** The network, and the scenario with the addresses that its machines have there. */
 const groundOf = async (
-  { scenario, names, network: kind }: RealRunOptions, failed: (error: unknown) => void,
-): Promise<Pick<RealWorldOptions, 'scenario' | 'rules'> & { readonly network: WorldNetwork; readonly faces: ReadonlyMap<string, string> }> => {
+  { scenario, names, network: kind }: RealRunOptions,
+  failed: (error: unknown) => void,
+): Promise<
+  Pick<RealWorldOptions, 'scenario' | 'rules'> & {
+    readonly network: WorldNetwork;
+    readonly faces: ReadonlyMap<string, string>;
+  }
+> => {
   const rules = new LinkRules();
   const book = new NameBook();
-  if (kind === 'namespaces') return { scenario, rules, network: new RealNetwork(book, names, new FrameSwitch(rules)), faces: new Map() };
+  if (kind === 'namespaces')
+    return { scenario, rules, network: new RealNetwork(book, names, new FrameSwitch(rules)), faces: new Map() };
   const { block, close } = await takeBlock(process.pid);
   const network = new ProxyNetwork(book, rules, { block, release: close, failed });
   const faces = facesOf(scenario, block);
   return { scenario: withAddresses(scenario, faces), rules, network, faces };
 };
 
-const sleep = (ms: number): Promise<void> => new Promise((resolve) => {
-  setTimeout(resolve, ms);
-});
+const sleep = (ms: number): Promise<void> =>
+  new Promise((resolve) => {
+    setTimeout(resolve, ms);
+  });
 
-const waitUntil = (world: RealWorld, atMs: number): Promise<void> => sleep(Math.max(0, atMs - world.now() / MICROS_PER_MS));
+const waitUntil = (world: RealWorld, atMs: number): Promise<void> =>
+  sleep(Math.max(0, atMs - world.now() / MICROS_PER_MS));
 
 const endOf = async (world: RealWorld, ranMs: number, stalls: IntervalHistogram): Promise<RealEnd> => {
   const { scenario, history, probes } = world;
@@ -119,10 +137,17 @@ const endOf = async (world: RealWorld, ranMs: number, stalls: IntervalHistogram)
   if (read.isPrimary) recordFinalReads(history, scenario.workload.clients, read, micros(world.now()));
   const failingZones = probes.filter(({ write }) => write.isOpen).map(({ spec }) => spec.zone);
   const rest = {
-    history, read, ledger: observedLedger(history, read), lines: world.lines, failingZones,
+    history,
+    read,
+    ledger: observedLedger(history, read),
+    lines: world.lines,
+    failingZones,
     isCluster: scenario.topology.cluster !== undefined,
-    apps: [...world.apps.values()].map((app) => app.report()), hasSentinels: scenario.topology.processes.some(({ kind }) => kind === 'sentinel'),
-    zones: zoneOutages(probes, outageEnd), ranMs: Math.round(ranMs), stallMs: Math.round(stalls.max / NANOS_PER_MS),
+    apps: [...world.apps.values()].map((app) => app.report()),
+    hasSentinels: scenario.topology.processes.some(({ kind }) => kind === 'sentinel'),
+    zones: zoneOutages(probes, outageEnd),
+    ranMs: Math.round(ranMs),
+    stallMs: Math.round(stalls.max / NANOS_PER_MS),
     states: new Map([...world.processes.values()].map((process) => [process.name, process.state] as const)),
   };
   const until = performance.now() + AGREEMENT_MS;
@@ -142,33 +167,53 @@ const readBack = async (world: RealWorld): Promise<FinalReadResult> => {
   const way = writers[0] ?? probes[0];
   if (way === undefined) return result;
   const keys = wantedKeys(world);
-  await world.run('reader', lastReader(way, keys, result, () => world.now()));
+  await world.run(
+    'reader',
+    lastReader(way, keys, result, () => world.now()),
+  );
   const until = performance.now() + FINAL_READ_MS;
   while (!result.done && performance.now() < until) await sleep(STEP_MS);
   return result;
 };
 
-const wantedKeys = (world: RealWorld): readonly WantedKey[] => keptKeys(world.scenario.workload.clients.filter(isWriter));
+const wantedKeys = (world: RealWorld): readonly WantedKey[] =>
+  keptKeys(world.scenario.workload.clients.filter(isWriter));
 
 const livingOf = (world: RealWorld, kind: 'redis' | 'sentinel'): readonly RealProcess[] =>
   [...world.processes.values()].filter((process) => process.spec.kind === kind && process.state === 'running');
 
 const endNodes = (world: RealWorld, read: FinalReadResult): Promise<readonly EndNode[]> =>
-  Promise.all([...world.processes.values()].filter(({ spec }) => spec.kind === 'redis').map(async (process): Promise<EndNode> => {
-    const { name, machine, spec } = process;
-    const isAlive = process.state !== 'dead';
-    return {
-      name, isAlive, places: [machine.address, spec.name, ...spec.aliases].map((host) => `${host}:${spec.port}`),
-      answer: isAlive ? world.answerOf(process) : null, differingKeys: isAlive ? await differingKeys(world, process, read) : null,
-    };
-  }));
+  Promise.all(
+    [...world.processes.values()]
+      .filter(({ spec }) => spec.kind === 'redis')
+      .map(async (process): Promise<EndNode> => {
+        const { name, machine, spec } = process;
+        const isAlive = process.state !== 'dead';
+        return {
+          name,
+          isAlive,
+          places: [machine.address, spec.name, ...spec.aliases].map((host) => `${host}:${spec.port}`),
+          answer: isAlive ? world.answerOf(process) : null,
+          differingKeys: isAlive ? await differingKeys(world, process, read) : null,
+        };
+      }),
+  );
 
-/** Keys that the node has in another state than the final read found them. Keys of another node's are nobody's business here. */
-const differingKeys = async (world: RealWorld, process: RealProcess, { values }: FinalReadResult): Promise<readonly string[] | null> => {
+/**
+ * Keys that the node has in another state than the final read found them. Keys of another node's are nobody's business
+ * here.
+ */
+const differingKeys = async (
+  world: RealWorld,
+  process: RealProcess,
+  { values }: FinalReadResult,
+): Promise<readonly string[] | null> => {
   const keys = wantedKeys(world).filter(({ key }) => values.has(key));
   const isCluster = world.scenario.topology.cluster !== undefined;
   const replies = await world.observing.ask(world.placeOf(process), [
-    [isCluster ? 'READONLY' : 'PING'], ...keys.map((wanted) => readingOf(wanted))]);
+    [isCluster ? 'READONLY' : 'PING'],
+    ...keys.map((wanted) => readingOf(wanted)),
+  ]);
   if (replies === null) return null;
   return keys.flatMap((wanted, index) => {
     const reply = replies[index + 1] as Reply;
@@ -180,24 +225,37 @@ const differingKeys = async (world: RealWorld, process: RealProcess, { values }:
 type Value = ReturnType<typeof valueOf>;
 
 const isSame = (left: Value, right: Value): boolean => {
-  if (left instanceof Set && right instanceof Set) return left.size === right.size && [...left].every((member) => right.has(member));
-  if (Array.isArray(left) && Array.isArray(right)) return left.length === right.length && left.every((element, index) => element === right[index]);
+  if (left instanceof Set && right instanceof Set)
+    return left.size === right.size && [...left].every((member) => right.has(member));
+  if (Array.isArray(left) && Array.isArray(right))
+    return left.length === right.length && left.every((element, index) => element === right[index]);
   return left === right;
 };
 
-const beliefsOf = (world: RealWorld): Promise<RealEnd['beliefs']> => Promise.all(livingOf(world, 'sentinel').map(async (process) => {
-  const name = process.spec.directives.find(([, word]) => word === 'monitor')?.[2] ?? '';
-  return { sentinel: process.name, place: await world.observing.belief(world.placeOf(process), name) };
-}));
+const beliefsOf = (world: RealWorld): Promise<RealEnd['beliefs']> =>
+  Promise.all(
+    livingOf(world, 'sentinel').map(async (process) => {
+      const name = process.spec.directives.find(([, word]) => word === 'monitor')?.[2] ?? '';
+      return { sentinel: process.name, place: await world.observing.belief(world.placeOf(process), name) };
+    }),
+  );
 
 const slotMapsOf = async (world: RealWorld): Promise<RealEnd['slotMaps']> => {
   if (world.scenario.topology.cluster === undefined) return [];
-  return Promise.all(livingOf(world, 'redis').map(async (process) =>
-    ({ node: process.name, map: await world.observing.slotMap(world.placeOf(process)) })));
+  return Promise.all(
+    livingOf(world, 'redis').map(async (process) => ({
+      node: process.name,
+      map: await world.observing.slotMap(world.placeOf(process)),
+    })),
+  );
 };
 
 /** What is wrong with a scenario for this world, before anything is started; null: nothing. */
 export const whyNotReal = ({ topology }: ExpandedScenario): string | null => {
-  const wrong = topology.machines.find(({ address }) => !IPV4.test(address) || address.startsWith('127.') || address.startsWith('169.254.'));
-  return wrong === undefined ? null : `${wrong.name}: '${wrong.address}' is no address that a machine of the real world can have`;
+  const wrong = topology.machines.find(
+    ({ address }) => !IPV4.test(address) || address.startsWith('127.') || address.startsWith('169.254.'),
+  );
+  return wrong === undefined
+    ? null
+    : `${wrong.name}: '${wrong.address}' is no address that a machine of the real world can have`;
 };

@@ -1,6 +1,6 @@
 /**
- * Starts real runs and takes them away again: whatever happens (the end, an error, Ctrl-C, a crash), no process, namespace, mount or
- * file of theirs is left.
+ * Starts real runs and takes them away again: whatever happens (the end, an error, Ctrl-C, a crash), no process,
+ * namespace, mount or file of theirs is left.
  */
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
@@ -43,9 +43,12 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /** Throws `ConfigError` where there can be no real run; clears away what earlier ones left. */
 export const checkGround = async (network: NetworkKind): Promise<void> => {
-  if (process.platform !== 'linux') throw new ConfigError(said`--world real: needs Linux, for its namespaces, or its loopback of many addresses`);
+  if (process.platform !== 'linux')
+    throw new ConfigError(said`--world real: needs Linux, for its namespaces, or its loopback of many addresses`);
   if (network === 'namespaces' && process.getuid?.() !== 0) {
-    throw new ConfigError(said`--network namespaces: needs root, for network namespaces and disks; try sudo, or --network proxies`);
+    throw new ConfigError(
+      said`--network namespaces: needs root, for network namespaces and disks; try sudo, or --network proxies`,
+    );
   }
   if (!existsSync(PROGRAM)) throw new ConfigError(said`--world real: runs from dist; 'npm run build' makes it`);
   await clearLeftovers();
@@ -58,7 +61,8 @@ export class RealRunner {
   private ordinal = 0;
   private interrupt: (error: Interrupted) => void = () => undefined;
   private readonly interrupted: Promise<never>;
-  private readonly onSignal = (signal: string): void => this.interrupt(new Interrupted(`interrupted by ${signal}; everything is cleared away`));
+  private readonly onSignal = (signal: string): void =>
+    this.interrupt(new Interrupted(`interrupted by ${signal}; everything is cleared away`));
 
   constructor() {
     this.interrupted = new Promise<never>((_, reject) => {
@@ -79,7 +83,10 @@ export class RealRunner {
     try {
       mkdirSync(names.directory, { mode: 0o700 });
       if (job.network === 'namespaces') await Promise.race([this.interrupted, makeGround(names)]);
-      const report = await Promise.race([this.interrupted, drive({ ...job, apps: job.apps ?? [], names }, job.onProgress)]);
+      const report = await Promise.race([
+        this.interrupted,
+        drive({ ...job, apps: job.apps ?? [], names }, job.onProgress),
+      ]);
       const logs = job.logsFor?.(report) ?? null;
       if (logs === null) return report;
       takeLogs(names.directory, logs);
@@ -105,8 +112,8 @@ export class RealRunner {
 }
 
 /**
- * So many times at the same time, `work` makes runs, one after the other. The first that fails ends all others; they are waited for, since they clear
- * away what is theirs.
+ * So many times at the same time, `work` makes runs, one after the other. The first that fails ends all others; they
+ * are waited for, since they clear away what is theirs.
  */
 export const runTogether = async (parallel: number, work: (runner: RealRunner) => Promise<void>): Promise<void> => {
   const runner = new RealRunner();
@@ -120,22 +127,34 @@ export const runTogether = async (parallel: number, work: (runner: RealRunner) =
   }
 };
 
-/** Lets a process in the run's namespace, or in its directory, do it. That process is killed with the namespace, or the directory. */
+/**
+ * Lets a process in the run's namespace, or in its directory, do it. That process is killed with the namespace, or the
+ * directory.
+ */
 const drive = (
-  { scenario, apps, seed, programs, names, replay, network }: RealTask, onProgress: (ms: number) => void,
-): Promise<RealReport> => new Promise((resolve, reject) => {
-  const entering = network === 'namespaces' ? ['nsenter', `--net=/run/netns/${names.world}`] : [];
-  const [program = '', ...words] = [...entering, process.execPath, PROGRAM];
-  const child = spawn(program, words, { stdio: ['ignore', 'ignore', 'inherit', 'ipc'], detached: true, cwd: names.directory });
-  child.on('error', (error) => reject(new ConfigError(`${program}: ${error.message}`)));
-  child.on('message', (message: RealMessage) => {
-    if (message.kind === 'progress') onProgress(message.ms);
-    else if (message.kind === 'report') resolve(message.report);
-    else reject(message.isOurs ? new Error(message.message) : new ConfigError(message.message));
+  { scenario, apps, seed, programs, names, replay, network }: RealTask,
+  onProgress: (ms: number) => void,
+): Promise<RealReport> =>
+  new Promise((resolve, reject) => {
+    const entering = network === 'namespaces' ? ['nsenter', `--net=/run/netns/${names.world}`] : [];
+    const [program = '', ...words] = [...entering, process.execPath, PROGRAM];
+    const child = spawn(program, words, {
+      stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+      detached: true,
+      cwd: names.directory,
+    });
+    child.on('error', (error) => reject(new ConfigError(`${program}: ${error.message}`)));
+    child.on('message', (message: RealMessage) => {
+      if (message.kind === 'progress') onProgress(message.ms);
+      else if (message.kind === 'report') resolve(message.report);
+      else reject(message.isOurs ? new Error(message.message) : new ConfigError(message.message));
+    });
+    child.on('exit', (status, signal) => {
+      // On a busy machine its end is known before its last words are read.
+      setTimeout(
+        () => reject(new ConfigError(said`the run's process ended (${signal ?? `status ${status ?? 'none'}`})`)),
+        LAST_WORDS_MS,
+      );
+    });
+    child.send({ scenario, apps, seed, programs, names, replay, network } satisfies RealTask);
   });
-  child.on('exit', (status, signal) => {
-    // On a busy machine its end is known before its last words are read.
-    setTimeout(() => reject(new ConfigError(said`the run's process ended (${signal ?? `status ${status ?? 'none'}`})`)), LAST_WORDS_MS);
-  });
-  child.send({ scenario, apps, seed, programs, names, replay, network } satisfies RealTask);
-});

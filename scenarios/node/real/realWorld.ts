@@ -1,9 +1,10 @@
 /**
- * A scenario on real processes: the machines, the simulator's own clients over real sockets, and what is heard of both. Runs in the
- * run's world namespace, where the switch is.
+ * A scenario on real processes: the machines, the simulator's own clients over real sockets, and what is heard of both.
+ * Runs in the run's world namespace, where the switch is.
  *
- * Always holds: times are microseconds since the servers answered first, by the monotonic clock, for clients, strikes and logs alike; what
- * was logged before was logged at 0. A server's own start is no part of a scenario: one takes ten milliseconds for it, another a second.
+ * Always holds: times are microseconds since the servers answered first, by the monotonic clock, for clients, strikes
+ * and logs alike; what was logged before was logged at 0. A server's own start is no part of a scenario: one takes ten
+ * milliseconds for it, another a second.
  */
 import { ConfigError, InvariantError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -114,10 +115,16 @@ export class RealWorld {
     for (const real of await this.network.addMachines(topology.machines)) {
       const disk = new RealDisk(this.options.names.directory, real.name, hasOwnDisks);
       await disk.open();
-      this.machines.set(real.name, new RealMachineState(real, {
-        rules: this.rules, network: this.network, disk, isFree: (address) => [...this.machines.values()].every((other) => other.real.address !== address),
-        failed: (error) => this.options.failed(error),
-      }));
+      this.machines.set(
+        real.name,
+        new RealMachineState(real, {
+          rules: this.rules,
+          network: this.network,
+          disk,
+          isFree: (address) => [...this.machines.values()].every((other) => other.real.address !== address),
+          failed: (error) => this.options.failed(error),
+        }),
+      );
     }
     for (const spec of topology.processes) await this.addProcess(spec);
     for (const spec of this.options.apps) for (const name of instanceNames(spec)) this.addApp(name, spec);
@@ -131,8 +138,11 @@ export class RealWorld {
     for (const process of this.processes.values()) process.start();
     const until = performance.now() + START_MS_MAX;
     for (const process of this.processes.values()) {
-      while (await this.observing.ask(this.placeOf(process), [['PING']]) === null) {
-        if (performance.now() > until) throw new ConfigError(said`${process.name} does not answer ${START_MS_MAX / MICROS_PER_MS} s after its start`);
+      while ((await this.observing.ask(this.placeOf(process), [['PING']])) === null) {
+        if (performance.now() > until)
+          throw new ConfigError(
+            said`${process.name} does not answer ${START_MS_MAX / MICROS_PER_MS} s after its start`,
+          );
         await new Promise((resolve) => {
           setTimeout(resolve, START_STEP_MS);
         });
@@ -171,19 +181,21 @@ export class RealWorld {
 
   /** Asks every data node that lives what it is. */
   async look(): Promise<void> {
-    await Promise.all([...this.processes.values()].map(async (process) => {
-      if (process.state === 'dead') this.answers.delete(process.name);
-      if (process.state !== 'running') return;
-      if (process.spec.kind === 'sentinel') {
-        const name = process.spec.directives.find(([, word]) => word === 'monitor')?.[2];
-        const belief = name === undefined ? null : await this.observing.belief(this.placeOf(process), name);
-        if (belief !== null) this.beliefs.set(process.name, belief);
-        return;
-      }
-      const answer = await this.observing.node(this.placeOf(process));
-      if (answer !== null) this.answers.set(process.name, answer);
-      if (this.scenario.topology.cluster !== undefined) await this.lookAtSlots(process);
-    }));
+    await Promise.all(
+      [...this.processes.values()].map(async (process) => {
+        if (process.state === 'dead') this.answers.delete(process.name);
+        if (process.state !== 'running') return;
+        if (process.spec.kind === 'sentinel') {
+          const name = process.spec.directives.find(([, word]) => word === 'monitor')?.[2];
+          const belief = name === undefined ? null : await this.observing.belief(this.placeOf(process), name);
+          if (belief !== null) this.beliefs.set(process.name, belief);
+          return;
+        }
+        const answer = await this.observing.node(this.placeOf(process));
+        if (answer !== null) this.answers.set(process.name, answer);
+        if (this.scenario.topology.cluster !== undefined) await this.lookAtSlots(process);
+      }),
+    );
   }
 
   /** What a dead node owned is known still. */
@@ -208,37 +220,64 @@ export class RealWorld {
         if (names === null) return null;
         return names.flatMap((name) => this.processes.get(name) ?? []);
       },
-      everyProcess: (target) => processNames(known, target)?.flatMap((name) => this.processes.get(name) ?? this.apps.get(name) ?? []) ?? null,
+      everyProcess: (target) =>
+        processNames(known, target)?.flatMap((name) => this.processes.get(name) ?? this.apps.get(name) ?? []) ?? null,
       machineNames: (target) => machineNames(known, target),
       machine: (name) => this.machines.get(name),
       everyone: [...this.machines.keys(), ...this.clients.keys()],
       addEffect: (from, to, effect) => this.rules.add(from, to, effect),
       network: this.network,
-      operate: ({ machine, spec }, words, password, done) => this.operator.run(
-        { address: bytes(machine.address), port: spec.port, password }, words.map((word) => bytes(word)), done),
-      nodeIdOf: ({ name }) => this.nodeIds.get(name) ?? null, startTool: (task) => this.startTool(task), killTool: (name) => this.killTool(name), clusterPassword: clusterPassword(this.scenario.topology),
+      operate: ({ machine, spec }, words, password, done) =>
+        this.operator.run(
+          { address: bytes(machine.address), port: spec.port, password },
+          words.map((word) => bytes(word)),
+          done,
+        ),
+      nodeIdOf: ({ name }) => this.nodeIds.get(name) ?? null,
+      startTool: (task) => this.startTool(task),
+      killTool: (name) => this.killTool(name),
+      clusterPassword: clusterPassword(this.scenario.topology),
     };
   }
 
   private roster(): Roster {
     const sorted = [...this.processes.values()].sort((left, right) => (left.name < right.name ? -1 : 1));
     return {
-      nodes: sorted.filter(({ spec }) => spec.kind === 'redis').map((process) => {
-        const answer = this.answers.get(process.name);
-        return {
-          name: process.name, machine: process.machine.name, isAlive: process.state !== 'dead', role: answer?.role ?? null,
-          offset: answer?.offset ?? 0, place: `${process.machine.address}:${process.spec.port}`, primary: answer?.primary ?? null,
-        };
-      }),
-      sentinels: sorted.filter(({ spec }) => spec.kind === 'sentinel')
+      nodes: sorted
+        .filter(({ spec }) => spec.kind === 'redis')
+        .map((process) => {
+          const answer = this.answers.get(process.name);
+          return {
+            name: process.name,
+            machine: process.machine.name,
+            isAlive: process.state !== 'dead',
+            role: answer?.role ?? null,
+            offset: answer?.offset ?? 0,
+            place: `${process.machine.address}:${process.spec.port}`,
+            primary: answer?.primary ?? null,
+          };
+        }),
+      sentinels: sorted
+        .filter(({ spec }) => spec.kind === 'sentinel')
         .map((process) => ({ name: process.name, machine: process.machine.name, isAlive: process.state !== 'dead' })),
-      leader: this.leader, beliefs: this.beliefs, slots: slotOwners(this.claims),
+      leader: this.leader,
+      beliefs: this.beliefs,
+      slots: slotOwners(this.claims),
       processes: new Map([
-        ...[...this.processes.values(), ...this.apps.values()].map((process) => [process.name, process.machine.name] as const),
-        ...[...this.clients.keys()].map((name) => [name, name] as const)]),
-      machines: new Map([...this.machines].map(([name, { processes }]) => [name, processes.map((process) => process.name)])),
-      zones: new Map([...this.machines].flatMap(([name, { real }]) => (this.apps.has(name) ? [] : [[name, real.zone] as const]))),
-      clients: new Map([...this.scenario.workload.clients, ...this.scenario.workload.probes].map(({ name, zone }) => [name, zone])),
+        ...[...this.processes.values(), ...this.apps.values()].map(
+          (process) => [process.name, process.machine.name] as const,
+        ),
+        ...[...this.clients.keys()].map((name) => [name, name] as const),
+      ]),
+      machines: new Map(
+        [...this.machines].map(([name, { processes }]) => [name, processes.map((process) => process.name)]),
+      ),
+      zones: new Map(
+        [...this.machines].flatMap(([name, { real }]) => (this.apps.has(name) ? [] : [[name, real.zone] as const])),
+      ),
+      clients: new Map(
+        [...this.scenario.workload.clients, ...this.scenario.workload.probes].map(({ name, zone }) => [name, zone]),
+      ),
     };
   }
 
@@ -247,9 +286,16 @@ export class RealWorld {
     if (machine === undefined) throw new ConfigError(said`${spec.origin}: no machine is called '${spec.machine}'`);
     const entrypointAddress = await this.network.addClient(spec.machine);
     const process: RealProcess = new RealProcess(spec, {
-      machine: machine.real, network: this.network, directory: machine.disk.directory, programs: this.options.programs, entrypointAddress,
-      lookUp: (name) => this.network.names.lookUp(name), addressOf: (name, whileRunning) => this.addressOf(name, whileRunning),
-      isUp: () => machine.isUp, logged: (line) => this.logged(spec.name, line), endedByItself: (status, signal) => this.ended(process, status, signal),
+      machine: machine.real,
+      network: this.network,
+      directory: machine.disk.directory,
+      programs: this.options.programs,
+      entrypointAddress,
+      lookUp: (name) => this.network.names.lookUp(name),
+      addressOf: (name, whileRunning) => this.addressOf(name, whileRunning),
+      isUp: () => machine.isUp,
+      logged: (line) => this.logged(spec.name, line),
+      endedByItself: (status, signal) => this.ended(process, status, signal),
     });
     machine.processes.push(process);
     this.processes.set(spec.name, process);
@@ -258,8 +304,10 @@ export class RealWorld {
   /** What the runtime's name server tells the entrypoint of a container. */
   private addressOf(name: string, whileRunning: boolean): Bytes | null {
     const { names } = this.network;
-    const isRunning = (address: string): boolean => [...this.machines.values()].some(
-      ({ real, processes }) => real.address === address && processes.some(({ isIdle }) => !isIdle));
+    const isRunning = (address: string): boolean =>
+      [...this.machines.values()].some(
+        ({ real, processes }) => real.address === address && processes.some(({ isIdle }) => !isIdle),
+      );
     const address = names.isSilent ? undefined : names.addressesOf(name).find((one) => !whileRunning || isRunning(one));
     return address === undefined ? null : bytes(address);
   }
@@ -268,7 +316,11 @@ export class RealWorld {
     const machine = this.machines.get(name);
     if (machine === undefined) throw new InvariantError(`the application ${name} has no machine`);
     const app = new RealApp(name, spec, {
-      machine: machine.real, network: this.network, directory: machine.disk.directory, env: envOf(spec, this.scenario), isUp: () => machine.isUp,
+      machine: machine.real,
+      network: this.network,
+      directory: machine.disk.directory,
+      env: envOf(spec, this.scenario),
+      isUp: () => machine.isUp,
       nowMs: () => this.now() / MICROS_PER_MS,
     });
     machine.processes.push(app);
@@ -284,8 +336,11 @@ export class RealWorld {
     }
     if (!process.diedAtBirth && this.startedAt !== null) return;
     const why = process.lastLines.findLast((line) => line.trim() !== '') ?? 'it said nothing';
-    this.options.failed(new ConfigError(
-      said`${process.name} ended by itself as soon as it was started (${signal ?? `status ${status ?? 'none'}`}): ${messageOf(why) ?? why}`));
+    this.options.failed(
+      new ConfigError(
+        said`${process.name} ended by itself as soon as it was started (${signal ?? `status ${status ?? 'none'}`}): ${messageOf(why) ?? why}`,
+      ),
+    );
   }
 
   /** The plan has a server crash itself. */
@@ -304,10 +359,19 @@ export class RealWorld {
   }
 
   private setDistances(): void {
-    const { topology: { machines, distances = [] }, workload: { clients, probes } } = this.scenario;
-    const inZone = (zone: string | undefined): readonly string[] => [...machines, ...clients, ...probes].flatMap((one) => (one.zone === zone ? [one.name] : []));
-    for (const { zones: [left, right], ms, jitterMs } of distances) {
-      if (jitterMs !== undefined) throw new ConfigError(said`topology.distances: jitterMs is for the virtual world only`);
+    const {
+      topology: { machines, distances = [] },
+      workload: { clients, probes },
+    } = this.scenario;
+    const inZone = (zone: string | undefined): readonly string[] =>
+      [...machines, ...clients, ...probes].flatMap((one) => (one.zone === zone ? [one.name] : []));
+    for (const {
+      zones: [left, right],
+      ms,
+      jitterMs,
+    } of distances) {
+      if (jitterMs !== undefined)
+        throw new ConfigError(said`topology.distances: jitterMs is for the virtual world only`);
       this.rules.add(inZone(left), inZone(right), { delayMs: ms });
       this.rules.add(inZone(right), inZone(left), { delayMs: ms });
     }
@@ -316,7 +380,10 @@ export class RealWorld {
   private async addUsers(): Promise<void> {
     const { scenario, history, probes } = this;
     const users = usersOf(scenario, {
-      history, probes, now: () => this.now(), phaseMs: ({ operationsPerSecond }) => Math.floor(Math.random() * (Math.floor(1000 / operationsPerSecond) + 1)),
+      history,
+      probes,
+      now: () => this.now(),
+      phaseMs: ({ operationsPerSecond }) => Math.floor(Math.random() * (Math.floor(1000 / operationsPerSecond) + 1)),
     });
     for (const { name, program } of users) await this.addProgram(name, program);
     await this.addHost('operator');
@@ -351,7 +418,8 @@ export class RealWorld {
 
   private async addHost(name: string, isObserver: boolean = false): Promise<RealHost> {
     const host = new RealHost({
-      address: await this.network.addClient(name, isObserver), lookUp: (alias) => this.network.names.lookUp(alias),
+      address: await this.network.addClient(name, isObserver),
+      lookUp: (alias) => this.network.names.lookUp(alias),
       noted: (note) => this.noted(name, note),
     });
     if (!isObserver) this.clients.set(name, host);

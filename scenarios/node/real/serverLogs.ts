@@ -1,6 +1,6 @@
 /**
- * What the servers of a real run write, a file for each, in the run's own directory. That goes when the run is over: whoever wants the
- * files takes them before.
+ * What the servers of a real run write, a file for each, in the run's own directory. That goes when the run is over:
+ * whoever wants the files takes them before.
  */
 import { closeSync, cpSync, existsSync, mkdirSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,7 +21,7 @@ export class ServerLogs {
   /** Written at once, so that nothing is missing however the run ends. */
   line(node: string, text: string): void {
     let file = this.files.get(node);
-    if (file === undefined) this.files.set(node, file = openSync(join(this.directory, `${node}.log`), 'a'));
+    if (file === undefined) this.files.set(node, (file = openSync(join(this.directory, `${node}.log`), 'a')));
     writeSync(file, `${text}\n`);
   }
 
@@ -38,6 +38,8 @@ export const takeLogs = (runDirectory: string, to: string): void => {
   try {
     cpSync(from, to, { recursive: true });
   } catch (error) {
-    throw new ConfigError(said`${to}: the servers' logs cannot be written there (${error instanceof Error && 'code' in error ? String(error.code) : said`unknown error`})`);
+    throw new ConfigError(
+      said`${to}: the servers' logs cannot be written there (${error instanceof Error && 'code' in error ? String(error.code) : said`unknown error`})`,
+    );
   }
 };

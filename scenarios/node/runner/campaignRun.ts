@@ -32,16 +32,21 @@ export interface CampaignRun {
   readonly sometimes?: Readonly<Record<string, number>>;
 }
 
-const figuresOf = (report: RunReport): CampaignRun['figures'] => Object.fromEntries(FIGURES.flatMap(({ name, of }) => {
-  const value = of(report);
-  // To microseconds, which is as fine as virtual time is.
-  return value === null ? [] : [[name, Math.round(value * 1000) / 1000]];
-}));
+const figuresOf = (report: RunReport): CampaignRun['figures'] =>
+  Object.fromEntries(
+    FIGURES.flatMap(({ name, of }) => {
+      const value = of(report);
+      // To microseconds, which is as fine as virtual time is.
+      return value === null ? [] : [[name, Math.round(value * 1000) / 1000]];
+    }),
+  );
 
 const caveatsOf = ({ data, availability: { groups } }: RunOutcome): readonly Caveat[] => [
   ...(data.measured ? [] : ['lossUnmeasured' as const]),
   ...(groups.length > 0 && groups.every(({ downtime }) => downtime.measured) ? [] : ['downtimeUnmeasured' as const]),
-  ...(groups.some(({ downtime }) => downtime.measured && downtime.value.recovery === 'never') ? ['neverRecovered' as const] : []),
+  ...(groups.some(({ downtime }) => downtime.measured && downtime.value.recovery === 'never')
+    ? ['neverRecovered' as const]
+    : []),
 ];
 
 /** `verify` repeats the run, and returns how the repetition differed. */
@@ -55,12 +60,23 @@ export const campaignRun = (seed: number, run: () => RunReport, verify: () => re
       virtualMs: report.virtualMs,
       figures: figuresOf(report),
       violated: report.verdicts.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name),
-      caveats: report.outcome === undefined ? [] : caveatsOf(report.outcome), traceHash: report.traceHash,
+      caveats: report.outcome === undefined ? [] : caveatsOf(report.outcome),
+      traceHash: report.traceHash,
       failures: [...report.failures, ...differs.map(String)],
-      failurePhrases: [...report.failurePhrases ?? report.failures, ...differs],
-      excuses: excusesOf(report), sometimes: sometimesOf(report.verdicts),
+      failurePhrases: [...(report.failurePhrases ?? report.failures), ...differs],
+      excuses: excusesOf(report),
+      sometimes: sometimesOf(report.verdicts),
     };
   } catch (error) {
-    return { seed, ok: false, virtualMs: 0, figures: {}, violated: [], traceHash: '', failures: [placedMessage(error)], excuses: [] };
+    return {
+      seed,
+      ok: false,
+      virtualMs: 0,
+      figures: {},
+      violated: [],
+      traceHash: '',
+      failures: [placedMessage(error)],
+      excuses: [],
+    };
   }
 };

@@ -32,13 +32,20 @@ export class CheckRuns {
     const bar = this.progress?.(jobs.length, phase);
     let started = 0;
     let finished = 0;
-    await this.pool.runSome(jobs.map((job) => ({ ...job, kind: 'check' })), {
-      onResult: (outcome, index) => {
-        bar?.update(++finished);
-        done(index, outcome);
-      },
-      isOver: () => !(needsOne && started++ === 0) && budget.isOver(), endsAt: budget.givenUpAt, needsOne,
-    }).finally(() => bar?.stop());
+    await this.pool
+      .runSome(
+        jobs.map((job) => ({ ...job, kind: 'check' })),
+        {
+          onResult: (outcome, index) => {
+            bar?.update(++finished);
+            done(index, outcome);
+          },
+          isOver: () => !(needsOne && started++ === 0) && budget.isOver(),
+          endsAt: budget.givenUpAt,
+          needsOne,
+        },
+      )
+      .finally(() => bar?.stop());
   };
 
   close(): Promise<void> {

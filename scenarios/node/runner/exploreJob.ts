@@ -11,10 +11,14 @@ import type { Runner } from './runWith.ts';
 /** `scenario` is the place in the setup's list. */
 export type ExploreJob =
   | { readonly kind: 'run'; readonly scenario: number; readonly candidate: Candidate }
-  | { readonly kind: 'shrink'; readonly scenario: number; readonly candidate: Candidate; readonly failure: FailureClass;
-    /** When it has to end with what it has, by the wall clock; null: never. */
-    readonly endsAtWall: number | null;
-  };
+  | {
+      readonly kind: 'shrink';
+      readonly scenario: number;
+      readonly candidate: Candidate;
+      readonly failure: FailureClass;
+      /** When it has to end with what it has, by the wall clock; null: never. */
+      readonly endsAtWall: number | null;
+    };
 
 export interface ShrunkFailure extends Shrunk {
   readonly consequences: readonly Consequence[];
@@ -35,11 +39,20 @@ const summarise = (run: Runner, scenario: ResolvedScenario, candidate: Candidate
   }
 };
 
-const shrinkFailure = (run: Runner, scenario: ResolvedScenario, { candidate, failure, endsAtWall }: ShrinkJob): ShrunkFailure | null => {
+const shrinkFailure = (
+  run: Runner,
+  scenario: ResolvedScenario,
+  { candidate, failure, endsAtWall }: ShrinkJob,
+): ShrunkFailure | null => {
   const isOver = (): boolean => endsAtWall !== null && Date.now() >= endsAtWall;
   try {
-    const shrunk = shrink(expandedOf(scenario, candidate), candidate.seed, failure, (one, seed) => run(one, seed), { isOver });
-    return { ...shrunk, consequences: consequencesOf(shrunk.scenario, (one, sink) => run(one, shrunk.seed, sink), isOver) };
+    const shrunk = shrink(expandedOf(scenario, candidate), candidate.seed, failure, (one, seed) => run(one, seed), {
+      isOver,
+    });
+    return {
+      ...shrunk,
+      consequences: consequencesOf(shrunk.scenario, (one, sink) => run(one, shrunk.seed, sink), isOver),
+    };
   } catch {
     // Its expanded plan does not fail in this way: the report then shows the run as it was.
     return null;
@@ -47,4 +60,6 @@ const shrinkFailure = (run: Runner, scenario: ResolvedScenario, { candidate, fai
 };
 
 export const runExploreJob = (run: Runner, scenario: ResolvedScenario, job: ExploreJob): ExploreResult =>
-  (job.kind === 'run' ? { kind: 'run', summary: summarise(run, scenario, job.candidate) } : { kind: 'shrink', shrunk: shrinkFailure(run, scenario, job) });
+  job.kind === 'run'
+    ? { kind: 'run', summary: summarise(run, scenario, job.candidate) }
+    : { kind: 'shrink', shrunk: shrinkFailure(run, scenario, job) };

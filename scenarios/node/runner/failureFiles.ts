@@ -1,6 +1,6 @@
 /**
- * What a failure is written as: a saved run, which `faultline replay` and `faultline run` take, and beside it a regression test. The
- * names follow from scenario, seed and check, so the same search writes the same files.
+ * What a failure is written as: a saved run, which `faultline replay` and `faultline run` take, and beside it a
+ * regression test. The names follow from scenario, seed and check, so the same search writes the same files.
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -35,10 +35,20 @@ export interface FailureFiles {
 }
 
 /** A part of a file's name. */
-export const safeName = (text: string): string => text.replace(/[^A-Za-z0-9-]+/g, '-').replace(/^-+|-+$/g, '').slice(0, 60);
+export const safeName = (text: string): string =>
+  text
+    .replace(/[^A-Za-z0-9-]+/g, '-')
+    .replace(/^-+|-+$/g, '')
+    .slice(0, 60);
 
 /** Writes both into `directory`, which it makes. `ordinal` tells failures of the same check and seed apart; 0: none. */
-export const writeFailure = async (directory: string, failure: SavedFailure, { planted, own: all }: RunWith, outputs: Outputs, ordinal: number = 0): Promise<FailureFiles> => {
+export const writeFailure = async (
+  directory: string,
+  failure: SavedFailure,
+  { planted, own: all }: RunWith,
+  outputs: Outputs,
+  ordinal: number = 0,
+): Promise<FailureFiles> => {
   const { scenario, seed, traceHash } = failure;
   // Who looks at a whole run has nothing to say of one that was cut down to another failure.
   const own = failure.check === PROPERTY_CHECK ? all : { ...all, property: null };
@@ -47,21 +57,47 @@ export const writeFailure = async (directory: string, failure: SavedFailure, { p
   const test = join(directory, `${name}.test.ts`);
   const replay = replayFile(file, own);
   const names = namesFrom(directory, own);
-  const saved = savedRunText(saveRun(await taped(scenario, seed, { planted, own }), seed, traceHash, { failure, planted, own: names }));
-  const testText = regressionTestText({ ...failure, planted, replay, own: names, apps: (own.apps ?? []).map((app) => ({ ...app, env: redactedEnv(app, [scenario]), file: pathFrom(directory, app.file) })) });
+  const saved = savedRunText(
+    saveRun(await taped(scenario, seed, { planted, own }), seed, traceHash, { failure, planted, own: names }),
+  );
+  const testText = regressionTestText({
+    ...failure,
+    planted,
+    replay,
+    own: names,
+    apps: (own.apps ?? []).map((app) => ({
+      ...app,
+      env: redactedEnv(app, [scenario]),
+      file: pathFrom(directory, app.file),
+    })),
+  });
   outputs.tried(() => {
     makeDirectory(directory);
-    writeTextFiles([{ path: file, text: saved }, { path: test, text: testText }]);
+    writeTextFiles([
+      { path: file, text: saved },
+      { path: test, text: testText },
+    ]);
   });
   return { file, test, replay };
 };
 
 /** A run that is worth seeing again, and did not fail. */
 export const writeInteresting = async (
-  directory: string, name: string, scenario: ExpandedScenario, seed: number, traceHash: string, { planted, own }: RunWith, outputs: Outputs,
+  directory: string,
+  name: string,
+  scenario: ExpandedScenario,
+  seed: number,
+  traceHash: string,
+  { planted, own }: RunWith,
+  outputs: Outputs,
 ): Promise<string> => {
   const file = join(directory, `${safeName(scenario.name)}-${name}.json`);
-  const saved = savedRunText(saveRun(await taped(scenario, seed, { planted, own }), seed, traceHash, { planted, own: namesFrom(directory, own) }));
+  const saved = savedRunText(
+    saveRun(await taped(scenario, seed, { planted, own }), seed, traceHash, {
+      planted,
+      own: namesFrom(directory, own),
+    }),
+  );
   outputs.tried(() => {
     makeDirectory(directory);
     writeTextFile(file, saved);

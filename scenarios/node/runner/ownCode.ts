@@ -1,6 +1,6 @@
 /**
- * What is in the files of the user's own code, as hashes: machines that share a search compare these, and never send the code itself.
- * A file counts with what it imports by relative paths; packages are the lockfile's affair.
+ * What is in the files of the user's own code, as hashes: machines that share a search compare these, and never send
+ * the code itself. A file counts with what it imports by relative paths; packages are the lockfile's affair.
  */
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
@@ -31,7 +31,10 @@ export const ownCode = ({ checks, workloads, property, apps = [] }: OwnModules):
   ...apps.map(appCode),
 ];
 
-const codeOf = (flag: string, file: string): OwnCode => ({ flag: `${flag} ${quoteArgument(shownPath(file))}`, hash: hashOf(textsFrom(file)) });
+const codeOf = (flag: string, file: string): OwnCode => ({
+  flag: `${flag} ${quoteArgument(shownPath(file))}`,
+  hash: hashOf(textsFrom(file)),
+});
 
 /** Of the sources: what Vite makes of them may name the directory. */
 export const appCode = ({ file, standIns, service }: AppSpec): OwnCode => ({
@@ -45,13 +48,23 @@ export type AppSettings = Omit<AppSpec, keyof AppModule | 'standIns'>;
 /** With placeholders for its secrets: those of the scenarios that it takes part in. */
 export const appSettings = (app: AppSpec, scenarios: readonly ResolvedScenario[] = []): AppSettings => {
   const { name, instances, zone, restart, service } = app;
-  const inFile = service === undefined ? {} : { service: { ...service, env: redactedEnv({ ...app, env: service.env }, scenarios) } };
+  const inFile =
+    service === undefined ? {} : { service: { ...service, env: redactedEnv({ ...app, env: service.env }, scenarios) } };
   return { name, instances, zone, env: redactedEnv(app, scenarios), restart, ...inFile };
 };
 
 /** A hash of these settings, and the flags behind them. */
-export const settingsOf = ({ apps = [] }: OwnModules): readonly OwnCode[] => (apps.length === 0 ? []
-  : [{ flag: appFlags(apps).filter((flag) => !flag.startsWith('--app ')).join(' '), hash: hashOf([JSON.stringify(apps.map((app) => appSettings(app)))]) }]);
+export const settingsOf = ({ apps = [] }: OwnModules): readonly OwnCode[] =>
+  apps.length === 0
+    ? []
+    : [
+        {
+          flag: appFlags(apps)
+            .filter((flag) => !flag.startsWith('--app '))
+            .join(' '),
+          hash: hashOf([JSON.stringify(apps.map((app) => appSettings(app)))]),
+        },
+      ];
 
 const hashOf = (texts: readonly string[]): string => {
   const hash = createHash('sha256');

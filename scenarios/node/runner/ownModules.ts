@@ -1,6 +1,6 @@
 /**
- * Modules of the user's own: each exports `check`, `workload`, `property`, or several of these, by these names. They are known by their
- * addresses (`file:` URLs), so that every worker can load them for itself.
+ * Modules of the user's own: each exports `check`, `workload`, `property`, or several of these, by these names. They
+ * are known by their addresses (`file:` URLs), so that every worker can load them for itself.
  *
  * Always holds: what is loaded here was named on the command line, or in a test; never by a file that was read.
  */
@@ -29,7 +29,10 @@ export interface LoadedOwn extends Required<OwnParts> {
   readonly property: Property | null;
 }
 
-/** What is taken from the files of `--module` (checks and workloads) and `--property`. Rejects with a `ScenarioError` where one is of no use. */
+/**
+ * What is taken from the files of `--module` (checks and workloads) and `--property`. Rejects with a `ScenarioError`
+ * where one is of no use.
+ */
 export const ownModules = async (files: readonly string[], propertyFile: string | null): Promise<OwnModules> => {
   const checks: string[] = [];
   const workloads: string[] = [];
@@ -39,8 +42,11 @@ export const ownModules = async (files: readonly string[], propertyFile: string 
     if (check !== undefined) checks.push(href);
     if (workload !== undefined) workloads.push(href);
     if (check !== undefined || workload !== undefined) continue;
-    throw new ScenarioError(property === undefined ? said`${file}: exports neither a check nor a workload`
-      : said`${file}: exports neither a check nor a workload; its property is taken by --property ${file}`);
+    throw new ScenarioError(
+      property === undefined
+        ? said`${file}: exports neither a check nor a workload`
+        : said`${file}: exports neither a check nor a workload; its property is taken by --property ${file}`,
+    );
   }
   const own = { checks, workloads, property: propertyFile === null ? null : pathToFileURL(resolve(propertyFile)).href };
   // What is no function is found here, not by every worker.
@@ -52,8 +58,12 @@ export const ownModules = async (files: readonly string[], propertyFile: string 
 export const loadOwn = async ({ checks, workloads, property, apps = [] }: OwnModules): Promise<LoadedOwn> => {
   const [found] = await loadEach<Property>(property === null ? [] : [property], 'property');
   return {
-    checks: await loadEach<CheckFactory>(checks, 'check'), property: found ?? null,
-    workloads: [...await loadEach<WorkloadFactory>(workloads, 'workload'), ...apps.flatMap((app) => appWorkloads(app))],
+    checks: await loadEach<CheckFactory>(checks, 'check'),
+    property: found ?? null,
+    workloads: [
+      ...(await loadEach<WorkloadFactory>(workloads, 'workload')),
+      ...apps.flatMap((app) => appWorkloads(app)),
+    ],
   };
 };
 
@@ -63,7 +73,8 @@ const loadEach = async <Part>(addresses: readonly string[], name: Exported): Pro
   const parts: Part[] = [];
   for (const address of addresses) {
     const part = (await loadModule(address))[name];
-    if (typeof part !== 'function') throw new ScenarioError(said`${shownPath(fileURLToPath(address))}: exports no function '${name}'`);
+    if (typeof part !== 'function')
+      throw new ScenarioError(said`${shownPath(fileURLToPath(address))}: exports no function '${name}'`);
     parts.push(part as Part);
   }
   return parts;
@@ -71,9 +82,12 @@ const loadEach = async <Part>(addresses: readonly string[], name: Exported): Pro
 
 const loadModule = async (address: string): Promise<Partial<Readonly<Record<Exported, unknown>>>> => {
   try {
-    return await import(address) as Partial<Readonly<Record<Exported, unknown>>>;
+    return (await import(address)) as Partial<Readonly<Record<Exported, unknown>>>;
   } catch (failure) {
-    throw new ScenarioError(said`${shownPath(fileURLToPath(address))}: cannot be loaded: ${reason(failure, fileURLToPath(address))}`, { cause: failure });
+    throw new ScenarioError(
+      said`${shownPath(fileURLToPath(address))}: cannot be loaded: ${reason(failure, fileURLToPath(address))}`,
+      { cause: failure },
+    );
   }
 };
 
@@ -89,6 +103,7 @@ const reason = (failure: unknown, path: string): Sentence => {
     return said`this test runner lets nobody load modules; import it in the test and pass on what it exports, or start Node with --experimental-vm-modules`;
   }
   if (!existsSync(path)) return said`no such file`;
-  if (failure instanceof SyntaxError) return said`${`${failure.name}: ${failure.message}`} ('node --check ${shownPath(path)}' shows where)`;
+  if (failure instanceof SyntaxError)
+    return said`${`${failure.name}: ${failure.message}`} ('node --check ${shownPath(path)}' shows where)`;
   return failure instanceof Error ? `${failure.name}: ${failure.message}` : String(failure);
 };

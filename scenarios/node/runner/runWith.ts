@@ -1,6 +1,6 @@
 /**
- * How runs of a command are made besides scenario and seed: with bugs planted in the engine, and with checks, workloads and a property
- * of the user's own. The same here and in every worker.
+ * How runs of a command are made besides scenario and seed: with bugs planted in the engine, and with checks, workloads
+ * and a property of the user's own. The same here and in every worker.
  */
 import { runScenario, withProperty } from '../../../sim/index.ts';
 import type { RunReport } from '../../../sim/report.ts';
@@ -18,8 +18,13 @@ export interface RunWith {
 /** `sink` gets the trace. */
 export type Runner = (scenario: ResolvedScenario, seed: number, sink?: TraceSink) => RunReport;
 
-export const runnerOf = ({ checks, workloads, property }: LoadedOwn, bugs: readonly string[]): Runner => (scenario, seed, sink) =>
-  withProperty(property, runScenario(scenario, seed, { checks, workloads, bugs, ...(sink === undefined ? {} : { sink }) }));
+export const runnerOf =
+  ({ checks, workloads, property }: LoadedOwn, bugs: readonly string[]): Runner =>
+  (scenario, seed, sink) =>
+    withProperty(
+      property,
+      runScenario(scenario, seed, { checks, workloads, bugs, ...(sink === undefined ? {} : { sink }) }),
+    );
 
 /** Rejects with a `ScenarioError` where a module cannot be used. */
 export const runnerFor = async ({ planted, own }: RunWith): Promise<Runner> => runnerOf(await loadOwn(own), planted);

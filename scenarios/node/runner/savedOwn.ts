@@ -1,6 +1,6 @@
 /**
- * What a saved run says of the user's own modules, and what a command was given of them. A file loads no code: it names what it was
- * made with, and whoever plays it again names that on the command line.
+ * What a saved run says of the user's own modules, and what a command was given of them. A file loads no code: it names
+ * what it was made with, and whoever plays it again names that on the command line.
  */
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -17,56 +17,93 @@ import { envFlag, quoteArgument } from '../io/replayLine.ts';
 export const namesFrom = (directory: string, { checks, workloads, property, apps = [] }: OwnModules): OwnNames => {
   const nameOf = (address: string): string => pathFrom(directory, fileURLToPath(address));
   return {
-    ...(checks.length === 0 ? {} : { checks: checks.map(nameOf) }), ...(workloads.length === 0 ? {} : { workloads: workloads.map(nameOf) }),
-    ...(property === null ? {} : { property: nameOf(property) }), ...(apps.length === 0 ? {} : { apps: apps.map(({ file }) => pathFrom(directory, file)) }),
+    ...(checks.length === 0 ? {} : { checks: checks.map(nameOf) }),
+    ...(workloads.length === 0 ? {} : { workloads: workloads.map(nameOf) }),
+    ...(property === null ? {} : { property: nameOf(property) }),
+    ...(apps.length === 0 ? {} : { apps: apps.map(({ file }) => pathFrom(directory, file)) }),
   };
 };
 
 /** The flags that name these files, as a shell in this directory takes them; each file once. */
 export const ownFlags = ({ checks, workloads, property, apps = [] }: OwnModules): readonly string[] => [
-  ...flagsOf([...checks, ...workloads].map((address) => shownPath(fileURLToPath(address))), property === null ? null : shownPath(fileURLToPath(property))),
+  ...flagsOf(
+    [...checks, ...workloads].map((address) => shownPath(fileURLToPath(address))),
+    property === null ? null : shownPath(fileURLToPath(property)),
+  ),
   ...appFlags(apps),
 ];
 
-/** What the command line said of all applications alike; what a deployment file says of a service stands there. Secrets are only named. */
+/**
+ * What the command line said of all applications alike; what a deployment file says of a service stands there. Secrets
+ * are only named.
+ */
 export const appFlags = (apps: readonly AppSpec[], isSecret: typeof isSecretOf = isSecretOf): readonly string[] => {
   const said = apps.map(({ env, instances, service }) => ({
-    env: Object.entries(env).filter(([name, value]) => service?.env[name] !== value), instances: instances === (service?.instances ?? 1) ? [] : [instances],
+    env: Object.entries(env).filter(([name, value]) => service?.env[name] !== value),
+    instances: instances === (service?.instances ?? 1) ? [] : [instances],
   }));
   return [
-    ...apps.map(({ file, service }) => `--app ${service === undefined ? '' : `${service.name}=`}${quoteArgument(shownPath(file))}`),
+    ...apps.map(
+      ({ file, service }) =>
+        `--app ${service === undefined ? '' : `${service.name}=`}${quoteArgument(shownPath(file))}`,
+    ),
     ...[...new Set(said.flatMap(({ instances }) => instances))].map((count) => `--instances ${count}`),
-    ...[...new Set(said.flatMap(({ env }) => env.map(([name, value]) => envFlag(name, apps.some((app) => isSecret(app, name)) ? null : value))))],
-    ...[...new Set(apps.flatMap(({ standIns }) => (standIns === undefined ? [] : [`--stand-ins ${quoteArgument(shownPath(standIns.file))}`])))],
+    ...[
+      ...new Set(
+        said.flatMap(({ env }) =>
+          env.map(([name, value]) => envFlag(name, apps.some((app) => isSecret(app, name)) ? null : value)),
+        ),
+      ),
+    ],
+    ...[
+      ...new Set(
+        apps.flatMap(({ standIns }) =>
+          standIns === undefined ? [] : [`--stand-ins ${quoteArgument(shownPath(standIns.file))}`],
+        ),
+      ),
+    ],
   ];
 };
 
 const flagsOf = (modules: readonly string[], property: string | null): readonly string[] => [
-  ...[...new Set(modules)].map((path) => `--module ${quoteArgument(path)}`), ...(property === null ? [] : [`--property ${quoteArgument(property)}`]),
+  ...[...new Set(modules)].map((path) => `--module ${quoteArgument(path)}`),
+  ...(property === null ? [] : [`--property ${quoteArgument(property)}`]),
 ];
 
 /**
- * What is loaded for a saved run: of a module that it names, what it had of it, and all of any other. Throws `ConfigError` where a
- * module is missing that it was made with: it would be another run, or nobody would judge it. Files count by their names alone, since
- * they may lie elsewhere here.
+ * What is loaded for a saved run: of a module that it names, what it had of it, and all of any other. Throws
+ * `ConfigError` where a module is missing that it was made with: it would be another run, or nobody would judge it.
+ * Files count by their names alone, since they may lie elsewhere here.
  */
 export const ownFor = (path: string, names: OwnNames, given: OwnModules): OwnModules => {
   const { checks = [], workloads = [], property = null } = names;
   const files = [...checks, ...workloads].filter((name) => name !== null);
-  const has = (name: string): boolean => [...given.checks, ...given.workloads].some((address) => isCalled(address, name));
+  const has = (name: string): boolean =>
+    [...given.checks, ...given.workloads].some((address) => isCalled(address, name));
   if (files.every(has) && (property === null || (given.property !== null && isCalled(given.property, property)))) {
-    const wanted = (list: readonly (string | null)[]) => (address: string): boolean =>
-      !files.some((name) => isCalled(address, name)) || list.some((name) => name !== null && isCalled(address, name));
-    return { ...given, checks: given.checks.filter(wanted(checks)), workloads: given.workloads.filter(wanted(workloads)) };
+    const wanted =
+      (list: readonly (string | null)[]) =>
+      (address: string): boolean =>
+        !files.some((name) => isCalled(address, name)) || list.some((name) => name !== null && isCalled(address, name));
+    return {
+      ...given,
+      checks: given.checks.filter(wanted(checks)),
+      workloads: given.workloads.filter(wanted(workloads)),
+    };
   }
   const here = (name: string): string => shownPath(join(dirname(path), name));
   const flags = flagsOf(files.map(here), property === null ? null : here(property));
-  throw new ConfigError(said`${path}: was made with code of somebody's own, which no file loads by itself; look at it, and then: npx faultline replay ${quoteArgument(path)} ${flags.join(' ')}`);
+  throw new ConfigError(
+    said`${path}: was made with code of somebody's own, which no file loads by itself; look at it, and then: npx faultline replay ${quoteArgument(path)} ${flags.join(' ')}`,
+  );
 };
 
 const isCalled = (address: string, name: string): boolean => basename(fileURLToPath(address)) === basename(name);
 
-/** Why nobody can say here whether a run is as it must be: functions judged it that are in no file, and nothing given stands for them. */
+/**
+ * Why nobody can say here whether a run is as it must be: functions judged it that are in no file, and nothing given
+ * stands for them.
+ */
 export const unjudged = ({ checks = [], property }: OwnNames, given: OwnModules, seed: number): Said | null => {
   const lacks = [
     ...(checks.includes(null) && given.checks.length === 0 ? [{ what: said`a check`, flag: '--module' }] : []),

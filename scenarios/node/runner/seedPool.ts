@@ -21,7 +21,10 @@ interface OfSeed {
 
 /** Each use of the pool, with its jobs and their results. */
 export interface SeedTasks {
-  readonly campaign: { readonly job: OfSeed & { readonly kind: 'campaign'; readonly verify: boolean }; readonly result: CampaignRun };
+  readonly campaign: {
+    readonly job: OfSeed & { readonly kind: 'campaign'; readonly verify: boolean };
+    readonly result: CampaignRun;
+  };
   readonly report: { readonly job: OfSeed & { readonly kind: 'report' }; readonly result: SeedResult };
   readonly check: { readonly job: CheckJob & { readonly kind: 'check' }; readonly result: CellOutcome };
   readonly explore: { readonly job: ExploreJob; readonly result: ExploreResult };

@@ -1,7 +1,9 @@
 /**
- * One run of the library, on whichever thread: the scenario from a seed, with the checks and workloads of the user's modules.
+ * One run of the library, on whichever thread: the scenario from a seed, with the checks and workloads of the user's
+ * modules.
  *
- * What always holds: a run that ends in an error is a failed run with that error as its failure; it does not end the search.
+ * What always holds: a run that ends in an error is a failed run with that error as its failure; it does not end the
+ * search.
  */
 import { type OwnParts, type RunReport, runScenario } from '../../../sim/index.ts';
 import { messageOf } from '../../../sim/explore/failureClass.ts';
@@ -14,7 +16,12 @@ export type SeedResult =
   /** `frames`: where it was thrown, if that was in code of the user's own. */
   | { readonly seed: number; readonly error: string; readonly frames: readonly string[] };
 
-export const runSeed = (scenario: ResolvedScenario, seed: number, own: OwnParts, bugs: readonly string[]): SeedResult => {
+export const runSeed = (
+  scenario: ResolvedScenario,
+  seed: number,
+  own: OwnParts,
+  bugs: readonly string[],
+): SeedResult => {
   try {
     return { seed, report: runScenario(scenario, seed, { ...own, bugs }) };
   } catch (failure) {

@@ -22,12 +22,19 @@ const work = (own: LoadedOwn, job: Task['job']): Task['result'] => {
   const scenario = scenarios[job.scenario] as ResolvedScenario;
   const run = runnerOf(own, planted);
   switch (job.kind) {
-    case 'report': return runSeed(scenario, job.seed, { checks, workloads }, planted);
-    case 'campaign': return campaignRun(job.seed, () => run(scenario, job.seed), () => {
-      const verified = job.verify ? verifyScenario(scenario, job.seed, planted, { checks, workloads }) : null;
-      return verified === null || verified.equal ? [] : [describeDifference(verified, modules.apps)];
-    });
-    default: return runExploreJob(run, scenario, job);
+    case 'report':
+      return runSeed(scenario, job.seed, { checks, workloads }, planted);
+    case 'campaign':
+      return campaignRun(
+        job.seed,
+        () => run(scenario, job.seed),
+        () => {
+          const verified = job.verify ? verifyScenario(scenario, job.seed, planted, { checks, workloads }) : null;
+          return verified === null || verified.equal ? [] : [describeDifference(verified, modules.apps)];
+        },
+      );
+    default:
+      return runExploreJob(run, scenario, job);
   }
 };
 

@@ -1,4 +1,7 @@
-/** Scenarios as they are saved: with tapes of the applications that took part, so that the run can be made again without them. */
+/**
+ * Scenarios as they are saved: with tapes of the applications that took part, so that the run can be made again without
+ * them.
+ */
 import { Tapes } from '../../../sim/app/tapeRecorder.ts';
 import { runScenario } from '../../../sim/index.ts';
 import type { ExpandedScenario, ResolvedScenario } from '../../../sim/scenario.ts';
@@ -6,7 +9,7 @@ import { loadOwn } from './ownModules.ts';
 import type { RunWith } from './runWith.ts';
 
 export const withTapes = <Kind extends ResolvedScenario>(scenario: Kind, { all }: Tapes): Kind =>
-  (all.length === 0 ? scenario : { ...scenario, workload: { ...scenario.workload, apps: all } });
+  all.length === 0 ? scenario : { ...scenario, workload: { ...scenario.workload, apps: all } };
 
 /** For the program itself, which is named beside a saved run. */
 export const withoutTapes = <Kind extends ResolvedScenario>(scenario: Kind): Kind => {
@@ -15,7 +18,11 @@ export const withoutTapes = <Kind extends ResolvedScenario>(scenario: Kind): Kin
 };
 
 /** Makes the run again to record it, where applications take part. */
-export const taped = async (scenario: ExpandedScenario, seed: number, { planted, own }: RunWith): Promise<ExpandedScenario> => {
+export const taped = async (
+  scenario: ExpandedScenario,
+  seed: number,
+  { planted, own }: RunWith,
+): Promise<ExpandedScenario> => {
   if ((own.apps ?? []).length === 0) return scenario;
   const { checks, workloads } = await loadOwn(own);
   const tapes = new Tapes();

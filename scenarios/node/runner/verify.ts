@@ -13,12 +13,16 @@ const CALL_SHOWN_MAX = 200;
 
 /** `apps`: those that took part. */
 export const describeDifference = (
-  { firstDifference: { event, atMs, first, second }, appDifference = null }: Difference, apps: readonly AppSpec[] = [],
+  { firstDifference: { event, atMs, first, second }, appDifference = null }: Difference,
+  apps: readonly AppSpec[] = [],
 ): Said => {
-  if (appDifference === null) return said`not deterministic: event ${event} at ${seconds(atMs)} differs: first ${first}, then ${second}`;
+  if (appDifference === null)
+    return said`not deterministic: event ${event} at ${seconds(atMs)} differs: first ${first}, then ${second}`;
   const { app, made } = appDifference;
   const sources = new Sources(modulesOf(apps));
-  const place = ownFrames(made, (one) => sources.original(one)).map((frame) => `\n    at ${frame}`).join('');
+  const place = ownFrames(made, (one) => sources.original(one))
+    .map((frame) => `\n    at ${frame}`)
+    .join('');
   const calls = said`not deterministic: ${app} did not do the same twice. At ${seconds(appDifference.atMs)}: first ${callText(appDifference.first)}, then ${callText(appDifference.second)}`;
   const hint = said`Something in it depends on more than clocks, timers, chance and connections; thread pools and garbage collection are the usual reasons.`;
   return said`${calls}${place}\n  ${hint}`;
@@ -26,4 +30,5 @@ export const describeDifference = (
 
 const seconds = (ms: number): Said => said`${msAsSeconds(ms, 3)} s`;
 
-const callText = (call: TapedCall | null): Said | string => (call === null ? said`nothing` : JSON.stringify(call).slice(0, CALL_SHOWN_MAX));
+const callText = (call: TapedCall | null): Said | string =>
+  call === null ? said`nothing` : JSON.stringify(call).slice(0, CALL_SHOWN_MAX);

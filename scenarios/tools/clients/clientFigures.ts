@@ -38,12 +38,20 @@ export interface MeasuredCell extends ClientCell {
   readonly runs: readonly ClientFigures[];
 }
 
-export const CELLS: readonly ClientCell[] = CLIENT_SETTINGS.flatMap((setting) => FAILURES[setting.way].map((failure) => ({ ...setting, failure })));
+export const CELLS: readonly ClientCell[] = CLIENT_SETTINGS.flatMap((setting) =>
+  FAILURES[setting.way].map((failure) => ({ ...setting, failure })),
+);
 
-export const nameOf = ({ library, settings, failure }: ClientCell): string => `${library} ${settings || 'defaults'} ${failure}`;
+export const nameOf = ({ library, settings, failure }: ClientCell): string =>
+  `${library} ${settings || 'defaults'} ${failure}`;
 
-export const isSameCell = (one: ClientCell) => (other: ClientCell): boolean =>
-  one.library === other.library && one.way === other.way && one.settings === other.settings && one.failure === other.failure;
+export const isSameCell =
+  (one: ClientCell) =>
+  (other: ClientCell): boolean =>
+    one.library === other.library &&
+    one.way === other.way &&
+    one.settings === other.settings &&
+    one.failure === other.failure;
 
 export const medianOf = (runs: readonly ClientFigures[], figure: Count): number => {
   const sorted = runs.map((run) => run[figure]).sort((left, right) => left - right);
@@ -55,11 +63,14 @@ const SHARES: readonly Count[] = ['lost', 'twice', 'failed', 'neverSettled'];
 
 /** The figures that differ, by the tolerance of `faultline compare`; none: both show the same. */
 export const differencesOf = (left: readonly ClientFigures[], right: readonly ClientFigures[]): readonly string[] => {
-  const percent = (runs: readonly ClientFigures[], figure: Count): number => (medianOf(runs, figure) * 100) / medianOf(runs, 'asked');
+  const percent = (runs: readonly ClientFigures[], figure: Count): number =>
+    (medianOf(runs, figure) * 100) / medianOf(runs, 'asked');
   const [before, after] = [medianOf(left, 'outageMs'), medianOf(right, 'outageMs')];
   return [
     ...(isWithin(before, after, 'ms') ? [] : [`outageMs: ${before}, and ${after}`]),
-    ...SHARES.filter((figure) => !isWithin(percent(left, figure), percent(right, figure), '%'))
-      .map((figure) => `${figure}: ${percent(left, figure).toFixed(1)} %, and ${percent(right, figure).toFixed(1)} % of the calls`),
+    ...SHARES.filter((figure) => !isWithin(percent(left, figure), percent(right, figure), '%')).map(
+      (figure) =>
+        `${figure}: ${percent(left, figure).toFixed(1)} %, and ${percent(right, figure).toFixed(1)} % of the calls`,
+    ),
   ];
 };

@@ -1,6 +1,6 @@
 /**
- * What is measured of client libraries: each with its defaults and with settings, against each failure. Programs and failures are files of
- * `scenarios/clients`.
+ * What is measured of client libraries: each with its defaults and with settings, against each failure. Programs and
+ * failures are files of `scenarios/clients`.
  */
 
 export type ClientLibrary = 'ioredis' | 'node-redis' | 'bullmq';
@@ -26,15 +26,27 @@ const list = (library: ClientLibrary, way: ClientWay, ...settings: readonly stri
 
 export const CLIENT_SETTINGS: readonly ClientSetting[] = [
   ...list(
-    'ioredis', 'sentinels',
-    'failoverDetector: true', 'failoverDetector: true, disconnectTimeout: 100',
-    'failoverDetector: true, disconnectTimeout: 100, autoResendUnfulfilledCommands: false, commandTimeout: 10_000', 'autoResendUnfulfilledCommands: false',
-    'commandTimeout: 2000', 'socketTimeout: 2000', 'maxRetriesPerRequest: 1', 'enableOfflineQueue: false', 'retryStrategy: () => 100',
+    'ioredis',
+    'sentinels',
+    'failoverDetector: true',
+    'failoverDetector: true, disconnectTimeout: 100',
+    'failoverDetector: true, disconnectTimeout: 100, autoResendUnfulfilledCommands: false, commandTimeout: 10_000',
+    'autoResendUnfulfilledCommands: false',
+    'commandTimeout: 2000',
+    'socketTimeout: 2000',
+    'maxRetriesPerRequest: 1',
+    'enableOfflineQueue: false',
+    'retryStrategy: () => 100',
   ),
   ...list(
-    'node-redis', 'sentinels',
-    'maxCommandRediscovers: 1', 'scanInterval: 1000', 'commandOptions: { timeout: 1000 }', 'nodeClientOptions: { commandsQueueMaxLength: 10 }',
-    'nodeClientOptions: { socket: { socketTimeout: 2000 } }', 'nodeClientOptions: { socket: { reconnectStrategy: 100 } }',
+    'node-redis',
+    'sentinels',
+    'maxCommandRediscovers: 1',
+    'scanInterval: 1000',
+    'commandOptions: { timeout: 1000 }',
+    'nodeClientOptions: { commandsQueueMaxLength: 10 }',
+    'nodeClientOptions: { socket: { socketTimeout: 2000 } }',
+    'nodeClientOptions: { socket: { reconnectStrategy: 100 } }',
   ),
   ...list('bullmq', 'sentinels', 'failoverDetector: true, disconnectTimeout: 100', 'enableOfflineQueue: false'),
   ...list('ioredis', 'cluster', 'retryDelayOnFailover: 2000, retryDelayOnClusterDown: 2000'),
@@ -45,8 +57,14 @@ export const CLIENT_SETTINGS: readonly ClientSetting[] = [
 /** Measured on real Redis too, by `nameOf`. */
 export const CELLS_ON_REAL_REDIS: readonly string[] = [
   ...['killed', 'power', 'paused', 'isolated', 'failover', 'resets'].map((failure) => `ioredis defaults ${failure}`),
-  'ioredis failoverDetector: true power', 'ioredis failoverDetector: true paused', 'ioredis failoverDetector: true, disconnectTimeout: 100 power', 'ioredis commandTimeout: 2000 power', 'ioredis socketTimeout: 2000 hiccups',
+  'ioredis failoverDetector: true power',
+  'ioredis failoverDetector: true paused',
+  'ioredis failoverDetector: true, disconnectTimeout: 100 power',
+  'ioredis commandTimeout: 2000 power',
+  'ioredis socketTimeout: 2000 hiccups',
   ...['killed', 'power', 'isolated', 'resets'].map((failure) => `node-redis defaults ${failure}`),
-  'bullmq defaults killed', 'bullmq failoverDetector: true, disconnectTimeout: 100 power',
-  'ioredis defaults cluster-killed', 'node-redis defaults cluster-killed',
+  'bullmq defaults killed',
+  'bullmq failoverDetector: true, disconnectTimeout: 100 power',
+  'ioredis defaults cluster-killed',
+  'node-redis defaults cluster-killed',
 ];

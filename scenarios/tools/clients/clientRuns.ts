@@ -1,4 +1,7 @@
-/** Runs the programs of `scenarios/clients`: in the virtual world on worker threads, and as ordinary processes on real Redis. */
+/**
+ * Runs the programs of `scenarios/clients`: in the virtual world on worker threads, and as ordinary processes on real
+ * Redis.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ScenarioError } from '../../../engine/core/errors.ts';
@@ -28,26 +31,49 @@ export interface ClientRunOptions {
 /** A real run on a machine that was too busy is made again. */
 const ATTEMPTS_MAX = 3;
 
-export const scenarioOf = (failure: string): ResolvedScenario => loadInput(join(packageRoot(), 'scenarios', 'clients', `${failure}.json`)).scenario;
+export const scenarioOf = (failure: string): ResolvedScenario =>
+  loadInput(join(packageRoot(), 'scenarios', 'clients', `${failure}.json`)).scenario;
 
 /** What the page says besides figures. */
 export const pageFacts = (): PageFacts => {
-  const { devDependencies } = JSON.parse(readFileSync(join(packageRoot(), 'package.json'), 'utf8')) as { readonly devDependencies: Readonly<Record<string, string>> };
+  const { devDependencies } = JSON.parse(readFileSync(join(packageRoot(), 'package.json'), 'utf8')) as {
+    readonly devDependencies: Readonly<Record<string, string>>;
+  };
   return {
     versions: Object.fromEntries(['ioredis', 'redis', 'bullmq'].map((name) => [name, devDependencies[name] ?? ''])),
-    failures: Object.fromEntries(Object.values(FAILURES).flat().map((failure) => [failure, scenarioOf(failure).teaches])),
+    failures: Object.fromEntries(
+      Object.values(FAILURES)
+        .flat()
+        .map((failure) => [failure, scenarioOf(failure).teaches]),
+    ),
   };
 };
 
 /** Each cell over the seeds from 1. Rejects with a `ScenarioError` for a program that did not come to its end. */
-export const runVirtual = async (cells: readonly ClientCell[], { runs, parallel, onProgress }: ClientRunOptions): Promise<readonly MeasuredCell[]> => {
-  const jobs = (await jobsOf(cells)).flatMap((job) => Array.from({ length: runs }, (_, index): ClientJob => ({ ...job, seed: index + 1 })));
-  const lines = await new WorkerPool<ClientJob, string>({ program: builtProgram('clientsWorker'), setup: null, workers: parallel }).runAndClose(jobs, onProgress);
-  return cells.map((cell, index) => ({ ...cell, world: 'virtual', runs: lines.slice(index * runs, (index + 1) * runs).map((line) => figuresIn(line, cell)) }));
+export const runVirtual = async (
+  cells: readonly ClientCell[],
+  { runs, parallel, onProgress }: ClientRunOptions,
+): Promise<readonly MeasuredCell[]> => {
+  const jobs = (await jobsOf(cells)).flatMap((job) =>
+    Array.from({ length: runs }, (_, index): ClientJob => ({ ...job, seed: index + 1 })),
+  );
+  const lines = await new WorkerPool<ClientJob, string>({
+    program: builtProgram('clientsWorker'),
+    setup: null,
+    workers: parallel,
+  }).runAndClose(jobs, onProgress);
+  return cells.map((cell, index) => ({
+    ...cell,
+    world: 'virtual',
+    runs: lines.slice(index * runs, (index + 1) * runs).map((line) => figuresIn(line, cell)),
+  }));
 };
 
 /** The same on real Redis. Rejects where there can be no real run. */
-export const runReal = async (cells: readonly ClientCell[], { runs, parallel, onProgress }: ClientRunOptions): Promise<readonly MeasuredCell[]> => {
+export const runReal = async (
+  cells: readonly ClientCell[],
+  { runs, parallel, onProgress }: ClientRunOptions,
+): Promise<readonly MeasuredCell[]> => {
   const network = networkKindOf(undefined);
   await checkGround(network);
   const programs = findPrograms(null, null);
@@ -60,14 +86,26 @@ export const runReal = async (cells: readonly ClientCell[], { runs, parallel, on
       const place = next++;
       const { scenario, app } = jobs[place] as ClientJob;
       for (let attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
-        const { applications = [], stallMs } = await runner.run({ scenario, apps: [app], seed: 1, programs, network, replay: '', onProgress: () => undefined });
+        const { applications = [], stallMs } = await runner.run({
+          scenario,
+          apps: [app],
+          seed: 1,
+          programs,
+          network,
+          replay: '',
+          onProgress: () => undefined,
+        });
         lines[place] = applications[0]?.output.at(-1)?.text ?? '';
         if (stallMs <= STALL_MS_MAX) break;
       }
       onProgress(++done);
     }
   });
-  return cells.map((cell, index) => ({ ...cell, world: 'real', runs: lines.slice(index * runs, (index + 1) * runs).map((line) => figuresIn(line, cell)) }));
+  return cells.map((cell, index) => ({
+    ...cell,
+    world: 'real',
+    runs: lines.slice(index * runs, (index + 1) * runs).map((line) => figuresIn(line, cell)),
+  }));
 };
 
 export const jobsOf = async (cells: readonly ClientCell[]): Promise<readonly ClientJob[]> => {
@@ -75,7 +113,7 @@ export const jobsOf = async (cells: readonly ClientCell[]): Promise<readonly Cli
   const scenarios = new Map<string, ResolvedScenario>();
   const jobs: ClientJob[] = [];
   for (const { library, settings, failure } of cells) {
-    const app = apps.get(library) ?? await loadApp(join(packageRoot(), 'scenarios', 'clients', `${library}.mjs`));
+    const app = apps.get(library) ?? (await loadApp(join(packageRoot(), 'scenarios', 'clients', `${library}.mjs`)));
     const scenario = scenarios.get(failure) ?? scenarioOf(failure);
     apps.set(library, app);
     scenarios.set(failure, scenario);

@@ -1,6 +1,6 @@
 /**
- * `npm run clients`: measures ioredis, node-redis and BullMQ through failovers, and writes `docs/clients.md`. What is not measured anew
- * stays as it was.
+ * `npm run clients`: measures ioredis, node-redis and BullMQ through failovers, and writes `docs/clients.md`. What is
+ * not measured anew stays as it was.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -34,11 +34,15 @@ const BATCH = 6;
 const work = async ({ world, runs, parallel, only, page = false }: Flags): Promise<void> => {
   if (world !== 'virtual' && world !== 'real') throw new ConfigError(`--world: '${world}' is neither virtual nor real`);
   const options = {
-    runs: parseCount(runs, '--runs', RUNS_MAX), parallel: parallel === undefined ? availableParallelism() : parseCount(parallel, '--parallel', WORKERS_MAX),
+    runs: parseCount(runs, '--runs', RUNS_MAX),
+    parallel: parallel === undefined ? availableParallelism() : parseCount(parallel, '--parallel', WORKERS_MAX),
   };
   const all = world === 'virtual' ? CELLS : CELLS.filter((cell) => CELLS_ON_REAL_REDIS.includes(nameOf(cell)));
   const cells = all.filter((cell) => nameOf(cell).includes(only));
-  if (cells.length === 0) throw new ConfigError(`--only: nothing that is measured has '${only}' in its name, as '${nameOf(all[0] as ClientCell)}' has`);
+  if (cells.length === 0)
+    throw new ConfigError(
+      `--only: nothing that is measured has '${only}' in its name, as '${nameOf(all[0] as ClientCell)}' has`,
+    );
   if (page) {
     write([]);
     return;
@@ -48,7 +52,12 @@ const work = async ({ world, runs, parallel, only, page = false }: Flags): Promi
   try {
     for (let first = 0; first < cells.length; first += batch) {
       const onProgress = (done: number): void => bar.update(first * options.runs + done);
-      write(await (world === 'virtual' ? runVirtual : runReal)(cells.slice(first, first + batch), { ...options, onProgress }));
+      write(
+        await (world === 'virtual' ? runVirtual : runReal)(cells.slice(first, first + batch), {
+          ...options,
+          onProgress,
+        }),
+      );
     }
   } finally {
     bar.stop();
@@ -58,15 +67,18 @@ const work = async ({ world, runs, parallel, only, page = false }: Flags): Promi
 /** What was not measured now stays, unless nobody wants it any more. */
 const write = (measured: readonly MeasuredCell[]): void => {
   const known = readRecord(readFileSync(RECORD, 'utf8'));
-  const cells = (['virtual', 'real'] as const).flatMap((world) => CELLS.flatMap((cell) => {
-    const isIt = (other: MeasuredCell): boolean => other.world === world && isSameCell(cell)(other);
-    return measured.find(isIt) ?? known.find(isIt) ?? [];
-  }));
+  const cells = (['virtual', 'real'] as const).flatMap((world) =>
+    CELLS.flatMap((cell) => {
+      const isIt = (other: MeasuredCell): boolean => other.world === world && isSameCell(cell)(other);
+      return measured.find(isIt) ?? known.find(isIt) ?? [];
+    }),
+  );
   writeFileSync(RECORD, `${recordText(cells)}\n`);
   writeFileSync(PAGE, `${clientsPage(cells, pageFacts())}\n`);
 };
 
-const program = new Command('clients').description('client libraries through failovers, and docs/clients.md from that')
+const program = new Command('clients')
+  .description('client libraries through failovers, and docs/clients.md from that')
   .option('--world <world>', 'virtual or real: a share of the rows on real Redis, on Linux', 'virtual')
   .option('--runs <count>', 'of each setting against each failure; virtual ones with the seeds from 1', '5')
   .option('--parallel <count>', 'runs at the same time (default: the cores)')

@@ -1,7 +1,14 @@
 /** `docs/clients.md` as text: made of the figures alone, so the same figures give the same bytes. */
 import { isWithin } from '../../cli/compare/comparison.ts';
 import { type Advice, LEAVE, type Shown, TAKE } from './clientAdvice.ts';
-import { type ClientCell, type Count, type MeasuredCell, differencesOf, isSameCell, medianOf } from './clientFigures.ts';
+import {
+  type ClientCell,
+  type Count,
+  type MeasuredCell,
+  differencesOf,
+  isSameCell,
+  medianOf,
+} from './clientFigures.ts';
 import { type ClientLibrary, type ClientWay, FAILURES } from './clientRows.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 
@@ -12,27 +19,45 @@ export interface PageFacts {
   readonly failures: Readonly<Record<string, string>>;
 }
 
-const TITLES: Readonly<Record<ClientLibrary, string>> = { ioredis: 'ioredis', 'node-redis': 'node-redis', bullmq: 'BullMQ' };
+const TITLES: Readonly<Record<ClientLibrary, string>> = {
+  ioredis: 'ioredis',
+  'node-redis': 'node-redis',
+  bullmq: 'BullMQ',
+};
 const WAYS: Readonly<Record<ClientWay, string>> = { sentinels: 'behind sentinels', cluster: 'on a cluster' };
 
 const COLUMNS: readonly { readonly title: string; readonly figure: Count }[] = [
-  { title: 'nothing works for', figure: 'outageMs' }, { title: 'longest call', figure: 'longestMs' }, { title: 'lost', figure: 'lost' }, { title: 'done twice', figure: 'twice' },
-  { title: 'failed', figure: 'failed' }, { title: 'failed, yet done', figure: 'failedAndDone' }, { title: 'never settled', figure: 'neverSettled' },
+  { title: 'nothing works for', figure: 'outageMs' },
+  { title: 'longest call', figure: 'longestMs' },
+  { title: 'lost', figure: 'lost' },
+  { title: 'done twice', figure: 'twice' },
+  { title: 'failed', figure: 'failed' },
+  { title: 'failed, yet done', figure: 'failedAndDone' },
+  { title: 'never settled', figure: 'neverSettled' },
 ];
 
-const written = (figure: Count, value: number): string => (figure.endsWith('Ms') ? `${msAsSeconds(value, 1)} s` : String(value));
+const written = (figure: Count, value: number): string =>
+  figure.endsWith('Ms') ? `${msAsSeconds(value, 1)} s` : String(value);
 
 export const clientsPage = (cells: readonly MeasuredCell[], { versions, failures }: PageFacts): string => {
   const virtual = cells.filter(({ world }) => world === 'virtual');
   const real = cells.filter(({ world }) => world === 'real');
   const page: Page = { virtual, real };
-  const sections = (['sentinels', 'cluster'] as const).flatMap((way) => (['ioredis', 'node-redis', 'bullmq'] as const).map((library) => section(page, library, way)));
-  const differences = real.flatMap((cell) => differencesOf(runsOf(page, cell), cell.runs).map((line) => `- ${titleOf(cell)}, \`${cell.failure}\`: ${line}`));
+  const sections = (['sentinels', 'cluster'] as const).flatMap((way) =>
+    (['ioredis', 'node-redis', 'bullmq'] as const).map((library) => section(page, library, way)),
+  );
+  const differences = real.flatMap((cell) =>
+    differencesOf(runsOf(page, cell), cell.runs).map((line) => `- ${titleOf(cell)}, \`${cell.failure}\`: ${line}`),
+  );
   return [
     `# Client libraries through a failover
 
 What ioredis, node-redis and BullMQ do to a program when its primary fails: with their defaults, and with the settings that people try. \`npm run
-clients\` makes this page. Each row is a program of \`scenarios/clients\` in the virtual world, with ${Object.entries(versions).map(([name, version]) => `${name} ${version}`).join(', ')}.
+clients\` makes this page. Each row is a program of \`scenarios/clients\` in the virtual world, with ${Object.entries(
+      versions,
+    )
+      .map(([name, version]) => `${name} ${version}`)
+      .join(', ')}.
 To see one in full, in a checkout:
 
 \`\`\`
@@ -52,7 +77,10 @@ bounds how many calls wait meanwhile; the others fail at once.
 
 | | |
 |---|---|
-${Object.values(FAILURES).flat().map((failure) => `| \`${failure}\` | ${failures[failure] ?? ''} |`).join('\n')}
+${Object.values(FAILURES)
+  .flat()
+  .map((failure) => `| \`${failure}\` | ${failures[failure] ?? ''} |`)
+  .join('\n')}
 
 The sentinels wait 3 s for a silent primary, the nodes of the cluster 15 s.
 
@@ -70,7 +98,11 @@ same, within the tolerance of \`npx faultline compare\` (\`npm run clients -- --
 A client of a scenario has the habits of these libraries' defaults with \`"like": "ioredis"\` or \`"like": "node-redis"\`, beside its \`server\` or
 \`sentinel\`: it waits for answers and connections as long as it takes, and sends again what had no answer. Without \`like\` it gives an operation up
 after \`timeoutMs\`, and sends nothing twice. \`test/unit/sim/client/likeLibraries.test.ts\` holds both against the rows above.`,
-    ...(differences.length === 0 ? [] : [`\n## Differences to real Redis that are left\n\nVirtual first, then real, as medians.\n\n${differences.join('\n')}`]),
+    ...(differences.length === 0
+      ? []
+      : [
+          `\n## Differences to real Redis that are left\n\nVirtual first, then real, as medians.\n\n${differences.join('\n')}`,
+        ]),
   ].join('\n');
 };
 
@@ -79,15 +111,19 @@ interface Page {
   readonly real: readonly MeasuredCell[];
 }
 
-const runsOf = ({ virtual }: Page, cell: ClientCell): MeasuredCell['runs'] => virtual.find(isSameCell(cell))?.runs ?? [];
+const runsOf = ({ virtual }: Page, cell: ClientCell): MeasuredCell['runs'] =>
+  virtual.find(isSameCell(cell))?.runs ?? [];
 
 const runsIn = (cells: readonly MeasuredCell[]): number => Math.min(...cells.map(({ runs }) => runs.length));
 
-const titleOf = ({ library, settings }: Pick<ClientCell, 'library' | 'settings'>): string => `${TITLES[library]}, ${settings === '' ? 'defaults' : `\`${settings}\``}`;
+const titleOf = ({ library, settings }: Pick<ClientCell, 'library' | 'settings'>): string =>
+  `${TITLES[library]}, ${settings === '' ? 'defaults' : `\`${settings}\``}`;
 
 const advised = (page: Page, { because, better, worse, ...setting }: Advice): string => {
   const compared = ({ failure, figure }: Shown): string => {
-    const [usual, own] = ['', setting.settings].map((settings) => written(figure, medianOf(runsOf(page, { ...setting, settings, failure }), figure)));
+    const [usual, own] = ['', setting.settings].map((settings) =>
+      written(figure, medianOf(runsOf(page, { ...setting, settings, failure }), figure)),
+    );
     return `| \`${failure}\`: ${COLUMNS.find((column) => column.figure === figure)?.title ?? ''} | ${usual ?? ''} | ${own ?? ''} |`;
   };
   return `
@@ -107,7 +143,14 @@ const section = (page: Page, library: ClientLibrary, way: ClientWay): string => 
 
 | failure | settings | ${COLUMNS.map(({ title }) => title).join(' | ')} | real |
 |---|---|${COLUMNS.map(() => '---|').join('')}---|
-${FAILURES[way].flatMap((failure) => rows(page, cells.filter((cell) => cell.failure === failure))).join('\n')}`;
+${FAILURES[way]
+  .flatMap((failure) =>
+    rows(
+      page,
+      cells.filter((cell) => cell.failure === failure),
+    ),
+  )
+  .join('\n')}`;
 };
 
 /** The defaults, whatever differs from them, and the names of what does not. */
@@ -115,13 +158,19 @@ const rows = (page: Page, cells: readonly MeasuredCell[]): readonly string[] => 
   const usual = cells.find(({ settings }) => settings === '');
   if (usual === undefined) return [];
   const others = cells.filter((cell) => cell !== usual);
-  const isTheSame = ({ runs, ...cell }: MeasuredCell): boolean => differencesOf(usual.runs, runs).length === 0
-    && isWithin(medianOf(usual.runs, 'longestMs'), medianOf(runs, 'longestMs'), 'ms') && !page.real.some(isSameCell(cell));
+  const isTheSame = ({ runs, ...cell }: MeasuredCell): boolean =>
+    differencesOf(usual.runs, runs).length === 0 &&
+    isWithin(medianOf(usual.runs, 'longestMs'), medianOf(runs, 'longestMs'), 'ms') &&
+    !page.real.some(isSameCell(cell));
   const same = others.filter(isTheSame);
   return [
     row(page, usual, `\`${usual.failure}\``, 'defaults'),
     ...others.filter((cell) => !same.includes(cell)).map((cell) => row(page, cell, '', `\`${cell.settings}\``)),
-    ...(same.length === 0 ? [] : [`| | the same with ${same.map(({ settings }) => `\`${settings}\``).join('; ')} | ${COLUMNS.map(() => '| ').join('')}|`]),
+    ...(same.length === 0
+      ? []
+      : [
+          `| | the same with ${same.map(({ settings }) => `\`${settings}\``).join('; ')} | ${COLUMNS.map(() => '| ').join('')}|`,
+        ]),
   ];
 };
 
@@ -129,7 +178,9 @@ const row = ({ real }: Page, { runs, ...cell }: MeasuredCell, failure: string, s
   const there = real.find(isSameCell(cell));
   const sign = there === undefined ? '' : differencesOf(runs, there.runs).length === 0 ? '✓' : 'differs';
   const figures = COLUMNS.map(({ figure }) => {
-    const [median, worst] = [medianOf(runs, figure), Math.max(...runs.map((run) => run[figure]))].map((value) => written(figure, value));
+    const [median, worst] = [medianOf(runs, figure), Math.max(...runs.map((run) => run[figure]))].map((value) =>
+      written(figure, value),
+    );
     return median === worst ? median : `${median ?? ''} (${worst ?? ''})`;
   });
   return `| ${[failure, settings, ...figures, sign].join(' | ')} |`;

@@ -1,7 +1,15 @@
 /** `scenarios/clients/figures.jsonl`: what was measured, a line for each setting, failure and world. */
 import type { MeasuredCell } from './clientFigures.ts';
 
-export const readRecord = (text: string): readonly MeasuredCell[] => text.split('\n').filter((line) => line !== '').map((line) => JSON.parse(line) as MeasuredCell);
+export const readRecord = (text: string): readonly MeasuredCell[] =>
+  text
+    .split('\n')
+    .filter((line) => line !== '')
+    .map((line) => JSON.parse(line) as MeasuredCell);
 
-export const recordText = (cells: readonly MeasuredCell[]): string => cells.map(({ world, library, way, settings, failure, runs }) =>
-  JSON.stringify({ world, library, way, settings, failure, runs })).join('\n');
+export const recordText = (cells: readonly MeasuredCell[]): string =>
+  cells
+    .map(({ world, library, way, settings, failure, runs }) =>
+      JSON.stringify({ world, library, way, settings, failure, runs }),
+    )
+    .join('\n');

@@ -1,8 +1,9 @@
 /**
- * The campaign behind `docs/fidelity.md`: many real runs of many scenarios, several at a time, each written down as soon as it is over.
+ * The campaign behind `docs/fidelity.md`: many real runs of many scenarios, several at a time, each written down as
+ * soon as it is over.
  *
- * Always holds: the next run is one of the scenario and world that has the fewest, so that a campaign which is ended early has
- * about as many of each.
+ * Always holds: the next run is one of the scenario and world that has the fewest, so that a campaign which is ended
+ * early has about as many of each.
  */
 import { loadavg } from 'node:os';
 import type { Input } from '../../cli/options/inputs.ts';
@@ -47,19 +48,25 @@ interface Series {
 export const campaignSeconds = (inputs: readonly Input[], worlds: readonly FidelityWorld[]): number =>
   inputs.reduce((sum, input) => sum + lengthSeconds(input), 0) * worlds.reduce((sum, { runs }) => sum + runs, 0);
 
-const lengthSeconds = ({ scenario: { durationMs, settlingMs } }: Input): number => Math.ceil((durationMs + settlingMs) / MS_PER_SECOND);
+const lengthSeconds = ({ scenario: { durationMs, settlingMs } }: Input): number =>
+  Math.ceil((durationMs + settlingMs) / MS_PER_SECOND);
 
 /** Rejects with `Interrupted` when the user ends it; what is over by then stands in the state. */
 export const runCampaign = async (options: CampaignOptions): Promise<void> => {
   const { inputs, worlds, state, parallel, beginUntilMs } = options;
-  const series = inputs.flatMap((input) => worlds.map((world): Series =>
-    ({ input, world, digest: digestOf(input.scenario), underWay: 0 })));
-  const count = (one: Series, kind: RunKind): number => state.of(one.input.scenario.name, one.digest, one.world.name, kind).length;
+  const series = inputs.flatMap((input) =>
+    worlds.map((world): Series => ({ input, world, digest: digestOf(input.scenario), underWay: 0 })),
+  );
+  const count = (one: Series, kind: RunKind): number =>
+    state.of(one.input.scenario.name, one.digest, one.world.name, kind).length;
   const begun = (one: Series): number => count(one, 'counted') + one.underWay;
   const next = (): Series | undefined => {
     if (beginUntilMs !== null && performance.now() > beginUntilMs) return undefined;
-    const open = series.filter((one) => begun(one) < one.world.runs
-      && begun(one) + count(one, 'disturbed') + count(one, 'failed') < one.world.runs * ATTEMPTS_PER_RUN);
+    const open = series.filter(
+      (one) =>
+        begun(one) < one.world.runs &&
+        begun(one) + count(one, 'disturbed') + count(one, 'failed') < one.world.runs * ATTEMPTS_PER_RUN,
+    );
     return open.toSorted((left, right) => begun(left) / left.world.runs - begun(right) / right.world.runs)[0];
   };
   const progress = new Map<object, number>();
@@ -69,7 +76,10 @@ export const runCampaign = async (options: CampaignOptions): Promise<void> => {
       const token = {};
       await record(runner, one, state, (ms) => {
         progress.set(token, ms / MS_PER_SECOND);
-        const doneSeconds = series.reduce((sum, other) => sum + count(other, 'counted') * lengthSeconds(other.input), 0);
+        const doneSeconds = series.reduce(
+          (sum, other) => sum + count(other, 'counted') * lengthSeconds(other.input),
+          0,
+        );
         options.onProgress(Math.floor(doneSeconds + [...progress.values()].reduce((sum, seconds) => sum + seconds, 0)));
       });
       progress.delete(token);
@@ -79,25 +89,48 @@ export const runCampaign = async (options: CampaignOptions): Promise<void> => {
 };
 
 /** One run, and its line in the state. Rejects only when the campaign is to end. */
-const record = async (runner: RealRunner, { input, world, digest }: Series, state: FidelityState, onProgress: (ms: number) => void): Promise<void> => {
+const record = async (
+  runner: RealRunner,
+  { input, world, digest }: Series,
+  state: FidelityState,
+  onProgress: (ms: number) => void,
+): Promise<void> => {
   const { scenario, argument } = input;
-  const common = (): Pick<Parameters<FidelityState['add']>[0], 'scenario' | 'digest' | 'world' | 'version' | 'endedAt' | 'load'> => ({
-    scenario: scenario.name, digest, world: world.name, version: world.programs.versions.server, endedAt: new Date().toISOString(),
+  const common = (): Pick<
+    Parameters<FidelityState['add']>[0],
+    'scenario' | 'digest' | 'world' | 'version' | 'endedAt' | 'load'
+  > => ({
+    scenario: scenario.name,
+    digest,
+    world: world.name,
+    version: world.programs.versions.server,
+    endedAt: new Date().toISOString(),
     load: Math.round((loadavg()[0] ?? 0) * 10) / 10,
   });
   try {
     const report = await runner.run({
-      scenario, seed: 1, programs: world.programs, network: 'namespaces', replay: `npx faultline run ${argument} --world real`, onProgress,
+      scenario,
+      seed: 1,
+      programs: world.programs,
+      network: 'namespaces',
+      replay: `npx faultline run ${argument} --world real`,
+      onProgress,
     });
     state.add({ ...common(), stallMs: report.stallMs, run: measured(report), details: detailsOf(report) });
   } catch (error) {
     if (error instanceof Interrupted) throw error;
-    state.add({ ...common(), stallMs: 0, run: null, details: { failed: error instanceof Error ? error.message : String(error) } });
+    state.add({
+      ...common(),
+      stallMs: 0,
+      run: null,
+      details: { failed: error instanceof Error ? error.message : String(error) },
+    });
   }
 };
 
 const detailsOf = ({ verdicts, failures }: RealReport): Readonly<Record<string, string>> => ({
-  ...Object.fromEntries(verdicts.filter(({ verdict }) => verdict === 'violated').map(({ name, detail }) => [name, detail])),
+  ...Object.fromEntries(
+    verdicts.filter(({ verdict }) => verdict === 'violated').map(({ name, detail }) => [name, detail]),
+  ),
   ...(failures.length === 0 ? {} : { failures: failures.join('; ') }),
 });
-

@@ -1,7 +1,7 @@
 /**
- * `npm run fidelity`: runs a list of scenarios on real processes, holds them against virtual runs and writes `docs/fidelity.md`.
- * It can be interrupted at any time and goes on with `--resume`. Exit status as of `faultline compare`, 0 with differences too: the
- * page is what it is for.
+ * `npm run fidelity`: runs a list of scenarios on real processes, holds them against virtual runs and writes
+ * `docs/fidelity.md`. It can be interrupted at any time and goes on with `--resume`. Exit status as of `faultline
+ * compare`, 0 with differences too: the page is what it is for.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -58,57 +58,101 @@ const work = async (targets: readonly string[], flags: Flags): Promise<void> => 
     { name: 'real', programs: findPrograms(flags.server ?? null, null), runs: count(flags.runs, '--runs', RUNS_MAX) },
   ];
   const seeds = Array.from({ length: count(flags.seeds, '--seeds', SEEDS_MAX) }, (_, index) => index + 1);
-  const workers = flags.workers === undefined ? availableParallelism() : parseCount(flags.workers, '--workers', WORKERS_MAX);
+  const workers =
+    flags.workers === undefined ? availableParallelism() : parseCount(flags.workers, '--workers', WORKERS_MAX);
   const parallel = count(flags.parallel, '--parallel', PARALLEL_MAX);
   const budgetMs = flags.budget === undefined ? null : parseBudget(flags.budget);
   const state = new FidelityState(flags.state, flags.resume === true || flags.page === true);
   if (flags.page !== true) {
     await checkGround('namespaces');
     const beginUntilMs = budgetMs === null ? null : performance.now() + budgetMs;
-    const jobs: readonly Job[] = flags.versions === undefined ? [{ inputs, worlds }] : versionsIn(flags.versions, count(flags.runs, '--runs', RUNS_MAX));
+    const jobs: readonly Job[] =
+      flags.versions === undefined
+        ? [{ inputs, worlds }]
+        : versionsIn(flags.versions, count(flags.runs, '--runs', RUNS_MAX));
     for (const job of jobs) {
       const total = campaignSeconds(job.inputs, job.worlds);
       const bar = progressBar(total, false, 'seconds of runs');
-      await runCampaign({ ...job, state, parallel, beginUntilMs, onProgress: (seconds) => bar.update(Math.min(total, seconds)) }).finally(() => bar.stop());
+      await runCampaign({
+        ...job,
+        state,
+        parallel,
+        beginUntilMs,
+        onProgress: (seconds) => bar.update(Math.min(total, seconds)),
+      }).finally(() => bar.stop());
     }
   }
   writeFileSync(flags.out, await pageOf(inputs, worlds, state, seeds, workers));
 };
 
 /** `valkey-9=PATH,…`: servers of other versions, and the scenarios that are run on them. */
-const versionsIn = (text: string, runs: number): readonly Job[] => text.split(',').map((one) => {
-  const [name = '', path = ''] = one.split('=');
-  return { inputs: inputsAs(versionNamed('--versions', name)), worlds: [{ name, programs: findPrograms(path, null), runs }] };
-});
+const versionsIn = (text: string, runs: number): readonly Job[] =>
+  text.split(',').map((one) => {
+    const [name = '', path = ''] = one.split('=');
+    return {
+      inputs: inputsAs(versionNamed('--versions', name)),
+      worlds: [{ name, programs: findPrograms(path, null), runs }],
+    };
+  });
 
-const inputsAs = (version: VersionName): readonly Input[] => VERSION_SCENARIOS.map((name) => {
-  const input = loadInput(name);
-  return { ...input, scenario: runAs(input.scenario, version) };
-});
+const inputsAs = (version: VersionName): readonly Input[] =>
+  VERSION_SCENARIOS.map((name) => {
+    const input = loadInput(name);
+    return { ...input, scenario: runAs(input.scenario, version) };
+  });
 
 const pageOf = async (
-  inputs: readonly Input[], worlds: readonly FidelityWorld[], state: FidelityState, seeds: readonly number[], workers: number,
+  inputs: readonly Input[],
+  worlds: readonly FidelityWorld[],
+  state: FidelityState,
+  seeds: readonly number[],
+  workers: number,
 ): Promise<string> => {
   const virtual = await virtualRuns(inputs, { seeds, workers });
-  const comparisons = inputs.map(({ scenario }, place) => compareWorlds(scenario.name, [
-    { world: 'virtual', runs: virtual[place] ?? [] },
-    ...worlds.map(({ name }): Column => ({
-      world: name, runs: state.of(scenario.name, digestOf(scenario), name, 'counted').flatMap(({ run }) => run ?? []),
-    })).filter(({ world, runs }) => world === 'real' || runs.length > 0),
-  ], scenario.expects.tolerance));
+  const comparisons = inputs.map(({ scenario }, place) =>
+    compareWorlds(
+      scenario.name,
+      [
+        { world: 'virtual', runs: virtual[place] ?? [] },
+        ...worlds
+          .map(({ name }): Column => ({
+            world: name,
+            runs: state.of(scenario.name, digestOf(scenario), name, 'counted').flatMap(({ run }) => run ?? []),
+          }))
+          .filter(({ world, runs }) => world === 'real' || runs.length > 0),
+      ],
+      scenario.expects.tolerance,
+    ),
+  );
   const versions: (readonly [string, readonly Comparison[]])[] = [];
   for (const name of VERSION_NAMES.filter((one) => state.runs.some(({ world }) => world === one))) {
     const own = inputsAs(name);
     const runs = await virtualRuns(own, { seeds, workers });
-    versions.push([name, own.map(({ scenario }, place) => compareWorlds(scenario.name, [
-      { world: 'virtual', runs: runs[place] ?? [] }, { world: name, runs: state.of(scenario.name, digestOf(scenario), name, 'counted').flatMap(({ run }) => run ?? []) },
-    ], scenario.expects.tolerance))]);
+    versions.push([
+      name,
+      own.map(({ scenario }, place) =>
+        compareWorlds(
+          scenario.name,
+          [
+            { world: 'virtual', runs: runs[place] ?? [] },
+            {
+              world: name,
+              runs: state.of(scenario.name, digestOf(scenario), name, 'counted').flatMap(({ run }) => run ?? []),
+            },
+          ],
+          scenario.expects.tolerance,
+        ),
+      ),
+    ]);
   }
-  const manifest = JSON.parse(readFileSync(join(packageRoot(), 'package.json'), 'utf8')) as { readonly version: string };
+  const manifest = JSON.parse(readFileSync(join(packageRoot(), 'package.json'), 'utf8')) as {
+    readonly version: string;
+  };
   return fidelityPage(comparisons, versions, state.runs, manifest.version);
 };
 
-const program = new Command('fidelity').description('real runs of many scenarios, and docs/fidelity.md from them (root, Linux)')
+const program = new Command('fidelity')
+  .description('real runs of many scenarios, and docs/fidelity.md from them (root, Linux)')
   .argument('[targets...]', 'scenarios (default: the list of scenarios/tools/fidelity/fidelityList.ts)')
   .option('--runs <count>', 'real runs of each', '10')
   .option('--own-runs <count>', "runs of each on Faultline's own server", '3')

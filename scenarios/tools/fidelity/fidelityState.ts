@@ -1,8 +1,9 @@
 /**
- * The state file of a campaign of real runs: a line of JSON for each run that is over, written at once, so that a campaign that was
- * interrupted goes on where it was.
+ * The state file of a campaign of real runs: a line of JSON for each run that is over, written at once, so that a
+ * campaign that was interrupted goes on where it was.
  *
- * Always holds: nothing is taken out. A run that a busy machine disturbed, or that came to nothing, stays in it and is counted.
+ * Always holds: nothing is taken out. A run that a busy machine disturbed, or that came to nothing, stays in it and is
+ * counted.
  */
 import { createHash } from 'node:crypto';
 import { appendFileSync, existsSync, readFileSync, truncateSync } from 'node:fs';
@@ -36,13 +37,16 @@ export const STALL_MS_MAX = 500;
 const DIGEST_LENGTH = 16;
 
 /**
- * Words for people: a scenario does the same with others, or none. And `isContainer`, which tells whether a killed server's children end too:
- * no server of the list is killed while one saves.
+ * Words for people: a scenario does the same with others, or none. And `isContainer`, which tells whether a killed
+ * server's children end too: no server of the list is killed while one saves.
  */
 const WORDS: readonly string[] = ['teaches', 'origin', 'warnings', 'notes', 'isContainer'];
 
-export const digestOf = (scenario: ResolvedScenario): string => createHash('sha256')
-  .update(JSON.stringify(scenario, (name, value: unknown) => (WORDS.includes(name) ? undefined : value))).digest('hex').slice(0, DIGEST_LENGTH);
+export const digestOf = (scenario: ResolvedScenario): string =>
+  createHash('sha256')
+    .update(JSON.stringify(scenario, (name, value: unknown) => (WORDS.includes(name) ? undefined : value)))
+    .digest('hex')
+    .slice(0, DIGEST_LENGTH);
 
 export type RunKind = 'counted' | 'disturbed' | 'failed';
 
@@ -59,7 +63,8 @@ export class FidelityState {
   constructor(file: string, isResumed: boolean) {
     this.file = file;
     if (!existsSync(file)) return;
-    if (!isResumed) throw new ConfigError(`${file} has runs already: --resume goes on with them, --state names another file`);
+    if (!isResumed)
+      throw new ConfigError(`${file} has runs already: --resume goes on with them, --state names another file`);
     const text = readFileSync(file, 'utf8');
     // What stands behind the last end of a line was cut off while it was written.
     const whole = text.slice(0, text.lastIndexOf('\n') + 1);
@@ -78,7 +83,9 @@ export class FidelityState {
 
   /** Runs of a scenario as it stands now, in one world. */
   of(scenario: string, digest: string, world: string, kind: RunKind): readonly FinishedRun[] {
-    return this.runs.filter((run) => run.scenario === scenario && run.digest === digest && run.world === world && kindOf(run) === kind);
+    return this.runs.filter(
+      (run) => run.scenario === scenario && run.digest === digest && run.world === world && kindOf(run) === kind,
+    );
   }
 }
 
@@ -86,7 +93,9 @@ export class FidelityState {
 const readRun = (line: string): FinishedRun | null => {
   try {
     const value = JSON.parse(line) as Partial<FinishedRun> | null;
-    return typeof value?.scenario === 'string' && typeof value.world === 'string' && value.run !== undefined ? value as FinishedRun : null;
+    return typeof value?.scenario === 'string' && typeof value.world === 'string' && value.run !== undefined
+      ? (value as FinishedRun)
+      : null;
   } catch (error) {
     if (error instanceof SyntaxError) return null;
     throw error;

@@ -1,6 +1,7 @@
 /**
- * The decisions of a run and their causes, collected during the run. A node that finds another one silent notes the last message that it
- * had from it. Here we add what stopped the next message: the fault, the action or the end of a process since then.
+ * The decisions of a run and their causes, collected during the run. A node that finds another one silent notes the
+ * last message that it had from it. Here we add what stopped the next message: the fault, the action or the end of a
+ * process since then.
  *
  * Always holds: it is the same whether or not a trace is written.
  */
@@ -36,7 +37,8 @@ export class Chronicle implements CauseRecords {
   because(process: SimProcess, note: Note): readonly CauseId[] {
     switch (note.kind) {
       case 'sentinel':
-        if (note.event === SENTINEL_EVENT.odown && note.name !== null) return this.agreed(process, note.name, note.because);
+        if (note.event === SENTINEL_EVENT.odown && note.name !== null)
+          return this.agreed(process, note.name, note.because);
         if (note.event === SENTINEL_EVENT.tryFailover) return this.told(process, note.because);
         return note.event === SENTINEL_EVENT.sdown ? this.silence(process, note.instance, note.because) : NOTHING;
       case 'odown':
@@ -54,7 +56,10 @@ export class Chronicle implements CauseRecords {
   note(process: SimProcess, note: Note, event: CauseId, at: number, parent: CauseId): void {
     if (note.kind === 'sentinel') this.remember(process, note.event, note.name, note.instance, event);
     else if (note.kind === 'belief' && note.name !== undefined && note.primary !== null) {
-      this.primaries.set(process, (this.primaries.get(process) ?? new Map<Bytes, Bytes>()).set(note.name, note.primary));
+      this.primaries.set(
+        process,
+        (this.primaries.get(process) ?? new Map<Bytes, Bytes>()).set(note.name, note.primary),
+      );
     }
     const decision = decisionOf(process.name, note, (id) => this.world.clusterProcess(id)?.name ?? shortName(id));
     if (decision !== null) {
@@ -99,7 +104,9 @@ export class Chronicle implements CauseRecords {
   /** The other sentinels that had found it down when they last told this one. */
   private agreed(process: SimProcess, name: Bytes, because: readonly CauseId[]): readonly CauseId[] {
     const lastWord = Math.max(0, ...because);
-    const others = [...this.silent.get(name) ?? []].flatMap(([other, event]) => (other !== process && event < lastWord ? [event] : []));
+    const others = [...(this.silent.get(name) ?? [])].flatMap(([other, event]) =>
+      other !== process && event < lastWord ? [event] : [],
+    );
     return others.length === 0 ? NOTHING : [...because, ...others];
   }
 
@@ -108,6 +115,7 @@ export class Chronicle implements CauseRecords {
     if (name === null || instance === null || this.primaries.get(process)?.get(name) !== instance) return;
     if (event === SENTINEL_EVENT.sdown) {
       this.silent.set(name, (this.silent.get(name) ?? new Map<SimProcess, CauseId>()).set(process, id));
-    } else if (event === SENTINEL_EVENT.noSdown || event === SENTINEL_EVENT.switchPrimary) this.silent.get(name)?.delete(process);
+    } else if (event === SENTINEL_EVENT.noSdown || event === SENTINEL_EVENT.switchPrimary)
+      this.silent.get(name)?.delete(process);
   }
 }

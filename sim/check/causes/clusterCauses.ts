@@ -1,6 +1,6 @@
 /**
- * Causes that a cluster node's decision has beyond those in its note. PFAIL: the silence, and what caused it. FAIL: the PFAIL of the
- * other nodes. Told of a FAIL: the node that told. A vote: the request for it. An election: its votes.
+ * Causes that a cluster node's decision has beyond those in its note. PFAIL: the silence, and what caused it. FAIL: the
+ * PFAIL of the other nodes. Told of a FAIL: the node that told. A vote: the request for it. An election: its votes.
  *
  * Always holds: records are kept by node ID, so they outlive processes; a node's own suspicions end with its process.
  */
@@ -39,16 +39,22 @@ export class ClusterCauses {
   because(process: SimProcess, note: Note): readonly CauseId[] {
     if (this.world.clusterName(process) === null) return NOTHING;
     switch (note.kind) {
-      case 'cluster': return this.ofClusterNote(process, note);
-      case 'vote': return beside(note.because, [this.elections.get(ballot(note.candidate, note.epoch))]);
+      case 'cluster':
+        return this.ofClusterNote(process, note);
+      case 'vote':
+        return beside(note.because, [this.elections.get(ballot(note.candidate, note.epoch))]);
       case 'leader':
         if (note.isForced) return this.told(process);
         if (this.wins.isRepeated(note)) {
           const failure = this.failures.get(note.name)?.get(process);
           return failure === undefined ? this.told(process) : [failure];
         }
-        return beside(NOTHING, [this.elections.get(ballot(note.leader, note.epoch)), ...this.votes.get(ballot(note.leader, note.epoch)) ?? []]);
-      default: return NOTHING;
+        return beside(NOTHING, [
+          this.elections.get(ballot(note.leader, note.epoch)),
+          ...(this.votes.get(ballot(note.leader, note.epoch)) ?? []),
+        ]);
+      default:
+        return NOTHING;
     }
   }
 
@@ -57,28 +63,40 @@ export class ClusterCauses {
     if (this.world.clusterName(process) === null) return;
     if (note.kind === 'vote') {
       const key = ballot(note.candidate, note.epoch);
-      this.votes.set(key, [...this.votes.get(key) ?? [], event]);
+      this.votes.set(key, [...(this.votes.get(key) ?? []), event]);
     } else if (note.kind === 'leader') this.wins.add(note);
     else if (note.kind === 'cluster') this.remember(process, note, event);
   }
 
   ended(process: SimProcess): void {
-    for (const records of [this.suspicions, this.failures]) for (const holders of records.values()) holders.delete(process);
+    for (const records of [this.suspicions, this.failures])
+      for (const holders of records.values()) holders.delete(process);
   }
 
-  private ofClusterNote(process: SimProcess, { event, node, detail, reporters = [], because }: ClusterNote): readonly CauseId[] {
-    const said = (records: Records): (CauseId | undefined)[] => reporters.map((reporter) => {
-      const other = this.world.clusterProcess(reporter);
-      return other === null ? undefined : records.get(node)?.get(other);
-    });
+  private ofClusterNote(
+    process: SimProcess,
+    { event, node, detail, reporters = [], because }: ClusterNote,
+  ): readonly CauseId[] {
+    const said = (records: Records): (CauseId | undefined)[] =>
+      reporters.map((reporter) => {
+        const other = this.world.clusterProcess(reporter);
+        return other === null ? undefined : records.get(node)?.get(other);
+      });
     switch (event) {
-      case 'pfail': return this.silence(process, node, because);
-      case 'fail': return beside(NOTHING, [this.suspicions.get(node)?.get(process), ...said(this.suspicions)]);
-      case 'told': return beside(NOTHING, said(this.failures));
+      case 'pfail':
+        return this.silence(process, node, because);
+      case 'fail':
+        return beside(NOTHING, [this.suspicions.get(node)?.get(process), ...said(this.suspicions)]);
+      case 'told':
+        return beside(NOTHING, said(this.failures));
       case 'election':
-        return detail === CLUSTER_BY_HAND ? this.told(process) : beside(NOTHING, [this.failures.get(node)?.get(process)]);
-      case 'down': return beside(NOTHING, this.missingNodes(process));
-      default: return NOTHING;
+        return detail === CLUSTER_BY_HAND
+          ? this.told(process)
+          : beside(NOTHING, [this.failures.get(node)?.get(process)]);
+      case 'down':
+        return beside(NOTHING, this.missingNodes(process));
+      default:
+        return NOTHING;
     }
   }
 
@@ -105,7 +123,10 @@ export class ClusterCauses {
     const [last] = because;
     const other = this.world.clusterProcess(node);
     if (last === undefined || other === null) return NOTHING;
-    return beside(because, this.world.hindrances.whySilent(process, other, last).map((hindrance) => hindrance.event));
+    return beside(
+      because,
+      this.world.hindrances.whySilent(process, other, last).map((hindrance) => hindrance.event),
+    );
   }
 
   /** An operator ordered it: the last thing that was done to the process. */

@@ -1,6 +1,6 @@
 /**
- * Why did that happen? The chain of causes from one decision back to the fault, a line each: the time, what happened, and the number of
- * its record.
+ * Why did that happen? The chain of causes from one decision back to the fault, a line each: the time, what happened,
+ * and the number of its record.
  */
 import { type Phrase, inWords } from '../../text/phrase.ts';
 import type { CauseRecord, CauseRecords } from './causeRecord.ts';
@@ -17,7 +17,10 @@ export const explain = (records: CauseRecords, id: number, words: CauseWords = C
 };
 
 /** As reports have it: in English, and for other languages. */
-export const becauseOf = (records: CauseRecords, id: number): { readonly because: readonly string[]; readonly becausePhrases: readonly Phrase[] } => {
+export const becauseOf = (
+  records: CauseRecords,
+  id: number,
+): { readonly because: readonly string[]; readonly becausePhrases: readonly Phrase[] } => {
   const becausePhrases = chainOf(records, id);
   return { because: becausePhrases.map((line) => inWords(line)), becausePhrases };
 };
@@ -53,7 +56,9 @@ const SILENT = 1;
 const causesOf = (records: CauseRecords, record: CauseRecord): readonly CauseRecord[] =>
   record.because.flatMap((id) => causeBehind(records, record, id) ?? []);
 
-/** The record itself. If `id` is an event instead: the latest step that the same node made during it before this one. */
+/**
+ * The record itself. If `id` is an event instead: the latest step that the same node made during it before this one.
+ */
 const causeBehind = (records: CauseRecords, record: CauseRecord, id: number): CauseRecord | undefined => {
   const direct = records.find(id);
   if (direct !== undefined) return direct;

@@ -1,12 +1,13 @@
 /**
  * The checks that add up: a lock's holds, a queue's elements, a counter's increments.
  *
- * - `lock-mutual-exclusion`: no two clients hold one lock at the same instant, each by its own belief: from the answer until it asks for
- *   the release, or until the lease is over that it counts from its request. No fencing is assumed.
- * - `queue-no-loss`: an acknowledged element was delivered, lies in the queue or in a consumer's own list in the end, or may have
- *   been taken by a pop whose answer was lost.
+ * - `lock-mutual-exclusion`: no two clients hold one lock at the same instant, each by its own belief: from the answer
+ *   until it asks for the release, or until the lease is over that it counts from its request. No fencing is assumed.
+ * - `queue-no-loss`: an acknowledged element was delivered, lies in the queue or in a consumer's own list in the end,
+ *   or may have been taken by a pop whose answer was lost.
  * - `queue-no-duplicates`: no element is delivered twice, or lies in the queue again when it was delivered.
- * - `counter-exact`: in the end a counter holds all acknowledged increments, and at most those besides whose answers were lost.
+ * - `counter-exact`: in the end a counter holds all acknowledged increments, and at most those besides whose answers
+ *   were lost.
  */
 import type { Bytes } from '../../../engine/index.ts';
 import { type Call, type DataModel, describeResult } from '../../client/call.ts';
@@ -65,13 +66,18 @@ interface Hold {
 
 const holdsOf = (calls: readonly Call[]): readonly Hold[] => {
   const releases = new Map(calls.filter(({ what }) => what === 'release').map((call) => [call.argument, call]));
-  return calls.filter((call) => call.what === 'acquire' && isOk(call) && call.result !== null).map((call): Hold => {
-    const release = releases.get(call.argument);
-    const leaseOver = call.invokedAt + call.leaseMs * MICROS_PER_MS;
-    return {
-      from: call.completedAt ?? 0, to: Math.min(release?.invokedAt ?? Infinity, leaseOver), calls: release === undefined ? [call] : [call, release],
-    };
-  }).sort((left, right) => left.from - right.from);
+  return calls
+    .filter((call) => call.what === 'acquire' && isOk(call) && call.result !== null)
+    .map((call): Hold => {
+      const release = releases.get(call.argument);
+      const leaseOver = call.invokedAt + call.leaseMs * MICROS_PER_MS;
+      return {
+        from: call.completedAt ?? 0,
+        to: Math.min(release?.invokedAt ?? Infinity, leaseOver),
+        calls: release === undefined ? [call] : [call, release],
+      };
+    })
+    .sort((left, right) => left.from - right.from);
 };
 
 const exclusion: Account = ({ key, calls }, findings) => {
@@ -81,8 +87,16 @@ const exclusion: Account = ({ key, calls }, findings) => {
     if (longest !== null && hold.from < longest.to) {
       const [first, second] = [longest.calls[0], hold.calls[0]];
       const togetherMs = (Math.min(hold.to, longest.to) - hold.from) / MICROS_PER_MS;
-      findings.add(phrase('values.twoHolders', {
-        key, first: first?.client ?? '?', second: second?.client ?? '?', atMs: hold.from / MICROS_PER_MS, togetherMs }), [...longest.calls, ...hold.calls]);
+      findings.add(
+        phrase('values.twoHolders', {
+          key,
+          first: first?.client ?? '?',
+          second: second?.client ?? '?',
+          atMs: hold.from / MICROS_PER_MS,
+          togetherMs,
+        }),
+        [...longest.calls, ...hold.calls],
+      );
     }
     if (longest === null || hold.to > longest.to) longest = hold;
   }
@@ -94,23 +108,35 @@ const finalRead = (calls: readonly Call[]): Call | undefined =>
   calls.find(({ client, what }) => client === FINAL_READER && what === 'read');
 
 /** By element: the calls that delivered it. */
-const deliveries = (calls: readonly Call[]): ReadonlyMap<Bytes, readonly Call[]> => grouped(calls, (call) =>
-  ((call.what === 'pop' || call.what === 'redeliver') && isOk(call) && typeof call.result === 'string' ? call.result : undefined));
+const deliveries = (calls: readonly Call[]): ReadonlyMap<Bytes, readonly Call[]> =>
+  grouped(calls, (call) =>
+    (call.what === 'pop' || call.what === 'redeliver') && isOk(call) && typeof call.result === 'string'
+      ? call.result
+      : undefined,
+  );
 
 const noLoss: Account = ({ key, calls }, findings) => {
   const end = finalRead(calls);
   if (end === undefined) return null;
   const known = new Set<Bytes>([
-    ...deliveries(calls).keys(), ...itemsOf(end.result),
+    ...deliveries(calls).keys(),
+    ...itemsOf(end.result),
     ...calls.flatMap((call) => (call.what === 'redeliver' ? itemsOf(call.result) : [])),
   ]);
   const pushed = calls.filter((call) => call.what === 'push' && isOk(call));
   const missing = pushed.filter(({ argument }) => argument !== null && !known.has(argument));
   const open = calls.filter((call) => call.what === 'pop' && isOpen(call));
   if (missing.length > open.length) {
-    findings.add(phrase('values.elementsGone', {
-      missing: missing.length, all: pushed.length, key, open: open.length, element: describeResult(missing[0]?.argument ?? null),
-    }), [...missing.slice(0, SHOWN_MAX), { ...end, result: itemsOf(end.result).slice(0, 1) }]);
+    findings.add(
+      phrase('values.elementsGone', {
+        missing: missing.length,
+        all: pushed.length,
+        key,
+        open: open.length,
+        element: describeResult(missing[0]?.argument ?? null),
+      }),
+      [...missing.slice(0, SHOWN_MAX), { ...end, result: itemsOf(end.result).slice(0, 1) }],
+    );
   }
   return pushed.length;
 };
@@ -120,10 +146,16 @@ const noDuplicates: Account = ({ key, calls }, findings) => {
   const end = finalRead(calls);
   const left = new Set(itemsOf(end?.result ?? null));
   for (const [element, takers] of delivered) {
-    if (takers.length > 1) findings.add(phrase('values.deliveredAgain', { element: describeResult(element), key, count: takers.length }), takers);
+    if (takers.length > 1)
+      findings.add(
+        phrase('values.deliveredAgain', { element: describeResult(element), key, count: takers.length }),
+        takers,
+      );
     else if (left.has(element)) {
-      findings.add(phrase('values.stillThere', { element: describeResult(element), key }),
-        [...takers, end === undefined ? end : { ...end, result: [element] }]);
+      findings.add(phrase('values.stillThere', { element: describeResult(element), key }), [
+        ...takers,
+        end === undefined ? end : { ...end, result: [element] },
+      ]);
     }
   }
   return delivered.size;

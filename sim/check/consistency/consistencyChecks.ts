@@ -1,6 +1,6 @@
 /**
- * The consistency checks by name. They run only if the scenario names them: few of them survive an asynchronous failover, and that alone
- * must not make a run fail.
+ * The consistency checks by name. They run only if the scenario names them: few of them survive an asynchronous
+ * failover, and that alone must not make a run fail.
  */
 import { History } from '../../client/history.ts';
 import type { HistoryCheck } from '../check.ts';
@@ -9,8 +9,12 @@ import { Linearizable } from './linearizable.ts';
 import { GUARANTEES, SessionGuarantee } from './sessions.ts';
 
 const all = (history: History): readonly HistoryCheck[] => [
-  new Linearizable(history), ...GUARANTEES.map((name) => new SessionGuarantee(name, history)), lockExclusion(history),
-  queueNoLoss(history), queueNoDuplicates(history), counterExact(history),
+  new Linearizable(history),
+  ...GUARANTEES.map((name) => new SessionGuarantee(name, history)),
+  lockExclusion(history),
+  queueNoLoss(history),
+  queueNoDuplicates(history),
+  counterExact(history),
 ];
 
 export const CONSISTENCY_CHECKS: readonly string[] = all(new History()).map(({ name }) => name);

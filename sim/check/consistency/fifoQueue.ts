@@ -1,11 +1,11 @@
 /**
- * Decides queues of unique elements without a search, by patterns that no queue can show: an element is taken before it was put, or
- * twice; two elements are taken in the wrong order; a pop finds the queue empty when it cannot have been. Elements that are left in the
- * end count as taken after everything else, one by one.
+ * Decides queues of unique elements without a search, by patterns that no queue can show: an element is taken before it
+ * was put, or twice; two elements are taken in the wrong order; a pop finds the queue empty when it cannot have been.
+ * Elements that are left in the end count as taken after everything else, one by one.
  *
- * A missing element may have been taken by a pop that was never answered. Each has a deadline: it must have gone before any element that
- * was put later and is known to be taken. Unanswered pops are given out by earliest deadline first; if that fails, nothing else works.
- * Only histories with both empty answers and unanswered pops need a search.
+ * A missing element may have been taken by a pop that was never answered. Each has a deadline: it must have gone before
+ * any element that was put later and is known to be taken. Unanswered pops are given out by earliest deadline first; if
+ * that fails, nothing else works. Only histories with both empty answers and unanswered pops need a search.
  *
  * Always holds: the calls that are returned as a refutation are illegal by themselves.
  * Source: Henzinger, Sezgin and Vafeiadis, "Aspect-Oriented Linearizability Proofs" (2013), for the patterns.
@@ -30,17 +30,21 @@ interface Element {
 interface Deadline {
   readonly element: Element;
   readonly before: number;
-  /** The element that was put later and is known to be taken; null: there is none, but the element is missing in the end. */
+  /**
+   * The element that was put later and is known to be taken; null: there is none, but the element is missing in the
+   * end.
+   */
   readonly by: Element | null;
 }
 
 /** Returns calls that refute the history, or none if it is linearizable; null if only a search can tell. */
 export const decideQueue = (calls: readonly Call[]): readonly Call[] | null => {
-  const pushes = grouped(calls, (call) => (call.what === 'push' ? call.argument ?? undefined : undefined));
+  const pushes = grouped(calls, (call) => (call.what === 'push' ? (call.argument ?? undefined) : undefined));
   for (const sameElement of pushes.values()) if (sameElement.length > 1) return null;
   const reads = calls.filter((call) => call.what === 'read');
   const [last] = reads;
-  if (reads.length > 1 || (last !== undefined && !calls.every((call) => call === last || isBeforeRead(call, last)))) return null;
+  if (reads.length > 1 || (last !== undefined && !calls.every((call) => call === last || isBeforeRead(call, last))))
+    return null;
   const pops = calls.filter((call) => call.what === 'pop' && isOk(call));
   const takers = grouped(pops, (call) => elementOf(call) ?? undefined);
   const impossible = takenWrongly(pushes, takers, last);
@@ -59,10 +63,13 @@ export const decideQueue = (calls: readonly Call[]): readonly Call[] | null => {
   return [];
 };
 
-const isBeforeRead = (call: Call, read: Call): boolean => call.invokedAt < read.invokedAt && (!isOk(call) || endOf(call) < read.invokedAt);
+const isBeforeRead = (call: Call, read: Call): boolean =>
+  call.invokedAt < read.invokedAt && (!isOk(call) || endOf(call) < read.invokedAt);
 
 const takenWrongly = (
-  pushes: ReadonlyMap<Bytes, readonly Call[]>, takers: ReadonlyMap<Bytes, readonly Call[]>, last: Call | undefined,
+  pushes: ReadonlyMap<Bytes, readonly Call[]>,
+  takers: ReadonlyMap<Bytes, readonly Call[]>,
+  last: Call | undefined,
 ): readonly Call[] | null => {
   for (const [element, [taker, second]] of takers) {
     const push = pushes.get(element)?.[0];
@@ -75,7 +82,8 @@ const takenWrongly = (
   for (const element of itemsOf(last?.result ?? null)) {
     const [push] = pushes.get(element) ?? [];
     const [taker] = takers.get(element) ?? [];
-    if (last !== undefined && (push === undefined || left.has(element))) return push === undefined ? [last] : [push, last];
+    if (last !== undefined && (push === undefined || left.has(element)))
+      return push === undefined ? [last] : [push, last];
     if (last !== undefined && push !== undefined && taker !== undefined) return [push, taker, about(last, [element])];
     left.add(element);
   }
@@ -83,11 +91,15 @@ const takenWrongly = (
 };
 
 /** The read with only these elements in its result. */
-const about = (read: Call, elements: readonly (Bytes | null)[]): Call => (
-  { ...read, result: itemsOf(read.result).filter((item) => elements.includes(item)) });
+const about = (read: Call, elements: readonly (Bytes | null)[]): Call => ({
+  ...read,
+  result: itemsOf(read.result).filter((item) => elements.includes(item)),
+});
 
 const elementsOf = (
-  pushes: ReadonlyMap<Bytes, readonly Call[]>, takers: ReadonlyMap<Bytes, readonly Call[]>, last: Call | undefined,
+  pushes: ReadonlyMap<Bytes, readonly Call[]>,
+  takers: ReadonlyMap<Bytes, readonly Call[]>,
+  last: Call | undefined,
 ): readonly Element[] => {
   const places = new Map(itemsOf(last?.result ?? null).map((item, place) => [item, IN_THE_END + place]));
   return [...pushes].flatMap(([element, [push]]): readonly Element[] => {
@@ -102,17 +114,30 @@ const elementsOf = (
 
 const callsOf = (...elements: readonly Element[]): readonly Call[] => {
   const items = elements.map(({ push }) => push.argument);
-  const reads = elements.filter(({ taker }) => taker?.what === 'read').slice(0, 1).map(({ taker }) => about(taker as Call, items));
-  return [...elements.map(({ push }) => push), ...elements.flatMap(({ taker }) => (taker === null || taker.what === 'read' ? [] : [taker])), ...reads];
+  const reads = elements
+    .filter(({ taker }) => taker?.what === 'read')
+    .slice(0, 1)
+    .map(({ taker }) => about(taker as Call, items));
+  return [
+    ...elements.map(({ push }) => push),
+    ...elements.flatMap(({ taker }) => (taker === null || taker.what === 'read' ? [] : [taker])),
+    ...reads,
+  ];
 };
 
 /** Visits each element after all elements that had been put before it was. */
-const visitInOrder = (elements: readonly Element[], put: readonly Element[], earlier: (one: Element) => void, visit: (one: Element) => void): void => {
+const visitInOrder = (
+  elements: readonly Element[],
+  put: readonly Element[],
+  earlier: (one: Element) => void,
+  visit: (one: Element) => void,
+): void => {
   const over = [...put].sort((left, right) => endOf(left.push) - endOf(right.push));
   const begun = [...elements].sort((left, right) => left.push.invokedAt - right.push.invokedAt);
   let next = 0;
   for (const element of begun) {
-    while (next < over.length && endOf((over[next] as Element).push) < element.push.invokedAt) earlier(over[next++] as Element);
+    while (next < over.length && endOf((over[next] as Element).push) < element.push.invokedAt)
+      earlier(over[next++] as Element);
     visit(element);
   }
 };
@@ -121,17 +146,25 @@ const visitInOrder = (elements: readonly Element[], put: readonly Element[], ear
 const crossing = (taken: readonly Element[]): readonly Call[] | null => {
   let latest: Element | null = null;
   let found: readonly Call[] | null = null;
-  visitInOrder(taken, taken, (one) => {
-    if (latest === null || one.takenFrom > latest.takenFrom) latest = one;
-  }, (one) => {
-    if (found === null && latest !== null && one.takenTo < latest.takenFrom) found = callsOf(latest, one);
-  });
+  visitInOrder(
+    taken,
+    taken,
+    (one) => {
+      if (latest === null || one.takenFrom > latest.takenFrom) latest = one;
+    },
+    (one) => {
+      if (found === null && latest !== null && one.takenTo < latest.takenFrom) found = callsOf(latest, one);
+    },
+  );
   return found;
 };
 
 /** Gives each missing element to an unanswered pop. */
 const assign = (
-  elements: readonly Element[], taken: readonly Element[], open: readonly Call[], last: Call | undefined,
+  elements: readonly Element[],
+  taken: readonly Element[],
+  open: readonly Call[],
+  last: Call | undefined,
 ): { readonly elements: readonly Element[] } | { readonly refutation: readonly Call[] } => {
   const deadlines = deadlinesOf(elements, taken, last);
   const pops = new Map<Element, Call>();
@@ -141,19 +174,35 @@ const assign = (
       const tight = deadlines.slice(0, place + 1);
       const read = last !== undefined && tight.some(({ by }) => by === null) ? [last] : [];
       const those = [...new Set(tight.flatMap((one) => (one.by === null ? [one.element] : [one.element, one.by])))];
-      return { refutation: [...callsOf(...those).filter((call) => read.length === 0 || call.what !== 'read'),
-        ...read.map((call) => about(call, those.map(({ push }) => push.argument))), ...open.filter((one) => one.invokedAt <= before)] };
+      return {
+        refutation: [
+          ...callsOf(...those).filter((call) => read.length === 0 || call.what !== 'read'),
+          ...read.map((call) =>
+            about(
+              call,
+              those.map(({ push }) => push.argument),
+            ),
+          ),
+          ...open.filter((one) => one.invokedAt <= before),
+        ],
+      };
     }
     pops.set(element, pop);
   }
-  return { elements: elements.map((element) => {
-    const pop = pops.get(element);
-    return pop === undefined ? element : { ...element, taker: pop, takenFrom: pop.invokedAt };
-  }) };
+  return {
+    elements: elements.map((element) => {
+      const pop = pops.get(element);
+      return pop === undefined ? element : { ...element, taker: pop, takenFrom: pop.invokedAt };
+    }),
+  };
 };
 
 /** Missing elements that must have been taken, by deadline. */
-const deadlinesOf = (elements: readonly Element[], taken: readonly Element[], last: Call | undefined): readonly Deadline[] => {
+const deadlinesOf = (
+  elements: readonly Element[],
+  taken: readonly Element[],
+  last: Call | undefined,
+): readonly Deadline[] => {
   const missing = new Set(elements.filter(({ taker }) => taker === null));
   const deadlines: Deadline[] = [];
   // Going back from the last push: of the elements put after each one, the first that was taken.
@@ -168,10 +217,15 @@ const deadlinesOf = (elements: readonly Element[], taken: readonly Element[], la
     if (first !== null && first.takenTo < Infinity) deadlines.push({ element, before: first.takenTo, by: first });
     else if (last !== undefined && isOk(element.push)) deadlines.push({ element, before: last.invokedAt, by: null });
   }
-  return deadlines.sort((left, right) => left.before - right.before || byInvocation(left.element.push, right.element.push));
+  return deadlines.sort(
+    (left, right) => left.before - right.before || byInvocation(left.element.push, right.element.push),
+  );
 };
 
-/** A chain of elements, each put before the previous one was taken, that lasted as long as the pop: the queue was never empty. */
+/**
+ * A chain of elements, each put before the previous one was taken, that lasted as long as the pop: the queue was never
+ * empty.
+ */
 const neverEmpty = (pop: Call, elements: readonly Element[]): readonly Call[] | null => {
   const beginning = ({ push, takenTo }: Element): number => Math.min(endOf(push), takenTo);
   const sorted = [...elements].sort((left, right) => beginning(left) - beginning(right));

@@ -14,14 +14,23 @@ export class Findings {
   /** The event of the violation is that of the last answer in `evidence`. */
   add(detail: Wording, evidence: readonly (Call | null | undefined)[]): void {
     this.count++;
-    this.first ??= { detail, evidence: [...new Set(evidence.filter((call) => call !== null && call !== undefined))].sort(byInvocation) };
+    this.first ??= {
+      detail,
+      evidence: [...new Set(evidence.filter((call) => call !== null && call !== undefined))].sort(byInvocation),
+    };
   }
 
   /** `what`: the things that were compared; the report puts their number before it. */
   result(comparisons: number, what: Wording): CheckResult {
     if (this.first === null) return comparedAll(comparisons, what);
     const { detail, evidence } = this.first;
-    const event = [...evidence].sort((left, right) => (left.completedAt ?? 0) - (right.completedAt ?? 0)).at(-1)?.completedBy;
-    return { ...violated(detail, this.count, comparisons), evidence: evidence.slice(-EVIDENCE_MAX), ...(event === undefined ? {} : { event }) };
+    const event = [...evidence]
+      .sort((left, right) => (left.completedAt ?? 0) - (right.completedAt ?? 0))
+      .at(-1)?.completedBy;
+    return {
+      ...violated(detail, this.count, comparisons),
+      evidence: evidence.slice(-EVIDENCE_MAX),
+      ...(event === undefined ? {} : { event }),
+    };
   }
 }

@@ -1,6 +1,7 @@
 /**
- * Decides sets that only grow without a search. Of two reads one must contain the other. So reads can be sorted by size, and each add
- * belongs between two of them; this gives blocks of calls. A violation is a call that ended before a call of an earlier block began.
+ * Decides sets that only grow without a search. Of two reads one must contain the other. So reads can be sorted by
+ * size, and each add belongs between two of them; this gives blocks of calls. A violation is a call that ended before a
+ * call of an earlier block began.
  *
  * Always holds: the calls that are returned as a refutation are illegal by themselves.
  */
@@ -9,11 +10,15 @@ import type { Call } from '../../client/call.ts';
 import { endOf, grouped } from './model.ts';
 import { itemsOf } from './models.ts';
 
-/** Returns calls that refute the history, or none if it is linearizable; null if a member was added twice, which needs a search. */
+/**
+ * Returns calls that refute the history, or none if it is linearizable; null if a member was added twice, which needs a
+ * search.
+ */
 export const decideSet = (calls: readonly Call[]): readonly Call[] | null => {
   const adds = grouped(calls, ({ argument }) => argument ?? undefined);
   for (const sameMember of adds.values()) if (sameMember.length > 1) return null;
-  const reads = calls.filter(({ what }) => what === 'read')
+  const reads = calls
+    .filter(({ what }) => what === 'read')
     .sort((left, right) => itemsOf(left.result).length - itemsOf(right.result).length);
   const levels = new Map<Bytes, number>();
   let level = 0;
@@ -23,7 +28,8 @@ export const decideSet = (calls: readonly Call[]): readonly Call[] | null => {
     const found = new Set(itemsOf(read.result));
     if (found.size > last.size) level += 2;
     for (const member of last) {
-      if (!found.has(member)) return about(reads.slice(place - 1, place + 1), [member, ...firstBeyond(found, last)], adds);
+      if (!found.has(member))
+        return about(reads.slice(place - 1, place + 1), [member, ...firstBeyond(found, last)], adds);
     }
     for (const member of found) {
       if (!adds.has(member)) return [read];
@@ -44,17 +50,23 @@ const firstBeyond = (one: ReadonlySet<Bytes>, other: ReadonlySet<Bytes>): readon
 
 /** These calls with only these members in their results, and the calls that added the members. */
 const about = (
-  calls: readonly Call[], members: readonly Bytes[], adds: ReadonlyMap<Bytes, readonly Call[]>,
+  calls: readonly Call[],
+  members: readonly Bytes[],
+  adds: ReadonlyMap<Bytes, readonly Call[]>,
 ): readonly Call[] => {
-  const those = calls.map((call) => (
-    call.what === 'read' ? { ...call, result: itemsOf(call.result).filter((item) => members.includes(item)) } : call));
+  const those = calls.map((call) =>
+    call.what === 'read' ? { ...call, result: itemsOf(call.result).filter((item) => members.includes(item)) } : call,
+  );
   const known = new Set<Call>(those);
   return [...those, ...members.flatMap((member) => adds.get(member) ?? []).filter((add) => !known.has(add))];
 };
 
 /** A call that ended before a call of an earlier block began, with the reads that put the two into their blocks. */
 const outOfOrder = (
-  calls: readonly Call[], blocks: ReadonlyMap<Call, number>, reads: readonly Call[], adds: ReadonlyMap<Bytes, readonly Call[]>,
+  calls: readonly Call[],
+  blocks: ReadonlyMap<Call, number>,
+  reads: readonly Call[],
+  adds: ReadonlyMap<Bytes, readonly Call[]>,
 ): readonly Call[] => {
   const blockOf = (call: Call): number => blocks.get(call) ?? 0;
   let begun: Call | null = null;

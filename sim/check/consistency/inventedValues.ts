@@ -1,6 +1,6 @@
 /**
- * Checks the final values of keys against the clients' calls: every value and element was written by somebody, and no counter is higher
- * than all increments together.
+ * Checks the final values of keys against the clients' calls: every value and element was written by somebody, and no
+ * counter is higher than all increments together.
  */
 import type { Bytes } from '../../../engine/index.ts';
 import type { Call } from '../../client/call.ts';
@@ -10,9 +10,13 @@ import { FINAL_READER } from './keyHistories.ts';
 import { grouped } from './model.ts';
 import { elementOf, itemsOf, madeValue } from './models.ts';
 
-/** `problem`: the first value that nobody wrote. `compared`: the number of keys. Keys of the ledger and keys that the plan changed are ignored. */
+/**
+ * `problem`: the first value that nobody wrote. `compared`: the number of keys. Keys of the ledger and keys that the
+ * plan changed are ignored.
+ */
 export const inventedValues = (
-  history: History, isChanged: (key: Bytes) => boolean = () => false,
+  history: History,
+  isChanged: (key: Bytes) => boolean = () => false,
 ): { readonly problem: Phrase | null; readonly compared: number } => {
   const followed = new Set(history.operations.filter(({ kind }) => kind !== 'command').map(({ key }) => key));
   let compared = 0;
@@ -20,7 +24,10 @@ export const inventedValues = (
     const found = calls.find(({ client, what }) => client === FINAL_READER && what === 'read');
     if (found === undefined || followed.has(key) || isChanged(key)) continue;
     compared++;
-    const problem = problemOf(found, calls.filter(({ outcome }) => outcome !== 'failed'));
+    const problem = problemOf(
+      found,
+      calls.filter(({ outcome }) => outcome !== 'failed'),
+    );
     if (problem !== null) return { problem, compared };
   }
   return { problem: null, compared };
@@ -29,7 +36,8 @@ export const inventedValues = (
 const problemOf = ({ key, model, result }: Call, calls: readonly Call[]): Phrase | null => {
   switch (model) {
     case 'register':
-      return result === null || calls.some((call) => madeValue(call) === result) ? null
+      return result === null || calls.some((call) => madeValue(call) === result)
+        ? null
         : phrase('values.nobodyWrote', { key, value: String(result) });
     case 'queue': {
       const pushed = new Set(calls.filter(({ what }) => what === 'push').map(elementOf));
@@ -40,6 +48,7 @@ const problemOf = ({ key, model, result }: Call, calls: readonly Call[]): Phrase
       const most = calls.reduce((sum, { what, argument }) => sum + (what === 'increment' ? Number(argument) : 0), 0);
       return Number(result ?? 0) <= most ? null : phrase('values.tooMuch', { key, value: String(result), most });
     }
-    default: return null;
+    default:
+      return null;
   }
 };

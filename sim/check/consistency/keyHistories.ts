@@ -1,6 +1,6 @@
 /**
- * All calls to each key in one form, for the consistency checks: those of the ledger's workloads, of the other workloads, of readers, and
- * the final read.
+ * All calls to each key in one form, for the consistency checks: those of the ledger's workloads, of the other
+ * workloads, of readers, and the final read.
  */
 import { type Bytes, type Micros, NO_CAUSE, micros } from '../../../engine/index.ts';
 import type { Call, CallResult, DataModel } from '../../client/call.ts';
@@ -35,19 +35,57 @@ export const keyHistories = (history: History): readonly KeyHistory[] => {
   return [...keys].map(([key, calls]) => ({ key, model: (calls[0] as Call).model, calls }));
 };
 
-const callOfOperation = ({ index, client, kind, key, token, invokedAt, completedAt, outcome, completedBy }: Operation): Call => ({
-  index, client, process: 0, key, model: kind === 'setAdd' ? 'set' : 'register', what: kind === 'setAdd' ? 'add' : 'write',
-  argument: token, leaseMs: 0, invokedAt, completedAt, outcome, result: null, completedBy,
+const callOfOperation = ({
+  index,
+  client,
+  kind,
+  key,
+  token,
+  invokedAt,
+  completedAt,
+  outcome,
+  completedBy,
+}: Operation): Call => ({
+  index,
+  client,
+  process: 0,
+  key,
+  model: kind === 'setAdd' ? 'set' : 'register',
+  what: kind === 'setAdd' ? 'add' : 'write',
+  argument: token,
+  leaseMs: 0,
+  invokedAt,
+  completedAt,
+  outcome,
+  result: null,
+  completedBy,
 });
 
-const callOfRead = ({ index, client, key, invokedAt, completedAt, outcome, value, completedBy }: Read, from: number): Call => ({
-  index: from + index, client, process: 0, key, model: 'register', what: 'read', argument: null, leaseMs: 0, invokedAt, completedAt,
-  outcome, result: value, completedBy,
+const callOfRead = (
+  { index, client, key, invokedAt, completedAt, outcome, value, completedBy }: Read,
+  from: number,
+): Call => ({
+  index: from + index,
+  client,
+  process: 0,
+  key,
+  model: 'register',
+  what: 'read',
+  argument: null,
+  leaseMs: 0,
+  invokedAt,
+  completedAt,
+  outcome,
+  result: value,
+  completedBy,
 });
 
 /** Records the final read as calls of one more client. Keys that nobody answered for are left out. */
 export const recordFinalReads = (
-  history: History, clients: readonly ClientSpec[], { values, askedAt }: FinalReadResult, now: Micros,
+  history: History,
+  clients: readonly ClientSpec[],
+  { values, askedAt }: FinalReadResult,
+  now: Micros,
 ): void => {
   const done = new Set<Bytes>();
   for (const { key, model, parts, isTaken } of clients.flatMap(leftKeysOf)) {
@@ -58,7 +96,14 @@ export const recordFinalReads = (
     const result = parts.length > 1 ? oneValue(parts.map((part) => textOf(values.get(part.key)))) : resultOf(found);
     // Elements that a consumer did not finish are in its own list: not lost, but perhaps not delivered.
     const what = isTaken ? 'redeliver' : 'read';
-    history.found(FINAL_READER, { key, model, what, argument: null }, isTaken ? itemsOf(result) : result, micros(askedAt), now, NO_CAUSE);
+    history.found(
+      FINAL_READER,
+      { key, model, what, argument: null },
+      isTaken ? itemsOf(result) : result,
+      micros(askedAt),
+      now,
+      NO_CAUSE,
+    );
   }
 };
 

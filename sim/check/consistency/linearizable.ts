@@ -1,6 +1,6 @@
 /**
- * The check `linearizable`: judges every key by itself, the final read included. An asynchronous failover breaks it, so it runs only if
- * the scenario names it.
+ * The check `linearizable`: judges every key by itself, the final read included. An asynchronous failover breaks it, so
+ * it runs only if the scenario names it.
  */
 import { type Call, describeCall, describeResult } from '../../client/call.ts';
 import type { History } from '../../client/history.ts';
@@ -31,8 +31,11 @@ export class Linearizable implements Check {
     let judged = 0;
     let steps = 0;
     for (const { key, model, calls } of keyHistories(this.history).filter(hasContent)) {
-      const { verdict, refutation, steps: taken } = judge(
-        modelOf(model), calls, { ...BUDGET, steps: Math.min(BUDGET.steps, STEPS_MAX - steps) });
+      const {
+        verdict,
+        refutation,
+        steps: taken,
+      } = judge(modelOf(model), calls, { ...BUDGET, steps: Math.min(BUDGET.steps, STEPS_MAX - steps) });
       steps += taken;
       judged += calls.length;
       if (verdict === 'illegal') findings.add(refuted(key, refutation, calls.length), refutation);
@@ -51,6 +54,12 @@ const hasContent = ({ calls }: KeyHistory): boolean =>
 const refuted = (key: string, refutation: readonly Call[], all: number): Phrase => {
   const last = [...refutation].sort((left, right) => (left.completedAt ?? 0) - (right.completedAt ?? 0)).at(-1);
   const found = { key, count: refutation.length, all };
-  return last === undefined || last.outcome !== 'ok' ? phrase('reads.noOrder', found)
-    : phrase('reads.noOrderAs', { ...found, client: last.client, result: describeResult(last.result), call: describeCall(last) });
+  return last === undefined || last.outcome !== 'ok'
+    ? phrase('reads.noOrder', found)
+    : phrase('reads.noOrderAs', {
+        ...found,
+        client: last.client,
+        result: describeResult(last.result),
+        call: describeCall(last),
+      });
 };

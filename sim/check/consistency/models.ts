@@ -1,8 +1,9 @@
 /**
- * The five sequential objects that workloads work on. States are text: a register's value, a counter's number, the elements of a
- * queue and the members of a set by lines, a lock's token and the earliest end of its lease.
+ * The five sequential objects that workloads work on. States are text: a register's value, a counter's number, the
+ * elements of a queue and the members of a set by lines, a lock's token and the earliest end of its lease.
  *
- * Always holds: values of registers, elements and members hold no line feed. See `model.ts` for what `essential` and `without` owe.
+ * Always holds: values of registers, elements and members hold no line feed. See `model.ts` for what `essential` and
+ * `without` owe.
  */
 import type { Bytes } from '../../../engine/index.ts';
 import type { Call, CallResult, DataModel } from '../../client/call.ts';
@@ -18,15 +19,17 @@ const plain = { alike: () => null, order: () => null, weaker: () => null } as co
 const textOf = (result: CallResult): string => (typeof result === 'string' ? result : NONE);
 
 /** Elements or members that a read saw. */
-export const itemsOf = (result: CallResult): readonly Bytes[] => (result === null || typeof result === 'string' ? [] : result);
+export const itemsOf = (result: CallResult): readonly Bytes[] =>
+  result === null || typeof result === 'string' ? [] : result;
 
 /** Calls that were or may have been executed; open ones only if they change something. */
 const mayMatter = (call: Call): boolean => isOk(call) || (isOpen(call) && call.what !== 'read');
 
 /** The value that a call of a register read, and the one that it wrote; undefined: none. */
-export const sawValue = ({ what, result }: Call): string | undefined => (what === 'read' || what === 'cas' ? textOf(result) : undefined);
+export const sawValue = ({ what, result }: Call): string | undefined =>
+  what === 'read' || what === 'cas' ? textOf(result) : undefined;
 export const madeValue = ({ what, argument }: Call): string | undefined =>
-  ((what === 'write' || what === 'cas') && argument !== null ? argument : undefined);
+  (what === 'write' || what === 'cas') && argument !== null ? argument : undefined;
 
 /** The calls that are kept, and those that wrote the values that these read. */
 const withMakers = (calls: readonly Call[], isKept: (call: Call) => boolean): readonly Call[] => {
@@ -47,7 +50,7 @@ export const registerModel: Model = {
   step: (state, { what, argument, result }) => {
     if (what === 'write') return argument ?? NONE;
     if (textOf(result) !== state) return null;
-    return what === 'cas' ? argument ?? NONE : state;
+    return what === 'cas' ? (argument ?? NONE) : state;
   },
   // An open write whose value nobody read can be left out.
   essential: (calls) => withMakers(calls.filter(mayMatter), isOk),
@@ -59,7 +62,9 @@ const stateOf = (items: readonly string[]): string => items.map((item) => item +
 
 /** Without the calls about these items, and without the items in results. `itemOf` tells which item a call is about. */
 const withoutItems = (
-  calls: readonly Call[], victims: ReadonlySet<Call>, itemOf: (call: Call) => Bytes | null,
+  calls: readonly Call[],
+  victims: ReadonlySet<Call>,
+  itemOf: (call: Call) => Bytes | null,
 ): readonly Call[] => {
   const gone = new Set([...victims].map(itemOf).filter((item) => item !== null));
   return calls.flatMap((call) => {
@@ -102,8 +107,10 @@ export const queueModel: Model = {
   step: (state, call) => {
     const { what, argument, result } = call;
     switch (what) {
-      case 'push': return state + (argument ?? NONE) + LINE;
-      case 'read': return stateOf(itemsOf(result)) === state ? state : null;
+      case 'push':
+        return state + (argument ?? NONE) + LINE;
+      case 'read':
+        return stateOf(itemsOf(result)) === state ? state : null;
       default:
     }
     if (isOpen(call)) return state.slice(state.indexOf(LINE) + 1);
@@ -114,8 +121,9 @@ export const queueModel: Model = {
   // An open push whose element nobody saw is left out, with the open pop that may have taken it.
   essential: (calls) => {
     const matter = calls.filter((call) => mayMatter(call) && call.what !== 'redeliver');
-    const seen = new Set(matter.flatMap((call) => (isOk(call) && call.what !== 'push'
-      ? [elementOf(call), ...itemsOf(call.result)] : [])));
+    const seen = new Set(
+      matter.flatMap((call) => (isOk(call) && call.what !== 'push' ? [elementOf(call), ...itemsOf(call.result)] : [])),
+    );
     return matter.filter((call) => isOk(call) || call.what === 'pop' || seen.has(call.argument));
   },
   alike: ({ what }) => (what === 'pop' ? 'pop' : null),
@@ -131,7 +139,10 @@ export const queueModel: Model = {
   without: (calls, victims) => withoutItems(calls, victims, elementOf),
 };
 
-interface Span { readonly start: number; readonly end: number }
+interface Span {
+  readonly start: number;
+  readonly end: number;
+}
 
 /** Two times after the end of any run. */
 const IN_THE_END = 2_251_799_813_685_248;
@@ -143,18 +154,25 @@ const leftAt = (calls: readonly Call[]): ((push: Call) => Span | null) => {
   const isAnyOpen = calls.some((call) => call.what === 'pop' && isOpen(call));
   // An open pop may have taken any element that the read saw.
   const last = isAnyOpen ? undefined : calls.findLast((call) => call.what === 'read' && isOk(call));
-  itemsOf(last?.result ?? null).forEach((item, place) => spans.set(item, { start: IN_THE_END + place, end: IN_THE_END + place }));
+  itemsOf(last?.result ?? null).forEach((item, place) =>
+    spans.set(item, { start: IN_THE_END + place, end: IN_THE_END + place }),
+  );
   for (const call of calls) {
     const element = call.what === 'pop' && isOk(call) ? elementOf(call) : null;
     if (element !== null) spans.set(element, { start: call.invokedAt, end: endOf(call) });
   }
   const unseen = isAnyOpen ? null : { start: NEVER, end: NEVER };
-  return ({ argument }) => (argument === null ? null : spans.get(argument) ?? unseen);
+  return ({ argument }) => (argument === null ? null : (spans.get(argument) ?? unseen));
 };
 
 const numberOf = (text: CallResult): number => Number(typeof text === 'string' ? text : '0');
 
-const counter = { ...plain, name: 'counter', initial: '0', essential: (calls) => calls.filter(mayMatter) } as const satisfies Partial<Model>;
+const counter = {
+  ...plain,
+  name: 'counter',
+  initial: '0',
+  essential: (calls) => calls.filter(mayMatter),
+} as const satisfies Partial<Model>;
 
 /** A weaker counter that others may increase unseen: it can only be refuted by going back. */
 const risingModel: Model = {
@@ -176,15 +194,17 @@ export const counterModel: Model = {
     return isOpen(call) || numberOf(call.result) === Number(after) ? after : null;
   },
   alike: ({ argument }) => `by ${argument ?? NONE}`,
-  weaker: (calls) => (calls.every(({ what, argument }) => what !== 'increment' || numberOf(argument) >= 0) ? risingModel : null),
+  weaker: (calls) =>
+    calls.every(({ what, argument }) => what !== 'increment' || numberOf(argument) >= 0) ? risingModel : null,
   without: (calls, victims) => calls.filter((call) => !victims.has(call) || call.what !== 'read'),
 };
 
-const isRefused = ({ what, result, outcome }: Call): boolean => what === 'acquire' && outcome === 'ok' && result === null;
+const isRefused = ({ what, result, outcome }: Call): boolean =>
+  what === 'acquire' && outcome === 'ok' && result === null;
 
 /**
- * A lock is held until its release, or until its lease may be over. Whose clock measures the lease is unknown, so any time during a call
- * is allowed.
+ * A lock is held until its release, or until its lease may be over. Whose clock measures the lease is unknown, so any
+ * time during a call is allowed.
  */
 export const lockModel: Model = {
   ...plain,
@@ -211,7 +231,11 @@ export const lockModel: Model = {
 };
 
 const MODELS: Readonly<Record<DataModel, Model>> = {
-  register: registerModel, set: setModel, queue: queueModel, counter: counterModel, lock: lockModel,
+  register: registerModel,
+  set: setModel,
+  queue: queueModel,
+  counter: counterModel,
+  lock: lockModel,
 };
 
 export const modelOf = (name: DataModel): Model => MODELS[name];

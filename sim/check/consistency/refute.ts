@@ -1,6 +1,6 @@
 /**
- * Cuts an illegal history down to a few calls that people can read: first to its shortest illegal beginning, then by leaving out calls in
- * ever smaller groups.
+ * Cuts an illegal history down to a few calls that people can read: first to its shortest illegal beginning, then by
+ * leaving out calls in ever smaller groups.
  *
  * Always holds: the result is illegal, and proves that the whole history is.
  */
@@ -41,7 +41,9 @@ class Refutation {
 
   /** The shortest beginning that is illegal already. */
   private shorten(): void {
-    const ends = [...new Set(this.part.filter(isOk).map(({ completedAt }) => completedAt as Micros))].sort((left, right) => left - right);
+    const ends = [...new Set(this.part.filter(isOk).map(({ completedAt }) => completedAt as Micros))].sort(
+      (left, right) => left - right,
+    );
     let low = 0;
     let high = ends.length - 1;
     while (low < high) {
@@ -74,8 +76,16 @@ class Refutation {
 }
 
 /** The history as it was known at that time: without later answers. */
-const beginning = (calls: readonly Call[], at: number): readonly Call[] => calls.flatMap((call): readonly Call[] => {
-  if (call.invokedAt > at) return [];
-  if (!isOk(call) || (call.completedAt ?? Infinity) <= at) return [call];
-  return [{ ...call, outcome: 'unknown', completedAt: micros(call.completedAt ?? 0), result: call.what === 'cas' ? call.result : null }];
-});
+const beginning = (calls: readonly Call[], at: number): readonly Call[] =>
+  calls.flatMap((call): readonly Call[] => {
+    if (call.invokedAt > at) return [];
+    if (!isOk(call) || (call.completedAt ?? Infinity) <= at) return [call];
+    return [
+      {
+        ...call,
+        outcome: 'unknown',
+        completedAt: micros(call.completedAt ?? 0),
+        result: call.what === 'cas' ? call.result : null,
+      },
+    ];
+  });

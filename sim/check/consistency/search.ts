@@ -1,13 +1,14 @@
 /**
- * Searches for an order in which all answers of one key are right. Each call takes effect at one instant between its invocation and its
- * answer; an open call at any instant after its invocation, or never.
+ * Searches for an order in which all answers of one key are right. Each call takes effect at one instant between its
+ * invocation and its answer; an open call at any instant after its invocation, or never.
  *
- * Depth first over pairs of a set of finished calls and a state, each visited once. The set is stored as the first call that is not done,
- * the few later ones that are, and the open calls used. Two shortcuts lose no order: a call that fits and does not change the state is
- * taken at once, and of open calls with the same effect the earlier one is taken first.
+ * Depth first over pairs of a set of finished calls and a state, each visited once. The set is stored as the first call
+ * that is not done, the few later ones that are, and the open calls used. Two shortcuts lose no order: a call that fits
+ * and does not change the state is taken at once, and of open calls with the same effect the earlier one is taken
+ * first.
  *
- * Always holds: the budget counts steps, never time; the order in which calls are given does not matter.
- * Sources: Wing and Gong, "Testing and Verifying Concurrent Objects" (1993); Lowe, "Testing for Linearizability" (2017).
+ * Always holds: the budget counts steps, never time; the order in which calls are given does not matter. Sources: Wing
+ * and Gong, "Testing and Verifying Concurrent Objects" (1993); Lowe, "Testing for Linearizability" (2017).
  */
 import type { Call } from '../../client/call.ts';
 import { type Model, byInvocation, endOf, isOk, isOpen } from './model.ts';

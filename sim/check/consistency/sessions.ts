@@ -1,14 +1,16 @@
 /**
- * What each client may expect of its own session, whatever the others do. On registers with unique values, and on counters that only
- * grow. One value is certainly older than another where its write was over before the other's began, or where it was there from the
- * beginning; nothing is held against a pair that may stand in either order.
+ * What each client may expect of its own session, whatever the others do. On registers with unique values, and on
+ * counters that only grow. One value is certainly older than another where its write was over before the other's began,
+ * or where it was there from the beginning; nothing is held against a pair that may stand in either order.
  *
  * - `read-your-writes`: after its own acknowledged write a client finds nothing older.
  * - `monotonic-reads`: after one read a client finds nothing older.
  * - `monotonic-writes`: who saw the later of one writer's two writes does not find the earlier one afterwards.
- * - `writes-follow-reads`: who saw a write does not afterwards find what its writer had read before, or something older.
+ * - `writes-follow-reads`: who saw a write does not afterwards find what its writer had read before, or something
+ *   older.
  *
- * Source: Terry et al., "Session Guarantees for Weakly Consistent Replicated Data" (1994); the last two as far as a client sees them.
+ * Source: Terry et al., "Session Guarantees for Weakly Consistent Replicated Data" (1994); the last two as far as a
+ * client sees them.
  */
 import { type Call, describeResult } from '../../client/call.ts';
 import type { History } from '../../client/history.ts';
@@ -37,7 +39,12 @@ export class SessionGuarantee implements Check {
     const findings = new Findings();
     let compared = 0;
     for (const history of keyHistories(this.history)) {
-      const key = history.model === 'register' ? new RegisterKey(history) : history.model === 'counter' ? new CounterKey(history) : null;
+      const key =
+        history.model === 'register'
+          ? new RegisterKey(history)
+          : history.model === 'counter'
+            ? new CounterKey(history)
+            : null;
       if (key !== null) compared += key.judge(this.name, findings);
     }
     return findings.result(compared, phrase(`compared.${this.name}`));
@@ -50,10 +57,15 @@ interface Known {
   readonly by: Call;
 }
 
-/** Goes through one client's calls in time: `known` gets each finished call before `reads` gets the calls that were sent later. */
+/**
+ * Goes through one client's calls in time: `known` gets each finished call before `reads` gets the calls that were sent
+ * later.
+ */
 const sweep = (calls: readonly Call[], known: (call: Call) => void, reads: (call: Call) => void): void => {
   const over = calls.filter(isOk).sort((left, right) => endOf(left) - endOf(right));
-  const begun = calls.filter((call) => isOk(call) && sawSomething(call)).sort((left, right) => left.invokedAt - right.invokedAt);
+  const begun = calls
+    .filter((call) => isOk(call) && sawSomething(call))
+    .sort((left, right) => left.invokedAt - right.invokedAt);
   let next = 0;
   for (const call of begun) {
     while (next < over.length && endOf(over[next] as Call) < call.invokedAt) known(over[next++] as Call);
@@ -80,7 +92,8 @@ class RegisterKey {
   judge(guarantee: Guarantee, findings: Findings): number {
     let compared = 0;
     if (guarantee === 'writes-follow-reads') this.findNewestReads();
-    for (const own of grouped(this.calls, ({ client }) => client).values()) compared += this.session(guarantee, own, findings);
+    for (const own of grouped(this.calls, ({ client }) => client).values())
+      compared += this.session(guarantee, own, findings);
     return compared;
   }
 
@@ -89,23 +102,32 @@ class RegisterKey {
     const newest = new Map<string, Known>();
     let compared = 0;
     const learn = (call: Call): void => {
-      const write = guarantee === 'read-your-writes' ? (madeValue(call) === undefined ? null : call) : this.sawWrite(call);
+      const write =
+        guarantee === 'read-your-writes' ? (madeValue(call) === undefined ? null : call) : this.sawWrite(call);
       if (write === null) return;
       const known = guarantee === 'writes-follow-reads' ? this.newestReads.get(write) : { write, by: call };
       if (known === undefined) return;
       const name = guarantee === 'monotonic-writes' ? write.client : '';
       const before = newest.get(name);
-      if (before === undefined || known.write.invokedAt > before.write.invokedAt) newest.set(name, { write: known.write, by: call });
+      if (before === undefined || known.write.invokedAt > before.write.invokedAt)
+        newest.set(name, { write: known.write, by: call });
     };
     sweep(own, learn, (read) => {
       const saw = this.sawWrite(read);
-      const known = newest.get(guarantee === 'monotonic-writes' ? saw?.client ?? '' : '');
+      const known = newest.get(guarantee === 'monotonic-writes' ? (saw?.client ?? '') : '');
       if (known === undefined || (guarantee === 'monotonic-writes' && saw === null)) return;
       compared++;
       const isSame = guarantee === 'writes-follow-reads' && saw === known.write;
       if (isSame || this.isOlder(read, saw, known.write)) {
-        findings.add(phrase('reads.older', {
-          client: read.client, value: describeResult(read.result), key: read.key, known: describeResult(known.write.argument) }), [saw, known.write, known.by, read]);
+        findings.add(
+          phrase('reads.older', {
+            client: read.client,
+            value: describeResult(read.result),
+            key: read.key,
+            known: describeResult(known.write.argument),
+          }),
+          [saw, known.write, known.by, read],
+        );
       }
     });
     return compared;
@@ -114,7 +136,7 @@ class RegisterKey {
   /** The write whose value a call read; null: it read the initial value, or an unknown one, or nothing. */
   private sawWrite(call: Call): Call | null {
     const value = sawValue(call);
-    return value === undefined ? null : this.makers.get(value) ?? null;
+    return value === undefined ? null : (this.makers.get(value) ?? null);
   }
 
   private isOlder(read: Call, saw: Call | null, than: Call): boolean {
@@ -124,9 +146,12 @@ class RegisterKey {
 
   private findNewestReads(): void {
     for (const own of grouped(this.calls, ({ client }) => client).values()) {
-      const writes = own.filter((call) => madeValue(call) !== undefined && call.outcome !== 'failed')
+      const writes = own
+        .filter((call) => madeValue(call) !== undefined && call.outcome !== 'failed')
         .sort((left, right) => left.invokedAt - right.invokedAt);
-      const reads = own.filter((call) => isOk(call) && this.sawWrite(call) !== null).sort((left, right) => endOf(left) - endOf(right));
+      const reads = own
+        .filter((call) => isOk(call) && this.sawWrite(call) !== null)
+        .sort((left, right) => endOf(left) - endOf(right));
       let newest: Known | null = null;
       let next = 0;
       for (const write of writes) {
@@ -156,15 +181,27 @@ class CounterKey {
     let compared = 0;
     for (const own of grouped(this.calls, ({ client }) => client).values()) {
       let most: Call | null = null;
-      sweep(own, (call) => {
-        if (call.what === learnsFrom && (most === null || numberOf(call) > numberOf(most))) most = call;
-      }, (read) => {
-        if (most === null) return;
-        compared++;
-        if (numberOf(read) < numberOf(most)) {
-          findings.add(phrase('reads.lower', { client: read.client, value: numberOf(read), key: read.key, known: numberOf(most) }), [most, read]);
-        }
-      });
+      sweep(
+        own,
+        (call) => {
+          if (call.what === learnsFrom && (most === null || numberOf(call) > numberOf(most))) most = call;
+        },
+        (read) => {
+          if (most === null) return;
+          compared++;
+          if (numberOf(read) < numberOf(most)) {
+            findings.add(
+              phrase('reads.lower', {
+                client: read.client,
+                value: numberOf(read),
+                key: read.key,
+                known: numberOf(most),
+              }),
+              [most, read],
+            );
+          }
+        },
+      );
     }
     return compared;
   }

@@ -1,10 +1,11 @@
 /**
- * How old the data were that readers saw, from the clients' history alone. A read is stale if a newer write of the register was
- * acknowledged before the read was sent; its staleness is the time since the first such acknowledgement. If a register has one writer,
- * its writes are ordered by invocation; if it has several, a write is newer if it began after the other had ended.
+ * How old the data were that readers saw, from the clients' history alone. A read is stale if a newer write of the
+ * register was acknowledged before the read was sent; its staleness is the time since the first such acknowledgement.
+ * If a register has one writer, its writes are ordered by invocation; if it has several, a write is newer if it began
+ * after the other had ended.
  *
- * A write that was acknowledged and then lost counts too: its reader saw less than was promised. Not so where a key was evicted: who finds
- * nothing there asks a cache.
+ * A write that was acknowledged and then lost counts too: its reader saw less than was promised. Not so where a key was
+ * evicted: who finds nothing there asks a cache.
  */
 import type { Bytes } from '../../../engine/index.ts';
 import { type History, type Operation, type Read, shownToken } from '../../client/history.ts';
@@ -37,7 +38,10 @@ class Register {
     this.writes.push(write);
   }
 
-  /** When it was first certain that the value had been replaced; Infinity: never. Null: it is not a value of the workload. */
+  /**
+   * When it was first certain that the value had been replaced; Infinity: never. Null: it is not a value of the
+   * workload.
+   */
   replacedAt(value: Bytes | null): number | null {
     const place = value === null ? -1 : this.places.get(value);
     if (place === undefined) return null;
@@ -63,8 +67,12 @@ class SharedRegister {
   private readonly firstFrom: readonly number[];
 
   constructor(calls: readonly Call[]) {
-    this.writes = calls.filter(({ what, outcome }) => (what === 'write' || what === 'cas') && outcome !== 'failed').sort(byInvocation);
-    this.makers = new Map(this.writes.flatMap((write) => (write.argument === null ? [] : [[write.argument, write] as const])));
+    this.writes = calls
+      .filter(({ what, outcome }) => (what === 'write' || what === 'cas') && outcome !== 'failed')
+      .sort(byInvocation);
+    this.makers = new Map(
+      this.writes.flatMap((write) => (write.argument === null ? [] : [[write.argument, write] as const])),
+    );
     this.firstFrom = firstAcknowledgedFrom(this.writes);
   }
 
@@ -103,7 +111,9 @@ export const judgeReads = (history: History, evicted: EvictedKeys = new Set()): 
   }
   for (const [key, calls] of grouped(shared, (call) => call.key)) registers.set(key, new SharedRegister(calls));
   const judged: JudgedRead[] = [];
-  const theirs = shared.filter(({ what }) => what === 'read').map((call) => ({ ...call, value: typeof call.result === 'string' ? call.result : null }));
+  const theirs = shared
+    .filter(({ what }) => what === 'read')
+    .map((call) => ({ ...call, value: typeof call.result === 'string' ? call.result : null }));
   for (const read of [...history.reads, ...theirs]) {
     if (read.outcome !== 'ok' || (read.value === null && evicted.has(read.key))) continue;
     const replacedAt = (registers.get(read.key) ?? new Register()).replacedAt(read.value);
@@ -113,10 +123,16 @@ export const judgeReads = (history: History, evicted: EvictedKeys = new Set()): 
 };
 
 export const staleness = (judged: readonly JudgedRead[]): StalenessReport => {
-  const stale = judged.filter((one) => one.staleMicros > 0).map((one) => one.staleMicros).sort((left, right) => left - right);
+  const stale = judged
+    .filter((one) => one.staleMicros > 0)
+    .map((one) => one.staleMicros)
+    .sort((left, right) => left - right);
   const middle = stale[Math.floor((stale.length - 1) / 2)] ?? 0;
   return {
-    reads: judged.length, stale: stale.length, maxMs: (stale.at(-1) ?? 0) / MICROS_PER_MS, medianMs: middle / MICROS_PER_MS,
+    reads: judged.length,
+    stale: stale.length,
+    maxMs: (stale.at(-1) ?? 0) / MICROS_PER_MS,
+    medianMs: middle / MICROS_PER_MS,
   };
 };
 
@@ -137,10 +153,14 @@ export class FreshReads implements Check {
     let worst: JudgedRead | undefined;
     for (const one of judged) if (worst === undefined || one.staleMicros > worst.staleMicros) worst = one;
     if (worst === undefined) return resultOf('not exercised', phrase('reads.none'), 0);
-    if (worst.staleMicros === 0) return resultOf('holds', phrase('reads.newest', { count: judged.length }), judged.length);
+    if (worst.staleMicros === 0)
+      return resultOf('holds', phrase('reads.newest', { count: judged.length }), judged.length);
     const { read } = worst;
     const stale = phrase('reads.stale', {
-      client: read.client, key: read.key, atMs: read.invokedAt / MICROS_PER_MS, staleMs: worst.staleMicros / MICROS_PER_MS,
+      client: read.client,
+      key: read.key,
+      atMs: read.invokedAt / MICROS_PER_MS,
+      staleMs: worst.staleMicros / MICROS_PER_MS,
       value: read.value === null ? phrase('found.nothing') : shownToken(read.value),
     });
     return { ...resultOf('violated', stale), event: read.completedBy };

@@ -1,8 +1,9 @@
 /**
- * Decides registers with unique values without a search. A write and the reads of its value form a cluster. A compare-and-set replaces
- * one value by another, so the two clusters follow each other directly; such clusters form a chain. Of two chains one must come before
- * the other as a whole. That is impossible if each has a call that ended before a call of the other began. If there is no such pair, and
- * each chain is in order by itself, the history is linearizable.
+ * Decides registers with unique values without a search. A write and the reads of its value form a cluster. A
+ * compare-and-set replaces one value by another, so the two clusters follow each other directly; such clusters form a
+ * chain. Of two chains one must come before the other as a whole. That is impossible if each has a call that ended
+ * before a call of the other began. If there is no such pair, and each chain is in order by itself, the history is
+ * linearizable.
  *
  * Always holds: the calls that are returned as a refutation are illegal by themselves.
  * Source: Gibbons and Korach, "Testing Shared Memories" (1997), for registers whose reads tell which write they saw.
@@ -28,10 +29,14 @@ interface Placed {
   readonly place: number;
 }
 
-const overAt = ({ makers, over }: Chain): number => (makers[0] === null || over === null ? -Infinity : endOf(over.call));
+const overAt = ({ makers, over }: Chain): number =>
+  makers[0] === null || over === null ? -Infinity : endOf(over.call);
 const begunAt = ({ begun }: Chain): number => begun?.call.invokedAt ?? -Infinity;
 
-/** Returns calls that refute the history, or none if it is linearizable; null if a value was written twice, which needs a search. */
+/**
+ * Returns calls that refute the history, or none if it is linearizable; null if a value was written twice, which needs
+ * a search.
+ */
 export const decideRegister = (calls: readonly Call[]): readonly Call[] | null => {
   const makers = grouped(calls, madeValue);
   for (const sameValue of makers.values()) if (sameValue.length > 1) return null;
@@ -57,8 +62,10 @@ class Register {
   private closed(calls: readonly Call[]): readonly Call[] {
     const made = new Set(calls.map(madeValue));
     return calls.map((call): Call => {
-      const value = call.what === 'cas' ? sawValue(call) ?? INITIAL : INITIAL;
-      return value === INITIAL || made.has(value) || !this.makers.has(value) ? call : { ...call, what: 'write', result: null };
+      const value = call.what === 'cas' ? (sawValue(call) ?? INITIAL) : INITIAL;
+      return value === INITIAL || made.has(value) || !this.makers.has(value)
+        ? call
+        : { ...call, what: 'write', result: null };
     });
   }
 
@@ -73,14 +80,16 @@ class Register {
       if ('refutation' in chain) return chain.refutation;
       chains.push(chain);
     }
-    for (const [value, [maker]] of this.makers) if (maker !== undefined && !reached.has(value)) return this.circle(maker);
+    for (const [value, [maker]] of this.makers)
+      if (maker !== undefined && !reached.has(value)) return this.circle(maker);
     const pair = conflict(chains);
     return pair === null ? [] : [...new Set(pair.flatMap(boundaryCalls))];
   }
 
   /** A value that was read but never written, or that was replaced twice. */
   private strange(): readonly Call[] | null {
-    for (const [value, readers] of this.reads) if (value !== INITIAL && !this.makers.has(value)) return readers.slice(0, 1);
+    for (const [value, readers] of this.reads)
+      if (value !== INITIAL && !this.makers.has(value)) return readers.slice(0, 1);
     for (const [value, replacers] of this.replacers) {
       if (value !== INITIAL && !this.makers.has(value)) return this.withReaders(replacers.slice(0, 1));
       if (replacers.length > 1) return this.withReaders([...(this.makers.get(value) ?? []), ...replacers]);
@@ -115,12 +124,12 @@ class Register {
     let over: Placed | null = null;
     let begun: Placed | null = null;
     for (let maker: Call | null | undefined = start; maker !== undefined;) {
-      const value: string = maker === null ? INITIAL : madeValue(maker) ?? INITIAL;
+      const value: string = maker === null ? INITIAL : (madeValue(maker) ?? INITIAL);
       const place = makers.length;
       const earlier: Placed | null = begun;
       makers.push(maker);
       reached.add(value);
-      for (const call of [...(maker === null ? [] : [maker]), ...this.reads.get(value) ?? []]) {
+      for (const call of [...(maker === null ? [] : [maker]), ...(this.reads.get(value) ?? [])]) {
         if (earlier !== null && endOf(call) < earlier.call.invokedAt) {
           return { refutation: [...new Set([...between(makers, earlier.place, place), earlier.call, call])] };
         }
@@ -139,12 +148,18 @@ const between = (makers: readonly (Call | null)[], from: number, to: number): re
 
 /** The first and the last call of a chain, and the writes between their clusters. */
 const boundaryCalls = ({ makers, over, begun }: Chain): readonly Call[] => [
-  ...between(makers, makers[0] === null ? 0 : over?.place ?? 0, begun?.place ?? 0), ...[over, begun].flatMap((placed) => (placed === null ? [] : [placed.call])),
+  ...between(makers, makers[0] === null ? 0 : (over?.place ?? 0), begun?.place ?? 0),
+  ...[over, begun].flatMap((placed) => (placed === null ? [] : [placed.call])),
 ];
 
-/** Two chains of which neither can come first. One of them then has a call that began after another of its calls had ended. */
+/**
+ * Two chains of which neither can come first. One of them then has a call that began after another of its calls had
+ * ended.
+ */
 const conflict = (chains: readonly Chain[]): readonly [Chain, Chain] | null => {
-  const spans = chains.filter((chain) => overAt(chain) < begunAt(chain)).sort((left, right) => overAt(left) - overAt(right));
+  const spans = chains
+    .filter((chain) => overAt(chain) < begunAt(chain))
+    .sort((left, right) => overAt(left) - overAt(right));
   // Of the spans up to each, the one that ends last.
   const furthest: Chain[] = [];
   for (const [place, span] of spans.entries()) {

@@ -1,4 +1,7 @@
-/** Whether each application ever worked, and went on working after an error. A run with one that did not says nothing about it. */
+/**
+ * Whether each application ever worked, and went on working after an error. A run with one that did not says nothing
+ * about it.
+ */
 import type { AppRun } from '../../app/appRun.ts';
 import { instant } from '../../text/wording.ts';
 import { type Phrase, allOf, phrase } from '../../text/phrase.ts';
@@ -19,8 +22,12 @@ export const appsServed = (apps: readonly AppRun[], nowMs: number): CheckResult 
     return [app.lastError === null ? what : phrase('app.printed', { what, line: app.lastError })];
   });
   if (problems.length > 0) return resultOf('violated', allOf(problems));
-  const unseen = apps.filter((app) => app.isRecordingOver || app.activity().lastServedMs === null).map(({ name }) => name);
-  return unseen.length === 0 ? resultOf('holds', phrase('app.served'), apps.length) : resultOf('not exercised', phrase('app.unseen', { apps: unseen.join(', ') }), 0);
+  const unseen = apps
+    .filter((app) => app.isRecordingOver || app.activity().lastServedMs === null)
+    .map(({ name }) => name);
+  return unseen.length === 0
+    ? resultOf('holds', phrase('app.served'), apps.length)
+    : resultOf('not exercised', phrase('app.unseen', { apps: unseen.join(', ') }), 0);
 };
 
 const problemOf = (app: AppRun, nowMs: number): Phrase | null => {
@@ -29,7 +36,14 @@ const problemOf = (app: AppRun, nowMs: number): Phrase | null => {
   if (app.isRecordingOver) return null;
   if (lastServedMs === null) return isListening ? null : phrase('unmeasured.appIdle', { app: app.name });
   const [fromMicros = 0, toMicros = 0] = outage.spans.find(([, to]) => to > lastServedMs * MICROS_PER_MS) ?? [];
-  const isReconnected = !outage.isOpen && waitingSinceMs === null && toMicros > 0 && nowMs - toMicros / MICROS_PER_MS > SILENT_MS;
-  const hasStopped = isReconnected && lastFailedMs !== null && lastFailedMs >= lastServedMs && fromMicros / MICROS_PER_MS - lastServedMs < ACTIVE_MS;
-  return hasStopped ? phrase('unmeasured.appStopped', { app: app.name, at: instant(fromMicros / MICROS_PER_MS) }) : null;
+  const isReconnected =
+    !outage.isOpen && waitingSinceMs === null && toMicros > 0 && nowMs - toMicros / MICROS_PER_MS > SILENT_MS;
+  const hasStopped =
+    isReconnected &&
+    lastFailedMs !== null &&
+    lastFailedMs >= lastServedMs &&
+    fromMicros / MICROS_PER_MS - lastServedMs < ACTIVE_MS;
+  return hasStopped
+    ? phrase('unmeasured.appStopped', { app: app.name, at: instant(fromMicros / MICROS_PER_MS) })
+    : null;
 };

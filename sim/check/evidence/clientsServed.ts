@@ -1,5 +1,6 @@
 /**
- * Whether any client was served before the first fault. If none was, the run says nothing about failures, even if all other checks hold.
+ * Whether any client was served before the first fault. If none was, the run says nothing about failures, even if all
+ * other checks hold.
  */
 import type { Micros } from '../../../engine/index.ts';
 import type { History, Outcome } from '../../client/history.ts';
@@ -13,33 +14,55 @@ interface Asked {
 }
 
 /**
- * `firstFaultMs`: Infinity if nothing was broken. `probed`: a probe was served; that counts only if there are no other clients. `why`:
- * the known reason why clients were not served, or null.
+ * `firstFaultMs`: Infinity if nothing was broken. `probed`: a probe was served; that counts only if there are no other
+ * clients. `why`: the known reason why clients were not served, or null.
  */
 export const clientsServed = (
-  { operations, reads, calls }: Pick<History, 'operations' | 'reads' | 'calls'>, firstFaultMs: number, probed: boolean, why: () => Wording | null,
+  { operations, reads, calls }: Pick<History, 'operations' | 'reads' | 'calls'>,
+  firstFaultMs: number,
+  probed: boolean,
+  why: () => Wording | null,
 ): CheckResult => {
   const kinds: readonly (readonly Asked[])[] = [operations, calls, reads];
   const asked = kinds.reduce((sum, each) => sum + each.length, 0);
   if (asked === 0) {
-    return probed ? resultOf('holds', phrase('service.probesAlone'), 1) : resultOf('violated', why() ?? phrase('service.nobodyAsked'));
+    return probed
+      ? resultOf('holds', phrase('service.probesAlone'), 1)
+      : resultOf('violated', why() ?? phrase('service.nobodyAsked'));
   }
-  const served = (beforeMs: number): boolean => kinds.some((each) => each.some(({ outcome, completedAt }) => (
-    outcome === 'ok' && completedAt !== null && completedAt < beforeMs * MICROS_PER_MS)));
+  const served = (beforeMs: number): boolean =>
+    kinds.some((each) =>
+      each.some(
+        ({ outcome, completedAt }) =>
+          outcome === 'ok' && completedAt !== null && completedAt < beforeMs * MICROS_PER_MS,
+      ),
+    );
   if (served(firstFaultMs)) return resultOf('holds', phrase('service.served'), asked);
   if (firstFaultMs !== Infinity && served(Infinity)) {
     return resultOf('violated', phrase('service.tooEarly', { seconds: firstFaultMs / MS_PER_SECOND }));
   }
   const reason = why();
-  return resultOf('violated', reason === null ? phrase('service.noneServed', { count: asked })
-    : phrase('service.noneServedWhy', { count: asked, why: reason }));
+  return resultOf(
+    'violated',
+    reason === null
+      ? phrase('service.noneServed', { count: asked })
+      : phrase('service.noneServedWhy', { count: asked, why: reason }),
+  );
 };
 
-/** A warning for each client that asked and was never served. Others may have been, so the run can still be good evidence. */
-export const neverServed = ({ operations, reads, calls }: Pick<History, 'operations' | 'reads' | 'calls'>): readonly string[] => {
+/**
+ * A warning for each client that asked and was never served. Others may have been, so the run can still be good
+ * evidence.
+ */
+export const neverServed = ({
+  operations,
+  reads,
+  calls,
+}: Pick<History, 'operations' | 'reads' | 'calls'>): readonly string[] => {
   const served = new Map<string, boolean>();
   for (const each of [operations, calls, reads]) {
-    for (const { client, outcome } of each) if (outcome === 'ok' || !served.has(client)) served.set(client, outcome === 'ok');
+    for (const { client, outcome } of each)
+      if (outcome === 'ok' || !served.has(client)) served.set(client, outcome === 'ok');
   }
   const names = [...served].filter(([, wasServed]) => !wasServed).map(([name]) => name);
   return names.length === served.size ? [] : names.map((name) => `${name} was never served`);

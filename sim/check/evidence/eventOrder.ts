@@ -1,6 +1,6 @@
 /**
- * Whether the events that a scenario expects in an order came in it: each behind the one before it, whatever came between. An event that came
- * too early may come again.
+ * Whether the events that a scenario expects in an order came in it: each behind the one before it, whatever came
+ * between. An event that came too early may come again.
  */
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { EventPattern } from '../../scenario.ts';
@@ -31,7 +31,8 @@ export class EventOrder {
       cameMs.push(atMs);
       return;
     }
-    for (let place = cameMs.length + 1; place < expected.length; place++) if (isMeant(expected[place] as EventPattern)) earlyMs.set(place, atMs);
+    for (let place = cameMs.length + 1; place < expected.length; place++)
+      if (isMeant(expected[place] as EventPattern)) earlyMs.set(place, atMs);
   }
 
   /** The first event that did not come in its turn; null: all did. */
@@ -45,6 +46,8 @@ export class EventOrder {
     if (before === undefined) return phrase('failure.orderNever', { event });
     const behind = { event, before: eventText(before), beforeMs: Math.floor(cameMs[place - 1] ?? 0) };
     const early = earlyMs.get(place);
-    return early === undefined ? phrase('failure.orderMissing', behind) : phrase('failure.orderEarly', { ...behind, atMs: Math.floor(early) });
+    return early === undefined
+      ? phrase('failure.orderMissing', behind)
+      : phrase('failure.orderEarly', { ...behind, atMs: Math.floor(early) });
   }
 }

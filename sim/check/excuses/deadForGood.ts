@@ -1,13 +1,17 @@
 /**
- * Whether a dead process will stay dead until a human starts it, and why. A process that its restart policy would start again, or that
- * ended for no known reason, is no excuse.
+ * Whether a dead process will stay dead until a human starts it, and why. A process that its restart policy would start
+ * again, or that ended for no known reason, is no excuse.
  */
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { RestartState } from '../../machine/restartPolicy.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 
 /** Null: it runs, or should run. `refused`: why it does not start with its files. */
-export const deadForGood = (process: SimProcess, { policy, restarts, restartsMax }: RestartState, refused: () => Phrase | null): Phrase | null => {
+export const deadForGood = (
+  process: SimProcess,
+  { policy, restarts, restartsMax }: RestartState,
+  refused: () => Phrase | null,
+): Phrase | null => {
   if (process.state !== 'dead') return null;
   const { name: node, lastEnd } = process;
   if (process.isStoppedByHand) return phrase('dead.byHand', { node });
@@ -19,7 +23,15 @@ export const deadForGood = (process: SimProcess, { policy, restarts, restartsMax
   if (policy === 'on-failure' && lastEnd.status === 0) return phrase('dead.endedWell', { node });
   if (lastEnd.status === 0) return null;
   const { lied, failedSync, rotted, tore } = process.machine.disk.trouble;
-  const damage = rotted ? 'dead.rotted' : tore ? 'dead.tore' : lied ? 'dead.lied' : failedSync ? 'dead.failedSync' : null;
+  const damage = rotted
+    ? 'dead.rotted'
+    : tore
+      ? 'dead.tore'
+      : lied
+        ? 'dead.lied'
+        : failedSync
+          ? 'dead.failedSync'
+          : null;
   const why = refused() ?? (damage === null ? null : phrase(damage));
   return why === null ? null : phrase('dead.endsItself', { node, status: lastEnd.status, why });
 };

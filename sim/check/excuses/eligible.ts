@@ -1,6 +1,6 @@
 /**
- * Why sentinels cannot promote a data node: their own view of it, which they keep in their configuration files, and how old its data were when
- * they lost its primary. Source: sentinelSelectSlave of Redis 7.0.
+ * Why sentinels cannot promote a data node: their own view of it, which they keep in their configuration files, and how
+ * old its data were when they lost its primary. Source: sentinelSelectSlave of Redis 7.0.
  */
 import { type Bytes, SENTINEL_DIRECTIVE, bytes } from '../../../engine/index.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
@@ -16,36 +16,66 @@ const SENTINEL_FILE = bytes('sentinel.conf');
 const LINK_DOWN_AFTERS = 10;
 
 /** Null: they could promote it. */
-export const whyNotEligible = (world: StalledWorld, sentinels: readonly SentinelView[], name: Bytes, view: NodeView): Phrase | null =>
-  world.deadForGood(view.process) ?? priorityZero(world, view) ?? staleData(world, sentinels, name, view) ?? unknownAddress(world, sentinels, name, view);
+export const whyNotEligible = (
+  world: StalledWorld,
+  sentinels: readonly SentinelView[],
+  name: Bytes,
+  view: NodeView,
+): Phrase | null =>
+  world.deadForGood(view.process) ??
+  priorityZero(world, view) ??
+  staleData(world, sentinels, name, view) ??
+  unknownAddress(world, sentinels, name, view);
 
 /** By its configuration, unless the plan changed it. */
 const priorityZero = ({ topology, strikes }: StalledWorld, view: NodeView): Phrase | null => {
   const spec = topology.processes.find((process) => process.name === view.name);
   if (spec === undefined || directiveOf(spec, 'replica-priority')?.[0] !== '0') return null;
-  const isChanged = strikes.some(({ entry, resolved }) => resolved === view.name && JSON.stringify(entry.with ?? {}).includes('replica-priority'));
+  const isChanged = strikes.some(
+    ({ entry, resolved }) => resolved === view.name && JSON.stringify(entry.with ?? {}).includes('replica-priority'),
+  );
   return isChanged ? null : phrase('stall.priorityZero', { node: view.name });
 };
 
-/** Its link had been down for too long when the sentinels lost the primary. That never gets better while the primary is away. */
-const staleData = ({ topology }: StalledWorld, sentinels: readonly SentinelView[], name: Bytes, view: NodeView): Phrase | null => {
+/**
+ * Its link had been down for too long when the sentinels lost the primary. That never gets better while the primary is
+ * away.
+ */
+const staleData = (
+  { topology }: StalledWorld,
+  sentinels: readonly SentinelView[],
+  name: Bytes,
+  view: NodeView,
+): Phrase | null => {
   const { linkLostAt } = view;
   if (linkLostAt === null) return null;
   const lostAt = sentinels.map((sentinel) => sentinel.watched.get(name)?.sdownAt ?? null);
-  const maxMicros = LINK_DOWN_AFTERS * sentinelOptionMs(topology, name, 'down-after-milliseconds', DOWN_AFTER_MS_DEFAULT) * MICROS_PER_MS;
+  const maxMicros =
+    LINK_DOWN_AFTERS *
+    sentinelOptionMs(topology, name, 'down-after-milliseconds', DOWN_AFTER_MS_DEFAULT) *
+    MICROS_PER_MS;
   const isStale = lostAt.length > 0 && lostAt.every((at) => at !== null && at - linkLostAt > maxMicros);
-  return isStale ? phrase('stall.staleReplica', { node: view.name, at: Math.floor(linkLostAt / MICROS_PER_MS) / 1000 }) : null;
+  return isStale
+    ? phrase('stall.staleReplica', { node: view.name, at: Math.floor(linkLostAt / MICROS_PER_MS) / 1000 })
+    : null;
 };
 
 /** As the sentinels' directives have it. */
 export const sentinelOptionMs = ({ processes }: Topology, name: Bytes, option: string, usual: number): number => {
   const lines = processes.flatMap(({ directives }) => directives);
-  const line = lines.findLast(([word, directive, watched]) => word === 'sentinel' && directive === option && watched === name);
+  const line = lines.findLast(
+    ([word, directive, watched]) => word === 'sentinel' && directive === option && watched === name,
+  );
   return Number(line?.[3] ?? usual);
 };
 
 /** No sentinel knows a replica at its present address. */
-const unknownAddress = ({ find }: StalledWorld, sentinels: readonly SentinelView[], name: Bytes, view: NodeView): Phrase | null => {
+const unknownAddress = (
+  { find }: StalledWorld,
+  sentinels: readonly SentinelView[],
+  name: Bytes,
+  view: NodeView,
+): Phrase | null => {
   const isKnown = sentinels.some((sentinel) => knownReplicas(sentinel, name).some((place) => find(place) === view));
   return isKnown ? null : phrase('stall.unknownAddress', { node: view.name, address: view.process.machine.address });
 };
@@ -56,6 +86,8 @@ const knownReplicas = ({ process }: SentinelView, name: Bytes): readonly Bytes[]
   const lines = file === null ? [] : file.read(0, file.size).split('\n');
   return lines.flatMap((line) => {
     const [word, directive, watched, host, port] = line.split(' ');
-    return word === 'sentinel' && directive === SENTINEL_DIRECTIVE.knownReplica && watched === name ? [bytes(`${host}:${port}`)] : [];
+    return word === 'sentinel' && directive === SENTINEL_DIRECTIVE.knownReplica && watched === name
+      ? [bytes(`${host}:${port}`)]
+      : [];
   });
 };

@@ -1,6 +1,7 @@
 /**
- * Excuses for stalls: why there could be no service or no agreement after settling. They are proven from the final state: who is dead for
- * good, which roles a human set, how many votes were needed. A stall without such a proof is a violation.
+ * Excuses for stalls: why there could be no service or no agreement after settling. They are proven from the final
+ * state: who is dead for good, which roles a human set, how many votes were needed. A stall without such a proof is a
+ * violation.
  *
  * Always holds: an excuse names the processes that it is about; being likely is not enough.
  */
@@ -17,7 +18,13 @@ import { versionExcuse } from './versionExcuse.ts';
 
 /** Checks that are violated by a stall. */
 const STALLS: readonly string[] = [
-  'service-restored', 'convergence', 'sentinels-agree', 'one-writable-primary', 'slot-maps-agree', 'config-epochs-unique'];
+  'service-restored',
+  'convergence',
+  'sentinels-agree',
+  'one-writable-primary',
+  'slot-maps-agree',
+  'config-epochs-unique',
+];
 
 export interface NamedResult extends CheckResult {
   readonly name: string;
@@ -29,16 +36,28 @@ export interface NamedResult extends CheckResult {
 }
 
 /**
- * Adds the check `stall-is-excusable` to the results. If the scenario names that check, an excused stall counts as `not exercised`;
- * otherwise its check stays `violated`.
+ * Adds the check `stall-is-excusable` to the results. If the scenario names that check, an excused stall counts as `not
+ * exercised`; otherwise its check stays `violated`.
  */
-export const withExcuses = (results: readonly NamedResult[], world: StalledWorld, state: FinalState, isAsked: boolean): readonly NamedResult[] => {
+export const withExcuses = (
+  results: readonly NamedResult[],
+  world: StalledWorld,
+  state: FinalState,
+  isAsked: boolean,
+): readonly NamedResult[] => {
   const stalls = results.filter(({ name, verdict }) => verdict === 'violated' && STALLS.includes(name));
   const proofs = new Map(stalls.map((stall) => [stall, excuse(stall.name, world, state)] as const));
   const open = stalls.filter((stall) => proofs.get(stall) === null);
-  const result = open.length > 0
-    ? resultOf('violated', allOf(open.map((one) => phrase('stall.unproven', { check: one.name, detail: one.phrase ?? one.detail }))))
-    : resultOf('holds', stalls.length === 0 ? phrase('stall.none') : allOf([...proofs.values()].filter((proof) => proof !== null)));
+  const result =
+    open.length > 0
+      ? resultOf(
+          'violated',
+          allOf(open.map((one) => phrase('stall.unproven', { check: one.name, detail: one.phrase ?? one.detail }))),
+        )
+      : resultOf(
+          'holds',
+          stalls.length === 0 ? phrase('stall.none') : allOf([...proofs.values()].filter((proof) => proof !== null)),
+        );
   const shown = results.map((one): NamedResult => {
     const proof = proofs.get(one) ?? null;
     if (proof === null) return one;
@@ -49,7 +68,8 @@ export const withExcuses = (results: readonly NamedResult[], world: StalledWorld
   return [...shown, { name: 'stall-is-excusable', isSafety: false, comparisons: stalls.length, ...result }];
 };
 
-const excuse = (check: string, world: StalledWorld, state: FinalState): Wording | null => versionExcuse(check, world, state) ?? memoryExcuse(check, world, state) ?? excuseByRoles(check, world, state);
+const excuse = (check: string, world: StalledWorld, state: FinalState): Wording | null =>
+  versionExcuse(check, world, state) ?? memoryExcuse(check, world, state) ?? excuseByRoles(check, world, state);
 
 const excuseByRoles = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
   if (state.clusterNodes.length > 0) return clusterExcuse(check, world, state);
@@ -62,7 +82,9 @@ const manualExcuse = (check: string, world: StalledWorld, state: FinalState): Wo
   if (check === 'service-restored') return noServiceAt(world, state);
   if (check !== 'convergence') return null;
   if (state.serving.primaries.length === 0) return noServiceAt(world, state);
-  const reasons = state.views.filter((view) => whyNotInStep(state.serving, view) !== null).map((view) => whyNotFollowing(world, view));
+  const reasons = state.views
+    .filter((view) => whyNotInStep(state.serving, view) !== null)
+    .map((view) => whyNotFollowing(world, view));
   return reasons.includes(null) ? null : allOf(reasons.filter((reason) => reason !== null));
 };
 
@@ -72,7 +94,9 @@ const noServiceAt = (world: StalledWorld, state: FinalState): Phrase | null => {
   if (entry === undefined) return null;
   const dead = world.deadForGood(entry.process);
   if (dead !== null) return phrase('stall.nobodyReplaces', { why: dead });
-  return entry.isAlive && entry.role === 'replica' ? humanRoles(world, entry) : refusesAfterFailedSync(entry) ?? replicasLeftAway(world, state, entry);
+  return entry.isAlive && entry.role === 'replica'
+    ? humanRoles(world, entry)
+    : (refusesAfterFailedSync(entry) ?? replicasLeftAway(world, state, entry));
 };
 
 /** Why a node does not follow the one that serves. */
@@ -84,5 +108,7 @@ const whyNotFollowing = (world: StalledWorld, view: NodeView): Phrase | null => 
   const dead = world.deadForGood(top.process) ?? refusesAfterFailedSync(top);
   if (dead !== null) return phrase('stall.follows', { node: view.name, primary: top.name, why: dead });
   const late = view.sync === 'connected' ? null : clockWentBack(world, top);
-  return late === null ? humanRoles(world, view) : phrase('stall.waitsFor', { node: view.name, primary: top.name, why: late });
+  return late === null
+    ? humanRoles(world, view)
+    : phrase('stall.waitsFor', { node: view.name, primary: top.name, why: late });
 };

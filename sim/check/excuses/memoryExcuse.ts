@@ -14,10 +14,14 @@ export const memoryExcuse = (check: string, world: StalledWorld, state: FinalSta
     return full.length === 0 ? null : allOf(full.map(({ name }) => phrase('stall.outOfMemory', { node: name })));
   }
   if ((check !== 'convergence' && check !== 'one-writable-primary') || state.sentinels.length === 0) return null;
-  const reasons = state.views.filter((view) => whyNotInStep(state.serving, view) !== null).map((view) => notDemoted(world, view));
+  const reasons = state.views
+    .filter((view) => whyNotInStep(state.serving, view) !== null)
+    .map((view) => notDemoted(world, view));
   return reasons.length === 0 || reasons.includes(null) ? null : allOf(reasons.filter((reason) => reason !== null));
 };
 
 /** Null: it is no primary, or would let sentinels change that. */
 const notDemoted = (world: StalledWorld, view: NodeView): Phrase | null =>
-  (view.role === 'primary' && view.isFull && !promotesWhenFull(versionOf(world, view)) ? phrase('stall.notDemoted', { node: view.name }) : null);
+  view.role === 'primary' && view.isFull && !promotesWhenFull(versionOf(world, view))
+    ? phrase('stall.notDemoted', { node: view.name })
+    : null;

@@ -1,6 +1,7 @@
 /**
- * Why replicas do not follow the primary that sentinels have chosen, and why that primary may take no writes without them. A replica of
- * somebody else is left alone for `failover-timeout`, three minutes by default, and with `min-replicas-to-write` it is missed meanwhile.
+ * Why replicas do not follow the primary that sentinels have chosen, and why that primary may take no writes without
+ * them. A replica of somebody else is left alone for `failover-timeout`, three minutes by default, and with
+ * `min-replicas-to-write` it is missed meanwhile.
  *
  * Source: sentinelRefreshInstanceInfo in sentinel.c of Redis 7.0.
  */
@@ -24,34 +25,63 @@ export const missingReplicas = (check: string, world: StalledWorld, state: Final
   const primary = place === null ? null : world.find(place);
   if (primary === null || primary.role !== 'primary') return null;
   const away = awayFrom(world, state, primary);
-  const reasons = away.map((view) => (view.isAlive ? leftAlone(world, state, name, view) ?? newerSnapshots(world, view) : world.deadForGood(view.process)));
+  const reasons = away.map((view) =>
+    view.isAlive
+      ? (leftAlone(world, state, name, view) ?? newerSnapshots(world, view))
+      : world.deadForGood(view.process),
+  );
   const known = reasons.filter((reason) => reason !== null);
   if (check === 'service-restored') return tooFew(world, state, primary, known);
-  const isExplained = check === 'one-writable-primary' && away.every((view, index) => !view.isAlive || reasons[index] !== null);
+  const isExplained =
+    check === 'one-writable-primary' && away.every((view, index) => !view.isAlive || reasons[index] !== null);
   return isExplained && away.some(({ isAlive }) => isAlive) ? allOf(known, 'list') : null;
 };
 
 /** The same without sentinels, where only a human tells a replica whom to follow: why this primary takes no writes. */
 export const replicasLeftAway = (world: StalledWorld, state: FinalState, primary: NodeView): Phrase | null => {
-  const reasons = awayFrom(world, state, primary).map((view) => (view.isAlive ? newerSnapshots(world, view) ?? humanRoles(world, view) : world.deadForGood(view.process)));
-  return tooFew(world, state, primary, reasons.filter((reason) => reason !== null));
+  const reasons = awayFrom(world, state, primary).map((view) =>
+    view.isAlive ? (newerSnapshots(world, view) ?? humanRoles(world, view)) : world.deadForGood(view.process),
+  );
+  return tooFew(
+    world,
+    state,
+    primary,
+    reasons.filter((reason) => reason !== null),
+  );
 };
 
 const awayFrom = (world: StalledWorld, { views }: FinalState, primary: NodeView): readonly NodeView[] =>
-  views.filter((view) => view !== primary && (view.primary === null || world.find(view.primary) !== primary || view.sync !== 'connected'));
+  views.filter(
+    (view) =>
+      view !== primary && (view.primary === null || world.find(view.primary) !== primary || view.sync !== 'connected'),
+  );
 
 /** `away`: why so many of the others cannot be its replicas. Null: enough could be. */
-const tooFew = (world: StalledWorld, { views }: FinalState, primary: NodeView, away: readonly Phrase[]): Phrase | null => {
+const tooFew = (
+  world: StalledWorld,
+  { views }: FinalState,
+  primary: NodeView,
+  away: readonly Phrase[],
+): Phrase | null => {
   const needed = neededReplicas(world, primary);
-  return views.length - 1 - away.length >= needed ? null : phrase('stall.minReplicas', { node: primary.name, needed, why: allOf(away, 'list') });
+  return views.length - 1 - away.length >= needed
+    ? null
+    : phrase('stall.minReplicas', { node: primary.name, needed, why: allOf(away, 'list') });
 };
 
 /** It follows another node, and the sentinels have not known that for long enough. */
-const leftAlone = ({ topology, nowMs }: StalledWorld, { sentinels }: FinalState, name: Bytes, view: NodeView): Phrase | null => {
+const leftAlone = (
+  { topology, nowMs }: StalledWorld,
+  { sentinels }: FinalState,
+  name: Bytes,
+  view: NodeView,
+): Phrase | null => {
   if (view.role !== 'replica') return null;
   const seconds = sentinelOptionMs(topology, name, 'failover-timeout', FAILOVER_TIMEOUT_MS_DEFAULT) / 1000;
   const seenAt = Math.max(view.roleAt, ...sentinels.flatMap(({ watched }) => watched.get(name)?.believedAt ?? []));
-  return nowMs - seenAt / MICROS_PER_MS > seconds * 1000 ? null : phrase('stall.leftAlone', { node: view.name, primary: view.primary ?? phrase('found.nobody'), seconds });
+  return nowMs - seenAt / MICROS_PER_MS > seconds * 1000
+    ? null
+    : phrase('stall.leftAlone', { node: view.name, primary: view.primary ?? phrase('found.nobody'), seconds });
 };
 
 /** By its configuration. */

@@ -17,6 +17,7 @@ export const refusedFile = (topology: Topology, view: NodeView): Phrase | null =
   if (spec === undefined || process.startsWithAof === true) return null;
   const version = versionOf({ topology }, view);
   const file = process.directory.find(bytes(directiveOf(spec, 'dbfilename')?.[0] ?? SNAPSHOT_FILE));
-  return file === null || file.size < SIGNATURE_LENGTH || readsSnapshot(version, file.read(0, SIGNATURE_LENGTH)) ? null
+  return file === null || file.size < SIGNATURE_LENGTH || readsSnapshot(version, file.read(0, SIGNATURE_LENGTH))
+    ? null
     : phrase('dead.newerSnapshot', { version });
 };

@@ -1,9 +1,10 @@
 /**
- * Why sentinels could not restore service: too few of them are left, all that are left are in TILT, there is no replica to promote, the
- * chosen one refuses for lack of memory, or they have just tried and wait. The primary must also be unable to come back by itself; otherwise
- * there was nothing for sentinels to do.
+ * Why sentinels could not restore service: too few of them are left, all that are left are in TILT, there is no replica
+ * to promote, the chosen one refuses for lack of memory, or they have just tried and wait. The primary must also be
+ * unable to come back by itself; otherwise there was nothing for sentinels to do.
  *
- * Source: Redis 7.0 sentinel.c, sentinelGetLeader, sentinelSelectSlave and sentinelStartFailoverIfNeeded, for what a failover needs.
+ * Source: Redis 7.0 sentinel.c, sentinelGetLeader, sentinelSelectSlave and sentinelStartFailoverIfNeeded, for what a
+ * failover needs.
  */
 import { type Bytes, promotesWhenFull } from '../../../engine/index.ts';
 import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
@@ -18,8 +19,8 @@ import { versionOf } from './versionExcuse.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /**
- * Living sentinels can agree without a majority, so `sentinels-agree` has one excuse only: two primaries with the same configuration
- * epoch.
+ * Living sentinels can agree without a majority, so `sentinels-agree` has one excuse only: two primaries with the same
+ * configuration epoch.
  */
 export const sentinelExcuse = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
   const divided = check === 'sentinels-agree' || check === 'service-restored' ? dividedEpoch(state) : null;
@@ -32,11 +33,11 @@ export const sentinelExcuse = (check: string, world: StalledWorld, state: FinalS
 };
 
 /**
- * Living sentinels believe in two different primaries with the same configuration epoch, and only a greater epoch would change that.
- * Redis can get there with one leader per epoch: leader A waits for its replicas when it hears of a newer failover back to the primary
- * that A is replacing. The address is the one that A has, so A takes over the epoch only; at failover-timeout it switches to its own
- * choice, under that epoch. Real double votes and double leaders are found by other checks. Source: sentinelProcessHelloMessage,
- * sentinelFailoverDetectEnd.
+ * Living sentinels believe in two different primaries with the same configuration epoch, and only a greater epoch would
+ * change that. Redis can get there with one leader per epoch: leader A waits for its replicas when it hears of a newer
+ * failover back to the primary that A is replacing. The address is the one that A has, so A takes over the epoch only;
+ * at failover-timeout it switches to its own choice, under that epoch. Real double votes and double leaders are found
+ * by other checks. Source: sentinelProcessHelloMessage, sentinelFailoverDetectEnd.
  */
 const dividedEpoch = ({ sentinels }: FinalState): Phrase | null => {
   const living = sentinels.filter((view) => view.isAlive);
@@ -50,8 +51,12 @@ const dividedEpoch = ({ sentinels }: FinalState): Phrase | null => {
     const other = claims.find(({ primary }) => primary !== claims[0]?.primary);
     if (other !== undefined && claims[0] !== undefined) {
       return phrase('stall.dividedEpoch', {
-        first: claims[0].holder, firstPrimary: String(claims[0].primary), name,
-        second: other.holder, secondPrimary: String(other.primary), epoch: newest,
+        first: claims[0].holder,
+        firstPrimary: String(claims[0].primary),
+        name,
+        second: other.holder,
+        secondPrimary: String(other.primary),
+        epoch: newest,
       });
     }
   }
@@ -65,7 +70,12 @@ const lostPrimary = (world: StalledWorld, state: FinalState, name: Bytes, few: W
   const primary = world.find(place);
   const gone = primary === null ? phrase('stall.nobodyThere', { place, name }) : goneForGood(world, primary);
   if (gone === null) return null;
-  const because = few ?? tilted(world, state) ?? nobodyEligible(world, state, name, primary) ?? tooFull(world, state) ?? triedBefore(world, state, name);
+  const because =
+    few ??
+    tilted(world, state) ??
+    nobodyEligible(world, state, name, primary) ??
+    tooFull(world, state) ??
+    triedBefore(world, state, name);
   return because === null ? null : allOf([gone, because]);
 };
 
@@ -76,7 +86,9 @@ const goneForGood = (world: StalledWorld, primary: NodeView): Phrase | null => {
 };
 
 const quorumOf = ({ processes }: Topology): number => {
-  const monitor = processes.flatMap(({ directives }) => directives).find((words) => words[0] === 'sentinel' && words[1] === 'monitor');
+  const monitor = processes
+    .flatMap(({ directives }) => directives)
+    .find((words) => words[0] === 'sentinel' && words[1] === 'monitor');
   return Number(monitor?.[5] ?? 1);
 };
 
@@ -86,34 +98,70 @@ const tooFew = (world: StalledWorld, { sentinels }: FinalState): Phrase | null =
 };
 
 /** An election needs a majority of all known sentinels, and at least the quorum. */
-const tooFewLeft = (sentinels: readonly SentinelView[], able: number, why: readonly Phrase[], { topology }: StalledWorld): Phrase | null => {
+const tooFewLeft = (
+  sentinels: readonly SentinelView[],
+  able: number,
+  why: readonly Phrase[],
+  { topology }: StalledWorld,
+): Phrase | null => {
   const needed = Math.max(Math.floor(sentinels.length / 2) + 1, quorumOf(topology));
-  return able >= needed ? null : phrase('stall.fewSentinels', { left: able, all: sentinels.length, needed, why: allOf(why, 'list') });
+  return able >= needed
+    ? null
+    : phrase('stall.fewSentinels', { left: able, all: sentinels.length, needed, why: allOf(why, 'list') });
 };
 
 const tilted = (world: StalledWorld, { sentinels }: FinalState): Phrase | null => {
   const able = sentinels.filter((view) => view.isAlive && !view.isTilted);
-  const why = sentinels.filter((view) => !able.includes(view)).map((view) => world.deadForGood(view.process) ?? (view.isTilted ? phrase('stall.tilt', { node: view.name }) : null));
-  return why.includes(null) ? null : tooFewLeft(sentinels, able.length, why.filter((one) => one !== null), world);
+  const why = sentinels
+    .filter((view) => !able.includes(view))
+    .map(
+      (view) => world.deadForGood(view.process) ?? (view.isTilted ? phrase('stall.tilt', { node: view.name }) : null),
+    );
+  return why.includes(null)
+    ? null
+    : tooFewLeft(
+        sentinels,
+        able.length,
+        why.filter((one) => one !== null),
+        world,
+      );
 };
 
-const nobodyEligible = (world: StalledWorld, { views, sentinels }: FinalState, name: Bytes, primary: NodeView | null): Phrase | null => {
+const nobodyEligible = (
+  world: StalledWorld,
+  { views, sentinels }: FinalState,
+  name: Bytes,
+  primary: NodeView | null,
+): Phrase | null => {
   const living = sentinels.filter((view) => view.isAlive);
   const why = views.filter((view) => view !== primary).map((view) => whyNotEligible(world, living, name, view));
   if (why.includes(null)) return null;
-  return why.length === 0 ? phrase('stall.noReplica') : phrase('stall.noneEligible', { why: allOf(why.filter((one) => one !== null), 'list') });
+  return why.length === 0
+    ? phrase('stall.noReplica')
+    : phrase('stall.noneEligible', {
+        why: allOf(
+          why.filter((one) => one !== null),
+          'list',
+        ),
+      });
 };
 
 /** Sentinels choose by priority and data, and so the same replica each time, whatever it answers. */
 const tooFull = (world: StalledWorld, { views }: FinalState): Phrase | null => {
-  const full = views.find((view) => view.isAlive && view.role === 'replica' && view.lacksSomething && !promotesWhenFull(versionOf(world, view)));
+  const full = views.find(
+    (view) =>
+      view.isAlive && view.role === 'replica' && view.lacksSomething && !promotesWhenFull(versionOf(world, view)),
+  );
   return full === undefined ? null : phrase('stall.full', { node: full.name });
 };
 
 /** Whoever has voted begins no failover for twice the failover-timeout. */
 const triedBefore = ({ topology, nowMs }: StalledWorld, { sentinels }: FinalState, name: Bytes): Phrase | null => {
   const waitsMs = 2 * sentinelOptionMs(topology, name, 'failover-timeout', FAILOVER_TIMEOUT_MS_DEFAULT);
-  const votes = sentinels.filter(({ isAlive }) => isAlive).map(({ watched }) => (watched.get(name)?.votedAt ?? -Infinity) / MICROS_PER_MS);
-  return votes.length === 0 || votes.some((at) => nowMs - at > waitsMs) ? null
+  const votes = sentinels
+    .filter(({ isAlive }) => isAlive)
+    .map(({ watched }) => (watched.get(name)?.votedAt ?? -Infinity) / MICROS_PER_MS);
+  return votes.length === 0 || votes.some((at) => nowMs - at > waitsMs)
+    ? null
     : phrase('stall.triedBefore', { at: Math.floor(Math.max(...votes)) / 1000, seconds: waitsMs / 1000 });
 };

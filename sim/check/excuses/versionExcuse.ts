@@ -13,7 +13,9 @@ export const versionOf = ({ topology }: Pick<StalledWorld, 'topology'>, { name, 
 /** Null: some node is behind for another reason. */
 export const versionExcuse = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
   if (check !== 'convergence' && check !== 'one-writable-primary') return null;
-  const reasons = state.views.filter((view) => whyNotInStep(state.serving, view) !== null).map((view) => newerSnapshots(world, view));
+  const reasons = state.views
+    .filter((view) => whyNotInStep(state.serving, view) !== null)
+    .map((view) => newerSnapshots(world, view));
   return reasons.length === 0 || reasons.includes(null) ? null : allOf(reasons.filter((reason) => reason !== null));
 };
 
@@ -22,5 +24,7 @@ export const newerSnapshots = (world: StalledWorld, view: NodeView): Phrase | nu
   const primary = view.primary === null ? null : world.find(view.primary);
   if (primary === null) return null;
   const [version, newer] = [versionOf(world, view), versionOf(world, primary)];
-  return readsSnapshotsOf(version, newer) ? null : phrase('stall.newerSnapshots', { node: view.name, version, primary: primary.name, newer });
+  return readsSnapshotsOf(version, newer)
+    ? null
+    : phrase('stall.newerSnapshots', { node: view.name, version, primary: primary.name, newer });
 };

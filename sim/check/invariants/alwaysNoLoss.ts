@@ -1,6 +1,6 @@
 /**
- * Invariant: with `appendfsync always` an acknowledged write is on the disk, so the next start has it, however the process ended. Not
- * judged while `no-appendfsync-on-rewrite` suspends syncs, nor on a disk that lies or damages data.
+ * Invariant: with `appendfsync always` an acknowledged write is on the disk, so the next start has it, however the
+ * process ended. Not judged while `no-appendfsync-on-rewrite` suspends syncs, nor on a disk that lies or damages data.
  */
 import type { Bytes, CauseId, LoggedNote, Note } from '../../../engine/index.ts';
 import type { History, Operation } from '../../client/history.ts';
@@ -64,8 +64,10 @@ export class AlwaysNoLoss implements Check {
     if (write === undefined || promise === undefined || promise.policy !== 'always' || promise.isOff) return;
     this.compared++;
     if (!this.tree.contains(promise.syncedId, promise.syncedOffset, write.id, write.offset)) {
-      this.violations.add(phrase('disk.notSynced', { node: write.executedBy.name, place: `${write.id.slice(0, 8)}:${write.offset}` }),
-        operation.completedBy);
+      this.violations.add(
+        phrase('disk.notSynced', { node: write.executedBy.name, place: `${write.id.slice(0, 8)}:${write.offset}` }),
+        operation.completedBy,
+      );
       return;
     }
     const { owed } = promise;
@@ -76,12 +78,16 @@ export class AlwaysNoLoss implements Check {
     const { owed } = promise;
     this.promises.delete(view);
     const { lied, failedSync, rotted, tore } = view.process.machine.disk.trouble;
-    // Nothing was promised either for a directory that went with its container, or for a file that this start does not read.
+    // Nothing was promised either for a directory that went with its container, or for a file that this start does not
+    // read.
     if (view.process.erasures.length > 0 || view.process.startsWithAof === false) return;
     if (owed === null || lied || failedSync || rotted || tore) return;
     this.compared++;
     if (!this.tree.contains(id, offset, owed.id, owed.offset)) {
-      this.violations.add(phrase('disk.cameBackWithout', { node: view.name, place: `${owed.id.slice(0, 8)}:${owed.offset}` }), cause);
+      this.violations.add(
+        phrase('disk.cameBackWithout', { node: view.name, place: `${owed.id.slice(0, 8)}:${owed.offset}` }),
+        cause,
+      );
     }
   }
 }

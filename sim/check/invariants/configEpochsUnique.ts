@@ -18,7 +18,11 @@ export class ConfigEpochsUnique implements Check {
     const known = new Map<number, ClusterView>();
     for (const view of owners) {
       const other = known.get(view.configEpoch);
-      if (other !== undefined) return resultOf('violated', phrase('slots.sameEpoch', { first: other.name, second: view.name, epoch: view.configEpoch }));
+      if (other !== undefined)
+        return resultOf(
+          'violated',
+          phrase('slots.sameEpoch', { first: other.name, second: view.name, epoch: view.configEpoch }),
+        );
       known.set(view.configEpoch, view);
     }
     return resultOf('holds', phrase('slots.ownEpochs', { count: owners.length }), owners.length);

@@ -1,4 +1,6 @@
-/** Liveness: in the end a primary serves and every living data node follows its primary with the same history and data. */
+/**
+ * Liveness: in the end a primary serves and every living data node follows its primary with the same history and data.
+ */
 import { type Phrase, allOf, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
@@ -11,9 +13,11 @@ const disagreement = (serving: NodeView, view: NodeView): Phrase | null => {
   if (view.role !== 'replica') return phrase('primary.ofItsOwn', { node });
   if (view.sync !== 'connected') return phrase('primary.notConnected', { node });
   if (view.id !== serving.id) return phrase('primary.otherHistory', { node });
-  if (view.offset !== serving.offset) return phrase('primary.otherOffset', { node, offset: view.offset, expected: serving.offset });
+  if (view.offset !== serving.offset)
+    return phrase('primary.otherOffset', { node, offset: view.offset, expected: serving.offset });
   if (view.mayDiffer || serving.mayDiffer || view.lacksSomething || serving.lacksSomething) return null;
-  if (view.digestLo !== serving.digestLo || view.digestHi !== serving.digestHi) return phrase('primary.otherData', { node });
+  if (view.digestLo !== serving.digestLo || view.digestHi !== serving.digestHi)
+    return phrase('primary.otherData', { node });
   return null;
 };
 
@@ -35,7 +39,12 @@ export class Convergence implements Check {
     const living = views.filter((view) => view.isAlive);
     const dead = views.filter((view) => !view.isAlive).map((view) => view.name);
     if (living.length < 2) return resultOf('not exercised', phrase('primary.fewNodes'), 0);
-    return resultOf('holds', dead.length === 0 ? phrase('primary.agree', { count: living.length })
-      : phrase('primary.agreeDead', { count: living.length, nodes: dead.join(', ') }), living.length);
+    return resultOf(
+      'holds',
+      dead.length === 0
+        ? phrase('primary.agree', { count: living.length })
+        : phrase('primary.agreeDead', { count: living.length, nodes: dead.join(', ') }),
+      living.length,
+    );
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Invariant: a replica of a cluster is elected only with the votes of a majority of the primaries that it knows. Both its own count and
- * the votes that the primaries noted must be enough.
+ * Invariant: a replica of a cluster is elected only with the votes of a majority of the primaries that it knows. Both
+ * its own count and the votes that the primaries noted must be enough.
  *
  * A takeover by hand needs no votes; its `leader` note is marked as forced. A repeated win is no new election.
  */
@@ -31,8 +31,17 @@ export class ElectedByMajority implements Check {
       const given = this.voters.get(`${note.epoch} ${note.leader}`)?.size ?? 0;
       const needed = Math.floor(note.known / 2) + 1;
       if (note.votes >= needed && given >= needed) return;
-      this.violations.add(phrase('election.noMajority', {
-        node: view.name, epoch: note.epoch, votes: note.votes, given, needed, known: note.known }), cause);
+      this.violations.add(
+        phrase('election.noMajority', {
+          node: view.name,
+          epoch: note.epoch,
+          votes: note.votes,
+          given,
+          needed,
+          known: note.known,
+        }),
+        cause,
+      );
     }
   }
 

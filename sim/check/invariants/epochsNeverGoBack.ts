@@ -1,9 +1,10 @@
 /**
- * Invariant: neither a sentinel's current epoch nor the configuration epoch that it has for a primary ever goes back, restarts included,
- * since both are saved before they are used. Redis has two exceptions. The epoch of a new failover is saved with the first vote in it, so
- * a sentinel that dies before its vote forgets the epoch. In TILT it does not vote at all. And a newer configuration with the same primary
- * is saved with whatever comes next. Source: sentinelStartFailover, sentinelVoteLeader and sentinelProcessHelloMessage in sentinel.c of
- * Redis 7.0. What an entrypoint throws away at a start is no fault of the sentinel.
+ * Invariant: neither a sentinel's current epoch nor the configuration epoch that it has for a primary ever goes back,
+ * restarts included, since both are saved before they are used. Redis has two exceptions. The epoch of a new failover
+ * is saved with the first vote in it, so a sentinel that dies before its vote forgets the epoch. In TILT it does not
+ * vote at all. And a newer configuration with the same primary is saved with whatever comes next. Source:
+ * sentinelStartFailover, sentinelVoteLeader and sentinelProcessHelloMessage in sentinel.c of Redis 7.0. What an
+ * entrypoint throws away at a start is no fault of the sentinel.
  */
 import { type Bytes, type CauseId, type EpochNote, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
@@ -11,7 +12,11 @@ import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
 
 /** Sentinels save their configuration before they tell of these. */
-const SAVED: readonly string[] = [SENTINEL_EVENT.newEpoch, SENTINEL_EVENT.promotedReplica, SENTINEL_EVENT.switchPrimary];
+const SAVED: readonly string[] = [
+  SENTINEL_EVENT.newEpoch,
+  SENTINEL_EVENT.promotedReplica,
+  SENTINEL_EVENT.switchPrimary,
+];
 
 /** The greatest epochs that one sentinel has had. */
 interface Epochs {
@@ -42,17 +47,24 @@ export class EpochsNeverGoBack implements Check {
     if (note.kind === 'sentinel' && note.event === SENTINEL_EVENT.tryFailover) known.saved = known.savedBefore;
     else if (note.kind === 'vote') known.saved = Math.max(known.saved, note.epoch);
     else if (note.kind === 'epoch') this.entered(view, known, note, cause);
-    if (note.kind === 'vote' || (note.kind === 'sentinel' && SAVED.includes(note.event))) copy(known.config, known.savedConfig);
+    if (note.kind === 'vote' || (note.kind === 'sentinel' && SAVED.includes(note.event)))
+      copy(known.config, known.savedConfig);
   }
 
   private entered(view: SentinelView, known: Epochs, note: EpochNote, cause: CauseId): void {
     const config = known.config.get(note.name) ?? 0;
     this.compared++;
     if (note.current < known.current) {
-      this.violations.add(phrase('election.epochBack', { node: view.name, before: known.current, after: note.current }), cause);
+      this.violations.add(
+        phrase('election.epochBack', { node: view.name, before: known.current, after: note.current }),
+        cause,
+      );
     }
     if (note.config < config) {
-      this.violations.add(phrase('election.configBack', { node: view.name, before: config, after: note.config, name: note.name }), cause);
+      this.violations.add(
+        phrase('election.configBack', { node: view.name, before: config, after: note.config, name: note.name }),
+        cause,
+      );
     }
     if (note.current > known.current) {
       known.savedBefore = known.saved;
@@ -62,12 +74,23 @@ export class EpochsNeverGoBack implements Check {
     known.config.set(note.name, Math.max(config, note.config));
   }
 
-  /** The sentinel's epochs. If it has restarted since, the current epoch is the saved one; with a new file it has none. */
+  /**
+   * The sentinel's epochs. If it has restarted since, the current epoch is the saved one; with a new file it has none.
+   */
   private of(view: SentinelView): Epochs {
     const { starts, hasNewConfig } = view.process;
     const last = this.epochs.get(view);
-    const known = last === undefined || (last.start !== starts && hasNewConfig)
-      ? { start: starts, current: 0, saved: 0, savedBefore: 0, config: new Map<Bytes, number>(), savedConfig: new Map<Bytes, number>() } : last;
+    const known =
+      last === undefined || (last.start !== starts && hasNewConfig)
+        ? {
+            start: starts,
+            current: 0,
+            saved: 0,
+            savedBefore: 0,
+            config: new Map<Bytes, number>(),
+            savedConfig: new Map<Bytes, number>(),
+          }
+        : last;
     if (known.start !== starts) {
       known.start = starts;
       known.current = known.saved;

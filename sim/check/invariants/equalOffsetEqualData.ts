@@ -1,7 +1,7 @@
 /**
- * Invariant: two nodes at the same replication ID and offset have the same data, compared by digest. A node that goes on under a new ID
- * keeps its data. Nodes are not compared that had no memory for a part of the stream, nor what others have under an ID of theirs,
- * nor a node that has just loaded the snapshot of a FLUSHALL.
+ * Invariant: two nodes at the same replication ID and offset have the same data, compared by digest. A node that goes
+ * on under a new ID keeps its data. Nodes are not compared that had no memory for a part of the stream, nor what others
+ * have under an ID of theirs, nor a node that has just loaded the snapshot of a FLUSHALL.
  */
 import type { Bytes, CauseId, HistoryNote, Note, StreamNote } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
@@ -59,7 +59,8 @@ const takesOver = (note: HistoryNote): boolean =>
   note.reason === 'full-sync' || note.reason === 'partial-sync' || note.parent === note.id;
 
 /**
- * Reasons to continue with the same data under a new ID. `load` is not one: a primary leaves out expired keys when it loads a snapshot.
+ * Reasons to continue with the same data under a new ID. `load` is not one: a primary leaves out expired keys when it
+ * loads a snapshot.
  */
 const RENAMES: readonly HistoryNote['reason'][] = ['promotion', 'newBacklog', 'backlogExpired'];
 
@@ -68,8 +69,8 @@ export class EqualOffsetEqualData implements Check {
   readonly isSafety = true;
   readonly hears: readonly Note['kind'][] = ['stream', 'history', 'moved'];
   /**
-   * In these histories a primary deleted the keys of a slot that it had lost, and its replicas kept them; or it lacks what it left out as a
-   * replica, and they may have it.
+   * In these histories a primary deleted the keys of a slot that it had lost, and its replicas kept them; or it lacks
+   * what it left out as a replica, and they may have it.
    */
   private readonly parted: Set<Bytes> = new Set();
   private readonly histories: Map<Bytes, Digests> = new Map();
@@ -78,7 +79,8 @@ export class EqualOffsetEqualData implements Check {
 
   note(view: NodeView, note: Note, cause: CauseId): void {
     if (note.kind === 'moved' && note.stage === 'dropped') this.parted.add(note.id);
-    if ((note.kind !== 'stream' && note.kind !== 'history') || (note.kind === 'history' && note.reason === 'emptied')) return;
+    if ((note.kind !== 'stream' && note.kind !== 'history') || (note.kind === 'history' && note.reason === 'emptied'))
+      return;
     if (note.kind === 'history' && note.parent !== null && this.parted.has(note.parent)) this.parted.add(note.id);
     if (this.parted.has(note.id)) return;
     const leads = note.kind === 'stream' ? note.role === 'primary' : !takesOver(note);
@@ -102,20 +104,28 @@ export class EqualOffsetEqualData implements Check {
   }
 
   private compare(
-    view: NodeView, note: HistoryNote | StreamNote, digests: Digests | undefined, id: Bytes, offset: number, cause: CauseId,
+    view: NodeView,
+    note: HistoryNote | StreamNote,
+    digests: Digests | undefined,
+    id: Bytes,
+    offset: number,
+    cause: CauseId,
   ): void {
     if (view.flushedAt !== null) return;
     const differs = digests?.differs(offset, note.digestLo, note.digestHi) ?? null;
     if (differs === null) return;
     this.compared++;
     if (differs) {
-      this.violations.add(phrase('replication.otherData', { node: view.name, place: `${id.slice(0, 8)}:${offset}` }), cause);
+      this.violations.add(
+        phrase('replication.otherData', { node: view.name, place: `${id.slice(0, 8)}:${offset}` }),
+        cause,
+      );
     }
   }
 
   /** Whether the data at this place were different; null: they are not known. */
   differs(id: Bytes, offset: number, lo: number, hi: number): boolean | null {
-    return this.parted.has(id) ? null : this.histories.get(id)?.differs(offset, lo, hi) ?? null;
+    return this.parted.has(id) ? null : (this.histories.get(id)?.differs(offset, lo, hi) ?? null);
   }
 
   finish(): CheckResult {

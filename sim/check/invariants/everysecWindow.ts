@@ -1,10 +1,12 @@
 /**
- * Invariant: with `appendfsync everysec` a power loss takes only writes that were acknowledged within the window before it.
+ * Invariant: with `appendfsync everysec` a power loss takes only writes that were acknowledged within the window before
+ * it.
  *
- * The window is two seconds and four times the longest sync of that disk. Two seconds: a sync begins at the first of ten ticks in a new
- * second, and may have to wait for one that is running. Four syncs: the one that was running, the one for the write, and two that block
- * the process when a rewrite begins and writes its manifest. Not judged: nodes that were stopped or slowed, machines whose clock was
- * changed, disks that lie. While writes fail, Redis does not sync earlier ones either.
+ * The window is two seconds and four times the longest sync of that disk. Two seconds: a sync begins at the first of
+ * ten ticks in a new second, and may have to wait for one that is running. Four syncs: the one that was running, the
+ * one for the write, and two that block the process when a rewrite begins and writes its manifest. Not judged: nodes
+ * that were stopped or slowed, machines whose clock was changed, disks that lie. While writes fail, Redis does not sync
+ * earlier ones either.
  */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
 import type { History, Operation } from '../../client/history.ts';
@@ -64,15 +66,29 @@ export class EverysecWindow implements Check {
     const waiting = this.waiting.get(view);
     this.waiting.delete(view);
     const { machine, wasHindered } = view.process;
-    if (waiting === undefined || end.kind !== 'power' || wasHindered || machine.clockWasWrong || machine.disk.trouble.lied
-      || machine.disk.trouble.failedSync) return;
+    if (
+      waiting === undefined ||
+      end.kind !== 'power' ||
+      wasHindered ||
+      machine.clockWasWrong ||
+      machine.disk.trouble.lied ||
+      machine.disk.trouble.failedSync
+    )
+      return;
     this.compared++;
     const window = EVERYSEC_WINDOW_MICROS + SYNCS_IN_WINDOW * machine.disk.slowestSyncMicros();
     const oldest = waiting.writes[0];
     if (oldest === undefined || this.now() - oldest.at <= window) return;
     const ageMs = Math.floor((this.now() - oldest.at) / 1000);
-    this.violations.add(phrase('disk.windowExceeded', {
-      node: view.name, ageMs, place: `${oldest.write.id.slice(0, 8)}:${oldest.write.offset}`, windowMs: Math.floor(window / 1000) }), oldest.write.executedIn);
+    this.violations.add(
+      phrase('disk.windowExceeded', {
+        node: view.name,
+        ageMs,
+        place: `${oldest.write.id.slice(0, 8)}:${oldest.write.offset}`,
+        windowMs: Math.floor(window / 1000),
+      }),
+      oldest.write.executedIn,
+    );
   }
 
   finish(): CheckResult {
@@ -87,7 +103,8 @@ export class EverysecWindow implements Check {
   }
 
   private isSynced(waiting: Waiting, write: WriteRecord): boolean {
-    return waiting.syncedId !== null
-      && this.tree.contains(waiting.syncedId, waiting.syncedOffset, write.id, write.offset);
+    return (
+      waiting.syncedId !== null && this.tree.contains(waiting.syncedId, waiting.syncedOffset, write.id, write.offset)
+    );
   }
 }

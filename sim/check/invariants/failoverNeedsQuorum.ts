@@ -1,7 +1,7 @@
 /**
- * Invariant: a sentinel leads a failover only after the quorum agreed that the primary is down, and with votes of a majority of all known
- * sentinels and at least the quorum. Votes are counted as the voters noted them, not only as the leader counts. A failover that an
- * operator forces needs neither, a coordinated one votes alone.
+ * Invariant: a sentinel leads a failover only after the quorum agreed that the primary is down, and with votes of a
+ * majority of all known sentinels and at least the quorum. Votes are counted as the voters noted them, not only as the
+ * leader counts. A failover that an operator forces needs neither, a coordinated one votes alone.
  */
 import { type Bytes, type CauseId, type LeaderNote, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
@@ -44,10 +44,14 @@ export class FailoverNeedsQuorum implements Check {
     else if (event === SENTINEL_EVENT.tryFailover) finding.atStart = finding.agreeing;
   }
 
-  private elected(view: SentinelView, { name, epoch, countedEpoch = epoch, leader, votes, known, quorum, isCoordinated }: LeaderNote, cause: CauseId): void {
+  private elected(
+    view: SentinelView,
+    { name, epoch, countedEpoch = epoch, leader, votes, known, quorum, isCoordinated }: LeaderNote,
+    cause: CauseId,
+  ): void {
     this.compared++;
     const needed = Math.max(Math.floor(known / 2) + 1, quorum);
-    const voters = [epoch, countedEpoch].flatMap((one) => [...this.voters.get(ballot(name, one, leader)) ?? []]);
+    const voters = [epoch, countedEpoch].flatMap((one) => [...(this.voters.get(ballot(name, one, leader)) ?? [])]);
     const given = new Set(voters).size;
     const { atStart } = this.finding(view, name);
     const leads = phrase('election.leads', { node: view.name, name, epoch });
@@ -55,7 +59,8 @@ export class FailoverNeedsQuorum implements Check {
     else if (given < needed) this.violations.add(phrase('election.fewGiven', { leads, given, needed }), cause);
     else if (isCoordinated) return;
     else if (atStart === null) this.violations.add(phrase('election.notDown', { leads }), cause);
-    else if (atStart < quorum) this.violations.add(phrase('election.noQuorum', { leads, agreed: atStart, quorum }), cause);
+    else if (atStart < quorum)
+      this.violations.add(phrase('election.noQuorum', { leads, agreed: atStart, quorum }), cause);
   }
 
   private finding(view: SentinelView, name: Bytes): Finding {

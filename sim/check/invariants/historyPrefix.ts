@@ -1,10 +1,17 @@
 /**
- * Invariant: what a replica applied is byte for byte what its primary produced under the same replication ID, and a partial
- * resynchronisation continues only from a place that both have in common.
+ * Invariant: what a replica applied is byte for byte what its primary produced under the same replication ID, and a
+ * partial resynchronisation continues only from a place that both have in common.
  *
  * The last part of each primary's stream is kept, and compared with what replicas apply.
  */
-import { type Bytes, type CauseId, ChunkList, type HistoryNote, type Note, type StreamNote } from '../../../engine/index.ts';
+import {
+  type Bytes,
+  type CauseId,
+  ChunkList,
+  type HistoryNote,
+  type Note,
+  type StreamNote,
+} from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
@@ -53,9 +60,15 @@ export class HistoryPrefix implements Check {
     if (expected === 'gone') return;
     this.compared++;
     if (expected === null) {
-      this.violations.add(phrase('replication.neverProduced', { node: view.name, place: `${note.id.slice(0, 8)}:${note.offset}` }), cause);
+      this.violations.add(
+        phrase('replication.neverProduced', { node: view.name, place: `${note.id.slice(0, 8)}:${note.offset}` }),
+        cause,
+      );
     } else if (expected !== note.chunk) {
-      this.violations.add(phrase('replication.otherBytes', { node: view.name, place: `${note.id.slice(0, 8)}:${from}..${note.offset}` }), cause);
+      this.violations.add(
+        phrase('replication.otherBytes', { node: view.name, place: `${note.id.slice(0, 8)}:${from}..${note.offset}` }),
+        cause,
+      );
     }
   }
 
@@ -64,14 +77,20 @@ export class HistoryPrefix implements Check {
     if (formerId === null) return;
     this.compared++;
     if (!this.tree.contains(note.id, note.offset, formerId, formerOffset)) {
-      this.violations.add(phrase('replication.otherHistory', {
-        node: view.name, place: `${formerId.slice(0, 8)}:${formerOffset}`, id: note.id.slice(0, 8) }), cause);
+      this.violations.add(
+        phrase('replication.otherHistory', {
+          node: view.name,
+          place: `${formerId.slice(0, 8)}:${formerOffset}`,
+          id: note.id.slice(0, 8),
+        }),
+        cause,
+      );
     }
   }
 
   /**
-   * The bytes that primaries produced under `id` and its ancestors in a range. Null: they produced none there; `gone`: they are no longer
-   * kept.
+   * The bytes that primaries produced under `id` and its ancestors in a range. Null: they produced none there; `gone`:
+   * they are no longer kept.
    */
   private read(id: Bytes, from: number, to: number): Bytes | null | 'gone' {
     if (from === to) return '' as Bytes;
@@ -87,6 +106,6 @@ export class HistoryPrefix implements Check {
     const head = shared > branch.parentOffset ? null : this.read(branch.parent, from, shared);
     if (head === null || head === 'gone') return head;
     const tail = this.read(id, shared, to);
-    return tail === null || tail === 'gone' ? tail : (head + tail) as Bytes;
+    return tail === null || tail === 'gone' ? tail : ((head + tail) as Bytes);
   }
 }

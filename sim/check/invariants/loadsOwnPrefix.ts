@@ -1,7 +1,8 @@
 /**
- * Invariant: however a process ended, its next start loads an earlier state of the node itself, with the data that it had then. Data are
- * compared for append-only files only, since a primary leaves out expired keys when it loads a snapshot. A snapshot that was received in
- * a full synchronisation counts as the node's own. Disks that damage files or lie about syncs are not judged.
+ * Invariant: however a process ended, its next start loads an earlier state of the node itself, with the data that it
+ * had then. Data are compared for append-only files only, since a primary leaves out expired keys when it loads a
+ * snapshot. A snapshot that was received in a full synchronisation counts as the node's own. Disks that damage files or
+ * lie about syncs are not judged.
  */
 import type { Bytes, CauseId, HistoryNote, Note } from '../../../engine/index.ts';
 import { bytes } from '../../../engine/index.ts';
@@ -32,7 +33,9 @@ export class LoadsOwnPrefix implements Check {
   private readonly histories: Map<NodeView, NodeHistory> = new Map();
   private readonly violations: Violations = new Violations();
   private compared = 0;
-  /** The first load of wrong data from a damaged disk: from then on the node's ID and offset say nothing about its data. */
+  /**
+   * The first load of wrong data from a damaged disk: from then on the node's ID and offset say nothing about its data.
+   */
   damagedLoad: Phrase | null = null;
 
   constructor(tree: HistoryTree, data: EqualOffsetEqualData) {
@@ -73,7 +76,11 @@ export class LoadsOwnPrefix implements Check {
       this.violations.add(phrase('disk.neverThere', where), cause);
       return;
     }
-    if (history.hasAof && !view.lacksSomething && this.data.differs(parent, parentOffset, note.digestLo, note.digestHi) === true) {
+    if (
+      history.hasAof &&
+      !view.lacksSomething &&
+      this.data.differs(parent, parentOffset, note.digestLo, note.digestHi) === true
+    ) {
       this.violations.add(phrase('disk.otherData', where), cause);
     }
   }

@@ -1,10 +1,11 @@
 /**
- * Invariant: a primary with `min-replicas-to-write` N executes no client's write while fewer than N replicas are attached to it. A
- * replica is attached from the time when the primary grants it a synchronisation until it drops it. Redis counts only those of them whose
- * last acknowledgement is recent; notes do not tell that, so this check demands less than Redis does.
+ * Invariant: a primary with `min-replicas-to-write` N executes no client's write while fewer than N replicas are
+ * attached to it. A replica is attached from the time when the primary grants it a synchronisation until it drops it.
+ * Redis counts only those of them whose last acknowledgement is recent; notes do not tell that, so this check demands
+ * less than Redis does.
  *
- * A blocked command is executed later without another look at the limit, so only commands that never block are judged. Source:
- * processCommand, refreshGoodSlavesCount in Redis 7.0.
+ * A blocked command is executed later without another look at the limit, so only commands that never block are judged.
+ * Source: processCommand, refreshGoodSlavesCount in Redis 7.0.
  */
 import type { CauseId, Note } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
@@ -37,12 +38,20 @@ export class MinReplicasStopWrites implements Check {
     if (note.kind === 'replica') {
       if (note.event === 'full-sync' || note.event === 'partial-sync') this.attached.set(view, attached + 1);
       // A replica that waits for its snapshot to begin has not been granted anything yet.
-      else if (note.event === 'dropped' && !UNGRANTED.includes(note.detail)) this.attached.set(view, Math.max(0, attached - 1));
+      else if (note.event === 'dropped' && !UNGRANTED.includes(note.detail))
+        this.attached.set(view, Math.max(0, attached - 1));
     } else if (note.kind === 'write' && NEVER_WAIT.includes((note.argv[0] ?? '').toLowerCase())) {
       this.compared++;
       if (attached >= needed) return;
-      this.violations.add(phrase('replication.tooFewAttached', {
-        node: view.name, place: `${note.id.slice(0, 8)}:${note.offset}`, attached, needed }), cause);
+      this.violations.add(
+        phrase('replication.tooFewAttached', {
+          node: view.name,
+          place: `${note.id.slice(0, 8)}:${note.offset}`,
+          attached,
+          needed,
+        }),
+        cause,
+      );
     }
   }
 

@@ -1,9 +1,11 @@
 /**
- * Invariant: a primary that cannot reach a majority of the primaries stops taking writes after one and a half node timeouts and two ticks
- * of its timer. That is the latest: it sends a ping half a timeout after the last pong, and waits a whole timeout for the answer.
+ * Invariant: a primary that cannot reach a majority of the primaries stops taking writes after one and a half node
+ * timeouts and two ticks of its timer. That is the latest: it sends a ping half a timeout after the last pong, and
+ * waits a whole timeout for the answer.
  *
- * Who can reach whom is computed from the state of processes, machines and links. Not judged: primaries that were stopped or slowed, or
- * whose clock was changed. After a start the time begins anew. Source: clusterCron and clusterUpdateState in cluster.c of Redis 7.0.
+ * Who can reach whom is computed from the state of processes, machines and links. Not judged: primaries that were
+ * stopped or slowed, or whose clock was changed. After a start the time begins anew. Source: clusterCron and
+ * clusterUpdateState in cluster.c of Redis 7.0.
  */
 import { type Bytes, type CauseId, type Note, lower } from '../../../engine/index.ts';
 import type { Hindrances } from '../../fault/hindrances.ts';
@@ -71,7 +73,8 @@ export class MinorityStopsWrites implements Check {
     // A node that has just started does not know yet whom it cannot reach: nodes.conf does not say it.
     const afterMs = (this.parts.now() - Math.max(since, view.process.startedAt)) / MICROS_PER_MS;
     if (afterMs > this.worst.afterMs) Object.assign(this.worst, { afterMs, limitMs });
-    if (afterMs > limitMs) this.violations.add(phrase('slots.minorityWrote', { node: view.name, afterMs: Math.floor(afterMs) }), cause);
+    if (afterMs > limitMs)
+      this.violations.add(phrase('slots.minorityWrote', { node: view.name, afterMs: Math.floor(afterMs) }), cause);
   }
 
   ended(): void {
@@ -81,13 +84,21 @@ export class MinorityStopsWrites implements Check {
   finish(): CheckResult {
     this.look();
     const { afterMs, limitMs } = this.worst;
-    return this.violations.result(this.judged, this.judged === 0 ? phrase('compared.minority')
-      : phrase('compared.minorityUntil', { count: this.judged, afterMs: Math.floor(afterMs), limitMs }));
+    return this.violations.result(
+      this.judged,
+      this.judged === 0
+        ? phrase('compared.minority')
+        : phrase('compared.minorityUntil', { count: this.judged, afterMs: Math.floor(afterMs), limitMs }),
+    );
   }
 
   /** Reachability changes only with faults and when processes end or start. */
   private look(isForced: boolean = false): void {
-    const { hindrances: { changes }, views, now } = this.parts;
+    const {
+      hindrances: { changes },
+      views,
+      now,
+    } = this.parts;
     if (!isForced && changes.count === this.seen) return;
     const at = isForced ? now() : changes.lastAt;
     this.seen = changes.count;

@@ -1,10 +1,10 @@
 /**
- * Compares the ledger with the final read: each set must hold exactly the surviving writes, each register the last of them. A difference
- * means that our model of histories is wrong, or that the engine lost data without a note.
+ * Compares the ledger with the final read: each set must hold exactly the surviving writes, each register the last of
+ * them. A difference means that our model of histories is wrong, or that the engine lost data without a note.
  *
- * A request that its client gave up on may still be in the network, and be executed after the final read was sent: such a write may be
- * there or not. For keys that the ledger does not follow (`others`) the check is only that somebody wrote what they hold. Keys whose values
- * the plan has changed (`isChanged`) are not compared.
+ * A request that its client gave up on may still be in the network, and be executed after the final read was sent: such
+ * a write may be there or not. For keys that the ledger does not follow (`others`) the check is only that somebody
+ * wrote what they hold. Keys whose values the plan has changed (`isChanged`) are not compared.
  */
 import type { Bytes } from '../../../engine/index.ts';
 import { type History, shownToken } from '../../client/history.ts';
@@ -15,7 +15,10 @@ import type { FinalReadResult } from '../ledger/finalRead.ts';
 import type { WriteRecord } from '../ledger/ledger.ts';
 
 export const modelAgrees = (
-  surviving: readonly WriteRecord[], history: History, read: FinalReadResult, others: ReadonlySet<Bytes> = new Set(),
+  surviving: readonly WriteRecord[],
+  history: History,
+  read: FinalReadResult,
+  others: ReadonlySet<Bytes> = new Set(),
   isChanged: (key: Bytes) => boolean = () => false,
 ): CheckResult => {
   if (!read.done || !read.isPrimary) return resultOf('unknown', phrase('ledger.noAnswer'));
@@ -33,13 +36,20 @@ export const modelAgrees = (
   for (const [key, value] of read.values) {
     if (others.has(key) || isChanged(key)) continue;
     const expected = keys.get(key) ?? NOTHING;
-    const problem = value instanceof Set ? setDifference(key, value, expected)
-      : registerDifference(key, value as Bytes | null, expected);
+    const problem =
+      value instanceof Set
+        ? setDifference(key, value, expected)
+        : registerDifference(key, value as Bytes | null, expected);
     if (problem !== null) return resultOf('violated', problem);
     compared++;
   }
-  return compared === 0 ? resultOf('not exercised', phrase('ledger.nothingToRead'), 0)
-    : resultOf('holds', phrase(compared > invented.compared ? 'ledger.readBack' : 'ledger.readBackAsWritten', { count: compared }), compared);
+  return compared === 0
+    ? resultOf('not exercised', phrase('ledger.nothingToRead'), 0)
+    : resultOf(
+        'holds',
+        phrase(compared > invented.compared ? 'ledger.readBack' : 'ledger.readBackAsWritten', { count: compared }),
+        compared,
+      );
 };
 
 /** Values of the surviving writes to one key, in order. */
@@ -62,7 +72,8 @@ const setDifference = (key: Bytes, found: ReadonlySet<Bytes>, { sure, late }: Ex
 
 const registerDifference = (key: Bytes, found: Bytes | null, { sure, late }: Expected): Phrase | null => {
   const last = sure.at(-1) ?? null;
-  return found === last || (found !== null && late.includes(found)) ? null
+  return found === last || (found !== null && late.includes(found))
+    ? null
     : phrase('ledger.differs', { key, value: shownValue(found), expected: shownValue(last) });
 };
 

@@ -1,7 +1,8 @@
 /**
- * Invariant: a slot stays with the node that claimed it with the greatest configuration epoch. In the end no living node has an owner for
- * it whose epoch is smaller than that. Exceptions: a node ignores all claims for a slot that it imports, and a replica that reused
- * its votes to replace a dead primary keeps the slots with its outdated epoch (`electionWins.ts`).
+ * Invariant: a slot stays with the node that claimed it with the greatest configuration epoch. In the end no living
+ * node has an owner for it whose epoch is smaller than that. Exceptions: a node ignores all claims for a slot that it
+ * imports, and a replica that reused its votes to replace a dead primary keeps the slots with its outdated epoch
+ * (`electionWins.ts`).
  *
  * Source: clusterUpdateSlotsConfigWith in cluster.c of Redis 7.0.
  */
@@ -52,10 +53,20 @@ export class NewestClaimStays implements Check {
           id = view.owners[slot] ?? null;
           owner = clusterNodeCalled(this.views, id);
         }
-        if (claim === undefined || owner === null || owner.configEpoch >= claim.epoch || importing.includes(slot)) continue;
+        if (claim === undefined || owner === null || owner.configEpoch >= claim.epoch || importing.includes(slot))
+          continue;
         if (owner === view && view.reusedEpoch === view.configEpoch && !claim.view.isAlive) continue;
-        violations.add(phrase('slots.newerClaim', {
-          node: view.name, owner: owner.name, slot, epoch: owner.configEpoch, claimant: claim.view.name, claimed: claim.epoch }), claim.event);
+        violations.add(
+          phrase('slots.newerClaim', {
+            node: view.name,
+            owner: owner.name,
+            slot,
+            epoch: owner.configEpoch,
+            claimant: claim.view.name,
+            claimed: claim.epoch,
+          }),
+          claim.event,
+        );
         break;
       }
     }

@@ -1,4 +1,6 @@
-/** Invariant: a primary of a cluster votes once in each epoch, restarts included: the vote is saved before it is sent. */
+/**
+ * Invariant: a primary of a cluster votes once in each epoch, restarts included: the vote is saved before it is sent.
+ */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
@@ -21,8 +23,12 @@ export class OneClusterVotePerEpoch implements Check {
     if (before === undefined) votes.set(note.epoch, note.candidate);
     else {
       const vote = { node: view.name, epoch: note.epoch };
-      this.violations.add(before === note.candidate ? phrase('election.votedTwice', { ...vote, candidate: short(before) })
-        : phrase('election.votedForTwo', { ...vote, first: short(before), second: short(note.candidate) }), cause);
+      this.violations.add(
+        before === note.candidate
+          ? phrase('election.votedTwice', { ...vote, candidate: short(before) })
+          : phrase('election.votedForTwo', { ...vote, first: short(before), second: short(note.candidate) }),
+        cause,
+      );
     }
   }
 

@@ -1,4 +1,7 @@
-/** Invariant: at most one replica of the whole cluster is elected in each epoch. That replica may use its votes twice: `electionWins.ts`. */
+/**
+ * Invariant: at most one replica of the whole cluster is elected in each epoch. That replica may use its votes twice:
+ * `electionWins.ts`.
+ */
 import type { CauseId, Note } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
@@ -18,7 +21,11 @@ export class OneElectedPerEpoch implements Check {
     if (before === view) return;
     this.compared++;
     if (before === undefined) this.elected.set(note.epoch, view);
-    else this.violations.add(phrase('election.twoOwners', { first: before.name, second: view.name, epoch: note.epoch }), cause);
+    else
+      this.violations.add(
+        phrase('election.twoOwners', { first: before.name, second: view.name, epoch: note.epoch }),
+        cause,
+      );
   }
 
   finish(): CheckResult {

@@ -1,8 +1,8 @@
 /**
- * Invariant: in each epoch at most one sentinel is elected to lead a failover of a primary. Not judged are failovers that an operator
- * forces, which need no election, and three cases in which Redis does elect two: a sentinel that does not know all others needs a majority
- * of fewer, one whose current epoch has moved on counts votes of another epoch, and one whose entrypoint has thrown its votes away gives them
- * again.
+ * Invariant: in each epoch at most one sentinel is elected to lead a failover of a primary. Not judged are failovers
+ * that an operator forces, which need no election, and three cases in which Redis does elect two: a sentinel that does
+ * not know all others needs a majority of fewer, one whose current epoch has moved on counts votes of another epoch,
+ * and one whose entrypoint has thrown its votes away gives them again.
  */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
@@ -35,7 +35,10 @@ export class OneLeaderPerEpoch implements Check {
     this.compared++;
     if (before === undefined) epochs.set(note.epoch, view);
     else if (before !== view) {
-      this.violations.add(phrase('election.twoLeaders', { first: before.name, second: view.name, epoch: note.epoch, name: note.name }), cause);
+      this.violations.add(
+        phrase('election.twoLeaders', { first: before.name, second: view.name, epoch: note.epoch, name: note.name }),
+        cause,
+      );
     }
   }
 

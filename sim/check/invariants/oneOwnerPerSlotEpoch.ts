@@ -1,8 +1,8 @@
 /**
- * Invariant: in one configuration epoch one node at most claims a slot for itself. What others hold of it does not count: a node that
- * slept reads gossip of several epochs at once, and may tie old slots to a new epoch until it has read to the end. Epoch 0 does not count
- * either: it was neither won in an election nor set. Slots that an operator has moved do not count: both ends of a move may take the same
- * epoch, since nobody votes on that.
+ * Invariant: in one configuration epoch one node at most claims a slot for itself. What others hold of it does not
+ * count: a node that slept reads gossip of several epochs at once, and may tie old slots to a new epoch until it has
+ * read to the end. Epoch 0 does not count either: it was neither won in an election nor set. Slots that an operator has
+ * moved do not count: both ends of a move may take the same epoch, since nobody votes on that.
  */
 import { type Bytes, type CauseId, type Note, SLOTS } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
@@ -37,7 +37,7 @@ export class OneOwnerPerSlotEpoch implements Check {
       this.taken(view.id, note.slots, note.byCommand);
       const isUndisputed = this.claimed(view, note.slots, note.configEpoch, cause);
       if (!isUndisputed || settled.get(view.id) !== note.configEpoch) settled.delete(view.id);
-    // With another epoch it claims anew what it has.
+      // With another epoch it claims anew what it has.
     } else if (note.kind === 'epoch' && note.config !== 0 && view.ownsSlots) {
       if (settled.get(view.id) === note.config) this.compared++;
       else if (this.claimed(view, slotsOf(view), note.config, cause)) settled.set(view.id, note.config);
@@ -64,8 +64,16 @@ export class OneOwnerPerSlotEpoch implements Check {
       else if (known !== id && !this.moved.has(slot)) other ??= slot;
     }
     if (other !== null) {
-      this.violations.add(phrase('slots.twoOwners', {
-        node: name, owner: short(id), slot: other, epoch, other: short(owners[other] as Bytes) }), cause);
+      this.violations.add(
+        phrase('slots.twoOwners', {
+          node: name,
+          owner: short(id),
+          slot: other,
+          epoch,
+          other: short(owners[other] as Bytes),
+        }),
+        cause,
+      );
     }
     this.compared++;
     return other === null;

@@ -1,6 +1,7 @@
 /**
- * Invariant: a sentinel votes once in each epoch for each primary, restarts included: the vote is saved before it is sent. A primary that
- * was removed and is monitored again counts as a new one, as does a sentinel whose entrypoint has thrown its votes away.
+ * Invariant: a sentinel votes once in each epoch for each primary, restarts included: the vote is saved before it is
+ * sent. A primary that was removed and is monitored again counts as a new one, as does a sentinel whose entrypoint has
+ * thrown its votes away.
  */
 import { type Bytes, type CauseId, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
@@ -31,8 +32,16 @@ export class OneVotePerEpoch implements Check {
     this.compared++;
     if (before === undefined) epochs.set(note.epoch, note.candidate);
     else if (before !== note.candidate) {
-      this.violations.add(phrase('election.votedForTwoOf', {
-        node: view.name, epoch: note.epoch, name: note.name, first: short(before), second: short(note.candidate) }), cause);
+      this.violations.add(
+        phrase('election.votedForTwoOf', {
+          node: view.name,
+          epoch: note.epoch,
+          name: note.name,
+          first: short(before),
+          second: short(note.candidate),
+        }),
+        cause,
+      );
     }
   }
 

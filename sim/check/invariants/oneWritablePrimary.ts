@@ -1,6 +1,7 @@
 /**
- * Liveness: in the end exactly one data node of each monitored name is a primary, the sentinels believe in it, and all other living nodes
- * follow it. This must be so within a limit after settling began, or by the end of the run if that is sooner.
+ * Liveness: in the end exactly one data node of each monitored name is a primary, the sentinels believe in it, and all
+ * other living nodes follow it. This must be so within a limit after settling began, or by the end of the run if that
+ * is sooner.
  */
 import type { Bytes, Note } from '../../../engine/index.ts';
 import { type Phrase, allOf, phrase } from '../../text/phrase.ts';
@@ -11,9 +12,9 @@ import { type SentinelView, believedPrimary } from '../views/sentinelView.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /**
- * The limit is for correcting a known wrong state, not for a new failover, which may start up to two failover-timeouts (3 minutes each)
- * after the last one. It is the sum of the longest steps: 15 s until a dead connection is opened again, 10 s until the next INFO, 8 s in
- * which a wrong primary is left alone, then the synchronisation.
+ * The limit is for correcting a known wrong state, not for a new failover, which may start up to two failover-timeouts
+ * (3 minutes each) after the last one. It is the sum of the longest steps: 15 s until a dead connection is opened
+ * again, 10 s until the next INFO, 8 s in which a wrong primary is left alone, then the synchronisation.
  */
 export const RIGHT_MS_MAX = 60_000;
 
@@ -71,8 +72,10 @@ export class OneWritablePrimary implements Check {
     const afterMs = Math.max(0, Math.ceil((latest - settledFrom) / MICROS_PER_MS));
     if (afterMs > RIGHT_MS_MAX) return resultOf('violated', phrase('primary.late', { afterMs, limitMs: RIGHT_MS_MAX }));
     const isOne = names.length === 1;
-    const found = afterMs === 0 ? phrase(isOne ? 'primary.oneAtOnce' : 'primary.eachAtOnce')
-      : phrase(isOne ? 'primary.oneAfter' : 'primary.eachAfter', { afterMs });
+    const found =
+      afterMs === 0
+        ? phrase(isOne ? 'primary.oneAtOnce' : 'primary.eachAtOnce')
+        : phrase(isOne ? 'primary.oneAfter' : 'primary.eachAfter', { afterMs });
     return resultOf('holds', found, names.length);
   }
 
@@ -91,13 +94,18 @@ export class OneWritablePrimary implements Check {
     const primaries = members.filter((view) => view.role === 'primary');
     const [primary] = primaries;
     if (primary === undefined) return phrase('primary.noneOf', { name });
-    if (primaries.length > 1) return phrase('primary.severalOf', { name, nodes: primaries.map((view) => view.name).join(', ') });
+    if (primaries.length > 1)
+      return phrase('primary.severalOf', { name, nodes: primaries.map((view) => view.name).join(', ') });
     const believed = believedPrimary(this.sentinels, name);
     if (believed === null || this.find(believed) !== primary) {
       return phrase('primary.notBelieved', { node: primary.name, name, believed: believed ?? phrase('found.nobody') });
     }
-    const notFollowing = members.find((view) => view !== primary
-      && (view.primary === null || this.find(view.primary) !== primary || view.sync !== 'connected'));
-    return notFollowing === undefined ? null : phrase('primary.notFollowed', { node: notFollowing.name, primary: primary.name });
+    const notFollowing = members.find(
+      (view) =>
+        view !== primary && (view.primary === null || this.find(view.primary) !== primary || view.sync !== 'connected'),
+    );
+    return notFollowing === undefined
+      ? null
+      : phrase('primary.notFollowed', { node: notFollowing.name, primary: primary.name });
   }
 }

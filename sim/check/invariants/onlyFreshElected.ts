@@ -1,9 +1,10 @@
 /**
- * Invariant: a replica of a cluster asks for votes only while its data are fresh: its link to the primary has been down for at most
- * repl-ping-replica-period, one node timeout, and `cluster-replica-validity-factor` node timeouts. A manual failover does not need fresh
- * data.
+ * Invariant: a replica of a cluster asks for votes only while its data are fresh: its link to the primary has been down
+ * for at most repl-ping-replica-period, one node timeout, and `cluster-replica-validity-factor` node timeouts. A manual
+ * failover does not need fresh data.
  *
- * Redis counts this time in whole seconds, so one second more is allowed. Source: clusterHandleSlaveFailover in cluster.c of Redis 7.0.
+ * Redis counts this time in whole seconds, so one second more is allowed. Source: clusterHandleSlaveFailover in
+ * cluster.c of Redis 7.0.
  */
 import { CLUSTER_BY_HAND, type CauseId, type Note } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
@@ -39,7 +40,8 @@ export class OnlyFreshElected implements Check {
       if (note.state === 'connected') this.downSince.delete(view);
       else this.isDown(view);
     } else if (note.kind === 'history') this.isDownSinceItsStart(view, note.reason);
-    else if (note.kind === 'cluster' && note.event === 'election' && note.detail !== CLUSTER_BY_HAND) this.judge(view, cause);
+    else if (note.kind === 'cluster' && note.event === 'election' && note.detail !== CLUSTER_BY_HAND)
+      this.judge(view, cause);
   }
 
   ended(view: NodeView): void {

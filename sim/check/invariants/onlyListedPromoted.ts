@@ -1,6 +1,6 @@
 /**
- * Invariant: sentinels promote only replicas that a primary of the name has listed: those that synchronised with it directly, and
- * replaced primaries. Sentinels cannot know a replica of a replica that no primary ever listed.
+ * Invariant: sentinels promote only replicas that a primary of the name has listed: those that synchronised with it
+ * directly, and replaced primaries. Sentinels cannot know a replica of a replica that no primary ever listed.
  */
 import type { CauseId, Note } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
@@ -25,7 +25,8 @@ export class OnlyListedPromoted implements Check {
     if (note.kind !== 'selected') return;
     this.compared++;
     const node = this.find(note.replica);
-    if (node === null) this.violations.add(phrase('election.noDataNode', { node: view.name, replica: note.replica }), cause);
+    if (node === null)
+      this.violations.add(phrase('election.noDataNode', { node: view.name, replica: note.replica }), cause);
     else if (!this.nodes.has(note.name, node)) {
       this.violations.add(phrase('election.stranger', { node: view.name, replica: node.name, name: note.name }), cause);
     }

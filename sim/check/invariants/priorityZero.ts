@@ -13,7 +13,8 @@ export class PriorityZero implements Check {
   sentinelNote(view: SentinelView, note: Note, cause: CauseId): void {
     if (note.kind !== 'selected') return;
     this.compared++;
-    if (note.priority === 0) this.violations.add(phrase('election.priorityZero', { node: view.name, replica: note.replica }), cause);
+    if (note.priority === 0)
+      this.violations.add(phrase('election.priorityZero', { node: view.name, replica: note.replica }), cause);
   }
 
   finish(): CheckResult {

@@ -1,14 +1,14 @@
 /**
- * Invariant: a cluster's client reaches the right node after few redirections in a row. More would mean that nodes send clients to each
- * other. Redirections are counted anew when the client waited before it asked again.
+ * Invariant: a cluster's client reaches the right node after few redirections in a row. More would mean that nodes send
+ * clients to each other. Redirections are counted anew when the client waited before it asked again.
  */
 import type { CauseId, RedirectNote } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations, resultOf } from '../check.ts';
 
 /**
- * The longest legal chain: MOVED by a node with an old map, MOVED by the successor of its replica, ASK while the slot is being moved, and
- * the same again if the move ends meanwhile. Client libraries commonly give up after 5 or 16.
+ * The longest legal chain: MOVED by a node with an old map, MOVED by the successor of its replica, ASK while the slot
+ * is being moved, and the same again if the move ends meanwhile. Client libraries commonly give up after 5 or 16.
  */
 const REDIRECTS_IN_A_ROW_MAX = 5;
 
@@ -23,7 +23,8 @@ export class RedirectsBounded implements Check {
   clientNote({ hops, slot }: RedirectNote, client: string, cause: CauseId): void {
     this.redirected++;
     this.longest = Math.max(this.longest, hops);
-    if (hops > REDIRECTS_IN_A_ROW_MAX) this.violations.add(phrase('slots.redirectedOften', { client, count: hops, slot }), cause);
+    if (hops > REDIRECTS_IN_A_ROW_MAX)
+      this.violations.add(phrase('slots.redirectedOften', { client, count: hops, slot }), cause);
   }
 
   finish(): CheckResult {

@@ -1,6 +1,7 @@
 /**
- * Liveness: in the end all living sentinels name the same address for each primary: the one with the newest configuration that any of
- * them has. Sentinels that were cut off, stopped or started so late that they could not have heard of it are not judged.
+ * Liveness: in the end all living sentinels name the same address for each primary: the one with the newest
+ * configuration that any of them has. Sentinels that were cut off, stopped or started so late that they could not have
+ * heard of it are not judged.
  */
 import type { Bytes, Note } from '../../../engine/index.ts';
 import { type Phrase, allOf, phrase } from '../../text/phrase.ts';
@@ -9,8 +10,8 @@ import { type SentinelView, believedPrimary, watchedNames } from '../views/senti
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /**
- * The time that a sentinel may need to hear of a change: 15 s until it opens a dead connection again, 1 s until it may try, 2 s until the
- * next hello, and the same for the other side.
+ * The time that a sentinel may need to hear of a change: 15 s until it opens a dead connection again, 1 s until it may
+ * try, 2 s until the next hello, and the same for the other side.
  */
 export const NEWS_MS_MAX = 40_000;
 
@@ -44,11 +45,20 @@ export class SentinelsAgree implements Check {
     if (problems.length > 0) return resultOf('violated', allOf(problems));
     if (names.length === 0) return resultOf('not exercised', phrase('sentinels.nothingWatched'), 0);
     const left = living.filter((view) => !judged.includes(view)).map((view) => view.name);
-    const primaries = allOf(names.map((name) => phrase('sentinels.primary', {
-      name, primary: believedPrimary(living, name) ?? phrase('sentinels.nowhere') })), 'list');
+    const primaries = allOf(
+      names.map((name) =>
+        phrase('sentinels.primary', { name, primary: believedPrimary(living, name) ?? phrase('sentinels.nowhere') }),
+      ),
+      'list',
+    );
     const agreed = { count: judged.length, primaries };
-    return resultOf('holds', left.length === 0 ? phrase('sentinels.agree', agreed)
-      : phrase('sentinels.agreeOthers', { ...agreed, nodes: left.join(', ') }), judged.length);
+    return resultOf(
+      'holds',
+      left.length === 0
+        ? phrase('sentinels.agree', agreed)
+        : phrase('sentinels.agreeOthers', { ...agreed, nodes: left.join(', ') }),
+      judged.length,
+    );
   }
 
   private couldHaveHeard(view: SentinelView, now: number): boolean {
@@ -61,10 +71,15 @@ export class SentinelsAgree implements Check {
     return judged.flatMap((view) => {
       const watched = view.watched.get(name);
       if (watched === undefined || watched.primary === right) return [];
-      return [phrase('sentinels.differ', {
-        node: view.name, primary: watched.primary ?? phrase('found.nobody'), epoch: watched.configEpoch, name,
-        right: right ?? phrase('found.nobody'),
-      })];
+      return [
+        phrase('sentinels.differ', {
+          node: view.name,
+          primary: watched.primary ?? phrase('found.nobody'),
+          epoch: watched.configEpoch,
+          name,
+          right: right ?? phrase('found.nobody'),
+        }),
+      ];
     });
   }
 }

@@ -1,10 +1,10 @@
 /**
- * Invariant: while a node runs, the configuration epoch of a slot's owner on its map never goes back. Exceptions: an operator may set any
- * owner (SETSLOT and the like ignore epochs), a slot without an owner may get any, and a replica that wins an election again takes the slots
- * with the epoch of that election (`electionWins.ts`).
+ * Invariant: while a node runs, the configuration epoch of a slot's owner on its map never goes back. Exceptions: an
+ * operator may set any owner (SETSLOT and the like ignore epochs), a slot without an owner may get any, and a replica
+ * that wins an election again takes the slots with the epoch of that election (`electionWins.ts`).
  *
- * Notes tell the owner's epoch at the time of the change; it may have grown since. So the compared value is a lower bound, and a reported
- * violation is certain. Source: clusterUpdateSlotsConfigWith in cluster.c of Redis 7.0.
+ * Notes tell the owner's epoch at the time of the change; it may have grown since. So the compared value is a lower
+ * bound, and a reported violation is certain. Source: clusterUpdateSlotsConfigWith in cluster.c of Redis 7.0.
  */
 import { type Bytes, type CauseId, type Note, SLOTS } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
@@ -33,7 +33,7 @@ export class SlotEpochsNeverGoBack implements Check {
     const isRepeated = this.repeating.get(view) === note.owner;
     if (isRepeated) this.repeating.delete(view);
     let epochs = this.epochs.get(view);
-    if (epochs === undefined) this.epochs.set(view, epochs = new Float64Array(SLOTS).fill(UNOWNED));
+    if (epochs === undefined) this.epochs.set(view, (epochs = new Float64Array(SLOTS).fill(UNOWNED)));
     const epoch = note.owner === null ? UNOWNED : note.configEpoch;
     let gone: number | null = null;
     for (const slot of note.slots) {
@@ -43,8 +43,16 @@ export class SlotEpochsNeverGoBack implements Check {
         if (epoch < known && !note.byCommand && !isRepeated) gone ??= slot;
       }
       if (gone === slot) {
-        this.violations.add(phrase('slots.epochBack', {
-          node: view.name, owner: note.owner?.slice(0, 8) ?? phrase('found.nobody'), slot, epoch, before: known }), cause);
+        this.violations.add(
+          phrase('slots.epochBack', {
+            node: view.name,
+            owner: note.owner?.slice(0, 8) ?? phrase('found.nobody'),
+            slot,
+            epoch,
+            before: known,
+          }),
+          cause,
+        );
       }
       epochs[slot] = epoch;
     }

@@ -1,6 +1,6 @@
 /**
- * Liveness: in the end all living nodes have the same slot map, every slot has an owner, and each owner is alive and agrees that it is a
- * primary with that slot.
+ * Liveness: in the end all living nodes have the same slot map, every slot has an owner, and each owner is alive and
+ * agrees that it is a primary with that slot.
  */
 import { SLOTS } from '../../../engine/index.ts';
 import { type Wording, phrase } from '../../text/phrase.ts';
@@ -24,8 +24,16 @@ export class SlotMapsAgree implements Check {
     for (const view of living) {
       const slot = firstDifference(view, first);
       if (slot !== null) {
-        return resultOf('violated', phrase('slots.mapsDiffer', {
-          node: view.name, owner: this.named(view, slot), slot, other: first.name, otherOwner: this.named(first, slot) }));
+        return resultOf(
+          'violated',
+          phrase('slots.mapsDiffer', {
+            node: view.name,
+            owner: this.named(view, slot),
+            slot,
+            other: first.name,
+            otherOwner: this.named(first, slot),
+          }),
+        );
       }
     }
     for (let slot = 0; slot < SLOTS; slot++) {
@@ -33,7 +41,10 @@ export class SlotMapsAgree implements Check {
       const owner = clusterNodeCalled(this.views, first.owners[slot] ?? null);
       if (owner === null) return resultOf('violated', phrase('slots.unowned', { slot }));
       if (!owner.isAlive || owner.node.role !== 'primary') {
-        return resultOf('violated', phrase(owner.isAlive ? 'slots.ownerIsReplica' : 'slots.ownerIsDead', { slot, node: owner.name }));
+        return resultOf(
+          'violated',
+          phrase(owner.isAlive ? 'slots.ownerIsReplica' : 'slots.ownerIsDead', { slot, node: owner.name }),
+        );
       }
     }
     return resultOf('holds', phrase('slots.sameMap', { count: living.length }), living.length);

@@ -1,6 +1,6 @@
 /**
- * Invariant: when WAIT answers N, at least N other nodes have had the write. A replica reports what it has applied by REPLCONF ACK; a
- * greater answer would count a replica that never did.
+ * Invariant: when WAIT answers N, at least N other nodes have had the write. A replica reports what it has applied by
+ * REPLCONF ACK; a greater answer would count a replica that never did.
  *
  * Nodes that had the write and lost it later still count: WAIT speaks about the past.
  */
@@ -40,14 +40,22 @@ export class WaitCountsReplicas implements Check {
     const had = this.views.filter((view) => view !== write.executedBy && this.hadIt(view, write));
     if (had.length >= answered) return;
     const waited = { answered, place: `${write.id.slice(0, 8)}:${write.offset}` };
-    const nodes = allOf(had.map(({ name }) => phrase('replication.only', { node: name })), 'list');
-    this.violations.add(had.length === 0 ? phrase('replication.waitedForNobody', waited)
-      : phrase('replication.waitedForFew', { ...waited, nodes }), operation.completedBy);
+    const nodes = allOf(
+      had.map(({ name }) => phrase('replication.only', { node: name })),
+      'list',
+    );
+    this.violations.add(
+      had.length === 0
+        ? phrase('replication.waitedForNobody', waited)
+        : phrase('replication.waitedForFew', { ...waited, nodes }),
+      operation.completedBy,
+    );
   }
 
   private hadIt(view: NodeView, { id, offset }: WriteRecord): boolean {
     if (view.id !== null && this.tree.contains(view.id, view.offset, id, offset)) return true;
-    return this.ledger.positions.changes(view)
+    return this.ledger.positions
+      .changes(view)
       .some(({ fromId, fromOffset }) => fromId !== null && this.tree.contains(fromId, fromOffset, id, offset));
   }
 }

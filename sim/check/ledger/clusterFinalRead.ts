@@ -1,6 +1,6 @@
 /**
- * The final read of a cluster: one client reads every key that the workload wrote from the node that serves its slot, following
- * redirections. A key that nobody serves stays without an answer; the others count all the same.
+ * The final read of a cluster: one client reads every key that the workload wrote from the node that serves its slot,
+ * following redirections. A key that nobody serves stays without an answer; the others count all the same.
  */
 import { ErrorReply, type Host, type Reply, ms } from '../../../engine/index.ts';
 import { ClusterClient } from '../../client/cluster/clusterClient.ts';
@@ -13,49 +13,65 @@ const RETRY_MS = 500;
 const ROUNDS_MAX = 5;
 
 /** The final read of any deployment, by the way that its clients take. */
-export const lastReader = (way: Locator, keys: readonly WantedKey[], result: FinalReadResult, now: () => number): (host: Host) => void =>
-  (way.cluster === undefined ? finalReader(way, keys, result, now) : clusterFinalReader(way.cluster, way.password, keys, result, now));
+export const lastReader = (
+  way: Locator,
+  keys: readonly WantedKey[],
+  result: FinalReadResult,
+  now: () => number,
+): ((host: Host) => void) =>
+  way.cluster === undefined
+    ? finalReader(way, keys, result, now)
+    : clusterFinalReader(way.cluster, way.password, keys, result, now);
 
 /** A program for the Host that reads each of `keys` once. */
-const clusterFinalReader = (
-  { nodes }: ClusterService, password: string | undefined, keys: readonly WantedKey[], result: FinalReadResult, now: () => number,
-) => (host: Host): void => {
-  const client = new ClusterClient(host, nodes, password, CONNECT_TIMEOUT_MS, {
-    opened: () => read(keys, 1),
-    lost: (reason) => {
-      if (!result.done) result.refusal = reason;
-    },
-  });
-  const read = (wanted: readonly WantedKey[], round: number): void => {
-    // Writes that are executed between two rounds may be read or not.
-    if (round === 1) result.askedAt = now();
-    const missing: WantedKey[] = [];
-    let open = wanted.length;
-    const answered = (): void => {
-      if (--open > 0) return;
-      if (missing.length > 0 && round < ROUNDS_MAX) {
-        host.setTimer(ms(RETRY_MS), () => read(missing, round + 1));
-        return;
+const clusterFinalReader =
+  (
+    { nodes }: ClusterService,
+    password: string | undefined,
+    keys: readonly WantedKey[],
+    result: FinalReadResult,
+    now: () => number,
+  ) =>
+  (host: Host): void => {
+    const client = new ClusterClient(host, nodes, password, CONNECT_TIMEOUT_MS, {
+      opened: () => read(keys, 1),
+      lost: (reason) => {
+        if (!result.done) result.refusal = reason;
+      },
+    });
+    const read = (wanted: readonly WantedKey[], round: number): void => {
+      // Writes that are executed between two rounds may be read or not.
+      if (round === 1) result.askedAt = now();
+      const missing: WantedKey[] = [];
+      let open = wanted.length;
+      const answered = (): void => {
+        if (--open > 0) return;
+        if (missing.length > 0 && round < ROUNDS_MAX) {
+          host.setTimer(ms(RETRY_MS), () => read(missing, round + 1));
+          return;
+        }
+        result.isPrimary = result.servers.size > 0;
+        result.done = true;
+        client.end('read');
+      };
+      for (const want of wanted) {
+        client.send(readingOf(want), (reply) => {
+          if (!take(client, result, want, reply)) missing.push(want);
+          answered();
+        });
       }
-      result.isPrimary = result.servers.size > 0;
-      result.done = true;
-      client.end('read');
-    };
-    for (const want of wanted) {
-      client.send(readingOf(want), (reply) => {
-        if (!take(client, result, want, reply)) missing.push(want);
+      if (wanted.length === 0) {
+        open = 1;
         answered();
-      });
-    }
-    if (wanted.length === 0) {
-      open = 1;
-      answered();
-    }
+      }
+    };
+    client.open();
   };
-  client.open();
-};
 
-/** Whoever answers serves the key: the owner of its slot, or during a move the node that ASK named. False: it was no answer. */
+/**
+ * Whoever answers serves the key: the owner of its slot, or during a move the node that ASK named. False: it was no
+ * answer.
+ */
 const take = (client: ClusterClient, result: FinalReadResult, want: WantedKey, reply: Reply | undefined): boolean => {
   if (reply === undefined) return false;
   if (reply instanceof ErrorReply && !isAnswer(reply)) {

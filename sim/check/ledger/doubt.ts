@@ -1,6 +1,6 @@
 /**
- * Which explanations of losses a violated check makes worthless. An explanation takes for granted what some check confirms; once that
- * check is violated, losses that were explained that way count as bugs.
+ * Which explanations of losses a violated check makes worthless. An explanation takes for granted what some check
+ * confirms; once that check is violated, losses that were explained that way count as bugs.
  *
  *   positions    which data a node has at a replication ID and offset    all steps since the violation
  *   promotions   who may be promoted, and who owns a slot                losses by a replaced primary, since the violation
@@ -56,7 +56,8 @@ const NO_EVENTS: ReadonlySet<number> = new Set();
 export const doubted = (explanation: Explanation, write: WriteRecord, doubts: readonly Doubt[]): Explanation => {
   if (!explanation.permitted) return explanation;
   const doubt = doubts.find((one) => restsOn(one, explanation, write));
-  return doubt === undefined ? explanation
+  return doubt === undefined
+    ? explanation
     : { ...explanation, permitted: false, cause: phrase(`doubt.${doubt.about}`, { check: doubt.check }) };
 };
 
@@ -64,9 +65,13 @@ const restsOn = ({ about, since, events }: Doubt, { chain }: Explanation, write:
   // A step without an event is about the end of the run.
   const steps = chain.filter(({ event }) => event === 0 || event >= since);
   switch (about) {
-    case 'positions': return steps.length > 0;
-    case 'promotions': return steps.some(isReplacement);
-    case 'acceptance': return events.has(write.executedIn);
-    case 'waits': return steps.length > 0 && isWaited(write.operation);
+    case 'positions':
+      return steps.length > 0;
+    case 'promotions':
+      return steps.some(isReplacement);
+    case 'acceptance':
+      return events.has(write.executedIn);
+    case 'waits':
+      return steps.length > 0 && isWaited(write.operation);
   }
 };

@@ -1,6 +1,6 @@
 /**
- * Keys that primaries deleted because their memory was full. A deletion has its place in the stream like a write, so whoever has that
- * place in its history does not have what the key held before.
+ * Keys that primaries deleted because their memory was full. A deletion has its place in the stream like a write, so
+ * whoever has that place in its history does not have what the key held before.
  */
 import type { Bytes, CauseId, EvictedNote, Micros } from '../../../engine/index.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
@@ -21,7 +21,9 @@ export class Evictions {
   private readonly tree: HistoryTree;
   /** By key and replication ID, in the order of their offsets. */
   private readonly byKey: Map<Bytes, Map<Bytes, Eviction[]>> = new Map();
-  /** Keys that were evicted when the run was over, by the memory that the last read itself took; null: it has not begun. */
+  /**
+   * Keys that were evicted when the run was over, by the memory that the last read itself took; null: it has not begun.
+   */
   private duringLastRead: Set<Bytes> | null = null;
 
   constructor(tree: HistoryTree) {
@@ -54,14 +56,17 @@ export class Evictions {
       return;
     }
     let histories = this.byKey.get(key);
-    if (histories === undefined) this.byKey.set(key, histories = new Map());
+    if (histories === undefined) this.byKey.set(key, (histories = new Map()));
     const eviction: Eviction = { id, offset, node, event, at };
     const known = histories.get(id);
     if (known === undefined) histories.set(id, [eviction]);
     else known.push(eviction);
   }
 
-  /** The first eviction of the key behind `since` in a history that has come to (`id`, `offset`), and contains `since`; null: there was none. */
+  /**
+   * The first eviction of the key behind `since` in a history that has come to (`id`, `offset`), and contains `since`;
+   * null: there was none.
+   */
   first(key: Bytes, since: Place, { id, offset }: Place): Eviction | null {
     const histories = this.byKey.get(key);
     if (histories === undefined) return null;

@@ -1,9 +1,16 @@
 /**
- * The final read: after settling one client reads everything that the workload wrote, through the network. It also finds out who serves:
- * the node that clients are led to, if it is a primary.
+ * The final read: after settling one client reads everything that the workload wrote, through the network. It also
+ * finds out who serves: the node that clients are led to, if it is a primary.
  */
 import {
-  type Bytes, ErrorReply, type Host, type Reply, SetReply, bytes, ms, roleOfWord,
+  type Bytes,
+  ErrorReply,
+  type Host,
+  type Reply,
+  SetReply,
+  bytes,
+  ms,
+  roleOfWord,
 } from '../../../engine/index.ts';
 import { freshLocator, locatedClient } from '../../client/locate.ts';
 import type { ServerClient } from '../../client/serverClient.ts';
@@ -46,53 +53,66 @@ export const readingOf = ({ key, isSet, isList = false, isPlaceOnly = false }: W
   return [bytes(isSet ? 'SMEMBERS' : 'GET'), key];
 };
 
-export const newFinalRead = (): FinalReadResult =>
-  ({ server: null, servers: new Map(), askedAt: 0, isPrimary: false, values: new Map(), done: false, refusal: null });
+export const newFinalRead = (): FinalReadResult => ({
+  server: null,
+  servers: new Map(),
+  askedAt: 0,
+  isPrimary: false,
+  values: new Map(),
+  done: false,
+  refusal: null,
+});
 
 /** A program for the Host that reads each of `keys` once. It tries again until it has all answers. */
-export const finalReader = (
-  locator: Locator, keys: readonly WantedKey[], result: FinalReadResult, now: () => number,
-) => (host: Host): void => {
-  const read = (): void => {
-    let isWhole = true;
-    result.server = client.remote;
-    result.askedAt = now();
-    client.send([bytes('ROLE')], (reply) => {
-      result.isPrimary = Array.isArray(reply) && roleOfWord(String(reply[0])) === 'primary';
-    });
-    for (const wanted of keys) {
-      client.send(readingOf(wanted), (reply) => {
-        if (reply instanceof ErrorReply) result.refusal = reply.text;
-        if (reply !== undefined && isAnswer(reply)) result.values.set(wanted.key, valueOf(reply, wanted));
-        else isWhole = false;
+export const finalReader =
+  (locator: Locator, keys: readonly WantedKey[], result: FinalReadResult, now: () => number) =>
+  (host: Host): void => {
+    const read = (): void => {
+      let isWhole = true;
+      result.server = client.remote;
+      result.askedAt = now();
+      client.send([bytes('ROLE')], (reply) => {
+        result.isPrimary = Array.isArray(reply) && roleOfWord(String(reply[0])) === 'primary';
       });
-    }
-    client.send([bytes('PING')], (reply) => {
-      if (reply === undefined) return;
-      result.done = isWhole && isAnswer(reply);
-      if (result.done) client.end('read');
-      else client.close(PARTIAL);
+      for (const wanted of keys) {
+        client.send(readingOf(wanted), (reply) => {
+          if (reply instanceof ErrorReply) result.refusal = reply.text;
+          if (reply !== undefined && isAnswer(reply)) result.values.set(wanted.key, valueOf(reply, wanted));
+          else isWhole = false;
+        });
+      }
+      client.send([bytes('PING')], (reply) => {
+        if (reply === undefined) return;
+        result.done = isWhole && isAnswer(reply);
+        if (result.done) client.end('read');
+        else client.close(PARTIAL);
+      });
+    };
+    const client: ServerClient = locatedClient(host, freshLocator(locator), CONNECT_TIMEOUT_MS, {
+      opened: read,
+      lost: (reason) => {
+        if (result.done) return;
+        if (reason !== PARTIAL) result.refusal = reason;
+        host.setTimer(ms(RETRY_MS), () => client.open());
+      },
     });
+    client.open();
   };
-  const client: ServerClient = locatedClient(host, freshLocator(locator), CONNECT_TIMEOUT_MS, {
-    opened: read,
-    lost: (reason) => {
-      if (result.done) return;
-      if (reason !== PARTIAL) result.refusal = reason;
-      host.setTimer(ms(RETRY_MS), () => client.open());
-    },
-  });
-  client.open();
-};
 
-/** A server that is loading its data replies with errors. WRONGTYPE is an answer: the key no longer holds what was written. */
+/**
+ * A server that is loading its data replies with errors. WRONGTYPE is an answer: the key no longer holds what was
+ * written.
+ */
 export const isAnswer = (reply: Reply | undefined): boolean =>
   reply !== undefined && (!(reply instanceof ErrorReply) || reply.text.startsWith('WRONGTYPE'));
 
 /** The answer in the form that results have. */
-export const valueOf = (reply: Reply, { isList = false }: WantedKey): ReadonlySet<Bytes> | readonly Bytes[] | Bytes | null => {
+export const valueOf = (
+  reply: Reply,
+  { isList = false }: WantedKey,
+): ReadonlySet<Bytes> | readonly Bytes[] | Bytes | null => {
   if (typeof reply === 'string') return reply;
-  const items = reply instanceof SetReply ? reply.items : Array.isArray(reply) ? reply as readonly Reply[] : null;
+  const items = reply instanceof SetReply ? reply.items : Array.isArray(reply) ? (reply as readonly Reply[]) : null;
   if (items === null) return null;
-  return isList ? items as readonly Bytes[] : new Set(items as readonly Bytes[]);
+  return isList ? (items as readonly Bytes[]) : new Set(items as readonly Bytes[]);
 };

@@ -1,10 +1,11 @@
 /**
- * Keys that MIGRATE moves between the histories of two shards. MIGRATE reads the key at some offset of the source; the RESTORE at the
- * target brings everything that the source's history held of the key up to there; the DEL ends the key at the source.
+ * Keys that MIGRATE moves between the histories of two shards. MIGRATE reads the key at some offset of the source; the
+ * RESTORE at the target brings everything that the source's history held of the key up to there; the DEL ends the key
+ * at the source.
  *
- * So what a node holds of a key is decided by the last of these events (an edge) in its history. After a RESTORE: what the source held,
- * and later writes. After a DEL: later writes only. Only IDs and offsets count, so promotions, restarts and resynchronisations during a
- * move make no difference, nor does a RESTORE that is executed twice.
+ * So what a node holds of a key is decided by the last of these events (an edge) in its history. After a RESTORE: what
+ * the source held, and later writes. After a DEL: later writes only. Only IDs and offsets count, so promotions,
+ * restarts and resynchronisations during a move make no difference, nor does a RESTORE that is executed twice.
  *
  * Keys that were evicted are gone from there on, too: `evictions.ts`.
  *
@@ -92,13 +93,25 @@ export class KeyMoves {
         listOf(this.sendings, key).push({ by: node, id, offset, checksum: note.checksums[index] as Bytes });
         continue;
       }
-      const sending = stage === 'dropped' ? null : this.sendings.get(key)?.findLast(({ by }) => by === node) ?? null;
-      listOf(this.edges, key).push({ kind: stage === 'dropped' ? 'dropped' : 'left', node, id, offset, event, at, sending, replaces: false, holders: [] });
+      const sending = stage === 'dropped' ? null : (this.sendings.get(key)?.findLast(({ by }) => by === node) ?? null);
+      listOf(this.edges, key).push({
+        kind: stage === 'dropped' ? 'dropped' : 'left',
+        node,
+        id,
+        offset,
+        event,
+        at,
+        sending,
+        replaces: false,
+        holders: [],
+      });
       if (sending === null) continue;
       this.movedCount++;
       for (const edge of this.edgesOf(key)) {
         if (edge.kind !== 'arrived' || edge.sending !== sending) continue;
-        edge.holders = views.filter((view) => view === edge.node || (view.id !== null && this.follows(view.id, view.offset, edge)));
+        edge.holders = views.filter(
+          (view) => view === edge.node || (view.id !== null && this.follows(view.id, view.offset, edge)),
+        );
       }
     }
   }
@@ -115,7 +128,8 @@ export class KeyMoves {
   /** Whether a node at (`id`, `offset`) has this write. */
   holds(id: Bytes, offset: number, write: KeyedPlace): boolean {
     const { key } = write.operation;
-    return this.edges.size === 0 || !this.edges.has(key) ? this.follows(id, offset, write) && this.evictions.first(key, write, { id, offset }) === null
+    return this.edges.size === 0 || !this.edges.has(key)
+      ? this.follows(id, offset, write) && this.evictions.first(key, write, { id, offset }) === null
       : this.way(id, offset, write) !== null;
   }
 
@@ -129,7 +143,13 @@ export class KeyMoves {
       if (this.follows(at.id, at.offset, write) && (edge === null || !this.isBehind(edge, write))) {
         return this.evictions.first(key, write, at) === null ? { moves, id: at.id } : null;
       }
-      if (edge === null || edge.kind !== 'arrived' || edge.sending === null || this.evictions.first(key, edge, at) !== null) return null;
+      if (
+        edge === null ||
+        edge.kind !== 'arrived' ||
+        edge.sending === null ||
+        this.evictions.first(key, edge, at) !== null
+      )
+        return null;
       at = edge.sending;
     }
     return null;
@@ -137,8 +157,14 @@ export class KeyMoves {
 
   /** The edge that removed this write from a history that contains one of `places`; null: none did. */
   endOf(write: KeyedPlace, places: readonly Place[]): KeyEdge | null {
-    return this.edgesOf(write.operation.key).findLast((edge) => places.some(({ id, offset }) => this.follows(id, offset, edge))
-      && (this.holds(edge.id, edge.offset - 1, write) || isLastBefore(edge, write)) && !this.holds(edge.id, edge.offset, write)) ?? null;
+    return (
+      this.edgesOf(write.operation.key).findLast(
+        (edge) =>
+          places.some(({ id, offset }) => this.follows(id, offset, edge)) &&
+          (this.holds(edge.id, edge.offset - 1, write) || isLastBefore(edge, write)) &&
+          !this.holds(edge.id, edge.offset, write),
+      ) ?? null
+    );
   }
 
   /** Whether the history up to there contains the write or a RESTORE that brought it, even if it was deleted later. */
@@ -148,7 +174,9 @@ export class KeyMoves {
 
   /** The RESTOREs that brought this write to another shard. */
   arrivalsOf(write: KeyedPlace): readonly KeyEdge[] {
-    return this.edgesOf(write.operation.key).filter((edge) => edge.kind === 'arrived' && this.holds(edge.id, edge.offset, write));
+    return this.edgesOf(write.operation.key).filter(
+      (edge) => edge.kind === 'arrived' && this.holds(edge.id, edge.offset, write),
+    );
   }
 
   /** The last edge of a key in the history up to that place. */
@@ -162,7 +190,10 @@ export class KeyMoves {
 
   /** Whether the write was there before the edge; what the edge itself brought was not. */
   private isBehind(edge: KeyEdge, { id, offset }: Place): boolean {
-    return (edge.id !== id || edge.offset !== offset || edge.kind === 'dropped') && this.follows(edge.id, edge.offset, { id, offset });
+    return (
+      (edge.id !== id || edge.offset !== offset || edge.kind === 'dropped') &&
+      this.follows(edge.id, edge.offset, { id, offset })
+    );
   }
 
   private follows(id: Bytes, offset: number, place: Place): boolean {

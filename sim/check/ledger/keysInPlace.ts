@@ -1,6 +1,6 @@
 /**
- * Check `no-key-lost-or-doubled`: after settling the owner of a slot has all its keys, and no other primary has any of them, unless the
- * slot is still open there. The nodes themselves are asked, over the network, if anything was moved.
+ * Check `no-key-lost-or-doubled`: after settling the owner of a slot has all its keys, and no other primary has any of
+ * them, unless the slot is still open there. The nodes themselves are asked, over the network, if anything was moved.
  */
 import type { Bytes } from '../../../engine/index.ts';
 import { keySlot } from '../../../engine/index.ts';
@@ -30,9 +30,12 @@ export const newInventory = (): Inventory => ({ held: new Map(), done: false });
 
 /** Asks each of these primaries for its keys and slots. */
 export const inventoryTask = (
-  places: ReadonlyMap<NodeView, Bytes>, password: string | undefined, inventory: Inventory,
+  places: ReadonlyMap<NodeView, Bytes>,
+  password: string | undefined,
+  inventory: Inventory,
 ): AdminTask => ({
-  name: 'inventory', password,
+  name: 'inventory',
+  password,
   *script() {
     for (const [view, place] of places) {
       const keys = yield* ask(place, 'KEYS', '*');
@@ -41,7 +44,8 @@ export const inventoryTask = (
       const myself = readMembers(textOf(nodes), place).find(({ isMyself }) => isMyself);
       if (myself === undefined) continue;
       inventory.held.set(view, {
-        keys: new Set(keys as readonly Bytes[]), slots: myself.slots,
+        keys: new Set(keys as readonly Bytes[]),
+        slots: myself.slots,
         openSlots: new Set([...myself.migrating.keys(), ...myself.importing.keys()]),
       });
     }
@@ -54,7 +58,10 @@ export const inventoryTask = (
 
 /** `moved`: the number of keys that were moved. `surviving`: what each key holds by the ledger. */
 export const keysInPlace = (
-  { held, done }: Inventory, surviving: readonly WriteRecord[], serving: Serving, moved: number,
+  { held, done }: Inventory,
+  surviving: readonly WriteRecord[],
+  serving: Serving,
+  moved: number,
 ): CheckResult => {
   if (!done) return resultOf('unknown', phrase('slots.notAsked'), 0);
   let seen = 0;
@@ -67,7 +74,9 @@ export const keysInPlace = (
       }
     }
   }
-  for (const { operation: { key } } of surviving) {
+  for (const {
+    operation: { key },
+  } of surviving) {
     const owner = serving.of(key);
     if (owner !== null && held.get(owner)?.keys.has(key) === false) {
       return resultOf('violated', phrase('slots.missingKey', { node: owner.name, key: shownToken(key) }), seen);

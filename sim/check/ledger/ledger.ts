@@ -1,5 +1,6 @@
 /**
- * The write ledger: where each write of the workload was executed, which nodes had it when it was acknowledged, and what became of it.
+ * The write ledger: where each write of the workload was executed, which nodes had it when it was acknowledged, and
+ * what became of it.
  *
  *     acknowledged = survived + superseded + lost + unknown        lost = permitted + bugs
  */
@@ -28,7 +29,9 @@ export interface WriteRecord {
   readonly executedBy: NodeView;
   readonly executedIn: CauseId;
   readonly executedAt: Micros;
-  /** Nodes that had the write when it was acknowledged, or when WAIT was answered; always with the one that executed it. */
+  /**
+   * Nodes that had the write when it was acknowledged, or when WAIT was answered; always with the one that executed it.
+   */
   holders: readonly NodeView[];
 }
 
@@ -108,7 +111,10 @@ export class Ledger {
   }
 
   /** The writes in the histories of the serving primaries: those that survive, and those that the plan removed. */
-  private inHistories({ serving }: FinalState): { readonly surviving: readonly WriteRecord[]; readonly removed: ReadonlyMap<Operation, Removal> } {
+  private inHistories({ serving }: FinalState): {
+    readonly surviving: readonly WriteRecord[];
+    readonly removed: ReadonlyMap<Operation, Removal>;
+  } {
     const surviving: WriteRecord[] = [];
     const removed = new Map<Operation, Removal>();
     for (const primary of serving.primaries) {
@@ -116,13 +122,19 @@ export class Ledger {
       const depths = new DepthsOfPaths(this.tree);
       const inside: Survivor[] = [];
       for (const write of [...this.writes, ...this.repeated]) {
-        if (write === undefined || serving.of(write.operation.key) !== primary || primary.leftOut(write) !== null) continue;
+        if (write === undefined || serving.of(write.operation.key) !== primary || primary.leftOut(write) !== null)
+          continue;
         const way = this.moves.way(primary.id, primary.offset, write);
         if (way !== null) inside.push({ write, moves: way.moves, depth: depths.of(way, write.id) });
       }
       // What came by more moves is older.
-      inside.sort((left, right) => right.moves - left.moves || left.depth - right.depth
-        || left.write.offset - right.write.offset || left.write.operation.index - right.write.operation.index);
+      inside.sort(
+        (left, right) =>
+          right.moves - left.moves ||
+          left.depth - right.depth ||
+          left.write.offset - right.write.offset ||
+          left.write.operation.index - right.write.operation.index,
+      );
       const writes = inside.map(({ write }) => write);
       const removals = this.commands.removals(primary, writes);
       for (const write of writes) {
@@ -140,8 +152,17 @@ export class Ledger {
     const survivors = new Set(surviving.map((write) => write.operation));
     const current = new Set(lastOfEachRegister(surviving).values());
     const replaced = this.replacedBeforeEviction(state);
-    const counts = { acknowledged: 0, survived: 0, superseded: 0, lost: 0, permitted: 0, bugs: 0, unknown: 0,
-      unacknowledged: 0, unacknowledgedEffective: 0 };
+    const counts = {
+      acknowledged: 0,
+      survived: 0,
+      superseded: 0,
+      lost: 0,
+      permitted: 0,
+      bugs: 0,
+      unknown: 0,
+      unacknowledged: 0,
+      unacknowledgedEffective: 0,
+    };
     const waited = { acknowledged: 0, lost: 0 };
     const lostWrites: LostWrite[] = [];
     for (const operation of this.history.operations) {
@@ -176,9 +197,14 @@ export class Ledger {
     const last = new Map<Eviction, WriteRecord>();
     for (const write of this.writes) {
       if (write?.operation.kind !== 'register') continue;
-      const { operation: { key } } = write;
+      const {
+        operation: { key },
+      } = write;
       const primary = serving.of(key);
-      const eviction = primary === null || primary.id === null ? null : this.evictions.first(key, write, { id: primary.id, offset: primary.offset });
+      const eviction =
+        primary === null || primary.id === null
+          ? null
+          : this.evictions.first(key, write, { id: primary.id, offset: primary.offset });
       if (eviction === null) continue;
       const known = last.get(eviction);
       const isLater = known === undefined || this.tree.contains(write.id, write.offset, known.id, known.offset);
@@ -189,22 +215,39 @@ export class Ledger {
     return replaced;
   }
 
-  private lostWrite(operation: Operation, removal: PlanCommand | undefined, state: FinalState, doubts: readonly Doubt[]): LostWrite {
+  private lostWrite(
+    operation: Operation,
+    removal: PlanCommand | undefined,
+    state: FinalState,
+    doubts: readonly Doubt[],
+  ): LostWrite {
     const write = this.write(operation);
-    const explanation: Explanation = write === undefined
-      ? { permitted: false, cause: phrase('cause.neverExecuted'), chain: [] }
-      : doubted(this.explain(write, removal, state), write, doubts);
+    const explanation: Explanation =
+      write === undefined
+        ? { permitted: false, cause: phrase('cause.neverExecuted'), chain: [] }
+        : doubted(this.explain(write, removal, state), write, doubts);
     return {
-      client: operation.client, operation: describeOperation(operation), acknowledgedBy: operation.acknowledgedBy,
-      invokedMs: operation.invokedAt / MICROS_PER_MS, acknowledgedMs: (operation.completedAt ?? 0) / MICROS_PER_MS,
-      position: write === undefined ? null : `${write.id}:${write.offset}`, ...reportLoss(explanation),
+      client: operation.client,
+      operation: describeOperation(operation),
+      acknowledgedBy: operation.acknowledgedBy,
+      invokedMs: operation.invokedAt / MICROS_PER_MS,
+      acknowledgedMs: (operation.completedAt ?? 0) / MICROS_PER_MS,
+      position: write === undefined ? null : `${write.id}:${write.offset}`,
+      ...reportLoss(explanation),
     };
   }
 
   private explain(write: WriteRecord, removal: PlanCommand | undefined, state: FinalState): Explanation {
     const command = removal ?? this.commands.deleterOn(state.views, write);
-    return command !== undefined ? removedBy(command)
-      : explainLoss(new Loss(write, { positions: this.positions, tree: this.tree, moves: this.moves, evictions: this.evictions }, state));
+    return command !== undefined
+      ? removedBy(command)
+      : explainLoss(
+          new Loss(
+            write,
+            { positions: this.positions, tree: this.tree, moves: this.moves, evictions: this.evictions },
+            state,
+          ),
+        );
   }
 
   /** The same as `note`, if the caller knows the kind already. */
@@ -218,12 +261,21 @@ export class Ledger {
     const known = this.writes[operation.index];
     // All that one request writes, as a script or an EXEC does, is one unit.
     if (known !== undefined && known.id === id && known.offset === offset) return;
-    const write: WriteRecord = { operation, id, offset, executedBy: view, executedIn: cause, executedAt: now, holders: this.group([view]) };
+    const write: WriteRecord = {
+      operation,
+      id,
+      offset,
+      executedBy: view,
+      executedIn: cause,
+      executedAt: now,
+      holders: this.group([view]),
+    };
     if (known === undefined) {
       this.writes[operation.index] = write;
       return;
     }
-    // Some clients send a write again as long as nobody has answered. Who stood still executes what they sent first when he goes on, even if another node
+    // Some clients send a write again as long as nobody has answered. Who stood still executes what they sent first
+    // when he goes on, even if another node
     // has answered by then. Any of these may be the one that is left, and the last one counts for a register.
     const isAnswering = known.id !== id && operation.outcome === 'pending';
     this.repeated.push(isAnswering ? known : write);
@@ -232,7 +284,7 @@ export class Ledger {
 
   private ofApplication({ address, port, request, argv }: WriteNote, cause: CauseId): Operation | null {
     const { requests } = this.history;
-    return requests.size === 0 ? null : requests.get(address)?.executed(port, request, argv, cause) ?? null;
+    return requests.size === 0 ? null : (requests.get(address)?.executed(port, request, argv, cause) ?? null);
   }
 
   private byToken(view: NodeView, note: WriteNote, cause: CauseId, now: Micros): Operation | null {

@@ -1,5 +1,6 @@
 /**
- * A lost write, with everything that explains it: what became of its copies, and the promotions and resynchronisations of other nodes.
+ * A lost write, with everything that explains it: what became of its copies, and the promotions and resynchronisations
+ * of other nodes.
  */
 import { type Bytes, type Micros, micros } from '../../../engine/index.ts';
 import { endedByPlatform } from '../../machine/simProcess.ts';
@@ -21,7 +22,10 @@ export interface Evidence {
   readonly evictions: Evictions;
 }
 
-/** What happened to a copy, and the rule that permits it; null: none does. `event` 0: it is the state at the end of the run. */
+/**
+ * What happened to a copy, and the rule that permits it; null: none does. `event` 0: it is the state at the end of the
+ * run.
+ */
 export interface LossStep {
   readonly node: string;
   readonly event: number;
@@ -58,7 +62,9 @@ export class Loss {
 
   /** The node that executed the write died later. */
   get hasPrimaryDied(): boolean {
-    return this.changesOf(this.write.executedBy).some(({ event, what }) => what.kind === 'ended' && event > this.write.executedIn);
+    return this.changesOf(this.write.executedBy).some(
+      ({ event, what }) => what.kind === 'ended' && event > this.write.executedIn,
+    );
   }
 
   changesOf(view: NodeView): readonly PositionChange[] {
@@ -69,19 +75,35 @@ export class Loss {
   promotion(): LossStep | null {
     const { write, serving } = this;
     if (serving === null) return null;
-    const promotionsOf = (view: NodeView): readonly PositionChange[] => this.changesOf(view).filter(({ what }) => what.kind === 'history' && what.reason === 'promotion');
+    const promotionsOf = (view: NodeView): readonly PositionChange[] =>
+      this.changesOf(view).filter(({ what }) => what.kind === 'history' && what.reason === 'promotion');
     const isWithout = ({ toId, toOffset }: PositionChange): boolean => toId !== null && !this.isIn(toId, toOffset);
     // By time: a paused server executes what arrived long before.
     const isLater = ({ at }: PositionChange): boolean => at >= write.executedAt;
     const step = (view: NodeView, change: PositionChange): LossStep | null => {
-      if (isLater(change)) return stepOf(view, change, phrase('step.promoted', { at: change.fromOffset, end: write.offset }), 'rule.asynchronous');
-      return view === write.executedBy || !this.hasFailovers ? null
-        : stepOf(view, change, phrase('step.promotedBefore', { node: write.executedBy.name }), this.state.clusterNodes.length > 0 ? 'rule.minority' : 'rule.notTold');
+      if (isLater(change))
+        return stepOf(
+          view,
+          change,
+          phrase('step.promoted', { at: change.fromOffset, end: write.offset }),
+          'rule.asynchronous',
+        );
+      return view === write.executedBy || !this.hasFailovers
+        ? null
+        : stepOf(
+            view,
+            change,
+            phrase('step.promotedBefore', { node: write.executedBy.name }),
+            this.state.clusterNodes.length > 0 ? 'rule.minority' : 'rule.notTold',
+          );
     };
     // After several failovers, the one that counts is that which left the write's own history.
     const path = serving.id === null ? [] : this.evidence.tree.path(serving.id);
     for (const view of this.state.views) {
-      const fork = promotionsOf(view).find((change) => change.fromId === write.id && change.toId !== null && path.includes(change.toId) && isWithout(change));
+      const fork = promotionsOf(view).find(
+        (change) =>
+          change.fromId === write.id && change.toId !== null && path.includes(change.toId) && isWithout(change),
+      );
       if (fork !== undefined) return step(view, fork);
     }
     const own = promotionsOf(serving);
@@ -89,35 +111,64 @@ export class Loss {
     return change === undefined ? null : step(serving, change);
   }
 
-  /** The end of the node that executed the write, if the platform ended it between the write and `promotion`; null: that is not so. */
+  /**
+   * The end of the node that executed the write, if the platform ended it between the write and `promotion`; null: that
+   * is not so.
+   */
   endBefore(promotion: LossStep): LossStep | null {
     const { executedBy, executedIn } = this.write;
-    const end = this.changesOf(executedBy).findLast(({ event, what }) => what.kind === 'ended' && event > executedIn && event < promotion.event);
-    return end?.what.kind !== 'ended' || end.what.why === undefined ? null : stepOf(executedBy, end, endStep(end.what), 'rule.replacedWhileDown');
+    const end = this.changesOf(executedBy).findLast(
+      ({ event, what }) => what.kind === 'ended' && event > executedIn && event < promotion.event,
+    );
+    return end?.what.kind !== 'ended' || end.what.why === undefined
+      ? null
+      : stepOf(executedBy, end, endStep(end.what), 'rule.replacedWhileDown');
   }
 
   /** Why the platform ended the process, if that is what this step is about; null: it is about something else. */
   platformEnd({ node, event }: LossStep): Phrase | null {
     const view = this.state.views.find(({ name }) => name === node);
-    const what = view === undefined ? undefined : this.changesOf(view).find((change) => change.event === event && change.what.kind === 'ended')?.what;
+    const what =
+      view === undefined
+        ? undefined
+        : this.changesOf(view).find((change) => change.event === event && change.what.kind === 'ended')?.what;
     return what?.kind === 'ended' ? endedByPlatform(node, { kind: what.how, why: what.why }) : null;
   }
 
-  /** The serving primary, or the node whose data it has, had no memory for the write or its key when it was a replica; null: that is not so. */
+  /**
+   * The serving primary, or the node whose data it has, had no memory for the write or its key when it was a replica;
+   * null: that is not so.
+   */
   leftOut(): LossStep | null {
     const unit = this.serving?.leftOut(this.write) ?? null;
-    return this.serving === null || unit === null ? null : stepOf(this.serving, { event: unit.event, at: micros(unit.at) }, phrase(unit.key === null ? 'step.leftOut' : 'step.evictedOwn'),
-      unit.key === null ? 'rule.leftOut' : 'rule.evictedOwn');
+    return this.serving === null || unit === null
+      ? null
+      : stepOf(
+          this.serving,
+          { event: unit.event, at: micros(unit.at) },
+          phrase(unit.key === null ? 'step.leftOut' : 'step.evictedOwn'),
+          unit.key === null ? 'rule.leftOut' : 'rule.evictedOwn',
+        );
   }
 
-  /** The replica that got the write only after its acknowledgement and lost it in a full resynchronisation; null: there was none. */
+  /**
+   * The replica that got the write only after its acknowledgement and lost it in a full resynchronisation; null: there
+   * was none.
+   */
   laterDiscard(): LossStep | null {
     for (const view of this.state.views) {
       if (view === this.write.executedBy) continue;
-      const change = this.changesOf(view).find(({ event, what, fromId, fromOffset, toId, toOffset }) => event > this.write.executedIn
-        && what.kind === 'history' && (what.reason === 'full-sync' || what.reason === 'emptied') && this.isIn(fromId, fromOffset) && !this.isIn(toId, toOffset));
+      const change = this.changesOf(view).find(
+        ({ event, what, fromId, fromOffset, toId, toOffset }) =>
+          event > this.write.executedIn &&
+          what.kind === 'history' &&
+          (what.reason === 'full-sync' || what.reason === 'emptied') &&
+          this.isIn(fromId, fromOffset) &&
+          !this.isIn(toId, toOffset),
+      );
       if (change?.what.kind !== 'history') continue;
-      return change.what.reason === 'emptied' ? stepOf(view, change, phrase('step.emptied'), 'rule.emptied')
+      return change.what.reason === 'emptied'
+        ? stepOf(view, change, phrase('step.emptied'), 'rule.emptied')
         : stepOf(view, change, phrase('step.laterDiscarded'), 'rule.resynchronised');
     }
     return null;
@@ -131,8 +182,11 @@ export class Loss {
 
 /** How a process ended, as a step of an explanation. */
 export const endStep = ({ how, why }: Ended): Phrase =>
-  (why === undefined ? phrase(`step.${how}`) : phrase(how === 'kill' ? 'step.killedFor' : 'step.terminatedFor', { why }));
+  why === undefined ? phrase(`step.${how}`) : phrase(how === 'kill' ? 'step.killedFor' : 'step.terminatedFor', { why });
 
 export const stepOf = (
-  { name }: NodeView, { event, at }: { readonly event: number; readonly at: Micros }, what: Phrase, rule: LossRule | null,
+  { name }: NodeView,
+  { event, at }: { readonly event: number; readonly at: Micros },
+  what: Phrase,
+  rule: LossRule | null,
 ): LossStep => ({ node: name, event, at, what, rule });

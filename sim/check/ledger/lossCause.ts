@@ -12,12 +12,21 @@ interface Others {
   readonly leftOut: LossStep | null;
 }
 
-export const causeOf = (loss: Loss, copies: readonly LostCopy[], { promotion, laterDiscard, leftOut }: Others): Phrase =>
-  leftOut !== null ? phrase('cause.leftOut') : byTelling(copies, laterDiscard) ?? (promotion === null ? null : byFailover(loss, copies, promotion)) ?? byCopies(loss, copies, laterDiscard !== null);
+export const causeOf = (
+  loss: Loss,
+  copies: readonly LostCopy[],
+  { promotion, laterDiscard, leftOut }: Others,
+): Phrase =>
+  leftOut !== null
+    ? phrase('cause.leftOut')
+    : (byTelling(copies, laterDiscard) ??
+      (promotion === null ? null : byFailover(loss, copies, promotion)) ??
+      byCopies(loss, copies, laterDiscard !== null));
 
 /** Losses that what became of one copy explains, such as an eviction or a move of the key; null: this is none. */
 const byTelling = (copies: readonly LostCopy[], laterDiscard: LossStep | null): Phrase | null => {
-  if (laterDiscard?.rule === 'rule.emptied' || copies.some(({ step }) => step.rule === 'rule.emptied')) return phrase('cause.emptied');
+  if (laterDiscard?.rule === 'rule.emptied' || copies.some(({ step }) => step.rule === 'rule.emptied'))
+    return phrase('cause.emptied');
   if (copies.some(({ fate }) => fate === 'evicted')) return phrase('cause.evicted');
   if (copies.some(({ step }) => step.rule === 'rule.overwritten')) return phrase('cause.overwritten');
   if (copies.some(({ fate }) => fate === 'taken')) return phrase('cause.slotTaken');
@@ -25,13 +34,19 @@ const byTelling = (copies: readonly LostCopy[], laterDiscard: LossStep | null): 
 };
 
 /**
- * Losses by an automatic failover: it matters whether the write came before or after the promotion. Null: the failover is not the cause.
+ * Losses by an automatic failover: it matters whether the write came before or after the promotion. Null: the failover
+ * is not the cause.
  */
 const byFailover = (loss: Loss, copies: readonly LostCopy[], promotion: LossStep): Phrase | null => {
   const own = ownCopy(loss, copies);
   if (!loss.hasFailovers || own === undefined) return null;
-  // If a replica had the write, it could have been promoted: then the failover is the cause only if that copy is gone too.
-  if (copies.length > 1 && (own.fate !== 'discarded' || copies.some(({ fate }) => fate !== 'discarded' && fate !== 'died'))) return null;
+  // If a replica had the write, it could have been promoted: then the failover is the cause only if that copy is gone
+  // too.
+  if (
+    copies.length > 1 &&
+    (own.fate !== 'discarded' || copies.some(({ fate }) => fate !== 'discarded' && fate !== 'died'))
+  )
+    return null;
   const isReplacedBefore = promotion.rule !== 'rule.asynchronous';
   if (own.fate === 'died') return phrase(isReplacedBefore ? 'cause.acceptedAfterDied' : 'cause.diedReplaced');
   if (own.fate !== 'discarded') return null;

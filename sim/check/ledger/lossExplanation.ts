@@ -1,6 +1,6 @@
 /**
- * Why an acknowledged write is gone. Each copy that existed at the acknowledgement needs an event that removed it and a rule that permits
- * that; otherwise the loss is a bug.
+ * Why an acknowledged write is gone. Each copy that existed at the acknowledgement needs an event that removed it and a
+ * rule that permits that; otherwise the loss is a bug.
  */
 import type { LossRule } from '../../text/lossPhrases.ts';
 import { type Phrase, inWords, phrase } from '../../text/phrase.ts';
@@ -23,8 +23,16 @@ export interface Explanation {
 const MOVES_EXPLAINED_MAX = 64;
 
 /** Rules that apply because another node took the place of the one with the copy. */
-const OF_REPLACEMENT: readonly (LossRule | null)[] = ['rule.resynchronised', 'rule.notServing', 'rule.notResynchronised', 'rule.asynchronous',
-  'rule.notTold', 'rule.minority', 'rule.slotTaken', 'rule.moveForgotten'];
+const OF_REPLACEMENT: readonly (LossRule | null)[] = [
+  'rule.resynchronised',
+  'rule.notServing',
+  'rule.notResynchronised',
+  'rule.asynchronous',
+  'rule.notTold',
+  'rule.minority',
+  'rule.slotTaken',
+  'rule.moveForgotten',
+];
 
 export const isReplacement = ({ rule }: LossStep): boolean => OF_REPLACEMENT.includes(rule);
 
@@ -43,14 +51,24 @@ export const explainLoss = (loss: Loss, movesLeft: number = MOVES_EXPLAINED_MAX)
   ];
   return {
     permitted: parts.every(({ permitted }) => permitted),
-    cause: (parts.find(({ permitted }) => !permitted) ?? parts.at(-1) as Explanation).cause,
-    chain: [...copies.filter(({ fate }) => fate === 'moved').map(({ step }) => step), ...parts.flatMap(({ chain }) => chain)],
+    cause: (parts.find(({ permitted }) => !permitted) ?? (parts.at(-1) as Explanation)).cause,
+    chain: [
+      ...copies.filter(({ fate }) => fate === 'moved').map(({ step }) => step),
+      ...parts.flatMap(({ chain }) => chain),
+    ],
   };
 };
 
 /** The write at the place where the key arrived. */
-const arrivedWrite = (write: WriteRecord, { id, offset, node, event, at, holders }: KeyEdge): WriteRecord =>
-  ({ ...write, id, offset, executedBy: node, executedIn: event, executedAt: at, holders });
+const arrivedWrite = (write: WriteRecord, { id, offset, node, event, at, holders }: KeyEdge): WriteRecord => ({
+  ...write,
+  id,
+  offset,
+  executedBy: node,
+  executedIn: event,
+  executedAt: at,
+  holders,
+});
 
 const explainHere = (loss: Loss, copies: readonly LostCopy[]): Explanation => {
   const promotion = loss.promotion();
@@ -62,12 +80,24 @@ const explainHere = (loss: Loss, copies: readonly LostCopy[]): Explanation => {
   const end = promotion === null ? null : loss.endBefore(promotion);
   if (end !== null && chain.every(({ event }) => event !== end.event)) chain.unshift(end);
   if (promotion !== null) chain.push(promotion);
-  if (laterDiscard !== null && chain.every(({ node, event }) => node !== laterDiscard.node || event !== laterDiscard.event)) chain.push(laterDiscard);
-  return copies.some(({ fate }) => fate === 'unexplained') ? { permitted: false, cause: phrase('cause.unexplained'), chain }
-    : { permitted: true, cause: withPlatformEnd(loss, causeOf(loss, copies, { promotion, laterDiscard, leftOut }), chain), chain };
+  if (
+    laterDiscard !== null &&
+    chain.every(({ node, event }) => node !== laterDiscard.node || event !== laterDiscard.event)
+  )
+    chain.push(laterDiscard);
+  return copies.some(({ fate }) => fate === 'unexplained')
+    ? { permitted: false, cause: phrase('cause.unexplained'), chain }
+    : {
+        permitted: true,
+        cause: withPlatformEnd(loss, causeOf(loss, copies, { promotion, laterDiscard, leftOut }), chain),
+        chain,
+      };
 };
 
-/** No step of the plan shows that the platform ended a process, so the cause does. The node that executed the write comes first. */
+/**
+ * No step of the plan shows that the platform ended a process, so the cause does. The node that executed the write
+ * comes first.
+ */
 const withPlatformEnd = (loss: Loss, cause: Phrase, chain: readonly LossStep[]): Phrase => {
   const own = chain.filter(({ node }) => node === loss.write.executedBy.name);
   const [end] = [...own, ...chain].flatMap((step) => loss.platformEnd(step) ?? []);
@@ -78,12 +108,27 @@ const withPlatformEnd = (loss: Loss, cause: Phrase, chain: readonly LossStep[]):
 export const lossClass = (cause: Phrase): Phrase => {
   const inner = cause.values['cause'];
   if (typeof inner !== 'object') return cause;
-  return cause.code === 'cause.ended' ? lossClass(inner) : { ...cause, values: { ...cause.values, cause: lossClass(inner) } };
+  return cause.code === 'cause.ended'
+    ? lossClass(inner)
+    : { ...cause, values: { ...cause.values, cause: lossClass(inner) } };
 };
 
 /** The explanation as reports have it. */
-export const reportLoss = ({ permitted, cause, chain }: Explanation): Pick<LostWrite, 'permitted' | 'cause' | 'phrase' | 'chain'> => ({
-  permitted, cause: inWords(cause), phrase: cause,
-  chain: chain.map(({ node, event, at, what, rule }) => (
-    { node, event, atMs: at / MICROS_PER_MS, what: inWords(what), rule: rule === null ? null : inWords(phrase(rule)), phrase: what, ...(rule === null ? {} : { rulePhrase: phrase(rule) }) })),
+export const reportLoss = ({
+  permitted,
+  cause,
+  chain,
+}: Explanation): Pick<LostWrite, 'permitted' | 'cause' | 'phrase' | 'chain'> => ({
+  permitted,
+  cause: inWords(cause),
+  phrase: cause,
+  chain: chain.map(({ node, event, at, what, rule }) => ({
+    node,
+    event,
+    atMs: at / MICROS_PER_MS,
+    what: inWords(what),
+    rule: rule === null ? null : inWords(phrase(rule)),
+    phrase: what,
+    ...(rule === null ? {} : { rulePhrase: phrase(rule) }),
+  })),
 });

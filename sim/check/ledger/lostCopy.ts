@@ -9,8 +9,9 @@ import { type Loss, type LossStep, endStep, stepOf } from './loss.ts';
 import type { AofPosition, Ended, PositionChange } from './positionLog.ts';
 
 /**
- * `died`: lost with the memory of its process; `discarded`: replaced by another node's data; `kept`: still there, but clients are not
- * sent to it; `moved`: given to another node by MIGRATE; `taken`: removed by a move of the key or slot; `evicted`: deleted to make room.
+ * `died`: lost with the memory of its process; `discarded`: replaced by another node's data; `kept`: still there, but
+ * clients are not sent to it; `moved`: given to another node by MIGRATE; `taken`: removed by a move of the key or slot;
+ * `evicted`: deleted to make room.
  */
 type Fate = 'died' | 'discarded' | 'kept' | 'moved' | 'taken' | 'evicted' | 'unexplained';
 
@@ -43,7 +44,9 @@ class CopySearch {
     const { reason } = gone.what;
     const what = phrase('step.historyReplaced', { reason });
     if (reason === 'emptied') return this.is('discarded', gone, phrase('step.emptied'), 'rule.emptied');
-    return reason === 'full-sync' ? this.is('discarded', gone, what, 'rule.resynchronised') : this.is('unexplained', gone, what, null);
+    return reason === 'full-sync'
+      ? this.is('discarded', gone, what, 'rule.resynchronised')
+      : this.is('unexplained', gone, what, null);
   }
 
   /** Whether a node at this place has the write, by a move of its key too. */
@@ -53,16 +56,30 @@ class CopySearch {
 
   /** The last change of the node's place that removed the write. */
   private lastLoss(): PositionChange | undefined {
-    const { write, evidence: { moves } } = this.loss;
-    return this.loss.changesOf(this.holder).findLast(({ event, fromId, fromOffset, toId, toOffset }) => event > write.executedIn
-      && this.has({ id: fromId, offset: fromOffset }) && (toId === null || !moves.passes(toId, toOffset, write)));
+    const {
+      write,
+      evidence: { moves },
+    } = this.loss;
+    return this.loss
+      .changesOf(this.holder)
+      .findLast(
+        ({ event, fromId, fromOffset, toId, toOffset }) =>
+          event > write.executedIn &&
+          this.has({ id: fromId, offset: fromOffset }) &&
+          (toId === null || !moves.passes(toId, toOffset, write)),
+      );
   }
 
   /** The key was evicted in the history that leads to this place; null: it was not. */
   private evictedAt({ id, offset }: { readonly id: Bytes | null; readonly offset: number }): LostCopy | null {
-    const { write, evidence: { evictions } } = this.loss;
+    const {
+      write,
+      evidence: { evictions },
+    } = this.loss;
     const eviction = id === null ? null : evictions.first(write.operation.key, write, { id, offset });
-    return eviction === null ? null : this.is('evicted', eviction, phrase('step.evicted', { node: eviction.node.name }), 'rule.evicted');
+    return eviction === null
+      ? null
+      : this.is('evicted', eviction, phrase('step.evicted', { node: eviction.node.name }), 'rule.evicted');
   }
 
   private is(fate: Fate, when: Parameters<typeof stepOf>[1], what: Phrase, rule: LossRule | null): LostCopy {
@@ -71,21 +88,44 @@ class CopySearch {
 
   /** The node still has the write at the end of the run. */
   private stillHeld(): LostCopy {
-    const { holder, loss: { write, serving, state: { now }, evidence: { tree, moves } } } = this;
+    const {
+      holder,
+      loss: {
+        write,
+        serving,
+        state: { now },
+        evidence: { tree, moves },
+      },
+    } = this;
     const atEnd = { event: 0, at: now };
     if (this.loss.leftOut() !== null) return this.is('kept', atEnd, phrase('step.stillHeld'), 'rule.notServing');
     if (holder.role === 'replica' && holder.sync === 'connected' && holder.id === serving?.id) {
       return this.is('unexplained', atEnd, phrase('step.followsWithout'), null);
     }
-    const isImported = moves.edgesOf(write.operation.key).some(({ kind, id, offset }) =>
-      kind === 'arrived' && holder.id !== null && tree.contains(holder.id, holder.offset, id, offset));
-    return this.is('kept', atEnd, phrase('step.stillHeld'),
-      isImported ? 'rule.moveForgotten' : holder.role === 'primary' ? 'rule.notServing' : 'rule.notResynchronised');
+    const isImported = moves
+      .edgesOf(write.operation.key)
+      .some(
+        ({ kind, id, offset }) =>
+          kind === 'arrived' && holder.id !== null && tree.contains(holder.id, holder.offset, id, offset),
+      );
+    return this.is(
+      'kept',
+      atEnd,
+      phrase('step.stillHeld'),
+      isImported ? 'rule.moveForgotten' : holder.role === 'primary' ? 'rule.notServing' : 'rule.notResynchronised',
+    );
   }
 
   /** The node has no other history, but lost the key: it was evicted, moved away, replaced or deleted. */
   private endOfKey(): LostCopy {
-    const { holder, loss: { write, state: { now }, evidence: { moves } } } = this;
+    const {
+      holder,
+      loss: {
+        write,
+        state: { now },
+        evidence: { moves },
+      },
+    } = this;
     const before = this.loss.changesOf(holder).map(({ fromId, fromOffset }) => ({ id: fromId, offset: fromOffset }));
     const places = [holder, ...before].flatMap(({ id, offset }) => (id === null ? [] : [{ id, offset }]));
     for (const place of places) {
@@ -96,23 +136,39 @@ class CopySearch {
     if (edge === null) return this.is('unexplained', { event: 0, at: now }, phrase('step.noEvent'), null);
     const node = edge.node.name;
     if (edge.kind === 'dropped') {
-      return this.keepsDropped(edge) ? this.is('kept', { event: 0, at: now }, phrase('step.stillHeld'), 'rule.notServing')
+      return this.keepsDropped(edge)
+        ? this.is('kept', { event: 0, at: now }, phrase('step.stillHeld'), 'rule.notServing')
         : this.is('taken', edge, phrase('step.slotDropped', { node }), 'rule.slotTaken');
     }
     if (edge.kind === 'arrived') {
-      return edge.replaces ? this.is('taken', edge, phrase('step.restored'), 'rule.overwritten')
+      return edge.replaces
+        ? this.is('taken', edge, phrase('step.restored'), 'rule.overwritten')
         : this.is('unexplained', edge, phrase('step.restored'), null);
     }
-    const arrival = edge.sending === null ? undefined
-      : moves.edgesOf(write.operation.key).find(({ kind, sending }) => kind === 'arrived' && sending === edge.sending);
-    return arrival === undefined ? this.is('unexplained', edge, phrase('step.movedNowhere'), null)
-      : { ...this.is('moved', edge, phrase('step.moved', { node, taker: arrival.node.name }), 'rule.migrated'), arrival };
+    const arrival =
+      edge.sending === null
+        ? undefined
+        : moves
+            .edgesOf(write.operation.key)
+            .find(({ kind, sending }) => kind === 'arrived' && sending === edge.sending);
+    return arrival === undefined
+      ? this.is('unexplained', edge, phrase('step.movedNowhere'), null)
+      : {
+          ...this.is('moved', edge, phrase('step.moved', { node, taker: arrival.node.name }), 'rule.migrated'),
+          arrival,
+        };
   }
 
-  /** Replicas are not told that their primary deleted the keys of a slot: they have them until they copy all its data. */
+  /**
+   * Replicas are not told that their primary deleted the keys of a slot: they have them until they copy all its data.
+   */
   private keepsDropped({ node, event: droppedIn }: KeyEdge): boolean {
-    return node !== this.holder && !this.loss.changesOf(this.holder).some(({ event, what }) =>
-      event > droppedIn && what.kind === 'history' && what.reason === 'full-sync');
+    return (
+      node !== this.holder &&
+      !this.loss
+        .changesOf(this.holder)
+        .some(({ event, what }) => event > droppedIn && what.kind === 'history' && what.reason === 'full-sync')
+    );
   }
 
   /** The process ended with the write in memory, so only the disk could have kept it. */
@@ -126,31 +182,38 @@ class CopySearch {
     if (aof === null) return this.leftToSnapshot(end, what, 'rule.memoryOnly');
     if (process.startsWithAof === false) return this.leftToSnapshot(end, what, 'rule.aofNotRead');
     if (how === 'power') return this.leftToAof(end, what, aof, true);
-    return this.isBeforeStart(process.machine.powerLosses, end) ? this.leftToAof(end, phrase('step.powerAfter', { end: what }), aof, true)
+    return this.isBeforeStart(process.machine.powerLosses, end)
+      ? this.leftToAof(end, phrase('step.powerAfter', { end: what }), aof, true)
       : this.leftToAof(end, what, aof, false);
   }
 
   /** Whether one of these times is between the end of the process and its next start. */
   private isBeforeStart(times: readonly number[], end: PositionChange): boolean {
-    const next = this.loss.changesOf(this.holder).find(({ event, what }) => event > end.event && what.kind === 'history');
+    const next = this.loss
+      .changesOf(this.holder)
+      .find(({ event, what }) => event > end.event && what.kind === 'history');
     return times.some((at) => at >= end.at && (next === undefined || at < next.at));
   }
 
   private leftToSnapshot(end: PositionChange, what: Phrase, rule: LossRule): LostCopy {
     // There is one snapshot file, and each save replaces it.
     const onDisk = this.loss.evidence.positions.saved(this.holder).findLast(({ event }) => event < end.event);
-    return onDisk !== undefined && this.has(onDisk) ? this.heldByDisk(end, phrase('step.snapshotHeld', { end: what }))
+    return onDisk !== undefined && this.has(onDisk)
+      ? this.heldByDisk(end, phrase('step.snapshotHeld', { end: what }))
       : this.is('died', end, what, rule);
   }
 
   /** If there is an append-only file, no snapshot is loaded. */
   private leftToAof(end: PositionChange, what: Phrase, aof: AofPosition, hasLostPower: boolean): LostCopy {
     const onDisk = hasLostPower ? aof.synced : aof.written;
-    if (!aof.isStopped && onDisk !== null && this.has(onDisk)) return this.heldByDisk(end, phrase('step.aofHeld', { end: what }));
+    if (!aof.isStopped && onDisk !== null && this.has(onDisk))
+      return this.heldByDisk(end, phrase('step.aofHeld', { end: what }));
     return this.diedBy(aofRule(aof, hasLostPower), end, what);
   }
 
-  /** The write was on the disk. So it can be lost only if the node never started again, or if the disk damaged the file. */
+  /**
+   * The write was on the disk. So it can be lost only if the node never started again, or if the disk damaged the file.
+   */
   private heldByDisk(end: PositionChange, what: Phrase): LostCopy {
     const { isAlive, process } = this.holder;
     return this.diedBy(isAlive ? diskRule(process.machine.disk.trouble) : 'rule.notStarted', end, what);

@@ -1,13 +1,22 @@
 /**
- * Write commands that the plan sent, such as FLUSHALL or DEL, and the writes of clients that they removed. A command has its place in the
- * replication stream, so it affects only the histories that contain it: a failover to a replica that never received it undoes it.
+ * Write commands that the plan sent, such as FLUSHALL or DEL, and the writes of clients that they removed. A command
+ * has its place in the replication stream, so it affects only the histories that contain it: a failover to a replica
+ * that never received it undoes it.
  *
- * What FLUSHALL, FLUSHDB, DEL, UNLINK and SREM remove is known. For a key that any other command names (RENAME, SET, EXPIRE and so on), the
- * final read decides. Commands appear as they are replicated: GETDEL as DEL, SPOP as SREM, a script as its effects.
+ * What FLUSHALL, FLUSHDB, DEL, UNLINK and SREM remove is known. For a key that any other command names (RENAME, SET,
+ * EXPIRE and so on), the final read decides. Commands appear as they are replicated: GETDEL as DEL, SPOP as SREM, a
+ * script as its effects.
  *
  * Always holds: if the plan sends no write command, no write is looked at.
  */
-import { type Bytes, type CauseId, type HistoryNote, type Micros, type WriteNote, lower } from '../../../engine/index.ts';
+import {
+  type Bytes,
+  type CauseId,
+  type HistoryNote,
+  type Micros,
+  type WriteNote,
+  lower,
+} from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { FinalReadResult } from './finalRead.ts';
@@ -28,7 +37,10 @@ export interface PlanCommand extends Pick<WriteNote, 'id' | 'offset'> {
   readonly at: Micros;
 }
 
-/** What became of a write that a history contains: a command removed it, or a later write that was removed had replaced it. */
+/**
+ * What became of a write that a history contains: a command removed it, or a later write that was removed had replaced
+ * it.
+ */
 export type Removal = PlanCommand | 'replaced';
 
 const OF_ALL_KEYS: readonly string[] = ['flushall', 'flushdb', 'swapdb'];
@@ -60,10 +72,15 @@ export class PlanCommands {
     this.commands.push({ name, words: argv.slice(1), id, offset, before: { id, offset: offset - 1 }, node, event, at });
   }
 
-  /** A history that begins with the snapshot of a FLUSHALL has the command's effect without containing it: `NodeView.flushedAt`. */
+  /**
+   * A history that begins with the snapshot of a FLUSHALL has the command's effect without containing it:
+   * `NodeView.flushedAt`.
+   */
   historyBegan({ flushedAt: before }: NodeView, { reason, id, offset, parent }: HistoryNote): void {
     if (before === null || id === parent || (reason !== 'load' && reason !== 'promotion')) return;
-    const flush = this.commands.find((command) => command.name === 'flushall' && command.id === before.id && command.offset > before.offset);
+    const flush = this.commands.find(
+      (command) => command.name === 'flushall' && command.id === before.id && command.offset > before.offset,
+    );
     if (flush !== undefined) this.commands.push({ ...flush, id, offset, before });
   }
 
@@ -72,7 +89,10 @@ export class PlanCommands {
     return this.commands.some((command) => !DELETING.includes(command.name) && names(command, key));
   }
 
-  /** The writes that are gone from `primary` although its history contains them. `writes`: those that it contains, oldest first. */
+  /**
+   * The writes that are gone from `primary` although its history contains them. `writes`: those that it contains,
+   * oldest first.
+   */
   removals(primary: NodeView, writes: readonly WriteRecord[]): ReadonlyMap<WriteRecord, Removal> {
     const removals = new Map<WriteRecord, Removal>();
     if (this.commands.length === 0) return removals;
@@ -82,15 +102,21 @@ export class PlanCommands {
       const { key, kind } = write.operation;
       const next = newer.get(key);
       const later = this.after(write, primary);
-      const removal = next === undefined ? this.remover(write, later)
-        : later.find((command) => deletes(command, write) && !this.finds(command, next)) ?? (removals.has(next) ? 'replaced' : undefined);
+      const removal =
+        next === undefined
+          ? this.remover(write, later)
+          : (later.find((command) => deletes(command, write) && !this.finds(command, next)) ??
+            (removals.has(next) ? 'replaced' : undefined));
       if (removal !== undefined) removals.set(write, removal);
       if (kind === 'register') newer.set(key, write);
     }
     return removals;
   }
 
-  /** The command that deleted the write on one of these nodes. A key that was deleted does not follow its slot to another shard. */
+  /**
+   * The command that deleted the write on one of these nodes. A key that was deleted does not follow its slot to
+   * another shard.
+   */
   deleterOn(views: readonly NodeView[], write: WriteRecord): PlanCommand | undefined {
     if (this.commands.length === 0) return undefined;
     return views.flatMap((view) => this.after(write, view)).find((command) => deletes(command, write));
@@ -103,14 +129,20 @@ export class PlanCommands {
     const value = this.finalValues.get(key);
     if (kind === 'command' || value === undefined || !this.hasChanged(key)) return taker;
     const isThere = value instanceof Set ? value.has(token) : value === token;
-    return isThere ? undefined : taker ?? later.find(({ name }) => name !== 'sadd' && name !== 'srem');
+    return isThere ? undefined : (taker ?? later.find(({ name }) => name !== 'sadd' && name !== 'srem'));
   }
 
   /** The commands on the write's key that came after it in the history of this node. */
   private after(write: WriteRecord, { id, offset }: NodeView): readonly PlanCommand[] {
     const { operation } = write;
-    return id === null ? [] : this.commands.filter((command) => names(command, operation.key) && this.finds(command, write)
-      && this.moves.holds(id, offset, { id: command.id, offset: command.offset, operation }));
+    return id === null
+      ? []
+      : this.commands.filter(
+          (command) =>
+            names(command, operation.key) &&
+            this.finds(command, write) &&
+            this.moves.holds(id, offset, { id: command.id, offset: command.offset, operation }),
+        );
   }
 
   /** Whether the write was in the history before the command. */
@@ -128,13 +160,15 @@ const names = ({ name, words }: PlanCommand, key: Bytes): boolean => {
 const deletes = ({ name, words }: PlanCommand, { operation: { key, token } }: WriteRecord): boolean =>
   DELETING.includes(name) && (name !== 'srem' || (words[0] === key && words.includes(token, 1)));
 
-const movesAway = ({ name, words }: PlanCommand, key: Bytes): boolean => MOVING.includes(name) && (name === 'swapdb' || words[0] === key);
+const movesAway = ({ name, words }: PlanCommand, key: Bytes): boolean =>
+  MOVING.includes(name) && (name === 'swapdb' || words[0] === key);
 
 /** The explanation of a write that this command removed. */
 export const removedBy = (removal: PlanCommand): Explanation => {
   const command = removal.name.toUpperCase();
   return {
-    permitted: true, cause: phrase('cause.removed', { command }),
+    permitted: true,
+    cause: phrase('cause.removed', { command }),
     chain: [stepOf(removal.node, removal, phrase('step.removed', { command }), 'rule.commanded')],
   };
 };

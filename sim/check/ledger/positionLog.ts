@@ -1,6 +1,6 @@
 /**
- * Where each node was in the tree of histories before and after every jump: process ends, loads, resynchronisations and promotions. Also
- * how much of it was on the disk, in snapshots and in the append-only file.
+ * Where each node was in the tree of histories before and after every jump: process ends, loads, resynchronisations and
+ * promotions. Also how much of it was on the disk, in snapshots and in the append-only file.
  */
 import type { Bytes, CauseId, HistoryReason, LoggedNote, Micros, Note } from '../../../engine/index.ts';
 import type { ProcessEnd } from '../../machine/simProcess.ts';
@@ -12,12 +12,13 @@ export interface PositionChange {
   readonly at: Micros;
   readonly what:
     | {
-      readonly kind: 'ended'; readonly how: ProcessEnd['kind'];
-      /** The platform's reason for ending it; undefined: the platform did not. */
-      readonly why: Phrase | undefined;
-      /** Its append-only file at that time; null: it had none. */
-      readonly aof: AofPosition | null;
-    }
+        readonly kind: 'ended';
+        readonly how: ProcessEnd['kind'];
+        /** The platform's reason for ending it; undefined: the platform did not. */
+        readonly why: Phrase | undefined;
+        /** Its append-only file at that time; null: it had none. */
+        readonly aof: AofPosition | null;
+      }
     | { readonly kind: 'history'; readonly reason: HistoryReason };
   /** The node's place before; null: it had no data. */
   readonly fromId: Bytes | null;
@@ -40,8 +41,8 @@ export interface SavedPosition {
 export interface AofPosition {
   readonly policy: LoggedNote['policy'];
   /**
-   * `isStopped`: nothing is added to it, as after a full synchronisation until the new file is made. `isSuspended`: no syncs while a
-   * child writes.
+   * `isStopped`: nothing is added to it, as after a full synchronisation until the new file is made. `isSuspended`: no
+   * syncs while a child writes.
    */
   readonly isStopped: boolean;
   readonly isSuspended: boolean;
@@ -59,8 +60,10 @@ interface Place {
 type Writable<Shape> = { -readonly [Field in keyof Shape]: Shape[Field] };
 
 /** The current file, updated by each note until the process ends. */
-type OpenAof = Omit<Writable<AofPosition>, 'written' | 'synced'>
-  & { readonly written: Writable<Place>; synced: Writable<Place> | null };
+type OpenAof = Omit<Writable<AofPosition>, 'written' | 'synced'> & {
+  readonly written: Writable<Place>;
+  synced: Writable<Place> | null;
+};
 
 interface NodeLog {
   readonly changes: PositionChange[];
@@ -86,8 +89,13 @@ export class PositionLog {
     else if (note.kind === 'history') {
       const hadData = log.changes.at(-1)?.toId !== null;
       log.changes.push({
-        event, at, what: { kind: 'history', reason: note.reason }, fromId: hadData ? view.formerId : null, fromOffset: hadData ? view.formerOffset : 0,
-        toId: note.id, toOffset: note.offset,
+        event,
+        at,
+        what: { kind: 'history', reason: note.reason },
+        fromId: hadData ? view.formerId : null,
+        fromOffset: hadData ? view.formerOffset : 0,
+        toId: note.id,
+        toOffset: note.offset,
       });
     }
   }
@@ -100,7 +108,15 @@ export class PositionLog {
   /** `view` does not know of the end yet. */
   ended(view: NodeView, how: ProcessEnd['kind'], event: CauseId, at: Micros, why?: Phrase): void {
     const log = this.log(view);
-    log.changes.push({ event, at, what: { kind: 'ended', how, why, aof: log.aof }, fromId: view.id, fromOffset: view.offset, toId: null, toOffset: 0 });
+    log.changes.push({
+      event,
+      at,
+      what: { kind: 'ended', how, why, aof: log.aof },
+      fromId: view.id,
+      fromOffset: view.offset,
+      toId: null,
+      toOffset: 0,
+    });
     log.aof = null;
   }
 
@@ -116,9 +132,14 @@ export class PositionLog {
 
 const reached = (log: NodeLog, note: LoggedNote): void => {
   const { id, offset, state } = note;
-  const aof = log.aof ??= {
-    policy: note.policy, isStopped: false, isSuspended: false, hasFailed: false, written: { id, offset }, synced: null,
-  };
+  const aof = (log.aof ??= {
+    policy: note.policy,
+    isStopped: false,
+    isSuspended: false,
+    hasFailed: false,
+    written: { id, offset },
+    synced: null,
+  });
   aof.policy = note.policy;
   aof.isStopped = state === 'stopped';
   aof.isSuspended = note.isSuspended;

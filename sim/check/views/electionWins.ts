@@ -1,9 +1,11 @@
 /**
- * The last election that each node of a cluster won. A replica keeps the votes of an election for two node timeouts. If it is a replica
- * again within that time and a failover may start, it wins at once with the same votes and the same, outdated epoch. The other nodes
- * ignore its claim, and it steps down when the newer owner claims the slots again. If that owner is dead, it never does.
+ * The last election that each node of a cluster won. A replica keeps the votes of an election for two node timeouts. If
+ * it is a replica again within that time and a failover may start, it wins at once with the same votes and the same,
+ * outdated epoch. The other nodes ignore its claim, and it steps down when the newer owner claims the slots again. If
+ * that owner is dead, it never does.
  *
- * Source: clusterHandleSlaveFailover in cluster.c of Redis 7.0, which resets the votes only when it schedules another election.
+ * Source: clusterHandleSlaveFailover in cluster.c of Redis 7.0, which resets the votes only when it schedules another
+ * election.
  */
 import type { Bytes, LeaderNote } from '../../../engine/index.ts';
 

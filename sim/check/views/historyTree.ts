@@ -1,6 +1,6 @@
 /**
- * The tree of replication histories. Each new replication ID is a branch, with its parent and the offset at which it left it. A node at
- * (ID, offset) has a write if the path from there to the root passes it.
+ * The tree of replication histories. Each new replication ID is a branch, with its parent and the offset at which it
+ * left it. A node at (ID, offset) has a write if the path from there to the root passes it.
  */
 import type { Bytes, HistoryNote } from '../../../engine/index.ts';
 
@@ -47,7 +47,8 @@ export class HistoryTree {
       const branch: Branch | undefined = this.branches.get(at);
       if (branch === undefined) return false;
       at = branch.parent;
-      // A replica that continues under a new ID may still be behind the offset where that began: then it has less of the parent too.
+      // A replica that continues under a new ID may still be behind the offset where that began: then it has less of
+      // the parent too.
       limit = branch.parentOffset + Math.min(0, limit - branch.start);
     }
     return false;
@@ -76,7 +77,11 @@ export class HistoryTree {
   /** The IDs from the root to `id`. */
   path(id: Bytes): Bytes[] {
     const path: Bytes[] = [];
-    for (let at: Bytes | null = id; at !== null && path.length < DEPTH_MAX; at = this.branches.get(at)?.parent ?? null) {
+    for (
+      let at: Bytes | null = id;
+      at !== null && path.length < DEPTH_MAX;
+      at = this.branches.get(at)?.parent ?? null
+    ) {
       path.unshift(at);
     }
     return path;

@@ -1,6 +1,7 @@
 /**
- * Which data nodes belong to a name that sentinels monitor: all primaries that sentinels believed in, and all replicas that ever
- * asked one of them directly for a synchronisation, and were not refused. INFO of the primary lists just these, so sentinels can know no others.
+ * Which data nodes belong to a name that sentinels monitor: all primaries that sentinels believed in, and all replicas
+ * that ever asked one of them directly for a synchronisation, and were not refused. INFO of the primary lists just
+ * these, so sentinels can know no others.
  */
 import type { Bytes, Note } from '../../../engine/index.ts';
 import type { NodeView } from './nodeView.ts';
@@ -39,7 +40,10 @@ export class NamedNodes {
     if (note.state === 'transfer' || note.state === 'connected') this.follows(view, primary);
   }
 
-  /** Its connection has ended. Unless it was refused, the primary had listed it, and who has seen that does not forget it. */
+  /**
+   * Its connection has ended. Unless it was refused, the primary had listed it, and who has seen that does not forget
+   * it.
+   */
   private left(view: NodeView, isRefused: boolean): void {
     const primary = this.asked.get(view);
     this.asked.delete(view);

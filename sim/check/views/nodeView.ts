@@ -1,5 +1,14 @@
 /** What the simulator knows of each data node from its notes. Targets, ledger and checks all use it. */
-import type { Bytes, CauseId, HistoryNote, MarkNote, Note, Role, StreamNote, SyncState } from '../../../engine/index.ts';
+import type {
+  Bytes,
+  CauseId,
+  HistoryNote,
+  MarkNote,
+  Note,
+  Role,
+  StreamNote,
+  SyncState,
+} from '../../../engine/index.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 
 interface Place {
@@ -35,7 +44,10 @@ export class NodeView {
   /** When it last got its role, in virtual microseconds. */
   roleAt = 0;
   sync: SyncState = 'none';
-  /** When it lost the link to its primary, in virtual microseconds; null: the link is up, or never was since the process started. */
+  /**
+   * When it lost the link to its primary, in virtual microseconds; null: the link is up, or never was since the process
+   * started.
+   */
   linkLostAt: number | null = null;
   /** It was connected to a primary at some time since its process started. */
   wasConnected = false;
@@ -48,16 +60,21 @@ export class NodeView {
   /** Its place in the tree of histories; null if it has no data in memory. */
   id: Bytes | null = null;
   offset = 0;
-  /** Where it was before it came to its present history, even if its process has ended since; null: it had no data yet. */
+  /**
+   * Where it was before it came to its present history, even if its process has ended since; null: it had no data yet.
+   */
   formerId: Bytes | null = null;
   formerOffset = 0;
   digestLo = 0;
   digestHi = 0;
-  /** Its data may differ from those of others at the same place: keys of a lost slot were deleted at the primary, not at its replicas. */
+  /**
+   * Its data may differ from those of others at the same place: keys of a lost slot were deleted at the primary, not at
+   * its replicas.
+   */
   mayDiffer = false;
   /**
-   * FLUSHALL saves the empty data set with the offset before the command. If the node has loaded such a snapshot and has applied nothing
-   * since, this is that place: its data are ahead of it by the FLUSHALL. Otherwise null.
+   * FLUSHALL saves the empty data set with the offset before the command. If the node has loaded such a snapshot and
+   * has applied nothing since, this is that place: its data are ahead of it by the FLUSHALL. Otherwise null.
    */
   flushedAt: Place | null = null;
   /** Its last snapshot, and whether FLUSHALL was next in its stream; null: nothing has followed yet. */
@@ -78,7 +95,10 @@ export class NodeView {
     return this.process.state !== 'dead';
   }
 
-  /** When it left out this write or deleted its key, or the node did whose data it has; null: it has that, as far as it has come. */
+  /**
+   * When it left out this write or deleted its key, or the node did whose data it has; null: it has that, as far as it
+   * has come.
+   */
   leftOut(write: KeyedWrite): LeftOut | null {
     if (this.lacking.size === 0) return null;
     const unit = this.lacking.get(placeOf(write));
@@ -101,7 +121,7 @@ export class NodeView {
 
   /** Its data are those that `source` had at this place; null: nobody knows whose they are. */
   copied(source: NodeView | null, { id, offset }: Place): void {
-    const before = [...source?.lacking ?? []].filter(([, unit]) => unit.id !== id || unit.offset <= offset);
+    const before = [...(source?.lacking ?? [])].filter(([, unit]) => unit.id !== id || unit.offset <= offset);
     this.lacking = new Map(before);
   }
 
@@ -175,9 +195,11 @@ export class NodeView {
   private take(note: HistoryNote): void {
     const { snapshot } = this;
     if (note.reason === 'load') {
-      const isFlushed = snapshot?.isBeforeFlush === true && snapshot.id === note.parent && snapshot.offset === note.parentOffset;
+      const isFlushed =
+        snapshot?.isBeforeFlush === true && snapshot.id === note.parent && snapshot.offset === note.parentOffset;
       this.flushedAt = isFlushed && note.digestLo === 0 && note.digestHi === 0 ? snapshot : null;
-    } else if (note.reason === 'start' || note.reason === 'full-sync' || note.reason === 'emptied') this.flushedAt = null;
+    } else if (note.reason === 'start' || note.reason === 'full-sync' || note.reason === 'emptied')
+      this.flushedAt = null;
     this.hasRefusedFile = false;
     this.leave();
     this.id = note.id;

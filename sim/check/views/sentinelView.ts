@@ -1,6 +1,6 @@
 /**
- * What the simulator knows of each sentinel from its notes: its primary for each name, its epochs and votes, and the state of its
- * failovers.
+ * What the simulator knows of each sentinel from its notes: its primary for each name, its epochs and votes, and the
+ * state of its failovers.
  */
 import { type Bytes, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
@@ -116,7 +116,17 @@ export class SentinelView {
     let watched = this.watched.get(name);
     if (watched === undefined) {
       watched = {
-        name, primary: null, believedAt: 0, currentEpoch: 0, configEpoch: 0, vote: null, votedAt: -Infinity, ledEpoch: null, isSdown: false, sdownAt: null, isOdown: false,
+        name,
+        primary: null,
+        believedAt: 0,
+        currentEpoch: 0,
+        configEpoch: 0,
+        vote: null,
+        votedAt: -Infinity,
+        ledEpoch: null,
+        isSdown: false,
+        sdownAt: null,
+        isOdown: false,
       };
       this.watched.set(name, watched);
     }
@@ -127,8 +137,8 @@ export class SentinelView {
 type Belief = Watched & { readonly primary: Bytes };
 
 /**
- * The primary of `name` by the newest configuration that a living sentinel has. If several have the same epoch: the one that most
- * sentinels believe in, then that of the first sentinel. Null: no sentinel lives, or none monitors the name.
+ * The primary of `name` by the newest configuration that a living sentinel has. If several have the same epoch: the one
+ * that most sentinels believe in, then that of the first sentinel. Null: no sentinel lives, or none monitors the name.
  */
 export const believedPrimary = (sentinels: readonly SentinelView[], name: Bytes): Bytes | null => {
   let best: { readonly primary: Bytes; readonly epoch: number; readonly believers: number } | null = null;
@@ -136,15 +146,17 @@ export const believedPrimary = (sentinels: readonly SentinelView[], name: Bytes)
   for (const { primary, configEpoch } of beliefs) {
     let believers = 0;
     for (const other of beliefs) if (other.primary === primary && other.configEpoch === configEpoch) believers++;
-    const isBetter = best === null || configEpoch > best.epoch || (configEpoch === best.epoch && believers > best.believers);
+    const isBetter =
+      best === null || configEpoch > best.epoch || (configEpoch === best.epoch && believers > best.believers);
     if (isBetter) best = { primary, epoch: configEpoch, believers };
   }
   return best?.primary ?? null;
 };
 
 /** All monitored names, in the order of the sentinels. */
-export const watchedNames = (sentinels: readonly SentinelView[]): readonly Bytes[] =>
-  [...new Set(sentinels.flatMap((view) => [...view.watched.keys()]))];
+export const watchedNames = (sentinels: readonly SentinelView[]): readonly Bytes[] => [
+  ...new Set(sentinels.flatMap((view) => [...view.watched.keys()])),
+];
 
 const livingBeliefs = (sentinels: readonly SentinelView[], name: Bytes): readonly Belief[] => {
   const beliefs: Belief[] = [];

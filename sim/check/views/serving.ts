@@ -1,6 +1,6 @@
 /**
- * Who serves after settling: the primary that clients are led to, or in a cluster the primary of each slot. The final read finds out;
- * ledger and liveness checks use it.
+ * Who serves after settling: the primary that clients are led to, or in a cluster the primary of each slot. The final
+ * read finds out; ledger and liveness checks use it.
  *
  * Always holds: only a node that answered as a primary counts.
  */
@@ -16,21 +16,26 @@ export interface Serving {
   above(view: NodeView): NodeView | null;
 }
 
-export const NOBODY_SERVES: Serving = Object.freeze({ primaries: Object.freeze([]), of: () => null, above: () => null });
+export const NOBODY_SERVES: Serving = Object.freeze({
+  primaries: Object.freeze([]),
+  of: () => null,
+  above: () => null,
+});
 
 /** One primary has all keys. */
 export const servedByOne = (primary: NodeView | null): Serving =>
-  (primary === null ? NOBODY_SERVES : { primaries: [primary], of: () => primary, above: () => primary });
+  primary === null ? NOBODY_SERVES : { primaries: [primary], of: () => primary, above: () => primary };
 
 /** Length of a chain of replicas at most. */
 const CHAIN_MAX = 64;
 
 /**
- * In a cluster: each key is served by the node that answered for it, or for another key of its slot. A replica should have the data of the primary at the top of its
- * chain.
+ * In a cluster: each key is served by the node that answered for it, or for another key of its slot. A replica should
+ * have the data of the primary at the top of its chain.
  */
 export const servedByRanges = (
-  owners: ReadonlyMap<Bytes, NodeView>, find: (place: Bytes) => NodeView | null,
+  owners: ReadonlyMap<Bytes, NodeView>,
+  find: (place: Bytes) => NodeView | null,
 ): Serving => {
   const ofSlots = new Map([...owners].map(([key, owner]) => [keySlot(key), owner] as const));
   return {

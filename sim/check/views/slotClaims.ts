@@ -1,6 +1,6 @@
 /**
- * Which node owns which slot, as plans mean it by `the primary of slot N`: the one that claimed it with the greatest configuration epoch,
- * dead or alive.
+ * Which node owns which slot, as plans mean it by `the primary of slot N`: the one that claimed it with the greatest
+ * configuration epoch, dead or alive.
  */
 import { type Note, SLOTS } from '../../../engine/index.ts';
 import type { ClusterView } from './clusterView.ts';

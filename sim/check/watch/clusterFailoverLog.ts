@@ -1,8 +1,16 @@
 /**
- * Every failover that a cluster's replica began, for the report: since when its primary was silent, who voted, which slots it got, and
- * when it served them.
+ * Every failover that a cluster's replica began, for the report: since when its primary was silent, who voted, which
+ * slots it got, and when it served them.
  */
-import { type Bytes, CLUSTER_BY_HAND, type CauseId, type ClusterNote, type LeaderNote, type Note, type SlotsNote } from '../../../engine/index.ts';
+import {
+  type Bytes,
+  CLUSTER_BY_HAND,
+  type CauseId,
+  type ClusterNote,
+  type LeaderNote,
+  type Note,
+  type SlotsNote,
+} from '../../../engine/index.ts';
 import type { ClusterFailoverReport } from '../../report.ts';
 import type { CauseRecords } from '../causes/causeRecord.ts';
 import type { ClusterView } from '../views/clusterView.ts';
@@ -43,7 +51,8 @@ export class ClusterFailoverLog {
   note(view: ClusterView, note: Note, event: CauseId, at: number): void {
     switch (note.kind) {
       case 'cluster':
-        if (note.event === 'election') this.began(view, note.node, note.epoch, note.detail === CLUSTER_BY_HAND, event, at);
+        if (note.event === 'election')
+          this.began(view, note.node, note.epoch, note.detail === CLUSTER_BY_HAND, event, at);
         else this.heard(view, note, at);
         break;
       case 'leader':
@@ -66,20 +75,60 @@ export class ClusterFailoverLog {
 
   /** `called` turns a node ID into the name of its process. */
   report(records: CauseRecords, called: (id: Bytes) => string): ClusterFailoverReport[] {
-    return this.attempts.map(({ view, primary, at, event, epoch, isByHand, silentAt, failedAt, votes, slots, servesAt, outcome, reusesVotes, steppedDownAt }) => ({
-      name: called(primary), replica: view.name, atMs: at / MICROS_PER_MS, event, epoch, isByHand, votes, slots: rangesOf(slots),
-      silentMs: inMs(silentAt), failedMs: inMs(failedAt), switchedMs: inMs(servesAt),
-      gapMs: silentAt === null || servesAt === null ? null : (servesAt - silentAt) / MICROS_PER_MS,
-      outcome, ...(reusesVotes ? { reusesVotes, steppedDownMs: inMs(steppedDownAt) } : {}), ...becauseOf(records, event),
-    }));
+    return this.attempts.map(
+      ({
+        view,
+        primary,
+        at,
+        event,
+        epoch,
+        isByHand,
+        silentAt,
+        failedAt,
+        votes,
+        slots,
+        servesAt,
+        outcome,
+        reusesVotes,
+        steppedDownAt,
+      }) => ({
+        name: called(primary),
+        replica: view.name,
+        atMs: at / MICROS_PER_MS,
+        event,
+        epoch,
+        isByHand,
+        votes,
+        slots: rangesOf(slots),
+        silentMs: inMs(silentAt),
+        failedMs: inMs(failedAt),
+        switchedMs: inMs(servesAt),
+        gapMs: silentAt === null || servesAt === null ? null : (servesAt - silentAt) / MICROS_PER_MS,
+        outcome,
+        ...(reusesVotes ? { reusesVotes, steppedDownMs: inMs(steppedDownAt) } : {}),
+        ...becauseOf(records, event),
+      }),
+    );
   }
 
   private began(view: ClusterView, primary: Bytes, epoch: number, isByHand: boolean, event: CauseId, at: number): void {
     const before = this.open(view);
     if (before !== undefined) before.outcome = 'not elected';
     this.attempts.push({
-      view, primary, at, event, epoch, isByHand, silentAt: earliest(this.silent, primary), failedAt: earliest(this.failed, primary),
-      votes: null, slots: [], servesAt: null, outcome: UNFINISHED, reusesVotes: false, steppedDownAt: null,
+      view,
+      primary,
+      at,
+      event,
+      epoch,
+      isByHand,
+      silentAt: earliest(this.silent, primary),
+      failedAt: earliest(this.failed, primary),
+      votes: null,
+      slots: [],
+      servesAt: null,
+      outcome: UNFINISHED,
+      reusesVotes: false,
+      steppedDownAt: null,
     });
   }
 
@@ -96,7 +145,8 @@ export class ClusterFailoverLog {
   /** The replica that gets the slots has succeeded; other replicas of the same primary were too late. */
   private took(view: ClusterView, { owner, slots, byCommand }: SlotsNote, at: number): void {
     const last = this.attempts.findLast((one) => one.view === view);
-    if (last?.reusesVotes === true && last.outcome === SERVES && owner === last.primary && !view.ownsSlots) last.steppedDownAt ??= at;
+    if (last?.reusesVotes === true && last.outcome === SERVES && owner === last.primary && !view.ownsSlots)
+      last.steppedDownAt ??= at;
     const attempt = owner === view.id && !byCommand ? this.open(view) : undefined;
     if (attempt === undefined) return;
     attempt.slots = slots;
@@ -128,7 +178,7 @@ const put = (since: Since, node: Bytes, view: ClusterView, at: number): void => 
 };
 
 const earliest = (since: Since, node: Bytes): number | null => {
-  const times = [...since.get(node)?.values() ?? []];
+  const times = [...(since.get(node)?.values() ?? [])];
   return times.length === 0 ? null : Math.min(...times);
 };
 

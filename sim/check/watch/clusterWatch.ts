@@ -1,6 +1,6 @@
 /**
- * Everything that is computed from notes of cluster nodes: their views, and the checks of what a cluster promises. Other worlds have none
- * of these checks.
+ * Everything that is computed from notes of cluster nodes: their views, and the checks of what a cluster promises.
+ * Other worlds have none of these checks.
  */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
 import type { Hindrances } from '../../fault/hindrances.ts';
@@ -44,16 +44,30 @@ export class ClusterWatch {
     this.views = [...this.viewOf.values()];
     this.now = now;
     const { views } = this;
-    this.checks = views.length === 0 ? [] : [
-      new OneOwnerPerSlotEpoch(views), new NewestClaimStays(views), new SlotEpochsNeverGoBack(), new OneClusterVotePerEpoch(), new OneElectedPerEpoch(), new ElectedByMajority(),
-      new MinorityStopsWrites({
-        views, hindrances, now, canTalk,
-        nodeTimeoutMs: (node) => nodes.get(node) ?? 0,
-        // Nodes exchange times by gossip, so one wrong clock can keep others from noticing a dead node.
-        isJudged: ({ process }) => !process.wasHindered && views.every(({ node }) => !node.process.machine.clockWasWrong),
-      }),
-      new ConfigEpochsUnique(views), new SlotMapsAgree(views), this.redirects,
-    ];
+    this.checks =
+      views.length === 0
+        ? []
+        : [
+            new OneOwnerPerSlotEpoch(views),
+            new NewestClaimStays(views),
+            new SlotEpochsNeverGoBack(),
+            new OneClusterVotePerEpoch(),
+            new OneElectedPerEpoch(),
+            new ElectedByMajority(),
+            new MinorityStopsWrites({
+              views,
+              hindrances,
+              now,
+              canTalk,
+              nodeTimeoutMs: (node) => nodes.get(node) ?? 0,
+              // Nodes exchange times by gossip, so one wrong clock can keep others from noticing a dead node.
+              isJudged: ({ process }) =>
+                !process.wasHindered && views.every(({ node }) => !node.process.machine.clockWasWrong),
+            }),
+            new ConfigEpochsUnique(views),
+            new SlotMapsAgree(views),
+            this.redirects,
+          ];
   }
 
   /** `event` is the number of the note's record. */
@@ -101,6 +115,10 @@ export class ClusterWatch {
 const canTalk = (left: NodeView, right: NodeView): boolean => {
   const here = left.process.machine.stack;
   const there = right.process.machine.stack;
-  return left.process.state === 'running' && right.process.state === 'running'
-    && here.linkTo(there).cuts === 0 && there.linkTo(here).cuts === 0;
+  return (
+    left.process.state === 'running' &&
+    right.process.state === 'running' &&
+    here.linkTo(there).cuts === 0 &&
+    there.linkTo(here).cuts === 0
+  );
 };

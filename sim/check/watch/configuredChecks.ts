@@ -1,4 +1,7 @@
-/** Checks that depend on the nodes' configuration. If the plan changes a directive, its value is unknown, and the check is left out. */
+/**
+ * Checks that depend on the nodes' configuration. If the plan changes a directive, its value is unknown, and the check
+ * is left out.
+ */
 import type { History } from '../../client/history.ts';
 import type { ExpandedScenario } from '../../scenario.ts';
 import { type ProcessSpec, directiveOf, isClusterNode } from '../../topology/topology.ts';
@@ -27,25 +30,40 @@ const VALIDITY_FACTOR = 'cluster-replica-validity-factor';
 const PING_PERIOD = 'repl-ping-replica-period';
 /** Redis's default. */
 const DEFAULTS: Readonly<Record<string, number>> = {
-  [MIN_REPLICAS]: 0, [MAX_LAG]: 10, [NODE_TIMEOUT]: 15_000, [VALIDITY_FACTOR]: 10, [PING_PERIOD]: 10,
+  [MIN_REPLICAS]: 0,
+  [MAX_LAG]: 10,
+  [NODE_TIMEOUT]: 15_000,
+  [VALIDITY_FACTOR]: 10,
+  [PING_PERIOD]: 10,
 };
 
 export const configuredChecks = (world: ConfiguredWorld): readonly Check[] => {
   const { scenario, views, history, ledger, tree, now } = world;
   const plan = JSON.stringify(scenario.plan);
-  const isFixed = (...directives: readonly string[]): boolean => directives.every((directive) => !plan.includes(directive));
+  const isFixed = (...directives: readonly string[]): boolean =>
+    directives.every((directive) => !plan.includes(directive));
   const nodes = views.flatMap((view) => {
     const spec = scenario.topology.processes.find(({ name }) => name === view.name);
     return spec === undefined ? [] : [{ view, spec }];
   });
-  const needed = new Map(nodes.filter(({ spec }) => numberOf(spec, MIN_REPLICAS) > 0 && numberOf(spec, MAX_LAG) > 0)
-    .map(({ view, spec }) => [view, numberOf(spec, MIN_REPLICAS)] as const));
-  const limitMs = new Map(nodes.filter(({ spec }) => isClusterNode(spec) && numberOf(spec, VALIDITY_FACTOR) > 0)
-    .map(({ view, spec }) => [view, dataAgeLimitMs(spec)] as const));
+  const needed = new Map(
+    nodes
+      .filter(({ spec }) => numberOf(spec, MIN_REPLICAS) > 0 && numberOf(spec, MAX_LAG) > 0)
+      .map(({ view, spec }) => [view, numberOf(spec, MIN_REPLICAS)] as const),
+  );
+  const limitMs = new Map(
+    nodes
+      .filter(({ spec }) => isClusterNode(spec) && numberOf(spec, VALIDITY_FACTOR) > 0)
+      .map(({ view, spec }) => [view, dataAgeLimitMs(spec)] as const),
+  );
   return [
-    ...(scenario.workload.clients.some(({ wait }) => wait !== undefined) ? [new WaitCountsReplicas(history, ledger, tree, views)] : []),
+    ...(scenario.workload.clients.some(({ wait }) => wait !== undefined)
+      ? [new WaitCountsReplicas(history, ledger, tree, views)]
+      : []),
     ...(needed.size > 0 && isFixed(MIN_REPLICAS, MAX_LAG) ? [new MinReplicasStopWrites(needed)] : []),
-    ...(limitMs.size > 0 && isFixed(NODE_TIMEOUT, VALIDITY_FACTOR, PING_PERIOD) ? [new OnlyFreshElected({ limitMs, now })] : []),
+    ...(limitMs.size > 0 && isFixed(NODE_TIMEOUT, VALIDITY_FACTOR, PING_PERIOD)
+      ? [new OnlyFreshElected({ limitMs, now })]
+      : []),
   ];
 };
 

@@ -18,7 +18,11 @@ interface Attempt {
 }
 
 const ABORTS: readonly string[] = [
-  SENTINEL_EVENT.abortNotElected, SENTINEL_EVENT.abortNoGoodReplica, SENTINEL_EVENT.abortReplicaTimeout, SENTINEL_EVENT.abortPrimaryTimeout];
+  SENTINEL_EVENT.abortNotElected,
+  SENTINEL_EVENT.abortNoGoodReplica,
+  SENTINEL_EVENT.abortReplicaTimeout,
+  SENTINEL_EVENT.abortPrimaryTimeout,
+];
 const UNFINISHED = 'unfinished';
 
 export class FailoverLog {
@@ -45,15 +49,29 @@ export class FailoverLog {
 
   report(records: CauseRecords): FailoverReport[] {
     return this.attempts.map(({ name, sentinel, at, event, epoch, chosen, switchedAt, outcome }) => ({
-      name, sentinel, atMs: at / MICROS_PER_MS, event, epoch, chosen,
-      switchedMs: switchedAt === null ? null : switchedAt / MICROS_PER_MS, outcome, ...becauseOf(records, event),
+      name,
+      sentinel,
+      atMs: at / MICROS_PER_MS,
+      event,
+      epoch,
+      chosen,
+      switchedMs: switchedAt === null ? null : switchedAt / MICROS_PER_MS,
+      outcome,
+      ...becauseOf(records, event),
     }));
   }
 
   private event(view: SentinelView, name: Bytes, kind: string, event: CauseId, at: number): void {
     if (kind === SENTINEL_EVENT.tryFailover) {
       this.attempts.push({
-        name, sentinel: view.name, at, event, epoch: null, chosen: null, switchedAt: null, outcome: UNFINISHED,
+        name,
+        sentinel: view.name,
+        at,
+        event,
+        epoch: null,
+        chosen: null,
+        switchedAt: null,
+        outcome: UNFINISHED,
       });
       return;
     }
@@ -72,6 +90,7 @@ export class FailoverLog {
 
   private open(view: SentinelView, name: Bytes): Attempt | undefined {
     return this.attempts.findLast(
-      (attempt) => attempt.sentinel === view.name && attempt.name === name && attempt.outcome === UNFINISHED);
+      (attempt) => attempt.sentinel === view.name && attempt.name === name && attempt.outcome === UNFINISHED,
+    );
   }
 }

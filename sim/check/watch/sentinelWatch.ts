@@ -1,6 +1,6 @@
 /**
- * Everything that is computed from notes of sentinels: their views, the nodes of each name, the failovers, and the checks of what
- * Sentinel promises. Worlds without sentinels have none of these checks.
+ * Everything that is computed from notes of sentinels: their views, the nodes of each name, the failovers, and the
+ * checks of what Sentinel promises. Worlds without sentinels have none of these checks.
  */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
 import type { Hindrances } from '../../fault/hindrances.ts';
@@ -42,12 +42,19 @@ export class SentinelWatch {
     const now = (): number => world.now();
     this.world = world;
     this.nodes = new NamedNodes(find);
-    this.checks = sentinels.length === 0 ? [] : [
-      new OneVotePerEpoch(), new OneLeaderPerEpoch(sentinels), new EpochsNeverGoBack(), new FailoverNeedsQuorum(), new PriorityZero(),
-      new OnlyListedPromoted(this.nodes, find),
-      new SentinelsAgree(now, (view) => hindrances.lastAt(view.process, now())),
-      new OneWritablePrimary({ nodes: this.nodes, find, views: nodes, sentinels, now }),
-    ];
+    this.checks =
+      sentinels.length === 0
+        ? []
+        : [
+            new OneVotePerEpoch(),
+            new OneLeaderPerEpoch(sentinels),
+            new EpochsNeverGoBack(),
+            new FailoverNeedsQuorum(),
+            new PriorityZero(),
+            new OnlyListedPromoted(this.nodes, find),
+            new SentinelsAgree(now, (view) => hindrances.lastAt(view.process, now())),
+            new OneWritablePrimary({ nodes: this.nodes, find, views: nodes, sentinels, now }),
+          ];
   }
 
   /** Calls `listener` for every note of a sentinel, after all others have seen it. */

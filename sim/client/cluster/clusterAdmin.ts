@@ -1,10 +1,11 @@
 /**
- * What an operator's redis-cli does to a cluster, as a script: a generator that yields its steps and gets the answers. A step is one
- * command to one node over the network, or a pause. This file runs the steps on a Host.
+ * What an operator's redis-cli does to a cluster, as a script: a generator that yields its steps and gets the answers.
+ * A step is one command to one node over the network, or a pause. This file runs the steps on a Host.
  *
- * Always holds: one step at a time; a script ends once, with a line that says how. If its process is killed, the cluster stays as the
- * steps up to then have left it.
- * Source: clusterManagerLoadInfoFromNode and CLUSTER_MANAGER_COMMAND in redis-cli.c of Redis 7.0, read for their behaviour.
+ * Always holds: one step at a time; a script ends once, with a line that says how. If its process is killed, the
+ * cluster stays as the steps up to then have left it.
+ * Source: clusterManagerLoadInfoFromNode and CLUSTER_MANAGER_COMMAND in redis-cli.c of Redis 7.0, read for their
+ * behaviour.
  */
 import { type Bytes, ErrorReply, type Host, type Reply, Status, bytes, ms } from '../../../engine/index.ts';
 import { type Wording, inWords, phrase } from '../../text/phrase.ts';
@@ -47,9 +48,11 @@ export interface AdminTask {
 }
 
 /** A program for the Host that runs one script and then does nothing. */
-export const adminProgram = (task: AdminTask) => (host: Host): void => {
-  new Admin(host, task).start();
-};
+export const adminProgram =
+  (task: AdminTask) =>
+  (host: Host): void => {
+    new Admin(host, task).start();
+  };
 
 class Admin {
   private readonly host: Host;
@@ -98,7 +101,11 @@ class Admin {
       this.host.clearTimer(timer);
       this.goOn(reply);
     };
-    const client = this.clientOf(node, () => client.send(argv, over), () => over(undefined));
+    const client = this.clientOf(
+      node,
+      () => client.send(argv, over),
+      () => over(undefined),
+    );
     const timer = this.host.setTimer(ms(ANSWER_TIMEOUT_MS), () => client.close('no answer'));
     if (client.isOpen) client.send(argv, over);
     else client.open(parseServerName(node));
@@ -117,7 +124,8 @@ class Admin {
 /** Sends one command. Returns the answer, or a failure if it is an error or missing. */
 export function* ask(node: Bytes, ...words: readonly (string | number)[]): Script<Reply | AdminFailure> {
   const reply = yield { kind: 'ask', node, argv: words.map((word) => bytes(String(word))) };
-  if (reply === undefined) return new AdminFailure(phrase('admin.noAnswer', { command: words.slice(0, 2).join(' '), node }));
+  if (reply === undefined)
+    return new AdminFailure(phrase('admin.noAnswer', { command: words.slice(0, 2).join(' '), node }));
   return reply instanceof ErrorReply ? new AdminFailure(reply.text) : reply;
 }
 
@@ -151,8 +159,10 @@ export function* loadCluster(first: Bytes): Script<ClusterPicture | AdminFailure
   for (const member of listed) {
     if (member.isMyself) continue;
     const own = member.isFailing ? null : yield* ask(member.place, 'CLUSTER', 'NODES');
-    const itself = own === null || own instanceof AdminFailure ? undefined
-      : readMembers(textOf(own), member.place).find(({ isMyself }) => isMyself);
+    const itself =
+      own === null || own instanceof AdminFailure
+        ? undefined
+        : readMembers(textOf(own), member.place).find(({ isMyself }) => isMyself);
     if (itself === undefined || own === null || own instanceof AdminFailure) {
       if (member.isPrimary) unreachable++;
       continue;
@@ -164,4 +174,5 @@ export function* loadCluster(first: Bytes): Script<ClusterPicture | AdminFailure
 }
 
 /** An answer as text. */
-export const textOf = (reply: Reply): string => (typeof reply === 'string' ? reply : reply instanceof Status ? reply.text : '');
+export const textOf = (reply: Reply): string =>
+  typeof reply === 'string' ? reply : reply instanceof Status ? reply.text : '';

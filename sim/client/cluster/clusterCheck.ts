@@ -16,7 +16,8 @@ export const uncoveredSlots = ({ members }: ClusterPicture): readonly number[] =
 /** Null: the cluster is in order. */
 export const clusterProblem = (picture: ClusterPicture): Phrase | null => {
   if (!picture.agrees) return phrase('admin.disagree');
-  if (picture.members.some(({ importing, migrating }) => importing.size + migrating.size > 0)) return phrase('admin.openSlots');
+  if (picture.members.some(({ importing, migrating }) => importing.size + migrating.size > 0))
+    return phrase('admin.openSlots');
   const { length: count } = uncoveredSlots(picture);
   return count === 0 ? null : phrase('admin.uncovered', { count });
 };

@@ -1,6 +1,7 @@
 /**
- * A client of a cluster: each request goes to the node that has its key's slot, by a map that any node tells; MOVED and ASK are
- * followed, and what a node refuses for the moment is tried again. What was sent and not answered is never sent again.
+ * A client of a cluster: each request goes to the node that has its key's slot, by a map that any node tells; MOVED and
+ * ASK are followed, and what a node refuses for the moment is tried again. What was sent and not answered is never sent
+ * again.
  *
  *   idle --open--> asking --told--> open --close--> idle
  *   asking --nobody knows--> waiting --CLUSTER_RETRY_MS--> asking
@@ -10,9 +11,20 @@
  *            waiting --connection refused or lost--> waiting      waiting --CLUSTER_TRIES_MAX--> over, with the last error
  *
  * Always holds: a request ends once; a request that ends with an error was not executed.
- * Source: Redis Cluster specification, "MOVED Redirection", "ASK redirection"; limits as the defaults of ioredis have them.
+ * Source: Redis Cluster specification, "MOVED Redirection", "ASK redirection"; limits as the defaults of ioredis have
+ * them.
  */
-import { type Bytes, ErrorReply, type Host, type Reply, type Timer, bytes, keySlot, mark, ms } from '../../../engine/index.ts';
+import {
+  type Bytes,
+  ErrorReply,
+  type Host,
+  type Reply,
+  type Timer,
+  bytes,
+  keySlot,
+  mark,
+  ms,
+} from '../../../engine/index.ts';
 import { authGreetings } from '../greetings.ts';
 import { type Answer, type Greeting, RedisClient, type ServerName, parseServerName } from '../redisClient.ts';
 import type { Sender, ServerClient, ServerClientEvents } from '../serverClient.ts';
@@ -57,7 +69,17 @@ interface NodeLink {
 }
 
 const newRequest = (argv: readonly Bytes[], slot: number, answer: Answer): Request => ({
-  argv, slot, answer, tries: 0, hops: 0, hopsMost: 0, refused: UNSENT, sentTo: null, isOver: false, isServed: false, transmissions: 0,
+  argv,
+  slot,
+  answer,
+  tries: 0,
+  hops: 0,
+  hopsMost: 0,
+  refused: UNSENT,
+  sentTo: null,
+  isOver: false,
+  isServed: false,
+  transmissions: 0,
   behind: null,
 });
 
@@ -79,7 +101,11 @@ export class ClusterClient implements ServerClient {
   private isFresh = false;
 
   constructor(
-    host: Host, nodes: readonly string[], password: string | undefined, connectTimeoutMs: number, events: ServerClientEvents,
+    host: Host,
+    nodes: readonly string[],
+    password: string | undefined,
+    connectTimeoutMs: number,
+    events: ServerClientEvents,
   ) {
     this.host = host;
     this.connectTimeoutMs = connectTimeoutMs;
@@ -114,7 +140,10 @@ export class ClusterClient implements ServerClient {
     this.dispatch(request);
   }
 
-  /** Stays with the last request, whichever node it goes to; only its own answer is passed on, not that of the request before it. */
+  /**
+   * Stays with the last request, whichever node it goes to; only its own answer is passed on, not that of the request
+   * before it.
+   */
   sendBehind(argv: readonly Bytes[], answer: Answer): void {
     const { last } = this;
     if (last === null || last.isOver) {
@@ -223,15 +252,21 @@ export class ClusterClient implements ServerClient {
     const known = this.links.find(({ server: { host, port } }) => host === server.host && port === server.port);
     if (known !== undefined) return known;
     const link: NodeLink = {
-      server, waiting: [],
-      client: new RedisClient(this.host, this.connectTimeoutMs, {
-        opened: () => {
-          const { waiting } = link;
-          link.waiting = [];
-          for (const { request, isAsking } of waiting) if (!request.isOver) this.transmit(link, request, isAsking);
+      server,
+      waiting: [],
+      client: new RedisClient(
+        this.host,
+        this.connectTimeoutMs,
+        {
+          opened: () => {
+            const { waiting } = link;
+            link.waiting = [];
+            for (const { request, isAsking } of waiting) if (!request.isOver) this.transmit(link, request, isAsking);
+          },
+          lost: () => this.lost(link),
         },
-        lost: () => this.lost(link),
-      }, this.greetings),
+        this.greetings,
+      ),
     };
     this.links.push(link);
     return link;

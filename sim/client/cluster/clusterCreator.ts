@@ -1,7 +1,7 @@
 /**
- * Makes a cluster of empty nodes as `redis-cli --cluster create` does: waits until all answer, assigns slots and configuration epochs,
- * sends MEET, sets the primary of each replica, and ends when every node says that the cluster is up. All steps are commands over the
- * network; if a node is dead, it keeps asking.
+ * Makes a cluster of empty nodes as `redis-cli --cluster create` does: waits until all answer, assigns slots and
+ * configuration epochs, sends MEET, sets the primary of each replica, and ends when every node says that the cluster is
+ * up. All steps are commands over the network; if a node is dead, it keeps asking.
  *
  * Source: clusterManagerCommandCreate in redis-cli.c of Redis 7.0, and `redis_cluster_create` of the Bitnami image.
  */
@@ -29,9 +29,11 @@ export interface ClusterCreation {
 }
 
 /** A program for the Host. */
-export const clusterCreator = (creation: ClusterCreation) => (host: Host): void => {
-  new ClusterCreator(host, creation).start();
-};
+export const clusterCreator =
+  (creation: ClusterCreation) =>
+  (host: Host): void => {
+    new ClusterCreator(host, creation).start();
+  };
 
 type Replies = readonly (Reply | undefined)[];
 
@@ -45,24 +47,45 @@ class ClusterCreator {
   constructor(host: Host, creation: ClusterCreation) {
     this.host = host;
     this.creation = creation;
-    this.clients = creation.nodes.map((_, index) => new RedisClient(host, TIMEOUT_MS, {
-      lost: (reason) => {
-        this.refusals[index] = reason;
-      },
-    }, authGreetings(creation.password)));
+    this.clients = creation.nodes.map(
+      (_, index) =>
+        new RedisClient(
+          host,
+          TIMEOUT_MS,
+          {
+            lost: (reason) => {
+              this.refusals[index] = reason;
+            },
+          },
+          authGreetings(creation.password),
+        ),
+    );
   }
 
   start(): void {
-    this.until(phrase('creation.answers'), () => words('PING'), isAccepted, () => this.assign());
+    this.until(
+      phrase('creation.answers'),
+      () => words('PING'),
+      isAccepted,
+      () => this.assign(),
+    );
   }
 
   private assign(): void {
     const { parts } = this.creation;
-    this.askAll((index) => {
-      const part = parts[index];
-      return part?.kind === 'primary' && part.slots.length > 0
-        ? words('CLUSTER', 'ADDSLOTSRANGE', ...part.slots.flatMap(({ first, last }) => [first, last])) : null;
-    }, () => this.askAll((index) => words('CLUSTER', 'SET-CONFIG-EPOCH', index + 1), () => this.meet()));
+    this.askAll(
+      (index) => {
+        const part = parts[index];
+        return part?.kind === 'primary' && part.slots.length > 0
+          ? words('CLUSTER', 'ADDSLOTSRANGE', ...part.slots.flatMap(({ first, last }) => [first, last]))
+          : null;
+      },
+      () =>
+        this.askAll(
+          (index) => words('CLUSTER', 'SET-CONFIG-EPOCH', index + 1),
+          () => this.meet(),
+        ),
+    );
   }
 
   /** Every MEET goes to the first node; the others learn of each other from it. */
@@ -71,13 +94,29 @@ class ClusterCreator {
     const { port } = parseServerName(this.creation.nodes[0] ?? '');
     const address = first?.remoteAddress ?? null;
     if (address === null) {
-      this.later(() => this.until(phrase('creation.answers'), () => words('PING'), isAccepted, () => this.meet()));
+      this.later(() =>
+        this.until(
+          phrase('creation.answers'),
+          () => words('PING'),
+          isAccepted,
+          () => this.meet(),
+        ),
+      );
       return;
     }
-    this.askAll((index) => (index === 0 ? null : words('CLUSTER', 'MEET', address, port)), () => this.later(() => {
-      const all = `cluster_known_nodes:${this.clients.length}\r`;
-      this.until(phrase('creation.knowsAll', { count: this.clients.length }), () => words('CLUSTER', 'INFO'), (reply) => typeof reply === 'string' && reply.includes(all), () => this.replicate());
-    }));
+    this.askAll(
+      (index) => (index === 0 ? null : words('CLUSTER', 'MEET', address, port)),
+      () =>
+        this.later(() => {
+          const all = `cluster_known_nodes:${this.clients.length}\r`;
+          this.until(
+            phrase('creation.knowsAll', { count: this.clients.length }),
+            () => words('CLUSTER', 'INFO'),
+            (reply) => typeof reply === 'string' && reply.includes(all),
+            () => this.replicate(),
+          );
+        }),
+    );
   }
 
   private replicate(): void {
@@ -89,35 +128,64 @@ class ClusterCreator {
       return true;
     };
     // A node that does not know its future primary yet refuses.
-    this.until(phrase('creation.saysId'), () => words('CLUSTER', 'MYID'), isTold, () => this.until(phrase('creation.follows'), (index) => {
-      const part = parts[index];
-      const primary = part?.kind === 'replica' ? names[part.primary] : undefined;
-      return primary === undefined ? null : words('CLUSTER', 'REPLICATE', primary);
-    }, isAccepted, () => this.finish()));
+    this.until(
+      phrase('creation.saysId'),
+      () => words('CLUSTER', 'MYID'),
+      isTold,
+      () =>
+        this.until(
+          phrase('creation.follows'),
+          (index) => {
+            const part = parts[index];
+            const primary = part?.kind === 'replica' ? names[part.primary] : undefined;
+            return primary === undefined ? null : words('CLUSTER', 'REPLICATE', primary);
+          },
+          isAccepted,
+          () => this.finish(),
+        ),
+    );
   }
 
   private finish(): void {
-    this.until(phrase('creation.isUp'), () => words('CLUSTER', 'INFO'), (reply) => typeof reply === 'string' && reply.includes('cluster_state:ok'), () => {
-      for (const client of this.clients) client.close('created');
-      this.creation.created();
-    });
+    this.until(
+      phrase('creation.isUp'),
+      () => words('CLUSTER', 'INFO'),
+      (reply) => typeof reply === 'string' && reply.includes('cluster_state:ok'),
+      () => {
+        for (const client of this.clients) client.close('created');
+        this.creation.created();
+      },
+    );
   }
 
   /** Asks all nodes that `isDone` is not true for, until it is true for all. `what` describes that state. */
   private until(
-    what: Phrase, argv: (index: number) => readonly Bytes[] | null, isDone: (reply: Reply | undefined, index: number) => boolean, done: () => void,
+    what: Phrase,
+    argv: (index: number) => readonly Bytes[] | null,
+    isDone: (reply: Reply | undefined, index: number) => boolean,
+    done: () => void,
   ): void {
     const open = new Set(this.clients.keys());
-    const round = (): void => this.askAll((index) => (open.has(index) ? argv(index) : null), (replies) => {
-      for (const index of [...open]) if (argv(index) === null || isDone(replies[index], index)) open.delete(index);
-      const [late] = open;
-      if (late === undefined) {
-        done();
-        return;
-      }
-      this.creation.waits?.(phrase('creation.waits', { node: this.creation.nodes[late] ?? '', state: what, reply: this.saidBy(late, replies[late]) }));
-      this.later(round);
-    });
+    const round = (): void =>
+      this.askAll(
+        (index) => (open.has(index) ? argv(index) : null),
+        (replies) => {
+          for (const index of [...open]) if (argv(index) === null || isDone(replies[index], index)) open.delete(index);
+          const [late] = open;
+          if (late === undefined) {
+            done();
+            return;
+          }
+          this.creation.waits?.(
+            phrase('creation.waits', {
+              node: this.creation.nodes[late] ?? '',
+              state: what,
+              reply: this.saidBy(late, replies[late]),
+            }),
+          );
+          this.later(round);
+        },
+      );
     round();
   }
 

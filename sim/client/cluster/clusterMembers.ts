@@ -24,9 +24,15 @@ export interface ClusterMember {
 
 /** `asked` replaces the address of the node that answered: it does not know its own until it has met another one. */
 export const readMembers = (text: string, asked: Bytes): readonly ClusterMember[] =>
-  text.split('\n').filter((line) => line !== '').map((line) => readMember(line.split(' '), asked));
+  text
+    .split('\n')
+    .filter((line) => line !== '')
+    .map((line) => readMember(line.split(' '), asked));
 
-const readMember = ([id = '', address = '', flagText = '', primary = '', , , , link = '', ...slotWords]: readonly string[], asked: Bytes): ClusterMember => {
+const readMember = (
+  [id = '', address = '', flagText = '', primary = '', , , , link = '', ...slotWords]: readonly string[],
+  asked: Bytes,
+): ClusterMember => {
   const flags = flagText.split(',');
   const isMyself = flags.includes('myself');
   const slots = new Set<number>();
@@ -34,23 +40,38 @@ const readMember = ([id = '', address = '', flagText = '', primary = '', , , , l
   const importing = new Map<number, string>();
   for (const word of slotWords) readSlots(word, slots, migrating, importing);
   return {
-    id, isMyself, place: isMyself ? asked : bytes(address.split('@')[0] ?? ''),
+    id,
+    isMyself,
+    place: isMyself ? asked : bytes(address.split('@')[0] ?? ''),
     busPort: Number(/@(\d+)/.exec(address)?.[1] ?? 0),
     isPrimary: flags.some((flag) => roleOfWord(flag) === 'primary'),
     isFailing: link === 'disconnected' || ['fail', 'noaddr', 'handshake'].some((flag) => flags.includes(flag)),
-    primaryId: primary === '-' ? null : primary, slots, migrating, importing,
+    primaryId: primary === '-' ? null : primary,
+    slots,
+    migrating,
+    importing,
   };
 };
 
 /** Who has which slots by one node's CLUSTER NODES, as a text that is equal where two nodes agree. */
-export const ownership = (text: string): string => text.split('\n').flatMap((line) => {
-  const [id = '', , , , , , , , ...slotWords] = line.split(' ');
-  const slots = slotWords.filter((word) => !word.startsWith('['));
-  return slots.length === 0 ? [] : [`${id}:${slots.join(',')}`];
-}).sort().join('|');
+export const ownership = (text: string): string =>
+  text
+    .split('\n')
+    .flatMap((line) => {
+      const [id = '', , , , , , , , ...slotWords] = line.split(' ');
+      const slots = slotWords.filter((word) => !word.startsWith('['));
+      return slots.length === 0 ? [] : [`${id}:${slots.join(',')}`];
+    })
+    .sort()
+    .join('|');
 
 /** `5`, `0-99`, `[7->-id]` or `[7-<-id]`. */
-const readSlots = (word: string, slots: Set<number>, migrating: Map<number, string>, importing: Map<number, string>): void => {
+const readSlots = (
+  word: string,
+  slots: Set<number>,
+  migrating: Map<number, string>,
+  importing: Map<number, string>,
+): void => {
   const open = /^\[(\d+)-([<>])-(\w+)\]$/.exec(word);
   if (open !== null) {
     (open[2] === '>' ? migrating : importing).set(Number(open[1]), open[3] as string);

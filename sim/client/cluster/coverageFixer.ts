@@ -1,11 +1,13 @@
 /**
- * Gives slots that nobody has to nodes that answer, as `redis-cli --cluster fix` does after it has closed the open ones:
+ * Gives slots that nobody has to nodes that answer, as `redis-cli --cluster fix` does after it has closed the open
+ * ones:
  *
  *   no node has keys of it      any primary gets it
  *   one node has keys of it     that node gets it
  *   several nodes have keys     the node with the most keys gets it, and the keys of the others
  *
- * Source: clusterManagerFixSlotsCoverage and clusterManagerSetSlotOwner in redis-cli.c of Redis 7.0, read for their behaviour.
+ * Source: clusterManagerFixSlotsCoverage and clusterManagerSetSlotOwner in redis-cli.c of Redis 7.0, read for their
+ * behaviour.
  */
 import { ErrorReply } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
@@ -19,8 +21,12 @@ const SLOTS_A_SECOND = 1024;
 /** Makes a node the owner, with a new epoch: the others believe it. `closes`: the slot may be open there. */
 export function* makeOwner({ place }: ClusterMember, slot: number, closes: boolean): Script<AdminFailure | null> {
   const claims: readonly (readonly (string | number)[])[] = [
-    ['MULTI'], ['CLUSTER', 'DELSLOTS', slot], ['CLUSTER', 'ADDSLOTS', slot],
-    ...(closes ? [['CLUSTER', 'SETSLOT', slot, 'STABLE']] : []), ['CLUSTER', 'BUMPEPOCH'], ['EXEC'],
+    ['MULTI'],
+    ['CLUSTER', 'DELSLOTS', slot],
+    ['CLUSTER', 'ADDSLOTS', slot],
+    ...(closes ? [['CLUSTER', 'SETSLOT', slot, 'STABLE']] : []),
+    ['CLUSTER', 'BUMPEPOCH'],
+    ['EXEC'],
   ];
   for (const words of claims) {
     const reply = yield* ask(place, ...words);
@@ -35,7 +41,9 @@ export function* makeOwner({ place }: ClusterMember, slot: number, closes: boole
 
 /** Null: every slot has an owner. */
 export function* coverSlots(
-  uncovered: readonly number[], primaries: readonly ClusterMember[], options: MoveOptions,
+  uncovered: readonly number[],
+  primaries: readonly ClusterMember[],
+  options: MoveOptions,
 ): Script<AdminFailure | null> {
   const withKeys = new Map<number, readonly ClusterMember[]>();
   for (const slot of uncovered) {
@@ -48,9 +56,12 @@ export function* coverSlots(
     withKeys.set(slot, holders);
   }
   // Those without keys come first, then those with keys in one node.
-  for (const [slot, holders] of [...withKeys].sort(([, left], [, right]) => Math.min(left.length, 2) - Math.min(right.length, 2))) {
+  for (const [slot, holders] of [...withKeys].sort(
+    ([, left], [, right]) => Math.min(left.length, 2) - Math.min(right.length, 2),
+  )) {
     const anybody = primaries[Math.floor(slot / SLOTS_A_SECOND) % primaries.length];
-    const covered = holders.length > 1 ? yield* gatherKeys(slot, holders, options) : yield* giveTo(holders[0] ?? anybody, slot);
+    const covered =
+      holders.length > 1 ? yield* gatherKeys(slot, holders, options) : yield* giveTo(holders[0] ?? anybody, slot);
     if (covered !== null) return new AdminFailure(phrase('admin.slot', { slot, why: covered.why }));
   }
   return null;
@@ -60,7 +71,11 @@ function* giveTo(member: ClusterMember | undefined, slot: number): Script<AdminF
   return member === undefined ? new AdminFailure(phrase('admin.unowned')) : yield* makeOwner(member, slot, false);
 }
 
-function* gatherKeys(slot: number, holders: readonly ClusterMember[], options: MoveOptions): Script<AdminFailure | null> {
+function* gatherKeys(
+  slot: number,
+  holders: readonly ClusterMember[],
+  options: MoveOptions,
+): Script<AdminFailure | null> {
   const target = yield* withMostKeys(slot, holders);
   if (target instanceof AdminFailure) return target;
   const claimed = yield* makeOwner(target, slot, true);
@@ -81,7 +96,10 @@ function* gatherKeys(slot: number, holders: readonly ClusterMember[], options: M
 }
 
 /** The first one where several have as many, or none has any. */
-export function* withMostKeys(slot: number, [first, ...others]: readonly ClusterMember[]): Script<ClusterMember | AdminFailure> {
+export function* withMostKeys(
+  slot: number,
+  [first, ...others]: readonly ClusterMember[],
+): Script<ClusterMember | AdminFailure> {
   if (first === undefined) return new AdminFailure(phrase('admin.unowned'));
   let [most, greatest] = [first, yield* ask(first.place, 'CLUSTER', 'COUNTKEYSINSLOT', slot)];
   if (greatest instanceof AdminFailure) return greatest;

@@ -6,11 +6,21 @@
  *   remove  first, if asked to, all its slots are moved away; a node that has slots is refused.
  *           replicas of it: REPLICATE another primary; all others: FORGET it; itself: RESET SOFT
  *
- * Source: clusterManagerCommandAddNode and clusterManagerCommandDeleteNode in redis-cli.c of Redis 7.0, read for their behaviour.
+ * Source: clusterManagerCommandAddNode and clusterManagerCommandDeleteNode in redis-cli.c of Redis 7.0, read for their
+ * behaviour.
  */
 import { type Bytes, SLOTS } from '../../../engine/index.ts';
 import { type Wording, phrase } from '../../text/phrase.ts';
-import { AdminFailure, type ClusterPicture, type Script, ask, loadCluster, rest, tell, textOf } from './clusterAdmin.ts';
+import {
+  AdminFailure,
+  type ClusterPicture,
+  type Script,
+  ask,
+  loadCluster,
+  rest,
+  tell,
+  textOf,
+} from './clusterAdmin.ts';
 import { clusterProblem } from './clusterCheck.ts';
 import type { ClusterMember } from './clusterMembers.ts';
 import { parseServerName } from '../redisClient.ts';
@@ -44,11 +54,20 @@ export function* addNode({ node, member, follows }: NodeAddition): Script<Wordin
   if (given !== null) return given;
   const { host, port } = parseServerName(member);
   const busPort = cluster.members[0]?.busPort ?? 0;
-  const met = yield* ask(node, 'CLUSTER', 'MEET', host, port, ...(busPort === 0 || busPort === port + BUS_PORT_OFFSET ? [] : [busPort]));
+  const met = yield* ask(
+    node,
+    'CLUSTER',
+    'MEET',
+    host,
+    port,
+    ...(busPort === 0 || busPort === port + BUS_PORT_OFFSET ? [] : [busPort]),
+  );
   if (met instanceof AdminFailure) return met;
   yield* tell('met', null, node);
   const id = alone.members[0]?.id ?? '';
-  const known = yield* waitUntil(node, ({ members }) => (follows === null ? members.length > 1 : members.some(({ place }) => place === follows)));
+  const known = yield* waitUntil(node, ({ members }) =>
+    follows === null ? members.length > 1 : members.some(({ place }) => place === follows),
+  );
   if (known instanceof AdminFailure) return known;
   yield* tell('joined', null, node);
   if (follows === null) return phrase('strike.joined', { node: id.slice(0, 8) });
@@ -112,8 +131,10 @@ export function* removeNode({ node, to, options }: NodeRemoval): Script<Wording 
   for (const other of others) {
     if (other.primaryId === leaving.id) {
       const primary = leastReplicated(others);
-      const following = primary === null ? new AdminFailure(phrase('admin.noPrimaryLeft'))
-        : yield* ask(other.place, 'CLUSTER', 'REPLICATE', primary.id);
+      const following =
+        primary === null
+          ? new AdminFailure(phrase('admin.noPrimaryLeft'))
+          : yield* ask(other.place, 'CLUSTER', 'REPLICATE', primary.id);
       if (following instanceof AdminFailure) return following;
     }
     const forgotten = yield* ask(other.place, 'CLUSTER', 'FORGET', leaving.id);

@@ -8,13 +8,23 @@
  *   5 source: SETSLOT NODE                  `source`
  *   6 every other primary: SETSLOT NODE     `others`
  *
- * Always holds: the target is told first that the slot is its own, so that it has an owner whoever dies in between; whatever goes
- * wrong ends the program there, and leaves the slot as it is.
- * Source: clusterManagerMoveSlot and clusterManagerMigrateKeysInSlot in redis-cli.c of Redis 7.0, read for their behaviour.
+ * Always holds: the target is told first that the slot is its own, so that it has an owner whoever dies in between;
+ * whatever goes wrong ends the program there, and leaves the slot as it is.
+ * Source: clusterManagerMoveSlot and clusterManagerMigrateKeysInSlot in redis-cli.c of Redis 7.0, read for their
+ * behaviour.
  */
 import { type Bytes, ErrorReply, type Reply, bytes } from '../../../engine/index.ts';
 import { type Wording, phrase } from '../../text/phrase.ts';
-import { AdminFailure, type ClusterPicture, type Script, ask, loadCluster, rest, tell, textOf } from './clusterAdmin.ts';
+import {
+  AdminFailure,
+  type ClusterPicture,
+  type Script,
+  ask,
+  loadCluster,
+  rest,
+  tell,
+  textOf,
+} from './clusterAdmin.ts';
 import { clusterProblem } from './clusterCheck.ts';
 import { type ClusterMember, readMembers } from './clusterMembers.ts';
 import { parseServerName } from '../redisClient.ts';
@@ -41,7 +51,9 @@ export interface Move {
   readonly options: MoveOptions;
   /** Nodes that are told of the new owner. */
   readonly others: readonly ClusterMember[];
-  /** `cold`: moves keys only and tells nobody. `fixes`: the target may get a slot that has no owner by the source's map. */
+  /**
+   * `cold`: moves keys only and tells nobody. `fixes`: the target may get a slot that has no owner by the source's map.
+   */
   readonly mode: 'reshard' | 'fixes' | 'cold';
 }
 
@@ -75,7 +87,11 @@ export function* reshard({ from, to, slots, options }: Resharding): Script<Wordi
 }
 
 /** Source and target, or why redis-cli would refuse to begin. */
-const endsOf = ({ members }: ClusterPicture, from: Bytes, to: Bytes): Pick<Move, 'source' | 'target'> | AdminFailure => {
+const endsOf = (
+  { members }: ClusterPicture,
+  from: Bytes,
+  to: Bytes,
+): Pick<Move, 'source' | 'target'> | AdminFailure => {
   const source = members.find(({ place }) => place === from);
   const target = members.find(({ place }) => place === to);
   if (source === undefined || !source.isPrimary) return new AdminFailure(phrase('admin.noSource'));
@@ -85,12 +101,21 @@ const endsOf = ({ members }: ClusterPicture, from: Bytes, to: Bytes): Pick<Move,
 
 const chosenSlots = ({ slots }: ClusterMember, wanted: Resharding['slots']): readonly number[] => {
   const owned = [...slots];
-  return typeof wanted === 'number' ? owned.slice(0, wanted) : owned.filter((slot) => slot >= wanted[0] && slot <= wanted[1]);
+  return typeof wanted === 'number'
+    ? owned.slice(0, wanted)
+    : owned.filter((slot) => slot >= wanted[0] && slot <= wanted[1]);
 };
 
 /** Moves one slot; returns the number of keys that were moved. */
 export function* moveSlot(move: Move): Script<number | AdminFailure> {
-  const { source, target, slot, options: { pauseMs }, others, mode } = move;
+  const {
+    source,
+    target,
+    slot,
+    options: { pauseMs },
+    others,
+    mode,
+  } = move;
   if (mode !== 'cold') {
     const importing = yield* step(target.place, 'importing', slot, pauseMs, 'IMPORTING', source.id);
     if (importing instanceof AdminFailure) return importing;
@@ -115,7 +140,13 @@ export function* moveSlot(move: Move): Script<number | AdminFailure> {
 
 const ONLY_PRIMARIES = 'ERR Please use SETSLOT only with ';
 
-function* step(node: Bytes, name: string, slot: number, pauseMs: number, ...words: readonly string[]): Script<Reply | AdminFailure> {
+function* step(
+  node: Bytes,
+  name: string,
+  slot: number,
+  pauseMs: number,
+  ...words: readonly string[]
+): Script<Reply | AdminFailure> {
   const reply = yield* ask(node, 'CLUSTER', 'SETSLOT', slot, ...words);
   if (reply instanceof AdminFailure) return reply;
   yield* tell(name, slot, node);
@@ -124,12 +155,16 @@ function* step(node: Bytes, name: string, slot: number, pauseMs: number, ...word
 }
 
 function* moveKeys(move: Move): Script<number | AdminFailure> {
-  const { source, slot, options: { perMigrate, pauseMs } } = move;
+  const {
+    source,
+    slot,
+    options: { perMigrate, pauseMs },
+  } = move;
   let moved = 0;
   for (let portion = 0; portion < PORTIONS_MAX; portion++) {
     const reply = yield* ask(source.place, 'CLUSTER', 'GETKEYSINSLOT', slot, perMigrate);
     if (reply instanceof AdminFailure) return reply;
-    const keys = Array.isArray(reply) ? reply as readonly Bytes[] : [];
+    const keys = Array.isArray(reply) ? (reply as readonly Bytes[]) : [];
     if (keys.length === 0) {
       yield* tell('empty', slot, source.place);
       yield* rest(pauseMs);
@@ -161,15 +196,30 @@ function* migrate(move: Move, keys: readonly Bytes[]): Script<Reply | AdminFailu
   return given instanceof AdminFailure ? given : yield* migrateOnce(move, keys, false);
 }
 
-function* migrateOnce({ source, target, options: { password } }: Move, keys: readonly Bytes[], replaces: boolean): Script<Reply | AdminFailure> {
+function* migrateOnce(
+  { source, target, options: { password } }: Move,
+  keys: readonly Bytes[],
+  replaces: boolean,
+): Script<Reply | AdminFailure> {
   const { host, port } = parseServerName(target.place);
-  return yield* ask(source.place, 'MIGRATE', host, port, '', 0, MIGRATE_TIMEOUT_MS, ...(replaces ? ['REPLACE'] : []),
-    ...(password === undefined ? [] : ['AUTH', password]), 'KEYS', ...keys);
+  return yield* ask(
+    source.place,
+    'MIGRATE',
+    host,
+    port,
+    '',
+    0,
+    MIGRATE_TIMEOUT_MS,
+    ...(replaces ? ['REPLACE'] : []),
+    ...(password === undefined ? [] : ['AUTH', password]),
+    'KEYS',
+    ...keys,
+  );
 }
 
 /**
- * If both nodes have a key, it may be overwritten only if the values are equal. That needs DEBUG, which is refused by default; then
- * nobody knows.
+ * If both nodes have a key, it may be overwritten only if the values are equal. That needs DEBUG, which is refused by
+ * default; then nobody knows.
  */
 function* compareValues(source: Bytes, target: Bytes, keys: readonly Bytes[]): Script<AdminFailure | null> {
   const here = yield* ask(source, 'DEBUG', 'DIGEST-VALUE', ...keys);
@@ -177,11 +227,17 @@ function* compareValues(source: Bytes, target: Bytes, keys: readonly Bytes[]): S
   for (const reply of [here, there]) {
     if (reply instanceof AdminFailure) return new AdminFailure(phrase('admin.notCompared', { why: reply.why }));
   }
-  const digests = [here, there].map((reply) => (Array.isArray(reply) ? (reply as readonly Reply[]).map((one) => textOf(one)).join(' ') : ''));
+  const digests = [here, there].map((reply) =>
+    Array.isArray(reply) ? (reply as readonly Reply[]).map((one) => textOf(one)).join(' ') : '',
+  );
   return digests[0] === digests[1] ? null : new AdminFailure(phrase('admin.valuesDiffer'));
 }
 
 function* isServed(node: Bytes, slot: number): Script<boolean> {
   const reply = yield { kind: 'ask', node, argv: [bytes('CLUSTER'), bytes('NODES')] };
-  return reply !== undefined && !(reply instanceof ErrorReply) && readMembers(textOf(reply), node).some(({ slots }) => slots.has(slot));
+  return (
+    reply !== undefined &&
+    !(reply instanceof ErrorReply) &&
+    readMembers(textOf(reply), node).some(({ slots }) => slots.has(slot))
+  );
 }

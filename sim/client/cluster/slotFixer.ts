@@ -1,17 +1,18 @@
 /**
- * Closes slots that a move has left open, as `redis-cli --cluster fix` does: finds who has the slot and its keys, makes one node
- * its owner, and brings all keys there.
+ * Closes slots that a move has left open, as `redis-cli --cluster fix` does: finds who has the slot and its keys, makes
+ * one node its owner, and brings all keys there.
  *
  *   case 1  one migrates, one imports: the move is made to its end
  *   case 2  some import, nobody migrates: all keys go to the owner, and the slot is closed
  *   case 3  one migrates, several import and have no keys: as 1 where one of them was meant; closed everywhere where none was
  *   case 4  one migrates, nobody imports: closed, if it is the owner's or empty
  *
- * Who has keys of the slot counts as one who could own it. Of several the one with the most keys is made the owner first, with a
- * new epoch, and the others import.
+ * Who has keys of the slot counts as one who could own it. Of several the one with the most keys is made the owner
+ * first, with a new epoch, and the others import.
  *
  * Then slots that nobody has are given to somebody: `coverageFixer.ts`.
- * Source: clusterManagerFixOpenSlot and clusterManagerSetSlotOwner in redis-cli.c of Redis 7.0, read for their behaviour.
+ * Source: clusterManagerFixOpenSlot and clusterManagerSetSlotOwner in redis-cli.c of Redis 7.0, read for their
+ * behaviour.
  */
 import type { Bytes } from '../../../engine/index.ts';
 import { type Wording, phrase } from '../../text/phrase.ts';
@@ -87,15 +88,21 @@ function* fixSlot(open: OpenSlot): Script<AdminFailure | null> {
     open.keys.set(member, Number(count));
   }
   const owners = primaries.filter((member) => member.slots.has(slot) || open.keysOf(member) > 0);
-  open.owner = owners.length === 1 ? owners[0] as ClusterMember : null;
+  open.owner = owners.length === 1 ? (owners[0] as ClusterMember) : null;
   open.migrating = primaries.filter(({ migrating }) => migrating.has(slot));
-  open.importing = primaries.filter((member) => !open.migrating.includes(member)
-    && (member.importing.has(slot) || (member !== open.owner && open.keysOf(member) > 0)));
+  open.importing = primaries.filter(
+    (member) =>
+      !open.migrating.includes(member) &&
+      (member.importing.has(slot) || (member !== open.owner && open.keysOf(member) > 0)),
+  );
   const unowned = open.owner === null ? yield* chooseOwner(open, owners) : null;
   return unowned ?? (yield* closeSlot(open));
 }
 
-/** Makes the node with the most keys, or the first where nobody has any, the owner, and imports the keys of the others from there. */
+/**
+ * Makes the node with the most keys, or the first where nobody has any, the owner, and imports the keys of the others
+ * from there.
+ */
 function* chooseOwner(open: OpenSlot, owners: readonly ClusterMember[]): Script<AdminFailure | null> {
   const { slot, primaries } = open;
   const most = yield* withMostKeys(slot, primaries);
@@ -121,16 +128,22 @@ function* chooseOwner(open: OpenSlot, owners: readonly ClusterMember[]): Script<
 }
 
 function* closeSlot(open: OpenSlot): Script<AdminFailure | null> {
-  const { slot, migrating: [source], importing } = open;
+  const {
+    slot,
+    migrating: [source],
+    importing,
+  } = open;
   if (open.migrating.length === 0 && importing.length > 0) return yield* gather(open);
   if (open.migrating.length === 0) return new AdminFailure(phrase('admin.ownerOnly'));
   if (open.migrating.length !== 1 || source === undefined) return new AdminFailure(phrase('admin.severalMigrate'));
   if (importing.length === 0) {
-    return open.owner === source || open.keysOf(source) === 0 ? yield* setStable([source], slot)
+    return open.owner === source || open.keysOf(source) === 0
+      ? yield* setStable([source], slot)
       : new AdminFailure(phrase('admin.strangerMigrates'));
   }
   const meant = importing.length === 1 ? importing[0] : importing.find(({ id }) => id === source.migrating.get(slot));
-  if (importing.length > 1 && importing.some((member) => open.keysOf(member) > 0)) return new AdminFailure(phrase('admin.severalImport'));
+  if (importing.length > 1 && importing.some((member) => open.keysOf(member) > 0))
+    return new AdminFailure(phrase('admin.severalImport'));
   if (meant === undefined) return yield* setStable([source, ...importing], slot);
   const others = open.primaries.filter((member) => member !== source && member !== meant);
   const moved = yield* moveSlot({ source, target: meant, slot, options: open.options, others, mode: 'fixes' });

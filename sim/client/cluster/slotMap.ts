@@ -1,8 +1,9 @@
 /**
- * A client's map of a cluster: which server has which slots, from CLUSTER SLOTS and updated by each MOVED. To renew it, the known nodes
- * are asked in turn, each over a connection of its own.
+ * A client's map of a cluster: which server has which slots, from CLUSTER SLOTS and updated by each MOVED. To renew it,
+ * the known nodes are asked in turn, each over a connection of its own.
  *
- * Always holds: a node that was asked goes to the end of the list, so one with an old map does not mislead the client again and again.
+ * Always holds: a node that was asked goes to the end of the list, so one with an old map does not mislead the client
+ * again and again.
  */
 import { type Bytes, ErrorReply, type Host, type Reply, SLOTS, bytes, detach } from '../../../engine/index.ts';
 import { authGreetings } from '../greetings.ts';
@@ -77,17 +78,22 @@ export class SlotMap {
         return ranges === null ? 'it knows no slots' : null;
       },
     };
-    const client: RedisClient = new RedisClient(this.host, SLOTS_TIMEOUT_MS, {
-      opened: () => {
-        this.asking = null;
-        client.close('answered');
-        this.take(ranges ?? []);
-        done(true);
+    const client: RedisClient = new RedisClient(
+      this.host,
+      SLOTS_TIMEOUT_MS,
+      {
+        opened: () => {
+          this.asking = null;
+          client.close('answered');
+          this.take(ranges ?? []);
+          done(true);
+        },
+        lost: () => {
+          if (this.asking === client) this.askNext(left - 1, done);
+        },
       },
-      lost: () => {
-        if (this.asking === client) this.askNext(left - 1, done);
-      },
-    }, [...this.greetings, question]);
+      [...this.greetings, question],
+    );
     this.asking = client;
     client.open(server);
   }
@@ -122,15 +128,16 @@ const readSlots = (reply: Reply, asked: ServerName): readonly SlotRange[] | null
   if (reply instanceof ErrorReply || !Array.isArray(reply) || reply.length === 0) return null;
   const ranges: SlotRange[] = [];
   for (const item of reply as readonly Reply[]) {
-    const [first, last, ...nodes] = Array.isArray(item) ? item as readonly Reply[] : [];
-    if (typeof first !== 'number' || typeof last !== 'number' || first < 0 || last >= SLOTS || first > last) return null;
+    const [first, last, ...nodes] = Array.isArray(item) ? (item as readonly Reply[]) : [];
+    if (typeof first !== 'number' || typeof last !== 'number' || first < 0 || last >= SLOTS || first > last)
+      return null;
     ranges.push({ first, last, servers: nodes.flatMap((node) => readNode(node, asked)) });
   }
   return ranges;
 };
 
 const readNode = (node: Reply, asked: ServerName): readonly ServerName[] => {
-  const [host, port] = Array.isArray(node) ? node as readonly Reply[] : [];
+  const [host, port] = Array.isArray(node) ? (node as readonly Reply[]) : [];
   if (typeof port !== 'number') return [];
   return [{ host: typeof host === 'string' && host !== '' ? detach(host as Bytes) : asked.host, port }];
 };

@@ -17,10 +17,22 @@ export class CounterWork implements Work {
     const ordinal = this.sent++;
     const key = worker.keys[ordinal % worker.keys.length] as Bytes;
     if (choose(worker, ordinal, CHOICES) === 0) {
-      return new SimpleErrand(worker, process, { key, model: 'counter', what: 'read', argument: null }, [bytes('GET'), key], bulkOf);
+      return new SimpleErrand(
+        worker,
+        process,
+        { key, model: 'counter', what: 'read', argument: null },
+        [bytes('GET'), key],
+        bulkOf,
+      );
     }
     const by = bytes(String(1 + (ordinal % CHOICES)));
-    return new SimpleErrand(worker, process, { key, model: 'counter', what: 'increment', argument: by }, [bytes('INCRBY'), key, by], numberText);
+    return new SimpleErrand(
+      worker,
+      process,
+      { key, model: 'counter', what: 'increment', argument: by },
+      [bytes('INCRBY'), key, by],
+      numberText,
+    );
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * WATCH and GET, then MULTI, one command and EXEC over the same connection: how a client changes a key only if its value is still the one
- * that it read, without a script.
+ * WATCH and GET, then MULTI, one command and EXEC over the same connection: how a client changes a key only if its
+ * value is still the one that it read, without a script.
  *
  * Always holds: nothing is executed before EXEC; if EXEC answers null, another client changed the key in between.
  */
@@ -18,7 +18,10 @@ const ignore = (): void => {};
 
 /** `change` gets the value and returns the command to send; null: none, and the exchange has failed. */
 export const exchange = (
-  client: ServerClient, key: Bytes, change: (value: Bytes | null) => readonly Bytes[] | null, over: (end: ErrandEnd) => void,
+  client: ServerClient,
+  key: Bytes,
+  change: (value: Bytes | null) => readonly Bytes[] | null,
+  over: (end: ErrandEnd) => void,
 ): void => {
   const connection = pinnedTo(client, key);
   if (connection === null) {
@@ -48,7 +51,9 @@ export const exchange = (
 
 /** Sends MULTI, these commands, and EXEC. `over` gets the outcome, and the answers if it was executed. */
 export const transact = (
-  connection: Pick<ServerClient, 'send'>, commands: readonly (readonly Bytes[])[], over: (end: ErrandEnd, replies: readonly Reply[]) => void,
+  connection: Pick<ServerClient, 'send'>,
+  commands: readonly (readonly Bytes[])[],
+  over: (end: ErrandEnd, replies: readonly Reply[]) => void,
 ): void => {
   let queued: ErrandEnd = 'ok';
   connection.send([MULTI], ignore);

@@ -1,5 +1,6 @@
 /**
- * The keys of each client, and their kinds. The only place that names them. Clients of the same kind that share keys get the same names.
+ * The keys of each client, and their kinds. The only place that names them. Clients of the same kind that share keys
+ * get the same names.
  */
 import { type Bytes, bytes } from '../../../engine/index.ts';
 import type { ClientSpec, WorkloadKind } from '../../scenario.ts';
@@ -20,14 +21,22 @@ export const workloadKeys = (spec: ClientSpec): readonly Bytes[] => {
   const { name, keys } = spec;
   const tag = spec.hashTag === undefined ? '' : `{${spec.hashTag}}`;
   switch (spec.kind) {
-    case 'setAdd': return keys === undefined ? [bytes(`set:${tag}${name}`)] : numbered(`set:${tag}${name}`, keys);
-    case 'register': return numbered(`register:${tag}${name}`, keys ?? REGISTERS);
-    case 'sharedRegister': return numbered(`shared:${tag}`, keys ?? 1);
-    case 'queue': return numbered(`queue:${tag}`, keys ?? 1);
-    case 'counter': return numbered(`counter:${tag}`, keys ?? 1);
-    case 'lock': return numbered(`lock:${tag}`, keys ?? 1);
-    case 'multiKey': return numbered(`multi:${tag}`, keys ?? 1);
-    case 'reader': return [];
+    case 'setAdd':
+      return keys === undefined ? [bytes(`set:${tag}${name}`)] : numbered(`set:${tag}${name}`, keys);
+    case 'register':
+      return numbered(`register:${tag}${name}`, keys ?? REGISTERS);
+    case 'sharedRegister':
+      return numbered(`shared:${tag}`, keys ?? 1);
+    case 'queue':
+      return numbered(`queue:${tag}`, keys ?? 1);
+    case 'counter':
+      return numbered(`counter:${tag}`, keys ?? 1);
+    case 'lock':
+      return numbered(`lock:${tag}`, keys ?? 1);
+    case 'multiKey':
+      return numbered(`multi:${tag}`, keys ?? 1);
+    case 'reader':
+      return [];
   }
 };
 
@@ -35,7 +44,8 @@ const numbered = (name: string, count: number): readonly Bytes[] =>
   Array.from({ length: count }, (_, index) => bytes(`${name}${name.endsWith(':') ? '' : ':'}${index}`));
 
 /** A key in the same slot as `key`, whatever hash tag it has itself. */
-const inSameSlot = (key: Bytes, name: string): Bytes => bytes(key.includes('{') ? `${key}:${name}` : `{${key}}:${name}`);
+const inSameSlot = (key: Bytes, name: string): Bytes =>
+  bytes(key.includes('{') ? `${key}:${name}` : `{${key}}:${name}`);
 
 /** The keys of one group. */
 export const groupKeys = (group: Bytes): readonly Bytes[] =>
@@ -44,9 +54,16 @@ export const groupKeys = (group: Bytes): readonly Bytes[] =>
 /** Where a consumer puts the elements that it took by LMOVE until it is done with them. */
 export const takenKey = (queue: Bytes, client: string): Bytes => inSameSlot(queue, client);
 
-/** Registers that readers read: those with one writer, and shared ones. Of a key that expires nobody knows what a reader should see. */
+/**
+ * Registers that readers read: those with one writer, and shared ones. Of a key that expires nobody knows what a reader
+ * should see.
+ */
 export const readableKeys = (clients: readonly ClientSpec[]): readonly Bytes[] =>
-  distinct(clients.filter(({ kind, ttlMs }) => ttlMs === undefined && (kind === 'register' || kind === 'sharedRegister')).flatMap(workloadKeys));
+  distinct(
+    clients
+      .filter(({ kind, ttlMs }) => ttlMs === undefined && (kind === 'register' || kind === 'sharedRegister'))
+      .flatMap(workloadKeys),
+  );
 
 /** A key for the final read. */
 export interface KeptKey {
@@ -70,26 +87,47 @@ export const leftKeysOf = (spec: ClientSpec): readonly LeftKeys[] => {
   if (spec.ttlMs !== undefined) return [];
   const keys = workloadKeys(spec);
   switch (spec.kind) {
-    case 'setAdd': return keys.map((key) => ({ key, model: 'set', parts: [kept(key, 'set')], isTaken: false }));
-    case 'queue': return keys.flatMap((key): readonly LeftKeys[] => [
-      { key, model: 'queue', parts: [kept(key, 'list')], isTaken: false },
-      ...(spec.queue?.takesBy === 'LMOVE'
-        ? [{ key, model: 'queue', parts: [kept(takenKey(key, spec.name), 'list')], isTaken: true } as const] : []),
-    ]);
-    case 'counter': return keys.map((key) => ({ key, model: 'counter', parts: [kept(key, 'string')], isTaken: false }));
-    case 'multiKey': return keys.map((key) => (
-      { key, model: 'register', parts: groupKeys(key).map((each) => kept(each, 'string')), isTaken: false }));
+    case 'setAdd':
+      return keys.map((key) => ({ key, model: 'set', parts: [kept(key, 'set')], isTaken: false }));
+    case 'queue':
+      return keys.flatMap((key): readonly LeftKeys[] => [
+        { key, model: 'queue', parts: [kept(key, 'list')], isTaken: false },
+        ...(spec.queue?.takesBy === 'LMOVE'
+          ? [{ key, model: 'queue', parts: [kept(takenKey(key, spec.name), 'list')], isTaken: true } as const]
+          : []),
+      ]);
+    case 'counter':
+      return keys.map((key) => ({ key, model: 'counter', parts: [kept(key, 'string')], isTaken: false }));
+    case 'multiKey':
+      return keys.map((key) => ({
+        key,
+        model: 'register',
+        parts: groupKeys(key).map((each) => kept(each, 'string')),
+        isTaken: false,
+      }));
     case 'register':
-    case 'sharedRegister': return keys.map((key) => ({ key, model: 'register', parts: [kept(key, 'string')], isTaken: false }));
+    case 'sharedRegister':
+      return keys.map((key) => ({ key, model: 'register', parts: [kept(key, 'string')], isTaken: false }));
     case 'lock':
-    case 'reader': return [];
+    case 'reader':
+      return [];
   }
 };
 
-const kept = (key: Bytes, type: 'string' | 'set' | 'list'): KeptKey => ({ key, isSet: type === 'set', isList: type === 'list' });
+const kept = (key: Bytes, type: 'string' | 'set' | 'list'): KeptKey => ({
+  key,
+  isSet: type === 'set',
+  isList: type === 'list',
+});
 
 /** Every key for the final read, once. */
-export const keptKeys = (clients: readonly ClientSpec[]): readonly KeptKey[] =>
-  [...new Map(clients.flatMap(leftKeysOf).flatMap(({ parts }) => parts).map((part) => [part.key, part])).values()];
+export const keptKeys = (clients: readonly ClientSpec[]): readonly KeptKey[] => [
+  ...new Map(
+    clients
+      .flatMap(leftKeysOf)
+      .flatMap(({ parts }) => parts)
+      .map((part) => [part.key, part]),
+  ).values(),
+];
 
 const distinct = (keys: readonly Bytes[]): readonly Bytes[] => [...new Set(keys)];

@@ -26,7 +26,14 @@ export class LedgerWork implements Work {
     const key = keys[this.sent % keys.length] as Bytes;
     const token = bytes(`${name}:${this.sent++}`.padEnd(valueBytes ?? 0, PADDING));
     const operation = recorder.history.invoke(
-      name, kind, key, token, micros(recorder.now()), host.cause(), wait?.replicas ?? 0);
+      name,
+      kind,
+      key,
+      token,
+      micros(recorder.now()),
+      host.cause(),
+      wait?.replicas ?? 0,
+    );
     return new LedgerErrand(this.worker, this.spec, operation);
   }
 }
@@ -49,7 +56,8 @@ class LedgerErrand implements Errand {
     const argv = [bytes(kind === 'setAdd' ? 'SADD' : 'SET'), this.key, this.operation.token];
     if (ttlMs !== undefined) argv.push(bytes('PX'), bytes(String(ttlMs)));
     client.send(argv, (reply) => over(endOf(reply)));
-    // The server reads nothing more from this connection until WAIT is over, so later writes may run into their time limit.
+    // The server reads nothing more from this connection until WAIT is over, so later writes may run into their time
+    // limit.
     if (wait !== undefined) {
       sendBehind(client, [bytes('WAIT'), bytes(String(wait.replicas)), bytes(String(wait.timeoutMs))], (reply) => {
         if (typeof reply === 'number') this.worker.recorder.history.waited(this.operation, reply);

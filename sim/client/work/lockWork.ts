@@ -1,6 +1,7 @@
 /**
- * `lock`: SET NX PX with a token, some work, then release by WATCH, GET, MULTI, DEL and EXEC. The client believes that it holds the lock
- * from the answer until it sends the release, or until its lease is over by its own clock, counted from the request.
+ * `lock`: SET NX PX with a token, some work, then release by WATCH, GET, MULTI, DEL and EXEC. The client believes that
+ * it holds the lock from the answer until it sends the release, or until its lease is over by its own clock, counted
+ * from the request.
  */
 import { type Bytes, type Reply, bytes } from '../../../engine/index.ts';
 import type { LockSpec } from '../../scenario.ts';
@@ -62,10 +63,22 @@ export class LockWork implements Work {
 class Acquire extends SimpleErrand {
   private readonly ended: (isHeld: boolean) => void;
 
-  constructor(worker: Worker, process: number, key: Bytes, token: Bytes, leaseMs: number, ended: (isHeld: boolean) => void) {
+  constructor(
+    worker: Worker,
+    process: number,
+    key: Bytes,
+    token: Bytes,
+    leaseMs: number,
+    ended: (isHeld: boolean) => void,
+  ) {
     const read = (reply: Reply): Bytes | null => (reply === null ? null : token);
-    super(worker, process, { key, model: 'lock', what: 'acquire', argument: token, leaseMs },
-      [bytes('SET'), key, token, bytes('NX'), bytes('PX'), bytes(String(leaseMs))], read);
+    super(
+      worker,
+      process,
+      { key, model: 'lock', what: 'acquire', argument: token, leaseMs },
+      [bytes('SET'), key, token, bytes('NX'), bytes('PX'), bytes(String(leaseMs))],
+      read,
+    );
     this.ended = ended;
   }
 

@@ -1,6 +1,7 @@
 /**
- * `multiKey`: writes one value to all keys of a group, by MSET and by MULTI in turn, and reads them all by MGET. For the checkers a group
- * is one register. A read of different values saw half a write; it counts as a value that nobody wrote.
+ * `multiKey`: writes one value to all keys of a group, by MSET and by MULTI in turn, and reads them all by MGET. For
+ * the checkers a group is one register. A read of different values saw half a write; it counts as a value that nobody
+ * wrote.
  */
 import { type Bytes, type Reply, bytes } from '../../../engine/index.ts';
 import { type ServerClient, pinnedTo } from '../serverClient.ts';
@@ -26,12 +27,20 @@ export class MultiKeyWork implements Work {
     const keys = groupKeys(key);
     switch (choose(worker, ordinal, CHOICES)) {
       case 0:
-        return new SimpleErrand(worker, process, { key, model: 'register', what: 'write', argument: value },
-          [bytes('MSET'), ...keys.flatMap((each) => [each, value])]);
+        return new SimpleErrand(worker, process, { key, model: 'register', what: 'write', argument: value }, [
+          bytes('MSET'),
+          ...keys.flatMap((each) => [each, value]),
+        ]);
       case 1:
         return new Transaction(worker, process, key, value);
       default:
-        return new SimpleErrand(worker, process, { key, model: 'register', what: 'read', argument: null }, [bytes('MGET'), ...keys], valuesOf);
+        return new SimpleErrand(
+          worker,
+          process,
+          { key, model: 'register', what: 'read', argument: null },
+          [bytes('MGET'), ...keys],
+          valuesOf,
+        );
     }
   }
 }
@@ -48,15 +57,24 @@ class Transaction extends CallErrand {
     const keys = groupKeys(this.key);
     const connection = pinnedTo(client, keys[0] as Bytes);
     if (connection === null) over('failed');
-    else transact(connection, keys.map((key) => [bytes('SET'), key, this.value]), (end) => over(end));
+    else
+      transact(
+        connection,
+        keys.map((key) => [bytes('SET'), key, this.value]),
+        (end) => over(end),
+      );
   }
 }
 
 const valuesOf = (reply: Reply): Bytes | null =>
-  oneValue(Array.isArray(reply) ? (reply as readonly Reply[]).map((item) => (typeof item === 'string' ? item : null)) : []);
+  oneValue(
+    Array.isArray(reply) ? (reply as readonly Reply[]).map((item) => (typeof item === 'string' ? item : null)) : [],
+  );
 
 /** The value if all keys have the same one; otherwise all values joined, which equals no written value. */
 export const oneValue = (values: readonly (Bytes | null)[]): Bytes | null => {
   const [first = null] = values;
-  return values.every((value) => value === first) ? first : bytes(values.map((value) => value ?? 'nothing').join(' + '));
+  return values.every((value) => value === first)
+    ? first
+    : bytes(values.map((value) => value ?? 'nothing').join(' + '));
 };

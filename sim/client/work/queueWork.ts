@@ -1,7 +1,7 @@
 /**
- * `queue`: a producer pushes unique elements. A consumer takes them by LPOP or BLPOP, which lose an element if the answer is lost, or by
- * LMOVE to a list of its own. Elements that it finds there without having had an answer are delivered again, so delivery is at least
- * once, not exactly once.
+ * `queue`: a producer pushes unique elements. A consumer takes them by LPOP or BLPOP, which lose an element if the
+ * answer is lost, or by LMOVE to a list of its own. Elements that it finds there without having had an answer are
+ * delivered again, so delivery is at least once, not exactly once.
  */
 import { type Bytes, type Reply, bytes } from '../../../engine/index.ts';
 import type { ClientSpec, QueueSpec } from '../../scenario.ts';
@@ -25,7 +25,7 @@ export class QueueWork implements Work {
 
   constructor(worker: Worker, { queue, timeoutMs }: Pick<ClientSpec, 'queue' | 'timeoutMs'>) {
     this.worker = worker;
-    this.takesBy = queue?.side === 'consumer' ? queue.takesBy ?? 'LPOP' : null;
+    this.takesBy = queue?.side === 'consumer' ? (queue.takesBy ?? 'LPOP') : null;
     // Half of the client's time limit, so that an empty queue does not look like a lost connection.
     this.blockSeconds = bytes(String(timeoutMs / 2 / MS_PER_SECOND));
   }
@@ -37,12 +37,17 @@ export class QueueWork implements Work {
     const ordinal = this.sent++;
     if (takesBy === null) {
       const element = bytes(`${worker.name}:${ordinal}`);
-      return new SimpleErrand(worker, process, { key, model: 'queue', what: 'push', argument: element }, [bytes('RPUSH'), key, element]);
+      return new SimpleErrand(worker, process, { key, model: 'queue', what: 'push', argument: element }, [
+        bytes('RPUSH'),
+        key,
+        element,
+      ]);
     }
     const pop: Asked = { key, model: 'queue', what: 'pop', argument: null };
     if (takesBy === 'LPOP') return new SimpleErrand(worker, process, pop, [bytes('LPOP'), key], bulkOf);
     this.isBusy = true;
-    if (takesBy === 'BLPOP') return new Taking(worker, process, pop, [bytes('BLPOP'), key, this.blockSeconds], secondOf, () => this.free());
+    if (takesBy === 'BLPOP')
+      return new Taking(worker, process, pop, [bytes('BLPOP'), key, this.blockSeconds], secondOf, () => this.free());
     return this.reliable(process, key, pop);
   }
 
@@ -68,7 +73,8 @@ export class QueueWork implements Work {
     };
     const isRedelivery = inDoubt.has(key);
     const own = takenKey(key, worker.name);
-    return isRedelivery ? new Taking(worker, process, { ...pop, what: 'redeliver' }, [bytes('LINDEX'), own, bytes('0')], bulkOf, ended)
+    return isRedelivery
+      ? new Taking(worker, process, { ...pop, what: 'redeliver' }, [bytes('LINDEX'), own, bytes('0')], bulkOf, ended)
       : new Taking(worker, process, pop, [bytes('LMOVE'), key, own, bytes('LEFT'), bytes('RIGHT')], bulkOf, ended);
   }
 }
@@ -78,7 +84,11 @@ class Taking extends SimpleErrand {
   private readonly ended: (end: ErrandEnd, element: CallResult) => void;
 
   constructor(
-    worker: Worker, process: number, asked: Asked, argv: readonly Bytes[], read: (reply: Reply) => CallResult,
+    worker: Worker,
+    process: number,
+    asked: Asked,
+    argv: readonly Bytes[],
+    read: (reply: Reply) => CallResult,
     ended: (end: ErrandEnd, element: CallResult) => void,
   ) {
     super(worker, process, asked, argv, read);

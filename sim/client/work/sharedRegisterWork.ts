@@ -1,8 +1,20 @@
-/** `sharedRegister`: of four operations two are reads, one a write and one a compare-and-set, drawn at random; values are unique. */
+/**
+ * `sharedRegister`: of four operations two are reads, one a write and one a compare-and-set, drawn at random; values
+ * are unique.
+ */
 import { type Bytes, bytes } from '../../../engine/index.ts';
 import type { ServerClient } from '../serverClient.ts';
 import { exchange } from './exchange.ts';
-import { CallErrand, type Errand, type ErrandEnd, SimpleErrand, type Work, type Worker, bulkOf, choose } from './work.ts';
+import {
+  CallErrand,
+  type Errand,
+  type ErrandEnd,
+  SimpleErrand,
+  type Work,
+  type Worker,
+  bulkOf,
+  choose,
+} from './work.ts';
 
 const CHOICES = 4;
 
@@ -29,8 +41,18 @@ export class SharedRegisterWork implements Work {
       });
     }
     return choice <= 1
-      ? new SimpleErrand(worker, process, { key, model: 'register', what: 'write', argument: value }, [bytes('SET'), key, value])
-      : new SimpleErrand(worker, process, { key, model: 'register', what: 'read', argument: null }, [bytes('GET'), key], bulkOf);
+      ? new SimpleErrand(worker, process, { key, model: 'register', what: 'write', argument: value }, [
+          bytes('SET'),
+          key,
+          value,
+        ])
+      : new SimpleErrand(
+          worker,
+          process,
+          { key, model: 'register', what: 'read', argument: null },
+          [bytes('GET'), key],
+          bulkOf,
+        );
   }
 }
 
@@ -51,9 +73,14 @@ class CompareAndSet extends CallErrand {
   }
 
   send(client: ServerClient, over: (end: ErrandEnd) => void): void {
-    exchange(client, this.key, (found) => {
-      this.result = found;
-      return [bytes('SET'), this.key, this.value];
-    }, over);
+    exchange(
+      client,
+      this.key,
+      (found) => {
+        this.result = found;
+        return [bytes('SET'), this.key, this.value];
+      },
+      over,
+    );
   }
 }

@@ -1,6 +1,6 @@
 /**
- * What each kind of workload must tell the common loop (`workload.ts`): its next operation, and the meaning of answers. Each kind is a
- * class in a file beside this one.
+ * What each kind of workload must tell the common loop (`workload.ts`): its next operation, and the meaning of answers.
+ * Each kind is a class in a file beside this one.
  *
  * Always holds: an errand ends once; it ends as `failed` only if Redis guarantees that nothing was executed.
  */
@@ -40,7 +40,17 @@ export interface Work {
 
 /** How errors begin that say: nothing was executed, and this server is the wrong one or cannot serve now. */
 const REFUSALS: ReadonlySet<string> = new Set([
-  'READONLY', 'LOADING', 'CLUSTERDOWN', 'NOREPLICAS', 'MISCONF', 'MOVED', 'ASK', 'TRYAGAIN', 'UNBLOCKED', 'NOAUTH', 'OOM',
+  'READONLY',
+  'LOADING',
+  'CLUSTERDOWN',
+  'NOREPLICAS',
+  'MISCONF',
+  'MOVED',
+  'ASK',
+  'TRYAGAIN',
+  'UNBLOCKED',
+  'NOAUTH',
+  'OOM',
 ]);
 /** Other errors after which nothing was executed. */
 const FAILURES: ReadonlySet<string> = new Set(['ERR', 'EXECABORT', 'WRONGTYPE', 'BUSY', 'NOPERM', 'CROSSSLOT']);
@@ -80,7 +90,12 @@ export abstract class CallErrand implements Errand {
   complete(end: ErrandEnd): void {
     const { recorder, host } = this.worker;
     recorder.history.completeCall(
-      this.call, end === 'refused' ? 'failed' : end, this.result, micros(recorder.now()), host.cause());
+      this.call,
+      end === 'refused' ? 'failed' : end,
+      this.result,
+      micros(recorder.now()),
+      host.cause(),
+    );
   }
 }
 
@@ -89,7 +104,13 @@ export class SimpleErrand extends CallErrand {
   private readonly argv: readonly Bytes[];
   private readonly read: (reply: Reply) => CallResult;
 
-  constructor(worker: Worker, process: number, asked: Asked, argv: readonly Bytes[], read: (reply: Reply) => CallResult = nothing) {
+  constructor(
+    worker: Worker,
+    process: number,
+    asked: Asked,
+    argv: readonly Bytes[],
+    read: (reply: Reply) => CallResult = nothing,
+  ) {
     super(worker, process, asked);
     this.argv = argv;
     this.read = read;

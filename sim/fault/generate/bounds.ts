@@ -11,7 +11,10 @@ export const CHAOS_BOUNDS = {
   faultMsMax: 20_000,
   /** All times are multiples of this, so two strikes are at the same time, or at least so far apart. */
   gapMsMin: 100,
-  /** No strike before this time, so that replicas can synchronise and a cluster can be created. In short runs: a quarter of the time. */
+  /**
+   * No strike before this time, so that replicas can synchronise and a cluster can be created. In short runs: a quarter
+   * of the time.
+   */
   firstMsMin: 8000,
   /** No strike at a fixed time in this last part before settling. In short runs: a tenth of the time. */
   quietMsMin: 4000,

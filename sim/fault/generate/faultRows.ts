@@ -1,18 +1,34 @@
 /**
- * Single faults as chaos draws them: the target, the length, the strength. Sentinels and cluster nodes keep their votes on disk, so their
- * disks never lie or lose data: a vote given twice would then be the disk's fault, not that of Redis.
+ * Single faults as chaos draws them: the target, the length, the strength. Sentinels and cluster nodes keep their votes
+ * on disk, so their disks never lie or lose data: a vote given twice would then be the disk's fault, not that of Redis.
  */
 import type { RandomStream } from '../../random/streams.ts';
 import { addressAt } from '../../topology/addresses.ts';
 import { THE_OTHERS } from '../linkKinds.ts';
 import { CHAOS_BOUNDS } from './bounds.ts';
-import { type ChaosRow, type Ground, type Parts, type Shape, anyEnd, anybody, entry, lengthFrom, timeIn } from './ground.ts';
+import {
+  type ChaosRow,
+  type Ground,
+  type Parts,
+  type Shape,
+  anyEnd,
+  anybody,
+  entry,
+  lengthFrom,
+  timeIn,
+} from './ground.ts';
 
 const always = (): boolean => true;
 
 /** A fault with a length, at a drawn time. */
-const lasting = (name: string, fits: ChaosRow['fits'], parts: (draws: RandomStream, ground: Ground) => Parts): ChaosRow => ({
-  name, fits, draw: (draws, ground) => {
+const lasting = (
+  name: string,
+  fits: ChaosRow['fits'],
+  parts: (draws: RandomStream, ground: Ground) => Parts,
+): ChaosRow => ({
+  name,
+  fits,
+  draw: (draws, ground) => {
     const at = timeIn(draws, ground);
     const drawn = parts(draws, ground);
     return [entry(at, name, { forMs: lengthFrom(draws), ...drawn })];
@@ -20,8 +36,11 @@ const lasting = (name: string, fits: ChaosRow['fits'], parts: (draws: RandomStre
 });
 
 /** A fault without a length. */
-const momentary = (name: string, fits: ChaosRow['fits'], parts: (draws: RandomStream, ground: Ground) => Parts): ChaosRow =>
-  ({ name, fits, draw: (draws, ground) => [entry(timeIn(draws, ground), name, parts(draws, ground))] });
+const momentary = (
+  name: string,
+  fits: ChaosRow['fits'],
+  parts: (draws: RandomStream, ground: Ground) => Parts,
+): ChaosRow => ({ name, fits, draw: (draws, ground) => [entry(timeIn(draws, ground), name, parts(draws, ground))] });
 
 /** A machine, a zone, or several machines. */
 const anyMachines = (draws: RandomStream, ground: Ground): string => {
@@ -44,7 +63,9 @@ const sides = (draws: RandomStream, ground: Ground): Parts => {
   const isOneWay = draws.below(4) === 0;
   const isThree = !isOneWay && ground.nodes.length > 2 && draws.below(5) === 0;
   const groups = isThree ? [first, [draws.pick(ground.nodes)], [THE_OTHERS]] : [first, [THE_OTHERS]];
-  return { with: isOneWay ? { groups: draws.below(2) === 0 ? groups : [...groups].reverse(), oneWay: true } : { groups } };
+  return {
+    with: isOneWay ? { groups: draws.below(2) === 0 ? groups : [...groups].reverse(), oneWay: true } : { groups },
+  };
 };
 
 /** A cluster node exits if it cannot save nodes.conf. */
@@ -60,17 +81,35 @@ export const FAULT_ROWS: readonly ChaosRow[] = [
   lasting('power', always, (draws, ground) => ({ target: anyMachines(draws, ground), forMs: lengthFrom(draws, 500) })),
   momentary('kill', always, (draws, ground) => ({ target: anybody(draws, ground) })),
   lasting('pause', always, (draws, ground) => ({ target: anybody(draws, ground) })),
-  lasting('slow', always, (draws, ground) => ({ target: anybody(draws, ground), with: { times: draws.pick([5, 20, 100]) } })),
-  lasting('recreate', always, (draws, ground) => ({ target: anybody(draws, ground), forMs: lengthFrom(draws, 500) })),
-  // If two nodes change their addresses while they cannot reach each other, they never find each other again. Redis 7.0 has this flaw.
-  lasting('newAddress', ({ deployment }) => deployment === 'cluster', (draws, { damaged }) => ({
-    target: damaged.machine, forMs: lengthFrom(draws, 500), with: { address: addressAt(200 + draws.below(50)) },
+  lasting('slow', always, (draws, ground) => ({
+    target: anybody(draws, ground),
+    with: { times: draws.pick([5, 20, 100]) },
   })),
+  lasting('recreate', always, (draws, ground) => ({ target: anybody(draws, ground), forMs: lengthFrom(draws, 500) })),
+  // If two nodes change their addresses while they cannot reach each other, they never find each other again. Redis 7.0
+  // has this flaw.
+  lasting(
+    'newAddress',
+    ({ deployment }) => deployment === 'cluster',
+    (draws, { damaged }) => ({
+      target: damaged.machine,
+      forMs: lengthFrom(draws, 500),
+      with: { address: addressAt(200 + draws.below(50)) },
+    }),
+  ),
   lasting('partition', always, sides),
-  lasting('clog', always, (draws, ground) => ({ target: anyEnd(draws, ground), with: { delayMs: draws.pick([10, 100, 500, 2000]) } })),
-  lasting('lossy', always, (draws, ground) => ({ target: anyEnd(draws, ground), with: { percent: draws.pick([1, 10, 30, 60]) } })),
-  lasting('bandwidth', always, (draws, ground) => (
-    { target: anyEnd(draws, ground), with: { bytesPerSecond: draws.pick([1000, 10_000, 100_000]) } })),
+  lasting('clog', always, (draws, ground) => ({
+    target: anyEnd(draws, ground),
+    with: { delayMs: draws.pick([10, 100, 500, 2000]) },
+  })),
+  lasting('lossy', always, (draws, ground) => ({
+    target: anyEnd(draws, ground),
+    with: { percent: draws.pick([1, 10, 30, 60]) },
+  })),
+  lasting('bandwidth', always, (draws, ground) => ({
+    target: anyEnd(draws, ground),
+    with: { bytesPerSecond: draws.pick([1000, 10_000, 100_000]) },
+  })),
   momentary('reset', always, (draws, ground) => ({ target: anyEnd(draws, ground) })),
   momentary('clockJump', always, (draws, ground) => {
     const byMs = draws.pick([100, 500, 2000, 10_000, 60_000, CHAOS_BOUNDS.clockJumpMsMax]);
@@ -86,15 +125,25 @@ export const FAULT_ROWS: readonly ChaosRow[] = [
     const name = draws.pick([...ground.nodes, ...ground.sentinels]);
     return { with: draws.below(2) === 0 ? { name } : { name, to: draws.pick(ground.nodes) } };
   }),
-  lasting('slowDisk', always, (draws, ground) => ({ target: anybody(draws, ground), with: { byMs: draws.pick([50, 500, 3000]) } })),
+  lasting('slowDisk', always, (draws, ground) => ({
+    target: anybody(draws, ground),
+    with: { byMs: draws.pick([50, 500, 3000]) },
+  })),
   lasting('stuckDisk', always, (draws, ground) => ({ target: anybody(draws, ground) })),
-  lasting('fullDisk', hasDisks, (draws, ground) => ({ target: nodeDisk(draws, ground), with: { roomBytes: draws.pick([0, 1000]) } })),
-  lasting('ioError', hasNoVotes, (draws, ground) => ({ target: nodeDisk(draws, ground), with: { on: draws.pick(['write', 'sync']) } })),
+  lasting('fullDisk', hasDisks, (draws, ground) => ({
+    target: nodeDisk(draws, ground),
+    with: { roomBytes: draws.pick([0, 1000]) },
+  })),
+  lasting('ioError', hasNoVotes, (draws, ground) => ({
+    target: nodeDisk(draws, ground),
+    with: { on: draws.pick(['write', 'sync']) },
+  })),
   lasting('undoneRename', hasDisks, (draws, ground) => ({ target: nodeDisk(draws, ground) })),
   withPower('lyingFsync', hasNoVotes),
   withPower('tornWrites', hasDisks),
   {
-    name: 'bitRot', fits: ({ hasAof }) => hasAof,
+    name: 'bitRot',
+    fits: ({ hasAof }) => hasAof,
     draw: (draws, ground) => {
       const at = timeIn(draws, ground);
       return [
@@ -108,7 +157,9 @@ export const FAULT_ROWS: readonly ChaosRow[] = [
 /** A bad disk is noticed only after a power loss, so one follows. */
 function withPower(name: string, fits: ChaosRow['fits']): ChaosRow {
   return {
-    name, fits, draw: (draws, ground) => {
+    name,
+    fits,
+    draw: (draws, ground) => {
       const at = timeIn(draws, ground);
       const forMs = lengthFrom(draws, 1000);
       const powerAt = at + draws.below(Math.floor(forMs / CHAOS_BOUNDS.gapMsMin)) * CHAOS_BOUNDS.gapMsMin;
@@ -126,5 +177,9 @@ export const drawLasting = (draws: RandomStream, ground: Ground, at: number): Re
   const forMs = lengthFrom(draws, 500);
   if (kind === 'partition') return entry(at, kind, { forMs, ...sides(draws, ground) });
   const target = anybody(draws, ground);
-  return entry(at, kind, { target, forMs, ...(kind === 'clog' ? { with: { delayMs: draws.pick([100, 500, 2000]) } } : {}) });
+  return entry(at, kind, {
+    target,
+    forMs,
+    ...(kind === 'clog' ? { with: { delayMs: draws.pick([100, 500, 2000]) } } : {}),
+  });
 };

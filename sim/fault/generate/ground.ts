@@ -1,6 +1,6 @@
 /**
- * What generators know of the scenario: what is deployed, which targets there are, and when faults may strike. Also the small draws that
- * all kinds share.
+ * What generators know of the scenario: what is deployed, which targets there are, and when faults may strike. Also the
+ * small draws that all kinds share.
  *
  * Always holds: times are multiples of `CHAOS_BOUNDS.gapMsMin`; lengths are round numbers.
  */
@@ -39,7 +39,10 @@ export interface Ground {
 }
 
 /** The traits of a topology that decide which kinds it supports. */
-export type Shape = Pick<Ground, 'deployment' | 'nodes' | 'sentinels' | 'zones' | 'replicas' | 'hasAof' | 'hasPlainDisks'>;
+export type Shape = Pick<
+  Ground,
+  'deployment' | 'nodes' | 'sentinels' | 'zones' | 'replicas' | 'hasAof' | 'hasPlainDisks'
+>;
 
 const isDataNode = ({ kind }: ProcessSpec): boolean => kind === 'redis';
 const follows = (process: ProcessSpec): boolean => directiveOf(process, 'replicaof') !== null;
@@ -50,10 +53,14 @@ export const shapeOf = (topology: Topology): Shape => {
   const sentinels = processes.filter((process) => !isDataNode(process)).map(({ name }) => name);
   return {
     deployment: cluster !== undefined ? 'cluster' : sentinels.length > 0 ? 'sentinel' : 'replication',
-    nodes: nodes.map(({ name }) => name), sentinels,
+    nodes: nodes.map(({ name }) => name),
+    sentinels,
     zones: [...new Set(machines.map(({ zone }) => zone))],
-    replicas: cluster === undefined ? nodes.filter(follows).length
-      : cluster.parts?.filter(({ kind }) => kind === 'replica').length ?? nodes.length - Math.floor(nodes.length / (1 + cluster.replicas)),
+    replicas:
+      cluster === undefined
+        ? nodes.filter(follows).length
+        : (cluster.parts?.filter(({ kind }) => kind === 'replica').length ??
+          nodes.length - Math.floor(nodes.length / (1 + cluster.replicas))),
     hasPlainDisks: cluster === undefined && plainDisksOf(topology).length > 0,
     hasAof: nodes.some((process) => directiveOf(process, 'appendonly')?.[0] === 'yes'),
   };
@@ -88,9 +95,22 @@ export const timeIn = (draws: RandomStream, { firstMs, lastMs }: Ground): number
   firstMs + draws.below(Math.floor((lastMs - firstMs) / CHAOS_BOUNDS.gapMsMin) + 1) * CHAOS_BOUNDS.gapMsMin;
 
 /** Lengths of faults, each as likely as the others. */
-const LENGTHS_MS: readonly number[] = [100, 200, 500, 1000, 2000, 3000, 5000, 8000, 10_000, 15_000, CHAOS_BOUNDS.faultMsMax];
+const LENGTHS_MS: readonly number[] = [
+  100,
+  200,
+  500,
+  1000,
+  2000,
+  3000,
+  5000,
+  8000,
+  10_000,
+  15_000,
+  CHAOS_BOUNDS.faultMsMax,
+];
 
-export const lengthFrom = (draws: RandomStream, minMs: number = 0): number => draws.pick(LENGTHS_MS.filter((length) => length >= minMs));
+export const lengthFrom = (draws: RandomStream, minMs: number = 0): number =>
+  draws.pick(LENGTHS_MS.filter((length) => length >= minMs));
 
 /** A data node, by role or by name. */
 export const anyNode = (draws: RandomStream, { deployment, nodes, replicas }: Ground): string => {
@@ -101,14 +121,22 @@ export const anyNode = (draws: RandomStream, { deployment, nodes, replicas }: Gr
 
 /** A data node, or one or several sentinels if there are any. */
 export const anybody = (draws: RandomStream, ground: Ground): string =>
-  (ground.sentinels.length === 0 || draws.below(3) > 0 ? anyNode(draws, ground) : anySentinel(draws, ground));
+  ground.sentinels.length === 0 || draws.below(3) > 0 ? anyNode(draws, ground) : anySentinel(draws, ground);
 
 /** The same, or a client: anything with links. */
 export const anyEnd = (draws: RandomStream, ground: Ground): string =>
-  (ground.clients.length === 0 || draws.below(4) > 0 ? anybody(draws, ground) : draws.pick([...ground.clients, 'the clients']));
+  ground.clients.length === 0 || draws.below(4) > 0
+    ? anybody(draws, ground)
+    : draws.pick([...ground.clients, 'the clients']);
 
 const anySentinel = (draws: RandomStream, { sentinels }: Ground): string =>
-  draws.pick(['the sentinel leader', 'a voter', 'a sentinel', ...(sentinels.length > 2 ? ['a minority of the sentinels'] : []), ...sentinels]);
+  draws.pick([
+    'the sentinel leader',
+    'a voter',
+    'a sentinel',
+    ...(sentinels.length > 2 ? ['a minority of the sentinels'] : []),
+    ...sentinels,
+  ]);
 
 export interface Parts {
   readonly target?: string;
@@ -118,7 +146,8 @@ export interface Parts {
 
 /** An entry that may find no target: it is not known yet who will have that role. */
 export const entry = (when: PlanTime | number, kind: string, parts: Parts = {}): PlanEntry => ({
-  when: typeof when === 'number' ? { atMs: when } : when, do: kind,
+  when: typeof when === 'number' ? { atMs: when } : when,
+  do: kind,
   ...(parts.target === undefined ? {} : { target: parts.target }),
   ...(parts.forMs === undefined ? {} : { forMs: parts.forMs }),
   ...(parts.with === undefined ? {} : { with: parts.with }),

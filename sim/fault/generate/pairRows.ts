@@ -15,13 +15,21 @@ const isSentinel = ({ deployment }: Shape): boolean => deployment === 'sentinel'
 const failsOver = ({ deployment }: Shape): boolean => deployment !== 'replication';
 const always = (): boolean => true;
 
-const after = (draws: RandomStream, pattern: EventPattern, nthMax: number = NTH_MAX): PlanTime =>
-  ({ after: pattern, nth: 1 + draws.below(nthMax), delayMs: draws.pick(DELAYS_MS) });
+const after = (draws: RandomStream, pattern: EventPattern, nthMax: number = NTH_MAX): PlanTime => ({
+  after: pattern,
+  nth: 1 + draws.below(nthMax),
+  delayMs: draws.pick(DELAYS_MS),
+});
 
 /** Steps of a failover, by what makes them: sentinels or the cluster. */
-const decisions = ({ deployment }: Ground): readonly EventPattern[] => (deployment === 'cluster'
-  ? [{ kind: 'note.cluster', fields: { event: 'election' } }, { kind: 'note.cluster', fields: { event: 'fail' } }, { kind: 'note.vote' }]
-  : [{ kind: 'note.vote' }, { kind: 'note.leader' }, { kind: 'note.selected' }, { kind: 'note.odown' }]);
+const decisions = ({ deployment }: Ground): readonly EventPattern[] =>
+  deployment === 'cluster'
+    ? [
+        { kind: 'note.cluster', fields: { event: 'election' } },
+        { kind: 'note.cluster', fields: { event: 'fail' } },
+        { kind: 'note.vote' },
+      ]
+    : [{ kind: 'note.vote' }, { kind: 'note.leader' }, { kind: 'note.selected' }, { kind: 'note.odown' }];
 
 /** The fault that causes the failover. */
 const primaryFailure = (draws: RandomStream, ground: Ground): PlanEntry => {
@@ -31,46 +39,70 @@ const primaryFailure = (draws: RandomStream, ground: Ground): PlanEntry => {
 };
 
 /** Resets a replica's connection, so that it asks for a synchronisation. */
-const resync = (draws: RandomStream, ground: Ground): PlanEntry => entry(timeIn(draws, ground), 'kill', { target: 'a replica' });
+const resync = (draws: RandomStream, ground: Ground): PlanEntry =>
+  entry(timeIn(draws, ground), 'kill', { target: 'a replica' });
 
 export const PAIR_ROWS: readonly ChaosRow[] = [
   {
-    name: 'partitionWhileSyncing', fits: hasReplicas, draw: (draws, ground) => [
+    name: 'partitionWhileSyncing',
+    fits: hasReplicas,
+    draw: (draws, ground) => [
       resync(draws, ground),
       // The first transfers are those at the start of the run.
-      entry({ after: { kind: 'note.sync', fields: { state: 'transfer' } }, nth: ground.replicas + 1, delayMs: draws.pick(DELAYS_MS) },
-        'partition', { forMs: lengthFrom(draws), with: { groups: [['a replica'], [THE_OTHERS]] } }),
+      entry(
+        {
+          after: { kind: 'note.sync', fields: { state: 'transfer' } },
+          nth: ground.replicas + 1,
+          delayMs: draws.pick(DELAYS_MS),
+        },
+        'partition',
+        { forMs: lengthFrom(draws), with: { groups: [['a replica'], [THE_OTHERS]] } },
+      ),
     ],
   },
   {
-    name: 'powerInFailover', fits: failsOver, draw: (draws, ground) => [
+    name: 'powerInFailover',
+    fits: failsOver,
+    draw: (draws, ground) => [
       primaryFailure(draws, ground),
       entry(after(draws, draws.pick(decisions(ground))), 'power', {
-        target: ground.deployment === 'cluster' ? draws.pick(ground.nodes)
-          : draws.pick(['the sentinel leader', 'the most advanced replica', 'a voter', 'a replica']),
+        target:
+          ground.deployment === 'cluster'
+            ? draws.pick(ground.nodes)
+            : draws.pick(['the sentinel leader', 'the most advanced replica', 'a voter', 'a replica']),
         forMs: lengthFrom(draws, 500),
       }),
     ],
   },
   {
-    name: 'pauseLeader', fits: isSentinel, draw: (draws, ground) => [
+    name: 'pauseLeader',
+    fits: isSentinel,
+    draw: (draws, ground) => [
       primaryFailure(draws, ground),
-      entry(after(draws, { kind: 'note.leader' }, 1), 'pause', { target: 'the sentinel leader', forMs: lengthFrom(draws, 500) }),
+      entry(after(draws, { kind: 'note.leader' }, 1), 'pause', {
+        target: 'the sentinel leader',
+        forMs: lengthFrom(draws, 500),
+      }),
     ],
   },
   {
-    name: 'clockJumpOnVoter', fits: failsOver, draw: (draws, ground) => {
+    name: 'clockJumpOnVoter',
+    fits: failsOver,
+    draw: (draws, ground) => {
       const byMs = draws.pick([2000, 10_000, 60_000]);
       return [
         primaryFailure(draws, ground),
         entry(after(draws, { kind: 'note.vote' }), 'clockJump', {
-          target: ground.deployment === 'cluster' ? draws.pick(ground.nodes) : 'a voter', with: { byMs: draws.below(2) === 0 ? byMs : -byMs },
+          target: ground.deployment === 'cluster' ? draws.pick(ground.nodes) : 'a voter',
+          with: { byMs: draws.below(2) === 0 ? byMs : -byMs },
         }),
       ];
     },
   },
   {
-    name: 'killAtSave', fits: always, draw: (draws, ground) => {
+    name: 'killAtSave',
+    fits: always,
+    draw: (draws, ground) => {
       const target = anyNode(draws, ground);
       const at = timeIn(draws, ground);
       const save = entry(at, 'command', { target, with: { argv: draws.pick([['BGSAVE'], ['BGREWRITEAOF']]) } });
@@ -81,14 +113,18 @@ export const PAIR_ROWS: readonly ChaosRow[] = [
     },
   },
   {
-    name: 'twoAtOnce', fits: always, draw: (draws, ground) => {
+    name: 'twoAtOnce',
+    fits: always,
+    draw: (draws, ground) => {
       const at = timeIn(draws, ground);
       return [drawLasting(draws, ground, at), drawLasting(draws, ground, at)];
     },
   },
   {
     // The second strikes while the first is still being repaired.
-    name: 'faultInHealing', fits: always, draw: (draws, ground) => {
+    name: 'faultInHealing',
+    fits: always,
+    draw: (draws, ground) => {
       const at = timeIn(draws, ground);
       const first = drawLasting(draws, ground, at);
       const laterMs = draws.below(1 + 2000 / CHAOS_BOUNDS.gapMsMin) * CHAOS_BOUNDS.gapMsMin;

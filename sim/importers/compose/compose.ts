@@ -1,11 +1,12 @@
 /**
- * Imports a Docker Compose file: text in, topology out. It reads no files itself, so that browser and command line can share it; files
- * that the text refers to come through a reader.
+ * Imports a Docker Compose file: text in, topology out. It reads no files itself, so that browser and command line can
+ * share it; files that the text refers to come through a reader.
  *
- * Always holds: the same text gives the same topology (addresses are numbered in the file's order); what cannot be modelled is a
- * `ScenarioError` of one line, `file:line: key: message`; what was assumed or ignored is a warning.
+ * Always holds: the same text gives the same topology (addresses are numbered in the file's order); what cannot be
+ * modelled is a `ScenarioError` of one line, `file:line: key: message`; what was assumed or ignored is a warning.
  *
- * Source: compose-spec; what the images do is in `officialImage.ts`, `bitnamiRedis.ts`, `bitnamiSentinel.ts` and `bitnamiCluster.ts`.
+ * Source: compose-spec; what the images do is in `officialImage.ts`, `bitnamiRedis.ts`, `bitnamiSentinel.ts` and
+ * `bitnamiCluster.ts`.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -21,7 +22,13 @@ import { clusterOf } from './composeCluster.ts';
 import { withExtended } from './composeExtends.ts';
 import { placeContainers, placementNotes, unplacedMachines } from './composeMachines.ts';
 import {
-  type ClusterTool, type ComposeNode, containerNames, isClusterMember, isDataNode, namesOf, readNode,
+  type ClusterTool,
+  type ComposeNode,
+  containerNames,
+  isClusterMember,
+  isDataNode,
+  namesOf,
+  readNode,
 } from './composeNode.ts';
 import { entrypointOf, followDirective } from './composePrimary.ts';
 import { type ComposeProject, readProject } from './composeProject.ts';
@@ -36,39 +43,65 @@ import { withTls } from '../tlsLines.ts';
 const TOP_LEVEL: readonly string[] = ['version', 'name', 'services', 'networks', 'volumes', 'configs', 'secrets'];
 
 /** `applications`: see `importDeployment`. Throws `ScenarioError`. */
-export const importCompose = (project: ComposeProject, read: ReadText, applications: readonly string[], versions: ImageVersions): Topology => {
+export const importCompose = (
+  project: ComposeProject,
+  read: ReadText,
+  applications: readonly string[],
+  versions: ImageVersions,
+): Topology => {
   const { reader, tree } = readProject(project, read);
   const { file } = reader;
   const { nodes, tools, leftOut } = readNodes(reader, tree, read, applications, project.profiles);
   const { machines, processes } = deployNodes(reader, nodes, versions);
   checkNames(reader, nodes);
   if (processes.length === 0) {
-    const built = leftOut.length === 0 ? '' : said`; ${leftOut.map(({ name }) => name).join(', ')} may be some, and what is built from sources is not run here: give the image`;
+    const built =
+      leftOut.length === 0
+        ? ''
+        : said`; ${leftOut.map(({ name }) => name).join(', ')} may be some, and what is built from sources is not run here: give the image`;
     throw reader.error(tree.line, 'services', said`have no container of Redis or Valkey: nothing to run${built}`);
   }
   const cluster = clusterOf(reader, nodes, tools);
   for (const name of applications) checkReached(reader, tree, name, nodes, read);
   const unplaced = unplacedMachines(nodes, processes);
   return {
-    name: file, machines, processes, ...(cluster === null ? {} : { cluster: withParts(cluster, processes) }),
-    ...(leftOut.length === 0 ? {} : { leftOut }), ...(unplaced.length < 2 ? {} : { unplaced }),
+    name: file,
+    machines,
+    processes,
+    ...(cluster === null ? {} : { cluster: withParts(cluster, processes) }),
+    ...(leftOut.length === 0 ? {} : { leftOut }),
+    ...(unplaced.length < 2 ? {} : { unplaced }),
     ...told(reader.warnings, [...versions.notes, ...placementNotes(nodes), ...announceNotes(nodes, processes)]),
   };
 };
 
 /** The machines and processes of nodes whose primaries are all among them. Throws `ScenarioError`. */
-export const deployNodes = (reader: ComposeReader, nodes: readonly ComposeNode[], versions: ImageVersions): Pick<Topology, 'machines' | 'processes'> => {
+export const deployNodes = (
+  reader: ComposeReader,
+  nodes: readonly ComposeNode[],
+  versions: ImageVersions,
+): Pick<Topology, 'machines' | 'processes'> => {
   const { machines, machineOf } = placeContainers(reader, nodes);
   const processes = nodes.flatMap((node) => {
     const deployed = deploy(reader, node, nodes);
     const version = versions.of(node.image);
     const secured = hasTls(node.service) ? withTls : (process: ProcessSpec): ProcessSpec => process;
-    return containerNames(node.service).map((name): ProcessSpec => secured({
-      name, machine: machineOf.get(name) ?? name, port: servedPort(node), ...deployed, directives: servedLines(node, deployed.directives),
-      aliases: namesOf(node.service, name).filter((alias) => alias !== name),
-      restart: node.service.restart, ...(node.service.restartsMax === null ? {} : { restartsMax: node.service.restartsMax }), isContainer: true,
-      ...node.service.care, origin: `${reader.file}: ${node.service.path}`, ...version,
-    }));
+    return containerNames(node.service).map((name): ProcessSpec =>
+      secured({
+        name,
+        machine: machineOf.get(name) ?? name,
+        port: servedPort(node),
+        ...deployed,
+        directives: servedLines(node, deployed.directives),
+        aliases: namesOf(node.service, name).filter((alias) => alias !== name),
+        restart: node.service.restart,
+        ...(node.service.restartsMax === null ? {} : { restartsMax: node.service.restartsMax }),
+        isContainer: true,
+        ...node.service.care,
+        origin: `${reader.file}: ${node.service.path}`,
+        ...version,
+      }),
+    );
   });
   checkSentinels(reader, nodes);
   return { machines, processes };
@@ -81,14 +114,25 @@ export interface ReadServices {
 }
 
 /** Throws `ScenarioError`. */
-export const readNodes = (reader: ComposeReader, tree: YamlMap, read: ReadText, applications: readonly string[], profiles: readonly string[]): ReadServices => {
+export const readNodes = (
+  reader: ComposeReader,
+  tree: YamlMap,
+  read: ReadText,
+  applications: readonly string[],
+  profiles: readonly string[],
+): ReadServices => {
   const unknown: string[] = [];
   for (const key of tree.entries.keys()) {
     if (!TOP_LEVEL.includes(key) && !key.startsWith('x-')) unknown.push(key);
   }
   if (unknown.length > 0) reader.warn(tree.line, '(top)', said`ignored: ${unknown.join(', ')}`);
   const { services, bystanders } = readServices(reader, tree, read, applications);
-  checkAgainstEachOther(reader, tree, services, bystanders.map(({ name }) => name));
+  checkAgainstEachOther(
+    reader,
+    tree,
+    services,
+    bystanders.map(({ name }) => name),
+  );
   const nodes: ComposeNode[] = [];
   const tools: ClusterTool[] = [];
   for (const service of services) {
@@ -111,21 +155,29 @@ interface KnownServices {
   readonly bystanders: readonly Bystander[];
 }
 
-const readServices = (reader: ComposeReader, tree: YamlMap, read: ReadText, applications: readonly string[]): KnownServices => {
+const readServices = (
+  reader: ComposeReader,
+  tree: YamlMap,
+  read: ReadText,
+  applications: readonly string[],
+): KnownServices => {
   const entry = tree.entries.get('services');
   if (entry === undefined) throw reader.error(tree.line, 'services', said`is missing`);
   const services: ComposeService[] = [];
   const bystanders: Bystander[] = [];
   for (const [name, service] of reader.map(entry, 'services').entries) {
-    if (!/^[A-Za-z0-9._-]{1,63}$/.test(name)) throw reader.error(service.line, `services.${name}`, said`is not a service name of Compose`);
+    if (!/^[A-Za-z0-9._-]{1,63}$/.test(name))
+      throw reader.error(service.line, `services.${name}`, said`is not a service name of Compose`);
     const map = withExtended(reader, tree, reader.file, name, service, read);
     if (applications.includes(name)) {
       bystanders.push({ name, leftOut: null });
       continue;
     }
     const build = buildOf(reader, map, `services.${name}`, read);
-    const known = build === null ? bystanderOf(reader, name, service.line, map, read) ?? readService(reader, tree, name, service, map, read)
-      : readBuilt(reader, tree, name, service, map, build, read);
+    const known =
+      build === null
+        ? (bystanderOf(reader, name, service.line, map, read) ?? readService(reader, tree, name, service, map, read))
+        : readBuilt(reader, tree, name, service, map, build, read);
     if ('leftOut' in known) bystanders.push(known);
     else services.push(known);
   }
@@ -135,7 +187,13 @@ const readServices = (reader: ComposeReader, tree: YamlMap, read: ReadText, appl
 
 /** If a Dockerfile cannot be understood without building it, the service is left out. */
 const readBuilt = (
-  reader: ComposeReader, tree: YamlMap, name: string, entry: YamlEntry, map: YamlMap, build: Build, read: ReadText,
+  reader: ComposeReader,
+  tree: YamlMap,
+  name: string,
+  entry: YamlEntry,
+  map: YamlMap,
+  build: Build,
+  read: ReadText,
 ): ComposeService | Bystander => {
   try {
     const service = withBaseImage(readService(reader, tree, name, entry, withImage(map, build), read), build);
@@ -153,7 +211,8 @@ type Deployed = Pick<ProcessSpec, 'kind' | 'directives' | 'configFile' | 'entryp
 /** The process in each container of the service. */
 const deploy = (reader: ComposeReader, node: ComposeNode, nodes: readonly ComposeNode[]): Deployed => {
   if (isClusterMember(node)) {
-    // nodes.conf and everything that the node rewrote stay in the container; the entrypoint only sets its own directives again.
+    // nodes.conf and everything that the node rewrote stay in the container; the entrypoint only sets its own
+    // directives again.
     const { directives, configFile, entrypoint, persistentData } = node.cluster;
     return { kind: 'redis', directives, configFile, ...(entrypoint === null ? {} : { entrypoint }), persistentData };
   }

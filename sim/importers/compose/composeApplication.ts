@@ -1,8 +1,9 @@
 /**
- * A service of a Compose file that runs a user's own program: its variables, how many containers it has, and where they run. Its image is
- * not needed; of a Dockerfile only the variables count.
+ * A service of a Compose file that runs a user's own program: its variables, how many containers it has, and where they
+ * run. Its image is not needed; of a Dockerfile only the variables count.
  *
- * Source: compose-spec, "environment": a variable without a value that has none outside either is not set in the container.
+ * Source: compose-spec, "environment": a variable without a value that has none outside either is not set in the
+ * container.
  */
 import { said } from '../../../engine/core/said.ts';
 import { type DeployedApplication, noService } from '../application.ts';
@@ -40,40 +41,75 @@ const readApplication = (reader: ComposeReader, name: string, map: YamlMap, read
   const replicas = readReplicas(reader, map, path);
   if (replicas === 0) throw reader.error(map.line, path, said`has no replicas, so the application would not run`);
   const { machine, zone, isOnHost, beside } = readPlace(reader, map, path);
-  const environment = [...readEnvironment(reader, map, path, read)].filter(([variable]) => !isUnset(reader, map, variable));
+  const environment = [...readEnvironment(reader, map, path, read)].filter(
+    ([variable]) => !isUnset(reader, map, variable),
+  );
   return {
-    environment: { ...imageVariables(reader, map, path, read), ...Object.fromEntries(environment.map(([variable, placed]) => [variable, placed.text])) },
-    replicas, restart: readRestart(reader, map, path), zone, host: machine ?? (isOnHost ? 'host' : beside?.text ?? null),
+    environment: {
+      ...imageVariables(reader, map, path, read),
+      ...Object.fromEntries(environment.map(([variable, placed]) => [variable, placed.text])),
+    },
+    replicas,
+    restart: readRestart(reader, map, path),
+    zone,
+    host: machine ?? (isOnHost ? 'host' : (beside?.text ?? null)),
   };
 };
 
 /** Whether `environment` only names the variable, and nothing gives it a value. */
 const isUnset = (reader: ComposeReader, map: YamlMap, variable: string): boolean => {
   const environment = map.entries.get('environment')?.value;
-  if (environment?.kind === 'scalar' || environment === undefined || reader.valueOf(variable) !== undefined) return false;
-  if (environment.kind === 'list') return environment.items.some((item) => item.kind === 'scalar' && item.value === variable);
+  if (environment?.kind === 'scalar' || environment === undefined || reader.valueOf(variable) !== undefined)
+    return false;
+  if (environment.kind === 'list')
+    return environment.items.some((item) => item.kind === 'scalar' && item.value === variable);
   const value = environment.entries.get(variable)?.value;
   return value?.kind === 'scalar' && value.value === null;
 };
 
-const imageVariables = (reader: ComposeReader, map: YamlMap, path: string, read: ReadText): Readonly<Record<string, string>> => {
+const imageVariables = (
+  reader: ComposeReader,
+  map: YamlMap,
+  path: string,
+  read: ReadText,
+): Readonly<Record<string, string>> => {
   const build = map.entries.get('build')?.value;
   const text = build === undefined ? null : dockerfileOf(reader, build, read);
   if (build === undefined || text === null) return {};
   const args = build.kind === 'map' ? reader.pairs(build, 'args', `${path}.build`) : null;
-  return Object.fromEntries(readDockerfile(text, (name) => args?.get(name)?.text, plainText(build, 'target'))?.environment ?? []);
+  return Object.fromEntries(
+    readDockerfile(text, (name) => args?.get(name)?.text, plainText(build, 'target'))?.environment ?? [],
+  );
 };
 
-/** Compose lets only containers of one network find each other. Throws `ScenarioError` if the application would find none of the nodes. */
-export const checkReached = (reader: ComposeReader, tree: YamlMap, name: string, nodes: readonly ComposeNode[], read: ReadText): void => {
+/**
+ * Compose lets only containers of one network find each other. Throws `ScenarioError` if the application would find
+ * none of the nodes.
+ */
+export const checkReached = (
+  reader: ComposeReader,
+  tree: YamlMap,
+  name: string,
+  nodes: readonly ComposeNode[],
+  read: ReadText,
+): void => {
   const services = tree.entries.get('services')?.value;
   const entry = services?.kind === 'map' ? services.entries.get(name) : undefined;
   if (entry === undefined) return;
   const map = withExtended(reader, tree, reader.file, name, entry, read);
   const path = `services.${name}`;
-  if (map.entries.has('network_mode') || nodes.some(({ service: { place } }) => place.isOnHost || place.beside !== null)) return;
-  const networksOf = (networks: readonly { readonly text: string }[]): readonly string[] => (networks.length === 0 ? ['default'] : networks.map(({ text }) => text));
+  if (
+    map.entries.has('network_mode') ||
+    nodes.some(({ service: { place } }) => place.isOnHost || place.beside !== null)
+  )
+    return;
+  const networksOf = (networks: readonly { readonly text: string }[]): readonly string[] =>
+    networks.length === 0 ? ['default'] : networks.map(({ text }) => text);
   const own = networksOf(reader.names(map, 'networks', path));
   if (nodes.some(({ service }) => networksOf(service.networks).some((network) => own.includes(network)))) return;
-  throw reader.error(map.entries.get('networks')?.line ?? entry.line, `${path}.networks`, said`shares no network with ${nodes.map(({ service }) => service.name).join(', ')}`);
+  throw reader.error(
+    map.entries.get('networks')?.line ?? entry.line,
+    `${path}.networks`,
+    said`shares no network with ${nodes.map(({ service }) => service.name).join(', ')}`,
+  );
 };

@@ -1,6 +1,6 @@
 /**
- * Turns a service that is built from sources into one with an image: the base image of its Dockerfile, with the files, variables and
- * commands that this adds.
+ * Turns a service that is built from sources into one with an image: the base image of its Dockerfile, with the files,
+ * variables and commands that this adds.
  *
  * Source: compose-spec, "build"; Docker's reference of the Dockerfile.
  */
@@ -28,7 +28,7 @@ export const plainText = (value: YamlValue | undefined, name: string): string =>
 };
 
 export const contextOf = (build: YamlValue): string =>
-  (build.kind === 'scalar' && build.value !== null ? String(build.value) : plainText(build, 'context') || '.');
+  build.kind === 'scalar' && build.value !== null ? String(build.value) : plainText(build, 'context') || '.';
 
 /** How the service is built; null: that cannot be read here. */
 export const dockerfileOf = (reader: ComposeReader, build: YamlValue, read: ReadText): string | null => {
@@ -49,7 +49,9 @@ export const buildOf = (reader: ComposeReader, map: YamlMap, path: string, read:
   if (build === undefined || text === null) return null;
   const args = build.value.kind === 'map' ? reader.pairs(build.value, 'args', `${path}.build`) : null;
   const image = readDockerfile(text, (name) => args?.get(name)?.text, plainText(build.value, 'target'));
-  return image === null || knownImage(image.from) === null ? null : { image, line: build.line, context: contextOf(build.value) };
+  return image === null || knownImage(image.from) === null
+    ? null
+    : { image, line: build.line, context: contextOf(build.value) };
 };
 
 /** The service with its base image instead of `build`. */
@@ -61,11 +63,23 @@ export const withImage = (map: YamlMap, { image, line }: Build): YamlMap => {
 /** The service with the settings of its image, except those that it sets itself. */
 export const withBaseImage = (service: ComposeService, { image, line, context }: Build): ComposeService => {
   const key = `${service.path}.build`;
-  const words = (said: readonly string[] | null): PlacedWords | null => (said === null ? null : { at: { line, key, text: said.join(' ') }, words: said });
+  const words = (said: readonly string[] | null): PlacedWords | null =>
+    said === null ? null : { at: { line, key, text: said.join(' ') }, words: said };
   const copies = image.copies.map(({ source, target }) => ({
-    target, hostPath: `${context}/${source}`, volume: null, content: null, isReadOnly: false, isTemporary: false, isOfImage: true, line, key,
+    target,
+    hostPath: `${context}/${source}`,
+    volume: null,
+    content: null,
+    isReadOnly: false,
+    isTemporary: false,
+    isOfImage: true,
+    line,
+    key,
   }));
-  const variables = [...image.environment].map(([name, text]): readonly [string, Placed] => [name, { line, key: `${key}.${name}`, text }]);
+  const variables = [...image.environment].map(([name, text]): readonly [string, Placed] => [
+    name,
+    { line, key: `${key}.${name}`, text },
+  ]);
   const isCovered = (target: string): boolean => service.mounts.some((mount) => mount.target === target);
   return {
     ...service,

@@ -1,9 +1,9 @@
 /**
- * Services that do not run Redis: applications, databases, exporters. Their image tells, so nothing else in them is read or has to be
- * understood.
+ * Services that do not run Redis: applications, databases, exporters. Their image tells, so nothing else in them is
+ * read or has to be understood.
  *
- * A service that is built from sources has no image name. Its Dockerfile or its own name may tell what it runs. If it could be a Redis
- * server or sentinel, nobody can claim that the deployment has none.
+ * A service that is built from sources has no image name. Its Dockerfile or its own name may tell what it runs. If it
+ * could be a Redis server or sentinel, nobody can claim that the deployment has none.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { isLikeRedis, isProxy, knownImage, mayProxyRedis } from '../images/images.ts';
@@ -29,12 +29,25 @@ const TOLD_MAX = 3;
 export const tellBystanders = (reader: ComposeReader, bystanders: readonly Bystander[]): void => {
   const plain = bystanders.flatMap(({ name, note }) => (note === undefined ? [] : [{ name, ...note }]));
   const [first] = plain;
-  if (first !== undefined && plain.length > TOLD_MAX) reader.warn(first.line, 'services', said`${plain.length} run no Redis, and are left out: ${plain.map(({ name }) => name).join(', ')}`);
-  else for (const { name, line, runs } of plain) reader.warn(line, `services.${name}`, said`runs ${runs}, and is left out`);
+  if (first !== undefined && plain.length > TOLD_MAX)
+    reader.warn(
+      first.line,
+      'services',
+      said`${plain.length} run no Redis, and are left out: ${plain.map(({ name }) => name).join(', ')}`,
+    );
+  else
+    for (const { name, line, runs } of plain)
+      reader.warn(line, `services.${name}`, said`runs ${runs}, and is left out`);
 };
 
 /** Null: the service runs Redis, or it is unknown what it runs. Services that do not run Redis get a note. */
-export const bystanderOf = (reader: ComposeReader, name: string, line: number, map: YamlMap, read: ReadText): Bystander | null => {
+export const bystanderOf = (
+  reader: ComposeReader,
+  name: string,
+  line: number,
+  map: YamlMap,
+  read: ReadText,
+): Bystander | null => {
   const path = `services.${name}`;
   const image = plainText(map, 'image');
   const shown = interpolate(image, reader.valueOf).text;
@@ -46,9 +59,10 @@ export const bystanderOf = (reader: ComposeReader, name: string, line: number, m
     // In a file that changes another one, services say only what is new.
     const kind = isNamed || !isLikeRedis(name) ? null : isSentinel(name) ? 'sentinel' : 'redis';
     if (isNamed && !isProxy(shown)) return { name, leftOut: null, note: { line, runs: shown === '' ? image : shown } };
-    const warning = isNamed ? said`runs ${shown}, and is left out: if it stands between clients and Redis, note that clients connect to the servers themselves here`
+    const warning = isNamed
+      ? said`runs ${shown}, and is left out: if it stands between clients and Redis, note that clients connect to the servers themselves here`
       : said`has no image, and is left out; if this file changes another one, give both: -f compose.yaml -f ${reader.file}`;
-    const omission = isNamed ? mayProxyRedis(shown, map) ? 'proxy' : null : kind === null ? null : 'service';
+    const omission = isNamed ? (mayProxyRedis(shown, map) ? 'proxy' : null) : kind === null ? null : 'service';
     reader.warn(line, path, omission === null ? warning : omitted(omission, warning));
     return { name, leftOut: kind === null ? null : { name: path, kind } };
   }
@@ -57,23 +71,51 @@ export const bystanderOf = (reader: ComposeReader, name: string, line: number, m
 
 /** `reason`: why the build could not be understood, if that was tried. */
 export const leftOut = (
-  reader: ComposeReader, name: string, line: number, map: YamlMap, build: YamlValue, read: ReadText, reason: Sentence | null,
+  reader: ComposeReader,
+  name: string,
+  line: number,
+  map: YamlMap,
+  build: YamlValue,
+  read: ReadText,
+  reason: Sentence | null,
 ): Bystander => {
   const path = `services.${name}`;
   const kind = builtKind(reader, name, map, build, read);
-  const left = kind === null ? said`is built from sources, and is left out`
-    : kind === 'sentinel' ? omitted('service', said`is built from sources, and is left out; it may be a sentinel, and what is said here is of the deployment without it`)
-      : omitted('service', said`is built from sources, and is left out; it may be a server, and what is said here is of the deployment without it`);
+  const left =
+    kind === null
+      ? said`is built from sources, and is left out`
+      : kind === 'sentinel'
+        ? omitted(
+            'service',
+            said`is built from sources, and is left out; it may be a sentinel, and what is said here is of the deployment without it`,
+          )
+        : omitted(
+            'service',
+            said`is built from sources, and is left out; it may be a server, and what is said here is of the deployment without it`,
+          );
   reader.warn(line, path, reason === null ? left : said`${left} (${reason})`);
   return { name, leftOut: kind === null ? null : { name: path, kind } };
 };
 
 /** What a built service may run; null: something other than Redis. */
-const builtKind = (reader: ComposeReader, name: string, map: YamlMap, build: YamlValue, read: ReadText): ProcessKind | null => {
+const builtKind = (
+  reader: ComposeReader,
+  name: string,
+  map: YamlMap,
+  build: YamlValue,
+  read: ReadText,
+): ProcessKind | null => {
   const dockerfile = dockerfileOf(reader, build, read);
   const command = map.entries.get('command')?.value;
-  const words = [name, plainText(map, 'container_name'), contextOf(build), plainText(build, 'dockerfile'),
-    ...(command?.kind === 'list' ? command.items.map((item) => (item.kind === 'scalar' ? String(item.value) : '')) : [plainText(map, 'command')])];
+  const words = [
+    name,
+    plainText(map, 'container_name'),
+    contextOf(build),
+    plainText(build, 'dockerfile'),
+    ...(command?.kind === 'list'
+      ? command.items.map((item) => (item.kind === 'scalar' ? String(item.value) : ''))
+      : [plainText(map, 'command')]),
+  ];
   if (dockerfile !== null && !buildsRedis(dockerfile)) return null;
   if (dockerfile === null && !words.some((word) => isSentinel(word) || isLikeRedis(word.toLowerCase()))) return null;
   return [...words, dockerfile ?? ''].some(isSentinel) ? 'sentinel' : 'redis';
@@ -82,8 +124,10 @@ const builtKind = (reader: ComposeReader, name: string, map: YamlMap, build: Yam
 /** Whether the last stage of a Dockerfile is based on Redis, or starts it. */
 const buildsRedis = (dockerfile: string): boolean => {
   const bases = [...dockerfile.matchAll(/^\s*FROM\s+(?:--\S+\s+)*(\S+)/gim)].map(([, image = '']) => image);
-  return bases.slice(-1).some((image) => knownImage(image) !== null || isLikeRedis(image))
-    || /^\s*(?:CMD|ENTRYPOINT)\b.*\b(?:redis|valkey)-(?:server|sentinel)\b/im.test(dockerfile);
+  return (
+    bases.slice(-1).some((image) => knownImage(image) !== null || isLikeRedis(image)) ||
+    /^\s*(?:CMD|ENTRYPOINT)\b.*\b(?:redis|valkey)-(?:server|sentinel)\b/im.test(dockerfile)
+  );
 };
 
 const isSentinel = (text: string): boolean => /sentinel(?!-dashboard)/i.test(text);

@@ -1,9 +1,10 @@
 /**
- * What the platform allows a container, and when it ends it: its memory, and its health check. Docker itself only shows who is unhealthy; a swarm replaces
- * them, and `autoheal`, where it runs, restarts them.
+ * What the platform allows a container, and when it ends it: its memory, and its health check. Docker itself only shows
+ * who is unhealthy; a swarm replaces them, and `autoheal`, where it runs, restarts them.
  *
  * Always holds: a check is modelled only where somebody acts on it, and only if it asks the server itself.
- * Source: compose-spec, "healthcheck" and "deploy"; Docker, "Swarm mode: how services work"; the README of willfarrell/autoheal.
+ * Source: compose-spec, "healthcheck" and "deploy"; Docker, "Swarm mode: how services work"; the README of
+ * willfarrell/autoheal.
  */
 import { said } from '../../../engine/core/said.ts';
 import { checkMemory, dockerBytes } from '../../topology/memorySizes.ts';
@@ -26,32 +27,45 @@ const RETRIES_MAX = 10_000;
 const MS_MAX = 3_600_000;
 const MS_LEAST = 100;
 
-const DURATION = /^(?:(\d{1,5})h)?(?:(\d{1,6})m(?!s))?(?:(\d{1,8}(?:\.\d{1,9})?)s)?(?:(\d{1,9})ms)?(?:\d{1,12}(?:us|µs|ns))?$/;
+const DURATION =
+  /^(?:(\d{1,5})h)?(?:(\d{1,6})m(?!s))?(?:(\d{1,8}(?:\.\d{1,9})?)s)?(?:(\d{1,9})ms)?(?:\d{1,12}(?:us|µs|ns))?$/;
 
 /** `1m30s`; null: it is no duration. */
 const durationMs = (text: string): number | null => {
   const parts = text === '' ? null : DURATION.exec(text.trim());
   if (parts === null) return null;
-  const [hours, minutes, seconds, milliseconds] = parts.slice(1).map((part) => Number(part ?? 0)) as [number, number, number, number];
+  const [hours, minutes, seconds, milliseconds] = parts.slice(1).map((part) => Number(part ?? 0)) as [
+    number,
+    number,
+    number,
+    number,
+  ];
   return Math.min(MS_MAX, Math.floor(((hours * 60 + minutes) * 60 + seconds) * 1000 + milliseconds));
 };
 
 const durationAt = (reader: ComposeReader, map: YamlMap, name: string, path: string, otherwise: string): number => {
   const placed = reader.optionalText(map, name, path);
   const found = durationMs(placed?.text ?? otherwise);
-  if (found === null && placed !== null) throw reader.errorAt(placed, said`'${placed.text}' is no duration, such as 30s or 1m30s`);
+  if (found === null && placed !== null)
+    throw reader.errorAt(placed, said`'${placed.text}' is no duration, such as 30s or 1m30s`);
   return found ?? 0;
 };
 
-const isOfSwarm = (deploy: YamlMap | null): boolean => deploy !== null && OF_SWARM.some((key) => deploy.entries.has(key));
+const isOfSwarm = (deploy: YamlMap | null): boolean =>
+  deploy !== null && OF_SWARM.some((key) => deploy.entries.has(key));
 
 /** `autoheal` restarts containers with its label, or all. */
 const isHealed = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): boolean => {
   const services = tree.entries.get('services')?.value;
-  const healer = services?.kind !== 'map' ? undefined : [...services.entries.values()].map(({ value }) => value).find((value) => {
-    const image = value.kind === 'map' ? value.entries.get('image')?.value : undefined;
-    return image?.kind === 'scalar' && /(?:^|\/)autoheal(?:[:@]|$)/.test(String(image.value));
-  });
+  const healer =
+    services?.kind !== 'map'
+      ? undefined
+      : [...services.entries.values()]
+          .map(({ value }) => value)
+          .find((value) => {
+            const image = value.kind === 'map' ? value.entries.get('image')?.value : undefined;
+            return image?.kind === 'scalar' && /(?:^|\/)autoheal(?:[:@]|$)/.test(String(image.value));
+          });
   if (healer?.kind !== 'map') return false;
   const label = reader.pairs(healer, 'environment', 'services').get('AUTOHEAL_CONTAINER_LABEL')?.text ?? 'autoheal';
   return label === 'all' || reader.pairs(map, 'labels', path).get(label)?.text === 'true';
@@ -60,22 +74,37 @@ const isHealed = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: stri
 /** Null: nobody acts on it. */
 const readLiveness = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): HealthProbe | null => {
   const entry = map.entries.get('healthcheck');
-  if (entry === undefined || !(isOfSwarm(deployOf(reader, map, path)) || isHealed(reader, tree, map, path))) return null;
+  if (entry === undefined || !(isOfSwarm(deployOf(reader, map, path)) || isHealed(reader, tree, map, path)))
+    return null;
   const at = `${path}.healthcheck`;
   const check = reader.map(entry, at);
   const test = check.entries.get('test')?.value;
-  const words = test === undefined ? [] : test.kind === 'list' ? test.items.map((item) => reader.text(item, item.line, `${at}.test`)) : [reader.text(test, entry.line, `${at}.test`)];
-  if (words.length === 0 || words[0] === 'NONE' || reader.optionalText(check, 'disable', at)?.text === 'true') return null;
+  const words =
+    test === undefined
+      ? []
+      : test.kind === 'list'
+        ? test.items.map((item) => reader.text(item, item.line, `${at}.test`))
+        : [reader.text(test, entry.line, `${at}.test`)];
+  if (words.length === 0 || words[0] === 'NONE' || reader.optionalText(check, 'disable', at)?.text === 'true')
+    return null;
   const ping = pingIn(words.join(' '));
   if (ping === null) {
-    reader.warn(entry.line, at, omitted('script', said`is not understood, and asks nobody here: only redis-cli ping is`));
+    reader.warn(
+      entry.line,
+      at,
+      omitted('script', said`is not understood, and asks nobody here: only redis-cli ping is`),
+    );
     return null;
   }
   const everyMs = Math.max(MS_LEAST, durationAt(reader, check, 'interval', at, INTERVAL));
   const retries = reader.optionalText(check, 'retries', at);
   return {
-    asks: [ping], everyMs, delayMs: Math.max(everyMs, durationAt(reader, check, 'start_period', at, '0s')),
-    timeoutMs: Math.max(1, durationAt(reader, check, 'timeout', at, INTERVAL)), failures: retries === null ? RETRIES : Math.max(1, reader.integer(retries, 0, RETRIES_MAX)), successes: 1,
+    asks: [ping],
+    everyMs,
+    delayMs: Math.max(everyMs, durationAt(reader, check, 'start_period', at, '0s')),
+    timeoutMs: Math.max(1, durationAt(reader, check, 'timeout', at, INTERVAL)),
+    failures: retries === null ? RETRIES : Math.max(1, reader.integer(retries, 0, RETRIES_MAX)),
+    successes: 1,
   };
 };
 
@@ -84,7 +113,10 @@ const readRestartDelays = (reader: ComposeReader, map: YamlMap, path: string): R
   const deploy = deployOf(reader, map, path);
   if (deploy === null || !isOfSwarm(deploy)) return null;
   const policy = deploy.entries.get('restart_policy')?.value;
-  const waitMs = policy?.kind === 'map' ? durationAt(reader, policy, 'delay', `${path}.deploy.restart_policy`, SWARM_DELAY) : durationMs(SWARM_DELAY) ?? 0;
+  const waitMs =
+    policy?.kind === 'map'
+      ? durationAt(reader, policy, 'delay', `${path}.deploy.restart_policy`, SWARM_DELAY)
+      : (durationMs(SWARM_DELAY) ?? 0);
   return { firstMs: waitMs, nextMs: Math.max(1, waitMs), maxMs: Math.max(1, waitMs), resetAfterMs: 0 };
 };
 
@@ -97,8 +129,11 @@ const readMemoryMax = (reader: ComposeReader, map: YamlMap, path: string): numbe
     at = `${at}.${name}`;
     limits = entry === undefined ? null : reader.map(entry, at);
   }
-  const placed = (limits === null ? null : reader.optionalText(limits, 'memory', at)) ?? reader.optionalText(map, 'mem_limit', path);
-  return placed === null || placed.text === '0' ? null : checkMemory(placed.text, dockerBytes(placed.text), (message) => reader.errorAt(placed, message));
+  const placed =
+    (limits === null ? null : reader.optionalText(limits, 'memory', at)) ?? reader.optionalText(map, 'mem_limit', path);
+  return placed === null || placed.text === '0'
+    ? null
+    : checkMemory(placed.text, dockerBytes(placed.text), (message) => reader.errorAt(placed, message));
 };
 
 export const readCare = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): Care => {
@@ -106,6 +141,8 @@ export const readCare = (reader: ComposeReader, tree: YamlMap, map: YamlMap, pat
   const restartDelays = readRestartDelays(reader, map, path);
   const liveness = readLiveness(reader, tree, map, path);
   return {
-    ...(memoryBytesMax === null ? {} : { memoryBytesMax }), ...(restartDelays === null ? {} : { restartDelays }), ...(liveness === null ? {} : { probes: { liveness } }),
+    ...(memoryBytesMax === null ? {} : { memoryBytesMax }),
+    ...(restartDelays === null ? {} : { restartDelays }),
+    ...(liveness === null ? {} : { probes: { liveness } }),
   };
 };

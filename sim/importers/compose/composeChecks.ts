@@ -1,6 +1,6 @@
 /**
- * Checks of what services say about each other, apart from Redis: dependencies, host ports, volumes, networks, names. Compose itself
- * refuses most of these errors.
+ * Checks of what services say about each other, apart from Redis: dependencies, host ports, volumes, networks, names.
+ * Compose itself refuses most of these errors.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { type ProcessSpec, isClusterNode } from '../../topology/topology.ts';
@@ -12,7 +12,10 @@ import type { ComposeService } from './composeService.ts';
 
 /** `others` are names of services in the file that do not run Redis. */
 export const checkAgainstEachOther = (
-  reader: ComposeReader, tree: YamlMap, services: readonly ComposeService[], others: readonly string[],
+  reader: ComposeReader,
+  tree: YamlMap,
+  services: readonly ComposeService[],
+  others: readonly string[],
 ): void => {
   const ports = new Map<string, string>();
   for (const service of services) {
@@ -23,7 +26,8 @@ export const checkAgainstEachOther = (
     }
     for (const port of service.hostPorts) {
       const other = ports.get(port.text);
-      if (other !== undefined && other !== service.name) throw reader.errorAt(port, said`${port.text} is already published by ${other}`);
+      if (other !== undefined && other !== service.name)
+        throw reader.errorAt(port, said`${port.text} is already published by ${other}`);
       ports.set(port.text, service.name);
     }
     for (const { volume, line } of service.mounts) {
@@ -39,7 +43,12 @@ export const checkAgainstEachOther = (
 };
 
 const checkDeclared = (
-  reader: ComposeReader, tree: YamlMap, section: string, name: string, line: number, path: string,
+  reader: ComposeReader,
+  tree: YamlMap,
+  section: string,
+  name: string,
+  line: number,
+  path: string,
 ): void => {
   const declared = tree.entries.get(section)?.value;
   if (declared?.kind === 'map' && declared.entries.has(name)) return;
@@ -68,7 +77,11 @@ export const checkNames = (reader: ComposeReader, nodes: readonly ComposeNode[])
     for (const name of new Set(containerNames(service).flatMap((container) => namesOf(service, container)))) {
       const owner = owners.get(name);
       if (owner !== undefined) {
-        throw reader.error(service.line, service.path, said`answers to the name '${name}', and so does services.${owner}`);
+        throw reader.error(
+          service.line,
+          service.path,
+          said`answers to the name '${name}', and so does services.${owner}`,
+        );
       }
       owners.set(name, service.name);
     }
@@ -76,12 +89,23 @@ export const checkNames = (reader: ComposeReader, nodes: readonly ComposeNode[])
 };
 
 /**
- * Sentinels and cluster nodes tell clients the addresses of containers, which cannot be reached from outside of Docker. The clients of a
- * run are inside, so a run cannot show this problem, and it is only a note.
+ * Sentinels and cluster nodes tell clients the addresses of containers, which cannot be reached from outside of Docker.
+ * The clients of a run are inside, so a run cannot show this problem, and it is only a note.
  */
-export const announceNotes = (nodes: readonly ComposeNode[], processes: readonly ProcessSpec[]): readonly Sentence[] => {
+export const announceNotes = (
+  nodes: readonly ComposeNode[],
+  processes: readonly ProcessSpec[],
+): readonly Sentence[] => {
   const tells = processes.some((process) => process.kind === 'sentinel' || isClusterNode(process));
   const isPublished = nodes.some(({ service }) => service.hostPorts.length > 0);
-  const announces = processes.some(({ directives }) => directives.some((words) => words.some((word) => /^(?:(?:replica|slave|cluster)-)?announce-(?:ip|hostname)$/.test(word))));
-  return tells && isPublished && !announces ? [said`ports are published, and no address is announced: clients outside the containers' network will be told addresses inside it, and reach nobody (replica-announce-ip, sentinel announce-ip, cluster-announce-ip); this was not run: its clients are inside`] : [];
+  const announces = processes.some(({ directives }) =>
+    directives.some((words) =>
+      words.some((word) => /^(?:(?:replica|slave|cluster)-)?announce-(?:ip|hostname)$/.test(word)),
+    ),
+  );
+  return tells && isPublished && !announces
+    ? [
+        said`ports are published, and no address is announced: clients outside the containers' network will be told addresses inside it, and reach nobody (replica-announce-ip, sentinel announce-ip, cluster-announce-ip); this was not run: its clients are inside`,
+      ]
+    : [];
 };

@@ -15,24 +15,33 @@ import type { ComposeService } from './composeService.ts';
 
 /** Null if no service runs a cluster node. `tools` are services that run redis-cli to create the cluster. */
 export const clusterOf = (
-  reader: ComposeReader, nodes: readonly ComposeNode[], tools: readonly ClusterTool[],
+  reader: ComposeReader,
+  nodes: readonly ComposeNode[],
+  tools: readonly ClusterTool[],
 ): ClusterSetup | null => {
   const members = nodes.filter(isClusterMember);
   const [first] = members;
   if (first === undefined) {
     const [tool] = tools;
-    if (tool !== undefined) throw reader.errorAt(tool.order.nodes, said`orders a cluster, but no service runs with cluster-enabled yes`);
+    if (tool !== undefined)
+      throw reader.errorAt(tool.order.nodes, said`orders a cluster, but no service runs with cluster-enabled yes`);
     return null;
   }
   const orders = [
-    ...members.flatMap(({ service, cluster: { creates, port } }) => (creates === null ? [] : [{ service, order: creates, port }])),
+    ...members.flatMap(({ service, cluster: { creates, port } }) =>
+      creates === null ? [] : [{ service, order: creates, port }],
+    ),
     ...tools.map(({ service, order }) => ({ service, order, port: 6379 })),
   ];
   const [creator, second] = orders;
   if (creator === undefined) return unordered(reader, first, members);
   if (second !== undefined) {
-    const { service: { line, path } } = second;
-    const key = second.order.nodes.key.includes('environment') ? `${path}.environment.REDIS_CLUSTER_CREATOR` : second.order.nodes.key;
+    const {
+      service: { line, path },
+    } = second;
+    const key = second.order.nodes.key.includes('environment')
+      ? `${path}.environment.REDIS_CLUSTER_CREATOR`
+      : second.order.nodes.key;
     throw reader.error(line, key, said`is said by ${creator.service.name} too`);
   }
   const { nodes: named, replicas } = creator.order;
@@ -40,27 +49,39 @@ export const clusterOf = (
   const primaries = Math.floor(create.length / (replicas + 1));
   if (primaries < CLUSTER_PRIMARIES_MIN) {
     throw reader.errorAt(
-      named, said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries: ${create.length} nodes with ${replicas} replicas each make ${primaries}`);
+      named,
+      said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries: ${create.length} nodes with ${replicas} replicas each make ${primaries}`,
+    );
   }
   const [one = first] = members;
   for (const member of members) checkReachable(reader, member, one, said`a node of its cluster`);
   return { create, replicas };
 };
 
-/** Bitnami's nodes wait for the one that creates the cluster. Of other images we assume that somebody runs redis-cli. */
+/**
+ * Bitnami's nodes wait for the one that creates the cluster. Of other images we assume that somebody runs redis-cli.
+ */
 const unordered = (reader: ComposeReader, first: ClusterMember, members: readonly ClusterMember[]): ClusterSetup => {
   const { service, image } = first;
   if (image.kind === 'bitnamiCluster') {
     throw reader.error(
-      service.line, `${service.path}.environment.REDIS_CLUSTER_CREATOR`, said`is said by no service: nobody creates the cluster`);
+      service.line,
+      `${service.path}.environment.REDIS_CLUSTER_CREATOR`,
+      said`is said by no service: nobody creates the cluster`,
+    );
   }
   const create = members.flatMap((member) => containerNames(member.service));
   const replicas = create.length >= CLUSTER_PRIMARIES_MIN * 2 && create.length % 2 === 0 ? 1 : 0;
   if (create.length < CLUSTER_PRIMARIES_MIN) {
     throw reader.error(
-      service.line, service.path, said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries for a majority without one of them, and this file has ${create.length} nodes: redis-cli --cluster create refuses it`);
+      service.line,
+      service.path,
+      said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries for a majority without one of them, and this file has ${create.length} nodes: redis-cli --cluster create refuses it`,
+    );
   }
-  reader.warn(service.line, service.path,
+  reader.warn(
+    service.line,
+    service.path,
     said`no service creates the cluster; taken to be created by hand, of all ${create.length} nodes with ${replicas} replicas for each primary`,
   );
   return { create, replicas };
@@ -75,24 +96,32 @@ interface Creator {
 
 /** The containers that the creator's variable names. */
 const namedBy = (
-  reader: ComposeReader, { service, order: { nodes }, port: standard }: Creator, members: readonly ClusterMember[],
+  reader: ComposeReader,
+  { service, order: { nodes }, port: standard }: Creator,
+  members: readonly ClusterMember[],
 ): readonly string[] => {
   const create: string[] = [];
   const [first] = members;
   const asking = members.find((member) => member.service === service) ?? first;
   for (const word of nodes.text.split(/[ ,;]+/).filter((text) => text !== '')) {
     const [host = '', port = String(standard)] = word.split(':');
-    const member = members.find((one) => containersAt(one, host).length > 0 || isAtHost(service, one, host, Number(port)));
+    const member = members.find(
+      (one) => containersAt(one, host).length > 0 || isAtHost(service, one, host, Number(port)),
+    );
     const named = member === undefined ? [] : containersAt(member, host);
     const containers = named.length > 0 || member === undefined ? named : containerNames(member.service);
     const [container] = containers;
-    if (member === undefined || container === undefined) throw reader.errorAt(nodes, said`'${host}' is no cluster node of this file`);
+    if (member === undefined || container === undefined)
+      throw reader.errorAt(nodes, said`'${host}' is no cluster node of this file`);
     if (containers.length > 1) throw reader.errorAt(nodes, said`'${host}' names ${containers.length} containers`);
     if (String(portAt(member, host)) !== port) {
       throw reader.errorAt(nodes, said`asks ${host} at port ${port}, but it listens on ${portAt(member, host)}`);
     }
     if (asking !== undefined && member.cluster.password?.text !== asking.cluster.password?.text) {
-      throw reader.errorAt(nodes, said`${host} has another password than ${asking.service.name}, which could not ask it`);
+      throw reader.errorAt(
+        nodes,
+        said`${host} has another password than ${asking.service.name}, which could not ask it`,
+      );
     }
     if (create.includes(container)) throw reader.errorAt(nodes, said`'${host}' is named twice`);
     create.push(container);

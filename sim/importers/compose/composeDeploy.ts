@@ -1,5 +1,6 @@
 /**
- * How many containers a service has, where they run, and their restart policy: `deploy`, and older keys with the same meaning.
+ * How many containers a service has, where they run, and their restart policy: `deploy`, and older keys with the same
+ * meaning.
  *
  * Source: compose-spec, "Compose Deploy Specification".
  */
@@ -21,7 +22,11 @@ export interface ComposePlace {
 
 const REPLICAS_MAX = 100;
 const RESTART = /^(no|false|always|unless-stopped|on-failure(?::\d+)?)$/;
-const DEPLOY_RESTART: Readonly<Record<string, RestartPolicy>> = { none: 'no', 'on-failure': 'on-failure', any: 'always' };
+const DEPLOY_RESTART: Readonly<Record<string, RestartPolicy>> = {
+  none: 'no',
+  'on-failure': 'on-failure',
+  any: 'always',
+};
 
 export const deployOf = (reader: ComposeReader, map: YamlMap, path: string): YamlMap | null => {
   const entry = map.entries.get('deploy');
@@ -31,7 +36,8 @@ export const deployOf = (reader: ComposeReader, map: YamlMap, path: string): Yam
 export const readReplicas = (reader: ComposeReader, map: YamlMap, path: string): number => {
   const deploy = deployOf(reader, map, path);
   const mode = deploy === null ? null : reader.optionalText(deploy, 'mode', `${path}.deploy`);
-  if (mode !== null && mode.text !== 'replicated') throw reader.error(mode.line, mode.key, said`'${mode.text}' is not built yet`);
+  if (mode !== null && mode.text !== 'replicated')
+    throw reader.error(mode.line, mode.key, said`'${mode.text}' is not built yet`);
   const replicas = deploy === null ? null : reader.optionalText(deploy, 'replicas', `${path}.deploy`);
   const scale = reader.optionalText(map, 'scale', path);
   if (replicas !== null && scale !== null && replicas.text !== scale.text) {
@@ -54,7 +60,8 @@ export const readRestart = (reader: ComposeReader, map: YamlMap, path: string): 
   const condition = reader.optionalText(reader.map(policy, at), 'condition', at);
   if (condition === null) return 'always';
   const known = DEPLOY_RESTART[condition.text];
-  if (known === undefined) throw reader.error(condition.line, condition.key, said`'${condition.text}' is not a condition`);
+  if (known === undefined)
+    throw reader.error(condition.line, condition.key, said`'${condition.text}' is not a condition`);
   return known;
 };
 
@@ -75,11 +82,13 @@ const NAME = /^[A-Za-z0-9._-]{1,63}$/;
 export const readPlace = (reader: ComposeReader, map: YamlMap, path: string): ComposePlace => {
   const deploy = deployOf(reader, map, path);
   const ofLabel = (name: string): string | null => {
-    const placed = reader.pairs(map, 'labels', path).get(name)
-      ?? (deploy === null ? undefined : reader.pairs(deploy, 'labels', `${path}.deploy`).get(name));
+    const placed =
+      reader.pairs(map, 'labels', path).get(name) ??
+      (deploy === null ? undefined : reader.pairs(deploy, 'labels', `${path}.deploy`).get(name));
     if (placed === undefined) return null;
     const what = name === 'faultline.zone' ? said`zone` : said`machine`;
-    if (!NAME.test(placed.text)) throw reader.error(placed.line, placed.key, said`'${placed.text}' is not a ${what} name`);
+    if (!NAME.test(placed.text))
+      throw reader.error(placed.line, placed.key, said`'${placed.text}' is not a ${what} name`);
     return placed.text;
   };
   const mode = reader.optionalText(map, 'network_mode', path);

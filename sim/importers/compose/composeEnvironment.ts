@@ -13,7 +13,10 @@ import { readEnvFile } from './envFile.ts';
 
 /** `env_file`, then `environment`, which has precedence and whose values may be used in an `env_file`. */
 export const readEnvironment = (
-  reader: ComposeReader, map: YamlMap, path: string, read: ReadText,
+  reader: ComposeReader,
+  map: YamlMap,
+  path: string,
+  read: ReadText,
 ): ReadonlyMap<string, Placed> => {
   const own = reader.pairs(map, 'environment', path);
   const all = new Map<string, Placed>();
@@ -29,8 +32,11 @@ export const readEnvironment = (
       reader.warnAt(place, said`${named} cannot be read, and is not required`);
       continue;
     }
-    const variables = readEnvFile(text, (name) => reader.valueOf(name) ?? own.get(name)?.text ?? all.get(name)?.text,
-      (at, name, message) => reader.warnAt({ file, line: at, key: name }, message));
+    const variables = readEnvFile(
+      text,
+      (name) => reader.valueOf(name) ?? own.get(name)?.text ?? all.get(name)?.text,
+      (at, name, message) => reader.warnAt({ file, line: at, key: name }, message),
+    );
     for (const { name, value, line: at } of variables) all.set(name, { file, line: at, key: name, text: value });
   }
   for (const [name, placed] of own) all.set(name, placed);
@@ -51,6 +57,10 @@ const environmentFiles = (reader: ComposeReader, map: YamlMap, key: string): rea
     if (item.kind !== 'map') return { file: reader.text(item, item.line, key), line: item.line, isRequired: true };
     const named = reader.optionalText(item, 'path', key);
     if (named === null) throw reader.error(item.line, key, said`has no path`);
-    return { file: named.text, line: item.line, isRequired: reader.optionalText(item, 'required', key)?.text !== 'false' };
+    return {
+      file: named.text,
+      line: item.line,
+      isRequired: reader.optionalText(item, 'required', key)?.text !== 'false',
+    };
   });
 };

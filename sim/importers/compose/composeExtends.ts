@@ -1,10 +1,10 @@
 /**
  * `extends` of Compose services: merges the extended service into the one that extends it.
  *
- * Always holds: no `extends` is left; everything from another file gets the line of the `extends`, since messages are about the imported
- * file.
- * Source: compose-spec, "extends": paths are relative to the file that they are in. If several mounts have the same target, the last one
- * counts, wherever it comes from (`composeMounts.ts`).
+ * Always holds: no `extends` is left; everything from another file gets the line of the `extends`, since messages are
+ * about the imported file.
+ * Source: compose-spec, "extends": paths are relative to the file that they are in. If several mounts have the same
+ * target, the last one counts, wherever it comes from (`composeMounts.ts`).
  */
 import { said } from '../../../engine/core/said.ts';
 import { type Placed, besideFile } from '../placed.ts';
@@ -18,7 +18,12 @@ const EXTENDS_MAX = 16;
 
 /** `tree` is the file with the service, `file` its name. */
 export const withExtended = (
-  reader: ComposeReader, tree: YamlMap, file: string, name: string, entry: YamlEntry, read: ReadText,
+  reader: ComposeReader,
+  tree: YamlMap,
+  file: string,
+  name: string,
+  entry: YamlEntry,
+  read: ReadText,
   chain: readonly string[] = [],
 ): YamlMap => {
   const path = `services.${name}`;
@@ -28,9 +33,11 @@ export const withExtended = (
   const key = `${path}.extends`;
   const link = `${file}#${name}`;
   if (chain.includes(link)) throw reader.error(extended.line, key, said`services extend each other in a circle`);
-  if (chain.length === EXTENDS_MAX) throw reader.error(extended.line, key, said`more than ${EXTENDS_MAX} services extend each other`);
+  if (chain.length === EXTENDS_MAX)
+    throw reader.error(extended.line, key, said`more than ${EXTENDS_MAX} services extend each other`);
   const isMap = extended.value.kind === 'map';
-  const service = isMap ? reader.optionalText(reader.map(extended, key), 'service', key)?.text
+  const service = isMap
+    ? reader.optionalText(reader.map(extended, key), 'service', key)?.text
     : reader.text(extended.value, extended.line, key);
   if (service === undefined) throw reader.error(extended.line, `${key}.service`, said`is missing`);
   const from = isMap ? reader.optionalText(reader.map(extended, key), 'file', key) : null;
@@ -38,9 +45,14 @@ export const withExtended = (
   const place: Placed = { line: extended.line, key, text: service };
   const baseTree = baseFile === file ? tree : treeOf(reader, baseFile, read, place);
   const found = servicesOf(baseTree)?.entries.get(service);
-  if (found === undefined) throw reader.errorAt(place, said`'${service}' is no service of ${baseFile === file ? said`this file` : baseFile}`);
+  if (found === undefined)
+    throw reader.errorAt(place, said`'${service}' is no service of ${baseFile === file ? said`this file` : baseFile}`);
   const moved = movedTo(found, baseFile === reader.file ? null : extended.line);
-  const base = relocated(withExtended(reader, baseTree, baseFile, service, moved, read, [...chain, link]), baseFile, file);
+  const base = relocated(
+    withExtended(reader, baseTree, baseFile, service, moved, read, [...chain, link]),
+    baseFile,
+    file,
+  );
   const own = new Map([...map.entries].filter(([word]) => word !== 'extends'));
   return mergeMaps(base, { ...map, entries: own });
 };

@@ -1,8 +1,9 @@
 /**
- * Compose files that start one deployment together, each on a machine of its own. What their servers say of each other is put together as
- * for plain configuration files: by the addresses that they name.
+ * Compose files that start one deployment together, each on a machine of its own. What their servers say of each other
+ * is put together as for plain configuration files: by the addresses that they name.
  *
- * Always holds: containers of one file are on one machine, which has the file's name. A service's name means the container beside it.
+ * Always holds: containers of one file are on one machine, which has the file's name. A service's name means the
+ * container beside it.
  */
 import { said } from '../../../engine/core/said.ts';
 import { type HostedContainer, type ConfServer, serverOf } from '../conf/confServer.ts';
@@ -21,21 +22,38 @@ import type { ComposeReader } from './composeReader.ts';
 const PORT = 6379;
 
 /** `projects`: what each machine starts. Throws `ScenarioError`. */
-export const importComposeHosts = (projects: readonly ComposeProject[], read: ReadText, versions: ImageVersions): Topology => {
+export const importComposeHosts = (
+  projects: readonly ComposeProject[],
+  read: ReadText,
+  versions: ImageVersions,
+): Topology => {
   const warnings = new Warnings();
   const servers: ConfServer[] = [];
   for (const [index, project] of projects.entries()) {
     const { reader, tree } = readProject(project, read);
     const { nodes } = readNodes(reader, tree, read, [], project.profiles);
-    const machine = machineName(reader.file, projects.slice(0, index).map(({ files: [first] }) => first?.file ?? ''));
+    const machine = machineName(
+      reader.file,
+      projects.slice(0, index).map(({ files: [first] }) => first?.file ?? ''),
+    );
     for (const node of nodes) {
-      if (node.service.replicas !== 1) throw reader.error(node.service.line, node.service.path, said`has ${node.service.replicas} replicas; on a machine of its own each needs a service`);
+      if (node.service.replicas !== 1)
+        throw reader.error(
+          node.service.line,
+          node.service.path,
+          said`has ${node.service.replicas} replicas; on a machine of its own each needs a service`,
+        );
       servers.push(serverOnHost(reader, node, nodes, machine, versions));
     }
     for (const warning of reader.warnings) warnings.add(warning);
   }
   const [first] = projects.flatMap(({ files }) => files);
-  if (servers.length === 0) throw placedError({ line: 1, key: 'services' }, first?.file ?? '', said`have no container of Redis or Valkey, in none of the files: nothing to run`);
+  if (servers.length === 0)
+    throw placedError(
+      { line: 1, key: 'services' },
+      first?.file ?? '',
+      said`have no container of Redis or Valkey, in none of the files: nothing to run`,
+    );
   return joinServers(servers, warnings, versions);
 };
 
@@ -43,41 +61,83 @@ export const importComposeHosts = (projects: readonly ComposeProject[], read: Re
 const machineName = (file: string, others: readonly string[]): string => {
   const [name = '', directory = ''] = file.split('/').reverse();
   const isCommon = /^(?:docker-)?compose\.ya?ml$/.test(name) && directory !== '';
-  const base = (isCommon ? directory : name.replace(/\.ya?ml$/i, '').replace(/^(?:docker-)?compose[.-]|[.-](?:docker-)?compose$/, '')).replace(/[^A-Za-z0-9._-]/g, '-').slice(0, 40);
+  const base = (
+    isCommon
+      ? directory
+      : name.replace(/\.ya?ml$/i, '').replace(/^(?:docker-)?compose[.-]|[.-](?:docker-)?compose$/, '')
+  )
+    .replace(/[^A-Za-z0-9._-]/g, '-')
+    .slice(0, 40);
   const isTaken = others.some((other) => machineName(other, []) === base);
   return isTaken ? `${base}-${others.length + 1}` : base;
 };
 
-const serverOnHost = (reader: ComposeReader, node: ComposeNode, nodes: readonly ComposeNode[], machine: string, versions: ImageVersions): ConfServer => {
-  const { name, path, line, restart, place, hostPorts: [published] } = node.service;
+const serverOnHost = (
+  reader: ComposeReader,
+  node: ComposeNode,
+  nodes: readonly ComposeNode[],
+  machine: string,
+  versions: ImageVersions,
+): ConfServer => {
+  const {
+    name,
+    path,
+    line,
+    restart,
+    place,
+    hostPorts: [published],
+  } = node.service;
   const at = reader.placed<Placed>({ line, key: path, text: '' });
   // Others come by the port that is published on the host.
-  const port = Number(place.isOnHost ? portOf(node) : /:(\d+)\//.exec(published?.text ?? '')?.[1] ?? portOf(node));
-  const container: HostedContainer = { machine, restart, ...keepingOf(node), ...node.service.care, ...versions.of(node.image) };
-  const isBeside = (host: string): boolean => nodes.some((other) => other !== node && namesOf(other.service, other.service.name).includes(host));
-  const lines = [...linesOf(node).filter(([word]) => word !== 'port'), ['port', String(port)]].map((words): ConfLine => ({
-    words: words.map((word, index) => (isBeside(word) && index === (words[0] === 'replicaof' ? 1 : words[1] === 'monitor' ? 3 : -1) ? '127.0.0.1' : word)),
-    at: { file: reader.file, ...at, text: words.slice(1).join(' ') },
-  }));
-  return serverOf({ name: `${machine}-${name}`, file: reader.file, kind: node.kind === 'sentinel' ? 'sentinel' : 'redis', lines, container });
+  const port = Number(place.isOnHost ? portOf(node) : (/:(\d+)\//.exec(published?.text ?? '')?.[1] ?? portOf(node)));
+  const container: HostedContainer = {
+    machine,
+    restart,
+    ...keepingOf(node),
+    ...node.service.care,
+    ...versions.of(node.image),
+  };
+  const isBeside = (host: string): boolean =>
+    nodes.some((other) => other !== node && namesOf(other.service, other.service.name).includes(host));
+  const lines = [...linesOf(node).filter(([word]) => word !== 'port'), ['port', String(port)]].map(
+    (words): ConfLine => ({
+      words: words.map((word, index) =>
+        isBeside(word) && index === (words[0] === 'replicaof' ? 1 : words[1] === 'monitor' ? 3 : -1)
+          ? '127.0.0.1'
+          : word,
+      ),
+      at: { file: reader.file, ...at, text: words.slice(1).join(' ') },
+    }),
+  );
+  return serverOf({
+    name: `${machine}-${name}`,
+    file: reader.file,
+    kind: node.kind === 'sentinel' ? 'sentinel' : 'redis',
+    lines,
+    container,
+  });
 };
 
 const keepingOf = (node: ComposeNode): Pick<HostedContainer, 'configFile' | 'persistentData'> => {
-  const { configFile, persistentData } = node.kind === 'redis' ? node.redis : node.kind === 'sentinel' ? node.sentinel : node.cluster;
+  const { configFile, persistentData } =
+    node.kind === 'redis' ? node.redis : node.kind === 'sentinel' ? node.sentinel : node.cluster;
   return { configFile, persistentData };
 };
 
 /** With its primary as it is written. */
 const linesOf = (node: ComposeNode): Directives => {
   switch (node.kind) {
-    case 'cluster': return node.cluster.directives;
+    case 'cluster':
+      return node.cluster.directives;
     case 'sentinel': {
       const [watch] = node.sentinel.watches;
       return node.sentinel.configure(watch?.host?.text ?? '', Number(watch?.port?.text ?? PORT));
     }
     case 'redis': {
       const { directives, primaryHost, primaryPort } = node.redis;
-      return primaryHost === null ? directives : [...directives, ['replicaof', primaryHost.text, primaryPort?.text ?? String(PORT)]];
+      return primaryHost === null
+        ? directives
+        : [...directives, ['replicaof', primaryHost.text, primaryPort?.text ?? String(PORT)]];
     }
   }
 };

@@ -1,8 +1,8 @@
 /**
  * `include` of Compose: what other files declare is part of this one. Included files may include others.
  *
- * Source: compose-spec, "include": an item is a path, or has one or several under `path`, of which later ones are merged over earlier
- * ones; it is an error when two files declare the same thing.
+ * Source: compose-spec, "include": an item is a path, or has one or several under `path`, of which later ones are
+ * merged over earlier ones; it is an error when two files declare the same thing.
  */
 import { said } from '../../../engine/core/said.ts';
 import { type Placed, besideFile } from '../placed.ts';
@@ -17,7 +17,13 @@ const INCLUDES_MAX = 16;
 const SECTIONS: readonly string[] = ['services', 'networks', 'volumes', 'configs', 'secrets'];
 
 /** `tree` is the file `file`; `open`: the files that are being included. */
-export const withIncluded = (reader: ComposeReader, tree: YamlMap, file: string, read: ReadText, open: readonly string[] = []): YamlMap => {
+export const withIncluded = (
+  reader: ComposeReader,
+  tree: YamlMap,
+  file: string,
+  read: ReadText,
+  open: readonly string[] = [],
+): YamlMap => {
   const include = tree.entries.get('include');
   if (include === undefined) return tree;
   let all: YamlMap = { ...tree, entries: new Map([...tree.entries].filter(([key]) => key !== 'include')) };
@@ -25,7 +31,8 @@ export const withIncluded = (reader: ComposeReader, tree: YamlMap, file: string,
     const others = pathsOf(reader, item).map((place) => {
       const path = besideFile(file, place.text);
       if (path === file || open.includes(path)) throw reader.errorAt(place, said`files include each other in a circle`);
-      if (open.length === INCLUDES_MAX) throw reader.errorAt(place, said`more than ${INCLUDES_MAX} files include each other`);
+      if (open.length === INCLUDES_MAX)
+        throw reader.errorAt(place, said`more than ${INCLUDES_MAX} files include each other`);
       const other = withIncluded(reader, treeOf(reader, path, read, place), path, read, [...open, file]);
       return taken(other, path, file, place.line);
     });
@@ -61,7 +68,8 @@ const joined = (reader: ComposeReader, tree: YamlMap, other: YamlMap, line: numb
     const own = tree.entries.get(section)?.value;
     if (own?.kind !== 'map' || value.kind !== 'map') continue;
     const twice = [...value.entries.keys()].find((name) => own.entries.has(name));
-    if (twice !== undefined) throw reader.error(line, 'include', said`${section}.${twice} is declared twice; one of both has to go`);
+    if (twice !== undefined)
+      throw reader.error(line, 'include', said`${section}.${twice} is declared twice; one of both has to go`);
   }
   return mergeMaps(other, tree);
 };

@@ -1,6 +1,6 @@
 /**
- * `${VARIABLE:-default}` in Compose values, nested to any depth. The only environment here is the file `.env`. So we distinguish: a
- * variable has a value, uses its default, or has neither.
+ * `${VARIABLE:-default}` in Compose values, nested to any depth. The only environment here is the file `.env`. So we
+ * distinguish: a variable has a value, uses its default, or has neither.
  *
  * Source: compose-spec, "Interpolation".
  */
@@ -49,7 +49,7 @@ export const interpolate = (template: string, valueOf: ValueOf): Interpolated =>
       EXPANSION.lastIndex = dollar;
       const [whole = '', escaped, plain, braced, operator = ''] = EXPANSION.exec(template) ?? [];
       const end = dollar + whole.length;
-      const closing = operator === '' ? end - 1 : closings.get(dollar + 1) ?? -1;
+      const closing = operator === '' ? end - 1 : (closings.get(dollar + 1) ?? -1);
       if (whole === '' || closing < 0 || depth > DEPTH_MAX) {
         expanded += '$';
         at = dollar + 1;

@@ -1,9 +1,9 @@
 /**
- * The machine of each container in a Compose file: one of its own, as the network looks from inside, or that of the container whose
- * network it uses. Labels and constraints tell which containers share a host.
+ * The machine of each container in a Compose file: one of its own, as the network looks from inside, or that of the
+ * container whose network it uses. Labels and constraints tell which containers share a host.
  *
- * Always holds: containers on one machine have one address, one zone, and different ports; a file that contradicts this is an error.
- * Addresses in the file are kept, the others are numbered in the file's order.
+ * Always holds: containers on one machine have one address, one zone, and different ports; a file that contradicts this
+ * is an error. Addresses in the file are kept, the others are numbered in the file's order.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { addressAt, isAddress } from '../../topology/addresses.ts';
@@ -37,7 +37,13 @@ export const placeContainers = (reader: ComposeReader, nodes: readonly ComposeNo
   for (const node of nodes) {
     for (const container of containerNames(node.service)) {
       const name = machineName(reader, node, container, nodes);
-      const draft = drafts.get(name) ?? { name, host: null, zone: null, address: null, ports: new Map<number, string>() };
+      const draft = drafts.get(name) ?? {
+        name,
+        host: null,
+        zone: null,
+        address: null,
+        ports: new Map<number, string>(),
+      };
       drafts.set(name, draft);
       if (drafts.size > TOPOLOGY_MACHINES_MAX) {
         throw reader.error(node.service.line, node.service.path, said`more than ${TOPOLOGY_MACHINES_MAX} containers`);
@@ -54,32 +60,45 @@ export const placeContainers = (reader: ComposeReader, nodes: readonly ComposeNo
 const settleHosts = (reader: ComposeReader, nodes: readonly ComposeNode[], drafts: readonly Draft[]): void => {
   for (const draft of drafts) {
     const { host } = draft;
-    const zones = new Set(drafts.filter((one) => host !== null && one.host === host && one.zone !== null).map(({ zone }) => zone));
+    const zones = new Set(
+      drafts.filter((one) => host !== null && one.host === host && one.zone !== null).map(({ zone }) => zone),
+    );
     const node = nodes.find(({ service }) => service.place.machine === host);
     const [zone, other] = zones;
     if (other !== undefined && node !== undefined) {
-      throw reader.error(node.service.line, node.service.path, said`is on ${host ?? ''}, which would be in ${String(zone)} and in ${String(other)}`);
+      throw reader.error(
+        node.service.line,
+        node.service.path,
+        said`is on ${host ?? ''}, which would be in ${String(zone)} and in ${String(other)}`,
+      );
     }
     draft.zone ??= zone ?? null;
   }
 };
 
 /**
- * The machine of the container. `network_mode: service:NAME` is followed once, as Compose does. Containers that announce the same address
- * are on the same host.
+ * The machine of the container. `network_mode: service:NAME` is followed once, as Compose does. Containers that
+ * announce the same address are on the same host.
  */
-const machineName = (reader: ComposeReader, node: ComposeNode, container: string, nodes: readonly ComposeNode[]): string => {
+const machineName = (
+  reader: ComposeReader,
+  node: ComposeNode,
+  container: string,
+  nodes: readonly ComposeNode[],
+): string => {
   const { isOnHost, beside } = node.service.place;
   if (isOnHost) return HOST;
   const address = announcedPlace(node)?.address;
-  if (address !== undefined && nodes.some((other) => other !== node && announcedPlace(other)?.address === address)) return address;
+  if (address !== undefined && nodes.some((other) => other !== node && announcedPlace(other)?.address === address))
+    return address;
   if (beside === null) return container;
   const other = nodes.find((node) => node.service.name === beside.text);
   const [first] = other === undefined ? [] : containerNames(other.service);
   if (other === undefined || first === undefined) {
     throw reader.errorAt(beside, said`'${beside.text}' is no service of this file that is deployed`);
   }
-  if (other.service.place.beside !== null) throw reader.errorAt(beside, said`'${beside.text}' has another service's network itself`);
+  if (other.service.place.beside !== null)
+    throw reader.errorAt(beside, said`'${beside.text}' has another service's network itself`);
   return machineName(reader, other, first, nodes);
 };
 
@@ -88,7 +107,10 @@ const settle = (reader: ComposeReader, node: ComposeNode, container: string, dra
   const { zone } = service.place;
   if (zone !== null && draft.zone !== null && zone !== draft.zone) {
     throw reader.error(
-      service.line, service.path, said`${container} is on ${draft.name}, which is in ${draft.zone}, and says it is in ${zone}`);
+      service.line,
+      service.path,
+      said`${container} is on ${draft.name}, which is in ${draft.zone}, and says it is in ${zone}`,
+    );
   }
   draft.zone ??= zone;
   draft.host ??= service.place.machine;
@@ -100,8 +122,11 @@ const settle = (reader: ComposeReader, node: ComposeNode, container: string, dra
   const port = servedPort(node);
   const other = draft.ports.get(port);
   if (other !== undefined) {
-    throw reader.error(service.line, service.path,
-      said`${container} and ${other} are both on ${draft.name} and listen on ${port}: a machine has one address here`);
+    throw reader.error(
+      service.line,
+      service.path,
+      said`${container} and ${other} are both on ${draft.name} and listen on ${port}: a machine has one address here`,
+    );
   }
   draft.ports.set(port, container);
 };
@@ -121,10 +146,14 @@ const announcedAddress = (reader: ComposeReader, node: ComposeNode): Placed | nu
   if (announced === null) return null;
   const { address, port } = announced;
   const placed = { line: service.line, key: service.path, text: address };
-  if (service.replicas > 1) throw reader.errorAt(placed, said`${address} is announced by ${service.replicas} containers`);
+  if (service.replicas > 1)
+    throw reader.errorAt(placed, said`${address} is announced by ${service.replicas} containers`);
   const isPublished = service.hostPorts.some(({ text }) => text.endsWith(`:${port}/tcp`));
   if (port === portOf(node) || isPublished) return placed;
-  throw reader.errorAt(placed, said`announces ${address}:${port}, listens on ${portOf(node)}, and publishes no such port of its host: nobody would reach it`);
+  throw reader.errorAt(
+    placed,
+    said`announces ${address}:${port}, listens on ${portOf(node)}, and publishes no such port of its host: nobody would reach it`,
+  );
 };
 
 /** Machines without an address get the first free ones. */
@@ -135,20 +164,33 @@ const withAddresses = (drafts: readonly Draft[]): readonly MachineSpec[] => {
     while (taken.has(addressAt(index))) index++;
     return addressAt(index++);
   };
-  return drafts.map(({ name, host, zone, address }) => (
-    { name, zone: zone ?? ZONE, address: address ?? next(), ...(host === null || host === name ? {} : { host }) }));
+  return drafts.map(({ name, host, zone, address }) => ({
+    name,
+    zone: zone ?? ZONE,
+    address: address ?? next(),
+    ...(host === null || host === name ? {} : { host }),
+  }));
 };
 
 /** The machines of containers whose host no label or constraint names. */
-export const unplacedMachines = (nodes: readonly ComposeNode[], processes: readonly ProcessSpec[]): readonly string[] => {
-  const placed = nodes.filter(({ service }) => service.place.machine !== null).flatMap(({ service }) => containerNames(service));
+export const unplacedMachines = (
+  nodes: readonly ComposeNode[],
+  processes: readonly ProcessSpec[],
+): readonly string[] => {
+  const placed = nodes
+    .filter(({ service }) => service.place.machine !== null)
+    .flatMap(({ service }) => containerNames(service));
   const named = new Set(processes.filter(({ name }) => placed.includes(name)).map(({ machine }) => machine));
   return [...new Set(processes.map(({ machine }) => machine))].filter((machine) => !named.has(machine));
 };
 
 /** The assumption about machines, if the file says nothing about them; none if there is a single container. */
 export const placementNotes = (nodes: readonly ComposeNode[]): readonly Sentence[] => {
-  const isPlaced = nodes.some(({ service: { place } }) => place.machine !== null || place.zone !== null || place.isOnHost);
+  const isPlaced = nodes.some(
+    ({ service: { place } }) => place.machine !== null || place.zone !== null || place.isOnHost,
+  );
   if (isPlaced || nodes.reduce((sum, { service }) => sum + service.replicas, 0) < 2) return [];
-  return [said`each container fails separately, and check also fails the Docker host that they share, unless the labels faultline.machine and faultline.zone, --place or --spread place them apart`];
+  return [
+    said`each container fails separately, and check also fails the Docker host that they share, unless the labels faultline.machine and faultline.zone, --place or --spread place them apart`,
+  ];
 };

@@ -1,8 +1,8 @@
 /**
  * Merges two services: the one that is extended, and the one that extends it.
  *
- * Source: compose-spec, "extends" and "Merge": maps are merged, lists are joined, the service's own values have precedence; `command` and
- * `entrypoint` are replaced as a whole; `!reset` removes a value, `!override` replaces it.
+ * Source: compose-spec, "extends" and "Merge": maps are merged, lists are joined, the service's own values have
+ * precedence; `command` and `entrypoint` are replaced as a whole; `!reset` removes a value, `!override` replaces it.
  */
 import type { YamlEntry, YamlMap, YamlValue } from '../yamlTree.ts';
 
@@ -17,13 +17,23 @@ export const mergeMaps = (base: YamlMap, own: YamlMap): YamlMap => {
   for (const [name, entry] of own.entries) {
     const other = base.entries.get(name);
     if (entry.tag === '!reset') entries.delete(name);
-    else entries.set(name, other === undefined || entry.tag === '!override' || REPLACED.includes(name) ? entry : mergeEntries(name, other, entry));
+    else
+      entries.set(
+        name,
+        other === undefined || entry.tag === '!override' || REPLACED.includes(name)
+          ? entry
+          : mergeEntries(name, other, entry),
+      );
   }
   return { kind: 'map', line: own.line, entries };
 };
 
 const mergeEntries = (name: string, base: YamlEntry, own: YamlEntry): YamlEntry => {
-  const asOne = NAMED.includes(name) ? asMap : SEQUENCES.includes(name) ? asList : (value: YamlValue): YamlValue => value;
+  const asOne = NAMED.includes(name)
+    ? asMap
+    : SEQUENCES.includes(name)
+      ? asList
+      : (value: YamlValue): YamlValue => value;
   const [one, other] = [asOne(base.value), asOne(own.value)];
   if (one.kind === 'map' && other.kind === 'map') return { line: own.line, value: mergeMaps(one, other) };
   if (one.kind === 'list' && other.kind === 'list') {
@@ -32,7 +42,8 @@ const mergeEntries = (name: string, base: YamlEntry, own: YamlEntry): YamlEntry 
   return own;
 };
 
-const asList = (value: YamlValue): YamlValue => (value.kind === 'list' ? value : { kind: 'list', line: value.line, items: [value] });
+const asList = (value: YamlValue): YamlValue =>
+  value.kind === 'list' ? value : { kind: 'list', line: value.line, items: [value] };
 
 /** `- NAME=value` and `NAME: value` say the same. */
 const asMap = (value: YamlValue): YamlValue => {
@@ -42,7 +53,8 @@ const asMap = (value: YamlValue): YamlValue => {
     const text = item.kind === 'scalar' ? String(item.value) : '';
     const equals = text.indexOf('=');
     entries.set(equals < 0 ? text : text.slice(0, equals), {
-      line: item.line, value: { kind: 'scalar', line: item.line, value: equals < 0 ? null : text.slice(equals + 1) },
+      line: item.line,
+      value: { kind: 'scalar', line: item.line, value: equals < 0 ? null : text.slice(equals + 1) },
     });
   }
   return { kind: 'map', line: value.line, entries };

@@ -11,28 +11,46 @@ import type { ComposeReader } from './composeReader.ts';
 
 const MOUNTED_SECRETS = '/run/secrets';
 
-/** If several mounts have the same target, the last one counts: the service's own ones come after those from `extends`. */
+/**
+ * If several mounts have the same target, the last one counts: the service's own ones come after those from `extends`.
+ */
 export const readMounts = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): readonly Mount[] => {
   const mounts = [
-    ...readVolumes(reader, map, path).map((mount) => (isTmpfs(tree, mount.volume) ? { ...mount, isTemporary: true, isInMemory: true } : mount)),
+    ...readVolumes(reader, map, path).map((mount) =>
+      isTmpfs(tree, mount.volume) ? { ...mount, isTemporary: true, isInMemory: true } : mount,
+    ),
     ...readTemporary(reader, map, path),
-    ...readReferences(reader, tree, map, path, 'configs'), ...readReferences(reader, tree, map, path, 'secrets'),
+    ...readReferences(reader, tree, map, path, 'configs'),
+    ...readReferences(reader, tree, map, path, 'secrets'),
   ];
-  return [...new Map(mounts.map((mount) => [cleanPath(mount.target), { ...mount, target: cleanPath(mount.target) }])).values()];
+  return [
+    ...new Map(
+      mounts.map((mount) => [cleanPath(mount.target), { ...mount, target: cleanPath(mount.target) }]),
+    ).values(),
+  ];
 };
 
-const isTmpfs = (tree: YamlMap, volume: string | null): boolean => volume !== null && textAt(tree, 'volumes', volume, 'driver_opts', 'type') === 'tmpfs';
+const isTmpfs = (tree: YamlMap, volume: string | null): boolean =>
+  volume !== null && textAt(tree, 'volumes', volume, 'driver_opts', 'type') === 'tmpfs';
 
 const cleanPath = (path: string): string => path.replace(/\/+/g, '/').replace(/(.)\/$/, '$1');
 
-const NONE = { volume: null, hostPath: null, content: null, isReadOnly: false, isTemporary: false, isOfImage: false } as const;
+const NONE = {
+  volume: null,
+  hostPath: null,
+  content: null,
+  isReadOnly: false,
+  isTemporary: false,
+  isOfImage: false,
+} as const;
 
 const readVolumes = (reader: ComposeReader, map: YamlMap, path: string): readonly Mount[] => {
   const entry = map.entries.get('volumes');
   if (entry === undefined) return [];
   const key = `${path}.volumes`;
-  return reader.list(
-    entry, key).map((item): Mount => (item.kind === 'map' ? longVolume(reader, item, key) : shortVolume(reader, item, key)));
+  return reader
+    .list(entry, key)
+    .map((item): Mount => (item.kind === 'map' ? longVolume(reader, item, key) : shortVolume(reader, item, key)));
 };
 
 const longVolume = (reader: ComposeReader, item: YamlMap, key: string): Mount => {
@@ -41,9 +59,15 @@ const longVolume = (reader: ComposeReader, item: YamlMap, key: string): Mount =>
   const type = reader.optionalText(item, 'type', key)?.text ?? 'volume';
   const source = reader.optionalText(item, 'source', key)?.text ?? null;
   return {
-    ...NONE, target: target.text, line: item.line, key,
-    volume: type === 'volume' ? source : null, hostPath: type === 'bind' ? source : null,
-    isReadOnly: reader.optionalText(item, 'read_only', key)?.text === 'true', isTemporary: type === 'tmpfs', isInMemory: type === 'tmpfs',
+    ...NONE,
+    target: target.text,
+    line: item.line,
+    key,
+    volume: type === 'volume' ? source : null,
+    hostPath: type === 'bind' ? source : null,
+    isReadOnly: reader.optionalText(item, 'read_only', key)?.text === 'true',
+    isTemporary: type === 'tmpfs',
+    isInMemory: type === 'tmpfs',
   };
 };
 
@@ -54,7 +78,12 @@ const shortVolume = (reader: ComposeReader, item: YamlValue, key: string): Mount
   // A path is a bind mount; a name is a volume that the file must declare.
   const isName = drive === '' && /^[A-Za-z0-9]/.test(first);
   return {
-    ...NONE, target, line: item.line, key, volume: isName ? first : null, hostPath: isName ? null : (drive + first).replaceAll('\\', '/'),
+    ...NONE,
+    target,
+    line: item.line,
+    key,
+    volume: isName ? first : null,
+    hostPath: isName ? null : (drive + first).replaceAll('\\', '/'),
     isReadOnly: mode.split(',').includes('ro'),
   };
 };
@@ -64,26 +93,42 @@ const readTemporary = (reader: ComposeReader, map: YamlMap, path: string): reado
   if (entry === undefined) return [];
   const key = `${path}.tmpfs`;
   const items = entry.value.kind === 'list' ? entry.value.items : [entry.value];
-  return items.map((item): Mount => (
-    { ...NONE, target: reader.text(item, item.line, key).split(':', 1)[0] ?? '', isTemporary: true, isInMemory: true, line: item.line, key }));
+  return items.map((item): Mount => ({
+    ...NONE,
+    target: reader.text(item, item.line, key).split(':', 1)[0] ?? '',
+    isTemporary: true,
+    isInMemory: true,
+    line: item.line,
+    key,
+  }));
 };
 
 /** `configs` and `secrets` refer to top-level elements of the file. */
 const readReferences = (
-  reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string, section: 'configs' | 'secrets',
+  reader: ComposeReader,
+  tree: YamlMap,
+  map: YamlMap,
+  path: string,
+  section: 'configs' | 'secrets',
 ): readonly Mount[] => {
   const entry = map.entries.get(section);
   if (entry === undefined) return [];
   const key = `${path}.${section}`;
   return reader.list(entry, key).map((item): Mount => {
-    const source = item.kind === 'map' ? reader.optionalText(item, 'source', key)?.text : reader.text(item, item.line, key);
+    const source =
+      item.kind === 'map' ? reader.optionalText(item, 'source', key)?.text : reader.text(item, item.line, key);
     if (source === undefined) throw reader.error(item.line, key, said`has no source`);
     const given = item.kind === 'map' ? reader.optionalText(item, 'target', key)?.text : undefined;
     const directory = section === 'secrets' ? MOUNTED_SECRETS : '';
-    const target = given === undefined ? `${directory}/${source}` : given.startsWith('/') ? given : `${directory}/${given}`;
+    const target =
+      given === undefined ? `${directory}/${source}` : given.startsWith('/') ? given : `${directory}/${given}`;
     const declared = declaredIn(reader, tree, section, source, { line: item.line, key, text: source });
     return {
-      ...NONE, target, line: item.line, key, isReadOnly: true,
+      ...NONE,
+      target,
+      line: item.line,
+      key,
+      isReadOnly: true,
       hostPath: reader.optionalText(declared, 'file', `${section}.${source}`)?.text ?? null,
       content: contentOf(reader, declared, `${section}.${source}`),
     };

@@ -47,20 +47,30 @@ export interface ClusterTool {
 }
 
 /**
- * Null: the service only does something once and ends; there is a note about it. Throws `ScenarioError` if it should be a node but cannot
- * be.
+ * Null: the service only does something once and ends; there is a note about it. Throws `ScenarioError` if it should be
+ * a node but cannot be.
  */
-export const readNode = (reader: ComposeReader, service: ComposeService, read: ReadText): ComposeNode | ClusterTool | null => {
+export const readNode = (
+  reader: ComposeReader,
+  service: ComposeService,
+  read: ReadText,
+): ComposeNode | ClusterTool | null => {
   const { image: placed, build } = service;
   const image = knownImage(placed.text);
   if (build !== null) throw reader.errorAt(build, said`is built from sources: what it runs is not in this file`);
   if (image === null) {
-    throw reader.errorAt(placed, said`'${placed.text}' is not known; this importer knows redis, valkey/valkey, and bitnami/redis, redis-sentinel and redis-cluster with their valkey namesakes`);
+    throw reader.errorAt(
+      placed,
+      said`'${placed.text}' is not known; this importer knows redis, valkey/valkey, and bitnami/redis, redis-sentinel and redis-cluster with their valkey namesakes`,
+    );
   }
   switch (image.kind) {
-    case 'bitnami': return { kind: 'redis', service, image, redis: readBitnamiRedis(reader, service, read) };
-    case 'bitnamiSentinel': return { kind: 'sentinel', service, image, sentinel: readBitnamiSentinel(reader, service, read) };
-    case 'bitnamiCluster': return { kind: 'cluster', service, image, cluster: readBitnamiCluster(reader, service, read) };
+    case 'bitnami':
+      return { kind: 'redis', service, image, redis: readBitnamiRedis(reader, service, read) };
+    case 'bitnamiSentinel':
+      return { kind: 'sentinel', service, image, sentinel: readBitnamiSentinel(reader, service, read) };
+    case 'bitnamiCluster':
+      return { kind: 'cluster', service, image, cluster: readBitnamiCluster(reader, service, read) };
     case 'official': {
       const container = readOfficialImage(reader, service, image, read);
       if (container.kind !== 'tool') return { service, image, ...container };
@@ -79,9 +89,12 @@ export const isClusterMember = (node: ComposeNode): node is ClusterMember => nod
 
 export const portOf = (node: ComposeNode): number => {
   switch (node.kind) {
-    case 'redis': return node.redis.port;
-    case 'sentinel': return node.sentinel.port;
-    case 'cluster': return node.cluster.port;
+    case 'redis':
+      return node.redis.port;
+    case 'sentinel':
+      return node.sentinel.port;
+    case 'cluster':
+      return node.cluster.port;
   }
 };
 

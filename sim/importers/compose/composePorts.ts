@@ -13,8 +13,13 @@ export const readHostPorts = (reader: ComposeReader, map: YamlMap, path: string)
   if (entry === undefined) return [];
   const key = `${path}.ports`;
   return reader.list(entry, key).flatMap((item) => {
-    const { address, host, container, protocol } = item.kind === 'map' ? longPort(reader, item, key) : shortPort(reader, item, key);
-    return portsOf(host, container).map((port): Placed => ({ line: item.line, key, text: `${address ?? '0.0.0.0'}:${port}/${protocol ?? 'tcp'}` }));
+    const { address, host, container, protocol } =
+      item.kind === 'map' ? longPort(reader, item, key) : shortPort(reader, item, key);
+    return portsOf(host, container).map((port): Placed => ({
+      line: item.line,
+      key,
+      text: `${address ?? '0.0.0.0'}:${port}/${protocol ?? 'tcp'}`,
+    }));
   });
 };
 
@@ -36,14 +41,20 @@ const shortPort = (reader: ComposeReader, item: YamlValue, key: string): PortMap
 
 const longPort = (reader: ComposeReader, item: YamlMap, key: string): PortMapping => {
   const textOf = (name: string): string | undefined => reader.optionalText(item, name, key)?.text;
-  return { address: textOf('host_ip'), host: textOf('published'), container: textOf('target') ?? '', protocol: textOf('protocol') };
+  return {
+    address: textOf('host_ip'),
+    host: textOf('published'),
+    container: textOf('target') ?? '',
+    protocol: textOf('protocol'),
+  };
 };
 
 /** If the host's range is larger than the container's, Docker chooses any port of it. */
 const portsOf = (host: string | undefined, container: string): readonly number[] => {
   const [first = 0, last = first] = (host ?? '').split('-').map(Number);
   const [from = 0, to = from] = container.split('-').map(Number);
-  return host === undefined || host === '' || last - first !== to - from || last - first > RANGE_MAX ? []
+  return host === undefined || host === '' || last - first !== to - from || last - first > RANGE_MAX
+    ? []
     : Array.from({ length: last - first + 1 }, (_, index) => first + index);
 };
 

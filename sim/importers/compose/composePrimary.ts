@@ -1,8 +1,9 @@
 /**
- * Finds the primary of every replica and sentinel in a Compose file: the one that is named, or the only one that there is.
+ * Finds the primary of every replica and sentinel in a Compose file: the one that is named, or the only one that there
+ * is.
  *
- * Always holds: contradictions (a circle, a wrong port, a password that the primary would refuse) are errors here; otherwise the
- * deployment would run and never work.
+ * Always holds: contradictions (a circle, a wrong port, a password that the primary would refuse) are errors here;
+ * otherwise the deployment would run and never work.
  */
 import { said } from '../../../engine/core/said.ts';
 import { PORT_MAX } from '../images/bitnamiVariables.ts';
@@ -24,20 +25,32 @@ export interface Followed {
 
 /** `replicaof` for a replica; empty for a primary. */
 export const followDirective = (
-  reader: ComposeReader, node: DataNode, nodes: readonly ComposeNode[],
+  reader: ComposeReader,
+  node: DataNode,
+  nodes: readonly ComposeNode[],
 ): readonly (readonly string[])[] => {
   if (node.redis.role === 'primary') return [];
   const followed = followedBy(reader, node, nodes);
   const { primary, hostName } = followed;
   checkEndsAtPrimary(reader, node, nodes);
   checkPort(reader, node.redis.keys, node.redis.primaryPort, followed);
-  checkPassword(reader, node.redis.keys, { password: node.redis.primaryPassword, user: node.redis.primaryUser }, primary, 'masterauth');
+  checkPassword(
+    reader,
+    node.redis.keys,
+    { password: node.redis.primaryPassword, user: node.redis.primaryUser },
+    primary,
+    'masterauth',
+  );
   checkReachable(reader, node, primary, said`its primary`);
   return [['replicaof', hostName, String(servedPort(primary))]];
 };
 
 /** What the image does before it starts a replica; null for a primary. */
-export const entrypointOf = (reader: ComposeReader, node: DataNode, nodes: readonly ComposeNode[]): Entrypoint | null => {
+export const entrypointOf = (
+  reader: ComposeReader,
+  node: DataNode,
+  nodes: readonly ComposeNode[],
+): Entrypoint | null => {
   if (node.redis.role === 'primary') return null;
   const { sentinel, waitForPrimaryMs } = node.redis;
   if (sentinel === null) return waitForPrimaryMs === 0 ? null : { ask: null, waitForPrimaryMs };
@@ -47,7 +60,10 @@ export const entrypointOf = (reader: ComposeReader, node: DataNode, nodes: reado
       primaryName: sentinel.primaryName.text,
       sentinels: containersAt(asked, sentinel.host.text).map((name) => `${name}:${servedPort(asked)}`),
       // The image asks sentinels without a password.
-      password: null, tries: 1, pauseMs: 0, otherwise: 'exit',
+      password: null,
+      tries: 1,
+      pauseMs: 0,
+      otherwise: 'exit',
     },
     waitForPrimaryMs,
   };
@@ -89,8 +105,15 @@ const followedBy = (reader: ComposeReader, node: DataNode, nodes: readonly Compo
 };
 
 /** The primary that a sentinel monitors. */
-export const watchedFirst = (reader: ComposeReader, node: SentinelNode, watch: Watch, nodes: readonly ComposeNode[]): Followed => (
-  watch.host === null ? inferPrimary(reader, node.sentinel.keys, nodes) : namedPrimary(reader, node, nodes, watch.host, watch.port));
+export const watchedFirst = (
+  reader: ComposeReader,
+  node: SentinelNode,
+  watch: Watch,
+  nodes: readonly ComposeNode[],
+): Followed =>
+  watch.host === null
+    ? inferPrimary(reader, node.sentinel.keys, nodes)
+    : namedPrimary(reader, node, nodes, watch.host, watch.port);
 
 /** Replicas may follow replicas, but a primary must be at the end. */
 const checkEndsAtPrimary = (reader: ComposeReader, node: DataNode, nodes: readonly ComposeNode[]): void => {
@@ -104,9 +127,13 @@ const checkEndsAtPrimary = (reader: ComposeReader, node: DataNode, nodes: readon
 };
 
 const inferPrimary = (
-  reader: ComposeReader, { host: place }: KeysOfPrimary, nodes: readonly ComposeNode[],
+  reader: ComposeReader,
+  { host: place }: KeysOfPrimary,
+  nodes: readonly ComposeNode[],
 ): Followed => {
-  const primaries = nodes.filter(isDataNode).filter((other) => other.redis.role === 'primary' && other.service.replicas > 0);
+  const primaries = nodes
+    .filter(isDataNode)
+    .filter((other) => other.redis.role === 'primary' && other.service.replicas > 0);
   const primary = primaries[0];
   if (primary === undefined) throw reader.errorAt(place, said`is missing, and there is no primary`);
   if (primaries.length > 1 || primary.service.replicas > 1) {
@@ -118,12 +145,20 @@ const inferPrimary = (
 };
 
 const namedPrimary = (
-  reader: ComposeReader, node: ComposeNode, nodes: readonly ComposeNode[], host: Placed, port: Placed | null,
+  reader: ComposeReader,
+  node: ComposeNode,
+  nodes: readonly ComposeNode[],
+  host: Placed,
+  port: Placed | null,
 ): Followed => {
   const primary = nodeAt(reader, node.service, nodes, host, port === null ? null : Number(port.text));
   if (!isDataNode(primary)) {
     throw reader.errorAt(
-      host, primary.kind === 'sentinel' ? said`'${host.text}' is a sentinel, which has no data` : said`'${host.text}' is a node of a cluster`);
+      host,
+      primary.kind === 'sentinel'
+        ? said`'${host.text}' is a sentinel, which has no data`
+        : said`'${host.text}' is a node of a cluster`,
+    );
   }
   const matches = containersAt(primary, host.text);
   if (matches.length > 1) {
@@ -132,7 +167,12 @@ const namedPrimary = (
   return { primary, hostName: hostAt(primary, host.text), port: portAt(primary, host.text) };
 };
 
-export const checkPort = (reader: ComposeReader, keys: KeysOfPrimary, port: Placed | null, followed: Followed): void => {
+export const checkPort = (
+  reader: ComposeReader,
+  keys: KeysOfPrimary,
+  port: Placed | null,
+  followed: Followed,
+): void => {
   const { hostName, port: wanted } = followed;
   if (port !== null && reader.integer(port, 1, PORT_MAX) !== wanted) {
     throw reader.errorAt(port, said`says ${port.text}, but ${hostName} listens on ${wanted}`);
@@ -145,14 +185,20 @@ export const checkPort = (reader: ComposeReader, keys: KeysOfPrimary, port: Plac
 
 /** The password for the primary. Whether that accepts other users than the default one is left to the run. */
 export const checkPassword = (
-  reader: ComposeReader, keys: KeysOfPrimary, { password, user }: Pick<Watch, 'password' | 'user'>, primary: DataNode, by: 'masterauth' | 'sentinel auth-pass',
+  reader: ComposeReader,
+  keys: KeysOfPrimary,
+  { password, user }: Pick<Watch, 'password' | 'user'>,
+  primary: DataNode,
+  by: 'masterauth' | 'sentinel auth-pass',
 ): void => {
   if (user !== null && user.text !== 'default') return;
   const wanted = primary.redis.password;
   const place = password ?? keys.password;
   const name = containerNames(primary.service)[0] ?? primary.service.name;
-  if (wanted !== null && password === null) throw reader.errorAt(place, said`${by} is missing, and ${name} wants a password`);
-  if (wanted !== null && password?.text !== wanted.text) throw reader.errorAt(place, said`is not the password of ${name}`);
+  if (wanted !== null && password === null)
+    throw reader.errorAt(place, said`${by} is missing, and ${name} wants a password`);
+  if (wanted !== null && password?.text !== wanted.text)
+    throw reader.errorAt(place, said`is not the password of ${name}`);
   if (wanted !== null || password === null) return;
   // A sentinel goes on after such an answer, a replica breaks off.
   if (by === 'masterauth') throw reader.errorAt(place, said`is given, but ${name} has no password`);

@@ -1,8 +1,10 @@
 /**
  * The files, variables and profiles that `docker compose` is given, as one tree.
  *
- * Always holds: lines of later files are counted on (`FILE_LINES`), so that `ComposeReader` can name the file that says something.
- * Source: compose-spec, "Merge"; Docker's documentation of several Compose files: paths in all of them begin at the first one.
+ * Always holds: lines of later files are counted on (`FILE_LINES`), so that `ComposeReader` can name the file that says
+ * something.
+ * Source: compose-spec, "Merge"; Docker's documentation of several Compose files: paths in all of them begin at the
+ * first one.
  */
 import { said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
@@ -28,7 +30,11 @@ export interface ReadProject {
 
 /** Throws `ScenarioError`. */
 export const readProject = ({ files, variables }: ComposeProject, read: ReadText): ReadProject => {
-  const reader = new ComposeReader(files.map(({ file }) => file), read, variables);
+  const reader = new ComposeReader(
+    files.map(({ file }) => file),
+    read,
+    variables,
+  );
   const trees = files.map(({ file, text }, index): YamlMap => {
     const tree = movedBy(readYaml(text, file), index * FILE_LINES);
     if (tree.kind !== 'map') throw reader.error(tree.line, 'file', said`must be a map with services`);
@@ -45,5 +51,14 @@ const moved = (value: YamlValue, lines: number): YamlValue => {
   const line = value.line + lines;
   if (value.kind === 'scalar') return { ...value, line };
   if (value.kind === 'list') return { ...value, line, items: value.items.map((item) => moved(item, lines)) };
-  return { ...value, line, entries: new Map([...value.entries].map(([name, entry]) => [name, { ...entry, line: entry.line + lines, value: moved(entry.value, lines) }])) };
+  return {
+    ...value,
+    line,
+    entries: new Map(
+      [...value.entries].map(([name, entry]) => [
+        name,
+        { ...entry, line: entry.line + lines, value: moved(entry.value, lines) },
+      ]),
+    ),
+  };
 };

@@ -78,8 +78,8 @@ export class ComposeReader {
   }
 
   /**
-   * The text of a scalar, with variables replaced; numbers and booleans as they are written in YAML. `isRead`: the value decides what
-   * runs, so a variable without a value is an error.
+   * The text of a scalar, with variables replaced; numbers and booleans as they are written in YAML. `isRead`: the
+   * value decides what runs, so a variable without a value is an error.
    */
   text(value: YamlValue, line: number, key: string, isRead: boolean = true): string {
     if (value.kind !== 'scalar' || value.value === null) throw this.error(line, key, said`must be text`);
@@ -89,9 +89,14 @@ export class ComposeReader {
       if (isNew) this.usedFromOutside.add(name);
       return this.valueOf(name);
     });
-    if (missing !== null && !isRead) this.warn(line, key, said`the variable ${missing} has no value here, and nothing stands in its place`);
+    if (missing !== null && !isRead)
+      this.warn(line, key, said`the variable ${missing} has no value here, and nothing stands in its place`);
     if (missing !== null && isRead) {
-      throw this.error(line, key, said`the variable ${missing} has no value here; put it into .env beside the file, give it by --env ${missing}=VALUE, or give it a default: ${`\${${missing}:-value}`}`);
+      throw this.error(
+        line,
+        key,
+        said`the variable ${missing} has no value here; put it into .env beside the file, give it by --env ${missing}=VALUE, or give it a default: ${`\${${missing}:-value}`}`,
+      );
     }
     for (const name of defaulted.filter((one) => !this.defaulted.has(one))) {
       this.defaulted.add(name);
@@ -124,7 +129,9 @@ export class ComposeReader {
     if (entry.value.kind === 'map') {
       return [...entry.value.entries].map(([text, item]) => this.placed<Placed>({ line: item.line, key, text }));
     }
-    return this.list(entry, key).map((item) => this.placed<Placed>({ line: item.line, key, text: this.text(item, item.line, key) }));
+    return this.list(entry, key).map((item) =>
+      this.placed<Placed>({ line: item.line, key, text: this.text(item, item.line, key) }),
+    );
   }
 
   list(entry: YamlEntry, key: string): readonly YamlValue[] {
@@ -133,7 +140,10 @@ export class ComposeReader {
     return entry.value.items;
   }
 
-  /** `environment` and `labels`: `- NAME=value` or `NAME: value`. A name without a value gets the one from `.env`, if there is any. */
+  /**
+   * `environment` and `labels`: `- NAME=value` or `NAME: value`. A name without a value gets the one from `.env`, if
+   * there is any.
+   */
   pairs(map: YamlMap, name: string, path: string): ReadonlyMap<string, Placed> {
     const pairs = new Map<string, Placed>();
     const entry = map.entries.get(name);
@@ -143,7 +153,9 @@ export class ComposeReader {
       for (const [variable, item] of entry.value.entries) {
         const empty = item.value.kind === 'scalar' && item.value.value === null;
         const place = `${key}.${variable}`;
-        const text = empty ? this.valueOf(variable) ?? '' : this.text(item.value, item.line, place, READ.test(variable));
+        const text = empty
+          ? (this.valueOf(variable) ?? '')
+          : this.text(item.value, item.line, place, READ.test(variable));
         pairs.set(variable, this.placed({ line: item.line, key: place, text }));
       }
       return pairs;
@@ -154,7 +166,14 @@ export class ComposeReader {
       const variable = equals < 0 ? line : line.slice(0, equals);
       const place = `${key}.${variable}`;
       if (pairs.has(variable)) this.warn(item.line, place, said`is given twice; the last counts`);
-      pairs.set(variable, this.placed({ line: item.line, key: place, text: equals < 0 ? this.valueOf(variable) ?? '' : line.slice(equals + 1) }));
+      pairs.set(
+        variable,
+        this.placed({
+          line: item.line,
+          key: place,
+          text: equals < 0 ? (this.valueOf(variable) ?? '') : line.slice(equals + 1),
+        }),
+      );
     }
     return pairs;
   }
@@ -163,7 +182,11 @@ export class ComposeReader {
   private readVariables(): Variables {
     const file = besideFile(this.file, '.env');
     try {
-      const found = readEnvFile(this.read(file), () => undefined, (line, key, message) => this.warnAt({ file, line, key }, message));
+      const found = readEnvFile(
+        this.read(file),
+        () => undefined,
+        (line, key, message) => this.warnAt({ file, line, key }, message),
+      );
       return new Map(found.map(({ name, value }) => [name, value]));
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;

@@ -1,8 +1,8 @@
 /**
  * The sentinels of a Compose file: their primaries, and whether the services' settings fit together.
  *
- * Always holds: settings with which sentinels could never work are an error. If they work but can never agree, that is a warning only,
- * since people may want to see such a deployment fail.
+ * Always holds: settings with which sentinels could never work are an error. If they work but can never agree, that is
+ * a warning only, since people may want to see such a deployment fail.
  */
 import { said } from '../../../engine/core/said.ts';
 import { isAddress } from '../../topology/addresses.ts';
@@ -16,7 +16,11 @@ import { checkReachable, containersAt, servedPort } from './composeReach.ts';
 import type { ComposeReader } from './composeReader.ts';
 
 /** The lines of the configuration file at a sentinel's first start, written by the image or mounted. */
-export const watchDirectives = (reader: ComposeReader, node: SentinelNode, nodes: readonly ComposeNode[]): Directives => {
+export const watchDirectives = (
+  reader: ComposeReader,
+  node: SentinelNode,
+  nodes: readonly ComposeNode[],
+): Directives => {
   const { sentinel } = node;
   const places = sentinel.watches.map((watch) => {
     const watched = watchedBy(reader, node, watch, nodes);
@@ -25,29 +29,43 @@ export const watchDirectives = (reader: ComposeReader, node: SentinelNode, nodes
     checkPassword(reader, sentinel.keys, watch, primary, 'sentinel auth-pass');
     checkReachable(reader, node, primary, said`which it watches`);
     if (!sentinel.resolvesNames && !isAddress(hostName)) {
-      throw reader.errorAt(sentinel.resolvesNamesAt,
-        said`the primary is given by a name (${hostName}), and Sentinel ends with "Can't resolve instance hostname" unless it is told before that line: sentinel resolve-hostnames yes`);
+      throw reader.errorAt(
+        sentinel.resolvesNamesAt,
+        said`the primary is given by a name (${hostName}), and Sentinel ends with "Can't resolve instance hostname" unless it is told before that line: sentinel resolve-hostnames yes`,
+      );
     }
     return { name: watch.name.text, host: hostName, port: servedPort(primary) };
   });
   const [first] = places;
   const lines = first === undefined ? [] : sentinel.configure(first.host, first.port);
   return lines.map((words) => {
-    const place = words[0] === 'sentinel' && words[1] === 'monitor' ? places.find(({ name }) => name === words[2]) : undefined;
+    const place =
+      words[0] === 'sentinel' && words[1] === 'monitor' ? places.find(({ name }) => name === words[2]) : undefined;
     return place === undefined ? words : [...words.slice(0, 3), place.host, String(place.port), ...words.slice(5)];
   });
 };
 
 /** The primary that the sentinels of this service monitor under that name. */
-const watchedBy = (reader: ComposeReader, node: SentinelNode, watch: Watch, nodes: readonly ComposeNode[]): Followed => {
+const watchedBy = (
+  reader: ComposeReader,
+  node: SentinelNode,
+  watch: Watch,
+  nodes: readonly ComposeNode[],
+): Followed => {
   const { service, image } = node;
-  const byDefault = watch.host === null && image.kind === 'bitnamiSentinel'
-    ? nodes.filter(isDataNode).find((other) => containersAt(other, PRIMARY_HOST_DEFAULT).length === 1) : undefined;
-  const followed = byDefault !== undefined
-    ? { primary: byDefault, hostName: PRIMARY_HOST_DEFAULT, port: portOf(byDefault) } : watchedFirst(reader, node, watch, nodes);
+  const byDefault =
+    watch.host === null && image.kind === 'bitnamiSentinel'
+      ? nodes.filter(isDataNode).find((other) => containersAt(other, PRIMARY_HOST_DEFAULT).length === 1)
+      : undefined;
+  const followed =
+    byDefault !== undefined
+      ? { primary: byDefault, hostName: PRIMARY_HOST_DEFAULT, port: portOf(byDefault) }
+      : watchedFirst(reader, node, watch, nodes);
   if (followed.primary.redis.role === 'replica') {
-    throw reader.errorAt(watch.host ?? { line: service.line, key: service.path },
-      said`'${followed.hostName}' is a replica; sentinels are told the primary, and find its replicas themselves`);
+    throw reader.errorAt(
+      watch.host ?? { line: service.line, key: service.path },
+      said`'${followed.hostName}' is a replica; sentinels are told the primary, and find its replicas themselves`,
+    );
   }
   return followed;
 };
@@ -58,7 +76,9 @@ interface Watching extends Watch {
 
 /** Sentinels that monitor the same name must have settings that fit together. */
 export const checkSentinels = (reader: ComposeReader, nodes: readonly ComposeNode[]): void => {
-  const all = nodes.filter(isSentinelNode).filter(({ service }) => service.replicas > 0)
+  const all = nodes
+    .filter(isSentinelNode)
+    .filter(({ service }) => service.replicas > 0)
     .flatMap((node) => node.sentinel.watches.map((watch): Watching => ({ ...watch, node })));
   const first = new Map<string, Watching>();
   for (const watch of all) {
@@ -69,16 +89,25 @@ export const checkSentinels = (reader: ComposeReader, nodes: readonly ComposeNod
     const mine = watchedBy(reader, node, watch, nodes).primary.service.name;
     const theirs = watchedBy(reader, other.node, other, nodes).primary.service.name;
     if (mine !== theirs) {
-      throw reader.errorAt(name, said`${name.text} is ${mine} here, but services.${other.node.service.name} says ${theirs}`);
+      throw reader.errorAt(
+        name,
+        said`${name.text} is ${mine} here, but services.${other.node.service.name} says ${theirs}`,
+      );
     }
     if (quorum.text !== other.quorum.text) {
       reader.warnAt(quorum, said`is ${quorum.text}, but services.${other.node.service.name} says ${other.quorum.text}`);
     }
   }
   for (const { name, quorum } of all) {
-    const count = all.filter((watch) => watch.name.text === name.text).reduce((sum, { node }) => sum + node.service.replicas, 0);
+    const count = all
+      .filter((watch) => watch.name.text === name.text)
+      .reduce((sum, { node }) => sum + node.service.replicas, 0);
     if (Number(quorum.text) <= count) continue;
-    reader.warnAt(quorum, count === 1 ? said`is ${quorum.text}, but 1 sentinel watches ${name.text}: they can never agree that it is down`
-      : said`is ${quorum.text}, but ${count} sentinels watch ${name.text}: they can never agree that it is down`);
+    reader.warnAt(
+      quorum,
+      count === 1
+        ? said`is ${quorum.text}, but 1 sentinel watches ${name.text}: they can never agree that it is down`
+        : said`is ${quorum.text}, but ${count} sentinels watch ${name.text}: they can never agree that it is down`,
+    );
   }
 };

@@ -1,9 +1,9 @@
 /**
- * One service of a Compose file as data: everything that Compose says about the container, whatever its image does with it (for that see
- * `bitnamiRedis.ts`, `officialImage.ts` and others).
+ * One service of a Compose file as data: everything that Compose says about the container, whatever its image does with
+ * it (for that see `bitnamiRedis.ts`, `officialImage.ts` and others).
  *
- * A key that would change what runs, and is not modelled, is an error. A key without effect here is ignored: silently if it is common
- * (`logging`), with a warning for the file if it is unknown.
+ * A key that would change what runs, and is not modelled, is an error. A key without effect here is ignored: silently
+ * if it is common (`logging`), with a warning for the file if it is unknown.
  *
  * Source: compose-spec, "Services".
  */
@@ -67,17 +67,69 @@ export interface PlacedWords {
 
 /** Keys without effect in a simulation. */
 const HARMLESS: readonly string[] = [
-  'logging', 'user', 'ulimits', 'cap_add', 'cap_drop', 'security_opt', 'sysctls', 'platform',
-  'pull_policy', 'stop_grace_period', 'stop_signal', 'init', 'expose', 'tty', 'stdin_open', 'mem_reservation',
-  'memswap_limit', 'cpus', 'cpu_shares', 'cpuset', 'read_only', 'shm_size', 'working_dir', 'privileged', 'group_add',
-  'annotations', 'oom_score_adj', 'oom_kill_disable', 'runtime', 'devices', 'dns', 'dns_search', 'pid', 'ipc', 'develop',
+  'logging',
+  'user',
+  'ulimits',
+  'cap_add',
+  'cap_drop',
+  'security_opt',
+  'sysctls',
+  'platform',
+  'pull_policy',
+  'stop_grace_period',
+  'stop_signal',
+  'init',
+  'expose',
+  'tty',
+  'stdin_open',
+  'mem_reservation',
+  'memswap_limit',
+  'cpus',
+  'cpu_shares',
+  'cpuset',
+  'read_only',
+  'shm_size',
+  'working_dir',
+  'privileged',
+  'group_add',
+  'annotations',
+  'oom_score_adj',
+  'oom_kill_disable',
+  'runtime',
+  'devices',
+  'dns',
+  'dns_search',
+  'pid',
+  'ipc',
+  'develop',
   'attach',
 ];
 
 const UNDERSTOOD: readonly string[] = [
-  'image', 'build', 'command', 'entrypoint', 'container_name', 'hostname', 'environment', 'env_file', 'deploy', 'scale',
-  'labels', 'profiles', 'depends_on', 'networks', 'network_mode', 'volumes', 'tmpfs', 'configs', 'secrets', 'ports',
-  'restart', 'links', 'mem_limit', 'healthcheck',
+  'image',
+  'build',
+  'command',
+  'entrypoint',
+  'container_name',
+  'hostname',
+  'environment',
+  'env_file',
+  'deploy',
+  'scale',
+  'labels',
+  'profiles',
+  'depends_on',
+  'networks',
+  'network_mode',
+  'volumes',
+  'tmpfs',
+  'configs',
+  'secrets',
+  'ports',
+  'restart',
+  'links',
+  'mem_limit',
+  'healthcheck',
 ];
 
 /** Keys that would change what runs, or who can reach whom. */
@@ -85,7 +137,12 @@ const NOT_BUILT: readonly string[] = ['external_links', 'extra_hosts', 'volumes_
 
 /** `tree` is the whole file, `map` the service with everything that it extends. */
 export const readService = (
-  reader: ComposeReader, tree: YamlMap, name: string, entry: YamlEntry, map: YamlMap, read: ReadText,
+  reader: ComposeReader,
+  tree: YamlMap,
+  name: string,
+  entry: YamlEntry,
+  map: YamlMap,
+  read: ReadText,
 ): ComposeService => {
   const path = `services.${name}`;
   checkKeys(reader, map, path);
@@ -106,13 +163,21 @@ export const readService = (
     reader.warnAt(fixed, said`${message}, unless a swarm runs them and hands connections out to all; taken to be so`);
   }
   return {
-    name, path, line: entry.line, image, containerName, replicas, hostPorts,
+    name,
+    path,
+    line: entry.line,
+    image,
+    containerName,
+    replicas,
+    hostPorts,
     build: build === undefined ? null : { line: build.line, key: `${path}.build`, text: '' },
     entrypoint: readWords(reader, map, 'entrypoint', path),
     command: readWords(reader, map, 'command', path),
     hostname: reader.optionalText(map, 'hostname', path),
     environment: readEnvironment(reader, map, path, read),
-    restart: readRestart(reader, map, path), restartsMax: readRestartsMax(reader, map, path), care: readCare(reader, tree, map, path),
+    restart: readRestart(reader, map, path),
+    restartsMax: readRestartsMax(reader, map, path),
+    care: readCare(reader, tree, map, path),
     profiles: reader.names(map, 'profiles', path),
     place: readPlace(reader, map, path),
     dependsOn: reader.names(map, 'depends_on', path),
@@ -135,7 +200,10 @@ const checkKeys = (reader: ComposeReader, map: YamlMap, path: string): void => {
   if (unknown.length > 0) reader.warn(first, path, said`ignored: ${unknown.join(', ')}`);
   const alias = reader.names(map, 'links', path).find(({ text }) => text.includes(':'));
   if (alias !== undefined) {
-    throw reader.errorAt(alias, said`'${alias.text}': a link with another name is not built yet; give the service an alias in its network`);
+    throw reader.errorAt(
+      alias,
+      said`'${alias.text}': a link with another name is not built yet; give the service an alias in its network`,
+    );
   }
 };
 

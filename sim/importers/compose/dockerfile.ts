@@ -1,8 +1,9 @@
 /**
- * What a Dockerfile builds, as far as its last stage tells: the base image, the command, the variables, and the files that are copied
- * into it.
+ * What a Dockerfile builds, as far as its last stage tells: the base image, the command, the variables, and the files
+ * that are copied into it.
  *
- * Always holds: if a RUN might change such a file, the Dockerfile counts as not understood, since nothing is built here.
+ * Always holds: if a RUN might change such a file, the Dockerfile counts as not understood, since nothing is built
+ * here.
  * Source: Docker's reference of the Dockerfile.
  */
 import { splitShellWords } from '../shell/shellWords.ts';
@@ -36,11 +37,13 @@ export const readDockerfile = (text: string, args: ValueOf, target: string): Bui
       if (value !== undefined) variables.set(name, unquoted(value));
     }
     if (word === 'FROM') {
-      const [, from = '', name = ''] = /^(?:--\S+\s+)*(\S+)(?:\s+AS\s+(\S+))?/i.exec(interpolate(rest, valueOf).text) ?? [];
+      const [, from = '', name = ''] =
+        /^(?:--\S+\s+)*(\S+)(?:\s+AS\s+(\S+))?/i.exec(interpolate(rest, valueOf).text) ?? [];
       stages.push({ from, name, instructions: [] });
     }
     const stage = stages.at(-1);
-    if (stage !== undefined && word !== 'FROM') stages[stages.length - 1] = { ...stage, instructions: [...stage.instructions, [word, rest]] };
+    if (stage !== undefined && word !== 'FROM')
+      stages[stages.length - 1] = { ...stage, instructions: [...stage.instructions, [word, rest]] };
   }
   const last = target === '' ? stages.at(-1) : stages.find(({ name }) => name === target);
   return last === undefined ? null : builtFrom(last, stages, valueOf);
@@ -49,16 +52,22 @@ export const readDockerfile = (text: string, args: ValueOf, target: string): Bui
 const unquoted = (text: string): string => text.replace(/^(["'])(.*)\1$/, '$2');
 
 /** Lines without comments, joined where they end with a backslash. */
-const instructionsOf = (text: string): readonly (readonly [string, string])[] => text.replace(/^\s*#.*\n?/gm, '').replace(/\\[ \t]*\r?\n/g, ' ')
-  .split('\n').flatMap((line): readonly (readonly [string, string])[] => {
-    const [, word, rest = ''] = /^\s*([A-Za-z]+)\s+(.*?)\s*$/.exec(line) ?? [];
-    return word === undefined ? [] : [[word.toUpperCase(), rest]];
-  });
+const instructionsOf = (text: string): readonly (readonly [string, string])[] =>
+  text
+    .replace(/^\s*#.*\n?/gm, '')
+    .replace(/\\[ \t]*\r?\n/g, ' ')
+    .split('\n')
+    .flatMap((line): readonly (readonly [string, string])[] => {
+      const [, word, rest = ''] = /^\s*([A-Za-z]+)\s+(.*?)\s*$/.exec(line) ?? [];
+      return word === undefined ? [] : [[word.toUpperCase(), rest]];
+    });
 
 const builtFrom = (stage: Stage, stages: readonly Stage[], args: ValueOf): BuiltImage | null => {
   const base = stages.slice(0, stages.indexOf(stage)).findLast(({ name }) => name !== '' && name === stage.from);
-  const below = base === undefined ? { from: stage.from, entrypoint: null, command: null, environment: new Map<string, string>(), copies: [] }
-    : builtFrom(base, stages, args);
+  const below =
+    base === undefined
+      ? { from: stage.from, entrypoint: null, command: null, environment: new Map<string, string>(), copies: [] }
+      : builtFrom(base, stages, args);
   if (below === null) return null;
   const environment = new Map(below.environment);
   const copies = [...below.copies];
@@ -73,7 +82,8 @@ const builtFrom = (stage: Stage, stages: readonly Stage[], args: ValueOf): Built
       entrypoint = wordsOf(rest);
       // A new ENTRYPOINT removes the CMD of the base image.
       command = stage.instructions.some(([other]) => other === 'CMD') ? command : [];
-    } else if ((word === 'COPY' || word === 'ADD') && !rest.includes('--from=')) copies.push(...copiesOf(said, directory));
+    } else if ((word === 'COPY' || word === 'ADD') && !rest.includes('--from='))
+      copies.push(...copiesOf(said, directory));
     else if (word === 'RUN' && changesFiles(said, copies)) return null;
   }
   return { from: below.from, entrypoint, command, environment, copies };
@@ -94,23 +104,41 @@ const wordsOf = (text: string): readonly string[] => {
 const pairsOf = (text: string): readonly (readonly [string, string])[] => {
   const [, name, value = ''] = /^(\w+)\s+([^]*)$/.exec(text) ?? [];
   if (name !== undefined) return [[name, unquoted(value)]];
-  return (splitShellWords(text) ?? []).map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)] as const);
+  return (splitShellWords(text) ?? []).map(
+    (word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)] as const,
+  );
 };
 
-const joined = (directory: string, path: string): string => (path.startsWith('/') ? path : `${directory.replace(/\/$/, '')}/${path.replace(/^\.\/?/, '')}`);
+const joined = (directory: string, path: string): string =>
+  path.startsWith('/') ? path : `${directory.replace(/\/$/, '')}/${path.replace(/^\.\/?/, '')}`;
 
 const copiesOf = (text: string, directory: string): BuiltImage['copies'] => {
-  const words = (text.startsWith('[') ? wordsOf(text) : splitShellWords(text) ?? []).filter((word) => !word.startsWith('--'));
+  const words = (text.startsWith('[') ? wordsOf(text) : (splitShellWords(text) ?? [])).filter(
+    (word) => !word.startsWith('--'),
+  );
   const [last = ''] = words.slice(-1);
   const target = joined(directory, last);
   return words.slice(0, -1).map((source) => {
     const [name = ''] = source.split('/').slice(-1);
     // A file is copied into a directory; a target without a dot in its name counts as one.
-    const isInto = last.endsWith('/') || last === '.' || words.length > 2 || (name.includes('.') && !(target.split('/').at(-1) ?? '').includes('.'));
-    return { source, target: isInto && name.includes('.') && name !== '.' ? `${target.replace(/\/$/, '')}/${name}` : target };
+    const isInto =
+      last.endsWith('/') ||
+      last === '.' ||
+      words.length > 2 ||
+      (name.includes('.') && !(target.split('/').at(-1) ?? '').includes('.'));
+    return {
+      source,
+      target: isInto && name.includes('.') && name !== '.' ? `${target.replace(/\/$/, '')}/${name}` : target,
+    };
   });
 };
 
 /** The owner and mode of a file do not matter here. */
-const changesFiles = (command: string, copies: BuiltImage['copies']): boolean => command.split(/&&|;|\n/).some((part) =>
-  !/^\s*(?:chmod|chown|chgrp|mkdir|touch)\b/.test(part) && (/\S\.conf\b/.test(part) || copies.some(({ target }) => part.includes(target))));
+const changesFiles = (command: string, copies: BuiltImage['copies']): boolean =>
+  command
+    .split(/&&|;|\n/)
+    .some(
+      (part) =>
+        !/^\s*(?:chmod|chown|chgrp|mkdir|touch)\b/.test(part) &&
+        (/\S\.conf\b/.test(part) || copies.some(({ target }) => part.includes(target))),
+    );

@@ -1,8 +1,9 @@
 /**
- * Files of variables: `.env` beside a Compose file, and those in `env_file`. A value may be quoted and have several lines. Variables in
- * it are replaced as in the Compose file, except within single quotes.
+ * Files of variables: `.env` beside a Compose file, and those in `env_file`. A value may be quoted and have several
+ * lines. Variables in it are replaced as in the Compose file, except within single quotes.
  *
- * Source: compose-spec, "env_file"; Docker's documentation of the syntax of `.env` files; compose-go, `dotenv`, read for its behaviour.
+ * Source: compose-spec, "env_file"; Docker's documentation of the syntax of `.env` files; compose-go, `dotenv`, read
+ * for its behaviour.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { type ValueOf, interpolate } from './composeInterpolation.ts';
@@ -39,8 +40,13 @@ export const readEnvFile = (text: string, valueOf: ValueOf, warn: WarnOfLine): r
     return match;
   };
   const expand = (template: string, line: number, name: string): string => {
-    const { text: value, defaulted, missing } = interpolate(template, (other) => valueOf(other) ?? found.get(other)?.value);
-    if (missing !== null) warn(line, name, said`the variable ${missing} has no value here, and nothing stands in its place`);
+    const {
+      text: value,
+      defaulted,
+      missing,
+    } = interpolate(template, (other) => valueOf(other) ?? found.get(other)?.value);
+    if (missing !== null)
+      warn(line, name, said`the variable ${missing} has no value here, and nothing stands in its place`);
     for (const other of defaulted) warn(line, name, said`the variable ${other} has no value here, its default is used`);
     return value;
   };
@@ -57,8 +63,13 @@ export const readEnvFile = (text: string, valueOf: ValueOf, warn: WarnOfLine): r
       if (value !== undefined) found.set(name, { name, value, line });
       continue;
     }
-    const value = take(SINGLE_QUOTED)?.[1]?.replaceAll("\\'", "'")
-      ?? expand(take(DOUBLE_QUOTED)?.[1]?.replace(ESCAPE, escapedBy) ?? unquoted(take(REST_OF_LINE)?.[0] ?? ''), line, name);
+    const value =
+      take(SINGLE_QUOTED)?.[1]?.replaceAll("\\'", "'") ??
+      expand(
+        take(DOUBLE_QUOTED)?.[1]?.replace(ESCAPE, escapedBy) ?? unquoted(take(REST_OF_LINE)?.[0] ?? ''),
+        line,
+        name,
+      );
     found.set(name, { name, value, line });
   }
   return [...found.values()];

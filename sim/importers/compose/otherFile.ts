@@ -1,6 +1,6 @@
 /**
- * What a Compose file takes from another one: its paths are made relative to the file that takes it, and it gets the line that asked for
- * it, since messages are about the imported file.
+ * What a Compose file takes from another one: its paths are made relative to the file that takes it, and it gets the
+ * line that asked for it, since messages are about the imported file.
  */
 import { said } from '../../../engine/core/said.ts';
 import { readOrRefuse } from '../images/mounts.ts';
@@ -19,8 +19,10 @@ export const treeOf = (reader: ComposeReader, file: string, read: ReadText, plac
 export const relocated = (map: YamlMap, from: string, to: string): YamlMap => {
   if (from === to) return map;
   const moved = (path: string): string => pathFrom(to, besideFile(from, path));
-  const inText = (value: YamlValue, pattern: RegExp): YamlValue => (value.kind !== 'scalar' || typeof value.value !== 'string' ? value
-    : { ...value, value: value.value.replace(pattern, moved) });
+  const inText = (value: YamlValue, pattern: RegExp): YamlValue =>
+    value.kind !== 'scalar' || typeof value.value !== 'string'
+      ? value
+      : { ...value, value: value.value.replace(pattern, moved) };
   const inItem = (value: YamlValue, pattern: RegExp, key: string): YamlValue => {
     const entry = value.kind === 'map' ? value.entries.get(key) : undefined;
     if (value.kind !== 'map' || entry === undefined) return inText(value, pattern);
@@ -31,8 +33,13 @@ export const relocated = (map: YamlMap, from: string, to: string): YamlMap => {
     const entry = entries.get(name);
     if (entry === undefined) continue;
     const { value } = entry;
-    entries.set(name, { ...entry, value: value.kind === 'list' ? { ...value, items: value.items.map((item) => inItem(item, pattern, key)) }
-      : inItem(value, pattern, key) });
+    entries.set(name, {
+      ...entry,
+      value:
+        value.kind === 'list'
+          ? { ...value, items: value.items.map((item) => inItem(item, pattern, key)) }
+          : inItem(value, pattern, key),
+    });
   }
   return { ...map, entries };
 };
@@ -40,7 +47,8 @@ export const relocated = (map: YamlMap, from: string, to: string): YamlMap => {
 /** Keys with paths relative to the file; if items are maps: the key in them that has the path. */
 const REFERENCES: readonly (readonly [string, RegExp, string])[] = [
   // In a short volume, text that does not begin with a dot is a volume's name or an absolute path.
-  ['volumes', /^\.[^:]*/, 'source'], ['env_file', /^[^/$].*$/, 'path'],
+  ['volumes', /^\.[^:]*/, 'source'],
+  ['env_file', /^[^/$].*$/, 'path'],
   // A build may come from a repository.
   ['build', /^(?!\w+:\/\/|git@)[^/$].*$/, 'context'],
   // Of a config or secret.
@@ -49,10 +57,14 @@ const REFERENCES: readonly (readonly [string, RegExp, string])[] = [
 
 /** Sets the line of everything below. */
 export const movedTo = (entry: YamlEntry, line: number | null): YamlEntry =>
-  (line === null ? entry : { line, value: movedValue(entry.value, line) });
+  line === null ? entry : { line, value: movedValue(entry.value, line) };
 
 const movedValue = (value: YamlValue, line: number): YamlValue => {
   if (value.kind === 'scalar') return { ...value, line };
   if (value.kind === 'list') return { kind: 'list', line, items: value.items.map((item) => movedValue(item, line)) };
-  return { kind: 'map', line, entries: new Map([...value.entries].map(([name, entry]) => [name, movedTo(entry, line)])) };
+  return {
+    kind: 'map',
+    line,
+    entries: new Map([...value.entries].map(([name, entry]) => [name, movedTo(entry, line)])),
+  };
 };

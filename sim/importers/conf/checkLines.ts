@@ -1,8 +1,9 @@
 /**
- * Checks lines of a configuration against the directives that the engine knows. Messages are those of redis-server, with file and line.
+ * Checks lines of a configuration against the directives that the engine knows. Messages are those of redis-server,
+ * with file and line.
  *
- * Always holds: the engine accepts every line that is left. Directives of Redis that this engine does not model are left out with a
- * warning if they have no effect on a run, and are errors otherwise.
+ * Always holds: the engine accepts every line that is left. Directives of Redis that this engine does not model are
+ * left out with a warning if they have no effect on a run, and are errors otherwise.
  * Source: config.c, loadServerConfigFromString.
  */
 import { type Directive, Config, ConfigError, ScenarioError, bytes } from '../../../engine/index.ts';
@@ -20,24 +21,49 @@ const WORD_MAX = 400;
 const WORDS_MAX = 64;
 
 /** What this engine does not have. */
-const NOT_MODELLED: readonly { readonly name: RegExp; readonly isHarmless: (value: string) => boolean; readonly what: Said }[] = [
-  { name: /^loadmodule$/, isHarmless: () => false, what: said`modules are not modelled` },
-];
-/** Directives that came with Redis 7.2 to 8 and Valkey 8 and 9, from the tables in their config.c; modules of Redis 8 have theirs too. */
-const NEWER: RegExp = new RegExp(`^(?:${[
-  'availability-zone', 'client-default-resp', 'cluster-(?:announce-(?:client-ipv[46]|human-nodename)|blacklist-ttl|ping-interval|slot-stats-enabled)',
-  'dual-channel-replication-enabled', 'events-per-io-thread', 'extended-redis-compatibility', 'hide-user-data-from-log', 'locale-collate',
-  'log-(?:format|timestamp-format)', 'lookahead', 'max-new-(?:tls-)?connections-per-cycle', 'prefetch-batch-max-size', 'replica-full-sync-buffer-limit',
-  'set-max-listpack-(?:entries|value)', 'unixsocketgroup', '(?:bf|cf|search|ts)-.*',
-].join('|')})$`);
+const NOT_MODELLED: readonly {
+  readonly name: RegExp;
+  readonly isHarmless: (value: string) => boolean;
+  readonly what: Said;
+}[] = [{ name: /^loadmodule$/, isHarmless: () => false, what: said`modules are not modelled` }];
+/**
+ * Directives that came with Redis 7.2 to 8 and Valkey 8 and 9, from the tables in their config.c; modules of Redis 8
+ * have theirs too.
+ */
+const NEWER: RegExp = new RegExp(
+  `^(?:${[
+    'availability-zone',
+    'client-default-resp',
+    'cluster-(?:announce-(?:client-ipv[46]|human-nodename)|blacklist-ttl|ping-interval|slot-stats-enabled)',
+    'dual-channel-replication-enabled',
+    'events-per-io-thread',
+    'extended-redis-compatibility',
+    'hide-user-data-from-log',
+    'locale-collate',
+    'log-(?:format|timestamp-format)',
+    'lookahead',
+    'max-new-(?:tls-)?connections-per-cycle',
+    'prefetch-batch-max-size',
+    'replica-full-sync-buffer-limit',
+    'set-max-listpack-(?:entries|value)',
+    'unixsocketgroup',
+    '(?:bf|cf|search|ts)-.*',
+  ].join('|')})$`,
+);
 /** Those of them that change replication or failover. */
 const OF_REPLICATION = /^(?:dual-channel-replication-enabled|replica-full-sync-buffer-limit|cluster-ping-interval)$/;
 /** Directives that name the user's scripts, which are not available here. */
 const SCRIPTS: readonly string[] = ['notification-script', 'client-reconfig-script'];
 
-/** The lines that the engine accepts. For the others it calls `warn`, or throws. `mainFile` is the file of places that name none. */
+/**
+ * The lines that the engine accepts. For the others it calls `warn`, or throws. `mainFile` is the file of places that
+ * name none.
+ */
 export const checkLines = (
-  lines: readonly ConfLine[], kind: 'redis' | 'sentinel', mainFile: string, warn: (message: Sentence) => void,
+  lines: readonly ConfLine[],
+  kind: 'redis' | 'sentinel',
+  mainFile: string,
+  warn: (message: Sentence) => void,
 ): readonly ConfLine[] => {
   for (const { words, at } of lines) checkWords(words, at, mainFile);
   const config = new Config();
@@ -51,26 +77,42 @@ const checkWords = (words: readonly string[], at: Placed, mainFile: string): voi
   const wrong = words.find((word) => word.length > WORD_MAX || /[\u0000-\u001f\u007f]/.test(word));
   if (wrong === undefined) return;
   const isPassword = mapDirective(words, () => REDACTED)[words.indexOf(wrong)] !== wrong;
-  throw placedError(at, mainFile, said`'${isPassword ? REDACTED : wrong}' is longer than ${WORD_MAX} characters, or holds control characters`);
+  throw placedError(
+    at,
+    mainFile,
+    said`'${isPassword ? REDACTED : wrong}' is longer than ${WORD_MAX} characters, or holds control characters`,
+  );
 };
 
 const isKept = (
-  { words: [name = '', ...values], at }: ConfLine, config: Config, kind: 'redis' | 'sentinel', mainFile: string,
+  { words: [name = '', ...values], at }: ConfLine,
+  config: Config,
+  kind: 'redis' | 'sentinel',
+  mainFile: string,
   warn: (message: Sentence) => void,
 ): boolean => {
   if (name === 'aclfile' && (values[0] ?? '') !== '') {
-    warn(said`${placeOf(at, mainFile)}: the users in '${values.join(' ')}' are not known here; the default user is taken to be as if there were no such file`);
+    warn(
+      said`${placeOf(at, mainFile)}: the users in '${values.join(' ')}' are not known here; the default user is taken to be as if there were no such file`,
+    );
     return false;
   }
   if (name === 'sentinel') {
-    if (kind === 'redis') throw placedError(at, mainFile, said`'sentinel' in the configuration of a server that is not started as a sentinel`);
+    if (kind === 'redis')
+      throw placedError(
+        at,
+        mainFile,
+        said`'sentinel' in the configuration of a server that is not started as a sentinel`,
+      );
     const script = SCRIPTS.find((word) => word === values[0]?.toLowerCase());
-    if (script !== undefined) warn(omitted('script', said`${placeOf(at, mainFile)}: ${script} is left out: no scripts are run here`));
+    if (script !== undefined)
+      warn(omitted('script', said`${placeOf(at, mainFile)}: ${script} is left out: no scripts are run here`));
     return script === undefined;
   }
   const row = NOT_MODELLED.find((one) => one.name.test(name));
   if (row !== undefined) {
-    if (!row.isHarmless(values[0] ?? '')) throw placedError(at, mainFile, said`${row.what}: '${[name, ...values].join(' ')}'`);
+    if (!row.isHarmless(values[0] ?? ''))
+      throw placedError(at, mainFile, said`${row.what}: '${[name, ...values].join(' ')}'`);
     warn(said`${placeOf(at, mainFile)}: ${name} is left out: ${row.what}`);
     return false;
   }
@@ -87,8 +129,12 @@ const isKept = (
 };
 
 /** A directive for the engine; `number` comes back in errors about it. */
-const directiveOf = (name: string, values: readonly string[], number: number): Directive =>
-  ({ name: bytes(name), values: values.map((value) => bytes(value)), place: '', written: { number, text: bytes(name) } });
+const directiveOf = (name: string, values: readonly string[], number: number): Directive => ({
+  name: bytes(name),
+  values: values.map((value) => bytes(value)),
+  place: '',
+  written: { number, text: bytes(name) },
+});
 
 const reasonOf = (error: ConfigError): string => error.line?.reason ?? error.message;
 
@@ -102,6 +148,12 @@ const checkSentinel = (lines: readonly ConfLine[], mainFile: string): void => {
     const reason = reasonOf(error);
     if (line === undefined) throw new ScenarioError(`${mainFile}: ${reason}`);
     const refusal = `'${line.words.join(' ')}': ${reason}`;
-    throw placedError(line.at, mainFile, reason.includes('resolve instance hostname') ? said`${refusal} A name needs a line before this one: sentinel resolve-hostnames yes` : refusal);
+    throw placedError(
+      line.at,
+      mainFile,
+      reason.includes('resolve instance hostname')
+        ? said`${refusal} A name needs a line before this one: sentinel resolve-hostnames yes`
+        : refusal,
+    );
   }
 };

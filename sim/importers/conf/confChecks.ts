@@ -1,6 +1,6 @@
 /**
- * Checks whether servers from several configuration files can work together. If one would refuse another, that is an error; if they would
- * only work badly, it is a warning.
+ * Checks whether servers from several configuration files can work together. If one would refuse another, that is an
+ * error; if they would only work badly, it is a warning.
  *
  * Source: networking.c (acceptCommonHandler) of Redis 7.0 for protected mode.
  */
@@ -19,16 +19,21 @@ export const checkPlaces = (servers: readonly ConfServer[], { machineOf }: ConfM
     const machine = machineOf.get(server)?.name ?? '';
     const other = taken.get(`${machine}:${server.port}`);
     const at = server.lines.findLast(({ words: [name] }) => name === 'port')?.at ?? { line: 1, key: 'port' };
-    if (other !== undefined) throw placedError(at, server.file, said`${server.port} is the port of ${other.file} too, on the same machine`);
+    if (other !== undefined)
+      throw placedError(at, server.file, said`${server.port} is the port of ${other.file} too, on the same machine`);
     taken.set(`${machine}:${server.port}`, server);
   }
 };
 
 /**
- * Two servers on one machine that write the same files would destroy each other's data. In the simulation each has its own directory, so
- * this is a warning.
+ * Two servers on one machine that write the same files would destroy each other's data. In the simulation each has its
+ * own directory, so this is a warning.
  */
-export const warnOfSharedFiles = (servers: readonly ConfServer[], { machineOf }: ConfMachines, warn: (warning: Sentence) => void): void => {
+export const warnOfSharedFiles = (
+  servers: readonly ConfServer[],
+  { machineOf }: ConfMachines,
+  warn: (warning: Sentence) => void,
+): void => {
   const owners = new Map<string, ConfServer>();
   for (const server of servers) {
     const directory = lastValue(server.lines, 'dir');
@@ -37,7 +42,9 @@ export const warnOfSharedFiles = (servers: readonly ConfServer[], { machineOf }:
     const key = `${machineOf.get(server)?.name}:${path}`;
     const other = owners.get(key);
     if (other !== undefined) {
-      warn(said`${placeOf(directory, server.file)}: ${path} is that of ${other.file} too, on the same machine; each has its own here`);
+      warn(
+        said`${placeOf(directory, server.file)}: ${path} is that of ${other.file} too, on the same machine; each has its own here`,
+      );
     }
     owners.set(key, other ?? server);
   }
@@ -45,38 +52,59 @@ export const warnOfSharedFiles = (servers: readonly ConfServer[], { machineOf }:
 
 /** Checks whether a server would be let in by the one that its file names. */
 export const checkReference = (
-  server: ConfServer, reference: Reference, { meantBy, machineOf }: ConfMachines, warn: (warning: Sentence) => void,
+  server: ConfServer,
+  reference: Reference,
+  { meantBy, machineOf }: ConfMachines,
+  warn: (warning: Sentence) => void,
 ): void => {
   const { at, host, port, kind } = reference;
   const meant = meantBy.get(reference) ?? null;
   if (meant === null) {
-    warn(omitted('file', said`${placeOf(at, server.file)}: ${host}:${port} is none of the given files, and is left out`));
+    warn(
+      omitted('file', said`${placeOf(at, server.file)}: ${host}:${port} is none of the given files, and is left out`),
+    );
     return;
   }
   if (kind === 'peer') return;
-  if (meant.kind === 'sentinel') throw placedError(at, server.file, said`${host}:${port} is ${meant.file}, a sentinel, which has no data`);
+  if (meant.kind === 'sentinel')
+    throw placedError(at, server.file, said`${host}:${port} is ${meant.file}, a sentinel, which has no data`);
   checkPassword(server, reference, meant, warn);
   if (isLoopback(host)) return;
   if (meant.loopbackOnly !== null && machineOf.get(meant) !== machineOf.get(server)) {
-    throw placedError(meant.loopbackOnly, meant.file, said`listens on the loopback alone, and ${server.file} is on another machine`);
+    throw placedError(
+      meant.loopbackOnly,
+      meant.file,
+      said`listens on the loopback alone, and ${server.file} is on another machine`,
+    );
   }
   const mode = meant.lines.findLast(({ words: [name] }) => name === 'protected-mode');
   if (mode?.words[1] !== 'no' && wantedPassword(meant.lines) === null) {
-    throw placedError(mode?.at ?? { file: meant.file, line: 1, key: 'protected-mode' }, meant.file,
-      mode === undefined ? said`is on by default, and there is no password: it refuses whoever does not come over the loopback, ${server.file} among them`
-        : said`is on, and there is no password: it refuses whoever does not come over the loopback, ${server.file} among them`);
+    throw placedError(
+      mode?.at ?? { file: meant.file, line: 1, key: 'protected-mode' },
+      meant.file,
+      mode === undefined
+        ? said`is on by default, and there is no password: it refuses whoever does not come over the loopback, ${server.file} among them`
+        : said`is on, and there is no password: it refuses whoever does not come over the loopback, ${server.file} among them`,
+    );
   }
 };
 
 /** Only the default user's password is checked; for others the run will show it. */
-const checkPassword = ({ file, lines }: ConfServer, { at, kind }: Reference, meant: ConfServer, warn: (warning: Sentence) => void): void => {
+const checkPassword = (
+  { file, lines }: ConfServer,
+  { at, kind }: Reference,
+  meant: ConfServer,
+  warn: (warning: Sentence) => void,
+): void => {
   const user = kind === 'follows' ? lastValue(lines, 'masteruser') : monitorOption(lines, at, 'auth-user');
   if (user !== null && user.text !== 'default') return;
   const wanted = wantedPassword(meant.lines);
   const given = kind === 'follows' ? lastValue(lines, 'masterauth') : monitorOption(lines, at, 'auth-pass');
   const what = kind === 'follows' ? 'masterauth' : 'sentinel auth-pass';
-  if (wanted !== null && given === null) throw placedError(at, file, said`${meant.file} wants a password, and no line says ${what}`);
-  if (wanted !== null && given?.text !== wanted.text) throw placedError(given ?? at, file, said`is not the password of ${meant.file}`);
+  if (wanted !== null && given === null)
+    throw placedError(at, file, said`${meant.file} wants a password, and no line says ${what}`);
+  if (wanted !== null && given?.text !== wanted.text)
+    throw placedError(given ?? at, file, said`is not the password of ${meant.file}`);
   if (wanted !== null || given === null) return;
   // A sentinel goes on after such an answer, a replica breaks off.
   if (kind === 'follows') throw placedError(given, file, said`is given, but ${meant.file} has no password`);
@@ -86,7 +114,9 @@ const checkPassword = ({ file, lines }: ConfServer, { at, kind }: Reference, mea
 /** `sentinel auth-pass`, or another option, for the primary of the line at `monitor`. */
 const monitorOption = (lines: readonly ConfLine[], monitor: Placed, option: string): Placed | null => {
   const name = lines.find(({ at }) => at === monitor)?.words[2];
-  const line = lines.findLast(({ words }) => words[0] === 'sentinel' && words[1]?.toLowerCase() === option && words[2] === name);
+  const line = lines.findLast(
+    ({ words }) => words[0] === 'sentinel' && words[1]?.toLowerCase() === option && words[2] === name,
+  );
   return line === undefined ? null : { ...line.at, text: line.words[3] ?? '' };
 };
 
@@ -95,10 +125,11 @@ export const checkCircles = (servers: readonly ConfServer[], { meantBy }: ConfMa
     let current = server;
     for (let steps = 0; steps <= servers.length; steps++) {
       const follows = current.references.find(({ kind }) => kind === 'follows');
-      const next = follows === undefined ? null : meantBy.get(follows) ?? null;
+      const next = follows === undefined ? null : (meantBy.get(follows) ?? null);
       if (next === null) break;
       const own = server.references.find(({ kind }) => kind === 'follows');
-      if (steps === servers.length && own !== undefined) throw placedError(own.at, server.file, said`leads in a circle, to no primary`);
+      if (steps === servers.length && own !== undefined)
+        throw placedError(own.at, server.file, said`leads in a circle, to no primary`);
       current = next;
     }
   }
@@ -114,15 +145,18 @@ interface Watching {
 /** Sentinels with the same ID count as one; a quorum that can never be reached gets a warning. */
 export const checkSentinels = (servers: readonly ConfServer[], warn: (warning: Sentence) => void): void => {
   const ids = new Map<string, ConfServer>();
-  const watching = servers.flatMap((server) => server.lines.flatMap(({ words, at }): readonly Watching[] => {
-    const [first, second = '', third = '', , , quorum = ''] = words;
-    if (first === 'sentinel' && second.toLowerCase() === 'myid') {
-      const other = ids.get(third);
-      if (other !== undefined) throw placedError(at, server.file, said`is the ID of ${other.file} too: they would pass for one sentinel`);
-      ids.set(third, server);
-    }
-    return first === 'sentinel' && second.toLowerCase() === 'monitor' ? [{ server, name: third, quorum, at }] : [];
-  }));
+  const watching = servers.flatMap((server) =>
+    server.lines.flatMap(({ words, at }): readonly Watching[] => {
+      const [first, second = '', third = '', , , quorum = ''] = words;
+      if (first === 'sentinel' && second.toLowerCase() === 'myid') {
+        const other = ids.get(third);
+        if (other !== undefined)
+          throw placedError(at, server.file, said`is the ID of ${other.file} too: they would pass for one sentinel`);
+        ids.set(third, server);
+      }
+      return first === 'sentinel' && second.toLowerCase() === 'monitor' ? [{ server, name: third, quorum, at }] : [];
+    }),
+  );
   for (const { server, name, quorum, at } of watching) {
     const all = watching.filter((one) => one.name === name);
     const other = all.find((one) => one.quorum !== quorum);
@@ -130,8 +164,11 @@ export const checkSentinels = (servers: readonly ConfServer[], warn: (warning: S
       warn(said`${placeOf(at, server.file)}: the quorum is ${quorum}, but ${other.server.file} says ${other.quorum}`);
     }
     if (Number(quorum) > all.length) {
-      warn(all.length === 1 ? said`${placeOf(at, server.file)}: the quorum is ${quorum}, but 1 sentinel watches ${name}: they can never agree that it is down`
-        : said`${placeOf(at, server.file)}: the quorum is ${quorum}, but ${all.length} sentinels watch ${name}: they can never agree that it is down`);
+      warn(
+        all.length === 1
+          ? said`${placeOf(at, server.file)}: the quorum is ${quorum}, but 1 sentinel watches ${name}: they can never agree that it is down`
+          : said`${placeOf(at, server.file)}: the quorum is ${quorum}, but ${all.length} sentinels watch ${name}: they can never agree that it is down`,
+      );
     }
   }
 };

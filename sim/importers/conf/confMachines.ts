@@ -1,9 +1,10 @@
 /**
- * Finds out which servers of some configuration files share a machine, and which server an address in them means: first from the
- * addresses that they listen on or announce, then from the addresses by which others name them.
+ * Finds out which servers of some configuration files share a machine, and which server an address in them means: first
+ * from the addresses that they listen on or announce, then from the addresses by which others name them.
  *
- * Always holds: two servers are on one machine if one names the other by the loopback, or if both have the same address. An address that
- * no file claims means the only server that can be meant, with a warning; otherwise it is an error.
+ * Always holds: two servers are on one machine if one names the other by the loopback, or if both have the same
+ * address. An address that no file claims means the only server that can be meant, with a warning; otherwise it is an
+ * error.
  */
 import { type Sentence, oneOf, said } from '../../../engine/core/said.ts';
 import { addressAt, isAddress, isLoopback } from '../../topology/addresses.ts';
@@ -37,27 +38,41 @@ export const placeServers = (servers: readonly ConfServer[], warn: (warning: Sen
     for (const reference of server.references) {
       const meant = meantIn(server, reference, servers, groups, inferred, warn);
       if (meant === null && reference.kind !== 'peer') {
-        throw placedError(reference.at, server.file,
-          said`${reference.host}:${reference.port} is none of the given files (${listOf(servers)})`);
+        throw placedError(
+          reference.at,
+          server.file,
+          said`${reference.host}:${reference.port} is none of the given files (${listOf(servers)})`,
+        );
       }
-      if (meant === server) throw placedError(reference.at, server.file, said`${reference.host}:${reference.port} is the server itself`);
+      if (meant === server)
+        throw placedError(reference.at, server.file, said`${reference.host}:${reference.port} is the server itself`);
       meantBy.set(reference, meant);
     }
   }
-  const aliasesOf = new Map(servers.map((server) => [server, [
-    ...server.names, ...[...inferred].filter(([host, other]) => other === server && !isAddress(host)).map(([host]) => host),
-  ]]));
+  const aliasesOf = new Map(
+    servers.map((server) => [
+      server,
+      [
+        ...server.names,
+        ...[...inferred].filter(([host, other]) => other === server && !isAddress(host)).map(([host]) => host),
+      ],
+    ]),
+  );
   return { ...machinesOf(groups), aliasesOf, meantBy };
 };
 
-const listOf = (servers: readonly ConfServer[]): string => servers.map(({ name, port }) => `${name} on port ${port}`).join(', ');
+const listOf = (servers: readonly ConfServer[]): string =>
+  servers.map(({ name, port }) => `${name} on port ${port}`).join(', ');
 
 /** Each server gets a machine of its own, unless two have the same address. */
 const groupByAddress = (servers: readonly ConfServer[]): Group[] => {
   const groups: Group[] = [];
   for (const server of servers) {
-    const group = groups.find(({ servers: [other], addresses }) => server.addresses.some((address) => addresses.has(address))
-      || (server.container !== null && server.container.machine === other?.container?.machine));
+    const group = groups.find(
+      ({ servers: [other], addresses }) =>
+        server.addresses.some((address) => addresses.has(address)) ||
+        (server.container !== null && server.container.machine === other?.container?.machine),
+    );
     if (group === undefined) groups.push({ servers: [server], addresses: new Set(server.addresses) });
     else {
       group.servers.push(server);
@@ -81,8 +96,12 @@ const joinByLoopback = (servers: readonly ConfServer[], groups: Group[]): void =
       const own = groupOf(groups, server);
       if (own.servers.some((other) => other !== server && other.port === port)) continue;
       // A file that claims another address cannot be meant.
-      const [other, second] = servers.filter((one) => one !== server && one.port === port
-        && (own.addresses.size === 0 || groupOf(groups, one).addresses.size === 0));
+      const [other, second] = servers.filter(
+        (one) =>
+          one !== server &&
+          one.port === port &&
+          (own.addresses.size === 0 || groupOf(groups, one).addresses.size === 0),
+      );
       if (other === undefined || second !== undefined) continue;
       join(groups, own, groupOf(groups, other));
     }
@@ -97,19 +116,33 @@ const join = (groups: Group[], own: Group, other: Group): void => {
 };
 
 const meantIn = (
-  server: ConfServer, reference: Reference, servers: readonly ConfServer[], groups: readonly Group[],
-  inferred: Map<string, ConfServer>, warn: (warning: Sentence) => void,
+  server: ConfServer,
+  reference: Reference,
+  servers: readonly ConfServer[],
+  groups: readonly Group[],
+  inferred: Map<string, ConfServer>,
+  warn: (warning: Sentence) => void,
 ): ConfServer | null => {
   const { host, port, at, kind } = reference;
   if (isLoopback(host)) return groupOf(groups, server).servers.find((other) => other.port === port) ?? null;
-  const stated = servers.find((other) => other.port === port && (groupOf(groups, other).addresses.has(host)
-    || other.names.includes(host) || other.name === host)) ?? null;
+  const stated =
+    servers.find(
+      (other) =>
+        other.port === port &&
+        (groupOf(groups, other).addresses.has(host) || other.names.includes(host) || other.name === host),
+    ) ?? null;
   if (stated !== null) return stated;
   const known = inferred.get(host);
   if (known !== undefined) return groupOf(groups, known).servers.find((other) => other.port === port) ?? null;
   // No file claims this address, so it must be that of a server without one.
-  const open = servers.filter((other) => other !== server && other.port === port && other.kind === wantedKind(reference)
-    && (groupOf(groups, other).addresses.size === 0 || !isAddress(host)) && ![...inferred.values()].includes(other));
+  const open = servers.filter(
+    (other) =>
+      other !== server &&
+      other.port === port &&
+      other.kind === wantedKind(reference) &&
+      (groupOf(groups, other).addresses.size === 0 || !isAddress(host)) &&
+      ![...inferred.values()].includes(other),
+  );
   const primaries = open.filter(({ references }) => !references.some((one) => one.kind === 'follows'));
   const candidates = kind === 'peer' || open.length === 1 ? open : primaries;
   const [meant, second] = candidates;
@@ -117,16 +150,21 @@ const meantIn = (
   if (second !== undefined) {
     if (kind === 'peer') return null;
     throw placedError(
-      at, server.file, said`${host}:${port} may be ${oneOf(candidates.map(({ name }) => name))}: give them bind or replica-announce-ip`);
+      at,
+      server.file,
+      said`${host}:${port} may be ${oneOf(candidates.map(({ name }) => name))}: give them bind or replica-announce-ip`,
+    );
   }
   inferred.set(host, meant);
   if (isAddress(host)) groupOf(groups, meant).addresses.add(host);
-  warn(said`${placeOf(at, server.file)}: ${host}:${port} is taken to be ${meant.name} (${meant.file}), which does not say where it is`);
+  warn(
+    said`${placeOf(at, server.file)}: ${host}:${port} is taken to be ${meant.name} (${meant.file}), which does not say where it is`,
+  );
   return meant;
 };
 
 const wantedKind = ({ kind, at }: Reference): ConfServer['kind'] =>
-  (kind === 'peer' && /known-sentinel/i.test(at.text) ? 'sentinel' : 'redis');
+  kind === 'peer' && /known-sentinel/i.test(at.text) ? 'sentinel' : 'redis';
 
 /** A machine gets the first address that is known of it; those without one get the first free ones. */
 const machinesOf = (groups: readonly Group[]): Pick<ConfMachines, 'machines' | 'machineOf'> => {
@@ -141,7 +179,9 @@ const machinesOf = (groups: readonly Group[]): Pick<ConfMachines, 'machines' | '
     const [first] = servers;
     const [given] = addresses;
     const address = given ?? next();
-    const name = first?.container?.machine ?? (servers.length === 1 && first !== undefined ? first.name : groups.length === 1 ? 'localhost' : address);
+    const name =
+      first?.container?.machine ??
+      (servers.length === 1 && first !== undefined ? first.name : groups.length === 1 ? 'localhost' : address);
     const machine: MachineSpec = { name, zone: ZONE, address };
     for (const server of servers) machineOf.set(server, machine);
     return machine;

@@ -1,8 +1,9 @@
 /**
- * The password that a server wants from clients: `requirepass`, or the rules of the default user, which have precedence.
+ * The password that a server wants from clients: `requirepass`, or the rules of the default user, which have
+ * precedence.
  *
- * Source: acl.c of Redis 7.0 (ACLSetUser, ACLLoadConfiguredUsers), read for its behaviour: a line for the default user resets it first,
- * so without `on` the user is off.
+ * Source: acl.c of Redis 7.0 (ACLSetUser, ACLLoadConfiguredUsers), read for its behaviour: a line for the default user
+ * resets it first, so without `on` the user is off.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { toHex, utf8 } from '../../../engine/core/bytes.ts';
@@ -14,8 +15,9 @@ import type { ConfLine } from './redisConf.ts';
 /** The password, at the line that sets it; null: none is needed. */
 export const wantedPassword = (lines: readonly ConfLine[]): Placed | null => {
   const text = passwordOf({ directives: lines.map(({ words }) => words) });
-  const line = lines.findLast(({ words: [word, name] }) => word === 'user' && name === 'default')
-    ?? lines.findLast(({ words: [word] }) => word === 'requirepass');
+  const line =
+    lines.findLast(({ words: [word, name] }) => word === 'user' && name === 'default') ??
+    lines.findLast(({ words: [word] }) => word === 'requirepass');
   return text === null || line === undefined ? null : { ...line.at, text };
 };
 
@@ -23,19 +25,37 @@ export const wantedPassword = (lines: readonly ConfLine[]): Placed | null => {
 const STAND_IN_PASSWORD = ASSUMED_PASSWORDS.ofHash;
 
 /**
- * Files written by Redis have hashes instead of passwords, but clients need the password. It may be in another line, mostly masterauth,
- * and is recognised by its hash.
+ * Files written by Redis have hashes instead of passwords, but clients need the password. It may be in another line,
+ * mostly masterauth, and is recognised by its hash.
  */
-export const withKnownPassword = (lines: readonly ConfLine[], mainFile: string, warn: (message: Sentence) => void): readonly ConfLine[] => lines.map((line) => {
-  const { words: [word, name, ...rules], at } = line;
-  if (word !== 'user' || name !== 'default') return line;
-  if (rules.findLast((rule) => /^(?:on|off|reset)$/i.test(rule))?.toLowerCase() !== 'on') {
-    throw placedError(at, mainFile, said`switches the default user off, and clients that log in as another one are not built yet`);
-  }
-  const isHash = (rule: string): boolean => /^#[0-9a-f]{64}$/.test(rule);
-  if (passwordOf({ directives: [line.words] }) !== null || !rules.some(isHash)) return line;
-  const passwords = lines.flatMap(({ words }) => (['masterauth', 'requirepass'].includes(words[0] ?? '') ? words.slice(1) : []));
-  const known = passwords.find((password) => rules.includes(`#${toHex(sha256(utf8(password)))}`));
-  if (known === undefined) warn(said`${placeOf(at, mainFile)}: the password is given as a hash; '${STAND_IN_PASSWORD}' stands for it`);
-  return { at, words: [word, name, ...rules.map((rule) => (isHash(rule) ? `>${known ?? STAND_IN_PASSWORD}` : rule))] };
-});
+export const withKnownPassword = (
+  lines: readonly ConfLine[],
+  mainFile: string,
+  warn: (message: Sentence) => void,
+): readonly ConfLine[] =>
+  lines.map((line) => {
+    const {
+      words: [word, name, ...rules],
+      at,
+    } = line;
+    if (word !== 'user' || name !== 'default') return line;
+    if (rules.findLast((rule) => /^(?:on|off|reset)$/i.test(rule))?.toLowerCase() !== 'on') {
+      throw placedError(
+        at,
+        mainFile,
+        said`switches the default user off, and clients that log in as another one are not built yet`,
+      );
+    }
+    const isHash = (rule: string): boolean => /^#[0-9a-f]{64}$/.test(rule);
+    if (passwordOf({ directives: [line.words] }) !== null || !rules.some(isHash)) return line;
+    const passwords = lines.flatMap(({ words }) =>
+      ['masterauth', 'requirepass'].includes(words[0] ?? '') ? words.slice(1) : [],
+    );
+    const known = passwords.find((password) => rules.includes(`#${toHex(sha256(utf8(password)))}`));
+    if (known === undefined)
+      warn(said`${placeOf(at, mainFile)}: the password is given as a hash; '${STAND_IN_PASSWORD}' stands for it`);
+    return {
+      at,
+      words: [word, name, ...rules.map((rule) => (isHash(rule) ? `>${known ?? STAND_IN_PASSWORD}` : rule))],
+    };
+  });

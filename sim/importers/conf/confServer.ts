@@ -1,5 +1,6 @@
 /**
- * One redis.conf or sentinel.conf as a server of a topology: its name, its port, its addresses, and the servers that it refers to.
+ * One redis.conf or sentinel.conf as a server of a topology: its name, its port, its addresses, and the servers that it
+ * refers to.
  *
  * Source: redis.conf and sentinel.conf of Redis 7.0.
  */
@@ -32,7 +33,8 @@ export interface ConfServer {
 }
 
 /** A server's container, which a Compose file starts on a machine of its own. */
-export interface HostedContainer extends Pick<ProcessSpec, 'configFile' | 'persistentData' | 'restart' | 'version'>, Care {
+export interface HostedContainer
+  extends Pick<ProcessSpec, 'configFile' | 'persistentData' | 'restart' | 'version'>, Care {
   readonly machine: string;
 }
 
@@ -56,7 +58,11 @@ const COMMON_NAMES: readonly string[] = ['redis', 'sentinel', 'valkey', 'redis-s
 
 /** `taken` are names of other servers. Throws `ScenarioError`. */
 export const readConfServer = (
-  file: string, text: string, read: ReadText, taken: ReadonlySet<string>, warn: (warning: Sentence) => void,
+  file: string,
+  text: string,
+  read: ReadText,
+  taken: ReadonlySet<string>,
+  warn: (warning: Sentence) => void,
 ): ConfServer => {
   const all = readConf(text, file, (path, from) => {
     const found = besideFile(from, path);
@@ -68,7 +74,13 @@ export const readConfServer = (
     }
   });
   const kind = all.some(({ words }) => words[0] === 'sentinel') ? 'sentinel' : 'redis';
-  return serverOf({ name: nameOf(file, kind, taken), file, kind, lines: checkLines(all, kind, file, warn), container: null });
+  return serverOf({
+    name: nameOf(file, kind, taken),
+    file,
+    kind,
+    lines: checkLines(all, kind, file, warn),
+    container: null,
+  });
 };
 
 /** Throws `ScenarioError`. */
@@ -76,11 +88,13 @@ export const serverOf = (source: ConfSource): ConfServer => {
   const { file, kind, lines } = source;
   const bind = lastLine(lines, 'bind');
   const bound = bind === null ? [] : boundAddresses(bind);
-  const announced = lines.flatMap(({ words }) => {
-    const [name = '', value = '', more = ''] = words;
-    if (ANNOUNCED.includes(name)) return [value];
-    return name === 'sentinel' && value.toLowerCase() === 'announce-ip' ? [more] : [];
-  }).filter((text) => text !== '');
+  const announced = lines
+    .flatMap(({ words }) => {
+      const [name = '', value = '', more = ''] = words;
+      if (ANNOUNCED.includes(name)) return [value];
+      return name === 'sentinel' && value.toLowerCase() === 'announce-ip' ? [more] : [];
+    })
+    .filter((text) => text !== '');
   return {
     ...source,
     port: portOf(lines, kind, file),
@@ -114,10 +128,11 @@ const nameOf = (file: string, kind: ProcessKind, taken: ReadonlySet<string>): st
   const own = (parts.at(-1) ?? '').replace(/\.(?:conf|cfg|txt)$/i, '') || 'redis';
   const directory = parts.at(-2) ?? '';
   const isCommon = COMMON_NAMES.includes(own) && /^[A-Za-z0-9]/.test(directory);
-  const base = (isCommon ? `${directory}${kind === 'sentinel' && !directory.includes('sentinel') ? '-sentinel' : ''}` : own).slice(0, 50);
+  const base = (
+    isCommon ? `${directory}${kind === 'sentinel' && !directory.includes('sentinel') ? '-sentinel' : ''}` : own
+  ).slice(0, 50);
   if (!taken.has(base)) return base;
   let number = 2;
   while (taken.has(`${base}-${number}`)) number++;
   return `${base}-${number}`;
 };
-

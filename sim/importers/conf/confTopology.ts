@@ -1,10 +1,11 @@
 /**
- * Imports redis.conf and sentinel.conf files that belong together. Each is a server; the addresses in them tell which replica follows and
- * which sentinel monitors which server.
+ * Imports redis.conf and sentinel.conf files that belong together. Each is a server; the addresses in them tell which
+ * replica follows and which sentinel monitors which server.
  *
- * Always holds: every `replicaof` and `sentinel monitor` leads to a server whose file was given. If real servers would refuse each other
- * (a wrong password, protected mode), that is an error. Other servers that a sentinel had found, but whose files were not given, are left
- * out with a warning. If all are on one machine, 127.0.0.1 becomes that machine's address, so that clients on other machines find it.
+ * Always holds: every `replicaof` and `sentinel monitor` leads to a server whose file was given. If real servers would
+ * refuse each other (a wrong password, protected mode), that is an error. Other servers that a sentinel had found, but
+ * whose files were not given, are left out with a warning. If all are on one machine, 127.0.0.1 becomes that machine's
+ * address, so that clients on other machines find it.
  *
  * Source: redis.conf and sentinel.conf of Redis 7.0; networking.c (acceptCommonHandler) for protected mode.
  */
@@ -42,37 +43,57 @@ export const joinServers = (servers: readonly ConfServer[], warnings: Warnings, 
   const placed = placeServers(servers, warn);
   checkPlaces(servers, placed);
   warnOfSharedFiles(servers, placed, warn);
-  for (const server of servers) for (const reference of server.references) checkReference(server, reference, placed, warn);
+  for (const server of servers)
+    for (const reference of server.references) checkReference(server, reference, placed, warn);
   checkCircles(servers, placed);
   checkSentinels(servers, warn);
   const cluster = clusterOf(servers, warn);
   const processes = servers.map((server) => ({ ...versions.withoutImage(), ...processOf(server, placed) }));
   return {
-    name: servers[0]?.file ?? '', machines: placed.machines, processes,
-    ...(cluster === null ? {} : { cluster: withParts(cluster, processes) }), ...told(warnings.all, [...versions.notes, ...notesOf(servers, placed)]),
+    name: servers[0]?.file ?? '',
+    machines: placed.machines,
+    processes,
+    ...(cluster === null ? {} : { cluster: withParts(cluster, processes) }),
+    ...told(warnings.all, [...versions.notes, ...notesOf(servers, placed)]),
   };
 };
 
 const notesOf = (servers: readonly ConfServer[], { machines }: ConfMachines): readonly Sentence[] => [
-  ...(servers.every(({ container }) => container === null) ? [said`nobody starts a server again that ended: the files name no service manager`] : []),
+  ...(servers.every(({ container }) => container === null)
+    ? [said`nobody starts a server again that ended: the files name no service manager`]
+    : []),
   ...(servers.length > 1 && machines.length === 1
-    ? [said`all servers are on one machine, as their addresses say; 127.0.0.1 stands for it`] : []),
+    ? [said`all servers are on one machine, as their addresses say; 127.0.0.1 stands for it`]
+    : []),
 ];
 
 const processOf = (server: ConfServer, placed: ConfMachines): ProcessSpec => {
   const machine = placed.machineOf.get(server);
   const isAlone = placed.machines.length === 1;
-  const left = new Set(server.references.filter((reference) => placed.meantBy.get(reference) === null).map(({ at }) => at));
-  const directives = server.lines.filter(({ at }) => !left.has(at)).filter(({ words: [name] }) => !isAlone || name !== 'bind')
-    .map(({ words }) => (isAlone ? words.map((word, index) => (index > 0 && isLoopback(word) ? machine?.address ?? word : word)) : words));
+  const left = new Set(
+    server.references.filter((reference) => placed.meantBy.get(reference) === null).map(({ at }) => at),
+  );
+  const directives = server.lines
+    .filter(({ at }) => !left.has(at))
+    .filter(({ words: [name] }) => !isAlone || name !== 'bind')
+    .map(({ words }) =>
+      isAlone ? words.map((word, index) => (index > 0 && isLoopback(word) ? (machine?.address ?? word) : word)) : words,
+    );
   return {
-    name: server.name, kind: server.kind, machine: machine?.name ?? server.name, port: server.port,
+    name: server.name,
+    kind: server.kind,
+    machine: machine?.name ?? server.name,
+    port: server.port,
     aliases: [...new Set(placed.aliasesOf.get(server) ?? [])].filter((alias) => alias !== server.name),
-    directives, ...containerOf(server), origin: server.file,
+    directives,
+    ...containerOf(server),
+    origin: server.file,
   };
 };
 
-const containerOf = ({ container }: ConfServer): Omit<HostedContainer, 'machine'> & Pick<ProcessSpec, 'isContainer'> => {
+const containerOf = ({
+  container,
+}: ConfServer): Omit<HostedContainer, 'machine'> & Pick<ProcessSpec, 'isContainer'> => {
   if (container === null) return { configFile: 'kept', restart: 'no', persistentData: true };
   const { machine: _machine, ...rest } = container;
   return { ...rest, isContainer: true };
@@ -83,16 +104,28 @@ const clusterOf = (servers: readonly ConfServer[], warn: (warning: Sentence) => 
   const nodes = servers.filter(({ lines }) => lastValue(lines, 'cluster-enabled')?.text === 'yes');
   const [first] = nodes;
   if (first === undefined) return null;
-  const at = first.lines.findLast(({ words: [name] }) => name === 'cluster-enabled')?.at ?? { line: 1, key: 'cluster-enabled' };
+  const at = first.lines.findLast(({ words: [name] }) => name === 'cluster-enabled')?.at ?? {
+    line: 1,
+    key: 'cluster-enabled',
+  };
   const other = servers.find((server) => !nodes.includes(server));
   if (other !== undefined) {
-    throw placedError({ line: 1, key: 'cluster-enabled' }, other.file, said`is not said here, but ${first.file} is a node of a cluster`);
+    throw placedError(
+      { line: 1, key: 'cluster-enabled' },
+      other.file,
+      said`is not said here, but ${first.file} is a node of a cluster`,
+    );
   }
   if (nodes.length < CLUSTER_PRIMARIES_MIN) {
-    throw placedError(at, first.file,
-      said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries, and there are ${nodes.length} nodes; a nodes.conf says who the others are`);
+    throw placedError(
+      at,
+      first.file,
+      said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries, and there are ${nodes.length} nodes; a nodes.conf says who the others are`,
+    );
   }
   const replicas = nodes.length >= 2 * CLUSTER_PRIMARIES_MIN && nodes.length % 2 === 0 ? 1 : 0;
-  warn(said`${placeOf(at, first.file)}: taken to be made a cluster of ${nodes.length} nodes with ${replicas} replicas for each primary; a nodes.conf says otherwise`);
+  warn(
+    said`${placeOf(at, first.file)}: taken to be made a cluster of ${nodes.length} nodes with ${replicas} replicas for each primary; a nodes.conf says otherwise`,
+  );
   return { create: nodes.map(({ name }) => name), replicas };
 };

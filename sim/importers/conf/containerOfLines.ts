@@ -1,6 +1,6 @@
 /**
- * A data node that is configured by lines only (a mounted file, or options of a command): its role, port and passwords, and whether
- * others can connect to it.
+ * A data node that is configured by lines only (a mounted file, or options of a command): its role, port and passwords,
+ * and whether others can connect to it.
  */
 import { said } from '../../../engine/core/said.ts';
 import { isAddress, isLoopback } from '../../topology/addresses.ts';
@@ -18,7 +18,10 @@ export interface LinesContext extends Pick<DataContainer, 'keys' | 'configFile' 
 }
 
 export const containerOfLines = (
-  reader: ComposeReader, service: ComposeService, lines: readonly ConfLine[], context: LinesContext,
+  reader: ComposeReader,
+  service: ComposeService,
+  lines: readonly ConfLine[],
+  context: LinesContext,
 ): DataContainer => {
   const { first, ...common } = context;
   const replicaof = lastLine(lines, 'replicaof');
@@ -44,22 +47,42 @@ export const portOf = (reader: ComposeReader, lines: readonly ConfLine[], otherw
   clientPort(lines, (at, message) => reader.errorAt(at, message)) ?? otherwise;
 
 /** Why nobody else can connect to it; null: they can. */
-const unreachableOf = (reader: ComposeReader, service: ComposeService, lines: readonly ConfLine[]): Unreachable | null => {
+const unreachableOf = (
+  reader: ComposeReader,
+  service: ComposeService,
+  lines: readonly ConfLine[],
+): Unreachable | null => {
   const bind = lastLine(lines, 'bind');
   const addresses = bind === null ? [] : boundAddresses(bind);
   if (bind !== null && addresses.length > 0 && addresses.every(isLoopback)) {
-    return { at: bind.at, why: (other, host) => said`${host} listens on ${addresses.join(' ')} alone, and ${other} could not connect to it` };
+    return {
+      at: bind.at,
+      why: (other, host) => said`${host} listens on ${addresses.join(' ')} alone, and ${other} could not connect to it`,
+    };
   }
-  const other = addresses.find((address) => isAddress(address) && address !== '0.0.0.0' && !isLoopback(address)
-    && !service.addresses.some(({ text }) => text === address));
-  if (bind !== null && other !== undefined) throw reader.errorAt(bind.at, said`${other} is not an address of this container`);
+  const other = addresses.find(
+    (address) =>
+      isAddress(address) &&
+      address !== '0.0.0.0' &&
+      !isLoopback(address) &&
+      !service.addresses.some(({ text }) => text === address),
+  );
+  if (bind !== null && other !== undefined)
+    throw reader.errorAt(bind.at, said`${other} is not an address of this container`);
   const mode = lastValue(lines, 'protected-mode');
   if (mode?.text === 'yes' && wantedPassword(lines) === null) {
-    return { at: mode, why: (other, host) => said`${host} is in protected mode without a password, and ${other} could not connect to it` };
+    return {
+      at: mode,
+      why: (other, host) => said`${host} is in protected mode without a password, and ${other} could not connect to it`,
+    };
   }
   return null;
 };
 
 /** The addresses in a `bind` line, without the minus of optional ones. */
 export const boundAddresses = ({ words }: ConfLine): readonly string[] =>
-  words.slice(1).flatMap((word) => word.split(/\s+/)).map((word) => word.replace(/^-/, '')).filter((word) => word !== '');
+  words
+    .slice(1)
+    .flatMap((word) => word.split(/\s+/))
+    .map((word) => word.replace(/^-/, ''))
+    .filter((word) => word !== '');

@@ -1,9 +1,9 @@
 /**
- * Imports a cluster's nodes.conf: its nodes, the slots of each, and the primaries of replicas. Each node may have its redis.conf, or one
- * may be given for all.
+ * Imports a cluster's nodes.conf: its nodes, the slots of each, and the primaries of replicas. Each node may have its
+ * redis.conf, or one may be given for all.
  *
- * Always holds: the new cluster has the same slots on the same nodes, but new node IDs and epochs. Slots that were being moved are with
- * the node that they came from.
+ * Always holds: the new cluster has the same slots on the same nodes, but new node IDs and epochs. Slots that were
+ * being moved are with the node that they came from.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { addressAt, isAddress, isLoopback } from '../../topology/addresses.ts';
@@ -20,8 +20,16 @@ const ZONE = 'zone-a';
 /** A file for all nodes can have these for one of them at most. */
 const OWN: readonly string[] = ['port', 'bind', 'cluster-port'];
 
-/** `files` are nodes.conf files of one cluster, of which the first is used; `confs` are redis.conf files. Throws `ScenarioError`. */
-export const importNodesConf = (files: readonly DeploymentFile[], confs: readonly DeploymentFile[], read: ReadText, versions: ImageVersions): Topology => {
+/**
+ * `files` are nodes.conf files of one cluster, of which the first is used; `confs` are redis.conf files. Throws
+ * `ScenarioError`.
+ */
+export const importNodesConf = (
+  files: readonly DeploymentFile[],
+  confs: readonly DeploymentFile[],
+  read: ReadText,
+  versions: ImageVersions,
+): Topology => {
   const file = files[0]?.file ?? '';
   const warnings = new Warnings();
   const warn = (warning: Sentence): void => warnings.add(warning);
@@ -30,19 +38,32 @@ export const importNodesConf = (files: readonly DeploymentFile[], confs: readonl
   const servers = confs.map((conf) => {
     const server = readConfServer(conf.file, conf.text, read, names, warn);
     names.add(server.name);
-    if (server.kind === 'sentinel') throw placedError({ line: 1, key: 'file' }, conf.file, said`is of a sentinel, and a cluster has none`);
+    if (server.kind === 'sentinel')
+      throw placedError({ line: 1, key: 'file' }, conf.file, said`is of a sentinel, and a cluster has none`);
     if (lastValue(server.lines, 'cluster-enabled')?.text !== 'yes') {
-      throw placedError({ line: 1, key: 'cluster-enabled' }, conf.file, said`is not yes, but ${file} says that this is a node of a cluster`);
+      throw placedError(
+        { line: 1, key: 'cluster-enabled' },
+        conf.file,
+        said`is not yes, but ${file} says that this is a node of a cluster`,
+      );
     }
     return server;
   });
   const machines = machinesOf(nodes);
-  const processes = nodes.map((node): ProcessSpec => ({ ...processOf(node, machines, servers, file), ...versions.withoutImage() }));
-  const parts = nodes.map((node): ClusterPart => (node.follows === null ? { kind: 'primary', slots: node.slots }
-    : { kind: 'replica', primary: nodes.findIndex(({ id }) => id === node.follows) }));
+  const processes = nodes.map((node): ProcessSpec => ({
+    ...processOf(node, machines, servers, file),
+    ...versions.withoutImage(),
+  }));
+  const parts = nodes.map((node): ClusterPart =>
+    node.follows === null
+      ? { kind: 'primary', slots: node.slots }
+      : { kind: 'replica', primary: nodes.findIndex(({ id }) => id === node.follows) },
+  );
   const followers = nodes.map(({ id }) => nodes.filter(({ follows }) => follows === id).length);
   return {
-    name: file, machines: [...new Set(machines.values())], processes,
+    name: file,
+    machines: [...new Set(machines.values())],
+    processes,
     cluster: { create: processes.map(({ name }) => name), replicas: Math.max(...followers), parts },
     ...told(warnings.all, [
       ...versions.notes,
@@ -63,7 +84,11 @@ const machinesOf = (nodes: readonly Node[]): ReadonlyMap<string, MachineSpec> =>
     if (machines.has(key)) continue;
     while (taken.has(addressAt(index))) index++;
     const isGiven = !isOwn && isAddress(host);
-    machines.set(key, { name: isOwn ? 'localhost' : nameOf(host), zone: ZONE, address: isGiven ? host : addressAt(index) });
+    machines.set(key, {
+      name: isOwn ? 'localhost' : nameOf(host),
+      zone: ZONE,
+      address: isGiven ? host : addressAt(index),
+    });
     if (!isGiven) index++;
   }
   return machines;
@@ -71,24 +96,40 @@ const machinesOf = (nodes: readonly Node[]): ReadonlyMap<string, MachineSpec> =>
 
 const nameOf = (text: string): string => text.replace(/[^A-Za-z0-9._-]/g, '-').slice(0, 63);
 
-const processOf = (node: Node, machines: ReadonlyMap<string, MachineSpec>, servers: readonly ConfServer[], file: string): ProcessSpec => {
+const processOf = (
+  node: Node,
+  machines: ReadonlyMap<string, MachineSpec>,
+  servers: readonly ConfServer[],
+  file: string,
+): ProcessSpec => {
   const { host, hostname, port } = node;
   const machine = machines.get(isLoopback(host) ? '' : host) ?? machines.get('');
   const isShared = servers.length === 1;
-  const server = isShared ? servers[0]
+  const server = isShared
+    ? servers[0]
     : servers.find((one) => one.port === port && (one.addresses.length === 0 || one.addresses.includes(host)));
   if (servers.length > 1 && server === undefined) {
     throw placedError(node.at, file, said`none of the given redis.conf files is that of ${host}:${port}`);
   }
   const lines = server?.lines ?? [];
-  const own = isShared ? lines.filter(({ words: [name = ''] }) => !OWN.includes(name) && !/announce/.test(name))
+  const own = isShared
+    ? lines.filter(({ words: [name = ''] }) => !OWN.includes(name) && !/announce/.test(name))
     : lines.filter(({ words: [name] }) => name !== 'port');
   const name = hostname === '' ? `${machine?.name ?? 'node'}-${port}` : hostname;
   return {
-    name: nameOf(name), kind: 'redis', machine: machine?.name ?? '', port, aliases: [],
+    name: nameOf(name),
+    kind: 'redis',
+    machine: machine?.name ?? '',
+    port,
+    aliases: [],
     directives: [
-      ['port', String(port)], ...own.map(({ words }) => words).filter(([word]) => word !== 'cluster-enabled'), ['cluster-enabled', 'yes'],
+      ['port', String(port)],
+      ...own.map(({ words }) => words).filter(([word]) => word !== 'cluster-enabled'),
+      ['cluster-enabled', 'yes'],
     ],
-    configFile: 'kept', restart: 'no', persistentData: true, origin: server === undefined ? file : `${file}, ${server.file}`,
+    configFile: 'kept',
+    restart: 'no',
+    persistentData: true,
+    origin: server === undefined ? file : `${file}, ${server.file}`,
   };
 };

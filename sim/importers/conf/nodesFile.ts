@@ -39,7 +39,8 @@ export const readCluster = (files: readonly DeploymentFile[], warn: (warning: Se
 };
 
 const readNodes = ({ file, text }: DeploymentFile, warn: (warning: Sentence) => void): readonly Node[] => {
-  if (text.length > CONF_SIZE_MAX) throw placedError({ line: 1, key: 'file' }, file, said`larger than ${CONF_SIZE_MAX} characters`);
+  if (text.length > CONF_SIZE_MAX)
+    throw placedError({ line: 1, key: 'file' }, file, said`larger than ${CONF_SIZE_MAX} characters`);
   const nodes: Node[] = [];
   for (const [index, line] of text.split('\n').entries()) {
     const words = line.trim().split(/\s+/);
@@ -47,7 +48,8 @@ const readNodes = ({ file, text }: DeploymentFile, warn: (warning: Sentence) => 
     const node = readNode(words, { file, line: index + 1, key: (words[0] ?? '').slice(0, 12), text: line }, warn);
     if (node === null) continue;
     if (nodes.some(({ id }) => id === node.id)) throw placedError(node.at, file, said`is listed twice`);
-    if (nodes.length === TOPOLOGY_MACHINES_MAX) throw placedError(node.at, file, said`more than ${TOPOLOGY_MACHINES_MAX} nodes`);
+    if (nodes.length === TOPOLOGY_MACHINES_MAX)
+      throw placedError(node.at, file, said`more than ${TOPOLOGY_MACHINES_MAX} nodes`);
     nodes.push(node);
   }
   return nodes;
@@ -57,8 +59,10 @@ const readNodes = ({ file, text }: DeploymentFile, warn: (warning: Sentence) => 
 const readNode = (words: readonly string[], at: Placed, warn: (warning: Sentence) => void): Node | null => {
   const [id = '', address = '', flagText = '', primary = ''] = words;
   const file = at.file ?? '';
-  const [, host = '', port = '', busPort = '', hostname = ''] = /^(.*):(\d{1,5})(?:@(\d{1,5}))?(?:,([^,]*).*)?$/.exec(address) ?? [];
-  if (!/^[0-9a-f]{40}$/.test(id) || port === '' || Number(port) > PORT_MAX || words.length < 8) throw placedError(at, file, said`is not a line of a nodes.conf`);
+  const [, host = '', port = '', busPort = '', hostname = ''] =
+    /^(.*):(\d{1,5})(?:@(\d{1,5}))?(?:,([^,]*).*)?$/.exec(address) ?? [];
+  if (!/^[0-9a-f]{40}$/.test(id) || port === '' || Number(port) > PORT_MAX || words.length < 8)
+    throw placedError(at, file, said`is not a line of a nodes.conf`);
   const flags = flagText.split(',');
   const role = flags.map(roleOfWord).find((word) => word !== null);
   if (flags.some((flag) => UNKNOWN.includes(flag)) || role === undefined) {
@@ -69,10 +73,18 @@ const readNode = (words: readonly string[], at: Placed, warn: (warning: Sentence
   if (busPort !== '' && Number(busPort) !== Number(port) + BUS_PORT_ABOVE) {
     throw placedError(at, file, said`the bus port ${busPort} is not ${port} + ${BUS_PORT_ABOVE}: not built yet`);
   }
-  if (flags.includes('fail') || flags.includes('fail?')) warn(said`${file}:${at.line}: ${at.key}: was down (${flagText}), and runs here`);
-  if (role === 'replica' && !/^[0-9a-f]{40}$/.test(primary)) throw placedError(at, file, said`is a replica, and follows nobody`);
+  if (flags.includes('fail') || flags.includes('fail?'))
+    warn(said`${file}:${at.line}: ${at.key}: was down (${flagText}), and runs here`);
+  if (role === 'replica' && !/^[0-9a-f]{40}$/.test(primary))
+    throw placedError(at, file, said`is a replica, and follows nobody`);
   return {
-    id, host, hostname, port: Number(port), flags, follows: role === 'replica' ? primary : null, at,
+    id,
+    host,
+    hostname,
+    port: Number(port),
+    flags,
+    follows: role === 'replica' ? primary : null,
+    at,
     slots: words.slice(8).flatMap((word) => slotRange(word, at, warn)),
   };
 };
@@ -84,7 +96,8 @@ const slotRange = (word: string, at: Placed, warn: (warning: Sentence) => void):
   }
   const [, from = '', to = from] = /^(\d{1,5})(?:-(\d{1,5}))?$/.exec(word) ?? [];
   const [first, last] = [Number(from), Number(to)];
-  if (from === '' || first > last || last >= SLOTS) throw placedError(at, at.file ?? '', said`'${word}' is no range of slots`);
+  if (from === '' || first > last || last >= SLOTS)
+    throw placedError(at, at.file ?? '', said`'${word}' is no range of slots`);
   return [{ first, last }];
 };
 
@@ -98,22 +111,32 @@ const ordered = (nodes: readonly Node[], file: string): readonly Node[] => {
     for (const { first, last } of node.slots) {
       for (let slot = first; slot <= last; slot++) {
         const other = owner.get(slot);
-        if (other !== undefined) throw placedError(node.at, file, said`the slot ${slot} is that of ${other.at.key} too`);
+        if (other !== undefined)
+          throw placedError(node.at, file, said`the slot ${slot} is that of ${other.at.key} too`);
         owner.set(slot, node);
       }
     }
   }
   for (let slot = 0; slot < SLOTS; slot++) {
     if (!owner.has(slot)) {
-      throw placedError({ line: 1, key: 'slots' }, file, said`the slot ${slot} is nobody's: such a cluster does not come up`);
+      throw placedError(
+        { line: 1, key: 'slots' },
+        file,
+        said`the slot ${slot} is nobody's: such a cluster does not come up`,
+      );
     }
   }
   const place = ({ slots }: Node): number => slots[0]?.first ?? SLOTS;
-  return [...nodes].sort((one, other) => Number(one.follows !== null) - Number(other.follows !== null)
-    || place(one) - place(other) || (one.id < other.id ? -1 : 1));
+  return [...nodes].sort(
+    (one, other) =>
+      Number(one.follows !== null) - Number(other.follows !== null) ||
+      place(one) - place(other) ||
+      (one.id < other.id ? -1 : 1),
+  );
 };
 
 const checkSameCluster = (nodes: readonly Node[], others: readonly Node[], file: string, otherFile: string): void => {
   const stranger = others.find(({ id }) => !nodes.some((node) => node.id === id));
-  if (stranger !== undefined) throw placedError(stranger.at, otherFile, said`is not in ${file}: the two are not of one cluster`);
+  if (stranger !== undefined)
+    throw placedError(stranger.at, otherFile, said`is not in ${file}: the two are not of one cluster`);
 };

@@ -1,6 +1,6 @@
 /**
- * Reads redis.conf and sentinel.conf, with everything that they include, into lines that know their place. `checkLines.ts` checks whether
- * a server accepts them.
+ * Reads redis.conf and sentinel.conf, with everything that they include, into lines that know their place.
+ * `checkLines.ts` checks whether a server accepts them.
  *
  * Always holds: directives have their current names (`replicaof`).
  * Source: redis.conf and sentinel.conf of Redis 7.0.
@@ -26,21 +26,36 @@ const LINES_MAX = 500;
 const INCLUDE_DEPTH_MAX = 8;
 
 /**
- * The lines of a file, with those of included files in their places. `key`: the text is the value of that key in another file, and
- * messages say so. Throws `ScenarioError`.
+ * The lines of a file, with those of included files in their places. `key`: the text is the value of that key in
+ * another file, and messages say so. Throws `ScenarioError`.
  */
-export const readConf = (text: string, file: string, find: FindIncluded, key: string | null = null): readonly ConfLine[] => {
+export const readConf = (
+  text: string,
+  file: string,
+  find: FindIncluded,
+  key: string | null = null,
+): readonly ConfLine[] => {
   const lines = expand(text, file, find, [file], key);
-  if (lines.length > LINES_MAX) throw placedError({ line: 1, key: 'file' }, file, said`more than ${LINES_MAX} directives`);
+  if (lines.length > LINES_MAX)
+    throw placedError({ line: 1, key: 'file' }, file, said`more than ${LINES_MAX} directives`);
   return lines;
 };
 
 const expand = (
-  text: string, file: string, find: FindIncluded, open: readonly string[], key: string | null,
+  text: string,
+  file: string,
+  find: FindIncluded,
+  open: readonly string[],
+  key: string | null,
 ): readonly ConfLine[] => {
-  if (text.length > CONF_SIZE_MAX) throw placedError({ line: 1, key: 'file' }, file, said`larger than ${CONF_SIZE_MAX} characters`);
+  if (text.length > CONF_SIZE_MAX)
+    throw placedError({ line: 1, key: 'file' }, file, said`larger than ${CONF_SIZE_MAX} characters`);
   if (text.startsWith('\uFEFF')) {
-    throw placedError({ line: 1, key: 'file' }, file, said`begins with a byte-order mark, and redis-server does not start so; save it as UTF-8 without one`);
+    throw placedError(
+      { line: 1, key: 'file' },
+      file,
+      said`begins with a byte-order mark, and redis-server does not start so; save it as UTF-8 without one`,
+    );
   }
   const lines: ConfLine[] = [];
   for (const directive of parse(text, file, key)) {
@@ -52,8 +67,16 @@ const expand = (
 };
 
 /** The lines of the file that this line includes, or the line itself. A file of users is treated like an include. */
-const includedLines = (line: ConfLine, file: string, find: FindIncluded, open: readonly string[]): readonly ConfLine[] => {
-  const { words: [name, path, ...others], at } = line;
+const includedLines = (
+  line: ConfLine,
+  file: string,
+  find: FindIncluded,
+  open: readonly string[],
+): readonly ConfLine[] => {
+  const {
+    words: [name, path, ...others],
+    at,
+  } = line;
   if (name !== 'include' && !namesUsers(line)) return [line];
   if (path === undefined || others.length > 0) throw placedError(at, file, said`wrong number of arguments`);
   if (/[*?[]/.test(path)) throw placedError(at, file, said`'${path}': patterns are not followed here; name the files`);
@@ -77,7 +100,9 @@ const foundOrUnknown = <Found>(find: () => Found): Found | 'unknown' => {
 
 const namesUsers = ({ words: [name, path = ''] }: ConfLine): boolean => name === 'aclfile' && path !== '';
 
-/** The options of a command, with the lines of files that they include. `mainFile` is the file of places that name none. */
+/**
+ * The options of a command, with the lines of files that they include. `mainFile` is the file of places that name none.
+ */
 export const withIncluded = (options: readonly ConfLine[], mainFile: string, find: FindIncluded): readonly ConfLine[] =>
   options.flatMap((line) => includedLines(line, mainFile, find, []));
 
@@ -114,8 +139,13 @@ export const lineOfWords = (words: readonly string[], at: Placed): ConfLine => {
 export const lastLine = (lines: readonly ConfLine[], name: string): ConfLine | null =>
   lines.findLast(({ words }) => words[0] === name) ?? null;
 
-/** Where clients connect, be it with TLS; null: the lines do not say it. If nobody can, what `errorAt` makes is thrown. */
-export const clientPort = (lines: readonly ConfLine[], errorAt: (at: Placed, message: Sentence) => ScenarioError): number | null => {
+/**
+ * Where clients connect, be it with TLS; null: the lines do not say it. If nobody can, what `errorAt` makes is thrown.
+ */
+export const clientPort = (
+  lines: readonly ConfLine[],
+  errorAt: (at: Placed, message: Sentence) => ScenarioError,
+): number | null => {
   const port = lastLine(lines, 'port');
   if (port === null) return null;
   const number = Number(port.words[1]) || Number(lastLine(lines, 'tls-port')?.words[1] ?? 0);

@@ -1,6 +1,6 @@
 /**
- * Tests a sentinel's configuration by starting a sentinel with it, on a Host that does nothing. So the engine itself decides what is
- * refused, and with which message.
+ * Tests a sentinel's configuration by starting a sentinel with it, on a Host that does nothing. So the engine itself
+ * decides what is refused, and with which message.
  */
 import { type Directive, type Host, NO_CAUSE, bytes, startSentinel } from '../../../engine/index.ts';
 
@@ -30,7 +30,14 @@ const DEAF_HOST: Host = Object.freeze({
   connect: () => ({ cancel: nothing }),
   tls: { configure: () => null, listen: nothing },
   files: Object.freeze({
-    changeDirectory: never, open: never, exists: () => false, list: () => [], makeDirectory: nothing, rename: nothing, remove: nothing, syncDirectory: nothing,
+    changeDirectory: never,
+    open: never,
+    exists: () => false,
+    list: () => [],
+    makeDirectory: nothing,
+    rename: nothing,
+    remove: nothing,
+    syncDirectory: nothing,
   }),
   scripts: Object.freeze({ isExecutable: () => false, run: () => null }),
   startChild: never,

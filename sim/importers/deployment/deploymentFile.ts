@@ -34,7 +34,8 @@ export const noOtherFiles: ReadText = (file) => {
 /** `yaml`: Docker Compose or values of a chart; `conf`: redis.conf or sentinel.conf; `nodes`: nodes.conf. */
 export const deploymentKind = ({ file, text }: DeploymentFile): DeploymentKind => {
   const [first = ''] = /^(?!\s*(?:#|$)).*$/m.exec(text) ?? [];
-  if (/^(?:[0-9a-f]{40} \S*:\d+(?:@\d+\S*)? \S*(?:master|slave|noaddr|handshake)|vars currentEpoch )/.test(first)) return 'nodes';
+  if (/^(?:[0-9a-f]{40} \S*:\d+(?:@\d+\S*)? \S*(?:master|slave|noaddr|handshake)|vars currentEpoch )/.test(first))
+    return 'nodes';
   if (/^\s*(?:---|%YAML|[{[]|-\s|[^\s:"']+\s*:(?:\s|$)|"[^"]*"\s*:|'[^']*'\s*:)/.test(first)) return 'yaml';
   return /\.(?:ya?ml|json)$/i.test(file) ? 'yaml' : 'conf';
 };

@@ -1,4 +1,7 @@
-/** What a deployment file says of the container of a user's own program: a service of Docker Compose, a Deployment, or values beside those of the chart. */
+/**
+ * What a deployment file says of the container of a user's own program: a service of Docker Compose, a Deployment, or
+ * values beside those of the chart.
+ */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { DeployedApplication } from '../application.ts';
@@ -14,24 +17,40 @@ import { type DeploymentChoice, type DeploymentFile, deploymentKind } from './de
 import { projectsOf } from './importDeployment.ts';
 
 /** `files` are those of the deployment. Throws `ScenarioError`, also if there is no such service. */
-export const importApplication = (files: readonly DeploymentFile[], service: string, read: ReadText, choice: DeploymentChoice = {}): DeployedApplication => {
+export const importApplication = (
+  files: readonly DeploymentFile[],
+  service: string,
+  read: ReadText,
+  choice: DeploymentChoice = {},
+): DeployedApplication => {
   const texts = new SourceTexts(files, read, choice.variables);
   const application = texts.guarded(() => applicationIn(files, service, texts.read, choice));
   const held = new Set(files.flatMap(({ text }) => secretValues(text)).map((value) => value.trim()));
-  const fromSecrets = Object.entries(application.environment).filter(([, value]) => value !== '' && held.has(value.trim())).map(([name]) => name);
+  const fromSecrets = Object.entries(application.environment)
+    .filter(([, value]) => value !== '' && held.has(value.trim()))
+    .map(([name]) => name);
   return fromSecrets.length === 0 ? application : { ...application, fromSecrets };
 };
 
-const applicationIn = (files: readonly DeploymentFile[], service: string, read: ReadText, choice: DeploymentChoice): DeployedApplication => {
+const applicationIn = (
+  files: readonly DeploymentFile[],
+  service: string,
+  read: ReadText,
+  choice: DeploymentChoice,
+): DeployedApplication => {
   const documents = files.filter((one) => deploymentKind(one) === 'yaml');
   if (documents.length === 0) {
-    throw new ScenarioError(said`no service '${service}' in ${files.map(({ file }) => file).join(', ')}: such a file has none; name the program alone, and it runs beside the deployment`);
+    throw new ScenarioError(
+      said`no service '${service}' in ${files.map(({ file }) => file).join(', ')}: such a file has none; name the program alone, and it runs beside the deployment`,
+    );
   }
   if (documents.some(isManifest)) return kubernetesApplication(documents, service, read);
   if (isHelmValues(documents)) return helmApplication(documents, service);
   const [project, other] = projectsOf(documents, choice);
   if (project === undefined || other !== undefined) {
-    throw new ScenarioError(said`${service}: several Compose files are a machine each, and none of them has the application; name the program alone, and it runs beside them`);
+    throw new ScenarioError(
+      said`${service}: several Compose files are a machine each, and none of them has the application; name the program alone, and it runs beside them`,
+    );
   }
   return composeApplication(project, service, read);
 };

@@ -1,6 +1,6 @@
 /**
- * Imports deployment files of any supported kind: Docker Compose, values of a Helm chart, manifests of Kubernetes, redis.conf and
- * sentinel.conf files that belong together, or a cluster's nodes.conf. Texts in, topology out.
+ * Imports deployment files of any supported kind: Docker Compose, values of a Helm chart, manifests of Kubernetes,
+ * redis.conf and sentinel.conf files that belong together, or a cluster's nodes.conf. Texts in, topology out.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -26,17 +26,26 @@ export { type DeploymentChoice, type DeploymentFile, noOtherFiles } from './depl
 const FILES_MAX = 600;
 
 /**
- * `read` gets the text of files that these refer to. `applications`: services for which the user has a program of his own, so nothing is
- * said about them here. The topology has the real passwords (see `redactSecrets`); warnings and errors do not. Throws `ScenarioError`.
+ * `read` gets the text of files that these refer to. `applications`: services for which the user has a program of his
+ * own, so nothing is said about them here. The topology has the real passwords (see `redactSecrets`); warnings and
+ * errors do not. Throws `ScenarioError`.
  */
 export const importDeployment = (
-  files: readonly DeploymentFile[], read: ReadText, applications: readonly string[] = [], choice: DeploymentChoice = {},
+  files: readonly DeploymentFile[],
+  read: ReadText,
+  applications: readonly string[] = [],
+  choice: DeploymentChoice = {},
 ): Topology => {
   const texts = new SourceTexts(files, read, choice.variables);
   return texts.withCleanWarnings(texts.guarded(() => importFiles(files, texts.read, applications, choice)));
 };
 
-const importFiles = (files: readonly DeploymentFile[], read: ReadText, applications: readonly string[], choice: DeploymentChoice): Topology => {
+const importFiles = (
+  files: readonly DeploymentFile[],
+  read: ReadText,
+  applications: readonly string[],
+  choice: DeploymentChoice,
+): Topology => {
   const [first] = files;
   if (first === undefined) throw new ScenarioError(said`no deployment file is given`);
   if (files.length > FILES_MAX) throw new ScenarioError(said`more than ${FILES_MAX} deployment files`);
@@ -49,7 +58,8 @@ const importFiles = (files: readonly DeploymentFile[], read: ReadText, applicati
   const confs = files.filter((file) => deploymentKind(file) === 'conf');
   const [document] = yaml;
   const versions = new ImageVersions(choice.as ?? null, choice.newest);
-  if (document === undefined) return nodes.length > 0 ? importNodesConf(nodes, confs, read, versions) : importConf(confs, read, versions);
+  if (document === undefined)
+    return nodes.length > 0 ? importNodesConf(nodes, confs, read, versions) : importConf(confs, read, versions);
   const other = files.find((file) => !yaml.includes(file));
   if (other !== undefined) throw doesNotGo(other, document);
   const ofKubernetes = yaml.filter((file) => isManifest(file) || isKustomization(file));
@@ -72,11 +82,19 @@ const doesNotGo = ({ file }: DeploymentFile, whole: DeploymentFile): ScenarioErr
 const isChange = ({ file, text }: DeploymentFile): boolean => {
   const tree = readYaml(text, file);
   const services = tree.kind === 'map' ? tree.entries.get('services')?.value : undefined;
-  return services?.kind === 'map' && [...services.entries.values()].some(({ value }) => value.kind === 'map' && !['image', 'build', 'extends'].some((key) => value.entries.has(key)));
+  return (
+    services?.kind === 'map' &&
+    [...services.entries.values()].some(
+      ({ value }) => value.kind === 'map' && !['image', 'build', 'extends'].some((key) => value.entries.has(key)),
+    )
+  );
 };
 
 /** What is started by each call of `docker compose`: a file, and those that change it. */
-export const projectsOf = (files: readonly DeploymentFile[], { variables = {}, profiles = [] }: DeploymentChoice): readonly ComposeProject[] => {
+export const projectsOf = (
+  files: readonly DeploymentFile[],
+  { variables = {}, profiles = [] }: DeploymentChoice,
+): readonly ComposeProject[] => {
   const projects: DeploymentFile[][] = [];
   for (const file of files) {
     const last = projects.at(-1);

@@ -1,8 +1,9 @@
 /**
  * Makes a change in the files of a deployment, each in its own format.
  *
- * Always holds: files that need no change come back unchanged. If the change is impossible in all of them, there is no result, rather
- * than a part of one. Whether the changed files work is not checked here: they are imported and run again.
+ * Always holds: files that need no change come back unchanged. If the change is impossible in all of them, there is no
+ * result, rather than a part of one. Whether the changed files work is not checked here: they are imported and run
+ * again.
  */
 import { type DeploymentFile, deploymentKind } from '../deployment/deploymentFile.ts';
 import { isHelmValues } from '../helm/helm.ts';
@@ -15,7 +16,9 @@ import { editRelease } from './editRelease.ts';
 import type { Mend } from './mend.ts';
 import { pairLines } from './pairLines.ts';
 
-/** The files with the change; null: it is impossible in them. Placements have a file of their own: see `placementText`. */
+/**
+ * The files with the change; null: it is impossible in them. Placements have a file of their own: see `placementText`.
+ */
 export const editFiles = (files: readonly DeploymentFile[], mend: Mend): readonly DeploymentFile[] | null => {
   if (files.some(isManifest)) return editRelease(files, mend) ?? editManifests(files, mend);
   if (files.every((file) => deploymentKind(file) === 'yaml') && isHelmValues(files)) return editHelm(files, mend);
@@ -24,7 +27,8 @@ export const editFiles = (files: readonly DeploymentFile[], mend: Mend): readonl
 };
 
 const editFile = (file: string, text: string, mend: Mend): string | null => {
-  if (!/\.ya?ml$/i.test(file)) return /^\s*sentinel\s+monitor\s/im.test(text) ? editSentinelConf(text, mend) : editRedisConf(text, mend);
+  if (!/\.ya?ml$/i.test(file))
+    return /^\s*sentinel\s+monitor\s/im.test(text) ? editSentinelConf(text, mend) : editRedisConf(text, mend);
   return editCompose(text, mend);
 };
 
@@ -44,13 +48,20 @@ export const editsOf = (before: readonly DeploymentFile[], after: readonly Deplo
     const lines = text.split('\n');
     const bare = (all: string): readonly string[] => all.split('\n').map((line) => line.trim());
     const pairs = pairLines(bare(before[index]?.text ?? ''), bare(text));
-    return lines.flatMap((line, number): readonly Edit[] => (
-      pairs[number] !== -1 || line.trim() === '' ? [] : [{ file, line: number + 1, text: line.trim(), indent: line.length - line.trimStart().length }]));
+    return lines.flatMap((line, number): readonly Edit[] =>
+      pairs[number] !== -1 || line.trim() === ''
+        ? []
+        : [{ file, line: number + 1, text: line.trim(), indent: line.length - line.trimStart().length }],
+    );
   });
 
 /** The text of a placement file. */
 export const placementText = ({ machines, zones }: Extract<Mend, { kind: 'place' }>): string => {
-  const section = (name: string, entries: Readonly<Record<string, readonly string[]>>): string => (Object.keys(entries).length === 0 ? ''
-    : `${name}:\n${Object.entries(entries).map(([key, values]) => `  ${key}: [${values.join(', ')}]\n`).join('')}`);
+  const section = (name: string, entries: Readonly<Record<string, readonly string[]>>): string =>
+    Object.keys(entries).length === 0
+      ? ''
+      : `${name}:\n${Object.entries(entries)
+          .map(([key, values]) => `  ${key}: [${values.join(', ')}]\n`)
+          .join('')}`;
   return `${section('machines', machines)}${section('zones', zones)}`;
 };

@@ -1,5 +1,6 @@
 /**
- * Makes changes in the values of a chart, by the keys that this chart has for them. Of several files the one is changed that has the last word.
+ * Makes changes in the values of a chart, by the keys that this chart has for them. Of several files the one is changed
+ * that has the last word.
  */
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import { type Chart, type ChartKind, findChart } from '../helm/helmChart.ts';
@@ -8,11 +9,19 @@ import { readValues } from '../helm/valuesFiles.ts';
 import type { Mend } from './mend.ts';
 import { YamlEdit } from './yamlEdit.ts';
 
-/** The changed files; null: the change is impossible in values of this chart. `chart`: if missing, the values tell it. */
-export const editHelm = (files: readonly DeploymentFile[], mend: Mend, chart: Chart | null = findChart(readValues(files))): readonly DeploymentFile[] | null => {
+/**
+ * The changed files; null: the change is impossible in values of this chart. `chart`: if missing, the values tell it.
+ */
+export const editHelm = (
+  files: readonly DeploymentFile[],
+  mend: Mend,
+  chart: Chart | null = findChart(readValues(files)),
+): readonly DeploymentFile[] | null => {
   if (chart === null) return null;
   const values = new ValuesEdit(files, chart);
-  return MENDERS[chart.kind](values, mend) ? files.map((file, index) => ({ ...file, text: values.textOf(index) })) : null;
+  return MENDERS[chart.kind](values, mend)
+    ? files.map((file, index) => ({ ...file, text: values.textOf(index) }))
+    : null;
 };
 
 /** All files of values as one. */
@@ -30,7 +39,7 @@ class ValuesEdit {
 
   textOf(index: number): string {
     const edit = this.edits[index];
-    return edit !== undefined && this.changed.has(edit) ? edit.toString() : this.texts[index] ?? '';
+    return edit !== undefined && this.changed.has(edit) ? edit.toString() : (this.texts[index] ?? '');
   }
 
   /** `path`: with the names of the charts for Redis. */
@@ -40,13 +49,19 @@ class ValuesEdit {
 
   set(path: string, value: unknown): boolean {
     const at = this.at(path);
-    const edit = this.edits.findLast((one) => one.has(at)) ?? this.edits.findLast((one) => one.map(this.at('')) !== null) ?? this.edits.at(-1);
+    const edit =
+      this.edits.findLast((one) => one.has(at)) ??
+      this.edits.findLast((one) => one.map(this.at('')) !== null) ??
+      this.edits.at(-1);
     if (edit === undefined || !edit.set(at, value)) return false;
     this.changed.add(edit);
     return true;
   }
 
-  /** Adds a line to a text of directives, in the place of one with the same name. `byDefault`: what the chart has if nothing is said. */
+  /**
+   * Adds a line to a text of directives, in the place of one with the same name. `byDefault`: what the chart has if
+   * nothing is said.
+   */
   configure(path: string, line: string, byDefault: string): boolean {
     const known = this.scalar(path) ?? byDefault;
     const name = line.split(' ', 1)[0] ?? '';
@@ -63,26 +78,49 @@ class ValuesEdit {
 type Mender = (values: ValuesEdit, mend: Mend) => boolean;
 
 /** Directives and the append-only file, which charts keep in one text. */
-const lineOf = (mend: Mend): string | null => (mend.kind === 'directive' ? mend.words.join(' ') : mend.kind === 'appendOnly' ? 'appendonly yes' : null);
+const lineOf = (mend: Mend): string | null =>
+  mend.kind === 'directive' ? mend.words.join(' ') : mend.kind === 'appendOnly' ? 'appendonly yes' : null;
 
 const ofBitnami: Mender = (values, mend) => {
   const line = lineOf(mend);
   const hasSentinels = values.scalar('sentinel.enabled') === 'true';
   if (line !== null) return values.configure('commonConfiguration', line, COMMON_CONFIGURATION);
   switch (mend.kind) {
-    case 'quorum': return values.set('sentinel.quorum', mend.quorum);
-    case 'downAfter': return values.set('sentinel.downAfterMilliseconds', mend.ms);
-    case 'failoverTimeout': return values.set('sentinel.failoverTimeout', mend.ms);
+    case 'quorum':
+      return values.set('sentinel.quorum', mend.quorum);
+    case 'downAfter':
+      return values.set('sentinel.downAfterMilliseconds', mend.ms);
+    case 'failoverTimeout':
+      return values.set('sentinel.failoverTimeout', mend.ms);
     // Each pod has a sentinel, so there are as many pods as sentinels.
-    case 'sentinels': return values.set('sentinel.enabled', true) && values.set('replica.replicaCount', mend.count) && values.set('sentinel.quorum', mend.quorum);
-    case 'replicas': return values.set('replica.replicaCount', mend.count + (hasSentinels ? 1 : 0));
+    case 'sentinels':
+      return (
+        values.set('sentinel.enabled', true) &&
+        values.set('replica.replicaCount', mend.count) &&
+        values.set('sentinel.quorum', mend.quorum)
+      );
+    case 'replicas':
+      return values.set('replica.replicaCount', mend.count + (hasSentinels ? 1 : 0));
     // With sentinels the chart counts all pods as replicas.
-    case 'volume': return values.set('replica.persistence.enabled', true) && (hasSentinels || values.set('master.persistence.enabled', true));
-    case 'password': return values.set('auth.enabled', true) && values.set('auth.password', mend.password);
-    case 'apart': return values.set('replica.podAntiAffinityPreset', 'hard');
-    case 'budget': return values.set('replica.pdb.create', true) && values.set('replica.pdb.minAvailable', '') && values.set('replica.pdb.maxUnavailable', mend.away);
-    case 'liveness': return values.set('replica.livenessProbe.failureThreshold', mend.failures);
-    default: return false;
+    case 'volume':
+      return (
+        values.set('replica.persistence.enabled', true) &&
+        (hasSentinels || values.set('master.persistence.enabled', true))
+      );
+    case 'password':
+      return values.set('auth.enabled', true) && values.set('auth.password', mend.password);
+    case 'apart':
+      return values.set('replica.podAntiAffinityPreset', 'hard');
+    case 'budget':
+      return (
+        values.set('replica.pdb.create', true) &&
+        values.set('replica.pdb.minAvailable', '') &&
+        values.set('replica.pdb.maxUnavailable', mend.away)
+      );
+    case 'liveness':
+      return values.set('replica.livenessProbe.failureThreshold', mend.failures);
+    default:
+      return false;
   }
 };
 
@@ -91,12 +129,27 @@ const ofOlder: Mender = (values, mend) => {
   const hasSentinels = values.scalar('sentinel.enabled') === 'true';
   if (line !== null) return values.configure('configmap', line, COMMON_CONFIGURATION);
   switch (mend.kind) {
-    case 'quorum': case 'downAfter': case 'failoverTimeout': return ofBitnami(values, mend);
-    case 'sentinels': return values.set('sentinel.enabled', true) && values.set('cluster.slaveCount', mend.count) && values.set('sentinel.quorum', mend.quorum);
-    case 'replicas': return values.set('cluster.slaveCount', mend.count + (hasSentinels ? 1 : 0));
-    case 'volume': return values.set('slave.persistence.enabled', true) && (hasSentinels || values.set('master.persistence.enabled', true));
-    case 'password': return values.set('usePassword', true) && values.set('password', mend.password);
-    default: return false;
+    case 'quorum':
+    case 'downAfter':
+    case 'failoverTimeout':
+      return ofBitnami(values, mend);
+    case 'sentinels':
+      return (
+        values.set('sentinel.enabled', true) &&
+        values.set('cluster.slaveCount', mend.count) &&
+        values.set('sentinel.quorum', mend.quorum)
+      );
+    case 'replicas':
+      return values.set('cluster.slaveCount', mend.count + (hasSentinels ? 1 : 0));
+    case 'volume':
+      return (
+        values.set('slave.persistence.enabled', true) &&
+        (hasSentinels || values.set('master.persistence.enabled', true))
+      );
+    case 'password':
+      return values.set('usePassword', true) && values.set('password', mend.password);
+    default:
+      return false;
   }
 };
 
@@ -105,26 +158,41 @@ const ofCluster: Mender = (values, mend) => {
   if (mend.kind === 'appendOnly') return values.set('redis.useAOFPersistence', 'yes');
   if (line !== null) return values.configure('redis.configmap', line, '');
   switch (mend.kind) {
-    case 'volume': return values.set('persistence.enabled', true);
-    case 'password': return values.set('usePassword', true) && values.set('password', mend.password);
-    default: return false;
+    case 'volume':
+      return values.set('persistence.enabled', true);
+    case 'password':
+      return values.set('usePassword', true) && values.set('password', mend.password);
+    default:
+      return false;
   }
 };
 
 const ofHa: Mender = (values, mend) => {
   switch (mend.kind) {
-    case 'directive': return values.set(`redis.config.${mend.words[0] ?? ''}`, mend.words.slice(1).join(' '));
-    case 'appendOnly': return values.set('redis.config.appendonly', 'yes');
-    case 'quorum': return values.set('sentinel.quorum', mend.quorum);
-    case 'downAfter': return values.set('sentinel.config.down-after-milliseconds', mend.ms);
-    case 'failoverTimeout': return values.set('sentinel.config.failover-timeout', mend.ms);
-    case 'sentinels': return values.set('replicas', mend.count) && values.set('sentinel.quorum', mend.quorum);
-    case 'replicas': return values.set('replicas', mend.count + 1);
-    case 'volume': return values.set('persistentVolume.enabled', true);
-    case 'password': return values.set('auth', true) && values.set('redisPassword', mend.password);
-    case 'budget': return values.set('podDisruptionBudget.maxUnavailable', mend.away);
-    case 'liveness': return values.set('redis.livenessProbe.failureThreshold', mend.failures);
-    default: return false;
+    case 'directive':
+      return values.set(`redis.config.${mend.words[0] ?? ''}`, mend.words.slice(1).join(' '));
+    case 'appendOnly':
+      return values.set('redis.config.appendonly', 'yes');
+    case 'quorum':
+      return values.set('sentinel.quorum', mend.quorum);
+    case 'downAfter':
+      return values.set('sentinel.config.down-after-milliseconds', mend.ms);
+    case 'failoverTimeout':
+      return values.set('sentinel.config.failover-timeout', mend.ms);
+    case 'sentinels':
+      return values.set('replicas', mend.count) && values.set('sentinel.quorum', mend.quorum);
+    case 'replicas':
+      return values.set('replicas', mend.count + 1);
+    case 'volume':
+      return values.set('persistentVolume.enabled', true);
+    case 'password':
+      return values.set('auth', true) && values.set('redisPassword', mend.password);
+    case 'budget':
+      return values.set('podDisruptionBudget.maxUnavailable', mend.away);
+    case 'liveness':
+      return values.set('redis.livenessProbe.failureThreshold', mend.failures);
+    default:
+      return false;
   }
 };
 
@@ -136,12 +204,25 @@ const ofValkey: Mender = (values, mend) => {
   const line = lineOf(mend);
   if (line !== null) return values.configure('valkeyConfig', line, '');
   switch (mend.kind) {
-    case 'replicas': return values.set('replica.enabled', true) && values.set('replica.replicas', mend.count);
-    case 'volume': return values.set('dataStorage.enabled', true) && values.set('dataStorage.requestedSize', VOLUME_SIZE);
-    case 'password': return values.set('auth.enabled', true) && values.set('auth.aclUsers.default.permissions', EVERYTHING)
-      && values.set('auth.aclUsers.default.password', mend.password);
-    default: return false;
+    case 'replicas':
+      return values.set('replica.enabled', true) && values.set('replica.replicas', mend.count);
+    case 'volume':
+      return values.set('dataStorage.enabled', true) && values.set('dataStorage.requestedSize', VOLUME_SIZE);
+    case 'password':
+      return (
+        values.set('auth.enabled', true) &&
+        values.set('auth.aclUsers.default.permissions', EVERYTHING) &&
+        values.set('auth.aclUsers.default.password', mend.password)
+      );
+    default:
+      return false;
   }
 };
 
-const MENDERS: Readonly<Record<ChartKind, Mender>> = { redis: ofBitnami, older: ofOlder, cluster: ofCluster, ha: ofHa, valkey: ofValkey };
+const MENDERS: Readonly<Record<ChartKind, Mender>> = {
+  redis: ofBitnami,
+  older: ofOlder,
+  cluster: ofCluster,
+  ha: ofHa,
+  valkey: ofValkey,
+};

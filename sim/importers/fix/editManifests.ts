@@ -1,6 +1,6 @@
 /**
- * Makes changes in manifests of pods and in resources of operators: in the configuration that a ConfigMap has, in lines for sentinels wherever
- * they stand, and in the fields that an operator reads.
+ * Makes changes in manifests of pods and in resources of operators: in the configuration that a ConfigMap has, in lines
+ * for sentinels wherever they stand, and in the fields that an operator reads.
  */
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import { entryAt } from '../yamlTree.ts';
@@ -51,12 +51,20 @@ const editConfigMap = (text: string, { tree }: Manifest, mend: Mend): string => 
 /** Only lines that are there: what else stands around them may be a script. */
 const editSentinelLines = (text: string, mend: Mend): string => {
   switch (mend.kind) {
-    case 'quorum': return text.replace(/(\bsentinel\s+monitor\s+\S+\s+\S+\s+\S+\s+)\d+/gi, `$1${mend.quorum}`);
-    case 'downAfter': return text.replace(/(\bsentinel\s+down-after-milliseconds\s+\S+\s+)\d+/gi, `$1${mend.ms}`);
-    case 'failoverTimeout': return text.replace(/(\bsentinel\s+failover-timeout\s+\S+\s+)\d+/gi, `$1${mend.ms}`);
+    case 'quorum':
+      return text.replace(/(\bsentinel\s+monitor\s+\S+\s+\S+\s+\S+\s+)\d+/gi, `$1${mend.quorum}`);
+    case 'downAfter':
+      return text.replace(/(\bsentinel\s+down-after-milliseconds\s+\S+\s+)\d+/gi, `$1${mend.ms}`);
+    case 'failoverTimeout':
+      return text.replace(/(\bsentinel\s+failover-timeout\s+\S+\s+)\d+/gi, `$1${mend.ms}`);
     // Beside a line that stands alone, as in a file or a here-document.
-    case 'password': return text.replace(/^([ \t]*)(sentinel\s+monitor\s+(\S+)\s+\S+\s+\S+\s+\d+)[ \t]*$/gim, `$1$2\n$1sentinel auth-pass $3 ${mend.password}`);
-    default: return text;
+    case 'password':
+      return text.replace(
+        /^([ \t]*)(sentinel\s+monitor\s+(\S+)\s+\S+\s+\S+\s+\d+)[ \t]*$/gim,
+        `$1$2\n$1sentinel auth-pass $3 ${mend.password}`,
+      );
+    default:
+      return text;
   }
 };
 
@@ -69,7 +77,8 @@ const putLine = (spec: YamlEdit, path: readonly string[], line: string, byDefaul
   return spec.set(path, [...(spec.texts(path) ?? byDefault).filter((one) => !one.startsWith(`${name} `)), line]);
 };
 
-const lineOf = (mend: Mend): string | null => (mend.kind === 'directive' ? mend.words.join(' ') : mend.kind === 'appendOnly' ? 'appendonly yes' : null);
+const lineOf = (mend: Mend): string | null =>
+  mend.kind === 'directive' ? mend.words.join(' ') : mend.kind === 'appendOnly' ? 'appendonly yes' : null;
 
 const OF_SENTINELS: readonly string[] = ['sentinel', 'customConfig'];
 
@@ -77,11 +86,16 @@ const ofFailover: Mender = (spec, mend) => {
   const line = lineOf(mend);
   if (line !== null) return putLine(spec, ['redis', 'customConfig'], line);
   switch (mend.kind) {
-    case 'downAfter': return putLine(spec, OF_SENTINELS, `down-after-milliseconds ${mend.ms}`, SENTINEL_CONFIG);
-    case 'failoverTimeout': return putLine(spec, OF_SENTINELS, `failover-timeout ${mend.ms}`, SENTINEL_CONFIG);
-    case 'sentinels': return spec.set(['sentinel', 'replicas'], mend.count);
-    case 'replicas': return spec.set(['redis', 'replicas'], mend.count + 1);
-    default: return false;
+    case 'downAfter':
+      return putLine(spec, OF_SENTINELS, `down-after-milliseconds ${mend.ms}`, SENTINEL_CONFIG);
+    case 'failoverTimeout':
+      return putLine(spec, OF_SENTINELS, `failover-timeout ${mend.ms}`, SENTINEL_CONFIG);
+    case 'sentinels':
+      return spec.set(['sentinel', 'replicas'], mend.count);
+    case 'replicas':
+      return spec.set(['redis', 'replicas'], mend.count + 1);
+    default:
+      return false;
   }
 };
 
@@ -94,14 +108,25 @@ const ofReplication: Mender = (spec, mend) => {
 const ofSentinel: Mender = (spec, mend, name) => {
   const put = (option: string, value: number): boolean => spec.set(['redisSentinelConfig', option], String(value));
   switch (mend.kind) {
-    case 'quorum': return put('quorum', mend.quorum);
-    case 'downAfter': return put('downAfterMilliseconds', mend.ms);
-    case 'failoverTimeout': return put('failoverTimeout', mend.ms);
-    case 'sentinels': return spec.set(['clusterSize'], mend.count) && put('quorum', mend.quorum);
-    case 'apart': return setApart(spec, [], { app: `${name}-sentinel` });
-    default: return false;
+    case 'quorum':
+      return put('quorum', mend.quorum);
+    case 'downAfter':
+      return put('downAfterMilliseconds', mend.ms);
+    case 'failoverTimeout':
+      return put('failoverTimeout', mend.ms);
+    case 'sentinels':
+      return spec.set(['clusterSize'], mend.count) && put('quorum', mend.quorum);
+    case 'apart':
+      return setApart(spec, [], { app: `${name}-sentinel` });
+    default:
+      return false;
   }
 };
 
 /** By kind of resource. */
-const OPERATED: Readonly<Record<string, Mender>> = { RedisFailover: ofFailover, RedisReplication: ofReplication, RedisCluster: ofReplication, RedisSentinel: ofSentinel };
+const OPERATED: Readonly<Record<string, Mender>> = {
+  RedisFailover: ofFailover,
+  RedisReplication: ofReplication,
+  RedisCluster: ofReplication,
+  RedisSentinel: ofSentinel,
+};

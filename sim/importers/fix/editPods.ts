@@ -12,7 +12,10 @@ import { YamlEdit } from './yamlEdit.ts';
 
 /** A node for each of the pods with these labels. `path`: that of their description. */
 export const setApart = (edit: YamlEdit, path: readonly string[], labels: Readonly<Record<string, string>>): boolean =>
-  edit.set([...path, 'affinity', 'podAntiAffinity', 'requiredDuringSchedulingIgnoredDuringExecution'], [{ labelSelector: { matchLabels: labels }, topologyKey: 'kubernetes.io/hostname' }]);
+  edit.set(
+    [...path, 'affinity', 'podAntiAffinity', 'requiredDuringSchedulingIgnoredDuringExecution'],
+    [{ labelSelector: { matchLabels: labels }, topologyKey: 'kubernetes.io/hostname' }],
+  );
 
 /** `all`: the manifests of all files. */
 export const editPods = (text: string, manifest: Manifest, mend: Mend, all: readonly Manifest[]): string => {
@@ -21,24 +24,43 @@ export const editPods = (text: string, manifest: Manifest, mend: Mend, all: read
   const labels = labelsOf(manifest);
   if (manifest.kind === 'PodDisruptionBudget') {
     const isOfSentinels = all.some((one) => isBudgetOf(manifest, one) && hasSentinels(one));
-    return mend.kind === 'budget' && isOfSentinels ? editBelow(text, entryAt(manifest.tree, 'spec')?.line, (spec) => {
-      spec.remove(['minAvailable']);
-      return spec.set(['maxUnavailable'], mend.away);
-    }) : text;
+    return mend.kind === 'budget' && isOfSentinels
+      ? editBelow(text, entryAt(manifest.tree, 'spec')?.line, (spec) => {
+          spec.remove(['minAvailable']);
+          return spec.set(['maxUnavailable'], mend.away);
+        })
+      : text;
   }
   if (servers.length === 0 || labels.size === 0) return text;
   switch (mend.kind) {
-    case 'apart': return editBelow(text, entryAt(manifest.tree, 'spec')?.line, (spec) => setApart(spec, ['template', 'spec'], Object.fromEntries(labels)));
-    case 'budget': return hasSentinels(manifest) && !all.some((one) => isBudgetOf(one, manifest)) ? `${text.trimEnd()}\n---\n${budgetFor(manifest, mend.away)}` : text;
-    case 'liveness': return servers.filter((one) => !isSentinel(one)).reduceRight((before, container) =>
-      editBelow(before, entryAt(container, 'livenessProbe')?.line, (probe) => probe.set(['failureThreshold'], mend.failures)), text);
-    default: return text;
+    case 'apart':
+      return editBelow(text, entryAt(manifest.tree, 'spec')?.line, (spec) =>
+        setApart(spec, ['template', 'spec'], Object.fromEntries(labels)),
+      );
+    case 'budget':
+      return hasSentinels(manifest) && !all.some((one) => isBudgetOf(one, manifest))
+        ? `${text.trimEnd()}\n---\n${budgetFor(manifest, mend.away)}`
+        : text;
+    case 'liveness':
+      return servers
+        .filter((one) => !isSentinel(one))
+        .reduceRight(
+          (before, container) =>
+            editBelow(before, entryAt(container, 'livenessProbe')?.line, (probe) =>
+              probe.set(['failureThreshold'], mend.failures),
+            ),
+          text,
+        );
+    default:
+      return text;
   }
 };
 
-const labelsOf = ({ tree }: Manifest): ReadonlyMap<string, string> => labelsIn(entryAt(tree, 'spec', 'template', 'metadata', 'labels')?.value);
+const labelsOf = ({ tree }: Manifest): ReadonlyMap<string, string> =>
+  labelsIn(entryAt(tree, 'spec', 'template', 'metadata', 'labels')?.value);
 
-const hasSentinels = ({ tree }: Manifest): boolean => serversIn(entryAt(tree, 'spec', 'template', 'spec')?.value).some(isSentinel);
+const hasSentinels = ({ tree }: Manifest): boolean =>
+  serversIn(entryAt(tree, 'spec', 'template', 'spec')?.value).some(isSentinel);
 
 const isBudgetOf = (budget: Manifest, set: Manifest): boolean =>
   budget.kind === 'PodDisruptionBudget' && isSelected(entryAt(budget.tree, 'spec', 'selector')?.value, labelsOf(set));
@@ -46,7 +68,9 @@ const isBudgetOf = (budget: Manifest, set: Manifest): boolean =>
 const budgetFor = (set: Manifest, away: number): string => {
   const namespace = textAt(set.tree, 'metadata', 'namespace');
   return stringify({
-    apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name: set.name, ...(namespace === '' ? {} : { namespace }) },
+    apiVersion: 'policy/v1',
+    kind: 'PodDisruptionBudget',
+    metadata: { name: set.name, ...(namespace === '' ? {} : { namespace }) },
     spec: { maxUnavailable: away, selector: { matchLabels: Object.fromEntries(labelsOf(set)) } },
   });
 };

@@ -13,5 +13,7 @@ export const editRelease = (files: readonly DeploymentFile[], mend: Mend): reado
   const block = own === null || text === undefined ? null : valuesBlock(text, own.line);
   if (found === null || own === null || block === null) return null;
   const [edited] = editHelm([{ file: own.file, text: block.text }], mend, found.chart) ?? [];
-  return edited === undefined ? null : files.map((one) => (one.file === own.file ? { ...one, text: block.withValues(edited.text) } : one));
+  return edited === undefined
+    ? null
+    : files.map((one) => (one.file === own.file ? { ...one, text: block.withValues(edited.text) } : one));
 };

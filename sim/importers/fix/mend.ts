@@ -25,24 +25,42 @@ export type Mend =
   /** How often in a row the liveness probe of a data node may fail. */
   | { readonly kind: 'liveness'; readonly failures: number }
   /** The machine of each process and the zone of each machine: a placement file. */
-  | { readonly kind: 'place'; readonly machines: Readonly<Record<string, readonly string[]>>; readonly zones: Readonly<Record<string, readonly string[]>> };
+  | {
+      readonly kind: 'place';
+      readonly machines: Readonly<Record<string, readonly string[]>>;
+      readonly zones: Readonly<Record<string, readonly string[]>>;
+    };
 
 /** As text for tables: `quorum 2`. */
 export const describeMend = (mend: Mend): Sentence => {
   switch (mend.kind) {
-    case 'directive': return mend.words.join(' ');
-    case 'appendOnly': return 'appendonly yes';
-    case 'quorum': return said`quorum ${mend.quorum}`;
-    case 'downAfter': return `down-after-milliseconds ${mend.ms}`;
-    case 'failoverTimeout': return `failover-timeout ${mend.ms}`;
-    case 'sentinels': return said`${mend.count} sentinels, quorum ${mend.quorum}`;
-    case 'replicas': return said`${mend.count} replicas`;
-    case 'restart': return said`a restart policy: unless-stopped`;
-    case 'volume': return said`a volume for the data directory`;
-    case 'password': return said`a password`;
-    case 'apart': return said`a node for each pod`;
-    case 'budget': return said`a disruption budget: maxUnavailable ${mend.away}`;
-    case 'liveness': return said`${mend.failures} failures of the liveness probe in a row`;
-    case 'place': return said`another placement`;
+    case 'directive':
+      return mend.words.join(' ');
+    case 'appendOnly':
+      return 'appendonly yes';
+    case 'quorum':
+      return said`quorum ${mend.quorum}`;
+    case 'downAfter':
+      return `down-after-milliseconds ${mend.ms}`;
+    case 'failoverTimeout':
+      return `failover-timeout ${mend.ms}`;
+    case 'sentinels':
+      return said`${mend.count} sentinels, quorum ${mend.quorum}`;
+    case 'replicas':
+      return said`${mend.count} replicas`;
+    case 'restart':
+      return said`a restart policy: unless-stopped`;
+    case 'volume':
+      return said`a volume for the data directory`;
+    case 'password':
+      return said`a password`;
+    case 'apart':
+      return said`a node for each pod`;
+    case 'budget':
+      return said`a disruption budget: maxUnavailable ${mend.away}`;
+    case 'liveness':
+      return said`${mend.failures} failures of the liveness probe in a row`;
+    case 'place':
+      return said`another placement`;
   }
 };

@@ -1,8 +1,8 @@
 /**
  * Finds the lines that two versions of a text have in common.
  *
- * Invariant: pairs are in the same order in both texts, and their lines are equal. If more than `EDITS_MAX` lines differ, only the equal
- * lines at the start and at the end are paired.
+ * Invariant: pairs are in the same order in both texts, and their lines are equal. If more than `EDITS_MAX` lines
+ * differ, only the equal lines at the start and at the end are paired.
  */
 import { diffArrays } from 'diff';
 

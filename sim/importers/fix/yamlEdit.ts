@@ -3,7 +3,18 @@
  *
  * Always holds: a value that is reached through an alias is changed at the anchor, and so for all aliases of it.
  */
-import { type Document, type Node, Scalar, type YAMLMap, isAlias, isMap, isScalar, isSeq, parseDocument, visit } from 'yaml';
+import {
+  type Document,
+  type Node,
+  Scalar,
+  type YAMLMap,
+  isAlias,
+  isMap,
+  isScalar,
+  isSeq,
+  parseDocument,
+  visit,
+} from 'yaml';
 import { pairLines } from './pairLines.ts';
 
 export class YamlEdit {
@@ -32,7 +43,9 @@ export class YamlEdit {
   set(path: readonly string[], value: unknown): boolean {
     const [last] = path.slice(-1);
     if (last === undefined) return false;
-    const parent = this.map(path.slice(0, -1)) ?? (this.isFree(path.slice(0, -1)) && this.set(path.slice(0, -1), {}) ? this.map(path.slice(0, -1)) : null);
+    const parent =
+      this.map(path.slice(0, -1)) ??
+      (this.isFree(path.slice(0, -1)) && this.set(path.slice(0, -1), {}) ? this.map(path.slice(0, -1)) : null);
     if (parent === null) return false;
     const known = parent.get(last, true);
     // A scalar keeps its comment and its place.
@@ -77,7 +90,12 @@ export class YamlEdit {
       const added = this.nodeOf(item);
       // Uses the same quotes as the item before it.
       const beside = node.items.at(-1);
-      if (isScalar(added) && isScalar(beside) && (beside.type === Scalar.QUOTE_DOUBLE || beside.type === Scalar.QUOTE_SINGLE)) added.type = beside.type;
+      if (
+        isScalar(added) &&
+        isScalar(beside) &&
+        (beside.type === Scalar.QUOTE_DOUBLE || beside.type === Scalar.QUOTE_SINGLE)
+      )
+        added.type = beside.type;
       node.add(added);
       return true;
     }
@@ -115,16 +133,23 @@ export class YamlEdit {
     // New lists are indented as the others in the file.
     const flush = /^([ \t]*)[^\s#-][^\n]*:[ \t]*\n\1- /m.test(this.text);
     const indent = /^( +)\S/m.exec(this.text)?.[1]?.length ?? 2;
-    const written = this.document.toString({ lineWidth: 0, indentSeq: !flush, indent: Math.max(1, indent), flowCollectionPadding: !/[[{][^\s\]}]/.test(this.text) });
+    const written = this.document.toString({
+      lineWidth: 0,
+      indentSeq: !flush,
+      indent: Math.max(1, indent),
+      flowCollectionPadding: !/[[{][^\s\]}]/.test(this.text),
+    });
     return withOldSpacing(this.text, written);
   }
 
   /** As `createNode`, with quotes for texts that older YAML parsers take for true or false. */
   private nodeOf(value: unknown): Node {
     const node = this.document.createNode(value);
-    visit(node, { Scalar: (_, scalar) => {
-      if (isWordOfYaml11(scalar.value)) scalar.type = Scalar.QUOTE_DOUBLE;
-    } });
+    visit(node, {
+      Scalar: (_, scalar) => {
+        if (isWordOfYaml11(scalar.value)) scalar.type = Scalar.QUOTE_DOUBLE;
+      },
+    });
     return node;
   }
 
@@ -145,16 +170,21 @@ export class YamlEdit {
   }
 }
 
-const isWordOfYaml11 = (value: unknown): boolean => typeof value === 'string' && /^(?:y|n|yes|no|on|off|true|false)$/i.test(value);
+const isWordOfYaml11 = (value: unknown): boolean =>
+  typeof value === 'string' && /^(?:y|n|yes|no|on|off|true|false)$/i.test(value);
 
 /** Restores lines that differ only in spaces, and removed empty lines: the library's formatting is not wanted. */
 const withOldSpacing = (before: string, after: string): string => {
   const old = before.split('\n');
   const written = after.split('\n');
   const bare = (line: string): string => `${/^ */.exec(line)?.[0] ?? ''}${line.replace(/\s+/g, '')}`;
-  const filled = (lines: readonly string[]): readonly number[] => lines.flatMap((line, index) => (line.trim() === '' ? [] : [index]));
+  const filled = (lines: readonly string[]): readonly number[] =>
+    lines.flatMap((line, index) => (line.trim() === '' ? [] : [index]));
   const [olds, news] = [filled(old), filled(written)];
-  const pairs = pairLines(olds.map((index) => bare(old[index] ?? '')), news.map((index) => bare(written[index] ?? '')));
+  const pairs = pairLines(
+    olds.map((index) => bare(old[index] ?? '')),
+    news.map((index) => bare(written[index] ?? '')),
+  );
   let from = 0;
   let last = -1;
   const lines = news.flatMap((index, place): readonly string[] => {

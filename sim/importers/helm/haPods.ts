@@ -1,11 +1,13 @@
 /**
- * The chart redis-ha: pods of a StatefulSet, each with a data node and a sentinel, and for each pod a service that has its address.
+ * The chart redis-ha: pods of a StatefulSet, each with a data node and a sentinel, and for each pod a service that has
+ * its address.
  *
- * Always holds: an init container writes both configurations when a pod is made, and asks the sentinels for the primary. If none answers,
- * the first pod is the primary. A container that starts again in its pod finds its file as it was left.
+ * Always holds: an init container writes both configurations when a pod is made, and asks the sentinels for the
+ * primary. If none answers, the first pod is the primary. A container that starts again in its pod finds its file as it
+ * was left.
  *
- * Source: DandyDeveloper/charts, charts/redis-ha: `values.yaml`, `templates/_configs.tpl` and `redis-ha-statefulset.yaml`, read for their
- * behaviour.
+ * Source: DandyDeveloper/charts, charts/redis-ha: `values.yaml`, `templates/_configs.tpl` and
+ * `redis-ha-statefulset.yaml`, read for their behaviour.
  */
 import { toHex, utf8 } from '../../../engine/core/bytes.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -18,7 +20,16 @@ import { sentinelDirectives } from '../../topology/sentinelDirectives.ts';
 import type { HealthQuestion } from '../../topology/platform.ts';
 import type { Entrypoint, MachineSpec, ProcessSpec, Topology } from '../../topology/topology.ts';
 import type { Chart } from './helmChart.ts';
-import { LIVES, PING, type ProbeDefaults, budgetOf, graceMsOf, preStopOf, podOf as podIn, probesOf } from './helmHealth.ts';
+import {
+  LIVES,
+  PING,
+  type ProbeDefaults,
+  budgetOf,
+  graceMsOf,
+  preStopOf,
+  podOf as podIn,
+  probesOf,
+} from './helmHealth.ts';
 import { memoryOf } from './helmMemory.ts';
 import { NAMESPACE, podZones, readName, readPassword } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
@@ -26,16 +37,66 @@ import { MS_MAX, PODS_MAX, PORT_MAX } from './helmValues.ts';
 import { omitted } from '../omitted.ts';
 
 const KNOWN: readonly string[] = [
-  'global', 'image', 'fullnameOverride', 'nameOverride', 'imagePullSecrets', 'replicas', 'podManagementPolicy', 'ro_replicas', 'priorityClassName', 'labels',
-  'serviceLabels', 'configmap', 'configmapTest', 'serviceAccount', 'haproxy', 'rbac', 'sysctlImage', 'schedulerName', 'redis', 'sentinel', 'securityContext',
-  'containerSecurityContext', 'nodeSelector', 'tolerations', 'hardAntiAffinity', 'additionalAffinities', 'affinity', 'topologySpreadConstraints', 'exporter',
-  'podDisruptionBudget', 'auth', 'redisPassword', 'authSecretAnnotations', 'existingSecret', 'authKey', 'persistentVolume', 'init', 'hostPath', 'emptyDir', 'tls',
-  'restore', 'prometheusRule', 'extraInitContainers', 'extraContainers', 'extraVolumes', 'extraLabels', 'networkPolicy', 'splitBrainDetection', 'enabled',
+  'global',
+  'image',
+  'fullnameOverride',
+  'nameOverride',
+  'imagePullSecrets',
+  'replicas',
+  'podManagementPolicy',
+  'ro_replicas',
+  'priorityClassName',
+  'labels',
+  'serviceLabels',
+  'configmap',
+  'configmapTest',
+  'serviceAccount',
+  'haproxy',
+  'rbac',
+  'sysctlImage',
+  'schedulerName',
+  'redis',
+  'sentinel',
+  'securityContext',
+  'containerSecurityContext',
+  'nodeSelector',
+  'tolerations',
+  'hardAntiAffinity',
+  'additionalAffinities',
+  'affinity',
+  'topologySpreadConstraints',
+  'exporter',
+  'podDisruptionBudget',
+  'auth',
+  'redisPassword',
+  'authSecretAnnotations',
+  'existingSecret',
+  'authKey',
+  'persistentVolume',
+  'init',
+  'hostPath',
+  'emptyDir',
+  'tls',
+  'restore',
+  'prometheusRule',
+  'extraInitContainers',
+  'extraContainers',
+  'extraVolumes',
+  'extraLabels',
+  'networkPolicy',
+  'splitBrainDetection',
+  'enabled',
 ];
 /** The chart's `redis.config`, to which the values add theirs. */
 const CONFIG: Readonly<Record<string, string>> = {
-  maxmemory: '0', 'maxmemory-policy': 'volatile-lru', 'min-replicas-max-lag': '5', 'min-replicas-to-write': '1', rdbchecksum: 'yes', rdbcompression: 'yes',
-  'repl-diskless-sync': 'yes', save: '900 1',
+  maxmemory: '0',
+  'maxmemory-policy': 'volatile-lru',
+  'min-replicas-max-lag': '5',
+  'min-replicas-to-write': '1',
+  rdbchecksum: 'yes',
+  rdbcompression: 'yes',
+  'repl-diskless-sync': 'yes',
+  save: '900 1',
 };
 /** The init container asks three times, with four to six seconds in between, and pings the primary each time. */
 const TRIES = 3;
@@ -66,80 +127,184 @@ export const haPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'machin
   const count = reader.integer('replicas', 3, 1, PODS_MAX);
   const announcesNames = reader.boolean('sentinel.announceHostnames', false);
   const group = reader.text('redis.masterGroupName', 'mymaster');
-  if (!/^[\w.-]{1,63}$/.test(group)) throw reader.error('redis.masterGroupName', said`'${group}' is not a name that Sentinel takes`);
+  if (!/^[\w.-]{1,63}$/.test(group))
+    throw reader.error('redis.masterGroupName', said`'${group}' is not a name that Sentinel takes`);
   const ha: Ha = {
-    name, group, announcesNames, resolvesNames: reader.boolean('sentinel.resolveHostnames', false),
-    hosts: Array.from({ length: count }, (_, index) => (announcesNames ? `${name}-announce-${index}.${NAMESPACE}.svc` : addressAt(index))),
-    port: reader.integer('redis.port', 6379, 1, PORT_MAX), sentinelPort: reader.integer('sentinel.port', 26_379, 1, PORT_MAX),
+    name,
+    group,
+    announcesNames,
+    resolvesNames: reader.boolean('sentinel.resolveHostnames', false),
+    hosts: Array.from({ length: count }, (_, index) =>
+      announcesNames ? `${name}-announce-${index}.${NAMESPACE}.svc` : addressAt(index),
+    ),
+    port: reader.integer('redis.port', 6379, 1, PORT_MAX),
+    sentinelPort: reader.integer('sentinel.port', 26_379, 1, PORT_MAX),
     password: reader.boolean('auth', false) ? readPassword(reader, 'redisPassword', 'existingSecret') : null,
-    sentinelPassword: reader.boolean('sentinel.auth', false) ? readPassword(reader, 'sentinel.password', 'sentinel.existingSecret') : null,
+    sentinelPassword: reader.boolean('sentinel.auth', false)
+      ? readPassword(reader, 'sentinel.password', 'sentinel.existingSecret')
+      : null,
     persistentData: reader.boolean('persistentVolume.enabled', true) || reader.text('hostPath.path', '') !== '',
   };
   const config = configLines(reader);
-  const zones = podZones(reader, '', (path) => (path === 'affinity' ? /topologyKey:\s*\S*zone/.test(reader.text(path, ''))
-    : reader.boolean(`${path}.enabled`, false) && /^$|zone$/.test(reader.text(`${path}.topologyKey`, ''))));
+  const zones = podZones(reader, '', (path) =>
+    path === 'affinity'
+      ? /topologyKey:\s*\S*zone/.test(reader.text(path, ''))
+      : reader.boolean(`${path}.enabled`, false) && /^$|zone$/.test(reader.text(`${path}.topologyKey`, '')),
+  );
   const pods = ha.hosts.map((_, index) => `${name}-server-${index}`);
   // The address that others know is that of the pod's own service.
-  const { pod: common } = podIn(`${name}-server`, graceMsOf(reader, 'redis.terminationGracePeriodSeconds', 60), budgetOf(reader, 'podDisruptionBudget', count, null));
+  const { pod: common } = podIn(
+    `${name}-server`,
+    graceMsOf(reader, 'redis.terminationGracePeriodSeconds', 60),
+    budgetOf(reader, 'podDisruptionBudget', count, null),
+  );
   return {
-    machines: pods.map((pod, index): MachineSpec => ({ name: pod, zone: zones(index), address: addressAt(index), pod: { ...common, keepsAddress: true } })),
-    processes: pods.flatMap((pod, index) => [dataNode(reader, ha, config, pod, index), sentinel(reader, ha, pod, index)]),
+    machines: pods.map((pod, index): MachineSpec => ({
+      name: pod,
+      zone: zones(index),
+      address: addressAt(index),
+      pod: { ...common, keepsAddress: true },
+    })),
+    processes: pods.flatMap((pod, index) => [
+      dataNode(reader, ha, config, pod, index),
+      sentinel(reader, ha, pod, index),
+    ]),
   };
 };
 
-const dataNode = (reader: HelmReader, ha: Ha, config: ProcessSpec['directives'], pod: string, index: number): ProcessSpec => {
-  const { name, port, password, hosts: [first = ''] } = ha;
+const dataNode = (
+  reader: HelmReader,
+  ha: Ha,
+  config: ProcessSpec['directives'],
+  pod: string,
+  index: number,
+): ProcessSpec => {
+  const {
+    name,
+    port,
+    password,
+    hosts: [first = ''],
+  } = ha;
   // The chart looks for the digit of the pod in this text.
   const isReadOnly = reader.text('ro_replicas', '').includes(String(index));
   return {
-    name: pod, kind: 'redis', machine: pod, port,
-    aliases: [`${name}-announce-${index}.${NAMESPACE}.svc`, `${name}-announce-${index}`, `${pod}.${name}`, name, `${name}.${NAMESPACE}.svc`],
+    name: pod,
+    kind: 'redis',
+    machine: pod,
+    port,
+    aliases: [
+      `${name}-announce-${index}.${NAMESPACE}.svc`,
+      `${name}-announce-${index}`,
+      `${pod}.${name}`,
+      name,
+      `${name}.${NAMESPACE}.svc`,
+    ],
     directives: [
-      ['port', String(port)], ...config, ...(password === null ? [] : [['requirepass', password], ['masterauth', password]]),
+      ['port', String(port)],
+      ...config,
+      ...(password === null
+        ? []
+        : [
+            ['requirepass', password],
+            ['masterauth', password],
+          ]),
       ...(index === 0 ? [] : [['replicaof', first, String(port)]]),
-      ['replica-announce-port', String(port)], ['replica-announce-ip', ha.hosts[index] ?? ''], ...(isReadOnly ? [['replica-priority', '0']] : []),
+      ['replica-announce-port', String(port)],
+      ['replica-announce-ip', ha.hosts[index] ?? ''],
+      ...(isReadOnly ? [['replica-priority', '0']] : []),
     ],
     ...common(reader, ha, pod, index),
     ...memoryOf(reader, 'redis'),
     ...probesOf(reader, 'redis', {
-      startup: { asks: [PING, IN_STEP], defaults: PROBED }, liveness: { asks: [LIVES], defaults: PROBED }, readiness: { asks: [PING, IN_STEP], defaults: PROBED },
+      startup: { asks: [PING, IN_STEP], defaults: PROBED },
+      liveness: { asks: [LIVES], defaults: PROBED },
+      readiness: { asks: [PING, IN_STEP], defaults: PROBED },
     }),
-    ...preStopOf(reader, 'redis.lifecycle', { handOver: {
-      sentinelPort: ha.sentinelPort, primaryName: ha.group, password: ha.sentinelPassword, orders: true, waitMs: HOOK_MS, endsIfRefused: true,
-    } }),
+    ...preStopOf(reader, 'redis.lifecycle', {
+      handOver: {
+        sentinelPort: ha.sentinelPort,
+        primaryName: ha.group,
+        password: ha.sentinelPassword,
+        orders: true,
+        waitMs: HOOK_MS,
+        endsIfRefused: true,
+      },
+    }),
   };
 };
 
 const sentinel = (reader: HelmReader, ha: Ha, pod: string, index: number): ProcessSpec => {
-  const { name, group, port, sentinelPort: own, hosts: [first = ''] } = ha;
-  const setting = (key: string, otherwise: number): number => reader.integer(`sentinel.config.${key}`, otherwise, 1, MS_MAX);
+  const {
+    name,
+    group,
+    port,
+    sentinelPort: own,
+    hosts: [first = ''],
+  } = ha;
+  const setting = (key: string, otherwise: number): number =>
+    reader.integer(`sentinel.config.${key}`, otherwise, 1, MS_MAX);
   return {
-    name: `${pod}-sentinel`, kind: 'sentinel', machine: pod, port: own, aliases: [],
+    name: `${pod}-sentinel`,
+    kind: 'sentinel',
+    machine: pod,
+    port: own,
+    aliases: [],
     directives: sentinelDirectives({
-      primaryName: group, primaryHost: first, primaryPort: port, quorum: reader.integer('sentinel.quorum', 2, 1, MS_MAX), port: own,
-      downAfterMs: setting('down-after-milliseconds', 10_000), failoverTimeoutMs: setting('failover-timeout', 180_000), parallelSyncs: setting('parallel-syncs', 5),
-      password: ha.sentinelPassword ?? undefined, primaryPassword: ha.password ?? undefined,
-      resolvesNames: ha.resolvesNames, announcesNames: ha.announcesNames, announceIp: ha.hosts[index], announcePort: own,
+      primaryName: group,
+      primaryHost: first,
+      primaryPort: port,
+      quorum: reader.integer('sentinel.quorum', 2, 1, MS_MAX),
+      port: own,
+      downAfterMs: setting('down-after-milliseconds', 10_000),
+      failoverTimeoutMs: setting('failover-timeout', 180_000),
+      parallelSyncs: setting('parallel-syncs', 5),
+      password: ha.sentinelPassword ?? undefined,
+      primaryPassword: ha.password ?? undefined,
+      resolvesNames: ha.resolvesNames,
+      announcesNames: ha.announcesNames,
+      announceIp: ha.hosts[index],
+      announcePort: own,
       id: toHex(sha256(utf8(`${name}\n${name}\nindex: ${index}`))).slice(0, ID_LENGTH),
     }),
     ...common(reader, ha, pod, index),
     ...memoryOf(reader, 'sentinel'),
     ...probesOf(reader, 'sentinel', {
-      startup: { asks: [PING], defaults: { ...PROBED, delay: 5, every: 10, failures: 3 } }, liveness: { asks: [PING], defaults: PROBED },
+      startup: { asks: [PING], defaults: { ...PROBED, delay: 5, every: 10, failures: 3 } },
+      liveness: { asks: [PING], defaults: PROBED },
       readiness: { asks: [PING], defaults: { ...PROBED, successes: 3 } },
     }),
   };
 };
 
 /** Of both containers of a pod. */
-const common = (reader: HelmReader, ha: Ha, pod: string, index: number): Pick<ProcessSpec, 'configFile' | 'entrypoint' | 'restart' | 'persistentData' | 'origin'> => {
+const common = (
+  reader: HelmReader,
+  ha: Ha,
+  pod: string,
+  index: number,
+): Pick<ProcessSpec, 'configFile' | 'entrypoint' | 'restart' | 'persistentData' | 'origin'> => {
   const others = ha.hosts.filter((_, other) => other !== index).map((host) => `${host}:${ha.sentinelPort}`);
-  const entrypoint: Entrypoint | null = others.length === 0 ? null : {
-    ask: { primaryName: ha.group, sentinels: others, password: ha.sentinelPassword, tries: TRIES, pauseMs: PAUSE_MS, otherwise: 'directives', mustAnswer: true },
-    waitForPrimaryMs: 0,
-  };
+  const entrypoint: Entrypoint | null =
+    others.length === 0
+      ? null
+      : {
+          ask: {
+            primaryName: ha.group,
+            sentinels: others,
+            password: ha.sentinelPassword,
+            tries: TRIES,
+            pauseMs: PAUSE_MS,
+            otherwise: 'directives',
+            mustAnswer: true,
+          },
+          waitForPrimaryMs: 0,
+        };
   return {
-    configFile: 'ofPod', ...(entrypoint === null ? {} : { entrypoint }), restart: 'always', persistentData: ha.persistentData, origin: `${reader.file}: pod ${pod}`,
+    configFile: 'ofPod',
+    ...(entrypoint === null ? {} : { entrypoint }),
+    restart: 'always',
+    persistentData: ha.persistentData,
+    origin: `${reader.file}: pod ${pod}`,
   };
 };
 
@@ -148,28 +313,39 @@ const configLines = (reader: HelmReader): ProcessSpec['directives'] => {
   const at = reader.placed('redis.config');
   const given = reader.find('redis.config')?.value;
   if (given !== undefined && given.kind !== 'map') throw reader.error('redis.config', said`must be a map`);
-  const names = [...new Set([...Object.keys(CONFIG), ...given?.entries.keys() ?? []])].sort();
+  const names = [...new Set([...Object.keys(CONFIG), ...(given?.entries.keys() ?? [])])].sort();
   const lines = names.flatMap((name): readonly ConfLine[] => {
     const entry = given?.entries.get(name);
     if (entry === undefined) return [lineOfWords([name, ...(CONFIG[name] ?? '').split(' ')], at)];
     const items = entry.value.kind === 'list' ? entry.value.items : [entry.value];
     return items.flatMap((item) => {
       if (item.kind !== 'scalar') throw reader.error(`redis.config.${name}`, said`must be a single value`);
-      return item.value === null ? [] : readConf(movedToLine(`${name} ${item.value}`, item.line), at.file, () => null, `${at.key}.${name}`);
+      return item.value === null
+        ? []
+        : readConf(movedToLine(`${name} ${item.value}`, item.line), at.file, () => null, `${at.key}.${name}`);
     });
   });
   return checkLines(lines, 'redis', at.file, (warning) => reader.note(warning)).map(({ words }) => words);
 };
 
 const checkSupported = (reader: HelmReader): void => {
-  for (const path of ['redis.customConfig', 'sentinel.customConfig', 'redis.tlsPort', 'sentinel.tlsPort', 'sentinel.bind']) {
+  for (const path of [
+    'redis.customConfig',
+    'sentinel.customConfig',
+    'redis.tlsPort',
+    'sentinel.tlsPort',
+    'sentinel.bind',
+  ]) {
     if (reader.text(path, '') !== '') throw reader.error(path, said`is not built yet`);
   }
   for (const path of ['redis.customCommand', 'redis.customArgs', 'sentinel.customCommand', 'sentinel.customArgs']) {
     if (reader.texts(path).length > 0) throw reader.error(path, said`changes what starts, and is not built yet`);
   }
   if (reader.boolean('haproxy.enabled', false)) {
-    reader.warn('haproxy.enabled', omitted('proxy', said`is not modelled: clients here ask the sentinels, and nobody stands between them and Redis`));
+    reader.warn(
+      'haproxy.enabled',
+      omitted('proxy', said`is not modelled: clients here ask the sentinels, and nobody stands between them and Redis`),
+    );
   }
   const unknown = reader.unknown('', KNOWN);
   const [first] = unknown;

@@ -1,6 +1,6 @@
 /**
- * Imports the values of Helm charts for Redis and Valkey: texts in, topology out. Every pod is a machine; pods of one deployment are spread
- * as their values say.
+ * Imports the values of Helm charts for Redis and Valkey: texts in, topology out. Every pod is a machine; pods of one
+ * deployment are spread as their values say.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
@@ -24,44 +24,77 @@ import { IN_MEMORY } from '../images/dataDirectory.ts';
 /** Charts with another name than their product's. */
 const GUESSED: Readonly<Partial<Record<Chart['kind'], string>>> = { cluster: 'redis-cluster', older: 'redis 13' };
 
-const UNSPLIT = omitted('sidecar', said`redis-ha looks each minute whether a Redis and the sentinels name the same primary, and starts it anew if not: that is not modelled`);
+const UNSPLIT = omitted(
+  'sidecar',
+  said`redis-ha looks each minute whether a Redis and the sentinels name the same primary, and starts it anew if not: that is not modelled`,
+);
 
 /** Several files are merged as Helm does it: later ones win. Throws `ScenarioError`. */
-export const importHelmValues = (files: readonly DeploymentFile[], versions: ImageVersions): Topology => importChart(chartOf(readValues(files)), [], versions);
+export const importHelmValues = (files: readonly DeploymentFile[], versions: ImageVersions): Topology =>
+  importChart(chartOf(readValues(files)), [], versions);
 
 /** `warnings`: what is to be said of the values already. */
 export const importChart = (chart: Chart, warnings: readonly Sentence[], versions: ImageVersions): Topology => {
   const reader = new HelmReader(chart.place);
   if (chart.isGuessed) {
-    reader.warn('', said`says not which chart it is for; taken to be ${GUESSED[chart.kind] ?? chart.product} of Bitnami`);
+    reader.warn(
+      '',
+      said`says not which chart it is for; taken to be ${GUESSED[chart.kind] ?? chart.product} of Bitnami`,
+    );
   }
   const { processes, ...pods } = podsOf(reader, chart);
   for (const section of ['master', 'replica']) {
     const path = `${section}.persistence`;
-    if (chart.kind === 'redis' && !reader.boolean(`${path}.enabled`, true) && reader.text(`${path}.medium`, '') === 'Memory') reader.warn(`${path}.medium`, IN_MEMORY);
+    if (
+      chart.kind === 'redis' &&
+      !reader.boolean(`${path}.enabled`, true) &&
+      reader.text(`${path}.medium`, '') === 'Memory'
+    )
+      reader.warn(`${path}.medium`, IN_MEMORY);
   }
   const version = versions.of({ product: chart.product, tag: reader.text('image.tag', '') });
   const secured = reader.boolean('tls.enabled', false) ? processes.map(withTls) : processes;
   return {
-    name: reader.file, chart: chartName(chart), ...pods, processes: secured.map((process) => ({ ...process, isContainer: true, restartDelays: KUBERNETES_DELAYS, ...version })),
+    name: reader.file,
+    chart: chartName(chart),
+    ...pods,
+    processes: secured.map((process) => ({
+      ...process,
+      isContainer: true,
+      restartDelays: KUBERNETES_DELAYS,
+      ...version,
+    })),
     ...told([...warnings, ...reader.warnings], [...versions.notes, ...(chart.kind === 'ha' ? [UNSPLIT] : [])]),
   };
 };
 
 /** As its repository and name. */
-const chartName = ({ kind, product }: Chart): string => ({
-  redis: `bitnami/${product}`, older: 'bitnami/redis 13', cluster: `bitnami/${product}-cluster`, ha: 'dandydev/redis-ha', valkey: 'valkey/valkey',
-})[kind];
+const chartName = ({ kind, product }: Chart): string =>
+  ({
+    redis: `bitnami/${product}`,
+    older: 'bitnami/redis 13',
+    cluster: `bitnami/${product}-cluster`,
+    ha: 'dandydev/redis-ha',
+    valkey: 'valkey/valkey',
+  })[kind];
 
 const podsOf = (reader: HelmReader, chart: Chart): Pick<Topology, 'machines' | 'processes' | 'cluster'> => {
   switch (chart.kind) {
-    case 'cluster': return clusterPods(reader, chart);
-    case 'older': return olderPods(reader, chart);
-    case 'ha': return haPods(reader, chart);
-    case 'valkey': return valkeyPods(reader, chart);
-    case 'redis': return reader.boolean('sentinel.enabled', false) ? sentinelPods(reader, chart) : replicatedPods(reader, chart);
+    case 'cluster':
+      return clusterPods(reader, chart);
+    case 'older':
+      return olderPods(reader, chart);
+    case 'ha':
+      return haPods(reader, chart);
+    case 'valkey':
+      return valkeyPods(reader, chart);
+    case 'redis':
+      return reader.boolean('sentinel.enabled', false) ? sentinelPods(reader, chart) : replicatedPods(reader, chart);
   }
 };
 
-/** Whether the files look like values of a chart, and not like Docker Compose. Throws `ScenarioError` for YAML that cannot be read. */
+/**
+ * Whether the files look like values of a chart, and not like Docker Compose. Throws `ScenarioError` for YAML that
+ * cannot be read.
+ */
 export const isHelmValues = (files: readonly DeploymentFile[]): boolean => findChart(readValues(files)) !== null;

@@ -1,6 +1,6 @@
 /**
- * The values of a chart's own program, beside those of the Redis chart: a map with `replicaCount`, `env` or the like, as `helm create` and
- * most charts of applications have it.
+ * The values of a chart's own program, beside those of the Redis chart: a map with `replicaCount`, `env` or the like,
+ * as `helm create` and most charts of applications have it.
  *
  * Source: Kubernetes, "Define Environment Variables for a Container"; a pod that ends is started again.
  */
@@ -21,8 +21,11 @@ export const helmApplication = (files: readonly DeploymentFile[], service: strin
   const values = readValues(files);
   const { file, tree } = values;
   const redis = findChart(values)?.place.rootPath ?? '';
-  const applications = new Map([...redis !== '' ? tree.entries : []].flatMap(([name, { value }]) => (
-    name !== redis && value.kind === 'map' && isApplication(value) ? [[name, value]] : [])));
+  const applications = new Map(
+    [...(redis !== '' ? tree.entries : [])].flatMap(([name, { value }]) =>
+      name !== redis && value.kind === 'map' && isApplication(value) ? [[name, value]] : [],
+    ),
+  );
   const map = applications.get(service);
   if (map === undefined) throw noService(service, file, [...applications.keys()]);
   const environment: Record<string, string> = {};
@@ -43,24 +46,40 @@ const replicasOf = (map: YamlMap, file: string, service: string): number => {
   if (found === undefined) return 1;
   const count = found.entry.value.kind === 'scalar' ? Number(found.entry.value.value) : 0;
   if (Number.isInteger(count) && count >= 1 && count <= REPLICAS_MAX) return count;
-  throw yamlError(file, found.entry.line, `${service}.${found.name}`, said`must be a whole number from 1 to ${REPLICAS_MAX}`);
+  throw yamlError(
+    file,
+    found.entry.line,
+    `${service}.${found.name}`,
+    said`must be a whole number from 1 to ${REPLICAS_MAX}`,
+  );
 };
 
-/** A map of names to values, or a list of `name` and `value`. What comes from a secret or another map has no value here. */
+/**
+ * A map of names to values, or a list of `name` and `value`. What comes from a secret or another map has no value here.
+ */
 const variablesOf = ({ line, value }: YamlEntry, file: string, key: string): Readonly<Record<string, string>> => {
   if (value.kind === 'map') {
-    return Object.fromEntries([...value.entries].flatMap(([name, entry]) => (entry.value.kind === 'scalar' ? [[name, textOf(entry.value)]] : [])));
+    return Object.fromEntries(
+      [...value.entries].flatMap(([name, entry]) =>
+        entry.value.kind === 'scalar' ? [[name, textOf(entry.value)]] : [],
+      ),
+    );
   }
   if (value.kind === 'scalar' && value.value === null) return {};
   if (value.kind !== 'list') throw yamlError(file, line, key, said`must be a map, or a list of name and value`);
-  return Object.fromEntries(value.items.flatMap((item) => {
-    const [name, text] = item.kind === 'map' ? ['name', 'value'].map((word) => textOf(item.entries.get(word)?.value)) : [];
-    if (name === undefined || name === '') throw yamlError(file, item.line, key, said`must be a list of name and value`);
-    return item.kind === 'map' && item.entries.has('value') ? [[name, text ?? '']] : [];
-  }));
+  return Object.fromEntries(
+    value.items.flatMap((item) => {
+      const [name, text] =
+        item.kind === 'map' ? ['name', 'value'].map((word) => textOf(item.entries.get(word)?.value)) : [];
+      if (name === undefined || name === '')
+        throw yamlError(file, item.line, key, said`must be a list of name and value`);
+      return item.kind === 'map' && item.entries.has('value') ? [[name, text ?? '']] : [];
+    }),
+  );
 };
 
-const textOf = (value: YamlValue | undefined): string => (value?.kind === 'scalar' && value.value !== null ? String(value.value) : '');
+const textOf = (value: YamlValue | undefined): string =>
+  value?.kind === 'scalar' && value.value !== null ? String(value.value) : '';
 
 const zoneOf = (map: YamlMap): string | null => {
   const selector = map.entries.get('nodeSelector')?.value;

@@ -1,11 +1,11 @@
 /**
  * The chart `redis-cluster`: pods with Bitnami's cluster image. The first one creates the cluster when all answer.
  *
- * Always holds: nodes.conf is on the data volume, so a pod that keeps its volume keeps its node ID, and the image corrects the addresses in
- * it at each start. What a node has rewritten in its configuration is lost with the pod.
+ * Always holds: nodes.conf is on the data volume, so a pod that keeps its volume keeps its node ID, and the image
+ * corrects the addresses in it at each start. What a node has rewritten in its configuration is lost with the pod.
  *
- * Source: bitnami/charts, bitnami/redis-cluster: README, `values.yaml`, `templates/redis-statefulset.yaml` and `configmap.yaml`;
- * bitnami/containers, `librediscluster.sh`, read for their behaviour.
+ * Source: bitnami/charts, bitnami/redis-cluster: README, `values.yaml`, `templates/redis-statefulset.yaml` and
+ * `configmap.yaml`; bitnami/containers, `librediscluster.sh`, read for their behaviour.
  */
 import { said } from '../../../engine/core/said.ts';
 import { addressAt } from '../../topology/addresses.ts';
@@ -20,12 +20,46 @@ import type { HelmReader } from './helmReader.ts';
 import { PODS_MAX, PORT_MAX, isOwnStart } from './helmValues.ts';
 
 const KNOWN: readonly string[] = [
-  'global', 'kubeVersion', 'nameOverride', 'fullnameOverride', 'namespaceOverride', 'clusterDomain', 'commonAnnotations', 'commonLabels',
-  'extraDeploy', 'diagnosticMode', 'image', 'networkPolicy', 'serviceAccount', 'rbac', 'podSecurityContext', 'podDisruptionBudget',
-  'pdb', 'minAvailable', 'maxUnavailable', 'containerSecurityContext', 'usePassword', 'password', 'existingSecret',
-  'existingSecretPasswordKey', 'usePasswordFile', 'usePasswordFiles', 'tls', 'service', 'persistence',
-  'persistentVolumeClaimRetentionPolicy', 'volumePermissions', 'podSecurityPolicy', 'redis', 'updateJob', 'cluster', 'metrics',
-  'sysctlImage', 'secretAnnotations', 'serviceBindings', 'enabled',
+  'global',
+  'kubeVersion',
+  'nameOverride',
+  'fullnameOverride',
+  'namespaceOverride',
+  'clusterDomain',
+  'commonAnnotations',
+  'commonLabels',
+  'extraDeploy',
+  'diagnosticMode',
+  'image',
+  'networkPolicy',
+  'serviceAccount',
+  'rbac',
+  'podSecurityContext',
+  'podDisruptionBudget',
+  'pdb',
+  'minAvailable',
+  'maxUnavailable',
+  'containerSecurityContext',
+  'usePassword',
+  'password',
+  'existingSecret',
+  'existingSecretPasswordKey',
+  'usePasswordFile',
+  'usePasswordFiles',
+  'tls',
+  'service',
+  'persistence',
+  'persistentVolumeClaimRetentionPolicy',
+  'volumePermissions',
+  'podSecurityPolicy',
+  'redis',
+  'updateJob',
+  'cluster',
+  'metrics',
+  'sysctlImage',
+  'secretAnnotations',
+  'serviceBindings',
+  'enabled',
 ];
 
 export const clusterPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'machines' | 'processes' | 'cluster'> => {
@@ -37,55 +71,93 @@ export const clusterPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'm
   const nodes = reader.integer('cluster.nodes', 6, 1, PODS_MAX);
   const pods = Array.from({ length: nodes }, (_, index) => `${name}-${index}`);
   const password = reader.boolean('usePassword', true) ? readPassword(reader, 'password', 'existingSecret') : null;
-  const port = reader.integer('redis.containerPorts.redis', reader.integer('redis.port', 6379, 1, PORT_MAX), 1, PORT_MAX);
+  const port = reader.integer(
+    'redis.containerPorts.redis',
+    reader.integer('redis.port', 6379, 1, PORT_MAX),
+    1,
+    PORT_MAX,
+  );
   const domain = `${NAMESPACE}.svc.${reader.text('clusterDomain', 'cluster.local')}`;
   const zones = podZones(reader, 'redis');
   // The image replaces lines by what it sets from the environment.
   const set = [
-    ['port', String(port)], ['cluster-enabled', 'yes'], ['appendonly', yesOrNo(reader, 'redis.useAOFPersistence', true) ? 'yes' : 'no'],
-    ...(password === null ? [['protected-mode', 'no']] : [['requirepass', password], ['masterauth', password]]),
+    ['port', String(port)],
+    ['cluster-enabled', 'yes'],
+    ['appendonly', yesOrNo(reader, 'redis.useAOFPersistence', true) ? 'yes' : 'no'],
+    ...(password === null
+      ? [['protected-mode', 'no']]
+      : [
+          ['requirepass', password],
+          ['masterauth', password],
+        ]),
   ];
   const own = [...confLines(reader, 'redis.defaultConfigOverride', ''), ...confLines(reader, 'redis.configmap', '')]
     // The chart's configuration listens on the loopback only, until the image changes that.
     .filter(([word]) => word !== 'bind' && !set.some(([other]) => other === word));
-  const pod = podIn(name, graceMsOf(reader, 'redis.terminationGracePeriodSeconds'), reader.boolean('pdb.create', true) ? budgetOf(reader, 'pdb', nodes, 1) : null);
+  const pod = podIn(
+    name,
+    graceMsOf(reader, 'redis.terminationGracePeriodSeconds'),
+    reader.boolean('pdb.create', true) ? budgetOf(reader, 'pdb', nodes, 1) : null,
+  );
   const care = probesOf(reader, 'redis', {
     liveness: { asks: [LIVES], defaults: { delay: 5, every: 5, timeout: 5, failures: 5 } },
-    readiness: { asks: [PING, { command: ['CLUSTER', 'INFO'], wants: ['cluster_state:ok'], once: true }], defaults: { delay: 5, every: 5, timeout: 1, failures: 5 } },
+    readiness: {
+      asks: [PING, { command: ['CLUSTER', 'INFO'], wants: ['cluster_state:ok'], once: true }],
+      defaults: { delay: 5, every: 5, timeout: 1, failures: 5 },
+    },
   });
   const limits = { ...memoryOf(reader, 'redis', 'nano'), ...preStopOf(reader, 'redis.lifecycleHooks', null) };
   return {
     machines: pods.map((name, index): MachineSpec => ({ name, zone: zones(index), address: addressAt(index), ...pod })),
     processes: pods.map((pod): ProcessSpec => ({
-      name: pod, kind: 'redis', machine: pod, port,
+      name: pod,
+      kind: 'redis',
+      machine: pod,
+      port,
       aliases: [`${pod}.${name}-headless`, `${pod}.${name}-headless.${domain}`, name, `${name}.${domain}`],
-      directives: [...own, ...set], configFile: 'set',
-      entrypoint: { ask: null, waitForPrimaryMs: 0, nodes: {
-        names: pods.map((other) => `${other}.${name}-headless`), tries: DNS_TRIES, pauseMs: DNS_PAUSE_MS, whileRunning: false,
-      } },
+      directives: [...own, ...set],
+      configFile: 'set',
+      entrypoint: {
+        ask: null,
+        waitForPrimaryMs: 0,
+        nodes: {
+          names: pods.map((other) => `${other}.${name}-headless`),
+          tries: DNS_TRIES,
+          pauseMs: DNS_PAUSE_MS,
+          whileRunning: false,
+        },
+      },
       restart: 'always',
-      persistentData: reader.boolean('persistence.enabled', true), origin: `${reader.file}: pod ${pod}`, ...care, ...limits,
+      persistentData: reader.boolean('persistence.enabled', true),
+      origin: `${reader.file}: pod ${pod}`,
+      ...care,
+      ...limits,
     })),
     cluster: setup(reader, pods),
   };
 };
 
 const setup = (reader: HelmReader, pods: readonly string[]): ClusterSetup => {
-  if (!reader.boolean('cluster.init', true)) throw reader.error('cluster.init', said`is false: nobody creates the cluster`);
+  if (!reader.boolean('cluster.init', true))
+    throw reader.error('cluster.init', said`is false: nobody creates the cluster`);
   const replicas = reader.integer('cluster.replicas', 1, 0, PODS_MAX);
   const primaries = Math.floor(pods.length / (replicas + 1));
   if (primaries < CLUSTER_PRIMARIES_MIN) {
-    throw reader.error('cluster.nodes',
-      said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries: ${pods.length} nodes with ${replicas} replicas each make ${primaries}`);
+    throw reader.error(
+      'cluster.nodes',
+      said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries: ${pods.length} nodes with ${replicas} replicas each make ${primaries}`,
+    );
   }
   return { create: pods, replicas };
 };
 
 const checkSupported = (reader: HelmReader): void => {
-  if (reader.boolean('cluster.externalAccess.enabled', false)) throw reader.error('cluster.externalAccess.enabled', said`is not built yet`);
+  if (reader.boolean('cluster.externalAccess.enabled', false))
+    throw reader.error('cluster.externalAccess.enabled', said`is not built yet`);
   for (const path of ['redis.command', 'redis.args']) {
     const entry = reader.find(path);
-    if (entry !== null && !isOwnStart(entry.value)) throw reader.error(path, said`changes what starts, and is not built yet`);
+    if (entry !== null && !isOwnStart(entry.value))
+      throw reader.error(path, said`changes what starts, and is not built yet`);
   }
   if (reader.boolean('redis.hostNetwork', false)) throw reader.error('redis.hostNetwork', said`is not built yet`);
 };

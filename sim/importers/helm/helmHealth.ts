@@ -1,8 +1,9 @@
 /**
  * How charts let Kubernetes look after their pods: probes, hooks, grace periods and disruption budgets.
  *
- * Source: bitnami/charts: `values.yaml`, `health-configmap.yaml`, `scripts-configmap.yaml`, the StatefulSets and `pdb.yaml` of `redis`, `valkey`
- * and `redis-cluster`; DandyDeveloper/charts, `redis-ha`; valkey-io/valkey-helm, `valkey`; read for their behaviour.
+ * Source: bitnami/charts: `values.yaml`, `health-configmap.yaml`, `scripts-configmap.yaml`, the StatefulSets and
+ * `pdb.yaml` of `redis`, `valkey` and `redis-cluster`; DandyDeveloper/charts, `redis-ha`; valkey-io/valkey-helm,
+ * `valkey`; read for their behaviour.
  */
 import { said } from '../../../engine/core/said.ts';
 import { type PlaceReader, readPreStop, readProbe } from '../ownProbes.ts';
@@ -17,7 +18,10 @@ export const PING: HealthQuestion = { command: ['PING'], wants: ['PONG'] };
 /** A server that loads its data, or has no primary, lives all the same. */
 export const LIVES: HealthQuestion = { command: ['PING'], wants: ['PONG', 'LOADING', 'MASTERDOWN'] };
 /** A replica has its primary, and all of its data. */
-export const IN_SYNC: HealthQuestion = { command: ['INFO', 'replication'], wants: ['role:master', 'master_link_status:up'] };
+export const IN_SYNC: HealthQuestion = {
+  command: ['INFO', 'replication'],
+  wants: ['role:master', 'master_link_status:up'],
+};
 
 /** What a chart's `values.yaml` has, in seconds. */
 export interface ProbeDefaults {
@@ -40,38 +44,61 @@ const KINDS: readonly Kind[] = ['startup', 'liveness', 'readiness'];
 
 /** The probes of the container whose values stand at `section`. What is not in `asked` the chart has not. */
 export const probesOf = (
-  reader: HelmReader, section: string, asked: Readonly<Partial<Record<Kind, { readonly asks: readonly HealthQuestion[]; readonly defaults: ProbeDefaults }>>>,
+  reader: HelmReader,
+  section: string,
+  asked: Readonly<
+    Partial<Record<Kind, { readonly asks: readonly HealthQuestion[]; readonly defaults: ProbeDefaults }>>
+  >,
 ): { readonly probes?: HealthProbes } => {
   const at = (key: string): string => (section === '' ? key : `${section}.${key}`);
   const found = KINDS.flatMap((kind): readonly (readonly [Kind, HealthProbe])[] => {
     const row = asked[kind];
     const own = ownProbe(reader, at, kind);
-    const probe = own !== null ? own.probe : row === undefined ? undefined : probeOf(reader, at(`${kind}Probe`), row.asks, row.defaults);
+    const probe =
+      own !== null
+        ? own.probe
+        : row === undefined
+          ? undefined
+          : probeOf(reader, at(`${kind}Probe`), row.asks, row.defaults);
     return probe === undefined ? [] : [[kind, probe]];
   });
   return found.length === 0 ? {} : { probes: Object.fromEntries(found) };
 };
 
 /** As the values bring it in place of the chart's; null: they do not. */
-const ownProbe = (reader: HelmReader, at: (key: string) => string, kind: Kind): { readonly probe: HealthProbe | undefined } | null => {
+const ownProbe = (
+  reader: HelmReader,
+  at: (key: string) => string,
+  kind: Kind,
+): { readonly probe: HealthProbe | undefined } | null => {
   for (const path of [at(`custom${kind[0]?.toUpperCase()}${kind.slice(1)}Probe`), at(`${kind}Probe.customProbe`)]) {
     const entry = reader.find(path);
-    if (entry?.value.kind === 'map' && entry.value.entries.size > 0) return { probe: readProbe(placeReader(reader), entry, path) };
+    if (entry?.value.kind === 'map' && entry.value.entries.size > 0)
+      return { probe: readProbe(placeReader(reader), entry, path) };
   }
   return null;
 };
 
 const placeReader = (reader: HelmReader): PlaceReader => ({
-  warn: (_line, path, message) => reader.warn(path, message), integer: ({ key, text }, min, max) => reader.integer(key, Number(text), min, max),
+  warn: (_line, path, message) => reader.warn(path, message),
+  integer: ({ key, text }, min, max) => reader.integer(key, Number(text), min, max),
 });
 
 /** Undefined: it is switched off. */
-const probeOf = (reader: HelmReader, path: string, asks: readonly HealthQuestion[], defaults: ProbeDefaults): HealthProbe | undefined => {
+const probeOf = (
+  reader: HelmReader,
+  path: string,
+  asks: readonly HealthQuestion[],
+  defaults: ProbeDefaults,
+): HealthProbe | undefined => {
   if (!reader.boolean(`${path}.enabled`, defaults.isOff !== true)) return undefined;
-  const seconds = (key: string, otherwise: number, min: number = 0): number => reader.integer(`${path}.${key}`, otherwise, min, SECONDS_MAX) * MS_PER_SECOND;
+  const seconds = (key: string, otherwise: number, min: number = 0): number =>
+    reader.integer(`${path}.${key}`, otherwise, min, SECONDS_MAX) * MS_PER_SECOND;
   const timeoutMs = seconds('timeoutSeconds', defaults.timeout, 1);
   return {
-    asks, delayMs: seconds('initialDelaySeconds', defaults.delay), everyMs: seconds('periodSeconds', defaults.every, 1),
+    asks,
+    delayMs: seconds('initialDelaySeconds', defaults.delay),
+    everyMs: seconds('periodSeconds', defaults.every, 1),
     // Each command has that time, and the probe a second more.
     timeoutMs: asks.length === 1 ? timeoutMs : timeoutMs + MS_PER_SECOND,
     failures: reader.integer(`${path}.failureThreshold`, defaults.failures, 1, SECONDS_MAX),
@@ -80,19 +107,29 @@ const probeOf = (reader: HelmReader, path: string, asks: readonly HealthQuestion
 };
 
 /** Of the pods in a set. `budget`: what the set has for a disruption budget; null: none. */
-export const podOf = (set: string, graceMs: number, budget: number | null, mayShare: boolean = false): { readonly pod: Pod } =>
-  ({ pod: { set, graceMs, ...(budget === null ? {} : { awayMax: budget }), ...(mayShare ? { mayShare } : {}) } });
+export const podOf = (
+  set: string,
+  graceMs: number,
+  budget: number | null,
+  mayShare: boolean = false,
+): { readonly pod: Pod } => ({
+  pod: { set, graceMs, ...(budget === null ? {} : { awayMax: budget }), ...(mayShare ? { mayShare } : {}) },
+});
 
 export const graceMsOf = (reader: HelmReader, path: string, otherwise: number = 30): number =>
   reader.integer(path, otherwise, 0, SECONDS_MAX) * MS_PER_SECOND;
 
-/** How many of `count` pods may be away; null: there is no budget. `otherwise`: what the chart writes where the values say neither. */
+/**
+ * How many of `count` pods may be away; null: there is no budget. `otherwise`: what the chart writes where the values
+ * say neither.
+ */
 export const budgetOf = (reader: HelmReader, path: string, count: number, otherwise: number | null): number | null => {
   const amount = (key: string): number | null => {
     const text = reader.text(`${path}.${key}`, '');
     if (text === '') return null;
     const [, digits, percent] = /^(\d{1,5})(%?)$/.exec(text) ?? [];
-    if (digits === undefined) throw reader.error(`${path}.${key}`, said`must be a number of pods or a percentage, not '${text}'`);
+    if (digits === undefined)
+      throw reader.error(`${path}.${key}`, said`must be a number of pods or a percentage, not '${text}'`);
     return Math.min(PODS_MAX, percent === '%' ? Math.ceil((count * Number(digits)) / PER_CENT) : Number(digits));
   };
   const away = amount('maxUnavailable');
@@ -100,7 +137,10 @@ export const budgetOf = (reader: HelmReader, path: string, count: number, otherw
   return away ?? (there === null ? otherwise : Math.max(0, count - there));
 };
 
-/** `charts`: the chart's own hook, which one of the values takes the place of; null: it has none. `path`: where the values have theirs. */
+/**
+ * `charts`: the chart's own hook, which one of the values takes the place of; null: it has none. `path`: where the
+ * values have theirs.
+ */
 export const preStopOf = (reader: HelmReader, path: string, charts: PreStop | null): { readonly preStop?: PreStop } => {
   const value = reader.find(path)?.value;
   const isOwn = value?.kind === 'map' && value.entries.size > 0;

@@ -1,7 +1,8 @@
 /**
  * What the pods of all charts have in common: zones, names, password, and lines of configuration.
  *
- * Source: Kubernetes, "Pod topology spread constraints" and "Assigning pods to nodes"; bitnami/charts, `common` templates.
+ * Source: Kubernetes, "Pod topology spread constraints" and "Assigning pods to nodes"; bitnami/charts, `common`
+ * templates.
  */
 import { said } from '../../../engine/core/said.ts';
 import { checkLines } from '../conf/checkLines.ts';
@@ -20,11 +21,13 @@ const NAME_MAX = 40;
 const STAND_IN_PASSWORD = ASSUMED_PASSWORDS.ofChart;
 
 /**
- * The zone of the pod with that index: spread if `section` asks for it, otherwise one zone for all. A chart with one kind of pods has these
- * values at its top, and `section` is ''.
+ * The zone of the pod with that index: spread if `section` asks for it, otherwise one zone for all. A chart with one
+ * kind of pods has these values at its top, and `section` is ''.
  */
 export const podZones = (
-  reader: HelmReader, section: string, asksForZones = (path: string): boolean => hasZone(reader.find(path)?.value),
+  reader: HelmReader,
+  section: string,
+  asksForZones = (path: string): boolean => hasZone(reader.find(path)?.value),
 ): ((index: number) => string) => {
   const at = (key: string): string => (section === '' ? key : `${section}.${key}`);
   const fixed = selectedZone(reader, at('nodeSelector'));
@@ -45,7 +48,14 @@ export const mayShareNodes = (reader: HelmReader, section: string): boolean => {
   const at = (key: string): string => (section === '' ? key : `${section}.${key}`);
   const isSaid = ['topologySpreadConstraints', 'affinity'].some((key) => {
     const value = reader.find(at(key))?.value;
-    return value !== undefined && (value.kind === 'map' ? value.entries.size > 0 : value.kind === 'list' ? value.items.length > 0 : value.value !== '');
+    return (
+      value !== undefined &&
+      (value.kind === 'map'
+        ? value.entries.size > 0
+        : value.kind === 'list'
+          ? value.items.length > 0
+          : value.value !== '')
+    );
   });
   return !isSaid && ['', 'none'].includes(reader.text(at('podAntiAffinityPreset'), 'soft'));
 };
@@ -55,7 +65,8 @@ const selectedZone = (reader: HelmReader, path: string): string | null => {
   const selector = reader.find(path)?.value;
   if (selector?.kind !== 'map') return null;
   for (const [label, { value }] of selector.entries) {
-    if (ZONE_LABEL.test(label) && value.kind === 'scalar' && /^[A-Za-z0-9._-]{1,63}$/.test(String(value.value))) return String(value.value);
+    if (ZONE_LABEL.test(label) && value.kind === 'scalar' && /^[A-Za-z0-9._-]{1,63}$/.test(String(value.value)))
+      return String(value.value);
   }
   return null;
 };
@@ -72,12 +83,19 @@ const hasZoneKey = (map: YamlMap): boolean => {
   return key?.kind === 'scalar' && ZONE_LABEL.test(String(key.value));
 };
 
-/** The chart's full name: `fullnameOverride`, or `nameOverride` or else the chart's own name, behind that of the release if this has it not in it. */
+/**
+ * The chart's full name: `fullnameOverride`, or `nameOverride` or else the chart's own name, behind that of the release
+ * if this has it not in it.
+ */
 export const readName = (reader: HelmReader, otherwise: string): string => {
   const path = reader.text('fullnameOverride', '') === '' ? 'nameOverride' : 'fullnameOverride';
   const own = reader.text(path, '') === '' ? otherwise : reader.text(path, '');
-  const name = path === 'fullnameOverride' || reader.release === null ? own
-    : (reader.release.includes(own) ? reader.release : `${reader.release}-${own}`).slice(0, NAME_MAX).replace(/-+$/, '');
+  const name =
+    path === 'fullnameOverride' || reader.release === null
+      ? own
+      : (reader.release.includes(own) ? reader.release : `${reader.release}-${own}`)
+          .slice(0, NAME_MAX)
+          .replace(/-+$/, '');
   if (name.length > NAME_MAX || !/^[a-z0-9](?:[a-z0-9-]*[a-z0-9])?$/.test(name)) {
     throw reader.error(path, said`'${name}' is not a name of Kubernetes of at most ${NAME_MAX} characters`);
   }
@@ -95,15 +113,21 @@ export const readPassword = (reader: HelmReader, at: string, secretAt: string): 
   const password = secret !== '' ? '' : common === '' ? own : common;
   if (/[^!-~]/.test(password)) throw reader.error(at, said`must be of printable ASCII characters without spaces`);
   if (password !== '') return password;
-  reader.warn(secret === '' ? at : secretAt,
-    secret === '' ? said`is empty: the chart draws one; '${STAND_IN_PASSWORD}' stands for the password`
-      : said`cannot be read here; '${STAND_IN_PASSWORD}' stands for the password`);
+  reader.warn(
+    secret === '' ? at : secretAt,
+    secret === ''
+      ? said`is empty: the chart draws one; '${STAND_IN_PASSWORD}' stands for the password`
+      : said`cannot be read here; '${STAND_IN_PASSWORD}' stands for the password`,
+  );
   return STAND_IN_PASSWORD;
 };
 
 /** The lines of a configuration file in the order in which the server reads them. */
 export const confLines = (
-  reader: HelmReader, path: string, otherwise: string, kind: 'redis' | 'sentinel' = 'redis',
+  reader: HelmReader,
+  path: string,
+  otherwise: string,
+  kind: 'redis' | 'sentinel' = 'redis',
 ): readonly (readonly string[])[] => {
   const text = reader.text(path, otherwise);
   if (text.includes('{{')) throw reader.error(path, said`has a template in it, which this importer does not run`);
@@ -124,8 +148,12 @@ export const extraFlags = (reader: HelmReader, path: string): readonly (readonly
     else if (last === undefined) throw reader.error(path, said`'${word}' stands before any --option`);
     else last.push(word);
   }
-  return checkLines(lines.map((words) => lineOfWords(words, at)), 'redis', reader.file, (warning) => reader.note(warning))
-    .map(({ words }) => words);
+  return checkLines(
+    lines.map((words) => lineOfWords(words, at)),
+    'redis',
+    reader.file,
+    (warning) => reader.note(warning),
+  ).map(({ words }) => words);
 };
 
 /** `true` or `false`, or the texts that charts allow for them. */

@@ -97,7 +97,8 @@ export class HelmReader {
     const value = this.scalar(path) ?? null;
     if (value === null) return otherwise;
     const number = /^\d{1,9}$/.test(String(value)) ? Number(value) : -1;
-    if (number < min || number > max) throw this.error(path, said`must be a whole number from ${min} to ${max}, not '${String(value)}'`);
+    if (number < min || number > max)
+      throw this.error(path, said`must be a whole number from ${min} to ${max}, not '${String(value)}'`);
     return number;
   }
 
@@ -118,7 +119,12 @@ export class HelmReader {
     const map = path === '' ? root : this.find(path)?.value;
     if (map === undefined) return [];
     if (map.kind !== 'map') throw this.error(path, said`must be a map`);
-    const names = known.map((name) => spelled(path === '' ? name : `${path}.${name}`).split('.').at(-1) ?? name);
+    const names = known.map(
+      (name) =>
+        spelled(path === '' ? name : `${path}.${name}`)
+          .split('.')
+          .at(-1) ?? name,
+    );
     return [...map.entries.keys()].filter((name) => !known.includes(name) && !names.includes(name));
   }
 

@@ -1,17 +1,28 @@
 /**
- * The chart `redis` without sentinels: one primary, and with the architecture `replication` also replicas, which follow it by name.
- * Nobody ever promotes one.
+ * The chart `redis` without sentinels: one primary, and with the architecture `replication` also replicas, which follow
+ * it by name. Nobody ever promotes one.
  *
  * Always holds: the pods have no configuration file, so CONFIG REWRITE is refused and every start is like the first.
  *
- * Source: bitnami/charts, bitnami/redis: README, `start-master.sh` and `start-replica.sh` of `templates/scripts-configmap.yaml`, read for
- * their behaviour.
+ * Source: bitnami/charts, bitnami/redis: README, `start-master.sh` and `start-replica.sh` of
+ * `templates/scripts-configmap.yaml`, read for their behaviour.
  */
 import { said } from '../../../engine/core/said.ts';
 import { addressAt } from '../../topology/addresses.ts';
 import type { MachineSpec, ProcessSpec, Topology } from '../../topology/topology.ts';
 import type { Chart } from './helmChart.ts';
-import { LIVENESS, LIVES, PING, READINESS, STARTUP, budgetOf, graceMsOf, preStopOf, podOf as podIn, probesOf } from './helmHealth.ts';
+import {
+  LIVENESS,
+  LIVES,
+  PING,
+  READINESS,
+  STARTUP,
+  budgetOf,
+  graceMsOf,
+  preStopOf,
+  podOf as podIn,
+  probesOf,
+} from './helmHealth.ts';
 import { memoryOf } from './helmMemory.ts';
 import { NAMESPACE, confLines, extraFlags, podZones, readName, readPassword } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
@@ -32,27 +43,48 @@ export const replicatedPods = (reader: HelmReader, chart: Chart): Pick<Topology,
   checkSupported(reader);
   warnOfUnknown(reader);
   const name = readName(reader, chart.name);
-  if (reader.integer('master.count', 1, 0, PODS_MAX) !== 1) throw reader.error('master.count', said`other than 1 is not built yet`);
+  if (reader.integer('master.count', 1, 0, PODS_MAX) !== 1)
+    throw reader.error('master.count', said`other than 1 is not built yet`);
   const isAlone = reader.text('architecture', 'replication') === 'standalone';
   const sets: readonly PodSet[] = [
     { section: 'master', name: `${name}-${chart.product === 'valkey' ? 'primary' : 'master'}`, count: 1 },
-    ...(isAlone ? [] : [{
-      section: 'replica', name: `${name}-replicas`, count: reader.integer('replica.replicaCount', 3, 0, PODS_MAX),
-    } as const]),
+    ...(isAlone
+      ? []
+      : [
+          {
+            section: 'replica',
+            name: `${name}-replicas`,
+            count: reader.integer('replica.replicaCount', 3, 0, PODS_MAX),
+          } as const,
+        ]),
   ];
   const cluster = `${NAMESPACE}.svc.${reader.text('clusterDomain', 'cluster.local')}`;
   const common: Common = {
-    name, cluster, domain: `${name}-headless.${cluster}`, primary: `${sets[0]?.name}-0`, usesNames: reader.boolean('useHostnames', true),
-    password: reader.boolean('auth.enabled', true) ? readPassword(reader, 'auth.password', 'auth.existingSecret') : null,
+    name,
+    cluster,
+    domain: `${name}-headless.${cluster}`,
+    primary: `${sets[0]?.name}-0`,
+    usesNames: reader.boolean('useHostnames', true),
+    password: reader.boolean('auth.enabled', true)
+      ? readPassword(reader, 'auth.password', 'auth.existingSecret')
+      : null,
   };
   const machines: MachineSpec[] = [];
   const processes: ProcessSpec[] = [];
   for (const set of sets) {
     const zones = podZones(reader, set.section);
-    const pod = podIn(set.name, graceMsOf(reader, `${set.section}.terminationGracePeriodSeconds`),
-      reader.boolean(`${set.section}.pdb.create`, true) ? budgetOf(reader, `${set.section}.pdb`, set.count, 1) : null);
+    const pod = podIn(
+      set.name,
+      graceMsOf(reader, `${set.section}.terminationGracePeriodSeconds`),
+      reader.boolean(`${set.section}.pdb.create`, true) ? budgetOf(reader, `${set.section}.pdb`, set.count, 1) : null,
+    );
     for (let index = 0; index < set.count; index++) {
-      const machine: MachineSpec = { name: `${set.name}-${index}`, zone: zones(index), address: addressAt(machines.length), ...pod };
+      const machine: MachineSpec = {
+        name: `${set.name}-${index}`,
+        zone: zones(index),
+        address: addressAt(machines.length),
+        ...pod,
+      };
       machines.push(machine);
       processes.push(podOf(reader, set, machine, common));
     }
@@ -72,26 +104,50 @@ interface Common {
   readonly password: string | null;
 }
 
-const podOf = (reader: HelmReader, { section, name: setName }: PodSet, machine: MachineSpec, common: Common): ProcessSpec => {
+const podOf = (
+  reader: HelmReader,
+  { section, name: setName }: PodSet,
+  machine: MachineSpec,
+  common: Common,
+): ProcessSpec => {
   const { name: pod, address } = machine;
   const { password, usesNames, domain } = common;
   const port = String(portOf(reader, section));
   const isReplica = section === 'replica';
   const aliases = [`${pod}.${domain}`, `${pod}.${common.name}-headless`, setName, `${setName}.${common.cluster}`];
   return {
-    name: pod, kind: 'redis', machine: pod, port: Number(port), aliases,
+    name: pod,
+    kind: 'redis',
+    machine: pod,
+    port: Number(port),
+    aliases,
     directives: [
       ['port', port],
-      ...(password === null ? [['protected-mode', 'no']] : [['requirepass', password], ['masterauth', password]]),
+      ...(password === null
+        ? [['protected-mode', 'no']]
+        : [
+            ['requirepass', password],
+            ['masterauth', password],
+          ]),
       ...confLines(reader, 'commonConfiguration', COMMON_CONFIGURATION),
       ...confLines(reader, `${section}.configuration`, ''),
-      ...(isReplica ? [['replica-announce-port', port], ['replica-announce-ip', usesNames ? `${pod}.${domain}` : address]] : []),
+      ...(isReplica
+        ? [
+            ['replica-announce-port', port],
+            ['replica-announce-ip', usesNames ? `${pod}.${domain}` : address],
+          ]
+        : []),
       ...extraFlags(reader, `${section}.extraFlags`),
-      ...(isReplica ? [['replicaof', usesNames ? `${common.primary}.${domain}` : addressAt(0), String(portOf(reader, 'master'))]] : []),
+      ...(isReplica
+        ? [['replicaof', usesNames ? `${common.primary}.${domain}` : addressAt(0), String(portOf(reader, 'master'))]]
+        : []),
     ],
-    configFile: 'none', restart: 'always', persistentData: reader.boolean(`${section}.persistence.enabled`, true),
+    configFile: 'none',
+    restart: 'always',
+    persistentData: reader.boolean(`${section}.persistence.enabled`, true),
     origin: `${reader.file}: pod ${pod}`,
-    ...memoryOf(reader, section, 'nano'), ...preStopOf(reader, `${section}.lifecycleHooks`, null),
+    ...memoryOf(reader, section, 'nano'),
+    ...preStopOf(reader, `${section}.lifecycleHooks`, null),
     ...careOf(reader, section, isReplica ? `${common.primary}.${domain}:${portOf(reader, 'master')}` : null),
     // Without sentinels the headless service leads to ready pods only, too.
     services: aliases,
@@ -99,7 +155,11 @@ const podOf = (reader: HelmReader, { section, name: setName }: PodSet, machine: 
 };
 
 /** `primary`: whom the probes of a replica ask too: without it the replica is ended and started again. */
-const careOf = (reader: HelmReader, section: PodSet['section'], primary: string | null): Pick<ProcessSpec, 'probes'> => {
+const careOf = (
+  reader: HelmReader,
+  section: PodSet['section'],
+  primary: string | null,
+): Pick<ProcessSpec, 'probes'> => {
   const isAlive = { command: LIVES.command, wants: ['PONG', 'LOADING'] };
   return probesOf(reader, section, {
     startup: { asks: [LIVES], defaults: { ...STARTUP, isOff: primary === null } },

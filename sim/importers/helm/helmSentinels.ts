@@ -1,13 +1,14 @@
 /**
- * The chart `redis` with sentinels: each pod of the StatefulSet is a machine with a data node and a sentinel, which lose power together.
+ * The chart `redis` with sentinels: each pod of the StatefulSet is a machine with a data node and a sentinel, which
+ * lose power together.
  *
- * Always holds: at first the first pod is the primary and all sentinels know each other, as after the chart's installation. At every
- * later start a container asks the sentinels of the other pods for the primary, and takes its own pod if none answers. The data nodes
- * have no configuration file. That of a sentinel is written anew at each start, so a restarted sentinel has forgotten its votes and
- * epochs.
+ * Always holds: at first the first pod is the primary and all sentinels know each other, as after the chart's
+ * installation. At every later start a container asks the sentinels of the other pods for the primary, and takes its
+ * own pod if none answers. The data nodes have no configuration file. That of a sentinel is written anew at each start,
+ * so a restarted sentinel has forgotten its votes and epochs.
  *
- * Source: bitnami/charts, bitnami/redis: README, `templates/sentinel/statefulset.yaml`, `start-node.sh` and `start-sentinel.sh` of
- * `templates/scripts-configmap.yaml`, read for their behaviour.
+ * Source: bitnami/charts, bitnami/redis: README, `templates/sentinel/statefulset.yaml`, `start-node.sh` and
+ * `start-sentinel.sh` of `templates/scripts-configmap.yaml`, read for their behaviour.
  */
 import { utf8 } from '../../../engine/core/bytes.ts';
 import { sha1 } from '../../../engine/core/sha1.ts';
@@ -16,7 +17,19 @@ import { checkLines } from '../conf/checkLines.ts';
 import { sentinelDirectives } from '../../topology/sentinelDirectives.ts';
 import type { Entrypoint, MachineSpec, ProcessSpec, Topology } from '../../topology/topology.ts';
 import type { Chart } from './helmChart.ts';
-import { IN_SYNC, LIVENESS, LIVES, PING, READINESS, STARTUP, budgetOf, graceMsOf, preStopOf, podOf as podIn, probesOf } from './helmHealth.ts';
+import {
+  IN_SYNC,
+  LIVENESS,
+  LIVES,
+  PING,
+  READINESS,
+  STARTUP,
+  budgetOf,
+  graceMsOf,
+  preStopOf,
+  podOf as podIn,
+  probesOf,
+} from './helmHealth.ts';
 import { memoryOf } from './helmMemory.ts';
 import { NAMESPACE, mayShareNodes, podZones } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
@@ -30,7 +43,10 @@ const TRIES = 2;
 const PAUSE_MS = 5000;
 /** First whether there is a primary, then who it is. */
 const QUESTIONS = 2;
-/** The hooks stop waiting for a failover so long before the grace period is over, and writes are paused for a little longer. */
+/**
+ * The hooks stop waiting for a failover so long before the grace period is over, and writes are paused for a little
+ * longer.
+ */
 const HOOK_SPARE_MS = 10_000;
 const PAUSE_SPARE_MS = 2000;
 
@@ -52,41 +68,63 @@ export const sentinelPods = (reader: HelmReader, chart: Chart): Pick<Topology, '
   if (first !== undefined) {
     // The sentinel reads the chart's lines first, then those of the values.
     const at = reader.placed('sentinel.configuration');
-    checkLines(sentinel(values, pods, first, reader.file).directives.map((words) => ({ words, at })), 'sentinel', reader.file, () => {});
+    checkLines(
+      sentinel(values, pods, first, reader.file).directives.map((words) => ({ words, at })),
+      'sentinel',
+      reader.file,
+      () => {},
+    );
   }
   const graceMs = graceMsOf(reader, 'sentinel.terminationGracePeriodSeconds');
   const budget = reader.boolean('replica.pdb.create', true) ? budgetOf(reader, 'replica.pdb', pods.length, 1) : null;
   const care = careOf(reader, values, graceMs);
   return {
-    machines: pods.map(({ name, address }, index): MachineSpec => ({ name, zone: zones(index), address, ...podIn(`${values.name}-node`, graceMs, budget, mayShareNodes(reader, 'replica')) })),
+    machines: pods.map(({ name, address }, index): MachineSpec => ({
+      name,
+      zone: zones(index),
+      address,
+      ...podIn(`${values.name}-node`, graceMs, budget, mayShareNodes(reader, 'replica')),
+    })),
     processes: pods.flatMap((pod) => [
-      { ...dataNode(values, pods, pod, reader.file), ...care.redis }, { ...sentinel(values, pods, pod, reader.file), ...care.sentinel }]),
+      { ...dataNode(values, pods, pod, reader.file), ...care.redis },
+      { ...sentinel(values, pods, pod, reader.file), ...care.sentinel },
+    ]),
   };
 };
 
 type Care = Pick<ProcessSpec, 'probes' | 'preStop' | 'memoryBytesMax'>;
 
 /** Both containers have hooks: one hands over the primary, the other only waits for that. */
-const careOf = (reader: HelmReader, values: HelmValues, graceMs: number): { readonly redis: Care; readonly sentinel: Care } => {
+const careOf = (
+  reader: HelmReader,
+  values: HelmValues,
+  graceMs: number,
+): { readonly redis: Care; readonly sentinel: Care } => {
   const waitMs = Math.max(0, graceMs - HOOK_SPARE_MS);
-  const common = { sentinelPort: values.sentinelPort, primaryName: values.primaryName, password: values.sentinelsWantPassword ? values.password : null };
+  const common = {
+    sentinelPort: values.sentinelPort,
+    primaryName: values.primaryName,
+    password: values.sentinelsWantPassword ? values.password : null,
+  };
   const isWaiting = reader.boolean('sentinel.redisShutdownWaitFailover', true);
   const isInSync = reader.boolean('sentinel.replicaSyncCheck', false);
   return {
     redis: {
       ...memoryOf(reader, 'replica', 'nano'),
       ...probesOf(reader, 'replica', {
-        startup: { asks: [LIVES], defaults: STARTUP }, liveness: { asks: [LIVES], defaults: LIVENESS },
+        startup: { asks: [LIVES], defaults: STARTUP },
+        liveness: { asks: [LIVES], defaults: LIVENESS },
         readiness: { asks: isInSync ? [PING, IN_SYNC] : [PING], defaults: READINESS },
       }),
-      ...preStopOf(reader, 'replica.lifecycleHooks', { handOver: {
-        ...common, pauseWritesMs: waitMs + PAUSE_SPARE_MS, orders: true, waitMs: isWaiting ? waitMs : 0,
-      } }),
+      ...preStopOf(reader, 'replica.lifecycleHooks', {
+        handOver: { ...common, pauseWritesMs: waitMs + PAUSE_SPARE_MS, orders: true, waitMs: isWaiting ? waitMs : 0 },
+      }),
     },
     sentinel: {
       ...memoryOf(reader, 'sentinel', 'nano'),
       ...probesOf(reader, 'sentinel', {
-        startup: { asks: [PING], defaults: STARTUP }, liveness: { asks: [PING], defaults: { ...LIVENESS, ...OF_SENTINELS, every: 10 } },
+        startup: { asks: [PING], defaults: STARTUP },
+        liveness: { asks: [PING], defaults: { ...LIVENESS, ...OF_SENTINELS, every: 10 } },
         readiness: { asks: [PING], defaults: { ...READINESS, ...OF_SENTINELS } },
       }),
       ...preStopOf(reader, 'sentinel.lifecycleHooks', { handOver: { ...common, orders: false, waitMs } }),
@@ -98,7 +136,8 @@ const podOf = (values: HelmValues, index: number): Pod => {
   const name = `${values.name}-node-${index}`;
   const address = addressAt(index);
   return {
-    name, address,
+    name,
+    address,
     host: values.usesNames ? `${name}.${headless(values)}.${NAMESPACE}.svc.${values.clusterDomain}` : address,
     sentinelId: hex(sha1(utf8(`${name}\n`))),
   };
@@ -114,22 +153,36 @@ const dataNode = (values: HelmValues, pods: readonly Pod[], pod: Pod, file: stri
   const { password, port } = values;
   const entrypoint = askOthers(values, pods, pod);
   return {
-    name: pod.name, kind: 'redis', machine: pod.name, port,
+    name: pod.name,
+    kind: 'redis',
+    machine: pod.name,
+    port,
     aliases: [
-      `${pod.name}.${headless(values)}.${NAMESPACE}.svc.${values.clusterDomain}`, `${pod.name}.${headless(values)}`,
-      headless(values), values.name, `${values.name}.${NAMESPACE}.svc.${values.clusterDomain}`,
+      `${pod.name}.${headless(values)}.${NAMESPACE}.svc.${values.clusterDomain}`,
+      `${pod.name}.${headless(values)}`,
+      headless(values),
+      values.name,
+      `${values.name}.${NAMESPACE}.svc.${values.clusterDomain}`,
     ],
     directives: [
       ['port', String(port)],
-      ...(password === null ? [['protected-mode', 'no']] : [['requirepass', password], ['masterauth', password]]),
-      ['replica-announce-port', String(port)], ['replica-announce-ip', pod.host],
+      ...(password === null
+        ? [['protected-mode', 'no']]
+        : [
+            ['requirepass', password],
+            ['masterauth', password],
+          ]),
+      ['replica-announce-port', String(port)],
+      ['replica-announce-ip', pod.host],
       ...values.configuration,
       ...(first === undefined || first === pod ? [] : [['replicaof', first.host, String(port)]]),
     ],
     // The chart passes everything as options of the command.
     configFile: 'none',
     ...(entrypoint === null ? {} : { entrypoint }),
-    restart: RESTART, persistentData: values.persistentData, origin: `${file}: pod ${pod.name}`,
+    restart: RESTART,
+    persistentData: values.persistentData,
+    origin: `${file}: pod ${pod.name}`,
   };
 };
 
@@ -138,23 +191,38 @@ const sentinel = (values: HelmValues, pods: readonly Pod[], pod: Pod, file: stri
   const { port } = values;
   const entrypoint = askOthers(values, pods, pod);
   return {
-    name: `${pod.name}-sentinel`, kind: 'sentinel', machine: pod.name, port: values.sentinelPort, aliases: [],
+    name: `${pod.name}-sentinel`,
+    kind: 'sentinel',
+    machine: pod.name,
+    port: values.sentinelPort,
+    aliases: [],
     directives: sentinelDirectives({
-      primaryName: values.primaryName, primaryHost: first.host, primaryPort: port, quorum: values.quorum,
-      downAfterMs: values.downAfterMs, failoverTimeoutMs: values.failoverTimeoutMs, parallelSyncs: values.parallelSyncs,
+      primaryName: values.primaryName,
+      primaryHost: first.host,
+      primaryPort: port,
+      quorum: values.quorum,
+      downAfterMs: values.downAfterMs,
+      failoverTimeoutMs: values.failoverTimeoutMs,
+      parallelSyncs: values.parallelSyncs,
       port: values.sentinelPort,
       password: values.sentinelsWantPassword && values.password !== null ? values.password : undefined,
       primaryPassword: values.password ?? undefined,
-      resolvesNames: values.usesNames, announcesNames: values.usesNames,
-      announceIp: pod.host, announcePort: values.sentinelPort, id: pod.sentinelId,
+      resolvesNames: values.usesNames,
+      announcesNames: values.usesNames,
+      announceIp: pod.host,
+      announcePort: values.sentinelPort,
+      id: pod.sentinelId,
       knownReplicas: pods.filter((other) => other !== first).map(({ host }) => ({ host, port })),
-      knownSentinels: pods.filter((other) => other !== pod)
+      knownSentinels: pods
+        .filter((other) => other !== pod)
         .map(({ host, sentinelId: id }) => ({ host, port: values.sentinelPort, id })),
       more: values.sentinelConfiguration,
     }),
     configFile: 'rewritten',
     ...(entrypoint === null ? {} : { entrypoint }),
-    restart: RESTART, persistentData: false, origin: `${file}: pod ${pod.name}`,
+    restart: RESTART,
+    persistentData: false,
+    origin: `${file}: pod ${pod.name}`,
   };
 };
 
@@ -164,8 +232,12 @@ const askOthers = (values: HelmValues, pods: readonly Pod[], pod: Pod): Entrypoi
   if (others.length === 0) return null;
   return {
     ask: {
-      primaryName: values.primaryName, sentinels: others.map(({ host }) => `${host}:${values.sentinelPort}`),
-      password: values.sentinelsWantPassword ? values.password : null, tries: TRIES, pauseMs: PAUSE_MS, otherwise: 'primary',
+      primaryName: values.primaryName,
+      sentinels: others.map(({ host }) => `${host}:${values.sentinelPort}`),
+      password: values.sentinelsWantPassword ? values.password : null,
+      tries: TRIES,
+      pauseMs: PAUSE_MS,
+      otherwise: 'primary',
       service: { timeoutMs: values.askMs, questions: QUESTIONS },
     },
     waitForPrimaryMs: 0,

@@ -1,8 +1,8 @@
 /**
  * Reads the values of the Bitnami chart `redis` that decide what runs, with the chart's defaults.
  *
- * Always holds: a value that would change what runs, and is not modelled, is an error or a warning; values without effect here are
- * ignored; unknown ones are listed in one warning.
+ * Always holds: a value that would change what runs, and is not modelled, is an error or a warning; values without
+ * effect here are ignored; unknown ones are listed in one warning.
  *
  * Source: bitnami/charts, bitnami/redis README, "Parameters", and `values.yaml`.
  */
@@ -49,39 +49,148 @@ export const COMMON_CONFIGURATION: string = 'appendonly yes\nsave ""';
 
 /** Keys without effect in a simulation. */
 const HARMLESS: readonly string[] = [
-  'global', 'kubeVersion', 'commonLabels', 'commonAnnotations', 'secretAnnotations', 'extraDeploy', 'diagnosticMode', 'image',
-  'serviceBindings', 'networkPolicy', 'podSecurityPolicy', 'rbac', 'serviceAccount', 'pdb', 'metrics', 'volumePermissions',
-  'sysctl', 'kubectl', 'useExternalDNS', 'nameResolutionThreshold', 'nameResolutionTimeout', 'namespaceOverride',
-  'revisionHistoryLimit', 'configmapChecksumAnnotations', 'secretChecksumAnnotations', 'apiVersions', 'podDisruptionBudget', 'defaultInitContainers', 'pdbs', 'enabled',
+  'global',
+  'kubeVersion',
+  'commonLabels',
+  'commonAnnotations',
+  'secretAnnotations',
+  'extraDeploy',
+  'diagnosticMode',
+  'image',
+  'serviceBindings',
+  'networkPolicy',
+  'podSecurityPolicy',
+  'rbac',
+  'serviceAccount',
+  'pdb',
+  'metrics',
+  'volumePermissions',
+  'sysctl',
+  'kubectl',
+  'useExternalDNS',
+  'nameResolutionThreshold',
+  'nameResolutionTimeout',
+  'namespaceOverride',
+  'revisionHistoryLimit',
+  'configmapChecksumAnnotations',
+  'secretChecksumAnnotations',
+  'apiVersions',
+  'podDisruptionBudget',
+  'defaultInitContainers',
+  'pdbs',
+  'enabled',
 ];
 const UNDERSTOOD: readonly string[] = [
-  'nameOverride', 'fullnameOverride', 'clusterDomain', 'useHostnames', 'architecture', 'auth', 'commonConfiguration',
-  'existingConfigmap', 'master', 'replica', 'sentinel', 'tls',
+  'nameOverride',
+  'fullnameOverride',
+  'clusterDomain',
+  'useHostnames',
+  'architecture',
+  'auth',
+  'commonConfiguration',
+  'existingConfigmap',
+  'master',
+  'replica',
+  'sentinel',
+  'tls',
 ];
 
 const AUTH: readonly string[] = [
-  'enabled', 'sentinel', 'password', 'existingSecret', 'existingSecretPasswordKey', 'usePasswordFiles',
-  'usePasswordFileFromSecret', 'acl',
+  'enabled',
+  'sentinel',
+  'password',
+  'existingSecret',
+  'existingSecretPasswordKey',
+  'usePasswordFiles',
+  'usePasswordFileFromSecret',
+  'acl',
 ];
 /** Keys of any pod's container that decide where it runs, its rights, its probes and its network. */
 const POD: readonly string[] = [
-  'image', 'resources', 'resourcesPreset', 'containerSecurityContext', 'podSecurityContext', 'startupProbe', 'livenessProbe',
-  'readinessProbe', 'customStartupProbe', 'customLivenessProbe', 'customReadinessProbe', 'lifecycleHooks', 'extraVolumes',
-  'extraVolumeMounts', 'extraEnvVars', 'extraEnvVarsCM', 'extraEnvVarsSecret', 'service', 'terminationGracePeriodSeconds',
-  'annotations', 'persistence', 'containerPorts', 'configuration', 'revisionHistoryLimit', 'extraPodSpec', 'persistentVolumeClaimRetentionPolicy',
+  'image',
+  'resources',
+  'resourcesPreset',
+  'containerSecurityContext',
+  'podSecurityContext',
+  'startupProbe',
+  'livenessProbe',
+  'readinessProbe',
+  'customStartupProbe',
+  'customLivenessProbe',
+  'customReadinessProbe',
+  'lifecycleHooks',
+  'extraVolumes',
+  'extraVolumeMounts',
+  'extraEnvVars',
+  'extraEnvVarsCM',
+  'extraEnvVarsSecret',
+  'service',
+  'terminationGracePeriodSeconds',
+  'annotations',
+  'persistence',
+  'containerPorts',
+  'configuration',
+  'revisionHistoryLimit',
+  'extraPodSpec',
+  'persistentVolumeClaimRetentionPolicy',
 ];
 const REPLICA: readonly string[] = [
-  ...POD, 'kind', 'count', 'replicaCount', 'disableCommands', 'extraFlags', 'updateStrategy', 'minReadySeconds', 'priorityClassName',
-  'hostAliases', 'podLabels', 'podAnnotations', 'shareProcessNamespace', 'podAffinityPreset', 'podAntiAffinityPreset',
-  'nodeAffinityPreset', 'affinity', 'nodeSelector', 'tolerations', 'topologySpreadConstraints', 'dnsPolicy', 'dnsConfig',
-  'sidecars', 'initContainers', 'persistentVolumeClaimRetentionPolicy', 'schedulerName', 'serviceAccount', 'pdb',
-  'automountServiceAccountToken', 'externalMaster', 'podManagementPolicy', 'autoscaling', 'command', 'args', 'preExecCmds',
+  ...POD,
+  'kind',
+  'count',
+  'replicaCount',
+  'disableCommands',
+  'extraFlags',
+  'updateStrategy',
+  'minReadySeconds',
+  'priorityClassName',
+  'hostAliases',
+  'podLabels',
+  'podAnnotations',
+  'shareProcessNamespace',
+  'podAffinityPreset',
+  'podAntiAffinityPreset',
+  'nodeAffinityPreset',
+  'affinity',
+  'nodeSelector',
+  'tolerations',
+  'topologySpreadConstraints',
+  'dnsPolicy',
+  'dnsConfig',
+  'sidecars',
+  'initContainers',
+  'persistentVolumeClaimRetentionPolicy',
+  'schedulerName',
+  'serviceAccount',
+  'pdb',
+  'automountServiceAccountToken',
+  'externalMaster',
+  'podManagementPolicy',
+  'autoscaling',
+  'command',
+  'args',
+  'preExecCmds',
   'enableServiceLinks',
 ];
 const SENTINEL: readonly string[] = [
-  ...POD, 'enabled', 'masterSet', 'quorum', 'getMasterTimeout', 'automateClusterRecovery', 'redisShutdownWaitFailover',
-  'downAfterMilliseconds', 'failoverTimeout', 'parallelSyncs', 'command', 'args', 'preExecCmds', 'externalMaster',
-  'enableServiceLinks', 'externalAccess', 'masterService', 'replicaSyncCheck',
+  ...POD,
+  'enabled',
+  'masterSet',
+  'quorum',
+  'getMasterTimeout',
+  'automateClusterRecovery',
+  'redisShutdownWaitFailover',
+  'downAfterMilliseconds',
+  'failoverTimeout',
+  'parallelSyncs',
+  'command',
+  'args',
+  'preExecCmds',
+  'externalMaster',
+  'enableServiceLinks',
+  'externalAccess',
+  'masterService',
+  'replicaSyncCheck',
 ];
 
 export const readHelmValues = (reader: HelmReader, chart: Chart): HelmValues => {
@@ -91,18 +200,27 @@ export const readHelmValues = (reader: HelmReader, chart: Chart): HelmValues => 
   const pods = reader.integer('replica.replicaCount', 3, 1, PODS_MAX);
   const quorum = reader.integer('sentinel.quorum', 2, 1, MS_MAX);
   if (quorum > pods) {
-    reader.warn('sentinel.quorum', pods === 1 ? said`is ${quorum}, but there is 1 sentinel: they can never agree that the primary is down`
-      : said`is ${quorum}, but there are ${pods} sentinels: they can never agree that the primary is down`);
+    reader.warn(
+      'sentinel.quorum',
+      pods === 1
+        ? said`is ${quorum}, but there is 1 sentinel: they can never agree that the primary is down`
+        : said`is ${quorum}, but there are ${pods} sentinels: they can never agree that the primary is down`,
+    );
   }
   const primaryName = reader.text('sentinel.masterSet', 'mymaster');
   if (!/^[A-Za-z0-9.\-_]{1,63}$/.test(primaryName)) {
     throw reader.error('sentinel.masterSet', said`'${primaryName}' is not a name that Sentinel takes`);
   }
-  const password = reader.boolean('auth.enabled', true) ? readPassword(reader, 'auth.password', 'auth.existingSecret') : null;
+  const password = reader.boolean('auth.enabled', true)
+    ? readPassword(reader, 'auth.password', 'auth.existingSecret')
+    : null;
   return {
-    name: readName(reader, chart.name), clusterDomain: reader.text('clusterDomain', 'cluster.local'), pods,
+    name: readName(reader, chart.name),
+    clusterDomain: reader.text('clusterDomain', 'cluster.local'),
+    pods,
     usesNames: reader.boolean('useHostnames', true),
-    password, sentinelsWantPassword: password !== null && reader.boolean('auth.sentinel', true),
+    password,
+    sentinelsWantPassword: password !== null && reader.boolean('auth.sentinel', true),
     port: reader.integer('replica.containerPorts.redis', 6379, 1, PORT_MAX),
     persistentData: reader.boolean('replica.persistence.enabled', true),
     configuration: [
@@ -110,7 +228,8 @@ export const readHelmValues = (reader: HelmReader, chart: Chart): HelmValues => 
       ...confLines(reader, 'commonConfiguration', COMMON_CONFIGURATION),
       ...extraFlags(reader, 'replica.extraFlags'),
     ],
-    primaryName, quorum,
+    primaryName,
+    quorum,
     sentinelPort: reader.integer('sentinel.containerPorts.sentinel', 26_379, 1, PORT_MAX),
     downAfterMs: reader.integer('sentinel.downAfterMilliseconds', 60_000, 1, MS_MAX),
     failoverTimeoutMs: reader.integer('sentinel.failoverTimeout', 180_000, 1, MS_MAX),
@@ -139,14 +258,19 @@ export const checkSupported = (reader: HelmReader): void => {
   const parts = hasSentinels ? ['replica', 'sentinel'] : ['master', 'replica'];
   for (const path of parts.flatMap((part) => [`${part}.command`, `${part}.args`, `${part}.preExecCmds`])) {
     const entry = reader.find(path);
-    if (entry !== null && !isOwnStart(entry.value)) throw reader.error(path, said`changes what starts, and is not built yet`);
+    if (entry !== null && !isOwnStart(entry.value))
+      throw reader.error(path, said`changes what starts, and is not built yet`);
   }
 };
 
 /** Nothing, the server itself, or the image's own start script, which older versions of the chart named. */
 export const isOwnStart = (value: YamlValue): boolean => {
   const words = value.kind === 'list' ? value.items : [value];
-  return words.every((word) => word.kind === 'scalar' && (word.value === '' || /^(?:(?:\/opt\/bitnami\/scripts\/\S*)?\/run\.sh|redis-server)$/.test(String(word.value))));
+  return words.every(
+    (word) =>
+      word.kind === 'scalar' &&
+      (word.value === '' || /^(?:(?:\/opt\/bitnami\/scripts\/\S*)?\/run\.sh|redis-server)$/.test(String(word.value))),
+  );
 };
 
 export const warnOfUnknown = (reader: HelmReader): void => {
@@ -158,28 +282,51 @@ export const warnOfUnknown = (reader: HelmReader): void => {
   ];
   const first = unknown[0];
   if (first !== undefined) reader.warn(first, said`ignored: ${unknown.join(', ')}`);
-  if (!reader.boolean('enabled', true)) reader.warn('enabled', said`is false, so Helm would not install it; taken to be true`);
+  if (!reader.boolean('enabled', true))
+    reader.warn('enabled', said`is false, so Helm would not install it; taken to be true`);
   if (reader.boolean('replica.autoscaling.enabled', false)) {
-    reader.warn('replica.autoscaling.enabled', omitted('setting', said`is not modelled: there are as many pods as replicaCount says`));
+    reader.warn(
+      'replica.autoscaling.enabled',
+      omitted('setting', said`is not modelled: there are as many pods as replicaCount says`),
+    );
   }
 };
 
 const warnOfUnmodelled = (reader: HelmReader): void => {
   for (const path of ['sentinel.service.createMaster', 'sentinel.masterService.enabled']) {
-    if (reader.boolean(path, false)) reader.warn(path, omitted('proxy', said`is not modelled: clients here ask the sentinels, and do not go by the label of the primary's pod`));
+    if (reader.boolean(path, false))
+      reader.warn(
+        path,
+        omitted(
+          'proxy',
+          said`is not modelled: clients here ask the sentinels, and do not go by the label of the primary's pod`,
+        ),
+      );
   }
   if (reader.boolean('sentinel.persistence.enabled', false)) {
-    reader.warn('sentinel.persistence.enabled', omitted('setting', said`is not modelled: at each start a sentinel forgets what it wrote`));
+    reader.warn(
+      'sentinel.persistence.enabled',
+      omitted('setting', said`is not modelled: at each start a sentinel forgets what it wrote`),
+    );
   }
   if (reader.boolean('sentinel.automateClusterRecovery', false)) {
-    reader.warn('sentinel.automateClusterRecovery', omitted('setting', said`is not modelled: a starting node forces no failover`));
+    reader.warn(
+      'sentinel.automateClusterRecovery',
+      omitted('setting', said`is not modelled: a starting node forces no failover`),
+    );
   }
   if (reader.text('replica.podManagementPolicy', 'OrderedReady') === 'Parallel') {
     reader.warn('replica.podManagementPolicy', said`is not modelled: the first roll-out is taken to be in order`);
   }
   const ownPersistence = reader.boolean('master.persistence.enabled', true);
-  if (reader.find('master.persistence.enabled') !== null && ownPersistence !== reader.boolean('replica.persistence.enabled', true)) {
-    reader.warn('master.persistence.enabled', said`is not used: with sentinels all pods are as replica.persistence says`);
+  if (
+    reader.find('master.persistence.enabled') !== null &&
+    ownPersistence !== reader.boolean('replica.persistence.enabled', true)
+  ) {
+    reader.warn(
+      'master.persistence.enabled',
+      said`is not used: with sentinels all pods are as replica.persistence says`,
+    );
   }
   if (reader.text('master.configuration', '') !== '') {
     reader.warn('master.configuration', said`is not used: with sentinels all pods are as replica.configuration says`);

@@ -1,12 +1,12 @@
 /**
- * Bitnami's chart `redis` before version 14: `cluster.slaveCount`, `usePassword` and `configmap` stand for what later versions call
- * otherwise, and its sentinels go by addresses.
+ * Bitnami's chart `redis` before version 14: `cluster.slaveCount`, `usePassword` and `configmap` stand for what later
+ * versions call otherwise, and its sentinels go by addresses.
  *
- * Always holds: with sentinels the first pod is the primary at first. At later starts a container asks the service for the primary, and ends
- * if nobody names one that answers; so after a failure of all pods none of them starts.
+ * Always holds: with sentinels the first pod is the primary at first. At later starts a container asks the service for
+ * the primary, and ends if nobody names one that answers; so after a failure of all pods none of them starts.
  *
- * Source: bitnami/charts, bitnami/redis 13.0: `values.yaml`, `templates/configmap-scripts.yaml`, `configmap.yaml` and the StatefulSets, read
- * for their behaviour.
+ * Source: bitnami/charts, bitnami/redis 13.0: `values.yaml`, `templates/configmap-scripts.yaml`, `configmap.yaml` and
+ * the StatefulSets, read for their behaviour.
  */
 import { said } from '../../../engine/core/said.ts';
 import { addressAt } from '../../topology/addresses.ts';
@@ -20,9 +20,35 @@ import type { HelmReader } from './helmReader.ts';
 import { COMMON_CONFIGURATION, MS_MAX, PODS_MAX, PORT_MAX, isOwnStart } from './helmValues.ts';
 
 const KNOWN: readonly string[] = [
-  'global', 'image', 'nameOverride', 'fullnameOverride', 'cluster', 'sentinel', 'clusterDomain', 'networkPolicy', 'serviceAccount', 'rbac', 'securityContext',
-  'containerSecurityContext', 'usePassword', 'password', 'usePasswordFile', 'existingSecret', 'existingSecretPasswordKey', 'persistence', 'redisPort', 'tls',
-  'master', 'slave', 'metrics', 'volumePermissions', 'configmap', 'sysctlImage', 'podSecurityPolicy', 'podDisruptionBudget', 'enabled',
+  'global',
+  'image',
+  'nameOverride',
+  'fullnameOverride',
+  'cluster',
+  'sentinel',
+  'clusterDomain',
+  'networkPolicy',
+  'serviceAccount',
+  'rbac',
+  'securityContext',
+  'containerSecurityContext',
+  'usePassword',
+  'password',
+  'usePasswordFile',
+  'existingSecret',
+  'existingSecretPasswordKey',
+  'persistence',
+  'redisPort',
+  'tls',
+  'master',
+  'slave',
+  'metrics',
+  'volumePermissions',
+  'configmap',
+  'sysctlImage',
+  'podSecurityPolicy',
+  'podDisruptionBudget',
+  'enabled',
 ];
 const REPLICAS = 2;
 const GRACE_MS = 30_000;
@@ -50,26 +76,46 @@ export const olderPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'mac
   const replicas = reader.integer('cluster.slaveCount', REPLICAS, 0, PODS_MAX);
   const hasSentinels = isReplicated && reader.boolean('sentinel.enabled', false);
   const shared: Shared = {
-    name, cluster: `${NAMESPACE}.svc.${reader.text('clusterDomain', 'cluster.local')}`, port: reader.integer('redisPort', 6379, 1, PORT_MAX),
+    name,
+    cluster: `${NAMESPACE}.svc.${reader.text('clusterDomain', 'cluster.local')}`,
+    port: reader.integer('redisPort', 6379, 1, PORT_MAX),
     password: reader.boolean('usePassword', true) ? readPassword(reader, 'password', 'existingSecret') : null,
   };
-  const sets: readonly PodSet[] = hasSentinels ? [{ section: 'slave', name: `${name}-node`, count: replicas }]
-    : [{ section: 'master', name: `${name}-master`, count: 1 }, ...(isReplicated ? [{ section: 'slave', name: `${name}-slave`, count: replicas } as const] : [])];
+  const sets: readonly PodSet[] = hasSentinels
+    ? [{ section: 'slave', name: `${name}-node`, count: replicas }]
+    : [
+        { section: 'master', name: `${name}-master`, count: 1 },
+        ...(isReplicated ? [{ section: 'slave', name: `${name}-slave`, count: replicas } as const] : []),
+      ];
   const pods = sets.flatMap((set) => {
     const zones = podZones(reader, set.section);
     return Array.from({ length: set.count }, (_, index) => ({ set, pod: `${set.name}-${index}`, zone: zones(index) }));
   });
   const hosts = pods.map((_, index) => addressAt(index));
   return {
-    machines: pods.map(({ set, pod, zone }, index): MachineSpec => ({ name: pod, zone, address: addressAt(index), ...podIn(set.name, GRACE_MS, null) })),
+    machines: pods.map(({ set, pod, zone }, index): MachineSpec => ({
+      name: pod,
+      zone,
+      address: addressAt(index),
+      ...podIn(set.name, GRACE_MS, null),
+    })),
     processes: pods.flatMap(({ set, pod }, index): readonly ProcessSpec[] => {
       if (!hasSentinels) {
         const primary = index === 0 ? null : `${pods[0]?.pod}.${name}-headless.${shared.cluster}`;
-        return [{ ...dataNode(reader, shared, set, pod, primary), ...careOf(reader, set, primary === null ? null : `${primary}:${shared.port}`) }];
+        return [
+          {
+            ...dataNode(reader, shared, set, pod, primary),
+            ...careOf(reader, set, primary === null ? null : `${primary}:${shared.port}`),
+          },
+        ];
       }
       const entrypoint = askOthers(reader, shared, hosts, index);
       const begun = entrypoint === null ? {} : { entrypoint };
-      const node = { ...dataNode(reader, shared, set, pod, index === 0 ? null : addressAt(0)), ...begun, ...careOf(reader, set, null) };
+      const node = {
+        ...dataNode(reader, shared, set, pod, index === 0 ? null : addressAt(0)),
+        ...begun,
+        ...careOf(reader, set, null),
+      };
       return [node, { ...sentinel(reader, shared, pod), ...begun }];
     }),
   };
@@ -79,53 +125,124 @@ export const olderPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'mac
 const careOf = (reader: HelmReader, { section }: PodSet, primary: string | null): Pick<ProcessSpec, 'probes'> => {
   const isReplica = section === 'slave';
   return probesOf(reader, section, {
-    liveness: { asks: [LIVES, ...(primary === null ? [] : [{ ...LIVES, server: primary }])], defaults: isReplica ? { ...PROBED, delay: 30, every: 10 } : PROBED },
-    readiness: { asks: [PING, ...(primary === null ? [] : [{ ...PING, server: primary }])], defaults: isReplica ? { ...READINESS, every: 10, timeout: 10 } : READINESS },
+    liveness: {
+      asks: [LIVES, ...(primary === null ? [] : [{ ...LIVES, server: primary }])],
+      defaults: isReplica ? { ...PROBED, delay: 30, every: 10 } : PROBED,
+    },
+    readiness: {
+      asks: [PING, ...(primary === null ? [] : [{ ...PING, server: primary }])],
+      defaults: isReplica ? { ...READINESS, every: 10, timeout: 10 } : READINESS,
+    },
   });
 };
 
 /** `primary`: null for the first pod. */
-const dataNode = (reader: HelmReader, { name, cluster, port, password }: Shared, { section, name: setName }: PodSet, pod: string, primary: string | null): ProcessSpec => ({
-  name: pod, kind: 'redis', machine: pod, port,
-  aliases: [`${pod}.${name}-headless.${cluster}`, `${pod}.${name}-headless`, setName, `${setName}.${cluster}`, `${name}-headless`],
-  directives: [
-    ['port', String(port)], ...(password === null ? [['protected-mode', 'no']] : [['requirepass', password], ['masterauth', password]]),
-    ...confLines(reader, 'configmap', COMMON_CONFIGURATION), ...confLines(reader, `${primary === null ? 'master' : 'slave'}.configmap`, ''),
-    ...extraFlags(reader, `${section}.extraFlags`), ...(primary === null ? [] : [['replicaof', primary, String(port)]]),
+const dataNode = (
+  reader: HelmReader,
+  { name, cluster, port, password }: Shared,
+  { section, name: setName }: PodSet,
+  pod: string,
+  primary: string | null,
+): ProcessSpec => ({
+  name: pod,
+  kind: 'redis',
+  machine: pod,
+  port,
+  aliases: [
+    `${pod}.${name}-headless.${cluster}`,
+    `${pod}.${name}-headless`,
+    setName,
+    `${setName}.${cluster}`,
+    `${name}-headless`,
   ],
-  configFile: 'none', restart: 'always', persistentData: reader.boolean(`${section}.persistence.enabled`, true), origin: `${reader.file}: pod ${pod}`, ...memoryOf(reader, section),
+  directives: [
+    ['port', String(port)],
+    ...(password === null
+      ? [['protected-mode', 'no']]
+      : [
+          ['requirepass', password],
+          ['masterauth', password],
+        ]),
+    ...confLines(reader, 'configmap', COMMON_CONFIGURATION),
+    ...confLines(reader, `${primary === null ? 'master' : 'slave'}.configmap`, ''),
+    ...extraFlags(reader, `${section}.extraFlags`),
+    ...(primary === null ? [] : [['replicaof', primary, String(port)]]),
+  ],
+  configFile: 'none',
+  restart: 'always',
+  persistentData: reader.boolean(`${section}.persistence.enabled`, true),
+  origin: `${reader.file}: pod ${pod}`,
+  ...memoryOf(reader, section),
 });
 
 const sentinel = (reader: HelmReader, { port, password }: Shared, pod: string): ProcessSpec => {
   const own = reader.integer('sentinel.port', 26_379, 1, PORT_MAX);
   const setting = (key: string, otherwise: number): number => reader.integer(`sentinel.${key}`, otherwise, 1, MS_MAX);
   return {
-    name: `${pod}-sentinel`, kind: 'sentinel', machine: pod, port: own, aliases: [],
+    name: `${pod}-sentinel`,
+    kind: 'sentinel',
+    machine: pod,
+    port: own,
+    aliases: [],
     directives: sentinelDirectives({
-      primaryName: reader.text('sentinel.masterSet', 'mymaster'), primaryHost: addressAt(0), primaryPort: port, quorum: setting('quorum', 2), port: own,
-      downAfterMs: setting('downAfterMilliseconds', 20_000), failoverTimeoutMs: setting('failoverTimeout', 18_000), parallelSyncs: setting('parallelSyncs', 1),
-      password: sentinelPassword(reader, password) ?? undefined, primaryPassword: password ?? undefined, resolvesNames: false, announcesNames: false,
+      primaryName: reader.text('sentinel.masterSet', 'mymaster'),
+      primaryHost: addressAt(0),
+      primaryPort: port,
+      quorum: setting('quorum', 2),
+      port: own,
+      downAfterMs: setting('downAfterMilliseconds', 20_000),
+      failoverTimeoutMs: setting('failoverTimeout', 18_000),
+      parallelSyncs: setting('parallelSyncs', 1),
+      password: sentinelPassword(reader, password) ?? undefined,
+      primaryPassword: password ?? undefined,
+      resolvesNames: false,
+      announcesNames: false,
       more: confLines(reader, 'sentinel.configmap', '', 'sentinel'),
     }),
-    configFile: 'rewritten', restart: 'always', persistentData: false, origin: `${reader.file}: pod ${pod}`,
+    configFile: 'rewritten',
+    restart: 'always',
+    persistentData: false,
+    origin: `${reader.file}: pod ${pod}`,
     ...memoryOf(reader, 'sentinel'),
-    ...probesOf(reader, 'sentinel', { liveness: { asks: [PING], defaults: PROBED }, readiness: { asks: [PING], defaults: READINESS } }),
+    ...probesOf(reader, 'sentinel', {
+      liveness: { asks: [PING], defaults: PROBED },
+      readiness: { asks: [PING], defaults: READINESS },
+    }),
     // It orders the failover, and waits for nothing.
-    preStop: { handOver: {
-      sentinelPort: own, primaryName: reader.text('sentinel.masterSet', 'mymaster'), password: sentinelPassword(reader, password), orders: true, waitMs: 0,
-    } },
+    preStop: {
+      handOver: {
+        sentinelPort: own,
+        primaryName: reader.text('sentinel.masterSet', 'mymaster'),
+        password: sentinelPassword(reader, password),
+        orders: true,
+        waitMs: 0,
+      },
+    },
   };
 };
 
-const sentinelPassword = (reader: HelmReader, password: string | null): string | null => (reader.boolean('sentinel.usePassword', true) ? password : null);
+const sentinelPassword = (reader: HelmReader, password: string | null): string | null =>
+  reader.boolean('sentinel.usePassword', true) ? password : null;
 
-const askOthers = (reader: HelmReader, { password }: Shared, hosts: readonly string[], index: number): Entrypoint | null => {
-  const others = hosts.filter((_, other) => other !== index).map((host) => `${host}:${reader.integer('sentinel.port', 26_379, 1, PORT_MAX)}`);
+const askOthers = (
+  reader: HelmReader,
+  { password }: Shared,
+  hosts: readonly string[],
+  index: number,
+): Entrypoint | null => {
+  const others = hosts
+    .filter((_, other) => other !== index)
+    .map((host) => `${host}:${reader.integer('sentinel.port', 26_379, 1, PORT_MAX)}`);
   if (others.length === 0) return null;
   return {
     ask: {
-      primaryName: reader.text('sentinel.masterSet', 'mymaster'), sentinels: others, password: sentinelPassword(reader, password), tries: 1, pauseMs: 0,
-      otherwise: 'exit', mustAnswer: true,
+      primaryName: reader.text('sentinel.masterSet', 'mymaster'),
+      sentinels: others,
+      password: sentinelPassword(reader, password),
+      tries: 1,
+      pauseMs: 0,
+      otherwise: 'exit',
+      mustAnswer: true,
     },
     waitForPrimaryMs: 0,
   };
@@ -134,7 +251,8 @@ const askOthers = (reader: HelmReader, { password }: Shared, hosts: readonly str
 const checkSupported = (reader: HelmReader): void => {
   for (const path of ['master', 'slave'].flatMap((section) => [`${section}.command`, `${section}.preExecCmds`])) {
     const entry = reader.find(path);
-    if (entry !== null && !isOwnStart(entry.value)) throw reader.error(path, said`changes what starts, and is not built yet`);
+    if (entry !== null && !isOwnStart(entry.value))
+      throw reader.error(path, said`changes what starts, and is not built yet`);
   }
   const unknown = reader.unknown('', KNOWN);
   const [first] = unknown;

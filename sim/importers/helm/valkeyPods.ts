@@ -1,11 +1,12 @@
 /**
- * The Valkey project's own chart: one pod, or with `replica.enabled` a primary, which is always the first pod, and its replicas. Nobody ever
- * promotes one.
+ * The Valkey project's own chart: one pod, or with `replica.enabled` a primary, which is always the first pod, and its
+ * replicas. Nobody ever promotes one.
  *
- * Always holds: an init container writes the configuration when a pod is made. There is no append-only file unless `valkeyConfig` has it.
+ * Always holds: an init container writes the configuration when a pod is made. There is no append-only file unless
+ * `valkeyConfig` has it.
  *
- * Source: valkey-io/valkey-helm, valkey: `values.yaml`, `templates/init_config.yaml`, `statefulset.yaml` and `_helpers.tpl`, read for their
- * behaviour.
+ * Source: valkey-io/valkey-helm, valkey: `values.yaml`, `templates/init_config.yaml`, `statefulset.yaml` and
+ * `_helpers.tpl`, read for their behaviour.
  */
 import { said } from '../../../engine/core/said.ts';
 import { addressAt } from '../../topology/addresses.ts';
@@ -18,11 +19,50 @@ import type { HelmReader } from './helmReader.ts';
 import { PODS_MAX, PORT_MAX } from './helmValues.ts';
 
 const KNOWN: readonly string[] = [
-  'global', 'image', 'imagePullSecrets', 'nameOverride', 'fullnameOverride', 'clusterDomain', 'serviceAccount', 'podAnnotations', 'podLabels', 'workloadAnnotations',
-  'commonLabels', 'podSecurityContext', 'priorityClassName', 'runtimeClassName', 'securityContext', 'service', 'networkPolicy', 'resources', 'initResources',
-  'startupProbe', 'livenessProbe', 'readinessProbe', 'extraInitContainers', 'extraContainers', 'dataStorage', 'extraValkeySecrets', 'extraValkeyConfigs',
-  'extraVolumes', 'extraVolumeMounts', 'valkeyConfig', 'auth', 'replica', 'tls', 'nodeSelector', 'tolerations', 'affinity', 'deploymentStrategy',
-  'topologySpreadConstraints', 'podDisruptionBudget', 'valkeyLogLevel', 'env', 'metrics', 'enabled', 'extraSecretValkeyConfigs',
+  'global',
+  'image',
+  'imagePullSecrets',
+  'nameOverride',
+  'fullnameOverride',
+  'clusterDomain',
+  'serviceAccount',
+  'podAnnotations',
+  'podLabels',
+  'workloadAnnotations',
+  'commonLabels',
+  'podSecurityContext',
+  'priorityClassName',
+  'runtimeClassName',
+  'securityContext',
+  'service',
+  'networkPolicy',
+  'resources',
+  'initResources',
+  'startupProbe',
+  'livenessProbe',
+  'readinessProbe',
+  'extraInitContainers',
+  'extraContainers',
+  'dataStorage',
+  'extraValkeySecrets',
+  'extraValkeyConfigs',
+  'extraVolumes',
+  'extraVolumeMounts',
+  'valkeyConfig',
+  'auth',
+  'replica',
+  'tls',
+  'nodeSelector',
+  'tolerations',
+  'affinity',
+  'deploymentStrategy',
+  'topologySpreadConstraints',
+  'podDisruptionBudget',
+  'valkeyLogLevel',
+  'env',
+  'metrics',
+  'enabled',
+  'extraSecretValkeyConfigs',
 ];
 /** The servers always listen here. */
 const PORT = 6379;
@@ -42,42 +82,85 @@ export const valkeyPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'ma
   const cluster = `${NAMESPACE}.svc.${reader.text('clusterDomain', 'cluster.local')}`;
   const hostOf = (pod: string): string => `${pod}.${name}-headless.${cluster}`;
   const persistentData = isReplicated || isStored(reader);
-  const pod = podIn(name, GRACE_MS, isReplicated && reader.boolean('podDisruptionBudget.enabled', false) ? budgetOf(reader, 'podDisruptionBudget', count, 1) : null);
+  const pod = podIn(
+    name,
+    GRACE_MS,
+    isReplicated && reader.boolean('podDisruptionBudget.enabled', false)
+      ? budgetOf(reader, 'podDisruptionBudget', count, 1)
+      : null,
+  );
   const care = probesOf(reader, '', {
-    startup: { asks: [LIVES], defaults: PROBED }, liveness: { asks: [LIVES], defaults: PROBED }, readiness: { asks: [LIVES], defaults: { ...PROBED, isOff: true } },
+    startup: { asks: [LIVES], defaults: PROBED },
+    liveness: { asks: [LIVES], defaults: PROBED },
+    readiness: { asks: [LIVES], defaults: { ...PROBED, isOff: true } },
   });
   const memory = memoryOf(reader, '');
   return {
     machines: pods.map((name, index): MachineSpec => ({ name, zone: zones(index), address: addressAt(index), ...pod })),
     processes: pods.map((pod, index): ProcessSpec => ({
-      name: pod, kind: 'redis', machine: pod, port: PORT,
+      name: pod,
+      kind: 'redis',
+      machine: pod,
+      port: PORT,
       // The service has the first pod alone; that for reading has all.
-      aliases: [...(isReplicated ? [hostOf(pod), `${name}-headless`, `${name}-read`] : []), ...(index === 0 ? [name, `${name}.${cluster}`] : [])].filter((alias) => alias !== pod),
+      aliases: [
+        ...(isReplicated ? [hostOf(pod), `${name}-headless`, `${name}-read`] : []),
+        ...(index === 0 ? [name, `${name}.${cluster}`] : []),
+      ].filter((alias) => alias !== pod),
       directives: [
-        ['port', String(PORT)], ['protected-mode', 'no'],
+        ['port', String(PORT)],
+        ['protected-mode', 'no'],
         ...(index === 0 ? [] : following(reader, hostOf(pods[0] ?? ''), hostOf(pod), users)),
-        ...(isReplicated ? minReplicas(reader) : []), ...own, ...users.lines,
+        ...(isReplicated ? minReplicas(reader) : []),
+        ...own,
+        ...users.lines,
       ],
-      configFile: 'ofPod', restart: 'always', persistentData, origin: `${reader.file}: pod ${pod}`, ...care, ...memory,
+      configFile: 'ofPod',
+      restart: 'always',
+      persistentData,
+      origin: `${reader.file}: pod ${pod}`,
+      ...care,
+      ...memory,
       ...(index === 0 && isReplicated ? { services: [name, `${name}.${cluster}`] } : {}),
     })),
   };
 };
 
 /** What only replicas have. */
-const following = (reader: HelmReader, primary: string, own: string, { passwords }: Users): ProcessSpec['directives'] => {
+const following = (
+  reader: HelmReader,
+  primary: string,
+  own: string,
+  { passwords }: Users,
+): ProcessSpec['directives'] => {
   const user = reader.text('replica.replicationUser', 'default');
   const password = passwords.get(user);
   return [
-    ['replicaof', primary, String(reader.integer('service.port', PORT, 1, PORT_MAX))], ['replica-announce-ip', own],
-    ...(reader.boolean('replica.disklessSync', false) ? [['repl-diskless-sync', 'yes'], ['repl-diskless-sync-delay', '5']] : []),
-    ...(password === undefined ? [] : [['masterauth', password], ['masteruser', user]]),
+    ['replicaof', primary, String(reader.integer('service.port', PORT, 1, PORT_MAX))],
+    ['replica-announce-ip', own],
+    ...(reader.boolean('replica.disklessSync', false)
+      ? [
+          ['repl-diskless-sync', 'yes'],
+          ['repl-diskless-sync-delay', '5'],
+        ]
+      : []),
+    ...(password === undefined
+      ? []
+      : [
+          ['masterauth', password],
+          ['masteruser', user],
+        ]),
   ];
 };
 
 const minReplicas = (reader: HelmReader): ProcessSpec['directives'] => {
   const wanted = reader.integer('replica.minReplicasToWrite', 0, 0, PODS_MAX);
-  return wanted === 0 ? [] : [['min-replicas-to-write', String(wanted)], ['min-replicas-max-lag', String(reader.integer('replica.minReplicasMaxLag', 10, 0, PORT_MAX))]];
+  return wanted === 0
+    ? []
+    : [
+        ['min-replicas-to-write', String(wanted)],
+        ['min-replicas-max-lag', String(reader.integer('replica.minReplicasMaxLag', 10, 0, PORT_MAX))],
+      ];
 };
 
 interface Users {
@@ -92,20 +175,38 @@ const readUsers = (reader: HelmReader): Users => {
   const given = reader.find('auth.aclUsers')?.value;
   const names = given?.kind === 'map' ? [...given.entries.keys()] : [];
   const config = confLines(reader, 'auth.aclConfig', '');
-  if (names.length === 0 && config.length === 0) throw reader.error('auth.enabled', said`is true without auth.aclUsers or auth.aclConfig, and the chart refuses that`);
-  const passwords = new Map(names.map((name) => {
-    const at = `auth.aclUsers.${name}`;
-    if (!/^[\w-]{1,63}$/.test(name)) throw reader.error('auth.aclUsers', said`'${name}' is not a name`);
-    return [name, readPassword(reader, `${at}.password`, 'auth.usersExistingSecret')];
-  }));
+  if (names.length === 0 && config.length === 0)
+    throw reader.error(
+      'auth.enabled',
+      said`is true without auth.aclUsers or auth.aclConfig, and the chart refuses that`,
+    );
+  const passwords = new Map(
+    names.map((name) => {
+      const at = `auth.aclUsers.${name}`;
+      if (!/^[\w-]{1,63}$/.test(name)) throw reader.error('auth.aclUsers', said`'${name}' is not a name`);
+      return [name, readPassword(reader, `${at}.password`, 'auth.usersExistingSecret')];
+    }),
+  );
   const lines = [...passwords].map(([name, password]) => [
-    'user', name, 'on', `>${password}`, ...reader.text(`auth.aclUsers.${name}.permissions`, '').split(/\s+/).filter((rule) => rule !== '')]);
+    'user',
+    name,
+    'on',
+    `>${password}`,
+    ...reader
+      .text(`auth.aclUsers.${name}.permissions`, '')
+      .split(/\s+/)
+      .filter((rule) => rule !== ''),
+  ]);
   return { lines: [...lines, ...config], passwords };
 };
 
 const isStored = (reader: HelmReader): boolean => {
   const says = (key: string): boolean => reader.text(`dataStorage.${key}`, '') !== '';
-  return (reader.boolean('dataStorage.enabled', false) && says('requestedSize')) || says('persistentVolumeClaimName') || says('hostPath');
+  return (
+    (reader.boolean('dataStorage.enabled', false) && says('requestedSize')) ||
+    says('persistentVolumeClaimName') ||
+    says('hostPath')
+  );
 };
 
 const checkSupported = (reader: HelmReader): void => {
@@ -114,8 +215,15 @@ const checkSupported = (reader: HelmReader): void => {
     reader.warn('replica.persistence.size', said`is missing, and the chart does not install replicas without it`);
   }
   const port = reader.integer('service.port', PORT, 1, PORT_MAX);
-  if (isReplicated && port !== PORT) reader.warn('service.port', said`is ${port}, where replicas look for their primary, and it listens on ${PORT}: they never find it`);
-  const unknown = [...reader.unknown('', KNOWN), ...(reader.text('extraSecretValkeyConfigs', 'false') === 'false' ? [] : ['extraSecretValkeyConfigs'])];
+  if (isReplicated && port !== PORT)
+    reader.warn(
+      'service.port',
+      said`is ${port}, where replicas look for their primary, and it listens on ${PORT}: they never find it`,
+    );
+  const unknown = [
+    ...reader.unknown('', KNOWN),
+    ...(reader.text('extraSecretValkeyConfigs', 'false') === 'false' ? [] : ['extraSecretValkeyConfigs']),
+  ];
   const [first] = unknown;
   if (first !== undefined) reader.warn(first, said`ignored: ${unknown.join(', ')}`);
 };

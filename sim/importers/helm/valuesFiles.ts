@@ -1,8 +1,8 @@
 /**
  * The values of a release as Helm takes them from several files (`-f a.yaml -f b.yaml`).
  *
- * Always holds: maps are merged key by key; everything else is replaced as a whole by what a later file says. A `null` stays, since it takes
- * the chart's own value away.
+ * Always holds: maps are merged key by key; everything else is replaced as a whole by what a later file says. A `null`
+ * stays, since it takes the chart's own value away.
  * Source: Helm's documentation, "Values Files"; MergeMaps of its loader, read for its behaviour.
  */
 import { said } from '../../../engine/core/said.ts';
@@ -26,11 +26,14 @@ export interface Part {
 }
 
 /** Later files win. Throws `ScenarioError`. */
-export const readValues = (files: readonly DeploymentFile[]): Values => mergeValues(files.map(({ file, text }) => {
-  const tree = readYaml(isAllComments(text) ? '{}' : text, file);
-  if (tree.kind !== 'map') throw yamlError(file, tree.line, 'file', said`must be a map of values`);
-  return { file, tree };
-}));
+export const readValues = (files: readonly DeploymentFile[]): Values =>
+  mergeValues(
+    files.map(({ file, text }) => {
+      const tree = readYaml(isAllComments(text) ? '{}' : text, file);
+      if (tree.kind !== 'map') throw yamlError(file, tree.line, 'file', said`must be a map of values`);
+      return { file, tree };
+    }),
+  );
 
 /** Whoever leaves all values as they are often has them there as comments. */
 const isAllComments = (text: string): boolean => /^\s*#/m.test(text) && !/^(?!\s*(?:#|---|$))/m.test(text);
@@ -49,8 +52,17 @@ const merged = (base: Part, own: Part, origins: Map<YamlEntry, string>): YamlMap
   for (const entry of entries.values()) if (!origins.has(entry)) origins.set(entry, base.file);
   for (const [name, entry] of own.tree.entries) {
     const before = entries.get(name);
-    const both = before?.value.kind === 'map' && entry.value.kind === 'map' ? { ...entry, value: merged(
-      { tree: before.value, file: origins.get(before) ?? base.file }, { tree: entry.value, file: own.file }, origins) } : entry;
+    const both =
+      before?.value.kind === 'map' && entry.value.kind === 'map'
+        ? {
+            ...entry,
+            value: merged(
+              { tree: before.value, file: origins.get(before) ?? base.file },
+              { tree: entry.value, file: own.file },
+              origins,
+            ),
+          }
+        : entry;
     origins.set(both, own.file);
     entries.set(name, both);
   }

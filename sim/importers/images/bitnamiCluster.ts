@@ -1,9 +1,11 @@
 /**
- * What the entrypoint of the Bitnami Redis Cluster image does with a container's environment: it starts a cluster node, and on one of
- * them it also creates the cluster.
+ * What the entrypoint of the Bitnami Redis Cluster image does with a container's environment: it starts a cluster node,
+ * and on one of them it also creates the cluster.
  *
- * Always holds: a variable that would change the server, and is not modelled, is an error or a warning; it is never ignored silently.
- * Source: bitnami/containers, bitnami/redis-cluster README, "Environment variables", and `librediscluster.sh`, read for its behaviour.
+ * Always holds: a variable that would change the server, and is not modelled, is an error or a warning; it is never
+ * ignored silently.
+ * Source: bitnami/containers, bitnami/redis-cluster README, "Environment variables", and `librediscluster.sh`, read for
+ * its behaviour.
  */
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
@@ -16,7 +18,16 @@ import { type NodeNames, type ReadText, TOPOLOGY_PROCESSES_MAX } from '../../top
 import { readBitnamiConf } from './bitnamiConf.ts';
 import { savePoints } from './bitnamiRedis.ts';
 import {
-  PORT_MAX, commandFlags, flagLines, given, integerOf, isYes, isYesByDefault, readVariables, TLS_VARIABLES, variableKey,
+  PORT_MAX,
+  commandFlags,
+  flagLines,
+  given,
+  integerOf,
+  isYes,
+  isYesByDefault,
+  readVariables,
+  TLS_VARIABLES,
+  variableKey,
 } from './bitnamiVariables.ts';
 import type { ClusterContainer, Directives } from './containers.ts';
 import { keepsData } from './dataDirectory.ts';
@@ -29,31 +40,63 @@ export const DNS_PAUSE_MS = 5000;
 const DNS_TRIES_MAX = 1000;
 
 const READ: readonly string[] = [
-  'PORT_NUMBER', 'PASSWORD', 'PASSWORD_FILE', 'AOF_ENABLED', 'RDB_POLICY', 'RDB_POLICY_DISABLED', 'EXTRA_FLAGS',
-  'NODES', 'CLUSTER_CREATOR', 'CLUSTER_REPLICAS', 'CLUSTER_DYNAMIC_IPS', 'CLUSTER_ANNOUNCE_IP', 'CLUSTER_ANNOUNCE_PORT',
-  'CLUSTER_ANNOUNCE_BUS_PORT', 'CLUSTER_ANNOUNCE_HOSTNAME', 'CLUSTER_PREFERRED_ENDPOINT_TYPE', 'DNS_RETRIES',
-  'CLUSTER_SLEEP_BEFORE_DNS_LOOKUP', 'CLUSTER_DNS_LOOKUP_RETRIES', 'CLUSTER_DNS_LOOKUP_SLEEP',
+  'PORT_NUMBER',
+  'PASSWORD',
+  'PASSWORD_FILE',
+  'AOF_ENABLED',
+  'RDB_POLICY',
+  'RDB_POLICY_DISABLED',
+  'EXTRA_FLAGS',
+  'NODES',
+  'CLUSTER_CREATOR',
+  'CLUSTER_REPLICAS',
+  'CLUSTER_DYNAMIC_IPS',
+  'CLUSTER_ANNOUNCE_IP',
+  'CLUSTER_ANNOUNCE_PORT',
+  'CLUSTER_ANNOUNCE_BUS_PORT',
+  'CLUSTER_ANNOUNCE_HOSTNAME',
+  'CLUSTER_PREFERRED_ENDPOINT_TYPE',
+  'DNS_RETRIES',
+  'CLUSTER_SLEEP_BEFORE_DNS_LOOKUP',
+  'CLUSTER_DNS_LOOKUP_RETRIES',
+  'CLUSTER_DNS_LOOKUP_SLEEP',
 ];
 
-export const readBitnamiCluster = (reader: ComposeReader, service: ComposeService, read: ReadText): ClusterContainer => {
+export const readBitnamiCluster = (
+  reader: ComposeReader,
+  service: ComposeService,
+  read: ReadText,
+): ClusterContainer => {
   const variables = readVariables(reader, service, [...READ, ...TLS_VARIABLES], read);
   const { replaced, overrides } = readBitnamiConf(reader, service, read);
-  const flags = [...flagLines(reader, given(variables, 'EXTRA_FLAGS')), ...flagLines(reader, commandFlags(reader, service))];
+  const flags = [
+    ...flagLines(reader, given(variables, 'EXTRA_FLAGS')),
+    ...flagLines(reader, commandFlags(reader, service)),
+  ];
   const nodes = given(variables, 'NODES');
   if (nodes === null) {
-    throw reader.error(service.line, variableKey(service, 'REDIS_NODES'), said`is missing, and the image refuses to start so`);
+    throw reader.error(
+      service.line,
+      variableKey(service, 'REDIS_NODES'),
+      said`is missing, and the image refuses to start so`,
+    );
   }
   const password = given(variables, 'PASSWORD');
   if (password === null && !isYes(service.environment.get('ALLOW_EMPTY_PASSWORD'))) {
     throw reader.error(
-      service.line, `${service.path}.environment`,
-      said`has neither a password nor ALLOW_EMPTY_PASSWORD=yes, and the image refuses to start so`);
+      service.line,
+      `${service.path}.environment`,
+      said`has neither a password nor ALLOW_EMPTY_PASSWORD=yes, and the image refuses to start so`,
+    );
   }
   const announceIp = given(variables, 'CLUSTER_ANNOUNCE_IP');
   const isDynamic = isYesByDefault(variables.get('CLUSTER_DYNAMIC_IPS'));
   if (!isDynamic && announceIp === null) {
     throw reader.error(
-      service.line, variableKey(service, 'REDIS_CLUSTER_ANNOUNCE_IP'), said`is missing, and without dynamic addresses the image needs it`);
+      service.line,
+      variableKey(service, 'REDIS_CLUSTER_ANNOUNCE_IP'),
+      said`is missing, and without dynamic addresses the image needs it`,
+    );
   }
   const port = integerOf(reader, given(variables, 'PORT_NUMBER'), PORT_DEFAULT, 1, PORT_MAX);
   const announced: readonly (readonly [string, Placed | null])[] = [
@@ -67,7 +110,10 @@ export const readBitnamiCluster = (reader: ComposeReader, service: ComposeServic
   const creates = isYes(variables.get('CLUSTER_CREATOR'));
   const replicas = integerOf(reader, given(variables, 'CLUSTER_REPLICAS'), 1, 0, TOPOLOGY_PROCESSES_MAX);
   if (replaced !== null && lastValue(replaced, 'cluster-enabled')?.text !== 'yes') {
-    throw reader.errorAt(replaced[0]?.at ?? service.image, said`the file has no cluster-enabled yes, and the image does not add it: the node is in no cluster`);
+    throw reader.errorAt(
+      replaced[0]?.at ?? service.image,
+      said`the file has no cluster-enabled yes, and the image does not add it: the node is in no cluster`,
+    );
   }
   const isOpen = isYes(service.environment.get('ALLOW_EMPTY_PASSWORD'));
   const file: Directives = replaced?.map(({ words }) => words) ?? [
@@ -76,26 +122,56 @@ export const readBitnamiCluster = (reader: ComposeReader, service: ComposeServic
     ...savePoints(reader, variables),
     ...(isOpen && password !== null ? [['requirepass', password.text]] : []),
   ];
-  const inFile = wantedPassword([...replaced ?? [], ...overrides]) ?? (replaced === null ? password : null);
+  const inFile = wantedPassword([...(replaced ?? []), ...overrides]) ?? (replaced === null ? password : null);
   return {
     port: replaced === null ? port : portOf(reader, replaced, port),
     password: wantedPassword(flags) ?? (isOpen ? inFile : password),
     creates: creates ? { nodes, replicas } : null,
-    // The port stands on the command line before the file, and passwords behind it: none where an empty one is allowed, even if there is one.
+    // The port stands on the command line before the file, and passwords behind it: none where an empty one is allowed,
+    // even if there is one.
     directives: [
-      ...(port === PORT_DEFAULT ? [] : [['port', String(port)]]), ...file,
+      ...(port === PORT_DEFAULT ? [] : [['port', String(port)]]),
+      ...file,
       ...announced.flatMap(([name, placed]) => (placed === null ? [] : [[name, placed.text]])),
       ...overrides.map(({ words }) => words),
-      ...(!isOpen && password !== null ? [['requirepass', password.text], ['masterauth', password.text]] : replaced === null ? [] : [['protected-mode', 'no']]),
+      ...(!isOpen && password !== null
+        ? [
+            ['requirepass', password.text],
+            ['masterauth', password.text],
+          ]
+        : replaced === null
+          ? []
+          : [['protected-mode', 'no']]),
       ...flags.map(({ words }) => words),
     ],
     configFile: replaced === null ? 'set' : 'rewritten',
-    entrypoint: isDynamic ? { ask: null, waitForPrimaryMs: 0, nodes: nodeNames(nodes.text, integerOf(reader, given(variables, 'DNS_RETRIES'), DNS_TRIES, 1, DNS_TRIES_MAX)) } : null,
-    persistentData: keepsData(reader, service, service.mounts.findLast(({ target }) => DATA_DIRECTORY.test(target)), false),
+    entrypoint: isDynamic
+      ? {
+          ask: null,
+          waitForPrimaryMs: 0,
+          nodes: nodeNames(nodes.text, integerOf(reader, given(variables, 'DNS_RETRIES'), DNS_TRIES, 1, DNS_TRIES_MAX)),
+        }
+      : null,
+    persistentData: keepsData(
+      reader,
+      service,
+      service.mounts.findLast(({ target }) => DATA_DIRECTORY.test(target)),
+      false,
+    ),
   };
 };
 
 /** `redis-0 redis-1:6380`: the image looks up the names. */
 const nodeNames = (text: string, tries: number): NodeNames => ({
-  names: [...new Set(text.split(/[ ,;]+/).filter((word) => word !== '').map((word) => word.replace(/:\d+$/, '')))], tries, pauseMs: DNS_PAUSE_MS, whileRunning: true,
+  names: [
+    ...new Set(
+      text
+        .split(/[ ,;]+/)
+        .filter((word) => word !== '')
+        .map((word) => word.replace(/:\d+$/, '')),
+    ),
+  ],
+  tries,
+  pauseMs: DNS_PAUSE_MS,
+  whileRunning: true,
 });

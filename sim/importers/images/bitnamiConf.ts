@@ -1,5 +1,6 @@
 /**
- * Configuration files mounted into Bitnami's image: `redis.conf` replaces the image's own file, `overrides.conf` is included at its end.
+ * Configuration files mounted into Bitnami's image: `redis.conf` replaces the image's own file, `overrides.conf` is
+ * included at its end.
  *
  * Source: bitnami/containers, bitnami/redis README, "Configuration file" and "Overriding configuration"; `libredis.sh`
  * (redis_configure_default, redis_append_include_conf), read for its behaviour.
@@ -24,9 +25,17 @@ export interface BitnamiConf {
 const NAMES: readonly string[] = ['redis', 'valkey'];
 
 export const readBitnamiConf = (reader: ComposeReader, service: ComposeService, read: ReadText): BitnamiConf => {
-  const known = NAMES.flatMap((name) => [`/opt/bitnami/${name}/mounted-etc/${name}.conf`, `/opt/bitnami/${name}/mounted-etc/redis.conf`]);
+  const known = NAMES.flatMap((name) => [
+    `/opt/bitnami/${name}/mounted-etc/${name}.conf`,
+    `/opt/bitnami/${name}/mounted-etc/redis.conf`,
+  ]);
   const replaced = firstMounted(reader, service, [...new Set(known)], read);
-  const overrides = firstMounted(reader, service, NAMES.map((name) => `/opt/bitnami/${name}/mounted-etc/overrides.conf`), read);
+  const overrides = firstMounted(
+    reader,
+    service,
+    NAMES.map((name) => `/opt/bitnami/${name}/mounted-etc/overrides.conf`),
+    read,
+  );
   for (const { target, line, key } of service.mounts) {
     if (/^\/opt\/bitnami\/(?:redis|valkey)\/(?!mounted-etc|secrets)/.test(target)) {
       reader.warn(line, key, omitted('file', said`what is mounted at ${target} is not read`));
@@ -36,10 +45,15 @@ export const readBitnamiConf = (reader: ComposeReader, service: ComposeService, 
 };
 
 const firstMounted = (
-  reader: ComposeReader, service: ComposeService, paths: readonly string[], read: ReadText,
+  reader: ComposeReader,
+  service: ComposeService,
+  paths: readonly string[],
+  read: ReadText,
 ): readonly ConfLine[] | null => {
   for (const path of paths) {
-    const mount = service.mounts.find(({ target }) => path === target || path.startsWith(`${target.replace(/\/$/, '')}/`));
+    const mount = service.mounts.find(
+      ({ target }) => path === target || path.startsWith(`${target.replace(/\/$/, '')}/`),
+    );
     if (mount === undefined) continue;
     const place = { line: mount.line, key: mount.key, text: path };
     const isOwn = mount.target === path;
@@ -56,7 +70,11 @@ const firstMounted = (
 
 /** The directory may be mounted without that file in it. */
 const findIn = (
-  reader: ComposeReader, service: ComposeService, path: string, read: ReadText, isRequired: boolean,
+  reader: ComposeReader,
+  service: ComposeService,
+  path: string,
+  read: ReadText,
+  isRequired: boolean,
 ): { readonly file: string; readonly text: string } | null => {
   const place = { line: service.line, key: `${service.path}.volumes`, text: path };
   if (isRequired) return findMounted(reader, service.mounts, path, read, place);

@@ -1,11 +1,12 @@
 /**
- * What the entrypoint of the Bitnami Redis (and Valkey) image does with a container's environment: role, port, primary, passwords, and
- * the directives that it sets at every start.
+ * What the entrypoint of the Bitnami Redis (and Valkey) image does with a container's environment: role, port, primary,
+ * passwords, and the directives that it sets at every start.
  *
- * Always holds: a variable that would change the server, and is not modelled, is an error or a warning; it is never ignored silently.
+ * Always holds: a variable that would change the server, and is not modelled, is an error or a warning; it is never
+ * ignored silently.
  *
- * Source: bitnami/containers, bitnami/redis README, "Environment variables", and `libredis.sh`, read for its behaviour; release notes for
- * the spellings `main` and `Secondary`.
+ * Source: bitnami/containers, bitnami/redis README, "Environment variables", and `libredis.sh`, read for its behaviour;
+ * release notes for the spellings `main` and `Secondary`.
  */
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
@@ -16,7 +17,17 @@ import type { Placed } from '../placed.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import { readBitnamiConf } from './bitnamiConf.ts';
 import {
-  PORT_MAX, type Variables, commandFlags, flagLines, given, integerOf, isYes, isYesByDefault, primaryKeys, readVariables, TLS_VARIABLES,
+  PORT_MAX,
+  type Variables,
+  commandFlags,
+  flagLines,
+  given,
+  integerOf,
+  isYes,
+  isYesByDefault,
+  primaryKeys,
+  readVariables,
+  TLS_VARIABLES,
   variableKey,
 } from './bitnamiVariables.ts';
 import type { AskedSentinel, DataContainer, Directives } from './containers.ts';
@@ -25,8 +36,12 @@ import { keepsData } from './dataDirectory.ts';
 type Role = DataContainer['role'];
 
 const ROLES: Readonly<Record<string, Role>> = {
-  main: 'primary', master: 'primary', primary: 'primary',
-  secondary: 'replica', slave: 'replica', replica: 'replica',
+  main: 'primary',
+  master: 'primary',
+  primary: 'primary',
+  secondary: 'replica',
+  slave: 'replica',
+  replica: 'replica',
 };
 
 const DATA_DIRECTORY = /^\/bitnami(?:\/(?:redis|valkey)(?:\/data)?)?\/?$/;
@@ -39,26 +54,54 @@ const SENTINEL_PORT_DEFAULT = 26_379;
 
 /** Variables that are read below. */
 const READ: readonly string[] = [
-  'REPLICATION_MODE', 'PORT_NUMBER', 'MASTER_HOST', 'MASTER_PORT_NUMBER', 'AOF_ENABLED', 'EXTRA_FLAGS', 'PASSWORD',
-  'MASTER_PASSWORD', 'PASSWORD_FILE', 'MASTER_PASSWORD_FILE', 'DATABASE', 'RDB_POLICY', 'RDB_POLICY_DISABLED',
-  'REPLICA_IP', 'REPLICA_PORT', 'DISABLE_COMMANDS', 'SENTINEL_HOST', 'SENTINEL_PORT_NUMBER', 'SENTINEL_MASTER_NAME',
+  'REPLICATION_MODE',
+  'PORT_NUMBER',
+  'MASTER_HOST',
+  'MASTER_PORT_NUMBER',
+  'AOF_ENABLED',
+  'EXTRA_FLAGS',
+  'PASSWORD',
+  'MASTER_PASSWORD',
+  'PASSWORD_FILE',
+  'MASTER_PASSWORD_FILE',
+  'DATABASE',
+  'RDB_POLICY',
+  'RDB_POLICY_DISABLED',
+  'REPLICA_IP',
+  'REPLICA_PORT',
+  'DISABLE_COMMANDS',
+  'SENTINEL_HOST',
+  'SENTINEL_PORT_NUMBER',
+  'SENTINEL_MASTER_NAME',
 ];
 
 export const readBitnamiRedis = (reader: ComposeReader, service: ComposeService, read: ReadText): DataContainer => {
   const variables = readVariables(reader, service, [...READ, ...TLS_VARIABLES], read);
   const { replaced, overrides } = readBitnamiConf(reader, service, read);
-  const flags = [...flagLines(reader, given(variables, 'EXTRA_FLAGS')), ...flagLines(reader, commandFlags(reader, service))];
-  const persistentData = keepsData(reader, service, service.mounts.findLast(({ target }) => DATA_DIRECTORY.test(target)), false);
+  const flags = [
+    ...flagLines(reader, given(variables, 'EXTRA_FLAGS')),
+    ...flagLines(reader, commandFlags(reader, service)),
+  ];
+  const persistentData = keepsData(
+    reader,
+    service,
+    service.mounts.findLast(({ target }) => DATA_DIRECTORY.test(target)),
+    false,
+  );
   if (replaced !== null) {
     // At each start the image copies the mounted file over its own, and ignores the environment.
     return containerOfLines(reader, service, [...replaced, ...overrides, ...flags], {
-      keys: primaryKeys(service), configFile: 'rewritten', persistentData, first: [],
+      keys: primaryKeys(service),
+      configFile: 'rewritten',
+      persistentData,
+      first: [],
     });
   }
   const mode = readRole(reader, variables);
   const role = mode ?? 'primary';
   const primaryHost = given(variables, 'MASTER_HOST');
-  if (mode === null && primaryHost !== null) throw reader.errorAt(primaryHost, said`is given, but REDIS_REPLICATION_MODE is not`);
+  if (mode === null && primaryHost !== null)
+    throw reader.errorAt(primaryHost, said`is given, but REDIS_REPLICATION_MODE is not`);
   if (mode === 'primary' && primaryHost !== null && primaryHost.text !== service.name) {
     throw reader.errorAt(primaryHost, said`is given to a primary, which follows nobody`);
   }
@@ -67,9 +110,13 @@ export const readBitnamiRedis = (reader: ComposeReader, service: ComposeService,
   const primaryPassword = role === 'replica' ? given(variables, 'MASTER_PASSWORD') : null;
   checkPasswords(reader, service, role, password, primaryPassword);
   return {
-    role, port, password: wantedPassword([...overrides, ...flags]) ?? password, primaryPassword,
+    role,
+    port,
+    password: wantedPassword([...overrides, ...flags]) ?? password,
+    primaryPassword,
     primaryHost: role === 'replica' ? primaryHost : null,
-    primaryPort: role === 'replica' ? given(variables, 'MASTER_PORT_NUMBER') : null, primaryUser: null,
+    primaryPort: role === 'replica' ? given(variables, 'MASTER_PORT_NUMBER') : null,
+    primaryUser: null,
     sentinel: readSentinel(reader, service, role, variables),
     directives: [
       ...(port === PORT_DEFAULT ? [] : [['port', String(port)]]),
@@ -103,32 +150,44 @@ const readRole = (reader: ComposeReader, variables: Variables): Role | null => {
 };
 
 const checkPasswords = (
-  reader: ComposeReader, service: ComposeService, role: Role, password: Placed | null,
+  reader: ComposeReader,
+  service: ComposeService,
+  role: Role,
+  password: Placed | null,
   primaryPassword: Placed | null,
 ): void => {
   if (isYes(service.environment.get('ALLOW_EMPTY_PASSWORD'))) return;
   if (password === null) {
     throw reader.error(
-      service.line, `${service.path}.environment`,
-      said`has neither a password nor ALLOW_EMPTY_PASSWORD=yes, and the image refuses to start so`);
+      service.line,
+      `${service.path}.environment`,
+      said`has neither a password nor ALLOW_EMPTY_PASSWORD=yes, and the image refuses to start so`,
+    );
   }
   if (role === 'replica' && primaryPassword === null) {
     throw reader.error(
-      service.line, variableKey(service, PRIMARY_PASSWORD_VARIABLE),
-      said`is missing, and the image refuses to start a replica so (or with ALLOW_EMPTY_PASSWORD=yes)`);
+      service.line,
+      variableKey(service, PRIMARY_PASSWORD_VARIABLE),
+      said`is missing, and the image refuses to start a replica so (or with ALLOW_EMPTY_PASSWORD=yes)`,
+    );
   }
 };
 
 /** A primary uses its own password for a future primary too; a replica has a variable for that. */
 const primaryAuth = (
-  mode: Role | null, password: Placed | null, primaryPassword: Placed | null,
+  mode: Role | null,
+  password: Placed | null,
+  primaryPassword: Placed | null,
 ): readonly (readonly string[])[] => {
   const placed = mode === 'primary' ? password : primaryPassword;
   return placed === null ? [] : [['masterauth', placed.text]];
 };
 
 const readSentinel = (
-  reader: ComposeReader, service: ComposeService, role: Role, variables: Variables,
+  reader: ComposeReader,
+  service: ComposeService,
+  role: Role,
+  variables: Variables,
 ): AskedSentinel | null => {
   const host = given(variables, 'SENTINEL_HOST');
   if (host === null) return null;
@@ -139,28 +198,37 @@ const readSentinel = (
   const primaryName = given(variables, 'SENTINEL_MASTER_NAME');
   if (primaryName === null) {
     throw reader.error(
-      service.line, variableKey(service, 'REDIS_SENTINEL_MASTER_NAME'), said`is missing, so no sentinel would know the primary`);
+      service.line,
+      variableKey(service, 'REDIS_SENTINEL_MASTER_NAME'),
+      said`is missing, so no sentinel would know the primary`,
+    );
   }
   const port = given(variables, 'SENTINEL_PORT_NUMBER');
   return { host, primaryName, port: integerOf(reader, port, SENTINEL_PORT_DEFAULT, 1, PORT_MAX) };
 };
 
-/** `REDIS_RDB_POLICY`: `900#1 300#10`. If it is missing, the server's default save points are used, unless they are turned off: so in the image for clusters. */
+/**
+ * `REDIS_RDB_POLICY`: `900#1 300#10`. If it is missing, the server's default save points are used, unless they are
+ * turned off: so in the image for clusters.
+ */
 export const savePoints = (reader: ComposeReader, variables: Variables): readonly (readonly string[])[] => {
   const policy = given(variables, 'RDB_POLICY');
   if (policy === null) return isYes(variables.get('RDB_POLICY_DISABLED')) ? [['save', '']] : [];
-  return policy.text.trim().split(/\s+/).map((word) => {
-    const [, seconds, changes] = /^([1-9]\d{0,8})#(\d{1,9})$/.exec(word) ?? [];
-    if (seconds === undefined || changes === undefined) {
-      throw reader.errorAt(policy, said`'${word}' is not a save point (seconds#changes)`);
-    }
-    return ['save', seconds, changes];
-  });
+  return policy.text
+    .trim()
+    .split(/\s+/)
+    .map((word) => {
+      const [, seconds, changes] = /^([1-9]\d{0,8})#(\d{1,9})$/.exec(word) ?? [];
+      if (seconds === undefined || changes === undefined) {
+        throw reader.errorAt(policy, said`'${word}' is not a save point (seconds#changes)`);
+      }
+      return ['save', seconds, changes];
+    });
 };
 
 /**
- * The image announces a replica with the primary's port, even if it listens on another one. It also announces the machine's own address,
- * which has no effect here.
+ * The image announces a replica with the primary's port, even if it listens on another one. It also announces the
+ * machine's own address, which has no effect here.
  */
 const announcement = (reader: ComposeReader, variables: Variables, port: number): readonly (readonly string[])[] => {
   const ip = given(variables, 'REPLICA_IP');
@@ -178,5 +246,6 @@ const announcement = (reader: ComposeReader, variables: Variables, port: number)
 
 /** `REDIS_DISABLE_COMMANDS`: names with commas between them. */
 const disabledCommands = (variables: Variables): Directives =>
-  (given(variables, 'DISABLE_COMMANDS')?.text.split(/[, ]+/) ?? []).filter((name) => name !== '')
+  (given(variables, 'DISABLE_COMMANDS')?.text.split(/[, ]+/) ?? [])
+    .filter((name) => name !== '')
     .map((name) => ['rename-command', name, '']);

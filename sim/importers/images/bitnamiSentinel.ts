@@ -1,11 +1,13 @@
 /**
- * What the entrypoint of the Bitnami Redis Sentinel image does with a container's environment. It writes the configuration file at the
- * first start only; later starts use the file as the sentinel has left it, and ignore the environment.
+ * What the entrypoint of the Bitnami Redis Sentinel image does with a container's environment. It writes the
+ * configuration file at the first start only; later starts use the file as the sentinel has left it, and ignore the
+ * environment.
  *
- * Always holds: a variable that would change the sentinel, and is not modelled, is an error or a warning; it is never ignored silently.
- * `composeSentinels.ts` compares the settings with those of the data nodes.
+ * Always holds: a variable that would change the sentinel, and is not modelled, is an error or a warning; it is never
+ * ignored silently. `composeSentinels.ts` compares the settings with those of the data nodes.
  *
- * Source: bitnami/containers, bitnami/redis-sentinel README, "Environment variables", and `libredissentinel.sh`, read for its behaviour.
+ * Source: bitnami/containers, bitnami/redis-sentinel README, "Environment variables", and `libredissentinel.sh`, read
+ * for its behaviour.
  */
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
@@ -14,7 +16,15 @@ import type { Placed } from '../placed.ts';
 import { sentinelDirectives } from '../../topology/sentinelDirectives.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import {
-  PORT_MAX, given, integerOf, isYes, isYesByDefault, primaryKeys, readVariables, TLS_VARIABLES, variableKey,
+  PORT_MAX,
+  given,
+  integerOf,
+  isYes,
+  isYesByDefault,
+  primaryKeys,
+  readVariables,
+  TLS_VARIABLES,
+  variableKey,
 } from './bitnamiVariables.ts';
 import type { SentinelContainer } from './containers.ts';
 import { PRIMARY_NAME_DEFAULT } from './bitnamiDefaults.ts';
@@ -35,13 +45,30 @@ const MS_MAX = 999_999_999;
 const DATA_DIRECTORY = /^\/bitnami(?:\/(?:redis|valkey)-sentinel(?:\/conf)?)?\/?$/;
 
 const READ: readonly string[] = [
-  'MASTER_SET', 'MASTER_HOST', 'MASTER_PORT_NUMBER', 'MASTER_PASSWORD', 'MASTER_USER', 'MASTER_PASSWORD_FILE',
-  'SENTINEL_QUORUM', 'SENTINEL_DOWN_AFTER_MILLISECONDS', 'SENTINEL_FAILOVER_TIMEOUT', 'SENTINEL_PASSWORD',
-  'SENTINEL_PASSWORD_FILE', 'SENTINEL_PORT_NUMBER', 'SENTINEL_RESOLVE_HOSTNAMES', 'SENTINEL_ANNOUNCE_HOSTNAMES',
-  'SENTINEL_ANNOUNCE_IP', 'SENTINEL_ANNOUNCE_PORT', 'SENTINEL_MASTER_REBOOT_DOWN_AFTER_PERIOD',
+  'MASTER_SET',
+  'MASTER_HOST',
+  'MASTER_PORT_NUMBER',
+  'MASTER_PASSWORD',
+  'MASTER_USER',
+  'MASTER_PASSWORD_FILE',
+  'SENTINEL_QUORUM',
+  'SENTINEL_DOWN_AFTER_MILLISECONDS',
+  'SENTINEL_FAILOVER_TIMEOUT',
+  'SENTINEL_PASSWORD',
+  'SENTINEL_PASSWORD_FILE',
+  'SENTINEL_PORT_NUMBER',
+  'SENTINEL_RESOLVE_HOSTNAMES',
+  'SENTINEL_ANNOUNCE_HOSTNAMES',
+  'SENTINEL_ANNOUNCE_IP',
+  'SENTINEL_ANNOUNCE_PORT',
+  'SENTINEL_MASTER_REBOOT_DOWN_AFTER_PERIOD',
 ];
 
-export const readBitnamiSentinel = (reader: ComposeReader, service: ComposeService, read: ReadText): SentinelContainer => {
+export const readBitnamiSentinel = (
+  reader: ComposeReader,
+  service: ComposeService,
+  read: ReadText,
+): SentinelContainer => {
   const variables = readVariables(reader, service, [...READ, ...TLS_VARIABLES], read);
   refuseCommand(reader, service);
   const integer = (name: string, otherwise: number, min: number, max: number): number =>
@@ -49,7 +76,8 @@ export const readBitnamiSentinel = (reader: ComposeReader, service: ComposeServi
   const byDefault = (name: string, text: string): Placed =>
     given(variables, name) ?? { line: service.line, key: variableKey(service, `REDIS_${name}`), text };
   const user = given(variables, 'MASTER_USER');
-  if (user !== null && user.text !== 'default') throw reader.errorAt(user, said`'${user.text}': users other than 'default' are not built yet`);
+  if (user !== null && user.text !== 'default')
+    throw reader.errorAt(user, said`'${user.text}': users other than 'default' are not built yet`);
   const quorum = byDefault('SENTINEL_QUORUM', QUORUM);
   reader.integer(quorum, 1, MS_MAX);
   const announceIp = given(variables, 'SENTINEL_ANNOUNCE_IP');
@@ -60,26 +88,43 @@ export const readBitnamiSentinel = (reader: ComposeReader, service: ComposeServi
   const primaryName = checkName(reader, byDefault('MASTER_SET', PRIMARY_NAME_DEFAULT));
   const rebootDownAfterMs = integer('SENTINEL_MASTER_REBOOT_DOWN_AFTER_PERIOD', 0, 0, MS_MAX);
   const settings = {
-    quorum: Number(quorum.text), port: integer('SENTINEL_PORT_NUMBER', PORT, 1, PORT_MAX), parallelSyncs: PARALLEL_SYNCS,
+    quorum: Number(quorum.text),
+    port: integer('SENTINEL_PORT_NUMBER', PORT, 1, PORT_MAX),
+    parallelSyncs: PARALLEL_SYNCS,
     downAfterMs: integer('SENTINEL_DOWN_AFTER_MILLISECONDS', DOWN_AFTER_MS, 1, MS_MAX),
     failoverTimeoutMs: integer('SENTINEL_FAILOVER_TIMEOUT', FAILOVER_TIMEOUT_MS, 1, MS_MAX),
     resolvesNames: isYesByDefault(variables.get('SENTINEL_RESOLVE_HOSTNAMES')),
     announcesNames: isYes(variables.get('SENTINEL_ANNOUNCE_HOSTNAMES')),
-    announceIp: announceIp?.text, announcePort: announcePort === null ? undefined : reader.integer(announcePort, 1, PORT_MAX),
-    password: given(variables, 'SENTINEL_PASSWORD')?.text, primaryUser: user?.text,
+    announceIp: announceIp?.text,
+    announcePort: announcePort === null ? undefined : reader.integer(announcePort, 1, PORT_MAX),
+    password: given(variables, 'SENTINEL_PASSWORD')?.text,
+    primaryUser: user?.text,
     primaryPassword: given(variables, 'MASTER_PASSWORD')?.text,
-    more: rebootDownAfterMs === 0 ? [] : [['sentinel', REBOOT_PERIOD_DIRECTIVE, primaryName.text, String(rebootDownAfterMs)]],
+    more:
+      rebootDownAfterMs === 0
+        ? []
+        : [['sentinel', REBOOT_PERIOD_DIRECTIVE, primaryName.text, String(rebootDownAfterMs)]],
   };
   return {
-    port: settings.port, password: given(variables, 'SENTINEL_PASSWORD'), resolvesNames: settings.resolvesNames,
-    resolvesNamesAt: { line: service.line, key: variableKey(service, 'REDIS_SENTINEL_RESOLVE_HOSTNAMES') }, keys: primaryKeys(service),
-    watches: [{
-      name: primaryName, host: given(variables, 'MASTER_HOST'), port: given(variables, 'MASTER_PORT_NUMBER'), quorum,
-      password: given(variables, 'MASTER_PASSWORD'), user: null,
-    }],
+    port: settings.port,
+    password: given(variables, 'SENTINEL_PASSWORD'),
+    resolvesNames: settings.resolvesNames,
+    resolvesNamesAt: { line: service.line, key: variableKey(service, 'REDIS_SENTINEL_RESOLVE_HOSTNAMES') },
+    keys: primaryKeys(service),
+    watches: [
+      {
+        name: primaryName,
+        host: given(variables, 'MASTER_HOST'),
+        port: given(variables, 'MASTER_PORT_NUMBER'),
+        quorum,
+        password: given(variables, 'MASTER_PASSWORD'),
+        user: null,
+      },
+    ],
     configFile: 'kept',
     persistentData: service.mounts.some(({ target, isTemporary }) => DATA_DIRECTORY.test(target) && !isTemporary),
-    configure: (primaryHost, primaryPort) => sentinelDirectives({ ...settings, primaryName: primaryName.text, primaryHost, primaryPort }),
+    configure: (primaryHost, primaryPort) =>
+      sentinelDirectives({ ...settings, primaryName: primaryName.text, primaryHost, primaryPort }),
   };
 };
 

@@ -1,6 +1,6 @@
 /**
- * Reads the environment of a Bitnami container as the image's scripts do: `REDIS_X` and `VALKEY_X` are the same variable, yes is `yes`,
- * `true` or `1`, and an empty variable counts as missing.
+ * Reads the environment of a Bitnami container as the image's scripts do: `REDIS_X` and `VALKEY_X` are the same
+ * variable, yes is `yes`, `true` or `1`, and an empty variable counts as missing.
  *
  * Always holds: variables that are not used are listed in one warning for the service.
  * Source: bitnami/containers, READMEs of bitnami/redis and bitnami/redis-sentinel, "Environment variables".
@@ -21,9 +21,14 @@ export type Variables = ReadonlyMap<string, Placed>;
 
 export const PORT_MAX = 65_535;
 
-/** A variable may be given with both prefixes only if the values are equal. `known` are the names that the caller uses. */
+/**
+ * A variable may be given with both prefixes only if the values are equal. `known` are the names that the caller uses.
+ */
 export const readVariables = (
-  reader: ComposeReader, service: ComposeService, known: readonly string[], read: ReadText,
+  reader: ComposeReader,
+  service: ComposeService,
+  known: readonly string[],
+  read: ReadText,
 ): Variables => {
   const found = new Map<string, Placed>();
   const ignored: string[] = [];
@@ -33,7 +38,12 @@ export const readVariables = (
     if (/[^ -~]/.test(placed.text)) throw reader.errorAt(placed, said`must be of printable ASCII characters`);
     const other = found.get(bare);
     if (other !== undefined && other.text !== placed.text) {
-      throw reader.errorAt(placed, isSecretName(name) ? said`differs from ${other.key}` : said`says '${placed.text}', but ${other.key} says '${other.text}'`);
+      throw reader.errorAt(
+        placed,
+        isSecretName(name)
+          ? said`differs from ${other.key}`
+          : said`says '${placed.text}', but ${other.key} says '${other.text}'`,
+      );
     }
     found.set(bare, placed);
     if (!known.includes(bare)) ignored.push(name);
@@ -55,13 +65,16 @@ export const isYes = (placed: Placed | null | undefined): boolean => /^(?:yes|tr
 /** True unless it is given and means no. */
 export const isYesByDefault = (placed: Placed | undefined): boolean => placed === undefined || isYes(placed);
 
-export const integerOf = (reader: ComposeReader, placed: Placed | null, otherwise: number, min: number, max: number): number =>
-  (placed === null ? otherwise : reader.integer(placed, min, max));
+export const integerOf = (
+  reader: ComposeReader,
+  placed: Placed | null,
+  otherwise: number,
+  min: number,
+  max: number,
+): number => (placed === null ? otherwise : reader.integer(placed, min, max));
 
 /** `NAME_FILE` names a mounted file with the value of `NAME`, and has precedence. */
-const withFiles = (
-  reader: ComposeReader, service: ComposeService, variables: Variables, read: ReadText,
-): Variables => {
+const withFiles = (reader: ComposeReader, service: ComposeService, variables: Variables, read: ReadText): Variables => {
   const all = new Map(variables);
   for (const name of variables.keys()) {
     const placed = name.endsWith('PASSWORD_FILE') ? given(variables, name) : null;
@@ -74,9 +87,19 @@ const withFiles = (
 };
 
 /** Where certificates are does not matter here: see `sim/machine/tls.ts`. */
-export const TLS_VARIABLES: readonly string[] = ['', 'SENTINEL_'].flatMap((kind) => [
-  'ENABLED', 'PORT_NUMBER', 'CERT_FILE', 'KEY_FILE', 'KEY_FILE_PASS', 'CA_FILE', 'CA_DIR', 'DH_PARAMS_FILE', 'AUTH_CLIENTS',
-].map((name) => `${kind}TLS_${name}`));
+export const TLS_VARIABLES: readonly string[] = ['', 'SENTINEL_'].flatMap((kind) =>
+  [
+    'ENABLED',
+    'PORT_NUMBER',
+    'CERT_FILE',
+    'KEY_FILE',
+    'KEY_FILE_PASS',
+    'CA_FILE',
+    'CA_DIR',
+    'DH_PARAMS_FILE',
+    'AUTH_CLIENTS',
+  ].map((name) => `${kind}TLS_${name}`),
+);
 
 /** Whether the container's image switches TLS on. */
 export const hasTls = ({ environment }: Pick<ComposeService, 'environment'>): boolean =>
@@ -95,12 +118,15 @@ export const primaryKeys = (service: ComposeService): KeysOfPrimary => ({
 /** Arguments after `run.sh` are passed to the server; any other command would bypass the image's scripts. */
 export const commandFlags = (reader: ComposeReader, service: ComposeService): Placed | null => {
   const { command, entrypoint } = service;
-  if (entrypoint !== null) throw reader.errorAt(entrypoint.at, said`replaces the image's entrypoint, which is what sets everything up`);
+  if (entrypoint !== null)
+    throw reader.errorAt(entrypoint.at, said`replaces the image's entrypoint, which is what sets everything up`);
   if (command === null) return null;
   const [program = '', ...flags] = command.words;
   if (!program.endsWith('/run.sh')) {
     throw reader.errorAt(
-      command.at, said`'${command.at.text}' goes past what the image sets up; flags stand behind its run.sh, or in REDIS_EXTRA_FLAGS`);
+      command.at,
+      said`'${command.at.text}' goes past what the image sets up; flags stand behind its run.sh, or in REDIS_EXTRA_FLAGS`,
+    );
   }
   return { ...command.at, text: flags.join(' ') };
 };
@@ -116,5 +142,10 @@ export const flagLines = (reader: ComposeReader, placed: Placed | null | undefin
     else if (last === undefined) throw reader.errorAt(placed, said`'${word}' stands before any --option`);
     else last.push(word);
   }
-  return checkLines(lines.map((words) => lineOfWords(words, placed)), 'redis', reader.file, (warning) => reader.note(warning));
+  return checkLines(
+    lines.map((words) => lineOfWords(words, placed)),
+    'redis',
+    reader.file,
+    (warning) => reader.note(warning),
+  );
 };

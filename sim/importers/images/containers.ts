@@ -87,7 +87,9 @@ export interface ClusterContainer {
   readonly configFile: ConfigFileKeeping;
   /** Null: the image does nothing before the server starts. */
   readonly entrypoint: Entrypoint | null;
-  /** Only for the node that creates the cluster: the nodes, and the number of replicas per primary. Null for all others. */
+  /**
+   * Only for the node that creates the cluster: the nodes, and the number of replicas per primary. Null for all others.
+   */
   readonly creates: ClusterOrder | null;
   readonly persistentData: boolean;
 }

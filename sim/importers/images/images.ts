@@ -1,8 +1,8 @@
 /**
  * Recognises the known images by name, whatever registry, mirror or digest is around it.
  *
- * Always holds: an unknown image that serves Redis's protocol is an error, since the deployment would behave differently without it. Any
- * other image (an application, an exporter) is left out with a note.
+ * Always holds: an unknown image that serves Redis's protocol is an error, since the deployment would behave
+ * differently without it. Any other image (an application, an exporter) is left out with a note.
  * Source: the documentation of each image; Bitnami's older tags moved to `bitnamilegacy`.
  */
 import type { YamlValue } from '../yamlTree.ts';
@@ -18,7 +18,11 @@ export interface KnownImage {
   readonly isStack?: true;
 }
 
-const KINDS: Readonly<Record<string, ImageKind>> = { '': 'bitnami', '-sentinel': 'bitnamiSentinel', '-cluster': 'bitnamiCluster' };
+const KINDS: Readonly<Record<string, ImageKind>> = {
+  '': 'bitnami',
+  '-sentinel': 'bitnamiSentinel',
+  '-cluster': 'bitnamiCluster',
+};
 
 /** Null: it is none of the known images. */
 export const knownImage = (image: string): KnownImage | null => {
@@ -35,34 +39,48 @@ export const knownImage = (image: string): KnownImage | null => {
   // `redis`, `library/redis`, `registry.example:5000/library/redis`, `mirror.example/redis`
   const isLibrary = owner === 'library' || /[.:]/.test(owner) || owner === 'localhost' || owner === 'docker';
   // Its modules are not modelled; the server is the same.
-  if (/^redis-stack(?:-server)?$/.test(last) && owner === 'redis') return { kind: 'official', product: 'redis', tag: tag.replace(/-v\d+$/, ''), isStack: true };
+  if (/^redis-stack(?:-server)?$/.test(last) && owner === 'redis')
+    return { kind: 'official', product: 'redis', tag: tag.replace(/-v\d+$/, ''), isStack: true };
   if (last === 'redis' && isLibrary) return { kind: 'official', product: 'redis', tag };
   if (last === 'valkey' && (owner === 'valkey' || isLibrary)) return { kind: 'official', product: 'valkey', tag };
   return null;
 };
 
 /** Servers that speak Redis's protocol, and words that their images add to the name. */
-const SERVERS = /^(?:redis|valkey|keydb|dragonfly(?:db)?|kvrocks|garnet|redict|rejson|redisearch|redismod|redisgraph|redistimeseries)\d*$/;
-const BESIDE_SERVERS = /^(?:my|own|custom|the|docker|server|sentinel|cluster|stack|ha|master|primary|slave|replica|node|cache|db|store|base|image|alpine|debian|json|search|mod|tls|ssl|prod|dev|test|local|arm64|amd64|v?\d+)?$/;
+const SERVERS =
+  /^(?:redis|valkey|keydb|dragonfly(?:db)?|kvrocks|garnet|redict|rejson|redisearch|redismod|redisgraph|redistimeseries)\d*$/;
+const BESIDE_SERVERS =
+  /^(?:my|own|custom|the|docker|server|sentinel|cluster|stack|ha|master|primary|slave|replica|node|cache|db|store|base|image|alpine|debian|json|search|mod|tls|ssl|prod|dev|test|local|arm64|amd64|v?\d+)?$/;
 
 /** Whether its name says that it serves Redis's protocol. Such a container cannot be left out silently. */
 export const isLikeRedis = (image: string): boolean => {
   const words = (splitImage(image).name.split('/').at(-1) ?? '').toLowerCase().split(/[^a-z0-9]+/);
-  return words.some((word) => SERVERS.test(word)) && words.every((word) => SERVERS.test(word) || BESIDE_SERVERS.test(word));
+  return (
+    words.some((word) => SERVERS.test(word)) && words.every((word) => SERVERS.test(word) || BESIDE_SERVERS.test(word))
+  );
 };
 
 /** Whether it stands between clients and Redis. */
-export const isProxy = (image: string): boolean => /haproxy|envoy|twemproxy|nutcracker|predixy|nginx|traefik|codis|camellia/.test(splitImage(image).name.split('/').at(-1) ?? '');
+export const isProxy = (image: string): boolean =>
+  /haproxy|envoy|twemproxy|nutcracker|predixy|nginx|traefik|codis|camellia/.test(
+    splitImage(image).name.split('/').at(-1) ?? '',
+  );
 
 /**
- * Whether a container may stand between clients and Redis. `definition` is what the deployment file has for it. Web servers mostly serve
- * something else, so they count only if that mentions Redis or plain TCP.
+ * Whether a container may stand between clients and Redis. `definition` is what the deployment file has for it. Web
+ * servers mostly serve something else, so they count only if that mentions Redis or plain TCP.
  */
 export const mayProxyRedis = (image: string, definition: YamlValue): boolean =>
   isProxy(image) && (!/nginx|traefik/.test(image) || mentions(definition, /redis|valkey|sentinel|6379|stream|tcp/i));
 
-const mentions = (value: YamlValue, words: RegExp): boolean => (value.kind === 'scalar' ? words.test(String(value.value))
-  : value.kind === 'list' ? value.items.some((item) => mentions(item, words)) : [...value.entries].some(([key, entry]) => key !== 'protocol' && (words.test(key) || mentions(entry.value, words))));
+const mentions = (value: YamlValue, words: RegExp): boolean =>
+  value.kind === 'scalar'
+    ? words.test(String(value.value))
+    : value.kind === 'list'
+      ? value.items.some((item) => mentions(item, words))
+      : [...value.entries].some(
+          ([key, entry]) => key !== 'protocol' && (words.test(key) || mentions(entry.value, words)),
+        );
 
 const splitImage = (image: string): { readonly name: string; readonly tag: string } => {
   const [bare = ''] = image.split('@', 1);

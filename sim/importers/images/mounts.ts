@@ -29,29 +29,38 @@ export interface MountedFile {
   readonly file: string;
   readonly text: string;
   /**
-   * How it is mounted. A file that is mounted alone cannot be replaced by renaming another one over it, so a server can rewrite its
-   * configuration only in a `directory`.
+   * How it is mounted. A file that is mounted alone cannot be replaced by renaming another one over it, so a server can
+   * rewrite its configuration only in a `directory`.
    */
   readonly access: 'readOnly' | 'file' | 'directory';
 }
 
 /**
- * The file at `path` in a container with these mounts; null: there is none. `place` is for the message if it cannot be read. `isFirst`: the
- * container starts for the first time, so its volumes are empty, and files need not be there.
+ * The file at `path` in a container with these mounts; null: there is none. `place` is for the message if it cannot be
+ * read. `isFirst`: the container starts for the first time, so its volumes are empty, and files need not be there.
  */
 export const findMounted = (
-  reader: ComposeReader, mounts: readonly Mount[], path: string, read: ReadText, place: Placed, isFirst: boolean = false,
+  reader: ComposeReader,
+  mounts: readonly Mount[],
+  path: string,
+  read: ReadText,
+  place: Placed,
+  isFirst: boolean = false,
 ): MountedFile | null => {
   // The deepest mount hides the others.
-  const [mount] = mounts.filter(({ target }) => path === target || path.startsWith(`${target.replace(/\/$/, '')}/`))
+  const [mount] = mounts
+    .filter(({ target }) => path === target || path.startsWith(`${target.replace(/\/$/, '')}/`))
     .sort((one, other) => other.target.length - one.target.length);
   if (mount === undefined) return null;
   const isFile = mount.target === path;
   const access = mount.isReadOnly ? 'readOnly' : isFile && !mount.isOfImage ? 'file' : 'directory';
-  if (mount.content !== null) return { file: reader.placed<Place>(mount).file ?? reader.file, text: mount.content, access };
+  if (mount.content !== null)
+    return { file: reader.placed<Place>(mount).file ?? reader.file, text: mount.content, access };
   if (mount.hostPath === null) {
     if (isFirst) return null;
-    throw new UnreadableFileError(reader.errorAt(place, said`'${path}' is on a volume, and what that holds cannot be read here`).said);
+    throw new UnreadableFileError(
+      reader.errorAt(place, said`'${path}' is on a volume, and what that holds cannot be read here`).said,
+    );
   }
   const inside = path.slice(mount.target.replace(/\/$/, '').length);
   const file = besideFile(reader.file, isFile ? mount.hostPath : `${mount.hostPath.replace(/\/$/, '')}${inside}`);

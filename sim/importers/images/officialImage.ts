@@ -1,11 +1,11 @@
 /**
- * What a container of the official images `redis` and `valkey/valkey` runs: the server, with a mounted configuration file and the options
- * of its command. These images do not use the environment.
+ * What a container of the official images `redis` and `valkey/valkey` runs: the server, with a mounted configuration
+ * file and the options of its command. These images do not use the environment.
  *
- * Always holds: the image turns protected mode off, has its data in the anonymous volume /data, and does not wait for other containers.
- * Changes that the node makes to its configuration last only if the file is in a mounted directory.
- * Source: docker-library/redis and valkey-io/valkey-container: Dockerfile, `docker-entrypoint.sh`, documentation; sentinel.c of Redis 7.0
- * (sentinelIsRunning), for the file that must be writable.
+ * Always holds: the image turns protected mode off, has its data in the anonymous volume /data, and does not wait for
+ * other containers. Changes that the node makes to its configuration last only if the file is in a mounted directory.
+ * Source: docker-library/redis and valkey-io/valkey-container: Dockerfile, `docker-entrypoint.sh`, documentation;
+ * sentinel.c of Redis 7.0 (sentinelIsRunning), for the file that must be writable.
  */
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
@@ -17,7 +17,13 @@ import { type ConfLine, lastLine, lastValue, lineOfWords, readConf, withIncluded
 import { type Placed, besideFile, movedToLine } from '../placed.ts';
 import type { ConfigFileKeeping, ReadText } from '../../topology/topology.ts';
 import type {
-  ClusterContainer, ClusterOrder, DataContainer, Directives, KeysOfPrimary, SentinelContainer, Watch,
+  ClusterContainer,
+  ClusterOrder,
+  DataContainer,
+  Directives,
+  KeysOfPrimary,
+  SentinelContainer,
+  Watch,
 } from './containers.ts';
 import type { KnownImage } from './images.ts';
 import { type Mount, type MountedFile, findMounted } from './mounts.ts';
@@ -41,30 +47,66 @@ const PORT = 6379;
 const SENTINEL_PORT = 26_379;
 const DATA_DIRECTORY = '/data';
 /** Of the image, where start scripts put files. */
-const DIRECTORIES: readonly string[] = ['/', '/data', '/etc', '/home', '/opt', '/root', '/run', '/tmp', '/usr/local/bin', '/usr/local/etc', '/var', '/var/lib', '/var/log', '/var/run'];
+const DIRECTORIES: readonly string[] = [
+  '/',
+  '/data',
+  '/etc',
+  '/home',
+  '/opt',
+  '/root',
+  '/run',
+  '/tmp',
+  '/usr/local/bin',
+  '/usr/local/etc',
+  '/var',
+  '/var/lib',
+  '/var/log',
+  '/var/run',
+];
 const REPLICAS_MAX = 100;
 
 export const readOfficialImage = (
-  reader: ComposeReader, given: ComposeService, { product, tag, isStack }: KnownImage, read: ReadText,
+  reader: ComposeReader,
+  given: ComposeService,
+  { product, tag, isStack }: KnownImage,
+  read: ReadText,
 ): OfficialContainer => {
   const service = isStack === true ? withStackCommand(given) : given;
   const command = readServerCommand(reader, service, {
     program: `${product}-server`,
     find: (path) => {
-      const found = findMounted(reader, service.mounts, path, read, { ...(service.command ?? service.entrypoint)?.at ?? service.image, text: path }, true);
-      return found === null ? null : { file: found.file, key: null, text: found.text, isRewritten: found.access !== 'directory' };
+      const found = findMounted(
+        reader,
+        service.mounts,
+        path,
+        read,
+        { ...((service.command ?? service.entrypoint)?.at ?? service.image), text: path },
+        true,
+      );
+      return found === null
+        ? null
+        : { file: found.file, key: null, text: found.text, isRewritten: found.access !== 'directory' };
     },
     paths: service.mounts.filter(({ content }) => content !== null).map(({ target }) => target),
-    hasDirectory: (path) => DIRECTORIES.includes(path) || service.mounts.some(({ target }) => target === path || target.startsWith(`${path}/`)),
+    hasDirectory: (path) =>
+      DIRECTORIES.includes(path) ||
+      service.mounts.some(({ target }) => target === path || target.startsWith(`${path}/`)),
   });
   if (command.kind === 'tool') return { kind: 'tool', order: clusterOrder(reader, command.at, command.words) };
   warnOfVariables(reader, service, command);
   const { lines: own, keeping } = configurationOf(reader, service, command, read);
-  const lines = command.isSentinel && (command.looksUp || OLD_SENTINELS.test(`${product}:${tag}`)) ? [lineOfWords(['sentinel', 'resolve-hostnames', 'yes'], command.at), ...own] : own;
-  const checked = checkLines(lines, command.isSentinel ? 'sentinel' : 'redis', reader.file, (warning) => reader.note(warning));
+  const lines =
+    command.isSentinel && (command.looksUp || OLD_SENTINELS.test(`${product}:${tag}`))
+      ? [lineOfWords(['sentinel', 'resolve-hostnames', 'yes'], command.at), ...own]
+      : own;
+  const checked = checkLines(lines, command.isSentinel ? 'sentinel' : 'redis', reader.file, (warning) =>
+    reader.note(warning),
+  );
   if (lastValue(checked, 'daemonize')?.text === 'yes') {
     throw reader.errorAt(
-      lastLine(checked, 'daemonize')?.at ?? command.at, said`is yes: the container ends as soon as the server is in the background`);
+      lastLine(checked, 'daemonize')?.at ?? command.at,
+      said`is yes: the container ends as soon as the server is in the background`,
+    );
   }
   if (command.isSentinel) return { kind: 'sentinel', sentinel: sentinelOf(reader, service, command, checked, keeping) };
   const isCluster = lastValue(checked, 'cluster-enabled')?.text === 'yes';
@@ -73,15 +115,23 @@ export const readOfficialImage = (
     return {
       kind: 'cluster',
       cluster: {
-        port: portOf(reader, checked, PORT), password: wantedPassword(checked), persistentData, configFile: keeping,
-        directives: [...FIRST, ...directivesOf(checked)], entrypoint: null, creates: null,
+        port: portOf(reader, checked, PORT),
+        password: wantedPassword(checked),
+        persistentData,
+        configFile: keeping,
+        directives: [...FIRST, ...directivesOf(checked)],
+        entrypoint: null,
+        creates: null,
       },
     };
   }
   // Options of the command are set again at every start, whatever a sentinel had changed.
   const hasPrimaryInCommand = lastLine(checked, 'replicaof')?.at.key === command.at.key;
   const redis = containerOfLines(reader, service, checked, {
-    keys: keysOf(command), configFile: keeping === 'kept' && hasPrimaryInCommand ? 'rewritten' : keeping, persistentData, first: FIRST,
+    keys: keysOf(command),
+    configFile: keeping === 'kept' && hasPrimaryInCommand ? 'rewritten' : keeping,
+    persistentData,
+    first: FIRST,
   });
   return { kind: 'redis', redis };
 };
@@ -93,9 +143,14 @@ const withStackCommand = (service: ComposeService): ComposeService => {
   if (command !== null || entrypoint !== null) return service;
   const file = '/redis-stack.conf';
   return {
-    ...service, command: {
+    ...service,
+    command: {
       at: args ?? { line: service.line, key: `${service.path}.command`, text: '' },
-      words: ['redis-server', ...(mounts.some(({ target }) => target === file) ? [file] : []), ...args?.text.split(/\s+/).filter((word) => word !== '') ?? []],
+      words: [
+        'redis-server',
+        ...(mounts.some(({ target }) => target === file) ? [file] : []),
+        ...(args?.text.split(/\s+/).filter((word) => word !== '') ?? []),
+      ],
     },
   };
 };
@@ -109,78 +164,126 @@ interface Configuration {
 }
 
 /** The lines of the mounted file, then the options of the command, which have precedence. */
-const configurationOf = (reader: ComposeReader, service: ComposeService, command: Server, read: ReadText): Configuration => {
+const configurationOf = (
+  reader: ComposeReader,
+  service: ComposeService,
+  command: Server,
+  read: ReadText,
+): Configuration => {
   const { at, configPath, written, options } = command;
-  const findIncluded = (included: string): MountedFile | null => findMounted(reader, service.mounts, besideFile(`${DATA_DIRECTORY}/`, included), read, at);
+  const findIncluded = (included: string): MountedFile | null =>
+    findMounted(reader, service.mounts, besideFile(`${DATA_DIRECTORY}/`, included), read, at);
   const further = withIncluded(options, reader.file, findIncluded);
   if (configPath === null) return { lines: further, keeping: 'none' };
   const place: Placed = { ...at, text: configPath };
   const own = written.get(configPath);
   if (own !== undefined) {
     const text = own.key === null ? own.text : movedToLine(own.text, reader.placed(at).line);
-    return { lines: [...readConf(text, own.file, findIncluded, own.key), ...further], keeping: own.isRewritten ? 'rewritten' : 'kept' };
+    return {
+      lines: [...readConf(text, own.file, findIncluded, own.key), ...further],
+      keeping: own.isRewritten ? 'rewritten' : 'kept',
+    };
   }
   const found = findMounted(reader, service.mounts, configPath, read, place);
-  if (found === null) throw reader.errorAt(place, said`'${configPath}' is not in the image, and nothing is mounted there`);
+  if (found === null)
+    throw reader.errorAt(place, said`'${configPath}' is not in the image, and nothing is mounted there`);
   const lines = readConf(found.text, found.file, findIncluded);
   const keeping = found.access === 'directory' ? 'kept' : 'rewritten';
   if (command.isSentinel && found.access === 'readOnly') {
     throw reader.errorAt(
-      place, said`'${configPath}' is mounted read-only, and a sentinel does not start when it cannot write its configuration`);
+      place,
+      said`'${configPath}' is mounted read-only, and a sentinel does not start when it cannot write its configuration`,
+    );
   }
   if (command.isSentinel && found.access === 'file') {
     reader.warnAt(
-      place, said`'${configPath}' is mounted as a single file, which cannot be replaced: at each start a sentinel forgets what it knew`);
+      place,
+      said`'${configPath}' is mounted as a single file, which cannot be replaced: at each start a sentinel forgets what it knew`,
+    );
   }
   return { lines: [...lines, ...further], keeping };
 };
 
 const sentinelOf = (
-  reader: ComposeReader, service: ComposeService, command: Server, lines: readonly ConfLine[], keeping: ConfigFileKeeping,
+  reader: ComposeReader,
+  service: ComposeService,
+  command: Server,
+  lines: readonly ConfLine[],
+  keeping: ConfigFileKeeping,
 ): SentinelContainer => {
-  if (keeping === 'none') throw reader.errorAt(command.at, said`a sentinel does not start without a configuration file`);
+  if (keeping === 'none')
+    throw reader.errorAt(command.at, said`a sentinel does not start without a configuration file`);
   const isMonitor = ({ words }: ConfLine): boolean => words[0] === 'sentinel' && words[1]?.toLowerCase() === 'monitor';
   const saidOf = (option: string, name: string): Placed | null => {
-    const line = lines.findLast(({ words }) => words[0] === 'sentinel' && words[1]?.toLowerCase() === option && words[2] === name);
+    const line = lines.findLast(
+      ({ words }) => words[0] === 'sentinel' && words[1]?.toLowerCase() === option && words[2] === name,
+    );
     return line === undefined ? null : { ...line.at, text: line.words[3] ?? '' };
   };
-  const watches = lines.filter(isMonitor).map(({ words: [, , name = '', host = '', port = '', quorum = ''], at }): Watch => ({
-    name: { ...at, text: name }, host: { ...at, text: host }, port: { ...at, text: port }, quorum: { ...at, text: quorum },
-    password: saidOf('auth-pass', name), user: saidOf('auth-user', name),
-  }));
-  const own = lines.find(({ words }) => words[0] === 'sentinel' && ['myid', 'announce-ip'].includes(words[1]?.toLowerCase() ?? ''));
+  const watches = lines
+    .filter(isMonitor)
+    .map(({ words: [, , name = '', host = '', port = '', quorum = ''], at }): Watch => ({
+      name: { ...at, text: name },
+      host: { ...at, text: host },
+      port: { ...at, text: port },
+      quorum: { ...at, text: quorum },
+      password: saidOf('auth-pass', name),
+      user: saidOf('auth-user', name),
+    }));
+  const own = lines.find(
+    ({ words }) => words[0] === 'sentinel' && ['myid', 'announce-ip'].includes(words[1]?.toLowerCase() ?? ''),
+  );
   if (own !== undefined && service.replicas > 1) {
-    throw reader.errorAt(own.at, said`'${own.words.join(' ')}' would be that of ${service.replicas} sentinels: they would pass for one`);
+    throw reader.errorAt(
+      own.at,
+      said`'${own.words.join(' ')}' would be that of ${service.replicas} sentinels: they would pass for one`,
+    );
   }
-  if (watches.length === 0) throw reader.errorAt(command.at, said`the sentinel watches nobody: no line says sentinel monitor`);
-  const isOn = (name: string): boolean => lines.some(({ words }) =>
-    words[0] === 'sentinel' && words[1]?.toLowerCase() === name && words[2]?.toLowerCase() === 'yes');
+  if (watches.length === 0)
+    throw reader.errorAt(command.at, said`the sentinel watches nobody: no line says sentinel monitor`);
+  const isOn = (name: string): boolean =>
+    lines.some(
+      ({ words }) => words[0] === 'sentinel' && words[1]?.toLowerCase() === name && words[2]?.toLowerCase() === 'yes',
+    );
   const directives = directivesOf(lines);
   return {
-    port: portOf(reader, lines, SENTINEL_PORT), password: wantedPassword(lines), watches,
-    resolvesNames: isOn('resolve-hostnames'), resolvesNamesAt: command.at, keys: keysOf(command),
-    configFile: keeping, persistentData: keeping === 'kept' || isPersistent(...dataMount(service, lines)),
+    port: portOf(reader, lines, SENTINEL_PORT),
+    password: wantedPassword(lines),
+    watches,
+    resolvesNames: isOn('resolve-hostnames'),
+    resolvesNamesAt: command.at,
+    keys: keysOf(command),
+    configFile: keeping,
+    persistentData: keeping === 'kept' || isPersistent(...dataMount(service, lines)),
     configure: () => directives,
   };
 };
 
 const directivesOf = (lines: readonly ConfLine[]): Directives => lines.map(({ words }) => words);
 
-const isPersistent = (mount: Mount | undefined, hasOwnVolume: boolean): boolean => (mount === undefined ? hasOwnVolume : !mount.isTemporary);
+const isPersistent = (mount: Mount | undefined, hasOwnVolume: boolean): boolean =>
+  mount === undefined ? hasOwnVolume : !mount.isTemporary;
 
 /** The mount that has the data directory, and whether that is in /data, which the image declares as a volume. */
 const dataMount = (service: ComposeService, lines: readonly ConfLine[]): readonly [Mount | undefined, boolean] => {
   const directory = lastValue(lines, 'dir')?.text ?? '.';
   const path = directory.startsWith('/') ? directory : `${DATA_DIRECTORY}/${directory.replace(/^\.\/?/, '')}`;
   const within = (target: string): boolean => path === target || path.startsWith(`${target.replace(/\/$/, '')}/`);
-  const [deepest] = service.mounts.filter(({ target }) => within(target)).sort((one, other) => other.target.length - one.target.length);
+  const [deepest] = service.mounts
+    .filter(({ target }) => within(target))
+    .sort((one, other) => other.target.length - one.target.length);
   return [deepest, within(DATA_DIRECTORY)];
 };
 
 /** Warns about variables that only Bitnami's image reads. */
 const warnOfVariables = (reader: ComposeReader, service: ComposeService, command: Server): void => {
-  const ignored = [...service.environment.keys()].filter((name) => /^(?:REDIS|VALKEY|ALLOW_EMPTY)_/.test(name)
-    && name !== 'VALKEY_EXTRA_FLAGS' && name !== command.at.key.split('.').at(-1) && !command.at.text.includes(name));
+  const ignored = [...service.environment.keys()].filter(
+    (name) =>
+      /^(?:REDIS|VALKEY|ALLOW_EMPTY)_/.test(name) &&
+      name !== 'VALKEY_EXTRA_FLAGS' &&
+      name !== command.at.key.split('.').at(-1) &&
+      !command.at.text.includes(name),
+  );
   if (ignored.length === 0) return;
   reader.warn(service.line, `${service.path}.environment`, said`this image reads none of: ${ignored.join(', ')}`);
 };
@@ -193,7 +296,7 @@ const clusterOrder = (reader: ComposeReader, at: Placed, words: readonly string[
   const end = rest.findIndex((word) => word.startsWith('-'));
   const nodes = end < 0 ? rest : rest.slice(0, end);
   const option = rest.indexOf('--cluster-replicas');
-  const replicas = option < 0 ? '0' : rest[option + 1] ?? '';
+  const replicas = option < 0 ? '0' : (rest[option + 1] ?? '');
   return {
     nodes: { ...at, text: nodes.join(' ') },
     replicas: reader.integer({ ...at, text: replicas }, 0, REPLICAS_MAX),

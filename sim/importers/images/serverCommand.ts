@@ -2,8 +2,8 @@
  * Takes a container's command in the official image apart: the program, the configuration file, and the options.
  *
  * Always holds: a command that cannot be understood is an error; it is never replaced by the image's default.
- * Source: docker-library/redis and valkey-io/valkey-container, `docker-entrypoint.sh`, read for their behaviour; server.c of Redis 7.0
- * (main), for how options are distinguished from the file.
+ * Source: docker-library/redis and valkey-io/valkey-container, `docker-entrypoint.sh`, read for their behaviour;
+ * server.c of Redis 7.0 (main), for how options are distinguished from the file.
  */
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
@@ -18,17 +18,17 @@ import { SENTINEL_PROGRAM, TOOL_PROGRAM, prefixed } from '../shell/programs.ts';
 
 export type ServerCommand =
   | {
-    readonly kind: 'server';
-    readonly at: Placed;
-    readonly isSentinel: boolean;
-    /** Its path in the container; null: there is none. */
-    readonly configPath: string | null;
-    readonly options: readonly ConfLine[];
-    /** Files that a start script has made, by path. */
-    readonly written: ReadonlyMap<string, StartFile>;
-    /** Names stand in it for addresses that a start script looks up. */
-    readonly looksUp: boolean;
-  }
+      readonly kind: 'server';
+      readonly at: Placed;
+      readonly isSentinel: boolean;
+      /** Its path in the container; null: there is none. */
+      readonly configPath: string | null;
+      readonly options: readonly ConfLine[];
+      /** Files that a start script has made, by path. */
+      readonly written: ReadonlyMap<string, StartFile>;
+      /** Names stand in it for addresses that a start script looks up. */
+      readonly looksUp: boolean;
+    }
   /** `redis-cli`, which does something once and ends. */
   | { readonly kind: 'tool'; readonly at: Placed; readonly words: readonly string[] };
 
@@ -39,7 +39,11 @@ const CLIENT_ONLY = /^(?!.*(?:redis|valkey)-(?:server|sentinel)).*(?:redis|valke
 export type ContainerOfImage = Omit<Container, 'variables' | 'ownName' | 'fullName' | 'answer' | 'file' | 'key'>;
 
 /** Throws `ScenarioError`. */
-export const readServerCommand = (reader: ComposeReader, service: ComposeService, container: ContainerOfImage): ServerCommand => {
+export const readServerCommand = (
+  reader: ComposeReader,
+  service: ComposeService,
+  container: ContainerOfImage,
+): ServerCommand => {
   const { entrypoint, command, environment } = service;
   const at = (command ?? entrypoint)?.at ?? { line: service.line, key: `${service.path}.command`, text: '' };
   const given = command?.words ?? [];
@@ -49,11 +53,17 @@ export const readServerCommand = (reader: ComposeReader, service: ComposeService
   try {
     const ownName = (service.hostname ?? service.containerName)?.text ?? service.name;
     const { server, order, files, looksUp } = followStart(words, {
-      ...container, variables, ownName, ...(service.fullName === undefined ? {} : { fullName: service.fullName }),
-      ...(service.answer === undefined ? {} : { answer: service.answer }), file: reader.placed(at).file ?? reader.file, key: at.key,
+      ...container,
+      variables,
+      ownName,
+      ...(service.fullName === undefined ? {} : { fullName: service.fullName }),
+      ...(service.answer === undefined ? {} : { answer: service.answer }),
+      file: reader.placed(at).file ?? reader.file,
+      key: at.key,
     });
     if (server !== null) return ofWords(reader, { at, words: server, written: files, looksUp }, environment);
-    if (order !== null || words.some((word) => TOOL_PROGRAM.test(word) || CLIENT_ONLY.test(word))) return { kind: 'tool', at, words: order ?? [] };
+    if (order !== null || words.some((word) => TOOL_PROGRAM.test(word) || CLIENT_ONLY.test(word)))
+      return { kind: 'tool', at, words: order ?? [] };
     throw reader.errorAt(at, said`'${words.join(' ')}' does not start a server that this importer knows`);
   } catch (error) {
     if (!(error instanceof ShellProblem)) throw error;
@@ -68,10 +78,14 @@ interface StartedServer extends PlacedWords {
   readonly looksUp: boolean;
 }
 
-const ofWords = (reader: ComposeReader, { at, words, written, looksUp }: StartedServer, environment: ReadonlyMap<string, Placed>): ServerCommand => {
+const ofWords = (
+  reader: ComposeReader,
+  { at, words, written, looksUp }: StartedServer,
+  environment: ReadonlyMap<string, Placed>,
+): ServerCommand => {
   const [program = '', ...rest] = words;
   const extra = environment.get('VALKEY_EXTRA_FLAGS');
-  const flags = program.includes('valkey') ? extra?.text.split(/\s+/).filter((word) => word !== '') ?? [] : [];
+  const flags = program.includes('valkey') ? (extra?.text.split(/\s+/).filter((word) => word !== '') ?? []) : [];
   const args = [...rest, ...flags];
   const hasFile = args[0] !== undefined && !args[0].startsWith('-');
   if (args[0] === '-') throw reader.errorAt(at, said`reads the configuration from standard input, which is not here`);
@@ -79,10 +93,14 @@ const ofWords = (reader: ComposeReader, { at, words, written, looksUp }: Started
   const options = optionLines(reader, at, hasFile ? args.slice(1) : args);
   const isSentinel = SENTINEL_PROGRAM.test(program) || options.some(({ words: [name] }) => name === 'sentinel');
   return {
-    kind: 'server', at, isSentinel, configPath,
+    kind: 'server',
+    at,
+    isSentinel,
+    configPath,
     // `--sentinel` alone chooses the mode; with a value it is a directive.
     options: options.filter(({ words: line }) => line[0] !== 'sentinel' || line.length > 1),
-    written, looksUp,
+    written,
+    looksUp,
   };
 };
 
@@ -94,7 +112,7 @@ const optionLines = (reader: ComposeReader, at: Placed, args: readonly string[])
   const lines: string[][] = [];
   for (const word of args) {
     const last = lines.at(-1);
-    if (word.startsWith('--')) lines.push([...splitShellWords(word.slice(2)) ?? [word.slice(2)]]);
+    if (word.startsWith('--')) lines.push([...(splitShellWords(word.slice(2)) ?? [word.slice(2)])]);
     else if (last === undefined) throw reader.errorAt(at, said`'${word}' stands before any --option`);
     else last.push(word);
   }

@@ -14,7 +14,12 @@ import { releasesIn } from './release.ts';
 import { importRendered } from './renderedChart.ts';
 
 /** All files together are one deployment. `applications`: see `importDeployment`. Throws `ScenarioError`. */
-export const importKubernetes = (given: readonly DeploymentFile[], read: ReadText, applications: readonly string[], versions: ImageVersions): Topology => {
+export const importKubernetes = (
+  given: readonly DeploymentFile[],
+  read: ReadText,
+  applications: readonly string[],
+  versions: ImageVersions,
+): Topology => {
   const warnings = new Warnings();
   const warn = (warning: Sentence): void => warnings.add(warning);
   const { files, made } = kustomized(given, read, warn);
@@ -25,5 +30,9 @@ export const importKubernetes = (given: readonly DeploymentFile[], read: ReadTex
   if (first === undefined) throw refuse({ file: files[0]?.file ?? '', line: 1, key: 'file' }, said`is empty`);
   const objects = objectsOf(files, read, manifests);
   for (const warning of warnings.all) objects.reader.note(warning);
-  return importOperated(objects, versions) ?? importRendered(objects, versions) ?? importPods(objects, read, applications, versions);
+  return (
+    importOperated(objects, versions) ??
+    importRendered(objects, versions) ??
+    importPods(objects, read, applications, versions)
+  );
 };

@@ -20,9 +20,15 @@ const NOT_OPERATED = /^(?:|apps|batch|policy|.*\.k8s\.io|monitoring\.coreos\.com
 /** Null: no resource is one. Throws `ScenarioError`. */
 export const importOperated = (objects: Objects, versions: ImageVersions): Topology | null => {
   const { manifests, reader } = objects;
-  const resources = manifests.filter(({ group, kind }) => group === SPOTAHOME || (group === OPSTREE && kind !== 'RedisSentinel'));
+  const resources = manifests.filter(
+    ({ group, kind }) => group === SPOTAHOME || (group === OPSTREE && kind !== 'RedisSentinel'),
+  );
   const [first, second] = resources;
-  if (second !== undefined) throw reader.errorAt(placeIn(second, 'kind'), said`is one of several deployments, ${first?.name ?? ''} is another; give one at a time`);
+  if (second !== undefined)
+    throw reader.errorAt(
+      placeIn(second, 'kind'),
+      said`is one of several deployments, ${first?.name ?? ''} is another; give one at a time`,
+    );
   if (first === undefined) {
     refuseOthers(objects);
     return null;
@@ -30,16 +36,28 @@ export const importOperated = (objects: Objects, versions: ImageVersions): Topol
   const { note, ...pods } = deployed(objects, first);
   const processes = entryAt(first.tree, 'spec', 'TLS') === null ? pods.processes : pods.processes.map(withTls);
   const image = textAt(first.tree, 'spec', 'redis', 'image') || textAt(first.tree, 'spec', 'kubernetesConfig', 'image');
-  const tag = (/:v?([\w.-]+)$/.exec(image)?.[1] ?? (first.group === SPOTAHOME ? '6.2.6-alpine' : ''));
+  const tag = /:v?([\w.-]+)$/.exec(image)?.[1] ?? (first.group === SPOTAHOME ? '6.2.6-alpine' : '');
   const version = versions.of({ product: knownImage(image)?.product ?? 'redis', tag });
-  return { name: reader.file, ...pods, processes: processes.map((process) => ({ ...process, ...version })), ...told(reader.warnings, [...versions.notes, note]) };
+  return {
+    name: reader.file,
+    ...pods,
+    processes: processes.map((process) => ({ ...process, ...version })),
+    ...told(reader.warnings, [...versions.notes, note]),
+  };
 };
 
-const deployed = (objects: Objects, manifest: Manifest): Pick<Topology, 'machines' | 'processes' | 'cluster'> & { readonly note: Sentence } => {
+const deployed = (
+  objects: Objects,
+  manifest: Manifest,
+): Pick<Topology, 'machines' | 'processes' | 'cluster'> & { readonly note: Sentence } => {
   if (manifest.group === SPOTAHOME) return { ...redisFailover(objects, manifest), note: FAILOVER_NOTE };
   if (manifest.kind === 'RedisCluster') return { ...redisCluster(objects, manifest), note: CLUSTER_NOTE };
-  const sentinel = objects.manifests.find(({ group, kind, tree }) => group === OPSTREE && kind === 'RedisSentinel'
-    && textAt(tree, 'spec', 'redisSentinelConfig', 'redisReplicationName') === manifest.name);
+  const sentinel = objects.manifests.find(
+    ({ group, kind, tree }) =>
+      group === OPSTREE &&
+      kind === 'RedisSentinel' &&
+      textAt(tree, 'spec', 'redisSentinelConfig', 'redisReplicationName') === manifest.name,
+  );
   return { ...redisReplication(objects, manifest, sentinel ?? null), note: REPLICATION_NOTE };
 };
 
@@ -47,8 +65,17 @@ const refuseOthers = ({ manifests, reader }: Objects): void => {
   const sentinel = manifests.find(({ group }) => group === OPSTREE);
   if (sentinel !== undefined) {
     const name = ['spec', 'redisSentinelConfig', 'redisReplicationName'];
-    throw reader.errorAt(placeIn(sentinel, ...name), said`RedisReplication ${textAt(sentinel.tree, ...name)} is not in these files; give its file too`);
+    throw reader.errorAt(
+      placeIn(sentinel, ...name),
+      said`RedisReplication ${textAt(sentinel.tree, ...name)} is not in these files; give its file too`,
+    );
   }
-  const other = manifests.find(({ group, kind }) => /redis|valkey|dragonfly|keydb/i.test(`${kind} ${group}`) && !NOT_OPERATED.test(group));
-  if (other !== undefined) throw reader.errorAt(placeIn(other, 'kind'), said`${other.kind} of ${other.group} is not built yet; the resources of spotahome's redis-operator and of OT-CONTAINER-KIT's are`);
+  const other = manifests.find(
+    ({ group, kind }) => /redis|valkey|dragonfly|keydb/i.test(`${kind} ${group}`) && !NOT_OPERATED.test(group),
+  );
+  if (other !== undefined)
+    throw reader.errorAt(
+      placeIn(other, 'kind'),
+      said`${other.kind} of ${other.group} is not built yet; the resources of spotahome's redis-operator and of OT-CONTAINER-KIT's are`,
+    );
 };

@@ -1,8 +1,8 @@
 /**
  * Imports the pods of manifests: StatefulSets and Deployments with their ConfigMaps, Secrets and Services.
  *
- * Always holds: each pod is a machine with its own name; its first start is that of a new deployment. What an init container makes it makes anew
- * with the pod, and what a start script makes with each container.
+ * Always holds: each pod is a machine with its own name; its first start is that of a new deployment. What an init
+ * container makes it makes anew with the pod, and what a start script makes with each container.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -44,17 +44,32 @@ interface PodNode {
 }
 
 /** Throws `ScenarioError`, also if no pod runs Redis. */
-export const importPods = (objects: Objects, read: ReadText, applications: readonly string[], versions: ImageVersions): Topology => {
+export const importPods = (
+  objects: Objects,
+  read: ReadText,
+  applications: readonly string[],
+  versions: ImageVersions,
+): Topology => {
   const { reader, manifests } = objects;
-  const workloads = manifests.map((manifest) => workloadOf(objects, manifest)).filter((workload) => workload !== null)
+  const workloads = manifests
+    .map((manifest) => workloadOf(objects, manifest))
+    .filter((workload) => workload !== null)
     .filter(({ name }) => !applications.includes(name));
   const withRedis = workloads.filter((workload) => serversIn(workload.pod).length > 0);
   tellOthers(reader, workloads, applications);
   if (withRedis.length === 0) {
     const [first = manifests[0] as Manifest] = workloads.map(({ manifest }) => manifest);
-    const images = [...new Set(workloads.flatMap(({ pod }) => itemsAt(pod, 'containers').map((container) => textAt(container, 'image'))))];
-    throw reader.errorAt(placeIn(first, 'kind'), images.length === 0 ? said`no pod in these files runs Redis or Valkey: nothing to run`
-      : said`no pod in these files starts a server of Redis or Valkey that is known here; they run ${images.join(', ')}`);
+    const images = [
+      ...new Set(
+        workloads.flatMap(({ pod }) => itemsAt(pod, 'containers').map((container) => textAt(container, 'image'))),
+      ),
+    ];
+    throw reader.errorAt(
+      placeIn(first, 'kind'),
+      images.length === 0
+        ? said`no pod in these files runs Redis or Valkey: nothing to run`
+        : said`no pod in these files starts a server of Redis or Valkey that is known here; they run ${images.join(', ')}`,
+    );
   }
   const { found, tools } = readPods(objects, withRedis, read);
   const nodes = found.map(({ node }) => node);
@@ -63,7 +78,10 @@ export const importPods = (objects: Objects, read: ReadText, applications: reado
   const cluster = clusterOf(reader, nodes, tools);
   const specs = processes.map((process, index) => ofPod(reader, process, found[index] as PodNode, found));
   return {
-    name: reader.file, machines: machines.map((machine) => machineOf(objects, machine, found)), processes: specs, ...(cluster === null ? {} : { cluster: withParts(cluster, specs) }),
+    name: reader.file,
+    machines: machines.map((machine) => machineOf(objects, machine, found)),
+    processes: specs,
+    ...(cluster === null ? {} : { cluster: withParts(cluster, specs) }),
     ...told(reader.warnings, versions.notes),
   };
 };
@@ -72,14 +90,31 @@ export const importPods = (objects: Objects, read: ReadText, applications: reado
 const TOLD_MAX = 3;
 
 const tellOthers = (reader: ComposeReader, workloads: readonly Workload[], applications: readonly string[]): void => {
-  const all = workloads.flatMap(({ pod }) => itemsAt(pod, 'containers')).filter((container) => container.kind === 'map' && !runsRedis(container) && !applications.includes(textAt(container, 'name')));
+  const all = workloads
+    .flatMap(({ pod }) => itemsAt(pod, 'containers'))
+    .filter(
+      (container) =>
+        container.kind === 'map' && !runsRedis(container) && !applications.includes(textAt(container, 'name')),
+    );
   const proxies = all.filter((container) => mayProxyRedis(textAt(container, 'image'), container));
-  for (const proxy of proxies) reader.warn(proxy.line, `containers.${textAt(proxy, 'name')}`, omitted('proxy', said`runs ${textAt(proxy, 'image')}, and is left out`));
+  for (const proxy of proxies)
+    reader.warn(
+      proxy.line,
+      `containers.${textAt(proxy, 'name')}`,
+      omitted('proxy', said`runs ${textAt(proxy, 'image')}, and is left out`),
+    );
   const others = all.filter((container) => !proxies.includes(container));
   const [first] = others;
   const images = [...new Set(others.map((container) => textAt(container, 'image')))];
-  if (first !== undefined && images.length > TOLD_MAX) reader.warn(first.line, 'containers', said`${images.length} run no Redis, and are left out: ${images.join(', ')}`);
-  else for (const container of others) reader.warn(container.line, `containers.${textAt(container, 'name')}`, said`runs ${textAt(container, 'image')}, and is left out`);
+  if (first !== undefined && images.length > TOLD_MAX)
+    reader.warn(first.line, 'containers', said`${images.length} run no Redis, and are left out: ${images.join(', ')}`);
+  else
+    for (const container of others)
+      reader.warn(
+        container.line,
+        `containers.${textAt(container, 'name')}`,
+        said`runs ${textAt(container, 'image')}, and is left out`,
+      );
 };
 
 interface ReadPods {
@@ -91,14 +126,22 @@ const readPods = (objects: Objects, workloads: readonly Workload[], read: ReadTe
   const found: PodNode[] = [];
   const tools: ClusterTool[] = [];
   let pods = 0;
-  const isLate = (workload: Workload): boolean => serversIn(workload.pod).every(isSentinel) || workload.manifest.kind === 'Job';
+  const isLate = (workload: Workload): boolean =>
+    serversIn(workload.pod).every(isSentinel) || workload.manifest.kind === 'Job';
   for (const workload of [...workloads.filter((one) => !isLate(one)), ...workloads.filter(isLate)]) {
     const zoneOf = zonesOf(objects.reader, workload);
     warnOfSharing(objects.reader, workload);
     for (const [ordinal, pod] of podsOf(objects, workload, pods).entries()) {
       pods++;
       for (const [index, container] of serversIn(workload.pod).entries()) {
-        const given = { objects, workload, pod, container, beside: index === 0 ? null : pod.name, zone: zoneOf(ordinal) };
+        const given = {
+          objects,
+          workload,
+          pod,
+          container,
+          beside: index === 0 ? null : pod.name,
+          zone: zoneOf(ordinal),
+        };
         const node = readServer(given, found, read);
         if (node === null) continue;
         if ('order' in node) tools.push(node);
@@ -110,7 +153,11 @@ const readPods = (objects: Objects, workloads: readonly Workload[], read: ReadTe
 };
 
 /** Followed as at the first start, and if it missed somebody there, as later too, to learn whom it asks. */
-const readServer = (given: Omit<PodContainer, 'written' | 'answer'>, found: readonly PodNode[], read: ReadText): PodNode | ClusterTool | null => {
+const readServer = (
+  given: Omit<PodContainer, 'written' | 'answer'>,
+  found: readonly PodNode[],
+  read: ReadText,
+): PodNode | ClusterTool | null => {
   const { objects, workload, pod, container } = given;
   const known = found.map(({ node }) => node);
   const heard = new Set<boolean>();
@@ -119,39 +166,79 @@ const readServer = (given: Omit<PodContainer, 'written' | 'answer'>, found: read
     heard.add(isThere);
     if (!isThere && !isNamed(objects, host)) strangers.push(host);
   });
-  const first = startKnowing(() => start({ ...given, written: new Map(), answer }, read), () => strangers, given);
+  const first = startKnowing(
+    () => start({ ...given, written: new Map(), answer }, read),
+    () => strangers,
+    given,
+  );
   if (first.node === null || first.node.kind === 'tool') return first.node;
   let asked: Asked | null = null;
   if (heard.has(false)) {
     try {
       const primary = found.find(({ workload: own }) => own === workload)?.pod ?? pod;
-      start({ ...given, written: new Map(), answer: laterAnswers(primary.fullName, (question) => {
-        asked = question;
-      }) }, read);
+      start(
+        {
+          ...given,
+          written: new Map(),
+          answer: laterAnswers(primary.fullName, (question) => {
+            asked = question;
+          }),
+        },
+        read,
+      );
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
-      if (asked === null) objects.reader.warn(container.line, pathOf(container), omitted('script', said`asks others when it starts, and what it does with their answers is not followed: each start is like the first`));
+      if (asked === null)
+        objects.reader.warn(
+          container.line,
+          pathOf(container),
+          omitted(
+            'script',
+            said`asks others when it starts, and what it does with their answers is not followed: each start is like the first`,
+          ),
+        );
     }
   }
-  return { node: first.node, workload, pod, container, isFromInit: first.isFromInit, asked, isToldByNodes: first.node.kind === 'sentinel' && heard.has(true) };
+  return {
+    node: first.node,
+    workload,
+    pod,
+    container,
+    isFromInit: first.isFromInit,
+    asked,
+    isToldByNodes: first.node.kind === 'sentinel' && heard.has(true),
+  };
 };
 
 /** Whether a service or a set of these files has that name, or a part of it. */
 const isNamed = ({ manifests }: Objects, host: string): boolean =>
-  host.split('.').some((part) => manifests.some(({ name }) => name !== '' && (part === name || part.replace(/-\d+$/, '') === name)));
+  host
+    .split('.')
+    .some((part) => manifests.some(({ name }) => name !== '' && (part === name || part.replace(/-\d+$/, '') === name)));
 
 /** What a script makes of nobody's answer may be wrong because the file of somebody is missing. */
-const startKnowing = <Result>(begin: () => Result, strangers: () => readonly string[], { objects: { reader }, container }: Pick<PodContainer, 'objects' | 'container'>): Result => {
+const startKnowing = <Result>(
+  begin: () => Result,
+  strangers: () => readonly string[],
+  { objects: { reader }, container }: Pick<PodContainer, 'objects' | 'container'>,
+): Result => {
   try {
     return begin();
   } catch (error) {
     const [host] = strangers();
     if (!(error instanceof ScenarioError) || host === undefined) throw error;
-    throw reader.error(container.line, pathOf(container), said`asks ${host}, which is in none of these files; give its file too`);
+    throw reader.error(
+      container.line,
+      pathOf(container),
+      said`asks ${host}, which is in none of these files; give its file too`,
+    );
   }
 };
 
-const start = (container: PodContainer, read: ReadText): { readonly node: ReturnType<typeof readNode>; readonly isFromInit: boolean } => {
+const start = (
+  container: PodContainer,
+  read: ReadText,
+): { readonly node: ReturnType<typeof readNode>; readonly isFromInit: boolean } => {
   const { objects, workload, written } = container;
   runInitContainers(container, serversIn(workload.pod), read);
   return { node: readNode(objects.reader, serviceOf(container), read), isFromInit: written.size > 0 };
@@ -165,9 +252,15 @@ const ofPod = (reader: ComposeReader, process: ProcessSpec, own: PodNode, all: r
   const preStop = preStopOf(reader, container);
   const isFirst = all.find((other) => other.pod === pod) === own;
   return {
-    ...process, restartDelays: KUBERNETES_DELAYS, origin: `${own.workload.manifest.file}: pod ${pod.name}`,
-    ...(isFromInit && process.configFile === 'kept' ? { configFile: 'ofPod', ...(node.kind === 'sentinel' ? { persistentData: false } : {}) } : {}),
-    ...(entrypoint === null ? {} : { entrypoint }), ...(Object.keys(probes).length === 0 ? {} : { probes }), ...(preStop === null ? {} : { preStop }),
+    ...process,
+    restartDelays: KUBERNETES_DELAYS,
+    origin: `${own.workload.manifest.file}: pod ${pod.name}`,
+    ...(isFromInit && process.configFile === 'kept'
+      ? { configFile: 'ofPod', ...(node.kind === 'sentinel' ? { persistentData: false } : {}) }
+      : {}),
+    ...(entrypoint === null ? {} : { entrypoint }),
+    ...(Object.keys(probes).length === 0 ? {} : { probes }),
+    ...(preStop === null ? {} : { preStop }),
     ...(isFirst && pod.readyNames.length > 0 ? { services: pod.readyNames } : {}),
   };
 };
@@ -175,13 +268,24 @@ const ofPod = (reader: ComposeReader, process: ProcessSpec, own: PodNode, all: r
 /** A sentinel that asks data nodes hears of the primary that the other sentinels have made. */
 const askOthers = ({ node, pod, asked, isToldByNodes }: PodNode, all: readonly PodNode[]): Entrypoint | null => {
   const others = all.filter((other) => other.node.kind === 'sentinel' && other.pod !== pod);
-  const sentinels = isToldByNodes ? others : asked === null ? [] : others.filter((other) => portOf(other.node) === asked.port && containersAt(other.node, asked.host).length > 0);
+  const sentinels = isToldByNodes
+    ? others
+    : asked === null
+      ? []
+      : others.filter((other) => portOf(other.node) === asked.port && containersAt(other.node, asked.host).length > 0);
   const watched = node.kind === 'sentinel' ? node.sentinel.watches[0]?.name.text : undefined;
   const primaryName = watched ?? asked?.primaryName;
   if (sentinels.length === 0 || primaryName === undefined) return null;
-  const password = node.kind === 'sentinel' ? node.sentinel.password?.text ?? null : asked?.password ?? null;
+  const password = node.kind === 'sentinel' ? (node.sentinel.password?.text ?? null) : (asked?.password ?? null);
   return {
-    ask: { primaryName, sentinels: sentinels.map((other) => `${other.node.service.name}:${portOf(other.node)}`), password, tries: 1, pauseMs: 0, otherwise: 'directives' },
+    ask: {
+      primaryName,
+      sentinels: sentinels.map((other) => `${other.node.service.name}:${portOf(other.node)}`),
+      password,
+      tries: 1,
+      pauseMs: 0,
+      otherwise: 'directives',
+    },
     waitForPrimaryMs: 0,
   };
 };

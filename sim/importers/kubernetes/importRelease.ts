@@ -12,7 +12,10 @@ import { type Release, releasesIn } from './release.ts';
 
 /** Makers of charts for Redis that are not read, by a part of their repositories' addresses. */
 const OTHERS: readonly (readonly [RegExp, string])[] = [
-  [/groundhog2k/i, 'groundhog2k'], [/cloudpirates/i, 'CloudPirates'], [/ot-container-kit|opstree/i, 'OT-CONTAINER-KIT'], [/enapter/i, 'Enapter'],
+  [/groundhog2k/i, 'groundhog2k'],
+  [/cloudpirates/i, 'CloudPirates'],
+  [/ot-container-kit|opstree/i, 'OT-CONTAINER-KIT'],
+  [/enapter/i, 'Enapter'],
 ];
 /** Servers that speak Redis's protocol and behave otherwise. */
 const OTHER_SERVERS = /^(?:keydb|dragonfly|kvrocks|garnet)/i;
@@ -28,33 +31,55 @@ export const findRelease = (files: readonly DeploymentFile[]): FoundRelease | nu
   return first;
 };
 
-const withRedis = (releases: readonly Release[]): readonly FoundRelease[] => releases.flatMap((release) => {
-  const chart = chartIn(release);
-  return chart === null ? [] : [{ release, chart }];
-});
+const withRedis = (releases: readonly Release[]): readonly FoundRelease[] =>
+  releases.flatMap((release) => {
+    const chart = chartIn(release);
+    return chart === null ? [] : [{ release, chart }];
+  });
 
 /** `warnings`: what is to be said already. Throws `ScenarioError`, also if no release has a Redis. */
-export const importRelease = (releases: readonly Release[], warnings: readonly Sentence[], versions: ImageVersions): Topology => {
+export const importRelease = (
+  releases: readonly Release[],
+  warnings: readonly Sentence[],
+  versions: ImageVersions,
+): Topology => {
   const found = withRedis(releases);
   const others = releases.filter((release) => !found.some((one) => one.release === release));
   const [first, second] = found;
   if (first === undefined) {
     const [{ at }] = others as [Release];
-    throw refuse(at, said`installs ${others.map(({ chart }) => chart.name).join(', ')}, and no Redis that is read here: charts of Bitnami, redis-ha and the Valkey project are`);
+    throw refuse(
+      at,
+      said`installs ${others.map(({ chart }) => chart.name).join(', ')}, and no Redis that is read here: charts of Bitnami, redis-ha and the Valkey project are`,
+    );
   }
-  if (second !== undefined) throw refuse(second.release.at, said`is one of several deployments, ${first.release.name} is another; give one at a time`);
+  if (second !== undefined)
+    throw refuse(
+      second.release.at,
+      said`is one of several deployments, ${first.release.name} is another; give one at a time`,
+    );
   const left = others.map(({ at, chart }) => said`${placeOf(at, at.file)}: installs ${chart.name}, and is left out`);
   return importChart(first.chart, [...warnings, ...left], versions);
 };
 
 const chartIn = (release: Release): Chart | null => {
-  const { chart: { name, repository }, at } = release;
-  const maker = /redis|valkey|keydb/i.test(name) ? OTHERS.find(([pattern]) => pattern.test(repository))?.[1] : undefined;
-  if (maker !== undefined) throw refuse(at, said`is the chart ${name} of ${maker}, not built yet; those of Bitnami, redis-ha and the Valkey project are`);
+  const {
+    chart: { name, repository },
+    at,
+  } = release;
+  const maker = /redis|valkey|keydb/i.test(name)
+    ? OTHERS.find(([pattern]) => pattern.test(repository))?.[1]
+    : undefined;
+  if (maker !== undefined)
+    throw refuse(
+      at,
+      said`is the chart ${name} of ${maker}, not built yet; those of Bitnami, redis-ha and the Valkey project are`,
+    );
   if (OTHER_SERVERS.test(name)) throw refuse(at, said`${name} is no Redis, and would behave differently`);
   return chartOfRelease(valuesOf(release), release.chart);
 };
 
 const valuesOf = ({ manifest: { file, tree }, name, values }: Release): Values => ({
-  ...mergeValues(values.length === 0 ? [{ file, tree: { kind: 'map', line: tree.line, entries: new Map() } }] : values), release: name,
+  ...mergeValues(values.length === 0 ? [{ file, tree: { kind: 'map', line: tree.line, entries: new Map() } }] : values),
+  release: name,
 });

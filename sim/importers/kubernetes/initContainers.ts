@@ -1,6 +1,6 @@
 /**
- * What a pod's init containers leave in its volumes, before its servers start: mostly a configuration, made of a ConfigMap and of what their
- * scripts find out.
+ * What a pod's init containers leave in its volumes, before its servers start: mostly a configuration, made of a
+ * ConfigMap and of what their scripts find out.
  *
  * Source: Kubernetes, "Init Containers": one after another, whenever the pod is made.
  */
@@ -16,9 +16,15 @@ import type { Written } from './podMounts.ts';
 import { omitted } from '../omitted.ts';
 
 /** Adds to `written`. `servers`: the containers of the pod that run Redis. Throws `ScenarioError`. */
-export const runInitContainers = (pod: Omit<PodContainer, 'container'>, servers: readonly YamlMap[], read: ReadText): void => {
+export const runInitContainers = (
+  pod: Omit<PodContainer, 'container'>,
+  servers: readonly YamlMap[],
+  read: ReadText,
+): void => {
   const { reader } = pod.objects;
-  const needed = new Set(servers.flatMap((server) => itemsAt(server, 'volumeMounts').map((mount) => textAt(mount, 'name'))));
+  const needed = new Set(
+    servers.flatMap((server) => itemsAt(server, 'volumeMounts').map((mount) => textAt(mount, 'name'))),
+  );
   for (const container of itemsAt(pod.workload.pod, 'initContainers')) {
     if (container.kind !== 'map') continue;
     const given = itemsAt(container, 'volumeMounts').filter((mount) => needed.has(textAt(mount, 'name')));
@@ -26,7 +32,7 @@ export const runInitContainers = (pod: Omit<PodContainer, 'container'>, servers:
     if (given.length === 0) continue;
     const key = `initContainers.${textAt(container, 'name')}`;
     const service = serviceOf({ ...pod, container, isInit: true });
-    const words = [...service.entrypoint?.words ?? [], ...service.command?.words ?? []];
+    const words = [...(service.entrypoint?.words ?? []), ...(service.command?.words ?? [])];
     const at = (service.command ?? service.entrypoint)?.at ?? { line: container.line, key, text: '' };
     if (words.length === 0) {
       reader.warn(container.line, key, omitted('script', said`runs what its image has, and is not followed`));
@@ -39,13 +45,20 @@ export const runInitContainers = (pod: Omit<PodContainer, 'container'>, servers:
           return found === null ? null : { file: found.file, key: null, text: found.text, isRewritten: true };
         },
         paths: service.mounts.filter(({ content }) => content !== null).map(({ target }) => target),
-        hasDirectory: (path) => DIRECTORY.test(path) || service.mounts.some(({ target }) => target === path || target.startsWith(`${path}/`)),
-        variables: new Map([...service.environment].map(([name, { text }]) => [name, text])), ownName: pod.pod.name, fullName: pod.pod.fullName,
-        program: `${knownImage(service.image.text)?.product ?? 'redis'}-server`, answer: pod.answer, file: reader.placed(at).file ?? reader.file, key: at.key,
+        hasDirectory: (path) =>
+          DIRECTORY.test(path) || service.mounts.some(({ target }) => target === path || target.startsWith(`${path}/`)),
+        variables: new Map([...service.environment].map(([name, { text }]) => [name, text])),
+        ownName: pod.pod.name,
+        fullName: pod.pod.fullName,
+        program: `${knownImage(service.image.text)?.product ?? 'redis'}-server`,
+        answer: pod.answer,
+        file: reader.placed(at).file ?? reader.file,
+        key: at.key,
       });
       for (const [path, file] of files) {
         const unknown = /\.(?:conf|acl)$/.test(path) ? file.unknown : undefined;
-        if (unknown !== undefined) throw reader.errorAt(at, said`'${path}' has in it what '${unknown}' says then, and nobody knows that here`);
+        if (unknown !== undefined)
+          throw reader.errorAt(at, said`'${path}' has in it what '${unknown}' says then, and nobody knows that here`);
         keep(container, path, file, pod.written);
       }
     } catch (error) {
@@ -60,8 +73,14 @@ const DIRECTORY = /^\/(?:|data|etc|home|opt|root|run|tmp|usr|var)(?:\/(?:local|l
 
 /** Only what is on a volume outlives its container. */
 const keep = (container: YamlMap, path: string, file: StartFile, written: Written): void => {
-  const mount = itemsAt(container, 'volumeMounts').map((item) => ({ name: textAt(item, 'name'), target: textAt(item, 'mountPath').replace(/\/+$/, ''), subPath: textAt(item, 'subPath') }))
-    .filter(({ target }) => path.startsWith(`${target}/`)).sort((one, other) => other.target.length - one.target.length)[0];
+  const mount = itemsAt(container, 'volumeMounts')
+    .map((item) => ({
+      name: textAt(item, 'name'),
+      target: textAt(item, 'mountPath').replace(/\/+$/, ''),
+      subPath: textAt(item, 'subPath'),
+    }))
+    .filter(({ target }) => path.startsWith(`${target}/`))
+    .sort((one, other) => other.target.length - one.target.length)[0];
   if (mount === undefined) return;
   const files = written.get(mount.name) ?? new Map<string, StartFile>();
   files.set(`${mount.subPath === '' ? '' : `${mount.subPath}/`}${path.slice(mount.target.length + 1)}`, file);

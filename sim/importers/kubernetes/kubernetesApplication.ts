@@ -15,21 +15,43 @@ import { zonesOf } from './podPlacement.ts';
 import { pathOf } from './podContainer.ts';
 import { podsOf, workloadOf } from './workloads.ts';
 
-/** `service`: the name of the Deployment, or of one of its containers. Throws `ScenarioError`, also if there is none. */
-export const kubernetesApplication = (files: readonly DeploymentFile[], service: string, read: ReadText): DeployedApplication => {
+/**
+ * `service`: the name of the Deployment, or of one of its containers. Throws `ScenarioError`, also if there is none.
+ */
+export const kubernetesApplication = (
+  files: readonly DeploymentFile[],
+  service: string,
+  read: ReadText,
+): DeployedApplication => {
   const objects = objectsOf(files, read);
   const { reader, manifests } = objects;
-  const candidates = manifests.map((manifest) => workloadOf(objects, manifest)).filter((workload) => workload !== null)
-    .flatMap((workload) => itemsAt(workload.pod, 'containers').flatMap((container) => (container.kind === 'map' ? [{ workload, container }] : [])));
-  const found = candidates.find(({ container }) => textAt(container, 'name') === service) ?? candidates.find(({ workload }) => workload.name === service);
-  if (found === undefined) throw noService(service, reader.file, [...new Set(candidates.map(({ workload }) => workload.name))]);
+  const candidates = manifests
+    .map((manifest) => workloadOf(objects, manifest))
+    .filter((workload) => workload !== null)
+    .flatMap((workload) =>
+      itemsAt(workload.pod, 'containers').flatMap((container) =>
+        container.kind === 'map' ? [{ workload, container }] : [],
+      ),
+    );
+  const found =
+    candidates.find(({ container }) => textAt(container, 'name') === service) ??
+    candidates.find(({ workload }) => workload.name === service);
+  if (found === undefined)
+    throw noService(service, reader.file, [...new Set(candidates.map(({ workload }) => workload.name))]);
   const { workload, container } = found;
   const image = textAt(container, 'image');
-  if (knownImage(image) !== null) throw reader.error(container.line, pathOf(container), said`runs ${image}, so no application can take its place`);
+  if (knownImage(image) !== null)
+    throw reader.error(container.line, pathOf(container), said`runs ${image}, so no application can take its place`);
   const [pod] = podsOf(objects, workload, 0);
-  if (pod === undefined) throw reader.error(container.line, pathOf(container), said`has no replicas, so the application would not run`);
+  if (pod === undefined)
+    throw reader.error(container.line, pathOf(container), said`has no replicas, so the application would not run`);
   return {
-    environment: Object.fromEntries([...environmentOf(objects, container, pathOf(container), pod)].map(([name, { text }]) => [name, text])),
-    replicas: workload.replicas, restart: 'always', zone: entryAt(workload.pod, 'nodeSelector') === null ? null : zonesOf(reader, workload)(0), host: null,
+    environment: Object.fromEntries(
+      [...environmentOf(objects, container, pathOf(container), pod)].map(([name, { text }]) => [name, text]),
+    ),
+    replicas: workload.replicas,
+    restart: 'always',
+    zone: entryAt(workload.pod, 'nodeSelector') === null ? null : zonesOf(reader, workload)(0),
+    host: null,
   };
 };

@@ -1,6 +1,6 @@
 /**
- * Manifests of Kubernetes: the objects in one or several files, each with its kind and name. A file may have many documents, and a `List`
- * stands for its items.
+ * Manifests of Kubernetes: the objects in one or several files, each with its kind and name. A file may have many
+ * documents, and a `List` stands for its items.
  *
  * Source: Kubernetes, "Objects in Kubernetes" and "kubectl apply"; YAML 1.2, "Documents".
  */
@@ -23,15 +23,19 @@ export interface Manifest {
 
 /** Whether the top of a document says what an object of Kubernetes must. */
 export const isManifest = ({ text }: DeploymentFile): boolean => {
-  if (!/^\s*(?:#[^\n]*\n\s*)*\{/.test(text)) return ['apiVersion', 'kind'].every((key) => new RegExp(`^\\uFEFF?["']?${key}["']?[ \\t]*:`, 'm').test(text));
+  if (!/^\s*(?:#[^\n]*\n\s*)*\{/.test(text))
+    return ['apiVersion', 'kind'].every((key) => new RegExp(`^\\uFEFF?["']?${key}["']?[ \\t]*:`, 'm').test(text));
   return /"apiVersion"\s*:/.test(text) && readYamlDocuments(text, '').some(isObject);
 };
 
-const isObject = (value: YamlValue): value is YamlMap => value.kind === 'map' && value.entries.has('apiVersion') && value.entries.has('kind');
+const isObject = (value: YamlValue): value is YamlMap =>
+  value.kind === 'map' && value.entries.has('apiVersion') && value.entries.has('kind');
 
 /** Throws `ScenarioError`. */
-export const readManifests = (files: readonly DeploymentFile[]): readonly Manifest[] => files.filter(isManifest).flatMap(({ file, text }) =>
-  documentsOf(text, file).flatMap((document) => objectsIn(document, file)));
+export const readManifests = (files: readonly DeploymentFile[]): readonly Manifest[] =>
+  files
+    .filter(isManifest)
+    .flatMap(({ file, text }) => documentsOf(text, file).flatMap((document) => objectsIn(document, file)));
 
 const documentsOf = (text: string, file: string): readonly YamlValue[] => {
   try {
@@ -40,26 +44,41 @@ const documentsOf = (text: string, file: string): readonly YamlValue[] => {
     const template = /^[^#\n]*\{\{-?\s*[\w.$"(/]/m.exec(text);
     if (!(error instanceof ScenarioError) || template === null) throw error;
     const line = text.slice(0, template.index).split('\n').length;
-    throw yamlError(file, line, 'file', said`is a template of a chart; give the values of the chart, or what 'helm template' makes of it`);
+    throw yamlError(
+      file,
+      line,
+      'file',
+      said`is a template of a chart; give the values of the chart, or what 'helm template' makes of it`,
+    );
   }
 };
 
 const objectsIn = (document: YamlValue, file: string): readonly Manifest[] => {
-  if (!isObject(document)) throw yamlError(file, document.line, 'file', said`is no object of Kubernetes: apiVersion and kind are missing`);
+  if (!isObject(document))
+    throw yamlError(file, document.line, 'file', said`is no object of Kubernetes: apiVersion and kind are missing`);
   const kind = textAt(document, 'kind');
   const items = entryAt(document, 'items')?.value;
   if (kind.endsWith('List') && items?.kind === 'list') return items.items.flatMap((item) => objectsIn(item, file));
   const version = textAt(document, 'apiVersion');
-  return [{
-    file, kind, group: version.includes('/') ? version.split('/')[0] ?? '' : '', tree: document,
-    name: textAt(document, 'metadata', 'name') || textAt(document, 'metadata', 'generateName'), namespace: textAt(document, 'metadata', 'namespace'),
-  }];
+  return [
+    {
+      file,
+      kind,
+      group: version.includes('/') ? (version.split('/')[0] ?? '') : '',
+      tree: document,
+      name: textAt(document, 'metadata', 'name') || textAt(document, 'metadata', 'generateName'),
+      namespace: textAt(document, 'metadata', 'namespace'),
+    },
+  ];
 };
 
 /** Where a manifest says something, or would say it. */
 export const placeIn = ({ file, tree }: Manifest, ...path: readonly string[]): Placed & { readonly file: string } => {
-  const known = path.map((_, length) => entryAt(tree, ...path.slice(0, length + 1))).findLast((entry) => entry !== null);
+  const known = path
+    .map((_, length) => entryAt(tree, ...path.slice(0, length + 1)))
+    .findLast((entry) => entry !== null);
   return { file, line: known?.line ?? tree.line, key: path.join('.'), text: '' };
 };
 
-export const refuse = (place: Place & { readonly file: string }, message: Sentence): ScenarioError => placedError(place, place.file, message);
+export const refuse = (place: Place & { readonly file: string }, message: Sentence): ScenarioError =>
+  placedError(place, place.file, message);

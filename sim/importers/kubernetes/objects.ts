@@ -1,8 +1,8 @@
 /**
  * What pods take from other objects beside them: texts of ConfigMaps and Secrets, and the namespace.
  *
- * Always holds: a ConfigMap that is missing is an error, since its pods would not start. Secrets are often kept elsewhere: a text stands for
- * each, with a warning.
+ * Always holds: a ConfigMap that is missing is an error, since its pods would not start. Secrets are often kept
+ * elsewhere: a text stands for each, with a warning.
  * Source: Kubernetes, "ConfigMaps", "Secrets" and "DNS for Services and Pods".
  */
 import { said } from '../../../engine/core/said.ts';
@@ -36,18 +36,34 @@ export class Objects {
     this.reader = reader;
     this.manifests = manifests;
     const named = texts.map((text) => /\.([a-z0-9-]{1,63})\.svc\b/.exec(text)?.[1]).find((name) => name !== undefined);
-    this.namespace = manifests.find(({ kind, namespace }) => kind === 'StatefulSet' && namespace !== '')?.namespace ?? named ?? 'default';
+    this.namespace =
+      manifests.find(({ kind, namespace }) => kind === 'StatefulSet' && namespace !== '')?.namespace ??
+      named ??
+      'default';
   }
 
   /** All texts of a ConfigMap or Secret by their keys; null: it is not in these files. */
   textsOf(kind: HolderKind, name: string): ReadonlyMap<string, HeldText> | null {
     const holders = this.manifests.filter((one) => one.kind === kind && one.name === name);
     if (holders.length === 0) return null;
-    const sections: readonly (readonly [string, boolean])[] = [['data', kind === 'Secret'], ['binaryData', true], ['stringData', false]];
-    return new Map(holders.flatMap((holder) => sections.flatMap(([section, isEncoded]) => {
-      const value = entryAt(holder.tree, section)?.value;
-      return value?.kind !== 'map' ? [] : [...value.entries].map(([key, entry]) => [key, { line: entry.line, text: this.textOf(entry, `${section}.${key}`, isEncoded) }] as const);
-    })));
+    const sections: readonly (readonly [string, boolean])[] = [
+      ['data', kind === 'Secret'],
+      ['binaryData', true],
+      ['stringData', false],
+    ];
+    return new Map(
+      holders.flatMap((holder) =>
+        sections.flatMap(([section, isEncoded]) => {
+          const value = entryAt(holder.tree, section)?.value;
+          return value?.kind !== 'map'
+            ? []
+            : [...value.entries].map(
+                ([key, entry]) =>
+                  [key, { line: entry.line, text: this.textOf(entry, `${section}.${key}`, isEncoded) }] as const,
+              );
+        }),
+      ),
+    );
   }
 
   /** The text of one key; null: it is missing and need not be there. */
@@ -62,11 +78,18 @@ export class Objects {
     return STAND_IN;
   }
 
-  /** A text as the value of a variable or a setting. `echo word | base64` adds a newline to a Secret, which no configuration file can hold. */
+  /**
+   * A text as the value of a variable or a setting. `echo word | base64` adds a newline to a Secret, which no
+   * configuration file can hold.
+   */
   valueOf(kind: HolderKind, name: string, key: string, { text, line }: HeldText): string {
     const value = /^[^\r\n]*(?=[\r\n]+$)/.exec(text)?.[0];
     if (kind !== 'Secret' || value === undefined) return text;
-    this.reader.warn(line, key, said`the value in Secret ${name} ends with a newline, which is ignored here; a real client that sends it may be refused. Encode the value with 'echo -n'`);
+    this.reader.warn(
+      line,
+      key,
+      said`the value in Secret ${name} ends with a newline, which is ignored here; a real client that sends it may be refused. Encode the value with 'echo -n'`,
+    );
     return value;
   }
 
@@ -83,7 +106,22 @@ export class Objects {
 }
 
 /** Those of some files. Throws `ScenarioError`. */
-export const objectsOf = (files: readonly DeploymentFile[], read: ReadText, manifests: readonly Manifest[] = readManifests(files)): Objects => {
-  const placed = manifests.map((one) => ({ ...one, tree: movedBy(one.tree, files.findIndex(({ file }) => file === one.file) * FILE_LINES) }));
-  return new Objects(new ComposeReader(files.map(({ file }) => file), read, {}), placed, files.map(({ text }) => text));
+export const objectsOf = (
+  files: readonly DeploymentFile[],
+  read: ReadText,
+  manifests: readonly Manifest[] = readManifests(files),
+): Objects => {
+  const placed = manifests.map((one) => ({
+    ...one,
+    tree: movedBy(one.tree, files.findIndex(({ file }) => file === one.file) * FILE_LINES),
+  }));
+  return new Objects(
+    new ComposeReader(
+      files.map(({ file }) => file),
+      read,
+      {},
+    ),
+    placed,
+    files.map(({ text }) => text),
+  );
 };

@@ -1,5 +1,6 @@
 /**
- * What the pods of all operators have in common: names, addresses, places, passwords and configuration, as a custom resource says them.
+ * What the pods of all operators have in common: names, addresses, places, passwords and configuration, as a custom
+ * resource says them.
  */
 import { said } from '../../../engine/core/said.ts';
 import { FILE_LINES } from '../compose/composeReader.ts';
@@ -38,13 +39,22 @@ export interface SetOrder {
 }
 
 /** `first`: the number of pods before these. */
-export const setOf = (objects: Objects, { manifest, name, service, replicas, path, labels, isPreferredApart, awayMax }: SetOrder, first: number): OperatedSet => {
+export const setOf = (
+  objects: Objects,
+  { manifest, name, service, replicas, path, labels, isPreferredApart, awayMax }: SetOrder,
+  first: number,
+): OperatedSet => {
   const { reader } = objects;
   checkName(reader, name, placeIn(manifest, 'metadata', 'name'));
   const described = entryAt(manifest.tree, ...path)?.value;
-  const pod = described?.kind === 'map' ? described : { kind: 'map', line: manifest.tree.line, entries: new Map() } as const;
+  const pod =
+    described?.kind === 'map' ? described : ({ kind: 'map', line: manifest.tree.line, entries: new Map() } as const);
   const all = new Map([...labelsIn(entryAt(manifest.tree, 'metadata', 'labels')?.value), ...Object.entries(labels)]);
-  const serving: Manifest = { ...manifest, kind: 'StatefulSet', tree: valuesWith('spec.serviceName', { kind: 'scalar', line: pod.line, value: service }) ?? manifest.tree };
+  const serving: Manifest = {
+    ...manifest,
+    kind: 'StatefulSet',
+    tree: valuesWith('spec.serviceName', { kind: 'scalar', line: pod.line, value: service }) ?? manifest.tree,
+  };
   const workload: Workload = { manifest, name, replicas, pod, labels: all, claims: [] };
   const isApart = isPreferredApart && entryAt(pod, 'affinity') === null;
   warnOfSharing(reader, workload, isApart);
@@ -52,34 +62,69 @@ export const setOf = (objects: Objects, { manifest, name, service, replicas, pat
   const member = memberOf(objects, workload, { isApart, awayMax });
   const pods = podsOf(objects, { ...workload, manifest: serving }, first);
   return {
-    workload, pods, machines: pods.map((one, index) => ({ name: one.name, zone: zoneOf(index), address: one.address, pod: member })),
+    workload,
+    pods,
+    machines: pods.map((one, index) => ({ name: one.name, zone: zoneOf(index), address: one.address, pod: member })),
   };
 };
 
 /** What a process of such a pod always is. */
-export const processIn = (pod: Pod, manifest: Manifest): Pick<ProcessSpec, 'name' | 'machine' | 'aliases' | 'restart' | 'restartDelays' | 'isContainer' | 'origin'> => ({
-  name: pod.name, machine: pod.name, aliases: [...new Set([...pod.ownNames, ...pod.sharedNames])], restart: 'always', restartDelays: KUBERNETES_DELAYS, isContainer: true,
+export const processIn = (
+  pod: Pod,
+  manifest: Manifest,
+): Pick<ProcessSpec, 'name' | 'machine' | 'aliases' | 'restart' | 'restartDelays' | 'isContainer' | 'origin'> => ({
+  name: pod.name,
+  machine: pod.name,
+  aliases: [...new Set([...pod.ownNames, ...pod.sharedNames])],
+  restart: 'always',
+  restartDelays: KUBERNETES_DELAYS,
+  isContainer: true,
   origin: `${manifest.file}: pod ${pod.name}`,
 });
 
-export const integerIn = ({ reader }: Objects, manifest: Manifest, path: readonly string[], otherwise: number, min: number, max: number): number =>
-  reader.integer({ ...placeIn(manifest, ...path), text: textAt(manifest.tree, ...path) || String(otherwise) }, min, max);
+export const integerIn = (
+  { reader }: Objects,
+  manifest: Manifest,
+  path: readonly string[],
+  otherwise: number,
+  min: number,
+  max: number,
+): number =>
+  reader.integer(
+    { ...placeIn(manifest, ...path), text: textAt(manifest.tree, ...path) || String(otherwise) },
+    min,
+    max,
+  );
 
 /** A secret and its key, as `{name, key}` at that path; null: there is none. */
-export const passwordIn = (objects: Objects, manifest: Manifest, path: readonly string[], key: string = textAt(manifest.tree, ...path, 'key')): string | null => {
+export const passwordIn = (
+  objects: Objects,
+  manifest: Manifest,
+  path: readonly string[],
+  key: string = textAt(manifest.tree, ...path, 'key'),
+): string | null => {
   const name = textAt(manifest.tree, ...path) || textAt(manifest.tree, ...path, 'name');
   const at = placeIn(manifest, ...path);
   const password = name === '' ? null : objects.text('Secret', name, key, at, false);
-  if (/[\u0000-\u001f\u007f]/.test(password ?? '')) throw objects.reader.errorAt(at, said`the password in Secret ${name} contains a line break or another control character`);
+  if (/[\u0000-\u001f\u007f]/.test(password ?? ''))
+    throw objects.reader.errorAt(
+      at,
+      said`the password in Secret ${name} contains a line break or another control character`,
+    );
   return password;
 };
 
 /** Directives in a list of texts, each `name value`. */
-export const linesIn = (objects: Objects, manifest: Manifest, path: readonly string[]): readonly (readonly string[])[] => itemsAt(manifest.tree, ...path).flatMap((item) => {
-  const at = { ...placeIn(manifest, ...path), line: item.line };
-  if (item.kind !== 'scalar') throw objects.reader.errorAt(at, said`must be a list of texts`);
-  return confLinesOf(objects, String(item.value ?? ''), at);
-});
+export const linesIn = (
+  objects: Objects,
+  manifest: Manifest,
+  path: readonly string[],
+): readonly (readonly string[])[] =>
+  itemsAt(manifest.tree, ...path).flatMap((item) => {
+    const at = { ...placeIn(manifest, ...path), line: item.line };
+    if (item.kind !== 'scalar') throw objects.reader.errorAt(at, said`must be a list of texts`);
+    return confLinesOf(objects, String(item.value ?? ''), at);
+  });
 
 /** Directives in a text; its first line is that of its key. */
 export const confLinesOf = ({ reader }: Objects, text: string, given: Placed): readonly (readonly string[])[] => {
@@ -91,5 +136,6 @@ export const confLinesOf = ({ reader }: Objects, text: string, given: Placed): r
 /** Refuses what would change the deployment, and is not modelled. */
 export const refuseGiven = ({ reader }: Objects, manifest: Manifest, paths: readonly (readonly string[])[]): void => {
   const found = paths.find((path) => entryAt(manifest.tree, ...path) !== null);
-  if (found !== undefined) throw reader.errorAt(placeIn(manifest, ...found), said`changes what starts, and is not built yet`);
+  if (found !== undefined)
+    throw reader.errorAt(placeIn(manifest, ...found), said`changes what starts, and is not built yet`);
 };

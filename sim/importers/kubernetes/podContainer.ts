@@ -1,7 +1,8 @@
 /**
  * A container of a pod as the images' readers take it: with its command, variables and files, on the pod's machine.
  *
- * Source: Kubernetes, "Define a Command and Arguments for a Container" and "Pods": containers of a pod share its network.
+ * Source: Kubernetes, "Define a Command and Arguments for a Container" and "Pods": containers of a pod share its
+ * network.
  */
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeService, PlacedWords } from '../compose/composeService.ts';
@@ -32,7 +33,17 @@ export interface PodContainer {
 export const pathOf = (container: YamlMap): string => `containers.${textAt(container, 'name')}`;
 
 /** Throws `ScenarioError`. */
-export const serviceOf = ({ objects, workload, pod, container, beside, zone, written, answer, isInit }: PodContainer): ComposeService => {
+export const serviceOf = ({
+  objects,
+  workload,
+  pod,
+  container,
+  beside,
+  zone,
+  written,
+  answer,
+  isInit,
+}: PodContainer): ComposeService => {
   const { reader } = objects;
   const path = isInit === true ? `initContainers.${textAt(container, 'name')}` : pathOf(container);
   const { line } = container;
@@ -41,19 +52,41 @@ export const serviceOf = ({ objects, workload, pod, container, beside, zone, wri
   const environment = environmentOf(objects, container, path, pod);
   const own = reader.placed<Placed>({ line, key: path, text: pod.name });
   return {
-    name, path, line, build: null, isPod: true,
+    name,
+    path,
+    line,
+    build: null,
+    isPod: true,
     image: imageOf(objects, container, path),
-    entrypoint: wordsAt(objects, container, 'command', path, environment), command: wordsAt(objects, container, 'args', path, environment),
-    containerName: null, hostname: own, fullName: pod.fullName, answer, environment, replicas: 1, restart: 'always', restartsMax: null, care: memoryMaxOf(reader, container), profiles: [],
+    entrypoint: wordsAt(objects, container, 'command', path, environment),
+    command: wordsAt(objects, container, 'args', path, environment),
+    containerName: null,
+    hostname: own,
+    fullName: pod.fullName,
+    answer,
+    environment,
+    replicas: 1,
+    restart: 'always',
+    restartsMax: null,
+    care: memoryMaxOf(reader, container),
+    profiles: [],
     place: { machine: null, zone, isOnHost: false, beside: beside === null ? null : { ...own, text: beside } },
-    dependsOn: [], networks: [], networkAliases: [...pod.ownNames, ...pod.sharedNames], addresses: [{ ...own, text: pod.address }],
-    mounts: mountsOf(objects, workload, container, path, written), hostPorts: [],
+    dependsOn: [],
+    networks: [],
+    networkAliases: [...pod.ownNames, ...pod.sharedNames],
+    addresses: [{ ...own, text: pod.address }],
+    mounts: mountsOf(objects, workload, container, path, written),
+    hostPorts: [],
   };
 };
 
 /** Companies have copies of the official images in registries of their own, under any path. */
 const imageOf = ({ reader }: Objects, container: YamlMap, path: string): Placed => {
-  const placed = reader.placed<Placed>({ line: entryAt(container, 'image')?.line ?? container.line, key: `${path}.image`, text: textAt(container, 'image') });
+  const placed = reader.placed<Placed>({
+    line: entryAt(container, 'image')?.line ?? container.line,
+    key: `${path}.image`,
+    text: textAt(container, 'image'),
+  });
   const [, product, tag = ''] = /^[^/]*[.:][^/]*\/(?:.*\/)?(redis|valkey)(:[\w.-]+)?(?:@.*)?$/.exec(placed.text) ?? [];
   if (product === undefined || knownImage(placed.text) !== null) return placed;
   reader.warnAt(placed, said`taken to be a copy of the official image ${product}`);
@@ -61,7 +94,13 @@ const imageOf = ({ reader }: Objects, container: YamlMap, path: string): Placed 
 };
 
 /** Null: the image's own. */
-const wordsAt = ({ reader }: Objects, container: YamlMap, name: 'command' | 'args', path: string, environment: Environment): PlacedWords | null => {
+const wordsAt = (
+  { reader }: Objects,
+  container: YamlMap,
+  name: 'command' | 'args',
+  path: string,
+  environment: Environment,
+): PlacedWords | null => {
   const entry = entryAt(container, name);
   if (entry === null || (entry.value.kind === 'scalar' && entry.value.value === null)) return null;
   const key = `${path}.${name}`;
@@ -69,5 +108,7 @@ const wordsAt = ({ reader }: Objects, container: YamlMap, name: 'command' | 'arg
     if (item.kind !== 'scalar') throw reader.error(item.line, key, said`must be a list of texts`);
     return expanded(String(item.value ?? ''), environment);
   });
-  return words.length === 0 ? null : { at: reader.placed<Placed>({ line: entry.line, key, text: words.join(' ') }), words };
+  return words.length === 0
+    ? null
+    : { at: reader.placed<Placed>({ line: entry.line, key, text: words.join(' ') }), words };
 };

@@ -1,8 +1,8 @@
 /**
  * The variables of a pod's container.
  *
- * Source: Kubernetes, "Define Environment Variables for a Container", "Define Dependent Environment Variables" and "Expose Pod Information to
- * Containers Through Environment Variables".
+ * Source: Kubernetes, "Define Environment Variables for a Container", "Define Dependent Environment Variables" and
+ * "Expose Pod Information to Containers Through Environment Variables".
  */
 import { said } from '../../../engine/core/said.ts';
 import type { Placed } from '../placed.ts';
@@ -19,7 +19,10 @@ export const environmentOf = (objects: Objects, container: YamlMap, path: string
     found.set(name, objects.reader.placed<Placed>({ line, key: `${path}.env.${name}`, text }));
   };
   for (const source of itemsAt(container, 'envFrom')) {
-    for (const [field, kind] of [['configMapRef', 'ConfigMap'], ['secretRef', 'Secret']] as const) {
+    for (const [field, kind] of [
+      ['configMapRef', 'ConfigMap'],
+      ['secretRef', 'Secret'],
+    ] as const) {
       const name = textAt(source, field, 'name');
       const texts = name === '' ? null : objects.textsOf(kind, name);
       const at = { line: source.line, key: `${path}.envFrom`, text: name };
@@ -27,13 +30,17 @@ export const environmentOf = (objects: Objects, container: YamlMap, path: string
         if (kind === 'ConfigMap') throw objects.missing(name, at);
         objects.reader.warnAt(at, said`Secret ${name} is not in these files, and its variables are missing here`);
       }
-      for (const [key, held] of texts ?? []) put(`${textAt(source, 'prefix')}${key}`, source.line, objects.valueOf(kind, name, key, held));
+      for (const [key, held] of texts ?? [])
+        put(`${textAt(source, 'prefix')}${key}`, source.line, objects.valueOf(kind, name, key, held));
     }
   }
   for (const item of itemsAt(container, 'env')) {
     const name = textAt(item, 'name');
     if (name === '') throw objects.reader.error(item.line, `${path}.env`, said`must be a list of name and value`);
-    const text = entryAt(item, 'valueFrom') === null ? expanded(textAt(item, 'value'), found) : referred(objects, item, `${path}.env.${name}`, pod);
+    const text =
+      entryAt(item, 'valueFrom') === null
+        ? expanded(textAt(item, 'value'), found)
+        : referred(objects, item, `${path}.env.${name}`, pod);
     if (text !== null) put(name, item.line, text);
   }
   return found;
@@ -41,19 +48,36 @@ export const environmentOf = (objects: Objects, container: YamlMap, path: string
 
 /** `$(NAME)` stands for a variable that is known already, `$$(NAME)` for itself. */
 export const expanded = (text: string, variables: Environment): string =>
-  text.replace(/\$(\$)?\(([\w.-]+)\)/g, (whole, escaped: string | undefined, name: string) => (escaped === undefined ? variables.get(name)?.text ?? whole : whole.slice(1)));
+  text.replace(/\$(\$)?\(([\w.-]+)\)/g, (whole, escaped: string | undefined, name: string) =>
+    escaped === undefined ? (variables.get(name)?.text ?? whole) : whole.slice(1),
+  );
 
 /** Null: it is optional, and missing. */
 const referred = (objects: Objects, item: YamlValue, key: string, pod: Pod): string | null => {
   const at = { line: item.line, key, text: '' };
-  for (const [field, kind] of [['configMapKeyRef', 'ConfigMap'], ['secretKeyRef', 'Secret']] as const satisfies readonly (readonly [string, HolderKind])[]) {
+  for (const [field, kind] of [
+    ['configMapKeyRef', 'ConfigMap'],
+    ['secretKeyRef', 'Secret'],
+  ] as const satisfies readonly (readonly [string, HolderKind])[]) {
     const reference = entryAt(item, 'valueFrom', field)?.value;
-    if (reference !== undefined) return objects.text(kind, textAt(reference, 'name'), textAt(reference, 'key'), at, textAt(reference, 'optional') === 'true');
+    if (reference !== undefined)
+      return objects.text(
+        kind,
+        textAt(reference, 'name'),
+        textAt(reference, 'key'),
+        at,
+        textAt(reference, 'optional') === 'true',
+      );
   }
   const field = textAt(item, 'valueFrom', 'fieldRef', 'fieldPath');
   const fields: Readonly<Record<string, string>> = {
-    "metadata.labels['apps.kubernetes.io/pod-index']": /-(\d+)$/.exec(pod.name)?.[1] ?? '0', "metadata.labels['statefulset.kubernetes.io/pod-name']": pod.name,
-    'metadata.name': pod.name, 'metadata.namespace': objects.namespace, 'status.podIP': pod.address, 'status.hostIP': pod.address, 'spec.nodeName': `node-of-${pod.name}`,
+    "metadata.labels['apps.kubernetes.io/pod-index']": /-(\d+)$/.exec(pod.name)?.[1] ?? '0',
+    "metadata.labels['statefulset.kubernetes.io/pod-name']": pod.name,
+    'metadata.name': pod.name,
+    'metadata.namespace': objects.namespace,
+    'status.podIP': pod.address,
+    'status.hostIP': pod.address,
+    'spec.nodeName': `node-of-${pod.name}`,
   };
   const text = Object.hasOwn(fields, field) ? fields[field] : undefined;
   if (text !== undefined) return text;

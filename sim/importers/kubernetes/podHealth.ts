@@ -12,8 +12,14 @@ import { pathOf } from './podContainer.ts';
 const GRACE_S = 30;
 
 export const probesOf = (reader: ComposeReader, container: YamlMap): HealthProbes => {
-  const [startup, liveness, readiness] = ['startupProbe', 'livenessProbe', 'readinessProbe'].map((name) => probeAt(reader, container, name));
-  return { ...(startup === undefined ? {} : { startup }), ...(liveness === undefined ? {} : { liveness }), ...(readiness === undefined ? {} : { readiness }) };
+  const [startup, liveness, readiness] = ['startupProbe', 'livenessProbe', 'readinessProbe'].map((name) =>
+    probeAt(reader, container, name),
+  );
+  return {
+    ...(startup === undefined ? {} : { startup }),
+    ...(liveness === undefined ? {} : { liveness }),
+    ...(readiness === undefined ? {} : { readiness }),
+  };
 };
 
 const probeAt = (reader: ComposeReader, container: YamlMap, name: string): HealthProbe | undefined => {
@@ -28,6 +34,18 @@ export const preStopOf = (reader: ComposeReader, container: YamlMap): PreStop | 
 
 export const graceOf = (reader: ComposeReader, pod: YamlMap): number => {
   const entry = entryAt(pod, 'terminationGracePeriodSeconds');
-  return entry === null ? GRACE_S * 1000
-    : Math.min(reader.integer({ line: entry.line, key: 'terminationGracePeriodSeconds', text: textAt(pod, 'terminationGracePeriodSeconds') }, 0, 999_999), SECONDS_MAX) * 1000;
+  return entry === null
+    ? GRACE_S * 1000
+    : Math.min(
+        reader.integer(
+          {
+            line: entry.line,
+            key: 'terminationGracePeriodSeconds',
+            text: textAt(pod, 'terminationGracePeriodSeconds'),
+          },
+          0,
+          999_999,
+        ),
+        SECONDS_MAX,
+      ) * 1000;
 };

@@ -1,13 +1,24 @@
-/** The memory that a container of a pod may take: `resources.limits.memory`. Source: Kubernetes, "Resource Management for Pods and Containers". */
+/**
+ * The memory that a container of a pod may take: `resources.limits.memory`. Source: Kubernetes, "Resource Management
+ * for Pods and Containers".
+ */
 import type { ComposeReader } from '../compose/composeReader.ts';
 import { checkMemory, quantityBytes } from '../../topology/memorySizes.ts';
 import type { ProcessSpec } from '../../topology/topology.ts';
 import { type YamlValue, entryAt, textAt } from '../yamlTree.ts';
 
 /** `path`: that of `resources` in the tree. */
-export const memoryMaxOf = (reader: ComposeReader, tree: YamlValue, path: readonly string[] = ['resources']): Pick<ProcessSpec, 'memoryBytesMax'> => {
+export const memoryMaxOf = (
+  reader: ComposeReader,
+  tree: YamlValue,
+  path: readonly string[] = ['resources'],
+): Pick<ProcessSpec, 'memoryBytesMax'> => {
   const at = [...path, 'limits', 'memory'];
   const text = textAt(tree, ...at);
   if (text === '' || text === '0') return {};
-  return { memoryBytesMax: checkMemory(text, quantityBytes(text), (message) => reader.error(entryAt(tree, ...at)?.line ?? 0, at.join('.'), message)) };
+  return {
+    memoryBytesMax: checkMemory(text, quantityBytes(text), (message) =>
+      reader.error(entryAt(tree, ...at)?.line ?? 0, at.join('.'), message),
+    ),
+  };
 };

@@ -1,5 +1,6 @@
 /**
- * Files in a pod's container that are not from its image: ConfigMaps, Secrets, and volumes with what containers before it have left there.
+ * Files in a pod's container that are not from its image: ConfigMaps, Secrets, and volumes with what containers before
+ * it have left there.
  *
  * Source: Kubernetes, "Volumes", "Projected Volumes" and "Persistent Volumes".
  */
@@ -15,31 +16,76 @@ import type { Workload } from './workloads.ts';
 /** What init containers have written, by volume and by the path in it. */
 export type Written = Map<string, Map<string, StartFile>>;
 
-const NONE = { volume: null, hostPath: null, content: null, isReadOnly: false, isTemporary: false, isOfImage: false } as const;
+const NONE = {
+  volume: null,
+  hostPath: null,
+  content: null,
+  isReadOnly: false,
+  isTemporary: false,
+  isOfImage: false,
+} as const;
 
 /** `path`: that of the container in messages. Throws `ScenarioError`. */
-export const mountsOf = (objects: Objects, workload: Workload, container: YamlMap, path: string, written: Written): readonly Mount[] => {
+export const mountsOf = (
+  objects: Objects,
+  workload: Workload,
+  container: YamlMap,
+  path: string,
+  written: Written,
+): readonly Mount[] => {
   const mounts = itemsAt(container, 'volumeMounts').flatMap((item) => {
-    const [name, target, subPath] = [textAt(item, 'name'), textAt(item, 'mountPath').replace(/(.)\/+$/, '$1'), textAt(item, 'subPath')];
+    const [name, target, subPath] = [
+      textAt(item, 'name'),
+      textAt(item, 'mountPath').replace(/(.)\/+$/, '$1'),
+      textAt(item, 'subPath'),
+    ];
     const at: Placed = { line: item.line, key: `${path}.volumeMounts`, text: name };
     if (target === '') throw objects.reader.errorAt(at, said`a volume without a target`);
     const isReadOnly = textAt(item, 'readOnly') === 'true';
     const volume = itemsAt(workload.pod, 'volumes').find((one) => textAt(one, 'name') === name);
-    if (volume === undefined && !workload.claims.includes(name)) throw objects.reader.errorAt(at, said`no volume of the pod is called '${name}'`);
+    if (volume === undefined && !workload.claims.includes(name))
+      throw objects.reader.errorAt(at, said`no volume of the pod is called '${name}'`);
     const held = volume === undefined ? null : heldTexts(objects, volume, at);
-    if (held !== null) return [...held].flatMap(([key, { text, line }]) => fileAt(target, subPath, key, { ...NONE, target, content: movedToLine(text, line % FILE_LINES), isReadOnly: true, line, key: at.key }));
+    if (held !== null)
+      return [...held].flatMap(([key, { text, line }]) =>
+        fileAt(target, subPath, key, {
+          ...NONE,
+          target,
+          content: movedToLine(text, line % FILE_LINES),
+          isReadOnly: true,
+          line,
+          key: at.key,
+        }),
+      );
     // It outlives the container, but with the pod a temporary one ends.
     const whole: Mount = {
-      ...NONE, target, volume: name, isReadOnly, isTemporary: volume !== undefined && isOfPod(volume), line: item.line, key: at.key,
+      ...NONE,
+      target,
+      volume: name,
+      isReadOnly,
+      isTemporary: volume !== undefined && isOfPod(volume),
+      line: item.line,
+      key: at.key,
       isInMemory: volume !== undefined && textAt(volume, 'emptyDir', 'medium') === 'Memory',
     };
-    const files = [...written.get(name) ?? []].flatMap(([file, { text }]) => fileAt(target, subPath, file, { ...NONE, target, content: text, isReadOnly, isOfImage: true, line: item.line, key: at.key }));
+    const files = [...(written.get(name) ?? [])].flatMap(([file, { text }]) =>
+      fileAt(target, subPath, file, {
+        ...NONE,
+        target,
+        content: text,
+        isReadOnly,
+        isOfImage: true,
+        line: item.line,
+        key: at.key,
+      }),
+    );
     return [whole, ...files];
   });
   return [...new Map(mounts.map((mount) => [mount.target, mount])).values()];
 };
 
-const isOfPod = (volume: YamlValue): boolean => ['emptyDir', 'ephemeral'].some((kind) => entryAt(volume, kind) !== null);
+const isOfPod = (volume: YamlValue): boolean =>
+  ['emptyDir', 'ephemeral'].some((kind) => entryAt(volume, kind) !== null);
 
 /** With `subPath` one file of the volume, or one directory, stands at the target. */
 const fileAt = (target: string, subPath: string, file: string, mount: Mount): readonly Mount[] => {
@@ -50,28 +96,46 @@ const fileAt = (target: string, subPath: string, file: string, mount: Mount): re
 
 /** The files of a ConfigMap or Secret, by their paths; null: the volume is none. */
 const heldTexts = (objects: Objects, volume: YamlValue, at: Placed): ReadonlyMap<string, HeldText> | null => {
-  const sources = [volume, ...itemsAt(volume, 'projected', 'sources')].flatMap((source) => HOLDERS.flatMap(({ field, named, kind }) => {
-    const reference = entryAt(source, field)?.value;
-    return reference === undefined ? [] : [{ reference, kind, name: textAt(reference, named) || textAt(reference, 'name') }];
-  }));
+  const sources = [volume, ...itemsAt(volume, 'projected', 'sources')].flatMap((source) =>
+    HOLDERS.flatMap(({ field, named, kind }) => {
+      const reference = entryAt(source, field)?.value;
+      return reference === undefined
+        ? []
+        : [{ reference, kind, name: textAt(reference, named) || textAt(reference, 'name') }];
+    }),
+  );
   if (sources.length === 0) return entryAt(volume, 'projected') === null ? null : new Map();
-  return new Map(sources.flatMap(({ reference, kind, name }) => {
-    const texts = objects.textsOf(kind, name);
-    if (texts === null && kind === 'ConfigMap' && textAt(reference, 'optional') !== 'true') throw objects.missing(name, at);
-    const items = itemsAt(reference, 'items');
-    if (texts === null) {
-      // Only the paths that are named are known.
-      return items.map((item) => [textAt(item, 'path'), { text: objects.text(kind, name, textAt(item, 'key'), at, false) ?? '', line: item.line }] as const);
-    }
-    if (items.length === 0) return [...texts];
-    return items.map((item) => {
-      const found = texts.get(textAt(item, 'key'));
-      if (found === undefined) throw objects.reader.errorAt({ ...at, line: item.line }, said`${kind} ${name} has no '${textAt(item, 'key')}'`);
-      return [textAt(item, 'path'), found] as const;
-    });
-  }));
+  return new Map(
+    sources.flatMap(({ reference, kind, name }) => {
+      const texts = objects.textsOf(kind, name);
+      if (texts === null && kind === 'ConfigMap' && textAt(reference, 'optional') !== 'true')
+        throw objects.missing(name, at);
+      const items = itemsAt(reference, 'items');
+      if (texts === null) {
+        // Only the paths that are named are known.
+        return items.map(
+          (item) =>
+            [
+              textAt(item, 'path'),
+              { text: objects.text(kind, name, textAt(item, 'key'), at, false) ?? '', line: item.line },
+            ] as const,
+        );
+      }
+      if (items.length === 0) return [...texts];
+      return items.map((item) => {
+        const found = texts.get(textAt(item, 'key'));
+        if (found === undefined)
+          throw objects.reader.errorAt(
+            { ...at, line: item.line },
+            said`${kind} ${name} has no '${textAt(item, 'key')}'`,
+          );
+        return [textAt(item, 'path'), found] as const;
+      });
+    }),
+  );
 };
 
 const HOLDERS: readonly { readonly field: string; readonly named: string; readonly kind: HolderKind }[] = [
-  { field: 'configMap', named: 'name', kind: 'ConfigMap' }, { field: 'secret', named: 'secretName', kind: 'Secret' },
+  { field: 'configMap', named: 'name', kind: 'ConfigMap' },
+  { field: 'secret', named: 'secretName', kind: 'Secret' },
 ];

@@ -1,8 +1,9 @@
 /**
- * Where the scheduler may put the pods of a set: their zones, whether two of them may share a node, and how many may be away at once.
+ * Where the scheduler may put the pods of a set: their zones, whether two of them may share a node, and how many may be
+ * away at once.
  *
- * Source: Kubernetes, "Assigning Pods to Nodes", "Pod Topology Spread Constraints" and "Specifying a Disruption Budget for your Application"
- * (percentages are rounded up).
+ * Source: Kubernetes, "Assigning Pods to Nodes", "Pod Topology Spread Constraints" and "Specifying a Disruption Budget
+ * for your Application" (percentages are rounded up).
  */
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
@@ -22,7 +23,8 @@ const NODE_LABEL = /(?:^|\/)hostname$/;
 /** By the index of a pod in its set. */
 export const zonesOf = (reader: ComposeReader, { pod }: Workload): ((index: number) => string) => {
   const selector = entryAt(pod, 'nodeSelector')?.value;
-  const fixed = selector?.kind === 'map' ? [...selector.entries].find(([label]) => ZONE_LABEL.test(label))?.[1].value : undefined;
+  const fixed =
+    selector?.kind === 'map' ? [...selector.entries].find(([label]) => ZONE_LABEL.test(label))?.[1].value : undefined;
   if (fixed?.kind === 'scalar' && /^[A-Za-z0-9._-]{1,63}$/.test(String(fixed.value))) return () => String(fixed.value);
   const spread = termsOf(pod).find(({ term }) => ZONE_LABEL.test(textAt(term, 'topologyKey')));
   if (spread === undefined) return () => 'zone-a';
@@ -30,28 +32,49 @@ export const zonesOf = (reader: ComposeReader, { pod }: Workload): ((index: numb
   return (index) => ZONES[index % ZONES.length] ?? 'zone-a';
 };
 
-/** Says where two pods of the set may share a node, and so its power. `isPreferred`: somebody wishes for them that they do not. */
-export const warnOfSharing = (reader: ComposeReader, { name, manifest, pod, labels, replicas }: Workload, isPreferred: boolean = false): void => {
+/**
+ * Says where two pods of the set may share a node, and so its power. `isPreferred`: somebody wishes for them that they
+ * do not.
+ */
+export const warnOfSharing = (
+  reader: ComposeReader,
+  { name, manifest, pod, labels, replicas }: Workload,
+  isPreferred: boolean = false,
+): void => {
   if (replicas < 2) return;
   const own = apartBy({ pod, labels });
   if (own.some(({ isRequired }) => isRequired)) return;
   const [preferred] = own;
   const place = { file: manifest.file, line: preferred?.term.line ?? pod.line, key: preferred?.key ?? 'affinity' };
   const at = placeOf(reader.placed(place), reader.file);
-  reader.note(preferred === undefined && !isPreferred
-    ? said`${at}: nothing keeps the pods of ${name} apart: two may share a node and lose power together; taken to have one each, and check --place shows the other case`
-    : said`${at}: only prefers a node for each pod of ${name}: where nodes are few, two share one and lose power together; taken to have one each, and check --place shows the other case`);
+  reader.note(
+    preferred === undefined && !isPreferred
+      ? said`${at}: nothing keeps the pods of ${name} apart: two may share a node and lose power together; taken to have one each, and check --place shows the other case`
+      : said`${at}: only prefers a node for each pod of ${name}: where nodes are few, two share one and lose power together; taken to have one each, and check --place shows the other case`,
+  );
 };
 
 /** What keeps two pods of the set off one node. */
 const apartBy = ({ pod, labels }: Pick<Workload, 'pod' | 'labels'>): readonly Term[] =>
-  termsOf(pod).filter(({ term }) => NODE_LABEL.test(textAt(term, 'topologyKey')) && isSelected(entryAt(term, 'labelSelector')?.value, labels));
+  termsOf(pod).filter(
+    ({ term }) =>
+      NODE_LABEL.test(textAt(term, 'topologyKey')) && isSelected(entryAt(term, 'labelSelector')?.value, labels),
+  );
 
 /** What a pod has of its set. `otherwise`: what its operator sees to, if the manifests say nothing. */
-export const memberOf = ({ reader, manifests }: Objects, workload: Workload, otherwise: { readonly isApart: boolean; readonly awayMax: number | null } = { isApart: false, awayMax: null }): Member => {
+export const memberOf = (
+  { reader, manifests }: Objects,
+  workload: Workload,
+  otherwise: { readonly isApart: boolean; readonly awayMax: number | null } = { isApart: false, awayMax: null },
+): Member => {
   const away = awayMaxOf(manifests, workload) ?? otherwise.awayMax;
   const mayShare = workload.replicas > 1 && !otherwise.isApart && apartBy(workload).length === 0;
-  return { set: workload.name, graceMs: graceOf(reader, workload.pod), ...(away === null ? {} : { awayMax: Math.max(0, away) }), ...(mayShare ? { mayShare } : {}) };
+  return {
+    set: workload.name,
+    graceMs: graceOf(reader, workload.pod),
+    ...(away === null ? {} : { awayMax: Math.max(0, away) }),
+    ...(mayShare ? { mayShare } : {}),
+  };
 };
 
 interface Term {
@@ -70,16 +93,22 @@ const termsOf = (pod: YamlMap): readonly Term[] => {
       const term = entryAt(item, 'podAffinityTerm')?.value;
       return term === undefined ? [] : [{ term, key: affinity, isRequired: false }];
     }),
-    ...itemsAt(pod, 'topologySpreadConstraints').map((term) => ({ term, key: 'topologySpreadConstraints', isRequired: textAt(term, 'whenUnsatisfiable') !== 'ScheduleAnyway' })),
+    ...itemsAt(pod, 'topologySpreadConstraints').map((term) => ({
+      term,
+      key: 'topologySpreadConstraints',
+      isRequired: textAt(term, 'whenUnsatisfiable') !== 'ScheduleAnyway',
+    })),
   ];
 };
 
 /** How many pods of the set may be away while nodes are drained; null: no budget says it. */
 const awayMaxOf = (manifests: readonly Manifest[], { labels, replicas }: Workload): number | null => {
-  const budget = manifests.find(({ kind, tree }) => kind === 'PodDisruptionBudget' && isSelected(entryAt(tree, 'spec', 'selector')?.value, labels));
+  const budget = manifests.find(
+    ({ kind, tree }) => kind === 'PodDisruptionBudget' && isSelected(entryAt(tree, 'spec', 'selector')?.value, labels),
+  );
   const countOf = (field: string): number | null => {
     const [, number, isShare] = /^(\d{1,6})(%?)$/.exec(textAt(budget?.tree, 'spec', field)) ?? [];
-    return number === undefined ? null : isShare === '' ? Number(number) : Math.ceil(Number(number) * replicas / 100);
+    return number === undefined ? null : isShare === '' ? Number(number) : Math.ceil((Number(number) * replicas) / 100);
   };
   const available = countOf('minAvailable');
   const away = countOf('maxUnavailable') ?? (available === null ? null : replicas - available);

@@ -1,7 +1,8 @@
 /**
  * Whether the primaries that pods name can be found by these names.
  *
- * Source: Kubernetes, "DNS for Services and Pods": a pod has a name only below its headless service, and a service leads to any of its pods.
+ * Source: Kubernetes, "DNS for Services and Pods": a pod has a name only below its headless service, and a service
+ * leads to any of its pods.
  */
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeNode } from '../compose/composeNode.ts';
@@ -12,12 +13,23 @@ import type { Pod } from './workloads.ts';
 /** Throws `ScenarioError`. */
 export const checkNamed = (reader: ComposeReader, nodes: readonly ComposeNode[], pods: readonly Pod[]): void => {
   for (const host of nodes.flatMap(hostsOf)) {
-    const named = pods.filter(({ ownNames, sharedNames }) => ownNames.includes(host.text) || sharedNames.includes(host.text));
-    if (named.length > 1) throw reader.errorAt(host, said`'${host.text}' leads to any of ${named.length} pods: name one, as ${named[0]?.ownNames[0] ?? named[0]?.name ?? ''}`);
+    const named = pods.filter(
+      ({ ownNames, sharedNames }) => ownNames.includes(host.text) || sharedNames.includes(host.text),
+    );
+    if (named.length > 1)
+      throw reader.errorAt(
+        host,
+        said`'${host.text}' leads to any of ${named.length} pods: name one, as ${named[0]?.ownNames[0] ?? named[0]?.name ?? ''}`,
+      );
     const pod = pods.find(({ name }) => name === host.text);
     if (named.length > 0 || pod === undefined) continue;
     const [own] = pod.ownNames;
-    throw reader.errorAt(host, own === undefined ? said`'${host.text}' is a pod without a name that others find: it needs a service` : said`'${host.text}' is a pod, and others find it only as ${own}`);
+    throw reader.errorAt(
+      host,
+      own === undefined
+        ? said`'${host.text}' is a pod without a name that others find: it needs a service`
+        : said`'${host.text}' is a pod, and others find it only as ${own}`,
+    );
   }
 };
 

@@ -4,19 +4,25 @@ import { type YamlMap, type YamlValue, itemsAt, textAt } from '../yamlTree.ts';
 
 /** Data nodes first, since sentinels ask for them. */
 export const serversIn = (pod: YamlValue | undefined): readonly YamlMap[] => {
-  const servers = itemsAt(pod, 'containers').filter((container) => container.kind === 'map')
+  const servers = itemsAt(pod, 'containers')
+    .filter((container) => container.kind === 'map')
     .filter(runsRedis);
   return [...servers.filter((one) => !isSentinel(one)), ...servers.filter(isSentinel)];
 };
 
 const commandOf = (container: YamlMap): string =>
-  [...itemsAt(container, 'command'), ...itemsAt(container, 'args')].map((word) => (word.kind === 'scalar' ? String(word.value) : '')).join(' ');
+  [...itemsAt(container, 'command'), ...itemsAt(container, 'args')]
+    .map((word) => (word.kind === 'scalar' ? String(word.value) : ''))
+    .join(' ');
 
-export const isSentinel = (container: YamlMap): boolean => /sentinel/i.test([textAt(container, 'name'), textAt(container, 'image'), commandOf(container)].join(' '));
+export const isSentinel = (container: YamlMap): boolean =>
+  /sentinel/i.test([textAt(container, 'name'), textAt(container, 'image'), commandOf(container)].join(' '));
 
 /** People keep a container with redis-cli at hand, which only sleeps. */
 export const runsRedis = (container: YamlMap): boolean => {
   const image = textAt(container, 'image');
-  const isAsleep = /^(?:\S*sh -c )?(?:sleep|tail|while)\b(?!.*(?:redis|valkey)-(?:server|sentinel))/s.test(commandOf(container));
+  const isAsleep = /^(?:\S*sh -c )?(?:sleep|tail|while)\b(?!.*(?:redis|valkey)-(?:server|sentinel))/s.test(
+    commandOf(container),
+  );
   return (knownImage(image) !== null || isLikeRedis(image)) && !isAsleep;
 };

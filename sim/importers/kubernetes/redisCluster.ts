@@ -2,7 +2,8 @@
  * A `RedisCluster` of OT-CONTAINER-KIT's redis-operator: leaders and followers in a StatefulSet each.
  *
  * Always holds: the operator creates the cluster of the leaders, and gives the followers to them in turn.
- * Source: OT-CONTAINER-KIT/redis-operator, `rediscluster_types.go`, `k8sutils/redis.go` and `bootstrap/redis`, read for their behaviour.
+ * Source: OT-CONTAINER-KIT/redis-operator, `rediscluster_types.go`, `k8sutils/redis.go` and `bootstrap/redis`, read for
+ * their behaviour.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { CLUSTER_PRIMARIES_MIN, clusterParts } from '../../topology/clusterSetup.ts';
@@ -18,36 +19,78 @@ import { omitted } from '../omitted.ts';
 const PODS_MAX = 50;
 const PORT_MAX = 65_535;
 
-export const CLUSTER_NOTE: Said = omitted('operator', said`the redis-operator of OT-CONTAINER-KIT joins nodes anew that the cluster has lost: that is not modelled`);
+export const CLUSTER_NOTE: Said = omitted(
+  'operator',
+  said`the redis-operator of OT-CONTAINER-KIT joins nodes anew that the cluster has lost: that is not modelled`,
+);
 
-export const redisCluster = (objects: Objects, manifest: Manifest): Pick<Topology, 'machines' | 'processes' | 'cluster'> => {
+export const redisCluster = (
+  objects: Objects,
+  manifest: Manifest,
+): Pick<Topology, 'machines' | 'processes' | 'cluster'> => {
   const { reader } = objects;
   const { name, tree } = manifest;
   const size = integerIn(objects, manifest, ['spec', 'clusterSize'], 3, 0, PODS_MAX);
   const sizeOf = (part: string): number => integerIn(objects, manifest, ['spec', part, 'replicas'], size, 0, PODS_MAX);
   const [leaders, followers] = [sizeOf('redisLeader'), sizeOf('redisFollower')];
   if (leaders < CLUSTER_PRIMARIES_MIN) {
-    throw reader.errorAt(placeIn(manifest, 'spec', 'clusterSize'), said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries, and this one has ${leaders}`);
+    throw reader.errorAt(
+      placeIn(manifest, 'spec', 'clusterSize'),
+      said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries, and this one has ${leaders}`,
+    );
   }
   const port = integerIn(objects, manifest, ['spec', 'port'], 6379, 1, PORT_MAX);
   const made = (part: 'leader' | 'follower', replicas: number, first: number): OperatedSet => {
     const path = ['spec', part === 'leader' ? 'redisLeader' : 'redisFollower'];
     const set = `${name}-${part}`;
-    return setOf(objects, { manifest, name: set, service: `${set}-headless`, replicas, path, labels: { app: set }, isPreferredApart: false, awayMax: budgetOf(objects, manifest, [...path, 'pdb'], replicas) }, first);
+    return setOf(
+      objects,
+      {
+        manifest,
+        name: set,
+        service: `${set}-headless`,
+        replicas,
+        path,
+        labels: { app: set },
+        isPreferredApart: false,
+        awayMax: budgetOf(objects, manifest, [...path, 'pdb'], replicas),
+      },
+      first,
+    );
   };
   const sets = [made('leader', leaders, 0), made('follower', followers, leaders)];
   const keepsNodes = textAt(tree, 'spec', 'storage', 'nodeConfVolume') === 'true';
-  if (!keepsNodes) reader.warnAt(placeIn(manifest, 'spec', 'storage', 'nodeConfVolume'), said`is not true, so nodes.conf ends with its pod: one that is made anew is a stranger to its cluster`);
+  if (!keepsNodes)
+    reader.warnAt(
+      placeIn(manifest, 'spec', 'storage', 'nodeConfVolume'),
+      said`is not true, so nodes.conf ends with its pod: one that is made anew is a stranger to its cluster`,
+    );
   const processes = sets.flatMap(({ pods }, index) => {
     const lines = serverLines(objects, manifest, ['spec', index === 0 ? 'redisLeader' : 'redisFollower']);
     return pods.map((pod): ProcessSpec => ({
-      ...processIn(pod, manifest), kind: 'redis', port, configFile: 'rewritten', persistentData: keepsNodes,
+      ...processIn(pod, manifest),
+      kind: 'redis',
+      port,
+      configFile: 'rewritten',
+      persistentData: keepsNodes,
       ...memoryMaxOf(objects.reader, manifest.tree, ['spec', 'kubernetesConfig', 'resources']),
       directives: [
-        ['port', String(port)], ['cluster-enabled', 'yes'], ['cluster-node-timeout', '15000'], ['cluster-require-full-coverage', 'no'], ['cluster-migration-barrier', '1'], ...lines,
+        ['port', String(port)],
+        ['cluster-enabled', 'yes'],
+        ['cluster-node-timeout', '15000'],
+        ['cluster-require-full-coverage', 'no'],
+        ['cluster-migration-barrier', '1'],
+        ...lines,
       ],
     }));
   });
-  const parts: readonly ClusterPart[] = [...clusterParts(leaders, 0), ...Array.from({ length: followers }, (_, index): ClusterPart => ({ kind: 'replica', primary: index % leaders }))];
-  return { machines: sets.flatMap(({ machines }) => machines), processes, cluster: { create: processes.map((process) => process.name), replicas: Math.ceil(followers / leaders), parts } };
+  const parts: readonly ClusterPart[] = [
+    ...clusterParts(leaders, 0),
+    ...Array.from({ length: followers }, (_, index): ClusterPart => ({ kind: 'replica', primary: index % leaders })),
+  ];
+  return {
+    machines: sets.flatMap(({ machines }) => machines),
+    processes,
+    cluster: { create: processes.map((process) => process.name), replicas: Math.ceil(followers / leaders), parts },
+  };
 };

@@ -1,10 +1,11 @@
 /**
- * `RedisReplication` and `Redis` of OT-CONTAINER-KIT's redis-operator, with the sentinels of a `RedisSentinel` or of its own.
+ * `RedisReplication` and `Redis` of OT-CONTAINER-KIT's redis-operator, with the sentinels of a `RedisSentinel` or of
+ * its own.
  *
- * Always holds: every data node starts as a primary, since its image writes no `replicaof`. The operator links them once; later starts are
- * brought back by the sentinels, or where there are none by the operator.
- * Source: OT-CONTAINER-KIT/redis-operator, controllers `redisreplication` and `redissentinel`, `common_types.go` (defaults), `bootstrap/redis`
- * and `bootstrap/sentinel`, read for their behaviour.
+ * Always holds: every data node starts as a primary, since its image writes no `replicaof`. The operator links them
+ * once; later starts are brought back by the sentinels, or where there are none by the operator.
+ * Source: OT-CONTAINER-KIT/redis-operator, controllers `redisreplication` and `redissentinel`, `common_types.go`
+ * (defaults), `bootstrap/redis` and `bootstrap/sentinel`, read for their behaviour.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { SENTINEL_PORT, sentinelDirectives } from '../../topology/sentinelDirectives.ts';
@@ -21,75 +22,184 @@ const PODS_MAX = 100;
 const PORT = 6379;
 const MS_MAX = 999_999_999;
 
-export const REPLICATION_NOTE: Said = omitted('operator', said`the redis-operator of OT-CONTAINER-KIT looks every 30 s, links nodes that have lost their primary, and resets the sentinels when pods change: that is not modelled`);
+export const REPLICATION_NOTE: Said = omitted(
+  'operator',
+  said`the redis-operator of OT-CONTAINER-KIT looks every 30 s, links nodes that have lost their primary, and resets the sentinels when pods change: that is not modelled`,
+);
 
 /** `sentinel`: the RedisSentinel for it; null: none is given. */
-export const redisReplication = (objects: Objects, manifest: Manifest, sentinel: Manifest | null): Pick<Topology, 'machines' | 'processes'> => {
+export const redisReplication = (
+  objects: Objects,
+  manifest: Manifest,
+  sentinel: Manifest | null,
+): Pick<Topology, 'machines' | 'processes'> => {
   const { name, kind, tree } = manifest;
   const replicas = kind === 'Redis' ? 1 : integerIn(objects, manifest, ['spec', 'clusterSize'], 3, 1, PODS_MAX);
-  const data = setOf(objects, { manifest, name, service: `${name}-headless`, replicas, path: ['spec'], labels: { app: name }, isPreferredApart: false, awayMax: budgetOf(objects, manifest, ['spec', 'pdb'], replicas) }, 0);
+  const data = setOf(
+    objects,
+    {
+      manifest,
+      name,
+      service: `${name}-headless`,
+      replicas,
+      path: ['spec'],
+      labels: { app: name },
+      isPreferredApart: false,
+      awayMax: budgetOf(objects, manifest, ['spec', 'pdb'], replicas),
+    },
+    0,
+  );
   const own = entryAt(tree, 'spec', 'sentinel') === null ? null : manifest;
   const watching = sentinel ?? own;
   const primary = data.pods[0]?.address ?? '';
   const lines = serverLines(objects, manifest, ['spec']);
   const nodes = data.pods.map((pod, index): ProcessSpec => ({
-    ...processIn(pod, manifest), kind: 'redis', port: PORT, ...memoryMaxOf(objects.reader, tree, ['spec', 'kubernetesConfig', 'resources']),
+    ...processIn(pod, manifest),
+    kind: 'redis',
+    port: PORT,
+    ...memoryMaxOf(objects.reader, tree, ['spec', 'kubernetesConfig', 'resources']),
     directives: [...lines, ...(index === 0 ? [] : [['replicaof', primary, String(PORT)]])],
-    configFile: 'rewritten', persistentData: entryAt(tree, 'spec', 'storage') !== null,
+    configFile: 'rewritten',
+    persistentData: entryAt(tree, 'spec', 'storage') !== null,
     ...(watching === null || index === 0 ? {} : { entrypoint: { ask: null, waitForPrimaryMs: 0, follows: null } }),
   }));
   if (watching === null) return { machines: data.machines, processes: nodes };
-  const watch = sentinelsOf(objects, watching, sentinel === null, data, passwordIn(objects, manifest, ['spec', 'kubernetesConfig', 'redisSecret']));
+  const watch = sentinelsOf(
+    objects,
+    watching,
+    sentinel === null,
+    data,
+    passwordIn(objects, manifest, ['spec', 'kubernetesConfig', 'redisSecret']),
+  );
   return { machines: [...data.machines, ...watch.machines], processes: [...nodes, ...watch.processes] };
 };
 
 /** What the image writes into redis.conf. `path`: that of the pods' description. */
-export const serverLines = (objects: Objects, manifest: Manifest, path: readonly string[]): readonly (readonly string[])[] => {
+export const serverLines = (
+  objects: Objects,
+  manifest: Manifest,
+  path: readonly string[],
+): readonly (readonly string[])[] => {
   const password = passwordIn(objects, manifest, ['spec', 'kubernetesConfig', 'redisSecret']);
-  const isStored = entryAt(manifest.tree, 'spec', 'storage') !== null && textAt(manifest.tree, 'spec', 'persistenceEnabled') !== 'false';
-  const additional = [[...path, 'redisConfig', 'additionalRedisConfig'], ['spec', 'redisConfig', 'additionalRedisConfig']].find((one) => entryAt(manifest.tree, ...one) !== null);
-  const more = additional === undefined ? null : objects.text('ConfigMap', textAt(manifest.tree, ...additional), 'redis-additional.conf', placeIn(manifest, ...additional), false);
+  const isStored =
+    entryAt(manifest.tree, 'spec', 'storage') !== null &&
+    textAt(manifest.tree, 'spec', 'persistenceEnabled') !== 'false';
+  const additional = [
+    [...path, 'redisConfig', 'additionalRedisConfig'],
+    ['spec', 'redisConfig', 'additionalRedisConfig'],
+  ].find((one) => entryAt(manifest.tree, ...one) !== null);
+  const more =
+    additional === undefined
+      ? null
+      : objects.text(
+          'ConfigMap',
+          textAt(manifest.tree, ...additional),
+          'redis-additional.conf',
+          placeIn(manifest, ...additional),
+          false,
+        );
   return [
-    ['tcp-keepalive', '60'], ...(password === null ? [['protected-mode', 'no']] : [['masterauth', password], ['requirepass', password]]),
-    ...(isStored ? [['save', '900', '1'], ['save', '300', '10'], ['save', '60', '10000'], ['appendonly', 'yes']] : []),
+    ['tcp-keepalive', '60'],
+    ...(password === null
+      ? [['protected-mode', 'no']]
+      : [
+          ['masterauth', password],
+          ['requirepass', password],
+        ]),
+    ...(isStored
+      ? [
+          ['save', '900', '1'],
+          ['save', '300', '10'],
+          ['save', '60', '10000'],
+          ['appendonly', 'yes'],
+        ]
+      : []),
     ...(more === null || additional === undefined ? [] : confLinesOf(objects, more, placeIn(manifest, ...additional))),
     ...linesIn(objects, manifest, ['spec', 'redisConfig', 'dynamicConfig']),
   ];
 };
 
 /** `isOwn`: they are a part of the replication's own resource, which has other names for the same. */
-const sentinelsOf = (objects: Objects, manifest: Manifest, isOwn: boolean, data: OperatedSet, wanted: string | null): Pick<Topology, 'machines' | 'processes'> => {
+const sentinelsOf = (
+  objects: Objects,
+  manifest: Manifest,
+  isOwn: boolean,
+  data: OperatedSet,
+  wanted: string | null,
+): Pick<Topology, 'machines' | 'processes'> => {
   const { tree, name } = manifest;
   const path = isOwn ? ['spec', 'sentinel'] : ['spec'];
   const config = isOwn ? path : ['spec', 'redisSentinelConfig'];
   const size = integerIn(objects, manifest, isOwn ? [...path, 'size'] : [...path, 'clusterSize'], 3, 1, PODS_MAX);
-  const setting = (option: string, otherwise: number): number => integerIn(objects, manifest, [...config, option], otherwise, 1, MS_MAX);
+  const setting = (option: string, otherwise: number): number =>
+    integerIn(objects, manifest, [...config, option], otherwise, 1, MS_MAX);
   const primaryName = isOwn ? 'mymaster' : textAt(tree, ...config, 'masterGroupName') || 'myMaster';
-  const password = passwordIn(objects, manifest, isOwn ? [...path, 'redisSecret'] : ['spec', 'kubernetesConfig', 'redisSecret']);
+  const password = passwordIn(
+    objects,
+    manifest,
+    isOwn ? [...path, 'redisSecret'] : ['spec', 'kubernetesConfig', 'redisSecret'],
+  );
   const given = isOwn ? wanted : passwordIn(objects, manifest, [...config, 'redisReplicationPassword', 'secretKeyRef']);
-  if (wanted !== null && given === null) throw objects.reader.errorAt(placeIn(manifest, ...config, 'redisReplicationPassword'), said`${'sentinel auth-pass'} is missing, and ${data.workload.name} wants a password`);
+  if (wanted !== null && given === null)
+    throw objects.reader.errorAt(
+      placeIn(manifest, ...config, 'redisReplicationPassword'),
+      said`${'sentinel auth-pass'} is missing, and ${data.workload.name} wants a password`,
+    );
   const resolves = textAt(tree, ...config, 'resolveHostnames') === 'yes';
-  const set = setOf(objects, {
-    manifest, name: isOwn ? `${name}-s` : `${name}-sentinel`, service: isOwn ? `${name}-s-hl` : `${name}-sentinel-headless`, replicas: size, path, labels: { app: isOwn ? `${name}-s` : `${name}-sentinel` }, isPreferredApart: false,
-    awayMax: isOwn ? null : budgetOf(objects, manifest, ['spec', 'pdb'], size),
-  }, data.pods.length);
+  const set = setOf(
+    objects,
+    {
+      manifest,
+      name: isOwn ? `${name}-s` : `${name}-sentinel`,
+      service: isOwn ? `${name}-s-hl` : `${name}-sentinel-headless`,
+      replicas: size,
+      path,
+      labels: { app: isOwn ? `${name}-s` : `${name}-sentinel` },
+      isPreferredApart: false,
+      awayMax: isOwn ? null : budgetOf(objects, manifest, ['spec', 'pdb'], size),
+    },
+    data.pods.length,
+  );
   return {
     machines: set.machines,
     processes: set.pods.map((pod): ProcessSpec => ({
-      ...processIn(pod, manifest), kind: 'sentinel', port: SENTINEL_PORT,
+      ...processIn(pod, manifest),
+      kind: 'sentinel',
+      port: SENTINEL_PORT,
       directives: sentinelDirectives({
-        primaryName, primaryHost: data.pods[0]?.address ?? '', primaryPort: PORT, quorum: isOwn ? Math.floor(size / 2) + 1 : setting('quorum', 2), port: SENTINEL_PORT,
-        downAfterMs: setting('downAfterMilliseconds', 5000), failoverTimeoutMs: setting('failoverTimeout', 10_000), parallelSyncs: setting('parallelSyncs', 1),
-        password: password ?? undefined, primaryPassword: given ?? undefined, resolvesNames: resolves, announcesNames: false,
+        primaryName,
+        primaryHost: data.pods[0]?.address ?? '',
+        primaryPort: PORT,
+        quorum: isOwn ? Math.floor(size / 2) + 1 : setting('quorum', 2),
+        port: SENTINEL_PORT,
+        downAfterMs: setting('downAfterMilliseconds', 5000),
+        failoverTimeoutMs: setting('failoverTimeout', 10_000),
+        parallelSyncs: setting('parallelSyncs', 1),
+        password: password ?? undefined,
+        primaryPassword: given ?? undefined,
+        resolvesNames: resolves,
+        announcesNames: false,
       }),
-      configFile: 'rewritten', persistentData: false, ...askOthers(set.pods.filter((other) => other !== pod).map((other) => other.name), primaryName, password),
+      configFile: 'rewritten',
+      persistentData: false,
+      ...askOthers(
+        set.pods.filter((other) => other !== pod).map((other) => other.name),
+        primaryName,
+        password,
+      ),
     })),
   };
 };
 
 /** How many pods the operator's budget lets away; null: it makes none. */
-export const budgetOf = (objects: Objects, manifest: Manifest, path: readonly string[], replicas: number): number | null => {
+export const budgetOf = (
+  objects: Objects,
+  manifest: Manifest,
+  path: readonly string[],
+  replicas: number,
+): number | null => {
   if (textAt(manifest.tree, ...path, 'enabled') !== 'true') return null;
-  if (entryAt(manifest.tree, ...path, 'maxUnavailable') !== null) return integerIn(objects, manifest, [...path, 'maxUnavailable'], 1, 0, PODS_MAX);
+  if (entryAt(manifest.tree, ...path, 'maxUnavailable') !== null)
+    return integerIn(objects, manifest, [...path, 'maxUnavailable'], 1, 0, PODS_MAX);
   return replicas - integerIn(objects, manifest, [...path, 'minAvailable'], Math.floor(replicas / 2) + 1, 0, PODS_MAX);
 };

@@ -1,7 +1,9 @@
 /**
- * Releases of charts that a controller installs: the chart, and the values that the manifest gives it, in the order in which they count.
+ * Releases of charts that a controller installs: the chart, and the values that the manifest gives it, in the order in
+ * which they count.
  *
- * Source: Flux, "Helm Releases" (also of `helm.fluxcd.io`); Argo CD, "Helm" and "Application specification"; K3s, "Helm" (HelmChart).
+ * Source: Flux, "Helm Releases" (also of `helm.fluxcd.io`); Argo CD, "Helm" and "Application specification"; K3s,
+ * "Helm" (HelmChart).
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { Part } from '../helm/valuesFiles.ts';
@@ -21,7 +23,7 @@ export interface Release {
   /** Later ones win. */
   readonly values: readonly Part[];
   /** The key of the manifest's own values; null: it has none. */
-  readonly own: Place & { readonly file: string } | null;
+  readonly own: (Place & { readonly file: string }) | null;
 }
 
 /** What is said of a release on the way. */
@@ -46,18 +48,36 @@ const chartNamed = (name: string, repository: string, version: string): Released
 
 const ofFlux = (manifest: Manifest, all: readonly Manifest[], warn: Warn): Release => {
   const { tree, name, file } = manifest;
-  const referred = (...path: readonly string[]): Manifest | undefined => all.find((one) => one.kind === textAt(tree, ...path, 'kind') && one.name === textAt(tree, ...path, 'name'));
+  const referred = (...path: readonly string[]): Manifest | undefined =>
+    all.find((one) => one.kind === textAt(tree, ...path, 'kind') && one.name === textAt(tree, ...path, 'name'));
   const isOlder = entryAt(tree, 'spec', 'chart', 'spec') === null;
-  const path = entryAt(tree, 'spec', 'chartRef') !== null ? ['spec', 'chartRef', 'name'] : isOlder ? ['spec', 'chart', 'name'] : ['spec', 'chart', 'spec', 'chart'];
+  const path =
+    entryAt(tree, 'spec', 'chartRef') !== null
+      ? ['spec', 'chartRef', 'name']
+      : isOlder
+        ? ['spec', 'chart', 'name']
+        : ['spec', 'chart', 'spec', 'chart'];
   const source = referred(...(path[1] === 'chartRef' ? path.slice(0, 2) : ['spec', 'chart', 'spec', 'sourceRef']));
   const url = textAt(source?.tree, 'spec', 'url');
-  const chart = path[1] === 'chartRef' ? chartNamed(url || textAt(source?.tree, 'spec', 'chart') || textAt(tree, ...path), '', textAt(source?.tree, 'spec', 'ref', 'tag'))
-    : chartNamed(textAt(tree, ...path), `${url} ${textAt(tree, 'spec', 'chart', 'repository')} ${textAt(tree, 'spec', 'chart', 'spec', 'sourceRef', 'name')}`,
-      textAt(tree, ...path.slice(0, -1), 'version'));
+  const chart =
+    path[1] === 'chartRef'
+      ? chartNamed(
+          url || textAt(source?.tree, 'spec', 'chart') || textAt(tree, ...path),
+          '',
+          textAt(source?.tree, 'spec', 'ref', 'tag'),
+        )
+      : chartNamed(
+          textAt(tree, ...path),
+          `${url} ${textAt(tree, 'spec', 'chart', 'repository')} ${textAt(tree, 'spec', 'chart', 'spec', 'sourceRef', 'name')}`,
+          textAt(tree, ...path.slice(0, -1), 'version'),
+        );
   const target = textAt(tree, 'spec', 'targetNamespace');
   const own = entryAt(tree, 'spec', 'values') ?? entryAt(tree, 'values');
   return {
-    manifest, chart, at: placeIn(manifest, ...path), name: textAt(tree, 'spec', 'releaseName') || (target === '' ? name : `${target}-${name}`),
+    manifest,
+    chart,
+    at: placeIn(manifest, ...path),
+    name: textAt(tree, 'spec', 'releaseName') || (target === '' ? name : `${target}-${name}`),
     values: [
       ...itemsAt(tree, 'spec', 'valuesFrom').flatMap((reference) => referredValues(manifest, reference, all, warn)),
       ...inMap(manifest, own),
@@ -67,45 +87,95 @@ const ofFlux = (manifest: Manifest, all: readonly Manifest[], warn: Warn): Relea
 };
 
 /** A key of a ConfigMap or Secret: a text of values, or with `targetPath` a single one. */
-const referredValues = (manifest: Manifest, reference: YamlValue, all: readonly Manifest[], warn: Warn): readonly Part[] => {
-  const [kind, name, key] = [textAt(reference, 'kind'), textAt(reference, 'name'), textAt(reference, 'valuesKey') || 'values.yaml'];
+const referredValues = (
+  manifest: Manifest,
+  reference: YamlValue,
+  all: readonly Manifest[],
+  warn: Warn,
+): readonly Part[] => {
+  const [kind, name, key] = [
+    textAt(reference, 'kind'),
+    textAt(reference, 'name'),
+    textAt(reference, 'valuesKey') || 'values.yaml',
+  ];
   const at = { ...placeIn(manifest, 'spec', 'valuesFrom'), line: reference.line };
   const owner = all.find((one) => one.kind === kind && one.name === name);
   const entry = entryAt(owner?.tree, 'data', key) ?? entryAt(owner?.tree, 'stringData', key);
   if (owner === undefined || entry === null || (kind === 'Secret' && entryAt(owner.tree, 'stringData', key) === null)) {
-    warn(omitted('file', said`${placeOf(at, at.file)}: ${kind} ${name} is not in these files, so what it says is missing here; give its file too`));
+    warn(
+      omitted(
+        'file',
+        said`${placeOf(at, at.file)}: ${kind} ${name} is not in these files, so what it says is missing here; give its file too`,
+      ),
+    );
     return [];
   }
   const path = textAt(reference, 'targetPath');
   if (path === '') return inText(owner, entry, `data.${key}`);
-  return single(path, textAt(owner.tree, 'data', key) || textAt(owner.tree, 'stringData', key), false, { ...at, file: owner.file, line: entry.line }, warn);
+  return single(
+    path,
+    textAt(owner.tree, 'data', key) || textAt(owner.tree, 'stringData', key),
+    false,
+    { ...at, file: owner.file, line: entry.line },
+    warn,
+  );
 };
 
 const ofArgo = (manifest: Manifest, warn: Warn): Release | null => {
   const { tree, kind, name } = manifest;
   const base = kind === 'ApplicationSet' ? ['spec', 'template', 'spec'] : ['spec'];
-  const sources = [entryAt(tree, ...base, 'source')?.value, ...itemsAt(tree, ...base, 'sources')].filter((source) => source !== undefined);
-  const source = sources.find((one) => textAt(one, 'chart') !== '') ?? sources.find((one) => entryAt(one, 'helm') !== null);
+  const sources = [entryAt(tree, ...base, 'source')?.value, ...itemsAt(tree, ...base, 'sources')].filter(
+    (source) => source !== undefined,
+  );
+  const source =
+    sources.find((one) => textAt(one, 'chart') !== '') ?? sources.find((one) => entryAt(one, 'helm') !== null);
   if (source === undefined) return null;
   const helm = entryAt(source, 'helm')?.value;
   const isNamed = textAt(source, 'chart') !== '';
   const files = entryAt(helm, 'valueFiles');
   const own = [
-    ...inText(manifest, entryAt(helm, 'values'), 'values'), ...inMap(manifest, entryAt(helm, 'valuesObject')),
-    ...itemsAt(helm, 'parameters').flatMap((parameter) => single(
-      textAt(parameter, 'name'), textAt(parameter, 'value'), textAt(parameter, 'forceString') === 'true', { file: manifest.file, line: parameter.line, key: 'parameters' }, warn)),
+    ...inText(manifest, entryAt(helm, 'values'), 'values'),
+    ...inMap(manifest, entryAt(helm, 'valuesObject')),
+    ...itemsAt(helm, 'parameters').flatMap((parameter) =>
+      single(
+        textAt(parameter, 'name'),
+        textAt(parameter, 'value'),
+        textAt(parameter, 'forceString') === 'true',
+        { file: manifest.file, line: parameter.line, key: 'parameters' },
+        warn,
+      ),
+    ),
   ];
   if (files !== null) {
     const at = { file: manifest.file, line: files.line, key: 'valueFiles' };
-    const names = itemsAt(helm, 'valueFiles').map((item) => (item.kind === 'scalar' ? String(item.value) : '')).join(', ');
-    if (own.length === 0) throw refuse(at, said`the values are in ${names}, which is not read from here; give that file itself`);
-    warn(omitted('file', said`${placeOf(at, at.file)}: what ${names} says is missing here: only the values in this file are read`));
+    const names = itemsAt(helm, 'valueFiles')
+      .map((item) => (item.kind === 'scalar' ? String(item.value) : ''))
+      .join(', ');
+    if (own.length === 0)
+      throw refuse(at, said`the values are in ${names}, which is not read from here; give that file itself`);
+    warn(
+      omitted(
+        'file',
+        said`${placeOf(at, at.file)}: what ${names} says is missing here: only the values in this file are read`,
+      ),
+    );
   }
-  const place = { file: manifest.file, line: (entryAt(source, isNamed ? 'chart' : 'path') ?? source).line, key: isNamed ? 'chart' : 'path' };
+  const place = {
+    file: manifest.file,
+    line: (entryAt(source, isNamed ? 'chart' : 'path') ?? source).line,
+    key: isNamed ? 'chart' : 'path',
+  };
   return {
-    manifest, at: place, name: textAt(helm, 'releaseName') || name.replace(/\{\{.*?\}\}/g, '').replace(/^-+|-+$/g, ''), values: own,
+    manifest,
+    at: place,
+    name: textAt(helm, 'releaseName') || name.replace(/\{\{.*?\}\}/g, '').replace(/^-+|-+$/g, ''),
+    values: own,
     own: ownAt(manifest.file, entryAt(helm, 'valuesObject') ?? entryAt(helm, 'values')),
-    chart: chartNamed(textAt(source, 'chart') || textAt(source, 'path'), textAt(source, 'repoURL'), isNamed ? textAt(source, 'targetRevision') : ''),
+    chart: chartNamed(
+      textAt(source, 'chart') || textAt(source, 'path'),
+      textAt(source, 'repoURL'),
+      isNamed ? textAt(source, 'targetRevision') : '',
+    ),
   };
 };
 
@@ -113,16 +183,22 @@ const ofK3s = (manifest: Manifest, warn: Warn): Release => {
   const { tree, file, name } = manifest;
   const set = entryAt(tree, 'spec', 'set')?.value;
   return {
-    manifest, name, at: placeIn(manifest, 'spec', 'chart'), chart: chartNamed(textAt(tree, 'spec', 'chart'), textAt(tree, 'spec', 'repo'), textAt(tree, 'spec', 'version')),
+    manifest,
+    name,
+    at: placeIn(manifest, 'spec', 'chart'),
+    chart: chartNamed(textAt(tree, 'spec', 'chart'), textAt(tree, 'spec', 'repo'), textAt(tree, 'spec', 'version')),
     values: [
       ...inText(manifest, entryAt(tree, 'spec', 'valuesContent'), 'spec.valuesContent'),
-      ...(set?.kind === 'map' ? [...set.entries] : []).flatMap(([path, { line, value }]) => single(path, value.kind === 'scalar' ? String(value.value) : '', false, { file, line, key: 'spec.set' }, warn)),
+      ...(set?.kind === 'map' ? [...set.entries] : []).flatMap(([path, { line, value }]) =>
+        single(path, value.kind === 'scalar' ? String(value.value) : '', false, { file, line, key: 'spec.set' }, warn),
+      ),
     ],
     own: ownAt(file, entryAt(tree, 'spec', 'valuesContent')),
   };
 };
 
-const ownAt = (file: string, entry: YamlEntry | null): Release['own'] => (entry === null ? null : { file, line: entry.line, key: 'values' });
+const ownAt = (file: string, entry: YamlEntry | null): Release['own'] =>
+  entry === null ? null : { file, line: entry.line, key: 'values' };
 
 const inMap = ({ file }: Manifest, entry: YamlEntry | null): readonly Part[] => {
   if (entry === null || (entry.value.kind === 'scalar' && entry.value.value === null)) return [];
@@ -141,9 +217,20 @@ const mapOf = (value: YamlValue, at: Place & { readonly file: string }): YamlMap
   return value;
 };
 
-const single = (path: string, text: string, isText: boolean, at: Place & { readonly file: string }, warn: Warn): readonly Part[] => {
+const single = (
+  path: string,
+  text: string,
+  isText: boolean,
+  at: Place & { readonly file: string },
+  warn: Warn,
+): readonly Part[] => {
   const tree = valuesWith(path, { kind: 'scalar', line: at.line, value: isText ? text : typed(text) });
   if (tree !== null) return [{ file: at.file, tree }];
-  warn(omitted('setting', said`${placeOf(at, at.file)}: '${path}' sets one item of a list, which is not read; write the list into the values`));
+  warn(
+    omitted(
+      'setting',
+      said`${placeOf(at, at.file)}: '${path}' sets one item of a list, which is not read; write the list into the values`,
+    ),
+  );
   return [];
 };

@@ -1,8 +1,9 @@
 /**
- * Manifests that `helm template` made of a known chart: its labels name the chart, and the values are read back from what they say. The start
- * scripts of these charts are long, and the importers of their values know what they do.
+ * Manifests that `helm template` made of a known chart: its labels name the chart, and the values are read back from
+ * what they say. The start scripts of these charts are long, and the importers of their values know what they do.
  *
- * Source: bitnami/charts, `redis`, `valkey` and `redis-cluster`; DandyDeveloper/charts, `redis-ha`: their templates, read for their behaviour.
+ * Source: bitnami/charts, `redis`, `valkey` and `redis-cluster`; DandyDeveloper/charts, `redis-ha`: their templates,
+ * read for their behaviour.
  */
 import { importChart } from '../helm/helm.ts';
 import type { ImageVersions } from '../imageVersions.ts';
@@ -46,17 +47,27 @@ const readerOf = (name: string, set: Manifest): Reader | null => {
   return /^(?:redis|valkey)$/.test(name) ? ofBitnami : /^(?:redis|valkey)-cluster$/.test(name) ? ofCluster : null;
 };
 
-const containersOf = ({ tree }: Manifest): readonly YamlValue[] => itemsAt(tree, 'spec', 'template', 'spec', 'containers');
+const containersOf = ({ tree }: Manifest): readonly YamlValue[] =>
+  itemsAt(tree, 'spec', 'template', 'spec', 'containers');
 
-const variableOf = (container: YamlValue | undefined, name: RegExp): string => textAt(itemsAt(container, 'env').find((item) => name.test(textAt(item, 'name'))), 'value');
+const variableOf = (container: YamlValue | undefined, name: RegExp): string =>
+  textAt(
+    itemsAt(container, 'env').find((item) => name.test(textAt(item, 'name'))),
+    'value',
+  );
 
 /** Whether its data are on a claim. */
-const isStored = ({ tree }: Manifest): boolean => itemsAt(tree, 'spec', 'volumeClaimTemplates').length > 0
-  || itemsAt(tree, 'spec', 'template', 'spec', 'volumes').some((volume) => entryAt(volume, 'persistentVolumeClaim') !== null);
+const isStored = ({ tree }: Manifest): boolean =>
+  itemsAt(tree, 'spec', 'volumeClaimTemplates').length > 0 ||
+  itemsAt(tree, 'spec', 'template', 'spec', 'volumes').some(
+    (volume) => entryAt(volume, 'persistentVolumeClaim') !== null,
+  );
 
 /** Where the pods stand. `section`: the key of their values. */
 const putPlace = (values: RenderedValues, { tree }: Manifest, section: string): void => {
-  const rules = ['affinity', 'topologySpreadConstraints'].map((name) => ({ name, value: entryAt(tree, 'spec', 'template', 'spec', name)?.value })).filter(({ value }) => hasContent(value));
+  const rules = ['affinity', 'topologySpreadConstraints']
+    .map((name) => ({ name, value: entryAt(tree, 'spec', 'template', 'spec', name)?.value }))
+    .filter(({ value }) => hasContent(value));
   for (const { name, value } of rules) values.putValue(`${section}.${name}`, value);
   if (rules.length === 0) values.put(`${section}.podAntiAffinityPreset`, '');
   values.putValue(`${section}.nodeSelector`, entryAt(tree, 'spec', 'template', 'spec', 'nodeSelector')?.value);
@@ -65,19 +76,29 @@ const putPlace = (values: RenderedValues, { tree }: Manifest, section: string): 
 /** The chart writes keys without a value, too. */
 const hasContent = (value: YamlValue | undefined): boolean => {
   if (value?.kind === 'map') return [...value.entries.values()].some((entry) => hasContent(entry.value));
-  return value?.kind === 'list' ? value.items.length > 0 : value !== undefined && value.value !== null && value.value !== '';
+  return value?.kind === 'list'
+    ? value.items.length > 0
+    : value !== undefined && value.value !== null && value.value !== '';
 };
 
 /** How many pods may be away. `path`: the key of the budget's values. */
 const putBudget = ({ manifests }: Objects, values: RenderedValues, { tree }: Manifest, path: string): void => {
   const labels = labelsIn(entryAt(tree, 'spec', 'template', 'metadata', 'labels')?.value);
-  const budget = manifests.find((one) => one.kind === 'PodDisruptionBudget' && isSelected(entryAt(one.tree, 'spec', 'selector')?.value, labels));
+  const budget = manifests.find(
+    (one) => one.kind === 'PodDisruptionBudget' && isSelected(entryAt(one.tree, 'spec', 'selector')?.value, labels),
+  );
   if (budget === undefined) values.put(`${path}.create`, false);
-  for (const key of ['maxUnavailable', 'minAvailable']) values.putValue(`${path}.${key}`, entryAt(budget?.tree, 'spec', key)?.value);
+  for (const key of ['maxUnavailable', 'minAvailable'])
+    values.putValue(`${path}.${key}`, entryAt(budget?.tree, 'spec', key)?.value);
 };
 
 /** With what Kubernetes takes for them. */
-const PROBE_KEYS = Object.entries({ initialDelaySeconds: 0, periodSeconds: 10, failureThreshold: 3, successThreshold: 1 });
+const PROBE_KEYS = Object.entries({
+  initialDelaySeconds: 0,
+  periodSeconds: 10,
+  failureThreshold: 3,
+  successThreshold: 1,
+});
 
 /** Probes and memory. */
 const putCare = (values: RenderedValues, container: YamlValue | undefined, section: string): void => {
@@ -88,30 +109,52 @@ const putCare = (values: RenderedValues, container: YamlValue | undefined, secti
     const path = `${section}.${kind}`;
     values.put(`${path}.enabled`, probe !== null);
     if (probe === null) continue;
-    for (const [key, otherwise] of PROBE_KEYS) values.put(`${path}.${key}`, Number(textAt(probe.value, key) || otherwise), probe.line);
+    for (const [key, otherwise] of PROBE_KEYS)
+      values.put(`${path}.${key}`, Number(textAt(probe.value, key) || otherwise), probe.line);
     // Some probes have a second more than their command, which is told its time.
     const timeout = Number(textAt(probe.value, 'timeoutSeconds') || 1);
     const ofCommand = Number(/\.sh (\d+)$/.exec(textsOf(itemsAt(probe.value, 'exec', 'command')))?.[1] ?? timeout);
-    values.put(`${path}.timeoutSeconds`, kind !== 'startupProbe' && ofCommand === timeout - 1 ? ofCommand : timeout, probe.line);
+    values.put(
+      `${path}.timeoutSeconds`,
+      kind !== 'startupProbe' && ofCommand === timeout - 1 ? ofCommand : timeout,
+      probe.line,
+    );
   }
 };
 
 const putGrace = (values: RenderedValues, { tree }: Manifest, section: string): void =>
-  values.putValue(`${section}.terminationGracePeriodSeconds`, entryAt(tree, 'spec', 'template', 'spec', 'terminationGracePeriodSeconds')?.value);
+  values.putValue(
+    `${section}.terminationGracePeriodSeconds`,
+    entryAt(tree, 'spec', 'template', 'spec', 'terminationGracePeriodSeconds')?.value,
+  );
 
-const textsOf = (items: readonly YamlValue[]): string => items.map((item) => (item.kind === 'scalar' ? String(item.value) : '')).join('\n');
+const textsOf = (items: readonly YamlValue[]): string =>
+  items.map((item) => (item.kind === 'scalar' ? String(item.value) : '')).join('\n');
 
 /** The password, or the name of the secret that has it. */
-const putPassword = (objects: Objects, values: RenderedValues, name: string, password: string, secret: string): void => {
+const putPassword = (
+  objects: Objects,
+  values: RenderedValues,
+  name: string,
+  password: string,
+  secret: string,
+): void => {
   const holder = objects.textsOf('Secret', name);
-  const found = [...holder ?? []].find(([key]) => /(?:^|-)(?:password|auth)$/.test(key));
+  const found = [...(holder ?? [])].find(([key]) => /(?:^|-)(?:password|auth)$/.test(key));
   if (found === undefined) values.put(secret, name);
   else values.put(password, objects.valueOf('Secret', name, ...found), found[1].line);
 };
 
 /** Lines that the chart writes itself are left empty, so that the others keep their numbers. */
-const without = ({ text, line }: HeldText, own: RegExp): HeldText => ({ line, text: text.split('\n').map((one) => (own.test(one) ? '' : one)).join('\n') });
-const OWN_LINES = /^\s*(?:dir\s|port\s|rename-command\s+\S+\s+""|requirepass\s|masterauth\s|sentinel\s+(?:monitor|down-after-milliseconds|failover-timeout|parallel-syncs|client-reconfig-script|auth-pass)\s)/;
+const without = ({ text, line }: HeldText, own: RegExp): HeldText => ({
+  line,
+  text: text
+    .split('\n')
+    .map((one) => (own.test(one) ? '' : one))
+    .join('\n'),
+});
+const OWN_LINES =
+  /^\s*(?:dir\s|port\s|rename-command\s+\S+\s+""|requirepass\s|masterauth\s|sentinel\s+(?:monitor|down-after-milliseconds|failover-timeout|parallel-syncs|client-reconfig-script|auth-pass)\s)/;
 
 const putLines = (values: RenderedValues, path: string, held: HeldText | undefined): void => {
   const own = held === undefined ? null : without(held, OWN_LINES);
@@ -120,28 +163,39 @@ const putLines = (values: RenderedValues, path: string, held: HeldText | undefin
 
 const ofBitnami: Reader = (objects, set, values) => {
   const [, name = set.name, role] = /^(.*)-(node|master|primary|replicas)$/.exec(set.name) ?? [];
-  const beside = (ends: readonly string[]): Manifest | undefined => objects.manifests.find((one) => ends.some((end) => one.name === `${name}-${end}`) && containersOf(one).length > 0);
+  const beside = (ends: readonly string[]): Manifest | undefined =>
+    objects.manifests.find((one) => ends.some((end) => one.name === `${name}-${end}`) && containersOf(one).length > 0);
   const files = objects.textsOf('ConfigMap', `${name}-configuration`);
   const [server, sentinel] = containersOf(set);
   const hasSentinels = role === 'node';
   values.put('fullnameOverride', name);
   values.put('image.tag', /:([^:/@]+)(?:@.*)?$/.exec(textAt(server, 'image'))?.[1] ?? '');
   const replicas = hasSentinels ? set : beside(['replicas']);
-  const primary = hasSentinels ? undefined : beside(['master', 'primary']) ?? set;
+  const primary = hasSentinels ? undefined : (beside(['master', 'primary']) ?? set);
   values.put('architecture', replicas === undefined ? 'standalone' : 'replication');
-  for (const [section, pods] of [['master', primary], ['replica', replicas]] as const) {
+  for (const [section, pods] of [
+    ['master', primary],
+    ['replica', replicas],
+  ] as const) {
     if (pods === undefined) continue;
     const count = entryAt(pods.tree, 'spec', 'replicas');
     if (section === 'replica' && count !== null) values.putValue('replica.replicaCount', count.value);
     values.put(`${section}.persistence.enabled`, isStored(pods));
-    values.put(`${section}.containerPorts.redis`, Number(textAt(itemsAt(containersOf(pods)[0], 'ports')[0], 'containerPort') || 6379));
+    values.put(
+      `${section}.containerPorts.redis`,
+      Number(textAt(itemsAt(containersOf(pods)[0], 'ports')[0], 'containerPort') || 6379),
+    );
     putPlace(values, pods, section);
     putBudget(objects, values, pods, `${section}.pdb`);
     putCare(values, containersOf(pods)[0], section);
     putGrace(values, pods, hasSentinels ? 'sentinel' : section);
   }
   putLines(values, 'commonConfiguration', files?.get('redis.conf') ?? files?.get('valkey.conf'));
-  putLines(values, 'master.configuration', hasSentinels ? undefined : files?.get('master.conf') ?? files?.get('primary.conf'));
+  putLines(
+    values,
+    'master.configuration',
+    hasSentinels ? undefined : (files?.get('master.conf') ?? files?.get('primary.conf')),
+  );
   putLines(values, 'replica.configuration', files?.get('replica.conf'));
   values.put('tls.enabled', variableOf(server, /^(?:REDIS|VALKEY)_TLS_ENABLED$/) === 'yes');
   const isOpen = variableOf(server, /^ALLOW_EMPTY_PASSWORD$/) === 'yes';
@@ -151,9 +205,16 @@ const ofBitnami: Reader = (objects, set, values) => {
   values.put('sentinel.enabled', true);
   putCare(values, sentinel, 'sentinel');
   if (!isOpen) values.put('auth.sentinel', variableOf(sentinel, /^ALLOW_EMPTY_PASSWORD$/) !== 'yes');
-  putSentinels(values, files?.get('sentinel.conf'), { name: 'sentinel.masterSet', quorum: 'sentinel.quorum', port: 'sentinel.containerPorts.sentinel', options: {
-    'down-after-milliseconds': 'sentinel.downAfterMilliseconds', 'failover-timeout': 'sentinel.failoverTimeout', 'parallel-syncs': 'sentinel.parallelSyncs',
-  } });
+  putSentinels(values, files?.get('sentinel.conf'), {
+    name: 'sentinel.masterSet',
+    quorum: 'sentinel.quorum',
+    port: 'sentinel.containerPorts.sentinel',
+    options: {
+      'down-after-milliseconds': 'sentinel.downAfterMilliseconds',
+      'failover-timeout': 'sentinel.failoverTimeout',
+      'parallel-syncs': 'sentinel.parallelSyncs',
+    },
+  });
   putLines(values, 'sentinel.configuration', files?.get('sentinel.conf'));
 };
 
@@ -204,30 +265,51 @@ const ofCluster: Reader = (objects, set, values) => {
   const end = held?.text.indexOf(LAST_OWN) ?? -1;
   if (held === undefined) return;
   const from = end < 0 ? 0 : end + LAST_OWN.length;
-  putLines(values, 'redis.configmap', { line: held.line, text: held.text.slice(0, from).replace(/[^\n]+/g, '') + held.text.slice(from) });
+  putLines(values, 'redis.configmap', {
+    line: held.line,
+    text: held.text.slice(0, from).replace(/[^\n]+/g, '') + held.text.slice(from),
+  });
 };
 
 const ofHa: Reader = (objects, set, values) => {
   const name = set.name.replace(/-server$/, '');
   const files = objects.textsOf('ConfigMap', `${name}-configmap`);
-  const variable = (key: string): string => new RegExp(`^\\s*${key}="?([^"\\n]*)"?$`, 'm').exec(files?.get('init.sh')?.text ?? '')?.[1] ?? '';
+  const variable = (key: string): string =>
+    new RegExp(`^\\s*${key}="?([^"\\n]*)"?$`, 'm').exec(files?.get('init.sh')?.text ?? '')?.[1] ?? '';
   const conf = files?.get('redis.conf');
   values.put('fullnameOverride', name);
   values.putValue('replicas', entryAt(set.tree, 'spec', 'replicas')?.value);
   values.put('persistentVolume.enabled', isStored(set));
   values.put('redis.port', Number(variable('REDIS_PORT') || 6379));
   values.put('redis.masterGroupName', variable('MASTER_GROUP') || 'mymaster');
-  const lines = conf === undefined ? [] : without(conf, OWN_LINES).text.split('\n').flatMap((text, index) => {
-    const [, option, value = ''] = /^\s*([\w-]+)\s+(.*?)\s*$/.exec(text) ?? [];
-    return option === undefined ? [] : [{ option, value: { kind: 'scalar', line: conf.line + index + 1, value } as const }];
-  });
+  const lines =
+    conf === undefined
+      ? []
+      : without(conf, OWN_LINES)
+          .text.split('\n')
+          .flatMap((text, index) => {
+            const [, option, value = ''] = /^\s*([\w-]+)\s+(.*?)\s*$/.exec(text) ?? [];
+            return option === undefined
+              ? []
+              : [{ option, value: { kind: 'scalar', line: conf.line + index + 1, value } as const }];
+          });
   for (const option of new Set(lines.map((line) => line.option))) {
     const items = lines.filter((line) => line.option === option).map(({ value }) => value);
-    values.putValue(`redis.config.${option}`, items.length === 1 ? items[0] : { kind: 'list', line: items[0]?.line ?? 1, items });
+    values.putValue(
+      `redis.config.${option}`,
+      items.length === 1 ? items[0] : { kind: 'list', line: items[0]?.line ?? 1, items },
+    );
   }
-  putSentinels(values, files?.get('sentinel.conf'), { name: 'redis.masterGroupName', quorum: 'sentinel.quorum', port: 'sentinel.port', options: {
-    'down-after-milliseconds': 'sentinel.config.down-after-milliseconds', 'failover-timeout': 'sentinel.config.failover-timeout', 'parallel-syncs': 'sentinel.config.parallel-syncs',
-  } });
+  putSentinels(values, files?.get('sentinel.conf'), {
+    name: 'redis.masterGroupName',
+    quorum: 'sentinel.quorum',
+    port: 'sentinel.port',
+    options: {
+      'down-after-milliseconds': 'sentinel.config.down-after-milliseconds',
+      'failover-timeout': 'sentinel.config.failover-timeout',
+      'parallel-syncs': 'sentinel.config.parallel-syncs',
+    },
+  });
   values.put('sentinel.quorum', Number(variable('QUORUM') || 2));
   values.put('sentinel.resolveHostnames', variable('RESOLVE_HOSTNAMES') === 'true');
   values.put('sentinel.announceHostnames', variable('ANNOUNCE_HOSTNAMES') === 'true');
@@ -238,8 +320,15 @@ const ofHa: Reader = (objects, set, values) => {
   putBudget(objects, values, set, 'podDisruptionBudget');
   values.putValue('nodeSelector', entryAt(set.tree, 'spec', 'template', 'spec', 'nodeSelector')?.value);
   // The chart has these rules as a text.
-  const zone = itemsAt(set.tree, 'spec', 'template', 'spec', 'affinity', 'podAntiAffinity', 'preferredDuringSchedulingIgnoredDuringExecution')
-    .find((term) => textAt(term, 'podAffinityTerm', 'topologyKey').endsWith('zone'));
+  const zone = itemsAt(
+    set.tree,
+    'spec',
+    'template',
+    'spec',
+    'affinity',
+    'podAntiAffinity',
+    'preferredDuringSchedulingIgnoredDuringExecution',
+  ).find((term) => textAt(term, 'podAffinityTerm', 'topologyKey').endsWith('zone'));
   if (zone !== undefined) values.put('affinity', 'topologyKey: zone', zone.line);
   const isClosed = /^\s*requirepass\s/m.test(conf?.text ?? '');
   values.put('auth', isClosed);

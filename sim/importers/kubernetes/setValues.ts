@@ -11,7 +11,12 @@ export const valuesWith = (path: string, value: YamlValue): YamlMap | null => {
   const [first] = names;
   if (first === undefined || names.some((name) => /\[\d+\]/.test(name))) return null;
   const { line } = value;
-  const inner = names.slice(1).reduceRight<YamlValue>((below, name) => ({ kind: 'map', line, entries: new Map([[name, { line, value: below }]]) }), value);
+  const inner = names
+    .slice(1)
+    .reduceRight<YamlValue>(
+      (below, name) => ({ kind: 'map', line, entries: new Map([[name, { line, value: below }]]) }),
+      value,
+    );
   return { kind: 'map', line, entries: new Map([[first, { line, value: inner }]]) };
 };
 

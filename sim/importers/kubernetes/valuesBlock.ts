@@ -1,6 +1,6 @@
 /**
- * The values that stand within a manifest, as a file of their own, and back into their place: below their key, indented, as a map or as a
- * text.
+ * The values that stand within a manifest, as a file of their own, and back into their place: below their key,
+ * indented, as a map or as a text.
  */
 
 export interface ValuesBlock {
@@ -16,7 +16,9 @@ export const valuesBlock = (manifest: string, line: number): ValuesBlock | null 
   const [, before = '', rest] = /^([\s-]*["']?)[\w.-]+["']?\s*:(.*)$/.exec(lines[line - 1] ?? '') ?? [];
   if (rest === undefined || !/^\s*(?:[|>][-+\d]*)?\s*(?:#.*)?$/.test(rest)) return null;
   const indentOf = (text: string): number => /^ */.exec(text)?.[0].length ?? 0;
-  const ends = lines.findIndex((text, index) => index >= line && text.trim() !== '' && indentOf(text) <= before.replace(/["']$/, '').length);
+  const ends = lines.findIndex(
+    (text, index) => index >= line && text.trim() !== '' && indentOf(text) <= before.replace(/["']$/, '').length,
+  );
   let end = ends < 0 ? lines.length : ends;
   while (end > line && lines[end - 1]?.trim() === '') end--;
   const own = lines.slice(line, end);
@@ -24,8 +26,14 @@ export const valuesBlock = (manifest: string, line: number): ValuesBlock | null 
   if (own.length === 0) return null;
   return {
     text: `${own.map((text) => text.slice(indent)).join('\n')}\n`,
-    withValues: (text) => [
-      ...lines.slice(0, line), ...text.replace(/\n+$/, '').split('\n').map((one) => (one.trim() === '' ? one : `${' '.repeat(indent)}${one}`)), ...lines.slice(end),
-    ].join('\n'),
+    withValues: (text) =>
+      [
+        ...lines.slice(0, line),
+        ...text
+          .replace(/\n+$/, '')
+          .split('\n')
+          .map((one) => (one.trim() === '' ? one : `${' '.repeat(indent)}${one}`)),
+        ...lines.slice(end),
+      ].join('\n'),
   };
 };

@@ -1,5 +1,6 @@
 /**
- * The pods of StatefulSets, Deployments and their likes: how many there are, what they are called, and by which names others find them.
+ * The pods of StatefulSets, Deployments and their likes: how many there are, what they are called, and by which names
+ * others find them.
  *
  * Source: Kubernetes, "StatefulSets" (ordinals, stable network ID), "Deployments" and "DNS for Services and Pods".
  */
@@ -35,7 +36,15 @@ export interface Pod {
 }
 
 const REPLICAS_MAX = 100;
-const SETS: readonly string[] = ['StatefulSet', 'Deployment', 'ReplicaSet', 'ReplicationController', 'DaemonSet', 'Job', 'Pod'];
+const SETS: readonly string[] = [
+  'StatefulSet',
+  'Deployment',
+  'ReplicaSet',
+  'ReplicationController',
+  'DaemonSet',
+  'Job',
+  'Pod',
+];
 
 /** Null: the manifest makes no pods. Throws `ScenarioError`. */
 export const workloadOf = ({ reader }: Objects, manifest: Manifest): Workload | null => {
@@ -47,7 +56,10 @@ export const workloadOf = ({ reader }: Objects, manifest: Manifest): Workload | 
   checkName(reader, name, placeIn(manifest, 'metadata', 'name'));
   const replicas = { ...placeIn(manifest, 'spec', 'replicas'), text: textAt(tree, 'spec', 'replicas') || '1' };
   return {
-    manifest, name, pod, replicas: kind === 'Pod' || kind === 'Job' ? 1 : reader.integer(replicas, 0, REPLICAS_MAX),
+    manifest,
+    name,
+    pod,
+    replicas: kind === 'Pod' || kind === 'Job' ? 1 : reader.integer(replicas, 0, REPLICAS_MAX),
     labels: labelsIn(entryAt(tree, ...base, 'metadata', 'labels')?.value),
     claims: itemsAt(tree, 'spec', 'volumeClaimTemplates').map((claim) => textAt(claim, 'metadata', 'name')),
   };
@@ -59,43 +71,77 @@ export const checkName = (reader: ComposeReader, name: string, at: Place): void 
 };
 
 export const labelsIn = (value: YamlValue | undefined): ReadonlyMap<string, string> =>
-  new Map((value?.kind === 'map' ? [...value.entries] : []).map(([label, entry]) => [label, entry.value.kind === 'scalar' ? String(entry.value.value) : '']));
+  new Map(
+    (value?.kind === 'map' ? [...value.entries] : []).map(([label, entry]) => [
+      label,
+      entry.value.kind === 'scalar' ? String(entry.value.value) : '',
+    ]),
+  );
 
-/** Whether a selector chooses pods with these labels: a map of labels, as services have it, or `matchLabels` and `matchExpressions`. */
+/**
+ * Whether a selector chooses pods with these labels: a map of labels, as services have it, or `matchLabels` and
+ * `matchExpressions`.
+ */
 export const isSelected = (selector: YamlValue | undefined, labels: ReadonlyMap<string, string>): boolean => {
   const expressions = itemsAt(selector, 'matchExpressions');
   const isPlain = expressions.length === 0 && entryAt(selector, 'matchLabels') === null;
   const wanted = labelsIn(isPlain ? selector : entryAt(selector, 'matchLabels')?.value);
-  return wanted.size + expressions.length > 0 && [...wanted].every(([label, value]) => labels.get(label) === value)
-    && expressions.every((expression) => isMet(expression, labels));
+  return (
+    wanted.size + expressions.length > 0 &&
+    [...wanted].every(([label, value]) => labels.get(label) === value) &&
+    expressions.every((expression) => isMet(expression, labels))
+  );
 };
 
 const isMet = (expression: YamlValue, labels: ReadonlyMap<string, string>): boolean => {
   const value = labels.get(textAt(expression, 'key'));
-  const isIn = value !== undefined && itemsAt(expression, 'values').some((item) => item.kind === 'scalar' && String(item.value) === value);
+  const isIn =
+    value !== undefined &&
+    itemsAt(expression, 'values').some((item) => item.kind === 'scalar' && String(item.value) === value);
   switch (textAt(expression, 'operator')) {
-    case 'In': return isIn;
-    case 'NotIn': return !isIn;
-    case 'Exists': return value !== undefined;
-    default: return value === undefined;
+    case 'In':
+      return isIn;
+    case 'NotIn':
+      return !isIn;
+    case 'Exists':
+      return value !== undefined;
+    default:
+      return value === undefined;
   }
 };
 
 /** `first`: the number of pods before these. */
-export const podsOf = ({ manifests, namespace }: Objects, { manifest: { kind, tree }, name, replicas, labels }: Workload, first: number): readonly Pod[] => {
+export const podsOf = (
+  { manifests, namespace }: Objects,
+  { manifest: { kind, tree }, name, replicas, labels }: Workload,
+  first: number,
+): readonly Pod[] => {
   const domain = `${namespace}.svc.cluster.local`;
-  const withDomains = (host: string): readonly string[] => [host, `${host}.${namespace}`, `${host}.${namespace}.svc`, `${host}.${domain}`];
+  const withDomains = (host: string): readonly string[] => [
+    host,
+    `${host}.${namespace}`,
+    `${host}.${namespace}.svc`,
+    `${host}.${domain}`,
+  ];
   const governing = kind === 'StatefulSet' ? textAt(tree, 'spec', 'serviceName') : '';
   const start = Number(textAt(tree, 'spec', 'ordinals', 'start') || 0);
-  const services = manifests.filter((one) => one.kind === 'Service' && isSelected(entryAt(one.tree, 'spec', 'selector')?.value, labels));
+  const services = manifests.filter(
+    (one) => one.kind === 'Service' && isSelected(entryAt(one.tree, 'spec', 'selector')?.value, labels),
+  );
   const selective = services.filter((service) => textAt(service.tree, 'spec', 'publishNotReadyAddresses') !== 'true');
   return Array.from({ length: replicas }, (_, index): Pod => {
     const pod = kind === 'StatefulSet' || replicas > 1 ? `${name}-${start + index}` : name;
     const ownNames = governing === '' ? [] : withDomains(`${pod}.${governing}`);
     return {
-      name: pod, address: addressAt(first + index), fullName: governing === '' ? pod : `${pod}.${governing}.${domain}`,
-      ownNames, sharedNames: services.flatMap((service) => withDomains(service.name)),
-      readyNames: [...selective.some((service) => service.name === governing) ? ownNames : [], ...selective.flatMap((service) => withDomains(service.name))],
+      name: pod,
+      address: addressAt(first + index),
+      fullName: governing === '' ? pod : `${pod}.${governing}.${domain}`,
+      ownNames,
+      sharedNames: services.flatMap((service) => withDomains(service.name)),
+      readyNames: [
+        ...(selective.some((service) => service.name === governing) ? ownNames : []),
+        ...selective.flatMap((service) => withDomains(service.name)),
+      ],
     };
   });
 };

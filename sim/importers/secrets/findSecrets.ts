@@ -1,6 +1,6 @@
 /**
- * Finds secrets in variables and in the raw text of deployment files. A file that cannot be imported has no topology to take them from, and a
- * file may hold secrets that no server uses.
+ * Finds secrets in variables and in the raw text of deployment files. A file that cannot be imported has no topology to
+ * take them from, and a file may hold secrets that no server uses.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { fromBase64 } from '../../topology/base64.ts';
@@ -15,9 +15,18 @@ const GAP = String.raw`["']?(?:,[ \t]*|[ \t]*\r?\n[ \t]*-[ \t]+|[ \t]+)`;
 /** Misspelt directives count too: their lines are the ones that messages quote. */
 const DIRECTIVE = String.raw`\b(?:requ[\w-]{0,8}pas\w{0,8}|(?:mast|prim)\w{1,4}-?auth|key-file-pass|sentinel-pass)`;
 
-const AFTER_WORD = new RegExp(String.raw`(?:${DIRECTIVE}|auth-pass${GAP}\S{1,200}?|--pass(?:word)?|-cli\b[^\n]{0,200}?[\s"']-a)(?:${GAP}|=)${VALUE}`, 'gi');
-const REST_OF_LINE = new RegExp(String.raw`^[ \t]*(?:${DIRECTIVE}|sentinel[ \t]+(?:sentinel-pass|auth-pass(?:[ \t]+\S{1,200}(?=[ \t]+\S))?))[ \t]+(.{1,400})`, 'gim');
-const ASSIGNED = new RegExp(String.raw`(?<![\w.-])([\w.-]{1,100})["']?(?:=|:-|:[ \t]+|["']?\r?\n[ \t]*value:[ \t]+)(?=${VALUE})`, 'g');
+const AFTER_WORD = new RegExp(
+  String.raw`(?:${DIRECTIVE}|auth-pass${GAP}\S{1,200}?|--pass(?:word)?|-cli\b[^\n]{0,200}?[\s"']-a)(?:${GAP}|=)${VALUE}`,
+  'gi',
+);
+const REST_OF_LINE = new RegExp(
+  String.raw`^[ \t]*(?:${DIRECTIVE}|sentinel[ \t]+(?:sentinel-pass|auth-pass(?:[ \t]+\S{1,200}(?=[ \t]+\S))?))[ \t]+(.{1,400})`,
+  'gim',
+);
+const ASSIGNED = new RegExp(
+  String.raw`(?<![\w.-])([\w.-]{1,100})["']?(?:=|:-|:[ \t]+|["']?\r?\n[ \t]*value:[ \t]+)(?=${VALUE})`,
+  'g',
+);
 const USER_LINE = /\buser["',]*[ \t]+\S.{0,4000}/gi;
 const USER_RULE = /[ \t]["']?(?:[<>](?![/>&$])([^\s"']{1,400})|[#!]([0-9a-f]{64}))/g;
 /** `$NAME`, `$(NAME)`, `${NAME}` or `${NAME:-default}`. */
@@ -35,29 +44,47 @@ const unescaped = (text: string): string => {
 };
 
 /** The passwords in the URLs of a text, as they are written and as they are meant. */
-const urlPasswords = (text: string): readonly string[] => [...text.matchAll(URL_PASSWORD)].flatMap(([, , password = '']) => [password, unescaped(password)]);
+const urlPasswords = (text: string): readonly string[] =>
+  [...text.matchAll(URL_PASSWORD)].flatMap(([, , password = '']) => [password, unescaped(password)]);
 
 /** What a text gives as a password in a directive, a command line or a URL. */
 export const passwordsInText = (text: string): readonly string[] => [
-  ...[...text.matchAll(AFTER_WORD)].map((match) => valueIn(match.slice(1))).filter((value) => !value.startsWith('--')), ...urlPasswords(text),
-  ...[...text.matchAll(USER_LINE)].flatMap(([line]) => [...line.matchAll(USER_RULE)].map((match) => valueIn(match.slice(1)))),
+  ...[...text.matchAll(AFTER_WORD)].map((match) => valueIn(match.slice(1))).filter((value) => !value.startsWith('--')),
+  ...urlPasswords(text),
+  ...[...text.matchAll(USER_LINE)].flatMap(([line]) =>
+    [...line.matchAll(USER_RULE)].map((match) => valueIn(match.slice(1))),
+  ),
 ];
 
 /** The secrets in one variable. */
-export const secretsInVariable = (name: string, value: string): readonly string[] => (value === '' ? [] : [
-  ...(isSecretName(name) ? [value] : []), ...passwordsInText(value), ...assignedIn(value).flatMap(([key, text]) => (isSecretName(key) ? [text.split(/[&;,]/, 1)[0] ?? text] : [])),
-]);
+export const secretsInVariable = (name: string, value: string): readonly string[] =>
+  value === ''
+    ? []
+    : [
+        ...(isSecretName(name) ? [value] : []),
+        ...passwordsInText(value),
+        ...assignedIn(value).flatMap(([key, text]) => (isSecretName(key) ? [text.split(/[&;,]/, 1)[0] ?? text] : [])),
+      ];
 
-const assignedIn = (text: string): readonly (readonly [name: string, value: string])[] => [...text.matchAll(ASSIGNED)].map(([, name = '', ...groups]) => [name, valueIn(groups)]);
+const assignedIn = (text: string): readonly (readonly [name: string, value: string])[] =>
+  [...text.matchAll(ASSIGNED)].map(([, name = '', ...groups]) => [name, valueIn(groups)]);
 
 /** The values of the Kubernetes Secrets in a file. */
 export const secretValues = (text: string): readonly string[] => {
   if (!/\bkind["']?:\s*["']?Secret\b/.test(text)) return [];
   try {
-    return readYamlDocuments(text, '').filter((tree) => textAt(tree, 'kind') === 'Secret').flatMap((tree) => ['data', 'stringData'].flatMap((section) => {
-      const values = entryAt(tree, section)?.value;
-      return values?.kind !== 'map' ? [] : [...values.entries.keys()].map((key) => (section === 'data' ? fromBase64(textAt(values, key)) : null) ?? textAt(values, key));
-    }));
+    return readYamlDocuments(text, '')
+      .filter((tree) => textAt(tree, 'kind') === 'Secret')
+      .flatMap((tree) =>
+        ['data', 'stringData'].flatMap((section) => {
+          const values = entryAt(tree, section)?.value;
+          return values?.kind !== 'map'
+            ? []
+            : [...values.entries.keys()].map(
+                (key) => (section === 'data' ? fromBase64(textAt(values, key)) : null) ?? textAt(values, key),
+              );
+        }),
+      );
   } catch (error) {
     // The importer reports a broken file, and quotes nothing of it.
     if (error instanceof ScenarioError) return [];
@@ -65,27 +92,47 @@ export const secretValues = (text: string): readonly string[] => {
   }
 };
 
-/** The secrets in the files of a deployment. `variables`: those of the shell, which count only where a file refers to them. */
-export const secretsInFiles = (texts: readonly string[], variables: Readonly<Record<string, string>> = {}): readonly string[] => {
+/**
+ * The secrets in the files of a deployment. `variables`: those of the shell, which count only where a file refers to
+ * them.
+ */
+export const secretsInFiles = (
+  texts: readonly string[],
+  variables: Readonly<Record<string, string>> = {},
+): readonly string[] => {
   const held = texts.flatMap(secretValues).map((value) => value.trim());
   const all = [...texts, ...held].map((text) => text.replace(/^[ \t]*#.*/gm, ''));
   const used = new Set(all.flatMap((text) => text.match(/\w+/g) ?? []));
   const given = Object.entries(variables).filter(([name]) => used.has(name));
   const assigned = all.flatMap(assignedIn);
   const written = [
-    ...all.flatMap((text) => [...passwordsInText(text), ...[...text.matchAll(REST_OF_LINE)].map(([, rest = '']) => rest.trim())]),
+    ...all.flatMap((text) => [
+      ...passwordsInText(text),
+      ...[...text.matchAll(REST_OF_LINE)].map(([, rest = '']) => rest.trim()),
+    ]),
     // In YAML, `secret`, `key` and `auth` name other objects. Variables are in upper case.
-    ...assigned.filter(([name]) => isSecretName(name) && (/pass/i.test(name) ? !/key$/i.test(name) : !/[a-z]/.test(name))).map(([, value]) => value),
+    ...assigned
+      .filter(([name]) => isSecretName(name) && (/pass/i.test(name) ? !/key$/i.test(name) : !/[a-z]/.test(name)))
+      .map(([, value]) => value),
   ];
   const references = written.flatMap((value) => [...value.matchAll(REFERENCE)]);
   const referred = new Set(references.map(([, name]) => name));
   return [
-    ...written, ...references.flatMap(([, , otherwise]) => otherwise ?? []), ...held.filter((value) => !value.includes('\n')),
-    ...given.flatMap(([name, value]) => secretsInVariable(name, value)), ...[...given, ...assigned].filter(([name]) => referred.has(name)).map(([, value]) => value),
+    ...written,
+    ...references.flatMap(([, , otherwise]) => otherwise ?? []),
+    ...held.filter((value) => !value.includes('\n')),
+    ...given.flatMap(([name, value]) => secretsInVariable(name, value)),
+    ...[...given, ...assigned].filter(([name]) => referred.has(name)).map(([, value]) => value),
     // A word without quotes may have taken the punctuation after it along.
-  ].filter((value) => !ONLY_REFERENCE.test(value)).flatMap((value) => [value, value.replace(/[,;}\]]{1,8}$/, '')]);
+  ]
+    .filter((value) => !ONLY_REFERENCE.test(value))
+    .flatMap((value) => [value, value.replace(/[,;}\]]{1,8}$/, '')]);
 };
 
 /** The keys and names in files: a password that equals one cannot be told from it in a message. */
 export const namesInFiles = (texts: readonly string[]): readonly string[] =>
-  texts.flatMap((text) => [...text.matchAll(/^[ \t]*(?:(?:- )?name:[ \t]+["']?([\w.-]+)|([\w.-]+):(?=\s))/gm)].map((match) => valueIn(match.slice(1))));
+  texts.flatMap((text) =>
+    [...text.matchAll(/^[ \t]*(?:(?:- )?name:[ \t]+["']?([\w.-]+)|([\w.-]+):(?=\s))/gm)].map((match) =>
+      valueIn(match.slice(1)),
+    ),
+  );

@@ -1,11 +1,14 @@
 /**
- * Where passwords appear in directives, commands and scenarios. Only the position decides, never the value, so the password `redis` leaves a
- * service called `redis` alone.
+ * Where passwords appear in directives, commands and scenarios. Only the position decides, never the value, so the
+ * password `redis` leaves a service called `redis` alone.
  *
  * Source: redis.conf, sentinel.conf and the command reference of Redis 7.0.
  */
 
-/** Maps one password. A password that is known only by its SHA-256 is passed as `#HASH`. `user`: set where a client logs in with it. */
+/**
+ * Maps one password. A password that is known only by its SHA-256 is passed as `#HASH`. `user`: set where a client logs
+ * in with it.
+ */
 export type MapPassword = (password: string, user?: string) => string;
 
 const PARAMETER = /^(?:requirepass|(?:master|primary)auth|tls-(?:client-)?key-file-pass|auth-pass|sentinel-pass)$/i;
@@ -14,10 +17,14 @@ const PARAMETER = /^(?:requirepass|(?:master|primary)auth|tls-(?:client-)?key-fi
 const isPasswordHash = (text: string): boolean => /^#[0-9a-f]{64}$/.test(text);
 
 /** An empty value means that there is no password. */
-const mapValue = (value: string, map: MapPassword, user?: string): string => (value === '' || value === '""' ? value : map(value, user));
+const mapValue = (value: string, map: MapPassword, user?: string): string =>
+  value === '' || value === '""' ? value : map(value, user);
 
-const mapFrom = (words: readonly string[], first: number, map: (word: string, index: number) => string): readonly string[] =>
-  words.map((word, index) => (index < first ? word : map(word, index)));
+const mapFrom = (
+  words: readonly string[],
+  first: number,
+  map: (word: string, index: number) => string,
+): readonly string[] => words.map((word, index) => (index < first ? word : map(word, index)));
 
 /** `>password` and `#hash` add a password, `<password` and `!hash` remove one. */
 const mapRule = (rule: string, map: MapPassword): string => {
@@ -33,7 +40,13 @@ const mapRule = (rule: string, map: MapPassword): string => {
 export const mapDirective = (words: readonly string[], map: MapPassword): readonly string[] => {
   const [name = '', option = ''] = words.map((word) => word.toLowerCase());
   if (name === 'user') return mapFrom(words, 2, (rule) => mapRule(rule, map));
-  const first = PARAMETER.test(name) ? 1 : name !== 'sentinel' || !PARAMETER.test(option) ? words.length : option === 'auth-pass' ? 3 : 2;
+  const first = PARAMETER.test(name)
+    ? 1
+    : name !== 'sentinel' || !PARAMETER.test(option)
+      ? words.length
+      : option === 'auth-pass'
+        ? 3
+        : 2;
   return mapFrom(words, first, (word) => mapValue(word, map));
 };
 
@@ -46,36 +59,51 @@ export const mapCommand = (argv: readonly string[], map: MapPassword): readonly 
   if (!WITH_PASSWORDS.test(argv[0] ?? '')) return argv;
   const lower = argv.map((word) => word.toLowerCase());
   const login = (at: number, hasUser: boolean): readonly string[] =>
-    argv.map((word, index) => (index === at ? mapValue(word, map, hasUser ? argv[at - 1] ?? '' : 'default') : word));
+    argv.map((word, index) => (index === at ? mapValue(word, map, hasUser ? (argv[at - 1] ?? '') : 'default') : word));
   switch (lower[0]) {
-    case 'auth': return argv.length < 2 ? argv : login(argv.length - 1, argv.length > 2);
-    case 'hello': return lower.includes('auth') ? login(lower.indexOf('auth') + 2, true) : argv;
-    case 'acl': return lower[1] === 'setuser' ? mapFrom(argv, 3, (rule) => mapRule(rule, map)) : argv;
+    case 'auth':
+      return argv.length < 2 ? argv : login(argv.length - 1, argv.length > 2);
+    case 'hello':
+      return lower.includes('auth') ? login(lower.indexOf('auth') + 2, true) : argv;
+    case 'acl':
+      return lower[1] === 'setuser' ? mapFrom(argv, 3, (rule) => mapRule(rule, map)) : argv;
     case 'migrate': {
       const at = lower.findIndex((word, index) => index >= MIGRATE_WORDS && ['auth', 'auth2', 'keys'].includes(word));
       return at < 0 || lower[at] === 'keys' ? argv : lower[at] === 'auth' ? login(at + 1, false) : login(at + 2, true);
     }
-    default: return lower.includes('set') ? mapFrom(argv, 3, (word, index) => (PARAMETER.test(argv[index - 1] ?? '') ? mapValue(word, map) : word)) : argv;
+    default:
+      return lower.includes('set')
+        ? mapFrom(argv, 3, (word, index) => (PARAMETER.test(argv[index - 1] ?? '') ? mapValue(word, map) : word))
+        : argv;
   }
 };
 
 /** Fields that hold no settings. */
 const OPAQUE: readonly string[] = ['redacted', 'phrases', 'apps'];
 
-/** A copy of a topology or a scenario with every `password`, `directives` and `argv` in it mapped, in the order of its fields. */
+/**
+ * A copy of a topology or a scenario with every `password`, `directives` and `argv` in it mapped, in the order of its
+ * fields.
+ */
 export const mapPasswords = <Value>(value: Value, map: MapPassword): Value => {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map((item: unknown) => mapPasswords(item, map)) as Value;
-  return Object.fromEntries(Object.entries(value).map(([name, field]: [string, unknown]) => {
-    if (name === 'password' && typeof field === 'string') return [name, mapValue(field, map)];
-    if (name === 'directives' && Array.isArray(field)) return [name, field.map((words: readonly string[]) => mapDirective(words, map))];
-    if (name === 'argv' && Array.isArray(field)) {
-      // A word may be an object that stands for a node ID.
-      const words = mapCommand(field.map((word: unknown) => (typeof word === 'string' ? word : '')), map);
-      return [name, field.map((word: unknown, index) => (typeof word === 'string' ? words[index] : word))];
-    }
-    return [name, OPAQUE.includes(name) ? field : mapPasswords(field, map)];
-  })) as Value;
+  return Object.fromEntries(
+    Object.entries(value).map(([name, field]: [string, unknown]) => {
+      if (name === 'password' && typeof field === 'string') return [name, mapValue(field, map)];
+      if (name === 'directives' && Array.isArray(field))
+        return [name, field.map((words: readonly string[]) => mapDirective(words, map))];
+      if (name === 'argv' && Array.isArray(field)) {
+        // A word may be an object that stands for a node ID.
+        const words = mapCommand(
+          field.map((word: unknown) => (typeof word === 'string' ? word : '')),
+          map,
+        );
+        return [name, field.map((word: unknown, index) => (typeof word === 'string' ? words[index] : word))];
+      }
+      return [name, OPAQUE.includes(name) ? field : mapPasswords(field, map)];
+    }),
+  ) as Value;
 };
 
 /** The distinct passwords of a topology or a scenario. */

@@ -1,8 +1,10 @@
 /**
- * Replaces the passwords of a deployment with placeholders when it is loaded, so that nothing made from it can contain them.
+ * Replaces the passwords of a deployment with placeholders when it is loaded, so that nothing made from it can contain
+ * them.
  *
- * Always holds: a placeholder depends only on the order in which passwords first appear. Equal passwords get the same one, different
- * passwords different ones. The real values stay in `topology.redacted`, a `Map`: it reaches worker threads, and JSON has `{}` in its place.
+ * Always holds: a placeholder depends only on the order in which passwords first appear. Equal passwords get the same
+ * one, different passwords different ones. The real values stay in `topology.redacted`, a `Map`: it reaches worker
+ * threads, and JSON has `{}` in its place.
  */
 import { toHex, bytes, isBytes, utf8 } from '../../../engine/core/bytes.ts';
 import { sha256 } from '../../../engine/core/sha256.ts';
@@ -16,7 +18,7 @@ const hashOf = (password: string): string => `#${toHex(sha256(isBytes(password) 
 
 /** The real passwords by their placeholders. Empty for a topology that was read from a saved run. */
 export const realPasswords = ({ redacted }: Topology): ReadonlyMap<string, string> =>
-  (redacted !== undefined && Symbol.iterator in redacted ? redacted as ReadonlyMap<string, string> : new Map());
+  redacted !== undefined && Symbol.iterator in redacted ? (redacted as ReadonlyMap<string, string>) : new Map();
 
 /** Hands out placeholders and remembers them. */
 export class Placeholders {
@@ -33,7 +35,10 @@ export class Placeholders {
     for (const [placeholder, password] of real) this.bind(placeholder, password);
   }
 
-  /** Continues the numbering of a scenario or topology that runs. The passwords that it has in plain text stay as they are. */
+  /**
+   * Continues the numbering of a scenario or topology that runs. The passwords that it has in plain text stay as they
+   * are.
+   */
   static of(topology: Topology, whole: object = topology): Placeholders {
     return new Placeholders(realPasswords(topology), passwordsOf(whole));
   }
@@ -51,7 +56,8 @@ export class Placeholders {
     const found = this.find(password);
     if (found !== null) return found;
     let placeholder: string;
-    do placeholder = `redacted-${++this.count}`; while (this.kept.has(placeholder));
+    do placeholder = `redacted-${++this.count}`;
+    while (this.kept.has(placeholder));
     return this.bind(placeholder, password);
   }
 
@@ -59,12 +65,17 @@ export class Placeholders {
     this.real.set(placeholder, password);
     this.kept.add(placeholder);
     // Some importers keep a password as text and others as its bytes; a client sends the bytes.
-    for (const form of [password, utf8(password), hashOf(password)]) if (!this.known.has(form)) this.known.set(form, placeholder);
+    for (const form of [password, utf8(password), hashOf(password)])
+      if (!this.known.has(form)) this.known.set(form, placeholder);
     return placeholder;
   }
 }
 
-const redact = <Whole extends object>(whole: Whole, topology: Topology, put: (whole: Whole, redacted: ReadonlyMap<string, string>) => Whole): Whole => {
+const redact = <Whole extends object>(
+  whole: Whole,
+  topology: Topology,
+  put: (whole: Whole, redacted: ReadonlyMap<string, string>) => Whole,
+): Whole => {
   const kept = [...Object.values(ASSUMED_PASSWORDS), ...passwordsOf(whole).filter(isPlaceholder)];
   const placeholders = new Placeholders(realPasswords(topology), kept);
   const replaced = mapPasswords(whole, (password) => placeholders.for(password));
@@ -72,17 +83,22 @@ const redact = <Whole extends object>(whole: Whole, topology: Topology, put: (wh
 };
 
 /** The topology with placeholders for its passwords. */
-export const redactTopology = (topology: Topology): Topology => redact(topology, topology, (replaced, redacted) => ({ ...replaced, redacted }));
+export const redactTopology = (topology: Topology): Topology =>
+  redact(topology, topology, (replaced, redacted) => ({ ...replaced, redacted }));
 
 /**
- * The scenario with placeholders for the passwords of its topology, its clients and its plan. Its runs, traces and saved files contain none
- * of them. A scenario with recordings of applications is returned as it is, because those replay only with the passwords they were made with.
+ * The scenario with placeholders for the passwords of its topology, its clients and its plan. Its runs, traces and
+ * saved files contain none of them. A scenario with recordings of applications is returned as it is, because those
+ * replay only with the passwords they were made with.
  */
 export const redactSecrets = <Kind extends ResolvedScenario>(scenario: Kind): Kind => {
   if (scenario.workload.apps !== undefined) return scenario;
   // The topology is numbered first, whatever the order of the fields.
   const topology = redactTopology(scenario.topology);
-  return redact({ ...scenario, topology }, topology, (replaced, redacted) => ({ ...replaced, topology: { ...replaced.topology, redacted } }));
+  return redact({ ...scenario, topology }, topology, (replaced, redacted) => ({
+    ...replaced,
+    topology: { ...replaced.topology, redacted },
+  }));
 };
 
 /** The reverse, as far as the real passwords are known. */

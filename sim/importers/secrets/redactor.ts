@@ -15,8 +15,8 @@ import type { Topology } from '../../topology/topology.ts';
 import { isPlaceholder } from './placeholders.ts';
 import { REDACTED } from './secretNames.ts';
 
-
-const COMMON = /^(?:valkey|password|passwd|secret|default|localhost|primary|replica|sentinel|cluster|server|client|docker|worker|production|development|requirepass|(?:master|slave)s?)$/i;
+const COMMON =
+  /^(?:valkey|password|passwd|secret|default|localhost|primary|replica|sentinel|cluster|server|client|docker|worker|production|development|requirepass|(?:master|slave)s?)$/i;
 const WEAK = /^(?:.{0,4}|[A-Za-z]{5}|[\d.]{0,7})$/s;
 const DISTINCTIVE = /^(?:.{12,}|(?=.*[A-Za-z])(?=.*[^A-Za-z]).{8,})$/s;
 
@@ -24,10 +24,14 @@ const DISTINCTIVE = /^(?:.{12,}|(?=.*[A-Za-z])(?=.*[^A-Za-z]).{8,})$/s;
 export const URL_PASSWORD: RegExp = /(\b[a-z][a-z0-9+.-]{0,30}:\/\/[^\s:/@]{0,200}:)([^\s/]{1,400})(?=@)/gi;
 
 /** What comes directly before a password. */
-const ANNOUNCED = new RegExp(`(?:${[
-  String.raw`(?:requirepass|\wauth|-pass|password|\bauth(?:\s+default)?|auth-pass\s+\S+|\s-a)["',]*\s+(?:is\s+)?`,
-  String.raw`(?:pass(?:word|wd|phrase)?|pwd|pw|auth|secret|token|_key)\\?["']?\s*[:=]\s*`, String.raw`\s>`,
-].join('|')})\\\\?["']?$`, 'i');
+const ANNOUNCED = new RegExp(
+  `(?:${[
+    String.raw`(?:requirepass|\wauth|-pass|password|\bauth(?:\s+default)?|auth-pass\s+\S+|\s-a)["',]*\s+(?:is\s+)?`,
+    String.raw`(?:pass(?:word|wd|phrase)?|pwd|pw|auth|secret|token|_key)\\?["']?\s*[:=]\s*`,
+    String.raw`\s>`,
+  ].join('|')})\\\\?["']?$`,
+  'i',
+);
 const CONTEXT_LENGTH = 120;
 const WORD_BEFORE = /(?<!%[0-9A-Fa-f]?|\\)\w$|\w[./-]$/;
 const WORD_AFTER = /^(?:\w|[./-]\w)/;
@@ -39,7 +43,8 @@ const START_LENGTH_MIN = 6;
 type Strength = 'distinctive' | 'word' | 'weak';
 
 /** The names of a deployment's servers: a password that equals one cannot be told from it in free text. */
-export const namesIn = ({ processes }: Topology): readonly string[] => processes.flatMap(({ name, machine, aliases }) => [name, machine, ...aliases]);
+export const namesIn = ({ processes }: Topology): readonly string[] =>
+  processes.flatMap(({ name, machine, aliases }) => [name, machine, ...aliases]);
 
 export class Redactor {
   private readonly forms: Map<string, Strength> = new Map();
@@ -60,7 +65,8 @@ export class Redactor {
     this.ordered = null;
     const isWeak = WEAK.test(secret) || COMMON.test(secret) || this.names.has(secret);
     const strength = isWeak ? 'weak' : DISTINCTIVE.test(secret) ? 'distinctive' : 'word';
-    for (const form of isWeak ? [secret] : encodings(secret, strength === 'distinctive')) this.forms.set(form, strength);
+    for (const form of isWeak ? [secret] : encodings(secret, strength === 'distinctive'))
+      this.forms.set(form, strength);
     this.add(secret.trim());
     for (const line of secret.split(/\r?\n/)) if (line.length >= LINE_LENGTH_MIN) this.add(line);
   }
@@ -72,17 +78,30 @@ export class Redactor {
 
   /** Replaces only the distinctive secrets, which cannot be anything else. */
   everywhere(text: string, replacement: (found: string) => string): string {
-    return this.sorted().reduce((rest, [form, strength]) => (strength === 'distinctive' && rest.includes(form) ? rest.replaceAll(form, replacement) : rest), text);
+    return this.sorted().reduce(
+      (rest, [form, strength]) =>
+        strength === 'distinctive' && rest.includes(form) ? rest.replaceAll(form, replacement) : rest,
+      text,
+    );
   }
 
   text(text: string): string {
-    const known = this.sorted().reduce((rest, [form, strength]) => (!rest.includes(form) ? rest : rest.replaceAll(form, (_, at: number) => {
-      if (strength === 'distinctive') return REDACTED;
-      const before = rest.slice(Math.max(0, at - CONTEXT_LENGTH), at);
-      const isWhole = !WORD_BEFORE.test(before) && !WORD_AFTER.test(rest.slice(at + form.length, at + form.length + 2));
-      return isWhole && (strength === 'word' || ANNOUNCED.test(before)) ? REDACTED : form;
-    })), text);
-    return known.replace(URL_PASSWORD, (whole, start: string, password: string) => (isPlaceholder(password) || /^\$[({]/.test(password) ? whole : `${start}${REDACTED}`));
+    const known = this.sorted().reduce(
+      (rest, [form, strength]) =>
+        !rest.includes(form)
+          ? rest
+          : rest.replaceAll(form, (_, at: number) => {
+              if (strength === 'distinctive') return REDACTED;
+              const before = rest.slice(Math.max(0, at - CONTEXT_LENGTH), at);
+              const isWhole =
+                !WORD_BEFORE.test(before) && !WORD_AFTER.test(rest.slice(at + form.length, at + form.length + 2));
+              return isWhole && (strength === 'word' || ANNOUNCED.test(before)) ? REDACTED : form;
+            }),
+      text,
+    );
+    return known.replace(URL_PASSWORD, (whole, start: string, password: string) =>
+      isPlaceholder(password) || /^\$[({]/.test(password) ? whole : `${start}${REDACTED}`,
+    );
   }
 
   /** Only the values of a message can contain a secret. */
@@ -91,8 +110,16 @@ export class Redactor {
   }
 
   private valuesOf({ values }: Phrase): Phrase['values'] {
-    return Object.fromEntries(Object.entries(values).map(([name, value]) => [name, typeof value === 'number' ? value
-      : typeof value === 'string' || value instanceof Said ? this.sentence(value) : { ...value, values: this.valuesOf(value) }]));
+    return Object.fromEntries(
+      Object.entries(values).map(([name, value]) => [
+        name,
+        typeof value === 'number'
+          ? value
+          : typeof value === 'string' || value instanceof Said
+            ? this.sentence(value)
+            : { ...value, values: this.valuesOf(value) },
+      ]),
+    );
   }
 
   /** A quotation from a file may have been cut within a secret. */
@@ -102,7 +129,14 @@ export class Redactor {
     for (const [form, strength] of this.sorted()) {
       const at = strength === 'distinctive' ? body.lastIndexOf(form.slice(0, START_LENGTH_MIN)) : -1;
       const rest = body.slice(at);
-      if (at >= 0 && form.startsWith(rest) && !COMMON.test(rest) && !this.names.has(rest) && !WORD_BEFORE.test(body.slice(0, at))) return `${body.slice(0, at)}${REDACTED}${text.slice(body.length)}`;
+      if (
+        at >= 0 &&
+        form.startsWith(rest) &&
+        !COMMON.test(rest) &&
+        !this.names.has(rest) &&
+        !WORD_BEFORE.test(body.slice(0, at))
+      )
+        return `${body.slice(0, at)}${REDACTED}${text.slice(body.length)}`;
     }
     return text;
   }
@@ -122,7 +156,8 @@ const decoded = (text: string): string => {
   }
 };
 
-const percentEncoded = (raw: string, pattern: RegExp): string => raw.replace(pattern, (byte) => `%${toHex(bytes(byte)).toUpperCase()}`);
+const percentEncoded = (raw: string, pattern: RegExp): string =>
+  raw.replace(pattern, (byte) => `%${toHex(bytes(byte)).toUpperCase()}`);
 
 /** `asPart`: also as a part of a longer text in Base64. */
 const encodings = (secret: string, asPart: boolean): readonly string[] => {
@@ -131,15 +166,32 @@ const encodings = (secret: string, asPart: boolean): readonly string[] => {
   const hex = toHex(raw);
   const json = JSON.stringify(text).slice(1, -1);
   // By encodeURIComponent, by URLSearchParams, by the URL parser, and with everything escaped.
-  const urls = [/[^\w.!~*'()-]/g, /[^\w.*-]/g, /[^\w.!~*'()$%&+,-]/g, /[^\w.~-]/g].map((pattern) => percentEncoded(raw, pattern));
+  const urls = [/[^\w.!~*'()-]/g, /[^\w.*-]/g, /[^\w.!~*'()$%&+,-]/g, /[^\w.~-]/g].map((pattern) =>
+    percentEncoded(raw, pattern),
+  );
   const base64 = [toBase64(raw), ...(asPart ? [0, 1, 2].map((shift) => base64Within(raw, shift)) : [])];
   return [
-    secret, text, raw, json, utf8(json), JSON.stringify(json).slice(1, -1), text.replace(/['\\]/g, '\\$&'), text.replaceAll('\\', '\\\\'),
-    ...urls, ...urls.map((url) => url.replaceAll('%20', '+')), hex, hex.toUpperCase(), hex.replace(/..(?!$)/g, '$& '),
-    ...base64, ...base64.map((one) => one.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')),
+    secret,
+    text,
+    raw,
+    json,
+    utf8(json),
+    JSON.stringify(json).slice(1, -1),
+    text.replace(/['\\]/g, '\\$&'),
+    text.replaceAll('\\', '\\\\'),
+    ...urls,
+    ...urls.map((url) => url.replaceAll('%20', '+')),
+    hex,
+    hex.toUpperCase(),
+    hex.replace(/..(?!$)/g, '$& '),
+    ...base64,
+    ...base64.map((one) => one.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')),
   ];
 };
 
 /** The digits that depend on these bytes alone, when `shift` other bytes come before them in their group of three. */
 const base64Within = (raw: string, shift: number): string =>
-  toBase64(bytes('\0'.repeat(shift) + raw)).slice(Math.ceil(shift * 4 / 3), Math.floor((shift + raw.length) * 4 / 3));
+  toBase64(bytes('\0'.repeat(shift) + raw)).slice(
+    Math.ceil((shift * 4) / 3),
+    Math.floor(((shift + raw.length) * 4) / 3),
+  );

@@ -1,4 +1,7 @@
-/** Remembers the texts that an import reads, and removes their secrets from what is said about them: errors, warnings and quoted lines. */
+/**
+ * Remembers the texts that an import reads, and removes their secrets from what is said about them: errors, warnings
+ * and quoted lines.
+ */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { Phrase } from '../../../engine/core/message.ts';
 import type { Sentence } from '../../../engine/core/said.ts';
@@ -15,7 +18,11 @@ export class SourceTexts {
   private readonly texts: Set<string>;
   private readonly variables: Readonly<Record<string, string>>;
 
-  constructor(files: readonly { readonly text: string }[], read: ReadText, variables: Readonly<Record<string, string>> = {}) {
+  constructor(
+    files: readonly { readonly text: string }[],
+    read: ReadText,
+    variables: Readonly<Record<string, string>> = {},
+  ) {
     this.texts = new Set(files.map(({ text }) => text));
     this.variables = variables;
     this.read = (file) => {
@@ -32,7 +39,8 @@ export class SourceTexts {
     const assumed: readonly string[] = Object.values(ASSUMED_PASSWORDS);
     return new Redactor(
       [...used, ...secretsInFiles(texts, this.variables), ...more].filter((secret) => !assumed.includes(secret)),
-      [...namesInFiles(texts), ...(topology === null ? [] : namesIn(topology))]);
+      [...namesInFiles(texts), ...(topology === null ? [] : namesIn(topology))],
+    );
   }
 
   /** Calls `load`, and rethrows its `ScenarioError` without secrets. */
@@ -52,19 +60,30 @@ export class SourceTexts {
     const { warnings, omissions, phrases = {} } = topology;
     if (warnings.length === 0) return topology;
     const redactor = this.redactor(topology);
-    const changed = new Map(warnings.flatMap((warning) => {
-      const cleaned = redactor.sentence((Object.hasOwn(phrases, warning) ? phrases[warning] : warning) as Sentence);
-      return String(cleaned) === warning ? [] : [[warning, cleaned] as const];
-    }));
+    const changed = new Map(
+      warnings.flatMap((warning) => {
+        const cleaned = redactor.sentence((Object.hasOwn(phrases, warning) ? phrases[warning] : warning) as Sentence);
+        return String(cleaned) === warning ? [] : [[warning, cleaned] as const];
+      }),
+    );
     if (changed.size === 0) return topology;
     const textOf = (text: string): string => String(changed.get(text) ?? text);
     return {
-      ...topology, warnings: warnings.map(textOf), ...(omissions === undefined ? {} : { omissions: omissions.map(({ name, text }) => ({ name, text: textOf(text) })) }),
-      phrases: { ...Object.fromEntries(Object.entries(phrases).filter(([text]) => !changed.has(text))), ...phrasesOf([...changed.values()]) },
+      ...topology,
+      warnings: warnings.map(textOf),
+      ...(omissions === undefined
+        ? {}
+        : { omissions: omissions.map(({ name, text }) => ({ name, text: textOf(text) })) }),
+      phrases: {
+        ...Object.fromEntries(Object.entries(phrases).filter(([text]) => !changed.has(text))),
+        ...phrasesOf([...changed.values()]),
+      },
     };
   }
 }
 
 /** The values of a message. Of a value with prose around a quotation, only the quotation. */
 const quotationsIn = (sentence: Phrase | string | number): readonly string[] =>
-  (typeof sentence === 'object' ? Object.values(sentence.values).flatMap(quotationsIn) : [/'.*'/s.exec(String(sentence))?.[0] ?? String(sentence)]);
+  typeof sentence === 'object'
+    ? Object.values(sentence.values).flatMap(quotationsIn)
+    : [/'.*'/s.exec(String(sentence))?.[0] ?? String(sentence)];

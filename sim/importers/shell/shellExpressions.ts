@@ -1,7 +1,8 @@
 /**
  * The regular expressions of `sed` and `grep`.
  *
- * Always holds: a search counts each character that it looks at, since JavaScript's own expressions may take for ever, and nothing can stop them.
+ * Always holds: a search counts each character that it looks at, since JavaScript's own expressions may take for ever,
+ * and nothing can stop them.
  * Source: POSIX, "Regular Expressions"; GNU's `\s`, `\w`, `\<` and their likes.
  */
 import type { ShellWork } from './shellWork.ts';
@@ -14,20 +15,52 @@ const CHARACTERS_OF_CALL = 20;
 export type IsCharacter = (character: string) => boolean;
 
 const CLASSES: Readonly<Record<string, string>> = {
-  space: '\\s', digit: '\\d', alpha: 'A-Za-z', alnum: 'A-Za-z0-9', upper: 'A-Z', lower: 'a-z', blank: ' \\t', punct: '!-\\/:-@\\[-`{-~',
+  space: '\\s',
+  digit: '\\d',
+  alpha: 'A-Za-z',
+  alnum: 'A-Za-z0-9',
+  upper: 'A-Z',
+  lower: 'a-z',
+  blank: ' \\t',
+  punct: '!-\\/:-@\\[-`{-~',
 };
-const ESCAPES: Readonly<Record<string, string>> = { n: '\\n', r: '\\r', t: '\\t', s: '\\s', S: '\\S', w: '\\w', W: '\\W', b: '\\b', '<': '\\b', '>': '\\b', d: '\\d' };
+const ESCAPES: Readonly<Record<string, string>> = {
+  n: '\\n',
+  r: '\\r',
+  t: '\\t',
+  s: '\\s',
+  S: '\\S',
+  w: '\\w',
+  W: '\\W',
+  b: '\\b',
+  '<': '\\b',
+  '>': '\\b',
+  d: '\\d',
+};
 
 /** Null: it is not understood. `isExtended`: brackets and `+?|` are signs without a backslash. */
-export const expressionOf = (pattern: string, isExtended: boolean, ignoresCase: boolean, work: ShellWork): Expression | null => {
+export const expressionOf = (
+  pattern: string,
+  isExtended: boolean,
+  ignoresCase: boolean,
+  work: ShellWork,
+): Expression | null => {
   if (pattern.length > LENGTH_MAX) return null;
   const signs = signsIn(pattern, work);
   try {
-    return new Expression(signs.map((sign, index) => {
-      // Elsewhere they stand for themselves.
-      if (!isExtended && ((sign === '$' && index < signs.length - 1) || (/^[*^]$/.test(sign) && index > 0 === (sign === '^')))) return `\\${sign}`;
-      return signOf(sign, isExtended);
-    }), ignoresCase, work);
+    return new Expression(
+      signs.map((sign, index) => {
+        // Elsewhere they stand for themselves.
+        if (
+          !isExtended &&
+          ((sign === '$' && index < signs.length - 1) || (/^[*^]$/.test(sign) && index > 0 === (sign === '^')))
+        )
+          return `\\${sign}`;
+        return signOf(sign, isExtended);
+      }),
+      ignoresCase,
+      work,
+    );
   } catch (error) {
     if (error instanceof SyntaxError) return null;
     throw error;
@@ -35,7 +68,10 @@ export const expressionOf = (pattern: string, isExtended: boolean, ignoresCase: 
 };
 
 export const bracketOf = (sign: string): string =>
-  sign.replace(/\[:(\w+):\]/g, (_whole, name: string) => CLASSES[name] ?? '').replace(/^(\[\^?)\]/, '$1\\]').replace(/(?!^)\[/g, '\\[');
+  sign
+    .replace(/\[:(\w+):\]/g, (_whole, name: string) => CLASSES[name] ?? '')
+    .replace(/^(\[\^?)\]/, '$1\\]')
+    .replace(/(?!^)\[/g, '\\[');
 
 /** `sign`: in JavaScript's notation; null: it is none, such as `[z-a]`. */
 export const characterOf = (sign: string, ignoresCase: boolean): IsCharacter | null => {
@@ -60,7 +96,11 @@ export interface Match {
   readonly texts: readonly string[];
 }
 
-const REPEATS: Readonly<Record<string, readonly [number, number]>> = { '*': [0, Infinity], '+': [1, Infinity], '?': [0, 1] };
+const REPEATS: Readonly<Record<string, readonly [number, number]>> = {
+  '*': [0, Infinity],
+  '+': [1, Infinity],
+  '?': [0, 1],
+};
 
 export class Expression {
   private readonly fits: Next;
@@ -72,7 +112,10 @@ export class Expression {
   private readonly isAtBegin: boolean;
   private text = '';
 
-  /** `signs`: each as JavaScript writes it. Throws `SyntaxError` for what is no expression, and for groups that are repeated. */
+  /**
+   * `signs`: each as JavaScript writes it. Throws `SyntaxError` for what is no expression, and for groups that are
+   * repeated.
+   */
   constructor(signs: readonly string[], ignoresCase: boolean, work: ShellWork) {
     this.ignoresCase = ignoresCase;
     this.work = work;
@@ -90,7 +133,11 @@ export class Expression {
     for (let start = from; start <= (this.isAtBegin ? from : text.length); start++) {
       this.work.looked(1);
       if (!this.fits(start)) continue;
-      return { start, end: this.places[0]?.[1] ?? start, texts: Array.from(this.places, (place) => (place === undefined ? '' : text.slice(...place))) };
+      return {
+        start,
+        end: this.places[0]?.[1] ?? start,
+        texts: Array.from(this.places, (place) => (place === undefined ? '' : text.slice(...place))),
+      };
     }
     return null;
   }
@@ -98,7 +145,11 @@ export class Expression {
   /** The text with `put` in the place of the first match, or of all. */
   replaced(text: string, isGlobal: boolean, put: (match: Match) => string): string {
     let [done, kept] = ['', 0];
-    for (let match = this.find(text); match !== null; match = isGlobal ? this.find(text, match.end + Number(match.start === match.end)) : null) {
+    for (
+      let match = this.find(text);
+      match !== null;
+      match = isGlobal ? this.find(text, match.end + Number(match.start === match.end)) : null
+    ) {
       done += text.slice(kept, match.start) + put(match);
       kept = match.end;
     }
@@ -175,7 +226,8 @@ export class Expression {
 
 /** How often the sign before it may stand there; null: nothing is said, and a `{` is one. */
 const repeatOf = (left: string[]): readonly [number, number] | null => {
-  const [whole = '', sign = '', least = '', comma = '', most = ''] = /^(?:([*+?])|\{(?=,?\d)(\d*)(,?)(\d*)\})\??/.exec(left.slice(-LONGEST_REPEAT).reverse().join('')) ?? [];
+  const [whole = '', sign = '', least = '', comma = '', most = ''] =
+    /^(?:([*+?])|\{(?=,?\d)(\d*)(,?)(\d*)\})\??/.exec(left.slice(-LONGEST_REPEAT).reverse().join('')) ?? [];
   if (whole === '') return null;
   left.length -= whole.length;
   return REPEATS[sign] ?? [Number(least), comma === '' ? Number(least) : most === '' ? Infinity : Number(most)];
@@ -200,5 +252,5 @@ const signOf = (sign: string, isExtended: boolean): string => {
   const character = isBare ? sign : sign.slice(1);
   if (/[(){}+?|]/.test(character)) return isBare === isExtended ? character : `\\${character}`;
   if (isBare) return /[/\]]/.test(character) ? `\\${character}` : character;
-  return /[\w<>]/.test(character) ? ESCAPES[character] ?? character : `\\${character}`;
+  return /[\w<>]/.test(character) ? (ESCAPES[character] ?? character) : `\\${character}`;
 };

@@ -54,15 +54,28 @@ export class ShellFiles {
     const [start = '', end = ''] = parts;
     if (parts.length !== 2) return [path];
     const within = `${this.absolute(directory)}/`.replace('//', '/');
-    const names = [...this.container.paths ?? [], ...this.files.keys()].filter((file) => file.startsWith(within)).map((file) => file.slice(within.length));
-    const found = [...new Set(names)].filter((name) => !name.includes('/') && !name.startsWith('.') && name.length >= start.length + end.length && name.startsWith(start) && name.endsWith(end));
+    const names = [...(this.container.paths ?? []), ...this.files.keys()]
+      .filter((file) => file.startsWith(within))
+      .map((file) => file.slice(within.length));
+    const found = [...new Set(names)].filter(
+      (name) =>
+        !name.includes('/') &&
+        !name.startsWith('.') &&
+        name.length >= start.length + end.length &&
+        name.startsWith(start) &&
+        name.endsWith(end),
+    );
     return found.length === 0 ? [path] : found.sort().map((name) => `${within}${name}`);
   }
 
   isDirectory(path: string): boolean {
     const place = this.absolute(path);
     this.work.looked(this.files.size);
-    return this.directories.has(place) || this.container.hasDirectory(place) || [...this.files.keys()].some((file) => file.startsWith(`${place}/`));
+    return (
+      this.directories.has(place) ||
+      this.container.hasDirectory(place) ||
+      [...this.files.keys()].some((file) => file.startsWith(`${place}/`))
+    );
   }
 
   makeDirectory(path: string): void {
@@ -72,14 +85,22 @@ export class ShellFiles {
   write(path: string, text: string): void {
     this.work.kept(text.length);
     const before = this.at(path);
-    this.put(this.absolute(path), { file: this.container.file, key: this.container.key, ...before, text, isRewritten: true });
+    this.put(this.absolute(path), {
+      file: this.container.file,
+      key: this.container.key,
+      ...before,
+      text,
+      isRewritten: true,
+    });
   }
 
   /** With all that is known of the file. False: there is none. */
   copy(from: string, to: string, isKept: boolean): boolean {
     const source = this.at(from);
     if (source === null) return false;
-    const place = this.absolute(to.endsWith('/') || this.isDirectory(to) ? `${to}/${from.split('/').at(-1) ?? ''}` : to);
+    const place = this.absolute(
+      to.endsWith('/') || this.isDirectory(to) ? `${to}/${from.split('/').at(-1) ?? ''}` : to,
+    );
     if (!isKept || this.at(place) === null) this.put(place, { ...source, isRewritten: true });
     return true;
   }

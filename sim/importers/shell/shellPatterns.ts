@@ -10,16 +10,18 @@ const STAR = '*';
 type Sign = IsCharacter | typeof STAR;
 
 /** `*`, `?` and `[a-z]`. A character behind a backslash stands for itself. */
-const readPattern = (pattern: string, work: ShellWork): readonly Sign[] => signsIn(pattern.replace(/(?<!\\)\[!/g, '[^'), work).map((sign): Sign => {
-  if (sign === STAR) return STAR;
-  if (sign === '?') return () => true;
-  if (sign.startsWith('[') && sign.length > 1) return characterOf(bracketOf(sign), false) ?? (() => false);
-  const plain = sign.at(-1);
-  return (character) => character === plain;
-});
+const readPattern = (pattern: string, work: ShellWork): readonly Sign[] =>
+  signsIn(pattern.replace(/(?<!\\)\[!/g, '[^'), work).map((sign): Sign => {
+    if (sign === STAR) return STAR;
+    if (sign === '?') return () => true;
+    if (sign.startsWith('[') && sign.length > 1) return characterOf(bracketOf(sign), false) ?? (() => false);
+    const plain = sign.at(-1);
+    return (character) => character === plain;
+  });
 
 /** Whether the whole text fits. */
-export const fits = (text: string, pattern: string, work: ShellWork): boolean => fitsSigns(text, readPattern(pattern, work), work);
+export const fits = (text: string, pattern: string, work: ShellWork): boolean =>
+  fitsSigns(text, readPattern(pattern, work), work);
 
 const fitsSigns = (text: string, signs: readonly Sign[], work: ShellWork): boolean => {
   let [at, next, star, resume] = [0, 0, -1, 0];
@@ -51,7 +53,8 @@ export const without = (text: string, operator: string, pattern: string, work: S
   for (let count = 0; count <= text.length; count++) {
     work.looked(1);
     const end = isUpwards ? count : text.length - count;
-    if (fitsSigns(isStart ? text.slice(0, end) : text.slice(end), signs, work)) return isStart ? text.slice(end) : text.slice(0, end);
+    if (fitsSigns(isStart ? text.slice(0, end) : text.slice(end), signs, work))
+      return isStart ? text.slice(end) : text.slice(0, end);
   }
   return text;
 };

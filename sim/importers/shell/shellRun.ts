@@ -1,6 +1,7 @@
 /**
- * Follows a container's command and its scripts to the server that they start, without executing anything. What a script waits for comes;
- * what nobody knows before it runs (its address, the time, another server's answer) may be printed, but decides nothing.
+ * Follows a container's command and its scripts to the server that they start, without executing anything. What a
+ * script waits for comes; what nobody knows before it runs (its address, the time, another server's answer) may be
+ * printed, but decides nothing.
  *
  * Always holds: steps and texts are bounded; whatever cannot be followed is a `ShellProblem`.
  */
@@ -51,8 +52,19 @@ const OWN_ENTRYPOINT = /(?:^|\/)docker-entrypoint\.sh$/;
 const WAIT_FOR = /(?:^|\/)wait[-_]?for(?:[-_]?it)?(?:\.sh)?$/;
 /** They run the command behind them; so many words stand before it, options aside. */
 const WRAPPERS: ReadonlyMap<string, number> = new Map([
-  ['exec', 0], ['builtin', 0], ['nohup', 0], ['time', 0], ['sudo', 0], ['setpriv', 0], ['tini', 0], ['dumb-init', 0], ['setsid', 0], ['nice', 0],
-  ['gosu', 1], ['su-exec', 1], ['timeout', 1],
+  ['exec', 0],
+  ['builtin', 0],
+  ['nohup', 0],
+  ['time', 0],
+  ['sudo', 0],
+  ['setpriv', 0],
+  ['tini', 0],
+  ['dumb-init', 0],
+  ['setsid', 0],
+  ['nice', 0],
+  ['gosu', 1],
+  ['su-exec', 1],
+  ['timeout', 1],
 ]);
 /** Directories in which programs are looked for. */
 const PROGRAMS: readonly string[] = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
@@ -89,9 +101,19 @@ export class ShellRun {
   constructor(container: Container, files: ReadonlyMap<string, StartFile> = new Map()) {
     this.container = container;
     this.files = new ShellFiles(container, files, this.work);
-    this.values = new ShellValues(new Map([['HOSTNAME', container.ownName], ...container.variables]), (script) => this.script(script, '').output, this.work);
+    this.values = new ShellValues(
+      new Map([['HOSTNAME', container.ownName], ...container.variables]),
+      (script) => this.script(script, '').output,
+      this.work,
+    );
     this.place = {
-      unknown: this.unknown, ownName: container.ownName, fullName: container.fullName ?? container.ownName, files: this.files, work: this.work, variable: (name) => this.values.get(name) ?? '', remember: (name, value) => this.values.set(name, value),
+      unknown: this.unknown,
+      ownName: container.ownName,
+      fullName: container.fullName ?? container.ownName,
+      files: this.files,
+      work: this.work,
+      variable: (name) => this.values.get(name) ?? '',
+      remember: (name, value) => this.values.set(name, value),
     };
   }
 
@@ -104,12 +126,17 @@ export class ShellRun {
       if (!(error instanceof Leaving)) throw error;
     }
     const server = this.server === null ? null : this.withoutOwnAddress(this.server);
-    const files = new Map([...this.files.all()].map(([path, file]): readonly [string, StartFile] => {
-      const text = this.withoutOwnAddresses(file.text);
-      const unknown = this.unknown.sourceIn(text);
-      return [path, { ...file, text, ...(unknown === null ? {} : { unknown }) }];
-    }));
-    const read = new Set([...server ?? [], ...server?.map((word) => files.get(this.files.absolute(word))?.text ?? '') ?? []]);
+    const files = new Map(
+      [...this.files.all()].map(([path, file]): readonly [string, StartFile] => {
+        const text = this.withoutOwnAddresses(file.text);
+        const unknown = this.unknown.sourceIn(text);
+        return [path, { ...file, text, ...(unknown === null ? {} : { unknown }) }];
+      }),
+    );
+    const read = new Set([
+      ...(server ?? []),
+      ...(server?.map((word) => files.get(this.files.absolute(word))?.text ?? '') ?? []),
+    ]);
     const source = [...read].map((text) => this.unknown.sourceIn(text)).find((found) => found !== null);
     if (source !== undefined) throw this.depends(source);
     return { server, order: this.order, files, looksUp: this.looksUp };
@@ -117,13 +144,17 @@ export class ShellRun {
 
   /** A server announces its own address anyway. */
   private withoutOwnAddress(words: readonly string[]): readonly string[] {
-    const isOwn = (index: number): boolean => ANNOUNCES.test(words[index - 1] ?? '') && this.unknown.isOwnAddress(words[index] ?? '');
+    const isOwn = (index: number): boolean =>
+      ANNOUNCES.test(words[index - 1] ?? '') && this.unknown.isOwnAddress(words[index] ?? '');
     return words.filter((_word, index) => !isOwn(index) && !isOwn(index + 1));
   }
 
   private withoutOwnAddresses(text: string): string {
     if (this.unknown.sourceIn(text) === null) return text;
-    return text.split('\n').filter((line) => !(ANNOUNCES.test(line.trim().split(/\s+/).at(-2) ?? '') && this.unknown.isOwnAddress(line))).join('\n');
+    return text
+      .split('\n')
+      .filter((line) => !(ANNOUNCES.test(line.trim().split(/\s+/).at(-2) ?? '') && this.unknown.isOwnAddress(line)))
+      .join('\n');
   }
 
   private problem(message: Sentence): ShellProblem {
@@ -131,17 +162,22 @@ export class ShellRun {
   }
 
   private endless(): ShellProblem {
-    return this.problem(said`starts scripts that start each other, and cannot be followed here; give the server's own command`);
+    return this.problem(
+      said`starts scripts that start each other, and cannot be followed here; give the server's own command`,
+    );
   }
 
   private depends(source: string): ShellProblem {
-    return this.problem(said`what is started depends on what '${source}' says then, and cannot be followed here; give the server's own command`);
+    return this.problem(
+      said`what is started depends on what '${source}' says then, and cannot be followed here; give the server's own command`,
+    );
   }
 
   private script(script: Script, input: string): ToolResult {
     let output = '';
     for (const step of script) {
-      if (step.operator === '&&' ? this.values.status !== 0 : step.operator === '||' && this.values.status === 0) continue;
+      if (step.operator === '&&' ? this.values.status !== 0 : step.operator === '||' && this.values.status === 0)
+        continue;
       const result = this.step(step, input);
       this.values.status = step.isNegated ? Number(result.status === 0) : result.status;
       output += result.output;
@@ -156,7 +192,10 @@ export class ShellRun {
     for (const command of commands) {
       this.work.step();
       this.work.line = command.line;
-      result = this.redirected(this.run(command, this.inputOf(command, result.output), isBackground), command.redirections);
+      result = this.redirected(
+        this.run(command, this.inputOf(command, result.output), isBackground),
+        command.redirections,
+      );
     }
     return isBackground ? nothing() : result;
   }
@@ -165,7 +204,7 @@ export class ShellRun {
     const given = redirections.findLast(({ operator }) => operator.startsWith('<'));
     if (given === undefined) return input;
     const text = this.values.textOf(given.target);
-    return given.operator === '<<' ? text : this.files.at(text)?.text ?? '';
+    return given.operator === '<<' ? text : (this.files.at(text)?.text ?? '');
   }
 
   private redirected(result: ToolResult, redirections: readonly Redirection[]): ToolResult {
@@ -174,7 +213,7 @@ export class ShellRun {
       if (!operator.startsWith('>') || descriptor !== 1) continue;
       const path = this.values.textOf(target);
       if (operator !== '>&' && !/^\/(?:dev|proc|sys)\//.test(path)) {
-        this.files.write(path, `${operator === '>>' ? this.files.at(path)?.text ?? '' : ''}${output}`);
+        this.files.write(path, `${operator === '>>' ? (this.files.at(path)?.text ?? '') : ''}${output}`);
       }
       output = '';
     }
@@ -183,8 +222,10 @@ export class ShellRun {
 
   private run(command: Command, input: string, isBackground: boolean): ToolResult {
     switch (command.kind) {
-      case 'simple': return this.simple(command, input, isBackground);
-      case 'group': return this.script(command.body, input);
+      case 'simple':
+        return this.simple(command, input, isBackground);
+      case 'group':
+        return this.script(command.body, input);
       case 'function':
         this.functions.set(command.name, command.body);
         return nothing();
@@ -196,9 +237,14 @@ export class ShellRun {
         const word = this.values.textOf(command.word);
         const source = this.unknown.sourceIn(word);
         if (source !== null) throw new UnknownStatus(source);
-        return this.fresh(command.branches.find(({ patterns }) => patterns.some((pattern) => this.values.isMatch(word, pattern)))?.body ?? [], input);
+        return this.fresh(
+          command.branches.find(({ patterns }) => patterns.some((pattern) => this.values.isMatch(word, pattern)))
+            ?.body ?? [],
+          input,
+        );
       }
-      case 'while': return this.waiting(command, input);
+      case 'while':
+        return this.waiting(command, input);
       case 'for': {
         let output = '';
         for (const value of command.words?.flatMap((word) => this.values.fieldsOf(word)) ?? this.values.args) {
@@ -231,7 +277,11 @@ export class ShellRun {
   private waiting({ condition, isUntil, body }: Extract<Command, { kind: 'while' }>, input: string): ToolResult {
     const changes = (): number => this.values.changes + this.files.changes;
     let output = '';
-    for (let [rounds, before] = [0, -1]; rounds < ROUNDS_MAX && changes() !== before && this.goesOn(condition, isUntil); rounds++) {
+    for (
+      let [rounds, before] = [0, -1];
+      rounds < ROUNDS_MAX && changes() !== before && this.goesOn(condition, isUntil);
+      rounds++
+    ) {
       before = changes();
       const round = this.round(body, input);
       output += round.output;
@@ -249,7 +299,11 @@ export class ShellRun {
     }
   }
 
-  private simple({ assignments, words }: Extract<Command, { kind: 'simple' }>, input: string, isBackground: boolean): ToolResult {
+  private simple(
+    { assignments, words }: Extract<Command, { kind: 'simple' }>,
+    input: string,
+    isBackground: boolean,
+  ): ToolResult {
     const fields = words.flatMap((word) => this.values.fieldsOf(word));
     const before = assignments.map(([name]) => [name, this.values.get(name)] as const);
     this.values.status = 0;
@@ -323,18 +377,32 @@ export class ShellRun {
     const isShell = SHELL.test(name);
     const option = isShell ? args.findIndex((word) => /^-[a-z]*c$/.test(word)) : -1;
     const text = option < 0 ? undefined : args[option + 1];
-    if (text !== undefined) return this.nested(args.slice(option + 3), () => this.fresh(readScript(text), input), 'exit');
+    if (text !== undefined)
+      return this.nested(args.slice(option + 3), () => this.fresh(readScript(text), input), 'exit');
     const first = args.findIndex((word) => !word.startsWith('-'));
     if (first < 0 && input !== '') return this.nested([], () => this.fresh(readScript(input), ''), 'exit');
     const script = first < 0 ? null : this.files.at(args[first] ?? '');
-    if (script === null) throw this.problem(said`'${[name, ...args].join(' ')}' runs a script that is not in this file`);
-    return this.nested(args.slice(first + 1), () => this.fresh(readScript(script.text), input), isShell ? 'exit' : 'return');
+    if (script === null)
+      throw this.problem(said`'${[name, ...args].join(' ')}' runs a script that is not in this file`);
+    return this.nested(
+      args.slice(first + 1),
+      () => this.fresh(readScript(script.text), input),
+      isShell ? 'exit' : 'return',
+    );
   }
 
   private builtin(name: string, args: readonly string[], input: string): ToolResult | null {
     switch (name) {
-      case 'exit': case 'return': case 'break': case 'continue': throw new Leaving(name, Number(args[0] ?? this.values.status));
-      case 'export': case 'local': case 'readonly': case 'declare': case 'typeset':
+      case 'exit':
+      case 'return':
+      case 'break':
+      case 'continue':
+        throw new Leaving(name, Number(args[0] ?? this.values.status));
+      case 'export':
+      case 'local':
+      case 'readonly':
+      case 'declare':
+      case 'typeset':
         this.values.setAll(args);
         return nothing();
       case 'unset':
@@ -343,7 +411,8 @@ export class ShellRun {
       case 'set': {
         // Options change nothing here; words are new arguments.
         const first = args.findIndex((word) => word === '--' || !/^[-+]/.test(word));
-        if (first >= 0 && !/^[-+]o$/.test(args[first - 1] ?? '')) this.values.args = args.slice(first + (args[first] === '--' ? 1 : 0));
+        if (first >= 0 && !/^[-+]o$/.test(args[first - 1] ?? ''))
+          this.values.args = args.slice(first + (args[first] === '--' ? 1 : 0));
         return nothing();
       }
       case 'shift':
@@ -354,13 +423,20 @@ export class ShellRun {
       case 'cd':
         this.files.directory = this.files.absolute(args[0] ?? '/');
         return nothing();
-      case 'eval': return this.fresh(readScript(args.join(' ')), input);
-      case '[': case 'test': case '[[': {
+      case 'eval':
+        return this.fresh(readScript(args.join(' ')), input);
+      case '[':
+      case 'test':
+      case '[[': {
         const found = isTrue(name === 'test' ? args : args.slice(0, -1), name === '[[', this.place);
-        if (found === null) throw this.problem(said`'${[name, ...args].join(' ')}' cannot be followed here; give the server's own command`);
+        if (found === null)
+          throw this.problem(
+            said`'${[name, ...args].join(' ')}' cannot be followed here; give the server's own command`,
+          );
         return nothing(found ? 0 : 1);
       }
-      default: return null;
+      default:
+        return null;
     }
   }
 
@@ -372,9 +448,11 @@ export class ShellRun {
     const short = name.replace(/^\/(?:usr\/)?(?:local\/)?s?bin\//, '');
     this.work.looked(input.length);
     // Behind a server in the background only waiting is left.
-    if (this.server !== null && (short === 'wait' || /^(?:tail .*-[fF]|sleep inf)/.test([short, ...args].join(' ')))) throw new Leaving('exit', 0);
+    if (this.server !== null && (short === 'wait' || /^(?:tail .*-[fF]|sleep inf)/.test([short, ...args].join(' '))))
+      throw new Leaving('exit', 0);
     const result = TOOLS.get(short)?.(args, input, this.place) ?? null;
-    if (result === null) throw this.problem(said`'${words.join(' ')}' cannot be followed here; give the server's own command`);
+    if (result === null)
+      throw this.problem(said`'${words.join(' ')}' cannot be followed here; give the server's own command`);
     if (short === 'getent' || short === 'dig') this.looksUp = true;
     return result;
   }
@@ -386,10 +464,12 @@ export class ShellRun {
 
   /** A server in the foreground is the container's own process from then on. */
   private start(words: readonly string[], isBackground: boolean): ToolResult {
-    if (this.server !== null) throw this.problem(said`'${words.join(' ')}' is a second server in this container, which is not modelled`);
+    if (this.server !== null)
+      throw this.problem(said`'${words.join(' ')}' is a second server in this container, which is not modelled`);
     const daemon = words.findIndex((word, index) => word === 'yes' && words[index - 1] === '--daemonize');
     const isLeft = isBackground || (daemon >= 0 && this.depth > 0);
-    this.server = isLeft && daemon >= 0 ? words.filter((_word, index) => index !== daemon && index !== daemon - 1) : words;
+    this.server =
+      isLeft && daemon >= 0 ? words.filter((_word, index) => index !== daemon && index !== daemon - 1) : words;
     if (!isLeft) throw new Leaving('exit', 0);
     return nothing();
   }
@@ -405,7 +485,8 @@ export class ShellRun {
     const text = args.join(' ');
     if (/(?:^| )ping$/i.test(text)) return { status: 0, output: 'PONG\n' };
     const [, setting, value] = /(?:^| )config set (\S+) (\S+)$/i.exec(text) ?? [];
-    if (this.server !== null && setting !== undefined && value !== undefined && !args.includes('-h')) this.server = [...this.server, `--${setting}`, value];
+    if (this.server !== null && setting !== undefined && value !== undefined && !args.includes('-h'))
+      this.server = [...this.server, `--${setting}`, value];
     return { status: 0, output: this.unknown.mark(`redis-cli ${text}`) };
   }
 }

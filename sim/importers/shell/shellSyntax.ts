@@ -1,7 +1,8 @@
 /**
  * Reads shell scripts into a tree: lists, pipes, conditions, loops, functions, here-documents and expansions.
  *
- * Always holds: what it returns is bounded by the script's length; a construct that it does not know is a `ShellProblem`.
+ * Always holds: what it returns is bounded by the script's length; a construct that it does not know is a
+ * `ShellProblem`.
  * Source: POSIX shell command language; of Bash, what start scripts of containers use (`[[`, `function`, `<<<`).
  */
 
@@ -23,7 +24,13 @@ export class ShellProblem extends Error {
 export type Part =
   | { readonly kind: 'text'; readonly text: string; readonly isQuoted: boolean }
   /** `${name}` with an operator such as `:-` and the word behind it; both may be empty. */
-  | { readonly kind: 'variable'; readonly name: string; readonly operator: string; readonly word: Word; readonly isQuoted: boolean }
+  | {
+      readonly kind: 'variable';
+      readonly name: string;
+      readonly operator: string;
+      readonly word: Word;
+      readonly isQuoted: boolean;
+    }
   | { readonly kind: 'command'; readonly script: Script; readonly isQuoted: boolean }
   | { readonly kind: 'arithmetic'; readonly word: Word; readonly isQuoted: boolean };
 
@@ -37,11 +44,19 @@ export interface Redirection {
 }
 
 export type Command = { readonly line: number; readonly redirections: readonly Redirection[] } & (
-  | { readonly kind: 'simple'; readonly assignments: readonly (readonly [string, Word])[]; readonly words: readonly Word[] }
+  | {
+      readonly kind: 'simple';
+      readonly assignments: readonly (readonly [string, Word])[];
+      readonly words: readonly Word[];
+    }
   | { readonly kind: 'if'; readonly branches: readonly (readonly [Script, Script])[]; readonly otherwise: Script }
   | { readonly kind: 'while'; readonly isUntil: boolean; readonly condition: Script; readonly body: Script }
   | { readonly kind: 'for'; readonly name: string; readonly words: readonly Word[] | null; readonly body: Script }
-  | { readonly kind: 'case'; readonly word: Word; readonly branches: readonly { readonly patterns: readonly Word[]; readonly body: Script }[] }
+  | {
+      readonly kind: 'case';
+      readonly word: Word;
+      readonly branches: readonly { readonly patterns: readonly Word[]; readonly body: Script }[];
+    }
   | { readonly kind: 'group'; readonly body: Script }
   | { readonly kind: 'function'; readonly name: string; readonly body: Script }
 );
@@ -97,7 +112,8 @@ class ShellReader {
 
   whole(): Script {
     const script = this.script();
-    if (this.at < this.text.length) throw this.problem(said`'${this.text.slice(this.at, this.at + 20).trim()}' stands where no command can begin`);
+    if (this.at < this.text.length)
+      throw this.problem(said`'${this.text.slice(this.at, this.at + 20).trim()}' stands where no command can begin`);
     return script;
   }
 
@@ -155,7 +171,9 @@ class ShellReader {
         lines.push(`${line}\n`);
       }
       const text = lines.join('');
-      redirection.target = isLiteral ? [{ kind: 'text', text, isQuoted: true }] : new ShellReader(text, this.line - lines.length, this.depth + 1).document();
+      redirection.target = isLiteral
+        ? [{ kind: 'text', text, isQuoted: true }]
+        : new ShellReader(text, this.line - lines.length, this.depth + 1).document();
     }
     this.awaited = [];
   }
@@ -243,14 +261,23 @@ class ShellReader {
       this.take(/function\s+/y);
       const [, name = ''] = this.take(/([\w-]+)\s*(?:\(\s*\))?/y) ?? [];
       this.separators();
-      return { ...place, kind: 'function', name, body: [{ operator: ';', isNegated: false, commands: [this.inner(() => this.command())], isBackground: false }] };
+      return {
+        ...place,
+        kind: 'function',
+        name,
+        body: [{ operator: ';', isNegated: false, commands: [this.inner(() => this.command())], isBackground: false }],
+      };
     }
     this.at += word.length;
     switch (word) {
-      case 'if': return { ...place, ...this.branches() };
-      case 'for': return { ...place, ...this.loop() };
-      case 'case': return { ...place, ...this.cases() };
-      case '{': case '(': {
+      case 'if':
+        return { ...place, ...this.branches() };
+      case 'for':
+        return { ...place, ...this.loop() };
+      case 'case':
+        return { ...place, ...this.cases() };
+      case '{':
+      case '(': {
         const body = this.script();
         if (word === '{') this.expect('\\}');
         else this.close(')');
@@ -287,7 +314,8 @@ class ShellReader {
     let words: Word[] | null = null;
     if (this.takes(/in(?=[\s;])/y)) {
       words = [];
-      for (this.blanks(); this.peek(OPERATOR) === null && this.at < this.text.length; this.blanks()) words.push(this.readWord());
+      for (this.blanks(); this.peek(OPERATOR) === null && this.at < this.text.length; this.blanks())
+        words.push(this.readWord());
     }
     this.blanks();
     this.take(/;/y);
@@ -332,24 +360,32 @@ class ShellReader {
     // In `[[ … ]]` signs of the language are words.
     const isTest = this.peek(/\[\[(?=\s)/y) !== null;
     for (this.blanks(); this.at < this.text.length; this.blanks()) {
-      const assigned = words.length > 0 ? null : this.take(/([A-Za-z_]\w*)=/y)?.[1] ?? null;
-      const expression = isTest && isSign(words.at(-1), '=~') ? this.take(/(?!["'$])(?:\\[^]|[^\s\\])+/y)?.[0] : undefined;
-      const sign = isTest && expression === undefined && !isClosed(words) ? this.take(/&&|\|\||[()<>]/y)?.[0] : undefined;
-      if (assigned !== null) assignments.push([assigned, /[\s;&|)]/.test(this.text[this.at] ?? ' ') ? [] : this.readWord()]);
+      const assigned = words.length > 0 ? null : (this.take(/([A-Za-z_]\w*)=/y)?.[1] ?? null);
+      const expression =
+        isTest && isSign(words.at(-1), '=~') ? this.take(/(?!["'$])(?:\\[^]|[^\s\\])+/y)?.[0] : undefined;
+      const sign =
+        isTest && expression === undefined && !isClosed(words) ? this.take(/&&|\|\||[()<>]/y)?.[0] : undefined;
+      if (assigned !== null)
+        assignments.push([assigned, /[\s;&|)]/.test(this.text[this.at] ?? ' ') ? [] : this.readWord()]);
       else if (expression !== undefined) words.push([{ kind: 'text', text: expression, isQuoted: true }]);
       else if (sign !== undefined) words.push([{ kind: 'text', text: sign, isQuoted: false }]);
       else if (this.peek(REDIRECTION) !== null) redirections.push(this.redirection());
       else if (this.peek(OPERATOR) !== null) break;
       else words.push(this.readWord());
     }
-    if (words.length + assignments.length + redirections.length === 0) throw this.problem(said`'${this.text.slice(this.at, this.at + 20).trim()}' stands where a command is expected`);
+    if (words.length + assignments.length + redirections.length === 0)
+      throw this.problem(said`'${this.text.slice(this.at, this.at + 20).trim()}' stands where a command is expected`);
     return { kind: 'simple', line, assignments, words, redirections };
   }
 
   private redirection(): Redirection {
     const [, number = '', operator = ''] = this.take(REDIRECTION) ?? [];
     this.blanks();
-    const redirection = { operator: operator.replace('>|', '>').replace('&>', '>'), descriptor: number === '' ? (operator.startsWith('<') ? 0 : 1) : Number(number), target: [] as Word };
+    const redirection = {
+      operator: operator.replace('>|', '>').replace('&>', '>'),
+      descriptor: number === '' ? (operator.startsWith('<') ? 0 : 1) : Number(number),
+      target: [] as Word,
+    };
     if (operator === '<<' || operator === '<<-') {
       const [, mark, end = ''] = this.take(/(["'\\]?)([\w.-]+)["']?/y) ?? [];
       if (mark === undefined) throw this.problem(said`'<<' without the word that ends the text`);
@@ -371,7 +407,7 @@ class ShellReader {
       if (text !== '') parts.push({ kind: 'text', text, isQuoted: false });
       text = '';
     };
-    for (; this.at < this.text.length; ) {
+    for (; this.at < this.text.length;) {
       const character = this.text[this.at] as string;
       if (stop.test(character)) break;
       if (character === '\\') {
@@ -410,7 +446,7 @@ class ShellReader {
       if (text !== '') parts.push({ kind: 'text', text, isQuoted: true });
       text = '';
     };
-    for (; ; ) {
+    for (;;) {
       const character = this.text[this.at];
       if (character === undefined && end !== null) throw this.problem(said`a quote is not closed`);
       if (character === undefined || character === end) {
@@ -435,9 +471,19 @@ class ShellReader {
     if (this.text[this.at] === '`') {
       const [, inside] = this.take(/`((?:\\[^]|[^`\\])*)`/y) ?? [];
       if (inside === undefined) throw this.problem(said`a backquote is not closed`);
-      return { kind: 'command', script: new ShellReader(inside.replace(/\\([$`\\])/g, '$1'), this.line, this.depth + 1).whole(), isQuoted };
+      return {
+        kind: 'command',
+        script: new ShellReader(inside.replace(/\\([$`\\])/g, '$1'), this.line, this.depth + 1).whole(),
+        isQuoted,
+      };
     }
-    const variable = (name: string, operator: string = '', word: Word = []): Part => ({ kind: 'variable', name, operator, word, isQuoted });
+    const variable = (name: string, operator: string = '', word: Word = []): Part => ({
+      kind: 'variable',
+      name,
+      operator,
+      word,
+      isQuoted,
+    });
     if (this.take(/\$\(\(/y) !== null) {
       const word = this.inner(() => this.readWord(/\)/));
       if (this.take(/\)\)/y) === null) throw this.problem(said`a calculation with brackets is not understood`);
@@ -464,7 +510,8 @@ class ShellReader {
   }
 }
 
-const isSign = (word: Word | undefined, text: string): boolean => word?.length === 1 && word[0]?.kind === 'text' && word[0].text === text;
+const isSign = (word: Word | undefined, text: string): boolean =>
+  word?.length === 1 && word[0]?.kind === 'text' && word[0].text === text;
 
 const isClosed = (words: readonly Word[]): boolean => {
   const [part] = words.at(-1) ?? [];

@@ -8,8 +8,12 @@ import { fits } from './shellPatterns.ts';
 import { type ToolPlace, UnknownStatus } from './shellTools.ts';
 
 const NUMBERS: Readonly<Record<string, (left: number, right: number) => boolean>> = {
-  '-eq': (left, right) => left === right, '-ne': (left, right) => left !== right, '-lt': (left, right) => left < right,
-  '-le': (left, right) => left <= right, '-gt': (left, right) => left > right, '-ge': (left, right) => left >= right,
+  '-eq': (left, right) => left === right,
+  '-ne': (left, right) => left !== right,
+  '-lt': (left, right) => left < right,
+  '-le': (left, right) => left <= right,
+  '-gt': (left, right) => left > right,
+  '-ge': (left, right) => left >= right,
 };
 
 const WORDS_MAX = 200;
@@ -53,7 +57,10 @@ const splitAt = (words: readonly string[], sign: string): readonly [readonly str
 };
 
 const joined = (
-  [left, right]: readonly [readonly string[], readonly string[]], join: (left: boolean, right: boolean) => boolean, hasPatterns: boolean, place: ToolPlace,
+  [left, right]: readonly [readonly string[], readonly string[]],
+  join: (left: boolean, right: boolean) => boolean,
+  hasPatterns: boolean,
+  place: ToolPlace,
 ): boolean | null => {
   const [one, other] = [isTrue(left, hasPatterns, place), isTrue(right, hasPatterns, place)];
   return one === null || other === null ? null : join(one, other);
@@ -61,13 +68,26 @@ const joined = (
 
 const ofFile = (option: string, value: string, { files }: ToolPlace): boolean | null => {
   switch (option) {
-    case '-z': return value === '';
-    case '-n': return value !== '';
-    case '-f': case '-r': case '-w': return files.at(value) !== null;
-    case '-s': return (files.at(value)?.text ?? '') !== '';
-    case '-e': return files.at(value) !== null || files.isDirectory(value);
-    case '-d': return files.isDirectory(value);
-    case '-x': case '-L': case '-h': case '-t': return false;
-    default: return null;
+    case '-z':
+      return value === '';
+    case '-n':
+      return value !== '';
+    case '-f':
+    case '-r':
+    case '-w':
+      return files.at(value) !== null;
+    case '-s':
+      return (files.at(value)?.text ?? '') !== '';
+    case '-e':
+      return files.at(value) !== null || files.isDirectory(value);
+    case '-d':
+      return files.isDirectory(value);
+    case '-x':
+    case '-L':
+    case '-h':
+    case '-t':
+      return false;
+    default:
+      return null;
   }
 };

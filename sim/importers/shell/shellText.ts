@@ -27,7 +27,7 @@ export class UnknownTexts {
   /** The command whose output is part of the text; null: everything in it is known. */
   sourceIn(text: string): string | null {
     const [, number] = MARK.exec(text) ?? [];
-    return number === undefined ? null : this.sources[Number(number)] ?? null;
+    return number === undefined ? null : (this.sources[Number(number)] ?? null);
   }
 
   isOwnAddress(text: string): boolean {

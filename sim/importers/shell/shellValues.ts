@@ -46,7 +46,8 @@ export class ShellValues {
 
   /** `NAME=value` words, as `export` and `env` have them; others are left out. */
   setAll(words: readonly string[]): void {
-    for (const word of words) if (word.includes('=')) this.set(word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1));
+    for (const word of words)
+      if (word.includes('=')) this.set(word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1));
   }
 
   /** The word as one text. */
@@ -67,7 +68,11 @@ export class ShellValues {
     let current: string | null = null;
     for (const part of word) {
       const isAll = part.kind === 'variable' && part.name === '@' && part.operator === '';
-      const pieces = isAll ? this.args : part.isQuoted || part.kind === 'text' ? [this.valueOf(part)] : this.valueOf(part).split(/[ \t\n]+/);
+      const pieces = isAll
+        ? this.args
+        : part.isQuoted || part.kind === 'text'
+          ? [this.valueOf(part)]
+          : this.valueOf(part).split(/[ \t\n]+/);
       for (const [index, piece] of pieces.entries()) {
         if (index > 0 && current !== null) fields.push(current);
         if (index > 0) current = null;
@@ -81,15 +86,21 @@ export class ShellValues {
   }
 
   private patternOf(word: Word): string {
-    return word.map((part) => (part.isQuoted ? this.valueOf(part).replace(/[*?[\]\\]/g, '\\$&') : this.valueOf(part))).join('');
+    return word
+      .map((part) => (part.isQuoted ? this.valueOf(part).replace(/[*?[\]\\]/g, '\\$&') : this.valueOf(part)))
+      .join('');
   }
 
   private valueOf(part: Part): string {
     switch (part.kind) {
-      case 'text': return part.text;
-      case 'command': return withoutLineEnds(this.outputOf(part.script));
-      case 'arithmetic': return this.calculated(this.textOf(part.word));
-      case 'variable': return this.expanded(part);
+      case 'text':
+        return part.text;
+      case 'command':
+        return withoutLineEnds(this.outputOf(part.script));
+      case 'arithmetic':
+        return this.calculated(this.textOf(part.word));
+      case 'variable':
+        return this.expanded(part);
     }
   }
 
@@ -97,21 +108,28 @@ export class ShellValues {
     const value = this.get(name) ?? '';
     const isMissing = value === '' && (operator.startsWith(':') || this.get(name) === undefined);
     switch (operator.replace(':', '')) {
-      case '': case '?': return value;
-      case 'length': return String(value.length);
-      case '-': return isMissing ? this.textOf(word) : value;
-      case '+': return isMissing ? '' : this.textOf(word);
+      case '':
+      case '?':
+        return value;
+      case 'length':
+        return String(value.length);
+      case '-':
+        return isMissing ? this.textOf(word) : value;
+      case '+':
+        return isMissing ? '' : this.textOf(word);
       case '=':
         if (isMissing) this.set(name, this.textOf(word));
         return this.get(name) ?? '';
-      case '/': case '//': {
+      case '/':
+      case '//': {
         const [wanted = '', ...rest] = this.textOf(word).split('/');
         const put = rest.join('/');
         const pieces = value.split(wanted, operator === '//' ? undefined : 2);
         this.work.made((pieces.length - 1) * put.length);
         return operator === '//' ? pieces.join(put) : value.replace(wanted, () => put);
       }
-      default: return without(value, operator, this.patternOf(word), this.work);
+      default:
+        return without(value, operator, this.patternOf(word), this.work);
     }
   }
 
@@ -125,12 +143,18 @@ export class ShellValues {
     const [, left = '0', sign, right = '0'] = /^\s*(-?\d+)\s*(?:([-+*/%])\s*(-?\d+)\s*)?$/.exec(named) ?? [];
     const [one, other] = [Number(left), Number(right)];
     switch (sign) {
-      case '+': return String(one + other);
-      case '-': return String(one - other);
-      case '*': return String(one * other);
-      case '/': return String(other === 0 ? 0 : Math.trunc(one / other));
-      case '%': return String(other === 0 ? 0 : one % other);
-      default: return String(one);
+      case '+':
+        return String(one + other);
+      case '-':
+        return String(one - other);
+      case '*':
+        return String(one * other);
+      case '/':
+        return String(other === 0 ? 0 : Math.trunc(one / other));
+      case '%':
+        return String(other === 0 ? 0 : one % other);
+      default:
+        return String(one);
     }
   }
 }
@@ -140,7 +164,12 @@ const braced = (word: string): readonly string[] => {
   const [, before = '', inside = '', after = ''] = /^([^{}]*)\{([^{}]+)\}([^{}]*)$/.exec(word) ?? [];
   const [, from = '', to = ''] = /^(\d{1,6})\.\.(\d{1,6})$/.exec(inside) ?? [];
   const count = Math.min(RANGE_MAX, Math.abs(Number(to) - Number(from)) + 1);
-  const values = from === '' ? inside.split(',') : Array.from({ length: count }, (_, index) => String(Number(from) + Math.sign(Number(to) - Number(from)) * index));
+  const values =
+    from === ''
+      ? inside.split(',')
+      : Array.from({ length: count }, (_, index) =>
+          String(Number(from) + Math.sign(Number(to) - Number(from)) * index),
+        );
   return values.length < 2 ? [word] : values.map((value) => `${before}${value}${after}`);
 };
 

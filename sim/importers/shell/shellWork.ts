@@ -1,7 +1,8 @@
 /**
  * What it may cost to follow a script: steps, and characters of text.
  *
- * Always holds: whoever looks through a text says so while doing it, and whoever makes one before it is there. So every script comes to an end.
+ * Always holds: whoever looks through a text says so while doing it, and whoever makes one before it is there. So every
+ * script comes to an end.
  */
 import { said } from '../../../engine/core/said.ts';
 import { ShellProblem } from './shellSyntax.ts';
@@ -24,7 +25,11 @@ export class ShellWork {
 
   looked(characters: number): void {
     this.steps += characters / CHARACTERS_OF_STEP;
-    if (this.steps > STEPS_MAX) throw new ShellProblem(said`has started no server after ${STEPS_MAX} steps, and cannot be followed here; give the server's own command`, this.line);
+    if (this.steps > STEPS_MAX)
+      throw new ShellProblem(
+        said`has started no server after ${STEPS_MAX} steps, and cannot be followed here; give the server's own command`,
+        this.line,
+      );
   }
 
   /** A text is made, for a variable or for who reads it. */
@@ -35,6 +40,10 @@ export class ShellWork {
 
   /** A file has that many from now on. */
   kept(characters: number): void {
-    if (characters > TEXT_MAX) throw new ShellProblem(said`makes more than ${TEXT_MAX} characters of text, and cannot be followed here; give the server's own command`, this.line);
+    if (characters > TEXT_MAX)
+      throw new ShellProblem(
+        said`makes more than ${TEXT_MAX} characters of text, and cannot be followed here; give the server's own command`,
+        this.line,
+      );
   }
 }

@@ -20,10 +20,24 @@ export const followStart = (words: readonly string[], container: Container): Fol
   const first = new ShellRun(container).follow(words);
   if (first.server === null || first.files.size === 0) return first;
   // Until the next start the server writes to its files. A script may make them anew, change them, or leave them.
-  const changed = new Map([...first.files].map(([path, file]) => [path, { ...file, text: `${file.text}${OF_SERVER}` }]));
+  const changed = new Map(
+    [...first.files].map(([path, file]) => [path, { ...file, text: `${file.text}${OF_SERVER}` }]),
+  );
   const later = new ShellRun(container, changed).follow(words);
-  if (later.server?.join('\0') !== first.server.join('\0')) throw new ShellProblem(said`starts another server the second time, and cannot be followed here; give the server's own command`, 1);
-  return { ...first, files: new Map([...first.files].map(([path, file]) => [path, { ...file, isRewritten: later.files.get(path)?.text.includes(OF_SERVER) !== true }])) };
+  if (later.server?.join('\0') !== first.server.join('\0'))
+    throw new ShellProblem(
+      said`starts another server the second time, and cannot be followed here; give the server's own command`,
+      1,
+    );
+  return {
+    ...first,
+    files: new Map(
+      [...first.files].map(([path, file]) => [
+        path,
+        { ...file, isRewritten: later.files.get(path)?.text.includes(OF_SERVER) !== true },
+      ]),
+    ),
+  };
 };
 
 const OF_SERVER = '# written by the server\n';

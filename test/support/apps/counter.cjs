@@ -1,8 +1,15 @@
 /** Increments a counter ten times a second through ioredis, as many services do, and says how long its calls took. */
 const Redis = require('ioredis');
 
-const places = process.env.REDIS_SENTINELS.split(',').map((place) => ({ host: place.split(':')[0], port: Number(place.split(':')[1]) }));
-const redis = new Redis({ sentinels: places, name: process.env.REDIS_SENTINEL_NAME, commandTimeout: Number(process.env.COMMAND_TIMEOUT) || undefined });
+const places = process.env.REDIS_SENTINELS.split(',').map((place) => ({
+  host: place.split(':')[0],
+  port: Number(place.split(':')[1]),
+}));
+const redis = new Redis({
+  sentinels: places,
+  name: process.env.REDIS_SENTINEL_NAME,
+  commandTimeout: Number(process.env.COMMAND_TIMEOUT) || undefined,
+});
 redis.on('error', () => {});
 
 let done = 0;
@@ -18,4 +25,7 @@ setInterval(async () => {
   }
   longest = Math.max(longest, Date.now() - asked);
 }, 100);
-setTimeout(() => console.log(JSON.stringify({ done, longest, errors: Object.fromEntries(errors), id: Math.random() })), 50_000);
+setTimeout(
+  () => console.log(JSON.stringify({ done, longest, errors: Object.fromEntries(errors), id: Math.random() })),
+  50_000,
+);

@@ -2,7 +2,8 @@
 const Redis = require('ioredis');
 
 const redis = new Redis(process.env.REDIS_URL, {
-  autoResendUnfulfilledCommands: process.env.SEND_AGAIN !== 'no', commandTimeout: Number(process.env.COMMAND_TIMEOUT) || undefined,
+  autoResendUnfulfilledCommands: process.env.SEND_AGAIN !== 'no',
+  commandTimeout: Number(process.env.COMMAND_TIMEOUT) || undefined,
 });
 redis.on('error', () => {});
 
@@ -11,11 +12,14 @@ let done = 0;
 let failed = 0;
 const shop = setInterval(() => {
   orders++;
-  redis.rpush('parcels', `parcel-${orders}`).then(() => {
-    done++;
-  }, () => {
-    failed++;
-  });
+  redis.rpush('parcels', `parcel-${orders}`).then(
+    () => {
+      done++;
+    },
+    () => {
+      failed++;
+    },
+  );
 }, 20);
 setTimeout(async () => {
   clearInterval(shop);

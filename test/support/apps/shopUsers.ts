@@ -8,7 +8,10 @@ export const globals = { fetch: async (): Promise<Response> => new Response('pai
 export const users = ({ request }: World): void => {
   const counts: Record<string, number> = {};
   setInterval(async () => {
-    const answer = await request({ method: 'POST', url: '/orders', timeoutMs: 2000 }).then(({ status }) => String(status), ({ name }: Error) => name);
+    const answer = await request({ method: 'POST', url: '/orders', timeoutMs: 2000 }).then(
+      ({ status }) => String(status),
+      ({ name }: Error) => name,
+    );
     counts[answer] = (counts[answer] ?? 0) + 1;
   }, 100);
   setTimeout(() => console.log(JSON.stringify(counts)), 10_000);

@@ -1,6 +1,6 @@
 /**
- * Puts jobs on a list, three at once, and takes them with the command in TAKE. In the end it says how many it has taken, and how many are neither taken nor on a
- * list.
+ * Puts jobs on a list, three at once, and takes them with the command in TAKE. In the end it says how many it has
+ * taken, and how many are neither taken nor on a list.
  */
 const Redis = require('ioredis');
 
@@ -30,7 +30,7 @@ const sell = async () => {
   }
   day.isOver = true;
   await pause(500);
-  const left = [...await shop.lrange('jobs', 0, -1), ...await shop.lrange('busy', 0, -1)];
+  const left = [...(await shop.lrange('jobs', 0, -1)), ...(await shop.lrange('busy', 0, -1))];
   const known = new Set([...taken, ...left]);
   console.log(JSON.stringify({ lost: [...pushed].filter((job) => !known.has(job)).length, run: taken.length }));
 };

@@ -10,23 +10,45 @@ beforeEach(() => {
 });
 
 test('a change belongs to its version and to all later ones, and Valkey has those of Redis 7.2', () => {
-  expect(VERSION_NAMES.filter((name) => versionOf(name).behaviour.waitsForOwnWrites)).toEqual(['redis-7.2', 'redis-7.4', 'redis-8.2', 'redis-8.8', 'valkey-8', 'valkey-9']);
+  expect(VERSION_NAMES.filter((name) => versionOf(name).behaviour.waitsForOwnWrites)).toEqual([
+    'redis-7.2',
+    'redis-7.4',
+    'redis-8.2',
+    'redis-8.8',
+    'valkey-8',
+    'valkey-9',
+  ]);
 });
 
 /** Who can follow whom: 7.0 to 8.8.0 and 9.1.2 as real servers of these versions do (`repl-diskless-sync yes`). */
 test.each<[follower: VersionName, primary: VersionName, isUp: boolean]>([
-  ['redis-7.0', 'redis-7.2', false], ['redis-7.0', 'redis-8.2', false], ['redis-7.0', 'valkey-9', false], ['redis-8.2', 'redis-7.0', true], ['redis-8.2', 'valkey-9', true],
-  ['valkey-9', 'redis-7.0', true], ['valkey-9', 'redis-8.2', false], ['valkey-9', 'valkey-8', true], ['valkey-8', 'valkey-9', true], ['redis-7.2', 'valkey-8', true],
-  ['redis-8.8', 'redis-8.2', true], ['redis-8.2', 'redis-8.8', false], ['valkey-9', 'redis-8.8', false],
+  ['redis-7.0', 'redis-7.2', false],
+  ['redis-7.0', 'redis-8.2', false],
+  ['redis-7.0', 'valkey-9', false],
+  ['redis-8.2', 'redis-7.0', true],
+  ['redis-8.2', 'valkey-9', true],
+  ['valkey-9', 'redis-7.0', true],
+  ['valkey-9', 'redis-8.2', false],
+  ['valkey-9', 'valkey-8', true],
+  ['valkey-8', 'valkey-9', true],
+  ['redis-7.2', 'valkey-8', true],
+  ['redis-8.8', 'redis-8.2', true],
+  ['redis-8.2', 'redis-8.8', false],
+  ['valkey-9', 'redis-8.8', false],
 ])('%s follows %s: %s', (follower, version, isUp) => {
   const primary = deployment.server('primary', '', undefined, version);
   const replica = deployment.server('replica', `replicaof ${primary.machine.address} ${PORT}`, undefined, follower);
   deployment.world.run(5);
-  expect(deployment.session(replica).ask('INFO', 'replication')).toContain(`master_link_status:${isUp ? 'up' : 'down'}`);
+  expect(deployment.session(replica).ask('INFO', 'replication')).toContain(
+    `master_link_status:${isUp ? 'up' : 'down'}`,
+  );
 });
 
 test.each<[VersionName, string, string, string]>([
-  ['redis-7.0', '7.0.15', '1048576', ''], ['redis-8.2', '8.2.3', '1048576', ''], ['redis-8.8', '8.8.0', '1048576', ''], ['valkey-9', '7.2.4', '10485760', 'valkey_version:9.1.0'],
+  ['redis-7.0', '7.0.15', '1048576', ''],
+  ['redis-8.2', '8.2.3', '1048576', ''],
+  ['redis-8.8', '8.8.0', '1048576', ''],
+  ['valkey-9', '7.2.4', '10485760', 'valkey_version:9.1.0'],
 ])('%s says what it is, and has its defaults', (version, compatible, backlog, more) => {
   const session = deployment.session(deployment.server('server', '', undefined, version));
   expect(session.ask('INFO', 'server')).toContain(`redis_version:${compatible}\r\n`);
@@ -34,7 +56,10 @@ test.each<[VersionName, string, string, string]>([
   expect(session.ask('CONFIG', 'GET', 'repl-backlog-size')).toEqual(['repl-backlog-size', backlog]);
 });
 
-test.each<[VersionName, number]>([['redis-7.0', 0], ['redis-7.2', 1]])('%s: WAIT after a read, while a replica stands still that lacks the write of another', (version, acknowledged) => {
+test.each<[VersionName, number]>([
+  ['redis-7.0', 0],
+  ['redis-7.2', 1],
+])('%s: WAIT after a read, while a replica stands still that lacks the write of another', (version, acknowledged) => {
   const primary = deployment.server('primary', '', undefined, version);
   const replica = deployment.server('replica', `replicaof ${primary.machine.address} ${PORT}`, undefined, version);
   deployment.world.run(2);
@@ -45,7 +70,10 @@ test.each<[VersionName, number]>([['redis-7.0', 0], ['redis-7.2', 1]])('%s: WAIT
   expect(reader.ask('WAIT', '1', '200')).toBe(acknowledged);
 });
 
-test.each<[VersionName, boolean]>([['redis-7.0', false], ['redis-7.2', true]])('%s: who is dropped while a child saves hears of it at once: %s', (version, isLost) => {
+test.each<[VersionName, boolean]>([
+  ['redis-7.0', false],
+  ['redis-7.2', true],
+])('%s: who is dropped while a child saves hears of it at once: %s', (version, isLost) => {
   const server = deployment.server('server', 'rdb-key-save-delay 10000', undefined, version);
   const [operator, dropped] = [deployment.session(server), deployment.session(server)];
   operator.ask('DEBUG', 'POPULATE', '200');
@@ -57,17 +85,27 @@ test.each<[VersionName, boolean]>([['redis-7.0', false], ['redis-7.2', true]])('
   expect(dropped.isLost).toBe(true);
 });
 
-test.each<[VersionName, RegExp]>([['redis-7.0', /unknown subcommand 'SETINFO'/], ['redis-7.2', /^OK$/]])('%s: CLIENT SETINFO, and WAITAOF', (version, answer) => {
-  const session = deployment.session(deployment.server('server', 'appendonly yes\nappendfsync always', undefined, version));
+test.each<[VersionName, RegExp]>([
+  ['redis-7.0', /unknown subcommand 'SETINFO'/],
+  ['redis-7.2', /^OK$/],
+])('%s: CLIENT SETINFO, and WAITAOF', (version, answer) => {
+  const session = deployment.session(
+    deployment.server('server', 'appendonly yes\nappendfsync always', undefined, version),
+  );
   expect(textOf(session.ask('CLIENT', 'SETINFO', 'lib-name', 'mine'))).toMatch(answer);
-  expect(session.ask('CLIENT', 'INFO')).toEqual(version === 'redis-7.0' ? expect.not.stringContaining('lib-name') : expect.stringContaining('lib-name=mine'));
+  expect(session.ask('CLIENT', 'INFO')).toEqual(
+    version === 'redis-7.0' ? expect.not.stringContaining('lib-name') : expect.stringContaining('lib-name=mine'),
+  );
   const [, reached] = session.pipeline(['SET', 'k', 'v'], ['WAITAOF', '1', '0', '0']);
   if (version === 'redis-7.0') expect(textOf(reached)).toMatch(/^ERR unknown command 'WAITAOF'/);
   else expect(reached).toEqual([1, 0]);
 });
 
 /** Under writes that never stop. */
-test.each<[VersionName, boolean]>([['redis-7.2', false], ['redis-7.4', true]])('%s: everysec waits a whole second after the first sync: %s', (version, isWhole) => {
+test.each<[VersionName, boolean]>([
+  ['redis-7.2', false],
+  ['redis-7.4', true],
+])('%s: everysec waits a whole second after the first sync: %s', (version, isWhole) => {
   const server = deployment.server('server', 'appendonly yes', undefined, version);
   const session = deployment.session(server);
   const syncedMs: number[] = [];
@@ -75,7 +113,8 @@ test.each<[VersionName, boolean]>([['redis-7.2', false], ['redis-7.4', true]])('
     const seen = server.notes.length;
     session.ask('SET', 'k', String(count));
     deployment.world.run(0.01);
-    if (server.notes.slice(seen).some((note) => note.kind === 'logged' && note.state === 'synced')) syncedMs.push(deployment.world.kernel.now / 1000);
+    if (server.notes.slice(seen).some((note) => note.kind === 'logged' && note.state === 'synced'))
+      syncedMs.push(deployment.world.kernel.now / 1000);
   }
   const [first = 0, second = 0, third = 0] = syncedMs;
   // The disk takes its time too.
@@ -84,7 +123,10 @@ test.each<[VersionName, boolean]>([['redis-7.2', false], ['redis-7.4', true]])('
 });
 
 /** A replica has many keys of its own when it is told to follow another node. */
-test.each<[VersionName, boolean]>([['redis-7.4', false], ['redis-8.2', true]])('%s: a replica that empties itself answers meanwhile: %s', (version, answers) => {
+test.each<[VersionName, boolean]>([
+  ['redis-7.4', false],
+  ['redis-8.2', true],
+])('%s: a replica that empties itself answers meanwhile: %s', (version, answers) => {
   const primary = deployment.server('primary', '', undefined, version);
   const replica = deployment.server('replica', '', undefined, version);
   const session = deployment.session(replica);
@@ -105,11 +147,24 @@ test.each<[VersionName, boolean]>([['redis-7.4', false], ['redis-8.2', true]])('
 });
 
 /** The replica loads slowly, and the primary may keep only little of the stream for it. */
-test.each<[VersionName, boolean]>([['redis-7.4', false], ['redis-8.2', true]])('%s: the stream reaches a replica that loads: %s', (version, reaches) => {
-  const primary = deployment.server('primary', 'client-output-buffer-limit replica 100kb 0 0\nrepl-backlog-size 16kb', undefined, version);
+test.each<[VersionName, boolean]>([
+  ['redis-7.4', false],
+  ['redis-8.2', true],
+])('%s: the stream reaches a replica that loads: %s', (version, reaches) => {
+  const primary = deployment.server(
+    'primary',
+    'client-output-buffer-limit replica 100kb 0 0\nrepl-backlog-size 16kb',
+    undefined,
+    version,
+  );
   const session = deployment.session(primary);
   session.ask('DEBUG', 'POPULATE', '1000');
-  const replica = deployment.server('replica', `replicaof ${primary.machine.address} ${PORT}\nkey-load-delay 2000\nloading-process-events-interval-bytes 1024`, undefined, version);
+  const replica = deployment.server(
+    'replica',
+    `replicaof ${primary.machine.address} ${PORT}\nkey-load-delay 2000\nloading-process-events-interval-bytes 1024`,
+    undefined,
+    version,
+  );
   for (let count = 0; count < 300; count++) {
     session.ask('SET', `k${count}`, 'x'.repeat(1000));
     deployment.world.run(0.005);
@@ -122,8 +177,12 @@ test.each<[VersionName, boolean]>([['redis-7.4', false], ['redis-8.2', true]])('
 
 /** Of the files that come with each version. */
 test.each<[VersionName, string]>([
-  ['redis-7.2', 'set-max-listpack-entries 128\nset-max-listpack-value 64\nlocale-collate ""'], ['redis-7.4', 'server-cpulist 0-7:2'],
-  ['redis-8.2', 'set-max-listpack-entries 128\nhide-user-data-from-log yes'], ['redis-8.8', 'lookahead 8'], ['valkey-8', 'dual-channel-replication-enabled no\nhide-user-data-from-log yes'], ['valkey-9', 'primaryauth secret'],
+  ['redis-7.2', 'set-max-listpack-entries 128\nset-max-listpack-value 64\nlocale-collate ""'],
+  ['redis-7.4', 'server-cpulist 0-7:2'],
+  ['redis-8.2', 'set-max-listpack-entries 128\nhide-user-data-from-log yes'],
+  ['redis-8.8', 'lookahead 8'],
+  ['valkey-8', 'dual-channel-replication-enabled no\nhide-user-data-from-log yes'],
+  ['valkey-9', 'primaryauth secret'],
 ])('%s starts with directives that came with it, which 7.0 does not know', (version, lines) => {
   const session = deployment.session(deployment.server('server', lines, undefined, version));
   const [name = ''] = lines.split(' ');
@@ -131,13 +190,22 @@ test.each<[VersionName, string]>([
   expect(() => deployment.server('older', lines)).toThrow('Bad directive or wrong number of arguments');
 });
 
-test.each<[VersionName, string]>([['redis-7.0', '0.10000000000000001'], ['redis-7.2', '0.1']])('%s shows a score as %s', (version, text) => {
+test.each<[VersionName, string]>([
+  ['redis-7.0', '0.10000000000000001'],
+  ['redis-7.2', '0.1'],
+])('%s shows a score as %s', (version, text) => {
   const session = deployment.session(deployment.server('server', '', undefined, version));
   session.ask('ZADD', 'z', '0.1', 'm');
-  expect([session.ask('ZSCORE', 'z', 'm'), session.ask('ZRANGE', 'z', '0', '-1', 'WITHSCORES')]).toEqual([text, ['m', text]]);
+  expect([session.ask('ZSCORE', 'z', 'm'), session.ask('ZRANGE', 'z', '0', '-1', 'WITHSCORES')]).toEqual([
+    text,
+    ['m', text],
+  ]);
 });
 
-test.each<[VersionName, string]>([['redis-8.8', 'flushdb'], ['valkey-9', 'flush-before-load']])('%s reads its snapshot as it comes with repl-diskless-load %s, though it has data', (version, mode) => {
+test.each<[VersionName, string]>([
+  ['redis-8.8', 'flushdb'],
+  ['valkey-9', 'flush-before-load'],
+])('%s reads its snapshot as it comes with repl-diskless-load %s, though it has data', (version, mode) => {
   const primary = deployment.server('primary', '', undefined, version);
   deployment.session(primary).ask('SET', 'new', '1');
   const replica = deployment.server('replica', `repl-diskless-load ${mode}\nsave ""`, undefined, version);
@@ -149,7 +217,10 @@ test.each<[VersionName, string]>([['redis-8.8', 'flushdb'], ['valkey-9', 'flush-
   expect(replica.process.directory.find(bytes('dump.rdb'))).toBeNull();
 });
 
-test.each([['allkeys-lru', 0], ['allkeys-lrm', 20]])('redis-8.8 with %s: a key that was read has been idle for %i s', (policy, idleSeconds) => {
+test.each([
+  ['allkeys-lru', 0],
+  ['allkeys-lrm', 20],
+])('redis-8.8 with %s: a key that was read has been idle for %i s', (policy, idleSeconds) => {
   const session = deployment.session(deployment.server('server', `maxmemory-policy ${policy}`, undefined, 'redis-8.8'));
   session.ask('SET', 'key', 'value');
   deployment.world.run(20);
@@ -160,7 +231,16 @@ test.each([['allkeys-lru', 0], ['allkeys-lrm', 20]])('redis-8.8 with %s: a key t
 });
 
 test('redis-8.8 keeps as much of a slow command as it is told', () => {
-  const session = deployment.session(deployment.server('server', 'slowlog-log-slower-than 0\nslowlog-entry-max-argc 3\nslowlog-entry-max-string-len 4', undefined, 'redis-8.8'));
+  const session = deployment.session(
+    deployment.server(
+      'server',
+      'slowlog-log-slower-than 0\nslowlog-entry-max-argc 3\nslowlog-entry-max-string-len 4',
+      undefined,
+      'redis-8.8',
+    ),
+  );
   session.ask('MGET', 'a long key', 'b', 'c');
-  expect(session.ask('SLOWLOG', 'GET', '1')).toEqual([expect.arrayContaining([['MGET', 'a lo... (6 more bytes)', '... (2 more arguments)']])]);
+  expect(session.ask('SLOWLOG', 'GET', '1')).toEqual([
+    expect.arrayContaining([['MGET', 'a lo... (6 more bytes)', '... (2 more arguments)']]),
+  ]);
 });

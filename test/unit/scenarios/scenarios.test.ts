@@ -18,34 +18,48 @@ describe('scenarios', () => {
 
   test('one whose deployment was not read says what reads it', () => {
     const scenario = findScenario('sentinel/primary-killed') as unknown as ResolvedScenario;
-    expect(() => expandScenario(scenario, 1)).toThrow('the topology of sentinel/primary-killed is the name of a file; resolve(scenario, readText)');
+    expect(() => expandScenario(scenario, 1)).toThrow(
+      'the topology of sentinel/primary-killed is the name of a file; resolve(scenario, readText)',
+    );
   });
 
-  test.each(scenarios.map((scenario) => [scenario.name, scenario]))('%s resolves, and every name in its plan exists', (_name, scenario) => {
-    const resolved = expandScenario(resolve(scenario, readSeed), 1);
-    const names = new Set([
-      ...resolved.topology.processes.flatMap((process) => [process.name, ...process.aliases]),
-      ...resolved.workload.clients.map((client) => client.name),
-      ...resolved.workload.probes.map((probe) => probe.name),
-      // What actions start.
-      'redis-cli',
-    ]);
-    for (const entry of resolved.plan) {
-      const groups = entry.with?.['groups'];
-      const mentioned = [entry.target, entry.with?.['name'], entry.do === 'upgrade' ? undefined : entry.with?.['to'], ...(Array.isArray(groups) ? groups.flat() : [])];
-      for (const name of mentioned) if (typeof name === 'string' && !name.includes(' ')) expect(names).toContain(name);
-    }
-    for (const { server, sentinel, sentinelOnce, cluster } of resolved.workload.clients) {
-      const places = server === undefined ? cluster?.nodes ?? (sentinel ?? sentinelOnce)?.sentinels ?? [] : [server];
-      expect(places).not.toEqual([]);
-      for (const place of places) expect(names).toContain(place.split(':')[0]);
-    }
-    const last = Math.max(...resolved.plan.map((entry) => ('atMs' in entry.when ? entry.when.atMs : 0)));
-    expect(last).toBeLessThan(resolved.durationMs);
-  });
+  test.each(scenarios.map((scenario) => [scenario.name, scenario]))(
+    '%s resolves, and every name in its plan exists',
+    (_name, scenario) => {
+      const resolved = expandScenario(resolve(scenario, readSeed), 1);
+      const names = new Set([
+        ...resolved.topology.processes.flatMap((process) => [process.name, ...process.aliases]),
+        ...resolved.workload.clients.map((client) => client.name),
+        ...resolved.workload.probes.map((probe) => probe.name),
+        // What actions start.
+        'redis-cli',
+      ]);
+      for (const entry of resolved.plan) {
+        const groups = entry.with?.['groups'];
+        const mentioned = [
+          entry.target,
+          entry.with?.['name'],
+          entry.do === 'upgrade' ? undefined : entry.with?.['to'],
+          ...(Array.isArray(groups) ? groups.flat() : []),
+        ];
+        for (const name of mentioned)
+          if (typeof name === 'string' && !name.includes(' ')) expect(names).toContain(name);
+      }
+      for (const { server, sentinel, sentinelOnce, cluster } of resolved.workload.clients) {
+        const places =
+          server === undefined ? (cluster?.nodes ?? (sentinel ?? sentinelOnce)?.sentinels ?? []) : [server];
+        expect(places).not.toEqual([]);
+        for (const place of places) expect(names).toContain(place.split(':')[0]);
+      }
+      const last = Math.max(...resolved.plan.map((entry) => ('atMs' in entry.when ? entry.when.atMs : 0)));
+      expect(last).toBeLessThan(resolved.durationMs);
+    },
+  );
 
   test('a compose file gets the plan of the main job', () => {
-    const scenario = scenarioFor(importDeployment([{ file: 'mine.yaml', text: readSeed('replication.compose.yaml') }], noOtherFiles));
+    const scenario = scenarioFor(
+      importDeployment([{ file: 'mine.yaml', text: readSeed('replication.compose.yaml') }], noOtherFiles),
+    );
     expect(scenario.name).toBe('mine.yaml');
     expect(scenario.plan).toEqual(findScenario('replication/primary-power-loss')?.plan);
   });
@@ -57,20 +71,37 @@ describe('scenarios', () => {
     const json = JSON.parse(JSON.stringify(saved)) as Record<string, unknown>;
     expect(readSavedRun(json, 'x')).toEqual(saved);
     expect(() => readSavedRun({ ...json, seed: -1 }, 'x')).toThrow(/^x: seed: /);
-    expect(() => readSavedRun({ ...json, faultline: 99 }, 'x')).toThrow(/^x: was saved by a newer Faultline \(format 99/);
+    expect(() => readSavedRun({ ...json, faultline: 99 }, 'x')).toThrow(
+      /^x: was saved by a newer Faultline \(format 99/,
+    );
     expect(() => readSavedRun({ ...json, scenario: first }, 'x')).toThrow(/^x: scenario\.topology: /);
     const own = { checks: ['../own.mjs', null], workloads: ['../own.mjs'], property: null };
     expect(readSavedRun({ ...json, own }, 'x').own).toEqual(own);
-    expect(() => readSavedRun({ ...json, own: { workloads: [null] } }, 'x')).toThrow(/^x: own\.workloads\[0\]: must be text/);
+    expect(() => readSavedRun({ ...json, own: { workloads: [null] } }, 'x')).toThrow(
+      /^x: own\.workloads\[0\]: must be text/,
+    );
   });
 
   test('a saved run of a time when a plan might say more than was heard still opens, and is the same run', () => {
     const scenario = resolve(findScenario('replication/link-cut') ?? expect.fail('no scenario'), readSeed);
-    const plan = [{ when: { atMs: 500 }, do: 'kill', target: 'a replica' }, { when: { atMs: 700 }, do: 'slow', target: 'a replica', forMs: 100, with: { times: 5 } }];
+    const plan = [
+      { when: { atMs: 500 }, do: 'kill', target: 'a replica' },
+      { when: { atMs: 700 }, do: 'slow', target: 'a replica', forMs: 100, with: { times: 5 } },
+    ];
     const talkative = plan.map((entry) => ({ ...entry, forMs: 100, with: { ...entry.with, colour: 'red' } }));
-    const { killsLast, ...saved } = saveRun({ ...scenario, plan: talkative, durationMs: 1000, settlingMs: 0 }, 7, 'abc');
+    const { killsLast, ...saved } = saveRun(
+      { ...scenario, plan: talkative, durationMs: 1000, settlingMs: 0 },
+      7,
+      'abc',
+    );
     expect(killsLast).toBe(true);
-    expect(readSavedRun(JSON.parse(JSON.stringify(saved)), 'x').scenario.plan).toEqual([{ ...plan[0], with: {} }, plan[1]]);
-    expect(readSavedRun(JSON.parse(JSON.stringify({ ...saved, killsLast })), 'x').scenario.plan).toEqual([{ ...plan[0], forMs: 100, with: {} }, plan[1]]);
+    expect(readSavedRun(JSON.parse(JSON.stringify(saved)), 'x').scenario.plan).toEqual([
+      { ...plan[0], with: {} },
+      plan[1],
+    ]);
+    expect(readSavedRun(JSON.parse(JSON.stringify({ ...saved, killsLast })), 'x').scenario.plan).toEqual([
+      { ...plan[0], forMs: 100, with: {} },
+      plan[1],
+    ]);
   });
 });

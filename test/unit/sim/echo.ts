@@ -12,11 +12,19 @@ export const SECOND = 1_000_000;
 
 /** Echoes what it gets. */
 export const echoServer: Program = (host) => {
-  host.listen(bytes(''), PORT, (connection) => ({
-    onData: (chunk) => { host.cost('command', 1); connection.write(chunk); },
-    onWritable: () => undefined,
-    onClose: () => undefined,
-  }), () => undefined);
+  host.listen(
+    bytes(''),
+    PORT,
+    (connection) => ({
+      onData: (chunk) => {
+        host.cost('command', 1);
+        connection.write(chunk);
+      },
+      onWritable: () => undefined,
+      onClose: () => undefined,
+    }),
+    () => undefined,
+  );
 };
 
 export interface EchoLog {
@@ -28,9 +36,11 @@ export interface EchoLog {
 export const echoLog = (): EchoLog => ({ sent: [], received: [], errors: [] });
 
 /** Sends one line every `everyMs` to each address, counts what comes back, and connects again after a loss. */
-export const echoClient = (addresses: readonly Bytes[], everyMs: number, log: EchoLog): Program => (host) => {
-  for (const address of addresses) callServer(host, address, everyMs, log);
-};
+export const echoClient =
+  (addresses: readonly Bytes[], everyMs: number, log: EchoLog): Program =>
+  (host) => {
+    for (const address of addresses) callServer(host, address, everyMs, log);
+  };
 
 const callServer = (host: Host, address: Bytes, everyMs: number, log: EchoLog): void => {
   let count = 0;
@@ -43,22 +53,30 @@ const callServer = (host: Host, address: Bytes, everyMs: number, log: EchoLog): 
     connection.write(line);
   };
   const open = (): void => {
-    host.connect(address, PORT, { keepAliveMs: ms(0), bind: null }, {
-      onData: (chunk) => { log.received.push(chunk); },
-      onWritable: () => undefined,
-      onClose: (error) => {
-        log.errors.push(error);
-        connection = null;
-        host.setTimer(ms(100), open);
+    host.connect(
+      address,
+      PORT,
+      { keepAliveMs: ms(0), bind: null },
+      {
+        onData: (chunk) => {
+          log.received.push(chunk);
+        },
+        onWritable: () => undefined,
+        onClose: (error) => {
+          log.errors.push(error);
+          connection = null;
+          host.setTimer(ms(100), open);
+        },
       },
-    }, (result) => {
-      if (typeof result === 'string') {
-        log.errors.push(result);
-        host.setTimer(ms(100), open);
-      } else {
-        connection = result;
-      }
-    });
+      (result) => {
+        if (typeof result === 'string') {
+          log.errors.push(result);
+          host.setTimer(ms(100), open);
+        } else {
+          connection = result;
+        }
+      },
+    );
   };
   open();
   host.setTimer(ms(everyMs), tick);
@@ -84,7 +102,10 @@ export const makeWorld = (seed: number): World => {
     return made;
   };
   return {
-    kernel, network, machines, machine,
+    kernel,
+    network,
+    machines,
+    machine,
     process: (name, program) => new SimProcess(machine(`machine-${name}`), { name, program }),
     run: (seconds) => kernel.runUntil(micros(kernel.now + Math.floor(seconds * SECOND))),
   };

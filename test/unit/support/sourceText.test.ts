@@ -22,7 +22,11 @@ describe('readSource', () => {
     const source = readSource(text);
     expect(source.code).toHaveLength(text.length);
     expect(source.strings).toEqual([
-      { line: 2, text: 'slave' }, { line: 4, text: 'b ' }, { line: 4, text: 'c' }, { line: 4, text: ' d' }]);
+      { line: 2, text: 'slave' },
+      { line: 4, text: 'b ' },
+      { line: 4, text: 'c' },
+      { line: 4, text: ' d' },
+    ]);
     expect(lineAt(text, text.indexOf('slave'))).toBe(2);
   });
 });

@@ -1,6 +1,6 @@
 /**
- * A run in the JSON of Chrome's trace viewer and of Perfetto: machines are processes, lanes are threads, states are slices, moments
- * are instants, messages are flows, faults are slices of a process of their own.
+ * A run in the JSON of Chrome's trace viewer and of Perfetto: machines are processes, lanes are threads, states are
+ * slices, moments are instants, messages are flows, faults are slices of a process of their own.
  *
  * Source: the Trace Event Format, JSON object form; times are microseconds, which is what the run counts in.
  */
@@ -35,7 +35,8 @@ export const perfettoText = ({ recording, report }: Played, { lanes, moments, fa
   const places = placesOf(lanes, add);
   for (const lane of lanes) {
     const place = places.get(lane.name) as Place;
-    for (const { state, from, to } of lane.spans) add({ ph: 'X', cat: 'state', name: state, ts: from, dur: to - from, ...place });
+    for (const { state, from, to } of lane.spans)
+      add({ ph: 'X', cat: 'state', name: state, ts: from, dur: to - from, ...place });
   }
   for (const { at, node, kind, label } of moments) {
     const place = places.get(node);
@@ -43,8 +44,23 @@ export const perfettoText = ({ recording, report }: Played, { lanes, moments, fa
   }
   if (faults.length > 0) add({ ph: 'M', name: 'process_name', pid: FAULTS_PID, tid: 0, args: { name: 'faults' } });
   for (const { ordinal, kind, names, from, to, outcome } of faults) {
-    add({ ph: 'M', name: 'thread_name', pid: FAULTS_PID, tid: ordinal + 1, args: { name: `${kind} ${names.join(' ')}` } });
-    add({ ph: 'X', cat: 'fault', name: kind, ts: from, dur: to - from, pid: FAULTS_PID, tid: ordinal + 1, args: { names, outcome } });
+    add({
+      ph: 'M',
+      name: 'thread_name',
+      pid: FAULTS_PID,
+      tid: ordinal + 1,
+      args: { name: `${kind} ${names.join(' ')}` },
+    });
+    add({
+      ph: 'X',
+      cat: 'fault',
+      name: kind,
+      ts: from,
+      dur: to - from,
+      pid: FAULTS_PID,
+      tid: ordinal + 1,
+      args: { names, outcome },
+    });
   }
   const left = addFlows(recording, places, add);
   const about = { scenario: report.scenario, seed: report.seed, traceHash: report.traceHash, messagesLeftOut: left };
@@ -52,22 +68,35 @@ export const perfettoText = ({ recording, report }: Played, { lanes, moments, fa
 };
 
 /** Where each lane stands, and the names of these places. */
-const placesOf = (lanes: readonly Lane[], add: (event: Readonly<Record<string, unknown>>) => void): ReadonlyMap<string, Place> => {
+const placesOf = (
+  lanes: readonly Lane[],
+  add: (event: Readonly<Record<string, unknown>>) => void,
+): ReadonlyMap<string, Place> => {
   const machines = [...new Set(lanes.map(({ machine }) => machine))];
   machines.forEach((machine, index) => {
     const zone = lanes.find((lane) => lane.machine === machine)?.zone ?? '';
-    add({ ph: 'M', name: 'process_name', pid: FAULTS_PID + 1 + index, tid: 0, args: { name: zone === '' ? machine : `${machine} (${zone})` } });
+    add({
+      ph: 'M',
+      name: 'process_name',
+      pid: FAULTS_PID + 1 + index,
+      tid: 0,
+      args: { name: zone === '' ? machine : `${machine} (${zone})` },
+    });
   });
-  return new Map(lanes.map(({ name, machine }, index) => {
-    const place = { pid: FAULTS_PID + 1 + machines.indexOf(machine), tid: index + 1 };
-    add({ ph: 'M', name: 'thread_name', ...place, args: { name } });
-    return [name, place];
-  }));
+  return new Map(
+    lanes.map(({ name, machine }, index) => {
+      const place = { pid: FAULTS_PID + 1 + machines.indexOf(machine), tid: index + 1 };
+      add({ ph: 'M', name: 'thread_name', ...place, args: { name } });
+      return [name, place];
+    }),
+  );
 };
 
 /** A flow begins where the message left and ends where it arrived. Returns how many were left out. */
 const addFlows = (
-  recording: Recording, places: ReadonlyMap<string, Place>, add: (event: Readonly<Record<string, unknown>>) => void,
+  recording: Recording,
+  places: ReadonlyMap<string, Place>,
+  add: (event: Readonly<Record<string, unknown>>) => void,
 ): number => {
   const { rows, messages } = recording;
   let left = 0;

@@ -1,9 +1,11 @@
 /**
- * A window of a run as a log with vector clocks, for ShiViz: what happened on each lane, and what of it was known where. The clocks
- * are made from parents: an event knows all that the event that caused it knew.
+ * A window of a run as a log with vector clocks, for ShiViz: what happened on each lane, and what of it was known
+ * where. The clocks are made from parents: an event knows all that the event that caused it knew.
  *
- * Always holds: a host's own count goes up by one with each of its lines; an event's clock is greater than that of its cause.
- * Source: ShiViz's input format: the expression of a line, an empty line (one execution only), then two lines for each event.
+ * Always holds: a host's own count goes up by one with each of its lines; an event's clock is greater than that of its
+ * cause.
+ * Source: ShiViz's input format: the expression of a line, an empty line (one execution only), then two lines for each
+ * event.
  */
 import { KIND } from '../../../sim/time/kinds.ts';
 import { NONE, type Recording } from '../recording.ts';
@@ -15,8 +17,16 @@ export const LINES_MAX = 5000;
 
 const EXPRESSION = '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})';
 
-/** `from` and `to`: virtual microseconds. `isLane`: who may have a line. What is left out is counted in the last line, as an event. */
-export const shivizText = (recording: Recording, from: number, to: number, isLane: (node: string) => boolean): string => {
+/**
+ * `from` and `to`: virtual microseconds. `isLane`: who may have a line. What is left out is counted in the last line,
+ * as an event.
+ */
+export const shivizText = (
+  recording: Recording,
+  from: number,
+  to: number,
+  isLane: (node: string) => boolean,
+): string => {
   const all = choose(recording, from, to, isLane);
   const chosen = all.length > LINES_MAX ? all.slice(0, LINES_MAX - 1) : all;
   /** Place in `chosen` of the nearest event at or above each row on the way of its causes. */
@@ -33,7 +43,10 @@ export const shivizText = (recording: Recording, from: number, to: number, isLan
     clocks.push(clock);
     lastOf.set(node, place);
     nearest.set(row, place);
-    const said = `${microsAsSeconds(recording.rows.at[row] as number, 6)} s ${describe(recording, row)}`.replace(/\s+/g, ' ');
+    const said = `${microsAsSeconds(recording.rows.at[row] as number, 6)} s ${describe(recording, row)}`.replace(
+      /\s+/g,
+      ' ',
+    );
     return `${said}\n${hostName(recording, node)} ${clockText(recording, clock)}`;
   });
   const [last] = chosen.slice(-1);
@@ -41,27 +54,38 @@ export const shivizText = (recording: Recording, from: number, to: number, isLan
     const host = recording.rows.node[last] as number;
     const clock = new Map(clocks.at(-1));
     clock.set(host, (clock.get(host) ?? 0) + 1);
-    lines.push(`${all.length - chosen.length} more events up to ${microsAsSeconds(to, 6)} s are left out: choose a shorter window\n${hostName(recording, host)} ${clockText(recording, clock)}`);
+    lines.push(
+      `${all.length - chosen.length} more events up to ${microsAsSeconds(to, 6)} s are left out: choose a shorter window\n${hostName(recording, host)} ${clockText(recording, clock)}`,
+    );
   }
   return `${EXPRESSION}\n\n${lines.join('\n')}\n`;
 };
 
 /** Named messages, what was noted and decided, what clients saw; not the timers and syncs between. */
-const choose = (recording: Recording, from: number, to: number, isLane: (node: string) => boolean): readonly number[] => {
+const choose = (
+  recording: Recording,
+  from: number,
+  to: number,
+  isLane: (node: string) => boolean,
+): readonly number[] => {
   const lanes = recording.nodes.map((name) => isLane(name));
   const chosen: number[] = [];
   for (let row = recording.firstAt(from); row < recording.count; row++) {
     if ((recording.rows.at[row] as number) > to) break;
     if (lanes[recording.rows.node[row] as number] !== true) continue;
     const kind = recording.rows.kind[row];
-    if (kind === KIND.segment ? recording.word(row) !== '' : recording.detail(row) !== null || kind === KIND.invoke) chosen.push(row);
+    if (kind === KIND.segment ? recording.word(row) !== '' : recording.detail(row) !== null || kind === KIND.invoke)
+      chosen.push(row);
   }
   return chosen;
 };
 
 /** The nearest chosen event among parents. An invocation stands behind nothing that was chosen. */
 const causeOf = (
-  { rows }: Recording, row: number, nearest: ReadonlyMap<number, number>, first: number,
+  { rows }: Recording,
+  row: number,
+  nearest: ReadonlyMap<number, number>,
+  first: number,
 ): number | undefined => {
   for (let parent = (rows.parent[row] as number) - 1; parent >= first; parent = (rows.parent[parent] as number) - 1) {
     const place = nearest.get(parent);

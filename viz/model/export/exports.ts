@@ -1,4 +1,7 @@
-/** A run as the text of a file, in the formats that people save. Apart from the theatre: the worker loads it when the first is asked for. */
+/**
+ * A run as the text of a file, in the formats that people save. Apart from the theatre: the worker loads it when the
+ * first is asked for.
+ */
 import { saveRun, savedRunText } from '../../../scenarios/authoring/savedRun.ts';
 import { perfettoText } from './exportPerfetto.ts';
 import { shivizText } from './exportShiviz.ts';
@@ -13,10 +16,16 @@ export const exportText = (played: Played, format: ExportFormat, from: number, t
   const { scenario, seed, recording, report } = played;
   const lanes = buildLanes(recording, scenario);
   switch (format) {
-    case 'report': return `${JSON.stringify(report, null, 2)}\n`;
-    case 'run': return `${savedRunText(saveRun(scenario, seed, report.traceHash))}\n`;
+    case 'report':
+      return `${JSON.stringify(report, null, 2)}\n`;
+    case 'run':
+      return `${savedRunText(saveRun(scenario, seed, report.traceHash))}\n`;
     case 'perfetto':
-      return perfettoText(played, { lanes, moments: buildMoments(recording, report), faults: buildFaults(recording, report, lanes) });
+      return perfettoText(played, {
+        lanes,
+        moments: buildMoments(recording, report),
+        faults: buildFaults(recording, report, lanes),
+      });
     case 'shiviz': {
       const names = new Set(lanes.map(({ name }) => name));
       return shivizText(recording, from, to, (node) => names.has(node));

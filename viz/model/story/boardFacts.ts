@@ -1,4 +1,7 @@
-/** What the whiteboard and its story need of a run, made once: plain data, so that it can be recorded and played without a worker. */
+/**
+ * What the whiteboard and its story need of a run, made once: plain data, so that it can be recorded and played without
+ * a worker.
+ */
 import { type Flights, buildFlights } from './flights.ts';
 import type { OperationColumns } from '../operations.ts';
 import { type OwnedSlots, buildOwnedSlots } from './ownedSlots.ts';
@@ -35,9 +38,18 @@ export const buildBoard = (recording: Recording, columns: OperationColumns, sour
   const told = buildTold(recording, columns);
   const apps = appsOf(source);
   // The history knows of some what became of each command; of the others the wire does.
-  const further = apps.filter(({ name }) => told.every(({ client }) => client !== name)).map(({ name }) => toldApp(recording, name));
+  const further = apps
+    .filter(({ name }) => told.every(({ client }) => client !== name))
+    .map(({ name }) => toldApp(recording, name));
   return {
-    outageMs: downtimeMsOf(source.report) ?? source.report.unavailableMs, story: buildStory(source), told: [...told, ...further], apps, flights: buildFlights(recording, source.lanes),
-    slots: buildOwnedSlots(recording, new Map(source.names.filter(([place]) => CLUSTER_ID.test(place)).map(([id, node]) => [node, id]))),
+    outageMs: downtimeMsOf(source.report) ?? source.report.unavailableMs,
+    story: buildStory(source),
+    told: [...told, ...further],
+    apps,
+    flights: buildFlights(recording, source.lanes),
+    slots: buildOwnedSlots(
+      recording,
+      new Map(source.names.filter(([place]) => CLUSTER_ID.test(place)).map(([id, node]) => [node, id])),
+    ),
   };
 };

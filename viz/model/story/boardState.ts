@@ -1,6 +1,6 @@
 /**
- * How things stand at one time, as people draw them on a whiteboard: who is what, who follows whom, whom the sentinels look at, what clients
- * were told last. A pure function of what the page was told of the run.
+ * How things stand at one time, as people draw them on a whiteboard: who is what, who follows whom, whom the sentinels
+ * look at, what clients were told last. A pure function of what the page was told of the run.
  */
 import type { Belief } from '../beliefs.ts';
 import type { FaultSpan } from '../faults.ts';
@@ -12,7 +12,10 @@ import type { RunView } from '../theatre.ts';
 import { toldLast } from './told.ts';
 
 /** What a whiteboard is drawn from: of a run, or of one that was recorded. */
-export type BoardSource = Pick<RunView, 'lanes' | 'beliefs' | 'faults' | 'timers' | 'names' | 'nodes' | 'endAt' | 'board'>;
+export type BoardSource = Pick<
+  RunView,
+  'lanes' | 'beliefs' | 'faults' | 'timers' | 'names' | 'nodes' | 'endAt' | 'board'
+>;
 
 export interface BoardServer {
   readonly name: string;
@@ -53,7 +56,13 @@ interface Spanned {
 }
 
 const at = <Span extends Spanned>(spans: readonly Span[], time: number): Span | null => {
-  const span = spans[Math.min(spans.length - 1, firstNot(spans, ({ to }) => to <= time))];
+  const span =
+    spans[
+      Math.min(
+        spans.length - 1,
+        firstNot(spans, ({ to }) => to <= time),
+      )
+    ];
   return span !== undefined && span.from <= time ? span : null;
 };
 
@@ -73,7 +82,9 @@ export class Board {
     const { lanes, faults } = this.source;
     const standing = faults.filter(({ from, to, isAction }) => !isAction && from <= time && time < to);
     return {
-      servers: lanes.filter(({ kind }) => kind === 'data' || kind === 'sentinel').map((lane) => this.server(lane, time, standing)),
+      servers: lanes
+        .filter(({ kind }) => kind === 'data' || kind === 'sentinel')
+        .map((lane) => this.server(lane, time, standing)),
       clients: lanes.filter(({ kind }) => kind === 'client').map((lane) => this.client(lane, time, isCovered)),
       cuts: standing.filter(({ groups }) => groups.length > 1),
     };
@@ -81,24 +92,38 @@ export class Board {
 
   private holds(name: string, time: number): string | null {
     const primary = at(this.beliefs.get(name)?.spans ?? [], time)?.primary ?? null;
-    return primary === null ? null : this.names.get(primary) ?? null;
+    return primary === null ? null : (this.names.get(primary) ?? null);
   }
 
   private server({ name, kind, machine, spans }: Lane, time: number, standing: readonly FaultSpan[]): BoardServer {
     const state = at(spans, time)?.state ?? 'dead';
-    const timer = this.source.timers.find((one) => one.node === name && one.kind !== 'failover-timeout' && this.beginOf(one) <= time && time < one.to);
+    const timer = this.source.timers.find(
+      (one) => one.node === name && one.kind !== 'failover-timeout' && this.beginOf(one) <= time && time < one.to,
+    );
     const changes = this.source.board.slots.find(({ node }) => node === name)?.changes ?? [];
     return {
-      name, kind: kind === 'sentinel' ? 'sentinel' : 'data', state, holds: state === 'dead' ? null : this.holds(name, time),
+      name,
+      kind: kind === 'sentinel' ? 'sentinel' : 'data',
+      state,
+      holds: state === 'dead' ? null : this.holds(name, time),
       slots: changes.findLast((change) => change.at <= time)?.slots ?? '',
-      troubles: [...new Set(standing.filter(({ groups, names }) => groups.length === 0 && (names.includes(name) || names.includes(machine))).map((fault) => fault.kind))],
+      troubles: [
+        ...new Set(
+          standing
+            .filter(({ groups, names }) => groups.length === 0 && (names.includes(name) || names.includes(machine)))
+            .map((fault) => fault.kind),
+        ),
+      ],
       timeLeft: timer === undefined ? null : (timer.to - time) / (timer.to - this.beginOf(timer)),
     };
   }
 
   /** A timeout begins with the last answer; as long as nothing has struck nobody waits for the next one. */
   private beginOf({ from, to }: TimerSpan): number {
-    return this.source.faults.reduce((begin, fault) => (!fault.isAction && fault.from > begin && fault.from < to ? fault.from : begin), from);
+    return this.source.faults.reduce(
+      (begin, fault) => (!fault.isAction && fault.from > begin && fault.from < to ? fault.from : begin),
+      from,
+    );
   }
 
   private client({ name, spans }: Lane, time: number, isCovered: boolean): BoardClient {
@@ -107,8 +132,17 @@ export class Board {
     const fate = FATES[last - 1] ?? null;
     const app = this.source.board.apps.find((one) => one.name === name);
     return {
-      name, server: this.holds(name, time), told: isCovered && fate === 'lost' ? 'acknowledged' : fate,
-      app: app === undefined ? null : at(spans, time)?.state === 'dead' ? 'dead' : app.silentFrom !== null && time >= app.silentFrom ? 'silent' : 'lives',
+      name,
+      server: this.holds(name, time),
+      told: isCovered && fate === 'lost' ? 'acknowledged' : fate,
+      app:
+        app === undefined
+          ? null
+          : at(spans, time)?.state === 'dead'
+            ? 'dead'
+            : app.silentFrom !== null && time >= app.silentFrom
+              ? 'silent'
+              : 'lives',
     };
   }
 }

@@ -1,6 +1,6 @@
 /**
- * A few real messages of a run, for the whiteboard: what clients ask, what a primary copies to its replicas, votes, and orders. Of many
- * alike between the same two only some, at a distance; pings and answers not at all.
+ * A few real messages of a run, for the whiteboard: what clients ask, what a primary copies to its replicas, votes, and
+ * orders. Of many alike between the same two only some, at a distance; pings and answers not at all.
  *
  * Always holds: flights stand in the order of their arrival.
  */
@@ -28,7 +28,14 @@ const DISTANCE_MICROS = 250_000;
 const ALIKE_MAX = 600;
 
 const VOTE = `SENTINEL ${SENTINEL_COMMAND.isPrimaryDown}`;
-const ORDERS: readonly string[] = [COMMAND_REPLICAOF, COMMAND_SLAVEOF, 'multi', 'failover', 'cluster failover', 'cluster replicate'];
+const ORDERS: readonly string[] = [
+  COMMAND_REPLICAOF,
+  COMMAND_SLAVEOF,
+  'multi',
+  'failover',
+  'cluster failover',
+  'cluster replicate',
+];
 /** Between data nodes: what keeps a connection alive, and first words. */
 const NOT_COPIED = /^(?:|PING|\+\w+|REPLCONF.*|PSYNC|SELECT|:|bytes|MASTER|ROLE|integer|array|bulk|null|bus)$/;
 
@@ -51,7 +58,11 @@ export const buildFlights = (recording: Recording, lanes: readonly Lane[]): Flig
     const row = messages.row[message] as number;
     const from = messages.from[message] as number;
     const to = rows.node[row] as number;
-    const kind = kindOf(words[rows.word[row] as number] as string, kindOfNode[from] as LaneKind, kindOfNode[to] as LaneKind);
+    const kind = kindOf(
+      words[rows.word[row] as number] as string,
+      kindOfNode[from] as LaneKind,
+      kindOfNode[to] as LaneKind,
+    );
     if (kind === null) continue;
     const at = rows.at[row] as number;
     const alike = (from * nodes.length + to) * FLIGHT_KINDS.length + FLIGHT_KINDS.indexOf(kind);
@@ -60,7 +71,9 @@ export const buildFlights = (recording: Recording, lanes: readonly Lane[]): Flig
     found.push({ at, from, to, kind: FLIGHT_KINDS.indexOf(kind) });
   }
   return {
-    at: Float64Array.from(found, ({ at }) => at), from: Uint16Array.from(found, ({ from }) => from), to: Uint16Array.from(found, ({ to }) => to),
+    at: Float64Array.from(found, ({ at }) => at),
+    from: Uint16Array.from(found, ({ from }) => from),
+    to: Uint16Array.from(found, ({ to }) => to),
     kind: Uint8Array.from(found, ({ kind }) => kind),
   };
 };

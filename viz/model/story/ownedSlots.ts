@@ -21,13 +21,16 @@ const RANGES_SHOWN = 2;
 /** `ownId`: the cluster's ID of each process. */
 export const buildOwnedSlots = (recording: Recording, ownId: ReadonlyMap<string, string>): readonly OwnedSlots[] => {
   if (ownId.size === 0) return [];
-  const owned = new Map<string, { readonly has: Uint8Array; readonly changes: { at: number; slots: string; count: number }[] }>();
+  const owned = new Map<
+    string,
+    { readonly has: Uint8Array; readonly changes: { at: number; slots: string; count: number }[] }
+  >();
   for (const [row, detail] of recording.detailed()) {
     const note = detail['note'] as Note | undefined;
     if (note?.kind !== 'slots') continue;
     const node = recording.nodeName(row);
     let known = owned.get(node);
-    if (known === undefined) owned.set(node, known = { has: new Uint8Array(SLOTS), changes: [] });
+    if (known === undefined) owned.set(node, (known = { has: new Uint8Array(SLOTS), changes: [] }));
     const isOwn = note.owner !== null && note.owner === ownId.get(node) ? 1 : 0;
     let isChanged = false;
     for (const slot of note.slots) {
@@ -38,7 +41,10 @@ export const buildOwnedSlots = (recording: Recording, ownId: ReadonlyMap<string,
     const at = recording.rows.at[row] as number;
     const last = known.changes.at(-1);
     if (last !== undefined && at - last.at < DISTANCE_MICROS) known.changes.pop();
-    known.changes.push({ at: last !== undefined && at - last.at < DISTANCE_MICROS ? last.at : at, ...rangesOf(known.has) });
+    known.changes.push({
+      at: last !== undefined && at - last.at < DISTANCE_MICROS ? last.at : at,
+      ...rangesOf(known.has),
+    });
   }
   return [...owned].map(([node, { changes }]) => ({ node, changes })).filter(({ changes }) => changes.length > 0);
 };

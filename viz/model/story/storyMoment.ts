@@ -1,4 +1,6 @@
-/** What a story is made of. The words stand in `viz/texts`: `story.CODE` is the sentence, `story.CODE.why` its reason. */
+/**
+ * What a story is made of. The words stand in `viz/texts`: `story.CODE` is the sentence, `story.CODE.why` its reason.
+ */
 import type { Phrase } from '../../../sim/text/phrase.ts';
 import type { Belief } from '../beliefs.ts';
 import type { FaultSpan } from '../faults.ts';
@@ -53,15 +55,23 @@ export const serversIn = ({ lanes }: Pick<StorySource, 'lanes'>, names: readonly
 };
 
 /** What a lane was at a time; null before it began. */
-export const stateOf = ({ lanes }: Pick<StorySource, 'lanes'>, node: string, at: number): Lane['spans'][number]['state'] | null =>
+export const stateOf = (
+  { lanes }: Pick<StorySource, 'lanes'>,
+  node: string,
+  at: number,
+): Lane['spans'][number]['state'] | null =>
   lanes.find(({ name }) => name === node)?.spans.find(({ from, to }) => from <= at && at < to)?.state ?? null;
 
 /** By address, alias, or the beginning of a cluster's ID. */
 export const nodeCalled = ({ names }: Pick<StorySource, 'names'>, place: string): string =>
-  names.find(([known]) => known === place)?.[1] ?? names.find(([known]) => place.length >= 8 && known.startsWith(place))?.[1] ?? place;
+  names.find(([known]) => known === place)?.[1] ??
+  names.find(([known]) => place.length >= 8 && known.startsWith(place))?.[1] ??
+  place;
 
 /** Whom a process held to be the primary at a time, by name; null: nobody. */
 export const heldBy = (source: Pick<StorySource, 'beliefs' | 'names'>, believer: string, at: number): string | null => {
-  const primary = source.beliefs.find((belief) => belief.believer === believer)?.spans.find(({ from, to }) => from <= at && at < to)?.primary;
+  const primary = source.beliefs
+    .find((belief) => belief.believer === believer)
+    ?.spans.find(({ from, to }) => from <= at && at < to)?.primary;
   return primary === undefined || primary === null ? null : nodeCalled(source, primary);
 };

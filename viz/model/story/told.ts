@@ -1,6 +1,6 @@
 /**
- * What each client was told, over the whole run: the gravest answer in each of equal parts of it. The whiteboard writes it below the
- * client, and the bands draw it.
+ * What each client was told, over the whole run: the gravest answer in each of equal parts of it. The whiteboard writes
+ * it below the client, and the bands draw it.
  */
 import { type OperationColumns, gravestByColumn } from '../operations.ts';
 import type { Recording } from '../recording.ts';
@@ -14,7 +14,7 @@ export interface Told {
 export const TOLD_COLUMNS = 1024;
 
 export const buildTold = ({ nodes, endAt }: Recording, columns: OperationColumns): readonly Told[] => {
-  const edges = Float64Array.from({ length: TOLD_COLUMNS + 1 }, (_, edge) => edge * (endAt + 1) / TOLD_COLUMNS);
+  const edges = Float64Array.from({ length: TOLD_COLUMNS + 1 }, (_, edge) => (edge * (endAt + 1)) / TOLD_COLUMNS);
   return nodes.flatMap((client, node) => {
     if (columns.starts[node] === columns.starts[node + 1]) return [];
     const strip = new Uint8Array(TOLD_COLUMNS);
@@ -45,10 +45,12 @@ export const toldApp = ({ nodes, endAt, rows, messages, messageCount, words }: R
 /** Places in `FATES`, and one more. */
 const [OK, FAILED, UNANSWERED] = [1, 2, 3];
 
-const columnAt = (at: number, endAt: number): number => Math.min(TOLD_COLUMNS - 1, Math.max(0, Math.floor(at / (endAt + 1) * TOLD_COLUMNS)));
+const columnAt = (at: number, endAt: number): number =>
+  Math.min(TOLD_COLUMNS - 1, Math.max(0, Math.floor((at / (endAt + 1)) * TOLD_COLUMNS)));
 
 /** Place in `FATES` and one more of what it heard last, from one time to another, virtual microseconds; 0: nothing. */
 export const toldLast = ({ strip }: Told, endAt: number, from: number, to: number): number => {
-  for (let place = columnAt(to, endAt); place >= columnAt(from, endAt); place--) if (strip[place] !== 0) return strip[place] as number;
+  for (let place = columnAt(to, endAt); place >= columnAt(from, endAt); place--)
+    if (strip[place] !== 0) return strip[place] as number;
   return 0;
 };

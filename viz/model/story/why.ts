@@ -1,6 +1,6 @@
 /**
- * Why did this happen? One sentence for any record, and the chain of decisions behind it where it is one: made from parents,
- * messages and `because`, never from the scenario's intentions. In the language of the given table.
+ * Why did this happen? One sentence for any record, and the chain of decisions behind it where it is one: made from
+ * parents, messages and `because`, never from the scenario's intentions. In the language of the given table.
  */
 import type { Note } from '../../../engine/core/notes.ts';
 import { type CauseRecords, recordsOfTrace } from '../../../sim/check/causes/causeRecord.ts';
@@ -15,7 +15,8 @@ import { microsAsSeconds } from '../../../engine/core/units.ts';
 /** Exports, and whoever does not say otherwise. */
 const ENGLISH = SENTENCES.en;
 
-const sentence = (table: PhraseTable, key: SentenceKey, values: Phrase['values']): string => inWords({ code: `record.${key}`, values }, table);
+const sentence = (table: PhraseTable, key: SentenceKey, values: Phrase['values']): string =>
+  inWords({ code: `record.${key}`, values }, table);
 
 /** The decisions of a recording, for `why`. */
 export const decisionsOf = (recording: Recording): CauseRecords => {
@@ -23,29 +24,52 @@ export const decisionsOf = (recording: Recording): CauseRecords => {
   for (const [row, detail] of recording.detailed()) {
     const { rows } = recording;
     records.push({
-      id: row + 1, at: rows.at[row] as number, parent: rows.parent[row] as number, kind: recording.kindName(row),
-      node: recording.nodeName(row), a: rows.a[row] as number, b: rows.b[row] as number, detail,
+      id: row + 1,
+      at: rows.at[row] as number,
+      parent: rows.parent[row] as number,
+      kind: recording.kindName(row),
+      node: recording.nodeName(row),
+      a: rows.a[row] as number,
+      b: rows.b[row] as number,
+      detail,
     });
   }
   return recordsOfTrace(records);
 };
 
 /** The first line says what it is; each further one a link of the chain behind it. */
-export const why = (recording: Recording, decisions: CauseRecords, row: number, sentences: PhraseTable = ENGLISH): readonly string[] => {
+export const why = (
+  recording: Recording,
+  decisions: CauseRecords,
+  row: number,
+  sentences: PhraseTable = ENGLISH,
+): readonly string[] => {
   const chain = becauseOf(decisions, row + 1).becausePhrases.map((line) => inWords(line, sentences));
   if (chain.length > 0) return chain;
   const parent = (recording.rows.parent[row] as number) - 1;
   const what = describe(recording, row, sentences);
-  return [parent < 0 ? sentence(sentences, 'first', { what })
-    : sentence(sentences, 'because', {
-      what, cause: describe(recording, parent, sentences), seconds: seconds(recording.rows.at[parent] as number), id: parent + 1 })];
+  return [
+    parent < 0
+      ? sentence(sentences, 'first', { what })
+      : sentence(sentences, 'because', {
+          what,
+          cause: describe(recording, parent, sentences),
+          seconds: seconds(recording.rows.at[parent] as number),
+          id: parent + 1,
+        }),
+  ];
 };
 
 /** A value of `b` in the record of a plan entry: see `sim/fault/planRunner.ts`. */
 const ENDED = 2;
 /** Kinds that say nothing but their node. */
 const PLAIN: Readonly<Record<string, SentenceKey>> = {
-  timer: 'timer', plan: 'plan', fileSync: 'fileSync', kill: 'kill', power: 'power', invoke: 'invoke',
+  timer: 'timer',
+  plan: 'plan',
+  fileSync: 'fileSync',
+  kill: 'kill',
+  power: 'power',
+  invoke: 'invoke',
 };
 
 /** A record in a few words: who, what. */
@@ -53,18 +77,33 @@ export const describe = (recording: Recording, row: number, sentences: PhraseTab
   const node = recording.nodeName(row);
   const kind = recording.kindName(row);
   const detail = recording.detail(row);
-  const said = (key: SentenceKey, values: Readonly<Record<string, unknown>> = {}): string => sentence(sentences, key,
-    { node, ...Object.fromEntries(Object.entries(values).map(([name, value]) => [name, String(value)])) });
+  const said = (key: SentenceKey, values: Readonly<Record<string, unknown>> = {}): string =>
+    sentence(sentences, key, {
+      node,
+      ...Object.fromEntries(Object.entries(values).map(([name, value]) => [name, String(value)])),
+    });
   switch (kind) {
-    case 'segment': return describeSegment(recording, row, said);
-    case 'note': return describeNote(recording.word(row), detail?.['note'] as Note | undefined, said,
-      (event) => `${event}${sentences[`event.${event}`] ?? ''}`, (words) => inWords(noteDetail(words), sentences));
-    case 'complete': return said('complete', { operation: detail?.['operation'], outcome: detail?.['outcome'] });
+    case 'segment':
+      return describeSegment(recording, row, said);
+    case 'note':
+      return describeNote(
+        recording.word(row),
+        detail?.['note'] as Note | undefined,
+        said,
+        (event) => `${event}${sentences[`event.${event}`] ?? ''}`,
+        (words) => inWords(noteDetail(words), sentences),
+      );
+    case 'complete':
+      return said('complete', { operation: detail?.['operation'], outcome: detail?.['outcome'] });
     case 'fault':
-    case 'action': return describeStrike(recording.rows.b[row] === ENDED, detail, said);
-    case 'drop': return said('drop', { bytes: detail?.['bytes'], to: detail?.['to'], reason: detail?.['reason'] });
-    case 'log': return said('log', { message: detail?.['message'] });
-    case 'exit': return said('exit', { status: detail?.['status'] });
+    case 'action':
+      return describeStrike(recording.rows.b[row] === ENDED, detail, said);
+    case 'drop':
+      return said('drop', { bytes: detail?.['bytes'], to: detail?.['to'], reason: detail?.['reason'] });
+    case 'log':
+      return said('log', { message: detail?.['message'] });
+    case 'exit':
+      return said('exit', { status: detail?.['status'] });
     default: {
       const plain = PLAIN[kind];
       return plain === undefined ? said('other', { kind }) : said(plain);
@@ -90,21 +129,42 @@ const describeSegment = (recording: Recording, row: number, said: Say): string =
   return said(word === '' ? 'emptyMessage' : 'message', { word, from, took });
 };
 
-const describeNote = (kind: string, note: Note | undefined, said: Say, named: (event: string) => string, detailed: (words: string) => string): string => {
+const describeNote = (
+  kind: string,
+  note: Note | undefined,
+  said: Say,
+  named: (event: string) => string,
+  detailed: (words: string) => string,
+): string => {
   switch (note?.kind) {
-    case undefined: return said('noted', { kind });
-    case 'role': return note.role === 'primary' ? said('primary')
-      : note.primary === null ? said('followsNobody') : said('follows', { primary: note.primary });
-    case 'sync': return said('sync', { state: note.state, detail: detailed(note.detail) });
-    case 'belief': return note.primary === null ? said('believesNobody') : said('believes', { primary: note.primary });
-    case 'sentinel': return said('sentinel', { event: named(note.event), detail: note.detail });
-    case 'vote': return said('vote', { epoch: note.epoch });
-    case 'cluster': return said('cluster', { event: named(note.event), other: note.node.slice(0, 8), detail: detailed(note.detail) });
-    case 'slots': return note.owner === null ? said('slotsNobody', { count: note.slots.length })
-      : said('slots', { owner: note.owner.slice(0, 8), count: note.slots.length });
-    case 'replica': return said('replica', { event: named(note.event), replica: note.replica, detail: detailed(note.detail) });
-    case 'mark': return said('mark', { name: note.name });
-    default: return said('noted', { kind });
+    case undefined:
+      return said('noted', { kind });
+    case 'role':
+      return note.role === 'primary'
+        ? said('primary')
+        : note.primary === null
+          ? said('followsNobody')
+          : said('follows', { primary: note.primary });
+    case 'sync':
+      return said('sync', { state: note.state, detail: detailed(note.detail) });
+    case 'belief':
+      return note.primary === null ? said('believesNobody') : said('believes', { primary: note.primary });
+    case 'sentinel':
+      return said('sentinel', { event: named(note.event), detail: note.detail });
+    case 'vote':
+      return said('vote', { epoch: note.epoch });
+    case 'cluster':
+      return said('cluster', { event: named(note.event), other: note.node.slice(0, 8), detail: detailed(note.detail) });
+    case 'slots':
+      return note.owner === null
+        ? said('slotsNobody', { count: note.slots.length })
+        : said('slots', { owner: note.owner.slice(0, 8), count: note.slots.length });
+    case 'replica':
+      return said('replica', { event: named(note.event), replica: note.replica, detail: detailed(note.detail) });
+    case 'mark':
+      return said('mark', { name: note.name });
+    default:
+      return said('noted', { kind });
   }
 };
 

@@ -1,8 +1,8 @@
 /**
  * Jobs that were given out together, and what has come back of them.
  *
- * Always holds: it ends as if the jobs had begun one after the other. Where it is to stop early, those in front of a result that is there
- * are still waited for, and those behind are given up.
+ * Always holds: it ends as if the jobs had begun one after the other. Where it is to stop early, those in front of a
+ * result that is there are still waited for, and those behind are given up.
  */
 import type { Stop } from '../../../node/io/workerPool.ts';
 import type { ExploreResult } from '../../../node/runner/exploreJob.ts';
@@ -21,7 +21,7 @@ export class GivenOut {
   constructor(ids: readonly string[], stop: Stop<ExploreResult>) {
     this.stop = stop;
     this.known = ids.map(() => undefined);
-    for (const [place, id] of ids.entries()) this.open.set(id, [...this.open.get(id) ?? [], place]);
+    for (const [place, id] of ids.entries()) this.open.set(id, [...(this.open.get(id) ?? []), place]);
     this.results = new Promise((resolve, reject) => {
       this.resolve = resolve;
       this.reject = reject;

@@ -5,8 +5,9 @@
  *                ^            │
  *                └── its worker is gone: BullMQ gives the run out again
  *
- * Always holds: results stand in the order of their jobs, whoever made them. A job is known by what it is, so whoever asks for the same run
- * again, since it was interrupted, finds the result that is there already. What Redis has forgotten is added again.
+ * Always holds: results stand in the order of their jobs, whoever made them. A job is known by what it is, so whoever
+ * asks for the same run again, since it was interrupted, finds the result that is there already. What Redis has
+ * forgotten is added again.
  */
 import { createHash } from 'node:crypto';
 import { Queue, QueueEvents } from 'bullmq';
@@ -18,7 +19,19 @@ import type { ExploreProgress } from '../../output/progress.ts';
 import type { JobPool, Stop } from '../../../node/io/workerPool.ts';
 import { GivenOut } from './givenOut.ts';
 import { AWAY_MS_MAX, Absence, type RedisAddress, connectTo, parseRedisAddress } from './redisConnection.ts';
-import { type Able, KEPT_SECONDS, PREFIX, ableWith, announce, publish, queueName, refusedBy, setupName, setupText, withdraw } from './sharedSearch.ts';
+import {
+  type Able,
+  KEPT_SECONDS,
+  PREFIX,
+  ableWith,
+  announce,
+  publish,
+  queueName,
+  refusedBy,
+  setupName,
+  setupText,
+  withdraw,
+} from './sharedSearch.ts';
 import { type ExploreJob, type ExploreResult } from '../../../node/runner/exploreJob.ts';
 import type { SeedSetup } from '../../../node/runner/seedPool.ts';
 import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
@@ -83,13 +96,17 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
     await this.tell();
   }
 
-  async runSome(jobs: readonly ExploreJob[], stop: Stop<ExploreResult>): Promise<readonly (ExploreResult | undefined)[]> {
+  async runSome(
+    jobs: readonly ExploreJob[],
+    stop: Stop<ExploreResult>,
+  ): Promise<readonly (ExploreResult | undefined)[]> {
     // Whoever asks for more has written down what was known.
     await this.forget(this.done);
     const ids = jobs.map((job) => this.idOf(job));
     const round = new GivenOut(ids, stop);
     const { endsAt = null } = stop;
-    const timer = endsAt === null ? undefined : setTimeout(() => this.onEnd(round), Math.max(0, endsAt - performance.now()));
+    const timer =
+      endsAt === null ? undefined : setTimeout(() => this.onEnd(round), Math.max(0, endsAt - performance.now()));
     this.jobs = jobs;
     this.round = round;
     try {
@@ -105,7 +122,7 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
 
   async close(): Promise<void> {
     clearInterval(this.beat);
-    await this.forget([...this.done, ...this.round?.open.keys() ?? []]);
+    await this.forget([...this.done, ...(this.round?.open.keys() ?? [])]);
     if (this.client.status === 'ready') await withdraw(this.client, this.able);
     await Promise.allSettled([this.queue.close(), this.events.close()]);
     this.client.disconnect();
@@ -120,21 +137,32 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
   /** Adds what is not there, and takes the results that are. */
   private async giveOut(round: GivenOut, jobs: readonly ExploreJob[]): Promise<void> {
     const setup = setupName(this.setup);
-    await this.queue.addBulk([...round.open].map(([id, [place = 0]]) => ({
-      name: 'run', data: { setup, job: jobs[place] as ExploreJob },
-      opts: { jobId: id, attempts: ATTEMPTS, removeOnComplete: { age: KEPT_SECONDS }, removeOnFail: { age: KEPT_SECONDS } },
-    })));
-    await Promise.all([...round.open.keys()].map(async (id) => {
-      const job = await this.queue.getJob(id);
-      if (job?.finishedOn === undefined) return;
-      if (job.returnvalue === null) this.hasFailed(id, job.failedReason);
-      else round.take(id, job.returnvalue);
-    }));
+    await this.queue.addBulk(
+      [...round.open].map(([id, [place = 0]]) => ({
+        name: 'run',
+        data: { setup, job: jobs[place] as ExploreJob },
+        opts: {
+          jobId: id,
+          attempts: ATTEMPTS,
+          removeOnComplete: { age: KEPT_SECONDS },
+          removeOnFail: { age: KEPT_SECONDS },
+        },
+      })),
+    );
+    await Promise.all(
+      [...round.open.keys()].map(async (id) => {
+        const job = await this.queue.getJob(id);
+        if (job?.finishedOn === undefined) return;
+        if (job.returnvalue === null) this.hasFailed(id, job.failedReason);
+        else round.take(id, job.returnvalue);
+      }),
+    );
   }
 
   /** The first run is waited for, but not for workers that never come. */
   private onEnd(round: GivenOut): void {
-    if (this.machines === 0 && round.isEmpty) round.fail(new ConfigError(said`--budget: is over, and no worker has come to ${this.address.shown}`));
+    if (this.machines === 0 && round.isEmpty)
+      round.fail(new ConfigError(said`--budget: is over, and no worker has come to ${this.address.shown}`));
     round.look();
   }
 
@@ -151,7 +179,11 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
   private async onBeat(): Promise<void> {
     const { round, jobs } = this;
     if (this.absence.ms > AWAY_MS_MAX) {
-      round?.fail(new ConfigError(said`${this.address.shown}: has been away for ${AWAY_MS_MAX / MS_PER_SECOND} s; with --resume FILE a search goes on from its last round`));
+      round?.fail(
+        new ConfigError(
+          said`${this.address.shown}: has been away for ${AWAY_MS_MAX / MS_PER_SECOND} s; with --resume FILE a search goes on from its last round`,
+        ),
+      );
     }
     if (this.client.status !== 'ready') return;
     await this.tell();
@@ -166,7 +198,10 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
     await announce(this.client, this.able);
     this.machines = new Set((await this.queue.getWorkers()).map(({ rawname = '' }) => rawname)).size;
     this.progress.setMachines(this.machines);
-    if (this.machines === 0) this.say(worded(said`no worker yet: npx faultline worker ${this.address.shown}, on as many machines as you like`));
+    if (this.machines === 0)
+      this.say(
+        worded(said`no worker yet: npx faultline worker ${this.address.shown}, on as many machines as you like`),
+      );
     for (const worker of await refusedBy(this.client, queueName(this.able))) this.say(shown(worker));
   }
 

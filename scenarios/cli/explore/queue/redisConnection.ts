@@ -1,7 +1,8 @@
 /**
  * The Redis that machines share a search by. Its address may hold a password, so no message repeats it.
  *
- * Always holds: what is wrong at the beginning is one line at once. Later it may be away for a while, and is waited for.
+ * Always holds: what is wrong at the beginning is one line at once. Later it may be away for a while, and is waited
+ * for.
  */
 import { Redis, type RedisOptions } from 'ioredis';
 import { ConfigError } from '../../../../engine/core/errors.ts';
@@ -24,15 +25,27 @@ export const AWAY_MS_MAX = 120_000;
 export const parseRedisAddress = (text: string, flag: string): RedisAddress => {
   const url = URL.canParse(text) ? new URL(text) : null;
   const database = /^\/?(\d{0,4})$/.exec(url?.pathname ?? '')?.[1];
-  if (url === null || !['redis:', 'rediss:'].includes(url.protocol) || url.hostname === '' || database === undefined || url.search !== '') {
-    throw new ConfigError(said`${flag}: '${text.replace(/\/\/.*@/, '//')}' is not an address such as redis://host:6379, redis://:PASSWORD@host:6379/0 or rediss://host:6379`);
+  if (
+    url === null ||
+    !['redis:', 'rediss:'].includes(url.protocol) ||
+    url.hostname === '' ||
+    database === undefined ||
+    url.search !== ''
+  ) {
+    throw new ConfigError(
+      said`${flag}: '${text.replace(/\/\/.*@/, '//')}' is not an address such as redis://host:6379, redis://:PASSWORD@host:6379/0 or rediss://host:6379`,
+    );
   }
   const port = url.port === '' ? PORT_DEFAULT : Number(url.port);
   return {
     shown: `${url.protocol}//${url.hostname}:${port}${database === '' ? '' : `/${database}`}`,
     options: {
-      host: url.hostname.replace(/^\[|\]$/g, ''), port, db: Number(database), ...(url.username === '' ? {} : { username: decoded(url.username) }),
-      ...(url.password === '' ? {} : { password: decoded(url.password) }), ...(url.protocol === 'rediss:' ? { tls: {} } : {}),
+      host: url.hostname.replace(/^\[|\]$/g, ''),
+      port,
+      db: Number(database),
+      ...(url.username === '' ? {} : { username: decoded(url.username) }),
+      ...(url.password === '' ? {} : { password: decoded(url.password) }),
+      ...(url.protocol === 'rediss:' ? { tls: {} } : {}),
     },
   };
 };
@@ -51,7 +64,11 @@ export const connectTo = async ({ shown, options }: RedisAddress): Promise<Redis
   let isThere = false;
   let problem: unknown = null;
   const client = new Redis({
-    ...options, lazyConnect: true, maxRetriesPerRequest: null, connectTimeout: CONNECT_MS_MAX, retryStrategy: () => (isThere ? RETRY_MS : null),
+    ...options,
+    lazyConnect: true,
+    maxRetriesPerRequest: null,
+    connectTimeout: CONNECT_MS_MAX,
+    retryStrategy: () => (isThere ? RETRY_MS : null),
   });
   // Later ones are followed by another attempt.
   client.on('error', (error: unknown) => (problem ??= error));

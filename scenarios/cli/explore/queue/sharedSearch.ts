@@ -1,12 +1,13 @@
 /**
- * What the machines of a search tell each other through Redis, beside the jobs of BullMQ: what is searched, and who cannot take part.
+ * What the machines of a search tell each other through Redis, beside the jobs of BullMQ: what is searched, and who
+ * cannot take part.
  *
  *     faultline:searches          by queue: the build and the code that its workers need, renewed while somebody searches
  *     faultline:setup:HASH        the scenarios, by the hash that jobs name
  *     faultline:refused:QUEUE     workers that were refused, until the search has told its user
  *
- * Always holds: code never travels. Each machine has its own, and both sides compare hashes. A queue belongs to one build and one set of
- * code, so nobody else can take from it.
+ * Always holds: code never travels. Each machine has its own, and both sides compare hashes. A queue belongs to one
+ * build and one set of code, so nobody else can take from it.
  */
 import { createHash } from 'node:crypto';
 import type { Redis } from 'ioredis';
@@ -42,9 +43,11 @@ export const ableWith = (own: OwnModules): Able => ({ build: buildName(), own: o
 
 const digest = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, DIGITS);
 
-export const queueName = ({ build, own }: Able): string => `runs-${build}${own.length === 0 ? '' : `-${digest(hashes(own).join())}`}`;
+export const queueName = ({ build, own }: Able): string =>
+  `runs-${build}${own.length === 0 ? '' : `-${digest(hashes(own).join())}`}`;
 
-const hashes = (own: readonly OwnCode[]): readonly string[] => own.map(({ flag, hash }) => `${flag.split(' ')[0] ?? ''} ${hash}`).sort();
+const hashes = (own: readonly OwnCode[]): readonly string[] =>
+  own.map(({ flag, hash }) => `${flag.split(' ')[0] ?? ''} ${hash}`).sort();
 
 const nowOf = async (client: Redis): Promise<number> => Number((await client.time())[0]) * 1000;
 
@@ -61,27 +64,36 @@ export const withdraw = async (client: Redis, able: Able): Promise<void> => {
 /** What the searches need that go on, by their queues. */
 export const searchesOn = async (client: Redis): Promise<ReadonlyMap<string, Able>> => {
   const now = await nowOf(client);
-  const all = Object.entries(await client.hgetall(SEARCHES)).map(([queue, text]) => [queue, JSON.parse(text) as Able & { readonly at: number }] as const);
+  const all = Object.entries(await client.hgetall(SEARCHES)).map(
+    ([queue, text]) => [queue, JSON.parse(text) as Able & { readonly at: number }] as const,
+  );
   const silent = all.filter(([, { at }]) => now - at > SILENT_MS_MAX).map(([queue]) => queue);
   if (silent.length > 0) await client.hdel(SEARCHES, ...silent);
   return new Map(all.filter(([queue]) => !silent.includes(queue)));
 };
 
 export const refuse = async (client: Redis, queue: string, worker: string): Promise<void> => {
-  await client.multi().rpush(`${PREFIX}:refused:${queue}`, worker).expire(`${PREFIX}:refused:${queue}`, REFUSED_SECONDS).exec();
+  await client
+    .multi()
+    .rpush(`${PREFIX}:refused:${queue}`, worker)
+    .expire(`${PREFIX}:refused:${queue}`, REFUSED_SECONDS)
+    .exec();
 };
 
 /** Each is told once. */
 export const refusedBy = async (client: Redis, queue: string): Promise<readonly string[]> => {
   const key = `${PREFIX}:refused:${queue}`;
-  const [told] = await client.multi().lrange(key, 0, -1).del(key).exec() ?? [];
+  const [told] = (await client.multi().lrange(key, 0, -1).del(key).exec()) ?? [];
   return Array.isArray(told?.[1]) ? told[1].map(String) : [];
 };
 
 /** A setup without its code: what `publish` writes. */
-export const setupText = ({ scenarios, planted, own: { apps = [] } }: SeedSetup): string => JSON.stringify({
-  scenarios: scenarios.map((scenario) => saveRun(scenario, 0, '')), planted, apps: apps.map((app) => ({ code: appCode(app).hash, settings: appSettings(app, scenarios) })),
-});
+export const setupText = ({ scenarios, planted, own: { apps = [] } }: SeedSetup): string =>
+  JSON.stringify({
+    scenarios: scenarios.map((scenario) => saveRun(scenario, 0, '')),
+    planted,
+    apps: apps.map((app) => ({ code: appCode(app).hash, settings: appSettings(app, scenarios) })),
+  });
 
 /** The name that jobs give it. */
 export const setupName = (text: string): string => digest(text);
@@ -100,9 +112,18 @@ export const fetchSetup = async (client: Redis, name: string, own: OwnModules): 
     if (ours === undefined) throw new ScenarioError(said`${path}: is an application that this worker was not given`);
     return { ...ours, ...settings };
   });
-  const { apps, ...setup } = readAs<Omit<SeedSetup, 'own'> & { readonly apps: readonly AppSpec[] }>(record({
-    scenarios: listOf(made('', (item, path) => readSavedRun(item, path).scenario), LIST_MAX), planted: listOf(TEXT, LIST_MAX), apps: listOf(app, LIST_MAX),
-  }), JSON.parse(text), 'setup');
+  const { apps, ...setup } = readAs<Omit<SeedSetup, 'own'> & { readonly apps: readonly AppSpec[] }>(
+    record({
+      scenarios: listOf(
+        made('', (item, path) => readSavedRun(item, path).scenario),
+        LIST_MAX,
+      ),
+      planted: listOf(TEXT, LIST_MAX),
+      apps: listOf(app, LIST_MAX),
+    }),
+    JSON.parse(text),
+    'setup',
+  );
   return { ...setup, own: { ...own, apps } };
 };
 

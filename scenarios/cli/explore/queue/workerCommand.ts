@@ -1,6 +1,6 @@
 /**
- * `faultline worker`: makes the runs of searches that come through Redis, until it is told to end. A run whose worker dies is given to
- * another one; SIGINT and SIGTERM let the runs end that are under way.
+ * `faultline worker`: makes the runs of searches that come through Redis, until it is told to end. A run whose worker
+ * dies is given to another one; SIGINT and SIGTERM let the runs end that are under way.
  */
 import { hostname } from 'node:os';
 import { Worker } from 'bullmq';
@@ -31,16 +31,26 @@ const BEAT_MS = 2000;
 export const workerCommand = async (target: string, flags: WorkerFlags): Promise<number> => {
   const address = parseRedisAddress(target, 'worker');
   const { workers, modules, property, quiet } = parseExploreFlags(flags);
-  const own = { ...await ownModules(modules, property), apps: await appsOf(flags) };
+  const own = { ...(await ownModules(modules, property)), apps: await appsOf(flags) };
   const client = await connectTo(address);
   const tell = (text: string): void => {
     if (!quiet) process.stderr.write(`${text}\n`);
   };
   const threads = Array.from({ length: workers }, () => new RunThread(client, own));
   const able = ableWith(own);
-  const worker = new Worker<QueuedJob, ExploreResult>(queueName(able), ({ data }) => (threads.find(({ isFree }) => isFree) as RunThread).run(data), {
-    connection: client, prefix: PREFIX, concurrency: workers, name: hostname(), lockDuration: LOCK_MS, stalledInterval: LOOK_FOR_DEAD_MS, maxStalledCount: DEATHS_MAX,
-  });
+  const worker = new Worker<QueuedJob, ExploreResult>(
+    queueName(able),
+    ({ data }) => (threads.find(({ isFree }) => isFree) as RunThread).run(data),
+    {
+      connection: client,
+      prefix: PREFIX,
+      concurrency: workers,
+      name: hostname(),
+      lockDuration: LOCK_MS,
+      stalledInterval: LOOK_FOR_DEAD_MS,
+      maxStalledCount: DEATHS_MAX,
+    },
+  );
   // Connections come back by themselves; a run that was given to somebody else meanwhile is answered by both.
   worker.on('error', () => undefined);
   tell(say`takes runs from ${address.shown}, with ${plural(workers, 'thread')}`);
@@ -60,15 +70,17 @@ export const workerCommand = async (target: string, flags: WorkerFlags): Promise
   }
 };
 
-const signalled = (): Promise<void> => new Promise((resolve) => {
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
-});
+const signalled = (): Promise<void> =>
+  new Promise((resolve) => {
+    for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
+  });
 
 /** Rejects with a `ConfigError` where this worker can do nothing for the searches that there are. */
 const untilEnded = async (client: Redis, able: Able, isIdle: () => boolean, shown: string): Promise<void> => {
   const absence = new Absence(client);
   const look = async (): Promise<void> => {
-    if (absence.ms > AWAY_MS_MAX) throw new ConfigError(said`${shown}: has been away for ${AWAY_MS_MAX / MS_PER_SECOND} s`);
+    if (absence.ms > AWAY_MS_MAX)
+      throw new ConfigError(said`${shown}: has been away for ${AWAY_MS_MAX / MS_PER_SECOND} s`);
     if (client.status !== 'ready' || !isIdle()) return;
     const searches = await searchesOn(client);
     const [other] = searches;
@@ -79,9 +91,10 @@ const untilEnded = async (client: Redis, able: Able, isIdle: () => boolean, show
   };
   let beat: NodeJS.Timeout | undefined;
   const unable = new Promise<never>((_, reject) => {
-    const onBeat = (): void => void look().catch((error: unknown) => {
-      if (error instanceof ConfigError) reject(error);
-    });
+    const onBeat = (): void =>
+      void look().catch((error: unknown) => {
+        if (error instanceof ConfigError) reject(error);
+      });
     beat = setInterval(onBeat, BEAT_MS);
     onBeat();
   });
@@ -99,5 +112,7 @@ const difference = (able: Able, wanted: Able): Sentence => {
   const lacking = wanted.own.find(({ hash }) => !able.own.some((own) => own.hash === hash));
   const surplus = able.own.find(({ hash }) => !wanted.own.some((own) => own.hash === hash));
   if (lacking === undefined) return said`the search is without ${plain(surplus?.flag ?? '')}`;
-  return surplus === undefined ? said`the search wants ${plain(lacking.flag)}` : said`its ${plain(surplus.flag)} is other code than the ${plain(lacking.flag)} of the search`;
+  return surplus === undefined
+    ? said`the search wants ${plain(lacking.flag)}`
+    : said`its ${plain(surplus.flag)} is other code than the ${plain(lacking.flag)} of the search`;
 };

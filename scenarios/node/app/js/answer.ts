@@ -3,7 +3,10 @@ import type { Realm } from './realm.ts';
 
 export type Call = (...values: readonly unknown[]) => void;
 
-/** Calls the function that stands last among what was given, as Node's callbacks are called, with what `make` returns or throws. */
+/**
+ * Calls the function that stands last among what was given, as Node's callbacks are called, with what `make` returns or
+ * throws.
+ */
 export const answer = (realm: Realm, given: readonly unknown[], make: () => unknown): void => {
   const done = given.at(-1) as Call;
   realm.tick(() => {

@@ -1,6 +1,6 @@
 /**
- * Node's modules as an application finds them in the virtual world. Those without time, chance or promises are Node's own. Those that
- * make promises make them in the application's realm: Node's own would go on only after the run.
+ * Node's modules as an application finds them in the virtual world. Those without time, chance or promises are Node's
+ * own. Those that make promises make them in the application's realm: Node's own would go on only after the run.
  */
 import assert from 'node:assert';
 import asyncHooks from 'node:async_hooks';
@@ -42,7 +42,11 @@ export interface InsideHttp {
 
 /** Modules that the virtual world lacks, and what that is. */
 const ABSENT: Readonly<Record<string, string>> = {
-  child_process: 'child processes', cluster: 'child processes: start several instances', dgram: 'UDP', http2: 'HTTP/2', worker_threads: 'threads for applications',
+  child_process: 'child processes',
+  cluster: 'child processes: start several instances',
+  dgram: 'UDP',
+  http2: 'HTTP/2',
+  worker_threads: 'threads for applications',
 };
 
 export interface BuiltinParts extends SocketWorld {
@@ -60,7 +64,9 @@ const eventsOf = ({ once, on }: Promising): unknown => {
   class AppEmitter extends EventEmitter {}
   // Old code calls the class as a function on its own object, which a class does not allow.
   function Emitter(this: unknown, ...given: readonly unknown[]): unknown {
-    return new.target === undefined ? EventEmitter.call(this as EventEmitter, ...given as []) : Reflect.construct(AppEmitter, given, new.target);
+    return new.target === undefined
+      ? EventEmitter.call(this as EventEmitter, ...(given as []))
+      : Reflect.construct(AppEmitter, given, new.target);
   }
   Emitter.prototype = EventEmitter.prototype;
   return Object.assign(Emitter, events, { once, on, EventEmitter: Emitter, default: Emitter });
@@ -70,14 +76,35 @@ const eventsOf = ({ once, on }: Promising): unknown => {
 const httpOf = ({ inside, refuse }: BuiltinParts, name: string): unknown => {
   const { http: own } = inside('http') as InsideHttp;
   const ask = (call: string) => (): never => refuse(`${name}.${call}`, 'HTTP calls', standInFor(name));
-  return { ...Object.assign(own, { METHODS: http.METHODS, STATUS_CODES: http.STATUS_CODES }), request: ask('request'), get: ask('get') };
+  return {
+    ...Object.assign(own, { METHODS: http.METHODS, STATUS_CODES: http.STATUS_CODES }),
+    request: ask('request'),
+    get: ask('get'),
+  };
 };
 
 /** A small machine that is the same for everybody. */
 const osOf = (hostname: string): Readonly<Record<string, unknown>> => ({
-  EOL: '\n', constants: os.constants, hostname: () => hostname, platform: () => 'linux', type: () => 'Linux', release: () => '', version: () => '', arch: () => 'x64', machine: () => 'x86_64',
-  endianness: () => 'LE', cpus: () => [{ model: '', speed: 0, times: {} }], availableParallelism: () => 1, loadavg: () => [0, 0, 0], totalmem: () => 2 ** 30, freemem: () => 2 ** 29,
-  uptime: () => 0, tmpdir: () => '/tmp', homedir: () => '/root', userInfo: () => ({ username: 'root', uid: 0, gid: 0, shell: null, homedir: '/root' }), networkInterfaces: () => ({}),
+  EOL: '\n',
+  constants: os.constants,
+  hostname: () => hostname,
+  platform: () => 'linux',
+  type: () => 'Linux',
+  release: () => '',
+  version: () => '',
+  arch: () => 'x64',
+  machine: () => 'x86_64',
+  endianness: () => 'LE',
+  cpus: () => [{ model: '', speed: 0, times: {} }],
+  availableParallelism: () => 1,
+  loadavg: () => [0, 0, 0],
+  totalmem: () => 2 ** 30,
+  freemem: () => 2 ** 29,
+  uptime: () => 0,
+  tmpdir: () => '/tmp',
+  homedir: () => '/root',
+  userInfo: () => ({ username: 'root', uid: 0, gid: 0, shell: null, homedir: '/root' }),
+  networkInterfaces: () => ({}),
 });
 
 /** What is there from the beginning. */
@@ -86,15 +113,41 @@ const knownOf = (parts: BuiltinParts, promising: Promising): Readonly<Record<str
   const dns = dnsOf(parts);
   const lookup = promising.promisify((...given: readonly unknown[]) => {
     const done = given.at(-1) as Call;
-    dns.lookup(...given.slice(0, -1), (error: unknown, address: unknown, family: unknown) => done(error, family === undefined ? address : { address, family }));
+    dns.lookup(...given.slice(0, -1), (error: unknown, address: unknown, family: unknown) =>
+      done(error, family === undefined ? address : { address, family }),
+    );
   });
   return {
-    assert, async_hooks: asyncHooks, buffer, constants, diagnostics_channel: diagnostics, path, querystring, string_decoder: stringDecoder, url,
-    'assert/strict': assert.strict, 'path/posix': path.posix, 'util/types': util.types, events: eventsOf(promising),
-    util: { ...util, promisify: promising.promisify, callbackify: promising.callbackify }, ...netOf(parts),
-    dns: { ...dns, promises: { lookup } }, 'dns/promises': { lookup }, crypto: cryptoOf(parts), zlib: zlibOf(realm),
-    timers: timerFunctions, 'timers/promises': promising.timers, process: parts.process, perf_hooks: { performance }, tty: { isatty: () => false },
-    module: { createRequire: (place: string | URL) => requireFor(String(place).startsWith('file:') ? url.fileURLToPath(place) : String(place)), builtinModules, isBuiltin },
+    assert,
+    async_hooks: asyncHooks,
+    buffer,
+    constants,
+    diagnostics_channel: diagnostics,
+    path,
+    querystring,
+    string_decoder: stringDecoder,
+    url,
+    'assert/strict': assert.strict,
+    'path/posix': path.posix,
+    'util/types': util.types,
+    events: eventsOf(promising),
+    util: { ...util, promisify: promising.promisify, callbackify: promising.callbackify },
+    ...netOf(parts),
+    dns: { ...dns, promises: { lookup } },
+    'dns/promises': { lookup },
+    crypto: cryptoOf(parts),
+    zlib: zlibOf(realm),
+    timers: timerFunctions,
+    'timers/promises': promising.timers,
+    process: parts.process,
+    perf_hooks: { performance },
+    tty: { isatty: () => false },
+    module: {
+      createRequire: (place: string | URL) =>
+        requireFor(String(place).startsWith('file:') ? url.fileURLToPath(place) : String(place)),
+      builtinModules,
+      isBuiltin,
+    },
     os: osOf(hostname),
   };
 };
@@ -103,13 +156,19 @@ const knownOf = (parts: BuiltinParts, promising: Promising): Readonly<Record<str
 export const builtinsOf = (parts: BuiltinParts): ((name: string) => unknown) => {
   const { realm, timerFunctions, inside, refuse, say } = parts;
   const promising = inside('promises') as Promising;
-  for (const name of ['setTimeout', 'setImmediate'] as const) Object.assign(timerFunctions[name] as object, { [promising.custom]: promising.timers[name] });
+  for (const name of ['setTimeout', 'setImmediate'] as const)
+    Object.assign(timerFunctions[name] as object, { [promising.custom]: promising.timers[name] });
   const known = new Map(Object.entries(knownOf(parts, promising)));
   const promisesOf = (name: string): unknown => (builtin(name) as { readonly promises: unknown }).promises;
   const made: Readonly<Record<string, () => unknown>> = {
-    stream: () => inside('streams'), 'stream/promises': () => promisesOf('stream'), readline: () => inside('readline'), 'readline/promises': () => promisesOf('readline'),
-    fs: () => filesOf({ realm, refuse, inside, say, promisify: promising.promisify }), 'fs/promises': () => promisesOf('fs'),
-    http: () => httpOf(parts, 'http'), https: () => httpOf(parts, 'https'),
+    stream: () => inside('streams'),
+    'stream/promises': () => promisesOf('stream'),
+    readline: () => inside('readline'),
+    'readline/promises': () => promisesOf('readline'),
+    fs: () => filesOf({ realm, refuse, inside, say, promisify: promising.promisify }),
+    'fs/promises': () => promisesOf('fs'),
+    http: () => httpOf(parts, 'http'),
+    https: () => httpOf(parts, 'https'),
   };
   const builtin = (name: string): unknown => {
     realm.keepsStores ||= name === 'async_hooks';
@@ -120,13 +179,17 @@ export const builtinsOf = (parts: BuiltinParts): ((name: string) => unknown) => 
 };
 
 /** Libraries load such modules and may never use them: only a use is an error. */
-const absent = (module: string, refuse: SocketWorld['refuse']): unknown => new Proxy({}, {
-  get: (_, key) => {
-    if (key === '__esModule' || typeof key === 'symbol') return undefined;
-    // It is the main thread, and the primary process.
-    if (/^is[A-Z]/.test(key)) return key !== 'isWorker';
-    return function used() {
-      return refuse(`${module}.${key}`, ABSENT[module] ?? `module '${module}'`, standInFor(module));
-    };
-  },
-});
+const absent = (module: string, refuse: SocketWorld['refuse']): unknown =>
+  new Proxy(
+    {},
+    {
+      get: (_, key) => {
+        if (key === '__esModule' || typeof key === 'symbol') return undefined;
+        // It is the main thread, and the primary process.
+        if (/^is[A-Z]/.test(key)) return key !== 'isWorker';
+        return function used() {
+          return refuse(`${module}.${key}`, ABSENT[module] ?? `module '${module}'`, standInFor(module));
+        };
+      },
+    },
+  );

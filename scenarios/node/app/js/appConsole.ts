@@ -31,4 +31,5 @@ export const consoleOf = ({ stdout, stderr, nowMs, stack }: ConsoleParts): objec
   });
 };
 
-const durationText = (ms: number): string => (ms < MS_PER_SECOND ? `${Number(ms.toFixed(3))}ms` : `${(ms / MS_PER_SECOND).toFixed(3)}s`);
+const durationText = (ms: number): string =>
+  ms < MS_PER_SECOND ? `${Number(ms.toFixed(3))}ms` : `${(ms / MS_PER_SECOND).toFixed(3)}s`;

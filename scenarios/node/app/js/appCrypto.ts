@@ -1,4 +1,6 @@
-/** `crypto` and `zlib` of an application: chance comes from the world, and what Node leaves to threads is done at once. */
+/**
+ * `crypto` and `zlib` of an application: chance comes from the world, and what Node leaves to threads is done at once.
+ */
 import crypto from 'node:crypto';
 import zlib from 'node:zlib';
 import type { AppHost } from '../../../../sim/app/appHost.ts';
@@ -24,7 +26,10 @@ export const cryptoOf = ({ host, realm }: Parts): Readonly<Record<string, unknow
     bytes[8] = ((bytes[8] ?? 0) & 0x3f) | 0x80;
     return bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
   };
-  const atOnce = (done: (...values: readonly never[]) => unknown) => (...given: readonly unknown[]): void => answer(realm, given, () => done(...given.slice(0, -1) as never[]));
+  const atOnce =
+    (done: (...values: readonly never[]) => unknown) =>
+    (...given: readonly unknown[]): void =>
+      answer(realm, given, () => done(...(given.slice(0, -1) as never[])));
   const below = (min: number, max: number): number => min + (randomBytes(host, 6).readUIntBE(0, 6) % (max - min));
   return {
     ...crypto,
@@ -35,15 +40,29 @@ export const cryptoOf = ({ host, realm }: Parts): Readonly<Record<string, unknow
       return undefined;
     },
     randomInt: (first: number, second?: number) => (second === undefined ? below(0, first) : below(first, second)),
-    randomFillSync: fill, getRandomValues: fill, randomUUID: uuid, randomFill: atOnce(fill),
-    pbkdf2: atOnce(crypto.pbkdf2Sync), scrypt: atOnce(crypto.scryptSync), hkdf: atOnce(crypto.hkdfSync),
+    randomFillSync: fill,
+    getRandomValues: fill,
+    randomUUID: uuid,
+    randomFill: atOnce(fill),
+    pbkdf2: atOnce(crypto.pbkdf2Sync),
+    scrypt: atOnce(crypto.scryptSync),
+    hkdf: atOnce(crypto.hkdfSync),
     webcrypto: { getRandomValues: fill, randomUUID: uuid },
   };
 };
 
 /** Compression in one go; its streams are Node's, which stand still during a run. */
 export const zlibOf = (realm: Realm): Readonly<Record<string, unknown>> => {
-  const calls = Object.entries(zlib).filter(([name, call]) => name.endsWith('Sync') && typeof call === 'function') as [string, (...given: unknown[]) => unknown][];
-  return Object.fromEntries([['constants', zlib.constants], ...calls, ...calls.map(([name, call]) =>
-    [name.slice(0, -'Sync'.length), (...given: readonly unknown[]) => answer(realm, given, () => call(...given.slice(0, -1)))])]);
+  const calls = Object.entries(zlib).filter(([name, call]) => name.endsWith('Sync') && typeof call === 'function') as [
+    string,
+    (...given: unknown[]) => unknown,
+  ][];
+  return Object.fromEntries([
+    ['constants', zlib.constants],
+    ...calls,
+    ...calls.map(([name, call]) => [
+      name.slice(0, -'Sync'.length),
+      (...given: readonly unknown[]) => answer(realm, given, () => call(...given.slice(0, -1))),
+    ]),
+  ]);
 };

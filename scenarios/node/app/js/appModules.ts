@@ -1,6 +1,6 @@
 /**
- * `require` of an application: its files and packages from the disk, built-in modules as the virtual world has them. What is compiled is
- * kept, and runs in any number of worlds.
+ * `require` of an application: its files and packages from the disk, built-in modules as the virtual world has them.
+ * What is compiled is kept, and runs in any number of worlds.
  */
 import { readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
@@ -23,10 +23,21 @@ interface Module {
   readonly children: readonly Module[];
 }
 
-type Wrapped = (this: unknown, exports: unknown, require: unknown, module: Module, filename: string, directory: string) => void;
+type Wrapped = (
+  this: unknown,
+  exports: unknown,
+  require: unknown,
+  module: Module,
+  filename: string,
+  directory: string,
+) => void;
 
-/** The path of a module of ours that runs inside the application's context; `bin/lib.config.ts` puts them in the same place. */
-export const insidePath = (name: string): string => join(dirname(fileURLToPath(import.meta.url)), 'inside', `${name}.cjs`);
+/**
+ * The path of a module of ours that runs inside the application's context; `bin/lib.config.ts` puts them in the same
+ * place.
+ */
+export const insidePath = (name: string): string =>
+  join(dirname(fileURLToPath(import.meta.url)), 'inside', `${name}.cjs`);
 
 /** The modules of an application as compiled scripts, by their paths, and where their names lead. */
 export class CompiledModules {
@@ -58,7 +69,9 @@ export class CompiledModules {
     if (known !== undefined) return known;
     const place = resolveCommonJs(directory, name);
     if (!isCommonJs(place)) {
-      throw new ScenarioError(said`${name}: is an ES module (${shownPath(place)}), which a CommonJS program cannot load in the virtual world; call yours .mjs or .ts, and it is bundled`);
+      throw new ScenarioError(
+        said`${name}: is an ES module (${shownPath(place)}), which a CommonJS program cannot load in the virtual world; call yours .mjs or .ts, and it is bundled`,
+      );
     }
     this.places.set(key, place);
     return place;
@@ -95,7 +108,8 @@ export class AppModules {
       module.exports = (this.realm.global['JSON'] as JSON).parse(readFileSync(path, 'utf8'));
       return module.exports;
     }
-    if (extname(path) === '.node') throw new ScenarioError(said`${path}: compiled add-ons cannot run in the virtual world`);
+    if (extname(path) === '.node')
+      throw new ScenarioError(said`${path}: compiled add-ons cannot run in the virtual world`);
     const wrapped = this.compiled.get(path, text).runInContext(this.realm.context) as Wrapped;
     wrapped.call(module.exports, module.exports, this.requireFor(path), module, path, dirname(path));
     module.loaded = true;

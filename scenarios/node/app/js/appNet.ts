@@ -19,20 +19,44 @@ export const netOf = (world: SocketWorld): Net => {
   }
   const connect = (...given: readonly unknown[]): AppSocket => new Socket().connect(...given);
   const net = {
-    Socket, Stream: Socket, connect, createConnection: connect, isIP, isIPv4, isIPv6,
+    Socket,
+    Stream: Socket,
+    connect,
+    createConnection: connect,
+    isIP,
+    isIPv4,
+    isIPv6,
     createServer: () => world.refuse('net.createServer', 'TCP servers of applications', standInFor('net')),
   };
-  return { net, tls: { ...net, TLSSocket: Socket, connect: secured(connect), createSecureContext: () => ({}), DEFAULT_MIN_VERSION: 'TLSv1.2', DEFAULT_MAX_VERSION: 'TLSv1.3' } };
+  return {
+    net,
+    tls: {
+      ...net,
+      TLSSocket: Socket,
+      connect: secured(connect),
+      createSecureContext: () => ({}),
+      DEFAULT_MIN_VERSION: 'TLSv1.2',
+      DEFAULT_MAX_VERSION: 'TLSv1.3',
+    },
+  };
 };
 
 /** Nobody listens on the virtual network: a connection by TLS is a plain one that says that it is secure. */
-const secured = (connect: (...given: readonly unknown[]) => AppSocket) => (...given: readonly unknown[]): AppSocket => {
-  const done = given.find((value) => typeof value === 'function') as Call | undefined;
-  const socket = connect(...given.filter((value) => value !== done));
-  if (done !== undefined) socket.once('secureConnect', done);
-  socket.once('connect', () => void socket.emit('secureConnect'));
-  return Object.assign(socket, { encrypted: true, authorized: true, authorizationError: null, getPeerCertificate: () => ({}), getProtocol: () => 'TLSv1.3' });
-};
+const secured =
+  (connect: (...given: readonly unknown[]) => AppSocket) =>
+  (...given: readonly unknown[]): AppSocket => {
+    const done = given.find((value) => typeof value === 'function') as Call | undefined;
+    const socket = connect(...given.filter((value) => value !== done));
+    if (done !== undefined) socket.once('secureConnect', done);
+    socket.once('connect', () => void socket.emit('secureConnect'));
+    return Object.assign(socket, {
+      encrypted: true,
+      authorized: true,
+      authorizationError: null,
+      getPeerCertificate: () => ({}),
+      getProtocol: () => 'TLSv1.3',
+    });
+  };
 
 export const dnsOf = ({ host, realm }: SocketWorld): { readonly lookup: Call } => ({
   lookup: (name, ...rest) => {
@@ -40,14 +64,26 @@ export const dnsOf = ({ host, realm }: SocketWorld): { readonly lookup: Call } =
     const [options] = rest;
     const wantsAll = typeof options === 'object' && options !== null && 'all' in options && options.all === true;
     realm.waiting++;
-    host.resolve(utf8(String(name)), (addresses: readonly Bytes[]) => realm.enter(() => {
-      realm.waiting--;
-      const [first] = addresses;
-      if (first === undefined) {
-        const Own = realm.global['Error'] as ErrorConstructor;
-        done(Object.assign(new Own(`getaddrinfo ENOTFOUND ${String(name)}`), { code: 'ENOTFOUND', syscall: 'getaddrinfo', hostname: name }));
-      } else if (wantsAll) done(null, addresses.map((address) => ({ address, family: 4 })));
-      else done(null, first, 4);
-    }));
+    host.resolve(utf8(String(name)), (addresses: readonly Bytes[]) =>
+      realm.enter(() => {
+        realm.waiting--;
+        const [first] = addresses;
+        if (first === undefined) {
+          const Own = realm.global['Error'] as ErrorConstructor;
+          done(
+            Object.assign(new Own(`getaddrinfo ENOTFOUND ${String(name)}`), {
+              code: 'ENOTFOUND',
+              syscall: 'getaddrinfo',
+              hostname: name,
+            }),
+          );
+        } else if (wantsAll)
+          done(
+            null,
+            addresses.map((address) => ({ address, family: 4 })),
+          );
+        else done(null, first, 4);
+      }),
+    );
   },
 });

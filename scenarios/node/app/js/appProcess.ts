@@ -1,5 +1,6 @@
 /**
- * One start of an application's process: its globals, its `process`, its output. An error that nobody catches ends it, as Node does it.
+ * One start of an application's process: its globals, its `process`, its output. An error that nobody catches ends it,
+ * as Node does it.
  */
 import { EventEmitter } from 'node:events';
 import { constants } from 'node:os';
@@ -28,9 +29,15 @@ export interface AppLife {
 }
 
 /** `inside/globals.cjs`. */
-type InsideGlobals = (now: () => number, random: () => number, shown: (path: string, line: number, column: number) => string | null) => void;
+type InsideGlobals = (
+  now: () => number,
+  random: () => number,
+  shown: (path: string, line: number, column: number) => string | null,
+) => void;
 /** `inside/calls.cjs`. */
-type InsideCalls = (asked: (command: string) => (error: string | null) => void) => (path: string, exports: unknown) => void;
+type InsideCalls = (
+  asked: (command: string) => (error: string | null) => void,
+) => (path: string, exports: unknown) => void;
 
 /** The status of a process that a signal has ended is this and the signal's number. */
 const SIGNALLED = 128;
@@ -58,9 +65,14 @@ export class AppProcess {
   }
 
   start(): void {
-    const { life: { spec }, realm, host } = this;
+    const {
+      life: { spec },
+      realm,
+      host,
+    } = this;
     const modules = this.globals();
-    this.isWaiting = () => realm.waiting > 0 || ((modules.exportsOf(insidePath('http')) as InsideHttp | undefined)?.servers.size ?? 0) > 0;
+    this.isWaiting = () =>
+      realm.waiting > 0 || ((modules.exportsOf(insidePath('http')) as InsideHttp | undefined)?.servers.size ?? 0) > 0;
     host.onTerminate(() => this.signal('SIGTERM'));
     realm.enter(() => {
       const { users } = this.standIns(modules);
@@ -93,10 +105,19 @@ export class AppProcess {
 
   /** Makes all that an application finds. Returns what loads its modules. */
   private globals(): AppModules {
-    const { host, realm, life: { compiled, name } } = this;
+    const {
+      host,
+      realm,
+      life: { compiled, name },
+    } = this;
     const timers = new AppTimers(host, realm);
     const timerFunctions = timers.functions();
-    const performance = { now: () => host.monotonicMicros() / MICROS_PER_MS, timeOrigin: 0, mark: () => {}, measure: () => {} };
+    const performance = {
+      now: () => host.monotonicMicros() / MICROS_PER_MS,
+      timeOrigin: 0,
+      mark: () => {},
+      measure: () => {},
+    };
     const say = (text: string): void => void this.say(text.replace(/\n$/, ''));
     const refuse = (call: string, what: string, wayOut: string): never => this.refuse(notHere(call, what, wayOut));
     this.describeProcess(say);
@@ -104,17 +125,39 @@ export class AppProcess {
     const inside = (module: string): unknown => modules.load(insidePath(module));
     const { webcrypto } = cryptoOf({ host, realm });
     Object.assign(realm.global, CLASSES, timerFunctions, {
-      global: realm.global, process: this.process, console: this.console(), performance, crypto: webcrypto, fetch: () => refuse('fetch', 'HTTP calls', standInFor('fetch')),
+      global: realm.global,
+      process: this.process,
+      console: this.console(),
+      performance,
+      crypto: webcrypto,
+      fetch: () => refuse('fetch', 'HTTP calls', standInFor('fetch')),
     });
-    (inside('globals') as InsideGlobals)(() => host.wallMs(), () => this.random(), (...place) => this.shownPlace(...place));
+    (inside('globals') as InsideGlobals)(
+      () => host.wallMs(),
+      () => this.random(),
+      (...place) => this.shownPlace(...place),
+    );
     modules.loaded = (inside('calls') as InsideCalls)((command) => host.call(command));
     const builtin = builtinsOf({
-      host, realm, timers, timerFunctions, performance, process: this.process, name, inside, say, refuse, requireFor: (path) => modules.requireFor(path),
+      host,
+      realm,
+      timers,
+      timerFunctions,
+      performance,
+      process: this.process,
+      name,
+      inside,
+      say,
+      refuse,
+      requireFor: (path) => modules.requireFor(path),
     });
     return modules;
   }
 
-  /** A library may look what there is, and go on without it. What the program's own files ask for is told at once, in case they go on too. */
+  /**
+   * A library may look what there is, and go on without it. What the program's own files ask for is told at once, in
+   * case they go on too.
+   */
   private refuse(error: ScenarioError): never {
     const frames = this.frames();
     error.stack = [`${error.name}: ${error.message}`, ...frames].join('\n');
@@ -138,7 +181,11 @@ export class AppProcess {
   }
 
   private describeProcess(say: (text: string) => void): void {
-    const { host, realm, life: { spec } } = this;
+    const {
+      host,
+      realm,
+      life: { spec },
+    } = this;
     const uptime = (): number => host.monotonicMicros() / MICROS_PER_SECOND;
     const write = (text: unknown, ...rest: readonly unknown[]): true => {
       say(String(text));
@@ -146,14 +193,33 @@ export class AppProcess {
       if (typeof done === 'function') realm.tick(() => void done(null));
       return true;
     };
-    const output = (fd: number): object => Object.assign(new EventEmitter(), { write, end: write, writable: true, isTTY: false, fd, _isStdio: true });
+    const output = (fd: number): object =>
+      Object.assign(new EventEmitter(), { write, end: write, writable: true, isTTY: false, fd, _isStdio: true });
     Object.assign(this.process, {
-      env: { NODE_ENV: 'production', ...spec.env }, argv: ['node', spec.file], execArgv: [], execPath: 'node', title: 'node', exitCode: undefined,
-      version: process.version, versions: process.versions, platform: 'linux', arch: 'x64', release: { name: 'node' }, pid: host.pid, ppid: 1,
-      stdout: output(1), stderr: output(2), cwd: () => process.cwd(), uptime, emitWarning: (warning: unknown) => void this.say(`Warning: ${String(warning)}`),
+      env: { NODE_ENV: 'production', ...spec.env },
+      argv: ['node', spec.file],
+      execArgv: [],
+      execPath: 'node',
+      title: 'node',
+      exitCode: undefined,
+      version: process.version,
+      versions: process.versions,
+      platform: 'linux',
+      arch: 'x64',
+      release: { name: 'node' },
+      pid: host.pid,
+      ppid: 1,
+      stdout: output(1),
+      stderr: output(2),
+      cwd: () => process.cwd(),
+      uptime,
+      emitWarning: (warning: unknown) => void this.say(`Warning: ${String(warning)}`),
       memoryUsage: () => ({ rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 }),
-      hrtime: Object.assign((since?: readonly [number, number]) => this.hrtime(since), { bigint: () => BigInt(host.monotonicMicros()) * BigInt(NANOS_PER_MICRO) }),
-      nextTick: (call: (...values: readonly unknown[]) => void, ...values: readonly unknown[]) => realm.tick(realm.inContext(() => call(...values))),
+      hrtime: Object.assign((since?: readonly [number, number]) => this.hrtime(since), {
+        bigint: () => BigInt(host.monotonicMicros()) * BigInt(NANOS_PER_MICRO),
+      }),
+      nextTick: (call: (...values: readonly unknown[]) => void, ...values: readonly unknown[]) =>
+        realm.tick(realm.inContext(() => call(...values))),
       exit: (status?: number) => this.exit(status),
       kill: (pid: number, name: string | number = 'SIGTERM') => {
         if (pid !== host.pid) throw notHere('process.kill', 'other processes', 'a plan can kill and terminate them');
@@ -176,7 +242,11 @@ export class AppProcess {
 
   private console(): object {
     const { host, process } = this;
-    return consoleOf({ ...process as unknown as Pick<ConsoleParts, 'stdout' | 'stderr'>, nowMs: () => host.monotonicMicros() / MICROS_PER_MS, stack: () => this.frames().join('\n') });
+    return consoleOf({
+      ...(process as unknown as Pick<ConsoleParts, 'stdout' | 'stderr'>),
+      nowMs: () => host.monotonicMicros() / MICROS_PER_MS,
+      stack: () => this.frames().join('\n'),
+    });
   }
 
   private say(text: string): true {
@@ -184,7 +254,10 @@ export class AppProcess {
     return true;
   }
 
-  /** As Node does it: whoever does not listen for a signal ends at once. Whoever does ends by itself when nothing is left to wait for. */
+  /**
+   * As Node does it: whoever does not listen for a signal ends at once. Whoever does ends by itself when nothing is
+   * left to wait for.
+   */
   private signal(name: string): void {
     const { realm, process, host } = this;
     if (process.listenerCount(name) === 0) {
@@ -222,12 +295,20 @@ export class AppProcess {
     if (error instanceof Exited || this.isOver) return;
     // What the virtual world lacks is told to whoever started the run.
     if (error instanceof ScenarioError) throw error;
-    const listened = [...(origin === 'unhandledRejection' ? [origin] : []), 'uncaughtException'].find((name) => this.process.listenerCount(name) > 0);
+    const listened = [...(origin === 'unhandledRejection' ? [origin] : []), 'uncaughtException'].find(
+      (name) => this.process.listenerCount(name) > 0,
+    );
     if (listened !== undefined) {
-      this.realm.enter(() => void this.process.emit(listened, error, listened === 'unhandledRejection' ? promise : origin));
+      this.realm.enter(
+        () => void this.process.emit(listened, error, listened === 'unhandledRejection' ? promise : origin),
+      );
       return;
     }
-    this.say(`Uncaught ${origin === 'unhandledRejection' ? '(in a promise) ' : ''}${String(error)}${ownFrames(error).map((frame) => `\n    at ${frame}`).join('')}`);
+    this.say(
+      `Uncaught ${origin === 'unhandledRejection' ? '(in a promise) ' : ''}${String(error)}${ownFrames(error)
+        .map((frame) => `\n    at ${frame}`)
+        .join('')}`,
+    );
     this.end(1);
   }
 }

@@ -1,4 +1,7 @@
-/** Which variables of an application hold secrets, and what is written to files in their place. The application itself gets the real values. */
+/**
+ * Which variables of an application hold secrets, and what is written to files in their place. The application itself
+ * gets the real values.
+ */
 import type { ResolvedScenario } from '../../../../sim/scenario.ts';
 import { secretsInVariable } from '../../../../sim/importers/secrets/findSecrets.ts';
 import { isSecretName } from '../../../../sim/importers/secrets/secretNames.ts';
@@ -12,31 +15,51 @@ type Variables = Readonly<Record<string, string>>;
 /** A shorter value is part of a password only by chance. */
 const PART_LENGTH_MIN = 6;
 
-/** Whether a variable holds a secret: by its name, by its form, or because it has a password of one of these deployments. */
+/**
+ * Whether a variable holds a secret: by its name, by its form, or because it has a password of one of these
+ * deployments.
+ */
 export const holdsSecret = (name: string, value: string, topologies: readonly Topology[]): boolean =>
-  secretsInVariable(name, value).some((secret) => !isPlaceholder(secret)) || topologies.some((topology) => {
+  secretsInVariable(name, value).some((secret) => !isPlaceholder(secret)) ||
+  topologies.some((topology) => {
     const passwords = [...realPasswords(topology).values()];
     const redactor = new Redactor(passwords, namesIn(topology));
-    return redactor.text(value) !== value || passwords.some((password) => value === password || (value.length >= PART_LENGTH_MIN && password.includes(value)));
+    return (
+      redactor.text(value) !== value ||
+      passwords.some((password) => value === password || (value.length >= PART_LENGTH_MIN && password.includes(value)))
+    );
   });
 
 /** The applications, with the names of the variables that hold a password of these deployments. */
-export const withSecretNames = (apps: readonly AppSpec[], topologies: readonly Topology[]): readonly AppSpec[] => apps.map((app) => {
-  const names = Object.entries(app.env).filter(([name, value]) => !isSecretOf(app, name) && holdsSecret(name, value, topologies)).map(([name]) => name);
-  return names.length === 0 ? app : { ...app, secretNames: [...app.secretNames ?? [], ...names] };
-});
+export const withSecretNames = (apps: readonly AppSpec[], topologies: readonly Topology[]): readonly AppSpec[] =>
+  apps.map((app) => {
+    const names = Object.entries(app.env)
+      .filter(([name, value]) => !isSecretOf(app, name) && holdsSecret(name, value, topologies))
+      .map(([name]) => name);
+    return names.length === 0 ? app : { ...app, secretNames: [...(app.secretNames ?? []), ...names] };
+  });
 
 /** Whether the value of this variable must not be shown. */
-export const isSecretOf = ({ env, secretNames = [] }: AppSpec, name: string): boolean => secretNames.includes(name) || holdsSecret(name, env[name] ?? '', []);
+export const isSecretOf = ({ env, secretNames = [] }: AppSpec, name: string): boolean =>
+  secretNames.includes(name) || holdsSecret(name, env[name] ?? '', []);
 
 /** The secrets in its variables, besides the passwords of the deployment. */
 export const secretsOf = ({ env, service }: AppSpec): readonly string[] =>
-  Object.entries(env).flatMap(([name, value]) => [...secretsInVariable(name, value), ...(service?.fromSecrets?.includes(name) === true ? [value] : [])]);
+  Object.entries(env).flatMap(([name, value]) => [
+    ...secretsInVariable(name, value),
+    ...(service?.fromSecrets?.includes(name) === true ? [value] : []),
+  ]);
 
-/** Stands for a password whose placeholder is not the same in all scenarios. A run of a saved scenario accepts it: see `ClientSecrets`. */
+/**
+ * Stands for a password whose placeholder is not the same in all scenarios. A run of a saved scenario accepts it: see
+ * `ClientSecrets`.
+ */
 const ANY_PASSWORD = 'redacted';
 
-/** The variables with placeholders for their secrets. With these the application logs in to the saved scenarios as it did with the real ones. */
+/**
+ * The variables with placeholders for their secrets. With these the application logs in to the saved scenarios as it
+ * did with the real ones.
+ */
 export const redactedEnv = (app: AppSpec, scenarios: readonly ResolvedScenario[]): Variables => {
   const tables = scenarios.map((scenario) => Placeholders.of(scenario.topology, scenario));
   const placeholderFor = (secret: string): string => {
@@ -45,15 +68,29 @@ export const redactedEnv = (app: AppSpec, scenarios: readonly ResolvedScenario[]
   };
   const names = scenarios.flatMap(({ topology }) => namesIn(topology));
   const passwords = tables.flatMap(({ real }) => [...real.values()]);
-  const [marked = app] = withSecretNames([app], scenarios.map(({ topology }) => topology));
-  return Object.fromEntries(Object.entries(app.env).map(([name, value]) => {
-    // A value such as `redis` or `1` in a variable like REDIS_HOST equals the password by chance, and the application needs it.
-    const isChance = !isSecretName(name) && passwords.includes(value) && new Redactor([value], names).text(value) === value;
-    if (isChance || !isSecretOf(marked, name)) return [name, value];
-    const inner = secretsInVariable(name, value);
-    const redactor = new Redactor([...inner, ...passwords], names);
-    const withUrls = value.replace(URL_PASSWORD, (_, start: string, password: string) => `${start}${placeholderFor(secretsInVariable('', `url://:${password}@`).at(-1) ?? password)}`);
-    const replaced = redactor.text(redactor.everywhere(withUrls, placeholderFor));
-    return [name, replaced === value || inner.includes(value) || passwords.includes(value) ? placeholderFor(value) : replaced];
-  }));
+  const [marked = app] = withSecretNames(
+    [app],
+    scenarios.map(({ topology }) => topology),
+  );
+  return Object.fromEntries(
+    Object.entries(app.env).map(([name, value]) => {
+      // A value such as `redis` or `1` in a variable like REDIS_HOST equals the password by chance, and the application
+      // needs it.
+      const isChance =
+        !isSecretName(name) && passwords.includes(value) && new Redactor([value], names).text(value) === value;
+      if (isChance || !isSecretOf(marked, name)) return [name, value];
+      const inner = secretsInVariable(name, value);
+      const redactor = new Redactor([...inner, ...passwords], names);
+      const withUrls = value.replace(
+        URL_PASSWORD,
+        (_, start: string, password: string) =>
+          `${start}${placeholderFor(secretsInVariable('', `url://:${password}@`).at(-1) ?? password)}`,
+      );
+      const replaced = redactor.text(redactor.everywhere(withUrls, placeholderFor));
+      return [
+        name,
+        replaced === value || inner.includes(value) || passwords.includes(value) ? placeholderFor(value) : replaced,
+      ];
+    }),
+  );
 };

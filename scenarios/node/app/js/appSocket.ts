@@ -1,6 +1,7 @@
 /**
- * `net.Socket` of an application, on the virtual network. Client libraries use it as an emitter of events with `write`, `end` and `destroy`,
- * so that is all it is. Whoever pipes or iterates it gets that from the application's streams, which know how to treat such an old stream.
+ * `net.Socket` of an application, on the virtual network. Client libraries use it as an emitter of events with `write`,
+ * `end` and `destroy`, so that is all it is. Whoever pipes or iterates it gets that from the application's streams,
+ * which know how to treat such an old stream.
  */
 import { EventEmitter } from 'node:events';
 import type stream from 'node:stream';
@@ -12,7 +13,12 @@ import { Handle } from './handle.ts';
 import type { Realm } from './realm.ts';
 
 const CODES: Readonly<Record<NetError, string>> = {
-  refused: 'ECONNREFUSED', timeout: 'ETIMEDOUT', reset: 'ECONNRESET', unreachable: 'EHOSTUNREACH', inUse: 'EADDRINUSE', badAddress: 'EADDRNOTAVAIL',
+  refused: 'ECONNREFUSED',
+  timeout: 'ETIMEDOUT',
+  reset: 'ECONNRESET',
+  unreachable: 'EHOSTUNREACH',
+  inUse: 'EADDRINUSE',
+  badAddress: 'EADDRNOTAVAIL',
 };
 
 /** What sockets have in common: the process that they belong to. */
@@ -22,7 +28,10 @@ export interface SocketWorld {
   readonly timers: AppTimers;
   /** A module of ours that runs inside the application's context. */
   readonly inside: (name: string) => unknown;
-  /** Throws the line that says what the virtual world lacks, and tells it at once, since the application may catch it and go on. */
+  /**
+   * Throws the line that says what the virtual world lacks, and tells it at once, since the application may catch it
+   * and go on.
+   */
   readonly refuse: (call: string, what: string, wayOut: string) => never;
 }
 
@@ -84,14 +93,17 @@ export class AppSocket extends EventEmitter {
 
   connect(...given: readonly unknown[]): this {
     const [first, second] = given;
-    const place: Place = typeof first === 'object' && first !== null ? first : { port: Number(first), ...(typeof second === 'string' ? { host: second } : {}) };
+    const place: Place =
+      typeof first === 'object' && first !== null
+        ? first
+        : { port: Number(first), ...(typeof second === 'string' ? { host: second } : {}) };
     const connected = given.find((value) => typeof value === 'function') as Listener | undefined;
     if (connected !== undefined) this.once('connect', connected);
     if (place.path !== undefined) this.world.refuse('net.connect', 'unix sockets', 'give host and port');
     const { host, realm } = this.world;
     const name = place.host ?? 'localhost';
     const port = Number(place.port);
-    const keepAliveMs = place.keepAlive === true ? place.keepAliveInitialDelay ?? 0 : 0;
+    const keepAliveMs = place.keepAlive === true ? (place.keepAliveInitialDelay ?? 0) : 0;
     this.connecting = true;
     this.handle.setActive(true);
     host.resolve(utf8(name), ([address]) => {
@@ -109,8 +121,10 @@ export class AppSocket extends EventEmitter {
       this.world.realm.tick(() => (call === undefined ? this.emit('error', error) : call(error)));
       return false;
     }
-    const bytes = typeof data === 'string' ? Buffer.from(data, typeof encoding === 'string' ? encoding : 'utf8')
-      : Buffer.from(data.buffer, data.byteOffset, data.byteLength);
+    const bytes =
+      typeof data === 'string'
+        ? Buffer.from(data, typeof encoding === 'string' ? encoding : 'utf8')
+        : Buffer.from(data.buffer, data.byteOffset, data.byteLength);
     const chunk = bytes.toString('latin1') as Bytes;
     this.bytesWritten += chunk.length;
     this.touch();
@@ -188,7 +202,12 @@ export class AppSocket extends EventEmitter {
   }
 
   override on(name: string | symbol, listener: Listener): this {
-    if (name === 'readable') this.world.refuse("socket.on('readable')", 'sockets that are asked for data', "listen for 'data', iterate the socket, or pipe it into a PassThrough");
+    if (name === 'readable')
+      this.world.refuse(
+        "socket.on('readable')",
+        'sockets that are asked for data',
+        "listen for 'data', iterate the socket, or pipe it into a PassThrough",
+      );
     return super.on(name, listener);
   }
 
@@ -206,11 +225,17 @@ export class AppSocket extends EventEmitter {
 
   private open(address: Bytes, port: number, keepAliveMs: number): void {
     const { host, realm } = this.world;
-    this.attempt = host.connect(address, port, ms(keepAliveMs), {
-      onData: (chunk) => realm.enter(() => this.received(chunk)),
-      onWritable: () => realm.enter(() => this.drained()),
-      onClose: (problem) => realm.enter(() => this.ended(problem)),
-    }, (result) => realm.enter(() => this.opened(result, `${address}:${port}`)));
+    this.attempt = host.connect(
+      address,
+      port,
+      ms(keepAliveMs),
+      {
+        onData: (chunk) => realm.enter(() => this.received(chunk)),
+        onWritable: () => realm.enter(() => this.drained()),
+        onClose: (problem) => realm.enter(() => this.ended(problem)),
+      },
+      (result) => realm.enter(() => this.opened(result, `${address}:${port}`)),
+    );
   }
 
   private opened(result: Connection | NetError, place: string): void {
@@ -264,7 +289,9 @@ export class AppSocket extends EventEmitter {
     this.close();
   }
 
-  /** Everything is written. As in Node it is closed when the peer has closed it too: one that is silent keeps it open. */
+  /**
+   * Everything is written. As in Node it is closed when the peer has closed it too: one that is silent keeps it open.
+   */
   private finish(): void {
     this.connection?.shutdown?.();
     this.world.realm.tick(() => {
@@ -303,6 +330,10 @@ export class AppSocket extends EventEmitter {
   /** As Node words it, and of the application's own class, so that `instanceof Error` holds there. */
   private error(code: string, syscall: string, place: string): Error {
     const Own = this.world.realm.global['Error'] as ErrorConstructor;
-    return Object.assign(new Own([syscall, code, place].filter((word) => word !== '').join(' ')), { code, syscall, errno: -1 });
+    return Object.assign(new Own([syscall, code, place].filter((word) => word !== '').join(' ')), {
+      code,
+      syscall,
+      errno: -1,
+    });
   }
 }

@@ -108,10 +108,14 @@ export class AppTimers {
     type Callback = (...values: readonly unknown[]) => void;
     const clear = (timer: unknown): void => this.clear(timer);
     return {
-      setTimeout: (call: Callback, delay?: unknown, ...values: readonly unknown[]) => this.set(delay, () => call(...values)),
-      setInterval: (call: Callback, delay?: unknown, ...values: readonly unknown[]) => this.set(delay, () => call(...values), true),
+      setTimeout: (call: Callback, delay?: unknown, ...values: readonly unknown[]) =>
+        this.set(delay, () => call(...values)),
+      setInterval: (call: Callback, delay?: unknown, ...values: readonly unknown[]) =>
+        this.set(delay, () => call(...values), true),
       setImmediate: (call: Callback, ...values: readonly unknown[]) => this.set(0, () => call(...values)),
-      clearTimeout: clear, clearInterval: clear, clearImmediate: clear,
+      clearTimeout: clear,
+      clearInterval: clear,
+      clearImmediate: clear,
     };
   }
 }

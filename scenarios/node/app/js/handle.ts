@@ -1,4 +1,7 @@
-/** What Node calls a handle: a timer or a connection that keeps its process running while it is active, unless it was told not to (`unref`). */
+/**
+ * What Node calls a handle: a timer or a connection that keeps its process running while it is active, unless it was
+ * told not to (`unref`).
+ */
 import type { Realm } from './realm.ts';
 
 export class Handle {

@@ -6,7 +6,16 @@ const nothing = (): void => {};
 
 /** `log` gets what is printed. */
 export const idleHost = (log: (line: string) => void): AppHost => ({
-  pid: 1, wallMs: () => unixMs(0), monotonicMicros: () => micros(0), entropy: (count) => '\0'.repeat(count) as ReturnType<AppHost['entropy']>,
-  setTimer: (): Timer => ({ timer: true }), clearTimer: nothing, resolve: nothing, connect: () => ({ cancel: nothing }), say: (line) => log(line), exit: nothing, call: () => nothing,
+  pid: 1,
+  wallMs: () => unixMs(0),
+  monotonicMicros: () => micros(0),
+  entropy: (count) => '\0'.repeat(count) as ReturnType<AppHost['entropy']>,
+  setTimer: (): Timer => ({ timer: true }),
+  clearTimer: nothing,
+  resolve: nothing,
+  connect: () => ({ cancel: nothing }),
+  say: (line) => log(line),
+  exit: nothing,
+  call: () => nothing,
   onTerminate: nothing,
 });

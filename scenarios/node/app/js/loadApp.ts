@@ -1,6 +1,7 @@
 /**
- * Reads an application from the command line or a test. What Node's `require` could not take in a run (TypeScript, ES modules) is made one
- * CommonJS text first, by the user's own Vite; packages that are CommonJS anyhow stay where they are.
+ * Reads an application from the command line or a test. What Node's `require` could not take in a run (TypeScript, ES
+ * modules) is made one CommonJS text first, by the user's own Vite; packages that are CommonJS anyhow stay where they
+ * are.
  */
 import { existsSync, statSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
@@ -31,14 +32,22 @@ const INSTANCES_MAX = 100;
 /** Rejects with a `ScenarioError` that names the file. */
 export const loadApp = async (path: string, options: AppOptions = {}): Promise<AppSpec> => {
   const file = resolve(path);
-  const { name = basename(file, extname(file)), instances = 1, env = {}, zone = 'zone-a', restart = 'always' } = options;
+  const {
+    name = basename(file, extname(file)),
+    instances = 1,
+    env = {},
+    zone = 'zone-a',
+    restart = 'always',
+  } = options;
   checkFile(path, said`name the module that begins the application`);
   if (!Number.isInteger(instances) || instances < 1 || instances > INSTANCES_MAX) {
     throw new ScenarioError(said`${path}: ${instances} instances; there can be 1 to ${INSTANCES_MAX}`);
   }
   const spec = { file, name, instances, env, zone, restart };
   if (options.standIns === undefined) return { ...spec, bundle: await bundleOf(path, file) };
-  const standIns = await loadStandIns(options.standIns instanceof URL ? fileURLToPath(options.standIns) : options.standIns);
+  const standIns = await loadStandIns(
+    options.standIns instanceof URL ? fileURLToPath(options.standIns) : options.standIns,
+  );
   const { modules } = readStandIns({ ...spec, bundle: null, standIns });
   return { ...spec, standIns, bundle: await bundleOf(path, file, modules) };
 };
@@ -55,8 +64,11 @@ const loadStandIns = async (path: string): Promise<AppModule> => {
 };
 
 /** `replaced`: packages that stay outside, since something else stands in their places. */
-const bundleOf = async (path: string, file: string, replaced: Pick<ReadonlyMap<string, unknown>, 'has'> = new Set()): Promise<string | null> =>
-  (isCommonJs(file) ? null : bundled(path, file, replaced));
+const bundleOf = async (
+  path: string,
+  file: string,
+  replaced: Pick<ReadonlyMap<string, unknown>, 'has'> = new Set(),
+): Promise<string | null> => (isCommonJs(file) ? null : bundled(path, file, replaced));
 
 /** What is used of Vite, which is the user's. */
 interface Vite {
@@ -69,7 +81,11 @@ interface Output {
   readonly output: readonly { readonly type: string; readonly code?: string; readonly isEntry?: boolean }[];
 }
 
-const bundled = async (path: string, file: string, replaced: Pick<ReadonlyMap<string, unknown>, 'has'>): Promise<string> => {
+const bundled = async (
+  path: string,
+  file: string,
+  replaced: Pick<ReadonlyMap<string, unknown>, 'has'>,
+): Promise<string> => {
   const vite = await viteFor(path, file);
   /** Whether a run can load it by `require`. */
   const staysOutside = (id: string): boolean => {
@@ -83,11 +99,25 @@ const bundled = async (path: string, file: string, replaced: Pick<ReadonlyMap<st
   };
   try {
     const made = await vite.build({
-      configFile: false, root: dirname(file), logLevel: 'silent', ssr: { noExternal: true, target: 'node' },
+      configFile: false,
+      root: dirname(file),
+      logLevel: 'silent',
+      ssr: { noExternal: true, target: 'node' },
       build: {
         // Nothing is written, but places in the map are seen from there.
-        ssr: file, write: false, outDir: dirname(file), minify: false, sourcemap: 'inline', target: 'node20',
-        rollupOptions: { external: staysOutside, output: { format: 'cjs', ...(vite.rolldownVersion === undefined ? { inlineDynamicImports: true } : { codeSplitting: false }) } },
+        ssr: file,
+        write: false,
+        outDir: dirname(file),
+        minify: false,
+        sourcemap: 'inline',
+        target: 'node20',
+        rollupOptions: {
+          external: staysOutside,
+          output: {
+            format: 'cjs',
+            ...(vite.rolldownVersion === undefined ? { inlineDynamicImports: true } : { codeSplitting: false }),
+          },
+        },
       },
     });
     const { output } = (Array.isArray(made) ? made[0] : made) as Output;
@@ -107,22 +137,31 @@ interface BuildError {
 /** The first error, in one line and with its place, where Vite names one. */
 const reasonOf = (error: unknown, path: string): Sentence => {
   const { errors: [first] = [] } = error as { readonly errors?: readonly BuildError[] };
-  const { message, loc } = first ?? { message: error instanceof Error ? error.message : String(error) } as BuildError;
+  const { message, loc } = first ?? ({ message: error instanceof Error ? error.message : String(error) } as BuildError);
   // Colours, and the name that the bundler has for the error.
-  const [line = ''] = message.replaceAll(/\x1b\[[\d;]*m/g, '').replace(/^\[\w+\]\s*/, '').split('\n');
-  const reason = line.includes('top-level await') ? said`top-level await cannot run here; put it into an async function` : line;
+  const [line = ''] = message
+    .replaceAll(/\x1b\[[\d;]*m/g, '')
+    .replace(/^\[\w+\]\s*/, '')
+    .split('\n');
+  const reason = line.includes('top-level await')
+    ? said`top-level await cannot run here; put it into an async function`
+    : line;
   if (loc === undefined) return reason;
-  return loc.file === undefined || basename(loc.file) === basename(path) ? said`line ${loc.line}: ${reason}` : said`line ${loc.line} of ${loc.file}: ${reason}`;
+  return loc.file === undefined || basename(loc.file) === basename(path)
+    ? said`line ${loc.line}: ${reason}`
+    : said`line ${loc.line} of ${loc.file}: ${reason}`;
 };
 
 const viteFor = async (path: string, file: string): Promise<Vite> => {
   const places = [file, import.meta.url];
   for (const place of places) {
     try {
-      return await import(pathToFileURL(createRequire(place).resolve('vite')).href) as Vite;
+      return (await import(pathToFileURL(createRequire(place).resolve('vite')).href)) as Vite;
     } catch {
       // The next place may have it.
     }
   }
-  throw new ScenarioError(said`${path}: TypeScript and ES modules are translated by Vite, which is not installed: npm install --save-dev vite`);
+  throw new ScenarioError(
+    said`${path}: TypeScript and ES modules are translated by Vite, which is not installed: npm install --save-dev vite`,
+  );
 };

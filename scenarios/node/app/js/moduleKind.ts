@@ -8,16 +8,22 @@ interface Package {
   readonly exports?: unknown;
 }
 
-/** Conditions of a package's `exports` that count. Node's own `require` would also take ES modules, by the condition `module-sync`. */
+/**
+ * Conditions of a package's `exports` that count. Node's own `require` would also take ES modules, by the condition
+ * `module-sync`.
+ */
 const CONDITIONS: readonly string[] = ['node', 'require', 'default'];
 
 const packageIn = (directory: string): Package | null => {
   const file = join(directory, 'package.json');
-  return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) as Package : null;
+  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Package) : null;
 };
 
 /** The nearest directory upwards whose package.json has what is wanted. */
-const findPackage = (directory: string, isWanted: (found: Package) => boolean): { readonly directory: string; readonly found: Package } | null => {
+const findPackage = (
+  directory: string,
+  isWanted: (found: Package) => boolean,
+): { readonly directory: string; readonly found: Package } | null => {
   const found = packageIn(directory);
   if (found !== null && isWanted(found)) return { directory, found };
   return dirname(directory) === directory ? null : findPackage(dirname(directory), isWanted);
@@ -41,8 +47,9 @@ export const resolveCommonJs = (directory: string, name: string): string => {
 };
 
 const exported = (exports: unknown, path: string): string | null => {
-  const isTable = typeof exports === 'object' && exports !== null && Object.keys(exports).some((key) => key.startsWith('.'));
-  const table = isTable ? exports as Readonly<Record<string, unknown>> : { '.': exports };
+  const isTable =
+    typeof exports === 'object' && exports !== null && Object.keys(exports).some((key) => key.startsWith('.'));
+  const table = isTable ? (exports as Readonly<Record<string, unknown>>) : { '.': exports };
   if (Object.hasOwn(table, path)) return chosen(table[path]);
   for (const key of Object.keys(table).sort((left, right) => right.length - left.length)) {
     const [before = '', after] = key.split('*');

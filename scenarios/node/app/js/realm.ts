@@ -1,9 +1,10 @@
 /**
- * The JavaScript world of one process of an application: a context with globals and a queue of microtasks of its own. Node drains its own
- * queue only after the whole run; this one is drained inside the event that called the application, so that virtual time stands still
- * meanwhile.
+ * The JavaScript world of one process of an application: a context with globals and a queue of microtasks of its own.
+ * Node drains its own queue only after the whole run; this one is drained inside the event that called the application,
+ * so that virtual time stands still meanwhile.
  *
- * Always holds: `enter` returns when nothing is left to do at this instant. Callbacks of the host reach the application through it alone.
+ * Always holds: `enter` returns when nothing is left to do at this instant. Callbacks of the host reach the application
+ * through it alone.
  */
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
 import { type Context, Script, constants, createContext, runInContext } from 'node:vm';
@@ -22,7 +23,10 @@ export class Realm {
   readonly global: Record<string, unknown>;
   /** The application uses AsyncLocalStorage: what it is called for later must find what was stored. */
   keepsStores = false;
-  /** How many timers, connections and look-ups wait for something. Node ends a process that has none; here one that was asked to end. */
+  /**
+   * How many timers, connections and look-ups wait for something. Node ends a process that has none; here one that was
+   * asked to end.
+   */
   waiting = 0;
   /** Called whenever nothing is left to do at this instant. */
   atRest: Call | null = null;
@@ -45,8 +49,8 @@ export class Realm {
   }
 
   /**
-   * Calls into the application, then runs its ticks and microtasks in turn until there are none. A rejected promise that nobody has handled by
-   * then fails. From inside it is a tick.
+   * Calls into the application, then runs its ticks and microtasks in turn until there are none. A rejected promise
+   * that nobody has handled by then fails. From inside it is a tick.
    */
   enter(call: Call): void {
     this.due.push(call);
@@ -55,7 +59,8 @@ export class Realm {
     try {
       do {
         this.pump();
-        if (this.due.length === 0) for (const { reason, promise } of this.rejections.take()) this.failed(reason, 'unhandledRejection', promise);
+        if (this.due.length === 0)
+          for (const { reason, promise } of this.rejections.take()) this.failed(reason, 'unhandledRejection', promise);
       } while (this.due.length > 0);
     } finally {
       this.isInside = false;

@@ -1,4 +1,7 @@
-/** Where the lines of an application's modules came from: something stands before the first, and Vite puts a map behind what it has bundled. */
+/**
+ * Where the lines of an application's modules came from: something stands before the first, and Vite puts a map behind
+ * what it has bundled.
+ */
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import { dirname, resolve } from 'node:path';
 import type { AppModule } from '../appSpec.ts';
@@ -29,7 +32,11 @@ export class Sources {
     const column = line === 1 ? Math.max(1, shifted - MODULE_HEAD.length) : shifted;
     const found = this.mapOf(path)?.findEntry(line - 1, column - 1);
     if (found === undefined || !('originalSource' in found)) return { path, line, column };
-    return { path: resolve(dirname(path), found.originalSource), line: found.originalLine + 1, column: found.originalColumn + 1 };
+    return {
+      path: resolve(dirname(path), found.originalSource),
+      line: found.originalLine + 1,
+      column: found.originalColumn + 1,
+    };
   }
 
   private mapOf(path: string): SourceMap | null {
@@ -38,7 +45,8 @@ export class Sources {
     const known = this.maps.get(path);
     if (known !== undefined) return known;
     const [, text] = MAP.exec(bundle) ?? [];
-    const map = text === undefined ? null : new SourceMap(JSON.parse(Buffer.from(text, 'base64').toString()) as SourceMapPayload);
+    const map =
+      text === undefined ? null : new SourceMap(JSON.parse(Buffer.from(text, 'base64').toString()) as SourceMapPayload);
     this.maps.set(path, map);
     return map;
   }

@@ -1,6 +1,6 @@
 /**
- * What the user hands over for that which the virtual world lacks: a module that exports `modules` (in the place of built-in modules and
- * packages, by their names), `globals`, and `users`, which plays those who use a web service.
+ * What the user hands over for that which the virtual world lacks: a module that exports `modules` (in the place of
+ * built-in modules and packages, by their names), `globals`, and `users`, which plays those who use a web service.
  */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
@@ -18,20 +18,30 @@ const EXPORTS: readonly string[] = ['modules', 'globals', 'users'];
 /** `fs` and `node:fs` are the same. */
 export const plainName = (name: string): string => name.replace(/^node:/, '');
 
-const isTable = (value: unknown): value is Readonly<Record<string, unknown>> => typeof value === 'object' && value !== null;
+const isTable = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null;
 
 /** Throws a `ScenarioError` for exports that would have no effect. `path`: as the user knows it. */
 export const standInsOf = (path: string, exported: unknown): StandIns => {
   const named = Object.fromEntries(Object.entries(exported as object).filter(([name]) => name !== '__esModule'));
   const other = Object.keys(named).find((name) => !EXPORTS.includes(name));
   if (other !== undefined || Object.keys(named).length === 0) {
-    throw new ScenarioError(said`${path}: ${other === undefined ? said`exports nothing` : said`exports '${other}'`}; stand-ins are exported as modules, globals or users`);
+    throw new ScenarioError(
+      said`${path}: ${other === undefined ? said`exports nothing` : said`exports '${other}'`}; stand-ins are exported as modules, globals or users`,
+    );
   }
   const { modules = {}, globals = {}, users = null } = named;
   if (!isTable(modules)) throw new ScenarioError(said`${path}: modules is no object with a stand-in for each name`);
   if (!isTable(globals)) throw new ScenarioError(said`${path}: globals is no object with a stand-in for each name`);
   if (users !== null && typeof users !== 'function') throw new ScenarioError(said`${path}: users is no function`);
   const file = Object.keys(modules).find((name) => /^[./]/.test(name));
-  if (file !== undefined) throw new ScenarioError(said`${path}: modules['${file}']: only packages and built-in modules have stand-ins, by their names`);
-  return { modules: new Map(Object.entries(modules).map(([name, value]) => [plainName(name), value])), globals, users: users as StandIns['users'] };
+  if (file !== undefined)
+    throw new ScenarioError(
+      said`${path}: modules['${file}']: only packages and built-in modules have stand-ins, by their names`,
+    );
+  return {
+    modules: new Map(Object.entries(modules).map(([name, value]) => [plainName(name), value])),
+    globals,
+    users: users as StandIns['users'],
+  };
 };

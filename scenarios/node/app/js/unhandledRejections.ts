@@ -1,6 +1,7 @@
 /**
- * Promises that were rejected and that nobody has handled. Node tells of them when it is idle, which would be after the run; `_tickCallback` is
- * what it calls then, and does nothing else where nothing else waits. It costs a tenth of a microsecond.
+ * Promises that were rejected and that nobody has handled. Node tells of them when it is idle, which would be after the
+ * run; `_tickCallback` is what it calls then, and does nothing else where nothing else waits. It costs a tenth of a
+ * microsecond.
  */
 
 /** Node's process, with what is there but not written down. */

@@ -1,8 +1,8 @@
 /**
  * One frame of the real world's network as the switch sees it: a VXLAN datagram around an Ethernet frame around IPv4.
  *
- * Always holds: what leaves `readdress` has a right TCP or UDP checksum. A sender's kernel leaves that to a network card that is
- * not there, and the receiver's kernel drops what is wrong.
+ * Always holds: what leaves `readdress` has a right TCP or UDP checksum. A sender's kernel leaves that to a network
+ * card that is not there, and the receiver's kernel drops what is wrong.
  * Source: RFC 7348 (VXLAN), RFC 791 (IPv4), RFC 9293 (TCP), RFC 768 (UDP).
  */
 
@@ -37,8 +37,8 @@ export const frameEnds = (datagram: Buffer): FrameEnds | null => {
 };
 
 /**
- * Makes the datagram one for the machine with this network identifier, in place. All machines have the same hardware address, so
- * that nobody need ask for one; the sender's must differ, since a VXLAN device takes its own for an echo.
+ * Makes the datagram one for the machine with this network identifier, in place. All machines have the same hardware
+ * address, so that nobody need ask for one; the sender's must differ, since a VXLAN device takes its own for an echo.
  */
 export const readdress = (datagram: Buffer, vni: number): void => {
   datagram.writeUIntBE(vni, VNI_AT, 3);
@@ -77,7 +77,9 @@ export interface SegmentHead {
 export const segmentOf = (datagram: Buffer): SegmentHead | null => {
   const start = tcpStart(datagram);
   if (start === null) return null;
-  const ends = [IP_AT + 12, IP_AT + 16].map((at, index) => `${datagram.readUInt32BE(at)}:${datagram.readUInt16BE(start + index * 2)}`);
+  const ends = [IP_AT + 12, IP_AT + 16].map(
+    (at, index) => `${datagram.readUInt32BE(at)}:${datagram.readUInt16BE(start + index * 2)}`,
+  );
   return { connection: ends.sort().join(' '), opens: ((datagram[start + 13] ?? 0) & SYN) !== 0 };
 };
 
@@ -88,12 +90,12 @@ const tcpStart = (datagram: Buffer): number | null => {
 };
 
 /**
- * The two RST segments that end the connection of this segment: one in its place to the receiver, one back to its sender, with the
- * numbers that each expects next. A segment that is a RST itself is answered by none.
+ * The two RST segments that end the connection of this segment: one in its place to the receiver, one back to its
+ * sender, with the numbers that each expects next. A segment that is a RST itself is answered by none.
  */
 export const resetsFor = (datagram: Buffer): readonly { readonly frame: Buffer; readonly isBack: boolean }[] => {
   const start = tcpStart(datagram);
-  const flags = start === null ? RST : datagram[start + 13] ?? 0;
+  const flags = start === null ? RST : (datagram[start + 13] ?? 0);
   if (start === null || (flags & RST) !== 0) return [];
   const sequence = datagram.readUInt32BE(start + 4);
   const acknowledged = datagram.readUInt32BE(start + 8);
@@ -105,7 +107,13 @@ export const resetsFor = (datagram: Buffer): readonly { readonly frame: Buffer; 
   ];
 };
 
-const resetFrame = (datagram: Buffer, start: number, isBack: boolean, sequence: number, acknowledged: number): Buffer => {
+const resetFrame = (
+  datagram: Buffer,
+  start: number,
+  isBack: boolean,
+  sequence: number,
+  acknowledged: number,
+): Buffer => {
   const frame = Buffer.from(datagram.subarray(0, start + TCP_BYTES));
   if (isBack) {
     datagram.copy(frame, IP_AT + 12, IP_AT + 16, IP_AT + 20);

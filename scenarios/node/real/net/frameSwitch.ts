@@ -1,11 +1,13 @@
 /**
- * The switch that joins the machines of a real run: a socket that gets every frame, and passes it on, late, or not at all.
+ * The switch that joins the machines of a real run: a socket that gets every frame, and passes it on, late, or not at
+ * all.
  *
- * A machine is a network namespace whose only device is a VXLAN one, and every VXLAN device sends to this socket. So delay, loss
- * and one-way cuts need nothing of the kernel but VXLAN, and a dropped frame is dropped in silence: no reset, no ICMP.
+ * A machine is a network namespace whose only device is a VXLAN one, and every VXLAN device sends to this socket. So
+ * delay, loss and one-way cuts need nothing of the kernel but VXLAN, and a dropped frame is dropped in silence: no
+ * reset, no ICMP.
  *
- * A narrow link passes one frame after the other. Connections that are to be reset are so by their next segment: both its ends get a
- * RST with the numbers that they expect, and the segment is gone.
+ * A narrow link passes one frame after the other. Connections that are to be reset are so by their next segment: both
+ * its ends get a RST with the numbers that they expect, and the segment is gone.
  *
  * Always holds: frames of one direction leave in the order in which they came.
  */
@@ -77,7 +79,8 @@ export class FrameSwitch {
 
   /** Connections that exist between one of `from` and one of `to`. */
   reset(from: readonly string[], to: readonly string[]): void {
-    for (const left of from) for (const right of to) if (left !== right) this.doomed.set(pairOf(left, right), new Set());
+    for (const left of from)
+      for (const right of to) if (left !== right) this.doomed.set(pairOf(left, right), new Set());
   }
 
   close(): void {
@@ -132,14 +135,17 @@ export class FrameSwitch {
       this.queues.delete(key);
       return;
     }
-    queue.timer = setTimeout(() => {
-      queue.timer = null;
-      const now = performance.now();
-      while (queue.frames[0] !== undefined && queue.frames[0].due <= now) {
-        this.pass((queue.frames.shift() as { readonly datagram: Buffer }).datagram);
-      }
-      this.arm(key, queue);
-    }, Math.max(0, Math.ceil(first.due - performance.now())));
+    queue.timer = setTimeout(
+      () => {
+        queue.timer = null;
+        const now = performance.now();
+        while (queue.frames[0] !== undefined && queue.frames[0].due <= now) {
+          this.pass((queue.frames.shift() as { readonly datagram: Buffer }).datagram);
+        }
+        this.arm(key, queue);
+      },
+      Math.max(0, Math.ceil(first.due - performance.now())),
+    );
   }
 
   private pass(datagram: Buffer): void {
@@ -149,6 +155,8 @@ export class FrameSwitch {
 }
 
 /** The same for both directions. */
-const pairOf = (left: string, right: string): string => (left < right ? `${left}\u0000${right}` : `${right}\u0000${left}`);
+const pairOf = (left: string, right: string): string =>
+  left < right ? `${left}\u0000${right}` : `${right}\u0000${left}`;
 
-const isDropped = ({ isCut, lossPercent }: LinkState): boolean => isCut || (lossPercent > 0 && Math.random() * PER_CENT < lossPercent);
+const isDropped = ({ isCut, lossPercent }: LinkState): boolean =>
+  isCut || (lossPercent > 0 && Math.random() * PER_CENT < lossPercent);

@@ -1,9 +1,10 @@
 /**
- * One direction of a proxied connection: what one end sends reaches the other late, later, or not before the link is whole again.
+ * One direction of a proxied connection: what one end sends reaches the other late, later, or not before the link is
+ * whole again.
  *
- * What a link loses or cuts off is sent again as TCP does it: after 200 ms, then after twice as long each time (the opening of a
- * connection after 1 s, 3 s, 7 s). So after a partition the bytes come when the next of these attempts is due; what was lost holds up
- * what was sent after it, but each piece is lost, and sent again, by itself.
+ * What a link loses or cuts off is sent again as TCP does it: after 200 ms, then after twice as long each time (the
+ * opening of a connection after 1 s, 3 s, 7 s). So after a partition the bytes come when the next of these attempts is
+ * due; what was lost holds up what was sent after it, but each piece is lost, and sent again, by itself.
  *
  * Always holds: what is delivered is what was sent, in that order; a sender that gets too far ahead is not read from.
  */
@@ -121,15 +122,18 @@ export class LinkPipe {
   }
 
   private next(): NodeJS.Timeout {
-    return setTimeout(() => {
-      this.arrival = null;
-      const now = performance.now();
-      for (let first = this.underWay[0]; first !== undefined && first.due <= now; first = this.underWay[0]) {
-        this.underWay.shift();
-        this.arrive(first.piece);
-      }
-      if (this.underWay.length > 0) this.arrival ??= this.next();
-    }, Math.max(0, Math.ceil((this.underWay[0]?.due ?? 0) - performance.now())));
+    return setTimeout(
+      () => {
+        this.arrival = null;
+        const now = performance.now();
+        for (let first = this.underWay[0]; first !== undefined && first.due <= now; first = this.underWay[0]) {
+          this.underWay.shift();
+          this.arrive(first.piece);
+        }
+        if (this.underWay.length > 0) this.arrival ??= this.next();
+      },
+      Math.max(0, Math.ceil((this.underWay[0]?.due ?? 0) - performance.now())),
+    );
   }
 
   private arrive(piece: Piece): void {

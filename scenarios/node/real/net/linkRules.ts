@@ -1,8 +1,8 @@
 /**
  * What the switch does with frames from one machine to another: nothing, or what the faults that stand now make of it.
  *
- * Faults overlap as in the virtual world: every partition that cuts a direction counts once, delays and losses add up, and
- * of several bandwidths the narrowest counts.
+ * Faults overlap as in the virtual world: every partition that cuts a direction counts once, delays and losses add up,
+ * and of several bandwidths the narrowest counts.
  */
 
 /** What a fault does to one direction. */
@@ -34,7 +34,7 @@ export class LinkRules {
   /** Puts an effect on every direction from one of `from` to one of `to`; the answer takes it back, once. */
   add(from: readonly string[], to: readonly string[], effect: LinkEffect): () => void {
     const keys = from.flatMap((left) => to.filter((right) => right !== left).map((right) => keyOf(left, right)));
-    for (const key of keys) this.set(key, [...this.effects.get(key) ?? [], effect]);
+    for (const key of keys) this.set(key, [...(this.effects.get(key) ?? []), effect]);
     let isOver = false;
     return () => {
       if (isOver) return;
@@ -72,8 +72,13 @@ export class LinkRules {
     const sum = (value: (effect: LinkEffect) => number | undefined): number =>
       effects.reduce((total, effect) => total + (value(effect) ?? 0), 0);
     this.states.set(key, {
-      isCut: effects.some(({ isCut }) => isCut === true), delayMs: sum(({ delayMs }) => delayMs),
-      lossPercent: Math.min(PERCENT_MAX, sum(({ lossPercent }) => lossPercent)), bytesPerSecond: narrowest(effects),
+      isCut: effects.some(({ isCut }) => isCut === true),
+      delayMs: sum(({ delayMs }) => delayMs),
+      lossPercent: Math.min(
+        PERCENT_MAX,
+        sum(({ lossPercent }) => lossPercent),
+      ),
+      bytesPerSecond: narrowest(effects),
     });
   }
 }

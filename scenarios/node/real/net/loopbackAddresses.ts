@@ -1,6 +1,7 @@
 /**
- * The addresses of a run on the loopback. Of 127.0.0.0/8 a run takes one block of 65,536; in it each machine has an address of its own,
- * where its servers listen and from where they call, and a face, which is what everybody knows of it and where the proxies are.
+ * The addresses of a run on the loopback. Of 127.0.0.0/8 a run takes one block of 65,536; in it each machine has an
+ * address of its own, where its servers listen and from where they call, and a face, which is what everybody knows of
+ * it and where the proxies are.
  *
  *     127.B.N.1    what machine N's servers are bound to        127.B.200.K   a client, or what runs on a machine before its server
  *     127.B.N.2    its face; 3 and up: its face elsewhere       127.B.255.254 held as long as the run has the block
@@ -32,8 +33,11 @@ const ADDRESS = /(?<![0-9.])[0-9]{1,3}(?:\.[0-9]{1,3}){3}(?![0-9.])/g;
 
 /** The face that stands for each address of the scenario: of its machines, and those at which one comes back. */
 export const facesOf = ({ topology, plan }: ExpandedScenario, block: number): ReadonlyMap<string, string> => {
-  if (topology.machines.length > MACHINES_MAX) throw new ScenarioError(said`more machines than ${MACHINES_MAX}, for which the loopback has addresses`);
-  const faces = new Map<string, string>(topology.machines.map(({ address }, index) => [address, `127.${block}.${index + 1}.2`] as const));
+  if (topology.machines.length > MACHINES_MAX)
+    throw new ScenarioError(said`more machines than ${MACHINES_MAX}, for which the loopback has addresses`);
+  const faces = new Map<string, string>(
+    topology.machines.map(({ address }, index) => [address, `127.${block}.${index + 1}.2`] as const),
+  );
   let next = 3;
   for (const entry of plan) {
     const address = entry.do === 'newAddress' ? entry.with?.['address'] : undefined;
@@ -44,7 +48,10 @@ export const facesOf = ({ topology, plan }: ExpandedScenario, block: number): Re
   return faces;
 };
 
-/** The same with every address of `others` replaced by what stands for it, wherever it stands: for scenarios, and back for reports. */
+/**
+ * The same with every address of `others` replaced by what stands for it, wherever it stands: for scenarios, and back
+ * for reports.
+ */
 export const withAddresses = <Data extends object>(data: Data, others: ReadonlyMap<string, string>): Data => {
   const replaced = (value: unknown): unknown => {
     if (typeof value === 'string') return value.replace(ADDRESS, (address) => others.get(address) ?? address);

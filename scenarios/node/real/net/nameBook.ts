@@ -1,6 +1,6 @@
 /**
- * The names of a real run: what each means now, and what the faults that stand make of it. Clients ask here; processes have a hosts
- * file that is written from it.
+ * The names of a real run: what each means now, and what the faults that stand make of it. Clients ask here; processes
+ * have a hosts file that is written from it.
  */
 
 /** What a resolver waits for a name server that does not answer. */
@@ -24,7 +24,7 @@ export class NameBook {
 
   /** Adds an address to what a name means. */
   add(name: string, address: string): void {
-    this.set(name, [...this.records.get(name) ?? [], address]);
+    this.set(name, [...(this.records.get(name) ?? []), address]);
   }
 
   set(name: string, addresses: readonly string[]): void {
@@ -34,7 +34,11 @@ export class NameBook {
 
   /** A machine is elsewhere: every name of it follows. */
   move(from: string, to: string): void {
-    for (const [name, addresses] of this.records) this.records.set(name, addresses.map((address) => (address === from ? to : address)));
+    for (const [name, addresses] of this.records)
+      this.records.set(
+        name,
+        addresses.map((address) => (address === from ? to : address)),
+      );
     this.changed();
   }
 
@@ -70,7 +74,9 @@ export class NameBook {
 
   /** Every name and address, as a hosts file has them. */
   hostsText(): string {
-    const lines = [...this.records.keys()].flatMap((name) => this.addressesOf(name).map((address) => `${address} ${name}\n`));
+    const lines = [...this.records.keys()].flatMap((name) =>
+      this.addressesOf(name).map((address) => `${address} ${name}\n`),
+    );
     return `127.0.0.1 localhost\n${lines.join('')}`;
   }
 }

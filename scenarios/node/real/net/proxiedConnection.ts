@@ -1,6 +1,6 @@
 /**
- * A connection between two machines of the loopback: the caller's socket, the socket to the one who is called, and a pipe for each
- * direction between them.
+ * A connection between two machines of the loopback: the caller's socket, the socket to the one who is called, and a
+ * pipe for each direction between them.
  *
  *     opening --link is whole--> calling --connected--> open --both ended, or a reset--> over
  *     opening, calling, open --an end's machine loses power--> orphaned: what the other end sends is answered with a RST
@@ -46,11 +46,15 @@ export class ProxiedConnection {
     this.to = parts.to;
     const { caller } = parts;
     this.forth = new LinkPipe({
-      link: (piece) => this.link(piece, this.from, this.to), draw: Math.random, deliver: (piece) => this.reachCalled(piece),
+      link: (piece) => this.link(piece, this.from, this.to),
+      draw: Math.random,
+      deliver: (piece) => this.reachCalled(piece),
       flow: (mayRead) => flow(caller, mayRead),
     });
     this.back = new LinkPipe({
-      link: (piece) => this.link(piece, this.to, this.from), draw: Math.random, deliver: (piece) => this.reachCaller(piece),
+      link: (piece) => this.link(piece, this.to, this.from),
+      draw: Math.random,
+      deliver: (piece) => this.reachCaller(piece),
       flow: (mayRead) => this.called !== null && flow(this.called, mayRead),
     });
     this.forth.send({ kind: 'open' });
@@ -96,10 +100,14 @@ export class ProxiedConnection {
     if (piece.kind !== 'open' || link === null) return link;
     // A connection is made by what goes there and what comes back.
     const answer = rules.between(to.machine, from.machine);
-    return answer === null ? null : {
-      ...link, isCut: link.isCut || answer.isCut, lossPercent: Math.min(100, link.lossPercent + answer.lossPercent),
-      delayMs: link.delayMs + answer.delayMs,
-    };
+    return answer === null
+      ? null
+      : {
+          ...link,
+          isCut: link.isCut || answer.isCut,
+          lossPercent: Math.min(100, link.lossPercent + answer.lossPercent),
+          delayMs: link.delayMs + answer.delayMs,
+        };
   }
 
   private reachCalled(piece: Piece): void {

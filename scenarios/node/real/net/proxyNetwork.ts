@@ -1,7 +1,7 @@
 /**
- * The machines of a real run as addresses of the loopback, for those who are not root. Whoever calls a machine calls its face, and a
- * proxy there (one for each connection, a pipe for each direction) passes on what the link between the two lets pass. By the
- * caller's address it knows which link that is.
+ * The machines of a real run as addresses of the loopback, for those who are not root. Whoever calls a machine calls
+ * its face, and a proxy there (one for each connection, a pipe for each direction) passes on what the link between the
+ * two lets pass. By the caller's address it knows which link that is.
  *
  * Always holds: a server listens where nobody but the proxies calls it, and what it announces is its machine's face.
  */
@@ -21,8 +21,8 @@ const BUS_PORT_OFFSET = 10_000;
 const LISTENING_AFTER_MS = 5;
 
 const LIMITS: readonly string[] = [
-  'a machine without power, or behind a partition, is a proxy that says nothing: who calls it is connected, and waits for an answer where it would '
-    + 'have waited for the connection',
+  'a machine without power, or behind a partition, is a proxy that says nothing: who calls it is connected, and waits for an answer where it would ' +
+    'have waited for the connection',
   'servers get addresses where their configuration has names, and hear of a changed name at their next start',
   'what waits on a link stands in the buffers of two connections: a sender is stopped later than on one of its own',
   'what is lost is a piece as a program wrote it, not a segment; acknowledgements are never lost',
@@ -30,8 +30,11 @@ const LIMITS: readonly string[] = [
 
 /** Directives that name a host, and where. */
 const HOST_PLACES: readonly { readonly words: readonly string[]; readonly place: number }[] = [
-  { words: ['replicaof'], place: 1 }, { words: ['replica-announce-ip'], place: 1 }, { words: ['cluster-announce-ip'], place: 1 },
-  { words: ['sentinel', 'monitor'], place: 3 }, { words: ['sentinel', 'announce-ip'], place: 2 },
+  { words: ['replicaof'], place: 1 },
+  { words: ['replica-announce-ip'], place: 1 },
+  { words: ['cluster-announce-ip'], place: 1 },
+  { words: ['sentinel', 'monitor'], place: 3 },
+  { words: ['sentinel', 'announce-ip'], place: 2 },
 ];
 
 /** A block of the loopback that is this run's, until the answer's `close`. */
@@ -39,16 +42,17 @@ export const takeBlock = async (first: number): Promise<{ readonly block: number
   for (let tried = 0; tried < BLOCKS; tried++) {
     const block = BLOCK_FIRST + ((first + tried) % BLOCKS);
     const lock = createServer();
-    if (await listening(lock, LOCK_PORT, lockAddress(block)) === null) return { block, close: () => lock.close() };
+    if ((await listening(lock, LOCK_PORT, lockAddress(block))) === null) return { block, close: () => lock.close() };
   }
   throw new ConfigError(said`--network proxies: port ${LOCK_PORT} is taken on all of the loopback`);
 };
 
 /** Null, or the code of the system's error. */
-const listening = (server: Server, port: number, host: string): Promise<string | null> => new Promise((resolve) => {
-  server.once('error', (error: NodeJS.ErrnoException) => resolve(error.code ?? error.message));
-  server.listen(port, host, () => resolve(null));
-});
+const listening = (server: Server, port: number, host: string): Promise<string | null> =>
+  new Promise((resolve) => {
+    server.once('error', (error: NodeJS.ErrnoException) => resolve(error.code ?? error.message));
+    server.listen(port, host, () => resolve(null));
+  });
 
 const BEFORE_PORT = /[A-Za-z0-9][A-Za-z0-9._-]*(?=:[0-9])/g;
 
@@ -82,7 +86,10 @@ export class ProxyNetwork implements WorldNetwork {
   private readonly machines: RealMachine[] = [];
   private readonly doors: Map<string, Door[]> = new Map();
   private readonly connections: Set<ProxiedConnection> = new Set();
-  /** Processes that call others from wherever the kernel likes, by the name of the server, or of the application's machine. */
+  /**
+   * Processes that call others from wherever the kernel likes, by the name of the server, or of the application's
+   * machine.
+   */
   private readonly servers: Map<string, { readonly pid: number; readonly machine: RealMachine }> = new Map();
   private clients = 0;
   private isClosed = false;
@@ -133,17 +140,27 @@ export class ProxyNetwork implements WorldNetwork {
 
   directivesOn(machine: RealMachine, spec: ProcessSpec, given: Directives): Directives {
     const own = ownAddress(this.block, machine.index);
-    const kept = given.filter(([name]) => name !== 'bind' && name !== 'bind-source-addr').map((words) => this.withAddress(words));
-    const announced: Directives = spec.kind === 'sentinel' ? [['sentinel', 'announce-ip', machine.address]]
-      : [['replica-announce-ip', machine.address], ...(isClusterNode(spec) ? [['cluster-announce-ip', machine.address]] : [])];
-    const has = (words: readonly string[]): boolean => kept.some((other) => words.slice(0, -1).every((word, place) => other[place] === word));
+    const kept = given
+      .filter(([name]) => name !== 'bind' && name !== 'bind-source-addr')
+      .map((words) => this.withAddress(words));
+    const announced: Directives =
+      spec.kind === 'sentinel'
+        ? [['sentinel', 'announce-ip', machine.address]]
+        : [
+            ['replica-announce-ip', machine.address],
+            ...(isClusterNode(spec) ? [['cluster-announce-ip', machine.address]] : []),
+          ];
+    const has = (words: readonly string[]): boolean =>
+      kept.some((other) => words.slice(0, -1).every((word, place) => other[place] === word));
     return [['bind', own], ['bind-source-addr', own], ...announced.filter((words) => !has(words)), ...kept];
   }
 
   /** As for directives: a name is the address that it means now, alone or before a port. */
   environmentOn(given: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
     const addressOf = (name: string): string => this.names.addressesOf(name)[0] ?? name;
-    return Object.fromEntries(Object.entries(given).map(([name, value]) => [name, addressOf(value).replaceAll(BEFORE_PORT, addressOf)]));
+    return Object.fromEntries(
+      Object.entries(given).map(([name, value]) => [name, addressOf(value).replaceAll(BEFORE_PORT, addressOf)]),
+    );
   }
 
   callerIs(machine: RealMachine, pid: number | null): void {
@@ -163,8 +180,11 @@ export class ProxyNetwork implements WorldNetwork {
   }
 
   reset(from: readonly string[], to: readonly string[]): string {
-    const isMeant = (one: LinkEnd, other: LinkEnd): boolean => !one.isObserver && !other.isObserver
-      && ((from.includes(one.machine) && to.includes(other.machine)) || (from.includes(other.machine) && to.includes(one.machine)));
+    const isMeant = (one: LinkEnd, other: LinkEnd): boolean =>
+      !one.isObserver &&
+      !other.isObserver &&
+      ((from.includes(one.machine) && to.includes(other.machine)) ||
+        (from.includes(other.machine) && to.includes(one.machine)));
     const found = [...this.connections].filter((connection) => isMeant(connection.from, connection.to));
     for (const connection of found) connection.reset();
     return `${found.length} connections reset`;
@@ -177,10 +197,12 @@ export class ProxyNetwork implements WorldNetwork {
     for (const doors of this.doors.values()) for (const door of doors) this.shut(door);
   }
 
-  /** A program of this user's has no hosts file of its own: a name that it is to call is the address that it means now. */
+  /**
+   * A program of this user's has no hosts file of its own: a name that it is to call is the address that it means now.
+   */
   private withAddress(words: readonly string[]): readonly string[] {
     const place = HOST_PLACES.find((known) => known.words.every((word, index) => words[index] === word))?.place ?? -1;
-    return words.map((word, index) => (index === place ? this.names.addressesOf(word)[0] ?? word : word));
+    return words.map((word, index) => (index === place ? (this.names.addressesOf(word)[0] ?? word) : word));
   }
 
   private doorsOf(machine: RealMachine): readonly Door[] {
@@ -212,7 +234,12 @@ export class ProxyNetwork implements WorldNetwork {
     const server = createServer({ allowHalfOpen: true, noDelay: true }, (caller) => this.called(door, caller));
     door.server = server;
     void listening(server, port, address).then((error) => {
-      if (error !== null) this.failed(new ConfigError(said`${door.machine.name}: ${address}:${port} cannot be listened on (${error}); another program has the port`));
+      if (error !== null)
+        this.failed(
+          new ConfigError(
+            said`${door.machine.name}: ${address}:${port} cannot be listened on (${error}); another program has the port`,
+          ),
+        );
     });
   }
 
@@ -230,8 +257,12 @@ export class ProxyNetwork implements WorldNetwork {
     const { from, localAddress } = found;
     const { machine, port } = door;
     const connection: ProxiedConnection = new ProxiedConnection({
-      rules: this.rules, from, to: { machine: machine.name, isObserver: from.isObserver }, caller,
-      target: { host: ownAddress(this.block, machine.index), port, localAddress }, over: () => this.connections.delete(connection),
+      rules: this.rules,
+      from,
+      to: { machine: machine.name, isObserver: from.isObserver },
+      caller,
+      target: { host: ownAddress(this.block, machine.index), port, localAddress },
+      over: () => this.connections.delete(connection),
     });
     this.connections.add(connection);
   }
@@ -243,9 +274,17 @@ export class ProxyNetwork implements WorldNetwork {
     if (client !== undefined) return { from: client, localAddress: remoteAddress };
     const servers = [...this.servers.values()];
     const known = this.machines.find(({ index }) => ownAddress(this.block, index) === remoteAddress);
-    const pid = known === undefined
-      ? ownerOfSocket({ address: remoteAddress, port: remotePort }, { address: localAddress, port: localPort }, servers.map((one) => one.pid)) : null;
+    const pid =
+      known === undefined
+        ? ownerOfSocket(
+            { address: remoteAddress, port: remotePort },
+            { address: localAddress, port: localPort },
+            servers.map((one) => one.pid),
+          )
+        : null;
     const machine = known ?? servers.find((one) => one.pid === pid)?.machine;
-    return machine === undefined ? null : { from: { machine: machine.name, isObserver: false }, localAddress: machine.address };
+    return machine === undefined
+      ? null
+      : { from: { machine: machine.name, isObserver: false }, localAddress: machine.address };
   }
 }

@@ -4,8 +4,8 @@
  *     tunnel namespace:  the kernel's end of every VXLAN device        --veth-->  world namespace: switch and clients
  *     machine namespace: one VXLAN device with the machine's address, and its own hosts file
  *
- * Always holds: a machine's namespace is made anew at each boot, so nothing of its old connections is left: a peer's next segment
- * is reset.
+ * Always holds: a machine's namespace is made anew at each boot, so nothing of its old connections is left: a peer's
+ * next segment is reset.
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -36,11 +36,15 @@ const DEVICE: string = `address ${HARDWARE_ADDRESS} arp off mtu ${MTU} gso_max_s
 /** Makes the two namespaces that every run has. Called by the process that starts the run. */
 export const makeGround = async ({ tunnel, world }: RunNames): Promise<void> => {
   await ip(null, [`netns add ${tunnel}`, `netns add ${world}`]).catch((error: unknown) => {
-    throw error instanceof ConfigError ? new ConfigError(said`${error.said}; --network proxies needs no namespaces`) : error;
+    throw error instanceof ConfigError
+      ? new ConfigError(said`${error.said}; --network proxies needs no namespaces`)
+      : error;
   });
   await ip(tunnel, [
-    'link set lo up', `link add hub mtu ${TUNNEL_MTU} type veth peer name hub mtu ${TUNNEL_MTU} netns ${world}`,
-    `addr add ${TUNNEL_ADDRESS}/30 dev hub`, 'link set hub up',
+    'link set lo up',
+    `link add hub mtu ${TUNNEL_MTU} type veth peer name hub mtu ${TUNNEL_MTU} netns ${world}`,
+    `addr add ${TUNNEL_ADDRESS}/30 dev hub`,
+    'link set hub up',
   ]);
   await ip(world, ['link set lo up', `addr add ${SWITCH_ADDRESS}/30 dev hub`, 'link set hub up']);
 };
@@ -79,7 +83,8 @@ export class RealNetwork implements WorldNetwork {
   }
 
   async addMachines(specs: readonly MachineOfRun[]): Promise<readonly RealMachine[]> {
-    for (const { name, zone, address } of specs) this.machines.push({ name, zone, address, index: this.machines.length + 1 });
+    for (const { name, zone, address } of specs)
+      this.machines.push({ name, zone, address, index: this.machines.length + 1 });
     await Promise.all(this.machines.map((machine) => this.bootMachine(machine)));
     return this.machines;
   }
@@ -100,7 +105,11 @@ export class RealNetwork implements WorldNetwork {
     await ip(null, [`netns add ${namespace}`]);
     await ip(this.run.tunnel, [vxlan(vni), `link set vx${vni} netns ${namespace} name eth0`]);
     await ip(namespace, [
-      'link set lo up', `link set eth0 ${DEVICE}`, `addr add ${address}/32 dev eth0`, 'link set eth0 up', 'route add default dev eth0',
+      'link set lo up',
+      `link set eth0 ${DEVICE}`,
+      `addr add ${address}/32 dev eth0`,
+      'link set eth0 up',
+      'route add default dev eth0',
     ]);
     mkdirSync(join(NAMESPACE_FILES, namespace), { recursive: true });
     this.booted.add(namespace);
@@ -156,7 +165,10 @@ export class RealNetwork implements WorldNetwork {
     return machineNamespace(this.run, index);
   }
 
-  /** In place, since processes have the files themselves. Without the name server nobody is asked but one who never answers. */
+  /**
+   * In place, since processes have the files themselves. Without the name server nobody is asked but one who never
+   * answers.
+   */
   private writeNames(namespace: string): void {
     const write = (file: string, text: string): void => writeFileSync(join(NAMESPACE_FILES, namespace, file), text);
     write('hosts', this.names.hostsText());
@@ -165,5 +177,6 @@ export class RealNetwork implements WorldNetwork {
   }
 }
 
-const vxlan = (vni: number): string => `link add vx${vni} type vxlan id ${vni} local ${TUNNEL_ADDRESS} remote ${SWITCH_ADDRESS} `
-  + `dstport ${VXLAN_PORT} dev hub nolearning`;
+const vxlan = (vni: number): string =>
+  `link add vx${vni} type vxlan id ${vni} local ${TUNNEL_ADDRESS} remote ${SWITCH_ADDRESS} ` +
+  `dstport ${VXLAN_PORT} dev hub nolearning`;

@@ -1,6 +1,6 @@
 /**
- * What a real run asks of its network, whichever it is: machines with addresses, clients with addresses of their own, names, power,
- * and faults of links by way of `LinkRules`.
+ * What a real run asks of its network, whichever it is: machines with addresses, clients with addresses of their own,
+ * names, power, and faults of links by way of `LinkRules`.
  *
  *     namespaces  a network namespace for each machine, joined by a switch of frames: `realNetwork.ts`, as root
  *     proxies     addresses of the loopback, and a proxy for each connection between two of them: `proxyNetwork.ts`, as anybody
@@ -40,7 +40,10 @@ export interface WorldNetwork {
   open(): Promise<void>;
   /** Names of the machines must be known before. */
   addMachines(specs: readonly MachineOfRun[]): Promise<readonly RealMachine[]>;
-  /** A further address: of a client, or of what runs on a machine before its process does. What an observer sends no fault holds up. */
+  /**
+   * A further address: of a client, or of what runs on a machine before its process does. What an observer sends no
+   * fault holds up.
+   */
   addClient(machine: string, isObserver?: boolean): Promise<string>;
   /** Makes the machine ready at its address; until it may speak nobody sees of it. */
   bootMachine(machine: RealMachine): Promise<void>;
@@ -58,7 +61,9 @@ export interface WorldNetwork {
   callerIs(machine: RealMachine, pid: number | null): void;
   /** Whether a server's process runs now, and as which: null when it ended. */
   serverIs(machine: RealMachine, spec: ProcessSpec, pid: number | null): void;
-  /** Ends the connections between one of `from` and one of `to` with a RST to both ends; the answer says what was done. */
+  /**
+   * Ends the connections between one of `from` and one of `to` with a RST to both ends; the answer says what was done.
+   */
   reset(from: readonly string[], to: readonly string[]): string;
   close(): void;
 }

@@ -13,23 +13,31 @@ import { FakeClusterServices } from '../../../support/fakeClusterServices.ts';
 
 /** A connection that keeps what is done to it. */
 const recording = (done: string[]): Connection => ({
-  localAddress: bytes('10.0.0.1'), localPort: 1, remoteAddress: bytes('10.0.0.2'), remotePort: 2,
+  localAddress: bytes('10.0.0.1'),
+  localPort: 1,
+  remoteAddress: bytes('10.0.0.2'),
+  remotePort: 2,
   write: (chunk: Bytes) => {
     done.push(`write ${chunk}`);
     return true;
   },
-  close: () => void done.push('close'), reset: () => void done.push('reset'), pause: () => {}, resume: () => {},
+  close: () => void done.push('close'),
+  reset: () => void done.push('reset'),
+  pause: () => {},
+  resume: () => {},
 });
 
 test('a vote that cannot be saved does not leave: the links are reset, and the process ends', () => {
   const services = new FakeClusterServices();
   services.values.set('cluster-config-file', 'nodes.conf');
-  Object.defineProperty(services.host, 'files', { get: () => ({
-    exists: () => false,
-    open: () => {
-      throw new HostFileError('full', 'no room');
-    },
-  }) });
+  Object.defineProperty(services.host, 'files', {
+    get: () => ({
+      exists: () => false,
+      open: () => {
+        throw new HostFileError('full', 'no room');
+      },
+    }),
+  });
   const cluster = new Cluster(services);
   const { state } = cluster;
   const done: { readonly out: string[]; readonly in: string[] } = { out: [], in: [] };
@@ -49,21 +57,33 @@ test('a vote that cannot be saved does not leave: the links are reset, and the p
 
 describe('what a save of nodes.conf is worth', () => {
   /** A node that has saved itself once, and the syncs since. */
-  const setUp = (): { state: ClusterState; keyspace: FakeClusterServices['keyspace']; saves: string[]; turn(): readonly string[] } => {
+  const setUp = (): {
+    state: ClusterState;
+    keyspace: FakeClusterServices['keyspace'];
+    saves: string[];
+    turn(): readonly string[];
+  } => {
     const services = new FakeClusterServices();
     services.values.set('cluster-config-file', 'nodes.conf');
     const saves: string[] = [];
     const file = { append: () => {}, syncNow: () => void saves.push('sync'), close: () => {} };
-    Object.defineProperty(services.host, 'files', { get: () => ({
-      exists: () => false, open: () => file, rename: () => void saves.push('rename'), syncDirectory: () => void saves.push('directory'),
-    }) });
+    Object.defineProperty(services.host, 'files', {
+      get: () => ({
+        exists: () => false,
+        open: () => file,
+        rename: () => void saves.push('rename'),
+        syncDirectory: () => void saves.push('directory'),
+      }),
+    });
     const cluster = new Cluster(services);
     const peer = new ClusterNode('b'.repeat(40) as Bytes, cluster.state.nowMs);
     cluster.state.addNode(peer);
     cluster.endOfTurn();
     saves.length = 0;
     return {
-      state: cluster.state, keyspace: services.keyspace, saves,
+      state: cluster.state,
+      keyspace: services.keyspace,
+      saves,
       turn: () => {
         cluster.endOfTurn();
         return saves.splice(0);

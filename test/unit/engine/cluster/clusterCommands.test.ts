@@ -2,7 +2,15 @@
 import { describe, expect, test } from 'vitest';
 import { NO_CAUSE } from '../../../../engine/core/units.ts';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
-import { bump, failover, forget, meet, replicate, reset, setConfigEpoch } from '../../../../engine/cluster/nodeCommands.ts';
+import {
+  bump,
+  failover,
+  forget,
+  meet,
+  replicate,
+  reset,
+  setConfigEpoch,
+} from '../../../../engine/cluster/nodeCommands.ts';
 import { assignSlots, flushSlots, setSlot } from '../../../../engine/cluster/slotCommands.ts';
 import { keySlot } from '../../../../engine/cluster/slots.ts';
 import type { ClusterState } from '../../../../engine/cluster/clusterState.ts';
@@ -10,8 +18,10 @@ import { BusLink } from '../../../../engine/cluster/busLink.ts';
 import { ErrorReply, OK, type Reply, Status } from '../../../../engine/protocol/reply.ts';
 import { type FakeClusterServices, fakeCluster, nameOf, nodeOf } from '../../../support/fakeClusterServices.ts';
 
-const argv = (line: string): readonly Bytes[] => line.split(' ').map((word) => bytes(/^[a-m]$/.test(word) ? nameOf(word) : word));
-const text = (reply: Reply): string => (reply instanceof ErrorReply || reply instanceof Status ? reply.text : JSON.stringify(reply));
+const argv = (line: string): readonly Bytes[] =>
+  line.split(' ').map((word) => bytes(/^[a-m]$/.test(word) ? nameOf(word) : word));
+const text = (reply: Reply): string =>
+  reply instanceof ErrorReply || reply instanceof Status ? reply.text : JSON.stringify(reply);
 const SLOT = keySlot(bytes('key'));
 
 const own = (state: ClusterState, letter: string, ...slots: readonly number[]): void => {
@@ -31,7 +41,10 @@ describe('ADDSLOTS and DELSLOTS', () => {
     expect([...state.myself.slots.ranges()]).toEqual([]);
     expect(state.mustSave).toBe(false);
     expect(assignSlots(state, argv('CLUSTER ADDSLOTSRANGE 1 2 10 12'), 2, false)).toBe(OK);
-    expect([...state.myself.slots.ranges()]).toEqual([[1, 2], [10, 12]]);
+    expect([...state.myself.slots.ranges()]).toEqual([
+      [1, 2],
+      [10, 12],
+    ]);
     expect(state.importingFrom.size).toBe(0);
     expect([state.mustSave, state.mustUpdate]).toEqual([true, true]);
   });
@@ -106,8 +119,9 @@ describe('SETSLOT', () => {
     own(state, 'm', SLOT, 1);
     state.migratingTo.set(SLOT, nodeOf(state, 'a'));
     services.keyspace.database(0).put(bytes('key'), bytes('x'));
-    expect(set(cluster, `${SLOT} NODE a`))
-      .toBe(`ERR Can't assign hashslot ${SLOT} to a different node while I still hold keys for this hash slot.`);
+    expect(set(cluster, `${SLOT} NODE a`)).toBe(
+      `ERR Can't assign hashslot ${SLOT} to a different node while I still hold keys for this hash slot.`,
+    );
     expect(state.owners[SLOT]).toBe(state.myself);
     services.keyspace.database(0).remove(bytes('key'));
     expect(set(cluster, `${SLOT} NODE a`)).toBe('OK');
@@ -116,8 +130,12 @@ describe('SETSLOT', () => {
     expect(services.asked).toEqual([`lost ${SLOT}`]);
   });
 
-  test.each([[true, 'replica', ['lost 1', 'follow 10.0.0.1:7000']], [false, 'primary', ['lost 1']]] as const)(
-    'NODE: who gave its last slot away follows, where replicas may migrate (%s)', (mayMigrate, role, asked) => {
+  test.each([
+    [true, 'replica', ['lost 1', 'follow 10.0.0.1:7000']],
+    [false, 'primary', ['lost 1']],
+  ] as const)(
+    'NODE: who gave its last slot away follows, where replicas may migrate (%s)',
+    (mayMigrate, role, asked) => {
       const cluster = fakeCluster('a');
       const { state, services } = cluster;
       services.values.set('cluster-allow-replica-migration', mayMigrate);
@@ -125,7 +143,8 @@ describe('SETSLOT', () => {
       expect(set(cluster, '1 NODE a')).toBe('OK');
       expect(state.myself.role).toBe(role);
       expect(services.asked).toEqual(asked);
-    });
+    },
+  );
 });
 
 describe('REPLICATE and FORGET', () => {
@@ -155,11 +174,17 @@ describe('REPLICATE and FORGET', () => {
 
   test('MEET makes one handshake for an address, and ports wrap as an int does', () => {
     const { state } = fakeCluster();
-    for (const line of ['CLUSTER MEET ::1 7000', 'CLUSTER MEET 0:0:0:0:0:0:0:1 7000', `CLUSTER MEET ::1 ${2 ** 32 + 7000}`]) {
+    for (const line of [
+      'CLUSTER MEET ::1 7000',
+      'CLUSTER MEET 0:0:0:0:0:0:0:1 7000',
+      `CLUSTER MEET ::1 ${2 ** 32 + 7000}`,
+    ]) {
       expect(meet(state, argv(line))).toBe(OK);
     }
     const met = [...state.nodes.values()].filter((node) => node.isHandshake && node.needsMeet);
-    expect(met.map(({ ip, port, busPort, flags }) => [ip, port, busPort, flags])).toEqual([['::1', 7000, 17_000, 32 | 128]]);
+    expect(met.map(({ ip, port, busPort, flags }) => [ip, port, busPort, flags])).toEqual([
+      ['::1', 7000, 17_000, 32 | 128],
+    ]);
   });
 });
 
@@ -182,7 +207,9 @@ describe('FAILOVER', () => {
 
   test('needs the primary, unless forced', () => {
     const { state } = following();
-    expect(text(failover(state, argv('CLUSTER FAILOVER')))).toMatch(/is down or failed, please use CLUSTER FAILOVER FORCE$/);
+    expect(text(failover(state, argv('CLUSTER FAILOVER')))).toMatch(
+      /is down or failed, please use CLUSTER FAILOVER FORCE$/,
+    );
     connect(state, 'a');
     expect(failover(state, argv('CLUSTER FAILOVER'))).toBe(OK);
     expect(state.manualFailover).toMatchObject({ canStart: false, primaryOffset: -1, replica: null });
@@ -196,7 +223,12 @@ describe('FAILOVER', () => {
   test('TAKEOVER: the next epoch and all slots, without a vote', () => {
     const { state, services } = following();
     expect(failover(state, argv('CLUSTER FAILOVER TAKEOVER'))).toBe(OK);
-    expect([state.myself.role, state.myself.configEpoch, state.currentEpoch, state.manualFailover]).toEqual(['primary', 8, 8, null]);
+    expect([state.myself.role, state.myself.configEpoch, state.currentEpoch, state.manualFailover]).toEqual([
+      'primary',
+      8,
+      8,
+      null,
+    ]);
     expect([...state.myself.slots.ranges()]).toEqual([[1, 2]]);
     expect(nodeOf(state, 'a').slots.count).toBe(0);
     expect(state.owners[3]).toBe(nodeOf(state, 'b'));
@@ -215,14 +247,24 @@ describe('RESET and epochs', () => {
   test('a primary with keys is not reset; a replica gives its data up', () => {
     const { state, services } = fakeCluster('a');
     services.keyspace.database(0).put(bytes('key'), bytes('x'));
-    expect(text(reset(state, argv('CLUSTER RESET'), services.keyspace))).toMatch(/^ERR CLUSTER RESET can't be called with /);
+    expect(text(reset(state, argv('CLUSTER RESET'), services.keyspace))).toMatch(
+      /^ERR CLUSTER RESET can't be called with /,
+    );
     state.becomeReplicaOf(nodeOf(state, 'a'));
     expect(reset(state, argv('CLUSTER RESET'), services.keyspace)).toBe(OK);
-    expect([services.keyspace.size, state.myself.role, state.myself.primary, state.nodes.size]).toEqual([0, 'primary', null, 1]);
+    expect([services.keyspace.size, state.myself.role, state.myself.primary, state.nodes.size]).toEqual([
+      0,
+      'primary',
+      null,
+      1,
+    ]);
     expect(services.asked).toContain('promote');
   });
 
-  test.each([['SOFT', 'm', 4, 6, 6], ['HARD', null, 0, 0, 0]] as const)('%s', (kind, letter, config, current, voted) => {
+  test.each([
+    ['SOFT', 'm', 4, 6, 6],
+    ['HARD', null, 0, 0, 0],
+  ] as const)('%s', (kind, letter, config, current, voted) => {
     const { state, services } = fakeCluster('a');
     own(state, 'm', 1);
     own(state, 'a', 2);
@@ -230,7 +272,13 @@ describe('RESET and epochs', () => {
     state.importingFrom.set(2, nodeOf(state, 'a'));
     Object.assign(state, { currentEpoch: 6, lastVoteEpoch: 6 });
     state.myself.configEpoch = 4;
-    state.manualFailover = { endMs: Infinity, replica: nodeOf(state, 'a'), primaryOffset: -1, canStart: false, cause: NO_CAUSE };
+    state.manualFailover = {
+      endMs: Infinity,
+      replica: nodeOf(state, 'a'),
+      primaryOffset: -1,
+      canStart: false,
+      cause: NO_CAUSE,
+    };
     expect(reset(state, argv(`CLUSTER RESET ${kind}`), services.keyspace)).toBe(OK);
     expect([state.myself.configEpoch, state.currentEpoch, state.lastVoteEpoch]).toEqual([config, current, voted]);
     expect(state.myself.name === nameOf('m')).toBe(letter === 'm');

@@ -19,26 +19,31 @@ const TIMEOUT_MS = 2000;
 test('whatever happens to a node, it is looked at as soon as it is to be pinged, or found to be silent', () => {
   const time = fc.integer({ min: 1, max: 10_000 });
   const change = fc.oneof(
-    fc.record({ what: fc.constantFrom('ping', 'pong', 'answered', 'checked'), at: time }), fc.record({ what: fc.constantFrom('lost', 'linked'), at: time }),
+    fc.record({ what: fc.constantFrom('ping', 'pong', 'answered', 'checked'), at: time }),
+    fc.record({ what: fc.constantFrom('lost', 'linked'), at: time }),
   );
-  fc.assert(fc.property(fc.array(change, { maxLength: 12 }), time, (changes, now) => {
-    const { state } = fakeCluster('a', 'b');
-    const node = nodeOf(state, 'b');
-    node.link = linkTo(node);
-    for (const { what, at } of changes) {
-      if (what === 'ping') node.pingSentMs = at;
-      else if (what === 'pong') node.pongReceivedMs = at;
-      else if (what === 'lost') node.link = null;
-      else if (what === 'linked') node.link = linkTo(node);
-      else if (what === 'checked') node.checked(TIMEOUT_MS);
-      else {
-        node.pongReceivedMs = at;
-        node.pingSentMs = 0;
+  fc.assert(
+    fc.property(fc.array(change, { maxLength: 12 }), time, (changes, now) => {
+      const { state } = fakeCluster('a', 'b');
+      const node = nodeOf(state, 'b');
+      node.link = linkTo(node);
+      for (const { what, at } of changes) {
+        if (what === 'ping') node.pingSentMs = at;
+        else if (what === 'pong') node.pongReceivedMs = at;
+        else if (what === 'lost') node.link = null;
+        else if (what === 'linked') node.link = linkTo(node);
+        else if (what === 'checked') node.checked(TIMEOUT_MS);
+        else {
+          node.pongReceivedMs = at;
+          node.pingSentMs = 0;
+        }
       }
-    }
-    const isDue = node.link === null || now - (node.pingSentMs === 0 ? node.pongReceivedMs : node.pingSentMs) > TIMEOUT_MS / 2;
-    if (isDue) expect(checkAt(state, node)).toBeLessThanOrEqual(now);
-  }), { numRuns: 1000 });
+      const isDue =
+        node.link === null || now - (node.pingSentMs === 0 ? node.pongReceivedMs : node.pingSentMs) > TIMEOUT_MS / 2;
+      if (isDue) expect(checkAt(state, node)).toBeLessThanOrEqual(now);
+    }),
+    { numRuns: 1000 },
+  );
 });
 
 test('a node that is well is left alone until half a timeout after its pong, and one that is not never is', () => {
@@ -61,7 +66,11 @@ test('times stay with their nodes when others come and go', () => {
   nodeOf(state, 'c').dataReceivedMs = 8;
   state.rename(nodeOf(state, 'b'), bytes('d'.repeat(40)));
   expect(state.nodeTimes).toHaveLength(3 * NODE_TIMES);
-  expect([nodeOf(state, 'c').pongReceivedMs, nodeOf(state, 'c').dataReceivedMs, nodeOf(state, 'd').pongReceivedMs]).toEqual([7, 8, 0]);
+  expect([
+    nodeOf(state, 'c').pongReceivedMs,
+    nodeOf(state, 'c').dataReceivedMs,
+    nodeOf(state, 'd').pongReceivedMs,
+  ]).toEqual([7, 8, 0]);
 });
 
 test('a name is found where it stands, also beside one with the same head, and no longer once its node is gone', () => {
@@ -86,7 +95,14 @@ test('gossip tells of it what holds now, after any change', () => {
   const node = nodeOf(state, 'a');
   const told = (): ReturnType<typeof readEntry> => readEntry(node.gossip as Bytes, 0);
   const before = told();
-  expect(before).toMatchObject({ name: node.name, ip: '10.0.0.1', port: 7000, busPort: 17000, pingSentSeconds: 0, pongReceivedSeconds: 0 });
+  expect(before).toMatchObject({
+    name: node.name,
+    ip: '10.0.0.1',
+    port: 7000,
+    busPort: 17000,
+    pingSentSeconds: 0,
+    pongReceivedSeconds: 0,
+  });
   node.pongReceivedMs = 3999;
   expect(told()).toEqual({ ...before, pongReceivedSeconds: 3 });
   node.pingSentMs = 5000;

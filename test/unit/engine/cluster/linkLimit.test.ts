@@ -14,21 +14,29 @@ const LIMIT = 10;
 /** A connection that takes so many chunks before it is full. */
 const socket = (): { readonly connection: Connection; readonly took: string[]; room: number } => {
   const made = {
-    took: [] as string[], room: 0,
+    took: [] as string[],
+    room: 0,
     connection: {
-      localAddress: bytes('10.0.0.1'), localPort: 1, remoteAddress: bytes('10.0.0.2'), remotePort: 2,
+      localAddress: bytes('10.0.0.1'),
+      localPort: 1,
+      remoteAddress: bytes('10.0.0.2'),
+      remotePort: 2,
       write: (chunk: Bytes): boolean => {
         made.took.push(chunk);
         return --made.room > 0;
       },
-      close: () => void made.took.push('closed'), reset: () => {}, pause: () => {}, resume: () => {},
+      close: () => void made.took.push('closed'),
+      reset: () => {},
+      pause: () => {},
+      resume: () => {},
     },
   };
   return made;
 };
 
 const user = { received: (): void => {}, lost: (): void => {} };
-const linkOf = (state: ClusterState, isInbound: boolean): BusLink => new BusLink(user, nodeOf(state, 'a'), isInbound, 0);
+const linkOf = (state: ClusterState, isInbound: boolean): BusLink =>
+  new BusLink(user, nodeOf(state, 'a'), isInbound, 0);
 const exceeded = (state: ClusterState): string => {
   const reply = clusterInfo(state);
   if (!(reply instanceof VerbatimReply)) throw new Error('no text');
@@ -66,7 +74,12 @@ test('a link over the limit is closed and counted, one at the limit is not, with
   expect([node.link?.queuedBytes, node.inboundLink?.queuedBytes, exceeded(state)]).toEqual([LIMIT, LIMIT + 1, '0']);
   services.values.set('cluster-link-sendbuf-limit', LIMIT);
   closeFullLinks(state);
-  expect([node.link?.queuedBytes, node.inboundLink, made.took, exceeded(state)]).toEqual([LIMIT, null, ['taken', 'closed'], '1']);
+  expect([node.link?.queuedBytes, node.inboundLink, made.took, exceeded(state)]).toEqual([
+    LIMIT,
+    null,
+    ['taken', 'closed'],
+    '1',
+  ]);
   node.link?.send(bytes('x'));
   closeFullLinks(state);
   expect([node.link, exceeded(state)]).toEqual([null, '2']);

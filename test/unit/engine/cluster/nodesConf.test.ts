@@ -35,7 +35,12 @@ describe('nodes.conf', () => {
     expect(state).toMatchObject({ currentEpoch: 5, lastVoteEpoch: 4 });
     expect(state.nodes.size).toBe(3);
     expect(state.myself.slots.count).toBe(5462);
-    expect(state.nodes.get(B as Bytes)).toMatchObject({ hostname: 'host-b', port: 7001, busPort: 17_001, configEpoch: 2 });
+    expect(state.nodes.get(B as Bytes)).toMatchObject({
+      hostname: 'host-b',
+      port: 7001,
+      busPort: 17_001,
+      configEpoch: 2,
+    });
     expect(state.nodes.get(C as Bytes)?.primary?.name).toBe(B);
     expect(state.migratingTo.get(77)?.name).toBe(B);
     expect(state.importingFrom.get(5461)?.name).toBe(B);
@@ -47,20 +52,31 @@ describe('nodes.conf', () => {
   });
 
   test('a damaged one is refused by its line, whatever byte was changed or wherever it ends', () => {
-    fc.assert(fc.property(fc.nat(TEXT.length - 1), fc.nat(255), fc.boolean(), (at, code, isCut) => {
-      const text = (isCut ? TEXT.slice(0, at) : TEXT.slice(0, at) + String.fromCharCode(code) + TEXT.slice(at + 1)) as Bytes;
-      try {
-        load(text);
-      } catch (failure) {
-        expect(failure).toBeInstanceOf(ConfigError);
-      }
-    }), { numRuns: 1000 });
+    fc.assert(
+      fc.property(fc.nat(TEXT.length - 1), fc.nat(255), fc.boolean(), (at, code, isCut) => {
+        const text = (
+          isCut ? TEXT.slice(0, at) : TEXT.slice(0, at) + String.fromCharCode(code) + TEXT.slice(at + 1)
+        ) as Bytes;
+        try {
+          load(text);
+        } catch (failure) {
+          expect(failure).toBeInstanceOf(ConfigError);
+        }
+      }),
+      { numRuns: 1000 },
+    );
   });
 
   test('the message names line and word', () => {
-    expect(() => load(TEXT.replace('5463-16383', '5463-16384') as Bytes)).toThrow(/line 2 of nodes\.conf.*there is no slot 16384/);
-    expect(() => load(TEXT.replace('slave,fail', 'slave,lazy') as Bytes)).toThrow(/line 3 of nodes\.conf.*unknown flag 'lazy'/);
-    expect(() => load(TEXT.replace('currentEpoch 5', 'currentEpoch five') as Bytes)).toThrow(/line 4 of nodes\.conf.*'five' is no number/);
+    expect(() => load(TEXT.replace('5463-16383', '5463-16384') as Bytes)).toThrow(
+      /line 2 of nodes\.conf.*there is no slot 16384/,
+    );
+    expect(() => load(TEXT.replace('slave,fail', 'slave,lazy') as Bytes)).toThrow(
+      /line 3 of nodes\.conf.*unknown flag 'lazy'/,
+    );
+    expect(() => load(TEXT.replace('currentEpoch 5', 'currentEpoch five') as Bytes)).toThrow(
+      /line 4 of nodes\.conf.*'five' is no number/,
+    );
     expect(() => load(TEXT.slice(0, -5) as Bytes)).toThrow(/the last line is cut off/);
     expect(() => load(TEXT.replace('myself,', '') as Bytes)).toThrow(/nodes\.conf: nobody is called myself/);
   });

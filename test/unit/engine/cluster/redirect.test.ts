@@ -3,7 +3,14 @@ import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { ClusterNode } from '../../../../engine/cluster/clusterNode.ts';
 import { type ClusterServices, ClusterState, NO_CLUSTER_BUGS } from '../../../../engine/cluster/clusterState.ts';
 import {
-  CLUSTER_DOWN, CLUSTER_READ_ONLY, CROSS_SLOT, SLOT_NOT_SERVED, type SlotRequest, TRY_AGAIN, isPlainlyHere, redirection,
+  CLUSTER_DOWN,
+  CLUSTER_READ_ONLY,
+  CROSS_SLOT,
+  SLOT_NOT_SERVED,
+  type SlotRequest,
+  TRY_AGAIN,
+  isPlainlyHere,
+  redirection,
   redirectionOfWaiting,
 } from '../../../../engine/cluster/redirect.ts';
 import { Random } from '../../../../engine/core/random.ts';
@@ -22,12 +29,26 @@ const bench = (): { state: ClusterState; other: ClusterNode; settings: Map<strin
   const settings = new Map<string, string>();
   const host = new FakeHost();
   const services: ClusterServices = {
-    host, random: new Random(bytes('\x01'.repeat(12))), bugs: NO_CLUSTER_BUGS,
+    host,
+    random: new Random(bytes('\x01'.repeat(12))),
+    bugs: NO_CLUSTER_BUGS,
     settings: {
-      version: OWN_VERSION, text: (name) => bytes(settings.get(name) ?? ''), flag: (name) => settings.get(name) === 'yes', number: (name) => Number(settings.get(name)),
+      version: OWN_VERSION,
+      text: (name) => bytes(settings.get(name) ?? ''),
+      flag: (name) => settings.get(name) === 'yes',
+      number: (name) => Number(settings.get(name)),
     },
-    isLoading: () => false, offset: () => 0, followed: () => null, follow: () => {}, promote: () => {}, dataAgeMs: () => 0,
-    keysInSlot: () => 0, deleteKeysInSlot: () => {}, pauseWrites: () => {}, publish: () => {}, slotLost: () => {},
+    isLoading: () => false,
+    offset: () => 0,
+    followed: () => null,
+    follow: () => {},
+    promote: () => {},
+    dataAgeMs: () => 0,
+    keysInSlot: () => 0,
+    deleteKeysInSlot: () => {},
+    pauseWrites: () => {},
+    publish: () => {},
+    slotLost: () => {},
   };
   const state = new ClusterState(services, bytes('0'.repeat(40)));
   const other = new ClusterNode(bytes('1'.repeat(40)), host.nowMs);
@@ -41,7 +62,14 @@ const bench = (): { state: ClusterState; other: ClusterNode; settings: Map<strin
 };
 
 const request = (keys: readonly Bytes[], more: Partial<SlotRequest> = {}): SlotRequest => ({
-  keys, isWrite: false, queuedWrites: false, isShardPubsub: false, isMigrate: false, isAsking: false, isReadOnlyClient: false, ...more,
+  keys,
+  isWrite: false,
+  queuedWrites: false,
+  isShardPubsub: false,
+  isMigrate: false,
+  isAsking: false,
+  isReadOnlyClient: false,
+  ...more,
 });
 
 const text = (reply: ErrorReply | null): string | null => reply?.text ?? null;
@@ -114,7 +142,9 @@ describe('redirection', () => {
     expect(redirection(state, request([OTHERS], { isReadOnlyClient: true }), none)).toBe(null);
     expect(redirection(state, request([OTHERS], { isShardPubsub: true }), none)).toBe(null);
     for (const write of [{ isWrite: true }, { queuedWrites: true }]) {
-      expect(text(redirection(state, request([OTHERS], { isReadOnlyClient: true, ...write }), none))).toBe('MOVED 15495 10.0.0.2:7002');
+      expect(text(redirection(state, request([OTHERS], { isReadOnlyClient: true, ...write }), none))).toBe(
+        'MOVED 15495 10.0.0.2:7002',
+      );
     }
   });
 

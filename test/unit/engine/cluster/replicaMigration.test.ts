@@ -8,7 +8,9 @@ const DELAY_MS = 5000;
 const MOST_REPLICAS = 2;
 
 /** `m` (myself) and `x` follow `a`; `o` is a primary that lost its replicas. */
-const setUp = (sibling = 'x'): { state: ClusterState; services: FakeClusterServices; try(afterMs: number): boolean } => {
+const setUp = (
+  sibling = 'x',
+): { state: ClusterState; services: FakeClusterServices; try(afterMs: number): boolean } => {
   const { state, services } = fakeCluster('a', 'o', sibling);
   services.values.set('cluster-migration-barrier', 1);
   const [primary, orphan] = [nodeOf(state, 'a'), nodeOf(state, 'o')];
@@ -21,7 +23,8 @@ const setUp = (sibling = 'x'): { state: ClusterState; services: FakeClusterServi
     state.setPrimaryOf(replica, primary);
   }
   return {
-    state, services,
+    state,
+    services,
     try: (afterMs) => {
       services.host.nowMs += afterMs;
       migrateToOrphan(state, MOST_REPLICAS);

@@ -13,7 +13,11 @@ test('who is told to forget a node tells the others, for a minute', () => {
   expect(toldExtensions(state)).toEqual({ hostname: null, shard: nameOf('5') });
   forget(state, nameOf('a'));
   services.host.advance(1000);
-  expect(toldExtensions(state)).toEqual({ hostname: null, shard: nameOf('5'), forgotten: [{ name: nameOf('a'), seconds: MINUTE - 1 }] });
+  expect(toldExtensions(state)).toEqual({
+    hostname: null,
+    shard: nameOf('5'),
+    forgotten: [{ name: nameOf('a'), seconds: MINUTE - 1 }],
+  });
   services.host.advance(MINUTE * 1000);
   expect(toldExtensions(state)).toEqual({ hostname: null, shard: nameOf('5'), forgotten: [] });
 });

@@ -23,18 +23,26 @@ describe('slots of keys', () => {
 
 describe('a set of slots', () => {
   test('holds what was added and not removed; bitmap and ranges say the same', () => {
-    fc.assert(fc.property(fc.array(fc.tuple(fc.boolean(), fc.nat(SLOTS - 1)), { maxLength: 200 }), (changes) => {
-      const set = new SlotSet();
-      const model = new Set<number>();
-      for (const [isAdded, slot] of changes) {
-        if (isAdded) { set.add(slot); model.add(slot); } else { set.delete(slot); model.delete(slot); }
-      }
-      const expected = [...model].sort((left, right) => left - right);
-      expect(set.count).toBe(model.size);
-      expect([...slotsOf(set.bitmap)]).toEqual(expected);
-      const ranged: number[] = [];
-      for (const [first, last] of set.ranges()) for (let slot = first; slot <= last; slot++) ranged.push(slot);
-      expect(ranged).toEqual(expected);
-    }));
+    fc.assert(
+      fc.property(fc.array(fc.tuple(fc.boolean(), fc.nat(SLOTS - 1)), { maxLength: 200 }), (changes) => {
+        const set = new SlotSet();
+        const model = new Set<number>();
+        for (const [isAdded, slot] of changes) {
+          if (isAdded) {
+            set.add(slot);
+            model.add(slot);
+          } else {
+            set.delete(slot);
+            model.delete(slot);
+          }
+        }
+        const expected = [...model].sort((left, right) => left - right);
+        expect(set.count).toBe(model.size);
+        expect([...slotsOf(set.bitmap)]).toEqual(expected);
+        const ranged: number[] = [];
+        for (const [first, last] of set.ranges()) for (let slot = first; slot <= last; slot++) ranged.push(slot);
+        expect(ranged).toEqual(expected);
+      }),
+    );
   });
 });

@@ -8,7 +8,11 @@ const TIMEOUT_MS = 2000;
 const SAID = /Currently unable to failover: (.*)$/;
 
 /** `m` follows `a`, which has failed just now; `b` and `c` have slots too, and give no votes. */
-const setUp = (): { state: ClusterState; services: FakeClusterServices; reasons(afterMs: number): readonly string[] } => {
+const setUp = (): {
+  state: ClusterState;
+  services: FakeClusterServices;
+  reasons(afterMs: number): readonly string[];
+} => {
   const { state, services } = fakeCluster('a', 'b', 'c');
   services.values.set('cluster-replica-validity-factor', 10);
   services.values.set('repl-ping-replica-period', 10);
@@ -20,10 +24,12 @@ const setUp = (): { state: ClusterState; services: FakeClusterServices; reasons(
   nodeOf(state, 'a').isFail = true;
   nodeOf(state, 'a').failMs = services.host.nowMs;
   return {
-    state, services,
+    state,
+    services,
     reasons: (afterMs) => {
       const before = services.host.logged.length;
-      for (const until = services.host.nowMs + afterMs; services.host.nowMs < until; services.host.nowMs += 100) handleReplicaFailover(state);
+      for (const until = services.host.nowMs + afterMs; services.host.nowMs < until; services.host.nowMs += 100)
+        handleReplicaFailover(state);
       return services.host.logged.slice(before).flatMap((line) => SAID.exec(line)?.[1] ?? []);
     },
   };
@@ -33,7 +39,9 @@ test('nothing while an election may still go well, then whatever it waits for', 
   const { reasons } = setUp();
   expect(reasons(TIMEOUT_MS + 4900)).toEqual([]);
   expect(reasons(10_000)).toEqual([
-    'Failover attempt expired.', 'Waiting the delay before I can start a new failover.', 'Waiting for votes, but majority still not reached.',
+    'Failover attempt expired.',
+    'Waiting the delay before I can start a new failover.',
+    'Waiting for votes, but majority still not reached.',
     'Failover attempt expired.',
   ]);
 });
@@ -42,7 +50,9 @@ test('a reason that stays is repeated after five minutes; what ends in between i
   const { state, services, reasons } = setUp();
   services.dataAgeMs = () => 1_000_000;
   const [said] = reasons(10_000);
-  expect(said).toMatch(/^Disconnected from master for longer than allowed\. Please check the 'cluster-replica-validity-factor'/);
+  expect(said).toMatch(
+    /^Disconnected from master for longer than allowed\. Please check the 'cluster-replica-validity-factor'/,
+  );
   expect([reasons(280_000), reasons(20_000)]).toEqual([[], [said]]);
   nodeOf(state, 'a').isFail = false;
   reasons(100);

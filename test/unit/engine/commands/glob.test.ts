@@ -3,10 +3,27 @@ import { bytes } from '../../../../engine/core/bytes.ts';
 import { globMatch } from '../../../../engine/commands/glob.ts';
 
 test.each([
-  ['*', '', false], ['*', 'abc', true], ['', '', true], ['', 'a', false], ['a', '', false], ['?', 'a', true], ['?', '', false],
-  ['h?llo', 'hello', true], ['h*llo', 'heeeello', true], ['h[ae]llo', 'hallo', true], ['h[^e]llo', 'hello', false],
-  ['h[a-b]llo', 'hbllo', true], ['h[b-a]llo', 'hallo', true], ['\\*', '*', true], ['\\*', 'a', false], ['a\\', 'a\\', true],
-  ['[\\]]', ']', true], ['[abc', 'b', true], ['*a*b', 'xaxbxb', true], ['*a*b', 'xaxbxc', false], ['a**', 'a', true],
+  ['*', '', false],
+  ['*', 'abc', true],
+  ['', '', true],
+  ['', 'a', false],
+  ['a', '', false],
+  ['?', 'a', true],
+  ['?', '', false],
+  ['h?llo', 'hello', true],
+  ['h*llo', 'heeeello', true],
+  ['h[ae]llo', 'hallo', true],
+  ['h[^e]llo', 'hello', false],
+  ['h[a-b]llo', 'hbllo', true],
+  ['h[b-a]llo', 'hallo', true],
+  ['\\*', '*', true],
+  ['\\*', 'a', false],
+  ['a\\', 'a\\', true],
+  ['[\\]]', ']', true],
+  ['[abc', 'b', true],
+  ['*a*b', 'xaxbxb', true],
+  ['*a*b', 'xaxbxc', false],
+  ['a**', 'a', true],
 ])('%j on %j: %s', (pattern, text, matches) => {
   expect(globMatch(bytes(pattern), bytes(text))).toBe(matches);
 });

@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
-import { type LongDouble, addLongDouble, longDoubleText, parseLongDouble } from '../../../../engine/commands/longDouble.ts';
+import {
+  type LongDouble,
+  addLongDouble,
+  longDoubleText,
+  parseLongDouble,
+} from '../../../../engine/commands/longDouble.ts';
 
 const sum = (...texts: readonly string[]): string => {
   const values = texts.map((text) => parseLongDouble(bytes(text)) as LongDouble);
@@ -9,9 +14,15 @@ const sum = (...texts: readonly string[]): string => {
 
 /** The results are those of redis-server 7.0.15 on x86-64. */
 test.each([
-  [['0', '0.1'], '0.1'], [['0.1', '0.2'], '0.3'], [['0.1', '-0.1'], '0'], [['0', '-0'], '0'],
-  [['100000000000000000', '0.12345678901234567'], '100000000000000000.125'], [['21', '1e3'], '1021'], [['5', '0x10'], '21'],
-  [['1e21', '10100000000000000000'], '1010100000000000000000'], [['1021', '1e-20'], '1021'],
+  [['0', '0.1'], '0.1'],
+  [['0.1', '0.2'], '0.3'],
+  [['0.1', '-0.1'], '0'],
+  [['0', '-0'], '0'],
+  [['100000000000000000', '0.12345678901234567'], '100000000000000000.125'],
+  [['21', '1e3'], '1021'],
+  [['5', '0x10'], '21'],
+  [['1e21', '10100000000000000000'], '1010100000000000000000'],
+  [['1021', '1e-20'], '1021'],
 ])('%j', (texts, text) => {
   expect(sum(...texts)).toBe(text);
 });

@@ -3,7 +3,18 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type Bytes, bytes, compare, detach, isBytes, lower, quote, toHex, upper, utf8 } from '../../../../engine/core/bytes.ts';
+import {
+  type Bytes,
+  bytes,
+  compare,
+  detach,
+  isBytes,
+  lower,
+  quote,
+  toHex,
+  upper,
+  utf8,
+} from '../../../../engine/core/bytes.ts';
 
 /** Below a megabyte, where Node begins to keep strings outside the heap. */
 const CHUNK_BYTES = 512 * 1024;
@@ -35,9 +46,11 @@ const heldBy = (cut: (chunk: Bytes) => Bytes): number => {
 
 describe('detach', () => {
   test('returns an equal string', () => {
-    fc.assert(fc.property(fc.string(), (text) => {
-      expect(detach(utf8(text))).toBe(utf8(text));
-    }));
+    fc.assert(
+      fc.property(fc.string(), (text) => {
+        expect(detach(utf8(text))).toBe(utf8(text));
+      }),
+    );
   });
 
   test('lets the chunk go that a plain slice keeps alive', () => {
@@ -49,9 +62,11 @@ describe('detach', () => {
 
 describe('text', () => {
   test('utf8 encodes as every other encoder does', () => {
-    fc.assert(fc.property(fc.string({ unit: 'binary' }), (text) => {
-      expect(utf8(text)).toBe(Buffer.from(text, 'utf8').toString('latin1'));
-    }));
+    fc.assert(
+      fc.property(fc.string({ unit: 'binary' }), (text) => {
+        expect(utf8(text)).toBe(Buffer.from(text, 'utf8').toString('latin1'));
+      }),
+    );
     expect(utf8('\ud800')).toBe('\xef\xbf\xbd');
   });
 
@@ -66,10 +81,15 @@ describe('text', () => {
   });
 
   test('compares as memcmp, then by length', () => {
-    fc.assert(fc.property(fc.uint8Array(), fc.uint8Array(), (left, right) => {
-      const ours = compare(Buffer.from(left).toString('latin1') as Bytes, Buffer.from(right).toString('latin1') as Bytes);
-      expect(Math.sign(ours)).toBe(Buffer.compare(Buffer.from(left), Buffer.from(right)));
-    }));
+    fc.assert(
+      fc.property(fc.uint8Array(), fc.uint8Array(), (left, right) => {
+        const ours = compare(
+          Buffer.from(left).toString('latin1') as Bytes,
+          Buffer.from(right).toString('latin1') as Bytes,
+        );
+        expect(Math.sign(ours)).toBe(Buffer.compare(Buffer.from(left), Buffer.from(right)));
+      }),
+    );
   });
 
   test('quotes and spells in hex', () => {

@@ -8,38 +8,50 @@ import { InvariantError } from '../../../../engine/core/errors.ts';
 const step = fc.oneof(
   // Some so long that chunks are joined.
   fc.record({
-    do: fc.constant('append' as const), text: fc.tuple(fc.string({ maxLength: 9 }), fc.constantFrom(1, 1, 400, 2000))
+    do: fc.constant('append' as const),
+    text: fc
+      .tuple(fc.string({ maxLength: 9 }), fc.constantFrom(1, 1, 400, 2000))
       .map(([text, times]) => text.repeat(times)),
   }),
-  fc.record({ do: fc.constantFrom('drop' as const, 'truncate' as const, 'read' as const), part: fc.double({ min: 0, max: 1, noNaN: true }) }),
+  fc.record({
+    do: fc.constantFrom('drop' as const, 'truncate' as const, 'read' as const),
+    part: fc.double({ min: 0, max: 1, noNaN: true }),
+  }),
 );
 
 test('is a string with a start offset', () => {
-  fc.assert(fc.property(fc.nat(1000), fc.array(step, { maxLength: 200 }), (startAt, steps) => {
-    const list = new ChunkList(startAt);
-    let start = startAt;
-    let text = '';
-    for (const one of steps) {
-      if (one.do === 'append') {
-        list.append(bytes(one.text));
-        text += one.text;
-      } else {
-        const at = start + Math.floor(one.part * text.length);
-        if (one.do === 'drop') {
-          list.dropBefore(at);
-          text = text.slice(at - start);
-          start = at;
-        } else if (one.do === 'truncate') {
-          list.truncate(at);
-          text = text.slice(0, at - start);
+  fc.assert(
+    fc.property(fc.nat(1000), fc.array(step, { maxLength: 200 }), (startAt, steps) => {
+      const list = new ChunkList(startAt);
+      let start = startAt;
+      let text = '';
+      for (const one of steps) {
+        if (one.do === 'append') {
+          list.append(bytes(one.text));
+          text += one.text;
         } else {
-          expect(list.read(at)).toBe(text.slice(at - start));
-          if (at < list.end) expect(text.slice(at - start).startsWith(list.chunkAt(at))).toBe(true);
+          const at = start + Math.floor(one.part * text.length);
+          if (one.do === 'drop') {
+            list.dropBefore(at);
+            text = text.slice(at - start);
+            start = at;
+          } else if (one.do === 'truncate') {
+            list.truncate(at);
+            text = text.slice(0, at - start);
+          } else {
+            expect(list.read(at)).toBe(text.slice(at - start));
+            if (at < list.end) expect(text.slice(at - start).startsWith(list.chunkAt(at))).toBe(true);
+          }
         }
+        expect([list.start, list.end, list.length, list.read()]).toEqual([
+          start,
+          start + text.length,
+          text.length,
+          text,
+        ]);
       }
-      expect([list.start, list.end, list.length, list.read()]).toEqual([start, start + text.length, text.length, text]);
-    }
-  }));
+    }),
+  );
 });
 
 test('refuses what it does not hold', () => {

@@ -6,21 +6,74 @@ import { particleFor } from '../../../../engine/core/particle.ts';
 const fill = (code: string, values: Record<string, string | number>) => render({ code, values });
 
 /** As each is read aloud, by its last sound. */
-const OPEN = ['n2', 'C4', '10.0.0.1:6379', 'redis', 'replica-5', 'worker', 'zone-a', 'node', 'cache', 'test', 'port', '5%', '프라이머리', '마스터'];
-const CLOSED = ['n0', 'C3', '16', 'redis-main', 'zone', 'machine', 'time', 'snapshot', 'backup', 'app', 'lock', 'web', 'group', 'king', '센티넬은', '복제본'];
+const OPEN = [
+  'n2',
+  'C4',
+  '10.0.0.1:6379',
+  'redis',
+  'replica-5',
+  'worker',
+  'zone-a',
+  'node',
+  'cache',
+  'test',
+  'port',
+  '5%',
+  '프라이머리',
+  '마스터',
+];
+const CLOSED = [
+  'n0',
+  'C3',
+  '16',
+  'redis-main',
+  'zone',
+  'machine',
+  'time',
+  'snapshot',
+  'backup',
+  'app',
+  'lock',
+  'web',
+  'group',
+  'king',
+  '센티넬은',
+  '복제본',
+];
 const LIQUID = ['n1', 'C7', '8', 'seoul', 'label', 'file', 'table', '센티널', '파일'];
 
 describe('a particle fits the last sound before it', () => {
   test.each(OPEN)('%s ends in a vowel', (word) => {
-    expect(['은', '이', '을', '과', '으로', '이라'].map((particle) => particleFor(word, particle))).toEqual(['는', '가', '를', '와', '로', '라']);
+    expect(['은', '이', '을', '과', '으로', '이라'].map((particle) => particleFor(word, particle))).toEqual([
+      '는',
+      '가',
+      '를',
+      '와',
+      '로',
+      '라',
+    ]);
   });
 
   test.each(CLOSED)('%s ends in a consonant', (word) => {
-    expect(['는', '가', '를', '와', '로', '라'].map((particle) => particleFor(word, particle))).toEqual(['은', '이', '을', '과', '으로', '이라']);
+    expect(['는', '가', '를', '와', '로', '라'].map((particle) => particleFor(word, particle))).toEqual([
+      '은',
+      '이',
+      '을',
+      '과',
+      '으로',
+      '이라',
+    ]);
   });
 
   test.each(LIQUID)('%s ends in ㄹ, behind which 로 stands as behind a vowel', (word) => {
-    expect(['은', '이', '을', '과', '으로', '이라'].map((particle) => particleFor(word, particle))).toEqual(['은', '이', '을', '과', '로', '이라']);
+    expect(['은', '이', '을', '과', '으로', '이라'].map((particle) => particleFor(word, particle))).toEqual([
+      '은',
+      '이',
+      '을',
+      '과',
+      '로',
+      '이라',
+    ]);
   });
 
   test('signs at the end are not heard, and other particles stay', () => {
@@ -44,8 +97,12 @@ test('a template asks for commas between thousands', () => {
 });
 
 test('a plural follows its value', () => {
-  expect([0, 1, 2, 1405].map((count) => fill('{count,} {count|write is|writes are} lost', { count })))
-    .toEqual(['0 writes are lost', '1 write is lost', '2 writes are lost', '1,405 writes are lost']);
+  expect([0, 1, 2, 1405].map((count) => fill('{count,} {count|write is|writes are} lost', { count }))).toEqual([
+    '0 writes are lost',
+    '1 write is lost',
+    '2 writes are lost',
+    '1,405 writes are lost',
+  ]);
 });
 
 test('a missing value leaves its place visible, and a value is never read as a template', () => {

@@ -9,13 +9,29 @@ import { Random } from '../../../../engine/core/random.ts';
 
 describe('integers', () => {
   test('the canonical form of every 64-bit integer is read, and no other text', () => {
-    fc.assert(fc.property(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), (value) => {
-      expect(parseInt64(bytes(String(value)))).toBe(value);
-      const safe = parseSafeInteger(bytes(String(value)));
-      expect(safe).toBe(Number.isSafeInteger(Number(value)) ? Number(value) : null);
-      expect(BigInt(narrow(value))).toBe(value);
-    }));
-    for (const text of ['', '-', '+1', '01', '-0', '-01', ' 1', '1 ', '1.0', '1e3', '9223372036854775808', '0x1', '1\0']) {
+    fc.assert(
+      fc.property(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), (value) => {
+        expect(parseInt64(bytes(String(value)))).toBe(value);
+        const safe = parseSafeInteger(bytes(String(value)));
+        expect(safe).toBe(Number.isSafeInteger(Number(value)) ? Number(value) : null);
+        expect(BigInt(narrow(value))).toBe(value);
+      }),
+    );
+    for (const text of [
+      '',
+      '-',
+      '+1',
+      '01',
+      '-0',
+      '-01',
+      ' 1',
+      '1 ',
+      '1.0',
+      '1e3',
+      '9223372036854775808',
+      '0x1',
+      '1\0',
+    ]) {
       expect(parseInt64(bytes(text)), text).toBeNull();
       expect(parseSafeInteger(bytes(text)), text).toBeNull();
     }
@@ -37,27 +53,33 @@ describe('the checksum of RDB files', () => {
 describe('scanning while members come and go', () => {
   test('returns whoever is there from the first call to the last', () => {
     const change = fc.record({ member: fc.nat(60), adds: fc.boolean() });
-    fc.assert(fc.property(fc.uniqueArray(fc.nat(60)), fc.array(fc.array(change, { maxLength: 8 })), fc.integer({ min: 1, max: 7 }),
-      (first, changes, count) => {
-        const set = new IndexedSet();
-        for (const member of first) set.add(bytes(String(member)));
-        const stayed = new Set(first.map(String));
-        const seen = new Set<string>();
-        const turns = [...changes];
-        let cursor = 0;
-        do {
-          cursor = scanDown(set.values(), cursor, count, (member: Bytes) => seen.add(member));
-          for (const { member, adds } of turns.shift() ?? []) {
-            const name = bytes(String(member));
-            if (adds) set.add(name);
-            else {
-              set.delete(name);
-              stayed.delete(name);
+    fc.assert(
+      fc.property(
+        fc.uniqueArray(fc.nat(60)),
+        fc.array(fc.array(change, { maxLength: 8 })),
+        fc.integer({ min: 1, max: 7 }),
+        (first, changes, count) => {
+          const set = new IndexedSet();
+          for (const member of first) set.add(bytes(String(member)));
+          const stayed = new Set(first.map(String));
+          const seen = new Set<string>();
+          const turns = [...changes];
+          let cursor = 0;
+          do {
+            cursor = scanDown(set.values(), cursor, count, (member: Bytes) => seen.add(member));
+            for (const { member, adds } of turns.shift() ?? []) {
+              const name = bytes(String(member));
+              if (adds) set.add(name);
+              else {
+                set.delete(name);
+                stayed.delete(name);
+              }
             }
-          }
-        } while (cursor !== 0);
-        for (const member of stayed) expect(seen.has(member)).toBe(true);
-      }));
+          } while (cursor !== 0);
+          for (const member of stayed) expect(seen.has(member)).toBe(true);
+        },
+      ),
+    );
   });
 });
 

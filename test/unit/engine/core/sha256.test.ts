@@ -15,8 +15,10 @@ test('texts of every length around a block', () => {
 });
 
 test('any bytes', () => {
-  fc.assert(fc.property(fc.uint8Array({ maxLength: 300 }), (array) => {
-    const text = bytes(Buffer.from(array).toString('latin1'));
-    expect(toHex(sha256(text))).toBe(theirs(text));
-  }));
+  fc.assert(
+    fc.property(fc.uint8Array({ maxLength: 300 }), (array) => {
+      const text = bytes(Buffer.from(array).toString('latin1'));
+      expect(toHex(sha256(text))).toBe(theirs(text));
+    }),
+  );
 });

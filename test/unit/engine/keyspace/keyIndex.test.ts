@@ -26,23 +26,25 @@ const KEYS = Array.from({ length: 60 }, (_, number) => bytes(`key:${number}`));
 
 test('adds, finds and removes as a map does', () => {
   const step = fc.record({ key: fc.constantFrom(...KEYS), adds: fc.boolean() });
-  fc.assert(fc.property(fc.array(step, { maxLength: 300 }), (steps) => {
-    const index = new KeyIndex<Item>();
-    const model = new Map<Bytes, Item>();
-    for (const { key, adds } of steps) {
-      const known = model.get(key);
-      expect(index.find(key)).toBe(known);
-      if (adds) {
-        const one = item(key);
-        expect(index.add(one)).toBe(known === undefined);
-        if (known === undefined) model.set(key, one);
-      } else if (known !== undefined) {
-        index.remove(known);
-        model.delete(key);
+  fc.assert(
+    fc.property(fc.array(step, { maxLength: 300 }), (steps) => {
+      const index = new KeyIndex<Item>();
+      const model = new Map<Bytes, Item>();
+      for (const { key, adds } of steps) {
+        const known = model.get(key);
+        expect(index.find(key)).toBe(known);
+        if (adds) {
+          const one = item(key);
+          expect(index.add(one)).toBe(known === undefined);
+          if (known === undefined) model.set(key, one);
+        } else if (known !== undefined) {
+          index.remove(known);
+          model.delete(key);
+        }
       }
-    }
-    check(index, model);
-  }));
+      check(index, model);
+    }),
+  );
 });
 
 test('the last entry takes the place of one that is removed', () => {

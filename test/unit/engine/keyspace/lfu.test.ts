@@ -5,7 +5,8 @@ import { Random } from '../../../../engine/core/random.ts';
 import { Lfu } from '../../../../engine/keyspace/lfu.ts';
 
 const MINUTE = 60_000;
-const lfu = (logFactor = 10, decayMinutes = 1): Lfu => new Lfu(new Random(bytes('twelve bytes')), logFactor, decayMinutes);
+const lfu = (logFactor = 10, decayMinutes = 1): Lfu =>
+  new Lfu(new Random(bytes('twelve bytes')), logFactor, decayMinutes);
 
 test('a new key starts at 5 and falls by one a minute, not below 0', () => {
   const one = lfu();

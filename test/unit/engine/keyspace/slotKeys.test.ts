@@ -46,25 +46,30 @@ const apply = (keyspace: Keyspace, model: Bytes[], { does, key }: Step): void =>
 
 test('as a list of all keys would, of each slot', () => {
   const step: fc.Arbitrary<Step> = fc.record({
-    does: fc.oneof({ weight: 10, arbitrary: fc.constantFrom('put', 'add', 'remove', 'expire') },
-      { weight: 1, arbitrary: fc.constantFrom('flush', 'takeOver') }),
+    does: fc.oneof(
+      { weight: 10, arbitrary: fc.constantFrom('put', 'add', 'remove', 'expire') },
+      { weight: 1, arbitrary: fc.constantFrom('flush', 'takeOver') },
+    ),
     key: fc.constantFrom(...KEYS),
   });
-  fc.assert(fc.property(fc.array(step, { maxLength: 80 }), (steps) => {
-    const keyspace = new Keyspace(1, HOOKS, false, keySlot);
-    keyspace.nowMs = 1_700_000_000_000;
-    const model: Bytes[] = [];
-    for (const one of steps) {
-      apply(keyspace, model, one);
-      for (const tag of TAGS) {
-        const slot = keySlot(bytes(tag));
-        const expected = model.filter((key) => key.startsWith(tag));
-        expect(keyspace.slotKeys.count(slot)).toBe(expected.length);
-        expect(keyspace.slotKeys.keys(slot, Infinity)).toEqual(expected);
-        expect(keyspace.slotKeys.keys(slot, 2)).toEqual(expected.slice(0, 2));
+  fc.assert(
+    fc.property(fc.array(step, { maxLength: 80 }), (steps) => {
+      const keyspace = new Keyspace(1, HOOKS, false, keySlot);
+      keyspace.nowMs = 1_700_000_000_000;
+      const model: Bytes[] = [];
+      for (const one of steps) {
+        apply(keyspace, model, one);
+        for (const tag of TAGS) {
+          const slot = keySlot(bytes(tag));
+          const expected = model.filter((key) => key.startsWith(tag));
+          expect(keyspace.slotKeys.count(slot)).toBe(expected.length);
+          expect(keyspace.slotKeys.keys(slot, Infinity)).toEqual(expected);
+          expect(keyspace.slotKeys.keys(slot, 2)).toEqual(expected.slice(0, 2));
+        }
       }
-    }
-  }), { numRuns: 100 });
+    }),
+    { numRuns: 100 },
+  );
 });
 
 test('outside a cluster there is none, and asking for it is a mistake', () => {

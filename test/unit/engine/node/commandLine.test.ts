@@ -8,8 +8,9 @@ const options = (...argv: string[]): string => {
 
 describe('the command line of the server', () => {
   it('takes directives with their values', () => {
-    expect(options('--port', '7000', '--replicaof', '127.0.0.1', '7001'))
-      .toBe('port "7000"\nreplicaof "127.0.0.1" "7001"');
+    expect(options('--port', '7000', '--replicaof', '127.0.0.1', '7001')).toBe(
+      'port "7000"\nreplicaof "127.0.0.1" "7001"',
+    );
   });
 
   it('takes name and values in one argument', () => {
@@ -28,7 +29,11 @@ describe('the command line of the server', () => {
 
   it('takes a file first and standard input last', () => {
     expect(parseCommandLine(['redis.conf', '--port', '1', '-'])).toEqual({
-      kind: 'start', configFile: 'redis.conf', fromStandardInput: true, sentinel: false, options: 'port "1"',
+      kind: 'start',
+      configFile: 'redis.conf',
+      fromStandardInput: true,
+      sentinel: false,
+      options: 'port "1"',
     });
     expect(parseCommandLine(['-'])).toMatchObject({ configFile: null, fromStandardInput: true });
   });
@@ -37,7 +42,10 @@ describe('the command line of the server', () => {
     expect(parseCommandLine(['-v']).kind).toBe('version');
     expect(parseCommandLine(['--help']).kind).toBe('help');
     expect(parseCommandLine(['sentinel.conf', '--sentinel'])).toMatchObject({ sentinel: true, options: 'sentinel' });
-    expect(parseCommandLine(['--sentinel', '--port', '1'])).toMatchObject({ sentinel: true, options: 'sentinel\nport "1"' });
+    expect(parseCommandLine(['--sentinel', '--port', '1'])).toMatchObject({
+      sentinel: true,
+      options: 'sentinel\nport "1"',
+    });
   });
 
   it('writes text as UTF-8', () => {

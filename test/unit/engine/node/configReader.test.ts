@@ -17,7 +17,10 @@ const write = (name: string, text: string): string => {
 
 const read = (configFile: string | null, options = ''): readonly string[] =>
   readConfiguration({
-    kind: 'start', configFile, fromStandardInput: false, sentinel: false,
+    kind: 'start',
+    configFile,
+    fromStandardInput: false,
+    sentinel: false,
     options: options === '' ? EMPTY : bytes(options),
   }).directives.map(({ name, values, place }) => `${[name, ...values].join(' ')} @ ${place}`);
 
@@ -25,7 +28,9 @@ describe('the configuration', () => {
   it('is the file, then the options', () => {
     const file = write('plain.conf', 'port 1\nhz 20\n');
     expect(read(file, 'port 2')).toEqual([
-      `port 1 @ line 1 of ${file}`, `hz 20 @ line 2 of ${file}`, 'port 2 @ line 1 of the command line',
+      `port 1 @ line 1 of ${file}`,
+      `hz 20 @ line 2 of ${file}`,
+      'port 2 @ line 1 of the command line',
     ]);
     expect(read(null)).toEqual([]);
   });
@@ -40,7 +45,10 @@ describe('the configuration', () => {
     write('20-b.part', 'port 20\n');
     write('10-a.part', 'port 10\n');
     write('.hidden.part', 'port 99\n');
-    expect(read(null, `include ${directory}/*.part`).map((line) => line.split(' @ ')[0])).toEqual(['port 10', 'port 20']);
+    expect(read(null, `include ${directory}/*.part`).map((line) => line.split(' @ ')[0])).toEqual([
+      'port 10',
+      'port 20',
+    ]);
     expect(read(null, `include ${directory}/[!1]?-b.part`)).toHaveLength(1);
     expect(read(null, `include ${directory}/*.none`)).toEqual([]);
   });

@@ -24,10 +24,13 @@ function* snapshot(count: number, onChunk: (index: number) => void = () => {}): 
 }
 
 const run = (
-  chunks: Iterator<Bytes, void>, target: ChildTarget, started: (child: Child) => void = () => {},
-): Promise<ChildResult> => new Promise((resolve) => {
-  started(new NodeHost({ dataDirectory: directory }).startChild(chunks, target, resolve));
-});
+  chunks: Iterator<Bytes, void>,
+  target: ChildTarget,
+  started: (child: Child) => void = () => {},
+): Promise<ChildResult> =>
+  new Promise((resolve) => {
+    started(new NodeHost({ dataDirectory: directory }).startChild(chunks, target, resolve));
+  });
 
 const alive = (pid: number): boolean => {
   try {
@@ -41,7 +44,11 @@ const alive = (pid: number): boolean => {
 describe('the snapshot child', () => {
   it('writes, syncs and renames a file', async () => {
     let pid = 0;
-    expect(await run(snapshot(1000), TO_FILE, (child) => { pid = child.pid; })).toEqual({ ok: true });
+    expect(
+      await run(snapshot(1000), TO_FILE, (child) => {
+        pid = child.pid;
+      }),
+    ).toEqual({ ok: true });
     expect(readFileSync(join(directory, 'dump.rdb'), 'latin1')).toBe(CHUNK.repeat(1000));
     expect(existsSync(join(directory, 'temp-1.rdb'))).toBe(false);
     expect(pid).toBeGreaterThan(1);
@@ -59,8 +66,14 @@ describe('the snapshot child', () => {
     await run(snapshot(1), target);
     let pid = 0;
     const result = await run(
-      snapshot(1e9, (index) => { if (index === 600) process.kill(pid, 'SIGKILL'); }), target,
-      (child) => { pid = child.pid; });
+      snapshot(1e9, (index) => {
+        if (index === 600) process.kill(pid, 'SIGKILL');
+      }),
+      target,
+      (child) => {
+        pid = child.pid;
+      },
+    );
     expect(result).toEqual({ ok: false, reason: 'terminated by signal 9' });
     expect(readFileSync(join(directory, 'kept.rdb'), 'latin1')).toBe(CHUNK);
   });
@@ -84,12 +97,21 @@ describe('the snapshot child', () => {
         if (walkedWhilePaused >= 0 || child === null) return;
         walkedWhilePaused = 0;
         child.pause();
-        settle(() => walked, (settled) => {
-          walkedWhilePaused = settled;
-          child?.resume();
-        });
+        settle(
+          () => walked,
+          (settled) => {
+            walkedWhilePaused = settled;
+            child?.resume();
+          },
+        );
       };
-      child = host.startChild(snapshot(total, () => { walked++; }), { kind: 'pipe', onChunk }, resolve);
+      child = host.startChild(
+        snapshot(total, () => {
+          walked++;
+        }),
+        { kind: 'pipe', onChunk },
+        resolve,
+      );
     });
     expect(result).toEqual({ ok: true });
     expect(received).toBe(total * CHUNK.length);
@@ -103,13 +125,19 @@ describe('the snapshot child', () => {
       process.stdout.write(String(child.pid));
       child.stdin.write(Buffer.from(begin, 'base64'), () => process.kill(process.pid, 'SIGKILL'));`;
     const begin = encodeFrame(bytes('temp-2.rdb')) + encodeFrame(bytes('orphan.rdb')) + encodeFrame(bytes('x'));
-    const parent = spawnSync(process.execPath, ['-e', program, '--', builtProgram('snapshotChild'), Buffer.from(begin, 'latin1').toString('base64')], { encoding: 'utf8', cwd: directory });
+    const parent = spawnSync(
+      process.execPath,
+      ['-e', program, '--', builtProgram('snapshotChild'), Buffer.from(begin, 'latin1').toString('base64')],
+      { encoding: 'utf8', cwd: directory },
+    );
     expect(parent.signal).toBe('SIGKILL');
     const pid = Number(parent.stdout);
     expect(pid).toBeGreaterThan(1);
     await vi.waitFor(() => expect(alive(pid)).toBe(false), { timeout: 10_000 });
-    expect([existsSync(join(directory, 'temp-2.rdb')), existsSync(join(directory, 'orphan.rdb'))])
-      .toEqual([false, false]);
+    expect([existsSync(join(directory, 'temp-2.rdb')), existsSync(join(directory, 'orphan.rdb'))]).toEqual([
+      false,
+      false,
+    ]);
   });
 
   it('fails at once when it is killed while paused', async () => {

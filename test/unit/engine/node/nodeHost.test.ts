@@ -6,8 +6,13 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { ms } from '../../../../engine/core/units.ts';
-import { type Connection, type ConnectionHandlers, HostFileError, type Listener, type NetError }
-  from '../../../../engine/host.ts';
+import {
+  type Connection,
+  type ConnectionHandlers,
+  HostFileError,
+  type Listener,
+  type NetError,
+} from '../../../../engine/host.ts';
 import { NodeHost } from '../../../../engine/node/nodeHost.ts';
 
 const LOCAL = bytes('127.0.0.1');
@@ -19,14 +24,20 @@ afterEach(() => {
 });
 
 const listen = (host: NodeHost, accept: (connection: Connection) => ConnectionHandlers): Promise<Listener> =>
-  new Promise((resolve, reject) => host.listen(LOCAL, 0, accept, (result) => {
-    if (typeof result === 'string') return reject(new Error(result));
-    cleanups.push(() => result.close());
-    resolve(result);
-  }));
+  new Promise((resolve, reject) =>
+    host.listen(LOCAL, 0, accept, (result) => {
+      if (typeof result === 'string') return reject(new Error(result));
+      cleanups.push(() => result.close());
+      resolve(result);
+    }),
+  );
 
-const handlers = (part: Partial<ConnectionHandlers>): ConnectionHandlers =>
-  ({ onData: () => {}, onWritable: () => {}, onClose: () => {}, ...part });
+const handlers = (part: Partial<ConnectionHandlers>): ConnectionHandlers => ({
+  onData: () => {},
+  onWritable: () => {},
+  onClose: () => {},
+  ...part,
+});
 
 const connect = (host: NodeHost, port: number, part: Partial<ConnectionHandlers>): Promise<Connection | NetError> =>
   new Promise((resolve) => host.connect(LOCAL, port, NO_OPTIONS, handlers(part), resolve));
@@ -42,16 +53,20 @@ const allBytes = bytes(Array.from({ length: 256 }, (_, code) => String.fromCharC
 describe('connections', () => {
   it('carry every byte, and the end of the stream', async () => {
     const host = new NodeHost();
-    const listener = await listen(host, (connection) => handlers({
-      onData: (chunk) => {
-        connection.write(chunk);
-        connection.close();
-      },
-    }));
+    const listener = await listen(host, (connection) =>
+      handlers({
+        onData: (chunk) => {
+          connection.write(chunk);
+          connection.close();
+        },
+      }),
+    );
     const received = await new Promise<string>((resolve) => {
       let text = '';
       void opened(host, listener.port, {
-        onData: (chunk) => { text += chunk; },
+        onData: (chunk) => {
+          text += chunk;
+        },
         onClose: (error) => resolve(`${text}|${String(error)}`),
       }).then((connection) => connection.write(allBytes));
     });
@@ -67,14 +82,16 @@ describe('connections', () => {
       if (served !== null) served.write(bytes('+'));
       served = null;
     });
-    const listener = await listen(host, (connection) => handlers({
-      onData: () => {
-        order.push('data');
-        connection.write(bytes('a'));
-        connection.write(bytes('b'));
-        served = connection;
-      },
-    }));
+    const listener = await listen(host, (connection) =>
+      handlers({
+        onData: () => {
+          order.push('data');
+          connection.write(bytes('a'));
+          connection.write(bytes('b'));
+          served = connection;
+        },
+      }),
+    );
     order.length = 0;
     const answer = await new Promise<string>((resolve) => {
       const socket = createConnection(listener.port, '127.0.0.1', () => socket.write('x'));
@@ -88,16 +105,24 @@ describe('connections', () => {
   it('answer what came before a FIN in the same segment', async () => {
     const host = new NodeHost();
     const closed: (NetError | null)[] = [];
-    const listener = await listen(host, (connection) => handlers({
-      onData: (chunk) => { connection.write(chunk); },
-      onClose: (error) => { closed.push(error); },
-    }));
+    const listener = await listen(host, (connection) =>
+      handlers({
+        onData: (chunk) => {
+          connection.write(chunk);
+        },
+        onClose: (error) => {
+          closed.push(error);
+        },
+      }),
+    );
     const answer = await new Promise<string>((resolve) => {
       let text = '';
       const socket = createConnection({ port: listener.port, host: '127.0.0.1', allowHalfOpen: true }, () => {
         socket.end('PING');
       });
-      socket.on('data', (chunk) => { text += chunk.toString(); });
+      socket.on('data', (chunk) => {
+        text += chunk.toString();
+      });
       socket.on('end', () => resolve(text));
     });
     expect(answer).toBe('PING');
@@ -111,13 +136,16 @@ describe('connections', () => {
       void opened(host, listener.port, { onClose: resolve }).then((connection) => connection.write(bytes('x')));
     });
     expect(error).toBe('reset');
-    expect(await new Promise((resolve) => host.listen(LOCAL, listener.port, () => handlers({}), resolve)))
-      .toBe('inUse');
+    expect(await new Promise((resolve) => host.listen(LOCAL, listener.port, () => handlers({}), resolve))).toBe(
+      'inUse',
+    );
     const free = createServer();
-    const port = await new Promise<number>((resolve) => free.listen(0, '127.0.0.1', () => {
-      const address = free.address();
-      free.close(() => resolve(typeof address === 'object' && address !== null ? address.port : 0));
-    }));
+    const port = await new Promise<number>((resolve) =>
+      free.listen(0, '127.0.0.1', () => {
+        const address = free.address();
+        free.close(() => resolve(typeof address === 'object' && address !== null ? address.port : 0));
+      }),
+    );
     expect(await connect(host, port, {})).toBe('refused');
   });
 
@@ -140,15 +168,14 @@ describe('connections', () => {
     let connection: Connection | null = null;
     const listener = await listen(host, (accepted) => {
       connection = accepted;
-      return handlers({
-        onData: () => send(accepted),
-        onWritable: () => send(accepted),
-      });
+      return handlers({ onData: () => send(accepted), onWritable: () => send(accepted) });
     });
     let received = 0;
     await new Promise<void>((resolve) => {
       void opened(host, listener.port, {
-        onData: (data) => { received += data.length; },
+        onData: (data) => {
+          received += data.length;
+        },
         onClose: () => resolve(),
       }).then((client) => client.write(bytes('go')));
     });
@@ -167,7 +194,12 @@ describe('connections', () => {
           received.push('resumed');
           connection.resume();
         });
-        return handlers({ onData: (chunk) => { received.push(chunk); resolve(); } });
+        return handlers({
+          onData: (chunk) => {
+            received.push(chunk);
+            resolve();
+          },
+        });
       }).then(async (listener) => (await opened(host, listener.port, {})).write(bytes('data')));
     });
     await arrived;
@@ -178,8 +210,7 @@ describe('connections', () => {
 describe('names, timers and clocks', () => {
   it('resolve an address to itself, a name to addresses and nonsense to none', async () => {
     const host = new NodeHost();
-    const resolve = (name: string): Promise<readonly Bytes[]> =>
-      new Promise((done) => host.resolve(bytes(name), done));
+    const resolve = (name: string): Promise<readonly Bytes[]> => new Promise((done) => host.resolve(bytes(name), done));
     expect(await resolve('10.1.2.3')).toEqual(['10.1.2.3']);
     expect(await resolve('localhost')).toContain('127.0.0.1');
     expect(await resolve('no such name')).toEqual([]);

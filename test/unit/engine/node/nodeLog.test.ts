@@ -10,6 +10,9 @@ it('writes lines as Redis does', () => {
 });
 
 it('drops what is below the level', () => {
-  expect([isAtLeast('verbose', 'notice'), isAtLeast('notice', 'notice'), isAtLeast('debug', 'debug')])
-    .toEqual([false, true, true]);
+  expect([isAtLeast('verbose', 'notice'), isAtLeast('notice', 'notice'), isAtLeast('debug', 'debug')]).toEqual([
+    false,
+    true,
+    true,
+  ]);
 });

@@ -1,6 +1,7 @@
 /**
- * Damaged append-only files in the virtual world: at every truncation point the start recovers a prefix (or refuses, where
- * the configuration says so), and every flipped byte gives data or a refusal that names its offset, never a crash or a hang.
+ * Damaged append-only files in the virtual world: at every truncation point the start recovers a prefix (or refuses,
+ * where the configuration says so), and every flipped byte gives data or a refusal that names its offset, never a crash
+ * or a hang.
  */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, type Note, bytes, parseConfigText, startServer } from '../../../../engine/index.ts';
@@ -22,8 +23,11 @@ interface Outcome {
 
 const words = (...argv: readonly string[]): string => encodeCommand(argv as readonly Bytes[]);
 const UNITS: readonly string[] = [
-  words('SELECT', '0') + words('SET', 'a', '1'), words('SADD', 'set', 'x', 'y'),
-  words('MULTI') + words('INCR', 'a') + words('SET', 'b', '2') + words('EXEC'), words('DEL', 'b'), words('APPEND', 'a', 'tail'),
+  words('SELECT', '0') + words('SET', 'a', '1'),
+  words('SADD', 'set', 'x', 'y'),
+  words('MULTI') + words('INCR', 'a') + words('SET', 'b', '2') + words('EXEC'),
+  words('DEL', 'b'),
+  words('APPEND', 'a', 'tail'),
 ];
 const MANIFEST = 'file base.aof seq 1 type b\nfile incr.aof seq 1 type i\n';
 
@@ -34,9 +38,12 @@ const startOn = (files: Readonly<Record<string, string>>, directives = ''): Outc
   const notes: Note[] = [];
   world.kernel.attach({ record: (record: TraceRecord) => log.push(String(record.detail?.['message'] ?? '')) });
   const process = new SimProcess(world.machine('machine'), {
-    name: 'server', notes: { note: (_process, note) => notes.push(note) },
+    name: 'server',
+    notes: { note: (_process, note) => notes.push(note) },
     program: (host) => {
-      startServer(host, parseConfigText(bytes(`appendonly yes\nsave ""\n${directives}`), 'test'), { keepsDigest: true });
+      startServer(host, parseConfigText(bytes(`appendonly yes\nsave ""\n${directives}`), 'test'), {
+        keepsDigest: true,
+      });
     },
   });
   process.directory.makeDirectory(bytes('appendonlydir'));
@@ -45,16 +52,23 @@ const startOn = (files: Readonly<Record<string, string>>, directives = ''): Outc
   world.run(1);
   const load = notes.find((note) => note.kind === 'history' && note.reason === 'load');
   return {
-    lives: process.state === 'running', log: log.join('\n'), directory: process.directory,
+    lives: process.state === 'running',
+    log: log.join('\n'),
+    directory: process.directory,
     digest: load?.kind === 'history' ? `${load.digestLo} ${load.digestHi}` : null,
     position: load?.kind === 'history' ? `${load.parent}:${load.parentOffset}` : null,
   };
 };
 
-const onIncrement = (text: string, directives?: string): Outcome => startOn({
-  'appendonlydir/appendonly.aof.manifest': MANIFEST, 'appendonlydir/base.aof': words('SET', 'base', 'b'),
-  'appendonlydir/incr.aof': text,
-}, directives);
+const onIncrement = (text: string, directives?: string): Outcome =>
+  startOn(
+    {
+      'appendonlydir/appendonly.aof.manifest': MANIFEST,
+      'appendonlydir/base.aof': words('SET', 'base', 'b'),
+      'appendonlydir/incr.aof': text,
+    },
+    directives,
+  );
 
 const WHOLE = UNITS.join('');
 /** The data after each whole unit, and after none. */
@@ -89,23 +103,37 @@ describe('an append-only file', () => {
   });
 
   /** Two increments, the first as `text` has it. */
-  const inFrontOfAnother = (text: string, directives?: string): Outcome => startOn({
-    'appendonlydir/appendonly.aof.manifest': 'file base.aof seq 1 type b\nfile incr.aof seq 1 type i\nfile last.aof seq 2 type i\n',
-    'appendonlydir/base.aof': words('SET', 'base', 'b'), 'appendonlydir/incr.aof': text,
-    'appendonlydir/last.aof': words('SELECT', '0') + words('SET', 'last', 'l'),
-  }, directives);
-  const lengthOf = (outcome: Outcome): number | undefined => outcome.directory.find(bytes('appendonlydir/incr.aof'))?.size;
+  const inFrontOfAnother = (text: string, directives?: string): Outcome =>
+    startOn(
+      {
+        'appendonlydir/appendonly.aof.manifest':
+          'file base.aof seq 1 type b\nfile incr.aof seq 1 type i\nfile last.aof seq 2 type i\n',
+        'appendonlydir/base.aof': words('SET', 'base', 'b'),
+        'appendonlydir/incr.aof': text,
+        'appendonlydir/last.aof': words('SELECT', '0') + words('SET', 'last', 'l'),
+      },
+      directives,
+    );
+  const lengthOf = (outcome: Outcome): number | undefined =>
+    outcome.directory.find(bytes('appendonlydir/incr.aof'))?.size;
 
   test('cut in front of another one is refused, but cut back all the same, so that the next start takes it', () => {
     const first = (UNITS[0] as string).length;
     const multi = UNITS.slice(0, 2).join('').length;
     const queued = multi + words('MULTI').length + words('INCR', 'a').length;
     // Inside a queued command the cut is behind the one before; the start after that takes it back to the MULTI.
-    for (const [cut, left] of [[first + 1, first], [queued + 4, queued], [queued, multi], [WHOLE.length - 1, WHOLE.length - (UNITS.at(-1) as string).length]] as const) {
+    for (const [cut, left] of [
+      [first + 1, first],
+      [queued + 4, queued],
+      [queued, multi],
+      [WHOLE.length - 1, WHOLE.length - (UNITS.at(-1) as string).length],
+    ] as const) {
       const outcome = inFrontOfAnother(WHOLE.slice(0, cut));
       expect([cut, outcome.lives, lengthOf(outcome)]).toEqual([cut, false, left]);
-      expect(outcome.log).toContain('AOF incr.aof loaded anyway because aof-load-truncated is enabled\n'
-        + 'Fatal error: the truncated file is not the last file');
+      expect(outcome.log).toContain(
+        'AOF incr.aof loaded anyway because aof-load-truncated is enabled\n' +
+          'Fatal error: the truncated file is not the last file',
+      );
       expect(inFrontOfAnother(WHOLE.slice(0, left)).lives).toBe(left !== queued);
     }
   });
@@ -127,15 +155,22 @@ describe('an append-only file', () => {
     const annotated = UNITS.map((unit, index) => `#FL:${id}:${(index + 1) * 100}\r\n${unit}`);
     const text = annotated.join('');
     for (let cut = 0; cut <= text.length; cut++) {
-      const whole = annotated.map((_, index) => annotated.slice(0, index + 1).join('').length).filter((end) => end <= cut).length;
-      expect([cut, onIncrement(text.slice(0, cut)).position]).toEqual([cut, whole === 0 ? 'null:0' : `${id}:${whole * 100}`]);
+      const whole = annotated
+        .map((_, index) => annotated.slice(0, index + 1).join('').length)
+        .filter((end) => end <= cut).length;
+      expect([cut, onIncrement(text.slice(0, cut)).position]).toEqual([
+        cut,
+        whole === 0 ? 'null:0' : `${id}:${whole * 100}`,
+      ]);
     }
   });
 
   test('of an older Redis moves into the directory', () => {
     const outcome = startOn({ 'appendonly.aof': WHOLE });
     expect(outcome.lives).toBe(true);
-    expect(outcome.log).toContain('Successfully migrated an old-style AOF file (appendonly.aof) into the AOF directory');
+    expect(outcome.log).toContain(
+      'Successfully migrated an old-style AOF file (appendonly.aof) into the AOF directory',
+    );
     expect(outcome.directory.find(bytes('appendonlydir/appendonly.aof'))?.size).toBe(WHOLE.length);
   });
 });

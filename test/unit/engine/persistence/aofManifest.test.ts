@@ -2,7 +2,13 @@
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import {
-  AofManifestError, EMPTY_MANIFEST, formatManifest, parseManifest, withNewBase, withNewIncrement, withRewrittenIncrements,
+  AofManifestError,
+  EMPTY_MANIFEST,
+  formatManifest,
+  parseManifest,
+  withNewBase,
+  withNewIncrement,
+  withRewrittenIncrements,
   withoutHistory,
 } from '../../../../engine/persistence/aofManifest.ts';
 
@@ -12,17 +18,23 @@ const fresh = withNewIncrement(withNewBase(EMPTY_MANIFEST, NAME, true), NAME);
 describe('a manifest', () => {
   test('of a new directory', () => {
     expect(formatManifest(fresh)).toBe(
-      'file appendonly.aof.1.base.rdb seq 1 type b\nfile appendonly.aof.1.incr.aof seq 1 type i\n');
+      'file appendonly.aof.1.base.rdb seq 1 type b\nfile appendonly.aof.1.incr.aof seq 1 type i\n',
+    );
     expect(parseManifest(formatManifest(fresh))).toEqual(fresh);
   });
 
   test('through a rewrite: the old base and increments become history, the last increment stays', () => {
     const during = withNewIncrement(fresh, NAME);
     const after = withRewrittenIncrements(withNewBase(during, NAME, false), 1);
-    expect(formatManifest(after)).toBe([
-      'file appendonly.aof.2.base.aof seq 2 type b', 'file appendonly.aof.1.incr.aof seq 1 type h',
-      'file appendonly.aof.1.base.rdb seq 1 type h', 'file appendonly.aof.2.incr.aof seq 2 type i', '',
-    ].join('\n'));
+    expect(formatManifest(after)).toBe(
+      [
+        'file appendonly.aof.2.base.aof seq 2 type b',
+        'file appendonly.aof.1.incr.aof seq 1 type h',
+        'file appendonly.aof.1.base.rdb seq 1 type h',
+        'file appendonly.aof.2.incr.aof seq 2 type i',
+        '',
+      ].join('\n'),
+    );
     expect(parseManifest(formatManifest(after))).toEqual(after);
     expect(withoutHistory(after).history).toEqual([]);
     expect(fresh.increments).toHaveLength(1);

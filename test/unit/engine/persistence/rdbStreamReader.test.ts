@@ -15,20 +15,36 @@ const filled = (...commands: readonly (readonly string[])[]): DirectCall => {
 };
 
 const source = filled(
-  ['SET', 'text', 'some text'], ['SET', 'number', '-70000'], ['SET', 'long', 'abc'.repeat(20)], ['PEXPIREAT', 'text', '4000000000000'],
-  ['RPUSH', 'list', 'one', '2', '-300'], ['SADD', 'ints', '1', '-5', '70000'], ['SADD', 'set', 'a', '2'],
-  ['HSET', 'pack', 'f', 'v'], ['HSET', 'table', 'f', 'y'.repeat(65)], ['ZADD', 'scores', '1', 'a', '2.5', 'b']);
+  ['SET', 'text', 'some text'],
+  ['SET', 'number', '-70000'],
+  ['SET', 'long', 'abc'.repeat(20)],
+  ['PEXPIREAT', 'text', '4000000000000'],
+  ['RPUSH', 'list', 'one', '2', '-300'],
+  ['SADD', 'ints', '1', '-5', '70000'],
+  ['SADD', 'set', 'a', '2'],
+  ['HSET', 'pack', 'f', 'v'],
+  ['HSET', 'table', 'f', 'y'.repeat(65)],
+  ['ZADD', 'scores', '1', 'a', '2.5', 'b'],
+);
 const FILE = saveRdb(source.keyspace);
 const DIGEST = redisDigest(source.keyspace);
 
 /** Feeds the chunks one after another, each read as far as it goes. */
-const read = (chunks: readonly string[], isWhole = true): { digest: string; last: StreamSlice; reader: RdbStreamReader } => {
+const read = (
+  chunks: readonly string[],
+  isWhole = true,
+): { digest: string; last: StreamSlice; reader: RdbStreamReader } => {
   const target = new DirectCall();
-  const reader = new RdbStreamReader(target.keyspace, { version: OWN_VERSION, skipExpiredBeforeMs: null, checksum: true });
+  const reader = new RdbStreamReader(target.keyspace, {
+    version: OWN_VERSION,
+    skipExpiredBeforeMs: null,
+    checksum: true,
+  });
   let last: StreamSlice = { state: 'waits', keys: 0 };
   for (const [index, chunk] of chunks.entries()) {
     reader.append(bytes(chunk));
-    do last = reader.slice(isWhole && index === chunks.length - 1); while (last.state === 'more');
+    do last = reader.slice(isWhole && index === chunks.length - 1);
+    while (last.state === 'more');
   }
   return { digest: redisDigest(target.keyspace), last, reader };
 };
@@ -52,7 +68,11 @@ describe('RdbStreamReader', () => {
   test('waits for what is missing, wherever that is, and has not stored a part of a value', () => {
     for (let at = 0; at < FILE.length; at++) {
       const target = new DirectCall();
-      const reader = new RdbStreamReader(target.keyspace, { version: OWN_VERSION, skipExpiredBeforeMs: null, checksum: true });
+      const reader = new RdbStreamReader(target.keyspace, {
+        version: OWN_VERSION,
+        skipExpiredBeforeMs: null,
+        checksum: true,
+      });
       reader.append(bytes(FILE.slice(0, at)));
       expect([at, reader.slice(false).state]).toEqual([at, 'waits']);
       for (const database of target.keyspace.databases) {
@@ -82,16 +102,25 @@ describe('RdbStreamReader', () => {
   test('checks the sum over all chunks', () => {
     const damaged = FILE.slice(0, -1) + String.fromCharCode(FILE.charCodeAt(FILE.length - 1) ^ 1);
     for (const size of [1, 7, 64]) {
-      const chunks = Array.from({ length: Math.ceil(FILE.length / size) }, (_, index) => damaged.slice(index * size, (index + 1) * size));
+      const chunks = Array.from({ length: Math.ceil(FILE.length / size) }, (_, index) =>
+        damaged.slice(index * size, (index + 1) * size),
+      );
       expect(() => read(chunks)).toThrow('RDB CRC error');
     }
   });
 
   test('a large value in many chunks is tried a few times, not once for each', () => {
-    const large = filled(['SADD', 'set', ...Array.from({ length: 20_000 }, (_, index) => `member ${index}`)], ['SET', 'behind', '1']);
+    const large = filled(
+      ['SADD', 'set', ...Array.from({ length: 20_000 }, (_, index) => `member ${index}`)],
+      ['SET', 'behind', '1'],
+    );
     const file = saveRdb(large.keyspace, false);
     const target = new DirectCall();
-    const reader = new RdbStreamReader(target.keyspace, { version: OWN_VERSION, skipExpiredBeforeMs: null, checksum: true });
+    const reader = new RdbStreamReader(target.keyspace, {
+      version: OWN_VERSION,
+      skipExpiredBeforeMs: null,
+      checksum: true,
+    });
     let tries = 0;
     const mark = (reader as unknown as { input: { rewind(): void } }).input;
     const rewind = mark.rewind.bind(mark);

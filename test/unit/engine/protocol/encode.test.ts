@@ -3,8 +3,19 @@ import { bytes } from '../../../../engine/core/bytes.ts';
 import { doubleText } from '../../../../engine/protocol/decimalText.ts';
 import { encodeCommand, encodeReply } from '../../../../engine/protocol/encode.ts';
 import {
-  BooleanReply, DoubleReply, MapReply, NO_REPLY, NULL_ARRAY, OK, PushReply, RawReply, type Reply, SetReply, Status,
-  VerbatimReply, error,
+  BooleanReply,
+  DoubleReply,
+  MapReply,
+  NO_REPLY,
+  NULL_ARRAY,
+  OK,
+  PushReply,
+  RawReply,
+  type Reply,
+  SetReply,
+  Status,
+  VerbatimReply,
+  error,
 } from '../../../../engine/protocol/reply.ts';
 
 describe('encodeReply', () => {
@@ -39,8 +50,9 @@ describe('encodeReply', () => {
     expect(encodeReply(items, 2)).toBe(`*700\r\n${wire}`);
     expect(encodeCommand(items)).toBe(`*700\r\n${wire}`);
     expect(encodeReply([items, items, 1], 3)).toBe(`*3\r\n*700\r\n${wire}*700\r\n${wire}:1\r\n`);
-    expect(encodeReply(new MapReply(items.map((item) => [item, 1])), 3))
-      .toBe(`%700\r\n${items.map((item) => `$${item.length}\r\n${item}\r\n:1\r\n`).join('')}`);
+    expect(encodeReply(new MapReply(items.map((item) => [item, 1])), 3)).toBe(
+      `%700\r\n${items.map((item) => `$${item.length}\r\n${item}\r\n:1\r\n`).join('')}`,
+    );
   });
 
   test('a command is an array of bulks', () => {
@@ -50,10 +62,24 @@ describe('encodeReply', () => {
 
 /** The right column is what C's printf("%.17g") prints. */
 test.each([
-  [0, '0'], [-0, '-0'], [3, '3'], [0.1, '0.10000000000000001'], [1e21, '1e+21'], [1e17, '1e+17'], [123456789012345680, '1.2345678901234568e+17'],
-  [1e16, '10000000000000000'], [0.0001, '0.0001'], [0.00001, '1.0000000000000001e-05'], [5e-324, '4.9406564584124654e-324'],
-  [1.7976931348623157e308, '1.7976931348623157e+308'], [3.0000000000000004, '3.0000000000000004'], [-2.5, '-2.5'],
-  [2 ** -25, '2.9802322387695312e-08'], [2 ** 60, '1.152921504606847e+18'], [NaN, 'nan'], [Infinity, 'inf'],
+  [0, '0'],
+  [-0, '-0'],
+  [3, '3'],
+  [0.1, '0.10000000000000001'],
+  [1e21, '1e+21'],
+  [1e17, '1e+17'],
+  [123456789012345680, '1.2345678901234568e+17'],
+  [1e16, '10000000000000000'],
+  [0.0001, '0.0001'],
+  [0.00001, '1.0000000000000001e-05'],
+  [5e-324, '4.9406564584124654e-324'],
+  [1.7976931348623157e308, '1.7976931348623157e+308'],
+  [3.0000000000000004, '3.0000000000000004'],
+  [-2.5, '-2.5'],
+  [2 ** -25, '2.9802322387695312e-08'],
+  [2 ** 60, '1.152921504606847e+18'],
+  [NaN, 'nan'],
+  [Infinity, 'inf'],
 ])('doubleText(%d)', (value, text) => {
   expect(doubleText(value)).toBe(text);
 });

@@ -15,8 +15,11 @@ const decode = (text: string, change: (decoder: RequestDecoder) => void = () => 
 
 describe('requests', () => {
   test('multibulk and inline requests, one after the other', () => {
-    expect(decode('*2\r\n$3\r\nGET\r\n$1\r\na\r\nset "b c" \'d\'\r\nPING\n')).toEqual(
-      [['GET', 'a'], ['set', 'b c', 'd'], ['PING']]);
+    expect(decode('*2\r\n$3\r\nGET\r\n$1\r\na\r\nset "b c" \'d\'\r\nPING\n')).toEqual([
+      ['GET', 'a'],
+      ['set', 'b c', 'd'],
+      ['PING'],
+    ]);
   });
 
   test('quotes and escapes of inline requests', () => {
@@ -101,7 +104,7 @@ describe('malformed requests', () => {
     expect(decode('*1\r\n$4\r\nAUTH\r\n', stranger)).toEqual([['AUTH']]);
   });
 
-  test('an inline command in the primary\'s stream means that it is out of step; a newline does not', () => {
+  test("an inline command in the primary's stream means that it is out of step; a newline does not", () => {
     const stream = (decoder: RequestDecoder): void => {
       decoder.isPrimaryStream = true;
     };

@@ -11,11 +11,24 @@ const argv = (line: string): readonly Bytes[] => line.split(' ').map((word) => b
 test('one command goes bare, more are wrapped, and SELECT comes before MULTI', () => {
   const one = new StreamUnit([{ database: 0, argv: argv('SET a 1') }], true);
   expect(one.encode(0)).toEqual({ text: wire('SET a 1'), database: 0 });
-  const two = new StreamUnit([{ database: 2, argv: argv('SET a 1') }, { database: 5, argv: argv('DEL b') }], true);
+  const two = new StreamUnit(
+    [
+      { database: 2, argv: argv('SET a 1') },
+      { database: 5, argv: argv('DEL b') },
+    ],
+    true,
+  );
   expect(two.encode(-1)).toEqual({
-    text: wire('SELECT 2', 'MULTI', 'SET a 1', 'SELECT 5', 'DEL b', 'EXEC'), database: 5,
+    text: wire('SELECT 2', 'MULTI', 'SET a 1', 'SELECT 5', 'DEL b', 'EXEC'),
+    database: 5,
   });
-  const loose = new StreamUnit([{ database: 0, argv: argv('DEL a') }, { database: 0, argv: argv('DEL b') }], false);
+  const loose = new StreamUnit(
+    [
+      { database: 0, argv: argv('DEL a') },
+      { database: 0, argv: argv('DEL b') },
+    ],
+    false,
+  );
   expect(loose.encode(0).text).toBe(wire('DEL a', 'DEL b'));
 });
 
@@ -32,7 +45,8 @@ test('what is for replicas only goes into no file', () => {
 test('what a file does not get counts for its MULTI and EXEC, as in redis-server', () => {
   const set = { database: 5, argv: argv('SET a 1') };
   const publish = { database: 4, argv: argv('PUBLISH c m'), target: 'replicas' as const };
-  const text = (...commands: (typeof set)[]): string | undefined => new StreamUnit(commands, true).forFile()?.encode(0).text;
+  const text = (...commands: (typeof set)[]): string | undefined =>
+    new StreamUnit(commands, true).forFile()?.encode(0).text;
   expect(text(publish, set)).toBe(wire('SELECT 4', 'MULTI', 'SELECT 5', 'SET a 1', 'EXEC'));
   expect(text(set, publish)).toBe(wire('SELECT 5', 'MULTI', 'SET a 1', 'SELECT 4', 'EXEC'));
   expect(text(set, publish, set)).toBe(wire('SELECT 5', 'MULTI', 'SET a 1', 'SET a 1', 'EXEC'));

@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
 import {
-  configAlias, configName, infoReplicaIndex, infoReplicaName, roleOfWord, roleWord,
+  configAlias,
+  configName,
+  infoReplicaIndex,
+  infoReplicaName,
+  roleOfWord,
+  roleWord,
 } from '../../../../engine/protocol/wireNames.ts';
 
 test('roles go to the wire and back', () => {

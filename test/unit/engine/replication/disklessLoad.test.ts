@@ -1,6 +1,7 @@
 /**
- * `repl-diskless-load` on real servers in a virtual world: where the snapshot goes, what clients see meanwhile, and what is
- * left when the link goes in the middle. The figures are those of redis-server 7.0.15 (`test/interop/disklessLoad.test.ts`).
+ * `repl-diskless-load` on real servers in a virtual world: where the snapshot goes, what clients see meanwhile, and
+ * what is left when the link goes in the middle. The figures are those of redis-server 7.0.15
+ * (`test/interop/disklessLoad.test.ts`).
  */
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { HistoryNote } from '../../../../engine/index.ts';
@@ -31,7 +32,10 @@ const hasSnapshot = (node: Node): boolean => node.process.directory.find(bytes('
 
 const fill = (session: Session, keys: number): void => {
   for (let from = 0; from < keys; from += 500) {
-    const words = Array.from({ length: Math.min(500, keys - from) }, (_, index) => [`k${from + index}`, 'v'.repeat(VALUE_BYTES)]).flat();
+    const words = Array.from({ length: Math.min(500, keys - from) }, (_, index) => [
+      `k${from + index}`,
+      'v'.repeat(VALUE_BYTES),
+    ]).flat();
     session.ask('MSET', ...words);
   }
 };
@@ -60,10 +64,14 @@ const apart = (configuration: string, keys: number, own: boolean): Pair => {
 
 /** So that a snapshot of thousands of keys takes its time. */
 const slowDown = (primary: Node, replica: Node): void => {
-  deployment.world.network.changeLinks([primary.machine.stack], [replica.machine.stack], { bandwidthBytesPerMs: 20_000 });
+  deployment.world.network.changeLinks([primary.machine.stack], [replica.machine.stack], {
+    bandwidthBytesPerMs: 20_000,
+  });
 };
 
-/** The link goes while the snapshot is on its way; no other one is begun for some seconds. Runs until it was noticed. */
+/**
+ * The link goes while the snapshot is on its way; no other one is begun for some seconds. Runs until it was noticed.
+ */
 const cutInTheMiddle = ({ one, two, replica }: Pair): void => {
   replica.notes.length = 0;
   one.ask('CONFIG', 'SET', 'repl-diskless-sync-delay', '5');
@@ -86,8 +94,8 @@ const untilLoading = (two: Session, name: 'loading' | 'async_loading'): void => 
 };
 
 /**
- * A replica that has an old state of the primary's data under the same replication ID and needs all of it anew, since the
- * backlog no longer holds what it missed.
+ * A replica that has an old state of the primary's data under the same replication ID and needs all of it anew, since
+ * the backlog no longer holds what it missed.
  */
 const fallenBehind = (configuration: string, keys: number): Pair => {
   const primary = deployment.server('primary', 'rdbcompression no\nrepl-backlog-size 16384\nrepl-timeout 5');
@@ -125,8 +133,10 @@ describe('on-empty-db', () => {
     expect(last?.reason).toBe('full-sync');
     expect(field(two, 'replication', 'master_repl_offset')).toBe(field(one, 'replication', 'master_repl_offset'));
     // At equal offsets, equal data.
-    const lastOf = (node: Node): string | undefined => node.notes.flatMap((note) =>
-      (note.kind === 'stream' ? [`${note.offset} ${note.digestLo} ${note.digestHi}`] : [])).at(-1);
+    const lastOf = (node: Node): string | undefined =>
+      node.notes
+        .flatMap((note) => (note.kind === 'stream' ? [`${note.offset} ${note.digestLo} ${note.digestHi}`] : []))
+        .at(-1);
     expect(lastOf(replica)).toBeDefined();
     expect(lastOf(replica)).toBe(lastOf(primary));
   });
@@ -160,7 +170,10 @@ describe('on-empty-db', () => {
     expect(field(two, 'persistence', 'loading')).toBe('0');
     expect(two.ask('DBSIZE')).toBe(0);
     expect(histories(replica)).toEqual([]);
-    expect(replica.notes.flatMap((note) => (note.kind === 'sync' ? [note.state] : [])).slice(0, 2)).toEqual(['connect', 'connecting']);
+    expect(replica.notes.flatMap((note) => (note.kind === 'sync' ? [note.state] : [])).slice(0, 2)).toEqual([
+      'connect',
+      'connecting',
+    ]);
     run(8);
     expect(two.ask('DBSIZE')).toBe(KEYS);
     expect(histories(replica).map(({ reason }) => reason)).toEqual(['full-sync']);

@@ -1,4 +1,6 @@
-/** What a primary tells of its replicas and does to slow and silent ones; what wrong credentials and late replicas meet. */
+/**
+ * What a primary tells of its replicas and does to slow and silent ones; what wrong credentials and late replicas meet.
+ */
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { HistoryNote } from '../../../../engine/index.ts';
 import type { TraceRecord } from '../../../../sim/trace/traceEvent.ts';
@@ -9,7 +11,9 @@ let log: string[];
 beforeEach(() => {
   deployment = new Deployment();
   log = [];
-  deployment.world.kernel.attach({ record: (record: TraceRecord) => log.push(String(record.detail?.['message'] ?? '')) });
+  deployment.world.kernel.attach({
+    record: (record: TraceRecord) => log.push(String(record.detail?.['message'] ?? '')),
+  });
 });
 
 const run = (seconds: number): void => deployment.world.run(seconds);
@@ -45,7 +49,9 @@ describe('what a replica announces', () => {
     const primary = deployment.server('primary');
     const replica = replicaOf(primary, 'replica');
     run(2);
-    expect(field(deployment.session(primary), 'slave0')).toMatch(new RegExp(`^ip=${replica.machine.address},port=${PORT},state=online`));
+    expect(field(deployment.session(primary), 'slave0')).toMatch(
+      new RegExp(`^ip=${replica.machine.address},port=${PORT},state=online`),
+    );
   });
 
   test('priority and whether it is to be listed are in its own INFO, and follow CONFIG SET', () => {
@@ -78,7 +84,9 @@ describe('credentials', () => {
     const primary = deployment.server('primary', 'requirepass good');
     const two = deployment.session(replicaOf(primary, 'replica'));
     run(3);
-    expect(saidTimes('(Non critical) Master does not understand REPLCONF listening-port: -NOAUTH Authentication required.')).toBeGreaterThan(0);
+    expect(
+      saidTimes('(Non critical) Master does not understand REPLCONF listening-port: -NOAUTH Authentication required.'),
+    ).toBeGreaterThan(0);
     expect(saidTimes('Unexpected reply to PSYNC from master: -NOAUTH Authentication required.')).toBeGreaterThan(0);
     expect(field(two, 'master_link_status')).toBe('down');
   });
@@ -86,12 +94,21 @@ describe('credentials', () => {
 
 describe('a full synchronisation that does not get on', () => {
   /** A primary with much to send over a slow link, and a replica that begins to take it. */
-  const slow = (configuration: string, bytesPerMs: number, diskless = 'yes'): { primary: Node; replica: Node; one: Session } => {
-    const primary = deployment.server('primary', `rdbcompression no\nrepl-ping-replica-period 1\nrepl-diskless-sync ${diskless}\n${configuration}`);
+  const slow = (
+    configuration: string,
+    bytesPerMs: number,
+    diskless = 'yes',
+  ): { primary: Node; replica: Node; one: Session } => {
+    const primary = deployment.server(
+      'primary',
+      `rdbcompression no\nrepl-ping-replica-period 1\nrepl-diskless-sync ${diskless}\n${configuration}`,
+    );
     const one = deployment.session(primary);
     fill(one, 20);
     const replica = deployment.server('replica', 'repl-timeout 4');
-    deployment.world.network.changeLinks([primary.machine.stack], [replica.machine.stack], { bandwidthBytesPerMs: bytesPerMs });
+    deployment.world.network.changeLinks([primary.machine.stack], [replica.machine.stack], {
+      bandwidthBytesPerMs: bytesPerMs,
+    });
     deployment.session(replica).ask('REPLICAOF', primary.machine.address, String(PORT));
     run(1.5);
     return { primary, replica, one };
@@ -126,7 +143,9 @@ describe('a full synchronisation that does not get on', () => {
     const one = deployment.session(primary);
     fill(one, 20);
     const replica = deployment.server('replica', `repl-timeout 4\nrepl-diskless-load ${mode}`);
-    deployment.world.network.changeLinks([primary.machine.stack], [replica.machine.stack], { bandwidthBytesPerMs: 2000 });
+    deployment.world.network.changeLinks([primary.machine.stack], [replica.machine.stack], {
+      bandwidthBytesPerMs: 2000,
+    });
     const two = deployment.session(replica);
     two.ask('REPLICAOF', primary.machine.address, String(PORT));
     run(1.5);
@@ -142,17 +161,24 @@ describe('a full synchronisation that does not get on', () => {
     expect(two.ask('DBSIZE')).toBe(200);
   });
 
-  test.each(['yes', 'no'])('a replica whose stream outgrows its limit meanwhile is dropped (diskless %s), and comes again', (diskless) => {
-    const { one, replica } = slow('client-output-buffer-limit replica 1mb 0 0\nrepl-backlog-size 16384', 2000, diskless);
-    expect(field(one, 'connected_slaves')).toBe('1');
-    for (let count = 0; count < 12; count++) one.ask('SET', 'hot', 'w'.repeat(100_000));
-    expect(saidTimes('scheduled to be closed ASAP for overcoming of output buffer limits.')).toBe(1);
-    expect(field(one, 'connected_slaves')).toBe('0');
-    run(60);
-    expect(field(one, 'connected_slaves')).toBe('1');
-    expect(deployment.session(replica).ask('STRLEN', 'hot')).toBe(100_000);
-    expect(histories(replica)).toEqual(['start', 'full-sync']);
-  });
+  test.each(['yes', 'no'])(
+    'a replica whose stream outgrows its limit meanwhile is dropped (diskless %s), and comes again',
+    (diskless) => {
+      const { one, replica } = slow(
+        'client-output-buffer-limit replica 1mb 0 0\nrepl-backlog-size 16384',
+        2000,
+        diskless,
+      );
+      expect(field(one, 'connected_slaves')).toBe('1');
+      for (let count = 0; count < 12; count++) one.ask('SET', 'hot', 'w'.repeat(100_000));
+      expect(saidTimes('scheduled to be closed ASAP for overcoming of output buffer limits.')).toBe(1);
+      expect(field(one, 'connected_slaves')).toBe('0');
+      run(60);
+      expect(field(one, 'connected_slaves')).toBe('1');
+      expect(deployment.session(replica).ask('STRLEN', 'hot')).toBe(100_000);
+      expect(histories(replica)).toEqual(['start', 'full-sync']);
+    },
+  );
 });
 
 describe('a replica with old data', () => {
@@ -195,9 +221,12 @@ test('when the replica goes that a diskless transfer waited for, it goes on for 
   const primary = deployment.server('primary', 'rdbcompression no\nrepl-diskless-sync-delay 1');
   fill(deployment.session(primary), 20);
   const [stuck, other] = [deployment.server('stuck'), deployment.server('other')];
-  deployment.world.network.changeLinks([primary.machine.stack], [stuck.machine.stack, other.machine.stack], { bandwidthBytesPerMs: 2000 });
+  deployment.world.network.changeLinks([primary.machine.stack], [stuck.machine.stack, other.machine.stack], {
+    bandwidthBytesPerMs: 2000,
+  });
   const two = deployment.session(other);
-  for (const session of [deployment.session(stuck), two]) session.ask('REPLICAOF', primary.machine.address, String(PORT));
+  for (const session of [deployment.session(stuck), two])
+    session.ask('REPLICAOF', primary.machine.address, String(PORT));
   // One child serves both.
   run(2.5);
   stuck.process.pause();
@@ -208,7 +237,10 @@ test('when the replica goes that a diskless transfer waited for, it goes on for 
   expect(field(two, 'master_link_status')).toBe('up');
 });
 
-test.each([['', '0'], ['save 3600 1000', '1']])('a save that only a replica waited for ends with it, unless there are save points: "%s"', (save, running) => {
+test.each([
+  ['', '0'],
+  ['save 3600 1000', '1'],
+])('a save that only a replica waited for ends with it, unless there are save points: "%s"', (save, running) => {
   const primary = deployment.server('primary', `repl-diskless-sync no\nrdb-key-save-delay 10000\n${save}`);
   const one = deployment.session(primary);
   for (let key = 0; key < 500; key++) one.ask('SET', `k${key}`, 'v');
@@ -222,7 +254,10 @@ test.each([['', '0'], ['save 3600 1000', '1']])('a save that only a replica wait
 
 describe('the backlog’s time to live', () => {
   /** A replica that is away for `seconds`. */
-  const awayFor = (seconds: number, ttl: number): { primary: Node; replica: Node; id: string | undefined; one: Session } => {
+  const awayFor = (
+    seconds: number,
+    ttl: number,
+  ): { primary: Node; replica: Node; id: string | undefined; one: Session } => {
     const primary = deployment.server('primary', `repl-backlog-ttl ${ttl}`);
     const one = deployment.session(primary);
     const replica = replicaOf(primary, 'replica');

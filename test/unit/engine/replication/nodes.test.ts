@@ -16,10 +16,15 @@ const follow = (session: Session, node: Node): void =>
 const info = (session: Session, section = 'replication'): ReadonlyMap<string, string> => {
   const reply = session.ask('INFO', section);
   const text = typeof reply === 'string' ? reply : (reply as { text: string }).text;
-  return new Map(text.split('\r\n').filter((line) => line.includes(':')).map((line) => {
-    const colon = line.indexOf(':');
-    return [line.slice(0, colon), line.slice(colon + 1)];
-  }));
+  return new Map(
+    text
+      .split('\r\n')
+      .filter((line) => line.includes(':'))
+      .map((line) => {
+        const colon = line.indexOf(':');
+        return [line.slice(0, colon), line.slice(colon + 1)];
+      }),
+  );
 };
 const field = (session: Session, name: string): string | undefined => info(session).get(name);
 const histories = (node: Node): string[] =>
@@ -69,11 +74,15 @@ describe('databases', () => {
     one.ask('SELECT', '3');
     one.ask('SET', 'before', '1');
     run(0.1);
-    expect(textOf(one.ask('CLIENT', 'KILL', 'TYPE', 'replica') === 1 ? one.ask('SET', 'between', '1') : undefined)).toBe('OK');
+    expect(
+      textOf(one.ask('CLIENT', 'KILL', 'TYPE', 'replica') === 1 ? one.ask('SET', 'between', '1') : undefined),
+    ).toBe('OK');
     one.ask('SET', 'after', '1');
     run(2);
     expect(histories(replica)).toEqual(['start', 'full-sync', 'partial-sync']);
-    expect([...info(two, 'keyspace')].map(([name, value]) => `${name} ${value}`)).toEqual(['db3 keys=3,expires=0,avg_ttl=0']);
+    expect([...info(two, 'keyspace')].map(([name, value]) => `${name} ${value}`)).toEqual([
+      'db3 keys=3,expires=0,avg_ttl=0',
+    ]);
     expect(field(two, 'master_repl_offset')).toBe(field(one, 'master_repl_offset'));
     expect(primary.notes.some((note) => note.kind === 'replica' && note.event === 'partial-sync')).toBe(true);
   });
@@ -114,8 +123,15 @@ describe('an open MULTI in the stream', () => {
     run(0.1);
     const before = field(two, 'master_repl_offset');
     // The unit is larger than a segment, so that the partition cuts it in the middle.
-    const commands = [['MULTI'], ...Array.from({ length: 200 }, (_, index) => ['SET', `k${index}`, 'x'.repeat(1000)]), ['INCR', 'n'], ['EXEC']];
-    const slow = deployment.world.network.changeLinks([primary.machine.stack], [replica.machine.stack], { lossPerMillion: 400_000 });
+    const commands = [
+      ['MULTI'],
+      ...Array.from({ length: 200 }, (_, index) => ['SET', `k${index}`, 'x'.repeat(1000)]),
+      ['INCR', 'n'],
+      ['EXEC'],
+    ];
+    const slow = deployment.world.network.changeLinks([primary.machine.stack], [replica.machine.stack], {
+      lossPerMillion: 400_000,
+    });
     one.pipeline(...commands);
     run(0.02);
     const during = field(two, 'master_repl_offset');

@@ -21,9 +21,12 @@ class Disk {
         call('append');
         contents.set(path, (contents.get(path) ?? '') + chunk);
       },
-      syncNow: () => call('syncNow'), sync: () => undefined,
+      syncNow: () => call('syncNow'),
+      sync: () => undefined,
       truncate: (size) => void contents.set(path, (contents.get(path) ?? '').slice(0, size)),
-      size: () => (contents.get(path) ?? '').length, read: () => bytes(''), close: () => undefined,
+      size: () => (contents.get(path) ?? '').length,
+      read: () => bytes(''),
+      close: () => undefined,
     });
     const files = {
       open: (path: Bytes): File => {
@@ -75,7 +78,8 @@ describe('SnapshotTransfer', () => {
   });
 
   test('by its end mark, cut at every byte', () => {
-    for (let at = 0; at <= marked.length; at++) expect([at, feed(new Disk(), cutAt(marked, at))]).toEqual([at, { rest: '', file: BODY }]);
+    for (let at = 0; at <= marked.length; at++)
+      expect([at, feed(new Disk(), cutAt(marked, at))]).toEqual([at, { rest: '', file: BODY }]);
   });
 
   test('byte by byte', () => {
@@ -123,14 +127,19 @@ describe('SnapshotTransfer', () => {
     expect(() => new SnapshotTransfer(disk.host()).receive(bytes('$2\r\nab'))).toThrow(HostFileError);
   });
 
-  test.each([['syncNow', 'sync the temp DB to disk'], ['rename', 'rename the temp DB into dump.rdb'], ['syncDirectory', 'sync DB directory dump.rdb']])(
-    'a disk that fails at %s is told of at the end', (call, what) => {
-      const disk = new Disk();
-      disk.failing = call;
-      const transfer = new SnapshotTransfer(disk.host());
-      transfer.receive(bytes('$2\r\nab'));
-      expect(transfer.finish(bytes('dump.rdb'))).toContain(`Failed trying to ${what} in MASTER <-> REPLICA synchronization: `);
-      transfer.abandon();
-      expect([...disk.files.keys()]).toEqual(call === 'syncDirectory' ? ['dump.rdb'] : []);
-    });
+  test.each([
+    ['syncNow', 'sync the temp DB to disk'],
+    ['rename', 'rename the temp DB into dump.rdb'],
+    ['syncDirectory', 'sync DB directory dump.rdb'],
+  ])('a disk that fails at %s is told of at the end', (call, what) => {
+    const disk = new Disk();
+    disk.failing = call;
+    const transfer = new SnapshotTransfer(disk.host());
+    transfer.receive(bytes('$2\r\nab'));
+    expect(transfer.finish(bytes('dump.rdb'))).toContain(
+      `Failed trying to ${what} in MASTER <-> REPLICA synchronization: `,
+    );
+    transfer.abandon();
+    expect([...disk.files.keys()]).toEqual(call === 'syncDirectory' ? ['dump.rdb'] : []);
+  });
 });

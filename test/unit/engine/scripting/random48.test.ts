@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { Random48 } from '../../../../engine/scripting/random48.ts';
 import { luaNumberText } from '../../../../engine/scripting/numberText.ts';
 
-const draws = (random: Random48, count: number): string[] => Array.from({ length: count }, () => luaNumberText(random.fraction()));
+const draws = (random: Random48, count: number): string[] =>
+  Array.from({ length: count }, () => luaNumberText(random.fraction()));
 
 test('from the start', () => {
   expect(draws(new Random48(), 3)).toEqual(['0.39646477363839', '0.84048536971234', '0.35333609737146']);

@@ -39,16 +39,19 @@ describe('subjectively down', () => {
     expect(bench.primary.isSdown).toBe(false);
   });
 
-  test.each(['BUSY script', 'MISCONF disk', 'NOAUTH password', 'ERR other'])('not a valid reply, yet the connection is kept: %s', (text) => {
-    const bench = new SentinelBench();
-    const { primary } = bench.group(0);
-    bench.start();
-    primary.ping = error(text);
-    bench.host.advance(30_000);
-    expect(bench.primary.isSdown).toBe(true);
-    expect(primary.said.filter((said) => said === 'SCRIPT KILL')).toHaveLength(text.startsWith('BUSY') ? 1 : 0);
-    expect(bench.host.connections).toHaveLength(2);
-  });
+  test.each(['BUSY script', 'MISCONF disk', 'NOAUTH password', 'ERR other'])(
+    'not a valid reply, yet the connection is kept: %s',
+    (text) => {
+      const bench = new SentinelBench();
+      const { primary } = bench.group(0);
+      bench.start();
+      primary.ping = error(text);
+      bench.host.advance(30_000);
+      expect(bench.primary.isSdown).toBe(true);
+      expect(primary.said.filter((said) => said === 'SCRIPT KILL')).toHaveLength(text.startsWith('BUSY') ? 1 : 0);
+      expect(bench.host.connections).toHaveLength(2);
+    },
+  );
 
   test('it comes back with its next PONG', () => {
     const bench = new SentinelBench();
@@ -166,6 +169,10 @@ describe('TILT', () => {
     expect(bench.primary.isSdown).toBe(true);
     bench.sentinel.isTilted = true;
     const candidate = 'b'.repeat(40);
-    expect(bench.run('sentinel', 'is-master-down-by-addr', '10.0.1.1', '6379', '5', candidate)).toEqual([0, candidate, 5]);
+    expect(bench.run('sentinel', 'is-master-down-by-addr', '10.0.1.1', '6379', '5', candidate)).toEqual([
+      0,
+      candidate,
+      5,
+    ]);
   });
 });

@@ -16,8 +16,12 @@ describe('voting', () => {
     expect(ask(bench, 3, id('c'))).toEqual([0, id('b'), 3]);
     expect(ask(bench, 2, id('c'))).toEqual([0, id('b'), 3]);
     expect(ask(bench, 4, id('c'))).toEqual([0, id('c'), 4]);
-    expect(bench.host.notes.filter((note) => note.kind === 'vote').map(({ epoch, candidate }) => [epoch, candidate]))
-      .toEqual([[3, id('b')], [4, id('c')]]);
+    expect(
+      bench.host.notes.filter((note) => note.kind === 'vote').map(({ epoch, candidate }) => [epoch, candidate]),
+    ).toEqual([
+      [3, id('b')],
+      [4, id('c')],
+    ]);
   });
 
   test('no vote is given without a candidate, or about a primary that is not watched', () => {
@@ -28,12 +32,15 @@ describe('voting', () => {
     expect(bench.saves).toBe(0);
   });
 
-  test.each(['-1', '9007199254740993', '9223372036854775807'])('no vote is given in epoch %s, which no election reaches', (epoch) => {
-    const bench = new SentinelBench();
-    expect(bench.run('sentinel', 'is-master-down-by-addr', '10.0.1.1', '6379', epoch, id('b'))).toEqual([0, '*', 0]);
-    expect(bench.sentinel.currentEpoch).toBe(0);
-    expect(bench.saves).toBe(0);
-  });
+  test.each(['-1', '9007199254740993', '9223372036854775807'])(
+    'no vote is given in epoch %s, which no election reaches',
+    (epoch) => {
+      const bench = new SentinelBench();
+      expect(bench.run('sentinel', 'is-master-down-by-addr', '10.0.1.1', '6379', epoch, id('b'))).toEqual([0, '*', 0]);
+      expect(bench.sentinel.currentEpoch).toBe(0);
+      expect(bench.saves).toBe(0);
+    },
+  );
 
   test('it is saved before the answer leaves, and blocks an own attempt for a while', () => {
     const bench = new SentinelBench();
@@ -70,11 +77,17 @@ describe('voting', () => {
 });
 
 describe('counting', () => {
-  /** The rule, in words: the votes of this epoch with the own one at the front-runner; majority of all known, and quorum. */
+  /**
+   * The rule, in words: the votes of this epoch with the own one at the front-runner; majority of all known, and
+   * quorum.
+   */
   const winnerOf = (votes: readonly (string | null)[], quorum: number): string | null => {
     const counts = new Map<string, number>();
     for (const candidate of votes) if (candidate !== null) counts.set(candidate, (counts.get(candidate) ?? 0) + 1);
-    const front = [...counts].reduce<readonly [string, number]>((best, one) => (one[1] > best[1] ? one : best), [OWN_ID, 0]);
+    const front = [...counts].reduce<readonly [string, number]>(
+      (best, one) => (one[1] > best[1] ? one : best),
+      [OWN_ID, 0],
+    );
     const total = front[1] + 1;
     const known = votes.length + 1;
     return total >= Math.max(Math.floor(known / 2) + 1, quorum) ? front[0] : null;
@@ -82,16 +95,18 @@ describe('counting', () => {
 
   test('property: a leader has the majority of all known sentinels, and the quorum', () => {
     const candidates = fc.option(fc.constantFrom(id('b'), id('c'), String(OWN_ID)), { nil: null });
-    fc.assert(fc.property(fc.array(candidates, { maxLength: 6 }), fc.integer({ min: 1, max: 8 }), (votes, quorum) => {
-      const bench = new SentinelBench({ quorum, lines: ['current-epoch 7'] });
-      for (const [index, leader] of votes.entries()) {
-        const digit = (index + 1).toString(16);
-        bench.peer(digit);
-        bench.peerState(digit).leader = leader === null ? null : bytes(leader);
-        bench.peerState(digit).leaderEpoch = 7;
-      }
-      expect(leaderOf(bench.sentinel, bench.primary, 7).leader).toBe(winnerOf(votes, quorum));
-    }));
+    fc.assert(
+      fc.property(fc.array(candidates, { maxLength: 6 }), fc.integer({ min: 1, max: 8 }), (votes, quorum) => {
+        const bench = new SentinelBench({ quorum, lines: ['current-epoch 7'] });
+        for (const [index, leader] of votes.entries()) {
+          const digit = (index + 1).toString(16);
+          bench.peer(digit);
+          bench.peerState(digit).leader = leader === null ? null : bytes(leader);
+          bench.peerState(digit).leaderEpoch = 7;
+        }
+        expect(leaderOf(bench.sentinel, bench.primary, 7).leader).toBe(winnerOf(votes, quorum));
+      }),
+    );
   });
 
   test('votes of another epoch do not count, dead sentinels do', () => {

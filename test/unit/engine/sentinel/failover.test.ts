@@ -2,7 +2,14 @@
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { sentinelCommands } from '../../../../engine/sentinel/sentinelCommands.ts';
-import { type BenchOptions, type FakeNode, type FakePeer, OWN_ID, PRIMARY, SentinelBench } from '../../../support/sentinelBench.ts';
+import {
+  type BenchOptions,
+  type FakeNode,
+  type FakePeer,
+  OWN_ID,
+  PRIMARY,
+  SentinelBench,
+} from '../../../support/sentinelBench.ts';
 
 const REPLICA = '10.0.1.2:6379';
 const OTHER = '10.0.1.3:6379';
@@ -17,7 +24,10 @@ interface Deployment {
 /** A primary with two replicas, of which the first is ahead, and two more sentinels; all is well and known. */
 const deploy = (options: BenchOptions = {}): Deployment => {
   const bench = new SentinelBench(options);
-  const { primary, replicas: [first, second] } = bench.group(2) as { primary: FakeNode; replicas: [FakeNode, FakeNode] };
+  const {
+    primary,
+    replicas: [first, second],
+  } = bench.group(2) as { primary: FakeNode; replicas: [FakeNode, FakeNode] };
   first.offset = 2000;
   const peers = ['1', '2'].map((digit) => bench.peer(digit));
   bench.start();
@@ -53,12 +63,25 @@ const obey = (node: FakeNode, from: string): void => {
 describe('a failover', () => {
   test('goes through its states, in order, and ends with the switch', () => {
     const deployment = deploy();
-    const { bench, replicas: [first, second] } = deployment;
+    const {
+      bench,
+      replicas: [first, second],
+    } = deployment;
     kill(deployment);
     expect(bench.sentinel.currentEpoch).toBe(1);
     runUntil(bench, () => bench.primary.failoverState === 'wait-promotion');
-    expect(first.said.slice(first.said.indexOf('MULTI')).filter((said) => said !== 'PING' && said !== 'INFO').slice(0, 6)).toEqual([
-      'MULTI', 'slaveof NO ONE', 'CONFIG REWRITE', 'CLIENT KILL TYPE normal', 'CLIENT KILL TYPE pubsub', 'EXEC',
+    expect(
+      first.said
+        .slice(first.said.indexOf('MULTI'))
+        .filter((said) => said !== 'PING' && said !== 'INFO')
+        .slice(0, 6),
+    ).toEqual([
+      'MULTI',
+      'slaveof NO ONE',
+      'CONFIG REWRITE',
+      'CLIENT KILL TYPE normal',
+      'CLIENT KILL TYPE pubsub',
+      'EXEC',
     ]);
     expect(bench.primary.configEpoch).toBe(0);
     expect(bench.run('sentinel', 'get-master-addr-by-name', 'one')).toEqual(['10.0.1.1', '6379']);
@@ -72,11 +95,28 @@ describe('a failover', () => {
     runUntil(bench, () => bench.primary.address.ip === '10.0.1.2');
     expect(bench.primary.failoverState).toBe('none');
     expect([...bench.primary.replicas.keys()].sort()).toEqual([PRIMARY, OTHER]);
-    const seen = bench.events().map((event) => event.split(' ')[0]).filter((name) => !/sentinel|sdown$|role-change|new-epoch/.test(name ?? ''));
+    const seen = bench
+      .events()
+      .map((event) => event.split(' ')[0])
+      .filter((name) => !/sentinel|sdown$|role-change|new-epoch/.test(name ?? ''));
     expect(seen).toEqual([
-      '+odown', '+try-failover', '+vote-for-leader', '+elected-leader', '+failover-state-select-slave', '+selected-slave',
-      '+failover-state-send-slaveof-noone', '+failover-state-wait-promotion', '+promoted-slave', '+failover-state-reconf-slaves',
-      '+slave-reconf-sent', '+slave-reconf-inprog', '+slave-reconf-done', '+failover-end', '+switch-master', '+slave', '+slave',
+      '+odown',
+      '+try-failover',
+      '+vote-for-leader',
+      '+elected-leader',
+      '+failover-state-select-slave',
+      '+selected-slave',
+      '+failover-state-send-slaveof-noone',
+      '+failover-state-wait-promotion',
+      '+promoted-slave',
+      '+failover-state-reconf-slaves',
+      '+slave-reconf-sent',
+      '+slave-reconf-inprog',
+      '+slave-reconf-done',
+      '+failover-end',
+      '+switch-master',
+      '+slave',
+      '+slave',
     ]);
   });
 
@@ -88,7 +128,10 @@ describe('a failover', () => {
 
   test('hellos go out at once after the promotion, with the new address', () => {
     const deployment = deploy();
-    const { bench, replicas: [first, second] } = deployment;
+    const {
+      bench,
+      replicas: [first, second],
+    } = deployment;
     kill(deployment);
     runUntil(bench, () => bench.primary.failoverState === 'wait-promotion');
     obey(first, REPLICA);
@@ -134,7 +177,8 @@ describe('it ends early', () => {
   });
 
   test.each([
-    ['the selected replica cannot be reached', 'send-replicaof-noone'], ['it does not become a primary', 'wait-promotion'],
+    ['the selected replica cannot be reached', 'send-replicaof-noone'],
+    ['it does not become a primary', 'wait-promotion'],
   ] as const)('%s: after failover-timeout', (_name, state) => {
     const deployment = deploy();
     const { bench } = deployment;
@@ -142,7 +186,8 @@ describe('it ends early', () => {
     runUntil(bench, () => bench.primary.failoverState === 'send-replicaof-noone');
     if (state === 'send-replicaof-noone') {
       bench.host.answerers.delete(REPLICA);
-      for (const connection of bench.host.connections) if (connection.remoteAddress === '10.0.1.2') connection.drop('reset');
+      for (const connection of bench.host.connections)
+        if (connection.remoteAddress === '10.0.1.2') connection.drop('reset');
     } else runUntil(bench, () => bench.primary.failoverState === state);
     const sinceMs = bench.primary.failoverStateChangedMs;
     bench.host.advance(sinceMs + 20_000 - bench.host.nowMs);
@@ -209,18 +254,25 @@ describe('SENTINEL FAILOVER', () => {
     expect(bench.run('sentinel', 'failover', 'one')).toMatchObject({ text: 'INPROG Failover already in progress' });
     bench.host.advance(500);
     expect(bench.primary.failoverState).toBe('wait-promotion');
-    expect(bench.host.notes.filter((note) => note.kind === 'leader')).toMatchObject([{ isForced: true, votes: 1, known: 3 }]);
+    expect(bench.host.notes.filter((note) => note.kind === 'leader')).toMatchObject([
+      { isForced: true, votes: 1, known: 3 },
+    ]);
   });
 
   test('wants a good replica', () => {
     const bench = new SentinelBench();
     bench.group(0);
     bench.start();
-    expect(bench.run('sentinel', 'failover', 'one')).toMatchObject({ text: 'NOGOODSLAVE No suitable replica to promote' });
+    expect(bench.run('sentinel', 'failover', 'one')).toMatchObject({
+      text: 'NOGOODSLAVE No suitable replica to promote',
+    });
     expect(bench.run('sentinel', 'failover', 'two')).toMatchObject({ text: 'ERR No such master with that name' });
   });
 
-  test.each([['crash-after-election', '+elected-leader'], ['crash-after-promotion', '+promoted-slave']])('%s', (how, last) => {
+  test.each([
+    ['crash-after-election', '+elected-leader'],
+    ['crash-after-promotion', '+promoted-slave'],
+  ])('%s', (how, last) => {
     const { bench, replicas } = deploy();
     bench.run('sentinel', 'simulate-failure', how);
     bench.run('sentinel', 'failover', 'one');
@@ -233,7 +285,8 @@ describe('SENTINEL FAILOVER', () => {
 });
 
 describe('SENTINEL FAILOVER … COORDINATED', () => {
-  const said = ({ said: all }: FakeNode): readonly string[] => all.slice(all.indexOf('MULTI')).filter((words) => !/^(PING|INFO|PUBLISH)/.test(words));
+  const said = ({ said: all }: FakeNode): readonly string[] =>
+    all.slice(all.indexOf('MULTI')).filter((words) => !/^(PING|INFO|PUBLISH)/.test(words));
   const begin = (options: BenchOptions = {}): Deployment => {
     const deployment = deploy({ version: 'valkey-9', ...options });
     const { bench, primary, peers } = deployment;
@@ -245,24 +298,44 @@ describe('SENTINEL FAILOVER … COORDINATED', () => {
   };
 
   test('has the primary hand its role over, then cuts off the clients of both', () => {
-    const { bench, primary, replicas: [first] } = begin();
+    const {
+      bench,
+      primary,
+      replicas: [first],
+    } = begin();
     runUntil(bench, () => bench.primary.failoverState === 'wait-promotion');
-    expect(said(primary)).toEqual(['MULTI', expect.stringMatching(/^CLIENT PAUSE 19\d{3} WRITE$/), expect.stringMatching(/^FAILOVER TO 10.0.1.2 6379 TIMEOUT 19\d{3}$/), 'EXEC']);
+    expect(said(primary)).toEqual([
+      'MULTI',
+      expect.stringMatching(/^CLIENT PAUSE 19\d{3} WRITE$/),
+      expect.stringMatching(/^FAILOVER TO 10.0.1.2 6379 TIMEOUT 19\d{3}$/),
+      'EXEC',
+    ]);
     expect(said(first)).not.toContain('slaveof NO ONE');
     primary.said.length = 0;
     first.role = 'primary';
     runUntil(bench, () => bench.primary.failoverState === 'reconf-replicas');
     for (const node of [primary, first]) {
-      expect(said(node)).toEqual(['MULTI', 'CONFIG REWRITE', 'CLIENT KILL TYPE normal', 'CLIENT KILL TYPE pubsub', 'CLIENT UNPAUSE', 'EXEC']);
+      expect(said(node)).toEqual([
+        'MULTI',
+        'CONFIG REWRITE',
+        'CLIENT KILL TYPE normal',
+        'CLIENT KILL TYPE pubsub',
+        'CLIENT UNPAUSE',
+        'EXEC',
+      ]);
     }
     expect(primary.said.filter((words) => words.startsWith('PUBLISH'))).toEqual([]);
   });
 
   test('needs votes', () => {
     const { bench } = begin({ quorum: 3 });
-    expect(bench.run('sentinel', 'master', 'one')).toMatchObject({ entries: expect.arrayContaining([['flags', expect.stringContaining('coordinated_failover')]]) });
+    expect(bench.run('sentinel', 'master', 'one')).toMatchObject({
+      entries: expect.arrayContaining([['flags', expect.stringContaining('coordinated_failover')]]),
+    });
     runUntil(bench, () => bench.primary.failoverState !== 'wait-start');
-    expect(bench.host.notes.filter((note) => note.kind === 'leader')).toMatchObject([{ isForced: false, votes: 3, known: 3 }]);
+    expect(bench.host.notes.filter((note) => note.kind === 'leader')).toMatchObject([
+      { isForced: false, votes: 3, known: 3 },
+    ]);
   });
 
   test('is given up if less than a second of its time is left', () => {
@@ -273,8 +346,12 @@ describe('SENTINEL FAILOVER … COORDINATED', () => {
 
   test('needs a primary that knows FAILOVER, and a sentinel of Valkey 9', () => {
     const { bench } = deploy({ version: 'valkey-9' });
-    expect(bench.run('sentinel', 'failover', 'one', 'coordinated')).toMatchObject({ text: 'NOGOODPRIMARY Primary does not support FAILOVER command' });
-    expect(bench.run('sentinel', 'failover', 'one', 'gently')).toMatchObject({ text: 'ERR Unknown failover option specified' });
+    expect(bench.run('sentinel', 'failover', 'one', 'coordinated')).toMatchObject({
+      text: 'NOGOODPRIMARY Primary does not support FAILOVER command',
+    });
+    expect(bench.run('sentinel', 'failover', 'one', 'gently')).toMatchObject({
+      text: 'ERR Unknown failover option specified',
+    });
     const arity = (version: 'redis-8.2' | 'valkey-9'): number | undefined =>
       sentinelCommands(new SentinelBench({ version }).sentinel).find(({ name }) => name === 'sentinel|failover')?.arity;
     expect([arity('redis-8.2'), arity('valkey-9')]).toEqual([3, -3]);

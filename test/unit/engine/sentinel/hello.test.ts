@@ -5,7 +5,11 @@ import { error } from '../../../../engine/protocol/reply.ts';
 import { OWN_ID, PRIMARY, SentinelBench } from '../../../support/sentinelBench.ts';
 
 const ID = 'b'.repeat(40);
-const hello = (fields: Partial<Record<'ip' | 'port' | 'id' | 'epoch' | 'name' | 'primaryIp' | 'primaryPort' | 'configEpoch', string>>): string => {
+const hello = (
+  fields: Partial<
+    Record<'ip' | 'port' | 'id' | 'epoch' | 'name' | 'primaryIp' | 'primaryPort' | 'configEpoch', string>
+  >,
+): string => {
   const { ip = '10.0.2.9', port = '26379', id = ID, epoch = '0', name = 'one' } = fields;
   const { primaryIp = '10.0.1.1', primaryPort = '6379', configEpoch = '0' } = fields;
   return [ip, port, id, epoch, name, primaryIp, primaryPort, configEpoch].join(',');
@@ -63,7 +67,9 @@ describe('what it hears', () => {
     hear(bench, hello({}));
     bench.events();
     hear(bench, hello({ ip: '10.0.2.7' }));
-    expect(bench.events()).toEqual([`+sentinel-address-switch master one 10.0.1.1 6379 ip 10.0.2.7 port 26379 for ${ID}`]);
+    expect(bench.events()).toEqual([
+      `+sentinel-address-switch master one 10.0.1.1 6379 ip 10.0.2.7 port 26379 for ${ID}`,
+    ]);
     expect(bench.primary.sentinels.size).toBe(1);
   });
 
@@ -84,28 +90,45 @@ describe('what it hears', () => {
   });
 
   test('a newer configuration is adopted: the name means another address, the old primary becomes a replica', () => {
-    const bench = new SentinelBench({ lines: ['client-reconfig-script one /script', 'known-replica one 10.0.1.2 6379'] });
+    const bench = new SentinelBench({
+      lines: ['client-reconfig-script one /script', 'known-replica one 10.0.1.2 6379'],
+    });
     hear(bench, hello({ epoch: '6', primaryIp: '10.0.1.2', configEpoch: '6' }));
     expect(bench.primary.address.ip).toBe('10.0.1.2');
     expect(bench.primary.configEpoch).toBe(6);
     expect([...bench.primary.replicas.keys()]).toEqual([PRIMARY]);
     expect(bench.eventNames()).toEqual(['+sentinel', '+new-epoch', '+config-update-from', '+switch-master', '+slave']);
-    expect(bench.sentinel.scripts.pending(0).map(({ argv }) => argv.join(' ')))
-      .toEqual(['/script one observer start 10.0.1.1 6379 10.0.1.2 6379']);
+    expect(bench.sentinel.scripts.pending(0).map(({ argv }) => argv.join(' '))).toEqual([
+      '/script one observer start 10.0.1.1 6379 10.0.1.2 6379',
+    ]);
   });
 
   test.each([
-    { lines: [], heard: 7, state: 'reconf-replicas', what: 'a failover goes on, though a newer one led back to the old primary' },
+    {
+      lines: [],
+      heard: 7,
+      state: 'reconf-replicas',
+      what: 'a failover goes on, though a newer one led back to the old primary',
+    },
     { lines: ['end-overtaken-failovers yes'], heard: 7, state: 'none', what: 'with end-overtaken-failovers it ends' },
-    { lines: ['end-overtaken-failovers yes'], heard: 5, state: 'reconf-replicas', what: 'but not for a configuration that is older than it' },
+    {
+      lines: ['end-overtaken-failovers yes'],
+      heard: 5,
+      state: 'reconf-replicas',
+      what: 'but not for a configuration that is older than it',
+    },
   ])('$what', ({ lines, heard, state }) => {
     const bench = new SentinelBench({ lines: [...lines, 'known-replica one 10.0.1.2 6379', 'config-epoch one 4'] });
     const { primary } = bench;
     primary.promoted = bench.replica('10.0.1.2:6379');
     Object.assign(primary, { failoverState: 'reconf-replicas', failoverEpoch: 6 });
     hear(bench, hello({ epoch: String(heard), configEpoch: String(heard) }));
-    expect({ state: primary.failoverState, at: primary.address.ip, epoch: primary.configEpoch, replicas: [...primary.replicas.keys()] })
-      .toEqual({ state, at: '10.0.1.1', epoch: heard, replicas: ['10.0.1.2:6379'] });
+    expect({
+      state: primary.failoverState,
+      at: primary.address.ip,
+      epoch: primary.configEpoch,
+      replicas: [...primary.replicas.keys()],
+    }).toEqual({ state, at: '10.0.1.1', epoch: heard, replicas: ['10.0.1.2:6379'] });
   });
 
   test('an older or equal configuration is not', () => {
@@ -123,8 +146,17 @@ describe('what it hears', () => {
   });
 
   test.each([
-    '', 'rubbish', ',,,,,,,', hello({ id: 'short' }), hello({ port: '70000' }), hello({ port: 'x' }), hello({ epoch: '-1' }),
-    hello({ configEpoch: 'x' }), hello({ primaryPort: '99999' }), hello({ name: 'two' }), `${hello({})},more`,
+    '',
+    'rubbish',
+    ',,,,,,,',
+    hello({ id: 'short' }),
+    hello({ port: '70000' }),
+    hello({ port: 'x' }),
+    hello({ epoch: '-1' }),
+    hello({ configEpoch: 'x' }),
+    hello({ primaryPort: '99999' }),
+    hello({ name: 'two' }),
+    `${hello({})},more`,
   ])('ignored: %s', (text) => {
     const bench = new SentinelBench();
     hear(bench, text);
@@ -134,16 +166,23 @@ describe('what it hears', () => {
   });
 
   test('property: no garbage breaks it', () => {
-    const piece = fc.oneof(fc.string(), fc.constantFrom('one', ID, OWN_ID, '6379', '10.0.1.1', '-1', '1e9', '99999999999999999999'));
-    fc.assert(fc.property(fc.array(piece, { maxLength: 10 }), (pieces) => {
-      const bench = new SentinelBench();
-      hear(bench, pieces.join(',').replaceAll(/[^\x00-\xff]/g, '?'));
-      expect(bench.primary.address.ip).toBe('10.0.1.1');
-    }));
+    const piece = fc.oneof(
+      fc.string(),
+      fc.constantFrom('one', ID, OWN_ID, '6379', '10.0.1.1', '-1', '1e9', '99999999999999999999'),
+    );
+    fc.assert(
+      fc.property(fc.array(piece, { maxLength: 10 }), (pieces) => {
+        const bench = new SentinelBench();
+        hear(bench, pieces.join(',').replaceAll(/[^\x00-\xff]/g, '?'));
+        expect(bench.primary.address.ip).toBe('10.0.1.1');
+      }),
+    );
   });
 
   test('nothing but hellos is accepted', () => {
     const bench = new SentinelBench();
-    expect(bench.run('publish', 'news', 'text')).toEqual(error('ERR Only HELLO messages are accepted by Sentinel instances.'));
+    expect(bench.run('publish', 'news', 'text')).toEqual(
+      error('ERR Only HELLO messages are accepted by Sentinel instances.'),
+    );
   });
 });

@@ -19,7 +19,13 @@ test('replicas are found in the INFO of their primary, and saved', () => {
   const { bench } = deploy();
   expect([...bench.primary.replicas.keys()]).toEqual([REPLICA]);
   expect(bench.saves).toBe(1);
-  expect(bench.replica(REPLICA)).toMatchObject({ priority: 100, replOffset: 1000, primaryHost: '10.0.1.1', primaryPort: 6379, primaryLinkUp: true });
+  expect(bench.replica(REPLICA)).toMatchObject({
+    priority: 100,
+    replOffset: 1000,
+    primaryHost: '10.0.1.1',
+    primaryPort: 6379,
+    primaryLinkUp: true,
+  });
 });
 
 test('INFO is asked every 10 s, every second of a replica whose link is down', () => {

@@ -49,27 +49,36 @@ const isBetter = (left: Candidate, right: Candidate): boolean => {
 };
 
 test('property: the best of the good ones by priority, offset and run ID', () => {
-  fc.assert(fc.property(fc.array(candidate, { maxLength: 5 }), fc.boolean(), (candidates, primaryIsDown) => {
-    const bench = new SentinelBench();
-    const { sentinel, primary, host } = bench;
-    primary.isSdown = primaryIsDown;
-    primary.sdownSinceMs = host.nowMs - DOWN_FOR_MS;
-    for (const [index, one] of candidates.entries()) {
-      const replica = sentinel.addReplica(primary, bytes(`10.0.3.${index}`), 6379);
-      if (replica === null) throw new Error('the address is good');
-      Object.assign(replica, {
-        isSdown: one.isSdown, infoMs: host.nowMs - one.infoAgoMs, primaryLinkDownMs: one.linkDownMs,
-        priority: one.priority, replOffset: one.offset, runId: one.runId,
-      });
-      replica.link.isDisconnected = one.isDisconnected;
-      replica.link.lastAvailableMs = host.nowMs - one.availableAgoMs;
-    }
-    const good = candidates.map((one, index) => ({ one, index })).filter(({ one }) => isGood(one, primaryIsDown));
-    const best = good.reduce<(typeof good)[number] | null>(
-      (found, next) => (found === null || isBetter(next.one, found.one) ? next : found), null);
-    const selected = selectReplica(sentinel, primary);
-    expect(selected?.address.ip ?? null).toBe(best === null ? null : `10.0.3.${best.index}`);
-  }), { numRuns: 500 });
+  fc.assert(
+    fc.property(fc.array(candidate, { maxLength: 5 }), fc.boolean(), (candidates, primaryIsDown) => {
+      const bench = new SentinelBench();
+      const { sentinel, primary, host } = bench;
+      primary.isSdown = primaryIsDown;
+      primary.sdownSinceMs = host.nowMs - DOWN_FOR_MS;
+      for (const [index, one] of candidates.entries()) {
+        const replica = sentinel.addReplica(primary, bytes(`10.0.3.${index}`), 6379);
+        if (replica === null) throw new Error('the address is good');
+        Object.assign(replica, {
+          isSdown: one.isSdown,
+          infoMs: host.nowMs - one.infoAgoMs,
+          primaryLinkDownMs: one.linkDownMs,
+          priority: one.priority,
+          replOffset: one.offset,
+          runId: one.runId,
+        });
+        replica.link.isDisconnected = one.isDisconnected;
+        replica.link.lastAvailableMs = host.nowMs - one.availableAgoMs;
+      }
+      const good = candidates.map((one, index) => ({ one, index })).filter(({ one }) => isGood(one, primaryIsDown));
+      const best = good.reduce<(typeof good)[number] | null>(
+        (found, next) => (found === null || isBetter(next.one, found.one) ? next : found),
+        null,
+      );
+      const selected = selectReplica(sentinel, primary);
+      expect(selected?.address.ip ?? null).toBe(best === null ? null : `10.0.3.${best.index}`);
+    }),
+    { numRuns: 500 },
+  );
 });
 
 test('the planted bug promotes priority 0', () => {

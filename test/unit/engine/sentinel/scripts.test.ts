@@ -49,7 +49,9 @@ describe('scripts', () => {
       tick();
       if (host.scriptsStarted.length > before) {
         startsMs.push(host.nowMs);
-        host.scriptsStarted.at(-1)?.end(startsMs.length % 2 === 0 ? { exitStatus: 0, signal: 9 } : { exitStatus: 1, signal: 0 });
+        host.scriptsStarted
+          .at(-1)
+          ?.end(startsMs.length % 2 === 0 ? { exitStatus: 0, signal: 9 } : { exitStatus: 1, signal: 0 });
       }
       host.nowMs += 10_000;
     }

@@ -1,7 +1,15 @@
 /** SENTINEL's subcommands: replies and errors as redis-sentinel 7.0.15 gives them, events, and what is saved. */
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
-import { NO_REPLY, NULL_ARRAY, ErrorReply, MapReply, OK, type Reply, Status } from '../../../../engine/protocol/reply.ts';
+import {
+  NO_REPLY,
+  NULL_ARRAY,
+  ErrorReply,
+  MapReply,
+  OK,
+  type Reply,
+  Status,
+} from '../../../../engine/protocol/reply.ts';
 import { sentinelCommands } from '../../../../engine/sentinel/sentinelCommands.ts';
 import { sentinelInfoLines } from '../../../../engine/sentinel/sentinelInfoLines.ts';
 import { knownToSentinels } from '../../../../engine/server/catalogue/sentinelFacts.ts';
@@ -30,9 +38,15 @@ const ERRORS: readonly (readonly [string, string])[] = [
   ['set one foo bar', "ERR Unknown option or number of arguments for SENTINEL SET 'foo'"],
   ['set one rename-command config', "ERR Unknown option or number of arguments for SENTINEL SET 'rename-command'"],
   ['set one down-after-milliseconds 5000x', "ERR Invalid argument '5000x' for SENTINEL SET 'down-after-milliseconds'"],
-  ['set one master-reboot-down-after-period -1', "ERR Invalid argument '-1' for SENTINEL SET 'master-reboot-down-after-period'"],
-  ['set one notification-script /s', 'ERR Reconfiguration of scripts path is denied for security reasons. Check the '
-    + 'deny-scripts-reconfig configuration directive in your Sentinel configuration'],
+  [
+    'set one master-reboot-down-after-period -1',
+    "ERR Invalid argument '-1' for SENTINEL SET 'master-reboot-down-after-period'",
+  ],
+  [
+    'set one notification-script /s',
+    'ERR Reconfiguration of scripts path is denied for security reasons. Check the ' +
+      'deny-scripts-reconfig configuration directive in your Sentinel configuration',
+  ],
   ['config get', 'ERR Only SENTINEL CONFIG GET <option> / SET <option> <value> are supported.'],
   ['config get a b', 'ERR Only SENTINEL CONFIG GET <option> / SET <option> <value> are supported.'],
   ['config set a b', "ERR Invalid argument 'a' to SENTINEL CONFIG SET"],
@@ -60,9 +74,27 @@ describe('what it shows', () => {
     bench.run('sentinel', 'set', 'one', 'notification-script', '/s', 'client-reconfig-script', '/t');
     const reply = bench.run('sentinel', 'master', 'one') as MapReply;
     expect(reply.entries.map(([name]) => name)).toEqual([
-      'name', 'ip', 'port', 'runid', 'flags', 'link-pending-commands', 'link-refcount', 'last-ping-sent', 'last-ok-ping-reply',
-      'last-ping-reply', 'down-after-milliseconds', 'info-refresh', 'role-reported', 'role-reported-time', 'config-epoch',
-      'num-slaves', 'num-other-sentinels', 'quorum', 'failover-timeout', 'parallel-syncs', 'notification-script',
+      'name',
+      'ip',
+      'port',
+      'runid',
+      'flags',
+      'link-pending-commands',
+      'link-refcount',
+      'last-ping-sent',
+      'last-ok-ping-reply',
+      'last-ping-reply',
+      'down-after-milliseconds',
+      'info-refresh',
+      'role-reported',
+      'role-reported-time',
+      'config-epoch',
+      'num-slaves',
+      'num-other-sentinels',
+      'quorum',
+      'failover-timeout',
+      'parallel-syncs',
+      'notification-script',
       'client-reconfig-script',
     ]);
     // Helm charts read element 33 of the flat reply.
@@ -81,8 +113,15 @@ describe('what it shows', () => {
     expect(shown.get('flags')).toBe('s_down,o_down,master,disconnected,failover_in_progress');
     expect(shown.get('failover-state')).toBe('wait_start');
     expect([...shown.keys()].slice(5, 14)).toEqual([
-      'link-pending-commands', 'link-refcount', 'failover-state', 'last-ping-sent', 'last-ok-ping-reply', 'last-ping-reply',
-      's-down-time', 'o-down-time', 'down-after-milliseconds',
+      'link-pending-commands',
+      'link-refcount',
+      'failover-state',
+      'last-ping-sent',
+      'last-ok-ping-reply',
+      'last-ping-reply',
+      's-down-time',
+      'o-down-time',
+      'down-after-milliseconds',
     ]);
   });
 
@@ -97,7 +136,12 @@ describe('what it shows', () => {
     expect(fields(shown[0] as Reply).get('name')).toBe('10.0.1.2:6379');
     expect(fields(shown[0] as Reply).get('master-link-status')).toBe('ok');
     expect([...fields(shown[0] as Reply).keys()].slice(14)).toEqual([
-      'master-link-down-time', 'master-link-status', 'master-host', 'master-port', 'slave-priority', 'slave-repl-offset',
+      'master-link-down-time',
+      'master-link-status',
+      'master-host',
+      'master-port',
+      'slave-priority',
+      'slave-repl-offset',
       'replica-announced',
     ]);
     expect(bench.run('sentinel', 'slaves', 'one')).toEqual(shown);
@@ -125,7 +169,10 @@ describe('what it shows', () => {
     expect(bench.run('sentinel', 'info-cache', 'one', 'two')).toEqual(['one', [[0, null]]]);
     bench.group(0);
     bench.start();
-    expect(bench.run('sentinel', 'info-cache', 'one')).toEqual(['one', [[expect.any(Number), expect.stringContaining('run_id:')]]]);
+    expect(bench.run('sentinel', 'info-cache', 'one')).toEqual([
+      'one',
+      [[expect.any(Number), expect.stringContaining('run_id:')]],
+    ]);
   });
 
   test('INFO', () => {
@@ -138,7 +185,10 @@ describe('what it shows', () => {
     expect(new Map(sentinelInfoLines(bench.sentinel)).get('master0')).toContain('status=sdown');
     bench.host.jump(5000);
     bench.host.advance(300);
-    expect(sentinelInfoLines(bench.sentinel).slice(0, 2)).toEqual([['sentinel_masters', 1], ['sentinel_tilt', 1]]);
+    expect(sentinelInfoLines(bench.sentinel).slice(0, 2)).toEqual([
+      ['sentinel_masters', 1],
+      ['sentinel_tilt', 1],
+    ]);
     bench.host.advance(4000);
     expect(new Map(sentinelInfoLines(bench.sentinel)).get('sentinel_tilt_since_seconds')).toBe(4);
   });
@@ -147,14 +197,18 @@ describe('what it shows', () => {
     const bench = new SentinelBench({ quorum: 3 });
     bench.peer('1');
     bench.peer('2');
-    expect(said(bench.run('sentinel', 'ckquorum', 'one'))).toBe('OK 3 usable Sentinels. Quorum and failover authorization can be reached');
+    expect(said(bench.run('sentinel', 'ckquorum', 'one'))).toBe(
+      'OK 3 usable Sentinels. Quorum and failover authorization can be reached',
+    );
     bench.peerState('1').isSdown = true;
-    expect(said(bench.run('sentinel', 'ckquorum', 'one')))
-      .toBe('NOQUORUM 2 usable Sentinels. Not enough available Sentinels to reach the specified quorum for this master');
+    expect(said(bench.run('sentinel', 'ckquorum', 'one'))).toBe(
+      'NOQUORUM 2 usable Sentinels. Not enough available Sentinels to reach the specified quorum for this master',
+    );
     bench.peerState('2').isSdown = true;
     bench.run('sentinel', 'set', 'one', 'quorum', '1');
-    expect(said(bench.run('sentinel', 'ckquorum', 'one')))
-      .toBe('NOQUORUM 1 usable Sentinels. Not enough available Sentinels to reach the majority and authorize a failover');
+    expect(said(bench.run('sentinel', 'ckquorum', 'one'))).toBe(
+      'NOQUORUM 1 usable Sentinels. Not enough available Sentinels to reach the majority and authorize a failover',
+    );
   });
 });
 
@@ -180,14 +234,35 @@ describe('what it changes', () => {
     expect(bench.events()).toEqual(['+monitor master two 10.0.5.7 6380 quorum 3']);
     bench.run('sentinel', 'config', 'set', 'announce-hostnames', 'yes');
     expect(bench.run('sentinel', 'get-master-addr-by-name', 'two')).toEqual(['redis-0', '6380']);
-    expect(bench.run('sentinel', 'is-master-down-by-addr', 'redis-0', '6380', '1', 'b'.repeat(40))).toEqual([0, 'b'.repeat(40), 1]);
+    expect(bench.run('sentinel', 'is-master-down-by-addr', 'redis-0', '6380', '1', 'b'.repeat(40))).toEqual([
+      0,
+      'b'.repeat(40),
+      1,
+    ]);
   });
 
   test('SET: one event an option, the password hidden, and all before a wrong one stays', () => {
     const bench = new SentinelBench();
-    const reply = bench.run('sentinel', 'set', 'one', 'QUORUM', '3', 'auth-pass', 'secret', 'rename-command', 'CONFIG', 'c', 'parallel-syncs', 'x');
+    const reply = bench.run(
+      'sentinel',
+      'set',
+      'one',
+      'QUORUM',
+      '3',
+      'auth-pass',
+      'secret',
+      'rename-command',
+      'CONFIG',
+      'c',
+      'parallel-syncs',
+      'x',
+    );
     expect(said(reply)).toBe("ERR Invalid argument 'x' for SENTINEL SET 'parallel-syncs'");
-    expect(bench.events()).toEqual(['QUORUM 3', 'auth-pass ******', 'rename-command CONFIG c'].map((text) => `+set master one 10.0.1.1 6379 ${text}`));
+    expect(bench.events()).toEqual(
+      ['QUORUM 3', 'auth-pass ******', 'rename-command CONFIG c'].map(
+        (text) => `+set master one 10.0.1.1 6379 ${text}`,
+      ),
+    );
     expect(bench.saves).toBe(1);
     expect(bench.primary.options).toMatchObject({ quorum: 3, authPass: 'secret', parallelSyncs: 1 });
     expect(bench.sentinel.command(bench.primary, 'config')).toBe('c');
@@ -226,11 +301,20 @@ describe('what it changes', () => {
     const bench = new SentinelBench();
     expect(bench.run('sentinel', 'config', 'set', 'announce-ip', '1.2.3.4')).toBe(OK);
     bench.run('sentinel', 'config', 'set', 'Announce-Port', '99');
-    expect(bench.run('sentinel', 'config', 'get', 'ANNOUNCE-*')).toEqual(new MapReply([
-      [bytes('announce-hostnames'), bytes('no')], [bytes('announce-ip'), bytes('1.2.3.4')], [bytes('announce-port'), bytes('99')],
-    ]));
+    expect(bench.run('sentinel', 'config', 'get', 'ANNOUNCE-*')).toEqual(
+      new MapReply([
+        [bytes('announce-hostnames'), bytes('no')],
+        [bytes('announce-ip'), bytes('1.2.3.4')],
+        [bytes('announce-port'), bytes('99')],
+      ]),
+    );
     expect((bench.run('sentinel', 'config', 'get', '*') as MapReply).entries.map(([name]) => name)).toEqual([
-      'resolve-hostnames', 'announce-hostnames', 'announce-ip', 'announce-port', 'sentinel-user', 'sentinel-pass',
+      'resolve-hostnames',
+      'announce-hostnames',
+      'announce-ip',
+      'announce-port',
+      'sentinel-user',
+      'sentinel-pass',
     ]);
   });
 
@@ -238,14 +322,18 @@ describe('what it changes', () => {
     const bench = new SentinelBench();
     bench.canSave = false;
     expect(said(bench.run('sentinel', 'flushconfig'))).toBe('ERR Failed to save config file. Check server logs.');
-    expect(said(bench.run('sentinel', 'set', 'one', 'quorum', '7'))).toBe('ERR Failed to save config file. Check server logs.');
+    expect(said(bench.run('sentinel', 'set', 'one', 'quorum', '7'))).toBe(
+      'ERR Failed to save config file. Check server logs.',
+    );
     expect(bench.primary.options.quorum).toBe(7);
   });
 
   test('DEBUG: periods are changed one after the other', () => {
     const bench = new SentinelBench();
     expect((bench.run('sentinel', 'debug') as MapReply).entries[4]).toEqual(['DEFAULT-DOWN-AFTER', '30000']);
-    expect(said(bench.run('sentinel', 'debug', 'PING-period', '500', 'ask-period', 'x'))).toBe("ERR Invalid argument 'x' for SENTINEL DEBUG 'ask-period'");
+    expect(said(bench.run('sentinel', 'debug', 'PING-period', '500', 'ask-period', 'x'))).toBe(
+      "ERR Invalid argument 'x' for SENTINEL DEBUG 'ask-period'",
+    );
     expect(bench.sentinel.periods.ping).toBe(500);
   });
 
@@ -253,8 +341,13 @@ describe('what it changes', () => {
     const bench = new SentinelBench({ lines: ['notification-script one /s'] });
     bench.run('sentinel', 'set', 'one', 'quorum', '1');
     const scheduled = fields((bench.run('sentinel', 'pending-scripts') as readonly Reply[])[0] as Reply);
-    expect([...scheduled]).toEqual([['argv', ['/s', '+set', 'master one 10.0.1.1 6379 quorum 1']], ['flags', 'scheduled'], ['pid', '0'],
-      ['run-delay', '0'], ['retry-num', '0']]);
+    expect([...scheduled]).toEqual([
+      ['argv', ['/s', '+set', 'master one 10.0.1.1 6379 quorum 1']],
+      ['flags', 'scheduled'],
+      ['pid', '0'],
+      ['run-delay', '0'],
+      ['retry-num', '0'],
+    ]);
     bench.start();
     const running = fields((bench.run('sentinel', 'pending-scripts') as readonly Reply[])[0] as Reply);
     expect([...running.keys()]).toEqual(['argv', 'flags', 'pid', 'run-time', 'retry-num']);
@@ -266,7 +359,10 @@ describe('what it changes', () => {
     const flags = (): unknown => new Map(sentinelInfoLines(bench.sentinel)).get('sentinel_simulate_failure_flags');
     bench.run('sentinel', 'simulate-failure', 'crash-after-election', 'CRASH-after-promotion');
     expect(flags()).toBe(3);
-    expect(bench.run('sentinel', 'simulate-failure', 'crash-after-promotion', 'help')).toEqual(['crash-after-election', 'crash-after-promotion']);
+    expect(bench.run('sentinel', 'simulate-failure', 'crash-after-promotion', 'help')).toEqual([
+      'crash-after-election',
+      'crash-after-promotion',
+    ]);
     expect(flags()).toBe(2);
   });
 });
@@ -279,7 +375,8 @@ describe('at the start', () => {
     expect(bench.sentinel.id).toMatch(/^[0-9a-f]{40}$/);
     expect(bench.saves).toBe(1);
     expect(bench.host.logged.slice(0, 2)).toEqual([
-      `warning Sentinel ID is ${bench.sentinel.id}`, 'warning +monitor master one 10.0.1.1 6379 quorum 2',
+      `warning Sentinel ID is ${bench.sentinel.id}`,
+      'warning +monitor master one 10.0.1.1 6379 quorum 2',
     ]);
   });
 
@@ -294,14 +391,25 @@ describe('at the start', () => {
 
 test('arity and flags of every command are those of redis-sentinel 7.0.15', () => {
   const known = knownToSentinels(OWN_VERSION.behaviour);
-  const rows = new Map(known(sentinelCommands(new SentinelBench().sentinel)).map(({ name, arity, flags }) => [name, `${arity} ${flags.join(' ')}`]));
+  const rows = new Map(
+    known(sentinelCommands(new SentinelBench().sentinel)).map(({ name, arity, flags }) => [
+      name,
+      `${arity} ${flags.join(' ')}`,
+    ]),
+  );
   const admin = (names: string, arity: number): readonly (readonly [string, string])[] =>
     names.split(' ').map((name) => [`sentinel|${name}`, `${arity} admin`]);
-  expect(rows).toEqual(new Map([
-    ...admin('masters myid pending-scripts flushconfig', 2),
-    ...admin('master replicas slaves sentinels get-master-addr-by-name ckquorum failover reset remove', 3),
-    ...admin('is-master-down-by-addr monitor', 6), ...admin('info-cache config simulate-failure', -3), ...admin('set', -5),
-    ...admin('debug', -2), ['sentinel|help', '2 loading stale'], ['publish', '3 pubsub loading stale fast'],
-    ['role', '1 noscript loading stale fast'],
-  ]));
+  expect(rows).toEqual(
+    new Map([
+      ...admin('masters myid pending-scripts flushconfig', 2),
+      ...admin('master replicas slaves sentinels get-master-addr-by-name ckquorum failover reset remove', 3),
+      ...admin('is-master-down-by-addr monitor', 6),
+      ...admin('info-cache config simulate-failure', -3),
+      ...admin('set', -5),
+      ...admin('debug', -2),
+      ['sentinel|help', '2 loading stale'],
+      ['publish', '3 pubsub loading stale fast'],
+      ['role', '1 noscript loading stale fast'],
+    ]),
+  );
 });

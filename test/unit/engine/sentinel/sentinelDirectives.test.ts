@@ -1,4 +1,7 @@
-/** The lines of a sentinel's configuration: those that are refused, with redis-sentinel 7.0.15's words, and what is written back. */
+/**
+ * The lines of a sentinel's configuration: those that are refused, with redis-sentinel 7.0.15's words, and what is
+ * written back.
+ */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { type RewrittenOption, rewriteConfig } from '../../../../engine/persistence/configRewrite.ts';
@@ -46,11 +49,17 @@ describe('refused', () => {
   });
 
   test('what may stand once only', () => {
-    const bench = new SentinelBench({ lines: [
-      'known-replica one 10.0.1.2 6379', `known-sentinel one 10.0.2.1 26379 ${'b'.repeat(40)}`, 'rename-command one AUTH a',
-    ] });
+    const bench = new SentinelBench({
+      lines: [
+        'known-replica one 10.0.1.2 6379',
+        `known-sentinel one 10.0.2.1 26379 ${'b'.repeat(40)}`,
+        'rename-command one AUTH a',
+      ],
+    });
     expect(() => bench.configure('known-slave one 10.0.1.2 6379')).toThrow('Duplicate hostname and port for replica.');
-    expect(() => bench.configure(`known-sentinel one 10.0.2.2 26379 ${'b'.repeat(40)}`)).toThrow('Duplicate runid for sentinel.');
+    expect(() => bench.configure(`known-sentinel one 10.0.2.2 26379 ${'b'.repeat(40)}`)).toThrow(
+      'Duplicate runid for sentinel.',
+    );
     expect(() => bench.configure('rename-command one auth b')).toThrow('Same command renamed multiple times');
   });
 });
@@ -72,24 +81,46 @@ describe('read', () => {
   });
 
   test('an epoch of a configuration raises the current one', () => {
-    const bench = new SentinelBench({ lines: ['current-epoch 3', 'config-epoch one 5', 'leader-epoch one 9', 'current-epoch 2'] });
+    const bench = new SentinelBench({
+      lines: ['current-epoch 3', 'config-epoch one 5', 'leader-epoch one 9', 'current-epoch 2'],
+    });
     expect(bench.sentinel.currentEpoch).toBe(5);
     expect(bench.primary).toMatchObject({ configEpoch: 5, leaderEpoch: 9, leader: null });
   });
 });
 
 const textOf = (options: readonly RewrittenOption[]): readonly string[] =>
-  options.flatMap(({ lines }) => lines.filter(({ isForced }) => isForced).map(({ text }) => text.replace(/^sentinel /, '')));
+  options.flatMap(({ lines }) =>
+    lines.filter(({ isForced }) => isForced).map(({ text }) => text.replace(/^sentinel /, '')),
+  );
 
 describe('written', () => {
   /** As redis-sentinel 7.0.15 writes it into an empty file. */
   const ALL: readonly string[] = [
-    `myid ${'c'.repeat(40)}`, 'deny-scripts-reconfig no', 'resolve-hostnames yes', 'announce-hostnames yes', 'end-overtaken-failovers yes',
-    'monitor one 10.0.1.1 6379 2', 'down-after-milliseconds one 300', 'failover-timeout one 12345', 'parallel-syncs one 12',
-    'notification-script one /script', 'client-reconfig-script one /bin/true', 'auth-pass one pass', 'auth-user one usr',
-    'master-reboot-down-after-period one 7', 'config-epoch one 5', 'leader-epoch one 6', 'known-replica one 10.0.1.2 6379',
-    `known-sentinel one 10.0.2.1 26379 ${'b'.repeat(40)}`, 'rename-command one AUTH xx', 'current-epoch 7',
-    'announce-ip "1.2.3.4"', 'announce-port 5', 'sentinel-user su', 'sentinel-pass sp',
+    `myid ${'c'.repeat(40)}`,
+    'deny-scripts-reconfig no',
+    'resolve-hostnames yes',
+    'announce-hostnames yes',
+    'end-overtaken-failovers yes',
+    'monitor one 10.0.1.1 6379 2',
+    'down-after-milliseconds one 300',
+    'failover-timeout one 12345',
+    'parallel-syncs one 12',
+    'notification-script one /script',
+    'client-reconfig-script one /bin/true',
+    'auth-pass one pass',
+    'auth-user one usr',
+    'master-reboot-down-after-period one 7',
+    'config-epoch one 5',
+    'leader-epoch one 6',
+    'known-replica one 10.0.1.2 6379',
+    `known-sentinel one 10.0.2.1 26379 ${'b'.repeat(40)}`,
+    'rename-command one AUTH xx',
+    'current-epoch 7',
+    'announce-ip "1.2.3.4"',
+    'announce-port 5',
+    'sentinel-user su',
+    'sentinel-pass sp',
   ];
 
   test('every directive, in order', () => {
@@ -101,8 +132,11 @@ describe('written', () => {
   test('what is as usual is not', () => {
     const bench = new SentinelBench();
     bench.run('sentinel', 'monitor', 'two', '10.0.5.1', '6379', '1');
-    expect(textOf(sentinelConfigLines(bench.sentinel)).filter((line) => line.includes('two')))
-      .toEqual(['monitor two 10.0.5.1 6379 1', 'config-epoch two 0', 'leader-epoch two 0']);
+    expect(textOf(sentinelConfigLines(bench.sentinel)).filter((line) => line.includes('two'))).toEqual([
+      'monitor two 10.0.5.1 6379 1',
+      'config-epoch two 0',
+      'leader-epoch two 0',
+    ]);
   });
 
   test('after the promotion the new primary stands there, and the old one as its replica', () => {
@@ -112,7 +146,9 @@ describe('written', () => {
     expect(textOf(sentinelConfigLines(bench.sentinel))).toContain('monitor one 10.0.1.1 6379 2');
     bench.primary.failoverState = 'reconf-replicas';
     expect(textOf(sentinelConfigLines(bench.sentinel)).filter((line) => /monitor|known/.test(line))).toEqual([
-      'monitor one 10.0.1.2 6379 2', 'known-replica one 10.0.1.1 6379', 'known-replica one 10.0.1.3 6379',
+      'monitor one 10.0.1.2 6379 2',
+      'known-replica one 10.0.1.1 6379',
+      'known-replica one 10.0.1.3 6379',
     ]);
   });
 
@@ -120,7 +156,8 @@ describe('written', () => {
 
   test('into an old file: comments and places stay, surplus lines go, older spellings too', () => {
     const bench = new SentinelBench({ lines: ['known-replica one 10.0.1.2 6379'] });
-    const old = '# mine\nsentinel known-slave one 10.0.1.9 6379\nsentinel auth-pass one gone\n# end\nsentinel monitor one 10.0.1.7 6379 9\n';
+    const old =
+      '# mine\nsentinel known-slave one 10.0.1.9 6379\nsentinel auth-pass one gone\n# end\nsentinel monitor one 10.0.1.7 6379 9\n';
     const lines = rewriteConfig(bytes(old), sentinelConfigLines(bench.sentinel), owner).split('\n');
     expect(lines[0]).toBe('# mine');
     expect(lines[1]).toBe('sentinel known-replica one 10.0.1.2 6379');
@@ -132,7 +169,8 @@ describe('written', () => {
     const bench = new SentinelBench();
     bench.configure(...ALL.filter((line) => !line.startsWith('monitor')).map((line) => line.replaceAll('"', '')));
     const text = rewriteConfig(null, sentinelConfigLines(bench.sentinel), owner);
-    expect(rewriteConfig(text, sentinelConfigLines(bench.sentinel), owner).replaceAll(/\n+/g, '\n').trim())
-      .toBe(text.replaceAll(/\n+/g, '\n').trim());
+    expect(rewriteConfig(text, sentinelConfigLines(bench.sentinel), owner).replaceAll(/\n+/g, '\n').trim()).toBe(
+      text.replaceAll(/\n+/g, '\n').trim(),
+    );
   });
 });

@@ -11,8 +11,17 @@ const withReplica = (configuration: string): { deployment: Deployment; node: Nod
 };
 
 const DELETIONS: readonly (readonly [string, readonly (readonly string[])[]])[] = [
-  ['expire', [['EXPIRE', 'k', '-1']]], ['expire', [['GETEX', 'k', 'PXAT', '1']]], ['user', [['GETDEL', 'k']]],
-  ['never', [['DEL', 'k'], ['SADD', 'k', 'a'], ['SPOP', 'k', '5']]],
+  ['expire', [['EXPIRE', 'k', '-1']]],
+  ['expire', [['GETEX', 'k', 'PXAT', '1']]],
+  ['user', [['GETDEL', 'k']]],
+  [
+    'never',
+    [
+      ['DEL', 'k'],
+      ['SADD', 'k', 'a'],
+      ['SPOP', 'k', '5'],
+    ],
+  ],
 ];
 
 const lastDeletion = (session: Session, node: Node, commands: readonly (readonly string[])[]): string => {
@@ -23,7 +32,8 @@ const lastDeletion = (session: Session, node: Node, commands: readonly (readonly
 };
 
 test.each(DELETIONS)('a deletion of kind %s by %j', (kind, commands) => {
-  const lazy = { expire: 'lazyfree-lazy-expire', user: 'lazyfree-lazy-user-del', never: 'lazyfree-lazy-server-del' }[kind] ?? '';
+  const lazy =
+    { expire: 'lazyfree-lazy-expire', user: 'lazyfree-lazy-user-del', never: 'lazyfree-lazy-server-del' }[kind] ?? '';
   const { session, node } = withReplica('');
   expect(lastDeletion(session, node, commands)).toBe('DEL k');
   session.ask('CONFIG', 'SET', lazy, 'yes');

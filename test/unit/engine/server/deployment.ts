@@ -1,8 +1,18 @@
 /**
- * Real servers in a virtual world, asked one command at a time: what tests of the server share. Nothing of the server is
- * replaced; time passes only while a test waits for something.
+ * Real servers in a virtual world, asked one command at a time: what tests of the server share. Nothing of the server
+ * is replaced; time passes only while a test waits for something.
  */
-import { type Directive, type Note, type PlantedBugs, type Reply, type WriteNote, bytes, createLuaEngine, micros, parseConfigText, startServer,
+import {
+  type Directive,
+  type Note,
+  type PlantedBugs,
+  type Reply,
+  type WriteNote,
+  bytes,
+  createLuaEngine,
+  micros,
+  parseConfigText,
+  startServer,
 } from '../../../../engine/index.ts';
 import type { VersionName } from '../../../../engine/versions.ts';
 import { RedisClient } from '../../../../sim/client/redisClient.ts';
@@ -32,9 +42,11 @@ export class Session {
   constructor(world: World, name: string, node: Node) {
     this.world = world;
     this.process = world.process(name, (host: Host) => {
-      this.client = new RedisClient(host, 5000, { lost: () => {
-        this.isLost = true;
-      } });
+      this.client = new RedisClient(host, 5000, {
+        lost: () => {
+          this.isLost = true;
+        },
+      });
       this.client.open({ host: node.machine.address, port: PORT });
     });
     this.process.start();
@@ -51,7 +63,11 @@ export class Session {
   pipeline(...commands: readonly (readonly string[])[]): (Reply | undefined)[] {
     const replies: (Reply | undefined)[] = [];
     this.process.submit(() => {
-      for (const words of commands) must(this.client).send(words.map((word) => bytes(word)), (reply) => replies.push(reply));
+      for (const words of commands)
+        must(this.client).send(
+          words.map((word) => bytes(word)),
+          (reply) => replies.push(reply),
+        );
     });
     this.until(() => replies.length === commands.length);
     return replies;
@@ -59,12 +75,18 @@ export class Session {
 
   /** Sends a command that has no answer. */
   tell(...words: readonly string[]): void {
-    this.process.submit(() => must(this.client).send(words.map((word) => bytes(word)), () => {}));
+    this.process.submit(() =>
+      must(this.client).send(
+        words.map((word) => bytes(word)),
+        () => {},
+      ),
+    );
     this.world.run(0.01);
   }
 
   private until(isDone: () => boolean): void {
-    for (let step = 0; step < STEPS_MAX && !isDone(); step++) this.world.kernel.runUntil(micros(this.world.kernel.now + STEP_MICROS));
+    for (let step = 0; step < STEPS_MAX && !isDone(); step++)
+      this.world.kernel.runUntil(micros(this.world.kernel.now + STEP_MICROS));
     if (!isDone()) throw new Error('the server never answered');
   }
 }
@@ -81,11 +103,19 @@ export class Deployment {
   server(name: string, configuration = '', bugs?: PlantedBugs, version: VersionName = 'redis-7.0'): Node {
     const notes: Note[] = [];
     const machine = this.world.machine(`machine-${name}`);
-    const directives: readonly Directive[] = parseConfigText(bytes(`protected-mode no\nsave ""\nenable-debug-command yes\nrepl-diskless-sync-delay 0\n${configuration}`), name);
+    const directives: readonly Directive[] = parseConfigText(
+      bytes(`protected-mode no\nsave ""\nenable-debug-command yes\nrepl-diskless-sync-delay 0\n${configuration}`),
+      name,
+    );
     const process = new SimProcess(machine, {
       name,
       program: (host) => {
-        startServer(host, directives, { keepsDigest: true, scripting: createLuaEngine, version, ...(bugs === undefined ? {} : { bugs }) });
+        startServer(host, directives, {
+          keepsDigest: true,
+          scripting: createLuaEngine,
+          version,
+          ...(bugs === undefined ? {} : { bugs }),
+        });
       },
       notes: { note: (_process, note) => void notes.push(note) },
     });
@@ -100,15 +130,29 @@ export class Deployment {
   }
 }
 
-/** What a node put into its stream since the test last looked, with line ends made visible: `MULTI | SET a 1 | EXEC`. */
+/**
+ * What a node put into its stream since the test last looked, with line ends made visible: `MULTI | SET a 1 | EXEC`.
+ */
 export const takeStream = (node: Node): string[] => {
   const chunks = node.notes.flatMap((note) => (note.kind === 'stream' ? [note.chunk] : []));
   node.notes.length = 0;
-  return chunks.map((chunk) => chunk.split(/\*\d+\r\n/).slice(1)
-    .map((command) => command.split(/\$\d+\r\n/).slice(1).map((word) => word.slice(0, -2)).join(' ')).join(' | '));
+  return chunks.map((chunk) =>
+    chunk
+      .split(/\*\d+\r\n/)
+      .slice(1)
+      .map((command) =>
+        command
+          .split(/\$\d+\r\n/)
+          .slice(1)
+          .map((word) => word.slice(0, -2))
+          .join(' '),
+      )
+      .join(' | '),
+  );
 };
 
-export const writesOf = (node: Node): WriteNote[] => node.notes.flatMap((note) => (note.kind === 'write' ? [note] : []));
+export const writesOf = (node: Node): WriteNote[] =>
+  node.notes.flatMap((note) => (note.kind === 'write' ? [note] : []));
 
 /** Text of an error reply or status. */
 export const textOf = (reply: Reply | undefined): string => {

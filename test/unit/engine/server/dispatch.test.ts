@@ -44,8 +44,9 @@ describe('refusals', () => {
   test('an error in EXEC itself ends the transaction and says why', () => {
     const { session } = single();
     session.ask('MULTI');
-    expect(textOf(session.ask('EXEC', 'now')))
-      .toBe("EXECABORT Transaction discarded because of: wrong number of arguments for 'exec' command");
+    expect(textOf(session.ask('EXEC', 'now'))).toBe(
+      "EXECABORT Transaction discarded because of: wrong number of arguments for 'exec' command",
+    );
     expect(textOf(session.ask('EXEC'))).toBe('ERR EXEC without MULTI');
   });
 
@@ -115,8 +116,10 @@ describe('what goes into the stream', () => {
     session.ask('SADD', 's', '3');
     session.ask('EXEC');
     const stream = node.notes.find((note) => note.kind === 'stream');
-    expect(writesOf(node).map(({ argv, offset }) => [argv.join(' '), offset]))
-      .toEqual([['SADD s 2', stream?.offset], ['SADD s 3', stream?.offset]]);
+    expect(writesOf(node).map(({ argv, offset }) => [argv.join(' '), offset])).toEqual([
+      ['SADD s 2', stream?.offset],
+      ['SADD s 3', stream?.offset],
+    ]);
   });
 
   test('an expired key that a command finds: its DEL goes first, and with a write both are one unit', () => {

@@ -28,7 +28,9 @@ test.each<[string, readonly string[]]>([
   session.ask('HPEXPIREAT', 'h', '4102444700000', 'FIELDS', '1', 'a');
   takeStream(primary);
   session.ask(...words);
-  const told = takeStream(primary).join(' | ').replace(/^MULTI \| (.*) \| EXEC$/, '$1');
+  const told = takeStream(primary)
+    .join(' | ')
+    .replace(/^MULTI \| (.*) \| EXEC$/, '$1');
   expect(told.replace(/(?: \| )?PING/g, '')).toBe(stream);
 });
 
@@ -63,5 +65,6 @@ test('a copy has the same times, also under another name', () => {
   session.ask('HPEXPIREAT', 'h', String(FAR), 'FIELDS', '1', 'a');
   session.ask('COPY', 'h', 'copy');
   session.ask('RENAME', 'h', 'renamed');
-  for (const key of ['copy', 'renamed']) expect(session.ask('HPEXPIRETIME', key, 'FIELDS', '2', 'a', 'b')).toEqual([FAR, -1]);
+  for (const key of ['copy', 'renamed'])
+    expect(session.ask('HPEXPIRETIME', key, 'FIELDS', '2', 'a', 'b')).toEqual([FAR, -1]);
 });

@@ -1,4 +1,6 @@
-/** Publishing in a virtual deployment: what it leaves in the stream, in the file and in notes, and who hears it where. */
+/**
+ * Publishing in a virtual deployment: what it leaves in the stream, in the file and in notes, and who hears it where.
+ */
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { ms } from '../../../../engine/core/units.ts';
@@ -7,12 +9,14 @@ import { Deployment, type Node, PORT, takeStream, textOf, writesOf } from './dep
 /** A connection that says one thing; what it is sent. */
 const listen = (deployment: Deployment, node: Node, line: string): string[] => {
   const heard: string[] = [];
-  deployment.world.process('listener', (host) => {
-    const handlers = { onData: (chunk: string) => void heard.push(chunk), onWritable: () => {}, onClose: () => {} };
-    host.connect(node.machine.address, PORT, { keepAliveMs: ms(0), bind: null }, handlers, (result) => {
-      if (typeof result !== 'string') result.write(bytes(line));
-    });
-  }).start();
+  deployment.world
+    .process('listener', (host) => {
+      const handlers = { onData: (chunk: string) => void heard.push(chunk), onWritable: () => {}, onClose: () => {} };
+      host.connect(node.machine.address, PORT, { keepAliveMs: ms(0), bind: null }, handlers, (result) => {
+        if (typeof result !== 'string') result.write(bytes(line));
+      });
+    })
+    .start();
   deployment.world.run(0.1);
   return heard;
 };
@@ -31,8 +35,11 @@ describe('PUBLISH', () => {
     session.pipeline(['MULTI'], ['SET', 'k', '1'], ['PUBLISH', 'c', 'three'], ['EXEC']);
     expect(writesOf(primary).map(({ argv }) => argv.join(' '))).toEqual(['SET k 1']);
     // The primary's own pings may stand between them.
-    expect(takeStream(primary).map((unit) => unit.replace(/^SELECT 0 \| /, '')).filter((unit) => unit !== 'PING'))
-      .toEqual(['PUBLISH c two', 'MULTI | SET k 1 | PUBLISH c three | EXEC']);
+    expect(
+      takeStream(primary)
+        .map((unit) => unit.replace(/^SELECT 0 \| /, ''))
+        .filter((unit) => unit !== 'PING'),
+    ).toEqual(['PUBLISH c two', 'MULTI | SET k 1 | PUBLISH c three | EXEC']);
     expect(replica.process.state).toBe('running');
   });
 
@@ -48,7 +55,13 @@ describe('PUBLISH', () => {
     deployment.world.run(0.1);
     expect(asker.ask('PUBLISH', 'c', 'here')).toBe(1);
     deployment.world.run(0.1);
-    expect(heard.join('').replace(/[*$:]\d+\r\n/g, '').split('\r\n').join(' ')).toBe('subscribe c message c there message c here ');
+    expect(
+      heard
+        .join('')
+        .replace(/[*$:]\d+\r\n/g, '')
+        .split('\r\n')
+        .join(' '),
+    ).toBe('subscribe c message c there message c here ');
   });
 
   test('a client that was killed or went leaves no subscription behind', () => {
@@ -78,7 +91,9 @@ test('SCRIPT and FUNCTION KILL without a script', () => {
 
 test('a renamed command answers to its new name only, and one without a name to none', () => {
   const deployment = new Deployment();
-  const session = deployment.session(deployment.server('node', 'rename-command CONFIG hidden\nrename-command FLUSHALL ""'));
+  const session = deployment.session(
+    deployment.server('node', 'rename-command CONFIG hidden\nrename-command FLUSHALL ""'),
+  );
   expect(textOf(session.ask('CONFIG', 'GET', 'hz'))).toMatch(/^ERR unknown command 'CONFIG'/);
   expect(session.ask('HIDDEN', 'GET', 'hz')).toEqual(['hz', '10']);
   expect(textOf(session.ask('FLUSHALL'))).toMatch(/^ERR unknown command/);

@@ -1,6 +1,6 @@
 /**
- * Scripts in the virtual world: what they leave in the stream, what they cost, and how the server answers others while one takes long.
- * Answers byte for byte are compared with redis-server in test/interop/scripting.test.ts.
+ * Scripts in the virtual world: what they leave in the stream, what they cost, and how the server answers others while
+ * one takes long. Answers byte for byte are compared with redis-server in test/interop/scripting.test.ts.
  */
 import { describe, expect, test } from 'vitest';
 import { ErrorReply, type Reply, Status } from '../../../../engine/protocol/reply.ts';
@@ -10,9 +10,12 @@ const LOOP = 'while true do end';
 const SLOW = 'busy-reply-threshold 5';
 const BUSY = 'BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.';
 
-const textOf = (reply: Reply | undefined): string => (reply instanceof ErrorReply || reply instanceof Status ? reply.text : String(reply));
+const textOf = (reply: Reply | undefined): string =>
+  reply instanceof ErrorReply || reply instanceof Status ? reply.text : String(reply);
 
-const started = (configuration = ''): { readonly deployment: Deployment; readonly node: Node; readonly session: Session } => {
+const started = (
+  configuration = '',
+): { readonly deployment: Deployment; readonly node: Node; readonly session: Session } => {
   const deployment = new Deployment();
   const node = deployment.server('node', configuration);
   return { deployment, node, session: deployment.session(node) };
@@ -26,8 +29,11 @@ test('one write goes out bare, several are one unit, none leaves nothing', () =>
   session.ask('EVAL', 'return redis.call("set", KEYS[1], 1)', '1', 'a');
   session.ask('EVAL', 'redis.call("set", "a", 1) return redis.call("incr", "a")', '0');
   session.ask('EVAL', 'return redis.call("get", "a")', '0');
-  expect(takeStream(node).join(' | ').replace(/(?:REPLCONF GETACK \* \| )|(?: \| )?PING/g, ''))
-    .toBe('SELECT 0 | set a 1 | MULTI | set a 1 | incr a | EXEC');
+  expect(
+    takeStream(node)
+      .join(' | ')
+      .replace(/(?:REPLCONF GETACK \* \| )|(?: \| )?PING/g, ''),
+  ).toBe('SELECT 0 | set a 1 | MULTI | set a 1 | incr a | EXEC');
   deployment.world.run(1);
   expect(deployment.session(replica).ask('GET', 'a')).toBe('2');
 });
@@ -36,7 +42,11 @@ describe('a script that takes long', () => {
   test('is answered at its end; others hear BUSY meanwhile, and see nothing half done', () => {
     const { deployment, session, node } = started(SLOW);
     const other = deployment.session(node);
-    session.tell('EVAL', 'redis.call("set", "a", 1) local n = 0 while n < 400000 do n = n + 1 end redis.call("set", "a", 2) return n', '0');
+    session.tell(
+      'EVAL',
+      'redis.call("set", "a", 1) local n = 0 while n < 400000 do n = n + 1 end redis.call("set", "a", 2) return n',
+      '0',
+    );
     expect(textOf(other.ask('GET', 'a'))).toBe(BUSY);
     expect(textOf(other.ask('PING'))).toBe(BUSY);
     expect(textOf(other.ask('SCRIPT', 'KILL'))).toMatch(/^UNKILLABLE /);
@@ -57,8 +67,12 @@ describe('a script that takes long', () => {
   });
 
   test.each([
-    ['a coroutine', `local co = coroutine.wrap(function() ${LOOP} end) co()`], ['pcall', `pcall(function() ${LOOP} end) ${LOOP}`],
-    ['a coroutine in pcall in a coroutine', `coroutine.wrap(function() pcall(coroutine.wrap(function() ${LOOP} end)) end)()`],
+    ['a coroutine', `local co = coroutine.wrap(function() ${LOOP} end) co()`],
+    ['pcall', `pcall(function() ${LOOP} end) ${LOOP}`],
+    [
+      'a coroutine in pcall in a coroutine',
+      `coroutine.wrap(function() pcall(coroutine.wrap(function() ${LOOP} end)) end)()`,
+    ],
   ])('is killed within %s too', (_name, script) => {
     const { deployment, session, node } = started(SLOW);
     const other = deployment.session(node);
@@ -131,14 +145,22 @@ test('a blocked client is served by what a script pushes, when the script is ove
 test('time stands still within a script, and the script takes time', () => {
   const { session } = started();
   session.ask('SET', 'soon', 'gone', 'PX', '20');
-  expect(session.ask('EVAL', 'local n = 0 while n < 80000 do n = n + 1 end return redis.call("get", "soon")', '0')).toBe('gone');
+  expect(
+    session.ask('EVAL', 'local n = 0 while n < 80000 do n = n + 1 end return redis.call("get", "soon")', '0'),
+  ).toBe('gone');
   expect(session.ask('GET', 'soon')).toBeNull();
 });
 
 test('INFO counts scripts and libraries', () => {
   const { session } = started();
   session.ask('EVAL', 'return 1', '0');
-  session.ask('FUNCTION', 'LOAD', '#!lua name=one\nredis.register_function("f", function() end) redis.register_function("g", function() end)');
-  const info = textOf((session.ask('INFO', 'memory') as { readonly text?: Reply }).text ?? session.ask('INFO', 'memory'));
+  session.ask(
+    'FUNCTION',
+    'LOAD',
+    '#!lua name=one\nredis.register_function("f", function() end) redis.register_function("g", function() end)',
+  );
+  const info = textOf(
+    (session.ask('INFO', 'memory') as { readonly text?: Reply }).text ?? session.ask('INFO', 'memory'),
+  );
   expect(info).toContain('number_of_cached_scripts:1\r\nnumber_of_functions:2\r\nnumber_of_libraries:1\r\n');
 });

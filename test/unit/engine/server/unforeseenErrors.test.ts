@@ -1,4 +1,6 @@
-/** An error that nobody foresaw ends a simulated run, whatever the request has changed: a search must not pass over it. */
+/**
+ * An error that nobody foresaw ends a simulated run, whatever the request has changed: a search must not pass over it.
+ */
 import { afterEach, expect, test, vi } from 'vitest';
 import { InvariantError } from '../../../../engine/core/errors.ts';
 import { Database } from '../../../../engine/keyspace/database.ts';

@@ -25,24 +25,37 @@ const survives = (key: string, act: () => void): boolean => {
 
 describe('WATCH', () => {
   test.each([
-    ['SET k 1'], ['APPEND k 1'], ['EXPIRE held 100'], ['DEL held'], ['RENAME held k'], ['FLUSHALL'], ['FLUSHDB'],
+    ['SET k 1'],
+    ['APPEND k 1'],
+    ['EXPIRE held 100'],
+    ['DEL held'],
+    ['RENAME held k'],
+    ['FLUSHALL'],
+    ['FLUSHDB'],
   ])('%s touches', (command) => {
     other.ask('SET', 'held', '1');
     const key = command.includes('held') || command.startsWith('FLUSH') ? 'held' : 'k';
     expect(survives(key, () => void other.ask(...command.split(' ')))).toBe(false);
   });
 
-  test.each([['GET held'], ['SET another 1'], ['DEL nothing'], ['SADD s 1'], ['TTL held']])('%s does not', (command) => {
-    other.ask('SET', 'held', '1');
-    other.ask('SADD', 's', '1');
-    expect(survives(command.startsWith('SADD') ? 's' : 'held', () => void other.ask(...command.split(' ')))).toBe(true);
-  });
+  test.each([['GET held'], ['SET another 1'], ['DEL nothing'], ['SADD s 1'], ['TTL held']])(
+    '%s does not',
+    (command) => {
+      other.ask('SET', 'held', '1');
+      other.ask('SADD', 's', '1');
+      expect(survives(command.startsWith('SADD') ? 's' : 'held', () => void other.ask(...command.split(' ')))).toBe(
+        true,
+      );
+    },
+  );
 
   test('a key of the same name in another database is another key', () => {
-    expect(survives('k', () => {
-      other.ask('SELECT', '1');
-      other.ask('SET', 'k', '1');
-    })).toBe(true);
+    expect(
+      survives('k', () => {
+        other.ask('SELECT', '1');
+        other.ask('SET', 'k', '1');
+      }),
+    ).toBe(true);
   });
 
   test('SWAPDB touches what either of the two databases holds, whichever way round', () => {

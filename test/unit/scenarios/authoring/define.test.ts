@@ -7,8 +7,14 @@ import { runScenario } from '../../../../sim/index.ts';
 const when = { atMs: 5000 };
 
 test('a plan is what it says', () => {
-  const plan = definePlan({ when, do: 'slow', target: 'the primary', forMs: 10, with: { times: 3 } }, { when: { after: { kind: 'note.role' }, nth: 2 }, do: 'heal' });
-  expect(plan).toEqual([{ when, do: 'slow', target: 'the primary', forMs: 10, with: { times: 3 } }, { when: { after: { kind: 'note.role' }, nth: 2 }, do: 'heal' }]);
+  const plan = definePlan(
+    { when, do: 'slow', target: 'the primary', forMs: 10, with: { times: 3 } },
+    { when: { after: { kind: 'note.role' }, nth: 2 }, do: 'heal' },
+  );
+  expect(plan).toEqual([
+    { when, do: 'slow', target: 'the primary', forMs: 10, with: { times: 3 } },
+    { when: { after: { kind: 'note.role' }, nth: 2 }, do: 'heal' },
+  ]);
 });
 
 test('wrong entries do not compile', () => {
@@ -30,11 +36,26 @@ test('wrong entries do not compile', () => {
     // @ts-expect-error: a word of a command is text, or somebody's node ID
     () => definePlan({ when, do: 'command', target: 'n1', with: { argv: ['CLUSTER', 'FORGET', { id: 'n2' }] } }),
     // @ts-expect-error: a rate changes at a time
-    () => defineScenario({ name: 'x', topology: { processes: [{ name: 'n1' }] }, workload: { clients: [{ name: 'C1', rates: [{ operationsPerSecond: 5 }] }] } }),
+    () =>
+      defineScenario({
+        name: 'x',
+        topology: { processes: [{ name: 'n1' }] },
+        workload: { clients: [{ name: 'C1', rates: [{ operationsPerSecond: 5 }] }] },
+      }),
     // @ts-expect-error: there is no such event to expect
-    () => defineScenario({ name: 'x', topology: { processes: [{ name: 'n1' }] }, expects: { order: [{ kind: 'note.rolle' }] } }),
+    () =>
+      defineScenario({
+        name: 'x',
+        topology: { processes: [{ name: 'n1' }] },
+        expects: { order: [{ kind: 'note.rolle' }] },
+      }),
     // @ts-expect-error: there is no such kind of client
-    () => defineScenario({ name: 'x', topology: { processes: [{ name: 'n1' }] }, workload: { clients: [{ name: 'C1', kind: 'writer' }] } }),
+    () =>
+      defineScenario({
+        name: 'x',
+        topology: { processes: [{ name: 'n1' }] },
+        workload: { clients: [{ name: 'C1', kind: 'writer' }] },
+      }),
   ];
   // What a program without types gets past the compiler, the check finds.
   expect(() => wrong.at(-1)?.()).toThrow('x: workload.clients[0].kind: must be one of setAdd');
@@ -42,10 +63,17 @@ test('wrong entries do not compile', () => {
 
 test('names, roles, and who follows whom', () => {
   const scenario = defineScenario({
-    name: 'by hand', topology: { processes: [{ name: 'a' }, { name: 'b', follows: 'a' }, { name: 's', kind: 'sentinel' }] }, durationMs: 5000, settlingMs: 2000,
+    name: 'by hand',
+    topology: { processes: [{ name: 'a' }, { name: 'b', follows: 'a' }, { name: 's', kind: 'sentinel' }] },
+    durationMs: 5000,
+    settlingMs: 2000,
     plan: definePlan({ when, do: 'heal' }),
   });
-  expect(scenario.topology.machines.map(({ name, address }) => [name, address])).toEqual([['a', '10.0.0.1'], ['b', '10.0.0.2'], ['s', '10.0.0.3']]);
+  expect(scenario.topology.machines.map(({ name, address }) => [name, address])).toEqual([
+    ['a', '10.0.0.1'],
+    ['b', '10.0.0.2'],
+    ['s', '10.0.0.3'],
+  ]);
   expect(scenario.workload.clients.map(({ sentinel }) => sentinel?.name)).toEqual(['a', 'a', 'a']);
   const { failures, nodes } = runScenario(scenario, 1);
   expect(failures).toEqual([]);

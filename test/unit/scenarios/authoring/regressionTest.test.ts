@@ -6,8 +6,24 @@ import type { OwnNames } from '../../../../scenarios/authoring/savedRun.ts';
 import type { ExpandedScenario } from '../../../../sim/scenario.ts';
 import { entry, scenarioWith } from '../../sim/explore/reports.ts';
 
-const textOf = (scenario: ExpandedScenario, detail = 'd', planted: readonly string[] = [], own: OwnNames = {}, apps: readonly TestedApp[] = []): string =>
-  regressionTestText({ scenario, seed: 7, check: 'convergence', cause: 'c', detail, replay: 'npx faultline replay x.json', planted, own, apps });
+const textOf = (
+  scenario: ExpandedScenario,
+  detail = 'd',
+  planted: readonly string[] = [],
+  own: OwnNames = {},
+  apps: readonly TestedApp[] = [],
+): string =>
+  regressionTestText({
+    scenario,
+    seed: 7,
+    check: 'convergence',
+    cause: 'c',
+    detail,
+    replay: 'npx faultline replay x.json',
+    planted,
+    own,
+    apps,
+  });
 
 /** The value of the literal in the source. */
 const literalIn = (source: string): unknown => {
@@ -16,27 +32,48 @@ const literalIn = (source: string): unknown => {
 };
 
 test('holds the scenario as it is, with any names', () => {
-  fc.assert(fc.property(fc.string({ unit: 'binary' }), fc.string(), fc.nat(), (name, target, atMs) => {
-    const scenario = scenarioWith([entry('kill', atMs, { target, with: { [target]: [[name], ['a-b']], 'odd name': true } })], { name }) as ExpandedScenario;
-    expect(literalIn(textOf(scenario))).toEqual(JSON.parse(JSON.stringify(scenario)));
-  }), { examples: [['', '__proto__', 0]] });
+  fc.assert(
+    fc.property(fc.string({ unit: 'binary' }), fc.string(), fc.nat(), (name, target, atMs) => {
+      const scenario = scenarioWith(
+        [entry('kill', atMs, { target, with: { [target]: [[name], ['a-b']], 'odd name': true } })],
+        { name },
+      ) as ExpandedScenario;
+      expect(literalIn(textOf(scenario))).toEqual(JSON.parse(JSON.stringify(scenario)));
+    }),
+    { examples: [['', '__proto__', 0]] },
+  );
 });
 
 test('imports the modules that it was found with, from where it lies, and hands them on', () => {
   const source = textOf(scenarioWith([]) as ExpandedScenario, 'd', ['votesTwice'], {
-    checks: ['../own.mjs', 'checks/more.ts'], workloads: ['../own.mjs'], property: '../times.js',
+    checks: ['../own.mjs', 'checks/more.ts'],
+    workloads: ['../own.mjs'],
+    property: '../times.js',
   });
-  expect(source).toContain([
-    '// @ts-ignore', "import * as own from '../own.mjs';", "import * as own2 from './checks/more.ts';", '// @ts-ignore',
-    "import * as own3 from '../times.js';", '',
-  ].join('\n'));
   expect(source).toContain(
-    "runScenario(scenario, 7, { checks: [own.check, own2.check], workloads: [own.workload], bugs: ['votesTwice'] });\n");
-  expect(source).toContain("  expect(withProperty(own3.property, report).failures, 'again: npx faultline replay x.json').toEqual([]);\n");
+    [
+      '// @ts-ignore',
+      "import * as own from '../own.mjs';",
+      "import * as own2 from './checks/more.ts';",
+      '// @ts-ignore',
+      "import * as own3 from '../times.js';",
+      '',
+    ].join('\n'),
+  );
+  expect(source).toContain(
+    "runScenario(scenario, 7, { checks: [own.check, own2.check], workloads: [own.workload], bugs: ['votesTwice'] });\n",
+  );
+  expect(source).toContain(
+    "  expect(withProperty(own3.property, report).failures, 'again: npx faultline replay x.json').toEqual([]);\n",
+  );
 });
 
 test('reads like a test that somebody wrote', () => {
-  const source = textOf(scenarioWith([entry('kill', 5000, { target: 'n1' })]) as ExpandedScenario, 'ends */ the comment\nand more', ['votesTwice']);
+  const source = textOf(
+    scenarioWith([entry('kill', 5000, { target: 'n1' })]) as ExpandedScenario,
+    'ends */ the comment\nand more',
+    ['votesTwice'],
+  );
   expect(source).toContain("import { type ResolvedScenario, runScenario } from 'faultline';");
   expect(source).toContain("  plan: [{ when: { atMs: 5000 }, do: 'kill', target: 'n1' }],");
   expect(source).toContain("const report = runScenario(scenario, 7, { bugs: ['votesTwice'] });");
@@ -45,7 +82,11 @@ test('reads like a test that somebody wrote', () => {
 });
 
 test('runs an application itself, not its tape', () => {
-  const text = textOf(scenarioWith([]) as ExpandedScenario, 'd', [], {}, [{ file: '../worker.ts', instances: 3, env: { A: "it's" } }]);
+  const text = textOf(scenarioWith([]) as ExpandedScenario, 'd', [], {}, [
+    { file: '../worker.ts', instances: 3, env: { A: "it's" } },
+  ]);
   expect(text).toContain("import { type ResolvedScenario, app, expectHolds, explore } from 'faultline';");
-  expect(text).toContain("workloads: [app(new URL('../worker.ts', import.meta.url), { instances: 3, env: { A: 'it\\'s' } })]");
+  expect(text).toContain(
+    "workloads: [app(new URL('../worker.ts', import.meta.url), { instances: 3, env: { A: 'it\\'s' } })]",
+  );
 });

@@ -2,7 +2,10 @@ import { describe, expect, test } from 'vitest';
 import type { Finding } from '../../../../scenarios/check/findings/finding.ts';
 import { down, losing, recovering, report, row, run, unverified } from './made.ts';
 
-const summary = (...given: Parameters<typeof report>) => report(...given).outcome.summary.map(({ text }) => text).join('\n');
+const summary = (...given: Parameters<typeof report>) =>
+  report(...given)
+    .outcome.summary.map(({ text }) => text)
+    .join('\n');
 
 describe('the summary of a check', () => {
   test('gives the worst downtime that ends, and names the faults after which it does not', () => {
@@ -13,13 +16,20 @@ describe('the summary of a check', () => {
   });
 
   test('describes each kind of loss, the worst first', () => {
-    expect(summary([row('a/power', losing('recent', 900)), row('b/power', losing('recent', 200)), row('a/kill', losing('dataset', null))]))
-      .toContain('in 3 of 3 faults: after a/kill, the whole dataset; after a/power, the last 0.9 s of writes on n1.');
+    expect(
+      summary([
+        row('a/power', losing('recent', 900)),
+        row('b/power', losing('recent', 200)),
+        row('a/kill', losing('dataset', null)),
+      ]),
+    ).toContain('in 3 of 3 faults: after a/kill, the whole dataset; after a/power, the last 0.9 s of writes on n1.');
   });
 
   test('never counts unverified writes as kept', () => {
     const rows = [row('a/kill', unverified())];
-    expect(summary(rows)).toContain('Data loss is not measured after a/kill: 600 of 600 acknowledged writes could not be read back');
+    expect(summary(rows)).toContain(
+      'Data loss is not measured after a/kill: 600 of 600 acknowledged writes could not be read back',
+    );
     expect(summary(rows)).not.toContain('No acknowledged write');
     expect(report([...rows, row('b/kill', run())]).outcome.data.measured).toBe(false);
   });
@@ -27,15 +37,29 @@ describe('the summary of a check', () => {
   test('begins with what was not run, and has no measurements then', () => {
     const { outcome } = report([row('a/kill', run())], { notRun: ['b/kill', 'c/kill'] });
     expect(outcome.summary[0]?.text).toMatch(/^Incomplete: only 1 of 3 faults was run/);
-    expect([outcome.data.measured, outcome.downtime.measured, outcome.redundancy.measured]).toEqual([false, false, false]);
-    expect(summary([row('a/kill', run())], { only: 'kill', all: 20 })).toMatch(/^Only the fault whose name contains 'kill' is selected: 1 of 20/);
+    expect([outcome.data.measured, outcome.downtime.measured, outcome.redundancy.measured]).toEqual([
+      false,
+      false,
+      false,
+    ]);
+    expect(summary([row('a/kill', run())], { only: 'kill', all: 20 })).toMatch(
+      /^Only the fault whose name contains 'kill' is selected: 1 of 20/,
+    );
   });
 
   test('names findings that show more than the rows', () => {
     const finding = (id: string, failure: string, more: Partial<Finding> = {}): Finding => ({
-      id, says: '', where: [], proof: { failure, seed: 1, evidence: '', runs: 5, bad: 5 }, mend: null, harm: { losesData: true, staysDown: true }, ...more,
+      id,
+      says: '',
+      where: [],
+      proof: { failure, seed: 1, evidence: '', runs: 5, bad: 5 },
+      mend: null,
+      harm: { losesData: true, staysDown: true },
+      ...more,
     });
-    const text = summary([row('a/kill', run())], { findings: [finding('no-volume', 'a/replace'), finding('later', 'b/power', { afterMends: true })] });
+    const text = summary([row('a/kill', run())], {
+      findings: [finding('no-volume', 'a/replace'), finding('later', 'b/power', { afterMends: true })],
+    });
     expect(text).toContain('1 finding shows data loss: no-volume.');
     expect(text).toContain('1 finding shows downtime without automatic recovery: no-volume.');
   });

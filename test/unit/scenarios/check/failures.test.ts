@@ -7,12 +7,16 @@ import { sentinelTopology } from '../../../../scenarios/authoring/topologies.ts'
 import type { Topology } from '../../../../sim/topology/topology.ts';
 
 const beside = sentinelTopology({ replicas: 2, sentinels: 3, quorum: 2, placement: 'beside' });
-const zoned: Topology = { ...beside, machines: beside.machines.map((machine, index) => ({ ...machine, zone: `zone-${index}` })) };
+const zoned: Topology = {
+  ...beside,
+  machines: beside.machines.map((machine, index) => ({ ...machine, zone: `zone-${index}` })),
+};
 const names = (topology: Topology): readonly string[] => singleFailures(topology).map(({ name }) => name);
 
 describe('components', () => {
   test('are processes, machines, zones where there are several, and links', () => {
-    const count = (topology: Topology, kind: string): number => componentsOf(topology).filter((one) => one.kind === kind).length;
+    const count = (topology: Topology, kind: string): number =>
+      componentsOf(topology).filter((one) => one.kind === kind).length;
     expect(['process', 'machine', 'zone', 'links'].map((kind) => count(beside, kind))).toEqual([6, 3, 0, 3]);
     expect(['process', 'machine', 'zone', 'links'].map((kind) => count(zoned, kind))).toEqual([6, 3, 3, 6]);
   });
@@ -41,37 +45,68 @@ describe('failures', () => {
   });
 
   test('strike who they say; clients stay with a machine only where that is said', () => {
-    const plan = (name: string): unknown => planOf(cellCalled(zoned, name), 1000, { inZone: (zone) => [`client-${zone}`], beside: ['C1'] }, zoned);
+    const plan = (name: string): unknown =>
+      planOf(cellCalled(zoned, name), 1000, { inZone: (zone) => [`client-${zone}`], beside: ['C1'] }, zoned);
     expect(plan('n1/kill')).toEqual([{ when: { atMs: 1000 }, do: 'kill', target: 'n1' }]);
-    expect(plan('n1/partition')).toEqual([{ when: { atMs: 1000 }, do: 'partition', with: { groups: [['n1'], ['the others']] } }]);
-    expect(plan('n1/partition-with-clients')).toEqual([{ when: { atMs: 1000 }, do: 'partition', with: { groups: [['n1', 'C1'], ['the others']] } }]);
-    expect(plan('zone-0/partition-with-clients'))
-      .toEqual([{ when: { atMs: 1000 }, do: 'partition', with: { groups: [['n1', 'client-zone-0'], ['the others']] } }]);
+    expect(plan('n1/partition')).toEqual([
+      { when: { atMs: 1000 }, do: 'partition', with: { groups: [['n1'], ['the others']] } },
+    ]);
+    expect(plan('n1/partition-with-clients')).toEqual([
+      { when: { atMs: 1000 }, do: 'partition', with: { groups: [['n1', 'C1'], ['the others']] } },
+    ]);
+    expect(plan('zone-0/partition-with-clients')).toEqual([
+      { when: { atMs: 1000 }, do: 'partition', with: { groups: [['n1', 'client-zone-0'], ['the others']] } },
+    ]);
     expect(plan('n1/power + n2 - n3/partition')).toEqual([
-      { when: { atMs: 1000 }, do: 'power', target: 'n1' }, { when: { atMs: 1000 }, do: 'partition', with: { groups: [['n2'], ['n3']] } }]);
+      { when: { atMs: 1000 }, do: 'power', target: 'n1' },
+      { when: { atMs: 1000 }, do: 'partition', with: { groups: [['n2'], ['n3']] } },
+    ]);
   });
 
   test('pods are updated and drained; nothing else happens at the same time', () => {
-    const pods: Topology = { ...beside, machines: beside.machines.map((machine) => ({ ...machine, pod: { set: 'redis', graceMs: 30_000 } })) };
-    expect(names(pods).filter((name) => !names(beside).includes(name))).toEqual(['redis/rolling-update', 'n1/drain', 'n2/drain', 'n3/drain']);
+    const pods: Topology = {
+      ...beside,
+      machines: beside.machines.map((machine) => ({ ...machine, pod: { set: 'redis', graceMs: 30_000 } })),
+    };
+    expect(names(pods).filter((name) => !names(beside).includes(name))).toEqual([
+      'redis/rolling-update',
+      'n1/drain',
+      'n2/drain',
+      'n3/drain',
+    ]);
     expect(names(pods)[0]).toBe('redis/rolling-update');
     expect(pairedFailures(pods)).toEqual(pairedFailures(beside));
-    const doneTo = (name: string): unknown => planOf(cellCalled(pods, name), 1000, { inZone: () => [], beside: [] }, pods);
+    const doneTo = (name: string): unknown =>
+      planOf(cellCalled(pods, name), 1000, { inZone: () => [], beside: [] }, pods);
     expect([doneTo('redis/rolling-update'), doneTo('n2/drain')]).toEqual([
-      [{ when: { atMs: 1000 }, do: 'rollingUpdate', target: 'n1' }], [{ when: { atMs: 1000 }, do: 'drain', target: 'n2' }]]);
+      [{ when: { atMs: 1000 }, do: 'rollingUpdate', target: 'n1' }],
+      [{ when: { atMs: 1000 }, do: 'drain', target: 'n2' }],
+    ]);
     // Three grace periods, and what it takes to start.
-    expect(cellScenario(pods, cellCalled(pods, 'redis/rolling-update'), 30_000).durationMs).toBe(20_000 + 3 * 32_000 + 15_000);
+    expect(cellScenario(pods, cellCalled(pods, 'redis/rolling-update'), 30_000).durationMs).toBe(
+      20_000 + 3 * 32_000 + 15_000,
+    );
   });
 
   test('applications fail with their computer and their zone', () => {
-    const apps = [{ name: 'worker-1', zone: 'zone-0', host: null }, { name: 'worker-2', zone: 'zone-1', host: 'n2' }];
+    const apps = [
+      { name: 'worker-1', zone: 'zone-0', host: null },
+      { name: 'worker-2', zone: 'zone-1', host: 'n2' },
+    ];
     const struck = (name: string, topology: Topology = zoned): readonly unknown[] =>
-      planOf(cellCalled(topology, name), 1000, { inZone: () => [], beside: [], apps }, topology).map((entry) => entry.target ?? entry.with?.groups);
+      planOf(cellCalled(topology, name), 1000, { inZone: () => [], beside: [], apps }, topology).map(
+        (entry) => entry.target ?? entry.with?.groups,
+      );
     expect(struck('n1/power')).toEqual(['n1']);
     expect(struck('n2/power')).toEqual(['n2', 'worker-2']);
     expect(struck('zone-0/power')).toEqual(['n1', 'worker-1']);
     expect(struck('n2/partition')).toEqual([[['n2', 'worker-2'], ['the others']]]);
-    expect(struck('zone-0 - zone-1/partition')).toEqual([[['n1', 'worker-1'], ['n2', 'worker-2']]]);
+    expect(struck('zone-0 - zone-1/partition')).toEqual([
+      [
+        ['n1', 'worker-1'],
+        ['n2', 'worker-2'],
+      ],
+    ]);
     expect(struck('n1 - n2/partition', beside)).toEqual([[['n1'], ['n2', 'worker-2']]]);
   });
 });

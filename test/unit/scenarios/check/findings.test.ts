@@ -10,11 +10,19 @@ const noOtherFiles = (file: string): string => {
 };
 
 const load = (...texts: readonly string[]): Topology =>
-  importDeployment(texts.map((text, index) => ({ file: text.includes(': ') ? `d${index}.yaml` : `d${index}.conf`, text })), noOtherFiles);
+  importDeployment(
+    texts.map((text, index) => ({ file: text.includes(': ') ? `d${index}.yaml` : `d${index}.conf`, text })),
+    noOtherFiles,
+  );
 
 const suspect = (topology: Topology, id: string): Suspect => {
   const found = suspectsOf(topology).find((one) => one.id === id);
-  if (found === undefined) throw new Error(`${id} is not suspected, but ${suspectsOf(topology).map((one) => one.id).join(', ')}`);
+  if (found === undefined)
+    throw new Error(
+      `${id} is not suspected, but ${suspectsOf(topology)
+        .map((one) => one.id)
+        .join(', ')}`,
+    );
   return found;
 };
 
@@ -22,7 +30,9 @@ const ids = (topology: Topology): readonly string[] => suspectsOf(topology).map(
 
 describe('findings', () => {
   test('an emptied primary is one however long the failure stands', () => {
-    const topology = load('sentinel: { enabled: true }\nauth: { password: secret }\nreplica: { persistence: { enabled: false } }\n');
+    const topology = load(
+      'sentinel: { enabled: true }\nauth: { password: secret }\nreplica: { persistence: { enabled: false } }\n',
+    );
     const volume = suspect(topology, 'no-volume');
     const outcome = runCheckCell(volume.proof.scenario, 1);
     expect(outcome.before.lost).toBe(outcome.before.acknowledged);
@@ -34,9 +44,12 @@ describe('findings', () => {
   });
 
   test('of several primaries the one is looked at that sentinels watch', () => {
-    const service = (name: string, command: string): string => `  ${name}:\n    image: redis:7.0\n    command: redis-server --save "" ${command}\n    restart: always\n`;
-    const topology = load(`services:\n${service('cache', '')}${service('queue', '')}${service('copy', '--replicaof queue 6379')}`
-      + '  watch:\n    image: bitnami/redis-sentinel:7.0\n    environment: [REDIS_MASTER_HOST=queue]\n    deploy: { replicas: 3 }\n');
+    const service = (name: string, command: string): string =>
+      `  ${name}:\n    image: redis:7.0\n    command: redis-server --save "" ${command}\n    restart: always\n`;
+    const topology = load(
+      `services:\n${service('cache', '')}${service('queue', '')}${service('copy', '--replicaof queue 6379')}` +
+        '  watch:\n    image: bitnami/redis-sentinel:7.0\n    environment: [REDIS_MASTER_HOST=queue]\n    deploy: { replicas: 3 }\n',
+    );
     expect(suspect(topology, 'restarts-empty').suspicion.where).toEqual(['d0.yaml: services.queue']);
     expect(ids(topology)).not.toContain('single-node');
     expect(suspect(topology, 'empty-password').suspicion.where).toHaveLength(3);
@@ -50,7 +63,8 @@ describe('findings', () => {
   });
 
   test('a server that takes snapshots is not said to come back empty', () => {
-    const text = (save: string): string => `services:\n  cache:\n    image: redis:7.0\n    command: redis-server ${save}\n    restart: always\n`;
+    const text = (save: string): string =>
+      `services:\n  cache:\n    image: redis:7.0\n    command: redis-server ${save}\n    restart: always\n`;
     const says = (save: string): string => String(suspect(load(text(save)), 'restarts-empty').suspicion.says);
     expect(says('')).toMatch(/comes back with its last snapshot, which may be old, or none$/);
     expect(says('--save 60 1')).toContain('snapshot');
@@ -66,7 +80,10 @@ describe('findings', () => {
   });
 
   test('a deployment may have the addresses that clients would get', () => {
-    const topology = load('bind 10.1.0.1\nport 6379\nprotected-mode no\n', 'bind 10.1.0.3\nprotected-mode no\nport 6379\nreplicaof 10.1.0.1 6379\n');
+    const topology = load(
+      'bind 10.1.0.1\nport 6379\nprotected-mode no\n',
+      'bind 10.1.0.3\nprotected-mode no\nport 6379\nreplicaof 10.1.0.1 6379\n',
+    );
     expect(topology.machines.map(({ address }) => address)).toEqual(['10.1.0.1', '10.1.0.3']);
     expect(runCheckCell(suspect(topology, 'no-sentinels').proof.scenario, 1).problems).toEqual([]);
   });

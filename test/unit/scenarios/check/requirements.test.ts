@@ -9,51 +9,92 @@ import { phrase } from '../../../../sim/text/phrase.ts';
 import { TOPOLOGY, cell, down, losing, recovering, report, run, unverified } from './made.ts';
 
 const judged = (text: string, ...rows: readonly (readonly [Cell, CellOutcome])[]) =>
-  judgeRequirements(parseRequirements(text), report(rows.map(([one, outcome]) => rowOf(one, [outcome]))), rows.map(([one]) => one));
+  judgeRequirements(
+    parseRequirements(text),
+    report(rows.map(([one, outcome]) => rowOf(one, [outcome]))),
+    rows.map(([one]) => one),
+  );
 const meets = (text: string, outcome: CellOutcome) => judged(text, [cell('a/power'), outcome]).ok;
 
 describe('requirements', () => {
   test('are read part by part', () => {
     expect(parseRequirements('survives=1machine, lost<=0.1%,outage<=15s,rpo<=250ms')).toMatchObject({
-      survives: { count: 1, kind: 'machine' }, lostMax: 0.001, outageMsMax: 15_000, rpoMsMax: 250,
+      survives: { count: 1, kind: 'machine' },
+      lostMax: 0.001,
+      outageMsMax: 15_000,
+      rpoMsMax: 250,
     });
     expect(parseRequirements('RTO <= 2m').outageMsMax).toBe(120_000);
     expect(needsPairs(parseRequirements('survives=2machines'))).toBe(true);
   });
 
-  test.each(['', 'survives=3machine', 'survives=1node', 'lost<0.1%', 'outage<=15', 'lost<=1%,lost<=2%', 'rto<=1s,outage<=2s', 'rpo<=1%'])('%j is refused', (text) => {
+  test.each([
+    '',
+    'survives=3machine',
+    'survives=1node',
+    'lost<0.1%',
+    'outage<=15',
+    'lost<=1%,lost<=2%',
+    'rto<=1s,outage<=2s',
+    'rpo<=1%',
+  ])('%j is refused', (text) => {
     expect(() => parseRequirements(text)).toThrow(ConfigError);
   });
 
   test('a machine that is not survived breaks survives=1machine, a process does not', () => {
     expect(judged('survives=1machine', [cell('a/power'), run()], [cell('a/kill', ['process']), down()]).ok).toBe(true);
-    expect(judged('survives=1machine', [cell('a/power'), run()], [cell('b/power'), down()])).toMatchObject({ ok: false, broken: ['b/power'] });
+    expect(judged('survives=1machine', [cell('a/power'), run()], [cell('b/power'), down()])).toMatchObject({
+      ok: false,
+      broken: ['b/power'],
+    });
   });
 
   test('two at once count only where two are asked for', () => {
-    const rows = [[cell('a/power'), run()], [cell('a/power + b/power', ['machine', 'machine']), down()]] as const;
+    const rows = [
+      [cell('a/power'), run()],
+      [cell('a/power + b/power', ['machine', 'machine']), down()],
+    ] as const;
     expect([judged('survives=1machine', ...rows).ok, judged('survives=2machine', ...rows).ok]).toEqual([true, false]);
   });
 
   test('bounds include their end', () => {
-    expect(['lost<=0.9%', 'lost<=1%', 'rpo<=499ms', 'rpo<=0.5s'].map((text) => meets(text, losing('recent', 500)))).toEqual([false, true, false, true]);
+    expect(
+      ['lost<=0.9%', 'lost<=1%', 'rpo<=499ms', 'rpo<=0.5s'].map((text) => meets(text, losing('recent', 500))),
+    ).toEqual([false, true, false, true]);
     expect(['rto<=4999ms', 'outage<=5s'].map((text) => meets(text, recovering(5000)))).toEqual([false, true]);
   });
 
   test('no bound is met by a loss or a downtime that has none', () => {
-    expect([meets('rto<=60m', down()), meets('rpo<=60m', losing('isolated', null)), meets('lost<=99%', losing('dataset', null))]).toEqual([false, false, false]);
+    expect([
+      meets('rto<=60m', down()),
+      meets('rpo<=60m', losing('isolated', null)),
+      meets('lost<=99%', losing('dataset', null)),
+    ]).toEqual([false, false, false]);
   });
 
   test('what was not measured meets no requirement on it, and does not affect others', () => {
-    expect(['lost<=100%', 'rpo<=60m', 'rto<=1s'].map((text) => meets(text, unverified()))).toEqual([false, false, true]);
+    expect(['lost<=100%', 'rpo<=60m', 'rto<=1s'].map((text) => meets(text, unverified()))).toEqual([
+      false,
+      false,
+      true,
+    ]);
     const silent = run({ outcome: { downtime: notMeasured(phrase('unmeasured.appIdle', { app: 'worker' })) } });
-    expect(['rto<=60m', 'survives=1machine', 'rpo<=0s'].map((text) => meets(text, silent))).toEqual([false, false, true]);
+    expect(['rto<=60m', 'survives=1machine', 'rpo<=0s'].map((text) => meets(text, silent))).toEqual([
+      false,
+      false,
+      true,
+    ]);
   });
 
   test('the shared host counts for survives and for loss, but not for a bare bound on downtime', () => {
     const host = cell('docker-host/power', ['machine'], { isSharedHost: true });
-    const rows = [[cell('a/power'), run()], [host, { ...down(), lost: 10, outcome: { ...down().outcome, data: losing('recent', 900).outcome.data } }]] as const;
-    expect(['survives=1machine', 'rpo<=0s', 'rto<=1s', 'rto<=1s,rpo<=1s'].map((text) => judged(text, ...rows).ok)).toEqual([false, false, true, true]);
+    const rows = [
+      [cell('a/power'), run()],
+      [host, { ...down(), lost: 10, outcome: { ...down().outcome, data: losing('recent', 900).outcome.data } }],
+    ] as const;
+    expect(
+      ['survives=1machine', 'rpo<=0s', 'rto<=1s', 'rto<=1s,rpo<=1s'].map((text) => judged(text, ...rows).ok),
+    ).toEqual([false, false, true, true]);
     expect(judged('survives=1machine', ...rows).reasons[0]?.text).toContain('--spread');
   });
 
@@ -61,14 +102,19 @@ describe('requirements', () => {
     const cells = [cell('a/power'), cell('a/kill', ['process'])] as const;
     for (const coverage of [{ notRun: ['a/kill'] }, { partlyRun: ['a/kill'] }]) {
       const partial = report([rowOf(cells[0], [run()])], coverage);
-      expect(['rto<=1s', 'survives=1machine'].map((text) => judgeRequirements(parseRequirements(text), partial, cells).ok)).toEqual([false, true]);
+      expect(
+        ['rto<=1s', 'survives=1machine'].map((text) => judgeRequirements(parseRequirements(text), partial, cells).ok),
+      ).toEqual([false, true]);
     }
     expect(judged('survives=1zone', [cell('a/power'), run()]).ok).toBe(false);
   });
 
   test('an omission counts until it is accepted by its name', () => {
-    const made = report([rowOf(cell('a/power'), [run()])], { topology: { ...TOPOLOGY, omissions: [{ name: 'proxy', text: 'haproxy is left out' }] } });
-    const given = (...accepted: ('proxy' | 'patch')[]) => judgeRequirements(parseRequirements('rto<=1s'), made, [cell('a/power')], accepted);
+    const made = report([rowOf(cell('a/power'), [run()])], {
+      topology: { ...TOPOLOGY, omissions: [{ name: 'proxy', text: 'haproxy is left out' }] },
+    });
+    const given = (...accepted: ('proxy' | 'patch')[]) =>
+      judgeRequirements(parseRequirements('rto<=1s'), made, [cell('a/power')], accepted);
     expect([given().ok, given('patch').ok, given('proxy').ok]).toEqual([false, false, true]);
     expect(given().reasons[0]?.text).toContain('--accept proxy');
     expect(given('proxy').line).toContain('not modelled: proxy');

@@ -7,13 +7,22 @@ import { down, losing, recovering, row, run, unverified } from './made.ts';
 describe('a row', () => {
   test('is as bad as its worst run, and names its seed', () => {
     expect(row('a/power', recovering(4000, 1), recovering(6000, 2), recovering(5000, 3))).toMatchObject({
-      verdict: 'recovers', recovered: 3, runs: 3, seed: 2, outageMs: { median: 5000, p99: 6000, max: 6000 }, outcome: { downtime: { value: { totalMs: 6000 } } },
+      verdict: 'recovers',
+      recovered: 3,
+      runs: 3,
+      seed: 2,
+      outageMs: { median: 5000, p99: 6000, max: 6000 },
+      outcome: { downtime: { value: { totalMs: 6000 } } },
     });
   });
 
   test('a loss counts more than an outage, and does not hide it', () => {
     expect(row('a/power', down(1), losing('recent', 300, 10, 2))).toMatchObject({
-      verdict: 'loses data', availability: 'not even repaired', recovered: 1, seed: 2, lostShare: { median: 0, max: 0.01 },
+      verdict: 'loses data',
+      availability: 'not even repaired',
+      recovered: 1,
+      seed: 2,
+      lostShare: { median: 0, max: 0.01 },
       outcome: { data: { value: { rpoMs: 300 } }, downtime: { value: { recovery: 'never' } } },
     });
   });
@@ -31,7 +40,13 @@ describe('a row', () => {
   });
 
   test('keeps what went wrong with the check itself, in other languages too', () => {
-    const { problems, problemPhrases = [] } = row('a/power', run({ seed: 7, problems: [phrase('failure.property', { check: 'mine', wrong: phrase('stall.tilt', { node: 's1' }) })] }));
+    const { problems, problemPhrases = [] } = row(
+      'a/power',
+      run({
+        seed: 7,
+        problems: [phrase('failure.property', { check: 'mine', wrong: phrase('stall.tilt', { node: 's1' }) })],
+      }),
+    );
     expect(problems).toEqual(['seed 7: mine: s1 is in TILT']);
     expect(problemPhrases.map((said) => inWords(said, korean))).toEqual(['시드 7: mine: s1이 TILT 상태임']);
   });

@@ -6,7 +6,12 @@ import { clusterTopology, sentinelTopology } from '../../../../scenarios/authori
 import type { Topology } from '../../../../sim/topology/topology.ts';
 
 const topology = sentinelTopology({
-  replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', downAfterMs: 2000, failoverTimeoutMs: 10_000,
+  replicas: 2,
+  sentinels: 3,
+  quorum: 2,
+  placement: 'apart',
+  downAfterMs: 2000,
+  failoverTimeoutMs: 10_000,
   directivesOf: { n3: [['replica-priority', '200']] },
 });
 
@@ -15,17 +20,30 @@ const planOf = (given: Topology, primaries: readonly string[], name: string): re
 
 test('replicas first, then the role is handed over, the old primary last', () => {
   expect(planOf(topology, ['n1'], 'upgrade')).toMatchObject([
-    { do: 'upgrade', target: 'n2', with: { to: 'redis-8.2' } }, { do: 'upgrade', target: 'n3' },
-    { do: 'command', with: { argv: ['SENTINEL', 'FAILOVER', 'mymain'] } }, { do: 'upgrade', target: 'n1' },
+    { do: 'upgrade', target: 'n2', with: { to: 'redis-8.2' } },
+    { do: 'upgrade', target: 'n3' },
+    { do: 'command', with: { argv: ['SENTINEL', 'FAILOVER', 'mymain'] } },
+    { do: 'upgrade', target: 'n1' },
   ]);
   const cluster = clusterTopology({ primaries: 3, replicasEach: 1 });
   const asked = planOf(cluster, ['n1', 'n2', 'n3'], 'upgrade') as unknown as readonly { readonly do: string }[];
-  expect(asked.map((entry) => entry.do)).toEqual([...Array.from({ length: 3 }, () => 'upgrade'), ...Array.from({ length: 3 }, () => 'command'), ...Array.from({ length: 3 }, () => 'upgrade')]);
+  expect(asked.map((entry) => entry.do)).toEqual([
+    ...Array.from({ length: 3 }, () => 'upgrade'),
+    ...Array.from({ length: 3 }, () => 'command'),
+    ...Array.from({ length: 3 }, () => 'upgrade'),
+  ]);
 });
 
 test('who follows a newer primary is left behind, and the report says so', () => {
-  const rows = upgradeCourses(topology, 'redis-8.2', ['n1'], 30_000).map((course) => upgradeRow(course, [runCheckCell(course.scenario, 1)]));
-  expect(rows.map(({ name, leftBehind }) => [name, leftBehind])).toEqual([['upgrade', []], ['then/n2', ['n1']], ['then/n3', ['n1']], ['back', ['n1']]]);
+  const rows = upgradeCourses(topology, 'redis-8.2', ['n1'], 30_000).map((course) =>
+    upgradeRow(course, [runCheckCell(course.scenario, 1)]),
+  );
+  expect(rows.map(({ name, leftBehind }) => [name, leftBehind])).toEqual([
+    ['upgrade', []],
+    ['then/n2', ['n1']],
+    ['then/n3', ['n1']],
+    ['back', ['n1']],
+  ]);
   expect(rows.flatMap(({ problems }) => problems)).toEqual([]);
   expect(upgradeGist(rows, 'redis-8.2').map(String)).toEqual([
     'From the first upgraded node on, no failover must lead to it while others are left: they cannot read the snapshots of redis-8.2, and end without data.',

@@ -7,7 +7,6 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { CheckReport } from '../../../../scenarios/check/table.ts';
 import { COMMAND } from '../../../support/programs.ts';
 
-
 let directory = '';
 beforeAll(() => {
   directory = mkdtempSync(join(tmpdir(), 'faultline-files-'));
@@ -21,23 +20,38 @@ const write = (files: Readonly<Record<string, string>>): void => {
   }
 };
 
-const faultline = (from: string, ...words: readonly string[]): { readonly status: number | null; readonly out: string; readonly errors: string } => {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...words], { encoding: 'utf8', cwd: join(directory, from) });
+const faultline = (
+  from: string,
+  ...words: readonly string[]
+): { readonly status: number | null; readonly out: string; readonly errors: string } => {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...words], {
+    encoding: 'utf8',
+    cwd: join(directory, from),
+  });
   return { status, out: stdout, errors: stderr };
 };
 
 describe('check', () => {
   test('a requirement is not judged where the sentinels were left out', () => {
-    write({ 'built.yaml': 'services:\n  main: { image: redis }\n  copy: { image: redis, command: redis-server --replicaof main 6379 }\n  watch: { build: ./sentinel }\n' });
+    write({
+      'built.yaml':
+        'services:\n  main: { image: redis }\n  copy: { image: redis, command: redis-server --replicaof main 6379 }\n  watch: { build: ./sentinel }\n',
+    });
     const { status, errors } = faultline('.', 'check', 'built.yaml', '--require', 'survives=1machine');
     expect(status).toBe(2);
-    expect(errors).toContain('built.yaml: services.watch is built from sources and may be a sentinel, so nobody can say what the deployment survives');
+    expect(errors).toContain(
+      'built.yaml: services.watch is built from sources and may be a sentinel, so nobody can say what the deployment survives',
+    );
   });
 
   test('what serves nobody with nothing broken is not checked, and meets no requirement', () => {
-    write({ 'closed.yaml': `services:\n${[1, 2, 3].map((node) => `  n${node}: { image: redis, command: redis-server --cluster-enabled yes --bind 127.0.0.1 }\n`).join('')}` });
+    write({
+      'closed.yaml': `services:\n${[1, 2, 3].map((node) => `  n${node}: { image: redis, command: redis-server --cluster-enabled yes --bind 127.0.0.1 }\n`).join('')}`,
+    });
     const { status, out } = faultline('.', 'check', 'closed.yaml', '--require', 'survives=1machine', '--quiet');
-    expect(out).toMatch(/^NOT CHECKED: it serves no client, though nothing is broken: the cluster was never made: n1 listens/);
+    expect(out).toMatch(
+      /^NOT CHECKED: it serves no client, though nothing is broken: the cluster was never made: n1 listens/,
+    );
     expect(status).toBe(1);
   });
 
@@ -60,11 +74,23 @@ services:
 configs: { unused: { file: ./conf/redis.conf } }
 secrets: { password: { file: ./conf/password } }
 `,
-      'deploy/conf/redis.conf': 'include more.conf\nappendonly yes\n', 'deploy/conf/more.conf': 'requirepass geheim\n', 'deploy/conf/password': 'geheim\n',
+      'deploy/conf/redis.conf': 'include more.conf\nappendonly yes\n',
+      'deploy/conf/more.conf': 'requirepass geheim\n',
+      'deploy/conf/password': 'geheim\n',
       'deploy/sentinel.env': 'REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS=${DOWN_AFTER}\n',
     });
     const check = (from: string, file: string): CheckReport => {
-      const { out, errors } = faultline(from, 'check', file, '--only', 'redis/kill', '--seeds', '1', '--no-findings', '--json');
+      const { out, errors } = faultline(
+        from,
+        'check',
+        file,
+        '--only',
+        'redis/kill',
+        '--seeds',
+        '1',
+        '--no-findings',
+        '--json',
+      );
       expect(errors).toBe('');
       return JSON.parse(out) as CheckReport;
     };
@@ -72,6 +98,9 @@ secrets: { password: { file: ./conf/password } }
     // 45 s more than what sentinels wait, which `.env` says.
     expect(withinMs).toBe(57_345);
     expect(warnings).toEqual([]);
-    expect(check('deploy', 'compose.yaml')).toMatchObject({ withinMs, faults: [{ seed: 1, verdict: faults[0]?.verdict }] });
+    expect(check('deploy', 'compose.yaml')).toMatchObject({
+      withinMs,
+      faults: [{ seed: 1, verdict: faults[0]?.verdict }],
+    });
   });
 });

@@ -38,9 +38,15 @@ describe('faultline', () => {
     [['check', COMPOSE, '--require', 'survives=1host'], /--require: 'survives=1host' is none of/],
     [['check', COMPOSE, '--within', '5'], /--within: '5' is not a time/],
     [['check', COMPOSE, '--only', 'nobody'], /--only: no failure's name has 'nobody' in it/],
-    [['check', COMPOSE, '--show', 'redis-main/flood'], /no failure is called 'redis-main\/flood'; did you mean redis-main\/kill .* There are redis-main\/kill/],
+    [
+      ['check', COMPOSE, '--show', 'redis-main/flood'],
+      /no failure is called 'redis-main\/flood'; did you mean redis-main\/kill .* There are redis-main\/kill/,
+    ],
     [['check', COMPOSE, '--fix', '--no-findings'], /--fix: mends what is found/],
-    [['check', COMPOSE, '--html', '/nonexistent/page', '--only', 'redis-main/kill', '--seeds', '1', '--no-findings'], /--html: \/nonexistent\/page: no such file or directory/],
+    [
+      ['check', COMPOSE, '--html', '/nonexistent/page', '--only', 'redis-main/kill', '--seeds', '1', '--no-findings'],
+      /--html: \/nonexistent\/page: no such file or directory/,
+    ],
     [['check', COMPOSE, '--save', 'run.json'], /--save: saves one run, so it goes with --show/],
     [['check'], /check: name the files of your deployment/],
   ])('%j is one line and status 2', (words, message) => {
@@ -73,9 +79,15 @@ describe('faultline', () => {
     const second = json('run', SCENARIO, '--seed', '7', '--json');
     expect(first['traceHash']).toBe(second['traceHash']);
     expect(json('run', SCENARIO, '--seed', '8', '--json')['traceHash']).not.toBe(first['traceHash']);
-    expect(first).toMatchObject({ scenario: SCENARIO, seed: 7, ok: true, replay: `npx faultline run ${SCENARIO} --seed 7` });
+    expect(first).toMatchObject({
+      scenario: SCENARIO,
+      seed: 7,
+      ok: true,
+      replay: `npx faultline run ${SCENARIO} --seed 7`,
+    });
     const ledger = first['ledger'] as Record<string, number>;
-    const sum = (...names: readonly string[]): number => names.reduce((total, name) => total + (ledger[name] ?? Number.NaN), 0);
+    const sum = (...names: readonly string[]): number =>
+      names.reduce((total, name) => total + (ledger[name] ?? Number.NaN), 0);
     expect(ledger['acknowledged']).toBe(sum('survived', 'superseded', 'lost', 'unknown'));
     expect(ledger['lost']).toBe(sum('permitted', 'bugs'));
   });
@@ -84,11 +96,25 @@ describe('faultline', () => {
     const said = faultline('run', SCENARIO);
     expect(said.status).toBe(0);
     const [lead = ''] = said.out.split('\n\n');
-    expect(lead.split('\n').map((line) => line.split(/[: ]/)[0])).toEqual([SCENARIO, 'Injected', 'Data', 'Downtime', 'Cause', 'Next']);
+    expect(lead.split('\n').map((line) => line.split(/[: ]/)[0])).toEqual([
+      SCENARIO,
+      'Injected',
+      'Data',
+      'Downtime',
+      'Cause',
+      'Next',
+    ]);
     expect(said.out.split('\n').length).toBeLessThanOrEqual(40);
     expect(said.out).not.toMatch(/The write ledger|\bOK: /);
     const verbose = faultline('run', SCENARIO, '--verbose').out;
-    for (const words of ['The write ledger', 'Availability probes', 'The nodes at the end', 'trace hash', 'again: npx faultline run']) expect(verbose).toContain(words);
+    for (const words of [
+      'The write ledger',
+      'Availability probes',
+      'The nodes at the end',
+      'trace hash',
+      'again: npx faultline run',
+    ])
+      expect(verbose).toContain(words);
     expect(said.out).not.toContain('\u001b');
   });
 
@@ -112,6 +138,8 @@ describe('faultline', () => {
     writeFileSync(saved, JSON.stringify({ ...other, traceHash: '0'.repeat(16) }));
     const elsewhere = faultline('replay', saved, '--quiet');
     expect(elsewhere.status).toBe(0);
-    expect(elsewhere.out).toContain(`saved by another build, or changed since: its events came to ${'0'.repeat(16)} there`);
+    expect(elsewhere.out).toContain(
+      `saved by another build, or changed since: its events came to ${'0'.repeat(16)} there`,
+    );
   });
 });

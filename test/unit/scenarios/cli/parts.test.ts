@@ -16,21 +16,38 @@ const style: Style = { colours: pico.createColors(false), width: 60 };
 
 describe('flags', () => {
   test.each(['0', '7', '9007199254740991'])('%s is a seed', (text) => expect(parseSeed(text)).toBe(Number(text)));
-  test.each(['', '-1', '1.5', '0x10', '9007199254740992', '1e3', ' 1', '99999999999999999999'])('%j is none', (text) => {
-    expect(() => parseSeed(text)).toThrow(ConfigError);
-  });
+  test.each(['', '-1', '1.5', '0x10', '9007199254740992', '1e3', ' 1', '99999999999999999999'])(
+    '%j is none',
+    (text) => {
+      expect(() => parseSeed(text)).toThrow(ConfigError);
+    },
+  );
   test.each([
-    { seeds: '2', html: 'x' }, { shard: '1/2' }, { workers: '2' }, { seeds: '0' }, { seeds: '2', shard: '3/2' }, { seeds: '2', shard: '0/2' },
-    { seeds: '2', trace: 'x' }, { seeds: '2', save: 'x' }, { seeds: '2', seed: '9007199254740990' }, { seeds: '2', workers: '0' },
+    { seeds: '2', html: 'x' },
+    { shard: '1/2' },
+    { workers: '2' },
+    { seeds: '0' },
+    { seeds: '2', shard: '3/2' },
+    { seeds: '2', shard: '0/2' },
+    { seeds: '2', trace: 'x' },
+    { seeds: '2', save: 'x' },
+    { seeds: '2', seed: '9007199254740990' },
+    { seeds: '2', workers: '0' },
   ])('%j is refused', (flags) => expect(() => parseRunFlags(flags)).toThrow(ConfigError));
 });
 
 describe('campaigns', () => {
   test('shards share all seeds out, once each', () => {
-    fc.assert(fc.property(fc.integer({ min: 1, max: 50 }), fc.integer({ min: 1, max: 7 }), (seeds, count) => {
-      const shares = Array.from({ length: count }, (_, index) => campaignSeeds(10, seeds, { index: index + 1, count })).flat();
-      expect(shares.sort((left, right) => left - right)).toEqual(Array.from({ length: seeds }, (_, index) => index + 10));
-    }));
+    fc.assert(
+      fc.property(fc.integer({ min: 1, max: 50 }), fc.integer({ min: 1, max: 7 }), (seeds, count) => {
+        const shares = Array.from({ length: count }, (_, index) =>
+          campaignSeeds(10, seeds, { index: index + 1, count }),
+        ).flat();
+        expect(shares.sort((left, right) => left - right)).toEqual(
+          Array.from({ length: seeds }, (_, index) => index + 10),
+        );
+      }),
+    );
   });
 });
 

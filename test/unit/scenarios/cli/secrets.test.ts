@@ -1,4 +1,7 @@
-/** A marker is planted as the password, and everything that the commands and the library write is decoded and searched for it. */
+/**
+ * A marker is planted as the password, and everything that the commands and the library write is decoded and searched
+ * for it.
+ */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -28,7 +31,13 @@ const compose = (password: string): string => `services:
       PAYMENT_KEY: pay-${MARKER}
 `;
 /** It always fails: no failover can happen. */
-const FAILING = { name: 'short', plan: [{ when: { atMs: 1000 }, do: 'pause', target: 'redis', forMs: 100 }], durationMs: 2000, settlingMs: 1000, expects: { lost: { min: 1 } } };
+const FAILING = {
+  name: 'short',
+  plan: [{ when: { atMs: 1000 }, do: 'pause', target: 'redis', forMs: 100 }],
+  durationMs: 2000,
+  settlingMs: 1000,
+  expects: { lost: { min: 1 } },
+};
 
 let directory = '';
 let printed: string[] = [];
@@ -37,7 +46,9 @@ beforeEach(() => {
   printed = [];
   mkdirSync(join(directory, 'out'));
   const files = {
-    'compose.yaml': compose(PASSWORD), 'variable.yaml': compose('${REDIS_PASSWORD}'), 'login.txt': PASSWORD,
+    'compose.yaml': compose(PASSWORD),
+    'variable.yaml': compose('${REDIS_PASSWORD}'),
+    'login.txt': PASSWORD,
     'short.json': JSON.stringify({ ...FAILING, topology: { file: 'compose.yaml' } }),
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
@@ -45,7 +56,12 @@ beforeEach(() => {
 
 /** Runs a command line in a shell, as it is printed. */
 const typed = (line: string, env: Readonly<Record<string, string>> = {}): Said => {
-  const { status, stdout, stderr } = spawnSync(line.replace('npx faultline', `'${process.execPath}' '${COMMAND}'`), { shell: true, cwd: directory, encoding: 'utf8', env: { ...process.env, ...env } });
+  const { status, stdout, stderr } = spawnSync(line.replace('npx faultline', `'${process.execPath}' '${COMMAND}'`), {
+    shell: true,
+    cwd: directory,
+    encoding: 'utf8',
+    env: { ...process.env, ...env },
+  });
   printed.push(stdout, stderr);
   return { status, out: stdout, errors: stderr };
 };
@@ -54,44 +70,70 @@ const reportOf = (line: string, env: Readonly<Record<string, string>> = {}): Run
   expect(out, errors).not.toBe('');
   return JSON.parse(out) as RunReport;
 };
-const linesOf = ({ apps = [] }: RunReport): readonly string[] => apps.flatMap(({ output }) => output.map(({ text }) => text));
+const linesOf = ({ apps = [] }: RunReport): readonly string[] =>
+  apps.flatMap(({ output }) => output.map(({ text }) => text));
 
 /** Returns the names of the files that were searched. */
 const expectNoLeak = (): readonly string[] => {
-  const files = readdirSync(join(directory, 'out'), { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
-  for (const { parentPath, name } of files) expect(leakIn(readFileSync(join(parentPath, name), 'utf8'), name.endsWith('.html') ? 1 : 2), name).toBeNull();
+  const files = readdirSync(join(directory, 'out'), { recursive: true, withFileTypes: true }).filter((entry) =>
+    entry.isFile(),
+  );
+  for (const { parentPath, name } of files)
+    expect(leakIn(readFileSync(join(parentPath, name), 'utf8'), name.endsWith('.html') ? 1 : 2), name).toBeNull();
   expect(leakIn(printed.join('\n'))).toBeNull();
   return files.map(({ name }) => name);
 };
 
 test('run: a password from --env is in no output, and both the again line and the saved run give the same hash', () => {
-  const report = reportOf(`npx faultline run variable.yaml --app worker=${APP} --env 'REDIS_PASSWORD=${PASSWORD}' --save out/run.json --html out/run.html`);
+  const report = reportOf(
+    `npx faultline run variable.yaml --app worker=${APP} --env 'REDIS_PASSWORD=${PASSWORD}' --save out/run.json --html out/run.html`,
+  );
   expect(linesOf(report)).toContain('redis returned what was stored');
   expect(report.replay).toContain('--env REDIS_PASSWORD ');
   expect(reportOf(report.replay ?? '', { REDIS_PASSWORD: PASSWORD }).traceHash).toBe(report.traceHash);
-  expect(typed(report.replay ?? '')).toMatchObject({ status: 2, errors: expect.stringContaining('no such variable is set') as unknown });
-  expect(reportOf('npx faultline replay out/run.json')).toMatchObject({ traceHash: report.traceHash, replayed: { hashAsSaved: true } });
+  expect(typed(report.replay ?? '')).toMatchObject({
+    status: 2,
+    errors: expect.stringContaining('no such variable is set') as unknown,
+  });
+  expect(reportOf('npx faultline replay out/run.json')).toMatchObject({
+    traceHash: report.traceHash,
+    replayed: { hashAsSaved: true },
+  });
   expect(expectNoLeak()).toHaveLength(2);
 });
 
-test.each([['a file of its own', 'LOGIN_FILE=$PWD/login.txt'], ['a variable of any name', `'LOGIN=${PASSWORD}'`]])('an application connects with the password from %s', (_, variable) => {
-  const report = reportOf(`npx faultline run short.json --app ${APP} --env ${variable} --trace out/trace.jsonl --save out/run.json`);
+test.each([
+  ['a file of its own', 'LOGIN_FILE=$PWD/login.txt'],
+  ['a variable of any name', `'LOGIN=${PASSWORD}'`],
+])('an application connects with the password from %s', (_, variable) => {
+  const report = reportOf(
+    `npx faultline run short.json --app ${APP} --env ${variable} --trace out/trace.jsonl --save out/run.json`,
+  );
   expect(linesOf(report)).toContain('redis returned what was stored');
   // The saved run does not have the real password any more.
-  expect(linesOf(reportOf(`npx faultline run out/run.json --app ${APP} --env LOGIN_FILE=$PWD/login.txt`))).toContain('redis returned what was stored');
+  expect(linesOf(reportOf(`npx faultline run out/run.json --app ${APP} --env LOGIN_FILE=$PWD/login.txt`))).toContain(
+    'redis returned what was stored',
+  );
   expect(expectNoLeak()).toHaveLength(2);
 });
 
 test('a wrong password fails, and is as secret as the right one', () => {
-  const report = reportOf(`npx faultline run short.json --app ${APP} --env 'REDIS_URL=redis://:wrong${MARKER}@redis' --trace out/trace.jsonl --save out/run.json`);
+  const report = reportOf(
+    `npx faultline run short.json --app ${APP} --env 'REDIS_URL=redis://:wrong${MARKER}@redis' --trace out/trace.jsonl --save out/run.json`,
+  );
   expect(report.apps?.[0]?.writes?.acknowledged).toBe(0);
   expect(readFileSync(join(directory, 'out/trace.jsonl'), 'utf8')).toContain('WRONGPASS');
   expectNoLeak();
 });
 
 test('--vary does not show passwords', () => {
-  const { rows } = JSON.parse(typed(`npx faultline run short.json --app ${APP} --vary 'env.LOGIN=${PASSWORD},wrong' --json`).out) as { rows: { value: string; answered: number }[] };
-  expect(rows.map(({ value, answered }) => [value, answered > 0])).toEqual([['[value 1]', true], ['[value 2]', false]]);
+  const { rows } = JSON.parse(
+    typed(`npx faultline run short.json --app ${APP} --vary 'env.LOGIN=${PASSWORD},wrong' --json`).out,
+  ) as { rows: { value: string; answered: number }[] };
+  expect(rows.map(({ value, answered }) => [value, answered > 0])).toEqual([
+    ['[value 1]', true],
+    ['[value 2]', false],
+  ]);
   expectNoLeak();
 });
 
@@ -107,11 +149,15 @@ test('explore, merge, shrink and new write no password', () => {
   const search = `npx faultline explore short.json --seeds 2 --no-mutate --workers 1 --out out/found ${own}`;
   expect(typed(`${search} --resume out/state.json --junit out/junit.xml --github`).status).toBe(1);
   for (const shard of [1, 2]) typed(`${search} --no-shrink --shard ${shard}/2 --json > out/shard${shard}.json`);
-  expect(typed(`npx faultline merge out/shard1.json out/shard2.json --workers 1 --out out/merged ${own}`).status).toBe(1);
+  expect(typed(`npx faultline merge out/shard1.json out/shard2.json --workers 1 --out out/merged ${own}`).status).toBe(
+    1,
+  );
   expect(typed(`npx faultline shrink short.json --runs 5 --json --out out/shrunk ${own}`).status).toBe(1);
   expect(typed('npx faultline new mine compose.yaml && mv mine.json out').status).toBe(0);
   const generated = expectNoLeak().find((name) => name.endsWith('.test.ts')) ?? '';
-  expect(readFileSync(join(directory, 'out/found', generated), 'utf8')).toContain("env: { LOGIN: 'redacted-1', PAYMENT_KEY: 'redacted-2' }");
+  expect(readFileSync(join(directory, 'out/found', generated), 'utf8')).toContain(
+    "env: { LOGIN: 'redacted-1', PAYMENT_KEY: 'redacted-2' }",
+  );
 });
 
 test('check: only the fixed file has the password', () => {
@@ -127,22 +173,45 @@ test('check: a password from --env is only named, and the application connects w
   writeFileSync(join(directory, 'word.yaml'), compose('${WORD}'));
   const check = `npx faultline check word.yaml --env 'WORD=${PASSWORD}' --only redis/kill --seeds 1 --within 5s --workers 1 --no-findings --json`;
   expect(typed(check).out).toContain('--env WORD ');
-  const { faults: [row] } = JSON.parse(typed(`${check} --app worker=${APP}`).out) as { faults: { replay: string }[] };
-  expect(linesOf(reportOf(`${row?.replay ?? ''} --save out/run.json`, { WORD: PASSWORD }))).toContain('redis returned what was stored');
+  const {
+    faults: [row],
+  } = JSON.parse(typed(`${check} --app worker=${APP}`).out) as { faults: { replay: string }[] };
+  expect(linesOf(reportOf(`${row?.replay ?? ''} --save out/run.json`, { WORD: PASSWORD }))).toContain(
+    'redis returned what was stored',
+  );
   expect(expectNoLeak()).toHaveLength(1);
 });
 
 test('the library saves and throws no password, and a custom workload logs in with the real one', async () => {
-  const scenario = readScenario({ ...FAILING, topology: JSON.parse(JSON.stringify(deployment(join(directory, 'compose.yaml')))) as unknown }, 'short', noOtherFiles);
-  const found = await explore({ scenario, seeds: 1, saveTo: join(directory, 'out'), workloads: [app(pathToFileURL(APP), { env: { LOGIN: PASSWORD } })] });
+  const scenario = readScenario(
+    { ...FAILING, topology: JSON.parse(JSON.stringify(deployment(join(directory, 'compose.yaml')))) as unknown },
+    'short',
+    noOtherFiles,
+  );
+  const found = await explore({
+    scenario,
+    seeds: 1,
+    saveTo: join(directory, 'out'),
+    workloads: [app(pathToFileURL(APP), { env: { LOGIN: PASSWORD } })],
+  });
   expect(() => expectHolds(found)).toThrow(/--env LOGIN\b(?!=)/);
   printed.push(JSON.stringify(found));
   expect(expectNoLeak()).toHaveLength(1);
 
   const outcomes: string[] = [];
-  const loggingIn = (password: string): WorkloadFactory => ({ connect }) => ({
-    name: 'own', zone: 'zone-a', program: (host) => connect(host, { to: { server: 'redis:6379', password } }).add('set', 'member', ({ outcome }) => void outcomes.push(outcome)),
-  });
-  for (const password of [PASSWORD, 'wrong']) await explore({ scenario, seeds: 1, saveTo: null, workloads: [loggingIn(password)] });
+  const loggingIn =
+    (password: string): WorkloadFactory =>
+    ({ connect }) => ({
+      name: 'own',
+      zone: 'zone-a',
+      program: (host) =>
+        connect(host, { to: { server: 'redis:6379', password } }).add(
+          'set',
+          'member',
+          ({ outcome }) => void outcomes.push(outcome),
+        ),
+    });
+  for (const password of [PASSWORD, 'wrong'])
+    await explore({ scenario, seeds: 1, saveTo: null, workloads: [loggingIn(password)] });
   expect(outcomes.map((outcome) => outcome === 'ok')).toEqual([true, false]);
 });

@@ -2,7 +2,9 @@ import { expect, test } from 'vitest';
 import { shown, worded } from '../../../../scenarios/node/io/language.ts';
 
 test.each([
-  ['one\ttwo\n둘', 'one\ttwo\n둘'], ['\u001b[2Jgone', '\\u{1b}[2Jgone'], ['a\u202eb', 'a\\u{202e}b'],
+  ['one\ttwo\n둘', 'one\ttwo\n둘'],
+  ['\u001b[2Jgone', '\\u{1b}[2Jgone'],
+  ['a\u202eb', 'a\\u{202e}b'],
   ['::stop-commands::x\n  ::error::y\n##[group]z\na::b', ': :stop-commands::x\n  : :error::y\n# #[group]z\na::b'],
 ])('%j is shown, not obeyed', (text, safe) => {
   expect(shown(text)).toBe(safe);

@@ -1,6 +1,6 @@
 /**
- * Korean is complete: every sentence that the sources say has one, with the same values, and no table has what nobody says. And what runs,
- * checks and errors really say leaves no English sentence in a Korean report.
+ * Korean is complete: every sentence that the sources say has one, with the same values, and no table has what nobody
+ * says. And what runs, checks and errors really say leaves no English sentence in a Korean report.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findClaim } from '../../../../scenarios/catalog/claims/index.ts';
@@ -30,14 +30,25 @@ const placesOf = (template: string): readonly string[] =>
   [...new Set([...template.matchAll(/\{(\w+),?(?::[가-힣]+)?\}/g)].map(([, name = '']) => name))].sort();
 
 /** Codes whose Korean has other values than the English. */
-const differing = (english: Readonly<Record<string, string>>, said: Readonly<Record<string, string | undefined>>): readonly string[] =>
-  Object.entries(english).filter(([code, template]) => placesOf(template).join() !== placesOf(said[code] ?? '').join()).map(([code]) => code);
+const differing = (
+  english: Readonly<Record<string, string>>,
+  said: Readonly<Record<string, string | undefined>>,
+): readonly string[] =>
+  Object.entries(english)
+    .filter(([code, template]) => placesOf(template).join() !== placesOf(said[code] ?? '').join())
+    .map(([code]) => code);
 
 const sentences = sentencesInSources();
 
 /** What a plan can do says it in its tables. */
-const FAULT_SENTENCES = [...[...CHECKS, ...TARGETS].flatMap(({ says, of }) => [says, of]), ...KINDS.flatMap(({ says, isOver, takes }) =>
-  [says, ...(isOver === null ? [] : [isOver]), ...Object.values(takes).flatMap((taken) => [taken.says, ...(taken.unit === undefined ? [] : [taken.unit])])])];
+const FAULT_SENTENCES = [
+  ...[...CHECKS, ...TARGETS].flatMap(({ says, of }) => [says, of]),
+  ...KINDS.flatMap(({ says, isOver, takes }) => [
+    says,
+    ...(isOver === null ? [] : [isOver]),
+    ...Object.values(takes).flatMap((taken) => [taken.says, ...(taken.unit === undefined ? [] : [taken.unit])]),
+  ]),
+];
 
 describe('the tables', () => {
   test('have every sentence of the sources', () => {
@@ -48,12 +59,18 @@ describe('the tables', () => {
   test('have nothing that nobody says, and nothing twice', () => {
     const codes = SENTENCES.flatMap((table) => Object.keys(table));
     expect(codes.filter((code, index) => codes.indexOf(code) !== index)).toEqual([]);
-    const said = new Set([...sentences.map(({ code }) => code), ...Object.keys(wordsKorean), ...Object.keys(targetsKorean), ...FAULT_SENTENCES]);
+    const said = new Set([
+      ...sentences.map(({ code }) => code),
+      ...Object.keys(wordsKorean),
+      ...Object.keys(targetsKorean),
+      ...FAULT_SENTENCES,
+    ]);
     expect(codes.filter((code) => !said.has(code))).toEqual([]);
   });
 
   test('put the same values into each sentence', () => {
-    for (const table of SENTENCES) expect(differing(Object.fromEntries(Object.keys(table).map((code) => [code, code])), table)).toEqual([]);
+    for (const table of SENTENCES)
+      expect(differing(Object.fromEntries(Object.keys(table).map((code) => [code, code])), table)).toEqual([]);
     expect(differing(ENGLISH, korean)).toEqual([]);
     expect(differing(CAUSE_WORDS, causesKorean)).toEqual([]);
   });
@@ -68,17 +85,30 @@ describe('the tables', () => {
 
   test('have every figure and every role of a target', () => {
     expect(FIGURES.map(({ what }) => what).filter((what) => korean[what] === undefined)).toEqual([]);
-    expect(TARGETS.map(({ name }) => name).filter((role) => korean[targetPhrase(role)?.code ?? ''] === undefined)).toEqual([]);
+    expect(
+      TARGETS.map(({ name }) => name).filter((role) => korean[targetPhrase(role)?.code ?? ''] === undefined),
+    ).toEqual([]);
   });
 
   test('choose no particle by hand', () => {
-    expect(Object.entries(korean).filter(([, said]) => /은\(는\)|이\(가\)|을\(를\)|과\(와\)|\(으\)로|\(이\)/.test(said ?? ''))).toEqual([]);
+    expect(
+      Object.entries(korean).filter(([, said]) =>
+        /은\(는\)|이\(가\)|을\(를\)|과\(와\)|\(으\)로|\(이\)/.test(said ?? ''),
+      ),
+    ).toEqual([]);
   });
 });
 
-/** Four words of English in a row are a sentence; names and Redis's own words are shorter, and commands are typed as they are. */
+/**
+ * Four words of English in a row are a sentence; names and Redis's own words are shorter, and commands are typed as
+ * they are.
+ */
 const ENGLISH_SENTENCE = /(?:\b[a-z']+,? ){3,}[a-z']+\b/g;
-const englishIn = (text: string): readonly string[] => text.replace(/npx .*/g, '').replace(/\s+/g, ' ').match(ENGLISH_SENTENCE) ?? [];
+const englishIn = (text: string): readonly string[] =>
+  text
+    .replace(/npx .*/g, '')
+    .replace(/\s+/g, ' ')
+    .match(ENGLISH_SENTENCE) ?? [];
 
 describe('a command that speaks Korean', () => {
   beforeAll(() => speak('ko'));
@@ -91,7 +121,11 @@ describe('a command that speaks Korean', () => {
   });
 
   test.each([
-    'replication/primary-power-loss', 'sentinel/primary-isolated', 'sentinel/register-not-linearizable', 'cluster/primary-killed', 'incidents/redis-4561',
+    'replication/primary-power-loss',
+    'sentinel/primary-isolated',
+    'sentinel/register-not-linearizable',
+    'cluster/primary-killed',
+    'incidents/redis-4561',
   ])('reports %s without an English sentence', (name) => {
     const scenario = resolvedScenario(name);
     const text = runReportText(styleFor({ isTTY: false, columns: 400 }), scenario, runScenario(scenario, 1), true);

@@ -9,8 +9,19 @@ const MS = 1000;
 
 const traffic = () => {
   let now = 0;
-  const log = new AppTraffic({ name: 'app', history: new History(), jobs: new Jobs(), now: () => now, cause: () => NO_CAUSE });
-  return { log, at: (ms: number) => { now = ms * MS; } };
+  const log = new AppTraffic({
+    name: 'app',
+    history: new History(),
+    jobs: new Jobs(),
+    now: () => now,
+    cause: () => NO_CAUSE,
+  });
+  return {
+    log,
+    at: (ms: number) => {
+      now = ms * MS;
+    },
+  };
 };
 const command = (...words: readonly string[]) => encodeCommand(words.map(bytes));
 
@@ -20,7 +31,12 @@ test('commands are paired with their answers; a library that introduces itself i
   connection.wrote(bytes(command('CLIENT', 'SETNAME', 'a') + command('SET', 'a', '1') + command('INCR', 'b')));
   connection.received(bytes('+OK\r\n+OK\r\n-ERR value is not an integer\r\n'));
   expect(log.report()).toEqual({
-    commands: 2, answered: 2, errors: { 'ERR value is not an integer': 1 }, unanswered: 0, sentAgain: 0, outageMs: 0,
+    commands: 2,
+    answered: 2,
+    errors: { 'ERR value is not an integer': 1 },
+    unanswered: 0,
+    sentAgain: 0,
+    outageMs: 0,
   });
 });
 

@@ -24,7 +24,8 @@ const queue = () => {
       jobs.answered('shop', push, 1, write);
       return write;
     },
-    pop: (text: string, reply: string | null) => jobs.answered('worker', command(text), reply === null ? null : bytes(reply), operation()),
+    pop: (text: string, reply: string | null) =>
+      jobs.answered('worker', command(text), reply === null ? null : bytes(reply), operation()),
   };
 };
 

@@ -20,11 +20,21 @@ import { A, B, C, say, view } from './fixtures.ts';
 const ALL: readonly number[] = Array.from({ length: SLOTS }, (_, slot) => slot);
 const third = (which: number): readonly number[] => ALL.filter((slot) => slot % 3 === which);
 
-const slots = (owner: Bytes | null, configEpoch: number, moved: readonly number[] = [1, 2], byCommand = false): Note =>
-  ({ kind: 'slots', slots: moved, owner, configEpoch, byCommand, because: [] });
+const slots = (
+  owner: Bytes | null,
+  configEpoch: number,
+  moved: readonly number[] = [1, 2],
+  byCommand = false,
+): Note => ({ kind: 'slots', slots: moved, owner, configEpoch, byCommand, because: [] });
 
 const state: FinalState = {
-  tree: new HistoryTree(), views: [], sentinels: [], clusterNodes: [], serving: NOBODY_SERVES, settledFrom: micros(0), now: micros(0),
+  tree: new HistoryTree(),
+  views: [],
+  sentinels: [],
+  clusterNodes: [],
+  serving: NOBODY_SERVES,
+  settledFrom: micros(0),
+  now: micros(0),
 };
 
 const node = (name: string, id: Bytes, config: number, process: SimProcess['state'] = 'running'): ClusterView => {
@@ -61,7 +71,9 @@ describe('one-owner-per-slot-and-epoch', () => {
     return check.finish();
   };
   test('holds while epochs grow', () => {
-    expect(claims([a, slots(A, 1)], [b, slots(B, 2)], [a, slots(B, 2)], [a, slots(null, 0)], [a, slots(A, 3)]).verdict).toBe('holds');
+    expect(
+      claims([a, slots(A, 1)], [b, slots(B, 2)], [a, slots(B, 2)], [a, slots(null, 0)], [a, slots(A, 3)]).verdict,
+    ).toBe('holds');
   });
   test('epoch 0 is none', () => {
     expect(claims([a, slots(A, 0)], [b, slots(B, 0)]).verdict).toBe('not exercised');
@@ -70,17 +82,25 @@ describe('one-owner-per-slot-and-epoch', () => {
     expect(claims([b, slots(B, 7)], [a, slots(C, 7)]).verdict).toBe('holds');
   });
   test('is violated by two that claim a slot in one epoch', () => {
-    expect(claims([a, slots(A, 1)], [b, slots(B, 1, [2])])).toMatchObject(
-      { verdict: 'violated', detail: 'b holds bbbbbbbb to own slot 2 in epoch 1, in which aaaaaaaa did', event: 7 });
+    expect(claims([a, slots(A, 1)], [b, slots(B, 1, [2])])).toMatchObject({
+      verdict: 'violated',
+      detail: 'b holds bbbbbbbb to own slot 2 in epoch 1, in which aaaaaaaa did',
+      event: 7,
+    });
   });
   test('both ends of a move by an operator may take one epoch', () => {
     const taken: Note = { kind: 'epoch', name: A, current: 4, config: 4 };
     expect(claims([a, slots(A, 1)], [b, slots(B, 4, [2], true)], [a, taken]).verdict).toBe('holds');
-    expect(claims([a, slots(A, 1)], [b, slots(B, 4, [2], true)], [b, slots(B, 4, [1])], [a, taken]).verdict).toBe('violated');
+    expect(claims([a, slots(A, 1)], [b, slots(B, 4, [2], true)], [b, slots(B, 4, [1])], [a, taken]).verdict).toBe(
+      'violated',
+    );
   });
   test('is violated by an owner that takes the epoch of another', () => {
     const taken: Note = { kind: 'epoch', name: B, current: 4, config: 4 };
-    expect(claims([a, slots(A, 4)], [b, slots(B, 2)], [b, taken])).toMatchObject({ verdict: 'violated', detail: expect.stringContaining('slot 1 in epoch 4') });
+    expect(claims([a, slots(A, 4)], [b, slots(B, 2)], [b, taken])).toMatchObject({
+      verdict: 'violated',
+      detail: expect.stringContaining('slot 1 in epoch 4'),
+    });
   });
 });
 
@@ -91,7 +111,9 @@ describe('slot-epochs-never-go-back', () => {
     expect(tell(new SlotEpochsNeverGoBack(), a, slots(B, 9), slots(B, 9, [3])).verdict).toBe('not exercised');
   });
   test('a slot that nobody owned, and another life of the process, start anew', () => {
-    expect(tell(new SlotEpochsNeverGoBack(), a, slots(B, 9), slots(null, 0), slots(A, 1)).verdict).toBe('not exercised');
+    expect(tell(new SlotEpochsNeverGoBack(), a, slots(B, 9), slots(null, 0), slots(A, 1)).verdict).toBe(
+      'not exercised',
+    );
     const check = new SlotEpochsNeverGoBack();
     tell(check, a, slots(B, 9));
     check.ended(a.node);
@@ -103,17 +125,24 @@ describe('slot-epochs-never-go-back', () => {
     expect(tell(check, b, slots(A, 1)).verdict).toBe('not exercised');
   });
   test('is violated by an owner with a smaller epoch', () => {
-    expect(tell(new SlotEpochsNeverGoBack(), a, slots(B, 9), slots(A, 1, [2]))).toMatchObject(
-      { verdict: 'violated', detail: 'a holds aaaaaaaa to own slot 2 with epoch 1, and held an owner with epoch 9 before', event: 7 });
+    expect(tell(new SlotEpochsNeverGoBack(), a, slots(B, 9), slots(A, 1, [2]))).toMatchObject({
+      verdict: 'violated',
+      detail: 'a holds aaaaaaaa to own slot 2 with epoch 1, and held an owner with epoch 9 before',
+      event: 7,
+    });
     // Given back by hand, it may not go back by itself.
-    expect(tell(new SlotEpochsNeverGoBack(), a, slots(B, 9), slots(A, 5, [2], true), slots(B, 4, [2])).verdict).toBe('violated');
+    expect(tell(new SlotEpochsNeverGoBack(), a, slots(B, 9), slots(A, 5, [2], true), slots(B, 4, [2])).verdict).toBe(
+      'violated',
+    );
   });
 });
 
 describe('votes and elections', () => {
   test('one vote for each epoch', () => {
     expect(tell(new OneClusterVotePerEpoch(), a, say.vote(1, B), say.vote(2, C)).verdict).toBe('holds');
-    expect(tell(new OneClusterVotePerEpoch(), a, say.vote(1, B), say.vote(1, C)).detail).toMatch(/^a voted in epoch 1 for b+ and for c+$/);
+    expect(tell(new OneClusterVotePerEpoch(), a, say.vote(1, B), say.vote(1, C)).detail).toMatch(
+      /^a voted in epoch 1 for b+ and for c+$/,
+    );
     expect(tell(new OneClusterVotePerEpoch(), a, say.vote(1, B), say.vote(1, B)).verdict).toBe('violated');
   });
   test('one elected in each epoch', () => {
@@ -136,7 +165,10 @@ describe('newest-claim-stays', () => {
     // The check speaks at the end, when all have heard of it.
     const [, , last] = [second, first, other].map((one) => told(one, slots(B, 2, [0])));
     expect(last?.verdict).toBe('holds');
-    expect(told(other, slots(A, 1, [0]))).toMatchObject({ verdict: 'violated', detail: expect.stringMatching(/^c holds a to own slot 0 with epoch 1, but b had claimed it with epoch 2$/) });
+    expect(told(other, slots(A, 1, [0]))).toMatchObject({
+      verdict: 'violated',
+      detail: expect.stringMatching(/^c holds a to own slot 0 with epoch 1, but b had claimed it with epoch 2$/),
+    });
   });
 });
 
@@ -169,12 +201,21 @@ describe('slot-maps-agree and config-epochs-unique', () => {
 
 describe('minority-stops-writes', () => {
   /** `a` reaches the others or not; time in ms. */
-  const setUp = (): { check: MinorityStopsWrites; views: ClusterView[]; at(ms: number, isReached: boolean): void; write(word?: string): CheckResult } => {
+  const setUp = (): {
+    check: MinorityStopsWrites;
+    views: ClusterView[];
+    at(ms: number, isReached: boolean): void;
+    write(word?: string): CheckResult;
+  } => {
     const views = three();
     const world = { now: 0, isReached: true, changes: { count: 0, lastAt: 0 } };
     const check = new MinorityStopsWrites({
-      views, hindrances: { changes: world.changes }, nodeTimeoutMs: () => 1000, isJudged: () => true,
-      canTalk: (_, peer) => world.isReached && peer.process.state === 'running', now: () => world.now * 1000,
+      views,
+      hindrances: { changes: world.changes },
+      nodeTimeoutMs: () => 1000,
+      isJudged: () => true,
+      canTalk: (_, peer) => world.isReached && peer.process.state === 'running',
+      now: () => world.now * 1000,
     });
     const at = (ms: number, isReached: boolean): void => {
       if (isReached !== world.isReached) {
@@ -185,7 +226,16 @@ describe('minority-stops-writes', () => {
       world.isReached = isReached;
     };
     const write = (word = 'SET'): CheckResult =>
-      tell(check, views[0], { kind: 'write', id: A, offset: 1 as never, database: 0, argv: [bytes(word)], address: bytes('10.1.0.1'), port: 1, request: 1 });
+      tell(check, views[0], {
+        kind: 'write',
+        id: A,
+        offset: 1 as never,
+        database: 0,
+        argv: [bytes(word)],
+        address: bytes('10.1.0.1'),
+        port: 1,
+        request: 1,
+      });
     return { check, views, at, write };
   };
 
@@ -207,7 +257,10 @@ describe('minority-stops-writes', () => {
     at(10_000, false);
     write();
     at(11_801, false);
-    expect(write()).toMatchObject({ verdict: 'violated', detail: 'a took a write 1,801 ms after it had lost the majority' });
+    expect(write()).toMatchObject({
+      verdict: 'violated',
+      detail: 'a took a write 1,801 ms after it had lost the majority',
+    });
   });
 
   test('one that belongs to no slot is', () => {
@@ -228,7 +281,10 @@ describe('minority-stops-writes', () => {
     all('dead');
     check.ended();
     at(10_500, true);
-    expect(write()).toMatchObject({ verdict: 'holds', detail: '1 write of a primary without a majority, the last 500 ms after it was lost, 1,800 at most' });
+    expect(write()).toMatchObject({
+      verdict: 'holds',
+      detail: '1 write of a primary without a majority, the last 500 ms after it was lost, 1,800 at most',
+    });
     all('running');
     at(90_000, true);
     expect(write().verdict).toBe('holds');

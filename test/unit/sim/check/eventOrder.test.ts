@@ -1,4 +1,7 @@
-/** Events that a scenario expects in an order: they came, one is missing, one came too early, or nobody could ever have heard of it. */
+/**
+ * Events that a scenario expects in an order: they came, one is missing, one came too early, or nobody could ever have
+ * heard of it.
+ */
 import { describe, expect, test } from 'vitest';
 import { defineScenario } from '../../../../scenarios/index.ts';
 import { type EventPattern, type ScenarioFile, runScenario } from '../../../../sim/index.ts';
@@ -7,10 +10,21 @@ import { inWords } from '../../../../sim/text/phrase.ts';
 
 type Order = NonNullable<NonNullable<ScenarioFile['expects']>['order']>;
 
-const failures = (order: Order): readonly string[] => runScenario(defineScenario({
-  name: 'x', topology: { processes: [{ name: 'n1' }, { name: 'n2', follows: 'n1' }, { name: 's1', kind: 'sentinel' }], watch: { downAfterMs: 2000 } },
-  plan: [{ when: { atMs: 10_000 }, do: 'stop', target: 'n1' }], durationMs: 20_000, settlingMs: 5000, expects: { order },
-}), 1).failures;
+const failures = (order: Order): readonly string[] =>
+  runScenario(
+    defineScenario({
+      name: 'x',
+      topology: {
+        processes: [{ name: 'n1' }, { name: 'n2', follows: 'n1' }, { name: 's1', kind: 'sentinel' }],
+        watch: { downAfterMs: 2000 },
+      },
+      plan: [{ when: { atMs: 10_000 }, do: 'stop', target: 'n1' }],
+      durationMs: 20_000,
+      settlingMs: 5000,
+      expects: { order },
+    }),
+    1,
+  ).failures;
 
 const ODOWN = { kind: 'note.odown' } as const;
 const PROMOTED = { kind: 'note.role', node: 'n2', fields: { role: 'primary' } } as const;
@@ -23,8 +37,11 @@ describe('a run', () => {
 
   test('says which came too early, which is missing, and since when it was waited for', () => {
     expect(failures([ODOWN, FOLLOWS])[0]).toMatch(
-      /^expected in order: note\.role of n2 \(role replica\) came too early, at [\d,]+ ms; note\.odown came at 1[2-4],\d{3} ms$/);
-    expect(failures([PROMOTED, { kind: 'note.slots' }])[0]).toMatch(/^expected in order: note\.slots did not come after note\.role of n2 \(role primary\), which came at 1\d,\d{3} ms$/);
+      /^expected in order: note\.role of n2 \(role replica\) came too early, at [\d,]+ ms; note\.odown came at 1[2-4],\d{3} ms$/,
+    );
+    expect(failures([PROMOTED, { kind: 'note.slots' }])[0]).toMatch(
+      /^expected in order: note\.slots did not come after note\.role of n2 \(role primary\), which came at 1\d,\d{3} ms$/,
+    );
     expect(failures([{ kind: 'note.slots' }, ODOWN])).toEqual(['expected in order: note.slots never came']);
   });
 });
@@ -42,8 +59,16 @@ test('one event stands for one place, and one that came too early may come again
 });
 
 test.each<readonly [string, unknown, string]>([
-  ['an event that does not exist', [ODOWN, { kind: 'note.odwn' }], "expects.order[1].kind: no event is called 'note.odwn'"],
+  [
+    'an event that does not exist',
+    [ODOWN, { kind: 'note.odwn' }],
+    "expects.order[1].kind: no event is called 'note.odwn'",
+  ],
   ['a field that it does not tell', [{ kind: 'note.odown', fields: { role: 'primary' } }], 'expects.order[0].fields: '],
-  ['a process that does not exist', [{ kind: 'note.odown', node: 's9' }], "expects.order[0].node: no process is called 's9'"],
+  [
+    'a process that does not exist',
+    [{ kind: 'note.odown', node: 's9' }],
+    "expects.order[0].node: no process is called 's9'",
+  ],
   ['none', [], 'expects.order: must not be empty'],
 ])('refused: %s', (_, order, message) => expect(() => failures(order as Order)).toThrow(message));

@@ -27,9 +27,14 @@ const verdictOf = (check: Check, notes: readonly (readonly [string, Note])[]): r
 
 describe('one-vote-per-epoch', () => {
   test('one for each epoch, and each sentinel its own', () => {
-    expect(verdictOf(new OneVotePerEpoch(), [
-      ['s1', say.vote(1, A)], ['s2', say.vote(1, B)], ['s1', say.vote(2, B)], ['s1', say.vote(2, B)],
-    ])).toEqual(['holds', '4 votes']);
+    expect(
+      verdictOf(new OneVotePerEpoch(), [
+        ['s1', say.vote(1, A)],
+        ['s2', say.vote(1, B)],
+        ['s1', say.vote(2, B)],
+        ['s1', say.vote(2, B)],
+      ]),
+    ).toEqual(['holds', '4 votes']);
   });
 
   test('two in one epoch, with other votes between them, as after a restart', () => {
@@ -39,20 +44,35 @@ describe('one-vote-per-epoch', () => {
     first.ended();
     check.sentinelNote(first, say.vote(4, A), causeId(2));
     check.sentinelNote(first, say.vote(3, B), causeId(3));
-    expect(check.finish()).toMatchObject(
-      { verdict: 'violated', detail: 's1 voted in epoch 3 of mymain for aaaaaaaa and for bbbbbbbb', event: 3 });
+    expect(check.finish()).toMatchObject({
+      verdict: 'violated',
+      detail: 's1 voted in epoch 3 of mymain for aaaaaaaa and for bbbbbbbb',
+      event: 3,
+    });
   });
 
   test('a primary that is watched anew is another one', () => {
-    expect(verdictOf(new OneVotePerEpoch(), [
-      ['s1', say.vote(1, A)], ['s1', say.event(SENTINEL_EVENT.unmonitor)], ['s1', say.vote(1, B)],
-    ])[0]).toBe('holds');
+    expect(
+      verdictOf(new OneVotePerEpoch(), [
+        ['s1', say.vote(1, A)],
+        ['s1', say.event(SENTINEL_EVENT.unmonitor)],
+        ['s1', say.vote(1, B)],
+      ])[0],
+    ).toBe('holds');
   });
 
-  test.each([[true, 'holds'], [false, 'violated']])('a restart with a new configuration file (%s), as some entrypoints make one', (hasNewConfig, verdict) => {
+  test.each([
+    [true, 'holds'],
+    [false, 'violated'],
+  ])('a restart with a new configuration file (%s), as some entrypoints make one', (hasNewConfig, verdict) => {
     const [voter, other] = [sentinel('s1'), sentinel('s2')];
     const [votes, leaders] = [new OneVotePerEpoch(), new OneLeaderPerEpoch([voter, other])];
-    for (const [index, [leader, candidate]] of ([[voter, A], [other, B]] as const).entries()) {
+    for (const [index, [leader, candidate]] of (
+      [
+        [voter, A],
+        [other, B],
+      ] as const
+    ).entries()) {
       Object.assign(voter.process, { starts: index + 1, hasNewConfig });
       voter.note(say.vote(1, candidate));
       votes.sentinelNote(voter, say.vote(1, candidate), causeId(index));
@@ -66,28 +86,43 @@ describe('one-vote-per-epoch', () => {
 
 describe('one-leader-per-epoch', () => {
   test('each epoch has its own', () => {
-    expect(verdictOf(new OneLeaderPerEpoch([]), [['s1', say.leader(1, A, 2)], ['s2', say.leader(2, B, 2)]])).toEqual(['holds', '2 elections']);
+    expect(
+      verdictOf(new OneLeaderPerEpoch([]), [
+        ['s1', say.leader(1, A, 2)],
+        ['s2', say.leader(2, B, 2)],
+      ]),
+    ).toEqual(['holds', '2 elections']);
   });
 
   test('two in one epoch', () => {
-    expect(verdictOf(new OneLeaderPerEpoch([]), [['s1', say.leader(1, A, 2)], ['s2', say.leader(1, B, 2)]]))
-      .toEqual(['violated', 's1 and s2 were both elected in epoch 1 of mymain', 2]);
+    expect(
+      verdictOf(new OneLeaderPerEpoch([]), [
+        ['s1', say.leader(1, A, 2)],
+        ['s2', say.leader(1, B, 2)],
+      ]),
+    ).toEqual(['violated', 's1 and s2 were both elected in epoch 1 of mymain', 2]);
   });
 
   test('who was told to lead was not elected', () => {
-    expect(verdictOf(new OneLeaderPerEpoch([]), [['s1', say.leader(1, A, 1, 3, 2, true)], ['s2', say.leader(1, B, 2)]])[0]).toBe('holds');
+    expect(
+      verdictOf(new OneLeaderPerEpoch([]), [
+        ['s1', say.leader(1, A, 1, 3, 2, true)],
+        ['s2', say.leader(1, B, 2)],
+      ])[0],
+    ).toBe('holds');
   });
 });
 
 describe('elections as Redis counts them', () => {
-  const late = (note: Note): Note => ({ ...note, countedEpoch: 2 } as Note);
+  const late = (note: Note): Note => ({ ...note, countedEpoch: 2 }) as Note;
 
   test('two groups that do not know each other may have a leader each', () => {
     const all = ['s1', 's2', 's3', 's4'].map((name) => sentinel(name));
     for (const one of all) one.note(say.belief('10.0.0.1:6379'));
     const verdict = (known: number): string => {
       const check = new OneLeaderPerEpoch(all);
-      for (const [index, leader] of [A, B].entries()) check.sentinelNote(all[index] as SentinelView, say.leader(1, leader, 2, known), causeId(1));
+      for (const [index, leader] of [A, B].entries())
+        check.sentinelNote(all[index] as SentinelView, say.leader(1, leader, 2, known), causeId(1));
       return check.finish().verdict;
     };
     expect(verdict(2)).toBe('not exercised');
@@ -95,8 +130,18 @@ describe('elections as Redis counts them', () => {
   });
 
   test('votes of the current epoch count for a failover of an earlier one', () => {
-    expect(verdictOf(new OneLeaderPerEpoch([]), [['s1', say.leader(1, A, 2)], ['s2', late(say.leader(1, B, 2))]])[0]).toBe('holds');
-    const begun = [['s1', say.odown(2, 2)], ['s1', say.event(SENTINEL_EVENT.tryFailover)], ['s1', say.vote(1, A)], ['s2', say.vote(2, A)]] as const;
+    expect(
+      verdictOf(new OneLeaderPerEpoch([]), [
+        ['s1', say.leader(1, A, 2)],
+        ['s2', late(say.leader(1, B, 2))],
+      ])[0],
+    ).toBe('holds');
+    const begun = [
+      ['s1', say.odown(2, 2)],
+      ['s1', say.event(SENTINEL_EVENT.tryFailover)],
+      ['s1', say.vote(1, A)],
+      ['s2', say.vote(2, A)],
+    ] as const;
     expect(verdictOf(new FailoverNeedsQuorum(), [...begun, ['s1', late(say.leader(1, A, 2))]])[0]).toBe('holds');
     expect(verdictOf(new FailoverNeedsQuorum(), [...begun, ['s1', say.leader(1, A, 2)]])[0]).toBe('violated');
   });
@@ -104,8 +149,14 @@ describe('elections as Redis counts them', () => {
 
 describe('epochs-never-go-back', () => {
   test('forward, or the same again after a restart', () => {
-    expect(verdictOf(new EpochsNeverGoBack(), [['s1', say.epoch(0, 0)], ['s1', say.epoch(2, 1)], ['s1', say.epoch(2, 2)], ['s2', say.epoch(1, 1)]]))
-      .toEqual(['holds', '4 epochs']);
+    expect(
+      verdictOf(new EpochsNeverGoBack(), [
+        ['s1', say.epoch(0, 0)],
+        ['s1', say.epoch(2, 1)],
+        ['s1', say.epoch(2, 2)],
+        ['s2', say.epoch(1, 1)],
+      ]),
+    ).toEqual(['holds', '4 epochs']);
   });
 
   test.each([
@@ -140,7 +191,8 @@ describe('epochs-never-go-back', () => {
     const heard = (...more: readonly Note[]): string => {
       const check = new EpochsNeverGoBack();
       const first = sentinel('s1');
-      for (const note of [say.epoch(2, 1), say.event(SENTINEL_EVENT.switchPrimary), say.epoch(2, 2), ...more]) check.sentinelNote(first, note, causeId(1));
+      for (const note of [say.epoch(2, 1), say.event(SENTINEL_EVENT.switchPrimary), say.epoch(2, 2), ...more])
+        check.sentinelNote(first, note, causeId(1));
       Object.assign(first.process, { starts: 2 });
       check.sentinelNote(first, say.epoch(2, 1), causeId(2));
       return check.finish().verdict;
@@ -150,23 +202,40 @@ describe('epochs-never-go-back', () => {
   });
 
   test('a primary that is watched anew begins anew, the sentinel does not', () => {
-    const removed = [['s1', say.epoch(3, 3)], ['s1', say.event(SENTINEL_EVENT.unmonitor)]] as const;
+    const removed = [
+      ['s1', say.epoch(3, 3)],
+      ['s1', say.event(SENTINEL_EVENT.unmonitor)],
+    ] as const;
     expect(verdictOf(new EpochsNeverGoBack(), [...removed, ['s1', say.epoch(3, 0)]])[0]).toBe('holds');
     expect(verdictOf(new EpochsNeverGoBack(), [...removed, ['s1', say.epoch(2, 0)]])[0]).toBe('violated');
   });
 });
 
 describe('failover-needs-quorum-and-majority', () => {
-  const begun = [['s1', say.odown(2, 2)], ['s1', say.event(SENTINEL_EVENT.tryFailover)], ['s1', say.vote(1, A)]] as const;
+  const begun = [
+    ['s1', say.odown(2, 2)],
+    ['s1', say.event(SENTINEL_EVENT.tryFailover)],
+    ['s1', say.vote(1, A)],
+  ] as const;
   const verdict = (...notes: readonly (readonly [string, Note])[]): readonly [string, string, number?] =>
     verdictOf(new FailoverNeedsQuorum(), notes);
 
   test('enough agreed, enough voted', () => {
-    expect(verdict(...begun, ['s2', say.vote(1, A)], ['s1', say.leader(1, A, 2)])).toEqual(['holds', '1 election counted']);
+    expect(verdict(...begun, ['s2', say.vote(1, A)], ['s1', say.leader(1, A, 2)])).toEqual([
+      'holds',
+      '1 election counted',
+    ]);
   });
 
   test('the primary came back after the start: the election goes on', () => {
-    expect(verdict(...begun, ['s1', say.event(SENTINEL_EVENT.noOdown)], ['s2', say.vote(1, A)], ['s1', say.leader(1, A, 2)])[0]).toBe('holds');
+    expect(
+      verdict(
+        ...begun,
+        ['s1', say.event(SENTINEL_EVENT.noOdown)],
+        ['s2', say.vote(1, A)],
+        ['s1', say.leader(1, A, 2)],
+      )[0],
+    ).toBe('holds');
   });
 
   test('forced: nothing is needed', () => {
@@ -174,19 +243,48 @@ describe('failover-needs-quorum-and-majority', () => {
   });
 
   test.each([
-    ['fewer votes than the majority', [...begun, ['s1', say.leader(1, A, 1)]], 's1 leads a failover of mymain in epoch 1 with 1 of the 2 votes that it needs'],
-    ['a majority, and not the quorum', [
-      ['s1', say.odown(3, 3)], ['s1', say.event(SENTINEL_EVENT.tryFailover)], ['s1', say.vote(1, A)], ['s2', say.vote(1, A)],
-      ['s1', say.leader(1, A, 2, 3, 3)]], 's1 leads a failover of mymain in epoch 1 with 2 of the 3 votes that it needs'],
-    ['votes that nobody gave', [...begun, ['s2', say.vote(1, B)], ['s1', say.leader(1, A, 2)]],
-      's1 leads a failover of mymain in epoch 1, but 1 sentinel voted for it and it needs 2'],
-    ['a primary that nobody held to be down', [...begun.slice(1), ['s2', say.vote(1, A)], ['s1', say.leader(1, A, 2)]],
-      's1 leads a failover of mymain in epoch 1 of a primary that was not objectively down'],
-    ['a primary that was back before the start', [
-      begun[0], ['s1', say.event(SENTINEL_EVENT.noOdown)], ...begun.slice(1), ['s2', say.vote(1, A)], ['s1', say.leader(1, A, 2)]],
-    's1 leads a failover of mymain in epoch 1 of a primary that was not objectively down'],
-    ['fewer than the quorum agreed', [['s1', say.odown(1, 2)], ...begun.slice(1), ['s2', say.vote(1, A)], ['s1', say.leader(1, A, 2)]],
-      's1 leads a failover of mymain in epoch 1, but 1 agreed that it is down, and the quorum is 2'],
+    [
+      'fewer votes than the majority',
+      [...begun, ['s1', say.leader(1, A, 1)]],
+      's1 leads a failover of mymain in epoch 1 with 1 of the 2 votes that it needs',
+    ],
+    [
+      'a majority, and not the quorum',
+      [
+        ['s1', say.odown(3, 3)],
+        ['s1', say.event(SENTINEL_EVENT.tryFailover)],
+        ['s1', say.vote(1, A)],
+        ['s2', say.vote(1, A)],
+        ['s1', say.leader(1, A, 2, 3, 3)],
+      ],
+      's1 leads a failover of mymain in epoch 1 with 2 of the 3 votes that it needs',
+    ],
+    [
+      'votes that nobody gave',
+      [...begun, ['s2', say.vote(1, B)], ['s1', say.leader(1, A, 2)]],
+      's1 leads a failover of mymain in epoch 1, but 1 sentinel voted for it and it needs 2',
+    ],
+    [
+      'a primary that nobody held to be down',
+      [...begun.slice(1), ['s2', say.vote(1, A)], ['s1', say.leader(1, A, 2)]],
+      's1 leads a failover of mymain in epoch 1 of a primary that was not objectively down',
+    ],
+    [
+      'a primary that was back before the start',
+      [
+        begun[0],
+        ['s1', say.event(SENTINEL_EVENT.noOdown)],
+        ...begun.slice(1),
+        ['s2', say.vote(1, A)],
+        ['s1', say.leader(1, A, 2)],
+      ],
+      's1 leads a failover of mymain in epoch 1 of a primary that was not objectively down',
+    ],
+    [
+      'fewer than the quorum agreed',
+      [['s1', say.odown(1, 2)], ...begun.slice(1), ['s2', say.vote(1, A)], ['s1', say.leader(1, A, 2)]],
+      's1 leads a failover of mymain in epoch 1, but 1 agreed that it is down, and the quorum is 2',
+    ],
   ] as readonly (readonly [string, readonly (readonly [string, Note])[], string])[])('%s', (_, notes, detail) => {
     expect(verdict(...notes).slice(0, 2)).toEqual(['violated', detail]);
   });
@@ -194,44 +292,65 @@ describe('failover-needs-quorum-and-majority', () => {
 
 describe('priority-zero-never-promoted', () => {
   test('any other priority', () => {
-    expect(verdictOf(new PriorityZero(), [['s1', say.selected('10.0.0.2:6379', 1)]])).toEqual(['holds', '1 replica chosen for promotion']);
+    expect(verdictOf(new PriorityZero(), [['s1', say.selected('10.0.0.2:6379', 1)]])).toEqual([
+      'holds',
+      '1 replica chosen for promotion',
+    ]);
   });
   test('zero', () => {
-    expect(verdictOf(new PriorityZero(), [['s1', say.selected('10.0.0.2:6379', 0)]]))
-      .toEqual(['violated', 's1 chose 10.0.0.2:6379, whose priority is 0', 1]);
+    expect(verdictOf(new PriorityZero(), [['s1', say.selected('10.0.0.2:6379', 0)]])).toEqual([
+      'violated',
+      's1 chose 10.0.0.2:6379, whose priority is 0',
+      1,
+    ]);
   });
 });
 
 describe('only-listed-replicas-promoted', () => {
   const nodes = { '1': view('r0'), '2': view('r1'), '3': view('below') };
-  const find = (place: Bytes): typeof nodes['1'] | null => nodes[place.slice(7, 8) as keyof typeof nodes] ?? null;
+  const find = (place: Bytes): (typeof nodes)['1'] | null => nodes[place.slice(7, 8) as keyof typeof nodes] ?? null;
 
   /** r1 follows r0, and `below` follows r1; the sentinels believe in r0. */
   const chosen = (...notes: readonly Note[]): readonly [string, string, number?] => {
     const named = new NamedNodes(find);
-    for (const [node, primary] of [[nodes['2'], '10.0.0.1:6379'], [nodes['3'], '10.0.0.2:6379']] as const) {
+    for (const [node, primary] of [
+      [nodes['2'], '10.0.0.1:6379'],
+      [nodes['3'], '10.0.0.2:6379'],
+    ] as const) {
       node.primary = bytes(primary);
       named.note(node, { kind: 'sync', state: 'connected', detail: '', because: [] });
     }
     named.sentinelNote(say.belief('10.0.0.1:6379'));
     for (const note of notes) named.sentinelNote(note);
-    return verdictOf(new OnlyListedPromoted(named, find), notes.map((note) => ['s1', note] as const));
+    return verdictOf(
+      new OnlyListedPromoted(named, find),
+      notes.map((note) => ['s1', note] as const),
+    );
   };
 
   test('a direct replica; and the primary that was, once it was replaced', () => {
     expect(chosen(say.selected('10.0.0.2:6379'))[0]).toBe('holds');
-    expect(chosen(say.selected('10.0.0.2:6379'), say.belief('10.0.0.2:6379'), say.selected('10.0.0.1:6379'))).toEqual(
-      ['holds', '2 replicas chosen for promotion']);
+    expect(chosen(say.selected('10.0.0.2:6379'), say.belief('10.0.0.2:6379'), say.selected('10.0.0.1:6379'))).toEqual([
+      'holds',
+      '2 replicas chosen for promotion',
+    ]);
   });
 
   test('a replica of a replica, before and after that one was a primary', () => {
-    expect(chosen(say.selected('10.0.0.3:6379'))).toEqual(
-      ['violated', 's1 chose below, which no primary of mymain ever had as its replica', 1]);
+    expect(chosen(say.selected('10.0.0.3:6379'))).toEqual([
+      'violated',
+      's1 chose below, which no primary of mymain ever had as its replica',
+      1,
+    ]);
     expect(chosen(say.belief('10.0.0.2:6379'), say.selected('10.0.0.3:6379'))[0]).toBe('holds');
   });
 
   test('nobody at all', () => {
-    expect(chosen(say.selected('10.0.0.9:6379'))).toEqual(['violated', 's1 chose 10.0.0.9:6379, where there is no data node', 1]);
+    expect(chosen(say.selected('10.0.0.9:6379'))).toEqual([
+      'violated',
+      's1 chose 10.0.0.9:6379, where there is no data node',
+      1,
+    ]);
   });
 
   test('who only asked for a synchronisation in vain is not listed', () => {
@@ -243,7 +362,12 @@ describe('only-listed-replicas-promoted', () => {
     expect(named.has(bytes('mymain'), asked)).toBe(false);
     named.note(asked, { kind: 'sync', state: 'handshake', detail: 'psync', because: [] });
     expect(named.has(bytes('mymain'), asked)).toBe(true);
-    named.note(asked, { kind: 'sync', state: 'connect', detail: "NOMASTERLINK Can't SYNC while not connected with my master", because: [] });
+    named.note(asked, {
+      kind: 'sync',
+      state: 'connect',
+      detail: "NOMASTERLINK Can't SYNC while not connected with my master",
+      because: [],
+    });
     expect(named.has(bytes('mymain'), asked)).toBe(false);
     named.note(asked, { kind: 'sync', state: 'transfer', detail: '', because: [] });
     expect(named.has(bytes('mymain'), asked)).toBe(true);

@@ -15,7 +15,14 @@ const R0 = '10.0.0.1:6379';
 const R1 = '10.0.0.2:6379';
 
 const state = (over: Partial<FinalState>): FinalState => ({
-  tree: new HistoryTree(), views: [], sentinels: [], clusterNodes: [], serving: NOBODY_SERVES, settledFrom: micros(0), now: micros(0), ...over,
+  tree: new HistoryTree(),
+  views: [],
+  sentinels: [],
+  clusterNodes: [],
+  serving: NOBODY_SERVES,
+  settledFrom: micros(0),
+  now: micros(0),
+  ...over,
 });
 
 describe('views of sentinels', () => {
@@ -45,7 +52,10 @@ describe('views of sentinels', () => {
     expect([one.watched.get(NAME), one.isTilted]).toMatchObject([{ isSdown: true, isOdown: true }, true]);
     one.note(say.event(SENTINEL_EVENT.noTilt));
     one.note(say.belief(R1));
-    expect([one.watched.get(NAME), one.isTilted]).toMatchObject([{ isSdown: false, isOdown: false, primary: R1 }, false]);
+    expect([one.watched.get(NAME), one.isTilted]).toMatchObject([
+      { isSdown: false, isOdown: false, primary: R1 },
+      false,
+    ]);
     one.ended();
     expect(one.watched.size).toBe(0);
   });
@@ -57,10 +67,14 @@ describe('sentinels-agree', () => {
   /** Three sentinels of which each believes what it is given, heard of at the given time. */
   const verdict = (
     beliefs: readonly (readonly [primary: string, configEpoch: number, sinceMs?: number])[],
-    hinderedMs: Readonly<Record<string, number>> = {}, states: Readonly<Record<string, 'running' | 'paused' | 'dead'>> = {},
+    hinderedMs: Readonly<Record<string, number>> = {},
+    states: Readonly<Record<string, 'running' | 'paused' | 'dead'>> = {},
   ): readonly [string, string] => {
     let now = 0;
-    const check = new SentinelsAgree(() => now, ({ name }) => (hinderedMs[name] === undefined ? null : hinderedMs[name] * 1000));
+    const check = new SentinelsAgree(
+      () => now,
+      ({ name }) => (hinderedMs[name] === undefined ? null : hinderedMs[name] * 1000),
+    );
     const sentinels = beliefs.map(([primary, configEpoch, sinceMs = 0], index) => {
       const one = sentinel(`s${index + 1}`, states[`s${index + 1}`]);
       now = sinceMs * 1000;
@@ -75,41 +89,124 @@ describe('sentinels-agree', () => {
   };
 
   test('all agree', () => {
-    expect(verdict([[R1, 1], [R1, 1], [R1, 1]])).toEqual(['holds', `3 sentinels agree that mymain is ${R1}`]);
+    expect(
+      verdict([
+        [R1, 1],
+        [R1, 1],
+        [R1, 1],
+      ]),
+    ).toEqual(['holds', `3 sentinels agree that mymain is ${R1}`]);
   });
 
   test('one holds an older configuration', () => {
-    expect(verdict([[R1, 1], [R0, 0], [R1, 1]])).toEqual(
-      ['violated', `s2 holds ${R0} (epoch 0) to be the primary of mymain, not ${R1}`]);
+    expect(
+      verdict([
+        [R1, 1],
+        [R0, 0],
+        [R1, 1],
+      ]),
+    ).toEqual(['violated', `s2 holds ${R0} (epoch 0) to be the primary of mymain, not ${R1}`]);
   });
 
   test('who had no time to hear the news is not judged, and the newest counts all the same', () => {
     const late = 100_000 - NEWS_MS_MAX + 1;
-    expect(verdict([[R1, 1], [R0, 0], [R1, 1]], { s2: late })).toEqual(['holds', `2 sentinels agree that mymain is ${R1}; not judged: s2`]);
-    expect(verdict([[R1, 1], [R0, 0, late], [R1, 1]])[0]).toBe('holds');
-    expect(verdict([[R1, 1], [R0, 0], [R1, 1]], { s2: late - 1 })[0]).toBe('violated');
-    expect(verdict([[R1, 1], [R0, 0], [R0, 0]], { s1: late })[0]).toBe('violated');
+    expect(
+      verdict(
+        [
+          [R1, 1],
+          [R0, 0],
+          [R1, 1],
+        ],
+        { s2: late },
+      ),
+    ).toEqual(['holds', `2 sentinels agree that mymain is ${R1}; not judged: s2`]);
+    expect(
+      verdict([
+        [R1, 1],
+        [R0, 0, late],
+        [R1, 1],
+      ])[0],
+    ).toBe('holds');
+    expect(
+      verdict(
+        [
+          [R1, 1],
+          [R0, 0],
+          [R1, 1],
+        ],
+        { s2: late - 1 },
+      )[0],
+    ).toBe('violated');
+    expect(
+      verdict(
+        [
+          [R1, 1],
+          [R0, 0],
+          [R0, 0],
+        ],
+        { s1: late },
+      )[0],
+    ).toBe('violated');
   });
 
   test('the dead and the stopped are left out; one alone agrees with nobody', () => {
-    expect(verdict([[R1, 1], [R0, 0], [R1, 1]], {}, { s2: 'dead' })[0]).toBe('holds');
-    expect(verdict([[R1, 1], [R0, 0], [R1, 1]], {}, { s2: 'paused' })[0]).toBe('holds');
-    expect(verdict([[R1, 1], [R0, 0], [R1, 1]], {}, { s1: 'dead', s2: 'dead' })[0]).toBe('not exercised');
+    expect(
+      verdict(
+        [
+          [R1, 1],
+          [R0, 0],
+          [R1, 1],
+        ],
+        {},
+        { s2: 'dead' },
+      )[0],
+    ).toBe('holds');
+    expect(
+      verdict(
+        [
+          [R1, 1],
+          [R0, 0],
+          [R1, 1],
+        ],
+        {},
+        { s2: 'paused' },
+      )[0],
+    ).toBe('holds');
+    expect(
+      verdict(
+        [
+          [R1, 1],
+          [R0, 0],
+          [R1, 1],
+        ],
+        {},
+        { s1: 'dead', s2: 'dead' },
+      )[0],
+    ).toBe('not exercised');
   });
 });
 
 describe('one-writable-primary', () => {
   /** r0 with its replica r1, one sentinel that believes in r0, and a clock. */
   const world = (): {
-    readonly check: OneWritablePrimary; readonly r0: NodeView; readonly r1: NodeView; readonly one: SentinelView; now: number;
+    readonly check: OneWritablePrimary;
+    readonly r0: NodeView;
+    readonly r1: NodeView;
+    readonly one: SentinelView;
+    now: number;
   } => {
     const r0 = view('r0');
     const r1 = view('r1');
     const find = (place: Bytes): NodeView | null => (place === R0 ? r0 : place === R1 ? r1 : null);
     const nodes = new NamedNodes(find);
     const one = sentinel('s1');
-    const parts = { r0, r1, one, now: 0, check: new OneWritablePrimary(
-      { nodes, find, views: [r0, r1], sentinels: [one], now: (): number => parts.now }) };
+    const parts = {
+      r0,
+      r1,
+      one,
+      now: 0,
+      check: new OneWritablePrimary({ nodes, find, views: [r0, r1], sentinels: [one], now: (): number => parts.now }),
+    };
     r0.role = 'primary';
     Object.assign(r1, { role: 'replica', primary: R0, sync: 'connected' });
     nodes.note(r1, { kind: 'sync', state: 'connected', detail: '', because: [] });
@@ -122,13 +219,25 @@ describe('one-writable-primary', () => {
   };
 
   test('one primary, and the other follows it', () => {
-    expect(world().check.finish(state({}))).toMatchObject({ verdict: 'holds', detail: 'one primary, when settling began', comparisons: 1 });
+    expect(world().check.finish(state({}))).toMatchObject({
+      verdict: 'holds',
+      detail: 'one primary, when settling began',
+      comparisons: 1,
+    });
   });
 
   test.each([
-    ['two primaries', ({ r1 }) => Object.assign(r1, { role: 'primary', primary: null }), 'mymain has several primaries: r0, r1'],
+    [
+      'two primaries',
+      ({ r1 }) => Object.assign(r1, { role: 'primary', primary: null }),
+      'mymain has several primaries: r0, r1',
+    ],
     ['none', ({ r0 }) => Object.assign(r0, { role: 'replica' }), 'mymain has no primary'],
-    ['one that the sentinels do not believe in', ({ one }) => one.note(say.belief(R1)), `r0 is the primary of mymain, the sentinels hold ${R1} to be it`],
+    [
+      'one that the sentinels do not believe in',
+      ({ one }) => one.note(say.belief(R1)),
+      `r0 is the primary of mymain, the sentinels hold ${R1} to be it`,
+    ],
     ['a replica of nobody', ({ r1 }) => Object.assign(r1, { sync: 'connect' }), 'r1 does not follow r0'],
     ['a replica of another', ({ r1 }) => Object.assign(r1, { primary: '10.0.0.9:6379' }), 'r1 does not follow r0'],
   ] as readonly (readonly [string, (parts: ReturnType<typeof world>) => void, string])[])('%s', (_, spoil, detail) => {
@@ -138,7 +247,10 @@ describe('one-writable-primary', () => {
   });
 
   test('put right in time, and too late', () => {
-    for (const [afterMs, verdict] of [[RIGHT_MS_MAX, 'holds'], [RIGHT_MS_MAX + 1, 'violated']] as const) {
+    for (const [afterMs, verdict] of [
+      [RIGHT_MS_MAX, 'holds'],
+      [RIGHT_MS_MAX + 1, 'violated'],
+    ] as const) {
       const parts = world();
       Object.assign(parts.r1, { sync: 'connect' });
       parts.check.note();

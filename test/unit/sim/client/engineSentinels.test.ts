@@ -21,9 +21,14 @@ const LAST = 20;
 const startSentinels = (deployment: Deployment, primary: Node): readonly string[] =>
   ['s1', 's2', 's3'].map((name) => {
     const text = [
-      `port ${SENTINEL_PORT}`, `requirepass ${SENTINEL_PASSWORD}`, `sentinel sentinel-pass ${SENTINEL_PASSWORD}`,
-      `sentinel monitor ${SERVICE} ${primary.machine.address} ${PORT} 2`, `sentinel auth-pass ${SERVICE} ${PASSWORD}`,
-      `sentinel down-after-milliseconds ${SERVICE} 1000`, `sentinel failover-timeout ${SERVICE} 6000`, '',
+      `port ${SENTINEL_PORT}`,
+      `requirepass ${SENTINEL_PASSWORD}`,
+      `sentinel sentinel-pass ${SENTINEL_PASSWORD}`,
+      `sentinel monitor ${SERVICE} ${primary.machine.address} ${PORT} 2`,
+      `sentinel auth-pass ${SERVICE} ${PASSWORD}`,
+      `sentinel down-after-milliseconds ${SERVICE} 1000`,
+      `sentinel failover-timeout ${SERVICE} 6000`,
+      '',
     ].join('\n');
     const process = deployment.world.process(name, (host) => {
       const file = host.files.open(CONFIG_FILE, 'create');
@@ -41,7 +46,9 @@ describe('clients of the engine with its sentinels', () => {
     const { world } = deployment;
     const auth = `requirepass ${PASSWORD}\nmasterauth ${PASSWORD}`;
     const main = deployment.server('main', auth);
-    const replicas = ['r1', 'r2'].map((name) => deployment.server(name, `${auth}\nreplicaof ${main.machine.address} ${PORT}`));
+    const replicas = ['r1', 'r2'].map((name) =>
+      deployment.server(name, `${auth}\nreplicaof ${main.machine.address} ${PORT}`),
+    );
     world.run(5);
     const sentinels = startSentinels(deployment, main);
     world.run(20);
@@ -51,7 +58,14 @@ describe('clients of the engine with its sentinels', () => {
     const beliefs = new Map<string, string[]>();
     const service = { name: SERVICE, sentinels, password: SENTINEL_PASSWORD };
     const write = (name: string, locator: Locator): void => {
-      const spec: WriterSpec = { name, zone: 'a', kind: 'register', operationsPerSecond: 20, timeoutMs: 500, ...locator };
+      const spec: WriterSpec = {
+        name,
+        zone: 'a',
+        kind: 'register',
+        operationsPerSecond: 20,
+        timeoutMs: 500,
+        ...locator,
+      };
       const heard: string[] = [];
       const process = world.process(name, workloadClient(spec, recorder, 10));
       process.notes = { note: (_, note) => void (note.kind === 'belief' && heard.push(String(note.primary))) };
@@ -61,12 +75,31 @@ describe('clients of the engine with its sentinels', () => {
     write('plain', { sentinel: { ...service, listens: false }, password: PASSWORD });
     write('listening', { sentinel: { ...service, listens: true }, password: PASSWORD });
     write('once', { sentinelOnce: service, password: PASSWORD });
-    world.process('reader', readerClient({
-      name: 'reader', zone: 'a', kind: 'reader', operationsPerSecond: 20, timeoutMs: 500, readsFrom: 'replicas',
-      sentinel: { ...service, listens: false }, password: PASSWORD,
-    }, [bytes('register:plain:0')], recorder, 10)).start();
+    world
+      .process(
+        'reader',
+        readerClient(
+          {
+            name: 'reader',
+            zone: 'a',
+            kind: 'reader',
+            operationsPerSecond: 20,
+            timeoutMs: 500,
+            readsFrom: 'replicas',
+            sentinel: { ...service, listens: false },
+            password: PASSWORD,
+          },
+          [bytes('register:plain:0')],
+          recorder,
+          10,
+        ),
+      )
+      .start();
     const last = (name: string): readonly string[] =>
-      history.operations.filter(({ client }) => client === name).slice(-LAST, -1).map(({ outcome }) => outcome);
+      history.operations
+        .filter(({ client }) => client === name)
+        .slice(-LAST, -1)
+        .map(({ outcome }) => outcome);
 
     world.run(3);
     const old = `${main.machine.address}:${PORT}`;
@@ -93,30 +126,47 @@ describe('clients of the engine with its sentinels', () => {
 describe('a scenario with sentinels', () => {
   const scenario = (listens: boolean, plan: readonly PlanEntry[] = [power(at(20_000), 'n1')]): ResolvedScenario => {
     const topology = sentinelTopology({
-      replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', downAfterMs: 1000, failoverTimeoutMs: 6000,
+      replicas: 2,
+      sentinels: 3,
+      quorum: 2,
+      placement: 'apart',
+      downAfterMs: 1000,
+      failoverTimeoutMs: 6000,
       directives: [['repl-diskless-sync-delay', '0']],
     });
     const sentinels = sentinelPlaces(topology);
     const workload = sentinelClients(PRIMARY_NAME, sentinels, { listens });
-    const reader = client('R1', 'reader', { sentinel: { name: PRIMARY_NAME, sentinels, listens }, readsFrom: 'replicas' });
+    const reader = client('R1', 'reader', {
+      sentinel: { name: PRIMARY_NAME, sentinels, listens },
+      readsFrom: 'replicas',
+    });
     return {
-      name: 'sentinels', teaches: 'x', topology, workload: { ...workload, clients: [...workload.clients, reader] },
-      plan, durationMs: 40_000, settlingMs: 20_000, expects: { verdicts: {} },
+      name: 'sentinels',
+      teaches: 'x',
+      topology,
+      workload: { ...workload, clients: [...workload.clients, reader] },
+      plan,
+      durationMs: 40_000,
+      settlingMs: 20_000,
+      expects: { verdicts: {} },
     };
   };
 
-  test.each([false, true])('listening: %s; clients, probe and the last read find the promoted primary, each time alike', (listens) => {
-    const report = runScenario(scenario(listens), 1);
-    const verdict = (name: string): string | undefined => report.verdicts.find((one) => one.name === name)?.verdict;
-    expect(verdict('service-restored'), report.replay).toBe('holds');
-    expect(verdict('model-agrees'), report.replay).toBe('holds');
-    expect(report.ledger.acknowledged).toBeGreaterThan(600);
-    expect(report.ledger.bugs).toBe(0);
-    // Down after 1 s, an election, a promotion; and no client waits much longer.
-    expect(report.unavailableMs).toBeGreaterThan(1000);
-    expect(report.unavailableMs).toBeLessThan(8000);
-    expect(runScenario(scenario(listens), 1).traceHash).toBe(report.traceHash);
-  });
+  test.each([false, true])(
+    'listening: %s; clients, probe and the last read find the promoted primary, each time alike',
+    (listens) => {
+      const report = runScenario(scenario(listens), 1);
+      const verdict = (name: string): string | undefined => report.verdicts.find((one) => one.name === name)?.verdict;
+      expect(verdict('service-restored'), report.replay).toBe('holds');
+      expect(verdict('model-agrees'), report.replay).toBe('holds');
+      expect(report.ledger.acknowledged).toBeGreaterThan(600);
+      expect(report.ledger.bugs).toBe(0);
+      // Down after 1 s, an election, a promotion; and no client waits much longer.
+      expect(report.unavailableMs).toBeGreaterThan(1000);
+      expect(report.unavailableMs).toBeLessThan(8000);
+      expect(runScenario(scenario(listens), 1).traceHash).toBe(report.traceHash);
+    },
+  );
 
   test('clients that still reach a replaced primary write to it until it is told; those that listen leave at the news', () => {
     const plan = [partition(at(20_000), [['n1'], ['n2', 'n3', 's1', 's2', 's3']], 15_000)];

@@ -26,32 +26,38 @@ export const serve = (world: World, name: string, respond: Respond): FakeServer 
   const connections = new Set<Connection>();
   const process = world.process(name, (host) => {
     connections.clear();
-    host.listen(bytes(''), PORT, (connection) => {
-      const decoder = new RequestDecoder();
-      connections.add(connection);
-      return {
-        onData: (chunk) => {
-          decoder.push(chunk);
-          for (let argv = decoder.next(); argv !== null && argv !== undefined; argv = decoder.next()) {
-            got.push(argv.join(' '));
-            const reply = respond(argv, connection);
-            if (reply !== undefined) connection.write(encodeReply(reply, 2));
-          }
-        },
-        onWritable: () => undefined,
-        onClose: () => {
-          connections.delete(connection);
-          connection.close();
-        },
-      };
-    }, () => undefined);
+    host.listen(
+      bytes(''),
+      PORT,
+      (connection) => {
+        const decoder = new RequestDecoder();
+        connections.add(connection);
+        return {
+          onData: (chunk) => {
+            decoder.push(chunk);
+            for (let argv = decoder.next(); argv !== null && argv !== undefined; argv = decoder.next()) {
+              got.push(argv.join(' '));
+              const reply = respond(argv, connection);
+              if (reply !== undefined) connection.write(encodeReply(reply, 2));
+            }
+          },
+          onWritable: () => undefined,
+          onClose: () => {
+            connections.delete(connection);
+            connection.close();
+          },
+        };
+      },
+      () => undefined,
+    );
   });
   world.network.names.set(bytes(name), [process.machine.address]);
   process.start();
-  const drop = (): void => process.submit(() => {
-    for (const connection of connections) connection.close();
-    connections.clear();
-  });
+  const drop = (): void =>
+    process.submit(() => {
+      for (const connection of connections) connection.close();
+      connections.clear();
+    });
   return { process, place: `${name}:${PORT}`, got, connections, drop };
 };
 
@@ -80,9 +86,12 @@ export const fakeNode = (world: World, name: string, role: 'primary' | 'replica'
     const refused = check(argv, connection);
     if (refused !== null) return refused;
     switch (argv[0]) {
-      case 'ROLE': return [bytes(roleWord(node.role)), 0, []];
-      case 'SET': return node.role === 'primary' ? OK : error("READONLY You can't write against a read only replica.");
-      default: return bytes(name);
+      case 'ROLE':
+        return [bytes(roleWord(node.role)), 0, []];
+      case 'SET':
+        return node.role === 'primary' ? OK : error("READONLY You can't write against a read only replica.");
+      default:
+        return bytes(name);
     }
   });
   const node: FakeNode = { ...server, role, address: server.process.machine.address };
@@ -111,21 +120,39 @@ export const fakeSentinel = (world: World, name: string, primary: FakeNode | nul
     if (refused !== null) return refused;
     switch (`${argv[0]} ${argv[0] === 'SENTINEL' ? argv[1] : ''}`.trim()) {
       case 'SENTINEL get-master-addr-by-name':
-        return sentinel.primary === null || argv[2] !== SERVICE ? null : [bytes(sentinel.primary.address), bytes(String(PORT))];
+        return sentinel.primary === null || argv[2] !== SERVICE
+          ? null
+          : [bytes(sentinel.primary.address), bytes(String(PORT))];
       case 'SENTINEL REPLICAS': {
         if (sentinel.primary === null || argv[2] !== SERVICE) return error('ERR No such master with that name');
-        return sentinel.replicas.map((node) => ['name', node.place, 'ip', node.address, 'port', String(PORT),
-          'flags', sentinel.flags.get(node.process.name) ?? 'slave'].map(bytes));
+        return sentinel.replicas.map((node) =>
+          [
+            'name',
+            node.place,
+            'ip',
+            node.address,
+            'port',
+            String(PORT),
+            'flags',
+            sentinel.flags.get(node.process.name) ?? 'slave',
+          ].map(bytes),
+        );
       }
       case 'SUBSCRIBE':
         subscribers.add(connection);
         return [bytes('subscribe'), argv[1] ?? null, 1];
-      case 'PING': return [bytes('pong'), bytes('')];
-      default: return error('ERR unknown command');
+      case 'PING':
+        return [bytes('pong'), bytes('')];
+      default:
+        return error('ERR unknown command');
     }
   });
   const sentinel: FakeSentinel = {
-    ...server, primary, replicas: [], flags: new Map(), subscribers,
+    ...server,
+    primary,
+    replicas: [],
+    flags: new Map(),
+    subscribers,
     announce: (to) => {
       const from = sentinel.primary?.address ?? '0.0.0.0';
       sentinel.primary = to;

@@ -1,6 +1,6 @@
 /**
- * Built-in clients with the habits of a library, held against the library itself: what its program showed in the same failures, as
- * `docs/clients.md` has it, and `clients.test.ts` runs it anew.
+ * Built-in clients with the habits of a library, held against the library itself: what its program showed in the same
+ * failures, as `docs/clients.md` has it, and `clients.test.ts` runs it anew.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -11,34 +11,77 @@ import type { History } from '../../../../sim/client/history.ts';
 import { CLIENT_LIBRARIES, type ClientLibrary } from '../../../../sim/scenario.ts';
 import { runScenario } from '../../../../sim/index.ts';
 
-const RECORD = readRecord(readFileSync(new URL('../../../../scenarios/clients/figures.jsonl', import.meta.url), 'utf8'));
+const RECORD = readRecord(
+  readFileSync(new URL('../../../../scenarios/clients/figures.jsonl', import.meta.url), 'utf8'),
+);
 const FAILURES = ['killed', 'power', 'paused', 'isolated', 'failover'] as const;
 /** As `scenarios/clients/measured.mjs` has them. */
 const WRITE_MS = 48_000;
 const PAUSE_MS = 500;
 const PER_SECOND = 20;
 
-/** The same figures as of the library's program: for how long nothing was acknowledged, and which share of the writes was lost. */
-const figuresOf = (like: ClientLibrary, failure: string): { readonly outageMs: number; readonly lostPercent: number } => {
+/**
+ * The same figures as of the library's program: for how long nothing was acknowledged, and which share of the writes
+ * was lost.
+ */
+const figuresOf = (
+  like: ClientLibrary,
+  failure: string,
+): { readonly outageMs: number; readonly lostPercent: number } => {
   const scenario = scenarioOf(failure);
   const [{ sentinel } = {}] = scenario.workload.probes;
   if (sentinel === undefined) return expect.fail('its probe asks the sentinels');
   const histories: History[] = [];
-  const { ledger } = runScenario({
-    ...scenario, workload: { ...scenario.workload, clients: [{ name: 'C1', zone: 'zone-a', kind: 'setAdd', operationsPerSecond: PER_SECOND, timeoutMs: 1000, like, sentinel }] },
-  }, 1, { onEnd: ({ history }) => histories.push(history) });
-  const answered = (histories[0]?.operations ?? []).flatMap(({ client, outcome, completedAt }) => (client === 'C1' && outcome === 'ok' ? [(completedAt ?? 0) / 1000] : []))
-    .filter((atMs) => atMs <= WRITE_MS).sort((left, right) => left - right);
-  const pauses = answered.map((atMs, place) => atMs - (answered[place - 1] ?? atMs)).filter((pause) => pause > PAUSE_MS);
-  return { outageMs: pauses.reduce((sum, pause) => sum + pause, 0), lostPercent: (ledger.lost * 100) / ledger.acknowledged };
+  const { ledger } = runScenario(
+    {
+      ...scenario,
+      workload: {
+        ...scenario.workload,
+        clients: [
+          {
+            name: 'C1',
+            zone: 'zone-a',
+            kind: 'setAdd',
+            operationsPerSecond: PER_SECOND,
+            timeoutMs: 1000,
+            like,
+            sentinel,
+          },
+        ],
+      },
+    },
+    1,
+    { onEnd: ({ history }) => histories.push(history) },
+  );
+  const answered = (histories[0]?.operations ?? [])
+    .flatMap(({ client, outcome, completedAt }) =>
+      client === 'C1' && outcome === 'ok' ? [(completedAt ?? 0) / 1000] : [],
+    )
+    .filter((atMs) => atMs <= WRITE_MS)
+    .sort((left, right) => left - right);
+  const pauses = answered
+    .map((atMs, place) => atMs - (answered[place - 1] ?? atMs))
+    .filter((pause) => pause > PAUSE_MS);
+  return {
+    outageMs: pauses.reduce((sum, pause) => sum + pause, 0),
+    lostPercent: (ledger.lost * 100) / ledger.acknowledged,
+  };
 };
 
 describe.each(CLIENT_LIBRARIES)('a client like %s', (like) => {
   test.each(FAILURES)('%s: nothing works for as long, and as much is lost', (failure) => {
-    const { runs: [first] } = RECORD.find((cell) => cell.world === 'virtual' && cell.library === like && cell.settings === '' && cell.failure === failure) ?? expect.fail('not measured');
+    const {
+      runs: [first],
+    } =
+      RECORD.find(
+        (cell) => cell.world === 'virtual' && cell.library === like && cell.settings === '' && cell.failure === failure,
+      ) ?? expect.fail('not measured');
     const { outageMs, lostPercent } = figuresOf(like, failure);
     // The same seed, since it decides how long the sentinels take.
-    const itself = first === undefined ? expect.fail('not measured') : { outageMs: first.outageMs, lostPercent: (first.lost * 100) / first.asked };
+    const itself =
+      first === undefined
+        ? expect.fail('not measured')
+        : { outageMs: first.outageMs, lostPercent: (first.lost * 100) / first.asked };
     const isAlike = isWithin(itself.outageMs, outageMs, 'ms') && isWithin(itself.lostPercent, lostPercent, '%');
     expect(isAlike, `${JSON.stringify(itself)}, and ${JSON.stringify({ outageMs, lostPercent })}`).toBe(true);
   });

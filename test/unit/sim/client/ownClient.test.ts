@@ -1,4 +1,6 @@
-/** What a workload of the user's own gets to speak to a deployment with: through failovers, whatever the deployment is. */
+/**
+ * What a workload of the user's own gets to speak to a deployment with: through failovers, whatever the deployment is.
+ */
 import { describe, expect, test } from 'vitest';
 import { ErrorReply } from '../../../../engine/index.ts';
 import { threeAndThree } from '../../../../scenarios/catalog/cluster/deployment.ts';
@@ -6,7 +8,14 @@ import { kill, pause, power } from '../../../../scenarios/authoring/plan.ts';
 import { appendOnly, primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
 import { watched } from '../../../../scenarios/catalog/sentinel/deployment.ts';
 import {
-  type OwnAnswer, type OwnClient, type OwnClientOptions, type PlanEntry, type RunReport, type Topology, type WorkloadFactory, runScenario,
+  type OwnAnswer,
+  type OwnClient,
+  type OwnClientOptions,
+  type PlanEntry,
+  type RunReport,
+  type Topology,
+  type WorkloadFactory,
+  runScenario,
 } from '../../../../sim/index.ts';
 
 interface Heard extends OwnAnswer {
@@ -21,11 +30,16 @@ interface Outcome {
 }
 
 /** One workload, and nobody else, asks every 100 ms for 20 s. */
-const run = (topology: Topology, plan: readonly PlanEntry[], ask: (client: OwnClient, count: number, heard: (answer: OwnAnswer) => void) => void,
-  options: OwnClientOptions = {}): Outcome => {
+const run = (
+  topology: Topology,
+  plan: readonly PlanEntry[],
+  ask: (client: OwnClient, count: number, heard: (answer: OwnAnswer) => void) => void,
+  options: OwnClientOptions = {},
+): Outcome => {
   const heard: Heard[] = [];
   const workload: WorkloadFactory = ({ connect, every, recorder }) => ({
-    name: 'mine', zone: 'zone-a',
+    name: 'mine',
+    zone: 'zone-a',
     program: (host) => {
       const client = connect(host, options);
       let count = 0;
@@ -36,21 +50,43 @@ const run = (topology: Topology, plan: readonly PlanEntry[], ask: (client: OwnCl
       });
     },
   });
-  const report = runScenario({
-    name: 'own client', teaches: 'x', topology, plan, workload: { clients: [], probes: [] }, durationMs: 20_000, settlingMs: 10_000,
-    expects: { verdicts: { 'stall-is-excusable': 'holds' } },
-  }, 1, { workloads: [workload] });
+  const report = runScenario(
+    {
+      name: 'own client',
+      teaches: 'x',
+      topology,
+      plan,
+      workload: { clients: [], probes: [] },
+      durationMs: 20_000,
+      settlingMs: 10_000,
+      expects: { verdicts: { 'stall-is-excusable': 'holds' } },
+    },
+    1,
+    { workloads: [workload] },
+  );
   return { report, heard };
 };
 
-const adds = (client: OwnClient, count: number, heard: (answer: OwnAnswer) => void): void => client.add(`set:${count % 8}`, `mine:${count}`, heard);
+const adds = (client: OwnClient, count: number, heard: (answer: OwnAnswer) => void): void =>
+  client.add(`set:${count % 8}`, `mine:${count}`, heard);
 const outcomes = (heard: readonly Heard[]): ReadonlySet<string> => new Set(heard.map(({ outcome }) => outcome));
 
-describe('a client of the deployment\'s own way', () => {
+describe("a client of the deployment's own way", () => {
   test('follows sentinels to the new primary, and the ledger follows its writes', () => {
-    const topology = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', downAfterMs: 1000, failoverTimeoutMs: 6000 });
+    const topology = watched({
+      replicas: 2,
+      sentinels: 3,
+      quorum: 2,
+      placement: 'apart',
+      downAfterMs: 1000,
+      failoverTimeoutMs: 6000,
+    });
     const { report, heard } = run(topology, [kill({ atMs: 8000 }, 'the primary')], adds);
-    expect(report).toMatchObject({ ok: true, failures: [], ledger: { acknowledged: heard.filter(({ outcome }) => outcome === 'ok').length, bugs: 0 } });
+    expect(report).toMatchObject({
+      ok: true,
+      failures: [],
+      ledger: { acknowledged: heard.filter(({ outcome }) => outcome === 'ok').length, bugs: 0 },
+    });
     expect(heard).toHaveLength(200);
     expect(outcomes(heard.filter(({ askedAt }) => askedAt < 8000 && askedAt > 1000))).toEqual(new Set(['ok']));
     expect(outcomes(heard.filter(({ askedAt }) => askedAt > 8000 && askedAt < 9000)).has('failed')).toBe(true);
@@ -81,25 +117,44 @@ test('any command, with what the server says as plain values', () => {
   const said: OwnAnswer[] = [];
   run(primaryWithReplicas([]), [], (client, count) => {
     if (count !== 20) return;
-    for (const words of [['PING'], ['INCRBY', 'n', 5], ['GET', 'none'], ['LPUSH', 'n', 'x'], ['MULTI'], ['INCR', 'n'], ['LPOP', 'n'], ['EXEC']]) {
+    for (const words of [
+      ['PING'],
+      ['INCRBY', 'n', 5],
+      ['GET', 'none'],
+      ['LPUSH', 'n', 'x'],
+      ['MULTI'],
+      ['INCR', 'n'],
+      ['LPOP', 'n'],
+      ['EXEC'],
+    ]) {
       client.send(words, (answer) => void said.push(answer));
     }
   });
   const ok = (reply: OwnAnswer['reply']): OwnAnswer => ({ outcome: 'ok', reply, error: null });
   expect(said.slice(0, 7)).toEqual([
-    ok('PONG'), ok(5), ok(null), { outcome: 'failed', reply: null, error: 'WRONGTYPE Operation against a key holding the wrong kind of value' },
-    ok('OK'), ok('QUEUED'), ok('QUEUED'),
+    ok('PONG'),
+    ok(5),
+    ok(null),
+    { outcome: 'failed', reply: null, error: 'WRONGTYPE Operation against a key holding the wrong kind of value' },
+    ok('OK'),
+    ok('QUEUED'),
+    ok('QUEUED'),
   ]);
   expect(said[7]?.reply).toEqual([6, expect.any(ErrorReply)]);
 });
 
-test('another way than the deployment\'s is said by the workload; who closed his client is not answered any more', () => {
-  const { heard } = run(primaryWithReplicas([]), [], (client, count, answered) => {
-    if (count === 30) client.send(['ROLE'], answered);
-    if (count !== 40) return;
-    client.close();
-    client.send(['PING'], answered);
-  }, { to: { server: 'redis-replica-1:6379' } });
+test("another way than the deployment's is said by the workload; who closed his client is not answered any more", () => {
+  const { heard } = run(
+    primaryWithReplicas([]),
+    [],
+    (client, count, answered) => {
+      if (count === 30) client.send(['ROLE'], answered);
+      if (count !== 40) return;
+      client.close();
+      client.send(['PING'], answered);
+    },
+    { to: { server: 'redis-replica-1:6379' } },
+  );
   expect(heard[0]?.reply).toEqual(expect.arrayContaining(['redis-main']));
   expect(heard[1]).toMatchObject({ outcome: 'failed', error: 'the client is closed' });
 });

@@ -8,7 +8,8 @@ test('sixty milliseconds each way: a failover costs them the same seconds', () =
   const scenario = listedScenario('sentinel/primary-killed');
   const [probe] = scenario.workload.probes;
   const far = { when: at(10), do: 'clog', target: probe?.name ?? '', with: { delayMs: 60 } };
-  const writeMs = (plan: typeof scenario.plan): number => runScenario({ ...scenario, plan }, 2).zones[0]?.writeMs ?? NaN;
+  const writeMs = (plan: typeof scenario.plan): number =>
+    runScenario({ ...scenario, plan }, 2).zones[0]?.writeMs ?? NaN;
   const near = writeMs(scenario.plan);
   expect(near).toBeGreaterThan(1000);
   expect(writeMs([far, ...scenario.plan])).toBeLessThan(near + 2500);

@@ -6,10 +6,18 @@ import { operationsIn, periodMs, rateAt } from '../../../../sim/client/rates.ts'
 
 type Clients = NonNullable<NonNullable<ScenarioFile['workload']>['clients']>;
 
-const RAMP = { operationsPerSecond: 10, rates: [{ atMs: 1000, operationsPerSecond: 110, overMs: 1000 }, { atMs: 5000, operationsPerSecond: 20 }] };
+const RAMP = {
+  operationsPerSecond: 10,
+  rates: [
+    { atMs: 1000, operationsPerSecond: 110, overMs: 1000 },
+    { atMs: 5000, operationsPerSecond: 20 },
+  ],
+};
 
 test('a ramp goes evenly from one rate to the next, and a burst is there at once', () => {
-  expect([0, 999, 1000, 1500, 2000, 4999, 5000, 9000].map((atMs) => rateAt(RAMP, atMs))).toEqual([10, 10, 10, 60, 110, 110, 20, 20]);
+  expect([0, 999, 1000, 1500, 2000, 4999, 5000, 9000].map((atMs) => rateAt(RAMP, atMs))).toEqual([
+    10, 10, 10, 60, 110, 110, 20, 20,
+  ]);
 });
 
 test('nobody sleeps over a change of his rate', () => {
@@ -22,29 +30,57 @@ test('what a client asks for is the sum of its parts', () => {
   expect(operationsIn({ operationsPerSecond: 7 }, 3000)).toBe(21);
 });
 
-const scenario = (clients: Clients): ReturnType<typeof readScenario> => readScenario(
-  { name: 'rates', topology: { processes: [{ name: 'n1' }] }, workload: { clients }, durationMs: 9000, settlingMs: 2000 }, 'rates.json', readerIn(null));
+const scenario = (clients: Clients): ReturnType<typeof readScenario> =>
+  readScenario(
+    {
+      name: 'rates',
+      topology: { processes: [{ name: 'n1' }] },
+      workload: { clients },
+      durationMs: 9000,
+      settlingMs: 2000,
+    },
+    'rates.json',
+    readerIn(null),
+  );
 
 /** How often each client asked in each second of the run. */
 const perSecond = (clients: Clients, seed: number): Readonly<Record<string, readonly number[]>> => {
-  const counts: Record<string, number[]> = Object.fromEntries(clients.map(({ name }) => [name, Array.from({ length: 9 }, () => 0)]));
-  runScenario(scenario(clients), seed, { onEnd: ({ history }) => {
-    for (const { client, invokedAt } of [...history.operations, ...history.reads, ...history.calls]) {
-      const second = Math.floor(invokedAt / 1_000_000);
-      const own = counts[client];
-      if (own?.[second] !== undefined) own[second]++;
-    }
-  } });
+  const counts: Record<string, number[]> = Object.fromEntries(
+    clients.map(({ name }) => [name, Array.from({ length: 9 }, () => 0)]),
+  );
+  runScenario(scenario(clients), seed, {
+    onEnd: ({ history }) => {
+      for (const { client, invokedAt } of [...history.operations, ...history.reads, ...history.calls]) {
+        const second = Math.floor(invokedAt / 1_000_000);
+        const own = counts[client];
+        if (own?.[second] !== undefined) own[second]++;
+      }
+    },
+  });
   return counts;
 };
 
 test.each([1, 2])('a run has them, whatever the client does: seed %i', (seed) => {
-  const rates = [{ atMs: 3000, operationsPerSecond: 100 }, { atMs: 4000, operationsPerSecond: 10 }, { atMs: 6000, operationsPerSecond: 100, overMs: 2000 }];
-  const counts = perSecond([
-    { name: 'writer', kind: 'register', rates }, { name: 'R1', kind: 'reader', rates }, { name: 'one-at-a-time', kind: 'counter', loop: 'closed', rates },
-  ], seed);
-  for (const [name, [, , before = 0, burst = 0, after = 0, , early = 0, late = 0, steady = 0]] of Object.entries(counts)) {
-    expect([before, after].every((count) => count >= 9 && count <= 12), `${name}: ${before}, ${after}`).toBe(true);
+  const rates = [
+    { atMs: 3000, operationsPerSecond: 100 },
+    { atMs: 4000, operationsPerSecond: 10 },
+    { atMs: 6000, operationsPerSecond: 100, overMs: 2000 },
+  ];
+  const counts = perSecond(
+    [
+      { name: 'writer', kind: 'register', rates },
+      { name: 'R1', kind: 'reader', rates },
+      { name: 'one-at-a-time', kind: 'counter', loop: 'closed', rates },
+    ],
+    seed,
+  );
+  for (const [name, [, , before = 0, burst = 0, after = 0, , early = 0, late = 0, steady = 0]] of Object.entries(
+    counts,
+  )) {
+    expect(
+      [before, after].every((count) => count >= 9 && count <= 12),
+      `${name}: ${before}, ${after}`,
+    ).toBe(true);
     expect(burst, name).toBeGreaterThan(85);
     expect(early, name).toBeGreaterThan(20);
     expect(late, name).toBeGreaterThan(early + 30);
@@ -54,12 +90,48 @@ test.each([1, 2])('a run has them, whatever the client does: seed %i', (seed) =>
 
 describe('refused, with its place:', () => {
   test.each<readonly [string, Clients[number], string]>([
-    ['changes in the wrong order', { name: 'C1', rates: [{ atMs: 5000, operationsPerSecond: 5 }, { atMs: 4000, operationsPerSecond: 6 }] }, 'rates[1].atMs: must be 5001'],
-    ['a change while another one goes on', { name: 'C1', rates: [{ atMs: 5000, operationsPerSecond: 5, overMs: 2000 }, { atMs: 6000, operationsPerSecond: 6 }] }, 'rates[1].atMs: must be 7000'],
-    ['a change after the run', { name: 'C1', rates: [{ atMs: 9000, operationsPerSecond: 5 }] }, 'rates[0].atMs: must be before the end'],
-    ['a change when the client is gone', { name: 'C1', untilMs: 5000, rates: [{ atMs: 5000, operationsPerSecond: 5 }] }, 'rates[0].atMs: must be before untilMs'],
-    ['a pause that says the same', { name: 'C1', loop: 'closed', thinkMs: 10, rates: [{ atMs: 5000, operationsPerSecond: 5 }] }, 'rates: contradict thinkMs'],
+    [
+      'changes in the wrong order',
+      {
+        name: 'C1',
+        rates: [
+          { atMs: 5000, operationsPerSecond: 5 },
+          { atMs: 4000, operationsPerSecond: 6 },
+        ],
+      },
+      'rates[1].atMs: must be 5001',
+    ],
+    [
+      'a change while another one goes on',
+      {
+        name: 'C1',
+        rates: [
+          { atMs: 5000, operationsPerSecond: 5, overMs: 2000 },
+          { atMs: 6000, operationsPerSecond: 6 },
+        ],
+      },
+      'rates[1].atMs: must be 7000',
+    ],
+    [
+      'a change after the run',
+      { name: 'C1', rates: [{ atMs: 9000, operationsPerSecond: 5 }] },
+      'rates[0].atMs: must be before the end',
+    ],
+    [
+      'a change when the client is gone',
+      { name: 'C1', untilMs: 5000, rates: [{ atMs: 5000, operationsPerSecond: 5 }] },
+      'rates[0].atMs: must be before untilMs',
+    ],
+    [
+      'a pause that says the same',
+      { name: 'C1', loop: 'closed', thinkMs: 10, rates: [{ atMs: 5000, operationsPerSecond: 5 }] },
+      'rates: contradict thinkMs',
+    ],
     ['no change', { name: 'C1', rates: [] }, 'rates: must not be empty'],
-    ['no rate', { name: 'C1', rates: [{ atMs: 5000, operationsPerSecond: 0 }] }, 'rates[0].operationsPerSecond: must be a whole number from 1'],
+    [
+      'no rate',
+      { name: 'C1', rates: [{ atMs: 5000, operationsPerSecond: 0 }] },
+      'rates[0].operationsPerSecond: must be a whole number from 1',
+    ],
   ])('%s', (_, client, message) => expect(() => scenario([client])).toThrow(`workload.clients[0].${message}`));
 });

@@ -16,28 +16,47 @@ interface Setup {
 
 /** A server that answers by `respond`, and a client of it. */
 const setUp = (
-  respond: (connection: Connection, chunk: Bytes) => void, connectTimeoutMs = 1000, greetings: readonly Greeting[] = [],
+  respond: (connection: Connection, chunk: Bytes) => void,
+  connectTimeoutMs = 1000,
+  greetings: readonly Greeting[] = [],
 ): Setup => {
   const world = makeWorld(1);
   const server = world.process('server', (host) => {
-    host.listen(bytes(''), PORT, (connection) => ({
-      onData: (chunk) => respond(connection, chunk), onWritable: () => undefined, onClose: () => connection.close(),
-    }), () => undefined);
+    host.listen(
+      bytes(''),
+      PORT,
+      (connection) => ({
+        onData: (chunk) => respond(connection, chunk),
+        onWritable: () => undefined,
+        onClose: () => connection.close(),
+      }),
+      () => undefined,
+    );
   });
   world.network.names.set(bytes('redis'), [server.machine.address]);
   server.start();
   let client: RedisClient | null = null;
   const log: string[] = [];
   const process = world.process('client', (host: Host) => {
-    client = new RedisClient(host, connectTimeoutMs, {
-      opened: () => log.push('opened'), lost: (reason) => log.push(reason),
-      message: (channel, text) => log.push(`${channel}: ${text}`),
-    }, greetings);
+    client = new RedisClient(
+      host,
+      connectTimeoutMs,
+      {
+        opened: () => log.push('opened'),
+        lost: (reason) => log.push(reason),
+        message: (channel, text) => log.push(`${channel}: ${text}`),
+      },
+      greetings,
+    );
   });
   process.start();
   world.run(0.1);
   return {
-    world, server, client: must(client as RedisClient | null), log, answers: [],
+    world,
+    server,
+    client: must(client as RedisClient | null),
+    log,
+    answers: [],
     act: (what) => {
       process.submit(() => what(must(client as RedisClient | null)));
       world.run(0.05);
@@ -60,7 +79,9 @@ describe('RedisClient', () => {
     });
     act((client) => client.open(REDIS));
     act((client) => client.send([bytes('MGET')], (reply) => answers.push(reply)));
-    expect(answers.map((reply) => (reply !== null && typeof reply === 'object' && 'text' in reply ? reply.text : reply))).toEqual(['ONE']);
+    expect(
+      answers.map((reply) => (reply !== null && typeof reply === 'object' && 'text' in reply ? reply.text : reply)),
+    ).toEqual(['ONE']);
     // Two more answers came than were asked for: the connection is out of step and goes.
     expect(log).toEqual(['opened', 'an answer to nothing']);
   });
@@ -78,10 +99,14 @@ describe('RedisClient', () => {
 
   test.each([
     ['the client closes', (setup: Setup) => setup.act((client) => client.close('enough')), 'enough'],
-    ['the server is killed', (setup: Setup) => {
-      setup.server.kill();
-      setup.world.run(1);
-    }, 'closed by the server'],
+    [
+      'the server is killed',
+      (setup: Setup) => {
+        setup.server.kill();
+        setup.world.run(1);
+      },
+      'closed by the server',
+    ],
   ] as const)('open requests end without an answer when %s', (_name, end, reason) => {
     const setup = setUp(() => {});
     setup.act((client) => client.open(REDIS));
@@ -143,7 +168,8 @@ describe('RedisClient', () => {
 
 describe('greetings', () => {
   const greeting = (word: string): Greeting => ({
-    argv: [bytes(word)], refusal: (reply) => (reply === 'fine' ? null : `${word} was answered otherwise`),
+    argv: [bytes(word)],
+    refusal: (reply) => (reply === 'fine' ? null : `${word} was answered otherwise`),
   });
   const GREETINGS = [greeting('ONE'), greeting('TWO')];
   const fine = '$4\r\nfine\r\n';
@@ -161,7 +187,10 @@ describe('greetings', () => {
     expect(answered.log).toEqual(['opened']);
   });
 
-  test.each([['ONE', '+OK\r\n'], ['TWO', `${fine}-ERR no\r\n`]])('%s refused: it never opens', (word, answer) => {
+  test.each([
+    ['ONE', '+OK\r\n'],
+    ['TWO', `${fine}-ERR no\r\n`],
+  ])('%s refused: it never opens', (word, answer) => {
     const setup = setUp((connection) => void connection.write(bytes(answer)), 1000, GREETINGS);
     setup.act((client) => client.open(REDIS));
     setup.world.run(2);
@@ -172,10 +201,14 @@ describe('greetings', () => {
   test('unanswered for too long, the connection is dropped, and another attempt can begin', () => {
     let isOver = 0;
     const first: Connection[] = [];
-    const setup = setUp((connection) => {
-      if (isOver > 0) connection.write(bytes(fine + fine));
-      else first.push(connection);
-    }, 300, GREETINGS);
+    const setup = setUp(
+      (connection) => {
+        if (isOver > 0) connection.write(bytes(fine + fine));
+        else first.push(connection);
+      },
+      300,
+      GREETINGS,
+    );
     setup.act((client) => client.open(REDIS));
     setup.world.run(1);
     expect(setup.log).toEqual(['connect timeout']);

@@ -1,4 +1,6 @@
-/** Readers that read from replicas: whom they find through the sentinels, in turn, and what they do when that changes. */
+/**
+ * Readers that read from replicas: whom they find through the sentinels, in turn, and what they do when that changes.
+ */
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/index.ts';
 import { History, type Read } from '../../../../sim/client/history.ts';
@@ -27,21 +29,40 @@ const setUp = (listens = false, nodePassword?: string): Setup => {
   const sentinels = ['s1', 's2'].map((name) => fakeSentinel(world, name, primary));
   for (const sentinel of sentinels) sentinel.replicas = nodes.slice(0, 2);
   const history = new History();
-  world.process('reader', readerClient({
-    name: 'R1', zone: 'a', kind: 'reader', operationsPerSecond: 1000 / PERIOD_MS, timeoutMs: 200, readsFrom: 'replicas',
-    sentinel: { name: SERVICE, sentinels: sentinels.map(({ place }) => place), listens },
-    ...(nodePassword === undefined ? {} : { password: nodePassword }),
-  }, [bytes('a'), bytes('b')], { history, now: () => world.kernel.now, stopAtMicros: 60 * SECOND }, PERIOD_MS)).start();
+  world
+    .process(
+      'reader',
+      readerClient(
+        {
+          name: 'R1',
+          zone: 'a',
+          kind: 'reader',
+          operationsPerSecond: 1000 / PERIOD_MS,
+          timeoutMs: 200,
+          readsFrom: 'replicas',
+          sentinel: { name: SERVICE, sentinels: sentinels.map(({ place }) => place), listens },
+          ...(nodePassword === undefined ? {} : { password: nodePassword }),
+        },
+        [bytes('a'), bytes('b')],
+        { history, now: () => world.kernel.now, stopAtMicros: 60 * SECOND },
+        PERIOD_MS,
+      ),
+    )
+    .start();
   const found = ({ outcome, value }: Read): string | null => (outcome === 'ok' ? value : null);
   const reads = (forMs: number): readonly (string | null)[] => {
     const from = history.reads.length;
     world.run(forMs / 1000);
-    return history.reads.slice(from).filter(({ outcome }) => outcome !== 'pending').map(found);
+    return history.reads
+      .slice(from)
+      .filter(({ outcome }) => outcome !== 'pending')
+      .map(found);
   };
   return { world, nodes, primary, sentinels, reads };
 };
 
-const lists = ({ sentinels }: Setup): number => sentinels[0]?.got.filter((line) => line === `SENTINEL REPLICAS ${SERVICE}`).length ?? 0;
+const lists = ({ sentinels }: Setup): number =>
+  sentinels[0]?.got.filter((line) => line === `SENTINEL REPLICAS ${SERVICE}`).length ?? 0;
 const list = ({ sentinels }: Setup, nodes: readonly (FakeNode | undefined)[]): void => {
   for (const sentinel of sentinels) sentinel.replicas = nodes.map((node) => must(node));
 };

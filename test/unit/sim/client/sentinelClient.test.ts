@@ -26,11 +26,16 @@ interface Setup {
 
 type Kind = 'sentinel' | 'listening' | 'once';
 
-interface Options { readonly nodePassword?: string; readonly password?: string; readonly primary?: 'none' }
+interface Options {
+  readonly nodePassword?: string;
+  readonly password?: string;
+  readonly primary?: 'none';
+}
 
 const locatorOf = (kind: Kind, sentinels: readonly string[], password: string | undefined): Locator => {
   const service = { name: SERVICE, sentinels };
-  const choice = kind === 'once' ? { sentinelOnce: service } : { sentinel: { ...service, listens: kind === 'listening' } };
+  const choice =
+    kind === 'once' ? { sentinelOnce: service } : { sentinel: { ...service, listens: kind === 'listening' } };
   return password === undefined ? choice : { ...choice, password };
 };
 
@@ -45,9 +50,16 @@ const setUp = (kind: Kind, options: Options = {}): Setup => {
   let made: ServerClient | null = null;
   const process = world.process('client', (host: Host) => {
     const note = (what: string): void => void log.push({ what, atMs: world.kernel.now / 1000 });
-    made = locatedClient(host, locatorOf(kind, sentinels.map(({ place }) => place), options.password), CONNECT_TIMEOUT_MS, {
-      opened: () => note(`opened ${must(made as ServerClient | null).remote}`), lost: (reason) => note(reason),
-    });
+    made = locatedClient(
+      host,
+      locatorOf(
+        kind,
+        sentinels.map(({ place }) => place),
+        options.password,
+      ),
+      CONNECT_TIMEOUT_MS,
+      { opened: () => note(`opened ${must(made as ServerClient | null).remote}`), lost: (reason) => note(reason) },
+    );
     made.open();
   });
   process.start();
@@ -149,7 +161,9 @@ describe('a client that asks the sentinels', () => {
     const setup = setUp('sentinel', { nodePassword: 'secret', password: 'secret' });
     expect(setup.a.got).toEqual(['AUTH secret', 'ROLE']);
     expect(setup.client.isOpen).toBe(true);
-    expect(new Set(whats(setUp('sentinel', { nodePassword: 'secret', password: 'guess' })))).toEqual(new Set(['the password was refused']));
+    expect(new Set(whats(setUp('sentinel', { nodePassword: 'secret', password: 'guess' })))).toEqual(
+      new Set(['the password was refused']),
+    );
     expect(setUp('sentinel', { nodePassword: 'secret' }).client.isOpen).toBe(false);
   });
 });
@@ -193,7 +207,11 @@ describe('a client that listens as well', () => {
 
   test.each([
     ['is killed', (sentinel: FakeSentinel) => sentinel.process.kill(), SENTINEL_RETRY_MS],
-    ['falls silent', (sentinel: FakeSentinel) => sentinel.process.pause(), 2 * LISTENER_PING_PERIOD_MS + SENTINEL_RETRY_MS],
+    [
+      'falls silent',
+      (sentinel: FakeSentinel) => sentinel.process.pause(),
+      2 * LISTENER_PING_PERIOD_MS + SENTINEL_RETRY_MS,
+    ],
   ] as const)('its sentinel %s: it listens to the next', (_what, strike, withinMs) => {
     const setup = setUp('listening');
     const [first, second, third] = setup.sentinels;
@@ -212,7 +230,9 @@ describe('a client that listens as well', () => {
   test('a living sentinel is never left, however long nothing happens', () => {
     const setup = setUp('listening');
     setup.world.run(60);
-    expect(setup.sentinels.map(({ got }) => got.filter((line) => line.startsWith('SUBSCRIBE')).length)).toEqual([1, 0, 0]);
+    expect(setup.sentinels.map(({ got }) => got.filter((line) => line.startsWith('SUBSCRIBE')).length)).toEqual([
+      1, 0, 0,
+    ]);
     expect(setup.sentinels[0].got.filter((line) => line === 'PING').length).toBeGreaterThan(10);
   });
 

@@ -11,26 +11,35 @@ interface Setup {
   readonly node: FakeNode;
   readonly sentinels: readonly FakeSentinel[];
   /** Asks once; the answer and how long it took, in ms; undefined: none came in 5 s. */
-  ask<Value>(question: (sentinels: Sentinels, done: (value: Value) => void) => void): { value: Value; tookMs: number } | undefined;
+  ask<Value>(
+    question: (sentinels: Sentinels, done: (value: Value) => void) => void,
+  ): { value: Value; tookMs: number } | undefined;
   act(what: (sentinels: Sentinels) => void): void;
 }
 
-const setUp = (options: { places?: readonly string[]; name?: string; password?: string; wanted?: string } = {}): Setup => {
+const setUp = (
+  options: { places?: readonly string[]; name?: string; password?: string; wanted?: string } = {},
+): Setup => {
   const world = makeWorld(1);
   const node = fakeNode(world, 'node', 'primary');
   const sentinels = ['s1', 's2', 's3'].map((name) => fakeSentinel(world, name, node, options.wanted));
   let asker: Sentinels | null = null;
   const client = world.process('client', (host: Host) => {
     asker = new Sentinels(host, {
-      name: options.name ?? SERVICE, sentinels: options.places ?? sentinels.map(({ place }) => place),
+      name: options.name ?? SERVICE,
+      sentinels: options.places ?? sentinels.map(({ place }) => place),
       ...(options.password === undefined ? {} : { password: options.password }),
     });
   });
   client.start();
   world.run(0.1);
-  const act = (what: (sentinels: Sentinels) => void): void => client.submit(() => what(must(asker as Sentinels | null)));
+  const act = (what: (sentinels: Sentinels) => void): void =>
+    client.submit(() => what(must(asker as Sentinels | null)));
   return {
-    world, node, sentinels, act,
+    world,
+    node,
+    sentinels,
+    act,
     ask: <Value>(question: (sentinels: Sentinels, done: (value: Value) => void) => void) => {
       const answers: { value: Value; tookMs: number }[] = [];
       const from = world.kernel.now;
@@ -42,7 +51,8 @@ const setUp = (options: { places?: readonly string[]; name?: string; password?: 
   };
 };
 
-const askPrimary = (sentinels: Sentinels, done: (server: ServerName | null) => void): void => sentinels.askPrimary(done);
+const askPrimary = (sentinels: Sentinels, done: (server: ServerName | null) => void): void =>
+  sentinels.askPrimary(done);
 const asked = ({ sentinels }: Setup): readonly number[] => sentinels.map(({ got }) => got.length);
 
 describe('Sentinels', () => {
@@ -86,13 +96,18 @@ describe('Sentinels', () => {
   });
 
   test.each([
-    ['an address without a port', [bytes('10.0.0.1')]], ['no list', bytes('10.0.0.1:6379')], ['port 0', [bytes('10.0.0.1'), bytes('0')]],
+    ['an address without a port', [bytes('10.0.0.1')]],
+    ['no list', bytes('10.0.0.1:6379')],
+    ['port 0', [bytes('10.0.0.1'), bytes('0')]],
   ] as const)('%s is no answer', (_what, reply) => {
     const world = makeWorld(1);
     const { got, place } = serve(world, 'odd', () => reply);
     const answers: unknown[] = [];
-    world.process('client', (host) => new Sentinels(host, { name: SERVICE, sentinels: [place] })
-      .askPrimary((server) => answers.push(server))).start();
+    world
+      .process('client', (host) =>
+        new Sentinels(host, { name: SERVICE, sentinels: [place] }).askPrimary((server) => answers.push(server)),
+      )
+      .start();
     world.run(1);
     expect(got.length).toBe(1);
     expect(answers).toEqual([null]);

@@ -9,10 +9,19 @@ import { PORT, SECOND, makeWorld } from '../echo.ts';
 import { type Respond, SERVICE, fakeNode, fakeSentinel, serve } from './fakeServers.ts';
 
 const spec = (fields: Partial<ClientWork>): ClientSpec => ({
-  name: 'C1', zone: 'a', kind: 'register', operationsPerSecond: 10, server: `redis:${PORT}`, timeoutMs: 500, ...fields,
+  name: 'C1',
+  zone: 'a',
+  kind: 'register',
+  operationsPerSecond: 10,
+  server: `redis:${PORT}`,
+  timeoutMs: 500,
+  ...fields,
 });
 
-interface Run { readonly history: History; readonly got: readonly string[] }
+interface Run {
+  readonly history: History;
+  readonly got: readonly string[];
+}
 
 /** One client for a second and a half against one server; it asks for one second. */
 const run = (fields: Partial<ClientWork>, respond: Respond): Run => {
@@ -21,7 +30,8 @@ const run = (fields: Partial<ClientWork>, respond: Respond): Run => {
   const recorder: Recorder = { history, now: () => world.kernel.now, stopAtMicros: SECOND };
   const { got } = serve(world, 'redis', respond);
   const client = spec(fields);
-  const program = isWriter(client) ? workloadClient(client, recorder, 50)
+  const program = isWriter(client)
+    ? workloadClient(client, recorder, 50)
     : readerClient(client, [bytes('register:C1:0'), bytes('register:C1:1')], recorder, 50);
   world.process('client', program).start();
   world.run(1.5);
@@ -30,7 +40,8 @@ const run = (fields: Partial<ClientWork>, respond: Respond): Run => {
 
 const word = (argv: readonly Bytes[]): string => String(argv[0]);
 const outcomes = (history: History): readonly string[] => [...new Set(history.operations.map((one) => one.outcome))];
-const waits = (operations: readonly Operation[]): readonly (number | null)[] => operations.map((one) => one.acknowledgedBy);
+const waits = (operations: readonly Operation[]): readonly (number | null)[] =>
+  operations.map((one) => one.acknowledgedBy);
 
 describe('a writer', () => {
   test('without WAIT no operation knows of replicas', () => {
@@ -51,7 +62,9 @@ describe('a writer', () => {
   test('WAIT goes out behind every write, and its answer stands beside it', () => {
     let answers = 0;
     const heard: string[] = [];
-    const { history, got } = run({ wait: { replicas: 1, timeoutMs: 20 } }, (argv) => (word(argv) === 'WAIT' ? answers++ % 3 : 1));
+    const { history, got } = run({ wait: { replicas: 1, timeoutMs: 20 } }, (argv) =>
+      word(argv) === 'WAIT' ? answers++ % 3 : 1,
+    );
     history.onWaited((operation) => heard.push(operation.token));
     expect(got.length).toBe(history.operations.length * 2);
     expect(got.filter((_, index) => index % 2 === 1).every((line) => line === 'WAIT 1 20')).toBe(true);
@@ -71,7 +84,9 @@ describe('a writer', () => {
   });
 
   test('an error to WAIT is no number of replicas', () => {
-    const { history } = run({ wait: { replicas: 1, timeoutMs: 5 } }, (argv) => (word(argv) === 'WAIT' ? error('ERR no') : 1));
+    const { history } = run({ wait: { replicas: 1, timeoutMs: 5 } }, (argv) =>
+      word(argv) === 'WAIT' ? error('ERR no') : 1,
+    );
     expect(outcomes(history)).toEqual(['ok']);
     expect(history.operations.some(isWaited)).toBe(false);
   });
@@ -91,8 +106,13 @@ describe('a writer', () => {
 });
 
 describe('a writer with sentinels', () => {
-  /** Three seconds, with a failover from a to b after the first; who was believed to be the primary, and what became of writes. */
-  const failOver = (kind: 'sentinel' | 'sentinelOnce'): { beliefs: readonly string[]; outcomes: readonly string[]; atEnd: readonly string[] } => {
+  /**
+   * Three seconds, with a failover from a to b after the first; who was believed to be the primary, and what became of
+   * writes.
+   */
+  const failOver = (
+    kind: 'sentinel' | 'sentinelOnce',
+  ): { beliefs: readonly string[]; outcomes: readonly string[]; atEnd: readonly string[] } => {
     const world = makeWorld(1);
     const history = new History();
     const a = fakeNode(world, 'a', 'primary');
@@ -100,8 +120,11 @@ describe('a writer with sentinels', () => {
     const sentinel = fakeSentinel(world, 's1', a);
     const service = { name: SERVICE, sentinels: [sentinel.place] };
     const choice = kind === 'sentinel' ? { sentinel: { ...service, listens: false } } : { sentinelOnce: service };
-    const program = workloadClient({ name: 'C1', zone: 'a', kind: 'register', operationsPerSecond: 10, timeoutMs: 500, ...choice },
-      { history, now: () => world.kernel.now, stopAtMicros: 3 * SECOND }, 50);
+    const program = workloadClient(
+      { name: 'C1', zone: 'a', kind: 'register', operationsPerSecond: 10, timeoutMs: 500, ...choice },
+      { history, now: () => world.kernel.now, stopAtMicros: 3 * SECOND },
+      50,
+    );
     const process = world.process('client', program);
     const beliefs: string[] = [];
     process.notes = { note: (_, note) => void (note.kind === 'belief' && beliefs.push(String(note.primary))) };
@@ -139,14 +162,20 @@ describe('a reader', () => {
     expect(workloadKeys(reader)).toEqual([]);
     expect(readerLocators(reader).map(({ server }) => server)).toEqual([`redis:${PORT}`]);
     expect(readerLocators({ ...reader, servers: ['a:1', 'b:2'], password: 'secret' })).toEqual([
-      { server: 'a:1', password: 'secret' }, { server: 'b:2', password: 'secret' }]);
+      { server: 'a:1', password: 'secret' },
+      { server: 'b:2', password: 'secret' },
+    ]);
   });
 
   test('asks for the keys in turn and keeps what it found', () => {
     const { history, got } = run({ kind: 'reader' }, (argv) => (argv[1] === 'register:C1:0' ? bytes('v') : null));
     expect(history.operations).toEqual([]);
     expect(got.slice(0, 3)).toEqual(['GET register:C1:0', 'GET register:C1:1', 'GET register:C1:0']);
-    expect(history.reads.slice(0, 3).map((one) => [one.outcome, one.value])).toEqual([['ok', 'v'], ['ok', null], ['ok', 'v']]);
+    expect(history.reads.slice(0, 3).map((one) => [one.outcome, one.value])).toEqual([
+      ['ok', 'v'],
+      ['ok', null],
+      ['ok', 'v'],
+    ]);
     expect(history.reads.every((one) => one.invokedAt < SECOND)).toBe(true);
   });
 
@@ -176,8 +205,12 @@ describe('a reader', () => {
     const world = makeWorld(1);
     const history = new History();
     const { got } = serve(world, 'redis', () => 1);
-    world.process('client', readerClient(
-      spec({ kind: 'reader' }), [], { history, now: () => world.kernel.now, stopAtMicros: SECOND }, 0)).start();
+    world
+      .process(
+        'client',
+        readerClient(spec({ kind: 'reader' }), [], { history, now: () => world.kernel.now, stopAtMicros: SECOND }, 0),
+      )
+      .start();
     world.run(1.2);
     expect([got, history.reads]).toEqual([[], []]);
   });

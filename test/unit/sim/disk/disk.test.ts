@@ -13,7 +13,9 @@ const B = bytes('b.aof');
 const open = (seed = 1): { world: World; process: SimProcess; host: Host } => {
   const world = makeWorld(seed);
   let host: Host | null = null;
-  const process = world.process('p', (given) => { host = given; });
+  const process = world.process('p', (given) => {
+    host = given;
+  });
   process.start();
   world.run(0.001);
   return { world, process, host: host as unknown as Host };
@@ -189,7 +191,9 @@ describe('syncs', () => {
     file.sync(() => seen.push('sync'));
     world.run(10);
     expect(seen).toEqual([]);
-    host.setTimer(ms(0), () => { file.syncNow(); });
+    host.setTimer(ms(0), () => {
+      file.syncNow();
+    });
     host.setTimer(ms(1), () => seen.push('timer'));
     world.run(10);
     expect(seen).toEqual([]);

@@ -1,10 +1,17 @@
-/** The course of a search follows from the results in the order of the candidates: not from workers, not from interruptions. */
+/**
+ * The course of a search follows from the results in the order of the candidates: not from workers, not from
+ * interruptions.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { Campaign, type CampaignSetup, GROUP_RUNS_MAX, ROUND_RUNS } from '../../../../sim/explore/campaign.ts';
 import {
-  CAMPAIGN_VERSION, type CampaignState, NEW_CAMPAIGN, isOfSetup, setupDigest,
+  CAMPAIGN_VERSION,
+  type CampaignState,
+  NEW_CAMPAIGN,
+  isOfSetup,
+  setupDigest,
 } from '../../../../sim/explore/campaignState.ts';
 import { mergeCampaigns } from '../../../../sim/explore/mergeCampaigns.ts';
 import type { Candidate } from '../../../../sim/explore/candidate.ts';
@@ -16,17 +23,32 @@ import { validateScenario } from '../../../../sim/validate/validateScenario.ts';
 import { entry, scenarioWith, summaryWith } from './reports.ts';
 import { readCampaignFile } from '../../../../sim/explore/campaignFile.ts';
 
-const PLAN = [entry('pause', 5000, { target: 'n1', forMs: 4000 }), entry('kill', 20_000, { target: 'a replica' }), entry('power', 30_000, { target: 'n2' })];
+const PLAN = [
+  entry('pause', 5000, { target: 'n1', forMs: 4000 }),
+  entry('kill', 20_000, { target: 'a replica' }),
+  entry('power', 30_000, { target: 'n2' }),
+];
 
-const setupOf = (more: Partial<CampaignSetup> = {}): CampaignSetup =>
-  ({ scenario: scenarioWith(PLAN), firstSeed: 100, shard: 0, shards: 1, objective: null, mutates: true, ...more });
+const setupOf = (more: Partial<CampaignSetup> = {}): CampaignSetup => ({
+  scenario: scenarioWith(PLAN),
+  firstSeed: 100,
+  shard: 0,
+  shards: 1,
+  objective: null,
+  mutates: true,
+  ...more,
+});
 
 /** A result that follows from the candidate alone, as a run's does. */
 const outcomeOf = ({ seed, plan }: Candidate): RunSummary => {
   const size = plan?.length ?? PLAN.length;
   const lost = (seed * 7 + size * 3) % 11;
   return summaryWith(seed % 10 === 3 ? [{ check: 'c', cause: `k${seed % 20}` }] : [], {
-    lost, unavailableMs: (seed % 5) * 100, features: [`lost~${lost}`, `size~${size}`], signature: `${lost}/${size}`, entries: size,
+    lost,
+    unavailableMs: (seed % 5) * 100,
+    features: [`lost~${lost}`, `size~${size}`],
+    signature: `${lost}/${size}`,
+    entries: size,
     traceHash: `${seed}`,
   });
 };
@@ -59,7 +81,9 @@ describe('a campaign', () => {
 
   test('begins with fresh seeds, then gives half of each round to new plans for seeds that it has seen', () => {
     const candidates = play(new Campaign(setupOf()), ROUND_RUNS * 3);
-    expect(candidates.slice(0, ROUND_RUNS)).toEqual(Array.from({ length: ROUND_RUNS }, (_, index) => ({ seed: 100 + index })));
+    expect(candidates.slice(0, ROUND_RUNS)).toEqual(
+      Array.from({ length: ROUND_RUNS }, (_, index) => ({ seed: 100 + index })),
+    );
     const later = candidates.slice(ROUND_RUNS);
     const fresh = later.filter(({ plan }) => plan === undefined).map(({ seed }) => seed);
     expect(fresh).toEqual(Array.from({ length: ROUND_RUNS }, (_, index) => 100 + ROUND_RUNS + index));
@@ -70,13 +94,18 @@ describe('a campaign', () => {
   });
 
   test('another seed takes another course, and without mutation all seeds are fresh', () => {
-    const plans = (firstSeed: number): string => JSON.stringify(play(new Campaign(setupOf({ firstSeed })), 200).map(({ plan }) => plan));
+    const plans = (firstSeed: number): string =>
+      JSON.stringify(play(new Campaign(setupOf({ firstSeed })), 200).map(({ plan }) => plan));
     expect(plans(100)).not.toBe(plans(101));
-    expect(play(new Campaign(setupOf({ mutates: false })), 200)).toEqual(Array.from({ length: 200 }, (_, index) => ({ seed: 100 + index })));
+    expect(play(new Campaign(setupOf({ mutates: false })), 200)).toEqual(
+      Array.from({ length: 200 }, (_, index) => ({ seed: 100 + index })),
+    );
   });
 
   test('shards share out the fresh seeds', () => {
-    const seeds = [0, 1, 2].flatMap((shard) => play(new Campaign(setupOf({ shard, shards: 3, mutates: false })), 40).map(({ seed }) => seed));
+    const seeds = [0, 1, 2].flatMap((shard) =>
+      play(new Campaign(setupOf({ shard, shards: 3, mutates: false })), 40).map(({ seed }) => seed),
+    );
     expect(seeds.sort((left, right) => left - right)).toEqual(Array.from({ length: 120 }, (_, index) => 100 + index));
   });
 
@@ -96,17 +125,31 @@ describe('a campaign', () => {
     const campaign = new Campaign(setupOf({ mutates: false }));
     play(campaign, 1000);
     const { groups, failedRuns, tallies, runs } = campaign.state;
-    expect(groups.map(({ check, cause, count }) => [check, cause, count])).toEqual([['c', 'k3', 50], ['c', 'k13', 50]]);
-    expect(groups[0]?.runs.map(({ seed }) => seed)).toEqual(Array.from({ length: GROUP_RUNS_MAX }, (_, index) => 103 + index * 20));
+    expect(groups.map(({ check, cause, count }) => [check, cause, count])).toEqual([
+      ['c', 'k3', 50],
+      ['c', 'k13', 50],
+    ]);
+    expect(groups[0]?.runs.map(({ seed }) => seed)).toEqual(
+      Array.from({ length: GROUP_RUNS_MAX }, (_, index) => 103 + index * 20),
+    );
     expect(failedRuns).toBe(100);
     expect(Object.values(tallies.lost).reduce((sum, count) => sum + count, 0)).toBe(runs);
   });
 
   test('counts what was forgiven by its reason, with the seeds', () => {
     const campaign = new Campaign(setupOf({ mutates: false }));
-    const excuse = (why: string, node: string): Excuse => ({ check: 'service-restored', cause: why, detail: `${node}: ${why}` });
+    const excuse = (why: string, node: string): Excuse => ({
+      check: 'service-restored',
+      cause: why,
+      detail: `${node}: ${why}`,
+    });
     const round = campaign.nextRound(5);
-    campaign.absorb(round, round.map(({ seed }) => summaryWith([], { excuses: seed === 101 ? [] : [excuse(seed === 103 ? 'dead' : 'late', `n${seed}`)] })));
+    campaign.absorb(
+      round,
+      round.map(({ seed }) =>
+        summaryWith([], { excuses: seed === 101 ? [] : [excuse(seed === 103 ? 'dead' : 'late', `n${seed}`)] }),
+      ),
+    );
     expect(campaign.state.excuses).toEqual([
       { check: 'service-restored', cause: 'late', detail: 'n100: late', count: 3, seeds: [100, 102, 104] },
       { check: 'service-restored', cause: 'dead', detail: 'n103: dead', count: 1, seeds: [103] },
@@ -118,7 +161,10 @@ describe('a campaign', () => {
     const candidates = play(campaign, 100);
     const worst = Math.max(...candidates.map((candidate) => outcomeOf(candidate).lost));
     const { best } = campaign.state;
-    expect(best.loss[0]).toMatchObject({ lost: worst, seed: candidates.find((candidate) => outcomeOf(candidate).lost === worst)?.seed });
+    expect(best.loss[0]).toMatchObject({
+      lost: worst,
+      seed: candidates.find((candidate) => outcomeOf(candidate).lost === worst)?.seed,
+    });
     expect(best.outage[0]?.unavailableMs).toBe(400);
     expect(best.outage[0]?.seed).toBe(104);
     expect(new Set(best.rare.map(({ signature }) => signature)).size).toBe(best.rare.length);
@@ -135,11 +181,35 @@ describe('a state file', () => {
   });
 
   test.each<[string, unknown]>([
-    ['no object', 7], ['another version', { ...file, explore: 99 }], ['no list', { ...file, campaigns: {} }],
-    ['a state without rounds', { ...file, campaigns: [{ scenario: 's', digest: 'd', state: { ...NEW_CAMPAIGN, rounds: 'x' } }] }],
-    ['a group without runs', { ...file, campaigns: [{ scenario: 's', digest: 'd', state: { ...NEW_CAMPAIGN, groups: [{}] } }] }],
-    ['a seed below 0', { ...file, campaigns: [{ scenario: 's', digest: 'd', state: {
-      ...NEW_CAMPAIGN, groups: [{ check: 'c', cause: 'k', detail: '', count: 1, runs: [{ seed: -1, traceHash: '', entries: 0 }] }] } }] }],
+    ['no object', 7],
+    ['another version', { ...file, explore: 99 }],
+    ['no list', { ...file, campaigns: {} }],
+    [
+      'a state without rounds',
+      { ...file, campaigns: [{ scenario: 's', digest: 'd', state: { ...NEW_CAMPAIGN, rounds: 'x' } }] },
+    ],
+    [
+      'a group without runs',
+      { ...file, campaigns: [{ scenario: 's', digest: 'd', state: { ...NEW_CAMPAIGN, groups: [{}] } }] },
+    ],
+    [
+      'a seed below 0',
+      {
+        ...file,
+        campaigns: [
+          {
+            scenario: 's',
+            digest: 'd',
+            state: {
+              ...NEW_CAMPAIGN,
+              groups: [
+                { check: 'c', cause: 'k', detail: '', count: 1, runs: [{ seed: -1, traceHash: '', entries: 0 }] },
+              ],
+            },
+          },
+        ],
+      },
+    ],
   ])('%s is refused by name', (_, value) => {
     expect(() => readCampaignFile(value, 'state.json')).toThrow(ScenarioError);
     expect(() => readCampaignFile(value, 'state.json')).toThrow(/^state\.json: /);
@@ -148,7 +218,12 @@ describe('a state file', () => {
   test('belongs to one search', () => {
     const digest = setupDigest(setupOf(), []);
     expect(setupDigest(setupOf(), [])).toBe(digest);
-    for (const other of [setupOf({ firstSeed: 1 }), setupOf({ shard: 1 }), setupOf({ objective: 'loss' }), setupOf({ scenario: scenarioWith([]) })]) {
+    for (const other of [
+      setupOf({ firstSeed: 1 }),
+      setupOf({ shard: 1 }),
+      setupOf({ objective: 'loss' }),
+      setupOf({ scenario: scenarioWith([]) }),
+    ]) {
       expect(setupDigest(other, [])).not.toBe(digest);
     }
     expect(setupDigest(setupOf(), ['bug'])).not.toBe(digest);
@@ -156,10 +231,17 @@ describe('a state file', () => {
 
   // By the scenario: what version 1 wrote for `explore FILE --seeds 1`.
   test.each([
-    ['by-hand', '44cfb4f0b61682b0'], ['drawn', 'fc77b16a28f605a9'], ['environment', '475c35df7b8876b4'], ['isolated', 'e19896a873bb05ca'], ['pair', '1c64b97aab4c3ce4'],
-    ['saving', '9f0ca8d720156fc4'], ['short', '0f68ce0f24f6e9e0'], ['slots', '092e67d78626c43c'],
+    ['by-hand', '44cfb4f0b61682b0'],
+    ['drawn', 'fc77b16a28f605a9'],
+    ['environment', '475c35df7b8876b4'],
+    ['isolated', 'e19896a873bb05ca'],
+    ['pair', '1c64b97aab4c3ce4'],
+    ['saving', '9f0ca8d720156fc4'],
+    ['short', '0f68ce0f24f6e9e0'],
+    ['slots', '092e67d78626c43c'],
   ])('one of version 1 still belongs to its search: %s', (name, digest) => {
-    const readText = (file: string): string => readFileSync(new URL(`../../../compat/v1/scenarios/${file}`, import.meta.url), 'utf8');
+    const readText = (file: string): string =>
+      readFileSync(new URL(`../../../compat/v1/scenarios/${file}`, import.meta.url), 'utf8');
     const scenario = resolve(validateScenario(JSON.parse(readText(`${name}.json`)), name), readText);
     const setup: CampaignSetup = { scenario, firstSeed: 1, shard: 0, shards: 1, objective: null, mutates: true };
     expect(isOfSetup(digest, setup, [])).toBe(true);
@@ -167,7 +249,14 @@ describe('a state file', () => {
   });
 
   test('one that was begun when importers used other words still belongs to its search', () => {
-    const setup: CampaignSetup = { scenario: resolve(findScenario('sentinel/primary-killed') as Scenario, readerIn(null)), firstSeed: 1, shard: 0, shards: 1, objective: null, mutates: true };
+    const setup: CampaignSetup = {
+      scenario: resolve(findScenario('sentinel/primary-killed') as Scenario, readerIn(null)),
+      firstSeed: 1,
+      shard: 0,
+      shards: 1,
+      objective: null,
+      mutates: true,
+    };
     expect(isOfSetup('8dc102f3bf428f30', setup, [])).toBe(true);
   });
 });

@@ -6,8 +6,14 @@ import { entry, scenarioWith } from './reports.ts';
 const plan = [entry('power', 0, { target: 'n1' })];
 
 test('its faults may come before any client was served', () => {
-  const generated = scenarioWith({ generate: 'chaos' }, { expects: { verdicts: { convergence: 'holds' }, lost: { max: 3 } } });
-  expect(scenarioOf(generated, { seed: 1, plan }).expects).toEqual({ verdicts: { convergence: 'holds', 'clients-served': 'any' }, lost: { max: 3 } });
+  const generated = scenarioWith(
+    { generate: 'chaos' },
+    { expects: { verdicts: { convergence: 'holds' }, lost: { max: 3 } } },
+  );
+  expect(scenarioOf(generated, { seed: 1, plan }).expects).toEqual({
+    verdicts: { convergence: 'holds', 'clients-served': 'any' },
+    lost: { max: 3 },
+  });
   expect(scenarioOf(scenarioWith([]), { seed: 1, plan }).expects.verdicts).toMatchObject({ 'clients-served': 'any' });
 });
 

@@ -3,7 +3,12 @@ import { describe, expect, test } from 'vitest';
 import { MARKS } from '../../../../engine/index.ts';
 import { findScenario, resolve } from '../../../../scenarios/index.ts';
 import {
-  type Coverage, NO_COVERAGE, addCoverage, mergeCoverage, neverExercised, reachableMarks,
+  type Coverage,
+  NO_COVERAGE,
+  addCoverage,
+  mergeCoverage,
+  neverExercised,
+  reachableMarks,
 } from '../../../../sim/explore/coverage.ts';
 import type { ResolvedScenario } from '../../../../sim/index.ts';
 import { runScenario } from '../../../../sim/index.ts';
@@ -16,8 +21,13 @@ const named = (name: string): ResolvedScenario => {
   });
 };
 
-const some = (runs: number, mark: string): Coverage =>
-  ({ runs, marks: { [mark]: runs }, planned: { kill: runs }, fired: { kill: 1 }, checks: { convergence: 2, 'fresh-reads': 0 } });
+const some = (runs: number, mark: string): Coverage => ({
+  runs,
+  marks: { [mark]: runs },
+  planned: { kill: runs },
+  fired: { kill: 1 },
+  checks: { convergence: 2, 'fresh-reads': 0 },
+});
 
 describe('coverage', () => {
   test('adding up does not mind the order, nor how it is grouped', () => {
@@ -44,12 +54,20 @@ describe('coverage', () => {
 
   test('what never struck, never compared and was never reached is named', () => {
     const scenario = { ...named('sentinel/chaos'), plan: { generate: 'chaos', kinds: ['kill', 'pause'] } } as const;
-    const coverage: Coverage = { runs: 3, marks: { sentinelTilt: 1 }, planned: { kill: 4, clog: 1 }, fired: { kill: 4 }, checks: { a: 0, b: 7 } };
+    const coverage: Coverage = {
+      runs: 3,
+      marks: { sentinelTilt: 1 },
+      planned: { kill: 4, clog: 1 },
+      fired: { kill: 4 },
+      checks: { a: 0, b: 7 },
+    };
     const never = neverExercised(coverage, scenario);
     expect(never.kinds).toEqual(['clog', 'pause']);
     expect(never.checks).toEqual(['a']);
     expect(never.marks.map(({ name }) => name)).not.toContain('sentinelTilt');
-    expect(never.marks.find(({ name }) => name === 'sentinelOdownRevoked')?.means).toBe(MARKS.sentinelOdownRevoked.means);
+    expect(never.marks.find(({ name }) => name === 'sentinelOdownRevoked')?.means).toBe(
+      MARKS.sentinelOdownRevoked.means,
+    );
   });
 
   test('a run counts what it did', () => {
@@ -58,6 +76,8 @@ describe('coverage', () => {
     const coverage = addCoverage(NO_COVERAGE, report);
     expect(coverage.fired).toMatchObject({ power: report.strikes.filter(({ entry }) => entry.do === 'power').length });
     expect(coverage.checks['always-no-loss']).toBeGreaterThan(10);
-    expect(report.verdicts.find(({ name }) => name === 'always-no-loss')?.comparisons).toBe(coverage.checks['always-no-loss']);
+    expect(report.verdicts.find(({ name }) => name === 'always-no-loss')?.comparisons).toBe(
+      coverage.checks['always-no-loss'],
+    );
   });
 });

@@ -5,16 +5,33 @@ import { type Phrase, inWords, phrase } from '../../../../sim/text/phrase.ts';
 import type { LostWrite, VerdictReport } from '../../../../sim/report.ts';
 import { reportWith } from './reports.ts';
 
-const violated = (name: string, detail: string, event?: number): VerdictReport =>
-  ({ name, verdict: 'violated', expected: null, detail, ...(event === undefined ? {} : { event }) });
+const violated = (name: string, detail: string, event?: number): VerdictReport => ({
+  name,
+  verdict: 'violated',
+  expected: null,
+  detail,
+  ...(event === undefined ? {} : { event }),
+});
 
-const classesOf = (verdicts: readonly VerdictReport[], more: Parameters<typeof reportWith>[1] = {}): ReturnType<typeof failureClasses> =>
-  failureClasses(reportWith(verdicts.map(({ name, detail }) => `${name}: violated (${detail})`), { verdicts, ...more }));
+const classesOf = (
+  verdicts: readonly VerdictReport[],
+  more: Parameters<typeof reportWith>[1] = {},
+): ReturnType<typeof failureClasses> =>
+  failureClasses(
+    reportWith(
+      verdicts.map(({ name, detail }) => `${name}: violated (${detail})`),
+      { verdicts, ...more },
+    ),
+  );
 
 describe('failureClasses', () => {
   test('names, places, identifiers and how many more do not count', () => {
-    const first = classesOf([violated('history-prefix', 'n1 applied 80f0b629:4348, which its primary never produced', 7)]);
-    const second = classesOf([violated('history-prefix', 'n3 applied fc1fdc9d:1, which its primary never produced (and 2 more)', 9)]);
+    const first = classesOf([
+      violated('history-prefix', 'n1 applied 80f0b629:4348, which its primary never produced', 7),
+    ]);
+    const second = classesOf([
+      violated('history-prefix', 'n3 applied fc1fdc9d:1, which its primary never produced (and 2 more)', 9),
+    ]);
     expect(first).toEqual([{ check: 'history-prefix', cause: '* applied *, which its primary never produced' }]);
     expect(second).toEqual(first);
   });
@@ -28,33 +45,67 @@ describe('failureClasses', () => {
 
   test('what was violated first comes first, what can be blamed on the plan last', () => {
     const report = reportWith(
-      ["plan entry 'kill' was not exercised: its time never came", 'convergence: violated (apart)', 'late: violated (x)', 'early: violated (y)'],
-      { verdicts: [violated('convergence', 'apart'), violated('late', 'x', 90), violated('early', 'y', 12)] });
+      [
+        "plan entry 'kill' was not exercised: its time never came",
+        'convergence: violated (apart)',
+        'late: violated (x)',
+        'early: violated (y)',
+      ],
+      { verdicts: [violated('convergence', 'apart'), violated('late', 'x', 90), violated('early', 'y', 12)] },
+    );
     expect(failureClasses(report).map(({ check }) => check)).toEqual(['early', 'late', 'convergence', 'plan']);
   });
 
   test('a bug of the ledger by its cause, one class for each', () => {
-    const lost = (cause: string, permitted: boolean): LostWrite =>
-      ({ client: 'C1', operation: 'x', invokedMs: 0, acknowledgedMs: 0, position: null, acknowledgedBy: null, permitted, cause, chain: [] });
-    const ledger = { ...reportWith([]).ledger, bugs: 2, lost: 3, lostWrites: [lost('b', false), lost('a', false), lost('c', true)] };
+    const lost = (cause: string, permitted: boolean): LostWrite => ({
+      client: 'C1',
+      operation: 'x',
+      invokedMs: 0,
+      acknowledgedMs: 0,
+      position: null,
+      acknowledgedBy: null,
+      permitted,
+      cause,
+      chain: [],
+    });
+    const ledger = {
+      ...reportWith([]).ledger,
+      bugs: 2,
+      lost: 3,
+      lostWrites: [lost('b', false), lost('a', false), lost('c', true)],
+    };
     expect(classesOf([violated('ledger-no-bugs', '2 lost')], { ledger })).toEqual([
-      { check: 'ledger-no-bugs', cause: 'bug: a' }, { check: 'ledger-no-bugs', cause: 'bug: b' }]);
-    const bound = failureClasses(reportWith(['lost writes: 9, expected 0 to 3'], { ledger: { ...ledger, lostWrites: [lost('c', true)] } }));
+      { check: 'ledger-no-bugs', cause: 'bug: a' },
+      { check: 'ledger-no-bugs', cause: 'bug: b' },
+    ]);
+    const bound = failureClasses(
+      reportWith(['lost writes: 9, expected 0 to 3'], { ledger: { ...ledger, lostWrites: [lost('c', true)] } }),
+    );
     expect(bound).toEqual([{ check: 'lost writes', cause: 'more than expected: mostly c, permitted' }]);
   });
 
   test('bounds say on which side', () => {
-    expect(failureClasses(reportWith(['unavailable ms: 9, expected 10 to any', 'failovers: 3, expected 0 to 1']))).toEqual([
-      { check: 'unavailable ms', cause: 'fewer than expected', code: 'below' }, { check: 'failovers', cause: 'more than expected', code: 'above' }]);
+    expect(
+      failureClasses(reportWith(['unavailable ms: 9, expected 10 to any', 'failovers: 3, expected 0 to 1'])),
+    ).toEqual([
+      { check: 'unavailable ms', cause: 'fewer than expected', code: 'below' },
+      { check: 'failovers', cause: 'more than expected', code: 'above' },
+    ]);
   });
 });
 
 describe('codes', () => {
-  const classOf = (message: Phrase): FailureClass => classesOf([{ ...violated('some-check', inWords(message)), phrase: message }])[0] as FailureClass;
-  const voted = (node: string, name: string): Phrase => phrase('election.votedForTwoOf', { node, epoch: 3, name, first: 'a1', second: 'b2' });
+  const classOf = (message: Phrase): FailureClass =>
+    classesOf([{ ...violated('some-check', inWords(message)), phrase: message }])[0] as FailureClass;
+  const voted = (node: string, name: string): Phrase =>
+    phrase('election.votedForTwoOf', { node, epoch: 3, name, first: 'a1', second: 'b2' });
 
   test('keep the values that are the same in every run', () => {
-    expect(classOf(voted('n1', 'cart'))).toEqual({ check: 'some-check', cause: '* voted in epoch * of cart for * and for *', code: 'election.votedForTwoOf(cart)' });
+    expect(classOf(voted('n1', 'cart'))).toEqual({
+      check: 'some-check',
+      cause: '* voted in epoch * of cart for * and for *',
+      code: 'election.votedForTwoOf(cart)',
+    });
     expect(sameFailure(classOf(voted('n1', 'cart')), classOf(voted('n2', 'cart')))).toBe(true);
     expect(sameFailure(classOf(voted('n1', 'cart')), classOf(voted('n1', 'shop')))).toBe(false);
   });
@@ -63,7 +114,9 @@ describe('codes', () => {
     const first = voted('n1', 'cart');
     expect(classOf(phrase('found.more', { first, count: 2 }))).toEqual(classOf(first));
     expect(classOf(phrase('both', { first, second: phrase('primary.none') }))).toEqual(classOf(first));
-    expect(classOf(phrase('primary.agreeDead', { count: 2, nodes: 'n3' }))).toEqual(classOf(phrase('primary.agree', { count: 3 })));
+    expect(classOf(phrase('primary.agreeDead', { count: 2, nodes: 'n3' }))).toEqual(
+      classOf(phrase('primary.agree', { count: 3 })),
+    );
   });
 
   test('a message that no release had is identified by its code alone', () => {

@@ -11,18 +11,22 @@ test('percentiles are values that occurred', () => {
 });
 
 test('percentiles are those of the sorted values', () => {
-  fc.assert(fc.property(fc.array(fc.nat(50), { minLength: 1, maxLength: 60 }), (values) => {
-    const sorted = [...values].sort((left, right) => left - right);
-    const at = (percent: number): number | undefined => sorted[Math.ceil((sorted.length * percent) / 100) - 1];
-    expect(distribution(tallyOf(values))).toEqual({ median: at(50), p90: at(90), max: sorted.at(-1) });
-  }));
+  fc.assert(
+    fc.property(fc.array(fc.nat(50), { minLength: 1, maxLength: 60 }), (values) => {
+      const sorted = [...values].sort((left, right) => left - right);
+      const at = (percent: number): number | undefined => sorted[Math.ceil((sorted.length * percent) / 100) - 1];
+      expect(distribution(tallyOf(values))).toEqual({ median: at(50), p90: at(90), max: sorted.at(-1) });
+    }),
+  );
 });
 
 test('a histogram counts every value, in a few lines', () => {
-  fc.assert(fc.property(fc.array(fc.nat(100_000), { minLength: 1, maxLength: 100 }), (values) => {
-    const lines = histogram(tallyOf(values));
-    const counted = lines.reduce((sum, line) => sum + Number(line.split(' ').at(-1)), 0);
-    expect(counted).toBe(values.length);
-    expect(lines.length).toBeLessThanOrEqual(9);
-  }));
+  fc.assert(
+    fc.property(fc.array(fc.nat(100_000), { minLength: 1, maxLength: 100 }), (values) => {
+      const lines = histogram(tallyOf(values));
+      const counted = lines.reduce((sum, line) => sum + Number(line.split(' ').at(-1)), 0);
+      expect(counted).toBe(values.length);
+      expect(lines.length).toBeLessThanOrEqual(9);
+    }),
+  );
 });

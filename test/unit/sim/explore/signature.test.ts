@@ -18,5 +18,7 @@ test('counts matter by their magnitude, and nodes by what they became', () => {
 test('features are sorted, each once', () => {
   const features = featuresOf(reportWith([], { marks: { a: 1, b: 40 }, fired: { kill: 1 } }));
   expect(features).toEqual([...new Set(features)].sort());
-  expect(features).toEqual(expect.arrayContaining(['mark:a~1', 'mark:b~32', 'fired:kill~1', 'losses~0', 'ended:running replica~3']));
+  expect(features).toEqual(
+    expect.arrayContaining(['mark:a~1', 'mark:b~32', 'fired:kill~1', 'losses~0', 'ended:running replica~3']),
+  );
 });

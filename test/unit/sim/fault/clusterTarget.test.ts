@@ -9,7 +9,8 @@ import type { WorldParts } from '../../../../sim/fault/worldParts.ts';
 import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
 
 const HALF = SLOTS / 2;
-const range = (from: number, to: number): readonly number[] => Array.from({ length: to - from }, (_, index) => from + index);
+const range = (from: number, to: number): readonly number[] =>
+  Array.from({ length: to - from }, (_, index) => from + index);
 const idOf = (name: string): Bytes => bytes(name.charAt(1).repeat(40));
 
 class Clustered {
@@ -19,7 +20,11 @@ class Clustered {
 
   constructor(names: readonly string[]) {
     this.views = names.map((name, index) => {
-      const process = { name, state: 'running', machine: { name: `${name}-machine`, address: `10.0.0.${index + 1}`, processes: [] as SimProcess[] } };
+      const process = {
+        name,
+        state: 'running',
+        machine: { name: `${name}-machine`, address: `10.0.0.${index + 1}`, processes: [] as SimProcess[] },
+      };
       process.machine.processes.push(process as unknown as SimProcess);
       const view = new ClusterView(new NodeView(process as unknown as SimProcess, 7000));
       view.note({ kind: 'epoch', name: idOf(name), current: 1, config: 1 });
@@ -27,10 +32,18 @@ class Clustered {
     });
     const processes = this.views.map(({ node }) => node.process);
     this.parts = {
-      views: this.views.map(({ node }) => node), sentinels: [], sentinelLeader: () => null, beliefs: new Map(), clients: new Set(),
+      views: this.views.map(({ node }) => node),
+      sentinels: [],
+      sentinelLeader: () => null,
+      beliefs: new Map(),
+      clients: new Set(),
       processes: new Map(processes.map((process) => [process.name, process])),
       machines: new Map(processes.map((process) => [process.machine.name, process.machine])),
-      cluster: { nodes: this.views, owner: (slot: number) => this.claims.owner(slot), owners: () => this.claims.owners() },
+      cluster: {
+        nodes: this.views,
+        owner: (slot: number) => this.claims.owner(slot),
+        owners: () => this.claims.owners(),
+      },
     } as unknown as WorldParts;
   }
 
@@ -40,7 +53,14 @@ class Clustered {
 
   /** `name` says that `owner` has the slots. */
   hear(name: string, slots: readonly number[], owner: string | null, configEpoch: number, byCommand = false): void {
-    const note: Note = { kind: 'slots', slots, owner: owner === null ? null : idOf(owner), configEpoch, byCommand, because: [] };
+    const note: Note = {
+      kind: 'slots',
+      slots,
+      owner: owner === null ? null : idOf(owner),
+      configEpoch,
+      byCommand,
+      because: [],
+    };
     this.claims.note(this.find(name), note);
   }
 
@@ -72,9 +92,13 @@ const five = (): Clustered => {
 
 describe('slots', () => {
   test.each([
-    ['the primary of slot 0', ['n1']], [`the primary of slot ${SLOTS - 1}`, ['n2']], ['the replicas of slot 0', ['n3', 'n4']],
-    ['a replica of slot 0', ['n3']], [`a replica of slot ${HALF}`, ['n5']],
-    ['the primary of key {x}:1', [keySlot(bytes('x')) < HALF ? 'n1' : 'n2']], ['the primary of key a key', [keySlot(bytes('a key')) < HALF ? 'n1' : 'n2']],
+    ['the primary of slot 0', ['n1']],
+    [`the primary of slot ${SLOTS - 1}`, ['n2']],
+    ['the replicas of slot 0', ['n3', 'n4']],
+    ['a replica of slot 0', ['n3']],
+    [`a replica of slot ${HALF}`, ['n5']],
+    ['the primary of key {x}:1', [keySlot(bytes('x')) < HALF ? 'n1' : 'n2']],
+    ['the primary of key a key', [keySlot(bytes('a key')) < HALF ? 'n1' : 'n2']],
   ])('%s', (target, names) => expect(five().names(target)).toEqual(names));
 
   test('the newest claim counts, whatever others hold, and an older one that comes later does not', () => {
@@ -114,12 +138,21 @@ describe('primaries', () => {
     made.set('n4', 'dead');
     expect(made.names('a minority of the primaries')).toEqual(['n2']);
     expect(made.names('a majority of the primaries')).toEqual(['n3', 'n5']);
-    expect(resolveMachines(made.parts, 'the primaries').map(({ name }) => name)).toEqual(['n2-machine', 'n3-machine', 'n5-machine']);
+    expect(resolveMachines(made.parts, 'the primaries').map(({ name }) => name)).toEqual([
+      'n2-machine',
+      'n3-machine',
+      'n5-machine',
+    ]);
   });
 
   test('before anybody owns anything: nobody', () => {
     const made = new Clustered(['n1', 'n2']);
-    for (const target of ['the primaries', 'a minority of the primaries', 'a majority of the primaries', 'the primary of slot 5']) {
+    for (const target of [
+      'the primaries',
+      'a minority of the primaries',
+      'a majority of the primaries',
+      'the primary of slot 5',
+    ]) {
       expect(made.names(target)).toEqual([]);
     }
   });
@@ -127,7 +160,8 @@ describe('primaries', () => {
 
 describe('what can be nobody ever', () => {
   test.each([
-    ['the primary of slot 16384', 'there is no slot 16384, the last is 16383'], ['a replica of slot 999999999', 'there is no slot'],
+    ['the primary of slot 16384', 'there is no slot 16384, the last is 16383'],
+    ['a replica of slot 999999999', 'there is no slot'],
     ['the primary of key \u20ac', 'a key is of one-byte characters'],
   ])('%s is refused', (target, why) => {
     expect(() => checkTarget(five().parts, target)).toThrow(why);
@@ -136,7 +170,12 @@ describe('what can be nobody ever', () => {
 
   test('outside a cluster all of them are', () => {
     const { parts } = new Clustered([]);
-    for (const target of ['the primary of slot 1', 'the primary of key k', 'the primaries', 'a minority of the primaries']) {
+    for (const target of [
+      'the primary of slot 1',
+      'the primary of key k',
+      'the primaries',
+      'a minority of the primaries',
+    ]) {
       expect(() => checkTarget(parts, target)).toThrow(`plan: '${target}' needs a cluster, and there is none`);
     }
     expect(() => checkTarget(parts, 'the primary')).not.toThrow();

@@ -29,7 +29,9 @@ describe('recreate', () => {
 
   test('it starts when the fault ends, not when its restart policy would', () => {
     const run = runFault(entry, volumes(true));
-    expect(run.between(STRIKE_MS, END_MS, 'start').map(({ at, node }) => `${at / 1000} ${node}`)).toEqual([`${STRIKE_MS + 2000} redis-main`]);
+    expect(run.between(STRIKE_MS, END_MS, 'start').map(({ at, node }) => `${at / 1000} ${node}`)).toEqual([
+      `${STRIKE_MS + 2000} redis-main`,
+    ]);
   });
 });
 
@@ -39,7 +41,9 @@ describe('terminate', () => {
   test('a server ends as by SHUTDOWN, loses nothing, and starts again after that time', () => {
     const run = runFault({ do: 'terminate', target: 'redis-main', forMs: 2000 });
     expect(run.strike.outcome).toMatch(/^ended \d+ ms after SIGTERM, with status 0$/);
-    expect(run.between(STRIKE_MS, END_MS, 'start').map(({ at, node }) => `${at / 1000} ${node}`)).toEqual([`${STRIKE_MS + 2000} redis-main`]);
+    expect(run.between(STRIKE_MS, END_MS, 'start').map(({ at, node }) => `${at / 1000} ${node}`)).toEqual([
+      `${STRIKE_MS + 2000} redis-main`,
+    ]);
     expect(run.report.ledger.lost).toBe(0);
   });
 
@@ -47,14 +51,21 @@ describe('terminate', () => {
     const pause = { when: { atMs: STRIKE_MS - 1000 }, do: 'pause', target: 'redis-replica-1', forMs: 5000 };
     const run = runFault([{ when: { atMs: STRIKE_MS }, ...replica, with: { graceMs: 3000 } }, pause]);
     expect(run.strike.outcome).toBe('still there 3,000 ms after SIGTERM, and killed');
-    expect(run.between(STRIKE_MS, END_MS, 'start').map(({ at, node }) => `${at / 1000} ${node}`)).toEqual([`${STRIKE_MS + 3000} redis-replica-1`]);
+    expect(run.between(STRIKE_MS, END_MS, 'start').map(({ at, node }) => `${at / 1000} ${node}`)).toEqual([
+      `${STRIKE_MS + 3000} redis-replica-1`,
+    ]);
   });
 
   test('a program that does nothing about it ends at once; who does not run cannot end', () => {
-    expect(runFault({ do: 'terminate', target: 'C1' }).strike.outcome).toBe('ended 0 ms after SIGTERM, with status 143');
+    expect(runFault({ do: 'terminate', target: 'C1' }).strike.outcome).toBe(
+      'ended 0 ms after SIGTERM, with status 143',
+    );
     const stop = { when: { atMs: STRIKE_MS - 1000 }, do: 'stop', target: 'redis-replica-1' };
     const run = runFault([{ when: { atMs: STRIKE_MS }, ...replica }, stop]);
-    expect([run.strike.outcome, run.report.nodes.find(({ name }) => name === 'redis-replica-1')?.state]).toEqual(['does not run', 'dead']);
+    expect([run.strike.outcome, run.report.nodes.find(({ name }) => name === 'redis-replica-1')?.state]).toEqual([
+      'does not run',
+      'dead',
+    ]);
   });
 });
 
@@ -68,9 +79,12 @@ describe('stop', () => {
     const stop = { when: { atMs: STRIKE_MS }, do: 'stop', target: 'redis-replica-1' };
     const power = { when: { atMs: STRIKE_MS + 1000 }, do: 'power', target: 'redis-replica-1', forMs: 1000 };
     const stateAfter = (...plan: Parameters<typeof runFault>[0] & readonly unknown[]): string | undefined =>
-      runFault(plan as Parameters<typeof runFault>[0]).report.nodes.find(({ name }) => name === 'redis-replica-1')?.state;
+      runFault(plan as Parameters<typeof runFault>[0]).report.nodes.find(({ name }) => name === 'redis-replica-1')
+        ?.state;
     expect(stateAfter(stop, power)).toBe('dead');
-    expect(stateAfter(stop, power, { when: { atMs: STRIKE_MS + 3000 }, do: 'start', target: 'the dead nodes' })).toBe('running');
+    expect(stateAfter(stop, power, { when: { atMs: STRIKE_MS + 3000 }, do: 'start', target: 'the dead nodes' })).toBe(
+      'running',
+    );
   });
 });
 
@@ -94,28 +108,56 @@ describe('newAddress', () => {
 
 test('a restart policy with a limit starts a process so often, and no more', () => {
   const topology = primaryWithReplicas(appendOnly('always'));
-  const limited: Topology = { ...topology, processes: topology.processes.map((process) => ({ ...process, restart: 'on-failure', restartsMax: 2 })) };
-  const kills = [0, 1000, 2000].map((afterMs) => ({ when: { atMs: STRIKE_MS + afterMs }, do: 'kill', target: 'redis-replica-1' }));
+  const limited: Topology = {
+    ...topology,
+    processes: topology.processes.map((process) => ({ ...process, restart: 'on-failure', restartsMax: 2 })),
+  };
+  const kills = [0, 1000, 2000].map((afterMs) => ({
+    when: { atMs: STRIKE_MS + afterMs },
+    do: 'kill',
+    target: 'redis-replica-1',
+  }));
   const run = runFault(kills, limited);
-  expect(run.between(STRIKE_MS, END_MS, 'start').map(({ node }) => node)).toEqual(['redis-replica-1', 'redis-replica-1']);
+  expect(run.between(STRIKE_MS, END_MS, 'start').map(({ node }) => node)).toEqual([
+    'redis-replica-1',
+    'redis-replica-1',
+  ]);
   expect(run.report.nodes.find(({ name }) => name === 'redis-replica-1')?.state).toBe('dead');
 });
 
 test('a pod starts again at once, then after 10 s', () => {
   const topology = primaryWithReplicas(appendOnly('always'));
-  const pods: Topology = { ...topology, processes: topology.processes.map((process) => ({ ...process, restart: 'always', restartDelays: KUBERNETES_DELAYS })) };
-  const kills = [0, 1000].map((afterMs) => ({ when: { atMs: STRIKE_MS + afterMs }, do: 'kill', target: 'redis-replica-1' }));
-  const starts = runFault(kills, pods).between(STRIKE_MS, STRIKE_MS + 20_000, 'start').filter(({ node }) => node === 'redis-replica-1').map(({ at }) => at / 1000 - STRIKE_MS);
+  const pods: Topology = {
+    ...topology,
+    processes: topology.processes.map((process) => ({
+      ...process,
+      restart: 'always',
+      restartDelays: KUBERNETES_DELAYS,
+    })),
+  };
+  const kills = [0, 1000].map((afterMs) => ({
+    when: { atMs: STRIKE_MS + afterMs },
+    do: 'kill',
+    target: 'redis-replica-1',
+  }));
+  const starts = runFault(kills, pods)
+    .between(STRIKE_MS, STRIKE_MS + 20_000, 'start')
+    .filter(({ node }) => node === 'redis-replica-1')
+    .map(({ at }) => at / 1000 - STRIKE_MS);
   expect(starts).toEqual([0, 11_000]);
 });
 
 test('a machine whose clock is ahead from the start', () => {
   const topology = primaryWithReplicas(appendOnly('always'));
-  const ahead: Topology = { ...topology, machines: topology.machines.map((machine) => ({ ...machine, clockOffsetMs: 3_600_000 })) };
+  const ahead: Topology = {
+    ...topology,
+    machines: topology.machines.map((machine) => ({ ...machine, clockOffsetMs: 3_600_000 })),
+  };
   const argv = ['SET', 'k', 'v', 'EXAT', '1700000100'];
   const set = { when: { atMs: STRIKE_MS }, do: 'command', target: 'redis-main', with: { argv } };
   const asked = { when: { atMs: STRIKE_MS + 500 }, do: 'command', target: 'redis-main', with: { argv: ['GET', 'k'] } };
-  const answers = (deployed: Topology): readonly string[] => runFault([set, asked], deployed).report.strikes.map(({ outcome }) => outcome);
+  const answers = (deployed: Topology): readonly string[] =>
+    runFault([set, asked], deployed).report.strikes.map(({ outcome }) => outcome);
   expect(answers(topology)).toEqual(['OK', 'v']);
   expect(answers(ahead)).toEqual(['OK', 'nil']);
 });

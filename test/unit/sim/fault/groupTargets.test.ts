@@ -30,29 +30,45 @@ const world = (specs: readonly Spec[], leader: string | null = null): WorldParts
     specs.filter((spec) => spec.kind === kind).map(({ name }) => processes.get(name) as SimProcess);
   const sentinels = of('sentinel').map((process) => new SentinelView(process, 26379));
   return {
-    views: of('redis').map((process) => new NodeView(process, 6379)), sentinels,
+    views: of('redis').map((process) => new NodeView(process, 6379)),
+    sentinels,
     sentinelLeader: () => sentinels.find(({ name }) => name === leader) ?? null,
-    clients: new Set(of('client').map(({ name }) => name)), beliefs: new Map(), machines, processes, cluster: { nodes: [] },
+    clients: new Set(of('client').map(({ name }) => name)),
+    beliefs: new Map(),
+    machines,
+    processes,
+    cluster: { nodes: [] },
   } as unknown as WorldParts;
 };
 
 /** A sentinel beside each of three nodes, one sentinel alone, and clients in two zones. */
 const specs: readonly Spec[] = [
-  { name: 'n1', kind: 'redis', machine: 'm1', zone: 'east' }, { name: 's1', kind: 'sentinel', machine: 'm1', zone: 'east' },
-  { name: 'n2', kind: 'redis', machine: 'm2', zone: 'west' }, { name: 's2', kind: 'sentinel', machine: 'm2', zone: 'west', state: 'dead' },
-  { name: 'n3', kind: 'redis', machine: 'm3', zone: 'west', state: 'dead' }, { name: 's3', kind: 'sentinel', machine: 'm3', zone: 'west' },
+  { name: 'n1', kind: 'redis', machine: 'm1', zone: 'east' },
+  { name: 's1', kind: 'sentinel', machine: 'm1', zone: 'east' },
+  { name: 'n2', kind: 'redis', machine: 'm2', zone: 'west' },
+  { name: 's2', kind: 'sentinel', machine: 'm2', zone: 'west', state: 'dead' },
+  { name: 'n3', kind: 'redis', machine: 'm3', zone: 'west', state: 'dead' },
+  { name: 's3', kind: 'sentinel', machine: 'm3', zone: 'west' },
   { name: 's4', kind: 'sentinel', machine: 'm4', zone: 'east' },
-  { name: 'C1', kind: 'client', machine: 'C1', zone: 'east' }, { name: 'P1', kind: 'client', machine: 'P1', zone: 'west' },
+  { name: 'C1', kind: 'client', machine: 'C1', zone: 'east' },
+  { name: 'P1', kind: 'client', machine: 'P1', zone: 'west' },
 ];
-const machines = (target: string, parts: WorldParts = world(specs)): readonly string[] => resolveMachines(parts, target).map(({ name }) => name);
-const processes = (target: string, parts: WorldParts = world(specs)): readonly string[] => resolveProcesses(parts, target).map(({ name }) => name);
+const machines = (target: string, parts: WorldParts = world(specs)): readonly string[] =>
+  resolveMachines(parts, target).map(({ name }) => name);
+const processes = (target: string, parts: WorldParts = world(specs)): readonly string[] =>
+  resolveProcesses(parts, target).map(({ name }) => name);
 
 describe('groups of machines', () => {
   test.each([
     // Clients are no part of the deployment, whatever their zone.
-    ['zone east', ['m1', 'm4']], ['zone west', ['m2', 'm3']], ['zone north', []],
-    ['the clients', ['C1', 'P1']], ['the clients of zone west', ['P1']], ['the clients of zone north', []],
-    ['a minority of the machines', ['m1']], ['a majority of the machines', ['m2', 'm3', 'm4']],
+    ['zone east', ['m1', 'm4']],
+    ['zone west', ['m2', 'm3']],
+    ['zone north', []],
+    ['the clients', ['C1', 'P1']],
+    ['the clients of zone west', ['P1']],
+    ['the clients of zone north', []],
+    ['a minority of the machines', ['m1']],
+    ['a majority of the machines', ['m2', 'm3', 'm4']],
     // By the names of the processes: n3, s2.
     ['the dead nodes', ['m3', 'm2']],
   ])('%s', (target, expected) => expect(machines(target)).toEqual(expected));
@@ -63,8 +79,21 @@ describe('groups of machines', () => {
     expect(processes('the clients')).toEqual(['C1', 'P1']);
   });
 
-  test.each([[1, 0], [2, 0], [3, 1], [4, 1], [5, 2]])('of %i machines the minority has %i, and nobody is in both', (count, expected) => {
-    const parts = world(Array.from({ length: count }, (_, index): Spec => ({ name: `n${index}`, kind: 'redis', machine: `m${index}`, zone: 'z' })));
+  test.each([
+    [1, 0],
+    [2, 0],
+    [3, 1],
+    [4, 1],
+    [5, 2],
+  ])('of %i machines the minority has %i, and nobody is in both', (count, expected) => {
+    const parts = world(
+      Array.from({ length: count }, (_, index): Spec => ({
+        name: `n${index}`,
+        kind: 'redis',
+        machine: `m${index}`,
+        zone: 'z',
+      })),
+    );
     const minority = machines('a minority of the machines', parts);
     const majority = machines('a majority of the machines', parts);
     expect(minority).toHaveLength(expected);
@@ -99,7 +128,15 @@ describe('a voter', () => {
   });
 
   test('is nobody where only the leader lives', () => {
-    expect(processes('a voter', world(specs.filter(({ name }) => name === 's1' || name === 's2'), 's1'))).toEqual([]);
+    expect(
+      processes(
+        'a voter',
+        world(
+          specs.filter(({ name }) => name === 's1' || name === 's2'),
+          's1',
+        ),
+      ),
+    ).toEqual([]);
   });
 });
 

@@ -20,13 +20,26 @@ const silenced = (reach: Reach, since: number, isLasting = false, endedBy?: numb
 
 describe('where it struck', () => {
   test.each([
-    ['the one that is not heard', { processes: [there] }, true], ['its machine', { machines: [there.machine] }, true],
-    ['the listener', { processes: [here] }, true], ['somebody else', { processes: [aside], machines: [aside.machine] }, false],
+    ['the one that is not heard', { processes: [there] }, true],
+    ['its machine', { machines: [there.machine] }, true],
+    ['the listener', { processes: [here] }, true],
+    ['somebody else', { processes: [aside], machines: [aside.machine] }, false],
     ['the way there', { paths: [{ from: [stack(here)], to: [stack(aside), stack(there)] }] }, true],
     ['the way back', { paths: [{ from: [stack(there)], to: [stack(here)] }] }, true],
-    ['another way', { paths: [{ from: [stack(here)], to: [stack(aside)] }, { from: [stack(aside)], to: [stack(there)] }] }, false],
+    [
+      'another way',
+      {
+        paths: [
+          { from: [stack(here)], to: [stack(aside)] },
+          { from: [stack(aside)], to: [stack(there)] },
+        ],
+      },
+      false,
+    ],
     ['nobody', {}, false],
-  ] as readonly (readonly [string, Reach, boolean])[])('%s', (_, reach, expected) => expect(silenced(reach, 5)).toBe(expected));
+  ] as readonly (readonly [string, Reach, boolean])[])('%s', (_, reach, expected) =>
+    expect(silenced(reach, 5)).toBe(expected),
+  );
 });
 
 describe('when it struck', () => {
@@ -56,7 +69,13 @@ describe('looking things up', () => {
     expect(hindrances.lastBefore(5000)).toBe(0);
     expect(hindrances.lastAt(here, 9000)).toBeNull();
     hindrances.add(causeId(10), 1000, 'first', { processes: [here] }, false);
-    const cut = hindrances.add(causeId(20), 2000, 'second', { paths: [{ from: [stack(aside)], to: [stack(here)] }] }, true);
+    const cut = hindrances.add(
+      causeId(20),
+      2000,
+      'second',
+      { paths: [{ from: [stack(aside)], to: [stack(here)] }] },
+      true,
+    );
     expect([hindrances.lastBefore(2000), hindrances.lastBefore(2001)]).toEqual([10, 20]);
     expect(hindrances.lastOn(here)?.what).toBe('first');
     expect(hindrances.find(causeId(20))?.what).toBe('second');

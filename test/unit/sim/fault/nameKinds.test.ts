@@ -10,7 +10,13 @@ const RESET: PlanEntry = { when: { atMs: RESET_AT_MS }, do: 'reset', target: 're
 const reconnected = ({ records }: FaultRun): number | null => {
   const note = records.find(({ at, kind, node, detail }) => {
     const said = detail?.['note'] as { readonly kind?: string; readonly state?: string } | undefined;
-    return kind === 'note' && node === 'redis-replica-1' && at > RESET_AT_MS * 1000 && said?.kind === 'sync' && said.state === 'connected';
+    return (
+      kind === 'note' &&
+      node === 'redis-replica-1' &&
+      at > RESET_AT_MS * 1000 &&
+      said?.kind === 'sync' &&
+      said.state === 'connected'
+    );
   });
   return note === undefined ? null : note.at / 1000 - RESET_AT_MS;
 };
@@ -41,7 +47,9 @@ describe('wrongName', () => {
   test('resolves to another machine: the replica follows the other replica until it ends', () => {
     const run = during({ do: 'wrongName', forMs: 4000, with: { name: 'redis-main', to: 'redis-replica-2' } });
     expect(run.strike.outcome).toBe('redis-main resolves to redis-replica-2 (10.0.0.12)');
-    const asked = run.between(RESET_AT_MS, STRIKE_MS + 4000, 'syn').map(({ node, detail }) => `${String(detail?.['from'])} ${node}`);
+    const asked = run
+      .between(RESET_AT_MS, STRIKE_MS + 4000, 'syn')
+      .map(({ node, detail }) => `${String(detail?.['from'])} ${node}`);
     expect(asked).toContain('redis-replica-1 machine/redis-replica-2');
   });
 });

@@ -1,15 +1,35 @@
-/** A command of a plan may name a node of a cluster by the ID that it has by then, which nobody knows before the run. */
+/**
+ * A command of a plan may name a node of a cluster by the ID that it has by then, which nobody knows before the run.
+ */
 import { describe, expect, test } from 'vitest';
 import { type ScenarioFile, readScenario, runScenario } from '../../../../scenarios/api/library.ts';
 import { readerIn } from '../../../../scenarios/node/io/files.ts';
 
-const cluster: ScenarioFile['topology'] = { processes: ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'].map((name) => ({ name })), cluster: { replicas: 1 } };
+const cluster: ScenarioFile['topology'] = {
+  processes: ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'].map((name) => ({ name })),
+  cluster: { replicas: 1 },
+};
 const sentinels: ScenarioFile['topology'] = { processes: [{ name: 'n1' }, { name: 's1', kind: 'sentinel' }] };
 
-const read = (topology: ScenarioFile['topology'], word: unknown): ReturnType<typeof readScenario> => readScenario({
-  name: 'moved', topology, durationMs: 15_000, settlingMs: 5000,
-  plan: [{ when: { atMs: 12_000 }, do: 'command', target: 'a replica of slot 0', with: { argv: ['CLUSTER', 'REPLICATE', word] } }],
-}, 'moved.json', readerIn(null));
+const read = (topology: ScenarioFile['topology'], word: unknown): ReturnType<typeof readScenario> =>
+  readScenario(
+    {
+      name: 'moved',
+      topology,
+      durationMs: 15_000,
+      settlingMs: 5000,
+      plan: [
+        {
+          when: { atMs: 12_000 },
+          do: 'command',
+          target: 'a replica of slot 0',
+          with: { argv: ['CLUSTER', 'REPLICATE', word] },
+        },
+      ],
+    },
+    'moved.json',
+    readerIn(null),
+  );
 
 const refusal = (topology: ScenarioFile['topology'], word: unknown): string => {
   try {
@@ -22,17 +42,27 @@ const refusal = (topology: ScenarioFile['topology'], word: unknown): string => {
 
 test.each(['n2', 'the primary of slot 16383'])('a replica follows %s by its ID', (idOf) => {
   const report = runScenario(read(cluster, { idOf }), 1);
-  expect(report.strikes[0]).toMatchObject({ outcome: 'OK', entry: { with: { argv: ['CLUSTER', 'REPLICATE', { idOf }] } } });
+  expect(report.strikes[0]).toMatchObject({
+    outcome: 'OK',
+    entry: { with: { argv: ['CLUSTER', 'REPLICATE', { idOf }] } },
+  });
   const moved = report.nodes.find(({ name }) => name === report.strikes[0]?.resolved);
   const primary = report.nodes.find(({ name }) => name === (idOf === 'n2' ? 'n2' : 'n3'));
   expect(primary?.role).toBe('primary');
-  expect(report.nodes.filter(({ role, primary: followed }) => role === 'replica' && followed === moved?.primary)).toHaveLength(2);
+  expect(
+    report.nodes.filter(({ role, primary: followed }) => role === 'replica' && followed === moved?.primary),
+  ).toHaveLength(2);
 });
 
 describe('refused, with its place:', () => {
   test.each<readonly [string, ScenarioFile['topology'], unknown, RegExp]>([
     ['a process that does not exist', cluster, { idOf: 'n9' }, /plan\[0\]\.with\.argv\[2\]\.idOf: .*'n9'.*n1/],
-    ['a server without a cluster', sentinels, { idOf: 'n1' }, /plan\[0\]\.with\.argv\[2\]\.idOf: 'n1' is no node of a cluster/],
+    [
+      'a server without a cluster',
+      sentinels,
+      { idOf: 'n1' },
+      /plan\[0\]\.with\.argv\[2\]\.idOf: 'n1' is no node of a cluster/,
+    ],
     ['no name', cluster, { idOf: 7 }, /plan\[0\]\.with\.argv\[2\]\.idOf: must be text/],
     ['a further field', cluster, { idOf: 'n1', of: 'n2' }, /plan\[0\]\.with\.argv\[2\].*of/],
     ['a number', cluster, 7, /plan\[0\]\.with\.argv\[2\]: must be text/],

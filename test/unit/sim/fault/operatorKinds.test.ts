@@ -3,12 +3,17 @@ import { describe, expect, test } from 'vitest';
 import { primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
 import { runFault } from './faultWorld.ts';
 
-const GUARDED = primaryWithReplicas([['requirepass', 'geheim'], ['masterauth', 'geheim']]);
+const GUARDED = primaryWithReplicas([
+  ['requirepass', 'geheim'],
+  ['masterauth', 'geheim'],
+]);
 
 describe('an operator', () => {
   test('says the password first', () => {
     expect(runFault({ do: 'promote', target: 'a replica' }, GUARDED).strike.outcome).toBe('OK');
-    expect(runFault({ do: 'command', target: 'redis-main', with: { argv: ['PING'] } }, GUARDED).strike.outcome).toBe('PONG');
+    expect(runFault({ do: 'command', target: 'redis-main', with: { argv: ['PING'] } }, GUARDED).strike.outcome).toBe(
+      'PONG',
+    );
   });
 
   test('makes a primary follow itself only where somebody wrote so', () => {
@@ -19,7 +24,9 @@ describe('an operator', () => {
   });
 
   test('a stranger does not', () => {
-    expect(runFault({ do: 'command', target: 'redis-main', with: { argv: ['PING'], stranger: true } }, GUARDED).strike.outcome)
-      .toBe('NOAUTH Authentication required.');
+    expect(
+      runFault({ do: 'command', target: 'redis-main', with: { argv: ['PING'], stranger: true } }, GUARDED).strike
+        .outcome,
+    ).toBe('NOAUTH Authentication required.');
   });
 });

@@ -2,7 +2,12 @@
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../engine/index.ts';
 import {
-  type EventPattern, type PlanEntry, type RunReport, type StrikeReport, type TraceRecord, runScenario,
+  type EventPattern,
+  type PlanEntry,
+  type RunReport,
+  type StrikeReport,
+  type TraceRecord,
+  runScenario,
 } from '../../../../sim/index.ts';
 import { withPlan } from '../../../simulation/resolved.ts';
 
@@ -20,10 +25,14 @@ interface Outcome {
 
 const run = (...plan: readonly PlanEntry[]): Outcome => {
   const records: TraceRecord[] = [];
-  const report = runScenario(withPlan(SCENARIO, plan, DURATION_MS, SETTLING_MS), 5, { sink: { record: (record) => void records.push(record) } });
+  const report = runScenario(withPlan(SCENARIO, plan, DURATION_MS, SETTLING_MS), 5, {
+    sink: { record: (record) => void records.push(record) },
+  });
   return {
-    report, strikes: report.strikes,
-    seen: (...kinds) => records.filter(({ kind }) => kinds.includes(kind)).map(({ at, kind, node }) => `${at / 1000} ${kind} ${node}`),
+    report,
+    strikes: report.strikes,
+    seen: (...kinds) =>
+      records.filter(({ kind }) => kinds.includes(kind)).map(({ at, kind, node }) => `${at / 1000} ${kind} ${node}`),
   };
 };
 
@@ -37,26 +46,42 @@ describe('times', () => {
       { when: { atMs: 3000 }, do: 'kill', target: 'redis-replica-2' },
     );
     expect(outcome.strikes.map(({ atMs, resolved, outcome: what }) => [atMs, resolved, what])).toEqual([
-      [3000, 'redis-replica-2', 'stopped'], [2000.001, 'redis-replica-1', 'killed'], [3000, 'redis-replica-2', 'killed'],
+      [3000, 'redis-replica-2', 'stopped'],
+      [2000.001, 'redis-replica-1', 'killed'],
+      [3000, 'redis-replica-2', 'killed'],
     ]);
     expect(outcome.seen('pause', 'kill')).toEqual([
-      '2000.001 kill redis-replica-1', '3000 pause redis-replica-2', '3000 kill redis-replica-2']);
+      '2000.001 kill redis-replica-1',
+      '3000 pause redis-replica-2',
+      '3000 kill redis-replica-2',
+    ]);
   });
 
   test('behind the n-th note that matches, after a delay', () => {
-    const linked: PlanEntry = { when: { after: { kind: 'note.sync', fields: { state: 'connected' } }, nth: 2, delayMs: 250 }, do: 'kill', target: 'redis-replica-1' };
+    const linked: PlanEntry = {
+      when: { after: { kind: 'note.sync', fields: { state: 'connected' } }, nth: 2, delayMs: 250 },
+      do: 'kill',
+      target: 'redis-replica-1',
+    };
     const outcome = run(linked);
     const notes: number[] = [];
-    runScenario(withPlan(SCENARIO, [linked], DURATION_MS, SETTLING_MS), 5, { sink: { record: ({ kind, at, detail }) => {
-      const note = detail?.['note'] as { kind?: string; state?: string } | undefined;
-      if (kind === 'note' && note?.kind === 'sync' && note.state === 'connected') notes.push(at);
-    } } });
+    runScenario(withPlan(SCENARIO, [linked], DURATION_MS, SETTLING_MS), 5, {
+      sink: {
+        record: ({ kind, at, detail }) => {
+          const note = detail?.['note'] as { kind?: string; state?: string } | undefined;
+          if (kind === 'note' && note?.kind === 'sync' && note.state === 'connected') notes.push(at);
+        },
+      },
+    });
     expect(strikeOf(outcome).atMs).toBe((notes[1] as number) / 1000 + 250);
   });
 
   test('a pattern may name the node', () => {
     const outcome = run({
-      when: { after: { kind: 'note.history', node: 'redis-replica-2', fields: { reason: 'full-sync' } } }, do: 'pause', target: 'redis-replica-2', forMs: 10,
+      when: { after: { kind: 'note.history', node: 'redis-replica-2', fields: { reason: 'full-sync' } } },
+      do: 'pause',
+      target: 'redis-replica-2',
+      forMs: 10,
     });
     expect(strikeOf(outcome)).toMatchObject({ resolved: 'redis-replica-2' });
     expect(strikeOf(outcome).atMs).toBeGreaterThan(0);
@@ -71,8 +96,12 @@ describe('ends', () => {
 
   test('a kill with forMs: it stays dead for so long, whatever its policy, and starts again', () => {
     const outcome = run({ when: { atMs: 2000 }, do: 'kill', target: 'redis-replica-1', forMs: 3000 });
-    expect(outcome.seen('kill', 'start').filter((line) => line.endsWith(' redis-replica-1')).map((line) => line.split(' ').slice(0, 2).join(' ')))
-      .toEqual(['0 start', '2000 kill', '5000 start']);
+    expect(
+      outcome
+        .seen('kill', 'start')
+        .filter((line) => line.endsWith(' redis-replica-1'))
+        .map((line) => line.split(' ').slice(0, 2).join(' ')),
+    ).toEqual(['0 start', '2000 kill', '5000 start']);
     expect(outcome.report.nodes.find(({ name }) => name === 'redis-replica-1')?.state).toBe('running');
   });
 
@@ -90,7 +119,9 @@ describe('ends', () => {
   test('a machine without power is on again, but starts only what its policy starts', () => {
     const outcome = run({ when: { atMs: 2000 }, do: 'power', target: 'redis-replica-1' });
     expect(outcome.seen('power', 'up').map((line) => line.replace(/ machine\//, ' '))).toEqual([
-      '2000 power redis-replica-1', `${DURATION_MS} up redis-replica-1`]);
+      '2000 power redis-replica-1',
+      `${DURATION_MS} up redis-replica-1`,
+    ]);
     expect(outcome.report.nodes.find(({ name }) => name === 'redis-replica-1')?.state).toBe('dead');
   });
 
@@ -110,9 +141,15 @@ describe('ends', () => {
 describe('not exercised', () => {
   test.each<[string, PlanEntry]>([
     ['a role without anybody', { when: { atMs: 2000 }, do: 'kill', target: 'replica 3' }],
-    ['a pattern that never came', { when: { after: { kind: 'note.mark', fields: { name: 'never' } } }, do: 'kill', target: 'redis-main' }],
+    [
+      'a pattern that never came',
+      { when: { after: { kind: 'note.mark', fields: { name: 'never' } } }, do: 'kill', target: 'redis-main' },
+    ],
     ['a time behind the end of settling', { when: { atMs: 100_000 }, do: 'kill', target: 'redis-main' }],
-    ['a partition with an empty side', { when: { atMs: 2000 }, do: 'partition', with: { groups: [['replica 3'], ['redis-main']] } }],
+    [
+      'a partition with an empty side',
+      { when: { atMs: 2000 }, do: 'partition', with: { groups: [['replica 3'], ['redis-main']] } },
+    ],
   ])('%s makes the run fail', (_name, entry) => {
     const { report, strikes } = run(entry);
     expect(strikes[0]).toMatchObject({ resolved: null });
@@ -123,7 +160,11 @@ describe('not exercised', () => {
   test('a pattern that comes only during settling strikes no more', () => {
     const outcome = run(
       { when: { atMs: 11_900 }, do: 'pause', target: 'redis-main' },
-      { when: { after: { kind: 'note.replica', fields: { event: 'online' } }, nth: 99 }, do: 'kill', target: 'redis-main' },
+      {
+        when: { after: { kind: 'note.replica', fields: { event: 'online' } }, nth: 99 },
+        do: 'kill',
+        target: 'redis-main',
+      },
     );
     expect(strikeOf(outcome, 1).atMs).toBeNull();
   });
@@ -141,7 +182,13 @@ describe('actions', () => {
       { when: { atMs: 3300 }, do: 'start', target: 'redis-main' },
     );
     expect(outcome.strikes.map((strike) => strike.outcome)).toEqual([
-      'nil', "READONLY You can't write against a read only replica.", 'OK', 'killed', 'refused', 'runs already', 'started',
+      'nil',
+      "READONLY You can't write against a read only replica.",
+      'OK',
+      'killed',
+      'refused',
+      'runs already',
+      'started',
     ]);
   });
 });
@@ -151,24 +198,63 @@ describe('plans that cannot be', () => {
   const waiting = (after: EventPattern): PlanEntry => ({ when: { after }, do: 'kill', target: 'redis-main' });
   test.each<[PlanEntry, string]>([
     [{ when: { atMs: 1 }, do: 'explode', target: 'redis-main' }, "plan[0].do: no fault or action is called 'explode'"],
-    [{ when: at, do: 'powr', target: 'redis-main' }, "plan[0].do: no fault or action is called 'powr'; did you mean power? There are power, kill, pause"],
+    [
+      { when: at, do: 'powr', target: 'redis-main' },
+      "plan[0].do: no fault or action is called 'powr'; did you mean power? There are power, kill, pause",
+    ],
     [{ when: { atMs: 1 }, do: 'kill' }, "plan[0].target: 'kill' needs a target"],
-    [{ when: { atMs: 1 }, do: 'follow', target: 'redis-main' }, 'plan[0].with.primary: is missing: it must be a name or a role'],
-    [{ when: { atMs: 1 }, do: 'kill', target: 'nobody' }, "plan[0].target: no process, machine or role is called 'nobody'"],
-    [{ when: at, do: 'kill', target: 'redis-man' }, "'redis-man'; did you mean redis-main? There are redis-main, redis-replica-1"],
+    [
+      { when: { atMs: 1 }, do: 'follow', target: 'redis-main' },
+      'plan[0].with.primary: is missing: it must be a name or a role',
+    ],
+    [
+      { when: { atMs: 1 }, do: 'kill', target: 'nobody' },
+      "plan[0].target: no process, machine or role is called 'nobody'",
+    ],
+    [
+      { when: at, do: 'kill', target: 'redis-man' },
+      "'redis-man'; did you mean redis-main? There are redis-main, redis-replica-1",
+    ],
     [{ when: at, do: 'kill', target: 'the prinary' }, "'the prinary'; did you mean the primary"],
-    [{ when: at, do: 'kill', target: 'the primary as C9 believes' }, "no client or sentinel is called 'C9'; did you mean C1 or C2 or C3"],
-    [{ when: at, do: 'partition', with: { groups: [['zone zone-x'], ['the others']] } }, "plan[0].with.groups: 'zone zone-x': no zone is called 'zone-x'"],
-    [{ when: at, do: 'follow', target: 'redis-main', with: { primary: 'redis-replica-3' } }, "plan[0].with.primary: no process, machine or role is called"],
+    [
+      { when: at, do: 'kill', target: 'the primary as C9 believes' },
+      "no client or sentinel is called 'C9'; did you mean C1 or C2 or C3",
+    ],
+    [
+      { when: at, do: 'partition', with: { groups: [['zone zone-x'], ['the others']] } },
+      "plan[0].with.groups: 'zone zone-x': no zone is called 'zone-x'",
+    ],
+    [
+      { when: at, do: 'follow', target: 'redis-main', with: { primary: 'redis-replica-3' } },
+      'plan[0].with.primary: no process, machine or role is called',
+    ],
     [{ when: at, do: 'promote', target: 'redis-main', forMs: 5000 }, "plan[0].forMs: 'promote' takes none"],
-    [{ when: at, do: 'slow', target: 'redis-main', with: { times: 5, tmes: 6 } }, "plan[0].with: no parameter of 'slow' is called 'tmes'; did you mean times? There are times"],
-    [{ when: at, do: 'follow', target: 'redis-main', with: { primry: 'redis-replica-1' } }, "no parameter of 'follow' is called 'primry'; did you mean primary"],
-    [{ when: at, do: 'kill', target: 'redis-main', with: { signal: 9 } }, "plan[0].with: no parameter of 'kill' is called 'signal'; there is none"],
+    [
+      { when: at, do: 'slow', target: 'redis-main', with: { times: 5, tmes: 6 } },
+      "plan[0].with: no parameter of 'slow' is called 'tmes'; did you mean times? There are times",
+    ],
+    [
+      { when: at, do: 'follow', target: 'redis-main', with: { primry: 'redis-replica-1' } },
+      "no parameter of 'follow' is called 'primry'; did you mean primary",
+    ],
+    [
+      { when: at, do: 'kill', target: 'redis-main', with: { signal: 9 } },
+      "plan[0].with: no parameter of 'kill' is called 'signal'; there is none",
+    ],
     [{ when: at, do: 'slow', target: 'redis-main', with: { times: 'ten' } }, 'plan[0].with.times: must be a number'],
     [{ when: at, do: 'clog', with: { delayMs: 5 } }, "plan[0]: 'clog' needs a target, or with.from"],
-    [waiting({ kind: 'note.leadr' }), "plan[0].when.after.kind: no event is called 'note.leadr'; did you mean note.leader"],
-    [waiting({ kind: 'note.role', fields: { rol: 'primary' } }), "plan[0].when.after.fields: no field of note.role is called 'rol'; did you mean role"],
-    [waiting({ kind: 'note.role', node: 'redis-man' }), "plan[0].when.after.node: no process is called 'redis-man'; did you mean redis-main"],
+    [
+      waiting({ kind: 'note.leadr' }),
+      "plan[0].when.after.kind: no event is called 'note.leadr'; did you mean note.leader",
+    ],
+    [
+      waiting({ kind: 'note.role', fields: { rol: 'primary' } }),
+      "plan[0].when.after.fields: no field of note.role is called 'rol'; did you mean role",
+    ],
+    [
+      waiting({ kind: 'note.role', node: 'redis-man' }),
+      "plan[0].when.after.node: no process is called 'redis-man'; did you mean redis-main",
+    ],
   ])('%j', (entry, message) => {
     expect(() => run(entry)).toThrow(ScenarioError);
     expect(() => run(entry)).toThrow(message);
@@ -183,6 +269,8 @@ describe('plans that cannot be', () => {
   test('an expected check that nobody knows is answered with the nearest, and makes the run fail', () => {
     const scenario = withPlan(SCENARIO, [], DURATION_MS, SETTLING_MS);
     const { failures } = runScenario({ ...scenario, expects: { verdicts: { convergense: 'holds' } } }, 5);
-    expect(failures).toEqual([expect.stringContaining("no check is called 'convergense'; did you mean convergence? There are clients-served")]);
+    expect(failures).toEqual([
+      expect.stringContaining("no check is called 'convergense'; did you mean convergence? There are clients-served"),
+    ]);
   });
 });

@@ -17,7 +17,11 @@ interface Spec {
 
 const parts = (specs: readonly Spec[], beliefs: Readonly<Record<string, string>> = {}): WorldParts => {
   const views = specs.map(({ name, role, offset = 0, state = 'running' }, index) => {
-    const process = { name, state, machine: { name: `${name}-machine`, address: `10.0.0.${index + 1}`, processes: [] as SimProcess[] } };
+    const process = {
+      name,
+      state,
+      machine: { name: `${name}-machine`, address: `10.0.0.${index + 1}`, processes: [] as SimProcess[] },
+    };
     process.machine.processes.push(process as unknown as SimProcess);
     const view = new NodeView(process as unknown as SimProcess, 6379);
     view.role = role;
@@ -25,21 +29,35 @@ const parts = (specs: readonly Spec[], beliefs: Readonly<Record<string, string>>
     return view;
   });
   return {
-    views, sentinels: [], cluster: { nodes: [] }, sentinelLeader: () => null, beliefs: new Map(Object.entries(beliefs)),
+    views,
+    sentinels: [],
+    cluster: { nodes: [] },
+    sentinelLeader: () => null,
+    beliefs: new Map(Object.entries(beliefs)),
     processes: new Map(views.map((view) => [view.name, view.process])),
     machines: new Map(views.map((view) => [view.process.machine.name, view.process.machine as Machine])),
   } as unknown as WorldParts;
 };
 
 const nodes: readonly Spec[] = [
-  { name: 'a', role: 'replica', offset: 10 }, { name: 'b', role: 'primary', offset: 50 }, { name: 'c', role: 'replica', offset: 40 },
-  { name: 'd', role: 'replica', offset: 40 }, { name: 'e', role: null, state: 'dead' },
+  { name: 'a', role: 'replica', offset: 10 },
+  { name: 'b', role: 'primary', offset: 50 },
+  { name: 'c', role: 'replica', offset: 40 },
+  { name: 'd', role: 'replica', offset: 40 },
+  { name: 'e', role: null, state: 'dead' },
 ];
 
 describe('targets', () => {
   test.each([
-    ['the primary', 'b'], ['a replica', 'a'], ['replica 1', 'a'], ['replica 2', 'c'], ['replica 3', 'd'],
-    ['the most advanced replica', 'c'], ['the least advanced replica', 'a'], ['e', 'e'], ['c-machine', 'c'],
+    ['the primary', 'b'],
+    ['a replica', 'a'],
+    ['replica 1', 'a'],
+    ['replica 2', 'c'],
+    ['replica 3', 'd'],
+    ['the most advanced replica', 'c'],
+    ['the least advanced replica', 'a'],
+    ['e', 'e'],
+    ['c-machine', 'c'],
   ])('%s', (target, name) => expect(resolveProcess(parts(nodes), target)?.name).toBe(name));
 
   test.each(['replica 4', 'the primary as C9 believes'])('%s is nobody', (target) => {
@@ -49,14 +67,22 @@ describe('targets', () => {
 
   test('the dead have no role', () => {
     const dead = parts([{ name: 'a', role: 'primary', state: 'dead' }]);
-    for (const target of ['the primary', 'a replica', 'the most advanced replica']) expect(resolveProcess(dead, target)).toBeNull();
+    for (const target of ['the primary', 'a replica', 'the most advanced replica'])
+      expect(resolveProcess(dead, target)).toBeNull();
     // But a name is a name.
     expect(resolveProcess(dead, 'a')?.name).toBe('a');
   });
 
   test('a paused process still has its role; of two primaries the first by name is taken', () => {
-    expect(resolveProcess(parts([{ name: 'a', role: 'primary', state: 'paused' }, { name: 'b', role: 'primary' }]), 'the primary')?.name)
-      .toBe('a');
+    expect(
+      resolveProcess(
+        parts([
+          { name: 'a', role: 'primary', state: 'paused' },
+          { name: 'b', role: 'primary' },
+        ]),
+        'the primary',
+      )?.name,
+    ).toBe('a');
   });
 
   test('whom a client believes to be the primary, right or wrong', () => {
@@ -71,10 +97,13 @@ describe('targets', () => {
     expect(resolveMachine(world, 'the primary')?.name).toBe('b-machine');
   });
 
-  test.each(['nobody', 'replica 0', 'replica 1000', 'The primary', 'the primary as  believes '])('%j is no target', (target) => {
-    expect(() => resolveProcess(parts(nodes), target)).toThrow(ScenarioError);
-    expect(bytes(target)).toBe(target);
-  });
+  test.each(['nobody', 'replica 0', 'replica 1000', 'The primary', 'the primary as  believes '])(
+    '%j is no target',
+    (target) => {
+      expect(() => resolveProcess(parts(nodes), target)).toThrow(ScenarioError);
+      expect(bytes(target)).toBe(target);
+    },
+  );
 });
 
 describe('sentinels as targets', () => {
@@ -86,11 +115,16 @@ describe('sentinels as targets', () => {
     });
     return { ...parts(nodes), sentinels, sentinelLeader: () => sentinels.find((view) => view.name === leader) ?? null };
   };
-  const names = (world: WorldParts, target: string): readonly string[] => resolveProcesses(world, target).map(({ name }) => name);
+  const names = (world: WorldParts, target: string): readonly string[] =>
+    resolveProcesses(world, target).map(({ name }) => name);
   const all = (count: number): SimProcess['state'][] => Array.from({ length: count }, () => 'running');
 
   test.each([
-    [1, [], ['s1']], [2, [], ['s1', 's2']], [3, ['s1'], ['s2', 's3']], [4, ['s1'], ['s2', 's3', 's4']], [5, ['s1', 's2'], ['s3', 's4', 's5']],
+    [1, [], ['s1']],
+    [2, [], ['s1', 's2']],
+    [3, ['s1'], ['s2', 's3']],
+    [4, ['s1'], ['s2', 's3', 's4']],
+    [5, ['s1', 's2'], ['s3', 's4', 's5']],
   ])('of %i a minority and a majority, which never overlap', (count, minority, majority) => {
     expect(names(watched(all(count)), 'a minority of the sentinels')).toEqual(minority);
     expect(names(watched(all(count)), 'a majority of the sentinels')).toEqual(majority);
@@ -105,7 +139,11 @@ describe('sentinels as targets', () => {
     expect(names(world, 'sentinel 3')).toEqual(['s4']);
     expect(names(world, 'sentinel 4')).toEqual([]);
     expect(resolveProcess(world, 'the sentinels')?.name).toBe('s2');
-    expect(resolveMachines(world, 'the sentinels').map(({ name }) => name)).toEqual(['s2-machine', 's3-machine', 's4-machine']);
+    expect(resolveMachines(world, 'the sentinels').map(({ name }) => name)).toEqual([
+      's2-machine',
+      's3-machine',
+      's4-machine',
+    ]);
   });
 
   test('the leader, while there is one and it lives', () => {
@@ -115,7 +153,8 @@ describe('sentinels as targets', () => {
   });
 
   test('none are deployed: nobody', () => {
-    for (const target of ['a sentinel', 'a minority of the sentinels', 'the sentinel leader']) expect(names(parts(nodes), target)).toEqual([]);
+    for (const target of ['a sentinel', 'a minority of the sentinels', 'the sentinel leader'])
+      expect(names(parts(nodes), target)).toEqual([]);
     expect(() => resolveProcesses(parts(nodes), 'all sentinels')).toThrow(ScenarioError);
   });
 });

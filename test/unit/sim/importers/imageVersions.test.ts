@@ -2,30 +2,49 @@ import { expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../sim/importers/deployment/importDeployment.ts';
 import { ImageVersions } from '../../../../sim/importers/imageVersions.ts';
 
-const versionOf = (product: 'redis' | 'valkey', tag: string): string => new ImageVersions(null).of({ product, tag }).version ?? 'redis-7.0';
+const versionOf = (product: 'redis' | 'valkey', tag: string): string =>
+  new ImageVersions(null).of({ product, tag }).version ?? 'redis-7.0';
 
 test.each([
-  ['redis', '6.2-alpine', 'redis-7.0'], ['redis', '7.0.15', 'redis-7.0'], ['redis', '7.2.5-debian-12-r0', 'redis-7.2'], ['redis', '7', 'redis-7.4'], ['redis', '7.4', 'redis-7.4'],
-  ['redis', '8.0.1', 'redis-8.2'], ['redis', '8.4-alpine', 'redis-8.2'], ['redis', '8.6.2', 'redis-8.8'], ['redis', '8', 'redis-8.8'], ['redis', '10.0', 'redis-8.8'], ['redis', 'latest', 'redis-8.8'],
-  ['redis', '', 'redis-8.8'], ['redis', 'alpine', 'redis-8.8'],
-  ['valkey', '7.2', 'redis-7.2'], ['valkey', '8.1-bookworm', 'valkey-8'], ['valkey', '9', 'valkey-9'], ['valkey', 'latest', 'valkey-9'],
+  ['redis', '6.2-alpine', 'redis-7.0'],
+  ['redis', '7.0.15', 'redis-7.0'],
+  ['redis', '7.2.5-debian-12-r0', 'redis-7.2'],
+  ['redis', '7', 'redis-7.4'],
+  ['redis', '7.4', 'redis-7.4'],
+  ['redis', '8.0.1', 'redis-8.2'],
+  ['redis', '8.4-alpine', 'redis-8.2'],
+  ['redis', '8.6.2', 'redis-8.8'],
+  ['redis', '8', 'redis-8.8'],
+  ['redis', '10.0', 'redis-8.8'],
+  ['redis', 'latest', 'redis-8.8'],
+  ['redis', '', 'redis-8.8'],
+  ['redis', 'alpine', 'redis-8.8'],
+  ['valkey', '7.2', 'redis-7.2'],
+  ['valkey', '8.1-bookworm', 'valkey-8'],
+  ['valkey', '9', 'valkey-9'],
+  ['valkey', 'latest', 'valkey-9'],
 ] as const)('%s:%s runs as %s', (product, tag, version) => expect(versionOf(product, tag)).toBe(version));
 
-const COMPOSE = 'services:\n  a: { image: "redis:7.2" }\n  b: { image: "redis", command: redis-server --replicaof a 6379 }\n  c: { image: "redis:6.2", command: redis-server --replicaof a 6379 }\n';
+const COMPOSE =
+  'services:\n  a: { image: "redis:7.2" }\n  b: { image: "redis", command: redis-server --replicaof a 6379 }\n  c: { image: "redis:6.2", command: redis-server --replicaof a 6379 }\n';
 
 test('each server has the version of its image, and what that leaves open is told', () => {
   const { processes, notes } = importDeployment([{ file: 'a.yaml', text: COMPOSE }], noOtherFiles);
   expect(processes.map(({ version }) => version)).toEqual(['redis-7.2', 'redis-8.8', undefined]);
   expect(notes?.slice(0, 3)).toEqual([
-    'runs as Redis 7.0, Redis 7.2, Redis 8.8, as the images say', 'redis without a tag does not say which version that is; taken to be Redis 8.8',
+    'runs as Redis 7.0, Redis 7.2, Redis 8.8, as the images say',
+    'redis without a tag does not say which version that is; taken to be Redis 8.8',
     'Redis 6.2 runs as Redis 7.0, and differs from it: repl-diskless-sync off by default, one AOF file instead of a directory, no hostnames in clusters',
   ]);
 });
 
 test('one version for all', () => {
-  const as = (version: 'redis-7.0' | 'valkey-9') => importDeployment([{ file: 'a.yaml', text: COMPOSE }], noOtherFiles, [], { as: version });
+  const as = (version: 'redis-7.0' | 'valkey-9') =>
+    importDeployment([{ file: 'a.yaml', text: COMPOSE }], noOtherFiles, [], { as: version });
   expect(as('valkey-9').processes.map(({ version }) => version)).toEqual(['valkey-9', 'valkey-9', 'valkey-9']);
   expect(as('valkey-9').notes?.[0]).toBe('everything runs as Valkey 9');
   expect(as('redis-7.0').processes.every((process) => !('version' in process))).toBe(true);
-  expect(as('redis-7.0').notes?.[0]).toBe('everything runs as Redis 7.0.15, whatever the images say; --as has another version');
+  expect(as('redis-7.0').notes?.[0]).toBe(
+    'everything runs as Redis 7.0.15, whatever the images say; --as has another version',
+  );
 });

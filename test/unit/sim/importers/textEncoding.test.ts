@@ -7,12 +7,22 @@ const TEXT = '# 배포 파일입니다\nservices: {}\n';
 const little = (text: string): Buffer => Buffer.from(text, 'utf16le');
 
 test.each<[string, Uint8Array, string]>([
-  ['UTF-8', Buffer.from(TEXT), 'utf-8'], ['with a mark', Buffer.from(`\uFEFF${TEXT}`), 'utf-8'],
-  ['UTF-16 of PowerShell', little(`\uFEFF${TEXT}`), 'utf-16le'], ['big-endian', little(`\uFEFF${TEXT}`).swap16(), 'utf-16be'],
-  ['UTF-16 without a mark', little('a: 1\n'), 'utf-16le'], ['nothing', new Uint8Array(), 'utf-8'],
+  ['UTF-8', Buffer.from(TEXT), 'utf-8'],
+  ['with a mark', Buffer.from(`\uFEFF${TEXT}`), 'utf-8'],
+  ['UTF-16 of PowerShell', little(`\uFEFF${TEXT}`), 'utf-16le'],
+  ['big-endian', little(`\uFEFF${TEXT}`).swap16(), 'utf-16be'],
+  ['UTF-16 without a mark', little('a: 1\n'), 'utf-16le'],
+  ['nothing', new Uint8Array(), 'utf-8'],
 ])('%s', (_what, bytes, encoding) => expect(encodingOf(bytes)).toBe(encoding));
 
-test.each([['services:\n  a:\u00a0{ image: redis }', 2], ['a:\n  b: 1\n\u00a0 c: 2', 3]])('a space that does not break is named: %j', (text, line) =>
-  expect(refusalOf(() => readYaml(text, 'c.yaml'))).toBe(`c.yaml:${line}: YAML: has a non-breaking space (U+00A0) where a common one belongs; type it anew`));
+test.each([
+  ['services:\n  a:\u00a0{ image: redis }', 2],
+  ['a:\n  b: 1\n\u00a0 c: 2', 3],
+])('a space that does not break is named: %j', (text, line) =>
+  expect(refusalOf(() => readYaml(text, 'c.yaml'))).toBe(
+    `c.yaml:${line}: YAML: has a non-breaking space (U+00A0) where a common one belongs; type it anew`,
+  ),
+);
 
-test('within a value it is a letter like any other', () => expect(readYaml('a: "x:\u00a0y"\nb: x # z:\u00a0', 'c.yaml')).toMatchObject({ kind: 'map' }));
+test('within a value it is a letter like any other', () =>
+  expect(readYaml('a: "x:\u00a0y"\nb: x # z:\u00a0', 'c.yaml')).toMatchObject({ kind: 'map' }));

@@ -5,7 +5,11 @@ import { CONFIG_FILE, configText, prepareConfigFile } from '../../../../sim/mach
 import { DataDirectory } from '../../../../sim/disk/dataDirectory.ts';
 import { Streams } from '../../../../sim/random/streams.ts';
 
-const DIRECTIVES = [['save', ''], ['maxclients', '500'], ['replicaof', 'main', '6379']];
+const DIRECTIVES = [
+  ['save', ''],
+  ['maxclients', '500'],
+  ['replicaof', 'main', '6379'],
+];
 const FIRST = 'save ""\nmaxclients 500\nreplicaof main 6379\n';
 
 /** A directory whose file the last start left as `text`. */
@@ -37,11 +41,18 @@ describe('at the next start', () => {
   test('kept: it stays', () => expect(prepareConfigFile(leftBehind(rewritten), 'kept', DIRECTIVES)).toBe(rewritten));
 
   test('set: lines that are there are replaced, surplus ones go, others are neither touched nor added', () => {
-    expect(prepareConfigFile(leftBehind(rewritten), 'set', DIRECTIVES)).toBe('# mine\nmaxclients 500\n\nreplicaof main 6379\nhz 20\n');
+    expect(prepareConfigFile(leftBehind(rewritten), 'set', DIRECTIVES)).toBe(
+      '# mine\nmaxclients 500\n\nreplicaof main 6379\nhz 20\n',
+    );
     expect(prepareConfigFile(leftBehind('hz 20\n'), 'set', DIRECTIVES)).toBe('hz 20\n');
   });
 });
 
 test('words that would not be read back as they are get quotes', () => {
-  expect(configText([['requirepass', 'a b"c\\'], ['masterauth', "it's"]])).toBe('requirepass "a b\\"c\\\\"\nmasterauth "it\'s"\n');
+  expect(
+    configText([
+      ['requirepass', 'a b"c\\'],
+      ['masterauth', "it's"],
+    ]),
+  ).toBe('requirepass "a b\\"c\\\\"\nmasterauth "it\'s"\n');
 });

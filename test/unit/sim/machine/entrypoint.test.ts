@@ -1,4 +1,6 @@
-/** Entrypoints in a small world: sentinels that answer or not, ports that open or not, and the directives that come out. */
+/**
+ * Entrypoints in a small world: sentinels that answer or not, ports that open or not, and the directives that come out.
+ */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { ReplyDecoder, encodeReply } from '../../../../engine/index.ts';
@@ -14,42 +16,77 @@ type Directives = ProcessSpec['directives'];
 const SENTINEL_PORT = 26379;
 
 /** Answers every request with the address; null: it knows none. */
-const sentinelThatSays = (address: readonly [string, number] | null, heard: string[] = []): Program => (host) => {
-  const answer = address === null ? null : [bytes(address[0]), bytes(String(address[1]))];
-  host.listen(bytes(''), SENTINEL_PORT, (connection) => {
-    const decoder = new ReplyDecoder();
-    return {
-      onData: (chunk: Bytes): void => {
-        decoder.push(chunk);
-        for (let request = decoder.next(); request !== undefined; request = decoder.next()) {
-          heard.push(String(request));
-          connection.write(encodeReply(answer, 2));
-        }
+const sentinelThatSays =
+  (address: readonly [string, number] | null, heard: string[] = []): Program =>
+  (host) => {
+    const answer = address === null ? null : [bytes(address[0]), bytes(String(address[1]))];
+    host.listen(
+      bytes(''),
+      SENTINEL_PORT,
+      (connection) => {
+        const decoder = new ReplyDecoder();
+        return {
+          onData: (chunk: Bytes): void => {
+            decoder.push(chunk);
+            for (let request = decoder.next(); request !== undefined; request = decoder.next()) {
+              heard.push(String(request));
+              connection.write(encodeReply(answer, 2));
+            }
+          },
+          onWritable: () => undefined,
+          onClose: () => undefined,
+        };
       },
-      onWritable: () => undefined,
-      onClose: () => undefined,
-    };
-  }, () => undefined);
-};
+      () => undefined,
+    );
+  };
 
-const openPort = (port: number, afterMs: number): Program => (host) => {
-  host.setTimer(afterMs as never, () => {
-    host.listen(bytes(''), port, () => ({ onData: () => {}, onWritable: () => {}, onClose: () => {} }), () => undefined);
-  });
-};
+const openPort =
+  (port: number, afterMs: number): Program =>
+  (host) => {
+    host.setTimer(afterMs as never, () => {
+      host.listen(
+        bytes(''),
+        port,
+        () => ({ onData: () => {}, onWritable: () => {}, onClose: () => {} }),
+        () => undefined,
+      );
+    });
+  };
 
 const ask: AskSentinels = {
-  primaryName: 'mymain', sentinels: ['machine-s1:26379', 'machine-s2:26379'], password: null, tries: 1, pauseMs: 5000,
+  primaryName: 'mymain',
+  sentinels: ['machine-s1:26379', 'machine-s2:26379'],
+  password: null,
+  tries: 1,
+  pauseMs: 5000,
   otherwise: 'exit',
 };
 
 const node: ProcessSpec = {
-  name: 'n1', kind: 'redis', machine: 'machine-n1', port: 6379, aliases: ['node-one'],
-  directives: [['appendonly', 'yes'], ['replicaof', '10.0.0.9', '6379']], restart: 'no', persistentData: false, origin: 'test',
+  name: 'n1',
+  kind: 'redis',
+  machine: 'machine-n1',
+  port: 6379,
+  aliases: ['node-one'],
+  directives: [
+    ['appendonly', 'yes'],
+    ['replicaof', '10.0.0.9', '6379'],
+  ],
+  restart: 'no',
+  persistentData: false,
+  origin: 'test',
 };
 
 /** One without files, whose runtime knows nobody. */
-const containerOn = (address: Bytes): Container => ({ address, read: () => null, write: () => undefined, addressOf: () => null, sentinelConf: () => null, served: (places) => places });
+const containerOn = (address: Bytes): Container => ({
+  address,
+  read: () => null,
+  write: () => undefined,
+  addressOf: () => null,
+  sentinelConf: () => null,
+  served: (places) => places,
+});
 
 interface Outcome {
   world: World;
@@ -58,7 +95,12 @@ interface Outcome {
 }
 
 /** Runs the entrypoint beside other processes, each on its own machine from 10.0.0.1 on; it comes last. */
-const run = (spec: ProcessSpec, others: Readonly<Record<string, Program>>, seconds: number, startsBefore = 1): Outcome => {
+const run = (
+  spec: ProcessSpec,
+  others: Readonly<Record<string, Program>>,
+  seconds: number,
+  startsBefore = 1,
+): Outcome => {
   const world = makeWorld(3);
   for (const [name, program] of Object.entries(others)) {
     const process = world.process(name, program);
@@ -70,10 +112,13 @@ const run = (spec: ProcessSpec, others: Readonly<Record<string, Program>>, secon
   const machine = world.machine('machine-n1');
   const process = new SimProcess(machine, {
     name: 'n1',
-    program: (host) => runEntrypoint(host, spec, containerOn(machine.address), startsBefore === 0, (directives) => {
-      started.push({ directives, atMs: Math.floor(world.kernel.now / 1000) });
-    }),
-    onExit: (_, end) => { ends.push(end); },
+    program: (host) =>
+      runEntrypoint(host, spec, containerOn(machine.address), startsBefore === 0, (directives) => {
+        started.push({ directives, atMs: Math.floor(world.kernel.now / 1000) });
+      }),
+    onExit: (_, end) => {
+      ends.push(end);
+    },
   });
   process.start();
   world.run(seconds);
@@ -85,14 +130,20 @@ const EXIT: ProcessEnd = { kind: 'exit', status: 1 };
 describe('runEntrypoint', () => {
   test('starts at once without an entrypoint, and at the first start with one', () => {
     const asking = { ...node, entrypoint: { ask, waitForPrimaryMs: 30_000 } };
-    for (const [spec, startsBefore] of [[node, 1], [asking, 0]] as const) {
+    for (const [spec, startsBefore] of [
+      [node, 1],
+      [asking, 0],
+    ] as const) {
       const { started, ends } = run(spec, {}, 60, startsBefore);
       expect(started).toEqual([{ directives: node.directives, atMs: 0 }]);
       expect(ends).toEqual([]);
     }
   });
 
-  test.each<[string | null, Directives]>([['127.0.0.1:6379', [['replicaof', '127.0.0.1', '6379']]], [null, []]])('forgets an order at a later start, and follows %s', (follows, last) => {
+  test.each<[string | null, Directives]>([
+    ['127.0.0.1:6379', [['replicaof', '127.0.0.1', '6379']]],
+    [null, []],
+  ])('forgets an order at a later start, and follows %s', (follows, last) => {
     const ordered = { ...node, entrypoint: { ask: null, waitForPrimaryMs: 0, follows } };
     expect(run(ordered, {}, 5, 0).started[0]?.directives).toEqual(node.directives);
     expect(run(ordered, {}, 5).started[0]?.directives).toEqual([['appendonly', 'yes'], ...last]);
@@ -100,28 +151,45 @@ describe('runEntrypoint', () => {
 
   test('follows whom the first sentinel that knows names', () => {
     const heard: string[] = [];
-    const { started } = run({ ...node, entrypoint: { ask, waitForPrimaryMs: 0 } }, {
-      s1: sentinelThatSays(null), s2: sentinelThatSays(['10.0.0.7', 6380], heard),
-    }, 5);
-    expect(started.map(({ directives }) => directives)).toEqual([[['appendonly', 'yes'], ['replicaof', '10.0.0.7', '6380']]]);
+    const { started } = run(
+      { ...node, entrypoint: { ask, waitForPrimaryMs: 0 } },
+      { s1: sentinelThatSays(null), s2: sentinelThatSays(['10.0.0.7', 6380], heard) },
+      5,
+    );
+    expect(started.map(({ directives }) => directives)).toEqual([
+      [
+        ['appendonly', 'yes'],
+        ['replicaof', '10.0.0.7', '6380'],
+      ],
+    ]);
     expect(heard).toEqual(['SENTINEL,get-master-addr-by-name,mymain']);
   });
 
   test.each(['10.0.0.2', 'n1', 'node-one'])('is the primary when they name itself (%s)', (own) => {
-    const { started } = run({ ...node, entrypoint: { ask, waitForPrimaryMs: 30_000 } }, { s1: sentinelThatSays([own, 6379]) }, 5);
+    const { started } = run(
+      { ...node, entrypoint: { ask, waitForPrimaryMs: 30_000 } },
+      { s1: sentinelThatSays([own, 6379]) },
+      5,
+    );
     expect(started.map(({ directives }) => directives)).toEqual([[['appendonly', 'yes']]]);
   });
 
   test('is not the primary when they name its machine with another port', () => {
-    const { started } = run({ ...node, entrypoint: { ask, waitForPrimaryMs: 0 } }, { s1: sentinelThatSays(['n1', 6380]) }, 5);
+    const { started } = run(
+      { ...node, entrypoint: { ask, waitForPrimaryMs: 0 } },
+      { s1: sentinelThatSays(['n1', 6380]) },
+      5,
+    );
     expect(started[0]?.directives).toContainEqual(['replicaof', 'n1', '6380']);
   });
 
   test('says the password first', () => {
     const heard: string[] = [];
-    run({ ...node, entrypoint: { ask: { ...ask, password: 'tell' }, waitForPrimaryMs: 0 } }, {
-      s1: sentinelThatSays(['10.0.0.7', 6379], heard),
-    }, 5);
+    run(
+      { ...node, entrypoint: { ask: { ...ask, password: 'tell' }, waitForPrimaryMs: 0 } },
+      { s1: sentinelThatSays(['10.0.0.7', 6379], heard) },
+      5,
+    );
     expect(heard[0]).toBe('AUTH,tell');
   });
 
@@ -136,27 +204,42 @@ describe('runEntrypoint', () => {
   });
 
   test('takes itself for the primary when nobody knows, if the chart has it so', () => {
-    const { started, ends } = run({ ...node, entrypoint: { ask: { ...ask, otherwise: 'primary' }, waitForPrimaryMs: 0 } }, {}, 5);
+    const { started, ends } = run(
+      { ...node, entrypoint: { ask: { ...ask, otherwise: 'primary' }, waitForPrimaryMs: 0 } },
+      {},
+      5,
+    );
     expect(started.map(({ directives }) => directives)).toEqual([[['appendonly', 'yes']]]);
     expect(ends).toEqual([]);
   });
 
   test('starts as for the first time when nobody knows, if the chart has it so', () => {
-    const { started } = run({ ...node, entrypoint: { ask: { ...ask, otherwise: 'directives' }, waitForPrimaryMs: 0 } }, {}, 5);
+    const { started } = run(
+      { ...node, entrypoint: { ask: { ...ask, otherwise: 'directives' }, waitForPrimaryMs: 0 } },
+      {},
+      5,
+    );
     expect(started.map(({ directives }) => directives)).toEqual([node.directives]);
   });
 
   test('asks again while the primary that they name does not answer, and ends in the end', () => {
     const insisting = { ...node, entrypoint: { ask: { ...ask, tries: 3, mustAnswer: true }, waitForPrimaryMs: 0 } };
     const { started } = run(insisting, { p: openPort(6379, 7000), s1: sentinelThatSays(['machine-p', 6379]) }, 20);
-    expect(started.map(({ directives, atMs }) => [directives.at(-1), Math.round(atMs / 1000)])).toEqual([[['replicaof', 'machine-p', '6379'], 12]]);
+    expect(started.map(({ directives, atMs }) => [directives.at(-1), Math.round(atMs / 1000)])).toEqual([
+      [['replicaof', 'machine-p', '6379'], 12],
+    ]);
     // Its own port is closed as long as it does not run.
-    expect(run(insisting, { s1: sentinelThatSays(['10.0.0.2', 6379]) }, 20)).toMatchObject({ started: [], ends: [EXIT] });
+    expect(run(insisting, { s1: sentinelThatSays(['10.0.0.2', 6379]) }, 20)).toMatchObject({
+      started: [],
+      ends: [EXIT],
+    });
   });
 
   test('waits for the port of the primary', () => {
     const waiting = {
-      ...node, directives: [['replicaof', 'machine-p', '6379']], entrypoint: { ask: null, waitForPrimaryMs: 30_000 },
+      ...node,
+      directives: [['replicaof', 'machine-p', '6379']],
+      entrypoint: { ask: null, waitForPrimaryMs: 30_000 },
     };
     const { started, ends } = run(waiting, { p: openPort(6379, 4500) }, 40);
     expect(started.map(({ directives }) => directives)).toEqual([[['replicaof', 'machine-p', '6379']]]);
@@ -167,7 +250,9 @@ describe('runEntrypoint', () => {
 
   test('gives up waiting, and has not started then, whatever the primary does to it', () => {
     const waiting = {
-      ...node, directives: [['replicaof', 'machine-p', '6379']], entrypoint: { ask: null, waitForPrimaryMs: 30_000 },
+      ...node,
+      directives: [['replicaof', 'machine-p', '6379']],
+      entrypoint: { ask: null, waitForPrimaryMs: 30_000 },
     };
     const refused = run(waiting, { p: openPort(6379, 31_000) }, 29);
     expect(refused.ends).toEqual([]);
@@ -181,18 +266,28 @@ describe('runEntrypoint', () => {
   });
 
   const watch: ProcessSpec = {
-    ...node, name: 'n1-sentinel', kind: 'sentinel', port: SENTINEL_PORT, aliases: [],
+    ...node,
+    name: 'n1-sentinel',
+    kind: 'sentinel',
+    port: SENTINEL_PORT,
+    aliases: [],
     directives: [
-      ['sentinel', 'announce-ip', 'pod-1.svc'], ['sentinel', 'monitor', 'mymain', 'pod-0.svc', '6379', '2'],
+      ['sentinel', 'announce-ip', 'pod-1.svc'],
+      ['sentinel', 'monitor', 'mymain', 'pod-0.svc', '6379', '2'],
       ['sentinel', 'known-replica', 'mymain', 'pod-1.svc', '6379'],
       ['sentinel', 'known-replica', 'mymain', 'pod-2.svc', '6379'],
     ],
   };
 
   test('a sentinel watches whom the others name; the old primary is a replica then', () => {
-    const { started } = run({ ...watch, entrypoint: { ask, waitForPrimaryMs: 0 } }, { s1: sentinelThatSays(['pod-2.svc', 6379]) }, 5);
+    const { started } = run(
+      { ...watch, entrypoint: { ask, waitForPrimaryMs: 0 } },
+      { s1: sentinelThatSays(['pod-2.svc', 6379]) },
+      5,
+    );
     expect(started[0]?.directives).toEqual([
-      ['sentinel', 'announce-ip', 'pod-1.svc'], ['sentinel', 'monitor', 'mymain', 'pod-2.svc', '6379', '2'],
+      ['sentinel', 'announce-ip', 'pod-1.svc'],
+      ['sentinel', 'monitor', 'mymain', 'pod-2.svc', '6379', '2'],
       ['sentinel', 'known-replica', 'mymain', 'pod-1.svc', '6379'],
       ['sentinel', 'known-replica', 'mymain', 'pod-0.svc', '6379'],
     ]);
@@ -200,9 +295,23 @@ describe('runEntrypoint', () => {
 
   test('a sentinel watches the node beside it when the others know nothing', () => {
     const alone = { ...watch, entrypoint: { ask: { ...ask, otherwise: 'primary' as const }, waitForPrimaryMs: 0 } };
-    expect(run(alone, {}, 5).started[0]?.directives[1]).toEqual(['sentinel', 'monitor', 'mymain', 'pod-1.svc', '6379', '2']);
+    expect(run(alone, {}, 5).started[0]?.directives[1]).toEqual([
+      'sentinel',
+      'monitor',
+      'mymain',
+      'pod-1.svc',
+      '6379',
+      '2',
+    ]);
     const unnamed = { ...alone, directives: alone.directives.slice(1) };
-    expect(run(unnamed, {}, 5).started[0]?.directives[0]).toEqual(['sentinel', 'monitor', 'mymain', '10.0.0.1', '6379', '2']);
+    expect(run(unnamed, {}, 5).started[0]?.directives[0]).toEqual([
+      'sentinel',
+      'monitor',
+      'mymain',
+      '10.0.0.1',
+      '6379',
+      '2',
+    ]);
   });
 
   test('the same world gives the same events', () => {

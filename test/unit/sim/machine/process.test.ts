@@ -18,7 +18,9 @@ describe('turns', () => {
   it('let clocks go on with their costs, and make what falls due meanwhile wait in due order', () => {
     const seen: [string, number][] = [];
     const { world } = program((host) => {
-      const at = (name: string) => (): void => { seen.push([name, host.monotonicMicros()]); };
+      const at = (name: string) => (): void => {
+        seen.push([name, host.monotonicMicros()]);
+      };
       host.setTimer(ms(30), at('c'));
       host.setTimer(ms(20), at('b'));
       host.setTimer(ms(10), () => {
@@ -34,12 +36,17 @@ describe('turns', () => {
     expect(must(seen[2])[1]).toBeGreaterThan(must(seen[1])[1]);
   });
 
-  it('end with the program\'s handler, once each', () => {
+  it("end with the program's handler, once each", () => {
     let turns = 0;
     let callbacks = 0;
     const { world } = program((host) => {
-      host.onTurnEnd(() => { turns++; });
-      for (let index = 0; index < 5; index++) host.setTimer(ms(index), () => { callbacks++; });
+      host.onTurnEnd(() => {
+        turns++;
+      });
+      for (let index = 0; index < 5; index++)
+        host.setTimer(ms(index), () => {
+          callbacks++;
+        });
     });
     world.run(1);
     expect([turns, callbacks]).toEqual([6, 5]);
@@ -70,7 +77,9 @@ describe('turns', () => {
         host.block(ms(50));
         seen.push('blocked');
       });
-      host.setTimer(ms(15), () => { host.clearTimer(late); });
+      host.setTimer(ms(15), () => {
+        host.clearTimer(late);
+      });
     });
     world.run(1);
     expect(seen).toEqual(['blocked']);
@@ -84,9 +93,18 @@ describe('pause', () => {
     const server = world.process('server', (host) => {
       host.setTimer(ms(250), () => seen.push('second'));
       host.setTimer(ms(200), () => seen.push('first'));
-      host.listen(bytes(''), 7000, () => ({
-        onData: () => { seen.push('data'); }, onWritable: () => undefined, onClose: () => undefined,
-      }), () => undefined);
+      host.listen(
+        bytes(''),
+        7000,
+        () => ({
+          onData: () => {
+            seen.push('data');
+          },
+          onWritable: () => undefined,
+          onClose: () => undefined,
+        }),
+        () => undefined,
+      );
     });
     const client = world.process('client', echoClient([server.machine.address], 40, echoLog()));
     server.start();
@@ -108,11 +126,20 @@ describe('ends', () => {
     const ends: ProcessEnd[] = [];
     let ticks = 0;
     const process = world.process('p', (host) => {
-      const tick = (): void => { ticks++; host.setTimer(ms(10), tick); };
+      const tick = (): void => {
+        ticks++;
+        host.setTimer(ms(10), tick);
+      };
       tick();
-      if (process.starts === 1) host.setTimer(ms(95), () => { host.exit(3); host.setTimer(ms(0), tick); });
+      if (process.starts === 1)
+        host.setTimer(ms(95), () => {
+          host.exit(3);
+          host.setTimer(ms(0), tick);
+        });
     });
-    process.onExit = (_, end): void => { ends.push(end); };
+    process.onExit = (_, end): void => {
+      ends.push(end);
+    };
     process.start();
     world.run(1);
     expect(ticks).toBe(10);
@@ -148,7 +175,10 @@ describe('clocks', () => {
     const fired: number[] = [];
     const process = world.process('p', (given) => {
       hosts.push(given);
-      const tick = (): void => { fired.push(world.kernel.now); given.setTimer(ms(1000), tick); };
+      const tick = (): void => {
+        fired.push(world.kernel.now);
+        given.setTimer(ms(1000), tick);
+      };
       given.setTimer(ms(1000), tick);
     });
     process.machine.driftClock(100_000);
@@ -205,7 +235,10 @@ describe('children', () => {
     });
     process.isContainer = true;
     world.run(0.91);
-    expect(results).toEqual([{ ok: false, reason: 'killed' }, { ok: false, reason: 'full' }]);
+    expect(results).toEqual([
+      { ok: false, reason: 'killed' },
+      { ok: false, reason: 'full' },
+    ]);
     process.kill();
     world.run(5);
     expect(results).toHaveLength(2);
@@ -217,20 +250,43 @@ describe('children', () => {
     const closed: string[] = [];
     const server = world.process('server', (host) => {
       const accepted: Connection[] = [];
-      const start = (): Child => host.startChild(pieces(1000, 10_000), { kind: 'pipe', onChunk: () => undefined, holdsConnections: true }, () => undefined);
-      host.listen(bytes(''), 7000, (connection) => {
-        accepted.push(connection);
-        if (accepted.length === 1) host.setTimer(ms(1), start);
-        else for (const one of accepted) one.close();
-        return { onData: () => undefined, onWritable: () => undefined, onClose: () => undefined };
-      }, () => undefined);
+      const start = (): Child =>
+        host.startChild(
+          pieces(1000, 10_000),
+          { kind: 'pipe', onChunk: () => undefined, holdsConnections: true },
+          () => undefined,
+        );
+      host.listen(
+        bytes(''),
+        7000,
+        (connection) => {
+          accepted.push(connection);
+          if (accepted.length === 1) host.setTimer(ms(1), start);
+          else for (const one of accepted) one.close();
+          return { onData: () => undefined, onWritable: () => undefined, onClose: () => undefined };
+        },
+        () => undefined,
+      );
     });
     server.start();
-    for (const [name, delayMs] of [['before', 1], ['after', 10]] as const) {
-      world.process(name, (host) => {
-        const handlers = { onData: () => undefined, onWritable: () => undefined, onClose: () => { closed.push(name); } };
-        host.setTimer(ms(delayMs), () => host.connect(server.machine.address, 7000, { keepAliveMs: ms(0), bind: null }, handlers, () => undefined));
-      }).start();
+    for (const [name, delayMs] of [
+      ['before', 1],
+      ['after', 10],
+    ] as const) {
+      world
+        .process(name, (host) => {
+          const handlers = {
+            onData: () => undefined,
+            onWritable: () => undefined,
+            onClose: () => {
+              closed.push(name);
+            },
+          };
+          host.setTimer(ms(delayMs), () =>
+            host.connect(server.machine.address, 7000, { keepAliveMs: ms(0), bind: null }, handlers, () => undefined),
+          );
+        })
+        .start();
     }
     world.run(0.02);
     expect(closed).toEqual(['after']);
@@ -238,22 +294,42 @@ describe('children', () => {
     expect(closed).toEqual(['after', 'before']);
   });
 
-  const outlived = (chunks: number, target: 'file' | 'pipe', gapMicros = 0): { closed: [string, number][]; files: readonly Bytes[] } => {
+  const outlived = (
+    chunks: number,
+    target: 'file' | 'pipe',
+    gapMicros = 0,
+  ): { closed: [string, number][]; files: readonly Bytes[] } => {
     const world = makeWorld(4);
     const closed: [string, number][] = [];
     const server = world.process('server', (host) => {
-      const to = target === 'pipe' ? { kind: target, gapMicros, onChunk: () => undefined } as const
-        : { kind: target, gapMicros, temporaryPath: bytes('temp.rdb'), path: bytes('dump.rdb') } as const;
-      host.listen(bytes(''), 7000, () => ({ onData: () => undefined, onWritable: () => undefined, onClose: () => undefined }), () => undefined);
+      const to =
+        target === 'pipe'
+          ? ({ kind: target, gapMicros, onChunk: () => undefined } as const)
+          : ({ kind: target, gapMicros, temporaryPath: bytes('temp.rdb'), path: bytes('dump.rdb') } as const);
+      host.listen(
+        bytes(''),
+        7000,
+        () => ({ onData: () => undefined, onWritable: () => undefined, onClose: () => undefined }),
+        () => undefined,
+      );
       host.setTimer(ms(50), () => host.startChild(pieces(chunks, 10), to, () => closed.push(['told', 0])));
     });
     server.start();
-    for (const [name, delayMs] of [['before', 1], ['after', 100]] as const) {
-      world.process(name, (host) => {
-        const onClose = (): void => { closed.push([name, Math.round((world.kernel.now - 200_000) / 1000)]); };
-        const handlers = { onData: () => undefined, onWritable: () => undefined, onClose };
-        host.setTimer(ms(delayMs), () => host.connect(server.machine.address, 7000, { keepAliveMs: ms(0), bind: null }, handlers, () => undefined));
-      }).start();
+    for (const [name, delayMs] of [
+      ['before', 1],
+      ['after', 100],
+    ] as const) {
+      world
+        .process(name, (host) => {
+          const onClose = (): void => {
+            closed.push([name, Math.round((world.kernel.now - 200_000) / 1000)]);
+          };
+          const handlers = { onData: () => undefined, onWritable: () => undefined, onClose };
+          host.setTimer(ms(delayMs), () =>
+            host.connect(server.machine.address, 7000, { keepAliveMs: ms(0), bind: null }, handlers, () => undefined),
+          );
+        })
+        .start();
     }
     world.run(0.2);
     server.kill();
@@ -279,7 +355,10 @@ describe('children', () => {
 
   it('end with their process if they write to a pipe', () => {
     const { closed } = outlived(20_000, 'pipe', 500);
-    expect(closed.map(([name, at]) => [name, at < 5])).toEqual([['before', true], ['after', true]]);
+    expect(closed.map(([name, at]) => [name, at < 5])).toEqual([
+      ['before', true],
+      ['after', true],
+    ]);
   });
 
   it('feed a pipe no faster than the parent reads, and stop while paused', () => {
@@ -287,8 +366,11 @@ describe('children', () => {
     const children: Child[] = [];
     const results: ChildResult[] = [];
     const { world, process } = program((host) => {
-      children.push(host.startChild(pieces(100, 10_000), { kind: 'pipe', onChunk: (chunk) => got.push(chunk) },
-        (result) => results.push(result)));
+      children.push(
+        host.startChild(pieces(100, 10_000), { kind: 'pipe', onChunk: (chunk) => got.push(chunk) }, (result) =>
+          results.push(result),
+        ),
+      );
     });
     world.run(0.002);
     must(children[0]).pause();
@@ -313,8 +395,16 @@ describe('identity', () => {
       const world = makeWorld(seed);
       let entropy = bytes('');
       let pid = 0;
-      const process = world.process('p', (host) => { entropy = host.entropy(20); pid = host.pid; });
-      if (isAccompanied) world.process('q', (host) => { host.entropy(100); }).start();
+      const process = world.process('p', (host) => {
+        entropy = host.entropy(20);
+        pid = host.pid;
+      });
+      if (isAccompanied)
+        world
+          .process('q', (host) => {
+            host.entropy(100);
+          })
+          .start();
       process.start();
       world.run(0.1);
       return { entropy, pid };

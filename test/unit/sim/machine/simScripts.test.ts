@@ -9,7 +9,9 @@ import { Kernel } from '../../../../sim/time/kernel.ts';
 import type { TraceRecord } from '../../../../sim/trace/traceEvent.ts';
 
 /** Runs one script in a process of its own; `act` is called a millisecond later. */
-const scripted = (act: (process: SimProcess, script: RunningScript) => void): { ended: [number, ScriptResult][]; trace: TraceRecord[] } => {
+const scripted = (
+  act: (process: SimProcess, script: RunningScript) => void,
+): { ended: [number, ScriptResult][]; trace: TraceRecord[] } => {
   const kernel = new Kernel(1);
   const ended: [number, ScriptResult][] = [];
   const trace: TraceRecord[] = [];
@@ -18,7 +20,9 @@ const scripted = (act: (process: SimProcess, script: RunningScript) => void): { 
   let script: RunningScript | null = null;
   const program = ({ scripts }: Host): void => {
     expect(scripts.isExecutable(bytes('/no/such'))).toBe(true);
-    script = scripts.run(bytes('/etc/notify.sh'), [bytes('+sdown'), bytes('it')], (result) => ended.push([kernel.now, result]));
+    script = scripts.run(bytes('/etc/notify.sh'), [bytes('+sdown'), bytes('it')], (result) =>
+      ended.push([kernel.now, result]),
+    );
   };
   const process = new SimProcess(machine, { name: 'p', program });
   process.start();
@@ -34,7 +38,9 @@ test('it ends with status 0 after its time, and its start is in the trace', () =
   expect(ended[0]?.[1]).toEqual({ exitStatus: 0, signal: 0 });
   expect(Math.floor((ended[0]?.[0] ?? 0) / 1000)).toBe(SCRIPT_MS);
   expect(trace.find((record) => record.kind === 'script')).toMatchObject({
-    node: 'p', detail: { path: '/etc/notify.sh', arguments: ['+sdown', 'it'], pid: expect.any(Number) } });
+    node: 'p',
+    detail: { path: '/etc/notify.sh', arguments: ['+sdown', 'it'], pid: expect.any(Number) },
+  });
 });
 
 test('killed, it ends at once by the signal, and once only', () => {

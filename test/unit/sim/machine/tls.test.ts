@@ -23,18 +23,29 @@ let clients = 0;
 const clientOf = (server: Node, isTls?: boolean): Attempt => {
   clients++;
   const attempt: Attempt = { result: null, tookMicros: 0 };
-  const process = new SimProcess(deployment.world.machine(`client-${clients}`), { name: `client-${clients}`, program: (host) => {
-    const since = host.monotonicMicros();
-    host.connect(server.machine.address, PORT, { keepAliveMs: ms(0), bind: null, ...(isTls === undefined ? {} : { isTls }) }, {
-      onData: () => {}, onWritable: () => {}, onClose: (error) => {
-        attempt.result = error ?? 'reset';
-      },
-    }, (result) => {
-      attempt.result = result;
-      attempt.tookMicros = host.monotonicMicros() - since;
-      if (isTls === false && typeof result !== 'string') result.write(bytes('PING\r\n'));
-    });
-  } });
+  const process = new SimProcess(deployment.world.machine(`client-${clients}`), {
+    name: `client-${clients}`,
+    program: (host) => {
+      const since = host.monotonicMicros();
+      host.connect(
+        server.machine.address,
+        PORT,
+        { keepAliveMs: ms(0), bind: null, ...(isTls === undefined ? {} : { isTls }) },
+        {
+          onData: () => {},
+          onWritable: () => {},
+          onClose: (error) => {
+            attempt.result = error ?? 'reset';
+          },
+        },
+        (result) => {
+          attempt.result = result;
+          attempt.tookMicros = host.monotonicMicros() - since;
+          if (isTls === false && typeof result !== 'string') result.write(bytes('PING\r\n'));
+        },
+      );
+    },
+  });
   process.start();
   return attempt;
 };

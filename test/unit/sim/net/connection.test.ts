@@ -34,33 +34,52 @@ const makePair = (seed = 1, keepAliveMs = 0, isServing = true): Pair => {
   const atClient = newSide();
   const opened: { result: string; at: number }[] = [];
   const handlers = (side: Side) => ({
-    onData: (chunk: Bytes): void => { side.data.push(chunk); side.times.push(world.kernel.now); },
-    onWritable: (): void => { side.writable++; },
-    onClose: (error: NetError | null): void => { side.closed.push(error); },
+    onData: (chunk: Bytes): void => {
+      side.data.push(chunk);
+      side.times.push(world.kernel.now);
+    },
+    onWritable: (): void => {
+      side.writable++;
+    },
+    onClose: (error: NetError | null): void => {
+      side.closed.push(error);
+    },
   });
-  const poll = (side: Side) => (host: Parameters<SimProcess['program']>[0]): void => {
-    const tick = (): void => {
-      host.setTimer(ms(1), tick);
-      for (const act of side.act.splice(0)) act();
+  const poll =
+    (side: Side) =>
+    (host: Parameters<SimProcess['program']>[0]): void => {
+      const tick = (): void => {
+        host.setTimer(ms(1), tick);
+        for (const act of side.act.splice(0)) act();
+      };
+      tick();
     };
-    tick();
-  };
   const server = world.process('server', (host) => {
     poll(atServer)(host);
     if (isServing) {
-      host.listen(bytes(''), PORT, (connection) => {
-        atServer.connection = connection;
-        return handlers(atServer);
-      }, () => undefined);
+      host.listen(
+        bytes(''),
+        PORT,
+        (connection) => {
+          atServer.connection = connection;
+          return handlers(atServer);
+        },
+        () => undefined,
+      );
     }
   });
   const client = world.process('client', (host) => {
     poll(atClient)(host);
-    host.connect(server.machine.address, PORT, { keepAliveMs: ms(keepAliveMs), bind: null }, handlers(atClient),
+    host.connect(
+      server.machine.address,
+      PORT,
+      { keepAliveMs: ms(keepAliveMs), bind: null },
+      handlers(atClient),
       (result) => {
         opened.push({ result: typeof result === 'string' ? result : 'open', at: world.kernel.now });
         if (typeof result !== 'string') atClient.connection = result;
-      });
+      },
+    );
   });
   server.start();
   world.run(0.001);
@@ -69,7 +88,9 @@ const makePair = (seed = 1, keepAliveMs = 0, isServing = true): Pair => {
 };
 
 const send = (side: Side, ...chunks: string[]): void => {
-  side.act.push(() => { for (const chunk of chunks) must(side.connection).write(bytes(chunk)); });
+  side.act.push(() => {
+    for (const chunk of chunks) must(side.connection).write(bytes(chunk));
+  });
 };
 
 describe('connecting', () => {
@@ -184,7 +205,9 @@ describe('a stream', () => {
   it('loses nothing on a lossy link, and takes longer on a clogged or slow one', () => {
     const { world, server, client, atServer, atClient } = makePair();
     world.run(0.1);
-    const lossy = world.network.changeLinks([client.machine.stack], [server.machine.stack], { lossPerMillion: 300_000 });
+    const lossy = world.network.changeLinks([client.machine.stack], [server.machine.stack], {
+      lossPerMillion: 300_000,
+    });
     for (let index = 0; index < 40; index++) {
       send(atClient, `${index};`);
       world.run(0.05);
@@ -210,9 +233,15 @@ describe('a stream', () => {
     const arrivals = (isDisturbed: boolean): number[] => {
       const { world, server, atServer, atClient } = makePair(7);
       const third = world.process('third', (host) => {
-        host.connect(server.machine.address, PORT, { keepAliveMs: ms(0), bind: null }, {
-          onData: () => undefined, onWritable: () => undefined, onClose: () => undefined,
-        }, (result) => { if (typeof result !== 'string') for (let n = 0; n < 3; n++) result.write(bytes('noise')); });
+        host.connect(
+          server.machine.address,
+          PORT,
+          { keepAliveMs: ms(0), bind: null },
+          { onData: () => undefined, onWritable: () => undefined, onClose: () => undefined },
+          (result) => {
+            if (typeof result !== 'string') for (let n = 0; n < 3; n++) result.write(bytes('noise'));
+          },
+        );
       });
       world.run(0.05);
       if (isDisturbed) third.start();
@@ -362,7 +391,10 @@ describe('bounds', () => {
       }
     };
     for (let index = 0; index < 20; index++) {
-      if (atClient.writable > 0) { hasRoom = true; atClient.writable = 0; }
+      if (atClient.writable > 0) {
+        hasRoom = true;
+        atClient.writable = 0;
+      }
       atClient.act.push(fill);
       world.run(0.05);
     }
@@ -390,7 +422,9 @@ describe('bounds', () => {
   it('delivers what has queued up at a narrow line when that is wide again', () => {
     const { world, server, client, atServer, atClient } = makePair();
     world.run(0.1);
-    const narrow = world.network.changeLinks([client.machine.stack], [server.machine.stack], { bandwidthBytesPerMs: 1 });
+    const narrow = world.network.changeLinks([client.machine.stack], [server.machine.stack], {
+      bandwidthBytesPerMs: 1,
+    });
     const text = Array.from({ length: 50_000 }, (_, index) => `${index},`).join('');
     send(atClient, text);
     world.run(2);
@@ -416,22 +450,40 @@ describe('a machine that moves', () => {
 });
 
 describe('a process that dies in a long turn', () => {
-  it('never sent what would have left at the turn\'s end', () => {
+  it("never sent what would have left at the turn's end", () => {
     const world = makeWorld(1);
     const got: string[] = [];
     const server = world.process('server', (host) => {
-      host.listen(bytes(''), PORT, () => ({
-        onData: (chunk) => { got.push(chunk); }, onWritable: () => undefined, onClose: (error) => { got.push(`${error}`); },
-      }), () => undefined);
+      host.listen(
+        bytes(''),
+        PORT,
+        () => ({
+          onData: (chunk) => {
+            got.push(chunk);
+          },
+          onWritable: () => undefined,
+          onClose: (error) => {
+            got.push(`${error}`);
+          },
+        }),
+        () => undefined,
+      );
     });
     const client = world.process('client', (host) => {
-      host.connect(server.machine.address, PORT, { keepAliveMs: ms(0), bind: null }, {
-        onData: () => undefined, onWritable: () => undefined, onClose: () => undefined,
-      }, (result) => {
-        if (typeof result === 'string') return;
-        result.write(bytes('first'));
-        host.setTimer(ms(10), () => { result.write(bytes('second')); host.block(ms(100)); });
-      });
+      host.connect(
+        server.machine.address,
+        PORT,
+        { keepAliveMs: ms(0), bind: null },
+        { onData: () => undefined, onWritable: () => undefined, onClose: () => undefined },
+        (result) => {
+          if (typeof result === 'string') return;
+          result.write(bytes('first'));
+          host.setTimer(ms(10), () => {
+            result.write(bytes('second'));
+            host.block(ms(100));
+          });
+        },
+      );
     });
     server.start();
     world.run(0.001);

@@ -2,21 +2,47 @@ import { expect, test } from 'vitest';
 import { discardedSpans, lengthWithin, outagesOf, unionOf } from '../../../../sim/outcome/spans.ts';
 
 test('an outage lasts from the first write that is not served to the next that is', () => {
-  const attempts = [{ sentMs: 0, servedMs: 1 }, { sentMs: 100, servedMs: null }, { sentMs: 200, servedMs: null }, { sentMs: 300, servedMs: 305 }, { sentMs: 400, servedMs: null }];
-  expect(outagesOf(attempts)).toEqual([{ fromMs: 100, toMs: 305 }, { fromMs: 400, toMs: null }]);
+  const attempts = [
+    { sentMs: 0, servedMs: 1 },
+    { sentMs: 100, servedMs: null },
+    { sentMs: 200, servedMs: null },
+    { sentMs: 300, servedMs: 305 },
+    { sentMs: 400, servedMs: null },
+  ];
+  expect(outagesOf(attempts)).toEqual([
+    { fromMs: 100, toMs: 305 },
+    { fromMs: 400, toMs: null },
+  ]);
 });
 
 test('a reply after more than a second is downtime too', () => {
-  expect(outagesOf([{ sentMs: 0, servedMs: 1000 }, { sentMs: 2000, servedMs: 9000 }])).toEqual([{ fromMs: 2000, toMs: 9000 }]);
+  expect(
+    outagesOf([
+      { sentMs: 0, servedMs: 1000 },
+      { sentMs: 2000, servedMs: 9000 },
+    ]),
+  ).toEqual([{ fromMs: 2000, toMs: 9000 }]);
 });
 
 test('a series of discarded writes ends with its last one', () => {
-  const attempts = [{ sentMs: 0, servedMs: null, discardedMs: 1 }, { sentMs: 100, servedMs: null, discardedMs: 101 }, { sentMs: 200, servedMs: null }];
+  const attempts = [
+    { sentMs: 0, servedMs: null, discardedMs: 1 },
+    { sentMs: 100, servedMs: null, discardedMs: 101 },
+    { sentMs: 200, servedMs: null },
+  ];
   expect(discardedSpans(attempts)).toEqual([{ fromMs: 0, toMs: 101 }]);
 });
 
 test('overlapping outages count once, and an open one up to the given end', () => {
-  const spans = unionOf([{ fromMs: 50, toMs: null }, { fromMs: 0, toMs: 20 }, { fromMs: 10, toMs: 30 }, { fromMs: 60, toMs: 70 }]);
-  expect(spans).toEqual([{ fromMs: 0, toMs: 30 }, { fromMs: 50, toMs: null }]);
+  const spans = unionOf([
+    { fromMs: 50, toMs: null },
+    { fromMs: 0, toMs: 20 },
+    { fromMs: 10, toMs: 30 },
+    { fromMs: 60, toMs: 70 },
+  ]);
+  expect(spans).toEqual([
+    { fromMs: 0, toMs: 30 },
+    { fromMs: 50, toMs: null },
+  ]);
   expect(lengthWithin(spans, 0, 100)).toBe(80);
 });

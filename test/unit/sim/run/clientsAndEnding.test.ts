@@ -3,7 +3,18 @@ import { describe, expect, test } from 'vitest';
 import { defineScenario } from '../../../../scenarios/index.ts';
 import { type RunReport, type ScenarioFile, runScenario } from '../../../../sim/index.ts';
 
-const topology = { processes: [{ name: 'n1', directives: [['min-replicas-to-write', '1'], ['repl-diskless-sync-delay', '0']] }, { name: 'n2', follows: 'n1' }] } as const;
+const topology = {
+  processes: [
+    {
+      name: 'n1',
+      directives: [
+        ['min-replicas-to-write', '1'],
+        ['repl-diskless-sync-delay', '0'],
+      ],
+    },
+    { name: 'n2', follows: 'n1' },
+  ],
+} as const;
 
 const run = (file: Omit<ScenarioFile, 'name' | 'topology'>, deployed: ScenarioFile['topology'] = topology): RunReport =>
   runScenario(defineScenario({ name: 'x', topology: deployed, durationMs: 20_000, settlingMs: 5000, ...file }), 1);
@@ -13,7 +24,13 @@ const paused = [{ when: { atMs: 5000 }, do: 'pause', target: 'n1', forMs: 6000 }
 describe('clients', () => {
   test('without a timeout one waits for its answer, with one it gives up', () => {
     const { clients = [], ledger } = run({
-      plan: paused, workload: { clients: [{ name: 'C1', timeoutMs: 0, loop: 'closed', thinkMs: 50 }, { name: 'C2', timeoutMs: 500, loop: 'closed', thinkMs: 50 }] },
+      plan: paused,
+      workload: {
+        clients: [
+          { name: 'C1', timeoutMs: 0, loop: 'closed', thinkMs: 50 },
+          { name: 'C2', timeoutMs: 500, loop: 'closed', thinkMs: 50 },
+        ],
+      },
     });
     expect(clients[0]).toMatchObject({ name: 'C1', errors: {} });
     expect(clients[0]?.outageMs).toBeGreaterThan(5900);
@@ -23,7 +40,10 @@ describe('clients', () => {
 
   test('may have the names that a run has for its own', () => {
     const names = ['reader', 'inventory', 'operator', 'console'];
-    const { failures, clients = [] } = run({ plan: [{ when: { atMs: 9000 }, do: 'command', target: 'n1', with: { argv: ['PING'] } }], workload: { clients: names.map((name) => ({ name })) } });
+    const { failures, clients = [] } = run({
+      plan: [{ when: { atMs: 9000 }, do: 'command', target: 'n1', with: { argv: ['PING'] } }],
+      workload: { clients: names.map((name) => ({ name })) },
+    });
     expect(failures).toEqual([]);
     expect(clients.map(({ name }) => name)).toEqual(names);
   });
@@ -35,8 +55,14 @@ describe('clients', () => {
     expect(clients).toEqual([{ name: 'C1', outageMs: 0, errors: {} }]);
   });
 
-  test.each([['a pair', topology], ['a cluster', { processes: ['a', 'b', 'c'].map((name) => ({ name })), cluster: {} }]] as const)('keys that expire are no lost writes, in %s', (_name, deployed) => {
-    const { failures, ledger } = run({ workload: { clients: [{ name: 'C1', kind: 'register', ttlMs: 300, keys: 9 }] } }, deployed);
+  test.each([
+    ['a pair', topology],
+    ['a cluster', { processes: ['a', 'b', 'c'].map((name) => ({ name })), cluster: {} }],
+  ] as const)('keys that expire are no lost writes, in %s', (_name, deployed) => {
+    const { failures, ledger } = run(
+      { workload: { clients: [{ name: 'C1', kind: 'register', ttlMs: 300, keys: 9 }] } },
+      deployed,
+    );
     expect(failures).toEqual([]);
     expect(ledger).toMatchObject({ lost: 0, unknown: 0 });
     expect(ledger.acknowledged).toBeGreaterThan(50);
@@ -46,30 +72,68 @@ describe('clients', () => {
 test('zones are as far apart as the topology says', () => {
   const far = { processes: [{ name: 'n1' }], distances: [{ zones: ['office', 'zone-a'], ms: 50, jitterMs: 20 }] };
   const client = { loop: 'closed', thinkMs: 1 } as const;
-  const workload = { clients: [{ ...client, name: 'C1', zone: 'office' }], probes: [{ name: 'P1', zone: 'office', server: 'n1:6379' }] };
+  const workload = {
+    clients: [{ ...client, name: 'C1', zone: 'office' }],
+    probes: [{ name: 'P1', zone: 'office', server: 'n1:6379' }],
+  };
   const { ledger } = run({ workload }, far);
   expect(ledger.acknowledged).toBeGreaterThan(20_000 / 140);
   expect(ledger.acknowledged).toBeLessThan(20_000 / 100);
-  expect(() => run({ workload }, { ...far, distances: [{ zones: ['ofice', 'zone-a'], ms: 50 }] })).toThrow(/topology\.distances\[0\]\.zones: no zone is called 'ofice'/);
-  expect(() => run({ workload }, { ...far, distances: [{ zones: ['office', 'office'], ms: 50 }] })).toThrow(/distances\[0\]\.zones: must be two different ones/);
+  expect(() => run({ workload }, { ...far, distances: [{ zones: ['ofice', 'zone-a'], ms: 50 }] })).toThrow(
+    /topology\.distances\[0\]\.zones: no zone is called 'ofice'/,
+  );
+  expect(() => run({ workload }, { ...far, distances: [{ zones: ['office', 'office'], ms: 50 }] })).toThrow(
+    /distances\[0\]\.zones: must be two different ones/,
+  );
 });
 
 test('what the end must be', () => {
-  const withoutReplica = { plan: [{ when: { atMs: 5000 }, do: 'stop', target: 'n2' }], workload: { clients: [{ name: 'C1' }] } } as const;
-  const report = run({ ...withoutReplica, expects: {
-    verdicts: { 'service-restored': 'any', convergence: 'any', 'stall-is-excusable': 'any' }, primary: 'n2', follows: { n1: 'n2' }, logs: [{ text: 'Ready to accept', node: 'n1', times: { max: 0 } }, { text: 'no such line' }],
-    clients: { C1: { outageMs: { max: 1000 }, errors: { NOREPLICAS: { max: 3 }, READONLY: { max: 0 } } } },
-  } });
+  const withoutReplica = {
+    plan: [{ when: { atMs: 5000 }, do: 'stop', target: 'n2' }],
+    workload: { clients: [{ name: 'C1' }] },
+  } as const;
+  const report = run({
+    ...withoutReplica,
+    expects: {
+      verdicts: { 'service-restored': 'any', convergence: 'any', 'stall-is-excusable': 'any' },
+      primary: 'n2',
+      follows: { n1: 'n2' },
+      logs: [{ text: 'Ready to accept', node: 'n1', times: { max: 0 } }, { text: 'no such line' }],
+      clients: { C1: { outageMs: { max: 1000 }, errors: { NOREPLICAS: { max: 3 }, READONLY: { max: 0 } } } },
+    },
+  });
   expect(report.failures.map((line) => line.replace(/\d[\d,]*\d/g, '*'))).toEqual([
-    'the primary at the end: n1, expected n2', 'n1 follows nobody at the end, expected n2', 'C1 had no answer for * ms, expected 0 to *', 'C1 got NOREPLICAS * times, expected 0 to 3',
-    "lines with 'Ready to accept' in the logs: 1, expected 0 to 0", "lines with 'no such line' in the logs: 0, expected 1 to any",
+    'the primary at the end: n1, expected n2',
+    'n1 follows nobody at the end, expected n2',
+    'C1 had no answer for * ms, expected 0 to *',
+    'C1 got NOREPLICAS * times, expected 0 to 3',
+    "lines with 'Ready to accept' in the logs: 1, expected 0 to 0",
+    "lines with 'no such line' in the logs: 0, expected 1 to any",
   ]);
-  expect(run({ expects: { primary: ['n1'], follows: { n2: 'n1' }, logs: [{ text: 'Ready to accept', times: { min: 2, max: 2 } }], clients: { C1: { outageMs: { max: 0 }, errors: { timeout: { max: 0 } } } } } }).failures).toEqual([]);
+  expect(
+    run({
+      expects: {
+        primary: ['n1'],
+        follows: { n2: 'n1' },
+        logs: [{ text: 'Ready to accept', times: { min: 2, max: 2 } }],
+        clients: { C1: { outageMs: { max: 0 }, errors: { timeout: { max: 0 } } } },
+      },
+    }).failures,
+  ).toEqual([]);
 });
 
 test('nothing can be expected of somebody who is not there', () => {
-  const expects = { clients: { C9: {} }, primary: ['n1', 'n7'], follows: { n2: 'n6' }, logs: [{ text: 'x', node: 'n8', times: { max: 0 } }] };
-  expect(() => run({ expects })).toThrow(/expects\.clients: no client is called 'C9'.*expects\.primary: no process is called 'n7'.*expects\.follows: no process is called 'n6'.*expects\.logs\[0\]\.node: no process is called 'n8'/);
+  const expects = {
+    clients: { C9: {} },
+    primary: ['n1', 'n7'],
+    follows: { n2: 'n6' },
+    logs: [{ text: 'x', node: 'n8', times: { max: 0 } }],
+  };
+  expect(() => run({ expects })).toThrow(
+    /expects\.clients: no client is called 'C9'.*expects\.primary: no process is called 'n7'.*expects\.follows: no process is called 'n6'.*expects\.logs\[0\]\.node: no process is called 'n8'/,
+  );
   const scenario = defineScenario({ name: 'x', topology });
-  expect(() => runScenario({ ...scenario, expects: { verdicts: {}, ...expects } }, 1)).toThrow(/no client is called 'C9'/);
+  expect(() => runScenario({ ...scenario, expects: { verdicts: {}, ...expects } }, 1)).toThrow(
+    /no client is called 'C9'/,
+  );
 });

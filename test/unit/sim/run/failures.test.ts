@@ -6,17 +6,38 @@ import { type Phrase, inWords, phrase } from '../../../../sim/text/phrase.ts';
 import type { VerdictReport } from '../../../../sim/report.ts';
 import { reportWith } from '../explore/reports.ts';
 
-const verdicts: readonly VerdictReport[] = [{ name: 'convergence', verdict: 'violated', expected: 'holds', detail: 'apart' }];
+const verdicts: readonly VerdictReport[] = [
+  { name: 'convergence', verdict: 'violated', expected: 'holds', detail: 'apart' },
+];
 
 const CASES: readonly (readonly [Phrase, Omit<Failure, 'text'>])[] = [
-  [phrase('failure.unexpected', {
-    check: 'convergence', verdict: phrase('verdict.violated'), expected: phrase('verdict.holds'), detail: 'apart' }), { kind: 'check', about: 'convergence' }],
+  [
+    phrase('failure.unexpected', {
+      check: 'convergence',
+      verdict: phrase('verdict.violated'),
+      expected: phrase('verdict.holds'),
+      detail: 'apart',
+    }),
+    { kind: 'check', about: 'convergence' },
+  ],
   [phrase('failure.violated', { check: 'convergence', detail: 'apart' }), { kind: 'check', about: 'convergence' }],
-  [phrase('failure.bound', { what: 'lost writes', value: 3, min: 0, max: 2 }), { kind: 'figure', about: 'lost writes', isBelow: false, figure: 'lost' }],
-  [phrase('failure.bound', { what: 'failovers', value: 0, min: 1, max: phrase('failure.any') }), { kind: 'figure', about: 'failovers', isBelow: true, figure: 'failovers' }],
-  [phrase('failure.notExercised', { entry: 'cut', outcome: phrase('strike.noTarget') }), { kind: 'entry', about: 'cut' }],
+  [
+    phrase('failure.bound', { what: 'lost writes', value: 3, min: 0, max: 2 }),
+    { kind: 'figure', about: 'lost writes', isBelow: false, figure: 'lost' },
+  ],
+  [
+    phrase('failure.bound', { what: 'failovers', value: 0, min: 1, max: phrase('failure.any') }),
+    { kind: 'figure', about: 'failovers', isBelow: true, figure: 'failovers' },
+  ],
+  [
+    phrase('failure.notExercised', { entry: 'cut', outcome: phrase('strike.noTarget') }),
+    { kind: 'entry', about: 'cut' },
+  ],
   [phrase('failure.refused', { entry: 'command', node: 'n1', outcome: 'ERR' }), { kind: 'entry', about: 'command' }],
-  [phrase('failure.notDone', { entry: 'drift', why: 'processes of one kernel share its clock' }), { kind: 'entry', about: 'drift' }],
+  [
+    phrase('failure.notDone', { entry: 'drift', why: 'processes of one kernel share its clock' }),
+    { kind: 'entry', about: 'drift' },
+  ],
   [phrase('failure.noFailover', { node: 'n1', bound: '0' }), { kind: 'entry', about: 'kill' }],
   [phrase('failure.property', { check: 'property', wrong: 'too slow' }), { kind: 'property', about: 'too slow' }],
 ];
@@ -34,6 +55,11 @@ test('words of others are about themselves, whatever they begin with', () => {
 
 test('an entry that did nothing was not tested; a check that is violated was', () => {
   const [violated, missed] = [CASES[1]?.[0], CASES[4]?.[0]] as [Phrase, Phrase];
-  const report = reportWith([violated, missed].map((one) => inWords(one)), { verdicts, failurePhrases: [violated, missed] });
-  expect(untestedOf(report)).toEqual(["NOT TESTED: plan entry 'cut' was not exercised: not exercised: the target was nobody"]);
+  const report = reportWith(
+    [violated, missed].map((one) => inWords(one)),
+    { verdicts, failurePhrases: [violated, missed] },
+  );
+  expect(untestedOf(report)).toEqual([
+    "NOT TESTED: plan entry 'cut' was not exercised: not exercised: the target was nobody",
+  ]);
 });

@@ -13,9 +13,13 @@ describe('a visit', () => {
       const seen: string[] = [];
       const key = ({ id, at, kind, a, b }: { id: number; at: number; kind: string; a: number; b: number }): string =>
         `${id} ${at} ${kind} ${a} ${b}`;
-      runScenario(scenario, 1, { sink: { record: (record) => {
-        if (record.at <= atMs * 1000) wanted.push(key(record));
-      } } });
+      runScenario(scenario, 1, {
+        sink: {
+          record: (record) => {
+            if (record.at <= atMs * 1000) wanted.push(key(record));
+          },
+        },
+      });
       const visit = new Visit(scenario, 1, { record: (record) => seen.push(key(record)) });
       // In steps as odd as they may be: there and back, and across the beginning of settling.
       for (let at = 0; at < atMs * 1000; at += 1_234_567) visit.advance(at);

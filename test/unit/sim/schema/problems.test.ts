@@ -18,12 +18,26 @@ const problems = (scenario: unknown): readonly string[] => {
 const processes = [{ name: 'n1' }, { name: 'n2', follows: 'n1' }];
 
 test('of every part', () => {
-  expect(problems({
-    nmae: 'x', topology: { processes }, durationMs: '60 s',
-    workload: { clients: [{ name: 'C1', zone: 'zone-b' }, { name: 'C1', operationsPerSecond: 0 }, { name: 'C3', kind: 'counter', wait: { replicas: 1, timeoutMs: 5 } }] },
-    plan: [{ when: { atMs: 5 }, do: 'slow', target: 'n1', with: { times: 'ten' } }, { when: { atMs: 5 }, do: 'kill', target: 'n3' }, { do: 'kill', target: 'n1' }],
-    expects: { lost: 3 },
-  })).toEqual([
+  expect(
+    problems({
+      nmae: 'x',
+      topology: { processes },
+      durationMs: '60 s',
+      workload: {
+        clients: [
+          { name: 'C1', zone: 'zone-b' },
+          { name: 'C1', operationsPerSecond: 0 },
+          { name: 'C3', kind: 'counter', wait: { replicas: 1, timeoutMs: 5 } },
+        ],
+      },
+      plan: [
+        { when: { atMs: 5 }, do: 'slow', target: 'n1', with: { times: 'ten' } },
+        { when: { atMs: 5 }, do: 'kill', target: 'n3' },
+        { do: 'kill', target: 'n1' },
+      ],
+      expects: { lost: 3 },
+    }),
+  ).toEqual([
     "my.json: nmae: no field is called 'nmae'; did you mean name? There are $schema, name, teaches, topology, workload, plan, durationMs, settlingMs, restartsIfDown, expects",
     'my.json: name: is missing: it must be text',
     'my.json: workload.clients[1].operationsPerSecond: must be a whole number from 1 to 1000 (operations a second), not 0',
@@ -36,10 +50,23 @@ test('of every part', () => {
 });
 
 test('places and targets that this deployment does not have, too', () => {
-  expect(problems({
-    name: 'x', topology: { processes }, workload: { clients: [{ name: 'C1', zone: 'zone-b' }, { name: 'C2', server: 'n9:6379' }] },
-    plan: [{ when: { atMs: 5 }, do: 'kill', target: 'n3' }, { when: { atMs: 5 }, do: 'kil', target: 'n1' }, { when: { atMs: 5 }, do: 'clog', with: { from: 'n4', delayMs: 5 } }],
-  }).map((problem) => problem.split(';')[0])).toEqual([
+  expect(
+    problems({
+      name: 'x',
+      topology: { processes },
+      workload: {
+        clients: [
+          { name: 'C1', zone: 'zone-b' },
+          { name: 'C2', server: 'n9:6379' },
+        ],
+      },
+      plan: [
+        { when: { atMs: 5 }, do: 'kill', target: 'n3' },
+        { when: { atMs: 5 }, do: 'kil', target: 'n1' },
+        { when: { atMs: 5 }, do: 'clog', with: { from: 'n4', delayMs: 5 } },
+      ],
+    }).map((problem) => problem.split(';')[0]),
+  ).toEqual([
     "my.json: plan[1].do: no fault or action is called 'kil'",
     "my.json: workload.clients[0].zone: no zone is called 'zone-b'",
     "my.json: workload.clients[1]: no host is called 'n9'",
@@ -49,11 +76,26 @@ test('places and targets that this deployment does not have, too', () => {
 });
 
 test('of a topology by hand', () => {
-  expect(problems({ name: 'x', topology: {
-    processes: [{ name: 'n1', follows: 'n1' }, { name: 'n1' }, { name: 's1', kind: 'sentinel', follows: 'n1' }],
-  } })).toEqual(['my.json: topology.processes[2].follows: is for a data node: a sentinel finds its primary by its directives']);
-  expect(problems({ name: 'x', topology: { processes: [{ name: 'n1', follows: 'n3' }, { name: 'n1' }], watch: { quorum: 2 }, cluster: { replicas: 1 } } })
-    .map((problem) => problem.split(';')[0])).toEqual([
+  expect(
+    problems({
+      name: 'x',
+      topology: {
+        processes: [{ name: 'n1', follows: 'n1' }, { name: 'n1' }, { name: 's1', kind: 'sentinel', follows: 'n1' }],
+      },
+    }),
+  ).toEqual([
+    'my.json: topology.processes[2].follows: is for a data node: a sentinel finds its primary by its directives',
+  ]);
+  expect(
+    problems({
+      name: 'x',
+      topology: {
+        processes: [{ name: 'n1', follows: 'n3' }, { name: 'n1' }],
+        watch: { quorum: 2 },
+        cluster: { replicas: 1 },
+      },
+    }).map((problem) => problem.split(';')[0]),
+  ).toEqual([
     "my.json: topology.processes[1].name: 'n1' is given twice",
     'my.json: topology.processes[1].port: n1:6379 is taken by another process than n1',
     "my.json: topology.processes[0].follows: no other data node is called 'n3'",

@@ -12,8 +12,20 @@ test('suggests what was meant', () => {
 });
 
 test('an unknown name is answered with the nearest and the choices', () => {
-  expect(String(unknownName('fault', 'powr', ['kill', 'power']))).toBe("no fault is called 'powr'; did you mean power? There are kill, power");
-  expect(String(unknownName('fault', 'xyzzyxyzzy', ['kill', 'power']))).toBe("no fault is called 'xyzzyxyzzy'; there are kill, power");
+  expect(String(unknownName('fault', 'powr', ['kill', 'power']))).toBe(
+    "no fault is called 'powr'; did you mean power? There are kill, power",
+  );
+  expect(String(unknownName('fault', 'xyzzyxyzzy', ['kill', 'power']))).toBe(
+    "no fault is called 'xyzzyxyzzy'; there are kill, power",
+  );
   expect(String(unknownName('zone', 'a', []))).toBe("no zone is called 'a'; there is none");
-  expect(String(unknownName('node', 'n', Array.from({ length: 100 }, (_, index) => `xyzzy${index}`)))).toMatch(/xyzzy39 and 60 more$/);
+  expect(
+    String(
+      unknownName(
+        'node',
+        'n',
+        Array.from({ length: 100 }, (_, index) => `xyzzy${index}`),
+      ),
+    ),
+  ).toMatch(/xyzzy39 and 60 more$/);
 });

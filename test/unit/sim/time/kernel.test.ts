@@ -43,16 +43,22 @@ it('numbers records without a gap, and names the parent of each', () => {
   const records: TraceRecord[] = [];
   kernel.attach({ record: (record) => records.push(record) });
   let cause: CauseId | null = null;
-  kernel.schedule(new Call(() => {
-    cause = kernel.cause();
-    kernel.observe(KIND.log, 0, 0, 0, { message: 'x' });
-    kernel.schedule(new Call(() => undefined), micros(3));
-  }), micros(1));
+  kernel.schedule(
+    new Call(() => {
+      cause = kernel.cause();
+      kernel.observe(KIND.log, 0, 0, 0, { message: 'x' });
+      kernel.schedule(new Call(() => undefined), micros(3));
+    }),
+    micros(1),
+  );
   kernel.schedule(new Call(() => undefined), micros(2));
   while (kernel.step());
   expect(cause).toBe(1);
   expect(records.map(({ id, parent, kind, at }) => [id, parent, kind, at])).toEqual([
-    [1, 0, 'world', 1], [2, 1, 'log', 1], [3, 0, 'world', 2], [4, 1, 'world', 3],
+    [1, 0, 'world', 1],
+    [2, 1, 'log', 1],
+    [3, 0, 'world', 2],
+    [4, 1, 'world', 3],
   ]);
   expect(kernel.eventCounts()).toEqual({ world: 3 });
 });
@@ -61,15 +67,25 @@ it('hashes time, kind, node and both integers of everything', () => {
   const hash = (time: number, a: number, observed: readonly number[] | null): string => {
     const kernel = new Kernel(1);
     kernel.addNode('n');
-    kernel.schedule(new Call(() => {
-      if (observed !== null) kernel.observe(must(observed[0]), must(observed[1]), must(observed[2]), must(observed[3]), null);
-    }, a), micros(time));
+    kernel.schedule(
+      new Call(() => {
+        if (observed !== null)
+          kernel.observe(must(observed[0]), must(observed[1]), must(observed[2]), must(observed[3]), null);
+      }, a),
+      micros(time),
+    );
     kernel.step();
     return kernel.hash;
   };
   const hashes = [
-    hash(1, 0, null), hash(2, 0, null), hash(1 + 2 ** 33, 0, null), hash(1, 1, null), hash(1, 0, [KIND.log, 0, 0, 0]),
-    hash(1, 0, [KIND.note, 0, 0, 0]), hash(1, 0, [KIND.log, 1, 0, 0]), hash(1, 0, [KIND.log, 0, 1, 0]),
+    hash(1, 0, null),
+    hash(2, 0, null),
+    hash(1 + 2 ** 33, 0, null),
+    hash(1, 1, null),
+    hash(1, 0, [KIND.log, 0, 0, 0]),
+    hash(1, 0, [KIND.note, 0, 0, 0]),
+    hash(1, 0, [KIND.log, 1, 0, 0]),
+    hash(1, 0, [KIND.log, 0, 1, 0]),
     hash(1, 0, [KIND.log, 0, 0, 1]),
   ];
   expect(new Set(hashes).size).toBe(hashes.length);
@@ -78,7 +94,9 @@ it('hashes time, kind, node and both integers of everything', () => {
 
 it('keeps a cancelled event from firing, and refuses to schedule a pending one again', () => {
   const kernel = new Kernel(1);
-  const event = new Call(() => { throw new Error('fired'); });
+  const event = new Call(() => {
+    throw new Error('fired');
+  });
   kernel.schedule(event, micros(1));
   expect(() => kernel.schedule(event, micros(2))).toThrow('twice');
   expect(kernel.cancel(event)).toBe(true);

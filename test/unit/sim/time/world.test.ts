@@ -12,7 +12,10 @@ const runEcho = (seed: number, lines: string[] | null): { hash: string; received
   const clients = ['c1', 'c2', 'c3'].map((name) => world.process(name, echoClient(addresses, 100, log)));
   for (const process of [...servers, ...clients]) process.start();
   world.run(2);
-  const partition = world.network.cut([[must(world.machines[0]).stack], world.machines.slice(1).map(({ stack }) => stack)]);
+  const partition = world.network.cut([
+    [must(world.machines[0]).stack],
+    world.machines.slice(1).map(({ stack }) => stack),
+  ]);
   world.run(2);
   partition.heal();
   must(servers[1]).kill();

@@ -1,12 +1,17 @@
-/** Who gets which slots in a new cluster. The expected parts are what redis-cli 7.0.15 prints for nodes on addresses of their own. */
+/**
+ * Who gets which slots in a new cluster. The expected parts are what redis-cli 7.0.15 prints for nodes on addresses of
+ * their own.
+ */
 import { describe, expect, test } from 'vitest';
 import { bytes, keySlot } from '../../../../engine/index.ts';
 import { clusterTopology } from '../../../../scenarios/authoring/topologies.ts';
 import { clusterParts, clusterPlaces, rangeKeys } from '../../../../sim/topology/clusterSetup.ts';
 import { validateTopology } from '../../../../sim/topology/validateTopology.ts';
 
-const ranges = (nodes: number, replicas: number): string[] => clusterParts(nodes, replicas)
-  .flatMap((part) => (part.kind === 'primary' ? part.slots.map(({ first, last }) => `${first}-${last}`) : []));
+const ranges = (nodes: number, replicas: number): string[] =>
+  clusterParts(nodes, replicas).flatMap((part) =>
+    part.kind === 'primary' ? part.slots.map(({ first, last }) => `${first}-${last}`) : [],
+  );
 
 describe('a new cluster', () => {
   test.each<[number, number, string[]]>([
@@ -19,9 +24,16 @@ describe('a new cluster', () => {
   });
 
   test.each<[number, number, number[]]>([
-    [6, 1, [2, 0, 1]], [7, 1, [0, 0, 1, 2]], [9, 2, [2, 0, 0, 1, 1, 2]], [11, 2, [1, 0, 0, 1, 1, 2, 2, 0]],
+    [6, 1, [2, 0, 1]],
+    [7, 1, [0, 0, 1, 2]],
+    [9, 2, [2, 0, 0, 1, 1, 2]],
+    [11, 2, [1, 0, 0, 1, 1, 2, 2, 0]],
   ])('%i nodes with %i replicas each: the others follow these', (nodes, replicas, expected) => {
-    expect(clusterParts(nodes, replicas).slice(3).map((part) => (part.kind === 'replica' ? part.primary : part.kind))).toEqual(expected);
+    expect(
+      clusterParts(nodes, replicas)
+        .slice(3)
+        .map((part) => (part.kind === 'replica' ? part.primary : part.kind)),
+    ).toEqual(expected);
   });
 
   test('without a primary there is no cluster', () => {
@@ -37,7 +49,11 @@ describe('a built cluster', () => {
   });
 
   test.each<[string, object, RegExp]>([
-    ['an unknown node', { create: ['n1', 'n2', 'nobody'], replicas: 0 }, /cluster\.create\[\d\]: 'nobody' is no process with cluster-enabled yes/],
+    [
+      'an unknown node',
+      { create: ['n1', 'n2', 'nobody'], replicas: 0 },
+      /cluster\.create\[\d\]: 'nobody' is no process with cluster-enabled yes/,
+    ],
     ['a node twice', { create: ['n1', 'n1', 'n2'], replicas: 0 }, /'n1' is given twice/],
     ['too few nodes', { create: ['n1'], replicas: 1 }, /has no primary/],
   ])('%s is refused', (_what, cluster, message) => {

@@ -1,4 +1,7 @@
-/** What the cluster image does with nodes.conf at each start; and what comes of it when all nodes move at once, or one is missing. */
+/**
+ * What the cluster image does with nodes.conf at each start; and what comes of it when all nodes move at once, or one
+ * is missing.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { type Bytes, EMPTY, bytes } from '../../../../engine/core/bytes.ts';
@@ -15,16 +18,28 @@ const NODES: NodeNames = { names: ['a', 'b', 'c'], tries: 3, pauseMs: 5000, whil
 
 /** A container with files, among others whose addresses a test may change. */
 const containerWith = (addresses: Map<string, string>, files: Map<string, Bytes>): Container => ({
-  address: bytes('10.0.0.1'), read: (file) => files.get(file) ?? null, write: (file, text) => { files.set(file, text); },
-  sentinelConf: () => null, served: (places) => places, addressOf: (name) => (addresses.has(name) ? bytes(addresses.get(name) ?? '') : null),
+  address: bytes('10.0.0.1'),
+  read: (file) => files.get(file) ?? null,
+  write: (file, text) => {
+    files.set(file, text);
+  },
+  sentinelConf: () => null,
+  served: (places) => places,
+  addressOf: (name) => (addresses.has(name) ? bytes(addresses.get(name) ?? '') : null),
 });
 
 /** Seconds after which the server would start; null: its container ended instead. */
 const startOf = (container: Container, changes: Readonly<Record<number, () => void>> = {}): number | null => {
   const world = makeWorld(1);
   let startedAt: number | null = null;
-  const process = world.process('a', (host) => prepareNodes(host, container, NODES, () => { startedAt = world.kernel.now / SECOND; }));
-  const changer = world.process('z', (host) => Object.entries(changes).forEach(([second, change]) => host.setTimer(Number(second) * 1000 as never, change)));
+  const process = world.process('a', (host) =>
+    prepareNodes(host, container, NODES, () => {
+      startedAt = world.kernel.now / SECOND;
+    }),
+  );
+  const changer = world.process('z', (host) =>
+    Object.entries(changes).forEach(([second, change]) => host.setTimer((Number(second) * 1000) as never, change)),
+  );
   changer.start();
   process.start();
   world.run(60);
@@ -32,16 +47,25 @@ const startOf = (container: Container, changes: Readonly<Record<number, () => vo
 };
 
 describe('names of nodes at a start', () => {
-  const known = (): Map<string, string> => new Map([['a', '10.0.0.1'], ['b', '10.0.0.2'], ['c', '10.0.0.3']]);
+  const known = (): Map<string, string> =>
+    new Map([
+      ['a', '10.0.0.1'],
+      ['b', '10.0.0.2'],
+      ['c', '10.0.0.3'],
+    ]);
 
   test('old addresses in nodes.conf give way to new ones, also where two were exchanged', () => {
     const addresses = known();
-    const files = new Map([['nodes.conf', bytes('n1 10.0.0.1:6379@16379 myself\nn2 10.0.0.2:6379@16379 x\nn3 10.0.0.3:6379@16379,c x\n')]]);
+    const files = new Map([
+      ['nodes.conf', bytes('n1 10.0.0.1:6379@16379 myself\nn2 10.0.0.2:6379@16379 x\nn3 10.0.0.3:6379@16379,c x\n')],
+    ]);
     const container = containerWith(addresses, files);
     rememberNodes(container, NODES);
     addresses.set('b', '10.0.0.3').set('c', '10.0.0.20');
     expect(startOf(container)).toBe(0);
-    expect(files.get('nodes.conf')).toBe('n1 10.0.0.1:6379@16379 myself\nn2 10.0.0.3:6379@16379 x\nn3 10.0.0.20:6379@16379,c x\n');
+    expect(files.get('nodes.conf')).toBe(
+      'n1 10.0.0.1:6379@16379 myself\nn2 10.0.0.3:6379@16379 x\nn3 10.0.0.20:6379@16379,c x\n',
+    );
   });
 
   test('one that the node heard of later stays wrong: the image knows those of its own last start', () => {
@@ -59,7 +83,13 @@ describe('names of nodes at a start', () => {
     const addresses = known();
     addresses.delete('c');
     const container = containerWith(addresses, new Map());
-    expect(startOf(container, { 7: () => { addresses.set('c', '10.0.0.3'); } })).toBeCloseTo(10, 2);
+    expect(
+      startOf(container, {
+        7: () => {
+          addresses.set('c', '10.0.0.3');
+        },
+      }),
+    ).toBeCloseTo(10, 2);
     addresses.delete('b');
     expect(startOf(container)).toBeNull();
   });
@@ -69,20 +99,52 @@ describe('a cluster of that image', () => {
   const run = (plan: readonly PlanEntry[]): RunReport => {
     const file = 'cluster.compose.yaml';
     const text = readFileSync(new URL(`../../../../scenarios/seeds/${file}`, import.meta.url), 'utf8');
-    const topology = importDeployment([{ file, text: text.replaceAll(/^( +)image: .*redis-cluster.*$/gm, '$&\n$1restart: always') }], noOtherFiles);
-    return runScenario({ name: file, teaches: '', topology, workload: clientsFor(topology, zonesOf(topology)), plan, durationMs: 60_000, settlingMs: 30_000, expects: { verdicts: {} } }, 1);
+    const topology = importDeployment(
+      [{ file, text: text.replaceAll(/^( +)image: .*redis-cluster.*$/gm, '$&\n$1restart: always') }],
+      noOtherFiles,
+    );
+    return runScenario(
+      {
+        name: file,
+        teaches: '',
+        topology,
+        workload: clientsFor(topology, zonesOf(topology)),
+        plan,
+        durationMs: 60_000,
+        settlingMs: 30_000,
+        expects: { verdicts: {} },
+      },
+      1,
+    );
   };
   const at = (atMs: number): Pick<PlanEntry, 'when'> => ({ when: { atMs } });
 
   test('recovers when all its nodes come back at other addresses', () => {
-    const report = run([0, 1, 2, 3, 4, 5].map((node) => (
-      { ...at(20_000), do: 'newAddress', target: `redis-node-${node}`, forMs: 5000, with: { address: `10.0.0.${node + 50}` } })));
+    const report = run(
+      [0, 1, 2, 3, 4, 5].map((node) => ({
+        ...at(20_000),
+        do: 'newAddress',
+        target: `redis-node-${node}`,
+        forMs: 5000,
+        with: { address: `10.0.0.${node + 50}` },
+      })),
+    );
     expect(report.verdicts.find(({ name }) => name === 'service-restored')?.verdict).toBe('holds');
-    expect(report.nodes.map(({ state }) => state)).toEqual(['running', 'running', 'running', 'running', 'running', 'running']);
+    expect(report.nodes.map(({ state }) => state)).toEqual([
+      'running',
+      'running',
+      'running',
+      'running',
+      'running',
+      'running',
+    ]);
   });
 
   test('does not get a node back while another container is stopped', () => {
-    const report = run([{ ...at(20_000), do: 'stop', target: 'redis-node-5' }, { ...at(21_000), do: 'kill', target: 'redis-node-4' }]);
+    const report = run([
+      { ...at(20_000), do: 'stop', target: 'redis-node-5' },
+      { ...at(21_000), do: 'kill', target: 'redis-node-4' },
+    ]);
     const four = report.nodes.find(({ name }) => name === 'redis-node-4');
     expect([four?.state, four?.role]).toEqual(['running', null]);
   });

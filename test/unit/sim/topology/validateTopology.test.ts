@@ -7,27 +7,49 @@ import { configFileOf, directiveOf, passwordOf } from '../../../../sim/topology/
 import { validateTopology } from '../../../../sim/topology/validateTopology.ts';
 
 const ask = {
-  primaryName: 'mymain', sentinels: ['s1:26379'], password: null, tries: 2, pauseMs: 5000, otherwise: 'exit',
+  primaryName: 'mymain',
+  sentinels: ['s1:26379'],
+  password: null,
+  tries: 2,
+  pauseMs: 5000,
+  otherwise: 'exit',
 };
 const redis = {
-  name: 'n1', kind: 'redis', machine: 'n1', port: 6379, aliases: [], directives: [['save', '']], restart: 'no',
-  persistentData: true, origin: 'here',
+  name: 'n1',
+  kind: 'redis',
+  machine: 'n1',
+  port: 6379,
+  aliases: [],
+  directives: [['save', '']],
+  restart: 'no',
+  persistentData: true,
+  origin: 'here',
 };
 const sentinel = {
-  ...redis, name: 's1', kind: 'sentinel', port: 26379, configFile: 'kept',
+  ...redis,
+  name: 's1',
+  kind: 'sentinel',
+  port: 26379,
+  configFile: 'kept',
   directives: [['sentinel', 'monitor', 'mymain', '10.0.0.1', '6379', '2']],
   entrypoint: { ask, waitForPrimaryMs: 0 },
 };
 
 const topology = (...processes: readonly unknown[]): unknown => ({
-  name: 't', machines: [{ name: 'n1', zone: 'a', address: '10.0.0.1' }], processes, warnings: [],
+  name: 't',
+  machines: [{ name: 'n1', zone: 'a', address: '10.0.0.1' }],
+  processes,
+  warnings: [],
 });
 
 describe('validateTopology', () => {
   test('takes data nodes and sentinels, with every field and with the fewest', () => {
     expect(validateTopology(topology(redis, sentinel), 'topology')).toEqual(topology(redis, sentinel));
     for (const configFile of ['none', 'rewritten', 'set', 'kept']) {
-      const given = topology({ ...redis, configFile }, { ...sentinel, entrypoint: { ask: null, waitForPrimaryMs: 30_000 } });
+      const given = topology(
+        { ...redis, configFile },
+        { ...sentinel, entrypoint: { ask: null, waitForPrimaryMs: 30_000 } },
+      );
       expect(validateTopology(given, 'topology')).toEqual(given);
     }
   });
@@ -38,27 +60,83 @@ describe('validateTopology', () => {
   });
 
   test.each<[string, unknown, RegExp]>([
-    ['another kind', { ...redis, kind: 'cluster' }, /^t\.processes\[0\]\.kind: must be one of redis, sentinel, not "cluster"$/],
-    ['another way with the file', { ...redis, configFile: 'anew' }, /configFile: must be one of none, rewritten, set, kept, ofPod, not "anew"$/],
-    ['a sentinel without a file', { ...sentinel, configFile: 'none' }, /configFile: must not be none: a sentinel does not start/],
-    ['sentinel lines for a data node', { ...sentinel, kind: 'redis' }, /directives: has 'sentinel' lines, but the kind is redis$/],
+    [
+      'another kind',
+      { ...redis, kind: 'cluster' },
+      /^t\.processes\[0\]\.kind: must be one of redis, sentinel, not "cluster"$/,
+    ],
+    [
+      'another way with the file',
+      { ...redis, configFile: 'anew' },
+      /configFile: must be one of none, rewritten, set, kept, ofPod, not "anew"$/,
+    ],
+    [
+      'a sentinel without a file',
+      { ...sentinel, configFile: 'none' },
+      /configFile: must not be none: a sentinel does not start/,
+    ],
+    [
+      'sentinel lines for a data node',
+      { ...sentinel, kind: 'redis' },
+      /directives: has 'sentinel' lines, but the kind is redis$/,
+    ],
     ['an empty line', { ...redis, directives: [[]] }, /directives\[0\]: must be a list of words, not an empty list$/],
-    ['characters of more than a byte', { ...redis, directives: [['requirepass', '€']] }, /directives\[0\]: must be a list of words of one-byte characters, not a list$/],
-    ['too many lines', { ...redis, directives: Array.from({ length: 513 }, () => ['a']) }, /directives: must have at most 512 entries$/],
+    [
+      'characters of more than a byte',
+      { ...redis, directives: [['requirepass', '€']] },
+      /directives\[0\]: must be a list of words of one-byte characters, not a list$/,
+    ],
+    [
+      'too many lines',
+      { ...redis, directives: Array.from({ length: 513 }, () => ['a']) },
+      /directives: must have at most 512 entries$/,
+    ],
     ['an entrypoint that is text', { ...redis, entrypoint: 'run.sh' }, /entrypoint: must be an object, not "run\.sh"$/],
-    ['an unknown field of it', { ...redis, entrypoint: { ask: null, waitForPrimaryMs: 0, x: 1 } }, /entrypoint\.x: no field is called 'x'/],
-    ['no word about asking', { ...redis, entrypoint: { waitForPrimaryMs: 0 } }, /entrypoint\.ask: is missing: it must be an object or null$/],
-    ['an endless wait', { ...redis, entrypoint: { ask: null, waitForPrimaryMs: 3_600_001 } }, /waitForPrimaryMs: must be a whole number/],
-    ['nobody to ask', { ...redis, entrypoint: { ask: { ...ask, sentinels: [] }, waitForPrimaryMs: 0 } }, /ask\.sentinels: must not be empty$/],
-    ['a sentinel without a port', { ...redis, entrypoint: { ask: { ...ask, sentinels: ['s1'] }, waitForPrimaryMs: 0 } },
-      /ask\.sentinels\[0\]: must be host:port, not "s1"$/],
-    ['a sentinel at no port', { ...redis, entrypoint: { ask: { ...ask, sentinels: ['s1:65536'] }, waitForPrimaryMs: 0 } },
-      /ask\.sentinels\[0\]: must be host:port, not "s1:65536"/],
-    ['a password that is a number', { ...redis, entrypoint: { ask: { ...ask, password: 1 }, waitForPrimaryMs: 0 } },
-      /ask\.password: must be text or null, not 1$/],
-    ['endless asking', { ...redis, entrypoint: { ask: { ...ask, tries: 0 }, waitForPrimaryMs: 0 } }, /ask\.tries: must be a whole number/],
-    ['another way out', { ...redis, entrypoint: { ask: { ...ask, otherwise: 'wait' }, waitForPrimaryMs: 0 } },
-      /ask\.otherwise: must be one of exit, primary, directives, not "wait"$/],
+    [
+      'an unknown field of it',
+      { ...redis, entrypoint: { ask: null, waitForPrimaryMs: 0, x: 1 } },
+      /entrypoint\.x: no field is called 'x'/,
+    ],
+    [
+      'no word about asking',
+      { ...redis, entrypoint: { waitForPrimaryMs: 0 } },
+      /entrypoint\.ask: is missing: it must be an object or null$/,
+    ],
+    [
+      'an endless wait',
+      { ...redis, entrypoint: { ask: null, waitForPrimaryMs: 3_600_001 } },
+      /waitForPrimaryMs: must be a whole number/,
+    ],
+    [
+      'nobody to ask',
+      { ...redis, entrypoint: { ask: { ...ask, sentinels: [] }, waitForPrimaryMs: 0 } },
+      /ask\.sentinels: must not be empty$/,
+    ],
+    [
+      'a sentinel without a port',
+      { ...redis, entrypoint: { ask: { ...ask, sentinels: ['s1'] }, waitForPrimaryMs: 0 } },
+      /ask\.sentinels\[0\]: must be host:port, not "s1"$/,
+    ],
+    [
+      'a sentinel at no port',
+      { ...redis, entrypoint: { ask: { ...ask, sentinels: ['s1:65536'] }, waitForPrimaryMs: 0 } },
+      /ask\.sentinels\[0\]: must be host:port, not "s1:65536"/,
+    ],
+    [
+      'a password that is a number',
+      { ...redis, entrypoint: { ask: { ...ask, password: 1 }, waitForPrimaryMs: 0 } },
+      /ask\.password: must be text or null, not 1$/,
+    ],
+    [
+      'endless asking',
+      { ...redis, entrypoint: { ask: { ...ask, tries: 0 }, waitForPrimaryMs: 0 } },
+      /ask\.tries: must be a whole number/,
+    ],
+    [
+      'another way out',
+      { ...redis, entrypoint: { ask: { ...ask, otherwise: 'wait' }, waitForPrimaryMs: 0 } },
+      /ask\.otherwise: must be one of exit, primary, directives, not "wait"$/,
+    ],
   ])('refuses %s', (_name, process, message) => {
     let said: unknown;
     try {
@@ -72,8 +150,12 @@ describe('validateTopology', () => {
 });
 
 describe('what a process spec says', () => {
-  const spec = (directives: ProcessSpec['directives'], kind: ProcessSpec['kind'] = 'redis'): ProcessSpec =>
-    ({ ...redis, restart: 'no', kind, directives });
+  const spec = (directives: ProcessSpec['directives'], kind: ProcessSpec['kind'] = 'redis'): ProcessSpec => ({
+    ...redis,
+    restart: 'no',
+    kind,
+    directives,
+  });
 
   test('of its configuration file: none for a data node, kept for a sentinel, unless it says otherwise', () => {
     expect(configFileOf(spec([]))).toBe('none');
@@ -82,7 +164,15 @@ describe('what a process spec says', () => {
   });
 
   test('of a directive: the last one counts', () => {
-    expect(directiveOf(spec([['port', '1'], ['port', '2']]), 'port')).toEqual(['2']);
+    expect(
+      directiveOf(
+        spec([
+          ['port', '1'],
+          ['port', '2'],
+        ]),
+        'port',
+      ),
+    ).toEqual(['2']);
     expect(directiveOf(spec([]), 'port')).toBeNull();
   });
 

@@ -7,16 +7,25 @@ import { refusalOf } from '../topology/refusalOf.ts';
 
 const scenario = resolvedScenario('replication/link-cut');
 const [first] = scenario.workload.clients;
-const withClient = (change: object): ResolvedScenario => ({ ...scenario, workload: { ...scenario.workload, clients: [{ ...first, ...change } as typeof first & object] } });
+const withClient = (change: object): ResolvedScenario => ({
+  ...scenario,
+  workload: { ...scenario.workload, clients: [{ ...first, ...change } as typeof first & object] },
+});
 
 test.each<[object, string]>([
   [{ zone: 'zone-q' }, "workload.clients[0].zone: no zone is called 'zone-q'; did you mean zone-a? There are zone-a"],
-  [{ server: 'redis-man:6379' }, "workload.clients[0]: no host is called 'redis-man'; did you mean redis-main? There are redis-main, redis-replica-1, redis-replica, redis-replica-2"],
+  [
+    { server: 'redis-man:6379' },
+    "workload.clients[0]: no host is called 'redis-man'; did you mean redis-main? There are redis-main, redis-replica-1, redis-replica, redis-replica-2",
+  ],
 ])('%j', (change, message) => expect(refusalOf(() => checkClientPlaces(withClient(change)))).toBe(message));
 
 test('an address, and a name that an operator gives, may be asked for', () => {
   checkClientPlaces(withClient({ server: '10.9.9.9:6379' }));
-  checkClientPlaces({ ...withClient({ server: 'later:6379' }), plan: [{ when: { atMs: 1 }, do: 'point', with: { name: 'later', to: 'redis-main' } }] });
+  checkClientPlaces({
+    ...withClient({ server: 'later:6379' }),
+    plan: [{ when: { atMs: 1 }, do: 'point', with: { name: 'later', to: 'redis-main' } }],
+  });
 });
 
 test('every scenario that ships passes', () => {

@@ -1,4 +1,6 @@
-/** The schema accepts every scenario that ships, and rejects a wrong value in each field: as the check of files does. */
+/**
+ * The schema accepts every scenario that ships, and rejects a wrong value in each field: as the check of files does.
+ */
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -8,12 +10,18 @@ import { schemaOf } from '../../../../sim/validate/jsonSchema.ts';
 import { SCENARIO } from '../../../../sim/validate/scenarioFields.ts';
 import { validateScenario } from '../../../../sim/validate/validateScenario.ts';
 
-const accepts = new Ajv2020({ strict: true, strictTypes: false, strictRequired: false, allowUnionTypes: true }).compile(schemaOf(SCENARIO));
+const accepts = new Ajv2020({ strict: true, strictTypes: false, strictRequired: false, allowUnionTypes: true }).compile(
+  schemaOf(SCENARIO),
+);
 
 const OLD = new URL('../../../compat/v1/scenarios/', import.meta.url);
 const shipped: readonly (readonly [string, unknown])[] = [
-  ...[...scenarios, ...EXAMPLES.map(({ scenario }) => scenario)].map((scenario) => [scenario.name, JSON.parse(JSON.stringify(scenario)) as unknown] as const),
-  ...readdirSync(OLD).filter((file) => file.endsWith('.json')).map((file) => [file, JSON.parse(readFileSync(new URL(file, OLD), 'utf8')) as unknown] as const),
+  ...[...scenarios, ...EXAMPLES.map(({ scenario }) => scenario)].map(
+    (scenario) => [scenario.name, JSON.parse(JSON.stringify(scenario)) as unknown] as const,
+  ),
+  ...readdirSync(OLD)
+    .filter((file) => file.endsWith('.json'))
+    .map((file) => [file, JSON.parse(readFileSync(new URL(file, OLD), 'utf8')) as unknown] as const),
 ];
 
 test.each(shipped)('accepts %s', (_name, scenario) => {
@@ -32,13 +40,20 @@ interface Found {
 /** Every place of the scenarios, one for each field: the names of maps and places in lists do not count. */
 const fields = new Map<string, Found>();
 const visit = (scenario: unknown, path: Path, value: unknown): void => {
-  const kind = path[0] === 'plan' && path.includes('with') ? (scenario as { plan: Record<number, { do: string }> }).plan[Number(path[1])]?.do : '';
-  const name = `${kind ?? ''} ${path.map((part) => (typeof part === 'number' ? '[]' : part)).join('.').replace(/(verdicts|phrases|fields)\..*/, '$1.*')}`;
+  const kind =
+    path[0] === 'plan' && path.includes('with')
+      ? (scenario as { plan: Record<number, { do: string }> }).plan[Number(path[1])]?.do
+      : '';
+  const name = `${kind ?? ''} ${path
+    .map((part) => (typeof part === 'number' ? '[]' : part))
+    .join('.')
+    .replace(/(verdicts|phrases|fields)\..*/, '$1.*')}`;
   // What an importer keeps for other languages is read by itself.
   if (path.at(-1) === 'phrases') return;
   if (!fields.has(name)) fields.set(name, { scenario, path, value });
   if (typeof value !== 'object' || value === null) return;
-  for (const [part, one] of Object.entries(value)) visit(scenario, [...path, Array.isArray(value) ? Number(part) : part], one);
+  for (const [part, one] of Object.entries(value))
+    visit(scenario, [...path, Array.isArray(value) ? Number(part) : part], one);
 };
 for (const [, scenario] of shipped) visit(scenario, [], scenario);
 
@@ -62,9 +77,18 @@ const isRefused = (value: unknown): boolean => {
 describe('a fault planted in each field', () => {
   test.each([...fields].filter(([, { path }]) => path.length > 0))('%s', (_name, found) => {
     const { value } = found;
-    const wrong = typeof value === 'number' ? [1e300, -1e300, 'many', null, {}]
-      // A word of a command may be text as well.
-      : typeof value === 'object' ? [7, ...(found.path.at(-2) === 'argv' ? [] : ['text']), true, ...(Array.isArray(value) ? [] : [{ ...value, unheardOf: { of: 1 } }])] : [{ of: 1 }, 7.5, 'two\nlines'];
+    const wrong =
+      typeof value === 'number'
+        ? [1e300, -1e300, 'many', null, {}]
+        : // A word of a command may be text as well.
+          typeof value === 'object'
+          ? [
+              7,
+              ...(found.path.at(-2) === 'argv' ? [] : ['text']),
+              true,
+              ...(Array.isArray(value) ? [] : [{ ...value, unheardOf: { of: 1 } }]),
+            ]
+          : [{ of: 1 }, 7.5, 'two\nlines'];
     for (const one of wrong) {
       const scenario = planted(found, one);
       expect([accepts(scenario), isRefused(scenario)], JSON.stringify(one)).toEqual([false, true]);

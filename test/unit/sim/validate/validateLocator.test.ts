@@ -33,7 +33,10 @@ describe('locators of a scenario', () => {
 
   test('readers with sentinels', () => {
     for (const readsFrom of ['primary', 'replicas']) {
-      const clients = [{ ...work, server: 'a:1' }, { ...reads, sentinel: followed, readsFrom }];
+      const clients = [
+        { ...work, server: 'a:1' },
+        { ...reads, sentinel: followed, readsFrom },
+      ];
       expect(validate({ clients, probes: [] }).clients).toEqual(clients);
     }
   });
@@ -46,8 +49,16 @@ describe('locators of a scenario', () => {
     ['no list', { sentinel: { ...followed, sentinels: 's1:1' } }, 'sentinel.sentinels'],
     ['nobody to ask', { sentinel: { ...followed, sentinels: [] } }, 'sentinel.sentinels'],
     ['a sentinel that is no place', { sentinel: { ...followed, sentinels: ['s1:1', 's2'] } }, 'sentinel.sentinels[1]'],
-    ['a sentinel given twice', { sentinelOnce: { ...service, sentinels: ['s1:1', 's2:1', 's1:1'] } }, 'sentinelOnce.sentinels[2]'],
-    ['too many', { sentinelOnce: { ...service, sentinels: Array.from({ length: 17 }, (_, index) => `s${index}:1`) } }, 'sentinelOnce.sentinels'],
+    [
+      'a sentinel given twice',
+      { sentinelOnce: { ...service, sentinels: ['s1:1', 's2:1', 's1:1'] } },
+      'sentinelOnce.sentinels[2]',
+    ],
+    [
+      'too many',
+      { sentinelOnce: { ...service, sentinels: Array.from({ length: 17 }, (_, index) => `s${index}:1`) } },
+      'sentinelOnce.sentinels',
+    ],
     ['no name', { sentinel: { sentinels: ['s1:1'], listens: true } }, 'sentinel.name'],
     ['a name with spaces', { sentinel: { ...followed, name: 'my main' } }, 'sentinel.name'],
     ['who asks once does not listen', { sentinelOnce: followed }, 'sentinelOnce.listens'],
@@ -57,7 +68,9 @@ describe('locators of a scenario', () => {
     ['a writer that reads', { sentinel: followed, readsFrom: 'replicas' }, 'readsFrom'],
   ])('%s', (_what, locator, named) => {
     expect(() => validate({ clients: [{ ...work, ...locator }], probes: [] })).toThrow(ScenarioError);
-    expect(() => validate({ clients: [{ ...work, ...locator }], probes: [] })).toThrow(`x: workload.clients[0].${named}: `);
+    expect(() => validate({ clients: [{ ...work, ...locator }], probes: [] })).toThrow(
+      `x: workload.clients[0].${named}: `,
+    );
   });
 
   test.each<[string, Json, string]>([
@@ -66,20 +79,36 @@ describe('locators of a scenario', () => {
     ['neither', { sentinel: followed, readsFrom: 'both' }, 'readsFrom'],
     ['servers beside sentinels', { sentinel: followed, servers: ['a:1'] }, 'servers'],
   ])('of a reader: %s', (_what, fields, named) => {
-    expect(() => validate({ clients: [{ ...work, server: 'a:1' }, { ...reads, ...fields }], probes: [] }))
-      .toThrow(`x: workload.clients[1].${named}: `);
+    expect(() =>
+      validate({
+        clients: [
+          { ...work, server: 'a:1' },
+          { ...reads, ...fields },
+        ],
+        probes: [],
+      }),
+    ).toThrow(`x: workload.clients[1].${named}: `);
   });
 
   test('a probe has one way too', () => {
-    expect(() => validate({ clients: [], probes: [{ name: 'P1', zone: 'a', server: 'a:1', sentinelOnce: service }] }))
-      .toThrow('x: workload.probes[0].sentinelOnce: ');
+    expect(() =>
+      validate({ clients: [], probes: [{ name: 'P1', zone: 'a', server: 'a:1', sentinelOnce: service }] }),
+    ).toThrow('x: workload.probes[0].sentinelOnce: ');
   });
 });
 
 describe('helpers of scripts', () => {
   test('three clients and a probe with sentinels', () => {
-    const workload = sentinelClients('mymain', service.sentinels, { listens: true, password: 'nodes', sentinelPassword: 'sentinels' });
-    expect(workload.clients.map(({ name, kind }) => [name, kind])).toEqual([['C1', 'setAdd'], ['C2', 'setAdd'], ['C3', 'register']]);
+    const workload = sentinelClients('mymain', service.sentinels, {
+      listens: true,
+      password: 'nodes',
+      sentinelPassword: 'sentinels',
+    });
+    expect(workload.clients.map(({ name, kind }) => [name, kind])).toEqual([
+      ['C1', 'setAdd'],
+      ['C2', 'setAdd'],
+      ['C3', 'register'],
+    ]);
     for (const { sentinel, password } of [...workload.clients, ...workload.probes]) {
       expect({ sentinel, password }).toEqual({ sentinel: { ...followed, password: 'sentinels' }, password: 'nodes' });
     }
@@ -90,7 +119,13 @@ describe('helpers of scripts', () => {
   });
 
   test('one that reads from replicas, one that asks once', () => {
-    expect(client('R1', 'reader', { sentinel: followed, readsFrom: 'replicas' })).toMatchObject({ readsFrom: 'replicas', timeoutMs: 1000 });
-    expect(client('C1', 'setAdd', { sentinelOnce: service, timeoutMs: 5 })).toMatchObject({ sentinelOnce: service, timeoutMs: 5 });
+    expect(client('R1', 'reader', { sentinel: followed, readsFrom: 'replicas' })).toMatchObject({
+      readsFrom: 'replicas',
+      timeoutMs: 1000,
+    });
+    expect(client('C1', 'setAdd', { sentinelOnce: service, timeoutMs: 5 })).toMatchObject({
+      sentinelOnce: service,
+      timeoutMs: 5,
+    });
   });
 });

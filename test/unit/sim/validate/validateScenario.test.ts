@@ -18,8 +18,15 @@ const changed = (path: readonly (string | number)[], value: unknown): Json => {
   return scenario;
 };
 
-const reader = (fields: Json): Json => (
-  { name: 'R1', zone: 'a', kind: 'reader', operationsPerSecond: 10, server: 'a:1', timeoutMs: 1000, ...fields });
+const reader = (fields: Json): Json => ({
+  name: 'R1',
+  zone: 'a',
+  kind: 'reader',
+  operationsPerSecond: 10,
+  server: 'a:1',
+  timeoutMs: 1000,
+  ...fields,
+});
 
 describe('validateScenario', () => {
   test.each(scenarios.map((scenario) => [scenario.name, scenario]))('%s survives JSON', (_name, scenario) => {
@@ -28,7 +35,10 @@ describe('validateScenario', () => {
 
   test('times as patterns and as microseconds', () => {
     const plan = [
-      { when: { after: { kind: 'note.role', node: 'a', fields: { role: 'primary' } }, nth: 2, delayMs: 5 }, do: 'heal' },
+      {
+        when: { after: { kind: 'note.role', node: 'a', fields: { role: 'primary' } }, nth: 2, delayMs: 5 },
+        do: 'heal',
+      },
       { when: { atMicros: 20_000_001 }, do: 'partition', with: { groups: [['a'], ['b']], oneWay: true } },
     ];
     expect(validateScenario(changed(['plan'], plan), 'x').plan).toEqual(plan);
@@ -36,16 +46,24 @@ describe('validateScenario', () => {
 
   test('clients that share their keys, each with the fields of its kind and no others', () => {
     const base = { name: 'C1', zone: 'a', operationsPerSecond: 10, server: 'a:1', timeoutMs: 1000 };
-    const read = (fields: Json): unknown => validateScenario(changed(['workload', 'clients'], [{ ...base, ...fields }]), 'x').workload.clients[0];
+    const read = (fields: Json): unknown =>
+      validateScenario(changed(['workload', 'clients'], [{ ...base, ...fields }]), 'x').workload.clients[0];
     for (const fields of [
-      { kind: 'sharedRegister', keys: 3, loop: 'closed', thinkMs: 20 }, { kind: 'queue', queue: { side: 'consumer', takesBy: 'LMOVE' } },
-      { kind: 'lock', lock: { leaseMs: 5000, holdMs: 100 } }, { kind: 'counter', loop: 'open' }, { kind: 'multiKey', hashTag: 't' },
-    ]) expect(read(fields)).toEqual({ ...base, ...fields });
+      { kind: 'sharedRegister', keys: 3, loop: 'closed', thinkMs: 20 },
+      { kind: 'queue', queue: { side: 'consumer', takesBy: 'LMOVE' } },
+      { kind: 'lock', lock: { leaseMs: 5000, holdMs: 100 } },
+      { kind: 'counter', loop: 'open' },
+      { kind: 'multiKey', hashTag: 't' },
+    ])
+      expect(read(fields)).toEqual({ ...base, ...fields });
     for (const [fields, path] of [
-      [{ kind: 'counter', wait: { replicas: 1, timeoutMs: 5 } }, 'wait'], [{ kind: 'counter', lock: { leaseMs: 1, holdMs: 1 } }, 'lock'],
-      [{ kind: 'queue', queue: { side: 'producer', takesBy: 'LPOP' } }, 'queue.takesBy'], [{ kind: 'lock', lock: { leaseMs: 0, holdMs: 1 } }, 'lock.leaseMs'],
+      [{ kind: 'counter', wait: { replicas: 1, timeoutMs: 5 } }, 'wait'],
+      [{ kind: 'counter', lock: { leaseMs: 1, holdMs: 1 } }, 'lock'],
+      [{ kind: 'queue', queue: { side: 'producer', takesBy: 'LPOP' } }, 'queue.takesBy'],
+      [{ kind: 'lock', lock: { leaseMs: 0, holdMs: 1 } }, 'lock.leaseMs'],
       [{ kind: 'queue', queue: { side: 'both' } }, 'queue.side'],
-    ] as const) expect(() => read(fields)).toThrow(`x: workload.clients[0].${path}: `);
+    ] as const)
+      expect(() => read(fields)).toThrow(`x: workload.clients[0].${path}: `);
   });
 
   test.each<[readonly (string | number)[], unknown, string]>([
@@ -110,7 +128,12 @@ describe('validateScenario', () => {
   test('too much work is refused', () => {
     const scenario = changed(['durationMs'], 86_400_000);
     (scenario['workload'] as Json)['clients'] = Array.from({ length: 64 }, (_, index) => ({
-      name: `C${index}`, zone: 'a', kind: 'setAdd', operationsPerSecond: 1000, server: 'a:1', timeoutMs: 1000,
+      name: `C${index}`,
+      zone: 'a',
+      kind: 'setAdd',
+      operationsPerSecond: 1000,
+      server: 'a:1',
+      timeoutMs: 1000,
     }));
     expect(() => validateScenario(scenario, 'x')).toThrow(/workload\.clients: ask for more than/);
   });
@@ -119,16 +142,20 @@ describe('validateScenario', () => {
     const scenario = sample();
     const [first] = (scenario['workload'] as { clients: Json[] }).clients;
     Object.assign(first ?? {}, { valueBytes: 1_048_576 });
-    expect(() => validateScenario(scenario, 'x')).toThrow(/workload\.clients: write more than 134217728 bytes of values/);
+    expect(() => validateScenario(scenario, 'x')).toThrow(
+      /workload\.clients: write more than 134217728 bytes of values/,
+    );
   });
 
   test('whatever the JSON, a scenario or a ScenarioError', () => {
-    fc.assert(fc.property(fc.constantFrom(...Object.keys(sample())), fc.jsonValue(), (name, value) => {
-      try {
-        validateScenario(changed([name], value), 'x');
-      } catch (error) {
-        expect(error).toBeInstanceOf(ScenarioError);
-      }
-    }));
+    fc.assert(
+      fc.property(fc.constantFrom(...Object.keys(sample())), fc.jsonValue(), (name, value) => {
+        try {
+          validateScenario(changed([name], value), 'x');
+        } catch (error) {
+          expect(error).toBeInstanceOf(ScenarioError);
+        }
+      }),
+    );
   });
 });

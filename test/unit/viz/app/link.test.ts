@@ -1,19 +1,39 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
-  FILTER_NAMES_MAX, LINK_FORKS_MAX, type Link, PACKED_LENGTH_MAX, UNPACKED_LENGTH_MAX, addressOf, bareAddress, linkIn, pack, unpack,
+  FILTER_NAMES_MAX,
+  LINK_FORKS_MAX,
+  type Link,
+  PACKED_LENGTH_MAX,
+  UNPACKED_LENGTH_MAX,
+  addressOf,
+  bareAddress,
+  linkIn,
+  pack,
+  unpack,
 } from '../../../../viz/app/link.ts';
 import { saveRun, savedRunText } from '../../../../scenarios/index.ts';
 import { type ResolvedScenario, noOtherFiles } from '../../../../sim/index.ts';
 import { readSource } from '../../../../viz/model/source.ts';
 
 const BASE = 'http://page/index.html?lang=ko&scenario=old&row=3#forks=old';
-const NAMED: Link = { source: { scenario: 'sentinel/primary-killed' }, seed: 7, forks: [], shown: 0, traceHash: 'f83875c3112de49f', view: null };
+const NAMED: Link = {
+  source: { scenario: 'sentinel/primary-killed' },
+  seed: 7,
+  forks: [],
+  shown: 0,
+  traceHash: 'f83875c3112de49f',
+  view: null,
+};
 const FILTER = {
-  hiddenFamilies: new Set(['reply', 'bus'] as const), hiddenWords: new Set(['', 'SENTINEL ckquorum']), hiddenNodes: new Set(['redis-replica-1']),
+  hiddenFamilies: new Set(['reply', 'bus'] as const),
+  hiddenWords: new Set(['', 'SENTINEL ckquorum']),
+  hiddenNodes: new Set(['redis-replica-1']),
 };
 const FORKED: Link = {
-  ...NAMED, shown: 2, view: { isDetailed: false, mode: 'warped', from: -5, to: 1_000_000, now: 20, row: 0, slot: 866, filter: FILTER },
+  ...NAMED,
+  shown: 2,
+  view: { isDetailed: false, mode: 'warped', from: -5, to: 1_000_000, now: 20, row: 0, slot: 866, filter: FILTER },
   forks: [
     { parent: 0, change: { kind: 'plan', entries: [{ when: { atMicros: 12 }, do: 'kill', target: 'redis-main' }] } },
     { parent: 1, change: { kind: 'setting', process: 'data', directive: 'appendfsync', value: 'always' } },
@@ -21,16 +41,19 @@ const FORKED: Link = {
 };
 
 describe('links', () => {
-  test.each([['a named run', NAMED], ['forks and a view', FORKED], ['a run of its own', { ...FORKED, source: { run: '{"faultline":1,"ü":"𝄞"}' } }]])(
-    '%s comes back as it went', async (_name, link) => {
-      const address = await addressOf(link, BASE);
-      expect(await linkIn(address)).toEqual(link);
-      const { searchParams, hash } = new URL(address);
-      expect(searchParams.get('lang')).toBe('ko');
-      // What is long never goes to a server.
-      expect(new URL(address).search.length).toBeLessThan(300);
-      expect(hash.includes('forks=')).toBe(link.forks.length > 0);
-    });
+  test.each([
+    ['a named run', NAMED],
+    ['forks and a view', FORKED],
+    ['a run of its own', { ...FORKED, source: { run: '{"faultline":1,"ü":"𝄞"}' } }],
+  ])('%s comes back as it went', async (_name, link) => {
+    const address = await addressOf(link, BASE);
+    expect(await linkIn(address)).toEqual(link);
+    const { searchParams, hash } = new URL(address);
+    expect(searchParams.get('lang')).toBe('ko');
+    // What is long never goes to a server.
+    expect(new URL(address).search.length).toBeLessThan(300);
+    expect(hash.includes('forks=')).toBe(link.forks.length > 0);
+  });
 
   test('an address that names no run is none', async () => {
     expect(bareAddress(BASE)).toBe('http://page/index.html?lang=ko');
@@ -39,14 +62,22 @@ describe('links', () => {
 
   test('a link without its end says so, and one whose sign was encoded is whole', async () => {
     const source = { run: '{"faultline":1}' };
-    const whole = await addressOf({ source, seed: 3, forks: [], shown: 0, traceHash: 'ab', view: null }, 'https://a.example/');
+    const whole = await addressOf(
+      { source, seed: 3, forks: [], shown: 0, traceHash: 'ab', view: null },
+      'https://a.example/',
+    );
     expect(await linkIn(whole.replace('#', '%23'))).toMatchObject({ source, seed: 3, traceHash: 'ab' });
-    for (const cut of [whole.replace(/#.*/, ''), 'https://a.example/?scenario=a/b&seed=1&shown=1']) await expect(linkIn(cut)).rejects.toThrow('the link has lost its end');
+    for (const cut of [whole.replace(/#.*/, ''), 'https://a.example/?scenario=a/b&seed=1&shown=1'])
+      await expect(linkIn(cut)).rejects.toThrow('the link has lost its end');
   });
 
-  test('any text packs and unpacks', () => fc.assert(fc.asyncProperty(fc.string({ unit: 'binary' }), async (text) => {
-    expect(await unpack(await pack(text))).toBe(text);
-  }), { numRuns: 30 }));
+  test('any text packs and unpacks', () =>
+    fc.assert(
+      fc.asyncProperty(fc.string({ unit: 'binary' }), async (text) => {
+        expect(await unpack(await pack(text))).toBe(text);
+      }),
+      { numRuns: 30 },
+    ));
 
   test('a few characters that stand for very many are not unpacked to the end', async () => {
     const packed = await pack(' '.repeat(UNPACKED_LENGTH_MAX + 1));
@@ -60,25 +91,42 @@ describe('links', () => {
     let state = 1;
     const noise = Array.from({ length: 200_000 }, () => {
       state = Math.imul(state, 48_271) % 0x7fffffff;
-      return String.fromCharCode(32 + (state >>> 8) % 90);
+      return String.fromCharCode(32 + ((state >>> 8) % 90));
     }).join('');
     await expect(pack(noise).then(() => 'packed')).rejects.toThrow('too long for a link');
   });
 
-  const forked = async (forks: unknown): Promise<string> => `http://page/?scenario=a/b&seed=1#forks=${await pack(JSON.stringify(forks))}`;
+  const forked = async (forks: unknown): Promise<string> =>
+    `http://page/?scenario=a/b&seed=1#forks=${await pack(JSON.stringify(forks))}`;
 
   test.each([
     ['a seed that is none', () => 'http://page/?scenario=a/b&seed=1e9', 'seed must be a whole number'],
     ['a name that is none', () => 'http://page/?scenario=<b>', 'names no scenario'],
     ['a hash that is none', () => 'http://page/?scenario=a/b&hash=xyz', 'a hash that is none'],
-    ['a filter without end', () => `http://page/?scenario=a/b&from=0&to=9${'&hideWord=a'.repeat(FILTER_NAMES_MAX + 1)}`, 'hideWord must be at most'],
-    ['a filter of a long name', () => `http://page/?scenario=a/b&from=0&to=9&hideNode=${'a'.repeat(200)}`, 'hideNode must be at most'],
-    ['a slot that is none', () => 'http://page/?scenario=a/b&from=0&to=9&slot=16384', 'slot must be a whole number from 0 to 16383'],
+    [
+      'a filter without end',
+      () => `http://page/?scenario=a/b&from=0&to=9${'&hideWord=a'.repeat(FILTER_NAMES_MAX + 1)}`,
+      'hideWord must be at most',
+    ],
+    [
+      'a filter of a long name',
+      () => `http://page/?scenario=a/b&from=0&to=9&hideNode=${'a'.repeat(200)}`,
+      'hideNode must be at most',
+    ],
+    [
+      'a slot that is none',
+      () => 'http://page/?scenario=a/b&from=0&to=9&slot=16384',
+      'slot must be a whole number from 0 to 16383',
+    ],
     ['a view upside down', () => 'http://page/?scenario=a/b&from=5&to=5', 'to must be after from'],
     ['a run that is not shown', () => 'http://page/?scenario=a/b&shown=1', 'the link has lost its end'],
     ['damage', () => 'http://page/#run=AAAA', 'damaged'],
     ['letters of no link', () => 'http://page/#run=%3Cscript%3E', 'damaged'],
-    ['too many forks', () => forked(Array.from({ length: LINK_FORKS_MAX + 1 }, () => FORKED.forks[0])), `at most ${LINK_FORKS_MAX} forks`],
+    [
+      'too many forks',
+      () => forked(Array.from({ length: LINK_FORKS_MAX + 1 }, () => FORKED.forks[0])),
+      `at most ${LINK_FORKS_MAX} forks`,
+    ],
     ['a fork without a parent', () => forked([{ parent: 1, change: FORKED.forks[0]?.change }]), 'fork 1 has no parent'],
     ['a fork of another kind', () => forked([{ parent: 0, change: { kind: 'eval' } }]), 'neither a plan nor a setting'],
     ['forks that are no list', () => forked({ length: 1 }), 'at most'],
@@ -90,7 +138,9 @@ describe('links', () => {
 
 test('the link to a deployment file that was opened has no password', async () => {
   const { scenario } = readSource('requirepass marker-4711\n', 'redis.conf', 1, noOtherFiles);
-  const link = await linkIn(await addressOf({ ...NAMED, source: { run: savedRunText(saveRun(scenario as ResolvedScenario, 1, '')) } }, BASE));
+  const link = await linkIn(
+    await addressOf({ ...NAMED, source: { run: savedRunText(saveRun(scenario as ResolvedScenario, 1, '')) } }, BASE),
+  );
   expect(JSON.stringify(link)).toContain('redacted-1');
   expect(JSON.stringify(link)).not.toContain('marker-4711');
 });

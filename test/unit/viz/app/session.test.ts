@@ -8,12 +8,19 @@ import type { TheatreClient } from '../../../../viz/worker/theatreClient.ts';
 import { finished } from '../../../support/finished.ts';
 
 const read = (): string => replicationCompose;
-const tiny = JSON.stringify({ ...namedScenario('replication/primary-killed', read), durationMs: 60, settlingMs: 0, plan: [], expects: { verdicts: {} } });
+const tiny = JSON.stringify({
+  ...namedScenario('replication/primary-killed', read),
+  durationMs: 60,
+  settlingMs: 0,
+  plan: [],
+  expects: { verdicts: {} },
+});
 
 /** The worker's side, in the same heap. */
 const clientOf = (theatre: Theatre): TheatreClient => {
   const answers: Readonly<Record<string, (ask: never) => unknown>> = {
-    openText: ({ text, name, seed }: { text: string; name: string; seed: number }) => finished(theatre.openSource(readSource(text, name, seed, read))),
+    openText: ({ text, name, seed }: { text: string; name: string; seed: number }) =>
+      finished(theatre.openSource(readSource(text, name, seed, read))),
     fork: ({ parent, change }: { parent: number; change: ForkChange }) => finished(theatre.fork(parent, change)),
     openRuns: () => theatre.openRuns(),
     difference: ({ left, right }: { left: number; right: number }) => theatre.difference(left, right),
@@ -22,7 +29,10 @@ const clientOf = (theatre: Theatre): TheatreClient => {
   return { ask } as unknown as TheatreClient;
 };
 
-const killAt = (atMicros: number): ForkChange => ({ kind: 'plan', entries: [{ when: { atMicros }, do: 'kill', target: 'redis-main' }] });
+const killAt = (atMicros: number): ForkChange => ({
+  kind: 'plan',
+  entries: [{ when: { atMicros }, do: 'kill', target: 'redis-main' }],
+});
 
 const opened = async (): Promise<Session> => {
   const session = new Session(clientOf(new Theatre()));

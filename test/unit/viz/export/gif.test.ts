@@ -11,7 +11,7 @@ const expanded = (packed: Uint8Array): number[] => {
       held |= (packed[place++] ?? 0) << bits;
       bits += 8;
     }
-    const code = held & (1 << width) - 1;
+    const code = held & ((1 << width) - 1);
     held >>>= width;
     bits -= width;
     return code;
@@ -26,7 +26,7 @@ const expanded = (packed: Uint8Array): number[] => {
       before = null;
       continue;
     }
-    const known: number[] = table[code] ?? [...before ?? [], before?.[0] ?? 0];
+    const known: number[] = table[code] ?? [...(before ?? []), before?.[0] ?? 0];
     out.push(...known);
     if (before !== null && table.length < 4096) table.push([...before, known[0] as number]);
     if (table.length === 1 << width && width < 12) width++;
@@ -38,13 +38,18 @@ const expanded = (packed: Uint8Array): number[] => {
 const noise = (length: number, colours: number): Uint8Array => {
   let state = 1;
   return Uint8Array.from({ length }, () => {
-    state = state * 16_807 % 2_147_483_647;
+    state = (state * 16_807) % 2_147_483_647;
     return state % colours;
   });
 };
 
-test.each([['one pixel', Uint8Array.of(7)], ['one colour', new Uint8Array(50_000).fill(3)], ['few colours', noise(30_000, 4)], ['all colours, which fill the table again and again', noise(60_000, 255)],
-  ['a length at which codes grow', noise(256, 255)]])('%s', (_name, pixels) => {
+test.each([
+  ['one pixel', Uint8Array.of(7)],
+  ['one colour', new Uint8Array(50_000).fill(3)],
+  ['few colours', noise(30_000, 4)],
+  ['all colours, which fill the table again and again', noise(60_000, 255)],
+  ['a length at which codes grow', noise(256, 255)],
+])('%s', (_name, pixels) => {
   expect(expanded(compressed(pixels))).toEqual([...pixels]);
 });
 
@@ -52,13 +57,27 @@ test('only what has changed is written, and a picture without a change is one pi
   const first = new Uint8Array(100 * 80).fill(1);
   const second = first.slice();
   second[50 * 100 + 20] = 2;
-  const film = gifOf(100, 80, [[0, 0, 0], [255, 255, 255], [255, 0, 0]], [first, second, second].map((pixels) => ({ pixels, delayMs: 100 })));
+  const film = gifOf(
+    100,
+    80,
+    [
+      [0, 0, 0],
+      [255, 255, 255],
+      [255, 0, 0],
+    ],
+    [first, second, second].map((pixels) => ({ pixels, delayMs: 100 })),
+  );
   expect(Buffer.from(film.subarray(0, 6)).toString('latin1')).toBe('GIF89a');
   expect(film.at(-1)).toBe(0x3b);
   const places: number[][] = [];
   for (let at = 13 + 768; at < film.length; at++) {
     // An image stands behind its control block: where it begins, and how large it is.
-    if (film[at] === 0x21 && film[at + 1] === 0xf9 && film[at + 8] === 0x2c) places.push([...film.subarray(at + 9, at + 17)].filter((_, place) => place % 2 === 0));
+    if (film[at] === 0x21 && film[at + 1] === 0xf9 && film[at + 8] === 0x2c)
+      places.push([...film.subarray(at + 9, at + 17)].filter((_, place) => place % 2 === 0));
   }
-  expect(places).toEqual([[0, 0, 100, 80], [20, 50, 1, 1], [0, 0, 1, 1]]);
+  expect(places).toEqual([
+    [0, 0, 100, 80],
+    [20, 50, 1, 1],
+    [0, 0, 1, 1],
+  ]);
 });

@@ -14,8 +14,12 @@ test('a strike is found by its place in the plan, at its time', () => {
 });
 
 test('a note is found by kind, fields, node and how many came before it', () => {
-  const [down, secondDown, odown, elsewhere] = findAnchors(
-    recording, [onDown(), onDown(2), onNote('odown'), onNote('odown', {}, 1, 'n1-sentinel')]);
+  const [down, secondDown, odown, elsewhere] = findAnchors(recording, [
+    onDown(),
+    onDown(2),
+    onNote('odown'),
+    onNote('odown', {}, 1, 'n1-sentinel'),
+  ]);
   expect(down?.node).toBe('n2-sentinel');
   expect(recording.detail(down?.row as number)?.['note']).toMatchObject({ event: '+sdown', instance: FIRST_PRIMARY });
   // It is alone: nobody else finds the primary down.
@@ -25,7 +29,10 @@ test('a note is found by kind, fields, node and how many came before it', () => 
 });
 
 test('a record that is no note is found by its kind', () => {
-  const [first, second] = findAnchors(recording, [{ event: { kind: 'start', node: 'n1' } }, { event: { kind: 'start', node: 'n1' }, nth: 2 }]);
+  const [first, second] = findAnchors(recording, [
+    { event: { kind: 'start', node: 'n1' } },
+    { event: { kind: 'start', node: 'n1' }, nth: 2 },
+  ]);
   expect(first?.at).toBeLessThan(1_000_000);
   expect(second?.at).toBeGreaterThanOrEqual(30_000_000);
 });

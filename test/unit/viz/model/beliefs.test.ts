@@ -15,7 +15,8 @@ test('before a failover all believe in the old primary, after it in the new one'
   };
   const beliefs = buildBeliefs(recording, 0, addressOf);
   const at = (believer: string, time: number): string | null | undefined =>
-    beliefs.find((belief) => belief.believer === believer)?.spans.find(({ from, to }) => from <= time && time < to)?.primary;
+    beliefs.find((belief) => belief.believer === believer)?.spans.find(({ from, to }) => from <= time && time < to)
+      ?.primary;
   const old = addressOf('redis-main');
   for (const believer of ['redis-sentinel-1', 'redis-sentinel-2', 'redis-sentinel-3', 'C1']) {
     expect(at(believer, 15_000_000), believer).toBe(old);
@@ -31,17 +32,31 @@ test('before a failover all believe in the old primary, after it in the new one'
 
 test('whoever is dead believes nothing: without power, and in a cluster too', () => {
   const theatre = new Theatre();
-  for (const [name, dead, from, to] of [['replication/primary-power-loss', 'redis-main', 20, 40], ['cluster/primary-killed', 'n1 (slot 0)', 20, 60]] as const) {
+  for (const [name, dead, from, to] of [
+    ['replication/primary-power-loss', 'redis-main', 20, 40],
+    ['cluster/primary-killed', 'n1 (slot 0)', 20, 60],
+  ] as const) {
     const { beliefs } = finished(theatre.open(resolvedScenario(name), 1));
     const spans = beliefs.find(({ believer }) => believer === dead)?.spans ?? [];
-    expect(spans.some((span) => span.from < from * 1e6), name).toBe(true);
-    expect(spans.filter((span) => span.to > from * 1e6 && span.from < to * 1e6), name).toEqual([]);
+    expect(
+      spans.some((span) => span.from < from * 1e6),
+      name,
+    ).toBe(true);
+    expect(
+      spans.filter((span) => span.to > from * 1e6 && span.from < to * 1e6),
+      name,
+    ).toEqual([]);
   }
 });
 
 test('a lost write leads to what doomed it, and to where its last copy went', () => {
   const theatre = new Theatre();
-  const { id, operations: { losses: [loss] } } = finished(theatre.open(resolvedScenario('replication/primary-power-loss'), 1));
+  const {
+    id,
+    operations: {
+      losses: [loss],
+    },
+  } = finished(theatre.open(resolvedScenario('replication/primary-power-loss'), 1));
   if (loss === undefined) throw new Error('nothing was lost');
   expect(theatre.record(id, loss.row).effects.slice(0, 2)).toEqual([loss.doomedRow, loss.lostRow]);
 });

@@ -7,8 +7,12 @@ describe('compareReports', () => {
 
   test('says which run did better in what, by the sense of each figure', () => {
     const other = {
-      ...report, syncs: { ...report.syncs, full: report.syncs.full + 1 }, ledger: { ...report.ledger, acknowledged: report.ledger.acknowledged + 5, lost: 0 },
-      verdicts: report.verdicts.map((verdict, index) => (index === 0 ? { ...verdict, verdict: 'violated' as const } : verdict)),
+      ...report,
+      syncs: { ...report.syncs, full: report.syncs.full + 1 },
+      ledger: { ...report.ledger, acknowledged: report.ledger.acknowledged + 5, lost: 0 },
+      verdicts: report.verdicts.map((verdict, index) =>
+        index === 0 ? { ...verdict, verdict: 'violated' as const } : verdict,
+      ),
     };
     const { figures, verdicts } = compareReports(report, other);
     const pair = (name: string): unknown => figures.find((one) => one.name === name);
@@ -19,7 +23,9 @@ describe('compareReports', () => {
     expect(pair('failoverMs')).toMatchObject({ left: expect.any(Number) });
     // Nobody reads in this scenario.
     expect(pair('staleMs')).toBeUndefined();
-    expect(verdicts).toEqual([{ name: report.verdicts[0]?.name, left: report.verdicts[0]?.verdict, right: 'violated' }]);
+    expect(verdicts).toEqual([
+      { name: report.verdicts[0]?.name, left: report.verdicts[0]?.verdict, right: 'violated' },
+    ]);
   });
 
   test('a run is as good as itself', () => {

@@ -18,16 +18,25 @@ describe('EventList', () => {
     expect(recording.rows.at[now + 1] as number).toBeGreaterThan(20_000_000);
     expect(around.rows.map(({ row }) => row)).toContain(now);
     expect(list.window({ ...ALL, from: null, around: -1 }).nowPlace).toBe(-1);
-    expect(list.window({ ...ALL, from: recording.count + 5, count: 3 }).rows.map(({ row }) => row)).toEqual(
-      [recording.count - 3, recording.count - 2, recording.count - 1]);
+    expect(list.window({ ...ALL, from: recording.count + 5, count: 3 }).rows.map(({ row }) => row)).toEqual([
+      recording.count - 3,
+      recording.count - 2,
+      recording.count - 1,
+    ]);
     expect(list.window({ ...ALL, count: 1e9 }).rows).toHaveLength(EVENTS_MAX);
   });
 
   test('filters by node, kind and words', () => {
     const votes = list.window({ ...ALL, node: 'redis-sentinel-1', kind: 'note', text: 'voted' });
     expect(votes.total).toBeGreaterThan(0);
-    for (const { node, text } of votes.rows) expect([node, text]).toEqual(['redis-sentinel-1', expect.stringContaining('voted in epoch')]);
-    expect(list.window({ ...ALL, text: 'no such words anywhere' })).toMatchObject({ total: 0, from: 0, nowPlace: -1, rows: [] });
+    for (const { node, text } of votes.rows)
+      expect([node, text]).toEqual(['redis-sentinel-1', expect.stringContaining('voted in epoch')]);
+    expect(list.window({ ...ALL, text: 'no such words anywhere' })).toMatchObject({
+      total: 0,
+      from: 0,
+      nowPlace: -1,
+      rows: [],
+    });
     expect(list.window(ALL).total).toBe(recording.count);
   });
 
@@ -36,7 +45,9 @@ describe('EventList', () => {
     expect(words.reduce((sum, { count }) => sum + count, 0)).toBe(recording.messageCount);
     expect(words.map(({ word }) => word)).toContain('PING');
     for (let place = 1; place < words.length; place++) {
-      expect((words[place - 1] as { count: number }).count).toBeGreaterThanOrEqual((words[place] as { count: number }).count);
+      expect((words[place - 1] as { count: number }).count).toBeGreaterThanOrEqual(
+        (words[place] as { count: number }).count,
+      );
     }
   });
 });

@@ -4,7 +4,8 @@ import { buildLanes } from '../../../../viz/model/lanes.ts';
 import { type Played } from '../../../../viz/model/play.ts';
 import { played } from './played.ts';
 
-const faultsOf = ({ recording, report, scenario }: Played): ReturnType<typeof buildFaults> => buildFaults(recording, report, buildLanes(recording, scenario));
+const faultsOf = ({ recording, report, scenario }: Played): ReturnType<typeof buildFaults> =>
+  buildFaults(recording, report, buildLanes(recording, scenario));
 
 test('a partition is a span with its sides, a kill an instant', () => {
   const cut = played('sentinel/minority-primary');
@@ -15,7 +16,13 @@ test('a partition is a span with its sides, a kill an instant', () => {
 
   const killed = played('sentinel/primary-killed');
   const [kill, start] = faultsOf(killed);
-  expect(kill).toMatchObject({ kind: 'kill', names: ['redis-main'], isAction: false, from: 20_000_000, to: 20_000_000 });
+  expect(kill).toMatchObject({
+    kind: 'kill',
+    names: ['redis-main'],
+    isAction: false,
+    from: 20_000_000,
+    to: 20_000_000,
+  });
   expect(start).toMatchObject({ kind: 'start', isAction: true });
 });
 

@@ -31,8 +31,13 @@ describe('Links', () => {
 
   test('an election leads to a promotion, and a promotion to more', () => {
     const events = links.effects(rowOf('note', 'leader')).map((row) => JSON.stringify(recording.detail(row) ?? ''));
-    for (const step of [SENTINEL_EVENT.selectedReplica, SENTINEL_EVENT.switchPrimary]) expect(events.some((said) => said.includes(step)), step).toBe(true);
-    const promotion = [...recording.detailed()].findLast(([, detail]) => JSON.stringify(detail).includes('"role":"primary"'))?.[0] ?? 0;
+    for (const step of [SENTINEL_EVENT.selectedReplica, SENTINEL_EVENT.switchPrimary])
+      expect(
+        events.some((said) => said.includes(step)),
+        step,
+      ).toBe(true);
+    const promotion =
+      [...recording.detailed()].findLast(([, detail]) => JSON.stringify(detail).includes('"role":"primary"'))?.[0] ?? 0;
     expect(links.effects(promotion).length).toBeGreaterThan(0);
     for (const row of links.effects(promotion)) expect(row).toBeGreaterThan(promotion);
   });

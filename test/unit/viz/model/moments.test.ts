@@ -7,8 +7,13 @@ test('a failover leaves its marks in their order', () => {
   const moments = buildMoments(recording, report);
   const first = (kind: string, label: string): number =>
     moments.findIndex((moment) => moment.kind === kind && moment.label.includes(label));
-  const order = [first('sdown', '+sdown'), first('odown', 'quorum 2'), first('leader', 'epoch 1'), first('promotion', 'primary'),
-    first('switch', '+switch')];
+  const order = [
+    first('sdown', '+sdown'),
+    first('odown', 'quorum 2'),
+    first('leader', 'epoch 1'),
+    first('promotion', 'primary'),
+    first('switch', '+switch'),
+  ];
   expect(order.every((place) => place >= 0)).toBe(true);
   expect([...order].sort((left, right) => left - right)).toEqual(order);
   expect(moments.filter(({ kind }) => kind === 'vote').length).toBeGreaterThanOrEqual(2);

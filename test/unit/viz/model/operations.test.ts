@@ -1,6 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { FATES, type OperationColumns, STRIP_COLUMNS, buildOperations, gravest } from '../../../../viz/model/operations.ts';
+import {
+  FATES,
+  type OperationColumns,
+  STRIP_COLUMNS,
+  buildOperations,
+  gravest,
+} from '../../../../viz/model/operations.ts';
 import { played } from './played.ts';
 
 test('lost writes are marked as such, and lead to what doomed them', () => {
@@ -14,7 +20,7 @@ test('lost writes are marked as such, and lead to what doomed them', () => {
     expect(recording.rows.at[row]).toBe(Math.round(write.acknowledgedMs * 1000));
     expect(doomedRow).toBeLessThanOrEqual(lostRow);
     expect(doomedRow).toBeGreaterThanOrEqual(0);
-    const column = Math.floor((recording.rows.at[row] as number) * STRIP_COLUMNS / (recording.endAt + 1));
+    const column = Math.floor(((recording.rows.at[row] as number) * STRIP_COLUMNS) / (recording.endAt + 1));
     expect(strip[column]).toBe(lost + 1);
   }
   expect(strip.filter((fate) => fate === lost + 1).length).toBeLessThanOrEqual(losses.length);
@@ -41,15 +47,29 @@ const columnsOf = (fates: readonly number[]): OperationColumns => {
   };
   const blocks = best(fates.map((_, place) => place));
   const row = Int32Array.from(fates, (_, place) => place);
-  return { starts: Int32Array.of(0, fates.length), at: Float64Array.from(row), fate, row, blocks: Int32Array.from(blocks), largeBlocks: Int32Array.from(best(blocks)) };
+  return {
+    starts: Int32Array.of(0, fates.length),
+    at: Float64Array.from(row),
+    fate,
+    row,
+    blocks: Int32Array.from(blocks),
+    largeBlocks: Int32Array.from(best(blocks)),
+  };
 };
 
 test('the gravest of a stretch is found by blocks as it is one by one', () => {
-  const fates = fc.array(fc.constantFrom<number>(0, 0, 0, 0, 0, 1, 2, 3), { minLength: 1, maxLength: 2600, size: 'max' });
-  fc.assert(fc.property(fates, fc.nat(), fc.nat(), (all, one, other) => {
-    const from = one % all.length;
-    const to = from + 1 + other % (all.length - from);
-    const worst = Math.max(...all.slice(from, to));
-    expect(gravest(columnsOf(all), from, to)).toBe(all.indexOf(worst, from));
-  }), { numRuns: 60 });
+  const fates = fc.array(fc.constantFrom<number>(0, 0, 0, 0, 0, 1, 2, 3), {
+    minLength: 1,
+    maxLength: 2600,
+    size: 'max',
+  });
+  fc.assert(
+    fc.property(fates, fc.nat(), fc.nat(), (all, one, other) => {
+      const from = one % all.length;
+      const to = from + 1 + (other % (all.length - from));
+      const worst = Math.max(...all.slice(from, to));
+      expect(gravest(columnsOf(all), from, to)).toBe(all.indexOf(worst, from));
+    }),
+    { numRuns: 60 },
+  );
 });

@@ -3,7 +3,11 @@ import { expect, test } from 'vitest';
 import { type OwnLesson, ownLessonText, readOwnLesson, readOwnLessonFile } from '../../../../viz/model/ownLesson.ts';
 
 const LESSON: OwnLesson = {
-  title: 'Who may say OK?', steps: [{ at: 1_000_000, text: 'One primary.' }, { at: 2_000_000, text: 'Two.' }],
+  title: 'Who may say OK?',
+  steps: [
+    { at: 1_000_000, text: 'One primary.' },
+    { at: 2_000_000, text: 'Two.' },
+  ],
   question: { after: 1, text: 'And now?', options: ['Merged', 'Lost'], answer: 1, reveal: 'There is no merge.' },
 };
 const RUN = '?scenario=sentinel/minority-primary&seed=1';
@@ -15,15 +19,19 @@ test('it comes back as it was saved, with its run', () => {
 });
 
 test.each<[string, unknown]>([
-  ['steps must be 1 to 40', { ...LESSON, steps: [] }], ['step 1: at: must be a whole number', { ...LESSON, steps: [{ at: -1, text: '' }] }],
-  ['title: must be text', { ...LESSON, title: 7 }], ['question: after', { ...LESSON, question: { ...LESSON.question, after: 2 } }],
-  ['question: answer', { ...LESSON, question: { ...LESSON.question, answer: 2 } }], ['2 to 8 answers', { ...LESSON, question: { ...LESSON.question, options: ['one'] } }],
+  ['steps must be 1 to 40', { ...LESSON, steps: [] }],
+  ['step 1: at: must be a whole number', { ...LESSON, steps: [{ at: -1, text: '' }] }],
+  ['title: must be text', { ...LESSON, title: 7 }],
+  ['question: after', { ...LESSON, question: { ...LESSON.question, after: 2 } }],
+  ['question: answer', { ...LESSON, question: { ...LESSON.question, answer: 2 } }],
+  ['2 to 8 answers', { ...LESSON, question: { ...LESSON.question, options: ['one'] } }],
   ['must be an object', [LESSON]],
 ])('%s', (said, value) => {
   expect(() => readOwnLesson(value)).toThrow(said);
 });
 
 test('a file leads nowhere but to a run of this page', () => {
-  for (const run of ['https://example.org/', 'javascript:alert(1)', '//example.org/?', '/?seed=1']) expect(() => readOwnLessonFile(ownLessonText(run, LESSON)), run).toThrow('run must be the query of a link');
+  for (const run of ['https://example.org/', 'javascript:alert(1)', '//example.org/?', '/?seed=1'])
+    expect(() => readOwnLessonFile(ownLessonText(run, LESSON)), run).toThrow('run must be the query of a link');
   expect(() => readOwnLessonFile('{"faultlineLesson": 1, ')).toThrow('cut off');
 });

@@ -7,7 +7,13 @@ import { resolvedScenario } from '../../../simulation/resolved.ts';
 import { finished } from '../../../support/finished.ts';
 
 describe('worlds parked along a run', () => {
-  const scenario = { ...resolvedScenario('sentinel/primary-killed'), durationMs: 5000, settlingMs: 500, plan: [{ when: { atMs: 3500 }, do: 'kill', target: 'the primary' }], expects: { verdicts: {} } };
+  const scenario = {
+    ...resolvedScenario('sentinel/primary-killed'),
+    durationMs: 5000,
+    settlingMs: 500,
+    plan: [{ when: { atMs: 3500 }, do: 'kill', target: 'the primary' }],
+    expects: { verdicts: {} },
+  };
   const { recording } = finished(play(scenario, 4));
 
   /** What the trace says of each record, kept or not. */
@@ -21,7 +27,12 @@ describe('worlds parked along a run', () => {
   };
 
   /** A world in a few words: the hash of all that has happened in it, and what a node says of itself. */
-  const stateOf = ({ at, world }: Visit): readonly unknown[] => [at, world.kernel.hash, world.kernel.events, ask(world, 'redis-replica-1', [['INFO'], ['DBSIZE']])];
+  const stateOf = ({ at, world }: Visit): readonly unknown[] => [
+    at,
+    world.kernel.hash,
+    world.kernel.events,
+    ask(world, 'redis-replica-1', [['INFO'], ['DBSIZE']]),
+  ];
 
   test('nobody works ahead before somebody has looked', () => {
     const parking = new Parking(scenario, 4, recording);
@@ -55,9 +66,15 @@ describe('worlds parked along a run', () => {
 
   test('what the recording dropped is said as the whole trace says it, there and back', () => {
     const parking = new Parking(scenario, 4, recording);
-    const dropped = Array.from({ length: recording.count }, (_, row) => row).filter((row) => recording.hasDropped(row) && whole.has(row));
+    const dropped = Array.from({ length: recording.count }, (_, row) => row).filter(
+      (row) => recording.hasDropped(row) && whole.has(row),
+    );
     expect(dropped.length).toBeGreaterThan(1600);
-    const looked = [...dropped.filter((_, index) => index % 211 === 0), ...dropped.slice(1500, 1510).reverse(), dropped[0] as number];
+    const looked = [
+      ...dropped.filter((_, index) => index % 211 === 0),
+      ...dropped.slice(1500, 1510).reverse(),
+      dropped[0] as number,
+    ];
     for (const row of looked) {
       expect([row, parking.detail(row)]).toEqual([row, whole.get(row)]);
       if (row % 4 === 0) tendAll(parking);

@@ -17,12 +17,15 @@ describe('Recording', () => {
     const words = new Set<string>();
     for (let index = 0; index < messageCount; index++) {
       const row = messages.row[index] as number;
-      const isRight = rows.kind[row] === KIND.segment && rows.message[row] === index
-        && (messages.sentAt[index] as number) < (rows.at[row] as number);
+      const isRight =
+        rows.kind[row] === KIND.segment &&
+        rows.message[row] === index &&
+        (messages.sentAt[index] as number) < (rows.at[row] as number);
       if (!isRight) expect.fail(`message ${index} of row ${row}`);
       words.add(recording.word(row));
     }
-    for (const word of ['PING', '+PONG', 'SADD', 'PUBLISH __sentinel__:hello', 'REPLCONF ACK']) expect(words).toContain(word);
+    for (const word of ['PING', '+PONG', 'SADD', 'PUBLISH __sentinel__:hello', 'REPLCONF ACK'])
+      expect(words).toContain(word);
   });
 
   test('keeps the details of rare records only', () => {

@@ -1,6 +1,6 @@
 /**
- * What runs really say is said in Korean: details of verdicts, causes of losses, outcomes of strikes, failures, labels of marks, every
- * record and why it came. Names, commands and what a server answers stay as they are.
+ * What runs really say is said in Korean: details of verdicts, causes of losses, outcomes of strikes, failures, labels
+ * of marks, every record and why it came. Names, commands and what a server answers stay as they are.
  */
 import { describe, expect, test } from 'vitest';
 import { type Wording, inWords, phrase } from '../../../../sim/text/phrase.ts';
@@ -13,7 +13,11 @@ import { played } from './played.ts';
 
 /** Runs that say a great deal: sentinels, a cluster, losses, disks, checks of consistency. */
 const RUNS: readonly string[] = [
-  'lessons/split-brain', 'lessons/lost-majority', 'lessons/wait-is-not-consensus', 'sentinel/queue-loses-jobs', 'cluster/removing-a-node',
+  'lessons/split-brain',
+  'lessons/lost-majority',
+  'lessons/wait-is-not-consensus',
+  'sentinel/queue-loses-jobs',
+  'cluster/removing-a-node',
 ];
 /** What is Redis's own word in every language. */
 const OWN_WORDS: readonly RegExp[] = [/^OK$/, /^ERR /, /^[+-]/, /^[\w-]+$/];
@@ -40,7 +44,9 @@ describe.each(RUNS)('%s', (name) => {
     const all = [...saidIn(report), ...marks];
     expect(all.filter(({ english, said }) => inWords(said).trim() !== english)).toEqual([]);
     const korean = all.map(({ said }) => inWords(said, phrasesKorean));
-    expect([...new Set(korean)].filter((said) => !/[가-힣]/.test(said) && !OWN_WORDS.some((own) => own.test(said)))).toEqual([]);
+    expect(
+      [...new Set(korean)].filter((said) => !/[가-힣]/.test(said) && !OWN_WORDS.some((own) => own.test(said))),
+    ).toEqual([]);
   });
 
   test('each of its records is said in Korean, and why it came', () => {
@@ -51,7 +57,8 @@ describe.each(RUNS)('%s', (name) => {
       const said = described(recording, row, ko);
       if (!/[가-힣]/.test(said)) mute.add(said);
     }
-    for (const [row] of recording.detailed()) for (const line of why(recording, decisions, row, ko)) if (!/[가-힣]/.test(line)) mute.add(line);
+    for (const [row] of recording.detailed())
+      for (const line of why(recording, decisions, row, ko)) if (!/[가-힣]/.test(line)) mute.add(line);
     expect([...mute]).toEqual([]);
   });
 });
@@ -59,7 +66,11 @@ describe.each(RUNS)('%s', (name) => {
 test('phrases in phrases are said too, and the words of others stay as they are', () => {
   const found = phrase('found.none', { what: phrase('compared.votes') });
   const failure = phrase('failure.unexpected', {
-    check: 'one-vote-per-epoch', verdict: phrase('verdict.not exercised'), expected: phrase('verdict.holds'), detail: found });
+    check: 'one-vote-per-epoch',
+    verdict: phrase('verdict.not exercised'),
+    expected: phrase('verdict.holds'),
+    detail: found,
+  });
   expect(inWords(failure)).toBe('one-vote-per-epoch: not exercised, expected holds (no votes)');
   expect(inWords(failure, phrasesKorean)).toBe('one-vote-per-epoch: 시험되지 않음, 예상은 성립(투표 없음)');
   expect(inWords(phrase('strike.failed', { why: 'ERR no such node' }), phrasesKorean)).toBe('실패: ERR no such node');

@@ -31,13 +31,27 @@ describe('presetsFor', () => {
   });
 
   test('a quorum of three of three is another run', () => {
-    const source = { ...sentinel, durationMs: 16_000, settlingMs: 0, expects: { verdicts: {} }, plan: [
-      { when: { atMs: 5000 }, do: 'kill', target: 'redis-main' }, { when: { atMs: 5000 }, do: 'kill', target: 'redis-sentinel-3' }] };
+    const source = {
+      ...sentinel,
+      durationMs: 16_000,
+      settlingMs: 0,
+      expects: { verdicts: {} },
+      plan: [
+        { when: { atMs: 5000 }, do: 'kill', target: 'redis-main' },
+        { when: { atMs: 5000 }, do: 'kill', target: 'redis-sentinel-3' },
+      ],
+    };
     const theatre = new Theatre();
     const root = finished(theatre.open(source, 1));
     const preset = theatre.presets(root.id).find(({ label }) => label === 'quorum (mymain)');
-    const fork = finished(theatre.fork(root.id, {
-      kind: 'setting', process: 'sentinels', directive: preset?.directive ?? '', value: `${preset?.lead ?? ''}3` }));
+    const fork = finished(
+      theatre.fork(root.id, {
+        kind: 'setting',
+        process: 'sentinels',
+        directive: preset?.directive ?? '',
+        value: `${preset?.lead ?? ''}3`,
+      }),
+    );
     const promotions = ({ moments }: typeof root): number => moments.filter(({ kind }) => kind === 'promotion').length;
     expect([promotions(root), promotions(fork)]).toEqual([1, 0]);
   });

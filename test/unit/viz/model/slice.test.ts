@@ -2,19 +2,28 @@ import { describe, expect, test } from 'vitest';
 import { buildLanes } from '../../../../viz/model/lanes.ts';
 import { MessageIndex } from '../../../../viz/model/messageIndex.ts';
 import { FATES, buildOperations } from '../../../../viz/model/operations.ts';
-import { ARROWS_MAX, type MessageSlice, type SliceRequest, buffersOf, sliceMessages, sliceOperations } from '../../../../viz/model/slice.ts';
+import {
+  ARROWS_MAX,
+  type MessageSlice,
+  type SliceRequest,
+  buffersOf,
+  sliceMessages,
+  sliceOperations,
+} from '../../../../viz/model/slice.ts';
 import { KIND } from '../../../../sim/time/kinds.ts';
 import { played } from './played.ts';
 
 const COLUMNS = 100;
 
 const edgesOf = (from: number, to: number): Float64Array =>
-  Float64Array.from({ length: COLUMNS + 1 }, (_, edge) => from + edge * (to - from) / COLUMNS);
+  Float64Array.from({ length: COLUMNS + 1 }, (_, edge) => from + (edge * (to - from)) / COLUMNS);
 
 const { recording, scenario, report } = played('sentinel/primary-killed');
 const lanes = buildLanes(recording, scenario).map(({ name }) => name);
 const window = (from: number, to: number, shown: (word: string) => boolean = () => true): SliceRequest => ({
-  edges: edgesOf(from, to), lanes: lanes.length, laneOf: Int16Array.from(recording.nodes, (name) => lanes.indexOf(name)),
+  edges: edgesOf(from, to),
+  lanes: lanes.length,
+  laneOf: Int16Array.from(recording.nodes, (name) => lanes.indexOf(name)),
   words: Uint8Array.from(recording.words, (word) => (shown(word) ? 1 : 0)),
 });
 
@@ -29,8 +38,12 @@ describe('messages in a window', () => {
     const { messages, rows } = recording;
     const wanted = Array.from({ length: recording.messageCount }, (_, message) => message).filter((message) => {
       const row = messages.row[message] as number;
-      return (rows.at[row] as number) >= from && (messages.sentAt[message] as number) <= to
-        && lanes.includes(recording.nodeName(row)) && lanes.includes(recording.nodes[messages.from[message] as number] as string);
+      return (
+        (rows.at[row] as number) >= from &&
+        (messages.sentAt[message] as number) <= to &&
+        lanes.includes(recording.nodeName(row)) &&
+        lanes.includes(recording.nodes[messages.from[message] as number] as string)
+      );
     });
     expect(wanted.length).toBeGreaterThan(10);
     expect([...arrows.row]).toEqual(wanted.map((message) => messages.row[message]));
@@ -69,8 +82,20 @@ describe('messages in a window', () => {
     const { words, laneOf } = window(0, 1);
     const index = new MessageIndex(recording, words, laneOf, lanes.length);
     expect(index.isFor(words.slice(), laneOf.slice(), lanes.length)).toBe(true);
-    expect(index.isFor(words.map((shown, word) => (word === 1 ? 0 : shown)), laneOf, lanes.length)).toBe(false);
-    expect(index.isFor(words, laneOf.map((lane) => (lane === 1 ? 0 : lane)), lanes.length)).toBe(false);
+    expect(
+      index.isFor(
+        words.map((shown, word) => (word === 1 ? 0 : shown)),
+        laneOf,
+        lanes.length,
+      ),
+    ).toBe(false);
+    expect(
+      index.isFor(
+        words,
+        laneOf.map((lane) => (lane === 1 ? 0 : lane)),
+        lanes.length,
+      ),
+    ).toBe(false);
     expect(index.isFor(words, laneOf, lanes.length + 1)).toBe(false);
   });
 });
@@ -78,7 +103,11 @@ describe('messages in a window', () => {
 describe('operations in a window', () => {
   const { columns } = buildOperations(recording, report);
 
-  test.each([[0, 61_000_000], [19_000_000, 26_000_000], [20_000_000, 20_400_000]])('from %i to %i: the gravest of each lane and column', (from, to) => {
+  test.each([
+    [0, 61_000_000],
+    [19_000_000, 26_000_000],
+    [20_000_000, 20_400_000],
+  ])('from %i to %i: the gravest of each lane and column', (from, to) => {
     const request = window(from, to);
     const { starts, column, at, fate, row } = sliceOperations(recording, columns, request);
     const wanted = new Map<string, number>();
@@ -114,7 +143,11 @@ describe('operations in a window', () => {
 
   test('a slice hands over every buffer that it has', () => {
     const request = window(0, recording.endAt);
-    const messages = sliceMessages(recording, new MessageIndex(recording, request.words, request.laneOf, request.lanes), request);
+    const messages = sliceMessages(
+      recording,
+      new MessageIndex(recording, request.words, request.laneOf, request.lanes),
+      request,
+    );
     const operations = sliceOperations(recording, columns, request);
     expect(new Set(buffersOf({ messages, operations })).size).toBe(6);
   });

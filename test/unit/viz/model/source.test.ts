@@ -23,7 +23,9 @@ describe('readSource', () => {
   });
 
   test('one with planted bugs is refused: it would be another run', () => {
-    expect(() => read(JSON.stringify(saveRun(scenario, 9, 'abc', { planted: ['votesTwice'] })))).toThrow('bugs that were planted (votesTwice)');
+    expect(() => read(JSON.stringify(saveRun(scenario, 9, 'abc', { planted: ['votesTwice'] })))).toThrow(
+      'bugs that were planted (votesTwice)',
+    );
   });
 
   test('a report runs again with its plan', () => {
@@ -41,8 +43,13 @@ describe('readSource', () => {
   });
 
   test.each([
-    ['nonsense', 'file.json: not JSON'], ['{"a":1}', "file.json: a: no field is called 'a'"], ['{"trace":"faultline","version":99}', 'a trace of version 99'],
-    ['{"ledger":{},"traceHash":"a","scenario":"x/y","seed":1}', "a report of 'x/y', which does not come with this page"],
+    ['nonsense', 'file.json: not JSON'],
+    ['{"a":1}', "file.json: a: no field is called 'a'"],
+    ['{"trace":"faultline","version":99}', 'a trace of version 99'],
+    [
+      '{"ledger":{},"traceHash":"a","scenario":"x/y","seed":1}',
+      "a report of 'x/y', which does not come with this page",
+    ],
     ['{"ledger":{},"traceHash":"a","scenario":"x/y","seed":-1}', 'without scenario, seed or hash'],
   ])('%s is one clear line', (text, message) => {
     expect(() => read(text)).toThrow(message);

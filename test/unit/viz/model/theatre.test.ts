@@ -3,7 +3,12 @@ import { type ForkChange, RUNS_MAX, Theatre } from '../../../../viz/model/theatr
 import { resolvedScenario } from '../../../simulation/resolved.ts';
 import { finished } from '../../../support/finished.ts';
 
-const short = { ...resolvedScenario('sentinel/primary-killed'), durationMs: 30_000, settlingMs: 5000, expects: { verdicts: {} } };
+const short = {
+  ...resolvedScenario('sentinel/primary-killed'),
+  durationMs: 30_000,
+  settlingMs: 5000,
+  expects: { verdicts: {} },
+};
 const cut = { ...short, plan: [{ when: { atMs: 20_000 }, do: 'kill', target: 'the primary' }] };
 
 describe('Theatre', () => {
@@ -33,7 +38,9 @@ describe('Theatre', () => {
 
   test('a node answers its own commands as of that time', () => {
     expect(theatre.ask(run.id, 10_000_000, 'redis-main', [['ROLE'], ['INFO', 'replication']])).toEqual([
-      expect.stringContaining('1) "master"'), expect.stringContaining('connected_slaves:2')]);
+      expect.stringContaining('1) "master"'),
+      expect.stringContaining('connected_slaves:2'),
+    ]);
     expect(theatre.ask(run.id, 21_000_000, 'redis-main', [['ROLE']])[0]).toContain('no answer');
   });
 
@@ -57,22 +64,35 @@ describe('Theatre', () => {
 
   test('a fork begins to differ where it was made', () => {
     const atMicros = 10_000_001;
-    const fork = finished(theatre.fork(run.id, { kind: 'plan', entries: [{ when: { atMicros }, do: 'kill', target: 'redis-replica-1' }] }));
+    const fork = finished(
+      theatre.fork(run.id, { kind: 'plan', entries: [{ when: { atMicros }, do: 'kill', target: 'redis-replica-1' }] }),
+    );
     expect(fork.fork?.parent).toBe(run.id);
     expect(theatre.difference(run.id, fork.id)?.at).toBe(atMicros);
     expect(theatre.difference(run.id, run.id)).toBeNull();
   });
 
   test('one setting changed is a fork as well', () => {
-    const change = { kind: 'setting', process: 'sentinels', directive: 'sentinel down-after-milliseconds mymain', value: '6000' } as const;
+    const change = {
+      kind: 'setting',
+      process: 'sentinels',
+      directive: 'sentinel down-after-milliseconds mymain',
+      value: '6000',
+    } as const;
     const slower = finished(theatre.fork(run.id, change));
-    const switchedAt = (moments: typeof run.moments): number => moments.find(({ kind }) => kind === 'promotion')?.at ?? Infinity;
+    const switchedAt = (moments: typeof run.moments): number =>
+      moments.find(({ kind }) => kind === 'promotion')?.at ?? Infinity;
     expect(switchedAt(slower.moments)).toBeGreaterThan(switchedAt(run.moments) + 2_000_000);
-    expect(() => finished(theatre.fork(run.id, { ...change, process: 'nobody' }))).toThrow("no process is called 'nobody'");
+    expect(() => finished(theatre.fork(run.id, { ...change, process: 'nobody' }))).toThrow(
+      "no process is called 'nobody'",
+    );
   });
 
   test.each([
-    [{ kind: 'plan', entries: [{ when: { atMicros: -1 }, do: 'kill' }] }, 'fork: plan[1].when.atMicros: must be a whole number'],
+    [
+      { kind: 'plan', entries: [{ when: { atMicros: -1 }, do: 'kill' }] },
+      'fork: plan[1].when.atMicros: must be a whole number',
+    ],
     [{ kind: 'plan', entries: [null] }, 'fork: plan[1]'],
     [{ kind: 'plan', entries: Array.from({ length: 1000 }, () => cut.plan[0]) }, 'fork: plan'],
     [{ kind: 'plan', entries: [{ when: { atMicros: 1 }, do: 'nonsense' }] }, "no fault or action is called 'nonsense'"],

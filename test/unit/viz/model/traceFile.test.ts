@@ -4,7 +4,12 @@ import { runScenario } from '../../../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../../../sim/scenario.ts';
 import { readSource } from '../../../../viz/model/source.ts';
 import { type RunView, Theatre } from '../../../../viz/model/theatre.ts';
-import { type TraceFile, differenceFromFile, playedFromTrace, readTraceHeader } from '../../../../viz/model/traceFile.ts';
+import {
+  type TraceFile,
+  differenceFromFile,
+  playedFromTrace,
+  readTraceHeader,
+} from '../../../../viz/model/traceFile.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';
 import { finished } from '../../../support/finished.ts';
 
@@ -40,7 +45,12 @@ describe('traces', () => {
   });
 
   test('of a stranger the records are shown, and nothing is judged or run', () => {
-    const strange = traceOf({ ...resolvedScenario('sentinel/primary-killed'), name: 'mine', durationMs: 27_000, settlingMs: 0 });
+    const strange = traceOf({
+      ...resolvedScenario('sentinel/primary-killed'),
+      name: 'mine',
+      durationMs: 27_000,
+      settlingMs: 0,
+    });
     const theatre = new Theatre();
     const view = finished(theatre.openSource(readSource(strange.join('\n'), 'run.jsonl', 1, readerIn(null))));
     expect(view.origin).toEqual({ kind: 'traceAlone' });
@@ -63,12 +73,15 @@ describe('traces', () => {
   });
 
   test.each([
-    ['{"id":2', 'line 3: not a JSON object'], ['{"id":7,"at":0,"parent":0,"kind":"log","node":"","a":0,"b":0}', 'record 7 where 2 was expected'],
+    ['{"id":2', 'line 3: not a JSON object'],
+    ['{"id":7,"at":0,"parent":0,"kind":"log","node":"","a":0,"b":0}', 'record 7 where 2 was expected'],
     ['{"id":2,"at":0,"parent":2,"kind":"log","node":"","a":0,"b":0}', 'a parent comes before its child'],
     ['{"id":2,"at":0,"parent":0,"kind":"toString","node":"","a":0,"b":0}', "no kind of record is called 'toString'"],
     ['{"id":2,"at":0,"parent":0,"kind":"note","node":"","a":0,"b":0,"x":1}', 'a note without its kind'],
   ])('a damaged line is named: %s', (line, message) => {
     const header = '{"trace":"faultline","version":1,"seed":1,"scenario":"mine"}';
-    expect(() => open([header, '{"id":1,"at":0,"parent":0,"kind":"log","node":"a","a":0,"b":0}', line])).toThrow(message);
+    expect(() => open([header, '{"id":1,"at":0,"parent":0,"kind":"log","node":"a","a":0,"b":0}', line])).toThrow(
+      message,
+    );
   });
 });

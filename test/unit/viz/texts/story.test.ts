@@ -1,4 +1,7 @@
-/** The story that a run tells of itself, over what can befall a Redis: its turns in their order, never too many, each with its words. */
+/**
+ * The story that a run tells of itself, over what can befall a Redis: its turns in their order, never too many, each
+ * with its words.
+ */
 import { describe, expect, test } from 'vitest';
 import { MOMENTS_MAX, buildStory } from '../../../../viz/model/story/story.ts';
 import type { StoryMoment } from '../../../../viz/model/story/storyMoment.ts';
@@ -11,12 +14,40 @@ const runOf = (name: string): RunView => finished(new Theatre().open(scenarioWit
 
 /** What must be told of each, in this order; more may stand between. */
 const TOLD: Readonly<Record<string, readonly string[]>> = {
-  'sentinel/minority-primary': ['begins', 'partition', 'doomed', 'agreed', 'twoPrimaries', 'served', 'healed', 'discarded', 'ends.lost'],
+  'sentinel/minority-primary': [
+    'begins',
+    'partition',
+    'doomed',
+    'agreed',
+    'twoPrimaries',
+    'served',
+    'healed',
+    'discarded',
+    'ends.lost',
+  ],
   'sentinel/primary-killed': ['begins', 'kill', 'agreed', 'promoted', 'served', 'back.primary', 'ends.outage'],
   'sentinel/two-sentinels': ['begins', 'power', 'agreed.alone', 'back', 'served', 'ends.lost'],
-  'replication/primary-power-loss': ['begins', 'doomed', 'power', 'promoted.byHand.lacking', 'served', 'back.primary', 'discarded', 'ends.lost'],
+  'replication/primary-power-loss': [
+    'begins',
+    'doomed',
+    'power',
+    'promoted.byHand.lacking',
+    'served',
+    'back.primary',
+    'discarded',
+    'ends.lost',
+  ],
   'replication/slow-replica-dropped': ['begins', 'pause', 'resumed', 'resynced', 'ends'],
-  'cluster/minority-partition': ['begins.cluster', 'partition', 'doomed', 'failed', 'twoPrimaries.idle', 'healed', 'discarded', 'ends.lost'],
+  'cluster/minority-partition': [
+    'begins.cluster',
+    'partition',
+    'doomed',
+    'failed',
+    'twoPrimaries.idle',
+    'healed',
+    'discarded',
+    'ends.lost',
+  ],
   'cluster/resharding': ['begins.cluster', 'moveSlots', 'ends'],
   'persistence/power-loss-everysec': ['begins.alone', 'doomed', 'power', 'back', 'served', 'ends.lost'],
   'persistence/full-disk-primary': ['begins', 'fullDisk', 'over', 'served', 'ends.outage'],

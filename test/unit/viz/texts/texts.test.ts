@@ -1,6 +1,6 @@
 /**
- * Every language says everything: the same keys and the same places for values in each table, the parts of every lesson, and no words
- * that the page shows in one language only because they stand in a source as they are.
+ * Every language says everything: the same keys and the same places for values in each table, the parts of every
+ * lesson, and no words that the page shows in one language only because they stand in a source as they are.
  */
 import { describe, expect, test } from 'vitest';
 import { scenarios } from '../../../../scenarios/index.ts';
@@ -16,22 +16,27 @@ import { sentencesKorean } from '../../../../viz/texts/sentencesKorean.ts';
 import { teachesKorean } from '../../../../scenarios/locale/ko/teaches.ts';
 import { TABLES, textOf } from '../../../../viz/texts/text.ts';
 
-const placesOf = (template: string): readonly string[] => [...template.matchAll(/\{(\w+),?(?::[가-힣]+)?\}/g)].map(([, name = '']) => name).sort();
+const placesOf = (template: string): readonly string[] =>
+  [...template.matchAll(/\{(\w+),?(?::[가-힣]+)?\}/g)].map(([, name = '']) => name).sort();
 
 describe('the tables', () => {
   test('each language has the same keys, in the same order, and no empty text', () => {
     expect(Object.keys(TABLES.ko)).toEqual(Object.keys(TABLES.en));
-    for (const table of Object.values(TABLES)) expect(Object.entries(table).filter(([, said]) => said.trim() === '')).toEqual([]);
+    for (const table of Object.values(TABLES))
+      expect(Object.entries(table).filter(([, said]) => said.trim() === '')).toEqual([]);
   });
 
   test('each language has the same places for values', () => {
-    const differing = Object.entries(TABLES.en).filter(([key, template]) =>
-      placesOf(template).join() !== placesOf(TABLES.ko[key as keyof typeof TABLES.ko]).join());
+    const differing = Object.entries(TABLES.en).filter(
+      ([key, template]) => placesOf(template).join() !== placesOf(TABLES.ko[key as keyof typeof TABLES.ko]).join(),
+    );
     expect(differing.map(([key]) => key)).toEqual([]);
   });
 
   test('Korean sentences are Korean', () => {
-    const sentences = Object.entries(TABLES.en).filter(([, said]) => (said.replace(/\{\w+(?::[가-힣]+)?\}/g, '').match(/[A-Za-z]{2,}/g) ?? []).length > 4).map(([key]) => key);
+    const sentences = Object.entries(TABLES.en)
+      .filter(([, said]) => (said.replace(/\{\w+(?::[가-힣]+)?\}/g, '').match(/[A-Za-z]{2,}/g) ?? []).length > 4)
+      .map(([key]) => key);
     expect(sentences.length).toBeGreaterThan(100);
     expect(sentences.filter((key) => !/[가-힣]/.test(TABLES.ko[key as keyof typeof TABLES.ko]))).toEqual([]);
   });
@@ -39,7 +44,8 @@ describe('the tables', () => {
 
 /** The tables that stand apart: sentences of the model, causes, phrases of reports; by name, English and Korean. */
 const APART: readonly (readonly [string, Readonly<Record<string, string>>, Readonly<Record<string, string>>])[] = [
-  ['sentences', sentencesEnglish, sentencesKorean], ['causes', CAUSE_WORDS, causesKorean],
+  ['sentences', sentencesEnglish, sentencesKorean],
+  ['causes', CAUSE_WORDS, causesKorean],
   ['phrases', ENGLISH, { ...phrasesKorean, ...gateKorean }],
 ];
 /** Templates that are all places and signs. */
@@ -48,13 +54,19 @@ const NO_WORDS: readonly string[] = ['{sentence}', '+odown {name}'];
 describe.each(APART)('the table of %s', (_name, english, korean) => {
   test('has the same keys in each language, with the same places for values', () => {
     expect(Object.keys(korean).sort()).toEqual(Object.keys(english).sort());
-    const differing = Object.entries(english).filter(([key, template]) => placesOf(template).join() !== placesOf(korean[key] ?? '').join());
+    const differing = Object.entries(english).filter(
+      ([key, template]) => placesOf(template).join() !== placesOf(korean[key] ?? '').join(),
+    );
     expect(differing.map(([key]) => key)).toEqual([]);
   });
 
   test('leaves no English sentence in Korean', () => {
-    const left = Object.entries(korean).filter(([, said]) => /[A-Za-z]{2,}/.test(said.replace(/\{\w+(?::[가-힣]+)?\}/g, '')) && !/[가-힣]/.test(said)
-      && !NO_WORDS.some((part) => said.startsWith(part)));
+    const left = Object.entries(korean).filter(
+      ([, said]) =>
+        /[A-Za-z]{2,}/.test(said.replace(/\{\w+(?::[가-힣]+)?\}/g, '')) &&
+        !/[가-힣]/.test(said) &&
+        !NO_WORDS.some((part) => said.startsWith(part)),
+    );
     expect(left).toEqual([]);
     expect(Object.values(korean).filter((said) => /[가-힣]/.test(said)).length).toBeGreaterThan(15);
   });
@@ -66,22 +78,36 @@ test('what each scenario teaches is said in Korean, and of no other', () => {
 });
 
 describe('the lessons', () => {
-  test.each(lessons.map((lesson) => [lesson.name, lesson] as const))('%s has all its texts, and no text without a place in it', (name, lesson) => {
-    const wanted = [
-      'title', 'intro', 'question', 'reveal', 'change', 'conclusion', ...lesson.steps.map(({ key }) => `step.${key}`),
-      ...lesson.prediction.options.map((option) => `option.${option}`),
-    ].map((part) => `lesson.${name}.${part}`);
-    expect(Object.keys(TABLES.en).filter((key) => key.startsWith(`lesson.${name}.`)).sort()).toEqual(wanted.sort());
-  });
+  test.each(lessons.map((lesson) => [lesson.name, lesson] as const))(
+    '%s has all its texts, and no text without a place in it',
+    (name, lesson) => {
+      const wanted = [
+        'title',
+        'intro',
+        'question',
+        'reveal',
+        'change',
+        'conclusion',
+        ...lesson.steps.map(({ key }) => `step.${key}`),
+        ...lesson.prediction.options.map((option) => `option.${option}`),
+      ].map((part) => `lesson.${name}.${part}`);
+      expect(
+        Object.keys(TABLES.en)
+          .filter((key) => key.startsWith(`lesson.${name}.`))
+          .sort(),
+      ).toEqual(wanted.sort());
+    },
+  );
 
   test('every figure has a name', () => {
     for (const figure of LESSON_FIGURES) expect(textOf(`figure.${figure}`)).not.toBe('');
   });
 });
 
-const sources: Readonly<Record<string, string>> = import.meta.glob(['../../../../viz/**/*.ts', '!**/{texts,model,bundling}/**'], {
-  query: '?raw', import: 'default', eager: true,
-});
+const sources: Readonly<Record<string, string>> = import.meta.glob(
+  ['../../../../viz/**/*.ts', '!**/{texts,model,bundling}/**'],
+  { query: '?raw', import: 'default', eager: true },
+);
 
 /** The arguments of the call whose parenthesis opens right before `from`. */
 const argumentsAt = (source: string, from: number): readonly string[] => {
@@ -117,10 +143,14 @@ const complaintsIn = (path: string, source: string): readonly string[] => {
     if (!SAME_EVERYWHERE.includes(said)) complaints.add(`${path}: '${said}' stands in no table of texts`);
   };
   for (const { 0: opening, 1: name, index } of code.matchAll(/\b(element|button|Option)\(/g)) {
-    const children = argumentsAt(code, index + opening.length).slice(name === 'element' ? 2 : 0, name === 'Option' ? 1 : undefined);
+    const children = argumentsAt(code, index + opening.length).slice(
+      name === 'element' ? 2 : 0,
+      name === 'Option' ? 1 : undefined,
+    );
     for (const child of children) {
       const literal = /^(?:'([^'\n]*)'|`([^`]*)`)$/.exec(child);
-      if (literal !== null && WORDS.test(unfilled(literal[1] ?? literal[2] ?? ''))) complain(literal[1] ?? literal[2] ?? '');
+      if (literal !== null && WORDS.test(unfilled(literal[1] ?? literal[2] ?? '')))
+        complain(literal[1] ?? literal[2] ?? '');
       for (const [, said = ''] of child.matchAll(/'([^'\n]*)'/g)) if (PROSE.test(said)) complain(said);
     }
   }

@@ -12,8 +12,12 @@ import { realTime } from '../../../../viz/timeline/timeMap.ts';
 import { finished } from '../../../support/finished.ts';
 
 const theatre = new Theatre();
-const run = finished(theatre.open({
-  ...namedScenario('replication/primary-power-loss', () => replicationCompose), expects: { verdicts: {} } }, 2));
+const run = finished(
+  theatre.open(
+    { ...namedScenario('replication/primary-power-loss', () => replicationCompose), expects: { verdicts: {} } },
+    2,
+  ),
+);
 const layout = layOut(run.lanes, run.beliefs, { clients: 'Clients', zone: 'Zone', beliefs: 'Beliefs' });
 const names = [...layout.laneRows.keys()];
 const WIDTH = 600;
@@ -21,20 +25,43 @@ const WIDTH = 600;
 /** Seen from one place of the run to another; the slice reaches `beside` further on both sides. */
 const sceneOf = (from: number, to: number, beside: number): Scene => {
   const [left, right] = [from - beside, to + beside];
-  const columns = Math.round(WIDTH * (right - left) / (to - from));
+  const columns = Math.round((WIDTH * (right - left)) / (to - from));
   const map = realTime(run.endAt);
   return {
-    run, layout, map, window: { from, to }, width: WIDTH, height: layout.height, palette: {} as Scene['palette'],
+    run,
+    layout,
+    map,
+    window: { from, to },
+    width: WIDTH,
+    height: layout.height,
+    palette: {} as Scene['palette'],
     slice: theatre.slice(run.id, {
-      edges: Float64Array.from({ length: columns + 1 }, (_, edge) => map.at(left + edge * (right - left) / columns)), lanes: names.length,
-      laneOf: Int16Array.from(run.nodes, (name) => names.indexOf(name)), words: Uint8Array.from(run.words, () => 1) }),
-    sliceFrom: left, sliceTo: right, laneTops: Float32Array.from(layout.laneRows.values(), ({ top, height }) => top + height / 2),
-    family: (word, one, other) => familyOf(run.words[word] ?? '', names[one] ?? '', names[other] ?? ''), hiddenFamilies: new Set(),
-    nameOf: (primary) => primary, owners: new Map(), now: null, about: new Set(), coveredFrom: null, selected: null, causes: new Set(), effects: new Set(),
+      edges: Float64Array.from({ length: columns + 1 }, (_, edge) => map.at(left + (edge * (right - left)) / columns)),
+      lanes: names.length,
+      laneOf: Int16Array.from(run.nodes, (name) => names.indexOf(name)),
+      words: Uint8Array.from(run.words, () => 1),
+    }),
+    sliceFrom: left,
+    sliceTo: right,
+    laneTops: Float32Array.from(layout.laneRows.values(), ({ top, height }) => top + height / 2),
+    family: (word, one, other) => familyOf(run.words[word] ?? '', names[one] ?? '', names[other] ?? ''),
+    hiddenFamilies: new Set(),
+    nameOf: (primary) => primary,
+    owners: new Map(),
+    now: null,
+    about: new Set(),
+    coveredFrom: null,
+    selected: null,
+    causes: new Set(),
+    effects: new Set(),
   };
 };
 
-describe.each([['the whole run', 0, 1, 0], ['a part of it, with what lies beside', 0.3, 0.5, 0.1], ['a moment', 0.4, 0.402, 0.001]])('%s', (_name, from, to, beside) => {
+describe.each([
+  ['the whole run', 0, 1, 0],
+  ['a part of it, with what lies beside', 0.3, 0.5, 0.1],
+  ['a moment', 0.4, 0.402, 0.001],
+])('%s', (_name, from, to, beside) => {
   const scene = sceneOf(from, to, beside);
   const { starts, at, fate } = (scene.slice as NonNullable<Scene['slice']>).operations;
 
@@ -84,7 +111,7 @@ test('columns of a slice lie where the map puts their times, wherever the window
   const columns = scene.slice?.operations.columns as number;
   const { left, step } = columnsOf(scene, columns);
   for (const column of [0, 17, columns]) {
-    expect(left + column * step).toBeCloseTo(xOf(scene, scene.map.at(0.2 + column * 0.4 / columns)), 3);
+    expect(left + column * step).toBeCloseTo(xOf(scene, scene.map.at(0.2 + (column * 0.4) / columns)), 3);
   }
 });
 

@@ -18,5 +18,6 @@ test('eight minutes of nothing take hardly longer than two seconds', () => {
 });
 
 test('it is the same there and back', () => {
-  for (const at of [5_000_000, 11_000_000, 300_000_000, 599_000_000]) expect(pace.at(pace.seconds(at))).toBeCloseTo(at, 0);
+  for (const at of [5_000_000, 11_000_000, 300_000_000, 599_000_000])
+    expect(pace.at(pace.seconds(at))).toBeCloseTo(at, 0);
 });

@@ -13,16 +13,22 @@ const maps: readonly TimeMap[] = [
 describe.each(maps)('$mode', (map) => {
   test('runs from 0 to 1 and never back', () => {
     expect(map.place(END)).toBeCloseTo(1, 9);
-    fc.assert(fc.property(fc.integer({ min: 0, max: END }), fc.integer({ min: 0, max: END }), (left, right) => {
-      const [first, second] = left <= right ? [left, right] : [right, left];
-      expect(map.place(first)).toBeLessThanOrEqual(map.place(second));
-    }), { numRuns: 50 });
+    fc.assert(
+      fc.property(fc.integer({ min: 0, max: END }), fc.integer({ min: 0, max: END }), (left, right) => {
+        const [first, second] = left <= right ? [left, right] : [right, left];
+        expect(map.place(first)).toBeLessThanOrEqual(map.place(second));
+      }),
+      { numRuns: 50 },
+    );
   });
 
   test('finds its way back', () => {
-    fc.assert(fc.property(fc.integer({ min: 1001, max: END }), (at) => {
-      expect(Math.abs(map.at(map.place(at)) - at)).toBeLessThan(1);
-    }), { numRuns: 50 });
+    fc.assert(
+      fc.property(fc.integer({ min: 1001, max: END }), (at) => {
+        expect(Math.abs(map.at(map.place(at)) - at)).toBeLessThan(1);
+      }),
+      { numRuns: 50 },
+    );
   });
 });
 

@@ -12,14 +12,26 @@ test('zooming keeps the place under the pointer, and zooming out ends at the who
 });
 
 test('no way leads out of the run', () => {
-  fc.assert(fc.property(
-    fc.array(fc.tuple(fc.boolean(), fc.double({ min: 0.05, max: 20, noNaN: true }), fc.double({ min: -5, max: 5, noNaN: true }))), (moves) => {
-      let window = WHOLE;
-      for (const [isZoom, factor, by] of moves) window = isZoom ? zoomed(window, factor, (window.from + window.to) / 2) : panned(window, by);
-      expect(window.from).toBeGreaterThan(-0.03);
-      expect(window.to).toBeLessThan(1.03);
-      expect(window.to).toBeGreaterThan(window.from);
-    }), { numRuns: 50 });
+  fc.assert(
+    fc.property(
+      fc.array(
+        fc.tuple(
+          fc.boolean(),
+          fc.double({ min: 0.05, max: 20, noNaN: true }),
+          fc.double({ min: -5, max: 5, noNaN: true }),
+        ),
+      ),
+      (moves) => {
+        let window = WHOLE;
+        for (const [isZoom, factor, by] of moves)
+          window = isZoom ? zoomed(window, factor, (window.from + window.to) / 2) : panned(window, by);
+        expect(window.from).toBeGreaterThan(-0.03);
+        expect(window.to).toBeLessThan(1.03);
+        expect(window.to).toBeGreaterThan(window.from);
+      },
+    ),
+    { numRuns: 50 },
+  );
 });
 
 test('what is to be seen is brought into sight, and otherwise nothing moves', () => {

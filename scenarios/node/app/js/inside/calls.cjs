@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * Sees what an application asks of its client library, and what it gets: the promise that its code waits for may come to another end than the
- * command on its connection. This file is loaded inside the application's context.
+ * Sees what an application asks of its client library, and what it gets: the promise that its code waits for may come
+ * to another end than the command on its connection. This file is loaded inside the application's context.
  */
 'use strict';
 
@@ -84,10 +84,14 @@ const watchService = (prototype, asked) => {
 };
 
 /** Rejected where nobody handles it, as the promise itself would be. @type {(made: Promise<any>, settled: Settled) => Promise<any>} */
-const watched = (made, settled) => made.then((value) => {
-  settled(null);
-  return value;
-}, (error) => {
-  settled(messageOf(error));
-  throw error;
-});
+const watched = (made, settled) =>
+  made.then(
+    (value) => {
+      settled(null);
+      return value;
+    },
+    (error) => {
+      settled(messageOf(error));
+      throw error;
+    },
+  );

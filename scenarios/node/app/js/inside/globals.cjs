@@ -49,16 +49,18 @@ class Response {
 }
 
 /**
- * A promise calls a handler by the queue of the place where the handler was made. `console.log` and its like are made outside, where the queue
- * stands still during a run, so a function from here calls them.
+ * A promise calls a handler by the queue of the place where the handler was made. `console.log` and its like are made
+ * outside, where the queue stands still during a run, so a function from here calls them.
  */
 const callAllHandlersHere = () => {
   const { prototype } = Promise;
   const { then } = prototype;
   const { isPrototypeOf } = Object.prototype;
   /** @type {(handler: any) => any} */
-  const here = (handler) => (typeof handler !== 'function' || isPrototypeOf.call(Function.prototype, handler) ? handler
-    : (/** @type {unknown} */ value) => handler(value));
+  const here = (handler) =>
+    typeof handler !== 'function' || isPrototypeOf.call(Function.prototype, handler)
+      ? handler
+      : (/** @type {unknown} */ value) => handler(value);
   Reflect.set(prototype, 'then', function handled(/** @type {any} */ resolved, /** @type {any} */ rejected) {
     // @ts-expect-error: a method.
     return then.call(this, here(resolved), here(rejected));
@@ -104,8 +106,15 @@ const ownSignal = () => {
   Own.prototype = Real.prototype;
   const timeout = (/** @type {number} */ delay) => {
     const controller = new AbortController();
-    setTimeout(() => controller.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError')), delay).unref();
+    setTimeout(
+      () => controller.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError')),
+      delay,
+    ).unref();
     return controller.signal;
   };
-  return Object.assign(Own, { timeout, abort: (/** @type {unknown} */ reason) => Real.abort(reason), any: (/** @type {AbortSignal[]} */ signals) => Real.any(signals) });
+  return Object.assign(Own, {
+    timeout,
+    abort: (/** @type {unknown} */ reason) => Real.abort(reason),
+    any: (/** @type {AbortSignal[]} */ signals) => Real.any(signals),
+  });
 };

@@ -1,7 +1,8 @@
 // @ts-check
 /**
- * `http.createServer` of an application in the virtual world. There is no network under it: whoever plays the service's users hands requests
- * to its handler (`request`), which finds what Node would give it. This file is loaded inside the application's context.
+ * `http.createServer` of an application in the virtual world. There is no network under it: whoever plays the service's
+ * users hands requests to its handler (`request`), which finds what Node would give it. This file is loaded inside the
+ * application's context.
  */
 'use strict';
 
@@ -19,14 +20,34 @@ const http = {
   STATUS_CODES: {},
   /** @type {string[]} */
   METHODS: [],
-  maxHeaderSize: 16_384, validateHeaderName: () => {}, validateHeaderValue: () => {},
+  maxHeaderSize: 16_384,
+  validateHeaderName: () => {},
+  validateHeaderValue: () => {},
 };
 
 /** The connection that a request would have come over. */
-const userSocket = () => Object.assign(new EventEmitter(), {
-  remoteAddress: '127.0.0.1', remotePort: 50_000, remoteFamily: 'IPv4', localAddress: '127.0.0.1', encrypted: false, readable: true, writable: true, destroyed: false,
-  setTimeout: () => {}, setKeepAlive: () => {}, setNoDelay: () => {}, ref: () => {}, unref: () => {}, cork: () => {}, uncork: () => {}, pause: () => {}, resume: () => {}, end: () => {}, destroy: () => {},
-});
+const userSocket = () =>
+  Object.assign(new EventEmitter(), {
+    remoteAddress: '127.0.0.1',
+    remotePort: 50_000,
+    remoteFamily: 'IPv4',
+    localAddress: '127.0.0.1',
+    encrypted: false,
+    readable: true,
+    writable: true,
+    destroyed: false,
+    setTimeout: () => {},
+    setKeepAlive: () => {},
+    setNoDelay: () => {},
+    ref: () => {},
+    unref: () => {},
+    cork: () => {},
+    uncork: () => {},
+    pause: () => {},
+    resume: () => {},
+    end: () => {},
+    destroy: () => {},
+  });
 
 class IncomingMessage extends Readable {
   /** @param {any} socket */
@@ -80,8 +101,14 @@ class OutgoingMessage extends Writable {
 
   /** @param {string} name @param {any} value */
   setHeader(name, value) {
-    if (this.headersSent) throw Object.assign(new Error('Cannot set headers after they are sent to the client'), { code: 'ERR_HTTP_HEADERS_SENT' });
-    if (value === undefined) throw Object.assign(new TypeError(`Invalid value "undefined" for header "${name}"`), { code: 'ERR_HTTP_INVALID_HEADER_VALUE' });
+    if (this.headersSent)
+      throw Object.assign(new Error('Cannot set headers after they are sent to the client'), {
+        code: 'ERR_HTTP_HEADERS_SENT',
+      });
+    if (value === undefined)
+      throw Object.assign(new TypeError(`Invalid value "undefined" for header "${name}"`), {
+        code: 'ERR_HTTP_INVALID_HEADER_VALUE',
+      });
     this.fields.set(name.toLowerCase(), [name, value]);
     return this;
   }
@@ -133,10 +160,12 @@ class OutgoingMessage extends Writable {
   /** @param {number} status @param {any[]} rest */
   writeHead(status, ...rest) {
     const headers = rest.find((value) => typeof value === 'object' && value !== null) ?? {};
-    if (Array.isArray(headers)) for (let at = 0; at < headers.length; at += 2) this.setHeader(headers[at], headers[at + 1]);
+    if (Array.isArray(headers))
+      for (let at = 0; at < headers.length; at += 2) this.setHeader(headers[at], headers[at + 1]);
     else for (const [name, value] of Object.entries(headers)) this.setHeader(name, value);
     this.statusCode = status;
-    this.statusMessage = typeof rest[0] === 'string' ? rest[0] : this.statusMessage ?? http.STATUS_CODES[status] ?? '';
+    this.statusMessage =
+      typeof rest[0] === 'string' ? rest[0] : (this.statusMessage ?? http.STATUS_CODES[status] ?? '');
     this.headersSent = true;
     return this;
   }
@@ -210,7 +239,14 @@ class Server extends EventEmitter {
     if (done !== undefined) this.once('listening', done);
     process.nextTick(() => {
       if (listening.has(wanted)) {
-        this.emit('error', Object.assign(new Error(`listen EADDRINUSE: address already in use :::${wanted}`), { code: 'EADDRINUSE', syscall: 'listen', port: wanted }));
+        this.emit(
+          'error',
+          Object.assign(new Error(`listen EADDRINUSE: address already in use :::${wanted}`), {
+            code: 'EADDRINUSE',
+            syscall: 'listen',
+            port: wanted,
+          }),
+        );
         return;
       }
       listening.set(wanted, this);
@@ -225,10 +261,14 @@ class Server extends EventEmitter {
     return this;
   }
 
-  /** Takes no more requests; `done` is called when those that are open have been answered. @param {(error?: Error) => void} [done] */
+  /**
+   * Takes no more requests; `done` is called when those that are open have been answered. @param {(error?: Error) =>
+   * void} [done]
+   */
   close(done) {
     if (!this.listening) {
-      if (done !== undefined) process.nextTick(done, Object.assign(new Error('Server is not running.'), { code: 'ERR_SERVER_NOT_RUNNING' }));
+      if (done !== undefined)
+        process.nextTick(done, Object.assign(new Error('Server is not running.'), { code: 'ERR_SERVER_NOT_RUNNING' }));
       return this;
     }
     if (done !== undefined) this.once('close', done);
@@ -271,7 +311,10 @@ const messageOf = ({ method, headers = {}, body }, path, host) => {
   const content = body === undefined ? null : Buffer.from(isData ? /** @type {string} */ (body) : JSON.stringify(body));
   const req = new IncomingMessage(userSocket());
   const all = {
-    host, ...(isData ? {} : { 'content-type': 'application/json' }), ...(content === null ? {} : { 'content-length': String(content.length) }), ...headers,
+    host,
+    ...(isData ? {} : { 'content-type': 'application/json' }),
+    ...(content === null ? {} : { 'content-length': String(content.length) }),
+    ...headers,
   };
   req.method = method ?? (content === null ? 'GET' : 'POST');
   req.url = path;
@@ -284,38 +327,49 @@ const messageOf = ({ method, headers = {}, body }, path, host) => {
 const serverFor = ({ port }) => (port === '' ? [...listening.values()][0] : listening.get(Number(port)));
 
 /** Hands a request to whoever listens. It waits where nobody has done so yet. @type {(asked: Asked) => Promise<Answered>} */
-const request = (asked) => new Promise((resolve, reject) => {
-  const place = new URL(asked.url ?? '/', 'http://localhost');
-  const begin = () => {
-    const server = serverFor(place);
-    if (server === undefined) {
-      reject(Object.assign(new Error(`connect ECONNREFUSED ${place.host}`), { code: 'ECONNREFUSED' }));
-      return;
-    }
-    const { req, content } = messageOf(asked, place.pathname + place.search, place.host);
-    const res = new ServerResponse(req);
-    server.open++;
-    const timer = asked.timeoutMs === undefined ? null : setTimeout(() => {
-      reject(Object.assign(new Error(`no answer to ${req.method} ${req.url} within ${asked.timeoutMs} ms`), { name: 'TimeoutError', code: 'ETIMEDOUT' }));
-      req.emit('aborted');
-      res.destroy();
-    }, asked.timeoutMs);
-    res.on('error', () => {});
-    res.once('close', () => {
-      if (timer !== null) clearTimeout(timer);
-      server.open--;
-      server.endIfIdle();
-      if (!res.writableFinished) reject(Object.assign(new Error('socket hang up'), { code: 'ECONNRESET' }));
-    });
-    res.once('finish', () => resolve({ status: res.statusCode, headers: res.getHeaders(), body: Buffer.concat(res.chunks).toString() }));
-    server.emit('request', req, res);
-    if (content !== null) req.push(content);
-    req.complete = true;
-    req.push(null);
-  };
-  if (early === null) begin();
-  else early.push(begin);
-});
+const request = (asked) =>
+  new Promise((resolve, reject) => {
+    const place = new URL(asked.url ?? '/', 'http://localhost');
+    const begin = () => {
+      const server = serverFor(place);
+      if (server === undefined) {
+        reject(Object.assign(new Error(`connect ECONNREFUSED ${place.host}`), { code: 'ECONNREFUSED' }));
+        return;
+      }
+      const { req, content } = messageOf(asked, place.pathname + place.search, place.host);
+      const res = new ServerResponse(req);
+      server.open++;
+      const timer =
+        asked.timeoutMs === undefined
+          ? null
+          : setTimeout(() => {
+              reject(
+                Object.assign(new Error(`no answer to ${req.method} ${req.url} within ${asked.timeoutMs} ms`), {
+                  name: 'TimeoutError',
+                  code: 'ETIMEDOUT',
+                }),
+              );
+              req.emit('aborted');
+              res.destroy();
+            }, asked.timeoutMs);
+      res.on('error', () => {});
+      res.once('close', () => {
+        if (timer !== null) clearTimeout(timer);
+        server.open--;
+        server.endIfIdle();
+        if (!res.writableFinished) reject(Object.assign(new Error('socket hang up'), { code: 'ECONNRESET' }));
+      });
+      res.once('finish', () =>
+        resolve({ status: res.statusCode, headers: res.getHeaders(), body: Buffer.concat(res.chunks).toString() }),
+      );
+      server.emit('request', req, res);
+      if (content !== null) req.push(content);
+      req.complete = true;
+      req.push(null);
+    };
+    if (early === null) begin();
+    else early.push(begin);
+  });
 
 class Agent extends EventEmitter {
   /** @param {object} [options] */
@@ -328,7 +382,13 @@ class Agent extends EventEmitter {
 }
 
 Object.assign(http, {
-  Agent, IncomingMessage, OutgoingMessage, Server, ServerResponse, globalAgent: new Agent(), createServer: (/** @type {any[]} */ ...given) => new Server(...given),
+  Agent,
+  IncomingMessage,
+  OutgoingMessage,
+  Server,
+  ServerResponse,
+  globalAgent: new Agent(),
+  createServer: (/** @type {any[]} */ ...given) => new Server(...given),
 });
 
 module.exports = { http, request, servers };

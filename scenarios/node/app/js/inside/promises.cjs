@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * Functions of Node that answer by promises, for an application in the virtual world. This file is loaded inside its context, like a module
- * of its own: promises that Node makes outside would go on only after the run.
+ * Functions of Node that answer by promises, for an application in the virtual world. This file is loaded inside its
+ * context, like a module of its own: promises that Node makes outside would go on only after the run.
  */
 'use strict';
 
@@ -9,7 +9,8 @@
 /** @typedef {{ signal?: AbortSignal }} Abortable */
 
 /** @type {(signal: AbortSignal) => Error} */
-const abortError = ({ reason }) => Object.assign(new Error('The operation was aborted', { cause: reason }), { name: 'AbortError', code: 'ABORT_ERR' });
+const abortError = ({ reason }) =>
+  Object.assign(new Error('The operation was aborted', { cause: reason }), { name: 'AbortError', code: 'ABORT_ERR' });
 
 /** Calls `ended` when the signal says so. Returns what takes the listener away. @type {(signal: AbortSignal | undefined, ended: (error: Error) => void) => () => void} */
 const onAbort = (signal, ended) => {
@@ -30,22 +31,24 @@ const listen = (source, name, call) => {
 };
 
 /** `events.once` @type {(source: any, name: string | symbol, options?: Abortable) => Promise<unknown[]>} */
-const once = (source, name, { signal } = {}) => new Promise((resolve, reject) => {
-  if (signal?.aborted === true) {
-    reject(abortError(signal));
-    return;
-  }
-  /** @type {(() => void)[]} */
-  const heard = [];
-  /** @type {(settle: () => void) => void} */
-  const end = (settle) => {
-    for (const forget of heard) forget();
-    settle();
-  };
-  heard.push(listen(source, name, (...values) => end(() => resolve(values))));
-  if (name !== 'error' && typeof source.on === 'function') heard.push(listen(source, 'error', (error) => end(() => reject(error))));
-  heard.push(onAbort(signal, (error) => end(() => reject(error))));
-});
+const once = (source, name, { signal } = {}) =>
+  new Promise((resolve, reject) => {
+    if (signal?.aborted === true) {
+      reject(abortError(signal));
+      return;
+    }
+    /** @type {(() => void)[]} */
+    const heard = [];
+    /** @type {(settle: () => void) => void} */
+    const end = (settle) => {
+      for (const forget of heard) forget();
+      settle();
+    };
+    heard.push(listen(source, name, (...values) => end(() => resolve(values))));
+    if (name !== 'error' && typeof source.on === 'function')
+      heard.push(listen(source, 'error', (error) => end(() => reject(error))));
+    heard.push(onAbort(signal, (error) => end(() => reject(error))));
+  });
 
 /**
  * `events.on`: what was emitted waits until somebody asks for it.
@@ -74,24 +77,27 @@ const on = (source, name, { signal, close = [] } = {}) => {
     else first.reject(error);
     end();
   };
-  heard.push(listen(source, name, (...values) => {
-    const first = asked.shift();
-    if (first === undefined) events.push(values);
-    else first.resolve({ value: values, done: false });
-  }));
+  heard.push(
+    listen(source, name, (...values) => {
+      const first = asked.shift();
+      if (first === undefined) events.push(values);
+      else first.resolve({ value: values, done: false });
+    }),
+  );
   if (name !== 'error' && typeof source.on === 'function') heard.push(listen(source, 'error', fail));
   for (const last of close) heard.push(listen(source, last, end));
   heard.push(onAbort(signal, fail));
   return {
-    next: () => new Promise((resolve, reject) => {
-      const value = events.shift();
-      if (value !== undefined) resolve({ value, done: false });
-      else if (failure !== null) {
-        reject(failure.error);
-        failure = null;
-      } else if (isOver) resolve({ value: undefined, done: true });
-      else asked.push({ resolve, reject });
-    }),
+    next: () =>
+      new Promise((resolve, reject) => {
+        const value = events.shift();
+        if (value !== undefined) resolve({ value, done: false });
+        else if (failure !== null) {
+          reject(failure.error);
+          failure = null;
+        } else if (isOver) resolve({ value: undefined, done: true });
+        else asked.push({ resolve, reject });
+      }),
     return: async () => {
       end();
       return { value: undefined, done: true };
@@ -110,50 +116,74 @@ const custom = Symbol.for('nodejs.util.promisify.custom');
 
 /** `util.promisify` @type {(call: any) => unknown} */
 const promisify = (call) => {
-  if (typeof call !== 'function') throw Object.assign(new TypeError('The "original" argument must be of type function'), { code: 'ERR_INVALID_ARG_TYPE' });
+  if (typeof call !== 'function')
+    throw Object.assign(new TypeError('The "original" argument must be of type function'), {
+      code: 'ERR_INVALID_ARG_TYPE',
+    });
   /** @type {(this: unknown, ...values: unknown[]) => Promise<unknown>} */
   const promising = function promising(...values) {
     return new Promise((resolve, reject) => {
       call.call(this, ...values, /** @type {Call} */ (error, value) => (error ? reject(error) : resolve(value)));
     });
   };
-  return call[custom] ?? Object.defineProperties(Object.setPrototypeOf(promising, Object.getPrototypeOf(call)), Object.getOwnPropertyDescriptors(call));
+  return (
+    call[custom] ??
+    Object.defineProperties(
+      Object.setPrototypeOf(promising, Object.getPrototypeOf(call)),
+      Object.getOwnPropertyDescriptors(call),
+    )
+  );
 };
 
 /** `util.callbackify` @type {(call: (...values: any[]) => Promise<unknown>) => Call} */
-const callbackify = (call) => function called(/** @type {any[]} */ ...values) {
-  const done = values.pop();
-  // @ts-expect-error: whose method it is only the caller knows.
-  call.apply(this, values).then((value) => process.nextTick(done, null, value), (error) => process.nextTick(done, error ?? new Error('rejected')));
-};
+const callbackify = (call) =>
+  function called(/** @type {any[]} */ ...values) {
+    const done = values.pop();
+    // @ts-expect-error: whose method it is only the caller knows.
+    call.apply(this, values).then(
+      (value) => process.nextTick(done, null, value),
+      (error) => process.nextTick(done, error ?? new Error('rejected')),
+    );
+  };
 
 /** A promise of a timer, which the signal ends. @type {(begin: (done: () => void) => () => void, value: unknown, options?: Abortable) => Promise<any>} */
-const timed = (begin, value, { signal } = {}) => new Promise((resolve, reject) => {
-  if (signal?.aborted === true) {
-    reject(abortError(signal));
-    return;
-  }
-  const stop = begin(() => {
-    forget();
-    resolve(value);
+const timed = (begin, value, { signal } = {}) =>
+  new Promise((resolve, reject) => {
+    if (signal?.aborted === true) {
+      reject(abortError(signal));
+      return;
+    }
+    const stop = begin(() => {
+      forget();
+      resolve(value);
+    });
+    const forget = onAbort(signal, (error) => {
+      stop();
+      reject(error);
+    });
   });
-  const forget = onAbort(signal, (error) => {
-    stop();
-    reject(error);
-  });
-});
 
 /** @type {(delay?: number, value?: unknown, options?: Abortable) => Promise<any>} */
-const sleep = (delay, value, options) => timed((done) => {
-  const timer = setTimeout(done, delay);
-  return () => clearTimeout(timer);
-}, value, options);
+const sleep = (delay, value, options) =>
+  timed(
+    (done) => {
+      const timer = setTimeout(done, delay);
+      return () => clearTimeout(timer);
+    },
+    value,
+    options,
+  );
 
 /** @type {(value?: unknown, options?: Abortable) => Promise<any>} */
-const soon = (value, options) => timed((done) => {
-  const timer = setImmediate(done);
-  return () => clearImmediate(timer);
-}, value, options);
+const soon = (value, options) =>
+  timed(
+    (done) => {
+      const timer = setImmediate(done);
+      return () => clearImmediate(timer);
+    },
+    value,
+    options,
+  );
 
 /** Ticks that nobody has asked for yet are not lost. @type {(delay?: number, value?: unknown, options?: Abortable) => AsyncGenerator<unknown>} */
 const every = async function* every(delay, value, { signal } = {}) {
@@ -170,7 +200,10 @@ const every = async function* every(delay, value, { signal } = {}) {
   const forget = onAbort(signal, () => wake());
   try {
     for (;;) {
-      if (due === 0) await new Promise((resolve) => { wake = () => resolve(undefined); });
+      if (due === 0)
+        await new Promise((resolve) => {
+          wake = () => resolve(undefined);
+        });
       stopped();
       for (; due > 0; due--) yield value;
     }
@@ -180,6 +213,14 @@ const every = async function* every(delay, value, { signal } = {}) {
   }
 };
 
-const timers = { setTimeout: sleep, setImmediate: soon, setInterval: every, scheduler: { wait: (/** @type {number} */ delay, /** @type {Abortable} */ options) => sleep(delay, undefined, options), yield: () => soon() } };
+const timers = {
+  setTimeout: sleep,
+  setImmediate: soon,
+  setInterval: every,
+  scheduler: {
+    wait: (/** @type {number} */ delay, /** @type {Abortable} */ options) => sleep(delay, undefined, options),
+    yield: () => soon(),
+  },
+};
 
 module.exports = { on, once, promisify, callbackify, timers, custom };

@@ -1,5 +1,8 @@
 // @ts-check
-/** `readline` on any stream, for an application in the virtual world. There is no terminal, so lines are only cut, never edited. */
+/**
+ * `readline` on any stream, for an application in the virtual world. There is no terminal, so lines are only cut, never
+ * edited.
+ */
 'use strict';
 
 const { EventEmitter, on } = require('events');
@@ -93,7 +96,7 @@ class Interface extends EventEmitter {
     this.emit('close');
   }
 
-  async* [Symbol.asyncIterator]() {
+  async *[Symbol.asyncIterator]() {
     try {
       for await (const [line] of on(this, 'line', { close: ['close'] })) yield line;
     } finally {
@@ -112,6 +115,11 @@ class PromisingInterface extends Interface {
 }
 
 /** Old code hands over the streams themselves. @type {(Made: typeof Interface) => (input: any, output?: NodeJS.WritableStream) => Interface} */
-const creator = (Made) => (input, output) => new Made(typeof input.on === 'function' ? { input, ...(output === undefined ? {} : { output }) } : input);
+const creator = (Made) => (input, output) =>
+  new Made(typeof input.on === 'function' ? { input, ...(output === undefined ? {} : { output }) } : input);
 
-module.exports = { Interface, createInterface: creator(Interface), promises: { Interface: PromisingInterface, createInterface: creator(PromisingInterface) } };
+module.exports = {
+  Interface,
+  createInterface: creator(Interface),
+  promises: { Interface: PromisingInterface, createInterface: creator(PromisingInterface) },
+};

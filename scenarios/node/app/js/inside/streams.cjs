@@ -1,7 +1,8 @@
 // @ts-check
 /**
- * Node's streams, for an application in the virtual world: those of the package readable-stream, which are Node's own for other places. This
- * file is loaded inside the application's context, so that its promises and ticks go on while virtual time stands still.
+ * Node's streams, for an application in the virtual world: those of the package readable-stream, which are Node's own
+ * for other places. This file is loaded inside the application's context, so that its promises and ticks go on while
+ * virtual time stands still.
  */
 'use strict';
 

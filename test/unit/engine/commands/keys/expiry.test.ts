@@ -31,7 +31,7 @@ describe('expiry under a reader', () => {
     expect(direct.takeStream()).toEqual([]);
   });
 
-  test('the primary\'s stream sees it, and a past time only marks it', () => {
+  test("the primary's stream sees it, and a past time only marks it", () => {
     const direct = new DirectCall();
     direct.keyspace.expiryMode = 'ignore';
     direct.run('SET', 'k', '5', 'PXAT', '1000');
@@ -52,13 +52,24 @@ describe('expiry under a reader', () => {
 
 describe('propagation', () => {
   test.each([
-    [['EXPIRE', 'k', '10'], ['PEXPIREAT k 1700000010000']], [['EXPIRE', 'k', '10', 'nx'], ['PEXPIREAT k 1700000010000 nx']],
-    [['EXPIRE', 'k', '0'], ['DEL k']], [['PEXPIREAT', 'k', '4000000000000'], ['PEXPIREAT k 4000000000000']],
-    [['SET', 'k', 'w', 'EX', '1', 'NX'], []], [['SET', 'k', 'w', 'XX', 'GET'], ['SET k w XX']],
-    [['GETEX', 'k', 'PX', '5'], ['PEXPIREAT k 1700000000005']], [['GETEX', 'k', 'EXAT', '5'], ['DEL k']], [['GETEX', 'k'], []],
-    [['GETEX', 'k', 'PERSIST'], []], [['GETDEL', 'k'], ['DEL k']], [['GETSET', 'k', 'w'], ['SET k w']],
-    [['INCRBYFLOAT', 'n', '0.5'], ['SET n 1.5 KEEPTTL']], [['SPOP', 's', '5'], ['DEL s']], [['SREM', 's', 'x'], []],
-    [['FLUSHDB'], ['FLUSHDB']], [['DEL', 'nothing'], []], [['SMOVE', 's', 's', 'a'], []],
+    [['EXPIRE', 'k', '10'], ['PEXPIREAT k 1700000010000']],
+    [['EXPIRE', 'k', '10', 'nx'], ['PEXPIREAT k 1700000010000 nx']],
+    [['EXPIRE', 'k', '0'], ['DEL k']],
+    [['PEXPIREAT', 'k', '4000000000000'], ['PEXPIREAT k 4000000000000']],
+    [['SET', 'k', 'w', 'EX', '1', 'NX'], []],
+    [['SET', 'k', 'w', 'XX', 'GET'], ['SET k w XX']],
+    [['GETEX', 'k', 'PX', '5'], ['PEXPIREAT k 1700000000005']],
+    [['GETEX', 'k', 'EXAT', '5'], ['DEL k']],
+    [['GETEX', 'k'], []],
+    [['GETEX', 'k', 'PERSIST'], []],
+    [['GETDEL', 'k'], ['DEL k']],
+    [['GETSET', 'k', 'w'], ['SET k w']],
+    [['INCRBYFLOAT', 'n', '0.5'], ['SET n 1.5 KEEPTTL']],
+    [['SPOP', 's', '5'], ['DEL s']],
+    [['SREM', 's', 'x'], []],
+    [['FLUSHDB'], ['FLUSHDB']],
+    [['DEL', 'nothing'], []],
+    [['SMOVE', 's', 's', 'a'], []],
   ])('%j', (argv, stream) => {
     const direct = new DirectCall();
     direct.run('SET', 'k', 'v');

@@ -15,9 +15,17 @@ const filled = (): DirectCall => {
 
 describe('SORT', () => {
   test.each<[string, readonly (string | null)[]]>([
-    ['', ['1', '2', '3', '10']], ['DESC', ['10', '3', '2', '1']], ['ALPHA', ['1', '10', '2', '3']], ['LIMIT 1 2', ['2', '3']],
-    ['LIMIT -1 2', ['1', '2']], ['LIMIT 2 -1', ['3', '10']], ['LIMIT 9 2', []], ['BY w_*', ['10', '3', '2', '1']], ['BY nosort', ['3', '1', '2', '10']],
-    ['BY nosort DESC', ['10', '2', '1', '3']], ['GET h_*->f GET #', ['x', '1', null, '2', null, '3', null, '10']],
+    ['', ['1', '2', '3', '10']],
+    ['DESC', ['10', '3', '2', '1']],
+    ['ALPHA', ['1', '10', '2', '3']],
+    ['LIMIT 1 2', ['2', '3']],
+    ['LIMIT -1 2', ['1', '2']],
+    ['LIMIT 2 -1', ['3', '10']],
+    ['LIMIT 9 2', []],
+    ['BY w_*', ['10', '3', '2', '1']],
+    ['BY nosort', ['3', '1', '2', '10']],
+    ['BY nosort DESC', ['10', '2', '1', '3']],
+    ['GET h_*->f GET #', ['x', '1', null, '2', null, '3', null, '10']],
   ])('of a list: %s', (options, expected) => {
     expect(filled().run('SORT', 'l', ...options.split(' ').filter((word) => word !== ''))).toEqual(expected);
   });

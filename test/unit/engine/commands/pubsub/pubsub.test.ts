@@ -7,8 +7,15 @@ import { Client, type SubscriptionKind } from '../../../../../engine/commands/cl
 import { PubSub, refusalWhileSubscribed } from '../../../../../engine/commands/pubsub/pubsub.ts';
 
 const connection: Connection = {
-  localAddress: bytes('10.0.0.1'), localPort: 1, remoteAddress: bytes('10.0.0.2'), remotePort: 2,
-  write: () => true, close: () => {}, reset: () => {}, pause: () => {}, resume: () => {},
+  localAddress: bytes('10.0.0.1'),
+  localPort: 1,
+  remoteAddress: bytes('10.0.0.2'),
+  remotePort: 2,
+  write: () => true,
+  close: () => {},
+  reset: () => {},
+  pause: () => {},
+  resume: () => {},
 };
 
 const KINDS: readonly SubscriptionKind[] = ['channel', 'pattern', 'shard'];
@@ -16,10 +23,18 @@ const KINDS: readonly SubscriptionKind[] = ['channel', 'pattern', 'shard'];
 /** Clients whose output is taken as words, and in which order they came to have some. */
 const party = (count: number): { clients: Client[]; order: number[]; said: (index: number) => string } => {
   const order: number[] = [];
-  const clients = Array.from({ length: count }, (_, index) => new Client(index + 1, connection, 0, (client) => order.push(client.id)));
+  const clients = Array.from(
+    { length: count },
+    (_, index) => new Client(index + 1, connection, 0, (client) => order.push(client.id)),
+  );
   const said = (index: number): string => {
     const { output } = clients[index] as Client;
-    return output.splice(0).join('').replace(/[*>$]\d+\r\n/g, '').replaceAll('\r\n', ' ').trim();
+    return output
+      .splice(0)
+      .join('')
+      .replace(/[*>$]\d+\r\n/g, '')
+      .replaceAll('\r\n', ' ')
+      .trim();
   };
   return { clients, order, said };
 };
@@ -37,7 +52,11 @@ describe('delivery', () => {
     order.length = 0;
     expect(pubsub.publish(bytes('news'), bytes('hello'))).toBe(4);
     expect(order).toEqual([3, 1, 2]);
-    expect([0, 1, 2].map(said)).toEqual(['message news hello pmessage *s news hello', 'pmessage n* news hello', 'message news hello']);
+    expect([0, 1, 2].map(said)).toEqual([
+      'message news hello pmessage *s news hello',
+      'pmessage n* news hello',
+      'message news hello',
+    ]);
     expect(pubsub.publishToShard(bytes('news'), bytes('hello'))).toBe(0);
   });
 
@@ -84,7 +103,12 @@ test('only RESP2 restricts a subscriber', () => {
 });
 
 type Action =
-  | { readonly do: 'subscribe' | 'unsubscribe'; readonly who: number; readonly kind: SubscriptionKind; readonly name: Bytes }
+  | {
+      readonly do: 'subscribe' | 'unsubscribe';
+      readonly who: number;
+      readonly kind: SubscriptionKind;
+      readonly name: Bytes;
+    }
   | { readonly do: 'unsubscribeAll'; readonly who: number; readonly kind: SubscriptionKind }
   | { readonly do: 'forget'; readonly who: number };
 
@@ -98,39 +122,47 @@ const action: fc.Arbitrary<Action> = fc.oneof(
 );
 
 test('the registry and the clients say the same, and a forgotten client stands nowhere', () => {
-  fc.assert(fc.property(fc.array(action, { maxLength: 40 }), (actions) => {
-    const pubsub = new PubSub();
-    const { clients } = party(4);
-    const model = new Set<string>();
-    const drop = (prefix: string): void => {
-      for (const entry of model) if (entry.startsWith(prefix)) model.delete(entry);
-    };
-    for (const act of actions) {
-      const client = clients[act.who] as Client;
-      if (act.do === 'forget') {
-        pubsub.forget(client);
-        drop(`${act.who}/`);
-      } else if (act.do === 'unsubscribeAll') {
-        pubsub.unsubscribeAll(client, act.kind);
-        drop(`${act.who}/${act.kind}/`);
-      } else {
-        pubsub[act.do](client, act.kind, act.name);
-        if (act.do === 'subscribe') model.add(`${act.who}/${act.kind}/${act.name}`);
-        else model.delete(`${act.who}/${act.kind}/${act.name}`);
+  fc.assert(
+    fc.property(fc.array(action, { maxLength: 40 }), (actions) => {
+      const pubsub = new PubSub();
+      const { clients } = party(4);
+      const model = new Set<string>();
+      const drop = (prefix: string): void => {
+        for (const entry of model) if (entry.startsWith(prefix)) model.delete(entry);
+      };
+      for (const act of actions) {
+        const client = clients[act.who] as Client;
+        if (act.do === 'forget') {
+          pubsub.forget(client);
+          drop(`${act.who}/`);
+        } else if (act.do === 'unsubscribeAll') {
+          pubsub.unsubscribeAll(client, act.kind);
+          drop(`${act.who}/${act.kind}/`);
+        } else {
+          pubsub[act.do](client, act.kind, act.name);
+          if (act.do === 'subscribe') model.add(`${act.who}/${act.kind}/${act.name}`);
+          else model.delete(`${act.who}/${act.kind}/${act.name}`);
+        }
       }
-    }
-    for (const [index, client] of clients.entries()) {
-      const held = KINDS.flatMap((one) => [...client.subscriptions?.[one] ?? []].map((text) => `${index}/${one}/${text}`));
-      expect(held.toSorted()).toEqual([...model].filter((entry) => entry.startsWith(`${index}/`)).toSorted());
-      expect(client.isSubscriber).toBe(held.length > 0);
-    }
-    for (const one of KINDS) {
-      const names = new Set([...model].filter((entry) => entry.split('/')[1] === one).map((entry) => entry.split('/')[2]));
-      expect(pubsub.names(one).toSorted()).toEqual([...names].toSorted());
-      expect(pubsub.count(one)).toBe(names.size);
-      for (const text of pubsub.names(one)) {
-        expect(pubsub.subscribers(one, text)).toBe([...model].filter((entry) => entry.endsWith(`/${one}/${text}`)).length);
+      for (const [index, client] of clients.entries()) {
+        const held = KINDS.flatMap((one) =>
+          [...(client.subscriptions?.[one] ?? [])].map((text) => `${index}/${one}/${text}`),
+        );
+        expect(held.toSorted()).toEqual([...model].filter((entry) => entry.startsWith(`${index}/`)).toSorted());
+        expect(client.isSubscriber).toBe(held.length > 0);
       }
-    }
-  }));
+      for (const one of KINDS) {
+        const names = new Set(
+          [...model].filter((entry) => entry.split('/')[1] === one).map((entry) => entry.split('/')[2]),
+        );
+        expect(pubsub.names(one).toSorted()).toEqual([...names].toSorted());
+        expect(pubsub.count(one)).toBe(names.size);
+        for (const text of pubsub.names(one)) {
+          expect(pubsub.subscribers(one, text)).toBe(
+            [...model].filter((entry) => entry.endsWith(`/${one}/${text}`)).length,
+          );
+        }
+      }
+    }),
+  );
 });

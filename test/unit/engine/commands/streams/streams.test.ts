@@ -1,4 +1,7 @@
-/** The stream commands where redis-server is not asked: its own clock, waiting, what goes into the stream, what is left of a group. */
+/**
+ * The stream commands where redis-server is not asked: its own clock, waiting, what goes into the stream, what is left
+ * of a group.
+ */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../../engine/core/bytes.ts';
 import { radixNodes } from '../../../../../engine/keyspace/radixNodes.ts';
@@ -24,7 +27,11 @@ describe('XADD', () => {
     direct.nowMs += 5001;
     expect(run('XADD s * f v')).toBe('1700000000001-0');
     expect(direct.takeStream()).toEqual([
-      'XADD s 1700000000000-0 f v', 'XADD s 1700000000000-1 f v', 'XADD s 1700000000000-2 f v', 'XADD s 1700000000001-0 f v']);
+      'XADD s 1700000000000-0 f v',
+      'XADD s 1700000000000-1 f v',
+      'XADD s 1700000000000-2 f v',
+      'XADD s 1700000000001-0 f v',
+    ]);
   });
 
   test('beyond the last sequence of a millisecond goes on with the next', () => {
@@ -46,11 +53,17 @@ describe('XADD', () => {
     run('XADD s MINID ~ 1-6 LIMIT 0 1-10 f v');
     run('XTRIM s MAXLEN ~ 100');
     run('XTRIM s MAXLEN 2');
-    expect(direct.takeStream()).toEqual(['XADD s MAXLEN = 6 1-9 f v', 'XADD s MINID = 1-4 LIMIT 0 1-10 f v', 'XTRIM s MAXLEN 2']);
+    expect(direct.takeStream()).toEqual([
+      'XADD s MAXLEN = 6 1-9 f v',
+      'XADD s MINID = 1-4 LIMIT 0 1-10 f v',
+      'XTRIM s MAXLEN 2',
+    ]);
   });
 
   test('obeys a limit of its primary that it would refuse from a client', () => {
-    expect(errorOf(run('XADD s MAXLEN = 1 LIMIT 5 1-1 f v'))).toContain('LIMIT cannot be used without the special ~ option');
+    expect(errorOf(run('XADD s MAXLEN = 1 LIMIT 5 1-1 f v'))).toContain(
+      'LIMIT cannot be used without the special ~ option',
+    );
     direct.fromStream = true;
     expect(run('XADD s MAXLEN = 1 LIMIT 5 1-1 f v')).toBe('1-1');
   });
@@ -67,19 +80,35 @@ describe('reading by a group', () => {
     run('XREADGROUP GROUP g two NOACK STREAMS s >');
     expect(direct.takeStream()).toEqual([
       'XCLAIM s g one 0 1-1 TIME 1700000000000 RETRYCOUNT 1 FORCE JUSTID LASTID 1-1',
-      'XGROUP CREATECONSUMER s g two', 'XGROUP SETID s g 1-3 ENTRIESREAD 3']);
+      'XGROUP CREATECONSUMER s g two',
+      'XGROUP SETID s g 1-3 ENTRIESREAD 3',
+    ]);
   });
 
   test('gives the history again, counts it, and shows what is deleted as nothing', () => {
     run('XREADGROUP GROUP g one STREAMS s >');
     run('XDEL s 1-2');
     direct.nowMs += 70;
-    expect(run('XREADGROUP GROUP g one COUNT 2 STREAMS s 0')).toEqual([['s', [entry('1-1', 'f', 'a'), ['1-2', NULL_ARRAY]]]]);
+    expect(run('XREADGROUP GROUP g one COUNT 2 STREAMS s 0')).toEqual([
+      ['s', [entry('1-1', 'f', 'a'), ['1-2', NULL_ARRAY]]],
+    ]);
     direct.nowMs += 5;
-    expect(run('XPENDING s g - + 10')).toEqual([['1-1', 'one', 5, 2], ['1-2', 'one', 75, 1], ['1-3', 'one', 75, 1]]);
+    expect(run('XPENDING s g - + 10')).toEqual([
+      ['1-1', 'one', 5, 2],
+      ['1-2', 'one', 75, 1],
+      ['1-3', 'one', 75, 1],
+    ]);
     expect(run('XPENDING s g IDLE 70 - + 10 one')).toHaveLength(2);
     expect(run('XAUTOCLAIM s g two 70 - COUNT 10')).toEqual(['0-0', [entry('1-3', 'f', 'c')], ['1-2']]);
-    expect(run('XPENDING s g')).toEqual([2, '1-1', '1-3', [['one', '1'], ['two', '1']]]);
+    expect(run('XPENDING s g')).toEqual([
+      2,
+      '1-1',
+      '1-3',
+      [
+        ['one', '1'],
+        ['two', '1'],
+      ],
+    ]);
     expect(run('XACK s g 1-1 1-1 9-9')).toBe(1);
   });
 
@@ -92,7 +121,9 @@ describe('reading by a group', () => {
 
   test('may not wait in a script', () => {
     direct.client.scriptTargets = 3;
-    expect(errorOf(run('XREAD BLOCK 0 STREAMS s 0'))).toBe('ERR XREAD command is not allowed with BLOCK option from scripts');
+    expect(errorOf(run('XREAD BLOCK 0 STREAMS s 0'))).toBe(
+      'ERR XREAD command is not allowed with BLOCK option from scripts',
+    );
   });
 });
 
@@ -102,7 +133,8 @@ describe('waiting for entries', () => {
     run('XGROUP CREATE s g $ MKSTREAM');
   });
 
-  const served = (): string[] => direct.served.map(({ reply }) => (reply instanceof ErrorReply ? reply.text : JSON.stringify(reply)));
+  const served = (): string[] =>
+    direct.served.map(({ reply }) => (reply instanceof ErrorReply ? reply.text : JSON.stringify(reply)));
 
   test('each plain reader gets the entry, of a group only the first', () => {
     run('XREAD BLOCK 0 STREAMS s $');
@@ -112,7 +144,15 @@ describe('waiting for entries', () => {
     expect(served()).toEqual(['[["s",[["5-1",["f","v"]]]]]', '[["s",[["5-1",["f","v"]]]]]']);
     run('XADD s 5-2 f w');
     expect(direct.served).toHaveLength(3);
-    expect(run('XPENDING s g')).toEqual([2, '5-1', '5-2', [['one', '1'], ['two', '1']]]);
+    expect(run('XPENDING s g')).toEqual([
+      2,
+      '5-1',
+      '5-2',
+      [
+        ['one', '1'],
+        ['two', '1'],
+      ],
+    ]);
   });
 
   test('an ID that lies ahead is waited for', () => {

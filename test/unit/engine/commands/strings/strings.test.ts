@@ -43,12 +43,45 @@ describe('counters', () => {
 
 describe('OBJECT ENCODING', () => {
   test.each([
-    [[['SET', 'k', '12']], 'int'], [[['SET', 'k', '012']], 'embstr'], [[['SET', 'k', 'v'.repeat(44)]], 'embstr'],
-    [[['SET', 'k', 'v'.repeat(45)]], 'raw'], [[['SET', 'k', 'a'], ['APPEND', 'k', 'b']], 'raw'], [[['APPEND', 'k', '5']], 'int'],
-    [[['SETRANGE', 'k', '0', '5']], 'raw'], [[['SETRANGE', 'k', '0', '5'], ['INCR', 'k']], 'int'], [[['INCRBYFLOAT', 'k', '2']], 'embstr'],
-    [[['SADD', 'k', '1', '2']], 'intset'], [[['SADD', 'k', '1', 'x']], 'hashtable'],
-    [[['SADD', 'j', '1', 'x'], ['SREM', 'j', 'x'], ['RENAME', 'j', 'k']], 'hashtable'],
-    [[['APPEND', 'j', 'a'], ['APPEND', 'j', 'b'], ['COPY', 'j', 'k']], 'raw'],
+    [[['SET', 'k', '12']], 'int'],
+    [[['SET', 'k', '012']], 'embstr'],
+    [[['SET', 'k', 'v'.repeat(44)]], 'embstr'],
+    [[['SET', 'k', 'v'.repeat(45)]], 'raw'],
+    [
+      [
+        ['SET', 'k', 'a'],
+        ['APPEND', 'k', 'b'],
+      ],
+      'raw',
+    ],
+    [[['APPEND', 'k', '5']], 'int'],
+    [[['SETRANGE', 'k', '0', '5']], 'raw'],
+    [
+      [
+        ['SETRANGE', 'k', '0', '5'],
+        ['INCR', 'k'],
+      ],
+      'int',
+    ],
+    [[['INCRBYFLOAT', 'k', '2']], 'embstr'],
+    [[['SADD', 'k', '1', '2']], 'intset'],
+    [[['SADD', 'k', '1', 'x']], 'hashtable'],
+    [
+      [
+        ['SADD', 'j', '1', 'x'],
+        ['SREM', 'j', 'x'],
+        ['RENAME', 'j', 'k'],
+      ],
+      'hashtable',
+    ],
+    [
+      [
+        ['APPEND', 'j', 'a'],
+        ['APPEND', 'j', 'b'],
+        ['COPY', 'j', 'k'],
+      ],
+      'raw',
+    ],
   ])('%j', (commands, encoding) => {
     const direct = new DirectCall();
     for (const argv of commands) direct.run(...argv);
@@ -81,5 +114,9 @@ test('LCS gives text, length and ranges', () => {
   expect(direct.run('LCS', 'a', 'b')).toBe('mytext');
   expect(direct.run('LCS', 'a', 'b', 'LEN')).toBe(6);
   expect(direct.run('LCS', 'a', 'b', 'IDX', 'MINMATCHLEN', '4', 'WITHMATCHLEN')).toEqual(
-    new MapReply([['matches' as never, [[[4, 7], [5, 8], 4]]], ['len' as never, 6]]));
+    new MapReply([
+      ['matches' as never, [[[4, 7], [5, 8], 4]]],
+      ['len' as never, 6],
+    ]),
+  );
 });

@@ -34,7 +34,12 @@ describe('requirepass', () => {
 
   test('a CONFIG SET that fails changes no password', () => {
     const config = loaded('requirepass x');
-    expect(config.set([[bytes('requirepass'), bytes('y')], [bytes('hz'), bytes('many')]])).toContain('CONFIG SET failed');
+    expect(
+      config.set([
+        [bytes('requirepass'), bytes('y')],
+        [bytes('hz'), bytes('many')],
+      ]),
+    ).toContain('CONFIG SET failed');
     expect(config.acl.defaultUser.accepts(bytes('x'))).toBe(true);
   });
 });
@@ -62,7 +67,10 @@ describe('a user line', () => {
   test.each<[string, string]>([
     ['user', 'Bad directive or wrong number of arguments'],
     ['user a blah', "Error in user declaration 'blah': Syntax error"],
-    ['user a +nosuch', "Error loading ACL rule '+nosuch' for the user named 'a': Unknown command or category name in ACL"],
+    [
+      'user a +nosuch',
+      "Error loading ACL rule '+nosuch' for the user named 'a': Unknown command or category name in ACL",
+    ],
     ['user "a b" on', 'Spaces not allowed in ACL usernames'],
     ['user a (+get', "Unmatched parenthesis in acl selector starting at '(+get'."],
     ['user a ~* ~b', "Error in user declaration '~b': Adding a pattern after the * pattern"],
@@ -86,19 +94,31 @@ test('words between parentheses are one rule', () => {
 
 test('the log counts what happens again within a minute, and forgets the oldest', () => {
   const log = new AclLog();
-  const add = (object: string, nowMs: number): void => log.add(
-    { reason: 'key', context: 'toplevel', object: bytes(object), user: bytes('a'), client: bytes('') }, nowMs, 2);
-  const shown = (): unknown[] => log.reply(10, 100_000).map((entry) => [0, 3, 5].map((place) => (entry as MapReply).entries[place]?.[1]));
+  const add = (object: string, nowMs: number): void =>
+    log.add(
+      { reason: 'key', context: 'toplevel', object: bytes(object), user: bytes('a'), client: bytes('') },
+      nowMs,
+      2,
+    );
+  const shown = (): unknown[] =>
+    log.reply(10, 100_000).map((entry) => [0, 3, 5].map((place) => (entry as MapReply).entries[place]?.[1]));
   add('x', 0);
   add('y', 10_000);
   add('x', 60_000);
-  expect(shown()).toEqual([[2, 'x', new DoubleReply(40)], [1, 'y', new DoubleReply(90)]]);
+  expect(shown()).toEqual([
+    [2, 'x', new DoubleReply(40)],
+    [1, 'y', new DoubleReply(90)],
+  ]);
   add('x', 120_001);
   expect(shown().map((entry) => (entry as unknown[])[0])).toEqual([1, 2]);
 });
 
 test('rename-command is read, two words to a line', () => {
-  expect(loaded('rename-command FLUSHALL ""\nrename-command CONFIG hidden').renames.map(({ from, to }) => [from, to]))
-    .toEqual([['FLUSHALL', ''], ['CONFIG', 'hidden']]);
+  expect(
+    loaded('rename-command FLUSHALL ""\nrename-command CONFIG hidden').renames.map(({ from, to }) => [from, to]),
+  ).toEqual([
+    ['FLUSHALL', ''],
+    ['CONFIG', 'hidden'],
+  ]);
   expect(() => loaded('rename-command FLUSHALL')).toThrow('wrong number of arguments');
 });

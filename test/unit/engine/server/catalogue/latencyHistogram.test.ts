@@ -9,7 +9,13 @@ const histogramOf = (durations: readonly number[]): LatencyHistogram => {
 };
 
 test('steps double, are named by their last microsecond, and count all that was no longer', () => {
-  expect(histogramOf([1, 1, 2, 3, 20, 33, 500]).steps()).toEqual([[1, 2], [2, 3], [4, 4], [33, 6], [528, 7]]);
+  expect(histogramOf([1, 1, 2, 3, 20, 33, 500]).steps()).toEqual([
+    [1, 2],
+    [2, 3],
+    [4, 4],
+    [33, 6],
+    [528, 7],
+  ]);
   expect(histogramOf([0]).steps()).toEqual([[1, 1]]);
   expect(histogramOf([]).steps()).toEqual([]);
   expect(histogramOf([10 ** 9]).calls).toBe(1);

@@ -24,9 +24,15 @@ class Listened extends FakeHost {
 }
 
 const connection = (heard: string[]): Connection => ({
-  localAddress: bytes('10.0.0.1'), localPort: 1, remoteAddress: bytes('10.0.0.2'), remotePort: 2,
-  write: (chunk) => heard.push(`wrote ${chunk}`) > 0, close: () => heard.push('closed'), reset: () => heard.push('reset'),
-  pause: () => heard.push('paused'), resume: () => heard.push('resumed'),
+  localAddress: bytes('10.0.0.1'),
+  localPort: 1,
+  remoteAddress: bytes('10.0.0.2'),
+  remotePort: 2,
+  write: (chunk) => heard.push(`wrote ${chunk}`) > 0,
+  close: () => heard.push('closed'),
+  reset: () => heard.push('reset'),
+  pause: () => heard.push('paused'),
+  resume: () => heard.push('resumed'),
 });
 
 const recorder = (heard: string[], name: string, onData: (chunk: string) => void = () => {}): ConnectionHandlers => ({
@@ -44,7 +50,12 @@ describe('HeldHost', () => {
     const host = new HeldHost(inner);
     const heard: string[] = [];
     host.onTurnEnd(() => heard.push('turn ended'));
-    host.listen(bytes('*'), 1, () => recorder(heard, 'first'), () => {});
+    host.listen(
+      bytes('*'),
+      1,
+      () => recorder(heard, 'first'),
+      () => {},
+    );
     const handlers = inner.accept(connection(heard));
     host.setTimer(ms(5), () => heard.push('timer'));
     handlers.onData(bytes('a'));
@@ -57,17 +68,30 @@ describe('HeldHost', () => {
     expect(heard).toEqual(['first got a', 'paused']);
     host.release();
     inner.endTurn();
-    expect(heard.slice(2)).toEqual(['turn ended', 'resumed', 'first got b', 'timer', 'first has room', 'first lost: null', 'turn ended']);
+    expect(heard.slice(2)).toEqual([
+      'turn ended',
+      'resumed',
+      'first got b',
+      'timer',
+      'first has room',
+      'first lost: null',
+      'turn ended',
+    ]);
   });
 
   it('accepts at the release who came meanwhile, and then hears him', () => {
     const inner = new Listened();
     const host = new HeldHost(inner);
     const heard: string[] = [];
-    host.listen(bytes('*'), 1, () => {
-      heard.push('accepted');
-      return recorder(heard, 'late');
-    }, () => {});
+    host.listen(
+      bytes('*'),
+      1,
+      () => {
+        heard.push('accepted');
+        return recorder(heard, 'late');
+      },
+      () => {},
+    );
     host.hold();
     inner.accept(connection([])).onData(bytes('a'));
     expect(heard).toEqual([]);
@@ -81,14 +105,19 @@ describe('HeldHost', () => {
     const heard: string[] = [];
     const timer = host.setTimer(ms(1), () => heard.push('timer'));
     const accepted: Connection[] = [];
-    host.listen(bytes('*'), 1, (one) => {
-      accepted.push(one);
-      const name = accepted.length === 1 ? 'first' : 'second';
-      return recorder(heard, name, () => {
-        accepted[1]?.close();
-        host.clearTimer(timer);
-      });
-    }, () => {});
+    host.listen(
+      bytes('*'),
+      1,
+      (one) => {
+        accepted.push(one);
+        const name = accepted.length === 1 ? 'first' : 'second';
+        return recorder(heard, name, () => {
+          accepted[1]?.close();
+          host.clearTimer(timer);
+        });
+      },
+      () => {},
+    );
     const first = inner.accept(connection([]));
     const second = inner.accept(connection([]));
     host.hold();
@@ -103,9 +132,15 @@ describe('HeldHost', () => {
     const inner = new Listened();
     const host = new HeldHost(inner);
     const heard: string[] = [];
-    host.listen(bytes('*'), 1, () => recorder(heard, 'client', (chunk) => {
-      if (chunk === 'hold') host.hold();
-    }), () => {});
+    host.listen(
+      bytes('*'),
+      1,
+      () =>
+        recorder(heard, 'client', (chunk) => {
+          if (chunk === 'hold') host.hold();
+        }),
+      () => {},
+    );
     const client = inner.accept(connection([]));
     host.hold();
     client.onData(bytes('hold'));
@@ -156,7 +191,9 @@ describe('HeldHost', () => {
     const host = new HeldHost(inner);
     const heard: string[] = [];
     inner.answerers.set('10.0.0.9:1', () => OK);
-    const attempt = host.connect(bytes('10.0.0.9'), 1, { keepAliveMs: ms(0), bind: null }, recorder(heard, 'x'), () => heard.push('opened'));
+    const attempt = host.connect(bytes('10.0.0.9'), 1, { keepAliveMs: ms(0), bind: null }, recorder(heard, 'x'), () =>
+      heard.push('opened'),
+    );
     host.hold();
     inner.advance(1);
     attempt.cancel();

@@ -10,7 +10,9 @@ const NODE = bytes('10.0.0.9');
 const PORT = bytes('7000');
 const command = (...words: readonly string[]): Bytes => encodeCommand(words.map(bytes));
 
-const bench = (answer: Answer): { host: FakeHost; sockets: MigrateSockets; get: (port?: Bytes) => MigrateSocket | NetError | undefined } => {
+const bench = (
+  answer: Answer,
+): { host: FakeHost; sockets: MigrateSockets; get: (port?: Bytes) => MigrateSocket | NetError | undefined } => {
   const host = new FakeHost();
   host.names.set(NODE, NODE);
   host.answerers.set(`${NODE}:${PORT}`, answer);

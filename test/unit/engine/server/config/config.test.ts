@@ -13,10 +13,12 @@ const loaded = (text: string): Config => {
 };
 const set = (config: Config, ...words: readonly string[]): string | null => {
   const pairs: (readonly [ReturnType<typeof bytes>, ReturnType<typeof bytes>])[] = [];
-  for (let index = 0; index < words.length; index += 2) pairs.push([bytes(words[index] ?? ''), bytes(words[index + 1] ?? '')]);
+  for (let index = 0; index < words.length; index += 2)
+    pairs.push([bytes(words[index] ?? ''), bytes(words[index + 1] ?? '')]);
   return config.set(pairs);
 };
-const shown = (config: Config, name: string): string | undefined => [...config.list()].find((one) => one.name === name)?.value;
+const shown = (config: Config, name: string): string | undefined =>
+  [...config.list()].find((one) => one.name === name)?.value;
 
 describe('a file', () => {
   test('defaults, then what the file says, the last line counting', () => {
@@ -40,9 +42,12 @@ describe('a file', () => {
   });
 
   test.each([
-    ['nonsense 1', 'Bad directive or wrong number of arguments'], ['hz', 'wrong number of arguments'],
-    ['hz 1 2', 'wrong number of arguments'], ['hz many', "argument couldn't be parsed into an integer"],
-    ['appendfsync sometimes', 'argument(s) must be one of the following: '], ['save 900', 'Invalid save parameters'],
+    ['nonsense 1', 'Bad directive or wrong number of arguments'],
+    ['hz', 'wrong number of arguments'],
+    ['hz 1 2', 'wrong number of arguments'],
+    ['hz many', "argument couldn't be parsed into an integer"],
+    ['appendfsync sometimes', 'argument(s) must be one of the following: '],
+    ['save 900', 'Invalid save parameters'],
     ['rdbchecksum maybe', "argument must be 'yes' or 'no'"],
   ])('%s is refused with its place', (line, reason) => {
     expect(() => loaded(`# a comment\n${line}`)).toThrow(ConfigError);
@@ -52,8 +57,15 @@ describe('a file', () => {
 
 describe('memory', () => {
   test.each([
-    ['0', 0], ['100', 100], ['100b', 100], ['1k', 1000], ['1kb', 1024], ['2M', 2_000_000], ['2MB', 2_097_152],
-    ['1g', 1_000_000_000], ['1Gb', 1_073_741_824],
+    ['0', 0],
+    ['100', 100],
+    ['100b', 100],
+    ['1k', 1000],
+    ['1kb', 1024],
+    ['2M', 2_000_000],
+    ['2MB', 2_097_152],
+    ['1g', 1_000_000_000],
+    ['1Gb', 1_073_741_824],
   ])('%s', (text, size) => expect(parseMemory(bytes(text))).toBe(size));
 
   test.each(['', 'kb', '1tb', '1.5mb', '-1', '1 mb', '99999999gb'])('%s is none', (text) => {
@@ -71,21 +83,38 @@ describe('CONFIG SET', () => {
   test('several at once, in whatever case, by old names too', () => {
     const config = new Config();
     expect(set(config, 'HZ', '20', 'slave-priority', '1', 'repl-diskless-sync', 'NO')).toBeNull();
-    expect([config.number('hz'), config.number('replica-priority'), config.flag('repl-diskless-sync')]).toEqual([20, 1, false]);
+    expect([config.number('hz'), config.number('replica-priority'), config.flag('repl-diskless-sync')]).toEqual([
+      20,
+      1,
+      false,
+    ]);
     expect([shown(config, 'replica-priority'), shown(config, 'slave-priority')]).toEqual(['1', '1']);
   });
 
   test.each([
     [['hz', '20', 'nonsense', '1'], "Unknown option or number of arguments for CONFIG SET - 'nonsense'"],
-    [['hz', '20', 'databases', '1'], "CONFIG SET failed (possibly related to argument 'databases') - can't set immutable config"],
+    [
+      ['hz', '20', 'databases', '1'],
+      "CONFIG SET failed (possibly related to argument 'databases') - can't set immutable config",
+    ],
     [['hz', '20', 'Hz', '30'], "CONFIG SET failed (possibly related to argument 'Hz') - duplicate parameter"],
-    [['hz', '20', 'maxclients', 'x'],
-      "CONFIG SET failed (possibly related to argument 'maxclients') - argument couldn't be parsed into an integer"],
-    [['hz', '20', 'active-expire-effort', '11'],
-      "CONFIG SET failed (possibly related to argument 'active-expire-effort') - argument must be between 1 and 10 inclusive"],
+    [
+      ['hz', '20', 'maxclients', 'x'],
+      "CONFIG SET failed (possibly related to argument 'maxclients') - argument couldn't be parsed into an integer",
+    ],
+    [
+      ['hz', '20', 'active-expire-effort', '11'],
+      "CONFIG SET failed (possibly related to argument 'active-expire-effort') - argument must be between 1 and 10 inclusive",
+    ],
     // What cannot be is found before any value is looked at.
-    [['hz', 'x', 'databases', '1'], "CONFIG SET failed (possibly related to argument 'databases') - can't set immutable config"],
-    [['hz', 'x', 'dbfilename', 'a'], "CONFIG SET failed (possibly related to argument 'dbfilename') - can't set protected config"],
+    [
+      ['hz', 'x', 'databases', '1'],
+      "CONFIG SET failed (possibly related to argument 'databases') - can't set immutable config",
+    ],
+    [
+      ['hz', 'x', 'dbfilename', 'a'],
+      "CONFIG SET failed (possibly related to argument 'dbfilename') - can't set protected config",
+    ],
   ])('%j changes nothing', (words, problem) => {
     const config = new Config();
     let told = 0;
@@ -108,7 +137,9 @@ describe('CONFIG SET', () => {
 
   test('appendonly stays as it is while data are loaded', () => {
     const config = loaded('');
-    expect(config.set([[bytes('appendonly'), bytes('yes')]], false, true)).toBe('LOADING Redis is loading the dataset in memory');
+    expect(config.set([[bytes('appendonly'), bytes('yes')]], false, true)).toBe(
+      'LOADING Redis is loading the dataset in memory',
+    );
     expect(config.flag('appendonly')).toBe(false);
     expect(config.set([[bytes('hz'), bytes('20')]], false, true)).toBeNull();
   });

@@ -8,8 +8,11 @@ const parse = (text: string): readonly string[][] =>
 
 describe('configuration text', () => {
   it('is a list of directives in order, names in lower case', () => {
-    expect(parse('Port 7000\nSAVE 3600 1 300 100\nport 7001\n'))
-      .toEqual([['port', '7000'], ['save', '3600', '1', '300', '100'], ['port', '7001']]);
+    expect(parse('Port 7000\nSAVE 3600 1 300 100\nport 7001\n')).toEqual([
+      ['port', '7000'],
+      ['save', '3600', '1', '300', '100'],
+      ['port', '7001'],
+    ]);
   });
 
   it('skips comments and empty lines, and trims', () => {
@@ -18,24 +21,29 @@ describe('configuration text', () => {
   });
 
   it('unquotes values', () => {
-    expect(parse('save ""\nrequirepass "a \\"b\\" \\x41\\n"\nuser \'it\\\'s\' x'))
-      .toEqual([['save', ''], ['requirepass', 'a "b" A\n'], ['user', "it's", 'x']]);
+    expect(parse('save ""\nrequirepass "a \\"b\\" \\x41\\n"\nuser \'it\\\'s\' x')).toEqual([
+      ['save', ''],
+      ['requirepass', 'a "b" A\n'],
+      ['user', "it's", 'x'],
+    ]);
   });
 
   it('names the line, the file and the text of what it cannot read', () => {
     const read = (): unknown => parseConfigText(bytes('port 1\nrequirepass "open\n'), 'redis.conf');
     expect(read).toThrow(ConfigError);
     expect(read).toThrow(
-      'Reading the configuration, at line 2 of redis.conf\n'
-      + '>>> \'requirepass "open\'\nUnbalanced quotes in configuration line');
+      'Reading the configuration, at line 2 of redis.conf\n' +
+        ">>> 'requirepass \"open'\nUnbalanced quotes in configuration line",
+    );
   });
 
   it('gives every directive its place, which errors about it name', () => {
     const [first] = parseConfigText(bytes('\nport abc'), 'redis.conf');
     expect(first?.place).toBe('line 2 of redis.conf');
     if (first === undefined) throw new Error('no directive');
-    expect(directiveError(first, 'not an integer').message)
-      .toBe("Reading the configuration, at line 2 of redis.conf\n>>> 'port abc'\nnot an integer");
+    expect(directiveError(first, 'not an integer').message).toBe(
+      "Reading the configuration, at line 2 of redis.conf\n>>> 'port abc'\nnot an integer",
+    );
   });
 
   it('formats what it would read back', () => {

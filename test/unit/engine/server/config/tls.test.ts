@@ -33,8 +33,12 @@ const set = (config: Config, name: string, value: string): string | null => conf
 
 describe('a world without TLS', () => {
   test.each(['tls-port 7000', 'tls-replication yes', 'tls-cluster yes'])('refuses %s, by name', (line) => {
-    expect(() => startServer(new FakeHost(), parseConfigText(bytes(`${FILES}${line}`), 'redis.conf'))).toThrow(ConfigError);
-    expect(() => startTls(new FakeHost(), loaded(`${FILES}${line}`))).toThrow('TLS is not modelled in the virtual world');
+    expect(() => startServer(new FakeHost(), parseConfigText(bytes(`${FILES}${line}`), 'redis.conf'))).toThrow(
+      ConfigError,
+    );
+    expect(() => startTls(new FakeHost(), loaded(`${FILES}${line}`))).toThrow(
+      'TLS is not modelled in the virtual world',
+    );
   });
 
   test('takes files that nobody uses, and refuses to use them later', () => {
@@ -52,7 +56,9 @@ describe('a host with TLS', () => {
     expect(startTls(host, config)).toBe(true);
     expect(told).toEqual([]);
     expect(set(config, 'tls-port', '7000')).toBeNull();
-    expect(told).toMatchObject([{ certFile: 'c', keyFile: 'k', caCertFile: 'a', authClients: 'yes', keepsSessions: true, sessionSeconds: 300 }]);
+    expect(told).toMatchObject([
+      { certFile: 'c', keyFile: 'k', caCertFile: 'a', authClients: 'yes', keepsSessions: true, sessionSeconds: 300 },
+    ]);
   });
 
   test('is told of changes; what it cannot use is put back', () => {
@@ -67,7 +73,8 @@ describe('a host with TLS', () => {
   });
 
   test.each<[string, string]>([
-    ['tls-port 1', 'No tls-cert-file configured!'], ['tls-cluster yes\ntls-cert-file c', 'No tls-key-file configured!'],
+    ['tls-port 1', 'No tls-cert-file configured!'],
+    ['tls-cluster yes\ntls-cert-file c', 'No tls-key-file configured!'],
     ['tls-port 1\ntls-cert-file c\ntls-key-file k', 'Either tls-ca-cert-file or tls-ca-cert-dir must be specified'],
     ['tls-port 1\ntls-cert-file bad\ntls-key-file k\ntls-auth-clients no', 'no such certificate'],
   ])('%s ends the process: %s', (text, reason) => {

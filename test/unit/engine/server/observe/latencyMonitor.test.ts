@@ -8,11 +8,13 @@ import { LatencyMonitor } from '../../../../../engine/server/observe/latencyMoni
 test.each(['expire-del', 'eviction-del'] as const)('%s: from the threshold on, and never without one', (event) => {
   const removed: string[] = [];
   let nowMicros = 0;
-  const database = { remove: (key: string, isLazy?: boolean): boolean => {
-    nowMicros += key.length * 1000;
-    removed.push(`${key} ${isLazy}`);
-    return true;
-  } };
+  const database = {
+    remove: (key: string, isLazy?: boolean): boolean => {
+      nowMicros += key.length * 1000;
+      removed.push(`${key} ${isLazy}`);
+      return true;
+    },
+  };
   const config = new Config();
   const monitor = new LatencyMonitor({ monotonicMicros: () => micros(nowMicros), wallMs: () => unixMs(5000) }, config);
   monitor.remove(event, database, bytes('large'), false);

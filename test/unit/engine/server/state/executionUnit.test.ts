@@ -1,4 +1,6 @@
-/** What a unit gathers, it gives once; its text is what encoding its commands gives, in whatever form a request came. */
+/**
+ * What a unit gathers, it gives once; its text is what encoding its commands gives, in whatever form a request came.
+ */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../../engine/core/bytes.ts';
@@ -15,7 +17,10 @@ test('commands come out in order, with their databases, and are gone then', () =
   unit.add(0, [bytes('SET'), bytes('a'), bytes('1')]);
   unit.add(3, [bytes('DEL'), bytes('b')]);
   expect(unit.isEmpty).toBe(false);
-  expect(unit.take(true).commands).toEqual([{ database: 0, argv: ['SET', 'a', '1'] }, { database: 3, argv: ['DEL', 'b'] }]);
+  expect(unit.take(true).commands).toEqual([
+    { database: 0, argv: ['SET', 'a', '1'] },
+    { database: 3, argv: ['DEL', 'b'] },
+  ]);
   expect(unit.isEmpty).toBe(true);
   expect(unit.take(true).commands).toEqual([]);
 });
@@ -38,12 +43,14 @@ const SELECT_0 = encodeCommand([bytes('SELECT'), bytes('0')]);
 
 describe('a request in the stream', () => {
   test('as its client encoded it, however it was cut', () => {
-    fc.assert(fc.property(fc.array(argument, { minLength: 1, maxLength: 12 }), fc.nat(), (argv, cut) => {
-      const wire = encodeCommand(argv);
-      const at = 1 + (cut % (wire.length - 1));
-      const { unit } = unitOf(wire.slice(0, at), wire.slice(at));
-      expect(unit.take(true).encode(0)).toEqual({ text: wire, database: 0 });
-    }));
+    fc.assert(
+      fc.property(fc.array(argument, { minLength: 1, maxLength: 12 }), fc.nat(), (argv, cut) => {
+        const wire = encodeCommand(argv);
+        const at = 1 + (cut % (wire.length - 1));
+        const { unit } = unitOf(wire.slice(0, at), wire.slice(at));
+        expect(unit.take(true).encode(0)).toEqual({ text: wire, database: 0 });
+      }),
+    );
   });
 
   test.each([

@@ -1,6 +1,6 @@
 /**
- * The claims: all statements of the notes, in their words; verdicts that follow from what was seen; and a page that says what runs show.
- * That every claim comes out as recorded, and that the whole page does, is a step of `.ci/run`.
+ * The claims: all statements of the notes, in their words; verdicts that follow from what was seen; and a page that
+ * says what runs show. That every claim comes out as recorded, and that the whole page does, is a step of `.ci/run`.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -15,7 +15,8 @@ import { styleFor } from '../../../../../scenarios/cli/output/tables.ts';
 import { scenarios } from '../../../../../scenarios/index.ts';
 import type { ReadText } from '../../../../../sim/topology/topology.ts';
 
-const readSeed: ReadText = (file) => readFileSync(new URL(`../../../../../scenarios/seeds/${file}`, import.meta.url), 'utf8');
+const readSeed: ReadText = (file) =>
+  readFileSync(new URL(`../../../../../scenarios/seeds/${file}`, import.meta.url), 'utf8');
 const NOTES = readSeed('claims.md').replace(/\s+/g, ' ');
 const PAGE = readFileSync(new URL('../../../../../docs/claims.md', import.meta.url), 'utf8');
 
@@ -45,16 +46,22 @@ describe('the statements', () => {
   });
 
   test('what they run is listed, so that it can be run again', () => {
-    const used = claims.flatMap(({ cases }) => cases).flatMap(({ scenario, ...rest }) =>
-      [scenario, 'against' in rest ? rest.against : undefined]).filter((scenario) => scenario !== undefined);
+    const used = claims
+      .flatMap(({ cases }) => cases)
+      .flatMap(({ scenario, ...rest }) => [scenario, 'against' in rest ? rest.against : undefined])
+      .filter((scenario) => scenario !== undefined);
     for (const scenario of used) expect(scenarios).toContain(scenario);
     for (const scenario of claimScenarios) expect(used).toContain(scenario);
   });
 });
 
 describe('the verdict', () => {
-  const seen = (holds: boolean, condition?: CaseResult['condition']): CaseResult =>
-    ({ holds, evidence: '', replay: String(condition), ...(condition === undefined ? {} : { condition }) });
+  const seen = (holds: boolean, condition?: CaseResult['condition']): CaseResult => ({
+    holds,
+    evidence: '',
+    replay: String(condition),
+    ...(condition === undefined ? {} : { condition }),
+  });
 
   test.each<[string, readonly CaseResult[], string]>([
     ['all cases speak for it', [seen(true), seen(true)], 'holds'],
@@ -62,7 +69,11 @@ describe('the verdict', () => {
     ['met it holds, not met it does not', [seen(true, 'met'), seen(false, 'not met')], 'holds if'],
     ['it holds in either case', [seen(true, 'met'), seen(true, 'not met')], 'holds'],
     ['even met it does not', [seen(false, 'met'), seen(false, 'not met')], 'refuted'],
-    ['of several not met one is enough', [seen(true, 'met'), seen(true, 'not met'), seen(false, 'not met')], 'holds if'],
+    [
+      'of several not met one is enough',
+      [seen(true, 'met'), seen(true, 'not met'), seen(false, 'not met')],
+      'holds if',
+    ],
   ])('%s', (_what, cases, verdict) => {
     expect(judge(cases).verdict).toBe(verdict);
   });
@@ -85,7 +96,10 @@ describe('runs', () => {
     const claim = findClaim(7) as Claim;
     const [scenario] = claim.cases.map((one) => one.scenario);
     if (scenario === undefined) throw new Error('claim 7 runs a scenario');
-    const turned = runClaim({ ...claim, cases: [{ scenario, observe: () => ({ holds: false, evidence: 'it did not move' }) }] }, readSeed);
+    const turned = runClaim(
+      { ...claim, cases: [{ scenario, observe: () => ({ holds: false, evidence: 'it did not move' }) }] },
+      readSeed,
+    );
     expect(turned).toMatchObject({ verdict: 'refuted', expected: 'holds', evidence: 'it did not move' });
     expect(claimsText(styleFor({}), [turned], false)).toContain('not as expected: 7');
   });
@@ -102,7 +116,9 @@ describe('the page', () => {
     expect(firstDifference(`${page}\n`, page)).toBeNull();
     const changed = { ...result(7), verdict: 'refuted' as const };
     const other = claimsPage([result(2), changed]);
-    expect(firstDifference(page, other)).toMatchObject({ page: 'Of 2 statements 1 hold, 1 hold under a condition, and 0 are refuted.' });
+    expect(firstDifference(page, other)).toMatchObject({
+      page: 'Of 2 statements 1 hold, 1 hold under a condition, and 0 are refuted.',
+    });
     expect(firstDifference(page, `${page}\nmore`)).toMatchObject({ page: 'nothing', run: 'more' });
   });
 });

@@ -14,7 +14,9 @@ describe('incidents', () => {
     expect(scenarios).toContain(incident.scenario);
     expect(incident.reports.length).toBeGreaterThan(0);
     for (const report of incident.reports) {
-      expect(report).toMatch(/^https:\/\/(?:github\.com\/[\w.-]+\/[\w.-]+\/(?:issues|pull)\/\d+|aphyr\.com\/posts\/[\w-]+)$/);
+      expect(report).toMatch(
+        /^https:\/\/(?:github\.com\/[\w.-]+\/[\w.-]+\/(?:issues|pull)\/\d+|aphyr\.com\/posts\/[\w-]+)$/,
+      );
     }
     expect(incident.says).toMatch(/\.$/);
     expect(incident.says).not.toBe(incident.scenario.teaches);
@@ -25,9 +27,18 @@ describe('incidents', () => {
 
   test('the named ones are all there, and at least four more', () => {
     const links = incidents.flatMap(({ reports }) => reports).join(' ');
-    const asked = ['283-jepsen-redis', 'redis/issues/6062', 'redis/issues/2989', 'redis/issues/3697', 'redis/issues/6424',
+    const asked = [
+      '283-jepsen-redis',
+      'redis/issues/6062',
+      'redis/issues/2989',
+      'redis/issues/3697',
+      'redis/issues/6424',
       'redis/issues/6434',
-      'redis/issues/2087', 'charts/issues/5418', 'redis-operator/issues/97', 'redis/issues/6771'];
+      'redis/issues/2087',
+      'charts/issues/5418',
+      'redis-operator/issues/97',
+      'redis/issues/6771',
+    ];
     expect(asked.filter((one) => !links.includes(one))).toEqual([]);
     expect(new Set(links.split(' ')).size).toBeGreaterThanOrEqual(asked.length + 4);
   });

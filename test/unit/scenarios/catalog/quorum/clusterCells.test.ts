@@ -1,9 +1,18 @@
 /** The cells of the cluster's table, and what counting says of them. */
 import { describe, expect, test } from 'vitest';
-import { type ClusterCell, clusterCells, expectedService } from '../../../../../scenarios/catalog/quorum/clusterCells.ts';
+import {
+  type ClusterCell,
+  clusterCells,
+  expectedService,
+} from '../../../../../scenarios/catalog/quorum/clusterCells.ts';
 
-const cell = (primaries: number, replicas: number, failed: number, order: ClusterCell['order'] = 'at once', fullCoverage = true): ClusterCell =>
-  ({ primaries, replicas, failed, order, fullCoverage });
+const cell = (
+  primaries: number,
+  replicas: number,
+  failed: number,
+  order: ClusterCell['order'] = 'at once',
+  fullCoverage = true,
+): ClusterCell => ({ primaries, replicas, failed, order, fullCoverage });
 
 describe('the cells of a cluster', () => {
   test('each stands once', () => {
@@ -19,7 +28,8 @@ describe('the cells of a cluster', () => {
   });
 
   test('fewer than three primaries survive nothing: who is left is no majority', () => {
-    for (const primaries of [1, 2]) for (const replicas of [0, 1]) expect(expectedService(cell(primaries, replicas, 1))).toBe('nothing');
+    for (const primaries of [1, 2])
+      for (const replicas of [0, 1]) expect(expectedService(cell(primaries, replicas, 1))).toBe('nothing');
   });
 
   test('without replicas the rest is served only where full coverage is not asked for', () => {

@@ -9,7 +9,11 @@ const good = (seed: number): ClusterCellRun => ({ seed, served: 'all', recovered
 
 test('a row whose runs are as counting says', () => {
   expect(clusterRow(CELL, [1, 2, 3].map(good))).toMatchObject({
-    state: 'all', expected: 'all', recoveredMs: { median: 7002, max: 7003 }, seeds: 3, differs: [],
+    state: 'all',
+    expected: 'all',
+    recoveredMs: { median: 7002, max: 7003 },
+    seeds: 3,
+    differs: [],
   });
 });
 
@@ -19,6 +23,7 @@ test('a run that differs makes the state mixed, and names its seed', () => {
 });
 
 test('a violated check is a difference', () => {
-  expect(clusterRow(CELL, [{ ...good(4), violated: ['one-elected-per-epoch'] }]).differs)
-    .toEqual([{ seed: 4, what: 'one-elected-per-epoch violated' }]);
+  expect(clusterRow(CELL, [{ ...good(4), violated: ['one-elected-per-epoch'] }]).differs).toEqual([
+    { seed: 4, what: 'one-elected-per-epoch violated' },
+  ]);
 });

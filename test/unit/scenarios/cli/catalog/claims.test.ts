@@ -6,8 +6,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { COMMAND } from '../../../../support/programs.ts';
 
-
-const faultline = (...words: readonly string[]): { readonly status: number | null; readonly out: string; readonly errors: string } => {
+const faultline = (
+  ...words: readonly string[]
+): { readonly status: number | null; readonly out: string; readonly errors: string } => {
   const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...words], { encoding: 'utf8' });
   return { status, out: stdout, errors: stderr };
 };
@@ -25,7 +26,9 @@ describe('faultline claims', () => {
     expect(status).toBe(0);
     expect(results.map(({ n }) => n)).toEqual([7, 31]);
     expect(results[0]).toMatchObject({
-      statement: 'The offset advances with the stream of writes.', verdict: 'holds', replay: 'npx faultline run claims/offset-moves --seed 1',
+      statement: 'The offset advances with the stream of writes.',
+      verdict: 'holds',
+      replay: 'npx faultline run claims/offset-moves --seed 1',
     });
     expect(results[0]?.['evidence']).toMatch(/one SET moved it from \d+ to \d+/);
   });

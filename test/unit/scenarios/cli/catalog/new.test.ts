@@ -12,7 +12,8 @@ let directory = '';
 beforeAll(() => {
   directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
   mkdirSync(join(directory, 'deploy'));
-  for (const file of ['sentinel.compose.yaml', 'replication.compose.yaml']) copyFileSync(`scenarios/seeds/${file}`, join(directory, 'deploy', file));
+  for (const file of ['sentinel.compose.yaml', 'replication.compose.yaml'])
+    copyFileSync(`scenarios/seeds/${file}`, join(directory, 'deploy', file));
 });
 afterAll(() => rmSync(directory, { recursive: true }));
 
@@ -26,7 +27,10 @@ test('without a deployment', () => {
   expect(newCommand(join(directory, 'mine'))).toBe(0);
   runs(path);
   const text = readFileSync(path, 'utf8');
-  expect(JSON.parse(text)).toMatchObject({ name: 'mine', $schema: expect.stringMatching(/^\.\.?\/.*scenario\.schema\.json$/) as unknown });
+  expect(JSON.parse(text)).toMatchObject({
+    name: 'mine',
+    $schema: expect.stringMatching(/^\.\.?\/.*scenario\.schema\.json$/) as unknown,
+  });
   expect(() => newCommand(path)).toThrow('mine.json: is there already');
   expect(readFileSync(path, 'utf8')).toBe(text);
 });
@@ -34,7 +38,9 @@ test('without a deployment', () => {
 test.each(['sentinel.compose.yaml', 'replication.compose.yaml'])('beside %s', (file) => {
   newCommand(`of-${file}`, join(directory, 'deploy', file));
   runs(join(directory, 'deploy', `of-${file}.json`));
-  expect(() => newCommand(join(directory, 'elsewhere.json'), join(directory, 'deploy', file))).toThrow('in another directory');
+  expect(() => newCommand(join(directory, 'elsewhere.json'), join(directory, 'deploy', file))).toThrow(
+    'in another directory',
+  );
 });
 
 test('what cannot be deployed, or written, is told', () => {

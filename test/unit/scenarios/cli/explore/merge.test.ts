@@ -11,13 +11,20 @@ import { COMMAND } from '../../../../support/programs.ts';
 
 /** Two seconds with a plan that each seed draws anew: some are smaller than others. */
 const small = {
-  ...resolvedScenario('replication/chaos'), name: 'test/small', durationMs: 1500, settlingMs: 500,
-  expects: { verdicts: Object.fromEntries(['service-restored', 'clients-served', 'convergence', 'equal-offset-equal-data'].map((name) => [name, 'any'])) },
+  ...resolvedScenario('replication/chaos'),
+  name: 'test/small',
+  durationMs: 1500,
+  settlingMs: 500,
+  expects: {
+    verdicts: Object.fromEntries(
+      ['service-restored', 'clients-served', 'convergence', 'equal-offset-equal-data'].map((name) => [name, 'any']),
+    ),
+  },
 };
 
 /**
- * The first shard of three finds thirteen ways of failing before the one that all together find second, and has the smallest run of that; so
- * it has not shrunk it. And only one shard knows that a statement was true.
+ * The first shard of three finds thirteen ways of failing before the one that all together find second, and has the
+ * smallest run of that; so it has not shrunk it. And only one shard knows that a statement was true.
  */
 const OWN = `export const property = ({ seed }, { sometimes }) => {
   sometimes('seed eight', seed === 8);
@@ -42,7 +49,10 @@ interface Said {
 }
 
 const faultline = (...words: readonly string[]): Said => {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...words], { encoding: 'utf8', cwd: directory });
+  const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...words], {
+    encoding: 'utf8',
+    cwd: directory,
+  });
   return { status, out: stdout, errors: stderr };
 };
 
@@ -62,36 +72,81 @@ describe('merge', () => {
   beforeAll(() => {
     whole = faultline(...SEARCH, '--json', '--junit', 'whole.xml', '--github');
     files = takeFiles();
-    for (const shard of [1, 2, 3]) writeFileSync(join(directory, `${shard}.json`), faultline(...SEARCH, '--json', '--shard', `${shard}/3`).out);
+    for (const shard of [1, 2, 3])
+      writeFileSync(join(directory, `${shard}.json`), faultline(...SEARCH, '--json', '--shard', `${shard}/3`).out);
     takeFiles();
   });
 
   test('says what one machine says, to the byte, and writes the same files', () => {
     const report = JSON.parse(whole.out) as ExploreReport;
-    expect(report).toMatchObject({ runs: 60, ok: false, neverTrue: ['seed zero'], sometimes: [{ name: 'seed eight', runs: 1 }, { name: 'seed zero', runs: 0 }] });
-    expect(report.failed.map(({ cause, shrunk }) => [cause, shrunk !== null]).slice(0, 3)).toEqual([['kind a', true], ['a common kind', true], ['kind b', true]]);
+    expect(report).toMatchObject({
+      runs: 60,
+      ok: false,
+      neverTrue: ['seed zero'],
+      sometimes: [
+        { name: 'seed eight', runs: 1 },
+        { name: 'seed zero', runs: 0 },
+      ],
+    });
+    expect(report.failed.map(({ cause, shrunk }) => [cause, shrunk !== null]).slice(0, 3)).toEqual([
+      ['kind a', true],
+      ['a common kind', true],
+      ['kind b', true],
+    ]);
     expect(report.failed).toHaveLength(14);
-    expect((JSON.parse(readFileSync(join(directory, '1.json'), 'utf8')) as ExploreReport).shard?.shrunk.at(-1)).toBeNull();
+    expect(
+      (JSON.parse(readFileSync(join(directory, '1.json'), 'utf8')) as ExploreReport).shard?.shrunk.at(-1),
+    ).toBeNull();
     expect(report.failed[1]?.seed).toBeGreaterThan(39);
-    const merged = faultline('merge', '3.json', '1.json', '2.json', '--property', 'own.mjs', '--json', '--junit', 'merged.xml', '--github');
+    const merged = faultline(
+      'merge',
+      '3.json',
+      '1.json',
+      '2.json',
+      '--property',
+      'own.mjs',
+      '--json',
+      '--junit',
+      'merged.xml',
+      '--github',
+    );
     expect(merged.out).toBe(whole.out);
     expect(merged).toEqual(whole);
     expect(takeFiles()).toEqual(files);
-    expect(readFileSync(join(directory, 'merged.xml'), 'utf8')).toBe(readFileSync(join(directory, 'whole.xml'), 'utf8'));
+    expect(readFileSync(join(directory, 'merged.xml'), 'utf8')).toBe(
+      readFileSync(join(directory, 'whole.xml'), 'utf8'),
+    );
   });
 
   test('as text too, but for the time that it took; whatever encoding a shell gave the reports', () => {
     const bytes = readFileSync(join(directory, '2.json'), 'utf8');
-    writeFileSync(join(directory, 'powershell.json'), Buffer.from(`\uFEFF${bytes.replaceAll('\n', '\r\n')}`, 'utf16le'));
-    const [alone, merged] = [faultline(...SEARCH), faultline('merge', '1.json', 'powershell.json', '3.json', '--property', 'own.mjs')];
+    writeFileSync(
+      join(directory, 'powershell.json'),
+      Buffer.from(`\uFEFF${bytes.replaceAll('\n', '\r\n')}`, 'utf16le'),
+    );
+    const [alone, merged] = [
+      faultline(...SEARCH),
+      faultline('merge', '1.json', 'powershell.json', '3.json', '--property', 'own.mjs'),
+    ];
     expect(merged.out).toBe(alone.out.replace(/; 60 runs in .*\n$/, '\n'));
     expect(merged.status).toBe(1);
-    expect(faultline('merge', '1.json', '2.json', '3.json', '--property', 'own.mjs', '--quiet').out).toBe(faultline(...SEARCH, '--quiet').out);
+    expect(faultline('merge', '1.json', '2.json', '3.json', '--property', 'own.mjs', '--quiet').out).toBe(
+      faultline(...SEARCH, '--quiet').out,
+    );
   });
 
   test('shards that made new plans of their own runs count together', () => {
     const parts = [1, 2].map((shard) => {
-      const { out } = faultline('explore', 'small.json', '--seeds', '140', '--no-shrink', '--shard', `${shard}/2`, '--json');
+      const { out } = faultline(
+        'explore',
+        'small.json',
+        '--seeds',
+        '140',
+        '--no-shrink',
+        '--shard',
+        `${shard}/2`,
+        '--json',
+      );
       writeFileSync(join(directory, `mutated${shard}.json`), out);
       return JSON.parse(out) as ExploreReport;
     });
@@ -101,7 +156,10 @@ describe('merge', () => {
 
   test('shards of run --seeds come to one campaign, too', () => {
     const words = ['run', 'small.json', '--seeds', '11', '--property', 'own.mjs'];
-    const untimed = ({ out, ...rest }: Said): Said => ({ ...rest, out: out.replace(/"wallMs": \d+|virtual time in .*/g, '') });
+    const untimed = ({ out, ...rest }: Said): Said => ({
+      ...rest,
+      out: out.replace(/"wallMs": \d+|virtual time in .*/g, ''),
+    });
     const names = [1, 2].map((shard) => {
       writeFileSync(join(directory, `run${shard}.json`), faultline(...words, '--json', '--shard', `${shard}/2`).out);
       return `run${shard}.json`;
@@ -110,13 +168,24 @@ describe('merge', () => {
     expect(alone.status).toBe(1);
     expect(untimed(faultline('merge', ...names, '--json'))).toEqual(untimed(alone));
     expect(untimed(faultline('merge', ...names))).toEqual(untimed(faultline(...words)));
-    expect(faultline('merge', 'run1.json')).toMatchObject({ status: 2, errors: 'faultline: merge: shard 2/2 is missing\n' });
-    expect(faultline('merge', 'run1.json', '2.json')).toMatchObject({ status: 2, errors: 'faultline: 2.json: is of explore, and run1.json of run\n' });
+    expect(faultline('merge', 'run1.json')).toMatchObject({
+      status: 2,
+      errors: 'faultline: merge: shard 2/2 is missing\n',
+    });
+    expect(faultline('merge', 'run1.json', '2.json')).toMatchObject({
+      status: 2,
+      errors: 'faultline: 2.json: is of explore, and run1.json of run\n',
+    });
   });
 
   test('reports that are not the shards of one search are refused in one line', async () => {
-    const changed = (name: string, change: (shard: Record<string, unknown>, report: Record<string, unknown>) => void): string => {
-      const report = JSON.parse(readFileSync(join(directory, '2.json'), 'utf8')) as { readonly shard: Record<string, unknown> };
+    const changed = (
+      name: string,
+      change: (shard: Record<string, unknown>, report: Record<string, unknown>) => void,
+    ): string => {
+      const report = JSON.parse(readFileSync(join(directory, '2.json'), 'utf8')) as {
+        readonly shard: Record<string, unknown>;
+      };
       change(report.shard, report);
       writeFileSync(join(directory, `${name}.json`), JSON.stringify(report));
       return name;
@@ -125,20 +194,71 @@ describe('merge', () => {
     writeFileSync(join(directory, 'empty.json'), '');
     writeFileSync(join(directory, 'list.json'), '[]');
     const merge = (...names: readonly string[]): Promise<number> =>
-      mergeCommand(names.map((name) => join(directory, `${name}.json`)), { property: join(directory, 'own.mjs') });
+      mergeCommand(
+        names.map((name) => join(directory, `${name}.json`)),
+        { property: join(directory, 'own.mjs') },
+      );
     await expect(merge('1', '2')).rejects.toThrow(/^merge: shard 3\/3 is missing$/);
-    await expect(merge('1', '2', '3', '2')).rejects.toThrow(/^merge: shard 2\/3 is there twice: .*2\.json and .*2\.json$/);
+    await expect(merge('1', '2', '3', '2')).rejects.toThrow(
+      /^merge: shard 2\/3 is there twice: .*2\.json and .*2\.json$/,
+    );
     await expect(merge('1', 'whole', '3')).rejects.toThrow(/whole\.json: not the report of a shard: /);
     await expect(merge('empty')).rejects.toThrow(/empty\.json: not JSON: /);
     await expect(merge('list')).rejects.toThrow(/list\.json: holds no report$/);
-    await expect(merge('1', changed('seeds', (shard) => (shard['seeds'] = 61)), '3')).rejects.toThrow(/seeds\.json: has 61 seeds from 1, and .*1\.json 60 from 1$/);
-    await expect(merge('1', changed('build', (shard) => (shard['build'] = '0.0.9-0')), '3')).rejects.toThrow(/build\.json: comes from build 0\.0\.9-0, and this is /);
-    await expect(merge('1', changed('search', (shard) => (shard['search'] = 'x')), '3')).rejects.toThrow(/search\.json: is of another search than .*1\.json: /);
-    await expect(merge('1', changed('state', (shard) => (shard['state'] = {})), '3')).rejects.toThrow(/state\.json: shard\.state\.rounds: must be a whole number$/);
-    await expect(merge('1', changed('scenario', (_, report) => (report['scenario'] = 'other')), '3')).rejects.toThrow(/scenario\.json: is of other, and .*1\.json of test\/small$/);
-    await expect(mergeCommand(['1', '2', '3'].map((name) => join(directory, `${name}.json`)), {})).rejects.toThrow(/1\.json was made with code of your own, which no file loads by itself: add --property own\.mjs$/);
+    await expect(
+      merge(
+        '1',
+        changed('seeds', (shard) => (shard['seeds'] = 61)),
+        '3',
+      ),
+    ).rejects.toThrow(/seeds\.json: has 61 seeds from 1, and .*1\.json 60 from 1$/);
+    await expect(
+      merge(
+        '1',
+        changed('build', (shard) => (shard['build'] = '0.0.9-0')),
+        '3',
+      ),
+    ).rejects.toThrow(/build\.json: comes from build 0\.0\.9-0, and this is /);
+    await expect(
+      merge(
+        '1',
+        changed('search', (shard) => (shard['search'] = 'x')),
+        '3',
+      ),
+    ).rejects.toThrow(/search\.json: is of another search than .*1\.json: /);
+    await expect(
+      merge(
+        '1',
+        changed('state', (shard) => (shard['state'] = {})),
+        '3',
+      ),
+    ).rejects.toThrow(/state\.json: shard\.state\.rounds: must be a whole number$/);
+    await expect(
+      merge(
+        '1',
+        changed('scenario', (_, report) => (report['scenario'] = 'other')),
+        '3',
+      ),
+    ).rejects.toThrow(/scenario\.json: is of other, and .*1\.json of test\/small$/);
+    await expect(
+      mergeCommand(
+        ['1', '2', '3'].map((name) => join(directory, `${name}.json`)),
+        {},
+      ),
+    ).rejects.toThrow(
+      /1\.json was made with code of your own, which no file loads by itself: add --property own\.mjs$/,
+    );
     writeFileSync(join(directory, 'other.mjs'), OWN.replace('a common kind', 'another'));
-    await expect(mergeCommand(['1', '2', '3'].map((name) => join(directory, `${name}.json`)), { property: join(directory, 'other.mjs') })).rejects.toThrow(/what is given here is other code$/);
-    expect(faultline('merge', '1.json')).toMatchObject({ status: 2, out: '', errors: 'faultline: merge: shard 2/3 is missing\n' });
+    await expect(
+      mergeCommand(
+        ['1', '2', '3'].map((name) => join(directory, `${name}.json`)),
+        { property: join(directory, 'other.mjs') },
+      ),
+    ).rejects.toThrow(/what is given here is other code$/);
+    expect(faultline('merge', '1.json')).toMatchObject({
+      status: 2,
+      out: '',
+      errors: 'faultline: merge: shard 2/3 is missing\n',
+    });
   });
 });

@@ -2,12 +2,24 @@ import { expect, test } from 'vitest';
 import { figureRows, sideBySide } from '../../../../../scenarios/cli/output/appFigures.ts';
 
 test('rows that say nothing are left out; times are seconds, and what one column lacks is a dash', () => {
-  const columns = [{ outageMs: 1500, sentAgain: 0, restarts: 0 }, { outageMs: 0, sentAgain: 0, commands: 12_000 }]
-    .map((figures: Readonly<Record<string, number>>) => ({ key }: { readonly key: string }) => figures[key] ?? null);
-  expect(figureRows(columns)).toEqual([['nothing worked for', '1.500 s', '0.000 s'], ['commands', '-', '12,000']]);
+  const columns = [
+    { outageMs: 1500, sentAgain: 0, restarts: 0 },
+    { outageMs: 0, sentAgain: 0, commands: 12_000 },
+  ].map(
+    (figures: Readonly<Record<string, number>>) =>
+      ({ key }: { readonly key: string }) =>
+        figures[key] ?? null,
+  );
+  expect(figureRows(columns)).toEqual([
+    ['nothing worked for', '1.500 s', '0.000 s'],
+    ['commands', '-', '12,000'],
+  ]);
 });
 
 test('five columns stand side by side', () => {
   expect(sideBySide(5)).toEqual([[0, 5]]);
-  expect(sideBySide(6)).toEqual([[0, 5], [5, 10]]);
+  expect(sideBySide(6)).toEqual([
+    [0, 5],
+    [5, 10],
+  ]);
 });

@@ -4,11 +4,16 @@ import { styleFor } from '../../../../../scenarios/cli/output/tables.ts';
 import { causePhrase } from '../../../../../sim/text/causeWords.ts';
 import { type Phrase, inWords } from '../../../../../sim/text/phrase.ts';
 
-const line = (what: Phrase, id: number): Phrase => causePhrase('because', { sentence: causePhrase('sentence', { seconds: `${id}.000`, what, id }) });
-const silent = (node: string, id: number, other: string = 'n1'): Phrase => line(causePhrase('sdown', { node, other }), id);
+const line = (what: Phrase, id: number): Phrase =>
+  causePhrase('because', { sentence: causePhrase('sentence', { seconds: `${id}.000`, what, id }) });
+const silent = (node: string, id: number, other: string = 'n1'): Phrase =>
+  line(causePhrase('sdown', { node, other }), id);
 
 const shown = (becausePhrases: readonly Phrase[]): readonly string[] =>
-  becauseLines({ ...styleFor({}), width: 140 }, { because: becausePhrases.map((phrase) => inWords(phrase)), becausePhrases }).map((text) => text.trim());
+  becauseLines(
+    { ...styleFor({}), width: 140 },
+    { because: becausePhrases.map((phrase) => inWords(phrase)), becausePhrases },
+  ).map((text) => text.trim());
 
 const began = line(causePhrase('began', { node: 's1', name: 'main' }), 9);
 const killed = line(causePhrase('struck', { what: 'kill', whom: 'n1' }), 1);
@@ -23,5 +28,9 @@ test('of many nodes that say the same, one is shown, with the causes behind it',
 
 test('two are both shown, and so are the lines of a report that has no phrases', () => {
   expect(shown([began, silent('s1', 8), silent('s2', 7)]).length).toBe(2);
-  expect(becauseLines(styleFor({}), { because: ['a', 'b', 'b', 'b'] }).map((text) => text.trim())).toEqual(['b', 'b', 'b']);
+  expect(becauseLines(styleFor({}), { because: ['a', 'b', 'b', 'b'] }).map((text) => text.trim())).toEqual([
+    'b',
+    'b',
+    'b',
+  ]);
 });

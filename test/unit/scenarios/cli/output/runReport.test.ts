@@ -23,7 +23,9 @@ describe('runReportText', () => {
   test('readers: whom they ask, and how old what they saw was', () => {
     const text = textOf('replication/stale-replica-reads');
     expect(text).toContain('client: reader, 20 a second, of redis-replica-1:6379');
-    expect(text).toMatch(/What readers saw\n {2}\d+ of 1,\d\d\d reads were out of date: up to [12]\.\d\d\d s, in the median 1\./);
+    expect(text).toMatch(
+      /What readers saw\n {2}\d+ of 1,\d\d\d reads were out of date: up to [12]\.\d\d\d s, in the median 1\./,
+    );
     expect(text).toContain('fresh-reads');
     expect(text).not.toContain('WAIT');
   });

@@ -5,8 +5,14 @@ import { styleFor } from '../../../../../scenarios/cli/output/tables.ts';
 import type { CampaignRun } from '../../../../../scenarios/node/runner/campaignRun.ts';
 
 const runOf = (seed: number, figures: CampaignRun['figures'], violated: readonly string[] = []): CampaignRun => ({
-  seed, ok: true, virtualMs: 1000, traceHash: `hash${seed}`, failures: [], excuses: [],
-  figures, violated,
+  seed,
+  ok: true,
+  virtualMs: 1000,
+  traceHash: `hash${seed}`,
+  failures: [],
+  excuses: [],
+  figures,
+  violated,
 });
 
 const RUNS: readonly CampaignRun[] = [
@@ -18,9 +24,16 @@ const RUNS: readonly CampaignRun[] = [
 
 test('each figure names the first run with its greatest value; a run without it does not count', () => {
   const { figures, violated } = campaignReport('own/one', RUNS, 1);
-  expect([figures.lost, figures.failoverMs, figures.unavailableMs?.seed, figures.staleMs]).toEqual(
-    [{ runs: 3, median: 7, p90: 7, max: 7, seed: 2 }, { runs: 2, median: 900, p90: 2500, max: 2500, seed: 2 }, 1, undefined]);
-  expect(violated).toEqual([{ check: 'monotonic-reads', runs: 2, seed: 1 }, { check: '=HYPERLINK("x")', runs: 1, seed: 2 }]);
+  expect([figures.lost, figures.failoverMs, figures.unavailableMs?.seed, figures.staleMs]).toEqual([
+    { runs: 3, median: 7, p90: 7, max: 7, seed: 2 },
+    { runs: 2, median: 900, p90: 2500, max: 2500, seed: 2 },
+    1,
+    undefined,
+  ]);
+  expect(violated).toEqual([
+    { check: 'monotonic-reads', runs: 2, seed: 1 },
+    { check: '=HYPERLINK("x")', runs: 1, seed: 2 },
+  ]);
 });
 
 test('the table has what happened, and the seeds to look into', () => {
@@ -35,16 +48,26 @@ test('as CSV each run is a line, and names are text', () => {
   const names = lines[0]?.split(',') ?? [];
   const first = lines[1]?.split(',') ?? [];
   expect(lines.length).toBe(5);
-  expect([first[names.indexOf('seed')], first[names.indexOf('failoverMs')], first[names.indexOf('staleMs')]]).toEqual(['1', '900', '']);
+  expect([first[names.indexOf('seed')], first[names.indexOf('failoverMs')], first[names.indexOf('staleMs')]]).toEqual([
+    '1',
+    '900',
+    '',
+  ]);
   expect(lines[2]?.endsWith(',hash2,"monotonic-reads =HYPERLINK(""x"")",,')).toBe(true);
   expect(lines[4]?.split(',').length).toBe(names.length);
 });
 
 test('a statement that was true in no run makes a campaign not OK, unless another shard may have such a run', () => {
-  const runs = [runOf(1, { lost: 0 }), runOf(2, { lost: 0 })].map((run, index) => ({ ...run, sometimes: { 'a write is lost': 0, 'a failover': index } }));
+  const runs = [runOf(1, { lost: 0 }), runOf(2, { lost: 0 })].map((run, index) => ({
+    ...run,
+    sometimes: { 'a write is lost': 0, 'a failover': index },
+  }));
   const report = campaignReport('own/one', runs, 1);
   expect(report).toMatchObject({ ok: false, failed: [], neverTrue: ['a write is lost'] });
-  expect(report.sometimes).toEqual([{ name: 'a failover', runs: 1, seed: 2 }, { name: 'a write is lost', runs: 0, seed: null }]);
+  expect(report.sometimes).toEqual([
+    { name: 'a failover', runs: 1, seed: 2 },
+    { name: 'a write is lost', runs: 0, seed: null },
+  ]);
   const text = campaignText(styleFor({}), report, runs, String);
   expect(text).toMatch(/a failover +1 +2\n/);
   expect(text).toMatch(/a write is lost +0 +never\n/);

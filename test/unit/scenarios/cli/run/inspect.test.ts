@@ -10,17 +10,27 @@ import { linesOf, programs, scenario } from '../../../../support/appRun.ts';
 const { write } = programs();
 
 test('the first start stops at the first line; its script has the address and the map of the file', async () => {
-  const file = write('worker.ts', 'const role: string = "worker";\nconsole.log(role);\nsetTimeout(() => { process.exit(0); }, 100);');
+  const file = write(
+    'worker.ts',
+    'const role: string = "worker";\nconsole.log(role);\nsetTimeout(() => { process.exit(0); }, 100);',
+  );
   const [app] = stopping([await loadApp(file)]);
   const session = new inspector.Session();
   const scripts = new Map<string, Debugger.ScriptParsedEventDataType>();
   const stops: (string | undefined)[][] = [];
   session.connect();
   session.on('Debugger.scriptParsed', ({ params }) => void scripts.set(params.scriptId, params));
-  session.on('Debugger.paused', ({ params: { callFrames: [frame] } }) => {
-    const script = scripts.get(frame?.location.scriptId ?? '');
-    stops.push([script?.url, String(frame?.location.lineNumber), script?.sourceMapURL?.slice(0, 21)]);
-  });
+  session.on(
+    'Debugger.paused',
+    ({
+      params: {
+        callFrames: [frame],
+      },
+    }) => {
+      const script = scripts.get(frame?.location.scriptId ?? '');
+      stops.push([script?.url, String(frame?.location.lineNumber), script?.sourceMapURL?.slice(0, 21)]);
+    },
+  );
   session.post('Debugger.enable');
   try {
     const report = runScenario(scenario, 1, { workloads: appWorkloads(app as NonNullable<typeof app>) });

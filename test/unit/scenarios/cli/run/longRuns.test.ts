@@ -11,7 +11,9 @@ test('check answers with the table, and a requirement sets the status', () => {
   expect(met.status).toBe(0);
   const document = JSON.parse(met.out) as { readonly faults: readonly Record<string, unknown>[] };
   expect(document).toMatchObject({ topology: COMPOSE, ok: true, required: { ok: true, broken: [] } });
-  expect(document.faults).toMatchObject([{ component: 'redis-main', fault: 'power', verdict: 'recovers', runs: 2, recovered: 2 }]);
+  expect(document.faults).toMatchObject([
+    { component: 'redis-main', fault: 'power', verdict: 'recovers', runs: 2, recovered: 2 },
+  ]);
   const missed = faultline(...words, 'outage<=1s');
   expect(missed.status).toBe(1);
   expect(missed.out).toContain('not met: outage<=1s');
@@ -23,6 +25,8 @@ test('a campaign does not depend on the number of workers', () => {
   const three = json('run', SCENARIO, '--seeds', '6', '--workers', '3', '--json');
   expect({ ...one, wallMs: 0 }).toEqual({ ...three, wallMs: 0 });
   expect(one).toMatchObject({ scenario: SCENARIO, runs: 6, failed: [] });
-  const shards = [1, 2].map((index) => json('run', SCENARIO, '--seeds', '6', '--shard', `${index}/2`, '--json')['runs']);
+  const shards = [1, 2].map(
+    (index) => json('run', SCENARIO, '--seeds', '6', '--shard', `${index}/2`, '--json')['runs'],
+  );
   expect(shards).toEqual([3, 3]);
 });

@@ -1,4 +1,7 @@
-/** `faultline view` and `run --html` without a browser: what is opened, what is served, and what a page with a run in it looks like. */
+/**
+ * `faultline view` and `run --html` without a browser: what is opened, what is served, and what a page with a run in it
+ * looks like.
+ */
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { tmpdir } from 'node:os';
@@ -44,10 +47,13 @@ describe('a file to open', () => {
 
   test('a deployment brings along what it refers to, as a scenario', () => {
     write('mine.conf', 'appendonly yes\n');
-    const path = write('mounted.yaml', `services:
+    const path = write(
+      'mounted.yaml',
+      `services:
   main: { image: redis, command: redis-server /r.conf, volumes: [./mine.conf:/r.conf] }
   replica: { image: redis, command: redis-server --replicaof main 6379 }
-`);
+`,
+    );
     const { name, text } = readOpened(path);
     expect(name).toBe('mounted.yaml.json');
     const inPage = resolve(validateScenario(JSON.parse(text), name), () => expect.fail('no file lies beside the page'));
@@ -59,7 +65,13 @@ describe('a file to open', () => {
     const own = readTextFile(join('scenarios', 'seeds', 'standalone.compose.yaml'));
     write('beside.yaml', own);
     const { topology: _, ...rest } = scenario;
-    const path = write('scenario.json', JSON.stringify({ ...rest, name: 'mine', plan: [], topology: { file: 'beside.yaml' } }).replaceAll('redis-main:', 'redis:'));
+    const path = write(
+      'scenario.json',
+      JSON.stringify({ ...rest, name: 'mine', plan: [], topology: { file: 'beside.yaml' } }).replaceAll(
+        'redis-main:',
+        'redis:',
+      ),
+    );
     const { name, text } = readOpened(path);
     expect(name).toBe('scenario.json');
     // As the page reads it: without the deployment file.
@@ -73,7 +85,11 @@ describe('a file to open', () => {
     ['page.html', '<p>', /not JSON/],
     ['broken.yaml', 'services:\n  db:\n    image: keydb\n', /^broken\.yaml:3: services\.db\.image/],
     ['old.jsonl', '{"trace":"faultline","version":0}\n', /not a trace of version/],
-    ['planted.json', JSON.stringify(saveRun({ ...scenario, plan: [] }, 7, 'ab', { planted: ['votesTwice'] })), /bugs that were planted/],
+    [
+      'planted.json',
+      JSON.stringify(saveRun({ ...scenario, plan: [] }, 7, 'ab', { planted: ['votesTwice'] })),
+      /bugs that were planted/,
+    ],
     ['number.json', '7', /number\.json: /],
   ])('%s is one line', (name, text, message) => {
     const path = write(name, text);
@@ -98,9 +114,13 @@ describe('a page with a run in it', () => {
   const PAGE = '<head><script type="module">const a = "</body>";</script></head><body></body></html>';
 
   test('holds the run as it was saved, and no text of it ends the element', () => {
-    const nasty = { ...saved, scenario: { ...saved.scenario, teaches: '</script><script>alert(1)</script><!-- $& \u2028' } };
+    const nasty = {
+      ...saved,
+      scenario: { ...saved.scenario, teaches: '</script><script>alert(1)</script><!-- $& \u2028' },
+    };
     const page = withRun(PAGE, nasty);
-    const [, data = ''] = /<body><script type="application\/json" id="given">([^]*?)<\/script>\s*<\/body><\/html>$/.exec(page) ?? [];
+    const [, data = ''] =
+      /<body><script type="application\/json" id="given">([^]*?)<\/script>\s*<\/body><\/html>$/.exec(page) ?? [];
     expect(data).not.toContain('<');
     expect(readSavedRun(JSON.parse(data), 'page')).toEqual(readSavedRun(nasty, 'run'));
     expect(page.startsWith(PAGE.slice(0, PAGE.lastIndexOf('</body>')))).toBe(true);
@@ -109,7 +129,10 @@ describe('a page with a run in it', () => {
   test('needs a page', () => expect(() => withRun('', saved)).toThrow(ConfigError));
 
   test('is not made of a run with planted bugs, which it could not play', async () => {
-    const path = write('bugs.json', JSON.stringify(saveRun({ ...scenario, plan: [] }, 7, 'ab', { planted: ['votesTwice'] })));
+    const path = write(
+      'bugs.json',
+      JSON.stringify(saveRun({ ...scenario, plan: [] }, 7, 'ab', { planted: ['votesTwice'] })),
+    );
     await expect(runCommand([path], { html: join(directory, 'bugs.html') })).rejects.toThrow(/^--html: .*votesTwice/);
     expect(existsSync(join(directory, 'bugs.html'))).toBe(false);
   });
@@ -123,14 +146,23 @@ describe('the server', () => {
   afterAll(() => server.close());
 
   /** Node's own client, since `fetch` sends neither another host nor a path that leads upwards. */
-  const ask = (path: string, host?: string, method = 'GET'): Promise<{ readonly status: number; readonly type: string; readonly body: string }> =>
+  const ask = (
+    path: string,
+    host?: string,
+    method = 'GET',
+  ): Promise<{ readonly status: number; readonly type: string; readonly body: string }> =>
     new Promise((settle, reject) => {
       const { port } = new URL(server.address);
       get({ port, path, method, host: '127.0.0.1', headers: host === undefined ? {} : { host } }, (response) => {
         const parts: Buffer[] = [];
         response.on('data', (part: Buffer) => parts.push(part));
-        response.on('end', () => settle({
-          status: response.statusCode ?? 0, type: response.headers['content-type'] ?? '', body: Buffer.concat(parts).toString('utf8') }));
+        response.on('end', () =>
+          settle({
+            status: response.statusCode ?? 0,
+            type: response.headers['content-type'] ?? '',
+            body: Buffer.concat(parts).toString('utf8'),
+          }),
+        );
       }).on('error', reject);
     });
 
@@ -144,9 +176,12 @@ describe('the server', () => {
     expect(await ask('/opened', undefined, 'HEAD')).toMatchObject({ status: 200, body: '' });
   });
 
-  test.each(['/../package.json', '/%2e%2e/package.json', '/assets', '/assets/../../../package.json', '/nothing', '//'])('has no %s', async (path) => {
-    expect(await ask(path)).toMatchObject({ status: 404, body: '' });
-  });
+  test.each(['/../package.json', '/%2e%2e/package.json', '/assets', '/assets/../../../package.json', '/nothing', '//'])(
+    'has no %s',
+    async (path) => {
+      expect(await ask(path)).toMatchObject({ status: 404, body: '' });
+    },
+  );
 
   test('answers nobody who was led here by another name, and changes nothing', async () => {
     expect((await ask('/opened', 'evil.example')).status).toBe(403);

@@ -13,20 +13,33 @@ describe('a budget', () => {
   });
   test('that is none never ends', () => {
     const none = new Budget(null, ago(1e9));
-    expect([none.isSearchOver(true), none.isOver(), none.givenUpAt, none.endsAtWall, none.ms]).toEqual([false, false, null, null, null]);
+    expect([none.isSearchOver(true), none.isOver(), none.givenUpAt, none.endsAtWall, none.ms]).toEqual([
+      false,
+      false,
+      null,
+      null,
+      null,
+    ]);
   });
 });
 
 describe('workers', () => {
   /** Answers a number with its double, and others never. */
-  const program = new URL(`data:text/javascript,${encodeURIComponent(`import { parentPort } from 'node:worker_threads';
-    parentPort.on('message', (job) => { if (typeof job === 'number') parentPort.postMessage(2 * job); });`)}`);
+  const program = new URL(
+    `data:text/javascript,${encodeURIComponent(`import { parentPort } from 'node:worker_threads';
+    parentPort.on('message', (job) => { if (typeof job === 'number') parentPort.postMessage(2 * job); });`)}`,
+  );
   const poolOf = (): WorkerPool<number | string, number> => new WorkerPool({ program, setup: null, workers: 2 });
 
   test('get no more jobs once it is over', async () => {
     const pool = poolOf();
     let done = 0;
-    const results = await pool.runSome([1, 2, 3, 4, 5, 6], { onResult: () => { done++; }, isOver: () => done >= 2 });
+    const results = await pool.runSome([1, 2, 3, 4, 5, 6], {
+      onResult: () => {
+        done++;
+      },
+      isOver: () => done >= 2,
+    });
     expect(results.slice(0, 2)).toEqual([2, 4]);
     expect(results.slice(3)).toEqual([undefined, undefined, undefined]);
     await pool.close();
@@ -41,7 +54,11 @@ describe('workers', () => {
 
   test('that are late are waited for until one has a result, where one is needed', async () => {
     const pool = poolOf();
-    expect(await pool.runSome(['stuck', 3, 4], { endsAt: performance.now(), needsOne: true })).toEqual([undefined, 6, undefined]);
+    expect(await pool.runSome(['stuck', 3, 4], { endsAt: performance.now(), needsOne: true })).toEqual([
+      undefined,
+      6,
+      undefined,
+    ]);
     await pool.close();
   });
 });

@@ -1,11 +1,27 @@
 /** Files that the command writes: where they are told to go, whole or not at all. */
 import { spawn, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { FileWriter, checkOutput, checkOutputDirectory, writeTextFile, writeTextFiles } from '../../../../../scenarios/node/io/outputs.ts';
+import {
+  FileWriter,
+  checkOutput,
+  checkOutputDirectory,
+  writeTextFile,
+  writeTextFiles,
+} from '../../../../../scenarios/node/io/outputs.ts';
 
 let directory = '';
 const at = (name: string): string => join(directory, name);
@@ -31,7 +47,10 @@ test('a link keeps its target, also one that leads nowhere yet; a file keeps its
   mkdirSync(at('there'));
   symlinkSync('there/new.txt', at('link'));
   writeTextFile(at('link'), 'a');
-  expect([readFileSync(at('there/new.txt'), 'utf8'), readdirSync(directory).sort()]).toEqual(['a\n', ['link', 'there']]);
+  expect([readFileSync(at('there/new.txt'), 'utf8'), readdirSync(directory).sort()]).toEqual([
+    'a\n',
+    ['link', 'there'],
+  ]);
   writeFileSync(at('private'), '', { mode: 0o640 });
   writeTextFile(at('private'), 'b');
   expect(statSync(at('private')).mode & 0o777).toBe(0o640);
@@ -52,7 +71,12 @@ describe.skipIf(!existsSync('/dev/full'))('devices and pipes', () => {
 
   test('a full disk is told in words, and of several files none is written', () => {
     expect(() => writeTextFile('/dev/full', 'x')).toThrow(/^\/dev\/full: no space left on the device$/);
-    expect(() => writeTextFiles([{ path: at('a'), text: 'x' }, { path: '/dev/full', text: 'y' }])).toThrow('no space left');
+    expect(() =>
+      writeTextFiles([
+        { path: at('a'), text: 'x' },
+        { path: '/dev/full', text: 'y' },
+      ]),
+    ).toThrow('no space left');
     expect(readdirSync(directory)).toEqual([]);
   });
 });

@@ -14,13 +14,22 @@ describe("a plan's redis-cli in the real world", () => {
   const tasks: AdminTask[] = [];
   const killed: string[] = [];
   const sent: string[] = [];
-  const known = new Map([['n1', process('n1', '10.0.0.1')], ['n2', process('n2', '10.0.0.2')]]);
-  const processes = (target: string): readonly RealProcess[] | null => (target === 'the owner of slot 7' ? null : [known.get(target) ?? []].flat());
+  const known = new Map([
+    ['n1', process('n1', '10.0.0.1')],
+    ['n2', process('n2', '10.0.0.2')],
+  ]);
+  const processes = (target: string): readonly RealProcess[] | null =>
+    target === 'the owner of slot 7' ? null : [known.get(target) ?? []].flat();
   const parts: FaultParts = {
-    processes, everyProcess: processes,
-    machineNames: () => [], machine: () => undefined, everyone: [], addEffect: () => () => undefined,
+    processes,
+    everyProcess: processes,
+    machineNames: () => [],
+    machine: () => undefined,
+    everyone: [],
+    addEffect: () => () => undefined,
     network: { names: new NameBook(), reset: () => '0 connections reset', hasOwnDisks: true },
-    operate: ({ name }, words) => void sent.push(`${name}: ${words.join(' ')}`), clusterPassword: 'secret',
+    operate: ({ name }, words) => void sent.push(`${name}: ${words.join(' ')}`),
+    clusterPassword: 'secret',
     nodeIdOf: ({ name }) => (name === 'n2' ? 'f00d' : null),
     startTool: (task) => `redis-cli-${tasks.push(task)}`,
     killTool: (name) => name.startsWith('redis-cli') && killed.push(name) > 0,
@@ -29,7 +38,11 @@ describe("a plan's redis-cli in the real world", () => {
 
   test('moves slots from the place of one node to that of another, over the network', () => {
     const outcomes: string[] = [];
-    const found = strike(parts, { when: at, do: 'moveSlots', target: 'n1', with: { to: 'n2', slots: '0-9' } }, (outcome) => outcomes.push(inWords(outcome)));
+    const found = strike(
+      parts,
+      { when: at, do: 'moveSlots', target: 'n1', with: { to: 'n2', slots: '0-9' } },
+      (outcome) => outcomes.push(inWords(outcome)),
+    );
     expect(found).toEqual({ resolved: 'n1', outcome: 'redis-cli-1 has begun' });
     expect(tasks[0]).toMatchObject({ name: 'moveSlots', password: 'secret' });
     const first = tasks[0]?.script().next(undefined as never);
@@ -39,14 +52,22 @@ describe("a plan's redis-cli in the real world", () => {
   });
 
   test('has nobody to work for where a name means nobody, and is not done where nobody knows whom a role means', () => {
-    expect(strike(parts, { when: at, do: 'moveSlots', target: 'n1', with: { to: 'n9', slots: 1 } }, () => undefined)).toBe('nobody');
+    expect(
+      strike(parts, { when: at, do: 'moveSlots', target: 'n1', with: { to: 'n9', slots: 1 } }, () => undefined),
+    ).toBe('nobody');
     expect(strike(parts, { when: at, do: 'fixSlots', target: 'n9' }, () => undefined)).toBe('nobody');
-    expect(strike(parts, { when: at, do: 'fixSlots', target: 'the owner of slot 7' }, () => undefined)).toHaveProperty('notDone');
+    expect(strike(parts, { when: at, do: 'fixSlots', target: 'the owner of slot 7' }, () => undefined)).toHaveProperty(
+      'notDone',
+    );
   });
 
   test('a command has the node ID of whom it names, and is not sent where there is none', () => {
     const replicate = (idOf: string): ReturnType<typeof strike> =>
-      strike(parts, { when: at, do: 'command', target: 'n1', with: { argv: ['CLUSTER', 'REPLICATE', { idOf }] } }, () => undefined);
+      strike(
+        parts,
+        { when: at, do: 'command', target: 'n1', with: { argv: ['CLUSTER', 'REPLICATE', { idOf }] } },
+        () => undefined,
+      );
     expect(replicate('n2')).toMatchObject({ resolved: 'n1' });
     expect(replicate('n1')).toBe('nobody');
     expect(replicate('the owner of slot 7')).toHaveProperty('notDone');
@@ -54,12 +75,16 @@ describe("a plan's redis-cli in the real world", () => {
   });
 
   test('is killed by its name', () => {
-    expect(strike(parts, { when: at, do: 'kill', target: 'redis-cli' }, () => undefined)).toEqual({ resolved: 'redis-cli', outcome: 'killed' });
+    expect(strike(parts, { when: at, do: 'kill', target: 'redis-cli' }, () => undefined)).toEqual({
+      resolved: 'redis-cli',
+      outcome: 'killed',
+    });
     expect(killed).toEqual(['redis-cli']);
   });
 
   test('does nothing any more once it is dead', async () => {
-    const newHost = (): RealHost => new RealHost({ address: '127.0.0.1', lookUp: () => ({ addresses: [], delayMs: 0 }) });
+    const newHost = (): RealHost =>
+      new RealHost({ address: '127.0.0.1', lookUp: () => ({ addresses: [], delayMs: 0 }) });
     const fired: string[] = [];
     const dead = newHost();
     dead.setTimer(ms(1), () => fired.push('of the dead'));

@@ -1,13 +1,21 @@
 /** Frames, links and names of the real world's network. */
 import { describe, expect, test } from 'vitest';
-import { addressNumber, frameEnds, readdress, resetsFor, segmentOf } from '../../../../../scenarios/node/real/net/frame.ts';
+import {
+  addressNumber,
+  frameEnds,
+  readdress,
+  resetsFor,
+  segmentOf,
+} from '../../../../../scenarios/node/real/net/frame.ts';
 import { LinkRules } from '../../../../../scenarios/node/real/net/linkRules.ts';
 import { isOf, machineNamespace, ownerOf, runNames } from '../../../../../scenarios/node/real/names.ts';
 
 const IP_AT = 22;
 const TCP_AT = 42;
 
-/** A VXLAN datagram around an IPv4 segment of TCP with this payload, from 10.0.0.1 to 10.0.0.2, with a wrong checksum. */
+/**
+ * A VXLAN datagram around an IPv4 segment of TCP with this payload, from 10.0.0.1 to 10.0.0.2, with a wrong checksum.
+ */
 const datagram = (payload: string, etherType = 0x0800): Buffer => {
   const made = Buffer.alloc(TCP_AT + 20 + payload.length);
   made.writeUIntBE(7, 4, 3);
@@ -29,7 +37,10 @@ const datagram = (payload: string, etherType = 0x0800): Buffer => {
 /** RFC 1071: over the pseudo header and the segment, checksum included, the sum of a right one is all ones. */
 const sumOf = (frame: Buffer): number => {
   const segment = frame.subarray(TCP_AT);
-  const pseudo = Buffer.concat([frame.subarray(IP_AT + 12, IP_AT + 20), Buffer.from([0, 6, segment.length >> 8, segment.length & 0xff])]);
+  const pseudo = Buffer.concat([
+    frame.subarray(IP_AT + 12, IP_AT + 20),
+    Buffer.from([0, 6, segment.length >> 8, segment.length & 0xff]),
+  ]);
   const all = Buffer.concat([pseudo, segment, Buffer.alloc(segment.length % 2)]);
   let sum = 0;
   for (let at = 0; at < all.length; at += 2) sum += all.readUInt16BE(at);
@@ -66,7 +77,12 @@ describe('frames', () => {
 describe('the end of a connection by its next segment', () => {
   /** Ports, sequence, acknowledgement and flags of a segment. */
   const headOf = (frame: Buffer): readonly unknown[] => [
-    frameEnds(frame), frame.readUInt16BE(TCP_AT), frame.readUInt16BE(TCP_AT + 2), frame.readUInt32BE(TCP_AT + 4), frame.readUInt32BE(TCP_AT + 8), frame[TCP_AT + 13],
+    frameEnds(frame),
+    frame.readUInt16BE(TCP_AT),
+    frame.readUInt16BE(TCP_AT + 2),
+    frame.readUInt32BE(TCP_AT + 4),
+    frame.readUInt32BE(TCP_AT + 8),
+    frame[TCP_AT + 13],
   ];
   const segment = (payload: string, flags: number): Buffer => {
     const frame = datagram(payload);
@@ -75,9 +91,15 @@ describe('the end of a connection by its next segment', () => {
     frame[TCP_AT + 13] = flags;
     return frame;
   };
-  const [there, back] = [{ from: 0x0a000001, to: 0x0a000002 }, { from: 0x0a000002, to: 0x0a000001 }];
+  const [there, back] = [
+    { from: 0x0a000001, to: 0x0a000002 },
+    { from: 0x0a000002, to: 0x0a000001 },
+  ];
 
-  test.each([['abc', 0x18, 1003], ['', 0x11, 1001]])('%j: a RST to each end, with what it expects next', (payload, flags, next) => {
+  test.each([
+    ['abc', 0x18, 1003],
+    ['', 0x11, 1001],
+  ])('%j: a RST to each end, with what it expects next', (payload, flags, next) => {
     const made = resetsFor(segment(payload, flags));
     expect(made.map(({ isBack }) => isBack)).toEqual([false, true]);
     const [forth, answer] = made.map(({ frame }) => frame) as [Buffer, Buffer];
@@ -117,7 +139,11 @@ describe('links', () => {
   test('have what overlapping faults add up to, each of which takes back its own once', () => {
     const rules = new LinkRules();
     const effect = { delayMs: 10, lossPercent: 60, bytesPerSecond: 1000 };
-    const undos = [rules.add(['a'], ['b'], effect), rules.add(['a'], ['b'], effect), rules.add(['a'], ['b'], { isCut: true, bytesPerSecond: 10 })];
+    const undos = [
+      rules.add(['a'], ['b'], effect),
+      rules.add(['a'], ['b'], effect),
+      rules.add(['a'], ['b'], { isCut: true, bytesPerSecond: 10 }),
+    ];
     expect(rules.between('a', 'b')).toEqual({ isCut: true, delayMs: 20, lossPercent: 100, bytesPerSecond: 10 });
     undos[0]?.();
     undos[0]?.();
@@ -145,6 +171,12 @@ describe('names of a run', () => {
     expect([names.tunnel, names.world, machineNamespace(names, 3)].map(ownerOf)).toEqual([4711, 4711, 4711]);
     expect([names.tunnel, names.world, machineNamespace(names, 3)].every((name) => isOf(names.id, name))).toBe(true);
     expect(isOf('fl-4711-2', 'fl-4711-20-m1')).toBe(false);
-    expect(['fl-x-1', 'fl-0-1', 'afl-4711-1', 'fl-4711', 'docker0'].map(ownerOf)).toEqual([null, null, null, null, null]);
+    expect(['fl-x-1', 'fl-0-1', 'afl-4711-1', 'fl-4711', 'docker0'].map(ownerOf)).toEqual([
+      null,
+      null,
+      null,
+      null,
+      null,
+    ]);
   });
 });

@@ -7,7 +7,13 @@ import { readerIn } from '../../../../../scenarios/node/io/files.ts';
 import { type MeasuredRun, compareWorlds } from '../../../../../scenarios/cli/compare/comparison.ts';
 import { FIDELITY_SCENARIOS } from '../../../../../scenarios/tools/fidelity/fidelityList.ts';
 import { fidelityPage } from '../../../../../scenarios/tools/fidelity/fidelityPage.ts';
-import { FidelityState, type FinishedRun, STALL_MS_MAX, digestOf, kindOf } from '../../../../../scenarios/tools/fidelity/fidelityState.ts';
+import {
+  FidelityState,
+  type FinishedRun,
+  STALL_MS_MAX,
+  digestOf,
+  kindOf,
+} from '../../../../../scenarios/tools/fidelity/fidelityState.ts';
 import { fidelityTable } from '../../../../../scenarios/tools/fidelity/fidelityTable.ts';
 import { NameBook } from '../../../../../scenarios/node/real/net/nameBook.ts';
 import { strike } from '../../../../../scenarios/node/real/realFaults.ts';
@@ -15,15 +21,27 @@ import { findScenario, resolve } from '../../../../../scenarios/index.ts';
 import { expandScenario } from '../../../../../sim/index.ts';
 
 const measured = (failoverMs: number | null): MeasuredRun => ({
-  verdicts: { check: 'holds' }, notDone: [],
+  verdicts: { check: 'holds' },
+  notDone: [],
   figures: { acknowledged: 100, lost: 0, lostPercent: 0, unavailableMs: 1000, failoverMs, orders: {} },
 });
 const finished = (change: Partial<FinishedRun> = {}): FinishedRun => ({
-  scenario: 'x/y', digest: 'd', world: 'real', version: 'Redis server v=7.0.15', endedAt: '2026-11-23T05:00:00.000Z', load: 3, stallMs: 60,
-  run: measured(4000), details: {}, ...change,
+  scenario: 'x/y',
+  digest: 'd',
+  world: 'real',
+  version: 'Redis server v=7.0.15',
+  endedAt: '2026-11-23T05:00:00.000Z',
+  load: 3,
+  stallMs: 60,
+  run: measured(4000),
+  details: {},
+  ...change,
 });
-const compare = (virtual: readonly number[], real: readonly number[]) => compareWorlds('x/y', [
-  { world: 'virtual', runs: virtual.map(measured) }, { world: 'real', runs: real.map(measured) }]);
+const compare = (virtual: readonly number[], real: readonly number[]) =>
+  compareWorlds('x/y', [
+    { world: 'virtual', runs: virtual.map(measured) },
+    { world: 'real', runs: real.map(measured) },
+  ]);
 
 describe('the state of a campaign', () => {
   let directory = '';
@@ -56,7 +74,9 @@ describe('the state of a campaign', () => {
   });
 
   test('counts what a busy machine disturbed and what came to nothing apart, and runs of another text not at all', () => {
-    expect([finished(), finished({ stallMs: STALL_MS_MAX + 1 }), finished({ run: null, stallMs: 0 })].map(kindOf)).toEqual(['counted', 'disturbed', 'failed']);
+    expect(
+      [finished(), finished({ stallMs: STALL_MS_MAX + 1 }), finished({ run: null, stallMs: 0 })].map(kindOf),
+    ).toEqual(['counted', 'disturbed', 'failed']);
     const state = new FidelityState(file, false);
     state.add(finished());
     state.add(finished({ digest: 'of another text' }));
@@ -76,7 +96,11 @@ describe('docs/fidelity.md', () => {
   });
 
   test('tells the machine, what differs, and every run that does not count', () => {
-    const runs = [finished(), finished({ stallMs: 900 }), finished({ run: null, details: { failed: 'n1 was ended by SIGBUS' } })];
+    const runs = [
+      finished(),
+      finished({ stallMs: 900 }),
+      finished({ run: null, details: { failed: 'n1 was ended by SIGBUS' } }),
+    ];
     const text = fidelityPage([compare([4000, 4100], [5000, 6000])], [], runs, '0.1.0');
     expect(text).toContain('- real: Redis server v=7.0.15');
     expect(text).toContain('Runs: 1 count. 1 were made again');
@@ -87,15 +111,30 @@ describe('docs/fidelity.md', () => {
 
   test('its scenarios are of the library, twenty at least, of all four kinds, and nothing in them is beyond the real world', () => {
     expect(FIDELITY_SCENARIOS.length).toBeGreaterThanOrEqual(20);
-    expect(FIDELITY_SCENARIOS.map((name) => name.split('/')[0])).toEqual(expect.arrayContaining(['replication', 'persistence', 'sentinel', 'cluster']));
+    expect(FIDELITY_SCENARIOS.map((name) => name.split('/')[0])).toEqual(
+      expect.arrayContaining(['replication', 'persistence', 'sentinel', 'cluster']),
+    );
     const nobody = {
-      processes: () => [], everyProcess: () => [], machineNames: () => [], machine: () => undefined, everyone: [], addEffect: () => () => undefined,
+      processes: () => [],
+      everyProcess: () => [],
+      machineNames: () => [],
+      machine: () => undefined,
+      everyone: [],
+      addEffect: () => () => undefined,
       network: { names: new NameBook(), reset: () => '0 connections reset', hasOwnDisks: true },
-      operate: () => undefined, startTool: () => 'redis-cli', killTool: () => false, nodeIdOf: () => null, clusterPassword: undefined,
+      operate: () => undefined,
+      startTool: () => 'redis-cli',
+      killTool: () => false,
+      nodeIdOf: () => null,
+      clusterPassword: undefined,
     };
     const digests = FIDELITY_SCENARIOS.map((name) => {
       const scenario = resolve(findScenario(name) ?? expect.fail(`no scenario is called ${name}`), readerIn(null));
-      for (const entry of expandScenario(scenario, 1).plan) expect(strike(nobody, entry, () => undefined), `${name}: ${entry.do}`).not.toHaveProperty('notDone');
+      for (const entry of expandScenario(scenario, 1).plan)
+        expect(
+          strike(nobody, entry, () => undefined),
+          `${name}: ${entry.do}`,
+        ).not.toHaveProperty('notDone');
       return digestOf(scenario);
     });
     expect(new Set(digests).size).toBe(digests.length);

@@ -1,6 +1,14 @@
 /** Why did this failover start? Notes by hand, with the silence that they rest on and what caused it. */
 import { describe, expect, test } from 'vitest';
-import { type Bytes, type CauseId, type ClusterNote, type Note, SENTINEL_EVENT, bytes, causeId } from '../../../../../engine/index.ts';
+import {
+  type Bytes,
+  type CauseId,
+  type ClusterNote,
+  type Note,
+  SENTINEL_EVENT,
+  bytes,
+  causeId,
+} from '../../../../../engine/index.ts';
 import { recordsOfTrace } from '../../../../../sim/check/causes/causeRecord.ts';
 import { Chronicle } from '../../../../../sim/check/causes/chronicle.ts';
 import { explain } from '../../../../../sim/check/causes/explain.ts';
@@ -22,8 +30,11 @@ class Told {
   readonly nodes: Map<Bytes, SimProcess> = new Map();
   readonly trace: TraceRecord[] = [];
   readonly chronicle = new Chronicle({
-    find: (place: Bytes) => (place === R0 ? this.r0 : null), followed: () => bytes(R0), hindrances: this.hindrances,
-    clusterProcess: (id) => this.nodes.get(id) ?? null, clusterName: (of) => [...this.nodes].find(([, process]) => process === of)?.[0] ?? null,
+    find: (place: Bytes) => (place === R0 ? this.r0 : null),
+    followed: () => bytes(R0),
+    hindrances: this.hindrances,
+    clusterProcess: (id) => this.nodes.get(id) ?? null,
+    clusterName: (of) => [...this.nodes].find(([, process]) => process === of)?.[0] ?? null,
   });
 
   /** Record `id` at `id` ms inside event `parent`. */
@@ -31,16 +42,34 @@ class Told {
     const because = this.chronicle.because(from, note);
     this.chronicle.note(from, note, causeId(id), id * 1000, causeId(parent));
     this.trace.push({
-      id, at: id * 1000, parent, kind: 'note', node: from.name, a: 0, b: 0, detail: because.length === 0 ? { note } : { note, because } });
+      id,
+      at: id * 1000,
+      parent,
+      kind: 'note',
+      node: from.name,
+      a: 0,
+      b: 0,
+      detail: because.length === 0 ? { note } : { note, because },
+    });
   }
 
   strike(id: number): void {
     this.hindrances.add(causeId(id), id * 1000, 'kill: r0', { processes: [this.r0] }, false);
-    this.trace.push({ id, at: id * 1000, parent: 0, kind: 'fault', node: 'world', a: 0, b: 0, detail: { do: 'kill', resolved: 'r0' } });
+    this.trace.push({
+      id,
+      at: id * 1000,
+      parent: 0,
+      kind: 'fault',
+      node: 'world',
+      a: 0,
+      b: 0,
+      detail: { do: 'kill', resolved: 'r0' },
+    });
   }
 }
 
-const odown = (agreeing: number, ...because: readonly number[]): Note => say.odown(agreeing, 2, because.map(causeId) as CauseId[]);
+const odown = (agreeing: number, ...because: readonly number[]): Note =>
+  say.odown(agreeing, 2, because.map(causeId) as CauseId[]);
 
 /** r0 is killed; s2 and then s1 find that out, and s1 begins a failover. */
 const failover = (): Told => {
@@ -95,7 +124,9 @@ describe('explain', () => {
     told.hindrances.add(causeId(500), 500_000, 'command: s1', { processes: [told.s1] }, false);
     told.note(502, told.s1, 501, say.event(SENTINEL_EVENT.tryFailover, R0, [0]));
     expect(explain(told.chronicle, 502)).toEqual([
-      'at 0.502 s s1 began a failover of mymain (#502)', 'because at 0.500 s command: s1 (#500)']);
+      'at 0.502 s s1 began a failover of mymain (#502)',
+      'because at 0.500 s command: s1 (#500)',
+    ]);
   });
 
   test('what is no decision has no chain; votes and leaders have', () => {
@@ -103,17 +134,29 @@ describe('explain', () => {
     told.note(601, told.s1, 600, say.vote(1, A));
     told.note(602, told.s1, 600, say.leader(1, A, 2));
     expect(explain(told.chronicle, 1)).toEqual([]);
-    expect(explain(told.chronicle, 602)).toEqual(['at 0.602 s s1 was elected in epoch 1 of mymain with 2 of 3 votes (#602)']);
+    expect(explain(told.chronicle, 602)).toEqual([
+      'at 0.602 s s1 was elected in epoch 1 of mymain with 2 of 3 votes (#602)',
+    ]);
     expect(explain(told.chronicle, 601)[0]).toContain('s1 voted for aaaaaaaa in epoch 1');
   });
 });
 
 describe('a cluster', () => {
-  const cluster = (event: ClusterNote['event'], detail: string, because: readonly number[], reporters: readonly Bytes[] = []): Note =>
-    ({ kind: 'cluster', event, node: A, detail, epoch: 7, reporters, because: because.map(causeId) });
+  const cluster = (
+    event: ClusterNote['event'],
+    detail: string,
+    because: readonly number[],
+    reporters: readonly Bytes[] = [],
+  ): Note => ({ kind: 'cluster', event, node: A, detail, epoch: 7, reporters, because: because.map(causeId) });
   const names = (told: Told): void => {
-    for (const [id, process] of [[A, told.r0], [B, told.s1], [C, told.s2]] as const) told.nodes.set(id, process);
-    for (const [id, process] of told.nodes) told.note(told.trace.length + 1, process, 0, { kind: 'epoch', name: id, current: 1, config: 1 });
+    for (const [id, process] of [
+      [A, told.r0],
+      [B, told.s1],
+      [C, told.s2],
+    ] as const)
+      told.nodes.set(id, process);
+    for (const [id, process] of told.nodes)
+      told.note(told.trace.length + 1, process, 0, { kind: 'epoch', name: id, current: 1, config: 1 });
   };
 
   /** s1 and s2 miss r0, s1 finds it to have failed and says so, s2 asks for votes and is elected. */
@@ -128,7 +171,14 @@ describe('a cluster', () => {
     told.note(241, told.s2, 240, cluster('election', 'rank 0', [230]));
     told.note(251, told.s1, 250, { kind: 'vote', name: A, epoch: 7, voter: B, candidate: C, because: [causeId(250)] });
     told.note(261, told.s2, 260, { ...say.leader(7, C, 2), name: A } as Note);
-    told.note(262, told.s2, 260, { kind: 'slots', slots: [1, 2], owner: C, configEpoch: 7, byCommand: false, because: [causeId(260)] });
+    told.note(262, told.s2, 260, {
+      kind: 'slots',
+      slots: [1, 2],
+      owner: C,
+      configEpoch: 7,
+      byCommand: false,
+      because: [causeId(260)],
+    });
     return told;
   };
 
@@ -151,7 +201,8 @@ describe('a cluster', () => {
 
   test('a node that misses others stops serving because of them, not of those that are back', () => {
     const told = replaced();
-    const down = (): readonly CauseId[] => told.chronicle.because(told.s1, cluster('down', '1 of 3 primaries reachable', [300]));
+    const down = (): readonly CauseId[] =>
+      told.chronicle.because(told.s1, cluster('down', '1 of 3 primaries reachable', [300]));
     expect(down()).toEqual([221]);
     told.note(301, told.s1, 300, cluster('recovered', '', [300]));
     expect(down()).toEqual([]);

@@ -9,13 +9,21 @@ const KEY = bytes('register:C1:0');
 const MS = 1000;
 
 /** Times in ms. `acknowledged`: null for a write that never was. */
-interface WriteStep { readonly invoked: number; readonly acknowledged: number | null }
+interface WriteStep {
+  readonly invoked: number;
+  readonly acknowledged: number | null;
+}
 
 const historyOf = (writes: readonly WriteStep[]): History => {
   const history = new History();
   writes.forEach(({ invoked, acknowledged }, index) => {
     const operation = history.invoke('C1', 'register', KEY, bytes(`C1:${index}`), micros(invoked * MS), NO_CAUSE);
-    history.complete(operation, acknowledged === null ? 'unknown' : 'ok', micros((acknowledged ?? invoked + 1000) * MS), NO_CAUSE);
+    history.complete(
+      operation,
+      acknowledged === null ? 'unknown' : 'ok',
+      micros((acknowledged ?? invoked + 1000) * MS),
+      NO_CAUSE,
+    );
   });
   return history;
 };
@@ -28,7 +36,9 @@ const read = (history: History, atMs: number, value: Bytes | null, key: Bytes = 
 const staleMs = (history: History): number[] => judgeReads(history).map((judged) => judged.staleMicros / MS);
 
 const WRITES: readonly WriteStep[] = [
-  { invoked: 10, acknowledged: 11 }, { invoked: 20, acknowledged: 21 }, { invoked: 30, acknowledged: 31 },
+  { invoked: 10, acknowledged: 11 },
+  { invoked: 20, acknowledged: 21 },
+  { invoked: 30, acknowledged: 31 },
 ];
 
 describe('judgeReads', () => {
@@ -65,7 +75,10 @@ describe('judgeReads', () => {
   });
 
   test('a later write acknowledged earlier counts; reads without an answer and strangers’ values do not', () => {
-    const history = historyOf([{ invoked: 10, acknowledged: 90 }, { invoked: 20, acknowledged: 50 }]);
+    const history = historyOf([
+      { invoked: 10, acknowledged: 90 },
+      { invoked: 20, acknowledged: 50 },
+    ]);
     read(history, 70, null);
     expect(staleMs(history)).toEqual([20]);
     read(history, 70, bytes('somebody else'));
@@ -83,21 +96,23 @@ describe('judgeReads', () => {
   test('as the definition says, whatever the history', () => {
     const step = fc.record({ gap: fc.nat({ max: 20 }), answer: fc.option(fc.integer({ min: 1, max: 60 })) });
     const look = fc.record({ atMs: fc.nat({ max: 400 }), place: fc.nat({ max: 21 }) });
-    fc.assert(fc.property(fc.array(step, { maxLength: 20 }), fc.array(look, { maxLength: 20 }), (steps, looks) => {
-      let now = 0;
-      const writes = steps.map(({ gap, answer }): WriteStep => {
-        now += gap;
-        return { invoked: now, acknowledged: answer === null ? null : now + answer };
-      });
-      const history = historyOf(writes);
-      const expected = looks.map(({ atMs, place }) => {
-        const value = place >= writes.length ? -1 : place;
-        read(history, atMs, value < 0 ? null : bytes(`C1:${value}`));
-        const newer = writes.slice(value + 1).map((write) => write.acknowledged ?? Infinity);
-        return Math.max(0, atMs - Math.min(Infinity, ...newer));
-      });
-      expect(staleMs(history)).toEqual(expected);
-    }));
+    fc.assert(
+      fc.property(fc.array(step, { maxLength: 20 }), fc.array(look, { maxLength: 20 }), (steps, looks) => {
+        let now = 0;
+        const writes = steps.map(({ gap, answer }): WriteStep => {
+          now += gap;
+          return { invoked: now, acknowledged: answer === null ? null : now + answer };
+        });
+        const history = historyOf(writes);
+        const expected = looks.map(({ atMs, place }) => {
+          const value = place >= writes.length ? -1 : place;
+          read(history, atMs, value < 0 ? null : bytes(`C1:${value}`));
+          const newer = writes.slice(value + 1).map((write) => write.acknowledged ?? Infinity);
+          return Math.max(0, atMs - Math.min(Infinity, ...newer));
+        });
+        expect(staleMs(history)).toEqual(expected);
+      }),
+    );
   });
 });
 

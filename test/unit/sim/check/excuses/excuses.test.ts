@@ -13,37 +13,65 @@ import type { SimProcess } from '../../../../../sim/machine/simProcess.ts';
 import { inWords } from '../../../../../sim/text/phrase.ts';
 import { runScenario } from '../../../../../sim/run/run.ts';
 
-const run = (scenario: Scenario, plan: readonly PlanEntry[], bugs: readonly string[] = [], change: (topology: Topology) => Topology = (same) => same): RunReport =>
-  runScenario({ ...scenario, topology: change(scenario.topology as Topology), plan, durationMs: 14_000, settlingMs: 40_000 }, 1, { bugs });
+const run = (
+  scenario: Scenario,
+  plan: readonly PlanEntry[],
+  bugs: readonly string[] = [],
+  change: (topology: Topology) => Topology = (same) => same,
+): RunReport =>
+  runScenario(
+    { ...scenario, topology: change(scenario.topology as Topology), plan, durationMs: 14_000, settlingMs: 40_000 },
+    1,
+    { bugs },
+  );
 
-const verdictOf = (report: RunReport, name: string): VerdictReport | undefined => report.verdicts.find((verdict) => verdict.name === name);
+const verdictOf = (report: RunReport, name: string): VerdictReport | undefined =>
+  report.verdicts.find((verdict) => verdict.name === name);
 const stall = (report: RunReport): VerdictReport | undefined => verdictOf(report, 'stall-is-excusable');
 const stop = (target: string, atMs = 8000): PlanEntry => ({ when: { atMs }, do: 'stop', target });
 
 describe('without sentinels', () => {
-  test('no stall', () => expect(stall(run(replicationChaos, []))).toMatchObject({ verdict: 'holds', detail: 'no stall' }));
+  test('no stall', () =>
+    expect(stall(run(replicationChaos, []))).toMatchObject({ verdict: 'holds', detail: 'no stall' }));
 
   test('the primary is dead, and only a human replaces it: the liveness checks were not exercised', () => {
     const report = run(replicationChaos, [stop('redis-main')]);
     expect(stall(report)).toMatchObject({ verdict: 'holds' });
     expect(stall(report)?.detail).toContain('redis-main was stopped by hand, and nobody started it again');
-    for (const name of ['service-restored', 'convergence']) expect(verdictOf(report, name)?.verdict).toBe('not exercised');
+    for (const name of ['service-restored', 'convergence'])
+      expect(verdictOf(report, name)?.verdict).toBe('not exercised');
   });
 
   test('roles are as a human left them', () => {
     const report = run(replicationChaos, [{ when: { atMs: 8000 }, do: 'promote', target: 'redis-replica-1' }]);
-    expect(stall(report)?.detail).toContain("redis-replica-1 is a primary, as a human left it; roles were last set by 'promote' at 8 s");
+    expect(stall(report)?.detail).toContain(
+      "redis-replica-1 is a primary, as a human left it; roles were last set by 'promote' at 8 s",
+    );
   });
 
   test('the primary takes no writes without replicas, and a human has sent them away', () => {
-    const away = ['redis-replica-1', 'redis-replica-2'].map((target): PlanEntry => ({ when: { atMs: 8000 }, do: 'command', target, with: { argv: ['REPLICAOF', 'NO', 'ONE'] } }));
-    const careful = (topology: Topology): Topology => ({ ...topology, processes: topology.processes.map((process) => (
-      { ...process, directives: [...process.directives, ['min-replicas-to-write', '1']] })) });
-    expect(stall(run(replicationChaos, away, [], careful))?.detail).toContain('redis-main takes no writes with fewer than 1 replica: redis-replica-1 is a primary, as a human left it');
+    const away = ['redis-replica-1', 'redis-replica-2'].map((target): PlanEntry => ({
+      when: { atMs: 8000 },
+      do: 'command',
+      target,
+      with: { argv: ['REPLICAOF', 'NO', 'ONE'] },
+    }));
+    const careful = (topology: Topology): Topology => ({
+      ...topology,
+      processes: topology.processes.map((process) => ({
+        ...process,
+        directives: [...process.directives, ['min-replicas-to-write', '1']],
+      })),
+    });
+    expect(stall(run(replicationChaos, away, [], careful))?.detail).toContain(
+      'redis-main takes no writes with fewer than 1 replica: redis-replica-1 is a primary, as a human left it',
+    );
   });
 
   test('where no scenario asks for the excuse, a stall stays a violation', () => {
-    const { verdicts, failures } = run({ ...replicationChaos, expects: { verdicts: { 'service-restored': 'any' } } }, [stop('redis-main')]);
+    const { verdicts, failures } = run({ ...replicationChaos, expects: { verdicts: { 'service-restored': 'any' } } }, [
+      stop('redis-main'),
+    ]);
     expect(verdicts.find(({ name }) => name === 'service-restored')?.verdict).toBe('violated');
     expect(failures).toEqual([]);
   });
@@ -57,46 +85,103 @@ describe('with sentinels', () => {
   });
 
   test('nobody can be promoted', () => {
-    const barred = (topology: Topology): Topology => ({ ...topology, processes: topology.processes.map((process) => (
-      process.name === 'n2' ? { ...process, directives: [...process.directives, ['replica-priority', '0']] } : process)) });
+    const barred = (topology: Topology): Topology => ({
+      ...topology,
+      processes: topology.processes.map((process) =>
+        process.name === 'n2'
+          ? { ...process, directives: [...process.directives, ['replica-priority', '0']] }
+          : process,
+      ),
+    });
     const report = run(sentinelChaos, [stop('n3'), stop('n1', 9000)], [], barred);
-    expect(stall(report)?.detail).toContain('no replica can be promoted: n2 has replica-priority 0, n3 was stopped by hand');
+    expect(stall(report)?.detail).toContain(
+      'no replica can be promoted: n2 has replica-priority 0, n3 was stopped by hand',
+    );
   });
 
-  const adding = (kind: string, ...lines: readonly (readonly string[])[]) => (topology: Topology): Topology => ({ ...topology, processes: topology.processes.map(
-    (process) => (process.kind === kind ? { ...process, directives: [...process.directives, ...lines] } : process)) });
+  const adding =
+    (kind: string, ...lines: readonly (readonly string[])[]) =>
+    (topology: Topology): Topology => ({
+      ...topology,
+      processes: topology.processes.map((process) =>
+        process.kind === kind ? { ...process, directives: [...process.directives, ...lines] } : process,
+      ),
+    });
 
   test('a replica of another node is left alone for failover-timeout', () => {
-    const chained: PlanEntry = { when: { atMs: 8000 }, do: 'command', target: 'n3', with: { argv: ['REPLICAOF', '10.0.0.2', '6379'] } };
-    const report = run(sentinelChaos, [chained], [], adding('sentinel', ['sentinel', 'failover-timeout', 'mymain', '180000']));
+    const chained: PlanEntry = {
+      when: { atMs: 8000 },
+      do: 'command',
+      target: 'n3',
+      with: { argv: ['REPLICAOF', '10.0.0.2', '6379'] },
+    };
+    const report = run(
+      sentinelChaos,
+      [chained],
+      [],
+      adding('sentinel', ['sentinel', 'failover-timeout', 'mymain', '180000']),
+    );
     expect(stall(report)).toMatchObject({ verdict: 'holds' });
-    expect(stall(report)?.detail).toContain('n3 follows 10.0.0.2:6379, and sentinels leave that as it is for failover-timeout, 180 s');
-    expect(stall(run(sentinelChaos, [chained], [], adding('sentinel', ['sentinel', 'failover-timeout', 'mymain', '5000'])))?.detail).toBe('no stall');
+    expect(stall(report)?.detail).toContain(
+      'n3 follows 10.0.0.2:6379, and sentinels leave that as it is for failover-timeout, 180 s',
+    );
+    expect(
+      stall(run(sentinelChaos, [chained], [], adding('sentinel', ['sentinel', 'failover-timeout', 'mymain', '5000'])))
+        ?.detail,
+    ).toBe('no stall');
   });
 
   test('the primary misses its replicas, and takes no writes without them', () => {
-    const report = run(sentinelChaos, [stop('n3'), stop('n2', 9000)], [], adding('redis', ['min-replicas-to-write', '1'], ['min-replicas-max-lag', '5']));
+    const report = run(
+      sentinelChaos,
+      [stop('n3'), stop('n2', 9000)],
+      [],
+      adding('redis', ['min-replicas-to-write', '1'], ['min-replicas-max-lag', '5']),
+    );
     expect(stall(report)).toMatchObject({ verdict: 'holds' });
-    expect(stall(report)?.detail).toContain('n1 takes no writes with fewer than 1 replica: n2 was stopped by hand, and nobody started it again, n3 was');
+    expect(stall(report)?.detail).toContain(
+      'n1 takes no writes with fewer than 1 replica: n2 was stopped by hand, and nobody started it again, n3 was',
+    );
   });
 
   test('the data of the only replica are too old', () => {
-    const quick = (topology: Topology): Topology => ({ ...topology, processes: topology.processes.map((process) => ({
-      ...process, directives: process.directives.map((line) => (line[1] === 'down-after-milliseconds' ? [...line.slice(0, 3), '500'] : line)) })) });
-    const report = run(sentinelChaos, [
-      stop('n3', 2000), { when: { atMs: 3000 }, do: 'partition', with: { groups: [['n1'], ['n2']] } },
-      { when: { atMs: 3100 }, do: 'reset', target: 'n2' }, stop('n1', 11_000),
-    ], [], quick);
+    const quick = (topology: Topology): Topology => ({
+      ...topology,
+      processes: topology.processes.map((process) => ({
+        ...process,
+        directives: process.directives.map((line) =>
+          line[1] === 'down-after-milliseconds' ? [...line.slice(0, 3), '500'] : line,
+        ),
+      })),
+    });
+    const report = run(
+      sentinelChaos,
+      [
+        stop('n3', 2000),
+        { when: { atMs: 3000 }, do: 'partition', with: { groups: [['n1'], ['n2']] } },
+        { when: { atMs: 3100 }, do: 'reset', target: 'n2' },
+        stop('n1', 11_000),
+      ],
+      [],
+      quick,
+    );
     expect(stall(report)).toMatchObject({ verdict: 'holds' });
     expect(stall(report)?.detail).toContain('n2 had lost its link at 3.1');
   });
 
   test('all data nodes came back at other addresses', () => {
-    const moves = ['n1', 'n2', 'n3'].map((target, index): PlanEntry => (
-      { when: { atMs: 8000 }, do: 'newAddress', target, forMs: 1000, with: { address: `10.9.0.${index + 1}` } }));
+    const moves = ['n1', 'n2', 'n3'].map((target, index): PlanEntry => ({
+      when: { atMs: 8000 },
+      do: 'newAddress',
+      target,
+      forMs: 1000,
+      with: { address: `10.9.0.${index + 1}` },
+    }));
     const report = run(sentinelChaos, moves);
     expect(stall(report)).toMatchObject({ verdict: 'holds' });
-    expect(stall(report)?.detail).toContain('nobody is at 10.0.0.1:6379, where the sentinels hold the primary of mymain to be');
+    expect(stall(report)?.detail).toContain(
+      'nobody is at 10.0.0.1:6379, where the sentinels hold the primary of mymain to be',
+    );
     expect(stall(report)?.detail).toContain('no sentinel knows n2 at its present address 10.9.0.2');
   });
 
@@ -110,10 +195,16 @@ describe('with sentinels', () => {
 
 describe('sentinels that disagree', () => {
   /** Who holds which primary with which configuration epoch; the last one may be dead. */
-  const divided = (beliefs: readonly (readonly [primary: string, epoch: number])[], isLastDead = false): string | null => {
+  const divided = (
+    beliefs: readonly (readonly [primary: string, epoch: number])[],
+    isLastDead = false,
+  ): string | null => {
     const sentinels = beliefs.map(([primary, configEpoch], index) => {
       const state = isLastDead && index === beliefs.length - 1 ? 'dead' : 'running';
-      const view = new SentinelView({ name: `s${index + 1}`, state, kernel: { now: 0 } } as unknown as SimProcess, 26379);
+      const view = new SentinelView(
+        { name: `s${index + 1}`, state, kernel: { now: 0 } } as unknown as SimProcess,
+        26379,
+      );
       view.note({ kind: 'belief', name: bytes('mymain'), primary: bytes(primary) });
       view.note({ kind: 'epoch', name: bytes('mymain'), current: epoch(configEpoch), config: epoch(configEpoch) });
       return view;
@@ -122,17 +213,52 @@ describe('sentinels that disagree', () => {
     return excuse === null ? null : inWords(excuse);
   };
 
-  // Seed 1126 of sentinel/chaos: a failover that waited for a replica was overtaken by one back to the primary that it replaced.
+  // Seed 1126 of sentinel/chaos: a failover that waited for a replica was overtaken by one back to the primary that it
+  // replaced.
   test('in one epoch: no hello changes their minds', () => {
-    expect(divided([['a:1', 2], ['a:1', 2], ['b:1', 2]])).toBe(
-      's1 holds a:1 to be the primary of mymain and s3 holds b:1, both with configuration epoch 2: a hello changes neither mind');
+    expect(
+      divided([
+        ['a:1', 2],
+        ['a:1', 2],
+        ['b:1', 2],
+      ]),
+    ).toBe(
+      's1 holds a:1 to be the primary of mymain and s3 holds b:1, both with configuration epoch 2: a hello changes neither mind',
+    );
   });
 
   test('in different epochs, or with a dead one: no excuse', () => {
-    expect(divided([['a:1', 3], ['a:1', 3], ['b:1', 2]])).toBeNull();
-    expect(divided([['a:1', 2], ['c:1', 1], ['b:1', 1]])).toBeNull();
-    expect(divided([['a:1', 2], ['a:1', 2], ['b:1', 2]], true)).toBeNull();
-    expect(divided([['a:1', 2], ['a:1', 2], ['a:1', 2]])).toBeNull();
+    expect(
+      divided([
+        ['a:1', 3],
+        ['a:1', 3],
+        ['b:1', 2],
+      ]),
+    ).toBeNull();
+    expect(
+      divided([
+        ['a:1', 2],
+        ['c:1', 1],
+        ['b:1', 1],
+      ]),
+    ).toBeNull();
+    expect(
+      divided(
+        [
+          ['a:1', 2],
+          ['a:1', 2],
+          ['b:1', 2],
+        ],
+        true,
+      ),
+    ).toBeNull();
+    expect(
+      divided([
+        ['a:1', 2],
+        ['a:1', 2],
+        ['a:1', 2],
+      ]),
+    ).toBeNull();
   });
 });
 
@@ -145,11 +271,17 @@ describe('in a cluster', () => {
 
   test('no majority of the primaries is left', () => {
     const report = run(clusterChaos, [stop('n1'), stop('n2')]);
-    expect(stall(report)?.detail).toContain('1 of 3 primaries with slots is left, and 2 must agree: n1 was stopped by hand');
+    expect(stall(report)?.detail).toContain(
+      '1 of 3 primaries with slots is left, and 2 must agree: n1 was stopped by hand',
+    );
   });
 
-  const withLine = (...line: readonly string[]) => (topology: Topology): Topology => (
-    { ...topology, processes: topology.processes.map((process) => ({ ...process, directives: [...process.directives, line] })) });
+  const withLine =
+    (...line: readonly string[]) =>
+    (topology: Topology): Topology => ({
+      ...topology,
+      processes: topology.processes.map((process) => ({ ...process, directives: [...process.directives, line] })),
+    });
 
   test('a primary takes no writes without its replica, and that is dead', () => {
     const report = run(clusterChaos, [stop('n5')], [], withLine('min-replicas-to-write', '1'));

@@ -12,16 +12,27 @@ import { phrase } from '../../../../../sim/text/phrase.ts';
 const ASYNCHRONOUS = 'rule.asynchronous';
 const DIED = 'rule.memoryOnly';
 
-const step = (event: number, rule: LossRule): LossStep => ({ node: 'n1', event, at: micros(1000), what: phrase('step.kill'), rule });
+const step = (event: number, rule: LossRule): LossStep => ({
+  node: 'n1',
+  event,
+  at: micros(1000),
+  what: phrase('step.kill'),
+  rule,
+});
 const explanation = (...chain: LossStep[]): Explanation => ({ permitted: true, cause: phrase('cause.died'), chain });
 const replaced = explanation(step(50, DIED), step(60, ASYNCHRONOUS));
 const died = explanation(step(50, DIED));
 
 /** Accepted in event 30; with WAIT 2 and its answer. */
 const write = (waitedFor = 0): WriteRecord =>
-  ({ executedIn: 30 as CauseId, operation: { waitReplicas: waitedFor, acknowledgedBy: waitedFor } }) as unknown as WriteRecord;
+  ({
+    executedIn: 30 as CauseId,
+    operation: { waitReplicas: waitedFor, acknowledgedBy: waitedFor },
+  }) as unknown as WriteRecord;
 
-const violated = (name: string, event: number): Parameters<typeof doubtsOf>[0] => [{ name, verdict: 'violated', detail: 'x', event: event as CauseId, events: new Set([event as CauseId]) }];
+const violated = (name: string, event: number): Parameters<typeof doubtsOf>[0] => [
+  { name, verdict: 'violated', detail: 'x', event: event as CauseId, events: new Set([event as CauseId]) },
+];
 const permitted = (name: string, event: number, given: Explanation, of: WriteRecord = write()): boolean =>
   doubted(given, of, doubtsOf(violated(name, event))).permitted;
 
@@ -35,7 +46,8 @@ describe('positions: every step since the violation', () => {
     expect(permitted('history-prefix', 50, died)).toBe(false);
   });
   test('before it, it does', () => expect(permitted('history-prefix', 61, replaced)).toBe(true));
-  test('the end of the run is after it', () => expect(permitted('history-prefix', 61, explanation(step(0, DIED)))).toBe(false));
+  test('the end of the run is after it', () =>
+    expect(permitted('history-prefix', 61, explanation(step(0, DIED)))).toBe(false));
 });
 
 describe('promotions: what was lost because a primary was replaced since', () => {
@@ -57,7 +69,8 @@ describe('acceptance: writes that should have been refused', () => {
 });
 
 describe('waits: what WAIT said', () => {
-  test('explains nothing of what it acknowledged', () => expect(permitted('wait-counts-replicas', 50, died, write(2))).toBe(false));
+  test('explains nothing of what it acknowledged', () =>
+    expect(permitted('wait-counts-replicas', 50, died, write(2))).toBe(false));
   test('of other writes, or of what was lost before, it does', () => {
     expect(permitted('wait-counts-replicas', 50, died)).toBe(true);
     expect(permitted('wait-counts-replicas', 51, died, write(2))).toBe(true);
@@ -66,10 +79,12 @@ describe('waits: what WAIT said', () => {
 
 test('every safety check of ours is about something', () => {
   const folder = new URL('../../../../../sim/check/', import.meta.url);
-  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts')).flatMap((file) => {
-    const text = readFileSync(new URL(file, folder), 'utf8');
-    return text.includes('readonly isSafety = true') ? [/readonly name = '([a-z-]+)'/.exec(text)?.[1] ?? file] : [];
-  });
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.ts'))
+    .flatMap((file) => {
+      const text = readFileSync(new URL(file, folder), 'utf8');
+      return text.includes('readonly isSafety = true') ? [/readonly name = '([a-z-]+)'/.exec(text)?.[1] ?? file] : [];
+    });
   expect(names.length).toBeGreaterThan(15);
   expect(names.filter((name) => doubtsOf(violated(name, 1)).length === 0)).toEqual([]);
 });

@@ -15,7 +15,12 @@ const evictedAt = (...places: readonly (readonly [typeof A, number])[]): Evictio
   tree.add(history('promotion', B, 100, A));
   const evictions = new Evictions(tree);
   for (const [id, offset] of places) {
-    evictions.note(view('n1'), { kind: 'evicted', id, offset: replOffset(offset), database: 0, key: KEY, role: 'primary' }, causeId(offset), micros(offset));
+    evictions.note(
+      view('n1'),
+      { kind: 'evicted', id, offset: replOffset(offset), database: 0, key: KEY, role: 'primary' },
+      causeId(offset),
+      micros(offset),
+    );
   }
   return evictions;
 };
@@ -23,7 +28,8 @@ const evictedAt = (...places: readonly (readonly [typeof A, number])[]): Evictio
 describe('the first eviction behind a write', () => {
   test('counts where the history has come that far, in whatever part of it', () => {
     const evictions = evictedAt([A, 40], [A, 90], [A, 130], [B, 120]);
-    const first = (since: number, id: typeof A, offset: number): number | undefined => evictions.first(KEY, { id: A, offset: since }, { id, offset })?.offset;
+    const first = (since: number, id: typeof A, offset: number): number | undefined =>
+      evictions.first(KEY, { id: A, offset: since }, { id, offset })?.offset;
     expect(first(10, A, 50)).toBe(40);
     expect(first(10, A, 39)).toBeUndefined();
     expect(first(40, A, 200)).toBe(90);
@@ -35,17 +41,31 @@ describe('the first eviction behind a write', () => {
   });
 
   test('is the one that a search one after the other finds', () => {
-    fc.assert(fc.property(fc.uniqueArray(fc.integer({ min: 1, max: 100 })), fc.integer({ min: 0, max: 100 }), fc.integer({ min: 0, max: 100 }), (offsets, since, at) => {
-      const sorted = offsets.toSorted((left, right) => left - right);
-      const evictions = evictedAt(...sorted.map((offset) => [A, offset] as const));
-      expect(evictions.first(KEY, { id: A, offset: since }, { id: A, offset: at })?.offset).toBe(sorted.find((offset) => offset > since && offset <= at));
-    }));
+    fc.assert(
+      fc.property(
+        fc.uniqueArray(fc.integer({ min: 1, max: 100 })),
+        fc.integer({ min: 0, max: 100 }),
+        fc.integer({ min: 0, max: 100 }),
+        (offsets, since, at) => {
+          const sorted = offsets.toSorted((left, right) => left - right);
+          const evictions = evictedAt(...sorted.map((offset) => [A, offset] as const));
+          expect(evictions.first(KEY, { id: A, offset: since }, { id: A, offset: at })?.offset).toBe(
+            sorted.find((offset) => offset > since && offset <= at),
+          );
+        },
+      ),
+    );
   });
 
   test('does not count what the last read itself drives out', () => {
     const evictions = evictedAt();
     evictions.lastReadBegins();
-    evictions.note(view('n1'), { kind: 'evicted', id: A, offset: replOffset(50), database: 0, key: KEY, role: 'primary' }, causeId(1), micros(1));
+    evictions.note(
+      view('n1'),
+      { kind: 'evicted', id: A, offset: replOffset(50), database: 0, key: KEY, role: 'primary' },
+      causeId(1),
+      micros(1),
+    );
     expect(evictions.first(KEY, { id: A, offset: 10 }, { id: A, offset: 60 })).toBeNull();
     expect([...evictions.byLastRead]).toEqual([KEY]);
   });

@@ -1,6 +1,14 @@
 /** Keys that go from one shard to another: what a position holds of them, and why a write that was moved is gone. */
 import { describe, expect, test } from 'vitest';
-import { type Bytes, type MovedNote, type WriteNote, bytes, causeId, micros, replOffset } from '../../../../../engine/index.ts';
+import {
+  type Bytes,
+  type MovedNote,
+  type WriteNote,
+  bytes,
+  causeId,
+  micros,
+  replOffset,
+} from '../../../../../engine/index.ts';
 import type { FinalState } from '../../../../../sim/check/check.ts';
 import { HistoryTree } from '../../../../../sim/check/views/historyTree.ts';
 import { Ledger } from '../../../../../sim/check/ledger/ledger.ts';
@@ -16,10 +24,16 @@ const BY_CLIENT = { address: bytes('10.1.0.1'), port: 1, request: 1 };
 const KEY: Bytes = bytes('k');
 const D: Bytes = bytes('d'.repeat(40));
 
-/** Two shards: `source` with its replica in history A, `target` with its replica in history B. Events are numbered by their call. */
+/**
+ * Two shards: `source` with its replica in history A, `target` with its replica in history B. Events are numbered by
+ * their call.
+ */
 class Story {
   readonly views: Readonly<Record<'source' | 'sourceReplica' | 'target' | 'targetReplica', NodeView>> = {
-    source: view('source'), sourceReplica: view('sourceReplica'), target: view('target'), targetReplica: view('targetReplica'),
+    source: view('source'),
+    sourceReplica: view('sourceReplica'),
+    target: view('target'),
+    targetReplica: view('targetReplica'),
   };
   private readonly tree = new HistoryTree();
   private readonly clients = new History();
@@ -28,7 +42,10 @@ class Story {
   private written = 0;
 
   constructor() {
-    for (const [name, id] of [['source', A], ['target', B]] as const) {
+    for (const [name, id] of [
+      ['source', A],
+      ['target', B],
+    ] as const) {
       this.note(name, history('start', id, 0));
       this.views[name].role = 'primary';
       this.note(`${name}Replica`, history('full-sync', id, 0));
@@ -54,7 +71,14 @@ class Story {
     const token = bytes(`C1:${this.written++}`);
     const operation = this.clients.invoke('C1', 'setAdd', KEY, token, micros(this.event * 1000), causeId(0));
     this.at(id, offset, name);
-    const note: WriteNote = { kind: 'write', id, offset: replOffset(offset), database: 0, ...BY_CLIENT, argv: [bytes('SADD'), KEY, token] };
+    const note: WriteNote = {
+      kind: 'write',
+      id,
+      offset: replOffset(offset),
+      database: 0,
+      ...BY_CLIENT,
+      argv: [bytes('SADD'), KEY, token],
+    };
     this.note(name, note);
     if (isReplicated) this.at(id, offset, `${name}Replica`);
     this.clients.complete(operation, 'ok', micros(this.event * 1000), causeId(this.event));
@@ -74,17 +98,38 @@ class Story {
     this.moved(name, 'dropped', id, offset);
   }
 
-  private moved(name: keyof Story['views'], stage: MovedNote['stage'], id: Bytes, offset: number, checksum = 'checksum'): void {
+  private moved(
+    name: keyof Story['views'],
+    stage: MovedNote['stage'],
+    id: Bytes,
+    offset: number,
+    checksum = 'checksum',
+  ): void {
     this.note(name, {
-      kind: 'moved', stage, id, offset: replOffset(offset), keys: [KEY], checksums: stage === 'sent' ? [bytes(checksum)] : [],
+      kind: 'moved',
+      stage,
+      id,
+      offset: replOffset(offset),
+      keys: [KEY],
+      checksums: stage === 'sent' ? [bytes(checksum)] : [],
       target: bytes('target:6379'),
     });
   }
 
-  restored(name: keyof Story['views'], id: Bytes, offset: number, checksum = 'checksum', ...options: readonly string[]): void {
+  restored(
+    name: keyof Story['views'],
+    id: Bytes,
+    offset: number,
+    checksum = 'checksum',
+    ...options: readonly string[]
+  ): void {
     this.at(id, offset, name);
     this.note(name, {
-      kind: 'write', id, offset: replOffset(offset), database: 0, ...BY_CLIENT,
+      kind: 'write',
+      id,
+      offset: replOffset(offset),
+      database: 0,
+      ...BY_CLIENT,
       argv: ['RESTORE-ASKING', 'k', '0', `value and ${checksum}`, ...options].map(bytes),
     });
   }
@@ -114,8 +159,13 @@ class Story {
   /** What became of the writes, when this node serves the key. */
   report(serving: keyof Story['views']): LedgerReport {
     const state: FinalState = {
-      tree: this.tree, views: Object.values(this.views), serving: servedByRanges(new Map([[KEY, this.views[serving]]]), () => null),
-      now: micros(1_000_000), sentinels: [], clusterNodes: [{}] as unknown as FinalState['clusterNodes'], settledFrom: micros(0),
+      tree: this.tree,
+      views: Object.values(this.views),
+      serving: servedByRanges(new Map([[KEY, this.views[serving]]]), () => null),
+      now: micros(1_000_000),
+      sentinels: [],
+      clusterNodes: [{}] as unknown as FinalState['clusterNodes'],
+      settledFrom: micros(0),
     };
     return this.ledger.report(state, []);
   }
@@ -182,7 +232,7 @@ describe('what survives', () => {
     expect(story.surviving('target')).toEqual(['C1:0']);
   });
 
-  test('the target\'s replica has what it has replicated, and a promoted one keeps it', () => {
+  test("the target's replica has what it has replicated, and a promoted one keeps it", () => {
     const story = written();
     story.move();
     expect(story.surviving('targetReplica')).toEqual(['C1:0']);
@@ -214,7 +264,9 @@ describe('why it is lost', () => {
     story.at(A, 120, 'sourceReplica');
     story.ends('target');
     story.promoted('targetReplica', D, 0, B);
-    expect(causes(story.report('targetReplica'))).toEqual([['migrated, then not yet replicated when its primary died and was replaced', true]]);
+    expect(causes(story.report('targetReplica'))).toEqual([
+      ['migrated, then not yet replicated when its primary died and was replaced', true],
+    ]);
   });
 
   test('a deletion without anybody who took the key is a bug', () => {
@@ -243,7 +295,7 @@ describe('why it is lost', () => {
     expect(story.report('target').bugs).toBe(1);
   });
 
-  test('the source\'s replica was promoted in the middle: what had been moved stays where it is', () => {
+  test("the source's replica was promoted in the middle: what had been moved stays where it is", () => {
     const story = written();
     story.move();
     story.write('target', B, 80);
@@ -256,7 +308,10 @@ describe('why it is lost', () => {
   });
 
   test('overwritten by a MIGRATE with REPLACE; without REPLACE that is a bug', () => {
-    for (const [options, expected] of [[['REPLACE'], true], [[], false]] as const) {
+    for (const [options, expected] of [
+      [['REPLACE'], true],
+      [[], false],
+    ] as const) {
       const story = written();
       story.sent('source', A, 100);
       story.write('target', B, 40);
@@ -271,12 +326,16 @@ describe('why it is lost', () => {
     const story = written();
     story.dropped('source', A, 120);
     story.at(A, 120, 'sourceReplica');
-    expect(causes(story.report('target'))).toEqual([['deleted by its holder, which heard of a newer owner of the slot', true]]);
+    expect(causes(story.report('target'))).toEqual([
+      ['deleted by its holder, which heard of a newer owner of the slot', true],
+    ]);
   });
 
   test('the last write before that is deleted with them, though the stream stands where it stood', () => {
     const story = written();
     story.dropped('source', A, 100);
-    expect(causes(story.report('target'))).toEqual([['deleted by its holder, which heard of a newer owner of the slot', true]]);
+    expect(causes(story.report('target'))).toEqual([
+      ['deleted by its holder, which heard of a newer owner of the slot', true],
+    ]);
   });
 });

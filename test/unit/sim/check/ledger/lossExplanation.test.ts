@@ -21,7 +21,9 @@ class Story {
   readonly log = new PositionLog();
   readonly evictions = new Evictions(this.tree);
   readonly views: Readonly<Record<'primary' | 'first' | 'second', NodeView>> = {
-    primary: view('primary'), first: view('first'), second: view('second'),
+    primary: view('primary'),
+    first: view('first'),
+    second: view('second'),
   };
   sentinels: readonly SentinelView[] = [];
   /** The event in which the write was executed. */
@@ -61,12 +63,28 @@ class Story {
   explain(serving: keyof Story['views'], ...holders: readonly (keyof Story['views'])[]): ReturnType<typeof reportLoss> {
     const { tree, evictions } = this;
     const state: FinalState = {
-      tree: this.tree, views: Object.values(this.views), serving: servedByOne(this.views[serving]), now: micros(1_000_000),
-      sentinels: this.sentinels, clusterNodes: [], settledFrom: micros(0),
+      tree: this.tree,
+      views: Object.values(this.views),
+      serving: servedByOne(this.views[serving]),
+      now: micros(1_000_000),
+      sentinels: this.sentinels,
+      clusterNodes: [],
+      settledFrom: micros(0),
     };
-    const write = { operation: { key: bytes('k') }, id: A, offset: 100, executedBy: this.views.primary, executedIn: causeId(this.executedIn), executedAt: micros(this.executedIn * 1000), holders:
-      holders.map((name) => this.views[name]) } as unknown as WriteRecord;
-    return reportLoss(explainLoss(new Loss(write, { positions: this.log, tree, moves: new KeyMoves(tree, evictions), evictions }, state)));
+    const write = {
+      operation: { key: bytes('k') },
+      id: A,
+      offset: 100,
+      executedBy: this.views.primary,
+      executedIn: causeId(this.executedIn),
+      executedAt: micros(this.executedIn * 1000),
+      holders: holders.map((name) => this.views[name]),
+    } as unknown as WriteRecord;
+    return reportLoss(
+      explainLoss(
+        new Loss(write, { positions: this.log, tree, moves: new KeyMoves(tree, evictions), evictions }, state),
+      ),
+    );
   }
 }
 
@@ -87,8 +105,16 @@ describe('permitted', () => {
     const { permitted, cause, chain } = story.explain('first', 'primary');
     expect({ permitted, cause }).toEqual({ permitted: true, cause: 'not yet replicated when its primary died' });
     expect(chain.map(({ node, what, rule }) => [node, what, rule])).toEqual([
-      ['primary', 'its machine lost power', 'memory is gone with its process, and no snapshot on its disk held the write'],
-      ['first', 'promoted at offset 50; the write ends at 100', 'replication is asynchronous: a replica is promoted with what it has'],
+      [
+        'primary',
+        'its machine lost power',
+        'memory is gone with its process, and no snapshot on its disk held the write',
+      ],
+      [
+        'first',
+        'promoted at offset 50; the write ends at 100',
+        'replication is asynchronous: a replica is promoted with what it has',
+      ],
     ]);
   });
 
@@ -100,7 +126,9 @@ describe('permitted', () => {
     const { permitted, chain } = story.explain('first', 'primary');
     expect(permitted).toBe(true);
     expect(chain[0]).toMatchObject({
-      what: 'it was killed; its snapshot held the write', rule: 'its disk held the write, but it does not run again' });
+      what: 'it was killed; its snapshot held the write',
+      rule: 'its disk held the write, but it does not run again',
+    });
   });
 
   test('a later snapshot without it took the place of the one that held it', () => {
@@ -118,7 +146,9 @@ describe('permitted', () => {
     story.note('first', history('promotion', B, 50, A));
     story.note('primary', history('full-sync', B, 70, A));
     expect(story.explain('first', 'primary')).toMatchObject({
-      permitted: true, cause: 'accepted by an isolated primary and discarded at resynchronisation' });
+      permitted: true,
+      cause: 'accepted by an isolated primary and discarded at resynchronisation',
+    });
   });
 
   test('replicated, then discarded with a primary that came back empty', () => {
@@ -127,7 +157,9 @@ describe('permitted', () => {
     story.starts('primary', history('start', C, 0));
     story.note('first', history('full-sync', C, 0, A));
     expect(story.explain('primary', 'primary', 'first')).toMatchObject({
-      permitted: true, cause: 'replicated, then discarded: the replicas resynchronised with a primary that did not have it' });
+      permitted: true,
+      cause: 'replicated, then discarded: the replicas resynchronised with a primary that did not have it',
+    });
   });
 
   test('replicated only after it was acknowledged, then discarded the same way', () => {
@@ -137,7 +169,9 @@ describe('permitted', () => {
     story.starts('primary', history('start', C, 0));
     story.note('first', history('full-sync', C, 0, A));
     expect(story.explain('primary', 'primary')).toMatchObject({
-      permitted: true, cause: 'replicated, then discarded: the replicas resynchronised with a primary that did not have it' });
+      permitted: true,
+      cause: 'replicated, then discarded: the replicas resynchronised with a primary that did not have it',
+    });
   });
 
   test('still held by a primary that clients are not sent to', () => {
@@ -156,7 +190,9 @@ describe('permitted', () => {
     story.note('first', { kind: 'role', role: 'replica', primary: null, because: [] });
     story.note('first', { kind: 'sync', state: 'connect', detail: '', because: [] });
     expect(story.explain('second', 'primary', 'first')).toMatchObject({
-      permitted: true, cause: 'held by replicas that were not the ones to serve' });
+      permitted: true,
+      cause: 'held by replicas that were not the ones to serve',
+    });
   });
 });
 
@@ -216,9 +252,16 @@ describe('where sentinels replace primaries', () => {
   };
 
   test.each([
-    ['after', 'not yet replicated when its primary died and was replaced', 'replication is asynchronous: a replica is promoted with what it has'],
-    ['before', 'accepted by a primary that had been replaced already, and that then died',
-      'a primary that was replaced goes on accepting writes until a sentinel reaches it and makes it a replica'],
+    [
+      'after',
+      'not yet replicated when its primary died and was replaced',
+      'replication is asynchronous: a replica is promoted with what it has',
+    ],
+    [
+      'before',
+      'accepted by a primary that had been replaced already, and that then died',
+      'a primary that was replaced goes on accepting writes until a sentinel reaches it and makes it a replica',
+    ],
   ] as const)('its primary died, replaced %s the write', (when, cause, rule) => {
     const story = replaced(when);
     story.at('primary', 'primary', A, 101);

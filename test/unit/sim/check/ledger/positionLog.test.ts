@@ -19,7 +19,15 @@ test('a change keeps where the node stood before, advances included', () => {
   log.ended(node, 'kill', causeId(6), micros(50));
   expect(log.changes(node)).toMatchObject([
     { event: 1, at: 10, what: { kind: 'history', reason: 'start' }, fromId: null, fromOffset: 0, toId: A, toOffset: 0 },
-    { event: 5, at: 40, what: { kind: 'history', reason: 'full-sync' }, fromId: A, fromOffset: 80, toId: B, toOffset: 7 },
+    {
+      event: 5,
+      at: 40,
+      what: { kind: 'history', reason: 'full-sync' },
+      fromId: A,
+      fromOffset: 80,
+      toId: B,
+      toOffset: 7,
+    },
     { event: 6, at: 50, what: { kind: 'ended', how: 'kill' }, fromId: B, fromOffset: 7, toId: null, toOffset: 0 },
   ]);
 });

@@ -72,7 +72,10 @@ describe('HistoryTree', () => {
     const tree = new HistoryTree();
     tree.add(history('start', A, 0));
     tree.add(history('promotion', B, 100, A));
-    expect(tree.parts(B, 150, { id: A, offset: 40 })).toEqual([{ id: B, after: 100, upTo: 150 }, { id: A, after: 40, upTo: 100 }]);
+    expect(tree.parts(B, 150, { id: A, offset: 40 })).toEqual([
+      { id: B, after: 100, upTo: 150 },
+      { id: A, after: 40, upTo: 100 },
+    ]);
     expect(tree.parts(B, 150, { id: B, offset: 120 })).toEqual([{ id: B, after: 120, upTo: 150 }]);
     expect(tree.parts(B, 150, { id: A, offset: 101 })).toEqual([]);
     expect(tree.parts(B, 150, { id: C, offset: 1 })).toEqual([]);

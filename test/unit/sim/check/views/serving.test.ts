@@ -18,7 +18,13 @@ describe('serving', () => {
   const below = node('below', 'replica', 'replica');
   const all = [first, second, replica, below];
   const serving = servedByRanges(
-    new Map([[bytes('b'), second], [bytes('a'), first], [bytes('c'), second]]), (place) => all.find(({ name }) => name === place) ?? null);
+    new Map([
+      [bytes('b'), second],
+      [bytes('a'), first],
+      [bytes('c'), second],
+    ]),
+    (place) => all.find(({ name }) => name === place) ?? null,
+  );
 
   test('nobody serves anything', () => {
     expect(NOBODY_SERVES.primaries).toEqual([]);

@@ -1,6 +1,19 @@
-/** The client of a cluster against small servers that answer what they are told to: redirections, retries, connections that go. */
+/**
+ * The client of a cluster against small servers that answer what they are told to: redirections, retries, connections
+ * that go.
+ */
 import { describe, expect, test } from 'vitest';
-import { type Bytes, ErrorReply, type Host, type Reply, SLOTS, Status, bytes, error, keySlot } from '../../../../../engine/index.ts';
+import {
+  type Bytes,
+  ErrorReply,
+  type Host,
+  type Reply,
+  SLOTS,
+  Status,
+  bytes,
+  error,
+  keySlot,
+} from '../../../../../engine/index.ts';
 import { OK } from '../../../../../engine/protocol/reply.ts';
 import { CLUSTER_RETRY_MS, CLUSTER_TRIES_MAX, ClusterClient } from '../../../../../sim/client/cluster/clusterClient.ts';
 import type { SimProcess } from '../../../../../sim/machine/simProcess.ts';
@@ -29,11 +42,12 @@ const address = (server: FakeServer): string => `${server.process.machine.addres
 const setUp = (): Setup => {
   const world = makeWorld(1);
   const says: Setup['says'] = new Map();
-  const make = (name: string): FakeServer => serve(world, name, (argv) => {
-    if (argv[0] !== 'CLUSTER') return (says.get(name) ?? ((): Reply => OK))(argv);
-    const { owner } = setup;
-    return owner === null ? [] : [[0, SLOTS - 1, [owner.process.machine.address, PORT, bytes('id')]]];
-  });
+  const make = (name: string): FakeServer =>
+    serve(world, name, (argv) => {
+      if (argv[0] !== 'CLUSTER') return (says.get(name) ?? ((): Reply => OK))(argv);
+      const { owner } = setup;
+      return owner === null ? [] : [[0, SLOTS - 1, [owner.process.machine.address, PORT, bytes('id')]]];
+    });
   const a = make('a');
   const b = make('b');
   let made: ClusterClient | null = null;
@@ -41,14 +55,23 @@ const setUp = (): Setup => {
     made = new ClusterClient(host, [a.place, b.place], undefined, CONNECT_TIMEOUT_MS, {});
     made.open();
   });
-  const act = (what: (client: ClusterClient) => void): void => process.submit(() => what(must(made as ClusterClient | null)));
+  const act = (what: (client: ClusterClient) => void): void =>
+    process.submit(() => what(must(made as ClusterClient | null)));
   const setup: Setup = {
-    world, a, b, process, says, owner: a, act,
+    world,
+    a,
+    b,
+    process,
+    says,
+    owner: a,
+    act,
     send: (word = 'SET') => {
       const answers: (string | undefined)[] = [];
-      act((client) => client.send([bytes(word), KEY, bytes('v')], (reply) => {
-        answers.push(reply instanceof Status || reply instanceof ErrorReply ? reply.text : undefined);
-      }));
+      act((client) =>
+        client.send([bytes(word), KEY, bytes('v')], (reply) => {
+          answers.push(reply instanceof Status || reply instanceof ErrorReply ? reply.text : undefined);
+        }),
+      );
       return answers;
     },
   };
@@ -86,8 +109,11 @@ describe('a client of a cluster', () => {
     world.run(0.5);
     answers.push(send());
     world.run(0.5);
-    expect([answers, writes(a), writes(b)]).toEqual(
-      [[['OK'], ['OK']], ['SET k v', 'SET k v'], ['ASKING', 'SET k v', 'ASKING', 'SET k v']]);
+    expect([answers, writes(a), writes(b)]).toEqual([
+      [['OK'], ['OK']],
+      ['SET k v', 'SET k v'],
+      ['ASKING', 'SET k v', 'ASKING', 'SET k v'],
+    ]);
   });
 
   test('tries again what is refused for the moment, so often and no more', () => {
@@ -152,9 +178,10 @@ describe('a client of a cluster', () => {
     const setup = setUp();
     const { world, act } = setup;
     let isOpen: boolean | null = null;
-    const look = (): void => act((client) => {
-      isOpen = client.isOpen;
-    });
+    const look = (): void =>
+      act((client) => {
+        isOpen = client.isOpen;
+      });
     setup.owner = null;
     act((client) => {
       client.close('again');
@@ -177,12 +204,17 @@ describe('what is sent behind a request', () => {
   const sendBoth = ({ act }: Setup): unknown[] => {
     const answers: unknown[] = [];
     act((client) => {
-      client.send([bytes('SET'), KEY, bytes('v')], (reply) => answers.push(reply instanceof ErrorReply ? reply.text : 'write'));
+      client.send([bytes('SET'), KEY, bytes('v')], (reply) =>
+        answers.push(reply instanceof ErrorReply ? reply.text : 'write'),
+      );
       client.sendBehind([bytes('WAIT'), bytes('1'), bytes('0')], (reply) => answers.push(reply));
     });
     return answers;
   };
-  const waitSays = (count: number, other: Reply) => (argv: readonly Bytes[]): Reply => (argv[0] === 'WAIT' ? count : other);
+  const waitSays =
+    (count: number, other: Reply) =>
+    (argv: readonly Bytes[]): Reply =>
+      argv[0] === 'WAIT' ? count : other;
 
   test('goes to the node that takes the request, over the same connection, and its answer there alone is told', () => {
     const setup = setUp();
@@ -191,7 +223,11 @@ describe('what is sent behind a request', () => {
     says.set('b', waitSays(2, OK));
     const answers = sendBoth(setup);
     world.run(0.5);
-    expect([answers, writes(a), writes(b)]).toEqual([['write', 2], ['SET k v', 'WAIT 1 0'], ['SET k v', 'WAIT 1 0']]);
+    expect([answers, writes(a), writes(b)]).toEqual([
+      ['write', 2],
+      ['SET k v', 'WAIT 1 0'],
+      ['SET k v', 'WAIT 1 0'],
+    ]);
   });
 
   test('waits with its request for a connection that is not open yet', () => {
@@ -199,7 +235,10 @@ describe('what is sent behind a request', () => {
     setup.says.set('a', waitSays(1, OK));
     const answers = sendBoth(setup);
     setup.world.run(0.3);
-    expect([answers, writes(setup.a)]).toEqual([['write', 1], ['SET k v', 'WAIT 1 0']]);
+    expect([answers, writes(setup.a)]).toEqual([
+      ['write', 1],
+      ['SET k v', 'WAIT 1 0'],
+    ]);
   });
 
   test('says nothing for a request that was refused', () => {

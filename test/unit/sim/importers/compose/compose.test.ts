@@ -11,10 +11,15 @@ import { refusalOf } from '../../topology/refusalOf.ts';
 const seed = (name: string): string =>
   readFileSync(new URL(`../../../../../scenarios/seeds/${name}`, import.meta.url), 'utf8');
 
-const redis = (name: string, lines: readonly string[], environment: readonly string[] = []): string => [
-  `  ${name}:`, '    image: bitnami/redis:7.2', ...lines.map((line) => `    ${line}`),
-  '    environment:', '      - ALLOW_EMPTY_PASSWORD=yes', ...environment.map((line) => `      - ${line}`),
-].join('\n');
+const redis = (name: string, lines: readonly string[], environment: readonly string[] = []): string =>
+  [
+    `  ${name}:`,
+    '    image: bitnami/redis:7.2',
+    ...lines.map((line) => `    ${line}`),
+    '    environment:',
+    '      - ALLOW_EMPTY_PASSWORD=yes',
+    ...environment.map((line) => `      - ${line}`),
+  ].join('\n');
 
 const compose = (...services: readonly string[]): string => `services:\n${services.join('\n')}\n`;
 
@@ -27,32 +32,48 @@ const messageOf = (text: string): string => refusalOf(() => load(text));
 
 /** The image turns it on. */
 /** As the image has it by itself. */
-const SAVED = [['appendonly', 'yes'], ['save', '']];
+const SAVED = [
+  ['appendonly', 'yes'],
+  ['save', ''],
+];
 const AOF = ['appendonly', 'yes'];
 
 describe('a Compose file', () => {
   test('the seed of the main job: one primary, two replicas, the host inferred with a warning', () => {
-    const topology = importDeployment([{ file: 'replication.compose.yaml', text: seed('replication.compose.yaml') }], noOtherFiles);
+    const topology = importDeployment(
+      [{ file: 'replication.compose.yaml', text: seed('replication.compose.yaml') }],
+      noOtherFiles,
+    );
     expect(topology.processes.map(({ name, directives }) => [name, directives])).toEqual([
       ['redis-main', [...SAVED]],
       ['redis-replica-1', [...SAVED, ['replicaof', 'redis-main', '6379']]],
       ['redis-replica-2', [...SAVED, ['replicaof', 'redis-main', '6379']]],
     ]);
-    expect(topology.machines.map(({ address, zone }) => `${address} ${zone}`)).toEqual(
-      ['10.0.0.1 zone-a', '10.0.0.2 zone-a', '10.0.0.3 zone-a']);
+    expect(topology.machines.map(({ address, zone }) => `${address} ${zone}`)).toEqual([
+      '10.0.0.1 zone-a',
+      '10.0.0.2 zone-a',
+      '10.0.0.3 zone-a',
+    ]);
     expect(topology.processes[1]?.aliases).toEqual(['redis-replica']);
     expect(topology.warnings).toEqual([
-      expect.stringContaining('replication.compose.yaml:13: services.redis-replica.environment.REDIS_MASTER_HOST: is missing'),
+      expect.stringContaining(
+        'replication.compose.yaml:13: services.redis-replica.environment.REDIS_MASTER_HOST: is missing',
+      ),
     ]);
   });
 
   test('a lone node', () => {
-    const topology = importDeployment([{ file: 'standalone.compose.yaml', text: seed('standalone.compose.yaml') }], noOtherFiles);
+    const topology = importDeployment(
+      [{ file: 'standalone.compose.yaml', text: seed('standalone.compose.yaml') }],
+      noOtherFiles,
+    );
     expect(topology.processes.map(({ name }) => name)).toEqual(['redis']);
   });
 
   test.each(['main', 'master', 'Master', 'primary'])('%s is a primary', (mode) => {
-    expect(load(compose(redis('a', [], [`REDIS_REPLICATION_MODE=${mode}`]))).processes[0]?.directives).toEqual([...SAVED]);
+    expect(load(compose(redis('a', [], [`REDIS_REPLICATION_MODE=${mode}`]))).processes[0]?.directives).toEqual([
+      ...SAVED,
+    ]);
   });
 
   test.each(['Secondary', 'slave', 'replica', 'SLAVE'])('%s is a replica', (mode) => {
@@ -77,8 +98,17 @@ services:
 volumes: { data: }
 `);
     expect(topology.processes[0]).toMatchObject({
-      port: 7000, restart: 'on-failure', restartsMax: 3, persistentData: true,
-      directives: [['port', '7000'], ['save', ''], ['replica-announce-port', '6379'], ['repl-backlog-size', '16384'], ['repl-timeout', '30']],
+      port: 7000,
+      restart: 'on-failure',
+      restartsMax: 3,
+      persistentData: true,
+      directives: [
+        ['port', '7000'],
+        ['save', ''],
+        ['replica-announce-port', '6379'],
+        ['repl-backlog-size', '16384'],
+        ['repl-timeout', '30'],
+      ],
     });
     expect(topology.machines[0]?.zone).toBe('zone-b');
     expect(topology.warnings).toEqual([
@@ -102,16 +132,39 @@ services:
   });
 
   test('passwords, save points and what is announced', () => {
-    const topology = load(compose(
-      redis('redis-main', [], ['REDIS_REPLICATION_MODE=master', 'REDIS_PASSWORD=geheim', 'REDIS_RDB_POLICY=900#1 60#5']),
-      redis('redis-replica', [], [
-        'REDIS_REPLICATION_MODE=slave', 'REDIS_MASTER_HOST=redis-main', 'REDIS_MASTER_PASSWORD=geheim', 'REDIS_PASSWORD=other',
-        'REDIS_RDB_POLICY_DISABLED=yes', 'REDIS_REPLICA_IP=replica.example', 'REDIS_REPLICA_PORT=16379']),
-    ));
+    const topology = load(
+      compose(
+        redis(
+          'redis-main',
+          [],
+          ['REDIS_REPLICATION_MODE=master', 'REDIS_PASSWORD=geheim', 'REDIS_RDB_POLICY=900#1 60#5'],
+        ),
+        redis(
+          'redis-replica',
+          [],
+          [
+            'REDIS_REPLICATION_MODE=slave',
+            'REDIS_MASTER_HOST=redis-main',
+            'REDIS_MASTER_PASSWORD=geheim',
+            'REDIS_PASSWORD=other',
+            'REDIS_RDB_POLICY_DISABLED=yes',
+            'REDIS_REPLICA_IP=replica.example',
+            'REDIS_REPLICA_PORT=16379',
+          ],
+        ),
+      ),
+    );
     expect(topology.processes.map(({ directives }) => directives)).toEqual([
       [AOF, ['save', '900', '1'], ['save', '60', '5'], ['requirepass', 'geheim'], ['masterauth', 'geheim']],
-      [AOF, ['save', ''], ['requirepass', 'other'], ['masterauth', 'geheim'], ['replica-announce-ip', 'replica.example'],
-        ['replica-announce-port', '16379'], ['replicaof', 'redis-main', '6379']],
+      [
+        AOF,
+        ['save', ''],
+        ['requirepass', 'other'],
+        ['masterauth', 'geheim'],
+        ['replica-announce-ip', 'replica.example'],
+        ['replica-announce-port', '16379'],
+        ['replicaof', 'redis-main', '6379'],
+      ],
     ]);
     expect(topology.processes.map(passwordOf)).toEqual(['geheim', 'other']);
   });
@@ -125,8 +178,9 @@ services:
 
   test('unknown keys are named once', () => {
     const topology = load(compose(redis('a', ['frobnicate: 1', 'healthcheck: {}', 'mem_swappiness: 2'])));
-    expect(topology.warnings.filter((warning) => warning.includes('ignored'))).toEqual(
-      ['a.yaml:4: services.a: ignored: frobnicate, mem_swappiness']);
+    expect(topology.warnings.filter((warning) => warning.includes('ignored'))).toEqual([
+      'a.yaml:4: services.a: ignored: frobnicate, mem_swappiness',
+    ]);
   });
 
   test.each<[string, string, RegExp]>([
@@ -134,50 +188,119 @@ services:
     ['no services', 'version: "3"', /^a\.yaml:1: services: is missing$/],
     ['broken YAML', 'services: [', /^a\.yaml:1: YAML: /],
     ['a duplicate key', `${compose(MAIN)}services: {}`, /services: is given twice$/],
-    ['another server of that kind', 'services:\n  db:\n    image: eqalpha/keydb\n', /^a\.yaml:3: services\.db\.image: 'eqalpha\/keydb' is not known/],
+    [
+      'another server of that kind',
+      'services:\n  db:\n    image: eqalpha/keydb\n',
+      /^a\.yaml:3: services\.db\.image: 'eqalpha\/keydb' is not known/,
+    ],
     ['no image', 'services:\n  db: {}\n', /^a\.yaml:1: services: have no container of Redis or Valkey/],
-    ['a build', compose(redis('a', ['build: .'])), /^a\.yaml:4: services\.a\.build: is built from sources: what it runs is not in this file$/],
-    ['a password in a file', compose(redis('a', [], ['REDIS_PASSWORD_FILE=/run/secret'])),
-      /REDIS_PASSWORD_FILE: '\/run\/secret' is mounted from nowhere in this file$/],
+    [
+      'a build',
+      compose(redis('a', ['build: .'])),
+      /^a\.yaml:4: services\.a\.build: is built from sources: what it runs is not in this file$/,
+    ],
+    [
+      'a password in a file',
+      compose(redis('a', [], ['REDIS_PASSWORD_FILE=/run/secret'])),
+      /REDIS_PASSWORD_FILE: '\/run\/secret' is mounted from nowhere in this file$/,
+    ],
     ['a password that no wire could tell', compose(redis('a', [], ['REDIS_PASSWORD=gehéim'])), /printable ASCII/],
-    ['a replica that does not know the password', compose(redis('redis-main', [], ['REDIS_PASSWORD=a']), REPLICA),
-      /^a\.yaml:7: services\.redis-replica\.environment\.REDIS_MASTER_PASSWORD: masterauth is missing, and redis-main wants a password$/],
-    ['a replica with a wrong password', compose(redis('redis-main', [], ['REDIS_PASSWORD=a']), `${REPLICA}
-      - REDIS_MASTER_PASSWORD=b`), /^a\.yaml:13: .*REDIS_MASTER_PASSWORD: is not the password of redis-main$/],
-    ['a password for a primary without one', compose(MAIN, `${REPLICA}
-      - REDIS_MASTER_PASSWORD=b`), /is given, but redis-main has no password$/],
+    [
+      'a replica that does not know the password',
+      compose(redis('redis-main', [], ['REDIS_PASSWORD=a']), REPLICA),
+      /^a\.yaml:7: services\.redis-replica\.environment\.REDIS_MASTER_PASSWORD: masterauth is missing, and redis-main wants a password$/,
+    ],
+    [
+      'a replica with a wrong password',
+      compose(
+        redis('redis-main', [], ['REDIS_PASSWORD=a']),
+        `${REPLICA}
+      - REDIS_MASTER_PASSWORD=b`,
+      ),
+      /^a\.yaml:13: .*REDIS_MASTER_PASSWORD: is not the password of redis-main$/,
+    ],
+    [
+      'a password for a primary without one',
+      compose(
+        MAIN,
+        `${REPLICA}
+      - REDIS_MASTER_PASSWORD=b`,
+      ),
+      /is given, but redis-main has no password$/,
+    ],
     ['a save point that is none', compose(redis('a', [], ['REDIS_RDB_POLICY=900'])), /'900' is not a save point/],
     ['no password and none allowed', 'services:\n  a: { image: bitnami/redis }\n', /refuses to start/],
     ['a mode that is none', compose(redis('a', [], ['REDIS_REPLICATION_MODE=boss'])), /'boss' is neither/],
-    ['a host without a mode', compose(MAIN, redis('b', [], ['REDIS_MASTER_HOST=redis-main'])), /REPLICATION_MODE is not$/],
-    ['an unknown host', compose(MAIN, redis('b', [], ['REDIS_REPLICATION_MODE=slave', 'REDIS_MASTER_HOST=c'])),
-      /^a\.yaml:12: services\.b\.environment\.REDIS_MASTER_HOST: 'c' is no service of this file \(there are: redis-main, b\)$/],
-    ['a replica of itself', compose(MAIN, redis('b', [], ['REDIS_REPLICATION_MODE=slave', 'REDIS_MASTER_HOST=b'])),
-      /names the service itself$/],
-    ['replicas of each other', compose(
-      redis('a', [], ['REDIS_REPLICATION_MODE=slave', 'REDIS_MASTER_HOST=b']),
-      redis('b', [], ['REDIS_REPLICATION_MODE=slave', 'REDIS_MASTER_HOST=a'])), /leads in a circle/],
+    [
+      'a host without a mode',
+      compose(MAIN, redis('b', [], ['REDIS_MASTER_HOST=redis-main'])),
+      /REPLICATION_MODE is not$/,
+    ],
+    [
+      'an unknown host',
+      compose(MAIN, redis('b', [], ['REDIS_REPLICATION_MODE=slave', 'REDIS_MASTER_HOST=c'])),
+      /^a\.yaml:12: services\.b\.environment\.REDIS_MASTER_HOST: 'c' is no service of this file \(there are: redis-main, b\)$/,
+    ],
+    [
+      'a replica of itself',
+      compose(MAIN, redis('b', [], ['REDIS_REPLICATION_MODE=slave', 'REDIS_MASTER_HOST=b'])),
+      /names the service itself$/,
+    ],
+    [
+      'replicas of each other',
+      compose(
+        redis('a', [], ['REDIS_REPLICATION_MODE=slave', 'REDIS_MASTER_HOST=b']),
+        redis('b', [], ['REDIS_REPLICATION_MODE=slave', 'REDIS_MASTER_HOST=a']),
+      ),
+      /leads in a circle/,
+    ],
     ['no primary', compose(redis('b', [], ['REDIS_REPLICATION_MODE=slave'])), /there is no primary$/],
-    ['two primaries to choose from', compose(MAIN, redis('a', []), redis('b', [], ['REDIS_REPLICATION_MODE=slave'])),
-      /more than one primary$/],
-    ['the wrong port', compose(MAIN, redis('b', [], [
-      'REDIS_REPLICATION_MODE=slave', 'REDIS_MASTER_HOST=redis-main', 'REDIS_MASTER_PORT_NUMBER=7000'])),
-    /says 7000, but redis-main listens on 6379$/],
+    [
+      'two primaries to choose from',
+      compose(MAIN, redis('a', []), redis('b', [], ['REDIS_REPLICATION_MODE=slave'])),
+      /more than one primary$/,
+    ],
+    [
+      'the wrong port',
+      compose(
+        MAIN,
+        redis(
+          'b',
+          [],
+          ['REDIS_REPLICATION_MODE=slave', 'REDIS_MASTER_HOST=redis-main', 'REDIS_MASTER_PORT_NUMBER=7000'],
+        ),
+      ),
+      /says 7000, but redis-main listens on 6379$/,
+    ],
     ['a port that is none', compose(redis('a', [], ['REDIS_PORT_NUMBER=99999'])), /whole number from 1 to 65535/],
-    ['a named container with replicas', compose(redis('a', ['container_name: x', 'deploy: { replicas: 2 }'])),
-      /cannot be given to 2 replicas$/],
-    ['one host port twice', compose(redis('a', ['ports: ["1:6379"]']), redis('b', ['ports: ["1:6379"]'])),
-      /already published by a$/],
+    [
+      'a named container with replicas',
+      compose(redis('a', ['container_name: x', 'deploy: { replicas: 2 }'])),
+      /cannot be given to 2 replicas$/,
+    ],
+    [
+      'one host port twice',
+      compose(redis('a', ['ports: ["1:6379"]']), redis('b', ['ports: ["1:6379"]'])),
+      /already published by a$/,
+    ],
     ['replicas and scale', compose(redis('a', ['scale: 2', 'deploy: { replicas: 3 }'])), /deploy\.replicas says 3$/],
     ['a name twice', compose(redis('a', ['hostname: b']), redis('b', [])), /answers to the name 'b'/],
     ['an unknown dependency', compose(redis('a', ['depends_on: [z]'])), /'z' is no service/],
     ['dependencies in a circle', compose(redis('a', ['depends_on: [b]']), redis('b', ['depends_on: [a]'])), /circle$/],
     ['an undeclared volume', compose(redis('a', ['volumes: ["data:/bitnami"]'])), /'data' is not declared/],
-    ['no common network', `${compose(
-      redis('redis-main', ['networks: [x]']),
-      redis('b', ['networks: [y]'], ['REDIS_REPLICATION_MODE=slave', 'REDIS_MASTER_HOST=redis-main']))}networks: { x: , y: }`,
-    /shares no network with redis-main/],
-    ['a variable without a value', compose(redis('a', [], ['REDIS_PORT_NUMBER=${PORT}'])), /the variable PORT has no value/],
+    [
+      'no common network',
+      `${compose(
+        redis('redis-main', ['networks: [x]']),
+        redis('b', ['networks: [y]'], ['REDIS_REPLICATION_MODE=slave', 'REDIS_MASTER_HOST=redis-main']),
+      )}networks: { x: , y: }`,
+      /shares no network with redis-main/,
+    ],
+    [
+      'a variable without a value',
+      compose(redis('a', [], ['REDIS_PORT_NUMBER=${PORT}'])),
+      /the variable PORT has no value/,
+    ],
     ['a circular alias', 'x: &a [*a]', /an alias that contains itself$/],
     ['a missing anchor', 'x: *a', /^a\.yaml:1: /],
     ['deep brackets', '['.repeat(100_000), /brackets open at once$/],
@@ -191,26 +314,37 @@ services:
   });
 
   test('refuses a bomb of aliases soon', () => {
-    const levels = 'abcdefgh'.split('').map((name, index) =>
-      `${name}: &${name} [${Array(9).fill(index === 0 ? 'x' : `*${'abcdefgh'[index - 1]}`).join(', ')}]`);
+    const levels = 'abcdefgh'.split('').map(
+      (name, index) =>
+        `${name}: &${name} [${Array(9)
+          .fill(index === 0 ? 'x' : `*${'abcdefgh'[index - 1]}`)
+          .join(', ')}]`,
+    );
     expect(messageOf(levels.join('\n'))).toMatch(/more than 50000 values once aliases are expanded$/);
   });
 
   test('a replica may follow a replica', () => {
-    const topology = load(compose(MAIN, REPLICA, redis('b', [], ['REDIS_REPLICATION_MODE=slave', 'REDIS_MASTER_HOST=redis-replica'])));
+    const topology = load(
+      compose(MAIN, REPLICA, redis('b', [], ['REDIS_REPLICATION_MODE=slave', 'REDIS_MASTER_HOST=redis-replica'])),
+    );
     expect(topology.processes[2]?.directives).toEqual([...SAVED, ['replicaof', 'redis-replica', '6379']]);
   });
 
   test('whatever the text, a topology or a ScenarioError of one line', () => {
     const lines = compose(MAIN, REPLICA).split('\n');
-    fc.assert(fc.property(fc.nat(lines.length - 1), fc.nat(40), fc.string({ maxLength: 12 }), (line, column, insert) => {
-      const changed = lines.map((text, index) => (index === line ? text.slice(0, column) + insert + text.slice(column) : text));
-      try {
-        load(changed.join('\n'));
-      } catch (error) {
-        expect(error).toBeInstanceOf(ScenarioError);
-        expect((error as ScenarioError).message).not.toContain('\n');
-      }
-    }), { numRuns: 300 });
+    fc.assert(
+      fc.property(fc.nat(lines.length - 1), fc.nat(40), fc.string({ maxLength: 12 }), (line, column, insert) => {
+        const changed = lines.map((text, index) =>
+          index === line ? text.slice(0, column) + insert + text.slice(column) : text,
+        );
+        try {
+          load(changed.join('\n'));
+        } catch (error) {
+          expect(error).toBeInstanceOf(ScenarioError);
+          expect((error as ScenarioError).message).not.toContain('\n');
+        }
+      }),
+      { numRuns: 300 },
+    );
   });
 });

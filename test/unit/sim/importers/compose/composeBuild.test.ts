@@ -7,17 +7,20 @@ import type { Topology } from '../../../../../sim/topology/topology.ts';
 
 type Files = Readonly<Record<string, string>>;
 
-const load = (text: string, files: Files): Topology => importDeployment([{ file: 'c.yaml', text }], (name) => {
-  const found = files[name];
-  if (found === undefined) throw new ScenarioError(`${name}: no such file or directory`);
-  return found;
-});
+const load = (text: string, files: Files): Topology =>
+  importDeployment([{ file: 'c.yaml', text }], (name) => {
+    const found = files[name];
+    if (found === undefined) throw new ScenarioError(`${name}: no such file or directory`);
+    return found;
+  });
 
-const read = (text: string, target = ''): BuiltImage | null => readDockerfile(text, (name) => ({ VERSION: '7.0' })[name], target);
+const read = (text: string, target = ''): BuiltImage | null =>
+  readDockerfile(text, (name) => ({ VERSION: '7.0' })[name], target);
 
 describe('readDockerfile', () => {
   test('what the last stage adds to its image', () => {
-    expect(read(`# syntax=docker/dockerfile:1
+    expect(
+      read(`# syntax=docker/dockerfile:1
 ARG VERSION=6.2
 ARG FLAVOUR="alpine"
 FROM redis:\${VERSION}-\${FLAVOUR} AS base
@@ -34,26 +37,44 @@ RUN chmod +x /work/start.sh && apk add bash
 COPY --from=app /x /y
 ENTRYPOINT ["/work/start.sh"]
 CMD ["redis-server", "/etc/redis/one.conf"]
-`)).toEqual({
-      from: 'redis:7.0-alpine', entrypoint: ['/work/start.sh'], command: ['redis-server', '/etc/redis/one.conf'],
-      environment: new Map([['A', '1'], ['B', '2 3'], ['C', '4 5']]),
+`),
+    ).toEqual({
+      from: 'redis:7.0-alpine',
+      entrypoint: ['/work/start.sh'],
+      command: ['redis-server', '/etc/redis/one.conf'],
+      environment: new Map([
+        ['A', '1'],
+        ['B', '2 3'],
+        ['C', '4 5'],
+      ]),
       copies: [
-        { source: 'one.conf', target: '/etc/redis/one.conf' }, { source: 'conf/two.conf', target: '/work/two.conf' },
-        { source: 'start.sh', target: '/work/start.sh' }, { source: 'three.conf', target: '/etc/three.conf' },
+        { source: 'one.conf', target: '/etc/redis/one.conf' },
+        { source: 'conf/two.conf', target: '/work/two.conf' },
+        { source: 'start.sh', target: '/work/start.sh' },
+        { source: 'three.conf', target: '/etc/three.conf' },
       ],
     });
   });
 
   test('the stage that is wanted; what an entrypoint does away with; a line for a shell', () => {
     expect(read('FROM redis AS a\nCMD redis-server --port $PORT\nFROM node AS b\n', 'a')).toMatchObject({
-      from: 'redis', entrypoint: null, command: ['/bin/sh', '-c', 'redis-server --port $PORT'] });
-    expect(read('FROM redis AS a\nCMD ["x"]\nFROM a\nENTRYPOINT ["y"]\n')).toMatchObject({ entrypoint: ['y'], command: [] });
+      from: 'redis',
+      entrypoint: null,
+      command: ['/bin/sh', '-c', 'redis-server --port $PORT'],
+    });
+    expect(read('FROM redis AS a\nCMD ["x"]\nFROM a\nENTRYPOINT ["y"]\n')).toMatchObject({
+      entrypoint: ['y'],
+      command: [],
+    });
     expect(read('RUN nothing')).toBeNull();
   });
 
-  test.each(['RUN sed -i s/a/b/ /etc/redis/redis.conf', 'RUN echo x >> /r.conf', 'COPY r /etc/r\nRUN tr a b /etc/r'])('a file that changes while it is built: %s', (line) => {
-    expect(read(`FROM redis\n${line}\n`)).toBeNull();
-  });
+  test.each(['RUN sed -i s/a/b/ /etc/redis/redis.conf', 'RUN echo x >> /r.conf', 'COPY r /etc/r\nRUN tr a b /etc/r'])(
+    'a file that changes while it is built: %s',
+    (line) => {
+      expect(read(`FROM redis\n${line}\n`)).toBeNull();
+    },
+  );
 });
 
 const COMPOSE = `
@@ -67,11 +88,14 @@ services:
 `;
 /** As it is copied from one project to the next. */
 const SENTINEL: Files = {
-  'sentinel/Dockerfile': 'FROM redis:5\nEXPOSE 26379\nADD sentinel.conf /etc/redis/sentinel.conf\nRUN chown redis:redis /etc/redis/sentinel.conf\n'
-    + 'ENV QUORUM 2\nENV DOWN_AFTER 5000\nCOPY start.sh /usr/local/bin/\nRUN chmod +x /usr/local/bin/start.sh\nENTRYPOINT ["start.sh"]\n',
-  'sentinel/sentinel.conf': 'sentinel monitor mymaster main 6379 $QUORUM\nsentinel down-after-milliseconds mymaster $DOWN_AFTER\n',
-  'sentinel/start.sh': '#!/bin/sh\nsed -i "s/\\$QUORUM/$QUORUM/g" /etc/redis/sentinel.conf\nsed -i "s/\\$DOWN_AFTER/$DOWN_AFTER/g" /etc/redis/sentinel.conf\n'
-    + 'exec docker-entrypoint.sh redis-server /etc/redis/sentinel.conf --sentinel\n',
+  'sentinel/Dockerfile':
+    'FROM redis:5\nEXPOSE 26379\nADD sentinel.conf /etc/redis/sentinel.conf\nRUN chown redis:redis /etc/redis/sentinel.conf\n' +
+    'ENV QUORUM 2\nENV DOWN_AFTER 5000\nCOPY start.sh /usr/local/bin/\nRUN chmod +x /usr/local/bin/start.sh\nENTRYPOINT ["start.sh"]\n',
+  'sentinel/sentinel.conf':
+    'sentinel monitor mymaster main 6379 $QUORUM\nsentinel down-after-milliseconds mymaster $DOWN_AFTER\n',
+  'sentinel/start.sh':
+    '#!/bin/sh\nsed -i "s/\\$QUORUM/$QUORUM/g" /etc/redis/sentinel.conf\nsed -i "s/\\$DOWN_AFTER/$DOWN_AFTER/g" /etc/redis/sentinel.conf\n' +
+    'exec docker-entrypoint.sh redis-server /etc/redis/sentinel.conf --sentinel\n',
 };
 
 describe('a service that is built', () => {
@@ -79,21 +103,46 @@ describe('a service that is built', () => {
     const topology = load(COMPOSE, SENTINEL);
     expect(topology.leftOut).toBeUndefined();
     expect(topology.warnings).toEqual([]);
-    expect(topology.processes.map(({ name, kind }) => `${name} ${kind}`)).toEqual(['main redis', 'replica redis', 'sentinel-1 sentinel', 'sentinel-2 sentinel', 'sentinel-3 sentinel']);
-    expect(topology.processes[2]).toMatchObject({ configFile: 'kept', directives: [
-      ['sentinel', 'resolve-hostnames', 'yes'], ['sentinel', 'monitor', 'mymaster', 'main', '6379', '1'], ['sentinel', 'down-after-milliseconds', 'mymaster', '5000']] });
+    expect(topology.processes.map(({ name, kind }) => `${name} ${kind}`)).toEqual([
+      'main redis',
+      'replica redis',
+      'sentinel-1 sentinel',
+      'sentinel-2 sentinel',
+      'sentinel-3 sentinel',
+    ]);
+    expect(topology.processes[2]).toMatchObject({
+      configFile: 'kept',
+      directives: [
+        ['sentinel', 'resolve-hostnames', 'yes'],
+        ['sentinel', 'monitor', 'mymaster', 'main', '6379', '1'],
+        ['sentinel', 'down-after-milliseconds', 'mymaster', '5000'],
+      ],
+    });
   });
 
   test("the service's own words win", () => {
-    const text = 'services:\n  a: { build: ., image: mine/redis:1, command: redis-server /r.conf --port 7001, volumes: [./own.conf:/r.conf] }\n';
-    expect(load(text, { Dockerfile: 'FROM redis:7.0\nCOPY r.conf /r.conf\nCMD redis-server /r.conf', 'own.conf': 'appendonly yes\n' }).processes[0]?.directives.slice(1))
-      .toEqual([['appendonly', 'yes'], ['port', '7001']]);
+    const text =
+      'services:\n  a: { build: ., image: mine/redis:1, command: redis-server /r.conf --port 7001, volumes: [./own.conf:/r.conf] }\n';
+    expect(
+      load(text, {
+        Dockerfile: 'FROM redis:7.0\nCOPY r.conf /r.conf\nCMD redis-server /r.conf',
+        'own.conf': 'appendonly yes\n',
+      }).processes[0]?.directives.slice(1),
+    ).toEqual([
+      ['appendonly', 'yes'],
+      ['port', '7001'],
+    ]);
   });
 
   test('in a way that nobody can follow is left out, and the reason is told', () => {
-    const { leftOut, warnings } = load(COMPOSE, { ...SENTINEL, 'sentinel/start.sh': 'wget -O /etc/redis/sentinel.conf example.com\n' });
+    const { leftOut, warnings } = load(COMPOSE, {
+      ...SENTINEL,
+      'sentinel/start.sh': 'wget -O /etc/redis/sentinel.conf example.com\n',
+    });
     expect(leftOut).toEqual([{ name: 'services.sentinel', kind: 'sentinel' }]);
-    expect(warnings).toEqual(['c.yaml:5: services.sentinel: is built from sources, and is left out; it may be a sentinel, and what is said here is of the deployment without it '
-      + "(c.yaml:6: services.sentinel.build: 'wget -O /etc/redis/sentinel.conf example.com' cannot be followed here; give the server's own command)"]);
+    expect(warnings).toEqual([
+      'c.yaml:5: services.sentinel: is built from sources, and is left out; it may be a sentinel, and what is said here is of the deployment without it ' +
+        "(c.yaml:6: services.sentinel.build: 'wget -O /etc/redis/sentinel.conf example.com' cannot be followed here; give the server's own command)",
+    ]);
   });
 });

@@ -12,9 +12,14 @@ const NAMES: readonly string[] = ['a', 'b', 'c'];
 const NODES = `REDIS_NODES=${NAMES.join(' ')}`;
 const CREATOR: readonly string[] = ['REDIS_CLUSTER_CREATOR=yes', 'REDIS_CLUSTER_REPLICAS=0'];
 
-const service = (name: string, environment: readonly string[]): string => [
-  `  ${name}:`, '    image: bitnami/redis-cluster:7.2', '    environment:', '      - ALLOW_EMPTY_PASSWORD=yes',
-  ...environment.map((line) => `      - ${line}`)].join('\n');
+const service = (name: string, environment: readonly string[]): string =>
+  [
+    `  ${name}:`,
+    '    image: bitnami/redis-cluster:7.2',
+    '    environment:',
+    '      - ALLOW_EMPTY_PASSWORD=yes',
+    ...environment.map((line) => `      - ${line}`),
+  ].join('\n');
 
 /** Three nodes, the last of which creates the cluster. */
 const three = (last: readonly string[], others: readonly string[] = [NODES]): string =>
@@ -28,48 +33,104 @@ describe('a cluster of a Compose file', () => {
   test('the seed: six nodes, created with a replica each', () => {
     const topology = load(seed);
     expect(topology.warnings).toEqual([]);
-    expect(topology.cluster).toEqual({ create: [0, 1, 2, 3, 4, 5].map((ordinal) => `redis-node-${ordinal}`), replicas: 1 });
+    expect(topology.cluster).toEqual({
+      create: [0, 1, 2, 3, 4, 5].map((ordinal) => `redis-node-${ordinal}`),
+      replicas: 1,
+    });
     for (const { kind, directives, configFile } of topology.processes) {
-      expect({ kind, directives, configFile }).toEqual(
-        { kind: 'redis', directives: [['cluster-enabled', 'yes'], ['appendonly', 'yes']], configFile: 'set' });
+      expect({ kind, directives, configFile }).toEqual({
+        kind: 'redis',
+        directives: [
+          ['cluster-enabled', 'yes'],
+          ['appendonly', 'yes'],
+        ],
+        configFile: 'set',
+      });
     }
     expect(validateTopology(JSON.parse(JSON.stringify(topology)), 'topology')).toEqual(topology);
   });
 
   test('the seed gets a plan that anybody may send on', () => {
     const scenario = scenarioFor(load(seed));
-    expect(expandScenario(scenario, 1).plan.map((entry) => [entry.do, entry.target])).toEqual([['power', 'redis-node-0'], ['boot', 'redis-node-0']]);
+    expect(expandScenario(scenario, 1).plan.map((entry) => [entry.do, entry.target])).toEqual([
+      ['power', 'redis-node-0'],
+      ['boot', 'redis-node-0'],
+    ]);
     expect(validateScenario(JSON.parse(JSON.stringify(scenario)), 'x')).toEqual(scenario);
   });
 
   test('what the environment says becomes directives', () => {
-    const said = [NODES, 'REDIS_PORT_NUMBER=7000', 'REDIS_AOF_ENABLED=no', 'REDIS_PASSWORD=pw', 'REDIS_CLUSTER_ANNOUNCE_HOSTNAME=h',
-      'REDIS_EXTRA_FLAGS=--cluster-node-timeout 2000'];
+    const said = [
+      NODES,
+      'REDIS_PORT_NUMBER=7000',
+      'REDIS_AOF_ENABLED=no',
+      'REDIS_PASSWORD=pw',
+      'REDIS_CLUSTER_ANNOUNCE_HOSTNAME=h',
+      'REDIS_EXTRA_FLAGS=--cluster-node-timeout 2000',
+    ];
     const text = three([...said, ...CREATOR], said);
-    expect(load(text.replaceAll('ALLOW_EMPTY_PASSWORD=yes', 'REDIS_RDB_POLICY=60#1')).processes[0]?.directives).toEqual([
-      ['port', '7000'], ['cluster-enabled', 'yes'], ['save', '60', '1'], ['cluster-announce-hostname', 'h'], ['requirepass', 'pw'],
-      ['masterauth', 'pw'], ['cluster-node-timeout', '2000'],
-    ]);
+    expect(load(text.replaceAll('ALLOW_EMPTY_PASSWORD=yes', 'REDIS_RDB_POLICY=60#1')).processes[0]?.directives).toEqual(
+      [
+        ['port', '7000'],
+        ['cluster-enabled', 'yes'],
+        ['save', '60', '1'],
+        ['cluster-announce-hostname', 'h'],
+        ['requirepass', 'pw'],
+        ['masterauth', 'pw'],
+        ['cluster-node-timeout', '2000'],
+      ],
+    );
     // Whoever allows an empty password gets none for other nodes, even if there is one.
     expect(load(text).processes[0]?.directives).toEqual([
-      ['port', '7000'], ['cluster-enabled', 'yes'], ['requirepass', 'pw'], ['cluster-announce-hostname', 'h'], ['cluster-node-timeout', '2000']]);
+      ['port', '7000'],
+      ['cluster-enabled', 'yes'],
+      ['requirepass', 'pw'],
+      ['cluster-announce-hostname', 'h'],
+      ['cluster-node-timeout', '2000'],
+    ]);
   });
 
   test('a file of one’s own is used as it is; the port stands before it, passwords behind it', () => {
-    const mounted = (file: string, environment: string): Topology => importDeployment([{ file: 'c.yaml', text: three([NODES, ...CREATOR])
-      .replaceAll('ALLOW_EMPTY_PASSWORD=yes', environment)
-      .replaceAll('    environment:', '    volumes: [./own.conf:/opt/bitnami/redis/mounted-etc/redis.conf]\n    environment:') }], () => file);
-    expect(mounted('cluster-enabled yes\nport 7001\nrequirepass old\n', 'REDIS_PASSWORD=new').processes[0]).toMatchObject({
-      port: 7001, configFile: 'rewritten',
-      directives: [['cluster-enabled', 'yes'], ['port', '7001'], ['requirepass', 'old'], ['requirepass', 'new'], ['masterauth', 'new']],
+    const mounted = (file: string, environment: string): Topology =>
+      importDeployment(
+        [
+          {
+            file: 'c.yaml',
+            text: three([NODES, ...CREATOR])
+              .replaceAll('ALLOW_EMPTY_PASSWORD=yes', environment)
+              .replaceAll(
+                '    environment:',
+                '    volumes: [./own.conf:/opt/bitnami/redis/mounted-etc/redis.conf]\n    environment:',
+              ),
+          },
+        ],
+        () => file,
+      );
+    expect(
+      mounted('cluster-enabled yes\nport 7001\nrequirepass old\n', 'REDIS_PASSWORD=new').processes[0],
+    ).toMatchObject({
+      port: 7001,
+      configFile: 'rewritten',
+      directives: [
+        ['cluster-enabled', 'yes'],
+        ['port', '7001'],
+        ['requirepass', 'old'],
+        ['requirepass', 'new'],
+        ['masterauth', 'new'],
+      ],
     });
-    expect(mounted('cluster-enabled yes\nprotected-mode yes\n', 'ALLOW_EMPTY_PASSWORD=yes').processes[0]?.directives.at(-1)).toEqual(['protected-mode', 'no']);
-    expect(() => mounted('appendonly yes\n', 'ALLOW_EMPTY_PASSWORD=yes')).toThrow(/the file has no cluster-enabled yes, and the image does not add it/);
+    expect(
+      mounted('cluster-enabled yes\nprotected-mode yes\n', 'ALLOW_EMPTY_PASSWORD=yes').processes[0]?.directives.at(-1),
+    ).toEqual(['protected-mode', 'no']);
+    expect(() => mounted('appendonly yes\n', 'ALLOW_EMPTY_PASSWORD=yes')).toThrow(
+      /the file has no cluster-enabled yes, and the image does not add it/,
+    );
   });
 
   test('each start looks for the names of all nodes, unless addresses are fixed', () => {
     expect(load(three(['REDIS_NODES=a:6379,b;c', 'REDIS_DNS_RETRIES=7', ...CREATOR])).processes[2]?.entrypoint).toEqual(
-      { ask: null, waitForPrimaryMs: 0, nodes: { names: NAMES, tries: 7, pauseMs: 5000, whileRunning: true } });
+      { ask: null, waitForPrimaryMs: 0, nodes: { names: NAMES, tries: 7, pauseMs: 5000, whileRunning: true } },
+    );
     const fixed = [NODES, 'REDIS_CLUSTER_DYNAMIC_IPS=no', 'REDIS_CLUSTER_ANNOUNCE_IP=10.0.0.X'];
     let last = 0;
     const text = three([...fixed, ...CREATOR], fixed).replace(/X/g, () => String(++last));
@@ -80,7 +141,9 @@ describe('a cluster of a Compose file', () => {
     const six = ['a', 'b', 'c', 'd', 'e', 'f'];
     const said = [`REDIS_NODES=${six.join(' ')}`, 'REDIS_PASSWORD=pw'];
     const text = `services:\n${six.map((name) => service(name, name === 'f' ? [...said, 'REDIS_CLUSTER_CREATOR=yes'] : said)).join('\n')}\n`;
-    expect(() => load(text)).toThrow(/^c\.yaml: services\.a: wants a password \(requirepass\) and has no masterauth: no replica of the cluster/);
+    expect(() => load(text)).toThrow(
+      /^c\.yaml: services\.a: wants a password \(requirepass\) and has no masterauth: no replica of the cluster/,
+    );
   });
 
   test('names may be parted by commas and have ports', () => {
@@ -88,15 +151,27 @@ describe('a cluster of a Compose file', () => {
   });
 
   test.each<[string, string, RegExp]>([
-    ['nobody creates it', three([NODES]), /^c\.yaml:2: services\.a\.environment\.REDIS_CLUSTER_CREATOR: is said by no service/],
+    [
+      'nobody creates it',
+      three([NODES]),
+      /^c\.yaml:2: services\.a\.environment\.REDIS_CLUSTER_CREATOR: is said by no service/,
+    ],
     ['two create it', three([NODES, ...CREATOR], [NODES, ...CREATOR]), /is said by a too$/],
     ['a node without names', three([NODES, ...CREATOR], ['REDIS_PORT_NUMBER=6379']), /REDIS_NODES: is missing/],
     ['an unknown name', three(['REDIS_NODES=a b nobody', ...CREATOR]), /'nobody' is no cluster node of this file/],
     ['a name twice', three(['REDIS_NODES=a b b', ...CREATOR]), /'b' is named twice/],
     ['a wrong port', three(['REDIS_NODES=a b:7000 c', ...CREATOR]), /asks b at port 7000, but it listens on 6379/],
-    ['too few', three(['REDIS_NODES=a b', ...CREATOR]), /a cluster needs 3 primaries: 2 nodes with 0 replicas each make 2/],
+    [
+      'too few',
+      three(['REDIS_NODES=a b', ...CREATOR]),
+      /a cluster needs 3 primaries: 2 nodes with 0 replicas each make 2/,
+    ],
     ['other passwords', three([NODES, 'REDIS_PASSWORD=pw', ...CREATOR]), /a has another password than c/],
-    ['no address to announce', three([NODES, 'REDIS_CLUSTER_DYNAMIC_IPS=no', ...CREATOR]), /REDIS_CLUSTER_ANNOUNCE_IP: is missing/],
+    [
+      'no address to announce',
+      three([NODES, 'REDIS_CLUSTER_DYNAMIC_IPS=no', ...CREATOR]),
+      /REDIS_CLUSTER_ANNOUNCE_IP: is missing/,
+    ],
   ])('%s: one line says so', (_what, text, message) => {
     expect(() => load(text)).toThrow(message);
   });

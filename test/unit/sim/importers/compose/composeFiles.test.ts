@@ -9,18 +9,24 @@ import { refusalOf } from '../../topology/refusalOf.ts';
 
 type Files = Readonly<Record<string, string>>;
 
-const load = (text: string, files: Files = {}, file = 'c.yaml'): Topology => importDeployment([{ file, text }], (name) => {
-  const found = files[name];
-  if (found === undefined) throw new ScenarioError(`${name}: no such file or directory`);
-  return found;
-});
+const load = (text: string, files: Files = {}, file = 'c.yaml'): Topology =>
+  importDeployment([{ file, text }], (name) => {
+    const found = files[name];
+    if (found === undefined) throw new ScenarioError(`${name}: no such file or directory`);
+    return found;
+  });
 
 const messageOf = (text: string, files: Files = {}): string => refusalOf(() => load(text, files));
 
 describe('files beside a Compose file', () => {
   test('.env gives variables their values, in the directory of the file', () => {
-    const text = 'services:\n  a:\n    image: redis:${TAG:-7.4}\n    command: redis-server --requirepass "${PASS}" --port ${PORT:?needed}\n';
-    const topology = load(text, { 'deploy/.env': '# ours\nTAG=7.0\nexport PASS="ge heim"\nPORT=7000 # not the usual one\n' }, 'deploy/c.yaml');
+    const text =
+      'services:\n  a:\n    image: redis:${TAG:-7.4}\n    command: redis-server --requirepass "${PASS}" --port ${PORT:?needed}\n';
+    const topology = load(
+      text,
+      { 'deploy/.env': '# ours\nTAG=7.0\nexport PASS="ge heim"\nPORT=7000 # not the usual one\n' },
+      'deploy/c.yaml',
+    );
     expect(topology.processes[0]).toMatchObject({ port: 7000 });
     expect(topology.notes).toHaveLength(1);
     expect(topology.warnings).toEqual([]);
@@ -28,74 +34,123 @@ describe('files beside a Compose file', () => {
   });
 
   test('env_file, and environment, which wins; a name alone has the value of .env', () => {
-    const topology = load(`
+    const topology = load(
+      `
 services:
   a:
     image: bitnami/redis:7.0
     env_file: [common.env, { path: missing.env, required: false }]
     environment: [REDIS_PORT_NUMBER=7001, REDIS_AOF_ENABLED]
-`, { '.env': 'REDIS_AOF_ENABLED=no', 'common.env': "REDIS_PASSWORD='geheim'\nREDIS_PORT_NUMBER=7000\n" });
-    expect(topology.processes[0]?.directives).toEqual([['port', '7001'], ['save', ''], ['requirepass', 'geheim']]);
-    expect(topology.warnings).toEqual(['c.yaml:5: services.a.env_file: missing.env cannot be read, and is not required']);
-    const wrong = messageOf('services:\n  a: { image: bitnami/redis, env_file: a.env }\n', { 'a.env': 'ALLOW_EMPTY_PASSWORD=yes\n\nREDIS_PORT_NUMBER=x\n' });
+`,
+      { '.env': 'REDIS_AOF_ENABLED=no', 'common.env': "REDIS_PASSWORD='geheim'\nREDIS_PORT_NUMBER=7000\n" },
+    );
+    expect(topology.processes[0]?.directives).toEqual([
+      ['port', '7001'],
+      ['save', ''],
+      ['requirepass', 'geheim'],
+    ]);
+    expect(topology.warnings).toEqual([
+      'c.yaml:5: services.a.env_file: missing.env cannot be read, and is not required',
+    ]);
+    const wrong = messageOf('services:\n  a: { image: bitnami/redis, env_file: a.env }\n', {
+      'a.env': 'ALLOW_EMPTY_PASSWORD=yes\n\nREDIS_PORT_NUMBER=x\n',
+    });
     expect(wrong).toBe("a.env:3: REDIS_PORT_NUMBER: must be a whole number from 1 to 65535, not 'x'");
   });
 
   test('a default within a default, and an env_file whose values refer to others', () => {
-    const topology = load(`
+    const topology = load(
+      `
 services:
   a:
     image: bitnami/redis:7.0
     env_file: a.env
     environment: { ALLOW_EMPTY_PASSWORD: '\${A:-\${B:-yes}}', BASE: 7000 }
-`, { '.env': 'LAST=1', 'a.env': 'REDIS_PORT_NUMBER=${BASE:-6379}\nREDIS_EXTRA_FLAGS="--maxclients ${REDIS_PORT_NUMBER}$LAST"\n' });
-    expect(topology.processes[0]?.directives).toEqual([['port', '7000'], ['appendonly', 'yes'], ['save', ''], ['maxclients', '70001']]);
+`,
+      {
+        '.env': 'LAST=1',
+        'a.env': 'REDIS_PORT_NUMBER=${BASE:-6379}\nREDIS_EXTRA_FLAGS="--maxclients ${REDIS_PORT_NUMBER}$LAST"\n',
+      },
+    );
+    expect(topology.processes[0]?.directives).toEqual([
+      ['port', '7000'],
+      ['appendonly', 'yes'],
+      ['save', ''],
+      ['maxclients', '70001'],
+    ]);
   });
 
   test('a variable without a value matters where somebody reads it', () => {
-    const text = "services:\n  a:\n    image: bitnami/redis:7.0\n    labels: ['route=${DOMAIN}']\n    environment: { ALLOW_EMPTY_PASSWORD: yes, TZ: '${TZ}' }\n";
+    const text =
+      "services:\n  a:\n    image: bitnami/redis:7.0\n    labels: ['route=${DOMAIN}']\n    environment: { ALLOW_EMPTY_PASSWORD: yes, TZ: '${TZ}' }\n";
     expect(load(text).warnings).toEqual([
       'c.yaml:5: services.a.environment.TZ: the variable TZ has no value here, and nothing stands in its place',
       'c.yaml:4: services.a.labels: the variable DOMAIN has no value here, and nothing stands in its place',
     ]);
-    expect(messageOf(text.replace('TZ:', 'REDIS_PASSWORD:'))).toMatch(/^c\.yaml:5: services\.a\.environment\.REDIS_PASSWORD: the variable TZ has no value here; put it into \.env/);
+    expect(messageOf(text.replace('TZ:', 'REDIS_PASSWORD:'))).toMatch(
+      /^c\.yaml:5: services\.a\.environment\.REDIS_PASSWORD: the variable TZ has no value here; put it into \.env/,
+    );
   });
 
   test('a .env that is there and cannot be read is told', () => {
-    const topology = importDeployment([{ file: 'c.yaml', text: 'services:\n  a: { image: "redis:${TAG:-7.0}" }\n' }], (name) => {
-      throw new UnreadableFileError(`${name}: permission denied`);
-    });
+    const topology = importDeployment(
+      [{ file: 'c.yaml', text: 'services:\n  a: { image: "redis:${TAG:-7.0}" }\n' }],
+      (name) => {
+        throw new UnreadableFileError(`${name}: permission denied`);
+      },
+    );
     expect(topology.warnings).toContain('.env: permission denied; its variables have no values here');
   });
 
   test('passwords in secrets', () => {
-    const topology = load(`
+    const topology = load(
+      `
 services:
   a:
     image: bitnami/redis:7.0
     environment: { REDIS_PASSWORD_FILE: /run/secrets/redis }
     secrets: [redis]
 secrets: { redis: { file: ./secret.txt } }
-`, { 'secret.txt': 'geheim\n' });
+`,
+      { 'secret.txt': 'geheim\n' },
+    );
     expect(topology.processes.map(passwordOf)).toEqual(['geheim']);
   });
 
   test("a configuration of one's own in Bitnami's image, whole or in part", () => {
     const environment = 'environment: { ALLOW_EMPTY_PASSWORD: "yes", REDIS_DISABLE_COMMANDS: "FLUSHALL,CONFIG" }';
-    const load1 = (name: string, command = ''): Topology => load(`
+    const load1 = (name: string, command = ''): Topology =>
+      load(
+        `
 services:
   a:
     image: bitnamilegacy/redis:7.0
     ${environment}
     volumes: ['./my.conf:/opt/bitnami/redis/mounted-etc/${name}']${command}
-`, { 'my.conf': 'appendfsync always\nprotected-mode no\n' });
-    expect(load1('overrides.conf', '\n    command: /opt/bitnami/scripts/redis/run.sh --maxmemory-policy noeviction').processes[0]).toMatchObject({
+`,
+        { 'my.conf': 'appendfsync always\nprotected-mode no\n' },
+      );
+    expect(
+      load1('overrides.conf', '\n    command: /opt/bitnami/scripts/redis/run.sh --maxmemory-policy noeviction')
+        .processes[0],
+    ).toMatchObject({
       configFile: 'set',
-      directives: [['appendonly', 'yes'], ['save', ''], ['rename-command', 'FLUSHALL', ''], ['rename-command', 'CONFIG', ''], ['appendfsync', 'always'],
-        ['protected-mode', 'no'], ['maxmemory-policy', 'noeviction']],
+      directives: [
+        ['appendonly', 'yes'],
+        ['save', ''],
+        ['rename-command', 'FLUSHALL', ''],
+        ['rename-command', 'CONFIG', ''],
+        ['appendfsync', 'always'],
+        ['protected-mode', 'no'],
+        ['maxmemory-policy', 'noeviction'],
+      ],
     });
     expect(load1('redis.conf').processes[0]).toMatchObject({
-      configFile: 'rewritten', directives: [['appendfsync', 'always'], ['protected-mode', 'no']],
+      configFile: 'rewritten',
+      directives: [
+        ['appendfsync', 'always'],
+        ['protected-mode', 'no'],
+      ],
     });
   });
 
@@ -108,13 +163,26 @@ services:
     extends: { file: more/other.yaml, service: replica }
     environment: [REDIS_MASTER_HOST=a]
 `;
-    const other = 'services:\n  replica:\n    extends: root\n    restart: always\n  root:\n    image: bitnami/redis:7.0\n    environment: { ALLOW_EMPTY_PASSWORD: yes, REDIS_REPLICATION_MODE: slave }\n';
+    const other =
+      'services:\n  replica:\n    extends: root\n    restart: always\n  root:\n    image: bitnami/redis:7.0\n    environment: { ALLOW_EMPTY_PASSWORD: yes, REDIS_REPLICATION_MODE: slave }\n';
     const topology = load(text, { 'more/other.yaml': other });
     expect(topology.processes.map(({ name, restart, directives }) => [name, restart, directives])).toEqual([
-      ['base', 'no', [['save', '']]], ['a', 'no', [['save', '']]], ['b', 'always', [['appendonly', 'yes'], ['save', ''], ['replicaof', 'a', '6379']]]]);
+      ['base', 'no', [['save', '']]],
+      ['a', 'no', [['save', '']]],
+      [
+        'b',
+        'always',
+        [
+          ['appendonly', 'yes'],
+          ['save', ''],
+          ['replicaof', 'a', '6379'],
+        ],
+      ],
+    ]);
     // What is wrong in the other file is said of the line that asked for it.
-    expect(messageOf(text, { 'more/other.yaml': other.replace('slave', 'wave') }))
-      .toMatch(/^c\.yaml:6: services\.b\.environment\.REDIS_REPLICATION_MODE: 'wave' is neither/);
+    expect(messageOf(text, { 'more/other.yaml': other.replace('slave', 'wave') })).toMatch(
+      /^c\.yaml:6: services\.b\.environment\.REDIS_REPLICATION_MODE: 'wave' is neither/,
+    );
   });
 
   test('include: what other files declare, with their paths, and with what is merged over them', () => {
@@ -126,23 +194,33 @@ services:
   main: { image: 'redis:7.0', command: redis-server /conf, configs: [conf] }
 `,
       'cache/redis.conf': 'port 7000\n',
-      'cache/deeper/replica.yaml': "services:\n  replica: { image: 'redis:7.0', command: redis-server /r.conf, volumes: ['./r.conf:/r.conf'] }\n",
+      'cache/deeper/replica.yaml':
+        "services:\n  replica: { image: 'redis:7.0', command: redis-server /r.conf, volumes: ['./r.conf:/r.conf'] }\n",
       'cache/deeper/r.conf': 'replicaof main 7000\n',
       'override.yaml': 'services: { main: { restart: always } }',
     };
-    const { processes } = load('include:\n  - path: [cache/compose.yaml, override.yaml]\nservices:\n  app: { build: . }\n', files);
-    expect(processes.map(({ name, port, restart }) => [name, port, restart])).toEqual([['replica', 6379, 'no'], ['main', 7000, 'always']]);
+    const { processes } = load(
+      'include:\n  - path: [cache/compose.yaml, override.yaml]\nservices:\n  app: { build: . }\n',
+      files,
+    );
+    expect(processes.map(({ name, port, restart }) => [name, port, restart])).toEqual([
+      ['replica', 6379, 'no'],
+      ['main', 7000, 'always'],
+    ]);
     expect(processes[0]?.directives).toContainEqual(['replicaof', 'main', '7000']);
   });
 
   test('what a service says itself takes the place of what it inherits', () => {
-    const directives = (own: string): unknown => load(`
+    const directives = (own: string): unknown =>
+      load(
+        `
 services:
   a:
     extends: { file: common/base.yaml, service: base }
 ${own.replace(/^/gm, '    ')}
-`, {
-      'common/base.yaml': `
+`,
+        {
+          'common/base.yaml': `
 services:
   base:
     image: redis:7.0
@@ -152,36 +230,86 @@ services:
     networks: [default]
     volumes: [./redis.conf:/etc/redis.conf]
 `,
-      'common/base.env': 'X=1', 'own.env': 'X=2', 'common/redis.conf': 'appendonly no\n', 'own.conf': 'appendonly yes\n',
-    }).processes[0]?.directives.slice(1);
+          'common/base.env': 'X=1',
+          'own.env': 'X=2',
+          'common/redis.conf': 'appendonly no\n',
+          'own.conf': 'appendonly yes\n',
+        },
+      ).processes[0]?.directives.slice(1);
     // Paths of another file begin where that lies.
     expect(directives('restart: always')).toEqual([['appendonly', 'no']]);
     expect(directives('volumes: [./own.conf:/etc/redis.conf/]')).toEqual([['appendonly', 'yes']]);
-    expect(directives("env_file: [own.env]\nports: ['6379:6379']\nnetworks: { default: { aliases: [b] } }")).toEqual([['appendonly', 'no']]);
+    expect(directives("env_file: [own.env]\nports: ['6379:6379']\nnetworks: { default: { aliases: [b] } }")).toEqual([
+      ['appendonly', 'no'],
+    ]);
     expect(directives('volumes: !override [./own.conf:/etc/redis.conf]')).toEqual([['appendonly', 'yes']]);
     expect(directives('volumes: !reset []\ncommand: redis-server --appendonly yes')).toEqual([['appendonly', 'yes']]);
   });
 
   test('paths as Windows has them, and a variable that is given twice', () => {
-    const topology = load("services:\n  a:\n    image: redis:7.0\n    command: redis-server /r.conf\n    environment: [A=1, A=2]\n    volumes: ['.\\conf\\redis.conf:/r.conf:ro', 'C:\\data:/data']\n",
-      { 'conf/redis.conf': 'appendonly yes\n' });
+    const topology = load(
+      "services:\n  a:\n    image: redis:7.0\n    command: redis-server /r.conf\n    environment: [A=1, A=2]\n    volumes: ['.\\conf\\redis.conf:/r.conf:ro', 'C:\\data:/data']\n",
+      { 'conf/redis.conf': 'appendonly yes\n' },
+    );
     expect(topology.processes[0]?.directives.slice(1)).toEqual([['appendonly', 'yes']]);
     expect(topology.warnings).toEqual(['c.yaml:5: services.a.environment.A: is given twice; the last counts']);
   });
 
   test.each<[string, string, Files, RegExp]>([
-    ['extends in a circle', 'services:\n  a: { extends: b }\n  b: { extends: a }\n', {}, /^c\.yaml:\d: services\.\w\.extends: services extend each other in a circle$/],
-    ['extends of nobody', 'services:\n  a: { extends: b }\n', {}, /^c\.yaml:2: services\.a\.extends: 'b' is no service of this file$/],
-    ['a missing file of extends', 'services:\n  a: { extends: { file: x.yaml, service: b } }\n', {},
-      /^c\.yaml:2: services\.a\.extends: refers to a file that cannot be read: x\.yaml: no such file/],
-    ['a missing env_file', 'services:\n  a: { image: redis, env_file: x.env }\n', {}, /services\.a\.env_file: refers to a file that cannot be read/],
-    ['a secret that is not declared', 'services:\n  a: { image: redis, secrets: [s] }\n', {}, /services\.a\.secrets: 's' is not declared under the file's secrets$/],
-    ['include of itself', 'include: [x.yaml]\nservices: {}\n', { 'x.yaml': 'include: [./c.yaml]' }, /^c\.yaml:1: include: files include each other in a circle$/],
-    ['include of nothing', 'include:\n  - x.yaml\nservices: {}\n', {}, /^c\.yaml:2: include: refers to a file that cannot be read: x\.yaml: no such file/],
-    ['a service that is declared twice', 'include: [x.yaml]\nservices:\n  a: { image: redis }\n', { 'x.yaml': 'services: { a: { image: redis } }' },
-      /^c\.yaml:1: include: services\.a is declared twice; one of both has to go$/],
-    ["a command that goes past Bitnami's set-up", 'services:\n  a: { image: bitnami/redis, command: redis-server --port 1, environment: [ALLOW_EMPTY_PASSWORD=yes] }\n', {},
-      /services\.a\.command: 'redis-server --port 1' goes past what the image sets up/],
+    [
+      'extends in a circle',
+      'services:\n  a: { extends: b }\n  b: { extends: a }\n',
+      {},
+      /^c\.yaml:\d: services\.\w\.extends: services extend each other in a circle$/,
+    ],
+    [
+      'extends of nobody',
+      'services:\n  a: { extends: b }\n',
+      {},
+      /^c\.yaml:2: services\.a\.extends: 'b' is no service of this file$/,
+    ],
+    [
+      'a missing file of extends',
+      'services:\n  a: { extends: { file: x.yaml, service: b } }\n',
+      {},
+      /^c\.yaml:2: services\.a\.extends: refers to a file that cannot be read: x\.yaml: no such file/,
+    ],
+    [
+      'a missing env_file',
+      'services:\n  a: { image: redis, env_file: x.env }\n',
+      {},
+      /services\.a\.env_file: refers to a file that cannot be read/,
+    ],
+    [
+      'a secret that is not declared',
+      'services:\n  a: { image: redis, secrets: [s] }\n',
+      {},
+      /services\.a\.secrets: 's' is not declared under the file's secrets$/,
+    ],
+    [
+      'include of itself',
+      'include: [x.yaml]\nservices: {}\n',
+      { 'x.yaml': 'include: [./c.yaml]' },
+      /^c\.yaml:1: include: files include each other in a circle$/,
+    ],
+    [
+      'include of nothing',
+      'include:\n  - x.yaml\nservices: {}\n',
+      {},
+      /^c\.yaml:2: include: refers to a file that cannot be read: x\.yaml: no such file/,
+    ],
+    [
+      'a service that is declared twice',
+      'include: [x.yaml]\nservices:\n  a: { image: redis }\n',
+      { 'x.yaml': 'services: { a: { image: redis } }' },
+      /^c\.yaml:1: include: services\.a is declared twice; one of both has to go$/,
+    ],
+    [
+      "a command that goes past Bitnami's set-up",
+      'services:\n  a: { image: bitnami/redis, command: redis-server --port 1, environment: [ALLOW_EMPTY_PASSWORD=yes] }\n',
+      {},
+      /services\.a\.command: 'redis-server --port 1' goes past what the image sets up/,
+    ],
   ])('refuses %s', (_what, text, files, message) => {
     expect(messageOf(text, files)).toMatch(message);
   });
@@ -219,44 +347,87 @@ services:
 `);
     expect(topology.processes.map(({ name }) => name)).toEqual(['cache']);
     expect(topology.warnings).toEqual(['c.yaml:3: services.app: runs registry.example/app:, and is left out']);
-    expect(messageOf('services:\n  a: { image: "${REDIS_IMAGE}" }\n')).toMatch(/^c\.yaml:2: services\.a\.image: the variable REDIS_IMAGE has no value here/);
+    expect(messageOf('services:\n  a: { image: "${REDIS_IMAGE}" }\n')).toMatch(
+      /^c\.yaml:2: services\.a\.image: the variable REDIS_IMAGE has no value here/,
+    );
   });
 
   test.each<[string, string, Files, string | null]>([
     ['by its name', 'sentinel: { build: . }', {}, 'sentinel'],
     ['by its directory', 'watch: { build: ./redis-sentinel }', {}, 'sentinel'],
     ['by its command', 'watch: { build: ., command: [redis-sentinel, /s.conf] }', {}, 'sentinel'],
-    ['by its Dockerfile', 'watch: { build: { context: w, dockerfile: D } }', { 'w/D': 'FROM redis:7.0\nCMD ["redis-server", "/s.conf", "--sentinel"]\n' }, 'sentinel'],
-    ['a server', 'copy: { build: . }', { Dockerfile: 'FROM alpine\nRUN apk add redis\nENTRYPOINT redis-server\n' }, 'redis'],
-    ['not by its name alone', 'redis-worker: { build: . }', { Dockerfile: 'FROM redis:7 AS tools\nFROM node:20\nCMD node .\n' }, null],
+    [
+      'by its Dockerfile',
+      'watch: { build: { context: w, dockerfile: D } }',
+      { 'w/D': 'FROM redis:7.0\nCMD ["redis-server", "/s.conf", "--sentinel"]\n' },
+      'sentinel',
+    ],
+    [
+      'a server',
+      'copy: { build: . }',
+      { Dockerfile: 'FROM alpine\nRUN apk add redis\nENTRYPOINT redis-server\n' },
+      'redis',
+    ],
+    [
+      'not by its name alone',
+      'redis-worker: { build: . }',
+      { Dockerfile: 'FROM redis:7 AS tools\nFROM node:20\nCMD node .\n' },
+      null,
+    ],
     ['none of ours', 'app: { build: . }', {}, null],
     ['a dashboard', 'sentinel-dashboard: { build: . }', {}, null],
   ])('what is built may be a part of it: %s', (_what, service, files, kind) => {
-    const topology = load(`services:\n  main: { image: redis:7.0 }\n  replica: { image: redis:7.0, command: redis-server --replicaof main 6379 }\n  ${service}\n`, files);
+    const topology = load(
+      `services:\n  main: { image: redis:7.0 }\n  replica: { image: redis:7.0, command: redis-server --replicaof main 6379 }\n  ${service}\n`,
+      files,
+    );
     expect(topology.leftOut?.map((one) => one.kind) ?? []).toEqual(kind === null ? [] : [kind]);
-    expect(topology.warnings[0]).toMatch(kind === null ? /is left out$/ : /is left out; it may be a (?:sentinel|server), and what is said here is of the deployment without it/);
+    expect(topology.warnings[0]).toMatch(
+      kind === null
+        ? /is left out$/
+        : /is left out; it may be a (?:sentinel|server), and what is said here is of the deployment without it/,
+    );
     expect(validateTopology(JSON.parse(JSON.stringify(topology)), 'topology')).toEqual(topology);
     // Nobody can say that it has none.
     expect(suspectsOf(topology).some(({ id }) => id === 'no-sentinels')).toBe(kind !== 'sentinel');
   });
 
-  test.each(['docker.dragonflydb.io/dragonflydb/dragonfly', 'eqalpha/keydb:latest', 'apache/kvrocks',
-    'grokzen/redis-cluster:7.0', 'someone/redis'])('%s would have to be modelled, and is refused', (image) => {
-    expect(messageOf(`services:\n  a: { image: ${image} }\n`)).toContain(`c.yaml:2: services.a.image: '${image}' is not known; this importer knows redis, valkey/valkey`);
+  test.each([
+    'docker.dragonflydb.io/dragonflydb/dragonfly',
+    'eqalpha/keydb:latest',
+    'apache/kvrocks',
+    'grokzen/redis-cluster:7.0',
+    'someone/redis',
+  ])('%s would have to be modelled, and is refused', (image) => {
+    expect(messageOf(`services:\n  a: { image: ${image} }\n`)).toContain(
+      `c.yaml:2: services.a.image: '${image}' is not known; this importer knows redis, valkey/valkey`,
+    );
   });
 
   test('every spelling of an image that is known', () => {
-    const images = ['redis', 'library/redis:7', 'docker.io/redis@sha256:00ab', 'public.ecr.aws/docker/library/redis:7.0', 'valkey/valkey:8', 'localhost/valkey'];
-    const topology = load(`services:\n${images.map((image, index) => `  s${index}: { image: '${image}' }\n`).join('')}`);
+    const images = [
+      'redis',
+      'library/redis:7',
+      'docker.io/redis@sha256:00ab',
+      'public.ecr.aws/docker/library/redis:7.0',
+      'valkey/valkey:8',
+      'localhost/valkey',
+    ];
+    const topology = load(
+      `services:\n${images.map((image, index) => `  s${index}: { image: '${image}' }\n`).join('')}`,
+    );
     expect(topology.processes).toHaveLength(images.length);
   });
 });
 
 describe('addresses that are announced', () => {
-  const announcing = (flags: string, more = ''): string => `services:\n  a: { image: redis, command: redis-server ${flags}${more} }\n`;
+  const announcing = (flags: string, more = ''): string =>
+    `services:\n  a: { image: redis, command: redis-server ${flags}${more} }\n`;
 
   test("the host's address is the container's here", () => {
-    expect(load(announcing('--replica-announce-ip 192.168.1.5 --replica-announce-port 6379')).machines).toEqual([{ name: 'a', zone: 'zone-a', address: '192.168.1.5' }]);
+    expect(load(announcing('--replica-announce-ip 192.168.1.5 --replica-announce-port 6379')).machines).toEqual([
+      { name: 'a', zone: 'zone-a', address: '192.168.1.5' },
+    ]);
     expect(load(announcing('--replica-announce-ip a.example')).machines[0]?.address).toBe('10.0.0.1');
   });
 
@@ -264,21 +435,42 @@ describe('addresses that are announced', () => {
     const host = '192.168.1.10';
     const server = (name: string, port: number, more = ''): string =>
       `  ${name}: { image: redis:7.0, ports: ['${port}:6379'], command: redis-server --replica-announce-ip ${host} --replica-announce-port ${port}${more} }\n`;
-    const topology = load(`services:\n${server('main', 7001)}${server('replica', 7002, ' --replicaof main 6379')}
+    const topology = load(
+      `services:\n${server('main', 7001)}${server('replica', 7002, ' --replicaof main 6379')}
   sentinel: { image: redis:7.0, command: redis-sentinel /s.conf, volumes: [./s.conf:/s.conf] }
-`, { 's.conf': `sentinel monitor m ${host} 7001 1\n` });
-    expect(topology.machines.map(({ name, address }) => [name, address])).toEqual([[host, host], ['sentinel', '10.0.0.1']]);
-    expect(topology.processes.map(({ name, machine, port }) => [name, machine, port])).toEqual([['main', host, 7001], ['replica', host, 7002], ['sentinel', 'sentinel', 26379]]);
-    expect(topology.processes[1]?.directives.slice(-2)).toEqual([['replicaof', 'main', '7001'], ['port', '7002']]);
+`,
+      { 's.conf': `sentinel monitor m ${host} 7001 1\n` },
+    );
+    expect(topology.machines.map(({ name, address }) => [name, address])).toEqual([
+      [host, host],
+      ['sentinel', '10.0.0.1'],
+    ]);
+    expect(topology.processes.map(({ name, machine, port }) => [name, machine, port])).toEqual([
+      ['main', host, 7001],
+      ['replica', host, 7002],
+      ['sentinel', 'sentinel', 26379],
+    ]);
+    expect(topology.processes[1]?.directives.slice(-2)).toEqual([
+      ['replicaof', 'main', '7001'],
+      ['port', '7002'],
+    ]);
     expect(topology.processes[2]?.directives).toEqual([['sentinel', 'monitor', 'm', host, '7001', '1']]);
   });
 
   test('a cluster on one host is one that can be saved', () => {
-    const nodes = (where: (port: number) => string): Topology => load(`services:\n${[7001, 7002, 7003].map((port) =>
-      `  n${port}: { image: redis:7.0, ${where(port)} }\n`).join('')}`);
+    const nodes = (where: (port: number) => string): Topology =>
+      load(
+        `services:\n${[7001, 7002, 7003].map((port) => `  n${port}: { image: redis:7.0, ${where(port)} }\n`).join('')}`,
+      );
     for (const topology of [
-      nodes((port) => `command: redis-server --cluster-enabled yes --port ${port} --cluster-announce-ip 192.168.1.10 --cluster-announce-port ${port}`),
-      nodes((port) => `ports: ['${port}-${port}:6379-6379'], command: redis-server --cluster-enabled yes --cluster-announce-ip 192.168.1.10 --cluster-announce-port ${port}`),
+      nodes(
+        (port) =>
+          `command: redis-server --cluster-enabled yes --port ${port} --cluster-announce-ip 192.168.1.10 --cluster-announce-port ${port}`,
+      ),
+      nodes(
+        (port) =>
+          `ports: ['${port}-${port}:6379-6379'], command: redis-server --cluster-enabled yes --cluster-announce-ip 192.168.1.10 --cluster-announce-port ${port}`,
+      ),
       nodes((port) => `network_mode: host, command: redis-server --cluster-enabled yes --port ${port}`),
     ]) {
       expect(topology.processes.map(({ port }) => port)).toEqual([7001, 7002, 7003]);
@@ -287,26 +479,49 @@ describe('addresses that are announced', () => {
   });
 
   test('the loopback is another machine to everybody', () => {
-    const topology = load(`services:\n${[1, 2].map((node) => `  n${node}: { image: redis:7.0, command: redis-server --port 700${node} --replica-announce-ip 127.0.0.1 }\n`).join('')}`);
+    const topology = load(
+      `services:\n${[1, 2].map((node) => `  n${node}: { image: redis:7.0, command: redis-server --port 700${node} --replica-announce-ip 127.0.0.1 }\n`).join('')}`,
+    );
     expect(topology.machines.map(({ address }) => address)).toEqual(['10.0.0.1', '10.0.0.2']);
   });
 
   test('is the same to containers that share a network', () => {
-    const topology = load(`services:
+    const topology = load(
+      `services:
   main: { image: redis:7.0 }
   watch: { image: redis:7.0, command: redis-sentinel /s.conf, network_mode: 'service:main', volumes: [./s.conf:/s.conf] }
-`, { 's.conf': 'sentinel monitor m 127.0.0.1 6379 1\n' });
+`,
+      { 's.conf': 'sentinel monitor m 127.0.0.1 6379 1\n' },
+    );
     expect(topology.processes.map(({ machine }) => machine)).toEqual(['main', 'main']);
     expect(topology.processes[1]?.directives).toEqual([['sentinel', 'monitor', 'm', '127.0.0.1', '6379', '1']]);
   });
 
   test.each<[string, string, Files, RegExp]>([
-    ['an address that is nobody\'s', announcing('--replicaof 192.168.1.5 6379'), {}, /'192\.168\.1\.5' is no service of this file, and none announces it \(there are: a\)$/],
-    ['another port', announcing('--replica-announce-ip 192.168.1.5 --replica-announce-port 7001'), {},
-      /^c\.yaml:2: services\.a: announces 192\.168\.1\.5:7001, listens on 6379, and publishes no such port of its host: nobody would reach it$/],
-    ['several containers', announcing('--replica-announce-ip 192.168.1.5', ', scale: 2'), {}, /192\.168\.1\.5 is announced by 2 containers$/],
-    ['an ID of several sentinels', 'services:\n  a: { image: redis }\n  s: { image: redis, command: redis-sentinel /s.conf, volumes: [./s.conf:/s.conf], scale: 3 }\n',
-      { 's.conf': `sentinel resolve-hostnames yes\nsentinel myid ${'a'.repeat(40)}\nsentinel monitor m a 6379 2\n` }, /^s\.conf:2: sentinel: 'sentinel myid a+' would be that of 3 sentinels/],
+    [
+      "an address that is nobody's",
+      announcing('--replicaof 192.168.1.5 6379'),
+      {},
+      /'192\.168\.1\.5' is no service of this file, and none announces it \(there are: a\)$/,
+    ],
+    [
+      'another port',
+      announcing('--replica-announce-ip 192.168.1.5 --replica-announce-port 7001'),
+      {},
+      /^c\.yaml:2: services\.a: announces 192\.168\.1\.5:7001, listens on 6379, and publishes no such port of its host: nobody would reach it$/,
+    ],
+    [
+      'several containers',
+      announcing('--replica-announce-ip 192.168.1.5', ', scale: 2'),
+      {},
+      /192\.168\.1\.5 is announced by 2 containers$/,
+    ],
+    [
+      'an ID of several sentinels',
+      'services:\n  a: { image: redis }\n  s: { image: redis, command: redis-sentinel /s.conf, volumes: [./s.conf:/s.conf], scale: 3 }\n',
+      { 's.conf': `sentinel resolve-hostnames yes\nsentinel myid ${'a'.repeat(40)}\nsentinel monitor m a 6379 2\n` },
+      /^s\.conf:2: sentinel: 'sentinel myid a+' would be that of 3 sentinels/,
+    ],
   ])('%s', (_what, text, files, message) => expect(messageOf(text, files)).toMatch(message));
 });
 
@@ -330,9 +545,13 @@ services:
   });
 
   test('as a cluster', () => {
-    const node = (name: string, more = ''): string => `  ${name}: { image: bitnami/valkey-cluster:8.0, environment: { ALLOW_EMPTY_PASSWORD: "yes", VALKEY_NODES: "a b c"${more} } }\n`;
-    expect(load(`services:\n${node('a')}${node('b')}${node('c', ', VALKEY_CLUSTER_CREATOR: "yes", VALKEY_CLUSTER_REPLICAS: 0')}`).cluster)
-      .toEqual({ create: ['a', 'b', 'c'], replicas: 0 });
+    const node = (name: string, more = ''): string =>
+      `  ${name}: { image: bitnami/valkey-cluster:8.0, environment: { ALLOW_EMPTY_PASSWORD: "yes", VALKEY_NODES: "a b c"${more} } }\n`;
+    expect(
+      load(
+        `services:\n${node('a')}${node('b')}${node('c', ', VALKEY_CLUSTER_CREATOR: "yes", VALKEY_CLUSTER_REPLICAS: 0')}`,
+      ).cluster,
+    ).toEqual({ create: ['a', 'b', 'c'], replicas: 0 });
   });
 });
 
@@ -346,12 +565,17 @@ services:
 
   test.each<[string, string, string]>([
     ['labels', 'labels: { faultline.machine: m1, faultline.zone: z1 }', 'labels: [faultline.machine=m1]'],
-    ["a swarm's constraints", 'deploy: { placement: { constraints: ["node.hostname == m1", "node.labels.zone==z1"] } }',
-      'deploy: { placement: { constraints: ["node.hostname==m1"] } }'],
+    [
+      "a swarm's constraints",
+      'deploy: { placement: { constraints: ["node.hostname == m1", "node.labels.zone==z1"] } }',
+      'deploy: { placement: { constraints: ["node.hostname==m1"] } }',
+    ],
   ])('%s', (_what, main, sentinel) => {
     const topology = load(file(main, sentinel), conf);
     expect(topology.machines).toEqual([
-      { name: 'main', zone: 'z1', address: '10.0.0.1', host: 'm1' }, { name: 'sentinel', zone: 'z1', address: '10.0.0.2', host: 'm1' }]);
+      { name: 'main', zone: 'z1', address: '10.0.0.1', host: 'm1' },
+      { name: 'sentinel', zone: 'z1', address: '10.0.0.2', host: 'm1' },
+    ]);
     expect(topology.notes?.some((note) => note.includes('machine of its own'))).toBe(false);
   });
 
@@ -363,16 +587,31 @@ services:
   test('nothing said: each container a machine, and the assumption is told', () => {
     const topology = load(file('restart: always', 'restart: always'), conf);
     expect(topology.machines.map(({ name }) => name)).toEqual(['main', 'sentinel']);
-    expect(topology.notes).toContainEqual(expect.stringContaining('each container fails separately, and check also fails the Docker host that they share'));
+    expect(topology.notes).toContainEqual(
+      expect.stringContaining('each container fails separately, and check also fails the Docker host that they share'),
+    );
     expect(topology.unplaced).toEqual(topology.machines.map(({ name }) => name));
   });
 
   test.each<[string, string, string, RegExp]>([
-    ['one port twice', 'command: redis-server --port 26379', 'network_mode: "service:main"',
-      /sentinel and main are both on main and listen on 26379/],
-    ['two zones', 'labels: { faultline.machine: m1, faultline.zone: a }', 'labels: { faultline.machine: m1, faultline.zone: b }',
-      /is on m1, which would be in a and in b$/],
-    ['the network of nobody', 'labels: {}', 'network_mode: "service:nobody"', /'nobody' is no service of this file that is deployed$/],
+    [
+      'one port twice',
+      'command: redis-server --port 26379',
+      'network_mode: "service:main"',
+      /sentinel and main are both on main and listen on 26379/,
+    ],
+    [
+      'two zones',
+      'labels: { faultline.machine: m1, faultline.zone: a }',
+      'labels: { faultline.machine: m1, faultline.zone: b }',
+      /is on m1, which would be in a and in b$/,
+    ],
+    [
+      'the network of nobody',
+      'labels: {}',
+      'network_mode: "service:nobody"',
+      /'nobody' is no service of this file that is deployed$/,
+    ],
     ['no network', 'network_mode: none', 'labels: {}', /services\.main\.network_mode: 'none' is not built yet$/],
   ])('refuses %s', (_what, main, sentinel, message) => {
     const port = /--port (\d+)/.exec(main)?.[1] ?? '6379';

@@ -19,9 +19,12 @@ describe('interpolate', () => {
     expect(interpolate(template, valueOf)).toEqual({ text, defaulted, missing: null });
   });
 
-  test.each(['$NONE', '${NONE}', '${NONE:?must be given}', '${OTHER:-${NONE}}', '${EMPTY:-${NONE}}'])('%s has no value', (template) => {
-    expect(interpolate(template, valueOf)).toMatchObject({ text: '', missing: 'NONE' });
-  });
+  test.each(['$NONE', '${NONE}', '${NONE:?must be given}', '${OTHER:-${NONE}}', '${EMPTY:-${NONE}}'])(
+    '%s has no value',
+    (template) => {
+      expect(interpolate(template, valueOf)).toMatchObject({ text: '', missing: 'NONE' });
+    },
+  );
 
   test('defaults without end', () => {
     expect(interpolate('${A:-'.repeat(100_000), valueOf).missing).toBeNull();

@@ -7,26 +7,47 @@ import { refusalOf } from '../../topology/refusalOf.ts';
 
 type Files = Readonly<Record<string, string>>;
 
-const load = (services: string, files: Files = {}): Topology => importDeployment([{ file: 'c.yaml', text: `services:\n${services.replace(/^/gm, '  ')}\n` }], (file) => {
-  const text = files[file];
-  if (text === undefined) throw new ScenarioError(`${file}: no such file or directory`);
-  return text;
-});
+const load = (services: string, files: Files = {}): Topology =>
+  importDeployment([{ file: 'c.yaml', text: `services:\n${services.replace(/^/gm, '  ')}\n` }], (file) => {
+    const text = files[file];
+    if (text === undefined) throw new ScenarioError(`${file}: no such file or directory`);
+    return text;
+  });
 
 /** Each process with what its files say of it. */
-const nodesOf = ({ processes }: Topology): readonly string[] => processes.map(({ name, kind, directives }) => [
-  name, kind === 'sentinel' ? 'sentinel' : '', ...directives.filter(([word]) => word !== 'protected-mode').map((words) => words.join(' ')),
-].filter((word) => word !== '').join(' | '));
+const nodesOf = ({ processes }: Topology): readonly string[] =>
+  processes.map(({ name, kind, directives }) =>
+    [
+      name,
+      kind === 'sentinel' ? 'sentinel' : '',
+      ...directives.filter(([word]) => word !== 'protected-mode').map((words) => words.join(' ')),
+    ]
+      .filter((word) => word !== '')
+      .join(' | '),
+  );
 
 const REDIS = 'redis: { image: "redis:7.0" }';
 
 describe('services that are no Redis', () => {
   test.each<[string, string, string]>([
-    ['an override without image', 'web: { environment: { A: 1 } }', 'has no image, and is left out; if this file changes another one, give both: -f compose.yaml -f c.yaml'],
-    ['an image from a variable', 'web: { image: "${WEB}", environment: ["A=${B}"], deploy: { mode: global } }', 'runs ${WEB}, and is left out'],
-    ['a proxy', 'lb: { image: "haproxy:2.9" }', 'runs haproxy:2.9, and is left out: if it stands between clients and Redis, note that clients connect to the servers themselves here'],
-    ...['oliver006/redis_exporter', 'rediscommander/redis-commander', 'acme/redis-consumer', 'acme/my-redis-app'].map((image): [string, string, string] => (
-      [image, `x: { image: ${image} }`, `runs ${image}, and is left out`])),
+    [
+      'an override without image',
+      'web: { environment: { A: 1 } }',
+      'has no image, and is left out; if this file changes another one, give both: -f compose.yaml -f c.yaml',
+    ],
+    [
+      'an image from a variable',
+      'web: { image: "${WEB}", environment: ["A=${B}"], deploy: { mode: global } }',
+      'runs ${WEB}, and is left out',
+    ],
+    [
+      'a proxy',
+      'lb: { image: "haproxy:2.9" }',
+      'runs haproxy:2.9, and is left out: if it stands between clients and Redis, note that clients connect to the servers themselves here',
+    ],
+    ...['oliver006/redis_exporter', 'rediscommander/redis-commander', 'acme/redis-consumer', 'acme/my-redis-app'].map(
+      (image): [string, string, string] => [image, `x: { image: ${image} }`, `runs ${image}, and is left out`],
+    ),
   ])('%s', (_what, service, warning) => {
     const topology = load(`${service}\n${REDIS}`);
     expect(nodesOf(topology)).toEqual(['redis']);
@@ -34,13 +55,19 @@ describe('services that are no Redis', () => {
   });
 
   test('dozens of them have one line, and cost nothing', () => {
-    const topology = load(`${Array.from({ length: 40 }, (_, index) => `s${index}: { image: "acme/s${index}", depends_on: [redis] }`).join('\n')}\n${REDIS}`);
+    const topology = load(
+      `${Array.from({ length: 40 }, (_, index) => `s${index}: { image: "acme/s${index}", depends_on: [redis] }`).join('\n')}\n${REDIS}`,
+    );
     expect(nodesOf(topology)).toEqual(['redis']);
-    expect(topology.warnings).toEqual([expect.stringMatching(/^c\.yaml:2: services: 40 run no Redis, and are left out: s0, s1, .*, s39$/)]);
+    expect(topology.warnings).toEqual([
+      expect.stringMatching(/^c\.yaml:2: services: 40 run no Redis, and are left out: s0, s1, .*, s39$/),
+    ]);
   });
 
   test('a name that is like Redis may be one, and is told', () => {
-    expect(load(`redis-2: { command: redis-server }\n${REDIS}`).leftOut).toEqual([{ name: 'services.redis-2', kind: 'redis' }]);
+    expect(load(`redis-2: { command: redis-server }\n${REDIS}`).leftOut).toEqual([
+      { name: 'services.redis-2', kind: 'redis' },
+    ]);
     expect(refusalOf(() => load('x: { image: eqalpha/keydb }'))).toMatch(/'eqalpha\/keydb' is not known/);
   });
 });
@@ -49,16 +76,51 @@ describe('small things that are no reason to refuse a file', () => {
   const withSentinel = `${REDIS}\nsentinel: { image: "redis:7.0", command: redis-sentinel /c/s.conf, volumes: ["./c:/c"] }`;
 
   test.each<[string, string, Files, readonly string[], string | null]>([
-    ['a password for a primary without one', withSentinel, { 'c/s.conf': 'sentinel resolve-hostnames yes\nsentinel monitor m redis 6379 1\nsentinel auth-pass m x\n' },
-      ['redis', 'sentinel | sentinel | sentinel resolve-hostnames yes | sentinel monitor m redis 6379 1 | sentinel auth-pass m x'], 'c/s.conf:3: sentinel: is given, but redis has no password'],
-    ['a directive of a newer version', 'redis: { image: "redis:8", command: redis-server --locale-collate C --appendonly yes }', {}, ['redis | appendonly yes'],
-      'c.yaml:2: services.redis.command: locale-collate is left out: it is of a newer version than the one that runs here'],
-    ["Valkey's new names", `${REDIS}\nr: { image: "valkey/valkey:8", command: valkey-server --replicaof redis 6379 --primaryuser default }`, {}, ['redis', 'r | masteruser default | replicaof redis 6379'], null],
-    ['a port that a swarm publishes', 'redis: { image: "redis:7.0", ports: ["6379:6379"], deploy: { replicas: 2 } }', {}, ['redis-1', 'redis-2'],
-      'c.yaml:2: services.redis.ports: the host port 0.0.0.0:6379/tcp cannot be given to 2 replicas, unless a swarm runs them and hands connections out to all; taken to be so'],
-    ['users on a volume', 'redis: { image: "redis:7.0", command: redis-server --aclfile /data/u.acl, volumes: ["/data"] }', {}, ['redis'],
-      "c.yaml:2: services.redis.command: the users in '/data/u.acl' are not known here; the default user is taken to be as if there were no such file"],
-    ['Redis Stack', 'redis: { image: "redis/redis-stack-server:7.2.0-v10", environment: { REDIS_ARGS: --save 60 1 --appendonly yes } }', {}, ['redis | save 60 1 | appendonly yes'], null],
+    [
+      'a password for a primary without one',
+      withSentinel,
+      { 'c/s.conf': 'sentinel resolve-hostnames yes\nsentinel monitor m redis 6379 1\nsentinel auth-pass m x\n' },
+      [
+        'redis',
+        'sentinel | sentinel | sentinel resolve-hostnames yes | sentinel monitor m redis 6379 1 | sentinel auth-pass m x',
+      ],
+      'c/s.conf:3: sentinel: is given, but redis has no password',
+    ],
+    [
+      'a directive of a newer version',
+      'redis: { image: "redis:8", command: redis-server --locale-collate C --appendonly yes }',
+      {},
+      ['redis | appendonly yes'],
+      'c.yaml:2: services.redis.command: locale-collate is left out: it is of a newer version than the one that runs here',
+    ],
+    [
+      "Valkey's new names",
+      `${REDIS}\nr: { image: "valkey/valkey:8", command: valkey-server --replicaof redis 6379 --primaryuser default }`,
+      {},
+      ['redis', 'r | masteruser default | replicaof redis 6379'],
+      null,
+    ],
+    [
+      'a port that a swarm publishes',
+      'redis: { image: "redis:7.0", ports: ["6379:6379"], deploy: { replicas: 2 } }',
+      {},
+      ['redis-1', 'redis-2'],
+      'c.yaml:2: services.redis.ports: the host port 0.0.0.0:6379/tcp cannot be given to 2 replicas, unless a swarm runs them and hands connections out to all; taken to be so',
+    ],
+    [
+      'users on a volume',
+      'redis: { image: "redis:7.0", command: redis-server --aclfile /data/u.acl, volumes: ["/data"] }',
+      {},
+      ['redis'],
+      "c.yaml:2: services.redis.command: the users in '/data/u.acl' are not known here; the default user is taken to be as if there were no such file",
+    ],
+    [
+      'Redis Stack',
+      'redis: { image: "redis/redis-stack-server:7.2.0-v10", environment: { REDIS_ARGS: --save 60 1 --appendonly yes } }',
+      {},
+      ['redis | save 60 1 | appendonly yes'],
+      null,
+    ],
   ])('%s', (_what, services, files, nodes, warning) => {
     const topology = load(services, files);
     expect(nodesOf(topology)).toEqual(nodes);
@@ -66,25 +128,46 @@ describe('small things that are no reason to refuse a file', () => {
   });
 
   test('a nodes.conf from before ports of the bus were written', () => {
-    const nodes = [1, 2, 3].map((number) => `${String(number).repeat(40)} 10.0.0.${number}:7000 ${number === 1 ? 'myself,' : ''}master - 0 0 ${number} connected ${
-      ['0-5460', '5461-10922', '10923-16383'][number - 1]}`);
-    expect(importDeployment([{ file: 'nodes.conf', text: `${nodes.join('\n')}\n` }], () => '').processes).toHaveLength(3);
+    const nodes = [1, 2, 3].map(
+      (number) =>
+        `${String(number).repeat(40)} 10.0.0.${number}:7000 ${number === 1 ? 'myself,' : ''}master - 0 0 ${number} connected ${
+          ['0-5460', '5461-10922', '10923-16383'][number - 1]
+        }`,
+    );
+    expect(importDeployment([{ file: 'nodes.conf', text: `${nodes.join('\n')}\n` }], () => '').processes).toHaveLength(
+      3,
+    );
   });
 });
 
 describe('several files', () => {
-  const BASE = { file: 'compose.yaml', text: 'services:\n  redis: { image: "redis:${V}", command: redis-server --port 7001 }\n  web: { image: acme/web }\n' };
+  const BASE = {
+    file: 'compose.yaml',
+    text: 'services:\n  redis: { image: "redis:${V}", command: redis-server --port 7001 }\n  web: { image: acme/web }\n',
+  };
   const read = (): string => {
     throw new ScenarioError('no such file');
   };
 
   test('a later one changes what the first says; messages name the right file', () => {
-    const change = { file: 'compose.override.yaml', text: 'services:\n  redis: { command: redis-server --appendonly yes }\n\n  r: { image: "redis:${V}", profiles: [more], command: redis-server --replicaof redis 6379 --nothing }\n' };
+    const change = {
+      file: 'compose.override.yaml',
+      text: 'services:\n  redis: { command: redis-server --appendonly yes }\n\n  r: { image: "redis:${V}", profiles: [more], command: redis-server --replicaof redis 6379 --nothing }\n',
+    };
     const variables = { V: '7.0' };
-    expect(nodesOf(importDeployment([BASE, { ...change, text: change.text.replace(' --nothing', '') }], read, [], { variables, profiles: ['more'] })))
-      .toEqual(['redis | appendonly yes', 'r | replicaof redis 6379']);
-    expect(refusalOf(() => importDeployment([BASE, { ...change, isChange: true }], read, [], { variables, profiles: ['more'] })))
-      .toMatch(/^compose\.override\.yaml:4: services\.r\.command: 'nothing'/);
+    expect(
+      nodesOf(
+        importDeployment([BASE, { ...change, text: change.text.replace(' --nothing', '') }], read, [], {
+          variables,
+          profiles: ['more'],
+        }),
+      ),
+    ).toEqual(['redis | appendonly yes', 'r | replicaof redis 6379']);
+    expect(
+      refusalOf(() =>
+        importDeployment([BASE, { ...change, isChange: true }], read, [], { variables, profiles: ['more'] }),
+      ),
+    ).toMatch(/^compose\.override\.yaml:4: services\.r\.command: 'nothing'/);
     expect(importDeployment([BASE, change], read, [], { variables }).warnings).toEqual([
       'compose.yaml:2: services.redis.image: the variable V has the value that the shell or --env gives it',
       'compose.yaml:3: services.web: runs acme/web, and is left out',
@@ -94,13 +177,23 @@ describe('several files', () => {
 
   test('a file for each machine: they find each other by the addresses that they name', () => {
     const onHost = (lines: string): string => `services:\n${lines.replace(/^/gm, '  ')}\n`;
-    const redis = (more: string): string => `redis: { image: "redis:7.0", network_mode: host, restart: always, command: redis-server --protected-mode no${more} }`;
-    const sentinel = 'sentinel: { image: "redis:7.0", network_mode: host, command: sh -c "echo sentinel monitor m 10.1.0.1 6379 2 > /s.conf; redis-sentinel /s.conf" }';
-    const topology = importDeployment([
-      { file: 'a/compose.yaml', text: onHost(`${redis('')}\n${sentinel}`) }, { file: 'b/compose.yaml', text: onHost(`${redis(' --replicaof 10.1.0.1 6379')}\n${sentinel}`) },
-    ], read);
+    const redis = (more: string): string =>
+      `redis: { image: "redis:7.0", network_mode: host, restart: always, command: redis-server --protected-mode no${more} }`;
+    const sentinel =
+      'sentinel: { image: "redis:7.0", network_mode: host, command: sh -c "echo sentinel monitor m 10.1.0.1 6379 2 > /s.conf; redis-sentinel /s.conf" }';
+    const topology = importDeployment(
+      [
+        { file: 'a/compose.yaml', text: onHost(`${redis('')}\n${sentinel}`) },
+        { file: 'b/compose.yaml', text: onHost(`${redis(' --replicaof 10.1.0.1 6379')}\n${sentinel}`) },
+      ],
+      read,
+    );
     expect(topology.machines.map(({ name, address }) => `${name} ${address}`)).toEqual(['a 10.1.0.1', 'b 10.0.0.1']);
     expect(topology.processes.map(({ name, machine, restart }) => `${name} on ${machine}, ${restart}`)).toEqual([
-      'a-redis on a, always', 'a-sentinel on a, no', 'b-redis on b, always', 'b-sentinel on b, no']);
+      'a-redis on a, always',
+      'a-sentinel on a, no',
+      'b-redis on b, always',
+      'b-sentinel on b, no',
+    ]);
   });
 });

@@ -7,8 +7,11 @@ import { importDeployment, noOtherFiles } from '../../../../../sim/importers/dep
 import { type Topology, passwordOf } from '../../../../../sim/topology/topology.ts';
 import { refusalOf } from '../../topology/refusalOf.ts';
 
-const load = (files: Readonly<Record<string, string>>): Topology => importDeployment(
-  Object.entries(files).map(([file, text]) => ({ file, text })), noOtherFiles);
+const load = (files: Readonly<Record<string, string>>): Topology =>
+  importDeployment(
+    Object.entries(files).map(([file, text]) => ({ file, text })),
+    noOtherFiles,
+  );
 
 const loadOne = (text: string): Topology => load({ 'redis.conf': text });
 
@@ -26,19 +29,26 @@ describe('the default user', () => {
   });
 
   test.each<[string, string | null]>([
-    ['user default on nopass ~* &* +@all', null], ['requirepass other\nuser default on nopass ~* +@all', null],
-    ['requirepass other\nuser default on >secret ~* +@all', 'secret'], ['user default on nopass >secret +@all ~*', 'secret'],
-    [`masterauth geheim\nuser default on #${HASH} ~* +@all`, 'geheim'], ['requirepass other\nuser app on >secret ~* +@all', 'other'],
+    ['user default on nopass ~* &* +@all', null],
+    ['requirepass other\nuser default on nopass ~* +@all', null],
+    ['requirepass other\nuser default on >secret ~* +@all', 'secret'],
+    ['user default on nopass >secret +@all ~*', 'secret'],
+    [`masterauth geheim\nuser default on #${HASH} ~* +@all`, 'geheim'],
+    ['requirepass other\nuser app on >secret ~* +@all', 'other'],
   ])('%s', (text, password) => expect(loadOne(text).processes.map(passwordOf)).toEqual([password]));
 
   test('a hash of a password that nobody says elsewhere', () => {
     const topology = loadOne(`user default on #${HASH} ~* +@all`);
     expect(topology.processes.map(passwordOf)).toEqual(['given-as-a-hash']);
-    expect(topology.warnings).toEqual(["redis.conf:1: user: the password is given as a hash; 'given-as-a-hash' stands for it"]);
+    expect(topology.warnings).toEqual([
+      "redis.conf:1: user: the password is given as a hash; 'given-as-a-hash' stands for it",
+    ]);
   });
 
   test.each(['user default off', 'user default >secret ~* +@all'])('is off: %s', (text) => {
-    expect(refusalOf(() => loadOne(text))).toBe('redis.conf:1: user: switches the default user off, and clients that log in as another one are not built yet');
+    expect(refusalOf(() => loadOne(text))).toBe(
+      'redis.conf:1: user: switches the default user off, and clients that log in as another one are not built yet',
+    );
   });
 });
 
@@ -50,6 +60,10 @@ test('what replicas and sentinels say is held against it, unless they log in as 
   });
   const said = 'sentinel auth-pass m secret';
   expect(load(files('masterauth secret', said)).processes).toHaveLength(3);
-  expect(load(files('masteruser copy\nmasterauth other', `sentinel auth-user m copy\nsentinel auth-pass m other`)).processes).toHaveLength(3);
-  expect(refusalOf(() => load(files('masterauth other', said)))).toBe('replica.conf:4: masterauth: is not the password of main.conf');
+  expect(
+    load(files('masteruser copy\nmasterauth other', `sentinel auth-user m copy\nsentinel auth-pass m other`)).processes,
+  ).toHaveLength(3);
+  expect(refusalOf(() => load(files('masterauth other', said)))).toBe(
+    'replica.conf:4: masterauth: is not the password of main.conf',
+  );
 });

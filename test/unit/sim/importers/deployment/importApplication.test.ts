@@ -23,7 +23,9 @@ services:
 networks: { back: {}, front: {} }
 `;
 const FILES: Readonly<Record<string, string>> = {
-  '.env': 'GIVEN=yes\n', 'worker.env': 'PREFIX=jobs-${QUEUE}\nLEVEL=middle\n', 'worker/Dockerfile': 'FROM node:22\nENV NODE_OPTIONS=--no-warnings PREFIX=x\nCMD ["node", "worker.js"]\n',
+  '.env': 'GIVEN=yes\n',
+  'worker.env': 'PREFIX=jobs-${QUEUE}\nLEVEL=middle\n',
+  'worker/Dockerfile': 'FROM node:22\nENV NODE_OPTIONS=--no-warnings PREFIX=x\nCMD ["node", "worker.js"]\n',
 };
 const beside: ReadText = (file) => {
   const text = FILES[file];
@@ -35,14 +37,28 @@ const compose = (service: string, text = COMPOSE) => importApplication([{ file: 
 describe('a service of a Compose file', () => {
   test('has what Compose would give it', () => {
     expect(compose('worker')).toEqual({
-      environment: { NODE_OPTIONS: '--no-warnings', PREFIX: 'jobs-mails', QUEUE: 'mails', REDIS_URL: 'redis://main:6379', LEVEL: 'high', GIVEN: 'yes' },
-      replicas: 3, restart: 'on-failure', zone: 'zone-b', host: 'm1',
+      environment: {
+        NODE_OPTIONS: '--no-warnings',
+        PREFIX: 'jobs-mails',
+        QUEUE: 'mails',
+        REDIS_URL: 'redis://main:6379',
+        LEVEL: 'high',
+        GIVEN: 'yes',
+      },
+      replicas: 3,
+      restart: 'on-failure',
+      zone: 'zone-b',
+      host: 'm1',
     });
     expect(compose('front')).toEqual({ environment: { A: '1' }, replicas: 1, restart: 'no', zone: null, host: null });
   });
 
   test('is not looked at as a server', () => {
-    const topology = importDeployment([{ file: 'c.yaml', text: COMPOSE.replace('build: ./worker', 'image: my-redis') }], beside, ['worker']);
+    const topology = importDeployment(
+      [{ file: 'c.yaml', text: COMPOSE.replace('build: ./worker', 'image: my-redis') }],
+      beside,
+      ['worker'],
+    );
     expect(topology.processes.map(({ name }) => name)).toEqual(['main']);
     expect(topology.warnings.filter((warning) => warning.includes('worker'))).toEqual([]);
   });
@@ -57,8 +73,9 @@ describe('a service of a Compose file', () => {
   });
 
   test('must share a network with Redis', () => {
-    expect(refusalOf(() => importDeployment([{ file: 'c.yaml', text: COMPOSE }], beside, ['front'])))
-      .toBe('c.yaml:13: services.front.networks: shares no network with main');
+    expect(refusalOf(() => importDeployment([{ file: 'c.yaml', text: COMPOSE }], beside, ['front']))).toBe(
+      'c.yaml:13: services.front.networks: shares no network with main',
+    );
   });
 });
 
@@ -75,7 +92,13 @@ const values = (service: string, text = VALUES) => importApplication([{ file: 'v
 
 describe('values of a chart beside those of Redis', () => {
   test('say the same of a pod', () => {
-    expect(values('worker')).toEqual({ environment: { QUEUE: 'mails', LIMIT: '5', REDIS: 'redis' }, replicas: 2, restart: 'always', zone: 'zone-b', host: null });
+    expect(values('worker')).toEqual({
+      environment: { QUEUE: 'mails', LIMIT: '5', REDIS: 'redis' },
+      replicas: 2,
+      restart: 'always',
+      zone: 'zone-b',
+      host: null,
+    });
   });
 
   test.each<[string, string, string]>([
@@ -89,7 +112,9 @@ describe('values of a chart beside those of Redis', () => {
 });
 
 test('a redis.conf has no services', () => {
-  expect(refusalOf(() => importApplication([{ file: 'redis.conf', text: 'port 6379' }], 'worker', beside))).toMatch(/^no service 'worker' in redis\.conf: such a file has none/);
+  expect(refusalOf(() => importApplication([{ file: 'redis.conf', text: 'port 6379' }], 'worker', beside))).toMatch(
+    /^no service 'worker' in redis\.conf: such a file has none/,
+  );
 });
 
 describe('a Deployment', () => {
@@ -120,11 +145,22 @@ spec: { template: { spec: { containers: [{ name: redis, image: "redis:7.0" }] } 
   const manifests = (service: string) => importApplication([{ file: 'k.yaml', text: MANIFESTS }], service, beside);
 
   test.each(['worker', 'jobs'])('has what its manifest gives it, by the name %s', (name) => {
-    expect(manifests(name)).toEqual({ environment: { HOST: 'cache', REDIS_URL: 'redis://cache:6379', POD: 'worker-0' }, replicas: 2, restart: 'always', zone: 'zone-b', host: null });
-    expect(importDeployment([{ file: 'k.yaml', text: MANIFESTS }], beside, [name]).warnings).toEqual([expect.stringContaining('containers.redis: the data directory is on no volume')]);
+    expect(manifests(name)).toEqual({
+      environment: { HOST: 'cache', REDIS_URL: 'redis://cache:6379', POD: 'worker-0' },
+      replicas: 2,
+      restart: 'always',
+      zone: 'zone-b',
+      host: null,
+    });
+    expect(importDeployment([{ file: 'k.yaml', text: MANIFESTS }], beside, [name]).warnings).toEqual([
+      expect.stringContaining('containers.redis: the data directory is on no volume'),
+    ]);
   });
 
-  test.each([['x', "no service 'x' in k.yaml; there are worker, cache"], ['cache', 'k.yaml:23: containers.redis: runs redis:7.0, so no application can take its place']])('%s is refused', (service, message) => {
+  test.each([
+    ['x', "no service 'x' in k.yaml; there are worker, cache"],
+    ['cache', 'k.yaml:23: containers.redis: runs redis:7.0, so no application can take its place'],
+  ])('%s is refused', (service, message) => {
     expect(refusalOf(() => manifests(service))).toBe(message);
   });
 });

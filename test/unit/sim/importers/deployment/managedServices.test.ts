@@ -7,16 +7,40 @@ const WHY = 'whose failover nobody outside knows; what can be simulated is';
 const HOW = 'write it as the topology of a scenario';
 
 test.each<[string, string, string]>([
-  ['replicas', 'provider "aws" {}\n\nresource "aws_elasticache_replication_group" "cache" {\n  num_cache_clusters = 3\n}\n',
-    `main.tf:3: aws_elasticache_replication_group.cache: is a service of AWS, ${WHY} a Redis with 2 replicas and three sentinels: ${HOW}`],
-  ['shards', 'resource "aws_memorydb_cluster" "jobs" {\n  num_shards = 4\n}\n', `main.tf:1: aws_memorydb_cluster.jobs: is a service of AWS, ${WHY} a cluster of Redis with 4 primaries and 1 replicas for each: ${HOW}`],
-  ['one node', 'resource "google_redis_instance" "a" {\n  tier = "BASIC"\n}\nresource "x" "y" {\n  replica_count = 5\n}\n', `main.tf:1: google_redis_instance.a: is a service of Google, ${WHY} a Redis alone: ${HOW}`],
-  ['a chart', 'resource "helm_release" "redis" {\n  chart = "redis"\n}\n', 'main.tf:1: helm_release.redis: installs a chart: give its values in a file of their own'],
-  ['neither', 'resource "aws_elasticache_cluster" "m" {\n  engine = "memcached"\n}\n', "main.tf:1: file: is Terraform's, and has no Redis that is known here"],
-])('%s', (_what, text, message) => expect(refusalOf(() => importDeployment([{ file: 'main.tf', text }], noOtherFiles))).toBe(message));
+  [
+    'replicas',
+    'provider "aws" {}\n\nresource "aws_elasticache_replication_group" "cache" {\n  num_cache_clusters = 3\n}\n',
+    `main.tf:3: aws_elasticache_replication_group.cache: is a service of AWS, ${WHY} a Redis with 2 replicas and three sentinels: ${HOW}`,
+  ],
+  [
+    'shards',
+    'resource "aws_memorydb_cluster" "jobs" {\n  num_shards = 4\n}\n',
+    `main.tf:1: aws_memorydb_cluster.jobs: is a service of AWS, ${WHY} a cluster of Redis with 4 primaries and 1 replicas for each: ${HOW}`,
+  ],
+  [
+    'one node',
+    'resource "google_redis_instance" "a" {\n  tier = "BASIC"\n}\nresource "x" "y" {\n  replica_count = 5\n}\n',
+    `main.tf:1: google_redis_instance.a: is a service of Google, ${WHY} a Redis alone: ${HOW}`,
+  ],
+  [
+    'a chart',
+    'resource "helm_release" "redis" {\n  chart = "redis"\n}\n',
+    'main.tf:1: helm_release.redis: installs a chart: give its values in a file of their own',
+  ],
+  [
+    'neither',
+    'resource "aws_elasticache_cluster" "m" {\n  engine = "memcached"\n}\n',
+    "main.tf:1: file: is Terraform's, and has no Redis that is known here",
+  ],
+])('%s', (_what, text, message) =>
+  expect(refusalOf(() => importDeployment([{ file: 'main.tf', text }], noOtherFiles))).toBe(message),
+);
 
 test('other files are none, whatever stands in them', () => {
-  const script = 'apiVersion: v1\nkind: Secret\ndata: { a: "" }\n---\napiVersion: v1\nkind: ConfigMap\ndata:\n  a.sh: |\n    NAME= x\n    resource "a" "b" {\n';
-  expect(refusalOf(() => importDeployment([{ file: 'a.yaml', text: script }], noOtherFiles))).toBe('a.yaml:2: kind: no pod in these files runs Redis or Valkey: nothing to run');
+  const script =
+    'apiVersion: v1\nkind: Secret\ndata: { a: "" }\n---\napiVersion: v1\nkind: ConfigMap\ndata:\n  a.sh: |\n    NAME= x\n    resource "a" "b" {\n';
+  expect(refusalOf(() => importDeployment([{ file: 'a.yaml', text: script }], noOtherFiles))).toBe(
+    'a.yaml:2: kind: no pod in these files runs Redis or Valkey: nothing to run',
+  );
   expect(importDeployment([{ file: 'redis.conf', text: 'save 900 1\n' }], noOtherFiles).processes).toHaveLength(1);
 });

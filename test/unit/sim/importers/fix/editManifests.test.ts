@@ -5,7 +5,8 @@ import { editFiles } from '../../../../../sim/importers/fix/editFiles.ts';
 import type { Mend } from '../../../../../sim/importers/fix/mend.ts';
 import type { Pod } from '../../../../../sim/topology/platform.ts';
 
-const edited = (text: string, mend: Mend): string | null => editFiles([{ file: 'a.yaml', text }], mend)?.[0]?.text ?? null;
+const edited = (text: string, mend: Mend): string | null =>
+  editFiles([{ file: 'a.yaml', text }], mend)?.[0]?.text ?? null;
 
 const PODS = `# ours
 apiVersion: v1
@@ -26,7 +27,9 @@ metadata: { name: cache } # end
 `;
 
 test('in pods', () => {
-  expect(edited(PODS, { kind: 'directive', words: ['min-replicas-to-write', '1'] })).toBe(PODS.replace('appendonly yes\n', 'appendonly yes\n    min-replicas-to-write 1\n'));
+  expect(edited(PODS, { kind: 'directive', words: ['min-replicas-to-write', '1'] })).toBe(
+    PODS.replace('appendonly yes\n', 'appendonly yes\n    min-replicas-to-write 1\n'),
+  );
   expect(edited(PODS, { kind: 'quorum', quorum: 2 })).toBe(PODS.replace('6379 1', '6379 2'));
   expect(edited(PODS, { kind: 'downAfter', ms: 5000 })).toBe(PODS.replace('60000', '5000'));
   expect(edited(PODS, { kind: 'volume' })).toBeNull();
@@ -63,8 +66,10 @@ spec:
               EOF
               redis-sentinel /tmp/s.conf
 `;
-  const BUDGET = 'apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata:\n  name: jobs\nspec:\n  maxUnavailable: 1\n  selector:\n    matchLabels:\n      app: jobs\n';
-  const podOf = (text: string | null): Pod | undefined => importDeployment([{ file: 'a.yaml', text: text ?? '' }], noOtherFiles).machines[0]?.pod;
+  const BUDGET =
+    'apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata:\n  name: jobs\nspec:\n  maxUnavailable: 1\n  selector:\n    matchLabels:\n      app: jobs\n';
+  const podOf = (text: string | null): Pod | undefined =>
+    importDeployment([{ file: 'a.yaml', text: text ?? '' }], noOtherFiles).machines[0]?.pod;
 
   test('each gets a node of its own', () => {
     expect(podOf(SET)).toEqual({ set: 'jobs', graceMs: 30_000, mayShare: true });
@@ -80,30 +85,60 @@ spec:
   });
 
   test('a probe has more patience', () => {
-    expect(edited(SET, { kind: 'liveness', failures: 11 })).toBe(SET.replace('failureThreshold: 2', 'failureThreshold: 11'));
+    expect(edited(SET, { kind: 'liveness', failures: 11 })).toBe(
+      SET.replace('failureThreshold: 2', 'failureThreshold: 11'),
+    );
   });
 
   test('sentinels are told the password', () => {
-    expect(edited(SET, { kind: 'password', password: 'x' })).toBe(SET.replace('6379 2\n', '6379 2\n              sentinel auth-pass jobs x\n'));
+    expect(edited(SET, { kind: 'password', password: 'x' })).toBe(
+      SET.replace('6379 2\n', '6379 2\n              sentinel auth-pass jobs x\n'),
+    );
   });
 });
 
 describe('in resources of operators', () => {
-  const resource = (group: string, kind: string, spec: string): string => `apiVersion: ${group}/v1\nkind: ${kind}\nmetadata: { name: jobs }\nspec:\n${spec}`;
+  const resource = (group: string, kind: string, spec: string): string =>
+    `apiVersion: ${group}/v1\nkind: ${kind}\nmetadata: { name: jobs }\nspec:\n${spec}`;
 
   test('a RedisFailover keeps what counted before', () => {
-    const text = resource('databases.spotahome.com', 'RedisFailover', '  redis:\n    replicas: 3\n    customConfig:\n      - maxmemory 1gb\n  sentinel:\n    replicas: 3 # always\n');
+    const text = resource(
+      'databases.spotahome.com',
+      'RedisFailover',
+      '  redis:\n    replicas: 3\n    customConfig:\n      - maxmemory 1gb\n  sentinel:\n    replicas: 3 # always\n',
+    );
     expect(edited(text, { kind: 'directive', words: ['maxmemory', '2gb'] })).toBe(text.replace('1gb', '2gb'));
-    expect(edited(text, { kind: 'failoverTimeout', ms: 20_000 })).toBe(`${text}    customConfig:\n      - down-after-milliseconds 5000\n      - failover-timeout 20000\n`);
-    expect(edited(text, { kind: 'replicas', count: 1 })).toBe(text.replace('replicas: 3\n    custom', 'replicas: 2\n    custom'));
+    expect(edited(text, { kind: 'failoverTimeout', ms: 20_000 })).toBe(
+      `${text}    customConfig:\n      - down-after-milliseconds 5000\n      - failover-timeout 20000\n`,
+    );
+    expect(edited(text, { kind: 'replicas', count: 1 })).toBe(
+      text.replace('replicas: 3\n    custom', 'replicas: 2\n    custom'),
+    );
   });
 
   test('a RedisSentinel beside its RedisReplication', () => {
     const replication = resource('redis.redis.opstreelabs.in', 'RedisReplication', '  clusterSize: 3\n');
-    const sentinel = resource('redis.redis.opstreelabs.in', 'RedisSentinel', '  clusterSize: 2\n  redisSentinelConfig:\n    redisReplicationName: jobs\n    quorum: "1"\n');
-    expect(edited(`${replication}---\n${sentinel}`, { kind: 'sentinels', count: 3, quorum: 2 })).toBe(`${replication}---\n${sentinel.replace('Size: 2', 'Size: 3').replace('"1"', '"2"')}`);
-    const apart = importDeployment([{ file: 'a.yaml', text: edited(`${replication}---\n${sentinel}`, { kind: 'apart' }) ?? '' }], noOtherFiles);
-    expect(apart.machines.map(({ name, pod }) => [name, pod?.mayShare])).toEqual([['jobs-0', true], ['jobs-1', true], ['jobs-2', true], ['jobs-sentinel-0', undefined], ['jobs-sentinel-1', undefined]]);
-    expect(edited(`${replication}---\n${sentinel}`, { kind: 'appendOnly' })).toBe(`${replication}  redisConfig:\n    dynamicConfig:\n      - appendonly yes\n---\n${sentinel}`);
+    const sentinel = resource(
+      'redis.redis.opstreelabs.in',
+      'RedisSentinel',
+      '  clusterSize: 2\n  redisSentinelConfig:\n    redisReplicationName: jobs\n    quorum: "1"\n',
+    );
+    expect(edited(`${replication}---\n${sentinel}`, { kind: 'sentinels', count: 3, quorum: 2 })).toBe(
+      `${replication}---\n${sentinel.replace('Size: 2', 'Size: 3').replace('"1"', '"2"')}`,
+    );
+    const apart = importDeployment(
+      [{ file: 'a.yaml', text: edited(`${replication}---\n${sentinel}`, { kind: 'apart' }) ?? '' }],
+      noOtherFiles,
+    );
+    expect(apart.machines.map(({ name, pod }) => [name, pod?.mayShare])).toEqual([
+      ['jobs-0', true],
+      ['jobs-1', true],
+      ['jobs-2', true],
+      ['jobs-sentinel-0', undefined],
+      ['jobs-sentinel-1', undefined],
+    ]);
+    expect(edited(`${replication}---\n${sentinel}`, { kind: 'appendOnly' })).toBe(
+      `${replication}  redisConfig:\n    dynamicConfig:\n      - appendonly yes\n---\n${sentinel}`,
+    );
   });
 });

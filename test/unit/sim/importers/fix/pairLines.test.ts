@@ -11,18 +11,25 @@ describe('lines of a changed text', () => {
 
   test('are paired at both ends where thousands differ', () => {
     const many = (word: string) => Array.from({ length: 3000 }, (_, index) => `${word} ${index}`);
-    expect(pairLines(['a', ...many('old'), 'z'], ['a', 'b', ...many('new'), 'z'])).toEqual([0, -1, ...many('').map(() => -1), 3001]);
+    expect(pairLines(['a', ...many('old'), 'z'], ['a', 'b', ...many('new'), 'z'])).toEqual([
+      0,
+      -1,
+      ...many('').map(() => -1),
+      3001,
+    ]);
   });
 
   test('are paired in order, with equals, and all where nothing changed or something was only added', () => {
     const lines = fc.array(fc.constantFrom('a', 'b', 'c', ''), { maxLength: 12 });
-    fc.assert(fc.property(lines, lines, lines, (before, after, added) => {
-      const pairs = pairLines(before, after);
-      const paired = pairs.filter((pair) => pair >= 0);
-      expect(paired).toEqual([...new Set(paired)].sort((left, right) => left - right));
-      pairs.forEach((pair, index) => pair >= 0 && expect(before[pair]).toBe(after[index]));
-      expect(pairLines(before, before)).toEqual(before.map((_, index) => index));
-      expect(pairLines(before, [...before, ...added]).filter((pair) => pair < 0)).toHaveLength(added.length);
-    }));
+    fc.assert(
+      fc.property(lines, lines, lines, (before, after, added) => {
+        const pairs = pairLines(before, after);
+        const paired = pairs.filter((pair) => pair >= 0);
+        expect(paired).toEqual([...new Set(paired)].sort((left, right) => left - right));
+        pairs.forEach((pair, index) => pair >= 0 && expect(before[pair]).toBe(after[index]));
+        expect(pairLines(before, before)).toEqual(before.map((_, index) => index));
+        expect(pairLines(before, [...before, ...added]).filter((pair) => pair < 0)).toHaveLength(added.length);
+      }),
+    );
   });
 });

@@ -10,13 +10,18 @@ describe('values that say little', () => {
   test.each<[string, string, string, number]>([
     ['nothing', '{}\n', 'redis-master-0', 4],
     ['a subchart that is wanted', 'redis: { enabled: true }\n', 'redis-master-0', 4],
-    ['a subchart beside an application', 'replicaCount: 2\nimage: { repository: shop/web }\nredis: { enabled: true }\n', 'redis-master-0', 4],
+    [
+      'a subchart beside an application',
+      'replicaCount: 2\nimage: { repository: shop/web }\nredis: { enabled: true }\n',
+      'redis-master-0',
+      4,
+    ],
     ['a cluster with all its defaults', 'redis-cluster: {}\n', 'redis-cluster-0', 6],
     ['a key without a value', 'redis-cluster:\n', 'redis-cluster-0', 6],
     ['the size of a disk, as only the cluster has it', 'persistence: { size: 8Gi }\n', 'redis-cluster-0', 6],
     ['the size of a disk below the name', 'redis: { persistence: { size: 8Gi } }\n', 'redis-master-0', 4],
     ['only comments', '# replicas: 3\n', 'redis-master-0', 4],
-    ["HAProxy, as redis-ha has it", 'haproxy: { enabled: true }\n', 'redis-ha-server-0', 6],
+    ['HAProxy, as redis-ha has it', 'haproxy: { enabled: true }\n', 'redis-ha-server-0', 6],
     ['a password, as Bitnami had it before version 14', 'redis: { password: x }\n', 'redis-master-0', 3],
     ['a name alone', 'valkey: { enabled: true }\n', 'valkey-primary-0', 4],
   ])('%s', (_what, text, first, count) => {
@@ -25,7 +30,9 @@ describe('values that say little', () => {
   });
 
   test('what was guessed is said', () => {
-    expect(load('{}').warnings).toContain('v.yaml:1: file: says not which chart it is for; taken to be redis of Bitnami');
+    expect(load('{}').warnings).toContain(
+      'v.yaml:1: file: says not which chart it is for; taken to be redis of Bitnami',
+    );
     expect(load('redis-cluster: {}\n').warnings.filter((warning) => warning.includes('taken to be'))).toEqual([]);
   });
 
@@ -33,27 +40,59 @@ describe('values that say little', () => {
     expect(load('master: { command: /run.sh }\nreplica: { command: ["/run.sh"] }\n').processes).toHaveLength(4);
   });
 
-  test('a probe or a hook of their own takes the place of the chart\'s, as far as it is understood', () => {
+  test("a probe or a hook of their own takes the place of the chart's, as far as it is understood", () => {
     const own = (text: string): Topology => load(`auth: { password: x }\n${text}`);
     const replica = ({ processes }: Topology): unknown => processes.find(({ name }) => name === 'redis-replicas-0');
-    expect(replica(own('replica:\n  customLivenessProbe: { periodSeconds: 3, exec: { command: [redis-cli, ping] } }\n  lifecycleHooks: { preStop: { exec: { command: [sleep, "5"] } } }\n')))
-      .toMatchObject({ probes: { liveness: { everyMs: 3000, timeoutMs: 1000 } }, preStop: { sleepMs: 5000 } });
-    const strange = own('replica:\n  customLivenessProbe: { exec: { command: [/mine.sh] } }\n  lifecycleHooks: { preStop: { exec: { command: [/mine.sh] } } }\n');
+    expect(
+      replica(
+        own(
+          'replica:\n  customLivenessProbe: { periodSeconds: 3, exec: { command: [redis-cli, ping] } }\n  lifecycleHooks: { preStop: { exec: { command: [sleep, "5"] } } }\n',
+        ),
+      ),
+    ).toMatchObject({ probes: { liveness: { everyMs: 3000, timeoutMs: 1000 } }, preStop: { sleepMs: 5000 } });
+    const strange = own(
+      'replica:\n  customLivenessProbe: { exec: { command: [/mine.sh] } }\n  lifecycleHooks: { preStop: { exec: { command: [/mine.sh] } } }\n',
+    );
     expect(replica(strange)).not.toHaveProperty('probes.liveness');
     expect(strange.warnings.slice(-2)).toEqual([
       'v.yaml:4: replica.lifecycleHooks.preStop: is not understood, and does nothing here',
-      'v.yaml:3: replica.customLivenessProbe: is not understood, and asks nobody here: only redis-cli ping is']);
+      'v.yaml:3: replica.customLivenessProbe: is not understood, and asks nobody here: only redis-cli ping is',
+    ]);
   });
 });
 
 describe('what is not for these charts', () => {
   test.each<[string, string, RegExp]>([
-    ['where an application finds its Redis', 'redis: { host: cache, port: 6379 }\n', /^v\.yaml:1: services: is missing$/],
-    ['one that is switched off', 'redis:\n  enabled: false\n', /^v\.yaml:2: redis: is switched off: this release installs no Redis/],
-    ["groundhog2k's", 'haMode: { enabled: true }\n', /^v\.yaml:1: haMode: is a value of groundhog2k's charts redis and valkey, not built yet; /],
-    ["CloudPirates'", 'architecture: replication\nreplicaCount: 3\nsentinel: { enabled: true }\n', /^v\.yaml:2: replicaCount: is a value of CloudPirates' charts/],
+    [
+      'where an application finds its Redis',
+      'redis: { host: cache, port: 6379 }\n',
+      /^v\.yaml:1: services: is missing$/,
+    ],
+    [
+      'one that is switched off',
+      'redis:\n  enabled: false\n',
+      /^v\.yaml:2: redis: is switched off: this release installs no Redis/,
+    ],
+    [
+      "groundhog2k's",
+      'haMode: { enabled: true }\n',
+      /^v\.yaml:1: haMode: is a value of groundhog2k's charts redis and valkey, not built yet; /,
+    ],
+    [
+      "CloudPirates'",
+      'architecture: replication\nreplicaCount: 3\nsentinel: { enabled: true }\n',
+      /^v\.yaml:2: replicaCount: is a value of CloudPirates' charts/,
+    ],
     ['KeyDB', 'nodes: 3\nactiveReplicas: "yes"\n', /^v\.yaml:2: activeReplicas: is a value of Enapter's chart keydb/],
-    ['an operator', 'redisReplication: { clusterSize: 3 }\n', /^v\.yaml:1: redisReplication: is a value of the charts of OT-CONTAINER-KIT's redis-operator/],
-    ['two that would both be installed', 'redis: { enabled: true }\nredis-cluster:\n  enabled: true\n', /^v\.yaml:3: redis-cluster: is one of several deployments in this file, redis is another; /],
+    [
+      'an operator',
+      'redisReplication: { clusterSize: 3 }\n',
+      /^v\.yaml:1: redisReplication: is a value of the charts of OT-CONTAINER-KIT's redis-operator/,
+    ],
+    [
+      'two that would both be installed',
+      'redis: { enabled: true }\nredis-cluster:\n  enabled: true\n',
+      /^v\.yaml:3: redis-cluster: is one of several deployments in this file, redis is another; /,
+    ],
   ])('%s', (_what, text, message) => expect(refusalOf(() => load(text))).toMatch(message));
 });

@@ -13,11 +13,13 @@ const load = (text: string): Topology => {
 
 const one = (topology: Topology, name: string): ProcessSpec => {
   const found = topology.processes.find((process) => process.name === name);
-  if (found === undefined) throw new Error(`no process ${name} among ${topology.processes.map((process) => process.name).join(', ')}`);
+  if (found === undefined)
+    throw new Error(`no process ${name} among ${topology.processes.map((process) => process.name).join(', ')}`);
   return found;
 };
 
-const linesOf = (topology: Topology, name: string): readonly string[] => one(topology, name).directives.map((words) => words.join(' '));
+const linesOf = (topology: Topology, name: string): readonly string[] =>
+  one(topology, name).directives.map((words) => words.join(' '));
 
 describe('redis-ha', () => {
   const VALUES = `replicas: 5
@@ -36,34 +38,75 @@ sentinel: { quorum: 3, config: { down-after-milliseconds: 5000 } }
     const topology = load(VALUES);
     expect(topology.machines.map(({ name }) => name)).toEqual([0, 1, 2, 3, 4].map((pod) => `redis-ha-server-${pod}`));
     expect(linesOf(topology, 'redis-ha-server-1')).toEqual([
-      'port 6379', 'client-output-buffer-limit normal 0 0 0', 'client-output-buffer-limit pubsub 32mb 8mb 60', 'maxmemory 0', 'min-replicas-max-lag 5',
-      'min-replicas-to-write 1', 'rdbchecksum yes', 'rdbcompression yes', 'repl-diskless-sync yes', 'save ', 'requirepass geheim', 'masterauth geheim',
-      'replicaof 10.0.0.1 6379', 'replica-announce-port 6379', 'replica-announce-ip 10.0.0.2',
+      'port 6379',
+      'client-output-buffer-limit normal 0 0 0',
+      'client-output-buffer-limit pubsub 32mb 8mb 60',
+      'maxmemory 0',
+      'min-replicas-max-lag 5',
+      'min-replicas-to-write 1',
+      'rdbchecksum yes',
+      'rdbcompression yes',
+      'repl-diskless-sync yes',
+      'save ',
+      'requirepass geheim',
+      'masterauth geheim',
+      'replicaof 10.0.0.1 6379',
+      'replica-announce-port 6379',
+      'replica-announce-ip 10.0.0.2',
     ]);
-    expect(linesOf(topology, 'redis-ha-server-4-sentinel')).toEqual(expect.arrayContaining([
-      'sentinel monitor cache 10.0.0.1 6379 3', 'sentinel down-after-milliseconds cache 5000', 'sentinel failover-timeout cache 180000',
-      'sentinel parallel-syncs cache 5', 'sentinel auth-pass cache geheim']));
+    expect(linesOf(topology, 'redis-ha-server-4-sentinel')).toEqual(
+      expect.arrayContaining([
+        'sentinel monitor cache 10.0.0.1 6379 3',
+        'sentinel down-after-milliseconds cache 5000',
+        'sentinel failover-timeout cache 180000',
+        'sentinel parallel-syncs cache 5',
+        'sentinel auth-pass cache geheim',
+      ]),
+    );
     expect(topology.notes?.at(-1)).toMatch(/^redis-ha looks each minute /);
   });
 
   test('an init container asks the sentinels, and goes back to the first pod where none answers', () => {
     const { entrypoint, configFile } = one(load(VALUES), 'redis-ha-server-0');
     expect(configFile).toBe('ofPod');
-    expect(entrypoint?.ask).toMatchObject({ primaryName: 'cache', tries: 3, otherwise: 'directives', mustAnswer: true, password: null });
+    expect(entrypoint?.ask).toMatchObject({
+      primaryName: 'cache',
+      tries: 3,
+      otherwise: 'directives',
+      mustAnswer: true,
+      password: null,
+    });
     expect(entrypoint?.ask?.sentinels).toHaveLength(4);
   });
 
   test('names in place of addresses, a replica that is never promoted, HAProxy left out with a warning', () => {
-    const topology = load('redis-ha:\n  ro_replicas: "2"\n  haproxy: { enabled: true }\n  sentinel: { resolveHostnames: true, announceHostnames: true }\n');
-    expect(linesOf(topology, 'redis-ha-server-2')).toEqual(expect.arrayContaining(['replicaof redis-ha-announce-0.default.svc 6379', 'replica-priority 0']));
-    expect(topology.warnings).toEqual(['v.yaml:3: redis-ha.haproxy.enabled: is not modelled: clients here ask the sentinels, and nobody stands between them and Redis']);
+    const topology = load(
+      'redis-ha:\n  ro_replicas: "2"\n  haproxy: { enabled: true }\n  sentinel: { resolveHostnames: true, announceHostnames: true }\n',
+    );
+    expect(linesOf(topology, 'redis-ha-server-2')).toEqual(
+      expect.arrayContaining(['replicaof redis-ha-announce-0.default.svc 6379', 'replica-priority 0']),
+    );
+    expect(topology.warnings).toEqual([
+      'v.yaml:3: redis-ha.haproxy.enabled: is not modelled: clients here ask the sentinels, and nobody stands between them and Redis',
+    ]);
   });
 });
 
 describe("the Valkey project's chart", () => {
   test('alone: no append-only file, and data that go with the pod', () => {
     const topology = load('image: { repository: valkey/valkey }\nvalkeyConfig: "maxmemory 100mb"\n');
-    expect(topology.processes).toMatchObject([{ name: 'valkey', persistentData: false, configFile: 'ofPod', directives: [['port', '6379'], ['protected-mode', 'no'], ['maxmemory', '100mb']] }]);
+    expect(topology.processes).toMatchObject([
+      {
+        name: 'valkey',
+        persistentData: false,
+        configFile: 'ofPod',
+        directives: [
+          ['port', '6379'],
+          ['protected-mode', 'no'],
+          ['maxmemory', '100mb'],
+        ],
+      },
+    ]);
     expect(load('dataStorage: { enabled: true, requestedSize: 5Gi }\n').processes[0]?.persistentData).toBe(true);
   });
 
@@ -74,9 +117,15 @@ describe("the Valkey project's chart", () => {
 `);
     expect(topology.processes.map(({ name }) => name)).toEqual(['valkey-0', 'valkey-1', 'valkey-2', 'valkey-3']);
     expect(linesOf(topology, 'valkey-3')).toEqual([
-      'port 6379', 'protected-mode no', 'replicaof valkey-0.valkey-headless.default.svc.cluster.local 6379',
-      'replica-announce-ip valkey-3.valkey-headless.default.svc.cluster.local', 'masterauth geheim', 'masteruser default',
-      'min-replicas-to-write 1', 'min-replicas-max-lag 10', 'user default on >geheim ~* &* +@all',
+      'port 6379',
+      'protected-mode no',
+      'replicaof valkey-0.valkey-headless.default.svc.cluster.local 6379',
+      'replica-announce-ip valkey-3.valkey-headless.default.svc.cluster.local',
+      'masterauth geheim',
+      'masteruser default',
+      'min-replicas-to-write 1',
+      'min-replicas-max-lag 10',
+      'user default on >geheim ~* &* +@all',
     ]);
     expect(topology.processes.map(passwordOf)).toEqual(['geheim', 'geheim', 'geheim', 'geheim']);
     expect(one(topology, 'valkey-0').aliases).toContain('valkey');
@@ -85,27 +134,54 @@ describe("the Valkey project's chart", () => {
   });
 
   test('what the chart itself would refuse', () => {
-    expect(load('replica: { enabled: true }\n').warnings[0]).toMatch(/replica\.persistence\.size: is missing, and the chart does not install replicas without it$/);
-    expect(refusalOf(() => load('valkeyLogLevel: notice\nauth: { enabled: true }\n'))).toMatch(/^v\.yaml:2: auth\.enabled: is true without auth\.aclUsers/);
-    expect(load('service: { port: 6380 }\nreplica: { enabled: true, persistence: { size: 1Gi } }\n').warnings[0]).toMatch(/^v\.yaml:1: service\.port: is 6380, where replicas look/);
+    expect(load('replica: { enabled: true }\n').warnings[0]).toMatch(
+      /replica\.persistence\.size: is missing, and the chart does not install replicas without it$/,
+    );
+    expect(refusalOf(() => load('valkeyLogLevel: notice\nauth: { enabled: true }\n'))).toMatch(
+      /^v\.yaml:2: auth\.enabled: is true without auth\.aclUsers/,
+    );
+    expect(
+      load('service: { port: 6380 }\nreplica: { enabled: true, persistence: { size: 1Gi } }\n').warnings[0],
+    ).toMatch(/^v\.yaml:1: service\.port: is 6380, where replicas look/);
   });
 });
 
 describe("Bitnami's chart before version 14", () => {
   test('without sentinels', () => {
-    const topology = load('cluster: { enabled: true, slaveCount: 1 }\npassword: geheim\nredisPort: 7000\nmaster: { command: /run.sh }\nslave: { persistence: { enabled: false } }\n');
-    expect(topology.processes.map(({ name, persistentData }) => [name, persistentData])).toEqual([['redis-master-0', true], ['redis-slave-0', false]]);
+    const topology = load(
+      'cluster: { enabled: true, slaveCount: 1 }\npassword: geheim\nredisPort: 7000\nmaster: { command: /run.sh }\nslave: { persistence: { enabled: false } }\n',
+    );
+    expect(topology.processes.map(({ name, persistentData }) => [name, persistentData])).toEqual([
+      ['redis-master-0', true],
+      ['redis-slave-0', false],
+    ]);
     expect(linesOf(topology, 'redis-slave-0')).toEqual([
-      'port 7000', 'requirepass geheim', 'masterauth geheim', 'appendonly yes', 'save ', 'replicaof redis-master-0.redis-headless.default.svc.cluster.local 7000']);
+      'port 7000',
+      'requirepass geheim',
+      'masterauth geheim',
+      'appendonly yes',
+      'save ',
+      'replicaof redis-master-0.redis-headless.default.svc.cluster.local 7000',
+    ]);
     expect(load('cluster: { enabled: false }\nusePassword: false\n').processes).toHaveLength(1);
   });
 
   test('with them: as many pods as slaveCount says, by addresses', () => {
-    const topology = load('redis:\n  cluster: { slaveCount: 3 }\n  usePassword: false\n  sentinel: { enabled: true, quorum: 2 }\n');
+    const topology = load(
+      'redis:\n  cluster: { slaveCount: 3 }\n  usePassword: false\n  sentinel: { enabled: true, quorum: 2 }\n',
+    );
     expect(topology.machines.map(({ name }) => name)).toEqual(['redis-node-0', 'redis-node-1', 'redis-node-2']);
     expect(linesOf(topology, 'redis-node-2-sentinel')).toEqual([
-      'port 26379', 'sentinel monitor mymaster 10.0.0.1 6379 2', 'sentinel down-after-milliseconds mymaster 20000', 'sentinel failover-timeout mymaster 18000',
-      'sentinel parallel-syncs mymaster 1']);
-    expect(one(topology, 'redis-node-1').entrypoint?.ask).toMatchObject({ tries: 1, otherwise: 'exit', mustAnswer: true });
+      'port 26379',
+      'sentinel monitor mymaster 10.0.0.1 6379 2',
+      'sentinel down-after-milliseconds mymaster 20000',
+      'sentinel failover-timeout mymaster 18000',
+      'sentinel parallel-syncs mymaster 1',
+    ]);
+    expect(one(topology, 'redis-node-1').entrypoint?.ask).toMatchObject({
+      tries: 1,
+      otherwise: 'exit',
+      mustAnswer: true,
+    });
   });
 });

@@ -5,7 +5,10 @@ import type { Topology } from '../../../../../sim/topology/topology.ts';
 import { refusalOf } from '../../topology/refusalOf.ts';
 
 const load = (...texts: readonly string[]): Topology =>
-  importDeployment(texts.map((text, index) => ({ file: `${'abc'[index]}.yaml`, text })), noOtherFiles);
+  importDeployment(
+    texts.map((text, index) => ({ file: `${'abc'[index]}.yaml`, text })),
+    noOtherFiles,
+  );
 
 const BASE = `auth: { password: x }
 replica: { replicaCount: 3, persistence: { enabled: true } }
@@ -32,12 +35,23 @@ describe('several files of values', () => {
 
   test('a file alone may say little: the other one tells the chart', () => {
     expect(load('image: { tag: "7.2" }\n', BASE).machines).toHaveLength(3);
-    expect(load('redis: { enabled: true }\nqueue: { sentinel: { enabled: true }, replica: {} }\n', 'queue: { enabled: false }\n').processes[0]?.name).toBe('redis-master-0');
+    expect(
+      load(
+        'redis: { enabled: true }\nqueue: { sentinel: { enabled: true }, replica: {} }\n',
+        'queue: { enabled: false }\n',
+      ).processes[0]?.name,
+    ).toBe('redis-master-0');
   });
 
   test('messages name the file in which it stands', () => {
-    expect(refusalOf(() => load(BASE, '\nsentinel:\n  quorum: many\n'))).toMatch(/^b\.yaml:3: sentinel\.quorum: must be a whole number/);
-    expect(refusalOf(() => load(BASE, 'image: {}\n', 'commonConfiguration: |\n  appendonly yes\n  appendonlyy no\n'))).toMatch(/^c\.yaml:3: commonConfiguration: 'appendonlyy no'/);
-    expect(load(BASE.replace('quorum: 2', 'quorum: 9'), 'image: {}\n').warnings).toEqual([expect.stringMatching(/^a\.yaml:3: sentinel\.quorum: is 9, /)]);
+    expect(refusalOf(() => load(BASE, '\nsentinel:\n  quorum: many\n'))).toMatch(
+      /^b\.yaml:3: sentinel\.quorum: must be a whole number/,
+    );
+    expect(
+      refusalOf(() => load(BASE, 'image: {}\n', 'commonConfiguration: |\n  appendonly yes\n  appendonlyy no\n')),
+    ).toMatch(/^c\.yaml:3: commonConfiguration: 'appendonlyy no'/);
+    expect(load(BASE.replace('quorum: 2', 'quorum: 9'), 'image: {}\n').warnings).toEqual([
+      expect.stringMatching(/^a\.yaml:3: sentinel\.quorum: is 9, /),
+    ]);
   });
 });

@@ -21,26 +21,41 @@ spec:
 `;
 const TOP = 'resources: [../base]\nsecretGenerator: [{ name: word, literals: [WORD=open] }]\n';
 const FILES: Readonly<Record<string, string>> = {
-  'base/kustomization.yaml': 'resources:\n  - set.yaml\nconfigMapGenerator:\n  - name: config\n    files: [redis.conf=conf/own.conf]\n', 'base/set.yaml': SET, 'base/conf/own.conf': '# ours\nmaxmemory 100mb\n',
+  'base/kustomization.yaml':
+    'resources:\n  - set.yaml\nconfigMapGenerator:\n  - name: config\n    files: [redis.conf=conf/own.conf]\n',
+  'base/set.yaml': SET,
+  'base/conf/own.conf': '# ours\nmaxmemory 100mb\n',
 };
 
-const load = (text: string, files: Readonly<Record<string, string>> = FILES): Topology => importDeployment([{ file: 'prod/kustomization.yaml', text }], (file) => {
-  const found = files[file];
-  if (found === undefined) throw new ScenarioError(`${file}: no such file`);
-  return found;
-});
+const load = (text: string, files: Readonly<Record<string, string>> = FILES): Topology =>
+  importDeployment([{ file: 'prod/kustomization.yaml', text }], (file) => {
+    const found = files[file];
+    if (found === undefined) throw new ScenarioError(`${file}: no such file`);
+    return found;
+  });
 
 test('resources of resources, with the files beside them', () => {
   const topology = load(TOP);
   const [process] = topology.processes;
   expect(process?.name).toBe('cache-0');
-  expect(process === undefined ? null : [directiveOf(process, 'maxmemory'), passwordOf(process)]).toEqual([['100mb'], 'open']);
+  expect(process === undefined ? null : [directiveOf(process, 'maxmemory'), passwordOf(process)]).toEqual([
+    ['100mb'],
+    'open',
+  ]);
   expect(topology.warnings).toEqual([]);
-  expect(load(`${TOP}patches: []\n`).warnings).toEqual(["prod/kustomization.yaml:3: patches: is not applied; what 'kubectl kustomize' makes has it"]);
+  expect(load(`${TOP}patches: []\n`).warnings).toEqual([
+    "prod/kustomization.yaml:3: patches: is not applied; what 'kubectl kustomize' makes has it",
+  ]);
 });
 
 test('what is wrong in them is told at its place', () => {
-  expect(refusalOf(() => load(TOP, { ...FILES, 'base/conf/own.conf': '# ours\nmaxmemory lots\n' }))).toMatch(/^base\/conf\/own\.conf:2: /);
-  expect(refusalOf(() => load('resources:\n  - none.yaml\n'))).toBe("prod/kustomization.yaml:2: resources: 'none.yaml' cannot be found");
-  expect(refusalOf(() => load(TOP.replace('../base', '.')))).toMatch(/^prod\/kustomization\.yaml:1: resources: '\.' cannot be found$/);
+  expect(refusalOf(() => load(TOP, { ...FILES, 'base/conf/own.conf': '# ours\nmaxmemory lots\n' }))).toMatch(
+    /^base\/conf\/own\.conf:2: /,
+  );
+  expect(refusalOf(() => load('resources:\n  - none.yaml\n'))).toBe(
+    "prod/kustomization.yaml:2: resources: 'none.yaml' cannot be found",
+  );
+  expect(refusalOf(() => load(TOP.replace('../base', '.')))).toMatch(
+    /^prod\/kustomization\.yaml:1: resources: '\.' cannot be found$/,
+  );
 });

@@ -6,36 +6,65 @@ import { validateTopology } from '../../../../../sim/topology/validateTopology.t
 import { refusalOf } from '../../topology/refusalOf.ts';
 
 const load = (...texts: readonly string[]): Topology => {
-  const topology = importDeployment(texts.map((text, index) => ({ file: `${'abc'[index]}.yaml`, text })), noOtherFiles);
+  const topology = importDeployment(
+    texts.map((text, index) => ({ file: `${'abc'[index]}.yaml`, text })),
+    noOtherFiles,
+  );
   validateTopology(JSON.parse(JSON.stringify(topology)), 'topology');
   return topology;
 };
 
-const of = ({ processes }: Topology, name: string): ProcessSpec => processes.find((process) => process.name === name) as ProcessSpec;
+const of = ({ processes }: Topology, name: string): ProcessSpec =>
+  processes.find((process) => process.name === name) as ProcessSpec;
 const resource = (group: string, kind: string, name: string, spec: string): string =>
   `apiVersion: ${group}\nkind: ${kind}\nmetadata: { name: ${name} }\nspec:\n${spec.replace(/^(?=.)/gm, '  ')}`;
 const failover = (spec: string): string => resource('databases.spotahome.com/v1', 'RedisFailover', 'jobs', spec);
-const opstree = (kind: string, name: string, spec: string): string => resource('redis.redis.opstreelabs.in/v1beta2', kind, name, spec);
-const watchOf = (process: ProcessSpec): readonly string[] => process.directives.filter(([, word]) => /^(?:monitor|down-after|failover-timeout|parallel)/.test(word ?? '')).map((words) => words.slice(3).join(' '));
+const opstree = (kind: string, name: string, spec: string): string =>
+  resource('redis.redis.opstreelabs.in/v1beta2', kind, name, spec);
+const watchOf = (process: ProcessSpec): readonly string[] =>
+  process.directives
+    .filter(([, word]) => /^(?:monitor|down-after|failover-timeout|parallel)/.test(word ?? ''))
+    .map((words) => words.slice(3).join(' '));
 
 describe('RedisFailover', () => {
   test('data nodes forget their primary when they start again; sentinels ask the others', () => {
     const topology = load(failover('redis: { replicas: 2 }\nsentinel: { replicas: 5 }\n'));
-    expect(topology.processes.map(({ name }) => name)).toEqual(['rfr-jobs-0', 'rfr-jobs-1', ...[0, 1, 2, 3, 4].map((index) => `rfs-jobs-${index}`)]);
-    expect([directiveOf(of(topology, 'rfr-jobs-0'), 'replicaof'), directiveOf(of(topology, 'rfr-jobs-1'), 'replicaof')]).toEqual([null, ['10.0.0.1', '6379']]);
-    expect(of(topology, 'rfr-jobs-0').entrypoint).toEqual({ ask: null, waitForPrimaryMs: 0, follows: '127.0.0.1:6379' });
+    expect(topology.processes.map(({ name }) => name)).toEqual([
+      'rfr-jobs-0',
+      'rfr-jobs-1',
+      ...[0, 1, 2, 3, 4].map((index) => `rfs-jobs-${index}`),
+    ]);
+    expect([
+      directiveOf(of(topology, 'rfr-jobs-0'), 'replicaof'),
+      directiveOf(of(topology, 'rfr-jobs-1'), 'replicaof'),
+    ]).toEqual([null, ['10.0.0.1', '6379']]);
+    expect(of(topology, 'rfr-jobs-0').entrypoint).toEqual({
+      ask: null,
+      waitForPrimaryMs: 0,
+      follows: '127.0.0.1:6379',
+    });
     expect(watchOf(of(topology, 'rfs-jobs-0'))).toEqual(['10.0.0.1 6379 3', '5000', '10000', '1']);
-    expect(of(topology, 'rfs-jobs-4')).toMatchObject({ configFile: 'ofPod', entrypoint: { ask: { primaryName: 'mymaster', otherwise: 'directives' } } });
+    expect(of(topology, 'rfs-jobs-4')).toMatchObject({
+      configFile: 'ofPod',
+      entrypoint: { ask: { primaryName: 'mymaster', otherwise: 'directives' } },
+    });
     expect(topology.machines[0]?.pod).toEqual({ set: 'rfr-jobs', graceMs: 30_000, awayMax: 1 });
     expect(topology.notes?.at(-1)).toContain('looks every 30 s');
   });
 
   test('what its own configuration leaves out has the defaults of Sentinel', () => {
-    const spec = 'redis: { port: 7000, customConfig: ["maxmemory 1gb"], storage: { persistentVolumeClaim: {} } }\nsentinel: { customConfig: ["failover-timeout 3000"] }\nauth: { secretPath: word }\n';
-    const topology = load(failover(spec), 'apiVersion: v1\nkind: Secret\nmetadata: { name: word }\nstringData: { password: open }\n');
+    const spec =
+      'redis: { port: 7000, customConfig: ["maxmemory 1gb"], storage: { persistentVolumeClaim: {} } }\nsentinel: { customConfig: ["failover-timeout 3000"] }\nauth: { secretPath: word }\n';
+    const topology = load(
+      failover(spec),
+      'apiVersion: v1\nkind: Secret\nmetadata: { name: word }\nstringData: { password: open }\n',
+    );
     expect(watchOf(of(topology, 'rfs-jobs-0'))).toEqual(['10.0.0.1 7000 2', '30000', '3000', '1']);
     expect(of(topology, 'rfr-jobs-0')).toMatchObject({ port: 7000, persistentData: true });
-    expect([passwordOf(of(topology, 'rfr-jobs-0')), directiveOf(of(topology, 'rfr-jobs-0'), 'maxmemory')]).toEqual(['open', ['1gb']]);
+    expect([passwordOf(of(topology, 'rfr-jobs-0')), directiveOf(of(topology, 'rfr-jobs-0'), 'maxmemory')]).toEqual([
+      'open',
+      ['1gb'],
+    ]);
   });
 });
 
@@ -44,15 +73,28 @@ describe("OT-CONTAINER-KIT's operator", () => {
 
   test('RedisReplication alone keeps its primary', () => {
     const topology = load(replication);
-    expect(topology.processes.map((process) => [process.name, directiveOf(process, 'replicaof'), process.entrypoint])).toEqual([
-      ['jobs-0', null, undefined], ['jobs-1', ['10.0.0.1', '6379'], undefined], ['jobs-2', ['10.0.0.1', '6379'], undefined],
+    expect(
+      topology.processes.map((process) => [process.name, directiveOf(process, 'replicaof'), process.entrypoint]),
+    ).toEqual([
+      ['jobs-0', null, undefined],
+      ['jobs-1', ['10.0.0.1', '6379'], undefined],
+      ['jobs-2', ['10.0.0.1', '6379'], undefined],
     ]);
     expect(of(topology, 'jobs-0')).toMatchObject({ persistentData: true, configFile: 'rewritten' });
   });
 
   test('RedisSentinel watches it, and nodes that start again are primaries until it sees them', () => {
-    const topology = load(`${opstree('RedisSentinel', 'watch', 'clusterSize: 3\nredisSentinelConfig: { redisReplicationName: jobs, quorum: "3" }\n')}---\n${replication}`);
-    expect(topology.processes.map(({ name }) => name)).toEqual(['jobs-0', 'jobs-1', 'jobs-2', 'watch-sentinel-0', 'watch-sentinel-1', 'watch-sentinel-2']);
+    const topology = load(
+      `${opstree('RedisSentinel', 'watch', 'clusterSize: 3\nredisSentinelConfig: { redisReplicationName: jobs, quorum: "3" }\n')}---\n${replication}`,
+    );
+    expect(topology.processes.map(({ name }) => name)).toEqual([
+      'jobs-0',
+      'jobs-1',
+      'jobs-2',
+      'watch-sentinel-0',
+      'watch-sentinel-1',
+      'watch-sentinel-2',
+    ]);
     expect(watchOf(of(topology, 'watch-sentinel-0'))).toEqual(['10.0.0.1 6379 3', '5000', '10000', '1']);
     expect(of(topology, 'jobs-1').entrypoint).toEqual({ ask: null, waitForPrimaryMs: 0, follows: null });
     const own = load(opstree('RedisReplication', 'jobs', 'clusterSize: 2\nsentinel: { size: 5 }\n'));
@@ -60,9 +102,18 @@ describe("OT-CONTAINER-KIT's operator", () => {
   });
 
   test('RedisCluster has followers for each leader', () => {
-    const topology = load(opstree('RedisCluster', 'jobs', 'clusterSize: 3\nredisFollower: { replicas: 6, pdb: { enabled: true } }\nstorage: { nodeConfVolume: true }\n'));
+    const topology = load(
+      opstree(
+        'RedisCluster',
+        'jobs',
+        'clusterSize: 3\nredisFollower: { replicas: 6, pdb: { enabled: true } }\nstorage: { nodeConfVolume: true }\n',
+      ),
+    );
     expect(topology.cluster?.create).toHaveLength(9);
-    expect(topology.cluster?.parts?.slice(2)).toEqual([{ kind: 'primary', slots: [{ first: 10_923, last: 16_383 }] }, ...[0, 1, 2, 0, 1, 2].map((primary) => ({ kind: 'replica', primary }))]);
+    expect(topology.cluster?.parts?.slice(2)).toEqual([
+      { kind: 'primary', slots: [{ first: 10_923, last: 16_383 }] },
+      ...[0, 1, 2, 0, 1, 2].map((primary) => ({ kind: 'replica', primary })),
+    ]);
     expect(topology.machines[8]).toMatchObject({ name: 'jobs-follower-5', pod: { set: 'jobs-follower', awayMax: 2 } });
   });
 });
@@ -70,13 +121,35 @@ describe("OT-CONTAINER-KIT's operator", () => {
 describe('what is refused, at its place', () => {
   const password = 'kubernetesConfig: { redisSecret: { name: word, key: word } }\n';
   test.each<[string, string, string]>([
-    ['a node to begin with', failover('bootstrapNode: { host: x }\n'), 'a.yaml:5: spec.bootstrapNode: changes what starts, and is not built yet'],
-    ['a number that is none', failover('redis:\n  replicas: two\n'), "a.yaml:6: spec.redis.replicas: must be a whole number from 0 to 100, not 'two'"],
-    ['sentinels alone', opstree('RedisSentinel', 'watch', 'redisSentinelConfig: { redisReplicationName: jobs }\n'), 'a.yaml:5: spec.redisSentinelConfig.redisReplicationName: RedisReplication jobs is not in these files; give its file too'],
-    ['sentinels without the password', `${opstree('RedisReplication', 'jobs', password)}---\n${opstree('RedisSentinel', 'watch', 'redisSentinelConfig: { redisReplicationName: jobs }\n')}`,
-      'a.yaml:11: spec.redisSentinelConfig.redisReplicationPassword: sentinel auth-pass is missing, and jobs wants a password'],
-    ['too few leaders', opstree('RedisCluster', 'jobs', 'clusterSize: 2\n'), 'a.yaml:5: spec.clusterSize: a cluster needs 3 primaries, and this one has 2'],
-    ['another operator', resource('kubedb.com/v1', 'Redis', 'jobs', 'replicas: 3\n'),
-      "a.yaml:2: kind: Redis of kubedb.com is not built yet; the resources of spotahome's redis-operator and of OT-CONTAINER-KIT's are"],
+    [
+      'a node to begin with',
+      failover('bootstrapNode: { host: x }\n'),
+      'a.yaml:5: spec.bootstrapNode: changes what starts, and is not built yet',
+    ],
+    [
+      'a number that is none',
+      failover('redis:\n  replicas: two\n'),
+      "a.yaml:6: spec.redis.replicas: must be a whole number from 0 to 100, not 'two'",
+    ],
+    [
+      'sentinels alone',
+      opstree('RedisSentinel', 'watch', 'redisSentinelConfig: { redisReplicationName: jobs }\n'),
+      'a.yaml:5: spec.redisSentinelConfig.redisReplicationName: RedisReplication jobs is not in these files; give its file too',
+    ],
+    [
+      'sentinels without the password',
+      `${opstree('RedisReplication', 'jobs', password)}---\n${opstree('RedisSentinel', 'watch', 'redisSentinelConfig: { redisReplicationName: jobs }\n')}`,
+      'a.yaml:11: spec.redisSentinelConfig.redisReplicationPassword: sentinel auth-pass is missing, and jobs wants a password',
+    ],
+    [
+      'too few leaders',
+      opstree('RedisCluster', 'jobs', 'clusterSize: 2\n'),
+      'a.yaml:5: spec.clusterSize: a cluster needs 3 primaries, and this one has 2',
+    ],
+    [
+      'another operator',
+      resource('kubedb.com/v1', 'Redis', 'jobs', 'replicas: 3\n'),
+      "a.yaml:2: kind: Redis of kubedb.com is not built yet; the resources of spotahome's redis-operator and of OT-CONTAINER-KIT's are",
+    ],
   ])('%s', (_what, text, message) => expect(refusalOf(() => load(text))).toBe(message));
 });

@@ -1,4 +1,7 @@
-/** Pods of StatefulSets and Deployments: their names, files and variables, what their scripts find out, and what the platform does with them. */
+/**
+ * Pods of StatefulSets and Deployments: their names, files and variables, what their scripts find out, and what the
+ * platform does with them.
+ */
 import { describe, expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
 import { fromBase64 } from '../../../../../sim/topology/base64.ts';
@@ -7,18 +10,28 @@ import { validateTopology } from '../../../../../sim/topology/validateTopology.t
 import { refusalOf } from '../../topology/refusalOf.ts';
 
 const load = (...texts: readonly string[]): Topology => {
-  const topology = importDeployment(texts.map((text, index) => ({ file: `${'abc'[index]}.yaml`, text })), noOtherFiles);
+  const topology = importDeployment(
+    texts.map((text, index) => ({ file: `${'abc'[index]}.yaml`, text })),
+    noOtherFiles,
+  );
   validateTopology(JSON.parse(JSON.stringify(topology)), 'topology');
   return topology;
 };
 
-const of = ({ processes }: Topology, name: string): ProcessSpec => processes.find((process) => process.name === name) as ProcessSpec;
+const of = ({ processes }: Topology, name: string): ProcessSpec =>
+  processes.find((process) => process.name === name) as ProcessSpec;
 const namesOf = ({ processes }: Topology): readonly string[] => processes.map(({ name }) => name);
 
 const indented = (text: string, by: number): string => text.replace(/^(?=.)/gm, ' '.repeat(by));
 
 /** `pod`: what else is in the description of its pods. */
-const set = (name: string, replicas: number, container: string, pod: string = '', spec: string = ''): string => `apiVersion: apps/v1
+const set = (
+  name: string,
+  replicas: number,
+  container: string,
+  pod: string = '',
+  spec: string = '',
+): string => `apiVersion: apps/v1
 kind: StatefulSet
 metadata: { name: ${name} }
 spec:
@@ -32,27 +45,41 @@ ${indented(pod, 6)}      containers:
           image: redis:7.0-alpine
 ${indented(container, 10)}`;
 
-const service = (name: string, app: string = name): string => `apiVersion: v1\nkind: Service\nmetadata: { name: ${name} }\nspec: { clusterIP: None, selector: { app: ${app} } }\n`;
+const service = (name: string, app: string = name): string =>
+  `apiVersion: v1\nkind: Service\nmetadata: { name: ${name} }\nspec: { clusterIP: None, selector: { app: ${app} } }\n`;
 
 const config = (name: string, files: Readonly<Record<string, string>>): string =>
-  `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: ${name} }\ndata:\n${Object.entries(files).map(([file, text]) => `  ${file}: |\n${indented(text, 4)}`).join('')}`;
+  `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: ${name} }\ndata:\n${Object.entries(files)
+    .map(([file, text]) => `  ${file}: |\n${indented(text, 4)}`)
+    .join('')}`;
 
 const together = (...documents: readonly string[]): string => documents.join('---\n');
 
 describe('a StatefulSet', () => {
   test('has pods by their ordinals, whose script tells them apart', () => {
-    const command = 'command: [sh, -c]\nargs:\n  - |\n    if [ "$POD" = cache-0 ]; then exec redis-server --port 7000; fi\n    exec redis-server --port 7000 --replicaof cache-0.cache 7000\nenv: [{ name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }]\n';
+    const command =
+      'command: [sh, -c]\nargs:\n  - |\n    if [ "$POD" = cache-0 ]; then exec redis-server --port 7000; fi\n    exec redis-server --port 7000 --replicaof cache-0.cache 7000\nenv: [{ name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }]\n';
     const topology = load(together(set('cache', 3, command), service('cache')));
-    expect(topology.processes.map((process) => [process.name, process.port, directiveOf(process, 'replicaof')])).toEqual([
-      ['cache-0', 7000, null], ['cache-1', 7000, ['cache-0.cache', '7000']], ['cache-2', 7000, ['cache-0.cache', '7000']],
+    expect(
+      topology.processes.map((process) => [process.name, process.port, directiveOf(process, 'replicaof')]),
+    ).toEqual([
+      ['cache-0', 7000, null],
+      ['cache-1', 7000, ['cache-0.cache', '7000']],
+      ['cache-2', 7000, ['cache-0.cache', '7000']],
     ]);
-    expect(of(topology, 'cache-1')).toMatchObject({ restart: 'always', restartDelays: { firstMs: 0 }, persistentData: false, origin: 'a.yaml: pod cache-1' });
+    expect(of(topology, 'cache-1')).toMatchObject({
+      restart: 'always',
+      restartDelays: { firstMs: 0 },
+      persistentData: false,
+      origin: 'a.yaml: pod cache-1',
+    });
     expect(topology.machines[1]).toMatchObject({ name: 'cache-1', pod: { set: 'cache', graceMs: 30_000 } });
   });
 
   test('keeps its data on claims alone', () => {
     const mounted = (volumes: string, spec: string = ''): boolean | undefined =>
-      load(set('cache', 1, 'volumeMounts: [{ name: data, mountPath: /data }]\n', volumes, spec)).processes[0]?.persistentData;
+      load(set('cache', 1, 'volumeMounts: [{ name: data, mountPath: /data }]\n', volumes, spec)).processes[0]
+        ?.persistentData;
     expect(mounted('', 'volumeClaimTemplates: [{ metadata: { name: data } }]\n')).toBe(true);
     expect(mounted('volumes: [{ name: data, persistentVolumeClaim: { claimName: x } }]\n')).toBe(true);
     expect(mounted('volumes: [{ name: data, emptyDir: {} }]\n')).toBe(false);
@@ -70,8 +97,12 @@ volumeMounts: [{ name: config, mountPath: /etc/redis }]
     expect(directiveOf(of(topology, 'cache-0'), 'maxmemory')).toEqual(['100mb']);
     const without = load(text, config('cache', { 'redis.conf': 'maxmemory 100mb\n' }));
     expect(passwordOf(of(without, 'cache-0'))).toBe('from-a-secret');
-    expect(without.warnings).toContain("a.yaml:15: containers.redis.env.PASSWORD: Secret cache is not in these files; 'from-a-secret' stands for what it has");
-    expect(refusalOf(() => load(text, config('cache', { 'redis.conf': 'maxmemory 100mb\nnonsense 1\n' })))).toMatch(/^b\.yaml:7: /);
+    expect(without.warnings).toContain(
+      "a.yaml:15: containers.redis.env.PASSWORD: Secret cache is not in these files; 'from-a-secret' stands for what it has",
+    );
+    expect(refusalOf(() => load(text, config('cache', { 'redis.conf': 'maxmemory 100mb\nnonsense 1\n' })))).toMatch(
+      /^b\.yaml:7: /,
+    );
   });
 });
 
@@ -101,23 +132,47 @@ describe('init containers', () => {
 volumes: [{ name: etc, emptyDir: {} }, { name: config, configMap: { name: scripts } }]
 `;
   const mounts = 'volumeMounts: [{ name: etc, mountPath: /etc/redis }]\n';
-  const topology = load(together(
-    set('watch', 3, `command: [redis-sentinel, /etc/redis/sentinel.conf]\n${mounts}`, pod('watch.sh')), service('watch'),
-    set('cache', 2, `args: [/etc/redis/redis.conf]\n${mounts}`, pod('prepare.sh')), service('cache'),
-    config('scripts', { 'redis.conf': 'appendonly yes\n', 'prepare.sh': PREPARE, 'watch.sh': WATCH }),
-  ));
+  const topology = load(
+    together(
+      set('watch', 3, `command: [redis-sentinel, /etc/redis/sentinel.conf]\n${mounts}`, pod('watch.sh')),
+      service('watch'),
+      set('cache', 2, `args: [/etc/redis/redis.conf]\n${mounts}`, pod('prepare.sh')),
+      service('cache'),
+      config('scripts', { 'redis.conf': 'appendonly yes\n', 'prepare.sh': PREPARE, 'watch.sh': WATCH }),
+    ),
+  );
 
   test('write the configuration as in a new deployment', () => {
     expect(namesOf(topology)).toEqual(['cache-0', 'cache-1', 'watch-0', 'watch-1', 'watch-2']);
     expect(directiveOf(of(topology, 'cache-0'), 'replicaof')).toBeNull();
-    expect(directiveOf(of(topology, 'cache-1'), 'replicaof')).toEqual(['cache-0.cache.default.svc.cluster.local', '6379']);
-    expect(of(topology, 'watch-0').directives).toContainEqual(['sentinel', 'monitor', 'jobs', 'cache-0.cache.default.svc.cluster.local', '6379', '2']);
+    expect(directiveOf(of(topology, 'cache-1'), 'replicaof')).toEqual([
+      'cache-0.cache.default.svc.cluster.local',
+      '6379',
+    ]);
+    expect(of(topology, 'watch-0').directives).toContainEqual([
+      'sentinel',
+      'monitor',
+      'jobs',
+      'cache-0.cache.default.svc.cluster.local',
+      '6379',
+      '2',
+    ]);
   });
 
   test('ask the sentinels when a pod is made anew', () => {
-    const ask = { primaryName: 'jobs', sentinels: ['watch-0:26379', 'watch-1:26379', 'watch-2:26379'], password: null, tries: 1, pauseMs: 0, otherwise: 'directives' };
+    const ask = {
+      primaryName: 'jobs',
+      sentinels: ['watch-0:26379', 'watch-1:26379', 'watch-2:26379'],
+      password: null,
+      tries: 1,
+      pauseMs: 0,
+      otherwise: 'directives',
+    };
     expect(of(topology, 'cache-0')).toMatchObject({ configFile: 'ofPod', entrypoint: { ask } });
-    expect(of(topology, 'watch-1')).toMatchObject({ configFile: 'ofPod', entrypoint: { ask: { ...ask, sentinels: ['watch-0:26379', 'watch-2:26379'] } } });
+    expect(of(topology, 'watch-1')).toMatchObject({
+      configFile: 'ofPod',
+      entrypoint: { ask: { ...ask, sentinels: ['watch-0:26379', 'watch-2:26379'] } },
+    });
   });
 });
 
@@ -128,24 +183,36 @@ readinessProbe: { exec: { command: [sh, -c, "redis-cli -a x ping | grep PONG"] }
 startupProbe: { tcpSocket: { port: 6379 } }
 lifecycle: { preStop: { exec: { command: [sh, -c, "sleep 15"] } } }
 `;
-    const budget = 'apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: { name: b }\nspec: { minAvailable: 50%, selector: { matchLabels: { app: cache } } }\n';
+    const budget =
+      'apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: { name: b }\nspec: { minAvailable: 50%, selector: { matchLabels: { app: cache } } }\n';
     const topology = load(together(set('cache', 1, container, 'terminationGracePeriodSeconds: 60\n'), budget));
     const probe = { delayMs: 0, failures: 3, successes: 1 };
     expect(of(topology, 'cache-0').probes).toEqual({
-      liveness: { ...probe, everyMs: 5000, timeoutMs: 1000, asks: [{ command: ['PING'], wants: expect.arrayContaining(['PONG', 'LOADING']) as unknown }] },
+      liveness: {
+        ...probe,
+        everyMs: 5000,
+        timeoutMs: 1000,
+        asks: [{ command: ['PING'], wants: expect.arrayContaining(['PONG', 'LOADING']) as unknown }],
+      },
       readiness: { ...probe, everyMs: 10_000, timeoutMs: 2000, asks: [{ command: ['PING'], wants: ['PONG'] }] },
     });
     expect(of(topology, 'cache-0').preStop).toEqual({ sleepMs: 15_000 });
     expect(topology.machines[0]?.pod).toEqual({ set: 'cache', graceMs: 60_000, awayMax: 0 });
   });
 
-  const term = (key: string): string => `topologyKey: ${key}, labelSelector: { matchExpressions: [{ key: app, operator: In, values: [cache] }] }`;
-  const required = (key: string): string => `affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ ${term(key)} }] } }\n`;
+  const term = (key: string): string =>
+    `topologyKey: ${key}, labelSelector: { matchExpressions: [{ key: app, operator: In, values: [cache] }] }`;
+  const required = (key: string): string =>
+    `affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ ${term(key)} }] } }\n`;
   const cluster = 'args: [--cluster-enabled, "yes"]\n';
 
   test.each<[string, string, RegExp | null]>([
     ['nothing', '', /^a\.yaml:10: affinity: nothing keeps the pods of cache apart: two may share a node/],
-    ['a wish', `affinity: { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, podAffinityTerm: { ${term('kubernetes.io/hostname')} } }] } }\n`, /^a\.yaml:10: affinity\.podAntiAffinity: only prefers/],
+    [
+      'a wish',
+      `affinity: { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, podAffinityTerm: { ${term('kubernetes.io/hostname')} } }] } }\n`,
+      /^a\.yaml:10: affinity\.podAntiAffinity: only prefers/,
+    ],
     ['a rule', required('kubernetes.io/hostname'), null],
     ['a rule for others', required('kubernetes.io/hostname').replace('[cache]', '[web]'), /nothing keeps/],
   ])('two pods may share a node: %s', (_what, pod, warning) => {
@@ -154,14 +221,23 @@ lifecycle: { preStop: { exec: { command: [sh, -c, "sleep 15"] } } }
   });
 
   test('names of services that lead to ready pods only', () => {
-    const servicesOf = (more: string): readonly string[] => [...load(together(set('cache', 2, ''), service('cache').replace('{ clusterIP', `{ ${more}clusterIP`))).processes[1]?.services ?? []];
-    expect(servicesOf('')).toEqual(expect.arrayContaining(['cache', 'cache-1.cache', 'cache-1.cache.default.svc.cluster.local']));
+    const servicesOf = (more: string): readonly string[] => [
+      ...(load(together(set('cache', 2, ''), service('cache').replace('{ clusterIP', `{ ${more}clusterIP`)))
+        .processes[1]?.services ?? []),
+    ];
+    expect(servicesOf('')).toEqual(
+      expect.arrayContaining(['cache', 'cache-1.cache', 'cache-1.cache.default.svc.cluster.local']),
+    );
     expect(servicesOf('publishNotReadyAddresses: true, ')).toEqual([]);
   });
 
   test('zones', () => {
-    expect(load(set('cache', 4, cluster, required('topology.kubernetes.io/zone'))).machines.map(({ zone }) => zone)).toEqual(['zone-a', 'zone-b', 'zone-c', 'zone-a']);
-    expect(load(set('cache', 3, cluster, 'nodeSelector: { topology.kubernetes.io/zone: eu-1b }\n')).machines[2]?.zone).toBe('eu-1b');
+    expect(
+      load(set('cache', 4, cluster, required('topology.kubernetes.io/zone'))).machines.map(({ zone }) => zone),
+    ).toEqual(['zone-a', 'zone-b', 'zone-c', 'zone-a']);
+    expect(
+      load(set('cache', 3, cluster, 'nodeSelector: { topology.kubernetes.io/zone: eu-1b }\n')).machines[2]?.zone,
+    ).toBe('eu-1b');
   });
 });
 
@@ -172,33 +248,94 @@ test('containers of a pod share its machine, and others are left out', () => {
         - { name: metrics, image: oliver006/redis_exporter }
 `;
   const topology = load(together(`${set('cache', 1, '')}${more}`, service('cache')));
-  expect(topology.processes.map(({ name, machine }) => [name, machine])).toEqual([['cache-0', 'cache-0'], ['cache-0-sentinel', 'cache-0']]);
+  expect(topology.processes.map(({ name, machine }) => [name, machine])).toEqual([
+    ['cache-0', 'cache-0'],
+    ['cache-0-sentinel', 'cache-0'],
+  ]);
   expect(topology.warnings).toContain('a.yaml:16: containers.metrics: runs oliver006/redis_exporter, and is left out');
 });
 
 test('a copy of the official image, and a primary by the address of its pod', () => {
-  const container = 'command: [sh, -c, "[ $HOSTNAME = cache-0 ] && exec redis-server; exec redis-server --replicaof 10.0.0.1 6379"]\n';
+  const container =
+    'command: [sh, -c, "[ $HOSTNAME = cache-0 ] && exec redis-server; exec redis-server --replicaof 10.0.0.1 6379"]\n';
   const topology = load(set('cache', 2, container).replace('redis:7.0-alpine', 'registry.shop.example/base/redis:7.2'));
   expect(directiveOf(of(topology, 'cache-1'), 'replicaof')).toEqual(['10.0.0.1', '6379']);
-  expect(topology.warnings).toContain('a.yaml:12: containers.redis.image: taken to be a copy of the official image redis');
+  expect(topology.warnings).toContain(
+    'a.yaml:12: containers.redis.image: taken to be a copy of the official image redis',
+  );
 });
 
 describe('what is refused, at its place', () => {
-  const follows = (host: string): string => `command: [sh, -c, "[ $HOSTNAME = cache-0 ] && exec redis-server; exec redis-server --replicaof ${host} 6379"]\n`;
+  const follows = (host: string): string =>
+    `command: [sh, -c, "[ $HOSTNAME = cache-0 ] && exec redis-server; exec redis-server --replicaof ${host} 6379"]\n`;
   test.each<[string, readonly string[], string]>([
-    ['a pod by its bare name', [together(set('cache', 2, follows('cache-0')), service('cache'))], "a.yaml:13: containers.redis.command: 'cache-0' is a pod, and others find it only as cache-0.cache"],
-    ['a service with several pods', [together(set('cache', 2, follows('cache')), service('cache'))], "a.yaml:13: containers.redis.command: 'cache' leads to any of 2 pods: name one, as cache-0.cache"],
-    ['sentinels without their data nodes', [set('watch', 3, 'command: [sh, -c, "printf \'sentinel monitor jobs %s 6379 2\' $(redis-cli -h cache-0.cache role | sed -n 2p) > /tmp/s.conf; exec redis-sentinel /tmp/s.conf"]\n')],
-      'a.yaml:11: containers.redis: asks cache-0.cache, which is in none of these files; give its file too'],
-    ['a ConfigMap that is not there', [set('cache', 1, 'envFrom: [{ configMapRef: { name: more } }]\n')], 'a.yaml:13: containers.redis.envFrom: ConfigMap more is not in these files; give its file too'],
-    ['a volume that is not there', [set('cache', 1, 'volumeMounts: [{ name: x, mountPath: /x }]\n')], "a.yaml:13: containers.redis.volumeMounts: no volume of the pod is called 'x'"],
-    ['a number that is none', [set('cache', 1, '').replace('replicas: 1', 'replicas: many')], "a.yaml:6: spec.replicas: must be a whole number from 0 to 100, not 'many'"],
-    ['no server', ['apiVersion: v1\nkind: Service\nmetadata: { name: x }\n'], 'a.yaml:2: kind: no pod in these files runs Redis or Valkey: nothing to run'],
-    ['another server', [set('cache', 1, '').replace('redis:7.0-alpine', 'shop/web')], 'a.yaml:2: kind: no pod in these files starts a server of Redis or Valkey that is known here; they run shop/web'],
-    ['a broken secret', [set('cache', 1, 'env: [{ name: A, valueFrom: { secretKeyRef: { name: s, key: k } } }]\n'), 'apiVersion: v1\nkind: Secret\nmetadata: { name: s }\ndata: { k: "%" }\n'], 'b.yaml:4: data.k: is no text in Base64'],
+    [
+      'a pod by its bare name',
+      [together(set('cache', 2, follows('cache-0')), service('cache'))],
+      "a.yaml:13: containers.redis.command: 'cache-0' is a pod, and others find it only as cache-0.cache",
+    ],
+    [
+      'a service with several pods',
+      [together(set('cache', 2, follows('cache')), service('cache'))],
+      "a.yaml:13: containers.redis.command: 'cache' leads to any of 2 pods: name one, as cache-0.cache",
+    ],
+    [
+      'sentinels without their data nodes',
+      [
+        set(
+          'watch',
+          3,
+          'command: [sh, -c, "printf \'sentinel monitor jobs %s 6379 2\' $(redis-cli -h cache-0.cache role | sed -n 2p) > /tmp/s.conf; exec redis-sentinel /tmp/s.conf"]\n',
+        ),
+      ],
+      'a.yaml:11: containers.redis: asks cache-0.cache, which is in none of these files; give its file too',
+    ],
+    [
+      'a ConfigMap that is not there',
+      [set('cache', 1, 'envFrom: [{ configMapRef: { name: more } }]\n')],
+      'a.yaml:13: containers.redis.envFrom: ConfigMap more is not in these files; give its file too',
+    ],
+    [
+      'a volume that is not there',
+      [set('cache', 1, 'volumeMounts: [{ name: x, mountPath: /x }]\n')],
+      "a.yaml:13: containers.redis.volumeMounts: no volume of the pod is called 'x'",
+    ],
+    [
+      'a number that is none',
+      [set('cache', 1, '').replace('replicas: 1', 'replicas: many')],
+      "a.yaml:6: spec.replicas: must be a whole number from 0 to 100, not 'many'",
+    ],
+    [
+      'no server',
+      ['apiVersion: v1\nkind: Service\nmetadata: { name: x }\n'],
+      'a.yaml:2: kind: no pod in these files runs Redis or Valkey: nothing to run',
+    ],
+    [
+      'another server',
+      [set('cache', 1, '').replace('redis:7.0-alpine', 'shop/web')],
+      'a.yaml:2: kind: no pod in these files starts a server of Redis or Valkey that is known here; they run shop/web',
+    ],
+    [
+      'a broken secret',
+      [
+        set('cache', 1, 'env: [{ name: A, valueFrom: { secretKeyRef: { name: s, key: k } } }]\n'),
+        'apiVersion: v1\nkind: Secret\nmetadata: { name: s }\ndata: { k: "%" }\n',
+      ],
+      'b.yaml:4: data.k: is no text in Base64',
+    ],
   ])('%s', (_what, texts, message) => expect(refusalOf(() => load(...texts))).toBe(message));
 });
 
 test('Base64', () => {
-  expect(['', 'YQ==', 'YQ', 'YWI=', 'YWJj\n', '7ZWc', '/w==', 'a', '*'].map(fromBase64)).toEqual(['', 'a', 'a', 'ab', 'abc', '한', null, null, null]);
+  expect(['', 'YQ==', 'YQ', 'YWI=', 'YWJj\n', '7ZWc', '/w==', 'a', '*'].map(fromBase64)).toEqual([
+    '',
+    'a',
+    'a',
+    'ab',
+    'abc',
+    '한',
+    null,
+    null,
+    null,
+  ]);
 });

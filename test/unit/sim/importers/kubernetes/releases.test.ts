@@ -7,7 +7,10 @@ import { validateTopology } from '../../../../../sim/topology/validateTopology.t
 import { refusalOf } from '../../topology/refusalOf.ts';
 
 const load = (...texts: readonly string[]): Topology => {
-  const topology = importDeployment(texts.map((text, index) => ({ file: `${'abc'[index]}.yaml`, text })), noOtherFiles);
+  const topology = importDeployment(
+    texts.map((text, index) => ({ file: `${'abc'[index]}.yaml`, text })),
+    noOtherFiles,
+  );
   validateTopology(JSON.parse(JSON.stringify(topology)), 'topology');
   return topology;
 };
@@ -45,22 +48,35 @@ const monitored = ({ processes }: Topology): readonly string[] | undefined => {
 
 describe('Flux', () => {
   test('the chart that it names gets its values, among other documents', () => {
-    const topology = load(`${REPOSITORY}---\n${flux('redis', 'auth: { enabled: false }\nsentinel: { enabled: true, quorum: 3 }\nreplica: { replicaCount: 5 }\n')}---\n`);
-    expect(topology.processes.map(({ name }) => name).slice(0, 2)).toEqual(['shop-redis-node-0', 'shop-redis-node-0-sentinel']);
+    const topology = load(
+      `${REPOSITORY}---\n${flux('redis', 'auth: { enabled: false }\nsentinel: { enabled: true, quorum: 3 }\nreplica: { replicaCount: 5 }\n')}---\n`,
+    );
+    expect(topology.processes.map(({ name }) => name).slice(0, 2)).toEqual([
+      'shop-redis-node-0',
+      'shop-redis-node-0-sentinel',
+    ]);
     expect(topology.processes).toHaveLength(10);
-    expect(monitored(topology)).toEqual(['mymaster', 'shop-redis-node-0.shop-redis-headless.default.svc.cluster.local', '6379', '3']);
+    expect(monitored(topology)).toEqual([
+      'mymaster',
+      'shop-redis-node-0.shop-redis-headless.default.svc.cluster.local',
+      '6379',
+      '3',
+    ]);
     expect(topology.warnings).toEqual([]);
   });
 
   test.each<[string, string, number]>([
-    ['redis-cluster', 'shop-redis-cluster-0', 6], ['valkey', 'shop-valkey-primary-0', 4], ['redis-ha', 'shop-redis-ha-server-0', 6],
+    ['redis-cluster', 'shop-redis-cluster-0', 6],
+    ['valkey', 'shop-valkey-primary-0', 4],
+    ['redis-ha', 'shop-redis-ha-server-0', 6],
   ])('%s without any values', (chart, first, count) => {
     const { processes } = load(flux(chart, ''), REPOSITORY);
     expect([processes[0]?.name, processes.length]).toEqual([first, count]);
   });
 
   test('values of a ConfigMap count less than its own', () => {
-    const from = "  valuesFrom: [{ kind: ConfigMap, name: common }, { kind: Secret, name: secret, valuesKey: password, targetPath: auth.password }]\n";
+    const from =
+      '  valuesFrom: [{ kind: ConfigMap, name: common }, { kind: Secret, name: secret, valuesKey: password, targetPath: auth.password }]\n';
     const others = `apiVersion: v1
 kind: ConfigMap
 metadata: { name: common }
@@ -75,13 +91,21 @@ metadata: { name: secret }
 stringData: { password: open }
 `;
     const topology = load(flux('redis', 'architecture: replication\nreplica: { replicaCount: 1 }\n', from), others);
-    expect(topology.processes.map(({ name, port }) => [name, port])).toEqual([['shop-redis-master-0', 7000], ['shop-redis-replicas-0', 6379]]);
+    expect(topology.processes.map(({ name, port }) => [name, port])).toEqual([
+      ['shop-redis-master-0', 7000],
+      ['shop-redis-replicas-0', 6379],
+    ]);
     expect(directiveOf(topology.processes[0] as Topology['processes'][0], 'requirepass')).toEqual(['open']);
-    expect(load(flux('redis', '', from)).warnings).toContain('a.yaml:7: spec.valuesFrom: ConfigMap common is not in these files, so what it says is missing here; give its file too');
+    expect(load(flux('redis', '', from)).warnings).toContain(
+      'a.yaml:7: spec.valuesFrom: ConfigMap common is not in these files, so what it says is missing here; give its file too',
+    );
   });
 
   test('an application with a Redis below it, and one without', () => {
-    const topology = load(flux('shop', 'replicaCount: 3\nredis:\n  enabled: true\n  architecture: standalone\n'), flux('podinfo', 'replicaCount: 2\n'));
+    const topology = load(
+      flux('shop', 'replicaCount: 3\nredis:\n  enabled: true\n  architecture: standalone\n'),
+      flux('podinfo', 'replicaCount: 2\n'),
+    );
     expect(topology.processes.map(({ name }) => name)).toEqual(['shop-redis-master-0']);
     expect(topology.warnings).toContain('b.yaml:6: spec.chart.spec.chart: installs podinfo, and is left out');
   });
@@ -89,7 +113,8 @@ stringData: { password: open }
 
 describe('Argo CD', () => {
   test('values as a text, as a map, and alone', () => {
-    const helm = 'releaseName: cache\nvalues: |\n  replicas: 5\n  persistentVolume: { enabled: true }\nvaluesObject: { sentinel: { quorum: 3 } }\nparameters:\n  - { name: persistentVolume.enabled, value: "false" }\n';
+    const helm =
+      'releaseName: cache\nvalues: |\n  replicas: 5\n  persistentVolume: { enabled: true }\nvaluesObject: { sentinel: { quorum: 3 } }\nparameters:\n  - { name: persistentVolume.enabled, value: "false" }\n';
     const topology = load(argo('chart: redis-ha', helm));
     expect(topology.processes).toHaveLength(10);
     expect(topology.processes[0]).toMatchObject({ name: 'cache-redis-ha-server-0', persistentData: false });
@@ -98,12 +123,17 @@ describe('Argo CD', () => {
 
   test('a version before 14 has the older keys', () => {
     const text = argo('chart: redis', 'values: |\n  usePassword: false\n').replace('20.1.0', '12.7.0');
-    expect(load(text).processes.map(({ name }) => name)).toEqual(['shop-redis-master-0', 'shop-redis-slave-0', 'shop-redis-slave-1']);
+    expect(load(text).processes.map(({ name }) => name)).toEqual([
+      'shop-redis-master-0',
+      'shop-redis-slave-0',
+      'shop-redis-slave-1',
+    ]);
   });
 
   test('files of values beside it are missed', () => {
-    expect(load(argo('chart: redis', 'valueFiles: [prod.yaml]\nvalues: "architecture: standalone"\n')).warnings)
-      .toContain('a.yaml:10: valueFiles: what prod.yaml says is missing here: only the values in this file are read');
+    expect(
+      load(argo('chart: redis', 'valueFiles: [prod.yaml]\nvalues: "architecture: standalone"\n')).warnings,
+    ).toContain('a.yaml:10: valueFiles: what prod.yaml says is missing here: only the values in this file are read');
   });
 });
 
@@ -120,25 +150,63 @@ spec:
 
 describe('what is refused, at its place', () => {
   test.each<[string, readonly string[], string]>([
-    ['a wrong value', [flux('redis', 'replica:\n  replicaCount: many\n')], "a.yaml:9: replica.replicaCount: must be a whole number from 0 to 100, not 'many'"],
-    ['a wrong value in a text', [argo('chart: redis', 'values: |\n  # ours\n  architecture: other\n')], "a.yaml:12: architecture: 'other' is neither standalone nor replication"],
-    ['two of them', [flux('redis', ''), flux('valkey', '')], 'b.yaml:6: spec.chart.spec.chart: is one of several deployments, shop is another; give one at a time'],
-    ['none of them', [flux('podinfo', 'replicaCount: 2\n')],
-      'a.yaml:6: spec.chart.spec.chart: installs podinfo, and no Redis that is read here: charts of Bitnami, redis-ha and the Valkey project are'],
-    ['the chart of somebody else', [flux('redis', ''), REPOSITORY.replace('registry-1.docker.io/bitnamicharts', 'ghcr.io/cloudpirates-io/charts')],
-      'a.yaml:6: spec.chart.spec.chart: is the chart redis of CloudPirates, not built yet; those of Bitnami, redis-ha and the Valkey project are'],
-    ['another server', [flux('keydb', '')], 'a.yaml:6: spec.chart.spec.chart: keydb is no Redis, and would behave differently'],
-    ['values elsewhere', [argo('chart: redis', 'valueFiles: [$values/prod.yaml]\n')], 'a.yaml:10: valueFiles: the values are in $values/prod.yaml, which is not read from here; give that file itself'],
-    ['a template', ['apiVersion: v1\nkind: Service\nmetadata:\n  {{- include "labels" . | nindent 2 }}\n'],
-      "a.yaml:4: file: is a template of a chart; give the values of the chart, or what 'helm template' makes of it"],
+    [
+      'a wrong value',
+      [flux('redis', 'replica:\n  replicaCount: many\n')],
+      "a.yaml:9: replica.replicaCount: must be a whole number from 0 to 100, not 'many'",
+    ],
+    [
+      'a wrong value in a text',
+      [argo('chart: redis', 'values: |\n  # ours\n  architecture: other\n')],
+      "a.yaml:12: architecture: 'other' is neither standalone nor replication",
+    ],
+    [
+      'two of them',
+      [flux('redis', ''), flux('valkey', '')],
+      'b.yaml:6: spec.chart.spec.chart: is one of several deployments, shop is another; give one at a time',
+    ],
+    [
+      'none of them',
+      [flux('podinfo', 'replicaCount: 2\n')],
+      'a.yaml:6: spec.chart.spec.chart: installs podinfo, and no Redis that is read here: charts of Bitnami, redis-ha and the Valkey project are',
+    ],
+    [
+      'the chart of somebody else',
+      [flux('redis', ''), REPOSITORY.replace('registry-1.docker.io/bitnamicharts', 'ghcr.io/cloudpirates-io/charts')],
+      'a.yaml:6: spec.chart.spec.chart: is the chart redis of CloudPirates, not built yet; those of Bitnami, redis-ha and the Valkey project are',
+    ],
+    [
+      'another server',
+      [flux('keydb', '')],
+      'a.yaml:6: spec.chart.spec.chart: keydb is no Redis, and would behave differently',
+    ],
+    [
+      'values elsewhere',
+      [argo('chart: redis', 'valueFiles: [$values/prod.yaml]\n')],
+      'a.yaml:10: valueFiles: the values are in $values/prod.yaml, which is not read from here; give that file itself',
+    ],
+    [
+      'a template',
+      ['apiVersion: v1\nkind: Service\nmetadata:\n  {{- include "labels" . | nindent 2 }}\n'],
+      "a.yaml:4: file: is a template of a chart; give the values of the chart, or what 'helm template' makes of it",
+    ],
     ['values that are none', [flux('redis', '- 1\n')], 'a.yaml:7: values: must be a map of values'],
   ])('%s', (_what, texts, message) => expect(refusalOf(() => load(...texts))).toBe(message));
 });
 
 test('a change goes into the values where they stand', () => {
   const text = `${REPOSITORY}---\n${flux('redis', 'sentinel:\n  enabled: true # always\n\n  quorum: 1\n')}---\n# end\n`;
-  expect(editFiles([{ file: 'a.yaml', text }], { kind: 'quorum', quorum: 2 })).toEqual([{ file: 'a.yaml', text: text.replace('quorum: 1', 'quorum: 2') }]);
+  expect(editFiles([{ file: 'a.yaml', text }], { kind: 'quorum', quorum: 2 })).toEqual([
+    { file: 'a.yaml', text: text.replace('quorum: 1', 'quorum: 2') },
+  ]);
   const inText = argo('chart: redis', 'values: |\n  sentinel: { enabled: true }\n');
-  expect(editFiles([{ file: 'a.yaml', text: inText }], { kind: 'quorum', quorum: 2 })?.[0]?.text).toBe(inText.replace('enabled: true', 'enabled: true, quorum: 2'));
-  expect(editFiles([{ file: 'a.yaml', text: argo('chart: redis', 'valuesObject: { architecture: standalone }\n') }], { kind: 'quorum', quorum: 2 })).toBeNull();
+  expect(editFiles([{ file: 'a.yaml', text: inText }], { kind: 'quorum', quorum: 2 })?.[0]?.text).toBe(
+    inText.replace('enabled: true', 'enabled: true, quorum: 2'),
+  );
+  expect(
+    editFiles([{ file: 'a.yaml', text: argo('chart: redis', 'valuesObject: { architecture: standalone }\n') }], {
+      kind: 'quorum',
+      quorum: 2,
+    }),
+  ).toBeNull();
 });

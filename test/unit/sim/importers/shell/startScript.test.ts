@@ -5,15 +5,28 @@ import { ShellProblem } from '../../../../../sim/importers/shell/shellSyntax.ts'
 import { type StartFile, followStart } from '../../../../../sim/importers/shell/startScript.ts';
 
 const FILES: Readonly<Record<string, string>> = {
-  '/run/secrets/password': 'geheim\n', '/etc/s.conf': 'port {PORT}\nsentinel monitor m $HOST 6379 $QUORUM\n', '/own.sh': 'if [ "$1" = x ]; then shift; fi\nexec "$@"\n',
+  '/run/secrets/password': 'geheim\n',
+  '/etc/s.conf': 'port {PORT}\nsentinel monitor m $HOST 6379 $QUORUM\n',
+  '/own.sh': 'if [ "$1" = x ]; then shift; fi\nexec "$@"\n',
 };
-const VARIABLES = new Map([['HOST', 'redis-main'], ['QUORUM', '2'], ['TWO', 'x y'], ['QUOTED', 'a"b']]);
+const VARIABLES = new Map([
+  ['HOST', 'redis-main'],
+  ['QUORUM', '2'],
+  ['TWO', 'x y'],
+  ['QUOTED', 'a"b'],
+]);
 
-const follow = (script: string, args: readonly string[] = []): Followed => followStart(['sh', '-c', script, 'sh', ...args], {
-  variables: VARIABLES, ownName: 'me', program: 'redis-server', file: 'c.yaml', key: 'services.a.command',
-  find: (path): StartFile | null => (FILES[path] === undefined ? null : { file: `.${path}`, key: null, text: FILES[path], isRewritten: false }),
-  hasDirectory: (path) => ['/etc', '/tmp'].includes(path),
-});
+const follow = (script: string, args: readonly string[] = []): Followed =>
+  followStart(['sh', '-c', script, 'sh', ...args], {
+    variables: VARIABLES,
+    ownName: 'me',
+    program: 'redis-server',
+    file: 'c.yaml',
+    key: 'services.a.command',
+    find: (path): StartFile | null =>
+      FILES[path] === undefined ? null : { file: `.${path}`, key: null, text: FILES[path], isRewritten: false },
+    hasDirectory: (path) => ['/etc', '/tmp'].includes(path),
+  });
 
 const problemOf = (script: string): string => {
   try {
@@ -34,13 +47,25 @@ describe('the command of the server', () => {
     ['set -e\nexec redis-server "$@"', ['--dir', '/my conf']],
     ['a() { redis-server "$1"; }\na "$TWO"', ['x y']],
     ['if [ "$HOST" = redis-main ] && [ -z "$NONE" ]; then redis-server 1; else redis-server 2; fi', ['1']],
-    ['if [[ $HOST == redis-* && $QUORUM -gt 2 ]]; then redis-server 1; elif test -f /etc/s.conf; then redis-server 2; fi', ['2']],
-    ['[[ $HOST-12 =~ ^([a-z]+)-.*-([0-9]+)$ ]] || exit 1\nredis-server ${BASH_REMATCH[1]} "${BASH_REMATCH[2]}"', ['redis', '12']],
-    ['redis-server $(printf "a\\nb\\nc\\n" | sed -n 2p) $(printf "a\\nb\\nc\\n" | sed -n "2,3p") $(printf "a\\nb\\n" | sed -n "/a/p")', ['b', 'b', 'c', 'a']],
+    [
+      'if [[ $HOST == redis-* && $QUORUM -gt 2 ]]; then redis-server 1; elif test -f /etc/s.conf; then redis-server 2; fi',
+      ['2'],
+    ],
+    [
+      '[[ $HOST-12 =~ ^([a-z]+)-.*-([0-9]+)$ ]] || exit 1\nredis-server ${BASH_REMATCH[1]} "${BASH_REMATCH[2]}"',
+      ['redis', '12'],
+    ],
+    [
+      'redis-server $(printf "a\\nb\\nc\\n" | sed -n 2p) $(printf "a\\nb\\nc\\n" | sed -n "2,3p") $(printf "a\\nb\\n" | sed -n "/a/p")',
+      ['b', 'b', 'c', 'a'],
+    ],
     ['sed -i s/a/b/ /none.conf; redis-server $?', ['2']],
     ['case "$HOST" in a|b) redis-server 1 ;; redis-m*) redis-server 2 ;; *) redis-server 3 ;; esac', ['2']],
     ['until redis-cli -h $HOST ping; do echo waiting; sleep 1; done; redis-server 1', ['1']],
-    ['while ! nc -z $HOST 6379; do sleep 1; done\nuntil [ "$(redis-cli -h a info | grep -c ok)" = 1 ]; do sleep 1; done\nredis-server 1', ['1']],
+    [
+      'while ! nc -z $HOST 6379; do sleep 1; done\nuntil [ "$(redis-cli -h a info | grep -c ok)" = 1 ]; do sleep 1; done\nredis-server 1',
+      ['1'],
+    ],
     ['i=0; while [ $i -lt 3 ]; do i=$((i + 1)); all="$all $i"; done; redis-server $all', ['1', '2', '3']],
     ['for p in {7001..7003}; do all="$all $p"; done; redis-server $all', ['7001', '7002', '7003']],
     ['redis-server ${HOST#redis-} ${HOST%%-*} ${#HOST} ${HOST/main/x} ${NONE:+no}', ['main', 'redis', '10', 'redis-x']],
@@ -50,38 +75,67 @@ describe('the command of the server', () => {
     ['redis-server --port 1 &\nredis-cli config set maxmemory 1mb\nwait', ['--port', '1', '--maxmemory', '1mb']],
     ['redis-server --port 1 --daemonize yes; sleep 2; tail -f /dev/null', ['--port', '1']],
     ['redis-server --replica-announce-ip $(hostname -i) --port 1', ['--port', '1']],
-    ['redis-server --replicaof $(getent hosts $HOST | awk \'{print $1}\') 6379', ['--replicaof', 'redis-main', '6379']],
+    ["redis-server --replicaof $(getent hosts $HOST | awk '{print $1}') 6379", ['--replicaof', 'redis-main', '6379']],
   ])('%s', (script, words) => expect(follow(script, ['--dir', '/my conf']).server).toEqual(['redis-server', ...words]));
 
   test('a cluster that is made by a script', () => {
-    const script = 'for n in a b; do ips="$ips $(getent hosts $n | cut -d" " -f1):6379"; done\necho yes | redis-cli --cluster create $ips --cluster-replicas 0';
-    expect(follow(script)).toMatchObject({ server: null, order: ['--cluster', 'create', 'a:6379', 'b:6379', '--cluster-replicas', '0'], looksUp: true });
+    const script =
+      'for n in a b; do ips="$ips $(getent hosts $n | cut -d" " -f1):6379"; done\necho yes | redis-cli --cluster create $ips --cluster-replicas 0';
+    expect(follow(script)).toMatchObject({
+      server: null,
+      order: ['--cluster', 'create', 'a:6379', 'b:6379', '--cluster-replicas', '0'],
+      looksUp: true,
+    });
   });
 });
 
-const textAt = (script: string, path: string): string | undefined => follow(`${script}\nredis-sentinel ${path}`).files.get(path)?.text;
+const textAt = (script: string, path: string): string | undefined =>
+  follow(`${script}\nredis-sentinel ${path}`).files.get(path)?.text;
 
 describe('what a start script makes', () => {
   test.each<[string, string, string]>([
-    ['line by line', 'mkdir -p /e && echo "monitor $HOST" > /e/s.conf && echo "quorum $QUORUM" >> /e/s.conf', 'monitor redis-main\nquorum 2\n'],
-    ['with variables of its own', 'PASS=$(cat /run/secrets/password)\nexport WHO="$HOST:1"\nprintf "a\\nb" > /e/s.conf\necho $PASS $WHO >> /e/s.conf', 'a\nbgeheim redis-main:1\n'],
-    ['from texts in the script', "cat > /e/s.conf <<EOF\nhost $HOST \\$HOST\nEOF\ncat >> /e/s.conf <<-'END'\n\t$HOST\n\tEND", 'host redis-main $HOST\n$HOST\n'],
-    ['through pipes', 'printf "%s 1\\n" a b | grep -v a | tee /e/s.conf; envsubst < /etc/s.conf >> /e/s.conf', 'b 1\nport {PORT}\nsentinel monitor m redis-main 6379 2\n'],
+    [
+      'line by line',
+      'mkdir -p /e && echo "monitor $HOST" > /e/s.conf && echo "quorum $QUORUM" >> /e/s.conf',
+      'monitor redis-main\nquorum 2\n',
+    ],
+    [
+      'with variables of its own',
+      'PASS=$(cat /run/secrets/password)\nexport WHO="$HOST:1"\nprintf "a\\nb" > /e/s.conf\necho $PASS $WHO >> /e/s.conf',
+      'a\nbgeheim redis-main:1\n',
+    ],
+    [
+      'from texts in the script',
+      "cat > /e/s.conf <<EOF\nhost $HOST \\$HOST\nEOF\ncat >> /e/s.conf <<-'END'\n\t$HOST\n\tEND",
+      'host redis-main $HOST\n$HOST\n',
+    ],
+    [
+      'through pipes',
+      'printf "%s 1\\n" a b | grep -v a | tee /e/s.conf; envsubst < /etc/s.conf >> /e/s.conf',
+      'b 1\nport {PORT}\nsentinel monitor m redis-main 6379 2\n',
+    ],
     ['in braces', '{ echo a; echo b; } > /e/s.conf', 'a\nb\n'],
   ])('%s', (_what, script, text) => expect(textAt(script, '/e/s.conf')).toBe(text));
 
   test('a copy, in which marks are replaced', () => {
-    const script = 'cp /etc/s.conf /tmp/\nsed -i "s/{PORT}/7000/; s/\\$HOST/$HOST/g" /tmp/s.conf\nsed -i -e \'s#\\$QUORUM$#2#\' /tmp/s.conf';
+    const script =
+      'cp /etc/s.conf /tmp/\nsed -i "s/{PORT}/7000/; s/\\$HOST/$HOST/g" /tmp/s.conf\nsed -i -e \'s#\\$QUORUM$#2#\' /tmp/s.conf';
     expect(textAt(script, '/tmp/s.conf')).toBe('port 7000\nsentinel monitor m redis-main 6379 2\n');
     expect(textAt('sed -E "s/^(port) .*$/\\1 1/; /^sentinel/d" /etc/s.conf > /e', '/e')).toBe('port 1\n');
-    expect(textAt("sed -i '$ a dir /data' /etc/s.conf", '/etc/s.conf')).toBe('port {PORT}\nsentinel monitor m $HOST 6379 $QUORUM\ndir /data\n');
+    expect(textAt("sed -i '$ a dir /data' /etc/s.conf", '/etc/s.conf')).toBe(
+      'port {PORT}\nsentinel monitor m $HOST 6379 $QUORUM\ndir /data\n',
+    );
   });
 
   test('who keeps a file', () => {
-    const isRewritten = (script: string): boolean | undefined => follow(`${script}; redis-sentinel`).files.get('/e')?.isRewritten;
+    const isRewritten = (script: string): boolean | undefined =>
+      follow(`${script}; redis-sentinel`).files.get('/e')?.isRewritten;
     expect([
-      isRewritten('cp /etc/s.conf /e'), isRewritten('cp -n /etc/s.conf /e'), isRewritten('echo a > /e'),
-      isRewritten('if [ ! -f /e ]; then cp /etc/s.conf /e; fi'), isRewritten('[ -e /e ] || echo a > /e'),
+      isRewritten('cp /etc/s.conf /e'),
+      isRewritten('cp -n /etc/s.conf /e'),
+      isRewritten('echo a > /e'),
+      isRewritten('if [ ! -f /e ]; then cp /etc/s.conf /e; fi'),
+      isRewritten('[ -e /e ] || echo a > /e'),
     ]).toEqual([true, false, true, false, false]);
   });
 });
@@ -89,42 +143,82 @@ describe('what a start script makes', () => {
 describe('programs print what the real ones do', () => {
   test.each<[string, string]>([
     ['sed "s/^\\(port\\) .*$/\\1 1/;s/q*\\([A-Z]\\{4\\}\\)/<&>/"', 'port 1\nsentinel monitor m $<HOST> 6379 $QUORUM\n'],
-    ['sed -E "s/(port )?[{](R|P)?O/z/" | grep -c z', '1\n'], ['sed -E "s/(port )?[{](.)/<\\2\\1>/" | head -1', '<Pport >ORT}\n'],
-    ['sed -E "s/[[:alpha:]]+|[0-9]{2}/_/g"', '_ {_}\n_ _ _ $_ __ $_\n'], ['sed "s/$(printf "\\r")*\\r*$/;/"', 'port {PORT};\nsentinel monitor m $HOST 6379 $QUORUM;\n'],
-    ['grep -iE "\\bhost\\b|nobody" | awk -F"m " \'NR==1{print $2"!", "a  b"; exit}\'', '$HOST 6379 $QUORUM! a  b\n'], ['grep -v "^port *[^ ]*$" | cut -d" " -f2', 'monitor\n'],
+    ['sed -E "s/(port )?[{](R|P)?O/z/" | grep -c z', '1\n'],
+    ['sed -E "s/(port )?[{](.)/<\\2\\1>/" | head -1', '<Pport >ORT}\n'],
+    ['sed -E "s/[[:alpha:]]+|[0-9]{2}/_/g"', '_ {_}\n_ _ _ $_ __ $_\n'],
+    ['sed "s/$(printf "\\r")*\\r*$/;/"', 'port {PORT};\nsentinel monitor m $HOST 6379 $QUORUM;\n'],
+    ['grep -iE "\\bhost\\b|nobody" | awk -F"m " \'NR==1{print $2"!", "a  b"; exit}\'', '$HOST 6379 $QUORUM! a  b\n'],
+    ['grep -v "^port *[^ ]*$" | cut -d" " -f2', 'monitor\n'],
     ['wc -l; awk \'{print $1}\' /etc/s.conf; cut -d " " -f 3 /etc/s.conf', '2\nport\nsentinel\n\nm\n'],
-    ['tr a-z A-Z | tr -d [:blank:]; basename /a/b.conf .conf; dirname /a/b; dirname a; printf "%03d|%-3s|%3s\\n" 7 a b', 'PORT{PORT}\nSENTINELMONITORM$HOST6379$QUORUM\nb\n/a\n.\n007|a  |  b\n'],
+    [
+      'tr a-z A-Z | tr -d [:blank:]; basename /a/b.conf .conf; dirname /a/b; dirname a; printf "%03d|%-3s|%3s\\n" 7 a b',
+      'PORT{PORT}\nSENTINELMONITORM$HOST6379$QUORUM\nb\n/a\n.\n007|a  |  b\n',
+    ],
   ])('%s', (script, text) => expect(textAt(`cat /etc/s.conf | { ${script}; } > /e`, '/e')).toBe(text));
 });
 
 describe('whatever a script says, it comes to an end', () => {
   const long = 'a=x; for i in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17; do a=$a$a; done;';
-  const [endless, tooLong, nested] = ['1: has started no server after', '1: makes more than', '1: starts scripts that start each other'];
+  const [endless, tooLong, nested] = [
+    '1: has started no server after',
+    '1: makes more than',
+    '1: starts scripts that start each other',
+  ];
   test.each<[string, string, string]>([
-    ['a text in each place of another', `${long} b=\${a//x/$a}`, tooLong], ['a text in a calculation', `${long} b=$((a+a+a+a+a+a+a+a+a+a))`, tooLong],
-    ['a file that grows by itself', `${long} echo $a > /e; while true; do cp /e /f; cat /f >> /e; done`, tooLong], ['lines between lines', `echo x | sed "${'a x\n'.repeat(40)}"`, tooLong],
-    ['a beginning that is looked for', `${long} b=\${a#*y}`, endless], ['many ways to fit', 'a=aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa; echo $a$a$a | sed "s/a*a*a*a*a*a*a*b/c/"', endless],
-    ['many choices', `echo a | grep -E "${'(|)'.repeat(40)}b"`, endless], ['a long text read again and again', `${long} echo $a | while true; do i=$((i+1)); wc; done`, endless],
-    ['a text that runs itself', 'a=\'eval "$a"\'; eval "$a"', nested], ['exec exec', `${'exec '.repeat(1000)}a`, nested], ['a long condition', `[ ${'a -a '.repeat(9000)} a ]`, "1: '[ a -a a"],
-    ['f()f()', 'f()'.repeat(9000), '1: more than 40 constructs'], ['a value in a value', '${a:-'.repeat(9000), '1: more than 40 constructs'],
+    ['a text in each place of another', `${long} b=\${a//x/$a}`, tooLong],
+    ['a text in a calculation', `${long} b=$((a+a+a+a+a+a+a+a+a+a))`, tooLong],
+    ['a file that grows by itself', `${long} echo $a > /e; while true; do cp /e /f; cat /f >> /e; done`, tooLong],
+    ['lines between lines', `echo x | sed "${'a x\n'.repeat(40)}"`, tooLong],
+    ['a beginning that is looked for', `${long} b=\${a#*y}`, endless],
+    ['many ways to fit', 'a=aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa; echo $a$a$a | sed "s/a*a*a*a*a*a*a*b/c/"', endless],
+    ['many choices', `echo a | grep -E "${'(|)'.repeat(40)}b"`, endless],
+    ['a long text read again and again', `${long} echo $a | while true; do i=$((i+1)); wc; done`, endless],
+    ['a text that runs itself', 'a=\'eval "$a"\'; eval "$a"', nested],
+    ['exec exec', `${'exec '.repeat(1000)}a`, nested],
+    ['a long condition', `[ ${'a -a '.repeat(9000)} a ]`, "1: '[ a -a a"],
+    ['f()f()', 'f()'.repeat(9000), '1: more than 40 constructs'],
+    ['a value in a value', '${a:-'.repeat(9000), '1: more than 40 constructs'],
   ])('%s', (_what, script, message) => expect(problemOf(script).slice(0, message.length)).toBe(message));
 
   test('many line ends, and many own addresses', () => {
-    expect(follow('a="\n"; for i in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17; do a="$a$a"; done; b="$(echo "${a}x")"; redis-server ${#b}').server).toEqual(['redis-server', '131073']);
-    const announced = 'a="--announce-ip $(hostname -i)"; for i in 1 2 3 4 5 6 7 8 9 10 11 12 13; do a="$a $a"; done; redis-server $a --port 1';
+    expect(
+      follow(
+        'a="\n"; for i in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17; do a="$a$a"; done; b="$(echo "${a}x")"; redis-server ${#b}',
+      ).server,
+    ).toEqual(['redis-server', '131073']);
+    const announced =
+      'a="--announce-ip $(hostname -i)"; for i in 1 2 3 4 5 6 7 8 9 10 11 12 13; do a="$a $a"; done; redis-server $a --port 1';
     expect(follow(announced).server).toEqual(['redis-server', '--port', '1']);
   });
 });
 
 test.each([
   ['sleep 1\nwget x; redis-sentinel', "2: 'wget x' cannot be followed here; give the server's own command"],
-  ['sed -i "s/(a*)*/x/" /etc/s.conf; sed -E -i "s/(a*)*/x/" /etc/s.conf; redis-sentinel', "1: 'sed -E -i s/(a*)*/x/ /etc/s.conf' cannot be followed here; give the server's own command"],
+  [
+    'sed -i "s/(a*)*/x/" /etc/s.conf; sed -E -i "s/(a*)*/x/" /etc/s.conf; redis-sentinel',
+    "1: 'sed -E -i s/(a*)*/x/ /etc/s.conf' cannot be followed here; give the server's own command",
+  ],
   ['if a; then b; fi; redis-sentinel', "1: 'a' cannot be followed here; give the server's own command"],
-  ['if redis-cli info | grep -q role:master; then redis-server; fi', "1: what is started depends on what 'redis-cli info' says then, and cannot be followed here; give the server's own command"],
-  ['redis-server --port $(redis-cli get port)', "1: what is started depends on what 'redis-cli get port' says then, and cannot be followed here; give the server's own command"],
-  ['redis-server & redis-sentinel /x', "1: 'redis-sentinel /x' is a second server in this container, which is not modelled"],
-  ['if [ -f /e ]; then redis-server 2; fi; touch /e; redis-server 1', '1: starts another server the second time, and cannot be followed here'],
-  ['echo "a', '1: a quote is not closed'], ['cat <<EOF\nnever', "2: the text up to 'EOF' does not end"], ['if true; then\n\nfoo', "3: 'fi' is missing"],
-  ['a=x; while true; do a=$a$a; done', '1: makes more than'], ['a() { a; }; a', '1: starts scripts that start each other'],
+  [
+    'if redis-cli info | grep -q role:master; then redis-server; fi',
+    "1: what is started depends on what 'redis-cli info' says then, and cannot be followed here; give the server's own command",
+  ],
+  [
+    'redis-server --port $(redis-cli get port)',
+    "1: what is started depends on what 'redis-cli get port' says then, and cannot be followed here; give the server's own command",
+  ],
+  [
+    'redis-server & redis-sentinel /x',
+    "1: 'redis-sentinel /x' is a second server in this container, which is not modelled",
+  ],
+  [
+    'if [ -f /e ]; then redis-server 2; fi; touch /e; redis-server 1',
+    '1: starts another server the second time, and cannot be followed here',
+  ],
+  ['echo "a', '1: a quote is not closed'],
+  ['cat <<EOF\nnever', "2: the text up to 'EOF' does not end"],
+  ['if true; then\n\nfoo', "3: 'fi' is missing"],
+  ['a=x; while true; do a=$a$a; done', '1: makes more than'],
+  ['a() { a; }; a', '1: starts scripts that start each other'],
   [`${'('.repeat(50)}`, '1: more than 40 constructs in each other'],
 ])('%s', (script, message) => expect(problemOf(script).slice(0, message.length)).toBe(message));

@@ -22,18 +22,29 @@ const { recording, report, scenario } = run;
 const lanes = buildLanes(recording, scenario);
 
 describe('the export for Perfetto', () => {
-  const document = JSON.parse(perfettoText(run, {
-    lanes, moments: buildMoments(recording, report), faults: buildFaults(recording, report, lanes) })) as
-    { readonly traceEvents: readonly TraceEvent[]; readonly otherData: Readonly<Record<string, unknown>> };
-  const threads = new Map(document.traceEvents.filter(({ name, pid }) => name === 'thread_name' && pid > 1)
-    .map(({ pid, tid, args }) => [`${pid}/${tid}`, args?.name]));
+  const document = JSON.parse(
+    perfettoText(run, {
+      lanes,
+      moments: buildMoments(recording, report),
+      faults: buildFaults(recording, report, lanes),
+    }),
+  ) as { readonly traceEvents: readonly TraceEvent[]; readonly otherData: Readonly<Record<string, unknown>> };
+  const threads = new Map(
+    document.traceEvents
+      .filter(({ name, pid }) => name === 'thread_name' && pid > 1)
+      .map(({ pid, tid, args }) => [`${pid}/${tid}`, args?.name]),
+  );
 
   test('lanes are threads, and their states follow each other without a gap', () => {
     expect(document.otherData).toMatchObject({ traceHash: report.traceHash, messagesLeftOut: 0 });
     expect([...threads.values()].sort()).toEqual(lanes.map(({ name }) => name).sort());
     for (const { name, spans } of lanes) {
-      const slices = document.traceEvents.filter(({ ph, pid, tid }) => ph === 'X' && threads.get(`${pid}/${tid}`) === name);
-      expect(slices.map((slice) => [slice.name, slice.ts, slice.dur])).toEqual(spans.map(({ state, from, to }) => [state, from, to - from]));
+      const slices = document.traceEvents.filter(
+        ({ ph, pid, tid }) => ph === 'X' && threads.get(`${pid}/${tid}`) === name,
+      );
+      expect(slices.map((slice) => [slice.name, slice.ts, slice.dur])).toEqual(
+        spans.map(({ state, from, to }) => [state, from, to - from]),
+      );
     }
   });
 
@@ -52,11 +63,19 @@ describe('the export for Perfetto', () => {
 
 describe('the export for ShiViz', () => {
   const names = new Set(lanes.map(({ name }) => name));
-  const read = (from: number, to: number): readonly { readonly host: string; readonly clock: Readonly<Record<string, number>>; readonly text: string }[] => {
-    const [expression = '', empty, ...lines] = shivizText(recording, from, to, (node) => names.has(node)).trimEnd().split('\n');
+  const read = (
+    from: number,
+    to: number,
+  ): readonly { readonly host: string; readonly clock: Readonly<Record<string, number>>; readonly text: string }[] => {
+    const [expression = '', empty, ...lines] = shivizText(recording, from, to, (node) => names.has(node))
+      .trimEnd()
+      .split('\n');
     expect(empty).toBe('');
-    return [...lines.join('\n').matchAll(new RegExp(expression, 'g'))].map(({ groups = {} }) => (
-      { host: groups['host'] ?? '', text: groups['event'] ?? '', clock: JSON.parse(groups['clock'] ?? '') as Record<string, number> }));
+    return [...lines.join('\n').matchAll(new RegExp(expression, 'g'))].map(({ groups = {} }) => ({
+      host: groups['host'] ?? '',
+      text: groups['event'] ?? '',
+      clock: JSON.parse(groups['clock'] ?? '') as Record<string, number>,
+    }));
   };
   const events = read(19_900_000, 24_000_000);
 
@@ -69,12 +88,15 @@ describe('the export for ShiViz', () => {
       expect(clock[host]).toBe(counts.get(host));
     }
     // Nobody is known to have got further than it has.
-    for (const { clock } of events) for (const [host, count] of Object.entries(clock)) expect(count).toBeLessThanOrEqual(counts.get(host) ?? 0);
+    for (const { clock } of events)
+      for (const [host, count] of Object.entries(clock)) expect(count).toBeLessThanOrEqual(counts.get(host) ?? 0);
   });
 
   test('a vote knows of the request that it answers', () => {
     const vote = events.find(({ text }) => text.includes('voted in epoch'));
-    expect(Object.keys(vote?.clock ?? {}).filter((host) => host.startsWith('redis-sentinel')).length).toBeGreaterThan(1);
+    expect(Object.keys(vote?.clock ?? {}).filter((host) => host.startsWith('redis-sentinel')).length).toBeGreaterThan(
+      1,
+    );
   });
 
   test('no more lines than can be drawn', () => {

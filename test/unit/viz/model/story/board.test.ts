@@ -1,4 +1,7 @@
-/** What the whiteboard and the bands are drawn from: one split brain and one cluster, held against what is known of them. */
+/**
+ * What the whiteboard and the bands are drawn from: one split brain and one cluster, held against what is known of
+ * them.
+ */
 import { describe, expect, test } from 'vitest';
 import { buildBands } from '../../../../../viz/model/story/bands.ts';
 import { Board, type BoardServer, type BoardState } from '../../../../../viz/model/story/boardState.ts';
@@ -15,7 +18,8 @@ const split = opened('sentinel/minority-primary');
 const cluster = opened('cluster/primary-killed');
 
 const seconds = (at: number): number => at * 1e6;
-const server = ({ servers }: BoardState, name: string): BoardServer | undefined => servers.find((one) => one.name === name);
+const server = ({ servers }: BoardState, name: string): BoardServer | undefined =>
+  servers.find((one) => one.name === name);
 
 describe('how things stand at a time', () => {
   const board = new Board(split);
@@ -25,7 +29,9 @@ describe('how things stand at a time', () => {
     expect(state.cuts).toEqual([]);
     expect(state.servers.filter((one) => one.state === 'primary').map(({ name }) => name)).toEqual(['n1']);
     expect(new Set(state.servers.map(({ holds }) => holds))).toEqual(new Set(['n1']));
-    expect(state.clients.map(({ told, server: asked }) => [told, asked])).toEqual(Array.from({ length: 5 }, () => ['acknowledged', 'n1']));
+    expect(state.clients.map(({ told, server: asked }) => [told, asked])).toEqual(
+      Array.from({ length: 5 }, () => ['acknowledged', 'n1']),
+    );
   });
 
   test('behind it there are two, and the clients of the old one are told OK for what is lost', () => {
@@ -39,8 +45,12 @@ describe('how things stand at a time', () => {
   });
 
   test('a timeout runs down at the sentinels before they act', () => {
-    const left = board.stateAt(seconds(16)).servers.flatMap(({ kind, timeLeft }) => (kind === 'sentinel' && timeLeft !== null ? [timeLeft] : []));
-    const later = board.stateAt(seconds(17)).servers.flatMap(({ kind, timeLeft }) => (kind === 'sentinel' && timeLeft !== null ? [timeLeft] : []));
+    const left = board
+      .stateAt(seconds(16))
+      .servers.flatMap(({ kind, timeLeft }) => (kind === 'sentinel' && timeLeft !== null ? [timeLeft] : []));
+    const later = board
+      .stateAt(seconds(17))
+      .servers.flatMap(({ kind, timeLeft }) => (kind === 'sentinel' && timeLeft !== null ? [timeLeft] : []));
     expect(left.length).toBeGreaterThan(2);
     expect(Math.max(...later)).toBeLessThan(Math.max(...left));
     expect(Math.min(...later)).toBeGreaterThan(0);
@@ -57,8 +67,15 @@ describe('how things stand at a time', () => {
 describe('the run in a few bands', () => {
   test('who says the same all along stands in one, and losses are seen', () => {
     const bands = buildBands(split);
-    expect(bands.map(({ kind, names }) => [kind, names.length])).toEqual(
-      [['clients', 2], ['clients', 3], ['nodes', 1], ['nodes', 3], ['nodes', 1], ['beliefs', 2], ['beliefs', 3]]);
+    expect(bands.map(({ kind, names }) => [kind, names.length])).toEqual([
+      ['clients', 2],
+      ['clients', 3],
+      ['nodes', 1],
+      ['nodes', 3],
+      ['nodes', 1],
+      ['beliefs', 2],
+      ['beliefs', 3],
+    ]);
     const [cut] = bands;
     expect(cut?.spans.map(({ what }) => what)).toEqual(['acknowledged', 'lost', 'acknowledged']);
   });
@@ -66,12 +83,19 @@ describe('the run in a few bands', () => {
   test('an application that can react no more is told nothing from then on', () => {
     const bands = buildBands({ ...split, board: { ...split.board, apps: [{ name: 'C3', silentFrom: seconds(50) }] } });
     expect(bands.find(({ names }) => names.includes('C3'))).toMatchObject({ names: ['C3'] });
-    expect(bands.find(({ names }) => names.includes('C3'))?.spans.at(-1)).toEqual({ what: 'silent', from: seconds(50), to: split.endAt });
+    expect(bands.find(({ names }) => names.includes('C3'))?.spans.at(-1)).toEqual({
+      what: 'silent',
+      from: seconds(50),
+      to: split.endAt,
+    });
   });
 
   test('whoever dies does not share a band with one that lives on, before a lesson has told more either', () => {
     const beliefs = buildBands(cluster, seconds(22)).filter(({ kind }) => kind === 'beliefs');
-    expect(beliefs.find(({ names }) => names.includes('n1 (slot 0)'))).toMatchObject({ names: ['n1 (slot 0)'], spans: [{ from: expect.any(Number) as number, to: seconds(20) }] });
+    expect(beliefs.find(({ names }) => names.includes('n1 (slot 0)'))).toMatchObject({
+      names: ['n1 (slot 0)'],
+      spans: [{ from: expect.any(Number) as number, to: seconds(20) }],
+    });
   });
 
   test('each follows itself without a gap, to the end', () => {
@@ -86,15 +110,23 @@ describe('a remedy', () => {
   const presetsOf = ({ id }: RunView): ReturnType<Theatre['presets']> => theatre.presets(id);
 
   test('for a primary that went on alone: it must have more replicas than it had beside it', () => {
-    expect(partitionSides(split)).toEqual([{ hadPrimary: true, replicas: 1 }, { hadPrimary: false, replicas: 3 }]);
+    expect(partitionSides(split)).toEqual([
+      { hadPrimary: true, replicas: 1 },
+      { hadPrimary: false, replicas: 3 },
+    ]);
     const remedy = remedyFor(split, presetsOf(split));
     expect(remedy).toMatchObject({ code: 'minReplicas', directive: 'min-replicas-to-write', value: '2' });
     if (remedy === null) throw new Error('there is none');
-    expect(finished(theatre.fork(split.id, remedy.change)).report.ledger.lost).toBeLessThan(split.report.ledger.lost / 2);
+    expect(finished(theatre.fork(split.id, remedy.change)).report.ledger.lost).toBeLessThan(
+      split.report.ledger.lost / 2,
+    );
   });
 
   test('for an outage alone: to notice it sooner, and never at once', () => {
-    expect(remedyFor(cluster, presetsOf(cluster))).toMatchObject({ code: 'nodeTimeout', directive: 'cluster-node-timeout' });
+    expect(remedyFor(cluster, presetsOf(cluster))).toMatchObject({
+      code: 'nodeTimeout',
+      directive: 'cluster-node-timeout',
+    });
     expect(remedyFor({ ...cluster, board: { ...cluster.board, outageMs: 0 } }, presetsOf(cluster))).toBeNull();
   });
 });
@@ -102,7 +134,10 @@ describe('a remedy', () => {
 test('an outage is that of clients whose writes last: the side that loses them only seemed to be served', () => {
   expect(split.report.unavailableMs).toBe(0);
   expect(split.board.outageMs).toBeGreaterThan(3000);
-  expect(cluster.report.outcome?.availability.downtime).toEqual({ measured: true, value: { recovery: 'recovered', totalMs: cluster.board.outageMs } });
+  expect(cluster.report.outcome?.availability.downtime).toEqual({
+    measured: true,
+    value: { recovery: 'recovered', totalMs: cluster.board.outageMs },
+  });
 });
 
 test('messages on the whiteboard are few, in the order of their arrival, and of every kind that there is', () => {

@@ -1,4 +1,7 @@
-/** Addresses of a Redis, and when jobs that were given out together are over; `test/interop/sharedSearch.test.ts` has the whole. */
+/**
+ * Addresses of a Redis, and when jobs that were given out together are over; `test/interop/sharedSearch.test.ts` has
+ * the whole.
+ */
 import { describe, expect, test } from 'vitest';
 import { ConfigError } from '../../../../../../engine/core/errors.ts';
 import { GivenOut } from '../../../../../../scenarios/cli/explore/queue/givenOut.ts';
@@ -9,16 +12,35 @@ import type { ExploreResult } from '../../../../../../scenarios/node/runner/expl
 describe('an address', () => {
   test.each([
     ['redis://queue', 'redis://queue:6379', { host: 'queue', port: 6379, db: 0 }],
-    ['redis://:p%40ss%@10.0.0.7:7000/3', 'redis://10.0.0.7:7000/3', { host: '10.0.0.7', port: 7000, db: 3, password: 'p%40ss%' }],
-    ['rediss://me:p%40ss@[::1]:6380', 'rediss://[::1]:6380', { host: '::1', port: 6380, db: 0, username: 'me', password: 'p@ss', tls: {} }],
+    [
+      'redis://:p%40ss%@10.0.0.7:7000/3',
+      'redis://10.0.0.7:7000/3',
+      { host: '10.0.0.7', port: 7000, db: 3, password: 'p%40ss%' },
+    ],
+    [
+      'rediss://me:p%40ss@[::1]:6380',
+      'rediss://[::1]:6380',
+      { host: '::1', port: 6380, db: 0, username: 'me', password: 'p@ss', tls: {} },
+    ],
   ])('%s', (text, shown, options) => expect(parseRedisAddress(text, '--queue')).toEqual({ shown, options }));
 
-  test.each(['', 'queue', 'queue:6379', 'http://queue', 'redis://', 'redis://queue:99999', 'redis://queue/name', 'redis://queue?db=1'])('%j is none', (text) => {
+  test.each([
+    '',
+    'queue',
+    'queue:6379',
+    'http://queue',
+    'redis://',
+    'redis://queue:99999',
+    'redis://queue/name',
+    'redis://queue?db=1',
+  ])('%j is none', (text) => {
     expect(() => parseRedisAddress(text, '--queue')).toThrow(ConfigError);
   });
 
   test('a wrong one is told without its password', () => {
-    expect(() => parseRedisAddress('redis://me:secret@queue/name', 'worker')).toThrow(/^worker: 'redis:\/\/queue\/name' is not an address/);
+    expect(() => parseRedisAddress('redis://me:secret@queue/name', 'worker')).toThrow(
+      /^worker: 'redis:\/\/queue\/name' is not an address/,
+    );
   });
 });
 

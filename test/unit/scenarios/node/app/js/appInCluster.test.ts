@@ -1,4 +1,7 @@
-/** What an application writes to a cluster is found again where its slot is served, though no client of the scenario knows the key. */
+/**
+ * What an application writes to a cluster is found again where its slot is served, though no client of the scenario
+ * knows the key.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -16,15 +19,33 @@ afterAll(() => rmSync(directory, { recursive: true }));
 
 test('its writes survive a failover by hand, and so do its jobs', async () => {
   const file = join(directory, 'writer.cjs');
-  writeFileSync(file, `
+  writeFileSync(
+    file,
+    `
     const { Cluster } = require(${JSON.stringify(createRequire(import.meta.url).resolve('ioredis'))});
     const cluster = new Cluster(process.env.REDIS_NODES.split(',').map((place) => ({ host: place.split(':')[0], port: Number(place.split(':')[1]) })));
     let count = 0;
-    const timer = setInterval(() => ++count > 50 ? clearInterval(timer) : (cluster.rpush('jobs', 'job ' + count), cluster.hset('state:' + count, 'at', count)), 100);`);
-  const { ok, failures, ledger, apps: [app] = [] } = runScenario({
-    name: 'own/cluster-app', teaches: 'An application alone on a cluster.', topology: threeAndThree(), workload: { clients: [], probes: [] },
-    plan: [command(at(6000), `a replica of slot ${keySlot(bytes('jobs'))}`, 'CLUSTER', 'FAILOVER')], durationMs: 12_000, settlingMs: 5000, expects: { verdicts: {} },
-  }, 1, { workloads: appWorkloads(await loadApp(file)) });
+    const timer = setInterval(() => ++count > 50 ? clearInterval(timer) : (cluster.rpush('jobs', 'job ' + count), cluster.hset('state:' + count, 'at', count)), 100);`,
+  );
+  const {
+    ok,
+    failures,
+    ledger,
+    apps: [app] = [],
+  } = runScenario(
+    {
+      name: 'own/cluster-app',
+      teaches: 'An application alone on a cluster.',
+      topology: threeAndThree(),
+      workload: { clients: [], probes: [] },
+      plan: [command(at(6000), `a replica of slot ${keySlot(bytes('jobs'))}`, 'CLUSTER', 'FAILOVER')],
+      durationMs: 12_000,
+      settlingMs: 5000,
+      expects: { verdicts: {} },
+    },
+    1,
+    { workloads: appWorkloads(await loadApp(file)) },
+  );
   expect({ ok, failures }).toEqual({ ok: true, failures: [] });
   expect(ledger).toMatchObject({ acknowledged: 100, survived: 100, unknown: 0 });
   expect(app).toMatchObject({ writes: { acknowledged: 100, lost: 0 }, jobs: { lost: 0 } });

@@ -12,23 +12,35 @@ const { run, write } = programs();
 describe('a program that ends', () => {
   test('by an error that nobody catches: it is told with its place, and started again', async () => {
     const report = await run('setTimeout(() => { throw new TypeError("oops"); }, 3000);');
-    expect(linesOf(report).slice(0, 3)).toEqual(['Uncaught TypeError: oops', expect.stringMatching(/^ {4}at .*app\.cjs:1:\d+/), '[ended with status 1]']);
+    expect(linesOf(report).slice(0, 3)).toEqual([
+      'Uncaught TypeError: oops',
+      expect.stringMatching(/^ {4}at .*app\.cjs:1:\d+/),
+      '[ended with status 1]',
+    ]);
     expect(report.apps?.[0]?.starts).toBe(2);
   });
 
   test('by itself, and nothing behind process.exit runs', async () => {
-    const report = await run('process.on("exit", (status) => console.log("bye", status)); process.exit(3); console.log("never");', { restart: 'no' });
+    const report = await run(
+      'process.on("exit", (status) => console.log("bye", status)); process.exit(3); console.log("never");',
+      { restart: 'no' },
+    );
     expect(linesOf(report)).toEqual(['bye 3', '[ended with status 3]']);
   });
 
   test('by the plan, which knows it by its name', async () => {
-    const report = await run('console.log("up at", Date.now() > 0, process.env.ROLE);', { name: 'shop', env: { ROLE: 'cart' } }, [kill(at(2000), 'shop')]);
+    const report = await run(
+      'console.log("up at", Date.now() > 0, process.env.ROLE);',
+      { name: 'shop', env: { ROLE: 'cart' } },
+      [kill(at(2000), 'shop')],
+    );
     expect(linesOf(report)).toEqual(['up at true cart', 'up at true cart']);
   });
 });
 
-test('timers, promises and chance are the world\'s', async () => {
-  const [line = ''] = linesOf(await run(`
+test("timers, promises and chance are the world's", async () => {
+  const [line = ''] = linesOf(
+    await run(`
     const { once, EventEmitter } = require('events');
     const { setTimeout: sleep } = require('timers/promises');
     (async () => {
@@ -38,17 +50,24 @@ test('timers, promises and chance are the world\'s', async () => {
       process.nextTick(() => emitter.emit('done', 7));
       const [seven] = await once(emitter, 'done');
       console.log(JSON.stringify([Date.now() - begun, seven, new Date() instanceof Date, typeof Date(), Buffer.from('a') instanceof Uint8Array]));
-    })();`));
+    })();`),
+  );
   expect(JSON.parse(line)).toEqual([1234, 7, true, 'string', true]);
 });
 
 test('a function of Node handles a promise at once, as one of the program does', async () => {
-  const { apps } = await run('const { emit } = process; process.on("told", console.log); Promise.resolve("told").then(emit.bind(process)); Promise.reject(7).catch(console.log);');
-  expect(apps?.[0]?.output.map(({ atMs, text }) => [atMs, text])).toEqual([[0, ''], [0, '7']]);
+  const { apps } = await run(
+    'const { emit } = process; process.on("told", console.log); Promise.resolve("told").then(emit.bind(process)); Promise.reject(7).catch(console.log);',
+  );
+  expect(apps?.[0]?.output.map(({ atMs, text }) => [atMs, text])).toEqual([
+    [0, ''],
+    [0, '7'],
+  ]);
 });
 
 test('AsyncLocalStorage keeps what was stored, over timers, ticks and promises', async () => {
-  const lines = linesOf(await run(`
+  const lines = linesOf(
+    await run(`
     const { AsyncLocalStorage } = require('async_hooks');
     const store = new AsyncLocalStorage();
     const handle = (id) => store.run(id, async () => {
@@ -59,35 +78,63 @@ test('AsyncLocalStorage keeps what was stored, over timers, ticks and promises',
       console.log(seen.join(' '));
     });
     handle('a');
-    handle('b');`));
+    handle('b');`),
+  );
   expect(lines).toEqual(['a a a a', 'b b b b']);
 });
 
 describe('a rejected promise that nobody handles', () => {
   test('ends the program there and then', async () => {
-    const lines = linesOf(await run('setTimeout(async () => { throw new Error("forgotten"); }, 3000); setTimeout(() => console.log("never"), 3001);', { restart: 'no' }));
-    expect(lines).toEqual(['Uncaught (in a promise) Error: forgotten', expect.stringMatching(/^ {4}at .*app\.cjs:1:\d+/), '[ended with status 1]']);
+    const lines = linesOf(
+      await run(
+        'setTimeout(async () => { throw new Error("forgotten"); }, 3000); setTimeout(() => console.log("never"), 3001);',
+        { restart: 'no' },
+      ),
+    );
+    expect(lines).toEqual([
+      'Uncaught (in a promise) Error: forgotten',
+      expect.stringMatching(/^ {4}at .*app\.cjs:1:\d+/),
+      '[ended with status 1]',
+    ]);
   });
 
   test('is handed to whoever listens, and counts as handled within the same event', async () => {
-    expect(linesOf(await run(`
+    expect(
+      linesOf(
+        await run(`
       process.on('unhandledRejection', (reason, promise) => console.log('heard', reason, promise instanceof Promise));
       const late = Promise.reject('late');
       process.nextTick(() => Promise.resolve().then(() => late.catch((reason) => console.log('handled', reason))));
-      setTimeout(() => Promise.reject('early'), 10);`))).toEqual(['handled late', 'heard early true']);
+      setTimeout(() => Promise.reject('early'), 10);`),
+      ),
+    ).toEqual(['handled late', 'heard early true']);
   });
 
   test('tells of what the virtual world lacks, as a call does', async () => {
-    await expect(run('(async () => { await fetch("http://x"); })();')).rejects.toThrow(/^fetch: the virtual world has no HTTP calls/);
+    await expect(run('(async () => { await fetch("http://x"); })();')).rejects.toThrow(
+      /^fetch: the virtual world has no HTTP calls/,
+    );
   });
 });
 
 test.each([
-  ['require("http").get("http://x")', /^http\.get: the virtual world has no HTTP calls; hand over a stand-in for http \(--stand-ins FILE, or standIns of app\(\)\)/],
+  [
+    'require("http").get("http://x")',
+    /^http\.get: the virtual world has no HTTP calls; hand over a stand-in for http \(--stand-ins FILE, or standIns of app\(\)\)/,
+  ],
   ['fetch("http://x")', /^fetch: the virtual world has no HTTP calls; hand over a stand-in for fetch/],
-  ['require("fs").writeFileSync("a", "b")', /^fs\.writeFileSync: the virtual world has no files to write to; hand over a stand-in for fs/],
-  ['new (require("net").Socket)().on("readable", () => {})', /^socket\.on\('readable'\): the virtual world has no sockets that are asked/],
-  ['require("net").connect({ path: "/tmp/s" })', /^net\.connect: the virtual world has no unix sockets; give host and port/],
+  [
+    'require("fs").writeFileSync("a", "b")',
+    /^fs\.writeFileSync: the virtual world has no files to write to; hand over a stand-in for fs/,
+  ],
+  [
+    'new (require("net").Socket)().on("readable", () => {})',
+    /^socket\.on\('readable'\): the virtual world has no sockets that are asked/,
+  ],
+  [
+    'require("net").connect({ path: "/tmp/s" })',
+    /^net\.connect: the virtual world has no unix sockets; give host and port/,
+  ],
 ])('what is not there ends the run with one line: %s', async (text, message) => {
   await expect(run(text)).rejects.toThrow(message);
 });
@@ -96,7 +143,9 @@ test('files that cannot run are refused before anything does', async () => {
   await expect(loadApp(join(dirname(write('a.cjs', '')), 'none.js'))).rejects.toThrow(/none\.js: no such file/);
   await expect(loadApp(dirname(write('a.cjs', '')))).rejects.toThrow(/is no file; name the module/);
   await expect(loadApp(write('a.cjs', ''), { instances: 0 })).rejects.toThrow(/0 instances; there can be 1 to 100/);
-  await expect(loadApp(write('await.mjs', '\nawait 1;'))).rejects.toThrow(/await\.mjs: line 2: top-level await cannot run here; put it into an async function/);
+  await expect(loadApp(write('await.mjs', '\nawait 1;'))).rejects.toThrow(
+    /await\.mjs: line 2: top-level await cannot run here; put it into an async function/,
+  );
   await expect(loadApp(write('broken.ts', 'const = 1;'))).rejects.toThrow(/broken\.ts: line 1: /);
 });
 
@@ -110,7 +159,7 @@ test.each([
   await expect(appsOf(flags)).rejects.toThrow(message);
 });
 
-test('an application leaves Node\'s own modules as they are', async () => {
+test("an application leaves Node's own modules as they are", async () => {
   const before = { ...stream };
   await run(`
     const stream = require('stream');

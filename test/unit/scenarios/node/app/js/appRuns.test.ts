@@ -1,4 +1,7 @@
-/** Client libraries as they are, in the virtual world: through a failover, the same in each run, and what the report says of them. */
+/**
+ * Client libraries as they are, in the virtual world: through a failover, the same in each run, and what the report
+ * says of them.
+ */
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { findScenario, resolve } from '../../../../../../scenarios/index.ts';
@@ -23,7 +26,10 @@ describe('an application in the virtual world', () => {
   test('ioredis waits through a failover, and each run is the same', async () => {
     const report = await run('counter.cjs', { instances: 2 });
     expect(report.failures).toEqual([]);
-    expect(report.apps?.map(({ name, starts }) => ({ name, starts }))).toEqual([{ name: 'counter-1', starts: 1 }, { name: 'counter-2', starts: 1 }]);
+    expect(report.apps?.map(({ name, starts }) => ({ name, starts }))).toEqual([
+      { name: 'counter-1', starts: 1 },
+      { name: 'counter-2', starts: 1 },
+    ]);
     const [first] = report.apps ?? [];
     // Three seconds until the sentinels agree, and the time until ioredis has found the new primary.
     expect(first?.outageMs).toBeGreaterThan(3000);
@@ -42,13 +48,17 @@ describe('an application in the virtual world', () => {
     expect(errors).toEqual({ 'Command timed out': expect.any(Number) });
   });
 
-  test('BullMQ with its scripts, in TypeScript', async () => {
-    const report = await run('mails.ts');
-    const { asked, sent } = toldBy(report) as { readonly asked: number; readonly sent: number };
-    expect(asked).toBeGreaterThan(200);
-    expect(asked - sent).toBeLessThan(5);
-    expect(report.ledger.bugs).toBe(0);
-  }, SLOW_MS);
+  test(
+    'BullMQ with its scripts, in TypeScript',
+    async () => {
+      const report = await run('mails.ts');
+      const { asked, sent } = toldBy(report) as { readonly asked: number; readonly sent: number };
+      expect(asked).toBeGreaterThan(200);
+      expect(asked - sent).toBeLessThan(5);
+      expect(report.ledger.bugs).toBe(0);
+    },
+    SLOW_MS,
+  );
 
   test('node-redis, from an ES module', async () => {
     expect(toldBy(await run('client.mjs'))['done']).toBeGreaterThan(300);

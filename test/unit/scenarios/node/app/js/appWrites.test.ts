@@ -12,7 +12,10 @@ test('increments that an isolated primary acknowledged are lost, each with its r
   const app = await loadApp(fileURLToPath(new URL('../../../../../support/apps/increments.cjs', import.meta.url)));
   const report = runScenario(scenario, 1, { workloads: appWorkloads(app) });
   const [{ writes, output } = { writes: undefined, output: [] }] = report.apps ?? [];
-  const { done, counter } = JSON.parse(output.at(-1)?.text ?? 'null') as { readonly done: number; readonly counter: number };
+  const { done, counter } = JSON.parse(output.at(-1)?.text ?? 'null') as {
+    readonly done: number;
+    readonly counter: number;
+  };
   expect(writes?.lost).toBeGreaterThan(50);
   expect(writes).toEqual({ acknowledged: done, lost: done - counter });
   const lost = report.ledger.lostWrites.filter(({ client }) => client === 'increments');

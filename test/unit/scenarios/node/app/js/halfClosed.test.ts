@@ -1,4 +1,7 @@
-/** A socket that an application has ended is closed when the server has closed it too, as in Node: one that stands still keeps it open. */
+/**
+ * A socket that an application has ended is closed when the server has closed it too, as in Node: one that stands still
+ * keeps it open.
+ */
 import { expect, test } from 'vitest';
 import { at, pause } from '../../../../../../scenarios/authoring/plan.ts';
 import { linesOf, programs } from '../../../../../support/appRun.ts';
@@ -16,7 +19,11 @@ test('the answer to what was sent before still comes', async () => {
 });
 
 test('a server that stands still closes it when it goes on', async () => {
-  expect(linesOf(await run(PROGRAM, {}, [pause(at(1000), 'redis', 2000)]))).toEqual(['finished', '+PONG', 'closed at 30']);
+  expect(linesOf(await run(PROGRAM, {}, [pause(at(1000), 'redis', 2000)]))).toEqual([
+    'finished',
+    '+PONG',
+    'closed at 30',
+  ]);
 });
 
 test('whoever does not want to wait destroys it', async () => {

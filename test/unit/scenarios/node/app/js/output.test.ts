@@ -1,4 +1,7 @@
-/** What applications print: stacks with the author's places, durations of the virtual world, and nothing of what libraries only try. */
+/**
+ * What applications print: stacks with the author's places, durations of the virtual world, and nothing of what
+ * libraries only try.
+ */
 import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -11,8 +14,13 @@ import { linesOf, programs, scenario } from '../../../../../support/appRun.ts';
 const { run, write } = programs();
 
 test('errors of a bundled program name the files and lines of its author, and no others', async () => {
-  const failing = write('fail.ts', 'type Id = number;\n\n\nexport const fail = (id: Id): never => {\n  throw new TypeError(`no job ${id}`);\n};\n');
-  const file = write('worker.ts', `import { fail } from './fail.ts';
+  const failing = write(
+    'fail.ts',
+    'type Id = number;\n\n\nexport const fail = (id: Id): never => {\n  throw new TypeError(`no job ${id}`);\n};\n',
+  );
+  const file = write(
+    'worker.ts',
+    `import { fail } from './fail.ts';
 interface Job { readonly id: number }
 const work = ({ id }: Job): never => fail(id);
 setTimeout(() => {
@@ -22,27 +30,47 @@ setTimeout(() => {
     console.error(error);
   }
   setTimeout(() => work({ id: 2 }), 100);
-}, 100);`);
+}, 100);`,
+  );
   const lines = linesOf(runScenario(scenario, 1, { workloads: appWorkloads(await loadApp(file, { restart: 'no' })) }));
-  const places = (first: string): readonly string[] => [`    at fail (${failing}:5:9)`, `    at work (${file}:3:38)`, `    at ${file}:${first}`];
-  expect(lines.slice(0, 5)).toEqual(['TypeError: no job 1', ...places('6:5')]
-    .concat(expect.stringContaining('Uncaught TypeError: no job 2') as unknown as string));
-  expect(lines.slice(5).map((line) => line.replace(/\(?[^ (]*\//, ''))).toEqual(['    at fail fail.ts:5:9)', '    at work worker.ts:3:38)', '    at worker.ts:10:20', '[ended with status 1]']);
+  const places = (first: string): readonly string[] => [
+    `    at fail (${failing}:5:9)`,
+    `    at work (${file}:3:38)`,
+    `    at ${file}:${first}`,
+  ];
+  expect(lines.slice(0, 5)).toEqual(
+    ['TypeError: no job 1', ...places('6:5')].concat(
+      expect.stringContaining('Uncaught TypeError: no job 2') as unknown as string,
+    ),
+  );
+  expect(lines.slice(5).map((line) => line.replace(/\(?[^ (]*\//, ''))).toEqual([
+    '    at fail fail.ts:5:9)',
+    '    at work worker.ts:3:38)',
+    '    at worker.ts:10:20',
+    '[ended with status 1]',
+  ]);
 });
 
 test('a bundled program that is not the same twice is told by the line of its author', async () => {
-  const file = write('chance.ts', `import { generateKeySync } from 'node:crypto';
+  const file = write(
+    'chance.ts',
+    `import { generateKeySync } from 'node:crypto';
 import { connect } from 'node:net';
 interface Secret { readonly text: string }
 const socket = connect(6379, 'redis');
 const tell = ({ text }: Secret): void => void socket.write('SET key ' + text + '\\r\\n');
-setTimeout(() => tell({ text: generateKeySync('hmac', { length: 64 }).export().toString('hex') }), 500);`);
+setTimeout(() => tell({ text: generateKeySync('hmac', { length: 64 }).export().toString('hex') }), 500);`,
+  );
   const verified = verifyScenario(scenario, 1, [], { workloads: appWorkloads(await loadApp(file)) });
-  expect(verified.equal ? '' : String(describeDifference(verified, [await loadApp(file)]))).toMatch(/^not deterministic: chance did not do the same twice[^]*at tell \(.*chance\.ts:5:\d+\)\n.*chance\.ts:6:\d+\n/);
+  expect(verified.equal ? '' : String(describeDifference(verified, [await loadApp(file)]))).toMatch(
+    /^not deterministic: chance did not do the same twice[^]*at tell \(.*chance\.ts:5:\d+\)\n.*chance\.ts:6:\d+\n/,
+  );
 });
 
 test('console has its methods, and durations are virtual', async () => {
-  expect(linesOf(await run(`
+  expect(
+    linesOf(
+      await run(`
     console.time('job');
     console.group('jobs');
     console.count();
@@ -50,9 +78,18 @@ test('console has its methods, and durations are virtual', async () => {
     console.groupEnd();
     (function here() { console.trace('seen'); })();
     setTimeout(() => { console.timeLog('job', 'half'); }, 250);
-    setTimeout(() => { console.timeEnd('job'); console.timeEnd('job'); }, 1500);`))).toEqual([
-    'jobs', '  default: 1', '  Assertion failed: wrong', 'Trace: seen', expect.stringMatching(/^ {4}at here \(.*app\.cjs:7:\d+\)$/), expect.stringMatching(/^ {4}at .*app\.cjs:7:\d+\)$/),
-    expect.stringMatching(/^job: 250(?:\.\d+)?ms half$/), 'job: 1.500s', "No such label 'job' for console.time()",
+    setTimeout(() => { console.timeEnd('job'); console.timeEnd('job'); }, 1500);`),
+    ),
+  ).toEqual([
+    'jobs',
+    '  default: 1',
+    '  Assertion failed: wrong',
+    'Trace: seen',
+    expect.stringMatching(/^ {4}at here \(.*app\.cjs:7:\d+\)$/),
+    expect.stringMatching(/^ {4}at .*app\.cjs:7:\d+\)$/),
+    expect.stringMatching(/^job: 250(?:\.\d+)?ms half$/),
+    'job: 1.500s',
+    "No such label 'job' for console.time()",
   ]);
 });
 
@@ -61,6 +98,8 @@ test('what a library tries and does without is no news; what the program itself 
   mkdirSync(join(dirname(write('package.json', '{}')), 'node_modules', 'probing'), { recursive: true });
   write('node_modules/probing/index.js', attempt);
   expect(linesOf(await run(`require('probing'); console.log('on');`))).toEqual(['on']);
-  expect(linesOf(await run(`${attempt} ${attempt} console.log('on');`)))
-    .toEqual([expect.stringMatching(/^\[child_process\.execSync: the virtual world has no child processes; hand over a stand-in/), 'on']);
+  expect(linesOf(await run(`${attempt} ${attempt} console.log('on');`))).toEqual([
+    expect.stringMatching(/^\[child_process\.execSync: the virtual world has no child processes; hand over a stand-in/),
+    'on',
+  ]);
 });

@@ -1,4 +1,7 @@
-/** The README's worker in somebody's project: its test fails as the README says, and passes with the setting that it names. */
+/**
+ * The README's worker in somebody's project: its test fails as the README says, and passes with the setting that it
+ * names.
+ */
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -16,7 +19,8 @@ const example = (name: string): string => {
 
 test('an order is shipped twice, until ioredis looks for failovers', () => {
   const project = outsideProject();
-  for (const name of ['ioredis', 'vite']) symlinkSync(join(ROOT, 'node_modules', name), join(project.directory, 'node_modules', name), 'dir');
+  for (const name of ['ioredis', 'vite'])
+    symlinkSync(join(ROOT, 'node_modules', name), join(project.directory, 'node_modules', name), 'dir');
   const worker = example('worker.ts');
   const mended = worker.replace('new Redis({', 'new Redis({ failoverDetector: true,');
   expect(mended).not.toBe(worker);

@@ -17,9 +17,15 @@ setInterval(() => socket.write('INCR visits\\r\\n'), 500);`;
 let project: OutsideProject;
 beforeAll(() => {
   project = outsideProject();
-  write('small.json', JSON.stringify({ ...scenario, plan: [{ when: { atMs: 2000 }, do: 'pause', target: 'redis', forMs: 500 }] }));
+  write(
+    'small.json',
+    JSON.stringify({ ...scenario, plan: [{ when: { atMs: 2000 }, do: 'pause', target: 'redis', forMs: 500 }] }),
+  );
   write('app.cjs', APP);
-  write('few.mjs', 'export const property = ({ apps = [] }) => (apps.some(({ answered }) => answered > 1) ? "it visits" : null);');
+  write(
+    'few.mjs',
+    'export const property = ({ apps = [] }) => (apps.some(({ answered }) => answered > 1) ? "it visits" : null);',
+  );
 });
 afterAll(() => rmSync(project.directory, { recursive: true }));
 
@@ -30,28 +36,46 @@ test('a saved run is played without the program, event for event', () => {
   const report = JSON.parse(faultline('run small.json --app app.cjs --save saved.json --json').out) as RunReport;
   expect(report.apps?.[0]?.output.map(({ text }) => text)).toContain(':9');
   rmSync(join(project.directory, 'app.cjs'));
-  const again = JSON.parse(faultline('replay saved.json --json').out) as RunReport & { readonly replayed: { readonly hashAsSaved: boolean } };
+  const again = JSON.parse(faultline('replay saved.json --json').out) as RunReport & {
+    readonly replayed: { readonly hashAsSaved: boolean };
+  };
   write('app.cjs', APP);
   expect(again.replayed.hashAsSaved).toBe(true);
   expect(again.apps).toEqual(report.apps);
 });
 
 test('a search runs the program, and what it finds is made smaller with it', () => {
-  const found = JSON.parse(faultline('explore small.json --seeds 1 --no-mutate --no-shrink --app app.cjs --property few.mjs --json').out) as ExploreReport;
+  const found = JSON.parse(
+    faultline('explore small.json --seeds 1 --no-mutate --no-shrink --app app.cjs --property few.mjs --json').out,
+  ) as ExploreReport;
   const failed = found.failed.find(({ check }) => check === 'property');
   expect(failed?.replay).toBe(`npx faultline replay ${failed?.file} --property few.mjs`);
-  expect(project.type(failed?.replay ?? '').out).toContain('fails in the same way as when it was saved: property (it visits)');
+  expect(project.type(failed?.replay ?? '').out).toContain(
+    'fails in the same way as when it was saved: property (it visits)',
+  );
   const { status, errors } = faultline(`shrink ${failed?.file} --property few.mjs`);
-  expect({ status, errors }).toEqual({ status: 2, errors: expect.stringContaining('name the program too: --app app.cjs') as string });
-  const shrunk = JSON.parse(faultline(`shrink ${failed?.file} --property few.mjs --app app.cjs --json --quiet`).out) as { readonly entries: number; readonly test: string };
+  expect({ status, errors }).toEqual({
+    status: 2,
+    errors: expect.stringContaining('name the program too: --app app.cjs') as string,
+  });
+  const shrunk = JSON.parse(
+    faultline(`shrink ${failed?.file} --property few.mjs --app app.cjs --json --quiet`).out,
+  ) as { readonly entries: number; readonly test: string };
   expect(shrunk.entries).toBe(0);
-  expect(readFileSync(join(project.directory, shrunk.test), 'utf8')).toContain("app(new URL('../app.cjs', import.meta.url)");
+  expect(readFileSync(join(project.directory, shrunk.test), 'utf8')).toContain(
+    "app(new URL('../app.cjs', import.meta.url)",
+  );
 });
 
 test('a program that is not the same twice is told by the line that did something else', () => {
-  write('chance.cjs', `const { generateKeySync } = require('crypto');\n${APP}\nfunction secret() {\n  socket.write('SET key ' + generateKeySync('hmac', { length: 64 }).export().toString('hex') + '\\r\\n');\n}\nsetTimeout(secret, 700);`);
+  write(
+    'chance.cjs',
+    `const { generateKeySync } = require('crypto');\n${APP}\nfunction secret() {\n  socket.write('SET key ' + generateKeySync('hmac', { length: 64 }).export().toString('hex') + '\\r\\n');\n}\nsetTimeout(secret, 700);`,
+  );
   const { status, out } = faultline('run small.json --app chance.cjs --verify --quiet');
   expect(status).toBe(1);
-  expect(out).toMatch(/not deterministic: chance did not do the same twice\. At 0\.70\d s: first \["write",0,"SET key /);
+  expect(out).toMatch(
+    /not deterministic: chance did not do the same twice\. At 0\.70\d s: first \["write",0,"SET key /,
+  );
   expect(out).toMatch(/at secret \(chance\.cjs:8:\d+\)/);
 });

@@ -8,18 +8,40 @@ import { topologyOf } from '../../../../../../scenarios/authoring/topologies.ts'
 import { type PlanEntry, type RunReport, runScenario } from '../../../../../../sim/index.ts';
 
 const FILE = fileURLToPath(new URL('../../../../../support/apps/parcels.cjs', import.meta.url));
-/** The way is long, so some answers are always under way; then the connection breaks, as behind a load balancer that restarts. */
+/**
+ * The way is long, so some answers are always under way; then the connection breaks, as behind a load balancer that
+ * restarts.
+ */
 const plan: readonly PlanEntry[] = [
   { when: at(1000), do: 'clog', with: { from: 'redis', to: 'parcels', delayMs: 50 } },
-  ...[3000, 5000, 7000].map((atMs): PlanEntry => ({ when: at(atMs), do: 'reset', with: { from: 'parcels', to: 'redis' } })),
+  ...[3000, 5000, 7000].map((atMs): PlanEntry => ({
+    when: at(atMs),
+    do: 'reset',
+    with: { from: 'parcels', to: 'redis' },
+  })),
 ];
 
-const shop = async (env: Readonly<Record<string, string>>): Promise<{ readonly report: RunReport; readonly told: Readonly<Record<string, number>> }> => {
-  const report = runScenario({
-    name: 'own/shop', teaches: 'A shop.', topology: topologyOf('one server', [{ name: 'redis' }]), workload: { clients: [], probes: [] }, plan,
-    durationMs: 12_000, settlingMs: 1000, expects: { verdicts: {} },
-  }, 1, { workloads: appWorkloads(await loadApp(FILE, { env })) });
-  return { report, told: JSON.parse(report.apps?.[0]?.output.at(-1)?.text ?? '{}') as Readonly<Record<string, number>> };
+const shop = async (
+  env: Readonly<Record<string, string>>,
+): Promise<{ readonly report: RunReport; readonly told: Readonly<Record<string, number>> }> => {
+  const report = runScenario(
+    {
+      name: 'own/shop',
+      teaches: 'A shop.',
+      topology: topologyOf('one server', [{ name: 'redis' }]),
+      workload: { clients: [], probes: [] },
+      plan,
+      durationMs: 12_000,
+      settlingMs: 1000,
+      expects: { verdicts: {} },
+    },
+    1,
+    { workloads: appWorkloads(await loadApp(FILE, { env })) },
+  );
+  return {
+    report,
+    told: JSON.parse(report.apps?.[0]?.output.at(-1)?.text ?? '{}') as Readonly<Record<string, number>>,
+  };
 };
 
 test('more parcels than orders, and one setting that mends it', async () => {

@@ -10,7 +10,8 @@ const { run, write } = programs();
 const outcomeOf = ({ strikes }: RunReport): string => strikes.map(({ outcome }) => outcome).join();
 
 test('a worker finishes its job, quits its connection, and ends by itself; the next one starts', async () => {
-  const report = await run(`
+  const report = await run(
+    `
     const Redis = require(${IOREDIS});
     const redis = new Redis(process.env.REDIS_URL);
     let job = null;
@@ -19,15 +20,23 @@ test('a worker finishes its job, quits its connection, and ends by itself; the n
     process.on('SIGTERM', async (name) => {
       clearInterval(timer);
       console.log(name, 'job', await job, await redis.quit());
-    });`, {}, [terminate(at(2000), 'app', { forMs: 1000 })]);
+    });`,
+    {},
+    [terminate(at(2000), 'app', { forMs: 1000 })],
+  );
   expect(linesOf(report)).toEqual(['SIGTERM job 3 OK', 'exit 0', '[ended with status 0]']);
   expect(outcomeOf(report)).toMatch(/^ended [1-6]\d\d ms after SIGTERM, with status 0$/);
   expect(report.apps?.map(({ starts }) => starts)).toEqual([2]);
 });
 
 test('a program that does not listen ends at once', async () => {
-  const report = await run('process.on("exit", () => console.log("never")); setInterval(() => {}, 100);', {}, [terminate(at(2000), 'app')]);
-  expect([linesOf(report), outcomeOf(report)]).toEqual([['[ended by SIGTERM]'], 'ended 0 ms after SIGTERM, with status 143']);
+  const report = await run('process.on("exit", () => console.log("never")); setInterval(() => {}, 100);', {}, [
+    terminate(at(2000), 'app'),
+  ]);
+  expect([linesOf(report), outcomeOf(report)]).toEqual([
+    ['[ended by SIGTERM]'],
+    'ended 0 ms after SIGTERM, with status 143',
+  ]);
 });
 
 test.each([
@@ -37,27 +46,45 @@ test.each([
   ['require("net").connect(6379, process.env.REDIS_HOST);', 'still there 1,500 ms after SIGTERM, and killed'],
   ['setTimeout(() => { process.exitCode = 4; }, 2300);', 'ended 300 ms after SIGTERM, with status 4'],
 ])('what keeps it running: %s', async (text, outcome) => {
-  expect(outcomeOf(await run(`process.on('SIGTERM', () => {}); ${text}`, {}, [terminate(at(2000), 'app', { graceMs: 1500 })]))).toBe(outcome);
+  expect(
+    outcomeOf(
+      await run(`process.on('SIGTERM', () => {}); ${text}`, {}, [terminate(at(2000), 'app', { graceMs: 1500 })]),
+    ),
+  ).toBe(outcome);
 });
 
 test('a web service answers what it has begun; its users do not keep it running', async () => {
-  const standIns = write('users.cjs', `exports.users = ({ request }) => {
+  const standIns = write(
+    'users.cjs',
+    `exports.users = ({ request }) => {
     const ask = async () => {
       const { status } = await request({ url: '/' }).catch(({ code }) => ({ status: code }));
       console.log(status);
       setTimeout(ask, 500);
     };
     void ask();
-  };`);
-  const report = await run(`
+  };`,
+  );
+  const report = await run(
+    `
     const server = require('http').createServer((_, res) => setTimeout(() => res.end('done'), 400)).listen(80);
-    process.on('SIGTERM', () => server.close(() => console.log('closed')));`, { standIns }, [terminate(at(2000), 'app')]);
+    process.on('SIGTERM', () => server.close(() => console.log('closed')));`,
+    { standIns },
+    [terminate(at(2000), 'app')],
+  );
   expect(linesOf(report).slice(0, 5)).toEqual(['200', '200', 'closed', '200', '[ended with status 0]']);
 });
 
 test('a program can end itself by a signal, and no other', async () => {
-  expect(linesOf(await run(`
+  expect(
+    linesOf(
+      await run(
+        `
     process.once('SIGUSR2', () => process.kill(process.pid, 'SIGINT'));
-    setTimeout(() => process.kill(process.pid, 'SIGUSR2'), 100);`, { restart: 'no' }))).toEqual(['[ended by SIGINT]']);
+    setTimeout(() => process.kill(process.pid, 'SIGUSR2'), 100);`,
+        { restart: 'no' },
+      ),
+    ),
+  ).toEqual(['[ended by SIGINT]']);
   await expect(run('process.kill(1);')).rejects.toThrow(/^process\.kill: the virtual world has no other processes/);
 });

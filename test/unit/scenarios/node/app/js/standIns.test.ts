@@ -10,25 +10,36 @@ import { runScenario } from '../../../../../../sim/index.ts';
 import { linesOf, programs, scenario } from '../../../../../support/appRun.ts';
 
 const { run, write } = programs();
-const support = (file: string): string => fileURLToPath(new URL(`../../../../../support/apps/${file}`, import.meta.url));
+const support = (file: string): string =>
+  fileURLToPath(new URL(`../../../../../support/apps/${file}`, import.meta.url));
 
 test('modules, packages and globals are replaced by name, whoever asks for them', async () => {
-  const standIns = write('standIns.mjs', `
+  const standIns = write(
+    'standIns.mjs',
+    `
     import { writeFileSync } from 'node:fs';
     const written = {};
     export const modules = {
       'node:fs': { writeFileSync: (path, text) => { written[path] = text; }, readFileSync: (path) => written[path] ?? typeof writeFileSync },
       stripe: class { charge = async (cents) => 'paid ' + cents; },
     };
-    export const globals = { fetch: async (url) => Response.json({ url }, { status: 201 }) };`);
-  expect(linesOf(await run(`
+    export const globals = { fetch: async (url) => Response.json({ url }, { status: 201 }) };`,
+  );
+  expect(
+    linesOf(
+      await run(
+        `
     const fs = require('fs');
     const Stripe = require('stripe');
     fs.writeFileSync('a', 'kept');
     (async () => {
       const answer = await fetch('http://pay/1');
       console.log(fs.readFileSync('a'), fs.readFileSync('b'), await new Stripe().charge(5), answer.status, (await answer.json()).url);
-    })();`, { standIns }))).toEqual(['kept function paid 5 201 http://pay/1']);
+    })();`,
+        { standIns },
+      ),
+    ),
+  ).toEqual(['kept function paid 5 201 http://pay/1']);
 });
 
 test('a package that would be bundled is replaced too', async () => {
@@ -40,7 +51,9 @@ test('a package that would be bundled is replaced too', async () => {
   const said = async (standIns: object): Promise<readonly string[]> =>
     linesOf(runScenario(scenario, 1, { workloads: appWorkloads(await loadApp(file, standIns)) }));
   expect(await said({})).toEqual(['real']);
-  expect(await said({ standIns: write('fake.cjs', 'exports.modules = { "esm-only": { pay: () => "fake" } };') })).toEqual(['fake']);
+  expect(
+    await said({ standIns: write('fake.cjs', 'exports.modules = { "esm-only": { pay: () => "fake" } };') }),
+  ).toEqual(['fake']);
 });
 
 test.each([
@@ -59,15 +72,22 @@ test('a missing module of stand-ins is named', async () => {
 });
 
 test('what is caught is told all the same, once', async () => {
-  const [told, ...rest] = linesOf(await run(`
+  const [told, ...rest] = linesOf(
+    await run(`
     const child = require('child_process');
-    for (let times = 0; times < 2; times++) try { child.execSync('ls'); } catch { console.log('goes on'); }`));
-  expect(told).toMatch(/^\[child_process\.execSync: the virtual world has no child processes; hand over a stand-in for child_process/);
+    for (let times = 0; times < 2; times++) try { child.execSync('ls'); } catch { console.log('goes on'); }`),
+  );
+  expect(told).toMatch(
+    /^\[child_process\.execSync: the virtual world has no child processes; hand over a stand-in for child_process/,
+  );
   expect(rest).toEqual(['goes on', 'goes on']);
 });
 
 test('a web service answers those who play its users, and fails them while Redis is away', async () => {
-  const spec = await loadApp(support('shop.ts'), { standIns: support('shopUsers.ts'), env: { COMMAND_TIMEOUT: '500' } });
+  const spec = await loadApp(support('shop.ts'), {
+    standIns: support('shopUsers.ts'),
+    env: { COMMAND_TIMEOUT: '500' },
+  });
   const plan = [{ when: at(3000), do: 'pause', target: 'redis', forMs: 3000 }] as const;
   const report = runScenario({ ...scenario, durationMs: 11_000, plan }, 1, { workloads: appWorkloads(spec) });
   const counts = JSON.parse(linesOf(report).at(-1) ?? '{}') as Readonly<Record<string, number>>;
@@ -77,14 +97,20 @@ test('a web service answers those who play its users, and fails them while Redis
 });
 
 test('the handler finds what Node would give it', async () => {
-  const standIns = write('asks.cjs', `
+  const standIns = write(
+    'asks.cjs',
+    `
     exports.users = async ({ request }) => {
       console.log(JSON.stringify(await request({ url: '/orders?a=1', body: { item: 3 }, headers: { 'X-User': 'Ann' } })));
       console.log((await request({ url: '/hangs', timeoutMs: 100 }).catch((error) => error)).message);
       console.log((await request({ url: 'http://localhost:4000/' }).catch((error) => error)).message);
       console.log((await request({ url: '/close' })).body, (await request({ url: '/' }).catch((error) => error)).message);
-    };`);
-  expect(linesOf(await run(`
+    };`,
+  );
+  expect(
+    linesOf(
+      await run(
+        `
     const http = require('http');
     const server = http.createServer(async (req, res) => {
       if (req.url === '/hangs') return;
@@ -96,8 +122,15 @@ test('the handler finds what Node would give it', async () => {
       res.write(body);
       res.end(req.headers['x-user']);
     });
-    setTimeout(() => server.listen(3000), 500);`, { standIns }))).toEqual([
-    '{"status":202,"headers":{"x-method":"POST"},"body":"{\\"item\\":3}Ann"}', 'no answer to GET /hangs within 100 ms',
-    'connect ECONNREFUSED localhost:4000', 'closed', ' connect ECONNREFUSED localhost',
+    setTimeout(() => server.listen(3000), 500);`,
+        { standIns },
+      ),
+    ),
+  ).toEqual([
+    '{"status":202,"headers":{"x-method":"POST"},"body":"{\\"item\\":3}Ann"}',
+    'no answer to GET /hangs within 100 ms',
+    'connect ECONNREFUSED localhost:4000',
+    'closed',
+    ' connect ECONNREFUSED localhost',
   ]);
 });

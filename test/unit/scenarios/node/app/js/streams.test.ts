@@ -6,16 +6,19 @@ const { run } = programs();
 
 /** What the program's function `main` returned, as it printed it. */
 const told = async (body: string): Promise<unknown> => {
-  const lines = linesOf(await run(`
+  const lines = linesOf(
+    await run(`
     const begun = Date.now();
     const main = async () => { ${body} };
-    main().then((value) => console.log(JSON.stringify(value)), (error) => console.log(JSON.stringify(error.name + ': ' + error.message)));`));
+    main().then((value) => console.log(JSON.stringify(value)), (error) => console.log(JSON.stringify(error.name + ': ' + error.message)));`),
+  );
   expect(lines).toHaveLength(1);
   return JSON.parse(lines[0] ?? 'null');
 };
 
 test('a pipeline of transforms, iterated', async () => {
-  expect(await told(`
+  expect(
+    await told(`
     const { Readable, Transform, Writable } = require('node:stream');
     const { pipeline } = require('stream/promises');
     const said = [];
@@ -23,13 +26,15 @@ test('a pipeline of transforms, iterated', async () => {
     await pipeline(Readable.from([1, 2, 3]), twice, async function* (source) { for await (const chunk of source) yield chunk + 1; },
       new Writable({ objectMode: true, write(chunk, _, done) { said.push(chunk); done(); } }));
     for await (const chunk of Readable.from(['a', 'b']).map((text) => text.toUpperCase())) said.push(chunk);
-    return [said, Date.now() - begun];`)).toEqual([[3, 5, 7, 'A', 'B'], 300]);
+    return [said, Date.now() - begun];`),
+  ).toEqual([[3, 5, 7, 'A', 'B'], 300]);
 });
 
 const PING = '*1\\r\\n$4\\r\\nPING\\r\\n';
 
 test('a socket is piped and iterated', async () => {
-  expect(await told(`
+  expect(
+    await told(`
     const { PassThrough } = require('stream');
     const net = require('net');
     const url = new URL(process.env.REDIS_URL);
@@ -38,11 +43,13 @@ test('a socket is piped and iterated', async () => {
     const lines = [];
     for await (const line of require('readline').createInterface({ input: open() })) { lines.push(line); break; }
     for await (const chunk of open()) { lines.push(String(chunk)); break; }
-    return [piped, lines];`)).toEqual(['+PONG\r\n', ['+PONG', '+PONG\r\n']]);
+    return [piped, lines];`),
+  ).toEqual(['+PONG\r\n', ['+PONG', '+PONG\r\n']]);
 });
 
 test('readline cuts lines wherever the chunks end', async () => {
-  expect(await told(`
+  expect(
+    await told(`
     const { PassThrough } = require('stream');
     const readline = require('readline/promises');
     const input = new PassThrough();
@@ -52,11 +59,13 @@ test('readline cuts lines wherever the chunks end', async () => {
     const name = await lines.question('who? ');
     const rest = [];
     for await (const line of lines) rest.push(line);
-    return [name, rest];`)).toEqual(['Ann', ['bc', 'd']]);
+    return [name, rest];`),
+  ).toEqual(['Ann', ['bc', 'd']]);
 });
 
 test('events are awaited one by one', async () => {
-  expect(await told(`
+  expect(
+    await told(`
     const { EventEmitter, on, once } = require('events');
     const emitter = new EventEmitter();
     setTimeout(() => { emitter.emit('order', 1); emitter.emit('order', 2); }, 50);
@@ -65,11 +74,13 @@ test('events are awaited one by one', async () => {
     for await (const [order] of on(emitter, 'order')) if (seen.push(order) === 3) break;
     setTimeout(() => emitter.emit('error', new Error('broken')), 10);
     const failure = await once(emitter, 'order').catch(({ message }) => message);
-    return [seen, failure, emitter.listenerCount('order'), emitter.listenerCount('error')];`)).toEqual([[1, 2, 3], 'broken', 0, 0]);
+    return [seen, failure, emitter.listenerCount('order'), emitter.listenerCount('error')];`),
+  ).toEqual([[1, 2, 3], 'broken', 0, 0]);
 });
 
 test('timers as promises, and signals that end them', async () => {
-  expect(await told(`
+  expect(
+    await told(`
     const timers = require('timers/promises');
     const { promisify, callbackify } = require('util');
     const ticks = [];
@@ -77,27 +88,39 @@ test('timers as promises, and signals that end them', async () => {
     const ended = await timers.setTimeout(5000, null, { signal: AbortSignal.timeout(200) }).catch(({ name, cause }) => [name, cause.name, Date.now() - begun]);
     await promisify(setTimeout)(300);
     const called = await new Promise((resolve) => callbackify(async (left, right) => left + right)(1, 2, (_, sum) => resolve(sum)));
-    return [ticks, ended, Date.now() - begun, called, AbortSignal.abort() instanceof AbortSignal];`))
-    .toEqual([[['tick', 500], ['tick', 1000]], ['AbortError', 'TimeoutError', 1200], 1500, 3, true]);
+    return [ticks, ended, Date.now() - begun, called, AbortSignal.abort() instanceof AbortSignal];`),
+  ).toEqual([
+    [
+      ['tick', 500],
+      ['tick', 1000],
+    ],
+    ['AbortError', 'TimeoutError', 1200],
+    1500,
+    3,
+    true,
+  ]);
 });
 
 test('what threads do in Node is done at once', async () => {
-  expect(await told(`
+  expect(
+    await told(`
     const { promisify } = require('util');
     const zlib = require('zlib');
     const { pbkdf2, pbkdf2Sync } = require('crypto');
     const packed = await promisify(zlib.gzip)('mail');
     const key = await promisify(pbkdf2)('secret', 'salt', 10, 16, 'sha256');
     const failure = await promisify(zlib.gunzip)('no gzip').catch(({ code }) => code);
-    return [String(zlib.gunzipSync(packed)), key.equals(pbkdf2Sync('secret', 'salt', 10, 16, 'sha256')), failure, Date.now() - begun];`))
-    .toEqual(['mail', true, 'Z_DATA_ERROR', 0]);
+    return [String(zlib.gunzipSync(packed)), key.equals(pbkdf2Sync('secret', 'salt', 10, 16, 'sha256')), failure, Date.now() - begun];`),
+  ).toEqual(['mail', true, 'Z_DATA_ERROR', 0]);
 });
 
 test('a connection by TLS is a plain one', async () => {
-  expect(await told(`
+  expect(
+    await told(`
     const url = new URL(process.env.REDIS_URL);
     return await new Promise((resolve) => {
       const socket = require('tls').connect({ host: url.hostname, port: Number(url.port) }, () => socket.write('${PING}'));
       socket.on('data', (chunk) => resolve([String(chunk), socket.authorized]));
-    });`)).toEqual(['+PONG\r\n', true]);
+    });`),
+  ).toEqual(['+PONG\r\n', true]);
 });

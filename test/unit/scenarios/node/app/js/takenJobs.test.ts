@@ -10,11 +10,21 @@ const FILE = fileURLToPath(new URL('../../../../../support/apps/taker.cjs', impo
 /** Some answers are always under way, and the connections break again and again. */
 const plan: readonly PlanEntry[] = [
   { when: { atMs: 100 }, do: 'clog', with: { from: 'redis', to: 'taker', delayMs: 20 } },
-  ...[600, 1100, 1700, 2300, 2900, 3500].map((atMs): PlanEntry => ({ when: { atMs }, do: 'reset', with: { from: 'taker', to: 'redis' } })),
+  ...[600, 1100, 1700, 2300, 2900, 3500].map((atMs): PlanEntry => ({
+    when: { atMs },
+    do: 'reset',
+    with: { from: 'taker', to: 'redis' },
+  })),
 ];
 
 test.each([
-  'lpop jobs', 'rpop jobs 2', 'blpop jobs 0', 'brpop nothing jobs 0', 'lmpop 1 jobs LEFT COUNT 2', 'blmpop 0 2 nothing jobs RIGHT COUNT 2', 'blmove jobs busy LEFT LEFT 0',
+  'lpop jobs',
+  'rpop jobs 2',
+  'blpop jobs 0',
+  'brpop nothing jobs 0',
+  'lmpop 1 jobs LEFT COUNT 2',
+  'blmpop 0 2 nothing jobs RIGHT COUNT 2',
+  'blmove jobs busy LEFT LEFT 0',
 ])('%s', async (TAKE) => {
   const workloads = appWorkloads(await loadApp(FILE, { env: { TAKE } }));
   const report = runScenario({ ...scenario, plan, durationMs: 10_000 }, 1, { workloads });

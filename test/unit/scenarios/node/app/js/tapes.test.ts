@@ -13,7 +13,11 @@ import type { ResolvedScenario } from '../../../../../../sim/scenario.ts';
 const SLOW_MS = 120_000;
 
 /** Until the failover is over. */
-const usual = { ...resolve(findScenario('sentinel/primary-killed') as Scenario, readerIn(null)), durationMs: 35_000, settlingMs: 5000 };
+const usual = {
+  ...resolve(findScenario('sentinel/primary-killed') as Scenario, readerIn(null)),
+  durationMs: 35_000,
+  settlingMs: 5000,
+};
 const app = (file: string): Promise<Parameters<typeof appWorkloads>[0]> =>
   loadApp(fileURLToPath(new URL(`../../../../../support/apps/${file}`, import.meta.url)), { instances: 2 });
 
@@ -30,30 +34,44 @@ const recorded = async (file: string, scenario: ResolvedScenario) => {
 };
 
 describe('the tape of an application', () => {
-  test.each(['counter.cjs', 'client.mjs', 'mails.ts'])('%s: the same events and the same report without it', async (file) => {
-    const { report, again } = await recorded(file, usual);
-    expect(runScenario(again, 1)).toEqual(report);
-  }, SLOW_MS);
+  test.each(['counter.cjs', 'client.mjs', 'mails.ts'])(
+    '%s: the same events and the same report without it',
+    async (file) => {
+      const { report, again } = await recorded(file, usual);
+      expect(runScenario(again, 1)).toEqual(report);
+    },
+    SLOW_MS,
+  );
 
-  test('paused, killed, asked to end and started again', async () => {
-    const plan: readonly PlanEntry[] = [
-      ...usual.plan as readonly PlanEntry[], { when: at(12_000), do: 'pause', target: 'counter-1', forMs: 4000 },
-      { when: at(25_000), do: 'kill', target: 'counter-2' }, { when: at(28_000), do: 'terminate', target: 'counter-1', forMs: 1000 },
-    ];
-    const { report, again } = await recorded('counter.cjs', { ...usual, plan });
-    expect(report.apps?.map(({ starts }) => starts)).toEqual([2, 2]);
-    expect(runScenario(again, 1)).toEqual(report);
-  }, SLOW_MS);
+  test(
+    'paused, killed, asked to end and started again',
+    async () => {
+      const plan: readonly PlanEntry[] = [
+        ...(usual.plan as readonly PlanEntry[]),
+        { when: at(12_000), do: 'pause', target: 'counter-1', forMs: 4000 },
+        { when: at(25_000), do: 'kill', target: 'counter-2' },
+        { when: at(28_000), do: 'terminate', target: 'counter-1', forMs: 1000 },
+      ];
+      const { report, again } = await recorded('counter.cjs', { ...usual, plan });
+      expect(report.apps?.map(({ starts }) => starts)).toEqual([2, 2]);
+      expect(runScenario(again, 1)).toEqual(report);
+    },
+    SLOW_MS,
+  );
 
-  test('in another world it is silent, and says since when', async () => {
-    const { again } = await recorded('counter.cjs', usual);
-    const changed: PlanEntry = { when: at(30_000), do: 'pause', target: 'the primary' };
-    const { apps = [] } = runScenario({ ...again, plan: [...again.plan as readonly PlanEntry[], changed] }, 1);
-    for (const { silentFromMs = 0, output } of apps) {
-      expect(silentFromMs).toBeGreaterThanOrEqual(30_000);
-      expect(silentFromMs).toBeLessThan(33_000);
-      expect(output.at(-1)?.text).toContain('not here to react');
-    }
-    expect(apps).toHaveLength(2);
-  }, SLOW_MS);
+  test(
+    'in another world it is silent, and says since when',
+    async () => {
+      const { again } = await recorded('counter.cjs', usual);
+      const changed: PlanEntry = { when: at(30_000), do: 'pause', target: 'the primary' };
+      const { apps = [] } = runScenario({ ...again, plan: [...(again.plan as readonly PlanEntry[]), changed] }, 1);
+      for (const { silentFromMs = 0, output } of apps) {
+        expect(silentFromMs).toBeGreaterThanOrEqual(30_000);
+        expect(silentFromMs).toBeLessThan(33_000);
+        expect(output.at(-1)?.text).toContain('not here to react');
+      }
+      expect(apps).toHaveLength(2);
+    },
+    SLOW_MS,
+  );
 });

@@ -1,4 +1,7 @@
-/** The network without root: pipes of links, addresses of the loopback, whose a socket is, and a few machines of proxies. */
+/**
+ * The network without root: pipes of links, addresses of the loopback, whose a socket is, and a few machines of
+ * proxies.
+ */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync } from 'node:fs';
@@ -8,7 +11,12 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { clearAway } from '../../../../../../scenarios/node/real/clearAway.ts';
 import { HELD_BYTES_MAX, LinkPipe, type Piece } from '../../../../../../scenarios/node/real/net/linkPipe.ts';
 import { LinkRules, type LinkState } from '../../../../../../scenarios/node/real/net/linkRules.ts';
-import { clientAddress, facesOf, ownAddress, withAddresses } from '../../../../../../scenarios/node/real/net/loopbackAddresses.ts';
+import {
+  clientAddress,
+  facesOf,
+  ownAddress,
+  withAddresses,
+} from '../../../../../../scenarios/node/real/net/loopbackAddresses.ts';
 import { NameBook } from '../../../../../../scenarios/node/real/net/nameBook.ts';
 import { runNames } from '../../../../../../scenarios/node/real/names.ts';
 import { ProxyNetwork, takeBlock } from '../../../../../../scenarios/node/real/net/proxyNetwork.ts';
@@ -40,8 +48,13 @@ describe('a direction of a proxied connection', () => {
     const start = performance.now();
     const seen: Seen = { came: [], flows: [], state: WHOLE };
     const pipe = new LinkPipe({
-      link: () => seen.state, draw: () => left.shift() ?? 1, flow: (mayRead) => seen.flows.push(mayRead),
-      deliver: (piece) => seen.came.push(`${Math.round(performance.now() - start)} ${piece.kind === 'data' ? piece.chunk.toString() : piece.kind}`),
+      link: () => seen.state,
+      draw: () => left.shift() ?? 1,
+      flow: (mayRead) => seen.flows.push(mayRead),
+      deliver: (piece) =>
+        seen.came.push(
+          `${Math.round(performance.now() - start)} ${piece.kind === 'data' ? piece.chunk.toString() : piece.kind}`,
+        ),
     });
     return Object.assign(seen, { pipe });
   };
@@ -60,7 +73,8 @@ describe('a direction of a proxied connection', () => {
   });
 
   test.each([
-    [450, ['600 a', '600 b']], [650, ['1400 a', '1400 b']],
+    [450, ['600 a', '600 b']],
+    [650, ['1400 a', '1400 b']],
   ])('behind a cut tries again as TCP does: healed after %i ms, it comes at the next attempt', (healedMs, expected) => {
     const made = pipeOf();
     made.state = CUT;
@@ -114,14 +128,26 @@ describe('a direction of a proxied connection', () => {
 
 test('every address of a scenario stands for a face, also one that a machine will have, and reports have them back', () => {
   const scenario = {
-    topology: { machines: [{ name: 'a', address: '10.0.0.1' }, { name: 'b', address: '10.0.0.11' }], processes: [{ directives: [['replicaof', '10.0.0.1', '6379']] }] },
+    topology: {
+      machines: [
+        { name: 'a', address: '10.0.0.1' },
+        { name: 'b', address: '10.0.0.11' },
+      ],
+      processes: [{ directives: [['replicaof', '10.0.0.1', '6379']] }],
+    },
     plan: [{ when: { atMs: 1 }, do: 'newAddress', target: 'a', with: { address: '10.0.0.9' } }],
     workload: { clients: [{ servers: ['10.0.0.11:6379', '110.0.0.1:1'] }] },
   };
   const faces = facesOf(scenario as unknown as ExpandedScenario, 70);
   const there = withAddresses(scenario, faces);
   expect(there).toEqual({
-    topology: { machines: [{ name: 'a', address: '127.70.1.2' }, { name: 'b', address: '127.70.2.2' }], processes: [{ directives: [['replicaof', '127.70.1.2', '6379']] }] },
+    topology: {
+      machines: [
+        { name: 'a', address: '127.70.1.2' },
+        { name: 'b', address: '127.70.2.2' },
+      ],
+      processes: [{ directives: [['replicaof', '127.70.1.2', '6379']] }],
+    },
     plan: [{ when: { atMs: 1 }, do: 'newAddress', target: 'a', with: { address: '127.70.1.3' } }],
     workload: { clients: [{ servers: ['127.70.2.2:6379', '110.0.0.1:1'] }] },
   });
@@ -157,16 +183,19 @@ test('the network is what was asked for, or what this user can have', () => {
   expect(() => networkKindOf('vpn')).toThrow("--network: 'vpn' is neither namespaces nor proxies");
 });
 
-test.runIf(process.platform === 'linux')('what is left of a run without namespaces is its directory, and whoever works below it', async () => {
-  const { id, directory } = runNames(process.pid, 4711);
-  mkdirSync(join(directory, 'm1.disk'), { recursive: true });
-  const server = spawn('sleep', ['60'], { cwd: join(directory, 'm1.disk') });
-  const ended = once(server, 'exit');
-  await once(server, 'spawn');
-  expect(await clearAway(id)).toEqual([]);
-  expect(await ended).toEqual([null, 'SIGKILL']);
-  expect(existsSync(directory)).toBe(false);
-});
+test.runIf(process.platform === 'linux')(
+  'what is left of a run without namespaces is its directory, and whoever works below it',
+  async () => {
+    const { id, directory } = runNames(process.pid, 4711);
+    mkdirSync(join(directory, 'm1.disk'), { recursive: true });
+    const server = spawn('sleep', ['60'], { cwd: join(directory, 'm1.disk') });
+    const ended = once(server, 'exit');
+    await once(server, 'spawn');
+    expect(await clearAway(id)).toEqual([]);
+    expect(await ended).toEqual([null, 'SIGKILL']);
+    expect(existsSync(directory)).toBe(false);
+  },
+);
 
 describe.runIf(process.platform === 'linux')('on the loopback', () => {
   const rules = new LinkRules();
@@ -198,11 +227,13 @@ describe.runIf(process.platform === 'linux')('on the loopback', () => {
     return socket;
   };
   const answer = async (socket: Socket): Promise<string> => String((await once(socket, 'data'))[0]);
-  const errorOf = (socket: Socket): Promise<string> => new Promise((resolve) => {
-    socket.on('error', (error: NodeJS.ErrnoException) => resolve(error.code ?? ''));
-    socket.on('connect', () => resolve('connected'));
-  });
-  const spec = (name: string): ProcessSpec => ({ name, kind: 'redis', port, directives: [], aliases: [] }) as unknown as ProcessSpec;
+  const errorOf = (socket: Socket): Promise<string> =>
+    new Promise((resolve) => {
+      socket.on('error', (error: NodeJS.ErrnoException) => resolve(error.code ?? ''));
+      socket.on('connect', () => resolve('connected'));
+    });
+  const spec = (name: string): ProcessSpec =>
+    ({ name, kind: 'redis', port, directives: [], aliases: [] }) as unknown as ProcessSpec;
   const [a, b] = [(): RealMachine => machines[0] as RealMachine, (): RealMachine => machines[1] as RealMachine];
 
   beforeEach(async () => {
@@ -214,8 +245,14 @@ describe.runIf(process.platform === 'linux')('on the loopback', () => {
     anywhere.close();
     const taken = await takeBlock(process.pid);
     ({ block } = taken);
-    network = new ProxyNetwork(new NameBook(), rules, { block, release: taken.close, failed: (error) => failures.push(error) });
-    machines = await network.addMachines([1, 2].map((index) => ({ name: `m${index}`, zone: 'z', address: `127.${block}.${index}.2` })));
+    network = new ProxyNetwork(new NameBook(), rules, {
+      block,
+      release: taken.close,
+      failed: (error) => failures.push(error),
+    });
+    machines = await network.addMachines(
+      [1, 2].map((index) => ({ name: `m${index}`, zone: 'z', address: `127.${block}.${index}.2` })),
+    );
     client = await network.addClient('C1');
   });
   afterEach(() => {
@@ -228,7 +265,7 @@ describe.runIf(process.platform === 'linux')('on the loopback', () => {
   const begin = async (callers: string[] = []): Promise<void> => {
     await serve(2, callers);
     network.serverIs(b(), spec('b'), process.pid);
-    await vi.waitUntil(async () => await errorOf(call(b().address, client)) === 'connected');
+    await vi.waitUntil(async () => (await errorOf(call(b().address, client))) === 'connected');
   };
 
   test('a machine refuses until its server listens, and again when that has ended; a server sees the face of whoever calls', async () => {
@@ -254,9 +291,11 @@ describe.runIf(process.platform === 'linux')('on the loopback', () => {
     network.serverIs(b(), spec('b'), 1);
     const stranger = call(b().address, '127.0.0.1');
     stranger.write('x');
-    expect(await new Promise((resolve) => {
-      stranger.on('close', () => resolve(stranger.bytesRead));
-    })).toBe(0);
+    expect(
+      await new Promise((resolve) => {
+        stranger.on('close', () => resolve(stranger.bytesRead));
+      }),
+    ).toBe(0);
   });
 
   test('a cut one way holds up what goes that way, until it is healed and tried again; a reset ends both ends', async () => {
@@ -266,9 +305,12 @@ describe.runIf(process.platform === 'linux')('on the loopback', () => {
     await answer(socket);
     const heal = rules.add(['C1'], ['m2'], { isCut: true });
     socket.write('two');
-    const early = await Promise.race([answer(socket), new Promise((resolve) => {
-      setTimeout(() => resolve('silence'), 250);
-    })]);
+    const early = await Promise.race([
+      answer(socket),
+      new Promise((resolve) => {
+        setTimeout(() => resolve('silence'), 250);
+      }),
+    ]);
     expect(early).toBe('silence');
     heal();
     expect(await answer(socket)).toBe('echo two');
@@ -299,11 +341,29 @@ describe.runIf(process.platform === 'linux')('on the loopback', () => {
   test('servers are bound to their machine, announce its face, and get addresses for names', () => {
     network.names.add('main', a().address);
     const own = ownAddress(block, 2);
-    expect(network.directivesOn(b(), spec('b'), [['bind', '*'], ['replicaof', 'main', '6379'], ['requirepass', 'main']])).toEqual([
-      ['bind', own], ['bind-source-addr', own], ['replica-announce-ip', b().address], ['replicaof', a().address, '6379'], ['requirepass', 'main'],
+    expect(
+      network.directivesOn(b(), spec('b'), [
+        ['bind', '*'],
+        ['replicaof', 'main', '6379'],
+        ['requirepass', 'main'],
+      ]),
+    ).toEqual([
+      ['bind', own],
+      ['bind-source-addr', own],
+      ['replica-announce-ip', b().address],
+      ['replicaof', a().address, '6379'],
+      ['requirepass', 'main'],
     ]);
-    expect(network.directivesOn(b(), { ...spec('s'), kind: 'sentinel' }, [['sentinel', 'monitor', 'main', 'main', '6379', '2'], ['sentinel', 'announce-ip', '127.9.9.9']])).toEqual([
-      ['bind', own], ['bind-source-addr', own], ['sentinel', 'monitor', 'main', a().address, '6379', '2'], ['sentinel', 'announce-ip', '127.9.9.9'],
+    expect(
+      network.directivesOn(b(), { ...spec('s'), kind: 'sentinel' }, [
+        ['sentinel', 'monitor', 'main', 'main', '6379', '2'],
+        ['sentinel', 'announce-ip', '127.9.9.9'],
+      ]),
+    ).toEqual([
+      ['bind', own],
+      ['bind-source-addr', own],
+      ['sentinel', 'monitor', 'main', a().address, '6379', '2'],
+      ['sentinel', 'announce-ip', '127.9.9.9'],
     ]);
   });
 
@@ -322,6 +382,12 @@ describe.runIf(process.platform === 'linux')('on the loopback', () => {
     expect(ownerOfSocket(local, remote, [1_000_000_000, process.pid])).toBe(process.pid);
     expect(ownerOfSocket({ ...local, port: 1 }, remote, [process.pid])).toBeNull();
     expect(procPlace('127.0.0.1', 6379)).toBe('0100007F:18EB');
-    expect(inodeOf('  sl ...\n   0: 0100007F:18EB 0200007F:0001 01 00000000:00000000 00:00000000 00000000  0  0 4711 1\n', '0100007F:18EB', '0200007F:0001')).toBe('4711');
+    expect(
+      inodeOf(
+        '  sl ...\n   0: 0100007F:18EB 0200007F:0001 01 00000000:00000000 00:00000000 00000000  0  0 4711 1\n',
+        '0100007F:18EB',
+        '0200007F:0001',
+      ),
+    ).toBe('4711');
   });
 });
