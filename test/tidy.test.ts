@@ -16,6 +16,9 @@ const FUNCTION_LINES_MAX = 85;
 /** Data tables may be longer. */
 const LONG_TABLES: readonly string[] = ['engine/server/catalogue/commandDocs.ts', 'sim/validate/scenarioFile.ts'];
 
+/** Its constructor connects all parts of the server, and does nothing else. */
+const WIRING = 'engine/server/server.ts';
+
 /** Files where the wire's words `master` and `slave` may stand in a string, and why. */
 const WIRE_FILES: Readonly<Record<string, string>> = {
   'engine/protocol/wireNames.ts': 'the one place for them',
@@ -153,7 +156,7 @@ const checkLengths = (source: Source): readonly string[] => {
     lines > FILE_LINES_MAX && !LONG_TABLES.includes(source.path)
       ? [`${source.path}:${lines}: longer than ${FILE_LINES_MAX} lines`]
       : [];
-  return [...tooLong, ...longFunctions(source)];
+  return [...tooLong, ...(source.path === WIRING ? [] : longFunctions(source))];
 };
 
 const CONTROL = /(?:^|[\s;{}])(?:if|for|while|switch|catch|with|else|do|try|class|interface)\b[^;]*$/;

@@ -7,7 +7,7 @@
 import stringWidth from 'string-width';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Command } from 'commander';
+import { Command, Option } from 'commander';
 import { ConfigError } from '../../engine/core/errors.ts';
 import { oneOf, said } from '../../engine/core/said.ts';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
@@ -116,15 +116,62 @@ const buildProgram = (finish: (status: number) => void): Command => {
     )
     .configureHelp({ styleTitle: (title) => worded(undefined, title), displayWidth: (text) => stringWidth(text) })
     .helpOption('-h, --help', say`display help for command`)
-    .helpCommand('help [command]', say`display help for command`)
     .version(version(), '-V, --version', say`output the version number`)
     .option(`${LANGUAGE_FLAG} <language>`, say`en or ko (한국어); FAULTLINE_LANG does the same for every command`)
     .exitOverride()
     // Whoever called prints the error, in one line.
     .configureOutput({ outputError: () => undefined })
     .addHelpText('after', EXAMPLES());
+  program.commandsGroup(say`Test a deployment:`);
   addCheck(program, finish);
   addRun(program, finish);
+  program
+    .command('view')
+    .description(say`the browser timeline on 127.0.0.1, until Ctrl-C`)
+    .argument(
+      '[file]',
+      say`opened at once: a saved run, a failure, a report, a trace, a scenario as JSON, or a compose file`,
+    )
+    .option('--port <port>', say`where to serve it (default: any port that is free)`)
+    .action(async (file: string | undefined, flags: ViewFlags) =>
+      finish(await (await import('./view/viewCommand.ts')).viewCommand(file, flags)),
+    );
+  program.commandsGroup(say`Find and reproduce failures:`);
+  addExplore(program, finish);
+  addReplay(program, finish);
+  addShrink(program, finish);
+  addDistributed(program, finish);
+  program.commandsGroup(say`Write scenarios:`);
+  addAuthoring(program, finish);
+  program.commandsGroup(say`Study Redis:`);
+  addQuorum(program, finish);
+  addClaims(program, finish);
+  addCompare(program, finish);
+  program
+    .command('server [arguments...]')
+    .description(say`the engine on real TCP, started the way redis-server is: [CONF] [--port N …]`);
+  program.commandsGroup(say`Help:`).helpCommand('help [command]', say`display help for command`);
+  program.commands.forEach(acceptOldFlags);
+  return program;
+};
+
+/** Flags and their earlier names. Commands read the value under the earlier name. */
+const RENAMED_FLAGS: Readonly<Record<string, string>> = {
+  mocks: '--stand-ins <file>',
+  'inject-bug': '--plant <names>',
+};
+
+const acceptOldFlags = (command: Command): void => {
+  for (const [name, earlier] of Object.entries(RENAMED_FLAGS)) {
+    if (!command.options.some((option) => option.name() === name)) continue;
+    const option = new Option(earlier).hideHelp();
+    command
+      .addOption(option)
+      .on(`option:${name}`, (value: string) => command.setOptionValue(option.attributeName(), value));
+  }
+};
+
+const addAuthoring = (program: Command, finish: (status: number) => void): void => {
   program
     .command('list')
     .description(say`what there is`)
@@ -145,6 +192,9 @@ const buildProgram = (finish: (status: number) => void): Command => {
     .command('schema')
     .description(say`the JSON Schema of scenarios, by which editors complete and check them`)
     .action(async () => finish((await import('./catalog/schemaCommand.ts')).schemaCommand()));
+};
+
+const addReplay = (program: Command, finish: (status: number) => void): void => {
   program
     .command('replay')
     .description(
@@ -159,7 +209,9 @@ const buildProgram = (finish: (status: number) => void): Command => {
     .action(async (file: string, flags: RunFlags) =>
       finish(await (await import('./run/replayCommand.ts')).replayCommand(file, flags)),
     );
-  addExplore(program, finish);
+};
+
+const addQuorum = (program: Command, finish: (status: number) => void): void => {
   program
     .command('quorum')
     .description(say`the availability tables of Sentinel and Cluster, every cell run`)
@@ -174,23 +226,6 @@ const buildProgram = (finish: (status: number) => void): Command => {
     .action(async (flags: QuorumFlags) =>
       finish(await (await import('./catalog/quorumCommand.ts')).quorumCommand(flags)),
     );
-  addClaims(program, finish);
-  addCompare(program, finish);
-  program
-    .command('view')
-    .description(say`the browser timeline on 127.0.0.1, until Ctrl-C`)
-    .argument(
-      '[file]',
-      say`opened at once: a saved run, a failure, a report, a trace, a scenario as JSON, or a compose file`,
-    )
-    .option('--port <port>', say`where to serve it (default: any port that is free)`)
-    .action(async (file: string | undefined, flags: ViewFlags) =>
-      finish(await (await import('./view/viewCommand.ts')).viewCommand(file, flags)),
-    );
-  program
-    .command('server [arguments...]')
-    .description(say`the engine on real TCP, started the way redis-server is: [CONF] [--port N …]`);
-  return program;
 };
 
 /** Of a flag that may be given several times. */
@@ -224,9 +259,9 @@ const AS = () =>
     '--as <version>',
     say`all servers are of this version: redis-7.0, redis-7.2, redis-7.4, redis-8.2, redis-8.8, valkey-8 or valkey-9 (default: what images say)`,
   ] as const;
-const STAND_INS = () =>
+const MOCKS = () =>
   [
-    '--stand-ins <file>',
+    '--mocks <file>',
     say`with --app: a module that exports what the virtual world lacks: docs/applications.md`,
   ] as const;
 
@@ -267,7 +302,7 @@ const addRun = (program: Command, finish: (status: number) => void): void => {
     .option(...APP())
     .option(...INSTANCES())
     .option(...ENV())
-    .option(...STAND_INS())
+    .option(...MOCKS())
     .option(...AS())
     .option(
       '--vary <what=a,b>',
@@ -358,7 +393,7 @@ const addExplore = (program: Command, finish: (status: number) => void): void =>
     .option('--no-shrink', say`leave failures as they were found`)
     .option('--resume <file>', say`keep the state of the search here after each round, and go on from it`)
     .option('--out <directory>', say`where failures are written (default: faultline-failures)`)
-    .option('--plant <bugs>', say`plant bugs in the engine, by their names, separated by commas`)
+    .option('--inject-bug <names>', say`plant bugs in the engine, by their names, separated by commas`)
     .option('--module <files...>', say`modules with own checks and workloads, which each worker loads`)
     .option(
       '--property <file>',
@@ -368,7 +403,7 @@ const addExplore = (program: Command, finish: (status: number) => void): void =>
     .option(...APP())
     .option(...INSTANCES())
     .option(...ENV())
-    .option(...STAND_INS())
+    .option(...MOCKS())
     .option('--junit <file>', say`write a JUnit report`)
     .option('--github', say`print annotations of GitHub Actions`)
     .option('--json', say`one JSON document on standard output`)
@@ -377,6 +412,9 @@ const addExplore = (program: Command, finish: (status: number) => void): void =>
     .action(async (targets: string[], flags: ExploreFlags) =>
       finish(await (await import('./explore/exploreCommand.ts')).exploreCommand(targets, flags)),
     );
+};
+
+const addDistributed = (program: Command, finish: (status: number) => void): void => {
   program
     .command('worker')
     .description(say`make runs for searches with --queue, until it is told to end`)
@@ -384,7 +422,7 @@ const addExplore = (program: Command, finish: (status: number) => void): void =>
     .option('--module <files...>', say`modules with own checks and workloads, as the search was given them`)
     .option('--property <file>', say`the module with its property`)
     .option(...APP())
-    .option(...STAND_INS())
+    .option(...MOCKS())
     .option('--workers <count>', say`worker threads (default: the cores)`)
     .option('--quiet', say`no progress`)
     .action(async (redis: string, flags: WorkerFlags) =>
@@ -400,7 +438,7 @@ const addExplore = (program: Command, finish: (status: number) => void): void =>
     .option(...APP())
     .option(...INSTANCES())
     .option(...ENV())
-    .option(...STAND_INS())
+    .option(...MOCKS())
     .option('--workers <count>', say`worker threads (default: the cores)`)
     .option('--junit <file>', say`write a JUnit report`)
     .option('--github', say`print annotations of GitHub Actions`)
@@ -409,6 +447,9 @@ const addExplore = (program: Command, finish: (status: number) => void): void =>
     .action(async (reports: string[], flags: MergeFlags) =>
       finish(await (await import('./explore/mergeCommand.ts')).mergeCommand(reports, flags)),
     );
+};
+
+const addShrink = (program: Command, finish: (status: number) => void): void => {
   program
     .command('shrink')
     .description(say`the smallest plan, workload and deployment that still fail in the same way`)
@@ -417,7 +458,7 @@ const addExplore = (program: Command, finish: (status: number) => void): void =>
     .option('--check <name>', say`the failure to keep (default: the saved one, or the one nearest to the root)`)
     .option('--runs <count>', say`give up after so many runs (default: 400)`)
     .option('--out <directory>', say`where the result is written (default: faultline-failures)`)
-    .option('--plant <bugs>', say`plant bugs in the engine, by their names, separated by commas`)
+    .option('--inject-bug <names>', say`plant bugs in the engine, by their names, separated by commas`)
     .option(
       '--keep <part>',
       say`leave this as it is: deployment, workload or plan; may be given several times`,
@@ -428,7 +469,7 @@ const addExplore = (program: Command, finish: (status: number) => void): void =>
     .option(...APP())
     .option(...INSTANCES())
     .option(...ENV())
-    .option(...STAND_INS())
+    .option(...MOCKS())
     .option('--json', say`one JSON document on standard output`)
     .option('--quiet', say`no progress`)
     .addHelpText('after', SHRINK_EXAMPLES())
@@ -511,7 +552,7 @@ const addCheck = (program: Command, finish: (status: number) => void): void => {
     .option(...APP())
     .option(...INSTANCES())
     .option(...ENV())
-    .option(...STAND_INS())
+    .option(...MOCKS())
     .option('--save <file>', say`with --show: save the run for \`npx faultline replay\``)
     .option('--verbose', say`with --show: print every table of the report`)
     .option('--html <file>', say`write one page of the table; with --show: of that run`)

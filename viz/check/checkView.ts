@@ -138,6 +138,29 @@ const legend = (speak: Speak): HTMLElement =>
     ),
   );
 
+/** What the fixes changed in a cell, if anything. */
+const afterFix = (report: CheckReport, mended: CheckReport | null, name: string, speak: Speak): readonly Child[] => {
+  const row = mended?.faults.find((one) => one.cell === name);
+  const before = report.faults.find((one) => one.cell === name);
+  const isSame =
+    row?.verdict === before?.verdict &&
+    (row === undefined || before === undefined || figures(row, speak) === figures(before, speak));
+  return row === undefined || isSame
+    ? []
+    : [
+        element(
+          'div',
+          { class: 'after' },
+          '→ ',
+          element(
+            'span',
+            { class: `cell ${CLASS[shownVerdict(row)]}`, title: describe(row, speak) },
+            `${SIGN[shownVerdict(row)]} ${figures(row, speak)}`,
+          ),
+        ),
+      ];
+};
+
 /** Rows are components, columns what strikes them; mended tables have what became of the cell below it. */
 const singlesMap = (
   report: CheckReport,
@@ -158,27 +181,6 @@ const singlesMap = (
   const components = [
     ...new Map([...rows, ...waiting].map((row) => [`${row.kinds[0] ?? ''} ${row.component}`, row])).values(),
   ];
-  const after = (name: string): readonly Child[] => {
-    const row = mended?.faults.find((one) => one.cell === name);
-    const before = report.faults.find((one) => one.cell === name);
-    const isSame =
-      row?.verdict === before?.verdict &&
-      (row === undefined || before === undefined || figures(row, speak) === figures(before, speak));
-    return row === undefined || isSame
-      ? []
-      : [
-          element(
-            'div',
-            { class: 'after' },
-            '→ ',
-            element(
-              'span',
-              { class: `cell ${CLASS[shownVerdict(row)]}`, title: describe(row, speak) },
-              `${SIGN[shownVerdict(row)]} ${figures(row, speak)}`,
-            ),
-          ),
-        ];
-  };
   const map = (shown: readonly Place[]): HTMLElement =>
     scrolled(
       element(
@@ -206,7 +208,8 @@ const singlesMap = (
                 const row = rows.find(
                   (one) => one.component === component && one.kinds[0] === kinds[0] && one.fault === fault,
                 );
-                if (row !== undefined) return element('td', {}, element('div', {}, cell(row), ...after(row.cell)));
+                if (row !== undefined)
+                  return element('td', {}, element('div', {}, cell(row), ...afterFix(report, mended, row.cell, speak)));
                 const isWaiting = waiting.some(
                   (one) => one.component === component && one.kinds[0] === kinds[0] && one.fault === fault,
                 );

@@ -131,6 +131,17 @@ const runQueued = (dispatch: Dispatch, client: Client, { queue }: Transaction, f
   return runFrom(0);
 };
 
+const newTransaction = (): Transaction => ({
+  queue: [],
+  aborted: false,
+  writes: false,
+  allowedWhileLoading: true,
+  allowedWhenStale: true,
+  mayReachReplicas: false,
+  refusedInAsyncLoading: false,
+  deniesOom: false,
+});
+
 export const transactionCommands = (dispatch: Dispatch, watches: Watches): readonly CommandRow[] => {
   const leave = (client: Client): void => {
     client.transaction = null;
@@ -162,16 +173,7 @@ export const transactionCommands = (dispatch: Dispatch, watches: Watches): reado
       since: '1.2.0',
       handler: (call) => {
         if (call.client.transaction !== null) return error('ERR MULTI calls can not be nested');
-        call.client.transaction = {
-          queue: [],
-          aborted: false,
-          writes: false,
-          allowedWhileLoading: true,
-          allowedWhenStale: true,
-          mayReachReplicas: false,
-          refusedInAsyncLoading: false,
-          deniesOom: false,
-        };
+        call.client.transaction = newTransaction();
         return OK;
       },
     },

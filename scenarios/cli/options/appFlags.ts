@@ -1,4 +1,4 @@
-/** `--app`, `--instances`, `--env` and `--stand-ins` of a command. */
+/** `--app`, `--instances`, `--env` and `--mocks` of a command. */
 import { existsSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';

@@ -97,7 +97,7 @@ export const parsePlanted = (text: string | undefined): readonly string[] => {
   const names = text === undefined ? [] : text.split(',').map((name) => name.trim());
   const unknown = names.find((name) => !Object.hasOwn(NO_ENGINE_BUGS, name));
   if (unknown !== undefined)
-    throw new ConfigError(said`${'--plant'}: ${unknownName(said`bug`, unknown, Object.keys(NO_ENGINE_BUGS))}`);
+    throw new ConfigError(said`${'--inject-bug'}: ${unknownName(said`bug`, unknown, Object.keys(NO_ENGINE_BUGS))}`);
   return names;
 };
 

@@ -62,17 +62,8 @@ const READ: readonly string[] = [
   'CLUSTER_DNS_LOOKUP_SLEEP',
 ];
 
-export const readBitnamiCluster = (
-  reader: ComposeReader,
-  service: ComposeService,
-  read: ReadText,
-): ClusterContainer => {
-  const variables = readVariables(reader, service, [...READ, ...TLS_VARIABLES], read);
-  const { replaced, overrides } = readBitnamiConf(reader, service, read);
-  const flags = [
-    ...flagLines(reader, given(variables, 'EXTRA_FLAGS')),
-    ...flagLines(reader, commandFlags(reader, service)),
-  ];
+/** The variables without which the image does not start. */
+const requiredOf = (reader: ComposeReader, service: ComposeService, variables: ReturnType<typeof readVariables>) => {
   const nodes = given(variables, 'NODES');
   if (nodes === null) {
     throw reader.error(
@@ -98,6 +89,21 @@ export const readBitnamiCluster = (
       said`is missing, and without dynamic addresses the image needs it`,
     );
   }
+  return { nodes, password, announceIp, isDynamic };
+};
+
+export const readBitnamiCluster = (
+  reader: ComposeReader,
+  service: ComposeService,
+  read: ReadText,
+): ClusterContainer => {
+  const variables = readVariables(reader, service, [...READ, ...TLS_VARIABLES], read);
+  const { replaced, overrides } = readBitnamiConf(reader, service, read);
+  const flags = [
+    ...flagLines(reader, given(variables, 'EXTRA_FLAGS')),
+    ...flagLines(reader, commandFlags(reader, service)),
+  ];
+  const { nodes, password, announceIp, isDynamic } = requiredOf(reader, service, variables);
   const port = integerOf(reader, given(variables, 'PORT_NUMBER'), PORT_DEFAULT, 1, PORT_MAX);
   const announced: readonly (readonly [string, Placed | null])[] = [
     // With dynamic addresses the image announces the container's own address, which the others see anyway.

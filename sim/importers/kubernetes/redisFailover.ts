@@ -113,9 +113,20 @@ export const redisFailover = (objects: Objects, manifest: Manifest): Pick<Topolo
         }
       : {}),
   }));
+  const sentinels = sentinelsOf(objects, manifest, watch, { primary, port, password });
+  return { machines: [...data.machines, ...watch.machines], processes: [...nodes, ...sentinels] };
+};
+
+const sentinelsOf = (
+  objects: Objects,
+  manifest: Manifest,
+  watch: ReturnType<typeof setOf>,
+  { primary, port, password }: { readonly primary: string; readonly port: number; readonly password: string | null },
+): readonly ProcessSpec[] => {
+  const { tree } = manifest;
   const own = sentinelConfig(objects, manifest);
   const setting = (option: string, otherwise: number): number => Number(own.get(option) ?? otherwise);
-  const sentinels = watch.pods.map((pod): ProcessSpec => ({
+  return watch.pods.map((pod): ProcessSpec => ({
     ...processIn(pod, manifest),
     kind: 'sentinel',
     port: SENTINEL_PORT,
@@ -149,7 +160,6 @@ export const redisFailover = (objects: Objects, manifest: Manifest): Pick<Topolo
         }
       : {}),
   }));
-  return { machines: [...data.machines, ...watch.machines], processes: [...nodes, ...sentinels] };
 };
 
 /** A sentinel that is made anew hears of the primary that the others know. */

@@ -35,25 +35,25 @@ test('wrong entries do not compile', () => {
     () => definePlan({ when: { after: { kind: 'note.rolle' } }, do: 'heal' }),
     // @ts-expect-error: a word of a command is text, or somebody's node ID
     () => definePlan({ when, do: 'command', target: 'n1', with: { argv: ['CLUSTER', 'FORGET', { id: 'n2' }] } }),
-    // @ts-expect-error: a rate changes at a time
     () =>
       defineScenario({
         name: 'x',
         topology: { processes: [{ name: 'n1' }] },
+        // @ts-expect-error: a rate changes at a time
         workload: { clients: [{ name: 'C1', rates: [{ operationsPerSecond: 5 }] }] },
       }),
-    // @ts-expect-error: there is no such event to expect
     () =>
       defineScenario({
         name: 'x',
         topology: { processes: [{ name: 'n1' }] },
+        // @ts-expect-error: there is no such event to expect
         expects: { order: [{ kind: 'note.rolle' }] },
       }),
-    // @ts-expect-error: there is no such kind of client
     () =>
       defineScenario({
         name: 'x',
         topology: { processes: [{ name: 'n1' }] },
+        // @ts-expect-error: there is no such kind of client
         workload: { clients: [{ name: 'C1', kind: 'writer' }] },
       }),
   ];
