@@ -11,10 +11,13 @@ import type { Bytes } from './core/bytes.ts';
 import type { Note } from './core/notes.ts';
 import type { CauseId, Micros, Ms, UnixMs } from './core/units.ts';
 
-/** `refused`: nobody listens on the port. `timeout`: no answer. `reset`: the peer aborted the connection. */
+/**
+ * A network error. `refused`: nothing is listening on the port. `timeout`: there was no response. `reset`: the peer
+ * aborted the connection.
+ */
 export type NetError = 'refused' | 'timeout' | 'reset' | 'unreachable' | 'inUse' | 'badAddress';
 
-/** One end of a TCP connection. Data are byte strings, and arrive in order. */
+/** One end of a TCP connection. Data is passed as byte strings and arrives in order. */
 export interface Connection {
   readonly localAddress: Bytes;
   readonly localPort: number;
@@ -25,16 +28,16 @@ export interface Connection {
    * Ignored after closing.
    */
   write(chunk: Bytes): boolean;
-  /** Sends what is queued, then closes the connection. No callback is called any more. */
+  /** Sends the queued data, then closes the connection. No further callbacks are invoked. */
   close(): void;
   /**
-   * Sends what is queued, then FIN, and reads on: `onClose` comes when the peer has closed too. The virtual world alone
-   * has it, for applications.
+   * Half-closes the connection: sends the queued data and FIN, but keeps reading. `onClose` is called once the peer has
+   * closed too. Available only in the simulation, for applications.
    */
   shutdown?(): void;
-  /** Aborts the connection (RST). No callback is called any more. */
+  /** Aborts the connection with a RST. No further callbacks are invoked. */
   reset(): void;
-  /** Stops and resumes reading. Meanwhile data wait in the kernel's buffer. */
+  /** Stops reading until `resume` is called. Incoming data waits in the kernel buffer. */
   pause(): void;
   resume(): void;
 }
@@ -42,53 +45,50 @@ export interface Connection {
 export interface ConnectionHandlers {
   onData(chunk: Bytes): void;
   onWritable(): void;
-  /**
-   * The connection has ended: null if the peer closed it after all its data were delivered, else the error. Called
-   * once.
-   */
+  /** Called once when the connection ends. `error` is `null` if the peer closed it after all its data was delivered. */
   onClose(error: NetError | null): void;
 }
 
 export interface ConnectOptions {
-  /** TCP keepalive: idle time before probing; 0: off. */
+  /** Idle time before TCP keepalive probes are sent. 0 disables them. */
   readonly keepAliveMs: Ms;
   /** Local address to bind to, or null. */
   readonly bind: Bytes | null;
-  /** Use TLS, with the settings of `HostTls.configure`. */
+  /** Use TLS, with the settings passed to `HostTls.configure`. */
   readonly isTls?: boolean;
 }
 
 /**
- * The values of the directives `tls-*`. Empty texts mean that a directive is not set; paths are like those of other
- * files.
+ * The values of the `tls-*` directives. An empty string means that the directive is not set. Paths are resolved like
+ * other file paths.
  */
 export interface TlsSettings {
   readonly certFile: Bytes;
   readonly keyFile: Bytes;
   readonly keyFilePass: Bytes;
-  /** For outgoing connections; empty: the server's certificate is used. */
+  /** The certificate for outgoing connections. If empty, the server certificate is used. */
   readonly clientCertFile: Bytes;
   readonly clientKeyFile: Bytes;
   readonly clientKeyFilePass: Bytes;
   readonly caCertFile: Bytes;
   readonly caCertDir: Bytes;
   readonly dhParamsFile: Bytes;
-  /** For example `TLSv1.2 TLSv1.3`, which is also the default if it is empty. */
+  /** The enabled protocols. If empty, defaults to `TLSv1.2 TLSv1.3`. */
   readonly protocols: Bytes;
   readonly ciphers: Bytes;
   readonly ciphersuites: Bytes;
   readonly prefersServerCiphers: boolean;
-  /** Whether clients must have a certificate signed by the configured authorities, or may have one. */
+  /** Whether a client certificate signed by the configured authorities is required or optional. */
   readonly authClients: 'yes' | 'no' | 'optional';
   readonly keepsSessions: boolean;
   readonly sessionSeconds: number;
 }
 
-/** TLS connections. The program uses them like others. */
+/** TLS support. TLS connections are used like any other connection. */
 export interface HostTls {
   /**
-   * Call this before the first use, and again when settings change; they apply to new connections. Returns null, or the
-   * error.
+   * Applies TLS settings to new connections. Call it before first use and whenever the settings change. Returns `null`
+   * on success, or the error.
    */
   configure(settings: TlsSettings): string | null;
   /** Like `Host.listen`. */
@@ -105,7 +105,7 @@ export interface Listener {
   close(): void;
 }
 
-/** Handle of a timer. It is never null, so null can mean "no timer". */
+/** A timer handle. It is never `null`, so `null` can mean "no timer". */
 export interface Timer {
   readonly timer: true;
 }
@@ -122,12 +122,12 @@ export class HostFileError extends Error {
 }
 
 /**
- * An open file. Written data are not necessarily synced, and a new file's name is not necessarily durable. Sizes and
- * positions are in bytes.
+ * An open file. Written data is not necessarily synced, and the directory entry of a new file is not necessarily
+ * durable. Sizes and positions are in bytes.
  */
 export interface File {
   append(chunk: Bytes): void;
-  /** Blocks the process until the data are on disk (`appendfsync always`). Throws `HostFileError` if the disk fails. */
+  /** Blocks the process until the data is on disk (`appendfsync always`). Throws `HostFileError` if the disk fails. */
   syncNow(): void;
   /**
    * Syncs everything that was written before the call, in the background. If the process crashes, `done` is never
@@ -140,21 +140,24 @@ export interface File {
   close(): void;
 }
 
-/** Paths are relative to the process's data directory. Every method throws `HostFileError`. */
+/** File system access. Paths are relative to the process's data directory. Every method can throw `HostFileError`. */
 export interface Files {
-  /** Makes `path` the data directory. Returns its absolute path. If it fails, the message is the system's. */
+  /**
+   * Makes `path` the data directory and returns its absolute path. On failure, the error has the operating system's
+   * message.
+   */
   changeDirectory(path: Bytes): Bytes;
   open(path: Bytes, mode: 'read' | 'append' | 'create'): File;
   exists(path: Bytes): boolean;
   list(directory: Bytes): readonly Bytes[];
   makeDirectory(path: Bytes): void;
-  /** Atomic for other processes, but durable only after `syncDirectory`. */
+  /** Renames a file. The rename is atomic for other processes, but durable only after `syncDirectory`. */
   rename(from: Bytes, to: Bytes): void;
   remove(path: Bytes): void;
   syncDirectory(path: Bytes): void;
 }
 
-/** Where a child writes its data. `onChunk` receives them in the parent. */
+/** Where a child process writes its data. `onChunk` receives the data in the parent. */
 export type ChildTarget = ChildManner &
   (
     | { readonly kind: 'file'; readonly temporaryPath: Bytes; readonly path: Bytes }
@@ -165,8 +168,8 @@ interface ChildManner {
   /** Time to wait between chunks. */
   readonly gapMicros?: number;
   /**
-   * The child keeps connections open that were open when it started: if the parent closes one, the peer notices only
-   * after the child has ended.
+   * Whether the child inherits the connections that were open when it started. If the parent closes one, the peer
+   * notices only after the child exits.
    */
   readonly holdsConnections?: boolean;
 }
@@ -174,19 +177,19 @@ interface ChildManner {
 export type ChildResult = { readonly ok: true } | { readonly ok: false; readonly reason: string };
 
 /**
- * A child process that writes a snapshot. It takes `chunks` in slices. On a real host it is a real process with this
+ * A child process that writes a snapshot, consuming `chunks` in slices. On a real host, it is a real process with this
  * `pid`.
  */
 export interface Child {
   readonly pid: number;
-  /** Aborts the save; `done` is called with the reason. */
+  /** Aborts the save. `done` is called with the reason. */
   kill(): void;
-  /** For a pipe whose reader is slow: stops reading the child's output, and resumes. */
+  /** Stops reading the child's output until `resume` is called. Use it when the reader of a pipe is slow. */
   pause(): void;
   resume(): void;
 }
 
-/** How a script ended: exit status, or the signal that killed it (else 0). */
+/** How a script ended: its exit status, or the signal that killed it (0 if none). */
 export interface ScriptResult {
   readonly exitStatus: number;
   readonly signal: number;
@@ -197,47 +200,51 @@ export interface RunningScript {
   kill(): void;
 }
 
-/** Runs programs of the operator, such as Sentinel's notification scripts. */
+/** Runs operator-supplied programs, such as Sentinel notification scripts. */
 export interface Scripts {
-  /** Whether `path` is an executable file. */
+  /** Returns whether `path` is an executable file. */
   isExecutable(path: Bytes): boolean;
   /**
-   * Starts a script in the background; `done` is called once, when it has ended. Returns null if it could not be
-   * started.
+   * Starts a script in the background and calls `done` once when it exits. Returns `null` if it could not be started.
    */
   run(path: Bytes, args: readonly Bytes[], done: (result: ScriptResult) => void): RunningScript | null;
 }
 
-/** Kinds of work, each of which costs time in the simulation. Real hosts ignore them. */
+/** The kinds of work that take time in the simulation. Real hosts ignore them. */
 export type CostKind = 'command' | 'byte' | 'keyLoaded' | 'keySaved' | 'keyFreed' | 'element' | 'instruction';
 
 export type LogLevel = 'debug' | 'verbose' | 'notice' | 'warning';
 
 export interface Host {
   readonly pid: number;
-  /** The wall clock in milliseconds, and the same clock in microseconds. It may jump. */
+  /**
+   * Returns the wall-clock time in milliseconds. `wallMicros` reads the same clock in microseconds. The clock may jump.
+   */
   wallMs(): UnixMs;
   wallMicros(): number;
-  /** A clock that never goes back. Only differences of its values have a meaning. */
+  /** Returns the time on a monotonic clock. Only differences between its values are meaningful. */
   monotonicMicros(): Micros;
   /**
-   * `wallMs` when `monotonicMicros` said `now`, which was just before. For hosts that need not ask their clock again
-   * then.
+   * Returns the value of `wallMs` for `now`, a value just returned by `monotonicMicros`. Lets a host avoid reading its
+   * clock again.
    */
   wallMsAt?(now: Micros): UnixMs;
   /**
-   * What `monotonicMicros` said last, if that was in this turn. For hosts that need not ask their clock again where one
-   * command follows the other.
+   * Returns the last value of `monotonicMicros`, if it was read in this turn. Lets a host avoid reading its clock
+   * between consecutive commands.
    */
   turnMicros?(): Micros;
-  /** Calls back once, after at least `delayMs`. */
+  /** Calls `callback` once, after at least `delayMs`. */
   setTimer(delayMs: Ms, callback: () => void): Timer;
   clearTimer(timer: Timer): void;
-  /** `count` random bytes. */
+  /** Returns `count` random bytes. */
   entropy(count: number): Bytes;
   /** Resolves a name to addresses. An address resolves to itself; an unknown name to an empty list. */
   resolve(name: Bytes, done: (addresses: readonly Bytes[]) => void): void;
-  /** `listening` is called once, with the listener or the error. Accepted connections can be read from at once. */
+  /**
+   * Listens for connections. `listening` is called once, with the listener or the error. Accepted connections are
+   * readable immediately.
+   */
   listen(
     address: Bytes,
     port: number,
@@ -245,8 +252,8 @@ export interface Host {
     listening: (result: Listener | NetError) => void,
   ): void;
   /**
-   * Like `listen`, for a unix socket. The socket file is created again, with `mode` unless that is 0. Error messages
-   * are the system's. Accepted connections have the path as both addresses, and port 0.
+   * Like `listen`, for a Unix socket. The socket file is recreated, with `mode` unless that is 0. Errors have the
+   * operating system's messages. Accepted connections use the path as both addresses, and port 0.
    */
   listenUnix(
     path: Bytes,
@@ -254,7 +261,7 @@ export interface Host {
     accept: (connection: Connection) => ConnectionHandlers,
     listening: (result: Listener | { readonly problem: string }) => void,
   ): void;
-  /** `opened` is called once, with the connection or the error. The handlers are used after that. */
+  /** Opens a connection. `opened` is called once, with the connection or the error. The handlers apply from then on. */
   connect(
     address: Bytes,
     port: number,
@@ -262,21 +269,21 @@ export interface Host {
     handlers: ConnectionHandlers,
     opened: (result: Connection | NetError) => void,
   ): { cancel(): void };
-  /** Null: this host has no TLS, as in the simulation. */
+  /** TLS support, or `null` if this host has none, as in the simulation. */
   readonly tls: HostTls | null;
   readonly files: Files;
   readonly scripts: Scripts;
   startChild(chunks: Iterator<Bytes, void>, target: ChildTarget, done: (result: ChildResult) => void): Child;
-  /** Sets the handler for the end of every turn. */
+  /** Sets the handler that is called at the end of every turn. */
   onTurnEnd(handler: () => void): void;
   /** Adds the cost of some work to the simulated time. */
   cost(kind: CostKind, amount: number): void;
   /** Blocks the whole process (DEBUG SLEEP). */
   block(durationMs: Ms): void;
-  /** Ends the process at the end of the turn. */
+  /** Exits the process at the end of the turn. */
   exit(status: number): void;
   log(level: LogLevel, message: string): void;
   note(note: Note): void;
-  /** The simulated event that is being handled, for `because`; `NO_CAUSE` on real hosts. */
+  /** Returns the simulated event being handled, for use in `because`. Returns `NO_CAUSE` on real hosts. */
   cause(): CauseId;
 }

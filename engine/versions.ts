@@ -1,12 +1,12 @@
 /**
- * Versions of Redis and Valkey, as far as an operator notices a difference. The engine asks for a difference by its
- * name, and never compares version numbers; a process has one version from its start to its end.
+ * The differences between Redis and Valkey versions that are visible to an operator. The engine tests for each
+ * difference by name and never compares version numbers. A process keeps the same version from start to exit.
  *
- * Source: rdb.h, and the functions that `CHANGES` names, in each version. Snapshots, defaults and reported numbers were
- * looked up in these versions while they ran.
+ * Source: Redis's rdb.h and the functions listed in `CHANGES`, in each version. Snapshots, defaults and reported
+ * version numbers were checked against running servers.
  */
 
-/** The version that the engine implements, and reports unless it is told another one. */
+/** The version that the engine implements and reports by default. */
 export const REDIS_VERSION = '7.0.15';
 
 export const VERSION_NAMES = [
@@ -26,17 +26,20 @@ const RELEASES = ['7.0', '7.2', '7.4', '8.2', '8.8'] as const;
 
 type Release = (typeof RELEASES)[number];
 
-/** Snapshots begin with a signature; who does not know it refuses them. */
+/**
+ * The snapshot formats of a version. A snapshot starts with a signature, and a server rejects signatures that it does
+ * not recognise.
+ */
 interface Snapshots {
-  /** Of files. */
+  /** The signature of snapshot files. */
   readonly signature: string;
-  /** Of what replicas get. Valkey 9 sends them what they can read. */
+  /** The signature of snapshots sent to replicas. Valkey 9 sends a format that the replica can read. */
   readonly sent: string;
-  /** The newest version of Redis's format that it reads. */
+  /** The newest RDB format version of Redis that the server can read. */
   readonly readMax: number;
-  /** The signature of its own that it reads too. */
+  /** The product's own signature, which the server can also read. */
   readonly readsOwn?: string;
-  /** The version in the values that DUMP and MIGRATE make. It takes those, and older ones of Redis. */
+  /** The format version of DUMP and MIGRATE payloads. The server accepts this version and older Redis versions. */
   readonly payload: number;
 }
 
@@ -422,18 +425,18 @@ export const CHANGES: Readonly<Record<ChangeName, Change>> = {
   },
 };
 
-/** Which of the changes a server has. */
+/** Which of the version-dependent changes apply to a server. */
 export type Behaviour = Readonly<Record<ChangeName, boolean>>;
 
 export interface Version {
   readonly name: VersionName;
   readonly product: 'redis' | 'valkey';
-  /** What INFO says; Valkey names besides the version of Redis that it is compatible with. */
+  /** The version number reported by INFO. Valkey also reports the Redis version that it is compatible with. */
   readonly number: string;
   readonly compatible: string;
   readonly snapshots: Snapshots;
   readonly behaviour: Behaviour;
-  /** Directives with another default than in Redis 7.0. */
+  /** Directives whose default differs from Redis 7.0. */
   readonly defaults: Readonly<Record<string, string>>;
 }
 
@@ -520,7 +523,7 @@ export const snapshotProblem = ({ snapshots }: Version, signature: string): stri
     : null;
 };
 
-/** Whether a server of that version starts with a snapshot that begins so. */
+/** Returns whether a server of this version can start from a snapshot with this signature. */
 export const readsSnapshot = (version: VersionName, signature: string): boolean =>
   snapshotProblem(versionOf(version), signature) === null;
 
@@ -539,10 +542,11 @@ export const takesPayload = ({ snapshots: { payload, readMax } }: Version, versi
   version === payload || version <= Math.min(payload, readMax);
 
 /**
- * Whether sentinels can promote a replica whose memory is full: their REPLICAOF NO ONE stands between MULTI and EXEC.
+ * Returns whether sentinels can promote a replica that is at its memory limit. This depends on the version, because
+ * they send REPLICAOF NO ONE inside MULTI and EXEC.
  */
 export const promotesWhenFull = (version: VersionName): boolean => VERSIONS[version].behaviour.queuesWhenFull;
 
-/** Whether a replica can take its data from a primary of that version. */
+/** Returns whether a replica can load the snapshots sent by a primary of the given version. */
 export const readsSnapshotsOf = (replica: VersionName, primary: VersionName): boolean =>
   snapshotProblem(versionOf(replica), versionOf(primary).snapshots.sent) === null;

@@ -96,7 +96,7 @@ export { defineScenario, readScenario, resolve } from './authoring/resolve.ts';
 export { isSavedRun, readSavedRun, saveRun, savedRunText } from './authoring/savedRun.ts';
 export type { OwnNames, SavedRun } from './authoring/savedRun.ts';
 
-/** In the order in which they are best read. */
+/** The built-in scenarios, in recommended reading order. */
 export const scenarios: readonly Scenario[] = [
   primaryPowerLoss,
   primaryIsolated,
@@ -185,6 +185,6 @@ export const scenarios: readonly Scenario[] = [
   clusterChaos,
 ];
 
-/** The scenario of that name; null when there is none. */
+/** Returns the scenario with the given name, or `null` if there is none. */
 export const findScenario = (name: string): Scenario | null =>
   scenarios.find((scenario) => scenario.name === name) ?? null;

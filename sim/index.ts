@@ -59,7 +59,7 @@ export type { Check, CheckResult, FinalState } from './check/check.ts';
 export type { Statements } from './check/statements.ts';
 export { Violations } from './check/check.ts';
 export type { Operation } from './client/history.ts';
-/** Its type alone: nobody else makes one. */
+/** The history of a run. Exported as a type only, because only the simulator creates one. */
 export type History = RunHistory;
 export { RedisClient } from './client/redisClient.ts';
 export type { Answered, OwnAnswer, OwnClient, OwnClientOptions, OwnReply } from './client/ownClient.ts';

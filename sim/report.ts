@@ -3,18 +3,20 @@ import type { NodeHistory, RunOutcome } from './outcome/outcome.ts';
 import type { Phrase, Wording } from './text/phrase.ts';
 import type { PlanEntry, Verdict } from './scenario.ts';
 
-/** One step of the explanation of a loss: what happened to a copy, and the rule that permits it. */
+/**
+ * One step in the explanation of a lost write: what happened to one copy, and the rule under which that is expected.
+ */
 export interface CauseStep {
-  /** Process whose copy this is. */
+  /** The process that held this copy. */
   readonly node: string;
-  /** The event of the trace, and its virtual time. */
+  /** The ID of the trace event. `atMs` is its simulated time. */
   readonly event: number;
   readonly atMs: number;
-  /** What happened: `power loss before any replica had it`. */
+  /** What happened, such as a power loss before any replica had the write. */
   readonly what: string;
-  /** The rule of this configuration that permits it; null when nothing does: a bug. */
+  /** The rule that makes this expected under this configuration. `null` if there is none, which indicates a bug. */
   readonly rule: string | null;
-  /** Both as codes with values. */
+  /** `what` in localisable form. `rulePhrase` is the same for `rule`. */
   readonly phrase?: Phrase;
   readonly rulePhrase?: Phrase;
 }
@@ -24,14 +26,14 @@ export interface LostWrite {
   readonly operation: string;
   readonly invokedMs: number;
   readonly acknowledgedMs: number;
-  /** `id:offset` where it was executed; null when no node ever did. */
+  /** The replication position at which the write was executed, as `id:offset`. `null` if no node executed it. */
   readonly position: string | null;
-  /** Replicas that WAIT reported to have it; null where none was sent, or none answered. */
+  /** Number of replicas that WAIT reported to have the write. `null` if no WAIT was sent or it got no reply. */
   readonly acknowledgedBy: number | null;
   readonly permitted: boolean;
-  /** One line: the class of the loss. */
+  /** A one-line classification of the loss. */
   readonly cause: string;
-  /** The same as a code with values, for other languages. */
+  /** `cause` in localisable form. */
   readonly phrase?: Phrase;
   readonly chain: readonly CauseStep[];
 }
@@ -44,74 +46,76 @@ export interface LedgerReport {
   readonly permitted: number;
   readonly bugs: number;
   readonly unknown: number;
-  /** Not acknowledged: failed or without an answer; and how many of them took effect all the same. */
+  /** Number of writes that failed or got no reply. `unacknowledgedEffective` counts those that took effect anyway. */
   readonly unacknowledged: number;
   readonly unacknowledgedEffective: number;
   /**
-   * Acknowledged writes that WAIT also reported to be on as many replicas as it was asked for; and the lost among them.
+   * Acknowledged writes that WAIT also confirmed on the requested number of replicas, and how many of them were lost.
    */
   readonly waited: { readonly acknowledged: number; readonly lost: number };
   readonly lostWrites: readonly LostWrite[];
 }
 
-/** A call of a client that shows what is wrong, alone or with others. */
+/** A client call that demonstrates a violation, alone or together with other calls. */
 export interface EvidenceCall {
   readonly client: string;
-  /** Which of the client's connections it went over; 0: not known. */
+  /** The number of the client connection used, or 0 if unknown. */
   readonly process: number;
-  /** What was asked: `write shared:0 C1:7`. */
+  /** The request, such as `write shared:0 C1:7`. */
   readonly call: string;
   readonly invokedMs: number;
-  /** Null: it never had an answer. */
+  /** When the call completed, or `null` if it never got a reply. */
   readonly completedMs: number | null;
-  /** What came back; null: nothing that says anything. */
+  /** The result, or `null` if there is no meaningful result. */
   readonly result: string | null;
 }
 
 export interface VerdictReport {
   readonly name: string;
   readonly verdict: Verdict;
-  /** Null where the scenario does not name the check. */
+  /** The expected verdict, or `null` if the scenario does not list the invariant. */
   readonly expected: Verdict | null;
   readonly detail: string;
-  /** The same as a code with values; nothing where a check of the user's own says it. */
+  /** `detail` in localisable form. Absent for custom invariants. */
   readonly phrase?: Phrase;
-  /** The check was violated, and that is forgiven: why it could not be otherwise. */
+  /** If the invariant was violated by expected unavailability: the reason why it was unavoidable. */
   readonly excuse?: string;
-  /** The same as a code with values. */
+  /** `excuse` in localisable form. */
   readonly excusePhrase?: Phrase;
-  /** How much it had to compare; without it the check does not count. */
+  /** Number of comparisons made. Absent if the invariant does not count them. */
   readonly comparisons?: number;
-  /** Event of the first violation. */
+  /** The event of the first violation. */
   readonly event?: number;
-  /** Of a consistency check that was violated: calls that cannot all be right, by invocation. */
+  /** For a violated consistency invariant: calls that cannot all be correct, sorted by invocation time. */
   readonly evidence?: readonly EvidenceCall[];
-  /** A statement of the user's own that need not hold in every run, but in one of a campaign. */
+  /**
+   * Set for a custom `sometimes` assertion, which must hold in at least one run of a campaign rather than in every run.
+   */
   readonly isSometimes?: true;
 }
 
-/** A figure of the run that the scenario bounds: `figures.ts` has them all. */
+/** A run metric for which the scenario sets bounds. */
 export interface BoundReport {
   readonly name: string;
-  /** The figure in English. */
+  /** The English name of the metric. */
   readonly what: string;
   readonly value: number;
-  /** What it may be, both ends included; null: no limit on that side. */
+  /** The lower bound. `min` and `max` are inclusive, and `null` means no limit on that side. */
   readonly min: number | null;
   readonly max: number | null;
 }
 
-/** What became of one plan entry. */
+/** The outcome of one plan step. */
 export interface StrikeReport {
   readonly entry: PlanEntry;
-  /** Virtual time of the strike; null: it never came (not exercised). */
+  /** The simulated time at which the step ran, or `null` if it never ran (not exercised). */
   readonly atMs: number | null;
   /** What the target resolved to. */
   readonly resolved: string | null;
   readonly outcome: string;
-  /** The same as a code with values; nothing where a server's answer is the outcome. */
+  /** `outcome` in localisable form. Absent if the outcome is a server reply. */
   readonly phrase?: Phrase;
-  /** It was answered with an error, or not at all: nothing came of it. */
+  /** Set if the step got an error or no reply, and so had no effect. */
   readonly refused?: true;
 }
 
@@ -125,7 +129,7 @@ export interface NodeReport {
   readonly digest: string | null;
 }
 
-/** A sentinel at the end of the run. */
+/** The state of a sentinel at the end of the run. */
 export interface SentinelReport {
   readonly name: string;
   readonly state: 'running' | 'paused' | 'dead';
@@ -138,169 +142,188 @@ export interface SentinelReport {
   }[];
 }
 
-/** One attempt of a sentinel at a failover. It has a `sentinel`, one of a cluster has not. */
+/** One failover attempt by a sentinel. The `sentinel` field distinguishes it from a `ClusterFailoverReport`. */
 export interface FailoverReport {
   /** The primary's name. */
   readonly name: string;
   readonly sentinel: string;
   readonly atMs: number;
-  /** Record of the trace at which it began. */
+  /** The trace record at which the failover began. */
   readonly event: number;
-  /** The epoch that it was elected in, or that was forced; null: it was not. */
+  /** The epoch in which the sentinel was elected or the failover was forced. `null` if neither happened. */
   readonly epoch: number | null;
-  /** `host:port` of the replica that was chosen; null: none was. */
+  /** `host:port` of the replica selected for promotion, or `null` if none was. */
   readonly chosen: string | null;
-  /** When this sentinel told clients of the new primary; null: it never came so far. */
+  /** When this sentinel announced the new primary to clients, or `null` if it never did. */
   readonly switchedMs: number | null;
-  /** How it ended: `switched`, the event of its abort, `overtaken` by another's, `unfinished`. */
+  /**
+   * How the attempt ended: `switched`, the name of the event that aborted it, `overtaken` by another sentinel's
+   * failover, or `unfinished`.
+   */
   readonly outcome: string;
-  /** Why it began: a line for each link of the chain, and the same as codes with values. */
+  /** Why the failover began, with one line per link of the causal chain. `becausePhrases` is the localisable form. */
   readonly because: readonly string[];
   readonly becausePhrases?: readonly Phrase[];
 }
 
-/** One attempt of a cluster's replica to take its primary's place. Times in virtual ms. */
+/** One attempt by a cluster replica to replace its primary. Times are in simulated ms. */
 export interface ClusterFailoverReport {
-  /** The process of the primary. */
+  /** The process name of the primary. */
   readonly name: string;
   readonly replica: string;
   readonly atMs: number;
-  /** Record of the trace at which it began. */
+  /** The trace record at which the failover began. */
   readonly event: number;
   readonly epoch: number;
-  /** CLUSTER FAILOVER. */
+  /** Whether this was a manual failover (CLUSTER FAILOVER). */
   readonly isByHand: boolean;
-  /** Votes that it got, of so many primaries with slots; null: it was not elected, or took over without asking. */
+  /**
+   * The votes received, the votes needed and the number of primaries with slots. `null` if the replica was not elected
+   * or took over without an election.
+   */
   readonly votes: { readonly given: number; readonly needed: number; readonly primaries: number } | null;
-  /** The slots that it took over, first and last of each range. */
+  /** The slots taken over, as the first and last slot of each range. */
   readonly slots: readonly (readonly [number, number])[];
-  /** When a node first held the primary to be silent (PFAIL), and to have failed; null: nobody did. */
+  /** When a node first marked the primary PFAIL, or `null` if none did. `failedMs` is the same for FAIL. */
   readonly silentMs: number | null;
   readonly failedMs: number | null;
-  /** When the replica served the slots; null: it never came so far. And that without the time until the first PFAIL. */
+  /**
+   * When the replica began to serve the slots, or `null` if it never did. `gapMs` is the time from the first PFAIL
+   * until then.
+   */
   readonly switchedMs: number | null;
   readonly gapMs: number | null;
   /**
-   * Only where the replica won with the votes and the epoch of its last election, as Redis does within two node
-   * timeouts of that.
+   * Set if the replica won with the votes and epoch of its previous election, as happens in Redis within two node
+   * timeouts of that election.
    */
   readonly reusesVotes?: true;
-  /** Only with `reusesVotes`: when it gave the slots back because its epoch was outdated; null: it did not. */
+  /**
+   * Present only with `reusesVotes`: when the replica gave up the slots because its epoch was outdated, or `null` if it
+   * did not.
+   */
   readonly steppedDownMs?: number | null;
-  /** How it ended: `serves`, `not elected`, `overtaken` by another replica, `its node ended`, `unfinished`. */
+  /**
+   * How the attempt ended: `serves`, `not elected`, `overtaken` by another replica, `its node ended`, or `unfinished`.
+   */
   readonly outcome: string;
-  /** Why it began: a line for each link of the chain, and the same as codes with values. */
+  /** Why the failover began, with one line per link of the causal chain. `becausePhrases` is the localisable form. */
   readonly because: readonly string[];
   readonly becausePhrases?: readonly Phrase[];
 }
 
-/** What one of the scenario's clients went through. */
+/** The downtime and errors of one of the scenario's clients. */
 export interface ClientReport {
   readonly name: string;
-  /** For how long it had no answer, all in all. */
+  /** Total time for which the client got no reply, in ms. */
   readonly outageMs: number;
-  /** How many of its operations ended with each error. */
+  /** Number of failed operations, keyed by error. */
   readonly errors: Readonly<Record<string, number>>;
 }
 
 export interface ZoneOutage {
   readonly zone: string;
-  /** For how long writes, and reads, were refused or unanswered. */
+  /** How long writes were rejected or got no reply. `readMs` is the same for reads. */
   readonly writeMs: number;
   readonly readMs: number;
-  /** For how much longer writes were acknowledged and later discarded; missing if none were. */
+  /** Additional time during which writes were acknowledged and later discarded. Absent if there was none. */
   readonly discardedMs?: number;
 }
 
 /**
- * How old what readers saw was. A read is stale when, before it was asked, a newer write of its register had been
- * acknowledged; its staleness is the time since the first such acknowledgement.
+ * How stale the values seen by readers were. A read is stale if a newer write to its register was acknowledged before
+ * the read was sent. Its staleness is the time since the first such acknowledgement.
  */
 export interface StalenessReport {
-  /** Reads that were answered with a value of the workload, or with none. */
+  /** Number of reads that returned a value written by the workload, or no value. */
   readonly reads: number;
   readonly stale: number;
   readonly maxMs: number;
-  /** Of the stale reads. */
+  /** Median staleness of the stale reads. */
   readonly medianMs: number;
 }
 
-/** What primaries answered to PSYNC over the whole run, the first synchronisations included. */
+/** How primaries replied to PSYNC over the whole run, including the initial syncs. */
 export interface SyncsReport {
   readonly full: number;
   readonly partialOk: number;
   readonly partialRefused: number;
 }
 
-/** What an application did with Redis, as its connections show it. */
+/** An application's Redis traffic, as observed on its connections. */
 export interface AppTrafficReport {
   readonly commands: number;
   readonly answered: number;
-  /** Errors that the servers answered, and how often each. */
+  /** Number of error replies from the servers, keyed by error. */
   readonly errors: Readonly<Record<string, number>>;
-  /** Without an answer when their connection ended: they may have been executed. */
+  /** Number of commands that had no reply when their connection closed. They may have been executed. */
   readonly unanswered: number;
   /**
-   * Of these, sent once more, word for word, on a later connection. Commands that the application repeats anyhow are
-   * not counted.
+   * Number of unanswered commands that were retried verbatim on a later connection. Commands that the application
+   * repeats anyway are not counted.
    */
   readonly sentAgain: number;
-  /** How long no command was answered that should have been, all in all. */
+  /** Total time during which replies were due but no command got one. */
   readonly outageMs: number;
 }
 
-/** What the code of an application asked of its client library, and what it got. */
+/** The calls that an application made to its client library, and their results. */
 export interface AppCallsReport {
   readonly asked: number;
-  /** Errors that its code got, and how often each. */
+  /** Number of errors returned to the application's code, keyed by error. */
   readonly errors: Readonly<Record<string, number>>;
-  /** Neither an answer nor an error came, for ten seconds at least until the end of the run. */
+  /**
+   * Number of calls that had been pending for at least ten seconds, with neither a reply nor an error, when the run
+   * ended.
+   */
   readonly neverSettled: number;
   readonly longestMs: number;
 }
 
-/** Elements of lists, and jobs of BullMQ. */
+/** An application's jobs: list elements and BullMQ jobs. */
 export interface AppJobsReport {
-  /** That it put on a queue, acknowledged. */
+  /** Number of jobs that the application enqueued and that were acknowledged. */
   readonly added: number;
-  /** That it got from one, and how many of these somebody had got before in the same attempt. */
+  /**
+   * Number of jobs that the application dequeued. `runTwice` counts those that had already been delivered for the same
+   * attempt.
+   */
   readonly run: number;
   readonly runTwice: number;
   /**
-   * Of those that it added: gone before anybody got them; and taken from a list for it by a command whose answer it
-   * never heard.
+   * Number of lost jobs: those that the application enqueued and that disappeared before delivery, plus those that it
+   * dequeued from a list with a command whose reply never arrived.
    */
   readonly lost: number;
 }
 
-/** One instance of an application, as the run saw it. */
+/** The results for one application instance. */
 export interface AppReport extends AppTrafficReport {
   readonly name: string;
-  /** How often its process was started. */
+  /** Number of times the process was started. */
   readonly starts: number;
-  /**
-   * Commands that wrote something, whatever it was: how many were acknowledged, and how many of these are gone in the
-   * end.
-   */
+  /** Number of acknowledged write commands of any kind, and how many of them were lost by the end of the run. */
   readonly writes?: { readonly acknowledged: number; readonly lost: number };
-  /** Of those that were sent again: both were executed, and both are in the data. */
+  /**
+   * Number of retried commands for which both the original and the retry were executed and are reflected in the data.
+   */
   readonly executedTwice?: number;
-  /** Only where it uses a client library that is known: ioredis or node-redis. */
+  /** Present only if the application uses a recognised client library: ioredis or node-redis. */
   readonly calls?: AppCallsReport;
-  /** Only where it had to do with jobs. */
+  /** Present only if the application enqueued or dequeued jobs. */
   readonly jobs?: AppJobsReport;
   /**
-   * It was played from its tape, and from then on the world was another than when that was recorded, so it did nothing
-   * any more. Virtual ms.
+   * For an application replayed from a recording: the time, in simulated ms, at which the run diverged from the
+   * recording. The application was inactive from then on.
    */
   readonly silentFromMs?: number;
   readonly output: readonly AppLine[];
-  /** Further lines of output. */
+  /** Number of further output lines that were omitted. */
   readonly linesLeftOut: number;
 }
 
 export interface AppLine {
-  /** Virtual ms. */
+  /** The time, in simulated ms. */
   readonly atMs: number;
   readonly text: string;
 }
@@ -308,9 +331,12 @@ export interface AppLine {
 export interface RunReport {
   readonly scenario: string;
   readonly seed: number;
-  /** The run matches the scenario's expectations. A scenario may expect data loss: `outcome` has what happened. */
+  /**
+   * Whether the run met the scenario's expectations. A scenario may expect data loss, so see `outcome` for what
+   * happened.
+   */
   readonly ok: boolean;
-  /** Missing in reports of real processes and of earlier versions. */
+  /** The data loss and downtime of the run. Absent in reports from real Redis and from earlier versions. */
   readonly outcome?: RunOutcome;
   readonly traceHash: string;
   readonly virtualMs: number;
@@ -319,46 +345,46 @@ export interface RunReport {
   readonly eventsByKind: Readonly<Record<string, number>>;
   readonly plan: readonly PlanEntry[];
   readonly strikes: readonly StrikeReport[];
-  /** How often each kind of entry struck somebody, by its name; kinds that never did are left out. */
+  /** How often each kind of step hit a target, keyed by kind. Kinds that never did are omitted. */
   readonly fired: Readonly<Record<string, number>>;
-  /** How often each state worth reaching was reached, by its name in `engine/core/marks.ts`; others are left out. */
+  /** How often each coverage point was reached, keyed by name. Those never reached are omitted. */
   readonly marks: Readonly<Record<string, number>>;
   readonly replay: string;
   readonly ledger: LedgerReport;
   readonly staleness: StalenessReport;
   readonly syncs: SyncsReport;
   /**
-   * For how long writes were refused or unanswered in the least affected zone. It is not the downtime: see `outcome`.
+   * How long writes were rejected or got no reply in the least affected zone. This is not the downtime: see `outcome`.
    */
   readonly unavailableMs: number;
   readonly zones: readonly ZoneOutage[];
-  /** One for each client of the scenario. */
+  /** One report per client in the scenario. */
   readonly clients?: readonly ClientReport[];
   readonly nodes: readonly NodeReport[];
   /** The states of the data nodes over time. */
   readonly nodeHistories?: readonly NodeHistory[];
-  /** The names of servers by `address:port`. An address that several have used is left out. */
+  /** Server names, keyed by `address:port`. Addresses used by more than one server are omitted. */
   readonly addresses?: Readonly<Record<string, string>>;
-  /** Only of worlds with sentinels or a cluster: every failover that was begun, in the order of their beginnings. */
+  /** Every failover attempt, sorted by start time. Present only for Sentinel and cluster deployments. */
   readonly failovers?: readonly (FailoverReport | ClusterFailoverReport)[];
-  /** Only of worlds with sentinels. */
+  /** Present only for Sentinel deployments. */
   readonly sentinels?: readonly SentinelReport[];
-  /** Only where applications took part: one for each instance. */
+  /** One report per application instance. Present only if applications ran. */
   readonly apps?: readonly AppReport[];
   readonly verdicts: readonly VerdictReport[];
-  /** Only where the scenario bounds figures. */
+  /** Present only if the scenario sets bounds on metrics. */
   readonly bounds?: readonly BoundReport[];
-  /** Why it is not ok, one line each. */
+  /** The reasons why the result is not `ok`, one line each. */
   readonly failures: readonly string[];
-  /** The same, each as a code with values where it has one. */
+  /** `failures` in localisable form, where one exists. */
   readonly failurePhrases?: readonly Wording[];
   readonly warnings: readonly string[];
 }
 
-/** The failovers that sentinels began. */
+/** Returns the Sentinel failovers in a report. */
 export const sentinelFailovers = ({ failovers = [] }: Pick<RunReport, 'failovers'>): readonly FailoverReport[] =>
   failovers.filter((failover) => 'sentinel' in failover);
 
-/** Those of clusters. */
+/** Returns the cluster failovers in a report. */
 export const clusterFailovers = ({ failovers = [] }: Pick<RunReport, 'failovers'>): readonly ClusterFailoverReport[] =>
   failovers.filter((failover): failover is ClusterFailoverReport => !('sentinel' in failover));

@@ -6,16 +6,19 @@ import type { AppTape } from './app/tape.ts';
 import type { FigureName } from './outcome/figures.ts';
 import type { Topology } from './topology/topology.ts';
 
-/** Matches notes of processes: every field that is given must be equal. `node` is a process's name. */
+/** Matches instrumentation events. Every given field must be equal. `node` is a process name. */
 export interface EventPattern {
-  /** `note.role`, `note.sync`, …: see `sim/fault/eventPatterns.ts`. */
+  /** The kind of event, such as `note.role` or `note.sync`. */
   readonly kind: string;
   readonly node?: string;
-  /** Fields of the note, compared as text. */
+  /** Fields of the event, compared as strings. */
   readonly fields?: Readonly<Record<string, string>>;
 }
 
-/** A time of the run, or the n-th record that matches a pattern, and a delay after it. Times in virtual ms. */
+/**
+ * When a step runs: at a fixed time, or after a delay from the nth record that matches a pattern. Times are in
+ * simulated ms.
+ */
 export type PlanTime =
   | { readonly atMs: number }
   /** The exact form that forks write: whole microseconds. */
@@ -23,8 +26,8 @@ export type PlanTime =
   | { readonly after: EventPattern; readonly nth?: number; readonly delayMs?: number };
 
 /**
- * In the words of a command: the node ID that the process has in its cluster when the command is sent. A name or a
- * role.
+ * A command argument that is replaced with a process's cluster node ID when the command is sent. The process is given
+ * by name or role.
  */
 export interface NodeIdOf {
   readonly idOf: string;
@@ -40,34 +43,34 @@ export type PlanValue =
   | readonly (readonly string[])[]
   | readonly CommandWord[];
 
-/** One fault or action. `target` is a name or a role, resolved at the instant of the strike. */
+/** A plan step: one fault or action. `target` is a name or a role, resolved when the step runs. */
 export interface PlanEntry {
   readonly when: PlanTime;
   readonly do: string;
   readonly target?: string;
   /**
-   * How long a fault lasts, virtual ms; without it, until it is ended by another entry or by settling. Not of what
-   * cannot end, as a `kill`.
+   * How long the fault lasts, in simulated ms. Default: until another step or the recovery phase ends it. Not accepted
+   * by steps that have no duration. On a `kill`, the process stays down for this long and then restarts.
    */
   readonly forMs?: number;
-  /** Parameters of the kind, by name. */
+  /** Parameters of the fault or action, keyed by name. */
   readonly with?: Readonly<Record<string, PlanValue>>;
   /**
-   * It may well find nobody, be refused, or never be due: a plan that was drawn cannot know. Otherwise such an entry
-   * makes the run fail.
+   * Allow the step to match no target, be refused or never run, which a generated plan cannot rule out. Without this
+   * flag, such a step fails the run.
    */
   readonly mayMiss?: true;
 }
 
 /**
- * A plan that each seed draws anew: which kinds of faults there are, how often, how long, how they pair. See
- * `sim/fault/expandPlan.ts` for the bounds; the expanded plan is what is reported, saved and shrunk.
+ * Generates a different plan for each seed, varying the kinds, number, duration and pairing of faults. See
+ * `CHAOS_BOUNDS` for the limits. The expanded plan is what is reported, saved and shrunk.
  */
 export interface PlanGenerator {
   readonly generate: 'chaos';
-  /** Kinds to draw from; without it all that this topology can show. */
+  /** The fault kinds to choose from. Default: all that the topology supports. */
   readonly kinds?: readonly string[];
-  /** At most so many entries; without it a bound of the generator's own. */
+  /** Maximum number of steps. Default: `CHAOS_BOUNDS.entriesMaxDefault`. */
   readonly entriesMax?: number;
 }
 
@@ -76,13 +79,20 @@ export type Plan = readonly PlanEntry[] | PlanGenerator;
 /**
  * What a client does.
  *
- * The write ledger follows what these write: `setAdd`: SADD of unique members; `register`: SET of unique values to a
- * few keys of its own. `reader`: GET of the registers that other clients write, and no writes.
+ * The write ledger tracks the writes of these kinds:
  *
- * These share their keys with all clients of their kind, and are judged by the consistency checks: `sharedRegister`:
- * GET, SET, and compare-and-set by WATCH; `queue`: RPUSH of unique elements, or taking them; `counter`: INCRBY and GET;
- * `lock`: SET NX PX, work for a while, and release by WATCH; `multiKey`: MSET or MULTI over several keys of one slot,
- * and MGET.
+ * - `setAdd`: SADD of unique members.
+ * - `register`: SET of unique values on a few keys private to the client.
+ *
+ * A `reader` does not write. It sends GET for the registers that other clients write.
+ *
+ * These kinds share their keys with all clients of the same kind, and are verified by the consistency invariants:
+ *
+ * - `sharedRegister`: GET, SET, and compare-and-set with WATCH.
+ * - `queue`: RPUSH of unique elements, or consuming them.
+ * - `counter`: INCRBY and GET.
+ * - `lock`: acquire with SET NX PX, hold for a while, and release with WATCH.
+ * - `multiKey`: MSET or MULTI on several keys in one slot, and MGET.
  */
 export type WorkloadKind =
   | 'setAdd'
@@ -94,62 +104,66 @@ export type WorkloadKind =
   | 'lock'
   | 'multiKey';
 
-/** The kinds whose writes the ledger follows. */
+/** The workload kinds whose writes the write ledger tracks. */
 export type WriteKind = 'setAdd' | 'register';
 
-/** Which side of its queues a client is on. */
+/** Whether a queue client is a producer or a consumer. */
 export interface QueueSpec {
   readonly side: 'producer' | 'consumer';
   /**
-   * How a consumer takes elements: `LPOP`, which is the default; `BLPOP`, one at a time; or `LMOVE` to a list of its
-   * own, from which it removes them by LREM: what it never heard of it finds there and delivers again.
+   * How a consumer takes elements:
+   *
+   * - `LPOP`: the default.
+   * - `BLPOP`: one element at a time.
+   * - `LMOVE`: moves elements to the consumer's own list and later removes them with LREM. Elements whose reply was
+   *   lost are found on that list and redelivered.
    */
   readonly takesBy?: 'LPOP' | 'BLPOP' | 'LMOVE';
 }
 
 export interface LockSpec {
-  /** PX of the lock's key. */
+  /** The expiry (PX) of the lock key, in ms. */
   readonly leaseMs: number;
-  /** How long it works before it releases the lock. */
+  /** How long the client holds the lock before releasing it, in ms. */
   readonly holdMs: number;
 }
 
-/** `WAIT replicas timeoutMs`, sent right behind each write on the same connection. */
+/** `WAIT replicas timeoutMs`, sent immediately after each write on the same connection. */
 export interface WaitSpec {
-  /** How many replicas must have the write. */
+  /** Number of replicas that must acknowledge the write. */
   readonly replicas: number;
-  /** How long the server may wait for them; 0: for ever. */
+  /** How long the server waits for the replicas, in ms. 0 waits indefinitely. */
   readonly timeoutMs: number;
 }
 
-/** Whom a client asks for the address of its primary. */
+/** The sentinels that a client asks for the address of its primary. */
 export interface SentinelService {
-  /** The name under which the sentinels watch the primary. */
+  /** The name under which the sentinels monitor the primary. */
   readonly name: string;
-  /** `host:port` of each, in the order in which they are asked first. */
+  /** The `host:port` of each, in the order in which they are initially tried. */
   readonly sentinels: readonly string[];
-  /** What the sentinels want to hear before they answer. */
+  /** The password of the sentinels. */
   readonly password?: string;
 }
 
-/** The nodes of a cluster that a client is told of; the others it learns from them. */
+/** The cluster nodes that a client is configured with. It discovers the others from them. */
 export interface ClusterService {
-  /** `host:port` of each, in the order in which they are asked first. */
+  /** The `host:port` of each, in the order in which they are initially tried. */
   readonly nodes: readonly string[];
 }
 
 export interface FollowedService extends SentinelService {
-  /** Listens to one sentinel, and leaves a primary as soon as it is told of another. */
+  /** Subscribe to one sentinel, and disconnect from the primary as soon as a new one is announced. */
   readonly listens: boolean;
 }
 
 /**
- * Where a client connects: exactly one of the four.
+ * How a client finds its server. Specify exactly one of:
  *
- * - `server`: host name and port that its configuration gives; looked up again at each connect.
- * - `sentinel`: asks the sentinels before each connect, and makes sure that the server is a primary.
- * - `sentinelOnce`: does it wrong: asks the sentinels at its start, and keeps the address for ever.
- * - `cluster`: asks any node which node has which slots, and follows redirections.
+ * - `server`: a fixed host name and port, resolved again on each connection attempt.
+ * - `sentinel`: asks the sentinels before each connection attempt, and verifies that the server is a primary.
+ * - `sentinelOnce`: models a faulty client that asks the sentinels only at startup and never updates the address.
+ * - `cluster`: fetches the slot map from any node and follows redirections.
  */
 export type ServerChoice =
   | { readonly server: string; readonly sentinel?: never; readonly sentinelOnce?: never; readonly cluster?: never }
@@ -172,64 +186,68 @@ export type ServerChoice =
       readonly cluster: ClusterService;
     };
 
-/** Where a client connects, and what it says there first. */
+/** How a client finds its server and authenticates. */
 export type Locator = ServerChoice & {
-  /** AUTH of the data nodes; that of the sentinels stands with them. */
+  /** The AUTH password of the data nodes. The sentinels' password is set in the sentinel options. */
   readonly password?: string;
 };
 
-/** Client libraries whose habits are known. */
+/** The client libraries whose default behaviour can be emulated. */
 export const CLIENT_LIBRARIES = ['ioredis', 'node-redis'] as const;
 
 export type ClientLibrary = (typeof CLIENT_LIBRARIES)[number];
 
-/** From this time of the run on, or little by little in the `overMs` behind it, a client asks at another rate. */
+/** A change in a client's request rate at a given time, either immediate or ramped over `overMs`. */
 export interface RateChange {
   readonly atMs: number;
   readonly operationsPerSecond: number;
   readonly overMs?: number;
 }
 
-/** What a client does, wherever it connects. */
+/** What a client does, independent of how it connects. */
 export interface ClientWork {
   readonly name: string;
   readonly zone: string;
   readonly kind: WorkloadKind;
-  /** Of an open loop, which is the default: answers are not waited for. Of a closed one: the most that there can be. */
+  /**
+   * The request rate. An open loop (the default) sends at this rate without waiting for replies. For a closed loop, it
+   * is the maximum rate.
+   */
   readonly operationsPerSecond: number;
   readonly loop?: 'open' | 'closed';
-  /** In a closed loop: from an answer to the next operation; without it as `operationsPerSecond` says. */
+  /**
+   * In a closed loop, the delay between a reply and the next operation. Default: derived from `operationsPerSecond`.
+   */
   readonly thinkMs?: number;
-  /** Gives an operation up, and the connection with it, after this long; 0: never. */
+  /** Operation timeout in ms. On a timeout, the client also drops the connection. 0 disables the timeout. */
   readonly timeoutMs: number;
-  /** It works during this part of the run alone; without them from the beginning, and to the end. */
+  /** The client is active only between `fromMs` and `untilMs`. Default: the whole run. */
   readonly fromMs?: number;
   readonly untilMs?: number;
-  /** Of a client that sets registers: each expires after this long (PX). */
+  /** For a client that writes registers, the expiry (PX) of each key. */
   readonly ttlMs?: number;
   /**
-   * Has the habits of that library's defaults: it waits for answers and for a connection as long as it takes, and sends
-   * again what had no answer when a connection ended. Without it a client gives an operation up after `timeoutMs`, and
-   * sends nothing twice.
+   * Emulate this library's defaults: wait indefinitely for replies and connections, and retry unanswered commands after
+   * a disconnect. Without this option, the client abandons an operation after `timeoutMs` and never retries.
    */
   readonly like?: ClientLibrary;
-  /** Asks after each write how many replicas have it. A write is acknowledged by its own answer all the same. */
+  /** Send WAIT after each write. The write still counts as acknowledged when its own reply arrives. */
   readonly wait?: WaitSpec;
-  /** Values are padded to this many bytes; without it they are as short as they can be. */
+  /** Pad values to this many bytes. Default: no padding. */
   readonly valueBytes?: number;
-  /** How many keys it uses in turn; without it one, or four registers. Of `multiKey`: how many groups of keys. */
+  /** Number of keys to use in rotation, or of key groups for `multiKey`. Default: 1, or 4 for registers. */
   readonly keys?: number;
-  /** Of a client of queues; without it a producer. */
+  /** Options for a queue client. Default: a producer. */
   readonly queue?: QueueSpec;
-  /** Of a client of locks; without it a lease of 5 s, of which it uses 2. */
+  /** Options for a lock client. Default: a 5 s lease, held for 2 s. */
   readonly lock?: LockSpec;
-  /** All its keys carry this hash tag, so they are in one slot of a cluster. */
+  /** A hash tag added to all the client's keys, so that they map to one cluster slot. */
   readonly hashTag?: string;
-  /** For a reader: it asks these servers in turn, instead of `server`. A replica is reached by its own name. */
+  /** For a reader, servers to query in rotation instead of `server`. Address a replica by its own name. */
   readonly servers?: readonly string[];
-  /** For a reader with `sentinel`: whom it reads from; by default the primary. Of several replicas in turn. */
+  /** For a reader with `sentinel`, where to read from. Multiple replicas are used in rotation. Default: `primary`. */
   readonly readsFrom?: 'primary' | 'replicas';
-  /** Bursts, ramps, quiet hours: the changes of `operationsPerSecond`, in the order of their times. */
+  /** Changes to `operationsPerSecond` in chronological order, for bursts, ramps and quiet periods. */
   readonly rates?: readonly RateChange[];
 }
 
@@ -239,17 +257,17 @@ export type ProbeSpec = Locator & {
   readonly name: string;
   readonly zone: string;
   /**
-   * What it writes and reads: in a cluster it stands for the range of slots that it falls into. By default a name of
-   * its own.
+   * The key that the availability probe writes and reads. In a cluster, it represents the slot range that contains it.
+   * Default: a key private to the probe.
    */
   readonly key?: string;
 };
 
 export interface WorkloadSpec {
   readonly clients: readonly ClientSpec[];
-  /** One probe per zone and range of slots: writes and reads every 100 ms with a timeout of 1 s. */
+  /** Availability probes, one per zone and slot range. Each writes and reads every 100 ms with a timeout of 1 s. */
   readonly probes: readonly ProbeSpec[];
-  /** Applications that took part when a run was saved, as tapes of what they did. */
+  /** Recordings of the applications that were part of a saved run. */
   readonly apps?: readonly AppTape[];
 }
 
@@ -260,77 +278,85 @@ export interface Bounds {
   readonly max?: number;
 }
 
-/** `any`: the check is not judged. */
+/** The expected verdict of an invariant. `any` accepts every verdict. */
 export type ExpectedVerdict = Verdict | 'any';
 
-/** What a client went through. */
+/** Expected downtime and errors of a client. */
 export interface ClientExpectation {
-  /** For how long it had no answer, all in all. */
+  /** Total time for which the client got no reply, in ms. */
   readonly outageMs?: Bounds;
-  /** How many of its operations ended with each error: `READONLY`, `NOREPLICAS`, …, `timeout`, `disconnected`. */
+  /**
+   * Bounds on the number of failed operations, keyed by error: `READONLY`, `NOREPLICAS`, …, `timeout`, `disconnected`.
+   */
   readonly errors?: Readonly<Record<string, Bounds>>;
 }
 
-/** Lines of logs with a text in them. */
+/** An expectation about log lines that contain a given text. */
 export interface LogExpectation {
   readonly text: string;
-  /** Of this process; without it of any. */
+  /** Match only lines logged by this process. Default: any process. */
   readonly node?: string;
-  /** How many; without it at least one. */
+  /** Bounds on the number of matching lines. Default: at least one. */
   readonly times?: Bounds;
 }
 
 /**
- * What must come out for `ok`. Safety invariants not named here must not be violated, clients must have been served
- * before the first fault (`clients-served`), somebody must serve at the end (`service-restored`), and no action of the
- * plan may be refused (`refused`): a scenario that wants to show the opposite says so. Each figure of a run
- * (`figures.ts`) can be bounded.
+ * The conditions for a run to be `ok`. Any run metric can be given bounds. Unless the scenario overrides them, these
+ * conditions also apply:
+ *
+ * - No safety invariant is violated.
+ * - Clients are served before the first fault (`clients-served`).
+ * - Service is available at the end (`service-restored`).
+ * - No plan action is refused (`refused`).
  */
 export interface Expectations extends Readonly<Partial<Record<FigureName, Bounds>>> {
   readonly verdicts: Readonly<Record<string, ExpectedVerdict>>;
-  /** Who takes writes at the end: a process, or in a cluster all of them. */
+  /** The process that accepts writes at the end, or all such processes in a cluster. */
   readonly primary?: string | readonly string[];
-  /** By process: whose replica it is at the end. */
+  /** The primary that each process must replicate from at the end, keyed by process name. */
   readonly follows?: Readonly<Record<string, string>>;
-  /** By client. */
+  /** Expectations for individual clients, keyed by name. */
   readonly clients?: Readonly<Record<string, ClientExpectation>>;
   readonly logs?: readonly LogExpectation[];
-  /** How far the medians of two worlds may be apart, where that is not the usual; see `faultline compare`. */
+  /** Overrides how far the medians of the simulation and real Redis may differ in `faultline compare`. */
   readonly tolerance?: Tolerance;
-  /** Events that must come in this order, whatever comes between. */
+  /** Events that must occur in this order. Other events may occur in between. */
   readonly order?: readonly EventPattern[];
 }
 
-/** Medians may differ by the share, or by the amount of the figure's unit. */
+/** How far two medians may differ: by a percentage, or by an absolute amount in the metric's unit. */
 export interface Tolerance {
   readonly percent?: number;
   readonly ms?: number;
-  /** Percentage points, of a figure that is a share itself. */
+  /** Tolerance in percentage points, for a metric that is itself a percentage. */
   readonly points?: number;
 }
 
 export interface Scenario {
-  /** `room/name`, as `faultline list` shows it. */
+  /** The scenario name, as `group/name`, shown by `faultline list`. */
   readonly name: string;
-  /** What it teaches, in one line. */
+  /** A one-line description of what the scenario demonstrates. */
   readonly teaches: string;
-  /** A deployment file to import, by name (`replication.compose.yaml`), or the topology itself. */
+  /** The topology, or the name of a deployment file to import, such as `replication.compose.yaml`. */
   readonly topology: Topology | { readonly file: string };
   readonly workload: WorkloadSpec;
   readonly plan: Plan;
   readonly durationMs: number;
   readonly settlingMs: number;
-  /** If some data cannot be read back at the end, the servers that are down are started, and get `settlingMs` again. */
+  /**
+   * If some data cannot be read back at the end, restart the servers that are down and allow another `settlingMs` for
+   * recovery.
+   */
   readonly restartsIfDown?: boolean;
   readonly expects: Expectations;
 }
 
-/** A scenario with its topology in hand: what a run takes and a saved run keeps. */
+/** A scenario whose topology has been loaded. This is the input of a run and what a saved run stores. */
 export interface ResolvedScenario extends Scenario {
   readonly topology: Topology;
 }
 
-/** A scenario whose plan is a list: what strikes, whatever the seed. */
+/** A scenario whose plan is an explicit list of steps, the same for every seed. */
 export interface ExpandedScenario extends ResolvedScenario {
   readonly plan: readonly PlanEntry[];
 }

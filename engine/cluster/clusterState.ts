@@ -21,15 +21,15 @@ import { NODE_TIMES, timesOf } from './nodeTimes.ts';
 import { SLOTS, SlotSet, slotsOf } from './slots.ts';
 import type { Standstill } from './standstill.ts';
 
-/** Named faults of the cluster itself, for proving that the checkers see them. */
+/** Bugs that can be injected into the cluster implementation, to verify that the invariants detect them. */
 export interface ClusterBugs {
-  /** Votes for whoever asks, as often as asked in one epoch. */
+  /** A node grants every vote request, even several in one epoch. */
   readonly clusterVotesTwice: boolean;
-  /** Takes slots over without a greater configuration epoch. */
+  /** A node takes over slots without a higher config epoch. */
   readonly staleSlotMap: boolean;
-  /** A replica stands for election however old its data are. */
+  /** A replica starts an election regardless of how stale its data is. */
   readonly validityIgnored: boolean;
-  /** A replica takes one vote for a majority. */
+  /** A replica treats a single vote as a majority. */
   readonly electsWithOneVote: boolean;
 }
 

@@ -30,7 +30,10 @@ export const crc16 = (text: Bytes, from = 0, to: number = text.length): number =
   return crc;
 };
 
-/** The slot of a key: of what stands between its first `{` and the next `}`, if anything does, else of the whole. */
+/**
+ * Returns the hash slot of a key. If the text between the first `{` and the next `}` is not empty, only that hash tag
+ * is hashed.
+ */
 export const keySlot = (key: Bytes): number => {
   const open = key.indexOf('{');
   if (open >= 0) {

@@ -1,25 +1,25 @@
 /** The user of a client, as far as commands need it. Users are implemented in `server/access/aclUser.ts`. */
 import type { Bytes } from '../core/bytes.ts';
 
-/** A key of a request, and the flags of COMMAND GETKEYSANDFLAGS for it. */
+/** A key in a request, with its flags as reported by COMMAND GETKEYSANDFLAGS. */
 export interface FlaggedKey {
   readonly key: Bytes;
   readonly flags: readonly string[];
 }
 
-/** A command whose permission is checked. */
+/** A command whose permissions are being checked. */
 export interface AskedCommand {
   readonly name: string;
   readonly argv: readonly Bytes[];
-  /** It is always allowed. */
+  /** Whether the command is always allowed. */
   readonly isFree: boolean;
   keys(): readonly FlaggedKey[];
 }
 
 export interface ActingUser {
   readonly name: Bytes;
-  /** Everything is allowed. */
+  /** Whether the user has no restrictions. */
   readonly isUnrestricted: boolean;
-  /** Whether the command may run with rights that include reading all keys. */
+  /** Returns whether the command may run with permissions that include reading all keys. */
   mayReadEveryKey(asked: AskedCommand): boolean;
 }

@@ -13,23 +13,29 @@ import type { ActingUser } from './actingUser.ts';
 import type { Blocking } from './command.ts';
 import { OutputMemory } from './outputMemory.ts';
 
-/** `primary`: our connection to the node that we follow. `replica`: a node that follows us. */
+/**
+ * The kind of client. `primary` is this node's connection to its primary. `replica` is a node that replicates from this
+ * one.
+ */
 export type ClientKind = 'normal' | 'replica' | 'primary';
 
-/** The commands between MULTI and EXEC. `aborted`: one of them was refused, so EXEC will fail. */
+/** The commands queued between MULTI and EXEC. `aborted` means that one of them was rejected, so EXEC will fail. */
 export interface Transaction {
   readonly queue: (readonly Bytes[])[];
   aborted: boolean;
-  /** At least one of them writes. */
+  /** Whether any queued command is a write. */
   writes: boolean;
-  /** Replicas may hear of one of them. */
+  /** Whether any queued command may be propagated to replicas. */
   mayReachReplicas: boolean;
-  /** All of them are allowed while data are loaded, or on a replica without a link that does not serve stale data. */
+  /**
+   * Whether all queued commands are allowed while loading. `allowedWhenStale` is the same for a disconnected replica
+   * that does not serve stale data.
+   */
   allowedWhileLoading: boolean;
   allowedWhenStale: boolean;
-  /** At least one of them is not allowed while data are loaded in the background. */
+  /** Whether any queued command is disallowed during asynchronous loading. */
   refusedInAsyncLoading: boolean;
-  /** At least one of them needs memory. */
+  /** Whether any queued command is rejected when the server is out of memory. */
   deniesOom: boolean;
 }
 
@@ -51,30 +57,30 @@ export type BlockedOn =
   /** Until the host has finished work for the command. */
   | { readonly kind: 'host' };
 
-/** A channel, a pattern of channels, or a shard channel. */
+/** A channel, a channel pattern or a shard channel. */
 export type SubscriptionKind = 'channel' | 'pattern' | 'shard';
 
-/** The names that a client is subscribed to, in the order of subscription. */
+/** A client's subscriptions, in subscription order. */
 export type Subscriptions = Readonly<Record<SubscriptionKind, Set<Bytes>>>;
 
 export interface WatchedKey {
   readonly database: number;
   readonly key: Bytes;
-  /** It has expired but is still there. Its deletion does not count as a change. */
+  /** Whether the key has expired but not yet been deleted. Its deletion does not count as a change. */
   expired: boolean;
 }
 
-/** The client's settings of CLIENT TRACKING. */
+/** The client's CLIENT TRACKING settings. */
 export interface TrackingState {
-  /** ID of the client that gets the messages instead; 0: this one. */
+  /** The ID of the client that receives the invalidation messages, or 0 for this client. */
   readonly redirect: number;
   readonly isBroadcast: boolean;
-  /** The client gets no messages about its own changes. */
+  /** Whether the client skips invalidation messages for its own changes. */
   readonly isNoLoop: boolean;
   readonly opts: 'in' | 'out' | null;
-  /** The last command was CLIENT CACHING. */
+  /** Whether the last command was CLIENT CACHING. */
   caching: boolean;
-  /** The client that should get the messages has disconnected. */
+  /** Whether the client that should receive the messages has disconnected. */
   isBroken: boolean;
   readonly prefixes: readonly Bytes[];
 }
@@ -85,7 +91,7 @@ export const NO_COMMAND = 'NULL';
 /** Largest single write; longer output is split. */
 const WRITE_BYTES_MAX = 65536;
 
-/** What the client is written with. */
+/** The library that a client uses. */
 export interface ClientLibrary {
   readonly name: Bytes;
   readonly version: Bytes;
@@ -103,60 +109,63 @@ export class Client {
   databaseId = 0;
   protocol: 2 | 3 = 2;
   name: Bytes = EMPTY;
-  /** CLIENT SETINFO; null: the server does not ask. */
+  /** Set by CLIENT SETINFO. `null` if the server does not support that command. */
   library: ClientLibrary | null = null;
   authenticated = true;
-  /** Set by the ACL. Null: the client may do everything. */
+  /** The client's ACL user. `null` means no restrictions. */
   user: ActingUser | null = null;
   lastCommand: string = NO_COMMAND;
   transaction: Transaction | null = null;
   watched: WatchedKey[] = [];
-  /** A watched key has changed, so EXEC answers null. */
+  /** Whether a watched key has changed, so that EXEC returns null. */
   dirty = false;
-  /** CLIENT REPLY: `off`, or `skip` for the next reply. */
+  /** The CLIENT REPLY mode: `off`, or `skip` to suppress the next reply. */
   replyMode: 'on' | 'off' | 'skip' | 'skipNext' = 'on';
-  /** No more input is processed, and the connection is closed after the output was sent. */
+  /** Whether the connection is closing. No more input is processed, and it closes once the output has been sent. */
   closing = false;
   closed = false;
   blocked: BlockedOn | null = null;
-  /** The present request exactly as `decoder` returned it; null between requests, and if the request was delayed. */
+  /** The current request exactly as `decoder` returned it. `null` between requests and for delayed requests. */
   request: readonly Bytes[] | null = null;
-  /** Set by `PubSub`; null: there was never a subscription. */
+  /** Set by `PubSub`. `null` if the client has never subscribed. */
   subscriptions: Subscriptions | null = null;
-  /** Whether there are subscriptions now. */
+  /** Whether the client currently has subscriptions. */
   isSubscriber = false;
-  /** Stream position after its last write, for WAIT. */
+  /** The replication offset after the client's last write, for WAIT. */
   writeOffset = 0;
-  /** Unix second since which its output has been above the soft limit; null: it is not. */
+  /** When the client's output exceeded the soft limit, in Unix seconds. `null` if it is within the limit. */
   overSoftLimitSinceSeconds: number | null = null;
-  /** The last command was ASKING, so the next one may use a slot that is being imported. */
+  /** Whether the last command was ASKING, so that the next one may use a slot that is being imported. */
   isAsking = false;
-  /** READONLY: it may read from a replica in a cluster. */
+  /** Set by READONLY: the client may read from a cluster replica. */
   isReadOnly = false;
-  /** MONITOR: it gets all commands. Set by `Monitors`. */
+  /** Whether the client is in MONITOR mode and receives all commands. Set by `Monitors`. */
   isMonitor = false;
   /**
-   * For the client that runs the commands of scripts: whether writes go to replicas (2), the file (1), or both (3).
-   * Null: another client.
+   * For the client that executes script commands, where writes are propagated: to the AOF (1), replicas (2) or both
+   * (3). `null` for other clients.
    */
   scriptTargets: number | null = null;
-  /** Set by `Tracking`; null: off. */
+  /** Set by `Tracking`. `null` if tracking is off. */
   tracking: TrackingState | null = null;
-  /** CLIENT NO-EVICT. */
+  /** Set by CLIENT NO-EVICT. */
   noEvict = false;
-  /** CLIENT NO-TOUCH: its commands do not count as accesses to keys. */
+  /** Set by CLIENT NO-TOUCH: the client's commands do not count as key accesses. */
   noTouch = false;
-  /** Output is not sent yet, because a replica waits for its snapshot. */
+  /** Whether output is held back because the replica is waiting for its snapshot. */
   held = false;
   output: Bytes[] = [];
   outputBytes = 0;
-  /** For the output limits. */
+  /** Memory accounting for the output buffer limits. */
   readonly outputMemory: OutputMemory = new OutputMemory();
-  /** It had too much output: it gets nothing more, and is disconnected at the end of the turn. */
+  /**
+   * Whether the client exceeded its output buffer limit. It receives no more output and is disconnected at the end of
+   * the turn.
+   */
   isOverLimit = false;
-  /** Called when waiting output needs more memory. */
+  /** Called when pending output needs more memory. */
   outputGrown: ((client: Client) => void) | null = null;
-  /** Linked list of clients with output in this turn. */
+  /** The next client in the linked list of clients with output in this turn. */
   nextPending: Client | null = null;
   private writable = true;
   private readonly pending: (client: Client) => void;
@@ -181,7 +190,7 @@ export class Client {
     return `${this.connection.remoteAddress}:${this.connection.remotePort}` as Bytes;
   }
 
-  /** The client's type for CLIENT LIST, CLIENT KILL and output limits. */
+  /** The client type used by CLIENT LIST, CLIENT KILL and the output buffer limits. */
   get type(): ClientKind | 'pubsub' {
     return this.kind === 'normal' && this.isSubscriber ? 'pubsub' : this.kind;
   }
@@ -220,7 +229,7 @@ export class Client {
     return this.output.length === 0;
   }
 
-  /** The connection can take more output. */
+  /** Called when the connection can accept more output. */
   onWritable(): void {
     this.writable = true;
     this.flush();

@@ -12,7 +12,7 @@ import type { Keyspace } from '../keyspace/keyspace.ts';
 import type { Client } from './client.ts';
 import type { Reply } from '../protocol/reply.ts';
 
-/** Redis's names of flags, as COMMAND shows them. */
+/** Command flags, as reported by COMMAND. */
 export type CommandFlag =
   | 'write'
   | 'readonly'
@@ -40,7 +40,10 @@ export type CommandFlag =
    */
   | 'touches_arbitrary_keys';
 
-/** Positions of keys in argv: first, last (negative: from the end), step; all 0: no keys. */
+/**
+ * The positions of the keys in `argv`: first, last (negative counts from the end) and step. All are 0 if there are no
+ * keys.
+ */
 export interface KeyRange {
   readonly first: number;
   readonly last: number;
@@ -54,73 +57,75 @@ export const ALL_KEYS: KeyRange = { first: 1, last: -1, step: 1 };
 /** What a blocked client is waiting for, as in BLPOP. */
 export interface Blocking {
   readonly keys: readonly Bytes[];
-  /** Milliseconds; 0: no limit. */
+  /** The timeout in ms, or 0 for no limit. */
   readonly timeoutMs: number;
-  /** The reply after a timeout. */
+  /** The reply to send on a timeout. */
   readonly timeoutReply: Reply;
   /**
-   * Runs the command again after `key`, one of its keys, has got new data. It must use only that key, because a command
-   * may have changed several, and their order matters. Returns null if there is still nothing. Clients that wait for
-   * the same key are served in the order in which they came.
+   * Retries the command after `key`, one of its keys, has received new data. Returns `null` if there is still nothing
+   * to serve.
+   *
+   * It must use only that key, because one command may have changed several keys and their order matters. Clients
+   * blocked on the same key are served in arrival order.
    */
   retry(call: Call, key: Bytes): Reply | null;
-  /** Also run it again if one of the keys is no stream any more. */
+  /** Also retry if one of the keys is no longer a stream. */
   readonly needsStream?: true;
-  /** Also run it again at this wall-clock time, though no key has got new data. */
+  /** Also retry at this wall-clock time, even if no key has received new data. */
   readonly wakeAtMs?: () => number;
 }
 
-/** What a handler sees of the server while its command runs. */
+/** The server context that a command handler can access. */
 export interface Call {
   readonly keyspace: Keyspace;
   readonly client: Client;
   /** The database that the client has selected. */
   readonly db: Database;
-  /** Wall-clock time at the start of the command; it does not change while the command runs. */
+  /** The wall-clock time at the start of the command. It does not change while the command runs. */
   readonly nowMs: number;
   readonly random: Random;
-  /** Whether the client must not be blocked, because the command is in MULTI or comes from our primary. */
+  /** Whether blocking is disallowed, because the command is inside MULTI or comes from the primary. */
   readonly denyBlocking: boolean;
-  /** Whether the command comes from our primary, or from a file. */
+  /** Whether the command comes from the primary or from a file. */
   readonly fromStream: boolean;
-  /** Reports changes to the data set. A command without changes is not propagated, unless it calls `propagate`. */
+  /** Reports changes to the dataset. A command that makes no changes is not propagated unless it calls `propagate`. */
   changed(count: number): void;
-  /** Propagates these commands instead of the command itself. Without arguments nothing is propagated. */
+  /** Propagates these commands instead of the original one. With no arguments, nothing is propagated. */
   propagate(...commands: readonly (readonly Bytes[])[]): void;
-  /** Propagates the command to replicas but not to files, although it changes no data. */
+  /** Propagates the command to replicas, but not to the AOF, even though it changes no data. */
   propagateToReplicas(): void;
-  /**
-   * Blocks the client. The handler must return the result. If the client must not be blocked (`denyBlocking`), that is
-   * the reply of a timeout.
-   */
+  /** Blocks the client. The handler must return the result, which is the timeout reply if `denyBlocking` is set. */
   block(blocking: Blocking): Reply;
-  /** Adds simulated time for work beyond that of a simple command. `elements`: number of visited elements. */
+  /** Adds simulated time for work beyond that of a simple command. `elements` is the number of elements visited. */
   cost(elements: number): void;
 }
 
-/** What decides where and when a request may run. For a script that depends on the flags in its first line. */
+/**
+ * The properties that determine where and when a request may run. For a script, they depend on the flags in its first
+ * line.
+ */
 export interface RequestEffects {
   readonly isWrite: boolean;
   readonly deniesOom: boolean;
   readonly allowedWhenStale: boolean;
-  /** Replicas may hear of it: CLIENT PAUSE WRITE holds it back. */
+  /** Whether the request may be propagated to replicas. If so, CLIENT PAUSE WRITE delays it. */
   readonly mayReachReplicas: boolean;
 }
 
 export type Handler = (call: Call, argv: readonly Bytes[]) => Reply;
 
 export interface CommandRow {
-  /** In lower case; for a subcommand `config|get`. */
+  /** The lower-case name. Subcommands have the form `config|get`. */
   readonly name: string;
-  /** Number of arguments including the name; negative: at least that many. */
+  /** Number of arguments, including the command name. A negative value specifies a minimum. */
   readonly arity: number;
   readonly flags: readonly CommandFlag[];
   readonly keys: KeyRange;
-  /** For commands with the flag `movablekeys`, whose keys depend on other arguments: finds the keys. */
+  /** Finds the keys of a command with the `movablekeys` flag, whose key positions depend on other arguments. */
   readonly movableKeys?: (argv: readonly Bytes[]) => readonly Bytes[];
   /**
-   * For commands that run scripts: what this script says of itself. Null: it says nothing, so the command's flags
-   * count.
+   * For commands that run scripts, returns the effects that the script declares. Returns `null` if it declares none, in
+   * which case the command's flags apply.
    */
   readonly effects?: (argv: readonly Bytes[]) => RequestEffects | null;
   readonly since: string;

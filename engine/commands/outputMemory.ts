@@ -12,12 +12,12 @@ const BUFFER_BYTES_MAX = 16 * 1024;
 const NODE_HEADER_BYTES = 16;
 const NODE_EXTRA_BYTES = 40;
 
-/** How the buffers of all clients follow their use; DEBUG REPLYBUFFER changes it. */
+/** How client reply buffers are resized according to usage. Configured by DEBUG REPLYBUFFER. */
 export interface BufferResizing {
   isOn: boolean;
-  /** How long the most that was in a buffer is remembered; negative: for ever. */
+  /** How long a buffer's peak usage is remembered. A negative value means indefinitely. */
   peakResetMs: number;
-  /** How often buffers became smaller and larger. */
+  /** Number of times a buffer has shrunk. `grown` counts the times one has grown. */
   shrunk: number;
   grown: number;
 }
@@ -27,13 +27,13 @@ export const PEAK_RESET_MS = 5000;
 export class OutputMemory {
   bytes = 0;
   nodes = 0;
-  /** The buffer: its size, what is in it, and the most that was in it within the last seconds. */
+  /** The buffer's size. The fields that follow are its current usage and its recent peak usage. */
   bufferBytes: number = BUFFER_BYTES_MAX;
   buffered = 0;
   peak: number = BUFFER_BYTES_MAX;
-  /** Largest node; only the stream for replicas has a limit. */
+  /** The maximum node size. Only the replication stream has a limit. */
   nodeBytesMax: number = Infinity;
-  /** What still fits into the buffer or the last node. */
+  /** Free space in the buffer or the last node. */
   private room: number = BUFFER_BYTES_MAX;
   private peakResetMs = 0;
 
@@ -54,7 +54,7 @@ export class OutputMemory {
     return true;
   }
 
-  /** Output was sent; so many bytes are left. */
+  /** Records that output was sent and `left` bytes remain. */
   sent(left: number): void {
     this.buffered = 0;
     if (left > 0) {
@@ -66,7 +66,7 @@ export class OutputMemory {
     this.nodes = 0;
   }
 
-  /** Once a second: a buffer that is larger than needed shrinks, and one that was full grows. */
+  /** Shrinks an oversized buffer or grows one that was full. Called once per second. */
   resizeBuffer(nowMs: number, resizing: BufferResizing): void {
     const { bufferBytes, peak } = this;
     if (!resizing.isOn) return;

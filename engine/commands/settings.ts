@@ -3,9 +3,9 @@ import type { Bytes } from '../core/bytes.ts';
 import type { Version } from '../versions.ts';
 
 export interface Settings {
-  /** Of Redis or Valkey. */
+  /** The Redis or Valkey version. */
   readonly version: Version;
-  /** Numbers; sizes are in bytes, durations in the directive's own unit. */
+  /** Returns a numeric setting. Sizes are in bytes, and durations are in the directive's own unit. */
   number(name: string): number;
   flag(name: string): boolean;
   text(name: string): Bytes;

@@ -1,19 +1,19 @@
 /**
- * Byte strings, the only form of keys, values, network data and file contents inside the program.
+ * Byte strings: the engine's only representation of keys, values, network data and file contents.
  *
- * A `Bytes` is a JavaScript string in which every code unit is one byte, 0 to 255. V8 stores such strings with one byte
- * per character, hashes them once and compares them fast, and all browsers treat them alike. Conversion from and to
- * real buffers (`latin1`) happens only in engine/node.
+ * A `Bytes` is a JavaScript string in which every code unit is one byte, from 0 to 255. V8 stores such strings with one
+ * byte per character, hashes them once and compares them quickly, and they behave the same in all browsers. They are
+ * converted to and from real buffers (`latin1`) only in the Node.js host.
  */
 declare const bytesBrand: unique symbol;
 export type Bytes = string & { readonly [bytesBrand]: true };
 
-/** Marks a string that is known to contain only bytes (program text, decimal numbers). */
+/** Casts a string that is known to contain only bytes, such as a literal or a decimal number. */
 export const bytes = (text: string): Bytes => text as Bytes;
 
 export const EMPTY: Bytes = bytes('');
 
-/** Whether every code unit of `text` fits into a byte. */
+/** Returns whether every code unit of `text` fits in a byte. */
 export const isBytes = (text: string): text is Bytes => {
   for (let index = 0; index < text.length; index++) if (text.charCodeAt(index) > 0xff) return false;
   return true;
@@ -51,21 +51,24 @@ const isAscii = (text: string): boolean => {
 const SLICED_LENGTH_MIN = 13;
 
 /**
- * Returns an equal string that keeps no larger string alive. Use it for everything that is stored longer than the chunk
- * it was cut from, such as keys and values. Joining an array creates a flat string; measured, this is faster and
- * smaller than cutting a concatenation.
+ * Returns an equal string that does not retain a larger parent string. Use it for anything that outlives the chunk it
+ * was sliced from, such as keys and values. It flattens the string by joining an array, which measured faster and
+ * smaller than slicing a concatenation.
  */
 export const detach = (slice: Bytes): Bytes =>
   slice.length < SLICED_LENGTH_MIN ? slice : ([slice.slice(0, 1), slice.slice(1)].join('') as Bytes);
 
-/** The bytes from `start` up to, but not including, `end`. The result may keep the whole string alive: see `detach`. */
+/**
+ * Returns the bytes from `start` (inclusive) to `end` (exclusive). The result may retain the whole string: see
+ * `detach`.
+ */
 export const slice = (text: Bytes, start: number, end?: number): Bytes => text.slice(start, end) as Bytes;
 
 export const concat = (...parts: readonly Bytes[]): Bytes => parts.join('') as Bytes;
 
 export const join = (parts: readonly Bytes[], separator = ''): Bytes => parts.join(separator) as Bytes;
 
-/** ASCII lower case. As in the C locale, bytes above 127 stay unchanged. */
+/** Converts to ASCII lower case. As in the C locale, bytes above 127 are unchanged. */
 export const lower = (text: Bytes): Bytes => {
   for (let index = 0; index < text.length; index++) {
     const code = text.charCodeAt(index);
@@ -78,7 +81,7 @@ export const lower = (text: Bytes): Bytes => {
 const lowerSlow = (text: Bytes): Bytes =>
   text.replace(/[A-Z]/g, (letter) => String.fromCharCode(letter.charCodeAt(0) + 32)) as Bytes;
 
-/** ASCII upper case. */
+/** Converts to ASCII upper case. */
 export const upper = (text: Bytes): Bytes =>
   text.replace(/[a-z]/g, (letter) => String.fromCharCode(letter.charCodeAt(0) - 32)) as Bytes;
 
@@ -97,8 +100,8 @@ export const toHex = (text: Bytes): Bytes => {
 };
 
 /**
- * Printable form for logs and reports, as redis-cli prints it: with quotes, `\r \n \t`, and `\xNN` for bytes that are
- * not ASCII.
+ * Formats bytes for logs and reports as redis-cli does: quoted, with `\r \n \t` escapes, and `\xNN` for non-ASCII
+ * bytes.
  */
 export const quote = (text: Bytes): string => {
   let out = '"';

@@ -12,7 +12,7 @@ const DROPPED_CHUNKS_MAX = 64;
 const JOINED_BYTES_MIN = 8192;
 
 export class ChunkList {
-  /** Position of the first byte that is still held. Positions count from `startAt`. */
+  /** The position of the first retained byte. Positions are counted from `startAt`. */
   start: number;
   /** Position after the last byte. */
   end: number;
@@ -59,7 +59,7 @@ export class ChunkList {
     }
   }
 
-  /** Drops everything from `position` on. */
+  /** Drops everything from `position` onwards. */
   truncate(position: number): void {
     assert(position >= this.start && position <= this.end, 'chunk list truncated outside its range');
     while (this.chunks.length > this.first && this.lastPosition() >= position) {
@@ -75,7 +75,7 @@ export class ChunkList {
     this.looseFirst = this.chunks.length;
   }
 
-  /** The bytes from `from` up to, but not including, `to`, as one string. */
+  /** Returns the bytes from `from` (inclusive) to `to` (exclusive) as one string. */
   read(from: number = this.start, to: number = this.end): Bytes {
     assert(from >= this.start && to <= this.end && from <= to, 'chunk list read outside its range');
     if (from === to) return EMPTY;
@@ -90,7 +90,7 @@ export class ChunkList {
     return bytes(out);
   }
 
-  /** The bytes from `position` to the end of its chunk, for reading a long list piece by piece. */
+  /** Returns the bytes from `position` to the end of its chunk, for reading a long list incrementally. */
   chunkAt(position: number): Bytes {
     assert(position >= this.start && position < this.end, 'chunk list read outside its range');
     const index = this.find(position);

@@ -4,32 +4,33 @@
  */
 import type { Sentence } from './said.ts';
 
-/** Something that the program guarantees is not true: a bug, never bad input. */
+/** Thrown when an internal invariant is violated. It always indicates a bug, never invalid input. */
 export class InvariantError extends Error {
   override readonly name = 'InvariantError';
 }
 
-/** A peer has violated the protocol. `message` is sent after `-ERR `. */
+/** Thrown when a peer violates the protocol. `message` is sent after `-ERR `. */
 export class ProtocolError extends Error {
   override readonly name = 'ProtocolError';
 }
 
-/** An invalid line of a configuration, with redis-server's text for the reason. */
+/** An invalid configuration line, with the reason as redis-server words it. */
 export interface WrongLine {
   /**
-   * Counted from 1: in an included file within that file, else in the file, standard input and command line together.
+   * The one-based line number. Lines of an included file are counted within that file. Other lines are counted across
+   * the main file, standard input and the command line.
    */
   readonly number: number;
   readonly text: string;
   readonly reason: string;
 }
 
-/** An invalid configuration file, option or flag. The message names the place. */
+/** Thrown for an invalid configuration file, option or flag. The message gives the location. */
 export class ConfigError extends Error {
   override readonly name = 'ConfigError';
-  /** The message for other languages. */
+  /** The message in localisable form. */
   readonly said: Sentence;
-  /** Null: the error is not about a single line. */
+  /** The invalid line, or `null` if the error is not about a single line. */
   readonly line: WrongLine | null;
   constructor(message: Sentence, line: WrongLine | null = null) {
     super(String(message));
@@ -38,10 +39,10 @@ export class ConfigError extends Error {
   }
 }
 
-/** An invalid scenario, plan or topology. The message names the file or the path of the wrong field. */
+/** Thrown for an invalid scenario, plan or topology. The message names the file or the path of the invalid field. */
 export class ScenarioError extends Error {
   override readonly name = 'ScenarioError';
-  /** The message for other languages. */
+  /** The message in localisable form. */
   readonly said: Sentence;
   constructor(message: Sentence, options?: { readonly cause?: unknown }) {
     super(String(message), options);
@@ -49,12 +50,12 @@ export class ScenarioError extends Error {
   }
 }
 
-/** Throws `InvariantError` if `condition` is false. `message` says what must be true. */
+/** Throws `InvariantError` if `condition` is false. `message` states what must be true. */
 export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) throw new InvariantError(message);
 }
 
-/** For cases of a switch that the types exclude. */
+/** Marks a `switch` case that the types rule out. */
 export const unreachable = (value: never): never => {
   throw new InvariantError(`unreachable: ${String(value)}`);
 };

@@ -1,6 +1,6 @@
 /**
- * Hash functions in two 32-bit lanes, for rolling hashes, digests and random draws that must be equal on every machine.
- * They use only `Math.imul`, shifts and xor. The finaliser is that of MurmurHash3 (public domain).
+ * Hash functions with two 32-bit lanes, for rolling hashes, digests and random values that must be identical on every
+ * machine. They use only `Math.imul`, shifts and XOR. The finaliser is from MurmurHash3 (public domain).
  */
 
 /** A 64-bit hash as two signed 32-bit lanes. */
@@ -27,7 +27,7 @@ export const rollInt = (lanes: Lanes, value: number): void => {
   lanes.hi = hi ^ (hi >>> 13);
 };
 
-/** Adds every byte of `text`, and its length. */
+/** Adds every byte of `text`, and its length, to `lanes`. */
 export const rollText = (lanes: Lanes, text: string): void => {
   let lo = lanes.lo;
   let hi = lanes.hi;
@@ -41,13 +41,13 @@ export const rollText = (lanes: Lanes, text: string): void => {
   rollInt(lanes, text.length);
 };
 
-/** A 32-bit hash of a text. */
+/** Returns a 32-bit hash of a string. */
 export const hashText = (text: string, seed = 0): number => {
   let hash = 0x811c9dc5 ^ seed;
   for (let index = 0; index < text.length; index++) hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193);
   return mix32(hash);
 };
 
-/** 16 hex digits. */
+/** Formats a hash as 16 hex digits. */
 export const lanesHex = (lanes: Lanes): string =>
   (lanes.hi >>> 0).toString(16).padStart(8, '0') + (lanes.lo >>> 0).toString(16).padStart(8, '0');

@@ -24,7 +24,7 @@ export class IndexedSet {
     return this.placeOf(member) >= 0;
   }
 
-  /** Returns false if it is a member already. */
+  /** Adds a member. Returns `false` if it is already present. */
   add(member: Bytes): boolean {
     if (this.has(member)) return false;
     const own = detach(member);
@@ -59,7 +59,7 @@ export class IndexedSet {
     this.list = this.list.slice();
   }
 
-  /** The member at an index from 0 to size - 1, for random choice. */
+  /** Returns the member at an index from 0 to size - 1, for random selection. */
   at(place: number): Bytes {
     return this.list[place] as Bytes;
   }

@@ -7,10 +7,10 @@
  */
 import type { MarkNote } from './notes.ts';
 
-/** The part of the program that sets the mark. */
+/** The module that reports a coverage point. */
 export type MarkRoom = 'server' | 'replication' | 'persistence' | 'sentinel' | 'cluster' | 'client';
 
-/** What a deployment, its workload or its plan must have so that the mark can be reached. */
+/** What the deployment, workload or plan must include for a coverage point to be reachable. */
 export type MarkNeed =
   /** At least one replica. */
   | 'replicas'
@@ -62,10 +62,10 @@ export type MarkNeed =
   | 'resharding';
 
 export interface MarkRow {
-  /** The state in one sentence. */
+  /** A one-sentence description of the state. */
   readonly means: string;
   readonly room: MarkRoom;
-  /** All of these are needed; if the list is empty, any world can reach the mark. */
+  /** The prerequisites, all of which must be met. If empty, any simulation can reach the coverage point. */
   readonly needs: readonly MarkNeed[];
 }
 
@@ -165,32 +165,32 @@ export const MARKS: Readonly<Record<MarkName, MarkRow>> = {
   secondReplicationIdUsed: {
     room: 'replication',
     needs: ['replicas'],
-    means: 'a replica resumed under the replication ID of before a promotion',
+    means: 'a replica did a partial resync with the replication ID from before a promotion',
   },
   partialResyncRefused: {
     room: 'replication',
     needs: ['replicas'],
-    means: 'a replica asked to resume and had to take a snapshot',
+    means: 'a replica requested a partial resync but needed a full sync',
   },
   backlogTooShort: {
     room: 'replication',
     needs: ['replicas'],
-    means: 'the history was the same, but the backlog no longer began where the replica had stopped',
+    means: "the replication history matched, but the backlog no longer covered the replica's offset",
   },
   replicaAheadOfFork: {
     room: 'replication',
     needs: ['replicas'],
-    means: 'a replica asked to resume beyond the place where the histories part',
+    means: 'a replica requested a partial resync from beyond the point where the histories diverge',
   },
   replicationIdFollowed: {
     room: 'replication',
     needs: ['replicas'],
-    means: 'a replica went on with the same stream under a new replication ID',
+    means: 'a replica continued the same stream under a new replication ID',
   },
   historyTakenFromSnapshot: {
     room: 'replication',
     needs: ['replicas', 'snapshots'],
-    means: 'a node that restarted took its place in the history from its snapshot file',
+    means: 'a restarted node restored its replication ID and offset from its snapshot file',
   },
   promotedWithoutLink: {
     room: 'replication',
@@ -200,212 +200,220 @@ export const MARKS: Readonly<Record<MarkName, MarkRow>> = {
   streamCutInsideTransaction: {
     room: 'replication',
     needs: ['replicas', 'transactions'],
-    means: 'a link broke between MULTI and EXEC of the stream',
+    means: 'a replication link broke between MULTI and EXEC',
   },
   snapshotCutInTransfer: {
     room: 'replication',
     needs: ['replicas'],
-    means: 'a full synchronisation broke off before all of the snapshot was there',
+    means: 'a full sync was interrupted before the whole snapshot had arrived',
   },
   snapshotShared: {
     room: 'replication',
     needs: ['replicas', 'disklessOff'],
-    means: 'a replica joined a snapshot that was already being written for another',
+    means: 'a replica attached to a snapshot already in progress for another replica',
   },
-  disklessSyncSent: { room: 'replication', needs: ['replicas'], means: 'a snapshot went to replicas without a file' },
+  disklessSyncSent: {
+    room: 'replication',
+    needs: ['replicas'],
+    means: 'a snapshot was sent to replicas by diskless sync',
+  },
   disklessLoadFailed: {
     room: 'replication',
     needs: ['replicas', 'disklessLoad'],
-    means: 'reading a snapshot from the socket broke off',
+    means: 'a diskless snapshot load was interrupted',
   },
   servedWhileSwapping: {
     room: 'replication',
     needs: ['replicas', 'disklessLoad'],
-    means: 'a replica served its old data while it read the new from the socket',
+    means: 'a replica served its old data during a diskless load',
   },
   replicaDroppedForOutput: {
     room: 'replication',
     needs: ['replicas', 'smallOutput'],
-    means: 'a replica was dropped because of its output buffer limit',
+    means: 'a replica was disconnected for exceeding its output buffer limit',
   },
   replicaTimedOut: {
     room: 'replication',
     needs: ['replicas'],
-    means: 'a primary dropped a replica that had been silent for repl-timeout',
+    means: 'a primary disconnected a replica after repl-timeout',
   },
   primaryTimedOut: {
     room: 'replication',
     needs: ['replicas'],
-    means: 'a replica left a primary that had been silent for repl-timeout',
+    means: 'a replica disconnected from its primary after repl-timeout',
   },
   backlogExpired: {
     room: 'replication',
     needs: ['replicas', 'shortBacklogTtl'],
     means: 'a primary without replicas freed its backlog',
   },
-  failoverHandedOver: { room: 'replication', needs: ['replicas', 'handover'], means: 'FAILOVER reached the hand-over' },
+  failoverHandedOver: { room: 'replication', needs: ['replicas', 'handover'], means: 'FAILOVER reached the handover' },
   failoverGivenUp: {
     room: 'replication',
     needs: ['replicas', 'handover'],
-    means: 'FAILOVER was given up: its time was over, it was aborted or refused',
+    means: 'FAILOVER did not complete: it timed out, was aborted or was rejected',
   },
   memoryFull: {
     room: 'server',
     needs: ['memoryLimit'],
-    means: 'a server had more data than maxmemory, and nothing that it may evict',
+    means: 'a server exceeded maxmemory and had no keys that it could evict',
   },
-  memoryFreed: { room: 'server', needs: ['memoryLimit'], means: 'a server whose memory was full has room again' },
+  memoryFreed: {
+    room: 'server',
+    needs: ['memoryLimit'],
+    means: 'a server that was out of memory has free memory again',
+  },
   minReplicasRefused: {
     room: 'server',
     needs: ['minReplicas'],
-    means: 'a write was refused for want of replicas that are in step',
+    means: 'a write was rejected because too few replicas were in sync',
   },
-  readOnlyRefused: { room: 'server', needs: ['replicas'], means: 'a client wrote to a replica, and was refused' },
-  loadingRefused: {
-    room: 'server',
-    needs: [],
-    means: 'a client came while the data were being loaded, and was refused',
-  },
-  waitTimedOut: { room: 'server', needs: ['waits'], means: 'WAIT ended by its time limit' },
+  readOnlyRefused: { room: 'server', needs: ['replicas'], means: 'a write to a replica was rejected' },
+  loadingRefused: { room: 'server', needs: [], means: 'a command was rejected while the dataset was loading' },
+  waitTimedOut: { room: 'server', needs: ['waits'], means: 'WAIT timed out' },
   blockedClientReleasedByRole: {
     room: 'server',
     needs: ['replicas', 'waits'],
-    means: 'a client that waited was let go because the node became a replica',
+    means: 'a blocked client was unblocked because the node became a replica',
   },
-  writeHeldByPause: { room: 'server', needs: ['pauses'], means: 'a write was held back by a pause' },
+  writeHeldByPause: { room: 'server', needs: ['pauses'], means: 'a write was delayed by a client pause' },
   snapshotFailed: { room: 'persistence', needs: ['snapshots'], means: 'a snapshot could not be written' },
   misconfRefused: {
     room: 'persistence',
     needs: ['disk'],
-    means: 'a write or a PING was refused because the disk is in trouble',
+    means: 'a write or a PING was rejected because of a disk error',
   },
   replicaEndedByDisk: {
     room: 'persistence',
     needs: ['replicas', 'disk'],
-    means: 'a replica ended itself rather than apply what it could not persist',
+    means: 'a replica exited rather than apply a write that it could not persist',
   },
   aofTailCut: {
     room: 'persistence',
     needs: ['aof'],
-    means: 'the append-only file ended inside a command, and was cut back',
+    means: 'the AOF ended in the middle of a command and was truncated',
   },
   aofTailRefused: {
     room: 'persistence',
     needs: ['aof', 'aofWhole'],
-    means: 'the append-only file ended inside a command, and the server did not start with it',
+    means: 'the AOF ended in the middle of a command and the server refused to start',
   },
   aofTransactionReverted: {
     room: 'persistence',
     needs: ['aof', 'transactions'],
-    means: 'the append-only file ended between MULTI and EXEC',
+    means: 'the AOF ended between MULTI and EXEC',
   },
   aofRewrittenUnderLoad: {
     room: 'persistence',
     needs: ['aof'],
-    means: 'a rewrite of the append-only file ended while writes went on',
+    means: 'an AOF rewrite finished while writes continued',
   },
-  aofRewriteFailed: { room: 'persistence', needs: ['aof'], means: 'a rewrite of the append-only file failed' },
-  aofWritePostponed: {
-    room: 'persistence',
-    needs: ['aof'],
-    means: 'a write of the append-only file waited for a running fsync',
-  },
+  aofRewriteFailed: { room: 'persistence', needs: ['aof'], means: 'an AOF rewrite failed' },
+  aofWritePostponed: { room: 'persistence', needs: ['aof'], means: 'an AOF write waited for an fsync in progress' },
   aofWriteBlocked: {
     room: 'persistence',
     needs: ['aof'],
-    means: 'a write of the append-only file had waited for two seconds, and went on without the fsync',
+    means: 'an AOF write waited two seconds, then proceeded without waiting for the fsync',
   },
-  aofWriteFailed: { room: 'persistence', needs: ['aof'], means: 'the disk refused a write of the append-only file' },
-  aofSyncFailed: { room: 'persistence', needs: ['aof'], means: 'an fsync beside the process failed' },
+  aofWriteFailed: { room: 'persistence', needs: ['aof'], means: 'an AOF write failed with a disk error' },
+  aofSyncFailed: { room: 'persistence', needs: ['aof'], means: 'a background fsync failed' },
   aofSyncMended: {
     room: 'persistence',
     needs: ['aof'],
-    means: 'an fsync succeeded after one had failed: writes are taken again',
+    means: 'an fsync succeeded after a failed one, so writes are accepted again',
   },
   aofSyncFatal: {
     room: 'persistence',
     needs: ['aofAlways'],
-    means: 'the disk failed under appendfsync always, and the process ended',
+    means: 'the disk failed under appendfsync always and the process exited',
   },
-  sentinelTilt: { room: 'sentinel', needs: ['sentinels'], means: 'a sentinel went into TILT' },
+  sentinelTilt: { room: 'sentinel', needs: ['sentinels'], means: 'a sentinel entered TILT mode' },
   sentinelSdownAlone: {
     room: 'sentinel',
     needs: ['sentinels'],
-    means: 'a sentinel held the primary to be down, and took it back before enough agreed',
+    means: 'a sentinel marked the primary SDOWN and cleared it before a quorum agreed',
   },
-  sentinelOdownRevoked: {
-    room: 'sentinel',
-    needs: ['sentinels'],
-    means: 'an agreement that the primary is down was revoked',
-  },
+  sentinelOdownRevoked: { room: 'sentinel', needs: ['sentinels'], means: "a primary's ODOWN state was cleared" },
   sentinelVoteRefused: {
     room: 'sentinel',
     needs: ['sentinels'],
-    means: 'a sentinel was asked for a vote that it had given to another',
+    means: 'a sentinel was asked for its vote after voting for another candidate',
   },
   sentinelVoteRepeated: {
     room: 'sentinel',
     needs: ['sentinels'],
-    means: 'a sentinel was asked again for the vote that it had given',
+    means: 'a sentinel was asked again for a vote that it had already granted',
   },
   sentinelVoteTooLate: {
     room: 'sentinel',
     needs: ['sentinels'],
-    means: 'a sentinel was asked for a vote in an epoch that was over',
+    means: 'a sentinel was asked to vote in an outdated epoch',
   },
   sentinelFailoverDelayed: {
     room: 'sentinel',
     needs: ['sentinels'],
-    means: 'a failover had to wait because one had just been tried',
+    means: 'a failover was delayed because of a recent attempt',
   },
-  sentinelNotElected: { room: 'sentinel', needs: ['sentinels'], means: 'a failover was aborted: not elected in time' },
+  sentinelNotElected: {
+    room: 'sentinel',
+    needs: ['sentinels'],
+    means: 'a failover was aborted: the election timed out',
+  },
   sentinelNoGoodReplica: {
     room: 'sentinel',
     needs: ['sentinels'],
-    means: 'a failover was aborted: no replica would do',
+    means: 'a failover was aborted: no suitable replica',
   },
   sentinelPromotionTimedOut: {
     room: 'sentinel',
     needs: ['sentinels'],
-    means: 'a failover was aborted: the chosen replica did not become a primary in time',
+    means: 'a failover was aborted: promotion of the selected replica timed out',
   },
   sentinelReconfTimedOut: {
     room: 'sentinel',
     needs: ['sentinels'],
-    means: 'a replica did not follow the new primary in time',
+    means: 'a replica did not switch to the new primary in time',
   },
   sentinelFailoverEndedByTimeout: {
     room: 'sentinel',
     needs: ['sentinels'],
-    means: 'a failover ended by its time limit, before all replicas followed',
+    means: 'a failover timed out before all replicas were reconfigured',
   },
-  sentinelHelloNewEpoch: { room: 'sentinel', needs: ['sentinels'], means: 'a hello brought a greater epoch' },
-  sentinelHelloStale: { room: 'sentinel', needs: ['sentinels'], means: 'a hello spoke of an older configuration' },
+  sentinelHelloNewEpoch: { room: 'sentinel', needs: ['sentinels'], means: 'a hello message carried a higher epoch' },
+  sentinelHelloStale: {
+    room: 'sentinel',
+    needs: ['sentinels'],
+    means: 'a hello message carried an older configuration',
+  },
   sentinelConfigAdopted: {
     room: 'sentinel',
     needs: ['sentinels'],
-    means: 'a sentinel took another primary from a hello',
+    means: 'a sentinel learned of a new primary from a hello message',
   },
   sentinelFailoverOvertaken: {
     room: 'sentinel',
     needs: ['sentinels'],
-    means: 'a hello with a newer configuration came in the middle of a failover',
+    means: 'a hello message with a newer configuration arrived during a failover',
   },
-  sentinelConvertedPrimary: { room: 'sentinel', needs: ['sentinels'], means: 'a primary of before was made a replica' },
+  sentinelConvertedPrimary: {
+    room: 'sentinel',
+    needs: ['sentinels'],
+    means: 'a former primary was converted to a replica',
+  },
   sentinelFixedReplica: {
     room: 'sentinel',
     needs: ['sentinels'],
-    means: 'a replica that followed somebody else was put right',
+    means: 'a replica that replicated from the wrong primary was reconfigured',
   },
   sentinelRebootSeen: {
     room: 'sentinel',
     needs: ['sentinels'],
-    means: 'a sentinel saw that an instance had restarted',
+    means: 'a sentinel detected that an instance had restarted',
   },
   sentinelConfigRewritten: {
     room: 'sentinel',
     needs: ['sentinels'],
-    means: 'a sentinel wrote its configuration file anew',
+    means: 'a sentinel rewrote its configuration file',
   },
   sentinelConfigNotSaved: {
     room: 'sentinel',
@@ -415,118 +423,122 @@ export const MARKS: Readonly<Record<MarkName, MarkRow>> = {
   clusterPfailWithoutFail: {
     room: 'cluster',
     needs: ['cluster'],
-    means: 'a node held another to be down, and took it back before a majority agreed',
+    means: 'a node marked another PFAIL and cleared it before a majority agreed',
   },
-  clusterFailHeard: { room: 'cluster', needs: ['cluster'], means: 'a node was told that another has failed' },
+  clusterFailHeard: { room: 'cluster', needs: ['cluster'], means: 'a node received a FAIL message about another node' },
   clusterFailUndone: {
     room: 'cluster',
     needs: ['cluster'],
-    means: 'a primary that had failed and was not replaced counts as alive again',
+    means: 'the FAIL state of a primary that had not been replaced was cleared',
   },
   clusterVoteRefusedOldEpoch: {
     room: 'cluster',
     needs: ['clusterReplicas'],
-    means: 'a vote was refused: the epoch is over',
+    means: 'a vote was denied: the epoch is outdated',
   },
   clusterVoteRefusedTwice: {
     room: 'cluster',
     needs: ['clusterReplicas'],
-    means: 'a vote was refused: given in this epoch already',
+    means: 'a vote was denied: already voted in this epoch',
   },
   clusterVoteRefusedPrimaryUp: {
     room: 'cluster',
     needs: ['clusterReplicas'],
-    means: 'a vote was refused: the voter holds the primary to be alive',
+    means: 'a vote was denied: the voter sees the primary as up',
   },
   clusterVoteRefusedTooSoon: {
     room: 'cluster',
     needs: ['clusterReplicas'],
-    means: 'a vote was refused: one for the same primary was given a moment ago',
+    means: 'a vote was denied: recently voted for a replica of the same primary',
   },
   clusterVoteRefusedStaleSlots: {
     room: 'cluster',
     needs: ['clusterReplicas'],
-    means: 'a vote was refused: somebody has the slots with a greater epoch',
+    means: 'a vote was denied: another node owns the slots with a higher epoch',
   },
   clusterElectionLost: {
     room: 'cluster',
     needs: ['clusterReplicas'],
-    means: 'a replica asked for votes and did not get enough of them',
+    means: 'a replica requested votes but did not receive enough',
   },
   clusterElectionDelayedByRank: {
     room: 'cluster',
     needs: ['clusterSiblings'],
-    means: 'a replica stepped back because a sibling has more data',
+    means: 'a replica delayed its election because another replica has more data',
   },
   clusterDataTooOld: {
     room: 'cluster',
     needs: ['clusterReplicas'],
-    means: 'a replica did not stand for election: it was cut off for too long',
+    means: 'a replica did not start an election: it had been disconnected for too long',
   },
   clusterEpochCollision: {
     room: 'cluster',
     needs: ['cluster'],
-    means: 'two primaries had one configuration epoch, and one took another',
+    means: 'two primaries had the same config epoch, and one moved to a new one',
   },
   clusterStaleClaimCorrected: {
     room: 'cluster',
     needs: ['cluster'],
-    means: 'a node that claimed slots which it had lost was told so',
+    means: 'a node that claimed slots it had lost was sent an update',
   },
-  clusterKeysDropped: { room: 'cluster', needs: ['cluster'], means: 'a node deleted keys of slots that it had lost' },
+  clusterKeysDropped: {
+    room: 'cluster',
+    needs: ['cluster'],
+    means: 'a node deleted the keys of slots that it had lost',
+  },
   clusterReconfiguredAsReplica: {
     room: 'cluster',
     needs: ['clusterReplicas'],
-    means: 'a node of a cluster follows another primary from now on',
+    means: 'a cluster node switched to another primary',
   },
   clusterReplicaMigrated: {
     room: 'cluster',
     needs: ['clusterSiblings'],
-    means: 'a replica went to a primary that had none',
+    means: 'a replica migrated to a primary that had no replicas',
   },
   clusterSubReplicaLeft: {
     room: 'cluster',
     needs: ['clusterReplicas'],
-    means: 'a replica whose primary became a replica follows the new primary',
+    means: 'a replica whose primary was demoted switched to the new primary',
   },
   clusterManualFailoverReady: {
     room: 'cluster',
     needs: ['clusterReplicas', 'clusterHandover'],
-    means: 'a manual failover: the replica has all that the paused primary had',
+    means: 'a replica caught up with its paused primary during a manual failover',
   },
   clusterManualFailoverTimedOut: {
     room: 'cluster',
     needs: ['clusterReplicas', 'clusterHandover'],
-    means: 'a manual failover did not come to its end in time',
+    means: 'a manual failover timed out',
   },
-  clusterMinority: {
-    room: 'cluster',
-    needs: ['cluster'],
-    means: 'a node found itself without a majority of the primaries',
-  },
+  clusterMinority: { room: 'cluster', needs: ['cluster'], means: 'a node lost contact with the majority of primaries' },
   clusterRejoinDelayed: {
     room: 'cluster',
     needs: ['cluster'],
-    means: 'a primary that came back from a minority waited before it served again',
+    means: 'a primary that rejoined from a minority partition waited before serving again',
   },
-  clusterDownAnswered: { room: 'cluster', needs: ['cluster'], means: 'a client was answered CLUSTERDOWN' },
-  clusterMovedAnswered: { room: 'cluster', needs: ['cluster'], means: 'a client was answered MOVED' },
-  clusterAskAnswered: { room: 'cluster', needs: ['cluster', 'resharding'], means: 'a client was answered ASK' },
+  clusterDownAnswered: { room: 'cluster', needs: ['cluster'], means: 'a client received CLUSTERDOWN' },
+  clusterMovedAnswered: { room: 'cluster', needs: ['cluster'], means: 'a client received MOVED' },
+  clusterAskAnswered: { room: 'cluster', needs: ['cluster', 'resharding'], means: 'a client received ASK' },
   clusterTryAgainAnswered: {
     room: 'cluster',
     needs: ['cluster', 'resharding', 'multiKey'],
-    means: 'a client was answered TRYAGAIN',
+    means: 'a client received TRYAGAIN',
   },
   clusterBlockedClientRedirected: {
     room: 'cluster',
     needs: ['cluster', 'blocking'],
-    means: 'a client that waited for a key was sent to another node',
+    means: 'a client blocked on a key was redirected to another node',
   },
-  movedFollowed: { room: 'client', needs: ['cluster'], means: 'a client of a cluster followed MOVED' },
-  askFollowed: { room: 'client', needs: ['cluster', 'resharding'], means: 'a client of a cluster followed ASK' },
+  movedFollowed: { room: 'client', needs: ['cluster'], means: 'a cluster client followed a MOVED redirection' },
+  askFollowed: {
+    room: 'client',
+    needs: ['cluster', 'resharding'],
+    means: 'a cluster client followed an ASK redirection',
+  },
 };
 
-/** Notes that a state worth testing was reached. */
+/** Reports that a coverage point was reached. */
 export const mark = (host: { note(note: MarkNote): void }, name: MarkName): void => {
   host.note({ kind: 'mark', name });
 };

@@ -12,13 +12,16 @@
  */
 import { particleFor } from './particle.ts';
 
-/** A message. It is plain data, so reports and files can store it. */
+/** A localisable message. It is plain data, so it can be stored in reports and files. */
 export interface Phrase {
   readonly code: string;
   readonly values: Readonly<Record<string, string | number | Phrase>>;
 }
 
-/** A message, or text that is the same in every language: a server's reply, a path, the text of a custom check. */
+/**
+ * A localisable message, or text that is the same in every language, such as a server reply, a path or the text of a
+ * custom invariant.
+ */
 export type Wording = Phrase | string;
 
 /** A language: its template for each code. */

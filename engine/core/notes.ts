@@ -12,7 +12,7 @@ import type { CauseId, ReplOffset } from './units.ts';
 
 export type Role = 'primary' | 'replica';
 
-/** Why a node's data or history were replaced or got a new ID. */
+/** Why a node's data or replication history was replaced or given a new ID. */
 export type HistoryReason =
   | 'start' // a process began with an empty or loaded data set and a fresh ID
   | 'promotion' // a replica became a primary: the ID changes, the data stays
@@ -24,10 +24,12 @@ export type HistoryReason =
   | 'load'; // a snapshot file was read at the start
 
 /**
- * The node's stream is now (`id`, `offset`). Where `parent` is given, its data are that history's up to `parentOffset`.
+ * The node's replication stream is now at (`id`, `offset`). If `parent` is given, the node's data matches that history
+ * up to `parentOffset`.
  *
- * Redis counts no offset while nobody ever replicated (no backlog). Notes count on all the same, so that each write has
- * a place: `parentOffset` may therefore be ahead of the offset that the wire shows.
+ * Redis does not advance the offset until replication has been used (there is no backlog). Instrumentation events
+ * always advance it, so that every write has a position. `parentOffset` may therefore be ahead of the offset seen on
+ * the wire.
  */
 export interface HistoryNote {
   readonly kind: 'history';
@@ -36,45 +38,50 @@ export interface HistoryNote {
   readonly offset: ReplOffset;
   readonly parent: Bytes | null;
   readonly parentOffset: ReplOffset;
-  /** Digest of the data set at this position, where the node keeps one. */
+  /** The digest of the dataset at this position, if the node keeps one. */
   readonly digestLo: number;
   readonly digestHi: number;
   readonly because: readonly CauseId[];
 }
 
-/** Bytes of the stream were produced (primary) or applied (replica), ending at `offset`. */
+/** Replication stream bytes were produced by a primary or applied by a replica, ending at `offset`. */
 export interface StreamNote {
   readonly kind: 'stream';
   readonly id: Bytes;
   readonly offset: ReplOffset;
-  /** The bytes themselves: one execution unit, or what a replica applied in one go. */
+  /** The bytes: one execution unit, or one batch applied by a replica. */
   readonly chunk: Bytes;
   readonly role: Role;
-  /** Digest of the data set behind them, where the node keeps one. */
+  /** The digest of the dataset after these bytes, if the node keeps one. */
   readonly digestLo: number;
   readonly digestHi: number;
 }
 
-/** A write command was executed for a client (not from a stream, not while loading). */
+/** A write command was executed for a client, rather than from a replication stream or during loading. */
 export interface WriteNote {
   readonly kind: 'write';
   readonly id: Bytes;
-  /** Stream position behind the unit that holds it: what a replica must reach to have it. */
+  /** The offset after the unit that contains the write. A replica has the write once it reaches this offset. */
   readonly offset: ReplOffset;
   readonly database: number;
-  /** The command as it is written to the stream. */
+  /** The command as written to the replication stream. */
   readonly argv: readonly Bytes[];
-  /** The connection that the request came over, at the client's end, and its number there, from 1. */
+  /**
+   * The client's address. With `port` it identifies the connection; `request` is the one-based request number on that
+   * connection.
+   */
   readonly address: Bytes;
   readonly port: number;
   readonly request: number;
 }
 
 /**
- * Keys on their way between the nodes of a cluster. `sent`: MIGRATE reads them at this position and sends them to
- * `target`, each value with the checksum that its RESTORE carries; `deleted`: the target has acknowledged them, so they
- * were deleted, up to this position; `dropped`: their slot belongs to another node by a newer claim, so they were
- * deleted.
+ * Keys are being migrated between cluster nodes.
+ *
+ * - `sent`: MIGRATE reads them at this position and sends them to `target`, each value with the checksum of its RESTORE
+ *   payload.
+ * - `deleted`: the target acknowledged them, so they were deleted. The deletion ends at this position.
+ * - `dropped`: they were deleted because another node has a newer claim to their slot.
  */
 export interface MovedNote {
   readonly kind: 'moved';
@@ -82,26 +89,26 @@ export interface MovedNote {
   readonly id: Bytes;
   readonly offset: ReplOffset;
   readonly keys: readonly Bytes[];
-  /** For each key that is `sent`: the last 8 bytes of what DUMP would say. */
+  /** For each key that is `sent`, the last 8 bytes of its DUMP payload. */
   readonly checksums: readonly Bytes[];
-  /** `host:port` as MIGRATE names it; null where the keys go nowhere. */
+  /** The `host:port` given to MIGRATE, or `null` if the keys are not sent anywhere. */
   readonly target: Bytes | null;
 }
 
-/** A program that changes a cluster, such as redis-cli, has finished a step. Plans can wait for this. */
+/** A cluster administration tool, such as redis-cli, has completed a step. Plans can wait for this event. */
 export interface StepNote {
   readonly kind: 'step';
-  /** The plan's action: `moveSlots`, `fixSlots`, `addNode`, `removeNode`. */
+  /** The plan action: `moveSlots`, `fixSlots`, `addNode` or `removeNode`. */
   readonly task: string;
   readonly step: string;
-  /** Number of the step in this program, from 1. */
+  /** The one-based number of the step within this run of the tool. */
   readonly number: number;
   readonly slot: number | null;
-  /** The node that carried it out, `address:port`. */
+  /** The node that executed the step, as `address:port`. */
   readonly node: Bytes;
 }
 
-/** A client's request has ended after this many redirections in a row. */
+/** A client request completed after this many consecutive redirections. */
 export interface RedirectNote {
   readonly kind: 'redirect';
   readonly slot: number;
@@ -109,8 +116,8 @@ export interface RedirectNote {
 }
 
 /**
- * A replica with `replica-ignore-maxmemory no` had no memory for a unit of its primary's stream: it counts the unit as
- * applied, and does not have it. The unit ends at `offset`.
+ * A replica with `replica-ignore-maxmemory no` had no memory for a unit of its primary's stream. It counts the unit as
+ * applied but does not have its data. The unit ends at `offset`.
  */
 export interface LeftOutNote {
   readonly kind: 'leftOut';
@@ -119,8 +126,8 @@ export interface LeftOutNote {
 }
 
 /**
- * A node had no memory left, and deleted this key by its `maxmemory-policy`. A primary's deletion ends at `offset` of
- * the stream; a replica's (`replica-ignore-maxmemory no`) concerns nobody else.
+ * A node ran out of memory and evicted this key under its `maxmemory-policy`. On a primary, the deletion ends at
+ * `offset` in the replication stream. On a replica (`replica-ignore-maxmemory no`), it affects no other node.
  */
 export interface EvictedNote {
   readonly kind: 'evicted';
@@ -132,8 +139,8 @@ export interface EvictedNote {
 }
 
 /**
- * A complete snapshot of the data at (`id`, `offset`) is on disk under its final name; with the ID of no history: there
- * is none any more.
+ * A complete snapshot of the data at (`id`, `offset`) is on disk under its final name. An ID that belongs to no history
+ * means that there is no longer a snapshot.
  */
 export interface SavedNote {
   readonly kind: 'saved';
@@ -142,32 +149,38 @@ export interface SavedNote {
 }
 
 /**
- * The append-only file holds everything up to (`id`, `offset`): in the kernel's hands (`written`: a kill cannot take
- * it), or on the disk (`synced`: nor can a power loss). `failed`: a write behind it failed, and waits in memory.
- * `stopped`: it is not continued from there.
+ * The AOF contains everything up to (`id`, `offset`).
+ *
+ * - `written`: the data is in the kernel and survives a kill.
+ * - `synced`: the data is on disk and also survives a power loss.
+ * - `failed`: a later write failed and is buffered in memory.
+ * - `stopped`: the AOF is not continued beyond this position.
  */
 export interface LoggedNote {
   readonly kind: 'logged';
   readonly state: 'written' | 'synced' | 'failed' | 'stopped';
   readonly id: Bytes;
   readonly offset: ReplOffset;
-  /** `appendfsync` at that time. */
+  /** The `appendfsync` setting at the time. */
   readonly policy: 'always' | 'everysec' | 'no';
-  /** Nothing is synced, whatever the policy: a child is writing, and `no-appendfsync-on-rewrite` is on. */
+  /**
+   * Whether fsync is suspended regardless of the policy, because a child process is writing and
+   * `no-appendfsync-on-rewrite` is on.
+   */
   readonly isSuspended: boolean;
 }
 
 export interface RoleNote {
   readonly kind: 'role';
   readonly role: Role;
-  /** `host:port` of the primary that this node follows, as configured; null for a primary. */
+  /** The configured `host:port` of the primary that this node replicates from, or `null` for a primary. */
   readonly primary: Bytes | null;
   readonly because: readonly CauseId[];
 }
 
 export type SyncState = 'none' | 'connect' | 'connecting' | 'handshake' | 'transfer' | 'connected';
 
-/** The replica side has changed its state. */
+/** The replication state of a replica has changed. */
 export interface SyncNote {
   readonly kind: 'sync';
   readonly state: SyncState;
@@ -175,7 +188,7 @@ export interface SyncNote {
   readonly because: readonly CauseId[];
 }
 
-/** The primary side has answered PSYNC or disconnected a replica. */
+/** A primary has replied to PSYNC or disconnected a replica. */
 export interface ReplicaNote {
   readonly kind: 'replica';
   readonly event: 'full-sync' | 'partial-sync' | 'partial-refused' | 'online' | 'dropped';
@@ -188,29 +201,29 @@ export interface ReplicaNote {
 /** The address (`address:port`) of the primary, as this process sees it. */
 export interface BeliefNote {
   readonly kind: 'belief';
-  /** For a sentinel: the name under which it watches that primary. */
+  /** For a sentinel, the name under which it monitors that primary. */
   readonly name?: Bytes;
   readonly primary: Bytes | null;
 }
 
-/** An event of a sentinel, with Redis's name (`+sdown`) and arguments. */
+/** A Sentinel event, with its Redis name (such as `+sdown`) and arguments. */
 export interface SentinelNote {
   readonly kind: 'sentinel';
   readonly event: string;
   readonly detail: Bytes;
-  /** Name of the primary that it concerns; null if it concerns the sentinel as a whole (TILT). */
+  /** The name of the affected primary, or `null` if the event applies to the sentinel as a whole (TILT). */
   readonly name: Bytes | null;
-  /** `address:port` of the instance that it concerns. */
+  /** The `address:port` of the affected instance. */
   readonly instance: Bytes | null;
   readonly because: readonly CauseId[];
 }
 
-/** A sentinel has voted in an epoch, and saved that. */
+/** A sentinel has voted in an epoch and persisted its vote. */
 export interface VoteNote {
   readonly kind: 'vote';
   readonly name: Bytes;
   readonly epoch: number;
-  /** IDs of the sentinels. */
+  /** The ID of the voting sentinel. `candidate` is also a sentinel ID. */
   readonly voter: Bytes;
   readonly candidate: Bytes;
   readonly because: readonly CauseId[];
@@ -222,20 +235,20 @@ export interface LeaderNote {
   readonly name: Bytes;
   readonly epoch: number;
   readonly leader: Bytes;
-  /** The epoch whose votes were counted. It is greater than `epoch` if another failover has begun since. */
+  /** The epoch whose votes were counted. It is greater than `epoch` if another failover has started since. */
   readonly countedEpoch?: number;
-  /** Number of votes, and of all known sentinels including this one. */
+  /** Number of votes. `known` is the number of known sentinels, including this one. */
   readonly votes: number;
   readonly known: number;
   readonly quorum: number;
-  /** SENTINEL FAILOVER: no votes are needed. */
+  /** Whether the failover was forced with SENTINEL FAILOVER, which needs no votes. */
   readonly isForced: boolean;
-  /** SENTINEL FAILOVER … COORDINATED: votes are needed, and the primary is not down. */
+  /** Set for SENTINEL FAILOVER … COORDINATED, which needs votes although the primary is not down. */
   readonly isCoordinated?: true;
   readonly because: readonly CauseId[];
 }
 
-/** A sentinel considers a primary objectively down, because this many sentinels agree, including itself. */
+/** A sentinel has marked a primary ODOWN because this many sentinels, including itself, agree. */
 export interface OdownNote {
   readonly kind: 'odown';
   readonly name: Bytes;
@@ -244,7 +257,7 @@ export interface OdownNote {
   readonly because: readonly CauseId[];
 }
 
-/** A sentinel's current epoch, and the epoch of its configuration. */
+/** A sentinel's current epoch and config epoch. */
 export interface EpochNote {
   readonly kind: 'epoch';
   readonly name: Bytes;
@@ -253,9 +266,13 @@ export interface EpochNote {
 }
 
 /**
- * What a node of a cluster decided. `pfail` and `fail`: about `node`; `told`: another has found `node` to have failed,
- * and said so; `recovered`: it answers again; `election`: one begins for the slots of `node`; `ok` and `down`: whether
- * the cluster serves, as this node sees it.
+ * A decision made by a cluster node.
+ *
+ * - `pfail`, `fail`: it marked `node` PFAIL or FAIL.
+ * - `told`: another node reported that `node` has failed.
+ * - `recovered`: `node` is responding again.
+ * - `election`: an election has started for the slots of `node`.
+ * - `ok`, `down`: the cluster state as this node sees it.
  */
 export interface ClusterNote {
   readonly kind: 'cluster';
@@ -263,26 +280,26 @@ export interface ClusterNote {
   readonly node: Bytes;
   readonly detail: string;
   readonly epoch: number;
-  /** For `fail` and `told`: who said so, beside this node. */
+  /** For `fail` and `told`, the other nodes that reported the failure. */
   readonly reporters?: readonly Bytes[];
   readonly because: readonly CauseId[];
 }
 
-/** Detail of an `election` that an operator has requested by CLUSTER FAILOVER. */
+/** The detail of an `election` that an operator requested with CLUSTER FAILOVER. */
 export const CLUSTER_BY_HAND = 'by hand';
 
-/** From now on a node of a cluster considers `owner` the owner of these slots; null: nobody. */
+/** A cluster node now considers `owner` to be the owner of these slots. `null` means unassigned. */
 export interface SlotsNote {
   readonly kind: 'slots';
   readonly slots: readonly number[];
   readonly owner: Bytes | null;
   readonly configEpoch: number;
-  /** Set by a command such as SETSLOT, ADDSLOTS or RESET, which do not depend on epochs. */
+  /** Whether the owner was set by a command such as SETSLOT, ADDSLOTS or RESET, which does not depend on epochs. */
   readonly byCommand: boolean;
   readonly because: readonly CauseId[];
 }
 
-/** A sentinel chose a replica for promotion. */
+/** A sentinel selected a replica for promotion. */
 export interface SelectedNote {
   readonly kind: 'selected';
   readonly name: Bytes;
@@ -293,7 +310,7 @@ export interface SelectedNote {
   readonly because: readonly CauseId[];
 }
 
-/** A mark was reached (see `marks.ts`). Campaigns report those that never were. */
+/** A coverage point was reached. Campaigns report the coverage points that were never reached. */
 export interface MarkNote {
   readonly kind: 'mark';
   readonly name: MarkName;

@@ -20,7 +20,7 @@ export class Random {
     for (let round = 0; round < 12; round++) this.next();
   }
 
-  /** 32 random bits, unsigned. */
+  /** Returns 32 random bits as an unsigned integer. */
   next(): number {
     const out = (((this.a + this.b) | 0) + this.counter) | 0;
     this.counter = (this.counter + 1) | 0;
@@ -31,13 +31,14 @@ export class Random {
   }
 
   /**
-   * An integer from 0 up to, but not including, `bound` (at most 2^32). The bias is below 2^-20 for the bounds in use.
+   * Returns an integer from 0 (inclusive) to `bound` (exclusive, at most 2^32). The bias is below 2^-20 for the bounds
+   * in use.
    */
   below(bound: number): number {
     return bound <= 0x10000 ? this.next() % bound : Math.floor((this.next() / 0x100000000) * bound);
   }
 
-  /** `length` lower-case hex digits: a run ID or replication ID has 40. */
+  /** Returns `length` lower-case hex digits. Run IDs and replication IDs have 40. */
   hex(length: number): Bytes {
     let out = '';
     while (out.length < length) out += this.next().toString(16).padStart(8, '0');

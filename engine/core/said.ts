@@ -8,7 +8,7 @@ import { type Phrase, render } from './message.ts';
 export type SaidValue = string | number | Phrase;
 
 export class Said implements Phrase {
-  /** The English sentence, with the numbers of its values in their places. */
+  /** The English template, with numbered placeholders for the values. */
   readonly code: string;
   readonly values: Readonly<Record<string, SaidValue>>;
 
@@ -17,26 +17,26 @@ export class Said implements Phrase {
     this.values = values;
   }
 
-  /** In English. */
+  /** Returns the English text. */
   toString(): string {
     return render(this);
   }
 }
 
-/** Or words that are the same in every language: a server's answer, a path. */
+/** A localisable sentence, or text that is the same in every language, such as a server reply or a path. */
 export type Sentence = Said | string;
 
-/** said`'${name}' is not a name` */
+/** Template tag that creates a localisable sentence: ``said`'${name}' is not a name` ``. */
 export const said = (parts: TemplateStringsArray, ...values: readonly SaidValue[]): Said =>
   new Said(
     parts.reduce((code, part, index) => `${code}{${index - 1}}${part}`),
     Object.fromEntries(values.entries()),
   );
 
-/** `kill or pause`: names to choose from. */
+/** Joins alternatives, as in `kill or pause`. */
 export const oneOf = (names: readonly string[]): Sentence =>
   names.reduce<Sentence>((others, name) => (others === '' ? name : said`${others} or ${name}`), '');
 
-/** `seed 7 and seed 8`. */
+/** Joins items, as in `seed 7 and seed 8`. */
 export const allOf = (names: readonly Sentence[]): Sentence =>
   names.reduce<Sentence>((others, name) => (others === '' ? name : said`${others} and ${name}`), '');

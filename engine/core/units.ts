@@ -8,15 +8,15 @@ type Unit<Name extends string> = number & { readonly [unit]: Name };
 
 /** A duration in milliseconds. */
 export type Ms = Unit<'Ms'>;
-/** A duration, or a point of virtual or monotonic time, in microseconds. */
+/** A duration, or a point in simulated or monotonic time, in microseconds. */
 export type Micros = Unit<'Micros'>;
-/** Wall-clock time in milliseconds since 1970. */
+/** Wall-clock time in milliseconds since the Unix epoch. */
 export type UnixMs = Unit<'UnixMs'>;
 /** A position in a replication stream: the number of bytes produced before it. */
 export type ReplOffset = Unit<'ReplOffset'>;
 /** A Sentinel or Cluster epoch. */
 export type Epoch = Unit<'Epoch'>;
-/** Number of an event of the simulation; 0 if there is none (real hosts). */
+/** The ID of a simulation event, or 0 if there is none, as on real hosts. */
 export type CauseId = Unit<'CauseId'>;
 
 export const ms = (value: number): Ms => value as Ms;

@@ -20,15 +20,15 @@ import { SlotIndex } from './slotKeys.ts';
 import { type Value, valueDigestHi, valueDigestLo } from './value.ts';
 
 export class Database {
-  /** Its number; SWAPDB changes it. */
+  /** The database number. SWAPDB changes it. */
   id: number;
-  /** Sum over all entries, in two lanes; 0 if the keyspace keeps no digests. */
+  /** The digest summed over all entries, in two lanes. 0 if the keyspace keeps no digests. */
   digestLo = 0;
   digestHi = 0;
   private keyspace: Keyspace;
   private readonly index: KeyIndex<Entry> = new KeyIndex();
   private readonly expiring: Entry[] = [];
-  /** Hashes with fields that expire, and keys that were such. */
+  /** Keys of hashes that have, or once had, expiring fields. */
   readonly fieldExpiring: Set<Bytes> = new Set();
   /** Keys by hash slot; null outside a cluster. */
   readonly slots: SlotIndex | null;
@@ -62,7 +62,7 @@ export class Database {
     return this.expiring;
   }
 
-  /** Looks a key up for reading. An expired key is not found, even if this node may not delete it. */
+  /** Looks up a key for reading. An expired key is treated as missing, even if this node may not delete it. */
   lookupRead(key: Bytes): Readonly<Entry> | undefined {
     const entry = this.index.find(key);
     if (entry === undefined || (entry.expireAtMs !== NO_EXPIRY && this.hides(entry))) {
@@ -74,7 +74,7 @@ export class Database {
     return entry;
   }
 
-  /** Counts a lookup for reading as a hit or a miss. */
+  /** Counts a read lookup as a hit or a miss. */
   countRead(key: Bytes, isFound: boolean): void {
     if (isFound) {
       this.keyspace.hits++;
@@ -89,7 +89,7 @@ export class Database {
     this.keyspace.keyEvents?.(this.id, kind, event, key);
   }
 
-  /** Looks a key up for a change in place, after making a copy for an open snapshot if needed. */
+  /** Looks up a key for in-place modification, first copying it for an open snapshot if needed. */
   lookupWrite(key: Bytes): Entry | undefined {
     const entry = this.index.find(key);
     if (entry === undefined || (entry.expireAtMs !== NO_EXPIRY && this.hides(entry, true))) return undefined;
@@ -99,20 +99,20 @@ export class Database {
     return entry;
   }
 
-  /** Whether the key exists. This does not count as an access. */
+  /** Returns whether the key exists. This does not count as an access. */
   has(key: Bytes): boolean {
     const entry = this.index.find(key);
     return entry !== undefined && (entry.expireAtMs === NO_EXPIRY || !this.hides(entry));
   }
 
-  /** The entry even if it has expired, without counting an access. */
+  /** Returns the entry, even if it has expired, without counting an access. */
   peek(key: Bytes): Readonly<Entry> | undefined {
     return this.index.find(key);
   }
 
   /**
-   * Sets a key, whatever its old value was, and removes its expiry unless `keepExpiry` is set. The key is detached
-   * here, the value by the caller. `known`: its entry, if the caller has looked it up.
+   * Sets a key, overwriting any value, and clears its expiry unless `keepExpiry` is set. This method detaches the key;
+   * the caller must detach the value. `known` is the key's entry, if the caller has already looked it up.
    */
   put(key: Bytes, value: Value, keepExpiry = false, known: Entry | undefined = this.index.find(key)): Entry {
     if (known !== undefined) {
@@ -136,8 +136,8 @@ export class Database {
   }
 
   /**
-   * Adds a key while loading. Returns null and changes nothing if it exists. Clients that watch the key or wait for it
-   * are not told.
+   * Adds a key while loading. If the key exists, returns `null` and changes nothing. Clients that are watching or
+   * blocked on the key are not notified.
    */
   add(key: Bytes, value: Value | Packed, expireAtMs: number): Entry | null {
     const entry = this.makeEntry(key, value);
@@ -149,14 +149,14 @@ export class Database {
     return entry;
   }
 
-  /** Fields of it may expire from now on. */
+  /** Registers a hash whose fields may expire. */
   watchFields(key: Bytes, value: Value | Packed): void {
     if (value instanceof HashValue && value.earliestMs !== Infinity) this.fieldExpiring.add(key);
   }
 
   /**
-   * Removes a key, expired or not. Returns false if there is none. `isLazy`: its memory may be freed in the background.
-   * `isReplaced`: a new value comes at once, and only that counts as a change.
+   * Removes a key, whether or not it has expired. Returns `false` if it does not exist. With `isLazy`, its memory may
+   * be freed in the background. With `isReplaced`, a new value follows immediately, and only that counts as a change.
    */
   remove(key: Bytes, isLazy = false, isReplaced = false): boolean {
     const entry = this.index.find(key);
@@ -194,15 +194,15 @@ export class Database {
   }
 
   /**
-   * Call this after a change in place: updates the digest and marks watching clients. `isNew`: also serves clients that
-   * are blocked on the key.
+   * Updates the digest and flags watching clients. Call it after an in-place modification. With `isNew`, it also serves
+   * clients blocked on the key.
    */
   changed(entry: Entry, isNew = false): void {
     this.account(entry);
     this.keyspace.touched(this, entry.key, isNew);
   }
 
-  /** Updates the digest and the memory that keys need. */
+  /** Updates the digest and the memory usage of the keys. */
   private account(entry: Entry): void {
     if (this.keyspace.keepsDigest) {
       const lo = digestOf(entry, valueDigestLo(entry.value), 1);
@@ -229,7 +229,10 @@ export class Database {
     return entry.expireAtMs !== NO_EXPIRY && this.keyspace.nowMs > entry.expireAtMs;
   }
 
-  /** Whether the entry has expired and the running command must not see it. Deletes it if this node may do so. */
+  /**
+   * Returns whether the entry has expired and must be hidden from the running command. Deletes it if this node may do
+   * so.
+   */
   private hides(entry: Entry, isForWriting = false): boolean {
     if (this.keyspace.nowMs <= entry.expireAtMs) return false;
     const mode = this.keyspace.expiryMode;

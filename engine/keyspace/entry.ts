@@ -10,15 +10,17 @@ import type { Collection, Value } from './value.ts';
 export const NO_EXPIRY = -1;
 
 /**
- * Decides what OBJECT ENCODING shows for a string. `plain`: depends on its text. `raw`: APPEND or SETRANGE has changed
- * it in place, so it is raw however short it is. `printed`: the result of INCRBYFLOAT, which is not stored as an
- * integer.
+ * Determines what OBJECT ENCODING reports for a string.
+ *
+ * - `plain`: depends on the contents.
+ * - `raw`: modified in place by APPEND or SETRANGE, so it is raw regardless of length.
+ * - `printed`: the result of INCRBYFLOAT, which is not stored as an integer.
  */
 export type StringForm = 'plain' | 'raw' | 'printed';
 
-/** A collection that was not taken apart yet. It was checked, so that this cannot fail. */
+/** A collection that has not been unpacked yet. It has been validated, so unpacking cannot fail. */
 export abstract class Packed {
-  /** As a snapshot holds it: its type code and its listpack. */
+  /** The type code, as stored in a snapshot together with the listpack. */
   abstract readonly type: number;
   abstract readonly pack: Bytes;
   abstract open(): Collection;
@@ -26,23 +28,23 @@ export abstract class Packed {
 
 export class Entry {
   declare readonly key: Bytes;
-  /** Wall-clock ms since 1970, or `NO_EXPIRY`. */
+  /** The expiry as wall-clock ms since the Unix epoch, or `NO_EXPIRY`. */
   declare expireAtMs: number;
   declare form: StringForm;
   /**
-   * The newest snapshot that needs no copy of this entry any more. If it is older than the open one, a copy is made
-   * before the next change.
+   * The newest snapshot that no longer needs a copy of this entry. If it is older than the open snapshot, the entry is
+   * copied before its next change.
    */
   declare generation: number;
   /**
-   * Time of the last access in wall-clock ms, for OBJECT IDLETIME. With an LFU policy the access frequency as `lfu.ts`
-   * encodes it, for OBJECT FREQ.
+   * The last access time in wall-clock ms, for OBJECT IDLETIME. Under an LFU policy, the encoded access frequency, for
+   * OBJECT FREQ.
    */
   declare accessedMs: number;
-  /** Index in the list of entries, and in the list of entries with an expiry (-1: none). */
+  /** The index in the list of entries. `expiryPlace` is the index in the list of entries with an expiry, or -1. */
   declare place: number;
   declare expiryPlace: number;
-  /** This entry's part of the database's digest. */
+  /** This entry's contribution to the database digest. */
   declare digestLo: number;
   declare digestHi: number;
   declare private kept: Value | Packed;
@@ -72,7 +74,7 @@ export class Entry {
     this.kept = value;
   }
 
-  /** The value as it is, for who writes it as it is. */
+  /** The value in its stored form, for callers that write it without unpacking. */
   get stored(): Value | Packed {
     return this.kept;
   }

@@ -15,9 +15,9 @@ export class HashValue extends RunningDigest {
   private contents: Bytes[] = [];
   /** Index of each field; null while the hash is a listpack. */
   private index: Map<Bytes, number> | null = null;
-  /** Unix times in ms; null: no field has one. */
+  /** Field expiry times in Unix ms, or `null` if no field has one. */
   private expiries: Map<Bytes, number> | null = null;
-  /** No field expires before; Infinity: none ever does. */
+  /** A lower bound on the fields' expiry times. `Infinity` if no field expires. */
   earliestMs: number = Infinity;
 
   get encoding(): 'listpack' | 'hashtable' {
@@ -37,7 +37,7 @@ export class HashValue extends RunningDigest {
     return place < 0 ? undefined : this.contents[place];
   }
 
-  /** Returns true if the field is new. If it was to expire, it no longer is, unless `keepsExpiry` is set. */
+  /** Sets a field and clears its expiry unless `keepsExpiry` is set. Returns `true` if the field is new. */
   set(field: Bytes, value: Bytes, limits: EncodingLimits, keepsExpiry = false): boolean {
     if (this.expiries !== null && !keepsExpiry) this.setExpiry(field, null);
     if (
@@ -58,8 +58,8 @@ export class HashValue extends RunningDigest {
   }
 
   /**
-   * Becomes a hashtable if one of these words, from index `from` on, is too long for a listpack, even if it is not
-   * stored in the end.
+   * Converts to a hashtable if any of `words`, from index `from`, is too long for a listpack, even if it is not stored
+   * in the end.
    */
   makeRoomFor(words: readonly Bytes[], from: number, limits: EncodingLimits): void {
     for (let index = from; index < words.length && this.index === null; index++) {
@@ -92,7 +92,7 @@ export class HashValue extends RunningDigest {
     return this.expiries?.get(field) ?? null;
   }
 
-  /** The field must exist. */
+  /** Sets or clears the expiry of a field, which must exist. */
   setExpiry(field: Bytes, atMs: number | null): void {
     if (atMs === null) {
       if (this.expiries?.delete(field) === true && this.expiries.size === 0) {
@@ -106,7 +106,7 @@ export class HashValue extends RunningDigest {
     this.earliestMs = Math.min(this.earliestMs, atMs);
   }
 
-  /** Fields whose time has passed. */
+  /** Returns the fields that have expired. */
   expired(nowMs: number): readonly Bytes[] {
     if (this.expiries === null || this.earliestMs >= nowMs) return [];
     let earliestMs = Infinity;
@@ -119,7 +119,7 @@ export class HashValue extends RunningDigest {
     return found;
   }
 
-  /** All fields; values are at the same indexes. */
+  /** Returns all fields, in the same order as the values. */
   fields(): readonly Bytes[] {
     return this.names;
   }
@@ -141,7 +141,7 @@ export class HashValue extends RunningDigest {
     return copy;
   }
 
-  /** Gives back the room that lists keep for more elements: of a small collection that is most of its memory. */
+  /** Releases spare array capacity, which accounts for most of the memory of a small collection. */
   trim(): void {
     this.names = this.names.slice();
     this.contents = this.contents.slice();

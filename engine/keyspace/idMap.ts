@@ -21,7 +21,7 @@ export class IdMap<Item extends { readonly id: StreamId }> {
     return found !== undefined && compareIds(found.id, id) === 0 ? found : undefined;
   }
 
-  /** The item with this ID, or the next one. */
+  /** Returns the item with this ID, or else the next one. */
   atOrAfter(id: StreamId): Item | undefined {
     const { chunk, place } = this.find(id);
     return this.chunks[chunk]?.[place];
@@ -55,7 +55,7 @@ export class IdMap<Item extends { readonly id: StreamId }> {
     }
   }
 
-  /** Returns false if there is no such item. */
+  /** Deletes an item. Returns `false` if it does not exist. */
   delete(id: StreamId): boolean {
     const { chunk, place } = this.find(id);
     const items = this.chunks[chunk];
@@ -67,7 +67,7 @@ export class IdMap<Item extends { readonly id: StreamId }> {
     return true;
   }
 
-  /** All items from an ID on. The map must not be changed meanwhile. */
+  /** Iterates over the items from an ID onwards. The map must not be modified during iteration. */
   *from(id: StreamId): Generator<Item, void> {
     const start = this.find(id);
     for (let chunk = start.chunk; chunk < this.chunks.length; chunk++) {
@@ -81,7 +81,7 @@ export class IdMap<Item extends { readonly id: StreamId }> {
     return this.chunks.flat();
   }
 
-  /** A new map with other items under the same IDs. */
+  /** Returns a new map with transformed items under the same IDs. */
   map<Other extends { readonly id: StreamId }>(make: (item: Item) => Other): IdMap<Other> {
     const copy = new IdMap<Other>();
     copy.chunks = this.chunks.map((chunk) => chunk.map(make));
@@ -94,7 +94,10 @@ export class IdMap<Item extends { readonly id: StreamId }> {
     if (items.length > CHUNK_MAX) this.chunks.splice(chunk + 1, 0, items.splice(CHUNK_MAX >> 1));
   }
 
-  /** Position of the first item with this ID or a greater one. If there is none, the chunk index is one too high. */
+  /**
+   * Returns the position of the first item with this ID or a greater one. If there is none, the chunk index is one past
+   * the end.
+   */
   private find(id: StreamId): Place {
     let low = 0;
     let high = this.chunks.length;

@@ -5,8 +5,8 @@
 import { type Bytes, bytes } from '../core/bytes.ts';
 
 /**
- * g: commands for all types; $ strings, l lists, s sets, h hashes, z sorted sets, t streams; x expired, e evicted, m
- * missed, n new; d modules, which do not exist here.
+ * Keyspace notification classes: `g` generic commands, `$` strings, `l` lists, `s` sets, `h` hashes, `z` sorted sets,
+ * `t` streams, `x` expired, `e` evicted, `m` key miss, `n` new key, `d` modules (not supported).
  */
 export type EventClass = 'g' | '$' | 'l' | 's' | 'h' | 'z' | 'x' | 'e' | 't' | 'm' | 'n' | 'd';
 

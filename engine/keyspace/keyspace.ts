@@ -18,14 +18,17 @@ import { StreamValue } from './streamValue.ts';
 import { ENCODING_LIMITS_DEFAULT, type EncodingLimits } from './value.ts';
 
 /**
- * How expired keys are treated. `delete`: they are deleted, and the deletion goes into the stream. `hide`: commands do
- * not see them, but only our primary's stream deletes them. `hideFromReaders`: so on a writable replica, where commands
- * that write delete them. `pause`: commands do not see them, and they are deleted after the pause. `ignore`: they are
- * treated as existing (our primary's stream, loading).
+ * How expired keys are treated.
+ *
+ * - `delete`: they are deleted, and the deletion is propagated.
+ * - `hide`: they are hidden from commands, but deleted only by the primary's stream.
+ * - `hideFromReaders`: like `hide`, but write commands delete them. Used on writable replicas.
+ * - `pause`: they are hidden from commands, and deleted after the pause.
+ * - `ignore`: they are treated as existing. Used for the primary's stream and while loading.
  */
 export type ExpiryMode = 'delete' | 'hide' | 'hideFromReaders' | 'pause' | 'ignore';
 
-/** The command that stands for a deletion in the stream, by cause: UNLINK if `lazyfree-lazy-…` is on, else DEL. */
+/** The command that is propagated for each cause of deletion: UNLINK if `lazyfree-lazy-…` is on, otherwise DEL. */
 export interface DeletionNames {
   expire: Bytes;
   userDel: Bytes;
@@ -38,22 +41,22 @@ export const UNLINK: Bytes = bytes('UNLINK');
 
 export interface KeyspaceHooks {
   /**
-   * A key was changed, added or removed; marks watching clients. `isNew`: also serves blocked clients. That is so if
-   * the key did not exist before, for each new entry of a stream, and for a stream in a database that is emptied, but
-   * not if a value replaces another.
+   * Called when a key is changed, added or removed. Flags watching clients and, with `isNew`, also serves blocked
+   * clients. `isNew` is set for a key that did not exist before, for each new stream entry, and for a stream in a
+   * flushed database, but not when one value replaces another.
    */
   touched(database: Database, key: Bytes, isNew: boolean): void;
-  /** Removes an expired key, and measures that; without it nobody does. */
+  /** Removes an expired key and measures the removal. If absent, it is not measured. */
   expiring?(database: Database, key: Bytes, isLazy: boolean): void;
-  /** An expired key was deleted; the deletion goes into the stream. */
+  /** Called after an expired key is deleted. The deletion is propagated. */
   expired(database: Database, key: Bytes): void;
-  /** Fields of a hash have expired and were removed; that goes into the stream too. */
+  /** Called after expired hash fields are removed. The removal is propagated. */
   fieldsExpired?(database: Database, key: Bytes, fields: readonly Bytes[]): void;
-  /** SWAPDB has exchanged the numbers of two databases. */
+  /** Called after SWAPDB has swapped two databases. */
   swapped?(one: Database, two: Database): void;
   /**
-   * Databases with this many keys were emptied. `isLazy`: their memory is freed in the background, else the process is
-   * busy with that.
+   * Called after databases holding `keys` keys are flushed. With `isLazy`, memory is freed in the background; otherwise
+   * freeing it blocks the process.
    */
   flushed?(keys: number, isLazy: boolean): void;
 }
@@ -61,52 +64,56 @@ export interface KeyspaceHooks {
 export class Keyspace {
   /** Wall-clock time of the running command. The server sets it before each command. */
   nowMs = 0;
-  /** The present command does not count as an access (CLIENT NO-TOUCH). */
+  /** Whether the current command does not count as an access (CLIENT NO-TOUCH). */
   keepsAccess = false;
-  /** Only changes count as accesses: `maxmemory-policy` ends with `lrm`. */
+  /** Whether only modifications count as accesses, as when `maxmemory-policy` ends in `lrm`. */
   ignoresReads = false;
   expiryMode: ExpiryMode = 'delete';
   readonly keepsDigest: boolean;
   readonly limits: EncodingLimits = { ...ENCODING_LIMITS_DEFAULT };
-  /** Of streams without limits of their own. */
+  /** The producer limits for streams that do not set their own. */
   producerLimits: Readonly<ProducerLimits> = PRODUCER_LIMITS_DEFAULT;
   readonly deletionNames: DeletionNames = { expire: DEL, userDel: DEL, serverDel: DEL, eviction: DEL };
   /** Whether FLUSHALL and FLUSHDB are lazy by default. */
   flushesLazily = false;
-  /** DEBUG SET-SKIP-CHECKSUM-VALIDATION: checksums of snapshots and RESTORE payloads are not checked. */
+  /** Set by DEBUG SET-SKIP-CHECKSUM-VALIDATION: checksums of snapshots and RESTORE payloads are not verified. */
   skipsChecksums = false;
-  /** Of the server: which format its values are dumped in. */
+  /** The server version, which determines the format in which values are dumped. */
   version: Version = OWN_VERSION;
   /** Function libraries, which are saved and loaded with the data. */
   libraries: LibraryCodes = NO_LIBRARIES;
-  /** Keys that clients of a writable replica gave an expiry, with their databases: our primary does not delete them. */
+  /**
+   * Keys whose expiry was set by clients of a writable replica, with their databases. The primary does not delete these
+   * keys.
+   */
   readonly ownExpiring: Map<Bytes, Set<Database>> = new Map();
-  /** Gets keyspace notifications; null: they are disabled. */
+  /** Receives keyspace notifications. `null` if they are disabled. */
   keyEvents: KeyEventListener | null = null;
-  /** Estimated memory of all keys, kept while there is a limit; null: there is none. */
+  /** The estimated memory usage of all keys. Tracked only while there is a memory limit, otherwise `null`. */
   ledger: MemoryLedger | null = null;
-  /** Encodes accesses for an LFU policy; null: the time of the last access is stored. */
+  /** Encodes accesses under an LFU policy. If `null`, the last access time is stored instead. */
   lfu: Lfu | null = null;
   /**
-   * Called for every changed key, whatever changed it, but not if whole databases are emptied or swapped; null: not
+   * Called for every changed key, whatever the cause, except when whole databases are flushed or swapped. `null` if not
    * needed.
    */
   keyChanged: ((key: Bytes) => void) | null = null;
-  /** Lookups for reading that found a key, and that did not: `keyspace_hits` and `keyspace_misses` in INFO. */
+  /** Number of read lookups that found a key: `keyspace_hits` in INFO. `misses` is `keyspace_misses`. */
   hits = 0;
   misses = 0;
   /** Keys whose memory redis-server would have freed in the background: `lazyfreed_objects` in INFO. */
   lazilyFreed = 0;
-  /** Increased by each snapshot. Entries with a smaller generation must be copied before they change. */
+  /** Incremented by each snapshot. Entries with a lower generation must be copied before they change. */
   generation = 0;
   /**
-   * Sums over the databases. The database number is mixed in, so that equal keys in two databases do not cancel out.
+   * The digest summed over all databases. The database number is mixed in, so that equal keys in two databases do not
+   * cancel out.
    */
   digestLo = 0;
   digestHi = 0;
   /**
-   * Set if anything was changed, or a collection was handed out for a change; the user of this field resets it. Expired
-   * keys do not count, because their deletion is complete in itself.
+   * Set when anything is changed or a collection is handed out for modification. The consumer resets it. Expired keys
+   * do not count, because their deletion is self-contained.
    */
   isChanged = false;
   private databaseList: Database[];
@@ -150,13 +157,13 @@ export class Keyspace {
     return size;
   }
 
-  /** Adds a change of one database's digest. */
+  /** Applies a change in one database's digest. */
   addToDigest(id: number, lo: number, hi: number): void {
     this.digestLo = (this.digestLo + Math.imul(lo, id * 2 + 1)) | 0;
     this.digestHi = (this.digestHi + Math.imul(hi, id * 2 + 1)) | 0;
   }
 
-  /** After databases were replaced or renumbered. */
+  /** Recomputes the digest after databases are replaced or renumbered. */
   private sumDigests(): void {
     this.digestLo = 0;
     this.digestHi = 0;
@@ -164,8 +171,8 @@ export class Keyspace {
   }
 
   /**
-   * Empties one database, or all (-1). An open snapshot continues with the old ones. Returns the number of keys
-   * removed.
+   * Flushes one database, or all if `id` is -1. An open snapshot continues to use the old databases. Returns the number
+   * of keys removed.
    */
   flush(id: number, isLazy = false): number {
     this.isChanged = true;
@@ -187,7 +194,10 @@ export class Keyspace {
     return removed;
   }
 
-  /** An empty keyspace with the same settings, for loading in the background. Its changes are reported to nobody. */
+  /**
+   * Returns an empty keyspace with the same settings, for loading in the background. Its changes trigger no
+   * notifications.
+   */
   emptyTwin(): Keyspace {
     const twin = new Keyspace(this.databaseList.length, UNHEARD, this.keepsDigest, this.slotOf);
     Object.assign(twin.limits, this.limits);
@@ -196,8 +206,8 @@ export class Keyspace {
   }
 
   /**
-   * Replaces our databases by the twin's. All keys of both count as changed for WATCH. The twin must not be used any
-   * more.
+   * Replaces the databases with those of `twin`. All keys in both count as changed for WATCH. `twin` must not be used
+   * afterwards.
    */
   takeOver(twin: Keyspace): void {
     assert(twin.databaseList.length === this.databaseList.length, 'a twin must have the same number of databases');
@@ -212,19 +222,22 @@ export class Keyspace {
     this.recount();
   }
 
-  /** Computes the estimated memory again, after whole databases were replaced. */
+  /** Recomputes the estimated memory usage after whole databases are replaced. */
   recount(): void {
     this.ledger?.recount(this.databaseList.flatMap((database) => database.entries()));
   }
 
-  /** The value of `accessedMs` for an access now. `before`: the old value; null for a new entry. */
+  /**
+   * Returns the new `accessedMs` for an access at the current time. `before` is the old value, or `null` for a new
+   * entry.
+   */
   access(before: number | null): number {
     if (before !== null && this.keepsAccess) return before;
     if (this.lfu === null) return this.nowMs;
     return before === null ? this.lfu.forNew(this.nowMs) : this.lfu.touched(before, this.nowMs);
   }
 
-  /** SWAPDB: exchanges the numbers of two databases. */
+  /** Swaps two databases, as SWAPDB does. */
   swap(first: number, second: number): void {
     this.isChanged = true;
     const one = this.database(first);
@@ -238,7 +251,7 @@ export class Keyspace {
     this.hooks.swapped?.(one, two);
   }
 
-  /** Opens a snapshot of the present data. As in Redis, there is only one at a time. */
+  /** Opens a snapshot of the current data. As in Redis, only one can be open at a time. */
   openSnapshot(): Snapshot {
     assert(this.snapshot === null, 'a snapshot is open already');
     this.generation++;
@@ -248,7 +261,7 @@ export class Keyspace {
     return this.snapshot;
   }
 
-  /** The present data, to be read at once. */
+  /** Returns a snapshot of the current data that must be read immediately. */
   stillSnapshot(): Snapshot {
     return new StillSnapshot(this.databaseList, this.libraries.codes(), this.generation, () => {});
   }
@@ -265,7 +278,7 @@ export class Keyspace {
     this.hooks.touched(database, key, isNew);
   }
 
-  /** Fields of a hash were removed, because their time has passed. */
+  /** Called after expired hash fields are removed. */
   fieldsExpired(database: Database, key: Bytes, fields: readonly Bytes[]): void {
     this.hooks.fieldsExpired?.(database, key, fields);
   }

@@ -33,7 +33,7 @@ export class Lfu {
     return minuteOf(nowMs) * 256 + Math.min(frequency, FREQUENCY_MAX);
   }
 
-  /** The present value of the counter. */
+  /** Returns the current value of the counter. */
   frequency(access: number, nowMs: number): number {
     const counter = access % 256;
     if (this.decayMinutes === 0) return counter;

@@ -6,12 +6,13 @@
 import type { Bytes } from '../core/bytes.ts';
 
 export interface LibraryCodes {
-  /** The source code of each library, in the order in which they were loaded. */
+  /** Returns the source code of each library, in load order. */
   codes(): readonly Bytes[];
-  /** Replaces all libraries. Returns null, or why one of them is invalid. */
+  /** Replaces all libraries. Returns `null` on success, or the reason why one of them is invalid. */
   replaceAll(codes: readonly Bytes[]): string | null;
   /**
-   * Adds one to the others. `replaces`: one of the same name may go for it. Returns null, or why it cannot be added.
+   * Adds a library. With `replaces`, it may replace a library of the same name. Returns `null` on success, or the
+   * reason why it cannot be added.
    */
   add(code: Bytes, replaces: boolean): string | null;
 }

@@ -98,7 +98,7 @@ export class ListValue extends RunningDigest {
     return element;
   }
 
-  /** The element at an index from 0 to size - 1. */
+  /** Returns the element at an index from 0 to size - 1. */
   at(index: number): Bytes {
     const { chunk, place } = this.find(index);
     return (this.chunks[chunk] as Bytes[])[place] as Bytes;
@@ -115,7 +115,7 @@ export class ListValue extends RunningDigest {
     this.hi = (this.hi + Math.imul(laneHi(element) - laneHi(old), weight)) | 0;
   }
 
-  /** Inserts an element before index `index`, which may be the size. */
+  /** Inserts an element before `index`, which may equal the size. */
   insert(index: number, element: Bytes): void {
     if (index === this.count) return this.pushRight(element);
     if (index === 0) return this.pushLeft(element);
@@ -127,7 +127,7 @@ export class ListValue extends RunningDigest {
     this.isKept = false;
   }
 
-  /** Removes up to `limit` elements that equal `element`, from the left or the right. Returns how many. */
+  /** Removes up to `limit` elements equal to `element`, from the left or the right. Returns the number removed. */
   remove(element: Bytes, limit: number, fromRight: boolean): number {
     let removed = 0;
     const steps = this.chunks.length;
@@ -143,7 +143,7 @@ export class ListValue extends RunningDigest {
     return removed;
   }
 
-  /** Elements from index `from` up to, but not including, `to`. */
+  /** Returns the elements from index `from` (inclusive) to `to` (exclusive). */
   slice(from: number, to: number): Bytes[] {
     const out: Bytes[] = [];
     if (from >= to) return out;
@@ -156,7 +156,7 @@ export class ListValue extends RunningDigest {
     return out;
   }
 
-  /** All chunks from the left. Do not change them. */
+  /** Returns all chunks from left to right. Do not modify them. */
   parts(): readonly (readonly Bytes[])[] {
     return this.chunks;
   }
@@ -172,7 +172,7 @@ export class ListValue extends RunningDigest {
     return copy;
   }
 
-  /** Gives back the room that lists keep for more elements: of a small collection that is most of its memory. */
+  /** Releases spare array capacity, which accounts for most of the memory of a small collection. */
   trim(): void {
     this.chunks = this.chunks.map((chunk) => chunk.slice());
   }

@@ -21,7 +21,7 @@ export class MemoryLedger {
     this.weights.delete(entry);
   }
 
-  /** Starts again with these entries. */
+  /** Recomputes the total from these entries. */
   recount(entries: Iterable<Readonly<Entry>>): void {
     this.weights.clear();
     this.total = 0;

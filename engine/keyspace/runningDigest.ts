@@ -16,10 +16,7 @@ export abstract class RunningDigest {
   /** Valid only if `isKept`. */
   protected lo = 0;
   protected hi = 0;
-  /**
-   * False until the digest is first needed, and after a change for which computing it again is cheaper than updating
-   * it.
-   */
+  /** False until the digest is first needed, and after a change for which recomputing is cheaper than updating. */
   protected isKept = false;
 
   get digestLo(): number {
@@ -32,7 +29,7 @@ export abstract class RunningDigest {
     return this.hi;
   }
 
-  /** Adds all elements to `lo` and `hi`, which are 0 before. */
+  /** Adds all elements to `lo` and `hi`, which start at 0. */
   protected abstract compute(): void;
 
   private begin(): void {

@@ -8,7 +8,7 @@
  */
 import { type Bytes, compare } from '../core/bytes.ts';
 
-/** A member with its score. It must not be changed, because `lows` refers to it: a new score needs a new object. */
+/** A member and its score. It must not be modified, because `lows` refers to it: a new score requires a new object. */
 export interface Scored {
   readonly member: Bytes;
   readonly score: number;

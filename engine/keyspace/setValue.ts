@@ -43,7 +43,7 @@ export class SetValue extends RunningDigest {
     return true;
   }
 
-  /** Members in the order in which Redis shows them: sorted in an intset, in no particular order in a hashtable. */
+  /** Returns the members in Redis's order: sorted for an intset, unspecified for a hashtable. */
   list(): readonly Bytes[] {
     const members = this.members.values();
     if (this.encoding === 'hashtable') return members;
@@ -59,7 +59,7 @@ export class SetValue extends RunningDigest {
     return copy;
   }
 
-  /** Gives back the room that lists keep for more elements: of a small collection that is most of its memory. */
+  /** Releases spare array capacity, which accounts for most of the memory of a small collection. */
   trim(): void {
     this.members.trim();
   }

@@ -11,10 +11,10 @@ import { assert } from '../core/errors.ts';
 
 export type SlotOf = (key: Bytes) => number;
 
-/** The keys of a node by slot. Expired keys count until they are deleted. */
+/** A node's keys, indexed by slot. Expired keys are included until they are deleted. */
 export interface SlotKeys {
   count(slot: number): number;
-  /** At most `max` keys, newest first. */
+  /** Returns up to `max` keys, newest first. */
   keys(slot: number, max: number): readonly Bytes[];
 }
 

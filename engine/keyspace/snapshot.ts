@@ -13,15 +13,15 @@ import { type Value, copyValue } from './value.ts';
 export interface SnapshotItem {
   readonly key: Bytes;
   readonly value: Value | Packed;
-  /** Wall-clock ms, or -1. */
+  /** The expiry in wall-clock ms, or -1 if there is none. */
   readonly expireAtMs: number;
 }
 
 export class Snapshot {
   readonly generation: number;
-  /** Number of keys, and of keys with an expiry, of each database; the RDB file contains them. */
+  /** For each database, the number of keys and of keys with an expiry, as stored in the RDB file. */
   readonly sizes: readonly { readonly database: number; readonly keys: number; readonly expiring: number }[];
-  /** The code of function libraries. */
+  /** The source code of the function libraries. */
   readonly libraries: readonly Bytes[];
   protected readonly databases: readonly Database[];
   private readonly kept: Map<Database, SnapshotItem[]>;
@@ -51,7 +51,7 @@ export class Snapshot {
     kept.push({ key, value: stored instanceof Packed ? stored : copyValue(stored), expireAtMs });
   }
 
-  /** All entries of one database, in no particular order. The node may work between them. */
+  /** Iterates over all entries of one database, in no particular order. The node may keep working between entries. */
   *items(id: number): Generator<SnapshotItem, void> {
     const database = this.databases[id] as Database;
     const entries = database.entries();

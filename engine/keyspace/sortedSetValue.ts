@@ -75,7 +75,7 @@ export class SortedSetValue extends RunningDigest {
     return true;
   }
 
-  /** Number of members before this one; undefined if it is not in the set. */
+  /** Returns the number of members before this one, or `undefined` if it is not in the set. */
   rank(member: Bytes): number | undefined {
     const known = this.find(member);
     return known === undefined ? undefined : this.tree.rank(known);
@@ -85,7 +85,7 @@ export class SortedSetValue extends RunningDigest {
     return this.tree.at(rank);
   }
 
-  /** Members from rank `from` up to, but not including, `to`, as a new list. */
+  /** Returns a new array of the members from rank `from` (inclusive) to `to` (exclusive). */
   slice(from = 0, to: number = this.tree.size): Scored[] {
     return this.tree.slice(from, to);
   }
@@ -94,21 +94,21 @@ export class SortedSetValue extends RunningDigest {
     return this.tree.countBefore(isBefore);
   }
 
-  /** One step of a scan. Small sets are returned completely, in order. Returns the next cursor. */
+  /** Performs one step of a scan and returns the next cursor. Small sets are returned in full, in order. */
   scan(cursor: number, count: number, visit: (item: Scored) => void): number {
     if (this.index !== null) return scanDown(this.index.dense, cursor, count, (slot) => visit(slot.item));
     for (const item of this.slice()) visit(item);
     return 0;
   }
 
-  /** Chooses the encoding that Redis gives to a new set with this content. */
+  /** Chooses the encoding that Redis would use for a new set with these contents. */
   chooseEncoding(limits: EncodingLimits, longestMember: number): void {
     const small = this.tree.size <= limits.zsetMaxListpackEntries && longestMember <= limits.zsetMaxListpackValue;
     if (small) this.index = null;
     else if (this.index === null) this.makeIndex();
   }
 
-  /** Becomes a skiplist, however small it is. */
+  /** Converts to a skiplist, regardless of size. */
   makeIndex(): void {
     if (this.index !== null) return;
     this.index = { slots: new Map(), dense: [] };
@@ -128,7 +128,7 @@ export class SortedSetValue extends RunningDigest {
     return copy;
   }
 
-  /** Gives back the room that lists keep for more elements: of a small collection that is most of its memory. */
+  /** Releases spare array capacity, which accounts for most of the memory of a small collection. */
   trim(): void {
     this.tree.trim();
   }
@@ -138,7 +138,7 @@ export class SortedSetValue extends RunningDigest {
     for (const item of this.tree.slice(0, this.tree.size)) this.weigh(item, 1);
   }
 
-  /** A listpack has an integer for -0, which is then 0. */
+  /** A listpack stores -0 as the integer 0. */
   private stored(score: number): number {
     return this.index === null ? score + 0 : score;
   }

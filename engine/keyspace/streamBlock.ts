@@ -14,7 +14,7 @@ export interface StreamEntry {
   readonly id: StreamId;
   readonly fields: readonly Bytes[];
   readonly values: readonly Bytes[];
-  /** Deleted entries stay until the whole block is removed. */
+  /** Whether the entry is deleted. Deleted entries remain until the whole block is removed. */
   readonly isDeleted: boolean;
 }
 
@@ -34,11 +34,11 @@ export const entryParts = (fields: number, hasOwnFields: boolean): number =>
 export class StreamBlock {
   readonly id: StreamId;
   readonly fields: readonly Bytes[];
-  /** Entries that are not deleted. */
+  /** Number of entries that are not deleted. */
   live = 0;
   deleted = 0;
   private readonly list: StreamEntry[] = [];
-  /** Size of the listpack, without header, end mark and the two counts. */
+  /** Size of the listpack, excluding the header, the terminator and the two counts. */
   private body: number;
 
   constructor(id: StreamId, fields: readonly Bytes[]) {
@@ -67,7 +67,7 @@ export class StreamBlock {
     return true;
   }
 
-  /** Adds an entry at the end. */
+  /** Appends an entry. */
   push(entry: StreamEntry): void {
     this.list.push(entry);
     if (entry.isDeleted) this.deleted++;
@@ -82,7 +82,7 @@ export class StreamBlock {
       listpackIntegerBytes(entryParts(entry.fields.length, hasOwnFields));
   }
 
-  /** Index of the first entry with this ID or a greater one; the number of entries if there is none. */
+  /** Returns the index of the first entry with this ID or a greater one, or the number of entries if there is none. */
   placeOf(id: StreamId): number {
     let low = 0;
     let high = this.list.length;
@@ -94,7 +94,7 @@ export class StreamBlock {
     return low;
   }
 
-  /** Marks an entry as deleted. It must not be deleted already. */
+  /** Marks an entry as deleted. It must not already be deleted. */
   deleteAt(place: number): void {
     this.list[place] = { ...(this.list[place] as StreamEntry), isDeleted: true };
     this.live--;

@@ -20,25 +20,25 @@ export const NEVER_ACTIVE = -1;
 
 export interface StreamConsumer {
   readonly name: Bytes;
-  /** Wall-clock ms of its last request. */
+  /** The time of the consumer's last request, in wall-clock ms. */
   seenMs: number;
-  /** Wall-clock ms when it last got an entry that became pending; `NEVER_ACTIVE`: it has not. */
+  /** When the consumer last received an entry that became pending, in wall-clock ms. `NEVER_ACTIVE` if it never has. */
   activeMs: number;
   readonly pending: IdMap<PendingEntry>;
 }
 
 export interface PendingEntry {
   readonly id: StreamId;
-  /** Null: given back. */
+  /** The owning consumer, or `null` if the entry was released back to the group. */
   consumer: StreamConsumer | null;
-  /** Wall-clock ms; 0: given back. */
+  /** The delivery time in wall-clock ms, or 0 if the entry was released back to the group. */
   deliveredMs: number;
   deliveries: Wide;
-  /** Tells deliveries of one millisecond apart. */
+  /** Orders deliveries within the same millisecond. */
   turn: number;
 }
 
-/** When and how often an entry was delivered. */
+/** When an entry was delivered, and how many times. */
 export type Delivery = Pick<PendingEntry, 'deliveredMs' | 'deliveries'>;
 
 /** Sorted by name, as in Redis. */
@@ -52,7 +52,7 @@ export class StreamGroup extends RunningDigest {
   entriesRead: Wide;
   readonly consumers: Map<Bytes, StreamConsumer> = new Map();
   private owned: IdMap<PendingEntry> = new IdMap();
-  /** Entries without a consumer, in the order in which they were given back. */
+  /** Pending entries without a consumer, in the order in which they were released. */
   private free: Set<PendingEntry> = new Set();
   private turns = 0;
 
@@ -71,7 +71,7 @@ export class StreamGroup extends RunningDigest {
     return this.free;
   }
 
-  /** Infinity: nobody has an entry. */
+  /** The time of the oldest delivery, or `Infinity` if no consumer has a pending entry. */
   get oldestDeliveryMs(): number {
     let oldest = Infinity;
     for (const { deliveredMs, consumer } of this.owned.from(ID_MIN))
@@ -92,7 +92,7 @@ export class StreamGroup extends RunningDigest {
     this.consumers.delete(consumer.name);
   }
 
-  /** Gives an entry to a consumer, and takes it from its present one if there is one. */
+  /** Assigns an entry to a consumer, removing it from its current consumer if it has one. */
   assign(id: StreamId, consumer: StreamConsumer, { deliveredMs, deliveries }: Delivery): PendingEntry {
     const known = this.owned.get(id);
     if (known === undefined) {
@@ -114,14 +114,14 @@ export class StreamGroup extends RunningDigest {
     return known;
   }
 
-  /** Once more to the same consumer. */
+  /** Redelivers an entry to the same consumer. */
   deliver(entry: PendingEntry, { deliveredMs, deliveries }: Delivery): void {
     entry.deliveredMs = deliveredMs;
     entry.deliveries = deliveries;
     entry.turn = this.turns++;
   }
 
-  /** Takes an entry from its consumer, or makes one pending without one. */
+  /** Releases an entry from its consumer, or makes it pending without a consumer. */
   giveBack(id: StreamId, deliveries: Wide): void {
     const entry: PendingEntry = this.owned.get(id) ?? { id, consumer: null, deliveredMs: 0, deliveries, turn: 0 };
     this.weigh(entry, -1);
@@ -135,7 +135,9 @@ export class StreamGroup extends RunningDigest {
     this.free.add(entry);
   }
 
-  /** Whose delivery is `idleMs` old: first what was given back, then the oldest. */
+  /**
+   * Returns the entries that have been idle for at least `idleMs`: released entries first, then the rest, oldest first.
+   */
   idle(nowMs: number, idleMs: number): PendingEntry[] {
     const old: PendingEntry[] = [];
     for (const entry of this.owned.from(ID_MIN))
@@ -143,7 +145,7 @@ export class StreamGroup extends RunningDigest {
     return [...this.free, ...old.sort((one, other) => one.deliveredMs - other.deliveredMs || one.turn - other.turn)];
   }
 
-  /** Removes an entry from the pending ones. */
+  /** Removes an entry from the pending entries list. */
   release(entry: PendingEntry): void {
     this.weigh(entry, -1);
     this.owned.delete(entry.id);

@@ -19,16 +19,16 @@ export class StreamProducers {
   limits: Readonly<ProducerLimits>;
   added: Wide = 0;
   duplicates: Wide = 0;
-  /** By name: the ID of the entry for each of its own, oldest first. */
+  /** For each producer name, maps the producer's own IDs to stream entry IDs, oldest first. */
   readonly byName: Map<Bytes, Map<Bytes, StreamId>> = new Map();
-  /** When it was last looked for old ones. */
+  /** When expired IDs were last swept. */
   private sweptSecond = 0;
 
   constructor(limits: Readonly<ProducerLimits>) {
     this.limits = { ...limits };
   }
 
-  /** Of all producers. */
+  /** Number of IDs across all producers. */
   get size(): number {
     let sum = 0;
     for (const ids of this.byName.values()) sum += ids.size;
@@ -49,7 +49,7 @@ export class StreamProducers {
     }
   }
 
-  /** Returns whether that is new. Then all is forgotten. */
+  /** Sets the limits and returns whether they changed. A change clears all remembered IDs. */
   configure(limits: Readonly<ProducerLimits>): boolean {
     if (limits.durationSeconds === this.limits.durationSeconds && limits.idsMax === this.limits.idsMax) return false;
     this.limits = { ...limits };
@@ -57,7 +57,7 @@ export class StreamProducers {
     return true;
   }
 
-  /** Once a second, as Redis does. */
+  /** Removes expired IDs. Runs once per second, as in Redis. */
   forgetOld(nowMs: number): void {
     const second = Math.floor(nowMs / 1000);
     if (second === this.sweptSecond) return;

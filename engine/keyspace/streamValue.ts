@@ -17,19 +17,19 @@ import type { EncodingLimits } from './value.ts';
 /** Largest size of a block, whatever the directive says. */
 export const BLOCK_BYTES_MAX: number = 1 << 30;
 
-/** What trimming keeps: a number of entries, or those from an ID on. */
+/** What trimming keeps: a number of entries, or the entries from an ID onwards. */
 export type TrimTarget = { readonly length: number } | { readonly from: StreamId };
 
 export class StreamValue extends RunningDigest {
   readonly encoding = 'stream' as const;
-  /** The highest ID that an entry ever had, even if that entry is deleted. */
+  /** The highest ID ever assigned to an entry, even if that entry has been deleted. */
   lastId: StreamId = ID_MIN;
   firstId: StreamId = ID_MIN;
   /** The highest ID that XDEL has deleted. */
   maxDeletedId: StreamId = ID_MIN;
   entriesAdded: Wide = 0;
   readonly groups: Map<Bytes, StreamGroup> = new Map();
-  /** Null: none has named itself. */
+  /** The stream's producers, or `null` if none has identified itself. */
   producers: StreamProducers | null = null;
   private count = 0;
   private list: StreamBlock[] = [];
@@ -59,7 +59,7 @@ export class StreamValue extends RunningDigest {
     return sum;
   }
 
-  /** Adds an entry at the end. `words`: fields and values, alternating. `id` must be greater than `lastId`. */
+  /** Appends an entry. `words` holds alternating fields and values. `id` must be greater than `lastId`. */
   append(id: StreamId, words: readonly Bytes[], limits: EncodingLimits): void {
     const fields: Bytes[] = [];
     const values: Bytes[] = [];
@@ -89,7 +89,7 @@ export class StreamValue extends RunningDigest {
     if (this.isKept) this.weigh(entry, 1);
   }
 
-  /** Adds a block of a snapshot at the end, without counting its entries as newly added. */
+  /** Appends a block from a snapshot, without counting its entries as newly added. */
   adopt(block: StreamBlock): void {
     const wasEmpty = this.count === 0;
     this.list.push(block);
@@ -103,7 +103,7 @@ export class StreamValue extends RunningDigest {
     return entry !== undefined && !entry.isDeleted && compareIds(entry.id, id) === 0;
   }
 
-  /** Deletes an entry. Returns false if there is none. */
+  /** Deletes an entry. Returns `false` if it does not exist. */
   delete(id: StreamId): boolean {
     const at = this.blockAt(id);
     const block = this.list[at];
@@ -119,8 +119,8 @@ export class StreamValue extends RunningDigest {
   }
 
   /**
-   * Removes entries at the start, and returns how many. `wholeBlocks`: only remove complete blocks. `limit`: stop
-   * before a block with which it would be more than this; 0: no limit.
+   * Removes entries from the start and returns the number removed. With `wholeBlocks`, removes only complete blocks.
+   * Stops before a block that would bring the total above `limit`; 0 means no limit.
    */
   trim(target: TrimTarget, wholeBlocks: boolean, limit: number): number {
     let deleted = 0;
@@ -145,12 +145,12 @@ export class StreamValue extends RunningDigest {
     return deleted;
   }
 
-  /** Up to `max` entries from `start` to `end`, both inclusive. `isReverse`: from the end. */
+  /** Returns up to `max` entries from `start` to `end`, inclusive. With `isReverse`, starts from the end. */
   entries(start: StreamId, end: StreamId, max: number, isReverse = false): StreamEntry[] {
     return isReverse ? this.entriesDown(start, end, max) : this.entriesUp(start, end, max);
   }
 
-  /** The first entry. `tombstones`: even if it is deleted. */
+  /** Returns the first entry. With `tombstones`, includes deleted entries. */
   edge(tombstones: boolean): StreamEntry | undefined {
     if (tombstones) return this.list[0]?.entries[0];
     return this.entriesUp(ID_MIN, ID_MAX, 1)[0];
@@ -211,7 +211,7 @@ export class StreamValue extends RunningDigest {
     else if (hasChanged) this.firstId = this.edge(false)?.id ?? ID_MIN;
   }
 
-  /** Index of the last block that begins at or before an ID; -1: there is none. */
+  /** Returns the index of the last block that starts at or before an ID, or -1 if there is none. */
   private blockAt(id: StreamId): number {
     let low = 0;
     let high = this.list.length;

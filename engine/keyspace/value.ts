@@ -23,7 +23,7 @@ export const typeName = (value: Value): TypeName => {
   return value instanceof StreamValue ? 'stream' : 'zset';
 };
 
-/** Up to which sizes the small encodings are used; the directives have the same names. */
+/** Size limits for the compact encodings, named after the corresponding directives. */
 export interface EncodingLimits {
   setMaxIntsetEntries: number;
   hashMaxListpackEntries: number;
@@ -32,10 +32,10 @@ export interface EncodingLimits {
   zsetMaxListpackValue: number;
   /** Elements per node of a list; -1 to -5 mean 4, 8, 16, 32 or 64 KiB. */
   listMaxListpackSize: number;
-  /** Largest size in bytes and number of entries of a stream node; 0: no limit. */
+  /** Maximum size of a stream node, in bytes. The next field limits its number of entries. 0 means no limit. */
   streamNodeMaxBytes: number;
   streamNodeMaxEntries: number;
-  /** Longer HyperLogLogs become dense. */
+  /** HyperLogLogs larger than this are converted to the dense encoding. */
   hllSparseMaxBytes: number;
 }
 

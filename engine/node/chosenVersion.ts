@@ -11,6 +11,6 @@ export const chosenVersion = (): VersionName | undefined => {
   if (word === undefined || word === '') return undefined;
   const name = VERSION_NAMES.find((one) => one === word);
   if (name === undefined)
-    throw new ConfigError(said`${VARIABLE} is ${word}, and must be one of ${VERSION_NAMES.join(', ')}`);
+    throw new ConfigError(said`${VARIABLE} must be one of ${VERSION_NAMES.join(', ')}, but is ${word}`);
   return name;
 };

@@ -88,25 +88,25 @@ const rows = (
 ): string => given.map(([left, says]) => `  ${says === '' ? left : `${left.padEnd(width)}${word(says)}`}`).join('\n');
 
 const OPTIONS: readonly (readonly [string, Sentence])[] = [
-  ['--port N', said`the port, 6379 unless given; 0 for none`],
-  ['--replicaof HOST PORT', said`follow that primary ("--replicaof HOST PORT" in one argument does as well)`],
-  ['--directive value …', said`any directive of redis.conf`],
-  ['--sentinel', said`be a sentinel; needs a configuration file`],
-  ['-v, --version', said`print the version`],
-  ['-h, --help', said`print this`],
+  ['--port N', said`Listen on this port (default: 6379; 0 disables it)`],
+  ['--replicaof HOST PORT', said`Replicate from this primary (also accepts "--replicaof HOST PORT" as one argument)`],
+  ['--directive value …', said`Set any redis.conf directive`],
+  ['--sentinel', said`Run as a sentinel (requires a configuration file)`],
+  ['-v, --version', said`Print the version`],
+  ['-h, --help', said`Print this help`],
 ];
 
 const VARIABLES: readonly (readonly [string, Sentence])[] = [
-  ['FAULTLINE_NOTES=FILE', said`append what the engine notes about itself, one JSON document a line`],
-  ['FAULTLINE_VERSION=NAME', said`be that version: ${VERSION_NAMES.join(', ')}`],
+  ['FAULTLINE_NOTES=FILE', said`Append the engine's instrumentation events to FILE, one JSON document per line`],
+  ['FAULTLINE_VERSION=NAME', said`Emulate this version: ${VERSION_NAMES.join(', ')}`],
 ];
 
 const EXAMPLES: readonly (readonly [string, Sentence])[] = [
-  ['npx faultline server', said`on every address, port 6379`],
+  ['npx faultline server', said`Listen on all addresses, port 6379`],
   ['npx faultline server /etc/redis/redis.conf', ''],
   ['npx faultline server --port 7777 --save 60 1000 --dir /var/lib/redis', ''],
   ['npx faultline server --port 7778 --replicaof 127.0.0.1 7777', ''],
-  ['npx faultline server redis.conf --loglevel verbose -', said`with more directives on standard input`],
+  ['npx faultline server redis.conf --loglevel verbose -', said`Read more directives from standard input`],
 ];
 
 /** `word` puts a sentence into the language that is spoken. */
@@ -114,7 +114,7 @@ export const helpText = (
   word: (said: Sentence) => string = String,
 ): string => `${word(said`Usage:`)} npx faultline server [CONF] [--directive value …] [-]
 
-${word(said`The engine on real TCP, started the way redis-server is. CONF is a redis.conf; "-" at the end reads\nmore configuration from standard input; options win over both.`)}
+${word(said`Run the engine on real TCP, with the same arguments as redis-server. CONF is a redis.conf file. A final "-" reads\nmore configuration from standard input. Command-line options override both.`)}
 
 ${word(said`Options:`)}
 ${rows(OPTION_WIDTH, OPTIONS, word)}

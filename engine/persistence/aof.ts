@@ -53,11 +53,11 @@ export interface AofParts {
   offset(): number;
 }
 
-/** Bugs that can be planted into the append-only file, to prove that the checks find them. */
+/** Bugs that can be injected into the AOF implementation, to verify that the invariants detect them. */
 export interface AofBugs {
   /** Reports the file as synced without syncing it. */
   readonly syncLost: boolean;
-  /** Does not load the last increment. */
+  /** Does not load the last incremental file. */
   readonly incrementNotLoaded: boolean;
 }
 

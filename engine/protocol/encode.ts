@@ -26,7 +26,7 @@ export type RespVersion = 2 | 3;
 
 const OK_WIRE: Bytes = bytes('+OK\r\n');
 
-/** The reply in the client's protocol version; empty for `NO_REPLY`. */
+/** Encodes a reply in the client's protocol version. Returns an empty string for `NO_REPLY`. */
 export const encodeReply = (reply: Reply, version: RespVersion): Bytes => {
   if (typeof reply === 'string') return `$${reply.length}\r\n${reply}\r\n` as Bytes;
   if (reply === OK) return OK_WIRE;
@@ -101,9 +101,6 @@ const encodeMap = (reply: MapReply, version: RespVersion): Bytes => {
 const oneLine = (text: Bytes): string =>
   text.includes('\n') || text.includes('\r') ? text.replace(/[\r\n]/g, ' ') : text;
 
-/**
- * Encodes a command as an array of bulk strings, as clients send it, and as it goes into the replication stream and the
- * AOF.
- */
+/** Encodes a command as an array of bulk strings, the format used by clients, the replication stream and the AOF. */
 export const encodeCommand = (argv: readonly Bytes[]): Bytes =>
   gathered(`*${argv.length}\r\n`, argv, (argument) => `$${argument.length}\r\n${argument}\r\n` as Bytes);

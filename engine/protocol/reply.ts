@@ -23,7 +23,10 @@ export class ErrorReply {
   constructor(text: string) {
     this.text = bytes(text);
   }
-  /** The first word, by which INFO errorstats counts errors; one that is alone or too long counts as ERR. */
+  /**
+   * The error code (the first word), by which INFO errorstats counts errors. It is `ERR` if that word is the whole
+   * message or is too long.
+   */
   get code(): string {
     const space = this.text.indexOf(' ');
     return space < 0 || space > CODE_LENGTH_MAX ? 'ERR' : this.text.slice(0, space);
@@ -46,7 +49,7 @@ export class SetReply {
   }
 }
 
-/** A message outside of replies: a push in RESP3, an array in RESP2. */
+/** An out-of-band message: a push in RESP3, an array in RESP2. */
 export class PushReply {
   readonly items: readonly Reply[];
   constructor(items: readonly Reply[]) {
@@ -57,7 +60,7 @@ export class PushReply {
 /** A double in RESP3, a bulk string in RESP2. */
 export class DoubleReply {
   readonly value: number;
-  /** With no more digits than it needs. */
+  /** Whether to format the number with as few digits as possible. */
   readonly isShort: boolean;
   constructor(value: number, isShort = false) {
     this.value = value;
@@ -73,7 +76,7 @@ export class BooleanReply {
   }
 }
 
-/** RESP3 verbatim string (`txt:`); a bulk in RESP2. */
+/** RESP3 verbatim string (`txt:`); a bulk string in RESP2. */
 export class VerbatimReply {
   readonly format: string;
   readonly text: Bytes;
@@ -83,7 +86,7 @@ export class VerbatimReply {
   }
 }
 
-/** A reply that is encoded already. */
+/** A reply that is already encoded. */
 export class RawReply {
   readonly wire: Bytes;
   constructor(wire: string) {
@@ -111,7 +114,7 @@ export type Reply =
 
 /** `*-1` in RESP2, `_` in RESP3. */
 export const NULL_ARRAY: unique symbol = Symbol('null array');
-/** No reply now: the client is blocked, or the command has none (REPLCONF ACK). */
+/** No immediate reply: the client is blocked, or the command has no reply (REPLCONF ACK). */
 export const NO_REPLY: unique symbol = Symbol('no reply');
 
 export const OK: Status = new Status('OK');

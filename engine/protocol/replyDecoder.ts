@@ -36,11 +36,13 @@ interface Open {
 }
 
 export class ReplyDecoder {
-  /** Skip bare newlines. A primary sends them to show that it is alive while its replica waits for an answer. */
+  /** Skip bare newlines, which a primary sends as keepalives while its replica waits for a reply. */
   skipsNewlines = false;
   private readonly input = new InputBuffer();
   private open: Open[] = [];
-  /** Type and length of the bulk string whose content comes next; length -1: there is none. */
+  /**
+   * The type of the bulk string whose contents come next. Its length is stored alongside, and is -1 if there is none.
+   */
   private bulkType = '';
   private bulkLength = -1;
   private needed = 1;
@@ -60,7 +62,9 @@ export class ReplyDecoder {
     return this.input.takeRest();
   }
 
-  /** The next complete reply; undefined: more input is needed. Throws `ProtocolError`. */
+  /**
+   * Returns the next complete reply, or `undefined` if more input is needed. Throws `ProtocolError` for invalid input.
+   */
   next(): Reply | undefined {
     if (!this.input.ready(this.needed)) return undefined;
     for (;;) {

@@ -41,18 +41,18 @@ const NEGATIVE = -1;
 const INVALID = -3;
 
 export class RequestDecoder {
-  /** While false, Redis's small limits for unauthenticated clients apply. */
+  /** While this is `false`, Redis's stricter limits for unauthenticated clients apply. */
   isAuthenticated = true;
   /**
-   * The input is our primary's stream: bulk strings may have any length, and an inline command means that the stream is
-   * corrupt.
+   * Whether the input is the primary's replication stream. If so, bulk strings may have any length, and an inline
+   * command means that the stream is corrupt.
    */
   isPrimaryStream = false;
   /** `proto-max-bulk-len`. */
   bulkLengthMax: number = FRAME_LENGTH_MAX;
-  /** Number of bytes of empty lines and empty requests so far. */
+  /** Total bytes of empty lines and empty requests skipped so far. */
   skippedTotal = 0;
-  /** Number of commands so far. */
+  /** Number of commands returned so far. */
   returned = 0;
 
   private readonly input = new InputBuffer();
@@ -62,11 +62,14 @@ export class RequestDecoder {
   private argv: Bytes[] | null = null;
   private argumentCount = 0;
   private filled = 0;
-  /** Length of the bulk string that comes next; -1: its header comes next. */
+  /** Length of the next bulk string, or -1 if its header comes next. */
   private bulkLength = -1;
   /** What `InputBuffer.ready` must wait for. */
   private needed = 1;
-  /** Parts of the present or last request that are not in the input any more, and the position of the rest. */
+  /**
+   * Parts of the current or last request that are no longer in the input buffer. The position of the remainder is
+   * stored alongside.
+   */
   private parts: Bytes[] = [];
   private partsLength = 0;
   private frameStart = 0;
@@ -78,9 +81,7 @@ export class RequestDecoder {
     this.input.push(chunk);
   }
 
-  /**
-   * Number of bytes that belong to no returned command: unparsed input, and the parsed part of an incomplete request.
-   */
+  /** Number of bytes not yet returned as a command: unparsed input, plus the parsed part of an incomplete request. */
   get buffered(): number {
     return this.input.length + (this.argv === null ? 0 : this.partsLength);
   }
@@ -90,30 +91,30 @@ export class RequestDecoder {
     return this.input.length;
   }
 
-  /** Number of bytes of the input since it was last used up, also those of requests that were returned. */
+  /** Number of input bytes since the buffer was last drained, including those of requests already returned. */
   get held(): number {
     return this.input.heldLength + this.partsLength;
   }
 
-  /** The words of the request that has not arrived completely. */
+  /** The arguments received so far for an incomplete request. */
   get begun(): readonly Bytes[] {
     return this.argv === null ? [] : this.argv.slice(0, this.filled);
   }
 
-  /** Length of the last returned command in the input. */
+  /** The encoded length of the last command returned. */
   get frameLength(): number {
     return this.partsLength + this.frameEnd - this.frameStart;
   }
 
-  /** The last returned command exactly as it was in the input. Valid until the next `push` or `next`. */
+  /** Returns the last command exactly as it appeared in the input. Valid until the next `push` or `next`. */
   takeFrame(): Bytes {
     const last = this.input.text.slice(this.frameStart, this.frameEnd);
     return bytes(this.parts.length === 0 ? last : this.parts.join('') + last);
   }
 
   /**
-   * The next command, which is never empty; null: more input is needed. Throws `ProtocolError`; the connection must
-   * then be closed.
+   * Returns the next command, which is never empty, or `null` if more input is needed. Throws `ProtocolError` for
+   * invalid input, after which the connection must be closed.
    */
   next(): readonly Bytes[] | null {
     const input = this.input;
@@ -195,7 +196,7 @@ export class RequestDecoder {
     return true;
   }
 
-  /** Keeps the parsed part of an incomplete request. Always returns false. */
+  /** Saves the parsed part of an incomplete request. Always returns false. */
   private suspend(filled: number, bulkLength: number, needed: number): boolean {
     const input = this.input;
     this.filled = filled;
@@ -219,7 +220,7 @@ export class RequestDecoder {
     return argv;
   }
 
-  /** Reads `$<length>`. Returns a negative number if more input is needed; `needed` then says how much. */
+  /** Reads `$<length>`. Returns a negative number if more input is needed, and sets `needed` to the amount. */
   private readBulkLength(): number {
     const input = this.input;
     const first = input.text.charCodeAt(input.at);
@@ -283,8 +284,8 @@ export class RequestDecoder {
   }
 
   /**
-   * Reads an inline request. Returns its arguments, none for an empty line (which is skipped), or null if its end is
-   * missing.
+   * Reads an inline request. Returns its arguments, an empty array for an empty line (which is skipped), or `null` if
+   * the line is incomplete.
    */
   private readInline(): readonly Bytes[] | null {
     const input = this.input;

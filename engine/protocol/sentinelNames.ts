@@ -1,10 +1,11 @@
 /**
- * The texts of Sentinel that contain "master" or "slave": events, states, fields of replies, directives. The program
- * uses the names on the left.
+ * Sentinel strings that contain "master" or "slave": events, states, reply fields and directives. The engine refers to
+ * them by the keys of these tables.
+ *
  * Source: events, SENTINEL replies and the rewritten configuration file of redis-sentinel 7.0.15.
  */
 
-/** Events as they are logged and published. Clients and operators use these names as channels. */
+/** Event names as they are logged and published. Clients and operators use them as channel names. */
 export const SENTINEL_EVENT = {
   monitor: '+monitor',
   unmonitor: '-monitor',
@@ -58,10 +59,10 @@ export const SENTINEL_EVENT = {
 
 export type SentinelEventName = (typeof SENTINEL_EVENT)[keyof typeof SENTINEL_EVENT];
 
-/** Types of instances in events and in the `flags` of replies. */
+/** Instance types, as they appear in events and in the `flags` field of replies. */
 export const INSTANCE_WORD = { primary: 'master', replica: 'slave', sentinel: 'sentinel' } as const;
 
-/** Subcommands of SENTINEL whose names contain the word. */
+/** SENTINEL subcommands whose names contain "master" or "slave". */
 export const SENTINEL_COMMAND = {
   isPrimaryDown: 'is-master-down-by-addr',
   primaryAddress: 'get-master-addr-by-name',
@@ -93,12 +94,15 @@ export const SENTINEL_FIELD = {
   primaryDownFlag: 'master_down',
 } as const;
 
-/** Words of `sentinel …` lines in the configuration file. Their older spellings can be read too. */
+/** Keywords of `sentinel …` lines in the configuration file. Their legacy spellings are also accepted. */
 export const SENTINEL_DIRECTIVE = {
   knownReplica: 'known-replica',
   knownReplicaOld: 'known-slave',
   rebootPeriod: 'master-reboot-down-after-period',
-  /** Not in Redis: see `endOvertaken` in `engine/sentinel/hello.ts`. */
+  /**
+   * A Faultline extension, not in Redis: a sentinel ends its failover in progress when a newer failover has superseded
+   * it.
+   */
   endOvertaken: 'end-overtaken-failovers',
 } as const;
 

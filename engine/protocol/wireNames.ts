@@ -1,6 +1,7 @@
 /**
- * The texts of Redis that contain "master" or "slave". The engine uses primary and replica; texts for clients,
- * configuration files, sentinels and cluster nodes are taken from here.
+ * Redis strings that contain "master" or "slave". The engine uses "primary" and "replica" internally, and takes the
+ * strings for clients, configuration files, sentinels and cluster nodes from here.
+ *
  * Source: INFO, ROLE, CONFIG, COMMAND and SENTINEL of redis-server 7.0.15, and its sentinel and cluster files.
  */
 
@@ -9,7 +10,7 @@ export type Role = 'primary' | 'replica';
 /** The word for a role in ROLE, INFO, nodes.conf and CLUSTER NODES. */
 export const roleWord = (role: Role): 'master' | 'slave' => (role === 'primary' ? 'master' : 'slave');
 
-/** The role for a word; null if it is none. Newer words are accepted too. */
+/** Parses a role name, in its legacy or newer form. Returns `null` if it is not a role. */
 export const roleOfWord = (word: string): Role | null => {
   if (word === 'master') return 'primary';
   return word === 'slave' || word === 'replica' ? 'replica' : null;
@@ -29,7 +30,7 @@ export const STRAY_ERROR_ENDS = {
 export const COMMAND_SLAVEOF = 'slaveof';
 export const COMMAND_REPLICAOF = 'replicaof';
 
-/** Fields in INFO's replication section. */
+/** Fields in the replication section of INFO. */
 export const INFO_REPLICATION = {
   primaryHost: 'master_host',
   primaryPort: 'master_port',
@@ -82,7 +83,7 @@ const CONFIG_ALIAS_OF: Readonly<Record<string, string>> = {
 /** The older name of an option, or null. CONFIG GET knows both. */
 export const configAlias = (name: string): string | null => CONFIG_ALIAS_OF[name] ?? null;
 
-/** The name that is used inside for any spelling of an option in lower case. */
+/** Returns the internal name for any lower-case spelling of an option. */
 export const configName = (spelled: string): string => {
   for (const [name, alias] of Object.entries(CONFIG_ALIAS_OF)) if (alias === spelled) return name;
   return spelled;

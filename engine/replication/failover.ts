@@ -21,7 +21,7 @@ export type FailoverState = 'no-failover' | 'waiting-for-sync' | 'failover-in-pr
 export interface FailoverRequest {
   /** Null: whichever replica catches up first. */
   readonly target: PrimaryAddress | null;
-  /** Milliseconds; 0: no limit. */
+  /** The timeout in ms, or 0 for no limit. */
   readonly timeoutMs: number;
   /** At the timeout, hand over even if the replica has not caught up. */
   readonly force: boolean;

@@ -322,7 +322,7 @@ export class ReplicaSide {
     else if (link.state === 'connected') this.services.receive(link.client, chunk);
   }
 
-  /** The connection can take more output. */
+  /** Called when the connection can accept more output. */
   private writable(): void {
     if (this.link.state === 'connected') this.link.client.onWritable();
   }

@@ -77,27 +77,27 @@ export type LoadResult =
   /** `isDamaged`: it is a snapshot that this server should be able to read, and its content is not valid. */
   | { readonly ok: false; readonly reason: string; readonly isDamaged: boolean };
 
-/** Bugs that can be planted into the engine, to prove that the checks find them. */
+/** Bugs that can be injected into the engine, to verify that the invariants detect them. */
 export interface PlantedBugs extends AofBugs {
-  /** A replica applies a command of the stream without counting it. */
+  /** A replica applies a command from the replication stream without advancing its offset. */
   readonly offsetNotAdvanced: boolean;
   /** A primary acknowledges one write in fifty without executing it. */
   readonly acknowledgedWriteDropped: boolean;
-  /** A primary answers CONTINUE to an offset beyond the fork of the second ID. */
+  /** A primary replies CONTINUE to an offset beyond the point at which its secondary replication ID diverged. */
   readonly partialSyncBeyondFork: boolean;
-  /** A primary answers CONTINUE to any replication ID if its backlog contains the offset. */
+  /** A primary replies CONTINUE to any replication ID if its backlog contains the offset. */
   readonly partialSyncFromAnyHistory: boolean;
-  /** A primary does not put one write in fifty into the replication stream. */
+  /** A primary omits one write in fifty from the replication stream. */
   readonly writeNotPropagated: boolean;
-  /** A primary deletes an expired key without telling its replicas. */
+  /** A primary deletes an expired key without propagating the deletion. */
   readonly expiryNotPropagated: boolean;
-  /** Several commands of one unit go into the stream without MULTI and EXEC around them. */
+  /** Commands that form one unit are propagated without being wrapped in MULTI and EXEC. */
   readonly transactionSplit: boolean;
   /** WAIT counts every connected replica. */
   readonly waitCountsEveryReplica: boolean;
-  /** `min-replicas-to-write` never refuses a write. */
+  /** `min-replicas-to-write` never rejects a write. */
   readonly minReplicasIgnored: boolean;
-  /** A replica accepts writes of clients. */
+  /** A replica accepts writes from clients. */
   readonly replicaTakesWrites: boolean;
 }
 

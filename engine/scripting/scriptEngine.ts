@@ -15,25 +15,26 @@ export const REPLICATE_TO_ALL: number = REPLICATE_TO_FILE | REPLICATE_TO_REPLICA
 
 export type ScriptLogLevel = 'debug' | 'verbose' | 'notice' | 'warning';
 
-/** What scripts find of the server's version: Valkey says its own number besides that of Redis. */
+/** The server version exposed to scripts. Valkey reports its own version in addition to the Redis version. */
 export interface ScriptedVersion {
   readonly product: 'redis' | 'valkey';
   readonly number: string;
   readonly compatible: string;
 }
 
-/** What scripts ask of the server around them. */
+/** The services that the server provides to scripts. */
 export interface ScriptServices {
   readonly version: ScriptedVersion;
   /**
-   * Runs a command as the script's client. A refusal or failure is an error reply. `protocol`: how replies are shaped.
+   * Runs a command as the script's client. A rejection or failure is returned as an error reply. `protocol` is the RESP
+   * version of the reply.
    */
   call(argv: readonly Bytes[], protocol: 2 | 3): Reply;
-  /** Whether the script's user may run the command; null: there is no such command. */
+  /** Returns whether the script's user may run the command, or `null` if the command does not exist. */
   mayCall(argv: readonly Bytes[]): boolean | null;
   log(level: ScriptLogLevel, message: Bytes): void;
   setReplication(flags: number): void;
-  /** So many instructions of Lua were executed. */
+  /** Accounts for the execution of `instructions` Lua instructions. */
   cost(instructions: number): void;
 }
 
@@ -42,34 +43,37 @@ export class CountedError extends ErrorReply {}
 
 export type RunStep = { readonly done: false } | { readonly done: true; readonly reply: Reply };
 
-/** One script that runs. Replies are shaped for a client of the protocol it was started for. */
+/** A running script. Its replies use the protocol version that it was started with. */
 export interface ScriptRun {
-  /** Executes about so many instructions, or all that are left where it cannot be interrupted. */
+  /** Executes approximately `instructions` instructions, or all remaining ones if the script cannot be interrupted. */
   step(instructions: number): RunStep;
-  /** The next step ends it with this error. */
+  /** Makes the next step terminate the script with this error. */
   kill(message: string): void;
 }
 
-/** What `redis.register_function` was told. */
+/** The arguments passed to `redis.register_function`. */
 export interface RegisteredFunction {
   readonly name: Bytes;
   readonly description: Bytes | null;
   readonly flags: readonly Bytes[];
 }
 
-/** What a library's code left: its functions, which `startFunction` can call; nothing is in force before `adopt`. */
+/**
+ * The functions registered by a library's code, which `startFunction` can call. They do not take effect until `adopt`
+ * is called.
+ */
 export interface LoadedLibrary {
   readonly functions: readonly RegisteredFunction[];
 }
 
 export interface ScriptEngine {
-  /** Compiles a script under its SHA-1, in 40 hexadecimal digits. Null, or what is wrong with it. */
+  /** Compiles a script and stores it under its SHA-1 (40 hex digits). Returns `null` on success, or the error. */
   compile(sha: Bytes, body: Bytes): string | null;
-  /** A compiled script. */
+  /** Starts a compiled script. */
   start(sha: Bytes, keys: readonly Bytes[], args: readonly Bytes[], client: 2 | 3): ScriptRun;
   /** Drops a compiled script. */
   forget(sha: Bytes): void;
-  /** Runs a library's code, which registers functions. A text: why it failed. */
+  /** Runs a library's code, which registers its functions. Returns an error message if it fails. */
   load(code: Bytes): LoadedLibrary | string;
   startFunction(
     library: LoadedLibrary,

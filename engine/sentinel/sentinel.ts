@@ -40,21 +40,21 @@ export interface SentinelServices {
   answerLater(client: Client): (reply: Reply) => void;
   /** Writes the configuration file. Returns false if that failed; the reason is logged. */
   saveConfig(): boolean;
-  /** Bugs planted for tests. */
+  /** Bugs injected for testing. */
   readonly bugs: SentinelBugs;
 }
 
-/** Bugs that can be planted into Sentinel, to prove that the checks find them. */
+/** Bugs that can be injected into Sentinel, to verify that the invariants detect them. */
 export interface SentinelBugs {
   /** Votes for several candidates in the same epoch. */
   readonly votesTwice: boolean;
   /** A single vote is enough to win an election. */
   readonly electsWithoutMajority: boolean;
-  /** Promotes replicas of priority 0 too. */
+  /** Also promotes replicas with priority 0. */
   readonly promotesPriorityZero: boolean;
   /** Ignores the epochs in its configuration file. */
   readonly forgetsEpochs: boolean;
-  /** Finds primaries down, but never starts a failover. */
+  /** Detects that a primary is down but never starts a failover. */
   readonly neverFailsOver: boolean;
 }
 

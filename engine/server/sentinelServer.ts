@@ -55,24 +55,25 @@ import { sessionCommands } from './clients/sessionCommands.ts';
 import { type VersionName, versionOf } from '../versions.ts';
 
 export interface SentinelOptions {
-  /** Path of its configuration file, absolute or relative to the data directory. */
+  /** The path of the sentinel's configuration file, absolute or relative to the data directory. */
   readonly configFile: Bytes;
-  /** Absolute path of the data directory, for `dir`; default: as configured. */
+  /** The absolute path of the data directory, for `dir`. Default: the configured directory. */
   readonly dataDirectory?: Bytes;
   /** Called when the sockets are open. */
   readonly listens?: () => void;
-  /** Called when the sockets are open, and whenever the process's title may have changed. */
+  /** Called when the sockets are open, and whenever the process title may have changed. */
   readonly titled?: (config: Config) => void;
-  /** Figures about the process for INFO; without it there is no real machine. */
+  /** Returns process metrics for INFO. Omit it if there is no real machine. */
   readonly machine?: () => MachineFigures;
-  /** Called before an orderly exit. */
+  /** Called before a graceful exit. */
   readonly leaves?: () => void;
   /**
-   * An error that nobody foresaw costs only the request that met it. Otherwise it is thrown to whoever runs the host.
+   * If set, an unexpected error fails only the request that caused it. Otherwise the error is thrown to the code that
+   * runs the host.
    */
   readonly outlivesErrors?: boolean;
   readonly bugs?: SentinelBugs;
-  /** The version that it is; default: Redis 7.0. */
+  /** The version to run as. Default: Redis 7.0. */
   readonly version?: VersionName;
 }
 
@@ -104,7 +105,7 @@ const SHARED_COMMANDS: readonly string[] = [
 
 const SHUTDOWN_WORDS: readonly string[] = ['nosave', 'save', 'now', 'force', 'abort'];
 
-/** The configuration of a sentinel, without the `sentinel` lines. Throws `ConfigError` for an invalid directive. */
+/** Builds a sentinel's configuration, excluding the `sentinel` lines. Throws `ConfigError` for an invalid directive. */
 export const sentinelConfig = (directives: readonly Directive[], version?: VersionName): Config => {
   const known = versionOf(version);
   const config = new Config(sentinelFacts(known.behaviour), known);

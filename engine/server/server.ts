@@ -56,38 +56,40 @@ import { TurnEnd } from './turnEnd.ts';
 import { Watches } from './clients/transactions.ts';
 
 export interface ServerOptions {
-  /** Keep a digest of the data set for notes; the simulation needs it. */
+  /** Maintain a digest of the dataset for instrumentation events. The simulation requires this. */
   readonly keepsDigest?: boolean;
-  /** Path of the configuration file for INFO and CONFIG REWRITE, as the host's files see it; empty: there is none. */
+  /**
+   * The path of the configuration file in the host's file system, for INFO and CONFIG REWRITE. Empty if there is none.
+   */
   readonly configFile?: Bytes;
-  /** Absolute path of the data directory, for CONFIG; default: as configured. */
+  /** The absolute path of the data directory, for CONFIG. Default: the configured directory. */
   readonly dataDirectory?: Bytes;
-  /** Creates the Lua engine; without it there are no scripts. */
+  /** Creates the Lua engine. If omitted, scripting is unavailable. */
   readonly scripting?: CreateScriptEngine;
-  /** Documentation for COMMAND DOCS, one line of JSON per command; default: none. */
+  /** Documentation for COMMAND DOCS, one line of JSON per command. Default: none. */
   readonly commandDocs?: readonly string[];
-  /** Figures about the process for INFO; without it there is no real machine. */
+  /** Returns process metrics for INFO. Omit it if there is no real machine. */
   readonly machine?: () => MachineFigures;
   /** Called when the sockets are open. */
   readonly listens?: () => void;
-  /** Called when the sockets are open, and whenever the process's title may have changed. */
+  /** Called when the sockets are open, and whenever the process title may have changed. */
   readonly titled?: (config: Config) => void;
-  /** Called before an orderly exit, when everything is saved. */
+  /** Called before a graceful exit, after everything has been saved. */
   readonly leaves?: () => void;
   /**
-   * An error that nobody foresaw costs only the request that met it, where that has changed nothing. Otherwise, and in
-   * the virtual world, it is thrown to whoever runs the host.
+   * If set, an unexpected error fails only the request that caused it, provided that the request changed nothing.
+   * Otherwise, and in the simulation, the error is thrown to the code that runs the host.
    */
   readonly outlivesErrors?: boolean;
   /**
-   * Nobody reads the notes. So while there is neither a replication backlog nor an append-only file, writes leave
-   * nothing behind.
+   * Set if nothing consumes instrumentation events. Writes are then not recorded while there is neither a replication
+   * backlog nor an AOF.
    */
   readonly ignoresNotes?: boolean;
-  /** Bugs planted for tests. */
+  /** Bugs injected for testing. */
   readonly bugs?: PlantedBugs;
   readonly clusterBugs?: ClusterBugs;
-  /** The version that it is; default: Redis 7.0. */
+  /** The version to run as. Default: Redis 7.0. */
   readonly version?: VersionName;
 }
 

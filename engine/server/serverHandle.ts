@@ -3,19 +3,19 @@ import type { LogLevel } from '../host.ts';
 
 /** A running server or sentinel. */
 export interface ServerHandle {
-  /** Exits with status 0, after saving if the configuration says so for this signal. */
+  /** Exits with status 0, saving first if the configuration requires it for this signal. */
   shutdown(signal: 'SIGTERM' | 'SIGINT'): void;
-  /** `ending`: a shutdown is waiting for replicas. */
+  /** Returns the current phase. `ending` means that a shutdown is waiting for replicas. */
   phase(): 'loading' | 'serving' | 'ending';
-  /** The role in log lines, for example `M` or `S`. */
+  /** Returns the role character used in log lines, such as `M` or `S`. */
   roleLetter(): string;
   logLevel(): LogLevel;
 }
 
-/** That of a server with data. */
+/** A running data server. */
 export interface DataServerHandle extends ServerHandle {
-  /** What the process and its child take of the machine's memory; an estimate. */
+  /** Returns the estimated memory usage of the process and its child. */
   heldBytes(): number;
-  /** The slots that it imports as a node of a cluster. */
+  /** Returns the slots that this cluster node is importing. */
   importingSlots(): readonly number[];
 }

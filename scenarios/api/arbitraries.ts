@@ -14,7 +14,7 @@ import type { Topology } from '../../sim/topology/topology.ts';
 import { chaosOn } from '../authoring/chaosOn.ts';
 import { clusterTopology, sentinelTopology, topologyOf } from '../authoring/topologies.ts';
 
-/** Bounds of what is generated. */
+/** Limits on the generated values. */
 export const ARBITRARY_BOUNDS = {
   replicasMax: 3,
   sentinelsMax: 5,
@@ -38,18 +38,21 @@ const persistence: fc.Arbitrary<readonly (readonly string[])[]> = fc.constantFro
 );
 const restart: fc.Arbitrary<'no' | 'always'> = fc.constantFrom('no', 'always');
 
-/** A primary with one replica or more, and nobody who watches them. */
+/** Generates topologies with a primary, one or more replicas and no sentinels. */
 export const replicationTopologies = (): fc.Arbitrary<Topology> =>
   fc
     .record({ replicas: fc.integer({ min: 1, max: ARBITRARY_BOUNDS.replicasMax }), directives: persistence })
     .map(({ replicas, directives }) =>
-      topologyOf('a drawn primary and its replicas', [
+      topologyOf('a generated primary and its replicas', [
         { name: 'n1', directives },
         ...Array.from({ length: replicas }, (_, index) => ({ name: `n${index + 2}`, follows: 'n1', directives })),
       ]),
     );
 
-/** The same with sentinels, each on a machine of its own; any quorum that they could reach. */
+/**
+ * Generates topologies with a primary, replicas and sentinels. Each sentinel has its own machine, and the quorum is any
+ * value that the sentinels can reach.
+ */
 export const sentinelTopologies = (): fc.Arbitrary<Topology> =>
   fc
     .record({
@@ -66,7 +69,7 @@ export const sentinelTopologies = (): fc.Arbitrary<Topology> =>
       sentinelTopology({ ...rest, ...watch, placement: 'apart', downAfterMs: 2000, failoverTimeoutMs: 10_000 }),
     );
 
-/** Three primaries or more, with replicas. */
+/** Generates cluster topologies with three or more primaries and their replicas. */
 export const clusterTopologies = (): fc.Arbitrary<Topology> =>
   fc
     .record({
@@ -80,7 +83,7 @@ export const clusterTopologies = (): fc.Arbitrary<Topology> =>
 export const topologies = (): fc.Arbitrary<Topology> =>
   fc.oneof(replicationTopologies(), sentinelTopologies(), clusterTopologies());
 
-/** Faults and restarts at times of their own, on the nodes of the topology and within `durationMs`. */
+/** Generates plans of independently timed faults and restarts on the nodes of `topology`, within `durationMs`. */
 export const plans = (topology: Topology, durationMs: number): fc.Arbitrary<readonly PlanEntry[]> => {
   const process = fc.constantFrom(...topology.processes.map(({ name }) => name));
   const machine = fc.constantFrom(...topology.machines.map(({ name }) => name));
@@ -128,13 +131,13 @@ export const plans = (topology: Topology, durationMs: number): fc.Arbitrary<read
 };
 
 export interface ScenarioOptions {
-  /** Virtual milliseconds of faults; 30,000 when absent. */
+  /** Length of the fault phase in simulated ms. Default: 30,000. */
   readonly durationMs?: number;
-  /** What the topology is drawn from; any when absent. */
+  /** The arbitrary that generates the topology. Default: any topology. */
   readonly topology?: fc.Arbitrary<Topology>;
 }
 
-/** A deployment, the clients that fit it, and a plan. */
+/** Generates scenarios, each with a deployment, matching clients and a plan. */
 export const scenarios = ({
   durationMs = 30_000,
   topology = topologies(),

@@ -54,37 +54,40 @@ export type { AppOptions } from '../node/app/js/loadApp.ts';
 export { type NodeCheckOptions, checkDeployment } from './libraryCheck.ts';
 export type { FailedRun } from './libraryFailure.ts';
 
-/** What to look for, and how hard. Exactly one of `scenario` and `topology`. */
+/** Options for `explore`. Specify exactly one of `scenario` and `topology`. */
 export interface ExploreOptions {
   readonly scenario?: string | Scenario;
   readonly topology?: Topology;
-  /** How many, from 1 on; or which. */
+  /** The number of seeds to run, starting at seed 1, or a list of seeds. */
   readonly seeds: number | readonly number[];
-  /** Threads; as many as there are cores when absent. */
+  /** Number of worker threads. Default: the number of cores. */
   readonly workers?: number;
-  /** Looks at one run: what is wrong with it, or nothing (`null`, `undefined`). Or the module that exports it. */
+  /**
+   * A function that inspects one run and returns a description of what is wrong, or `null` or `undefined` if the run
+   * passes. May also be the URL of a module that exports such a function.
+   */
   readonly property?: Property | URL;
   readonly checks?: readonly (CheckFactory | URL)[];
   readonly workloads?: readonly (WorkloadFactory | URL | App)[];
-  /** Where failed runs are saved; null: nowhere. `faultline-failures` when absent. */
+  /** Directory in which failed runs are saved, or `null` to disable saving. Default: `faultline-failures`. */
   readonly saveTo?: string | null;
-  /** Bugs to plant in the engine, by name: whether one's own checks would see them. */
+  /** Names of bugs to inject into the engine, to test whether your custom invariants detect them. */
   readonly bugs?: readonly string[];
   readonly onProgress?: (done: number) => void;
 }
 
-/** What came of it. */
+/** The result of `explore`. */
 export interface Exploration {
   readonly scenario: string;
   readonly runs: number;
   readonly failed: readonly FailedRun[];
-  /** What none of the runs reached: a search that tested nothing must not look green. */
+  /** What no run exercised. Use it to detect a search that passed without testing anything. */
   readonly never: NeverExercised;
-  /** What the reader must know of how it was done. */
+  /** Notes on how the runs were executed. */
   readonly notes: readonly string[];
 }
 
-/** Thrown by `expectHolds`; its message is the report of the first failures. */
+/** Thrown by `expectHolds`. The message is a report of the first failures. */
 export class FoundFailure extends Error {
   override readonly name = 'FoundFailure';
   readonly exploration: Exploration;
@@ -95,7 +98,7 @@ export class FoundFailure extends Error {
   }
 }
 
-/** A program of the user's that takes part in runs, with its own packages: one of the `workloads`. */
+/** An application that runs in the simulation with its own packages. Pass it in `workloads`. */
 export class App {
   readonly file: URL;
   readonly options: AppOptions;
@@ -106,10 +109,16 @@ export class App {
   }
 }
 
-/** `docs/applications.md` says what such a program finds in the virtual world. */
+/**
+ * Creates a workload that runs the application in `file`. See the applications guide for what is available to it in the
+ * simulation.
+ */
 export const app = (file: URL, options: AppOptions = {}): App => new App(file, options);
 
-/** Runs every seed. Throws `ScenarioError` for options that cannot be used, never for a run that failed. */
+/**
+ * Runs the scenario with every seed. Rejects with `ScenarioError` if the options are invalid. A failed run does not
+ * cause a rejection.
+ */
 export const explore = async (options: ExploreOptions): Promise<Exploration> => {
   const scenario = scenarioOf(options);
   const seeds = seedsOf(options.seeds);
@@ -127,14 +136,14 @@ export const explore = async (options: ExploreOptions): Promise<Exploration> => 
   return { scenario: scenario.name, runs: results.length, failed, never: neverExercised(coverage, scenario), notes };
 };
 
-/** Throws `FoundFailure` unless every run was as it must be, and each `sometimes` true in one of them. */
+/** Throws `FoundFailure` unless every run passed and each `sometimes` assertion was true in at least one run. */
 export const expectHolds = (exploration: Exploration): void => {
   if (exploration.failed.length + (exploration.never.sometimes ?? []).length > 0) throw new FoundFailure(exploration);
 };
 
 /**
- * Deployment files (Docker Compose, Helm values, redis.conf with what belongs to it) as one topology. Throws
- * `ScenarioError`.
+ * Loads deployment files (Docker Compose, Helm values, or redis.conf and its related files) as a single topology.
+ * Throws `ScenarioError` if they are invalid.
  */
 export const deployment = (...paths: readonly string[]): Topology => {
   const [first = ''] = paths;
@@ -149,7 +158,7 @@ export const deployment = (...paths: readonly string[]): Topology => {
 
 const scenarioOf = ({ scenario, topology }: ExploreOptions): ResolvedScenario => {
   if ((scenario === undefined) === (topology === undefined))
-    throw new ScenarioError(said`explore: give exactly one of scenario and topology`);
+    throw new ScenarioError(said`explore: specify exactly one of scenario and topology`);
   if (topology !== undefined) return redactSecrets(chaosOn(topology));
   const found = typeof scenario === 'string' ? findScenario(scenario) : (scenario ?? null);
   if (found === null)
@@ -171,7 +180,7 @@ const propertyOf = async ({ property }: ExploreOptions): Promise<Property | null
 const seedsOf = (seeds: number | readonly number[]): readonly number[] => {
   const list = typeof seeds === 'number' ? Array.from({ length: seeds }, (_, index) => index + 1) : seeds;
   if (list.length === 0 || !list.every((seed) => Number.isSafeInteger(seed) && seed >= 0)) {
-    throw new ScenarioError(said`explore: seeds must be a number from 1, or a list of whole numbers from 0`);
+    throw new ScenarioError(said`explore: seeds must be a count of at least 1, or a list of non-negative integers`);
   }
   return list;
 };
@@ -227,7 +236,7 @@ const runAll = async (
     results,
     apps,
     notes: isBound
-      ? ['checks and workloads that are functions cannot cross to a worker: all runs were made on one thread']
+      ? ['invariants and workloads passed as functions cannot be sent to worker threads, so all runs used one thread']
       : [],
   };
 };

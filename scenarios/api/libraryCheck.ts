@@ -12,11 +12,11 @@ import { CheckRuns } from '../node/runner/checkRuns.ts';
 import { readTextFile, readerBeside } from '../node/io/files.ts';
 import { unknownName } from '../../sim/text/nearest.ts';
 
-/** The options of `checkDeployment` on Node.js. */
+/** Options for `checkDeployment` on Node.js. */
 export interface NodeCheckOptions extends Omit<CheckDeploymentOptions, 'apps' | 'services'> {
-  /** Worker threads. Default: the number of cores. */
+  /** Number of worker threads. Default: the number of cores. */
   readonly workers?: number;
-  /** Stop after so many ms, and report what was not run. Default: run everything. */
+  /** Stop after this many ms and report what was not run. Default: no limit. */
   readonly budgetMs?: number;
 }
 
@@ -45,8 +45,10 @@ const OPTIONS: Readonly<Record<keyof NodeCheckOptions, true>> = {
 };
 
 /**
- * Does what `faultline check` does. `files` are paths, or names with their texts. Rejects for files or options that
- * cannot be used, never for a deployment that fails: see `ok` and `required` of the result.
+ * Checks a deployment, like `faultline check`. Each element of `files` is a path, or a file name with its text.
+ *
+ * Rejects if the files or options are invalid. A deployment that fails the check does not cause a rejection: see `ok`
+ * and `required` in the result.
  */
 export const checkDeployment = async (
   files: readonly (string | DeploymentFile)[],
@@ -57,7 +59,7 @@ export const checkDeployment = async (
     throw new ConfigError(said`${'checkDeployment'}: ${unknownName(said`option`, unknown, Object.keys(OPTIONS))}`);
   const { workers = availableParallelism(), budgetMs = null, ...others } = options;
   if (!Number.isSafeInteger(workers) || workers < 1)
-    throw new ConfigError(said`${'workers'}: must be a whole number from ${1}`);
+    throw new ConfigError(said`${'workers'}: must be an integer of at least ${1}`);
   const texts = [files].flat().map((file) => (typeof file === 'string' ? { file, text: readTextFile(file) } : file));
   const runs = new CheckRuns({ workers, budgetMs });
   return check(texts, { read: readerBeside('.'), ...others, runner: others.runner ?? runs.runner }).finally(() =>

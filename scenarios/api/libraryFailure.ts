@@ -6,22 +6,22 @@ import { describeTarget } from '../authoring/describeEntry.ts';
 import { shrinkLine } from '../node/io/replayLine.ts';
 import { MICROS_PER_SECOND, MS_PER_SECOND } from '../../engine/core/units.ts';
 
-/** A run that was not as it must be. */
+/** A run that failed. */
 export interface FailedRun {
   readonly seed: number;
-  /** As its seed drew it. */
+  /** The plan generated from the run's seed. */
   readonly plan: readonly PlanEntry[];
-  /** What was wrong, one line each. */
+  /** The failures, one line each. */
   readonly failures: readonly string[];
-  /** What the run lost, and its downtime. Missing if it ended in an error. */
+  /** The run's data loss and downtime. Absent if the run ended with an error. */
   readonly outcome?: RunOutcome;
-  /** Of a run that ended in an error of one's own code: where it was thrown, innermost first. */
+  /** If your code threw an error: its stack frames, innermost first. */
   readonly frames: readonly string[];
-  /** The command that runs it again; null: it was not saved. */
+  /** The command that replays the run, or `null` if the run was not saved. */
   readonly replay: string | null;
-  /** Functions took part (checks, workloads, a property), which that command does not know. */
+  /** Whether the run used functions (invariants, workloads or a property) that the replay command does not include. */
   readonly hasOwn: boolean;
-  /** The flags that name the applications that took part. */
+  /** The command-line flags that specify the run's applications. */
   readonly appFlags?: readonly string[];
 }
 
@@ -39,10 +39,10 @@ const TOLD_MAX = 3;
 export const failureText = ({ scenario, runs, failed, notes, never: { sometimes = [] } }: Told): string => {
   const rest = failed.slice(TOLD_MAX).map(({ seed }) => seed);
   return [
-    ...(failed.length === 0 ? [] : [`${scenario}: ${failed.length} of ${runs} runs are not as they must be`]),
-    ...sometimes.map((name) => `${scenario}: in none of ${runs} runs was it true that: ${name}`),
+    ...(failed.length === 0 ? [] : [`${scenario}: ${failed.length} of ${runs} runs failed`]),
+    ...sometimes.map((name) => `${scenario}: never true in ${runs} runs: ${name}`),
     ...failed.slice(0, TOLD_MAX).flatMap(runLines),
-    ...(rest.length === 0 ? [] : ['', `and with the seeds ${rest.join(', ')}`]),
+    ...(rest.length === 0 ? [] : ['', `other failing seeds: ${rest.join(', ')}`]),
     ...notes.map((note) => `(${note})`),
   ].join('\n');
 };
@@ -64,12 +64,12 @@ const runLines = ({
   ...(outcome?.summary ?? [])
     .filter(({ topic }) => topic === 'data' || topic === 'downtime')
     .map(({ text }) => `  ${text}`),
-  '  the plan:',
+  '  plan:',
   ...plan.map((entry) => `    ${planLine(entry)}`),
-  ...(replay === null ? [] : [`  again: ${replay}`]),
+  ...(replay === null ? [] : [`  reproduce: ${replay}`]),
   // Without functions that took part nobody could say whether a smaller run still fails.
-  ...(replay === null || hasOwn || frames.length > 0 ? [] : [`  smaller: ${shrinkLine(replay, appFlags)}`]),
-  ...(hasOwn || replay === null ? [`  again, in this test, with what is your own: seeds: [${seed}]`] : []),
+  ...(replay === null || hasOwn || frames.length > 0 ? [] : [`  shrink: ${shrinkLine(replay, appFlags)}`]),
+  ...(hasOwn || replay === null ? [`  to reproduce in this test, with your custom code: seeds: [${seed}]`] : []),
 ];
 
 const planLine = (entry: PlanEntry): string => `${timeText(entry.when)}  ${entry.do}  ${describeTarget(entry)}`;
@@ -78,5 +78,5 @@ const timeText = (when: PlanTime): string => {
   if ('atMs' in when) return `${when.atMs / MS_PER_SECOND} s`;
   if ('atMicros' in when) return `${when.atMicros / MICROS_PER_SECOND} s`;
   const { after, nth = 1, delayMs = 0 } = when;
-  return `after ${after.kind}${after.node === undefined ? '' : ` of ${after.node}`} (${nth}.)${delayMs === 0 ? '' : ` + ${delayMs} ms`}`;
+  return `after ${after.kind}${after.node === undefined ? '' : ` of ${after.node}`} (occurrence ${nth})${delayMs === 0 ? '' : ` + ${delayMs} ms`}`;
 };

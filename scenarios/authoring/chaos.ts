@@ -7,7 +7,10 @@ import type { Scenario, Verdict } from '../../sim/scenario.ts';
 
 const VERDICTS: Readonly<Record<string, Verdict>> = { 'stall-is-excusable': 'holds' };
 
-/** A minute of faults, and time for what comes after them: a TILT of 30 s, a failover that is tried again. */
+/**
+ * Scenario settings for one minute of random faults, followed by enough recovery time for a 30 s TILT period or a
+ * retried failover.
+ */
 export const CHAOS: Pick<Scenario, 'plan' | 'durationMs' | 'settlingMs' | 'expects'> = {
   plan: { generate: 'chaos' },
   durationMs: 60_000,

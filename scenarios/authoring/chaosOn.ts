@@ -8,11 +8,14 @@ import type { Topology } from '../../sim/topology/topology.ts';
 import { CHAOS } from './chaos.ts';
 import { clientsFor, zonesOf } from '../../sim/client/usualClients.ts';
 
-/** Throws `ScenarioError` for a deployment whose clients would not know where to go. */
+/**
+ * Creates a chaos scenario for a topology. Throws `ScenarioError` if it is unclear which server the clients should
+ * connect to.
+ */
 export const chaosOn = (topology: Topology): ResolvedScenario => ({
   ...CHAOS,
   name: topology.name,
-  teaches: 'What this deployment makes of whatever strikes it.',
+  teaches: 'How this deployment behaves under random faults.',
   topology,
   workload: clientsFor(topology, zonesOf(topology)),
 });

@@ -1,7 +1,10 @@
 /** What scenarios commonly expect of the checks of `sim/check`. */
 import type { Verdict } from '../../sim/scenario.ts';
 
-/** Every check of a replication scenario holds: losses may happen, but each is explained and the nodes converge. */
+/**
+ * Expected verdicts for a replication scenario in which every invariant holds. Writes may be lost, but each loss is
+ * explained and the nodes converge.
+ */
 export const everythingHolds: Readonly<Record<string, Verdict>> = {
   'ledger-no-bugs': 'holds',
   'history-prefix': 'holds',
@@ -25,8 +28,8 @@ export const serviceHolds: Readonly<Record<string, Verdict>> = {
 export const noLedger = { 'ledger-no-bugs': 'not exercised' } as const;
 
 /**
- * The same where sentinels watch: nobody votes or leads twice, and in the end all hold the same primary. There is one
- * failover at least.
+ * Expected verdicts for a Sentinel scenario in which every invariant holds: no double votes or leaders, and all
+ * sentinels agree on the primary at the end. Requires at least one failover.
  */
 export const sentinelsHold: Readonly<Record<string, Verdict>> = {
   ...everythingHolds,
@@ -64,8 +67,8 @@ export const nothingNoticed: Readonly<Record<string, Verdict>> = {
 };
 
 /**
- * The same in a cluster: one owner of each slot, one vote and one elected in each epoch, one map in the end. One
- * failover at least.
+ * Expected verdicts for a cluster scenario in which every invariant holds: one owner per slot, one vote and one winner
+ * per epoch, and a single slot map at the end. Requires at least one failover.
  */
 export const clusterHolds: Readonly<Record<string, Verdict>> = {
   ...everythingHolds,

@@ -18,11 +18,11 @@ import type {
 import type { Strike } from '../../sim/validate/scenarioFile.ts';
 import type { ProcessSpec, Topology } from '../../sim/topology/topology.ts';
 
-/** Entries of a plan as a file has them. A parameter that a fault does not have, or a wrong one, does not compile. */
+/** Defines a plan from steps written as in a scenario file. Unknown or mistyped fault parameters are compile errors. */
 export const definePlan = (...entries: readonly Strike[]): readonly (Strike & PlanEntry)[] =>
   entries as readonly (Strike & PlanEntry)[];
 
-/** Virtual milliseconds from the start of the run. */
+/** A point in time, in simulated ms from the start of the run. */
 export const at = (atMs: number): PlanTime => ({ atMs });
 
 interface Options {
@@ -39,28 +39,28 @@ const entry = (when: PlanTime, kind: string, options: Options): PlanEntry => ({
   ...(options.with === undefined ? {} : { with: options.with }),
 });
 
-/** Cuts the power of the target's machine; with `forMs` it boots again by itself. */
+/** Cuts power to the target's machine. If `forMs` is given, the machine boots again after that time. */
 export const power = (when: PlanTime, target: string, forMs?: number): PlanEntry =>
   entry(when, 'power', { target, forMs });
 
-/** Ends the target's process as `kill -9` does. */
+/** Kills the target process, like `kill -9`. */
 export const kill = (when: PlanTime, target: string): PlanEntry => entry(when, 'kill', { target });
 
-/** Stops the target's process as SIGSTOP does, for `forMs`. */
+/** Pauses the target process for `forMs`, like SIGSTOP. */
 export const pause = (when: PlanTime, target: string, forMs: number): PlanEntry =>
   entry(when, 'pause', { target, forMs });
 
-/** Makes everything that the target's process does take `times` as long. */
+/** Slows the target process down by a factor of `times`. */
 export const slow = (when: PlanTime, target: string, times: number, forMs?: number): PlanEntry =>
   entry(when, 'slow', { target, forMs, with: { times } });
 
-/** Replaces the target by another version of Redis or Valkey: `redis-8.2`. */
+/** Replaces the target with another version of Redis or Valkey, such as `redis-8.2`. */
 export const upgrade = (when: PlanTime, target: string, to: NonNullable<ProcessSpec['version']>): PlanEntry =>
   entry(when, 'upgrade', { target, with: { to } });
 
 /**
- * Ends the target's process as `docker stop` does: by SIGTERM, and by SIGKILL after `graceMs` (10 s). It starts again
- * after `forMs`.
+ * Stops the target process, like `docker stop`: sends SIGTERM, then SIGKILL after `graceMs` (default: 10 s). The
+ * process restarts after `forMs`.
  */
 export const terminate = (
   when: PlanTime,
@@ -68,22 +68,19 @@ export const terminate = (
   { forMs, graceMs }: { readonly forMs?: number; readonly graceMs?: number } = {},
 ): PlanEntry => entry(when, 'terminate', { target, forMs, ...(graceMs === undefined ? {} : { with: { graceMs } }) });
 
-/**
- * Replaces the target's container by a new one, which starts after `forMs`: with the old one's data only where these
- * are on a volume.
- */
+/** Replaces the target's container with a new one that starts after `forMs`. Data is kept only if it is on a volume. */
 export const recreate = (when: PlanTime, target: string, forMs: number): PlanEntry =>
   entry(when, 'recreate', { target, forMs });
 
-/** The target's machine goes as without power, and comes back after `forMs` at another address. */
+/** Takes the target's machine down as in a power loss, and brings it back after `forMs` with a new address. */
 export const newAddress = (when: PlanTime, target: string, address: string, forMs: number): PlanEntry =>
   entry(when, 'newAddress', { target, forMs, with: { address } });
 
-/** Cuts every link between machines of different groups. Who stands in no group reaches everybody. */
+/** Cuts all links between machines in different groups. Machines that are in no group can still reach all others. */
 export const partition = (when: PlanTime, groups: readonly (readonly string[])[], forMs?: number): PlanEntry =>
   entry(when, 'partition', { forMs, with: { groups } });
 
-/** Cuts the links from the machines of `from` to those of `to`; the other direction works on. */
+/** Cuts the links from the machines of `from` to those of `to`. The opposite direction keeps working. */
 export const partitionOneWay = (
   when: PlanTime,
   from: readonly string[],
@@ -91,57 +88,60 @@ export const partitionOneWay = (
   forMs?: number,
 ): PlanEntry => entry(when, 'partition', { forMs, with: { groups: [from, to], oneWay: true } });
 
-/** Loses `percent` of the segments from one node to another; TCP sends them again, later. */
+/** Drops `percent` percent of the segments from one node to another. TCP retransmits them later. */
 export const lossy = (when: PlanTime, from: string, to: string, percent: number, forMs?: number): PlanEntry =>
   entry(when, 'lossy', { forMs, with: { from, to, percent } });
 
-/** Delays every segment from one node to another by `delayMs`, beyond what the link takes anyhow. */
+/** Adds `delayMs` of latency to every segment from one node to another. */
 export const clog = (when: PlanTime, from: string, to: string, delayMs: number, forMs?: number): PlanEntry =>
   entry(when, 'clog', { forMs, with: { from, to, delayMs } });
 
-/** Ends all partitions, clogs and losses. */
+/** Ends all partitions, added latency and packet loss. */
 export const heal = (when: PlanTime): PlanEntry => entry(when, 'heal', {});
 
-/** Turns the target's machine on and starts its processes. */
+/** Powers on the target's machine and starts its processes. */
 export const boot = (when: PlanTime, target: string): PlanEntry => entry(when, 'boot', { target });
 
-/** Starts the target's process on a machine that is on. */
+/** Starts the target process. Its machine must be powered on. */
 export const start = (when: PlanTime, target: string): PlanEntry => entry(when, 'start', { target });
 
-/** The operator makes the target a primary: REPLICAOF NO ONE. */
+/** Promotes the target to primary with `REPLICAOF NO ONE`, as an operator would. */
 export const promote = (when: PlanTime, target: string): PlanEntry => entry(when, 'promote', { target });
 
-/** The operator makes the target follow `primary`: REPLICAOF host port. */
+/** Makes the target a replica of `primary` with `REPLICAOF host port`, as an operator would. */
 export const follow = (when: PlanTime, target: string, primary: string): PlanEntry =>
   entry(when, 'follow', { target, with: { primary } });
 
-/** The operator sends one command to the target. */
+/** Sends one command to the target, as an operator would. */
 export const command = (when: PlanTime, target: string, ...argv: readonly CommandWord[]): PlanEntry =>
   entry(when, 'command', { target, with: { argv } });
 
-/** The target's disk has no room left, or `roomBytes` more. */
+/** Fills the target's disk, leaving `roomBytes` free (default: 0). */
 export const fullDisk = (when: PlanTime, target: string, forMs?: number, roomBytes = 0): PlanEntry =>
   entry(when, 'fullDisk', { target, forMs, with: { roomBytes } });
 
-/** Every sync of the target's disk takes `byMs` longer. */
+/** Adds `byMs` to every fsync on the target's disk. */
 export const slowDisk = (when: PlanTime, target: string, byMs: number, forMs?: number): PlanEntry =>
   entry(when, 'slowDisk', { target, forMs, with: { byMs } });
 
-/** The wall clock of the target's machine jumps by `byMs`, forward or back, and goes on from there. */
+/**
+ * Moves the wall clock of the target's machine forwards or backwards by `byMs`. The clock keeps running from the new
+ * time.
+ */
 export const clockJump = (when: PlanTime, target: string, byMs: number): PlanEntry =>
   entry(when, 'clockJump', { target, with: { byMs } });
 
-/** What `redis-cli --cluster` is told beside the nodes; see `sim/fault/clusterKinds.ts`. */
+/** Options for the simulated `redis-cli --cluster`. */
 export interface ClusterToolOptions {
-  /** Before each step that follows another: without it one follows the other at once. */
+  /** Pause between consecutive steps, in ms. Default: no pause. */
   readonly pauseMs?: number;
   readonly perMigrate?: number;
   readonly replace?: boolean;
 }
 
 /**
- * `slots` of the target go to `to`: so many of its first ones, or `first-last`. As `redis-cli --cluster reshard` does
- * it.
+ * Moves slots from the target to `to`, like `redis-cli --cluster reshard`. `slots` is a count, taken from the target's
+ * first slots, or a range `first-last`.
  */
 export const moveSlots = (
   when: PlanTime,
@@ -151,22 +151,25 @@ export const moveSlots = (
   options: ClusterToolOptions = {},
 ): PlanEntry => entry(when, 'moveSlots', { target, with: { to, slots, ...options } });
 
-/** Slots that a move left open are closed, as `redis-cli --cluster fix` does it; the target is asked first. */
+/** Closes slots left open by a migration, like `redis-cli --cluster fix`. The target is contacted first. */
 export const fixSlots = (
   when: PlanTime,
   target: string,
   options: ClusterToolOptions & { readonly withUnreachable?: boolean } = {},
 ): PlanEntry => entry(when, 'fixSlots', { target, with: { ...options } });
 
-/** The target, a node alone, joins the cluster of `member`; as a replica of `follows` where that is given. */
+/**
+ * Adds the target, a node that is not yet in a cluster, to the cluster of `member`. If `follows` is given, the target
+ * joins as a replica of that node.
+ */
 export const addNode = (when: PlanTime, target: string, member: string, follows?: string): PlanEntry =>
   entry(when, 'addNode', { target, with: { member, ...(follows === undefined ? {} : { follows }) } });
 
-/** The target, a replica, follows `to` from now on. */
+/** Makes the target, a replica, replicate from `to`. */
 export const moveReplica = (when: PlanTime, target: string, to: string): PlanEntry =>
   entry(when, 'moveReplica', { target, with: { to } });
 
-/** The target's slots go to `to`, where that is given; then all others forget it. */
+/** Removes the target from the cluster. Its slots are first moved to `to`, if given; then all other nodes forget it. */
 export const removeNode = (when: PlanTime, target: string, to?: string, options: ClusterToolOptions = {}): PlanEntry =>
   entry(when, 'removeNode', { target, with: { ...(to === undefined ? {} : { to }), ...options } });
 
@@ -180,7 +183,7 @@ export const afterStep = (step: string, nth: number = 1, delayMs: number = 0): P
   delayMs,
 });
 
-/** The operator changes the DNS entry `name` to the machine of `to`. */
+/** Points the DNS record `name` at the machine of `to`, as an operator would. */
 export const point = (when: PlanTime, name: string, to: string): PlanEntry =>
   entry(when, 'point', { with: { name, to } });
 
@@ -200,7 +203,7 @@ export type ClientOptions = Locator & {
   readonly readsFrom?: 'primary' | 'replicas';
 };
 
-/** A workload client with the defaults of the house: 10 operations a second, given up after a second. */
+/** Creates a workload client. Defaults: 10 operations per second and a timeout of 1 s. */
 export const client = (name: string, kind: WorkloadKind, options: ClientOptions): ClientSpec => ({
   name,
   kind,
@@ -211,8 +214,8 @@ export const client = (name: string, kind: WorkloadKind, options: ClientOptions)
 });
 
 /**
- * Three clients (two add to sets, one sets registers) and one probe, all with the same way to their server and in one
- * zone.
+ * Creates a workload of three clients (two add to sets, one writes registers) and an availability probe. All use the
+ * same locator and zone.
  */
 export const threeClientsAt = (locator: Locator, zone: string): WorkloadSpec => ({
   clients: [
@@ -223,23 +226,26 @@ export const threeClientsAt = (locator: Locator, zone: string): WorkloadSpec => 
   probes: [{ name: 'P1', zone, ...locator }],
 });
 
-/** Three clients and a probe that are sent to `server`. */
+/** Creates a workload of three clients and an availability probe that connect to `server`. */
 export const threeClients = (server: string, zone: string = 'zone-a'): WorkloadSpec => threeClientsAt({ server }, zone);
 
 export interface SentinelClientsOptions {
-  /** They listen for the news of another primary; by default they do not. */
+  /** Whether the clients subscribe to announcements of a new primary. Default: `false`. */
   readonly listens?: boolean;
   readonly zone?: string;
-  /** Of the data nodes, and of the sentinels. */
+  /** The password of the data nodes. `sentinelPassword` is the password of the sentinels. */
   readonly password?: string;
   readonly sentinelPassword?: string;
 }
 
-/** Where the sentinels of a deployment are, as clients write it: `name:port`. */
+/** Returns the addresses of a deployment's sentinels as clients specify them: `name:port`. */
 export const sentinelPlaces = ({ processes }: Topology): readonly string[] =>
   processes.filter(({ kind }) => kind === 'sentinel').map(({ name, port }) => `${name}:${port}`);
 
-/** Three clients and a probe that ask `sentinels` (`host:port`) for the primary that these watch as `name`. */
+/**
+ * Creates a workload of three clients and an availability probe that ask `sentinels` (`host:port`) for the primary
+ * monitored as `name`.
+ */
 export const sentinelClients = (
   name: string,
   sentinels: readonly string[],

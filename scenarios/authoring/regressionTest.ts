@@ -58,9 +58,9 @@ export const regressionTestText = ({
   const property = own.property === undefined ? null : exported(own.property, 'property');
   return [
     '/**',
-    ` * Found by \`npx faultline explore\` in ${commentSafe(scenario.name)}, and shrunk:`,
+    ` * Found by \`npx faultline explore\` in ${commentSafe(scenario.name)} and shrunk:`,
     ` * ${commentSafe(detail)}`,
-    ` * Again: ${commentSafe(replay)}`,
+    ` * Reproduce: ${commentSafe(replay)}`,
     ' */',
     `import { type ResolvedScenario, ${apps.length > 0 ? 'app, expectHolds, explore' : property === null ? 'runScenario' : 'runScenario, withProperty'} } from ${quoted('faultline')};`,
     `import { ${apps.length === 0 ? 'expect, ' : ''}test } from ${quoted('vitest')};`,
@@ -72,7 +72,7 @@ export const regressionTestText = ({
       ? [
           `test(${quoted(`${scenario.name}, seed ${seed}: ${check}`)}, () => {`,
           `  const report = runScenario(scenario, ${seed}${options.length === 0 ? '' : `, { ${options.join(', ')} }`});`,
-          `  expect(${property === null ? 'report' : `withProperty(${property}, report)`}.failures, ${quoted(`again: ${replay}`)}).toEqual([]);`,
+          `  expect(${property === null ? 'report' : `withProperty(${property}, report)`}.failures, ${quoted(`reproduce: ${replay}`)}).toEqual([]);`,
         ]
       : [
           `test(${quoted(`${scenario.name}, seed ${seed}: ${check}`)}, async () => {`,

@@ -17,8 +17,10 @@ import { type ReadText, type Topology, VERSION_DEFAULT } from '../../sim/topolog
 import { validateWritten } from '../../sim/validate/validateScenario.ts';
 
 /**
- * Puts the topology in place of the file's name. Whatever its images say, it runs as Redis 7.0, which the scenarios of
- * the catalogue are about, or `as` another version. Throws `ScenarioError` when the file cannot be used.
+ * Replaces the scenario's deployment file name with the imported topology. The servers run as Redis 7.0, which the
+ * built-in scenarios are written for, regardless of their images. Pass `as` to use another version.
+ *
+ * Throws `ScenarioError` if the file cannot be used.
  */
 export const resolve = (
   scenario: Scenario,
@@ -33,14 +35,16 @@ export const resolve = (
 const importTopology = (file: string, readText: ReadText, choice: DeploymentChoice = {}): Topology => {
   if (/\.(?:ya?ml|conf)$/.test(file)) return importDeployment([{ file, text: readText(file) }], readText, [], choice);
   throw new ScenarioError(
-    said`${file}: not a deployment file that can be imported; Docker Compose, Helm values and Kubernetes manifests (.yaml, .yml), redis.conf and nodes.conf (.conf) can`,
+    said`${file}: unsupported deployment file; expected Docker Compose, Helm values or Kubernetes manifests (.yaml, .yml), or redis.conf or nodes.conf (.conf)`,
   );
 };
 
 /**
- * A scenario as somebody has written it, with the deployment file that it names. What goes without saying may be
- * missing. Throws `ScenarioError` with all that is wrong. `isAlone`: no workloads or applications take part that the
- * scenario does not know. `choice`: for the deployment file.
+ * Reads a user-written scenario and the deployment file that it references. Fields that have defaults may be omitted.
+ * Throws a `ScenarioError` that lists all problems.
+ *
+ * - `isAlone`: the run has no workloads or applications other than those in the scenario.
+ * - `choice`: options for importing the deployment file.
  */
 export const readScenario = (
   value: unknown,
@@ -56,8 +60,8 @@ export const readScenario = (
 };
 
 /**
- * The same for a scenario in a program: what does not fit does not compile. `readText` reads the deployment file that
- * it names, if it does.
+ * Defines a scenario in code. Like `readScenario`, but type-checked at compile time. `readText` reads the deployment
+ * file, if the scenario references one.
  */
 export const defineScenario = (scenario: ScenarioFile, readText: ReadText = noOtherFiles): ResolvedScenario =>
   readScenario(scenario, scenario.name, readText);

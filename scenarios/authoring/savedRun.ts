@@ -20,33 +20,38 @@ const PLANTED_MAX = 64;
 const OWN_MAX = 256;
 
 /**
- * The modules with what the user brought along, by their paths from the saved run's own directory; null: a function,
- * which is in no file. They are names to be shown and compared: a saved run may come from anybody, so nothing is ever
- * loaded because it says so.
+ * The user modules that a run used, as paths relative to the saved run's directory. `null` stands for a function that
+ * was passed directly.
+ *
+ * The paths are only displayed and compared. A saved run is untrusted input, so no module is ever loaded because a
+ * saved run names it.
  */
 export interface OwnNames {
   readonly checks?: readonly (string | null)[];
   readonly workloads?: readonly string[];
   readonly property?: string | null;
-  /** Applications. The run is played from their tapes; they are needed to make another run of it. */
+  /**
+   * The applications. A replay uses their recordings; the applications themselves are needed only to make a different
+   * run.
+   */
   readonly apps?: readonly string[];
 }
 
-/** What a saved run may say besides. */
+/** Optional fields of a saved run. */
 export interface SavedExtras {
-  /** What it was made with, and cannot be judged without. */
+  /** The user modules that the run used, which are needed to evaluate it. */
   readonly own?: OwnNames;
-  /** The way in which it failed when it was saved. */
+  /** How the run failed when it was saved. */
   readonly failure?: FailureClass;
-  /** Bugs that were planted in the engine. */
+  /** Bugs that were injected into the engine. */
   readonly planted?: readonly string[];
 }
 
 export interface SavedRun extends SavedExtras {
   readonly faultline: number;
   /**
-   * Kills with `forMs` last so long. Before there were such, `forMs` of a kill had no effect, and saved plans have it
-   * still.
+   * Set if `forMs` on a `kill` step keeps the process down for that long. Older saved plans may contain `forMs` on a
+   * kill, where it had no effect.
    */
   readonly killsLast?: true;
   readonly seed: number;
@@ -81,7 +86,7 @@ export const saveRun = (
 const isLastingKill = ({ do: name, forMs, mayMiss }: PlanEntry): boolean =>
   name === 'kill' && forMs !== undefined && mayMiss !== true;
 
-/** As a file has it: indented, but for tapes, which nobody reads. */
+/** Serialises a saved run for writing to a file. The JSON is indented, except for recordings. */
 export const savedRunText = (saved: SavedRun): string => {
   const tapes: string[] = [];
   const text = JSON.stringify(
@@ -101,7 +106,7 @@ export const savedRunText = (saved: SavedRun): string => {
 /** Stands for a tape meanwhile. Texts of a scenario hold no control characters. */
 const TAPE = '\u0001';
 
-/** True where a JSON value says of itself that it is a saved run. */
+/** Returns whether a JSON value identifies itself as a saved run. */
 export const isSavedRun = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && Object.hasOwn(value, 'faultline');
 
@@ -118,20 +123,21 @@ const SAVED_RUN = record(
   },
 );
 
-/** Throws `ScenarioError`. */
+/** Throws `ScenarioError` if the input is invalid. */
 export const readSavedRun = (value: unknown, origin: string): SavedRun =>
   readingFile(origin, () => {
     const version = isSavedRun(value) ? (value as SavedRun).faultline : null;
     if (typeof version === 'number' && version > SAVED_RUN_VERSION)
       throw new ScenarioError(
-        said`was saved by a newer Faultline (format ${version}, and this one reads ${SAVED_RUN_VERSION}): update it`,
+        said`was saved by a newer version of Faultline (format ${version}; this version reads format ${SAVED_RUN_VERSION}): upgrade Faultline`,
       );
     const saved = readAs<SavedRun>(SAVED_RUN, value, '');
     const scenario = validateSaved(saved.scenario, 'scenario');
     const { topology, plan } = scenario;
-    if ('file' in topology) throw new ScenarioError(said`scenario.topology: a saved run holds its topology itself`);
+    if ('file' in topology)
+      throw new ScenarioError(said`scenario.topology: must be inline in a saved run, not a file reference`);
     const killsLast = saved.killsLast !== undefined;
-    if (killsLast && saved.killsLast !== true) throw new ScenarioError(said`killsLast: must be true, or not there`);
+    if (killsLast && saved.killsLast !== true) throw new ScenarioError(said`killsLast: must be true or omitted`);
     const heard = (entry: PlanEntry): PlanEntry => {
       const { forMs, ...rest } = withoutSurplus(entry);
       return forMs === undefined || (!killsLast && isLastingKill(entry)) ? rest : { ...rest, forMs };

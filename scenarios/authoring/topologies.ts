@@ -26,13 +26,16 @@ type Directives = ProcessSpec['directives'];
 
 export interface ServerPlan {
   readonly name: string;
-  /** Whom it follows from its start; none: a primary. */
+  /** The primary that this server initially replicates from. Omit it for a primary. */
   readonly follows?: string;
-  /** Lines of its configuration: `['repl-diskless-sync-delay', '0']`. */
+  /** Configuration directives, such as `['repl-diskless-sync-delay', '0']`. */
   readonly directives?: Directives;
 }
 
-/** `name` stands where an imported deployment has its file. Servers are reached by their names, on port 6379. */
+/**
+ * Creates a topology from a list of servers. `name` is used where an imported deployment would use its file name.
+ * Servers are reachable by name on port 6379.
+ */
 export const topologyOf = (name: string, servers: readonly ServerPlan[]): Topology => ({
   name,
   machines: servers.map((server, index) => ({ name: server.name, zone: ZONE, address: addressAt(index) })),
@@ -59,34 +62,42 @@ export const topologyOf = (name: string, servers: readonly ServerPlan[]): Topolo
 export const PRIMARY_NAME = 'mymain';
 
 export interface SentinelPlan {
-  /** Stands where an imported deployment has its file. */
+  /** The topology name, used where an imported deployment would use its file name. */
   readonly name?: string;
-  /** 1 when absent. Each has replicas of its own, and all sentinels watch all of them. */
+  /** Number of primaries. Each has its own replicas, and every sentinel monitors all primaries. Default: 1. */
   readonly primaries?: number;
-  /** Of each primary. */
+  /** Number of replicas per primary. */
   readonly replicas: number;
   readonly sentinels: number;
   readonly quorum: number;
   /**
-   * `apart`: data nodes `n1`, `n2`, …, and sentinels `s1`, `s2`, …, each on a machine of its own.
-   * `beside`: data nodes `n1`, `n2`, …, and on the same machines the sentinels `n1-sentinel`, `n2-sentinel`, …
+   * Where the sentinels run. The data nodes are named `n1`, `n2`, ….
+   *
+   * - `apart`: sentinels `s1`, `s2`, … each run on a separate machine.
+   * - `beside`: sentinels `n1-sentinel`, `n2-sentinel`, … are co-located with the data nodes.
    */
   readonly placement: 'apart' | 'beside';
-  /** Redis's own defaults when absent: 30 s, 180 s, 1. */
+  /**
+   * `down-after-milliseconds`. The defaults are those of Redis: 30 s for this option, 180 s for `failoverTimeoutMs` and
+   * 1 for `parallelSyncs`.
+   */
   readonly downAfterMs?: number;
   readonly failoverTimeoutMs?: number;
   readonly parallelSyncs?: number;
-  /** Lines for every data node, before those for one of them. Without `save` or `appendonly` nothing is persisted. */
+  /**
+   * Directives for every data node, applied before per-node directives. Nothing is persisted unless `save` or
+   * `appendonly` is set.
+   */
   readonly directives?: Directives;
-  /** Lines for one process, by its name. */
+  /** Directives for individual processes, keyed by process name. */
   readonly directivesOf?: Readonly<Record<string, Directives>>;
-  /** Machines of data nodes, and machines of sentinels, go through these in turn; `zone-a` when absent. */
+  /** Zones, assigned round-robin to the data node machines and to the sentinel machines. Default: `zone-a`. */
   readonly zones?: readonly string[];
-  /** `no` when absent. */
+  /** The restart policy. Default: `no`. */
   readonly restart?: RestartPolicy;
 }
 
-/** Throws `ScenarioError` for a plan that cannot be laid out. */
+/** Creates a Sentinel topology. Throws `ScenarioError` if the layout is invalid. */
 export const sentinelTopology = (plan: SentinelPlan): Topology => {
   const title = plan.name ?? nameOf(plan);
   const name = String(title);
@@ -144,14 +155,14 @@ const nameOf = (plan: SentinelPlan): Said => {
 const checkPlan = (plan: SentinelPlan, name: string, nodes: number): void => {
   const counts = [primariesOf(plan), plan.sentinels, plan.quorum];
   if (!counts.every((count) => Number.isSafeInteger(count) && count >= 1)) {
-    throw new ScenarioError(said`${name}: primaries, sentinels and quorum must be whole numbers from 1`);
+    throw new ScenarioError(said`${name}: primaries, sentinels and quorum must be positive integers`);
   }
   if (!Number.isSafeInteger(plan.replicas) || plan.replicas < 0) {
-    throw new ScenarioError(said`${name}: replicas must be a whole number from 0`);
+    throw new ScenarioError(said`${name}: replicas must be a non-negative integer`);
   }
   if (plan.placement === 'beside' && plan.sentinels > nodes) {
     throw new ScenarioError(
-      said`${name}: ${plan.sentinels} sentinels cannot each stand beside one of ${nodes} data nodes`,
+      said`${name}: cannot co-locate ${plan.sentinels} sentinels with ${nodes} data {2|node|nodes}, one per node`,
     );
   }
   if (nodes + (plan.placement === 'apart' ? plan.sentinels : 0) > TOPOLOGY_MACHINES_MAX) {
@@ -169,7 +180,7 @@ const checkDirectivesOf = (
     (key) => !processes.some((process) => process.name === key),
   );
   if (unknown !== undefined)
-    throw new ScenarioError(said`${name}: directivesOf names '${unknown}', and there is no such process`);
+    throw new ScenarioError(said`${name}: directivesOf refers to unknown process '${unknown}'`);
 };
 
 /** `place` counts the machines of its sort, `index` all machines. */
@@ -214,30 +225,30 @@ const watchDirectives = (plan: SentinelPlan, sentinel: string): Directives => {
 };
 
 export interface ClusterPlan {
-  /** Stands where an imported deployment has its file. */
+  /** The topology name, used where an imported deployment would use its file name. */
   readonly name?: string;
   readonly primaries: number;
   readonly replicasEach: number;
-  /** Nodes behind these that are deployed, but not made a part of the cluster; 0 when absent. */
+  /** Number of additional nodes that are deployed but not added to the cluster. Default: 0. */
   readonly spares?: number;
-  /** Machines go through these in turn; `zone-a` when absent. */
+  /** Zones, assigned round-robin to the machines. Default: `zone-a`. */
   readonly zones?: readonly string[];
-  /** Redis's own default when absent: 15 s. */
+  /** `cluster-node-timeout`. Default: 15 s, as in Redis. */
   readonly nodeTimeoutMs?: number;
   /**
-   * Lines for every node, before those for one of them. Without `save` or `appendonly` nothing is persisted but
-   * nodes.conf.
+   * Directives for every node, applied before per-node directives. Only nodes.conf is persisted unless `save` or
+   * `appendonly` is set.
    */
   readonly directives?: Directives;
-  /** Lines for one process, by its name. */
+  /** Directives for individual processes, keyed by process name. */
   readonly directivesOf?: Readonly<Record<string, Directives>>;
-  /** `no` when absent. */
+  /** The restart policy. Default: `no`. */
   readonly restart?: RestartPolicy;
 }
 
 /**
- * Nodes `n1`, `n2`, … on machines of their own, made a cluster as redis-cli does it: first the primaries, in the order
- * of their slots, then the replicas. Throws `ScenarioError` for a plan that cannot be laid out.
+ * Creates a cluster topology with nodes `n1`, `n2`, …, each on a separate machine. Roles are assigned as by redis-cli:
+ * first the primaries, in slot order, then the replicas. Throws `ScenarioError` if the layout is invalid.
  */
 export const clusterTopology = (plan: ClusterPlan): Topology => {
   const { primaries, replicasEach: replicas } = plan;

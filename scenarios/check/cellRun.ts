@@ -14,72 +14,76 @@ import { STRIKE_MS } from './cellScenario.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /**
- * The downtime as a value of JSON reports: none that an availability probe would notice; ended while the fault lasted;
- * ended only after that; never ended.
+ * Downtime category, as written to JSON reports:
+ *
+ * - `serves on`: no downtime that an availability probe would notice.
+ * - `recovers`: service recovered while the fault was active.
+ * - `when repaired`: service recovered only after the fault ended.
+ * - `not even repaired`: service never recovered.
  */
 export type Availability = 'serves on' | 'recovers' | 'when repaired' | 'not even repaired';
 
-/** The part of a run's outcome that rows show. */
+/** The part of a run's outcome that is shown in a table row. */
 export interface RowOutcome extends Pick<RunOutcome, 'data' | 'redundancy' | 'restarted'> {
   readonly downtime: Measurement<Downtime>;
-  /** The group of clients with that downtime, if it is an application. */
+  /** The client group that had this downtime, if that group is an application. */
   readonly application: string | null;
-  /** Clients that the fault cut off, and that did not recover while it lasted. */
+  /** Clients that were cut off by the fault and did not recover while it was active. */
   readonly stranded: readonly string[];
 }
 
 export interface CellOutcome {
   readonly seed: number;
   readonly outcome: RowOutcome;
-  /** Of the built-in clients, or of an application if its downtime is known to be worse. */
+  /** Availability for the built-in clients, or for an application if its downtime is known to be worse. */
   readonly availability: Availability;
   readonly acknowledged: number;
   readonly lost: number;
   /**
-   * Of those acknowledged before the failure, and how many of them were lost: all, or nearly, where somebody came back
-   * empty.
+   * Writes acknowledged before the fault, and how many of them were lost. All or nearly all are lost if a node
+   * restarted empty.
    */
   readonly before: { readonly acknowledged: number; readonly lost: number };
-  /** Acknowledged writes whose fate nobody knows, since nobody serves. */
+  /** Number of acknowledged writes that could not be verified because no server was available. */
   readonly unknown: number;
-  /** Of the built-in clients, from the injection to the end of the fault. Virtual ms. */
+  /** Write downtime of the built-in clients between the injection and the end of the fault, in simulated ms. */
   readonly writeOutageMs: number;
   readonly readOutageMs: number;
-  /** Failovers that came so far as to tell clients of another primary. */
+  /** Number of failovers that reached the point of announcing a new primary to clients. */
   readonly switches: number;
-  /** What each entry of the plan came to, in its order. */
+  /** The outcome of each plan step, in plan order. */
   readonly strikes: readonly string[];
   /**
-   * Safety that was violated, and entries that struck nobody: errors of ours, or of the engine; or that no client had
-   * been served.
+   * Problems with the run itself: safety violations and steps that matched no target (bugs in Faultline or its engine),
+   * or that no client had been served.
    */
   readonly problems: readonly Wording[];
-  /** What became of the applications, by their names; missing: none took part. */
+  /** Results for each application, by name. Absent if no application ran. */
   readonly apps?: readonly CellApp[];
-  /** Why no client was served, or nobody serves at the end; null: they were, and somebody does. */
+  /** Why no client was served, or why no server is available at the end. `null` if neither is the case. */
   readonly unserved: Unserved | null;
-  /** Who takes writes at the end. */
+  /** The nodes that accept writes at the end of the run. */
   readonly primaries: readonly string[];
-  /** Data nodes that are dead at the end, or cannot read the snapshots of their primary. */
+  /** Data nodes that are down at the end of the run, or cannot read their primary's snapshots. */
   readonly leftBehind: readonly string[];
 }
 
 export interface Unserved {
   readonly text: string;
-  /** The same for other languages. */
+  /** The same text in localisable form. */
   readonly phrase?: Phrase;
 }
 
-/** One instance of an application in one run. */
+/** The result for one application instance in one run. */
 export interface CellApp {
   readonly name: string;
   readonly outageMs: number;
   readonly downtime: Measurement<Downtime>;
-  /** At least one of its commands succeeded. */
+  /** Whether at least one of its commands succeeded. */
   readonly hasWorked: boolean;
   readonly writes: { readonly acknowledged: number; readonly lost: number };
   readonly executedTwice: number;
-  /** The last error that it printed, or else its last line; '' without any. */
+  /** The last error that the instance printed, or else its last line of output. Empty if it printed nothing. */
   readonly said: string;
 }
 
@@ -149,7 +153,7 @@ const outcomeOf = (
   before: CellOutcome['before'],
 ): CellOutcome => {
   const { outcome, ledger, seed, failures, failurePhrases = failures, verdicts, failovers = [] } = report;
-  assert(outcome !== undefined, 'a simulated run has an outcome');
+  assert(outcome !== undefined, 'a simulated run must have an outcome');
   const {
     data,
     redundancy,

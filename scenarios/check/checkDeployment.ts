@@ -27,20 +27,20 @@ import type { Finding } from './findings/finding.ts';
 import { type Judgement, judgeRequirements, needsPairs, parseRequirements } from './requirements.ts';
 import { type CheckReport, rowOf } from './table.ts';
 
-/** One run. */
+/** A single run to execute. */
 export interface CheckJob {
   readonly scenario: ResolvedScenario;
   readonly seed: number;
-  /** The applications run in it. */
+  /** Whether the applications are included in this run. */
   readonly hasApps: boolean;
 }
 
-/** `baseline`: the run without faults. */
+/** A phase of a deployment check. `baseline` is the run without faults. */
 export type CheckPhase = 'baseline' | 'faults' | 'findings';
 
 /**
- * Makes runs, and calls `done` with the index and outcome of each. It may leave jobs out when its time is over, the
- * last ones first; the result then reports what was not run.
+ * Executes runs and calls `done` with the index and outcome of each. A runner that is out of time may skip jobs,
+ * starting from the end of the list. The result then reports what was not run.
  */
 export type CheckRunner = (
   jobs: readonly CheckJob[],
@@ -48,41 +48,41 @@ export type CheckRunner = (
   done: (index: number, outcome: CellOutcome) => void,
 ) => Promise<void>;
 
-/** How deployment files are read. */
+/** Options for loading deployment files. */
 export interface LoadOptions extends DeploymentChoice {
-  /** Reads the files that the given ones refer to. Default: there are none. */
+  /** Reads files referenced by the given files. Default: no other files exist. */
   readonly read?: ReadText;
-  /** A placement file: which process runs on which machine, and in which zone. */
+  /** A placement file, which assigns processes to machines and zones. */
   readonly place?: DeploymentFile;
-  /** Each container of a Compose project has a host of its own. Default: they share one. */
+  /** Place each container of a Compose project on a separate host. Default: all containers share one host. */
   readonly spread?: boolean;
-  /** Services for which an application runs in the simulation. */
+  /** Services that are run as applications in the simulation. */
   readonly services?: readonly string[];
 }
 
-/** What to check. All are optional. */
+/** Options for `checkDeployment`. All are optional. */
 export interface CheckDeploymentOptions extends LoadOptions {
-  /** Runs of each single fault. Default: 12. */
+  /** Number of runs per single fault. Default: 12. */
   readonly seeds?: number;
   /** The first seed. Default: 1. */
   readonly firstSeed?: number;
-  /** Runs of each pair of faults. Default: 0, or 4 if the requirements need pairs. */
+  /** Number of runs per pair of faults. Default: 0, or 4 if the requirements need pairs. */
   readonly pairSeeds?: number;
-  /** How long a fault lasts. Default: what the configuration needs to recover. */
+  /** How long each fault lasts, in ms. Default: the time that the configuration needs to recover. */
   readonly withinMs?: number;
   /** Run only faults whose name contains this text. */
   readonly only?: string;
-  /** Look for problems of the configuration, and prove them. Default: true. */
+  /** Look for configuration problems and confirm them with runs. Default: `true`. */
   readonly findings?: boolean;
-  /** Also check the deployment with the verified fixes. Default: false. */
+  /** Also check the deployment with the verified fixes applied. Default: `false`. */
   readonly fix?: boolean;
   /** Requirements, such as `survives=1machine,rpo<=1s,rto<=15s`. */
   readonly require?: string;
-  /** Omissions that do not keep the requirements from being met. */
+  /** Unmodelled parts of the deployment to accept, so that they do not cause the requirements to fail. */
   readonly accept?: readonly OmissionName[];
-  /** Where the instances of applications run. The runner starts them. */
+  /** Placement of the application instances. The runner starts them. */
   readonly apps?: readonly PlacedApp[];
-  /** Default: all runs are made on the calling thread. */
+  /** Executes the runs. Default: all runs execute on the calling thread. */
   readonly runner?: CheckRunner;
   /** Called after each run of a fault, and when the search for findings begins. */
   readonly onProgress?: (progress: CheckProgress) => void;
@@ -93,22 +93,25 @@ export interface CheckProgress {
   readonly topology: Topology;
   /** The selected faults. */
   readonly cells: readonly Cell[];
-  /** Runs of faults that are done, and planned. */
+  /** Number of fault runs completed, out of `planned`. */
   readonly runs: number;
   readonly planned: number;
-  /** Builds the report of what is known so far. */
+  /** Builds a report from the results so far. */
   readonly report: () => CheckReport;
 }
 
 export interface DeploymentCheck {
-  /** The deployment serves its clients, no run violated a safety invariant, and the requirements are met. */
+  /** Whether the deployment serves its clients, no run violated a safety invariant, and the requirements are met. */
   readonly ok: boolean;
   readonly topology: Topology;
   readonly report: CheckReport;
   readonly findings: readonly Finding[];
-  /** Null if nothing was required. */
+  /** The result of evaluating the requirements, or `null` if none were given. */
   readonly required: Judgement | null;
-  /** With `fix`: the files with the verified fixes, and their report. Null if there is no such fix. */
+  /**
+   * With the `fix` option: the files with the verified fixes applied, and their report. `null` if there is no verified
+   * fix.
+   */
   readonly fixed: { readonly deployment: Deployment; readonly report: CheckReport } | null;
 }
 
@@ -197,7 +200,7 @@ const checkPlan = ({ seeds, firstSeed, pairSeeds, withinMs = 1, accept = [] }: P
     ['withinMs', withinMs, 1],
   ] as const) {
     if (!Number.isSafeInteger(value) || value < min)
-      throw new ConfigError(said`${name}: must be a whole number from ${min}`);
+      throw new ConfigError(said`${name}: must be an integer of at least ${min}`);
   }
   const wrong = accept.find((name) => !OMISSION_NAMES.includes(name));
   if (wrong !== undefined) throw new ConfigError(said`--accept: ${unknownName(said`omission`, wrong, OMISSION_NAMES)}`);
@@ -263,7 +266,7 @@ class FaultTable {
     this.all = all.length;
     this.withinMs = plan.withinMs ?? withinOf(topology);
     this.cells = all.filter(({ name }) => name.includes(plan.only ?? ''));
-    if (this.cells.length === 0) throw new ConfigError(said`--only: no failure's name has '${plan.only ?? ''}' in it`);
+    if (this.cells.length === 0) throw new ConfigError(said`--only: no fault name contains '${plan.only ?? ''}'`);
     this.outcomes = new Map(this.cells.map((cell) => [cell, []]));
   }
 
@@ -352,6 +355,6 @@ const checkApps = ({ apps = [] }: CellOutcome, placed: readonly PlacedApp[]): vo
   const fileOf = (app: CellApp): string => placed.find(({ name }) => name === app.name)?.file ?? app.name;
   const idle = apps.find((app) => apps.every((other) => fileOf(other) !== fileOf(app) || !other.hasWorked));
   if (idle === undefined) return;
-  const silent = said`${fileOf(idle)}: not one command of ${idle.name} succeeded, though nothing is broken`;
-  throw new ScenarioError(idle.said === '' ? silent : said`${silent}; it printed: ${idle.said}`);
+  const silent = said`${fileOf(idle)}: no command from ${idle.name} succeeded, even with no faults injected`;
+  throw new ScenarioError(idle.said === '' ? silent : said`${silent}; its output: ${idle.said}`);
 };

@@ -37,15 +37,15 @@ export const readCheckDocument = (text: string): CheckDocument | null => {
   try {
     value = JSON.parse(text);
   } catch {
-    throw new ScenarioError(said`a check that is cut off`);
+    throw new ScenarioError(said`the check report is truncated`);
   }
   const { faultlineCheck, topology, report, findings, mended } = value as Partial<CheckDocument>;
   if (faultlineCheck !== CHECK_DOCUMENT_VERSION)
     throw new ScenarioError(
-      said`a check of version ${String(faultlineCheck)}; this page reads ${CHECK_DOCUMENT_VERSION}`,
+      said`check report version ${String(faultlineCheck)} is not supported; this viewer reads version ${CHECK_DOCUMENT_VERSION}`,
     );
   if (!Array.isArray(report?.faults) || !Array.isArray(findings))
-    throw new ScenarioError(said`a check without its table`);
+    throw new ScenarioError(said`the check report has no results table`);
   const valid = validateTopology(topology, 'topology');
   return {
     faultlineCheck,

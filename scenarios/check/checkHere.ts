@@ -17,8 +17,10 @@ const runHere: CheckRunner = (jobs, _phase, done) => {
 };
 
 /**
- * Does what `faultline check` does, on the calling thread unless a `runner` is given. Rejects for files or options that
- * cannot be used, never for a deployment that fails: see `ok` and `required` of the result.
+ * Checks a deployment, like `faultline check`. Runs on the calling thread unless a `runner` is given.
+ *
+ * Rejects if the files or options are invalid. A deployment that fails the check does not cause a rejection: see `ok`
+ * and `required` in the result.
  */
 export const checkDeployment = (
   files: readonly DeploymentFile[],

@@ -34,17 +34,17 @@ import { LAG_MS } from './failures.ts';
 import type { Finding } from './findings/finding.ts';
 import { type CheckRow, isSurvived } from './table.ts';
 
-/** Which faults a check has run. */
+/** Which faults a deployment check has run. */
 export interface FaultCoverage {
-  /** The text that selects faults by name; null if all are selected. */
+  /** The name filter that selected the faults, or `null` if all are selected. */
   readonly only: string | null;
-  /** How many faults the deployment has, and how many of them are selected. */
+  /** Total number of faults that apply to the deployment. `selected` counts those selected. */
   readonly all: number;
   readonly selected: number;
-  /** Selected faults that were run with no seed, and with only some of their seeds. */
+  /** Selected faults that were not run with any seed. `partlyRun` lists those run with only some of their seeds. */
   readonly notRun: readonly string[];
   readonly partlyRun: readonly string[];
-  /** Suspected problems whose runs were not all made. */
+  /** Suspected problems whose runs did not all complete. */
   readonly unfinishedFindings: readonly string[];
 }
 
@@ -59,7 +59,7 @@ export type CheckTopic =
   | 'scope';
 
 export interface CheckOutcome {
-  /** The worst of the selected faults. Not measured if one of them was not, or was not run. */
+  /** The worst data loss across the selected faults. Not measured if any of them was not measured or not run. */
   readonly data: Measurement<DataLoss>;
   readonly downtime: Measurement<Downtime>;
   readonly redundancy: Measurement<Redundancy>;

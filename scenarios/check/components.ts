@@ -14,15 +14,18 @@ export const COMPONENT_KINDS: readonly ComponentKind[] = ['set', 'process', 'mac
 
 export interface Component {
   readonly kind: ComponentKind;
-  /** As tables show it: the process, machine or zone; of links `a - b`, or `a` with the clients beside it. */
+  /** Display name: the process, machine or zone. For links, `a - b`, or `a` together with its co-located clients. */
   readonly name: string;
-  /** Machines that are in it; of links those on one side. */
+  /** The machines in this component. For links, the machines on one side. */
   readonly machines: readonly string[];
-  /** Of links: the other side; empty: everybody else. */
+  /** For links, the machines on the other side. Empty means all other machines. */
   readonly others: readonly string[];
-  /** Processes that go down with it; none of links. */
+  /** Processes that go down with this component. Empty for links. */
   readonly processes: readonly string[];
-  /** The Docker host that containers of one Compose project are assumed to share. Its kind is `machine`. */
+  /**
+   * Set if this is the Docker host that the containers of a Compose project are assumed to share. Its kind is
+   * `machine`.
+   */
   readonly isSharedHost?: true;
 }
 

@@ -27,15 +27,15 @@ export type FailureFault =
   | 'partition'
   | 'partition with clients';
 
-/** One component and what strikes it. */
+/** A component and the fault injected into it. */
 export interface Failure {
   readonly component: Component;
   readonly fault: FailureFault;
 }
 
-/** One row of the table: a failure, or two at once. */
+/** One row of the results table: a single fault, or two simultaneous faults. */
 export interface Cell {
-  /** `redis-main/kill`, or two of these with ` + ` between them. */
+  /** A name such as `redis-main/kill`, or two such names joined by ` + `. */
   readonly name: string;
   readonly failures: readonly Failure[];
 }
@@ -53,9 +53,9 @@ export interface Bystanders {
 export interface PlacedApp {
   readonly name: string;
   readonly zone: string;
-  /** The computer that it shares with others; null: it has its own. */
+  /** The host that it shares with others, or `null` if it has a dedicated host. */
   readonly host: string | null;
-  /** Its program, for messages. */
+  /** The application's file, for use in messages. */
   readonly file?: string;
 }
 
@@ -168,7 +168,7 @@ export const cellCalled = (topology: Topology, name: string): Cell => {
       return known;
     });
   if (failures.length > FAILURES_MAX)
-    throw new ScenarioError(said`'${name}': at most ${FAILURES_MAX} failures at once`);
+    throw new ScenarioError(said`'${name}': at most ${FAILURES_MAX} faults can be combined`);
   return cellOf(failures);
 };
 

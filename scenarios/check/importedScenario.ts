@@ -19,7 +19,10 @@ import { primaryPowerLoss, primaryPowerLossPlan } from '../catalog/replication/p
 import { phrasesOf } from '../../sim/importers/warnings.ts';
 import { locatorOf, zonesOf } from '../../sim/client/usualClients.ts';
 
-/** Throws `ScenarioError` for a deployment whose clients would not know where to go. */
+/**
+ * Creates a chaos scenario for a topology. Throws `ScenarioError` if it is unclear which server the clients should
+ * connect to.
+ */
 export const scenarioFor = (deployment: Topology): ResolvedScenario => {
   const topology = largestService(deployment);
   const { cluster, machines, processes } = topology;
@@ -27,7 +30,7 @@ export const scenarioFor = (deployment: Topology): ResolvedScenario => {
   const primary = nodes.find((process) =>
     cluster === undefined ? directiveOf(process, 'replicaof') === null : process.name === cluster.create[0],
   );
-  if (primary === undefined) throw new ScenarioError(said`${topology.name}: no primary that clients could go to`);
+  if (primary === undefined) throw new ScenarioError(said`${topology.name}: no primary for clients to connect to`);
   // Containers of one computer lose their power together.
   const dark = machines.filter(({ name, host = name }) => host === hostOf(topology, primary)).map(({ name }) => name);
   const zone = machines.find(({ name }) => name === primary.machine)?.zone ?? 'zone-a';
@@ -59,8 +62,8 @@ const largestService = (deployment: Topology): Topology => {
   const others = services.filter((service) => service !== largest).map(namesOf);
   const warning =
     others.length === 1
-      ? said`${deployment.name}: has ${services.length} primaries that know nothing of each other; this run is of ${namesOf(largest)}. Give ${others.join('; ')} in a file of its own`
-      : said`${deployment.name}: has ${services.length} primaries that know nothing of each other; this run is of ${namesOf(largest)}. Give ${others.join('; ')} in a file of their own`;
+      ? said`${deployment.name}: contains ${services.length} independent primaries; this run covers ${namesOf(largest)}. Put ${others.join('; ')} in a separate file`
+      : said`${deployment.name}: contains ${services.length} independent primaries; this run covers ${namesOf(largest)}. Put ${others.join('; ')} in separate files`;
   return {
     ...largest,
     warnings: [...largest.warnings, String(warning)],
@@ -90,17 +93,17 @@ const withoutHeirs = (topology: Topology, dark: readonly string[]): Job => {
   const nodes = processes.filter(({ kind }) => kind === 'redis');
   const why =
     nodes.length === 1
-      ? 'Nobody takes the place of this server'
+      ? 'No replica can replace this server'
       : isRepairedByPlatform(topology)
-        ? 'No replica takes the place of this pod'
+        ? 'No replica is promoted to replace this pod'
         : cluster === undefined || nodes.every(({ machine }) => dark.includes(machine))
-          ? 'All servers are on one computer'
-          : 'Nobody takes over the slots of this primary';
+          ? 'All servers run on one machine'
+          : 'No replica takes over the slots of this primary';
   const left = processes.filter(
     ({ machine, restart }) => dark.includes(machine) && (restart === 'no' || restart === 'on-failure'),
   );
   return {
-    teaches: `${why}: there is no service until it is back, with what its disk has.`,
+    teaches: `${why}: the service is down until it restarts with the data on its disk.`,
     plan: [
       ...dark.map((machine) => power(at(STRIKE_MS), machine, DARK_MS)),
       ...left.map(({ name }) => start(at(STRIKE_MS + DARK_MS + HAND_MS), name)),
@@ -123,7 +126,7 @@ const elected = (topology: Topology, dark: readonly string[]): Job => {
     ? Math.max(DARK_CLUSTER_MS, 3 * nodeTimeoutMsOf(topology) + 5000)
     : Math.max(DARK_SENTINEL_MS, downAfterMsOf(topology) + 20_000);
   return {
-    teaches: `What this ${isCluster ? 'cluster' : 'deployment'} does by itself when the machine of ${isCluster ? 'a' : 'its'} primary loses power, and comes back.`,
+    teaches: `How this ${isCluster ? 'cluster' : 'deployment'} responds, with no operator action, when the machine of ${isCluster ? 'a' : 'its'} primary loses power and reboots.`,
     plan: [
       ...dark.map((machine) => power(at(STRIKE_MS), machine)),
       ...dark.map((machine) => boot(at(STRIKE_MS + darkMs), machine)),

@@ -29,15 +29,15 @@ export interface Requirements {
   readonly outageMsMax: number | null;
 }
 
-/** Whether the requirements are met. */
+/** The result of evaluating the requirements. */
 export interface Judgement {
   readonly ok: boolean;
-  /** Begins with `met:` or `not met:`. */
+  /** A one-line summary that starts with `met:` or `not met:`. */
   readonly line: string;
   readonly phrase: Phrase;
-  /** Names of the faults that do not meet them. */
+  /** Names of the faults under which the requirements are not met. */
   readonly broken: readonly string[];
-  /** Why they are not met, and how to proceed. */
+  /** Why the requirements are not met, and what to do next. */
   readonly reasons: readonly Statement[];
 }
 
@@ -62,7 +62,7 @@ export const parseRequirements = (text: string): Requirements => {
     else if (timed !== undefined && timed !== 'rpo' && outageMsMax === null) outageMsMax = ms;
     else {
       throw new ConfigError(
-        said`--require: '${part}' is none of survives=1machine (1 or 2 of ${COMPONENT_KINDS.join(', ')}, failure), rpo<=1s, lost<=0.1% and rto<=15s (or outage<=15s), each at most once; quote the text, since a shell reads < as a redirection`,
+        said`--require: invalid or repeated requirement '${part}'; expected survives=1machine (1 or 2 of ${COMPONENT_KINDS.join(', ')}, failure), rpo<=1s, lost<=0.1% or rto<=15s (or outage<=15s); quote the value, because a shell reads < as a redirection`,
       );
     }
   }

@@ -28,39 +28,42 @@ export interface Spread {
 }
 
 export interface CheckRow {
-  /** The component, or both of a pair with ` + ` between them. */
+  /** The component name, or the two names of a pair joined by ` + `. */
   readonly component: string;
   readonly kinds: readonly ComponentKind[];
   readonly fault: string;
-  /** The component is a Docker host that containers are assumed to share. */
+  /** Set if the component is a Docker host that containers are assumed to share. */
   readonly isSharedHost?: true;
-  /** Each quantity is that of the run in which it was worst. */
+  /** The worst value of each quantity across all runs. */
   readonly outcome: RowOutcome;
-  /** The worst that can be said: lost data before an outage that does not end before a shorter one. */
+  /**
+   * The most severe verdict of any run. Data loss ranks worst, then an outage that does not end, then a temporary
+   * outage.
+   */
   readonly verdict: CheckVerdict;
-  /** The worst run's, whatever was lost. */
+  /** Availability in the worst run, regardless of data loss. */
   readonly availability: Availability;
-  /** Of so many runs, how many served on or recovered while the failure stood. */
+  /** Number of runs. `recovered` counts those that stayed available or recovered while the fault was active. */
   readonly runs: number;
   readonly recovered: number;
-  /** Of the acknowledged writes, 0 to 1. */
+  /** Fraction of acknowledged writes that were lost, from 0 to 1. */
   readonly lostShare: Spread;
-  /** Writes of unknown fate in the worst run: nobody serves them. */
+  /** Number of writes in the worst run that could not be verified because no server serves them. */
   readonly unknownMax: number;
   /**
-   * Virtual ms without writes, and without reads, while the fault lasts. `outcome.downtime` has whether that time
-   * ended.
+   * Write downtime while the fault is active, in simulated ms. `readOutageMs` is the same for reads. See
+   * `outcome.downtime` for whether the downtime ended.
    */
   readonly outageMs: Spread;
   readonly readOutageMs: Spread;
-  /** Of applications that took part; missing: none did. */
+  /** Results for the applications. Absent if no application ran. */
   readonly app?: AppSpread;
-  /** The run that shows the worst. */
+  /** The seed of the worst run. */
   readonly seed: number;
   readonly cell: string;
-  /** What went wrong with the check itself. */
+  /** Problems with the check itself. */
   readonly problems: readonly string[];
-  /** The same for other languages; only where there are any. */
+  /** `problems` in localisable form. Absent if there are none. */
   readonly problemPhrases?: readonly Wording[];
 }
 
@@ -75,13 +78,13 @@ export const lostOf = ({ lostShare, app, outcome: { data } }: CheckRow): number 
 export const isSurvived = ({ recovered, runs }: CheckRow): boolean => recovered === runs;
 
 export interface AppSpread {
-  /** Of the most affected instance in the worst run. */
+  /** Downtime of the most affected instance in the worst run. */
   readonly downtime: Measurement<Downtime>;
-  /** Virtual ms for which nothing worked for the worst-off instance. */
+  /** Downtime of the most affected instance, in simulated ms. */
   readonly outageMs: Spread;
-  /** Of the writes that all its instances had acknowledged, 0 to 1. */
+  /** Fraction of acknowledged writes that were lost, across all instances, from 0 to 1. */
   readonly lostShare: Spread;
-  /** Commands that were executed twice, since the library had sent them once more. */
+  /** Number of commands executed twice because the client library retried them. */
   readonly executedTwice: Spread;
 }
 
@@ -89,7 +92,7 @@ const AVAILABILITIES: readonly Availability[] = ['serves on', 'recovers', 'when 
 
 export const rowOf = ({ name, failures }: Cell, outcomes: readonly CellOutcome[]): CheckRow => {
   const [worst] = [...outcomes].sort(byHarm);
-  if (worst === undefined) throw new RangeError('a row needs a run');
+  if (worst === undefined) throw new RangeError('a row needs at least one run');
   const availability =
     AVAILABILITIES[Math.max(...outcomes.map((outcome) => AVAILABILITIES.indexOf(outcome.availability)))] ?? 'serves on';
   const verdict = outcomes.some(({ lost, apps = [] }) => lost > 0 || apps.some(({ writes }) => writes.lost > 0))
@@ -191,19 +194,21 @@ const spreadOf = (values: readonly number[]): Spread => {
 
 export interface CheckReport {
   readonly topology: string;
-  /** What the rows and findings add up to. */
+  /** The overall outcome of all rows and findings. */
   readonly outcome: CheckOutcome;
   readonly warnings: readonly string[];
-  /** What was assumed: the version that is modelled, where things run. */
+  /** Assumptions, such as the modelled version and the placement of processes. */
   readonly notes: readonly string[];
-  /** Virtual ms that each failure stands: recovering by itself means within this. */
+  /** How long each fault lasts, in simulated ms. Recovery counts as automatic only if it happens within this time. */
   readonly withinMs: number;
   readonly seeds: { readonly singles: number; readonly pairs: number };
   readonly faults: readonly CheckRow[];
-  /** Names of failures that a budget left no time for. */
+  /** Names of the faults that were skipped because the time budget ran out. */
   readonly leftOut?: readonly string[];
-  /** Why it serves nobody though nothing is broken: then nothing was broken, and there are no rows. */
+  /**
+   * Why the deployment serves no clients even without faults. If set, no faults were injected and there are no rows.
+   */
   readonly unserved?: string;
-  /** Its sentences for other languages, by their English words. */
+  /** Localisable forms of the report's messages, keyed by their English text. */
   readonly phrases?: Readonly<Record<string, Phrase>>;
 }

@@ -78,13 +78,13 @@ export const upgradeCourses = (
   const [first] = upgraded;
   const old = topology.processes.find(({ name }) => name === first?.step)?.version ?? VERSION_DEFAULT;
   return [
-    course('upgrade', said`nothing fails`, planTo(steps.length), all),
+    course('upgrade', said`no faults`, planTo(steps.length), all),
     ...upgraded
       .slice(0, -1)
       .map(({ step, count }) =>
         course(
           `then/${step}`,
-          said`${step} is upgraded, and the primary fails`,
+          said`${step} is upgraded, then the primary fails`,
           [
             ...planTo(count),
             power(at(timeOf(count)), 'the primary'),
@@ -98,7 +98,7 @@ export const upgradeCourses = (
       : [
           course(
             'back',
-            said`all are upgraded, and a replica goes back to ${old}`,
+            said`all nodes are upgraded, then a replica is rolled back to ${old}`,
             [...planTo(steps.length), upgrade(at(all), 'a replica', old)],
             all + stepMs,
           ),
@@ -170,14 +170,14 @@ export const upgradeGist = (rows: readonly UpgradeRow[], to: VersionName): reado
   const back = rows.find(({ name }) => name === 'back');
   return [
     trap === undefined
-      ? said`At no step are nodes of the old version left behind.`
-      : said`From the first upgraded node on, no failover must lead to it while others are left: they cannot read the snapshots of ${to}, and end without data.`,
+      ? said`No step strands old-version nodes.`
+      : said`Avoid a failover to an upgraded node while old-version nodes remain: they cannot read ${to} snapshots and end up with no data.`,
     ...(back === undefined
       ? []
       : [
           back.leftBehind.length > 0
-            ? said`There is no way back to the old version, once the primary is ${to}.`
-            : said`A node can go back to the old version.`,
+            ? said`You cannot roll back to the old version once the primary runs ${to}.`
+            : said`A node can be rolled back to the old version.`,
         ]),
   ];
 };

@@ -37,14 +37,14 @@ const statusOf = async (error: unknown): Promise<number> => {
     return 2;
   }
   if (frames.length > 0 && error instanceof Error) {
-    const status = await fail(said`an error in your own code: ${`${error.name}: ${error.message}`}`, 1);
+    const status = await fail(said`error in your code: ${`${error.name}: ${error.message}`}`, 1);
     process.stderr.write(place);
     return status;
   }
   if (process.env['FAULTLINE_DEBUG'] === '1' && error instanceof Error) process.stderr.write(`${error.stack ?? ''}\n`);
   const what = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   return fail(
-    said`internal error: ${what} (please report it with this command line; FAULTLINE_DEBUG=1 shows where)`,
+    said`internal error: ${what} (please report it, with this command line; set FAULTLINE_DEBUG=1 for a stack trace)`,
     1,
   );
 };

@@ -49,27 +49,24 @@ const BUILT: readonly string[] = [
 const EXAMPLES = (): string =>
   examples(
     [
-      ['npx faultline check compose.yaml', say`find out which faults your deployment survives`],
-      ["npx faultline check compose.yaml --require 'rpo<=1s,rto<=15s'", say`gate it in CI`],
-      ['npx faultline run replication/primary-power-loss', say`run the default scenario`],
-      ['npx faultline run replication/primary-power-loss --seed 7', say`run the same scenario with another seed`],
-      ['npx faultline run my-compose.yaml', say`run the default scenario on your deployment`],
-      ['npx faultline run replication/link-cut --seeds 200', say`a campaign, with distributions`],
-      ['npx faultline run replication/link-cut --verify', say`run again, twice, and compare every event`],
-      [
-        'npx faultline explore sentinel/chaos --budget 60s',
-        say`search for violations and the worst, shrink what is found`,
-      ],
-      ['npx faultline replay faultline-failures/FILE.json', say`run a saved failure again, bit for bit`],
-      ['npx faultline quorum', say`which failures a quorum survives: every cell run`],
-      ['npx faultline claims', say`what the operator's notes say, and what runs show`],
-      ['npx faultline run sentinel/primary-killed --html run.html', say`one page of that run, to look at or to send`],
-      ['npx faultline view faultline-failures/FILE.json', say`the browser timeline, on a saved failure`],
-      ['npx faultline server --port 7000', say`the engine on real TCP`],
+      ['npx faultline check compose.yaml', say`Find out which faults your deployment survives`],
+      ["npx faultline check compose.yaml --require 'rpo<=1s,rto<=15s'", say`Use it as a CI gate`],
+      ['npx faultline run replication/primary-power-loss', say`Run the default scenario`],
+      ['npx faultline run replication/primary-power-loss --seed 7', say`Run the same scenario with another seed`],
+      ['npx faultline run my-compose.yaml', say`Run the default scenario on your deployment`],
+      ['npx faultline run replication/link-cut --seeds 200', say`Run many seeds and show distributions`],
+      ['npx faultline run replication/link-cut --verify', say`Rerun twice and compare every event`],
+      ['npx faultline explore sentinel/chaos --budget 60s', say`Search for failures and shrink them`],
+      ['npx faultline replay faultline-failures/FILE.json', say`Replay a saved failure exactly`],
+      ['npx faultline quorum', say`Test which faults each quorum survives`],
+      ['npx faultline claims', say`Test common claims about Redis`],
+      ['npx faultline run sentinel/primary-killed --html run.html', say`Write an HTML report to view or share`],
+      ['npx faultline view faultline-failures/FILE.json', say`Open a saved failure in the web UI`],
+      ['npx faultline server --port 7000', say`Run the engine on real TCP`],
       ['npx faultline server --port 7001 --replicaof 127.0.0.1 7000', ''],
       ['npx faultline server sentinel.conf --sentinel', ''],
     ],
-    say`Exit status: 0 as expected; 1 an expectation or invariant failed; 2 wrong usage or unreadable input.`,
+    say`Exit status: 0 as expected; 1 an expectation or invariant failed; 2 invalid usage or unreadable input.`,
   );
 
 /** A command longer than this has a line of its own. */
@@ -103,8 +100,8 @@ const unknownCommand = (name: string): ConfigError => {
   const names = nearest(name, BUILT);
   return new ConfigError(
     names.length === 0
-      ? said`unknown command '${name}': 'npx faultline --help' shows them`
-      : said`unknown command '${name}': did you mean ${oneOf(names)}?`,
+      ? said`unknown command '${name}'; run 'npx faultline --help' to see all commands`
+      : said`unknown command '${name}'; did you mean ${oneOf(names)}?`,
   );
 };
 
@@ -112,12 +109,15 @@ const buildProgram = (finish: (status: number) => void): Command => {
   const program = new Command('npx faultline');
   program
     .description(
-      say`A deterministic simulator for Redis high availability: breaks things from a seed and says what was lost, for how long, and why.`,
+      say`A deterministic simulator for Redis high availability. It injects faults and reports data loss, downtime and their causes.`,
     )
     .configureHelp({ styleTitle: (title) => worded(undefined, title), displayWidth: (text) => stringWidth(text) })
-    .helpOption('-h, --help', say`display help for command`)
-    .version(version(), '-V, --version', say`output the version number`)
-    .option(`${LANGUAGE_FLAG} <language>`, say`en or ko (한국어); FAULTLINE_LANG does the same for every command`)
+    .helpOption('-h, --help', say`Show help for a command`)
+    .version(version(), '-V, --version', say`Print the version number`)
+    .option(
+      `${LANGUAGE_FLAG} <language>`,
+      say`Set the output language: en or ko (한국어); or set FAULTLINE_LANG for all commands`,
+    )
     .exitOverride()
     // Whoever called prints the error, in one line.
     .configureOutput({ outputError: () => undefined })
@@ -127,12 +127,9 @@ const buildProgram = (finish: (status: number) => void): Command => {
   addRun(program, finish);
   program
     .command('view')
-    .description(say`the browser timeline on 127.0.0.1, until Ctrl-C`)
-    .argument(
-      '[file]',
-      say`opened at once: a saved run, a failure, a report, a trace, a scenario as JSON, or a compose file`,
-    )
-    .option('--port <port>', say`where to serve it (default: any port that is free)`)
+    .description(say`Serve the web UI on 127.0.0.1 until you press Ctrl-C`)
+    .argument('[file]', say`File to open: a saved run, failure, report, trace, JSON scenario or Compose file`)
+    .option('--port <port>', say`Listen on this port (default: any free port)`)
     .action(async (file: string | undefined, flags: ViewFlags) =>
       finish(await (await import('./view/viewCommand.ts')).viewCommand(file, flags)),
     );
@@ -149,8 +146,8 @@ const buildProgram = (finish: (status: number) => void): Command => {
   addCompare(program, finish);
   program
     .command('server [arguments...]')
-    .description(say`the engine on real TCP, started the way redis-server is: [CONF] [--port N …]`);
-  program.commandsGroup(say`Help:`).helpCommand('help [command]', say`display help for command`);
+    .description(say`Run the engine on real TCP, with redis-server arguments: [CONF] [--port N …]`);
+  program.commandsGroup(say`Help:`).helpCommand('help [command]', say`Show help for a command`);
   program.commands.forEach(acceptOldFlags);
   return program;
 };
@@ -174,38 +171,36 @@ const acceptOldFlags = (command: Command): void => {
 const addAuthoring = (program: Command, finish: (status: number) => void): void => {
   program
     .command('list')
-    .description(say`what there is`)
-    .option('--faults', say`the faults and actions that a plan can name, with their parameters`)
-    .option('--targets', say`the roles that a plan can aim at`)
-    .option('--checks', say`the checks that a scenario can expect something of`)
-    .option('--json', say`as JSON`)
+    .description(say`List built-in scenarios, faults, targets and invariants`)
+    .option('--faults', say`List the faults and actions that a plan can use, with their parameters`)
+    .option('--targets', say`List the roles that a plan can target`)
+    .option('--checks', say`List the invariants that a scenario can set expectations for`)
+    .option('--json', say`Print JSON`)
     .action(async (flags: ListFlags) => finish((await import('./catalog/listCommand.ts')).listCommand(flags)));
   program
     .command('new')
-    .description(say`write a scenario that runs at once, to be changed`)
-    .argument('<name>', say`its name, and that of its file`)
-    .argument('[deployment]', say`a deployment file that it is about`)
+    .description(say`Create a runnable scenario to edit`)
+    .argument('<name>', say`Name of the scenario and its file`)
+    .argument('[deployment]', say`Deployment file to use in the scenario`)
     .action(async (name: string, deployment: string | undefined) =>
       finish((await import('./catalog/newCommand.ts')).newCommand(name, deployment)),
     );
   program
     .command('schema')
-    .description(say`the JSON Schema of scenarios, by which editors complete and check them`)
+    .description(say`Print the JSON Schema for scenarios, for editor completion and validation`)
     .action(async () => finish((await import('./catalog/schemaCommand.ts')).schemaCommand()));
 };
 
 const addReplay = (program: Command, finish: (status: number) => void): void => {
   program
     .command('replay')
-    .description(
-      say`run a saved run again, bit for bit: whether its hash is the same, and whether it fails in the same way`,
-    )
-    .argument('<file>', say`a file that \`npx faultline run --save\`, \`explore\` or \`shrink\` wrote`)
-    .option('--module <files...>', say`modules with own checks and workloads that the run was made with`)
-    .option('--property <file>', say`a module with the property that it was judged by`)
-    .option('--json', say`one JSON document on standard output`)
-    .option('--verbose', say`print every table of the report`)
-    .option('--quiet', say`one line`)
+    .description(say`Replay a saved run exactly, and verify that it has the same hash and fails in the same way`)
+    .argument('<file>', say`File written by \`npx faultline run --save\`, \`explore\` or \`shrink\``)
+    .option('--module <files...>', say`Load the custom invariants and workloads that the run used`)
+    .option('--property <file>', say`Load the property module that the run used`)
+    .option('--json', say`Print one JSON document to standard output`)
+    .option('--verbose', say`Print all report tables`)
+    .option('--quiet', say`Print a one-line summary`)
     .action(async (file: string, flags: RunFlags) =>
       finish(await (await import('./run/replayCommand.ts')).replayCommand(file, flags)),
     );
@@ -214,15 +209,18 @@ const addReplay = (program: Command, finish: (status: number) => void): void => 
 const addQuorum = (program: Command, finish: (status: number) => void): void => {
   program
     .command('quorum')
-    .description(say`the availability tables of Sentinel and Cluster, every cell run`)
-    .option('--seeds <count>', say`runs of each cell of Sentinel, a fifth of that of Cluster (default: 20)`)
-    .option('--seed <seed>', say`the first seed (default: 1)`)
-    .option('--sentinels <count>', say`cells of up to so many sentinels (default: 7)`)
-    .option('--primaries <count>', say`cells of clusters of up to so many primaries (default: 5)`)
-    .option('--only <table>', say`sentinel or cluster`)
-    .option('--workers <count>', say`worker threads (default: the cores)`)
-    .option('--json', say`one JSON document on standard output`)
-    .option('--quiet', say`the verdict only`)
+    .description(say`Simulate every case in the Sentinel and Cluster availability tables`)
+    .option(
+      '--seeds <count>',
+      say`Run this many seeds per Sentinel case, and a fifth as many per Cluster case (default: 20)`,
+    )
+    .option('--seed <seed>', say`Start from this seed (default: 1)`)
+    .option('--sentinels <count>', say`Test up to this many sentinels (default: 7)`)
+    .option('--primaries <count>', say`Test clusters with up to this many primaries (default: 5)`)
+    .option('--only <table>', say`Run only one table: sentinel or cluster`)
+    .option('--workers <count>', say`Use this many worker threads (default: number of cores)`)
+    .option('--json', say`Print one JSON document to standard output`)
+    .option('--quiet', say`Print only the verdict`)
     .action(async (flags: QuorumFlags) =>
       finish(await (await import('./catalog/quorumCommand.ts')).quorumCommand(flags)),
     );
@@ -235,67 +233,66 @@ const collect = (value: string, before: readonly string[] = []): readonly string
 const APP = () =>
   [
     '--app <file>',
-    say`a program of yours takes part, with its own packages; SERVICE=FILE: as that service of a deployment file`,
+    say`Run your application, with its own packages, in the simulation; SERVICE=FILE runs it as that service of the deployment file`,
     collect,
   ] as const;
-const INSTANCES = () => ['--instances <count>', say`with --app: so many processes of it (default: 1)`] as const;
+const INSTANCES = () => ['--instances <count>', say`Run this many instances of --app (default: 1)`] as const;
 const ENV = () =>
   [
     '--env <name=value>',
-    say`set a variable for --app and for deployment files; NAME alone takes its value from the shell; may be repeated`,
+    say`Set a variable for --app and deployment files; NAME alone takes its value from the shell (repeatable)`,
     collect,
   ] as const;
 /** A deployment, as its own tools take it. */
 const FILE = () =>
   [
     '-f, --file <file>',
-    say`files of one deployment, as docker compose and helm take them: later ones change earlier ones`,
+    say`Merge these files into one deployment, as docker compose and helm do: later files override earlier ones`,
     collect,
   ] as const;
-const PROFILE = () =>
-  ['--profile <name>', say`a profile of the compose file whose services are started too`, collect] as const;
+const PROFILE = () => ['--profile <name>', say`Also start the services in this Compose profile`, collect] as const;
 const AS = () =>
   [
     '--as <version>',
-    say`all servers are of this version: redis-7.0, redis-7.2, redis-7.4, redis-8.2, redis-8.8, valkey-8 or valkey-9 (default: what images say)`,
+    say`Run all servers as this version: redis-7.0, redis-7.2, redis-7.4, redis-8.2, redis-8.8, valkey-8 or valkey-9 (default: from the images)`,
   ] as const;
 const MOCKS = () =>
-  [
-    '--mocks <file>',
-    say`with --app: a module that exports what the virtual world lacks: docs/applications.md`,
-  ] as const;
+  ['--mocks <file>', say`Load mocks for what --app needs and the simulation lacks; see docs/applications.md`] as const;
 
 const addRun = (program: Command, finish: (status: number) => void): void => {
   program
     .command('run')
-    .description(say`run and report`)
+    .description(say`Run a scenario and report the results`)
     .argument(
       '[targets...]',
-      say`a scenario by name or as JSON, a saved run, or a deployment: Compose file, Helm values, Kubernetes manifests, redis.conf`,
+      say`Scenario name, JSON scenario, saved run, or deployment (Compose file, Helm values, Kubernetes manifests, redis.conf)`,
     )
-    .option('--seed <seed>', say`decimal seed of the run, or of the first one (default: 1)`)
-    .option('--seeds <count>', say`run this many seeds and show distributions`)
-    .option('--shard <i/n>', say`with --seeds: only the i-th of n shares`)
-    .option('--workers <count>', say`with --seeds: worker threads (default: the cores)`)
-    .option('--csv <file>', say`with --seeds: write a line for each run, with every figure`)
-    .option('--world <world>', say`virtual or real: on real Redis processes, on Linux (default: virtual)`)
+    .option('--seed <seed>', say`Use this decimal seed, or start from it with --seeds (default: 1)`)
+    .option('--seeds <count>', say`Run this many seeds and show distributions`)
+    .option('--shard <i/n>', say`Run only shard i of n (with --seeds)`)
+    .option('--workers <count>', say`Use this many worker threads with --seeds (default: number of cores)`)
+    .option('--csv <file>', say`Write all metrics as CSV, one row per run (with --seeds)`)
+    .option(
+      '--world <world>',
+      say`Choose virtual (simulation) or real (real Redis processes, Linux only) (default: virtual)`,
+    )
     .option(
       '--network <kind>',
-      say`with --world real: namespaces (as root), or proxies on the loopback (default: what this user can have)`,
+      say`Choose the network for --world real: namespaces (requires root) or loopback proxies (default: depends on your privileges)`,
     )
-    .option('--server <path>', say`with --world real: the server to start (default: redis-server)`)
+    .option('--server <path>', say`Start this server binary with --world real (default: redis-server)`)
     .option(
       '--sentinel-server <path>',
-      say`with --world real: the sentinel to start (default: the server, as a sentinel)`,
+      say`Start this sentinel binary with --world real (default: the server, in sentinel mode)`,
     )
-    .option('--verify', say`run twice more and name the first event that differs`)
-    .option('--trace <file>', say`write every event, one JSON line each (with --world real: the logs of the servers)`)
-    .option('--save <file>', say`save the run for \`npx faultline replay\``)
-    .option('--html <file>', say`write one page of the run, which opens in a browser without a server`)
-    .option('--module <files...>', say`modules with own checks and workloads`)
+    .option('--verify', say`Rerun twice and report the first event that differs`)
+    .option('--trace <file>', say`Write every event as a JSON line (with --world real, write the server logs)`)
+    .option('--save <file>', say`Save the run for \`npx faultline replay\``)
+    .option('--html <file>', say`Write a self-contained HTML report of the run`)
+    .option('--module <files...>', say`Load custom invariants and workloads from these modules`)
     .option(
       '--property <file>',
-      say`a module that exports \`property\`: from a report, what is wrong with the run, or nothing`,
+      say`Load a module that exports \`property\`, a function that takes a report and returns what is wrong, or nothing`,
     )
     .option(...FILE())
     .option(...PROFILE())
@@ -306,12 +303,12 @@ const addRun = (program: Command, finish: (status: number) => void): void => {
     .option(...AS())
     .option(
       '--vary <what=a,b>',
-      say`one run for each value, side by side: as=VERSION,VERSION, or with --app env.NAME=a,b`,
+      say`Run once per value and compare the results: as=VERSION,VERSION, or env.NAME=a,b with --app`,
     )
-    .option('--inspect', say`with --app: wait for a debugger, and stop at the program's first line`)
-    .option('--json', say`one JSON document on standard output`)
-    .option('--verbose', say`print every table of the report`)
-    .option('--quiet', say`one line a run`)
+    .option('--inspect', say`Wait for a debugger and break on the first line of --app`)
+    .option('--json', say`Print one JSON document to standard output`)
+    .option('--verbose', say`Print all report tables`)
+    .option('--quiet', say`Print one line per run`)
     .addHelpText('after', RUN_EXAMPLES())
     .action(async (targets: string[], flags: RunFlags) =>
       finish(await (await import('./run/runCommand.ts')).runCommand(targets, flags)),
@@ -321,93 +318,84 @@ const addRun = (program: Command, finish: (status: number) => void): void => {
 const RUN_EXAMPLES = (): string =>
   examples(
     [
-      ['npx faultline run sentinel/primary-killed --seed 7', say`one run, reported`],
-      ['npx faultline run my-compose.yaml --seeds 200', say`your deployment, 200 seeds, as distributions`],
-      ['npx faultline run sentinel/primary-killed --html run.html', say`a page of the run, to send`],
-      [
-        'npx faultline run sentinel/primary-killed --app worker.ts',
-        say`your program takes part, with its client library`,
-      ],
+      ['npx faultline run sentinel/primary-killed --seed 7', say`Run one seed and print the report`],
+      ['npx faultline run my-compose.yaml --seeds 200', say`Run 200 seeds on your deployment`],
+      ['npx faultline run sentinel/primary-killed --html run.html', say`Write an HTML report to share`],
+      ['npx faultline run sentinel/primary-killed --app worker.ts', say`Run your application with its client library`],
       [
         'npx faultline run sentinel/primary-killed --app worker.ts --vary env.COMMAND_TIMEOUT=0,500',
-        say`two settings, side by side`,
+        say`Compare two settings`,
       ],
-      ['npx faultline run my-compose.yaml --seeds 20 --vary as=redis-7.0,valkey-9', say`two versions, side by side`],
+      ['npx faultline run my-compose.yaml --seeds 20 --vary as=redis-7.0,valkey-9', say`Compare two versions`],
     ],
-    say`Exit status: 0 as expected; 1 an expectation or invariant failed; 2 wrong usage or unreadable input.`,
+    say`Exit status: 0 as expected; 1 an expectation or invariant failed; 2 invalid usage or unreadable input.`,
   );
 
 const EXPLORE_EXAMPLES = (): string =>
-  `\n${say`Half of each round are fresh seeds, half are new plans made from those of interesting runs (--no-mutate: fresh seeds only).`}\n${examples(
+  `\n${say`In each round, half the runs use new seeds and half mutate the plans of interesting runs (--no-mutate uses new seeds only).`}\n${examples(
     [
-      ['npx faultline explore sentinel/chaos --seeds 1000', say`1,000 runs on all cores`],
+      ['npx faultline explore sentinel/chaos --seeds 1000', say`Run 1,000 times on all cores`],
+      ['npx faultline explore sentinel/chaos --budget 5m --resume s.json', say`Search for five more minutes each time`],
+      ['npx faultline explore replication/link-cut --objective loss', say`Mutate the plan to find the worst data loss`],
+      ['npx faultline explore sentinel/chaos --shard 2/4 --junit r.xml --github', say`Run one of four CI jobs`],
       [
-        'npx faultline explore sentinel/chaos --budget 5m --resume s.json',
-        say`five minutes more each time it is called`,
-      ],
-      [
-        'npx faultline explore replication/link-cut --objective loss',
-        say`the worst loss that changes of its plan can bring about`,
-      ],
-      [
-        'npx faultline explore sentinel/chaos --shard 2/4 --junit r.xml --github',
-        say`one job of four in continuous integration`,
-      ],
-      [
-        'npx faultline explore sentinel/chaos --plant votesTwice',
-        say`does it find a bug that is planted in the engine?`,
+        'npx faultline explore sentinel/chaos --inject-bug votesTwice',
+        say`Test whether the search finds an injected bug`,
       ],
     ],
-    say`Exit status: 0 nothing failed; 1 some run failed; 2 wrong usage or unreadable input; 130 interrupted.`,
+    say`Exit status: 0 no failures; 1 at least one run failed; 2 invalid usage or unreadable input; 130 interrupted.`,
   )}`;
 
 const SHRINK_EXAMPLES = (): string =>
   examples([
-    ['npx faultline shrink faultline-failures/FILE.json', say`a failure that explore or run --save wrote`],
-    ['npx faultline shrink my-scenario.json --seed 17', say`a seed that fails`],
+    ['npx faultline shrink faultline-failures/FILE.json', say`Shrink a failure saved by explore or run --save`],
+    ['npx faultline shrink my-scenario.json --seed 17', say`Shrink a failing seed`],
     ['npx faultline shrink my-scenario.json --seed 17 --check convergence', ''],
-    [
-      'npx faultline shrink faultline-failures/FILE.json --keep deployment --keep workload',
-      say`only the plan becomes smaller`,
-    ],
+    ['npx faultline shrink faultline-failures/FILE.json --keep deployment --keep workload', say`Shrink only the plan`],
   ]);
 
 const addExplore = (program: Command, finish: (status: number) => void): void => {
   program
     .command('explore')
-    .description(say`search seeds and plans for violations and for the worst that can happen; shrink what is found`)
-    .argument('[targets...]', say`scenarios by name, compose files, scenarios as JSON`)
-    .option('--seed <seed>', say`the first seed (default: 1)`)
-    .option('--seeds <count>', say`runs of all shards together (default: 200, with --budget as many as it takes)`)
-    .option('--budget <time>', say`how long to search and shrink: 500ms, 60s, 5m, 1h`)
-    .option('--stop-at-first', say`end the search with the first run that fails`)
-    .option('--workers <count>', say`worker threads (default: the cores)`)
-    .option('--shard <i/n>', say`only the i-th of n shares of the seeds`)
-    .option('--queue <redis>', say`let other machines make the runs, by a Redis such as redis://host:6379: see worker`)
-    .option('--machines <count>', say`how many machines are meant: a round has 64 runs for each (default: 1)`)
+    .description(say`Search seeds and plans for violations and worst cases, and shrink any failures`)
+    .argument('[targets...]', say`Scenario names, Compose files or JSON scenarios`)
+    .option('--seed <seed>', say`Start from this seed (default: 1)`)
+    .option(
+      '--seeds <count>',
+      say`Set the total number of runs across all shards (default: 200, or as many as fit in --budget)`,
+    )
+    .option('--budget <time>', say`Limit the time spent searching and shrinking: 500ms, 60s, 5m, 1h`)
+    .option('--stop-at-first', say`Stop at the first failing run`)
+    .option('--workers <count>', say`Use this many worker threads (default: number of cores)`)
+    .option('--shard <i/n>', say`Run only shard i of n of the seeds`)
+    .option(
+      '--queue <redis>',
+      say`Distribute runs to other machines through a Redis server, such as redis://host:6379; see the worker command`,
+    )
+    .option('--machines <count>', say`Size each round for this many machines, at 64 runs each (default: 1)`)
     .option(
       '--objective <what>',
-      say`go on mostly from runs of the worst loss, the longest outage, or the rarest course: loss, outage, rare`,
+      say`Steer the search towards the worst data loss, longest outage or rarest behaviour: loss, outage, rare`,
     )
-    .option('--no-mutate', say`fresh seeds only, no new plans from old ones`)
-    .option('--no-shrink', say`leave failures as they were found`)
-    .option('--resume <file>', say`keep the state of the search here after each round, and go on from it`)
-    .option('--out <directory>', say`where failures are written (default: faultline-failures)`)
-    .option('--inject-bug <names>', say`plant bugs in the engine, by their names, separated by commas`)
-    .option('--module <files...>', say`modules with own checks and workloads, which each worker loads`)
+    .option('--no-mutate', say`Use only new seeds; do not mutate plans`)
+    .option('--no-shrink', say`Do not shrink failures`)
+    .option('--resume <file>', say`Save the search state to this file after each round, and resume from it`)
+    .option('--out <directory>', say`Write failures to this directory (default: faultline-failures)`)
+    .option('--inject-bug <names>', say`Inject these bugs into the engine (comma-separated names)`)
+    .option('--module <files...>', say`Load custom invariants and workloads from these modules in each worker`)
     .option(
       '--property <file>',
-      say`a module that exports \`property\`: from a report, what is wrong with the run, or nothing`,
+      say`Load a module that exports \`property\`, a function that takes a report and returns what is wrong, or nothing`,
     )
     .option(...AS())
     .option(...APP())
     .option(...INSTANCES())
     .option(...ENV())
     .option(...MOCKS())
-    .option('--junit <file>', say`write a JUnit report`)
-    .option('--github', say`print annotations of GitHub Actions`)
-    .option('--json', say`one JSON document on standard output`)
-    .option('--quiet', say`one line for each scenario and each failure`)
+    .option('--junit <file>', say`Write a JUnit report`)
+    .option('--github', say`Print GitHub Actions annotations`)
+    .option('--json', say`Print one JSON document to standard output`)
+    .option('--quiet', say`Print one line per scenario and per failure`)
     .addHelpText('after', EXPLORE_EXAMPLES())
     .action(async (targets: string[], flags: ExploreFlags) =>
       finish(await (await import('./explore/exploreCommand.ts')).exploreCommand(targets, flags)),
@@ -417,33 +405,33 @@ const addExplore = (program: Command, finish: (status: number) => void): void =>
 const addDistributed = (program: Command, finish: (status: number) => void): void => {
   program
     .command('worker')
-    .description(say`make runs for searches with --queue, until it is told to end`)
-    .argument('<redis>', say`where they are given out: redis://host:6379`)
-    .option('--module <files...>', say`modules with own checks and workloads, as the search was given them`)
-    .option('--property <file>', say`the module with its property`)
+    .description(say`Execute runs for searches that use --queue, until stopped`)
+    .argument('<redis>', say`Address of the queue: redis://host:6379`)
+    .option('--module <files...>', say`Load the same custom invariants and workloads as the search`)
+    .option('--property <file>', say`Load the same property module as the search`)
     .option(...APP())
     .option(...MOCKS())
-    .option('--workers <count>', say`worker threads (default: the cores)`)
-    .option('--quiet', say`no progress`)
+    .option('--workers <count>', say`Use this many worker threads (default: number of cores)`)
+    .option('--quiet', say`Hide progress output`)
     .action(async (redis: string, flags: WorkerFlags) =>
       finish(await (await import('./explore/queue/workerCommand.ts')).workerCommand(redis, flags)),
     );
   program
     .command('merge')
-    .description(say`one report of those of all shards: what a single machine would have printed`)
-    .argument('<reports...>', say`what \`npx faultline explore … --shard I/N --json\` printed, of every shard`)
-    .option('--out <directory>', say`where failures are written (default: faultline-failures)`)
-    .option('--module <files...>', say`modules with own checks and workloads that the shards were given`)
-    .option('--property <file>', say`the module with the property that they were given`)
+    .description(say`Merge shard reports into the report that a single machine would have produced`)
+    .argument('<reports...>', say`Output of \`npx faultline explore … --shard I/N --json\` from every shard`)
+    .option('--out <directory>', say`Write failures to this directory (default: faultline-failures)`)
+    .option('--module <files...>', say`Load the same custom invariants and workloads as the shards`)
+    .option('--property <file>', say`Load the same property module as the shards`)
     .option(...APP())
     .option(...INSTANCES())
     .option(...ENV())
     .option(...MOCKS())
-    .option('--workers <count>', say`worker threads (default: the cores)`)
-    .option('--junit <file>', say`write a JUnit report`)
-    .option('--github', say`print annotations of GitHub Actions`)
-    .option('--json', say`one JSON document on standard output`)
-    .option('--quiet', say`one line for each scenario and each failure`)
+    .option('--workers <count>', say`Use this many worker threads (default: number of cores)`)
+    .option('--junit <file>', say`Write a JUnit report`)
+    .option('--github', say`Print GitHub Actions annotations`)
+    .option('--json', say`Print one JSON document to standard output`)
+    .option('--quiet', say`Print one line per scenario and per failure`)
     .action(async (reports: string[], flags: MergeFlags) =>
       finish(await (await import('./explore/mergeCommand.ts')).mergeCommand(reports, flags)),
     );
@@ -452,26 +440,22 @@ const addDistributed = (program: Command, finish: (status: number) => void): voi
 const addShrink = (program: Command, finish: (status: number) => void): void => {
   program
     .command('shrink')
-    .description(say`the smallest plan, workload and deployment that still fail in the same way`)
-    .argument('<target>', say`a saved run, or a scenario (with --seed)`)
-    .option('--seed <seed>', say`the seed that fails (default: 1; a saved run has its own)`)
-    .option('--check <name>', say`the failure to keep (default: the saved one, or the one nearest to the root)`)
-    .option('--runs <count>', say`give up after so many runs (default: 400)`)
-    .option('--out <directory>', say`where the result is written (default: faultline-failures)`)
-    .option('--inject-bug <names>', say`plant bugs in the engine, by their names, separated by commas`)
-    .option(
-      '--keep <part>',
-      say`leave this as it is: deployment, workload or plan; may be given several times`,
-      collect,
-    )
-    .option('--module <files...>', say`modules with own checks and workloads that it fails with`)
-    .option('--property <file>', say`a module with the property that it fails`)
+    .description(say`Find the smallest plan, workload and deployment that still fail in the same way`)
+    .argument('<target>', say`Saved run, or scenario (with --seed)`)
+    .option('--seed <seed>', say`Use this failing seed (default: 1; a saved run uses its own)`)
+    .option('--check <name>', say`Preserve this failure (default: the saved one, or the one closest to the root cause)`)
+    .option('--runs <count>', say`Stop after this many runs (default: 400)`)
+    .option('--out <directory>', say`Write the result to this directory (default: faultline-failures)`)
+    .option('--inject-bug <names>', say`Inject these bugs into the engine (comma-separated names)`)
+    .option('--keep <part>', say`Do not shrink this part: deployment, workload or plan (repeatable)`, collect)
+    .option('--module <files...>', say`Load the custom invariants and workloads that the failure needs`)
+    .option('--property <file>', say`Load the module with the failing property`)
     .option(...APP())
     .option(...INSTANCES())
     .option(...ENV())
     .option(...MOCKS())
-    .option('--json', say`one JSON document on standard output`)
-    .option('--quiet', say`no progress`)
+    .option('--json', say`Print one JSON document to standard output`)
+    .option('--quiet', say`Hide progress output`)
     .addHelpText('after', SHRINK_EXAMPLES())
     .action(async (target: string, flags: ShrinkFlags) =>
       finish(await (await import('./explore/shrinkCommand.ts')).shrinkCommand(target, flags)),
@@ -481,71 +465,68 @@ const addShrink = (program: Command, finish: (status: number) => void): void => 
 const CHECK_EXAMPLES = (): string =>
   examples(
     [
-      ['npx faultline check docker-compose.yaml', say`every single failure, 12 seeds each`],
-      ['npx faultline check values.yaml --pairs', say`and every two at once`],
+      ['npx faultline check docker-compose.yaml', say`Run every single fault with 12 seeds`],
+      ['npx faultline check values.yaml --pairs', say`Also run every pair of faults`],
       [
         'npx faultline check -f compose.yaml -f compose.prod.yaml --env TAG=7.2',
-        say`files that change one another, and variables`,
+        say`Merge override files and set variables`,
       ],
-      ['npx faultline check host-1.yaml host-2.yaml host-3.yaml', say`a compose file for each machine`],
-      [
-        'npx faultline check redis.conf replica.conf sentinel.conf',
-        say`plain configuration files, together one deployment`,
-      ],
+      ['npx faultline check host-1.yaml host-2.yaml host-3.yaml', say`Use one Compose file per machine`],
+      ['npx faultline check redis.conf replica.conf sentinel.conf', say`Combine plain configuration files`],
       [
         "npx faultline check values.yaml --require 'survives=1machine,rpo<=1s,rto<=15s'",
-        say`exit status 1 where that is not so: for continuous integration`,
+        say`Exit with status 1 if a requirement is not met (for CI)`,
       ],
       [
         'npx faultline check compose.yaml --app worker=src/worker.ts',
-        say`and what each failure does to your own program`,
+        say`Show how each fault affects your application`,
       ],
-      ['npx faultline check compose.yaml --upgrade-to redis-8.2', say`which node first, and is there a way back?`],
-      ['npx faultline check values.yaml --fix', say`mends what it can in a copy, and shows both tables side by side`],
+      ['npx faultline check compose.yaml --upgrade-to redis-8.2', say`Test the upgrade order and rollback`],
+      ['npx faultline check values.yaml --fix', say`Write fixed copies and compare the results`],
       [
         "npx faultline check values.yaml --show 'node-0/power' --seed 7",
-        say`one of those runs in full (--html FILE: as a timeline)`,
+        say`Show one run in full (add --html FILE for a timeline)`,
       ],
     ],
-    say`Exit status: 0 as required; 1 a requirement is not met; 2 wrong usage or unreadable input.`,
+    say`Exit status: 0 requirements met; 1 a requirement is not met; 2 invalid usage or unreadable input.`,
   );
 
 const addCheck = (program: Command, finish: (status: number) => void): void => {
   program
     .command('check')
-    .description(say`your own deployment: what it survives, and what it can lose: every failure run, over seeds`)
-    .argument('[files...]', say`a compose file, Helm values, Kubernetes manifests, redis.conf and sentinel.conf`)
-    .option('--seeds <count>', say`runs of each single failure (default: 12)`)
-    .option('--seed <seed>', say`the first seed (default: 1)`)
-    .option('--pairs', say`every two failures at once, too`)
-    .option('--pair-seeds <count>', say`runs of each pair (default: 4)`)
+    .description(say`Run every fault against your deployment, with several seeds, and report downtime and data loss`)
+    .argument('[files...]', say`Compose file, Helm values, Kubernetes manifests, or redis.conf and sentinel.conf`)
+    .option('--seeds <count>', say`Run this many seeds per single fault (default: 12)`)
+    .option('--seed <seed>', say`Start from this seed (default: 1)`)
+    .option('--pairs', say`Also run every pair of simultaneous faults`)
+    .option('--pair-seeds <count>', say`Run this many seeds per pair (default: 4)`)
     .option(
       '--budget <time>',
-      say`stop after this time, findings included; likely faults run first: 30s, 5m (default: run all)`,
+      say`Stop after this time, including findings; likely faults run first: 30s, 5m (default: no limit)`,
     )
     .option(
       '--within <time>',
-      say`how long a failure stands: 90s, 5m (default: what this configuration needs to recover)`,
+      say`Set how long each fault lasts: 90s, 5m (default: long enough for this configuration to recover)`,
     )
     .option(
       '--require <what>',
-      say`set the exit status: 'survives=1machine,rpo<=1s,rto<=15s'; also lost<=0.1%, and outage for rto`,
+      say`Set the exit status from requirements: 'survives=1machine,rpo<=1s,rto<=15s'; also accepts lost<=0.1%, and outage as an alias for rto`,
     )
     .option(
       '--accept <name>',
-      say`judge --require without something that is not modelled: ${OMISSION_NAMES.join(', ')}`,
+      say`Evaluate --require even though this is not modelled: ${OMISSION_NAMES.join(', ')}`,
       collect,
     )
-    .option('--spread', say`give each container of a Compose project a host of its own (default: they share one)`)
-    .option('--place <file>', say`which process runs on which machine, and which machine stands in which zone (YAML)`)
-    .option('--only <text>', say`run only faults whose name contains this text`)
+    .option('--spread', say`Put each container of a Compose project on its own host (default: one shared host)`)
+    .option('--place <file>', say`Assign processes to machines and machines to zones from this YAML file`)
+    .option('--only <text>', say`Run only faults whose name contains this text`)
     .option(
       '--upgrade-to <version>',
-      say`in place of failures: the way to that version of Redis or Valkey, with a failure at each step`,
+      say`Test an upgrade to this Redis or Valkey version, with a fault at each step, instead of the usual faults`,
     )
-    .option('--no-findings', say`the table only: do not look for what is wrong`)
-    .option('--fix', say`write the mended files beside the originals, and show both tables`)
-    .option('--show <failure>', say`one run of that failure in full, of --seed; with --save or --html`)
+    .option('--no-findings', say`Print only the table; do not look for configuration problems`)
+    .option('--fix', say`Write fixed copies next to the original files, and compare the results`)
+    .option('--show <failure>', say`Show one run of this fault in full, using --seed; works with --save and --html`)
     .option(...FILE())
     .option(...PROFILE())
     .option(...AS())
@@ -553,13 +534,13 @@ const addCheck = (program: Command, finish: (status: number) => void): void => {
     .option(...INSTANCES())
     .option(...ENV())
     .option(...MOCKS())
-    .option('--save <file>', say`with --show: save the run for \`npx faultline replay\``)
-    .option('--verbose', say`with --show: print every table of the report`)
-    .option('--html <file>', say`write one page of the table; with --show: of that run`)
-    .option('--junit <file>', say`write a JUnit report, with a case for each fault`)
-    .option('--workers <count>', say`worker threads (default: the cores)`)
-    .option('--json', say`one JSON document on standard output`)
-    .option('--quiet', say`the verdict lines only`)
+    .option('--save <file>', say`Save the run for \`npx faultline replay\` (with --show)`)
+    .option('--verbose', say`Print all report tables (with --show)`)
+    .option('--html <file>', say`Write an HTML report of the table, or of the run with --show`)
+    .option('--junit <file>', say`Write a JUnit report with one test case per fault`)
+    .option('--workers <count>', say`Use this many worker threads (default: number of cores)`)
+    .option('--json', say`Print one JSON document to standard output`)
+    .option('--quiet', say`Print only the verdict lines`)
     .addHelpText('after', CHECK_EXAMPLES())
     .action(async (files: string[], flags: CheckFlags) =>
       finish(await (await import('./check/checkCommand.ts')).checkCommand(files, flags)),
@@ -569,24 +550,24 @@ const addCheck = (program: Command, finish: (status: number) => void): void => {
 const CLAIMS_EXAMPLES = (): string =>
   examples(
     [
-      ['npx faultline claims', say`all statements, each with its verdict and its evidence`],
-      ['npx faultline claims --only 3,11', say`two of them`],
-      ['npx faultline claims --page claims.md', say`write a page of all verdicts`],
-      ['npx faultline claims --check claims.md', say`does the page still say what runs show?`],
+      ['npx faultline claims', say`Test all claims and show verdicts and evidence`],
+      ['npx faultline claims --only 3,11', say`Test two claims`],
+      ['npx faultline claims --page claims.md', say`Write all verdicts as Markdown`],
+      ['npx faultline claims --check claims.md', say`Verify that the file is up to date`],
     ],
-    say`Exit status: 0 every verdict is as recorded, and the page as it should be; 1 one is not; 2 wrong usage or unreadable input.`,
+    say`Exit status: 0 all verdicts are as recorded and the file is up to date; 1 a verdict or the file differs; 2 invalid usage or unreadable input.`,
   );
 
 const addClaims = (program: Command, finish: (status: number) => void): void => {
   program
     .command('claims')
-    .description(say`the statements of the operator's notes, each run, with its verdict: holds, holds if, refuted`)
-    .option('--only <numbers>', say`these only, separated by commas`)
-    .option('--page <file>', say`write the page of all verdicts`)
-    .option('--check <file>', say`hold a page against the run`)
-    .option('--workers <count>', say`worker threads (default: the cores)`)
-    .option('--json', say`one JSON document on standard output`)
-    .option('--quiet', say`a line for each`)
+    .description(say`Test common claims about Redis and give each a verdict: holds, holds if or refuted`)
+    .option('--only <numbers>', say`Test only these claims (comma-separated numbers)`)
+    .option('--page <file>', say`Write all verdicts to a Markdown file`)
+    .option('--check <file>', say`Compare a Markdown file with the current results`)
+    .option('--workers <count>', say`Use this many worker threads (default: number of cores)`)
+    .option('--json', say`Print one JSON document to standard output`)
+    .option('--quiet', say`Print one line per claim`)
     .addHelpText('after', CLAIMS_EXAMPLES())
     .action(async (flags: ClaimsFlags) =>
       finish(await (await import('./catalog/claimsCommand.ts')).claimsCommand(flags)),
@@ -596,23 +577,23 @@ const addClaims = (program: Command, finish: (status: number) => void): void => 
 const addCompare = (program: Command, finish: (status: number) => void): void => {
   program
     .command('compare')
-    .description(say`the same scenario in the virtual world and on real Redis processes, side by side (Linux)`)
-    .argument('<targets...>', say`scenarios by name, or files`)
-    .option('--runs <count>', say`real runs of each (default: 3)`)
-    .option('--seeds <count>', say`virtual runs of each (default: 20)`)
-    .option('--seed <seed>', say`the first seed (default: 1)`)
-    .option('--parallel <count>', say`real runs at the same time (default: 1)`)
-    .option('--server <path>', say`the server to start (default: redis-server)`)
-    .option('--sentinel-server <path>', say`the sentinel to start (default: the server, as a sentinel)`)
+    .description(say`Run a scenario in the simulation and on real Redis, and compare the results (Linux only)`)
+    .argument('<targets...>', say`Scenario names or files`)
+    .option('--runs <count>', say`Run each scenario this many times on real Redis (default: 3)`)
+    .option('--seeds <count>', say`Simulate each scenario this many times (default: 20)`)
+    .option('--seed <seed>', say`Start from this seed (default: 1)`)
+    .option('--parallel <count>', say`Run this many real runs in parallel (default: 1)`)
+    .option('--server <path>', say`Start this server binary (default: redis-server)`)
+    .option('--sentinel-server <path>', say`Start this sentinel binary (default: the server, in sentinel mode)`)
     .option(...AS())
     .option(
       '--network <kind>',
-      say`namespaces (as root), or proxies on the loopback (default: what this user can have)`,
+      say`Choose the network: namespaces (requires root) or loopback proxies (default: depends on your privileges)`,
     )
-    .option('--own', say`a third column: Faultline's own server on real TCP`)
-    .option('--workers <count>', say`worker threads for the virtual runs (default: the cores)`)
-    .option('--json', say`one JSON document on standard output`)
-    .option('--quiet', say`a line for each, and what differs`)
+    .option('--own', say`Add a third column for Faultline's own server on real TCP`)
+    .option('--workers <count>', say`Use this many worker threads for simulated runs (default: number of cores)`)
+    .option('--json', say`Print one JSON document to standard output`)
+    .option('--quiet', say`Print one line per scenario, plus any differences`)
     .action(async (targets: string[], flags: CompareFlags) =>
       finish(await (await import('./compare/compareCommand.ts')).compareCommand(targets, flags)),
     );

@@ -12,7 +12,7 @@ const COMPLAINTS: readonly (readonly [RegExp, (...found: readonly string[]) => S
   [/^option '(.+)' argument missing$/, (option = '') => said`option '${option}' argument missing`],
   [
     /^too many arguments.*\. Expected (\d+) arguments? but got (\d+)\.$/,
-    (expected = '', given = '') => said`too many arguments: ${given}, where ${expected} can be`,
+    (expected = '', given = '') => said`too many arguments: expected at most ${expected}, got ${given}`,
   ],
 ];
 

@@ -3,13 +3,13 @@ import type { Incident } from '../catalog/incidents/incident.ts';
 
 const HEAD = `# Public reports as scenarios
 
-Each of these was reported by somebody. The scenario shows it on the engine, as Redis 7.0.15 does it, or shows that it is mended; its
-expectations say what must come out, and CI runs them over several seeds. This page is made of \`scenarios/catalog/incidents\`.
+Each of these incidents was reported publicly. Its scenario reproduces it as Redis 7.0.15 behaves, or shows that it has been fixed. CI checks
+the scenario's expectations over several seeds. This page is generated from \`scenarios/catalog/incidents\`.
 `;
 
 const TODAY: Readonly<Record<Incident['today'], string>> = {
-  shown: 'Redis 7.0.15 does the same.',
-  mended: 'Mended since: the scenario shows what happens instead.',
+  shown: 'Redis 7.0.15 behaves the same way.',
+  mended: 'This has since been fixed; the scenario shows the current behaviour.',
   remedy: 'Redis 7.0.15 has no such option.',
 };
 
@@ -21,7 +21,7 @@ const section = ({ scenario, reports, says, today, notes = [] }: Incident): stri
     `${says} ${TODAY[today]}`,
     `**${scenario.teaches}**`,
     ...notes,
-    `${reports.map((report) => `<${report}>`).join(', ')}. Again: \`npx faultline run ${scenario.name}\`.`,
+    `${reports.map((report) => `<${report}>`).join(', ')}. To reproduce: \`npx faultline run ${scenario.name}\`.`,
   ]
     .map((paragraph) => `${paragraph}\n`)
     .join('\n');

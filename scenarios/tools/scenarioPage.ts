@@ -14,34 +14,26 @@ import { SCENARIO } from '../../sim/validate/scenarioFields.ts';
 import { EXAMPLES } from '../cli/catalog/scenarioExamples.ts';
 import { entryText, scenarioText } from '../cli/catalog/scenarioText.ts';
 
-const HEAD = `# Scenarios
-
-A scenario is a JSON file that says what is deployed, who works with it, what happens to it, and what must come out.
-\`npx faultline new NAME\` writes one, \`npx faultline run NAME.json\` runs it. What goes without saying may be missing. All that is wrong with a
-file is told at once, each problem with its place, what was found there, and what may stand there.
-
-With \`$schema\`, editors complete fields and names, explain them, and mark what is wrong. \`npx faultline schema\` prints that description.
-In TypeScript \`defineScenario\` and \`definePlan\` of the package take the same, and what is wrong does not compile.
-
-This page is made of the description that files are checked by; CI runs every example on it.`;
+const HEAD =
+  "# Scenarios\n\nA scenario is a JSON file that defines a deployment, its workload, the faults to inject and the expected outcome.\nCreate one with `npx faultline new NAME` and run it with `npx faultline run NAME.json`. Fields with defaults can be omitted. All errors in a\nfile are reported together, each with its location, the value found and the values allowed.\n\nWith `$schema`, editors autocomplete and describe fields and names, and highlight errors. `npx faultline schema` prints the schema.\nIn TypeScript, the package's `defineScenario` and `definePlan` accept the same format and report errors at compile time.\n\nThis page is generated from the schema that validates scenario files. CI runs every example on it.";
 
 export const scenarioPage = (): string =>
   [
     HEAD,
     ...EXAMPLES.flatMap(({ says, scenario }) => [says, `\`\`\`json\n${scenarioText(scenario)}\n\`\`\``]),
     '## Fields',
-    `Those in bold must be there.`,
+    'Fields in bold are required.',
     ...objectsIn(SCENARIO).map(objectText),
     '## Targets',
-    'A target is the name of a process or a machine, or a role. Who has the role is looked up when the entry strikes. In a partition one group may be `["the others"]`.',
+    'A target is a process name, a machine name or a role. A role is resolved when the step runs. In a partition, one group can be `["the others"]`.',
     rowsOf(
-      ['target', 'whom it means', 'in'],
+      ['target', 'selects', 'in'],
       TARGETS.map(({ name, says, of }) => [code(name), says, of]),
     ),
     '## Events',
-    'What `when.after` can wait for. The fields are compared as text.',
+    '`when.after` can wait for these events. Fields are compared as text.',
     rowsOf(
-      ['event', 'what has happened', 'fields'],
+      ['event', 'what occurred', 'fields'],
       Object.entries(EVENTS).map(([name, { says, fields }]) => [
         code(`note.${name}`),
         says,
@@ -49,18 +41,18 @@ export const scenarioPage = (): string =>
       ]),
     ),
     '## Faults',
-    'The environment does them. Each ends after `forMs`, or when the plan is over.',
+    'Faults are caused by the environment. Each is cleared after `forMs`, or when the plan ends.',
     ...KINDS.filter(({ isFault }) => isFault).map(kindText),
     '## Actions',
-    'A human does them, and they stay.',
+    'Actions are performed by an operator and are not undone.',
     ...KINDS.filter(({ isFault }) => !isFault).map(kindText),
-    '## What chaos draws',
-    `With \`{ "generate": "chaos" }\` as its plan, each seed draws another one, of these: ${CHAOS_KINDS.map(code).join(' ')}. A deployment draws what it can show.`,
-    '## Checks',
-    'Names for `expects.verdicts`. A check that a scenario names must have that verdict. Of the others, those of safety must not be violated.',
+    '## Generated chaos plans',
+    `With \`{ "generate": "chaos" }\` as the plan, each seed generates a different plan from these kinds: ${CHAOS_KINDS.map(code).join(' ')}. Only kinds that apply to the deployment are used.`,
+    '## Invariants',
+    'Use these names in `expects.verdicts`. An invariant that a scenario lists must have the given verdict. Safety invariants that it does not list must not be violated.',
     rowsOf(
-      ['check', 'what it promises', 'judged in'],
-      CHECKS.map(({ name, says, of }) => [code(name), says, of === 'named alone' ? 'runs that name it' : of]),
+      ['invariant', 'guarantee', 'applies to'],
+      CHECKS.map(({ name, says, of }) => [code(name), says, of === 'named alone' ? 'runs that list it' : of]),
     ),
   ]
     .join('\n\n')
@@ -92,7 +84,7 @@ const objectText = ({ name, is, fields, variants }: ObjectField): string =>
     `### ${name}`,
     `${is[0]?.toUpperCase() ?? ''}${is.slice(1)}.`,
     rowsOf(
-      ['field', 'what it can be', 'what it means'],
+      ['field', 'allowed values', 'description'],
       Object.entries(fields)
         .filter(([, { type }]) => type !== 'made')
         .map(([field, one]) => [
@@ -105,7 +97,7 @@ const objectText = ({ name, is, fields, variants }: ObjectField): string =>
       ? []
       : [
           rowsOf(
-            [variants.by, 'what it does', 'fields of its own'],
+            [variants.by, 'what it does', 'specific fields'],
             variants.rows.map((row) => [
               code(row.name),
               row.says,
@@ -132,19 +124,19 @@ const typeText = (field: Field): string => {
     case 'map':
       return field.of.type === 'made'
         ? 'an object: see the fault or action'
-        : `an object of names: ${typeText(field.of)}`;
+        : `an object keyed by name: ${typeText(field.of)}`;
     case 'object':
       return `[${field.name}](#${field.name.toLowerCase()})`;
     case 'either':
       return [...new Set(field.forms.map(typeText))].join(', or ');
     case 'made':
-      return 'see there';
+      return 'see its section';
     case 'name':
       return 'a name';
     // Faults and events have parts of their own.
     default:
       return 'isLookedUp' in field
-        ? 'a name, see below'
+        ? 'a name (see below)'
         : String(describeField(field)).replace(`from 0 to ${Number.MAX_SAFE_INTEGER}`, 'from 0');
   }
 };
@@ -158,8 +150,8 @@ const meaning = (field: Field): string => {
   const names =
     known.length === 0
       ? ''
-      : `: ${known.map(([name, means]) => `${code(name)} (${means})`).join(', ')}, or another word that an error begins with`;
-  return `${says}${names}${otherwise === undefined || otherwise === '' || typeof otherwise === 'object' ? '' : `; without it ${code(String(otherwise))}`}`;
+      : `: ${known.map(([name, means]) => `${code(name)} (${means})`).join(', ')}, or any other error prefix`;
+  return `${says}${names}${otherwise === undefined || otherwise === '' || typeof otherwise === 'object' ? '' : `; default: ${code(String(otherwise))}`}`;
 };
 
 const kindText = ({ name, says, parameters, takes, example }: KindRow): string =>

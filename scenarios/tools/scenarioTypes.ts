@@ -7,11 +7,8 @@ import { TARGETS } from '../../sim/fault/targetRows.ts';
 import type { Field, Fields, ObjectField, Variants } from '../../sim/schema/field.ts';
 import { SCENARIO } from '../../sim/validate/scenarioFields.ts';
 
-const HEAD = `/**
- * A scenario as a file has it, for programs: a parameter that a fault does not have does not compile. Made of the description of scenarios
- * by \`FAULTLINE_GOLDEN=write npx vitest run test/golden\`.
- */
-`;
+const HEAD =
+  '/**\n * The scenario file format as types: a parameter that a fault does not accept is a compile error. Generated from the scenario schema\n * by `FAULTLINE_GOLDEN=write npx vitest run test/golden`.\n */\n';
 
 /** By name, in the order in which they are first needed. */
 type Parts = Map<string, string>;
@@ -20,7 +17,7 @@ export const scenarioTypes = (): string => {
   const parts: Parts = new Map();
   typeOf(SCENARIO, parts);
   const roles = TARGETS.map(({ name }) => quoted(name)).filter((name) => !/\b(?:N|K|NAME)\b/.test(name));
-  const target = `/** Whom an entry strikes: a role, or the name of a process or a machine. */\nexport type Target =\n${roles.map((role) => `  | ${role}\n`).join('')}  | (string & {});\n`;
+  const target = `/** The target of a step: a role, a process name or a machine name. */\nexport type Target =\n${roles.map((role) => `  | ${role}\n`).join('')}  | (string & {});\n`;
   return [HEAD, target, ...parts.values()].join('\n');
 };
 

@@ -8,16 +8,16 @@ export interface AppHost extends Pick<
   Host,
   'pid' | 'wallMs' | 'monotonicMicros' | 'setTimer' | 'clearTimer' | 'entropy' | 'resolve' | 'exit'
 > {
-  /** `handler` hears SIGTERM, and ends the program when that is done. */
+  /** Registers a SIGTERM handler. The handler is responsible for exiting the application when it has finished. */
   onTerminate(handler: () => void): void;
-  /** A line of output. */
+  /** Writes a line of output. */
   say(line: string): void;
   /**
-   * Its code asks a client library for something. Returns what is to be called when it gets an answer (null) or an
-   * error.
+   * Records a call from the application to a client library. Returns a callback to invoke with `null` on a reply, or
+   * with the error.
    */
   call(command: string): (error: string | null) => void;
-  /** `keepAliveMs`: idle time before TCP asks whether the other machine is still there; 0: it never does. */
+  /** Opens a connection. `keepAliveMs` is the idle time before TCP keepalive probes are sent; 0 disables them. */
   connect(
     address: Bytes,
     port: number,

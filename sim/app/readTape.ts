@@ -64,7 +64,7 @@ const readCall = (value: unknown, path: string): TapedCall => {
   const [name, ...given]: readonly unknown[] = Array.isArray(value) ? value : [];
   const kinds = typeof name === 'string' && Object.hasOwn(CALLS, name) ? CALLS[name as TapedCall[0]] : null;
   if (kinds === null || given.length !== kinds.length || !kinds.every((kind, index) => isOf(kind, given[index]))) {
-    throw new ScenarioError(said`${path}: is no call of an application`);
+    throw new ScenarioError(said`${path}: is not a valid application call`);
   }
   return value as TapedCall;
 };

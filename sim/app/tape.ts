@@ -10,7 +10,7 @@ import { hashText, mix32 } from '../../engine/core/hash.ts';
 import type { RestartPolicy } from '../topology/topology.ts';
 import type { AppHost } from './appHost.ts';
 
-/** Timers, look-ups, connections and calls are numbered from 0 in each start. */
+/** A recorded call. Timers, DNS lookups, connections and calls are numbered from 0 on each start. */
 export type TapedCall =
   | readonly ['timer', delayMs: number]
   | readonly ['clear', timer: number]

@@ -7,24 +7,24 @@ import type { AppWorkload } from '../run/own.ts';
 import { type AppHost, endsOf } from './appHost.ts';
 import { type AppTape, type Occasion, type TapedCall, type TapedTurn, heard, problemText } from './tape.ts';
 
-/** The first call of a run that another run did not make. */
+/** The first call in a run that the other run did not make. */
 export interface TapeDifference {
   readonly app: string;
-  /** Virtual ms on the clock of its machine. */
+  /** The time on the clock of the application's machine, in simulated ms. */
   readonly atMs: number;
   readonly first: TapedCall | null;
   readonly second: TapedCall;
-  /** Its stack says where in the application it was made. */
+  /** An error whose stack trace shows where the application made the call. */
   readonly made: Error;
 }
 
-/** The tapes of one run: given to it, and filled by it. */
+/** The application recordings of one run. Pass an instance to the run, which fills it in. */
 export class Tapes {
   readonly all: AppTape[] = [];
   difference: TapeDifference | null = null;
   private readonly earlier: readonly AppTape[];
 
-  /** `earlier`: of the run that this one is held against. */
+  /** `earlier` holds the recordings of the run to compare with. */
   constructor(earlier: readonly AppTape[] = []) {
     this.earlier = earlier;
   }

@@ -10,19 +10,19 @@ import type { NodeView } from './views/nodeView.ts';
 import type { SentinelView } from './views/sentinelView.ts';
 import type { Serving } from './views/serving.ts';
 
-/** What checks see at the end of a run. */
+/** The state that invariants see at the end of a run. */
 export interface FinalState {
   readonly tree: HistoryTree;
   readonly views: readonly NodeView[];
-  /** Ordered by name. */
+  /** Sorted by name. */
   readonly sentinels: readonly SentinelView[];
-  /** When settling began. */
+  /** When the recovery phase began. */
   readonly settledFrom: Micros;
-  /** Ordered by name. */
+  /** Sorted by name. */
   readonly clusterNodes: readonly ClusterView[];
   /**
-   * Who takes writes where the clients look: the node that their configured name leads to, the primary that sentinels
-   * name, or in a cluster the owner of the key's slot.
+   * The nodes that accept writes, as clients would find them: the node that their configured name resolves to, the
+   * primary reported by the sentinels, or the owner of the key's slot in a cluster.
    */
   readonly serving: Serving;
   readonly now: Micros;
@@ -31,32 +31,32 @@ export interface FinalState {
 export interface CheckResult {
   readonly verdict: Verdict;
   readonly detail: string;
-  /** The same as a code with values; missing if a check of the user's own says it. */
+  /** The same text in localisable form. Absent for custom invariants. */
   readonly phrase?: Phrase;
-  /** How much was compared. It shows whether a campaign exercised the check at all. */
+  /** Number of comparisons made. Shows whether a campaign exercised the invariant at all. */
   readonly comparisons?: number;
   /** The event of the first violation. */
   readonly event?: CauseId;
   /** The events of all violations. */
   readonly events?: ReadonlySet<CauseId>;
-  /** Clients' calls that prove the violation, by time of invocation. */
+  /** The client calls that prove the violation, sorted by invocation time. */
   readonly evidence?: readonly Call[];
 }
 
 export interface Check {
   readonly name: string;
   /**
-   * A safety check must hold all the time, whether or not the scenario names it; a liveness check is judged at the end
-   * only.
+   * Whether this is a safety invariant. A safety invariant must hold at all times, even if the scenario does not list
+   * it. A liveness invariant is evaluated only at the end.
    */
   readonly isSafety: boolean;
-  /** Kinds of notes to call `note` for; all if it is missing. */
+  /** The kinds of instrumentation event to pass to `note`. Default: all. */
   readonly hears?: readonly Note['kind'][];
-  /** Called when the view is up to date already. */
+  /** Called for an instrumentation event of a data node, after the view has been updated. */
   note?(view: NodeView, note: Note, cause: CauseId): void;
-  /** The node's process ended; the view is up to date already. */
+  /** Called when the node's process exits, after the view has been updated. */
   ended?(view: NodeView, end: ProcessEnd): void;
-  /** Called for every note of a sentinel, when its view is up to date already. */
+  /** Called for every instrumentation event of a sentinel, after its view has been updated. */
   sentinelNote?(view: SentinelView, note: Note, cause: CauseId): void;
   finish(state: FinalState): CheckResult;
 }
@@ -100,7 +100,7 @@ export const comparedAll = (comparisons: number, what: Wording): CheckResult =>
 export const violated = (first: Wording, count: number, comparisons: number): CheckResult =>
   resultOf('violated', count > 1 ? phrase('found.more', { first, count: count - 1 }) : first, comparisons);
 
-/** Keeps the first violation that a safety check saw, and counts the others. */
+/** Keeps the first violation of a safety invariant and counts the rest. */
 export class Violations {
   private first: { readonly detail: Wording; readonly event: CauseId } | null = null;
   private readonly events: Set<CauseId> = new Set();
@@ -112,7 +112,7 @@ export class Violations {
     this.first ??= { detail, event };
   }
 
-  /** `what`: the things that were compared; the report puts their number before it. */
+  /** Builds the result. `what` names the things that were compared; the report prefixes it with their count. */
   result(comparisons: number, what: Wording): CheckResult {
     return this.first === null
       ? comparedAll(comparisons, what)

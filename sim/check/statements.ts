@@ -11,9 +11,9 @@ import { type CheckResult, Violations, resultOf } from './check.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 export interface Statements {
-  /** Must be true each time; otherwise the run fails, with `detail` as the reason. */
+  /** Asserts that `condition` is true on every call. Otherwise the run fails, with `detail` as the reason. */
   always(name: string, condition: boolean, detail?: string): void;
-  /** Must be true once in a campaign. In a single run it need not be. */
+  /** Asserts that `condition` is true at least once in a campaign. It need not be true in any particular run. */
   sometimes(name: string, condition: boolean): void;
 }
 
@@ -72,7 +72,7 @@ export class StatementBook implements Statements {
   /** In the order in which they were first made. Throws `ScenarioError` where one has the name of a check. */
   results(checks: readonly string[]): readonly StatedResult[] {
     const taken = checks.find((name) => this.stated.has(name));
-    if (taken !== undefined) throw new ScenarioError(said`a statement and a check are both called '${taken}'`);
+    if (taken !== undefined) throw new ScenarioError(said`an assertion and an invariant are both named '${taken}'`);
     return [...this.stated].map(([name, { isSometimes, broken, isBroken, made, held }]): StatedResult => {
       if (!isSometimes)
         return {
@@ -92,11 +92,11 @@ export class StatementBook implements Statements {
   private of(name: string, isSometimes: boolean): Stated {
     const known = this.stated.get(name);
     if (known?.isSometimes === !isSometimes)
-      throw new ScenarioError(said`'${name}' is stated as 'always' and as 'sometimes'`);
+      throw new ScenarioError(said`'${name}' is asserted with both 'always' and 'sometimes'`);
     if (known !== undefined) return known;
     if (this.stated.size >= STATEMENTS_MAX)
       throw new ScenarioError(
-        said`more than ${STATEMENTS_MAX} different statements: their names must not depend on what happens`,
+        said`more than ${STATEMENTS_MAX} distinct assertions: assertion names must not depend on what happens in the run`,
       );
     const one: Stated = { isSometimes, broken: new Violations(), isBroken: false, made: 0, held: 0 };
     this.stated.set(name, one);

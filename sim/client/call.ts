@@ -9,22 +9,23 @@ import type { Bytes } from '../../engine/core/bytes.ts';
 import type { CauseId, Micros } from '../../engine/core/units.ts';
 import type { Outcome } from './history.ts';
 
-/** The kind of a key, which decides by which model its calls are judged. */
+/** The data model of a key, which determines how calls on it are verified. */
 export type DataModel = 'register' | 'set' | 'queue' | 'counter' | 'lock';
 
 /**
- * What is asked, and what argument and result are then:
+ * The operation of a call, which defines its argument and result:
  *
- * - `read`: the value, or null; of a set all members; of a queue all elements, head first.
- * - `write`: the argument becomes the value.
- * - `cas`: the argument becomes the value if nobody wrote since the result was read.
- * - `add`: the argument becomes a member.
- * - `push`: the argument becomes the last element.
- * - `pop`: the first element, or null: there was none.
- * - `redeliver`: an element that this client took earlier and never heard of.
- * - `increment`: by the argument; the value after it.
- * - `acquire`: with the argument as token; the token, or null: somebody else holds it.
- * - `release`: of the argument's hold.
+ * - `read`: returns the value or `null`, all members of a set, or all elements of a queue, head first.
+ * - `write`: sets the value to the argument.
+ * - `cas`: sets the value to the argument if there has been no write since the result was read.
+ * - `add`: adds the argument as a member.
+ * - `push`: appends the argument.
+ * - `pop`: returns the first element, or `null` if there was none.
+ * - `redeliver`: returns an element that this client took earlier without receiving the reply.
+ * - `increment`: adds the argument and returns the new value.
+ * - `acquire`: takes the lock with the argument as token. Returns the token, or `null` if another client holds the
+ *   lock.
+ * - `release`: releases the lock held with the argument as token.
  */
 export type CallKind =
   | 'read'
@@ -41,27 +42,27 @@ export type CallKind =
 export type CallResult = Bytes | readonly Bytes[] | null;
 
 export interface Call {
-  /** Its index in the history, from 0. */
+  /** The zero-based index in the history. */
   readonly index: number;
   readonly client: string;
-  /** The number of the client's connection that it used, from 1; 0: there was none yet. */
+  /** The number of the client connection used, starting at 1. 0 if the client had not connected yet. */
   readonly process: number;
   readonly key: Bytes;
   readonly model: DataModel;
   readonly what: CallKind;
   readonly argument: Bytes | null;
-  /** For `acquire`: how long the hold lasts at most. */
+  /** For `acquire`, the maximum time for which the lock is held. */
   readonly leaseMs: number;
   readonly invokedAt: Micros;
   completedAt: Micros | null;
   outcome: Outcome;
-  /** For a `cas` the value that was read is known before the outcome. */
+  /** The result. For `cas`, the value that was read is known before the outcome. */
   result: CallResult;
-  /** The event that brought the answer. */
+  /** The event that delivered the reply. */
   completedBy: CauseId;
 }
 
-/** What a call asks; all other fields follow from that or from the answer. */
+/** The request part of a call. All other fields are derived from it or from the reply. */
 export type Asked = Pick<Call, 'key' | 'model' | 'what' | 'argument'> & { readonly leaseMs?: number };
 
 const PADDING = /\.+$/;

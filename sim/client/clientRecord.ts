@@ -10,13 +10,13 @@ export const TIMEOUT = 'timeout';
 export const DISCONNECTED = 'disconnected';
 
 export class ClientRecord {
-  /** By the words that they begin with. */
+  /** Error counts, keyed by error prefix. */
   readonly errors: ErrorCounts = new ErrorCounts();
   private readonly pauseMicros: number;
   private outageMicros = 0;
   private lastMicros: number;
 
-  /** `periodMs`: between two of its operations. */
+  /** `periodMs` is the interval between the client's operations. */
   constructor(startedMicros: number, periodMs: number) {
     this.lastMicros = startedMicros;
     this.pauseMicros = Math.max(PAUSE_MS_MIN, 2 * periodMs) * MICROS_PER_MS;
@@ -31,7 +31,7 @@ export class ClientRecord {
     this.errors.add(error);
   }
 
-  /** All its outages together, if its work is over at `until`. */
+  /** Returns the client's total downtime, assuming that it stops working at `until`. */
   outageMs(until: number): number {
     return Math.ceil((this.outageMicros + this.pauseUntil(until)) / MICROS_PER_MS);
   }

@@ -11,7 +11,7 @@ export class ErrorCounts {
     this.counts.set(shown, (this.counts.get(shown) ?? 0) + 1);
   }
 
-  /** As reports have it, in the order of the errors. */
+  /** Returns the counts in report format, ordered by error. */
   report(): Readonly<Record<string, number>> {
     return Object.fromEntries([...this.counts].sort(([left], [right]) => (left < right ? -1 : 1)));
   }

@@ -16,35 +16,38 @@ import { ClientRecord } from './clientRecord.ts';
 export type Outcome = 'pending' | 'ok' | 'failed' | 'unknown';
 
 export interface Operation {
-  /** Its index in the history, from 0. */
+  /** The zero-based index in the history. */
   readonly index: number;
   readonly client: string;
-  /** `command`: a request of an application, followed by its place in the stream alone. */
+  /**
+   * The kind of write. `command` is an application request, which is tracked only by its position in the replication
+   * stream.
+   */
   readonly kind: WriteKind | 'command';
   readonly key: Bytes;
-  /** The unique value that it writes, with padding if the client has some. Of a `command`: what it is, in words. */
+  /** The unique value written, including any padding. For a `command`, a description of the request. */
   readonly token: Bytes;
-  /** Replicas that its WAIT asks for; 0: none is sent. */
+  /** Number of replicas requested by WAIT, or 0 if no WAIT is sent. */
   readonly waitReplicas: number;
   readonly invokedAt: Micros;
   completedAt: Micros | null;
   outcome: Outcome;
-  /** The event that brought the answer. */
+  /** The event that delivered the reply. */
   completedBy: CauseId;
-  /** The answer of WAIT; null if there is none. */
+  /** The reply to WAIT, or `null` if there is none. */
   acknowledgedBy: number | null;
 }
 
 /** One GET of a register. */
 export interface Read {
-  /** Its index among the reads, from 0. */
+  /** The zero-based index among the reads. */
   readonly index: number;
   readonly client: string;
   readonly key: Bytes;
   readonly invokedAt: Micros;
   completedAt: Micros | null;
   outcome: Outcome;
-  /** The value, once it is `ok`; null: the key does not exist. */
+  /** The value, once the read is `ok`. `null` if the key does not exist. */
   value: Bytes | null;
   completedBy: CauseId;
 }
@@ -66,9 +69,12 @@ export const shownToken = (token: Bytes): string => token.slice(0, TOKEN_SHOWN_M
 export const describeOperation = ({ kind, key, token }: Operation): string =>
   kind === 'command' ? shownToken(token) : `${kind} ${key} ${shownToken(token)}`;
 
-/** The requests of one application: finds the one that a node has executed. */
+/** The requests of one application. Used to identify the request that a node has executed. */
 export interface Requests {
-  /** By the application's port and the number of the request on that connection. Null: it is not followed. */
+  /**
+   * Looks up a request by the application's port and the request number on that connection. Returns `null` if it is not
+   * tracked.
+   */
   executed(port: number, request: number, argv: readonly Bytes[], cause: CauseId): Operation | null;
 }
 
@@ -85,9 +91,9 @@ export class History {
   readonly operations: Operation[] = [];
   readonly reads: Read[] = [];
   readonly calls: Call[] = [];
-  /** Of applications, by the addresses of their machines. */
+  /** Application requests, keyed by machine address. */
   readonly requests: Map<Bytes, Requests> = new Map();
-  /** By the client's name; missing until it begins. */
+  /** Client records, keyed by client name. A client is absent until it starts. */
   readonly clients: Map<string, ClientRecord> = new Map();
   private readonly byToken: Map<Bytes, Operation> = new Map();
   private readonly completed: OperationListener[] = [];
@@ -95,12 +101,12 @@ export class History {
   private readonly readCompleted: ReadListener[] = [];
   private readonly callCompleted: CallListener[] = [];
 
-  /** Calls `listener` when an operation ends, after it was updated. */
+  /** Calls `listener` when an operation completes, after the operation has been updated. */
   onCompleted(listener: OperationListener): void {
     this.completed.push(listener);
   }
 
-  /** Calls `listener` when WAIT is answered, after the operation was updated. */
+  /** Calls `listener` when WAIT returns, after the operation has been updated. */
   onWaited(listener: OperationListener): void {
     this.waitedFor.push(listener);
   }
@@ -133,7 +139,10 @@ export class History {
     return operation;
   }
 
-  /** A request of an application that a node has executed. `what` tells it from the others of that application. */
+  /**
+   * Records an application request that a node has executed. `what` distinguishes it from the application's other
+   * requests.
+   */
   invokeCommand(client: string, key: Bytes, what: string, at: Micros, cause: CauseId): Operation {
     return this.begin(client, 'command', key, what as Bytes, at, cause, 0);
   }
@@ -172,7 +181,7 @@ export class History {
     for (const listener of this.completed) listener(operation);
   }
 
-  /** The WAIT after an operation was answered. */
+  /** Records the reply to the WAIT that followed an operation. */
   waited(operation: Operation, replicas: number): void {
     assert(operation.acknowledgedBy === null && operation.waitReplicas > 0, 'one answer to a WAIT that was sent');
     operation.acknowledgedBy = replicas;
@@ -209,7 +218,7 @@ export class History {
     for (const listener of this.readCompleted) listener(read);
   }
 
-  /** `process`: the number of the client's connection. */
+  /** Records the invocation of a call. `process` is the number of the client's connection. */
   invokeCall(client: string, process: number, asked: Asked, at: Micros, cause: CauseId): Call {
     const { key, model, what, argument, leaseMs = 0 } = asked;
     const call: Call = {
@@ -231,7 +240,7 @@ export class History {
     return call;
   }
 
-  /** Adds a read that no client made: the final read. Listeners are not called. */
+  /** Records the final read, which is not made by any workload client. Listeners are not called. */
   found(client: string, asked: Asked, result: CallResult, askedAt: Micros, at: Micros, cause: CauseId): void {
     const call = this.invokeCall(client, 0, asked, askedAt, cause);
     call.outcome = 'ok';

@@ -28,27 +28,30 @@ export const describeReply = (reply: Reply): string => {
 
 const isList = (reply: Reply): reply is readonly Reply[] => Array.isArray(reply);
 
-/** The server that a command goes to. */
+/** The server that a command is sent to. */
 export interface OperatedServer {
   readonly address: Bytes;
   readonly port: number;
-  /** The password to send first; null: none. */
+  /** The password to authenticate with, or `null` for none. */
   readonly password: string | null;
 }
 
 export class Operator {
   private host: Host | null = null;
 
-  /** The program; it does nothing until `run` is called. */
+  /** The operator's program. It is idle until `run` is called. */
   readonly program = (host: Host): void => {
     this.host = host;
   };
 
   /**
-   * Sends one command. `done` gets one line: the server's answer, or why there is none. No answer counts as a refusal,
-   * as an error does, unless the command has none when it succeeds. Call it inside a turn. `connectMs`: how long the
-   * server may take until it hears the command; 0: as long as the kernel tries. The result ends the question, and
-   * nobody hears of an answer.
+   * Sends one command. Must be called within a turn.
+   *
+   * `done` receives one line: the server's reply, or the reason why there is none. An error counts as a refusal. So
+   * does a missing reply, unless the command sends none on success.
+   *
+   * `connectMs` is the time allowed for the command to reach the server; 0 waits for as long as the kernel retries. Use
+   * the return value to cancel the request, after which no reply is reported.
    */
   run(
     { address, port, password }: OperatedServer,

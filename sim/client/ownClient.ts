@@ -26,26 +26,29 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 export interface OwnClientOptions {
   /**
-   * The server, in the form that scenarios have for clients: `{ sentinel: … }`, `{ cluster: … }`, `{ server:
-   * 'host:port' }`. If missing: the way that fits the deployment.
+   * The server to connect to, in the format used for scenario clients: `{ sentinel: … }`, `{ cluster: … }` or `{
+   * server: 'host:port' }`. Default: the method that matches the deployment.
    */
   readonly to?: Locator;
-  /** Virtual ms after which a request is given up; 1000 if missing. */
+  /** Request timeout in simulated ms. Default: 1000. */
   readonly timeoutMs?: number;
 }
 
 /**
- * A server's answer as plain values. Text has one character per byte, so anything beyond ASCII is UTF-8 that is not
- * decoded. Errors appear only inside lists.
+ * A server reply as plain values. Strings hold one character per byte, so non-ASCII text is undecoded UTF-8. Errors
+ * appear only inside arrays.
  */
 export type OwnReply = string | number | bigint | null | ErrorReply | readonly OwnReply[];
 
 export interface OwnAnswer {
-  /** `failed`: it was not executed. `unknown`: there was no answer, so nobody knows. */
+  /**
+   * `failed` means that the command was not executed. `unknown` means that there was no reply, so it may or may not
+   * have been executed.
+   */
   readonly outcome: 'ok' | 'failed' | 'unknown';
-  /** The answer if it is `ok`; otherwise null. */
+  /** The reply if the outcome is `ok`, otherwise `null`. */
   readonly reply: OwnReply;
-  /** The server's error, or why there is no answer; null if it is `ok`. */
+  /** The server's error, or the reason why there is no reply. `null` if the outcome is `ok`. */
   readonly error: string | null;
 }
 
@@ -53,17 +56,18 @@ export type Answered = (answer: OwnAnswer) => void;
 
 export interface OwnClient {
   /**
-   * Sends one command, as soon as there is a connection. In a cluster its first argument is the key, and redirections
-   * are followed. Otherwise all commands use one connection, in order, so MULTI works.
+   * Sends one command as soon as a connection is available. In a cluster, the first argument is treated as the key and
+   * redirections are followed. Otherwise all commands are sent in order on one connection, so MULTI works.
    */
   send(words: readonly (string | number)[], answered?: Answered): void;
   /**
-   * SADD of a member that is unique in the run. The ledger follows it: was it acknowledged, and is it there in the end?
+   * Adds a member with SADD. The member must be unique within the run. The write ledger tracks whether the write was
+   * acknowledged and whether it is present at the end.
    */
   add(key: string, member: string, answered?: Answered): void;
-  /** SET of a value that is unique in the run. The ledger follows it too. */
+  /** Writes a value with SET. The value must be unique within the run. The write ledger tracks the write. */
   set(key: string, value: string, answered?: Answered): void;
-  /** Closes the client and gives up open requests. It closes by itself when the time of workloads is over. */
+  /** Closes the client and abandons pending requests. The client closes automatically when the workload phase ends. */
   close(): void;
 }
 

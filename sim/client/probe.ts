@@ -13,20 +13,20 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 export const PROBE_PERIOD_MS = 100;
 const TIMEOUT_MS = 1000;
 
-/** The outages of reads or of writes. Times in virtual microseconds. */
+/** Tracks read or write outages. Times are in simulated microseconds. */
 export class Outage {
-  /** The sum of all outages that are over. */
+  /** Total duration of the outages that have ended. */
   closedMicros = 0;
   count = 0;
   successes = 0;
   failures = 0;
-  /** Begin and end of each outage that is over. */
+  /** Start and end of each outage that has ended. */
   readonly spans: [from: number, to: number][] = [];
-  /** The code of the error that was answered last; null: the last probe succeeded, or had no answer. */
+  /** The error code of the last reply. `null` if the last probe succeeded or got no reply. */
   refusal: string | null = null;
   /** When the first failed probe of the current outage was sent. */
   private since: number | null = null;
-  /** When the last successful probe was sent: failures of earlier ones do not begin an outage. */
+  /** When the last successful probe was sent. Failures of earlier probes do not start an outage. */
   private lastSuccess = -1;
 
   succeeded(invokedAt: number, completedAt: number): void {
@@ -49,7 +49,7 @@ export class Outage {
     } else this.since = Math.min(this.since, invokedAt);
   }
 
-  /** The sum up to `now`, with the current outage. */
+  /** Returns the total outage time up to `now`, including the current outage. */
   totalMicros(now: number): number {
     return this.closedMicros + (this.since === null ? 0 : now - this.since);
   }
@@ -58,12 +58,12 @@ export class Outage {
     return this.since !== null;
   }
 
-  /** When the current outage began; null: there is none. */
+  /** When the current outage began, or `null` if there is none. */
   get openSince(): number | null {
     return this.since;
   }
 
-  /** How long access failed between two moments. */
+  /** Returns the outage time between two instants. */
   within(fromMicros: number, toMicros: number): number {
     const overlap = (from: number, to: number): number =>
       Math.max(0, Math.min(to, toMicros) - Math.max(from, fromMicros));
@@ -79,8 +79,8 @@ export interface ProbeRecord {
   readonly write: Outage;
   readonly read: Outage;
   /**
-   * The writes that were acknowledged in time, as columns: a long run has millions. `values`: the numbers that they
-   * wrote.
+   * The writes that were acknowledged in time, stored in columns because a long run has millions. `values` holds the
+   * numbers written.
    */
   readonly acknowledged: Readonly<Record<'values' | 'invokedAt' | 'completedAt', number[]>>;
 }

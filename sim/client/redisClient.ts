@@ -8,22 +8,22 @@
 import type { Bytes, Connection, ConnectionHandlers, Host, NetError, Reply, Timer } from '../../engine/index.ts';
 import { ErrorReply, ProtocolError, ReplyDecoder, bytes, encodeCommand, ms } from '../../engine/index.ts';
 
-/** The answer to a request; undefined: the connection was lost first. (A nil answer is null.) */
+/** Receives the reply to a request, or `undefined` if the connection was lost first. A nil reply is `null`. */
 export type Answer = (reply: Reply | undefined) => void;
 
 export interface RedisClientEvents {
-  /** The connection is open. */
+  /** Called when the connection is open. */
   opened?(): void;
-  /** The connection was lost, or could not be opened. */
+  /** Called when the connection is lost or cannot be opened. */
   lost?(reason: string): void;
-  /** A message from a channel that this connection has subscribed to. */
+  /** Called for each message on a channel that this connection is subscribed to. */
   message?(channel: Bytes, text: Bytes): void;
 }
 
-/** A request whose answer must be accepted before the connection counts as open. */
+/** A handshake request whose reply must be accepted before the connection counts as open. */
 export interface Greeting {
   readonly argv: readonly Bytes[];
-  /** Why the answer is not accepted; null: it is. */
+  /** Returns the reason for rejecting the reply, or `null` to accept it. */
   refusal(reply: Reply): string | null;
 }
 
@@ -49,7 +49,7 @@ export class RedisClient implements ConnectionHandlers {
   private attemptTimer: Timer | null = null;
   private decoder: ReplyDecoder = new ReplyDecoder();
   /**
-   * Callbacks for the next answers, from index `waitingHead` to `waitingEnd`. The array never gets shorter while the
+   * Callbacks for pending replies, from index `waitingHead` to `waitingEnd`. The array never shrinks while the
    * connection is open.
    */
   private waiting: Answer[] = [];
@@ -58,8 +58,8 @@ export class RedisClient implements ConnectionHandlers {
   private generation = 0;
 
   /**
-   * `connectTimeoutMs` covers the time from `open` until the greetings are accepted; 0: it waits for as long as the
-   * kernel tries.
+   * `connectTimeoutMs` limits the time from `open` until all greetings are accepted. 0 waits for as long as the kernel
+   * retries.
    */
   constructor(host: Host, connectTimeoutMs: number, events: RedisClientEvents, greetings: readonly Greeting[] = []) {
     this.host = host;
@@ -77,12 +77,12 @@ export class RedisClient implements ConnectionHandlers {
     return this.attempt !== null;
   }
 
-  /** Address of the server; null if not connected. */
+  /** The server's address, or `null` if not connected. */
   get remoteAddress(): Bytes | null {
     return this.connection === null ? null : this.connection.remoteAddress;
   }
 
-  /** Starts to connect, unless it is connecting or connected already. */
+  /** Starts connecting, unless the client is already connecting or connected. */
   open(server: ServerName): void {
     if (this.connection !== null || this.attempt !== null) return;
     const generation = ++this.generation;
@@ -108,7 +108,7 @@ export class RedisClient implements ConnectionHandlers {
     this.connection?.write(encodeCommand(argv));
   }
 
-  /** Closes the connection, or stops connecting; open requests end without an answer. */
+  /** Closes the connection or stops connecting. Pending requests complete without a reply. */
   close(reason: string): void {
     this.generation++;
     this.attempt?.cancel();

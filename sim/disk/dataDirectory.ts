@@ -20,9 +20,9 @@ type NameChange =
 
 export class DataDirectory {
   readonly name: string;
-  /** Part of the input for random draws about its syncs. */
+  /** An input to the random values used for this directory's syncs. */
   readonly hash: number;
-  /** The number of syncs so far, used in random draws. */
+  /** Number of syncs so far, used as an input to random values. */
   syncs = 0;
   private files: Map<Bytes, Inode> = new Map();
   private readonly directories: Set<Bytes> = new Set([EMPTY]);
@@ -43,7 +43,7 @@ export class DataDirectory {
     return this.files.has(name) || this.directories.has(name);
   }
 
-  /** The file of that name; it is created if it does not exist. */
+  /** Returns the file with the given name, creating it if it does not exist. */
   open(path: Bytes, isMade: boolean): Inode {
     const name = plain(path);
     if (this.directories.has(name)) throw fileError('isDirectory', path);
@@ -56,7 +56,7 @@ export class DataDirectory {
     return inode;
   }
 
-  /** The names in a directory, sorted. */
+  /** Returns the entries of a directory, sorted by name. */
   list(path: Bytes): readonly Bytes[] {
     const directory = plain(path);
     if (!this.directories.has(directory)) throw fileError('notFound', path);
@@ -97,12 +97,12 @@ export class DataDirectory {
     this.changes.push({ kind: 'remove', path: name });
   }
 
-  /** Makes all names durable. */
+  /** Makes all directory entries durable. */
   syncNames(): void {
     this.commit(this.changes.length);
   }
 
-  /** Syncing a file makes its creation durable, and every change of names before that. */
+  /** Makes a file's creation durable, along with all earlier directory changes, as syncing the file does. */
   syncNameOf(inode: Inode): void {
     for (let index = this.changes.length - 1; index >= 0; index--) {
       const change = this.changes[index] as NameChange;
@@ -113,7 +113,9 @@ export class DataDirectory {
     }
   }
 
-  /** `hasLied`: a rename does not write the file's contents either. */
+  /**
+   * Applies a power loss. If `hasLied` is set (fsync was ignored), a rename does not flush the file's contents either.
+   */
   losePower(draws: RandomStream, isOutOfOrder: boolean, undoesNames = false, hasLied = false): void {
     // It is drawn in any case, so that the fault does not change other draws.
     const kept = this.changes.length > 0 ? draws.below(this.changes.length + 1) : 0;
@@ -125,7 +127,9 @@ export class DataDirectory {
       inode.losePower(draws, keptEnds === null ? null : (keptEnds.get(inode) ?? inode.durable));
   }
 
-  /** A first part of all writes that were not durable survives. Returns for each file up to where that is. */
+  /**
+   * Chooses a random prefix of the non-durable writes to survive. Returns the end of the surviving data for each file.
+   */
   private drawCut(draws: RandomStream): ReadonlyMap<Inode, number> {
     const writes = [...new Set(this.files.values())]
       .flatMap((inode) => inode.pending.map((write) => ({ inode, ...write })))
@@ -147,7 +151,7 @@ export class DataDirectory {
     return ends;
   }
 
-  /** Size of all its files in bytes. */
+  /** Returns the total size of the directory's files, in bytes. */
   size(): number {
     let total = 0;
     for (const inode of this.files.values()) total += inode.size;
@@ -155,8 +159,8 @@ export class DataDirectory {
   }
 
   /**
-   * File systems of Linux write a file's contents before it is renamed over another one (auto_da_alloc of ext4), so
-   * programs find the old or the new contents.
+   * Linux file systems flush a file's contents before renaming it over another file (`auto_da_alloc` in ext4), so
+   * programs see either the old or the new contents.
    */
   private commit(count: number, takesContents = true): void {
     for (const change of this.changes.splice(0, count)) {

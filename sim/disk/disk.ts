@@ -23,41 +23,41 @@ const WRITE_BACK_MICROS_MAX = 30_000_000;
 /** Syncs write at 500 MB/s. */
 const WRITTEN_BYTES_PER_MICRO = 500;
 
-/** The result of a sync that blocks its process. */
+/** The result of a blocking sync. */
 export type SyncOutcome =
   | { readonly kind: 'done'; readonly error: FileError | null; readonly endsAt: Micros }
   /** The disk is stuck; `whenUnstuck` will be called. */
   | { readonly kind: 'stuck' };
 
-/** Everything that ever went wrong on this disk, used to explain losses. */
+/** All problems that this disk has had, used to explain data loss. */
 export interface DiskTrouble {
   /** A sync reported success without writing anything. */
   lied: boolean;
-  /** A sync failed. The kernel gives up such pages, so later syncs do not write them either. */
+  /** A sync failed. The kernel discards the affected pages, so later syncs do not write them either. */
   failedSync: boolean;
   rotted: boolean;
-  /** A power loss kept later sectors without earlier ones. */
+  /** A power loss caused a torn write: later sectors survived but earlier ones did not. */
   tore: boolean;
 }
 
 export class Disk {
-  /** The disk is full. */
+  /** Whether the disk is full. */
   isFull = false;
-  /** Bytes that fit in all; a write beyond fails. */
+  /** Total capacity in bytes. Writes beyond it fail. */
   capacityBytes: number = Infinity;
   failsReads = false;
   failsWrites = false;
-  /** How many of the next syncs fail. */
+  /** Number of upcoming syncs that will fail. */
   failingSyncs = 0;
-  /** What faults add to the time of every sync. They may overlap: the longest counts. */
+  /** Delays that faults add to every sync. If several overlap, the longest applies. */
   readonly syncDelays: Set<{ readonly micros: number }> = new Set();
-  /** Syncs report success without writing; their data remain at risk until the write-back. */
+  /** Whether syncs report success without writing. The data remains at risk until write-back. */
   isLying = false;
-  /** After a power loss any of the sectors that were not durable may be there, not just the first ones. */
+  /** Whether any subset of the non-durable sectors may survive a power loss, rather than only a prefix. */
   losesOutOfOrder = false;
   /**
-   * A power loss undoes every change of names that was not synced; without this fault only the last few of them, by a
-   * random draw.
+   * Whether a power loss reverts all unsynced directory changes. Without this fault, it reverts only a random number of
+   * the most recent ones.
    */
   undoesNames = false;
   readonly trouble: DiskTrouble = { lied: false, failedSync: false, rotted: false, tore: false };
@@ -72,12 +72,12 @@ export class Disk {
   private dirty: Inode[] = [];
   private writeBack: Later | null = null;
   private writeBacks = 0;
-  /** The number of the last write; all writes are numbered in order. */
+  /** Sequence number of the last write. */
   private writes = 0;
   private freeAt = 0;
   private stuckSyncs: SimEvent[] = [];
   private stuckWaiters: (() => void)[] = [];
-  /** The number of power losses. Syncs from before the last one never end. */
+  /** Number of power losses. Syncs started before the last one never complete. */
   boot = 0;
 
   constructor(kernel: Kernel, node: number, name: string) {
@@ -87,7 +87,7 @@ export class Disk {
     this.hash = hashText(name);
   }
 
-  /** The data directory of that name; it is created when it is first used. */
+  /** Returns the data directory with the given name, creating it on first use. */
   directory(name: string): DataDirectory {
     let directory = this.directories.get(name);
     if (directory === undefined) {
@@ -97,7 +97,7 @@ export class Disk {
     return directory;
   }
 
-  /** Deletes the data directory of that name with everything in it. */
+  /** Deletes the data directory with the given name and all its contents. */
   erase(name: string): void {
     this.directories.delete(name);
   }
@@ -106,24 +106,27 @@ export class Disk {
     if (this.failsReads) throw fileError('io', path);
   }
 
-  /** Throws unless there is room for `size` more bytes. */
+  /** Throws unless there is space for `size` more bytes. */
   checkWrite(path: string, size: number): void {
     if (this.failsWrites) throw fileError('io', path);
     if (this.isFull || this.room(size) < size) throw fileError('full', path);
   }
 
-  /** How many of `size` bytes have room. */
+  /** Returns how many of `size` bytes fit on the disk. */
   room(size: number): number {
     if (this.isFull || this.failsWrites) return 0;
     return this.capacityBytes === Infinity ? size : Math.max(0, Math.min(size, this.capacityBytes - this.usedBytes()));
   }
 
-  /** Sets the free bytes. */
+  /** Sets the free space, in bytes. */
   limitRoom(bytesLeft: number): void {
     this.capacityBytes = this.usedBytes() + bytesLeft;
   }
 
-  /** When a write to `inode` can continue that begins at `from`; `stuck`: `whenUnstuck` will be called. */
+  /**
+   * Returns when a write to `inode` that starts at `from` can proceed. If it returns `stuck`, `whenUnstuck` is called
+   * later.
+   */
   writableFrom(inode: Inode, from: Micros, whenUnstuck: () => void): Micros | 'stuck' {
     if (inode.syncsRunning === 0) return from;
     if (!this.isStuck) return micros(Math.max(from, inode.syncEndsAt));
@@ -131,17 +134,17 @@ export class Disk {
     return 'stuck';
   }
 
-  /** The longest time that a sync has taken, including the current one. */
+  /** Returns the duration of the slowest sync, including the one in progress. */
   slowestSyncMicros(): number {
     return Math.max(this.slowest, this.isStuck ? this.kernel.now - this.stuckSince : 0);
   }
 
-  /** Records the begin or end of a fault in the trace; `value` is 0 at the end. */
+  /** Records the start or end of a fault in the trace. `value` is 0 at the end. */
   observe(fault: string, value: number): void {
     this.kernel.observe(KIND.disk, this.node, value, hashText(fault), this.kernel.tracing ? { fault, value } : null);
   }
 
-  /** `inode` was written to, or names were changed: the kernel will write that back later. */
+  /** Schedules kernel write-back after a write to `inode` or a directory change. */
   touch(inode: Inode | null): void {
     inode?.stamp(++this.writes);
     if (inode !== null && !inode.isDirty) {
@@ -156,8 +159,8 @@ export class Disk {
   }
 
   /**
-   * Begins a sync of everything that `inode` has now, or of names only, at the time `from`. `done` is called at its
-   * end, unless power is lost before.
+   * Starts a sync of the current contents of `inode`, or of directory entries only, at time `from`. Calls `done` on
+   * completion, unless power is lost first.
    */
   sync(directory: DataDirectory, inode: Inode | null, from: Micros, done: (error: FileError | null) => void): void {
     const endsAt = this.takeTurn(directory, inode === null ? 0 : inode.size - inode.durable, from);
@@ -179,7 +182,7 @@ export class Disk {
     this.kernel.schedule(sync, endsAt);
   }
 
-  /** A sync (of a file, or of names only) that blocks its process, begun at `from`. */
+  /** Performs a blocking sync of a file, or of directory entries only, starting at `from`. */
   syncNow(directory: DataDirectory, inode: Inode | null, from: Micros, whenUnstuck: () => void): SyncOutcome {
     const endsAt = this.takeTurn(directory, inode === null ? 0 : inode.size - inode.durable, from);
     if (this.isStuck) {
@@ -193,7 +196,7 @@ export class Disk {
     return { kind: 'done', error: this.settle(directory, inode, inode === null ? 0 : inode.size), endsAt };
   }
 
-  /** From now on no sync ends, until the disk is no longer stuck. */
+  /** Sets whether the disk hangs. No sync completes while it does. */
   setStuck(isStuck: boolean): void {
     if (this.isStuck === isStuck) return;
     this.isStuck = isStuck;
@@ -211,7 +214,7 @@ export class Disk {
     for (const waiter of waiters) waiter();
   }
 
-  /** The machine lost its power. */
+  /** Called when the machine loses power. */
   losePower(): void {
     this.boot++;
     const draws = this.kernel.streams.named(`disk/${this.name}`);
@@ -226,7 +229,7 @@ export class Disk {
     this.writeBack = null;
   }
 
-  /** Flips one random bit of a file. False: the file does not exist, or is empty. */
+  /** Flips one random bit of a file. Returns `false` if the file does not exist or is empty. */
   rot(directoryName: string, path: Bytes): boolean {
     const inode = this.directory(directoryName).find(path);
     if (inode === null || inode.size === 0) return false;
@@ -264,7 +267,7 @@ export class Disk {
     return total;
   }
 
-  /** Applies the result of a sync that ends now. */
+  /** Applies the result of a sync that completes now. */
   private settle(directory: DataDirectory, inode: Inode | null, target: number): FileError | null {
     if (this.failingSyncs > 0) {
       this.failingSyncs--;
@@ -291,7 +294,7 @@ export class Disk {
     return longest;
   }
 
-  /** The end of a sync that begins at `from`. */
+  /** Returns the completion time of a sync that starts at `from`. */
   private takeTurn(directory: DataDirectory, size: number, from: Micros): Micros {
     const draw = drawHash(this.kernel.seedLanes, this.hash, directory.hash, ++directory.syncs);
     const length = SYNC_LATENCY_MICROS.at(draw) + this.extraSyncMicros + Math.floor(size / WRITTEN_BYTES_PER_MICRO);

@@ -19,12 +19,12 @@ interface Range {
 export class Inode {
   content: ChunkList = new ChunkList();
   durable = 0;
-  /** The kernel will write it back. */
+  /** Whether the file is waiting for kernel write-back. */
   isDirty = false;
-  /** The number of its syncs under way, and when the last of them ends if the disk is not stuck. */
+  /** Number of syncs in progress. `syncEndsAt` is when the last of them completes, unless the disk hangs. */
   syncsRunning = 0;
   syncEndsAt = 0;
-  /** The ends of writes that are not durable, oldest first, each with its number among all writes to the disk. */
+  /** End offsets of the non-durable writes, oldest first, each with its disk-wide sequence number. */
   pending: { readonly end: number; readonly order: number }[] = [];
   private unwritten: Range[] = [];
 
@@ -36,7 +36,7 @@ export class Inode {
     this.content.append(chunk);
   }
 
-  /** The bytes appended since the last call count as one write with this number. */
+  /** Records the bytes appended since the last call as one write with this sequence number. */
   stamp(order: number): void {
     if (this.size > (this.pending.at(-1)?.end ?? this.durable)) this.pending.push({ end: this.size, order });
   }
@@ -58,21 +58,21 @@ export class Inode {
       .map((range) => ({ from: range.from, to: Math.min(range.to, size) }));
   }
 
-  /** Everything before `target` is durable. */
+  /** Marks everything before `target` as durable. */
   synced(target: number): void {
     this.durable = Math.max(this.durable, Math.min(target, this.size));
     this.pending = this.pending.filter((write) => write.end > this.durable);
   }
 
-  /** A sync failed: its bytes count as written, but are not on the disk. */
+  /** Records a failed sync: its bytes count as written but are not on disk. */
   syncFailed(target: number): void {
     if (target > this.durable) this.unwritten.push({ from: this.durable, to: target });
     this.synced(target);
   }
 
   /**
-   * Keeps what is durable, and the rest up to `keptEnd`, cut at the boundary of a sector. Null instead: each sector of
-   * the rest is kept or filled with zeros, by a random draw.
+   * Keeps the durable data, and the rest up to `keptEnd`, truncated at a sector boundary. If `keptEnd` is `null`, each
+   * non-durable sector is randomly kept or zeroed.
    */
   losePower(draws: RandomStream, keptEnd: number | null): void {
     const size = this.size;

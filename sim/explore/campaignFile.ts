@@ -93,7 +93,7 @@ export const readCampaignFile = (value: unknown, origin: string): CampaignFile =
     );
     if (explore !== CAMPAIGN_VERSION)
       throw new ScenarioError(
-        said`explore: is of version ${explore}, this build goes on from version ${CAMPAIGN_VERSION}`,
+        said`explore: the file has version ${explore}, but this build can only resume version ${CAMPAIGN_VERSION}`,
       );
     return { explore, campaigns: readAs(CAMPAIGNS, campaigns, 'campaigns') };
   });

@@ -118,7 +118,7 @@ const WORDS: readonly (readonly [now: string, before: string])[] = [
   ],
   [' differs from it: ', ' differs from it, and is not modelled: '],
   [
-    'each container fails separately, and check also fails the Docker host that they share, unless the labels faultline.machine and faultline.zone, --place or --spread place them apart',
+    'each container fails independently, and check also fails their shared Docker host unless you separate them with the labels faultline.machine and faultline.zone, --place or --spread',
     'each container is taken to be a machine of its own, in one zone; labels faultline.machine and faultline.zone, or check --place, say otherwise',
   ],
 ];

@@ -9,14 +9,14 @@ import type { LostWrite, RunReport } from '../report.ts';
 import { RELEASED_WORDS } from '../text/releasedWords.ts';
 
 export interface Cause {
-  /** An English pattern: `* voted in epoch * for * and for *`. It identifies the cause where a code is missing. */
+  /** An English pattern, such as `* voted in epoch * for * and for *`. Identifies the cause when there is no `code`. */
   readonly cause: string;
   /**
-   * Message codes, with the values that are the same in every run: `election.votedForTwoOf(mymain)`. Missing for custom
-   * checks and in older files.
+   * Message codes with the values that are the same in every run, such as `election.votedForTwoOf(mymain)`. Absent for
+   * custom invariants and in older files.
    */
   readonly code?: string;
-  /** The pattern in today's wording, for display. Missing where it equals `cause`. */
+  /** The pattern in the current wording, for display. Absent if it equals `cause`. */
   readonly label?: string;
 }
 

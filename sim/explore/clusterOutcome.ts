@@ -14,18 +14,18 @@ export type ServedSlots = 'all' | 'part' | 'nothing';
 
 export interface ClusterOutcome {
   readonly served: ServedSlots;
-  /** Time from the last failure until all slots were served again; null: they were not. */
+  /** Time from the last fault until all slots were served again, or `null` if they never were. */
   readonly recoveredMs: number | null;
-  /** The cluster's safety checks that were violated. */
+  /** The cluster safety invariants that were violated. */
   readonly violated: readonly string[];
 }
 
 export interface ClusterQuestion {
   readonly scenario: ResolvedScenario;
-  /** When the last failure of the plan strikes. The cluster must be complete before the first one. */
+  /** When the plan's first fault is injected. The cluster must be serving all slots by then. */
   readonly firstStrikeMs: number;
   readonly lastStrikeMs: number;
-  /** How long to wait after the last strike. */
+  /** How long to wait after the last fault. */
   readonly horizonMs: number;
 }
 
@@ -33,7 +33,10 @@ const STEP_MS = 100;
 /** Time for news to reach all nodes, before their slot maps are compared. */
 const SPREAD_MS = 5000;
 
-/** Throws `ScenarioError` if the cluster is not complete before the first failure. */
+/**
+ * Runs a cluster scenario and reports whether the cluster recovers. Throws `ScenarioError` if the cluster is not
+ * serving all slots before the first fault.
+ */
 export const observeCluster = (question: ClusterQuestion, seed: number): ClusterOutcome => {
   const world = new World(question.scenario, seed, { ...NO_BUGS, ...NO_SENTINEL_BUGS, ...NO_CLUSTER_BUGS }, null);
   const {
@@ -46,7 +49,7 @@ export const observeCluster = (question: ClusterQuestion, seed: number): Cluster
   world.start();
   kernel.runUntil(micros(question.firstStrikeMs * MICROS_PER_MS - 1));
   if (servedBy(views) !== SLOTS)
-    throw new ScenarioError(said`the cluster does not serve yet when the first failure strikes`);
+    throw new ScenarioError(said`the cluster is not available yet when the first fault is injected`);
   kernel.runUntil(micros(question.lastStrikeMs * MICROS_PER_MS + 1));
   const until = micros((question.lastStrikeMs + question.horizonMs) * MICROS_PER_MS);
   let recoveredMs: number | null = null;

@@ -20,31 +20,34 @@ import { MS_PER_SECOND } from '../../engine/core/units.ts';
 
 type Counts = Readonly<Record<string, number>>;
 
-/** Sums over the runs of a campaign. Plain data for JSON, and for messages between workers. */
+/** Totals across the runs of a campaign. Plain data that can be written to JSON or sent between workers. */
 export interface Coverage {
   readonly runs: number;
-  /** By name in `MARKS`. */
+  /** Counts per coverage point, keyed by its name in `MARKS`. */
   readonly marks: Counts;
-  /** By kind of plan entry: how often it was planned, and how often it struck a target. */
+  /** How often each kind of plan step was planned. `fired` counts how often it hit a target. */
   readonly planned: Counts;
   readonly fired: Counts;
-  /** By check: the number of comparisons; if it does not count them, the number of runs in which it had a verdict. */
+  /**
+   * Number of comparisons per invariant. For an invariant that does not count comparisons, the number of runs in which
+   * it had a verdict.
+   */
   readonly checks: Counts;
-  /** By `sometimes` statement: in how many runs it was true. Missing where nobody made one. */
+  /** Number of runs in which each `sometimes` assertion was true. Absent if there were no such assertions. */
   readonly sometimes?: Counts;
 }
 
-/** What a campaign did not reach; all lists are sorted. */
+/** What a campaign did not exercise. All lists are sorted. */
 export interface NeverExercised {
-  /** Only marks that this deployment, workload and plan can reach. */
+  /** Coverage points that were not reached. Lists only those that this deployment, workload and plan can reach. */
   readonly marks: readonly { readonly name: MarkName; readonly means: string }[];
   /**
-   * Kinds that were planned and never struck a target; for a generator with a list of kinds also those that were never
-   * planned.
+   * Kinds of step that were planned but never hit a target. If the generator has a list of kinds, also those that were
+   * never planned.
    */
   readonly kinds: readonly string[];
   readonly checks: readonly string[];
-  /** Statements that had to be true once, and never were; missing: there are none. */
+  /** `sometimes` assertions that were never true. Absent if there are none. */
   readonly sometimes?: readonly string[];
 }
 

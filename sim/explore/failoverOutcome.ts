@@ -14,19 +14,19 @@ import { World } from '../run/world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 export interface FailoverOutcome {
-  /** A sentinel found the primary objectively down. */
+  /** Whether a sentinel marked the primary ODOWN. */
   readonly odown: boolean;
-  /** A sentinel was elected. */
+  /** Whether a sentinel was elected leader. */
   readonly authorised: boolean;
-  /** Time from the fault to the first sentinel's switch; null: there was none. */
+  /** Time from the fault until the first sentinel switched to a new primary, or `null` if none did. */
   readonly failoverMs: number | null;
   readonly tries: number;
-  /** Sentinel's safety checks that were violated. */
+  /** The Sentinel safety invariants that were violated. */
   readonly violated: readonly string[];
 }
 
 export interface FailoverQuestion {
-  /** Its plan must not strike before `strikeMs`. */
+  /** The scenario to run. Its plan must not inject a fault before `strikeMs`. */
   readonly scenario: ResolvedScenario;
   readonly strikeMs: number;
   readonly triesMax: number;
@@ -38,7 +38,10 @@ const NO_TRY_MS = 15_000;
 const ROUND_MS = 12_000;
 const STEP_MS = 100;
 
-/** Throws `ScenarioError` if some sentinel does not know all others and a replica when the fault strikes. */
+/**
+ * Runs a Sentinel scenario and reports whether a failover happens. Throws `ScenarioError` if any sentinel has not
+ * discovered all other sentinels and a replica by the time the fault is injected.
+ */
 export const observeFailover = ({ scenario, strikeMs, triesMax }: FailoverQuestion, seed: number): FailoverOutcome => {
   const world = new World(scenario, seed, NO_ENGINE_BUGS, null);
   const {
@@ -102,7 +105,7 @@ class Observed {
     const others = sentinels * (sentinels - 1);
     if (this.met >= others && this.replicas >= sentinels) return;
     throw new ScenarioError(
-      said`the fault strikes before everybody knows everybody: ${this.met} of ${others} meetings of sentinels, ${this.replicas} replicas known to ${sentinels} sentinels`,
+      said`the fault is injected before discovery is complete: ${this.met} of ${others} sentinel-to-sentinel discoveries, ${this.replicas} {2|replica|replicas} known to ${sentinels} {3|sentinel|sentinels}`,
     );
   }
 

@@ -12,11 +12,17 @@ import { CAUSE_LENGTH_MAX, type Cause, causeOf, causeWith, lossCauseOf, lossKeyO
 import { RELEASED_FIGURES } from '../text/releasedWords.ts';
 
 export interface FailureClass extends Cause {
-  /** A check, a figure (`lost writes`), `property` for the user's own, or `plan` for an entry that did nothing. */
+  /**
+   * What failed: an invariant, a metric (such as `lost writes`), `property` for a custom property, or `plan` for a step
+   * that had no effect.
+   */
   readonly check: string;
 }
 
-/** Compares codes. If one side has none, as in an older file or a `{ check, cause }` literal, it compares `cause`. */
+/**
+ * Returns whether two failures are the same, by comparing their codes. If either has no code, as in an older file or a
+ * `{ check, cause }` literal, compares `cause` instead.
+ */
 export const sameFailure = (left: FailureClass, right: FailureClass): boolean =>
   left.check === right.check &&
   (left.code === undefined || right.code === undefined ? left.cause === right.cause : left.code === right.code);
@@ -54,8 +60,8 @@ const LEDGER_CHECK = 'ledger-no-bugs';
 const LOSS_FIGURES: readonly FigureName[] = ['lost', 'waitedLost'];
 
 /**
- * All ways in which the run failed, each once. Violations come first, by the time of their event, since the earliest is
- * mostly the cause of the others. Then the rest in the order of the report; entries of the plan come last.
+ * Returns each distinct way in which the run failed. Violations come first, sorted by event time, because the earliest
+ * usually causes the others. The rest follow in report order, with plan steps last.
  */
 export const failureClasses = (report: RunReport): readonly FailureClass[] => {
   const found = failuresOf(report).flatMap((failure, order) => {
@@ -72,10 +78,10 @@ export const failureClasses = (report: RunReport): readonly FailureClass[] => {
   return distinct;
 };
 
-/** What a report says of a failure, for people. */
+/** A human-readable description of a failure, taken from the report. */
 export interface Detail {
   readonly detail: string;
-  /** The same as a phrase, for other languages. */
+  /** The same text in localisable form. */
   readonly detailPhrase?: Wording;
 }
 

@@ -25,32 +25,32 @@ import {
 } from './shrinkPlan.ts';
 import { fewerClients, fewerNodes, plainerClients, shorterRun, shorterSettling } from './shrinkWorld.ts';
 
-/** How a scenario is run, with everything that the failure needs: planted bugs, own checks. */
+/** Runs a scenario with everything needed to reproduce the failure, such as injected bugs and custom invariants. */
 export type Run = (scenario: ExpandedScenario, seed: number) => RunReport;
 
-/** Parts that can be kept as they are. `plan` includes the length of the run. */
+/** The parts of a scenario that can be excluded from shrinking. `plan` includes the duration of the run. */
 export const SHRINK_PARTS = ['deployment', 'workload', 'plan'] as const;
 
 export type ShrinkPart = (typeof SHRINK_PARTS)[number];
 
 export interface ShrinkOptions {
-  /** Parts to keep as they are; if missing, none. */
+  /** Parts to leave unchanged. Default: none. */
   readonly keeps?: readonly ShrinkPart[];
-  /** The number of runs at most; `SHRINK_RUNS_MAX` if missing. */
+  /** Maximum number of runs. Default: `SHRINK_RUNS_MAX`. */
   readonly runsMax?: number;
   /**
-   * Asked before each run: true: it ends with what it has. Whoever asks a clock gives up that the result is always the
-   * same.
+   * Called before each run. Return `true` to stop with the best result so far. If this depends on a clock, the result
+   * is no longer deterministic.
    */
   readonly isOver?: () => boolean;
   readonly onProgress?: (step: ShrinkStep) => void;
 }
 
-/** Something that could go. */
+/** A successful simplification. */
 export interface ShrinkStep {
-  /** The kind of change: `fewer entries`. */
+  /** The kind of change, such as `fewer entries`. */
   readonly pass: string;
-  /** Runs so far, and the size of what is left. */
+  /** Number of runs so far. `entries` and the fields after it give the size of the remaining scenario. */
   readonly runs: number;
   readonly entries: number;
   readonly processes: number;
@@ -61,7 +61,7 @@ export interface Shrunk extends FailureClass, Detail {
   readonly scenario: ExpandedScenario;
   readonly seed: number;
   readonly traceHash: string;
-  /** The accepted steps. */
+  /** The simplifications that were accepted. */
   readonly steps: readonly ShrinkStep[];
   readonly runs: number;
 }
@@ -83,23 +83,23 @@ export interface Shrinking {
 }
 
 const PASSES: readonly (readonly [string, (shrinking: Shrinking) => void])[] = [
-  ['fewer entries', fewerEntries],
-  ['shorter settling', shorterSettling],
+  ['fewer steps', fewerEntries],
+  ['shorter recovery phase', shorterSettling],
   ['shorter run', shorterRun],
   ['fewer clients', fewerClients],
   ['fewer nodes', fewerNodes],
-  ['plain times', plainTimes],
+  ['fixed times', plainTimes],
   ['earlier times', earlierTimes],
   ['shorter run', shorterRun],
-  ['rounder times', rounderTimes],
-  ['plainer targets', plainerTargets],
-  ['plainer parameters', plainerParameters],
-  ['plainer clients', plainerClients],
+  ['rounded times', rounderTimes],
+  ['simpler targets', plainerTargets],
+  ['simpler parameters', plainerParameters],
+  ['simpler clients', plainerClients],
 ];
 
 /**
- * `failure`: the failure to keep; null: the earliest one. Throws `ScenarioError` if the run does not fail, or not in
- * this way.
+ * Shrinks a failing run to a smaller scenario that fails in the same way. `failure` is the failure to preserve, or
+ * `null` for the earliest one. Throws `ScenarioError` if the run does not fail, or does not fail in that way.
  */
 export const shrink = (
   scenario: ResolvedScenario,
@@ -155,7 +155,7 @@ class Work implements Shrinking {
       throw new ScenarioError(
         failure === null
           ? said`${scenario.name}: seed ${seed} does not fail`
-          : said`${scenario.name}: seed ${seed} does not fail at ${failure.check} (${failure.cause})`,
+          : said`${scenario.name}: seed ${seed} does not fail with ${failure.check} (${failure.cause})`,
       );
     }
     this.target = target;
@@ -179,7 +179,7 @@ class Work implements Shrinking {
 
   /** Expects only what fails; everything else may be different in a smaller world. */
   narrow(): void {
-    this.name = 'expects only what fails';
+    this.name = 'only the failing expectations';
     const { scenario } = this;
     const topology = { ...scenario.topology, warnings: [] };
     for (const expects of narrowed(scenario.expects, this.target.check)) {

@@ -35,11 +35,11 @@ export const checkForm = (entry: PlanEntry, place: string, problems: Problems): 
   }
   const before = problems.count;
   if (row.needsTarget && entry.target === undefined)
-    problems.add(`${place}.target`, said`'${entry.do}' needs a target`);
+    problems.add(`${place}.target`, said`'${entry.do}' requires a target`);
   checkParameters(row, entry, place, problems);
   // A drawn entry may have a `forMs` without effect: nobody wrote it, so nobody is misled.
   if (entry.forMs !== undefined && row.isOver !== null && entry.mayMiss !== true) {
-    problems.add(`${place}.forMs`, said`'${entry.do}' takes none: ${new Said(row.isOver, {})}`);
+    problems.add(`${place}.forMs`, said`is not supported by '${entry.do}': ${new Said(row.isOver, {})}`);
   }
   if (problems.count === before) placed(place, problems, () => row.check?.(entry));
   if ('after' in entry.when) checkPattern(entry.when.after, `${place}.when.after`, problems);
@@ -105,7 +105,7 @@ const checkParameters = ({ takes, parameters }: KindRow, entry: PlanEntry, place
   for (const name of parameters) {
     const parameter = takes[name];
     if (given[name] === undefined && parameter !== undefined)
-      problems.add(`${place}.with.${name}`, said`is missing: it must be ${describeParameter(parameter)}`);
+      problems.add(`${place}.with.${name}`, said`is required and must be ${describeParameter(parameter)}`);
   }
 };
 

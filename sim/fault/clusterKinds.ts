@@ -30,12 +30,12 @@ const PAUSE_MS_MAX = 600_000;
 const PER_MIGRATE_MAX = 10_000;
 
 const wrong = (entry: PlanEntry, name: string, what: Sentence): PlanError =>
-  new PlanError(said`'${entry.do}' takes with.${name} as ${what}`);
+  new PlanError(said`'${entry.do}': with.${name} must be ${what}`);
 
 const whole = (entry: PlanEntry, name: string, min: number, max: number, otherwise: number): number => {
   const value = entry.with?.[name] ?? otherwise;
   if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < min || value > max) {
-    throw wrong(entry, name, said`a whole number from ${min} to ${max}`);
+    throw wrong(entry, name, said`an integer from ${min} to ${max}`);
   }
   return value;
 };
@@ -59,7 +59,7 @@ const slotsIn = (entry: PlanEntry): Resharding['slots'] => {
   const [, first = '', last = first] =
     typeof value === 'string' ? (/^(\d{1,5})(?:-(\d{1,5}))?$/.exec(value) ?? []) : [];
   if (first === '' || Number(last) >= SLOTS || Number(first) > Number(last)) {
-    throw wrong(entry, 'slots', said`a count, or as 'first-last' from 0 to ${SLOTS - 1}`);
+    throw wrong(entry, 'slots', said`a count, or a range 'first-last' between 0 and ${SLOTS - 1}`);
   }
   return [Number(first), Number(last)];
 };
@@ -107,9 +107,9 @@ const clusterAction = (name: string, scriptOf: ScriptOf, traits: KindTraits): Ki
 
 /** The parameters that `optionsIn` reads. */
 const OPTIONS: Parameters = {
-  pauseMs: milliseconds('between two steps'),
-  perMigrate: number('keys', 'that one MIGRATE takes along', { min: 1, max: PER_MIGRATE_MAX }),
-  replace: yesOrNo('keys that the target has already are replaced'),
+  pauseMs: milliseconds('pause between steps'),
+  perMigrate: number('keys', 'keys moved per MIGRATE', { min: 1, max: PER_MIGRATE_MAX }),
+  replace: yesOrNo('replace keys that already exist on the destination'),
 };
 
 const withPassword = (parts: AdminParts, entry: PlanEntry): MoveOptions => ({
@@ -160,8 +160,11 @@ export const adminScript = (parts: AdminParts, entry: PlanEntry, target: Bytes):
 
 export const CLUSTER_KINDS: readonly KindRow[] = [
   clusterAction('moveSlots', moveSlots, {
-    says: 'Moves slots from the target to another node, as redis-cli --cluster reshard does.',
-    needs: { to: aTarget('who gets them'), slots: slots('how many of its first ones, or first-last') },
+    says: 'Moves slots from the target to another node, like redis-cli --cluster reshard.',
+    needs: {
+      to: aTarget('the destination node'),
+      slots: slots("the number of slots, starting with the target's lowest, or a range first-last"),
+    },
     may: OPTIONS,
     example: { target: 'the primary of slot 0', with: { to: 'the primary of slot 16383', slots: 10 } },
     check: (entry) => {
@@ -170,25 +173,25 @@ export const CLUSTER_KINDS: readonly KindRow[] = [
     },
   }),
   clusterAction('fixSlots', fix, {
-    says: 'Closes slots that a move left open and gives those without an owner to a node, as redis-cli --cluster fix does, beginning with the target.',
-    may: { withUnreachable: yesOrNo('slots of nodes that do not answer are given to others'), ...OPTIONS },
+    says: 'Closes slots left open by a migration and assigns unowned slots, like redis-cli --cluster fix. Starts with the target.',
+    may: { withUnreachable: yesOrNo('reassign the slots of unreachable nodes'), ...OPTIONS },
     check: optionsIn,
     example: { target: 'the primary of slot 0' },
   }),
   clusterAction('addNode', add, {
-    says: 'The target, an empty node, joins the cluster.',
-    needs: { member: aTarget('any node of the cluster') },
-    may: { follows: aTarget('whose replica it becomes') },
+    says: 'Adds the target, an empty node, to the cluster.',
+    needs: { member: aTarget('any existing cluster node') },
+    may: { follows: aTarget('the primary to replicate from') },
     example: { target: 'n7', with: { member: 'n1' } },
   }),
   clusterAction('moveReplica', move, {
-    says: 'The target, a replica, follows another primary, by CLUSTER REPLICATE.',
-    needs: { to: aTarget('its new primary') },
+    says: 'Moves the target, a replica, to another primary with CLUSTER REPLICATE.',
+    needs: { to: aTarget('the new primary') },
     example: { target: 'a replica of slot 0', with: { to: 'the primary of slot 16383' } },
   }),
   clusterAction('removeNode', remove, {
-    says: 'The target leaves the cluster; a node with slots is not removed.',
-    may: { to: aTarget('the node that its slots are moved to first'), ...OPTIONS },
+    says: 'Removes the target from the cluster. A node that owns slots is not removed.',
+    may: { to: aTarget('the node to move its slots to first'), ...OPTIONS },
     check: optionsIn,
     example: { target: 'a replica of slot 0' },
   }),

@@ -170,26 +170,26 @@ const comeBack = (parts: WorldParts, machine: Machine, address: Bytes): boolean 
 
 export const CONTAINER_KINDS: readonly KindRow[] = [
   fault('recreate', recreate, {
-    says: "The container is replaced by a new one, which starts after forMs. It has the old one's data only if these are on a volume.",
+    says: 'Replaces the container. The new one starts after forMs and keeps the data only if it is on a volume.',
     may: {
-      graceMs: milliseconds('how long the old one may take to end after SIGTERM; without it, it is killed', GRACE_MS),
+      graceMs: milliseconds('grace period for the old container after SIGTERM (default: killed immediately)', GRACE_MS),
     },
   }),
   fault('newAddress', newAddress, {
-    says: 'The machine loses power, and comes back at another address.',
+    says: 'Powers the machine off and brings it back with a different address.',
     needs: { address: text('the new address') },
     example: { with: { address: '10.0.9.9' } },
   }),
   fault('terminate', terminate, {
-    says: 'The process gets SIGTERM, and SIGKILL if it is still there after graceMs, as by docker stop or a rolling update. A new one starts after forMs.',
-    label: 'Ask the process to end (SIGTERM)',
-    may: { graceMs: milliseconds('how long it may take to end; 10000 without it', GRACE_MS) },
+    says: 'Sends SIGTERM, then SIGKILL after graceMs, like docker stop or a rolling update. A new process starts after forMs.',
+    label: 'Terminate the process (SIGTERM)',
+    may: { graceMs: milliseconds('grace period before SIGKILL (default: 10000)', GRACE_MS) },
   }),
   action('upgrade', upgrade, {
-    says: 'The container is replaced by one of another version of Redis or Valkey, up or down. It has the old data only if these are on a volume.',
-    needs: { to: text('the version', VERSION_NAMES) },
-    may: { graceMs: milliseconds('how long the old one may take to end; 10000 without it', GRACE_MS) },
+    says: 'Upgrades or downgrades the container to another version of Redis or Valkey. The data is kept only if it is on a volume.',
+    needs: { to: text('the new version', VERSION_NAMES) },
+    may: { graceMs: milliseconds('grace period for the old container (default: 10000)', GRACE_MS) },
     example: { with: { to: 'redis-8.2' } },
   }),
-  action('stop', stop, { says: 'An operator stops the process, so that no restart policy starts it again.' }),
+  action('stop', stop, { says: 'Stops the process manually, so that no restart policy restarts it.' }),
 ];

@@ -71,11 +71,7 @@ export const DISK_KINDS: readonly KindRow[] = [
         disk.syncDelays.delete(delay);
       };
     },
-    {
-      says: 'Every sync of the disk takes longer.',
-      label: 'Slow disk',
-      needs: { byMs: milliseconds('longer than usual', 500) },
-    },
+    { says: 'Slows down every fsync.', label: 'Slow disk', needs: { byMs: milliseconds('extra time per fsync', 500) } },
   ),
   diskFault(
     'stuckDisk',
@@ -83,7 +79,7 @@ export const DISK_KINDS: readonly KindRow[] = [
       disk.setStuck(true);
       return () => disk.setStuck(false);
     },
-    { says: 'No sync of the disk ends.', label: 'Stuck disk' },
+    { says: 'Makes every fsync hang.', label: 'Hung disk' },
   ),
   diskFault(
     'fullDisk',
@@ -94,17 +90,15 @@ export const DISK_KINDS: readonly KindRow[] = [
       };
     },
     {
-      says: 'The disk has no room left.',
+      says: 'Fills up the disk.',
       label: 'Full disk',
-      may: {
-        roomBytes: number('bytes', 'that can still be written; 0 where it is missing', { max: 1_000_000_000_000_000 }),
-      },
+      may: { roomBytes: number('bytes', 'free space that remains (default: 0)', { max: 1_000_000_000_000_000 }) },
     },
   ),
   diskFault('ioError', ioError, {
-    says: 'Operations on files fail.',
-    needs: { on: text('what fails', ['read', 'write', 'sync']) },
-    may: { times: number('syncs', 'that fail; 1 where it is missing', { max: 1_000_000 }) },
+    says: 'Makes file operations fail.',
+    needs: { on: text('the operation that fails', ['read', 'write', 'sync']) },
+    may: { times: number('syncs', 'number of failures (default: 1)', { max: 1_000_000 }) },
     example: { with: { on: 'write' } },
   }),
   diskFault(
@@ -115,7 +109,7 @@ export const DISK_KINDS: readonly KindRow[] = [
         disk.isLying = false;
       };
     },
-    { says: 'Syncs report success without writing anything; a power loss shows it.' },
+    { says: 'Makes fsync report success without writing anything. A power loss exposes this.' },
   ),
   diskFault(
     'tornWrites',
@@ -125,7 +119,7 @@ export const DISK_KINDS: readonly KindRow[] = [
         disk.losesOutOfOrder = false;
       };
     },
-    { says: 'After a power loss any of the sectors that were not synced may be on the disk, not just the first ones.' },
+    { says: 'Lets any unsynced sectors survive a power loss, not just the first ones.' },
   ),
   diskFault(
     'undoneRename',
@@ -135,12 +129,12 @@ export const DISK_KINDS: readonly KindRow[] = [
         disk.undoesNames = false;
       };
     },
-    { says: 'A power loss undoes renames of files if the directory was not synced.' },
+    { says: 'Makes a power loss undo file renames if the directory was not fsynced.' },
   ),
   fault('bitRot', bitRot, {
-    says: 'A bit of a file flips.',
-    needs: { file: text("its path in the server's directory") },
-    isOver: 'a flipped bit stays as it is',
+    says: 'Flips one bit in a file.',
+    needs: { file: text("the file's path, relative to the server's directory") },
+    isOver: 'a flipped bit is permanent',
     example: { with: { file: 'dump.rdb' } },
   }),
 ];

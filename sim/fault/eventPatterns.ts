@@ -22,7 +22,7 @@ interface EventRow<Fields> {
 
 export const EVENTS: { readonly [Kind in Note['kind']]: EventRow<FieldsOf<Kind>> } = {
   history: {
-    says: "a node's data or history were replaced, or its history got a new ID: `reason` is start, promotion, newBacklog, backlogExpired, full-sync, emptied, partial-sync or load",
+    says: "a node's data or replication history was replaced, or the history got a new ID: `reason` is start, promotion, newBacklog, backlogExpired, full-sync, emptied, partial-sync or load",
     fields: {
       reason: true,
       id: true,
@@ -35,61 +35,61 @@ export const EVENTS: { readonly [Kind in Note['kind']]: EventRow<FieldsOf<Kind>>
     },
   },
   stream: {
-    says: 'a primary has produced bytes of its replication stream, or a replica has applied them',
+    says: 'a primary produced bytes of its replication stream, or a replica applied them',
     fields: { id: true, offset: true, chunk: true, role: true, digestLo: true, digestHi: true },
   },
   write: {
-    says: 'a write was executed for a client',
+    says: "a client's write was executed",
     fields: { id: true, offset: true, database: true, argv: true, address: true, port: true, request: true },
   },
   moved: {
-    says: 'keys go from one node of a cluster to another: `stage` is sent, deleted or dropped',
+    says: 'keys are migrating between cluster nodes: `stage` is sent, deleted or dropped',
     fields: { stage: true, id: true, offset: true, keys: true, checksums: true, target: true },
   },
   step: {
-    says: 'a redis-cli that the plan has started has done a step of its task',
+    says: 'a redis-cli started by the plan completed a step of its task',
     fields: { task: true, step: true, number: true, slot: true, node: true },
   },
-  redirect: { says: "a client's request has ended after redirections", fields: { slot: true, hops: true } },
-  saved: { says: 'a snapshot is on the disk', fields: { id: true, offset: true } },
+  redirect: { says: "a client's request completed after redirections", fields: { slot: true, hops: true } },
+  saved: { says: 'a snapshot was saved to disk', fields: { id: true, offset: true } },
   leftOut: {
-    says: "a replica had no memory for a part of its primary's stream, and left it out",
+    says: "a replica ran out of memory and skipped part of its primary's stream",
     fields: { id: true, offset: true },
   },
   evicted: {
-    says: 'a node had no memory left, and deleted this key to make room',
+    says: 'a node ran out of memory and evicted this key',
     fields: { id: true, offset: true, database: true, key: true, role: true },
   },
   logged: {
-    says: 'the append-only file has come further: `state` is written, synced, failed or stopped',
+    says: 'the state of the AOF changed: `state` is written, synced, failed or stopped',
     fields: { state: true, id: true, offset: true, policy: true, isSuspended: true },
   },
   role: {
-    says: 'a node is a primary or a replica from now on, and of whom',
+    says: 'a node became a primary, or a replica of a given primary',
     fields: { role: true, primary: true, because: true },
   },
   sync: {
-    says: 'a replica has come further in synchronising: `state` is none, connect, connecting, handshake, transfer or connected',
+    says: "a replica's sync state changed: `state` is none, connect, connecting, handshake, transfer or connected",
     fields: { state: true, detail: true, because: true },
   },
   replica: {
-    says: 'a primary has answered a replica, or dropped it: `event` is full-sync, partial-sync, partial-refused, online or dropped',
+    says: 'a primary replied to a replica or disconnected it: `event` is full-sync, partial-sync, partial-refused, online or dropped',
     fields: { event: true, replica: true, offset: true, detail: true, because: true },
   },
   belief: {
-    says: 'a client or a sentinel holds another server to be the primary',
+    says: 'a client or a sentinel now sees a different server as the primary',
     fields: { name: true, primary: true },
   },
   sentinel: {
-    says: 'an event of a sentinel, by the name that Redis gives it in its log: `+sdown`, `+odown`, `+try-failover`',
+    says: 'a sentinel event, named as in the Redis log: `+sdown`, `+odown`, `+try-failover`',
     fields: { event: true, detail: true, name: true, instance: true, because: true },
   },
   vote: {
-    says: 'a sentinel, or a primary of a cluster, has voted',
+    says: 'a sentinel or a cluster primary voted',
     fields: { name: true, epoch: true, voter: true, candidate: true, because: true },
   },
   leader: {
-    says: 'a sentinel, or a replica of a cluster, was elected',
+    says: 'a sentinel or a cluster replica was elected',
     fields: {
       name: true,
       epoch: true,
@@ -104,26 +104,23 @@ export const EVENTS: { readonly [Kind in Note['kind']]: EventRow<FieldsOf<Kind>>
     },
   },
   odown: {
-    says: 'a sentinel holds a primary to be down, and enough others agree',
+    says: 'a sentinel marked a primary ODOWN: a quorum agrees that it is down',
     fields: { name: true, agreeing: true, quorum: true, because: true },
   },
-  epoch: { says: "a sentinel's epochs have changed", fields: { name: true, current: true, config: true } },
+  epoch: { says: "a sentinel's epochs changed", fields: { name: true, current: true, config: true } },
   cluster: {
-    says: 'a node of a cluster has decided something: `event` is pfail, fail, told, recovered, election, ok or down',
+    says: 'a cluster node made a decision: `event` is pfail, fail, told, recovered, election, ok or down',
     fields: { event: true, node: true, detail: true, epoch: true, reporters: true, because: true },
   },
   slots: {
-    says: 'slots have another owner on the map of a node',
+    says: "slots changed owner in a node's slot map",
     fields: { slots: true, owner: true, configEpoch: true, byCommand: true, because: true },
   },
   selected: {
-    says: 'a sentinel has chosen the replica that it promotes',
+    says: 'a sentinel selected the replica to promote',
     fields: { name: true, replica: true, priority: true, replOffset: true, runId: true, because: true },
   },
-  mark: {
-    says: 'the engine has reached a state worth reaching: `npx faultline explore` counts them',
-    fields: { name: true },
-  },
+  mark: { says: 'the engine reached a coverage point; `npx faultline explore` counts these', fields: { name: true } },
 };
 
 const PREFIX = 'note.';

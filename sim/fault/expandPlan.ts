@@ -16,12 +16,15 @@ import { type ChaosRow, type Ground, groundOf } from './generate/ground.ts';
 
 export const isExpanded = (scenario: ResolvedScenario): scenario is ExpandedScenario => Array.isArray(scenario.plan);
 
-/** The scenario with its plan as a list. Throws `ScenarioError` for a kind that its topology does not support. */
+/**
+ * Returns the scenario with its plan expanded into a list of steps. Throws `ScenarioError` for a fault kind that the
+ * topology does not support.
+ */
 export const expandScenario = (scenario: ResolvedScenario, seed: number): ExpandedScenario => {
   // Types say so; whoever writes JavaScript hears it here.
   if (!Object.hasOwn(scenario.topology, 'processes')) {
     throw new ScenarioError(
-      said`the topology of ${scenario.name} is the name of a file; resolve(scenario, readText) puts what it holds in its place`,
+      said`the topology of ${scenario.name} is a file name; call resolve(scenario, readText) to load the file`,
     );
   }
   if (isExpanded(scenario)) return scenario;
@@ -59,7 +62,7 @@ const rowsFor = ({ kinds }: PlanGenerator, ground: Ground, { topology }: Resolve
   const strange = kinds?.find((kind) => !fitting.some(({ name }) => name === kind));
   if (strange !== undefined) {
     throw new ScenarioError(
-      said`plan.kinds: '${strange}' is nothing that ${topology.name} can show; it can show ${fitting.map(({ name }) => name).join(', ')}`,
+      said`plan.kinds: '${strange}' does not apply to ${topology.name}; available: ${fitting.map(({ name }) => name).join(', ')}`,
     );
   }
   return kinds === undefined ? fitting : fitting.filter(({ name }) => kinds.includes(name));

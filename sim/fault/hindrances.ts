@@ -11,31 +11,31 @@ import type { Machine } from '../machine/machine.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import type { Wording } from '../text/phrase.ts';
 
-/** What a fault or an action affects. For a machine: everything on it. */
+/** What a fault or action affects. A machine includes everything that runs on it. */
 export interface Reach {
   readonly processes?: readonly SimProcess[];
   readonly machines?: readonly Machine[];
-  /** One direction: what machines in `from` send to machines in `to`. */
+  /** One-way network paths, from the machines in `from` to those in `to`. */
   readonly paths?: readonly { readonly from: readonly NetStack[]; readonly to: readonly NetStack[] }[];
-  /** For faults that end without an entry of their own: whether it still lasts. */
+  /** For faults that end without a plan step of their own: returns whether the fault is still active. */
   readonly stands?: () => boolean;
 }
 
 export interface Hindrance {
-  /** The record of the strike. */
+  /** The trace record of the injection. */
   readonly event: CauseId;
   readonly at: number;
-  /** As text: `power: redis-main`. */
+  /** A description, such as `power: redis-main`. */
   readonly what: Wording;
   readonly reach: Reach;
-  /** It lasts until it is ended. */
+  /** Whether it stays active until it is explicitly ended. */
   readonly isLasting: boolean;
   endedAt: number | null;
   endedBy: CauseId | null;
 }
 
 export class Hindrances {
-  /** How many of them began or ended, and when the last did. */
+  /** How many times a fault started or ended, and when that last happened. */
   readonly changes: { count: number; lastAt: number } = { count: 0, lastAt: 0 };
   private readonly entries: Hindrance[] = [];
 
@@ -57,7 +57,7 @@ export class Hindrances {
     this.changes.lastAt = at;
   }
 
-  /** The last one that struck before a time, to be used as `since` in `whySilent`. */
+  /** Returns the last fault injected before the given time, for use as `since` in `whySilent`. */
   lastBefore(at: number): CauseId {
     return this.entries.findLast((entry) => entry.at < at)?.event ?? NO_CAUSE;
   }
@@ -67,9 +67,9 @@ export class Hindrances {
   }
 
   /**
-   * Why `observer` has had no message from `observed` since the record `since`: everything between them that struck
-   * after that, still lasts, or ended after it. Packets that were under way at a strike arrive after it, so a fault
-   * that struck before `since` can be the cause.
+   * Explains why `observer` has received no message from `observed` since the record `since`. Returns every fault
+   * between them that was injected after that record, is still active, or ended after it. Packets in flight still
+   * arrive after an injection, so a fault injected before `since` can be the cause.
    */
   whySilent(observer: SimProcess, observed: SimProcess, since: CauseId): readonly Hindrance[] {
     return this.entries.filter(
@@ -77,12 +77,12 @@ export class Hindrances {
     );
   }
 
-  /** The last thing that was done to the process itself. */
+  /** Returns the last fault or action applied to the process itself. */
   lastOn(process: SimProcess): Hindrance | undefined {
     return this.entries.findLast(({ reach }) => reach.processes?.includes(process) ?? false);
   }
 
-  /** When the process or its machine's links were last affected; null: never. */
+  /** Returns when the process or its machine's links were last affected, or `null` if they never were. */
   lastAt(process: SimProcess, now: number): number | null {
     let last: number | null = null;
     for (const { reach, at, isLasting, endedAt } of this.entries) {

@@ -120,7 +120,7 @@ export const KINDS: readonly KindRow[] = [
       };
     }),
     {
-      says: 'The machine loses its power; what was not on its disk is gone. With forMs it boots again by itself.',
+      says: "Cuts the machine's power. Data that is not on disk is lost. With forMs, the machine reboots automatically.",
       label: 'Cut the power',
     },
   ),
@@ -139,7 +139,7 @@ export const KINDS: readonly KindRow[] = [
       };
     }),
     {
-      says: 'The process ends as by kill -9; a restart policy may start it again at once. With forMs it stays dead for so long, and then starts.',
+      says: 'Kills the process, like kill -9. A restart policy may restart it immediately. With forMs, it stays down for that long and then restarts.',
       label: 'Kill the process',
     },
   ),
@@ -150,7 +150,7 @@ export const KINDS: readonly KindRow[] = [
       return { outcome: phrase('strike.stopped'), undo: () => process.resume(), reach: { processes: [process] } };
     }),
     {
-      says: 'The process stands still, as by SIGSTOP: its kernel goes on accepting connections and input.',
+      says: 'Pauses the process, like SIGSTOP. The kernel still accepts connections and input.',
       label: 'Pause the process',
     },
   ),
@@ -162,9 +162,9 @@ export const KINDS: readonly KindRow[] = [
       return { outcome, undo: () => process.slow(1), reach: { processes: [process] } };
     }),
     {
-      says: 'All that the process does takes longer.',
-      label: 'Make it slow',
-      needs: { times: number('times', 'as long as usual', { min: 1, max: 1_000_000, initial: 10 }) },
+      says: 'Slows down everything the process does.',
+      label: 'Slow down the process',
+      needs: { times: number('times', 'slowdown factor', { min: 1, max: 1_000_000, initial: 10 }) },
     },
   ),
   fault(
@@ -174,12 +174,16 @@ export const KINDS: readonly KindRow[] = [
       return { outcome: phrase('strike.clock', { ms: numberOf(entry, 'byMs') }), reach: { machines: [machine] } };
     }),
     {
-      says: 'The wall clock of the machine jumps, forward or back, and goes on from there.',
-      label: 'Let the clock jump',
+      says: "Steps the machine's wall clock forward or back. The clock keeps running from the new time.",
+      label: 'Step the clock',
       needs: {
-        byMs: number('ms', 'forward, or with a minus back', { min: -CLOCK_MS_MAX, max: CLOCK_MS_MAX, initial: 60_000 }),
+        byMs: number('ms', 'size of the jump; negative goes back', {
+          min: -CLOCK_MS_MAX,
+          max: CLOCK_MS_MAX,
+          initial: 60_000,
+        }),
       },
-      isOver: 'a clock that has jumped goes on from there; another jump takes it back',
+      isOver: 'a clock jump is permanent; use another jump to undo it',
     },
   ),
   fault(
@@ -190,9 +194,13 @@ export const KINDS: readonly KindRow[] = [
       return { outcome, undo: () => machine.driftClock(0), reach: { machines: [machine] } };
     }),
     {
-      says: 'The clocks of the machine run fast, or slow, and so do its timers.',
+      says: "Makes the machine's clocks and timers run fast or slow.",
       needs: {
-        ppm: number('ppm', 'too fast, or with a minus too slow', { min: -PPM_MAX, max: PPM_MAX, initial: 50_000 }),
+        ppm: number('ppm', 'drift rate; positive is fast, negative is slow', {
+          min: -PPM_MAX,
+          max: PPM_MAX,
+          initial: 50_000,
+        }),
       },
     },
   ),
@@ -209,7 +217,7 @@ export const KINDS: readonly KindRow[] = [
       return { outcome: phrase('strike.booted', { count: startAll(machine) }) };
     }),
     {
-      says: 'Somebody turns the machine on and starts its processes.',
+      says: 'Powers the machine on and starts its processes.',
       label: 'Boot the machine',
       example: { target: 'the dead nodes' },
     },
@@ -224,7 +232,7 @@ export const KINDS: readonly KindRow[] = [
       return { outcome: phrase('strike.started') };
     }),
     {
-      says: 'Somebody starts the process, on a machine that is on.',
+      says: 'Starts the process. Its machine must be powered on.',
       label: 'Start the process',
       example: { target: 'the dead nodes' },
     },
@@ -238,7 +246,7 @@ export const KINDS: readonly KindRow[] = [
         argv.length === 0 ||
         argv.some((word) => typeof word !== 'string' && !isNodeIdOf(word))
       ) {
-        throw new PlanError(said`'command' needs with.argv as a list of words`);
+        throw new PlanError(said`'command' requires with.argv, as a list of strings`);
       }
       return wordsToSend(argv as readonly CommandWord[], (target) => {
         const process = resolveProcess(parts, target);
@@ -246,13 +254,13 @@ export const KINDS: readonly KindRow[] = [
       });
     }),
     {
-      says: 'An operator sends the server a command.',
+      says: 'Sends a command to the server as an operator.',
       needs: {
         argv: command(
-          'the command and its arguments; `{"idOf": "n3"}` stands for the node ID that n3 has in its cluster by then',
+          'the command and its arguments; `{"idOf": "n3"}` is replaced with n3\'s cluster node ID at that time',
         ),
       },
-      may: { stranger: flag('it comes from somebody who does not know the password') },
+      may: { stranger: flag('send it as an unauthenticated client') },
       example: { with: { argv: ['CONFIG', 'SET', 'min-replicas-to-write', '1'] } },
     },
   ),
@@ -260,18 +268,18 @@ export const KINDS: readonly KindRow[] = [
     'promote',
     sent(() => ['REPLICAOF', 'NO', 'ONE']),
     {
-      says: 'An operator makes the server a primary, by REPLICAOF NO ONE.',
-      label: 'Promote by hand (REPLICAOF NO ONE)',
+      says: 'Promotes the server to primary with REPLICAOF NO ONE.',
+      label: 'Promote manually (REPLICAOF NO ONE)',
       example: { target: 'a replica' },
     },
   ),
   action('follow', sent(followWords), {
-    says: 'An operator makes the server follow another one, by REPLICAOF.',
-    needs: { primary: target('its new primary') },
+    says: 'Makes the server a replica of another one with REPLICAOF.',
+    needs: { primary: target('the new primary') },
     example: { target: 'replica 2', with: { primary: 'a replica' } },
   }),
   action(HEAL, () => ({ resolved: 'world', outcome: phrase('strike.healed') }), {
-    says: 'Ends every fault of links that stands.',
+    says: 'Ends all active partitions and link faults.',
     label: 'Heal partitions and links',
     needsTarget: false,
   }),

@@ -54,7 +54,7 @@ const groupsOf = (parts: WorldParts, groups: readonly (readonly string[])[]): re
 
 const partition: KindRow['strike'] = (parts, entry) => {
   const words = entry.with?.['groups'];
-  if (!isGroups(words)) throw new PlanError(said`'partition' needs with.groups as lists of names`);
+  if (!isGroups(words)) throw new PlanError(said`'partition': with.groups must be a list of lists of names`);
   const groups = groupsOf(parts, words);
   if (groups.some((group) => group.length === 0)) return null;
   const isOneWay = entry.with?.['oneWay'] === true;
@@ -121,8 +121,8 @@ const reset: KindRow['strike'] = (parts, entry) => {
 
 /** Parameters of faults of links: see `sidesOf`. */
 const SIDES: Parameters = {
-  from: target('one end, where the entry has no target: then one direction alone is changed'),
-  to: target('the other end; all others where it is missing'),
+  from: target('the source, if the step has no target; only one direction is then affected'),
+  to: target('the other end (default: all other machines)'),
 };
 
 const onLinks = (traits: KindTraits): KindTraits => ({
@@ -132,58 +132,58 @@ const onLinks = (traits: KindTraits): KindTraits => ({
   ...traits,
   check: (entry) => {
     if (entry.target === undefined && entry.with?.['from'] === undefined)
-      throw new PlanError(said`'${entry.do}' needs a target, or with.from`);
+      throw new PlanError(said`'${entry.do}' requires a target or with.from`);
   },
 });
 
 export const LINK_KINDS: readonly KindRow[] = [
   fault('partition', partition, {
-    says: 'Machines in different groups cannot reach each other; a machine in no group reaches all.',
+    says: 'Partitions the network. Machines in different groups cannot reach each other. A machine in no group can reach all others.',
     needsTarget: false,
     isHealed: true,
     needs: { groups: groups(`the groups; one of them may be ["${THE_OTHERS}"]`) },
-    may: { oneWay: flag('only what the first group sends is lost') },
+    may: { oneWay: flag('drop only traffic sent by the first group') },
     example: { with: { groups: [['the primary'], [THE_OTHERS]] } },
   }),
   fault(
     'clog',
     linkChange((entry) => ({ clogMicros: numberOf(entry, 'delayMs') * MICROS_PER_MS })),
     onLinks({
-      says: 'Segments arrive later.',
-      label: 'Delay',
+      says: 'Adds latency to the link.',
+      label: 'Add latency',
       isHealed: true,
-      needs: { delayMs: milliseconds('more than the link takes', 200) },
+      needs: { delayMs: milliseconds('extra latency', 200) },
     }),
   ),
   fault(
     'jitter',
     linkChange((entry) => ({ jitterMicros: numberOf(entry, 'upToMs') * MICROS_PER_MS })),
     onLinks({
-      says: 'Segments arrive later, each by a different time.',
-      label: 'Delay unevenly',
+      says: 'Adds a random delay to each packet.',
+      label: 'Add jitter',
       isHealed: true,
-      needs: { upToMs: milliseconds('more than the link takes, at most', 200) },
+      needs: { upToMs: milliseconds('maximum extra latency', 200) },
     }),
   ),
   fault(
     'lossy',
     linkChange((entry) => ({ lossPerMillion: numberOf(entry, 'percent') * PER_MILLION_PER_PERCENT })),
     onLinks({
-      says: 'Segments are lost, and sent again later.',
-      label: 'Lose segments',
+      says: 'Drops packets, which are retransmitted later.',
+      label: 'Drop packets',
       isHealed: true,
-      needs: { percent: number('%', 'of the segments', { max: 100, initial: 20 }) },
+      needs: { percent: number('%', 'packet loss rate', { max: 100, initial: 20 }) },
     }),
   ),
   fault(
     'bandwidth',
     linkChange((entry) => ({ bandwidthBytesPerMs: Math.max(1, numberOf(entry, 'bytesPerSecond')) / MS_PER_SECOND })),
     onLinks({
-      says: 'The link has less bandwidth.',
-      label: 'Narrow the link',
+      says: 'Limits the bandwidth of the link.',
+      label: 'Limit bandwidth',
       isHealed: true,
       needs: {
-        bytesPerSecond: number('bytes a second', 'at most, in each direction', {
+        bytesPerSecond: number('bytes per second', 'the limit in each direction', {
           max: 1_000_000_000_000,
           initial: 10_000,
         }),
@@ -194,9 +194,9 @@ export const LINK_KINDS: readonly KindRow[] = [
     'reset',
     reset,
     onLinks({
-      says: 'Open connections are reset, and data under way are lost.',
+      says: 'Resets open connections. Data in flight is lost.',
       label: 'Reset connections',
-      isOver: 'connections are reset once, and opened again',
+      isOver: 'connections are reset once and then reopened',
     }),
   ),
 ];

@@ -64,23 +64,23 @@ const point: KindRow['strike'] = (parts, entry) => {
 };
 
 export const NAME_KINDS: readonly KindRow[] = [
-  fault('silentNames', silentNames, { says: 'The name server answers nobody.', needsTarget: false }),
+  fault('silentNames', silentNames, { says: 'Makes the DNS server stop responding.', needsTarget: false }),
   fault('slowNames', slowNames, {
-    says: 'The name server answers late.',
+    says: 'Delays DNS responses.',
     needsTarget: false,
-    needs: { delayMs: milliseconds('later than usual', 2000) },
+    needs: { delayMs: milliseconds('extra delay', 2000) },
   }),
   fault('wrongName', wrongName, {
-    says: 'The name server gives a wrong answer for a name.',
+    says: 'Makes DNS return a wrong answer for a name.',
     needsTarget: false,
-    needs: { name: text('the name') },
-    may: { to: target('whose address it gives; without it nobody has that name') },
+    needs: { name: text('the DNS name') },
+    may: { to: target('the machine whose address is returned (default: the name does not resolve)') },
     example: { with: { name: 'n1' } },
   }),
   action('point', point, {
-    says: 'An operator changes the entry of a name.',
+    says: 'Changes the DNS record of a name.',
     needsTarget: false,
-    needs: { name: text('the name'), to: target('the machine that it leads to from then on') },
+    needs: { name: text('the DNS name'), to: target('the machine that the name will resolve to') },
     example: { with: { name: 'n1', to: 'a replica' } },
   }),
 ];

@@ -90,31 +90,31 @@ const scale: KindRow['strike'] = (parts, entry, report) => {
   return { resolved: namesOf(set), outcome: outcome(), reach: { machines: changing, stands: () => waiting.size > 0 } };
 };
 
-const may = { startMs: milliseconds('until the containers of a new pod start; 2000 without it', POD_START_MS) };
-const isOver = 'the platform puts a new pod in its place by itself';
+const may = { startMs: milliseconds("delay before a new pod's containers start (default: 2000)", POD_START_MS) };
+const isOver = 'Kubernetes replaces the pod automatically';
 
 export const POD_KINDS: readonly KindRow[] = [
   action('deletePod', deletePod, {
-    says: 'Somebody deletes the pod: its containers run their hooks, get SIGTERM, and SIGKILL after the grace period. A new one has its volumes, and another address.',
-    label: 'Delete it as a pod (Kubernetes)',
+    says: 'Deletes the pod. Its containers run their hooks, then get SIGTERM, and SIGKILL after the grace period. The new pod keeps the volumes and gets a new address.',
+    label: 'Delete the pod (Kubernetes)',
     may,
     isOver,
   }),
   action('rollingUpdate', rollingUpdate, {
-    says: 'The pods of the set are replaced one by one, from the last to the first, each when all others are ready.',
+    says: "Replaces the StatefulSet's pods one at a time, from last to first, each once all the others are ready.",
     label: 'Rolling update (Kubernetes)',
     may,
     isOver,
   }),
   action('drain', drain, {
-    says: "The computer is drained: its pods are replaced by others elsewhere, as many at once as their sets' disruption budgets allow.",
+    says: 'Drains the Kubernetes node. Its pods are recreated elsewhere, as many at a time as their disruption budgets allow.',
     may,
     isOver,
   }),
   action('scale', scale, {
-    says: 'The set is scaled: pods are added one by one, each when the one before is ready, or taken away from the last on. Nobody tells the others that these are gone.',
+    says: 'Scales the StatefulSet. Pods are added one at a time, each once the previous one is ready, or removed starting with the last. The remaining pods are not notified of removals.',
     needs: {
-      pods: whole('pods', 'that it has then; more than the topology has for it are not made', {
+      pods: whole('pods', 'the new pod count, capped at the number of pods in the topology', {
         max: SCALE_MAX,
         initial: 1,
       }),

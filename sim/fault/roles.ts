@@ -16,7 +16,7 @@ export interface Member {
 export interface DataNode extends Member {
   readonly role: Role | null;
   readonly offset: number;
-  /** `address:port`. */
+  /** The address, as `address:port`. */
   readonly place: string;
   /** The place of its primary; null if it has none, or none is known. */
   readonly primary: string | null;
@@ -25,7 +25,7 @@ export interface DataNode extends Member {
 /** Who owns the slots of a cluster, dead or alive. */
 export interface SlotOwners {
   owner(slot: number): string | null;
-  /** Ordered by name. */
+  /** Sorted by name. */
   owners(): readonly string[];
 }
 

@@ -15,46 +15,49 @@ import { PlanError } from './planError.ts';
 import { resolveMachines, resolveProcesses } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
 
-/** The result of a strike. Null: the target was nobody, so nothing was tested. */
+/**
+ * The result of injecting a fault or performing an action. `null` instead means that the target matched nothing, so
+ * nothing was tested.
+ */
 export interface Strike {
   /** What the target resolved to. */
   readonly resolved: string;
   readonly outcome: Wording;
-  /** Ends the fault; missing if it cannot be ended. */
+  /** Ends the fault. Absent if the fault cannot be ended. */
   readonly undo?: () => void;
-  /** What it affects; missing if it cannot keep anybody from answering. */
+  /** What the fault affects. Absent if it cannot stop any node from replying. */
   readonly reach?: Reach;
 }
 
 /**
- * Reports the outcome of an action that takes time. `isRefused`: the answer was an error, or there was none, so nothing
- * was done.
+ * Reports the outcome of an action that takes time. `isRefused` means that the reply was an error or never arrived, so
+ * the action had no effect.
  */
 export type Report = (outcome: Wording, isRefused?: boolean) => void;
 
 /**
- * A fault or an action. Plans, the page's menu, the list of kinds and the reference all use this description. For real
- * processes, `realFaults.ts` has the kinds that are possible there.
+ * The definition of a fault or action, used by plans, the web UI menu, the list of kinds and the reference. Only some
+ * kinds are supported with real processes.
  */
 export interface KindRow {
   readonly name: string;
-  /** What it does, in one sentence. */
+  /** A one-sentence description. */
   readonly says: string;
   readonly isFault: boolean;
   readonly needsTarget: boolean;
-  /** Parameters that must be in `with`. */
+  /** The required parameters of `with`. */
   readonly parameters: readonly string[];
-  /** All parameters that may be in `with`. */
+  /** All parameters that `with` accepts. */
   readonly takes: Parameters;
-  /** `heal` ends it. */
+  /** Whether `heal` ends it. */
   readonly isHealed: boolean;
-  /** Its name in the page's menu; null: it is not offered there. */
+  /** The label in the web UI menu, or `null` if it is not offered there. */
   readonly label: string | null;
-  /** Why it takes no `forMs`; null: it lasts, and takes one. */
+  /** The reason why it does not accept `forMs`, or `null` if it has a duration and does accept it. */
   readonly isOver: string | null;
-  /** For the reference: an entry without its time. */
+  /** An example step for the reference, without `when`. */
   readonly example: Omit<PlanEntry, 'when'>;
-  /** Throws `PlanError` if the entry's parameters can never work. Called before the run. */
+  /** Validates a step before the run. Throws `PlanError` if its parameters can never work. */
   check?(entry: PlanEntry): void;
   strike(parts: WorldParts, entry: PlanEntry, report: Report): Strike | null;
 }
@@ -122,17 +125,17 @@ export const fault = (name: string, strike: KindRow['strike'], traits: KindTrait
 
 /** An action of a human: its effect stays. */
 export const action = (name: string, strike: KindRow['strike'], traits: KindTraits): KindRow =>
-  kind(name, false, strike, { isOver: 'what it does is done once, and stays', ...traits });
+  kind(name, false, strike, { isOver: 'it runs once and its effect is permanent', ...traits });
 
 export const textOf = (entry: PlanEntry, name: string): string => {
   const value = entry.with?.[name];
-  if (typeof value !== 'string') throw new PlanError(said`'${entry.do}' needs with.${name} as text`);
+  if (typeof value !== 'string') throw new PlanError(said`'${entry.do}': with.${name} must be a string`);
   return value;
 };
 
 export const numberOf = (entry: PlanEntry, name: string, otherwise: number | null = null): number => {
   const value = entry.with?.[name] ?? otherwise;
-  if (typeof value !== 'number') throw new PlanError(said`'${entry.do}' needs with.${name} as a number`);
+  if (typeof value !== 'number') throw new PlanError(said`'${entry.do}': with.${name} must be a number`);
   return value;
 };
 

@@ -108,11 +108,13 @@ const checkClusterRole = ({ cluster }: WorldParts, target: string): void => {
   const slot = OF_SLOT.exec(target)?.[2];
   const key = OF_KEY.exec(target)?.[1];
   if (slot === undefined && key === undefined && !PRIMARIES.test(target)) return;
-  if (cluster.nodes.length === 0) throw new PlanError(said`'${target}' needs a cluster, and there is none`);
+  if (cluster.nodes.length === 0)
+    throw new PlanError(said`'${target}' requires a cluster, but the deployment has none`);
   if (slot !== undefined && Number(slot) >= SLOTS) {
-    throw new PlanError(said`'${target}': there is no slot ${slot}, the last is ${SLOTS - 1}`);
+    throw new PlanError(said`'${target}': slot ${slot} does not exist; the last slot is ${SLOTS - 1}`);
   }
-  if (key !== undefined && !isBytes(key)) throw new PlanError(said`'${target}': a key is of one-byte characters`);
+  if (key !== undefined && !isBytes(key))
+    throw new PlanError(said`'${target}': the key must contain only single-byte characters`);
 };
 
 /** Throws `PlanError` if nobody in this world can be meant, or nobody with a node ID. */
@@ -121,7 +123,7 @@ export const checkClusterNode = (parts: WorldParts, target: string): void => {
   const { nodes } = parts.cluster;
   const named = parts.processes.get(target);
   if (nodes.length === 0 || (named !== undefined && nodes.every(({ node }) => node.process !== named))) {
-    throw new PlanError(said`'${target}' is no node of a cluster, so it has no node ID`);
+    throw new PlanError(said`'${target}' is not a cluster node, so it has no node ID`);
   }
 };
 

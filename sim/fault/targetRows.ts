@@ -15,42 +15,39 @@ const row =
 /** Roles of data nodes. */
 export const ROLES: readonly TargetRow[] = (
   [
-    ['the primary', 'the living data node in that role; of several the first by name'],
-    ['a replica', 'the first living replica by name'],
-    ['replica N', 'the N-th living replica by name'],
-    ['the most advanced replica', 'the living replica with the greatest replication offset'],
-    ['the least advanced replica', 'the living replica with the smallest replication offset'],
-    ['the primary as NAME believes', 'whom a client, or a sentinel, holds to be the primary'],
+    ['the primary', 'the running data node with that role; if there are several, the first by name'],
+    ['a replica', 'the first running replica by name'],
+    ['replica N', 'the Nth running replica by name'],
+    ['the most advanced replica', 'the running replica with the highest replication offset'],
+    ['the least advanced replica', 'the running replica with the lowest replication offset'],
+    ['the primary as NAME believes', 'the node that a client or a sentinel sees as the primary'],
   ] as const
 ).map(row('every world'));
 
 export const SENTINEL_ROLES: readonly TargetRow[] = (
   [
-    ['a sentinel', 'the first living sentinel by name'],
-    ['sentinel N', 'the N-th living sentinel by name'],
-    ['the sentinel leader', 'the living sentinel that was last elected'],
-    ['a voter', 'the first living sentinel that is not the leader'],
-    ['the sentinels', 'all living sentinels'],
-    [
-      'a minority of the sentinels',
-      'the largest number that is less than half of all that are deployed, as far as they live',
-    ],
-    ['a majority of the sentinels', 'all the other sentinels, as far as they live'],
+    ['a sentinel', 'the first running sentinel by name'],
+    ['sentinel N', 'the Nth running sentinel by name'],
+    ['the sentinel leader', 'the most recently elected running sentinel'],
+    ['a voter', 'the first running sentinel that is not the leader'],
+    ['the sentinels', 'all running sentinels'],
+    ['a minority of the sentinels', 'the largest minority of the deployed sentinels, excluding any that are down'],
+    ['a majority of the sentinels', 'all the other sentinels, excluding any that are down'],
   ] as const
 ).map(row('sentinels'));
 
 export const CLUSTER_ROWS: readonly TargetRow[] = (
   [
-    ['the primary of slot N', 'the node that owns the slot, if it lives'],
-    ['the primary of key K', "the node that owns the key's slot, if it lives"],
-    ['the replicas of slot N', 'the living replicas of the node that owns the slot, dead or alive'],
-    ['a replica of slot N', 'the first of these'],
-    ['the primaries', 'all living primaries that own slots'],
+    ['the primary of slot N', 'the node that owns the slot, if it is running'],
+    ['the primary of key K', "the node that owns the key's slot, if it is running"],
+    ['the replicas of slot N', "the running replicas of the slot's owner, whether the owner is up or down"],
+    ['a replica of slot N', 'the first of those replicas'],
+    ['the primaries', 'all running primaries that own slots'],
     [
       'a minority of the primaries',
-      'the largest number that is less than half of all that own slots, as far as they live',
+      'the largest minority of the primaries that own slots, excluding any that are down',
     ],
-    ['a majority of the primaries', 'all the other primaries, as far as they live'],
+    ['a majority of the primaries', 'all the other primaries, excluding any that are down'],
   ] as const
 ).map(row('a cluster'));
 
@@ -60,15 +57,12 @@ export const CLUSTER_ROWS: readonly TargetRow[] = (
  */
 export const GROUP_ROWS: readonly TargetRow[] = (
   [
-    ['zone NAME', 'the machines of the deployment in that zone'],
+    ['zone NAME', "the deployment's machines in that zone"],
     ['the clients', 'all clients and probes'],
     ['the clients of zone NAME', 'the clients and probes in that zone'],
-    [
-      'a minority of the machines',
-      'the largest number that is less than half of all machines of the deployment, on or off',
-    ],
-    ['a majority of the machines', 'all the other machines of the deployment'],
-    ['the dead nodes', 'the processes of the deployment that do not run'],
+    ['a minority of the machines', "the largest minority of the deployment's machines, whether on or off"],
+    ['a majority of the machines', 'all the other machines in the deployment'],
+    ['the dead nodes', "the deployment's processes that are not running"],
   ] as const
 ).map(row('every world'));
 

@@ -14,35 +14,39 @@ import type { Hindrances } from './hindrances.ts';
 export interface WorldParts {
   readonly kernel: Kernel;
   readonly network: Network;
-  /** By name, in the order of the topology, with the clients' machines. */
+  /** All machines by name, in topology order, including client machines. */
   readonly machines: ReadonlyMap<string, Machine>;
-  /** All processes by name: data nodes, clients, probes. */
+  /** All processes by name: data nodes, clients and availability probes. */
   readonly processes: ReadonlyMap<string, SimProcess>;
-  /** Names of clients and probes; each has a machine of the same name. */
+  /** Names of the clients and availability probes. Each runs on a machine of the same name. */
   readonly clients: ReadonlySet<string>;
-  /** The data nodes, ordered by name. */
+  /** The data nodes, sorted by name. */
   readonly views: readonly NodeView[];
-  /** Ordered by name. */
+  /** Sorted by name. */
   readonly sentinels: readonly SentinelView[];
-  /** The sentinel that was elected last, dead or alive; null: none yet. */
+  /** Returns the most recently elected sentinel, running or not, or `null` if none has been elected. */
   sentinelLeader(): SentinelView | null;
-  /** The nodes of the cluster and the owners of slots; empty without a cluster. */
+  /** The cluster nodes and slot owners. Empty if there is no cluster. */
   readonly cluster: Pick<ClusterWatch, 'nodes' | 'nameOf' | 'owner' | 'owners'>;
-  /** What affected whom; strikes add themselves. */
+  /** Which faults affected which processes. Faults register themselves when injected. */
   readonly hindrances: Hindrances;
   readonly pods: Pods;
   readonly operator: Operator;
   readonly operatorProcess: SimProcess;
-  /** The server's password; null: none. */
+  /** Returns the server's password, or `null` if it has none. */
   passwordOf(process: SimProcess): string | null;
-  /** Starts a process that does a task over the network: `redis-cli`, the next one `redis-cli-2`, and so on. */
+  /**
+   * Starts a process that performs a task over the network. The processes are named `redis-cli`, `redis-cli-2`, and so
+   * on.
+   */
   startTool(task: AdminTask): SimProcess;
-  /** The password of the cluster's nodes. */
+  /** The password of the cluster nodes. */
   readonly clusterPassword: string | undefined;
   /**
-   * By client or sentinel: the primary that it believes in, as `address:port`. For a sentinel: that of its first name.
+   * The primary that each client or sentinel currently sees, as `address:port`. For a sentinel, this is its first
+   * monitored primary.
    */
   readonly beliefs: ReadonlyMap<string, string>;
-  /** A machine is on again without an action; restart policies now start its processes. */
+  /** Called when a machine has powered on again without a plan action. Restart policies then start its processes. */
   bootedByItself(machine: Machine): void;
 }

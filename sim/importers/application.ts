@@ -10,7 +10,7 @@ export interface DeployedApplication {
   readonly fromSecrets?: readonly string[];
   readonly replicas: number;
   readonly restart: RestartPolicy;
-  /** Null: the file does not say it. */
+  /** The zone, or `null` if the file does not specify one. */
   readonly zone: string | null;
   /** The computer that it shares with other containers; null: the file does not say it. */
   readonly host: string | null;
@@ -25,6 +25,6 @@ export const noService = (service: string, file: string, choices: readonly strin
       ? said`${missing}; did you mean ${oneOf(near)}?`
       : choices.length === 0
         ? missing
-        : said`${missing}; there are ${choices.join(', ')}`,
+        : said`${missing}; available services: ${choices.join(', ')}`,
   );
 };

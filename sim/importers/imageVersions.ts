@@ -28,10 +28,10 @@ const LACKS: Readonly<Record<VersionName, Said | null>> = {
   'redis-7.0': null,
   'redis-7.2': null,
   'redis-7.4': null,
-  'redis-8.2': said`further data types, and other eviction and I/O threads`,
-  'redis-8.8': said`vector sets and arrays, atomic slot migration, and other eviction and I/O threads`,
-  'valkey-8': said`slot moves that replicas take part in, and other I/O threads`,
-  'valkey-9': said`atomic slot migration, several databases in a cluster, and other I/O threads`,
+  'redis-8.2': said`additional data types, and changes to eviction and I/O threads`,
+  'redis-8.8': said`vector sets and arrays, atomic slot migration, and changes to eviction and I/O threads`,
+  'valkey-8': said`replicated slot migration state, and changes to I/O threads`,
+  'valkey-9': said`atomic slot migration, multiple databases in a cluster, and changes to I/O threads`,
 };
 
 interface Tag {
@@ -95,14 +95,13 @@ export class ImageVersions {
     if (as === VERSION_DEFAULT) return versionNotes(images);
     if (as !== null) return [said`everything runs as ${TITLES[as]}`, ...lacking([as])];
     if (images.length === 0)
-      return [said`everything runs as ${TITLES[VERSION_DEFAULT]}: no file names a version, but --as can`];
+      return [said`everything runs as ${TITLES[VERSION_DEFAULT]}: no file specifies a version; use --as to choose one`];
     const found = VERSION_NAMES.filter((name) => images.some((image) => this.versionOf(image) === name));
     const silent = images.filter((image) => tagOf(image) === undefined);
     return [
-      said`runs as ${found.map((name) => TITLES[name]).join(', ')}, as the images say`,
+      said`runs as ${found.map((name) => TITLES[name]).join(', ')}, as specified by the images`,
       ...[...new Map(silent.map((image) => [`${image.product}:${image.tag}`, image])).values()].map(
-        (image) =>
-          said`${nameOf(image)} does not say which version that is; taken to be ${TITLES[this.versionOf(image)]}`,
+        (image) => said`${nameOf(image)} does not identify a version; assuming ${TITLES[this.versionOf(image)]}`,
       ),
       ...olderNotes(images),
       ...lacking(found),
@@ -119,5 +118,5 @@ const nameOf = ({ product, tag }: TaggedImage): Sentence =>
 const lacking = (versions: readonly VersionName[]): readonly Said[] =>
   versions.flatMap((name) => {
     const lacks = LACKS[name];
-    return lacks === null ? [] : [said`of ${TITLES[name]} is not modelled: ${lacks}`];
+    return lacks === null ? [] : [said`not modelled in ${TITLES[name]}: ${lacks}`];
   });

@@ -36,7 +36,7 @@ export const readProbe = (reader: PlaceReader, entry: YamlEntry, path: string): 
     reader.warn(
       entry.line,
       path,
-      omitted('script', said`is not understood, and asks nobody here: only redis-cli ping is`),
+      omitted('script', said`is not supported and is not run: only redis-cli ping is supported`),
     );
     return undefined;
   }
@@ -70,7 +70,7 @@ export const readPreStop = (reader: PlaceReader, hook: YamlEntry, path: string):
   if (/^(?:.* )?(?:redis|valkey)-cli\b[^|&;]*\b(?:shutdown|save)\b[^|&;]*$/i.test(command)) return null;
   if (/^\d{1,4}$/.test(slept))
     return Number(slept) === 0 ? null : { sleepMs: Math.min(Number(slept), SECONDS_MAX) * 1000 };
-  reader.warn(hook.line, path, omitted('script', said`is not understood, and does nothing here`));
+  reader.warn(hook.line, path, omitted('script', said`is not supported and has no effect in the simulation`));
   return null;
 };
 

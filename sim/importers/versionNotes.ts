@@ -24,13 +24,13 @@ const OLDER_ROWS: readonly Row[] = [
     product: 'redis',
     tag: /^[2-5](?:\.|$|-)/,
     version: said`Redis 5 or older`,
-    differs: said`no ACLs, replicas that load snapshots from the disk, sentinels that know no names, one AOF file instead of a directory`,
+    differs: said`no ACLs, replicas load snapshots from disk, no hostname support in Sentinel, one AOF file instead of a directory`,
   },
   {
     product: 'redis',
     tag: /^6\.0(?:\.|$|-)/,
     version: 'Redis 6.0',
-    differs: said`sentinels know no names, no FAILOVER command, repl-diskless-sync off by default, one AOF file instead of a directory`,
+    differs: said`no hostname support in Sentinel, no FAILOVER command, repl-diskless-sync off by default, one AOF file instead of a directory`,
   },
   {
     product: 'redis',
@@ -46,50 +46,50 @@ const ROWS: readonly Row[] = [
     product: 'redis',
     tag: /^7\.[12]/,
     version: 'Redis 7.2',
-    differs: said`RDB version 11, WAITAOF, shard IDs and more extensions on the cluster bus, blocked commands that are executed anew`,
+    differs: said`RDB version 11, WAITAOF, shard IDs and more extensions on the cluster bus, re-execution of blocked commands`,
   },
   {
     product: 'redis',
     tag: /^7(?:\.[3-9]|$|-)/,
     version: 'Redis 7.4',
-    differs: said`what 7.2 brought, RDB version 12, expiry of hash fields`,
+    differs: said`the 7.2 changes, RDB version 12, hash field expiry`,
   },
   {
     product: 'redis',
     tag: /^(?:[89]|\d\d)(?:\.|$|-)/,
     version: 'Redis 8',
-    differs: said`what 7.4 brought, further data types, full synchronisation over a connection of its own, other eviction and I/O threads`,
+    differs: said`the 7.4 changes, additional data types, full sync over a separate connection, changes to eviction and I/O threads`,
   },
   {
     product: 'valkey',
     tag: /^7(?:\.|$|-)/,
     version: 'Valkey 7.2',
-    differs: said`as Redis 7.2: RDB version 11, WAITAOF, shard IDs and more extensions on the cluster bus`,
+    differs: said`same as Redis 7.2: RDB version 11, WAITAOF, shard IDs and more extensions on the cluster bus`,
   },
   {
     product: 'valkey',
     tag: /^8\.0(?:\.|$|-)/,
     version: 'Valkey 8.0',
-    differs: said`what 7.2 brought, dual-channel replication (off by default), slot moves that replicas take part in, other I/O threads`,
+    differs: said`the 7.2 changes, dual-channel replication (off by default), replicated slot migration state, changes to I/O threads`,
   },
   {
     product: 'valkey',
     tag: /^8(?:\.[1-9]|$|-)/,
     version: 'Valkey 8.1',
-    differs: said`what 8.0 brought, faster detection and elections when several primaries of a cluster fail at once`,
+    differs: said`the 8.0 changes, faster failure detection and elections when several cluster primaries fail simultaneously`,
   },
   {
     product: 'valkey',
     tag: /^(?:9|\d\d)(?:\.|$|-)/,
     version: 'Valkey 9',
-    differs: said`what 8.1 brought, atomic slot migration, several databases in a cluster, expiry of hash fields`,
+    differs: said`the 8.1 changes, atomic slot migration, multiple databases in a cluster, hash field expiry`,
   },
 ];
 
 /** Of versions before Redis 7.0, which run as that one. */
 export const olderNotes = (versions: readonly Version[]): readonly Said[] =>
   OLDER_ROWS.filter(({ product, tag }) => versions.some((one) => one.product === product && tag.test(one.tag))).map(
-    ({ version, differs }) => said`${version} runs as Redis 7.0, and differs from it: ${differs}`,
+    ({ version, differs }) => said`${version} is simulated as Redis 7.0; the real version differs: ${differs}`,
   );
 
 /** The first line names the modelled version; then there is one for each other version, in order of appearance. */
@@ -111,8 +111,6 @@ export const versionNotes = (versions: readonly Version[]): readonly Said[] => {
         ? said`${row.version} differs from it, and is not modelled: ${row.differs}`
         : said`${row.version} differs from it: ${row.differs}`,
     ),
-    ...[...unknown.values()].map(
-      (name) => said`${name} does not say which version that is, so its differences are not known`,
-    ),
+    ...[...unknown.values()].map((name) => said`${name} does not identify a version, so its differences are unknown`),
   ];
 };

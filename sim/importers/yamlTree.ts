@@ -101,12 +101,13 @@ const boundDepth = (text: string, file: string): void => {
   const lines = text.split('\n');
   for (const [index, line] of lines.entries()) {
     const prefix = /^\s*(?:(?:[-?:]|[&!]\S*)[ \t]+)*/.exec(line)?.[0] ?? '';
-    if (prefix.length > COLUMN_MAX) throw yamlError(file, index + 1, 'YAML', said`begins beyond column ${COLUMN_MAX}`);
+    if (prefix.length > COLUMN_MAX)
+      throw yamlError(file, index + 1, 'YAML', said`is indented beyond column ${COLUMN_MAX}`);
     for (const character of line) {
       if (character === '[' || character === '{') brackets += 1;
       else if ((character === ']' || character === '}') && brackets > 0) brackets -= 1;
       if (brackets > BRACKETS_MAX) {
-        throw yamlError(file, index + 1, 'YAML', said`more than ${BRACKETS_MAX} brackets open at once`);
+        throw yamlError(file, index + 1, 'YAML', said`brackets are nested more than ${BRACKETS_MAX} deep`);
       }
     }
   }
@@ -123,7 +124,7 @@ const refuseBlanks = (text: string, file: string): void => {
     file,
     text.slice(0, index).split('\n').length,
     'YAML',
-    said`has a non-breaking space (U+00A0) where a common one belongs; type it anew`,
+    said`has a non-breaking space (U+00A0) instead of a regular space; retype it`,
   );
 };
 
@@ -153,7 +154,8 @@ class TreeBuilder {
     if (this.nodes > YAML_NODES_MAX) {
       throw yamlError(this.file, line, key, said`more than ${YAML_NODES_MAX} values once aliases are expanded`);
     }
-    if (depth > YAML_DEPTH_MAX) throw yamlError(this.file, line, key, said`nested deeper than ${YAML_DEPTH_MAX}`);
+    if (depth > YAML_DEPTH_MAX)
+      throw yamlError(this.file, line, key, said`nested more than ${YAML_DEPTH_MAX} levels deep`);
     if (isAlias(node)) {
       return this.expand(node, key, (target) => this.build(target, key, depth + 1));
     }
@@ -169,8 +171,8 @@ class TreeBuilder {
   private expand<Result>(node: Node, key: string, use: (target: Node) => Result): Result {
     const target = isAlias(node) ? node.resolve(this.document) : node;
     const line = this.lineOf(node);
-    if (target === undefined) throw yamlError(this.file, line, key, said`names an anchor that does not exist`);
-    if (this.open.has(target)) throw yamlError(this.file, line, key, said`an alias that contains itself`);
+    if (target === undefined) throw yamlError(this.file, line, key, said`refers to an undefined anchor`);
+    if (this.open.has(target)) throw yamlError(this.file, line, key, said`alias contains itself`);
     this.open.add(target);
     const result = use(target);
     this.open.delete(target);
@@ -187,7 +189,7 @@ class TreeBuilder {
         merged.push(...this.mergeSources(pair.value, path, depth));
         continue;
       }
-      if (entries.has(name)) throw yamlError(this.file, this.lineOf(pair.key), path, said`is given twice`);
+      if (entries.has(name)) throw yamlError(this.file, this.lineOf(pair.key), path, said`is specified twice`);
       const { tag } = (pair.value ?? {}) as Partial<Node>;
       entries.set(name, {
         line: this.lineOf(pair.key),
@@ -205,7 +207,7 @@ class TreeBuilder {
     const value = this.build(node, path, depth + 1);
     const sources = value.kind === 'list' ? value.items : [value];
     return sources.map((source) => {
-      if (source.kind !== 'map') throw yamlError(this.file, value.line, path, said`must merge maps`);
+      if (source.kind !== 'map') throw yamlError(this.file, value.line, path, said`only maps can be merged`);
       return source;
     });
   }
@@ -213,7 +215,7 @@ class TreeBuilder {
   private keyText(node: unknown, parent: string): string {
     const target = isAlias(node) ? node.resolve(this.document) : node;
     if (!isScalar(target))
-      throw yamlError(this.file, this.lineOf(node), parent, said`has a key that is not plain text`);
+      throw yamlError(this.file, this.lineOf(node), parent, said`has a key that is not a plain string`);
     return String(scalar(target.value));
   }
 

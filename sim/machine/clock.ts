@@ -8,20 +8,20 @@ import { type Micros, micros } from '../../engine/core/units.ts';
 const DRIFT_PPM_MAX = 500_000;
 
 export class MachineClock {
-  /** Parts per million by which the machine's clocks are fast. */
+  /** Clock drift in parts per million. Positive means that the machine's clocks run fast. */
   private driftPpm = 0;
-  /** The virtual time since which this rate is valid. */
+  /** The simulated time from which the current rate applies. */
   private anchor = 0;
   private wallAtAnchor: number;
   private monotonicAtAnchor = 0;
 
-  /** `startMicros`: the wall clock at virtual time 0, in microseconds since 1970. */
+  /** `startMicros` is the wall-clock time at simulated time 0, in microseconds since the Unix epoch. */
   constructor(startMicros: number, driftPpm = 0) {
     this.wallAtAnchor = startMicros;
     this.setDrift(0, driftPpm);
   }
 
-  /** Microseconds since 1970, at a virtual time. */
+  /** Returns the wall-clock time at a simulated time, in microseconds since the Unix epoch. */
   wallMicros(now: number): number {
     return this.wallAtAnchor + this.elapsed(now);
   }
@@ -30,7 +30,7 @@ export class MachineClock {
     return micros(this.monotonicAtAnchor + this.elapsed(now));
   }
 
-  /** The virtual time in which this machine's clock advances by `delayMicros`. */
+  /** Returns the simulated time that it takes this machine's clock to advance by `delayMicros`. */
   virtualDelay(delayMicros: number): number {
     if (this.driftPpm === 0) return delayMicros;
     return Math.ceil((delayMicros * 1_000_000) / (1_000_000 + this.driftPpm));
@@ -44,7 +44,7 @@ export class MachineClock {
     this.driftPpm = driftPpm;
   }
 
-  /** The wall clock jumps forward, or back if negative. */
+  /** Moves the wall clock forwards, or backwards if `byMicros` is negative. */
   jump(byMicros: number): void {
     this.wallAtAnchor += byMicros;
   }

@@ -18,7 +18,7 @@ export interface MachineOptions {
   readonly name: string;
   readonly zone: string;
   readonly address: Bytes;
-  /** How far its wall clock is ahead. */
+  /** How far the machine's wall clock is ahead. */
   readonly clockOffsetMicros?: number;
   readonly clockDriftPpm?: number;
 }
@@ -32,20 +32,22 @@ export class Machine {
   readonly network: Network;
   readonly name: string;
   readonly zone: string;
-  /** Index among the kernel's nodes. */
+  /** The index among the kernel's nodes. */
   readonly node: number;
   readonly stack: NetStack;
   readonly clock: MachineClock;
   readonly disk: Disk;
   readonly resolver: Resolver;
   readonly processes: SimProcess[] = [];
-  /** The platform's own process, which looks after the others. It runs whenever the machine does. */
+  /** The platform's agent process, which supervises the other processes. It runs whenever the machine is on. */
   agent: SimProcess | null = null;
-  /** Children that have outlived their parents. */
+  /** Child processes that have outlived their parents. */
   readonly orphans: Set<SimChild> = new Set();
-  /** When it last lost power, in virtual microseconds. */
+  /** The times at which the machine lost power, in simulated microseconds. */
   readonly powerLosses: number[] = [];
-  /** Its clock jumped, drifted or was wrong at some time, so checks of its timing are skipped. */
+  /**
+   * Whether the machine's clock has ever jumped, drifted or been offset. If so, timing invariants are skipped for it.
+   */
   clockWasWrong: boolean;
   private nextPid: number;
 
@@ -76,7 +78,7 @@ export class Machine {
     return this.nextPid++;
   }
 
-  /** Cuts the power: no FIN is sent, and data that were not synced are at risk. */
+  /** Cuts the power. No FIN is sent, and unsynced data may be lost. */
   power(): void {
     if (!this.isUp) return;
     const { kernel } = this;
@@ -90,8 +92,8 @@ export class Machine {
   }
 
   /**
-   * A pod is taken off its node: its processes have ended, and nobody has its address until it boots. Its volumes stay
-   * as they are.
+   * Removes a pod from its node after its processes have exited. Its address is unassigned until it boots. Its volumes
+   * are unchanged.
    */
   leave(): void {
     if (!this.isUp) return;
@@ -99,7 +101,7 @@ export class Machine {
     this.stack.powerOff(this.kernel.now);
   }
 
-  /** Boots the machine, possibly with another address. Connections from before are answered with a RST. */
+  /** Boots the machine, optionally with a new address. Earlier connections get a RST. */
   boot(address: Bytes = this.address): void {
     if (this.isUp) return;
     this.network.move(this.stack, address);
@@ -109,14 +111,14 @@ export class Machine {
     this.agent?.start();
   }
 
-  /** The wall clock jumps. */
+  /** Moves the wall clock by `byMicros`. */
   jumpClock(byMicros: number): void {
     this.clock.jump(byMicros);
     this.clockWasWrong = true;
     this.kernel.observe(KIND.clock, this.node, byMicros, 0, this.kernel.tracing ? { jumpMicros: byMicros } : null);
   }
 
-  /** From now on the machine's clocks are fast by so many parts per million. */
+  /** Makes the machine's clocks run fast by `ppm` parts per million from now on. */
   driftClock(ppm: number): void {
     this.clock.setDrift(this.kernel.now, ppm);
     this.clockWasWrong = true;

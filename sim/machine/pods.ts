@@ -42,9 +42,9 @@ interface Member {
 export class Pods {
   private readonly kernel: Kernel;
   private readonly network: Network;
-  /** In the order of the topology. */
+  /** The pods, in topology order. */
   private readonly members: readonly Member[];
-  /** By name; `listed`: the addresses to which it leads. */
+  /** Services by name. `listed` holds the addresses that a service routes to. */
   private readonly services: Map<string, { readonly members: readonly Member[]; listed: string }> = new Map();
   private addresses = 0;
 
@@ -75,7 +75,7 @@ export class Pods {
     });
   }
 
-  /** The deployment starts: its services follow their pods. */
+  /** Called when the deployment starts. From then on, services track their pods. */
   begin(): void {
     if (this.services.size > 0) this.follow();
   }
@@ -92,13 +92,13 @@ export class Pods {
     this.after(LOOK_EVERY_MS, () => this.follow());
   }
 
-  /** Of a computer that is gone the platform hears late. */
+  /** The platform notices a failed host only after a delay. */
   private seemsReady({ machine, isAway }: Member): boolean {
     const lostAt = machine.powerLosses.at(-1) ?? 0;
     return machine.isUp ? this.isReady(machine) : !isAway && this.kernel.now - lostAt < NODE_LOST_MS * MICROS_PER_MS;
   }
 
-  /** A process of the deployment: its probes and hooks count from its first start on. */
+  /** Registers a process of the deployment. Its Kubernetes probes and hooks apply from its first start. */
   watch(process: SimProcess, spec: ProcessSpec): void {
     const member = this.memberOf(process.machine);
     member?.kubelet?.watch(process, spec);
@@ -114,8 +114,8 @@ export class Pods {
   }
 
   /**
-   * The process as its pod's start script configures it now: it looks addresses up anew, its own and those of the
-   * others.
+   * Returns the process as its pod's start script would configure it now, after resolving its own and the other pods'
+   * addresses again.
    */
   configured(spec: ProcessSpec): ProcessSpec {
     const moved = new Map(
@@ -142,7 +142,7 @@ export class Pods {
     };
   }
 
-  /** Of these `host:port` those whose pods a service takes for ready. */
+  /** Filters `host:port` addresses to those whose pods a service considers ready. */
   served(places: readonly string[]): readonly string[] {
     return places.filter((place) => {
       const { host } = parseServerName(place);
@@ -151,7 +151,10 @@ export class Pods {
     });
   }
 
-  /** All pods of the sets that these belong to, set by set; a machine that belongs to none stands alone. */
+  /**
+   * Returns all pods of the StatefulSets that these machines belong to, grouped by set. A machine that is in no set
+   * forms its own group.
+   */
   setsOf(machines: readonly Machine[]): readonly (readonly Machine[])[] {
     const asked = machines.flatMap((machine) => this.memberOf(machine) ?? []);
     const sets = [...new Set(asked.map(({ spec }) => spec.pod?.set))];
@@ -162,7 +165,7 @@ export class Pods {
     );
   }
 
-  /** The pods on the computers of these. */
+  /** Returns the pods on the same hosts as these machines. */
   besides(machines: readonly Machine[]): readonly Machine[] {
     const hosts = machines.map((machine) => this.hostOf(machine));
     return this.members.filter(({ machine }) => hosts.includes(this.hostOf(machine))).map(({ machine }) => machine);
@@ -181,8 +184,8 @@ export class Pods {
   }
 
   /**
-   * False: it has no power, or is being replaced already. `replaced` is called when the containers of the new pod
-   * start.
+   * Replaces a pod. Returns `false` if it has no power or is already being replaced. Calls `replaced` when the new
+   * pod's containers start.
    */
   replace(machine: Machine, startMs: number, replaced: () => void): boolean {
     const stopped = machine.processes.filter(({ isStoppedByHand }) => isStoppedByHand);
@@ -198,8 +201,8 @@ export class Pods {
   }
 
   /**
-   * Brings a set to so many pods: new ones in their order, each when the one before is ready; the last ones go first.
-   * `changed` hears of each.
+   * Scales a StatefulSet to `count` pods. Pods are added in order, each once the previous one is ready, and removed in
+   * reverse order. Calls `changed` for each.
    */
   scale(
     set: readonly Machine[],
@@ -239,7 +242,10 @@ export class Pods {
     return [...coming, ...going].map(({ machine }) => machine);
   }
 
-  /** Ends its containers; `gone` is called when the pod is no more. False: it has no power, or is away already. */
+  /**
+   * Terminates the pod's containers and calls `gone` once the pod is removed. Returns `false` if it has no power or is
+   * already removed.
+   */
   private remove(machine: Machine, gone: (member: Member) => void): boolean {
     const member = this.memberOf(machine);
     if (member === null || member.isAway || !machine.isUp) return false;
@@ -265,8 +271,8 @@ export class Pods {
   }
 
   /**
-   * Replaces the pods of a set from the last to the first, each when all are ready. `replaced` is called for each that
-   * is ready again.
+   * Performs a rolling update: replaces the pods of a set from last to first, each once all pods are ready. Calls
+   * `replaced` as each becomes ready again.
    */
   update(set: readonly Machine[], startMs: number, replaced: (machine: Machine) => void): void {
     const waiting = [...set];
@@ -284,7 +290,7 @@ export class Pods {
     next();
   }
 
-  /** Replaces a pod as soon as the disruption budget of its set allows it. */
+  /** Replaces a pod as soon as the disruption budget of its set allows. */
   evict(machine: Machine, startMs: number, replaced: () => void): void {
     const { set, awayMax } = this.memberOf(machine)?.spec.pod ?? {};
     const isAllowed = (): boolean =>
@@ -306,7 +312,7 @@ export class Pods {
     member.isAway = false;
   }
 
-  /** No address is given twice, as long as there are others. */
+  /** An address is not reused while unused ones remain. */
   private freeAddress(machine: Machine): Machine['address'] {
     for (;;) {
       const address = bytes(addressAt(this.members.length + this.addresses++));

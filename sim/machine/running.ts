@@ -38,9 +38,9 @@ export class Running implements Owner {
   timers: SimTimer | null = null;
   isAlive = true;
   onTurnEnd: (() => void) | null = null;
-  /** What the program does at SIGTERM; null: the signal ends it. */
+  /** The program's SIGTERM handler. If `null`, the signal terminates the process. */
   onTerminate: (() => void) | null = null;
-  /** The status with which the program has asked to end. */
+  /** The exit status that the program has requested. */
   exitStatus: number | null = null;
   private isPaused = false;
   private isHeld = false;
@@ -51,8 +51,7 @@ export class Running implements Owner {
   private waiting: Work[] = [];
   private waitingHead = 0;
   /**
-   * Sockets to flush at the end of the turn: the first `touchedCount` entries. The array is reused and never gets
-   * shorter.
+   * Sockets to flush at the end of the turn: the first `touchedCount` entries. The array is reused and never shrinks.
    */
   private readonly touched: SimSocket[] = [];
   private touchedCount = 0;
@@ -102,22 +101,22 @@ export class Running implements Owner {
     return this.process.nextConnection(place);
   }
 
-  /** Adds processor time, multiplied by how slow the process is. */
+  /** Adds CPU time, multiplied by the process's slowdown factor. */
   cost(nanos: number): void {
     this.costNanos += Math.floor(nanos * this.process.slowness);
   }
 
-  /** Adds time that does not depend on the processor. */
+  /** Adds time that does not depend on CPU speed. */
   costExact(nanos: number): void {
     this.costNanos += nanos;
   }
 
-  /** The virtual time within the current turn. */
+  /** Returns the simulated time within the current turn. */
   currentMicros(): Micros {
     return this.isInTurn ? micros(this.kernel.now + Math.floor(this.costNanos / 1000)) : this.kernel.now;
   }
 
-  /** Runs a child's `work` in parallel to the process; returns its cost in nanoseconds. */
+  /** Runs a child's `work` in parallel with the process. Returns its cost in nanoseconds. */
   measure(work: () => void): number {
     this.costNanos = 0;
     work();
@@ -138,7 +137,7 @@ export class Running implements Owner {
     if (this.waiting.length > 0 || this.exitStatus !== null) this.armResumption();
   }
 
-  /** The turn does not end before `release` is called. */
+  /** Keeps the turn from ending until `release` is called. */
   hold(): void {
     this.isHeld = true;
   }
@@ -150,7 +149,7 @@ export class Running implements Owner {
     this.endTurn();
   }
 
-  /** The time of the turn is over; the process may be free again. */
+  /** Called when the turn's time has elapsed and the process may be idle again. */
   private resumeDue(): void {
     this.isResumeArmed = false;
     if (!this.isAlive || this.isPaused || this.isHeld) return;
@@ -167,8 +166,8 @@ export class Running implements Owner {
   }
 
   /**
-   * The process is dead and runs no more turns. The caller must end its connections. `isOutlived`: its children go on
-   * without it.
+   * Marks the process as exited, so that it runs no more turns. The caller must close its connections. If `isOutlived`
+   * is set, its children keep running.
    */
   die(isOutlived: boolean): void {
     this.isAlive = false;

@@ -39,11 +39,13 @@ export class SimChild implements Child {
   private readonly done: (result: ChildResult) => void;
   private readonly slice: Later;
   private readonly directory: DataDirectory;
-  /** Connections that were open when it started. Those that its parent has left to it are closed when it ends. */
+  /**
+   * Connections that were open when the child started. Those that the parent no longer holds are closed when the child
+   * exits.
+   */
   private readonly connections: ReadonlySet<SimSocket>;
   /**
-   * The number of chunks that it has written, and what it was at the last time when it could have reported to its
-   * parent.
+   * Number of chunks written. The next field is that number at the child's last opportunity to report to its parent.
    */
   private written = 0;
   private writtenAtReport = 0;
@@ -51,9 +53,9 @@ export class SimChild implements Child {
   private file: Inode | null = null;
   private isOver = false;
   private isPaused = false;
-  /** The iterator has ended. */
+  /** Whether the iterator is exhausted. */
   private isDrained = false;
-  /** A slice is scheduled, or the parent has not read the last one yet. */
+  /** Whether a slice is scheduled or the parent has not yet read the last one. */
   private isBusy = false;
 
   constructor(
@@ -75,7 +77,7 @@ export class SimChild implements Child {
     this.scheduleSlice(CHILD_START_NANOS);
   }
 
-  /** Whether the connection stays open although its parent has closed it, or is dead. */
+  /** Returns whether the child keeps the connection open after its parent has closed it or exited. */
   holds(connection: SimSocket): boolean {
     return (this.target.holdsConnections === true || !this.running.isAlive) && this.connections.has(connection);
   }
@@ -97,19 +99,19 @@ export class SimChild implements Child {
     if (!this.isBusy && !this.isOver) this.scheduleSlice(CHILD_SLICE_NANOS_MIN);
   }
 
-  /** Its parent was killed. The end of a pipe is noticed at the next write, which is never far. */
+  /** Called when the parent is killed. The child notices a broken pipe at its next write, which follows shortly. */
   outlive(): void {
     this.running.machine.orphans.add(this);
     if (this.target.kind === 'pipe') this.end();
   }
 
-  /** It has lost its parent, and now ends itself. */
+  /** Makes the child exit after it has lost its parent. */
   end(): void {
     this.vanish();
     this.letGo();
   }
 
-  /** Its container or machine died, so nobody is told. */
+  /** Called when the child's container or machine goes down. No notification is sent. */
   vanish(): void {
     this.isOver = true;
     this.running.machine.orphans.delete(this);
@@ -117,7 +119,7 @@ export class SimChild implements Child {
     this.running.children.delete(this);
   }
 
-  /** The next slice is due. */
+  /** Called when the next slice is due. */
   private drain(): void {
     this.isBusy = false;
     if (this.isOver || this.isPaused) return;
@@ -140,7 +142,10 @@ export class SimChild implements Child {
     }
   }
 
-  /** Every so many keys it looks at the clock, and reports to its parent if the last report is old. */
+  /**
+   * The child checks the clock at intervals of keys, and reports to its parent if enough time has passed since the last
+   * report.
+   */
   private reports(): boolean {
     const { now } = this.running.kernel;
     if (this.written - this.writtenAtReport < REPORT_CHUNKS || now - this.reportedAt < REPORT_MICROS) return false;
@@ -149,7 +154,7 @@ export class SimChild implements Child {
     return true;
   }
 
-  /** The parent reads data from the pipe, in one turn. */
+  /** Delivers data from the pipe to the parent, in one turn. */
   private deliver(chunk: Bytes): void {
     if (this.isOver || this.target.kind !== 'pipe') return;
     this.isBusy = false;
@@ -179,7 +184,7 @@ export class SimChild implements Child {
     }
   }
 
-  /** False: the disk refused it, and the child has failed. */
+  /** Returns `false` if the disk rejected the write, in which case the child has failed. */
   private append(chunk: Bytes): boolean {
     if (this.target.kind !== 'file') return true;
     const { disk } = this.running.machine;

@@ -24,8 +24,8 @@ export type Program = (host: Host) => void;
 export const TERMINATED = 143;
 
 /**
- * How a process ended. `why`: the platform's reason for ending it, such as a memory limit, a failed probe or the end of
- * a grace period.
+ * How a process exited. `why` is the platform's reason for terminating it, such as a memory limit, a failed Kubernetes
+ * probe or an expired grace period.
  */
 export type ProcessEnd =
   | { readonly kind: 'exit'; readonly status: number; readonly why?: Phrase }
@@ -39,23 +39,25 @@ export const endedByPlatform = (
 ): Phrase | null =>
   why === undefined ? null : phrase(kind === 'kill' ? 'end.killed' : 'end.terminated', { node, why });
 
-/** Gets the notes of programs, in the order of events. */
+/** Receives the instrumentation events of programs, in event order. */
 export interface NoteSink {
-  /** Causes to list in the note's record; empty for most notes. Called before the record is made. */
+  /**
+   * Returns the causes to list in the event's trace record; empty for most events. Called before the record is created.
+   */
   because?(process: SimProcess, note: Note): readonly CauseId[];
-  /** `event` is the ID of the note's record. */
+  /** Handles an instrumentation event. `event` is the ID of its trace record. */
   note(process: SimProcess, note: Note, event: CauseId): void;
 }
 
 export interface SimProcessOptions {
   readonly name: string;
   readonly program: Program;
-  /** The data directory on the machine's disk; by default it has the process's name. */
+  /** The data directory on the machine's disk. Default: the process name. */
   readonly directory?: string;
-  /** For the restart policy. Called when the process ends; it may schedule the next start. */
+  /** Called when the process exits. Implements the restart policy, and may schedule the next start. */
   readonly onExit?: (process: SimProcess, end: ProcessEnd) => void;
   readonly notes?: NoteSink;
-  /** It is the machine's agent, and none of its processes. */
+  /** Whether this is the machine's agent rather than one of its regular processes. */
   readonly isAgent?: boolean;
 }
 
@@ -63,56 +65,58 @@ export class SimProcess {
   readonly machine: Machine;
   readonly kernel: Kernel;
   readonly name: string;
-  /** Index among the kernel's nodes. */
+  /** The index among the kernel's nodes. */
   readonly node: number;
   /** The program for the next start. */
   program: Program;
   /** The data directory for the next start. */
   directoryName: string;
   onExit: ((process: SimProcess, end: ProcessEnd) => void) | null;
-  /** Called at each start. */
+  /** Called on each start. */
   onStart: (() => void) | null = null;
   notes: NoteSink | null;
-  /** Gets the lines of its log. */
+  /** Receives each log line. */
   onLog: ((line: string) => void) | null = null;
-  /** The factor for its costs. */
+  /** The slowdown factor applied to the process's costs. */
   slowness = 1;
-  /** The number of starts. */
+  /** Number of times the process has started. */
   starts = 0;
-  /** Whether its data directory outlives its container. */
+  /** Whether the data directory outlives the container. */
   keepsData = true;
-  /** When it ends, its children end too. */
+  /** Whether the process's children are terminated when it exits. */
   isContainer = false;
-  /** When its data directory was lost with its container, in virtual microseconds. */
+  /** The times at which the data directory was lost with its container, in simulated microseconds. */
   readonly erasures: number[] = [];
-  /** An operator stopped it, so no restart policy starts it. */
+  /** Whether an operator stopped the process, so that the restart policy does not restart it. */
   isStoppedByHand = false;
-  /**
-   * Whether its last start was to read an append-only file rather than a snapshot, by the directives of that start;
-   * null: there was none yet.
-   */
+  /** Whether the last start was configured to load an AOF rather than a snapshot. `null` before the first start. */
   startsWithAof: boolean | null = null;
-  /** When it was last started, in virtual microseconds. */
+  /** When the process last started, in simulated microseconds. */
   startedAt = 0;
-  /** How it last ended; null: it never did. */
+  /** How the process last exited, or `null` if it never has. */
   lastEnd: ProcessEnd | null = null;
-  /** Not only its container was started last, but a new pod, or its machine. */
+  /** Whether the last start was that of a new pod or a rebooted machine, rather than only a container restart. */
   isNewPod = true;
-  /** The entrypoint has given it a new configuration file, so it knows nothing of what it wrote into the last one. */
+  /**
+   * Whether the entrypoint has written a new configuration file, discarding what the process saved in the previous one.
+   */
   hasNewConfig = true;
-  /** It was stopped or slowed at some time, so checks of its timing are skipped. */
+  /** Whether the process has ever been paused or slowed down. If so, timing invariants are skipped for it. */
   wasHindered = false;
-  /** The data server of the present start; null: it is dead, has not started one yet, or is something else. */
+  /**
+   * The data server of the running process. `null` if the process is down, has not started its server yet, or is not a
+   * data node.
+   */
   server: DataServerHandle | null = null;
   private running: Running | null = null;
-  /** The platform's reason for the SIGTERM that the present start has received; undefined: there is none. */
+  /** The platform's reason for the SIGTERM sent to the running process, or `undefined` if there is none. */
   private terminatedFor: Phrase | undefined;
   private isStopped = false;
-  /** What it is since it was upgraded; null: what the topology says. */
+  /** The version after an upgrade, or `null` if the process runs the version given in the topology. */
   version: VersionName | null = null;
-  /** A new container takes the place of the last one. */
+  /** Whether a new container is replacing the previous one. */
   private isReplaced = false;
-  /** Who wants to hear how the present start ends. */
+  /** Callbacks to invoke when the running process exits. */
   private awaitingEnd: ((end: ProcessEnd) => void)[] = [];
   private readonly connections: Map<string, number> = new Map();
 
@@ -134,25 +138,25 @@ export class SimProcess {
     return this.isStopped ? 'paused' : 'running';
   }
 
-  /** PID of the running start; null while dead. */
+  /** The PID, or `null` while the process is down. */
   get pid(): number | null {
     return this.running === null ? null : this.running.pid;
   }
 
-  /** Where the child of the present start writes its snapshot; null: it has no child. */
+  /** Where the current child process writes its snapshot, or `null` if there is no child. */
   get childTarget(): ChildTarget | null {
     const [child] = this.running?.children ?? [];
     return child?.target ?? null;
   }
 
-  /** Its files as the current or next start has them. */
+  /** The data directory of the current or next start. */
   get directory(): DataDirectory {
     return this.machine.disk.directory(this.directoryName);
   }
 
-  /** Starts the program, as an event at this time. It must be dead, and its machine on. */
+  /** Starts the program, as an event at the current time. The process must be down and its machine powered on. */
   start(): void {
-    assert(this.running === null, `${this.name} runs already`);
+    assert(this.running === null, `${this.name} is already running`);
     assert(this.machine.isUp, `${this.name} was started on a machine without power`);
     const running = new Running(this);
     const host = new SimHost(running);
@@ -168,8 +172,9 @@ export class SimProcess {
   }
 
   /**
-   * SIGKILL. The kernel sends what was written, then FIN, or a RST if there is unread input. Peers of connections that
-   * a child holds hear of it when that has ended too. `why`: the platform's reason, if it is not the plan that kills.
+   * Sends SIGKILL. The kernel sends the written data, then FIN, or a RST if there is unread input. Connections held by
+   * a child process close only when the child exits too. `why` is the platform's reason, if the kill does not come from
+   * the plan.
    */
   kill(why?: Phrase): void {
     if (this.running === null) return;
@@ -177,14 +182,14 @@ export class SimProcess {
     this.end({ kind: 'kill', ...(why === undefined ? {} : { why }) });
   }
 
-  /** What the present start of the program does at SIGTERM. */
+  /** Sets the SIGTERM handler of the running program. */
   onTerminate(handler: () => void): void {
     if (this.running !== null) this.running.onTerminate = handler;
   }
 
   /**
-   * SIGTERM: a turn of the program, which ends it now, later or never. `ended` hears how this start ends, whatever ends
-   * it.
+   * Sends SIGTERM. The program handles it in a turn and may exit immediately, later or never. Calls `ended` when the
+   * process exits for any reason.
    */
   terminate(ended: (end: ProcessEnd) => void): void {
     const { running } = this;
@@ -196,14 +201,14 @@ export class SimProcess {
     });
   }
 
-  /** `ended` hears how the present start ends, whatever ends it. */
+  /** Calls `ended` when the running process exits for any reason. */
   whenEnded(ended: (end: ProcessEnd) => void): void {
     if (this.running !== null) this.awaitingEnd.push(ended);
   }
 
   /**
-   * SIGTERM, and SIGKILL if it is still there after `graceMs`. `ended` hears which of them it was, unless the power
-   * went first. `why`: the platform's reason, if it is not the plan that asks.
+   * Sends SIGTERM, then SIGKILL if the process is still running after `graceMs`. `ended` reports which signal ended it,
+   * unless power was lost first. `why` is the platform's reason, if the request does not come from the plan.
    */
   terminateWithin(graceMs: number, ended: (end: ProcessEnd, isOutOfTime: boolean) => void, why?: Phrase): void {
     const { kernel, starts } = this;
@@ -222,15 +227,15 @@ export class SimProcess {
     if (isRunning) kernel.schedule(killing, micros(kernel.now + Math.floor(graceMs * MICROS_PER_MS)));
   }
 
-  /** The container runtime ends it with all of its children. */
+  /** Kills the process and all its children, as a container runtime does. */
   killWithChildren(why?: Phrase): void {
     this.kill(why);
     for (const orphan of [...this.machine.orphans]) if (orphan.isOf(this)) orphan.end();
   }
 
   /**
-   * The next start is that of a new container, which has the old one's data only if these are on a volume. It must be
-   * dead.
+   * Makes the next start use a new container, which keeps the old data only if it is on a volume. The process must be
+   * down.
    */
   replace(): void {
     this.isReplaced = true;
@@ -239,7 +244,7 @@ export class SimProcess {
     this.erasures.push(this.kernel.now);
   }
 
-  /** SIGSTOP. */
+  /** Sends SIGSTOP. */
   pause(): void {
     if (this.running === null || this.isStopped) return;
     this.isStopped = true;
@@ -248,7 +253,7 @@ export class SimProcess {
     this.running.pause();
   }
 
-  /** SIGCONT. */
+  /** Sends SIGCONT. */
   resume(): void {
     if (this.running === null || !this.isStopped) return;
     this.isStopped = false;
@@ -256,7 +261,7 @@ export class SimProcess {
     this.running.unpause();
   }
 
-  /** Sets the factor for its costs; 1 is normal. */
+  /** Sets the slowdown factor. 1 is normal speed. */
   slow(multiplier: number): void {
     assert(multiplier > 0 && multiplier <= 1_000_000, 'slowness out of range');
     this.slowness = multiplier;
@@ -270,7 +275,7 @@ export class SimProcess {
     );
   }
 
-  /** Runs `call` as a turn of the program. An action of the plan reaches the operator's client this way. */
+  /** Runs `call` as a turn of the program. This is how plan actions reach the operator's client. */
   submit(call: () => void): void {
     if (this.running === null) return;
     this.kernel.schedule(new Callback(KIND.action, this.running, this.starts, call), this.kernel.now);
@@ -288,7 +293,7 @@ export class SimProcess {
     this.end({ kind: 'exit', status, ...(why === undefined ? {} : { why }) });
   }
 
-  /** Numbers connections by destination, over all starts. */
+  /** Returns the next connection number for a destination, counted across restarts. */
   nextConnection(place: string): number {
     const ordinal = this.connections.get(place) ?? 0;
     this.connections.set(place, ordinal + 1);

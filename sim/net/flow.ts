@@ -49,7 +49,7 @@ export class Flow {
   private readonly back: Link;
   private readonly kernel: Kernel;
   private readonly draws: number;
-  /** Retransmissions since the last answer. */
+  /** Number of retransmissions since the last acknowledgement. */
   attempts = 0;
   private ordinal = 0;
   private retransmissions = 0;
@@ -58,7 +58,7 @@ export class Flow {
   private fresh: Bytes = EMPTY;
   private readonly pending: ChunkList = new ChunkList();
   private unread = 0;
-  /** Bytes that were delivered, but whose acknowledgement was lost. */
+  /** Bytes that were delivered but whose acknowledgement was lost. */
   private unanswered = 0;
   private lastArrival = 0;
   private lineFreeAt = 0;
@@ -66,7 +66,7 @@ export class Flow {
   private lastOnWire: Segment | null = null;
   private stalled: Segment | null = null;
   private retransmitTimer: Later | null = null;
-  /** The message to the sender that there is room again. */
+  /** The pending window update to the sender. */
   private windowUpdate: Later | null = null;
   private isClosing = false;
   private isFinSent = false;
@@ -82,18 +82,18 @@ export class Flow {
     this.draws = flowDraw(kernel.seedLanes, link.hash, connection);
   }
 
-  /** Takes bytes that are sent at the end of the turn. False: the send buffer is full. */
+  /** Queues bytes to be sent at the end of the turn. Returns `false` if the send buffer is full. */
   write(chunk: Bytes): boolean {
     this.fresh = this.fresh.length === 0 ? chunk : ((this.fresh + chunk) as Bytes);
     return this.held() < SEND_BUFFER_BYTES;
   }
 
-  /** The sender has closed: FIN follows the queued bytes. */
+  /** Closes the sending side. FIN is sent after the queued bytes. */
   close(): void {
     this.isClosing = true;
   }
 
-  /** Sends what the turn has written, at the time `departure`. */
+  /** Sends the data written during the turn, at time `departure`. */
   flush(departure: Micros): void {
     if (this.isDead) return;
     const fresh = this.fresh;
@@ -112,34 +112,34 @@ export class Flow {
     }
   }
 
-  /** Sends flags without bytes, to complete the handshake. */
+  /** Sends a segment with flags but no data, to complete the handshake. */
   sendEmpty(flags: number, departure: Micros): void {
     this.transmit(EMPTY, flags, departure);
   }
 
-  /** Sends a RST instead of everything that is still queued. */
+  /** Discards all queued data and sends a RST. */
   reset(departure: Micros): void {
     if (this.isDead) return;
     this.kill();
     this.sendReset(this.receiver, this, departure);
   }
 
-  /** The receiver's machine answers the last segment with a RST. */
+  /** Makes the receiver's machine respond to the last segment with a RST. */
   answerReset(): void {
     const back = this.receiver.out;
     if (back !== null) back.sendReset(this.sender, back, this.kernel.now);
   }
 
   /**
-   * Whether a segment sent now reaches the receiver's machine, and this has not been restarted since the connection was
-   * made.
+   * Returns whether a segment sent now would reach the receiver's machine, and that machine has not rebooted since the
+   * connection was opened.
    */
   reaches(): boolean {
     const { stack, boot } = this.receiver;
     return this.link.cuts === 0 && stack.isUp && stack.boot === boot;
   }
 
-  /** A segment arrives. */
+  /** Handles an arriving segment. */
   arrive(segment: Segment): void {
     assert(this.firstOnWire === segment, 'a segment overtook another');
     this.firstOnWire = segment.next;
@@ -154,7 +154,7 @@ export class Flow {
     this.receiver.receive(segment.chunk, segment.flags);
   }
 
-  /** The retransmission timer ran out. */
+  /** Handles expiry of the retransmission timer. */
   private retransmit(): void {
     this.retransmitTimer = null;
     if (this.isDead) return;
@@ -169,7 +169,7 @@ export class Flow {
     this.depart(segment, this.kernel.now, nextDraw(this.draws, RETRANSMIT_DRAWS + this.retransmissions++));
   }
 
-  /** The receiver's program has read so many bytes. */
+  /** Records that the receiving program has read `bytes` bytes. */
   consumed(bytes: number): void {
     this.unread -= bytes;
     assert(this.unread >= 0, 'more was read than was sent');
@@ -178,7 +178,9 @@ export class Flow {
     this.scheduleWindow(this.kernel.now + this.back.latencyMicros(draw), RETRANSMIT_FIRST_MICROS);
   }
 
-  /** The sender learns that there is room. If that message is lost, it asks again, after ever longer waits. */
+  /**
+   * Notifies the sender that the window has opened. If the update is lost, the sender probes with increasing backoff.
+   */
   private windowOpened(waitMicros: number): void {
     this.windowUpdate = null;
     if (this.isDead) return;
@@ -191,7 +193,7 @@ export class Flow {
     this.wakeWriter();
   }
 
-  /** Forgets what was to be sent after `now`: the process died before. */
+  /** Discards data that was to be sent after `now`, because the process exited first. */
   unsend(now: Micros): void {
     this.fresh = EMPTY;
     let last: Segment | null = null;
@@ -211,7 +213,7 @@ export class Flow {
     }
   }
 
-  /** The link has become wider: what was still waiting for its turn there arrives sooner. */
+  /** Called when the link's bandwidth increases, so that queued segments arrive sooner. */
   hasten(): void {
     const { kernel, link } = this;
     if (this.lineFreeAt <= kernel.now) return;
@@ -231,7 +233,7 @@ export class Flow {
     }
   }
 
-  /** Nothing more is sent or retransmitted. Segments under way still arrive. */
+  /** Stops all sending and retransmission. Segments in flight still arrive. */
   kill(): void {
     this.isDead = true;
     this.fresh = EMPTY;
@@ -243,7 +245,7 @@ export class Flow {
     this.windowUpdate = null;
   }
 
-  /** The sender waits for an acknowledgement that only a retransmission can bring. */
+  /** Returns whether the sender is waiting for an acknowledgement that requires a retransmission. */
   isRetransmitting(): boolean {
     return this.retransmitTimer !== null;
   }
@@ -259,12 +261,12 @@ export class Flow {
     );
   }
 
-  /** The sender's machine lost power. */
+  /** Returns whether the sender's machine has lost power. */
   private isSenderGone(): boolean {
     return this.sender.stack.boot !== this.sender.boot;
   }
 
-  /** Bytes in the sender's kernel for this stream. */
+  /** Returns the number of bytes buffered for this stream in the sender's kernel. */
   private held(): number {
     const stalled = this.stalled === null ? 0 : this.stalled.chunk.length;
     return this.fresh.length + this.pending.length + stalled + this.unanswered;
@@ -302,7 +304,7 @@ export class Flow {
     this.putOnWire(segment);
   }
 
-  /** Behind all others; it arrives at `lastArrival`. */
+  /** Queues a segment after all others. It arrives at `lastArrival`. */
   private putOnWire(segment: Segment): void {
     if (this.lastOnWire === null) this.firstOnWire = segment;
     else this.lastOnWire.next = segment;
@@ -310,7 +312,7 @@ export class Flow {
     this.kernel.schedule(segment, micros(this.lastArrival));
   }
 
-  /** A lost segment holds up all that were sent after it. */
+  /** A lost segment blocks all segments sent after it. */
   private stallAtArrival(segment: Segment, reason: string): void {
     for (let behind = this.firstOnWire; behind !== null; behind = behind.next) {
       this.kernel.cancel(behind);
@@ -321,7 +323,7 @@ export class Flow {
     this.stall(segment, reason, this.kernel.now);
   }
 
-  /** A lost segment waits for its retransmission, before those that wait already. */
+  /** Queues a lost segment for retransmission, ahead of those already waiting. */
   private stall(segment: Segment, reason: string, departure: Micros): void {
     this.observeDrop(segment.chunk.length, reason);
     if (this.isDead) return;
@@ -356,7 +358,7 @@ export class Flow {
     this.wakeWriter();
   }
 
-  /** A retransmission of delivered bytes: only its acknowledgement matters. */
+  /** Retransmits bytes that were already delivered. Only the acknowledgement matters. */
   private probe(): void {
     if (this.unanswered === 0) return;
     const { stack, boot } = this.receiver;
@@ -390,7 +392,7 @@ export class Flow {
     this.kernel.schedule(this.windowUpdate, micros(at));
   }
 
-  /** A RST for `target`, which is never retransmitted. `way` is the stream in the same direction. */
+  /** Sends a RST to `target`. It is never retransmitted. `way` is the stream in the same direction. */
   private sendReset(target: SimSocket, way: Flow, departure: Micros): void {
     if (this.link.cuts > 0) return this.observeDrop(0, 'rst');
     const latency = this.link.latencyMicros(nextDraw(this.draws, RESET_DRAW));

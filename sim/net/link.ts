@@ -10,11 +10,11 @@ import { otherDraw, perMillionOf } from '../random/drawHash.ts';
 import { BANDWIDTH_BYTES_PER_MS } from './limits.ts';
 import type { NetStack } from './netStack.ts';
 
-/** What a fault does to a link. */
+/** The effect of a fault on a link. */
 export interface LinkChange {
-  /** Added to every latency. */
+  /** Extra latency added to every segment. */
   readonly clogMicros?: number;
-  /** Upper limit of a random delay, drawn for each segment and added too. */
+  /** Maximum random delay added to each segment, on top of the extra latency. */
   readonly jitterMicros?: number;
   readonly lossPerMillion?: number;
   readonly bandwidthBytesPerMs?: number;
@@ -24,13 +24,13 @@ export interface LinkChange {
 export class Link {
   readonly from: NetStack;
   readonly to: NetStack;
-  /** Computed from the machines' names, so that random draws do not depend on what else exists. */
+  /** A hash of the machine names, so that random values do not depend on the rest of the topology. */
   readonly hash: number;
   /** Latency of a segment, in microseconds. */
   latency: QuantileTable;
-  /** How many partitions cut this direction now. */
+  /** Number of partitions that currently cut this direction. */
   cuts = 0;
-  /** Added to every latency. */
+  /** Extra latency added to every segment. */
   clogMicros = 0;
   jitterMicros = 0;
   lossPerMillion = 0;
@@ -46,7 +46,7 @@ export class Link {
     this.hash = mix32(hashText(from.name) ^ Math.imul(hashText(to.name), 0x9e3779b1));
   }
 
-  /** Adds a fault's change to the link. The same object ends it. */
+  /** Applies a fault's change to the link. Use the same object to remove it. */
   addChange(change: LinkChange): void {
     this.changes.push(change);
     this.recompute();
@@ -76,7 +76,7 @@ export class Link {
     }
   }
 
-  /** The time that a segment with this draw takes. */
+  /** Returns the latency of a segment for the random value `draw`. */
   latencyMicros(draw: number): number {
     const jitter =
       this.jitterMicros === 0
@@ -85,13 +85,13 @@ export class Link {
     return this.latency.at(draw) + this.clogMicros + jitter;
   }
 
-  /** Whether a segment with this draw is lost. */
+  /** Returns whether a segment is lost for the random value `draw`. */
   drops(draw: number): boolean {
     if (this.cuts > 0) return true;
     return this.lossPerMillion > 0 && perMillionOf(otherDraw(draw)) < this.lossPerMillion;
   }
 
-  /** Transmission time of so many bytes. */
+  /** Returns the transmission time for `bytes` bytes. */
   lineMicros(bytes: number): number {
     return Math.floor((bytes * 1000) / this.bandwidthBytesPerMs);
   }

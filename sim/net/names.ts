@@ -23,29 +23,31 @@ interface NameRecord {
 const NO_ADDRESSES: readonly Bytes[] = [];
 
 export class Names {
-  /** Added to each look-up that the cache cannot answer. */
+  /** Extra delay for each lookup that misses the cache. */
   extraDelayMicros = 0;
-  /** While this is not 0, the name server is silent: look-ups that the cache cannot answer find nothing. */
+  /** While this is non-zero, the DNS server does not respond, and lookups that miss the cache find nothing. */
   silences = 0;
   private readonly kernel: Kernel;
   private readonly records: Map<Bytes, NameRecord> = new Map();
-  /** Names of services, and to whom they lead now. */
+  /** Service names and their current endpoints. */
   private readonly listed: Map<Bytes, readonly Bytes[]> = new Map();
-  /** Wrong answers, given instead of the record; if a name has several, the last one counts. */
+  /** Wrong answers that override the real records. If a name has several, the last one applies. */
   private lies: { readonly name: Bytes; readonly addresses: readonly Bytes[] }[] = [];
 
   constructor(kernel: Kernel) {
     this.kernel = kernel;
   }
 
-  /** An operator sets a record, or removes it if there are no addresses. Resolvers notice when their TTLs are over. */
+  /**
+   * Sets a record, or removes it if `addresses` is empty. Resolvers see the change when their cached records expire.
+   */
   set(name: Bytes, addresses: readonly Bytes[], ttlMicros: number = NAME_TTL_MICROS_DEFAULT): void {
     if (addresses.length === 0) this.records.delete(name);
     else this.records.set(name, { addresses, ttlMicros });
     this.kernel.observe(KIND.name, 0, addresses.length, ttlMicros, this.kernel.tracing ? { name, addresses } : null);
   }
 
-  /** A service hands connections to these alone from now on. `find` goes on telling whose name it is. */
+  /** Sets the only addresses that a service routes connections to. `find` still returns the name's own record. */
   list(name: Bytes, addresses: readonly Bytes[]): void {
     this.listed.set(name, addresses);
     this.kernel.observe(
@@ -57,7 +59,7 @@ export class Names {
     );
   }
 
-  /** A machine has a new address: all records with the old one get the new one. */
+  /** Replaces a machine's old address with its new one in all records. */
   move(from: Bytes, to: Bytes): void {
     for (const [name, { addresses, ttlMicros }] of [...this.records]) {
       if (addresses.includes(from))
@@ -69,7 +71,7 @@ export class Names {
     }
   }
 
-  /** A fault: until it ends, resolvers get these addresses, or hear that the name does not exist. */
+  /** Injects a DNS fault. Until it ends, resolvers get these addresses, or a response that the name does not exist. */
   lie(name: Bytes, addresses: readonly Bytes[]): { end(): void } {
     const lie = { name, addresses };
     this.lies.push(lie);
@@ -81,7 +83,7 @@ export class Names {
     };
   }
 
-  /** The answer that resolvers get, right or wrong. */
+  /** Returns the answer that resolvers get, including the effect of faults. */
   answer(name: Bytes): NameRecord | null {
     const lie = this.lies.findLast((one) => one.name === name);
     if (lie === undefined) return this.listedAt(name);
@@ -96,19 +98,19 @@ export class Names {
     return record === null || addresses === undefined ? record : { ...record, addresses };
   }
 
-  /** The right answer. */
+  /** Returns the correct record, ignoring faults. */
   find(name: Bytes): NameRecord | null {
     return this.records.get(name) ?? null;
   }
 }
 
-/** The answer to a look-up, and the time that it takes. */
+/** The result of a lookup and the time that it takes. */
 export interface Lookup {
   readonly addresses: readonly Bytes[];
   readonly delayMicros: number;
 }
 
-/** The resolver of one machine. */
+/** The DNS resolver of one machine. */
 export class Resolver {
   private readonly names: Names;
   private readonly kernel: Kernel;
@@ -136,7 +138,7 @@ export class Resolver {
     return { addresses, delayMicros: LOOKUP_MICROS + names.extraDelayMicros };
   }
 
-  /** A reboot empties the cache. */
+  /** Clears the cache, as on a reboot. */
   forget(): void {
     this.cache.clear();
   }

@@ -30,15 +30,15 @@ export class NetStack {
   readonly network: Network;
   readonly name: string;
   readonly zone: string;
-  /** Index of the machine among nodes. */
+  /** The machine's index among all nodes. */
   readonly node: number;
-  /** Index among machines. */
+  /** The machine's index among all machines. */
   readonly place: number;
   address: Bytes;
   isUp = true;
-  /** Number of power losses. Segments of connections from before the last one are answered with a RST. */
+  /** Number of power losses. Segments of connections opened before the last one get a RST. */
   boot = 0;
-  /** Open sockets, in the order in which they were made. */
+  /** Open sockets, in creation order. */
   readonly sockets: Set<SimSocket> = new Set();
   private readonly listeners: SimListener[] = [];
   private readonly links: (Link | undefined)[] = [];
@@ -54,7 +54,7 @@ export class NetStack {
     this.address = address;
   }
 
-  /** Whether this machine has `address`. */
+  /** Returns whether this machine has `address`. */
   has(address: Bytes): boolean {
     return address === this.address || isLoopback(address);
   }
@@ -67,7 +67,7 @@ export class NetStack {
     return link;
   }
 
-  /** Whether a partition cuts either direction now. */
+  /** Returns whether a partition currently cuts either direction. */
   isCutFrom(other: NetStack): boolean {
     return (this.links[other.place]?.cuts ?? 0) + (other.links[this.place]?.cuts ?? 0) > 0;
   }
@@ -80,7 +80,7 @@ export class NetStack {
     return null;
   }
 
-  /** Binds a port; 0 means any free one. */
+  /** Binds a port. Port 0 selects any free port. */
   listen(
     owner: Owner,
     address: Bytes,
@@ -111,10 +111,7 @@ export class NetStack {
     if (place >= 0) this.listeners.splice(place, 1);
   }
 
-  /**
-   * Starts to connect; the SYN is sent at the end of the turn. Returns an error only if it is known without the
-   * network.
-   */
+  /** Starts connecting. The SYN is sent at the end of the turn. Returns an error only if it can be detected locally. */
   connect(
     owner: Owner,
     address: Bytes,
@@ -134,12 +131,15 @@ export class NetStack {
     return socket;
   }
 
-  /** Those that its program knows of. */
+  /** Returns the open connections that the owner's program knows about. */
   openConnections(owner: Owner): readonly SimSocket[] {
     return [...this.sockets].filter((socket) => socket.owner === owner && socket.isOpen);
   }
 
-  /** A process ended: its ports become free, and its connections end in order, except for those that a child holds. */
+  /**
+   * Called when a process exits. Frees its ports and closes its connections gracefully, except those held by a child
+   * process.
+   */
   abandon(owner: Owner, now: Micros): void {
     for (const listener of this.listeners.slice()) if (listener.owner === owner) listener.abandon();
     for (const socket of [...this.sockets]) {
@@ -151,7 +151,7 @@ export class NetStack {
     }
   }
 
-  /** The machine lost power: it sends nothing more, and answers nothing until it boots. */
+  /** Called when the machine loses power. It neither sends nor responds until it boots. */
   powerOff(now: Micros): void {
     this.isUp = false;
     this.boot++;
@@ -163,7 +163,7 @@ export class NetStack {
     this.isUp = true;
   }
 
-  /** A packet of a handshake was lost here. */
+  /** Records that a handshake packet was lost here. */
   observeDrop(socket: SimSocket, reason: string): void {
     const { kernel } = this;
     kernel.observe(

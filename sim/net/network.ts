@@ -23,14 +23,14 @@ import { NetStack, isLoopback } from './netStack.ts';
 import { Partition } from './partition.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-/** Latencies by distance. All have defaults. */
+/** Network latencies by distance. All have defaults. */
 export interface NetworkOptions {
-  /** Within one machine. */
+  /** Latency within one machine. */
   readonly loopback?: QuantileTable;
-  /** Between machines in one zone. */
+  /** Latency between machines in the same zone. */
   readonly sameZone?: QuantileTable;
   readonly otherZone?: QuantileTable;
-  /** Zones that are further apart. */
+  /** Latencies for pairs of zones that are further apart. */
   readonly distances?: readonly Distance[];
   readonly tlsExpiresMs?: number;
 }
@@ -40,7 +40,10 @@ const ZONES_MEDIAN_MICROS = ZONES_LATENCY_MICROS.at(0x8000);
 export class Network {
   readonly kernel: Kernel;
   readonly names: Names;
-  /** When certificates of TLS expire, from the start of the run; infinite: not in this run. */
+  /**
+   * When the TLS certificates expire, measured from the start of the run. `Infinity` if they do not expire during the
+   * run.
+   */
   readonly certificatesEndMicros: number;
   private readonly options: NetworkOptions;
   private readonly stacks: NetStack[] = [];
@@ -56,24 +59,26 @@ export class Network {
 
   /** Adds a machine. `node` is its index in the kernel. */
   addStack(node: number, name: string, zone: string, address: Bytes): NetStack {
-    if (this.addresses.has(address)) throw new ScenarioError(said`two machines have the address ${address}`);
+    if (this.addresses.has(address)) throw new ScenarioError(said`two machines have the same address, ${address}`);
     const stack = new NetStack(this, this.stacks.length, node, name, zone, address);
     this.stacks.push(stack);
     this.addresses.set(address, stack);
     return stack;
   }
 
-  /** Gives a machine a new address; nobody has the old one after that. */
+  /** Gives a machine a new address. The old address becomes unassigned. */
   move(stack: NetStack, address: Bytes): void {
     if (address === stack.address) return;
-    if (this.addresses.has(address)) throw new ScenarioError(said`two machines have the address ${address}`);
+    if (this.addresses.has(address)) throw new ScenarioError(said`two machines have the same address, ${address}`);
     assert(this.addresses.get(stack.address) === stack, 'an address belongs to another machine');
     this.addresses.delete(stack.address);
     this.addresses.set(address, stack);
     stack.address = address;
   }
 
-  /** The machine that has `address`, as seen from another machine: loopback addresses mean that one itself. */
+  /**
+   * Returns the machine that has `address`, as seen from the machine `from`. Loopback addresses refer to `from` itself.
+   */
   stackAt(from: NetStack, address: Bytes): NetStack | null {
     return isLoopback(address) ? from : (this.addresses.get(address) ?? null);
   }
@@ -96,7 +101,7 @@ export class Network {
     return link;
   }
 
-  /** Cuts all links between different groups, both ways. Machines in no group keep their links. */
+  /** Cuts all links between different groups, in both directions. Machines that are in no group keep their links. */
   cut(groups: readonly (readonly NetStack[])[]): Partition {
     const links: Link[] = [];
     for (const [index, group] of groups.entries()) {
@@ -112,7 +117,7 @@ export class Network {
     return new Partition(this.kernel, this.linksBetween(from, to));
   }
 
-  /** Changes the links from `from` to `to`, in that direction only, until it is undone. */
+  /** Changes the links from `from` to `to`, in that direction only, until `undo` is called. */
   changeLinks(from: readonly NetStack[], to: readonly NetStack[], change: LinkChange): { undo(): void } {
     const { kernel } = this;
     const links = this.linksBetween(from, to);
@@ -138,7 +143,7 @@ export class Network {
     };
   }
 
-  /** Resets every connection between the two groups at both ends. Returns their number. */
+  /** Resets every connection between the two groups, at both ends. Returns the number of connections reset. */
   resetConnections(left: readonly NetStack[], right: readonly NetStack[]): number {
     let count = 0;
     for (const stack of left) {

@@ -22,7 +22,10 @@ const ANSWER_DRAWS = 0x11000000;
 
 export class Opening {
   readonly socket: SimSocket;
-  /** Identifies the connection in random draws: who connects to which address for the how-manieth time. */
+  /**
+   * Identifies the connection for random values. Derived from the source, the destination address and the number of
+   * earlier connections to it.
+   */
   readonly connection: number;
   private readonly keepAliveMicros: number;
   private readonly handlers: ConnectionHandlers;
@@ -46,12 +49,12 @@ export class Opening {
     this.connection = mix32(socket.owner.nameHash ^ hashText(place)) + ordinal;
   }
 
-  /** The turn that asked for the connection has ended. */
+  /** Called at the end of the turn that requested the connection. */
   start(departure: Micros): void {
     if (this.attempts === 0) this.sendSyn(departure);
   }
 
-  /** The answer arrived. */
+  /** Called when the response arrives. */
   decide(result: 'open' | NetError): void {
     if (this.result !== null) return;
     this.result = result;
@@ -64,7 +67,7 @@ export class Opening {
     return this.result !== null;
   }
 
-  /** Tells the program. Data that arrived meanwhile come in later turns. */
+  /** Reports the result to the program. Data received in the meantime is delivered in later turns. */
   report(): void {
     const { socket, result } = this;
     if (result === null) return;
@@ -83,7 +86,7 @@ export class Opening {
     this.retry = null;
   }
 
-  /** No answer came in time. */
+  /** Called when no response has arrived in time. */
   private retryDue(): void {
     this.retry = null;
     if (this.attempts > SYN_RETRIES_MAX) this.decide('timeout');
@@ -113,7 +116,7 @@ export class Opening {
     stack.kernel.schedule(syn, micros(departure + link.latencyMicros(draw)));
   }
 
-  /** The SYN reaches the other machine. */
+  /** Called when the SYN reaches the other machine. */
   private arriveAt(target: NetStack, draw: number): void {
     const { socket } = this;
     if (socket.stack.linkTo(target).cuts > 0) return target.observeDrop(socket, 'cut');
@@ -137,7 +140,7 @@ export class Opening {
     this.answer(target, draw, 'open');
   }
 
-  /** A repeated SYN finds the socket that an earlier one made, unless it is closed already. */
+  /** A retransmitted SYN finds the socket created by an earlier one, unless that socket is already closed. */
   private isAnsweredBefore(target: NetStack): boolean {
     const other = this.socket.out?.receiver;
     return other !== undefined && !other.isClosed() && other.boot === target.boot;
@@ -160,7 +163,7 @@ export class Opening {
     kernel.schedule(answer, micros(kernel.now + back.latencyMicros(draw)));
   }
 
-  /** The answer reaches the machine that connects. */
+  /** Called when the response reaches the connecting machine. */
   private answered(target: NetStack, result: 'open' | 'refused'): void {
     const { socket } = this;
     if (target.linkTo(socket.stack).cuts > 0) return target.observeDrop(socket, 'cut');

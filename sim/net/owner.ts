@@ -2,30 +2,32 @@
 import type { CauseId } from '../../engine/core/units.ts';
 import type { SimSocket } from './simSocket.ts';
 
-/** Something for which a process must run a turn. */
+/** Work that requires a process to run a turn. */
 export interface Work {
-  /** The record that caused it. */
+  /** The trace record that caused the work. */
   cause: CauseId;
-  /** When a paused process continues, timers run before buffered input. */
+  /** Whether this is a timer. When a paused process resumes, timers run before buffered input. */
   readonly isTimer: boolean;
-  /** False: it is no longer needed, and no turn is run. */
+  /** Returns `false` if the work is no longer needed, in which case no turn is run. */
   isDue(): boolean;
   /** Runs the callbacks of the turn. */
   runTurn(): void;
 }
 
-/** A running process, which owns sockets, listeners, timers and file callbacks. Each start makes a new one. */
+/** A running process, which owns sockets, listeners, timers and file callbacks. Each start creates a new owner. */
 export interface Owner {
-  /** Index of its process. */
+  /** The index of the process. */
   readonly node: number;
-  /** A hash of its name, used in its connections' random draws. */
+  /** A hash of the process name, used for the random values of its connections. */
   readonly nameHash: number;
-  /** Runs the turn now, or as soon as the process is free. Ignored if it is dead. */
+  /** Runs the turn now, or as soon as the process is idle. Ignored if the process has exited. */
   submit(work: Work): void;
-  /** A child holds the connection too: that it is closed is heard when the child ends. */
+  /**
+   * Returns whether a child process also holds the connection. If so, the peer sees it close only when the child exits.
+   */
   isHeldByChild(socket: SimSocket): boolean;
-  /** The socket must be flushed at the end of the current turn. */
+  /** Marks the socket to be flushed at the end of the current turn. */
   touch(socket: SimSocket): void;
-  /** Number of connections that it has opened to this address before. */
+  /** Returns the number of connections that the process has previously opened to this address. */
   nextConnection(place: string): number;
 }

@@ -21,7 +21,7 @@ export class Partition {
     );
   }
 
-  /** Ends this partition; others may still cut the same links. Healing twice does nothing. */
+  /** Ends this partition. Other partitions may still cut the same links. Calling it again has no effect. */
   heal(): void {
     if (this.isHealed) return;
     this.isHealed = true;

@@ -11,14 +11,14 @@ export const FIN = 1;
 /** The last packet of the handshake: the listener may accept now. */
 export const ACCEPT = 2;
 
-/** Bytes under way. The event is that of the receiver's machine. */
+/** Bytes in flight. The event belongs to the receiver's machine. */
 export class Segment extends SimEvent {
   declare readonly flow: Flow;
   declare chunk: Bytes;
   declare flags: number;
-  /** When it is sent; if the process is killed before, it never is. */
+  /** When the segment is sent. It is never sent if the process is killed before then. */
   declare departure: number;
-  /** The segment that was sent after it. */
+  /** The next segment sent. */
   declare next: Segment | null;
 
   constructor(flow: Flow, chunk: Bytes, flags: number) {
@@ -46,7 +46,7 @@ export class Segment extends SimEvent {
     };
   }
 
-  /** Adds the queued segment behind it to this one. */
+  /** Merges the next queued segment into this one. */
   join(chunk: Bytes, flags: number): void {
     this.chunk = (this.chunk + chunk) as Bytes;
     this.flags |= flags;

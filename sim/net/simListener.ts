@@ -10,11 +10,11 @@ import type { SimSocket } from './simSocket.ts';
 export class SimListener implements Listener, Work {
   readonly stack: NetStack;
   readonly owner: Owner;
-  /** Empty: every address of the machine. */
+  /** The bound address. Empty means all addresses of the machine. */
   readonly address: Bytes;
   readonly port: number;
   readonly isTimer = false;
-  /** It takes only those who speak TLS. */
+  /** Whether the listener accepts only TLS connections. */
   isTls = false;
   cause: CauseId = NO_CAUSE;
   private readonly accept: (connection: Connection) => ConnectionHandlers;
@@ -40,7 +40,7 @@ export class SimListener implements Listener, Work {
     return this.waiting.length >= ACCEPT_QUEUE_MAX;
   }
 
-  /** A handshake is complete. False: the listener is closed. */
+  /** Queues a connection whose handshake is complete. Returns `false` if the listener is closed. */
   enqueue(socket: SimSocket): boolean {
     socket.listener = null;
     if (this.isClosed || this.isFull()) return false;
@@ -49,7 +49,7 @@ export class SimListener implements Listener, Work {
     return true;
   }
 
-  /** Stops listening. Connections that wait to be accepted are reset at the end of the turn. */
+  /** Stops listening. Connections waiting to be accepted are reset at the end of the turn. */
   close(): void {
     if (this.isClosed) return;
     this.isClosed = true;
@@ -58,7 +58,7 @@ export class SimListener implements Listener, Work {
     this.waiting.length = 0;
   }
 
-  /** The process died; its waiting connections end with all others. */
+  /** Called when the process exits. Waiting connections are closed together with its other connections. */
   abandon(): void {
     this.isClosed = true;
     this.stack.removeListener(this);

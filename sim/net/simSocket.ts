@@ -33,7 +33,7 @@ const CLOSED = 2;
 export class SimSocket implements Connection, Work {
   readonly id: number;
   readonly stack: NetStack;
-  /** The machine's boot count when this end was made. */
+  /** The machine's boot count when this socket was created. */
   readonly boot: number;
   readonly owner: Owner;
   readonly node: number;
@@ -43,25 +43,25 @@ export class SimSocket implements Connection, Work {
   readonly remotePort: number;
   readonly isTimer = false;
   cause: CauseId = NO_CAUSE;
-  /** Both are null until the SYN is accepted. */
+  /** The outgoing flow. Both flows are `null` until the SYN is accepted. */
   out: Flow | null = null;
   in: Flow | null = null;
-  /** The handshake under way, on the connecting side. */
+  /** The handshake in progress, on the connecting side. */
   opening: Opening | null = null;
-  /** The listener that this socket waits for. */
+  /** The listener on which this socket is waiting to be accepted. */
   listener: SimListener | null = null;
-  /** `write` returned false, so `onWritable` must be called later. */
+  /** Whether `write` returned `false`, so that `onWritable` must be called later. */
   isWriteBlocked = false;
-  /** It has sent its FIN and waits for the peer's. */
+  /** Whether the socket has sent its FIN and is waiting for the peer's. */
   isShut = false;
-  /** It is in its owner's list of sockets to flush. */
+  /** Whether the socket is in its owner's list of sockets to flush. */
   isTouched = false;
-  /** When anything last arrived from the other machine. */
+  /** When the last segment arrived from the other machine. */
   lastHeardAt: Micros = micros(0);
   private state: number = OPENING;
   private handlers: ConnectionHandlers | null = null;
   private keepAlive: KeepAlive | null = null;
-  /** Data that arrived and were not read: mostly one chunk, which needs no list. */
+  /** Received data that has not been read. Usually a single chunk, which needs no list. */
   private received: Bytes = EMPTY;
   private receivedBehind: Bytes[] | null = null;
   private receivedBytes = 0;
@@ -101,12 +101,12 @@ export class SimSocket implements Connection, Work {
     return this.state === CLOSED;
   }
 
-  /** The other end is gone: what had arrived can still be read, and nothing else will come. */
+  /** Returns whether the peer is gone. Data already received can still be read, but no more will arrive. */
   isLost(): boolean {
     return this.error !== null;
   }
 
-  /** A program reads and writes it. */
+  /** Whether a program can read from and write to the socket. */
   get isOpen(): boolean {
     return this.state === OPEN && this.handlers !== null;
   }
@@ -157,7 +157,7 @@ export class SimSocket implements Connection, Work {
     this.owner.touch(this);
   }
 
-  /** Gives up a connection that is being opened, or that was opened but not reported yet. */
+  /** Cancels a connection that is being opened, or that is open but has not been reported yet. */
   cancel(): void {
     if (this.opening !== null) this.reset();
   }
@@ -173,7 +173,7 @@ export class SimSocket implements Connection, Work {
 
   // Called by the network.
 
-  /** The handshake is complete on the connecting side. */
+  /** Called on the connecting side when the handshake completes. */
   established(keepAliveMicros: number): void {
     this.state = OPEN;
     this.lastHeardAt = this.stack.kernel.now;
@@ -182,14 +182,14 @@ export class SimSocket implements Connection, Work {
     this.out?.sendEmpty(ACCEPT, this.stack.kernel.now);
   }
 
-  /** The program has accepted the connection and gets its callbacks from now on. */
+  /** Attaches the program's handlers once it has accepted the connection. */
   attach(handlers: ConnectionHandlers): void {
     if (this.state === OPENING) this.state = OPEN;
     this.handlers = handlers;
     this.wake();
   }
 
-  /** Something arrives. */
+  /** Handles incoming data or flags. */
   receive(chunk: Bytes, flags: number): void {
     this.lastHeardAt = this.stack.kernel.now;
     if ((flags & ACCEPT) !== 0 && this.listener !== null && !this.listener.enqueue(this)) this.retire();
@@ -206,7 +206,7 @@ export class SimSocket implements Connection, Work {
     this.wake();
   }
 
-  /** The connection is lost. */
+  /** Called when the connection is lost. */
   fail(error: NetError): void {
     this.out?.kill();
     if (this.state === CLOSED || this.error !== null) return;
@@ -223,19 +223,19 @@ export class SimSocket implements Connection, Work {
     this.wake();
   }
 
-  /** Sends what the turn has written. */
+  /** Sends the data written during the turn. */
   flush(departure: Micros): void {
     if (this.out === null) this.opening?.start(departure);
     else if (this.state === CLOSED && this.error !== null) this.out.reset(departure);
     else this.out.flush(departure);
   }
 
-  /** The child has ended: if the program has closed it, its peer hears of it now. */
+  /** Called when the child process exits. If the program has already closed the socket, the peer is notified now. */
   letGo(now: Micros): void {
     if (this.isLeft && this.state === OPEN) this.abandon(now);
   }
 
-  /** The process ended. The kernel sends what was written, then FIN, or a RST if there is unread input. */
+  /** Called when the process exits. The kernel sends the written data, then FIN, or a RST if there is unread input. */
   abandon(now: Micros): void {
     this.out?.unsend(now);
     if (this.state === CLOSED || this.out === null) {
@@ -249,7 +249,7 @@ export class SimSocket implements Connection, Work {
     this.out.flush(now);
   }
 
-  /** The machine lost power: nothing more is sent. */
+  /** Called when the machine loses power. Nothing more is sent. */
   vanish(now: Micros): void {
     this.out?.unsend(now);
     this.out?.kill();
@@ -289,7 +289,7 @@ export class SimSocket implements Connection, Work {
     this.wake();
   }
 
-  /** Asks for a turn if there is anything to do. */
+  /** Requests a turn if there is pending work. */
   wake(): void {
     if (this.isSubmitted || this.state === CLOSED) return;
     const isReadable = this.isReading && (this.receivedBytes > 0 || this.isFinReceived);
@@ -300,7 +300,7 @@ export class SimSocket implements Connection, Work {
     this.owner.submit(this);
   }
 
-  /** No callbacks after this. */
+  /** Disables all further callbacks. */
   retire(): void {
     this.state = CLOSED;
     this.stack.sockets.delete(this);
@@ -317,7 +317,7 @@ export class SimSocket implements Connection, Work {
     this.receivedBytes = 0;
   }
 
-  /** The data for one turn: whole segments up to a limit, or a part of one. */
+  /** Returns the data for one turn: whole segments up to a limit, or part of one segment. */
   private take(): Bytes {
     const chunk =
       this.receivedBehind === null && this.receivedBytes <= READ_BYTES_MAX ? this.received : this.takeSegments();

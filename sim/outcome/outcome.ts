@@ -9,51 +9,53 @@
 import { type Phrase, inWords } from '../text/phrase.ts';
 import type { Omission } from '../topology/topology.ts';
 
-/** A sentence in English, and as a message for other languages. */
+/** A sentence in English, together with its localisable form. */
 export interface Statement {
   readonly text: string;
   readonly phrase: Phrase;
 }
 
-/** A quantity, or the reason why it is unknown. */
+/** A measured value, or the reason why it is unknown. */
 export type Measurement<Value> =
   | { readonly measured: true; readonly value: Value }
   | { readonly measured: false; readonly reason: Statement };
 
 /**
- * What was lost, in terms that do not depend on the length of the run:
- * - `recent`: the last writes that a primary acknowledged;
- * - `isolated`: everything that clients wrote to a primary that a partition had isolated;
- * - `snapshot`: everything since the last RDB snapshot;
- * - `shard`, `dataset`: all data of one shard, or of the deployment;
- * - `evicted`: keys that a full server evicted, whatever the fault was;
- * - `scattered`: other writes between some that survived.
+ * The extent of a data loss, in terms that do not depend on the length of the run:
+ *
+ * - `recent`: the last writes that a primary acknowledged.
+ * - `isolated`: everything written to a primary while a partition isolated it.
+ * - `snapshot`: everything since the last RDB snapshot.
+ * - `shard`, `dataset`: all data of one shard, or of the deployment.
+ * - `evicted`: keys evicted by a server at its memory limit, regardless of the fault.
+ * - `scattered`: other writes, interleaved with writes that survived.
  */
 export type LossExtent = 'none' | 'recent' | 'isolated' | 'snapshot' | 'evicted' | 'scattered' | 'shard' | 'dataset';
 
 /**
- * The acknowledged writes that are gone. If a run lost data more than once, all but `writes` and `losses` describe the
- * worst loss.
+ * The acknowledged writes that were lost. If a run lost data more than once, all fields except `writes` and `losses`
+ * describe the worst loss.
  */
 export interface DataLoss {
   readonly extent: LossExtent;
   readonly writes: number;
-  /** How many separate losses there were. */
+  /** Number of separate losses. */
   readonly losses: number;
-  /** From the first lost write to the last, in this run. */
+  /** Time from the first lost write to the last, in this run. */
   readonly spanMs: number;
   /**
-   * How many ms of writes such a loss can take (the recovery point objective that it meets). Null: there is no bound.
+   * The longest period of writes, in ms, that this kind of loss can affect: the recovery point objective (RPO) that is
+   * met. `null` if it is unbounded.
    */
   readonly rpoMs: number | null;
-  /** The server that had acknowledged the writes; null if none were lost. */
+  /** The server that acknowledged the lost writes, or `null` if none were lost. */
   readonly node: string | null;
   readonly clients: readonly string[];
 }
 
 /**
- * The time without service. A write that is refused, unanswered for a second, or acknowledged and then discarded is not
- * service.
+ * Time without service. A write counts as not served if it is rejected, gets no reply for one second, or is
+ * acknowledged and later discarded.
  */
 export type Downtime =
   | { readonly recovery: 'uninterrupted' | 'recovered'; readonly totalMs: number }
@@ -64,41 +66,41 @@ export type Downtime =
   | { readonly recovery: 'afterRepair'; readonly sinceMs: number; readonly untilMs: number; readonly otherMs: number }
   | { readonly recovery: 'never'; readonly sinceMs: number; readonly otherMs: number };
 
-/** A period; `toMs` is null if it lasts to the end of the run. */
+/** A time interval. `toMs` is `null` if it lasts until the end of the run. */
 export interface Span {
   readonly fromMs: number;
   readonly toMs: number | null;
 }
 
 /**
- * Clients that had the same service: those of a zone, one client that differs from its zone, or one instance of an
- * application.
+ * Clients that experienced the same availability: the clients of a zone, a single client that differs from its zone, or
+ * one application instance.
  */
 export interface ClientGroup {
   readonly kind: 'zone' | 'client' | 'application';
   readonly name: string;
-  /** The clients and availability probes in it. */
+  /** The clients and availability probes in the group. */
   readonly members: readonly string[];
   /**
-   * A fault isolated these clients, or hit their own machine. They are reported, but do not count for the deployment's
-   * downtime.
+   * Whether a fault isolated these clients or hit their own machine. Such groups are reported but do not count towards
+   * the deployment's downtime.
    */
   readonly isCutOff: boolean;
   readonly downtime: Measurement<Downtime>;
   readonly outages: readonly Span[];
-  /** The periods, within `outages`, in which writes were acknowledged and later discarded. */
+  /** The intervals within `outages` in which writes were acknowledged and later discarded. */
   readonly discarded: readonly Span[];
 }
 
 export interface Availability {
-  /** Of the most affected group that is not cut off, applications included. */
+  /** Downtime of the most affected group that is not cut off, including applications. */
   readonly downtime: Measurement<Downtime>;
   readonly groups: readonly ClientGroup[];
-  /** Until when it was measured: the end of the recovery phase. */
+  /** The end of the measurement, which is the end of the recovery phase. */
   readonly endMs: number;
 }
 
-/** Whether the deployment had all its replicas in sync again. */
+/** Whether all replicas of the deployment were back in sync. */
 export type Redundancy =
   /** `none`: it has no replicas. `kept`: no replica fell out of sync. */
   | { readonly state: 'none' | 'kept' }
@@ -112,14 +114,14 @@ export type Redundancy =
       readonly missing: readonly string[];
     };
 
-/** What the result assumes. */
+/** The assumptions behind a result. */
 export interface Scope {
   readonly versions: readonly string[];
-  /** The Helm chart whose behaviour is modelled; null if there is none. */
+  /** The Helm chart whose behaviour is modelled, or `null` if there is none. */
   readonly chart: string | null;
   readonly machines: number;
   readonly zones: number;
-  /** Of the built-in clients. Applications add their own load. */
+  /** The request rate of the built-in clients. Applications add their own load. */
   readonly operationsPerSecond: number;
   readonly omissions: readonly Omission[];
 }
@@ -127,7 +129,7 @@ export interface Scope {
 /** One line of a summary. */
 export interface SummaryLine<Topic extends string> extends Statement {
   readonly topic: Topic;
-  /** `bad`: data or service was lost for good. `warning`: something is degraded or unknown. */
+  /** `bad` means that data or service was lost permanently. `warning` means that something is degraded or unknown. */
   readonly tone: 'good' | 'neutral' | 'warning' | 'bad';
 }
 
@@ -138,15 +140,18 @@ export interface RunOutcome {
   readonly availability: Availability;
   readonly redundancy: Measurement<Redundancy>;
   readonly scope: Scope;
-  /** Servers that were started at the end, so that the data could be read back: see `restartsIfDown` of scenarios. */
+  /**
+   * Servers that were restarted at the end so that the data could be read back. See the scenario option
+   * `restartsIfDown`.
+   */
   readonly restarted: readonly string[];
   readonly summary: readonly SummaryLine<RunTopic>[];
 }
 
-/** What a data node was doing. `stale`: a replica that is not in sync with a running primary. */
+/** The state of a data node. `stale` is a replica that is not in sync with a running primary. */
 export type NodeState = 'primary' | 'replica' | 'stale' | 'paused' | 'down';
 
-/** The states of a data node, each from its time to that of the next. */
+/** The states of a data node over time. Each state lasts until the next one begins. */
 export interface NodeHistory {
   readonly name: string;
   readonly states: readonly { readonly fromMs: number; readonly state: NodeState }[];

@@ -8,22 +8,22 @@ import { assert } from '../../engine/core/errors.ts';
 
 export class QuantileTable {
   private readonly points: readonly number[];
-  /** The draw's bits below the index of a cell. */
+  /** Number of bits of the random value below the table index. */
   private readonly shift: number;
 
-  /** `points`: 2^k + 1 integers (k from 1 to 8) that do not fall. */
+  /** `points` must be 2^k + 1 non-decreasing integers, with k from 1 to 8. */
   constructor(points: readonly number[]) {
     const cells = points.length - 1;
     const bits = 31 - Math.clz32(cells);
     assert(cells === 1 << bits && bits >= 1 && bits <= 8, 'a quantile table has 2^k + 1 points');
     for (let index = 1; index <= cells; index++) {
-      assert((points[index] as number) >= (points[index - 1] as number), 'a quantile table falls');
+      assert((points[index] as number) >= (points[index - 1] as number), 'a quantile table must not decrease');
     }
     this.points = points;
     this.shift = 16 - bits;
   }
 
-  /** The quantity for 32 random bits (the low 16 are used). */
+  /** Returns the value for 32 random bits, of which the low 16 are used. */
   at(draw: number): number {
     const low = draw & 0xffff;
     const cell = low >> this.shift;

@@ -15,23 +15,23 @@ export class RandomStream {
     this.next = alea(seed);
   }
 
-  /** 32 random bits, unsigned. */
+  /** Returns 32 random bits as an unsigned integer. */
   integer(): number {
     return this.next() * BOUND_MAX;
   }
 
-  /** An integer from 0 to `bound` - 1 (`bound` from 1 to 2^32). */
+  /** Returns an integer from 0 to `bound` - 1. `bound` must be from 1 to 2^32. */
   below(bound: number): number {
     assert(bound >= 1 && bound <= BOUND_MAX, 'random bound out of range');
     return Math.floor(this.next() * bound);
   }
 
-  /** An integer from `min` to `max`, both included. */
+  /** Returns an integer from `min` to `max`, inclusive. */
   between(min: number, max: number): number {
     return min + this.below(max - min + 1);
   }
 
-  /** True with a probability of `perMillion` / 1,000,000. */
+  /** Returns `true` with a probability of `perMillion` / 1,000,000. */
   chance(perMillion: number): boolean {
     return this.below(1_000_000) < perMillion;
   }
@@ -43,11 +43,11 @@ export class RandomStream {
   }
 
   pick<Item>(items: readonly Item[]): Item {
-    assert(items.length > 0, 'nothing to pick from');
+    assert(items.length > 0, 'cannot pick from an empty list');
     return items[this.below(items.length)] as Item;
   }
 
-  /** A shuffled copy (Fisher and Yates). */
+  /** Returns a shuffled copy, using the Fisher–Yates algorithm. */
   shuffle<Item>(items: readonly Item[]): Item[] {
     const out = items.slice();
     for (let place = out.length - 1; place > 0; place--) {
@@ -64,13 +64,13 @@ export class Streams {
   private readonly seed: number;
   private readonly streams: Map<string, RandomStream> = new Map();
 
-  /** `seed` is an integer from 0 to 2^53 - 1. */
+  /** `seed` must be an integer from 0 to 2^53 - 1. */
   constructor(seed: number) {
     assert(Number.isSafeInteger(seed) && seed >= 0, 'the seed is not a non-negative integer');
     this.seed = seed;
   }
 
-  /** The stream of that name; always the same object. */
+  /** Returns the stream with the given name. The same name always returns the same object. */
   named(name: string): RandomStream {
     let stream = this.streams.get(name);
     if (stream === undefined) {

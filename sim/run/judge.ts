@@ -205,7 +205,7 @@ export const untestedOf = (
   report: Pick<RunReport, 'failures' | 'failurePhrases' | 'verdicts'> & { readonly ledger: Fates },
 ): readonly string[] => untestedPhrases(report).map((line) => inWords(line));
 
-/** The same for other languages. */
+/** The same text in localisable form. */
 export const untestedPhrases = (report: Parameters<typeof untestedOf>[0]): readonly Phrase[] =>
   failuresOf(report).flatMap(({ kind, about, text }, index) => {
     const {

@@ -39,16 +39,16 @@ import type { ExpandedScenario } from '../scenario.ts';
 import type { RestartPolicy } from '../topology/topology.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-/** What a check may look at, besides the notes that it hears. */
+/** What a custom invariant can access, in addition to the instrumentation events that it receives. */
 export interface CheckContext extends Statements {
   readonly scenario: ExpandedScenario;
-  /** What the clients asked and heard; grows while the run goes on. */
+  /** The clients' requests and replies. Grows as the run proceeds. */
   readonly history: History;
-  /** How the replication IDs descend from one another. */
+  /** The ancestry of the replication IDs. */
   readonly tree: HistoryTree;
-  /** The data nodes, ordered by name. */
+  /** The data nodes, sorted by name. */
   readonly views: readonly NodeView[];
-  /** Virtual microseconds. */
+  /** The simulated time, in microseconds. */
   now(): number;
 }
 
@@ -56,51 +56,59 @@ export type CheckFactory = (context: CheckContext) => Check;
 
 export interface WorkloadContext extends Statements {
   readonly scenario: ExpandedScenario;
-  /** Where operations are recorded, so that the ledger follows them: `recorder.history.invoke(…)` and `complete(…)`. */
+  /** Records operations so that the write ledger tracks them. Use `recorder.history.invoke(…)` and `complete(…)`. */
   readonly recorder: Recorder;
   /**
-   * A client for the program. It goes the deployment's own way (by its sentinels, as a cluster, or to its primary)
-   * unless `options.to` says another; what it does with lost connections and failovers, `OwnClient` says. Throws
-   * `ScenarioError` where the deployment has several ways.
+   * Creates a client for the workload. It connects in the way that matches the deployment (through Sentinel, as a
+   * cluster client, or directly to the primary) unless `options.to` is set. See `OwnClient` for how it handles lost
+   * connections and failovers.
+   *
+   * Throws `ScenarioError` if the deployment can be reached in more than one way.
    */
   connect(host: Host, options?: OwnClientOptions): OwnClient;
-  /** Calls `tick` every `periodMs` of virtual time, the first time at once, until the time of workloads is over. */
+  /** Calls `tick` immediately and then every `periodMs` of simulated time, until the workload phase ends. */
   every(host: Host, periodMs: number, tick: () => void): void;
 }
 
-/** A key that is read back at the end, and held against what the ledger says. */
+/** A key that is read back at the end of the run and compared with the write ledger. */
 export interface OwnKey {
   readonly key: Bytes;
-  /** A set of unique members (SADD); otherwise a register (SET). */
+  /** `true` for a set of unique members (SADD), `false` for a register (SET). */
   readonly isSet: boolean;
 }
 
 export interface OwnWorkload {
-  /** Unique in the world. */
+  /** A name that is unique within the simulation. */
   readonly name: string;
   readonly zone: string;
-  /** The keys of what it records itself; those that its clients write by `add` and `set` are known. */
+  /**
+   * The keys of operations that the workload records itself. Keys written with a client's `add` and `set` are
+   * registered automatically.
+   */
   readonly keys?: readonly OwnKey[];
-  /** Runs on a machine of its own, with what `connect` gives it; `RedisClient` is one bare connection. */
+  /**
+   * The workload's code, which runs on its own machine. Use `connect` to get a client, or `RedisClient` for a single
+   * raw connection.
+   */
   readonly program: (host: Host) => void;
-  /** How its process is started again when it ends; `no` when absent. */
+  /** The restart policy of the workload's process. Default: `no`. */
   readonly restart?: RestartPolicy;
-  /** What it tells of itself in the run's report. */
+  /** Returns the workload's section of the run report. */
   readonly report?: () => AppReport;
 }
 
 /**
- * A program that knows nothing of the simulation, such as an application with its own packages. What it did is read off
- * its connections, and the ledger follows whatever it writes.
+ * A program that is unaware of the simulation, such as an application with its own packages. Its activity is observed
+ * on its connections, and the write ledger tracks everything that it writes.
  */
 export interface AppWorkload {
-  /** Unique in the world. */
+  /** A name that is unique within the simulation. */
   readonly name: string;
   readonly zone: string;
   readonly restart?: RestartPolicy;
-  /** Secrets that it knows besides the passwords of the deployment. They are removed from what it prints and sends. */
+  /** Secrets other than the deployment's passwords. They are redacted from what the application prints and sends. */
   readonly secrets?: readonly string[];
-  /** Begins it, on a machine of its own; again after each restart. */
+  /** Starts the application on its own machine. Called again after each restart. */
   readonly start: (host: AppHost) => void;
 }
 
@@ -109,15 +117,15 @@ interface Properties {
 }
 
 /**
- * Looks at one run's report: what is wrong with it, or nothing. Campaigns hand it `always` and `sometimes`; who calls
- * it by hand need not.
+ * Inspects the report of one run and returns what is wrong with it, or nothing if it passes. Campaigns also pass
+ * `always` and `sometimes`; these are optional when you call it directly.
  */
 export type Property = Properties['judge'];
 
-/** What a failure of a property is called, as if that were a check. */
+/** The invariant name under which property failures are reported. */
 export const PROPERTY_CHECK = 'property';
 
-/** The report with what the property finds wrong. */
+/** Returns the report with the property's failures added. */
 export const withProperty = (property: Property | null, report: RunReport): RunReport => {
   if (property === null) return report;
   const book = new StatementBook({ now: report.virtualMs * MICROS_PER_MS, cause: () => NO_CAUSE });

@@ -25,17 +25,17 @@ import { World } from './world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 export interface RunOptions extends OwnParts {
-  /** Gets the trace line by line. */
+  /** Receives the trace line by line. */
   readonly writeTrace?: (line: string) => void;
-  /** Gets the trace's records. Cannot be used together with `writeTrace`. */
+  /** Receives the trace records. Cannot be combined with `writeTrace`. */
   readonly sink?: TraceSink;
-  /** Names of bugs to plant: see `PlantedBugs` and `SentinelBugs`. */
+  /** Names of bugs to inject. See `PlantedBugs` and `SentinelBugs`. */
   readonly bugs?: readonly string[];
-  /** The command that runs this again, for the report. */
+  /** The command that reproduces this run, to include in the report. */
   readonly replay?: string;
-  /** Gets what applications do, so that the run can be saved and made again without them. */
+  /** Records what applications do, so that the run can be saved and replayed without them. */
   readonly tapes?: Tapes;
-  /** Gets the clients' history at the end, which is all that can be seen of real servers too. */
+  /** Called at the end of the run with the clients' history, which is also all that can be observed of real servers. */
   readonly onEnd?: (seen: {
     readonly history: History;
     readonly read: FinalReadResult;
@@ -45,7 +45,7 @@ export interface RunOptions extends OwnParts {
 
 const PROGRESS_STEP_MS = 1000;
 
-/** Runs one scenario. Throws `ScenarioError` if it cannot be set up. */
+/** Runs a scenario with one seed. Throws `ScenarioError` if the scenario cannot be set up. */
 export const runScenario = (resolved: ResolvedScenario, seed: number, options: RunOptions = {}): RunReport => {
   const run = runInSteps(resolved, seed, options);
   let step = run.next();
@@ -111,11 +111,11 @@ export type Verification =
         readonly first: string;
         readonly second: string;
       };
-      /** What an application did in one of the runs and not in the other; null: that was not it. */
+      /** What an application did in one run but not in the other. `null` if no application caused a difference. */
       readonly appDifference?: TapeDifference | null;
     };
 
-/** Runs twice, and names the first event that differs. */
+/** Verifies determinism: runs the scenario twice and reports the first event that differs. */
 export const verifyScenario = (
   scenario: ResolvedScenario,
   seed: number,

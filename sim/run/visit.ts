@@ -53,7 +53,7 @@ export class Visit {
     kernel.runUntil(micros(until));
   }
 
-  /** Sends all further records to `sink`; null stops that. */
+  /** Sends all subsequent records to `sink`. Pass `null` to detach it. */
   attach(sink: TraceSink | null): void {
     this.world.kernel.attach(sink);
   }

@@ -258,7 +258,7 @@ export class World {
   }
 
   private addMachine(name: string, zone: string, address: Bytes, clockOffsetMs: number = 0): Machine {
-    if (this.machines.has(name)) throw new ScenarioError(said`two machines or clients are called '${name}'`);
+    if (this.machines.has(name)) throw new ScenarioError(said`duplicate machine or client name '${name}'`);
     const machine = new Machine(this.kernel, this.network, {
       name,
       zone,
@@ -271,7 +271,7 @@ export class World {
 
   private addServer(spec: ProcessSpec, bugs: Bugs): void {
     const machine = this.machines.get(spec.machine);
-    if (machine === undefined) throw new ScenarioError(said`${spec.origin}: no machine is called '${spec.machine}'`);
+    if (machine === undefined) throw new ScenarioError(said`${spec.origin}: unknown machine '${spec.machine}'`);
     const isSpare = !machine.isUp;
     for (const alias of [spec.name, ...spec.aliases]) {
       const known = this.network.names.find(bytes(alias));

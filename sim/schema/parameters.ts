@@ -9,9 +9,16 @@ import { isNodeIdOf } from './commandWords.ts';
 import { MS_PER_DAY } from '../../engine/core/units.ts';
 
 /**
- * `bytes`: text of one-byte characters. `name`: of a process, a client, a zone. `place`: `host:port`. `target`: a name
- * or a role. `groups`: lists of these. `words`: a directive with its arguments. `command`: the same of a command, where
- * `{idOf}` may stand for a word. `slots`: a count or a range, which the kind reads itself.
+ * The type of a parameter:
+ *
+ * - `bytes`: a string of one-byte characters.
+ * - `name`: the name of a process, client or zone.
+ * - `place`: `host:port`.
+ * - `target`: a name or a role.
+ * - `groups`: lists of targets.
+ * - `words`: a directive and its arguments.
+ * - `command`: a command and its arguments, any of which may be `{idOf}`.
+ * - `slots`: a count or a range, parsed by the fault or action itself.
  */
 export type ParameterType =
   | 'number'
@@ -27,36 +34,36 @@ export type ParameterType =
   | 'command'
   | 'slots';
 
-/** What all descriptions have in common. */
+/** Fields common to all parameter descriptions. */
 export interface Standing {
-  /** What it means, in a few words to be read after its name. */
+  /** A short description, written to follow the name. */
   readonly says: string;
-  /** A scenario without it is wrong. Of the parameters of a fault, the fault's row says so. */
+  /** Set if the field is required. Required fault parameters are listed in the fault's definition instead. */
   readonly isNeeded?: true;
-  /** What is put in its place where it is missing. */
+  /** The default value. */
   readonly otherwise?: unknown;
-  /** It may be null. */
+  /** Set if the value may be `null`. */
   readonly orNull?: true;
 }
 
 export interface Parameter extends Standing {
   readonly type: ParameterType;
-  /** For a number: the unit and the bounds. For a text: the least number of characters. */
+  /** For a number, the unit. `min` and `max` bound a number; for a string, `min` is the minimum length. */
   readonly unit?: string;
   readonly min?: number;
   readonly max?: number;
   readonly isWhole?: true;
-  /** For a number: the value that a form proposes. */
+  /** For a number, the initial value shown in forms. */
   readonly initial?: number;
-  /** For a text: the words that are allowed. */
+  /** For a string, the allowed values. */
   readonly oneOf?: readonly string[];
-  /** Whoever reads it looks the word up, and knows the nearest to a wrong one. */
+  /** Set if the consumer looks the value up itself and suggests the closest match for an unknown one. */
   readonly isLookedUp?: true;
   /** For a text that Faultline wrote: it may have any length and any characters. */
   readonly isFree?: true;
 }
 
-/** By name. */
+/** Parameters, keyed by name. */
 export type Parameters = Readonly<Record<string, Parameter>>;
 
 /** The most characters of a text. */
@@ -150,24 +157,24 @@ const FITS: Readonly<Record<ParameterType, (value: unknown, parameter: Parameter
 
 const NAMES: Readonly<Record<Exclude<ParameterType, 'number'>, Said>> = {
   text: said`text`,
-  bytes: said`text of one-byte characters`,
-  name: said`a name of letters, digits, dots, dashes and underscores`,
+  bytes: said`a string of single-byte characters`,
+  name: said`a name made of letters, digits, dots, dashes and underscores`,
   place: said`host:port`,
   address: said`an IPv4 address`,
   flag: said`true or false`,
   target: said`a name or a role`,
-  groups: said`lists of names`,
-  words: said`a list of words`,
-  command: said`a list of words`,
+  groups: said`a list of lists of names`,
+  words: said`a list of strings`,
+  command: said`a list of strings`,
   slots: said`a count or a range`,
 };
 
 /** What it can be, as text: `a number from 0 to 100 (%)`. */
 export const describeParameter = ({ type, unit = '', min = 0, max = Infinity, isWhole, oneOf }: Parameter): Said => {
   if (type !== 'number') return oneOf === undefined ? NAMES[type] : said`one of ${oneOf.join(', ')}`;
-  if (unit === '') return said`a whole number from ${min} to ${max}`;
+  if (unit === '') return said`an integer from ${min} to ${max}`;
   return isWhole === true
-    ? said`a whole number from ${min} to ${max} (${new Said(unit, {})})`
+    ? said`an integer from ${min} to ${max} (${new Said(unit, {})})`
     : said`a number from ${min} to ${max} (${new Said(unit, {})})`;
 };
 
@@ -179,10 +186,10 @@ export const misfit = (parameter: Parameter, value: unknown): Sentence | null =>
     isListOf(value, (word) => isText(word)) &&
     (value as readonly unknown[]).length > 0
   )
-    return said`a list of words of one-byte characters`;
+    return said`a list of strings of single-byte characters`;
   const isWrongText = parameter.type === 'text' && typeof value === 'string' && !isText(value);
   return isWrongText
-    ? said`text of up to ${TEXT_MAX} characters, without control characters`
+    ? said`a string of up to ${TEXT_MAX} characters, without control characters`
     : describeParameter(parameter);
 };
 

@@ -58,7 +58,8 @@ export class Problems {
   /** Throws one error for all of them, if there are any. */
   throwAll(): void {
     const untold = this.count - this.told.length;
-    if (this.count > 0) throw errorOf(untold === 0 ? this.told : [...this.told, said`and ${untold} more problems`]);
+    if (this.count > 0)
+      throw errorOf(untold === 0 ? this.told : [...this.told, said`and ${untold} more {0|problem|problems}`]);
   }
 
   private tell(problem: Sentence): void {

@@ -6,9 +6,9 @@ export const GATE = {
   'gate.partlyRun': '{count} {count|fault was|faults were} run with only some of the seeds.',
   'gate.unfinishedFindings': 'Time ran out before these suspected problems were fully examined: {names}.',
   'gate.incomplete': '{count} {count|fault was|faults were} not run with all seeds',
-  'gate.omissions': 'Not modelled: {names}. The results hold only for the deployment without that; see the warnings.',
+  'gate.omissions': 'Not modelled: {names}. The results apply only to the deployment without these; see the warnings.',
   'gate.unserved': 'no client is served, even without a fault: {why}',
-  'gate.notChecked': 'NOT CHECKED: it serves no client, though nothing is broken: {why}',
+  'gate.notChecked': 'NOT CHECKED: no client is served, even without a fault: {why}',
   'gate.survives':
     'Writes continue or recover in {count} of {all} {all|fault|faults}, with at most {time} of downtime ({fault}).',
   'gate.uninterrupted': 'Writes continue or recover in {count} of {all} {all|fault|faults}, without downtime.',
@@ -16,10 +16,10 @@ export const GATE = {
   'gate.down': 'Writes do not recover within {within} after {faults}.',
   'gate.appDown': 'The application {app} does not recover within {within} after {faults}.',
   'gate.downtimeUnknown': 'Downtime is not measured after {faults}: {why}.',
-  'gate.stranded': 'Clients that a fault cuts off ({clients}) do not recover while it lasts: {faults}.',
+  'gate.stranded': 'Clients partitioned by a fault ({clients}) do not recover while it lasts: {faults}.',
   'gate.host': '{count} containers share one Docker host ({host}): if it fails, all writes stop.',
-  'gate.loses': 'It loses acknowledged writes in {count} of {all} {all|fault|faults}: {extents}.',
-  'gate.losesSome': 'It loses acknowledged writes in {count} of {all} {all|fault|faults}.',
+  'gate.loses': 'Acknowledged writes are lost in {count} of {all} {all|fault|faults}: {extents}.',
+  'gate.losesSome': 'Acknowledged writes are lost in {count} of {all} {all|fault|faults}.',
   'gate.extent': 'after {fault}, {extent}',
   'gate.extentAnyway': '{extent}, which is not caused by a fault',
   'gate.lossUnknown': 'Data loss is not measured after {faults}: {why}.',
@@ -29,7 +29,7 @@ export const GATE = {
   'gate.findingLoses': 'In further runs, {count} {count|finding shows|findings show} data loss: {names}.',
   'gate.findingDown':
     'In further runs, {count} {count|finding shows|findings show} downtime without automatic recovery: {names}.',
-  'gate.noReplicas': 'It has no replicas.',
+  'gate.noReplicas': 'The deployment has no replicas.',
   'gate.degraded': 'Redundancy is never restored after {faults}.',
   'gate.inSync': 'All replicas stay in sync.',
   'gate.resynced': 'All replicas are in sync again after at most {time} ({fault}).',
@@ -48,17 +48,17 @@ export const GATE = {
   'require.inSome': 'in {count} of {faults}',
   'require.noEvidence': 'not enough evidence',
   'require.breach': '{faults}: {reason}',
-  'require.unserved': 'no fault could be run: first make the deployment serve its clients',
+  'require.unserved': 'no fault could be run: first fix the deployment so that it serves its clients',
   'require.noFault':
-    'no selected fault is of the required kind: change --only, or give zones and machines with --place',
+    'no selected fault is of the required kind: change --only, or define zones and machines with --place',
   'require.notRun':
     '{count} of the required faults {count|was|were} not run with all seeds: raise --budget, lower --seeds, or select faults with --only',
   'require.omitted':
-    "'{name}' is not modelled, and can change the result (see the warnings): pass --accept {name} to judge the deployment without it",
+    "'{name}' is not modelled and can change the result (see the warnings): pass --accept {name} to evaluate the deployment without it",
   'require.lossUnknown':
     'data loss is not measured: {why}. Run the fault with --show to see why the deployment does not recover',
   'require.downtimeUnknown': 'downtime is not measured: {why}. The application must keep working after an error',
-  'require.rpoUnbounded': 'the loss has no bound in time, at worst {extent}',
+  'require.rpoUnbounded': 'the loss is not bounded in time, at worst {extent}',
   'require.rpo': 'the RPO is up to {seconds} s: {extent}',
   'require.lost': 'up to {percent} % of the acknowledged writes are lost: {extent}',
   'require.host':

@@ -1,13 +1,13 @@
 /** Marks on the lanes of the page, in English. */
 export const MOMENTS = {
-  'moment.vote': 'vote in epoch {epoch} for {candidate}',
+  'moment.vote': 'vote for {candidate} in epoch {epoch}',
   'moment.leader': 'leader of epoch {epoch}: {votes} of {known} {known|vote|votes}',
   'moment.odown': '+odown {name}: {agreeing} {agreeing|agrees|agree}, quorum {quorum}',
-  'moment.epoch': 'epoch {current}, configuration of epoch {config}',
+  'moment.epoch': 'current epoch {current}, config epoch {config}',
   'moment.promoted': 'became a primary',
   'moment.demoted': 'became a replica of {primary}',
-  'moment.full-sync': 'full-sync: {id} from {offset}',
-  'moment.partial-sync': 'partial-sync: {id} from {offset}',
+  'moment.full-sync': 'full sync: {id} from {offset}',
+  'moment.partial-sync': 'partial resync: {id} from {offset}',
   'moment.ok': 'ok {node} {detail}',
   'moment.down': 'down {node} {detail}',
   'moment.pfail': 'pfail {node}',

@@ -14,10 +14,10 @@ export const unknownName = (what: Sentence, name: string, choices: readonly stri
   const more = choices.length - CHOICES_MAX;
   const shown = choices.slice(0, CHOICES_MAX).join(', ');
   const all = more > 0 ? said`${shown} and ${more} more` : shown;
-  if (choices.length === 0) return said`no ${what} is called '${name}'; there is none`;
+  if (choices.length === 0) return said`no ${what} named '${name}'; none is available`;
   return near.length === 0
-    ? said`no ${what} is called '${name}'; there are ${all}`
-    : said`no ${what} is called '${name}'; did you mean ${oneOf(near)}? There are ${all}`;
+    ? said`no ${what} named '${name}'; available: ${all}`
+    : said`no ${what} named '${name}'; did you mean ${oneOf(near)}? Available: ${all}`;
 };
 
 /** The most similar names first; equally similar ones in their given order. Empty if there is none. */

@@ -17,7 +17,7 @@ export const OUTCOME = {
 
   'loss.none': 'none of {acknowledged,} acknowledged {acknowledged|write|writes}',
   'loss.some': '{count,} of {acknowledged,} acknowledged {acknowledged|write|writes}: {extent}',
-  'loss.several': '{count,} of {acknowledged,} acknowledged writes, in {losses} losses; the worst: {extent}',
+  'loss.several': '{count,} of {acknowledged,} acknowledged writes, in {losses} separate losses; the worst: {extent}',
   'loss.afterRestart': '{loss} (no server was serving, so {nodes} had to be started to read the data back)',
   'extent.none': 'nothing',
   'extent.recent': 'the last {time} of writes on {node}',
@@ -27,12 +27,12 @@ export const OUTCOME = {
   'extent.snapshot': 'everything since the last RDB snapshot (up to {time} of writes at this rate)',
   'extent.evicted': 'keys that {node} evicted because its memory was full',
   'extent.scattered': 'part of what was written over {time}',
-  'extent.shard': 'all data of the shard of {node}',
+  'extent.shard': 'all data in the shard of {node}',
   'extent.dataset': 'the whole dataset',
 
   'downtime.none': 'none',
   'downtime.afterRepair': 'from {since} to {until}, into the recovery phase',
-  'downtime.never': 'from {since} on, never recovered',
+  'downtime.never': 'from {since} onwards, never recovered',
   'downtime.andOthers': '{outage}, plus {time} in other outages',
   'downtime.discarded': '{time}, counting discarded writes',
   'downtime.ofGroups': '{time} ({groups})',
@@ -45,14 +45,14 @@ export const OUTCOME = {
   'redundancy.degraded': 'never restored, {inSync} of {replicas} {replicas|replica|replicas} in sync at the end',
   'redundancy.missing': '{counted} (down or out of sync: {nodes})',
 
-  scope: '{software}; {placement}; {rate,} {rate|operation|operations} a second on a small dataset',
+  scope: '{software}; {placement}; {rate,} {rate|operation|operations} per second on a small dataset',
   'scope.chart': 'chart {chart}',
   'scope.placement': '{machines} {machines|machine|machines} in {zones} {zones|zone|zones}',
 
   'why.lost': 'each lost write was {cause}',
   'why.mostlyLost': 'the typical lost write was {cause}',
   'why.violated': '{check} is violated: {detail}',
-  'why.failover': 'a failover began at {began} and had promoted {node} at {at}',
+  'why.failover': 'a failover started at {began} and promoted {node} at {at}',
   'why.clientFails': '{client} failed while other clients were served, mostly with {error}',
   'why.noFailover': 'no automatic failover was completed',
 
@@ -61,11 +61,11 @@ export const OUTCOME = {
     '{count,} of {acknowledged,} acknowledged {acknowledged|write|writes} could not be read back, because no server serves them at the end',
   'unmeasured.unreadAndLost':
     '{lost,} of {acknowledged,} acknowledged writes {lost|is|are} lost, and {count,} more could not be read back',
-  'unmeasured.unfollowed': 'the write ledger does not follow the writes of {clients}; see the invariants',
+  'unmeasured.unfollowed': 'the write ledger does not track the writes of {clients}; see the invariants',
   'unmeasured.noWrites': 'no write was acknowledged',
   'unmeasured.noClients': 'no client wrote anything',
   'unmeasured.tooShort': 'the run was too short',
-  'unmeasured.appIdle': 'no command of {app} ever succeeded',
+  'unmeasured.appIdle': 'no command from {app} ever succeeded',
   'unmeasured.appListens': '{app} only subscribes, and messages are not counted',
   'unmeasured.appSilent': '{app} completed no command after the fault at {at}',
   'unmeasured.appStopped': '{app} completed no command after a failure at {at}',
@@ -73,7 +73,7 @@ export const OUTCOME = {
   'unmeasured.older': 'the report is from an earlier version',
 
   'app.served': 'each application completed commands',
-  'app.unseen': 'the work of {apps} cannot be judged: it only waits for messages, or its recording has ended',
+  'app.unseen': '{apps} cannot be evaluated: it only waits for messages, or its recording has ended',
   'failure.downtimeUnbounded': 'downtimeMs has an upper bound, but the downtime is: {downtime}',
   'app.printed': '{what}; it printed: {line}',
 } as const;

@@ -36,20 +36,21 @@ const START_UNIX_MICROS = 1_700_000_000_000_000;
 export class Kernel {
   now: Micros = micros(0);
   readonly seed: number;
-  /** The seed as two integers, for draws by hash. */
+  /** The seed as two integers, for hash-based random values. */
   readonly seedLanes: Readonly<Lanes>;
   readonly streams: Streams;
   /**
-   * What correct clocks show at the start, in microseconds since 1970. It is not a whole second: otherwise everything
-   * that servers do once a second (everysec, lags) would always be in phase with the plan.
+   * The time on accurate clocks at the start of the run, in microseconds since the Unix epoch. It is not a whole
+   * second, so that the servers' once-per-second activity (`everysec`, lag updates) is not always in phase with the
+   * plan.
    */
   readonly startMicros: number;
-  /** Events fired so far, by kind. Observations are not counted here. */
+  /** Number of events fired so far, by kind. Observations are not counted. */
   readonly eventsByKind: number[] = KIND_NAMES.map(() => 0);
   events = 0;
-  /** Id of the last record. */
+  /** The ID of the last record. */
   lastId: CauseId = NO_CAUSE;
-  /** A sink is attached, so details must be made; otherwise they are not needed. */
+  /** Whether a sink is attached. Record details are needed only in that case. */
   tracing = false;
   private sink: TraceSink | null = null;
   private current: CauseId = NO_CAUSE;
@@ -65,9 +66,9 @@ export class Kernel {
     this.seedLanes = { lo: mix32(seed | 0), hi: mix32(Math.floor(seed / 0x100000000) ^ 0x27d4eb2f) };
   }
 
-  /** Gives a process or machine its index. Names are unique. */
+  /** Assigns an index to a process or machine. Names must be unique. */
   addNode(name: string): number {
-    assert(!this.nodeNames.includes(name), `two nodes are called ${name}`);
+    assert(!this.nodeNames.includes(name), `two nodes are named ${name}`);
     rollText(this.lanes, name);
     return this.nodeNames.push(name) - 1;
   }
@@ -85,9 +86,11 @@ export class Kernel {
     this.queue.push(event);
   }
 
-  /** The same for entry number `ordinal` of the plan, which comes before all other events of its microsecond. */
+  /**
+   * Like `schedule`, for step number `ordinal` of the plan. It fires before all other events in the same microsecond.
+   */
   schedulePlan(event: SimEvent, at: Micros, ordinal: number): void {
-    assert(at >= this.now, 'plan entry scheduled in the past');
+    assert(at >= this.now, 'plan step scheduled in the past');
     assert(ordinal >= 0 && ordinal < PLAN_ENTRIES_MAX, 'plan ordinal out of range');
     event.time = at;
     event.sequence = PLAN_SEQUENCE_BASE + ordinal;
@@ -95,18 +98,18 @@ export class Kernel {
     this.queue.push(event);
   }
 
-  /** False: it is not pending (it has fired, or was never scheduled). */
+  /** Cancels an event. Returns `false` if it is not pending, because it has already fired or was never scheduled. */
   cancel(event: SimEvent): boolean {
     return this.queue.cancel(event);
   }
 
-  /** Time of the next event; null: there is none. */
+  /** Returns the time of the next event, or `null` if there is none. */
   nextAt(): Micros | null {
     const next = this.queue.peek();
     return next === null ? null : next.time;
   }
 
-  /** Fires the next event. False: there is none. */
+  /** Fires the next event. Returns `false` if there is none. */
   step(): boolean {
     const event = this.queue.pop();
     if (event === null) return false;
@@ -116,26 +119,26 @@ export class Kernel {
 
   /** Fires all events up to and including `at`, and sets the time to `at`. */
   runUntil(at: Micros): void {
-    assert(at >= this.now, 'time cannot go back');
+    assert(at >= this.now, 'time cannot go backwards');
     const queue = this.queue;
     for (let event = queue.pop(at); event !== null; event = queue.pop(at)) this.fire(event);
     this.now = at;
   }
 
-  /** The current record. */
+  /** Returns the ID of the current record. */
   cause(): CauseId {
     return this.current;
   }
 
-  /** Makes `cause` the current record again, for work that had to wait, such as the input of a busy process. */
+  /** Restores `cause` as the current record, for deferred work such as the input of a busy process. */
   resumeCause(cause: CauseId): void {
-    assert(cause <= this.lastId, 'a cause lies in the future');
+    assert(cause <= this.lastId, 'a cause is in the future');
     this.current = cause;
   }
 
   /**
-   * Records something at the current time. `detail` is needed only while `tracing`. Returns its ID; the current record
-   * stays the same.
+   * Records an observation at the current time and returns its ID. The current record does not change. `detail` is
+   * needed only while `tracing` is set.
    */
   observe(kind: number, node: number, a: number, b: number, detail: TraceDetail | null): CauseId {
     const id = this.record(kind, node, a, b);
@@ -143,18 +146,18 @@ export class Kernel {
     return id;
   }
 
-  /** The rolling hash over everything so far: 16 hex digits. */
+  /** The rolling hash of all records so far, as 16 hex digits. */
   get hash(): string {
     return lanesHex(this.lanes);
   }
 
-  /** Sends all further records to `sink`; null stops that. */
+  /** Sends all subsequent records to `sink`. Pass `null` to detach it. */
   attach(sink: TraceSink | null): void {
     this.sink = sink;
     this.tracing = sink !== null;
   }
 
-  /** `eventsByKind` by name, without zeros: for reports. */
+  /** Returns the non-zero counts of `eventsByKind`, keyed by name, for reports. */
   eventCounts(): Partial<Record<KindName, number>> {
     const counts: Partial<Record<KindName, number>> = {};
     for (let kind = 0; kind < KIND_COUNT; kind++) {
@@ -165,7 +168,7 @@ export class Kernel {
   }
 
   private fire(event: SimEvent): void {
-    assert(event.time >= this.now, 'time went back');
+    assert(event.time >= this.now, 'time went backwards');
     this.now = event.time;
     this.events++;
     this.eventsByKind[event.kind] = (this.eventsByKind[event.kind] as number) + 1;
@@ -176,7 +179,9 @@ export class Kernel {
     this.current = NO_CAUSE;
   }
 
-  /** Mixes one record into the hash. It is a single expression, since no other line runs as often. */
+  /**
+   * Mixes one record into the hash. Written as a single expression because this is the hottest line of the simulator.
+   */
   private record(kind: number, node: number, a: number, b: number): CauseId {
     const lanes = this.lanes;
     const time = this.now;

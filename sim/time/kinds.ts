@@ -1,8 +1,8 @@
 /**
- * The names of everything that can stand in a trace, as a frozen list of small integers.
+ * The names of all kinds of trace record. A kind's number is its index in this list.
  *
- * The list only grows at its end: a kind's number is mixed into every trace hash. The first group are events, which
- * fire at their time; the second are observations, made inside an event at its instant.
+ * The list is append-only, because kind numbers are mixed into every trace hash. The first group contains events, which
+ * fire at a scheduled time. The second contains observations, which are recorded during an event.
  */
 export const KIND_NAMES = [
   // Events.

@@ -18,21 +18,21 @@ export const CANCELLED = 2;
 export abstract class SimEvent {
   declare time: Micros;
   declare sequence: number;
-  /** The record that scheduled it. */
+  /** The record that scheduled this event. */
   declare parent: CauseId;
   /** One of `KIND`. */
   declare readonly kind: number;
-  /** Index of the process or machine that it concerns. */
+  /** The index of the process or machine that the event belongs to. */
   declare readonly node: number;
-  /** Two integers that are part of the trace hash; their meaning depends on the kind. */
+  /** `a` and `b` are integers included in the trace hash. Their meaning depends on the kind. */
   declare readonly a: number;
   declare b: number;
-  /** `IDLE`, `PENDING` or `CANCELLED`; only the queue changes it. */
+  /** `IDLE`, `PENDING` or `CANCELLED`. Only the event queue changes it. */
   declare state: number;
 
   /**
-   * The fields are declared and then assigned, not initialised as class fields. Defining fields in many subclasses
-   * would cost V8 more time than everything else about an event.
+   * Fields are declared and then assigned rather than initialised as class fields. With many subclasses, V8 would spend
+   * more time defining fields than on the rest of an event.
    */
   constructor(kind: number, node: number, a: number, b: number) {
     this.time = micros(0);
@@ -47,7 +47,7 @@ export abstract class SimEvent {
 
   abstract fire(): void;
 
-  /** Further fields for the trace. Called only while a sink is attached; must not change anything. */
+  /** Returns additional fields for the trace. Called only while a sink is attached. Must not have side effects. */
   detail(): TraceDetail | null {
     return null;
   }

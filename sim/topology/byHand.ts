@@ -87,7 +87,7 @@ export const topologyByHand = (written: WrittenTopology, place: Place): Topology
     };
   });
   if (watch !== undefined && nodes.every(({ directives }) => directives !== undefined))
-    place.wrong('watch', said`is for sentinels without directives, and there is none`);
+    place.wrong('watch', said`applies only to sentinels without directives, and there are none`);
   return {
     name,
     machines,
@@ -100,7 +100,7 @@ export const topologyByHand = (written: WrittenTopology, place: Place): Topology
 const checkDistinct = (all: readonly { readonly name: string }[], list: string, { wrong }: Place): void => {
   const seen = new Set<string>();
   for (const [index, { name }] of all.entries()) {
-    if (seen.has(name)) wrong(`${list}[${index}].name`, said`'${name}' is given twice`);
+    if (seen.has(name)) wrong(`${list}[${index}].name`, said`'${name}' is specified twice`);
     seen.add(name);
   }
 };
@@ -119,7 +119,7 @@ const addressed = (machines: readonly WrittenMachine[], { wrong }: Place): reado
   const taken = new Set<string>();
   for (const [index, { address }] of machines.entries()) {
     if (address === undefined) continue;
-    if (taken.has(address)) wrong(`machines[${index}].address`, said`${address} is given twice`);
+    if (taken.has(address)) wrong(`machines[${index}].address`, said`${address} is specified twice`);
     taken.add(address);
   }
   let next = 0;
@@ -144,9 +144,12 @@ const checkPlaces = (machines: readonly MachineSpec[], processes: readonly Place
         ),
       );
     else if (zone !== undefined && found.zone !== zone)
-      wrong(`processes[${index}].zone`, said`is ${zone}, and its machine ${machine} stands in ${found.zone}`);
+      wrong(`processes[${index}].zone`, said`is ${zone}, but its machine ${machine} is in ${found.zone}`);
     if (ports.has(`${machine}:${port}`))
-      wrong(`processes[${index}].port`, said`${`${machine}:${port}`} is taken by another process than ${name}`);
+      wrong(
+        `processes[${index}].port`,
+        said`${name} cannot use ${`${machine}:${port}`}: it is already used by another process`,
+      );
     ports.add(`${machine}:${port}`);
   }
 };
@@ -247,12 +250,12 @@ const clusterOf = (cluster: ClusterSetup, processes: readonly ProcessSpec[], { w
   for (const [index, name] of create.entries()) {
     const node = processes.find((process) => process.name === name);
     if (node === undefined || !isClusterNode(node))
-      wrong(`cluster.create[${index}]`, said`'${name}' is no process with cluster-enabled yes`);
+      wrong(`cluster.create[${index}]`, said`'${name}' is not a process with cluster-enabled yes`);
     const place = parts === undefined ? (node?.machine ?? name) : name;
     if (seen.has(place))
       wrong(
         `cluster.create[${index}]`,
-        said`'${name}' is given twice, or shares its machine with another node: then 'parts' must say who is what`,
+        said`'${name}' is listed twice or shares its machine with another node; nodes that share a machine need their roles set in 'parts'`,
       );
     seen.add(place);
   }
@@ -270,12 +273,12 @@ const clusterOf = (cluster: ClusterSetup, processes: readonly ProcessSpec[], { w
 
 /** One role for each node; each slot belongs to one primary, and replicas follow primaries. */
 const checkParts = (parts: readonly ClusterPart[], nodes: number, wrong: Place['wrong']): void => {
-  if (parts.length !== nodes) wrong('cluster.parts', said`must have ${nodes} entries, one for each node`);
+  if (parts.length !== nodes) wrong('cluster.parts', said`must have ${nodes} {0|item|items}, one for each node`);
   const taken = new Uint8Array(SLOTS);
   for (const [index, part] of parts.entries()) {
     if (part.kind === 'replica') {
       if (parts[part.primary]?.kind !== 'primary')
-        wrong(`cluster.parts[${index}].primary`, said`${part.primary} is no primary`);
+        wrong(`cluster.parts[${index}].primary`, said`${part.primary} is not a primary`);
       continue;
     }
     const twice = part.slots
@@ -285,6 +288,6 @@ const checkParts = (parts: readonly ClusterPart[], nodes: number, wrong: Place['
         return place < 0 ? null : first + place;
       })
       .find((slot) => slot !== null);
-    if (twice !== undefined) wrong(`cluster.parts[${index}].slots`, said`the slot ${twice} is given twice`);
+    if (twice !== undefined) wrong(`cluster.parts[${index}].slots`, said`slot ${twice} is assigned twice`);
   }
 };

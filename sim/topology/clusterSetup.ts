@@ -41,7 +41,7 @@ export const withParts = (cluster: ClusterSetup, processes: readonly ProcessSpec
   );
   if (closed !== undefined)
     throw new ScenarioError(
-      said`${closed.origin}: wants a password (requirepass) and has no masterauth: no replica of the cluster could log in to its primary`,
+      said`${closed.origin}: has requirepass but no masterauth, so the cluster's replicas could not authenticate with their primaries`,
     );
   const machines = new Set(processes.filter(({ name }) => cluster.create.includes(name)).map(({ machine }) => machine));
   return machines.size === cluster.create.length
@@ -53,7 +53,9 @@ export const withParts = (cluster: ClusterSetup, processes: readonly ProcessSpec
 export const clusterParts = (nodes: number, replicas: number): readonly ClusterPart[] => {
   const primaries = Math.floor(nodes / (replicas + 1));
   if (primaries < 1)
-    throw new ScenarioError(said`a cluster of ${nodes} nodes with ${replicas} replicas each has no primary`);
+    throw new ScenarioError(
+      said`a cluster of ${nodes} {0|node|nodes} with ${replicas} {1|replica|replicas} per primary would have no primary`,
+    );
   const parts: ClusterPart[] = [];
   for (let index = 0; index < primaries; index++) parts.push(rangeOf(index, primaries));
   // redis-cli rotates the list by one, so the first of the remaining nodes comes last.

@@ -55,9 +55,9 @@ export const quantityBytes = (text: string): number | null => {
 
 /** The limit, if the text is one. `wrong` makes the error with its place. */
 export const checkMemory = (text: string, size: number | null, wrong: (message: Sentence) => ScenarioError): number => {
-  if (size === null) throw wrong(said`'${text}' is no size of memory`);
+  if (size === null) throw wrong(said`'${text}' is not a valid memory size`);
   if (size < LIMIT_BYTES_MIN)
-    throw wrong(said`'${text}' is ${size} bytes, and no container starts with less than 6 MB`);
+    throw wrong(said`'${text}' is ${size} {1|byte|bytes}, but a container needs at least 6 MB to start`);
   return Math.min(size, LIMIT_BYTES_MAX);
 };
 

@@ -1,47 +1,43 @@
 /**
- * What the platform does with containers and pods, as data of a topology: when it starts them again, how it looks
- * whether they live, and how it ends them. Importers write it; whoever lacks a field is treated as by Docker, which
- * asks nobody.
+ * Topology data that describes how the platform restarts, probes and terminates containers and pods. Importers fill it
+ * in. Where a field is absent, Docker's behaviour applies, which involves no probes or hooks.
  *
  * Source: Kubernetes, "Pod Lifecycle", "Liveness, Readiness, and Startup Probes", "Container Lifecycle Hooks" and
  * "Disruptions"; Docker, "Start containers automatically".
  */
 
-/**
- * How long a container that has ended waits for its next start: first `firstMs`, then `nextMs` and twice as long each
- * time.
- */
+/** Restart backoff for a container that has exited: first `firstMs`, then `nextMs`, doubling each time after that. */
 export interface RestartDelays {
   readonly firstMs: number;
   readonly nextMs: number;
   readonly maxMs: number;
-  /** Once it has run for longer than this, the next delay is the first one again. */
+  /** The backoff resets once the container has run for longer than this. */
   readonly resetAfterMs: number;
 }
 
 export const DOCKER_DELAYS: RestartDelays = { firstMs: 100, nextMs: 200, maxMs: 60_000, resetAfterMs: 10_000 };
 export const KUBERNETES_DELAYS: RestartDelays = { firstMs: 0, nextMs: 10_000, maxMs: 300_000, resetAfterMs: 600_000 };
 
-/** What a probe asks a server, as `redis-cli` would. */
+/** A command that a Kubernetes probe sends to a server, as `redis-cli` would. */
 export interface HealthQuestion {
   readonly command: readonly string[];
-  /** One of these must be in the answer, be it an error. */
+  /** The reply must contain one of these strings. Error replies can match too. */
   readonly wants: readonly string[];
-  /** `host:port`; if missing: the container itself. */
+  /** The server to query, as `host:port`. Default: the container itself. */
   readonly server?: string;
-  /** A container that has answered it once as wanted is not asked again. */
+  /** Skip this command once the container has returned an expected reply to it. */
   readonly once?: boolean;
 }
 
 export interface HealthProbe {
-  /** One after another; each must be answered as wanted. */
+  /** The commands to send, in order. Each must return an expected reply. */
   readonly asks: readonly HealthQuestion[];
-  /** From the container's start to the first time. */
+  /** Delay between the container's start and the first probe. */
   readonly delayMs: number;
   readonly everyMs: number;
-  /** For all questions together. */
+  /** The timeout for all commands together. */
   readonly timeoutMs: number;
-  /** So many failures, or successes, in a row are needed until it counts. */
+  /** Number of consecutive failures after which the probe counts as failed. `successes` is the same for success. */
   readonly failures: number;
   readonly successes: number;
 }
@@ -50,50 +46,58 @@ export interface HealthProbe {
 export const patienceMs = ({ everyMs, timeoutMs, failures }: HealthProbe): number =>
   (failures - 1) * Math.max(everyMs, timeoutMs) + timeoutMs;
 
-/** The probes of a container. Until `startup` has succeeded, the others wait. */
+/** The Kubernetes probes of a container. The others do not run until `startup` has succeeded. */
 export interface HealthProbes {
   readonly startup?: HealthProbe;
-  /** A container that fails it is ended, and its restart policy starts it again. */
+  /** The liveness probe. A container that fails it is terminated and then restarted according to its restart policy. */
   readonly liveness?: HealthProbe;
-  /** A container that fails it is not ready: nothing happens to it, but a rolling update waits. */
+  /**
+   * The readiness probe. A container that fails it keeps running but is not ready, and a rolling update waits for it.
+   */
   readonly readiness?: HealthProbe;
 }
 
-/** A hook that makes another server the primary, if the container's pod has it. */
+/** A hook that fails over to another server if the primary is in the container's pod. */
 export interface HandOver {
-  /** The sentinel in the same pod that is asked, and the name under which it knows the primary. */
+  /** The port of the sentinel in the same pod. `primaryName` is the name under which it monitors the primary. */
   readonly sentinelPort: number;
   readonly primaryName: string;
-  /** The sentinel's password; null: none. */
+  /** The sentinel's password, or `null` if it has none. */
   readonly password: string | null;
-  /** How long the container's own server takes no more writes (CLIENT PAUSE); if missing: it goes on. */
+  /** How long to pause writes on the container's own server with CLIENT PAUSE. Default: writes are not paused. */
   readonly pauseWritesMs?: number;
-  /** Whether it orders the failover, or only waits for it. */
+  /** Whether the hook requests the failover rather than only waiting for it. */
   readonly orders: boolean;
-  /** How long it waits until the sentinel names another primary. */
+  /** How long the hook waits for the sentinel to report a new primary. */
   readonly waitMs: number;
-  /** If the sentinel refuses the order, or is gone, the hook does not wait. */
+  /** Exit the hook without waiting if the sentinel refuses the request or is down. */
   readonly endsIfRefused?: boolean;
 }
 
-/** What happens before a container gets SIGTERM. */
+/** The hook that runs before a container receives SIGTERM. */
 export interface PreStop {
   readonly sleepMs?: number;
   readonly handOver?: HandOver;
 }
 
-/** A machine that is a pod. */
+/** The settings of a machine that is a Kubernetes pod. */
 export interface Pod {
-  /** The set that it belongs to, in which the order of machines is that of their ordinals. */
+  /** The StatefulSet that the pod belongs to. Ordinals follow the order of the machines. */
   readonly set: string;
-  /** How long its containers may take to end, with their hooks. */
+  /** The termination grace period of the pod's containers, including their hooks. */
   readonly graceMs: number;
-  /** The addresses that others know are those of its service, and stay when it is replaced. */
+  /** Whether other nodes know the pod by its service address, which stays the same when the pod is replaced. */
   readonly keepsAddress?: boolean;
-  /** How many pods of its set may be away at once while nodes are drained (a disruption budget); if missing: all. */
+  /**
+   * Maximum number of pods in the set that may be unavailable during a node drain (the disruption budget). Default:
+   * all.
+   */
   readonly awayMax?: number;
-  /** Nothing keeps it off the computer of another pod of its set (no anti-affinity); if missing: they have one each. */
+  /**
+   * Whether the pod may share a host with another pod of its set (no anti-affinity). Default: each pod has its own
+   * host.
+   */
   readonly mayShare?: boolean;
-  /** It is not there before its set is scaled up. */
+  /** Whether the pod exists only after its StatefulSet is scaled up. */
   readonly isSpare?: boolean;
 }

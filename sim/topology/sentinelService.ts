@@ -6,7 +6,7 @@ import type { SentinelService } from '../scenario.ts';
 import type { ProcessSpec, Topology } from './topology.ts';
 import { passwordOf } from './topology.ts';
 
-/** One service for each monitored name, in the order of the topology; empty without sentinels. */
+/** Returns one service per monitored primary name, in topology order. Empty if there are no sentinels. */
 export const sentinelServices = ({ processes }: Topology): readonly SentinelService[] => {
   const watched = processes
     .filter(({ kind }) => kind === 'sentinel')

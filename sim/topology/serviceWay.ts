@@ -20,18 +20,18 @@ export const serviceWay = (topology: Topology): Locator | ScenarioError => {
     (process) => process.kind === 'redis' && directiveOf(process, 'replicaof') === null,
   );
   const [primary] = primaries;
-  if (primary === undefined) return wrong(said`no primary that clients could go to`);
+  if (primary === undefined) return wrong(said`no primary for clients to connect to`);
   const password = passwordOf(primary);
   const login = password === null ? {} : { password };
   if (topology.cluster !== undefined) return { cluster: { nodes: clusterPlaces(topology) }, ...login };
   const [service, ...others] = sentinelServices(topology);
   if (others.length > 0)
-    return wrong(said`its sentinels watch ${others.length + 1} primaries; give each of these deployments alone`);
+    return wrong(said`its sentinels monitor ${others.length + 1} primaries; pass each of these deployments separately`);
   if (service !== undefined) return { sentinel: { ...service, listens: false }, ...login };
   return primaries.length === 1
     ? { server: placeOf(primary), ...login }
     : wrong(
-        said`${primaries.length} primaries (${primaries.map(({ name }) => name).join(', ')}), and neither sentinels nor a cluster; give each of them in a file of its own`,
+        said`${primaries.length} primaries (${primaries.map(({ name }) => name).join(', ')}), but no sentinels and no cluster; put each primary in a separate file`,
       );
 };
 

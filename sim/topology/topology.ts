@@ -6,35 +6,35 @@ import { ScenarioError, type VersionName, configName } from '../../engine/index.
 import type { Phrase } from '../text/phrase.ts';
 import type { HealthProbes, Pod, PreStop, RestartDelays } from './platform.ts';
 
-/** Of a process without a `version`. */
+/** The version of a process that does not set `version`. */
 export const VERSION_DEFAULT: VersionName = 'redis-7.0';
 
-/** A computer (or a pod): it has power, a clock, a disk and an address. */
+/** A machine or pod, with its own power, clock, disk and address. */
 export interface MachineSpec {
   readonly name: string;
   readonly zone: string;
-  /** IPv4 address; an action of the plan can change it at a restart. */
+  /** The IPv4 address. A plan action can change it on a restart. */
   readonly address: string;
   /**
-   * The computer that it shares with other machines. Containers on one host have different addresses, and lose power
-   * together. If missing, the machine is a computer of its own.
+   * The physical host that it shares with other machines. Containers on one host have different addresses but lose
+   * power together. Default: a dedicated host.
    */
   readonly host?: string;
-  /** How far its wall clock is ahead (negative: behind) at the start; 0 if missing. */
+  /** The initial offset of the wall clock. Positive is ahead and negative is behind. Default: 0. */
   readonly clockOffsetMs?: number;
-  /** If missing, the machine is no pod. */
+  /** Present if the machine is a Kubernetes pod. */
   readonly pod?: Pod;
 }
 
-/** `redis` is a data node; `sentinel` monitors data nodes and makes failovers. */
+/** `redis` is a data node. `sentinel` monitors data nodes and performs failovers. */
 export type ProcessKind = 'redis' | 'sentinel';
 
-/** The container's restart policy, which acts after the process or the machine went down. */
+/** The container restart policies, which apply after a process or its machine goes down. */
 export const RESTART_POLICIES = ['no', 'always', 'on-failure', 'unless-stopped'] as const;
 
 export type RestartPolicy = (typeof RESTART_POLICIES)[number];
 
-/** What the image's entrypoint does with the configuration file at a later start. */
+/** What the image's entrypoint does with the configuration file on a restart. */
 export type ConfigFileKeeping =
   /** There is no file: all directives are options of the command, and CONFIG REWRITE is refused. */
   | 'none'
@@ -52,120 +52,126 @@ export type ConfigFileKeeping =
 
 /** The sentinels that an entrypoint asks for the primary. */
 export interface AskSentinels {
-  /** The name under which they monitor it. */
+  /** The name under which the sentinels monitor the primary. */
   readonly primaryName: string;
-  /** `host:port`, asked in this order until one answers. */
+  /** The `host:port` of each sentinel, tried in order until one replies. */
   readonly sentinels: readonly string[];
-  /** The sentinels' password; null: none. */
+  /** The sentinels' password, or `null` if they have none. */
   readonly password: string | null;
-  /** How many rounds it asks, and the pause between them. */
+  /** Number of rounds of attempts. `pauseMs` is the pause between rounds. */
   readonly tries: number;
   readonly pauseMs: number;
   /**
-   * If none answers: `exit` ends the process with status 1; `primary` takes the one that the sentinel on this machine
-   * knew in its earlier life, or else this process, for a sentinel the data node on its machine; `directives` starts it
-   * with its own directives, as for the first time.
+   * What to do if no sentinel replies:
+   *
+   * - `exit`: exit with status 1.
+   * - `primary`: use the primary that the sentinel on this machine knew before its restart. Failing that, use this
+   *   process or, for a sentinel, the data node on its machine.
+   * - `directives`: start with the process's own directives, as on the first start.
    */
   readonly otherwise: 'exit' | 'primary' | 'directives';
   /**
-   * The primary that they name must take connections. If it does not, they are asked again, and in the end the process
-   * ends with status 1.
+   * Require the reported primary to accept connections. If it does not, the sentinels are asked again, and the process
+   * eventually exits with status 1.
    */
   readonly mustAnswer?: boolean;
-  /** If missing, it asks each of them. */
+  /** The service through which the sentinels are reached. Default: each sentinel is asked directly. */
   readonly service?: AskedService;
 }
 
 /**
- * The sentinels behind a service of the platform: it hands each question to one of the pods that it takes for ready, be
- * it dead by now.
+ * A platform service in front of the sentinels. It routes each query to a pod that it considers ready, even if that pod
+ * has since gone down.
  */
 export interface AskedService {
-  /** How long one question may last. */
+  /** The timeout for one query. */
   readonly timeoutMs: number;
-  /** How often it asks, although it was answered. */
+  /** How many times the query is made, even if it has already been answered. */
   readonly questions: number;
 }
 
 /**
- * What the image's entrypoint does over the network before the process starts. The first start skips it and uses
- * `directives`. See `entrypoint.ts`.
+ * What the image's entrypoint does over the network before the process starts. The first start skips this and uses
+ * `directives`.
  */
 export interface Entrypoint {
-  /** Null: it asks nobody, and the primary is the one in `directives`. */
+  /** The sentinels to ask. If `null`, none are asked and the primary in `directives` is used. */
   readonly ask: AskSentinels | null;
-  /** How long it waits for the primary's port to open, before it ends with status 1; 0: it does not wait. */
+  /** How long to wait for the primary's port to open before exiting with status 1. 0 disables the wait. */
   readonly waitForPrimaryMs: number;
-  /** Of a cluster node whose image corrects nodes.conf: see `nodeAddresses.ts`. */
+  /** The node names to resolve, for a cluster node whose image updates the addresses in nodes.conf. */
   readonly nodes?: NodeNames;
   /**
-   * Whom a data node follows at a later start, as `host:port`; null: nobody. For nodes whose primary in `directives` is
-   * an order that somebody gave once, such as an operator. If missing: that primary.
+   * The primary that a data node replicates from after a restart, as `host:port`, or `null` for none. Use it when the
+   * primary in `directives` stands for a one-off command, such as one sent by an operator. Default: the primary in
+   * `directives`.
    */
   readonly follows?: string | null;
 }
 
-/** The names of a cluster's nodes. Each must have an address, or the entrypoint waits for it. */
+/** The names of a cluster's nodes. The entrypoint waits for each of them to resolve. */
 export interface NodeNames {
   readonly names: readonly string[];
-  /** For one name, and the pause between two of them. */
+  /** Number of lookup attempts per name. `pauseMs` is the pause between attempts. */
   readonly tries: number;
   readonly pauseMs: number;
-  /** Docker knows only the names of running containers; those of pods stay. */
+  /** Whether a name resolves only while its container is running, as in Docker. Pod names persist. */
   readonly whileRunning: boolean;
 }
 
 export interface ProcessSpec {
   readonly name: string;
   readonly kind: ProcessKind;
-  /** Name of its machine. */
+  /** The name of the machine that the process runs on. */
   readonly machine: string;
   readonly port: number;
-  /** Names in DNS for the process's machine: service, container and host name. */
+  /** DNS names of the process's machine: the service, container and host names. */
   readonly aliases: readonly string[];
   /**
-   * Directives that the image's entrypoint gives the server at every start, in order: `['replicaof', 'redis-main',
-   * '6379']`.
+   * Directives that the image's entrypoint passes to the server on every start, in order, such as `['replicaof',
+   * 'redis-main', '6379']`.
    */
   readonly directives: readonly (readonly string[])[];
-  /** If missing: `none` for a data node, `kept` for a sentinel, which needs a file. */
+  /**
+   * How the configuration file is handled on a restart. Default: `none` for a data node, and `kept` for a sentinel,
+   * which requires a file.
+   */
   readonly configFile?: ConfigFileKeeping;
-  /** If missing: the process starts at once. */
+  /** What the entrypoint does before a restart. Default: the process starts immediately. */
   readonly entrypoint?: Entrypoint;
   readonly restart: RestartPolicy;
-  /** How often the policy starts it again, as in `on-failure:3`; if missing: always. */
+  /** Maximum number of restarts by the restart policy, as in `on-failure:3`. Default: unlimited. */
   readonly restartsMax?: number;
-  /** Whether the data directory outlives the container (a volume). It always outlives a reboot of the machine. */
+  /**
+   * Whether the data directory is on a volume that outlives the container. It always survives a reboot of the machine.
+   */
   readonly persistentData: boolean;
   /**
-   * It is the main process of a container, which ends with it. If missing or false, a child that saves a snapshot goes
-   * on for a while after `kill -9`.
+   * Whether this is the main process of a container, which stops when the process exits. If absent or `false`, a child
+   * process that is saving a snapshot keeps running for a while after `kill -9`.
    */
   readonly isContainer?: boolean;
-  /** Where it comes from, for messages: `replication.compose.yaml: services.redis-main`. */
+  /** Where the process is defined, for use in messages, such as `replication.compose.yaml: services.redis-main`. */
   readonly origin: string;
-  /** Of Redis or Valkey; if missing: Redis 7.0. An action of the plan can change it. */
+  /** The Redis or Valkey version. A plan action can change it. Default: Redis 7.0. */
   readonly version?: VersionName;
-  /**
-   * What its container may take of the machine's memory: a server that needs more is killed. If missing: all that there
-   * is.
-   */
+  /** The container's memory limit, in bytes. A server that exceeds it is killed. Default: no limit. */
   readonly memoryBytesMax?: number;
-  /** If missing: those of Docker. */
+  /** The restart backoff. Default: Docker's backoff. */
   readonly restartDelays?: RestartDelays;
   readonly probes?: HealthProbes;
   readonly preStop?: PreStop;
-  /** Those of its aliases that are services of the platform: they lead to its pod only while that is ready. */
+  /** The aliases that are platform services. They route to the pod only while it is ready. */
   readonly services?: readonly string[];
 }
 
-/** A cluster that is created from empty nodes as soon as all of them answer; clients start after that. */
+/** A cluster that is created from empty nodes as soon as all of them respond. Clients start afterwards. */
 export interface ClusterSetup {
-  /** Its processes in the order in which redis-cli gets them: first the primaries, then the replicas. */
+  /** The processes in the order in which they are passed to redis-cli: first the primaries, then the replicas. */
   readonly create: readonly string[];
-  /** Replicas of each primary; if `parts` is given, the largest number of them. */
+  /** Number of replicas per primary. If `parts` is given, the largest such number. */
   readonly replicas: number;
-  /** The role of each node, if redis-cli would decide otherwise. */
+  /** The role of each node, overriding the assignment that redis-cli would make. */
   readonly parts?: readonly ClusterPart[];
 }
 
@@ -175,22 +181,33 @@ export type ClusterPart =
   /** `primary` is the index of its primary in the same list. */
   | { readonly kind: 'replica'; readonly primary: number };
 
-/** Both ends are included. */
+/** An inclusive range of slots. */
 export interface SlotRange {
   readonly first: number;
   readonly last: number;
 }
 
-/** A service that was left out but may run Redis. So nothing can be said about what the deployment lacks. */
+/**
+ * A service that was ignored but may run Redis. As a result, no conclusions can be drawn about what the deployment
+ * lacks.
+ */
 export interface LeftOut {
   readonly name: string;
   readonly kind: ProcessKind;
 }
 
 /**
- * Parts of a deployment that the simulation can leave out: a `proxy` in front of Redis, an `operator`, a Kustomize
- * `patch`, a `sidecar` that restarts servers, a `service` that may run Redis, a `script` (start script, probe or hook),
- * a `setting`, `storage` that is emptied more often than a container is replaced, or a `file` that was not given.
+ * The parts of a deployment that may not be modelled:
+ *
+ * - `proxy`: a proxy in front of Redis.
+ * - `operator`: an operator.
+ * - `patch`: a Kustomize patch.
+ * - `sidecar`: a sidecar that restarts servers.
+ * - `service`: a service that may run Redis.
+ * - `script`: a start script, Kubernetes probe or hook.
+ * - `setting`: a setting.
+ * - `storage`: storage that is cleared more often than the container is replaced.
+ * - `file`: a file that was not provided.
  */
 export const OMISSION_NAMES = [
   'proxy',
@@ -206,16 +223,16 @@ export const OMISSION_NAMES = [
 
 export type OmissionName = (typeof OMISSION_NAMES)[number];
 
-/** Something that is not modelled, and can change data loss or downtime. */
+/** Something that is not modelled and can affect data loss or downtime. */
 export interface Omission {
   readonly name: OmissionName;
   /** The warning or note that reports it. */
   readonly text: string;
 }
 
-/** Between two zones, both ways. */
+/** The latency between two zones, in both directions. */
 export interface Distance {
-  /** Two names. */
+  /** The names of the two zones. */
   readonly zones: readonly string[];
   readonly ms: number;
   readonly jitterMs?: number;
@@ -226,62 +243,70 @@ export interface Topology {
   readonly machines: readonly MachineSpec[];
   readonly processes: readonly ProcessSpec[];
   readonly cluster?: ClusterSetup;
-  /** If missing: zones of one region, 0.6 ms apart. */
+  /** Latencies between zones. Default: 0.6 ms, as between zones of one region. */
   readonly distances?: readonly Distance[];
-  /** When the certificates of TLS expire, from the start of the run; if missing: not in this run. */
+  /**
+   * When the TLS certificates expire, measured from the start of the run. Default: they do not expire during the run.
+   */
   readonly tlsExpiresMs?: number;
-  /** What the importer assumed or ignored, a line each, with file and key. */
+  /** What the importer assumed or ignored, one line each, with the file and key. */
   readonly warnings: readonly string[];
   readonly leftOut?: readonly LeftOut[];
   readonly omissions?: readonly Omission[];
   /** The Helm chart whose behaviour is modelled. */
   readonly chart?: string;
   /**
-   * Machines that are containers of one Compose project, and whose host nothing names. Runs treat each as a computer of
-   * its own; `check` also fails those of a zone together, as one Docker host.
+   * Machines that are containers of one Compose project and have no specified host. Runs treat each as a separate host.
+   * `check` also takes down all those in a zone together, as a single Docker host.
    */
   readonly unplaced?: readonly string[];
-  /** What is true of the model for any file: its version of Redis, and the differences to that of the images. */
+  /**
+   * Notes on the model that apply to any file: the simulated Redis version and how it differs from the version of the
+   * images.
+   */
   readonly notes?: readonly string[];
-  /** Name, warnings and notes for other languages, by their English words. */
+  /** Localisable forms of the name, warnings and notes, keyed by their English text. */
   readonly phrases?: Readonly<Record<string, Phrase>>;
   /**
-   * Present if the passwords are placeholders: the real ones by their placeholders. JSON has an empty object here. See
-   * `secrets/placeholders.ts`.
+   * Present if the passwords have been redacted. Maps each placeholder to the real password. Serialised to JSON as an
+   * empty object.
    */
   readonly redacted?: ReadonlyMap<string, string> | Readonly<Record<string, never>>;
 }
 
-/** Passwords that importers assume where the files do not have the real one. They are no secrets. */
+/** The passwords that importers assume when the files do not contain the real one. They are not secrets. */
 export const ASSUMED_PASSWORDS = {
   ofChart: 'drawn-by-the-chart',
   ofSecret: 'from-a-secret',
   ofHash: 'given-as-a-hash',
 } as const;
 
-/** Limits for topologies from unknown sources. */
+/** A size limit for topologies from untrusted sources. */
 export const TOPOLOGY_MACHINES_MAX = 256;
 export const TOPOLOGY_PROCESSES_MAX = 512;
 
-/** The computer of a process: its machine, or the host that this shares with others. */
+/** Returns the physical host of a process: its machine, or the host that the machine shares with others. */
 export const hostOf = ({ machines }: Topology, { machine }: ProcessSpec): string =>
   machines.find(({ name }) => name === machine)?.host ?? machine;
 
-/** How the entrypoint keeps the process's configuration file. */
+/** Returns how the entrypoint handles the process's configuration file. */
 export const configFileOf = ({ kind, configFile }: ProcessSpec): ConfigFileKeeping =>
   configFile ?? (kind === 'sentinel' ? 'kept' : 'none');
 
-/** The values of the process's last directive of that name, or of its older name; null: there is none. */
+/**
+ * Returns the values of the process's last directive with the given name or its legacy alias, or `null` if there is
+ * none.
+ */
 export const directiveOf = ({ directives }: Pick<ProcessSpec, 'directives'>, name: string): readonly string[] | null =>
   directives.findLast(([word = '']) => word === name || configName(word) === name)?.slice(1) ?? null;
 
-/** A data node that is part of a cluster. */
+/** Returns whether the process is a data node in a cluster. */
 export const isClusterNode = (process: ProcessSpec): boolean =>
   process.kind === 'redis' && directiveOf(process, 'cluster-enabled')?.[0] === 'yes';
 
 /**
- * The password that clients of the default user need; null: none. Users are loaded last, so a line `user default …` has
- * precedence over `requirepass`.
+ * Returns the password of the default user, or `null` if there is none. ACL users are loaded last, so a `user default
+ * …` line takes precedence over `requirepass`.
  */
 export const passwordOf = (process: Pick<ProcessSpec, 'directives'>): string | null => {
   const rules = process.directives.findLast(([word, name]) => word === 'user' && name === 'default')?.slice(2);
@@ -297,8 +322,11 @@ const passwordIn = (rules: readonly string[]): string | undefined => {
   return last?.startsWith('>') === true ? last.slice(1) : undefined;
 };
 
-/** Gets the text of a file by the name that a scenario has for it; throws `ScenarioError` if it does not exist. */
+/**
+ * Returns the text of a file, given the name that the scenario uses for it. Throws `ScenarioError` if the file does not
+ * exist.
+ */
 export type ReadText = (file: string) => string;
 
-/** The error for a file that exists but cannot be read. It must not be treated as missing. */
+/** Thrown for a file that exists but cannot be read. Such a file must not be treated as missing. */
 export class UnreadableFileError extends ScenarioError {}

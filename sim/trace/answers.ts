@@ -27,7 +27,7 @@ interface Ended {
 export const traceAnswers = ({ kernel, history, processes, silenced }: Answered): void => {
   const record = (ended: Ended, what: () => string, more: (client: SimProcess) => TraceDetail = () => ({})): void => {
     const client = processes.get(ended.client);
-    if (client === undefined) throw new InvariantError(`a call of ${ended.client}, which is no client`);
+    if (client === undefined) throw new InvariantError(`a call from ${ended.client}, which is not a client`);
     const { index, outcome, invokedAt } = ended;
     kernel.observe(
       KIND.complete,

@@ -11,7 +11,7 @@ export const SHOWN_EVENTS_MAX = 4_000_000;
 
 export const TRACE_VERSION = 1;
 
-/** Fields of one kind of record, besides the fixed ones. They are plain data. */
+/** The kind-specific fields of a trace record, as plain data. */
 export type TraceDetail = Readonly<Record<string, unknown>>;
 
 export interface TraceHeader {
@@ -22,20 +22,20 @@ export interface TraceHeader {
 
 export interface TraceRecord {
   readonly id: number;
-  /** Virtual microseconds. */
+  /** The simulated time, in microseconds. */
   readonly at: number;
-  /** The record that scheduled it, or the event during which it was made. */
+  /** The record that scheduled this one, or the event during which it was created. */
   readonly parent: number;
   readonly kind: KindName;
-  /** Name of the process or machine. */
+  /** The name of the process or machine. */
   readonly node: string;
-  /** The two integers that are part of the hash. */
+  /** `a` and `b` are the integers included in the trace hash. */
   readonly a: number;
   readonly b: number;
   readonly detail: TraceDetail | null;
 }
 
-/** Gets every record, in the order of ids. It must not change the world. */
+/** Receives every trace record, in ID order. Must not modify the simulation. */
 export interface TraceSink {
   record(record: TraceRecord): void;
 }

@@ -26,7 +26,7 @@ const VERDICTS: readonly ExpectedVerdict[] = ['holds', 'violated', 'unknown', 'n
 
 const BOUNDS: ObjectField = object<Bounds>(
   'Bounds',
-  'limits of a figure, both included; without one there is none on that side',
+  'inclusive bounds for a metric; omit one to leave that side unbounded',
   {
     min: whole('', 'at least', { max: Number.MAX_SAFE_INTEGER }),
     max: whole('', 'at most', { max: Number.MAX_SAFE_INTEGER }),
@@ -37,37 +37,37 @@ const bounds = (what: string): ObjectField => ({ ...BOUNDS, says: what });
 
 const TOLERANCE: ObjectField = object<Tolerance>(
   'Tolerance',
-  'how far the medians of two worlds may be apart in `npx faultline compare`',
+  'the allowed difference between the medians of the simulation and real Redis in `npx faultline compare`',
   {
-    percent: whole('%', 'of the figure', { max: TOLERANCE_MAX }),
-    ms: whole('ms', 'of a time', { max: TOLERANCE_MAX }),
-    points: whole('points', 'of a share', { max: TOLERANCE_MAX }),
+    percent: whole('%', 'relative tolerance for a metric', { max: TOLERANCE_MAX }),
+    ms: whole('ms', 'absolute tolerance for a duration', { max: TOLERANCE_MAX }),
+    points: whole('points', 'tolerance for a percentage, in percentage points', { max: TOLERANCE_MAX }),
   },
 );
 
 const ERRORS = {
   READONLY: 'the server is a replica',
   NOREPLICAS: 'the primary has too few replicas',
-  LOADING: 'the server loads its data',
+  LOADING: 'the server is loading its data',
   MISCONF: 'the server cannot save',
-  CLUSTERDOWN: 'the cluster does not serve',
-  timeout: 'no answer came in time',
-  disconnected: 'there was no connection, or it broke',
+  CLUSTERDOWN: 'the cluster is down',
+  timeout: 'the request timed out',
+  disconnected: 'there was no connection, or it was lost',
 } as const;
 
-const CLIENT: ObjectField = object<ClientExpectation>('ClientExpectation', 'what a client may go through', {
-  outageMs: bounds('ms without an answer, all in all'),
-  errors: map('by error: how many of its operations may end with it', ERRORS_MAX, bounds('its operations'), ERRORS),
+const CLIENT: ObjectField = object<ClientExpectation>('ClientExpectation', "limits on a client's downtime and errors", {
+  outageMs: bounds('total time without a reply, in ms'),
+  errors: map('how many operations may fail with each error', ERRORS_MAX, bounds('number of operations'), ERRORS),
 });
 
-const LOG: ObjectField = object<LogExpectation>('LogExpectation', 'lines of logs with a text in them', {
-  text: needed({ ...text('what stands in the line'), min: 1 }),
-  node: name('the process that logs it; without it any'),
-  times: bounds('how many lines; without it at least one'),
+const LOG: ObjectField = object<LogExpectation>('LogExpectation', 'log lines that contain a given text', {
+  text: needed({ ...text('the text that the line must contain'), min: 1 }),
+  node: name('the process that logs it (default: any)'),
+  times: bounds('the number of matching lines (default: at least one)'),
 });
 
 const NAME = name('a process');
-const NAMES = list('all of them', PRIMARIES_MAX, NAME, 1);
+const NAMES = list('all of the primaries', PRIMARIES_MAX, NAME, 1);
 
 const FIGURE_FIELDS = Object.fromEntries(FIGURES.map((figure) => [figure.name, bounds(figure.what)])) as Described<
   Pick<Expectations, FigureName>
@@ -75,29 +75,33 @@ const FIGURE_FIELDS = Object.fromEntries(FIGURES.map((figure) => [figure.name, b
 
 export const EXPECTS: ObjectField = or(
   { verdicts: {} },
-  object<Expectations>('Expectations', 'what must come out; safety checks must hold whether they are named or not', {
-    verdicts: or(
-      {},
-      map(
-        'by check: its verdict; `any`: it is not judged',
-        VERDICTS_MAX,
-        text('the verdict', VERDICTS),
-        Object.fromEntries(CHECKS.map((check) => [check.name, check.says])),
+  object<Expectations>(
+    'Expectations',
+    'the expected results; safety invariants must hold even if they are not listed',
+    {
+      verdicts: or(
+        {},
+        map(
+          'the expected verdict of each invariant; `any` accepts every verdict',
+          VERDICTS_MAX,
+          text('the expected verdict', VERDICTS),
+          Object.fromEntries(CHECKS.map((check) => [check.name, check.says])),
+        ),
       ),
-    ),
-    primary: either('who takes writes at the end; in a cluster several', [NAME, NAMES], (value) =>
-      Array.isArray(value) ? NAMES : NAME,
-    ),
-    follows: map('by process: whose replica it is at the end', PRIMARIES_MAX, NAME),
-    clients: map('by client: what it may go through', CLIENTS_MAX, CLIENT),
-    logs: list('what must be logged, or must not', LOGS_MAX, LOG),
-    ...FIGURE_FIELDS,
-    tolerance: TOLERANCE,
-    order: list(
-      'events that must come in this order, each behind the one before it; others may come between, and the same ones earlier',
-      ORDER_MAX,
-      PATTERN,
-      1,
-    ),
-  }),
+      primary: either('the node that accepts writes at the end; several in a cluster', [NAME, NAMES], (value) =>
+        Array.isArray(value) ? NAMES : NAME,
+      ),
+      follows: map('the primary that each process replicates from at the end', PRIMARIES_MAX, NAME),
+      clients: map("limits on each client's downtime and errors", CLIENTS_MAX, CLIENT),
+      logs: list('lines that must or must not be logged', LOGS_MAX, LOG),
+      ...FIGURE_FIELDS,
+      tolerance: TOLERANCE,
+      order: list(
+        'events that must occur in this order; other events may occur in between, and the same events may also occur earlier',
+        ORDER_MAX,
+        PATTERN,
+        1,
+      ),
+    },
+  ),
 );

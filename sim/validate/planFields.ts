@@ -33,31 +33,27 @@ const PARAMETERS_MAX = 16;
 const PATTERN_FIELDS_MAX = 16;
 const OCCURRENCES_MAX = 1_000_000;
 
-export const PATTERN: ObjectField = object<EventPattern>(
-  'Event',
-  'an event of a process, by its kind and what it tells',
-  {
-    kind: needed({ ...text('what has happened', EVENT_NAMES), isLookedUp: true }),
-    node: name('the process that it happened to; without it any'),
-    fields: map('what the event must tell, as text', PATTERN_FIELDS_MAX, text('the value')),
-  },
-);
+export const PATTERN: ObjectField = object<EventPattern>('Event', 'an event in a process, matched by kind and fields', {
+  kind: needed({ ...text('what occurred', EVENT_NAMES), isLookedUp: true }),
+  node: name('the process in which it occurs (default: any)'),
+  fields: map('field values that the event must have, as strings', PATTERN_FIELDS_MAX, text('the value')),
+});
 
 type Form<Name extends string> = Extract<PlanTime, { readonly [Key in Name]: unknown }>;
 
-const AT_MS: ObjectField = object<Form<'atMs'>>('AtMs', 'a time of the run', {
-  atMs: needed(whole('ms', 'from the start of the run', { max: DURATION_MS_MAX })),
+const AT_MS: ObjectField = object<Form<'atMs'>>('AtMs', 'a fixed time in the run', {
+  atMs: needed(whole('ms', 'time since the start of the run', { max: DURATION_MS_MAX })),
 });
-const AT_MICROS: ObjectField = object<Form<'atMicros'>>('AtMicros', 'the same to the microsecond', {
-  atMicros: needed(whole('µs', 'from the start of the run', { max: DURATION_MS_MAX * 1000 })),
+const AT_MICROS: ObjectField = object<Form<'atMicros'>>('AtMicros', 'a fixed time in the run, in microseconds', {
+  atMicros: needed(whole('µs', 'time since the start of the run', { max: DURATION_MS_MAX * 1000 })),
 });
-const AFTER: ObjectField = object<Form<'after'>>('AfterEvent', 'behind an event, whenever that comes', {
+const AFTER: ObjectField = object<Form<'after'>>('AfterEvent', 'a time relative to an event', {
   after: needed(PATTERN),
-  nth: whole('', 'which of these events; without it the first', { min: 1, max: OCCURRENCES_MAX }),
-  delayMs: whole('ms', 'from the event to the strike', { max: DURATION_MS_MAX }),
+  nth: whole('', 'which occurrence of the event (default: the first)', { min: 1, max: OCCURRENCES_MAX }),
+  delayMs: whole('ms', 'delay between the event and the step', { max: DURATION_MS_MAX }),
 });
 
-const WHEN: EitherField = either('when it happens', [AT_MS, AFTER, AT_MICROS], (value) => {
+const WHEN: EitherField = either('when the step runs', [AT_MS, AFTER, AT_MICROS], (value) => {
   if (hasField(value, 'atMs')) return AT_MS;
   return hasField(value, 'atMicros') ? AT_MICROS : AFTER;
 });
@@ -75,33 +71,33 @@ const variantOf = ({ name: kind, says, needsTarget, isOver, parameters, takes }:
     says,
     needs: [...(needsTarget ? ['target'] : []), ...(parameters.length === 0 ? [] : ['with'])],
     refuses: [...(isOver === null ? [] : ['forMs']), ...(isEmpty ? ['with'] : [])],
-    fields: isEmpty ? {} : { with: object<Record<string, PlanValue>>('With', 'its parameters', fields) },
+    fields: isEmpty ? {} : { with: object<Record<string, PlanValue>>('With', "the step's parameters", fields) },
   };
 };
 
 export const ENTRY: ObjectField = object<PlanEntry>(
   'PlanEntry',
-  'something that happens to the deployment',
+  'a step of the plan: a fault or an action',
   {
     when: needed(WHEN),
     do: needed({
       ...text(
-        'the fault or the action',
+        'the fault or action',
         KINDS.map((kind) => kind.name),
       ),
       isLookedUp: true,
     }),
-    target: target('whom it strikes: a process, a machine, or a role, which is looked up at that moment'),
-    forMs: whole('ms', 'how long a fault lasts; without it until another entry or the end of the plan ends it', {
+    target: target('the target: a process, a machine, or a role that is resolved when the step runs'),
+    forMs: whole('ms', 'how long a fault lasts (default: until another step ends it or the plan ends)', {
       min: 1,
       max: DURATION_MS_MAX,
     }),
     with: map(
-      'its parameters',
+      "the step's parameters",
       PARAMETERS_MAX,
       made('a value', (value, path) => readValue(value, path)),
     ),
-    mayMiss: flag('the run is no failure where it finds nobody or is refused'),
+    mayMiss: flag('do not fail the run if the step matches no target or is rejected'),
   },
   (entry, { path, problems, isSaved }) => {
     if (!isSaved) checkForm(entry, path, problems);
@@ -135,28 +131,30 @@ const readValue = (value: unknown, path: string): PlanValue => {
 
 const GENERATOR: ObjectField = object<PlanGenerator>(
   'Chaos',
-  'each seed draws a plan of its own',
+  'a random plan, generated from each seed',
   {
     generate: needed(text('the generator', ['chaos'])),
-    kinds: list('what it draws from; without it all that this deployment can show', CHAOS_KINDS.length, {
+    kinds: list('the kinds to choose from (default: all that apply to this deployment)', CHAOS_KINDS.length, {
       ...text('a fault or an action', CHAOS_KINDS),
       isLookedUp: true,
     }),
-    entriesMax: whole('entries', 'that a plan has at most; without it 14', { max: CHAOS_BOUNDS.entriesMax }),
+    entriesMax: whole('entries', 'the maximum number of steps in a plan (default: 14)', {
+      max: CHAOS_BOUNDS.entriesMax,
+    }),
   },
   (generator, { wrong }) => {
     for (const [index, kind] of (generator.kinds ?? []).entries()) {
-      if (!CHAOS_KINDS.includes(kind)) wrong(`kinds[${index}]`, unknownName(said`kind of chaos`, kind, CHAOS_KINDS));
+      if (!CHAOS_KINDS.includes(kind)) wrong(`kinds[${index}]`, unknownName(said`chaos kind`, kind, CHAOS_KINDS));
     }
     return generator;
   },
 );
 
-const ENTRIES: Field = list('what happens, in any order', PLAN_ENTRIES_MAX, ENTRY);
+const ENTRIES: Field = list('the steps, in any order', PLAN_ENTRIES_MAX, ENTRY);
 
 export const PLAN: EitherField = or(
   [],
-  either('what happens to the deployment', [ENTRIES, GENERATOR], (value) =>
+  either('the faults and actions applied to the deployment', [ENTRIES, GENERATOR], (value) =>
     Array.isArray(value) || !hasField(value, 'generate') ? ENTRIES : GENERATOR,
   ),
 );

@@ -7,11 +7,11 @@ import { type EitherField, type ObjectField, either, hasField, needed, object, o
 import { DURATION_MS_MAX, PLAN } from './planFields.ts';
 import { WORKLOAD, type WrittenWorkload } from './workFields.ts';
 
-const FILE: ObjectField = object<{ readonly file: string }>('File', 'a deployment file beside the scenario', {
+const FILE: ObjectField = object<{ readonly file: string }>('File', 'a deployment file next to the scenario', {
   file: needed(name('a Compose file, Kubernetes manifests, Helm values, redis.conf or nodes.conf')),
 });
 
-const DEPLOYMENT: EitherField = either('what is deployed', [TOPOLOGY, FILE], (value) =>
+const DEPLOYMENT: EitherField = either('the deployment to simulate', [TOPOLOGY, FILE], (value) =>
   hasField(value, 'file') ? FILE : TOPOLOGY,
 );
 
@@ -24,17 +24,17 @@ export interface WrittenScenario extends Omit<Scenario, 'workload'> {
 }
 
 export const SCENARIO: ObjectField = object<WrittenScenario>('Scenario', 'a scenario', {
-  $schema: text('where editors find this description'),
-  name: needed(text('what reports call it')),
-  teaches: or('', text('what it shows, in one line')),
+  $schema: text('the location of the JSON Schema, for editors'),
+  name: needed(text('the name shown in reports')),
+  teaches: or('', text('a one-line description of what it demonstrates')),
   topology: needed(DEPLOYMENT),
   workload: WORKLOAD,
   plan: PLAN,
-  durationMs: or(60_000, whole('ms', 'how long clients work and the plan goes on', { min: 1, max: DURATION_MS_MAX })),
+  durationMs: or(60_000, whole('ms', 'how long the workload and the plan run', { min: 1, max: DURATION_MS_MAX })),
   settlingMs: or(
     60_000,
-    whole('ms', 'that the deployment then has to recover, without faults', { max: DURATION_MS_MAX }),
+    whole('ms', 'the length of the fault-free recovery phase that follows', { max: DURATION_MS_MAX }),
   ),
-  restartsIfDown: flag('if some data cannot be read back at the end, the servers that are down are started first'),
+  restartsIfDown: flag('if some data cannot be read back at the end, start the servers that are down first'),
   expects: EXPECTS,
 });

@@ -27,7 +27,10 @@ const OPERATIONS_MAX = 5_000_000;
 /** Of all values that a run writes: it keeps them. */
 const VALUES_BYTES_MAX = 134_217_728;
 
-/** Takes what JSON.parse gave. `origin` names the file in messages. Throws `ScenarioError`. */
+/**
+ * Validates a scenario parsed with `JSON.parse`. `origin` is the file name used in messages. Throws `ScenarioError` if
+ * the scenario is invalid.
+ */
 export const validateScenario = (value: unknown, origin: string): Scenario =>
   inOrigin(origin, (problems) => read(value, { problems, isSaved: false }).scenario);
 
@@ -121,13 +124,13 @@ const workloadOf = (
 const usualOf = (topology: Topology | null, part: string, problems: Problems): WorkloadSpec | null => {
   let usual: WorkloadSpec | null = null;
   if (topology === null)
-    problems.add('workload', said`must have clients and probes where the deployment file was not read`);
+    problems.add('workload', said`must specify clients and probes if the deployment file has not been loaded`);
   else {
     try {
       usual = clientsFor(topology, zonesOf(topology));
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
-      problems.add(part, said`is missing, and the deployment does not tell: ${error.said}`);
+      problems.add(part, said`is missing and cannot be inferred from the deployment: ${error.said}`);
     }
   }
   return usual;
@@ -139,11 +142,11 @@ const wayOf = (client: WrittenWay, topology: Topology | null, path: string, prob
   const way = topology === null ? null : serviceWay(topology);
   if (way === null) problems.add(`${path}.server`, said`is missing, and so are ${allOf(WAYS.slice(1))}`);
   else if (way instanceof ScenarioError)
-    problems.add(`${path}.server`, said`is missing, and the deployment does not tell: ${way.said}`);
+    problems.add(`${path}.server`, said`is missing and cannot be inferred from the deployment: ${way.said}`);
   else if ('readsFrom' in client && way.sentinel === undefined)
-    problems.add(`${path}.readsFrom`, said`needs sentinel, which lists the replicas`);
+    problems.add(`${path}.readsFrom`, said`requires sentinel, which provides the list of replicas`);
   else if ('like' in client && way.cluster !== undefined)
-    problems.add(`${path}.like`, said`is for clients with server or sentinel, not with ${'cluster'}`);
+    problems.add(`${path}.like`, said`applies only to clients that use server or sentinel, not ${'cluster'}`);
   else return way;
   return {};
 };
@@ -167,7 +170,7 @@ const checkAmount = ({ clients }: WorkloadSpec, durationMs: number, problems: Pr
     Math.max(operationsIn(client, durationMs), client.thinkMs === undefined ? 0 : durationMs / client.thinkMs);
   const sum = (of: (client: ClientSpec) => number): number => clients.reduce((total, client) => total + of(client), 0);
   if (sum(operations) > OPERATIONS_MAX)
-    problems.add('workload.clients', said`ask for more than ${OPERATIONS_MAX} operations in ${durationMs} ms`);
+    problems.add('workload.clients', said`request more than ${OPERATIONS_MAX} operations in ${durationMs} ms`);
   if (sum((client) => operations(client) * (client.valueBytes ?? 0)) > VALUES_BYTES_MAX) {
     problems.add('workload.clients', said`write more than ${VALUES_BYTES_MAX} bytes of values in ${durationMs} ms`);
   }

@@ -44,7 +44,7 @@ const RATES_MAX = 64;
 const RUN_MS_MAX = 86_400_000;
 
 interface WorkloadRow {
-  /** What it does, in one sentence. */
+  /** A one-sentence description. */
   readonly says: string;
   /** The fields that not every kind has. */
   readonly fields: readonly (keyof ClientWork)[];
@@ -54,31 +54,31 @@ const WRITES: readonly (keyof ClientWork)[] = ['like', 'keys', 'hashTag', 'loop'
 
 const WORKLOADS: Readonly<Record<WorkloadKind, WorkloadRow>> = {
   setAdd: {
-    says: 'SADD of unique members to a set of its own; the write ledger follows them.',
+    says: 'Adds unique members to its own set with SADD. The write ledger tracks them.',
     fields: [...WRITES, 'wait', 'valueBytes'],
   },
   register: {
-    says: 'SET of unique values to a few keys of its own; the write ledger follows them.',
+    says: 'Writes unique values to a few keys of its own with SET. The write ledger tracks them.',
     fields: [...WRITES, 'wait', 'valueBytes', 'ttlMs'],
   },
   reader: {
-    says: 'GET of the keys that other clients SET: how old is what it sees?',
+    says: 'Reads the keys that other clients SET, and measures how stale the values are.',
     fields: ['servers', 'readsFrom'],
   },
   sharedRegister: {
-    says: 'GET, SET and compare-and-set (WATCH) of a key that all clients of this kind share.',
+    says: 'Runs GET, SET and compare-and-set (WATCH) on a key shared by all clients of this kind.',
     fields: WRITES,
   },
   queue: {
-    says: 'RPUSH of unique elements to a list that all clients of this kind share, or taking them from there.',
+    says: 'Pushes unique elements (RPUSH) to a list shared by all clients of this kind, or consumes them.',
     fields: [...WRITES, 'queue'],
   },
-  counter: { says: 'INCRBY and GET of a key that all clients of this kind share.', fields: WRITES },
+  counter: { says: 'Runs INCRBY and GET on a key shared by all clients of this kind.', fields: WRITES },
   lock: {
-    says: 'SET NX PX of a key that all clients of this kind share, work for a while, and release by WATCH.',
+    says: 'Acquires a lock shared by all clients of this kind with SET NX PX, holds it for a while, and releases it with WATCH.',
     fields: [...WRITES, 'lock'],
   },
-  multiKey: { says: 'MSET, or MULTI, over several keys of one slot, and MGET.', fields: WRITES },
+  multiKey: { says: 'Writes several keys in one slot with MSET or MULTI, and reads them with MGET.', fields: WRITES },
 };
 
 const KINDS = Object.keys(WORKLOADS) as readonly WorkloadKind[];
@@ -89,23 +89,23 @@ const WORK_FIELDS: readonly (keyof ClientWork)[] = [
 
 const checkTwice = (field: string, names: readonly string[], { wrong }: Place): void => {
   const twice = names.findIndex((one, index) => names.indexOf(one) !== index);
-  if (twice >= 0) wrong(`${field}[${twice}]`, said`'${names[twice] ?? ''}' is given twice`);
+  if (twice >= 0) wrong(`${field}[${twice}]`, said`'${names[twice] ?? ''}' is specified twice`);
 };
 
 const SERVICE: Described<SentinelService> = {
-  name: needed(name('the name under which the sentinels watch the primary')),
+  name: needed(name('the name under which the sentinels monitor the primary')),
   sentinels: needed(
-    list('the sentinels, in the order in which they are asked first', SENTINELS_MAX, place('a sentinel'), 1),
+    list('the sentinels, in the order in which they are first queried', SENTINELS_MAX, place('a sentinel'), 1),
   ),
-  password: { ...text('what the sentinels want to hear'), min: 1 },
+  password: { ...text('the password of the sentinels'), min: 1 },
 };
 
 const SENTINEL: ObjectField = object<FollowedService>(
   'Sentinel',
-  'it asks sentinels for the primary before each connect, and makes sure that it is one',
+  'asks the sentinels for the primary before each connection, and verifies its role',
   {
     ...SERVICE,
-    listens: or(false, flag('it listens to one sentinel too, and leaves a primary as soon as it is told of another')),
+    listens: or(false, flag('also subscribe to one sentinel, and switch as soon as it announces a new primary')),
   },
   (service, at) => {
     checkTwice('sentinels', service.sentinels, at);
@@ -115,7 +115,7 @@ const SENTINEL: ObjectField = object<FollowedService>(
 
 const SENTINEL_ONCE: ObjectField = object<SentinelService>(
   'SentinelOnce',
-  'it does it wrong: it asks sentinels at its start, and keeps that address for ever',
+  'a deliberate client bug: asks the sentinels once at startup and keeps that address forever',
   SERVICE,
   (service, at) => {
     checkTwice('sentinels', service.sentinels, at);
@@ -125,8 +125,8 @@ const SENTINEL_ONCE: ObjectField = object<SentinelService>(
 
 const CLUSTER: ObjectField = object<ClusterService>(
   'ClusterNodes',
-  'it asks any node which node has which slots, and follows redirections',
-  { nodes: needed(list('the nodes that it is told of', CLUSTER_NODES_MAX, place('a node'), 1)) },
+  'fetches the slot map from any node and follows redirections',
+  { nodes: needed(list('the startup nodes', CLUSTER_NODES_MAX, place('a node'), 1)) },
   (service, at) => {
     checkTwice('nodes', service.nodes, at);
     return service;
@@ -136,11 +136,11 @@ const CLUSTER: ObjectField = object<ClusterService>(
 export const WAYS: readonly (keyof ServerChoice)[] = ['server', 'sentinel', 'sentinelOnce', 'cluster'];
 
 const LOCATOR: Described<Locator> = {
-  server: place('it goes to this server, whose name it looks up at each connect'),
+  server: place('the server to connect to; its name is resolved on each connection'),
   sentinel: SENTINEL,
   sentinelOnce: SENTINEL_ONCE,
   cluster: CLUSTER,
-  password: { ...text('AUTH of the data nodes'), min: 1 },
+  password: { ...text('the AUTH password of the data nodes'), min: 1 },
 };
 
 /** The way to a server, which may go without saying. */
@@ -159,48 +159,53 @@ export interface WrittenWorkload extends Omit<WorkloadSpec, 'clients' | 'probes'
 const checkWay = (client: WrittenWay, { wrong }: Place): void => {
   const [first, second] = WAYS.filter((way) => client[way] !== undefined);
   if (first !== undefined && second !== undefined)
-    wrong(second, said`contradicts ${first}: there is one way to the server`);
+    wrong(second, said`conflicts with ${first}: specify only one way to connect`);
 };
 
 const QUEUE: ObjectField = object<QueueSpec>(
   'Queue',
-  'which side of its queue a client is on',
+  "the client's role in its queue",
   {
-    side: needed(text('it puts elements there, or takes them', ['producer', 'consumer'])),
-    takesBy: text('how a consumer takes them; without it `LPOP`', ['LPOP', 'BLPOP', 'LMOVE']),
+    side: needed(text('whether it pushes elements or consumes them', ['producer', 'consumer'])),
+    takesBy: text('the command that a consumer uses (default: `LPOP`)', ['LPOP', 'BLPOP', 'LMOVE']),
   },
   (queue, { wrong }) => {
-    if (queue.side === 'producer' && queue.takesBy !== undefined) wrong('takesBy', said`is for a consumer`);
+    if (queue.side === 'producer' && queue.takesBy !== undefined) wrong('takesBy', said`applies only to consumers`);
     return queue;
   },
 );
 
-const LOCK: ObjectField = object<LockSpec>('Lock', 'how long locks are held; without it 2 s of a lease of 5 s', {
-  leaseMs: needed(whole('ms', "PX of the lock's key", { min: 1, max: TIME_MS_MAX })),
-  holdMs: needed(whole('ms', 'how long it works before it releases the lock', { min: 1, max: TIME_MS_MAX })),
+const LOCK: ObjectField = object<LockSpec>('Lock', 'how long locks are held (default: 2 s of a 5 s lease)', {
+  leaseMs: needed(whole('ms', 'the expiry (PX) of the lock key', { min: 1, max: TIME_MS_MAX })),
+  holdMs: needed(whole('ms', 'how long the client holds the lock before releasing it', { min: 1, max: TIME_MS_MAX })),
 });
 
-const WAIT: ObjectField = object<WaitSpec>('Wait', 'it sends WAIT behind each write, on the same connection', {
-  replicas: needed(whole('', 'how many replicas must have the write', { min: 1, max: WAIT_REPLICAS_MAX })),
-  timeoutMs: needed(whole('ms', 'how long the server may wait for them; 0: for ever', { max: TIME_MS_MAX })),
+const WAIT: ObjectField = object<WaitSpec>('Wait', 'sends WAIT after each write, on the same connection', {
+  replicas: needed(whole('', 'how many replicas must acknowledge the write', { min: 1, max: WAIT_REPLICAS_MAX })),
+  timeoutMs: needed(whole('ms', 'how long the server waits for them; 0 waits forever', { max: TIME_MS_MAX })),
 });
 
-const RATE: ObjectField = object<RateChange>('Rate', 'a change of how often a client asks', {
-  atMs: needed(whole('ms', 'of the run, when it begins', { max: RUN_MS_MAX })),
-  operationsPerSecond: needed(whole('operations a second', 'the new rate', { min: 1, max: OPERATIONS_PER_SECOND_MAX })),
-  overMs: whole('ms', 'that it takes to get there, evenly; without it at once', { min: 1, max: RUN_MS_MAX }),
+const RATE: ObjectField = object<RateChange>('Rate', "a change in a client's request rate", {
+  atMs: needed(whole('ms', 'when the change starts, from the start of the run', { max: RUN_MS_MAX })),
+  operationsPerSecond: needed(
+    whole('operations per second', 'the new rate', { min: 1, max: OPERATIONS_PER_SECOND_MAX }),
+  ),
+  overMs: whole('ms', 'the duration of a linear ramp to the new rate (default: immediate)', {
+    min: 1,
+    max: RUN_MS_MAX,
+  }),
 });
 
 const CLIENT: ObjectField = object<Written<ClientSpec>>(
   'Client',
-  'a program that works with the servers',
+  'a client that sends requests to the servers',
   {
     name: needed(name('its name')),
-    zone: name('the zone that it stands in; without it that of the first machine'),
+    zone: name('its zone (default: the zone of the first machine)'),
     kind: or(CLIENT_DEFAULTS.kind, text('what it does', KINDS)),
     operationsPerSecond: or(
       CLIENT_DEFAULTS.operationsPerSecond,
-      whole('operations a second', 'how often it asks; in a closed loop at most', {
+      whole('operations per second', 'the request rate; in a closed loop, the maximum rate', {
         min: 1,
         max: OPERATIONS_PER_SECOND_MAX,
       }),
@@ -208,29 +213,34 @@ const CLIENT: ObjectField = object<Written<ClientSpec>>(
     ...LOCATOR,
     timeoutMs: or(
       CLIENT_DEFAULTS.timeoutMs,
-      whole('ms', 'after which it gives an operation up, and its connection; 0: never', { max: TIME_MS_MAX }),
+      whole('ms', 'the timeout after which it abandons an operation and closes the connection; 0 disables it', {
+        max: TIME_MS_MAX,
+      }),
     ),
     wait: WAIT,
-    valueBytes: whole('bytes', 'that its values are padded to', { min: 1, max: VALUE_BYTES_MAX }),
-    keys: whole('', 'how many keys it uses in turn; without it one, or four registers', { min: 1, max: KEYS_MAX }),
-    hashTag: name('all its keys have this hash tag, so they are in one slot of a cluster'),
+    valueBytes: whole('bytes', 'the size that values are padded to', { min: 1, max: VALUE_BYTES_MAX }),
+    keys: whole('', 'how many keys it cycles through (default: one, or four for registers)', { min: 1, max: KEYS_MAX }),
+    hashTag: name('a hash tag for all its keys, which puts them in one cluster slot'),
     loop: text(
-      '`open` sends at that rate whatever comes back, `closed` when the last answer has come; without it `open`',
+      '`open` sends at the set rate regardless of replies; `closed` waits for the previous reply (default: `open`)',
       ['open', 'closed'],
     ),
-    thinkMs: whole('ms', 'in a closed loop: from an answer to the next operation', { min: 1, max: TIME_MS_MAX }),
+    thinkMs: whole('ms', 'in a closed loop, the delay between a reply and the next operation', {
+      min: 1,
+      max: TIME_MS_MAX,
+    }),
     queue: QUEUE,
     lock: LOCK,
-    servers: list('a reader asks these in turn, instead of `server`', READER_SERVERS_MAX, place('a server')),
-    readsFrom: text('whom a reader with `sentinel` reads from; without it the primary', ['primary', 'replicas']),
-    fromMs: whole('ms', 'of the run, when its work begins; without it at once', { max: RUN_MS_MAX }),
-    untilMs: whole('ms', 'of the run, when its work is over; without it at the end', { min: 1, max: RUN_MS_MAX }),
+    servers: list('servers that a reader queries in turn, instead of `server`', READER_SERVERS_MAX, place('a server')),
+    readsFrom: text('where a reader with `sentinel` sends its reads (default: the primary)', ['primary', 'replicas']),
+    fromMs: whole('ms', 'when it starts, from the start of the run (default: immediately)', { max: RUN_MS_MAX }),
+    untilMs: whole('ms', 'when it stops, from the start of the run (default: at the end)', { min: 1, max: RUN_MS_MAX }),
     like: text(
-      'whose habits it has: as that library does by default, it waits as long as it takes, and sends again what had no answer',
+      'the client library whose defaults it imitates: it waits indefinitely and retries commands that got no reply',
       CLIENT_LIBRARIES,
     ),
-    ttlMs: whole('ms', 'after which each of its keys expires (PX)', { min: 1, max: RUN_MS_MAX }),
-    rates: list('bursts and ramps: how `operationsPerSecond` changes, in the order of the times', RATES_MAX, RATE, 1),
+    ttlMs: whole('ms', 'the expiry (PX) of each of its keys', { min: 1, max: RUN_MS_MAX }),
+    rates: list('bursts and ramps: changes to `operationsPerSecond`, in chronological order', RATES_MAX, RATE, 1),
   },
   (client, at) => {
     checkClient(client, at);
@@ -253,28 +263,30 @@ const checkClient = (client: Written<ClientSpec>, at: Place): void => {
   const { wrong } = at;
   for (const field of WORK_FIELDS) {
     if (client[field] !== undefined && !WORKLOADS[kind].fields.includes(field))
-      wrong(field, said`is nothing that a client of the kind ${kind} has`);
+      wrong(field, said`is not supported by clients of kind ${kind}`);
   }
-  if (thinkMs !== undefined && loop !== 'closed') wrong('thinkMs', said`is for a closed loop`);
+  if (thinkMs !== undefined && loop !== 'closed') wrong('thinkMs', said`applies only to a closed loop`);
   if (fromMs !== undefined && untilMs !== undefined && fromMs >= untilMs)
     wrong('untilMs', said`must be later than fromMs`);
   checkRates(client, at);
   checkWay(client, at);
   const way = WAYS.find((one) => client[one] !== undefined);
   if (like !== undefined && (way === 'cluster' || way === 'sentinelOnce'))
-    wrong('like', said`is for clients with server or sentinel, not with ${way}`);
+    wrong('like', said`applies only to clients that use server or sentinel, not ${way}`);
   if (servers !== undefined && way !== undefined && way !== 'server')
-    wrong('servers', said`are instead of a server, not of sentinels`);
+    wrong('servers', said`can replace server, but cannot be used with sentinels or a cluster`);
   if (readsFrom !== undefined && way !== undefined && way !== 'sentinel')
-    wrong('readsFrom', said`needs sentinel, which lists the replicas`);
+    wrong('readsFrom', said`requires sentinel, which provides the list of replicas`);
 };
 
 /** A change that comes before the last one is over, or when the client is gone, is none. */
 const checkRates = ({ rates = [], thinkMs, untilMs = Infinity }: Written<ClientSpec>, { wrong }: Place): void => {
-  if (rates.length > 0 && thinkMs !== undefined) wrong('rates', said`contradict thinkMs, which says how often it asks`);
+  if (rates.length > 0 && thinkMs !== undefined)
+    wrong('rates', said`conflicts with thinkMs, which also sets the request rate`);
   let from = 0;
   for (const [index, { atMs, overMs = 0 }] of rates.entries()) {
-    if (atMs < from) wrong(`rates[${index}].atMs`, said`must be ${from} or later, when the change before it is over`);
+    if (atMs < from)
+      wrong(`rates[${index}].atMs`, said`must be ${from} or later, after the previous change has finished`);
     if (atMs >= untilMs) wrong(`rates[${index}].atMs`, said`must be before untilMs`);
     from = atMs + Math.max(1, overMs);
   }
@@ -282,12 +294,12 @@ const checkRates = ({ rates = [], thinkMs, untilMs = Infinity }: Written<ClientS
 
 const PROBE: ObjectField = object<Written<ProbeSpec>>(
   'Probe',
-  'writes and reads every 100 ms, and so measures how long its zone is without service',
+  'an availability probe: writes and reads every 100 ms to measure the downtime in its zone',
   {
     name: needed(name('its name')),
-    zone: name('the zone that it stands in; without it that of the first machine'),
+    zone: name('its zone (default: the zone of the first machine)'),
     ...LOCATOR,
-    key: oneByteText('what it writes and reads; in a cluster it stands for its range of slots'),
+    key: oneByteText('the key that it writes and reads; in a cluster, the key represents its slot range'),
   },
   (probe, at) => {
     checkWay(probe, at);
@@ -297,11 +309,15 @@ const PROBE: ObjectField = object<Written<ProbeSpec>>(
 
 export const WORKLOAD: ObjectField = object<WrittenWorkload>(
   'Workload',
-  'who works with the servers; without it three clients and a probe in each zone',
+  'the clients and probes (default: three clients, and one probe per zone)',
   {
-    clients: list('the clients; without it two that add to sets, and one that sets registers', CLIENTS_MAX, CLIENT),
-    probes: list('one for each zone, and in a cluster for each range of slots; without it these', PROBES_MAX, PROBE),
-    apps: made('applications that took part when a run was saved', (value, path) =>
+    clients: list('the clients (default: two that add to sets and one that writes registers)', CLIENTS_MAX, CLIENT),
+    probes: list(
+      'the availability probes (default: one per zone, and in a cluster one per zone and slot range)',
+      PROBES_MAX,
+      PROBE,
+    ),
+    apps: made('recordings of the applications in a saved run', (value, path) =>
       readAs(listOf(TAPE, APPS_MAX), value, path),
     ),
   },
@@ -310,12 +326,12 @@ export const WORKLOAD: ObjectField = object<WrittenWorkload>(
     const seen = new Set<string>();
     for (const [part, all] of Object.entries({ clients, probes, apps })) {
       for (const [index, one] of all.entries()) {
-        if (seen.has(one.name)) wrong(`${part}[${index}].name`, said`'${one.name}' is given twice`);
+        if (seen.has(one.name)) wrong(`${part}[${index}].name`, said`'${one.name}' is specified twice`);
         seen.add(one.name);
       }
     }
     if (clients.some(({ kind }) => kind === 'reader') && readableKeys(clients as readonly ClientSpec[]).length === 0) {
-      wrong('clients', said`a reader needs a client that writes registers`);
+      wrong('clients', said`a reader requires a client that writes registers`);
     }
     return workload;
   },

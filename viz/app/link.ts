@@ -172,15 +172,15 @@ export const linkIn = async (href: string): Promise<Link | null> => {
     (searchParams.has('shown') && !fragment.has('forks'))
   ) {
     throw new ScenarioError(
-      said`the link has lost its end: what stands behind its # holds the run, and some programs cut it off; ask for the whole link, or for the run as a file`,
+      said`the link is truncated: the run is stored after the #, and some applications strip that part; ask for the full link, or for the run as a file`,
     );
   }
   if (packed === null && scenario === null) return null;
   if (packed === null && !NAME.test(scenario ?? ''))
-    throw new ScenarioError(said`the link names no scenario that could be one`);
+    throw new ScenarioError(said`the link has an invalid scenario name`);
   const forks = readForks(fragment.get('forks') === null ? '[]' : await unpack(fragment.get('forks') as string));
   const traceHash = searchParams.get('hash');
-  if (traceHash !== null && !HASH.test(traceHash)) throw new ScenarioError(said`the link names a hash that is none`);
+  if (traceHash !== null && !HASH.test(traceHash)) throw new ScenarioError(said`the link has an invalid hash`);
   return {
     source: packed === null ? { scenario: scenario ?? '' } : { run: await unpack(packed) },
     seed: integerIn(searchParams, 'seed', Number.MAX_SAFE_INTEGER) ?? 1,
@@ -197,7 +197,7 @@ const viewIn = (searchParams: URLSearchParams): LinkView | null => {
     integerIn(searchParams, 'to', Number.MAX_SAFE_INTEGER),
   ];
   if (from === null || to === null) return null;
-  if (to <= from) throw new ScenarioError(said`the link: to must be after from`);
+  if (to <= from) throw new ScenarioError(said`link: 'to' must be after 'from'`);
   const mode = MODES.find((one) => one === searchParams.get('mode')) ?? 'real';
   return {
     isDetailed: searchParams.get('lanes') !== BANDS,
@@ -218,7 +218,7 @@ const filterIn = (searchParams: URLSearchParams): Filter => {
     const found = searchParams.getAll(parameter);
     if (found.length > FILTER_NAMES_MAX || found.some(({ length }) => length > FILTER_NAME_LENGTH_MAX)) {
       throw new ScenarioError(
-        said`the link: ${parameter} must be at most ${FILTER_NAMES_MAX} names of at most ${FILTER_NAME_LENGTH_MAX} characters`,
+        said`link: ${parameter} must be at most ${FILTER_NAMES_MAX} names of at most ${FILTER_NAME_LENGTH_MAX} characters each`,
       );
     }
     return new Set(found);
@@ -236,7 +236,7 @@ const integerIn = (searchParams: URLSearchParams, name: string, max: number, min
   if (digits === null) return null;
   const value = Number(digits);
   if (!/^-?\d{1,16}$/.test(digits) || value < min || value > max)
-    throw new ScenarioError(said`the link: ${name} must be a whole number from ${min} to ${max}`);
+    throw new ScenarioError(said`link: ${name} must be an integer from ${min} to ${max}`);
   return value;
 };
 
@@ -245,14 +245,14 @@ const readForks = (json: string): readonly LinkFork[] => {
   try {
     forks = JSON.parse(json);
   } catch {
-    throw new ScenarioError(said`the link: its forks are not JSON`);
+    throw new ScenarioError(said`link: forks are not valid JSON`);
   }
   if (!Array.isArray(forks) || forks.length > LINK_FORKS_MAX)
-    throw new ScenarioError(said`the link: must have at most ${LINK_FORKS_MAX} forks`);
+    throw new ScenarioError(said`link: must have at most ${LINK_FORKS_MAX} forks`);
   return forks.map((value: unknown, index) => {
     const { parent, change } = (value ?? {}) as { readonly parent?: unknown; readonly change?: unknown };
     if (typeof parent !== 'number' || !Number.isInteger(parent) || parent < 0 || parent > index) {
-      throw new ScenarioError(said`the link: fork ${index + 1} has no parent before it`);
+      throw new ScenarioError(said`link: fork ${index + 1} must come after its parent`);
     }
     return { parent, change: readChange(change, index) };
   });
@@ -265,7 +265,7 @@ const readChange = (value: unknown, index: number): ForkChange => {
   if (kind === 'plan' && Array.isArray(entries)) return { kind, entries };
   if (kind === 'setting' && isText(process) && isText(directive) && isText(set))
     return { kind, process, directive, value: set };
-  throw new ScenarioError(said`the link: fork ${index + 1} is neither a plan nor a setting`);
+  throw new ScenarioError(said`link: fork ${index + 1} must be a plan or a setting`);
 };
 
 /** Deflated, in the letters that an address takes as they are. */
@@ -278,14 +278,14 @@ export const pack = async (text: string): Promise<string> => {
     .replace(/\//g, '_')
     .replace(/=+$/, '');
   if (encoded.length > PACKED_LENGTH_MAX)
-    throw new ScenarioError(said`the run is too long for a link: save it as a file instead`);
+    throw new ScenarioError(said`the run is too large for a link: save it as a file instead`);
   return encoded;
 };
 
 /** Rejects with `ScenarioError` for what is no packed text, or too long. */
 export const unpack = async (encoded: string): Promise<string> => {
   if (encoded.length > PACKED_LENGTH_MAX || !/^[\w-]*$/.test(encoded))
-    throw new ScenarioError(said`the link is damaged, or too long`);
+    throw new ScenarioError(said`the link is corrupt or too long`);
   try {
     const packed = Uint8Array.from(atob(encoded.replace(/-/g, '+').replace(/_/g, '/')), (character) =>
       character.charCodeAt(0),
@@ -293,7 +293,7 @@ export const unpack = async (encoded: string): Promise<string> => {
     return await inflated(packed);
   } catch (error) {
     if (error instanceof ScenarioError) throw error;
-    throw new ScenarioError(said`the link is damaged: a part of it is missing or was changed`);
+    throw new ScenarioError(said`the link is corrupt: part of it is missing or was changed`);
   }
 };
 
@@ -309,7 +309,7 @@ const inflated = async (packed: Uint8Array<ArrayBuffer>): Promise<string> => {
     length += value.length;
     if (length > UNPACKED_LENGTH_MAX) {
       await reader.cancel();
-      throw new ScenarioError(said`the link holds more than ${UNPACKED_LENGTH_MAX} characters`);
+      throw new ScenarioError(said`the link's content exceeds ${UNPACKED_LENGTH_MAX} characters`);
     }
     parts.push(decoder.decode(value, { stream: true }));
   }

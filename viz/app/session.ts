@@ -82,7 +82,7 @@ export class Session {
   async fork(change: ForkChange, parent: Branch | null = this.shown, onProgress?: Progress): Promise<Branch> {
     if (parent === null) throw new Error('no run to fork from');
     if (this.tree.length >= BRANCHES_MAX)
-      throw new ScenarioError(said`a run has at most ${BRANCHES_MAX - 1} forks here`);
+      throw new ScenarioError(said`a run can have at most ${BRANCHES_MAX - 1} forks`);
     const id = await this.idOf(parent, onProgress);
     const view = await this.client.ask('fork', { parent: id, change }, onProgress);
     return this.add({ parent, change, view });
@@ -93,7 +93,7 @@ export class Session {
     const open = await this.client.ask('openRuns', {});
     if (open.includes(branch.view.id)) return branch.view.id;
     if (branch.parent === null || branch.change === null) {
-      if (this.opened === null) throw new Error('the run is not open any more');
+      if (this.opened === null) throw new Error('the run is no longer open');
       branch.view = await this.run(this.opened, onProgress);
     } else {
       const parent = await this.idOf(branch.parent, onProgress);
@@ -104,7 +104,7 @@ export class Session {
 
   /** A question about the run that is shown. */
   async ask<Answer>(question: (run: number) => Promise<Answer>): Promise<Answer> {
-    if (this.shown === null) throw new Error('no run is shown');
+    if (this.shown === null) throw new Error('no run is open');
     return question(await this.idOf(this.shown));
   }
 

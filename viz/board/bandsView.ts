@@ -13,7 +13,7 @@ import { shortNames } from '../ui/shortNames.ts';
 import { svg, set } from '../ui/svg.ts';
 
 export interface BandsEvents {
-  /** Virtual microseconds. */
+  /** The simulated time, in microseconds. */
   seek(at: number): void;
   chosen(name: string): void;
   menu(name: string | null, at: number, x: number, y: number): void;

@@ -31,7 +31,7 @@ const shortReport = (report: RunReport): Partial<RunReport> => {
 /** Typed columns as plain lists; times as whole milliseconds, which is less than a frame. */
 const record = (): string => {
   const found = findScenario(OPENING.scenario);
-  if (found === null || 'file' in found.topology) throw new Error(`${OPENING.scenario}: not to be recorded`);
+  if (found === null || 'file' in found.topology) throw new Error(`${OPENING.scenario}: cannot be recorded`);
   const steps = new Theatre().open({ ...found, topology: found.topology }, OPENING.seed);
   let step = steps.next();
   while (step.done !== true) step = steps.next();

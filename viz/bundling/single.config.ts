@@ -19,14 +19,14 @@ const intoOneFile = (): Plugin => ({
     order: 'post',
     handler(_options, bundle) {
       const page = bundle['index.html'];
-      if (page === undefined || page.type !== 'asset') throw new Error('the build made no index.html');
+      if (page === undefined || page.type !== 'asset') throw new Error('the build did not produce index.html');
       let html = String(page.source);
       for (const [file, made] of Object.entries(bundle)) {
         if (file === 'index.html') continue;
         const place = new RegExp(
           `<(script|link)\\b[^>]*\\b(?:src|href)="\\./${file.replaceAll('.', '\\.')}"[^>]*>(?:</script>)?`,
         );
-        if (!place.test(html)) throw new Error(`${file}: the page does not name it, so it cannot go into it`);
+        if (!place.test(html)) throw new Error(`${file}: cannot be inlined because index.html does not reference it`);
         // A function, since the texts hold dollar signs.
         html = html.replace(place, () =>
           made.type === 'chunk'

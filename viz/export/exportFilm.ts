@@ -41,7 +41,7 @@ export const filmOf = async (source: BoardSource, title: string, told: (share: n
     canvas.width = WIDTH;
     canvas.height = HEIGHT;
     const context = canvas.getContext('2d', { willReadFrequently: true });
-    if (context === null) throw new Error('this browser draws no pictures');
+    if (context === null) throw new Error('this browser does not support canvas rendering');
     const drawn = async (at: number): Promise<Uint8ClampedArray> => {
       board.draw(at, HASTE);
       const image = new Image();

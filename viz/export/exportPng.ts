@@ -12,7 +12,7 @@ export const scenePng = (scene: Scene): Promise<Blob> => {
   whole.width = picture.width + NAMES_WIDTH * ratio;
   whole.height = picture.height;
   const context = whole.getContext('2d');
-  if (context === null) return Promise.reject(new Error('this browser draws no pictures'));
+  if (context === null) return Promise.reject(new Error('this browser does not support canvas rendering'));
   context.fillStyle = scene.palette.ground;
   context.fillRect(0, 0, whole.width, whole.height);
   context.drawImage(picture, NAMES_WIDTH * ratio, 0);
@@ -26,7 +26,7 @@ export const scenePng = (scene: Scene): Promise<Blob> => {
   }
   return new Promise((resolve, reject) => {
     whole.toBlob((blob) => {
-      if (blob === null) reject(new Error('this browser makes no PNG'));
+      if (blob === null) reject(new Error('this browser cannot export PNG'));
       else resolve(blob);
     }, 'image/png');
   });

@@ -18,7 +18,7 @@ import { MS_PER_DAY } from '../../engine/core/units.ts';
 
 /** Where the menu was asked for. */
 export interface Place {
-  /** Virtual microseconds. */
+  /** The simulated time, in microseconds. */
   readonly at: number;
   readonly what: 'server' | 'client' | 'link' | 'time';
   /** Of a server or a client. */
@@ -50,7 +50,7 @@ export type ActionValues = Readonly<Record<string, string>>;
 
 export interface Action {
   readonly name: string;
-  /** In English. */
+  /** Returns the English text. */
   readonly label: string;
   readonly fields: readonly ActionField[];
 }
@@ -68,8 +68,8 @@ const field = (
   { isOptional = false, min = 1, max = MS_PER_DAY } = {},
 ): ActionField => ({ name, label, kind, initial, isOptional, min, max });
 
-const FOR_MS = field('forMs', 'for ms (empty: until settling)', 'ms', '', { isOptional: true });
-const TO = field('to', 'between it and', 'node', '', { isOptional: true });
+const FOR_MS = field('forMs', 'duration in ms (empty: until recovery phase)', 'ms', '', { isOptional: true });
+const TO = field('to', 'other endpoint', 'node', '', { isOptional: true });
 
 const lasting = (values: ActionValues): { readonly forMs?: number } =>
   (values['forMs'] ?? '').trim() === '' ? {} : { forMs: numberIn(values, FOR_MS) };
@@ -93,14 +93,14 @@ const FORMS: readonly ActionRow[] = [
   },
   {
     name: 'cut',
-    label: 'Cut this link, both ways',
+    label: 'Cut both directions',
     on: ['link'],
     fields: [FOR_MS],
     build: ({ from, to }, values) => ({ do: 'partition', with: { groups: [[from], [to]] }, ...lasting(values) }),
   },
   {
     name: 'isolate',
-    label: 'Cut off from all others',
+    label: 'Isolate from all others',
     on: ['server', 'client'],
     fields: [FOR_MS],
     build: ({ node }, values) => ({ do: 'partition', with: { groups: [[node], [THE_OTHERS]] }, ...lasting(values) }),
@@ -109,7 +109,7 @@ const FORMS: readonly ActionRow[] = [
     name: 'split',
     label: 'Partition into two sides',
     on: ['time', 'server', 'client'],
-    fields: [field('side', 'one side (all others are the other one)', 'nodes', ''), FOR_MS],
+    fields: [field('side', 'one side (the rest form the other)', 'nodes', ''), FOR_MS],
     build: (_place, values) => ({
       do: 'partition',
       with: { groups: [sideOf(values), [THE_OTHERS]] },
@@ -175,7 +175,7 @@ export const actionsAt = ({ what }: Place): readonly Action[] =>
 export const entriesFor = (name: string, place: Place, values: ActionValues): readonly PlanEntry[] => {
   const row = ACTIONS.find((one) => one.name === name);
   if (row === undefined || !row.on.includes(place.what))
-    throw new ScenarioError(said`${name} cannot be done to a ${place.what}`);
+    throw new ScenarioError(said`${name} cannot be applied to a ${place.what}`);
   return [{ when: { atMicros: Math.max(0, Math.floor(place.at)) + 1 }, ...row.build(place, values) }];
 };
 
@@ -183,21 +183,21 @@ const numberIn = (values: ActionValues, { name, min, max }: ActionField): number
   const text = (values[name] ?? '').trim();
   const value = Number(text);
   if (text === '' || !Number.isInteger(value) || value < min || value > max) {
-    throw new ScenarioError(said`${name}: must be a whole number from ${min} to ${max}`);
+    throw new ScenarioError(said`${name}: must be an integer from ${min} to ${max}`);
   }
   return value;
 };
 
 const sideOf = (values: ActionValues): readonly string[] => {
   const names = (values['side'] ?? '').split('\n').filter((name) => name !== '');
-  if (names.length === 0) throw new ScenarioError(said`side: name at least one node`);
+  if (names.length === 0) throw new ScenarioError(said`side: select at least one node`);
   return names;
 };
 
 const wordsOf = (values: ActionValues): readonly string[] => {
   // What is typed is text, what a server reads is bytes.
   const words = splitArguments(utf8(values['command'] ?? ''));
-  if (words === null) throw new ScenarioError(said`command: its quotes do not match`);
-  if (words.length === 0) throw new ScenarioError(said`command: name one`);
+  if (words === null) throw new ScenarioError(said`command: unbalanced quotes`);
+  if (words.length === 0) throw new ScenarioError(said`command: must not be empty`);
   return words;
 };

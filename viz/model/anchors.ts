@@ -10,7 +10,7 @@ import type { Recording } from './recording.ts';
 
 export interface FoundAnchor {
   readonly row: number;
-  /** Virtual microseconds. */
+  /** The simulated time, in microseconds. */
   readonly at: number;
   readonly node: string;
 }

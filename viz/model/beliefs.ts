@@ -11,7 +11,7 @@ import type { Recording } from './recording.ts';
 export interface BeliefSpan {
   /** `address:port`, or a cluster node's ID; null: that there is none. */
   readonly primary: string | null;
-  /** Virtual microseconds. */
+  /** The simulated time, in microseconds. */
   readonly from: number;
   readonly to: number;
   readonly row: number;

@@ -36,7 +36,7 @@ export type LaneKind = 'data' | 'sentinel' | 'client' | 'probe' | 'other';
 
 export interface LaneSpan {
   readonly state: LaneState;
-  /** Virtual microseconds. */
+  /** The simulated time, in microseconds. */
   readonly from: number;
   readonly to: number;
   /** Row of the record that began it; `NONE` for the first. */

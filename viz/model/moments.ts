@@ -36,7 +36,7 @@ export type MomentKind =
 
 export interface Moment {
   readonly row: number;
-  /** Virtual microseconds. */
+  /** The simulated time, in microseconds. */
   readonly at: number;
   readonly node: string;
   readonly kind: MomentKind;

@@ -7,7 +7,7 @@ import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
 
 export interface OwnStep {
-  /** Virtual microseconds. */
+  /** The simulated time, in microseconds. */
   readonly at: number;
   readonly text: string;
 }
@@ -41,11 +41,11 @@ export const TEXT_MAX = 2000;
 
 /** Throws `ScenarioError`, one line. */
 export const readOwnLesson = (value: unknown): OwnLesson => {
-  const { title, steps, question } = fieldsOf(value, said`the lesson`);
+  const { title, steps, question } = fieldsOf(value, said`lesson`);
   if (!Array.isArray(steps) || steps.length === 0 || steps.length > STEPS_MAX)
-    throw new ScenarioError(said`the lesson: steps must be 1 to ${STEPS_MAX} moments`);
+    throw new ScenarioError(said`lesson: must have 1 to ${STEPS_MAX} steps`);
   const read = steps.map((step: unknown, index): OwnStep => {
-    const { at, text } = fieldsOf(step, said`the lesson: step ${index + 1}`);
+    const { at, text } = fieldsOf(step, said`lesson: step ${index + 1}`);
     return {
       at: wholeIn(at, Number.MAX_SAFE_INTEGER, `step ${index + 1}: at`),
       text: textIn(text, `step ${index + 1}`),
@@ -65,12 +65,12 @@ export const readOwnLessonFile = (text: string): OwnLessonFile | null => {
   try {
     value = JSON.parse(text);
   } catch {
-    throw new ScenarioError(said`a lesson that is cut off`);
+    throw new ScenarioError(said`the lesson file is truncated or is not valid JSON`);
   }
-  const { faultlineLesson, run } = fieldsOf(value, said`the lesson`);
-  if (faultlineLesson !== 1) throw new ScenarioError(said`a lesson of another version`);
+  const { faultlineLesson, run } = fieldsOf(value, said`lesson`);
+  if (faultlineLesson !== 1) throw new ScenarioError(said`the lesson file has an unsupported version`);
   if (typeof run !== 'string' || !/^\?[^#]*(?:#.*)?$/s.test(run))
-    throw new ScenarioError(said`the lesson: run must be the query of a link`);
+    throw new ScenarioError(said`lesson: run must be the query string of a link`);
   return { faultlineLesson: 1, run, ...readOwnLesson(value) };
 };
 
@@ -78,13 +78,13 @@ export const ownLessonText = (run: string, lesson: OwnLesson): string =>
   `${JSON.stringify({ faultlineLesson: 1, run, ...lesson } satisfies OwnLessonFile, null, 2)}\n`;
 
 const questionIn = (value: unknown, steps: number): OwnQuestion => {
-  const { after, text, options, answer, reveal } = fieldsOf(value, said`the lesson: question`);
+  const { after, text, options, answer, reveal } = fieldsOf(value, said`lesson: question`);
   if (!Array.isArray(options) || options.length < 2 || options.length > OPTIONS_MAX)
-    throw new ScenarioError(said`the lesson: a question has 2 to ${OPTIONS_MAX} answers`);
+    throw new ScenarioError(said`lesson: a question must have 2 to ${OPTIONS_MAX} answers`);
   return {
     after: wholeIn(after, steps - 1, 'question: after'),
     text: textIn(text, 'question'),
-    options: options.map((option: unknown) => textIn(option, 'an answer')),
+    options: options.map((option: unknown) => textIn(option, 'each answer')),
     answer: wholeIn(answer, options.length - 1, 'question: answer'),
     reveal: textIn(reveal, 'question: reveal'),
   };
@@ -98,12 +98,12 @@ const fieldsOf = (value: unknown, what: Said): Readonly<Record<string, unknown>>
 
 const textIn = (value: unknown, what: string): string => {
   if (typeof value !== 'string' || value.length > TEXT_MAX)
-    throw new ScenarioError(said`the lesson: ${what}: must be text of at most ${TEXT_MAX} characters`);
+    throw new ScenarioError(said`lesson: ${what}: must be a string of at most ${TEXT_MAX} characters`);
   return value;
 };
 
 const wholeIn = (value: unknown, max: number, what: string): number => {
   if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 0 || value > max)
-    throw new ScenarioError(said`the lesson: ${what}: must be a whole number from 0 to ${max}`);
+    throw new ScenarioError(said`lesson: ${what}: must be an integer from 0 to ${max}`);
   return value;
 };

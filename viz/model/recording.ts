@@ -31,7 +31,7 @@ export const NONE = -1;
 export interface MessageColumns {
   /** Row of the arrival. */
   row: Int32Array;
-  /** Virtual microseconds. */
+  /** The simulated time, in microseconds. */
   sentAt: Float64Array;
   from: Uint16Array;
   bytes: Int32Array;
@@ -39,7 +39,7 @@ export interface MessageColumns {
 }
 
 export interface RowColumns {
-  /** Virtual microseconds. */
+  /** The simulated time, in microseconds. */
   at: Float64Array;
   /** Id of the parent; 0: none. */
   parent: Int32Array;
@@ -83,7 +83,7 @@ export class Recording implements TraceSink {
     const row = this.count;
     if (id !== row + 1) throw new Error(`record ${id} follows ${row}`);
     if (row === RECORDS_MAX)
-      throw new ScenarioError(said`the run has more than ${RECORDS_MAX} events: too many for this page`);
+      throw new ScenarioError(said`the run has more than ${RECORDS_MAX} events: too many for the web UI`);
     if (row === this.rows.at.length) this.rows = grown(this.rows);
     this.count++;
     const { rows } = this;

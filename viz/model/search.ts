@@ -51,10 +51,11 @@ const ABSENT = /^(.*?)\s+not followed by\s+(.*?)\s+within\s+(\d+(?:\.\d+)?)\s*(m
 /** Throws `ScenarioError`, one line, for what is no pattern. */
 export const parseQuery = (text: string): Query => {
   if (text.length > QUERY_LENGTH_MAX)
-    throw new ScenarioError(said`a search has at most ${QUERY_LENGTH_MAX} characters`);
+    throw new ScenarioError(said`a search query must be at most ${QUERY_LENGTH_MAX} characters`);
   const found = ABSENT.exec(text.trim());
   if (found === null) {
-    if (/not followed by/i.test(text)) throw new ScenarioError('say for how long: X not followed by Y within 5000 ms');
+    if (/not followed by/i.test(text))
+      throw new ScenarioError('specify a time limit: X not followed by Y within 5000 ms');
     return { find: parsePattern(text), absent: null };
   }
   const [, first = '', then = '', number = '', unit = '', where = 'any'] = found;
@@ -74,7 +75,7 @@ const parsePattern = (text: string): Pattern => {
     else if (word !== '') words.push(word);
   }
   if (words.length === 0 && Object.values(fields).every((value) => value === ''))
-    throw new ScenarioError(said`say what to look for`);
+    throw new ScenarioError(said`enter a search query`);
   return { ...fields, words };
 };
 

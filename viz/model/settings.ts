@@ -119,7 +119,7 @@ export const withSetting = (
     isMeant(spec.name, spec.kind) ? { ...spec, directives: withDirective(spec.directives, name, set) } : spec,
   );
   if (processes.every((spec, index) => spec === topology.processes[index]))
-    throw new ScenarioError(said`no process is called '${process}'`);
+    throw new ScenarioError(said`unknown process '${process}'`);
   return { ...topology, processes };
 };
 

@@ -57,7 +57,7 @@ export interface OperationSlice {
   readonly starts: Int32Array;
   readonly columns: number;
   readonly column: Uint16Array;
-  /** Virtual microseconds. */
+  /** The simulated time, in microseconds. */
   readonly at: Float64Array;
   /** Place in `FATES`. */
   readonly fate: Uint8Array;

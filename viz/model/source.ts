@@ -31,7 +31,7 @@ export interface Source {
   readonly trace: TraceFile | null;
 }
 
-/** Throws `ScenarioError`. */
+/** Throws `ScenarioError` if the input is invalid. */
 export const namedScenario = (name: string, readText: ReadText): ResolvedScenario => {
   const scenario = findScenario(name);
   if (scenario === null) throw new ScenarioError(said`unknown scenario '${name.slice(0, 80)}'`);
@@ -40,8 +40,7 @@ export const namedScenario = (name: string, readText: ReadText): ResolvedScenari
 
 /** `seed`: for what brings none along. Throws `ScenarioError`. */
 export const readSource = (text: string, name: string, seed: number, readText: ReadText): Source => {
-  if (text.length > SOURCE_LENGTH_MAX)
-    throw new ScenarioError(said`${name}: larger than ${SOURCE_LENGTH_MAX} characters`);
+  if (text.length > SOURCE_LENGTH_MAX) throw new ScenarioError(said`${name}: exceeds ${SOURCE_LENGTH_MAX} characters`);
   const trace = readTraceHeader(text, name);
   if (trace !== null)
     return { scenario: planned(trace.scenario, trace.plan, name, readText), seed: trace.seed, traceHash: null, trace };
@@ -51,7 +50,7 @@ export const readSource = (text: string, name: string, seed: number, readText: R
   try {
     value = JSON.parse(text);
   } catch {
-    throw new ScenarioError(said`${name}: not JSON`);
+    throw new ScenarioError(said`${name}: not valid JSON`);
   }
   if (isSavedRun(value)) return fromSavedRun(value, name);
   const report = fromReport(value, name, readText);
@@ -69,12 +68,12 @@ const fromSavedRun = (value: unknown, name: string): Source => {
   const { scenario, seed, traceHash, planted = [], own: { workloads = [] } = {} } = readSavedRun(value, name);
   if (planted.length > 0) {
     throw new ScenarioError(
-      said`${name}: was made with bugs that were planted (${planted.join(', ')}); npx faultline replay plays it, this page has none`,
+      said`${name}: was recorded with injected bugs (${planted.join(', ')}), which the web UI does not support; use npx faultline replay`,
     );
   }
   if (workloads.length > 0) {
     throw new ScenarioError(
-      said`${name}: was made with workloads of somebody's own (${workloads.join(', ')}); npx faultline replay plays it, this page has none`,
+      said`${name}: was recorded with custom workloads (${workloads.join(', ')}), which the web UI does not support; use npx faultline replay`,
     );
   }
   return { scenario, seed, traceHash, trace: null };
@@ -91,12 +90,12 @@ const fromReport = (value: unknown, name: string, readText: ReadText): Source | 
     !Number.isSafeInteger(seed) ||
     seed < 0
   ) {
-    throw new ScenarioError(said`${name}: a report without scenario, seed or hash`);
+    throw new ScenarioError(said`${name}: the report is missing its scenario, seed or hash`);
   }
   const found = planned(scenario, plan, name, readText);
   if (found === null)
     throw new ScenarioError(
-      said`${name}: a report of '${scenario.slice(0, 80)}', which does not come with this page; a saved run would bring it along`,
+      said`${name}: the report's scenario '${scenario.slice(0, 80)}' is not bundled with the web UI; open a saved run, which includes its scenario`,
     );
   return { scenario: found, seed, traceHash, trace: null };
 };

@@ -157,7 +157,7 @@ export class Theatre {
     for (const run of this.runs.values()) Object.assign(run, { decisions: null, events: null });
   }
 
-  /** Throws `ScenarioError`. */
+  /** Throws `ScenarioError` if the input is invalid. */
   open(source: ResolvedScenario, seed: number): Opening {
     return this.keep(source, seed, null);
   }
@@ -169,7 +169,7 @@ export class Theatre {
       if (trace === null) return { ...view, origin: traceHash === null ? view.origin : { kind: 'saved', traceHash } };
       return { ...view, origin: { kind: 'trace', differsAt: differenceFromFile(this.recording(view.id), trace) } };
     }
-    if (trace === null) throw new ScenarioError(said`neither a scenario nor a trace`);
+    if (trace === null) throw new ScenarioError(said`expected a scenario or a trace`);
     const played = playedFromTrace(trace);
     return this.add(played.scenario, played, null, { kind: 'traceAlone' });
   }
@@ -230,7 +230,7 @@ export class Theatre {
     const answers = ask(world, name, commands);
     return commands.map((_, index) => {
       const reply = answers.replies[index];
-      return reply === undefined ? `no answer: ${answers.failure ?? 'the connection went'}` : replyText(reply);
+      return reply === undefined ? `no reply: ${answers.failure ?? 'connection closed'}` : replyText(reply);
     });
   }
 
@@ -293,14 +293,14 @@ export class Theatre {
     const run = this.run(id);
     if (run.isTraceAlone)
       throw new ScenarioError(
-        said`this run is shown from its trace alone: its scenario is not known, so nothing can be run`,
+        said`only the trace of this run is available: its scenario is unknown, so nothing can be run`,
       );
     return run;
   }
 
   private run(id: number): Opened {
     const run = this.runs.get(id);
-    if (run === undefined) throw new ScenarioError(said`run ${id} is not open any more`);
+    if (run === undefined) throw new ScenarioError(said`run ${id} is no longer open`);
     // What was asked for last goes last: the run that is shown is asked all the time.
     this.runs.delete(id);
     this.runs.set(id, run);

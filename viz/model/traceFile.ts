@@ -33,12 +33,12 @@ export const readTraceHeader = (text: string, name: string): TraceFile | null =>
   if (header['trace'] !== 'faultline') return null;
   if (header['version'] !== TRACE_VERSION) {
     throw new ScenarioError(
-      said`${name}: a trace of version ${String(header['version'])}, this page reads version ${TRACE_VERSION}`,
+      said`${name}: trace version ${String(header['version'])} is not supported; the web UI reads version ${TRACE_VERSION}`,
     );
   }
   const { seed, scenario, plan } = header;
   if (typeof seed !== 'number' || !Number.isSafeInteger(seed) || seed < 0)
-    throw new ScenarioError(said`${name}: line 1: no seed`);
+    throw new ScenarioError(said`${name}: line 1: missing seed`);
   return { name, seed, scenario: typeof scenario === 'string' ? scenario : '', plan, text };
 };
 
@@ -82,7 +82,7 @@ function* recordsOf({ text, name }: TraceFile): Generator<TraceRecord> {
         said`${name}: line ${line}`,
       );
       if (record.id !== ++id)
-        throw new ScenarioError(said`${name}: line ${line}: record ${record.id} where ${id} was expected`);
+        throw new ScenarioError(said`${name}: line ${line}: expected record ${id}, found record ${record.id}`);
       yield record;
     }
     start = end + 1;
@@ -108,7 +108,7 @@ const parseLine = (
   }
   throw new ScenarioError(
     isLast
-      ? said`${name}: line ${number}: is not whole: the file was cut off there`
+      ? said`${name}: line ${number}: incomplete line; the file is truncated`
       : said`${name}: line ${number}: not a JSON object`,
   );
 };
@@ -122,10 +122,10 @@ const recordIn = (fields: Readonly<Record<string, unknown>>, where: Said): Trace
     return value;
   };
   if (typeof kind !== 'string' || !Object.hasOwn(KIND, kind))
-    throw new ScenarioError(said`${where}: no kind of record is called '${String(kind)}'`);
-  if (typeof node !== 'string') throw new ScenarioError(said`${where}: node must be text`);
+    throw new ScenarioError(said`${where}: unknown record kind '${String(kind)}'`);
+  if (typeof node !== 'string') throw new ScenarioError(said`${where}: node must be a string`);
   const [id, at, parent] = [integer('id'), integer('at'), integer('parent')];
-  if (parent < 0 || parent >= id) throw new ScenarioError(said`${where}: a parent comes before its child`);
+  if (parent < 0 || parent >= id) throw new ScenarioError(said`${where}: a parent must come before its child`);
   const rest = Object.entries(fields).filter(([name]) => !FIXED.includes(name));
   const detail = rest.length === 0 ? null : Object.fromEntries(rest);
   checkDetail(kind as KindName, detail, where);
@@ -137,14 +137,14 @@ const checkDetail = (kind: KindName, detail: Readonly<Record<string, unknown>> |
   if (detail === null) return;
   const note = detail['note'] as { readonly kind?: unknown } | null | undefined;
   if (kind === 'note' && typeof note?.kind !== 'string')
-    throw new ScenarioError(said`${where}: a note without its kind`);
+    throw new ScenarioError(said`${where}: note is missing its kind`);
   if (kind !== 'segment') return;
   if (
     typeof detail['from'] !== 'string' ||
     typeof detail['message'] !== 'string' ||
     typeof detail['sent'] !== 'number'
   ) {
-    throw new ScenarioError(said`${where}: a segment without from, message or sent`);
+    throw new ScenarioError(said`${where}: segment is missing from, message or sent`);
   }
 };
 
@@ -211,7 +211,7 @@ const reportOf = ({ scenario, seed, name }: TraceFile, recording: Recording): Ru
     if (recording.detail(row)?.['outcome'] === 'ok') acknowledged++;
     else unacknowledged++;
   }
-  const note = `shown from ${name} alone: nothing was run, and nothing is judged`;
+  const note = `loaded from ${name} only: nothing was run, and no invariants were evaluated`;
   return {
     scenario,
     seed,

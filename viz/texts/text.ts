@@ -77,7 +77,7 @@ export const text = (code: TextKey, values: Phrase['values'] = {}): string => ph
 
 /** For keys that are put together from data: lessons, names of states. Throws when no table has it. */
 export const textOf = (key: string, values: Phrase['values'] = {}): string => {
-  if (!Object.hasOwn(TABLES.en, key)) throw new Error(`no text is called ${key}`);
+  if (!Object.hasOwn(TABLES.en, key)) throw new Error(`unknown text key: ${key}`);
   return text(key as TextKey, values);
 };
 

@@ -79,9 +79,9 @@ export const useKorean: Readonly<Record<keyof typeof useEnglish, string>> = {
   'events.count': '이벤트 {total}건',
   'events.empty': '이 조건에 맞는 이벤트가 없습니다.',
 
-  'filter.families': '누가 누구에게',
-  'filter.nodes': '누구의 메시지',
-  'filter.words': '어떤 메시지',
+  'filter.families': '트래픽 종류',
+  'filter.nodes': '노드',
+  'filter.words': '메시지 종류',
   'filter.all': '모두 보이기',
   'filter.none': '모두 숨기기',
   'filter.plain': '명령이 없는 세그먼트',

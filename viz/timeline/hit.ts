@@ -9,7 +9,7 @@ export interface Hit {
   /** Row of the record; null: only a lane and a time. */
   readonly row: number | null;
   readonly lane: string | null;
-  /** Virtual microseconds. */
+  /** The simulated time, in microseconds. */
   readonly at: number;
   /** What a hint says. */
   readonly text: string;

@@ -22,6 +22,6 @@ export const button = (text: string, label: string, pressed: () => void): HTMLBu
 /** Throws when the page has no such element. */
 export const find = <Kind extends HTMLElement>(id: string, kind: new () => Kind): Kind => {
   const found = document.getElementById(id);
-  if (!(found instanceof kind)) throw new Error(`the page has no ${id}`);
+  if (!(found instanceof kind)) throw new Error(`element not found: ${id}`);
   return found;
 };

@@ -24,11 +24,11 @@ const SEED_FILES: ReadonlyMap<string, string> = new Map([
 
 export const readSeedFile = (file: string): string => {
   const text = SEED_FILES.get(file);
-  if (text === undefined) throw new ScenarioError(said`${file}: does not come with this page`);
+  if (text === undefined) throw new ScenarioError(said`${file}: not bundled with the web UI`);
   return text;
 };
 
-/** Throws `ScenarioError`. */
+/** Throws `ScenarioError` if the input is invalid. */
 export const scenarioWithFile = (name: string): ResolvedScenario => namedScenario(name, readSeedFile);
 
 /** What a person opens; `seed` for what names none. Throws `ScenarioError`. */

@@ -22,7 +22,7 @@ import type { Command } from '../catalogue/commandTable.ts';
 
 export const DEFAULT_USER: Bytes = bytes('default');
 
-/** An invalid rule: its index, its text, and why. */
+/** An invalid ACL rule: its index, its text and the reason. */
 export interface RuleProblem {
   readonly index: number;
   readonly rule: Bytes;
@@ -36,10 +36,10 @@ export class Acl {
   private readonly facts: readonly string[];
   private known: CommandUniverse | null = null;
   private users: Map<Bytes, User> = new Map();
-  /** Created only if some user has limited rights. */
+  /** Created only if a user has restricted permissions. */
   private readonly universe = (): CommandUniverse => (this.known ??= new CommandUniverse(this.facts));
 
-  /** `facts`: the commands that rights can be given for. */
+  /** `facts` describes the commands for which permissions can be granted. */
   constructor(settings: Settings, facts: readonly string[]) {
     this.settings = settings;
     this.facts = facts;
@@ -55,12 +55,12 @@ export class Acl {
     return this.users.get(name);
   }
 
-  /** Sorted by name, as in LIST, USERS and files. */
+  /** Returns the users sorted by name, as in ACL LIST, ACL USERS and ACL files. */
   list(): readonly User[] {
     return [...this.users.values()].sort((left, right) => compare(left.name, right.name));
   }
 
-  /** Creates a user with these rules, without adding it. Returns the first invalid rule instead if there is one. */
+  /** Creates a user with these rules, without adding it. If a rule is invalid, returns the first such rule instead. */
   make(name: Bytes, rules: readonly Bytes[], from: User | null = null): User | RuleProblem {
     const user = new User(name, this.universe, this.beginnings());
     if (from !== null) user.become(from);
@@ -72,7 +72,9 @@ export class Acl {
     return user;
   }
 
-  /** Adds a user, or gives its rights to the existing one of that name. Returns the object that clients refer to. */
+  /**
+   * Adds a user, or copies its permissions to the existing user of that name. Returns the object that clients refer to.
+   */
   set(user: User): User {
     const present = this.users.get(user.name) ?? user;
     assert(
@@ -99,13 +101,13 @@ export class Acl {
     return gone;
   }
 
-  /** Sets the user of a connection when it begins, and for RESET. */
+  /** Sets the user of a connection when it opens and on RESET. */
   begin(client: Client): void {
     client.user = this.defaultUser;
     client.authenticated = this.isOpen;
   }
 
-  /** Whether the client must authenticate before anything else. */
+  /** Returns whether the client must authenticate first. */
   mustAuthenticate(client: Client): boolean {
     return !client.authenticated && !this.isOpen;
   }
@@ -115,7 +117,7 @@ export class Acl {
     return this.defaultUser.isEnabled && this.defaultUser.needsNoPassword;
   }
 
-  /** AUTH. A failure is recorded in ACL LOG; returns whether it worked. */
+  /** Handles AUTH and returns whether it succeeded. Failures are recorded in ACL LOG. */
   authenticate(client: Client, name: Bytes, password: Bytes, word: Bytes, nowMs: number): boolean {
     const user = this.users.get(name);
     if (user === undefined || !user.accepts(password)) {
@@ -128,7 +130,9 @@ export class Acl {
     return true;
   }
 
-  /** Why the client may not run the command, or null. A refusal is recorded in ACL LOG. */
+  /**
+   * Returns the reason why the client may not run the command, or `null` if it may. Denials are recorded in ACL LOG.
+   */
   refusal(
     client: Client,
     command: Command,
@@ -139,7 +143,7 @@ export class Acl {
     return this.refusalOf(client, client, command, argv, context, nowMs);
   }
 
-  /** The same if `client` runs the command for `asker`, as a script does. */
+  /** Like `refusal`, for when `client` runs the command on behalf of `asker`, as in a script. */
   refusalOf(
     asker: Client,
     client: Client,
@@ -159,7 +163,7 @@ export class Acl {
     return denial;
   }
 
-  /** Whether a client may run a command; nothing is recorded. */
+  /** Returns whether a client may run a command, without logging a denial. */
   mayRun(client: Client, command: Command, argv: readonly Bytes[]): boolean {
     return !(client.user instanceof User) || client.user.denial(asked(command, argv)) === null;
   }

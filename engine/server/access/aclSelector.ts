@@ -11,11 +11,14 @@ import { globMatch } from '../../commands/glob.ts';
 import type { AclCommand, CommandUniverse } from './aclUniverse.ts';
 import { describeCommands } from './aclDescription.ts';
 
-/** What rules may refer to. */
+/** The context that ACL rules can refer to. */
 export interface AclSurroundings {
-  /** A function, because it is needed only if a rule names single commands or categories. */
+  /**
+   * Returns the known commands. Computed lazily, because it is needed only if a rule names individual commands or
+   * categories.
+   */
   universe(): CommandUniverse;
-  /** `acl-pubsub-default`: the channels of a new selector. */
+  /** Whether a new selector allows all channels (`acl-pubsub-default`). */
   readonly allowsAllChannels: boolean;
 }
 
@@ -23,9 +26,9 @@ export type DenialReason = 'command' | 'key' | 'channel';
 
 export interface Denial {
   readonly reason: DenialReason;
-  /** Index of the refused key or channel. */
+  /** The index of the denied key or channel. */
   readonly ordinal: number;
-  /** Name of the refused command, key or channel. */
+  /** The name of the denied command, key or channel. */
   readonly object: Bytes;
 }
 
@@ -61,13 +64,13 @@ export const hasSpaces = (text: string): boolean => /[\t-\r \0]/.test(text);
 export class Selector {
   allKeys = false;
   allChannels: boolean;
-  /** Allowed commands by number; null: all or none of them, see `future`. */
+  /** Allowed commands, by number. `null` means all or none, depending on `future`. */
   private allowed: Uint8Array | null = null;
-  /** The rules begin with all commands, including those of later versions. */
+  /** Whether the rules start by allowing all commands, including those of future versions. */
   private future = false;
   private keys: KeyPattern[] = [];
   private channelPatterns: Bytes[] = [];
-  /** By command that is not allowed in general: first arguments with which it is. */
+  /** For each command that is otherwise denied, the first arguments with which it is allowed. */
   private firstArguments: Map<number, Bytes[]> = new Map();
 
   constructor({ allowsAllChannels }: Pick<AclSurroundings, 'allowsAllChannels'>) {
@@ -93,7 +96,7 @@ export class Selector {
     return other;
   }
 
-  /** Applies a rule. Returns null, or why it is invalid. */
+  /** Applies a rule. Returns `null` on success, or the reason why it is invalid. */
   apply(rule: Bytes, surroundings: AclSurroundings): string | null {
     switch (lower(rule) as string) {
       case 'allkeys':
@@ -160,12 +163,12 @@ export class Selector {
     return ordinal < 0 ? null : { reason: 'channel', ordinal, object: names[ordinal] as Bytes };
   }
 
-  /** Whether it may read all keys. */
+  /** Whether the selector allows reading all keys. */
   get readsEveryKey(): boolean {
     return this.allKeys || this.keys.some(({ pattern, reads }) => pattern === '*' && reads);
   }
 
-  /** Its rules for GETUSER and LIST. */
+  /** Returns the rules as shown by ACL GETUSER and ACL LIST. */
   describe(universe: () => CommandUniverse): {
     readonly keys: string;
     readonly channels: string;
@@ -276,7 +279,7 @@ export class Selector {
     return null;
   }
 
-  /** Allows or forbids a command with all its subcommands. */
+  /** Allows or denies a command and all its subcommands. */
   private set(universe: CommandUniverse, command: AclCommand, isAllowed: boolean): void {
     const bits = this.bits(universe);
     for (const id of [command.id, ...command.subcommands]) {

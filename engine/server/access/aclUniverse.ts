@@ -35,11 +35,11 @@ export const CATEGORIES: readonly string[] = [
 
 export interface AclCommand {
   readonly id: number;
-  /** For a subcommand: `config|get`. */
+  /** The command name. Subcommands have the form `config|get`. */
   readonly name: Bytes;
   readonly categories: readonly string[];
   readonly isSubcommand: boolean;
-  /** Numbers of its subcommands. */
+  /** The numbers of the command's subcommands. */
   readonly subcommands: readonly number[];
 }
 
@@ -52,7 +52,7 @@ export class CommandUniverse {
   private readonly byName: ReadonlyMap<string, AclCommand>;
   private readonly byCategory: ReadonlyMap<string, readonly number[]>;
 
-  /** Takes names and categories from lines of `commandFacts.ts`. */
+  /** Reads command names and categories from the lines of command metadata in `facts`. */
   constructor(facts: readonly string[]) {
     const commands: GrowingCommand[] = [];
     const byName = new Map<string, GrowingCommand>();
@@ -73,12 +73,12 @@ export class CommandUniverse {
     this.byCategory = byCategory;
   }
 
-  /** Finds a command by name in any case, a subcommand by `config|get`. */
+  /** Finds a command by case-insensitive name. Subcommands have the form `config|get`. */
   find(name: string): AclCommand | undefined {
     return this.byName.get(lower(bytes(name)));
   }
 
-  /** Numbers of the commands in a category, including subcommands; null: unknown category. */
+  /** Returns the numbers of the commands in a category, including subcommands, or `null` for an unknown category. */
   category(name: string): readonly number[] | null {
     return this.byCategory.get(lower(bytes(name))) ?? null;
   }

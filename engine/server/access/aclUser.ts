@@ -22,11 +22,11 @@ export class User implements ActingUser {
   readonly name: Bytes;
   isEnabled = false;
   needsNoPassword = false;
-  /** Null: there was no rule about checking RESTORE payloads. */
+  /** Whether RESTORE payloads are sanitised, or `null` if no rule specifies it. */
   sanitizes: boolean | null = null;
-  /** SHA-256 hashes of its passwords in hexadecimal, in the order in which they were added. */
+  /** Hex SHA-256 hashes of the user's passwords, in the order in which they were added. */
   hashes: readonly Bytes[] = [];
-  /** The root selector comes first. */
+  /** The user's selectors, starting with the root selector. */
   selectors: readonly Selector[];
   isUnrestricted = false;
   private readonly universe: () => CommandUniverse;
@@ -37,7 +37,7 @@ export class User implements ActingUser {
     this.selectors = [new Selector(surroundings)];
   }
 
-  /** Copies the rights of another user. */
+  /** Copies the permissions of another user. */
   become(other: User): void {
     this.isEnabled = other.isEnabled;
     this.needsNoPassword = other.needsNoPassword;
@@ -55,14 +55,17 @@ export class User implements ActingUser {
     return this.isEnabled && (this.needsNoPassword || this.hashes.includes(hashOf(password)));
   }
 
-  /** Applies a rule. Returns null, or why it is invalid; the user is then unchanged. */
+  /**
+   * Applies a rule. Returns `null` on success. If the rule is invalid, returns the reason and leaves the user
+   * unchanged.
+   */
   apply(rule: Bytes, surroundings: AclSurroundings): string | null {
     const problem = this.applyOwn(rule, surroundings);
     if (problem === null) this.isUnrestricted = this.selectors.some((selector) => selector.isUnrestricted);
     return problem;
   }
 
-  /** `requirepass`: sets the only password; empty: no password is needed. */
+  /** Sets the user's only password, as `requirepass` does. An empty password means that none is required. */
   setPassword(password: Bytes): void {
     this.needsNoPassword = password === '';
     this.hashes = this.needsNoPassword ? [] : [hashOf(password)];
@@ -85,7 +88,7 @@ export class User implements ActingUser {
     return gravest;
   }
 
-  /** Whether the command may run with a selector that can read all keys. */
+  /** Returns whether the command may run with a selector that can read all keys. */
   mayReadEveryKey(asked: AskedCommand): boolean {
     return this.selectors.some((selector) => selector.readsEveryKey && selector.check(asked, this.universe) === null);
   }
@@ -98,7 +101,7 @@ export class User implements ActingUser {
     ];
   }
 
-  /** Its rules as a configuration file contains them. */
+  /** Returns the user's rules in configuration file format. */
   describe(): Bytes {
     const [root, ...others] = this.selectors.map((selector) => describeSelector(selector, this.universe));
     return bytes(

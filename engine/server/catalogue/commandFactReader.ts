@@ -13,8 +13,8 @@ import { laterFactOf } from './laterCommands.ts';
 import type { Command } from './commandTable.ts';
 
 /**
- * One of the two steps of a key specification: where to begin, and how to find the keys from there. The kind (`index`,
- * `keyword`, `range`, `keynum` or `unknown`) and its numbers.
+ * One of the two steps of a key specification: where to begin the search, or how to find the keys from there. Holds the
+ * kind (`index`, `keyword`, `range`, `keynum` or `unknown`) and its numeric parameters.
  */
 export interface SpecStep {
   readonly type: string;

@@ -15,7 +15,7 @@ import type { LatencyHistogram } from './latencyHistogram.ts';
 /** They read no keys themselves, only their scripts do. */
 const READ_ONLY_SCRIPTS: readonly string[] = ['eval_ro', 'evalsha_ro', 'fcall_ro'];
 
-/** A command's row, with the properties that dispatch needs as plain fields, and statistics. */
+/** A command table entry, with statistics and the properties needed for dispatch as plain fields. */
 export class Command implements CommandRow, RequestEffects {
   readonly name: string;
   readonly arity: number;
@@ -35,17 +35,17 @@ export class Command implements CommandRow, RequestEffects {
   readonly allowedWhenBusy: boolean;
   readonly needsNoAuth: boolean;
   readonly touchesArbitraryKeys: boolean;
-  /** Whether its keys count as read, for client-side caching. */
+  /** Whether the command's keys count as read for client-side caching. */
   readonly isTracked: boolean;
   readonly isFast: boolean;
   readonly deniesOom: boolean;
   readonly skipsSlowlog: boolean;
   readonly isHiddenFromMonitors: boolean;
-  /** A container that can also be called without a subcommand. */
+  /** Whether this is a container command that can also be called without a subcommand. */
   readonly runsAlone: boolean;
-  /** The subcommands of a container by name; null: not a container. */
+  /** The subcommands by name, or `null` if this is not a container command. */
   readonly subcommands: ReadonlyMap<string, Command> | null;
-  /** Its facts from `commandFacts.ts`, read when they are first needed. */
+  /** The command's metadata, loaded on first use. */
   fact: CommandFact | null = null;
   calls = 0;
   rejected = 0;
@@ -88,7 +88,7 @@ export class Command implements CommandRow, RequestEffects {
     return this.effects?.(argv) ?? this;
   }
 
-  /** CONFIG RESETSTAT. */
+  /** Resets the statistics, for CONFIG RESETSTAT. */
   resetStats(): void {
     this.calls = 0;
     this.rejected = 0;

@@ -25,7 +25,7 @@ const lastOf = (first: number): number => first + widthOf(first) - 1;
 
 export class LatencyHistogram {
   calls = 0;
-  /** By smallest duration of a class: how often it occurred. */
+  /** The count for each bucket, keyed by the bucket's lower bound. */
   private readonly counts: Map<number, number> = new Map();
 
   record(micros: number): void {
@@ -37,8 +37,8 @@ export class LatencyHistogram {
   }
 
   /**
-   * Pairs of a duration in microseconds and the number of calls that took at most that long. Steps without new calls
-   * are left out.
+   * Returns pairs of a duration in microseconds and the number of calls that took at most that long. Buckets that add
+   * no calls are omitted.
    */
   steps(): (readonly [micros: number, calls: number])[] {
     const steps: (readonly [number, number])[] = [];
@@ -56,7 +56,7 @@ export class LatencyHistogram {
     return steps;
   }
 
-  /** The duration in nanoseconds that this percentage of calls did not exceed. */
+  /** Returns the duration at the given percentile, in nanoseconds. */
   percentile(percent: number): number {
     const wanted = Math.max(1, Math.floor((percent / 100) * this.calls + 0.5));
     let counted = 0;

@@ -16,7 +16,7 @@ import { laterNames, parametersOf } from './laterParameters.ts';
 import { PARAMETERS, type Parameter } from './parameters.ts';
 import { OWN_VERSION, type Version } from '../../versions.ts';
 
-/** Returns null (or nothing) if the change has taken effect, else why not. */
+/** Returns `null` or nothing if the change has taken effect, otherwise the reason why it has not. */
 type Listener = () => string | null | void;
 
 /** Directives of older versions. Files may still contain them, but they have no effect. */
@@ -40,16 +40,16 @@ export interface ShownDirective {
   readonly isHidden: boolean;
 }
 
-/** A directive and its present value as text. */
+/** A directive and its current value as text. */
 export interface PresentValue {
   readonly parameter: Parameter;
   readonly value: Bytes;
   readonly isDefault: boolean;
-  /** The value comes from a function, not from the configuration. */
+  /** Whether the value comes from a function rather than from the configuration. */
   readonly isComputed: boolean;
 }
 
-/** `rename-command`. An empty new name removes the command. */
+/** A `rename-command` directive. An empty new name removes the command. */
 export interface CommandRename {
   readonly directive: Directive;
   readonly from: Bytes;
@@ -74,7 +74,7 @@ function defaultValue(parameter: Parameter, text: string): Value {
 export class Config implements Settings {
   readonly version: Version;
   readonly acl: Acl;
-  /** There are `user` lines in the configuration. */
+  /** Whether the configuration contains `user` lines. */
   hasUserLines = false;
   readonly renames: CommandRename[] = [];
   private readonly values: Map<string, Value>;
@@ -83,7 +83,9 @@ export class Config implements Settings {
   private readonly listeners: Map<string, Listener> = new Map();
   private readonly computed: Map<string, () => Bytes> = new Map();
 
-  /** `facts`: the commands that users can be given rights for; without it, those of a server. */
+  /**
+   * `facts` describes the commands for which users can be granted permissions. Default: the commands of a data server.
+   */
   constructor(facts?: readonly string[], version: Version = OWN_VERSION) {
     this.version = version;
     this.acl = new Acl(
@@ -123,7 +125,10 @@ export class Config implements Settings {
     this.listeners.set(name, listener);
   }
 
-  /** Applies the directives of a file or the command line in order. Throws `ConfigError` with the place. */
+  /**
+   * Applies directives from a file or the command line, in order. Throws a `ConfigError` that gives the location of an
+   * invalid directive.
+   */
   load(directives: readonly Directive[]): void {
     let saveWasSet = false;
     const users: Directive[] = [];
@@ -167,9 +172,11 @@ export class Config implements Settings {
   }
 
   /**
-   * CONFIG SET: changes all directives or none. Returns null, or the error text after `ERR `; `LOADING_PROBLEM` is the
-   * whole of it. `mayChangeProtected`: protected directives may be changed too. `isLoading`: some must not be changed
-   * now.
+   * Implements CONFIG SET: changes all the directives or none. Returns `null` on success, or the error text that
+   * follows `ERR `; `LOADING_PROBLEM` is a complete error text.
+   *
+   * With `mayChangeProtected`, protected directives may be changed too. With `isLoading`, directives that cannot change
+   * during loading are rejected.
    */
   set(pairs: readonly (readonly [Bytes, Bytes])[], mayChangeProtected = false, isLoading = false): string | null {
     const failed = (spelled: Bytes, problem: string): string =>
@@ -206,13 +213,16 @@ export class Config implements Settings {
     return null;
   }
 
-  /** A directive's present value as CONFIG SET accepts it. Old names work too. Null: unknown directive. */
+  /**
+   * Returns a directive's current value in the format that CONFIG SET accepts, or `null` for an unknown directive.
+   * Legacy names are accepted.
+   */
   presentText(name: Bytes): Bytes | null {
     const value = this.values.get(this.nameOf(lower(name)));
     return value === undefined ? null : format(value);
   }
 
-  /** The name that is used inside for any spelling of a directive in lower case. */
+  /** Returns the internal name for any lower-case spelling of a directive. */
   nameOf(spelled: string): string {
     return this.laterNames.get(spelled) ?? configName(spelled);
   }
@@ -221,7 +231,7 @@ export class Config implements Settings {
     return this.parameters.has(name);
   }
 
-  /** All directives with their values, in the order of the table. */
+  /** Iterates over all directives and their values, in table order. */
   *present(): Generator<PresentValue, void> {
     for (const parameter of this.parameters.values()) {
       const computed = this.computed.get(parameter.name);
@@ -235,7 +245,7 @@ export class Config implements Settings {
     }
   }
 
-  /** All directives with their values as CONFIG GET shows them, including old names. */
+  /** Iterates over all directives and their values as CONFIG GET shows them, including legacy names. */
   *list(): Generator<ShownDirective, void> {
     for (const { parameter, value } of this.present()) {
       const isHidden = HIDDEN.includes(parameter.name);
@@ -246,7 +256,7 @@ export class Config implements Settings {
     }
   }
 
-  /** Sets a function for the value of a directive that commands can change, such as `replicaof`. */
+  /** Registers a function that computes the value of a directive that commands can change, such as `replicaof`. */
   compute(name: string, value: () => Bytes): void {
     this.computed.set(name, value);
   }
@@ -281,7 +291,7 @@ export class Config implements Settings {
     return null;
   }
 
-  /** Kinds of clients that are not in `value` keep their limits. */
+  /** Client classes that are not in `value` keep their limits. */
   private mergeOutputLimits(value: Bytes): Bytes {
     const limits = parseOutputLimits(
       `${this.values.get(OUTPUT_LIMITS) as Bytes} ${lower(value)}` as Bytes,

@@ -13,15 +13,15 @@ import { splitArguments } from '../../protocol/splitArguments.ts';
 export interface Directive {
   readonly name: Bytes;
   readonly values: readonly Bytes[];
-  /** Where it comes from: `line 7 of redis.conf`, or `the command line`. */
+  /** Where the directive comes from, such as `line 7 of redis.conf` or `the command line`. */
   readonly place: string;
-  /** The original line, if it comes from a text. */
+  /** The original line, if the directive was parsed from text. */
   readonly written?: { readonly number: number; readonly text: Bytes };
 }
 
 /**
- * Returns the directives of `text`. `origin`: name of the file, for error messages. `linesBefore`: number of lines
- * before this text, as Redis counts them. Throws `ConfigError`.
+ * Parses the directives in `text`. `origin` is the file name used in error messages. `linesBefore` is the number of
+ * lines before this text, as Redis counts them. Throws `ConfigError` for invalid input.
  */
 export const parseConfigText = (text: Bytes, origin: string, linesBefore = 0): Directive[] => {
   const directives: Directive[] = [];
@@ -42,14 +42,14 @@ export const parseConfigText = (text: Bytes, origin: string, linesBefore = 0): D
   return directives;
 };
 
-/** An error about a directive, with its place, its text and the reason. */
+/** Creates an error for a directive, with its location, its text and the reason. */
 export const directiveError = ({ name, values, place, written }: Directive, reason: string): ConfigError =>
   new ConfigError(
     complaint(formatDirective(name, values), place, reason),
     written === undefined ? null : { ...written, reason },
   );
 
-/** One line of a configuration file. Values are quoted if they could not be read back otherwise. */
+/** Formats one line of a configuration file, quoting values where necessary. */
 export const formatDirective = (name: Bytes, values: readonly Bytes[]): Bytes => {
   let line: string = name;
   for (const value of values) line += ' ' + (/^[!$-&(-~]+$/.test(value) ? value : quote(value));

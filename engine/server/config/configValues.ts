@@ -108,7 +108,7 @@ const MEMORY_UNITS: Readonly<Record<string, number>> = {
   gb: 1073741824,
 };
 
-/** A size in bytes, possibly with a unit; null if it is invalid. */
+/** Parses a size with an optional unit. Returns the number of bytes, or `null` if it is invalid. */
 export const parseMemory = (value: Bytes): number | null => {
   const parts = /^([0-9]{1,15})([a-z]*)$/.exec(lower(value));
   const unit = parts === null ? undefined : MEMORY_UNITS[parts[2] as string];

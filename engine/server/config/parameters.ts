@@ -1,7 +1,8 @@
 /**
- * The configuration directives as data: name, kind, default, whether CONFIG SET may change it. Some are accepted and
- * kept, and change nothing here (allocators, kernel tuning): docs/server.md lists them. Source: CONFIG GET * of
- * redis-server 7.0.15; config.c, for bounds.
+ * The configuration directives as data: name, kind, default, and whether CONFIG SET can change them. Some, such as
+ * allocator and kernel tuning, are accepted and stored but have no effect; the server documentation lists them.
+ *
+ * Source: CONFIG GET * of redis-server 7.0.15, and Redis's config.c for the bounds.
  */
 
 export type ParameterKind =
@@ -24,7 +25,7 @@ export interface Parameter {
    * CONFIG SET can change it only with `enable-protected-configs`, because it could be used to write files anywhere.
    */
   readonly isProtected?: true;
-  /** CONFIG SET cannot change it while data are loaded. */
+  /** CONFIG SET cannot change it while the dataset is loading. */
   readonly waitsForLoading?: true;
 }
 

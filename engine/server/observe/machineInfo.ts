@@ -14,7 +14,7 @@ export interface MachineFigures {
   readonly executable: string;
   readonly residentBytes: number;
   readonly machineBytes: number;
-  /** Processor time that the process has used, in microseconds. */
+  /** User CPU time of the process, in microseconds. `systemMicros` is its system CPU time. */
   readonly userMicros: number;
   readonly systemMicros: number;
 }

@@ -61,7 +61,7 @@ export class ProcessState {
     this.stats.errorReplies++;
   }
 
-  /** CONFIG RESETSTAT. */
+  /** Resets the statistics, for CONFIG RESETSTAT. */
   resetStats(): void {
     for (const name of Object.keys(this.stats) as (keyof ProcessStats)[]) this.stats[name] = 0;
     this.errors.clear();

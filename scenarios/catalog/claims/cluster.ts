@@ -41,10 +41,10 @@ const cell = (primaries: number, failed: number, order: ClusterCell['order']): C
 });
 
 const SERVED: Readonly<Record<ClusterRow['state'], Said>> = {
-  all: said`all of the slots served`,
-  part: said`a part of the slots served`,
-  nothing: said`none of the slots served`,
-  mixed: said`now all, now none of the slots served`,
+  all: said`all slots served`,
+  part: said`some slots served`,
+  nothing: said`no slots served`,
+  mixed: said`all or no slots served, depending on the seed`,
 };
 const ORDERS: Readonly<Record<ClusterRow['order'], Said>> = {
   'at once': said`at once`,
@@ -52,7 +52,7 @@ const ORDERS: Readonly<Record<ClusterRow['order'], Said>> = {
 };
 
 const served = (row: ClusterRow): Said =>
-  said`${row.failed} of ${row.primaries} ${ORDERS[row.order]}: ${SERVED[row.state]}`;
+  said`${row.failed} of ${row.primaries} failed ${ORDERS[row.order]}: ${SERVED[row.state]}`;
 
 /** How the other ranges and the one of the dead primary fared. */
 const outages = (run: SeenRun): { readonly own: number; readonly others: number } => ({
@@ -62,7 +62,7 @@ const outages = (run: SeenRun): { readonly own: number; readonly others: number 
 
 const whileDying = (run: SeenRun): Said => {
   const { own, others } = outages(run);
-  return said`${SECOND} took over after ${seconds(own)} without writes to its slots, the others stopped for ${seconds(others)}`;
+  return said`${SECOND} took over after ${seconds(own)} of downtime for the affected slots; the other slots were down for ${seconds(others)}`;
 };
 
 /** Lines of CLUSTER INFO as 7.0 has them, beside those that count messages by their kinds. */
@@ -97,20 +97,20 @@ export const clusterClaims: readonly Claim[] = [
     group: 'cluster',
     expected: 'holds if',
     statement: said`Automatic failover and sharding; a dead primary's replica takes over without stopping the service.`,
-    condition: said`cluster-require-full-coverage is no, and the service is that of the other slots: the dead primary's own wait for the failover`,
+    condition: said`cluster-require-full-coverage is no and "the service" means the other slots: the dead primary's slots are unavailable until the failover`,
     cases: [
       {
         condition: 'met',
         scenario: dyingPartialCoverage,
         observe: (run) => ({
           holds: outages(run).others === 0 && nodeOf(run, SECOND)?.role === 'primary',
-          evidence: said`without full coverage ${whileDying(run)}`,
+          evidence: said`without full coverage, ${whileDying(run)}`,
         }),
       },
       {
         condition: 'not met',
         scenario: dyingFullCoverage,
-        observe: (run) => ({ holds: outages(run).others === 0, evidence: said`by default ${whileDying(run)}` }),
+        observe: (run) => ({ holds: outages(run).others === 0, evidence: said`by default, ${whileDying(run)}` }),
       },
     ],
   },
@@ -131,7 +131,7 @@ export const clusterClaims: readonly Claim[] = [
           const pings = Number(field(asksInfo(run, 0), 'cluster_stats_messages_ping_sent'));
           return {
             holds: second === places.length && second === run.topology.processes.length && pings > 0,
-            evidence: said`${second} of ${places.length} nodes have 6379@16379; in 25 s one of them sent ${pings} PINGs over it`,
+            evidence: said`${second} of ${places.length} nodes listen on 6379@16379; one of them sent ${pings} PINGs over the bus in 25 s`,
           };
         },
       },
@@ -142,14 +142,14 @@ export const clusterClaims: readonly Claim[] = [
     group: 'cluster',
     statement: said`A primary that comes back becomes a replica.`,
     expected: 'holds if',
-    condition: said`another was elected for its slots meanwhile`,
+    condition: said`another node was elected to take over its slots in the meantime`,
     cases: [
       {
         condition: 'met',
         scenario: primaryComesBackLate,
         observe: (run) => ({
           holds: nodeOf(run, FIRST)?.role === 'replica',
-          evidence: said`back after 20 s, when ${SECOND} had its slots: ${FIRST} ended as a ${roleOf(run, FIRST)}`,
+          evidence: said`restarted after 20 s, when ${SECOND} already owned its slots: ${FIRST} ended up as a ${roleOf(run, FIRST)}`,
         }),
       },
       {
@@ -157,7 +157,7 @@ export const clusterClaims: readonly Claim[] = [
         scenario: primaryComesBackSoon,
         observe: (run) => ({
           holds: nodeOf(run, FIRST)?.role === 'replica',
-          evidence: said`back after 1.5 s, before anybody was elected: as a ${roleOf(run, FIRST)}`,
+          evidence: said`restarted after 1.5 s, before any election: ended up as a ${roleOf(run, FIRST)}`,
         }),
       },
     ],
@@ -170,14 +170,14 @@ export const clusterClaims: readonly Claim[] = [
     cases: (
       [
         [said`slots moved`, resharding],
-        [said`a node added`, addingANode],
-        [said`a node removed`, removingANode],
+        [said`node added`, addingANode],
+        [said`node removed`, removingANode],
       ] as const
     ).map(([what, scenario]) => ({
       scenario,
       observe: ({ report: { unavailableMs, ledger } }: SeenRun) => ({
         holds: unavailableMs === 0 && ledger.lost === 0,
-        evidence: said`${what}: ${seconds(unavailableMs)} without writes, ${ledger.lost} of ${ledger.acknowledged} lost`,
+        evidence: said`${what}: ${seconds(unavailableMs)} of downtime, ${ledger.lost} of ${ledger.acknowledged} writes lost`,
       }),
     })),
   },
@@ -186,7 +186,7 @@ export const clusterClaims: readonly Claim[] = [
     group: 'cluster',
     statement: said`When half or more of the primaries fail, the cluster stops.`,
     expected: 'holds if',
-    condition: said`they fail before the first is replaced: one after the other, each has a majority to replace it`,
+    condition: said`they fail before the first one is replaced: if they fail one at a time, there is a majority to replace each`,
     cases: [
       {
         condition: 'met',
@@ -219,7 +219,7 @@ export const clusterClaims: readonly Claim[] = [
           const isSame = old?.digest !== null && old?.digest === now?.digest;
           return {
             holds: isSame && now?.role === 'primary' && old?.role === 'replica' && run.report.ledger.lost > 0,
-            evidence: said`${FIRST} and, elected on the other side, ${SECOND} had both accepted writes: ${FIRST} became a replica, its ${run.report.ledger.lost} were discarded, and both ended with ${SECOND}'s data`,
+            evidence: said`${FIRST} and ${SECOND} (elected on the other side of the partition) both accepted writes: ${FIRST} became a replica, ${run.report.ledger.lost} of its writes were discarded, and both ended up with ${SECOND}'s data`,
           };
         },
       },
@@ -237,7 +237,7 @@ export const clusterClaims: readonly Claim[] = [
           const [moved, there] = [answer(run, FIRST, 'GET foo'), answer(run, 'n3', 'GET foo')];
           return {
             holds: moved === 'MOVED 12182 10.0.0.3:6379' && there === 'bar',
-            evidence: said`GET foo at ${FIRST}: ${moved ?? ''}; at 10.0.0.3: ${there ?? ''}`,
+            evidence: said`GET foo on ${FIRST}: ${moved ?? ''}; on 10.0.0.3: ${there ?? ''}`,
           };
         },
       },
@@ -248,7 +248,7 @@ export const clusterClaims: readonly Claim[] = [
           const hops = redirects.reduce((most, { note }) => Math.max(most, note.hops), 0);
           return {
             holds: redirects.length > 0 && run.report.ledger.lost === 0,
-            evidence: said`while slots moved ${counted(redirects.length, said`1 request`, said`${redirects.length} requests`)} of clients went on to another node, after at most ${counted(hops, said`1 redirection`, said`${hops} redirections`)}`,
+            evidence: said`during slot migration, ${counted(redirects.length, said`1 request`, said`${redirects.length} requests`)} had to be redirected to another node, with at most ${counted(hops, said`1 redirection`, said`${hops} redirections`)} each`,
           };
         },
       },
@@ -284,7 +284,7 @@ export const clusterClaims: readonly Claim[] = [
               field(well, 'cluster_state') === 'ok' &&
               field(ill, 'cluster_state') === 'fail' &&
               answer(run, 'n2', 'CLUSTER KEYSLOT foo') === '12182',
-            evidence: said`all ${INFO_LINES.length} lines, and messages of kinds ${kinds.join(', ')}; foo in slot ${answer(run, 'n2', 'CLUSTER KEYSLOT foo')}; slots ok, pfail, fail ${inTurn(counts(well))}, state ${field(well, 'cluster_state')}; with a primary and its replica dead ${inTurn(counts(ill))}, state ${field(ill, 'cluster_state')}`,
+            evidence: said`all ${INFO_LINES.length} lines present, with message types ${kinds.join(', ')}; foo hashes to slot ${answer(run, 'n2', 'CLUSTER KEYSLOT foo')}; slots ok, pfail and fail are ${inTurn(counts(well))}, state ${field(well, 'cluster_state')}; with a primary and its replica dead they are ${inTurn(counts(ill))}, state ${field(ill, 'cluster_state')}`,
           };
         },
       },

@@ -27,13 +27,13 @@ const primaryDies = (name: string, coverage: 'yes' | 'no', teaches: string): Sce
 export const dyingFullCoverage: Scenario = primaryDies(
   'claims/dying-full-coverage',
   'yes',
-  'By default all slots stop between the failure of a primary and the election of its replica.',
+  'By default, all slots are unavailable between the failure of a primary and the election of its replica.',
 );
 
 export const dyingPartialCoverage: Scenario = primaryDies(
   'claims/dying-partial-coverage',
   'no',
-  'Without full coverage only the slots of the dead primary stop until its replica is elected.',
+  "Without full coverage, only the dead primary's slots are unavailable until its replica is elected.",
 );
 
 const persisted = threeAndThree({ directives: [['appendonly', 'yes']] });
@@ -52,13 +52,13 @@ const comesBack = (name: string, afterMs: number, teaches: string): Scenario => 
 export const primaryComesBackLate: Scenario = comesBack(
   'claims/primary-comes-back-late',
   20_000,
-  'A primary whose slots were taken over comes back as a replica of the new owner.',
+  'A primary whose slots were taken over rejoins as a replica of the new owner.',
 );
 
 export const primaryComesBackSoon: Scenario = comesBack(
   'claims/primary-comes-back-soon',
   1500,
-  'A primary that is back before anybody was elected is the primary still.',
+  'A primary that restarts before a replacement is elected remains the primary.',
 );
 
 const asked = threeAndThree();
@@ -69,7 +69,7 @@ const KEY = 'foo';
 export const clusterInfo: Scenario = {
   name: 'claims/cluster-info',
   teaches:
-    'What a cluster says of itself, of its ports and of keys that another node serves; and what it says when slots are gone.',
+    'What a cluster reports about its state, its ports and keys that another node serves, both when healthy and when slots are down.',
   topology: asked,
   workload: { clients: [], probes: [] },
   plan: [

@@ -22,7 +22,7 @@ const sizes = (run: SeenRun, nth: number): { readonly base: number; readonly who
 };
 
 const outage = ({ report: { unavailableMs } }: SeenRun): Said =>
-  unavailableMs === 0 ? said`no outage` : said`${seconds(unavailableMs)} without writes`;
+  unavailableMs === 0 ? said`no outage` : said`${seconds(unavailableMs)} of downtime`;
 
 const kilobytes = (count: number): number => Math.floor(count / BYTES_PER_KB);
 
@@ -37,7 +37,7 @@ export const persistenceClaims: readonly Claim[] = [
         scenario: powerLossSnapshots,
         observe: ({ report: { ledger } }) => ({
           holds: ledger.lost > 0,
-          evidence: said`power loss some seconds after a snapshot: ${ledger.lost} of ${ledger.acknowledged} lost`,
+          evidence: said`power loss a few seconds after a snapshot: ${ledger.lost} of ${ledger.acknowledged} writes lost`,
         }),
       },
       {
@@ -48,7 +48,7 @@ export const persistenceClaims: readonly Claim[] = [
           const [fast, slow] = [loadedMs(snapshot), loadedMs(log)];
           return {
             holds: fast !== null && slow !== null && fast < slow,
-            evidence: said`what ${snapshot.operations.length} writes left of 900 keys was loaded in ${fast ?? 0} ms from a snapshot, in ${slow ?? 0} ms from the append-only file (virtual time)`,
+            evidence: said`900 keys, after ${snapshot.operations.length} writes, loaded in ${fast ?? 0} ms from a snapshot and in ${slow ?? 0} ms from the AOF (simulated time)`,
           };
         },
       },
@@ -59,14 +59,14 @@ export const persistenceClaims: readonly Claim[] = [
     group: 'persistence',
     expected: 'holds if',
     statement: said`AOF: every write is logged and replayed at start; larger on disk than RDB.`,
-    condition: said`it has grown since it was last rewritten: by default a rewritten file begins with a snapshot`,
+    condition: said`the AOF has grown since its last rewrite: by default, a rewritten AOF starts with a snapshot`,
     cases: [
       {
         condition: 'met',
         scenario: persistedRestart,
         observe: ({ report: { ledger } }) => ({
           holds: ledger.lost === 0,
-          evidence: said`killed and started again: ${ledger.lost} of ${ledger.acknowledged} lost`,
+          evidence: said`killed and restarted: ${ledger.lost} of ${ledger.acknowledged} writes lost`,
         }),
       },
       {
@@ -74,7 +74,7 @@ export const persistenceClaims: readonly Claim[] = [
         scenario: logAndSnapshot,
         observe: (run) => ({
           holds: sizes(run, 0).whole > sizes(run, 1).base * 2,
-          evidence: said`after 30 s of writing ${kilobytes(sizes(run, 0).whole)} kB, a snapshot of that ${kilobytes(sizes(run, 1).base)} kB`,
+          evidence: said`after 30 s of writes the AOF is ${kilobytes(sizes(run, 0).whole)} kB, and a snapshot of the same data is ${kilobytes(sizes(run, 1).base)} kB`,
         }),
       },
       {
@@ -84,7 +84,7 @@ export const persistenceClaims: readonly Claim[] = [
           const { base, whole } = sizes(run, 1);
           return {
             holds: base > 0 && whole > base * 2,
-            evidence: said`a tenth of a second after BGREWRITEAOF ${kilobytes(whole)} kB, of which ${kilobytes(base)} kB are a snapshot`,
+            evidence: said`0.1 s after BGREWRITEAOF the AOF is ${kilobytes(whole)} kB, of which ${kilobytes(base)} kB is a snapshot`,
           };
         },
       },
@@ -100,7 +100,7 @@ export const persistenceClaims: readonly Claim[] = [
         scenario: unpersistedPrimaryReborn,
         observe: (run) => ({
           holds: run.report.ledger.lost === 0,
-          evidence: said`the primary was back, empty, before it was found down: ${switches(run)} failovers, ${outage(run)}, and ${run.report.ledger.lost} of ${run.report.ledger.acknowledged} acknowledged writes lost on all copies`,
+          evidence: said`the primary restarted empty before it was marked down: ${switches(run)} {0|failover|failovers}, ${outage(run)}, and ${run.report.ledger.lost} of ${run.report.ledger.acknowledged} acknowledged writes lost on every node`,
         }),
       },
     ],

@@ -23,7 +23,7 @@ const common = {
 export const loadsSnapshot: Scenario = {
   ...common,
   name: 'claims/loads-snapshot',
-  teaches: 'A snapshot holds each key once, and is loaded in the time that takes.',
+  teaches: 'A snapshot stores each key once, so its load time depends only on the size of the dataset.',
   topology: loneNode([
     ['save', '3600 1'],
     ['appendonly', 'no'],
@@ -34,7 +34,7 @@ export const loadsSnapshot: Scenario = {
 export const loadsLog: Scenario = {
   ...common,
   name: 'claims/loads-log',
-  teaches: 'An append-only file holds every write since it was rewritten, and each is executed again at the start.',
+  teaches: 'An AOF stores every write since its last rewrite, and each one is replayed at startup.',
   topology: loneNode(appendOnly('everysec')),
   plan: [kill(at(30_200), 'redis-main')],
 };
@@ -43,7 +43,7 @@ export const loadsLog: Scenario = {
 export const logAndSnapshot: Scenario = {
   ...common,
   name: 'claims/log-and-snapshot',
-  teaches: 'An append-only file outgrows a snapshot of the same data; right after a rewrite it is one.',
+  teaches: 'An AOF grows larger than a snapshot of the same data; right after a rewrite, it is essentially a snapshot.',
   topology: loneNode(appendOnly('everysec')),
   plan: [
     command(at(30_000), 'redis-main', 'INFO', 'persistence'),

@@ -27,7 +27,7 @@ const idsOf = (run: SeenRun, node: string): readonly string[] => [
 
 const shortId = (id: string | undefined): string => `${(id ?? 'none').slice(0, 8)}…`;
 
-const snapshots = (count: number): Said => counted(count, said`1 snapshot`, said`${count} snapshots`);
+const snapshots = (count: number): Said => counted(count, said`1 full sync`, said`${count} full syncs`);
 
 const resumed = (run: SeenRun): number => notesOf(run, 'replica', ({ event }) => event === 'partial-sync').length;
 
@@ -36,7 +36,7 @@ export const replicationClaims: readonly Claim[] = [
     n: 2,
     group: 'replication',
     statement: said`A value written to the primary can be read from the replicas.`,
-    condition: said`the replica's link to the primary is up, so that the write has arrived`,
+    condition: said`the replica's link to the primary is up and the write has arrived`,
     expected: 'holds if',
     cases: [
       {
@@ -46,7 +46,7 @@ export const replicationClaims: readonly Claim[] = [
           const read = REPLICAS.map((replica) => answer(run, replica, 'GET greeting', 0));
           return {
             holds: read.every((value) => value === 'hello'),
-            evidence: said`half a second after SET hello the replicas answered ${inTurn(read)}`,
+            evidence: said`0.5 s after SET hello, the replicas returned ${inTurn(read)}`,
           };
         },
       },
@@ -57,7 +57,7 @@ export const replicationClaims: readonly Claim[] = [
           const [cut, linked] = REPLICAS.map((replica) => answer(run, replica, 'GET greeting', 1));
           return {
             holds: cut === 'goodbye',
-            evidence: said`after SET goodbye the one that was cut off answered ${cut ?? ''}, the other ${linked ?? ''}`,
+            evidence: said`after SET goodbye, the partitioned replica returned ${cut ?? ''} and the other returned ${linked ?? ''}`,
           };
         },
       },
@@ -83,7 +83,7 @@ export const replicationClaims: readonly Claim[] = [
           const lost = runs.map(({ report }) => report.ledger.lost);
           return {
             holds: lost.every((count) => count === 0),
-            evidence: said`the primary lost power: ${inTurn(lost)} acknowledged writes lost in three seeds`,
+            evidence: said`the primary lost power: ${inTurn(lost)} acknowledged writes lost with three seeds`,
           };
         },
       },
@@ -102,7 +102,7 @@ export const replicationClaims: readonly Claim[] = [
           const byHandMs = struckMs(run, 1);
           return {
             holds: first !== undefined && first.atMs >= byHandMs,
-            evidence: said`dead for ${seconds(byHandMs - struckMs(run, 0))} without a promotion; the first came with the operator's command, after ${seconds(run.report.unavailableMs)} without writes`,
+            evidence: said`no promotion for ${seconds(byHandMs - struckMs(run, 0))} after the primary died; a replica was promoted only by the operator's command, after ${seconds(run.report.unavailableMs)} of downtime`,
           };
         },
       },
@@ -123,7 +123,7 @@ export const replicationClaims: readonly Claim[] = [
           const { full } = run.report.syncs;
           return {
             holds: again !== undefined && isOne && full === REPLICAS.length,
-            evidence: said`cut off for 75 s, a replica came back with the same ID at offset ${again?.note.offset ?? 0}, was sent what it lacked, and all ended with ID ${shortId(ids[0]?.replicationId ?? undefined)} at offset ${ids[0]?.offset ?? 0}; no snapshot beyond the ${full} of the start`,
+            evidence: said`after a 75 s partition, a replica reconnected with the same ID at offset ${again?.note.offset ?? 0} and received only the missing data; all nodes ended with ID ${shortId(ids[0]?.replicationId ?? undefined)} at offset ${ids[0]?.offset ?? 0}; no full sync after the initial ${full}`,
           };
         },
       },
@@ -142,7 +142,7 @@ export const replicationClaims: readonly Claim[] = [
           const { id, parent } = promoted?.note ?? { id: '', parent: '' };
           return {
             holds: id !== '' && id !== parent,
-            evidence: said`promoted: ${shortId(parent ?? '')} became ${shortId(id)}`,
+            evidence: said`after a promotion, ${shortId(parent ?? '')} changed to ${shortId(id)}`,
           };
         },
       },
@@ -155,7 +155,7 @@ export const replicationClaims: readonly Claim[] = [
           const [before, after] = [idsOf(run, MAIN)[1], starts[1]?.note.id];
           return {
             holds: after !== undefined && before !== after,
-            evidence: said`restarted empty: ${shortId(before)} became ${shortId(after)}`,
+            evidence: said`after an empty restart, ${shortId(before)} changed to ${shortId(after)}`,
           };
         },
       },
@@ -163,7 +163,7 @@ export const replicationClaims: readonly Claim[] = [
         scenario: linkCut,
         observe: (run) => {
           const kept = new Set(run.report.nodes.map(({ replicationId }) => replicationId)).size === 1;
-          return { holds: kept && resumed(run) > 0, evidence: said`a broken link alone changed none` };
+          return { holds: kept && resumed(run) > 0, evidence: said`a broken link alone did not change any ID` };
         },
       },
     ],
@@ -188,7 +188,7 @@ export const replicationClaims: readonly Claim[] = [
           const advanced = before !== undefined && after !== undefined && after > before && replica === after;
           return {
             holds: advanced && id !== newId && restarted === 0,
-            evidence: said`one SET moved it from ${before ?? 0} to ${after ?? 0}, on the replica too; a restart of the primary, as a deployment makes one, did not move it but began a new ID at ${restarted ?? 0}`,
+            evidence: said`one SET advanced it from ${before ?? 0} to ${after ?? 0}, on the replica too; restarting the primary, as a deployment does, did not advance it but started a new ID at offset ${restarted ?? 0}`,
           };
         },
       },
@@ -204,21 +204,21 @@ export const replicationClaims: readonly Claim[] = [
         scenario: linkCut,
         observe: (run) => ({
           holds: run.report.syncs.full > 0 && resumed(run) > 0,
-          evidence: said`behind a link that was cut: ${snapshots(run.report.syncs.full)} at the start, ${resumed(run)} resumed`,
+          evidence: said`replica with a cut link: ${snapshots(run.report.syncs.full)} at startup, then ${resumed(run)} partial {1|resync|resyncs}`,
         }),
       },
       {
         scenario: slowReplicaDropped,
         observe: ({ report: { syncs } }) => ({
           holds: syncs.full > REPLICAS.length - 1 && syncs.partialRefused > 0,
-          evidence: said`behind more than the backlog holds: ${counted(syncs.partialRefused, said`1 request`, said`${syncs.partialRefused} requests`)} to resume refused, ${snapshots(syncs.full)}`,
+          evidence: said`replica further behind than the backlog covers: ${counted(syncs.partialRefused, said`1 request`, said`${syncs.partialRefused} requests`)} for a partial resync refused, ${snapshots(syncs.full)}`,
         }),
       },
       {
         scenario: chainedSubtree,
         observe: ({ report: { syncs } }) => ({
           holds: syncs.partialOk > 0,
-          evidence: said`behind a promoted replica: ${syncs.partialOk} resumed under its new ID`,
+          evidence: said`replicas of a promoted replica: ${syncs.partialOk} partial {0|resync|resyncs} under its new ID`,
         }),
       },
     ],
@@ -244,7 +244,7 @@ export const replicationClaims: readonly Claim[] = [
           );
           return {
             holds: alone > 0 && answered.length > 0,
-            evidence: said`cut off from all replicas the primary went on to acknowledge writes, ${alone} that no replica ever had; the slowest answer took ${(slowest / 1000).toFixed(1)} ms`,
+            evidence: said`partitioned from all replicas, the primary kept acknowledging writes, ${alone} of which never reached a replica; the slowest reply took ${(slowest / 1000).toFixed(1)} ms`,
           };
         },
       },

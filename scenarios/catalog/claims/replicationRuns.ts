@@ -9,7 +9,7 @@ const SILENT = { clients: [], probes: [] } as const;
 /** The Compose file of one node; nothing restarts it. */
 export const oneNodeDies: Scenario = {
   name: 'claims/one-node-dies',
-  teaches: 'One node: when it dies there is nobody to take over, and nothing brings it back.',
+  teaches: 'When a single node dies, there is no replica to take over and nothing restarts it.',
   topology: { file: 'standalone.compose.yaml' },
   workload: threeClients('redis:6379'),
   plan: [command(at(15_000), 'redis', 'INFO', 'replication'), kill(at(20_000), 'redis')],
@@ -21,8 +21,7 @@ export const oneNodeDies: Scenario = {
 /** A write before and one after the link to the first replica is cut, each read from both replicas. */
 export const readFromReplicas: Scenario = {
   name: 'claims/read-from-replicas',
-  teaches:
-    'A write can be read from a replica as soon as it has arrived there; one that is cut off answers with what it had.',
+  teaches: 'A write can be read from a replica as soon as it arrives there; a partitioned replica returns stale data.',
   topology: REPLICATION,
   workload: threeClients('redis-main:6379'),
   plan: [
@@ -43,7 +42,7 @@ export const readFromReplicas: Scenario = {
 export const nobodyPromotes: Scenario = {
   name: 'claims/nobody-promotes',
   teaches:
-    'Without Sentinel a dead primary stays dead: for two minutes no replica promotes itself, until an operator does it.',
+    'Without Sentinel there is no automatic failover: no replica is promoted for two minutes, until an operator does it.',
   topology: REPLICATION,
   workload: {
     clients: [client('C1', 'setAdd', { server: 'redis-main:6379' })],
@@ -62,7 +61,8 @@ export const nobodyPromotes: Scenario = {
 /** One write, and nothing else; then the primary is restarted, as a deployment of it does. */
 export const offsetMoves: Scenario = {
   name: 'claims/offset-moves',
-  teaches: 'The offset counts the bytes of the stream: a write moves it, a restart of the primary begins a new count.',
+  teaches:
+    'The offset counts the bytes of the replication stream: a write advances it, and restarting the primary resets it.',
   topology: REPLICATION,
   workload: SILENT,
   plan: [

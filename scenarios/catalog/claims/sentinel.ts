@@ -51,7 +51,7 @@ const promoted = (run: SeenRun): string => {
 const failedOver = (run: SeenRun): boolean => switches(run) > 0;
 
 const outcome = (run: SeenRun): Said =>
-  failedOver(run) ? said`${promoted(run)} was promoted` : said`nobody was promoted`;
+  failedOver(run) ? said`${promoted(run)} was promoted` : said`no replica was promoted`;
 
 const known = (run: SeenRun): readonly string[] =>
   ['s1', 's2', 's3'].map((sentinel) => listed(answer(run, sentinel, WATCHED), 'num-other-sentinels'));
@@ -73,7 +73,7 @@ export const sentinelClaims: readonly Claim[] = [
           return {
             holds:
               downMs > 0 && published === 3 && failedOver(run) && before !== after && run.report.unavailableMs < 10_000,
-            evidence: said`down after ${seconds(downMs)}, ${promoted(run)} promoted, ${SENTINEL_EVENT.switchPrimary} published by ${published} sentinels; asked for the address they said ${before ?? ''}, then ${after ?? ''}; clients wrote again after ${seconds(run.report.unavailableMs)}`,
+            evidence: said`marked down after ${seconds(downMs)}, ${promoted(run)} promoted, ${SENTINEL_EVENT.switchPrimary} published by ${published} sentinels; they reported the primary's address as ${before ?? ''}, then ${after ?? ''}; writes resumed after ${seconds(run.report.unavailableMs)}`,
           };
         },
       },
@@ -94,7 +94,7 @@ export const sentinelClaims: readonly Claim[] = [
           const atMs = Math.min(...sentinelEvents(run, SENTINEL_EVENT.reconfDone).map((seen) => seen.atMs));
           return {
             holds: others.length > 0 && follow.length === others.length,
-            evidence: said`${follow.length} of ${others.length} other replicas followed ${chosen}, ${seconds(atMs - struckMs(run, 0))} after the kill`,
+            evidence: said`${follow.length} of ${others.length} other {1|replica|replicas} switched to ${chosen}, ${seconds(atMs - struckMs(run, 0))} after the kill`,
           };
         },
       },
@@ -105,14 +105,14 @@ export const sentinelClaims: readonly Claim[] = [
     group: 'sentinel',
     statement: said`Only first-level replicas can be promoted, never a replica of a replica.`,
     expected: 'holds if',
-    condition: said`the primary never listed it: Sentinel knows replicas from the primary's INFO, and forgets none`,
+    condition: said`the primary never listed it: Sentinel discovers replicas from the primary's INFO and never forgets them`,
     cases: [
       {
         condition: 'met',
         scenario: secondLevelUnknown,
         observe: (run) => ({
           holds: !failedOver(run),
-          evidence: said`n3 followed n2 from its start, n2 had priority 0: ${outcome(run)}`,
+          evidence: said`n3 replicated from n2 from the start, and n2 had priority 0: ${outcome(run)}`,
         }),
       },
       {
@@ -120,7 +120,7 @@ export const sentinelClaims: readonly Claim[] = [
         scenario: secondLevelKnown,
         observe: (run) => ({
           holds: promoted(run) !== 'n3',
-          evidence: said`n3 had been the primary's own before it was sent behind n2: ${outcome(run)}`,
+          evidence: said`n3 was a direct replica of the primary before it was chained behind n2: ${outcome(run)}`,
         }),
       },
     ],
@@ -138,7 +138,7 @@ export const sentinelClaims: readonly Claim[] = [
           const zero = nodeOf(run, 'n4')?.role;
           return {
             holds: processAt(run, chosen?.note.replica ?? null) === 'n3' && zero === 'replica',
-            evidence: said`of priorities 100, 10 and 0 the one with ${chosen?.note.priority ?? 0} was chosen; left with 0 alone nobody was promoted`,
+            evidence: said`of priorities 100, 10 and 0, the replica with ${chosen?.note.priority ?? 0} was chosen; with only priority 0 left, no replica was promoted`,
           };
         },
       },
@@ -149,7 +149,7 @@ export const sentinelClaims: readonly Claim[] = [
           const most = notesOf(run, 'selected').every(({ note }) => note.priority === 100);
           return {
             holds: processAt(run, chosen?.note.replica ?? null) === 'n2' && most,
-            evidence: said`of two with 100 the one with more data was chosen`,
+            evidence: said`of two replicas with priority 100, the one with more data was chosen`,
           };
         },
       },
@@ -165,18 +165,21 @@ export const sentinelClaims: readonly Claim[] = [
         scenario: besideEachRedis,
         observe: (run) => ({
           holds: failedOver(run),
-          evidence: said`three on three machines, one lost: ${outcome(run)}`,
+          evidence: said`three sentinels on three machines, one machine lost: ${outcome(run)}`,
         }),
       },
       {
         scenario: twoSentinels,
-        observe: (run) => ({ holds: !failedOver(run), evidence: said`two on two machines, one lost: ${outcome(run)}` }),
+        observe: (run) => ({
+          holds: !failedOver(run),
+          evidence: said`two sentinels on two machines, one machine lost: ${outcome(run)}`,
+        }),
       },
       {
         scenario: sentinelsOnOneMachine,
         observe: (run) => ({
           holds: !failedOver(run),
-          evidence: said`three on the primary's machine, which was lost: ${outcome(run)}`,
+          evidence: said`three sentinels on the primary's machine, that machine lost: ${outcome(run)}`,
         }),
       },
     ],
@@ -186,14 +189,14 @@ export const sentinelClaims: readonly Claim[] = [
     group: 'sentinel',
     statement: said`Sentinels find each other and talk through Redis Pub/Sub.`,
     expected: 'holds if',
-    condition: said`to talk means to make oneself and a new configuration known; that the primary is down, and votes, they ask of each other directly`,
+    condition: said`"talk" means announcing themselves and new configurations: sentinels use direct connections to agree that the primary is down and to request votes`,
     cases: [
       {
         condition: 'met',
         scenario: sentinelsMeet,
         observe: (run) => ({
           holds: known(run).every((count) => count === '2'),
-          evidence: said`cut off from each other from the start, they knew ${inTurn(known(run))} others`,
+          evidence: said`partitioned from each other from the start, the sentinels discovered ${inTurn(known(run))} peers`,
         }),
       },
       {
@@ -201,7 +204,7 @@ export const sentinelClaims: readonly Claim[] = [
         scenario: sentinelsWithoutPubSub,
         observe: (run) => ({
           holds: known(run).every((count) => count === '0'),
-          evidence: said`without PUBLISH on the data nodes they knew ${inTurn(known(run))}`,
+          evidence: said`with PUBLISH disabled on the data nodes, they discovered ${inTurn(known(run))} peers`,
         }),
       },
       {
@@ -213,7 +216,7 @@ export const sentinelClaims: readonly Claim[] = [
           const holders = new Set(primaryEvents(run, '+sdown').map(({ node }) => node));
           return {
             holds: alone.length > 0,
-            evidence: said`with Pub/Sub alone a dead primary was held down by ${counted(holders.size, said`1 sentinel`, said`${holders.size} sentinels`)} and not replaced for ${seconds(healMs - struckMs(run, 4))}, until they reached each other again`,
+            evidence: said`with Pub/Sub alone, ${counted(holders.size, said`1 sentinel`, said`${holders.size} sentinels`)} marked a dead primary down, but it was not replaced for ${seconds(healMs - struckMs(run, 4))}, until the sentinels could reach each other again`,
           };
         },
       },
@@ -232,7 +235,7 @@ export const sentinelClaims: readonly Claim[] = [
           const lost = runs.map(({ report }) => report.ledger.lost);
           return {
             holds: lost.some((count) => count > 0),
-            evidence: said`power loss on a lossy network: ${inTurn(lost)} acknowledged writes lost in three seeds`,
+            evidence: said`power loss on a lossy network: ${inTurn(lost)} acknowledged writes lost with three seeds`,
           };
         },
       },
@@ -240,7 +243,7 @@ export const sentinelClaims: readonly Claim[] = [
         scenario: primaryIsolated,
         observe: ({ report: { ledger } }) => ({
           holds: ledger.lost > 0,
-          evidence: said`a primary that is cut off with one client: ${ledger.lost} of ${ledger.acknowledged} lost`,
+          evidence: said`primary partitioned together with one client: ${ledger.lost} of ${ledger.acknowledged} writes lost`,
         }),
       },
     ],
@@ -255,14 +258,14 @@ export const sentinelClaims: readonly Claim[] = [
         scenario: besideEachRedis,
         observe: (run) => ({
           holds: failedOver(run),
-          evidence: said`beside each Redis: ${outcome(run)} after ${seconds(run.report.unavailableMs)}`,
+          evidence: said`co-located with each Redis node: ${outcome(run)} after ${seconds(run.report.unavailableMs)}`,
         }),
       },
       {
         scenario: primaryKilled,
         observe: (run) => ({
           holds: failedOver(run),
-          evidence: said`on machines of their own: ${outcome(run)} after ${seconds(run.report.unavailableMs)}`,
+          evidence: said`on separate machines: ${outcome(run)} after ${seconds(run.report.unavailableMs)}`,
         }),
       },
     ],
@@ -272,7 +275,7 @@ export const sentinelClaims: readonly Claim[] = [
     group: 'sentinel',
     expected: 'holds if',
     statement: said`SDOWN: one sentinel got no valid reply to PING/INFO for 3 seconds (its configured time); SDOWN alone starts no failover.`,
-    condition: said`it is PING that goes unanswered; INFO alone does not count`,
+    condition: said`PING gets no valid reply; INFO alone does not count`,
     cases: [
       {
         condition: 'met',
@@ -288,7 +291,7 @@ export const sentinelClaims: readonly Claim[] = [
               afterMs < 5000 &&
               agreed === 0 &&
               (run.report.failovers ?? []).length === 0,
-            evidence: said`${down?.node ?? ''} was cut off for 40 s: SDOWN after ${seconds(afterMs)}, ${agreed} ODOWN, no failover`,
+            evidence: said`${down?.node ?? ''} was partitioned for 40 s: SDOWN after ${seconds(afterMs)}, ${agreed} ODOWN, no failover`,
           };
         },
       },
@@ -300,7 +303,7 @@ export const sentinelClaims: readonly Claim[] = [
           const refreshed = listed(answer(run, 's1', WATCHED), SENTINEL_FIELD.replicaCount);
           return {
             holds: down > 0,
-            evidence: said`every INFO refused for a minute (${refreshed} replicas found): ${down} SDOWN`,
+            evidence: said`every INFO rejected for a minute (${refreshed} replicas discovered): ${down} SDOWN`,
           };
         },
       },

@@ -12,9 +12,7 @@ const cell = (sentinels: number, quorum: number, failed: number): QuorumCell => 
 /** `quorum 2 of 5, 3 dead: held down, nobody promoted`. */
 const told = (row: QuorumRow): Said => {
   const odown = row.odown ? 'ODOWN' : said`no ODOWN`;
-  const primary = row.failover
-    ? said`a new primary after ${seconds(row.failoverMs?.median ?? 0)}`
-    : said`no new primary`;
+  const primary = row.failover ? said`new primary after ${seconds(row.failoverMs?.median ?? 0)}` : said`no new primary`;
   return said`quorum ${row.quorum} of ${row.sentinels}, ${row.failed} dead: ${odown}, ${primary}`;
 };
 
@@ -37,7 +35,7 @@ export const countingClaims: readonly Claim[] = [
     group: 'sentinel',
     expected: 'holds if',
     statement: said`When a majority of sentinels agrees that the primary failed, a replica is promoted and the old primary is demoted to a replica when it comes back.`,
-    condition: said`the quorum is not above the majority`,
+    condition: said`the quorum is no larger than a majority`,
     cases: [
       {
         condition: 'met',
@@ -51,7 +49,7 @@ export const countingClaims: readonly Claim[] = [
           );
           return {
             holds: switches(run) === 1 && nodeOf(run, 'redis-main')?.role === 'replica',
-            evidence: said`${first?.node ?? ''} was promoted ${seconds((first?.atMs ?? 0) - struckMs(run, 0))} after the kill; the old primary came back as a primary and was made a replica ${seconds((demoted?.atMs ?? 0) - backMs)} later`,
+            evidence: said`${first?.node ?? ''} was promoted ${seconds((first?.atMs ?? 0) - struckMs(run, 0))} after the kill; the old primary restarted as a primary and was demoted ${seconds((demoted?.atMs ?? 0) - backMs)} later`,
           };
         },
       },
@@ -81,7 +79,7 @@ export const countingClaims: readonly Claim[] = [
           const withMinority = rows.filter(({ failed, failover }) => failed === 3 && failover).length;
           return {
             holds: agreed && withMinority === 0 && Math.max(...held) === 3 && lost.length === 2,
-            evidence: said`in all ${rows.length} cells of five sentinels ODOWN came just where as many as the quorum lived; with two dead quorums ${held.join(', ')} failed over and ${lost.join(', ')} did not; with three dead none did: a quorum below the majority gains nothing, one above it costs`,
+            evidence: said`in all ${rows.length} cases with five sentinels, ODOWN was reached exactly when a quorum was alive; with two dead, quorums ${held.join(', ')} failed over and ${lost.join(', ')} did not; with three dead, none did: a quorum below the majority gains nothing, and one above it reduces fault tolerance`,
           };
         },
       },
@@ -92,7 +90,7 @@ export const countingClaims: readonly Claim[] = [
     group: 'sentinel',
     expected: 'holds if',
     statement: said`ODOWN: at least \`quorum\` sentinels hold the primary down; the failover starts.`,
-    condition: said`a majority of all sentinels lives to authorise it`,
+    condition: said`a majority of all sentinels is alive to authorise it`,
     cases: [
       {
         condition: 'met',
@@ -126,7 +124,7 @@ export const countingClaims: readonly Claim[] = [
         sentinelCells: [cell(5, 2, 3), cell(5, 4, 2)],
         observe: ([low, high]) => ({
           holds: low !== undefined && high !== undefined && low.odown && !low.failover && !high.odown && !high.failover,
-          evidence: said`where quorum and majority part ways: ${tell([low, high].filter((row) => row !== undefined))}`,
+          evidence: said`where quorum and majority differ: ${tell([low, high].filter((row) => row !== undefined))}`,
         }),
       },
     ],
@@ -136,14 +134,14 @@ export const countingClaims: readonly Claim[] = [
     group: 'sentinel',
     expected: 'holds if',
     statement: said`With sentinels as sidecars, surviving the loss of two pods takes quorum 3 and five pods.`,
-    condition: said`quorum 3 is read as the largest that will do: a smaller one survives two pods as well`,
+    condition: said`quorum 3 is read as the maximum: a smaller quorum also survives the loss of two pods`,
     cases: [
       {
         condition: 'met',
         scenario: helmFivePods,
         observe: (run) => ({
           holds: switches(run) === 1,
-          evidence: said`five pods, quorum 3, two of them lost with the primary: ${counted(switches(run), said`1 failover`, said`${switches(run)} failovers`)}, writes again after ${seconds(run.report.unavailableMs)}`,
+          evidence: said`five pods, quorum 3, two pods lost including the primary's: ${counted(switches(run), said`1 failover`, said`${switches(run)} failovers`)}, writes resumed after ${seconds(run.report.unavailableMs)}`,
         }),
       },
       {

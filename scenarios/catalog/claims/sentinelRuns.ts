@@ -19,7 +19,8 @@ const withProcesses = (topology: Topology, change: (process: ProcessSpec) => Pro
 /** Clients listen to the news of the sentinels, and ask them. */
 export const sentinelDuties: Scenario = {
   name: 'claims/sentinel-duties',
-  teaches: 'Sentinels find the primary down, replace it, publish that, and answer with the address of the new one.',
+  teaches:
+    "Sentinels detect that the primary is down, replace it, publish the change, and report the new primary's address.",
   topology: COMPOSE,
   workload: composeClients({ listens: true }),
   plan: [
@@ -58,7 +59,8 @@ const secondLevel = { durationMs: 50_000, settlingMs: 20_000, expects: { verdict
 export const secondLevelUnknown: Scenario = {
   ...secondLevel,
   name: 'claims/second-level-unknown',
-  teaches: 'A replica of a replica that the primary never had as its own is unknown to Sentinel: it is not promoted.',
+  teaches:
+    'A chained replica that was never a direct replica of the primary is unknown to Sentinel, so it is not promoted.',
   topology: chain,
   workload: clientsOf(chain),
   plan: [kill(at(25_000), 'n1')],
@@ -69,7 +71,7 @@ export const secondLevelKnown: Scenario = {
   ...secondLevel,
   name: 'claims/second-level-known',
   teaches:
-    'A replica that the primary once listed stays a candidate: moved behind another replica it is promoted all the same.',
+    'A replica that the primary once listed remains a candidate: it can be promoted even after it is chained behind another replica.',
   topology: twoLevels,
   workload: clientsOf(twoLevels),
   plan: [follow(at(22_000), SECOND_LEVEL, 'n2'), kill(at(25_000), 'n1')],
@@ -91,7 +93,7 @@ const together = withProcesses(apart, (process) => {
 
 export const sentinelsOnOneMachine: Scenario = {
   name: 'claims/sentinels-on-one-machine',
-  teaches: "Three sentinels on the primary's machine are lost with it: nobody is left to fail over.",
+  teaches: "Three sentinels on the primary's machine go down with it: none is left to run a failover.",
   topology: together,
   workload: clientsOf(together),
   plan: [power(at(20_000), 'n1'), boot(at(50_000), 'n1')],
@@ -108,7 +110,7 @@ const askKnown: readonly PlanEntry[] = ['s1', 's2', 's3'].map((sentinel) =>
 export const sentinelsMeet: Scenario = {
   name: 'claims/sentinels-meet',
   teaches:
-    'Sentinels find each other by what they publish on the primary; to agree and to vote they must reach each other.',
+    'Sentinels discover each other through Pub/Sub on the primary, but need direct connections to agree and vote.',
   topology: apart,
   workload: clientsOf(apart),
   plan: [partition(at(0), [['s1'], ['s2'], ['s3']], 60_000), ...askKnown, kill(at(25_000), 'n1')],
@@ -128,7 +130,7 @@ const speechless = watched({
 export const sentinelsWithoutPubSub: Scenario = {
   name: 'claims/sentinels-without-pubsub',
   teaches:
-    'Where PUBLISH is taken away from the data nodes, sentinels never hear of each other, and none can be elected.',
+    'If PUBLISH is disabled on the data nodes, sentinels never discover each other, and no leader can be elected.',
   topology: speechless,
   workload: clientsOf(speechless),
   plan: [...askKnown, kill(at(25_000), 'n1')],
@@ -140,7 +142,7 @@ export const sentinelsWithoutPubSub: Scenario = {
 /** s1 loses the data nodes, and keeps the other sentinels. */
 export const sdownAlone: Scenario = {
   name: 'claims/sdown-alone',
-  teaches: 'One sentinel alone that does not reach the primary holds it to be down, and nothing follows from that.',
+  teaches: 'A single sentinel that cannot reach the primary marks it SDOWN, and nothing else happens.',
   topology: apart,
   workload: clientsOf(apart),
   plan: [partition(at(20_000), [['s1'], ['n1', 'n2', 'n3']], 40_000)],
@@ -168,7 +170,7 @@ const infoRefused = watched({
 /** The primary answers PING, and each INFO with an error. */
 export const infoUnanswered: Scenario = {
   name: 'claims/info-unanswered',
-  teaches: 'INFO without a valid answer makes nobody subjectively down: PING alone counts.',
+  teaches: 'A failed INFO never causes SDOWN: only PING counts.',
   topology: infoRefused,
   workload: clientsOf(infoRefused),
   plan: [command(at(30_000), 's1', ...ASK_PRIMARY)],

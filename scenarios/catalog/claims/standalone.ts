@@ -21,7 +21,7 @@ export const standaloneClaims: readonly Claim[] = [
           const untilTheEnd = unavailableMs > virtualMs - struckMs(run, 1) - 15_000;
           return {
             holds: copies === 0 && taken === 0 && untilTheEnd,
-            evidence: said`${copies} replicas; killed at ${seconds(struckMs(run, 1))}, nobody took over, and no write was answered for the ${seconds(unavailableMs)} that were left`,
+            evidence: said`${copies} replicas; killed at ${seconds(struckMs(run, 1))}, no node took over, and no write was acknowledged for the remaining ${seconds(unavailableMs)}`,
           };
         },
       },

@@ -13,7 +13,7 @@ export const clusterChaos: Scenario = {
   ...CHAOS,
   name: 'cluster/chaos',
   teaches:
-    'Whatever strikes, no slot has two owners in one epoch, and a majority of the primaries brings all slots back.',
+    'Under random faults, no slot has two owners in one epoch, and a majority of the primaries restores all slots.',
   topology,
   workload: clusterClients(topology, ['zone-a']),
 };

@@ -22,7 +22,7 @@ const topology = threeAndThree();
 export const epochCollision: Scenario = {
   name: 'cluster/epoch-collision',
   teaches:
-    'Two takeovers in one instant claim the same epoch: the node with the smaller ID takes another, and both keep their slots.',
+    'Two simultaneous takeovers claim the same epoch: the node with the smaller ID moves to a new epoch, and both keep their slots.',
   topology,
   workload: clusterClients(topology),
   plan: [

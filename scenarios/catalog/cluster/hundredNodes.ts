@@ -15,7 +15,7 @@ const [firstRange = ''] = rangeKeys(topology);
 
 export const hundredNodes: Scenario = {
   name: 'cluster/hundred-nodes',
-  teaches: 'A cluster of a hundred nodes replaces a dead primary as fast as one of six: gossip tells all of them.',
+  teaches: 'A 100-node cluster replaces a dead primary as fast as a 6-node one: gossip informs every node.',
   topology,
   // A probe for each range would be more work than the cluster.
   workload: {

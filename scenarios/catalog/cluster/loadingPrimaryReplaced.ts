@@ -17,7 +17,8 @@ const topology = threeAndThree({
 
 export const loadingPrimaryReplaced: Scenario = {
   name: 'cluster/loading-primary-replaced',
-  teaches: 'A primary that restarts quickly but loads for longer than cluster-node-timeout is replaced all the same.',
+  teaches:
+    'A primary that restarts quickly but takes longer than cluster-node-timeout to load its data is still replaced.',
   topology,
   workload: clusterClients(topology),
   // The rewrite puts the keys into the base file, where they count as keys and not as commands.

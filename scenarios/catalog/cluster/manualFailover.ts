@@ -12,7 +12,7 @@ const topology = threeAndThree();
 export const clusterManualFailover: Scenario = {
   name: 'cluster/manual-failover',
   teaches:
-    'CLUSTER FAILOVER loses nothing and takes less than a second: the primary stops its writers until the replica has all.',
+    'CLUSTER FAILOVER loses no writes and takes under a second: the primary pauses writes until the replica has caught up.',
   topology,
   workload: clusterClients(topology),
   plan: [command(at(20_000), 'n5', 'CLUSTER', 'FAILOVER')],

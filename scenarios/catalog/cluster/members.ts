@@ -14,7 +14,7 @@ const SLOTS = '1550-1650';
 
 export const addingANode: Scenario = {
   name: 'cluster/adding-a-node',
-  teaches: 'A node that joins serves nobody until slots are moved to it; a second one joins as its replica.',
+  teaches: 'A new node serves no keys until slots are migrated to it; a second new node joins as its replica.',
   topology,
   workload: slotClients(topology),
   plan: [
@@ -31,7 +31,7 @@ export const addingANode: Scenario = {
 export const removingANode: Scenario = {
   name: 'cluster/removing-a-node',
   teaches:
-    'A node that leaves gives its slots away first; then all others are told to forget it, and it is alone again.',
+    'To remove a node, its slots are migrated away first; then all other nodes are told to forget it, and it leaves the cluster.',
   topology,
   workload: slotClients(topology),
   plan: [

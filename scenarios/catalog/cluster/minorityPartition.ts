@@ -21,7 +21,7 @@ const probesOf = (zone: string): readonly string[] => [1, 2, 3].map((range) => `
 export const minorityPartition: Scenario = {
   name: 'cluster/minority-partition',
   teaches:
-    'A primary without a majority stops accepting writes after the node timeout: what it accepted until then is lost.',
+    'A primary in a minority partition stops accepting writes after the node timeout; the writes it accepted until then are lost.',
   topology,
   workload: clusterClients(topology, ['minority', 'majority']),
   plan: [

@@ -15,7 +15,7 @@ const topology = clusterTopology({ primaries: 3, replicasEach: 1, nodeTimeoutMs:
 export const movedReplicaElected: Scenario = {
   name: 'cluster/moved-replica-elected',
   teaches:
-    'A replica that was just given to another primary can be elected in its place before it has any of its data.',
+    'A replica that was just reassigned to another primary can be elected to replace it before it has received any of its data.',
   topology,
   workload: clusterClients(topology),
   plan: [

@@ -12,8 +12,7 @@ const topology = threeAndThree();
 
 export const movesMissed: Scenario = {
   name: 'cluster/moves-missed',
-  teaches:
-    'A node that missed how slots moved learns whose they are afterwards, and votes for the replica of their new owner.',
+  teaches: "A node that missed a slot migration learns the new owner afterwards, and votes for that owner's replica.",
   topology,
   workload: slotClients(topology),
   plan: [

@@ -15,7 +15,8 @@ const topology = threeAndThree();
 
 export const oneWayPartition: Scenario = {
   name: 'cluster/one-way-partition',
-  teaches: 'Two primaries that do not hear each other fail nobody: gossip tells the others, and a majority must agree.',
+  teaches:
+    'Two primaries that cannot reach each other cause no failover: gossip spreads the suspicion, but a majority must agree.',
   topology,
   workload: clusterClients(topology),
   plan: [partitionOneWay(at(CUT_AT_MS), ['n1'], ['n2'], CUT_MS)],

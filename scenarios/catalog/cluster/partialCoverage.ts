@@ -26,7 +26,7 @@ const workload = clusterClients(topology);
  */
 export const partialCoverage: Scenario = {
   name: 'cluster/partial-coverage',
-  teaches: 'Without full coverage a dead primary takes down its own slots only: the others are served on.',
+  teaches: 'Without full coverage, a dead primary takes down only its own slots; the others stay available.',
   topology,
   workload: { ...workload, probes: workload.probes.map((probe) => ({ ...probe, zone: probe.name })) },
   plan: [kill(at(KILLED_MS), 'n1'), start(at(BACK_MS), 'n1')],

@@ -42,7 +42,7 @@ export const primariesInOneZone: Scenario = {
   ...common,
   name: 'cluster/all-primaries-in-one-zone',
   teaches:
-    'Replicas cannot elect each other: with all primaries in one zone its power takes the cluster down, and a second of writes.',
+    'Replicas cannot vote: with all primaries in one zone, a power loss there takes the cluster down and loses a second of writes.',
   plan: [...zoneLost, ...zoneBack],
   // Measured over 20 seeds: 11 to 39 lost, forty are written in a second; 37.1 s: the 35 s until the power is back, and
   // 2 s in
@@ -54,7 +54,7 @@ export const takeoverByHand: Scenario = {
   ...common,
   name: 'cluster/takeover-by-hand',
   teaches:
-    'CLUSTER FAILOVER TAKEOVER needs no votes: the way out when the majority of the primaries is gone, and nothing is lost.',
+    'CLUSTER FAILOVER TAKEOVER needs no votes: it recovers a cluster that has lost most of its primaries, here with no writes lost.',
   plan: [
     ...zoneLost,
     ...TAKERS.map((name, index) =>

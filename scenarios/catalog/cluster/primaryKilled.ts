@@ -9,7 +9,7 @@ const topology = threeAndThree();
 export const primaryKilled: Scenario = {
   name: 'cluster/primary-killed',
   teaches:
-    'The slots of a dead primary are not served until two others have missed it for the node timeout and elected its replica.',
+    "A dead primary's slots are unavailable until the node timeout expires on two other primaries and they elect its replica.",
   topology,
   workload: clusterClients(topology),
   plan: [kill(at(20_000), 'n1')],

@@ -17,7 +17,7 @@ const topology = threeAndThree({ replicasEach: 2 });
 export const replicaMigration: Scenario = {
   name: 'cluster/replica-migration',
   teaches:
-    'A primary that lost its replicas is given one of those that have two: so its own death later on is survived.',
+    'A primary that loses its replicas gets one from a primary that has two, so the cluster survives when it later dies.',
   topology,
   workload: clusterClients(topology),
   plan: [kill(at(ORPHANED_MS), 'n7'), kill(at(ORPHANED_MS), 'n8'), kill(at(KILLED_MS), 'n2')],

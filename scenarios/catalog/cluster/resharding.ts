@@ -15,7 +15,7 @@ const topology = threeAndThree();
 export const resharding: Scenario = {
   name: 'cluster/resharding',
   teaches:
-    'Slots move under traffic without a loss: ASK leads to keys that have left already, MOVED to slots that have.',
+    'Slots migrate under load with no writes lost: ASK redirects to keys that have already moved, and MOVED to slots that have.',
   topology,
   workload: slotClients(topology),
   plan: [moveSlots(at(15_000), 'n1', 'n2', '1500-1650', { perMigrate: 1, pauseMs: 5 })],

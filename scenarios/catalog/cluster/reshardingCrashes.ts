@@ -64,7 +64,7 @@ const CRASHES: readonly Crash[] = [
     unavailableMs: UNTIL_THE_START,
     verdicts: NO_KEY_MOVED,
     teaches:
-      "A node that imports a slot takes nobody's word for it: when the source is replaced, it holds the cluster to be down.",
+      'A node that is importing a slot ignores ownership updates for it: when the source is replaced, it reports the cluster as down.',
   },
   {
     victim: 'source',
@@ -73,7 +73,7 @@ const CRASHES: readonly Crash[] = [
     unavailableMs: UNTIL_THE_START,
     verdicts: NO_KEY_MOVED,
     teaches:
-      'A source that dies before the first key left forgets the move; the importing node stays down until it comes back.',
+      'If the source dies before the first key moves, the migration state is lost; the importing node stays down until the source returns.',
   },
   {
     // 111 to 140: all that the moved half of the keys had held, since its writers began them anew at the promoted
@@ -83,14 +83,15 @@ const CRASHES: readonly Crash[] = [
     lost: { min: 60, max: 200 },
     unavailableMs: UNTIL_THE_START,
     teaches:
-      'A source that dies between two MIGRATEs: its replica serves the slot without the keys that had left, and fix gives up.',
+      'The source dies between two MIGRATEs: its replica serves the slot without the keys that had moved, and --cluster fix gives up.',
   },
   {
     victim: 'source',
     step: 'empty',
     lost: NOTHING,
     unavailableMs: MOMENT,
-    teaches: 'Once all keys have left, the target is told first: the source may die, and the slot is served.',
+    teaches:
+      'Once all keys have moved, the target is notified first: the slot stays available even if the source dies.',
   },
   {
     victim: 'source',
@@ -98,14 +99,14 @@ const CRASHES: readonly Crash[] = [
     lost: NOTHING,
     unavailableMs: MOMENT,
     teaches:
-      "The target owns the slot before the source knows: its new epoch wins over the promoted replica's older claim.",
+      "The target owns the slot before the source is notified: its new epoch overrides the promoted replica's older claim.",
   },
   {
     victim: 'source',
     step: 'source',
     lost: NOTHING,
     unavailableMs: MOMENT,
-    teaches: 'Source and target agree: what the others were not told, gossip tells them.',
+    teaches: 'Source and target agree on the new owner: the other nodes learn of it through gossip.',
   },
   {
     victim: 'target',
@@ -113,7 +114,8 @@ const CRASHES: readonly Crash[] = [
     lost: NOTHING,
     unavailableMs: ELECTION,
     verdicts: NO_KEY_MOVED,
-    teaches: 'MIGRATE to a dead target fails and deletes nothing: the keys stay, and fix closes the slot.',
+    teaches:
+      'MIGRATE to a dead target fails and deletes nothing: the keys stay on the source, and --cluster fix closes the slot.',
   },
   {
     victim: 'target',
@@ -121,7 +123,8 @@ const CRASHES: readonly Crash[] = [
     lost: NOTHING,
     unavailableMs: ELECTION,
     verdicts: NO_KEY_MOVED,
-    teaches: 'The target dies when both sides have opened the slot: the source serves on what it has, which is all.',
+    teaches:
+      'The target dies after both sides have opened the slot: the source still has all the keys and keeps serving them.',
   },
   {
     // In three runs of four the promoted target is made the owner; in the others a client had begun a key anew in
@@ -132,7 +135,7 @@ const CRASHES: readonly Crash[] = [
     unavailableMs: ELECTION,
     verdicts: IN_A_CIRCLE,
     teaches:
-      'ASK goes on naming the node that died: come back as a replica it sends clients to the source again, in a circle, until fix.',
+      'ASK keeps pointing to the dead target: once it rejoins as a replica, it redirects clients back to the source, in a loop, until --cluster fix.',
   },
   {
     victim: 'target',
@@ -141,21 +144,21 @@ const CRASHES: readonly Crash[] = [
     unavailableMs: { min: 20_000, max: 30_000 },
     verdicts: IN_A_CIRCLE,
     teaches:
-      "All keys are with the target's promoted replica, and the source asks clients to go to the dead node: nobody serves the slot until fix.",
+      "All keys are on the target's promoted replica, but the source redirects clients to the dead node: the slot is unavailable until --cluster fix.",
   },
   {
     victim: 'target',
     step: 'target',
     lost: NOTHING,
     unavailableMs: ELECTION,
-    teaches: 'The target dies as the owner: its replica inherits the slot with all others.',
+    teaches: 'The target dies after becoming the owner: its replica inherits the slot along with all its other slots.',
   },
   {
     victim: 'target',
     step: 'source',
     lost: NOTHING,
     unavailableMs: ELECTION,
-    teaches: "The move is over for both: the target's death is a failover like any other.",
+    teaches: 'The migration is complete on both sides: when the target dies, an ordinary failover follows.',
   },
   {
     victim: 'mover',
@@ -163,7 +166,8 @@ const CRASHES: readonly Crash[] = [
     lost: NOTHING,
     unavailableMs: UNNOTICED,
     verdicts: NO_KEY_MOVED,
-    teaches: 'A redis-cli that dies leaves the target importing: nobody notices, and fix closes the slot.',
+    teaches:
+      'redis-cli dies and leaves the target in the importing state: clients are unaffected, and --cluster fix closes the slot.',
   },
   {
     victim: 'mover',
@@ -171,7 +175,7 @@ const CRASHES: readonly Crash[] = [
     lost: NOTHING,
     unavailableMs: UNNOTICED,
     teaches:
-      'A redis-cli that dies before the first key left: fix finds one that gives and one that takes, and makes the move to its end.',
+      'redis-cli dies before the first key moves: --cluster fix finds one migrating and one importing node, and completes the migration.',
   },
   {
     // In three runs of four nothing; in the others up to 104.
@@ -180,7 +184,7 @@ const CRASHES: readonly Crash[] = [
     lost: { max: 200 },
     unavailableMs: UNNOTICED,
     teaches:
-      'Half of the keys have moved, and clients find both halves; fix closes the source before it fetches them back, and may lose that race.',
+      'Half the keys have moved and clients can reach both halves; --cluster fix closes the source before moving them back, and may lose that race.',
   },
   {
     // While fix makes the target the owner, clients may be sent in a circle for a moment: in 11 runs of 50.
@@ -189,7 +193,8 @@ const CRASHES: readonly Crash[] = [
     lost: NOTHING,
     unavailableMs: UNNOTICED,
     verdicts: { 'no-key-lost-or-doubled': 'holds' },
-    teaches: 'All keys have moved and nobody was told: ASK keeps the slot served until fix makes the target its owner.',
+    teaches:
+      'All keys have moved but no node was notified: ASK keeps the slot available until --cluster fix makes the target its owner.',
   },
   {
     victim: 'mover',
@@ -197,14 +202,14 @@ const CRASHES: readonly Crash[] = [
     lost: NOTHING,
     unavailableMs: UNNOTICED,
     teaches:
-      'Only the target knows that it owns the slot; its epoch tells the others, and fix clears what the source still has open.',
+      "Only the target knows that it owns the slot; its new epoch informs the others, and --cluster fix clears the source's migrating state.",
   },
   {
     victim: 'mover',
     step: 'source',
     lost: NOTHING,
     unavailableMs: UNNOTICED,
-    teaches: 'Source and target know: the redis-cli is not needed any more.',
+    teaches: 'Source and target both know the new owner: redis-cli is no longer needed.',
   },
 ];
 

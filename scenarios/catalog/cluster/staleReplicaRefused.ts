@@ -20,7 +20,7 @@ const topology = threeAndThree({ nodeTimeoutMs: NODE_TIMEOUT_MS, directives: [['
 export const clusterStaleReplicaRefused: Scenario = {
   name: 'cluster/stale-replica-refused',
   teaches:
-    'A replica that has not heard of its primary for ten node timeouts is not elected: an outage instead of a long loss.',
+    'A replica that has been disconnected from its primary for ten node timeouts is not elected: downtime instead of a large data loss.',
   topology,
   workload: clusterClients(topology),
   plan: [partition(at(CUT_AT_MS), [['n1'], ['n5']], CUT_MS), kill(at(KILLED_MS), 'n1'), start(at(BACK_MS), 'n1')],

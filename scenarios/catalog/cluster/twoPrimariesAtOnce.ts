@@ -17,7 +17,7 @@ const topology = threeAndThree({ directives: [['appendonly', 'yes']] });
 export const twoPrimariesAtOnce: Scenario = {
   name: 'cluster/two-primaries-at-once',
   teaches:
-    'Two dead primaries of three take all slots down, replicas or not: a majority of the primaries must live to elect one.',
+    'Two dead primaries out of three take all slots down, even with replicas: an election needs a majority of the primaries.',
   topology,
   workload: clusterClients(topology),
   plan: [kill(at(STRIKE_MS), 'n1'), kill(at(STRIKE_MS), 'n2'), start(at(BACK_MS), 'n1')],

@@ -16,7 +16,7 @@ const topology = threeAndThree();
 export const twoPrimariesInTurn: Scenario = {
   name: 'cluster/two-primaries-one-after-the-other',
   teaches:
-    'Two dead primaries of three are survived if the second dies after the first was replaced: who was elected votes.',
+    'A cluster survives two dead primaries out of three if the second dies after the first is replaced: the new primary can vote.',
   topology,
   workload: clusterClients(topology),
   plan: [kill(at(FIRST_MS), 'n1'), kill(at(SECOND_MS), 'n2')],

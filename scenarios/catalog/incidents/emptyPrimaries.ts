@@ -20,12 +20,12 @@ const MEMORY_ONLY = primaryWithReplicas(UNPERSISTED);
 
 export const emptyAfterRestart: Incident = {
   reports: ['https://github.com/redis/redis/issues/2087'],
-  says: 'Primaries without persistence, restarted at once by their supervisor, come back empty; their replicas copy that.',
+  says: 'Primaries without persistence, restarted immediately by their supervisor, come back empty, and their replicas sync the empty dataset.',
   today: 'shown',
   scenario: {
     name: 'incidents/redis-2087',
     teaches:
-      'A memory-only primary that is restarted at once is an empty primary: two replicas that had everything copy nothing.',
+      'A memory-only primary that is restarted immediately comes back empty, and wipes two replicas that had all the data.',
     topology: MEMORY_ONLY,
     workload: threeClients('redis-main:6379'),
     plan: [kill(at(25_000), 'redis-main')],
@@ -48,12 +48,12 @@ const diskBased: Topology = {
 
 export const snapshotOfSynchronisation: Incident = {
   reports: ['https://github.com/redis/redis/issues/6434'],
-  says: 'A primary that persists nothing is expected to come back empty; it loads the snapshot that it once made for a replica.',
+  says: 'A primary without persistence is expected to restart empty, but it loads a snapshot that it once saved for a replica.',
   today: 'shown',
   scenario: {
     name: 'incidents/redis-6434',
     teaches:
-      'A disk-based synchronisation leaves a snapshot behind: the unpersisted primary comes back with the data of that moment.',
+      'A disk-based full sync leaves a snapshot behind: a primary without persistence restarts with the data from that moment.',
     topology: diskBased,
     workload: threeClients('redis-main:6379'),
     plan: [recreate(at(10_000), LATE, 2000), kill(at(25_000), 'redis-main'), start(at(26_000), 'redis-main')],
@@ -88,16 +88,13 @@ const podReplaced: Pick<Scenario, 'plan' | 'durationMs' | 'settlingMs' | 'expect
 
 export const fasterThanDetection: Incident = {
   reports: ['https://github.com/spotahome/redis-operator/issues/97'],
-  says:
-    "Kubernetes restarts the primary's pod before the sentinels elect another: without persistence it is empty, and so are its" +
-    ' replicas soon.',
+  says: "Kubernetes restarts the primary's pod before the sentinels elect a new primary: without persistence it is empty, and soon its replicas are too.",
   today: 'shown',
   scenario: {
     ...podReplaced,
     name: 'incidents/redis-operator-97',
     teaches:
-      'A pod that is back before down-after is over is no failure to any sentinel: an empty primary, and nothing in the log but' +
-      ' a reboot.',
+      'Sentinel sees no failure if a pod restarts within down-after: the primary is empty, and the log shows only a reboot.',
     topology: watchedInMemory,
     workload: clientsOf(watchedInMemory),
   },
@@ -105,16 +102,13 @@ export const fasterThanDetection: Incident = {
 
 export const volumeLostWithPod: Incident = {
   reports: ['https://github.com/apecloud/kubeblocks/issues/10753'],
-  says:
-    "The primary's pod and its volume are lost and made anew within down-after: the empty primary is resumed, and the replicas'" +
-    ' files are overwritten too.',
+  says: "The primary's pod and volume are lost and recreated within down-after: the empty node remains the primary, and the replicas' files are overwritten too.",
   today: 'shown',
   scenario: {
     ...podReplaced,
     name: 'incidents/kubeblocks-10753',
     teaches:
-      'appendonly on every node does not help where the primary returns without its volume: replicas replace their own files by' +
-      ' nothing.',
+      'appendonly on every node does not help if the primary restarts without its volume: replicas overwrite their files with the empty dataset.',
     topology: volumeLost,
     workload: clientsOf(volumeLost),
   },

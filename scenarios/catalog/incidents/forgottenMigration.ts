@@ -12,14 +12,12 @@ const topology = threeAndThree();
 
 export const forgottenMigration: Incident = {
   reports: ['https://github.com/redis/redis/issues/6339', 'https://github.com/redis/redis/pull/10517'],
-  says:
-    'The migrating state of a slot is not replicated: after a failover of the source, keys that had moved already are served by' +
-    ' nobody.',
+  says: "A slot's migrating state is not replicated: after the source fails over, no node serves the keys that had already moved.",
   today: 'shown',
   scenario: {
     name: 'incidents/redis-6339',
     teaches:
-      "A failover in the middle of a slot's move forgets the move: acknowledged writes to keys that had left are lost.",
+      'A failover during a slot migration drops the migration state: acknowledged writes to keys that had already moved are lost.',
     topology,
     workload: slotClients(topology),
     plan: [

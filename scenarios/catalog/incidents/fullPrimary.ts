@@ -29,12 +29,12 @@ const catalogue = client('catalogue', 'register', {
 
 export const fullPrimary: Incident = {
   reports: ['https://github.com/redis/redis/issues/9926'],
-  says: 'With more memory in use than maxmemory allows, whatever comes between MULTI and EXEC fails, so Sentinel cannot demote a primary either.',
+  says: 'When memory usage exceeds maxmemory, every command between MULTI and EXEC fails, so Sentinel cannot demote a primary either.',
   today: 'shown',
   scenario: {
     name: 'incidents/redis-9926',
     teaches:
-      'A primary whose memory is full refuses to become a replica: after a failover there are two primaries, until it gets more memory.',
+      'A primary that is over maxmemory refuses to become a replica: after a failover there are two primaries until it gets more memory.',
     topology,
     workload: { clients: [...clients, catalogue], probes },
     plan: [
@@ -49,6 +49,6 @@ export const fullPrimary: Incident = {
     },
   },
   notes: [
-    'More memory for the old primary (`CONFIG SET maxmemory`) ends it at once. `--as redis-7.4` shows that it does not happen there.',
+    'Giving the old primary more memory (`CONFIG SET maxmemory`) resolves it immediately. `--as redis-7.4` shows that Redis 7.4 is not affected.',
   ],
 };

@@ -31,13 +31,13 @@ const sidecars = fileless('beside');
 
 export const sameAddressForgotten: Incident = {
   reports: ['https://github.com/redis/redis/issues/6194', 'https://github.com/redis/redis/issues/8786'],
-  says: 'A sentinel that comes back at its old address under a new ID is counted twice.',
+  says: 'A sentinel that restarts at its old address with a new ID is counted twice.',
   today: 'mended',
   scenario: {
     ...times,
     name: 'incidents/redis-6194',
     teaches:
-      "A sentinel with a new ID at an old address takes the old one's place: three are known, and two of them fail over.",
+      'A sentinel with a new ID at an old address replaces the old entry: three sentinels are known, and two of them can fail over.',
     topology: sidecars,
     workload: clientsOf(sidecars),
     plan: [recreate(at(15_000), 'n1-sentinel', 2000), power(at(40_000), 'n1'), boot(at(80_000), 'n1')],
@@ -60,13 +60,13 @@ const twoDie: readonly PlanEntry[] = [kill(at(40_000), 's1'), kill(at(40_000), '
 
 export const ghostSentinels: Incident = {
   reports: ['https://github.com/redis/redis/issues/7753'],
-  says: 'Sentinels whose containers are replaced are counted again and again, until no majority of them can live.',
+  says: 'Sentinels are counted again each time their containers are replaced, until the live ones can no longer form a majority.',
   today: 'shown',
   scenario: {
     ...times,
     name: 'incidents/redis-7753',
     teaches:
-      'A sentinel that came back once with a new ID and address counts as two: when it dies, two of three are no majority of four.',
+      'A sentinel that restarted once with a new ID and address counts twice: when it dies, the remaining two are not a majority of four.',
     topology: apart,
     workload: clientsOf(apart),
     plan: [...elsewhere, ...twoDie],
@@ -82,12 +82,12 @@ export const ghostSentinels: Incident = {
 
 export const ghostsForgotten: Incident = {
   reports: ['https://github.com/redis/redis/issues/7753'],
-  says: 'SENTINEL RESET at each sentinel makes it forget those that are gone.',
+  says: 'Running SENTINEL RESET on each sentinel removes the entries of sentinels that no longer exist.',
   today: 'shown',
   scenario: {
     ...times,
     name: 'incidents/redis-7753-reset',
-    teaches: 'After SENTINEL RESET only those that live are known: two of three elect a leader.',
+    teaches: 'After SENTINEL RESET only live sentinels are known: two out of three elect a leader.',
     topology: apart,
     workload: clientsOf(apart),
     plan: [

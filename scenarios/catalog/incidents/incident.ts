@@ -9,15 +9,18 @@ import type { Scenario } from '../../../sim/scenario.ts';
 
 export interface Incident {
   readonly scenario: Scenario;
-  /** Where it was reported. */
+  /** Where the incident was reported. */
   readonly reports: readonly string[];
-  /** What the report says, in our words. */
+  /** A paraphrase of the report. */
   readonly says: string;
   /**
-   * `shown`: Redis 7.0.15 still does it. `mended`: it does not, and the scenario shows what it does instead. `remedy`:
-   * it does, and the scenario shows an option of this engine that would mend it.
+   * The current status:
+   *
+   * - `shown`: Redis 7.0.15 still has the problem.
+   * - `mended`: it is fixed, and the scenario shows the new behaviour.
+   * - `remedy`: Redis still has the problem, and the scenario shows an option of this engine that would fix it.
    */
   readonly today: 'shown' | 'mended' | 'remedy';
-  /** For `docs/incidents.md`, in Markdown: what operators can do, or what maintainers need to mend it. */
+  /** Markdown for the incident documentation: what operators can do, or what maintainers need to fix the problem. */
   readonly notes?: readonly string[];
 }

@@ -17,14 +17,12 @@ const locator = { sentinel: { name: PRIMARY_NAME, sentinels: sentinelsOf(five), 
 
 export const jepsen2013: Incident = {
   reports: ['https://aphyr.com/posts/283-jepsen-redis'],
-  says:
-    'Parted from the majority the old primary goes on acknowledging; once the network heals it is demoted, and 56 % of all acknowledged' +
-    ' writes are lost.',
+  says: 'Partitioned from the majority, the old primary keeps acknowledging writes; when the network heals it is demoted, and 56 % of all acknowledged writes are lost.',
   today: 'shown',
   scenario: {
     name: 'incidents/jepsen-2013',
     teaches:
-      'The partition experiment of 2013: two primaries at once, and more than half of all acknowledged writes are lost.',
+      'The 2013 Jepsen partition test: two primaries at the same time, and more than half of all acknowledged writes are lost.',
     topology: five,
     workload: {
       clients: [1, 2, 3, 4, 5].map((ordinal): ClientSpec =>

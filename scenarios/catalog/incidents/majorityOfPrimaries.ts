@@ -19,12 +19,12 @@ const plain = threeAndThree({ directives: PERSISTED });
 
 export const twoOfThreePrimaries: Incident = {
   reports: ['https://github.com/redis/redis/issues/2989'],
-  says: 'Two of three primaries are shut down at once: their replicas do not replace them, and the cluster stays down.',
+  says: 'Two of three primaries are shut down at the same time: their replicas do not replace them, and the cluster stays down.',
   today: 'shown',
   scenario: {
     name: 'incidents/redis-2989',
     teaches:
-      'Two primaries of three die at once: no replica is elected until an operator orders a takeover, which needs no votes.',
+      'Two of three primaries die at the same time: no replica is promoted until an operator forces a takeover, which needs no votes.',
     topology: plain,
     workload: clusterClients(plain),
     plan: [
@@ -46,12 +46,12 @@ const twoLabs = threeAndThree({ directives: PERSISTED, zones: LABS });
 
 export const primariesInOneLab: Incident = {
   reports: ['https://github.com/redis/redis/issues/3697'],
-  says: 'All primaries stand in one laboratory; when its machines are shut down nobody votes, and no replica takes over.',
+  says: 'All primaries are in one lab; when its machines are shut down, no node is left to vote and no replica takes over.',
   today: 'shown',
   scenario: {
     name: 'incidents/redis-3697',
     teaches:
-      'Three replicas in the second laboratory hold all data and elect nobody: a cluster across two places dies with one of them.',
+      'Three replicas in the second lab have all the data but cannot be elected: a two-site cluster goes down if the site with its primaries dies.',
     topology: twoLabs,
     workload: clusterClients(twoLabs, ['lab-2']),
     plan: [...PRIMARIES.map((name) => power(at(20_000), name)), ...PRIMARIES.map((name) => boot(at(60_000), name))],
@@ -90,15 +90,12 @@ const threeMachines: Topology = {
 
 export const twoPrimariesOnOneMachine: Incident = {
   reports: ['https://github.com/redis/redis/issues/6771'],
-  says:
-    "Three machines, each with a primary and another's replica: after a restart two primaries share a machine, which from then on" +
-    ' must not fail.',
+  says: "Three machines each host a primary and another primary's replica: after a restart two primaries share a machine, which becomes a single point of failure.",
   today: 'shown',
   scenario: {
     name: 'incidents/redis-6771',
     teaches:
-      "One failover puts two primaries of three on one machine: that machine's loss takes the cluster down, two machines of" +
-      ' three living.',
+      'One failover puts two of three primaries on one machine: losing that machine takes the cluster down, although two of three machines are up.',
     topology: threeMachines,
     workload: clusterClients(threeMachines),
     plan: [kill(at(20_000), 'n1'), start(at(35_000), 'n1'), power(at(50_000), 'n3'), boot(at(85_000), 'n3')],

@@ -14,12 +14,12 @@ const locator = { sentinel: { name: PRIMARY_NAME, sentinels: sentinelsOf(topolog
 
 export const manualFailoverRollback: Incident = {
   reports: ['https://github.com/redis/redis/issues/6062'],
-  says: 'SENTINEL FAILOVER takes a key ten seconds back while no client sees an error.',
+  says: 'SENTINEL FAILOVER rolls a key back by ten seconds, and no client sees an error.',
   today: 'shown',
   scenario: {
     name: 'incidents/redis-6062',
     teaches:
-      'SENTINEL FAILOVER stops no writer: a counter goes on at the old primary for ten seconds, and then goes back.',
+      'SENTINEL FAILOVER does not pause writes: a counter keeps increasing on the old primary for ten seconds, then rolls back.',
     topology,
     workload: {
       clients: [client('C1', 'counter', { ...locator, loop: 'closed', thinkMs: 1000 })],

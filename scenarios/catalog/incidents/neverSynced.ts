@@ -22,12 +22,12 @@ const withoutVolume: Topology = {
 
 export const neverSynced: Incident = {
   reports: ['https://github.com/redis/redis/issues/13533', 'https://github.com/redis/redis/pull/8785'],
-  says: 'Sentinel promotes replicas that are not in sync with their primary, since it looks at the link and not at the data.',
+  says: 'Sentinel promotes replicas that are not in sync with their primary, because it checks the link status and not the data.',
   today: 'shown',
   scenario: {
     name: 'incidents/redis-13533',
     teaches:
-      'A replica that waits for its first snapshot counts as a fresh one: it is promoted empty, and everything is lost.',
+      'A replica that is still waiting for its first full sync counts as up to date: it is promoted empty, and all data is lost.',
     topology: withoutVolume,
     workload: clientsOf(withoutVolume),
     plan: [recreate(at(20_000), 'n2', 1000), kill(at(23_000), 'n1'), start(at(40_000), 'n1')],

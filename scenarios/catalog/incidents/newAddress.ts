@@ -28,15 +28,12 @@ const { clients, probes } = clientsOf(writtenAnew);
 
 export const twoPrimariesAfterNewAddress: Incident = {
   reports: ['https://github.com/bitnami/charts/issues/5418'],
-  says:
-    "The primary's pod is replaced by one with another address, which starts as a primary again: two of them, and no sentinel" +
-    ' knows the new one.',
+  says: "The primary's pod is replaced by one with a new address, which also starts as a primary: there are two primaries, and no sentinel knows about the new one.",
   today: 'shown',
   scenario: {
     name: 'incidents/charts-5418',
     teaches:
-      "A pod that comes back with a new address and a primary's configuration is a second primary, and no sentinel will ever" +
-      ' demote it.',
+      "A pod that restarts with a new address and a primary's configuration becomes a second primary, and no sentinel ever demotes it.",
     topology: writtenAnew,
     // C4 goes by the name of the pod, and nobody tells it that this is not the primary any more.
     workload: { clients: [...clients, client('C4', 'setAdd', { server: 'n1:6379', zone: 'zone-a' })], probes },
@@ -59,11 +56,11 @@ export const twoPrimariesAfterNewAddress: Incident = {
 
 export const chartAsksFirst: Incident = {
   reports: ['https://github.com/bitnami/charts/issues/5418'],
-  says: 'The chart was changed: a pod asks the sentinels for the primary before it starts, and names stand in place of addresses.',
+  says: 'The chart was changed: a pod asks the sentinels for the primary before it starts, and hostnames replace IP addresses.',
   today: 'mended',
   scenario: {
     name: 'incidents/charts-5418-mended',
-    teaches: 'A pod that asks the sentinels before it starts comes back as a replica, whatever its address.',
+    teaches: 'A pod that queries the sentinels before it starts rejoins as a replica, regardless of its address.',
     topology: helmFivePods.topology,
     workload: helmFivePods.workload,
     plan: [newAddress(at(20_000), 'redis-node-0', NEW_ADDRESS, 15_000)],

@@ -34,13 +34,13 @@ const common = { topology, workload: clientsOf(topology), durationMs: 85_000, se
 
 export const noGoodReplica: Incident = {
   reports: ['https://github.com/redis/redis/issues/5677'],
-  says: 'After an outage of the sentinels in which the primary died, no failover ever finds a replica good enough.',
+  says: 'After the primary dies during an outage of the sentinels, no failover ever finds an eligible replica.',
   today: 'shown',
   scenario: {
     ...common,
     name: 'incidents/redis-5677',
     teaches:
-      'Sentinels that were away for longer than ten times down-after find no replica good enough, however long they go on trying.',
+      'Sentinels that were down for longer than ten times down-after find no eligible replica, however long they retry.',
     plan: plan(50_000),
     // Only the primary's own return ends it.
     expects: {
@@ -57,12 +57,12 @@ export const noGoodReplica: Incident = {
 
 export const goodReplicaInTime: Incident = {
   reports: ['https://github.com/redis/redis/issues/5677'],
-  says: 'The same with sentinels that come back sooner: the limit is ten times down-after-milliseconds.',
+  says: 'The same incident with sentinels that return sooner: the limit is ten times down-after-milliseconds.',
   today: 'shown',
   scenario: {
     ...common,
     name: 'incidents/redis-5677-in-time',
-    teaches: "Sentinels that are back within ten times down-after of the primary's death promote a replica as usual.",
+    teaches: "Sentinels that return within ten times down-after of the primary's failure promote a replica as usual.",
     plan: plan(32_000),
     expects: { verdicts: sentinelsHold, failovers: { min: 1, max: 1 }, unavailableMs: { min: 10_000, max: 20_000 } },
   },

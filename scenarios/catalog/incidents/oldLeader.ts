@@ -41,46 +41,39 @@ export const restartsInTurn: readonly PlanEntry[] = [
 ];
 
 const OPERATORS: readonly string[] = [
-  'What protects an operator, each tried in runs:',
+  'Mitigations for operators, each tested in runs:',
   [
     '- Restart one node, then wait until no sentinel shows `failover_in_progress` in `SENTINEL MASTER`, and only then restart the next.',
-    '- A short `failover-timeout` ends such a failover before the next node is restarted. With 10 s nothing happened, with 30 s, 60 s and' +
-      ' 180 s (the default) nobody took writes for 38 s and more.',
-    '- `parallel-syncs` changes nothing.',
-    '- Alert on a failover that lasts longer than your replicas need for a synchronisation.',
+    '- A short `failover-timeout` ends the stalled failover before the next node is restarted. With 10 s the problem did not occur; with 30 s, 60 s and 180 s (the default), writes were down for 38 s or more.',
+    '- `parallel-syncs` has no effect.',
+    '- Alert on any failover that takes longer than your replicas need to sync.',
   ].join('\n'),
 ];
 
 const MAINTAINERS: readonly string[] = [
-  'Why it happens: a hello with a newer configuration epoch makes a sentinel take over that epoch (`sentinelProcessHelloMessage`), but it' +
-    ' resets its state only if the address differs from the one it has. While a sentinel leads a failover from A to B, the address it has' +
-    ' is still A. If the others have failed over from B back to A meanwhile, nothing is reset. The failover to B stays open until B is' +
-    ' back, and then B becomes the primary under the epoch of the failover to A. Hellos with equal epochs change nothing.',
-  "The remedy: reset also if the address is the same, a failover is in progress, and the epoch heard is greater than that failover's own." +
-    ' The option is `sentinel end-overtaken-failovers yes`, for sentinels of this engine only.',
-  'What it changes: in 160 runs of this plan and of changed ones nobody took writes for 38.1 s without it (median; 104.5 s at most), and for' +
-    ' 8.8 s with it (14.8 s at most). In 400 runs of `sentinel/chaos` with a `failover-timeout` of 60 s it changed nothing.',
-  'To see it on real servers: `npx faultline run incidents/redis-7145 --world real`, with `--server` and `--sentinel-server` for another version.' +
-    ' By hand:',
+  "Root cause: a hello message with a newer config epoch makes a sentinel adopt that epoch (`sentinelProcessHelloMessage`), but the sentinel resets its state only if the primary's address differs from the one it has stored. While a sentinel leads a failover from A to B, its stored address is still A. If the other sentinels have meanwhile failed over from B back to A, nothing is reset. The failover to B stays open until B returns, and B then becomes the primary under the epoch of the failover to A. Hello messages with equal epochs have no effect.",
+  "Fix: also reset when the address is the same, a failover is in progress, and the received epoch is greater than that failover's epoch. The option is `sentinel end-overtaken-failovers yes`, and only this engine's sentinels support it.",
+  'Effect: in 160 runs of this plan and variations of it, the median downtime was 38.1 s without the fix (maximum 104.5 s) and 8.8 s with it (maximum 14.8 s). In 400 runs of `sentinel/chaos` with a `failover-timeout` of 60 s, it made no difference.',
+  'To reproduce it on real Redis, run `npx faultline run incidents/redis-7145 --world real`; add `--server` and `--sentinel-server` to use another version. To reproduce it manually:',
   [
     '1. Start A, its replicas B (`replica-priority 10`) and C, and three sentinels with quorum 2, `down-after-milliseconds 3000` and' +
       ' `failover-timeout 60000`.',
-    '2. Keep C from reaching B: cut the link, or take PSYNC and SYNC from the user that replicas have on B.',
-    '3. Kill A. When B is the primary, start A again, and wait until it follows B.',
-    '4. Kill B. When A is the primary, start B again.',
-    '5. After ten seconds A and B follow each other.',
+    '2. Prevent C from syncing with B: cut the link, or revoke PSYNC and SYNC from the replication user on B.',
+    '3. Kill A. When B is the primary, restart A and wait until it replicates from B.',
+    '4. Kill B. When A is the primary, restart B.',
+    '5. After ten seconds, A and B are replicas of each other.',
   ].join('\n'),
 ];
 
 export const oldLeader: Incident = {
   reports: REPORTS,
-  says: 'The new primary fails while the failover to it is not finished yet. All nodes come back, and there is no primary.',
+  says: 'The new primary fails before the failover to it has finished. All nodes come back, but there is no primary.',
   today: 'shown',
   notes: OPERATORS,
   scenario: {
     name: 'incidents/redis-7145',
     teaches:
-      'Restart the next node only when the failover has ended: the sentinel that leads it goes on with it, whatever the others decide.',
+      'Restart the next node only after the failover has finished: its leader keeps going, regardless of what the other sentinels decide.',
     topology: three,
     workload: clientsOf(three),
     plan: restartsInTurn,
@@ -92,12 +85,13 @@ export const oldLeader: Incident = {
 
 export const oldLeaderEnds: Incident = {
   reports: REPORTS,
-  says: 'The same with a remedy: a sentinel ends its failover when it hears of a newer one, even if that leads back to the old primary.',
+  says: 'The same incident with a fix: a sentinel aborts its failover when it learns of a newer one, even one that leads back to the old primary.',
   today: 'remedy',
   notes: MAINTAINERS,
   scenario: {
     name: 'incidents/redis-7145-remedy',
-    teaches: 'With end-overtaken-failovers the old leader gives way, and the second restart costs what the first did.',
+    teaches:
+      'With end-overtaken-failovers the old leader steps down, and the second restart costs no more than the first.',
     topology: ending,
     workload: clientsOf(ending),
     plan: restartsInTurn,

@@ -51,11 +51,11 @@ const loading = (
 
 export const rebootWhileLoading: Incident = {
   reports: ['https://github.com/redis/redis/issues/4561'],
-  says: 'A restarted primary loads its data for minutes and answers LOADING, which counts as a valid answer: no failover, and no service.',
+  says: 'A restarted primary takes minutes to load its data and replies LOADING, which counts as a valid reply: there is no failover and no service.',
   today: 'shown',
   scenario: loading(
     'incidents/redis-4561',
-    'A primary that answers LOADING is alive to its sentinels: as long as it loads, nobody is served and nobody replaces it.',
+    'Sentinel treats a primary that replies LOADING as healthy: while it loads, no client is served and no failover starts.',
     [],
     {
       verdicts: { ...nothingNoticed, 'loads-own-prefix': 'holds' },
@@ -68,11 +68,11 @@ export const rebootWhileLoading: Incident = {
 
 export const rebootIsDown: Incident = {
   reports: ['https://github.com/redis/redis/pull/9438'],
-  says: 'Sentinel gets a period after which a primary that was restarted, and answers LOADING still, counts as down.',
+  says: 'Sentinel gains a timeout after which a restarted primary that still replies LOADING is marked down.',
   today: 'mended',
   scenario: loading(
     'incidents/redis-9438',
-    'With master-reboot-down-after-period a restarted primary that goes on loading is replaced like a dead one.',
+    'With master-reboot-down-after-period, a restarted primary that is still loading is replaced like a dead one.',
     [['sentinel', SENTINEL_DIRECTIVE.rebootPeriod, PRIMARY_NAME, String(PERIOD_MS)]],
     { verdicts: sentinelsHold, failovers: { min: 1, max: 1 }, unavailableMs: { min: 2000, max: 14_000 } },
   ),

@@ -33,11 +33,11 @@ const onlyReplicaReturns = (name: string, teaches: string, factor: string, expec
 
 export const restartedReplica: Incident = {
   reports: REPORTS,
-  says: 'A primary and its replica stop, the replica alone is started: for twenty minutes it is not promoted.',
+  says: 'A primary and its replica both stop, and only the replica is restarted: twenty minutes later it has still not been promoted.',
   today: 'shown',
   scenario: onlyReplicaReturns(
     'incidents/redis-13234',
-    'A replica that was started after its primary had died does not know how old its data are: it is never elected.',
+    'A replica that starts after its primary has died cannot tell how stale its data is, so it is never elected.',
     '10',
     {
       verdicts: { 'service-restored': 'holds', 'one-elected-per-epoch': 'not exercised', 'ledger-no-bugs': 'holds' },
@@ -49,11 +49,11 @@ export const restartedReplica: Incident = {
 
 export const restartedReplicaAnyAge: Incident = {
   reports: REPORTS,
-  says: 'The configuration file names the way out: a validity factor of 0, for availability at any price.',
+  says: 'The configuration file documents the workaround: a validity factor of 0, for availability at any cost.',
   today: 'shown',
   scenario: onlyReplicaReturns(
     'incidents/redis-13234-any-age',
-    'With cluster-replica-validity-factor 0 the restarted replica is elected, with what its own file had.',
+    'With cluster-replica-validity-factor 0, the restarted replica is elected with the data from its own disk.',
     '0',
     {
       verdicts: { ...clusterHolds, 'loads-own-prefix': 'holds' },

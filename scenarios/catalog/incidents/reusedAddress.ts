@@ -28,14 +28,12 @@ export const reusedAddress: Incident = {
     'https://github.com/redis/redis/issues/14313',
     'https://github.com/spotahome/redis-operator/issues/550',
   ],
-  says:
-    'Sentinels keep replicas that are gone; when a pod of another deployment gets such an address it is made a replica, and loses' +
-    ' its data.',
+  says: 'Sentinels remember replicas that no longer exist; when a pod from another deployment reuses such an address, it is made a replica and loses its data.',
   today: 'shown',
   scenario: {
     name: 'incidents/charts-8224',
     teaches:
-      'Sentinels keep the address of a replica for ever: whoever gets it next is made a replica, and loses all data of its own.',
+      "Sentinels never forget a replica's address: the next server to get that address is made a replica and loses all its data.",
     topology: both,
     workload: {
       clients: [client('C1', 'setAdd', { server: `${STRANGER}:6379` })],

@@ -22,12 +22,12 @@ const topology = clusterTopology({
 
 export const slotlessPrimaries: Incident = {
   reports: ['https://github.com/redis/redis/issues/6424'],
-  says: 'Two primaries without slots find the one with all of them to have failed, and its replica never gets the votes to replace it.',
+  says: 'Two primaries without slots detect that the primary with all the slots has failed, but its replica never gets the votes to replace it.',
   today: 'shown',
   scenario: {
     name: 'incidents/redis-6424',
     teaches:
-      'Primaries without slots have no vote: they can find the one with slots dead, and its replica is never elected.',
+      'Primaries without slots cannot vote: they can detect that the primary with the slots is dead, but its replica is never elected.',
     topology,
     workload: clusterClients(topology),
     plan: [

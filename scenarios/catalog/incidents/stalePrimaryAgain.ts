@@ -19,13 +19,12 @@ const pair = watched({
 
 export const stalePrimaryAgain: Incident = {
   reports: ['https://github.com/redis/redis/issues/12570'],
-  says: 'The old primary is started after the new one went down: it becomes the primary again, without what was written in between.',
+  says: 'The old primary is started after the new one goes down: it becomes the primary again, without the writes made in between.',
   today: 'shown',
   scenario: {
     name: 'incidents/redis-12570',
     teaches:
-      'An old primary that is started while the new one is down is promoted with its old data: a replica of that age would be' +
-      ' refused.',
+      'An old primary that starts while the new one is down is promoted with stale data; an equally stale replica would be rejected.',
     topology: pair,
     workload: clientsOf(pair),
     // The first attempt finds nobody; the second comes after twice failover-timeout.

@@ -15,8 +15,7 @@ export const tiltByStalls: Incident = {
   scenario: {
     name: 'incidents/charts-9689',
     teaches:
-      'Sentinels that stood still for more than two seconds distrust themselves for thirty: a primary that dies meanwhile waits' +
-      ' for them.',
+      'Sentinels that stall for more than two seconds enter TILT for thirty: if the primary dies meanwhile, the failover is delayed.',
     topology: COMPOSE,
     workload: composeClients(),
     plan: [

@@ -21,7 +21,7 @@ export const waitIsNotConsensus: Lesson = {
   seed: LESSON_SEED,
   scenario: {
     name: 'lessons/wait-is-not-consensus',
-    teaches: 'WAIT 1 says that some replica has the write, not that the one to be promoted has it.',
+    teaches: 'WAIT 1 confirms that some replica has the write, but not necessarily the one that is promoted.',
     topology: topologyOf('one primary, two replicas', [
       { name: 'n1', directives: prompt },
       { name: 'n2', follows: 'n1', directives: prompt },
@@ -84,7 +84,7 @@ export const unpersistedPrimary: Lesson = {
   scenario: {
     name: 'lessons/unpersisted-primary',
     teaches:
-      'A primary that keeps nothing on disk and restarts by itself comes back empty, and its replicas copy that.',
+      'A primary without persistence that restarts automatically comes back empty, and its replicas sync the empty dataset.',
     topology: reborn,
     workload: clientsOf(reborn),
     plan: [kill(at(12_000), 'n1')],

@@ -16,7 +16,7 @@ export const quorumAndMajority: Lesson = {
   scenario: {
     name: 'lessons/quorum-and-majority',
     teaches:
-      'A quorum above what is left alive: three of five sentinels see the primary dead, and nobody may begin a failover.',
+      'The quorum exceeds the number of live sentinels: three of five see that the primary is dead, but none can start a failover.',
     topology: five,
     workload: clientsOf(five),
     plan: [kill(at(8000), 's4'), kill(at(8000), 's5'), kill(at(12_000), 'n1'), start(at(26_000), 'n1')],
@@ -64,7 +64,7 @@ export const twoSentinels: Lesson = {
   seed: LESSON_SEED,
   scenario: {
     name: 'lessons/two-sentinels',
-    teaches: 'Of two sentinels the one that is left asks for votes and gets only its own: a majority of two is two.',
+    teaches: 'With two sentinels, the survivor requests votes and gets only its own: a majority of two is two.',
     topology: two,
     workload: clientsOf(two),
     plan: [power(at(10_000), 'n1'), boot(at(30_000), 'n1')],

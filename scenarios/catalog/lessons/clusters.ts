@@ -24,7 +24,7 @@ export const lostMajority: Lesson = {
   scenario: {
     name: 'lessons/lost-majority',
     teaches:
-      'A second primary that dies before the first was replaced takes the majority with it: no replica can be elected.',
+      'If a second primary dies before the first is replaced, there is no majority left: no replica can be elected.',
     topology: patient,
     workload: twoClients(patient),
     plan: [kill(at(6000), 'n1'), kill(at(10_000), 'n2'), start(at(18_000), 'n1')],
@@ -77,7 +77,8 @@ export const coverageAndValidity: Lesson = {
   seed: LESSON_SEED,
   scenario: {
     name: 'lessons/coverage-and-validity',
-    teaches: 'A replica that is too old does not stand for election, and one range without an owner stops all slots.',
+    teaches:
+      'A replica with stale data does not start an election, and one slot range without an owner takes all slots down.',
     topology: covered,
     workload: twoClients(covered),
     plan: [partition(at(4000), [['n1'], ['n5']], 17_000), kill(at(15_000), 'n1'), start(at(22_000), 'n1')],

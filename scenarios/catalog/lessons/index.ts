@@ -27,5 +27,5 @@ export const lessons: readonly Lesson[] = [
   coverageAndValidity,
 ];
 
-/** The lesson of that name; null when there is none. */
+/** Returns the lesson with the given name, or `null` if there is none. */
 export const findLesson = (name: string): Lesson | null => lessons.find((lesson) => lesson.name === name) ?? null;

@@ -8,18 +8,21 @@
  */
 import type { EventPattern, PlanEntry, Scenario } from '../../../sim/scenario.ts';
 
-/** Where in a run: the strike of the plan's entry at this place, or the n-th record that matches (1 when absent). */
+/**
+ * A point in a run: the injection of the plan step at this index, or the nth matching trace record (default: the
+ * first).
+ */
 export type LessonAnchor = { readonly strike: number } | { readonly event: EventPattern; readonly nth?: number };
 
 export interface LessonStep {
-  /** The text `lesson.NAME.step.KEY`. */
+  /** Selects the text `lesson.NAME.step.KEY`. */
   readonly key: string;
   readonly when: LessonAnchor;
-  /** Lanes that the step speaks of, beside the one that its record stands on. */
+  /** Timeline lanes that the step refers to, in addition to the lane of its record. */
   readonly about?: readonly string[];
 }
 
-/** Figures of a run that a lesson speaks of; see `figureOf` of the page for how each is read. */
+/** The run metrics that a lesson can refer to. */
 export const LESSON_FIGURES = [
   'acknowledged',
   'lost',
@@ -33,7 +36,7 @@ export const LESSON_FIGURES = [
 
 export type LessonFigure = (typeof LESSON_FIGURES)[number];
 
-/** What a figure must be: within bounds (a count, or virtual ms for `unavailable`), or this name. */
+/** The expected value of a metric: a range (a count, or simulated ms for `unavailable`) or a name. */
 export interface LessonClaim {
   readonly figure: LessonFigure;
   readonly min?: number;
@@ -42,16 +45,19 @@ export interface LessonClaim {
 }
 
 export interface LessonPrediction {
-  /** Key of the step at which it is asked; what lies behind that is covered until then. */
+  /** Key of the step at which the question is asked. The rest of the run is hidden until then. */
   readonly after: string;
-  /** The texts `lesson.NAME.option.KEY`, in the order in which they are offered. */
+  /** Keys of the texts `lesson.NAME.option.KEY`, in display order. */
   readonly options: readonly string[];
   readonly answer: string;
-  /** What must hold of A for that answer to be right. */
+  /** What must hold in run A for the answer to be correct. */
   readonly proof: readonly LessonClaim[];
 }
 
-/** One changed directive of a process, or of all of a kind; the page forks by exactly this. */
+/**
+ * A change to one directive of a process, or of all processes of a kind. The web UI forks the run with exactly this
+ * change.
+ */
 export interface LessonChange {
   readonly kind: 'setting';
   readonly process: string;
@@ -59,7 +65,7 @@ export interface LessonChange {
   readonly value: string;
 }
 
-/** A figure of both runs, and what it must be in each. */
+/** A metric to compare between the two runs, and its expected value in each. */
 export interface LessonComparison {
   readonly figure: LessonFigure;
   readonly a: Omit<LessonClaim, 'figure'>;
@@ -67,7 +73,7 @@ export interface LessonComparison {
 }
 
 export interface Lesson {
-  /** `lessons/NAME` is its scenario. */
+  /** The lesson name. Its scenario is `lessons/NAME`. */
   readonly name: string;
   readonly scenario: Scenario & { readonly plan: readonly PlanEntry[] };
   readonly seed: number;

@@ -23,7 +23,7 @@ export const whichReplica: Lesson = {
   scenario: {
     name: 'lessons/which-replica',
     teaches:
-      'Of equal priorities the replica with the most data is promoted; a lower priority goes before any data, and 0 never.',
+      'At equal priority the replica with the most data is promoted; a smaller replica-priority wins regardless of data, and 0 is never promoted.',
     topology: ranked,
     workload: clientsOf(ranked),
     plan: [partition(at(8000), [['n1'], ['n3']], 20_000), kill(at(14_000), 'n1'), start(at(28_000), 'n1')],
@@ -74,7 +74,7 @@ export const manualFailover: Lesson = {
   scenario: {
     name: 'lessons/manual-failover',
     teaches:
-      'SENTINEL FAILOVER stops no writers: the old primary accepts writes until the sentinels demote it, and they are lost.',
+      'SENTINEL FAILOVER does not pause writes: the old primary accepts them until the sentinels demote it, and they are lost.',
     topology: served,
     workload: clientsOf(served),
     plan: [command(at(10_000), 'a sentinel', 'SENTINEL', 'FAILOVER', 'mymain')],

@@ -12,7 +12,7 @@ export const oneRestartAtATime: Lesson = {
     plan: restartsInTurn,
     name: 'lessons/one-restart-at-a-time',
     teaches:
-      'A failover that still waits for one replica is not over: a second restart in that time can leave no primary at all.',
+      'A failover that is still waiting for one replica has not finished: a second restart during that time can leave no primary at all.',
   },
   steps: [
     { key: 'cut', when: onStrike(0), about: ['n2', 'n3'] },

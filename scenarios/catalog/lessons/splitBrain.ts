@@ -14,7 +14,8 @@ export const splitBrain: Lesson = {
   seed: LESSON_SEED,
   scenario: {
     name: 'lessons/split-brain',
-    teaches: 'A primary behind a partition goes on answering OK beside its successor; what it accepted is thrown away.',
+    teaches:
+      'A partitioned primary keeps replying OK after it has been replaced; the writes it accepted are discarded.',
     topology,
     workload: clientsOf(topology),
     plan: [
@@ -85,7 +86,8 @@ export const minReplicas: Lesson = {
   seed: LESSON_SEED,
   scenario: {
     name: 'lessons/min-replicas',
-    teaches: 'min-replicas-to-write 1 bounds nothing when one replica is cut off together with the primary.',
+    teaches:
+      'min-replicas-to-write 1 does not limit data loss when a replica is partitioned together with the primary.',
     topology: five,
     workload: fiveClients(five),
     plan: [

@@ -21,7 +21,7 @@ export const slowCommand: Lesson = {
   seed: LESSON_SEED,
   scenario: {
     name: 'lessons/slow-command',
-    teaches: 'A command that takes longer than down-after-milliseconds costs the primary its role.',
+    teaches: 'A command that runs longer than down-after-milliseconds triggers a failover.',
     topology: sleepers,
     workload: clientsOf(sleepers),
     plan: [command(at(10_000), 'the primary', 'DEBUG', 'SLEEP', '9')],
@@ -70,7 +70,7 @@ export const failoverTimeout: Lesson = {
   scenario: {
     name: 'lessons/failover-timeout',
     teaches:
-      'When the elected leader dies, who voted for it waits for twice failover-timeout before it tries by itself.',
+      'When the elected leader dies, the sentinels that voted for it wait twice failover-timeout before they retry.',
     topology: crowd,
     workload: clientsOf(crowd),
     plan: [

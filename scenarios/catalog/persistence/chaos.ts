@@ -8,7 +8,7 @@ export const persistenceChaos: Scenario = {
   ...CHAOS,
   name: 'persistence/chaos',
   teaches:
-    'Whatever strikes an append-only file: what a disk was told to keep it keeps, unless the disk itself lied or rotted.',
+    'Under random faults, an AOF keeps everything that was fsynced, unless the disk ignored the fsync or corrupted the data.',
   topology: primaryWithReplicas(appendOnly('everysec')),
   workload: threeClients('redis-main:6379'),
 };

@@ -18,7 +18,7 @@ export const fullDiskPrimary: Scenario = {
   ...common,
   name: 'persistence/full-disk-primary',
   teaches:
-    'A primary with a full disk answers MISCONF to every write and to PING: an outage without a dead node, and no loss.',
+    'A primary with a full disk replies MISCONF to every write and to PING: downtime without a dead node, and no data loss.',
   topology: primaryWithReplicas(appendOnly('everysec')),
   plan: [fullDisk(at(15_000), 'redis-main', 20_000)],
   expects: { verdicts: everythingHolds, lost: { max: 0 }, unavailableMs: { min: 18_000, max: 24_000 } },
@@ -27,8 +27,7 @@ export const fullDiskPrimary: Scenario = {
 export const fullDiskReplica: Scenario = {
   ...common,
   name: 'persistence/full-disk-replica',
-  teaches:
-    'A replica with a full disk ends itself rather than apply what it cannot persist; the service does not notice.',
+  teaches: 'A replica with a full disk exits rather than apply writes that it cannot persist; clients are unaffected.',
   topology: primaryWithReplicas(appendOnly('everysec')),
   plan: [fullDisk(at(15_000), 'redis-replica-1', 20_000)],
   expects: { verdicts: everythingHolds, lost: { max: 0 }, unavailableMs: { max: 0 } },
@@ -38,7 +37,7 @@ export const slowDiskPrimary: Scenario = {
   ...common,
   name: 'persistence/slow-disk-primary',
   teaches:
-    'Behind a slow fsync everysec postpones writes for two seconds, then blocks: the node stands still for its disk.',
+    'When fsync is slow, everysec postpones AOF writes for two seconds and then blocks: the node hangs waiting for its disk.',
   topology: primaryWithReplicas(appendOnly('everysec')),
   plan: [slowDisk(at(15_000), 'redis-main', 6000, 20_000)],
   expects: { verdicts: everythingHolds, lost: { max: 0 }, unavailableMs: { min: 2000 } },

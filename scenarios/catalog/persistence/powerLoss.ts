@@ -29,7 +29,8 @@ const alone = {
 export const powerLossSnapshots: Scenario = {
   ...common,
   name: 'persistence/power-loss-snapshots',
-  teaches: 'Save points lose everything since the last snapshot: minutes of writes, not seconds.',
+  teaches:
+    'With only RDB save points, a power loss loses everything since the last snapshot: minutes of writes, not seconds.',
   topology: loneNode([
     ['save', '15 1'],
     ['appendonly', 'no'],
@@ -45,7 +46,7 @@ export const powerLossSnapshots: Scenario = {
 export const powerLossEverysec: Scenario = {
   ...common,
   name: 'persistence/power-loss-everysec',
-  teaches: 'appendfsync everysec loses the last second or two of writes, acknowledged as they were.',
+  teaches: 'appendfsync everysec loses the last second or two of writes, even though they were acknowledged.',
   topology: loneNode(appendOnly('everysec')),
   expects: {
     verdicts: { ...alone, 'everysec-window': 'holds' },
@@ -57,7 +58,7 @@ export const powerLossEverysec: Scenario = {
 export const powerLossAlways: Scenario = {
   ...common,
   name: 'persistence/power-loss-always',
-  teaches: 'appendfsync always loses nothing that was acknowledged: each reply waits for the disk.',
+  teaches: 'appendfsync always loses no acknowledged writes: each reply waits for the disk.',
   topology: loneNode(appendOnly('always')),
   expects: {
     verdicts: { ...alone, 'always-no-loss': 'holds' },

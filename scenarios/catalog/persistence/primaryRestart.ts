@@ -18,7 +18,7 @@ const common: Pick<Scenario, 'workload' | 'plan' | 'durationMs' | 'settlingMs'> 
 export const unpersistedRestart: Scenario = {
   ...common,
   name: 'persistence/unpersisted-restart',
-  teaches: 'A primary without persistence that restarts by itself comes back empty, and empties its replicas.',
+  teaches: 'A primary without persistence that restarts automatically comes back empty and wipes its replicas.',
   topology: primaryWithReplicas(UNPERSISTED),
   expects: { verdicts: everythingHolds, lost: { min: 300 } },
 };
@@ -26,7 +26,7 @@ export const unpersistedRestart: Scenario = {
 export const persistedRestart: Scenario = {
   ...common,
   name: 'persistence/persisted-restart',
-  teaches: 'With an append-only file the primary comes back with its data: what was written survives a kill.',
+  teaches: 'With an AOF, the primary restarts with its data: writes survive a kill.',
   topology: primaryWithReplicas(appendOnly('everysec')),
   expects: {
     verdicts: { ...everythingHolds, 'loads-own-prefix': 'holds' },

@@ -56,42 +56,42 @@ export const DOCUMENT_ROWS: readonly DocumentRow[] = [
 
 /** Under what the table holds: part of its text. */
 export const PREMISES: readonly string[] = [
-  'Every sentinel knew all others and the replicas before the fault.',
-  'The living reach each other, an eligible replica lives, nobody is in TILT.',
+  'Every sentinel had discovered all other sentinels and the replicas before the fault.',
+  'The surviving nodes can reach each other, an eligible replica is alive, and no sentinel is in TILT.',
   'The primary dies at the same moment as the failed sentinels.',
-  'A failover "happens" within three tries: a lost or split vote waits 2 x failover-timeout for the next.',
+  'A failover counts if it succeeds within three attempts: after a lost or split vote, the next attempt waits 2 x failover-timeout.',
   'down-after-milliseconds 3000, failover-timeout 18000.',
 ];
 
 /** Where the quorum is read as more than it is. Each names the cells that show it. */
 export const MISREADINGS: readonly { readonly text: string; readonly shows: readonly QuorumCell[] }[] = [
   {
-    text: 'Quorum 2 of 5 detects with two living, and still needs three to fail over.',
+    text: 'Quorum 2 of 5 detects a failure with two live sentinels, but still needs three to fail over.',
     shows: [
       { sentinels: 5, quorum: 2, failed: 3 },
       { sentinels: 5, quorum: 2, failed: 2 },
     ],
   },
   {
-    text: 'Quorum 4 of 5 needs four: more than the majority.',
+    text: 'Quorum 4 of 5 needs four live sentinels: more than a majority.',
     shows: [
       { sentinels: 5, quorum: 4, failed: 2 },
       { sentinels: 5, quorum: 4, failed: 1 },
     ],
   },
   {
-    text: 'Votes are given without an own SDOWN: quorum 1 of 5 needs one observer and three voters.',
+    text: 'A sentinel can vote without seeing SDOWN itself: quorum 1 of 5 needs one observer and three voters.',
     shows: [
       { sentinels: 5, quorum: 1, failed: 3 },
       { sentinels: 5, quorum: 1, failed: 2 },
     ],
   },
   {
-    text: 'A second sentinel buys nothing: with quorum 1 of 2 one failure detects and cannot authorise.',
+    text: 'A second sentinel adds nothing: with quorum 1 of 2, the survivor detects the failure but cannot authorise a failover.',
     shows: [{ sentinels: 2, quorum: 1, failed: 1 }],
   },
   {
-    text: 'A sentinel beside its Redis dies with it: count the machine that dies with the primary among the failed.',
+    text: 'A sentinel co-located with the primary dies with its machine: count it among the failed sentinels.',
     shows: [
       { sentinels: 3, quorum: 2, failed: 1 },
       { sentinels: 2, quorum: 1, failed: 1 },

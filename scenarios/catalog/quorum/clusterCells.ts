@@ -16,7 +16,7 @@ export type Served = 'all' | 'part' | 'nothing';
 
 export interface ClusterCell {
   readonly primaries: number;
-  /** Of each primary. */
+  /** Number of replicas per primary. */
   readonly replicas: number;
   readonly failed: number;
   readonly order: FailureOrder;

@@ -31,7 +31,7 @@ export const clusterRow = (cell: ClusterCell, runs: readonly ClusterCellRun[]): 
     recoveredMs:
       times.length === 0 ? null : { median: times[(times.length - 1) >> 1] as number, max: times.at(-1) as number },
     differs: runs.flatMap((run) => [
-      ...(run.served === expected ? [] : [{ seed: run.seed, what: `served ${run.served}, counting says ${expected}` }]),
+      ...(run.served === expected ? [] : [{ seed: run.seed, what: `served ${run.served}, expected ${expected}` }]),
       ...run.violated.map((name) => ({ seed: run.seed, what: `${name} violated` })),
     ]),
   };

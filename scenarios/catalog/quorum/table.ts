@@ -79,7 +79,7 @@ const differences = (cell: QuorumCell, run: CellRun): { readonly seed: number; r
   if (run.odown !== canDetect(cell))
     found.push({ seed, what: run.odown ? 'ODOWN was reached' : 'ODOWN was not reached' });
   if ((run.failoverMs !== null) !== canFailOver(cell)) {
-    found.push({ seed, what: run.failoverMs === null ? 'no failover in three tries' : 'a failover happened' });
+    found.push({ seed, what: run.failoverMs === null ? 'no failover in three attempts' : 'a failover occurred' });
   }
   return found;
 };

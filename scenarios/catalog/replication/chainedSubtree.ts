@@ -11,7 +11,7 @@ import { topologyOf } from '../../authoring/topologies.ts';
 export const chainedSubtree: Scenario = {
   name: 'replication/chained-subtree',
   teaches:
-    'Replicas of a promoted replica follow it into its new history: a whole subtree keeps its data and its place.',
+    'Replicas of a promoted replica continue under its new replication ID: the whole subtree keeps its data and its structure.',
   topology: topologyOf('a chain of replicas', [
     { name: 'redis-main' },
     { name: 'redis-middle', follows: 'redis-main' },

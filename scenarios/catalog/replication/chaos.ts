@@ -8,7 +8,7 @@ export const replicationChaos: Scenario = {
   ...CHAOS,
   name: 'replication/chaos',
   teaches:
-    'Whatever strikes a replicated Redis without sentinels: every loss has its reason, and only a human ends an outage.',
+    'Replication without sentinels under random faults: every lost write has a known cause, and an outage needs manual recovery.',
   topology: primaryWithReplicas(UNPERSISTED),
   workload: threeClients('redis-main:6379'),
 };

@@ -15,7 +15,7 @@ const oneNode = topologyOf('one server', [{ name: 'redis-main' }]);
 
 export const oneNodeIsLinearizable: Scenario = {
   name: 'replication/one-node-is-linearizable',
-  teaches: 'One node alone is linearizable, whatever clients ask of it: timeouts make outcomes unknown, not wrong.',
+  teaches: 'A single node is linearizable under any workload: timeouts make outcomes unknown, not wrong.',
   topology: oneNode,
   workload: {
     clients: [
@@ -65,7 +65,7 @@ const DELAY_MS = 1500;
 export const replicaReadsNotLinearizable: Scenario = {
   name: 'replication/not-linearizable-reads',
   teaches:
-    'With reads from a replica nothing is lost, and yet no order explains what clients saw; two servers, and time runs backwards.',
+    'Reading from a replica breaks linearizability even though nothing is lost: with two servers, clients see values go back in time.',
   topology: topologyOf('a primary and a replica', [
     { name: 'redis-main', directives: [['repl-diskless-sync-delay', '0']] },
     { name: 'redis-replica-1', follows: 'redis-main' },

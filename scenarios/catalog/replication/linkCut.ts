@@ -10,7 +10,7 @@ import { at, partition, threeClients } from '../../authoring/plan.ts';
 export const linkCut: Scenario = {
   name: 'replication/link-cut',
   teaches:
-    'A replica cut off beyond repl-timeout resumes the same stream: same ID, smaller offset, only the missing bytes are sent.',
+    'A replica partitioned for longer than repl-timeout does a partial resync: same ID, smaller offset, and only the missing bytes are sent.',
   topology: { file: 'replication.compose.yaml' },
   workload: threeClients('redis-main:6379'),
   plan: [

@@ -10,7 +10,7 @@ import { at, command, point, threeClients } from '../../authoring/plan.ts';
 export const manualFailover: Scenario = {
   name: 'replication/manual-failover',
   teaches:
-    'FAILOVER hands the role over without losing a write: it waits for a replica to catch up while writes are paused.',
+    'FAILOVER hands over the primary role without losing a write: it pauses writes and waits for a replica to catch up.',
   topology: { file: 'replication.compose.yaml' },
   workload: threeClients('redis-main:6379'),
   plan: [

@@ -14,7 +14,7 @@ const MAX_LAG_SECONDS = 3;
 export const minReplicas: Scenario = {
   name: 'replication/min-replicas',
   teaches:
-    'With min-replicas-to-write 1 an isolated primary stops by itself: the loss is min-replicas-max-lag and a second or two.',
+    'With min-replicas-to-write 1, an isolated primary stops accepting writes: it loses only min-replicas-max-lag plus a second or two.',
   topology: { file: 'replication.compose.yaml' },
   workload: threeClients('redis-main:6379'),
   plan: [

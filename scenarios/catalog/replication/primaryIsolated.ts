@@ -23,7 +23,7 @@ export const primaryIsolatedPlan: readonly PlanEntry[] = [
 export const primaryIsolated: Scenario = {
   name: 'replication/primary-isolated',
   teaches:
-    'An isolated primary goes on accepting writes; once it is made a replica of the promoted one, they are discarded.',
+    'An isolated primary keeps accepting writes; they are discarded when it becomes a replica of the promoted node.',
   topology: { file: 'replication.compose.yaml' },
   workload: threeClients('redis-main:6379'),
   plan: primaryIsolatedPlan,

@@ -10,7 +10,7 @@ import { at, kill, start, threeClients } from '../../authoring/plan.ts';
 
 export const primaryKilled: Scenario = {
   name: 'replication/primary-killed',
-  teaches: 'A primary without persistence that restarts before a promotion empties its replicas: everything is lost.',
+  teaches: 'A primary without persistence that restarts before a promotion wipes its replicas: all data is lost.',
   // The image of our compose file would persist: it turns the append-only file on.
   topology: primaryWithReplicas(UNPERSISTED, 'no'),
   workload: threeClients('redis-main:6379'),

@@ -9,7 +9,8 @@ import { at, pause, threeClients } from '../../authoring/plan.ts';
 
 export const primaryPaused: Scenario = {
   name: 'replication/primary-paused',
-  teaches: 'A primary that stands still is an outage, not a loss: what waited in its kernel is executed afterwards.',
+  teaches:
+    'A paused primary causes downtime but no data loss: commands buffered in its kernel are executed when it resumes.',
   topology: { file: 'replication.compose.yaml' },
   workload: threeClients('redis-main:6379'),
   plan: [pause(at(20_000), 'the primary', 8000)],

@@ -29,7 +29,7 @@ export const primaryPowerLossPlan = (primary: string): readonly PlanEntry[] => [
 export const primaryPowerLoss: Scenario = {
   name: 'replication/primary-power-loss',
   teaches:
-    'Replication is asynchronous: the writes that a dying primary had not yet sent are lost, and only a human promotes.',
+    'Replication is asynchronous: writes that the primary had not sent before it died are lost, and promotion is manual.',
   topology: { file: 'replication.compose.yaml' },
   workload: threeClients('redis-main:6379'),
   plan: primaryPowerLossPlan('redis-main'),

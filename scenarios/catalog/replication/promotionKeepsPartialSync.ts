@@ -12,7 +12,7 @@ import { at, follow, lossy, point, power, promote, threeClients } from '../../au
 export const promotionKeepsPartialSync: Scenario = {
   name: 'replication/promotion-keeps-partial-sync',
   teaches:
-    'A promotion changes the replication ID and keeps the old one as the second: the other replica resumes without a snapshot.',
+    'A promotion changes the replication ID and keeps the old one as the secondary ID: the other replica needs only a partial resync.',
   topology: { file: 'replication.compose.yaml' },
   workload: threeClients('redis-main:6379'),
   plan: [

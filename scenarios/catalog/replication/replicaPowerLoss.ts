@@ -7,7 +7,7 @@ import { at, boot, power, threeClients } from '../../authoring/plan.ts';
 
 export const replicaPowerLoss: Scenario = {
   name: 'replication/replica-power-loss',
-  teaches: 'Losing a replica loses nothing: the primary goes on, and the replica is filled again when it returns.',
+  teaches: 'Losing a replica loses no data: the primary keeps serving, and the replica resyncs when it returns.',
   topology: { file: 'replication.compose.yaml' },
   workload: threeClients('redis-main:6379'),
   plan: [power(at(20_000), 'redis-replica-1'), boot(at(30_000), 'redis-replica-1')],

@@ -28,7 +28,7 @@ const plan = (backlogSize: string): readonly PlanEntry[] => [
 export const slowReplicaDropped: Scenario = {
   name: 'replication/slow-replica-dropped',
   teaches:
-    'A replica too slow for its output buffer is dropped; having missed more than the backlog holds, it starts from a snapshot.',
+    'A slow replica that exceeds its output buffer limit is disconnected; it has missed more than the backlog holds, so it needs a full sync.',
   topology: { file: 'replication.compose.yaml' },
   workload,
   plan: plan('1mb'),
@@ -47,7 +47,7 @@ export const slowReplicaResumes: Scenario = {
   ...slowReplicaDropped,
   name: 'replication/slow-replica-resumes',
   teaches:
-    'The same slow replica, and a backlog larger than what it missed: dropped as well, it goes on where it stopped.',
+    'The same slow replica with a large enough backlog: it is still disconnected, but recovers with a partial resync.',
   plan: plan('64mb'),
   expects: { ...slowReplicaDropped.expects, fullSyncs: { min: 2, max: 2 } },
 };

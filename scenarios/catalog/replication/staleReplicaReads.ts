@@ -16,7 +16,7 @@ const DELAY_MS = 2000;
 
 export const staleReplicaReads: Scenario = {
   name: 'replication/stale-replica-reads',
-  teaches: 'A replica behind a slow link serves old data without a word: reads are as stale as the link is slow.',
+  teaches: 'A replica on a slow link silently serves stale data: the higher the latency, the staler the reads.',
   topology: topologyOf('a primary and two replicas', [
     { name: 'redis-main', directives: [['repl-diskless-sync-delay', '0']] },
     { name: 'redis-replica-1', follows: 'redis-main' },

@@ -17,7 +17,7 @@ const wait: WaitSpec = { replicas: 1, timeoutMs: 50 };
 export const waitAndStillLost: Scenario = {
   name: 'replication/wait-and-still-lost',
   teaches:
-    'WAIT 1 says that some replica has the write, not that the one to be promoted has it: it is lost all the same.',
+    'WAIT 1 confirms that some replica has the write, but not necessarily the one that is promoted: the write is still lost.',
   topology: { file: 'replication.compose.yaml' },
   workload: {
     clients: [

@@ -14,7 +14,7 @@ const topology: Topology = { ...plain, processes: plain.processes.map(withTls), 
 export const certificateExpires: Scenario = {
   name: 'sentinel/certificate-expires',
   teaches:
-    'An expired certificate breaks nothing that is connected: the outage begins with the next restart, and no failover ends it.',
+    'An expired certificate does not affect open connections: the outage starts at the next restart, and no failover can end it.',
   topology,
   workload: clientsOf(topology),
   plan: [kill(at(40_000), 'n1'), start(at(55_000), 'n1')],

@@ -19,7 +19,7 @@ const topology = watched({
 export const sentinelChaos: Scenario = {
   ...CHAOS,
   name: 'sentinel/chaos',
-  teaches: 'Whatever strikes, no sentinel votes twice in an epoch, and a majority that lives brings a primary back.',
+  teaches: 'Under random faults, no sentinel votes twice in an epoch, and a live majority always restores a primary.',
   topology,
   workload: clientsOf(topology),
 };

@@ -14,7 +14,7 @@ const JUMP_MS = 60_000;
 export const clockJumpTilt: Scenario = {
   name: 'sentinel/clock-jump',
   teaches:
-    'A clock that jumps puts a sentinel into TILT for 30 s: a primary that dies meanwhile waits that long for a failover.',
+    'A clock jump puts a sentinel into TILT for 30 s: if the primary dies meanwhile, the failover is delayed until TILT ends.',
   topology: COMPOSE,
   workload: composeClients(),
   plan: [

@@ -10,7 +10,8 @@ import { COMPOSE, composeClients } from './deployment.ts';
 
 export const crashOfTheLeader: Scenario = {
   name: 'sentinel/crash-of-the-leader',
-  teaches: 'When the elected leader dies another one finishes, but only after twice failover-timeout.',
+  teaches:
+    'When the elected leader dies, another sentinel completes the failover, but only after twice failover-timeout.',
   topology: COMPOSE,
   workload: composeClients(),
   plan: [

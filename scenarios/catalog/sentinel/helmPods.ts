@@ -24,7 +24,7 @@ export const clientsOfPods = (pods: number): WorkloadSpec =>
 export const helmThreePods: Scenario = {
   name: 'sentinel/helm-three-pods',
   teaches:
-    "Three pods with a sentinel each survive one; with the chart's 60 s of down-after that is a minute without writes.",
+    "Three pods with a sentinel each survive the loss of one; with the chart's down-after of 60 s, that means a minute of downtime.",
   topology: { file: 'kubernetes.values.yaml' },
   workload: clientsOfPods(3),
   plan: [power(at(20_000), 'redis-node-0'), boot(at(100_000), 'redis-node-0')],
@@ -42,7 +42,7 @@ export const helmThreePods: Scenario = {
 export const helmAllPodsDown: Scenario = {
   name: 'sentinel/helm-all-pods-down',
   teaches:
-    'All pods lose power at once, and no sentinel is there to ask: each finds the primary in the file of its own sentinel, and they go on within seconds.',
+    "All pods lose power at once, leaving no sentinel to query: each pod finds the primary in its own sentinel's config file, and service resumes within seconds.",
   topology: { file: 'kubernetes.values.yaml' },
   workload: clientsOfPods(3),
   plan: [0, 1, 2].map((pod) => power(at(30_000), `redis-node-${pod}`, 5000)),
@@ -58,7 +58,7 @@ export const helmAllPodsDown: Scenario = {
 
 export const helmFivePods: Scenario = {
   name: 'sentinel/helm-five-pods',
-  teaches: "Five pods with quorum 3 survive the loss of two at once, the primary's among them.",
+  teaches: "Five pods with quorum 3 survive the simultaneous loss of two, including the primary's.",
   topology: { file: 'five-pods.values.yaml' },
   workload: clientsOfPods(5),
   plan: [

@@ -12,7 +12,8 @@ import { clientsOfPods } from './helmPods.ts';
 
 export const helmRollingUpdate: Scenario = {
   name: 'sentinel/helm-rolling-update',
-  teaches: 'A rolling update hands the primary over before its pod ends: two seconds without writes, and nothing lost.',
+  teaches:
+    "A rolling update fails over before the primary's pod is terminated: two seconds of downtime, and no writes lost.",
   topology: { file: 'kubernetes.values.yaml' },
   workload: clientsOfPods(3),
   plan: [{ when: at(20_000), do: 'rollingUpdate', target: 'the primary' }],
@@ -32,7 +33,7 @@ export const helmRollingUpdate: Scenario = {
 export const helmPrimaryHangs: Scenario = {
   name: 'sentinel/helm-primary-hangs',
   teaches:
-    'A primary that hangs is started again by its liveness probe after a minute, just when its sentinels give it up: if both happen, writes are lost.',
+    'A hung primary is restarted by its liveness probe after a minute, just as its sentinels mark it down: if both happen, writes are lost.',
   topology: { file: 'kubernetes.values.yaml' },
   workload: clientsOfPods(3),
   plan: [{ when: at(20_000), do: 'pause', target: 'redis-node-0' }],

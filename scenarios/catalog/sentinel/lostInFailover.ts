@@ -47,7 +47,8 @@ const lock = { leaseMs: 20_000, holdMs: 15_000 } as const;
 export const lockHeldTwice: Scenario = {
   ...common,
   name: 'sentinel/lock-held-twice',
-  teaches: 'A lock by SET NX PX is gone with a primary that had not yet replicated it: two clients hold it at once.',
+  teaches:
+    'A SET NX PX lock is lost if the primary fails before replicating it: two clients hold the lock at the same time.',
   workload: { clients: ['C1', 'C2', 'C3'].map((name) => asking(name, 'lock', { lock })), probes },
   plan: behindAndGone(14_500),
   // A lock leaves nothing behind that could be read back.
@@ -58,7 +59,7 @@ export const queueLosesJobs: Scenario = {
   ...common,
   name: 'sentinel/queue-loses-jobs',
   teaches:
-    'Failover loses the jobs that were just queued, and brings back those that were just taken: lost, and run twice.',
+    'A failover loses jobs that were just queued and restores jobs that were just taken: some never run, and some run twice.',
   workload: {
     clients: [
       asking('C1', 'queue', { queue: { side: 'producer' } }),
@@ -75,7 +76,7 @@ export const queueLosesJobs: Scenario = {
 export const counterGoesBack: Scenario = {
   ...common,
   name: 'sentinel/counter-goes-back',
-  teaches: 'A counter goes back in a failover, in the eyes of the very clients that had been told the higher number.',
+  teaches: 'A counter goes backwards in a failover, even for clients that had already seen the higher value.',
   workload: { clients: ['C1', 'C2', 'C3'].map((name) => asking(name, 'counter')), probes },
   plan: behindAndGone(15_000),
   expects: judged({
@@ -91,7 +92,7 @@ export const registerNotLinearizable: Scenario = {
   ...common,
   name: 'sentinel/register-not-linearizable',
   teaches:
-    'Behind a partition two primaries serve one register: each client sees its own writes, and no order explains both.',
+    'During a partition, two primaries serve one register: each client sees its own writes, and the history is not linearizable.',
   workload: {
     clients: ['C1', 'C2'].map((name) => asking(name, 'sharedRegister', { loop: 'closed', thinkMs: 50 })),
     probes,

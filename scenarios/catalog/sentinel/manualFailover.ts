@@ -14,7 +14,7 @@ import { COMPOSE, clientsOf, composeClients, watched } from './deployment.ts';
 export const manualFailoverUnderLoad: Scenario = {
   name: 'sentinel/manual-failover-under-load',
   teaches:
-    'SENTINEL FAILOVER with everything in good order loses writes: the old primary accepts them until it is demoted.',
+    'SENTINEL FAILOVER loses writes even in a healthy deployment: the old primary accepts them until it is demoted.',
   topology: COMPOSE,
   workload: composeClients(),
   plan: [command(at(20_000), 'a sentinel', 'SENTINEL', 'FAILOVER', 'mymain')],
@@ -38,7 +38,7 @@ const ofValkey = withVersions(watched({ replicas: 2, sentinels: 3, quorum: 2, pl
 export const coordinatedFailover: Scenario = {
   name: 'sentinel/coordinated-failover',
   teaches:
-    'SENTINEL FAILOVER … COORDINATED, which Valkey 9 has: the primary itself hands its role to a replica that has everything, and no write is lost.',
+    'SENTINEL FAILOVER … COORDINATED in Valkey 9: the primary hands its role to a replica that has caught up, and no write is lost.',
   topology: ofValkey,
   workload: clientsOf(ofValkey),
   plan: [command(at(20_000), 'a sentinel', 'SENTINEL', 'FAILOVER', 'mymain', 'COORDINATED')],

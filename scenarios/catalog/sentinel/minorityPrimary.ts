@@ -30,7 +30,7 @@ const topology = watched(five);
 export const minorityPrimary: Scenario = {
   name: 'sentinel/minority-primary',
   teaches:
-    'The primary of a minority of two machines accepts writes as long as the partition lasts: all of them are lost.',
+    'A primary in a two-machine minority accepts writes for as long as the partition lasts: all of them are lost.',
   topology,
   workload: fiveClients(topology),
   plan: [
@@ -60,7 +60,7 @@ export const minorityPrimaryMinReplicas: Scenario = {
   ...minorityPrimary,
   name: 'sentinel/minority-primary-min-replicas',
   teaches:
-    'min-replicas-to-write 2 stops that primary after max-lag; 1 would not: the replica on its side is enough for it.',
+    'min-replicas-to-write 2 stops the minority primary after max-lag; 1 would not, because the replica on its side satisfies it.',
   topology: watched({
     ...five,
     directives: [

@@ -23,7 +23,8 @@ const common = { topology: COMPOSE, workload: composeClients(), durationMs: 60_0
 export const primaryKilled: Scenario = {
   ...common,
   name: 'sentinel/primary-killed',
-  teaches: 'A killed primary is replaced within seconds, by majority; when it comes back it is made a replica.',
+  teaches:
+    'A killed primary is replaced within seconds by majority vote; when it restarts, it is demoted to a replica.',
   plan: [kill(at(20_000), 'the primary'), start(at(40_000), 'redis-main')],
   expects: {
     verdicts: sentinelsHold,
@@ -41,7 +42,8 @@ const LOSS_PERCENT = 30;
 export const primaryPowerLoss: Scenario = {
   ...common,
   name: 'sentinel/primary-power-loss',
-  teaches: 'Sentinel makes failover automatic, not lossless: what the dying primary had not yet sent is lost.',
+  teaches:
+    'Sentinel makes failover automatic, not lossless: writes that the primary had not replicated before it died are lost.',
   plan: [
     lossy(at(15_000), 'redis-main', 'redis-replica-1', LOSS_PERCENT, 10_000),
     lossy(at(15_000), 'redis-main', 'redis-replica-2', LOSS_PERCENT, 10_000),
@@ -70,7 +72,8 @@ const SLEEP_SECONDS = 10;
 export const primaryPaused: Scenario = {
   ...common,
   name: 'sentinel/primary-paused',
-  teaches: 'A command slower than down-after costs the primary its role: it wakes up as a primary, and is demoted.',
+  teaches:
+    'A command that runs longer than down-after triggers a failover: the old primary resumes as a primary and is then demoted.',
   topology: sleepers,
   workload: clientsOf(sleepers),
   // Between two full seconds: struck at one, some outages would end just before and others just after a probe's second.
@@ -89,7 +92,8 @@ export const primaryPaused: Scenario = {
 export const primaryIsolated: Scenario = {
   ...common,
   name: 'sentinel/primary-isolated',
-  teaches: 'Behind a partition the old primary goes on accepting writes beside the new one; all of them are discarded.',
+  teaches:
+    'During a partition, the old primary keeps accepting writes alongside the new one; all of them are discarded.',
   plan: [
     partition(
       at(20_000),

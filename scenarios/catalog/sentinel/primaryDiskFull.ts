@@ -21,7 +21,7 @@ const topology = watched({
 
 export const primaryDiskFull: Scenario = {
   name: 'sentinel/primary-disk-full',
-  teaches: 'A primary with a full disk answers PING with MISCONF: Sentinel counts it as down and promotes a replica.',
+  teaches: 'A primary with a full disk replies to PING with MISCONF: Sentinel marks it down and promotes a replica.',
   topology,
   workload: clientsOf(topology),
   plan: [fullDisk(at(20_000), 'the primary', 30_000)],

@@ -14,7 +14,7 @@ const two = watched({ replicas: 1, sentinels: 2, quorum: 1, placement: 'beside',
 export const twoSentinels: Scenario = {
   name: 'sentinel/two-sentinels',
   teaches:
-    'Of two sentinels the one left cannot elect a leader, not even with quorum 1: nothing happens until the other returns.',
+    'With two sentinels, the survivor cannot elect a leader, even with quorum 1: nothing happens until the other returns.',
   topology: two,
   workload: clientsOf(two),
   plan: [power(at(20_000), 'n1'), boot(at(50_000), 'n1')],
@@ -36,7 +36,7 @@ const three = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'beside
 export const besideEachRedis: Scenario = {
   name: 'sentinel/beside-each-redis',
   teaches:
-    'A sentinel beside each Redis on three machines survives one machine: two sentinels of three are a majority.',
+    'Three machines, each with Redis and a sentinel, survive the loss of one: two of three sentinels are a majority.',
   topology: three,
   workload: clientsOf(three),
   plan: [power(at(20_000), 'n1'), boot(at(45_000), 'n1')],
@@ -56,7 +56,8 @@ const quorumTwoOfFive = watched({ replicas: 2, sentinels: 5, quorum: 2, placemen
 
 export const quorumAgainstMajority: Scenario = {
   name: 'sentinel/quorum-against-majority',
-  teaches: 'Quorum 2 of 5 with three dead: the primary is found to be down, and nobody is authorised to replace it.',
+  teaches:
+    'Quorum 2 of 5 with three sentinels dead: the primary is marked ODOWN, but no sentinel is authorised to replace it.',
   topology: quorumTwoOfFive,
   workload: clientsOf(quorumTwoOfFive),
   plan: [

@@ -12,7 +12,7 @@ import { COMPOSE, stubbornAndAsking } from './deployment.ts';
 export const stubbornClient: Scenario = {
   name: 'sentinel/stubborn-client',
   teaches:
-    'A client that keeps the address of its start loses writes to the old primary, and then writes nowhere any more.',
+    "A client that never updates the primary's address loses its writes to the old primary, and then cannot write at all.",
   topology: COMPOSE,
   workload: stubbornAndAsking(),
   plan: [kill(at(20_000), 'redis-main'), start(at(30_000), 'redis-main')],

@@ -13,7 +13,7 @@ const reborn = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart
 export const unpersistedPrimaryReborn: Scenario = {
   name: 'sentinel/unpersisted-primary-reborn',
   teaches:
-    'A primary without persistence that restarts within down-after empties its replicas; no sentinel sees a failure.',
+    'A primary without persistence that restarts within down-after wipes its replicas; no sentinel detects a failure.',
   topology: reborn,
   workload: clientsOf(reborn),
   plan: [kill(at(20_000), 'n1')],
@@ -39,7 +39,8 @@ const flaps: readonly PlanEntry[] = Array.from({ length: TIMES }, (_, index) =>
 
 export const flappingPrimary: Scenario = {
   name: 'sentinel/flapping-primary',
-  teaches: 'A primary that is away for 2.5 s of every 4 s is never down for 3 s: an outage without any failover.',
+  teaches:
+    'A primary that is unresponsive for 2.5 s out of every 4 s is never down for 3 s: downtime without any failover.',
   topology: COMPOSE,
   workload: composeClients(),
   plan: flaps,

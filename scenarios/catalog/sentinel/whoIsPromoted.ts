@@ -21,7 +21,8 @@ const ranked = watched({
 /** Then the one of priority 10 dies together with the one of 100, and priority 0 is all that is left. */
 export const replicaPriorities: Scenario = {
   name: 'sentinel/replica-priorities',
-  teaches: 'The lowest replica-priority is promoted, never 0: with nobody else left there is rather no primary at all.',
+  teaches:
+    'The replica with the lowest replica-priority is promoted, but never one with 0, even if that leaves no primary at all.',
   topology: ranked,
   workload: clientsOf(ranked),
   plan: [
@@ -56,7 +57,8 @@ const lone = watched({
 
 export const staleReplicaRefused: Scenario = {
   name: 'sentinel/stale-replica-refused',
-  teaches: 'A replica cut off for longer than 10 x down-after is not promoted: an outage instead of a long loss.',
+  teaches:
+    'A replica partitioned for longer than 10 x down-after is not promoted: downtime instead of a large data loss.',
   topology: lone,
   workload: clientsOf(lone),
   plan: [partition(at(15_000), [['n1'], ['n2']], 50_000), kill(at(45_000), 'n1'), start(at(62_000), 'n1')],

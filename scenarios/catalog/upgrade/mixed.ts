@@ -14,7 +14,7 @@ const sentinels = withVersions(watched({ replicas: 2, sentinels: 3, quorum: 2, p
 export const mixedSentinels: Scenario = {
   name: 'upgrade/mixed-sentinels',
   teaches:
-    'Sentinels of Redis 7.0, 8.2 and Valkey 9 vote for one another: they may be upgraded in any order, and a failover in between is like any other.',
+    'Redis 7.0, Redis 8.2 and Valkey 9 sentinels vote for one another: they can be upgraded in any order, and failover works normally in between.',
   topology: sentinels,
   workload: clientsOf(sentinels),
   plan: [kill(at(15_000), 'n1'), start(at(35_000), 'n1')],
@@ -29,7 +29,7 @@ const cluster = withVersions(threeAndThree(), { n1: 'redis-8.2', n5: 'redis-8.2'
 export const slotsToOlderNode: Scenario = {
   name: 'upgrade/slots-to-an-older-node',
   teaches:
-    'Slots go from older nodes to newer ones, and not back: an older node refuses the keys of a newer one, and the slot stays open in the middle of its move.',
+    "Slots migrate from older nodes to newer ones, but not back: an older node rejects a newer node's keys, and the slot is left open mid-migration.",
   topology: cluster,
   workload: slotClients(cluster),
   plan: [

@@ -26,7 +26,7 @@ export const replicasFirst: Scenario = {
   ...common,
   name: 'upgrade/replicas-first',
   teaches:
-    'The order that works: first all replicas, then a failover to one of them, the old primary last. What a failover loses, it loses all the same.',
+    'The upgrade order that works: all replicas first, then a failover to one of them, and the old primary last. The failover can still lose writes.',
   plan: [
     upgrade(at(15_000), 'n2', NEWER),
     upgrade(at(25_000), 'n3', NEWER),
@@ -45,7 +45,7 @@ export const failoverTooEarly: Scenario = {
   ...common,
   name: 'upgrade/failover-too-early',
   teaches:
-    'A failover to the first newer node: the old primary comes back, empties itself for a snapshot that it cannot read, and asks again for ever.',
+    'A failover to the first upgraded node: the old primary rejoins, flushes its data for a snapshot that it cannot read, and retries forever.',
   plan: [upgrade(at(15_000), 'n2', NEWER), preferred, kill(at(35_000), 'n1'), start(at(50_000), 'n1')],
   expects: {
     verdicts: { ...serviceHolds, convergence: 'not exercised' },
@@ -58,8 +58,7 @@ const alone = topologyOf('one node with snapshots', [{ name: 'n1', directives: [
 
 export const backAgain: Scenario = {
   name: 'upgrade/back-again',
-  teaches:
-    'There is no way back over the files: the older server does not read what the newer one has saved, and ends.',
+  teaches: 'Data files cannot be downgraded: the older server cannot read what the newer one saved, and exits.',
   topology: { ...alone, processes: alone.processes.map((process) => ({ ...process, persistentData: true })) },
   workload: threeClients('n1:6379'),
   plan: [upgrade(at(10_000), 'n1', NEWER), upgrade(at(25_000), 'n1', 'redis-7.0')],

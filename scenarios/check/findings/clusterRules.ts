@@ -41,13 +41,13 @@ const tooFewPrimaries: FindingRule = {
     const [first] = primaries;
     if (first === undefined || primaries.length >= PRIMARIES_WANTED) return null;
     return {
-      says: said`a cluster of ${primaries.length} primaries: without one of them the others are no majority, and nobody is elected in its place`,
+      says: said`the cluster has only ${primaries.length} {0|primary|primaries}: if one fails, there is no majority left to elect a replacement`,
       where: originsOf(primaries),
       proof: cellProof(`${hostOf(topology, first)}/power`),
       isBad: isDown,
       shows: showsOutage,
       mend: null,
-      advice: said`three primaries or more, on machines of their own, with a replica each`,
+      advice: said`run at least three primaries on separate machines, each with a replica`,
     };
   },
 };
@@ -60,13 +60,13 @@ const noReplicas: FindingRule = {
     const [first] = primaries;
     if (first === undefined || topology.cluster?.replicas !== 0) return null;
     return {
-      says: said`a cluster without replicas: the slots of a dead primary are gone until it comes back`,
+      says: said`the cluster has no replicas: if a primary fails, its slots are unavailable until it returns`,
       where: originsOf(primaries),
       proof: cellProof(`${hostOf(topology, first)}/power`),
       isBad: isDown,
       shows: showsOutage,
       mend: null,
-      advice: said`a replica for each primary, on another machine: --cluster-replicas 1`,
+      advice: said`give each primary a replica on another machine: --cluster-replicas 1`,
     };
   },
 };
@@ -78,7 +78,7 @@ const crowdedMachine: FindingRule = {
     const { place, there } = crowded(topology, (process) => hostOf(topology, process));
     if (primaries.length < PRIMARIES_WANTED || !isHalf(there.length, primaries.length)) return null;
     return {
-      says: said`${there.length} of ${primaries.length} primaries are on machine ${place}: when it dies the others are no majority`,
+      says: said`${there.length} of ${primaries.length} primaries are on machine ${place}: if it fails, the remaining primaries are not a majority`,
       where: originsOf(there),
       isBad: isDown,
       shows: showsOutage,
@@ -104,7 +104,7 @@ const crowdedZone: FindingRule = {
     )
       return null;
     return {
-      says: said`${there.length} of ${primaries.length} primaries are in ${place}: when it goes dark the others are no majority, and replicas cannot elect each other`,
+      says: said`${there.length} of ${primaries.length} primaries are in ${place}: if that zone fails, the remaining primaries are not a majority, and replicas cannot vote`,
       where: originsOf(there),
       proof: cellProof(`${place}/power`),
       isBad: isDown,

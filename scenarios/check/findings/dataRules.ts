@@ -24,7 +24,7 @@ import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 const SHARE_OF_EMPTIED = 0.5;
 const isEmptied = ({ before: { acknowledged, lost } }: CellOutcome): boolean => lost > acknowledged * SHARE_OF_EMPTIED;
 const showsEmptied = ({ before: { acknowledged, lost } }: CellOutcome): Said =>
-  said`${lost} of the ${acknowledged} writes of the ${STRIKE_MS / MS_PER_SECOND} s before it lost`;
+  said`${lost} of the ${acknowledged} writes from the ${STRIKE_MS / MS_PER_SECOND} s before the fault were lost`;
 /** What an isolated primary may lose that refuses writes in time: a few seconds' worth. */
 const SHARE_OF_ISOLATED = 0.12;
 
@@ -42,10 +42,10 @@ const restartsEmpty: FindingRule = {
     const primary = primaryOf(topology);
     if (primary === null || keepsData(primary) || primary.restart === 'no') return null;
     const comesBack = savesSnapshots(primary)
-      ? said`no append-only file and a restart policy: the primary comes back with its last snapshot, which may be old, or none`
-      : said`no append-only file and a restart policy: the primary comes back empty`;
+      ? said`AOF is off and a restart policy is set: the primary restarts from its last snapshot, which may be stale or missing`
+      : said`AOF is off and a restart policy is set: the primary restarts with no data`;
     return {
-      says: replicasOf(topology).length === 0 ? comesBack : said`${comesBack}, and its replicas take that over`,
+      says: replicasOf(topology).length === 0 ? comesBack : said`${comesBack}, and its replicas then copy that state`,
       where: originsOf([primary]),
       proof: cellProof(`${primary.name}/kill`),
       isBad: isEmptied,
@@ -62,7 +62,7 @@ const noVolume: FindingRule = {
     const primary = primaryOf(topology);
     if (primary === null || primary.persistentData || !keepsData(primary)) return null;
     return {
-      says: said`the data directory is on no volume: what replaces the container, such as an update, brings it back empty`,
+      says: said`the data directory is not on a volume: replacing the container, for example in an update, deletes its data`,
       where: originsOf(dataNodesOf(topology).filter(({ persistentData }) => !persistentData)),
       proof: planProof(said`the container of ${primary.name} is replaced`, () => [
         { do: 'recreate', target: primary.name, forMs: RECREATED_WITHIN_MS },
@@ -87,7 +87,7 @@ const minReplicasUnset: FindingRule = {
     if (primary === null || replicas.length < 2 || sentinelsOf(topology).length === 0 || Number(words?.[0] ?? 0) > 0)
       return null;
     return {
-      says: said`min-replicas-to-write is not set: a primary that is cut off with some clients accepts their writes, and all of them are lost`,
+      says: said`min-replicas-to-write is not set: a primary that is partitioned together with some clients keeps accepting their writes, and all of those writes are lost`,
       where: originsOf(dataNodesOf(topology)),
       proof: cellProof(`${hostOf(topology, primary)}/partition-with-clients`),
       isBad: (outcome) => lostShareOf(outcome) > SHARE_OF_ISOLATED,
@@ -107,7 +107,7 @@ const minReplicasNeedsAll: FindingRule = {
     const wanted = primary === null ? 0 : Number(directiveOf(primary, 'min-replicas-to-write')?.[0] ?? 0);
     if (primary === null || replicas.length === 0 || wanted < replicas.length) return null;
     return {
-      says: said`min-replicas-to-write ${wanted} with ${replicas.length} replicas: one replica less, and nothing can be written`,
+      says: said`min-replicas-to-write is ${wanted} with ${replicas.length} {1|replica|replicas}: losing one replica blocks all writes`,
       where: originsOf([primary]),
       proof: cellProofOf((one) =>
         replicasOf(one)
@@ -129,13 +129,13 @@ const singleNode: FindingRule = {
     const primary = primaryOf(topology);
     if (primary === null || replicasOf(topology).length > 0) return null;
     return {
-      says: said`one node without replicas: nothing takes its place`,
+      says: said`there is a single node with no replicas: nothing can take over if it fails`,
       where: originsOf([primary]),
       proof: cellProof(`${hostOf(topology, primary)}/power`),
       isBad: isDown,
       shows: showsOutage,
       mend: null,
-      advice: said`two replicas, and three sentinels on machines of their own`,
+      advice: said`add two replicas, and three sentinels on separate machines`,
     };
   },
 };
@@ -148,7 +148,7 @@ const noRestartPolicy: FindingRule = {
     const primary = primaryOf(topology);
     if (primary === null || primary.restart !== 'no' || sentinelsOf(topology).length > 0) return null;
     return {
-      says: said`no restart policy, and nobody to promote a replica: a server that ends stays ended until somebody starts it`,
+      says: said`there is no restart policy and no automatic failover: a server that exits stays down until it is restarted manually`,
       where: originsOf(topology.processes.filter(({ restart }) => restart === 'no')),
       proof: cellProof(`${primary.name}/kill`),
       isBad: isDown,
@@ -169,15 +169,15 @@ const emptyPassword: FindingRule = {
     if (first === undefined) return null;
     const answer = ({ strikes }: CellOutcome): string => strikes[0] ?? '';
     return {
-      says: said`no password: whoever reaches the port may read, change and delete everything, and reconfigure the server`,
+      says: said`no password is set: anyone who can reach the port can read, change or delete all data and reconfigure the server`,
       where: originsOf(open),
-      proof: planProof(said`a stranger sends ${first.name} ${STRANGER.join(' ')}`, () => [
+      proof: planProof(said`an unauthenticated client sends ${STRANGER.join(' ')} to ${first.name}`, () => [
         { do: 'command', target: first.name, with: { argv: STRANGER, stranger: true }, mayMiss: true },
       ]),
       isBad: (outcome) => answer(outcome) === 'OK',
-      shows: (outcome) => said`a client that never authenticated was answered '${answer(outcome)}'`,
+      shows: (outcome) => said`an unauthenticated client got the reply '${answer(outcome)}'`,
       mend: { kind: 'password', password: 'change-me' },
-      advice: said`requirepass and masterauth at every node, sentinel auth-pass at every sentinel`,
+      advice: said`set requirepass and masterauth on every node, and sentinel auth-pass on every sentinel`,
     };
   },
 };

@@ -12,7 +12,7 @@ import { type Suspect, findingOf, suspectsOf, verified } from './findingRules.ts
 import { editFiles, editsOf, placementText } from '../../../sim/importers/fix/editFiles.ts';
 import { type Mend, describeMend } from '../../../sim/importers/fix/mend.ts';
 
-/** A deployment as its files say it. `place`: the text of the placement file; null without one. */
+/** A deployment as described by its files. `place` is the text of the placement file, or `null` if there is none. */
 export interface Deployment {
   readonly files: readonly DeploymentFile[];
   readonly place: string | null;
@@ -21,7 +21,7 @@ export interface Deployment {
 export interface FindingsTools {
   /** Runs every scenario over so many seeds; over fewer, or none, if time runs out. */
   readonly run: (proofs: readonly Proof[], seeds: number) => Promise<readonly (readonly CellOutcome[])[]>;
-  /** Throws `ScenarioError`. */
+  /** Throws `ScenarioError` if the input is invalid. */
   readonly load: (deployment: Deployment) => Topology;
 }
 

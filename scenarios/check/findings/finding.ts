@@ -45,9 +45,12 @@ export interface Finding {
   readonly id: string;
   readonly says: string;
   readonly where: readonly string[];
-  /** Only the mends of those before it bring it up: the files as they are do not have it. */
+  /**
+   * Set if the problem appears only after the fixes for earlier findings are applied. The original files do not have
+   * it.
+   */
   readonly afterMends?: true;
-  /** The run that proves it. */
+  /** The run that demonstrates the problem. */
   readonly proof: {
     readonly failure: string;
     readonly seed: number;
@@ -56,20 +59,20 @@ export interface Finding {
     readonly bad: number;
   };
   /**
-   * What that run shows: acknowledged writes are lost; writes do not recover while the fault lasts. Missing in reports
-   * of earlier versions.
+   * What that run shows: whether acknowledged writes are lost, and whether writes stay unavailable while the fault is
+   * active. Absent in reports from earlier versions.
    */
   readonly harm?: { readonly losesData: boolean; readonly staysDown: boolean };
-  /** What to do by hand, where `mend` is null. */
+  /** What to do manually when `mend` is `null`. */
   readonly advice?: string;
-  /** Null: no change of these files is known to mend it. */
+  /** The fix, or `null` if no change to these files is known to fix the problem. */
   readonly mend: {
     readonly change: string;
     readonly edits: readonly Edit[];
-    /** All runs of the proof on the mended files show it no more. */
+    /** Whether the problem is gone in every run of the proof when it is repeated on the fixed files. */
     readonly verified: boolean;
     readonly evidence: string;
   } | null;
-  /** All its sentences for other languages, by their English words. */
+  /** Localisable forms of the finding's messages, keyed by their English text. */
   readonly phrases?: Readonly<Record<string, Phrase>>;
 }

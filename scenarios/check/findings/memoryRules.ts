@@ -20,10 +20,10 @@ const isDead = ({ readOutageMs }: CellOutcome): boolean => readOutageMs > MS_PER
 
 const showsReads = (outcome: CellOutcome): Said =>
   isDead(outcome)
-    ? said`not even reads are answered for ${msAsSeconds(outcome.readOutageMs, 1)} s`
+    ? said`even reads fail for ${msAsSeconds(outcome.readOutageMs, 1)} s`
     : outcome.writeOutageMs === 0
-      ? said`writes go on`
-      : said`writes are refused, and reads go on`;
+      ? said`writes continue`
+      : said`writes are rejected, but reads continue`;
 
 /** Every node has the same data, so all of them are killed, and again when they have loaded them. */
 const memoryLimitKills: FindingRule = {
@@ -38,8 +38,8 @@ const memoryLimitKills: FindingRule = {
     return {
       says:
         maxmemory === 0
-          ? said`the container may take ${allowed} MB, and maxmemory is not set: when the data have grown to that, every node is killed, and killed again when it has loaded them`
-          : said`the container may take ${allowed} MB, and maxmemory is ${Math.floor(maxmemory / BYTES_PER_MIB)} MB: buffers and what a child copies do not fit in besides, and the server is killed`,
+          ? said`the container is limited to ${allowed} MB and maxmemory is not set: when the dataset reaches the limit, every node is OOM-killed, and killed again after it reloads the data`
+          : said`the container is limited to ${allowed} MB and maxmemory is ${Math.floor(maxmemory / BYTES_PER_MIB)} MB: that leaves too little for buffers and copy-on-write after a fork, so the server is OOM-killed`,
       where: originsOf(dataNodesOf(topology)),
       proof: filled,
       isBad: isDead,
@@ -62,7 +62,7 @@ const filled = (topology: Topology): Proof | null => {
     .slice(0, 1)
     .map((client): ClientSpec => ({ ...client, ...FILLER, name: 'filler', kind: 'setAdd' }));
   return {
-    name: said`writes fill the memory, which is ${Math.floor((limit * share) / BYTES_PER_MIB)} MB in this run`,
+    name: said`writes fill the available memory (${Math.floor((limit * share) / BYTES_PER_MIB)} MB in this run)`,
     scenario: {
       ...scenario,
       name: `${topology.name}: memory is full`,

@@ -70,7 +70,7 @@ const proof = (topology: Topology): Proof | null => {
     })),
   ];
   const scenario = wholeScenario(topology);
-  const name = said`two primaries fail in turn, and ${kept.map((replica) => replica.name).join(', ')} cannot follow the first new one`;
+  const name = said`two primaries fail in succession, and ${kept.map((replica) => replica.name).join(', ')} cannot replicate from the first new primary`;
   return {
     name,
     scenario: {
@@ -95,7 +95,7 @@ export const overtakenFailover: FindingRule = {
       return null;
     const expectedMs = 2 * (downAfterMsOf(topology) + SWITCH_MS);
     return {
-      says: said`failover-timeout ${failoverTimeout}: a failover that waits for one replica stays open that long; if the new primary fails meanwhile, the sentinels can end with two primaries that are told to follow each other`,
+      says: said`failover-timeout is ${failoverTimeout}: a failover that is waiting for one replica stays in progress that long; if the new primary fails in that time, the sentinels can end up telling two primaries to replicate from each other`,
       where: originsOf(sentinelsOf(topology)),
       proof,
       isBad: ({ writeOutageMs, switches }) => writeOutageMs > expectedMs && switches > SWITCHES_EXPECTED,

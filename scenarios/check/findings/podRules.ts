@@ -45,13 +45,13 @@ const forgottenSentinels: FindingRule = {
     // Without the primary's pod one sentinel less is there.
     if (count < 2 || sentinelSetOf(topology) === null || count - 1 >= majority) return null;
     return {
-      says: said`scaled from ${count} to ${count + ADDED} pods and back, the sentinels still count those that are gone: ${majority} of ${count + ADDED} must vote, and without the primary's pod ${count - 1} are left`,
+      says: said`after scaling from ${count} to ${count + ADDED} pods and back, the sentinels still count the removed pods: a failover needs ${majority} of ${count + ADDED} votes, but without the primary's pod only ${count - 1} remain`,
       where: originsOf(sentinelsOf(topology)),
       proof: scaledAndBack,
       isBad: isDown,
       shows: showsOutage,
       mend: null,
-      advice: said`after scaling down, send SENTINEL RESET to each sentinel, one after another with 30 s between them`,
+      advice: said`after scaling down, send SENTINEL RESET to each sentinel in turn, 30 s apart`,
     };
   },
 };
@@ -66,7 +66,7 @@ const scaledAndBack = (topology: Topology): Proof | null => {
   const lostMs = downMs + KNOWN_MS;
   const target = primary.machine;
   return {
-    name: said`kubectl scale takes ${set} to ${count + ADDED} pods and back, then ${target} loses its power`,
+    name: said`${set} is scaled to ${count + ADDED} pods and back with kubectl scale, then ${target} loses power`,
     scenario: {
       ...wholeScenario(scaled),
       name: `${topology.name}: scaled and back`,
@@ -94,8 +94,8 @@ const podsMayShareNode: FindingRule = {
     return {
       says:
         sentinelSetOf(topology) === null
-          ? said`nothing keeps the pods of ${set} apart: two may be on the primary's node, and when that dies the other sentinels are no majority`
-          : said`nothing keeps the pods of ${set} apart: two may share a node, and when that dies the sentinels of the others are no majority`,
+          ? said`the pods of ${set} are not required to run on separate nodes: two can run on the primary's node, and if it fails, the remaining sentinels are not a majority`
+          : said`the pods of ${set} are not required to run on separate nodes: two can share a node, and if it fails, the remaining sentinels are not a majority`,
       where: originsOf(sentinels),
       isBad: isDown,
       shows: showsOutage,
@@ -104,7 +104,7 @@ const podsMayShareNode: FindingRule = {
         const targets = sharingWithPrimary(one);
         return targets.length === 0
           ? null
-          : planProof(said`the node of ${targets.join(', ')} loses its power`, () =>
+          : planProof(said`the node running ${targets.join(', ')} loses power`, () =>
               targets.map((target) => ({ do: 'power', target })),
             )(one);
       },
@@ -139,13 +139,13 @@ const budgetTooWide: FindingRule = {
     const spared = count - (Math.floor(count / 2) + 1);
     if (primary === null || set === null || count < 3 || awayMax <= spared) return null;
     return {
-      says: said`${awayMax} of ${count} pods of ${set} may be away at once: while nodes are drained too few sentinels are left to elect a primary`,
+      says: said`${awayMax} of ${count} pods of ${set} can be evicted at the same time: during a node drain, too few sentinels remain to elect a primary`,
       where: originsOf(sentinelsOf(topology)),
       isBad: ({ writeOutageMs }) => writeOutageMs > OUTAGE_MS_LONG,
       shows: showsOutage,
       mend: { kind: 'budget', away: spared },
       proof: planProof(
-        said`${spared + 1} nodes are drained at once, and there is no room for new pods for ${NO_ROOM_MS / 1000} s`,
+        said`${spared + 1} nodes are drained at the same time, and new pods cannot be scheduled for ${NO_ROOM_MS / 1000} s`,
         (one) => {
           const machine = primaryOf(one)?.machine;
           const others = one.machines
@@ -181,11 +181,11 @@ const probeEndsSlowNodes: FindingRule = {
     )
       return null;
     return {
-      says: said`the liveness probe ends a server that stands still for ${patience / 1000} s: one slow command, and the primary loses its role`,
+      says: said`the liveness probe kills a server that is unresponsive for ${patience / 1000} s: one slow command can trigger a failover`,
       where: originsOf([primary]),
       isBad: ({ switches }) => switches > 0,
       shows: showsSwitches,
-      proof: planProof(said`${primary.name} stands still for ${HICCUP_MS / 1000} s`, () => [
+      proof: planProof(said`${primary.name} is paused for ${HICCUP_MS / 1000} s`, () => [
         { do: 'pause', target: primary.name, forMs: HICCUP_MS },
       ]),
       mend: { kind: 'liveness', failures: Math.ceil(PATIENCE_MS / Math.max(liveness.everyMs, liveness.timeoutMs)) + 1 },

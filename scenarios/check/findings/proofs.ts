@@ -54,15 +54,15 @@ export const isDown = ({ availability }: CellOutcome): boolean =>
   availability === 'when repaired' || availability === 'not even repaired';
 
 const AVAILABILITY_WORDS: Readonly<Record<Exclude<CellOutcome['availability'], 'recovers'>, Said>> = {
-  'serves on': said`writes go on`,
-  'when repaired': said`no writes until the failure is repaired`,
-  'not even repaired': said`no writes, not even when the failure is repaired`,
+  'serves on': said`writes continue`,
+  'when repaired': said`writes fail until the fault is cleared`,
+  'not even repaired': said`writes still fail after the fault is cleared`,
 };
 
 /** How writes fared, in words. */
 export const showsOutage = ({ availability, writeOutageMs }: CellOutcome): Said =>
   availability === 'recovers'
-    ? said`writes come back by themselves after ${msAsSeconds(writeOutageMs, 1)} s`
+    ? said`writes recover automatically after ${msAsSeconds(writeOutageMs, 1)} s`
     : AVAILABILITY_WORDS[availability];
 
 export const lostShareOf = ({ acknowledged, lost }: CellOutcome): number =>
@@ -73,7 +73,7 @@ export const showsLoss = ({ lost, outcome: { data } }: CellOutcome): Said =>
   said`${lost} acknowledged {0|write|writes} lost: ${described(data, extentPhrase)}`;
 
 export const showsSwitches = ({ switches, lost, writeOutageMs }: CellOutcome): Said =>
-  said`${switches === 0 ? said`no failover` : switches === 1 ? said`one failover` : said`${switches} failovers`}, ${msAsSeconds(writeOutageMs, 1)} s without writes, ${lost} writes lost`;
+  said`${switches === 0 ? said`no failover` : switches === 1 ? said`1 failover` : said`${switches} failovers`}, ${msAsSeconds(writeOutageMs, 1)} s of write downtime, ${lost} {2|write|writes} lost`;
 
 // What of a deployment the rules speak of.
 

@@ -37,8 +37,8 @@ const tooFewSentinels: FindingRule = {
     return {
       says:
         sentinels.length === 1
-          ? said`one sentinel: without it there is no majority, and a dead primary is not replaced`
-          : said`two sentinels: without one of them there is no majority, and a dead primary is not replaced`,
+          ? said`there is only one sentinel: if it is down, a failed primary is not replaced`
+          : said`there are only two sentinels: if one is down, there is no majority and a failed primary is not replaced`,
       where: originsOf(sentinels),
       proof: isShared
         ? cellProof(`${hostOf(topology, primary)}/power`)
@@ -64,7 +64,7 @@ const quorumTooHigh: FindingRule = {
     const shared = sentinels.filter((sentinel) => hostOf(topology, sentinel) === hostOf(topology, primary)).length;
     if (other === undefined) return null;
     return {
-      says: said`quorum ${quorum} of ${sentinels.length} sentinels: ${majority} could elect a leader, but may not find the primary to be down`,
+      says: said`quorum is ${quorum} with ${sentinels.length} sentinels: ${majority} are enough to elect a leader, but not to mark the primary ODOWN`,
       where: originsOf(sentinels),
       proof:
         sentinels.length - shared < quorum
@@ -87,9 +87,9 @@ const quorumTooLow: FindingRule = {
     if (primary === null || outside === undefined || quorumOf(topology) !== 1 || sentinels.length < SENTINELS_WANTED)
       return null;
     return {
-      says: said`quorum 1 of ${sentinels.length} sentinels: one that alone has lost sight of a healthy primary starts a failover`,
+      says: said`quorum is 1 with ${sentinels.length} sentinels: a single sentinel that loses contact with a healthy primary starts a failover`,
       where: originsOf(sentinels),
-      proof: planProof(said`${outside.name} does not see ${primary.name}`, () => [
+      proof: planProof(said`${outside.name} cannot reach ${primary.name}`, () => [
         { do: 'partition', with: { groups: [[outside.machine], [primary.machine]] } },
       ]),
       isBad: ({ switches }) => switches > 0,
@@ -110,7 +110,7 @@ const sentinelsShareMachine: FindingRule = {
     const beside = sentinels.filter((sentinel) => hostOf(topology, sentinel) === hostOf(topology, primary));
     if (sentinels.length - beside.length >= majorityOf(sentinels.length)) return null;
     return {
-      says: said`${beside.length} of ${sentinels.length} sentinels are on the machine of the primary: when it dies the others are no majority`,
+      says: said`${beside.length} of ${sentinels.length} sentinels are on the primary's machine: if it fails, the remaining sentinels are not a majority`,
       where: originsOf(beside),
       proof: cellProof(`${hostOf(topology, primary)}/power`),
       isBad: isDown,
@@ -131,9 +131,9 @@ const downAfterTooShort: FindingRule = {
     const downAfter = downAfterOf(topology);
     if (primary === null || downAfter === null || downAfter >= HICCUP_MS) return null;
     return {
-      says: said`down-after-milliseconds ${downAfter}: a healthy primary that stands still for ${HICCUP_MS / 1000} s, in a slow command or a fork, loses its role`,
+      says: said`down-after-milliseconds is ${downAfter}: a ${HICCUP_MS / 1000} s pause, such as a slow command or a fork, triggers a failover of a healthy primary`,
       where: originsOf(sentinelsOf(topology)),
-      proof: planProof(said`${primary.name} stands still for ${HICCUP_MS / 1000} s`, () => [
+      proof: planProof(said`${primary.name} is paused for ${HICCUP_MS / 1000} s`, () => [
         { do: 'pause', target: primary.name, forMs: HICCUP_MS },
       ]),
       isBad: ({ switches }) => switches > 0,
@@ -154,7 +154,7 @@ const downAfterTooLong: FindingRule = {
     const downAfter = downAfterOf(topology);
     if (primary === null || downAfter === null || downAfter < DOWN_AFTER_MS_LONG) return null;
     return {
-      says: said`down-after-milliseconds ${downAfter}: for that long nobody does anything about a dead primary`,
+      says: said`down-after-milliseconds is ${downAfter}: sentinels wait that long before they react to a failed primary`,
       where: originsOf(sentinelsOf(topology)),
       proof: cellProof(`${hostOf(topology, primary)}/power`),
       isBad: (outcome) => !isDown(outcome) && outcome.writeOutageMs > OUTAGE_MS_LONG,
@@ -174,7 +174,7 @@ const priorityZeroOnly: FindingRule = {
     if (primary === null || replicas.length === 0 || sentinelsOf(topology).length === 0) return null;
     if (replicas.some((replica) => directiveOf(replica, 'replica-priority')?.[0] !== '0')) return null;
     return {
-      says: said`every replica has replica-priority 0: none may be promoted, and a dead primary is not replaced`,
+      says: said`every replica has replica-priority 0: none can be promoted, so a failed primary is not replaced`,
       where: originsOf(replicas),
       proof: cellProof(`${hostOf(topology, primary)}/power`),
       isBad: isDown,
@@ -192,7 +192,7 @@ const noSentinels: FindingRule = {
     const primary = primaryOf(topology);
     if (primary === null || replicasOf(topology).length === 0 || sentinelsOf(topology).length > 0) return null;
     return {
-      says: said`replicas without sentinels: after the primary has died nothing is promoted until somebody does it by hand`,
+      says: said`there are replicas but no sentinels: if the primary fails, a replica must be promoted manually`,
       where: originsOf([primary]),
       isBad: isDown,
       shows: showsOutage,

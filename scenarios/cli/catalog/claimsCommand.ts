@@ -35,10 +35,10 @@ export const claimsCommand = async (flags: ClaimsFlags): Promise<number> => {
     flags.workers === undefined ? availableParallelism() : parseCount(flags.workers, '--workers', WORKERS_MAX);
   const numbers = flags.only === undefined ? claims.map(({ n }) => n) : parseNumbers(flags.only);
   if (flags.only !== undefined && (flags.page !== undefined || flags.check !== undefined)) {
-    throw new ConfigError(said`--only: --page and --check are about all claims`);
+    throw new ConfigError(said`--only: cannot be used with --page or --check, which cover all claims`);
   }
   if (flags.check !== undefined && !existsSync(flags.check))
-    throw new ConfigError(said`${flags.check}: no such file; --page writes it`);
+    throw new ConfigError(said`${flags.check}: file not found; create it with --page`);
   checkOutput('--page', flags.page);
   const bar = progressBar(numbers.length, flags.quiet === true, 'claims');
   const results = await new WorkerPool<number, ClaimResult>({
@@ -66,10 +66,10 @@ export const claimsCommand = async (flags: ClaimsFlags): Promise<number> => {
   if (flags.check !== undefined && differs !== null) {
     process.stderr.write(
       [
-        say`${flags.check}: line ${differs.line} differs from what was run just now`,
-        `  ${say`page: ${differs.page}`}`,
+        say`${flags.check}: line ${differs.line} differs from the current results`,
+        `  ${say`file: ${differs.page}`}`,
         `  ${say`run:  ${differs.run}`}`,
-        say`again: ${`npx faultline claims --page ${flags.check}`}`,
+        say`reproduce: ${`npx faultline claims --page ${flags.check}`}`,
         '',
       ].join('\n'),
     );
@@ -83,7 +83,7 @@ const parseNumbers = (text: string): readonly number[] => {
   const unknown = numbers.findIndex((number) => !claims.some(({ n }) => n === number));
   if (unknown >= 0)
     throw new ConfigError(
-      said`--only: '${text.split(',')[unknown] ?? ''}' is not the number of a claim, 1 to ${claims.length}`,
+      said`--only: expected a claim number from 1 to ${claims.length}, got '${text.split(',')[unknown] ?? ''}'`,
     );
   return [...new Set(numbers)].sort((left, right) => left - right);
 };

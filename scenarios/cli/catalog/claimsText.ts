@@ -37,13 +37,13 @@ const block = (style: Style, result: ClaimResult): string => {
     style.colours.bold(wrap(style, `${result.n}. ${inTheirWords(result.statement, phrases)}`, HANGING)),
     indent(wrap(style, `${coloured(style, verdict, judged)}${unexpected(result)}`, HANGING)),
     ...result.cases.map(({ evidence }) => indent(wrap(style, `- ${inTheirWords(evidence, phrases)}`, HANGING))),
-    indent(style.colours.dim(say`again: ${result.replay}`)),
+    indent(style.colours.dim(say`reproduce: ${result.replay}`)),
   ].join('\n');
 };
 
 const summary = (results: readonly ClaimResult[]): string => {
   const count = (verdict: ClaimVerdict): number => results.filter((result) => result.verdict === verdict).length;
   const wrong = results.filter(({ verdict, expected }) => verdict !== expected).map(({ n }) => n);
-  const told = say`${plural(results.length, 'statement')}: ${count('holds')} hold, ${count('holds if')} hold under a condition, ${count('refuted')} are refuted`;
-  return wrong.length === 0 ? say`OK: ${told}` : say`FAILED: ${told}; not as expected: ${wrong.join(', ')}`;
+  const told = say`${plural(results.length, 'claim')}: ${count('holds')} {1|holds|hold}, ${count('holds if')} {2|holds|hold} conditionally, ${count('refuted')} refuted`;
+  return wrong.length === 0 ? say`OK: ${told}` : say`FAILED: ${told}; unexpected verdicts: ${wrong.join(', ')}`;
 };

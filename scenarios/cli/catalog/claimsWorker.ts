@@ -9,7 +9,7 @@ import { readerIn } from '../../node/io/files.ts';
 
 const work = (n: number): ClaimResult => {
   const claim = findClaim(n);
-  if (claim === undefined) throw new ScenarioError(said`there is no claim ${n}`);
+  if (claim === undefined) throw new ScenarioError(said`unknown claim ${n}`);
   return runClaim(claim, readerIn(null));
 };
 

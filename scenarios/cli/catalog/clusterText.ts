@@ -14,18 +14,18 @@ export const clusterText = (style: Style, rows: readonly ClusterRow[], seeds: nu
   const verdict =
     differing.length === 0
       ? green(
-          `${say`ok`}  ${say`all ${rows.length} cells of the cluster are as counting says (${plural(seeds, 'seed')} each)`}`,
+          `${say`ok`}  ${say`all ${rows.length} cluster cases match the prediction (${plural(seeds, 'seed')} each)`}`,
         )
       : red(
-          `${say`FAILED`}  ${say`${plural(differing.length, 'cell')} of ${rows.length} of the cluster not as counting says`}`,
+          `${say`FAILED`}  ${say`${plural(differing.length, 'case')} of ${rows.length} did not match the prediction for the cluster`}`,
         );
   if (quiet) return verdict;
   return [
-    bold(say`What a cluster serves after some of its primaries failed`),
+    bold(say`Cluster availability after primaries fail`),
     '',
     grid(style, rows),
     '',
-    indent(dim(say`a time: all slots are served again so long after the last failure, median; node timeout 5000 ms`)),
+    indent(dim(say`time: median from the last fault until all slots are served again; node timeout 5000 ms`)),
     '',
     ...differing.flatMap((row) =>
       row.differs
@@ -50,7 +50,7 @@ const grid = (style: Style, rows: readonly ClusterRow[]): string => {
   }
   return table(
     style,
-    ['primaries', 'replicas each', 'full coverage', 'they fail', ...numbers],
+    ['primaries', 'replicas each', 'full coverage', 'fault order', ...numbers],
     [...lines.values()].map((cells) => {
       const [first] = cells as [ClusterRow];
       const texts = Array.from({ length: failedMax }, (_, index) => {

@@ -22,14 +22,14 @@ const documentOf = ({ name, says, isFault, isOver, isHealed, needsTarget, parame
 
 const textOf = (style: Style, { name, says, isOver, needsTarget, parameters, takes }: KindRow): string => {
   const asks = [
-    ...(needsTarget ? [say`a target`] : []),
-    ...(isOver === null ? [say`forMs, or it lasts until settling`] : []),
+    ...(needsTarget ? [say`requires a target`] : []),
+    ...(isOver === null ? [say`lasts for forMs, or until the recovery phase`] : []),
   ];
   const meaning = ([parameter, row]: readonly [string, Parameter]): string => {
     const [what, means] = [describeParameter(row), worded(undefined, row.says)];
     return parameters.includes(parameter)
-      ? say`with.${parameter}, ${what}: ${means}`
-      : say`with.${parameter}, if given ${what}: ${means}`;
+      ? say`with.${parameter} (${what}): ${means}`
+      : say`with.${parameter} (optional, ${what}): ${means}`;
   };
   return [
     `${style.colours.bold(name)}${asks.length === 0 ? '' : style.colours.dim(`  ${asks.join('; ')}`)}`,
@@ -47,7 +47,7 @@ export const faultList = (json: boolean): string => {
       ...KINDS.filter((row) => row.isFault === isFault).map((row) => textOf(style, row)),
     ].join('\n\n');
   return [
-    part(say`Faults: the environment does them, and settling ends them`, true),
-    part(say`Actions: a human does them, and they stay`, false),
+    part(say`Faults: caused by the environment, cleared in the recovery phase`, true),
+    part(say`Actions: performed by an operator, not undone`, false),
   ].join('\n\n');
 };

@@ -15,9 +15,9 @@ const cellsOf = ({ name, says, of }: Row): readonly string[] => [name, worded(un
 export const targetList = (json: boolean): string =>
   json
     ? JSON.stringify(TARGETS, null, 2)
-    : table(styleFor(process.stdout), ['target', 'in', 'whom it means'], TARGETS.map(cellsOf));
+    : table(styleFor(process.stdout), ['target', 'in', 'selects'], TARGETS.map(cellsOf));
 
 export const checkList = (json: boolean): string =>
   json
     ? JSON.stringify(CHECKS, null, 2)
-    : table(styleFor(process.stdout), ['check', 'judged in', 'what it promises'], CHECKS.map(cellsOf));
+    : table(styleFor(process.stdout), ['invariant', 'applies to', 'guarantee'], CHECKS.map(cellsOf));

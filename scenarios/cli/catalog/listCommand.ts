@@ -26,7 +26,7 @@ const PARTS = { faults: faultList, targets: targetList, checks: checkList } as c
 /** Throws `ConfigError` where several are asked for. */
 export const listCommand = ({ json = false, ...flags }: ListFlags): number => {
   const [part, second] = (Object.keys(PARTS) as readonly (keyof typeof PARTS)[]).filter((one) => flags[one] === true);
-  if (second !== undefined) throw new ConfigError(said`--${second}: one list at a time`);
+  if (second !== undefined) throw new ConfigError(said`--${second}: only one list can be shown at a time`);
   if (part !== undefined) {
     process.stdout.write(`${PARTS[part](json)}\n`);
     return 0;
@@ -42,7 +42,7 @@ export const listCommand = ({ json = false, ...flags }: ListFlags): number => {
     ? JSON.stringify(rows, null, 2)
     : table(
         styleFor(process.stdout),
-        ['scenario', 'what it teaches'],
+        ['scenario', 'what it shows'],
         rows.map((row) => [row.name, teachesText(row)]),
       );
   process.stdout.write(`${text}\n`);

@@ -29,16 +29,16 @@ export const newCommand = (name: string, deployment?: string): number => {
   } catch (error) {
     throw new ScenarioError(
       codeOf(error) === 'EEXIST'
-        ? said`${path}: is there already; give the new scenario another name`
+        ? said`${path}: already exists; choose another name for the scenario`
         : said`${path}: ${reasonOf(error)}`,
     );
   }
   process.stdout.write(
     [
-      say`${path} is written, and runs as it is:`,
+      say`Created ${path}. To run it:`,
       `  npx faultline run ${quoteArgument(path)}`,
       '',
-      say`An editor explains its fields and completes names. The terminal has the names too:`,
+      say`Your editor can describe its fields and autocomplete names. To list the names in the terminal:`,
       '  npx faultline list --faults',
       '  npx faultline list --targets',
       '  npx faultline list --checks',
@@ -64,7 +64,7 @@ const pathOf = (name: string, deployment: string | undefined): string => {
   if (basename(file) === file) return join(directory, file);
   if (dirname(file) !== directory)
     throw new ConfigError(
-      said`new: a scenario lies beside its deployment file; ${deployment} is in another directory than ${file}`,
+      said`new: the scenario must be in the same directory as its deployment file, but ${deployment} and ${file} are in different directories`,
     );
   return file;
 };
@@ -72,7 +72,7 @@ const pathOf = (name: string, deployment: string | undefined): string => {
 const withoutDeployment = (): object => {
   const { $schema: _schema, name: _name, topology, ...rest } = SENTINEL_EXAMPLE;
   return {
-    teaches: 'Three data nodes and three sentinels; the primary loses its power for half a minute.',
+    teaches: 'Three data nodes and three sentinels; the primary loses power for 30 seconds.',
     topology,
     workload: {
       clients: [

@@ -38,7 +38,7 @@ export const quorumCommand = async (flags: QuorumFlags): Promise<number> => {
   const seeds = flags.seeds === undefined ? SEEDS_DEFAULT : parseCount(flags.seeds, '--seeds', SEEDS_MAX);
   const firstSeed = flags.seed === undefined ? 1 : parseSeed(flags.seed);
   if (!Number.isSafeInteger(firstSeed + seeds))
-    throw new ConfigError(said`--seed: ${firstSeed} leaves no room for ${seeds} seeds`);
+    throw new ConfigError(said`--seed: ${firstSeed} is too large to be the first of ${seeds} seeds`);
   const sentinels =
     flags.sentinels === undefined ? SENTINELS_MAX : parseCount(flags.sentinels, '--sentinels', SENTINELS_MAX);
   const primaries =
@@ -47,7 +47,7 @@ export const quorumCommand = async (flags: QuorumFlags): Promise<number> => {
     flags.workers === undefined ? availableParallelism() : parseCount(flags.workers, '--workers', WORKERS_MAX);
   const tables = TABLES.filter((table) => flags.only === undefined || flags.only === table);
   if (tables.length === 0)
-    throw new ConfigError(said`--only: '${flags.only ?? ''}' is neither ${TABLES[0]} nor ${TABLES[1]}`);
+    throw new ConfigError(said`--only: expected ${TABLES[0]} or ${TABLES[1]}, got '${flags.only ?? ''}'`);
   // The cells with most processes take longest: they come first, so that no worker is left with one at the end.
   const jobs: readonly QuorumJob[] = [
     ...(tables.includes('cluster')

@@ -13,29 +13,29 @@ export const quorumText = (style: Style, report: QuorumReport, seeds: number, qu
   const verdict =
     differing.length === 0
       ? green(
-          `${say`ok`}  ${say`all ${report.sentinel.length} cells are as counting says (${plural(seeds, 'seed')} each)`}`,
+          `${say`ok`}  ${say`all ${report.sentinel.length} cases match the prediction (${plural(seeds, 'seed')} each)`}`,
         )
       : red(
-          `${say`FAILED`}  ${say`${plural(differing.length, 'cell')} of ${report.sentinel.length} not as counting says`}`,
+          `${say`FAILED`}  ${say`${plural(differing.length, 'case')} of ${report.sentinel.length} did not match the prediction`}`,
         );
   if (quiet) return verdict;
   return [
-    bold(say`Which failures of sentinels a quorum survives, when the primary dies with them`),
+    bold(say`Failover by quorum when the primary and some sentinels fail together`),
     '',
     grid(style, report.sentinel),
     '',
-    indent(dim(say`a time: the failover happened, median over the seeds; no ODOWN: too few to detect it;`)),
-    indent(dim(say`no majority: detected, but too few to elect a leader; none left: no sentinel lives`)),
+    indent(dim(say`time: median failover time across seeds; no ODOWN: too few sentinels to detect the failure;`)),
+    indent(dim(say`no majority: detected, but too few to elect a leader; none left: all sentinels are down`)),
     '',
-    bold(say`The source document`),
+    bold(say`Commonly claimed fault tolerance`),
     documentTable(style, report),
     '',
-    bold(say`Where the quorum is read as more than it is`),
+    bold(say`Common misconceptions about the quorum`),
     ...report.misreadings.map(({ text, verdict: shown }) =>
       indent(wrap(style, `${mark(style, shown)}  ${worded(undefined, text)}`, 2)),
     ),
     '',
-    bold(say`Premises`),
+    bold(say`Assumptions`),
     ...PREMISES.map((premise) => indent(wrap(style, `- ${worded(undefined, premise)}`, 2))),
     '',
     ...differing.flatMap((row) =>
@@ -43,7 +43,7 @@ export const quorumText = (style: Style, report: QuorumReport, seeds: number, qu
         .slice(0, DIFFERENCES_SHOWN)
         .map(({ seed, what }) =>
           red(
-            say`${row.sentinels} sentinels, quorum ${row.quorum}, ${row.failed} failed, seed ${seed}: ${what}; again: ${`npx faultline quorum --only sentinel --sentinels ${row.sentinels} --seed ${seed} --seeds 1`}`,
+            say`${row.sentinels} {0|sentinel|sentinels}, quorum ${row.quorum}, ${row.failed} failed, seed ${seed}: ${what}; reproduce: ${`npx faultline quorum --only sentinel --sentinels ${row.sentinels} --seed ${seed} --seeds 1`}`,
           ),
         ),
     ),
@@ -70,14 +70,14 @@ const grid = (style: Style, rows: readonly QuorumRow[]): string => {
   }
   return table(
     style,
-    ['sentinels', 'quorum', 'needs', ...numbers],
+    ['sentinels', 'quorum', 'requires', ...numbers],
     [...lines.values()].map((cells) => {
       const [first] = cells as [QuorumRow];
       const needs = Math.max(first.quorum, Math.floor(first.sentinels / 2) + 1);
       return [
         String(first.sentinels),
         String(first.quorum),
-        say`${needs} living`,
+        say`${needs} up`,
         ...cells.map((cell) => cellText(style, cell)),
       ];
     }),
@@ -96,7 +96,7 @@ const cellText = (style: Style, row: QuorumRow): string => {
 const documentTable = (style: Style, report: QuorumReport): string =>
   table(
     style,
-    ['servers', 'quorum', 'said to survive', 'measured', 'the document is'],
+    ['servers', 'quorum', 'claimed to survive', 'measured', 'claim is'],
     report.document.map((row) => [
       String(row.servers),
       String(row.quorum),

@@ -24,15 +24,15 @@ export const SENTINEL_EXAMPLE: ScenarioFile = {
 
 export const EXAMPLES: readonly { readonly says: string; readonly scenario: ScenarioFile }[] = [
   {
-    says: 'Three data nodes, and three sentinels that watch them. The primary loses its power for half a minute.',
+    says: 'Three data nodes monitored by three sentinels. The primary loses power for 30 seconds.',
     scenario: SENTINEL_EXAMPLE,
   },
   {
-    says: 'A cluster with clients of its own. A replica dies as soon as it is elected, and somebody starts the dead nodes again.',
+    says: 'A cluster with custom clients. A replica fails as soon as it is elected, and an operator restarts the failed nodes.',
     scenario: {
       $schema: SCHEMA,
       name: 'elected-and-killed',
-      teaches: 'The slots wait for the next election, or for the node.',
+      teaches: 'The slots are unavailable until the next election, or until the node returns.',
       topology: {
         processes: [{ name: 'n1' }, { name: 'n2' }, { name: 'n3' }, { name: 'n4' }, { name: 'n5' }, { name: 'n6' }],
         cluster: { replicas: 1 },
@@ -53,7 +53,7 @@ export const EXAMPLES: readonly { readonly says: string; readonly scenario: Scen
     },
   },
   {
-    says: 'A client asks more and more often for ten seconds, and a burst of another one meets the failover, which must go its way.',
+    says: 'One client ramps up its request rate over ten seconds, and a burst from another coincides with the failover, whose events must occur in the expected order.',
     scenario: {
       $schema: SCHEMA,
       name: 'rush-hour',
@@ -88,7 +88,7 @@ export const EXAMPLES: readonly { readonly says: string; readonly scenario: Scen
     },
   },
   {
-    says: 'An operator gives a replica to another primary. CLUSTER REPLICATE wants a node ID, which nobody knows before the run.',
+    says: 'An operator moves a replica to another primary. CLUSTER REPLICATE requires a node ID, which is not known before the run.',
     scenario: {
       $schema: SCHEMA,
       name: 'replica-given-away',

@@ -40,7 +40,7 @@ export const checkCommand = async (named: readonly string[], flags: CheckFlags):
   const paths = [...named, ...(flags.file ?? [])];
   if (paths.length === 0)
     throw new ConfigError(
-      said`check: name the files of your deployment: a compose file, Helm values, Kubernetes manifests, redis.conf, sentinel.conf`,
+      said`check: specify your deployment files: a Compose file, Helm values, Kubernetes manifests, redis.conf or sentinel.conf`,
     );
   const files = deploymentFiles(named, flags);
   const place = options.place === null ? null : { file: options.place, text: readTextFile(options.place) };
@@ -74,7 +74,7 @@ export const checkCommand = async (named: readonly string[], flags: CheckFlags):
     refuseUnknown(topology);
   if (options.html !== null && apps.length > 0) {
     throw new ConfigError(
-      said`--html: the page makes a cell's run by itself, and cannot run your application; --show 'NODE/FAILURE' --html FILE writes one run with it`,
+      said`--html: the HTML report reruns each fault in the browser, where your application cannot run; use --show 'NODE/FAULT' --html FILE to export one run with it`,
     );
   }
   // Before the runs, so that nobody waits for files that cannot be written.
@@ -127,7 +127,7 @@ const refuseUnknown = ({ name, leftOut = [] }: Topology): void => {
   const sentinel = leftOut.find(({ kind }) => kind === 'sentinel');
   if (sentinel === undefined) return;
   throw new ConfigError(
-    said`--require: ${name}: ${sentinel.name} is built from sources and may be a sentinel, so nobody can say what the deployment survives; give it an image that is known, or pass --accept service`,
+    said`--require: ${name}: cannot evaluate the requirements, because ${sentinel.name} is built from source and may be a sentinel; give it a known image, or pass --accept service`,
   );
 };
 
@@ -152,7 +152,7 @@ const mendedNames = (files: readonly string[], { place }: CheckOptions): MendedN
     join(dirname(file), `${basename(file, extname(file))}.mended${extname(file)}`);
   const names = { files: files.map(mended), place: mended(place ?? join(dirname(files[0] ?? ''), 'place.yaml')) };
   const there = [...names.files, names.place].find((name) => existsSync(name));
-  if (there !== undefined) throw new ConfigError(said`--fix: ${there} is there already; move it away first`);
+  if (there !== undefined) throw new ConfigError(said`--fix: ${there} already exists; move or delete it first`);
   return names;
 };
 
@@ -161,7 +161,7 @@ const writeFixed = (before: Deployment, { fixed, report }: DeploymentCheck, name
   if (fixed === null) {
     // On the other stream: a JSON document is alone on its own.
     if (report.unserved === undefined)
-      process.stderr.write(`faultline: ${say`--fix: no fix was found for these files; no file is written`}\n`);
+      process.stderr.write(`faultline: ${say`--fix: no fix was found for these files; nothing was written`}\n`);
     return [];
   }
   const { files, place } = fixed.deployment;

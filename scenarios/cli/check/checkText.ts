@@ -106,7 +106,7 @@ const notRunText = (style: Style, { leftOut = [] }: CheckReport): string =>
     : style.colours.yellow(
         wrap(
           style,
-          say`NOT RUN for lack of time: ${plural(leftOut.length, 'fault')}, the first: ${leftOut.slice(0, NAMED_MAX).join(', ')}; a longer --budget runs more, --only chooses`,
+          say`NOT RUN (out of time): ${plural(leftOut.length, 'fault')}, starting with ${leftOut.slice(0, NAMED_MAX).join(', ')}; increase --budget, or select faults with --only`,
         ),
       );
 
@@ -177,7 +177,7 @@ const section = (style: Style, title: string, rows: readonly CheckRow[]): string
       'data loss',
       'downtime',
       'in sync',
-      ...(hasApps ? ['app: downtime', 'app: lost', 'app: ran twice'] : []),
+      ...(hasApps ? ['app: downtime', 'app: lost', 'app: duplicates'] : []),
       'seed',
     ],
     body,
@@ -213,7 +213,7 @@ const isUneventful = (row: CheckRow): boolean => {
 
 const faultsOf = (rows: readonly CheckRow[]): string => {
   const faults = [...new Set(rows.map(({ fault }) => fault))];
-  return faults.length === 1 ? faultText(faults[0] ?? '') : say`of several kinds`;
+  return faults.length === 1 ? faultText(faults[0] ?? '') : say`various`;
 };
 
 /** `kill`, or `kill + power` of a pair. */
@@ -228,12 +228,12 @@ const legend = (style: Style, { faults }: CheckReport): string =>
     wrap(
       style,
       [
-        say`Each column shows its worst run. recovered: runs in which writes continued, or recovered while the fault lasted. downtime: time without a write that lasts. in sync: time until all replicas are in sync again. seed: the worst run.`,
-        say`available: no write failed for longer than a second, or with an error reply.`,
+        say`Each column shows its worst run. recovered: runs in which writes continued or recovered during the fault. downtime: time without a write that survives. in sync: time until all replicas are in sync again. seed: the seed of the worst run.`,
+        say`available: no write got an error reply, and writes never failed for more than a second.`,
         ...(faults.every(({ app }) => app === undefined)
           ? []
           : [
-              say`app: the downtime of the most affected instance, the percentage of its acknowledged writes that this run lost, and the commands that were executed twice because its library retried them.`,
+              say`app: the downtime of the most affected instance, the percentage of its acknowledged writes that were lost in this run, and the commands that were executed twice because its client library retried them.`,
             ]),
       ].join(' '),
     ),
@@ -249,7 +249,7 @@ const worst = (style: Style, rows: readonly CheckRow[], show: (cell: string) => 
   );
   if (shown.length === 0) return '';
   return [
-    style.colours.bold(say`The worst, in full`),
+    style.colours.bold(say`Details of the worst run`),
     ...shown.map(({ cell, seed }) => `  ${show(cell)} --seed ${seed}`),
   ].join('\n');
 };
@@ -272,28 +272,28 @@ const findingsText = (style: Style, findings: readonly Finding[]): string => {
         : [];
     const width = Math.max(0, ...edits.map(({ place }) => place.length));
     return [
-      `  ${colours.bold(id)}${afterMends === true ? colours.dim(`  ${say`after the other fixes`}`) : ''}`,
+      `  ${colours.bold(id)}${afterMends === true ? colours.dim(`  ${say`appears after the other fixes`}`) : ''}`,
       ...[
         words(says),
-        say`where: ${where.join('; ')}`,
-        say`shown by: ${words(proof.failure)}, seed ${proof.seed}: ${words(proof.evidence)} (${proof.bad} of ${proof.runs} runs)`,
+        say`Location: ${where.join('; ')}`,
+        say`Evidence: ${words(proof.failure)}, seed ${proof.seed}: ${words(proof.evidence)} (${proof.bad} of ${proof.runs} {4|run|runs})`,
         fixText(finding, words),
       ].map((line) => indent(indent(wrap(style, line, 2)))),
       ...edits.map(({ place, text }) => colours.green(`      ${place.padEnd(width)} ${text}`)),
     ].join('\n');
   });
-  return [colours.bold(say`Findings, each shown by a run`), ...paragraphs].join('\n');
+  return [colours.bold(say`Findings (each reproduced in a run)`), ...paragraphs].join('\n');
 };
 
 const fixText = ({ mend, advice }: Finding, words: (line: string) => string): string => {
   if (mend !== null) {
     return mend.verified
-      ? say`fix: ${words(mend.change)}; then: ${words(mend.evidence)}`
-      : say`tried: ${words(mend.change)}; then: ${words(mend.evidence)}, so this does not fix it`;
+      ? say`Fix: ${words(mend.change)}. Result: ${words(mend.evidence)}`
+      : say`Attempted fix (not effective): ${words(mend.change)}. Result: ${words(mend.evidence)}`;
   }
   return advice === undefined
-    ? say`fix: none was verified for these files`
-    : say`fix: none was verified for these files; manually: ${words(advice)}`;
+    ? say`Fix: none verified for these files`
+    : say`Fix: none verified for these files. Suggestion: ${words(advice)}`;
 };
 
 /**
@@ -313,14 +313,14 @@ const fixedText = (style: Style, before: CheckReport, report: CheckReport, writt
   const moved = (sign: number): readonly CheckRow[] =>
     report.faults.filter((after) => after.kinds.length > 1 && (rank(after) - rank(oldOf(after) ?? after)) * sign > 0);
   const [worse] = moved(1);
-  const pairs = say`of pairs ${moved(-1).length} are better than before, ${moved(1).length} are worse`;
+  const pairs = say`fault pairs: ${moved(-1).length} improved, ${moved(1).length} got worse`;
   return [
     colours.bold(say`Fixed: ${written.join(', ')}`),
     ...report.outcome.summary
       .filter(({ topic }) => topic === 'coverage')
       .map(({ phrase }) => indent(colours.yellow(wrap(style, worded(phrase))))),
     rows.length === 0
-      ? indent(say`no row of the table differs`)
+      ? indent(say`no results changed`)
       : table(style, ['fault', 'before', 'data loss', 'downtime', '', 'after', 'data loss', 'downtime'], rows),
     ...(report.seeds.pairs === 0
       ? []
@@ -328,7 +328,7 @@ const fixedText = (style: Style, before: CheckReport, report: CheckReport, writt
           indent(
             worse === undefined
               ? pairs
-              : say`${pairs}, such as ${worse.cell}: ${worded(verdictLabel(shownVerdict(worse)))}`,
+              : say`${pairs}, for example ${worse.cell}: ${worded(verdictLabel(shownVerdict(worse)))}`,
           ),
         ]),
     indent(say`before  ${counts(before.faults)}`),

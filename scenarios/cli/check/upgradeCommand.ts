@@ -43,7 +43,7 @@ export const upgradeCommand = async (
     const [[whole] = []] = await runSeeds([{ scenario: wholeScenario(topology), seeds: 1 }], 'baseline', how);
     if (whole === undefined || whole.unserved !== null)
       throw new ScenarioError(
-        said`${topology.name}: it serves no client, though nothing is broken: ${whole?.unserved?.text ?? ''}`,
+        said`${topology.name}: serves no clients, even with no faults injected: ${whole?.unserved?.text ?? ''}`,
       );
     const courses = upgradeCourses(topology, to, whole.primaries, withinMs);
     const repeat = `${again} --upgrade-to ${to}`;
@@ -115,10 +115,10 @@ const upgradeText = (
     ),
     ...warnings.map((warning) => indent(wrap(style, `! ${inTheirWords(warning, phrases)}`, 2))),
     '',
-    colours.bold(say`Node after node, ${plural(seeds, 'seed')} each`),
+    colours.bold(say`Rolling upgrade, ${plural(seeds, 'seed')} per case`),
     table(
       style,
-      ['verdict', 'data loss', 'downtime', 'left behind', 'seed', 'while'],
+      ['verdict', 'data loss', 'downtime', 'stranded nodes', 'seed', 'case'],
       rows.map((row) => [
         verdictText(colours, row),
         lossText(row),
@@ -128,7 +128,7 @@ const upgradeText = (
         worded(row.phrase),
       ]),
     ),
-    ...(worst === undefined ? [] : ['', colours.bold(say`The worst, in full`), `  ${replay(worst)}`]),
+    ...(worst === undefined ? [] : ['', colours.bold(say`Details of the worst run`), `  ${replay(worst)}`]),
     ...rows.flatMap((row) =>
       row.problems.map((problem, index) => say`PROBLEM  ${row.name}: ${worded(row.problemPhrases?.[index], problem)}`),
     ),

@@ -59,7 +59,7 @@ export interface CompareOptions {
 
 export const compareCommand = async (targets: readonly string[], flags: CompareFlags): Promise<number> => {
   if (targets.length === 0)
-    throw new ConfigError(said`compare: name a scenario; 'npx faultline list' shows the scenarios`);
+    throw new ConfigError(said`compare: specify a scenario; run 'npx faultline list' to see them`);
   const inputs = await loadInputs(targets, undefined, flags.as === undefined ? {} : { as: flags.as });
   const count = (text: string | undefined, flag: string, otherwise: number, max: number): number =>
     text === undefined ? otherwise : parseCount(text, flag, max);

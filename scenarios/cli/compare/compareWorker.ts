@@ -15,6 +15,6 @@ export interface VirtualJob {
 
 parentPort?.on('message', ({ place, seed }: VirtualJob) => {
   const scenario = (workerData as readonly ResolvedScenario[])[place];
-  if (scenario === undefined) throw new InvariantError(`there is no scenario ${place}`);
+  if (scenario === undefined) throw new InvariantError(`unknown scenario ${place}`);
   parentPort?.postMessage(measureVirtual(scenario, seed));
 });

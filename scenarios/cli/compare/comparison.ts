@@ -117,9 +117,9 @@ export const compareWorlds = (scenario: string, columns: readonly Column[], stat
       .filter(({ differs }) => differs)
       .map(
         (row) =>
-          `${row.name}: ${columns
+          `${row.name}: median ${columns
             .map(({ world }) => `${world} ${shown(row.spreads[world] ?? null, row.unit)}`)
-            .join(', ')} in the median`,
+            .join(', ')}`,
       ),
     ...orderLines,
   ];

@@ -17,7 +17,7 @@ export const comparisonText = (style: Style, comparison: Comparison, isQuiet: bo
   if (isQuiet) return [head, ...end].join('\n');
   return [
     head,
-    ...notDone.map((line) => indent(colours.yellow(wrap(style, `! ${say`not done: ${line}`}`, 2)))),
+    ...notDone.map((line) => indent(colours.yellow(wrap(style, `! ${say`skipped: ${line}`}`, 2)))),
     figuresText(style, comparison),
     verdictsText(style, comparison),
     ordersText(style, comparison),
@@ -38,7 +38,7 @@ const figuresText = (style: Style, { figures, worlds, tolerance }: Comparison): 
   return (
     table(
       style,
-      ['figure', ...worlds, 'differ by', 'rank', 'shown from'],
+      ['metric', ...worlds, 'difference', 'rank', 'resolution'],
       figures.map((row) => [
         `${worded(undefined, row.name)}, ${worded(undefined, row.unit)}`,
         ...worlds.map((world) => spreadText(row.spreads[world] ?? null)),
@@ -47,14 +47,14 @@ const figuresText = (style: Style, { figures, worlds, tolerance }: Comparison): 
         list(row, (world) => String(row.smallestShown[world] ?? '-')),
       ]),
     ) +
-    `\n${indent(wrap(style, say`median (least to most; runs); medians may differ by ${tolerance.percent} %, or by ${tolerance.ms} ms or ${plural(tolerance.points, 'percentage point')}; 'rank': share of the virtual runs that are not above the median; 'shown from': a smaller difference could not have been told by so many runs`))}`
+    `\n${indent(wrap(style, say`median (min to max; runs); medians may differ by ${tolerance.percent} %, or by ${tolerance.ms} ms or ${plural(tolerance.points, 'percentage point')}; 'rank': percentage of simulated runs at or below the median; 'resolution': the smallest difference that this many runs can detect`))}`
   );
 };
 
 const verdictsText = (style: Style, { verdicts, worlds }: Comparison): string =>
   table(
     style,
-    ['check', ...worlds],
+    ['invariant', ...worlds],
     verdicts.map(({ name, counts, differs }) => [
       differs ? style.colours.red(name) : name,
       ...worlds.map(
@@ -70,7 +70,7 @@ const ordersText = (style: Style, { orders, worlds }: Comparison): string =>
   orders.length === 0
     ? ''
     : [
-        indent(say`the commonest order of events`),
+        indent(say`most common order of events`),
         ...orders.flatMap(({ part, orders: byWorld }) => [
           indent(`  ${worded(undefined, part)}`),
           ...worlds.map((world) => indent(indent(wrap(style, `  ${world}: ${byWorld[world]?.join(', ') ?? ''}`, 6)))),

@@ -27,7 +27,7 @@ export const measureVirtual = (scenario: ResolvedScenario, seed: number): Measur
     onEnd: (end) => seen.push(end),
   });
   const [end] = seen;
-  if (end === undefined) throw new InvariantError('a run ends once');
+  if (end === undefined) throw new InvariantError('a run must end exactly once');
   const ledger = observedLedger(end.history, end.read);
   return {
     verdicts: Object.fromEntries(report.verdicts.map(({ name, verdict }) => [name, verdict])),

@@ -72,7 +72,7 @@ const contradictions = (left: PartOrders, right: PartOrders): readonly string[] 
       const here = precedence(left, first, second);
       const there = precedence(right, first, second);
       if (here === null || there === null || here === there) return [];
-      return [`${left.part}: ${first} comes ${here} ${second} in the one, ${there} it in the other`];
+      return [`${left.part}: ${first} comes ${here} ${second} in one environment, but ${there} it in the other`];
     }),
   );
 };
@@ -91,5 +91,5 @@ const missing = (having: PartOrders, lacking: PartOrders): readonly string[] => 
   const all = [...(having.perRun[0] ?? [])].filter((event) => having.perRun.every((run) => run.has(event)));
   return all
     .filter((event) => lacking.perRun.every((run) => !run.has(event)))
-    .map((event) => `${having.part}: ${event} comes in every run of the one and in none of the other`);
+    .map((event) => `${having.part}: ${event} occurs in every run in one environment, but never in the other`);
 };

@@ -8,15 +8,15 @@ export const consequenceLines = (consequences: readonly Consequence[]): readonly
   consequences.map(({ entry, first, instead }) => {
     const target = targetText(entry);
     const what = `${entry.do}${target === '' ? '' : ` ${target}`}`;
-    if (first === null && instead === null) return say`without '${what}' every node says the same`;
-    return say`because of '${what}': ${told(first)}; without it ${told(instead)}`;
+    if (first === null && instead === null) return say`without '${what}', every node logs the same`;
+    return say`effect of '${what}': ${told(first)}; without it, ${told(instead)}`;
   });
 
 /** Some lines of a log are paragraphs; --json has them whole. */
 const MESSAGE_SHOWN_MAX = 120;
 
 const told = (one: Said | null): string => {
-  if (one === null) return say`nothing more is said`;
+  if (one === null) return say`nothing more is logged`;
   const { atMs, node, message } = one;
-  return say`at ${seconds(atMs)} ${node} says "${message.length > MESSAGE_SHOWN_MAX ? `${message.slice(0, MESSAGE_SHOWN_MAX)}…` : message}"`;
+  return say`at ${seconds(atMs)} ${node} logs "${message.length > MESSAGE_SHOWN_MAX ? `${message.slice(0, MESSAGE_SHOWN_MAX)}…` : message}"`;
 };

@@ -23,9 +23,9 @@ const INTERRUPTED_STATUS = 130;
 export const exploreCommand = async (targets: readonly string[], flags: ExploreFlags): Promise<number> => {
   const options = parseExploreFlags(flags);
   if (targets.length === 0)
-    throw new ConfigError(said`explore: name a scenario or a file; 'npx faultline list' shows the scenarios`);
+    throw new ConfigError(said`explore: specify a scenario or a file; run 'npx faultline list' to see the scenarios`);
   const twice = targets.find((target, index) => targets.indexOf(target) !== index);
-  if (twice !== undefined) throw new ConfigError(said`explore: ${twice} is named twice`);
+  if (twice !== undefined) throw new ConfigError(said`explore: ${twice} is specified twice`);
   const { junit } = options;
   checkOutput('--junit', junit);
   checkOutput('--resume', options.resume);
@@ -61,8 +61,8 @@ export const exploreCommand = async (targets: readonly string[], flags: ExploreF
     process.stderr.write(
       `faultline: ${
         options.resume === null
-          ? say`interrupted; nothing was saved: --resume FILE keeps the rounds that are finished`
-          : say`interrupted; ${exploration.runs} runs are in ${options.resume}, --resume goes on from there`
+          ? say`interrupted; nothing was saved; use --resume FILE to save completed rounds`
+          : say`interrupted; ${exploration.runs} {0|run is|runs are} saved in ${options.resume}; use --resume to continue`
       }\n`,
     );
     return INTERRUPTED_STATUS;

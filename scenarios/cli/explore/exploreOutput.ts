@@ -33,11 +33,11 @@ export const printExplored = async (
     for (const { scenario, ok, runs, failedRuns, failed, neverTrue } of reports) {
       print(
         ok
-          ? `${say`ok`}  ${scenario}  ${say`${runs} runs`}`
-          : `${say`FAILED`}  ${scenario}  ${say`${runs} runs, ${failedRuns} failed`}`,
+          ? `${say`ok`}  ${scenario}  ${say`${runs} {0|run|runs}`}`
+          : `${say`FAILED`}  ${scenario}  ${say`${runs} {0|run|runs}, ${failedRuns} failed`}`,
       );
       neverTrueText(runs, neverTrue).forEach(print);
-      for (const { check, seed, replay } of failed) print(say`${check}, seed ${seed}, again: ${replay}`);
+      for (const { check, seed, replay } of failed) print(say`${check}, seed ${seed}, reproduce: ${replay}`);
     }
   } else {
     const style = styleFor(process.stdout);

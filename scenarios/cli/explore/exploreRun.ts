@@ -35,6 +35,7 @@ import { revealSecrets } from '../../../sim/importers/secrets/placeholders.ts';
 import { type ExploreJob, type ExploreResult } from '../../node/runner/exploreJob.ts';
 import { type SeedSetup, seedPool } from '../../node/runner/seedPool.ts';
 import { readCampaignFile } from '../../../sim/explore/campaignFile.ts';
+import { withReleasedProse } from './releasedProse.ts';
 
 /** One campaign, at its end. */
 export interface Explored {
@@ -63,22 +64,29 @@ export const setupOf = (
 const decisiveFlags = (
   { planted, modules, property, own: { apps = [] } }: Search,
   ofApps: readonly string[] = appFlags(apps),
-): readonly string[] => [...planted, ...modules, ...(property === null ? [] : [`property ${property}`]), ...ofApps];
+): readonly string[] => [
+  ...planted,
+  ...modules,
+  ...(property === null ? [] : [`property ${property}`]),
+  // Digests keep the flag's earlier name.
+  ...ofApps.map((flag) => flag.replace(/^--mocks /, '--stand-ins ')),
+];
 
-/**
- * Whether a state with this digest was begun by the same search. Earlier releases made the digest with the real
- * passwords.
- */
-export const isOfSearch = (digest: string, setup: CampaignSetup, search: Search): boolean =>
-  isOfSetup(digest, setup, decisiveFlags(search)) ||
-  isOfSetup(
-    digest,
-    { ...setup, scenario: revealSecrets(setup.scenario) },
-    decisiveFlags(
-      search,
-      appFlags(search.own.apps ?? [], () => false),
-    ),
+/** Whether a state with this digest was started by the same search. The releases hashed their own prose, and the real passwords. */
+export const isOfSearch = (digest: string, setup: CampaignSetup, search: Search): boolean => {
+  const isOf = (scenario: CampaignSetup['scenario'], flags: readonly string[]): boolean =>
+    [scenario, withReleasedProse(scenario)].some((one) => isOfSetup(digest, { ...setup, scenario: one }, flags));
+  return (
+    isOf(setup.scenario, decisiveFlags(search)) ||
+    isOf(
+      revealSecrets(setup.scenario),
+      decisiveFlags(
+        search,
+        appFlags(search.own.apps ?? [], () => false),
+      ),
+    )
   );
+};
 
 /** What workers are started with. */
 export const exploreSetup = (inputs: readonly Input[], { planted, own }: Search): SeedSetup => ({
@@ -255,12 +263,12 @@ export class Exploration {
     if (saved === undefined) {
       const known = file.campaigns.map(({ scenario }) => scenario).join(', ');
       throw new ConfigError(
-        said`--resume: ${this.options.resume ?? ''} is of ${known === '' ? 'nothing' : known}, not of ${name}`,
+        said`--resume: ${this.options.resume ?? ''} was saved for ${known === '' ? '(none)' : known}, not for ${name}`,
       );
     }
     if (!isOfSearch(saved.digest, setup, this.options)) {
       throw new ConfigError(
-        said`--resume: ${this.options.resume ?? ''} is of another search of ${name}: the scenario, --seed, --shard, --machines, --objective, --no-mutate, --plant, --module, --property or --app differ`,
+        said`--resume: ${this.options.resume ?? ''} was saved by a different search of ${name}: the scenario, --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property or --app has changed`,
       );
     }
     return saved;

@@ -24,7 +24,7 @@ const MARKS_SHOWN_MAX = 20;
 const TITLES: Readonly<Record<Objective, string>> = {
   loss: 'worst loss',
   outage: 'longest outage',
-  rare: 'rarest course',
+  rare: 'rarest behaviour',
 };
 
 export const exploreText = (
@@ -36,9 +36,9 @@ export const exploreText = (
   const { colours } = style;
   const { lost, unavailableMs, failoverMs } = state.tallies;
   const charts: readonly (readonly [string, Readonly<Record<string, number>>])[] = [
-    [say`Lost writes a run`, lost],
-    [say`Milliseconds in which the least affected zone had no write acknowledged`, unavailableMs],
-    [say`Milliseconds from the begin of a failover to its switch`, failoverMs],
+    [say`Lost writes per run`, lost],
+    [say`Write downtime in the least affected zone (ms)`, unavailableMs],
+    [say`Failover duration, from start to switch (ms)`, failoverMs],
   ];
   return [
     `${colours.bold(report.scenario)}  ${say`${plural(report.runs, 'run')} in ${plural(report.rounds, 'round')}`}`,
@@ -53,7 +53,7 @@ export const exploreText = (
     [
       report.ok
         ? colours.green(
-            say`OK: no failure in ${plural(report.runs, 'run')} with ${plural(report.signatures, 'signature')}`,
+            say`OK: no failures in ${plural(report.runs, 'run')} with ${plural(report.signatures, 'signature')}`,
           )
         : report.failedRuns === 0
           ? ''
@@ -62,8 +62,8 @@ export const exploreText = (
             ),
       ...neverTrueText(report.runs, report.neverTrue).map(colours.red),
       pace === null
-        ? say`${seconds(report.virtualMs)} of virtual time, ${plural(report.events, 'event')}`
-        : say`${seconds(report.virtualMs)} of virtual time, ${plural(report.events, 'event')}; ${plural(pace.runs, 'run')} in ${seconds(pace.wallMs)} (${((pace.runs * 1000) / Math.max(1, pace.wallMs)).toFixed(1)} a second)`,
+        ? say`${seconds(report.virtualMs)} simulated, ${plural(report.events, 'event')}`
+        : say`${seconds(report.virtualMs)} simulated, ${plural(report.events, 'event')}; ${plural(pace.runs, 'run')} in ${seconds(pace.wallMs)} (${((pace.runs * 1000) / Math.max(1, pace.wallMs)).toFixed(1)}/s)`,
     ]
       .filter((line) => line !== '')
       .join('\n'),
@@ -77,7 +77,7 @@ const failureText = (style: Style, row: FailedRow, apps: readonly string[]): str
   const { check, cause } = labelsOf(row);
   const seeds = row.seeds.slice(0, SEEDS_SHOWN_MAX).join(', ');
   const size = [
-    plural(row.entries, 'entry', 'entries'),
+    plural(row.entries, 'plan step'),
     plural(row.processes, 'process', 'processes'),
     plural(row.clients, 'client'),
   ].join(', ');
@@ -85,7 +85,7 @@ const failureText = (style: Style, row: FailedRow, apps: readonly string[]): str
     colours.red(`${check}  ${plural(row.runs, 'run')}`),
     // Elsewhere the line below says it, of one run.
     ...(isEnglish() || row.detailPhrase === undefined ? [indent(wrap(style, cause))] : []),
-    indent(wrap(style, say`the smallest: ${worded(row.detailPhrase, row.detail)}`, 2)),
+    indent(wrap(style, say`smallest case: ${worded(row.detailPhrase, row.detail)}`, 2)),
     indent(say`seeds ${`${seeds}${row.runs > SEEDS_SHOWN_MAX ? ', …' : ''}`}`),
     indent(
       row.shrunk === null
@@ -94,8 +94,8 @@ const failureText = (style: Style, row: FailedRow, apps: readonly string[]): str
     ),
     ...consequenceLines(row.consequences).map((line) => indent(wrap(style, line, 2))),
     indent(say`test: ${row.test}`),
-    indent(say`again: ${row.replay}`),
-    ...(row.shrunk === null ? [indent(say`smaller: ${shrinkLine(row.replay, apps)}`)] : []),
+    indent(say`reproduce: ${row.replay}`),
+    ...(row.shrunk === null ? [indent(say`shrink: ${shrinkLine(row.replay, apps)}`)] : []),
   ].join('\n');
 };
 
@@ -107,10 +107,10 @@ const interestingText = (style: Style, { worst }: ExploreReport): string => {
   return found.length === 0
     ? ''
     : [
-        style.colours.bold(say`The most interesting runs`),
+        style.colours.bold(say`Notable runs`),
         table(
           style,
-          ['', 'lost', 'no writes for', 'entries', 'shared by'],
+          ['', 'lost', 'write downtime', 'plan steps', 'similar runs'],
           found.map(({ title, row }) => [
             title,
             grouped(row.lost),
@@ -120,7 +120,7 @@ const interestingText = (style: Style, { worst }: ExploreReport): string => {
           ]),
         ),
         // Below the table: its columns break lines, and nobody could paste these.
-        ...found.map(({ title, row }) => indent(say`${title}, again: ${row.replay}`)),
+        ...found.map(({ title, row }) => indent(say`${title}, reproduce: ${row.replay}`)),
       ].join('\n');
 };
 
@@ -129,7 +129,7 @@ const sometimesText = (style: Style, { sometimes = [] }: ExploreReport): string 
     ? ''
     : table(
         style,
-        ['sometimes', 'true in runs'],
+        ['sometimes', 'runs where true'],
         sometimes.map(({ name, runs }) => [shown(name), runs === 0 ? style.colours.red(say`never`) : grouped(runs)]),
       );
 
@@ -144,15 +144,15 @@ const notExercisedText = (style: Style, all: readonly NotExercised[]): string =>
   return [
     style.colours.bold(say`Never exercised`),
     ...line(say`faults and actions`, names('fault')),
-    ...line(say`checks`, names('check')),
+    ...line(say`invariants`, names('check')),
     ...(marks.length === 0
       ? []
       : [
-          indent(say`states that this deployment could reach:`),
-          table(style, ['state', 'what it means'], marks.slice(0, MARKS_SHOWN_MAX)),
+          indent(say`coverage points that this deployment could reach:`),
+          table(style, ['state', 'description'], marks.slice(0, MARKS_SHOWN_MAX)),
         ]),
     ...(marks.length > MARKS_SHOWN_MAX
-      ? [indent(say`and ${marks.length - MARKS_SHOWN_MAX} more (--json has them all)`)]
+      ? [indent(say`and ${marks.length - MARKS_SHOWN_MAX} more (use --json for all)`)]
       : []),
   ].join('\n');
 };

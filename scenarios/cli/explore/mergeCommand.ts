@@ -55,7 +55,7 @@ export const mergeCommand = async (files: readonly string[], flags: MergeFlags):
     const other = isOfRun.indexOf(false);
     if (other >= 0)
       throw new ConfigError(
-        said`${files[other] ?? ''}: is of explore, and ${files[isOfRun.indexOf(true)] ?? ''} of run`,
+        said`${files[other] ?? ''}: is an explore report, but ${files[isOfRun.indexOf(true)] ?? ''} is a run report`,
       );
     return mergeRuns(documents, options);
   }
@@ -91,10 +91,10 @@ const checkOwn = ({ file, own }: Told<ShardPart>, given: readonly OwnCode[]): vo
     .join(' ');
   throw new ConfigError(
     own.length === 0
-      ? said`merge: ${file} was made without code of your own: leave out ${given.map(({ flag }) => flag).join(' ')}`
+      ? said`merge: ${file} was created without custom code; remove ${given.map(({ flag }) => flag).join(' ')}`
       : given.length === 0
-        ? said`merge: ${file} was made with code of your own, which no file loads by itself: add ${flags}`
-        : said`merge: ${file} was made with ${flags}, and what is given here is other code`,
+        ? said`merge: ${file} was created with custom code, which is never loaded automatically; add ${flags}`
+        : said`merge: ${file} was created with ${flags}, which differs from the code specified here`,
   );
 };
 

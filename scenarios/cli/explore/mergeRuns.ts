@@ -13,7 +13,7 @@ export const mergeRuns = (
   { json, quiet, junit, github }: ExploreOptions,
 ): number => {
   if (junit !== null || github)
-    throw new ConfigError(said`merge: ${junit === null ? '--github' : '--junit'} is for reports of explore`);
+    throw new ConfigError(said`merge: ${junit === null ? '--github' : '--junit'} applies only to explore reports`);
   const reports: CampaignReport[] = [];
   for (const [place, shards] of shardsOf(documents, readRunsPart).entries()) {
     const runs = shards.flatMap((shard) => shard.runs).sort((left, right) => left.seed - right.seed);

@@ -52,15 +52,15 @@ export const shrinkCommand = async (target: string, flags: ShrinkFlags): Promise
     apps: await appsOf(flags, () => deploymentIn([target])),
   };
   const [input] = await loadInputs([target], own);
-  if (input === undefined) throw new ConfigError(said`shrink: name a saved run or a scenario`);
+  if (input === undefined) throw new ConfigError(said`shrink: specify a saved run or a scenario`);
   const runsMax = flags.runs === undefined ? SHRINK_RUNS_MAX : parseCount(flags.runs, '--runs', RUNS_MAX);
   const planted = flags.plant === undefined ? input.planted : parsePlanted(flags.plant);
   if (flags.seed !== undefined && input.seed !== null)
-    throw new ConfigError(said`--seed: ${target} is a saved run and has its own, ${input.seed}`);
+    throw new ConfigError(said`--seed: ${target} is a saved run and already has seed ${input.seed}`);
   const [tape] = input.scenario.workload.apps ?? [];
   if (tape !== undefined) {
     throw new ConfigError(
-      said`${target}: an application took part, and its tape knows this one run only; name the program too: --app ${input.appFiles?.[0] ?? said`FILE (it was called ${tape.name})`}`,
+      said`${target}: this run used an application, and its recording is valid only for this exact run; specify the application with --app ${input.appFiles?.[0] ?? said`FILE (originally named ${tape.name})`}`,
     );
   }
   const seed = input.seed ?? (flags.seed === undefined ? 1 : parseSeed(flags.seed));
@@ -101,7 +101,7 @@ const failureAt = (check: string, scenario: ExpandedScenario, seed: number, run:
   throw new ConfigError(
     known === ''
       ? said`--check: ${scenario.name} with seed ${seed} does not fail`
-      : said`--check: ${scenario.name} with seed ${seed} does not fail at ${check}; it does at ${known}`,
+      : said`--check: ${scenario.name} with seed ${seed} does not fail ${check}; it fails ${known}`,
   );
 };
 
@@ -113,7 +113,7 @@ const parseKept = (text: string): ShrinkPart => {
 };
 
 const stepText = ({ pass, runs, entries, processes, clients }: ShrinkStep): string =>
-  say`run ${runs}: ${worded(undefined, pass)}: ${entries} entries, ${processes} processes, ${clients} clients`;
+  say`run ${runs}: ${worded(undefined, pass)}: ${entries} {2|step|steps}, ${processes} {3|process|processes}, ${clients} {4|client|clients}`;
 
 const document = ({ steps, ...result }: Shrunk, files: FailureFiles, entriesFound: number) => ({
   seed: result.seed,
@@ -153,16 +153,16 @@ const text = (
     ...(isEnglish() || detailPhrase === undefined ? [`  ${cause}`] : []),
     `  ${worded(detailPhrase, detail)}`,
     '',
-    say`From ${entriesFound} to ${scenario.plan.length} {1|entry|entries} in ${runs} {2|run|runs}`,
+    say`Shrunk from ${entriesFound} to ${scenario.plan.length} {1|step|steps} in ${runs} {2|run|runs}`,
     ...(rows.length === 0
-      ? [`  ${say`nothing needs to be done to it`}`]
-      : [table(style, ['at', 'do', 'target'], rows)]),
+      ? [`  ${say`fails with an empty plan`}`]
+      : [table(style, ['time', 'action', 'target'], rows)]),
     ...consequenceLines(consequences).map((line) => `  ${line}`),
     say`Deployed: ${scenario.topology.processes.map(({ name }) => name).join(', ')}`,
     say`Clients: ${scenario.workload.clients.map(({ name }) => name).join(', ') || say`none`}`,
-    say`${seconds(scenario.durationMs)} of faults, ${seconds(scenario.settlingMs)} of settling`,
+    say`fault phase ${seconds(scenario.durationMs)}, recovery phase ${seconds(scenario.settlingMs)}`,
     '',
     say`test: ${files.test}`,
-    say`again: ${files.replay}`,
+    say`reproduce: ${files.replay}`,
   ].join('\n');
 };

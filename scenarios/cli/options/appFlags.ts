@@ -39,10 +39,9 @@ export const appsOf = async (
   hasDeployment: boolean = false,
 ): Promise<readonly AppSpec[]> => {
   if (app.length === 0) {
-    if (instances !== undefined) throw new ConfigError(said`--instances: is for --app`);
-    if (env.length > 0 && !hasDeployment)
-      throw new ConfigError(said`--env: is for --app, and for variables in deployment files`);
-    if (standIns !== undefined) throw new ConfigError(said`--stand-ins: is for --app`);
+    if (instances !== undefined) throw new ConfigError(said`--instances: requires --app`);
+    if (env.length > 0 && !hasDeployment) throw new ConfigError(said`--env: requires --app or a deployment file`);
+    if (standIns !== undefined) throw new ConfigError(said`--mocks: requires --app`);
     return [];
   }
   const options = {
@@ -54,7 +53,7 @@ export const appsOf = async (
   for (const text of app) {
     const { service, file } = partsOf(text);
     if (service !== null && apps.some((other) => other.service?.name === service))
-      throw new ConfigError(said`--app: the service ${service} is given twice`);
+      throw new ConfigError(said`--app: service ${service} is specified twice`);
     apps.push(
       service === null ? await loadApp(file, options) : await deployedApp(service, file, options, deployment()),
     );
@@ -72,15 +71,13 @@ export const deploymentIn = (
     return { files: deploymentFiles([], flags), read: readerBeside('.'), choice };
   if (others.length > 0 || !/\.(?:ya?ml|conf)$/.test(path))
     throw new ConfigError(
-      said`--app SERVICE=FILE: takes the place of a service, so run one deployment file with it; --app FILE goes with any scenario`,
+      said`--app SERVICE=FILE: replaces a service, so it requires exactly one deployment file; --app FILE works with any scenario`,
     );
   return { files: [{ file: basename(path), text: readTextFile(path) }], read: readerBeside(dirname(path)), choice };
 };
 
 const noDeployment = (): never => {
-  throw new ConfigError(
-    said`--app SERVICE=FILE: takes the place of a service, so it needs a deployment file that has one`,
-  );
+  throw new ConfigError(said`--app SERVICE=FILE: requires a deployment file that defines the service`);
 };
 
 /** `SERVICE=FILE`, or a file alone, whose name may have such a sign in it too. */

@@ -56,13 +56,13 @@ export const parseCheckFlags = (flags: CheckFlags): CheckOptions => {
   if (flags.require !== undefined) parseRequirements(flags.require);
   const firstSeed = flags.seed === undefined ? 1 : parseSeed(flags.seed);
   if (!Number.isSafeInteger(firstSeed + SEEDS_MAX))
-    throw new ConfigError(said`--seed: ${firstSeed} leaves no room for more seeds`);
+    throw new ConfigError(said`--seed: ${firstSeed} is too large to be the first of a range of seeds`);
   if (flags.save !== undefined && flags.show === undefined)
-    throw new ConfigError(said`--save: saves one run, so it goes with --show`);
+    throw new ConfigError(said`--save: requires --show, because it saves a single run`);
   if (flags.upgradeTo !== undefined && flags.require !== undefined)
-    throw new ConfigError(said`--require: is about faults, so it does not go with --upgrade-to`);
+    throw new ConfigError(said`--require: cannot be used with --upgrade-to, because it applies to faults`);
   if (flags.fix === true && flags.findings === false)
-    throw new ConfigError(said`--fix: mends what is found, so it does not go with --no-findings`);
+    throw new ConfigError(said`--fix: cannot be used with --no-findings`);
   const pairSeeds =
     flags.pairSeeds === undefined
       ? flags.pairs === true
@@ -95,6 +95,6 @@ const parseTime = (text: string, flag: string): number => {
   const match = /^(\d{1,6})(s|m)$/.exec(text);
   const ms = Number(match?.[1] ?? 0) * (MS_PER[match?.[2] ?? ''] ?? 0);
   if (ms < 1000 || ms > WITHIN_MS_MAX)
-    throw new ConfigError(said`${flag}: '${text}' is not a time from 1s to 60m, such as 90s`);
+    throw new ConfigError(said`${flag}: expected a duration from 1s to 60m, such as 90s, got '${text}'`);
   return ms;
 };

@@ -71,5 +71,5 @@ export const variableOf = (text: string): readonly [string, string] => {
   if (value !== undefined) return [text, value];
   // What follows the name may be a password.
   const name = text.replace(/\W.*/s, '…');
-  throw new ConfigError(said`--env: '${name}' is not NAME=value, and no such variable is set in the environment`);
+  throw new ConfigError(said`--env: '${name}' is not in NAME=value form and is not set in the environment`);
 };

@@ -81,7 +81,9 @@ export const parseBudget = (text: string): number => {
   const match = /^(\d{1,9})(ms|s|m|h)$/.exec(text);
   const ms = Number(match?.[1] ?? 0) * (UNITS_MS[match?.[2] ?? ''] ?? 0);
   if (ms < 1 || ms > BUDGET_MS_MAX)
-    throw new ConfigError(said`--budget: '${text}' is not a time such as 500ms, 60s, 5m or 1h (a week at most)`);
+    throw new ConfigError(
+      said`--budget: expected a duration such as 500ms, 60s, 5m or 1h (one week at most), got '${text}'`,
+    );
   return ms;
 };
 
@@ -107,16 +109,18 @@ export const parseExploreFlags = (flags: ExploreFlags): ExploreOptions => {
   const most = budgetMs === null ? SEEDS_DEFAULT : SEEDS_MAX;
   const seeds = flags.seeds === undefined ? most : parseCount(flags.seeds, '--seeds', SEEDS_MAX);
   if (!Number.isSafeInteger(seed + seeds))
-    throw new ConfigError(said`--seed: ${seed} leaves no room for ${seeds} seeds`);
+    throw new ConfigError(said`--seed: ${seed} is too large to be the first of ${seeds} seeds`);
   const shard = flags.shard === undefined ? { index: 1, count: 1 } : parseShard(flags.shard);
-  if (shard.index > seeds) throw new ConfigError(said`--shard: has no seed of ${seeds}`);
+  if (shard.index > seeds) throw new ConfigError(said`--shard: this shard is empty with only ${seeds} {0|seed|seeds}`);
   const machines = flags.machines === undefined ? 1 : parseCount(flags.machines, '--machines', MACHINES_MAX);
   if (shard.count > 1 && (flags.queue !== undefined || machines > 1))
     throw new ConfigError(
-      said`--shard: is for machines that do not know of each other; leave out ${flags.queue === undefined ? '--machines' : '--queue'}`,
+      said`--shard: cannot be used with ${flags.queue === undefined ? '--machines' : '--queue'}, because shards run independently`,
     );
   if (flags.queue !== undefined && flags.workers !== undefined)
-    throw new ConfigError(said`--workers: no run is made here with --queue; give it to npx faultline worker`);
+    throw new ConfigError(
+      said`--workers: cannot be used with --queue, which runs nothing locally; pass it to npx faultline worker`,
+    );
   return {
     seed,
     seeds,

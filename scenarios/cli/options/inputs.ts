@@ -115,8 +115,8 @@ export const loadInput = (argument: string, given: OwnModules = NOTHING_OWN, fla
   );
   throw new ScenarioError(
     names.length === 0
-      ? said`unknown scenario '${argument}': 'npx faultline list' shows what there is`
-      : said`unknown scenario '${argument}': did you mean ${oneOf(names)}? 'npx faultline list' shows what there is`,
+      ? said`unknown scenario '${argument}'; run 'npx faultline list' to see all scenarios`
+      : said`unknown scenario '${argument}'; did you mean ${oneOf(names)}? Run 'npx faultline list' to see all scenarios`,
   );
 };
 
@@ -140,7 +140,7 @@ const loadFile = (path: string, given: OwnModules, flags: DeploymentFlags): Inpu
   const value = parseJson(text, path);
   if (isSavedRun(value)) {
     if (flags.as !== undefined)
-      throw new ConfigError(said`--as: ${path} is a saved run, whose versions are those that it was made with`);
+      throw new ConfigError(said`--as: ${path} is a saved run, so its versions cannot be changed`);
     return savedInput(readSavedRun(value, path), path, given);
   }
   const isAlone = given.workloads.length + (given.apps ?? []).length === 0;
@@ -205,7 +205,7 @@ const withAgain = (input: Input, files: readonly string[], flags: DeploymentFlag
 export const loadSavedRun = (path: string): SavedRun => {
   const value = parseJson(readTextFile(path), path);
   if (!isSavedRun(value))
-    throw new ScenarioError(said`${path}: not a saved run; 'npx faultline run --save FILE' writes one`);
+    throw new ScenarioError(said`${path}: not a saved run; create one with 'npx faultline run --save FILE'`);
   return readSavedRun(value, path);
 };
 
@@ -214,7 +214,7 @@ export const parseJson = (text: string, path: string): unknown => {
     return JSON.parse(text.replace(/^\uFEFF/, ''));
   } catch (error) {
     if (error instanceof SyntaxError)
-      throw new ScenarioError(said`${path}: not JSON: ${error.message.replaceAll('\n', ' ')}`);
+      throw new ScenarioError(said`${path}: invalid JSON: ${error.message.replaceAll('\n', ' ')}`);
     throw error;
   }
 };

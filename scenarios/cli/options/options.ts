@@ -64,7 +64,9 @@ const DEFAULT_SEED = 1;
 export const parseSeed = (text: string, flag: string = '--seed'): number => {
   const value = /^\d{1,16}$/.test(text) ? Number(text) : -1;
   if (value < 0 || !Number.isSafeInteger(value)) {
-    throw new ConfigError(said`${flag}: '${text}' is not a decimal whole number from 0 to ${Number.MAX_SAFE_INTEGER}`);
+    throw new ConfigError(
+      said`${flag}: expected a decimal integer from 0 to ${Number.MAX_SAFE_INTEGER}, got '${text}'`,
+    );
   }
   return value;
 };
@@ -72,7 +74,8 @@ export const parseSeed = (text: string, flag: string = '--seed'): number => {
 /** A whole number from 1 to `max`. */
 export const parseCount = (text: string, flag: string, max: number): number => {
   const value = /^\d{1,9}$/.test(text) ? Number(text) : 0;
-  if (value < 1 || value > max) throw new ConfigError(said`${flag}: '${text}' is not a whole number from 1 to ${max}`);
+  if (value < 1 || value > max)
+    throw new ConfigError(said`${flag}: expected an integer from 1 to ${max}, got '${text}'`);
   return value;
 };
 
@@ -81,7 +84,7 @@ export const parseShard = (text: string): Shard => {
   const index = Number(match?.[1] ?? 0);
   const count = Number(match?.[2] ?? 0);
   if (index < 1 || index > count) {
-    throw new ConfigError(said`--shard: '${text}' is not I/N with I from 1 to N, such as 1/4`);
+    throw new ConfigError(said`--shard: expected I/N with I from 1 to N, such as 1/4, got '${text}'`);
   }
   return { index, count };
 };
@@ -89,16 +92,16 @@ export const parseShard = (text: string): Shard => {
 /** Checks the flags of `run` one by one and against each other. */
 export const parseRunFlags = (flags: RunFlags): RunOptions => {
   const seeds = flags.seeds === undefined ? null : parseCount(flags.seeds, '--seeds', RUNS_MAX);
-  if (seeds === null && flags.shard !== undefined) throw new ConfigError(said`--shard: needs --seeds`);
-  if (seeds === null && flags.workers !== undefined) throw new ConfigError(said`--workers: needs --seeds`);
-  if (seeds === null && flags.csv !== undefined) throw new ConfigError(said`--csv: needs --seeds`);
+  if (seeds === null && flags.shard !== undefined) throw new ConfigError(said`--shard: requires --seeds`);
+  if (seeds === null && flags.workers !== undefined) throw new ConfigError(said`--workers: requires --seeds`);
+  if (seeds === null && flags.csv !== undefined) throw new ConfigError(said`--csv: requires --seeds`);
   for (const name of ['trace', 'save', 'html'] as const) {
     if (seeds !== null && flags[name] !== undefined)
-      throw new ConfigError(said`--${name}: is for one run, not for --seeds`);
+      throw new ConfigError(said`--${name}: applies to a single run and cannot be used with --seeds`);
   }
   const seed = flags.seed === undefined ? DEFAULT_SEED : parseSeed(flags.seed);
   if (seeds !== null && !Number.isSafeInteger(seed + seeds)) {
-    throw new ConfigError(said`--seed: ${seed} leaves no room for ${seeds} seeds`);
+    throw new ConfigError(said`--seed: ${seed} is too large to be the first of ${seeds} seeds`);
   }
   return {
     seed,

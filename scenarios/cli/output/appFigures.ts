@@ -34,13 +34,13 @@ const figure = (key: string, title: string, of: AppFigure['of'], usual: number =
 export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 export const APP_FIGURES: readonly AppFigure[] = [
-  figure('outageMs', 'nothing worked for', ({ outageMs, answered }) => (answered === 0 ? null : outageMs)),
+  figure('outageMs', 'app downtime', ({ outageMs, answered }) => (answered === 0 ? null : outageMs)),
   figure('longestCallMs', 'longest call', ({ calls }) => calls?.longestMs ?? null),
-  figure('callsFailed', 'calls that failed', ({ calls, errors }) => sum(Object.values(calls?.errors ?? errors))),
-  figure('callsNeverSettled', 'calls that never ended', ({ calls }) => calls?.neverSettled ?? null),
+  figure('callsFailed', 'failed calls', ({ calls, errors }) => sum(Object.values(calls?.errors ?? errors))),
+  figure('callsNeverSettled', 'calls never completed', ({ calls }) => calls?.neverSettled ?? null),
   figure('commands', 'commands', ({ commands }) => commands),
-  figure('unanswered', '  without an answer', ({ unanswered }) => unanswered),
-  figure('sentAgain', '  sent again by the library', ({ sentAgain }) => sentAgain, 0),
+  figure('unanswered', '  with no reply', ({ unanswered }) => unanswered),
+  figure('sentAgain', '  retried by the library', ({ sentAgain }) => sentAgain, 0),
   figure('executedTwice', '  executed twice', ({ executedTwice }) => executedTwice ?? null),
   figure('writesAcknowledged', 'writes acknowledged', ({ writes }) => writes?.acknowledged ?? null),
   figure('writesLost', '  lost', ({ writes }) => writes?.lost ?? null),

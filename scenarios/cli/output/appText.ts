@@ -39,15 +39,15 @@ export const appsText = (style: Style, { apps = [], outcome }: RunReport): strin
     );
   });
   return [
-    style.colours.bold(say`The application`),
+    style.colours.bold(say`Application`),
     ...tables,
     ...apps.flatMap((app) => [...errorsOf(style, app), ...outputOf(style, app)]),
   ].join('\n');
 };
 
 const errorsOf = (style: Style, { name, errors, calls }: AppReport): readonly string[] => [
-  ...listed(style, say`${name} got`, calls?.errors ?? {}),
-  ...listed(style, say`servers answered ${name}`, errors),
+  ...listed(style, say`${name} received`, calls?.errors ?? {}),
+  ...listed(style, say`server reply to ${name}`, errors),
 ];
 
 const listed = (style: Style, what: string, errors: Readonly<Record<string, number>>): readonly string[] =>
@@ -61,6 +61,6 @@ const outputOf = (style: Style, { name, output, linesLeftOut }: AppReport): read
     ...output
       .slice(0, LINES_SHOWN)
       .map(({ atMs, text }) => indent(wrap(style, `${seconds(atMs)}  ${name}: ${shown(text)}`, 4))),
-    ...(more > 0 ? [indent(style.colours.dim(say`and ${plural(more, 'line')} more of ${name}`))] : []),
+    ...(more > 0 ? [indent(style.colours.dim(say`${plural(more, 'line')} more from ${name}`))] : []),
   ];
 };

@@ -18,7 +18,15 @@ export const becauseLines = (style: Style, { because, becausePhrases = [] }: Cha
     if (index === 0 || (same > SAME_MAX && reasons.indexOf(reason) < index)) return [];
     const words = worded(becausePhrases[index], line);
     return [
-      indent(indent(wrap(style, same > SAME_MAX ? say`${words}; ${same - 1} more nodes say the same` : words, 2))),
+      indent(
+        indent(
+          wrap(
+            style,
+            same > SAME_MAX ? say`${words}; ${same - 1} more {1|node reports|nodes report} the same` : words,
+            2,
+          ),
+        ),
+      ),
     ];
   });
 };

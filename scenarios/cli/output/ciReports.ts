@@ -24,7 +24,8 @@ export const junitText = (results: readonly ExploreReport[]): string => {
         .className(scenario)
         .name(`sometimes: ${name}`)
         .failure(`never true in ${runs} runs`, 'sometimes');
-    if (failed.length + neverTrue.length === 0) suite.testCase().className(scenario).name(`no failure in ${runs} runs`);
+    if (failed.length + neverTrue.length === 0)
+      suite.testCase().className(scenario).name(`no failures in ${runs} runs`);
     for (const { check, cause, detail, seed, replay, shrunk, entries } of failed) {
       suite
         .testCase()
@@ -33,8 +34,8 @@ export const junitText = (results: readonly ExploreReport[]): string => {
         .failure(
           [
             `seed ${seed}: ${detail}`,
-            `plan of ${entries} entries${shrunk === null ? '' : ' (shrunk)'}`,
-            `again: ${replay}`,
+            `plan with ${entries} steps${shrunk === null ? '' : ' (shrunk)'}`,
+            `reproduce: ${replay}`,
           ].join('\n'),
           check,
         );
@@ -74,7 +75,7 @@ export const checkJunitText = ({
       inWords(phrase('summary.data', { loss: described(data, extentPhrase) })),
       inWords(phrase('summary.downtime', { downtime: described(downtime, downtimePhrase) })),
       ...problems,
-      `again: ${show(cell)} --seed ${seed}`,
+      `reproduce: ${show(cell)} --seed ${seed}`,
     ].join('\n');
     if (problems.length > 0 || required?.broken.includes(cell) === true)
       add(cell).failure(lines, problems.length > 0 ? 'invariant' : 'requirement');
@@ -94,7 +95,7 @@ export const githubLines = (results: readonly ExploreReport[]): readonly string[
     ...failed.map(
       ({ check, detail, seed, runs, replay }) =>
         `::error title=${escapeProperty(`${scenario}: ${check}`)}::${escapeMessage(
-          `seed ${seed}: ${detail} (${runs} ${runs === 1 ? 'run' : 'runs'})\nagain: ${replay}`,
+          `seed ${seed}: ${detail} (${runs} ${runs === 1 ? 'run' : 'runs'})\nreproduce: ${replay}`,
         )}`,
     ),
   ]);

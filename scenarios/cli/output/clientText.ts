@@ -1,6 +1,6 @@
 /** What the scenario's own clients went through: how long each had no answer, and the errors that it got. */
 import type { RunReport } from '../../../sim/report.ts';
-import { say } from '../../node/io/language.ts';
+import { say, worded } from '../../node/io/language.ts';
 import { type Style, grouped, seconds, table } from './tables.ts';
 
 /** Only where one went through anything. */
@@ -9,15 +9,15 @@ export const clientsText = (style: Style, { clients = [] }: RunReport): string =
   return rows.length === 0
     ? ''
     : [
-        style.colours.bold(say`What clients went through`),
+        style.colours.bold(say`Client impact`),
         table(
           style,
-          ['client', 'no answer for', 'operations that ended with'],
+          ['client', 'time without replies', 'errors'],
           rows.map(({ name, outageMs, errors }) => [
             name,
             seconds(outageMs),
             Object.entries(errors)
-              .map(([error, count]) => `${error}: ${grouped(count)}`)
+              .map(([error, count]) => `${worded(undefined, error)}: ${grouped(count)}`)
               .join(', '),
           ]),
         ),

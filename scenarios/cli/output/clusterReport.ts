@@ -16,11 +16,11 @@ export const clusterFailoverText = (style: Style, failover: ClusterFailoverRepor
   const attempt = [
     say`${replica} for ${name}`,
     say`epoch ${epoch}`,
-    ...(isByHand ? [say`by hand`] : []),
+    ...(isByHand ? [say`manual`] : []),
     ...(votes !== null
       ? [say`${votes.given} of ${plural(votes.primaries, 'vote')}`]
       : isByHand && switchedMs !== null
-        ? [say`no votes asked`]
+        ? [say`no votes requested`]
         : []),
   ].join(', ');
   const done =
@@ -53,8 +53,8 @@ const reuseLines = (
 
 const servesText = (failover: ClusterFailoverReport, switchedMs: number): string => {
   const { name, gapMs } = failover;
-  const serves = say`serves ${slotsText(failover)} at ${seconds(switchedMs)}`;
-  return gapMs === null ? serves : say`${serves}, ${seconds(gapMs)} after ${name} was first missed`;
+  const serves = say`took over ${slotsText(failover)} at ${seconds(switchedMs)}`;
+  return gapMs === null ? serves : say`${serves}, ${seconds(gapMs)} after ${name} was first seen as unresponsive`;
 };
 
 const slotsText = ({ slots }: ClusterFailoverReport): string => {

@@ -10,7 +10,7 @@ export const excuseText = (style: Style, excuses: readonly ExcuseGroup[]): strin
   excuses.length === 0
     ? ''
     : [
-        style.colours.bold(say`Forgiven`),
+        style.colours.bold(say`Expected unavailability`),
         ...excuses.flatMap(({ check, cause, label = cause, detail, detailPhrase, count, seeds }) => [
           indent(
             wrap(
@@ -19,7 +19,7 @@ export const excuseText = (style: Style, excuses: readonly ExcuseGroup[]): strin
               2,
             ),
           ),
-          indent(indent(wrap(style, say`the first: ${worded(detailPhrase, detail)}`, 2))),
+          indent(indent(wrap(style, say`first case: ${worded(detailPhrase, detail)}`, 2))),
           indent(indent(seedsText(count, seeds))),
         ]),
       ].join('\n');
@@ -30,8 +30,8 @@ const seedsText = (count: number, seeds: readonly number[]): string => {
   const parts = [
     ...(seeds.length === 0
       ? []
-      : [seeds.length > SEEDS_SHOWN_MAX ? say`seeds ${shown}, … (--json has them all)` : say`seeds ${shown}`]),
-    ...(changed === 0 ? [] : [plural(changed, 'changed plan')]),
+      : [seeds.length > SEEDS_SHOWN_MAX ? say`seeds ${shown}, … (use --json for all)` : say`seeds ${shown}`]),
+    ...(changed === 0 ? [] : [plural(changed, 'mutated plan')]),
   ];
   return parts.length < 2 ? parts.join('') : say`${parts[0] ?? ''}, and ${parts[1] ?? ''}`;
 };

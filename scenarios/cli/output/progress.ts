@@ -41,16 +41,16 @@ export const progressBar = (total: number, quiet: boolean, noun = 'seeds'): Prog
       stop: () => undefined,
     };
   }
-  const bar = newBar(say`{bar} {value}/{total} ${worded(undefined, noun)}, {eta_formatted} to go`);
+  const bar = newBar(say`{bar} {value}/{total} ${worded(undefined, noun)}, {eta_formatted} left`);
   bar.start(total, 0);
   return { update: (done) => bar.update(done), stop: () => bar.stop() };
 };
 
 /** What the progress bar counts. */
 const NOUNS: Readonly<Record<CheckPhase, string>> = {
-  baseline: 'runs with nothing broken',
+  baseline: 'baseline runs',
   faults: 'runs',
-  findings: 'runs of findings',
+  findings: 'runs to verify findings',
 };
 
 export const checkProgress =
@@ -86,8 +86,8 @@ export class ExploreProgress {
     this.budgetMs = budgetMs;
     this.show(
       budgetMs === null
-        ? say`${scenario} {bar} {value}/{total} runs, {rate} a second{where}, {found} failed, {eta_formatted} to go`
-        : say`${scenario} {bar} {value}/{total} s, {runs} runs, {rate} a second{where}, {found} failed`,
+        ? say`${scenario} {bar} {value}/{total} runs, {rate}/s{where}, {found} failed, {eta_formatted} left`
+        : say`${scenario} {bar} {value}/{total} s, {runs} runs, {rate}/s{where}, {found} failed`,
     );
   }
 
@@ -113,8 +113,8 @@ export class ExploreProgress {
     this.lines?.say(() => {
       if (this.what === null) return say`shrinking: ${value} of ${this.total} failures`;
       return this.budgetMs === null
-        ? say`${this.what}: ${value} of ${this.total} runs, ${rate} a second${where}, ${failed} failed`
-        : say`${this.what}: ${value} of ${this.total} s, ${runs} runs, ${rate} a second${where}, ${failed} failed`;
+        ? say`${this.what}: ${value} of ${this.total} runs, ${rate}/s${where}, ${failed} failed`
+        : say`${this.what}: ${value} of ${this.total} s, ${runs} runs, ${rate}/s${where}, ${failed} failed`;
     });
   }
 

@@ -107,7 +107,7 @@ const background = (style: Style, scenario: ResolvedScenario, report: RunReport,
 const invariantsText = (style: Style, { verdicts }: RunReport): string => {
   const holding = verdicts.filter(({ verdict }) => verdict === 'holds').length;
   const violated = verdicts.filter(({ verdict }) => verdict === 'violated').map(({ name }) => shown(name));
-  const counts = say`Invariants: ${holding} hold, ${verdicts.length - holding - violated.length} not exercised or undecided, ${violated.length} violated`;
+  const counts = say`Invariants: ${holding} {0|holds|hold}, ${verdicts.length - holding - violated.length} not exercised or undecided, ${violated.length} violated`;
   return wrap(style, violated.length === 0 ? counts : `${counts}: ${violated.join(', ')}`, 2);
 };
 
@@ -140,13 +140,15 @@ const verdictText = (style: Style, { ok, outcome, ledger: { lost }, verdicts }: 
       : verdicts.filter(({ verdict }) => verdict === 'violated').map(({ name }) => say`${shown(name)} violated`);
   return harm.length + violated.length === 0
     ? colours.green(say`OK: the run matches the scenario's expectations`)
-    : colours.yellow(wrap(style, say`${[...harm, ...violated].join('; ')}. The scenario's expectations allow this.`));
+    : colours.yellow(
+        wrap(style, say`${[...harm, ...violated].join('; ')}. This is within the scenario's expectations.`),
+      );
 };
 
 const footer = (style: Style, scenario: ResolvedScenario, report: RunReport, hasTables: boolean): string => {
   const { warnings: imported, phrases = {} } = scenario.topology;
   const warnings = report.warnings.filter((warning) => !imported.includes(warning));
-  const run = say`trace hash ${report.traceHash}, ${plural(report.events, 'event')}, ${seconds(report.virtualMs)} of virtual time in ${seconds(report.wallMs)}`;
+  const run = say`trace hash ${report.traceHash}, ${plural(report.events, 'event')}, ${seconds(report.virtualMs)} simulated in ${seconds(report.wallMs)}`;
   return [
     ...(hasTables ? [] : [invariantsText(style, report)]),
     verdictText(style, report),
@@ -155,6 +157,6 @@ const footer = (style: Style, scenario: ResolvedScenario, report: RunReport, has
     ),
     ...warnings.map((warning) => indent(style.colours.yellow(wrap(style, `! ${inTheirWords(warning, phrases)}`, 2)))),
     report.wallMs === 0 ? run : say`${run} (${grouped(Math.round(report.virtualMs / report.wallMs))} times real time)`,
-    say`again: ${report.replay}`,
+    say`reproduce: ${report.replay}`,
   ].join('\n');
 };

@@ -58,11 +58,11 @@ const topology = (style: Style, scenario: ResolvedScenario): string => {
     name,
     zone,
     '',
-    others.length === 0 ? say`availability probe` : say`availability probe, and ${others.length} more for other slots`,
+    others.length === 0 ? say`availability probe` : say`availability probe (plus ${others.length} for other slots)`,
   ]);
   return [
     title(style, say`Deployed from ${inTheirWords(file, phrases)}`),
-    table(style, ['node', 'zone', 'address', 'starts as'], [...rows, ...clients, ...probes]),
+    table(style, ['node', 'zone', 'address', 'initial role'], [...rows, ...clients, ...probes]),
     ...warnings.map((warning) => indent(style.colours.yellow(wrap(style, `! ${inTheirWords(warning, phrases)}`, 2)))),
     ...notes.map((note) => indent(style.colours.dim(wrap(style, `- ${inTheirWords(note, phrases)}`, 2)))),
   ].join('\n');
@@ -77,7 +77,7 @@ const clusterText = (topology: Topology, name: string): string | null => {
   if (part?.kind !== 'primary') return say`replica of ${cluster.create[part?.primary ?? 0] ?? '?'}`;
   return part.slots.length === 0
     ? say`primary without slots`
-    : say`primary of the slots ${part.slots.map(({ first, last }) => `${first}-${last}`).join(', ')}`;
+    : say`primary for slots ${part.slots.map(({ first, last }) => `${first}-${last}`).join(', ')}`;
 };
 
 const describeClient = ({
@@ -96,30 +96,36 @@ const describeClient = ({
   [
     say`client: ${kind}`,
     loop === 'closed'
-      ? say`one at a time`
+      ? say`one request at a time`
       : rateText(rateRange({ operationsPerSecond, ...(rates === undefined ? {} : { rates }) })),
-    ...(queue === undefined ? [] : [queue.takesBy === undefined ? queue.side : say`${queue.side} by ${queue.takesBy}`]),
-    ...(lock === undefined ? [] : [say`for ${seconds(lock.holdMs)} of ${seconds(lock.leaseMs)}`]),
+    ...(queue === undefined
+      ? []
+      : [queue.takesBy === undefined ? queue.side : say`${queue.side} using ${queue.takesBy}`]),
+    ...(lock === undefined
+      ? []
+      : [say`holds the lock for ${seconds(lock.holdMs)} of a ${seconds(lock.leaseMs)} lease`]),
     ...(kind === 'reader' || locator.server === undefined
       ? [wayText(kind === 'reader', readsFrom === 'replicas', servers?.join(', ') ?? locatorText(locator))]
       : []),
-    ...(valueBytes === undefined ? [] : [say`values of ${grouped(valueBytes)} bytes`]),
+    ...(valueBytes === undefined ? [] : [say`${grouped(valueBytes)}-byte values`]),
     ...(wait === undefined ? [] : [`WAIT ${wait.replicas} ${wait.timeoutMs}`]),
   ].join(', ');
 
 const rateText = ([least, most]: readonly [number, number]): string =>
-  least === most ? say`${least} a second` : say`${least} to ${most} a second`;
+  least === most ? say`${least} ops/s` : say`${least} to ${most} ops/s`;
 
 const wayText = (isReader: boolean, isOfReplicas: boolean, place: string): string => {
   const whole = isOfReplicas ? say`the replicas of ${place}` : place;
-  return isReader ? say`of ${whole}` : say`to ${whole}`;
+  return isReader ? say`reads from ${whole}` : say`connects to ${whole}`;
 };
 
 const locatorText = ({ server, sentinel, sentinelOnce, cluster }: Locator): string => {
   if (server !== undefined) return server;
-  if (cluster !== undefined) return say`the cluster of ${cluster.nodes.join(', ')}`;
-  if (sentinel === undefined) return say`${sentinelOnce.name} by its sentinels, asked once`;
-  return sentinel.listens ? say`${sentinel.name} by its sentinels, listening` : say`${sentinel.name} by its sentinels`;
+  if (cluster !== undefined) return say`the cluster at ${cluster.nodes.join(', ')}`;
+  if (sentinel === undefined) return say`${sentinelOnce.name} via Sentinel, resolved once`;
+  return sentinel.listens
+    ? say`${sentinel.name} via Sentinel, subscribed to events`
+    : say`${sentinel.name} via Sentinel`;
 };
 
 const injected = (style: Style, report: RunReport): string => {
@@ -129,7 +135,7 @@ const injected = (style: Style, report: RunReport): string => {
     title(style, say`Injected faults`),
     table(
       style,
-      ['at', 'do', 'target', 'resolved to', 'outcome'],
+      ['time', 'action', 'target', 'resolved to', 'outcome'],
       inOrder.map((strike) => [
         strike.atMs === null ? style.colours.yellow(say`never`) : seconds(strike.atMs),
         strike.entry.do,
@@ -145,16 +151,16 @@ const ledger = (style: Style, report: RunReport): string => {
   const { ledger: sums } = report;
   const bugs = plural(sums.bugs, 'bug');
   return [
-    title(style, say`The write ledger`),
+    title(style, say`Write ledger`),
     indent(
       [
         say`${grouped(sums.acknowledged)} acknowledged = ${grouped(sums.survived)} survived + ${grouped(sums.superseded)} superseded + ${grouped(sums.lost)} lost + ${grouped(sums.unknown)} unknown`,
-        say`${grouped(sums.lost)} lost = ${grouped(sums.permitted)} permitted + ${sums.bugs === 0 ? bugs : style.colours.red(bugs)}`,
+        say`${grouped(sums.lost)} lost = ${grouped(sums.permitted)} expected under this configuration + ${sums.bugs === 0 ? bugs : style.colours.red(bugs)}`,
         say`${grouped(sums.unacknowledged)} not acknowledged, ${grouped(sums.unacknowledgedEffective)} of which took effect`,
         ...(sums.waited.acknowledged === 0
           ? []
           : [
-              say`${grouped(sums.waited.acknowledged)} acknowledged by WAIT too, ${grouped(sums.waited.lost)} of which were lost`,
+              say`${grouped(sums.waited.acknowledged)} also confirmed by WAIT, ${grouped(sums.waited.lost)} of which were lost`,
             ]),
       ].join('\n'),
     ),
@@ -164,13 +170,13 @@ const ledger = (style: Style, report: RunReport): string => {
 /** Only where there were readers. */
 const staleReads = (style: Style, { staleness }: RunReport): string => {
   if (staleness.reads === 0) return '';
-  const stale = say`${grouped(staleness.stale)} of ${plural(staleness.reads, 'read')} were out of date`;
+  const stale = say`${grouped(staleness.stale)} of ${plural(staleness.reads, 'read')} returned stale data`;
   return [
-    title(style, say`What readers saw`),
+    title(style, say`Stale reads`),
     indent(
       staleness.stale === 0
         ? stale
-        : say`${stale}: up to ${seconds(staleness.maxMs)}, in the median ${seconds(staleness.medianMs)}`,
+        : say`${stale}: max ${seconds(staleness.maxMs)}, median ${seconds(staleness.medianMs)}`,
     ),
   ].join('\n');
 };
@@ -179,9 +185,9 @@ const staleReads = (style: Style, { staleness }: RunReport): string => {
 const syncs = (style: Style, { syncs: counts }: RunReport): string => {
   if (counts.full + counts.partialOk + counts.partialRefused === 0) return '';
   return [
-    title(style, say`Synchronisations`),
+    title(style, say`Replica syncs`),
     indent(
-      say`${grouped(counts.full)} full, ${grouped(counts.partialOk)} partial, ${plural(counts.partialRefused, 'request')} to resume refused`,
+      say`${grouped(counts.full)} full, ${grouped(counts.partialOk)} partial, ${plural(counts.partialRefused, 'request')} for a partial resync refused`,
     ),
   ].join('\n');
 };
@@ -200,7 +206,7 @@ const lostWrites = (style: Style, report: RunReport): string => {
       Number(left[0]?.permitted ?? true) - Number(right[0]?.permitted ?? true) || right.length - left.length,
   );
   if (sorted.length === 0) return '';
-  return [title(style, say`Lost, and why`), ...sorted.map((group) => lostGroup(style, group))].join('\n');
+  return [title(style, say`Lost writes by cause`), ...sorted.map((group) => lostGroup(style, group))].join('\n');
 };
 
 const lostGroup = (style: Style, group: readonly LostWrite[]): string => {
@@ -211,17 +217,19 @@ const lostGroup = (style: Style, group: readonly LostWrite[]): string => {
     step.node,
     seconds(step.atMs),
     `#${step.event}`,
-    `${worded(step.phrase, step.what)} [${step.rule === null ? style.colours.red(say`no rule permits it`) : worded(step.rulePhrase, step.rule)}]`,
+    `${worded(step.phrase, step.what)} [${step.rule === null ? style.colours.red(say`no rule explains this loss`) : worded(step.rulePhrase, step.rule)}]`,
   ]);
   const write = say`${first.client} ${first.operation}, acknowledged at ${seconds(first.acknowledgedMs)}`;
   const waited =
-    first.acknowledgedBy === null ? write : say`${write}, by WAIT for ${plural(first.acknowledgedBy, 'replica')}`;
+    first.acknowledgedBy === null
+      ? write
+      : say`${write}, confirmed by WAIT on ${plural(first.acknowledgedBy, 'replica')}`;
   return [
     indent(`${plural(group.length, 'write')}: ${worded(first.phrase, first.cause)}, ${word}`),
-    indent(indent(wrap(style, say`the first: ${waited} (${first.position ?? say`never executed`})`, 2))),
+    indent(indent(wrap(style, say`first write: ${waited} (${first.position ?? say`never executed`})`, 2))),
     ...(chain.length === 0
       ? []
-      : [indent(table({ ...style, width: style.width - 2 }, ['copy', 'at', 'event', 'what became of it'], chain))]),
+      : [indent(table({ ...style, width: style.width - 2 }, ['node', 'time', 'event', 'what happened'], chain))]),
   ].join('\n');
 };
 
@@ -231,10 +239,10 @@ const availability = (style: Style, { zones }: RunReport): string => {
   return zones.length === 0
     ? ''
     : [
-        title(style, say`Availability probes, from the start to the end of the run`),
+        title(style, say`Availability probes (whole run)`),
         table(
           style,
-          ['zone', 'no writes for', ...(hasDiscarded ? ['writes discarded for'] : []), 'no reads for'],
+          ['zone', 'write downtime', ...(hasDiscarded ? ['writes discarded for'] : []), 'read downtime'],
           zones.map(({ zone, writeMs, readMs, discardedMs = 0 }) => [
             zone,
             seconds(writeMs),
@@ -249,10 +257,10 @@ const nodes = (style: Style, scenario: ResolvedScenario, report: RunReport): str
   const digests = new Set(report.nodes.map((node) => node.digest).filter((digest) => digest !== null));
   const primaries = report.nodes.filter(({ role }) => role === 'primary').length;
   return [
-    title(style, say`The nodes at the end`),
+    title(style, say`Final node state`),
     table(
       style,
-      ['node', 'state', 'role', 'follows', 'replication ID', 'offset', 'data'],
+      ['node', 'state', 'role', 'replica of', 'replication ID', 'offset', 'data'],
       report.nodes.map((node) => [
         node.name,
         worded(undefined, node.state),
@@ -264,15 +272,15 @@ const nodes = (style: Style, scenario: ResolvedScenario, report: RunReport): str
       ]),
     ),
     indent(
-      dataText(digests.size, primaries, scenario) ?? style.colours.yellow(say`${digests.size} different data sets`),
+      dataText(digests.size, primaries, scenario) ?? style.colours.yellow(say`${digests.size} different datasets`),
     ),
   ].join('\n');
 };
 
 /** Null: there are more data sets than there should be. */
 const dataText = (dataSets: number, primaries: number, { topology: { cluster } }: ResolvedScenario): string | null => {
-  if (dataSets <= 1) return say`all nodes that have data have the same`;
-  return cluster !== undefined && dataSets === primaries ? say`${dataSets} data sets, one for each primary` : null;
+  if (dataSets <= 1) return say`all nodes with data have the same dataset`;
+  return cluster !== undefined && dataSets === primaries ? say`${dataSets} datasets, one per primary` : null;
 };
 
 const verdicts = (style: Style, report: RunReport): string =>
@@ -280,7 +288,7 @@ const verdicts = (style: Style, report: RunReport): string =>
     title(style, say`Invariants`),
     table(
       style,
-      ['', 'check', 'verdict', 'expected', 'detail'],
+      ['', 'invariant', 'verdict', 'expected', 'detail'],
       report.verdicts.map((each) => {
         // What a world cannot show is no failure of the scenario's.
         const met =
@@ -305,10 +313,10 @@ const bounds = (style: Style, { bounds: bounded = [] }: RunReport): string =>
   bounded.length === 0
     ? ''
     : [
-        title(style, say`What the scenario expects of figures`),
+        title(style, say`Expected metrics`),
         table(
           style,
-          ['', 'figure', 'value', 'at least', 'at most'],
+          ['', 'metric', 'value', 'at least', 'at most'],
           bounded.map((bound) => [
             markOf(style, isWithin(bound)),
             worded(undefined, bound.what),
@@ -329,10 +337,10 @@ export const evidenceText = (style: Style, report: RunReport): string =>
         ? []
         : [
             [
-              title(style, say`What cannot all be right: ${name}`),
+              title(style, say`Conflicting operations: ${name}`),
               table(
                 style,
-                ['client', 'asked at', 'answered at', 'call', 'result'],
+                ['client', 'sent at', 'reply at', 'call', 'result'],
                 calls.map((call) => [
                   call.process === 0 ? call.client : `${call.client}/${call.process}`,
                   seconds(call.invokedMs),

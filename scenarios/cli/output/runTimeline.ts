@@ -100,7 +100,7 @@ export const timelineText = (
       ...lanes
         .map((drawn, index) => `${labels[index]}${' '.repeat(labelWidth - stringWidth(labels[index] ?? ''))}${drawn}`)
         .slice(steps.length === 0 ? 1 : 0),
-      style.colours.dim([...legend(used), ...(hidden === 0 ? [] : [say`(${hidden} more not drawn)`])].join('  ')),
+      style.colours.dim([...legend(used), ...(hidden === 0 ? [] : [say`(${hidden} more not shown)`])].join('  ')),
     ].join('\n'),
   );
 };

@@ -12,14 +12,14 @@ import { type Style, indent, seconds, table } from './tables.ts';
 /** `sentinel of mymain, quorum 2`. */
 export const watchText = ({ directives }: ProcessSpec): string => {
   const watched = directives.filter(([first, second]) => first === 'sentinel' && second === 'monitor');
-  return say`sentinel of ${watched.map(([, , name, , , quorum]) => say`${name ?? '?'}, quorum ${quorum ?? '?'}`).join('; ')}`;
+  return say`sentinel for ${watched.map(([, , name, , , quorum]) => say`${name ?? '?'}, quorum ${quorum ?? '?'}`).join('; ')}`;
 };
 
 /** Those of sentinels and of clusters; empty in a world without either. */
 export const failoversText = (style: Style, { failovers }: RunReport): string => {
   if (failovers === undefined) return '';
   const title = style.colours.bold(say`Failovers`);
-  if (failovers.length === 0) return [title, indent(say`none was begun`)].join('\n');
+  if (failovers.length === 0) return [title, indent(say`none started`)].join('\n');
   return [
     title,
     ...failovers.map((failover) =>
@@ -37,7 +37,7 @@ const failoverText = (style: Style, failover: FailoverReport): string => {
   const attempt = [
     say`${sentinel} for ${name}`,
     ...(epoch === null ? [] : [say`epoch ${epoch}`]),
-    ...(chosen === null ? [] : [say`chose ${chosen}`]),
+    ...(chosen === null ? [] : [say`selected ${chosen}`]),
   ];
   return [indent(`${seconds(atMs)}  ${attempt.join(', ')}: ${done}`), ...becauseLines(style, failover)].join('\n');
 };
@@ -46,10 +46,10 @@ const failoverText = (style: Style, failover: FailoverReport): string => {
 export const sentinelsText = (style: Style, { sentinels }: RunReport): string => {
   if (sentinels === undefined) return '';
   return [
-    style.colours.bold(say`The sentinels at the end`),
+    style.colours.bold(say`Final sentinel state`),
     table(
       style,
-      ['sentinel', 'state', 'watches', 'holds to be the primary', 'epoch', 'of its configuration'],
+      ['sentinel', 'state', 'monitors', 'primary', 'current epoch', 'config epoch'],
       sentinels.flatMap((one) => {
         const state = `${worded(undefined, one.state)}${one.isTilted ? ', TILT' : ''}`;
         if (one.watched.length === 0) return [[one.name, state, '-', '-', '-', '-']];

@@ -15,7 +15,7 @@ import type { SavedRun } from '../../index.ts';
 /** The built one-file page. Throws `ConfigError` where the package was not built. */
 export const readSinglePage = (): string => {
   const path = join(packageRoot(), 'dist', 'single', 'index.html.gz');
-  if (!existsSync(path)) throw new ConfigError(said`${path}: is missing; npm run build makes it`);
+  if (!existsSync(path)) throw new ConfigError(said`${path}: file not found; run npm run build`);
   return gunzipSync(readFileSync(path)).toString('utf8');
 };
 
@@ -28,7 +28,7 @@ export const withCheck = (page: string, check: CheckDocument): string => withDoc
 const withDocument = (page: string, document: SavedRun | CheckDocument): string => {
   // Scripts stand in the head, so the last end of a body is the page's own.
   const place = page.lastIndexOf('</body>');
-  if (place < 0) throw new ConfigError(said`the built page has no body; npm run build makes it anew`);
+  if (place < 0) throw new ConfigError(said`the built HTML report has no body; run npm run build to rebuild it`);
   // No text of the run can end the element.
   const data = JSON.stringify(document).replaceAll('<', '\\u003c');
   return `${page.slice(0, place)}<script type="application/json" id="given">${data}</script>\n  ${page.slice(place)}`;

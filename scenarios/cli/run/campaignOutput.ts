@@ -18,7 +18,7 @@ export const printCampaign = (
         [report.ok ? say`ok` : say`FAILED`, report.scenario, plural(report.runs, 'seed'), ...campaignHarm(report)].join(
           '  ',
         ),
-        ...report.failed.map((seed) => say`again: ${replay(seed)}`),
+        ...report.failed.map((seed) => say`reproduce: ${replay(seed)}`),
         ...neverTrueText(report.runs, report.neverTrue),
       ];
   process.stdout.write(`${lines.join('\n')}\n`);

@@ -136,7 +136,7 @@ const ROWS: readonly (readonly [name: FigureName, title: () => string, format: (
   ['downtimeMs', () => say`downtime`, seconds],
   ['failovers', () => say`failovers`, grouped],
   ['failoverMs', () => say`longest failover`, seconds],
-  ['fullSyncs', () => say`full synchronisations`, grouped],
+  ['fullSyncs', () => say`full syncs`, grouped],
   ['staleMs', () => say`stalest read`, seconds],
 ];
 
@@ -174,13 +174,13 @@ export const campaignText = (
   return [
     `${colours.bold(report.scenario)}  ${plural(report.runs, 'seed')}`,
     ...campaignHarm(report).map(colours.yellow),
-    table(style, ['', 'median', 'p90', 'max', 'seed of the max'], figureRows(report)),
+    table(style, ['', 'median', 'p90', 'max', 'seed of max'], figureRows(report)),
     ...(report.violated.length === 0
       ? []
       : [
           table(
             style,
-            ['violated check', 'runs', 'first seed'],
+            ['violated invariant', 'runs', 'first seed'],
             report.violated.map(({ check, runs: times, seed }) => [shown(check), grouped(times), String(seed)]),
           ),
         ]),
@@ -189,7 +189,7 @@ export const campaignText = (
       : [
           table(
             style,
-            ['sometimes', 'true in runs', 'first seed'],
+            ['sometimes', 'runs where true', 'first seed'],
             report.sometimes.map(({ name, runs: times, seed }) => [
               shown(name),
               grouped(times),
@@ -197,12 +197,12 @@ export const campaignText = (
             ]),
           ),
         ]),
-    colours.bold(say`Lost writes a run`),
+    colours.bold(say`Lost writes per run`),
     indent(histogram(tallyOf(runs.map((run) => run.figures.lost ?? 0))).join('\n')),
     ...(report.figures.downtimeMs === undefined
       ? []
       : [
-          colours.bold(say`Milliseconds of downtime`),
+          colours.bold(say`Downtime (ms)`),
           indent(histogram(tallyOf(runs.flatMap((run) => run.figures.downtimeMs ?? []))).join('\n')),
         ]),
     ...failed
@@ -211,22 +211,26 @@ export const campaignText = (
         [
           colours.red(say`seed ${run.seed} failed`),
           ...run.failures.map((failure, index) => indent(worded(run.failurePhrases?.[index], failure))),
-          indent(say`again: ${replay(run.seed)}`),
+          indent(say`reproduce: ${replay(run.seed)}`),
         ].join('\n'),
       ),
-    ...(failed.length > FAILED_SHOWN_MAX ? [say`and ${failed.length - FAILED_SHOWN_MAX} more failed seeds`] : []),
+    ...(failed.length > FAILED_SHOWN_MAX
+      ? [say`and ${failed.length - FAILED_SHOWN_MAX} more failed {0|seed|seeds}`]
+      : []),
     ...(report.excuses.length === 0 ? [] : [excuseText(style, report.excuses)]),
     report.ok && campaignHarm(report).length > 0
-      ? colours.yellow(wrap(style, say`${campaignHarm(report).join('; ')}. The scenario's expectations allow this.`))
+      ? colours.yellow(
+          wrap(style, say`${campaignHarm(report).join('; ')}. This is within the scenario's expectations.`),
+        )
       : report.ok
-        ? colours.green(say`OK: all ${plural(report.runs, 'run')} as expected, ${report.bugs} bugs`)
+        ? colours.green(say`OK: ${plural(report.runs, 'run')} as expected, ${report.bugs} {1|bug|bugs}`)
         : failed.length === 0
           ? ''
           : colours.red(
               say`NOT OK: ${failed.length} of ${plural(report.runs, 'run')} failed, ${plural(report.bugs, 'bug')}`,
             ),
     ...neverTrueText(report.runs, report.neverTrue).map(colours.red),
-    say`${seconds(report.virtualMs)} of virtual time in ${seconds(report.wallMs)}`,
+    say`${seconds(report.virtualMs)} simulated in ${seconds(report.wallMs)}`,
   ]
     .filter((line) => line !== '')
     .join('\n');

@@ -12,10 +12,12 @@ export const waitForDebugger = (): void => {
   if (inspector.url() === undefined) inspector.open(undefined, undefined, true);
   else inspector.waitForDebugger();
   if (inspector.url() === undefined)
-    throw new ConfigError(said`--inspect: the port is taken; NODE_OPTIONS=--inspect-port=0 takes any that is free`);
+    throw new ConfigError(
+      said`--inspect: the port is already in use; set NODE_OPTIONS=--inspect-port=0 to use any free port`,
+    );
 };
 
 export const stopping = (apps: readonly AppSpec[]): readonly AppSpec[] => {
-  if (apps.length === 0) throw new ConfigError('--inspect: is for --app');
+  if (apps.length === 0) throw new ConfigError('--inspect: requires --app');
   return apps.map((app) => ({ ...app, stopsAtFirstLine: true }));
 };

@@ -84,10 +84,10 @@ const failureLine = (saved: FailureClass, failures: readonly FailureClass[]): st
   const { check, cause } = labelsOf(same ?? saved);
   // The cause is a pattern over English words.
   const then = isEnglish() ? `${check} (${cause})` : check;
-  if (same !== undefined) return say`fails in the same way as when it was saved: ${then}`;
+  if (same !== undefined) return say`reproduces the saved failure: ${then}`;
   const other = failures.find((one) => one.check === saved.check);
-  const gone = say`does not fail any more as it did when it was saved: ${then}`;
-  return other === undefined ? gone : say`${gone}; but it fails at ${check} (${labelsOf(other).cause})`;
+  const gone = say`no longer reproduces the saved failure: ${then}`;
+  return other === undefined ? gone : say`${gone}; it now fails ${check} (${labelsOf(other).cause})`;
 };
 
 /**
@@ -104,15 +104,15 @@ const whyOtherEvents = async (
   if (second !== report.traceHash) {
     return {
       isFailure: true,
-      text: said`not deterministic: ${report.traceHash}, then ${second}; something in it depends on more than its seed`,
+      text: said`not deterministic: ${report.traceHash}, then ${second}; the run depends on something other than its seed`,
     };
   }
   const isOwn = own.checks.length + own.workloads.length > 0;
   return {
     isFailure: false,
     text: isOwn
-      ? said`saved by another build, or with other modules: its events came to ${traceHash} there; it is judged by its verdicts`
-      : said`saved by another build, or changed since: its events came to ${traceHash} there; it is judged by its verdicts`,
+      ? said`saved by a different build or with different modules (saved trace hash: ${traceHash}); comparing verdicts instead`
+      : said`saved by a different build or modified since (saved trace hash: ${traceHash}); comparing verdicts instead`,
   };
 };
 

@@ -45,26 +45,26 @@ export interface Outcome<Json = unknown> {
 /** Runs every target in turn; with `--json` prints one document: the report, or a list where several were named. */
 export const runCommand = async (targets: readonly string[], flags: RunFlags): Promise<number> => {
   if (flags.world !== undefined && flags.world !== 'virtual') {
-    if (flags.csv !== undefined) throw new ConfigError(said`--csv: is for runs of the virtual world only`);
-    if (flags.html !== undefined) throw new ConfigError(said`--html: the page shows runs of the virtual world only`);
-    if (flags.vary !== undefined) throw new ConfigError(said`--vary: compares runs of the virtual world only`);
+    if (flags.csv !== undefined) throw new ConfigError(said`--csv: supported only for simulated runs`);
+    if (flags.html !== undefined) throw new ConfigError(said`--html: supported only for simulated runs`);
+    if (flags.vary !== undefined) throw new ConfigError(said`--vary: supported only for simulated runs`);
     if (flags.module !== undefined || flags.property !== undefined)
-      throw new ConfigError(said`--module and --property are for runs of the virtual world only`);
-    if (flags.inspect === true) throw new ConfigError(said`--inspect: is for runs of the virtual world only`);
+      throw new ConfigError(said`--module and --property are supported only for simulated runs`);
+    if (flags.inspect === true) throw new ConfigError(said`--inspect: supported only for simulated runs`);
     return (await import('./runReal.ts')).runReal(targets, flags);
   }
   for (const name of ['network', 'server', 'sentinelServer'] as const) {
     if (flags[name] !== undefined)
-      throw new ConfigError(said`--${name === 'sentinelServer' ? 'sentinel-server' : name}: is for --world real`);
+      throw new ConfigError(said`--${name === 'sentinelServer' ? 'sentinel-server' : name}: requires --world real`);
   }
   const options = parseRunFlags(flags);
   if (targets.length === 0 && flags.file === undefined)
-    throw new ConfigError(said`run: name a scenario or a file; 'npx faultline list' shows the scenarios`);
+    throw new ConfigError(said`run: specify a scenario or a file; run 'npx faultline list' to see the scenarios`);
   if (
     targets.length + (flags.file === undefined ? 0 : 1) > 1 &&
     (options.trace !== null || options.save !== null || options.html !== null)
   ) {
-    throw new ConfigError(said`--trace, --save and --html are for one scenario`);
+    throw new ConfigError(said`--trace, --save and --html require a single scenario`);
   }
   const named = await appsOf(
     flags,
@@ -72,7 +72,7 @@ export const runCommand = async (targets: readonly string[], flags: RunFlags): P
     flags.file !== undefined || targets.some(isDeploymentFile),
   );
   if (flags.inspect === true && (options.seeds !== null || flags.vary !== undefined))
-    throw new ConfigError(said`--inspect: follows one run; leave out --seeds and --vary`);
+    throw new ConfigError(said`--inspect: debugs a single run and cannot be used with --seeds or --vary`);
   const apps = flags.inspect === true ? stopping(named) : named;
   const own = await ownModules(flags.module ?? [], flags.property ?? null);
   const variation = flags.vary === undefined ? null : variationFor(flags.vary, options);
@@ -149,7 +149,7 @@ export const runOnce = async (
     outputs.write(html, () => {
       if (report.events > SHOWN_EVENTS_MAX)
         throw new ScenarioError(
-          said`${html}: the page shows runs of up to ${SHOWN_EVENTS_MAX} events, and this one has ${report.events}; make it shorter, or its clients fewer or slower`,
+          said`${html}: an HTML report can show up to ${SHOWN_EVENTS_MAX} events, but this run has ${report.events}; shorten the run, or use fewer or slower clients`,
         );
       return withRun(page, savedOf(input, report, dirname(html), tapes));
     });
@@ -167,11 +167,11 @@ export const runOnce = async (
         ? [
             summary,
             ...failures.map((failure, index) => worded(final.failurePhrases?.[index], failure)),
-            ...(ok ? [] : [say`again: ${final.replay}`]),
+            ...(ok ? [] : [say`reproduce: ${final.replay}`]),
           ].join('\n')
         : runReportText(styleFor(process.stdout), input.scenario, final, options.verbose),
     );
-    if (options.verify && ok) print(say`verified: two further runs gave the same trace`);
+    if (options.verify && ok) print(say`verified: two more runs produced the same trace`);
   }
   return { ok, json: final };
 };
@@ -179,9 +179,11 @@ export const runOnce = async (
 /** The page that the run will be put into. Before the run, so that nobody waits for one that cannot be shown. */
 const pageFor = ({ planted, own = NOTHING_OWN }: Input): string => {
   if (own.workloads.length > 0)
-    throw new ConfigError(said`--html: the page has no workloads of your own, and this run is made with one`);
+    throw new ConfigError(said`--html: this run uses a custom workload, which HTML reports do not support`);
   if (planted.length > 0)
-    throw new ConfigError(said`--html: the page has no planted bugs, and this run is made with ${planted.join(', ')}`);
+    throw new ConfigError(
+      said`--html: this run uses injected bugs (${planted.join(', ')}), which HTML reports do not support`,
+    );
   return readSinglePage();
 };
 
@@ -251,7 +253,7 @@ const runMany = async (
   campaigns: CampaignRuns[],
 ): Promise<Outcome> => {
   const seeds = campaignSeeds(options.seed, count, options.shard);
-  if (seeds.length === 0) throw new ConfigError(said`--shard: has no seed of ${count}`);
+  if (seeds.length === 0) throw new ConfigError(said`--shard: this shard is empty with only ${count} {0|seed|seeds}`);
   const bar = progressBar(seeds.length, options.quiet);
   const started = performance.now();
   const setup = {

@@ -40,11 +40,11 @@ export interface RealFlags extends AppFlags {
 
 /** Answers with the exit status. Throws `ConfigError` or `ScenarioError` when there was no run. */
 export const runReal = async (targets: readonly string[], flags: RealFlags): Promise<number> => {
-  if (flags.world !== 'real') throw new ConfigError(said`--world: '${flags.world ?? ''}' is neither virtual nor real`);
+  if (flags.world !== 'real') throw new ConfigError(said`--world: must be virtual or real, not '${flags.world ?? ''}'`);
   if (targets.length === 0)
-    throw new ConfigError(said`run: name a scenario or a file; 'npx faultline list' shows the scenarios`);
+    throw new ConfigError(said`run: specify a scenario or a file; run 'npx faultline list' to see the scenarios`);
   if (flags.standIns !== undefined)
-    throw new ConfigError(said`--stand-ins: are for what the virtual world lacks; a real process finds the originals`);
+    throw new ConfigError(said`--mocks: supported only in the simulation; a real process uses the real modules`);
   const apps = await appsOf(flags, () => deploymentIn(targets));
   const inputs = await loadInputs(targets, { ...NOTHING_OWN, apps });
   const seed = flags.seed === undefined ? 1 : parseSeed(flags.seed);
@@ -54,7 +54,7 @@ export const runReal = async (targets: readonly string[], flags: RealFlags): Pro
   const { trace } = flags;
   if (trace !== undefined)
     process.stderr.write(
-      `--trace: real processes tell of no events: ${trace} is not written; ${trace}.logs gets the servers' logs\n`,
+      `--trace: real processes do not emit events, so ${trace} is not written; server logs are written to ${trace}.logs\n`,
     );
   const logsFor = (name: string, report: RealReport | null): string | null => {
     if (trace !== undefined) return inputs.length === 1 ? `${trace}.logs` : join(`${trace}.logs`, safeName(name));
@@ -129,25 +129,25 @@ const realReplayLine = (
 
 const summary = (report: RealReport): string =>
   [
-    `${report.ok ? 'ok' : 'FAILED'}  ${report.scenario}  real  ${report.ledger.lost} lost  ${report.unavailableMs} ms without writes`,
+    `${report.ok ? 'ok' : 'FAILED'}  ${report.scenario}  real  ${report.ledger.lost} lost  ${report.unavailableMs} ms write downtime`,
     ...report.failures,
-    ...(report.logs === undefined ? [] : [`the servers' logs: ${report.logs}`]),
-    ...(report.ok ? [] : [`again: ${report.replay}`]),
+    ...(report.logs === undefined ? [] : [`server logs: ${report.logs}`]),
+    ...(report.ok ? [] : [`reproduce: ${report.replay}`]),
   ].join('\n');
 
 /** The report of any run, and above it what is said of this world alone. */
 const realReportText = (style: Style, scenario: Parameters<typeof runReportText>[1], report: RealReport): string =>
   [
-    style.colours.bold('On real processes'),
+    style.colours.bold('Real Redis environment'),
     indent(
       `${report.versions.server}${report.versions.sentinel === report.versions.server ? '' : `; sentinels: ${report.versions.sentinel}`}`,
     ),
     indent(wrap(style, `network: ${report.network}`, 2)),
     ...report.limits.map((limit) => indent(wrap(style, `- ${limit}`, 2))),
     indent(wrap(style, `disks: ${report.disks}`, 2)),
-    ...(report.logs === undefined ? [] : [indent(`the servers' logs: ${report.logs}`)]),
+    ...(report.logs === undefined ? [] : [indent(`server logs: ${report.logs}`)]),
     ...report.notDone.map(({ entry, reason }) =>
-      indent(style.colours.yellow(wrap(style, `! not done: ${entry.do}: ${reason}`, 2))),
+      indent(style.colours.yellow(wrap(style, `! skipped: ${entry.do}: ${reason}`, 2))),
     ),
     ...(report.applications ?? []).flatMap(({ name, output }) =>
       output.map(({ atMs, text }) => indent(wrap(style, `${seconds(atMs)}  ${name}: ${text}`, 4))),

@@ -38,12 +38,12 @@ export const shardDocuments = (files: readonly string[]): readonly (readonly Sha
     const reports = (Array.isArray(document) ? document : [document]).map((report: unknown): ShardDocument => {
       if (typeof report !== 'object' || report === null || !('shard' in report) || !('scenario' in report)) {
         throw new ScenarioError(
-          said`${file}: not the report of a shard: 'npx faultline explore … --shard I/N --json' prints one`,
+          said`${file}: not a shard report; create one with 'npx faultline explore … --shard I/N --json'`,
         );
       }
       return { file, scenario: String(report.scenario), shard: report.shard };
     });
-    if (reports.length === 0) throw new ScenarioError(said`${file}: holds no report`);
+    if (reports.length === 0) throw new ScenarioError(said`${file}: contains no report`);
     return reports;
   });
   const namesOf = (reports: readonly ShardDocument[] = []): string =>
@@ -51,7 +51,7 @@ export const shardDocuments = (files: readonly string[]): readonly (readonly Sha
   for (const reports of all) {
     if (namesOf(reports) !== namesOf(all[0]))
       throw new ConfigError(
-        said`${reports[0]?.file ?? ''}: is of ${namesOf(reports)}, and ${files[0] ?? ''} of ${namesOf(all[0])}`,
+        said`${reports[0]?.file ?? ''}: covers ${namesOf(reports)}, but ${files[0] ?? ''} covers ${namesOf(all[0])}`,
       );
   }
   return all;
@@ -77,17 +77,17 @@ const inOrder = <Part extends ShardHead>(shards: readonly Told<Part>[]): readonl
   for (const { file, build: other, seed, seeds, count, search } of shards) {
     if (other !== build)
       throw new ConfigError(
-        said`${file}: comes from build ${other}, and this is ${build}: merge with the build that ran it`,
+        said`${file}: was created by build ${other}, but this is build ${build}; merge with the build that created it`,
       );
     if (seed !== first.seed || seeds !== first.seeds)
       throw new ConfigError(
-        said`${file}: has ${seeds} seeds from ${seed}, and ${first.file} ${first.seeds} from ${first.seed}`,
+        said`${file}: has ${seeds} seeds starting at ${seed}, but ${first.file} has ${first.seeds} starting at ${first.seed}`,
       );
     if (count !== first.count)
-      throw new ConfigError(said`${file}: is one of ${count} shards, and ${first.file} one of ${first.count}`);
+      throw new ConfigError(said`${file}: is one of ${count} shards, but ${first.file} is one of ${first.count}`);
     if (search !== first.search)
       throw new ConfigError(
-        said`${file}: is of another search than ${first.file}: the scenario's file, --objective, --no-mutate, --no-shrink, --plant, --module, --property or --app differ`,
+        said`${file}: comes from a different search than ${first.file}: the scenario file, --objective, --no-mutate, --no-shrink, --inject-bug, --module, --property or --app differs`,
       );
   }
   return Array.from({ length: first.count }, (_, place) => {
@@ -95,7 +95,7 @@ const inOrder = <Part extends ShardHead>(shards: readonly Told<Part>[]): readonl
     if (found === undefined) throw new ConfigError(said`merge: shard ${place + 1}/${first.count} is missing`);
     if (twice !== undefined)
       throw new ConfigError(
-        said`merge: shard ${place + 1}/${first.count} is there twice: ${found.file} and ${twice.file}`,
+        said`merge: shard ${place + 1}/${first.count} appears twice: ${found.file} and ${twice.file}`,
       );
     return found;
   });

@@ -53,19 +53,19 @@ export const parseVariation = (text: string): Variation => {
   const values = [...new Set(list.split(','))];
   if (values.length < 2)
     throw new ConfigError(
-      said`--vary: '${variable !== undefined && holdsSecret(variable, list, []) ? `env.${variable}=${REDACTED}` : text}' is neither env.NAME=value,value,… nor as=VERSION,VERSION,…`,
+      said`--vary: expected env.NAME=value,value,… or as=VERSION,VERSION,…, got '${variable !== undefined && holdsSecret(variable, list, []) ? `env.${variable}=${REDACTED}` : text}'`,
     );
   if (values.length > VALUES_MAX)
-    throw new ConfigError(said`--vary: ${values.length} values; there can be ${VALUES_MAX}`);
+    throw new ConfigError(said`--vary: at most ${VALUES_MAX} values are allowed, got ${values.length}`);
   if (variable === undefined) for (const value of values) versionNamed('--vary', value);
   return variable === undefined ? { name: 'as', values, isVersion: true } : { name: variable, values };
 };
 
 /** Throws `ConfigError` for flags that would have no effect beside it. */
 export const variationFor = (text: string, { verify, trace, shard, csv }: RunOptions): Variation => {
-  if (csv !== null) throw new ConfigError(said`--csv: is for the runs of one campaign, not for --vary`);
+  if (csv !== null) throw new ConfigError(said`--csv: cannot be used with --vary`);
   if (verify || trace !== null || shard.count > 1)
-    throw new ConfigError(said`--vary: compares whole runs; leave out --verify, --trace and --shard`);
+    throw new ConfigError(said`--vary: cannot be used with --verify, --trace or --shard`);
   return parseVariation(text);
 };
 
@@ -162,7 +162,7 @@ const variedText = (
   runs: number,
 ): string =>
   [
-    `${style.colours.bold(scenario)}  ${say`${plural(runs, 'run')} for each value`}`,
+    `${style.colours.bold(scenario)}  ${say`${plural(runs, 'run')} per value`}`,
     ...sideBySide(rows.length).map(([from, to]) => {
       const some = rows.slice(from, to);
       return table(
@@ -177,7 +177,7 @@ const variedText = (
                   figures[key] ?? null,
             ),
           ),
-          [say`runs that failed`, ...some.map(({ failedRuns }) => String(failedRuns))],
+          [say`failed runs`, ...some.map(({ failedRuns }) => String(failedRuns))],
         ],
       );
     }),
@@ -199,7 +199,9 @@ export const varyInputs = async (
   }[] = [];
   for (const input of inputs) {
     if (variation.isVersion !== true && (input.own?.apps ?? []).length === 0)
-      throw new ConfigError(said`--vary: changes the environment of an application: name one by --app`);
+      throw new ConfigError(
+        said`--vary: varying an environment variable requires an application; specify one with --app`,
+      );
     const bar = progressBar(variation.values.length * list.length, quiet, 'runs');
     const rows = await vary(input, variation, list, bar).finally(() => bar.stop());
     documents.push({ scenario: input.scenario.name, varied: variation.name, seeds: list, rows });

@@ -18,7 +18,7 @@ const HEAP_SHARE_MAX = 0.9;
 /** Of the limit, what V8 keeps for things that have just been made. */
 const YOUNG_BYTES = 48 * BYTES_PER_MIB;
 
-/** Throws `ScenarioError`. */
+/** Throws `ScenarioError` if the input is invalid. */
 export const runWatched = (
   scenario: ResolvedScenario,
   seed: number,
@@ -33,7 +33,7 @@ export const runWatched = (
     let step = steps.next();
     for (; step.done !== true; step = steps.next()) {
       if (progress === null && performance.now() - startedAt > SHOWN_AFTER_MS)
-        progress = progressBar(Math.ceil(wholeMs / MS_PER_SECOND), quiet, 'virtual seconds');
+        progress = progressBar(Math.ceil(wholeMs / MS_PER_SECOND), quiet, 'simulated seconds');
       progress?.update(Math.floor(step.value / MS_PER_SECOND));
       checkMemory(step.value, wholeMs);
     }
@@ -51,6 +51,6 @@ const checkMemory = (reachedMs: number, wholeMs: number): void => {
   );
   if (used < limit * HEAP_SHARE_MAX) return;
   throw new ScenarioError(
-    said`the run needs more than the ${Math.round(limit / BYTES_PER_MIB)} MB that Node gives it: it came to ${Math.floor(reachedMs / MS_PER_SECOND)} s of ${Math.ceil(wholeMs / MS_PER_SECOND)} s; make it shorter, or its clients fewer or slower, or give it more: NODE_OPTIONS=--max-old-space-size=${2 * Math.round(limit / BYTES_PER_MIB)}`,
+    said`the run needs more than the Node.js heap limit of ${Math.round(limit / BYTES_PER_MIB)} MB and stopped at ${Math.floor(reachedMs / MS_PER_SECOND)} s of ${Math.ceil(wholeMs / MS_PER_SECOND)} s; shorten the run, use fewer or slower clients, or raise the limit: NODE_OPTIONS=--max-old-space-size=${2 * Math.round(limit / BYTES_PER_MIB)}`,
   );
 };

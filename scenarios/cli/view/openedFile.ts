@@ -22,7 +22,7 @@ export interface OpenedFile {
 /** Traces are long: as much as the page reads. */
 const OPENED_BYTES_MAX = 256 * 1024 * 1024;
 
-/** Throws `ScenarioError`. */
+/** Throws `ScenarioError` if the input is invalid. */
 export const readOpened = (path: string): OpenedFile => {
   const text = readTextFile(path, OPENED_BYTES_MAX);
   const name = basename(path);
@@ -36,12 +36,12 @@ export const readOpened = (path: string): OpenedFile => {
     const { planted = [], own: { workloads = [] } = {} } = readSavedRun(value, path);
     if (planted.length > 0) {
       throw new ScenarioError(
-        said`${path}: was made with bugs that were planted (${planted.join(', ')}); 'npx faultline replay' plays it, the page has none`,
+        said`${path}: uses injected bugs (${planted.join(', ')}), which the web UI does not support; use 'npx faultline replay'`,
       );
     }
     if (workloads.length > 0) {
       throw new ScenarioError(
-        said`${path}: was made with workloads of somebody's own (${workloads.join(', ')}); 'npx faultline replay' plays it, the page has none`,
+        said`${path}: uses custom workloads (${workloads.join(', ')}), which the web UI does not support; use 'npx faultline replay'`,
       );
     }
     return { name, text };
@@ -78,7 +78,7 @@ const checkTrace = (text: string, path: string): void => {
   };
   if (trace !== 'faultline' || version !== TRACE_VERSION) {
     throw new ScenarioError(
-      said`${path}: not a trace of version ${TRACE_VERSION}; 'npx faultline run --trace FILE' writes one`,
+      said`${path}: not a version ${TRACE_VERSION} trace; create one with 'npx faultline run --trace FILE'`,
     );
   }
 };

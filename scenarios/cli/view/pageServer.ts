@@ -58,7 +58,7 @@ export const servePage = async (port: number, opened: OpenedFile | null): Promis
 
 const pageFiles = (): Map<string, Served> => {
   const root = join(packageRoot(), 'dist', 'page');
-  if (!existsSync(join(root, 'index.html'))) throw new ConfigError(said`${root}: has no page; npm run build makes it`);
+  if (!existsSync(join(root, 'index.html'))) throw new ConfigError(said`${root}: web UI not found; run npm run build`);
   const files = readdirSync(root, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
   const served = new Map<string, Served>(
     files.map((entry) => {
@@ -96,8 +96,8 @@ const listen = (server: Server, port: number): Promise<void> =>
       reject(
         new ConfigError(
           error.code === 'EADDRINUSE'
-            ? said`--port: ${port} is in use`
-            : said`--port: ${port} cannot be listened on (${error.code ?? error.message})`,
+            ? said`--port: ${port} is already in use`
+            : said`--port: cannot listen on ${port} (${error.code ?? error.message})`,
         ),
       );
     });

@@ -18,7 +18,7 @@ const PORT_MAX = 65_535;
 export const parsePort = (text: string): number => {
   const port = /^\d{1,5}$/.test(text) ? Number(text) : -1;
   if (port < 0 || port > PORT_MAX)
-    throw new ConfigError(said`--port: '${text}' is not a whole number from 0 to ${PORT_MAX}`);
+    throw new ConfigError(said`--port: expected an integer from 0 to ${PORT_MAX}, got '${text}'`);
   return port;
 };
 
@@ -28,7 +28,7 @@ export const viewCommand = async (path: string | undefined, flags: ViewFlags): P
   const server = await servePage(port, path === undefined ? null : readOpened(path));
   const ended = interrupted();
   process.stdout.write(`${server.address}\n`);
-  if (process.stdout.isTTY) process.stderr.write(`${say`Ctrl-C ends it`}\n`);
+  if (process.stdout.isTTY) process.stderr.write(`${say`Press Ctrl-C to stop`}\n`);
   await ended;
   await server.close();
   return 0;

@@ -19,6 +19,7 @@ import { scenariosKorean } from './scenarios.ts';
 import { targetsKorean } from './targets.ts';
 import { teachesKorean } from './teaches.ts';
 import { wordsKorean } from './words.ts';
+import { forReleasedCodes } from '../released.ts';
 
 /** Sentences that are known by their English. */
 export const SENTENCES: readonly Readonly<Record<string, string>>[] = [
@@ -36,12 +37,15 @@ export const SENTENCES: readonly Readonly<Record<string, string>>[] = [
   pagesKorean,
 ];
 
+const sentences: Readonly<Record<string, string>> = Object.assign({}, ...SENTENCES);
+
 export const korean: PhraseTable = {
+  ...forReleasedCodes(sentences),
   ...retiredKorean,
   ...phrasesKorean,
   ...gateKorean,
   ...causeTable(causesKorean),
   ...prefixed('teaches', teachesKorean),
   ...prefixed('mark', marksKorean),
-  ...Object.assign({}, ...SENTENCES),
+  ...sentences,
 };

@@ -62,7 +62,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
     '마지막에 응답하는 서버가 없어 OK로 응답한 쓰기 {acknowledged,}건 중 {count,}건을 읽어 확인하지 못함',
   'unmeasured.unreadAndLost':
     'OK로 응답한 쓰기 {acknowledged,}건 중 {lost,}건이 유실되었고 {count,}건은 읽어 확인하지 못함',
-  'unmeasured.unfollowed': '쓰기 장부가 {clients}의 쓰기를 추적하지 않음. 불변 조건을 참고',
+  'unmeasured.unfollowed': '쓰기 원장이 {clients}의 쓰기를 추적하지 않음. 불변 조건을 참고',
   'unmeasured.noWrites': 'OK로 응답한 쓰기가 없음',
   'unmeasured.noClients': '쓰기를 보낸 클라이언트가 없음',
   'unmeasured.tooShort': '실행이 너무 짧음',

@@ -16,24 +16,23 @@ export const wordsKorean: Readonly<Record<string, string>> = {
 
   // Figures of a run.
   'writes acknowledged': 'OK로 응답한 쓰기',
-  'writes lost without a permitted cause': '허용된 원인 없이 유실된 쓰기',
-  'writes of unknown fate': '행방을 모르는 쓰기',
+  'unexpected lost writes': '예상 밖으로 유실된 쓰기',
+  'unverified writes': '확인하지 못한 쓰기',
   'unavailable ms': '쓰기 중단(ms)',
-  'lost writes that WAIT had acknowledged': 'WAIT로 확인되고도 유실된 쓰기',
-  'full synchronisations': '전체 동기화',
-  'stale ms': '가장 오래된 읽기(ms)',
+  'lost writes acknowledged by WAIT': 'WAIT로 확인되고도 유실된 쓰기',
+  'full syncs': '전체 동기화',
+  'maximum staleness ms': '가장 오래된 읽기(ms)',
   failovers: '페일오버',
   'longest failover ms': '가장 긴 페일오버(ms)',
-  'refused plan entries': '거절된 계획 항목',
-  'checks violated': '위반된 검사',
+  'rejected plan steps': '거부된 계획 단계',
+  'invariants violated': '위반된 불변 조건',
 
   'acknowledged writes lost': 'OK로 응답했지만 유실된 쓰기',
   failover: '페일오버',
   'write outage': '쓰기 중단',
 
   // What a failure does to a deployment, and to a cluster.
-  'left behind': '뒤처진 노드',
-  while: '상황',
+  'stranded nodes': '뒤처진 노드',
   recovers: '스스로 복구함',
   'at once': '한꺼번에',
   'one by one': '차례로',
@@ -53,7 +52,7 @@ export const wordsKorean: Readonly<Record<string, string>> = {
   // What a search looks for.
   'worst loss': '최대 유실',
   'longest outage': '가장 긴 중단',
-  'rarest course': '가장 드문 전개',
+  'rarest behaviour': '가장 드문 전개',
 
   // What strikes a component, and what it is.
   kill: '강제 종료',
@@ -67,27 +66,27 @@ export const wordsKorean: Readonly<Record<string, string>> = {
   set: '파드 집합',
 
   // How a failure is made smaller.
-  'expects only what fails': '실패한 예상만 남김',
-  'fewer entries': '항목 줄이기',
-  'shorter settling': '안정화 줄이기',
+  'only the failing expectations': '실패한 예상만 남김',
+  'fewer steps': '단계 줄이기',
+  'shorter recovery phase': '복구 단계 줄이기',
   'shorter run': '실행 시간 줄이기',
   'fewer clients': '클라이언트 줄이기',
   'fewer nodes': '노드 줄이기',
-  'plain times': '시각 단순화',
+  'fixed times': '시각 단순화',
   'earlier times': '시각 앞당기기',
-  'rounder times': '시각을 어림수로',
-  'plainer targets': '대상 단순화',
-  'plainer parameters': '매개변수 단순화',
-  'plainer clients': '클라이언트 단순화',
+  'rounded times': '시각을 어림수로',
+  'simpler targets': '대상 단순화',
+  'simpler parameters': '매개변수 단순화',
+  'simpler clients': '클라이언트 단순화',
 
   // Figures of applications.
-  'nothing worked for': '아무것도 되지 않은 시간',
+  'app downtime': '앱 중단 시간',
   'longest call': '가장 긴 호출',
-  'calls that failed': '실패한 호출',
-  'calls that never ended': '끝나지 않은 호출',
+  'failed calls': '실패한 호출',
+  'calls never completed': '끝나지 않은 호출',
   commands: '명령',
-  '  without an answer': '  응답이 없음',
-  '  sent again by the library': '  라이브러리가 다시 보냄',
+  '  with no reply': '  응답이 없음',
+  '  retried by the library': '  라이브러리가 다시 보냄',
   '  executed twice': '  두 번 실행됨',
   '  lost': '  유실',
   'jobs queued': '넣은 작업',
@@ -103,8 +102,8 @@ export const wordsKorean: Readonly<Record<string, string>> = {
   claims: '주장',
   cells: '칸',
   seconds: '초',
-  'runs of findings': '문제점 확인 실행',
-  'runs with nothing broken': '장애 없는 실행',
+  'runs to verify findings': '문제점 확인 실행',
+  'baseline runs': '장애 없는 실행',
 
   // The frame of `--help`.
   'Usage:': '사용법:',
@@ -114,7 +113,7 @@ export const wordsKorean: Readonly<Record<string, string>> = {
 
   // What is deployed where no file says it.
   'a chain of replicas': '복제본의 사슬',
-  'a drawn primary and its replicas': '무작위로 정한 프라이머리와 복제본들',
+  'a generated primary and its replicas': '무작위로 정한 프라이머리와 복제본들',
   'a primary and a replica': '프라이머리와 복제본 하나',
   'a primary and two replicas': '프라이머리와 복제본 둘',
   'a primary and its replicas': '프라이머리와 복제본들',
@@ -127,37 +126,40 @@ export const wordsKorean: Readonly<Record<string, string>> = {
 
   // What a deployment file's own scenarios teach.
   'What this deployment survives, and what it loses.': '이 배포가 무엇을 견디고 무엇을 잃는지 봅니다.',
-  'What this deployment makes of whatever strikes it.': '무슨 일이 닥치든 이 배포가 어떻게 되는지 봅니다.',
-  'What this deployment does by itself when the machine of its primary loses power, and comes back.':
+  'How this deployment behaves under random faults.': '무슨 일이 닥치든 이 배포가 어떻게 되는지 봅니다.',
+  'How this deployment responds, with no operator action, when the machine of its primary loses power and reboots.':
     '프라이머리가 있는 서버의 전원이 끊겼다가 돌아올 때 이 배포가 스스로 어떻게 되는지 봅니다.',
-  'What this cluster does by itself when the machine of a primary loses power, and comes back.':
+  'How this cluster responds, with no operator action, when the machine of a primary loses power and reboots.':
     '한 프라이머리가 있는 서버의 전원이 끊겼다가 돌아올 때 이 클러스터가 스스로 어떻게 되는지 봅니다.',
-  'Nobody takes the place of this server: there is no service until it is back, with what its disk has.':
+  'No replica can replace this server: the service is down until it restarts with the data on its disk.':
     '이 노드를 대신할 노드가 없습니다. 디스크에 있던 데이터로 돌아올 때까지 서비스가 중단됩니다.',
-  'All servers are on one computer: there is no service until it is back, with what its disk has.':
+  'All servers run on one machine: the service is down until it restarts with the data on its disk.':
     '모든 노드가 서버 한 대에 있습니다. 디스크에 있던 데이터로 돌아올 때까지 서비스가 중단됩니다.',
-  'Nobody takes over the slots of this primary: there is no service until it is back, with what its disk has.':
+  'No replica is promoted to replace this pod: the service is down until it restarts with the data on its disk.':
+    '이 파드 대신 승격되는 복제본이 없습니다. 디스크에 있던 데이터로 다시 시작할 때까지 서비스가 중단됩니다.',
+  'No replica takes over the slots of this primary: the service is down until it restarts with the data on its disk.':
     '이 프라이머리의 슬롯을 이어받을 노드가 없습니다. 디스크에 있던 데이터로 돌아올 때까지 서비스가 중단됩니다.',
 
   // The premises of the tables of quorums, and how quorums are misread.
-  'Every sentinel knew all others and the replicas before the fault.':
+  'Every sentinel had discovered all other sentinels and the replicas before the fault.':
     '장애 전에 모든 센티널이 서로와 복제본을 알고 있었습니다.',
-  'The living reach each other, an eligible replica lives, nobody is in TILT.':
+  'The surviving nodes can reach each other, an eligible replica is alive, and no sentinel is in TILT.':
     '살아 있는 것들은 서로 연결되고, 승격할 수 있는 복제본이 살아 있고, TILT인 센티널이 없습니다.',
   'The primary dies at the same moment as the failed sentinels.':
     '프라이머리는 장애가 난 센티널과 같은 순간에 죽습니다.',
-  'A failover "happens" within three tries: a lost or split vote waits 2 x failover-timeout for the next.':
+  'A failover counts if it succeeds within three attempts: after a lost or split vote, the next attempt waits 2 x failover-timeout.':
     '페일오버가 세 번의 시도 안에 일어나면 "일어남"으로 봅니다. 표가 모자라거나 갈리면 다음 시도까지 failover-timeout의 두 배를 기다립니다.',
   'down-after-milliseconds 3000, failover-timeout 18000.':
     'down-after-milliseconds 3000, failover-timeout 18000입니다.',
-  'Quorum 2 of 5 detects with two living, and still needs three to fail over.':
+  'Quorum 2 of 5 detects a failure with two live sentinels, but still needs three to fail over.':
     '5개 중 쿼럼 2이면 둘만 살아 있어도 감지하지만, 페일오버에는 셋이 필요합니다.',
-  'Quorum 4 of 5 needs four: more than the majority.': '5개 중 쿼럼 4이면 넷이 필요합니다. 과반수보다 많습니다.',
-  'Votes are given without an own SDOWN: quorum 1 of 5 needs one observer and three voters.':
+  'Quorum 4 of 5 needs four live sentinels: more than a majority.':
+    '5개 중 쿼럼 4이면 넷이 필요합니다. 과반수보다 많습니다.',
+  'A sentinel can vote without seeing SDOWN itself: quorum 1 of 5 needs one observer and three voters.':
     '스스로 SDOWN으로 보지 않아도 투표합니다. 5개 중 쿼럼 1이면 감지하는 하나와 투표하는 셋이 필요합니다.',
-  'A second sentinel buys nothing: with quorum 1 of 2 one failure detects and cannot authorise.':
+  'A second sentinel adds nothing: with quorum 1 of 2, the survivor detects the failure but cannot authorise a failover.':
     '센티널을 둘로 늘려도 소용없습니다. 2개 중 쿼럼 1이면 하나가 죽었을 때 감지는 해도 페일오버를 승인하지 못합니다.',
-  'A sentinel beside its Redis dies with it: count the machine that dies with the primary among the failed.':
+  'A sentinel co-located with the primary dies with its machine: count it among the failed sentinels.':
     'Redis 옆에 둔 센티널은 함께 죽습니다. 프라이머리와 함께 죽는 서버의 센티널도 장애에 넣어 세세요.',
   restart: '재시작',
   replace: '교체',

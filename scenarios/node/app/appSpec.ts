@@ -1,44 +1,45 @@
 /** What the user says of an application that takes part in a run. Plain data: it goes to workers. */
 import type { RestartPolicy } from '../../../sim/topology/topology.ts';
 
-/** A module of the user's, with all that must be translated first. */
+/** A user module, together with any code that must be transpiled first. */
 export interface AppModule {
   /** Absolute path. */
   readonly file: string;
   /**
-   * The module and what must be translated of others, as one text; null: Node's `require` could take the file as it is.
+   * The module and those of its dependencies that need transpiling, as a single bundle. `null` if Node.js can `require`
+   * the file directly.
    */
   readonly bundle: string | null;
 }
 
-/** `file` is the module that begins it. */
+/** An application. `file` is its entry point. */
 export interface AppSpec extends AppModule {
-  /** Its instances are called `NAME-1`, `NAME-2`, …; a single one `NAME`. */
+  /** The application name. Instances are named `NAME-1`, `NAME-2`, …, or `NAME` if there is only one. */
   readonly name: string;
   readonly instances: number;
   readonly zone: string;
   readonly env: Readonly<Record<string, string>>;
-  /** Variables that hold a secret although neither their name nor their form shows it. */
+  /** Environment variables to treat as secrets even though neither their name nor their value looks like one. */
   readonly secretNames?: readonly string[];
   readonly restart: RestartPolicy;
-  /** Where it is a service of the deployment's file: what that says of it. */
+  /** The service definition, if the application is a service in the deployment file. */
   readonly service?: AppService;
-  /** The module with stand-ins for what the virtual world lacks. */
+  /** A module that provides mocks for what the simulation does not support. */
   readonly standIns?: AppModule;
-  /** Its first start waits for whoever debugs it. */
+  /** Wait for a debugger on the first start. */
   readonly stopsAtFirstLine?: boolean;
 }
 
-/** A service's environment is all that it has: nothing of ours is added. */
+/** An application's service definition. The service gets only its own environment: Faultline adds no variables. */
 export interface AppService {
   readonly name: string;
   readonly env: Readonly<Record<string, string>>;
   /** The variables whose values come from Kubernetes Secrets. */
   readonly fromSecrets?: readonly string[];
   readonly instances: number;
-  /** The computer that it shares with others; null: it has its own. */
+  /** The host that it shares with others, or `null` if it has a dedicated host. */
   readonly host: string | null;
-  /** Null: the file does not say it. */
+  /** The zone, or `null` if the file does not specify one. */
   readonly zone: string | null;
 }
 

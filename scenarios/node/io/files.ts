@@ -63,6 +63,6 @@ export const reasonOf = (error: unknown): Sentence => {
   if (code === 'ENOENT') return said`no such file or directory`;
   if (code === 'EACCES' || code === 'EPERM') return said`permission denied`;
   if (code === 'EISDIR') return said`is a directory`;
-  if (code === 'ENOSPC') return said`no space left on the device`;
-  return code === '' ? said`cannot be used` : said`cannot be used (${code})`;
+  if (code === 'ENOSPC') return said`no space left on device`;
+  return code === '' ? said`cannot be accessed` : said`cannot be accessed (${code})`;
 };

@@ -11,6 +11,7 @@ import { targetPhrase } from '../../../sim/fault/targetWords.ts';
 import { type Phrase, type PhraseTable, type Wording, inWords } from '../../../sim/text/phrase.ts';
 import type { PlanEntry, ResolvedScenario } from '../../../sim/scenario.ts';
 import { describeTarget } from '../../authoring/describeEntry.ts';
+import { LABELS } from '../../locale/labels.ts';
 
 const LANGUAGES = ['en', 'ko'] as const;
 export type Language = (typeof LANGUAGES)[number];
@@ -18,11 +19,10 @@ export type Language = (typeof LANGUAGES)[number];
 const VARIABLE = 'FAULTLINE_LANG';
 export const LANGUAGE_FLAG = '--lang';
 
-const ENGLISH: PhraseTable = {};
-let table: PhraseTable = ENGLISH;
+let table: PhraseTable = LABELS;
 
 export const speak = async (language: Language): Promise<void> => {
-  table = language === 'ko' ? (await import('../../locale/ko/index.ts')).korean : ENGLISH;
+  table = language === 'ko' ? (await import('../../locale/ko/index.ts')).korean : LABELS;
 };
 
 /**
@@ -50,12 +50,12 @@ export const settleLanguage = async (
 const parseLanguage = (text: string, place: string): Language => {
   const found = LANGUAGES.find((language) => language === text);
   if (found === undefined)
-    throw new ConfigError(said`${place}: '${text}' is not a language that Faultline speaks: ${LANGUAGES.join(', ')}`);
+    throw new ConfigError(said`${place}: language '${text}' is not supported; expected one of ${LANGUAGES.join(', ')}`);
   return found;
 };
 
 /** Words that are made of English ones, as patterns are, say nothing in another language. */
-export const isEnglish = (): boolean => table === ENGLISH;
+export const isEnglish = (): boolean => table === LABELS;
 
 /** say`${count} of ${total} failed`: the sentence in the language that is spoken. */
 export const say = (parts: TemplateStringsArray, ...values: readonly SaidValue[]): string =>

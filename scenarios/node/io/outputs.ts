@@ -110,7 +110,7 @@ export class FileWriter {
   /** Why nothing more can be written; `commit` says it, so that the work goes on until then. */
   private problem: unknown = null;
 
-  /** Throws `ScenarioError`. */
+  /** Throws `ScenarioError` if the input is invalid. */
   constructor(path: string) {
     this.given = path;
     try {
@@ -134,7 +134,7 @@ export class FileWriter {
     if (this.problem !== null) throw this.errorOf(this.problem);
   }
 
-  /** Throws `ScenarioError`. */
+  /** Throws `ScenarioError` if the input is invalid. */
   commit(): void {
     try {
       this.check();
@@ -240,7 +240,7 @@ export class Outputs {
   /** Behind the report. Answers with the exit status. */
   finish(status: number): number {
     for (const problem of this.problems.values())
-      process.stderr.write(`faultline: ${worded(said`not written: ${problem}`)}\n`);
+      process.stderr.write(`faultline: ${worded(said`could not write output: ${problem}`)}\n`);
     return this.problems.size > 0 ? 2 : status;
   }
 }

@@ -95,7 +95,7 @@ export class WorkerPool<Job, Result> implements JobPool<Job, Result> {
           giveWork();
           if (isLate) giveUp();
         };
-        const onExit = (status: number): void => reject(new Error(`a worker ended with status ${status}`));
+        const onExit = (status: number): void => reject(new Error(`a worker exited with status ${status}`));
         worker.on('message', onMessage).on('error', reject).on('exit', onExit);
         busy.set(worker, leave);
         giveWork();

@@ -56,7 +56,7 @@ export abstract class LivingProcess {
   readonly machine: RealMachine;
   readonly keepsData: boolean;
   starts = 0;
-  /** Not only its container was started last, but a new pod, or its machine. */
+  /** Whether the last start was that of a new pod or a rebooted machine, rather than only a container restart. */
   protected isNewPod = true;
   private isReplaced = true;
   /** Somebody stopped it, or asked it to end: only a hand starts it again. */
@@ -133,13 +133,13 @@ export abstract class LivingProcess {
     const since = performance.now();
     let isOver = false;
     const killing = setTimeout(() => {
-      ended(`still there ${graceMs} ms after SIGTERM, and killed`);
+      ended(`killed: still running ${graceMs} ms after SIGTERM`);
       this.end();
     }, graceMs);
     child.once('exit', (status, signal) => {
       clearTimeout(killing);
       const last = signal === 'SIGTERM' ? TERMINATED : status;
-      if (last !== null) ended(`ended ${Math.round(performance.now() - since)} ms after SIGTERM, with status ${last}`);
+      if (last !== null) ended(`exited with status ${last}, ${Math.round(performance.now() - since)} ms after SIGTERM`);
       if (isOver) this.start();
     });
     child.kill('SIGTERM');

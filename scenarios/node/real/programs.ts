@@ -32,10 +32,10 @@ export const findPrograms = (server: string | null, sentinel: string | null): Pr
 const versionOf = ([program = '', ...words]: readonly string[], flag: string): string => {
   const { error, status, stdout } = spawnSync(program, [...words, '--version'], { encoding: 'utf8', timeout: 10_000 });
   if (error !== undefined || status !== 0) {
-    const complaint = said`${flag}: '${[program, ...words].join(' ')}' does not run as a Redis server`;
+    const complaint = said`${flag}: '${[program, ...words].join(' ')}' could not be run as a Redis server`;
     throw new ConfigError(
       program === SERVER_DEFAULT
-        ? said`${complaint}; 'apt-get install redis-server' installs it, --server names another one`
+        ? said`${complaint}; install it with 'apt-get install redis-server', or specify another with --server`
         : complaint,
     );
   }

@@ -17,7 +17,7 @@ export interface RealAppReport {
   readonly name: string;
   readonly starts: number;
   readonly output: readonly AppLine[];
-  /** Further lines of output. */
+  /** Number of further output lines that were omitted. */
   readonly linesLeftOut: number;
 }
 
@@ -46,7 +46,7 @@ export const withAppMachines = (scenario: ExpandedScenario, apps: readonly AppSp
   const machines = apps
     .flatMap((app) => instanceNames(app).map((name) => ({ name, zone: app.zone })))
     .map(({ name, zone }) => {
-      if (taken.has(name)) throw new ScenarioError(said`two machines or clients are called '${name}'`);
+      if (taken.has(name)) throw new ScenarioError(said`duplicate machine or client name '${name}'`);
       taken.add(name);
       return { name, zone, address: free.next().value as string };
     });

@@ -67,19 +67,19 @@ export const servingNodes = ({ nodes, read }: EndOfRun): readonly EndNode[] => {
 const disagreement = (node: EndNode, all: readonly EndNode[], serving: readonly EndNode[]): string | null => {
   const { name, answer, differingKeys } = node;
   if (!node.isAlive) return null;
-  if (answer === null) return `${name} does not answer`;
-  if (differingKeys !== null && differingKeys.length > 0) return `${name} holds other data (${differingKeys[0] ?? ''})`;
+  if (answer === null) return `${name} does not respond`;
+  if (differingKeys !== null && differingKeys.length > 0)
+    return `${name} has different data (${differingKeys[0] ?? ''})`;
   if (serving.includes(node)) return null;
-  if (answer.role !== 'replica')
-    return serving.length > 1 || all.length === 1 ? null : `${name} is a primary of its own`;
+  if (answer.role !== 'replica') return serving.length > 1 || all.length === 1 ? null : `${name} is a separate primary`;
   if (!answer.isConnected) return `${name} is not connected to a primary`;
   const above = all.find(({ places }) => answer.primary !== null && places.includes(answer.primary));
   if (above?.answer === undefined || above.answer === null)
-    return `${name} follows ${answer.primary ?? 'nobody'}, which does not answer`;
-  if (above.answer.replicationId !== answer.replicationId) return `${name} follows another history`;
+    return `${name} replicates from ${answer.primary ?? 'no primary'}, which does not respond`;
+  if (above.answer.replicationId !== answer.replicationId) return `${name} has a different replication history`;
   return above.answer.offset === answer.offset
     ? null
-    : `${name} stands at offset ${answer.offset}, not ${above.answer.offset}`;
+    : `${name} is at offset ${answer.offset}, expected ${above.answer.offset}`;
 };
 
 /** Why the nodes do not agree yet, a line each. */
@@ -89,61 +89,61 @@ export const disagreements = (end: EndOfRun): readonly string[] => {
 };
 
 const convergence: RealCheck['judge'] = (end) => {
-  if (!end.read.isPrimary) return violated('no primary serves');
+  if (!end.read.isPrimary) return violated('no primary is available');
   const problems = disagreements(end);
   if (problems.length > 0) return violated(problems.join('; '));
   const living = end.nodes.filter(({ isAlive }) => isAlive);
-  return living.length < 2 ? notExercised('fewer than two nodes live') : holds(`${living.length} nodes agree`);
+  return living.length < 2 ? notExercised('fewer than two nodes are running') : holds(`${living.length} nodes agree`);
 };
 
 const serviceRestored: RealCheck['judge'] = (end) => {
   const { read, failingZones, history } = end;
-  if (!read.done || !read.isPrimary) return violated('no primary takes writes where the clients look for one');
+  if (!read.done || !read.isPrimary) return violated('clients cannot find a primary that accepts writes');
   const unserved = history.operations.find(({ key }) => !read.values.has(key));
-  if (unserved !== undefined) return violated(`nobody serves ${unserved.key}`);
+  if (unserved !== undefined) return violated(`no node serves ${unserved.key}`);
   if (failingZones.length > 0) return violated(`writes still fail from ${failingZones.join(', ')}`);
   return holds(
     `${servingNodes(end)
       .map(({ name }) => name)
-      .join(', ')} takes writes`,
+      .join(', ')} accepts writes`,
   );
 };
 
 const oneWritablePrimary: RealCheck['judge'] = ({ nodes, beliefs, hasSentinels }) => {
   if (!hasSentinels) return null;
-  if (beliefs.length === 0) return notExercised('no living sentinel watches anything');
+  if (beliefs.length === 0) return notExercised('no running sentinel monitors a primary');
   const primaries = nodes.filter(({ isAlive, answer }) => isAlive && answer?.role === 'primary');
   const [primary] = primaries;
   if (primary === undefined) return violated('there is no primary');
   if (primaries.length > 1)
-    return violated(`there are several primaries: ${primaries.map(({ name }) => name).join(', ')}`);
+    return violated(`there are multiple primaries: ${primaries.map(({ name }) => name).join(', ')}`);
   const other = beliefs.find(({ place }) => place !== null && !primary.places.includes(place));
   return other === undefined
-    ? holds(`${primary.name}, at the end`)
-    : violated(`${primary.name} is the primary, ${other.sentinel} holds ${other.place ?? ''} to be it`);
+    ? holds(`${primary.name} is the primary at the end of the run`)
+    : violated(`${primary.name} is the primary, but ${other.sentinel} reports ${other.place ?? ''}`);
 };
 
 const sentinelsAgree: RealCheck['judge'] = ({ beliefs, nodes, hasSentinels }) => {
   if (!hasSentinels) return null;
   const known = beliefs.filter(({ place }) => place !== null);
-  if (known.length < 2) return notExercised('fewer than two sentinels answer');
+  if (known.length < 2) return notExercised('fewer than two sentinels respond');
   const names = new Set(
     known.map(({ place }) => nodes.find(({ places }) => places.includes(place ?? ''))?.name ?? place),
   );
   return names.size === 1
     ? holds(`${known.length} sentinels agree on ${[...names][0] ?? ''}`)
-    : violated(known.map(({ sentinel, place }) => `${sentinel} holds ${place ?? 'nobody'}`).join('; '));
+    : violated(known.map(({ sentinel, place }) => `${sentinel} reports ${place ?? 'no primary'}`).join('; '));
 };
 
 const slotMapsAgree: RealCheck['judge'] = ({ slotMaps, isCluster }) => {
   if (!isCluster) return null;
   const known = slotMaps.flatMap(({ node, map }) => (map === null ? [] : [{ node, map: map.join(', ') }]));
   const [first] = known;
-  if (first === undefined || known.length < 2) return notExercised('fewer than two nodes answer');
+  if (first === undefined || known.length < 2) return notExercised('fewer than two nodes respond');
   const other = known.find(({ map }) => map !== first.map);
   return other === undefined
-    ? holds(`${known.length} nodes have the same map`)
-    : violated(`${other.node} and ${first.node} have different maps`);
+    ? holds(`${known.length} nodes have the same slot map`)
+    : violated(`${other.node} and ${first.node} have different slot maps`);
 };
 
 /** In each epoch a sentinel votes for one: `+vote-for-leader ID EPOCH`. */
@@ -172,15 +172,17 @@ const oneLeaderPerEpoch: RealCheck['judge'] = ({ lines, hasSentinels }) => {
     if (event !== SENTINEL_EVENT.electedLeader) continue;
     const key = `${epochs.get(node) ?? ''} ${wordsBehind(message)[1] ?? ''}`;
     const other = leaders.get(key);
-    if (other !== undefined && other !== node) return violated(`${node} and ${other} were elected in one epoch`);
+    if (other !== undefined && other !== node) return violated(`${node} and ${other} were elected in the same epoch`);
     leaders.set(key, node);
   }
   return leaders.size === 0 ? notExercised('no leaders') : holds(`${leaders.size} elected`);
 };
 
 const ledgerNoBugs: RealCheck['judge'] = ({ ledger }) => {
-  if (ledger.acknowledged === 0) return notExercised('nothing was acknowledged');
-  return ledger.lost === 0 ? holds('nothing was lost') : notObservable(`${ledger.lost} lost; why is not to be seen`);
+  if (ledger.acknowledged === 0) return notExercised('no writes were acknowledged');
+  return ledger.lost === 0
+    ? holds('no writes were lost')
+    : notObservable(`${ledger.lost} lost; the cause is not observable`);
 };
 
 /** In the order of their names in reports. */
@@ -229,7 +231,7 @@ export const judgeReal = (end: EndOfRun, expected: Expectations['verdicts']): re
     .map((name): JudgedCheck => ({
       name,
       isSafety: true,
-      ...notObservable('it needs what goes on inside of the processes'),
+      ...notObservable('requires access to the internal state of the processes'),
     }));
   return [...judged, ...unseen];
 };

@@ -62,17 +62,17 @@ type Strike = (parts: FaultParts, entry: PlanEntry, report: Report) => StrikeRes
 
 /** Kinds that no real process, kernel or disk can be made to show here. */
 const UNABLE: Readonly<Record<string, string>> = {
-  clockJump: 'processes of one kernel share its clock',
-  drift: 'processes of one kernel share its clock',
-  slowNames: 'a hosts file answers at once',
-  slow: 'a real process cannot be made slower by a factor',
-  lyingFsync: 'the disk does what it says',
-  slowDisk: 'the disk cannot be slowed',
-  stuckDisk: 'the disk cannot be stopped',
-  ioError: 'the disk does not fail',
-  tornWrites: 'the disk keeps its order',
-  bitRot: 'the disk keeps its bits',
-  undoneRename: 'the disk keeps its names',
+  clockJump: "all processes share the kernel's clock",
+  drift: "all processes share the kernel's clock",
+  slowNames: 'lookups in a hosts file cannot be delayed',
+  slow: 'a real process cannot be slowed by a fixed factor',
+  lyingFsync: 'the disk cannot be made to ignore fsync',
+  slowDisk: 'the disk cannot be slowed down',
+  stuckDisk: 'the disk cannot be made to hang',
+  ioError: 'I/O errors cannot be injected',
+  tornWrites: 'disk writes cannot be reordered',
+  bitRot: 'disk corruption cannot be injected',
+  undoneRename: 'renames cannot be undone',
 };
 
 /** Faults that are the environment's, and end with settling. */
@@ -80,7 +80,9 @@ export const endsWithSettling = (entry: PlanEntry): boolean => findKind(entry.do
 
 export const isHealed = (entry: PlanEntry): boolean => findKind(entry.do)?.isHealed === true;
 
-const UNKNOWN_ROLE = (target: string): NotDone => ({ notDone: `nobody outside of the simulator knows '${target}'` });
+const UNKNOWN_ROLE = (target: string): NotDone => ({
+  notDone: `target '${target}' can be resolved only in the simulation`,
+});
 
 const onProcesses =
   (act: (process: LivingProcess, entry: PlanEntry, report: Report) => Omit<RealStrike, 'resolved'>): Strike =>
@@ -97,7 +99,7 @@ const onMachines =
     if (names === null) return UNKNOWN_ROLE(entry.target ?? '');
     const machines = names.map((name) => parts.machine(name));
     if (machines.some((machine) => machine === undefined))
-      return { notDone: "a client's machine has no power of its own here" };
+      return { notDone: "a client's machine cannot be powered on or off in a real run" };
     return together(
       (machines as RealMachineState[]).map((machine) => ({ resolved: machine.real.name, ...act(machine, entry) })),
     );
@@ -145,7 +147,7 @@ const groupsOf = (
 
 const partition: Strike = (parts, entry) => {
   const words = entry.with?.['groups'];
-  if (!Array.isArray(words)) throw new ScenarioError(said`plan: 'partition' needs with.groups as lists of names`);
+  if (!Array.isArray(words)) throw new ScenarioError(said`plan: 'partition' requires with.groups, as lists of names`);
   const groups = groupsOf(parts, words as readonly (readonly string[])[]);
   if (isNotDone(groups)) return groups;
   if (groups.some((group) => group.length === 0)) return 'nobody';
@@ -218,7 +220,7 @@ const operated =
     if (words === 'nobody' || process === undefined) return 'nobody';
     if (isNotDone(words)) return words;
     parts.operate(process, words, isStranger(entry) ? null : passwordOf(process.spec), report);
-    return { resolved: process.name, outcome: `${words.join(' ')}: no answer yet` };
+    return { resolved: process.name, outcome: `${words.join(' ')}: no reply yet` };
   };
 
 const followWords = (parts: FaultParts, entry: PlanEntry): readonly string[] | NotDone | 'nobody' => {
@@ -237,7 +239,10 @@ const point: Strike = (parts, entry) => {
   const machine = found[0] === undefined ? undefined : parts.machine(found[0]);
   if (machine === undefined) return 'nobody';
   parts.network.names.set(name, [machine.real.address]);
-  return { resolved: machine.real.name, outcome: `${name} is ${machine.real.name} (${machine.real.address})` };
+  return {
+    resolved: machine.real.name,
+    outcome: `${name} now points to ${machine.real.name} (${machine.real.address})`,
+  };
 };
 
 const placeOf = ({ machine, spec }: RealProcess): string => `${machine.address}:${spec.port}`;
@@ -254,7 +259,7 @@ const clusterAction: Strike = (parts, entry, report) => {
   const script = adminScript({ placeCalled, clusterPassword: parts.clusterPassword }, entry, bytes(placeOf(process)));
   if (script === null) return 'nobody';
   const tool = parts.startTool({ name: entry.do, password: parts.clusterPassword, script, ended: report });
-  return { resolved: process.name, outcome: `${tool} has begun` };
+  return { resolved: process.name, outcome: `${tool} started` };
 };
 
 const kill: Strike = (parts, entry, report) => {
@@ -278,13 +283,13 @@ const killProcess: Strike = onProcesses((process, { forMs, mayMiss }) => {
 
 const number = (entry: PlanEntry, name: string): number => {
   const value = entry.with?.[name];
-  if (typeof value !== 'number') throw new ScenarioError(said`plan: '${entry.do}' needs with.${name} as a number`);
+  if (typeof value !== 'number') throw new ScenarioError(said`plan: '${entry.do}' requires with.${name}, as a number`);
   return value;
 };
 
 const fullDisk: Strike = onMachines((machine, entry) => {
   machine.fillDisk(typeof entry.with?.['roomBytes'] === 'number' ? entry.with['roomBytes'] : 0);
-  return { outcome: 'no room is left', undo: () => machine.emptyDisk() };
+  return { outcome: 'disk full', undo: () => machine.emptyDisk() };
 });
 
 const IPV4 = /^[0-9]{1,3}(?:\.[0-9]{1,3}){3}$/;
@@ -301,32 +306,32 @@ const STRIKES: Readonly<Record<string, Strike>> = {
   }),
   stop: onProcesses((process) => {
     process.stop();
-    return { outcome: 'stopped for good' };
+    return { outcome: 'stopped permanently' };
   }),
   terminate: onProcesses((process, entry, report) => ({
-    outcome: 'asked to end by SIGTERM',
+    outcome: 'SIGTERM sent',
     undo: process.terminate(numberOf(entry, 'graceMs', GRACE_MS), report),
   })),
   recreate: onProcesses((process) => {
     const undo = process.recreate();
     return {
-      outcome: process.keepsData
-        ? 'container replaced, its data are on a volume'
-        : 'container replaced, its data are gone',
+      outcome: process.keepsData ? 'container replaced; data kept on a volume' : 'container replaced; data lost',
       undo,
     };
   }),
   newAddress: onMachines((machine, entry) => {
     const address = String(entry.with?.['address'] ?? '');
     if (!IPV4.test(address))
-      throw new ScenarioError(said`plan: 'newAddress' needs with.address as an IPv4 address here, not '${address}'`);
+      throw new ScenarioError(
+        said`plan: 'newAddress' requires an IPv4 address in with.address on real Redis, got '${address}'`,
+      );
     machine.losePower(address);
-    return { outcome: `goes, and comes back as ${address}`, undo: () => machine.powerOn('by itself') };
+    return { outcome: `goes down and returns as ${address}`, undo: () => machine.powerOn('by itself') };
   }),
   fullDisk: (parts, entry, report) =>
     parts.network.hasOwnDisks
       ? fullDisk(parts, entry, report)
-      : { notDone: "without root a machine's disk is a directory, which has no size" },
+      : { notDone: "without root, a machine's disk is a directory with no size limit" },
   silentNames: (parts) => ({ resolved: 'the name server', outcome: 'silent', undo: parts.network.names.silence() }),
   wrongName,
   reset,
@@ -336,16 +341,16 @@ const STRIKES: Readonly<Record<string, Strike>> = {
   lossy: linkChange((entry) => ({ lossPercent: number(entry, 'percent') })),
   boot: onMachines((machine) => {
     machine.powerOn('by hand');
-    return { outcome: 'on, its processes are started' };
+    return { outcome: 'powered on; processes started' };
   }),
   start: onProcesses((process) => {
-    if (!process.isIdle) return { outcome: 'runs already' };
+    if (!process.isIdle) return { outcome: 'already running' };
     process.start();
     return { outcome: 'started' };
   }),
   command: operated((parts, entry) => {
     const words = entry.with?.['argv'];
-    if (!Array.isArray(words)) return { notDone: "'command' needs with.argv as a list of words" };
+    if (!Array.isArray(words)) return { notDone: "'command' requires with.argv, as a list of strings" };
     const unknown = (words as readonly CommandWord[]).find(
       (word) => isNodeIdOf(word) && parts.processes(word.idOf) === null,
     );
@@ -360,12 +365,12 @@ const STRIKES: Readonly<Record<string, Strike>> = {
   promote: operated(() => ['REPLICAOF', 'NO', 'ONE']),
   follow: operated(followWords),
   point,
-  heal: () => ({ resolved: 'world', outcome: 'partitions and link faults ended' }),
+  heal: () => ({ resolved: 'world', outcome: 'partitions and link faults cleared' }),
 };
 
 /** Does what the entry says, now. */
 export const strike = (parts: FaultParts, entry: PlanEntry, report: Report): StrikeResult => {
   const act = isAdminKind(entry.do) ? clusterAction : Object.hasOwn(STRIKES, entry.do) ? STRIKES[entry.do] : undefined;
   if (act !== undefined) return act(parts, entry, report);
-  return { notDone: UNABLE[entry.do] ?? `'${entry.do}' is done in the virtual world only` };
+  return { notDone: UNABLE[entry.do] ?? `'${entry.do}' is supported only in the simulation` };
 };

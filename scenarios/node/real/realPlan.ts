@@ -68,7 +68,7 @@ export class RealPlan {
     for (const step of this.steps) {
       const { when } = step.entry;
       if ('after' in when) {
-        if (!isHeard(when.after)) step.notDone = `no log tells of '${when.after.kind}'`;
+        if (!isHeard(when.after)) step.notDone = `'${when.after.kind}' does not appear in server logs`;
       } else this.schedule(step, 'atMs' in when ? when.atMs : when.atMicros / MICROS_PER_MS);
     }
     this.world.heard = (line) => this.heard(line);
@@ -87,7 +87,7 @@ export class RealPlan {
       entry,
       atMs,
       resolved,
-      outcome: notDone === null ? (outcome ?? 'its time never came') : `not done: ${notDone}`,
+      outcome: notDone === null ? (outcome ?? 'never triggered') : `skipped: ${notDone}`,
       ...(isRefused ? { refused: true } : {}),
     }));
   }
@@ -151,7 +151,7 @@ export class RealPlan {
       step.outcome = inWords(outcome);
       step.isRefused = isRefused;
     });
-    if (result === 'nobody') step.outcome = 'not exercised: the target was nobody';
+    if (result === 'nobody') step.outcome = 'not exercised: the target matched nothing';
     else if ('notDone' in result) step.notDone = result.notDone;
     else this.struck(step, result);
   }

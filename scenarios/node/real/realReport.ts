@@ -72,13 +72,11 @@ export interface RealEnd extends EndOfRun {
 }
 
 const NO_HASH = 'none: real time';
-const NO_POWER = 'no power was lost';
+const NO_POWER = 'no power loss occurred';
 const POWER_WITHOUT_DISKS =
-  'without root a power loss is a kill on a machine that falls silent: the kernel keeps all that was written, synced or ' +
-  'not, so what only a sync would have saved is not lost here';
+  'without root, a power loss kills the processes and makes the machine unresponsive: the kernel keeps all written data, synced or not, so unsynced writes are not lost';
 const POWER =
-  'after a power loss a machine finds what its file system had put on the disk by then: what was synced, and what the ' +
-  'kernel had written back; its journal is replayed at boot';
+  'after a power loss, a machine keeps only what had reached the disk: synced data and whatever the kernel had written back; the file system journal is replayed at boot';
 
 /** What a run knows besides what happened in it. */
 export interface RealRunFacts {
@@ -178,7 +176,9 @@ export const realReport = (
     failurePhrases: failures,
     warnings: [
       ...scenario.topology.warnings,
-      ...plan.unheard.map(({ kind }) => `expects.order: no log tells of '${kind}', so it is not judged here`),
+      ...plan.unheard.map(
+        ({ kind }) => `expects.order: '${kind}' does not appear in server logs, so it is not checked`,
+      ),
     ],
   };
 };

@@ -255,7 +255,5 @@ export const whyNotReal = ({ topology }: ExpandedScenario): string | null => {
   const wrong = topology.machines.find(
     ({ address }) => !IPV4.test(address) || address.startsWith('127.') || address.startsWith('169.254.'),
   );
-  return wrong === undefined
-    ? null
-    : `${wrong.name}: '${wrong.address}' is no address that a machine of the real world can have`;
+  return wrong === undefined ? null : `${wrong.name}: '${wrong.address}' is not a valid machine address for a real run`;
 };

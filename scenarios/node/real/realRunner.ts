@@ -44,13 +44,14 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** Throws `ConfigError` where there can be no real run; clears away what earlier ones left. */
 export const checkGround = async (network: NetworkKind): Promise<void> => {
   if (process.platform !== 'linux')
-    throw new ConfigError(said`--world real: needs Linux, for its namespaces, or its loopback of many addresses`);
+    throw new ConfigError(said`--world real: requires Linux, for network namespaces or multiple loopback addresses`);
   if (network === 'namespaces' && process.getuid?.() !== 0) {
     throw new ConfigError(
-      said`--network namespaces: needs root, for network namespaces and disks; try sudo, or --network proxies`,
+      said`--network namespaces: requires root, to create network namespaces and disks; use sudo or --network proxies`,
     );
   }
-  if (!existsSync(PROGRAM)) throw new ConfigError(said`--world real: runs from dist; 'npm run build' makes it`);
+  if (!existsSync(PROGRAM))
+    throw new ConfigError(said`--world real: requires the built files in dist; run 'npm run build'`);
   await clearLeftovers();
 };
 
@@ -62,7 +63,7 @@ export class RealRunner {
   private interrupt: (error: Interrupted) => void = () => undefined;
   private readonly interrupted: Promise<never>;
   private readonly onSignal = (signal: string): void =>
-    this.interrupt(new Interrupted(`interrupted by ${signal}; everything is cleared away`));
+    this.interrupt(new Interrupted(`interrupted by ${signal}; cleanup complete`));
 
   constructor() {
     this.interrupted = new Promise<never>((_, reject) => {
@@ -97,7 +98,7 @@ export class RealRunner {
       throw error;
     } finally {
       this.open.delete(names.id);
-      for (const left of await clearAway(names.id)) process.stderr.write(`faultline: not cleared away: ${left}\n`);
+      for (const left of await clearAway(names.id)) process.stderr.write(`faultline: could not clean up: ${left}\n`);
     }
   }
 
@@ -152,7 +153,7 @@ const drive = (
     child.on('exit', (status, signal) => {
       // On a busy machine its end is known before its last words are read.
       setTimeout(
-        () => reject(new ConfigError(said`the run's process ended (${signal ?? `status ${status ?? 'none'}`})`)),
+        () => reject(new ConfigError(said`the run's process exited (${signal ?? `status ${status ?? 'none'}`})`)),
         LAST_WORDS_MS,
       );
     });

@@ -141,7 +141,7 @@ export class RealWorld {
       while ((await this.observing.ask(this.placeOf(process), [['PING']])) === null) {
         if (performance.now() > until)
           throw new ConfigError(
-            said`${process.name} does not answer ${START_MS_MAX / MICROS_PER_MS} s after its start`,
+            said`${process.name} did not respond within ${START_MS_MAX / MICROS_PER_MS} s of starting`,
           );
         await new Promise((resolve) => {
           setTimeout(resolve, START_STEP_MS);
@@ -171,7 +171,7 @@ export class RealWorld {
   }
 
   get observing(): Observer {
-    if (this.observer === null) throw new InvariantError('nobody observes before the world is prepared');
+    if (this.observer === null) throw new InvariantError('the observer was used before the environment was ready');
     return this.observer;
   }
 
@@ -283,7 +283,7 @@ export class RealWorld {
 
   private async addProcess(spec: ProcessSpec): Promise<void> {
     const machine = this.machines.get(spec.machine);
-    if (machine === undefined) throw new ConfigError(said`${spec.origin}: no machine is called '${spec.machine}'`);
+    if (machine === undefined) throw new ConfigError(said`${spec.origin}: unknown machine '${spec.machine}'`);
     const entrypointAddress = await this.network.addClient(spec.machine);
     const process: RealProcess = new RealProcess(spec, {
       machine: machine.real,
@@ -331,14 +331,16 @@ export class RealWorld {
     this.answers.delete(process.name);
     if (process.isStoppedByHand) return;
     if (signal !== null && !this.mayCrash) {
-      this.options.failed(new ConfigError(said`${process.name} was ended by ${signal}, which the plan does not say`));
+      this.options.failed(
+        new ConfigError(said`${process.name} was terminated by ${signal}, which is not part of the plan`),
+      );
       return;
     }
     if (!process.diedAtBirth && this.startedAt !== null) return;
-    const why = process.lastLines.findLast((line) => line.trim() !== '') ?? 'it said nothing';
+    const why = process.lastLines.findLast((line) => line.trim() !== '') ?? 'no output';
     this.options.failed(
       new ConfigError(
-        said`${process.name} ended by itself as soon as it was started (${signal ?? `status ${status ?? 'none'}`}): ${messageOf(why) ?? why}`,
+        said`${process.name} exited immediately after starting (${signal ?? `status ${status ?? 'none'}`}): ${messageOf(why) ?? why}`,
       ),
     );
   }
@@ -371,7 +373,7 @@ export class RealWorld {
       jitterMs,
     } of distances) {
       if (jitterMs !== undefined)
-        throw new ConfigError(said`topology.distances: jitterMs is for the virtual world only`);
+        throw new ConfigError(said`topology.distances: jitterMs is supported only in the simulation`);
       this.rules.add(inZone(left), inZone(right), { delayMs: ms });
       this.rules.add(inZone(right), inZone(left), { delayMs: ms });
     }
@@ -440,7 +442,7 @@ export class RealWorld {
 
   private startProgram(name: string, program: (host: Host) => void): void {
     const host = this.clients.get(name);
-    if (host === undefined) throw new InvariantError(`no client is called ${name}`);
+    if (host === undefined) throw new InvariantError(`unknown client ${name}`);
     host.inTurn(() => program(host));
   }
 }

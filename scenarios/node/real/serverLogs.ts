@@ -39,7 +39,7 @@ export const takeLogs = (runDirectory: string, to: string): void => {
     cpSync(from, to, { recursive: true });
   } catch (error) {
     throw new ConfigError(
-      said`${to}: the servers' logs cannot be written there (${error instanceof Error && 'code' in error ? String(error.code) : said`unknown error`})`,
+      said`${to}: cannot write the server logs (${error instanceof Error && 'code' in error ? String(error.code) : said`unknown error`})`,
     );
   }
 };

@@ -21,7 +21,7 @@ export const run = (program: string, words: readonly string[], input: string = '
       reject(
         new ConfigError(
           error.code === 'ENOENT'
-            ? said`the real world needs the program '${program}', which is not here`
+            ? said`real runs require the program '${program}', which was not found`
             : `${program}: ${error.message}`,
         ),
       ),

@@ -22,9 +22,9 @@ export interface CampaignRun {
   /** What the figures do not show; missing in shard reports of earlier versions. */
   readonly caveats?: readonly Caveat[];
   readonly traceHash: string;
-  /** Why it is not ok, one line each. */
+  /** The reasons why the result is not `ok`, one line each. */
   readonly failures: readonly string[];
-  /** The same for other languages. */
+  /** The same text in localisable form. */
   readonly failurePhrases?: readonly Wording[];
   /** What was violated, and forgiven. */
   readonly excuses: readonly Excuse[];

@@ -113,6 +113,6 @@ export const makeDirectory = (directory: string): void => {
   try {
     mkdirSync(directory, { recursive: true });
   } catch (error) {
-    throw new ScenarioError(said`${directory}: not a directory that can be written (${codeOf(error)})`);
+    throw new ScenarioError(said`${directory}: not a writable directory (${codeOf(error)})`);
   }
 };

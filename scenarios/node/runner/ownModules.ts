@@ -44,8 +44,8 @@ export const ownModules = async (files: readonly string[], propertyFile: string 
     if (check !== undefined || workload !== undefined) continue;
     throw new ScenarioError(
       property === undefined
-        ? said`${file}: exports neither a check nor a workload`
-        : said`${file}: exports neither a check nor a workload; its property is taken by --property ${file}`,
+        ? said`${file}: does not export a check or a workload`
+        : said`${file}: does not export a check or a workload; to use its property, pass --property ${file}`,
     );
   }
   const own = { checks, workloads, property: propertyFile === null ? null : pathToFileURL(resolve(propertyFile)).href };
@@ -74,7 +74,7 @@ const loadEach = async <Part>(addresses: readonly string[], name: Exported): Pro
   for (const address of addresses) {
     const part = (await loadModule(address))[name];
     if (typeof part !== 'function')
-      throw new ScenarioError(said`${shownPath(fileURLToPath(address))}: exports no function '${name}'`);
+      throw new ScenarioError(said`${shownPath(fileURLToPath(address))}: does not export a function '${name}'`);
     parts.push(part as Part);
   }
   return parts;
@@ -96,14 +96,14 @@ const reason = (failure: unknown, path: string): Sentence => {
   // Not by its class: under Jest it comes from another realm.
   const code = typeof failure === 'object' && failure !== null && 'code' in failure ? failure.code : null;
   if (code === 'ERR_UNKNOWN_FILE_EXTENSION' && /\.[cm]?ts$/.test(path)) {
-    return said`this Node (${process.version}) takes no TypeScript: use Node 22.18 or newer, or compile it and name the JavaScript; a test can import it and pass on what it exports`;
+    return said`Node.js ${process.version} cannot run TypeScript here; use Node.js 22.18 or newer, or compile the file and specify the JavaScript output; in a test, you can import it and pass its exports`;
   }
   // Jest runs a test's modules in a context of its own.
   if (typeof code === 'string' && code.startsWith('ERR_VM_DYNAMIC_IMPORT')) {
-    return said`this test runner lets nobody load modules; import it in the test and pass on what it exports, or start Node with --experimental-vm-modules`;
+    return said`this test runner does not allow dynamic imports; import the module in the test and pass its exports, or start Node.js with --experimental-vm-modules`;
   }
-  if (!existsSync(path)) return said`no such file`;
+  if (!existsSync(path)) return said`file not found`;
   if (failure instanceof SyntaxError)
-    return said`${`${failure.name}: ${failure.message}`} ('node --check ${shownPath(path)}' shows where)`;
+    return said`${`${failure.name}: ${failure.message}`} (run 'node --check ${shownPath(path)}' for the location)`;
   return failure instanceof Error ? `${failure.name}: ${failure.message}` : String(failure);
 };

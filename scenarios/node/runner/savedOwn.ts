@@ -58,7 +58,7 @@ export const appFlags = (apps: readonly AppSpec[], isSecret: typeof isSecretOf =
     ...[
       ...new Set(
         apps.flatMap(({ standIns }) =>
-          standIns === undefined ? [] : [`--stand-ins ${quoteArgument(shownPath(standIns.file))}`],
+          standIns === undefined ? [] : [`--mocks ${quoteArgument(shownPath(standIns.file))}`],
         ),
       ),
     ],
@@ -94,7 +94,7 @@ export const ownFor = (path: string, names: OwnNames, given: OwnModules): OwnMod
   const here = (name: string): string => shownPath(join(dirname(path), name));
   const flags = flagsOf(files.map(here), property === null ? null : here(property));
   throw new ConfigError(
-    said`${path}: was made with code of somebody's own, which no file loads by itself; look at it, and then: npx faultline replay ${quoteArgument(path)} ${flags.join(' ')}`,
+    said`${path}: uses custom code, which is never loaded automatically; review the code, then run: npx faultline replay ${quoteArgument(path)} ${flags.join(' ')}`,
   );
 };
 
@@ -106,11 +106,11 @@ const isCalled = (address: string, name: string): boolean => basename(fileURLToP
  */
 export const unjudged = ({ checks = [], property }: OwnNames, given: OwnModules, seed: number): Said | null => {
   const lacks = [
-    ...(checks.includes(null) && given.checks.length === 0 ? [{ what: said`a check`, flag: '--module' }] : []),
+    ...(checks.includes(null) && given.checks.length === 0 ? [{ what: said`an invariant`, flag: '--module' }] : []),
     ...(property === null && given.property === null ? [{ what: said`a property`, flag: '--property' }] : []),
   ];
   const [first, second] = lacks;
   if (first === undefined) return null;
   const what = second === undefined ? first.what : said`${first.what} and ${second.what}`;
-  return said`not judged: ${what} of the test that found it took part as a function, which is in no file; seeds: [${seed}] there runs it again, and ${lacks.map(({ flag }) => `${flag} FILE`).join(' ')} takes a module that exports it`;
+  return said`not evaluated: the test that found this failure passed ${what} inline, not as a file; rerun that test with seeds: [${seed}], or export the code from a module and pass ${lacks.map(({ flag }) => `${flag} FILE`).join(' ')}`;
 };

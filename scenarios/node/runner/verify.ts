@@ -23,8 +23,8 @@ export const describeDifference = (
   const place = ownFrames(made, (one) => sources.original(one))
     .map((frame) => `\n    at ${frame}`)
     .join('');
-  const calls = said`not deterministic: ${app} did not do the same twice. At ${seconds(appDifference.atMs)}: first ${callText(appDifference.first)}, then ${callText(appDifference.second)}`;
-  const hint = said`Something in it depends on more than clocks, timers, chance and connections; thread pools and garbage collection are the usual reasons.`;
+  const calls = said`not deterministic: ${app} behaved differently in two runs. At ${seconds(appDifference.atMs)}: first ${callText(appDifference.first)}, then ${callText(appDifference.second)}`;
+  const hint = said`The application depends on something other than clocks, timers, randomness and connections. Thread pools and garbage collection are the usual causes.`;
   return said`${calls}${place}\n  ${hint}`;
 };
 

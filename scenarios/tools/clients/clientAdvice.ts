@@ -27,8 +27,7 @@ export const TAKE: readonly Advice[] = [
     way: 'sentinels',
     settings: 'failoverDetector: true, disconnectTimeout: 100',
     because:
-      'It listens to the sentinels. Without that it stays with a connection until it breaks, and a machine without power breaks none. ' +
-      '`disconnectTimeout` is how long it waits for the old primary to close its side too: 2 s if nothing is said.',
+      "ioredis then subscribes to the sentinels' failover events. Otherwise it keeps a connection until it breaks, and a machine that loses power never closes its connections. `disconnectTimeout` is how long it waits for the old primary to close its side: 2 s by default.",
     better: [
       shown('power', 'outageMs'),
       shown('paused', 'outageMs'),
@@ -44,8 +43,7 @@ export const TAKE: readonly Advice[] = [
     settings:
       'failoverDetector: true, disconnectTimeout: 100, autoResendUnfulfilledCommands: false, commandTimeout: 10_000',
     because:
-      'For writes that must not be done twice. What had no answer fails instead of being sent again, and the program decides. The timeout is ' +
-      'longer than a failover, so that nothing fails that still waits to be sent.',
+      'Use this for writes that must not be duplicated. Commands that got no reply fail instead of being retried, and the application decides what to do. The timeout is longer than a failover, so commands that are still queued do not fail.',
     better: [shown('resets', 'twice'), shown('power', 'outageMs')],
     worse: [shown('resets', 'failed'), shown('power', 'failed')],
   },
@@ -53,7 +51,7 @@ export const TAKE: readonly Advice[] = [
     library: 'bullmq',
     way: 'sentinels',
     settings: 'failoverDetector: true, disconnectTimeout: 100',
-    because: 'They are options of its connection, which is one of ioredis.',
+    because: 'Set these as options of the BullMQ connection, which is an ioredis connection.',
     better: [shown('power', 'outageMs'), shown('paused', 'outageMs')],
     worse: [],
   },
@@ -62,7 +60,7 @@ export const TAKE: readonly Advice[] = [
     way: 'cluster',
     settings: 'retryDelayOnFailover: 2000, retryDelayOnClusterDown: 2000',
     because:
-      'It gives a call sixteen attempts, which are used up long before a replica is elected. With longer pauses most calls wait instead of failing.',
+      'ioredis makes sixteen attempts per call and exhausts them long before a replica is elected. With longer delays, most calls wait instead of failing.',
     better: [shown('cluster-killed', 'failed')],
     worse: [shown('cluster-killed', 'longestMs')],
   },
@@ -71,7 +69,7 @@ export const TAKE: readonly Advice[] = [
     way: 'cluster',
     settings: 'defaults: { socket: { reconnectStrategy: 100 } }',
     because:
-      'It looks for the new primary when an attempt to reach the old one fails, and pauses longer and longer between these.',
+      'node-redis looks for the new primary only when a reconnect to the old one fails, and by default it backs off between attempts.',
     better: [shown('cluster-killed', 'outageMs'), shown('cluster-killed', 'failed')],
     worse: [],
   },
@@ -83,7 +81,7 @@ export const LEAVE: readonly Advice[] = [
     way: 'sentinels',
     settings: 'commandTimeout: 2000',
     because:
-      'Alone it shortens no outage. Calls fail sooner, but their commands stay in the queue and are done later: whoever tries again does them twice.',
+      'On its own, this does not reduce downtime. Calls fail sooner, but their commands stay in the queue and are executed later, so an application that retries duplicates them.',
     better: [shown('power', 'longestMs')],
     worse: [shown('power', 'failed'), shown('power', 'failedAndDone')],
   },
@@ -92,7 +90,7 @@ export const LEAVE: readonly Advice[] = [
     way: 'sentinels',
     settings: 'socketTimeout: 2000',
     because:
-      'It gives up connections to a server that only stands still, sends everything once more, and the server does both.',
+      'ioredis drops connections to a server that is only paused and resends every pending command, so the server executes them twice.',
     better: [shown('power', 'outageMs')],
     worse: [shown('hiccups', 'twice'), shown('resets', 'twice')],
   },
@@ -100,7 +98,7 @@ export const LEAVE: readonly Advice[] = [
     library: 'ioredis',
     way: 'sentinels',
     settings: 'autoResendUnfulfilledCommands: false',
-    because: 'Without a `commandTimeout` beside it, calls whose answer was lost never end.',
+    because: 'Without a `commandTimeout`, calls whose reply was lost never settle.',
     better: [shown('resets', 'twice')],
     worse: [shown('resets', 'neverSettled'), shown('power', 'neverSettled')],
   },
@@ -108,7 +106,7 @@ export const LEAVE: readonly Advice[] = [
     library: 'node-redis',
     way: 'sentinels',
     settings: 'scanInterval: 1000',
-    because: 'In a failover by hand it loses nothing, since it sends nothing for as long.',
+    because: 'It loses no writes in a manual failover, but only because it sends none during that time.',
     better: [shown('failover', 'lost')],
     worse: [shown('failover', 'outageMs')],
   },

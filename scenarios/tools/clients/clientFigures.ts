@@ -67,10 +67,9 @@ export const differencesOf = (left: readonly ClientFigures[], right: readonly Cl
     (medianOf(runs, figure) * 100) / medianOf(runs, 'asked');
   const [before, after] = [medianOf(left, 'outageMs'), medianOf(right, 'outageMs')];
   return [
-    ...(isWithin(before, after, 'ms') ? [] : [`outageMs: ${before}, and ${after}`]),
+    ...(isWithin(before, after, 'ms') ? [] : [`outageMs: ${before} vs ${after}`]),
     ...SHARES.filter((figure) => !isWithin(percent(left, figure), percent(right, figure), '%')).map(
-      (figure) =>
-        `${figure}: ${percent(left, figure).toFixed(1)} %, and ${percent(right, figure).toFixed(1)} % of the calls`,
+      (figure) => `${figure}: ${percent(left, figure).toFixed(1)} % vs ${percent(right, figure).toFixed(1)} % of calls`,
     ),
   ];
 };

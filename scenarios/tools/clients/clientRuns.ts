@@ -124,5 +124,5 @@ export const jobsOf = async (cells: readonly ClientCell[]): Promise<readonly Cli
 
 const figuresIn = (line: string, cell: ClientCell): ClientFigures => {
   if (line.startsWith('{"asked":')) return JSON.parse(line) as ClientFigures;
-  throw new ScenarioError(`${nameOf(cell)}: ended without its figures: ${line || 'it said nothing'}`);
+  throw new ScenarioError(`${nameOf(cell)}: exited without reporting its metrics: ${line || 'no output'}`);
 };

@@ -32,7 +32,8 @@ const RECORD: string = join(packageRoot(), 'scenarios', 'clients', 'figures.json
 const BATCH = 6;
 
 const work = async ({ world, runs, parallel, only, page = false }: Flags): Promise<void> => {
-  if (world !== 'virtual' && world !== 'real') throw new ConfigError(`--world: '${world}' is neither virtual nor real`);
+  if (world !== 'virtual' && world !== 'real')
+    throw new ConfigError(`--world: must be virtual or real, not '${world}'`);
   const options = {
     runs: parseCount(runs, '--runs', RUNS_MAX),
     parallel: parallel === undefined ? availableParallelism() : parseCount(parallel, '--parallel', WORKERS_MAX),
@@ -41,7 +42,7 @@ const work = async ({ world, runs, parallel, only, page = false }: Flags): Promi
   const cells = all.filter((cell) => nameOf(cell).includes(only));
   if (cells.length === 0)
     throw new ConfigError(
-      `--only: nothing that is measured has '${only}' in its name, as '${nameOf(all[0] as ClientCell)}' has`,
+      `--only: no measurement name contains '${only}'; names look like '${nameOf(all[0] as ClientCell)}'`,
     );
   if (page) {
     write([]);
@@ -78,12 +79,16 @@ const write = (measured: readonly MeasuredCell[]): void => {
 };
 
 const program = new Command('clients')
-  .description('client libraries through failovers, and docs/clients.md from that')
-  .option('--world <world>', 'virtual or real: a share of the rows on real Redis, on Linux', 'virtual')
-  .option('--runs <count>', 'of each setting against each failure; virtual ones with the seeds from 1', '5')
-  .option('--parallel <count>', 'runs at the same time (default: the cores)')
-  .option('--only <text>', "measure only what has this in its name: 'ioredis defaults killed'", '')
-  .option('--page', 'run nothing: write the page from the figures that there are')
+  .description('Measure client libraries during failovers and generate docs/clients.md')
+  .option(
+    '--world <world>',
+    'Run in the simulation (virtual), or run a subset of the rows on real Redis (real, Linux only)',
+    'virtual',
+  )
+  .option('--runs <count>', 'Set the number of runs per setting and fault; simulated runs use seeds from 1', '5')
+  .option('--parallel <count>', 'Set the number of parallel runs (default: number of cores)')
+  .option('--only <text>', "Run only measurements whose name contains this text, e.g. 'ioredis defaults killed'", '')
+  .option('--page', 'Regenerate docs/clients.md from the recorded metrics without running anything')
   .action(work);
 
 program.parseAsync().catch((error: unknown) => {

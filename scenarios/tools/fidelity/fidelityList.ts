@@ -56,12 +56,9 @@ export const VERSION_SCENARIOS: readonly string[] = [
 
 /** Scenarios of the library that real processes cannot be put through, or not in bounded time. */
 export const LEFT_OUT: readonly { readonly scenarios: string; readonly why: string }[] = [
-  { scenarios: '`persistence/slow-disk-primary`', why: 'the disk of a real machine cannot be slowed here' },
-  { scenarios: '`sentinel/clock-jump`', why: 'the processes of one kernel share its clock' },
-  { scenarios: '`*/chaos`', why: 'their plans draw faults of clocks and disks' },
-  {
-    scenarios: '`cluster/hundred-nodes`',
-    why: 'a hundred processes are more than the machine has room for beside other runs',
-  },
-  { scenarios: 'the others', why: 'they show what one of the list shows too, and take longer' },
+  { scenarios: '`persistence/slow-disk-primary`', why: 'real disks cannot be slowed down here' },
+  { scenarios: '`sentinel/clock-jump`', why: 'processes on the same kernel share one clock' },
+  { scenarios: '`*/chaos`', why: 'their generated plans include clock and disk faults' },
+  { scenarios: '`cluster/hundred-nodes`', why: 'the machine cannot run a hundred processes alongside other runs' },
+  { scenarios: 'the others', why: 'they cover the same behaviour as a listed scenario and take longer' },
 ];

@@ -72,7 +72,7 @@ const work = async (targets: readonly string[], flags: Flags): Promise<void> => 
         : versionsIn(flags.versions, count(flags.runs, '--runs', RUNS_MAX));
     for (const job of jobs) {
       const total = campaignSeconds(job.inputs, job.worlds);
-      const bar = progressBar(total, false, 'seconds of runs');
+      const bar = progressBar(total, false, 'seconds of run time');
       await runCampaign({
         ...job,
         state,
@@ -152,20 +152,20 @@ const pageOf = async (
 };
 
 const program = new Command('fidelity')
-  .description('real runs of many scenarios, and docs/fidelity.md from them (root, Linux)')
+  .description('Run many scenarios on real Redis and generate docs/fidelity.md (requires root and Linux)')
   .argument('[targets...]', 'scenarios (default: the list of scenarios/tools/fidelity/fidelityList.ts)')
-  .option('--runs <count>', 'real runs of each', '10')
-  .option('--own-runs <count>', "runs of each on Faultline's own server", '3')
-  .option('--seeds <count>', 'virtual runs of each', '50')
-  .option('--parallel <count>', 'real runs at the same time, of whatever scenarios', '2')
-  .option('--workers <count>', 'worker threads for the virtual runs (default: the cores)')
-  .option('--state <file>', 'where each finished run is kept', 'faultline-fidelity.jsonl')
-  .option('--resume', 'go on with the runs that the state file has')
-  .option('--budget <time>', 'begin no further run after this long: 60s, 40m, 1h')
-  .option('--page', 'write the page from the runs that there are, and run nothing')
-  .option('--server <path>', 'the server to start', undefined)
-  .option('--versions <list>', 'in place of that: runs on servers of other versions, valkey-9=PATH,redis-8.2=PATH')
-  .option('--out <file>', 'the page', 'docs/fidelity.md')
+  .option('--runs <count>', 'Run each scenario this many times on real Redis', '10')
+  .option('--own-runs <count>', "Run each scenario this many times on Faultline's own server", '3')
+  .option('--seeds <count>', 'Simulate each scenario this many times', '50')
+  .option('--parallel <count>', 'Run this many real runs in parallel, across all scenarios', '2')
+  .option('--workers <count>', 'Use this many worker threads for simulated runs (default: number of cores)')
+  .option('--state <file>', 'Save each completed run to this file', 'faultline-fidelity.jsonl')
+  .option('--resume', 'Resume from the runs in the state file')
+  .option('--budget <time>', 'Start no new runs after this time: 60s, 40m, 1h')
+  .option('--page', 'Generate the page from existing runs without running anything')
+  .option('--server <path>', 'Start this server binary', undefined)
+  .option('--versions <list>', 'Run on servers of other versions instead: valkey-9=PATH,redis-8.2=PATH')
+  .option('--out <file>', 'Write the page to this file', 'docs/fidelity.md')
   .action(work);
 
 program.parseAsync().catch((error: unknown) => {

@@ -20,19 +20,19 @@ export const fidelityPage = (
   ownVersion: string,
 ): string =>
   [
-    '# How faithful the virtual world is',
+    '# Simulation fidelity',
     '',
-    'The same scenarios in the virtual world and on real processes, measured by the same functions: what clients saw, what servers logged,',
-    'what was read at the end. `npm run fidelity` makes this page; `npx faultline compare SCENARIO` makes one row of it again. Where medians are further',
-    'apart than 20 % and 500 ms (losses: 1 percentage point), or a verdict or an order of events differs, the row says `different`.',
-    'There are three worlds: `virtual` is the engine in the simulator, `ours on TCP` the same engine as `npx faultline server` on real sockets, files',
-    'and clocks, `real` is redis-server. The machines of the last two are network namespaces.',
+    'The same scenarios run in the simulation and on real processes. The same functions measure both, from client histories, server logs',
+    'and a final read of the data. `npm run fidelity` generates this page; `npx faultline compare SCENARIO` reproduces one row. A row is marked `different` if',
+    'the medians differ by more than both 20 % and 500 ms (for data loss, 1 percentage point), or if a verdict or the order of events differs.',
+    'There are three environments: `virtual` is the engine in the simulator, `ours on TCP` is the same engine run as `npx faultline server` with real sockets, files',
+    'and clocks, and `real` is redis-server. The last two use network namespaces as machines.',
     '',
     ...ground(runs, ownVersion),
     '',
-    '## The table',
+    '## Results',
     '',
-    'Median (least to most).',
+    'Values are median (min to max).',
     '',
     fidelityTable(comparisons),
     ...(versions.length === 0
@@ -40,18 +40,18 @@ export const fidelityPage = (
       : [
           '## Other versions',
           '',
-          'Some of the scenarios on servers of other versions, beside virtual runs as that version.',
+          'Selected scenarios on servers of other versions, compared with simulations of the same version.',
           '',
           fidelityTable(versions.flatMap(([, rows]) => rows)),
         ]),
-    '## Differences that are left',
+    '## Remaining differences',
     '',
     ...differences([...comparisons, ...versions.flatMap(([, rows]) => rows)]),
-    '## Documented limits',
+    '## Known limitations',
     '',
     ...LIMITS.map((remark) => `- ${remark}`),
     '',
-    '## Not done',
+    '## Scenarios not compared',
     '',
     ...notDone(comparisons),
     ...LEFT_OUT.map(({ scenarios, why }) => `- ${scenarios}: ${why}.`),
@@ -65,13 +65,10 @@ const ground = (runs: readonly FinishedRun[], ownVersion: string): readonly stri
   const versions = [...new Set(runs.map(({ world, version }) => `${world}: ${version}`))].sort();
   const failed = of('failed').map(({ scenario, details }) => `\`${scenario}\`: ${details['failed'] ?? ''}`);
   return [
-    `- Made on ${days.join(', ') || 'no day'}, virtual runs by Faultline ${ownVersion}.`,
+    `- Measured on ${days.join(', ') || 'an unknown date'}; simulated runs used Faultline ${ownVersion}.`,
     ...versions.map((version) => `- ${version}`),
-    `- Machine: ${cpus().length} cores (${cpus()[0]?.model.trim() ?? 'unknown'}), ${Math.round(totalmem() / GIGABYTE)} GB, Linux ${release()}, ` +
-      `${distribution()}, Node ${process.version}. Load average at the ends of runs: ${loads[0] ?? 0} to ${loads.at(-1) ?? 0}, ` +
-      `${loads[Math.floor(loads.length / 2)] ?? 0} in the median.`,
-    `- Runs: ${of('counted').length} count. ${of('disturbed').length} were made again, since the machine was so busy that the run's switch and clients ` +
-      `stood still for more than ${STALL_MS_MAX} ms; ${failed.length} came to nothing${failed.length === 0 ? '' : ` (${failed.join('; ')})`}.`,
+    `- Machine: ${cpus().length} cores (${cpus()[0]?.model.trim() ?? 'unknown'}), ${Math.round(totalmem() / GIGABYTE)} GB, Linux ${release()}, ${distribution()}, Node ${process.version}. Load average at the end of each run: ${loads[0] ?? 0} to ${loads.at(-1) ?? 0}, median ${loads[Math.floor(loads.length / 2)] ?? 0}.`,
+    `- Runs: ${of('counted').length} counted. ${of('disturbed').length} were repeated because machine load stalled the run's network switch and clients for more than ${STALL_MS_MAX} ms; ${failed.length} produced no result${failed.length === 0 ? '' : ` (${failed.join('; ')})`}.`,
   ];
 };
 
@@ -80,7 +77,7 @@ const distribution = (): string =>
 
 const differences = (comparisons: readonly Comparison[]): readonly string[] => {
   const different = comparisons.filter((comparison) => differencesOf(comparison).length > 0);
-  if (different.length === 0) return ['No row of the table differs.', ''];
+  if (different.length === 0) return ['No row differs.', ''];
   return different.flatMap((comparison) => [
     `\`${comparison.scenario}\`:`,
     '',

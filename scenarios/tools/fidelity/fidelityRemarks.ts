@@ -1,16 +1,9 @@
 /** What makes the worlds differ within the tolerance: written by hand, printed on `docs/fidelity.md`. */
 
 export const LIMITS: readonly string[] = [
-  'A link that is suddenly slow: a real kernel takes the delay for loss, sends again and shrinks its congestion window, so what is written meanwhile waits ' +
-    'for another round trip. In `replication/stale-replica-reads` real reads are out of date by 2.6 to 3.8 s, virtual ones by 2 s. Verdicts are the same. ' +
-    'The virtual network has retransmissions, windows of the receiver and bandwidth, but no congestion window.',
-  'Power: the virtual disk keeps a drawn part of what was not synced, a real file system mostly nothing that is younger than its writeback. The virtual ' +
-    'loss is therefore the smaller one within the second that everysec allows; both are within the tolerance.',
-  'Phases, and steps: Sentinel pings once a second, counted from its start. Virtual processes start in one instant, so the pings stand at the same part of ' +
-    'a second whenever a plan strikes at a full one. Real ones start up to half a second before their run begins, the more the busier the machine, and find ' +
-    'a silent primary that much earlier: 0.1 to 0.3 s in these runs, 0 in a run of a quieter moment. An outage ends in steps of the second for which a probe waits ' +
-    'for a silent machine: struck at a full second, those 0.2 s decided in `sentinel/primary-paused` between 5.0 and 6.2 s, in both worlds. It strikes between two ' +
-    'of them.',
-  'Our own server on TCP takes about half a second to start, which `persistence/*` show at a boot: 5.5 s of outage, where redis-server needs 5.2.',
-  'A loaded machine: every frame of the real world passes the switch, so a round trip takes milliseconds there and half a millisecond in the virtual world.',
+  'Sudden link latency: a real kernel treats the delay as packet loss, retransmits and shrinks its congestion window, so data written in the meantime waits for another round trip. In `replication/stale-replica-reads`, real reads are 2.6 to 3.8 s stale and simulated reads are 2 s stale. The verdicts are the same. The simulated network models retransmission, receive windows and bandwidth, but not the congestion window.',
+  'Power loss: the simulated disk keeps a random part of the unsynced data, while a real file system usually keeps nothing newer than its last writeback. The simulation therefore loses less, within the one second that everysec allows. Both results are within the tolerance.',
+  'Timer phase and granularity: Sentinel pings once a second, counted from its start. Simulated processes all start at the same instant, so the pings always have the same phase when a fault is injected on a whole second. Real processes start up to half a second before the run begins (earlier on a busier machine), and detect an unresponsive primary that much sooner: 0.1 to 0.3 s in these runs, and 0 in a run under lighter load. Measured downtime changes in one-second steps, because an availability probe waits that long for an unresponsive machine. With the fault on a whole second, those 0.2 s made the difference between 5.0 and 6.2 s in `sentinel/primary-paused`, both in the simulation and on real Redis. That scenario therefore injects its fault between whole seconds.',
+  "Start-up time: Faultline's own server on TCP takes about half a second to start. This shows after a reboot in `persistence/*`: 5.5 s of downtime, compared with 5.2 s for redis-server.",
+  'Machine load: in real runs every frame passes through the network switch, so a round trip takes several milliseconds, compared with half a millisecond in the simulation.',
 ];

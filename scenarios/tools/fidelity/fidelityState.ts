@@ -64,14 +64,16 @@ export class FidelityState {
     this.file = file;
     if (!existsSync(file)) return;
     if (!isResumed)
-      throw new ConfigError(`${file} has runs already: --resume goes on with them, --state names another file`);
+      throw new ConfigError(
+        `${file} already contains runs; use --resume to continue, or --state to choose another file`,
+      );
     const text = readFileSync(file, 'utf8');
     // What stands behind the last end of a line was cut off while it was written.
     const whole = text.slice(0, text.lastIndexOf('\n') + 1);
     if (whole !== text) truncateSync(file, Buffer.byteLength(whole));
     for (const [index, line] of whole.split('\n').slice(0, -1).entries()) {
       const run = readRun(line);
-      if (run === null) throw new ConfigError(`${file}: line ${index + 1} is no run of a campaign`);
+      if (run === null) throw new ConfigError(`${file}: line ${index + 1} is not a valid campaign run`);
       this.runs.push(run);
     }
   }

@@ -38,7 +38,7 @@ const rowsOf = (comparison: Comparison): readonly string[] =>
 /** The whole table. Comparisons in the order in which they are best read; they have the same figures. */
 export const fidelityTable = (comparisons: readonly Comparison[]): string => {
   const figures = comparisons[0]?.figures.map(({ name }) => name) ?? [];
-  const head = ['scenario', 'world', 'runs', ...figures, 'checks not observable', 'result'];
+  const head = ['scenario', 'world', 'runs', ...figures, 'invariants not observable', 'result'];
   return [`| ${head.join(' | ')} |`, `|${head.map(() => '---').join('|')}|`, ...comparisons.flatMap(rowsOf), ''].join(
     '\n',
   );

@@ -10,24 +10,27 @@ import { noteDetail } from './noteDetails.ts';
 
 export interface CauseRecord {
   readonly id: number;
-  /** Virtual microseconds. */
+  /** The simulated time, in microseconds. */
   readonly at: number;
-  /** The event inside which it was made. */
+  /** The event during which the record was created. */
   readonly parent: number;
   readonly node: string;
-  /** The step towards a failover that it is; a decision has causes of lower steps only. Faults and actions have 0. */
+  /**
+   * The stage of a failover that this record represents. The causes of a decision always have a lower rank. Faults and
+   * actions have rank 0.
+   */
   readonly rank: number;
-  /** What happened, in words, and for other languages. */
+  /** What happened, in English. `said` is the localisable form. */
   readonly what: string;
   readonly said: Wording;
-  /** Ids of the records that led to it, or of the events during which those were made. */
+  /** IDs of the records that led to this one, or of the events during which they were created. */
   readonly because: readonly number[];
 }
 
-/** Where chains are looked up. */
+/** The records from which causal chains are built. */
 export interface CauseRecords {
   find(id: number): CauseRecord | undefined;
-  /** The decisions of a node inside an event, in their order. */
+  /** Returns the decisions that a node made during an event, in order. */
   inside(event: number, node: string): readonly CauseRecord[];
 }
 
@@ -120,7 +123,7 @@ const clusterDecision = (
   }
 };
 
-/** The records of a whole trace, told in `words`. */
+/** Builds the cause records of a complete trace, using the wording in `words`. */
 export const recordsOfTrace = (trace: readonly TraceRecord[], words: CauseWords = CAUSE_WORDS): CauseRecords => {
   const index = new CauseIndex();
   const names = new Map(

@@ -10,9 +10,9 @@ import type { SimProcess } from '../../machine/simProcess.ts';
 import { ElectionWins } from '../views/electionWins.ts';
 
 export interface ClusterCausesWorld {
-  /** The process of the node with this ID; null: there is none. */
+  /** Returns the process of the node with this ID, or `null` if there is none. */
   clusterProcess(id: Bytes): SimProcess | null;
-  /** The node ID of this process; null: it has none, or has not told it yet. */
+  /** Returns the node ID of this process, or `null` if it has none or has not reported it yet. */
   clusterName(process: SimProcess): Bytes | null;
   readonly hindrances: Hindrances;
 }

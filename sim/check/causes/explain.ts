@@ -10,7 +10,7 @@ import { microsAsSeconds } from '../../../engine/core/units.ts';
 /** Lines of a chain at most. */
 const LINES_MAX = 32;
 
-/** `id` is the number of a record; the answer is empty if that is no decision. */
+/** Returns the causal chain that led to the record `id`. The result is empty if that record is not a decision. */
 export const explain = (records: CauseRecords, id: number, words: CauseWords = CAUSE_WORDS): readonly string[] => {
   const table = causeTable(words);
   return chainOf(records, id).map((line) => inWords(line, table));

@@ -20,7 +20,7 @@ export class Findings {
     };
   }
 
-  /** `what`: the things that were compared; the report puts their number before it. */
+  /** Builds the result. `what` names the things that were compared; the report prefixes it with their count. */
   result(comparisons: number, what: Wording): CheckResult {
     if (this.first === null) return comparedAll(comparisons, what);
     const { detail, evidence } = this.first;

@@ -29,7 +29,7 @@ export interface MinorityParts {
   isJudged(view: NodeView): boolean;
   /** Both run, and can reach each other. */
   canTalk(left: NodeView, right: NodeView): boolean;
-  /** Virtual microseconds. */
+  /** The simulated time, in microseconds. */
   now(): number;
 }
 

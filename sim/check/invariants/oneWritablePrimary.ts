@@ -21,10 +21,10 @@ export const RIGHT_MS_MAX = 60_000;
 export interface PrimaryParts {
   readonly nodes: NamedNodes;
   readonly find: FindNode;
-  /** Ordered by name. */
+  /** Sorted by name. */
   readonly views: readonly NodeView[];
   readonly sentinels: readonly SentinelView[];
-  /** Virtual microseconds. */
+  /** The simulated time, in microseconds. */
   readonly now: () => number;
 }
 

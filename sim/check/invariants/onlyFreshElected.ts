@@ -17,7 +17,7 @@ const ROUNDING_MS = 1000;
 export interface FreshnessParts {
   /** The age limit of each node's data in virtual ms; nodes with a factor of 0 have none, and are not in it. */
   readonly limitMs: ReadonlyMap<NodeView, number>;
-  /** Virtual microseconds. */
+  /** The simulated time, in microseconds. */
   now(): number;
 }
 

@@ -19,7 +19,7 @@ export class RedirectsBounded implements Check {
   private redirected = 0;
   private longest = 0;
 
-  /** A client reports the redirections of one request. */
+  /** Called when a client reports the redirections of one request. */
   clientNote({ hops, slot }: RedirectNote, client: string, cause: CauseId): void {
     this.redirected++;
     this.longest = Math.max(this.longest, hops);

@@ -22,18 +22,18 @@ const RETRY_MS = 100;
 const PARTIAL = 'not all was answered';
 
 export interface FinalReadResult {
-  /** `address:port` of the server that answered for all keys; null if none did yet, and in a cluster. */
+  /** `address:port` of the server that replied for all keys. `null` if none has yet, and in a cluster. */
   server: string | null;
-  /** In a cluster: `address:port` of the primary that answered for each key. */
+  /** In a cluster, the `address:port` of the primary that replied for each key. */
   readonly servers: Map<Bytes, Bytes>;
-  /** When it was sent, in virtual microseconds: writes that were executed later may be missing. */
+  /** When the read was sent, in simulated microseconds. Writes executed later may be missing. */
   askedAt: number;
-  /** The server said that it is a primary; in a cluster: some server did. */
+  /** Whether the server reported itself as a primary. In a cluster, whether any server did. */
   isPrimary: boolean;
-  /** By key: the members, the elements or the value; null if the key does not exist. */
+  /** The members, elements or value of each key. `null` if the key does not exist. */
   readonly values: Map<Bytes, ReadonlySet<Bytes> | readonly Bytes[] | Bytes | null>;
   done: boolean;
-  /** The last error that it got; null: none. */
+  /** The last error received, or `null` if there was none. */
   refusal: string | null;
 }
 

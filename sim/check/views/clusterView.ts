@@ -5,23 +5,28 @@ import type { NodeView } from './nodeView.ts';
 
 export class ClusterView {
   readonly node: NodeView;
-  /** Its node ID, 40 digits; null before its first note. Kept when it dies, as nodes.conf keeps it. */
+  /**
+   * The 40-digit node ID, or `null` before the node's first instrumentation event. Kept when the process exits, as in
+   * nodes.conf.
+   */
   id: Bytes | null = null;
   currentEpoch = 0;
-  /** The epoch of its own configuration. */
+  /** The node's config epoch. */
   configEpoch = 0;
-  /** The primary that it followed last, as `host:port`; kept when it dies. */
+  /** The primary that the node last replicated from, as `host:port`. Kept when the process exits. */
   lastPrimary: Bytes | null = null;
-  /** By its own state the cluster is ok. */
+  /** Whether this node reports the cluster state as ok. */
   isOk = false;
-  /** The owner of each slot on this node's map; null: nobody, or the node is dead. */
+  /** The owner of each slot in this node's slot map. `null` if the slot is unassigned or the node is down. */
   readonly owners: (Bytes | null)[] = new Array<Bytes | null>(SLOTS).fill(null);
-  /** Slots whose owner on this node's map was set by a command. */
+  /** Slots whose owner in this node's slot map was set by a command. */
   readonly commanded: Set<number> = new Set();
-  /** The epoch of its last win, if that reused the votes of an earlier one; otherwise null. */
+  /**
+   * The epoch of the node's last election win, if that win reused the votes of an earlier election. Otherwise `null`.
+   */
   reusedEpoch: number | null = null;
   private readonly wins: ElectionWins = new ElectionWins();
-  /** How many slots each owner has. Counted at each change, since checks ask at each write. */
+  /** Number of slots per owner. Updated on each change, because invariants read it on every write. */
   private readonly owned: Map<Bytes, number> = new Map();
 
   constructor(node: NodeView) {
@@ -36,22 +41,25 @@ export class ClusterView {
     return this.node.isAlive;
   }
 
-  /** It has slots on its own map. */
+  /** Whether the node owns slots according to its own slot map. */
   get ownsSlots(): boolean {
     return this.id !== null && this.owned.has(this.id);
   }
 
-  /** The nodes with slots on this node's map: those that vote and count for a majority. */
+  /** The nodes that own slots in this node's slot map. These nodes vote and count towards a majority. */
   get slotOwners(): ReadonlyMap<Bytes, number> {
     return this.owned;
   }
 
-  /** The slots that it imports now. The server is asked: no note reports them. */
+  /**
+   * The slots that the node is currently importing. Read from the server, because no instrumentation event reports
+   * them.
+   */
   get importing(): readonly number[] {
     return this.node.process.server?.importingSlots() ?? [];
   }
 
-  /** Applies a note. */
+  /** Applies an instrumentation event. */
   note(note: Note): void {
     switch (note.kind) {
       case 'epoch':
@@ -79,7 +87,7 @@ export class ClusterView {
     }
   }
 
-  /** The process ended: it will tell again what it finds in nodes.conf. */
+  /** Called when the process exits. After a restart, the node reports the contents of nodes.conf again. */
   ended(): void {
     this.owners.fill(null);
     this.owned.clear();

@@ -6,9 +6,9 @@ import type { Bytes, HistoryNote } from '../../../engine/index.ts';
 
 interface Branch {
   readonly parent: Bytes | null;
-  /** Offset in the parent up to which the two are the same. */
+  /** The offset up to which this history is identical to its parent. */
   readonly parentOffset: number;
-  /** Offset at which this ID begins. */
+  /** The offset at which this replication ID begins. */
   readonly start: number;
 }
 
@@ -18,7 +18,7 @@ const OWN_HISTORY: readonly HistoryNote['reason'][] = ['start', 'promotion', 'ne
 /** Promotions to follow at most. */
 const DEPTH_MAX = 10_000;
 
-/** The stretch of one history behind `after`, up to and with `upTo`. */
+/** A range of one replication history, from `after` (exclusive) to `upTo` (inclusive). */
 export interface HistoryPart {
   readonly id: Bytes;
   readonly after: number;
@@ -38,7 +38,7 @@ export class HistoryTree {
     return this.branches.get(id);
   }
 
-  /** Whether a node at (`id`, `offset`) has what was written at (`writeId`, `writeOffset`). */
+  /** Returns whether a node at (`id`, `offset`) has the write made at (`writeId`, `writeOffset`). */
   contains(id: Bytes, offset: number, writeId: Bytes, writeOffset: number): boolean {
     let at: Bytes | null = id;
     let limit = offset;
@@ -54,7 +54,10 @@ export class HistoryTree {
     return false;
   }
 
-  /** What (`id`, `offset`) has behind `since`, newest first; nothing if it does not contain that. */
+  /**
+   * Returns the parts of (`id`, `offset`) that come after `since`, newest first. Empty if that history does not contain
+   * `since`.
+   */
   parts(id: Bytes, offset: number, since: { readonly id: Bytes; readonly offset: number }): readonly HistoryPart[] {
     const parts: HistoryPart[] = [];
     let at: Bytes | null = id;
@@ -74,7 +77,7 @@ export class HistoryTree {
     return [];
   }
 
-  /** The IDs from the root to `id`. */
+  /** Returns the replication IDs from the root to `id`. */
   path(id: Bytes): Bytes[] {
     const path: Bytes[] = [];
     for (

@@ -16,15 +16,18 @@ interface Place {
   readonly offset: number;
 }
 
-/** When a node left a unit of the stream out, for lack of memory, or deleted a key that its primary has. */
+/**
+ * Records that a node skipped a unit of the replication stream for lack of memory, or deleted a key that its primary
+ * still has.
+ */
 export interface LeftOut extends Place {
   readonly event: CauseId;
   readonly at: number;
-  /** The key that it deleted; null: it left out what ends at this place. */
+  /** The deleted key, or `null` if the node skipped the unit that ends at this position. */
   readonly key: Bytes | null;
 }
 
-/** A write, as far as a node's lack of it can be told. */
+/** The details of a write that are needed to tell whether a node lacks it. */
 interface KeyedWrite extends Place {
   readonly operation: { readonly key: Bytes };
   readonly executedAt: number;
@@ -37,49 +40,56 @@ const placeOf = ({ id, offset }: Place): string => `${id}:${offset}`;
 export class NodeView {
   readonly process: SimProcess;
   readonly port: number;
-  /** Null while the process is dead, and before its first note. */
+  /** The node's role. `null` while the process is down and before its first instrumentation event. */
   role: Role | null = null;
-  /** The primary that it follows, as `host:port`. */
+  /** The primary that the node replicates from, as `host:port`. */
   primary: Bytes | null = null;
-  /** When it last got its role, in virtual microseconds. */
+  /** When the node took its current role, in simulated microseconds. */
   roleAt = 0;
   sync: SyncState = 'none';
   /**
-   * When it lost the link to its primary, in virtual microseconds; null: the link is up, or never was since the process
-   * started.
+   * When the node lost the link to its primary, in simulated microseconds. `null` if the link is up or has not been up
+   * since the process started.
    */
   linkLostAt: number | null = null;
-  /** It was connected to a primary at some time since its process started. */
+  /** Whether the node has been connected to a primary since its process started. */
   wasConnected = false;
-  /** The last sync of its append-only file failed, so it answers writes and PING with MISCONF. */
+  /** Whether the last AOF fsync failed, so that the node replies to writes and PING with MISCONF. */
   hasFailedSync = false;
-  /** Its data take more than `maxmemory` and it can evict nothing, so it refuses what needs memory. */
+  /** Whether the node is over `maxmemory` with nothing to evict, so that it rejects commands that need memory. */
   isFull = false;
-  /** It did not start last time, because its append-only file ends inside a command. */
+  /** Whether the last start failed because the AOF ends in the middle of a command. */
   hasRefusedFile = false;
-  /** Its place in the tree of histories; null if it has no data in memory. */
+  /** The node's replication ID in the history tree, or `null` if it has no data in memory. */
   id: Bytes | null = null;
   offset = 0;
   /**
-   * Where it was before it came to its present history, even if its process has ended since; null: it had no data yet.
+   * The node's replication ID before its current one, kept even if the process has since exited. `null` if it had no
+   * data before.
    */
   formerId: Bytes | null = null;
   formerOffset = 0;
   digestLo = 0;
   digestHi = 0;
   /**
-   * Its data may differ from those of others at the same place: keys of a lost slot were deleted at the primary, not at
-   * its replicas.
+   * Whether the node's data may differ from that of other nodes at the same position, because the keys of a lost slot
+   * were deleted on the primary but not on its replicas.
    */
   mayDiffer = false;
   /**
-   * FLUSHALL saves the empty data set with the offset before the command. If the node has loaded such a snapshot and
-   * has applied nothing since, this is that place: its data are ahead of it by the FLUSHALL. Otherwise null.
+   * FLUSHALL saves the empty dataset with the offset from before the command. If the node has loaded such a snapshot
+   * and applied nothing since, this is that position, and the data is ahead of it by the FLUSHALL. Otherwise `null`.
    */
   flushedAt: Place | null = null;
-  /** Its last snapshot, and whether FLUSHALL was next in its stream; null: nothing has followed yet. */
+  /**
+   * The node's last snapshot, and whether FLUSHALL came next in its replication stream (`null` if nothing has followed
+   * yet).
+   */
   private snapshot: (Place & { isBeforeFlush: boolean | null }) | null = null;
-  /** What its data lack of the history up to its place: by the end of each unit, or by the key that it deleted last. */
+  /**
+   * What the node's data lacks from the history up to its position, keyed by the end of each skipped unit or by the
+   * deleted key.
+   */
   private lacking: Map<string, LeftOut> = new Map();
 
   constructor(process: SimProcess, port: number) {
@@ -96,8 +106,8 @@ export class NodeView {
   }
 
   /**
-   * When it left out this write or deleted its key, or the node did whose data it has; null: it has that, as far as it
-   * has come.
+   * Returns when this node, or the node it copied its data from, skipped this write or deleted its key. Returns `null`
+   * if nothing of the write is missing up to the node's position.
    */
   leftOut(write: KeyedWrite): LeftOut | null {
     if (this.lacking.size === 0) return null;
@@ -109,23 +119,26 @@ export class NodeView {
     return (deleted.id === write.id ? write.offset <= deleted.offset : write.executedAt < deleted.at) ? deleted : null;
   }
 
-  /** Its data lack something that its place in the history says it has. */
+  /** Whether the node lacks data that it should have at its replication position. */
   get lacksSomething(): boolean {
     return this.lacking.size > 0;
   }
 
-  /** It had no memory for a unit, or for a key. */
+  /** Records that the node had no memory for a unit or a key. */
   leaveOut(unit: LeftOut): void {
     this.lacking.set(unit.key ?? placeOf(unit), unit);
   }
 
-  /** Its data are those that `source` had at this place; null: nobody knows whose they are. */
+  /**
+   * Records that the node's data is a copy of what `source` had at this position. `source` is `null` if the origin is
+   * unknown.
+   */
   copied(source: NodeView | null, { id, offset }: Place): void {
     const before = [...(source?.lacking ?? [])].filter(([, unit]) => unit.id !== id || unit.offset <= offset);
     this.lacking = new Map(before);
   }
 
-  /** Applies a note. */
+  /** Applies an instrumentation event. */
   note(note: Note): void {
     switch (note.kind) {
       case 'stream':
@@ -153,7 +166,7 @@ export class NodeView {
     }
   }
 
-  /** Some marks tell of a state that lasts; that state is kept here. */
+  /** Records a coverage point. Some coverage points indicate a lasting state, which is tracked here. */
   marked(name: MarkNote['name']): void {
     if (name === 'aofSyncFailed') this.hasFailedSync = true;
     else if (name === 'aofSyncMended') this.hasFailedSync = false;
@@ -162,7 +175,7 @@ export class NodeView {
     else if (name === 'memoryFreed') this.isFull = false;
   }
 
-  /** The most frequent note. Callers that know its kind save the time of looking it up. */
+  /** Applies a stream event, the most frequent kind. Callers that know the kind use this to skip the dispatch. */
   streamed(note: StreamNote): void {
     if (this.snapshot !== null) this.snapshot.isBeforeFlush ??= FLUSHALL.test(note.chunk);
     this.flushedAt = null;
@@ -172,7 +185,7 @@ export class NodeView {
     this.digestHi = note.digestHi;
   }
 
-  /** The process ended, and its memory is gone. */
+  /** Called when the process exits and loses its in-memory state. */
   ended(): void {
     this.role = null;
     this.primary = null;

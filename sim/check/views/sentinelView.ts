@@ -5,23 +5,23 @@
 import { type Bytes, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 
-/** What one sentinel knows of one name. */
+/** What one sentinel knows about one monitored primary. */
 export interface Watched {
   readonly name: Bytes;
-  /** `address:port`. */
+  /** The address, as `address:port`. */
   primary: Bytes | null;
-  /** Since when it believes in that primary, in virtual microseconds. */
+  /** When the sentinel began to report this primary, in simulated microseconds. */
   believedAt: number;
   currentEpoch: number;
   configEpoch: number;
-  /** Its last vote. */
+  /** The sentinel's last vote. */
   vote: { readonly epoch: number; readonly candidate: Bytes } | null;
-  /** When it gave it, in virtual microseconds. */
+  /** When the sentinel cast that vote, in simulated microseconds. */
   votedAt: number;
-  /** The epoch of the last failover that it led; null: none since its start. */
+  /** The epoch of the last failover that the sentinel led, or `null` if it has led none since it started. */
   ledEpoch: number | null;
   isSdown: boolean;
-  /** Since when, in virtual microseconds; null: it is not. */
+  /** When the primary was marked SDOWN, in simulated microseconds. `null` if it is not SDOWN. */
   sdownAt: number | null;
   isOdown: boolean;
 }
@@ -29,14 +29,14 @@ export interface Watched {
 export class SentinelView {
   readonly process: SimProcess;
   readonly port: number;
-  /** Its run ID, known since its first vote. Kept when it dies, as the configuration file keeps it. */
+  /** The sentinel's run ID, known from its first vote. Kept when the process exits, as in the configuration file. */
   id: Bytes | null = null;
   isTilted = false;
-  /** How many configuration files it has had: with a new one it has forgotten its epochs and votes. */
+  /** Number of configuration files that the sentinel has had. With each new file it loses its epochs and votes. */
   files = 0;
-  /** The number of the process's start that its last note came from. */
+  /** The number of the process start that emitted the last instrumentation event. */
   private start = 0;
-  /** By name, in the order in which they appeared. Empty while the process is dead. */
+  /** The monitored primaries by name, in order of appearance. Empty while the process is down. */
   readonly watched: Map<Bytes, Watched> = new Map();
 
   constructor(process: SimProcess, port: number) {
@@ -52,7 +52,7 @@ export class SentinelView {
     return this.process.state !== 'dead';
   }
 
-  /** Applies a note. */
+  /** Applies an instrumentation event. */
   note(note: Note): void {
     const { starts, hasNewConfig } = this.process;
     if (starts !== this.start && (hasNewConfig || this.files === 0)) this.files++;
@@ -82,7 +82,7 @@ export class SentinelView {
     }
   }
 
-  /** The process ended, and its memory is gone. */
+  /** Called when the process exits and loses its in-memory state. */
   ended(): void {
     this.watched.clear();
     this.isTilted = false;

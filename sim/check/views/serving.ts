@@ -8,11 +8,14 @@ import { type Bytes, keySlot } from '../../../engine/index.ts';
 import type { NodeView } from './nodeView.ts';
 
 export interface Serving {
-  /** Ordered by name; empty if nobody serves. */
+  /** The serving primaries, sorted by name. Empty if there are none. */
   readonly primaries: readonly NodeView[];
-  /** The primary that serves this key; null: nobody does. */
+  /** Returns the primary that serves this key, or `null` if there is none. */
   of(key: Bytes): NodeView | null;
-  /** The primary whose data this node should have; the node itself if it serves; null: there is none. */
+  /**
+   * Returns the primary whose data this node should have, the node itself if it is serving, or `null` if there is no
+   * such primary.
+   */
   above(view: NodeView): NodeView | null;
 }
 

@@ -47,7 +47,7 @@ export class ClusterFailoverLog {
   private readonly silent: Since = new Map();
   private readonly failed: Since = new Map();
 
-  /** `event` is the number of the note's record. */
+  /** Handles an instrumentation event. `event` is the ID of its trace record. */
   note(view: ClusterView, note: Note, event: CauseId, at: number): void {
     switch (note.kind) {
       case 'cluster':
@@ -66,14 +66,14 @@ export class ClusterFailoverLog {
     }
   }
 
-  /** The process ended, and with it any failover that it had begun. */
+  /** Called when the process exits, which ends any failover that it had started. */
   ended(view: ClusterView): void {
     for (const since of [this.silent, this.failed]) for (const holders of since.values()) holders.delete(view);
     const attempt = this.open(view);
     if (attempt !== undefined) attempt.outcome = 'its node ended';
   }
 
-  /** `called` turns a node ID into the name of its process. */
+  /** Builds the failover reports. `called` maps a node ID to its process name. */
   report(records: CauseRecords, called: (id: Bytes) => string): ClusterFailoverReport[] {
     return this.attempts.map(
       ({
@@ -142,7 +142,7 @@ export class ClusterFailoverLog {
     attempt.reusesVotes = isRepeated;
   }
 
-  /** The replica that gets the slots has succeeded; other replicas of the same primary were too late. */
+  /** The replica that takes over the slots has succeeded; other replicas of the same primary were too late. */
   private took(view: ClusterView, { owner, slots, byCommand }: SlotsNote, at: number): void {
     const last = this.attempts.findLast((one) => one.view === view);
     if (last?.reusesVotes === true && last.outcome === SERVES && owner === last.primary && !view.ownsSlots)

@@ -22,15 +22,15 @@ import { RedirectsBounded } from '../invariants/redirectsBounded.ts';
 import { SlotMapsAgree } from '../invariants/slotMapsAgree.ts';
 
 export interface ClusteredWorld {
-  /** The nodes of the cluster by name, and the `cluster-node-timeout` of each. */
+  /** The cluster nodes in name order, each with its `cluster-node-timeout`. */
   readonly nodes: ReadonlyMap<NodeView, number>;
   readonly hindrances: Hindrances;
-  /** Virtual microseconds. */
+  /** The simulated time, in microseconds. */
   now(): number;
 }
 
 export class ClusterWatch {
-  /** Ordered by name. */
+  /** Sorted by name. */
   readonly views: readonly ClusterView[];
   readonly checks: readonly Check[];
   readonly failovers: ClusterFailoverLog = new ClusterFailoverLog();
@@ -70,7 +70,7 @@ export class ClusterWatch {
           ];
   }
 
-  /** `event` is the number of the note's record. */
+  /** Handles an instrumentation event. `event` is the ID of its trace record. */
   note(node: NodeView, note: Note, event: CauseId): void {
     const view = this.viewOf.get(node);
     if (view === undefined) return;
@@ -90,22 +90,25 @@ export class ClusterWatch {
     return this.views;
   }
 
-  /** The node that claimed the slot with the greatest configuration epoch, dead or alive; null: nobody ever did. */
+  /**
+   * Returns the node, running or not, that claimed the slot with the highest config epoch. Returns `null` if the slot
+   * was never claimed.
+   */
   owner(slot: number): ClusterView | null {
     return this.claims.owner(slot);
   }
 
-  /** All nodes that own slots by that rule, by name. */
+  /** Returns all nodes that own slots according to `owner`, sorted by name. */
   owners(): readonly ClusterView[] {
     return this.claims.owners();
   }
 
-  /** The process of the node with this ID; null: there is none. */
+  /** Returns the process of the node with this ID, or `null` if there is none. */
   processCalled(id: Bytes): SimProcess | null {
     return clusterNodeCalled(this.views, id)?.node.process ?? null;
   }
 
-  /** The node ID of this process; null: it has none, or has not told it yet. */
+  /** Returns the node ID of this process, or `null` if it has none or has not reported it yet. */
   nameOf(process: SimProcess): Bytes | null {
     return this.views.find((view) => view.node.process === process)?.id ?? null;
   }

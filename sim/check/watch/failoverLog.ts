@@ -28,7 +28,7 @@ const UNFINISHED = 'unfinished';
 export class FailoverLog {
   private readonly attempts: Attempt[] = [];
 
-  /** `event` is the number of the note's record. */
+  /** Handles an instrumentation event. `event` is the ID of its trace record. */
   note(view: SentinelView, note: Note, event: CauseId, at: number): void {
     if (note.kind === 'sentinel' && note.name !== null) this.event(view, note.name, note.event, event, at);
     else if (note.kind === 'leader') {

@@ -19,12 +19,12 @@ import { type SentinelView, believedPrimary, watchedNames } from '../views/senti
 import { SentinelsAgree } from '../invariants/sentinelsAgree.ts';
 
 export interface WatchedWorld {
-  /** Ordered by name. */
+  /** Sorted by name. */
   readonly nodes: readonly NodeView[];
   readonly sentinels: readonly SentinelView[];
   readonly find: FindNode;
   readonly hindrances: Hindrances;
-  /** Virtual microseconds. */
+  /** The simulated time, in microseconds. */
   now(): number;
 }
 

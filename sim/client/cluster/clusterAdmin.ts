@@ -17,7 +17,7 @@ const CONNECT_TIMEOUT_MS = 5000;
 /** redis-cli has no timeout, but TCP keepalive finds a dead peer in about this time. */
 const ANSWER_TIMEOUT_MS = 30_000;
 
-/** One step; the script gets the answer, or undefined if there was none. */
+/** One step of a script. The script receives the reply, or `undefined` if there was none. */
 export type AdminStep =
   | { readonly kind: 'ask'; readonly node: Bytes; readonly argv: readonly Bytes[] }
   | { readonly kind: 'rest'; readonly forMs: number }
@@ -25,7 +25,7 @@ export type AdminStep =
 
 export type Script<Result> = Generator<AdminStep, Result, Reply | undefined>;
 
-/** Why a script cannot go on: a phrase, or a server's error. */
+/** The reason why a script cannot continue: a message or a server error. */
 export class AdminFailure {
   readonly why: Wording;
 
@@ -39,10 +39,10 @@ export class AdminFailure {
 }
 
 export interface AdminTask {
-  /** The plan's action. */
+  /** The name of the plan action. */
   readonly name: string;
   readonly password: string | undefined;
-  /** The script; its result is what was done. */
+  /** The script to run. Its result describes what was done. */
   script(): Script<Wording | AdminFailure>;
   ended(outcome: Wording, isRefused: boolean): void;
 }

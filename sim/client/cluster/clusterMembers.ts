@@ -6,7 +6,7 @@ import { type Bytes, bytes, roleOfWord } from '../../../engine/index.ts';
 
 export interface ClusterMember {
   readonly id: string;
-  /** `address:port`. */
+  /** The address, as `address:port`. */
   readonly place: Bytes;
   /** Where other nodes call it; 0: not told. */
   readonly busPort: number;

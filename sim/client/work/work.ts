@@ -11,13 +11,13 @@ import type { Asked, Call, CallResult } from '../call.ts';
 import type { History } from '../history.ts';
 import type { ServerClient } from '../serverClient.ts';
 
-/** Where clients record requests and answers. All clients share the clock `now`. */
+/** Records the requests and replies of clients. All clients share the clock `now`. */
 export interface Recorder {
   readonly history: History;
   now(): number;
-  /** No requests are sent from this time on. */
+  /** The time from which no more requests are sent. */
   readonly stopAtMicros: number;
-  /** The seed for clients' choices, used together with their names; 0 if there is none. */
+  /** The seed for the clients' random choices, combined with each client's name. Default: 0. */
   readonly seed?: number;
 }
 

@@ -1,26 +1,29 @@
-/** Limits of drawn plans, whatever the seed. All times in virtual milliseconds. */
+/** Limits that apply to generated plans for every seed. All times are in simulated ms. */
 
 export const CHAOS_BOUNDS = {
-  /** The largest `entriesMax` that a scenario may ask for. */
+  /** The largest `entriesMax` that a scenario may set. */
   entriesMax: 64,
-  /** If the scenario sets no `entriesMax`. */
+  /** The default for `entriesMax`. */
   entriesMaxDefault: 14,
-  /** Strikes of one kind. */
+  /** Maximum number of faults of one kind. */
   perKindMax: 3,
-  /** The longest time that a fault lasts. */
+  /** Maximum duration of a fault. */
   faultMsMax: 20_000,
-  /** All times are multiples of this, so two strikes are at the same time, or at least so far apart. */
+  /** All times are multiples of this value, so two faults are either simultaneous or at least this far apart. */
   gapMsMin: 100,
   /**
-   * No strike before this time, so that replicas can synchronise and a cluster can be created. In short runs: a quarter
-   * of the time.
+   * No fault is injected before this time, so that replicas can sync and a cluster can form. Short runs use a quarter
+   * of their duration instead.
    */
   firstMsMin: 8000,
-  /** No strike at a fixed time in this last part before settling. In short runs: a tenth of the time. */
+  /**
+   * No fault is scheduled at a fixed time within this period before the recovery phase. Short runs use a tenth of their
+   * duration instead.
+   */
   quietMsMin: 4000,
-  /** Machines in one run whose disk may lie, rot or tear. */
+  /** Maximum number of machines per run whose disk may ignore fsync, corrupt data or tear writes. */
   damagedDisksMax: 1,
-  /** Jumps of a clock, forward or back. */
+  /** Maximum size of a clock jump in either direction. */
   clockJumpMsMax: 3_600_000,
   driftPpmMax: 100_000,
 } as const;

@@ -7,10 +7,10 @@ import { PAIR_ROWS } from './pairRows.ts';
 
 export const CHAOS_ROWS: readonly ChaosRow[] = [...FAULT_ROWS, ...ACTION_ROWS, ...PAIR_ROWS];
 
-/** For any topology. */
+/** The chaos fault kinds that apply to any topology. */
 export const CHAOS_KINDS: readonly string[] = CHAOS_ROWS.map(({ name }) => name);
 
-/** The kinds that this topology supports. */
+/** Returns the chaos fault kinds that this topology supports. */
 export const chaosKinds = (topology: Topology): readonly string[] => {
   const shape = shapeOf(topology);
   return CHAOS_ROWS.filter((row) => row.fits(shape)).map(({ name }) => name);

@@ -58,8 +58,8 @@ export const importCompose = (
     const built =
       leftOut.length === 0
         ? ''
-        : said`; ${leftOut.map(({ name }) => name).join(', ')} may be some, and what is built from sources is not run here: give the image`;
-    throw reader.error(tree.line, 'services', said`have no container of Redis or Valkey: nothing to run${built}`);
+        : said`; ${leftOut.map(({ name }) => name).join(', ')} may run one, but services built from source are not simulated: specify an image`;
+    throw reader.error(tree.line, 'services', said`no Redis or Valkey container found: nothing to run${built}`);
   }
   const cluster = clusterOf(reader, nodes, tools);
   for (const name of applications) checkReached(reader, tree, name, nodes, read);
@@ -113,7 +113,7 @@ export interface ReadServices {
   readonly leftOut: readonly LeftOut[];
 }
 
-/** Throws `ScenarioError`. */
+/** Throws `ScenarioError` if the input is invalid. */
 export const readNodes = (
   reader: ComposeReader,
   tree: YamlMap,
@@ -138,7 +138,7 @@ export const readNodes = (
   for (const service of services) {
     const [profile] = service.profiles;
     if (profile !== undefined && !service.profiles.some(({ text }) => profiles.includes(text))) {
-      reader.warnAt(profile, said`${service.name} belongs to the profile '${profile.text}', and is not started`);
+      reader.warnAt(profile, said`${service.name} belongs to the profile '${profile.text}' and is not started`);
       continue;
     }
     const node = readNode(reader, service, read);
@@ -167,7 +167,7 @@ const readServices = (
   const bystanders: Bystander[] = [];
   for (const [name, service] of reader.map(entry, 'services').entries) {
     if (!/^[A-Za-z0-9._-]{1,63}$/.test(name))
-      throw reader.error(service.line, `services.${name}`, said`is not a service name of Compose`);
+      throw reader.error(service.line, `services.${name}`, said`is not a valid Compose service name`);
     const map = withExtended(reader, tree, reader.file, name, service, read);
     if (applications.includes(name)) {
       bystanders.push({ name, leftOut: null });

@@ -36,7 +36,7 @@ const readApplication = (reader: ComposeReader, name: string, map: YamlMap, read
   const path = `services.${name}`;
   const image = plainText(map, 'image');
   if (!map.entries.has('build') && knownImage(interpolate(image, reader.valueOf).text) !== null) {
-    throw reader.error(map.line, path, said`runs ${image}, so no application can take its place`);
+    throw reader.error(map.line, path, said`runs ${image}, so it cannot be replaced by an application`);
   }
   const replicas = readReplicas(reader, map, path);
   if (replicas === 0) throw reader.error(map.line, path, said`has no replicas, so the application would not run`);

@@ -33,11 +33,10 @@ export const tellBystanders = (reader: ComposeReader, bystanders: readonly Bysta
     reader.warn(
       first.line,
       'services',
-      said`${plain.length} run no Redis, and are left out: ${plain.map(({ name }) => name).join(', ')}`,
+      said`${plain.length} do not run Redis and are ignored: ${plain.map(({ name }) => name).join(', ')}`,
     );
   else
-    for (const { name, line, runs } of plain)
-      reader.warn(line, `services.${name}`, said`runs ${runs}, and is left out`);
+    for (const { name, line, runs } of plain) reader.warn(line, `services.${name}`, said`runs ${runs} and is ignored`);
 };
 
 /** Null: the service runs Redis, or it is unknown what it runs. Services that do not run Redis get a note. */
@@ -60,8 +59,8 @@ export const bystanderOf = (
     const kind = isNamed || !isLikeRedis(name) ? null : isSentinel(name) ? 'sentinel' : 'redis';
     if (isNamed && !isProxy(shown)) return { name, leftOut: null, note: { line, runs: shown === '' ? image : shown } };
     const warning = isNamed
-      ? said`runs ${shown}, and is left out: if it stands between clients and Redis, note that clients connect to the servers themselves here`
-      : said`has no image, and is left out; if this file changes another one, give both: -f compose.yaml -f ${reader.file}`;
+      ? said`runs ${shown} and is ignored: if it is a proxy in front of Redis, note that simulated clients connect directly to the servers`
+      : said`has no image and is ignored; if this is an override file, pass both files: -f compose.yaml -f ${reader.file}`;
     const omission = isNamed ? (mayProxyRedis(shown, map) ? 'proxy' : null) : kind === null ? null : 'service';
     reader.warn(line, path, omission === null ? warning : omitted(omission, warning));
     return { name, leftOut: kind === null ? null : { name: path, kind } };
@@ -83,15 +82,15 @@ export const leftOut = (
   const kind = builtKind(reader, name, map, build, read);
   const left =
     kind === null
-      ? said`is built from sources, and is left out`
+      ? said`is built from source and is ignored`
       : kind === 'sentinel'
         ? omitted(
             'service',
-            said`is built from sources, and is left out; it may be a sentinel, and what is said here is of the deployment without it`,
+            said`is built from source and is ignored; it may be a sentinel, and the results apply to the deployment without it`,
           )
         : omitted(
             'service',
-            said`is built from sources, and is left out; it may be a server, and what is said here is of the deployment without it`,
+            said`is built from source and is ignored; it may be a Redis server, and the results apply to the deployment without it`,
           );
   reader.warn(line, path, reason === null ? left : said`${left} (${reason})`);
   return { name, leftOut: kind === null ? null : { name: path, kind } };

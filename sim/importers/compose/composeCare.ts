@@ -47,7 +47,7 @@ const durationAt = (reader: ComposeReader, map: YamlMap, name: string, path: str
   const placed = reader.optionalText(map, name, path);
   const found = durationMs(placed?.text ?? otherwise);
   if (found === null && placed !== null)
-    throw reader.errorAt(placed, said`'${placed.text}' is no duration, such as 30s or 1m30s`);
+    throw reader.errorAt(placed, said`'${placed.text}' is not a valid duration, such as 30s or 1m30s`);
   return found ?? 0;
 };
 
@@ -92,7 +92,7 @@ const readLiveness = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: 
     reader.warn(
       entry.line,
       at,
-      omitted('script', said`is not understood, and asks nobody here: only redis-cli ping is`),
+      omitted('script', said`is not supported and is not run: only redis-cli ping is supported`),
     );
     return null;
   }

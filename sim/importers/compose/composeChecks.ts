@@ -21,7 +21,7 @@ export const checkAgainstEachOther = (
   for (const service of services) {
     for (const dependency of service.dependsOn) {
       if (!others.includes(dependency.text) && !services.some(({ name }) => name === dependency.text)) {
-        throw reader.errorAt(dependency, said`'${dependency.text}' is no service of this file`);
+        throw reader.errorAt(dependency, said`'${dependency.text}' is not a service in this file`);
       }
     }
     for (const port of service.hostPorts) {
@@ -52,7 +52,7 @@ const checkDeclared = (
 ): void => {
   const declared = tree.entries.get(section)?.value;
   if (declared?.kind === 'map' && declared.entries.has(name)) return;
-  throw reader.error(line, `${path}.${section}`, said`'${name}' is not declared under the file's ${section}`);
+  throw reader.error(line, `${path}.${section}`, said`'${name}' is not declared in the file's top-level ${section}`);
 };
 
 /** Compose starts nothing if services wait for each other in a circle. */
@@ -63,7 +63,7 @@ const checkOrder = (reader: ComposeReader, services: readonly ComposeService[], 
     const ready = waiting.filter(({ dependsOn }) => dependsOn.every((name) => started.has(name.text)));
     const stuck = waiting[0];
     if (ready.length === 0 && stuck !== undefined) {
-      throw reader.error(stuck.line, `${stuck.path}.depends_on`, said`services wait for each other in a circle`);
+      throw reader.error(stuck.line, `${stuck.path}.depends_on`, said`circular dependency between services`);
     }
     for (const { name } of ready) started.add(name);
     waiting = waiting.filter((service) => !ready.includes(service));
@@ -80,7 +80,7 @@ export const checkNames = (reader: ComposeReader, nodes: readonly ComposeNode[])
         throw reader.error(
           service.line,
           service.path,
-          said`answers to the name '${name}', and so does services.${owner}`,
+          said`uses the name '${name}', which services.${owner} also uses`,
         );
       }
       owners.set(name, service.name);
@@ -105,7 +105,7 @@ export const announceNotes = (
   );
   return tells && isPublished && !announces
     ? [
-        said`ports are published, and no address is announced: clients outside the containers' network will be told addresses inside it, and reach nobody (replica-announce-ip, sentinel announce-ip, cluster-announce-ip); this was not run: its clients are inside`,
+        said`ports are published but no address is announced: clients outside the container network will be given internal addresses that they cannot reach (replica-announce-ip, sentinel announce-ip, cluster-announce-ip); this was not tested, because simulated clients are inside the network`,
       ]
     : [];
 };

@@ -24,7 +24,7 @@ export const clusterOf = (
   if (first === undefined) {
     const [tool] = tools;
     if (tool !== undefined)
-      throw reader.errorAt(tool.order.nodes, said`orders a cluster, but no service runs with cluster-enabled yes`);
+      throw reader.errorAt(tool.order.nodes, said`creates a cluster, but no service runs with cluster-enabled yes`);
     return null;
   }
   const orders = [
@@ -42,7 +42,7 @@ export const clusterOf = (
     const key = second.order.nodes.key.includes('environment')
       ? `${path}.environment.REDIS_CLUSTER_CREATOR`
       : second.order.nodes.key;
-    throw reader.error(line, key, said`is said by ${creator.service.name} too`);
+    throw reader.error(line, key, said`is also set by ${creator.service.name}`);
   }
   const { nodes: named, replicas } = creator.order;
   const create = namedBy(reader, creator, members);
@@ -50,11 +50,11 @@ export const clusterOf = (
   if (primaries < CLUSTER_PRIMARIES_MIN) {
     throw reader.errorAt(
       named,
-      said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries: ${create.length} nodes with ${replicas} replicas each make ${primaries}`,
+      said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries, but ${create.length} {1|node|nodes} with ${replicas} {2|replica|replicas} per primary {1|gives|give} only ${primaries}`,
     );
   }
   const [one = first] = members;
-  for (const member of members) checkReachable(reader, member, one, said`a node of its cluster`);
+  for (const member of members) checkReachable(reader, member, one, said`a node in its cluster`);
   return { create, replicas };
 };
 
@@ -67,7 +67,7 @@ const unordered = (reader: ComposeReader, first: ClusterMember, members: readonl
     throw reader.error(
       service.line,
       `${service.path}.environment.REDIS_CLUSTER_CREATOR`,
-      said`is said by no service: nobody creates the cluster`,
+      said`is not set by any service, so the cluster is never created`,
     );
   }
   const create = members.flatMap((member) => containerNames(member.service));
@@ -76,13 +76,13 @@ const unordered = (reader: ComposeReader, first: ClusterMember, members: readonl
     throw reader.error(
       service.line,
       service.path,
-      said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries for a majority without one of them, and this file has ${create.length} nodes: redis-cli --cluster create refuses it`,
+      said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries to keep a majority when one fails, but this file has ${create.length} {1|node|nodes}: redis-cli --cluster create rejects it`,
     );
   }
   reader.warn(
     service.line,
     service.path,
-    said`no service creates the cluster; taken to be created by hand, of all ${create.length} nodes with ${replicas} replicas for each primary`,
+    said`no service creates the cluster; assuming it is created manually from all ${create.length} nodes, with ${replicas} {1|replica|replicas} per primary`,
   );
   return { create, replicas };
 };
@@ -112,18 +112,18 @@ const namedBy = (
     const containers = named.length > 0 || member === undefined ? named : containerNames(member.service);
     const [container] = containers;
     if (member === undefined || container === undefined)
-      throw reader.errorAt(nodes, said`'${host}' is no cluster node of this file`);
-    if (containers.length > 1) throw reader.errorAt(nodes, said`'${host}' names ${containers.length} containers`);
+      throw reader.errorAt(nodes, said`'${host}' is not a cluster node in this file`);
+    if (containers.length > 1) throw reader.errorAt(nodes, said`'${host}' refers to ${containers.length} containers`);
     if (String(portAt(member, host)) !== port) {
-      throw reader.errorAt(nodes, said`asks ${host} at port ${port}, but it listens on ${portAt(member, host)}`);
+      throw reader.errorAt(nodes, said`connects to ${host} on port ${port}, but it listens on ${portAt(member, host)}`);
     }
     if (asking !== undefined && member.cluster.password?.text !== asking.cluster.password?.text) {
       throw reader.errorAt(
         nodes,
-        said`${host} has another password than ${asking.service.name}, which could not ask it`,
+        said`${host} has a different password from ${asking.service.name}, which therefore cannot connect to it`,
       );
     }
-    if (create.includes(container)) throw reader.errorAt(nodes, said`'${host}' is named twice`);
+    if (create.includes(container)) throw reader.errorAt(nodes, said`'${host}' is listed twice`);
     create.push(container);
   }
   return create;

@@ -37,11 +37,11 @@ export const readReplicas = (reader: ComposeReader, map: YamlMap, path: string):
   const deploy = deployOf(reader, map, path);
   const mode = deploy === null ? null : reader.optionalText(deploy, 'mode', `${path}.deploy`);
   if (mode !== null && mode.text !== 'replicated')
-    throw reader.error(mode.line, mode.key, said`'${mode.text}' is not built yet`);
+    throw reader.error(mode.line, mode.key, said`'${mode.text}' is not supported yet`);
   const replicas = deploy === null ? null : reader.optionalText(deploy, 'replicas', `${path}.deploy`);
   const scale = reader.optionalText(map, 'scale', path);
   if (replicas !== null && scale !== null && replicas.text !== scale.text) {
-    throw reader.error(scale.line, scale.key, said`says ${scale.text}, but deploy.replicas says ${replicas.text}`);
+    throw reader.error(scale.line, scale.key, said`is ${scale.text}, but deploy.replicas is ${replicas.text}`);
   }
   const placed = replicas ?? scale;
   return placed === null ? 1 : reader.integer(placed, 0, REPLICAS_MAX);
@@ -51,7 +51,8 @@ export const readRestart = (reader: ComposeReader, map: YamlMap, path: string): 
   const placed = reader.optionalText(map, 'restart', path);
   if (placed !== null) {
     const word = RESTART.exec(placed.text)?.[1];
-    if (word === undefined) throw reader.error(placed.line, placed.key, said`'${placed.text}' is not a restart policy`);
+    if (word === undefined)
+      throw reader.error(placed.line, placed.key, said`'${placed.text}' is not a valid restart policy`);
     return word === 'false' ? 'no' : (word.replace(/:\d+$/, '') as RestartPolicy);
   }
   const policy = deployOf(reader, map, path)?.entries.get('restart_policy');
@@ -61,7 +62,7 @@ export const readRestart = (reader: ComposeReader, map: YamlMap, path: string): 
   if (condition === null) return 'always';
   const known = DEPLOY_RESTART[condition.text];
   if (known === undefined)
-    throw reader.error(condition.line, condition.key, said`'${condition.text}' is not a condition`);
+    throw reader.error(condition.line, condition.key, said`'${condition.text}' is not a valid condition`);
   return known;
 };
 
@@ -88,13 +89,13 @@ export const readPlace = (reader: ComposeReader, map: YamlMap, path: string): Co
     if (placed === undefined) return null;
     const what = name === 'faultline.zone' ? said`zone` : said`machine`;
     if (!NAME.test(placed.text))
-      throw reader.error(placed.line, placed.key, said`'${placed.text}' is not a ${what} name`);
+      throw reader.error(placed.line, placed.key, said`'${placed.text}' is not a valid ${what} name`);
     return placed.text;
   };
   const mode = reader.optionalText(map, 'network_mode', path);
   const beside = /^service:(.+)$/.exec(mode?.text ?? '')?.[1];
   if (mode !== null && beside === undefined && !['host', 'bridge', 'default'].includes(mode.text)) {
-    throw reader.error(mode.line, mode.key, said`'${mode.text}' is not built yet`);
+    throw reader.error(mode.line, mode.key, said`'${mode.text}' is not supported yet`);
   }
   const constraints = constraintsOf(reader, deploy, path);
   return {
@@ -114,10 +115,10 @@ const constraintsOf = (reader: ComposeReader, deploy: YamlMap | null, path: stri
     const [, name = '', value = ''] = /^\s*([\w.]+?)\s*==\s*(\S+)\s*$/.exec(placed.text) ?? [];
     const known = name === 'node.hostname' || /^node\.labels\.(?:[\w.]*\.)?zone$/.test(name);
     if (!known) {
-      reader.warnAt(placed, said`'${placed.text}' places nothing here`);
+      reader.warnAt(placed, said`'${placed.text}' has no effect on placement in the simulation`);
       return ['', ''] as const;
     }
-    if (!NAME.test(value)) throw reader.errorAt(placed, said`'${value}' is not a name`);
+    if (!NAME.test(value)) throw reader.errorAt(placed, said`'${value}' is not a valid name`);
     return [name === 'node.hostname' ? name : 'node.labels.zone', value] as const;
   });
   return new Map(words);

@@ -29,7 +29,7 @@ export const readEnvironment = (
       text = readOrRefuse(reader, file, read, place);
     } catch (error) {
       if (isRequired) throw error;
-      reader.warnAt(place, said`${named} cannot be read, and is not required`);
+      reader.warnAt(place, said`${named} cannot be read, but is optional`);
       continue;
     }
     const variables = readEnvFile(

@@ -32,9 +32,9 @@ export const withExtended = (
   if (extended === undefined) return map;
   const key = `${path}.extends`;
   const link = `${file}#${name}`;
-  if (chain.includes(link)) throw reader.error(extended.line, key, said`services extend each other in a circle`);
+  if (chain.includes(link)) throw reader.error(extended.line, key, said`circular extends between services`);
   if (chain.length === EXTENDS_MAX)
-    throw reader.error(extended.line, key, said`more than ${EXTENDS_MAX} services extend each other`);
+    throw reader.error(extended.line, key, said`extends chain is longer than ${EXTENDS_MAX} services`);
   const isMap = extended.value.kind === 'map';
   const service = isMap
     ? reader.optionalText(reader.map(extended, key), 'service', key)?.text
@@ -46,7 +46,10 @@ export const withExtended = (
   const baseTree = baseFile === file ? tree : treeOf(reader, baseFile, read, place);
   const found = servicesOf(baseTree)?.entries.get(service);
   if (found === undefined)
-    throw reader.errorAt(place, said`'${service}' is no service of ${baseFile === file ? said`this file` : baseFile}`);
+    throw reader.errorAt(
+      place,
+      said`'${service}' is not a service in ${baseFile === file ? said`this file` : baseFile}`,
+    );
   const moved = movedTo(found, baseFile === reader.file ? null : extended.line);
   const base = relocated(
     withExtended(reader, baseTree, baseFile, service, moved, read, [...chain, link]),

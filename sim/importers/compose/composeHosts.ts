@@ -41,7 +41,7 @@ export const importComposeHosts = (
         throw reader.error(
           node.service.line,
           node.service.path,
-          said`has ${node.service.replicas} replicas; on a machine of its own each needs a service`,
+          said`has ${node.service.replicas} replicas; with one file per machine, each container needs its own service`,
         );
       servers.push(serverOnHost(reader, node, nodes, machine, versions));
     }
@@ -52,7 +52,7 @@ export const importComposeHosts = (
     throw placedError(
       { line: 1, key: 'services' },
       first?.file ?? '',
-      said`have no container of Redis or Valkey, in none of the files: nothing to run`,
+      said`no Redis or Valkey container found in any of the files: nothing to run`,
     );
   return joinServers(servers, warnings, versions);
 };

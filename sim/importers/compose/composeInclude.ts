@@ -30,9 +30,9 @@ export const withIncluded = (
   for (const item of reader.list(include, 'include')) {
     const others = pathsOf(reader, item).map((place) => {
       const path = besideFile(file, place.text);
-      if (path === file || open.includes(path)) throw reader.errorAt(place, said`files include each other in a circle`);
+      if (path === file || open.includes(path)) throw reader.errorAt(place, said`circular include between files`);
       if (open.length === INCLUDES_MAX)
-        throw reader.errorAt(place, said`more than ${INCLUDES_MAX} files include each other`);
+        throw reader.errorAt(place, said`includes are nested more than ${INCLUDES_MAX} levels deep`);
       const other = withIncluded(reader, treeOf(reader, path, read, place), path, read, [...open, file]);
       return taken(other, path, file, place.line);
     });
@@ -69,7 +69,7 @@ const joined = (reader: ComposeReader, tree: YamlMap, other: YamlMap, line: numb
     if (own?.kind !== 'map' || value.kind !== 'map') continue;
     const twice = [...value.entries.keys()].find((name) => own.entries.has(name));
     if (twice !== undefined)
-      throw reader.error(line, 'include', said`${section}.${twice} is declared twice; one of both has to go`);
+      throw reader.error(line, 'include', said`${section}.${twice} is declared twice; remove one of them`);
   }
   return mergeMaps(other, tree);
 };

@@ -69,7 +69,7 @@ const settleHosts = (reader: ComposeReader, nodes: readonly ComposeNode[], draft
       throw reader.error(
         node.service.line,
         node.service.path,
-        said`is on ${host ?? ''}, which would be in ${String(zone)} and in ${String(other)}`,
+        said`is on ${host ?? ''}, which would then be in both ${String(zone)} and ${String(other)}`,
       );
     }
     draft.zone ??= zone ?? null;
@@ -95,10 +95,10 @@ const machineName = (
   const other = nodes.find((node) => node.service.name === beside.text);
   const [first] = other === undefined ? [] : containerNames(other.service);
   if (other === undefined || first === undefined) {
-    throw reader.errorAt(beside, said`'${beside.text}' is no service of this file that is deployed`);
+    throw reader.errorAt(beside, said`'${beside.text}' is not a deployed service in this file`);
   }
   if (other.service.place.beside !== null)
-    throw reader.errorAt(beside, said`'${beside.text}' has another service's network itself`);
+    throw reader.errorAt(beside, said`'${beside.text}' itself uses another service's network`);
   return machineName(reader, other, first, nodes);
 };
 
@@ -109,14 +109,17 @@ const settle = (reader: ComposeReader, node: ComposeNode, container: string, dra
     throw reader.error(
       service.line,
       service.path,
-      said`${container} is on ${draft.name}, which is in ${draft.zone}, and says it is in ${zone}`,
+      said`${container} is on ${draft.name}, which is in ${draft.zone}, but its own zone is set to ${zone}`,
     );
   }
   draft.zone ??= zone;
   draft.host ??= service.place.machine;
   const own = announcedAddress(reader, node) ?? addressOf(reader, node);
   if (own !== null && draft.address !== null && own.text !== draft.address) {
-    throw reader.errorAt(own, said`${draft.name} has the address ${draft.address} already: a machine has one here`);
+    throw reader.errorAt(
+      own,
+      said`${draft.name} already has the address ${draft.address}: a simulated machine has only one address`,
+    );
   }
   draft.address ??= own?.text ?? null;
   const port = servedPort(node);
@@ -125,7 +128,7 @@ const settle = (reader: ComposeReader, node: ComposeNode, container: string, dra
     throw reader.error(
       service.line,
       service.path,
-      said`${container} and ${other} are both on ${draft.name} and listen on ${port}: a machine has one address here`,
+      said`${container} and ${other} are both on ${draft.name} and listen on port ${port}: a simulated machine has only one address`,
     );
   }
   draft.ports.set(port, container);
@@ -135,7 +138,7 @@ const addressOf = (reader: ComposeReader, { service }: ComposeNode): Placed | nu
   const [first] = service.addresses;
   if (first === undefined) return null;
   if (!isAddress(first.text)) throw reader.errorAt(first, said`'${first.text}' is not an IPv4 address`);
-  if (service.replicas > 1) throw reader.errorAt(first, said`cannot be given to ${service.replicas} replicas`);
+  if (service.replicas > 1) throw reader.errorAt(first, said`cannot be shared by ${service.replicas} replicas`);
   return first;
 };
 
@@ -152,7 +155,7 @@ const announcedAddress = (reader: ComposeReader, node: ComposeNode): Placed | nu
   if (port === portOf(node) || isPublished) return placed;
   throw reader.errorAt(
     placed,
-    said`announces ${address}:${port}, listens on ${portOf(node)}, and publishes no such port of its host: nobody would reach it`,
+    said`announces ${address}:${port} but listens on ${portOf(node)} and does not publish that port on its host, so it would be unreachable`,
   );
 };
 
@@ -191,6 +194,6 @@ export const placementNotes = (nodes: readonly ComposeNode[]): readonly Sentence
   );
   if (isPlaced || nodes.reduce((sum, { service }) => sum + service.replicas, 0) < 2) return [];
   return [
-    said`each container fails separately, and check also fails the Docker host that they share, unless the labels faultline.machine and faultline.zone, --place or --spread place them apart`,
+    said`each container fails independently, and check also fails their shared Docker host unless you separate them with the labels faultline.machine and faultline.zone, --place or --spread`,
   ];
 };

@@ -55,7 +55,7 @@ const readVolumes = (reader: ComposeReader, map: YamlMap, path: string): readonl
 
 const longVolume = (reader: ComposeReader, item: YamlMap, key: string): Mount => {
   const target = reader.optionalText(item, 'target', key);
-  if (target === null) throw reader.error(item.line, key, said`a volume without a target`);
+  if (target === null) throw reader.error(item.line, key, said`volume has no target`);
   const type = reader.optionalText(item, 'type', key)?.text ?? 'volume';
   const source = reader.optionalText(item, 'source', key)?.text ?? null;
   return {
@@ -144,6 +144,7 @@ const contentOf = (reader: ComposeReader, declared: YamlMap, path: string): stri
 const declaredIn = (reader: ComposeReader, tree: YamlMap, section: string, name: string, place: Placed): YamlMap => {
   const all = tree.entries.get(section)?.value;
   const declared: YamlEntry | undefined = all?.kind === 'map' ? all.entries.get(name) : undefined;
-  if (declared === undefined) throw reader.errorAt(place, said`'${name}' is not declared under the file's ${section}`);
+  if (declared === undefined)
+    throw reader.errorAt(place, said`'${name}' is not declared in the file's top-level ${section}`);
   return reader.map(declared, `${section}.${name}`);
 };

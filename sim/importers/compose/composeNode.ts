@@ -57,11 +57,11 @@ export const readNode = (
 ): ComposeNode | ClusterTool | null => {
   const { image: placed, build } = service;
   const image = knownImage(placed.text);
-  if (build !== null) throw reader.errorAt(build, said`is built from sources: what it runs is not in this file`);
+  if (build !== null) throw reader.errorAt(build, said`is built from source, so this file does not show what it runs`);
   if (image === null) {
     throw reader.errorAt(
       placed,
-      said`'${placed.text}' is not known; this importer knows redis, valkey/valkey, and bitnami/redis, redis-sentinel and redis-cluster with their valkey namesakes`,
+      said`unknown image '${placed.text}'; supported images are redis, valkey/valkey, and bitnami/redis, redis-sentinel and redis-cluster with their Valkey equivalents`,
     );
   }
   switch (image.kind) {
@@ -75,7 +75,7 @@ export const readNode = (
       const container = readOfficialImage(reader, service, image, read);
       if (container.kind !== 'tool') return { service, image, ...container };
       if (container.order !== null) return { kind: 'tool', service, order: container.order };
-      reader.warn(service.line, service.path, said`runs redis-cli, and is left out`);
+      reader.warn(service.line, service.path, said`runs redis-cli and is ignored`);
       return null;
     }
   }

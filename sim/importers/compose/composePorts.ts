@@ -34,7 +34,7 @@ interface PortMapping {
 const shortPort = (reader: ComposeReader, item: YamlValue, key: string): PortMapping => {
   const text = reader.text(item, item.line, key);
   const match = /^(?:(?:([^:]*|\[[^\]]*\]):)?(\d+(?:-\d+)?):)?(\d+(?:-\d+)?)(?:\/(tcp|udp))?$/.exec(text);
-  if (match === null) throw reader.error(item.line, key, said`'${text}' is not a port mapping`);
+  if (match === null) throw reader.error(item.line, key, said`'${text}' is not a valid port mapping`);
   const [, address, host, container = '', protocol] = match;
   return { address, host, container, protocol };
 };

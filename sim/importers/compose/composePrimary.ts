@@ -72,25 +72,25 @@ export const entrypointOf = (
 /** The sentinels that a replica asks. */
 const askedSentinels = (reader: ComposeReader, node: DataNode, nodes: readonly ComposeNode[]): SentinelNode => {
   const { sentinel, primaryHost } = node.redis;
-  if (sentinel === null) throw reader.error(node.service.line, node.service.path, said`asks no sentinel`);
+  if (sentinel === null) throw reader.error(node.service.line, node.service.path, said`has no sentinel to query`);
   const { host, port, primaryName } = sentinel;
   const asked = nodeAt(reader, node.service, nodes, host, port);
   if (!isSentinelNode(asked)) throw reader.errorAt(host, said`'${host.text}' is not a sentinel`);
   const wanted = portAt(asked, host.text);
   if (wanted !== port) {
-    throw reader.errorAt(host, said`is asked at port ${port}, but ${host.text} listens on ${wanted}`);
+    throw reader.errorAt(host, said`is queried on port ${port}, but ${host.text} listens on ${wanted}`);
   }
   if (!asked.sentinel.watches.some(({ name }) => name.text === primaryName.text)) {
     const names = asked.sentinel.watches.map(({ name }) => name.text).join(', ');
-    throw reader.errorAt(primaryName, said`says ${primaryName.text}, but ${host.text} watches ${names}`);
+    throw reader.errorAt(primaryName, said`is ${primaryName.text}, but ${host.text} monitors ${names}`);
   }
   if (asked.sentinel.password !== null) {
-    throw reader.errorAt(host, said`${host.text} wants a password, and the image asks without one`);
+    throw reader.errorAt(host, said`${host.text} requires a password, but the image queries it without one`);
   }
   if (primaryHost !== null) {
-    reader.warnAt(primaryHost, said`counts at the first start only: later the image asks the sentinel`);
+    reader.warnAt(primaryHost, said`applies only to the first start: after that, the image asks the sentinel`);
   }
-  checkReachable(reader, node, asked, said`the sentinel that it asks`);
+  checkReachable(reader, node, asked, said`the sentinel that it queries`);
   return asked;
 };
 
@@ -120,7 +120,10 @@ const checkEndsAtPrimary = (reader: ComposeReader, node: DataNode, nodes: readon
   let current = node;
   for (let steps = 0; current.redis.role === 'replica'; steps++) {
     if (steps > nodes.length) {
-      throw reader.errorAt(node.redis.primaryHost ?? node.redis.keys.host, said`leads in a circle, to no primary`);
+      throw reader.errorAt(
+        node.redis.primaryHost ?? node.redis.keys.host,
+        said`forms a replication loop with no primary`,
+      );
     }
     current = followedBy(reader, current, nodes).primary;
   }
@@ -140,7 +143,7 @@ const inferPrimary = (
     throw reader.errorAt(place, said`is missing, and there is more than one primary`);
   }
   const hostName = primary.service.name;
-  reader.warnAt(place, said`is missing; taken to be ${hostName}, the only primary`);
+  reader.warnAt(place, said`is missing; assuming ${hostName}, the only primary`);
   return { primary, hostName, port: portOf(primary) };
 };
 
@@ -156,13 +159,13 @@ const namedPrimary = (
     throw reader.errorAt(
       host,
       primary.kind === 'sentinel'
-        ? said`'${host.text}' is a sentinel, which has no data`
-        : said`'${host.text}' is a node of a cluster`,
+        ? said`'${host.text}' is a sentinel, not a data node`
+        : said`'${host.text}' is a cluster node`,
     );
   }
   const matches = containersAt(primary, host.text);
   if (matches.length > 1) {
-    throw reader.errorAt(host, said`'${host.text}' names ${matches.length} containers`);
+    throw reader.errorAt(host, said`'${host.text}' refers to ${matches.length} containers`);
   }
   return { primary, hostName: hostAt(primary, host.text), port: portAt(primary, host.text) };
 };
@@ -175,11 +178,11 @@ export const checkPort = (
 ): void => {
   const { hostName, port: wanted } = followed;
   if (port !== null && reader.integer(port, 1, PORT_MAX) !== wanted) {
-    throw reader.errorAt(port, said`says ${port.text}, but ${hostName} listens on ${wanted}`);
+    throw reader.errorAt(port, said`is ${port.text}, but ${hostName} listens on ${wanted}`);
   }
   // The image takes 6379 if no port is given, and would never find a primary at another one.
   if (port === null && wanted !== 6379) {
-    throw reader.errorAt(keys.port, said`is missing, and ${hostName} listens on ${wanted}`);
+    throw reader.errorAt(keys.port, said`is missing, but ${hostName} listens on ${wanted}`);
   }
 };
 
@@ -196,11 +199,11 @@ export const checkPassword = (
   const place = password ?? keys.password;
   const name = containerNames(primary.service)[0] ?? primary.service.name;
   if (wanted !== null && password === null)
-    throw reader.errorAt(place, said`${by} is missing, and ${name} wants a password`);
+    throw reader.errorAt(place, said`${by} is missing, but ${name} requires a password`);
   if (wanted !== null && password?.text !== wanted.text)
-    throw reader.errorAt(place, said`is not the password of ${name}`);
+    throw reader.errorAt(place, said`does not match the password of ${name}`);
   if (wanted !== null || password === null) return;
   // A sentinel goes on after such an answer, a replica breaks off.
-  if (by === 'masterauth') throw reader.errorAt(place, said`is given, but ${name} has no password`);
-  reader.warnAt(place, said`is given, but ${name} has no password`);
+  if (by === 'masterauth') throw reader.errorAt(place, said`is set, but ${name} has no password`);
+  reader.warnAt(place, said`is set, but ${name} has no password`);
 };

@@ -28,7 +28,7 @@ export interface ReadProject {
   readonly tree: YamlMap;
 }
 
-/** Throws `ScenarioError`. */
+/** Throws `ScenarioError` if the input is invalid. */
 export const readProject = ({ files, variables }: ComposeProject, read: ReadText): ReadProject => {
   const reader = new ComposeReader(
     files.map(({ file }) => file),
@@ -37,7 +37,7 @@ export const readProject = ({ files, variables }: ComposeProject, read: ReadText
   );
   const trees = files.map(({ file, text }, index): YamlMap => {
     const tree = movedBy(readYaml(text, file), index * FILE_LINES);
-    if (tree.kind !== 'map') throw reader.error(tree.line, 'file', said`must be a map with services`);
+    if (tree.kind !== 'map') throw reader.error(tree.line, 'file', said`must be a map that contains services`);
     return withIncluded(reader, tree, file, read);
   });
   return { reader, tree: trees.reduce((before, tree) => ({ ...mergeMaps(before, tree), line: before.line })) };

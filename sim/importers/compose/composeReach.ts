@@ -109,13 +109,13 @@ export const nodeAt = (
   );
   if (found !== undefined && found.service !== asking) return found;
   if (isLoopback(host.text)) throw reader.errorAt(host, said`'${host.text}' is the container itself`);
-  if (found !== undefined) throw reader.errorAt(host, said`names the service itself`);
+  if (found !== undefined) throw reader.errorAt(host, said`refers to the service itself`);
   const known = nodes.map((other) => other.service.name).join(', ');
   throw reader.errorAt(
     host,
     isAddress(host.text)
-      ? said`'${host.text}' is no service of this file, and none announces it (there are: ${known})`
-      : said`'${host.text}' is no service of this file (there are: ${known})`,
+      ? said`'${host.text}' is not a service in this file, and no service announces it (available: ${known})`
+      : said`'${host.text}' is not a service in this file (available: ${known})`,
   );
 };
 

@@ -82,25 +82,24 @@ export class ComposeReader {
    * value decides what runs, so a variable without a value is an error.
    */
   text(value: YamlValue, line: number, key: string, isRead: boolean = true): string {
-    if (value.kind !== 'scalar' || value.value === null) throw this.error(line, key, said`must be text`);
+    if (value.kind !== 'scalar' || value.value === null) throw this.error(line, key, said`must be a string`);
     const { text, defaulted, missing } = interpolate(String(value.value), (name) => {
       const isNew = isRead && this.given.has(name) && !this.usedFromOutside.has(name);
-      if (isNew) this.warn(line, key, said`the variable ${name} has the value that the shell or --env gives it`);
+      if (isNew) this.warn(line, key, said`variable ${name} takes its value from the shell or --env`);
       if (isNew) this.usedFromOutside.add(name);
       return this.valueOf(name);
     });
-    if (missing !== null && !isRead)
-      this.warn(line, key, said`the variable ${missing} has no value here, and nothing stands in its place`);
+    if (missing !== null && !isRead) this.warn(line, key, said`variable ${missing} is not set; using an empty string`);
     if (missing !== null && isRead) {
       throw this.error(
         line,
         key,
-        said`the variable ${missing} has no value here; put it into .env beside the file, give it by --env ${missing}=VALUE, or give it a default: ${`\${${missing}:-value}`}`,
+        said`variable ${missing} is not set; add it to .env next to the file, pass --env ${missing}=VALUE, or give it a default: ${`\${${missing}:-value}`}`,
       );
     }
     for (const name of defaulted.filter((one) => !this.defaulted.has(one))) {
       this.defaulted.add(name);
-      this.warn(line, key, said`the variable ${name} has no value here, its default is used`);
+      this.warn(line, key, said`variable ${name} is not set; using its default`);
     }
     return text;
   }
@@ -116,7 +115,7 @@ export class ComposeReader {
   integer(placed: Placed, min: number, max: number): number {
     const value = /^\d{1,9}$/.test(placed.text) ? Number(placed.text) : -1;
     if (value < min || value > max) {
-      throw this.errorAt(placed, said`must be a whole number from ${min} to ${max}, not '${placed.text}'`);
+      throw this.errorAt(placed, said`must be an integer from ${min} to ${max}, not '${placed.text}'`);
     }
     return value;
   }
@@ -165,7 +164,7 @@ export class ComposeReader {
       const equals = line.indexOf('=');
       const variable = equals < 0 ? line : line.slice(0, equals);
       const place = `${key}.${variable}`;
-      if (pairs.has(variable)) this.warn(item.line, place, said`is given twice; the last counts`);
+      if (pairs.has(variable)) this.warn(item.line, place, said`is specified twice; the last value is used`);
       pairs.set(
         variable,
         this.placed({
@@ -190,7 +189,7 @@ export class ComposeReader {
       return new Map(found.map(({ name, value }) => [name, value]));
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
-      if (error instanceof UnreadableFileError) this.note(said`${error.said}; its variables have no values here`);
+      if (error instanceof UnreadableFileError) this.note(said`${error.said}; its variables are not set`);
       return new Map();
     }
   }

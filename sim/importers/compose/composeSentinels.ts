@@ -27,11 +27,11 @@ export const watchDirectives = (
     const { primary, hostName } = watched;
     checkPort(reader, sentinel.keys, watch.port, watched);
     checkPassword(reader, sentinel.keys, watch, primary, 'sentinel auth-pass');
-    checkReachable(reader, node, primary, said`which it watches`);
+    checkReachable(reader, node, primary, said`which it monitors`);
     if (!sentinel.resolvesNames && !isAddress(hostName)) {
       throw reader.errorAt(
         sentinel.resolvesNamesAt,
-        said`the primary is given by a name (${hostName}), and Sentinel ends with "Can't resolve instance hostname" unless it is told before that line: sentinel resolve-hostnames yes`,
+        said`the primary is specified by hostname (${hostName}), so Sentinel exits with "Can't resolve instance hostname" unless this comes before that line: sentinel resolve-hostnames yes`,
       );
     }
     return { name: watch.name.text, host: hostName, port: servedPort(primary) };
@@ -64,7 +64,7 @@ const watchedBy = (
   if (followed.primary.redis.role === 'replica') {
     throw reader.errorAt(
       watch.host ?? { line: service.line, key: service.path },
-      said`'${followed.hostName}' is a replica; sentinels are told the primary, and find its replicas themselves`,
+      said`'${followed.hostName}' is a replica; point sentinels at the primary, and they discover its replicas automatically`,
     );
   }
   return followed;
@@ -91,11 +91,11 @@ export const checkSentinels = (reader: ComposeReader, nodes: readonly ComposeNod
     if (mine !== theirs) {
       throw reader.errorAt(
         name,
-        said`${name.text} is ${mine} here, but services.${other.node.service.name} says ${theirs}`,
+        said`${name.text} refers to ${mine} here, but in services.${other.node.service.name} it refers to ${theirs}`,
       );
     }
     if (quorum.text !== other.quorum.text) {
-      reader.warnAt(quorum, said`is ${quorum.text}, but services.${other.node.service.name} says ${other.quorum.text}`);
+      reader.warnAt(quorum, said`is ${quorum.text}, but services.${other.node.service.name} sets ${other.quorum.text}`);
     }
   }
   for (const { name, quorum } of all) {
@@ -106,8 +106,8 @@ export const checkSentinels = (reader: ComposeReader, nodes: readonly ComposeNod
     reader.warnAt(
       quorum,
       count === 1
-        ? said`is ${quorum.text}, but 1 sentinel watches ${name.text}: they can never agree that it is down`
-        : said`is ${quorum.text}, but ${count} sentinels watch ${name.text}: they can never agree that it is down`,
+        ? said`is ${quorum.text}, but only 1 sentinel monitors ${name.text}: the quorum can never be reached`
+        : said`is ${quorum.text}, but only ${count} sentinels monitor ${name.text}: the quorum can never be reached`,
     );
   }
 };

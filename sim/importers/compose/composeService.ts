@@ -152,15 +152,18 @@ export const readService = (
   const containerName = reader.optionalText(map, 'container_name', path);
   const replicas = readReplicas(reader, map, path);
   if (containerName !== null && replicas > 1) {
-    throw reader.error(containerName.line, containerName.key, said`cannot be given to ${replicas} replicas`);
+    throw reader.error(containerName.line, containerName.key, said`cannot be shared by ${replicas} replicas`);
   }
   const hostPorts = readHostPorts(reader, map, path);
   const fixed = hostPorts[0];
   if (fixed !== undefined && replicas > 1) {
     const isOfSwarm = map.entries.has('deploy') && !map.entries.has('scale');
-    const message = said`the host port ${fixed.text} cannot be given to ${replicas} replicas`;
+    const message = said`host port ${fixed.text} cannot be shared by ${replicas} replicas`;
     if (!isOfSwarm) throw reader.errorAt(fixed, message);
-    reader.warnAt(fixed, said`${message}, unless a swarm runs them and hands connections out to all; taken to be so`);
+    reader.warnAt(
+      fixed,
+      said`${message}, unless they run in a swarm that load-balances connections; assuming that they do`,
+    );
   }
   return {
     name,
@@ -192,7 +195,7 @@ const checkKeys = (reader: ComposeReader, map: YamlMap, path: string): void => {
   const unknown: string[] = [];
   let first = map.line;
   for (const [key, entry] of map.entries) {
-    if (NOT_BUILT.includes(key)) throw reader.error(entry.line, `${path}.${key}`, said`not built yet`);
+    if (NOT_BUILT.includes(key)) throw reader.error(entry.line, `${path}.${key}`, said`not supported yet`);
     if (UNDERSTOOD.includes(key) || HARMLESS.includes(key) || key.startsWith('x-')) continue;
     if (unknown.length === 0) first = entry.line;
     unknown.push(key);
@@ -202,7 +205,7 @@ const checkKeys = (reader: ComposeReader, map: YamlMap, path: string): void => {
   if (alias !== undefined) {
     throw reader.errorAt(
       alias,
-      said`'${alias.text}': a link with another name is not built yet; give the service an alias in its network`,
+      said`'${alias.text}': link aliases are not supported yet; give the service a network alias instead`,
     );
   }
 };
@@ -218,7 +221,7 @@ const readWords = (reader: ComposeReader, map: YamlMap, name: string, path: stri
   }
   const text = reader.text(entry.value, entry.line, key);
   const words = splitShellWords(text);
-  if (words === null) throw reader.error(entry.line, key, said`a quote is not closed`);
+  if (words === null) throw reader.error(entry.line, key, said`unterminated quote`);
   return { at: reader.placed({ line: entry.line, key, text }), words };
 };
 

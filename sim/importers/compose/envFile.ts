@@ -45,9 +45,8 @@ export const readEnvFile = (text: string, valueOf: ValueOf, warn: WarnOfLine): r
       defaulted,
       missing,
     } = interpolate(template, (other) => valueOf(other) ?? found.get(other)?.value);
-    if (missing !== null)
-      warn(line, name, said`the variable ${missing} has no value here, and nothing stands in its place`);
-    for (const other of defaulted) warn(line, name, said`the variable ${other} has no value here, its default is used`);
+    if (missing !== null) warn(line, name, said`variable ${missing} is not set; using an empty string`);
+    for (const other of defaulted) warn(line, name, said`variable ${other} is not set; using its default`);
     return value;
   };
   for (take(BETWEEN); at < text.length; take(BETWEEN)) {
@@ -55,7 +54,7 @@ export const readEnvFile = (text: string, valueOf: ValueOf, warn: WarnOfLine): r
     const [, name, separator] = take(NAME) ?? [];
     if (name === undefined) {
       take(REST_OF_LINE);
-      warn(line, 'file', said`is no variable (NAME=value), and is left out`);
+      warn(line, 'file', said`is not a variable assignment (NAME=value) and is ignored`);
       continue;
     }
     if (separator === undefined) {

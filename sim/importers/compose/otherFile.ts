@@ -11,7 +11,7 @@ import type { ComposeReader } from './composeReader.ts';
 
 export const treeOf = (reader: ComposeReader, file: string, read: ReadText, place: Placed): YamlMap => {
   const tree = readYaml(readOrRefuse(reader, file, read, place), file);
-  if (tree.kind !== 'map') throw reader.errorAt(place, said`${file} is not a map with services`);
+  if (tree.kind !== 'map') throw reader.errorAt(place, said`${file} is not a map that contains services`);
   return tree;
 };
 

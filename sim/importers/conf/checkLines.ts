@@ -80,7 +80,7 @@ const checkWords = (words: readonly string[], at: Placed, mainFile: string): voi
   throw placedError(
     at,
     mainFile,
-    said`'${isPassword ? REDACTED : wrong}' is longer than ${WORD_MAX} characters, or holds control characters`,
+    said`'${isPassword ? REDACTED : wrong}' is longer than ${WORD_MAX} characters or contains control characters`,
   );
 };
 
@@ -93,7 +93,7 @@ const isKept = (
 ): boolean => {
   if (name === 'aclfile' && (values[0] ?? '') !== '') {
     warn(
-      said`${placeOf(at, mainFile)}: the users in '${values.join(' ')}' are not known here; the default user is taken to be as if there were no such file`,
+      said`${placeOf(at, mainFile)}: the users in '${values.join(' ')}' are not loaded; the default user is assumed to be the same as without that file`,
     );
     return false;
   }
@@ -102,18 +102,20 @@ const isKept = (
       throw placedError(
         at,
         mainFile,
-        said`'sentinel' in the configuration of a server that is not started as a sentinel`,
+        said`'sentinel' directive in the configuration of a server that is not started as a sentinel`,
       );
     const script = SCRIPTS.find((word) => word === values[0]?.toLowerCase());
     if (script !== undefined)
-      warn(omitted('script', said`${placeOf(at, mainFile)}: ${script} is left out: no scripts are run here`));
+      warn(
+        omitted('script', said`${placeOf(at, mainFile)}: ${script} is ignored: the simulation does not run scripts`),
+      );
     return script === undefined;
   }
   const row = NOT_MODELLED.find((one) => one.name.test(name));
   if (row !== undefined) {
     if (!row.isHarmless(values[0] ?? ''))
       throw placedError(at, mainFile, said`${row.what}: '${[name, ...values].join(' ')}'`);
-    warn(said`${placeOf(at, mainFile)}: ${name} is left out: ${row.what}`);
+    warn(said`${placeOf(at, mainFile)}: ${name} is ignored: ${row.what}`);
     return false;
   }
   try {
@@ -122,7 +124,7 @@ const isKept = (
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     if (!NEWER.test(name)) throw placedError(at, mainFile, `'${[name, ...values].join(' ')}': ${reasonOf(error)}`);
-    const warning = said`${placeOf(at, mainFile)}: ${name} is left out: it is of a newer version than the one that runs here`;
+    const warning = said`${placeOf(at, mainFile)}: ${name} is ignored: it requires a newer version than the one being simulated`;
     warn(OF_REPLICATION.test(name) ? omitted('setting', warning) : warning);
     return false;
   }
@@ -152,7 +154,7 @@ const checkSentinel = (lines: readonly ConfLine[], mainFile: string): void => {
       line.at,
       mainFile,
       reason.includes('resolve instance hostname')
-        ? said`${refusal} A name needs a line before this one: sentinel resolve-hostnames yes`
+        ? said`${refusal} To use a hostname, add this before that line: sentinel resolve-hostnames yes`
         : refusal,
     );
   }

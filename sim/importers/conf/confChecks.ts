@@ -20,7 +20,7 @@ export const checkPlaces = (servers: readonly ConfServer[], { machineOf }: ConfM
     const other = taken.get(`${machine}:${server.port}`);
     const at = server.lines.findLast(({ words: [name] }) => name === 'port')?.at ?? { line: 1, key: 'port' };
     if (other !== undefined)
-      throw placedError(at, server.file, said`${server.port} is the port of ${other.file} too, on the same machine`);
+      throw placedError(at, server.file, said`port ${server.port} is also used by ${other.file} on the same machine`);
     taken.set(`${machine}:${server.port}`, server);
   }
 };
@@ -43,7 +43,7 @@ export const warnOfSharedFiles = (
     const other = owners.get(key);
     if (other !== undefined) {
       warn(
-        said`${placeOf(directory, server.file)}: ${path} is that of ${other.file} too, on the same machine; each has its own here`,
+        said`${placeOf(directory, server.file)}: ${path} is also used by ${other.file} on the same machine; in the simulation each has its own copy`,
       );
     }
     owners.set(key, other ?? server);
@@ -61,20 +61,23 @@ export const checkReference = (
   const meant = meantBy.get(reference) ?? null;
   if (meant === null) {
     warn(
-      omitted('file', said`${placeOf(at, server.file)}: ${host}:${port} is none of the given files, and is left out`),
+      omitted(
+        'file',
+        said`${placeOf(at, server.file)}: ${host}:${port} matches none of the given files and is ignored`,
+      ),
     );
     return;
   }
   if (kind === 'peer') return;
   if (meant.kind === 'sentinel')
-    throw placedError(at, server.file, said`${host}:${port} is ${meant.file}, a sentinel, which has no data`);
+    throw placedError(at, server.file, said`${host}:${port} is ${meant.file}, which is a sentinel, not a data node`);
   checkPassword(server, reference, meant, warn);
   if (isLoopback(host)) return;
   if (meant.loopbackOnly !== null && machineOf.get(meant) !== machineOf.get(server)) {
     throw placedError(
       meant.loopbackOnly,
       meant.file,
-      said`listens on the loopback alone, and ${server.file} is on another machine`,
+      said`listens only on the loopback interface, but ${server.file} is on another machine`,
     );
   }
   const mode = meant.lines.findLast(({ words: [name] }) => name === 'protected-mode');
@@ -83,8 +86,8 @@ export const checkReference = (
       mode?.at ?? { file: meant.file, line: 1, key: 'protected-mode' },
       meant.file,
       mode === undefined
-        ? said`is on by default, and there is no password: it refuses whoever does not come over the loopback, ${server.file} among them`
-        : said`is on, and there is no password: it refuses whoever does not come over the loopback, ${server.file} among them`,
+        ? said`is on by default and there is no password, so all non-loopback connections are rejected, including those from ${server.file}`
+        : said`is on and there is no password, so all non-loopback connections are rejected, including those from ${server.file}`,
     );
   }
 };
@@ -102,13 +105,13 @@ const checkPassword = (
   const given = kind === 'follows' ? lastValue(lines, 'masterauth') : monitorOption(lines, at, 'auth-pass');
   const what = kind === 'follows' ? 'masterauth' : 'sentinel auth-pass';
   if (wanted !== null && given === null)
-    throw placedError(at, file, said`${meant.file} wants a password, and no line says ${what}`);
+    throw placedError(at, file, said`${meant.file} requires a password, but ${what} is not set`);
   if (wanted !== null && given?.text !== wanted.text)
-    throw placedError(given ?? at, file, said`is not the password of ${meant.file}`);
+    throw placedError(given ?? at, file, said`does not match the password of ${meant.file}`);
   if (wanted !== null || given === null) return;
   // A sentinel goes on after such an answer, a replica breaks off.
-  if (kind === 'follows') throw placedError(given, file, said`is given, but ${meant.file} has no password`);
-  warn(said`${placeOf(given, file)}: is given, but ${meant.file} has no password`);
+  if (kind === 'follows') throw placedError(given, file, said`is set, but ${meant.file} has no password`);
+  warn(said`${placeOf(given, file)}: is set, but ${meant.file} has no password`);
 };
 
 /** `sentinel auth-pass`, or another option, for the primary of the line at `monitor`. */
@@ -129,7 +132,7 @@ export const checkCircles = (servers: readonly ConfServer[], { meantBy }: ConfMa
       if (next === null) break;
       const own = server.references.find(({ kind }) => kind === 'follows');
       if (steps === servers.length && own !== undefined)
-        throw placedError(own.at, server.file, said`leads in a circle, to no primary`);
+        throw placedError(own.at, server.file, said`forms a replication loop with no primary`);
       current = next;
     }
   }
@@ -151,7 +154,11 @@ export const checkSentinels = (servers: readonly ConfServer[], warn: (warning: S
       if (first === 'sentinel' && second.toLowerCase() === 'myid') {
         const other = ids.get(third);
         if (other !== undefined)
-          throw placedError(at, server.file, said`is the ID of ${other.file} too: they would pass for one sentinel`);
+          throw placedError(
+            at,
+            server.file,
+            said`is also the ID of ${other.file}: the two would be treated as one sentinel`,
+          );
         ids.set(third, server);
       }
       return first === 'sentinel' && second.toLowerCase() === 'monitor' ? [{ server, name: third, quorum, at }] : [];
@@ -161,13 +168,13 @@ export const checkSentinels = (servers: readonly ConfServer[], warn: (warning: S
     const all = watching.filter((one) => one.name === name);
     const other = all.find((one) => one.quorum !== quorum);
     if (other !== undefined && all[0]?.server !== server) {
-      warn(said`${placeOf(at, server.file)}: the quorum is ${quorum}, but ${other.server.file} says ${other.quorum}`);
+      warn(said`${placeOf(at, server.file)}: the quorum is ${quorum}, but ${other.server.file} sets ${other.quorum}`);
     }
     if (Number(quorum) > all.length) {
       warn(
         all.length === 1
-          ? said`${placeOf(at, server.file)}: the quorum is ${quorum}, but 1 sentinel watches ${name}: they can never agree that it is down`
-          : said`${placeOf(at, server.file)}: the quorum is ${quorum}, but ${all.length} sentinels watch ${name}: they can never agree that it is down`,
+          ? said`${placeOf(at, server.file)}: the quorum is ${quorum}, but only 1 sentinel monitors ${name}, so it can never be reached`
+          : said`${placeOf(at, server.file)}: the quorum is ${quorum}, but only ${all.length} sentinels monitor ${name}, so it can never be reached`,
       );
     }
   }

@@ -41,7 +41,7 @@ export const placeServers = (servers: readonly ConfServer[], warn: (warning: Sen
         throw placedError(
           reference.at,
           server.file,
-          said`${reference.host}:${reference.port} is none of the given files (${listOf(servers)})`,
+          said`${reference.host}:${reference.port} matches none of the given files (${listOf(servers)})`,
         );
       }
       if (meant === server)
@@ -84,7 +84,8 @@ const groupByAddress = (servers: readonly ConfServer[]): Group[] => {
 
 const groupOf = (groups: readonly Group[], server: ConfServer): Group => {
   const group = groups.find(({ servers }) => servers.includes(server));
-  if (group === undefined) throw placedError({ line: 1, key: 'file' }, server.file, said`is on no machine`);
+  if (group === undefined)
+    throw placedError({ line: 1, key: 'file' }, server.file, said`is not assigned to any machine`);
   return group;
 };
 
@@ -152,13 +153,13 @@ const meantIn = (
     throw placedError(
       at,
       server.file,
-      said`${host}:${port} may be ${oneOf(candidates.map(({ name }) => name))}: give them bind or replica-announce-ip`,
+      said`${host}:${port} is ambiguous and could be ${oneOf(candidates.map(({ name }) => name))}: set bind or replica-announce-ip in their files`,
     );
   }
   inferred.set(host, meant);
   if (isAddress(host)) groupOf(groups, meant).addresses.add(host);
   warn(
-    said`${placeOf(at, server.file)}: ${host}:${port} is taken to be ${meant.name} (${meant.file}), which does not say where it is`,
+    said`${placeOf(at, server.file)}: assuming that ${host}:${port} is ${meant.name} (${meant.file}), which does not specify its address`,
   );
   return meant;
 };

@@ -43,7 +43,7 @@ export const withKnownPassword = (
       throw placedError(
         at,
         mainFile,
-        said`switches the default user off, and clients that log in as another one are not built yet`,
+        said`disables the default user; clients that authenticate as another user are not supported yet`,
       );
     }
     const isHash = (rule: string): boolean => /^#[0-9a-f]{64}$/.test(rule);
@@ -53,7 +53,9 @@ export const withKnownPassword = (
     );
     const known = passwords.find((password) => rules.includes(`#${toHex(sha256(utf8(password)))}`));
     if (known === undefined)
-      warn(said`${placeOf(at, mainFile)}: the password is given as a hash; '${STAND_IN_PASSWORD}' stands for it`);
+      warn(
+        said`${placeOf(at, mainFile)}: the password is given as a hash; using '${STAND_IN_PASSWORD}' as a placeholder`,
+      );
     return {
       at,
       words: [word, name, ...rules.map((rule) => (isHash(rule) ? `>${known ?? STAND_IN_PASSWORD}` : rule))],

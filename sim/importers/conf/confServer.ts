@@ -83,7 +83,7 @@ export const readConfServer = (
   });
 };
 
-/** Throws `ScenarioError`. */
+/** Throws `ScenarioError` if the input is invalid. */
 export const serverOf = (source: ConfSource): ConfServer => {
   const { file, kind, lines } = source;
   const bind = lastLine(lines, 'bind');

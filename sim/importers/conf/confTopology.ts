@@ -60,10 +60,10 @@ export const joinServers = (servers: readonly ConfServer[], warnings: Warnings, 
 
 const notesOf = (servers: readonly ConfServer[], { machines }: ConfMachines): readonly Sentence[] => [
   ...(servers.every(({ container }) => container === null)
-    ? [said`nobody starts a server again that ended: the files name no service manager`]
+    ? [said`servers that exit are not restarted: the files do not specify a service manager`]
     : []),
   ...(servers.length > 1 && machines.length === 1
-    ? [said`all servers are on one machine, as their addresses say; 127.0.0.1 stands for it`]
+    ? [said`their addresses put all servers on one machine; 127.0.0.1 refers to that machine`]
     : []),
 ];
 
@@ -113,19 +113,19 @@ const clusterOf = (servers: readonly ConfServer[], warn: (warning: Sentence) => 
     throw placedError(
       { line: 1, key: 'cluster-enabled' },
       other.file,
-      said`is not said here, but ${first.file} is a node of a cluster`,
+      said`is not set in this file, but ${first.file} is a cluster node`,
     );
   }
   if (nodes.length < CLUSTER_PRIMARIES_MIN) {
     throw placedError(
       at,
       first.file,
-      said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries, and there are ${nodes.length} nodes; a nodes.conf says who the others are`,
+      said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries, but there {1|is|are} only ${nodes.length} {1|node|nodes}; pass a nodes.conf to describe the others`,
     );
   }
   const replicas = nodes.length >= 2 * CLUSTER_PRIMARIES_MIN && nodes.length % 2 === 0 ? 1 : 0;
   warn(
-    said`${placeOf(at, first.file)}: taken to be made a cluster of ${nodes.length} nodes with ${replicas} replicas for each primary; a nodes.conf says otherwise`,
+    said`${placeOf(at, first.file)}: assuming a cluster of ${nodes.length} nodes with ${replicas} {2|replica|replicas} per primary; pass a nodes.conf to override this`,
   );
   return { create: nodes.map(({ name }) => name), replicas };
 };

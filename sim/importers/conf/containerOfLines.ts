@@ -57,7 +57,7 @@ const unreachableOf = (
   if (bind !== null && addresses.length > 0 && addresses.every(isLoopback)) {
     return {
       at: bind.at,
-      why: (other, host) => said`${host} listens on ${addresses.join(' ')} alone, and ${other} could not connect to it`,
+      why: (other, host) => said`${host} listens only on ${addresses.join(' ')}, so ${other} could not connect to it`,
     };
   }
   const other = addresses.find(
@@ -73,7 +73,7 @@ const unreachableOf = (
   if (mode?.text === 'yes' && wantedPassword(lines) === null) {
     return {
       at: mode,
-      why: (other, host) => said`${host} is in protected mode without a password, and ${other} could not connect to it`,
+      why: (other, host) => said`${host} is in protected mode without a password, so ${other} could not connect to it`,
     };
   }
   return null;

@@ -39,12 +39,16 @@ export const importNodesConf = (
     const server = readConfServer(conf.file, conf.text, read, names, warn);
     names.add(server.name);
     if (server.kind === 'sentinel')
-      throw placedError({ line: 1, key: 'file' }, conf.file, said`is of a sentinel, and a cluster has none`);
+      throw placedError(
+        { line: 1, key: 'file' },
+        conf.file,
+        said`configures a sentinel, but a cluster has no sentinels`,
+      );
     if (lastValue(server.lines, 'cluster-enabled')?.text !== 'yes') {
       throw placedError(
         { line: 1, key: 'cluster-enabled' },
         conf.file,
-        said`is not yes, but ${file} says that this is a node of a cluster`,
+        said`is not yes, but ${file} lists this server as a cluster node`,
       );
     }
     return server;
@@ -67,8 +71,8 @@ export const importNodesConf = (
     cluster: { create: processes.map(({ name }) => name), replicas: Math.max(...followers), parts },
     ...told(warnings.all, [
       ...versions.notes,
-      said`node IDs and epochs are new: only who has which slots, and who follows whom, is of the file`,
-      ...(confs.length === 0 ? [said`no redis.conf is given: Redis's defaults hold`] : []),
+      said`node IDs and epochs are regenerated: only slot assignments and replication roles are taken from the file`,
+      ...(confs.length === 0 ? [said`no redis.conf was given: using the Redis defaults`] : []),
     ]),
   };
 };
@@ -109,7 +113,7 @@ const processOf = (
     ? servers[0]
     : servers.find((one) => one.port === port && (one.addresses.length === 0 || one.addresses.includes(host)));
   if (servers.length > 1 && server === undefined) {
-    throw placedError(node.at, file, said`none of the given redis.conf files is that of ${host}:${port}`);
+    throw placedError(node.at, file, said`none of the given redis.conf files matches ${host}:${port}`);
   }
   const lines = server?.lines ?? [];
   const own = isShared

@@ -32,7 +32,7 @@ const UNKNOWN: readonly string[] = ['handshake', 'noaddr'];
 /** `files` are of one cluster. The first is used, and compared with the others. Throws `ScenarioError`. */
 export const readCluster = (files: readonly DeploymentFile[], warn: (warning: Sentence) => void): readonly Node[] => {
   const [first, ...others] = files;
-  if (first === undefined) throw placedError({ line: 1, key: 'file' }, '', said`no nodes.conf is given`);
+  if (first === undefined) throw placedError({ line: 1, key: 'file' }, '', said`no nodes.conf was given`);
   const nodes = ordered(readNodes(first, warn), first.file);
   for (const other of others) checkSameCluster(nodes, readNodes(other, warn), first.file, other.file);
   return nodes;
@@ -62,21 +62,25 @@ const readNode = (words: readonly string[], at: Placed, warn: (warning: Sentence
   const [, host = '', port = '', busPort = '', hostname = ''] =
     /^(.*):(\d{1,5})(?:@(\d{1,5}))?(?:,([^,]*).*)?$/.exec(address) ?? [];
   if (!/^[0-9a-f]{40}$/.test(id) || port === '' || Number(port) > PORT_MAX || words.length < 8)
-    throw placedError(at, file, said`is not a line of a nodes.conf`);
+    throw placedError(at, file, said`is not a valid nodes.conf line`);
   const flags = flagText.split(',');
   const role = flags.map(roleOfWord).find((word) => word !== null);
   if (flags.some((flag) => UNKNOWN.includes(flag)) || role === undefined) {
-    warn(said`${file}:${at.line}: ${at.key}: is ${flagText}, and is left out`);
+    warn(said`${file}:${at.line}: ${at.key}: is flagged ${flagText} and is ignored`);
     return null;
   }
   // Before Redis 4 the port of the bus was not written.
   if (busPort !== '' && Number(busPort) !== Number(port) + BUS_PORT_ABOVE) {
-    throw placedError(at, file, said`the bus port ${busPort} is not ${port} + ${BUS_PORT_ABOVE}: not built yet`);
+    throw placedError(
+      at,
+      file,
+      said`bus port ${busPort} is not ${port} + ${BUS_PORT_ABOVE}, which is not supported yet`,
+    );
   }
   if (flags.includes('fail') || flags.includes('fail?'))
-    warn(said`${file}:${at.line}: ${at.key}: was down (${flagText}), and runs here`);
+    warn(said`${file}:${at.line}: ${at.key}: was down (${flagText}), but is running in the simulation`);
   if (role === 'replica' && !/^[0-9a-f]{40}$/.test(primary))
-    throw placedError(at, file, said`is a replica, and follows nobody`);
+    throw placedError(at, file, said`is a replica without a primary`);
   return {
     id,
     host,
@@ -91,13 +95,13 @@ const readNode = (words: readonly string[], at: Placed, warn: (warning: Sentence
 
 const slotRange = (word: string, at: Placed, warn: (warning: Sentence) => void): readonly SlotRange[] => {
   if (word.startsWith('[')) {
-    warn(said`${placeOf(at, '')}: the slot ${word} was under way, and is not here`);
+    warn(said`${placeOf(at, '')}: slot ${word} was being migrated; the migration is ignored`);
     return [];
   }
   const [, from = '', to = from] = /^(\d{1,5})(?:-(\d{1,5}))?$/.exec(word) ?? [];
   const [first, last] = [Number(from), Number(to)];
   if (from === '' || first > last || last >= SLOTS)
-    throw placedError(at, at.file ?? '', said`'${word}' is no range of slots`);
+    throw placedError(at, at.file ?? '', said`'${word}' is not a valid slot range`);
   return [{ first, last }];
 };
 
@@ -106,13 +110,17 @@ const ordered = (nodes: readonly Node[], file: string): readonly Node[] => {
   const owner = new Map<number, Node>();
   for (const node of nodes) {
     if (node.follows !== null && nodes.find(({ id }) => id === node.follows)?.follows !== null) {
-      throw placedError(node.at, file, said`follows ${node.follows.slice(0, 12)}, which is no primary of this file`);
+      throw placedError(
+        node.at,
+        file,
+        said`replicates from ${node.follows.slice(0, 12)}, which is not a primary in this file`,
+      );
     }
     for (const { first, last } of node.slots) {
       for (let slot = first; slot <= last; slot++) {
         const other = owner.get(slot);
         if (other !== undefined)
-          throw placedError(node.at, file, said`the slot ${slot} is that of ${other.at.key} too`);
+          throw placedError(node.at, file, said`slot ${slot} is also assigned to ${other.at.key}`);
         owner.set(slot, node);
       }
     }
@@ -122,7 +130,7 @@ const ordered = (nodes: readonly Node[], file: string): readonly Node[] => {
       throw placedError(
         { line: 1, key: 'slots' },
         file,
-        said`the slot ${slot} is nobody's: such a cluster does not come up`,
+        said`slot ${slot} is not assigned to any node, so the cluster would not come up`,
       );
     }
   }
@@ -138,5 +146,5 @@ const ordered = (nodes: readonly Node[], file: string): readonly Node[] => {
 const checkSameCluster = (nodes: readonly Node[], others: readonly Node[], file: string, otherFile: string): void => {
   const stranger = others.find(({ id }) => !nodes.some((node) => node.id === id));
   if (stranger !== undefined)
-    throw placedError(stranger.at, otherFile, said`is not in ${file}: the two are not of one cluster`);
+    throw placedError(stranger.at, otherFile, said`is not in ${file}: the two files are not from the same cluster`);
 };

@@ -54,7 +54,7 @@ const expand = (
     throw placedError(
       { line: 1, key: 'file' },
       file,
-      said`begins with a byte-order mark, and redis-server does not start so; save it as UTF-8 without one`,
+      said`starts with a byte-order mark, which prevents redis-server from starting; save it as UTF-8 without a BOM`,
     );
   }
   const lines: ConfLine[] = [];
@@ -79,13 +79,14 @@ const includedLines = (
   } = line;
   if (name !== 'include' && !namesUsers(line)) return [line];
   if (path === undefined || others.length > 0) throw placedError(at, file, said`wrong number of arguments`);
-  if (/[*?[]/.test(path)) throw placedError(at, file, said`'${path}': patterns are not followed here; name the files`);
+  if (/[*?[]/.test(path))
+    throw placedError(at, file, said`'${path}': wildcards are not supported; list the files by name`);
   const found = namesUsers(line) ? foundOrUnknown(() => find(path, file)) : find(path, file);
   // Whoever checks the lines says that these users are not known.
   if (found === 'unknown') return [line];
-  if (found === null) throw placedError(at, file, said`'${path}' cannot be found`);
+  if (found === null) throw placedError(at, file, said`'${path}' not found`);
   if (open.includes(found.file)) throw placedError(at, file, said`'${path}' includes itself`);
-  if (open.length > INCLUDE_DEPTH_MAX) throw placedError(at, file, said`files include each other too deeply`);
+  if (open.length > INCLUDE_DEPTH_MAX) throw placedError(at, file, said`includes are nested too deeply`);
   return expand(found.text, found.file, find, [...open, found.file], null);
 };
 
@@ -149,7 +150,7 @@ export const clientPort = (
   const port = lastLine(lines, 'port');
   if (port === null) return null;
   const number = Number(port.words[1]) || Number(lastLine(lines, 'tls-port')?.words[1] ?? 0);
-  if (number === 0) throw errorAt(port.at, said`is 0: nobody could connect, and unix sockets are not modelled`);
+  if (number === 0) throw errorAt(port.at, said`is 0, so no client could connect: Unix sockets are not modelled`);
   return number;
 };
 

@@ -11,7 +11,7 @@ export const trySentinel = (directives: readonly Directive[]): void => {
 
 const nothing = (): void => {};
 const never = (): never => {
-  throw new Error('a sentinel on trial does nothing but read its configuration');
+  throw new Error('a trial sentinel only reads its configuration');
 };
 const TIMER = Object.freeze({ timer: true }) as ReturnType<Host['setTimer']>;
 const MOMENT = 0 as ReturnType<Host['wallMs']>;

@@ -4,31 +4,34 @@ import { said } from '../../../engine/core/said.ts';
 import type { VersionName } from '../../../engine/index.ts';
 import type { ReadText } from '../../topology/topology.ts';
 
-/** `file` is the name in messages and of the topology; files that the text refers to are looked for beside it. */
+/**
+ * A deployment file. `file` is used in messages and as the topology name. Files referenced by the text are resolved
+ * relative to it.
+ */
 export interface DeploymentFile {
   readonly file: string;
   readonly text: string;
-  /** It changes what the Compose files before it say, as `docker compose -f a -f b` takes them. */
+  /** Set if this file overrides the preceding Compose files, as in `docker compose -f a -f b`. */
   readonly isChange?: true;
 }
 
-/** What the tools of a deployment are given besides its files. */
+/** Options that deployment tools take in addition to the files. */
 export interface DeploymentChoice {
-  /** Values for `${NAME}` in Compose files, which count before those in `.env`. */
+  /** Values for `${NAME}` in Compose files. They take precedence over `.env`. */
   readonly variables?: Readonly<Record<string, string>>;
-  /** Profiles of Compose whose services are started too. */
+  /** Compose profiles whose services are also started. */
   readonly profiles?: readonly string[];
-  /** As which version all servers run; without it as their images say. */
+  /** Run all servers as this version. Default: the version of each server's image. */
   readonly as?: VersionName;
-  /** The newest Redis that images run as; without it the newest that there is. */
+  /** The newest Redis version that an image may run as. Default: the newest supported version. */
   readonly newest?: VersionName;
 }
 
 export type DeploymentKind = 'yaml' | 'conf' | 'nodes';
 
-/** A reader for when there are no other files. */
+/** A `ReadText` for deployments that have no other files. */
 export const noOtherFiles: ReadText = (file) => {
-  throw new ScenarioError(said`${file}: cannot be read here`);
+  throw new ScenarioError(said`${file}: cannot be read in this environment`);
 };
 
 /** `yaml`: Docker Compose or values of a chart; `conf`: redis.conf or sentinel.conf; `nodes`: nodes.conf. */

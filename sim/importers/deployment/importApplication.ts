@@ -41,7 +41,7 @@ const applicationIn = (
   const documents = files.filter((one) => deploymentKind(one) === 'yaml');
   if (documents.length === 0) {
     throw new ScenarioError(
-      said`no service '${service}' in ${files.map(({ file }) => file).join(', ')}: such a file has none; name the program alone, and it runs beside the deployment`,
+      said`no service '${service}' in ${files.map(({ file }) => file).join(', ')}: this kind of file has no services; specify only the application, and it runs alongside the deployment`,
     );
   }
   if (documents.some(isManifest)) return kubernetesApplication(documents, service, read);
@@ -49,7 +49,7 @@ const applicationIn = (
   const [project, other] = projectsOf(documents, choice);
   if (project === undefined || other !== undefined) {
     throw new ScenarioError(
-      said`${service}: several Compose files are a machine each, and none of them has the application; name the program alone, and it runs beside them`,
+      said`${service}: with several Compose files, each is one machine and none contains the application; specify only the application, and it runs alongside them`,
     );
   }
   return composeApplication(project, service, read);

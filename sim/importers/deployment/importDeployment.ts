@@ -26,9 +26,11 @@ export { type DeploymentChoice, type DeploymentFile, noOtherFiles } from './depl
 const FILES_MAX = 600;
 
 /**
- * `read` gets the text of files that these refer to. `applications`: services for which the user has a program of his
- * own, so nothing is said about them here. The topology has the real passwords (see `redactSecrets`); warnings and
- * errors do not. Throws `ScenarioError`.
+ * Imports deployment files as a topology. `read` returns the text of the files that they reference. `applications`
+ * lists the services that you run as applications, which the importer does not report on.
+ *
+ * The topology contains the real passwords (see `redactSecrets`); warnings and errors do not. Throws `ScenarioError` if
+ * the files are invalid.
  */
 export const importDeployment = (
   files: readonly DeploymentFile[],
@@ -47,10 +49,10 @@ const importFiles = (
   choice: DeploymentChoice,
 ): Topology => {
   const [first] = files;
-  if (first === undefined) throw new ScenarioError(said`no deployment file is given`);
+  if (first === undefined) throw new ScenarioError(said`no deployment file was given`);
   if (files.length > FILES_MAX) throw new ScenarioError(said`more than ${FILES_MAX} deployment files`);
   const twice = files.find(({ file }, index) => files.findIndex((other) => other.file === file) !== index);
-  if (twice !== undefined) throw new ScenarioError(said`${twice.file}: is given twice`);
+  if (twice !== undefined) throw new ScenarioError(said`${twice.file}: is specified twice`);
   const terraform = files.find(isTerraform);
   if (terraform !== undefined) throw refusalOfTerraform(terraform);
   const yaml = files.filter((file) => deploymentKind(file) === 'yaml');
@@ -76,7 +78,7 @@ const importFiles = (
 };
 
 const doesNotGo = ({ file }: DeploymentFile, whole: DeploymentFile): ScenarioError =>
-  new ScenarioError(said`${file}:1: file: does not go together with ${whole.file}, which describes a whole deployment`);
+  new ScenarioError(said`${file}:1: file: cannot be combined with ${whole.file}, which describes a whole deployment`);
 
 /** A service without an image cannot stand alone: it says what is new in that of another file. */
 const isChange = ({ file, text }: DeploymentFile): boolean => {

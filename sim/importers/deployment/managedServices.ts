@@ -75,9 +75,8 @@ export const refusalOfTerraform = ({ file, text }: DeploymentFile): ScenarioErro
   const chart = resources.find(({ kind, body }) => kind === 'helm_release' && /redis|valkey/i.test(body));
   if (managed !== undefined)
     return placedError(managed, file, nearest(SERVICES[managed.kind] as Service, managed.body));
-  if (chart !== undefined)
-    return placedError(chart, file, said`installs a chart: give its values in a file of their own`);
-  return placedError({ line: 1, key: 'file' }, file, said`is Terraform's, and has no Redis that is known here`);
+  if (chart !== undefined) return placedError(chart, file, said`installs a chart: pass its values in a separate file`);
+  return placedError({ line: 1, key: 'file' }, file, said`is a Terraform file with no recognised Redis resource`);
 };
 
 const nearest = ({ provider, shards, replicas, replicasByDefault, nodes }: Service, body: string): Sentence => {
@@ -91,9 +90,9 @@ const nearest = ({ provider, shards, replicas, replicasByDefault, nodes }: Servi
   const each = all === null ? (countOf(replicas) ?? replicasByDefault) : Math.max(0, all - 1);
   const how =
     groups > 1
-      ? said`a cluster of Redis with ${groups} primaries and ${each} replicas for each`
+      ? said`a Redis cluster with ${groups} {0|primary|primaries} and ${each} {1|replica|replicas} per primary`
       : each > 0
-        ? said`a Redis with ${each} replicas and three sentinels`
-        : said`a Redis alone`;
-  return said`is a service of ${provider}, whose failover nobody outside knows; what can be simulated is ${how}: write it as the topology of a scenario`;
+        ? said`a Redis primary with ${each} {0|replica|replicas} and three sentinels`
+        : said`a standalone Redis server`;
+  return said`is a managed service from ${provider}, whose failover logic is not public; you can simulate ${how} instead: write it as a scenario's topology`;
 };

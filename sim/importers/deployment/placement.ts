@@ -26,7 +26,7 @@ export const applyPlacement = (topology: Topology, text: string, file: string): 
     throw placedError({ line: tree.line, key: 'file' }, file, said`must be a map with machines and zones`);
   for (const [key, { line }] of tree.entries) {
     if (!SECTIONS.includes(key))
-      throw placedError({ line, key }, file, said`is not known; a placement has ${allOf(SECTIONS)}`);
+      throw placedError({ line, key }, file, said`unknown key; a placement file has ${allOf(SECTIONS)}`);
   }
   return withZones(
     withMachines(topology, readLists(tree, 'machines', file), file),
@@ -45,7 +45,7 @@ const readLists = (tree: YamlMap, section: string, file: string): Lists => {
   const lists = new Map<string, readonly Placed[]>();
   for (const [name, { line, value }] of entry.value.entries) {
     const key = `${section}.${name}`;
-    if (!NAME.test(name)) throw placedError({ line, key }, file, said`'${name}' is not a name`);
+    if (!NAME.test(name)) throw placedError({ line, key }, file, said`'${name}' is not a valid name`);
     const items: readonly YamlValue[] = value.kind === 'list' ? value.items : [value];
     lists.set(
       name,
@@ -55,7 +55,7 @@ const readLists = (tree: YamlMap, section: string, file: string): Lists => {
         const text = String(item.value);
         const other = seen.get(text);
         if (other !== undefined)
-          throw placedError({ line: item.line, key }, file, said`'${text}' is in ${section}.${other} already`);
+          throw placedError({ line: item.line, key }, file, said`'${text}' is already in ${section}.${other}`);
         seen.set(text, name);
         return { file, line: item.line, key, text };
       }),
@@ -74,7 +74,7 @@ const withMachines = (topology: Topology, wanted: Lists, file: string): Topology
         throw placedError(
           placed,
           file,
-          said`'${placed.text}' is no process of this deployment (there are: ${namesOf(topology.processes)})`,
+          said`'${placed.text}' is not a process in this deployment (available: ${namesOf(topology.processes)})`,
         );
       }
       const other = hostOf.get(process.machine);
@@ -82,7 +82,7 @@ const withMachines = (topology: Topology, wanted: Lists, file: string): Topology
         throw placedError(
           placed,
           file,
-          said`${other.process} and ${process.name} share a pod or an address: they cannot be on two machines`,
+          said`${other.process} and ${process.name} share a pod or an address, so they cannot be on different machines`,
         );
       }
       hostOf.set(process.machine, { ...placed, text: host, process: process.name });
@@ -111,7 +111,7 @@ const withZones = (topology: Topology, wanted: Lists, file: string): Topology =>
         throw placedError(
           placed,
           file,
-          said`'${placed.text}' is no machine of this deployment (there are: ${[...zoneOf.keys()].join(', ')})`,
+          said`'${placed.text}' is not a machine in this deployment (available: ${[...zoneOf.keys()].join(', ')})`,
         );
       }
       zoneOf.set(placed.text, zone);

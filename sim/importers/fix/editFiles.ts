@@ -32,12 +32,15 @@ const editFile = (file: string, text: string, mend: Mend): string | null => {
   return editCompose(text, mend);
 };
 
-/** An edit that was made in a file. */
+/** An edit made to a file. */
 export interface Edit {
   readonly file: string;
-  /** The line in the changed text. */
+  /** The line number in the edited text. */
   readonly line: number;
-  /** The line without its indentation, which has `indent` columns. Reports of earlier versions have no `indent`. */
+  /**
+   * The line without its indentation, which is `indent` columns wide. `indent` is absent in reports from earlier
+   * versions.
+   */
   readonly text: string;
   readonly indent?: number;
 }

@@ -49,18 +49,18 @@ export const describeMend = (mend: Mend): Sentence => {
     case 'replicas':
       return said`${mend.count} replicas`;
     case 'restart':
-      return said`a restart policy: unless-stopped`;
+      return said`restart policy unless-stopped`;
     case 'volume':
       return said`a volume for the data directory`;
     case 'password':
       return said`a password`;
     case 'apart':
-      return said`a node for each pod`;
+      return said`a separate node for each pod`;
     case 'budget':
-      return said`a disruption budget: maxUnavailable ${mend.away}`;
+      return said`a disruption budget with maxUnavailable ${mend.away}`;
     case 'liveness':
-      return said`${mend.failures} failures of the liveness probe in a row`;
+      return said`liveness probe failureThreshold ${mend.failures}`;
     case 'place':
-      return said`another placement`;
+      return said`a different placement`;
   }
 };

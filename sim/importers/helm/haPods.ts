@@ -128,7 +128,7 @@ export const haPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'machin
   const announcesNames = reader.boolean('sentinel.announceHostnames', false);
   const group = reader.text('redis.masterGroupName', 'mymaster');
   if (!/^[\w.-]{1,63}$/.test(group))
-    throw reader.error('redis.masterGroupName', said`'${group}' is not a name that Sentinel takes`);
+    throw reader.error('redis.masterGroupName', said`'${group}' is not a valid primary name for Sentinel`);
   const ha: Ha = {
     name,
     group,
@@ -336,15 +336,16 @@ const checkSupported = (reader: HelmReader): void => {
     'sentinel.tlsPort',
     'sentinel.bind',
   ]) {
-    if (reader.text(path, '') !== '') throw reader.error(path, said`is not built yet`);
+    if (reader.text(path, '') !== '') throw reader.error(path, said`is not supported yet`);
   }
   for (const path of ['redis.customCommand', 'redis.customArgs', 'sentinel.customCommand', 'sentinel.customArgs']) {
-    if (reader.texts(path).length > 0) throw reader.error(path, said`changes what starts, and is not built yet`);
+    if (reader.texts(path).length > 0)
+      throw reader.error(path, said`changes what is started, which is not supported yet`);
   }
   if (reader.boolean('haproxy.enabled', false)) {
     reader.warn(
       'haproxy.enabled',
-      omitted('proxy', said`is not modelled: clients here ask the sentinels, and nobody stands between them and Redis`),
+      omitted('proxy', said`is not modelled: simulated clients query the sentinels and connect directly to Redis`),
     );
   }
   const unknown = reader.unknown('', KNOWN);

@@ -26,7 +26,7 @@ const GUESSED: Readonly<Partial<Record<Chart['kind'], string>>> = { cluster: 're
 
 const UNSPLIT = omitted(
   'sidecar',
-  said`redis-ha looks each minute whether a Redis and the sentinels name the same primary, and starts it anew if not: that is not modelled`,
+  said`redis-ha checks every minute that each Redis server and the sentinels report the same primary, and restarts the server if not: this is not modelled`,
 );
 
 /** Several files are merged as Helm does it: later ones win. Throws `ScenarioError`. */
@@ -37,10 +37,7 @@ export const importHelmValues = (files: readonly DeploymentFile[], versions: Ima
 export const importChart = (chart: Chart, warnings: readonly Sentence[], versions: ImageVersions): Topology => {
   const reader = new HelmReader(chart.place);
   if (chart.isGuessed) {
-    reader.warn(
-      '',
-      said`says not which chart it is for; taken to be ${GUESSED[chart.kind] ?? chart.product} of Bitnami`,
-    );
+    reader.warn('', said`does not identify its chart; assuming Bitnami's ${GUESSED[chart.kind] ?? chart.product}`);
   }
   const { processes, ...pods } = podsOf(reader, chart);
   for (const section of ['master', 'replica']) {

@@ -50,7 +50,7 @@ const replicasOf = (map: YamlMap, file: string, service: string): number => {
     file,
     found.entry.line,
     `${service}.${found.name}`,
-    said`must be a whole number from 1 to ${REPLICAS_MAX}`,
+    said`must be an integer from 1 to ${REPLICAS_MAX}`,
   );
 };
 
@@ -66,13 +66,13 @@ const variablesOf = ({ line, value }: YamlEntry, file: string, key: string): Rea
     );
   }
   if (value.kind === 'scalar' && value.value === null) return {};
-  if (value.kind !== 'list') throw yamlError(file, line, key, said`must be a map, or a list of name and value`);
+  if (value.kind !== 'list') throw yamlError(file, line, key, said`must be a map or a list of name/value pairs`);
   return Object.fromEntries(
     value.items.flatMap((item) => {
       const [name, text] =
         item.kind === 'map' ? ['name', 'value'].map((word) => textOf(item.entries.get(word)?.value)) : [];
       if (name === undefined || name === '')
-        throw yamlError(file, item.line, key, said`must be a list of name and value`);
+        throw yamlError(file, item.line, key, said`must be a list of name/value pairs`);
       return item.kind === 'map' && item.entries.has('value') ? [[name, text ?? '']] : [];
     }),
   );

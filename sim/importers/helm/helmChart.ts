@@ -104,14 +104,14 @@ const CHARTS: readonly (readonly [ChartKind, Marks])[] = [
 
 /** Charts that are refused, with paths that only they have. */
 const OTHERS: readonly (readonly [string, readonly string[]])[] = [
-  ["groundhog2k's charts redis and valkey", ['haMode', 'redisConfig', 'sentinelConfig', 'useDeploymentWhenNonHA']],
+  ["groundhog2k's redis or valkey chart", ['haMode', 'redisConfig', 'sentinelConfig', 'useDeploymentWhenNonHA']],
   [
-    "CloudPirates' charts redis and valkey",
+    "CloudPirates' redis or valkey chart",
     ['replicaCount', 'clusterReplicaCount', 'externalReplica', 'config.content', 'config.mountPath'],
   ],
-  ["Enapter's chart keydb", ['activeReplicas', 'multiMaster']],
+  ["Enapter's keydb chart", ['activeReplicas', 'multiMaster']],
   [
-    "the charts of OT-CONTAINER-KIT's redis-operator",
+    'an OT-CONTAINER-KIT redis-operator chart',
     ['redisStandalone', 'redisReplication', 'redisCluster', 'redisSentinel'],
   ],
 ];
@@ -220,7 +220,7 @@ export const chartOf = (values: Values): Chart => {
     values.file,
     values.tree.line,
     'file',
-    said`has no values of Bitnami's charts redis and redis-cluster, of redis-ha, or of the charts for Valkey`,
+    said`contains no values for a supported chart: Bitnami's redis and redis-cluster, redis-ha, or the Valkey charts`,
   );
 };
 
@@ -328,7 +328,7 @@ const onlyOne = (values: Values, charts: readonly Chart[]): Chart => {
       first.place.rootFile,
       first.place.root.line,
       first.place.rootPath,
-      said`is switched off: this release installs no Redis, and the one that it uses is not in these values`,
+      said`is disabled: this release does not install Redis, and these values do not describe the one it uses`,
     );
   }
   refuseOthers(values, first.place.root, first.place.rootPath);
@@ -338,7 +338,7 @@ const onlyOne = (values: Values, charts: readonly Chart[]): Chart => {
     rootFile,
     root.line,
     rootPath,
-    said`is one of several deployments in this file, ${first.place.rootPath} is another; give one at a time: a further file with '${rootPath}: {enabled: false}' leaves this one out`,
+    said`is one of several deployments in this file (${first.place.rootPath} is another); pass one at a time: an extra file with '${rootPath}: {enabled: false}' excludes this one`,
   );
 };
 
@@ -351,7 +351,7 @@ const refuseOthers = (values: Values, map: YamlMap, path: string): void => {
       values.fileOf(entry) ?? values.file,
       entry.line,
       path === '' ? mark : `${path}.${mark}`,
-      said`is a value of ${chart}, not built yet; those of Bitnami, redis-ha and the Valkey project are`,
+      said`belongs to ${chart}, which is not supported yet; the charts from Bitnami, redis-ha and the Valkey project are supported`,
     );
   }
 };

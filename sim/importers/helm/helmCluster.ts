@@ -139,13 +139,13 @@ export const clusterPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'm
 
 const setup = (reader: HelmReader, pods: readonly string[]): ClusterSetup => {
   if (!reader.boolean('cluster.init', true))
-    throw reader.error('cluster.init', said`is false: nobody creates the cluster`);
+    throw reader.error('cluster.init', said`is false, so the cluster is never created`);
   const replicas = reader.integer('cluster.replicas', 1, 0, PODS_MAX);
   const primaries = Math.floor(pods.length / (replicas + 1));
   if (primaries < CLUSTER_PRIMARIES_MIN) {
     throw reader.error(
       'cluster.nodes',
-      said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries: ${pods.length} nodes with ${replicas} replicas each make ${primaries}`,
+      said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries, but ${pods.length} {1|node|nodes} with ${replicas} {2|replica|replicas} per primary {1|gives|give} only ${primaries}`,
     );
   }
   return { create: pods, replicas };
@@ -153,11 +153,11 @@ const setup = (reader: HelmReader, pods: readonly string[]): ClusterSetup => {
 
 const checkSupported = (reader: HelmReader): void => {
   if (reader.boolean('cluster.externalAccess.enabled', false))
-    throw reader.error('cluster.externalAccess.enabled', said`is not built yet`);
+    throw reader.error('cluster.externalAccess.enabled', said`is not supported yet`);
   for (const path of ['redis.command', 'redis.args']) {
     const entry = reader.find(path);
     if (entry !== null && !isOwnStart(entry.value))
-      throw reader.error(path, said`changes what starts, and is not built yet`);
+      throw reader.error(path, said`changes what is started, which is not supported yet`);
   }
-  if (reader.boolean('redis.hostNetwork', false)) throw reader.error('redis.hostNetwork', said`is not built yet`);
+  if (reader.boolean('redis.hostNetwork', false)) throw reader.error('redis.hostNetwork', said`is not supported yet`);
 };

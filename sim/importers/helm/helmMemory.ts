@@ -34,7 +34,7 @@ export const memoryOf = (
   const isSaid = resources?.kind === 'map' && resources.entries.size > 0;
   const name = isSaid || preset === null ? 'none' : reader.text(at('resourcesPreset'), preset) || 'none';
   if (!Object.hasOwn(PRESETS, name))
-    throw reader.error(at('resourcesPreset'), said`'${name}' is none of ${Object.keys(PRESETS).join(', ')}`);
+    throw reader.error(at('resourcesPreset'), said`'${name}' is not one of ${Object.keys(PRESETS).join(', ')}`);
   const path = at('resources.limits.memory');
   const text = isSaid ? reader.text(path, '') : (PRESETS[name] ?? '');
   return text === '' || text === '0'

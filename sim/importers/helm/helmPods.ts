@@ -34,11 +34,11 @@ export const podZones = (
   const spread = ['topologySpreadConstraints', 'affinity'].map(at).find(asksForZones);
   if (fixed !== null) return () => fixed;
   if (spread !== undefined) {
-    reader.warn(spread, said`spreads the pods over zones; taken to be ${ZONES.length} of them`);
+    reader.warn(spread, said`spreads the pods across zones; assuming ${ZONES.length} zones`);
     return (index) => ZONES[index % ZONES.length] ?? 'zone-a';
   }
   if (mayShareNodes(reader, section)) {
-    reader.warn(at('podAntiAffinityPreset'), said`is off, so pods may share a machine; taken to have one each`);
+    reader.warn(at('podAntiAffinityPreset'), said`is off, so pods may share a machine; assuming one machine per pod`);
   }
   return () => 'zone-a';
 };
@@ -97,7 +97,7 @@ export const readName = (reader: HelmReader, otherwise: string): string => {
           .slice(0, NAME_MAX)
           .replace(/-+$/, '');
   if (name.length > NAME_MAX || !/^[a-z0-9](?:[a-z0-9-]*[a-z0-9])?$/.test(name)) {
-    throw reader.error(path, said`'${name}' is not a name of Kubernetes of at most ${NAME_MAX} characters`);
+    throw reader.error(path, said`'${name}' is not a valid Kubernetes name of at most ${NAME_MAX} characters`);
   }
   return name;
 };
@@ -111,13 +111,13 @@ export const readPassword = (reader: HelmReader, at: string, secretAt: string): 
   }
   const secret = reader.text(secretAt, '');
   const password = secret !== '' ? '' : common === '' ? own : common;
-  if (/[^!-~]/.test(password)) throw reader.error(at, said`must be of printable ASCII characters without spaces`);
+  if (/[^!-~]/.test(password)) throw reader.error(at, said`must contain only printable ASCII characters and no spaces`);
   if (password !== '') return password;
   reader.warn(
     secret === '' ? at : secretAt,
     secret === ''
-      ? said`is empty: the chart draws one; '${STAND_IN_PASSWORD}' stands for the password`
-      : said`cannot be read here; '${STAND_IN_PASSWORD}' stands for the password`,
+      ? said`is empty, so the chart generates a random password; using '${STAND_IN_PASSWORD}' as a placeholder`
+      : said`cannot be read; using '${STAND_IN_PASSWORD}' as a placeholder password`,
   );
   return STAND_IN_PASSWORD;
 };
@@ -130,7 +130,7 @@ export const confLines = (
   kind: 'redis' | 'sentinel' = 'redis',
 ): readonly (readonly string[])[] => {
   const text = reader.text(path, otherwise);
-  if (text.includes('{{')) throw reader.error(path, said`has a template in it, which this importer does not run`);
+  if (text.includes('{{')) throw reader.error(path, said`contains a template, which the importer does not render`);
   const { file, line, key } = reader.placed(path);
   const lines = readConf(movedToLine(text, line), file, () => null, key);
   // Sentinel's own lines refer to others that the chart adds, so they are checked later.
@@ -145,7 +145,7 @@ export const extraFlags = (reader: HelmReader, path: string): readonly (readonly
   for (const word of reader.texts(path).flatMap((item) => item.trim().split(/\s+/))) {
     const last = lines.at(-1);
     if (word.startsWith('--')) lines.push([word.slice(2)]);
-    else if (last === undefined) throw reader.error(path, said`'${word}' stands before any --option`);
+    else if (last === undefined) throw reader.error(path, said`'${word}' is not preceded by an --option`);
     else last.push(word);
   }
   return checkLines(

@@ -98,7 +98,7 @@ export class HelmReader {
     if (value === null) return otherwise;
     const number = /^\d{1,9}$/.test(String(value)) ? Number(value) : -1;
     if (number < min || number > max)
-      throw this.error(path, said`must be a whole number from ${min} to ${max}, not '${String(value)}'`);
+      throw this.error(path, said`must be an integer from ${min} to ${max}, not '${String(value)}'`);
     return number;
   }
 
@@ -108,7 +108,7 @@ export class HelmReader {
     if (entry === null) return [];
     if (entry.value.kind !== 'list') throw this.error(path, said`must be a list`);
     return entry.value.items.map((item) => {
-      if (item.kind !== 'scalar' || item.value === null) throw this.error(path, said`must be a list of texts`);
+      if (item.kind !== 'scalar' || item.value === null) throw this.error(path, said`must be a list of strings`);
       return String(item.value);
     });
   }

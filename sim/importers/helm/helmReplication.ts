@@ -44,7 +44,7 @@ export const replicatedPods = (reader: HelmReader, chart: Chart): Pick<Topology,
   warnOfUnknown(reader);
   const name = readName(reader, chart.name);
   if (reader.integer('master.count', 1, 0, PODS_MAX) !== 1)
-    throw reader.error('master.count', said`other than 1 is not built yet`);
+    throw reader.error('master.count', said`values other than 1 are not supported yet`);
   const isAlone = reader.text('architecture', 'replication') === 'standalone';
   const sets: readonly PodSet[] = [
     { section: 'master', name: `${name}-${chart.product === 'valkey' ? 'primary' : 'master'}`, count: 1 },

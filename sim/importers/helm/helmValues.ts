@@ -203,13 +203,13 @@ export const readHelmValues = (reader: HelmReader, chart: Chart): HelmValues => 
     reader.warn(
       'sentinel.quorum',
       pods === 1
-        ? said`is ${quorum}, but there is 1 sentinel: they can never agree that the primary is down`
-        : said`is ${quorum}, but there are ${pods} sentinels: they can never agree that the primary is down`,
+        ? said`is ${quorum}, but there is only 1 sentinel: the quorum can never be reached`
+        : said`is ${quorum}, but there are only ${pods} sentinels: the quorum can never be reached`,
     );
   }
   const primaryName = reader.text('sentinel.masterSet', 'mymaster');
   if (!/^[A-Za-z0-9.\-_]{1,63}$/.test(primaryName)) {
-    throw reader.error('sentinel.masterSet', said`'${primaryName}' is not a name that Sentinel takes`);
+    throw reader.error('sentinel.masterSet', said`'${primaryName}' is not a valid primary name for Sentinel`);
   }
   const password = reader.boolean('auth.enabled', true)
     ? readPassword(reader, 'auth.password', 'auth.existingSecret')
@@ -247,19 +247,22 @@ export const checkSupported = (reader: HelmReader): void => {
     throw reader.error('architecture', said`'${architecture}' is neither standalone nor replication`);
   }
   if (architecture === 'standalone' && hasSentinels) {
-    throw reader.error('architecture', said`'${architecture}' has no sentinels, and sentinel.enabled is true`);
+    throw reader.error('architecture', said`'${architecture}' has no sentinels, but sentinel.enabled is true`);
   }
   if (reader.text('existingConfigmap', '') !== '') {
-    throw reader.error('existingConfigmap', said`names a map that this importer cannot read; give commonConfiguration`);
+    throw reader.error(
+      'existingConfigmap',
+      said`refers to a ConfigMap that the importer cannot read; use commonConfiguration instead`,
+    );
   }
   for (const path of ['auth.acl.enabled', 'sentinel.externalMaster.enabled', 'replica.externalMaster.enabled']) {
-    if (reader.boolean(path, false)) throw reader.error(path, said`is not built yet`);
+    if (reader.boolean(path, false)) throw reader.error(path, said`is not supported yet`);
   }
   const parts = hasSentinels ? ['replica', 'sentinel'] : ['master', 'replica'];
   for (const path of parts.flatMap((part) => [`${part}.command`, `${part}.args`, `${part}.preExecCmds`])) {
     const entry = reader.find(path);
     if (entry !== null && !isOwnStart(entry.value))
-      throw reader.error(path, said`changes what starts, and is not built yet`);
+      throw reader.error(path, said`changes what is started, which is not supported yet`);
   }
 };
 
@@ -283,11 +286,11 @@ export const warnOfUnknown = (reader: HelmReader): void => {
   const first = unknown[0];
   if (first !== undefined) reader.warn(first, said`ignored: ${unknown.join(', ')}`);
   if (!reader.boolean('enabled', true))
-    reader.warn('enabled', said`is false, so Helm would not install it; taken to be true`);
+    reader.warn('enabled', said`is false, so Helm would not install it; assuming true`);
   if (reader.boolean('replica.autoscaling.enabled', false)) {
     reader.warn(
       'replica.autoscaling.enabled',
-      omitted('setting', said`is not modelled: there are as many pods as replicaCount says`),
+      omitted('setting', said`is not modelled: the number of pods is fixed at replicaCount`),
     );
   }
 };
@@ -299,36 +302,36 @@ const warnOfUnmodelled = (reader: HelmReader): void => {
         path,
         omitted(
           'proxy',
-          said`is not modelled: clients here ask the sentinels, and do not go by the label of the primary's pod`,
+          said`is not modelled: simulated clients query the sentinels instead of using the primary pod's label`,
         ),
       );
   }
   if (reader.boolean('sentinel.persistence.enabled', false)) {
     reader.warn(
       'sentinel.persistence.enabled',
-      omitted('setting', said`is not modelled: at each start a sentinel forgets what it wrote`),
+      omitted('setting', said`is not modelled: a sentinel loses its saved state on every start`),
     );
   }
   if (reader.boolean('sentinel.automateClusterRecovery', false)) {
     reader.warn(
       'sentinel.automateClusterRecovery',
-      omitted('setting', said`is not modelled: a starting node forces no failover`),
+      omitted('setting', said`is not modelled: a starting node does not force a failover`),
     );
   }
   if (reader.text('replica.podManagementPolicy', 'OrderedReady') === 'Parallel') {
-    reader.warn('replica.podManagementPolicy', said`is not modelled: the first roll-out is taken to be in order`);
+    reader.warn(
+      'replica.podManagementPolicy',
+      said`is not modelled: the first rollout is assumed to start the pods in order`,
+    );
   }
   const ownPersistence = reader.boolean('master.persistence.enabled', true);
   if (
     reader.find('master.persistence.enabled') !== null &&
     ownPersistence !== reader.boolean('replica.persistence.enabled', true)
   ) {
-    reader.warn(
-      'master.persistence.enabled',
-      said`is not used: with sentinels all pods are as replica.persistence says`,
-    );
+    reader.warn('master.persistence.enabled', said`is not used: with sentinels, all pods use replica.persistence`);
   }
   if (reader.text('master.configuration', '') !== '') {
-    reader.warn('master.configuration', said`is not used: with sentinels all pods are as replica.configuration says`);
+    reader.warn('master.configuration', said`is not used: with sentinels, all pods use replica.configuration`);
   }
 };

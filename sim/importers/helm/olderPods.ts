@@ -252,7 +252,7 @@ const checkSupported = (reader: HelmReader): void => {
   for (const path of ['master', 'slave'].flatMap((section) => [`${section}.command`, `${section}.preExecCmds`])) {
     const entry = reader.find(path);
     if (entry !== null && !isOwnStart(entry.value))
-      throw reader.error(path, said`changes what starts, and is not built yet`);
+      throw reader.error(path, said`changes what is started, which is not supported yet`);
   }
   const unknown = reader.unknown('', KNOWN);
   const [first] = unknown;

@@ -176,14 +176,11 @@ const readUsers = (reader: HelmReader): Users => {
   const names = given?.kind === 'map' ? [...given.entries.keys()] : [];
   const config = confLines(reader, 'auth.aclConfig', '');
   if (names.length === 0 && config.length === 0)
-    throw reader.error(
-      'auth.enabled',
-      said`is true without auth.aclUsers or auth.aclConfig, and the chart refuses that`,
-    );
+    throw reader.error('auth.enabled', said`is true without auth.aclUsers or auth.aclConfig, which the chart rejects`);
   const passwords = new Map(
     names.map((name) => {
       const at = `auth.aclUsers.${name}`;
-      if (!/^[\w-]{1,63}$/.test(name)) throw reader.error('auth.aclUsers', said`'${name}' is not a name`);
+      if (!/^[\w-]{1,63}$/.test(name)) throw reader.error('auth.aclUsers', said`'${name}' is not a valid name`);
       return [name, readPassword(reader, `${at}.password`, 'auth.usersExistingSecret')];
     }),
   );
@@ -218,7 +215,7 @@ const checkSupported = (reader: HelmReader): void => {
   if (isReplicated && port !== PORT)
     reader.warn(
       'service.port',
-      said`is ${port}, where replicas look for their primary, and it listens on ${PORT}: they never find it`,
+      said`is ${port}, so replicas connect to that port, but the primary listens on ${PORT}: they never reach it`,
     );
   const unknown = [
     ...reader.unknown('', KNOWN),

@@ -69,7 +69,7 @@ const requiredOf = (reader: ComposeReader, service: ComposeService, variables: R
     throw reader.error(
       service.line,
       variableKey(service, 'REDIS_NODES'),
-      said`is missing, and the image refuses to start so`,
+      said`is missing, and the image does not start without it`,
     );
   }
   const password = given(variables, 'PASSWORD');
@@ -77,7 +77,7 @@ const requiredOf = (reader: ComposeReader, service: ComposeService, variables: R
     throw reader.error(
       service.line,
       `${service.path}.environment`,
-      said`has neither a password nor ALLOW_EMPTY_PASSWORD=yes, and the image refuses to start so`,
+      said`has neither a password nor ALLOW_EMPTY_PASSWORD=yes, so the image refuses to start`,
     );
   }
   const announceIp = given(variables, 'CLUSTER_ANNOUNCE_IP');
@@ -86,7 +86,7 @@ const requiredOf = (reader: ComposeReader, service: ComposeService, variables: R
     throw reader.error(
       service.line,
       variableKey(service, 'REDIS_CLUSTER_ANNOUNCE_IP'),
-      said`is missing, and without dynamic addresses the image needs it`,
+      said`is missing, but the image requires it when dynamic IPs are off`,
     );
   }
   return { nodes, password, announceIp, isDynamic };
@@ -118,7 +118,7 @@ export const readBitnamiCluster = (
   if (replaced !== null && lastValue(replaced, 'cluster-enabled')?.text !== 'yes') {
     throw reader.errorAt(
       replaced[0]?.at ?? service.image,
-      said`the file has no cluster-enabled yes, and the image does not add it: the node is in no cluster`,
+      said`the file does not set cluster-enabled yes and the image does not add it, so the node is not part of a cluster`,
     );
   }
   const isOpen = isYes(service.environment.get('ALLOW_EMPTY_PASSWORD'));

@@ -38,7 +38,7 @@ export const readBitnamiConf = (reader: ComposeReader, service: ComposeService, 
   );
   for (const { target, line, key } of service.mounts) {
     if (/^\/opt\/bitnami\/(?:redis|valkey)\/(?!mounted-etc|secrets)/.test(target)) {
-      reader.warn(line, key, omitted('file', said`what is mounted at ${target} is not read`));
+      reader.warn(line, key, omitted('file', said`the mount at ${target} is not read`));
     }
   }
   return { replaced, overrides: overrides ?? [] };

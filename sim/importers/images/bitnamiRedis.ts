@@ -101,9 +101,9 @@ export const readBitnamiRedis = (reader: ComposeReader, service: ComposeService,
   const role = mode ?? 'primary';
   const primaryHost = given(variables, 'MASTER_HOST');
   if (mode === null && primaryHost !== null)
-    throw reader.errorAt(primaryHost, said`is given, but REDIS_REPLICATION_MODE is not`);
+    throw reader.errorAt(primaryHost, said`is set, but REDIS_REPLICATION_MODE is not`);
   if (mode === 'primary' && primaryHost !== null && primaryHost.text !== service.name) {
-    throw reader.errorAt(primaryHost, said`is given to a primary, which follows nobody`);
+    throw reader.errorAt(primaryHost, said`is set on a primary, which does not replicate from another node`);
   }
   const port = integerOf(reader, given(variables, 'PORT_NUMBER'), PORT_DEFAULT, 1, PORT_MAX);
   const password = given(variables, 'PASSWORD');
@@ -144,7 +144,7 @@ const readRole = (reader: ComposeReader, variables: Variables): Role | null => {
   if (mode === null) return null;
   const role = Object.hasOwn(ROLES, mode.text.toLowerCase()) ? ROLES[mode.text.toLowerCase()] : undefined;
   if (role === undefined) {
-    throw reader.errorAt(mode, said`'${mode.text}' is neither main (or master) nor Secondary (or slave, replica)`);
+    throw reader.errorAt(mode, said`'${mode.text}' is neither main (or master) nor secondary (or slave, replica)`);
   }
   return role;
 };
@@ -161,14 +161,14 @@ const checkPasswords = (
     throw reader.error(
       service.line,
       `${service.path}.environment`,
-      said`has neither a password nor ALLOW_EMPTY_PASSWORD=yes, and the image refuses to start so`,
+      said`has neither a password nor ALLOW_EMPTY_PASSWORD=yes, so the image refuses to start`,
     );
   }
   if (role === 'replica' && primaryPassword === null) {
     throw reader.error(
       service.line,
       variableKey(service, PRIMARY_PASSWORD_VARIABLE),
-      said`is missing, and the image refuses to start a replica so (or with ALLOW_EMPTY_PASSWORD=yes)`,
+      said`is missing, and the image does not start a replica without it (or ALLOW_EMPTY_PASSWORD=yes)`,
     );
   }
 };
@@ -192,7 +192,7 @@ const readSentinel = (
   const host = given(variables, 'SENTINEL_HOST');
   if (host === null) return null;
   if (role === 'primary') {
-    reader.warnAt(host, said`is not used by a primary: the image asks for replicas only`);
+    reader.warnAt(host, said`is not used on a primary: the image queries the sentinel only on replicas`);
     return null;
   }
   const primaryName = given(variables, 'SENTINEL_MASTER_NAME');
@@ -220,7 +220,7 @@ export const savePoints = (reader: ComposeReader, variables: Variables): readonl
     .map((word) => {
       const [, seconds, changes] = /^([1-9]\d{0,8})#(\d{1,9})$/.exec(word) ?? [];
       if (seconds === undefined || changes === undefined) {
-        throw reader.errorAt(policy, said`'${word}' is not a save point (seconds#changes)`);
+        throw reader.errorAt(policy, said`'${word}' is not a valid save point (seconds#changes)`);
       }
       return ['save', seconds, changes];
     });

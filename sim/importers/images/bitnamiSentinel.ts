@@ -77,12 +77,15 @@ export const readBitnamiSentinel = (
     given(variables, name) ?? { line: service.line, key: variableKey(service, `REDIS_${name}`), text };
   const user = given(variables, 'MASTER_USER');
   if (user !== null && user.text !== 'default')
-    throw reader.errorAt(user, said`'${user.text}': users other than 'default' are not built yet`);
+    throw reader.errorAt(user, said`'${user.text}': users other than 'default' are not supported yet`);
   const quorum = byDefault('SENTINEL_QUORUM', QUORUM);
   reader.integer(quorum, 1, MS_MAX);
   const announceIp = given(variables, 'SENTINEL_ANNOUNCE_IP');
   if (announceIp !== null && service.replicas > 1) {
-    throw reader.errorAt(announceIp, said`cannot be given to ${service.replicas} sentinels: they would pass for one`);
+    throw reader.errorAt(
+      announceIp,
+      said`cannot be shared by ${service.replicas} sentinels: they would be treated as one`,
+    );
   }
   const announcePort = given(variables, 'SENTINEL_ANNOUNCE_PORT');
   const primaryName = checkName(reader, byDefault('MASTER_SET', PRIMARY_NAME_DEFAULT));
@@ -131,11 +134,11 @@ export const readBitnamiSentinel = (
 /** The image's own scripts write the configuration, so another command would start without it. */
 const refuseCommand = (reader: ComposeReader, { command, entrypoint }: ComposeService): void => {
   const other = entrypoint ?? (command !== null && !command.at.text.endsWith('/run.sh') ? command : null);
-  if (other !== null) throw reader.errorAt(other.at, said`'${other.at.text}' goes past what the image sets up`);
+  if (other !== null) throw reader.errorAt(other.at, said`'${other.at.text}' bypasses the image's setup`);
 };
 
 /** Characters that Sentinel allows in a name. */
 const checkName = (reader: ComposeReader, placed: Placed): Placed => {
   if (/^[A-Za-z0-9.\-_]{1,63}$/.test(placed.text)) return placed;
-  throw reader.errorAt(placed, said`'${placed.text}' is not a name that Sentinel takes`);
+  throw reader.errorAt(placed, said`'${placed.text}' is not a valid primary name for Sentinel`);
 };

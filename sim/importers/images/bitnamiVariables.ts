@@ -35,14 +35,14 @@ export const readVariables = (
   for (const [name, placed] of service.environment) {
     const bare = /^(?:REDIS|VALKEY)_(.+)$/.exec(name)?.[1]?.replace(/(^|^SENTINEL_)PRIMARY_/, '$1MASTER_');
     if (bare === undefined) continue;
-    if (/[^ -~]/.test(placed.text)) throw reader.errorAt(placed, said`must be of printable ASCII characters`);
+    if (/[^ -~]/.test(placed.text)) throw reader.errorAt(placed, said`must contain only printable ASCII characters`);
     const other = found.get(bare);
     if (other !== undefined && other.text !== placed.text) {
       throw reader.errorAt(
         placed,
         isSecretName(name)
           ? said`differs from ${other.key}`
-          : said`says '${placed.text}', but ${other.key} says '${other.text}'`,
+          : said`is '${placed.text}', but ${other.key} is '${other.text}'`,
       );
     }
     found.set(bare, placed);
@@ -80,7 +80,7 @@ const withFiles = (reader: ComposeReader, service: ComposeService, variables: Va
     const placed = name.endsWith('PASSWORD_FILE') ? given(variables, name) : null;
     if (placed === null) continue;
     const found = findMounted(reader, service.mounts, placed.text, read, placed);
-    if (found === null) throw reader.errorAt(placed, said`'${placed.text}' is mounted from nowhere in this file`);
+    if (found === null) throw reader.errorAt(placed, said`'${placed.text}' is not provided by any mount in this file`);
     all.set(name.slice(0, -'_FILE'.length), { ...placed, text: found.text.replace(/\r?\n$/, '') });
   }
   return all;
@@ -119,13 +119,13 @@ export const primaryKeys = (service: ComposeService): KeysOfPrimary => ({
 export const commandFlags = (reader: ComposeReader, service: ComposeService): Placed | null => {
   const { command, entrypoint } = service;
   if (entrypoint !== null)
-    throw reader.errorAt(entrypoint.at, said`replaces the image's entrypoint, which is what sets everything up`);
+    throw reader.errorAt(entrypoint.at, said`overrides the image's entrypoint, which performs all of the setup`);
   if (command === null) return null;
   const [program = '', ...flags] = command.words;
   if (!program.endsWith('/run.sh')) {
     throw reader.errorAt(
       command.at,
-      said`'${command.at.text}' goes past what the image sets up; flags stand behind its run.sh, or in REDIS_EXTRA_FLAGS`,
+      said`'${command.at.text}' bypasses the image's setup; put flags after its run.sh or in REDIS_EXTRA_FLAGS`,
     );
   }
   return { ...command.at, text: flags.join(' ') };
@@ -139,7 +139,7 @@ export const flagLines = (reader: ComposeReader, placed: Placed | null | undefin
     if (word === '') continue;
     const last = lines.at(-1);
     if (word.startsWith('--')) lines.push([word.slice(2)]);
-    else if (last === undefined) throw reader.errorAt(placed, said`'${word}' stands before any --option`);
+    else if (last === undefined) throw reader.errorAt(placed, said`'${word}' is not preceded by an --option`);
     else last.push(word);
   }
   return checkLines(

@@ -25,7 +25,7 @@ export const keepsData = (
       service.path,
       omitted(
         'storage',
-        said`the data directory is on no volume, so every restart of the container empties it; here only a new pod does`,
+        said`the data directory is not on a volume, so every container restart empties it; in the simulation, only a new pod does`,
       ),
     );
     return false;
@@ -36,7 +36,7 @@ export const keepsData = (
       mount.key,
       omitted(
         'setting',
-        said`the data directory is read-only, so Redis cannot write its files and may not start; here it is writable`,
+        said`the data directory is read-only, so Redis cannot write its files and may not start; in the simulation, it is writable`,
       ),
     );
   if (mount.isInMemory === true) reader.warn(mount.line, mount.key, IN_MEMORY);
@@ -45,5 +45,5 @@ export const keepsData = (
 
 export const IN_MEMORY: Said = omitted(
   'storage',
-  said`the data directory is in memory, so a power loss or a restart can empty it; here only a new container or pod does`,
+  said`the data directory is in memory, so a power loss or a restart can empty it; in the simulation, only a new container or pod does`,
 );

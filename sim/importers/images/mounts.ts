@@ -59,7 +59,7 @@ export const findMounted = (
   if (mount.hostPath === null) {
     if (isFirst) return null;
     throw new UnreadableFileError(
-      reader.errorAt(place, said`'${path}' is on a volume, and what that holds cannot be read here`).said,
+      reader.errorAt(place, said`'${path}' is on a volume, whose contents the importer cannot read`).said,
     );
   }
   const inside = path.slice(mount.target.replace(/\/$/, '').length);

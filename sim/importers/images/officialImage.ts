@@ -105,7 +105,7 @@ export const readOfficialImage = (
   if (lastValue(checked, 'daemonize')?.text === 'yes') {
     throw reader.errorAt(
       lastLine(checked, 'daemonize')?.at ?? command.at,
-      said`is yes: the container ends as soon as the server is in the background`,
+      said`is yes: the container exits as soon as the server moves to the background`,
     );
   }
   if (command.isSentinel) return { kind: 'sentinel', sentinel: sentinelOf(reader, service, command, checked, keeping) };
@@ -198,7 +198,7 @@ const configurationOf = (
   if (command.isSentinel && found.access === 'file') {
     reader.warnAt(
       place,
-      said`'${configPath}' is mounted as a single file, which cannot be replaced: at each start a sentinel forgets what it knew`,
+      said`'${configPath}' is mounted as a single file, which cannot be replaced: the sentinel loses its state on every start`,
     );
   }
   return { lines: [...lines, ...further], keeping };
@@ -236,11 +236,11 @@ const sentinelOf = (
   if (own !== undefined && service.replicas > 1) {
     throw reader.errorAt(
       own.at,
-      said`'${own.words.join(' ')}' would be that of ${service.replicas} sentinels: they would pass for one`,
+      said`'${own.words.join(' ')}' would be shared by ${service.replicas} sentinels: they would be treated as one`,
     );
   }
   if (watches.length === 0)
-    throw reader.errorAt(command.at, said`the sentinel watches nobody: no line says sentinel monitor`);
+    throw reader.errorAt(command.at, said`the sentinel monitors nothing: there is no sentinel monitor line`);
   const isOn = (name: string): boolean =>
     lines.some(
       ({ words }) => words[0] === 'sentinel' && words[1]?.toLowerCase() === name && words[2]?.toLowerCase() === 'yes',
@@ -285,7 +285,7 @@ const warnOfVariables = (reader: ComposeReader, service: ComposeService, command
       !command.at.text.includes(name),
   );
   if (ignored.length === 0) return;
-  reader.warn(service.line, `${service.path}.environment`, said`this image reads none of: ${ignored.join(', ')}`);
+  reader.warn(service.line, `${service.path}.environment`, said`not read by this image: ${ignored.join(', ')}`);
 };
 
 /** `redis-cli --cluster create host:port … --cluster-replicas N`; null: it is something else. */

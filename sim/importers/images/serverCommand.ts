@@ -38,7 +38,7 @@ const CLIENT_ONLY = /^(?!.*(?:redis|valkey)-(?:server|sentinel)).*(?:redis|valke
 /** What is in the container besides its image, and the server that this starts by default. */
 export type ContainerOfImage = Omit<Container, 'variables' | 'ownName' | 'fullName' | 'answer' | 'file' | 'key'>;
 
-/** Throws `ScenarioError`. */
+/** Throws `ScenarioError` if the input is invalid. */
 export const readServerCommand = (
   reader: ComposeReader,
   service: ComposeService,
@@ -64,7 +64,7 @@ export const readServerCommand = (
     if (server !== null) return ofWords(reader, { at, words: server, written: files, looksUp }, environment);
     if (order !== null || words.some((word) => TOOL_PROGRAM.test(word) || CLIENT_ONLY.test(word)))
       return { kind: 'tool', at, words: order ?? [] };
-    throw reader.errorAt(at, said`'${words.join(' ')}' does not start a server that this importer knows`);
+    throw reader.errorAt(at, said`'${words.join(' ')}' does not start a server that the importer recognises`);
   } catch (error) {
     if (!(error instanceof ShellProblem)) throw error;
     if (words.some((word) => CLIENT_ONLY.test(word))) return { kind: 'tool', at, words: [] };
@@ -88,7 +88,8 @@ const ofWords = (
   const flags = program.includes('valkey') ? (extra?.text.split(/\s+/).filter((word) => word !== '') ?? []) : [];
   const args = [...rest, ...flags];
   const hasFile = args[0] !== undefined && !args[0].startsWith('-');
-  if (args[0] === '-') throw reader.errorAt(at, said`reads the configuration from standard input, which is not here`);
+  if (args[0] === '-')
+    throw reader.errorAt(at, said`reads its configuration from standard input, which is not available`);
   const configPath = hasFile ? absolute(args[0] ?? '') : null;
   const options = optionLines(reader, at, hasFile ? args.slice(1) : args);
   const isSentinel = SENTINEL_PROGRAM.test(program) || options.some(({ words: [name] }) => name === 'sentinel');
@@ -113,7 +114,7 @@ const optionLines = (reader: ComposeReader, at: Placed, args: readonly string[])
   for (const word of args) {
     const last = lines.at(-1);
     if (word.startsWith('--')) lines.push([...(splitShellWords(word.slice(2)) ?? [word.slice(2)])]);
-    else if (last === undefined) throw reader.errorAt(at, said`'${word}' stands before any --option`);
+    else if (last === undefined) throw reader.errorAt(at, said`'${word}' is not preceded by an --option`);
     else last.push(word);
   }
   // An empty `--save` turns snapshots off.

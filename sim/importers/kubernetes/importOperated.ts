@@ -27,7 +27,7 @@ export const importOperated = (objects: Objects, versions: ImageVersions): Topol
   if (second !== undefined)
     throw reader.errorAt(
       placeIn(second, 'kind'),
-      said`is one of several deployments, ${first?.name ?? ''} is another; give one at a time`,
+      said`is one of several deployments (${first?.name ?? ''} is another); pass one at a time`,
     );
   if (first === undefined) {
     refuseOthers(objects);
@@ -67,7 +67,7 @@ const refuseOthers = ({ manifests, reader }: Objects): void => {
     const name = ['spec', 'redisSentinelConfig', 'redisReplicationName'];
     throw reader.errorAt(
       placeIn(sentinel, ...name),
-      said`RedisReplication ${textAt(sentinel.tree, ...name)} is not in these files; give its file too`,
+      said`RedisReplication ${textAt(sentinel.tree, ...name)} is not in these files; pass its file too`,
     );
   }
   const other = manifests.find(
@@ -76,6 +76,6 @@ const refuseOthers = ({ manifests, reader }: Objects): void => {
   if (other !== undefined)
     throw reader.errorAt(
       placeIn(other, 'kind'),
-      said`${other.kind} of ${other.group} is not built yet; the resources of spotahome's redis-operator and of OT-CONTAINER-KIT's are`,
+      said`${other.kind} from ${other.group} is not supported yet; the resources of the spotahome and OT-CONTAINER-KIT redis-operators are supported`,
     );
 };

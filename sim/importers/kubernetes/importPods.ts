@@ -68,7 +68,7 @@ export const importPods = (
       placeIn(first, 'kind'),
       images.length === 0
         ? said`no pod in these files runs Redis or Valkey: nothing to run`
-        : said`no pod in these files starts a server of Redis or Valkey that is known here; they run ${images.join(', ')}`,
+        : said`no pod in these files starts a recognised Redis or Valkey server; they run ${images.join(', ')}`,
     );
   }
   const { found, tools } = readPods(objects, withRedis, read);
@@ -101,19 +101,23 @@ const tellOthers = (reader: ComposeReader, workloads: readonly Workload[], appli
     reader.warn(
       proxy.line,
       `containers.${textAt(proxy, 'name')}`,
-      omitted('proxy', said`runs ${textAt(proxy, 'image')}, and is left out`),
+      omitted('proxy', said`runs ${textAt(proxy, 'image')} and is ignored`),
     );
   const others = all.filter((container) => !proxies.includes(container));
   const [first] = others;
   const images = [...new Set(others.map((container) => textAt(container, 'image')))];
   if (first !== undefined && images.length > TOLD_MAX)
-    reader.warn(first.line, 'containers', said`${images.length} run no Redis, and are left out: ${images.join(', ')}`);
+    reader.warn(
+      first.line,
+      'containers',
+      said`${images.length} do not run Redis and are ignored: ${images.join(', ')}`,
+    );
   else
     for (const container of others)
       reader.warn(
         container.line,
         `containers.${textAt(container, 'name')}`,
-        said`runs ${textAt(container, 'image')}, and is left out`,
+        said`runs ${textAt(container, 'image')} and is ignored`,
       );
 };
 
@@ -194,7 +198,7 @@ const readServer = (
           pathOf(container),
           omitted(
             'script',
-            said`asks others when it starts, and what it does with their answers is not followed: each start is like the first`,
+            said`queries other servers at startup, but its handling of the replies is not modelled: every start behaves like the first`,
           ),
         );
     }
@@ -230,7 +234,7 @@ const startKnowing = <Result>(
     throw reader.error(
       container.line,
       pathOf(container),
-      said`asks ${host}, which is in none of these files; give its file too`,
+      said`queries ${host}, which is not in these files; pass its file too`,
     );
   }
 };

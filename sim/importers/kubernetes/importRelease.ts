@@ -50,15 +50,15 @@ export const importRelease = (
     const [{ at }] = others as [Release];
     throw refuse(
       at,
-      said`installs ${others.map(({ chart }) => chart.name).join(', ')}, and no Redis that is read here: charts of Bitnami, redis-ha and the Valkey project are`,
+      said`installs ${others.map(({ chart }) => chart.name).join(', ')}, but no supported Redis chart; the charts from Bitnami, redis-ha and the Valkey project are supported`,
     );
   }
   if (second !== undefined)
     throw refuse(
       second.release.at,
-      said`is one of several deployments, ${first.release.name} is another; give one at a time`,
+      said`is one of several deployments (${first.release.name} is another); pass one at a time`,
     );
-  const left = others.map(({ at, chart }) => said`${placeOf(at, at.file)}: installs ${chart.name}, and is left out`);
+  const left = others.map(({ at, chart }) => said`${placeOf(at, at.file)}: installs ${chart.name} and is ignored`);
   return importChart(first.chart, [...warnings, ...left], versions);
 };
 
@@ -73,9 +73,9 @@ const chartIn = (release: Release): Chart | null => {
   if (maker !== undefined)
     throw refuse(
       at,
-      said`is the chart ${name} of ${maker}, not built yet; those of Bitnami, redis-ha and the Valkey project are`,
+      said`is the ${name} chart from ${maker}, which is not supported yet; the charts from Bitnami, redis-ha and the Valkey project are supported`,
     );
-  if (OTHER_SERVERS.test(name)) throw refuse(at, said`${name} is no Redis, and would behave differently`);
+  if (OTHER_SERVERS.test(name)) throw refuse(at, said`${name} is not Redis and would behave differently`);
   return chartOfRelease(valuesOf(release), release.chart);
 };
 

@@ -35,7 +35,11 @@ export const runInitContainers = (
     const words = [...(service.entrypoint?.words ?? []), ...(service.command?.words ?? [])];
     const at = (service.command ?? service.entrypoint)?.at ?? { line: container.line, key, text: '' };
     if (words.length === 0) {
-      reader.warn(container.line, key, omitted('script', said`runs what its image has, and is not followed`));
+      reader.warn(
+        container.line,
+        key,
+        omitted('script', said`runs its image's default command, which is not modelled`),
+      );
       continue;
     }
     try {
@@ -58,7 +62,10 @@ export const runInitContainers = (
       for (const [path, file] of files) {
         const unknown = /\.(?:conf|acl)$/.test(path) ? file.unknown : undefined;
         if (unknown !== undefined)
-          throw reader.errorAt(at, said`'${path}' has in it what '${unknown}' says then, and nobody knows that here`);
+          throw reader.errorAt(
+            at,
+            said`'${path}' contains the runtime output of '${unknown}', which the importer cannot determine`,
+          );
         keep(container, path, file, pod.written);
       }
     } catch (error) {

@@ -41,7 +41,11 @@ export const kubernetesApplication = (
   const { workload, container } = found;
   const image = textAt(container, 'image');
   if (knownImage(image) !== null)
-    throw reader.error(container.line, pathOf(container), said`runs ${image}, so no application can take its place`);
+    throw reader.error(
+      container.line,
+      pathOf(container),
+      said`runs ${image}, so it cannot be replaced by an application`,
+    );
   const [pod] = podsOf(objects, workload, 0);
   if (pod === undefined)
     throw reader.error(container.line, pathOf(container), said`has no replicas, so the application would not run`);

@@ -60,7 +60,7 @@ export const kustomized = (
       warn(
         omitted(
           'patch',
-          said`${placeOf({ line: entryAt(tree, patch)?.line ?? 1, key: patch }, one.file)}: is not applied; what 'kubectl kustomize' makes has it`,
+          said`${placeOf({ line: entryAt(tree, patch)?.line ?? 1, key: patch }, one.file)}: is not applied; to include it, pass the output of 'kubectl kustomize'`,
         ),
       );
     for (const item of [...itemsAt(tree, 'resources'), ...itemsAt(tree, 'bases')]) {
@@ -71,7 +71,7 @@ export const kustomized = (
         text: item.kind === 'scalar' ? String(item.value) : '',
       };
       if (/^(?:https?:|git@|github\.com)/.test(at.text))
-        warn(omitted('file', said`${placeOf(at, one.file)}: '${at.text}' is not looked up, and missing here`));
+        warn(omitted('file', said`${placeOf(at, one.file)}: '${at.text}' is not fetched, so its contents are missing`));
       else open.push(resource(at, read));
     }
     for (const kind of ['ConfigMap', 'Secret'] as const) {
@@ -100,7 +100,7 @@ const resource = (at: Placed & { readonly file: string }, read: ReadText): Deplo
       if (!(error instanceof ScenarioError)) throw error;
     }
   }
-  throw placedError(at, at.file, said`'${at.text}' cannot be found`);
+  throw placedError(at, at.file, said`'${at.text}' not found`);
 };
 
 interface Generated {

@@ -31,7 +31,7 @@ export const isManifest = ({ text }: DeploymentFile): boolean => {
 const isObject = (value: YamlValue): value is YamlMap =>
   value.kind === 'map' && value.entries.has('apiVersion') && value.entries.has('kind');
 
-/** Throws `ScenarioError`. */
+/** Throws `ScenarioError` if the input is invalid. */
 export const readManifests = (files: readonly DeploymentFile[]): readonly Manifest[] =>
   files
     .filter(isManifest)
@@ -48,14 +48,14 @@ const documentsOf = (text: string, file: string): readonly YamlValue[] => {
       file,
       line,
       'file',
-      said`is a template of a chart; give the values of the chart, or what 'helm template' makes of it`,
+      said`is a chart template; pass the chart's values or the output of 'helm template'`,
     );
   }
 };
 
 const objectsIn = (document: YamlValue, file: string): readonly Manifest[] => {
   if (!isObject(document))
-    throw yamlError(file, document.line, 'file', said`is no object of Kubernetes: apiVersion and kind are missing`);
+    throw yamlError(file, document.line, 'file', said`is not a Kubernetes object: apiVersion and kind are missing`);
   const kind = textAt(document, 'kind');
   const items = entryAt(document, 'items')?.value;
   if (kind.endsWith('List') && items?.kind === 'list') return items.items.flatMap((item) => objectsIn(item, file));

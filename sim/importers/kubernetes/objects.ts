@@ -74,7 +74,10 @@ export class Objects {
     if (isOptional) return null;
     if (texts !== null) throw this.reader.errorAt(at, said`${kind} ${name} has no '${key}'`);
     if (kind === 'ConfigMap') throw this.missing(name, at);
-    this.reader.warnAt(at, said`Secret ${name} is not in these files; '${STAND_IN}' stands for what it has`);
+    this.reader.warnAt(
+      at,
+      said`Secret ${name} is not in these files; using '${STAND_IN}' as a placeholder for its value`,
+    );
     return STAND_IN;
   }
 
@@ -88,19 +91,19 @@ export class Objects {
     this.reader.warn(
       line,
       key,
-      said`the value in Secret ${name} ends with a newline, which is ignored here; a real client that sends it may be refused. Encode the value with 'echo -n'`,
+      said`the value in Secret ${name} ends with a newline, which the simulation ignores; a real client that sends it may be rejected. Encode the value with 'echo -n'`,
     );
     return value;
   }
 
   missing(name: string, at: Placed): Error {
-    return this.reader.errorAt(at, said`ConfigMap ${name} is not in these files; give its file too`);
+    return this.reader.errorAt(at, said`ConfigMap ${name} is not in these files; pass its file too`);
   }
 
   private textOf({ value, line }: YamlEntry, key: string, isEncoded: boolean): string {
     const text = value.kind === 'scalar' && value.value !== null ? String(value.value) : '';
     const decoded = isEncoded ? fromBase64(text) : text;
-    if (decoded === null) throw this.reader.error(line, key, said`is no text in Base64`);
+    if (decoded === null) throw this.reader.error(line, key, said`is not valid Base64 text`);
     return decoded;
   }
 }

@@ -122,7 +122,7 @@ export const linesIn = (
 ): readonly (readonly string[])[] =>
   itemsAt(manifest.tree, ...path).flatMap((item) => {
     const at = { ...placeIn(manifest, ...path), line: item.line };
-    if (item.kind !== 'scalar') throw objects.reader.errorAt(at, said`must be a list of texts`);
+    if (item.kind !== 'scalar') throw objects.reader.errorAt(at, said`must be a list of strings`);
     return confLinesOf(objects, String(item.value ?? ''), at);
   });
 
@@ -137,5 +137,5 @@ export const confLinesOf = ({ reader }: Objects, text: string, given: Placed): r
 export const refuseGiven = ({ reader }: Objects, manifest: Manifest, paths: readonly (readonly string[])[]): void => {
   const found = paths.find((path) => entryAt(manifest.tree, ...path) !== null);
   if (found !== undefined)
-    throw reader.errorAt(placeIn(manifest, ...found), said`changes what starts, and is not built yet`);
+    throw reader.errorAt(placeIn(manifest, ...found), said`changes what is started, which is not supported yet`);
 };

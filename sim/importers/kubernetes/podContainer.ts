@@ -32,7 +32,7 @@ export interface PodContainer {
 /** The path of a container in messages. */
 export const pathOf = (container: YamlMap): string => `containers.${textAt(container, 'name')}`;
 
-/** Throws `ScenarioError`. */
+/** Throws `ScenarioError` if the input is invalid. */
 export const serviceOf = ({
   objects,
   workload,
@@ -89,7 +89,7 @@ const imageOf = ({ reader }: Objects, container: YamlMap, path: string): Placed 
   });
   const [, product, tag = ''] = /^[^/]*[.:][^/]*\/(?:.*\/)?(redis|valkey)(:[\w.-]+)?(?:@.*)?$/.exec(placed.text) ?? [];
   if (product === undefined || knownImage(placed.text) !== null) return placed;
-  reader.warnAt(placed, said`taken to be a copy of the official image ${product}`);
+  reader.warnAt(placed, said`assumed to be a copy of the official ${product} image`);
   return { ...placed, text: `${product === 'valkey' ? 'valkey/' : ''}${product}${tag}` };
 };
 
@@ -105,7 +105,7 @@ const wordsAt = (
   if (entry === null || (entry.value.kind === 'scalar' && entry.value.value === null)) return null;
   const key = `${path}.${name}`;
   const words = reader.list(entry, key).map((item) => {
-    if (item.kind !== 'scalar') throw reader.error(item.line, key, said`must be a list of texts`);
+    if (item.kind !== 'scalar') throw reader.error(item.line, key, said`must be a list of strings`);
     return expanded(String(item.value ?? ''), environment);
   });
   return words.length === 0

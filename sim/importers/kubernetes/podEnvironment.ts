@@ -28,7 +28,7 @@ export const environmentOf = (objects: Objects, container: YamlMap, path: string
       const at = { line: source.line, key: `${path}.envFrom`, text: name };
       if (name !== '' && texts === null && textAt(source, field, 'optional') !== 'true') {
         if (kind === 'ConfigMap') throw objects.missing(name, at);
-        objects.reader.warnAt(at, said`Secret ${name} is not in these files, and its variables are missing here`);
+        objects.reader.warnAt(at, said`Secret ${name} is not in these files, so its variables are not set`);
       }
       for (const [key, held] of texts ?? [])
         put(`${textAt(source, 'prefix')}${key}`, source.line, objects.valueOf(kind, name, key, held));
@@ -36,7 +36,7 @@ export const environmentOf = (objects: Objects, container: YamlMap, path: string
   }
   for (const item of itemsAt(container, 'env')) {
     const name = textAt(item, 'name');
-    if (name === '') throw objects.reader.error(item.line, `${path}.env`, said`must be a list of name and value`);
+    if (name === '') throw objects.reader.error(item.line, `${path}.env`, said`must be a list of name/value pairs`);
     const text =
       entryAt(item, 'valueFrom') === null
         ? expanded(textAt(item, 'value'), found)
@@ -81,6 +81,6 @@ const referred = (objects: Objects, item: YamlValue, key: string, pod: Pod): str
   };
   const text = Object.hasOwn(fields, field) ? fields[field] : undefined;
   if (text !== undefined) return text;
-  objects.reader.warnAt(at, said`has a value that only the running pod knows, and is missing here`);
+  objects.reader.warnAt(at, said`has a value that is only known in the running pod, so it is not set`);
   return null;
 };

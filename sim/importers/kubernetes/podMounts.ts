@@ -40,11 +40,11 @@ export const mountsOf = (
       textAt(item, 'subPath'),
     ];
     const at: Placed = { line: item.line, key: `${path}.volumeMounts`, text: name };
-    if (target === '') throw objects.reader.errorAt(at, said`a volume without a target`);
+    if (target === '') throw objects.reader.errorAt(at, said`volume has no target`);
     const isReadOnly = textAt(item, 'readOnly') === 'true';
     const volume = itemsAt(workload.pod, 'volumes').find((one) => textAt(one, 'name') === name);
     if (volume === undefined && !workload.claims.includes(name))
-      throw objects.reader.errorAt(at, said`no volume of the pod is called '${name}'`);
+      throw objects.reader.errorAt(at, said`the pod has no volume named '${name}'`);
     const held = volume === undefined ? null : heldTexts(objects, volume, at);
     if (held !== null)
       return [...held].flatMap(([key, { text, line }]) =>

@@ -28,7 +28,7 @@ export const zonesOf = (reader: ComposeReader, { pod }: Workload): ((index: numb
   if (fixed?.kind === 'scalar' && /^[A-Za-z0-9._-]{1,63}$/.test(String(fixed.value))) return () => String(fixed.value);
   const spread = termsOf(pod).find(({ term }) => ZONE_LABEL.test(textAt(term, 'topologyKey')));
   if (spread === undefined) return () => 'zone-a';
-  reader.warn(spread.term.line, spread.key, said`spreads the pods over zones; taken to be ${ZONES.length} of them`);
+  reader.warn(spread.term.line, spread.key, said`spreads the pods across zones; assuming ${ZONES.length} zones`);
   return (index) => ZONES[index % ZONES.length] ?? 'zone-a';
 };
 
@@ -49,8 +49,8 @@ export const warnOfSharing = (
   const at = placeOf(reader.placed(place), reader.file);
   reader.note(
     preferred === undefined && !isPreferred
-      ? said`${at}: nothing keeps the pods of ${name} apart: two may share a node and lose power together; taken to have one each, and check --place shows the other case`
-      : said`${at}: only prefers a node for each pod of ${name}: where nodes are few, two share one and lose power together; taken to have one each, and check --place shows the other case`,
+      ? said`${at}: nothing keeps the pods of ${name} apart, so two may share a node and lose power together; assuming one node per pod (use check --place to test a shared node)`
+      : said`${at}: only prefers a separate node for each pod of ${name}: if nodes are scarce, two share one and lose power together; assuming one node per pod (use check --place to test a shared node)`,
   );
 };
 

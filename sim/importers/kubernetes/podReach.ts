@@ -10,7 +10,7 @@ import type { ComposeReader } from '../compose/composeReader.ts';
 import type { Placed } from '../placed.ts';
 import type { Pod } from './workloads.ts';
 
-/** Throws `ScenarioError`. */
+/** Throws `ScenarioError` if the input is invalid. */
 export const checkNamed = (reader: ComposeReader, nodes: readonly ComposeNode[], pods: readonly Pod[]): void => {
   for (const host of nodes.flatMap(hostsOf)) {
     const named = pods.filter(
@@ -19,7 +19,7 @@ export const checkNamed = (reader: ComposeReader, nodes: readonly ComposeNode[],
     if (named.length > 1)
       throw reader.errorAt(
         host,
-        said`'${host.text}' leads to any of ${named.length} pods: name one, as ${named[0]?.ownNames[0] ?? named[0]?.name ?? ''}`,
+        said`'${host.text}' resolves to any of ${named.length} pods: specify one, such as ${named[0]?.ownNames[0] ?? named[0]?.name ?? ''}`,
       );
     const pod = pods.find(({ name }) => name === host.text);
     if (named.length > 0 || pod === undefined) continue;
@@ -27,8 +27,8 @@ export const checkNamed = (reader: ComposeReader, nodes: readonly ComposeNode[],
     throw reader.errorAt(
       host,
       own === undefined
-        ? said`'${host.text}' is a pod without a name that others find: it needs a service`
-        : said`'${host.text}' is a pod, and others find it only as ${own}`,
+        ? said`'${host.text}' is a pod without a DNS name: it needs a Service`
+        : said`'${host.text}' is a pod, which other pods can only resolve as ${own}`,
     );
   }
 };

@@ -21,7 +21,7 @@ const PORT_MAX = 65_535;
 
 export const CLUSTER_NOTE: Said = omitted(
   'operator',
-  said`the redis-operator of OT-CONTAINER-KIT joins nodes anew that the cluster has lost: that is not modelled`,
+  said`OT-CONTAINER-KIT's redis-operator re-adds nodes that the cluster has lost: this is not modelled`,
 );
 
 export const redisCluster = (
@@ -36,7 +36,7 @@ export const redisCluster = (
   if (leaders < CLUSTER_PRIMARIES_MIN) {
     throw reader.errorAt(
       placeIn(manifest, 'spec', 'clusterSize'),
-      said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries, and this one has ${leaders}`,
+      said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries, but this one has ${leaders}`,
     );
   }
   const port = integerIn(objects, manifest, ['spec', 'port'], 6379, 1, PORT_MAX);
@@ -63,7 +63,7 @@ export const redisCluster = (
   if (!keepsNodes)
     reader.warnAt(
       placeIn(manifest, 'spec', 'storage', 'nodeConfVolume'),
-      said`is not true, so nodes.conf ends with its pod: one that is made anew is a stranger to its cluster`,
+      said`is not true, so nodes.conf is lost with its pod: the cluster does not recognise a recreated pod`,
     );
   const processes = sets.flatMap(({ pods }, index) => {
     const lines = serverLines(objects, manifest, ['spec', index === 0 ? 'redisLeader' : 'redisFollower']);

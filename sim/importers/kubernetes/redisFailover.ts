@@ -33,7 +33,7 @@ const PROBE = { delayMs: 30_000, timeoutMs: 5000, successes: 1 } as const;
 
 export const FAILOVER_NOTE: Said = omitted(
   'operator',
-  said`the redis-operator of spotahome looks every 30 s, and makes the oldest pod the primary where the sentinels cannot: that is not modelled, nor is its order to fail over before a pod ends`,
+  said`spotahome's redis-operator reconciles every 30 s and promotes the oldest pod when the sentinels cannot elect a primary: this is not modelled, nor is the failover that it triggers before a pod terminates`,
 );
 
 export const redisFailover = (objects: Objects, manifest: Manifest): Pick<Topology, 'machines' | 'processes'> => {
@@ -197,7 +197,7 @@ const sentinelConfig = ({ reader }: Objects, manifest: Manifest): ReadonlyMap<st
       if (option === '')
         throw reader.errorAt(
           { ...placeIn(manifest, ...path), line: item.line },
-          said`must be down-after-milliseconds, failover-timeout or parallel-syncs with a number: others are not built yet`,
+          said`must be down-after-milliseconds, failover-timeout or parallel-syncs, followed by a number: other settings are not supported yet`,
         );
       return [option, value];
     }),

@@ -24,7 +24,7 @@ const MS_MAX = 999_999_999;
 
 export const REPLICATION_NOTE: Said = omitted(
   'operator',
-  said`the redis-operator of OT-CONTAINER-KIT looks every 30 s, links nodes that have lost their primary, and resets the sentinels when pods change: that is not modelled`,
+  said`OT-CONTAINER-KIT's redis-operator reconciles every 30 s, reattaches nodes that have lost their primary, and resets the sentinels when pods change: this is not modelled`,
 );
 
 /** `sentinel`: the RedisSentinel for it; null: none is given. */
@@ -143,7 +143,7 @@ const sentinelsOf = (
   if (wanted !== null && given === null)
     throw objects.reader.errorAt(
       placeIn(manifest, ...config, 'redisReplicationPassword'),
-      said`${'sentinel auth-pass'} is missing, and ${data.workload.name} wants a password`,
+      said`${'sentinel auth-pass'} is missing, but ${data.workload.name} requires a password`,
     );
   const resolves = textAt(tree, ...config, 'resolveHostnames') === 'yes';
   const set = setOf(

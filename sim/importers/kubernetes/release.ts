@@ -29,7 +29,7 @@ export interface Release {
 /** What is said of a release on the way. */
 export type Warn = (warning: Sentence) => void;
 
-/** Throws `ScenarioError`. */
+/** Throws `ScenarioError` if the input is invalid. */
 export const releasesIn = (manifests: readonly Manifest[], warn: Warn): readonly Release[] =>
   manifests.map((manifest) => releaseOf(manifest, manifests, warn)).filter((release) => release !== null);
 
@@ -105,7 +105,7 @@ const referredValues = (
     warn(
       omitted(
         'file',
-        said`${placeOf(at, at.file)}: ${kind} ${name} is not in these files, so what it says is missing here; give its file too`,
+        said`${placeOf(at, at.file)}: ${kind} ${name} is not in these files, so its values are missing; pass its file too`,
       ),
     );
     return [];
@@ -152,11 +152,11 @@ const ofArgo = (manifest: Manifest, warn: Warn): Release | null => {
       .map((item) => (item.kind === 'scalar' ? String(item.value) : ''))
       .join(', ');
     if (own.length === 0)
-      throw refuse(at, said`the values are in ${names}, which is not read from here; give that file itself`);
+      throw refuse(at, said`the values are in ${names}, which is not loaded automatically; pass that file directly`);
     warn(
       omitted(
         'file',
-        said`${placeOf(at, at.file)}: what ${names} says is missing here: only the values in this file are read`,
+        said`${placeOf(at, at.file)}: the values in ${names} are missing: only the values in this file are read`,
       ),
     );
   }
@@ -229,7 +229,7 @@ const single = (
   warn(
     omitted(
       'setting',
-      said`${placeOf(at, at.file)}: '${path}' sets one item of a list, which is not read; write the list into the values`,
+      said`${placeOf(at, at.file)}: '${path}' sets a single list item, which is not supported; put the whole list in the values`,
     ),
   );
   return [];

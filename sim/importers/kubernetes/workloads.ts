@@ -67,7 +67,8 @@ export const workloadOf = ({ reader }: Objects, manifest: Manifest): Workload | 
 
 /** Of a set or a container, of which names of pods and processes are made. */
 export const checkName = (reader: ComposeReader, name: string, at: Place): void => {
-  if (!/^[a-z0-9](?:[a-z0-9.-]{0,56}[a-z0-9])?$/.test(name)) throw reader.errorAt(at, said`'${name}' is not a name`);
+  if (!/^[a-z0-9](?:[a-z0-9.-]{0,56}[a-z0-9])?$/.test(name))
+    throw reader.errorAt(at, said`'${name}' is not a valid name`);
 };
 
 export const labelsIn = (value: YamlValue | undefined): ReadonlyMap<string, string> =>

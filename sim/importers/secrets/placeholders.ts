@@ -87,9 +87,9 @@ export const redactTopology = (topology: Topology): Topology =>
   redact(topology, topology, (replaced, redacted) => ({ ...replaced, redacted }));
 
 /**
- * The scenario with placeholders for the passwords of its topology, its clients and its plan. Its runs, traces and
- * saved files contain none of them. A scenario with recordings of applications is returned as it is, because those
- * replay only with the passwords they were made with.
+ * Returns the scenario with the passwords in its topology, clients and plan replaced by placeholders, so that they
+ * appear in no run, trace or saved file. A scenario with application recordings is returned unchanged, because
+ * recordings replay only with their original passwords.
  */
 export const redactSecrets = <Kind extends ResolvedScenario>(scenario: Kind): Kind => {
   if (scenario.workload.apps !== undefined) return scenario;

@@ -122,7 +122,7 @@ export class Expression {
     this.isAtBegin = /^(?:\^|\.\*)/.test(signs.slice(0, 2).join('')) && !signs.includes('|');
     const left = [...signs].reverse();
     this.fits = this.group(left, { count: 0 })(() => true);
-    if (left.length > 0) throw new SyntaxError('a bracket is closed that was not opened');
+    if (left.length > 0) throw new SyntaxError('unmatched closing bracket');
   }
 
   /** The first match that begins at `from` or behind it; null: there is none. */
@@ -194,10 +194,10 @@ export class Expression {
   private part(sign: string, left: string[], groups: { count: number }): Part {
     if (sign === '(') {
       const group = this.group(left, groups);
-      if (left.pop() !== ')') throw new SyntaxError('a bracket is not closed');
+      if (left.pop() !== ')') throw new SyntaxError('unclosed bracket');
       const repeat = repeatOf(left);
       if (repeat === null) return group;
-      if (repeat !== REPEATS['?']) throw new SyntaxError('a group is repeated');
+      if (repeat !== REPEATS['?']) throw new SyntaxError('repeated groups are not supported');
       return (next) => {
         const inside = group(next);
         return (at) => inside(at) || next(at);
@@ -206,9 +206,9 @@ export class Expression {
     if (sign === '^') return (next) => (at) => at === 0 && next(at);
     if (sign === '$') return (next) => (at) => at === this.text.length && next(at);
     if (sign === '\\b') return (next) => (at) => isOfWord(this.text[at - 1]) !== isOfWord(this.text[at]) && next(at);
-    if (sign in REPEATS) throw new SyntaxError('nothing is repeated');
+    if (sign in REPEATS) throw new SyntaxError('nothing to repeat');
     const isIt = characterOf(sign === '{' ? '\\{' : sign, this.ignoresCase);
-    if (isIt === null) throw new SyntaxError('no such characters');
+    if (isIt === null) throw new SyntaxError('unsupported character pattern');
     return this.repeated(isIt, repeatOf(left) ?? [1, 1]);
   }
 

@@ -163,13 +163,13 @@ export class ShellRun {
 
   private endless(): ShellProblem {
     return this.problem(
-      said`starts scripts that start each other, and cannot be followed here; give the server's own command`,
+      said`runs scripts that call each other, which the importer cannot interpret; specify the server command directly`,
     );
   }
 
   private depends(source: string): ShellProblem {
     return this.problem(
-      said`what is started depends on what '${source}' says then, and cannot be followed here; give the server's own command`,
+      said`what is started depends on the runtime output of '${source}', which the importer cannot determine; specify the server command directly`,
     );
   }
 
@@ -431,7 +431,7 @@ export class ShellRun {
         const found = isTrue(name === 'test' ? args : args.slice(0, -1), name === '[[', this.place);
         if (found === null)
           throw this.problem(
-            said`'${[name, ...args].join(' ')}' cannot be followed here; give the server's own command`,
+            said`the importer cannot interpret '${[name, ...args].join(' ')}'; specify the server command directly`,
           );
         return nothing(found ? 0 : 1);
       }
@@ -452,7 +452,7 @@ export class ShellRun {
       throw new Leaving('exit', 0);
     const result = TOOLS.get(short)?.(args, input, this.place) ?? null;
     if (result === null)
-      throw this.problem(said`'${words.join(' ')}' cannot be followed here; give the server's own command`);
+      throw this.problem(said`the importer cannot interpret '${words.join(' ')}'; specify the server command directly`);
     if (short === 'getent' || short === 'dig') this.looksUp = true;
     return result;
   }
@@ -465,7 +465,7 @@ export class ShellRun {
   /** A server in the foreground is the container's own process from then on. */
   private start(words: readonly string[], isBackground: boolean): ToolResult {
     if (this.server !== null)
-      throw this.problem(said`'${words.join(' ')}' is a second server in this container, which is not modelled`);
+      throw this.problem(said`'${words.join(' ')}' starts a second server in this container, which is not modelled`);
     const daemon = words.findIndex((word, index) => word === 'yes' && words[index - 1] === '--daemonize');
     const isLeft = isBackground || (daemon >= 0 && this.depth > 0);
     this.server =

@@ -83,7 +83,7 @@ const REDIRECTION = /(\d*)(&>>?|<<<|<<-?|>>|>\||[<>]&|[<>])/y;
 const EXPANSION = /:?[-=?+]|##?|%%?|\/\/?/y;
 
 export const readScript = (text: string): Script => {
-  if (text.length > LENGTH_MAX) throw new ShellProblem(said`a script of more than ${LENGTH_MAX} characters`, 1);
+  if (text.length > LENGTH_MAX) throw new ShellProblem(said`script is longer than ${LENGTH_MAX} characters`, 1);
   return new ShellReader(text, 1, 0).whole();
 };
 
@@ -113,7 +113,9 @@ class ShellReader {
   whole(): Script {
     const script = this.script();
     if (this.at < this.text.length)
-      throw this.problem(said`'${this.text.slice(this.at, this.at + 20).trim()}' stands where no command can begin`);
+      throw this.problem(
+        said`unexpected '${this.text.slice(this.at, this.at + 20).trim()}': a command cannot start here`,
+      );
     return script;
   }
 
@@ -157,7 +159,7 @@ class ShellReader {
     for (const { end, isLiteral, isIndented, redirection } of this.awaited) {
       const lines: string[] = [];
       for (;;) {
-        if (this.at >= this.text.length) throw this.problem(said`the text up to '${end}' does not end`);
+        if (this.at >= this.text.length) throw this.problem(said`here-document is not terminated by '${end}'`);
         const stop = this.text.indexOf('\n', this.at);
         const whole = this.text.slice(this.at, stop < 0 ? this.text.length : stop).replace(/\r$/, '');
         const line = isIndented ? whole.replace(/^\t+/, '') : whole;
@@ -166,7 +168,7 @@ class ShellReader {
         if (line === end) break;
         if (stop < 0) {
           this.at = at;
-          throw this.problem(said`the text up to '${end}' does not end`);
+          throw this.problem(said`here-document is not terminated by '${end}'`);
         }
         lines.push(`${line}\n`);
       }
@@ -185,7 +187,7 @@ class ShellReader {
 
   /** Reads what stands in another construct. */
   private inner<T>(read: () => T): T {
-    if (++this.depth > DEPTH_MAX) throw this.problem(said`more than ${DEPTH_MAX} constructs in each other`);
+    if (++this.depth > DEPTH_MAX) throw this.problem(said`constructs are nested more than ${DEPTH_MAX} deep`);
     const found = read();
     this.depth--;
     return found;
@@ -217,7 +219,7 @@ class ShellReader {
       operator = sign === '&&' || sign === '||' ? sign : ';';
       if (sign === '&&' || sign === '||' || sign === ';' || isBackground) this.at += sign.length;
     }
-    if (operator !== ';') throw this.problem(said`no command stands behind '${operator}'`);
+    if (operator !== ';') throw this.problem(said`expected a command after '${operator}'`);
     return steps;
   }
 
@@ -340,7 +342,7 @@ class ShellReader {
       } while (this.take(/\|/y) !== null);
       this.close(')');
       branches.push({ patterns, body: this.script() });
-      if (this.peek(/;&|;;&/y) !== null) throw this.problem(said`a case that falls through (';&') is not understood`);
+      if (this.peek(/;&|;;&/y) !== null) throw this.problem(said`case fall-through (';&') is not supported`);
       this.take(/;;/y);
     }
     this.expect('esac');
@@ -374,7 +376,7 @@ class ShellReader {
       else words.push(this.readWord());
     }
     if (words.length + assignments.length + redirections.length === 0)
-      throw this.problem(said`'${this.text.slice(this.at, this.at + 20).trim()}' stands where a command is expected`);
+      throw this.problem(said`expected a command, found '${this.text.slice(this.at, this.at + 20).trim()}'`);
     return { kind: 'simple', line, assignments, words, redirections };
   }
 
@@ -388,7 +390,7 @@ class ShellReader {
     };
     if (operator === '<<' || operator === '<<-') {
       const [, mark, end = ''] = this.take(/(["'\\]?)([\w.-]+)["']?/y) ?? [];
-      if (mark === undefined) throw this.problem(said`'<<' without the word that ends the text`);
+      if (mark === undefined) throw this.problem(said`'<<' without a delimiter`);
       redirection.operator = '<<';
       this.awaited.push({ end, isLiteral: mark !== '', isIndented: operator === '<<-', redirection });
     } else redirection.target = this.readWord();
@@ -418,7 +420,7 @@ class ShellReader {
       } else if (character === "'") {
         flush();
         const end = this.text.indexOf("'", this.at + 1);
-        if (end < 0) throw this.problem(said`a quote is not closed`);
+        if (end < 0) throw this.problem(said`unterminated quote`);
         parts.push({ kind: 'text', text: this.text.slice(this.at + 1, end), isQuoted: true });
         this.at = end + 1;
       } else if (character === '"') {
@@ -448,7 +450,7 @@ class ShellReader {
     };
     for (;;) {
       const character = this.text[this.at];
-      if (character === undefined && end !== null) throw this.problem(said`a quote is not closed`);
+      if (character === undefined && end !== null) throw this.problem(said`unterminated quote`);
       if (character === undefined || character === end) {
         this.at++;
         flush();
@@ -470,7 +472,7 @@ class ShellReader {
   private expansion(isQuoted: boolean): Part {
     if (this.text[this.at] === '`') {
       const [, inside] = this.take(/`((?:\\[^]|[^`\\])*)`/y) ?? [];
-      if (inside === undefined) throw this.problem(said`a backquote is not closed`);
+      if (inside === undefined) throw this.problem(said`unterminated backquote`);
       return {
         kind: 'command',
         script: new ShellReader(inside.replace(/\\([$`\\])/g, '$1'), this.line, this.depth + 1).whole(),
@@ -486,7 +488,7 @@ class ShellReader {
     });
     if (this.take(/\$\(\(/y) !== null) {
       const word = this.inner(() => this.readWord(/\)/));
-      if (this.take(/\)\)/y) === null) throw this.problem(said`a calculation with brackets is not understood`);
+      if (this.take(/\)\)/y) === null) throw this.problem(said`arithmetic with parentheses is not supported`);
       return { kind: 'arithmetic', word, isQuoted };
     }
     if (this.take(/\$\(/y) !== null) {
@@ -505,7 +507,7 @@ class ShellReader {
     if (name === undefined) throw this.problem(said`'\${' without a name`);
     const [operator = ''] = this.take(EXPANSION) ?? [];
     const word = operator === '' ? [] : this.inner(() => this.readWord(/\}/));
-    if (this.take(/\}/y) === null) throw this.problem(said`'\${${name}' with what follows is not understood`);
+    if (this.take(/\}/y) === null) throw this.problem(said`unsupported parameter expansion starting with '\${${name}'`);
     return variable(name, isLength ? 'length' : operator, word);
   }
 }

@@ -27,7 +27,7 @@ export class ShellWork {
     this.steps += characters / CHARACTERS_OF_STEP;
     if (this.steps > STEPS_MAX)
       throw new ShellProblem(
-        said`has started no server after ${STEPS_MAX} steps, and cannot be followed here; give the server's own command`,
+        said`has not started a server after ${STEPS_MAX} steps, so the importer cannot interpret it; specify the server command directly`,
         this.line,
       );
   }
@@ -42,7 +42,7 @@ export class ShellWork {
   kept(characters: number): void {
     if (characters > TEXT_MAX)
       throw new ShellProblem(
-        said`makes more than ${TEXT_MAX} characters of text, and cannot be followed here; give the server's own command`,
+        said`produces more than ${TEXT_MAX} characters of text, so the importer cannot interpret it; specify the server command directly`,
         this.line,
       );
   }

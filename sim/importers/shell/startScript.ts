@@ -26,7 +26,7 @@ export const followStart = (words: readonly string[], container: Container): Fol
   const later = new ShellRun(container, changed).follow(words);
   if (later.server?.join('\0') !== first.server.join('\0'))
     throw new ShellProblem(
-      said`starts another server the second time, and cannot be followed here; give the server's own command`,
+      said`starts a different server on its second run, which the importer cannot model; specify the server command directly`,
       1,
     );
   return {

@@ -55,7 +55,7 @@ export const shivizText = (
     const clock = new Map(clocks.at(-1));
     clock.set(host, (clock.get(host) ?? 0) + 1);
     lines.push(
-      `${all.length - chosen.length} more events up to ${microsAsSeconds(to, 6)} s are left out: choose a shorter window\n${hostName(recording, host)} ${clockText(recording, clock)}`,
+      `${all.length - chosen.length} more events up to ${microsAsSeconds(to, 6)} s are omitted: choose a shorter window\n${hostName(recording, host)} ${clockText(recording, clock)}`,
     );
   }
   return `${EXPRESSION}\n\n${lines.join('\n')}\n`;

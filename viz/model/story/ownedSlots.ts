@@ -5,7 +5,7 @@ import type { Recording } from '../recording.ts';
 export interface OwnedSlots {
   readonly node: string;
   readonly changes: readonly {
-    /** Virtual microseconds. */
+    /** The simulated time, in microseconds. */
     readonly at: number;
     /** Ranges, first and last; `''`: none. */
     readonly slots: string;

@@ -17,7 +17,7 @@ export type StoryTone = 'plain' | 'outage' | 'loss' | 'good';
 export type StoryValue = string | number | Phrase | readonly string[];
 
 export interface StoryMoment {
-  /** Virtual microseconds. */
+  /** The simulated time, in microseconds. */
   readonly at: number;
   /** Record that it stands on; `NONE`: none. */
   readonly row: number;

@@ -40,7 +40,7 @@ const doomed = ({ operations: { losses } }: StorySource): readonly Candidate[] =
 };
 
 /** A node gives up its data for those of its primary: what it alone had is gone then. */
-const DISCARD = /^its data(?:, and the write by then,)? were replaced/;
+const DISCARDS: readonly string[] = ['step.historyReplaced', 'step.laterDiscarded'];
 
 const discards = ({ operations: { losses } }: StorySource): readonly Candidate[] => {
   const groups: { at: number; row: number; readonly nodes: Set<string>; lost: number }[] = [];
@@ -68,7 +68,9 @@ const discards = ({ operations: { losses } }: StorySource): readonly Candidate[]
 const discardOf = ({
   write: { chain },
 }: Loss): { readonly at: number; readonly row: number; readonly nodes: readonly string[] } | null => {
-  const steps = chain.filter(({ what }) => DISCARD.test(what)).sort((left, right) => left.atMs - right.atMs);
+  const steps = chain
+    .filter(({ phrase }) => DISCARDS.includes(phrase?.code ?? ''))
+    .sort((left, right) => left.atMs - right.atMs);
   const [first] = steps;
   return first === undefined
     ? null

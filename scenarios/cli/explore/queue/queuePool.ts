@@ -162,13 +162,13 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
   /** The first run is waited for, but not for workers that never come. */
   private onEnd(round: GivenOut): void {
     if (this.machines === 0 && round.isEmpty)
-      round.fail(new ConfigError(said`--budget: is over, and no worker has come to ${this.address.shown}`));
+      round.fail(new ConfigError(said`--budget: time ran out before any worker connected to ${this.address.shown}`));
     round.look();
   }
 
   private hasFailed(id: string, reason: string): void {
     if (this.round?.open.has(id) !== true) return;
-    this.round.fail(new Error(`a run ended ${ATTEMPTS} workers: ${reason}`));
+    this.round.fail(new Error(`a run crashed ${ATTEMPTS} workers: ${reason}`));
   }
 
   /** Runs that are under way cannot be taken back: their results come, and nobody wants them. */
@@ -181,7 +181,7 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
     if (this.absence.ms > AWAY_MS_MAX) {
       round?.fail(
         new ConfigError(
-          said`${this.address.shown}: has been away for ${AWAY_MS_MAX / MS_PER_SECOND} s; with --resume FILE a search goes on from its last round`,
+          said`${this.address.shown}: unreachable for ${AWAY_MS_MAX / MS_PER_SECOND} s; with --resume FILE, a search continues from its last round`,
         ),
       );
     }
@@ -200,7 +200,7 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
     this.progress.setMachines(this.machines);
     if (this.machines === 0)
       this.say(
-        worded(said`no worker yet: npx faultline worker ${this.address.shown}, on as many machines as you like`),
+        worded(said`waiting for workers: run npx faultline worker ${this.address.shown} on one or more machines`),
       );
     for (const worker of await refusedBy(this.client, queueName(this.able))) this.say(shown(worker));
   }

@@ -33,7 +33,7 @@ export const parseRedisAddress = (text: string, flag: string): RedisAddress => {
     url.search !== ''
   ) {
     throw new ConfigError(
-      said`${flag}: '${text.replace(/\/\/.*@/, '//')}' is not an address such as redis://host:6379, redis://:PASSWORD@host:6379/0 or rediss://host:6379`,
+      said`${flag}: expected an address such as redis://host:6379, redis://:PASSWORD@host:6379/0 or rediss://host:6379, got '${text.replace(/\/\/.*@/, '//')}'`,
     );
   }
   const port = url.port === '' ? PORT_DEFAULT : Number(url.port);
@@ -84,12 +84,12 @@ export const connectTo = async ({ shown, options }: RedisAddress): Promise<Redis
 const reasonOf = (problem: unknown): Sentence => {
   const code = codeOf(problem);
   const message = problem instanceof Error ? problem.message : String(problem);
-  if (message.startsWith('NOAUTH')) return said`wants a password: redis://:PASSWORD@host:6379`;
-  if (message.startsWith('WRONGPASS')) return said`refuses this user and password`;
-  if (code === 'ENOTFOUND' || code === 'EAI_AGAIN') return said`no such host`;
-  if (code === 'ECONNREFUSED') return said`nobody listens there`;
-  if (code === 'ETIMEDOUT') return said`does not answer`;
-  return said`cannot be used (${message})`;
+  if (message.startsWith('NOAUTH')) return said`password required: redis://:PASSWORD@host:6379`;
+  if (message.startsWith('WRONGPASS')) return said`invalid username or password`;
+  if (code === 'ENOTFOUND' || code === 'EAI_AGAIN') return said`host not found`;
+  if (code === 'ECONNREFUSED') return said`connection refused`;
+  if (code === 'ETIMEDOUT') return said`connection timed out`;
+  return said`cannot be accessed (${message})`;
 };
 
 /** Tells for how long a connection has been away. */

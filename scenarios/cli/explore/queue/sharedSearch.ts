@@ -105,11 +105,11 @@ export const publish = async (client: Redis, text: string): Promise<void> => {
 /** With the worker's own code. Rejects with a `ScenarioError` where it is of no use. */
 export const fetchSetup = async (client: Redis, name: string, own: OwnModules): Promise<SeedSetup> => {
   const text = await client.get(`${PREFIX}:setup:${name}`);
-  if (text === null) throw new ScenarioError(said`the search is gone: nobody has gone on with it for a day`);
+  if (text === null) throw new ScenarioError(said`the search has expired after a day of inactivity`);
   const app = made('', (item, path): AppSpec => {
     const { code, settings } = readAs<{ readonly code: string; readonly settings: AppSettings }>(APP, item, path);
     const ours = (own.apps ?? []).find((one) => appCode(one).hash === code);
-    if (ours === undefined) throw new ScenarioError(said`${path}: is an application that this worker was not given`);
+    if (ours === undefined) throw new ScenarioError(said`${path}: this application was not passed to this worker`);
     return { ...ours, ...settings };
   });
   const { apps, ...setup } = readAs<Omit<SeedSetup, 'own'> & { readonly apps: readonly AppSpec[] }>(

@@ -53,12 +53,12 @@ export const workerCommand = async (target: string, flags: WorkerFlags): Promise
   );
   // Connections come back by themselves; a run that was given to somebody else meanwhile is answered by both.
   worker.on('error', () => undefined);
-  tell(say`takes runs from ${address.shown}, with ${plural(workers, 'thread')}`);
+  tell(say`accepting runs from ${address.shown} with ${plural(workers, 'thread')}`);
   try {
     // Who closes a connection that begins hears of it too late.
     await worker.waitUntilReady();
     await untilEnded(client, able, () => threads.every(({ isFree }) => isFree), address.shown);
-    tell(say`ends when its runs have ended; once more, and it ends at once`);
+    tell(say`finishing current runs before exiting; interrupt again to exit immediately`);
     // Nobody listens for a second signal, so that ends the process.
     await worker.close();
     return 0;
@@ -80,14 +80,14 @@ const untilEnded = async (client: Redis, able: Able, isIdle: () => boolean, show
   const absence = new Absence(client);
   const look = async (): Promise<void> => {
     if (absence.ms > AWAY_MS_MAX)
-      throw new ConfigError(said`${shown}: has been away for ${AWAY_MS_MAX / MS_PER_SECOND} s`);
+      throw new ConfigError(said`${shown}: unreachable for ${AWAY_MS_MAX / MS_PER_SECOND} s`);
     if (client.status !== 'ready' || !isIdle()) return;
     const searches = await searchesOn(client);
     const [other] = searches;
     if (other === undefined || searches.has(queueName(able))) return;
     const reason = difference(able, other[1]);
-    await refuse(client, other[0], String(said`worker ${hostname()} is refused: ${reason}`));
-    throw new ConfigError(said`worker: refused: ${reason}`);
+    await refuse(client, other[0], String(said`worker ${hostname()} was rejected: ${reason}`));
+    throw new ConfigError(said`worker: rejected: ${reason}`);
   };
   let beat: NodeJS.Timeout | undefined;
   const unable = new Promise<never>((_, reject) => {
@@ -107,12 +107,12 @@ const untilEnded = async (client: Redis, able: Able, isIdle: () => boolean, show
 
 /** What keeps a worker from a search. */
 const difference = (able: Able, wanted: Able): Sentence => {
-  if (able.build !== wanted.build) return said`it is build ${able.build}, and the search wants ${wanted.build}`;
+  if (able.build !== wanted.build) return said`it runs build ${able.build}, but the search requires ${wanted.build}`;
   const plain = (flag: string): string => flag.replace(/^--app [\w.-]+=(?=.)/, '--app ');
   const lacking = wanted.own.find(({ hash }) => !able.own.some((own) => own.hash === hash));
   const surplus = able.own.find(({ hash }) => !wanted.own.some((own) => own.hash === hash));
-  if (lacking === undefined) return said`the search is without ${plain(surplus?.flag ?? '')}`;
+  if (lacking === undefined) return said`the search does not use ${plain(surplus?.flag ?? '')}`;
   return surplus === undefined
-    ? said`the search wants ${plain(lacking.flag)}`
-    : said`its ${plain(surplus.flag)} is other code than the ${plain(lacking.flag)} of the search`;
+    ? said`the search requires ${plain(lacking.flag)}`
+    : said`the code of its ${plain(surplus.flag)} differs from the search's ${plain(lacking.flag)}`;
 };

@@ -43,10 +43,10 @@ export interface InsideHttp {
 /** Modules that the virtual world lacks, and what that is. */
 const ABSENT: Readonly<Record<string, string>> = {
   child_process: 'child processes',
-  cluster: 'child processes: start several instances',
+  cluster: 'child processes (run several instances instead)',
   dgram: 'UDP',
   http2: 'HTTP/2',
-  worker_threads: 'threads for applications',
+  worker_threads: 'worker threads',
 };
 
 export interface BuiltinParts extends SocketWorld {
@@ -75,7 +75,7 @@ const eventsOf = ({ once, on }: Promising): unknown => {
 /** `createServer` works, and requests to others need a stand-in. */
 const httpOf = ({ inside, refuse }: BuiltinParts, name: string): unknown => {
   const { http: own } = inside('http') as InsideHttp;
-  const ask = (call: string) => (): never => refuse(`${name}.${call}`, 'HTTP calls', standInFor(name));
+  const ask = (call: string) => (): never => refuse(`${name}.${call}`, 'HTTP requests', standInFor(name));
   return {
     ...Object.assign(own, { METHODS: http.METHODS, STATUS_CODES: http.STATUS_CODES }),
     request: ask('request'),

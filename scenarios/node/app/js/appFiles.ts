@@ -37,7 +37,7 @@ export const filesOf = ({ realm, refuse, inside, promisify, say }: FileParts): F
   };
   /** Only output: 1 and 2. The text stands where Node has it for strings and buffers alike. */
   const write = (fd: number, data: string | Uint8Array, from?: unknown, length?: unknown): number => {
-    if (fd !== 1 && fd !== 2) return refuse('fs.write', 'files to write to', standInFor('fs'));
+    if (fd !== 1 && fd !== 2) return refuse('fs.write', 'writing to files', standInFor('fs'));
     const start = typeof from === 'number' && typeof data !== 'string' ? from : 0;
     const part =
       typeof data === 'string'
@@ -70,6 +70,6 @@ const refusing = (module: string, known: Functions, refuse: SocketWorld['refuse'
       typeof name === 'symbol' || name === '__esModule' || name === 'default' || Object.hasOwn(known, name)
         ? Reflect.get(known, name)
         : function used() {
-            return refuse(`${module}.${name}`, 'files to write to', standInFor('fs'));
+            return refuse(`${module}.${name}`, 'writing to files', standInFor('fs'));
           },
   });

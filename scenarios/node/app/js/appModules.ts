@@ -70,7 +70,7 @@ export class CompiledModules {
     const place = resolveCommonJs(directory, name);
     if (!isCommonJs(place)) {
       throw new ScenarioError(
-        said`${name}: is an ES module (${shownPath(place)}), which a CommonJS program cannot load in the virtual world; call yours .mjs or .ts, and it is bundled`,
+        said`${name}: a CommonJS application cannot load this ES module (${shownPath(place)}) in the simulation; rename your file to .mjs or .ts so that it is bundled`,
       );
     }
     this.places.set(key, place);
@@ -109,7 +109,7 @@ export class AppModules {
       return module.exports;
     }
     if (extname(path) === '.node')
-      throw new ScenarioError(said`${path}: compiled add-ons cannot run in the virtual world`);
+      throw new ScenarioError(said`${path}: native add-ons are not supported in the simulation`);
     const wrapped = this.compiled.get(path, text).runInContext(this.realm.context) as Wrapped;
     wrapped.call(module.exports, module.exports, this.requireFor(path), module, path, dirname(path));
     module.loaded = true;

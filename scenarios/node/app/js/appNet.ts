@@ -26,7 +26,7 @@ export const netOf = (world: SocketWorld): Net => {
     isIP,
     isIPv4,
     isIPv6,
-    createServer: () => world.refuse('net.createServer', 'TCP servers of applications', standInFor('net')),
+    createServer: () => world.refuse('net.createServer', 'TCP servers in applications', standInFor('net')),
   };
   return {
     net,

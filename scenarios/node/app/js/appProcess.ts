@@ -130,7 +130,7 @@ export class AppProcess {
       console: this.console(),
       performance,
       crypto: webcrypto,
-      fetch: () => refuse('fetch', 'HTTP calls', standInFor('fetch')),
+      fetch: () => refuse('fetch', 'HTTP requests', standInFor('fetch')),
     });
     (inside('globals') as InsideGlobals)(
       () => host.wallMs(),
@@ -222,7 +222,8 @@ export class AppProcess {
         realm.tick(realm.inContext(() => call(...values))),
       exit: (status?: number) => this.exit(status),
       kill: (pid: number, name: string | number = 'SIGTERM') => {
-        if (pid !== host.pid) throw notHere('process.kill', 'other processes', 'a plan can kill and terminate them');
+        if (pid !== host.pid)
+          throw notHere('process.kill', 'signalling other processes', 'use kill or terminate in the plan');
         if (name !== 0) this.signal(String(name));
         return true;
       },
@@ -263,7 +264,7 @@ export class AppProcess {
     if (process.listenerCount(name) === 0) {
       if (this.isOver) return;
       this.isOver = true;
-      this.say(`[ended by ${name}]`);
+      this.say(`[terminated by ${name}]`);
       host.exit(SIGNALLED + (constants.signals[name as NodeJS.Signals] ?? 0));
       return;
     }
@@ -287,7 +288,7 @@ export class AppProcess {
     if (this.isOver) return;
     this.isOver = true;
     this.process.emit('exit', status);
-    this.say(`[ended with status ${status}]`);
+    this.say(`[exited with status ${status}]`);
     this.host.exit(status);
   }
 

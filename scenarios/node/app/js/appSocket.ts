@@ -99,7 +99,7 @@ export class AppSocket extends EventEmitter {
         : { port: Number(first), ...(typeof second === 'string' ? { host: second } : {}) };
     const connected = given.find((value) => typeof value === 'function') as Listener | undefined;
     if (connected !== undefined) this.once('connect', connected);
-    if (place.path !== undefined) this.world.refuse('net.connect', 'unix sockets', 'give host and port');
+    if (place.path !== undefined) this.world.refuse('net.connect', 'Unix sockets', 'specify a host and port');
     const { host, realm } = this.world;
     const name = place.host ?? 'localhost';
     const port = Number(place.port);
@@ -205,7 +205,7 @@ export class AppSocket extends EventEmitter {
     if (name === 'readable')
       this.world.refuse(
         "socket.on('readable')",
-        'sockets that are asked for data',
+        'reading sockets in paused mode',
         "listen for 'data', iterate the socket, or pipe it into a PassThrough",
       );
     return super.on(name, listener);

@@ -14,16 +14,16 @@ import { isCommonJs, resolveCommonJs } from './moduleKind.ts';
 import { readStandIns } from './readStandIns.ts';
 
 export interface AppOptions {
-  /** The file's name without its ending when absent. */
+  /** The application name. Default: the file name without its extension. */
   readonly name?: string;
-  /** 1 when absent. */
+  /** Number of instances. Default: 1. */
   readonly instances?: number;
   readonly env?: Readonly<Record<string, string>>;
-  /** `zone-a` when absent. */
+  /** The zone to run in. Default: `zone-a`. */
   readonly zone?: string;
-  /** `always` when absent, as containers of applications usually have it. */
+  /** The restart policy. Default: `always`, as is usual for application containers. */
   readonly restart?: AppSpec['restart'];
-  /** The module with stand-ins for what the virtual world lacks. */
+  /** A module that provides mocks for what the simulation does not support. */
   readonly standIns?: URL | string;
 }
 
@@ -39,9 +39,11 @@ export const loadApp = async (path: string, options: AppOptions = {}): Promise<A
     zone = 'zone-a',
     restart = 'always',
   } = options;
-  checkFile(path, said`name the module that begins the application`);
+  checkFile(path, said`specify the application's entry module`);
   if (!Number.isInteger(instances) || instances < 1 || instances > INSTANCES_MAX) {
-    throw new ScenarioError(said`${path}: ${instances} instances; there can be 1 to ${INSTANCES_MAX}`);
+    throw new ScenarioError(
+      said`${path}: the number of instances must be from 1 to ${INSTANCES_MAX}, got ${instances}`,
+    );
   }
   const spec = { file, name, instances, env, zone, restart };
   if (options.standIns === undefined) return { ...spec, bundle: await bundleOf(path, file) };
@@ -53,12 +55,12 @@ export const loadApp = async (path: string, options: AppOptions = {}): Promise<A
 };
 
 const checkFile = (path: string, wanted: Said): void => {
-  if (!existsSync(path)) throw new ScenarioError(said`${path}: no such file`);
-  if (!statSync(path).isFile()) throw new ScenarioError(said`${path}: is no file; ${wanted}`);
+  if (!existsSync(path)) throw new ScenarioError(said`${path}: file not found`);
+  if (!statSync(path).isFile()) throw new ScenarioError(said`${path}: not a file; ${wanted}`);
 };
 
 const loadStandIns = async (path: string): Promise<AppModule> => {
-  checkFile(path, said`name the module with the stand-ins`);
+  checkFile(path, said`specify the module that exports the mocks`);
   const file = resolve(path);
   return { file, bundle: await bundleOf(path, file) };
 };
@@ -122,7 +124,7 @@ const bundled = async (
     });
     const { output } = (Array.isArray(made) ? made[0] : made) as Output;
     const code = output.find(({ isEntry }) => isEntry === true)?.code;
-    if (code === undefined) throw new Error('nothing came of it');
+    if (code === undefined) throw new Error('the bundler produced no output');
     return code;
   } catch (error) {
     throw new ScenarioError(said`${path}: ${reasonOf(error, path)}`, { cause: error });
@@ -144,7 +146,7 @@ const reasonOf = (error: unknown, path: string): Sentence => {
     .replace(/^\[\w+\]\s*/, '')
     .split('\n');
   const reason = line.includes('top-level await')
-    ? said`top-level await cannot run here; put it into an async function`
+    ? said`top-level await is not supported; move it into an async function`
     : line;
   if (loc === undefined) return reason;
   return loc.file === undefined || basename(loc.file) === basename(path)
@@ -162,6 +164,6 @@ const viteFor = async (path: string, file: string): Promise<Vite> => {
     }
   }
   throw new ScenarioError(
-    said`${path}: TypeScript and ES modules are translated by Vite, which is not installed: npm install --save-dev vite`,
+    said`${path}: TypeScript and ES modules require Vite, which is not installed; run npm install --save-dev vite`,
   );
 };

@@ -27,17 +27,17 @@ export const standInsOf = (path: string, exported: unknown): StandIns => {
   const other = Object.keys(named).find((name) => !EXPORTS.includes(name));
   if (other !== undefined || Object.keys(named).length === 0) {
     throw new ScenarioError(
-      said`${path}: ${other === undefined ? said`exports nothing` : said`exports '${other}'`}; stand-ins are exported as modules, globals or users`,
+      said`${path}: ${other === undefined ? said`has no exports` : said`unexpected export '${other}'`}; mocks must be exported as modules, globals or users`,
     );
   }
   const { modules = {}, globals = {}, users = null } = named;
-  if (!isTable(modules)) throw new ScenarioError(said`${path}: modules is no object with a stand-in for each name`);
-  if (!isTable(globals)) throw new ScenarioError(said`${path}: globals is no object with a stand-in for each name`);
-  if (users !== null && typeof users !== 'function') throw new ScenarioError(said`${path}: users is no function`);
+  if (!isTable(modules)) throw new ScenarioError(said`${path}: modules must be an object that maps names to mocks`);
+  if (!isTable(globals)) throw new ScenarioError(said`${path}: globals must be an object that maps names to mocks`);
+  if (users !== null && typeof users !== 'function') throw new ScenarioError(said`${path}: users must be a function`);
   const file = Object.keys(modules).find((name) => /^[./]/.test(name));
   if (file !== undefined)
     throw new ScenarioError(
-      said`${path}: modules['${file}']: only packages and built-in modules have stand-ins, by their names`,
+      said`${path}: modules['${file}']: only packages and built-in modules can be mocked, by name`,
     );
   return {
     modules: new Map(Object.entries(modules).map(([name, value]) => [plainName(name), value])),

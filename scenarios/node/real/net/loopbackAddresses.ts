@@ -25,7 +25,8 @@ export const BLOCKS = 128;
 export const lockAddress = (block: number): string => `127.${block}.255.254`;
 export const ownAddress = (block: number, machine: number): string => `127.${block}.${machine}.1`;
 export const clientAddress = (block: number, ordinal: number): string => {
-  if (ordinal >= CLIENTS_MAX) throw new ConfigError(said`--network proxies: more than ${CLIENTS_MAX} clients`);
+  if (ordinal >= CLIENTS_MAX)
+    throw new ConfigError(said`--network proxies: at most ${CLIENTS_MAX} clients are supported`);
   return `127.${block}.${CLIENTS_FROM + Math.floor(ordinal / CLIENTS_PER_NETWORK)}.${(ordinal % CLIENTS_PER_NETWORK) + 1}`;
 };
 
@@ -34,7 +35,9 @@ const ADDRESS = /(?<![0-9.])[0-9]{1,3}(?:\.[0-9]{1,3}){3}(?![0-9.])/g;
 /** The face that stands for each address of the scenario: of its machines, and those at which one comes back. */
 export const facesOf = ({ topology, plan }: ExpandedScenario, block: number): ReadonlyMap<string, string> => {
   if (topology.machines.length > MACHINES_MAX)
-    throw new ScenarioError(said`more machines than ${MACHINES_MAX}, for which the loopback has addresses`);
+    throw new ScenarioError(
+      said`at most ${MACHINES_MAX} machines are supported, because loopback addresses are limited`,
+    );
   const faces = new Map<string, string>(
     topology.machines.map(({ address }, index) => [address, `127.${block}.${index + 1}.2`] as const),
   );

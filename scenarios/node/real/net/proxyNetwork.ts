@@ -21,11 +21,10 @@ const BUS_PORT_OFFSET = 10_000;
 const LISTENING_AFTER_MS = 5;
 
 const LIMITS: readonly string[] = [
-  'a machine without power, or behind a partition, is a proxy that says nothing: who calls it is connected, and waits for an answer where it would ' +
-    'have waited for the connection',
-  'servers get addresses where their configuration has names, and hear of a changed name at their next start',
-  'what waits on a link stands in the buffers of two connections: a sender is stopped later than on one of its own',
-  'what is lost is a piece as a program wrote it, not a segment; acknowledgements are never lost',
+  'a powered-off or partitioned machine is an unresponsive proxy: clients connect and then wait for a reply, instead of waiting for the connection',
+  'host names in server configurations are replaced with addresses, so servers see a DNS change only when they restart',
+  'data queued on a link fills the buffers of two connections, so a sender blocks later than on a direct connection',
+  'packet loss drops whole application writes rather than TCP segments; acknowledgements are never lost',
 ];
 
 /** Directives that name a host, and where. */
@@ -44,7 +43,7 @@ export const takeBlock = async (first: number): Promise<{ readonly block: number
     const lock = createServer();
     if ((await listening(lock, LOCK_PORT, lockAddress(block))) === null) return { block, close: () => lock.close() };
   }
-  throw new ConfigError(said`--network proxies: port ${LOCK_PORT} is taken on all of the loopback`);
+  throw new ConfigError(said`--network proxies: port ${LOCK_PORT} is in use on all loopback addresses`);
 };
 
 /** Null, or the code of the system's error. */
@@ -237,7 +236,7 @@ export class ProxyNetwork implements WorldNetwork {
       if (error !== null)
         this.failed(
           new ConfigError(
-            said`${door.machine.name}: ${address}:${port} cannot be listened on (${error}); another program has the port`,
+            said`${door.machine.name}: cannot listen on ${address}:${port} (${error}); another program is using the port`,
           ),
         );
     });

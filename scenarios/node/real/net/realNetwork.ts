@@ -37,7 +37,7 @@ const DEVICE: string = `address ${HARDWARE_ADDRESS} arp off mtu ${MTU} gso_max_s
 export const makeGround = async ({ tunnel, world }: RunNames): Promise<void> => {
   await ip(null, [`netns add ${tunnel}`, `netns add ${world}`]).catch((error: unknown) => {
     throw error instanceof ConfigError
-      ? new ConfigError(said`${error.said}; --network proxies needs no namespaces`)
+      ? new ConfigError(said`${error.said}; --network proxies works without namespaces`)
       : error;
   });
   await ip(tunnel, [
@@ -154,7 +154,7 @@ export class RealNetwork implements WorldNetwork {
 
   reset(from: readonly string[], to: readonly string[]): string {
     this.frames.reset(from, to);
-    return 'connections are reset by what is sent next on each';
+    return 'each connection is reset when it next sends data';
   }
 
   close(): void {

@@ -72,5 +72,5 @@ export interface WorldNetwork {
 export const networkKindOf = (flag: string | undefined): NetworkKind => {
   if (flag === undefined) return process.getuid?.() === 0 ? 'namespaces' : 'proxies';
   if (flag === 'namespaces' || flag === 'proxies') return flag;
-  throw new ConfigError(said`--network: '${flag}' is neither namespaces nor proxies`);
+  throw new ConfigError(said`--network: expected namespaces or proxies, got '${flag}'`);
 };

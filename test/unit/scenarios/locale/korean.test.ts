@@ -25,6 +25,7 @@ import { runScenario } from '../../../../sim/index.ts';
 import { ENGLISH } from '../../../../sim/text/phrase.ts';
 import { readSeed, resolvedScenario } from '../../../simulation/resolved.ts';
 import { sentencesInSources } from '../../../support/sentencesInSources.ts';
+import { RELEASED_ENGLISH, releasedMessage } from '../../../../scenarios/locale/released.ts';
 
 const placesOf = (template: string): readonly string[] =>
   [...new Set([...template.matchAll(/\{(\w+),?(?::[가-힣]+)?\}/g)].map(([, name = '']) => name))].sort();
@@ -66,6 +67,14 @@ describe('the tables', () => {
       ...FAULT_SENTENCES,
     ]);
     expect(codes.filter((code) => !said.has(code))).toEqual([]);
+  });
+
+  test('still know what the releases stored', () => {
+    const today = new Set([...sentences.map(({ code }) => code), ...Object.keys(wordsKorean)]);
+    const codes = Object.keys(RELEASED_ENGLISH).filter((code) => korean[code] !== undefined || /[a-z]{2}/.test(code));
+    expect(codes.filter((code) => !today.has(code))).toEqual([]);
+    const stored = codes.map((code) => releasedMessage(code).code);
+    expect(differing(Object.fromEntries(stored.map((code) => [code, code])), korean)).toEqual([]);
   });
 
   test('put the same values into each sentence', () => {
