@@ -1,9 +1,9 @@
 /**
- * A scenario as a file has it, for programs: a parameter that a fault does not have does not compile. Made of the description of scenarios
+ * The scenario file format as types: a parameter that a fault does not accept is a compile error. Generated from the scenario schema
  * by `FAULTLINE_GOLDEN=write npx vitest run test/golden`.
  */
 
-/** Whom an entry strikes: a role, or the name of a process or a machine. */
+/** The target of a step: a role, a process name or a machine name. */
 export type Target =
   | 'the primary'
   | 'a replica'
@@ -26,283 +26,283 @@ export type Target =
 
 /** A scenario. */
 export interface ScenarioFile {
-  /** Where editors find this description. */
+  /** The location of the JSON Schema, for editors. */
   readonly $schema?: string;
-  /** What reports call it. */
+  /** The name shown in reports. */
   readonly name: string;
-  /** What it shows, in one line. */
+  /** A one-line description of what it demonstrates. */
   readonly teaches?: string;
-  /** What is deployed. */
+  /** The deployment to simulate. */
   readonly topology: Topology | File;
-  /** Who works with the servers; without it three clients and a probe in each zone. */
+  /** The clients and probes (default: three clients, and one probe per zone). */
   readonly workload?: Workload;
-  /** What happens to the deployment. */
+  /** The faults and actions applied to the deployment. */
   readonly plan?: readonly Strike[] | Chaos;
-  /** How long clients work and the plan goes on. */
+  /** How long the workload and the plan run. */
   readonly durationMs?: number;
-  /** That the deployment then has to recover, without faults. */
+  /** The length of the fault-free recovery phase that follows. */
   readonly settlingMs?: number;
-  /** If some data cannot be read back at the end, the servers that are down are started first. */
+  /** If some data cannot be read back at the end, start the servers that are down first. */
   readonly restartsIfDown?: boolean;
-  /** What must come out; safety checks must hold whether they are named or not. */
+  /** The expected results; safety invariants must hold even if they are not listed. */
   readonly expects?: Expectations;
 }
 
-/** The deployment itself: the servers, and who follows whom. */
+/** An inline deployment: the servers and their replication roles. */
 interface Topology {
-  /** What reports call the deployment. */
+  /** The deployment's name in reports. */
   readonly name?: string;
   /** The servers. */
   readonly processes: readonly Process[];
-  /** The computers; without it one for each process. */
+  /** The machines (default: one per process). */
   readonly machines?: readonly Machine[];
-  /** How sentinels without directives watch the primaries, each under the name of its process. */
+  /** How sentinels without directives monitor the primaries, each under its process name. */
   readonly watch?: Watch;
-  /** Makes the data nodes a cluster, as `redis-cli --cluster create` does; clients start when it is up. */
+  /** Creates a cluster from the data nodes, like `redis-cli --cluster create`; clients start once it is up. */
   readonly cluster?: Cluster;
-  /** Latencies between zones; those that are not here are 0.6 ms apart. */
+  /** Latencies between zones (default: 0.6 ms for pairs that are not listed). */
   readonly distances?: readonly Distance[];
-  /** What an importer assumed. */
+  /** Assumptions made by an importer. */
   readonly warnings?: readonly string[];
-  /** What is true of the model for any file. */
+  /** Notes on the model that apply to any file. */
   readonly notes?: readonly string[];
-  /** Services that an importer left out. */
+  /** Services that an importer ignored. */
   readonly leftOut?: readonly LeftOut[];
   /** What an importer could not model. */
   readonly omissions?: readonly Omission[];
   /** The Helm chart whose behaviour is modelled. */
   readonly chart?: string;
-  /** Containers of one Compose project whose host nothing names. */
+  /** Containers in one Compose project that have no host specified. */
   readonly unplaced?: readonly string[];
-  /** Of the run, when the certificates of TLS expire, by the clock of each machine; without it not in this run. */
+  /** When the TLS certificates expire, from the start of the run, by each machine's clock (default: not during the run). */
   readonly tlsExpiresMs?: number;
 }
 
 /** A data node or a sentinel. */
 interface Process {
-  /** Its name; clients reach it by that. */
+  /** Its name, which clients also use as its hostname. */
   readonly name: string;
-  /** A data node, or a sentinel. */
+  /** Whether it is a data node or a sentinel. */
   readonly kind?: 'redis' | 'sentinel';
-  /** The data node whose replica it is from its start; without it a primary. */
+  /** The data node that it initially replicates from (default: none, it is a primary). */
   readonly follows?: string;
-  /** The zone of its machine, where that is not among `machines`; without it `zone-a`. */
+  /** The zone of its machine, if that is not listed in `machines` (default: `zone-a`). */
   readonly zone?: string;
-  /** The machine that it runs on; without it one of its own, with its name. */
+  /** The machine that it runs on (default: a dedicated machine with the same name). */
   readonly machine?: string;
-  /** Where it listens; without it 6379, for a sentinel 26379. */
+  /** The port that it listens on (default: 6379, or 26379 for a sentinel). */
   readonly port?: number;
-  /** Further names that lead to its machine. */
+  /** Additional DNS names for its machine. */
   readonly aliases?: readonly string[];
-  /** Lines of its configuration, `["appendonly", "yes"]`; a sentinel without any watches all primaries. */
+  /** Its configuration lines, such as `["appendonly", "yes"]`; a sentinel without any monitors all primaries. */
   readonly directives?: readonly (readonly string[])[];
-  /** What the entrypoint does with its configuration file at a later start; without it `none`, for a sentinel `kept`. */
+  /** What the entrypoint does with its configuration file on restart (default: `none`, or `kept` for a sentinel). */
   readonly configFile?: 'none' | 'rewritten' | 'set' | 'kept' | 'ofPod';
-  /** What the image's entrypoint does over the network before each later start; importers write it. */
+  /** What the image's entrypoint does over the network before each restart; set by importers. */
   readonly entrypoint?: Entrypoint;
   /** Its container's restart policy. */
   readonly restart?: 'no' | 'always' | 'on-failure' | 'unless-stopped';
-  /** How often that starts it again; without it always. */
+  /** The maximum number of restarts (default: unlimited). */
   readonly restartsMax?: number;
-  /** Its data are on a volume, which outlives the container. */
+  /** Its data is on a volume, which outlives the container. */
   readonly persistentData?: boolean;
-  /** It is the main process of a container, which ends with it. */
+  /** It is the main process of a container, which exits with it. */
   readonly isContainer?: boolean;
-  /** Where it comes from, for messages. */
+  /** Where it was defined, for use in messages. */
   readonly origin?: string;
-  /** Of Redis or Valkey; without it `redis-7.0`. */
+  /** The Redis or Valkey version (default: `redis-7.0`). */
   readonly version?: 'redis-7.0' | 'redis-7.2' | 'redis-7.4' | 'redis-8.2' | 'redis-8.8' | 'valkey-8' | 'valkey-9';
-  /** Of memory that its container may take: a server that needs more is killed; without it there is no limit. */
+  /** The container's memory limit; a server that exceeds it is killed (default: no limit). */
   readonly memoryBytesMax?: number;
-  /** How long a container that has ended waits for its next start. */
+  /** How long a container that has exited waits before it restarts. */
   readonly restartDelays?: RestartDelays;
-  /** How the platform looks whether the container lives and serves. */
+  /** The container's startup, liveness and readiness probes. */
   readonly probes?: HealthProbes;
-  /** What happens before the container gets SIGTERM. */
+  /** The hook that runs before the container gets SIGTERM. */
   readonly preStop?: PreStop;
-  /** Those of its aliases that lead to it only while its pod is ready. */
+  /** The aliases that resolve to it only while its pod is ready. */
   readonly services?: readonly string[];
 }
 
-/** What the image's entrypoint does over the network before each later start; importers write it. */
+/** What the image's entrypoint does over the network before each restart; set by importers. */
 interface Entrypoint {
-  /** The sentinels that it asks for the primary. */
+  /** The sentinels that the entrypoint asks for the primary. */
   readonly ask: AskSentinels | null;
   /** How long it waits for the primary's port. */
   readonly waitForPrimaryMs: number;
-  /** Names of the nodes of a cluster, which must have addresses. */
+  /** Cluster node names that must resolve. */
   readonly nodes?: NodeNames;
-  /** Whom it follows then, null being nobody; without it the primary in `directives`. */
+  /** The primary to replicate from after a restart, or null for none (default: the primary in `directives`). */
   readonly follows?: string | null;
 }
 
-/** The sentinels that it asks for the primary. */
+/** The sentinels that the entrypoint asks for the primary. */
 interface AskSentinels {
-  /** The name under which they watch it. */
+  /** The name under which they monitor the primary. */
   readonly primaryName: string;
-  /** Asked in this order. */
+  /** The sentinels, queried in this order. */
   readonly sentinels: readonly string[];
-  /** What the sentinels want to hear. */
+  /** The password of the sentinels. */
   readonly password: string | null;
-  /** How often all of them are asked. */
+  /** How many times the whole list is tried. */
   readonly tries: number;
-  /** Between two rounds. */
+  /** The pause between rounds. */
   readonly pauseMs: number;
-  /** What it does if none answers. */
+  /** What it does if no sentinel replies. */
   readonly otherwise: 'exit' | 'primary' | 'directives';
-  /** The primary that they name must take connections. */
+  /** The primary that they report must accept connections. */
   readonly mustAnswer?: boolean;
-  /** They stand behind a service, which hands each question to one of the pods that seem to be ready. */
+  /** The sentinels are behind a Service, which routes each query to one of the pods that appear ready. */
   readonly service?: AskedService;
 }
 
-/** They stand behind a service, which hands each question to one of the pods that seem to be ready. */
+/** The sentinels are behind a Service, which routes each query to one of the pods that appear ready. */
 interface AskedService {
-  /** That one question may last. */
+  /** The timeout for one query. */
   readonly timeoutMs: number;
-  /** How often it asks, although it was answered. */
+  /** How many queries it sends, even if they succeed. */
   readonly questions: number;
 }
 
-/** Names of the nodes of a cluster, which must have addresses. */
+/** Cluster node names that must resolve. */
 interface NodeNames {
-  /** The names. */
+  /** The hostnames. */
   readonly names: readonly string[];
-  /** How often each is looked up. */
+  /** Lookup attempts per name. */
   readonly tries: number;
-  /** Between two of them. */
+  /** The pause between attempts. */
   readonly pauseMs: number;
-  /** Only running containers have a name. */
+  /** Only running containers resolve. */
   readonly whileRunning: boolean;
 }
 
-/** How long a container that has ended waits for its next start. */
+/** How long a container that has exited waits before it restarts. */
 interface RestartDelays {
-  /** The first time. */
+  /** The first delay. */
   readonly firstMs: number;
-  /** The second time, and twice as long each time after that. */
+  /** The second delay, which doubles with each further restart. */
   readonly nextMs: number;
   /** At most. */
   readonly maxMs: number;
-  /** That it must have run, until the next delay is the first one again. */
+  /** How long the container must run before the delay is reset. */
   readonly resetAfterMs: number;
 }
 
-/** How the platform looks whether the container lives and serves. */
+/** The container's startup, liveness and readiness probes. */
 interface HealthProbes {
-  /** Until it has succeeded, the others wait; a container that fails it is ended. */
+  /** The other probes wait until it succeeds; a container that fails it is terminated. */
   readonly startup?: HealthProbe;
-  /** A container that fails it is ended, and its restart policy starts it again. */
+  /** A container that fails it is terminated, then restarted by its restart policy. */
   readonly liveness?: HealthProbe;
   /** A container that fails it is not ready, and a rolling update waits for it. */
   readonly readiness?: HealthProbe;
 }
 
-/** How the platform looks after a container. */
+/** A health check that the platform runs on a container. */
 interface HealthProbe {
-  /** One after another; each must be answered as wanted. */
+  /** The commands, run in order; each must get its expected reply. */
   readonly asks: readonly HealthQuestion[];
-  /** From the start of the container to the first time. */
+  /** The delay between the container's start and the first probe. */
   readonly delayMs: number;
-  /** From one time to the next. */
+  /** The interval between probes. */
   readonly everyMs: number;
-  /** For all questions together. */
+  /** The timeout for all commands together. */
   readonly timeoutMs: number;
-  /** In a row, until the probe has failed. */
+  /** Consecutive failures before the probe counts as failed. */
   readonly failures: number;
-  /** In a row, until it has succeeded. */
+  /** Consecutive successes before the probe counts as passed. */
   readonly successes: number;
 }
 
-/** A command, and what its answer must have. */
+/** A command and its expected reply. */
 interface HealthQuestion {
   /** The command and its arguments. */
   readonly command: readonly string[];
-  /** One of these must be in the answer. */
+  /** The reply must contain one of these. */
   readonly wants: readonly string[];
-  /** Who is asked; without it the container itself. */
+  /** The server to query (default: the container itself). */
   readonly server?: string;
-  /** A container that has answered it once as wanted is not asked again. */
+  /** Skip this command once the container has replied as expected. */
   readonly once?: boolean;
 }
 
-/** What happens before the container gets SIGTERM. */
+/** The hook that runs before the container gets SIGTERM. */
 interface PreStop {
-  /** That it only waits. */
+  /** How long the hook sleeps. */
   readonly sleepMs?: number;
-  /** Makes another server the primary, if that is in the same pod. */
+  /** Fails over to another server if the primary is in this pod. */
   readonly handOver?: HandOver;
 }
 
-/** Makes another server the primary, if that is in the same pod. */
+/** Fails over to another server if the primary is in this pod. */
 interface HandOver {
-  /** Where the sentinel of the same pod listens. */
+  /** The port of the sentinel in the same pod. */
   readonly sentinelPort: number;
-  /** The name under which it watches the primary. */
+  /** The name under which that sentinel monitors the primary. */
   readonly primaryName: string;
-  /** What the sentinel wants to hear. */
+  /** The sentinel's password. */
   readonly password: string | null;
-  /** For which the server takes no more writes; without it it goes on. */
+  /** How long the server pauses writes (default: no pause). */
   readonly pauseWritesMs?: number;
-  /** It orders the failover; otherwise it only waits for it. */
+  /** Trigger the failover; otherwise only wait for it. */
   readonly orders: boolean;
-  /** Until the sentinel must name another primary. */
+  /** How long to wait for the sentinel to report a new primary. */
   readonly waitMs: number;
-  /** It does not wait where the sentinel refuses the order, or is gone. */
+  /** Do not wait if the sentinel rejects the failover or is down. */
   readonly endsIfRefused?: boolean;
 }
 
-/** A computer, or a pod: it has power, a clock, a disk and an address. */
+/** A machine or a pod, with its own power, clock, disk and address. */
 interface Machine {
   /** Its name. */
   readonly name: string;
-  /** The zone that it stands in. */
+  /** Its zone. */
   readonly zone?: string;
-  /** Its IPv4 address; without it the next free one from 10.0.0.1 on. */
+  /** Its IPv4 address (default: the next free one, starting at 10.0.0.1). */
   readonly address?: string;
-  /** The computer that it shares with other machines: they lose power together. */
+  /** The physical host that it shares with other machines; they lose power together. */
   readonly host?: string;
-  /** How far its wall clock is ahead at the start, or with a minus behind. */
+  /** The initial offset of its wall clock; positive is ahead, negative is behind. */
   readonly clockOffsetMs?: number;
-  /** The machine is a pod of Kubernetes. */
+  /** Makes the machine a Kubernetes pod. */
   readonly pod?: Pod;
 }
 
-/** The machine is a pod of Kubernetes. */
+/** Makes the machine a Kubernetes pod. */
 interface Pod {
-  /** The StatefulSet that it belongs to; ordinals go by the order of the machines. */
+  /** Its StatefulSet; ordinals follow the order of the machines. */
   readonly set: string;
-  /** That its containers may take to end, with their hooks. */
+  /** The termination grace period of its containers, including their hooks. */
   readonly graceMs: number;
-  /** It has a service with an address that stays when it is replaced. */
+  /** It has a Service whose address stays the same when the pod is replaced. */
   readonly keepsAddress?: boolean;
-  /** Of the set that may be away at once while nodes are drained; without it all. */
+  /** How many pods of the set may be unavailable at a time while nodes are drained (default: all). */
   readonly awayMax?: number;
-  /** Nothing keeps it off the computer of another pod of its set. */
+  /** It may share a Kubernetes node with another pod of its set. */
   readonly mayShare?: boolean;
-  /** It is not there before its set is scaled up. */
+  /** It does not exist until its set is scaled up. */
   readonly isSpare?: boolean;
 }
 
-/** How sentinels without directives watch the primaries, each under the name of its process. */
+/** How sentinels without directives monitor the primaries, each under its process name. */
 interface Watch {
-  /** That must agree before one asks for votes; without it a majority. */
+  /** How many sentinels must agree before one starts an election (default: a majority). */
   readonly quorum?: number;
-  /** Without an answer until a sentinel holds a server to be down; without it 30000. */
+  /** The time without a reply before a sentinel marks a server SDOWN (default: 30000). */
   readonly downAfterMs?: number;
-  /** The limit of each step of a failover; without it 180000. */
+  /** The timeout for each step of a failover (default: 180000). */
   readonly failoverTimeoutMs?: number;
-  /** That synchronise with a new primary at once; without it 1. */
+  /** How many replicas sync with a new primary at the same time (default: 1). */
   readonly parallelSyncs?: number;
 }
 
-/** Makes the data nodes a cluster, as `redis-cli --cluster create` does; clients start when it is up. */
+/** Creates a cluster from the data nodes, like `redis-cli --cluster create`; clients start once it is up. */
 interface Cluster {
-  /** The nodes, first the primaries, then the replicas; without it all data nodes. */
+  /** The nodes, primaries first, then replicas (default: all data nodes). */
   readonly create?: readonly string[];
-  /** Replicas of each primary. */
+  /** Replicas per primary. */
   readonly replicas?: number;
-  /** The role of each node, where `redis-cli` would decide otherwise. */
+  /** The role of each node, overriding what `redis-cli` would choose. */
   readonly parts?: readonly ClusterPart[];
 }
 
@@ -310,13 +310,13 @@ interface Cluster {
 interface ClusterPart {
   /** Its role. */
   readonly kind: 'primary' | 'replica';
-  /** Of a primary: its slots. */
+  /** For a primary: its slots. */
   readonly slots?: readonly SlotRange[];
-  /** Of a replica: the place of its primary in `create`, from 0. */
+  /** For a replica: the zero-based index of its primary in `create`. */
   readonly primary?: number;
 }
 
-/** Slots, both ends included. */
+/** An inclusive range of slots. */
 interface SlotRange {
   /** The first slot. */
   readonly first: number;
@@ -324,25 +324,25 @@ interface SlotRange {
   readonly last: number;
 }
 
-/** How far apart two zones are. */
+/** The latency between two zones. */
 interface Distance {
   /** The two zones. */
   readonly zones: readonly string[];
-  /** What a segment usually takes, one way. */
+  /** The typical one-way latency. */
   readonly ms: number;
-  /** Up to so much more, drawn for each segment. */
+  /** The maximum random delay added to each packet. */
   readonly jitterMs?: number;
 }
 
-/** A service that was left out, though it may run Redis. */
+/** A service that was ignored, although it may run Redis. */
 interface LeftOut {
   /** Its name. */
   readonly name: string;
-  /** What it may be. */
+  /** What it may run. */
   readonly kind: 'redis' | 'sentinel';
 }
 
-/** Something that is not modelled, and can change data loss or downtime. */
+/** Something that is not modelled and can affect data loss or downtime. */
 interface Omission {
   /** Its kind. */
   readonly name: 'proxy' | 'operator' | 'patch' | 'sidecar' | 'service' | 'script' | 'setting' | 'storage' | 'file';
@@ -350,157 +350,157 @@ interface Omission {
   readonly text: string;
 }
 
-/** A deployment file beside the scenario. */
+/** A deployment file next to the scenario. */
 interface File {
   /** A Compose file, Kubernetes manifests, Helm values, redis.conf or nodes.conf. */
   readonly file: string;
 }
 
-/** Who works with the servers; without it three clients and a probe in each zone. */
+/** The clients and probes (default: three clients, and one probe per zone). */
 interface Workload {
-  /** The clients; without it two that add to sets, and one that sets registers. */
+  /** The clients (default: two that add to sets and one that writes registers). */
   readonly clients?: readonly Client[];
-  /** One for each zone, and in a cluster for each range of slots; without it these. */
+  /** The availability probes (default: one per zone, and in a cluster one per zone and slot range). */
   readonly probes?: readonly Probe[];
 }
 
-/** A program that works with the servers. */
+/** A client that sends requests to the servers. */
 interface Client {
   /** Its name. */
   readonly name: string;
-  /** The zone that it stands in; without it that of the first machine. */
+  /** Its zone (default: the zone of the first machine). */
   readonly zone?: string;
   /** What it does. */
   readonly kind?: 'setAdd' | 'register' | 'reader' | 'sharedRegister' | 'queue' | 'counter' | 'lock' | 'multiKey';
-  /** How often it asks; in a closed loop at most. */
+  /** The request rate; in a closed loop, the maximum rate. */
   readonly operationsPerSecond?: number;
-  /** It goes to this server, whose name it looks up at each connect. */
+  /** The server to connect to; its name is resolved on each connection. */
   readonly server?: string;
-  /** It asks sentinels for the primary before each connect, and makes sure that it is one. */
+  /** Asks the sentinels for the primary before each connection, and verifies its role. */
   readonly sentinel?: Sentinel;
-  /** It does it wrong: it asks sentinels at its start, and keeps that address for ever. */
+  /** A deliberate client bug: asks the sentinels once at startup and keeps that address forever. */
   readonly sentinelOnce?: SentinelOnce;
-  /** It asks any node which node has which slots, and follows redirections. */
+  /** Fetches the slot map from any node and follows redirections. */
   readonly cluster?: ClusterNodes;
-  /** AUTH of the data nodes. */
+  /** The AUTH password of the data nodes. */
   readonly password?: string;
-  /** After which it gives an operation up, and its connection; 0: never. */
+  /** The timeout after which it abandons an operation and closes the connection; 0 disables it. */
   readonly timeoutMs?: number;
-  /** It sends WAIT behind each write, on the same connection. */
+  /** Sends WAIT after each write, on the same connection. */
   readonly wait?: Wait;
-  /** That its values are padded to. */
+  /** The size that values are padded to. */
   readonly valueBytes?: number;
-  /** How many keys it uses in turn; without it one, or four registers. */
+  /** How many keys it cycles through (default: one, or four for registers). */
   readonly keys?: number;
-  /** All its keys have this hash tag, so they are in one slot of a cluster. */
+  /** A hash tag for all its keys, which puts them in one cluster slot. */
   readonly hashTag?: string;
-  /** `open` sends at that rate whatever comes back, `closed` when the last answer has come; without it `open`. */
+  /** `open` sends at the set rate regardless of replies; `closed` waits for the previous reply (default: `open`). */
   readonly loop?: 'open' | 'closed';
-  /** In a closed loop: from an answer to the next operation. */
+  /** In a closed loop, the delay between a reply and the next operation. */
   readonly thinkMs?: number;
-  /** Which side of its queue a client is on. */
+  /** The client's role in its queue. */
   readonly queue?: Queue;
-  /** How long locks are held; without it 2 s of a lease of 5 s. */
+  /** How long locks are held (default: 2 s of a 5 s lease). */
   readonly lock?: Lock;
-  /** A reader asks these in turn, instead of `server`. */
+  /** Servers that a reader queries in turn, instead of `server`. */
   readonly servers?: readonly string[];
-  /** Whom a reader with `sentinel` reads from; without it the primary. */
+  /** Where a reader with `sentinel` sends its reads (default: the primary). */
   readonly readsFrom?: 'primary' | 'replicas';
-  /** Of the run, when its work begins; without it at once. */
+  /** When it starts, from the start of the run (default: immediately). */
   readonly fromMs?: number;
-  /** Of the run, when its work is over; without it at the end. */
+  /** When it stops, from the start of the run (default: at the end). */
   readonly untilMs?: number;
-  /** Whose habits it has: as that library does by default, it waits as long as it takes, and sends again what had no answer. */
+  /** The client library whose defaults it imitates: it waits indefinitely and retries commands that got no reply. */
   readonly like?: 'ioredis' | 'node-redis';
-  /** After which each of its keys expires (PX). */
+  /** The expiry (PX) of each of its keys. */
   readonly ttlMs?: number;
-  /** Bursts and ramps: how `operationsPerSecond` changes, in the order of the times. */
+  /** Bursts and ramps: changes to `operationsPerSecond`, in chronological order. */
   readonly rates?: readonly Rate[];
 }
 
-/** It asks sentinels for the primary before each connect, and makes sure that it is one. */
+/** Asks the sentinels for the primary before each connection, and verifies its role. */
 interface Sentinel {
-  /** The name under which the sentinels watch the primary. */
+  /** The name under which the sentinels monitor the primary. */
   readonly name: string;
-  /** The sentinels, in the order in which they are asked first. */
+  /** The sentinels, in the order in which they are first queried. */
   readonly sentinels: readonly string[];
-  /** What the sentinels want to hear. */
+  /** The password of the sentinels. */
   readonly password?: string;
-  /** It listens to one sentinel too, and leaves a primary as soon as it is told of another. */
+  /** Also subscribe to one sentinel, and switch as soon as it announces a new primary. */
   readonly listens?: boolean;
 }
 
-/** It does it wrong: it asks sentinels at its start, and keeps that address for ever. */
+/** A deliberate client bug: asks the sentinels once at startup and keeps that address forever. */
 interface SentinelOnce {
-  /** The name under which the sentinels watch the primary. */
+  /** The name under which the sentinels monitor the primary. */
   readonly name: string;
-  /** The sentinels, in the order in which they are asked first. */
+  /** The sentinels, in the order in which they are first queried. */
   readonly sentinels: readonly string[];
-  /** What the sentinels want to hear. */
+  /** The password of the sentinels. */
   readonly password?: string;
 }
 
-/** It asks any node which node has which slots, and follows redirections. */
+/** Fetches the slot map from any node and follows redirections. */
 interface ClusterNodes {
-  /** The nodes that it is told of. */
+  /** The startup nodes. */
   readonly nodes: readonly string[];
 }
 
-/** It sends WAIT behind each write, on the same connection. */
+/** Sends WAIT after each write, on the same connection. */
 interface Wait {
-  /** How many replicas must have the write. */
+  /** How many replicas must acknowledge the write. */
   readonly replicas: number;
-  /** How long the server may wait for them; 0: for ever. */
+  /** How long the server waits for them; 0 waits forever. */
   readonly timeoutMs: number;
 }
 
-/** Which side of its queue a client is on. */
+/** The client's role in its queue. */
 interface Queue {
-  /** It puts elements there, or takes them. */
+  /** Whether it pushes elements or consumes them. */
   readonly side: 'producer' | 'consumer';
-  /** How a consumer takes them; without it `LPOP`. */
+  /** The command that a consumer uses (default: `LPOP`). */
   readonly takesBy?: 'LPOP' | 'BLPOP' | 'LMOVE';
 }
 
-/** How long locks are held; without it 2 s of a lease of 5 s. */
+/** How long locks are held (default: 2 s of a 5 s lease). */
 interface Lock {
-  /** PX of the lock's key. */
+  /** The expiry (PX) of the lock key. */
   readonly leaseMs: number;
-  /** How long it works before it releases the lock. */
+  /** How long the client holds the lock before releasing it. */
   readonly holdMs: number;
 }
 
-/** A change of how often a client asks. */
+/** A change in a client's request rate. */
 interface Rate {
-  /** Of the run, when it begins. */
+  /** When the change starts, from the start of the run. */
   readonly atMs: number;
   /** The new rate. */
   readonly operationsPerSecond: number;
-  /** That it takes to get there, evenly; without it at once. */
+  /** The duration of a linear ramp to the new rate (default: immediate). */
   readonly overMs?: number;
 }
 
-/** Writes and reads every 100 ms, and so measures how long its zone is without service. */
+/** An availability probe: writes and reads every 100 ms to measure the downtime in its zone. */
 interface Probe {
   /** Its name. */
   readonly name: string;
-  /** The zone that it stands in; without it that of the first machine. */
+  /** Its zone (default: the zone of the first machine). */
   readonly zone?: string;
-  /** It goes to this server, whose name it looks up at each connect. */
+  /** The server to connect to; its name is resolved on each connection. */
   readonly server?: string;
-  /** It asks sentinels for the primary before each connect, and makes sure that it is one. */
+  /** Asks the sentinels for the primary before each connection, and verifies its role. */
   readonly sentinel?: Sentinel;
-  /** It does it wrong: it asks sentinels at its start, and keeps that address for ever. */
+  /** A deliberate client bug: asks the sentinels once at startup and keeps that address forever. */
   readonly sentinelOnce?: SentinelOnce;
-  /** It asks any node which node has which slots, and follows redirections. */
+  /** Fetches the slot map from any node and follows redirections. */
   readonly cluster?: ClusterNodes;
-  /** AUTH of the data nodes. */
+  /** The AUTH password of the data nodes. */
   readonly password?: string;
-  /** What it writes and reads; in a cluster it stands for its range of slots. */
+  /** The key that it writes and reads; in a cluster, the key represents its slot range. */
   readonly key?: string;
 }
 
-/** Something that happens to the deployment. */
+/** A step of the plan: a fault or an action. */
 export type Strike =
   | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'power'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
   | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'kill'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
@@ -547,101 +547,101 @@ export type Strike =
   | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'follow'; readonly target: Target; readonly with: { readonly primary: Target }; readonly mayMiss?: boolean }
   | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'heal'; readonly target?: Target; readonly mayMiss?: boolean };
 
-/** A time of the run. */
+/** A fixed time in the run. */
 interface AtMs {
-  /** From the start of the run. */
+  /** Time since the start of the run. */
   readonly atMs: number;
 }
 
-/** Behind an event, whenever that comes. */
+/** A time relative to an event. */
 interface AfterEvent {
-  /** An event of a process, by its kind and what it tells. */
+  /** An event in a process, matched by kind and fields. */
   readonly after: Event;
-  /** Which of these events; without it the first. */
+  /** Which occurrence of the event (default: the first). */
   readonly nth?: number;
-  /** From the event to the strike. */
+  /** Delay between the event and the step. */
   readonly delayMs?: number;
 }
 
-/** An event of a process, by its kind and what it tells. */
+/** An event in a process, matched by kind and fields. */
 interface Event {
-  /** What has happened. */
+  /** What occurred. */
   readonly kind: 'note.history' | 'note.stream' | 'note.write' | 'note.moved' | 'note.step' | 'note.redirect' | 'note.saved' | 'note.leftOut' | 'note.evicted' | 'note.logged' | 'note.role' | 'note.sync' | 'note.replica' | 'note.belief' | 'note.sentinel' | 'note.vote' | 'note.leader' | 'note.odown' | 'note.epoch' | 'note.cluster' | 'note.slots' | 'note.selected' | 'note.mark';
-  /** The process that it happened to; without it any. */
+  /** The process in which it occurs (default: any). */
   readonly node?: string;
-  /** What the event must tell, as text. */
+  /** Field values that the event must have, as strings. */
   readonly fields?: Readonly<Record<string, string>>;
 }
 
-/** The same to the microsecond. */
+/** A fixed time in the run, in microseconds. */
 interface AtMicros {
-  /** From the start of the run. */
+  /** Time since the start of the run. */
   readonly atMicros: number;
 }
 
-/** Each seed draws a plan of its own. */
+/** A random plan, generated from each seed. */
 interface Chaos {
   /** The generator. */
   readonly generate: 'chaos';
-  /** What it draws from; without it all that this deployment can show. */
+  /** The kinds to choose from (default: all that apply to this deployment). */
   readonly kinds?: readonly ('power' | 'kill' | 'pause' | 'slow' | 'recreate' | 'newAddress' | 'partition' | 'clog' | 'lossy' | 'bandwidth' | 'reset' | 'clockJump' | 'drift' | 'silentNames' | 'slowNames' | 'wrongName' | 'slowDisk' | 'stuckDisk' | 'fullDisk' | 'ioError' | 'undoneRename' | 'lyingFsync' | 'tornWrites' | 'bitRot' | 'save' | 'rewrite' | 'setting' | 'sentinelFailover' | 'clusterFailover' | 'failover' | 'promote' | 'follow' | 'stop' | 'repair' | 'partitionWhileSyncing' | 'powerInFailover' | 'pauseLeader' | 'clockJumpOnVoter' | 'killAtSave' | 'twoAtOnce' | 'faultInHealing')[];
-  /** That a plan has at most; without it 14. */
+  /** The maximum number of steps in a plan (default: 14). */
   readonly entriesMax?: number;
 }
 
-/** What must come out; safety checks must hold whether they are named or not. */
+/** The expected results; safety invariants must hold even if they are not listed. */
 interface Expectations {
-  /** By check: its verdict; `any`: it is not judged. */
+  /** The expected verdict of each invariant; `any` accepts every verdict. */
   readonly verdicts?: Readonly<Record<string, 'holds' | 'violated' | 'unknown' | 'not exercised' | 'not observable' | 'any'>>;
-  /** Who takes writes at the end; in a cluster several. */
+  /** The node that accepts writes at the end; several in a cluster. */
   readonly primary?: string | readonly string[];
-  /** By process: whose replica it is at the end. */
+  /** The primary that each process replicates from at the end. */
   readonly follows?: Readonly<Record<string, string>>;
-  /** By client: what it may go through. */
+  /** Limits on each client's downtime and errors. */
   readonly clients?: Readonly<Record<string, ClientExpectation>>;
-  /** What must be logged, or must not. */
+  /** Lines that must or must not be logged. */
   readonly logs?: readonly LogExpectation[];
   /** Writes acknowledged. */
   readonly acknowledged?: Bounds;
   /** Lost writes. */
   readonly lost?: Bounds;
-  /** Writes lost without a permitted cause. */
+  /** Unexpected lost writes. */
   readonly bugs?: Bounds;
-  /** Writes of unknown fate. */
+  /** Unverified writes. */
   readonly unknown?: Bounds;
   /** Unavailable ms. */
   readonly unavailableMs?: Bounds;
-  /** Lost writes that WAIT had acknowledged. */
+  /** Lost writes acknowledged by WAIT. */
   readonly waitedLost?: Bounds;
-  /** Full synchronisations. */
+  /** Full syncs. */
   readonly fullSyncs?: Bounds;
-  /** Stale ms. */
+  /** Maximum staleness ms. */
   readonly staleMs?: Bounds;
   /** Failovers. */
   readonly failovers?: Bounds;
   /** Longest failover ms. */
   readonly failoverMs?: Bounds;
-  /** Refused plan entries. */
+  /** Rejected plan steps. */
   readonly refused?: Bounds;
-  /** Checks violated. */
+  /** Invariants violated. */
   readonly violated?: Bounds;
   /** Downtime ms. */
   readonly downtimeMs?: Bounds;
-  /** How far the medians of two worlds may be apart in `npx faultline compare`. */
+  /** The allowed difference between the medians of the simulation and real Redis in `npx faultline compare`. */
   readonly tolerance?: Tolerance;
-  /** Events that must come in this order, each behind the one before it; others may come between, and the same ones earlier. */
+  /** Events that must occur in this order; other events may occur in between, and the same events may also occur earlier. */
   readonly order?: readonly Event[];
 }
 
-/** What a client may go through. */
+/** Limits on a client's downtime and errors. */
 interface ClientExpectation {
-  /** Ms without an answer, all in all. */
+  /** Total time without a reply, in ms. */
   readonly outageMs?: Bounds;
-  /** By error: how many of its operations may end with it. */
+  /** How many operations may fail with each error. */
   readonly errors?: Readonly<Record<string, Bounds>>;
 }
 
-/** Limits of a figure, both included; without one there is none on that side. */
+/** Inclusive bounds for a metric; omit one to leave that side unbounded. */
 interface Bounds {
   /** At least. */
   readonly min?: number;
@@ -649,22 +649,22 @@ interface Bounds {
   readonly max?: number;
 }
 
-/** Lines of logs with a text in them. */
+/** Log lines that contain a given text. */
 interface LogExpectation {
-  /** What stands in the line. */
+  /** The text that the line must contain. */
   readonly text: string;
-  /** The process that logs it; without it any. */
+  /** The process that logs it (default: any). */
   readonly node?: string;
-  /** How many lines; without it at least one. */
+  /** The number of matching lines (default: at least one). */
   readonly times?: Bounds;
 }
 
-/** How far the medians of two worlds may be apart in `npx faultline compare`. */
+/** The allowed difference between the medians of the simulation and real Redis in `npx faultline compare`. */
 interface Tolerance {
-  /** Of the figure. */
+  /** Relative tolerance for a metric. */
   readonly percent?: number;
-  /** Of a time. */
+  /** Absolute tolerance for a duration. */
   readonly ms?: number;
-  /** Of a share. */
+  /** Tolerance for a percentage, in percentage points. */
   readonly points?: number;
 }

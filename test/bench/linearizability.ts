@@ -88,7 +88,7 @@ export const linearizabilityBench = (onProgress: (line: string) => void): BenchR
     }
     const value = OPERATIONS / ((performance.now() - started) / 1000);
     if (repetition > 0) repetitions.push({ value, against, ratio: value / against });
-    onProgress(`linearizability: ${Math.round(value)} operations a second`);
+    onProgress(`linearizability: ${Math.round(value)} operations per second`);
   }
   const median = repetitions.sort((left, right) => left.ratio - right.ratio)[Math.floor(REPETITIONS / 2)];
   if (median === undefined) throw new Error('no repetition was measured');

@@ -127,7 +127,10 @@ describe('in Firefox', () =>
         { stdio: 'ignore', detached: true, env: { ...process.env, HOME: profile } },
       );
       const gone = new Promise<readonly [Told, Told]>((resolve) => {
-        const told = (status: number | null): Told => ({ agent: '', error: `firefox-esr ended with status ${status}` });
+        const told = (status: number | null): Told => ({
+          agent: '',
+          error: `firefox-esr exited with status ${status}`,
+        });
         browser.on('exit', (status) => resolve([told(status), told(status)]));
       });
       [told, toldFromDisk] = await Promise.race([answers, gone]);

@@ -41,12 +41,12 @@ describeInChromium('a class room', () => {
     await page.locator('.editor li textarea').nth(1).fill('Look at n1.');
     await page.click('.editor summary');
     await page.getByLabel('What will happen?').fill('What now?');
-    await page.getByLabel('Answers, one on each line').fill('Nothing\nA failover');
-    await page.getByLabel('This one is right').selectOption('1');
-    await page.getByLabel('What is said then').fill('So it is.');
+    await page.getByLabel('Answers, one per line').fill('Nothing\nA failover');
+    await page.getByLabel('Correct answer').selectOption('1');
+    await page.getByLabel('Explanation').fill('So it is.');
     const [download] = await Promise.all([
       page.waitForEvent('download'),
-      page.getByRole('button', { name: 'Save it as a file' }).click(),
+      page.getByRole('button', { name: 'Save as file' }).click(),
     ]);
     expect(download.suggestedFilename()).toBe('Who-is-next-.lesson.json');
 

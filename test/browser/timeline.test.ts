@@ -126,20 +126,20 @@ describeInChromium('the timeline in the browser', () => {
   test('a shared link shows the same bytes, and says when it cannot', async () => {
     expect(await open(forkAddress)).toBe(hashOnNode(NAME, 5));
     await another(hashOnNode(NAME, 5));
-    await statusSays('these are the same bytes');
+    await statusSays('the run is reproduced exactly');
     expect(await hashShown()).toBe(forkHash);
     expect(await page.textContent('#source')).toContain('changed: pause');
     await open(forkAddress.replace(forkHash, '0123456789abcdef'));
     await statusSays('made by another version: its hash is 0123456789abcdef');
     await page.goto('about:blank');
     await page.goto(`${server.address}?scenario=${NAME}&seed=5#forks=AAAA`);
-    await statusSays('the link is damaged');
+    await statusSays('the link is corrupt');
   });
 
   test('a saved run is opened from its file, and is the same bytes', async () => {
     await page.goto(server.address);
     await page.setInputFiles('input[type=file]', forkFile);
-    await statusSays('these are the same bytes');
+    await statusSays('the run is reproduced exactly');
     expect(await hashShown()).toBe(forkHash);
   });
 
@@ -263,7 +263,7 @@ describeInChromium('the timeline in the browser', () => {
     );
     const address = page.url();
     await open(address);
-    await statusSays('these are the same bytes');
+    await statusSays('the run is reproduced exactly');
     await openPanel(page, 'filters');
     expect(await page.getByLabel('redis-replica-1', { exact: true }).isChecked()).toBe(false);
     expect(await page.getByLabel('redis-replica-2', { exact: true }).isChecked()).toBe(true);

@@ -103,7 +103,7 @@ const describesLoss = (text: string, loss: Loss): boolean => {
   const hasSpan = (pattern: RegExp): boolean =>
     isNear(msIn(text, pattern), loss.spanMs, LOSS_TOLERANCE_MS + ROUNDING_MS);
   if (loss.kind === 'dataset') return text.includes('the whole dataset');
-  if (loss.kind === 'shard') return text.includes('all data of the shard');
+  if (loss.kind === 'shard') return text.includes('all data in the shard');
   if (loss.isOngoing) return text.includes('throughout the partition');
   return (
     hasSpan(/the last ([\d.]+) s of writes/) ||
@@ -160,11 +160,9 @@ const checkTextDisagreements = (printed: string, truths: ReadonlyMap<string, Tru
   const longestMs = Math.max(0, ...survived.map(({ totalMs }) => totalMs));
   const toleranceMs = Math.max(0, ...survived.map((service) => service.toleranceMs)) + ROUNDING_MS;
   const losses = all.flatMap(({ loss }) => (loss === null ? [] : [loss]));
-  const losing = count(/loses acknowledged writes in (\d+) of/);
+  const losing = count(/writes are lost in(\d+) of/);
   const examples = [
-    ...(/loses acknowledged writes in [^:]*: (.*?)\.(?: [A-Z\d]|$)/
-      .exec(text)?.[1]
-      ?.matchAll(/after (\S+), ([^;]*)/g) ?? []),
+    ...(/writes are lost in[^:]*: (.*?)\.(?: [A-Z\d]|$)/.exec(text)?.[1]?.matchAll(/after (\S+), ([^;]*)/g) ?? []),
   ];
   const claims: readonly (readonly [what: string, agrees: boolean, truth: unknown])[] = [
     [

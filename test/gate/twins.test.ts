@@ -97,7 +97,7 @@ const omitted = (name: string, file: string, only: string): Twins =>
 
 const crashing = (name: string, ...words: readonly string[]): Twins => ({
   name: `an application that crashes at every start, in ${name}`,
-  reason: /no command of throws ever succeeded.*DATABASE_URL is not set/,
+  reason: /no command from throws ever succeeded.*DATABASE_URL is not set/,
   bad: [...words, '--app', `${CASES}/throws.cjs`],
   repaired: [...words, '--app', `${CASES}/continues.cjs`],
 });
@@ -138,7 +138,7 @@ const TWINS: readonly Twins[] = [
     'an AOF without a volume',
     'main/replace',
     'rpo<=1s',
-    /main\/replace: the loss has no bound in time, at worst the whole dataset/,
+    /main\/replace: the loss is not bounded in time, at worst the whole dataset/,
     DURABLE,
     { hasVolumes: false },
   ),
@@ -173,7 +173,7 @@ const TWINS: readonly Twins[] = [
     'a cluster node that restarts empty',
     'node1/restart',
     'rpo<=1s',
-    /node1\/restart: .* all data of the shard of node1/,
+    /node1\/restart: .* all data in the shard of node1/,
     CLUSTER,
     { persistence: 'none' },
   ),
@@ -186,7 +186,7 @@ const TWINS: readonly Twins[] = [
     { persistence: 'none' },
   ),
   changed(
-    'replicas without sentinels',
+    'replicas but no sentinels',
     'main/power',
     'survives=1machine',
     /main\/power: writes do not recover/,

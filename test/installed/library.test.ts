@@ -218,7 +218,7 @@ describe('the installed library', () => {
       notes: [expect.stringContaining('one thread')],
       failed: 0,
       missing: 'ScenarioError',
-      refused: 'ScenarioError: explore: give exactly one of scenario and topology',
+      refused: 'ScenarioError: explore: specify exactly one of scenario and topology',
     });
   });
 

@@ -104,7 +104,7 @@ describe('a chain of real servers and ours', () =>
               await load.stop();
               expect(load.answered, `seed ${SEED}`).toBeGreaterThan(1000);
               await expectEqual(nodes);
-              expect(await fullSyncs(nodes), 'full synchronisations').toEqual(full);
+              expect(await fullSyncs(nodes), 'full syncs').toEqual(full);
               // The second leaves in the middle of what the first goes on writing.
               const before = new Load(top.port, SEED + CONNECTIONS);
               await until(

@@ -79,7 +79,7 @@ requireRedis(() =>
     it('has no use for stand-ins', () => {
       expect(faultline('run', file, '--world', 'real', '--app', APP, '--stand-ins', APP)).toMatchObject({
         status: 2,
-        errors: 'faultline: --stand-ins: are for what the virtual world lacks; a real process finds the originals\n',
+        errors: 'faultline: --mocks: supported only in the simulation; a real process uses the real modules\n',
       });
     });
   }),

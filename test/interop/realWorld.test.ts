@@ -361,7 +361,7 @@ const namespaceTests = (): unknown =>
           5000,
         );
         expectHere({ status, output }).toEqual({ status: 2, output: '' });
-        expectHere(complaint).toMatch(/^faultline: interrupted by SIGINT; everything is cleared away\n$/);
+        expectHere(complaint).toMatch(/^faultline: interrupted by SIGINT; cleanup complete\n$/);
       },
       TEST_MS,
     );
@@ -381,13 +381,13 @@ const namespaceTests = (): unknown =>
           status: 2,
           output: '',
           complaint: expectHere.stringMatching(
-            /^faultline: --server: '\/nowhere\/redis-server' does not run as a Redis server\n$/,
+            /^faultline: --server: '\/nowhere\/redis-server' could not be run as a Redis server\n$/,
           ),
         });
         const wrong = await faultline(['run', fileOf('sentinel'), '--world', 'imaginary']);
         expectHere(wrong).toMatchObject({
           status: 2,
-          complaint: "faultline: --world: 'imaginary' is neither virtual nor real\n",
+          complaint: "faultline: --world: must be virtual or real, not 'imaginary'\n",
         });
       },
       TEST_MS,
@@ -437,7 +437,7 @@ const proxyTests = (): unknown =>
         expectHere({ status, output, complaint }).toEqual({
           status: 2,
           output: '',
-          complaint: 'faultline: interrupted by SIGINT; everything is cleared away\n',
+          complaint: 'faultline: interrupted by SIGINT; cleanup complete\n',
         });
         const refused = await faultlineWithoutRoot([
           'run',
@@ -470,7 +470,7 @@ const proxyTests = (): unknown =>
           output: '',
           complaint: expectHere.stringMatching(
             new RegExp(
-              `^faultline: n1(?:: 127[.0-9]+:${port} cannot be listened on .*| ended by itself as soon as it was started .*)\\n$`,
+              `^faultline: n1(?:: 127[.0-9]+:${port} cannot be listened on .*| exited as soon as it was started .*)\\n$`,
             ),
           ),
         });
@@ -483,9 +483,7 @@ const proxyTests = (): unknown =>
         expectHere(wrong).toMatchObject({
           status: 2,
           output: '',
-          complaint: expectHere.stringMatching(
-            /^faultline: n1 ended by itself as soon as it was started \(status 1\): .*\n$/,
-          ),
+          complaint: expectHere.stringMatching(/^faultline: n1 exited immediately after starting \(status 1\): .*\n$/),
         });
       },
       TEST_MS,

@@ -148,21 +148,21 @@ describe('a search on several machines', () =>
         (errors) => errors.includes('no worker yet'),
       );
       expect(search.errors()).toBe(
-        `faultline: no worker yet: npx faultline worker ${address}, on as many machines as you like\n`,
+        `faultline: waiting for workers: run npx faultline worker ${address} on one or more machines\n`,
       );
       expect(await worker('--property', 'other.mjs').ended).toMatchObject({
         status: 2,
         errors: expect.stringContaining(
-          'refused: its --property other.mjs is other code than the --property own.mjs of the search\n',
+          "refused: the code of its --property other.mjs differs from the search's --property own.mjs\n",
         ) as string,
       });
       expect(await worker().ended).toMatchObject({
         status: 2,
-        errors: expect.stringContaining('refused: the search wants --property own.mjs\n') as string,
+        errors: expect.stringContaining('refused: the search requires --property own.mjs\n') as string,
       });
       await eventually(
         () => search.errors(),
-        (errors) => errors.includes('is refused: the search wants --property own.mjs'),
+        (errors) => errors.includes('is refused: the search requires --property own.mjs'),
       );
       worker('--property', 'own.mjs');
       expect((await search.ended).status).toBe(1);
@@ -170,7 +170,7 @@ describe('a search on several machines', () =>
       const client = new Redis(redis.port, '127.0.0.1');
       await announce(client, { build: '0.0.9-abc', own: [] });
       client.disconnect();
-      expect((await worker().ended).errors).toMatch(/refused: it is build .*, and the search wants 0\.0\.9-abc\n$/);
+      expect((await worker().ended).errors).toMatch(/refused: it is build .*, and the search requires 0\.0\.9-abc\n$/);
     });
 
     test('what cannot be used is one line, and shows no password', async () => {
@@ -181,12 +181,12 @@ describe('a search on several machines', () =>
           expect(await start(...command, address).ended).toEqual({
             status: 2,
             out: '',
-            errors: `faultline: ${address}: wants a password: redis://:PASSWORD@host:6379\n`,
+            errors: `faultline: ${address}: password required: redis://:PASSWORD@host:6379\n`,
           });
           expect(await start(...command, `redis://:wrong@127.0.0.1:${port}`).ended).toEqual({
             status: 2,
             out: '',
-            errors: `faultline: ${address}: refuses this user and password\n`,
+            errors: `faultline: ${address}: invalid username or password\n`,
           });
         }
       } finally {
@@ -197,7 +197,7 @@ describe('a search on several machines', () =>
       expect(await start('worker', `redis://127.0.0.1:${gone.port}`).ended).toEqual({
         status: 2,
         out: '',
-        errors: `faultline: redis://127.0.0.1:${gone.port}: nobody listens there\n`,
+        errors: `faultline: redis://127.0.0.1:${gone.port}: connection refused\n`,
       });
     });
   }));

@@ -22,7 +22,7 @@ const seedsMax = countOf('seeds', values.seeds);
 const searches = values.searches === undefined ? null : countOf('searches', values.searches);
 const unknown = positionals.find((name) => MUTANTS.every(({ bug }) => bug !== name));
 if (unknown !== undefined) {
-  process.stderr.write(`no bug is called '${unknown}'; there are ${MUTANTS.map(({ bug }) => bug).join(', ')}\n`);
+  process.stderr.write(`no bug named '${unknown}'; available: ${MUTANTS.map(({ bug }) => bug).join(', ')}\n`);
   process.exit(2);
 }
 const chosen = positionals.length === 0 ? MUTANTS : MUTANTS.filter(({ bug }) => positionals.includes(bug));

@@ -60,8 +60,8 @@ describe('a primary is killed, and another replaced by hand', () => {
 
   test('why: from the request for votes to the kill, and to the command', () => {
     const chain = first?.because ?? [];
-    expect(chain[0]).toMatch(/^at \S+ s n5 asked for votes in epoch 7 to replace n1, rank 0 /);
-    expect(chain.join('\n')).toMatch(/n[2-6] found n1 to have failed: 2 of 3 primaries say so/);
+    expect(chain[0]).toMatch(/^at \S+ s n5 requested votes in epoch 7 to replace n1, rank 0 /);
+    expect(chain.join('\n')).toMatch(/n[2-6] marked n1 FAIL: 2 of 3 primaries agree/);
     expect(
       chain.filter((line) => line.includes('had heard nothing of n1 for the node timeout')).length,
     ).toBeGreaterThan(1);
@@ -103,7 +103,7 @@ test('a role that no slot can have is refused before anything runs', () => {
     "plan[0].target: 'the primary of slot 16384': there is no slot 16384",
   );
   expect(() => run('replication/link-cut', 'a minority of the primaries')).toThrow(
-    'needs a cluster, and there is none',
+    'requires a cluster, but the deployment has none',
   );
 });
 

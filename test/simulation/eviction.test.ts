@@ -8,7 +8,7 @@ import type { ClientSpec } from '../../sim/scenario.ts';
 import { shareOf } from '../support/shares.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';
 
-const EVICTED = 'evicted, because the memory of its primary was full';
+const EVICTED = 'evicted because its primary was out of memory';
 const SEEDS = shareOf([1, 2, 3]);
 
 /** The scenario with so much memory for each data node, and one more client, whose values take 2.4 MB. */
@@ -97,7 +97,7 @@ describe('evicted keys', () => {
     });
     expect(safetyProblems(report)).toEqual([]);
     const steps = report.ledger.lostWrites.flatMap(({ chain }) => chain.map(({ what }) => what));
-    expect(steps).toContain('it had deleted the key to make room, as a replica');
+    expect(steps).toContain('it had evicted the key while it was a replica');
   });
 });
 
@@ -134,7 +134,7 @@ describe('a primary that may evict nothing', () => {
     const report = full('redis-7.0');
     expect(report.failures).toEqual([]);
     expect(detail(report, 'service-restored')).toContain(
-      'the data of n2 take more than maxmemory, and it may evict none of them: it refuses writes',
+      'n2 exceeds maxmemory and cannot evict any keys, so it rejects writes',
     );
     expect(detail(report, 'one-writable-primary')).toContain(
       'the memory of n1 is full: before Redis 7.4 and Valkey 8 it then refuses to become a replica',

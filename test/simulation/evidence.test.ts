@@ -65,14 +65,14 @@ describe('clients that nobody served', () => {
       workload: led(replicated, (name) => name.replace('redis-main', 'redis-mian')),
     });
     expect(first).toMatch(
-      /^clients-served: violated \(none of \d+ requests was served: C1 looks for redis-mian:6379, and there are redis-main:6379, /,
+      /^clients-served: violated \(none of \d+ requests was served: C1 connects to redis-mian:6379, but the servers are redis-main:6379, /,
     );
   });
 
   test('a name that no sentinel watches: says which they do', () => {
     const name = watched.workload.clients.find(({ sentinel }) => sentinel !== undefined)?.sentinel?.name ?? '';
     const [first] = failuresOf(watched, { workload: led(watched, (word) => (word === name ? 'mymastr' : word)) });
-    expect(first).toContain(`C1 asks the sentinels for 'mymastr', and they watch ${name}`);
+    expect(first).toContain(`C1 asks the sentinels for 'mymastr', but they monitor ${name}`);
   });
 
   test('a password that the client does not give', () => {
@@ -82,18 +82,18 @@ describe('clients that nobody served', () => {
       directives: [...process.directives, ['requirepass', 's'], ['masterauth', 's']],
     }));
     expect(failuresOf(replicated, { topology: { ...topology, processes } })[0]).toContain(
-      'redis-main wants a password (requirepass), and C1 gives none',
+      'redis-main requires a password (requirepass), but C1 sends none',
     );
   });
 
   test('a fault that comes before anybody was served', () => {
     const [first] = failuresOf(replicated, { plan: [{ when: at(0), do: 'pause', target: 'redis-main', forMs: 3000 }] });
-    expect(first).toContain('the first fault struck at 0 s, before any client had been served: let it strike later');
+    expect(first).toContain('the first fault was injected at 0 s, before any client had been served: inject it later');
   });
 
   test('no clients at all; a scenario that wants that says so', () => {
     const nobody = { workload: { clients: [], probes: [] } };
-    expect(failuresOf(replicated, nobody)[0]).toContain('clients-served: violated (no client asked anything');
+    expect(failuresOf(replicated, nobody)[0]).toContain('clients-served: violated (no client sent a request');
     expect(failuresOf(replicated, { ...nobody, expects: { verdicts: { 'clients-served': 'violated' } } })).toEqual([]);
   });
 
@@ -134,7 +134,7 @@ describe('clients that nobody served', () => {
 test('what was not tested is what a report says first', () => {
   expect(untested({})).toEqual([]);
   expect(untested({ workload: { clients: [], probes: [] } })[0]).toMatch(
-    /^NOTHING WAS TESTED: no client asked anything/,
+    /^NOTHING WAS TESTED: no client sent a request/,
   );
   expect(untested({ plan: [{ when: at(8000), do: 'stop', target: 'redis-main' }] })).toEqual([
     expect.stringMatching(/^NOT TESTED: service-restored: .* acknowledged writes is unknown/),
@@ -167,7 +167,7 @@ describe('a plan that came to nothing', () => {
 
   test('a command that was answered with an error', () => {
     expect(failuresOf(replicated, { plan: [wrong] })[0]).toMatch(
-      /^plan entry 'command' came to nothing: redis-main answered: ERR unknown command 'SETT'/,
+      /^plan step 'command' had no effect: redis-main replied: ERR unknown command 'SETT'/,
     );
     expect(failuresOf(replicated, { plan: [wrong], expects: { verdicts: {}, refused: { min: 1, max: 1 } } })).toEqual(
       [],

@@ -53,7 +53,7 @@ describe('a replica whose memory is full', () => {
     expect(safetyProblems(report)).toEqual([]);
     expect(report.ledger.lost).toBeGreaterThan(0);
     expect(new Set(report.ledger.lostWrites.map(({ cause }) => cause))).toEqual(
-      new Set(['left out by a replica whose memory was full, and that serves now']),
+      new Set(['skipped by a replica that was out of memory and now serves clients']),
     );
     expect(verdict(report, 'convergence')).toBe('holds');
   });

@@ -58,7 +58,7 @@ describe('the main job fits', () => {
       ['power'],
     ],
     [
-      'a cluster without replicas',
+      'the cluster has no replicas',
       services(
         ...['a', 'b', 'c'].map((name) => `${name}: { image: redis, command: redis-server --cluster-enabled yes }`),
       ),
@@ -83,7 +83,7 @@ describe('the main job fits', () => {
     expect(byHand.failures).toEqual([]);
     expect(outageOf(byHand)).toBe(30);
     expect([...new Set(byHand.ledger.lostWrites.map(({ cause }) => cause))]).toEqual([
-      'not on the disk of the only server when that started again',
+      'not on disk when the only server restarted',
     ]);
     const restarted = runScenario(mainJob(text.replace('    container_name: redis\n', '    restart: always\n')), SEED);
     expect(restarted.failures).toEqual([]);
@@ -121,7 +121,7 @@ describe('the main job fits', () => {
     expect(topology.processes.map(({ name }) => name)).toEqual(['queue', 'standby']);
     expect(topology.machines).toHaveLength(2);
     expect(topology.warnings).toEqual([
-      'mine.yaml: has 2 primaries that know nothing of each other; this run is of queue, standby. Give cache in a file of its own',
+      'mine.yaml: contains 2 independent primaries; this run covers queue, standby. Put cache in a separate file',
     ]);
   });
 });
@@ -144,7 +144,7 @@ describe('six nodes that never become a cluster: nothing was tested, and the rep
     ],
   ])('%s', (_what, text, why) => {
     const [first] = untestedOf(runScenario(mainJob(text), SEED));
-    expect(first).toMatch(/^NOTHING WAS TESTED: the cluster was never made: /);
+    expect(first).toMatch(/^NOTHING WAS TESTED: the cluster was never created: /);
     expect(first).toMatch(why);
   });
 });

@@ -4,7 +4,7 @@ import type { RunReport } from '../../sim/index.ts';
 import { causesOf, command, runCase, verdictOf } from './reportedCase.ts';
 
 const SET = 'set:C1';
-const removedBy = (name: string): string => `removed by ${name}, which the plan sent`;
+const removedBy = (name: string): string => `removed by ${name}, sent by the plan`;
 const short = { durationMs: 4000, settlingMs: 3000, workload: { clients: [{ name: 'C1' }] } };
 const pair = (plan: readonly object[], fields: object = {}): RunReport =>
   runCase('flushall', { with: { ...short, plan, ...fields } });

@@ -152,6 +152,6 @@ describe('what a bug lost is never called permitted', () => {
 
 test('a bug that does not exist is refused by name', () => {
   expect(() => runScenario(resolvedScenario('replication/link-cut'), 1, { bugs: ['everything'] })).toThrow(
-    "no bug is called 'everything'; there are offsetNotAdvanced",
+    "no bug named 'everything'; available: offsetNotAdvanced",
   );
 });

@@ -35,7 +35,7 @@ describe('a memory limit', () => {
     const report = runCase('killed-for-memory');
     expectNamed(
       report,
-      /was killed because it exceeded its memory limit of 36,000,000 bytes while it made a snapshot for a replica/,
+      /was killed because it exceeded its memory limit of 36,000,000 bytes while creating a snapshot for a replica/,
     );
     expect(report.ledger.lostWrites.slice(0, 1).map(({ phrase }) => phrase && lossClass(phrase).code)).toEqual([
       'cause.died',
@@ -50,8 +50,8 @@ describe('a memory limit', () => {
   });
 
   test.each([
-    ['BGSAVE', /while it wrote a snapshot to disk/],
-    ['BGREWRITEAOF', /while it rewrote its AOF/],
+    ['BGSAVE', /while writing a snapshot to disk/],
+    ['BGREWRITEAOF', /while rewriting its AOF/],
   ])('during %s', (name, reason) => {
     expectNamed(
       alone(
@@ -113,7 +113,7 @@ describe('probes and grace periods', () => {
   test('a liveness probe fails, and the server exits at SIGTERM', () => {
     expectNamed(
       alone(probed, [pause(6000)], light),
-      /was terminated because it failed its liveness probe \(no answer within 1,000 ms\)$/,
+      /was terminated because it failed its liveness probe \(no reply within 1,000 ms\)$/,
     );
   });
 

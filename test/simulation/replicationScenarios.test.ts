@@ -208,9 +208,9 @@ describe('bounds', () => {
     expect(report.ok).toBe(false);
     expect(report.failures.map((line) => line.split(':')[0])).toEqual([
       'fresh-reads',
-      'lost writes that WAIT had acknowledged',
-      'full synchronisations',
-      'stale ms',
+      'lost writes acknowledged by WAIT',
+      'full syncs',
+      'maximum staleness ms',
     ]);
   });
 });

@@ -34,9 +34,9 @@ test.each(['cluster/resharding', 'cluster/adding-a-node', 'cluster/removing-a-no
 describe('what the scenarios say happens does happen', () => {
   test('a source that dies between two MIGRATEs: the moved half stays with the target, and each lost write says so', () => {
     const report = run('cluster/resharding-crash-source-keys', FIRST);
-    expect(outcomesOf(report).at(-1)).toMatch(/both nodes have the keys/);
+    expect(outcomesOf(report).at(-1)).toMatch(/the keys exist on both/);
     expect(new Set(report.ledger.lostWrites.map(({ cause }) => cause))).toContain(
-      'migrated, then held by the node that imports the slot and does not own it',
+      'migrated, then held by a node that is importing the slot but does not own it',
     );
     expect(report.ledger.lostWrites.every(({ chain }) => chain.length > 0)).toBe(true);
     expect(report.ledger.bugs).toBe(0);
@@ -81,7 +81,7 @@ test('a target without a replica that dies with the keys: each is lost, explaine
   };
   const report = runScenario(scenario, 1);
   const moved = report.ledger.lostWrites.filter(({ cause }) =>
-    cause.startsWith('migrated, then not yet replicated when its primary died'),
+    cause.startsWith('migrated, then not yet replicated when its primary went down'),
   );
   expect(moved.length).toBeGreaterThan(50);
   expect(safetyProblems(report)).toEqual([]);

@@ -102,7 +102,7 @@ describe.each(STRIKES)('%s', (_, plan, cause) => {
     );
     // Found on its own, and by every other that said so.
     const agreeing = Number(/(\d) agree/.exec(chain)?.[1]);
-    expect(chain.match(/had heard nothing valid of 10\.0\.0\.1:6379 .*, the last being #\d+/g)).toHaveLength(agreeing);
+    expect(chain.match(/had heard nothing valid of 10\.0\.0\.1:6379 .*, last message#\d+/g)).toHaveLength(agreeing);
     expect(chain).toMatch(new RegExp(`because at 10\\.000 s ${cause.replaceAll('|', '\\|')} \\(#\\d+\\)`));
   });
 });
@@ -223,7 +223,7 @@ describe('roles and events of sentinels in a plan', () => {
     );
     // The old primary goes on until it is told: what it takes meanwhile is discarded, and that is said.
     expect(new Set(report.ledger.lostWrites.map(({ cause }) => cause))).toEqual(
-      new Set(['accepted by a primary that had been replaced already, discarded when it rejoined']),
+      new Set(['accepted by a primary that had already been replaced, and discarded when it rejoined']),
     );
   });
 });

@@ -101,7 +101,7 @@ describe('the primary dies', () => {
     for (const report of reports('sentinel/primary-isolated')) {
       expect(losers(report)).toEqual(['C1']);
       const beside = report.ledger.lostWrites.filter(({ cause }) =>
-        cause.startsWith('accepted by a primary that had been replaced'),
+        cause.startsWith('accepted by a primary that had already been replaced'),
       );
       expect(beside.length * 2).toBeGreaterThan(report.ledger.lost);
     }

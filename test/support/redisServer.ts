@@ -177,7 +177,7 @@ const waitUntilReady = async (child: ChildProcess, port: number): Promise<void> 
   const until = Date.now() + START_MS_MAX;
   while (!(await answersPing(port))) {
     if (child.exitCode !== null) throw new Error(`exited with status ${child.exitCode}`);
-    if (Date.now() > until) throw new Error(`no answer within ${START_MS_MAX} ms`);
+    if (Date.now() > until) throw new Error(`no reply within ${START_MS_MAX} ms`);
     await pause(20);
   }
 };

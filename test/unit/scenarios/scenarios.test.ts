@@ -78,7 +78,7 @@ describe('scenarios', () => {
     const own = { checks: ['../own.mjs', null], workloads: ['../own.mjs'], property: null };
     expect(readSavedRun({ ...json, own }, 'x').own).toEqual(own);
     expect(() => readSavedRun({ ...json, own: { workloads: [null] } }, 'x')).toThrow(
-      /^x: own\.workloads\[0\]: must be text/,
+      /^x: own\.workloads\[0\]: must be a string/,
     );
   });
 

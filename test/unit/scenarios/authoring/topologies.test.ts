@@ -133,11 +133,11 @@ describe('sentinelTopology', () => {
   });
 
   test.each<[Partial<SentinelPlan>, RegExp]>([
-    [{ sentinels: 4, placement: 'beside' }, /: 4 sentinels cannot each stand beside one of 3 data nodes$/],
-    [{ sentinels: 0 }, /primaries, sentinels and quorum must be whole numbers from 1$/],
-    [{ quorum: 0 }, /primaries, sentinels and quorum must be whole numbers from 1$/],
-    [{ primaries: 1.5 }, /must be whole numbers from 1$/],
-    [{ replicas: -1 }, /replicas must be a whole number from 0$/],
+    [{ sentinels: 4, placement: 'beside' }, /: cannot co-locate 4 sentinels with 3 data nodes, one per node$/],
+    [{ sentinels: 0 }, /primaries, sentinels and quorum must be positive integers$/],
+    [{ quorum: 0 }, /primaries, sentinels and quorum must be positive integers$/],
+    [{ primaries: 1.5 }, /must be positive integers$/],
+    [{ replicas: -1 }, /replicas must be a non-negative integer$/],
     [{ replicas: 260 }, /more than 256 machines$/],
     [{ directivesOf: { n9: [] } }, /directivesOf names 'n9', and there is no such process$/],
   ])('refuses %j', (change, message) => {

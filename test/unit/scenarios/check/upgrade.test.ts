@@ -46,7 +46,7 @@ test('who follows a newer primary is left behind, and the report says so', () =>
   ]);
   expect(rows.flatMap(({ problems }) => problems)).toEqual([]);
   expect(upgradeGist(rows, 'redis-8.2').map(String)).toEqual([
-    'From the first upgraded node on, no failover must lead to it while others are left: they cannot read the snapshots of redis-8.2, and end without data.',
-    'There is no way back to the old version, once the primary is redis-8.2.',
+    'Avoid a failover to an upgraded node while old-version nodes remain: they cannot read redis-8.2 snapshots and end up with no data.',
+    'You cannot roll back to the old version once the primary runs redis-8.2.',
   ]);
 });

@@ -19,36 +19,36 @@ describe('faultline', () => {
     [['run', 'nope'], /unknown scenario 'nope'/],
     [['run', 'primary-power-los'], /did you mean replication\/primary-power-loss/],
     [['frobnicate'], /unknown command 'frobnicate'/],
-    [['explore'], /explore: name a scenario/],
+    [['explore'], /explore: specify a scenario/],
     [['shrink', SCENARIO], /does not fail/],
     [['run', SCENARIO, '--html', '/nonexistent/page'], /no such file or directory/],
-    [['run', SCENARIO, SCENARIO, '--html', 'x'], /--html are for one scenario/],
+    [['run', SCENARIO, SCENARIO, '--html', 'x'], /--html require a single scenario/],
     [['run', SCENARIO, '--html', 'x', '--world', 'real'], /--html: .* virtual world/],
-    [['view', 'missing.json'], /missing\.json: no such file/],
+    [['view', 'missing.json'], /missing\.json: file not found/],
     [['view', '--port', '70000'], /--port: '70000' is not/],
     [['run', SCENARIO, '--sed', '1'], /unknown option '--sed'/],
     [['run', SCENARIO, '--seed', '1.5'], /--seed: '1\.5' is not a decimal whole number/],
     [['run', SCENARIO, '--seed', '9007199254740992'], /--seed/],
     [['run'], /name a scenario/],
-    [['run', 'missing.yaml'], /missing\.yaml: no such file/],
+    [['run', 'missing.yaml'], /missing\.yaml: file not found/],
     [['run', SCENARIO, '--trace', '/nonexistent/trace'], /no such file or directory/],
     [['replay', 'package.json'], /not a saved run/],
     [['list', 'extra'], /too many arguments/],
-    [['check', 'missing.yaml'], /missing\.yaml: no such file/],
+    [['check', 'missing.yaml'], /missing\.yaml: file not found/],
     [['check', COMPOSE, '--require', 'survives=1host'], /--require: 'survives=1host' is none of/],
     [['check', COMPOSE, '--within', '5'], /--within: '5' is not a time/],
-    [['check', COMPOSE, '--only', 'nobody'], /--only: no failure's name has 'nobody' in it/],
+    [['check', COMPOSE, '--only', 'nobody'], /--only: no fault name contains 'nobody'/],
     [
       ['check', COMPOSE, '--show', 'redis-main/flood'],
       /no failure is called 'redis-main\/flood'; did you mean redis-main\/kill .* There are redis-main\/kill/,
     ],
-    [['check', COMPOSE, '--fix', '--no-findings'], /--fix: mends what is found/],
+    [['check', COMPOSE, '--fix', '--no-findings'], /--fix: cannot be used/],
     [
       ['check', COMPOSE, '--html', '/nonexistent/page', '--only', 'redis-main/kill', '--seeds', '1', '--no-findings'],
-      /--html: \/nonexistent\/page: no such file or directory/,
+      /--html: \/nonexistent\/page: file not found or directory/,
     ],
-    [['check', COMPOSE, '--save', 'run.json'], /--save: saves one run, so it goes with --show/],
-    [['check'], /check: name the files of your deployment/],
+    [['check', COMPOSE, '--save', 'run.json'], /--save: requires --show, because it saves a single run/],
+    [['check'], /check: specify your deployment/],
   ])('%j is one line and status 2', (words, message) => {
     const said = faultline(...words);
     expect(said.status).toBe(2);
@@ -105,12 +105,12 @@ describe('faultline', () => {
       'Next',
     ]);
     expect(said.out.split('\n').length).toBeLessThanOrEqual(40);
-    expect(said.out).not.toMatch(/The write ledger|\bOK: /);
+    expect(said.out).not.toMatch(/Write ledger|\bOK: /);
     const verbose = faultline('run', SCENARIO, '--verbose').out;
     for (const words of [
-      'The write ledger',
+      'Write ledger',
       'Availability probes',
-      'The nodes at the end',
+      'Final node state',
       'trace hash',
       'again: npx faultline run',
     ])

@@ -103,7 +103,7 @@ test('run: a password from --env is in no output, and both the again line and th
 });
 
 test.each([
-  ['a file of its own', 'LOGIN_FILE=$PWD/login.txt'],
+  ['a separate file', 'LOGIN_FILE=$PWD/login.txt'],
   ['a variable of any name', `'LOGIN=${PASSWORD}'`],
 ])('an application connects with the password from %s', (_, variable) => {
   const report = reportOf(

@@ -84,7 +84,7 @@ describe('one-owner-per-slot-and-epoch', () => {
   test('is violated by two that claim a slot in one epoch', () => {
     expect(claims([a, slots(A, 1)], [b, slots(B, 1, [2])])).toMatchObject({
       verdict: 'violated',
-      detail: 'b holds bbbbbbbb to own slot 2 in epoch 1, in which aaaaaaaa did',
+      detail: 'b sees bbbbbbbb as the owner of slot 2 in epoch 1, but aaaaaaaa owned it in that epoch',
       event: 7,
     });
   });
@@ -127,7 +127,7 @@ describe('slot-epochs-never-go-back', () => {
   test('is violated by an owner with a smaller epoch', () => {
     expect(tell(new SlotEpochsNeverGoBack(), a, slots(B, 9), slots(A, 1, [2]))).toMatchObject({
       verdict: 'violated',
-      detail: 'a holds aaaaaaaa to own slot 2 with epoch 1, and held an owner with epoch 9 before',
+      detail: 'a sees aaaaaaaa as the owner of slot 2 with epoch 1, but previously saw an owner with epoch 9',
       event: 7,
     });
     // Given back by hand, it may not go back by itself.
@@ -167,7 +167,9 @@ describe('newest-claim-stays', () => {
     expect(last?.verdict).toBe('holds');
     expect(told(other, slots(A, 1, [0]))).toMatchObject({
       verdict: 'violated',
-      detail: expect.stringMatching(/^c holds a to own slot 0 with epoch 1, but b had claimed it with epoch 2$/),
+      detail: expect.stringMatching(
+        /^c sees a as the owner of slot 0 with epoch 1, but b had claimed it with epoch 2$/,
+      ),
     });
   });
 });
@@ -181,13 +183,13 @@ describe('slot-maps-agree and config-epochs-unique', () => {
   test('a different map, an unowned slot, a dead owner, a replica as owner', () => {
     const different = three();
     different[1].note(slots(C, 3, [0]));
-    expect(new SlotMapsAgree(different).finish().detail).toBe('b holds c to own slot 0, a holds a');
+    expect(new SlotMapsAgree(different).finish().detail).toBe('b sees c as the owner of slot 0, but a sees a');
     const unowned = three();
     for (const one of unowned) one.note(slots(null, 0, [5]));
-    expect(new SlotMapsAgree(unowned).finish().detail).toBe('nobody owns slot 5');
+    expect(new SlotMapsAgree(unowned).finish().detail).toBe('slot 5 has no owner');
     const dead = three();
     (dead[2].node.process as { state: SimProcess['state'] }).state = 'dead';
-    expect(new SlotMapsAgree(dead).finish().detail).toBe('slot 2 belongs to c, which is dead');
+    expect(new SlotMapsAgree(dead).finish().detail).toBe('slot 2 belongs to c, which is down');
     const replica = three();
     replica[0].node.note({ kind: 'role', role: 'replica', primary: null, because: [] });
     expect(new SlotMapsAgree(replica).finish().detail).toBe('slot 0 belongs to a, which is a replica');
@@ -195,7 +197,7 @@ describe('slot-maps-agree and config-epochs-unique', () => {
   test('one epoch for two', () => {
     const all = three();
     all[2].note({ kind: 'epoch', name: C, current: 3, config: 2 });
-    expect(new ConfigEpochsUnique(all).finish().detail).toBe('b and c both have configuration epoch 2');
+    expect(new ConfigEpochsUnique(all).finish().detail).toBe('b and c both have config epoch 2');
   });
 });
 
@@ -259,7 +261,7 @@ describe('minority-stops-writes', () => {
     at(11_801, false);
     expect(write()).toMatchObject({
       verdict: 'violated',
-      detail: 'a took a write 1,801 ms after it had lost the majority',
+      detail: 'a accepted a write 1,801 ms after losing the majority',
     });
   });
 
@@ -283,7 +285,7 @@ describe('minority-stops-writes', () => {
     at(10_500, true);
     expect(write()).toMatchObject({
       verdict: 'holds',
-      detail: '1 write of a primary without a majority, the last 500 ms after it was lost, 1,800 at most',
+      detail: '1 writes to primaries without a majority, the last 500 ms after the majority was lost (limit 1,800 ms)',
     });
     all('running');
     at(90_000, true);

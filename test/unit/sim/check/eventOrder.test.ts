@@ -42,7 +42,7 @@ describe('a run', () => {
     expect(failures([PROMOTED, { kind: 'note.slots' }])[0]).toMatch(
       /^expected in order: note\.slots did not come after note\.role of n2 \(role primary\), which came at 1\d,\d{3} ms$/,
     );
-    expect(failures([{ kind: 'note.slots' }, ODOWN])).toEqual(['expected in order: note.slots never came']);
+    expect(failures([{ kind: 'note.slots' }, ODOWN])).toEqual(['expected order: note.slots never occurred']);
   });
 });
 
@@ -54,8 +54,8 @@ test('one event stands for one place, and one that came too early may come again
     return failure === null ? null : inWords(failure);
   };
   expect(['abb', 'babxb', 'abba'].map(heard)).toEqual([null, null, null]);
-  expect(heard('ab')).toBe('expected in order: b did not come after b, which came at 1 ms');
-  expect(heard('bba')).toBe('expected in order: b came too early, at 1 ms; a came at 2 ms');
+  expect(heard('ab')).toBe('expected order: b did not occur after b, which occurred at 1 ms');
+  expect(heard('bba')).toBe('expected order: b occurred too early, at 1 ms; a occurred at 2 ms');
 });
 
 test.each<readonly [string, unknown, string]>([
@@ -68,7 +68,7 @@ test.each<readonly [string, unknown, string]>([
   [
     'a process that does not exist',
     [{ kind: 'note.odown', node: 's9' }],
-    "expects.order[0].node: no process is called 's9'",
+    "expects.order[0].node: unknown process 's9'",
   ],
   ['none', [], 'expects.order: must not be empty'],
 ])('refused: %s', (_, order, message) => expect(() => failures(order as Order)).toThrow(message));

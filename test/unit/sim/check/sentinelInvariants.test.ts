@@ -46,7 +46,7 @@ describe('one-vote-per-epoch', () => {
     check.sentinelNote(first, say.vote(3, B), causeId(3));
     expect(check.finish()).toMatchObject({
       verdict: 'violated',
-      detail: 's1 voted in epoch 3 of mymain for aaaaaaaa and for bbbbbbbb',
+      detail: 's1 voted for both aaaaaaaa and bbbbbbbb in epoch 3 of mymain',
       event: 3,
     });
   });
@@ -161,7 +161,7 @@ describe('epochs-never-go-back', () => {
 
   test.each([
     [say.epoch(2, 1), 's1 went back from epoch 3 to 2'],
-    [say.epoch(3, 0), 's1 went back from the configuration of epoch 1 to that of 0 for mymain'],
+    [say.epoch(3, 0), 's1 went back from config epoch 1 to 0 for mymain'],
   ])('back, though the process was another', (note, detail) => {
     const check = new EpochsNeverGoBack();
     const first = sentinel('s1');
@@ -246,7 +246,7 @@ describe('failover-needs-quorum-and-majority', () => {
     [
       'fewer votes than the majority',
       [...begun, ['s1', say.leader(1, A, 1)]],
-      's1 leads a failover of mymain in epoch 1 with 1 of the 2 votes that it needs',
+      's1 led a failover of mymain in epoch 1 with only 1 of the 2 required votes',
     ],
     [
       'a majority, and not the quorum',
@@ -257,17 +257,17 @@ describe('failover-needs-quorum-and-majority', () => {
         ['s2', say.vote(1, A)],
         ['s1', say.leader(1, A, 2, 3, 3)],
       ],
-      's1 leads a failover of mymain in epoch 1 with 2 of the 3 votes that it needs',
+      's1 led a failover of mymain in epoch 1 with only 2 of the 3 required votes',
     ],
     [
       'votes that nobody gave',
       [...begun, ['s2', say.vote(1, B)], ['s1', say.leader(1, A, 2)]],
-      's1 leads a failover of mymain in epoch 1, but 1 sentinel voted for it and it needs 2',
+      's1 led a failover of mymain in epoch 1, but received votes from 1 sentinel and needed 2',
     ],
     [
       'a primary that nobody held to be down',
       [...begun.slice(1), ['s2', say.vote(1, A)], ['s1', say.leader(1, A, 2)]],
-      's1 leads a failover of mymain in epoch 1 of a primary that was not objectively down',
+      's1 led a failover of mymain in epoch 1, but the primary was not ODOWN',
     ],
     [
       'a primary that was back before the start',
@@ -278,12 +278,12 @@ describe('failover-needs-quorum-and-majority', () => {
         ['s2', say.vote(1, A)],
         ['s1', say.leader(1, A, 2)],
       ],
-      's1 leads a failover of mymain in epoch 1 of a primary that was not objectively down',
+      's1 led a failover of mymain in epoch 1, but the primary was not ODOWN',
     ],
     [
       'fewer than the quorum agreed',
       [['s1', say.odown(1, 2)], ...begun.slice(1), ['s2', say.vote(1, A)], ['s1', say.leader(1, A, 2)]],
-      's1 leads a failover of mymain in epoch 1, but 1 agreed that it is down, and the quorum is 2',
+      's1 led a failover of mymain in epoch 1, but only 1 agreed that the primary was down and the quorum is 2',
     ],
   ] as readonly (readonly [string, readonly (readonly [string, Note])[], string])[])('%s', (_, notes, detail) => {
     expect(verdict(...notes).slice(0, 2)).toEqual(['violated', detail]);
@@ -294,13 +294,13 @@ describe('priority-zero-never-promoted', () => {
   test('any other priority', () => {
     expect(verdictOf(new PriorityZero(), [['s1', say.selected('10.0.0.2:6379', 1)]])).toEqual([
       'holds',
-      '1 replica chosen for promotion',
+      '1 replica selected for promotion',
     ]);
   });
   test('zero', () => {
     expect(verdictOf(new PriorityZero(), [['s1', say.selected('10.0.0.2:6379', 0)]])).toEqual([
       'violated',
-      's1 chose 10.0.0.2:6379, whose priority is 0',
+      's1 selected 10.0.0.2:6379, whose priority is 0',
       1,
     ]);
   });
@@ -332,14 +332,14 @@ describe('only-listed-replicas-promoted', () => {
     expect(chosen(say.selected('10.0.0.2:6379'))[0]).toBe('holds');
     expect(chosen(say.selected('10.0.0.2:6379'), say.belief('10.0.0.2:6379'), say.selected('10.0.0.1:6379'))).toEqual([
       'holds',
-      '2 replicas chosen for promotion',
+      '2 replicas selected for promotion',
     ]);
   });
 
   test('a replica of a replica, before and after that one was a primary', () => {
     expect(chosen(say.selected('10.0.0.3:6379'))).toEqual([
       'violated',
-      's1 chose below, which no primary of mymain ever had as its replica',
+      's1 selected below, which was never a replica of any primary of mymain',
       1,
     ]);
     expect(chosen(say.belief('10.0.0.2:6379'), say.selected('10.0.0.3:6379'))[0]).toBe('holds');
@@ -348,7 +348,7 @@ describe('only-listed-replicas-promoted', () => {
   test('nobody at all', () => {
     expect(chosen(say.selected('10.0.0.9:6379'))).toEqual([
       'violated',
-      's1 chose 10.0.0.9:6379, where there is no data node',
+      's1 selected 10.0.0.9:6379, which is not a data node',
       1,
     ]);
   });

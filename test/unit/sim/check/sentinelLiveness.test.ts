@@ -105,7 +105,7 @@ describe('sentinels-agree', () => {
         [R0, 0],
         [R1, 1],
       ]),
-    ).toEqual(['violated', `s2 holds ${R0} (epoch 0) to be the primary of mymain, not ${R1}`]);
+    ).toEqual(['violated', `s2 reports ${R0} (epoch 0) as the primary of mymain, expected ${R1}`]);
   });
 
   test('who had no time to hear the news is not judged, and the newest counts all the same', () => {
@@ -221,7 +221,7 @@ describe('one-writable-primary', () => {
   test('one primary, and the other follows it', () => {
     expect(world().check.finish(state({}))).toMatchObject({
       verdict: 'holds',
-      detail: 'one primary, when settling began',
+      detail: 'one primary at the start of the recovery phase',
       comparisons: 1,
     });
   });
@@ -236,10 +236,14 @@ describe('one-writable-primary', () => {
     [
       'one that the sentinels do not believe in',
       ({ one }) => one.note(say.belief(R1)),
-      `r0 is the primary of mymain, the sentinels hold ${R1} to be it`,
+      `r0 is the primary of mymain, but the sentinels report ${R1}`,
     ],
-    ['a replica of nobody', ({ r1 }) => Object.assign(r1, { sync: 'connect' }), 'r1 does not follow r0'],
-    ['a replica of another', ({ r1 }) => Object.assign(r1, { primary: '10.0.0.9:6379' }), 'r1 does not follow r0'],
+    ['a replica of nobody', ({ r1 }) => Object.assign(r1, { sync: 'connect' }), 'r1 does not replicate from r0'],
+    [
+      'a replica of another',
+      ({ r1 }) => Object.assign(r1, { primary: '10.0.0.9:6379' }),
+      'r1 does not replicate from r0',
+    ],
   ] as readonly (readonly [string, (parts: ReturnType<typeof world>) => void, string])[])('%s', (_, spoil, detail) => {
     const parts = world();
     spoil(parts);

@@ -95,7 +95,7 @@ describe('sometimes', () => {
       statements?.sometimes('a write is lost', ledger.lost > 1_000_000) ?? null;
     const found = await explore({ scenario, seeds: 2, property, workers: 1, saveTo: null });
     expect([found.failed, found.never.sometimes]).toEqual([[], ['a write is lost']]);
-    expect(() => expectHolds(found)).toThrow('x: in none of 2 runs was it true that: a write is lost');
+    expect(() => expectHolds(found)).toThrow('x: never true in 2 runs: a write is lost');
   });
 });
 
@@ -130,12 +130,12 @@ test.each<readonly [string, Parameters<typeof stating>[0], string]>([
   [
     'both kinds under one name',
     ({ always, sometimes }) => [always, sometimes].forEach((say) => say('a', true)),
-    "'a' is stated as 'always' and as 'sometimes'",
+    "'a' is asserted with both 'always' and 'sometimes'",
   ],
   [
     'the name of a check',
     ({ always }) => always('convergence', true),
-    "a statement and a check are both called 'convergence'",
+    "an assertion and an invariant are both named 'convergence'",
   ],
   [
     'a name for each thing that happens',

@@ -131,7 +131,7 @@ describe('refused, with its place:', () => {
     [
       'no rate',
       { name: 'C1', rates: [{ atMs: 5000, operationsPerSecond: 0 }] },
-      'rates[0].operationsPerSecond: must be a whole number from 1',
+      'rates[0].operationsPerSecond: must be an integer of at least 1',
     ],
   ])('%s', (_, client, message) => expect(() => scenario([client])).toThrow(`workload.clients[0].${message}`));
 });

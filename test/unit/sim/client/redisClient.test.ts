@@ -100,7 +100,7 @@ describe('RedisClient', () => {
   test.each([
     ['the client closes', (setup: Setup) => setup.act((client) => client.close('enough')), 'enough'],
     [
-      'the server is killed',
+      'the server is OOM-killed',
       (setup: Setup) => {
         setup.server.kill();
         setup.world.run(1);

@@ -193,7 +193,7 @@ describe('a state file', () => {
       { ...file, campaigns: [{ scenario: 's', digest: 'd', state: { ...NEW_CAMPAIGN, groups: [{}] } }] },
     ],
     [
-      'a seed below 0',
+      'a negative seed',
       {
         ...file,
         campaigns: [

@@ -35,7 +35,7 @@ const refused = (entry: PlanEntry): string => {
 
 describe('parameters', () => {
   test.each<readonly [string, PlanEntry, RegExp]>([
-    ['no target', { when: at(1), do: 'moveSlots', with: { to: 'n2', slots: 1 } }, /needs a target/],
+    ['no target', { when: at(1), do: 'moveSlots', with: { to: 'n2', slots: 1 } }, /requires a target/],
     ['slots are missing', { when: at(1), do: 'moveSlots', target: 'n1', with: { to: 'n2' } }, /with.slots: is missing/],
     ['a range that goes backwards', moveSlots(at(1), 'n1', 'n2', '9-3'), /with.slots as a count/],
     ['a slot that does not exist', moveSlots(at(1), 'n1', 'n2', '16384'), /with.slots as a count/],
@@ -93,6 +93,6 @@ test('a plan strikes behind the third step, and the program that died does no fo
   expect(report.strikes.map(({ resolved, outcome }) => [resolved, outcome])).toEqual([
     ['n1', 'redis-cli has begun'],
     ['redis-cli', 'killed'],
-    [null, 'not exercised: the target was nobody'],
+    [null, 'not exercised: the target matched nothing'],
   ]);
 });

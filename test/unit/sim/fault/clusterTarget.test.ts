@@ -162,7 +162,7 @@ describe('what can be nobody ever', () => {
   test.each([
     ['the primary of slot 16384', 'there is no slot 16384, the last is 16383'],
     ['a replica of slot 999999999', 'there is no slot'],
-    ['the primary of key \u20ac', 'a key is of one-byte characters'],
+    ['the primary of key \u20ac', 'the key must contain only single-byte characters'],
   ])('%s is refused', (target, why) => {
     expect(() => checkTarget(five().parts, target)).toThrow(why);
     expect(() => five().names(target)).toThrow(why);
@@ -176,7 +176,9 @@ describe('what can be nobody ever', () => {
       'the primaries',
       'a minority of the primaries',
     ]) {
-      expect(() => checkTarget(parts, target)).toThrow(`plan: '${target}' needs a cluster, and there is none`);
+      expect(() => checkTarget(parts, target)).toThrow(
+        `plan: '${target}' requires a cluster, but the deployment has none`,
+      );
     }
     expect(() => checkTarget(parts, 'the primary')).not.toThrow();
   });

@@ -15,13 +15,13 @@ describe('recreate', () => {
 
   test('on a volume the data are there again', () => {
     const { report, strike } = runFault(entry, volumes(true));
-    expect(strike.outcome).toBe('container replaced, its data are on a volume');
+    expect(strike.outcome).toBe('container replaced; data kept on a volume');
     expect(report.ledger.lost).toBe(0);
   });
 
   test('without one they are gone, and the replicas are emptied', () => {
     const run = runFault(entry, volumes(false));
-    expect(run.strike.outcome).toBe('container replaced, its data are gone');
+    expect(run.strike.outcome).toBe('container replaced; data lost');
     // Three clients write ten times a second.
     expect(run.report.ledger.lost).toBeGreaterThan(50);
     expect(run.report.ledger.bugs).toBe(0);
@@ -50,7 +50,7 @@ describe('terminate', () => {
   test('one that stands still does not hear it, is killed, and only then replaced', () => {
     const pause = { when: { atMs: STRIKE_MS - 1000 }, do: 'pause', target: 'redis-replica-1', forMs: 5000 };
     const run = runFault([{ when: { atMs: STRIKE_MS }, ...replica, with: { graceMs: 3000 } }, pause]);
-    expect(run.strike.outcome).toBe('still there 3,000 ms after SIGTERM, and killed');
+    expect(run.strike.outcome).toBe('killed: still running 3,000 ms after SIGTERM');
     expect(run.between(STRIKE_MS, END_MS, 'start').map(({ at, node }) => `${at / 1000} ${node}`)).toEqual([
       `${STRIKE_MS + 3000} redis-replica-1`,
     ]);
@@ -58,7 +58,7 @@ describe('terminate', () => {
 
   test('a program that does nothing about it ends at once; who does not run cannot end', () => {
     expect(runFault({ do: 'terminate', target: 'C1' }).strike.outcome).toBe(
-      'ended 0 ms after SIGTERM, with status 143',
+      'exited with status 143, 0 ms after SIGTERM',
     );
     const stop = { when: { atMs: STRIKE_MS - 1000 }, do: 'stop', target: 'redis-replica-1' };
     const run = runFault([{ when: { atMs: STRIKE_MS }, ...replica }, stop]);
@@ -93,14 +93,14 @@ describe('newAddress', () => {
 
   test('names follow the machine: clients and replicas find it again', () => {
     const run = runFault(entry);
-    expect(run.strike.outcome).toBe('goes, and comes back as 10.0.0.77');
+    expect(run.strike.outcome).toBe('goes down and returns as 10.0.0.77');
     expect(completed(run, 'C1', END_MS - 2000, END_MS)).toBeGreaterThan(10);
     expect(run.between(STRIKE_MS, END_MS, 'up').map(({ detail }) => detail?.['address'])).toEqual(['10.0.0.77']);
   });
 
   test('an address that somebody has is not taken', () => {
     const run = runFault({ ...entry, with: { address: '10.0.0.11' } });
-    expect(run.strike.outcome).toBe('came back at its old address: 10.0.0.11 is taken');
+    expect(run.strike.outcome).toBe('came back at its old address: 10.0.0.11 is in use');
     expect(run.between(STRIKE_MS, END_MS, 'up').map(({ detail }) => detail?.['address'])).toEqual(['10.0.0.10']);
     expect(completed(run, 'C1', END_MS - 2000, END_MS)).toBeGreaterThan(10);
   });

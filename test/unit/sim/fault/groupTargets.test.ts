@@ -116,7 +116,7 @@ describe('groups of machines', () => {
     for (const target of ['the client', 'all machines', 'a majority of the clients']) {
       expect(() => machines(target)).toThrow(ScenarioError);
     }
-    expect(() => checkTarget(world(specs), 'the primaries')).toThrow(/needs a cluster/);
+    expect(() => checkTarget(world(specs), 'the primaries')).toThrow(/requires a cluster/);
   });
 });
 
@@ -164,6 +164,6 @@ describe('the others: whoever stands in no other group of a partition', () => {
 
   test('nobody is left: the entry is not exercised', () => {
     const run = groups(['the clients', 'zone zone-a', 'operator'], ['the others']);
-    expect(run.strike).toMatchObject({ resolved: null, outcome: 'not exercised: the target was nobody' });
+    expect(run.strike).toMatchObject({ resolved: null, outcome: 'not exercised: the target matched nothing' });
   });
 });

@@ -63,8 +63,8 @@ describe('refused, with its place:', () => {
       { idOf: 'n1' },
       /plan\[0\]\.with\.argv\[2\]\.idOf: 'n1' is no node of a cluster/,
     ],
-    ['no name', cluster, { idOf: 7 }, /plan\[0\]\.with\.argv\[2\]\.idOf: must be text/],
+    ['no name', cluster, { idOf: 7 }, /plan\[0\]\.with\.argv\[2\]\.idOf: must be a string/],
     ['a further field', cluster, { idOf: 'n1', of: 'n2' }, /plan\[0\]\.with\.argv\[2\].*of/],
-    ['a number', cluster, 7, /plan\[0\]\.with\.argv\[2\]: must be text/],
+    ['a number', cluster, 7, /plan\[0\]\.with\.argv\[2\]: must be a string/],
   ])('%s', (_, topology, word, message) => expect(refusal(topology, word)).toMatch(message));
 });

@@ -187,7 +187,7 @@ describe('actions', () => {
       'OK',
       'killed',
       'refused',
-      'runs already',
+      'already running',
       'started',
     ]);
   });
@@ -200,12 +200,12 @@ describe('plans that cannot be', () => {
     [{ when: { atMs: 1 }, do: 'explode', target: 'redis-main' }, "plan[0].do: no fault or action is called 'explode'"],
     [
       { when: at, do: 'powr', target: 'redis-main' },
-      "plan[0].do: no fault or action is called 'powr'; did you mean power? There are power, kill, pause",
+      "plan[0].do: no fault or action named 'powr'; did you mean power? Available: power, kill, pause",
     ],
-    [{ when: { atMs: 1 }, do: 'kill' }, "plan[0].target: 'kill' needs a target"],
+    [{ when: { atMs: 1 }, do: 'kill' }, "plan[0].target: 'kill' requires a target"],
     [
       { when: { atMs: 1 }, do: 'follow', target: 'redis-main' },
-      'plan[0].with.primary: is missing: it must be a name or a role',
+      'plan[0].with.primary: is required and must be a name or a role',
     ],
     [
       { when: { atMs: 1 }, do: 'kill', target: 'nobody' },
@@ -231,7 +231,7 @@ describe('plans that cannot be', () => {
     [{ when: at, do: 'promote', target: 'redis-main', forMs: 5000 }, "plan[0].forMs: 'promote' takes none"],
     [
       { when: at, do: 'slow', target: 'redis-main', with: { times: 5, tmes: 6 } },
-      "plan[0].with: no parameter of 'slow' is called 'tmes'; did you mean times? There are times",
+      "plan[0].with: no parameter of 'slow' named 'tmes'; did you mean times? Available: times",
     ],
     [
       { when: at, do: 'follow', target: 'redis-main', with: { primry: 'redis-replica-1' } },
@@ -239,10 +239,10 @@ describe('plans that cannot be', () => {
     ],
     [
       { when: at, do: 'kill', target: 'redis-main', with: { signal: 9 } },
-      "plan[0].with: no parameter of 'kill' is called 'signal'; there is none",
+      "plan[0].with: no parameter of 'kill' named 'signal'; none is available",
     ],
     [{ when: at, do: 'slow', target: 'redis-main', with: { times: 'ten' } }, 'plan[0].with.times: must be a number'],
-    [{ when: at, do: 'clog', with: { delayMs: 5 } }, "plan[0]: 'clog' needs a target, or with.from"],
+    [{ when: at, do: 'clog', with: { delayMs: 5 } }, "plan[0]: 'clog' requires a target or with.from"],
     [
       waiting({ kind: 'note.leadr' }),
       "plan[0].when.after.kind: no event is called 'note.leadr'; did you mean note.leader",
@@ -253,7 +253,7 @@ describe('plans that cannot be', () => {
     ],
     [
       waiting({ kind: 'note.role', node: 'redis-man' }),
-      "plan[0].when.after.node: no process is called 'redis-man'; did you mean redis-main",
+      "plan[0].when.after.node: unknown process 'redis-man'; did you mean redis-main",
     ],
   ])('%j', (entry, message) => {
     expect(() => run(entry)).toThrow(ScenarioError);
@@ -270,7 +270,7 @@ describe('plans that cannot be', () => {
     const scenario = withPlan(SCENARIO, [], DURATION_MS, SETTLING_MS);
     const { failures } = runScenario({ ...scenario, expects: { verdicts: { convergense: 'holds' } } }, 5);
     expect(failures).toEqual([
-      expect.stringContaining("no check is called 'convergense'; did you mean convergence? There are clients-served"),
+      expect.stringContaining("no check named 'convergense'; did you mean convergence? Available: clients-served"),
     ]);
   });
 });

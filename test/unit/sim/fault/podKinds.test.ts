@@ -69,7 +69,7 @@ describe('deletePod', () => {
       [{ when: { atMs: STRIKE_MS }, do: 'deletePod', target: 'redis-replica-1' }, power],
       pods({}, {}),
     );
-    expect(run.strike.outcome).toBe('redis-replica-1 has no power, or is being replaced already');
+    expect(run.strike.outcome).toBe('redis-replica-1 has no power or is already being replaced');
   });
 });
 

@@ -32,9 +32,9 @@ test('each server has the version of its image, and what that leaves open is tol
   const { processes, notes } = importDeployment([{ file: 'a.yaml', text: COMPOSE }], noOtherFiles);
   expect(processes.map(({ version }) => version)).toEqual(['redis-7.2', 'redis-8.8', undefined]);
   expect(notes?.slice(0, 3)).toEqual([
-    'runs as Redis 7.0, Redis 7.2, Redis 8.8, as the images say',
-    'redis without a tag does not say which version that is; taken to be Redis 8.8',
-    'Redis 6.2 runs as Redis 7.0, and differs from it: repl-diskless-sync off by default, one AOF file instead of a directory, no hostnames in clusters',
+    'runs as Redis 7.0, Redis 7.2, Redis 8.8, as specified by the images',
+    'redis without a tag does not identify a version; assuming Redis 8.8',
+    'Redis 6.2 is simulated as Redis 7.0; the real version differs: repl-diskless-sync off by default, one AOF file instead of a directory, no hostnames in clusters',
   ]);
 });
 

@@ -20,7 +20,7 @@ test.each([
   ['a:\n  b: 1\n\u00a0 c: 2', 3],
 ])('a space that does not break is named: %j', (text, line) =>
   expect(refusalOf(() => readYaml(text, 'c.yaml'))).toBe(
-    `c.yaml:${line}: YAML: has a non-breaking space (U+00A0) where a common one belongs; type it anew`,
+    `c.yaml:${line}: YAML: has a non-breaking space (U+00A0) instead of a regular space; retype it`,
   ),
 );
 

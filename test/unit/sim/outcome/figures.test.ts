@@ -37,7 +37,7 @@ test('a scenario may bound each figure, and hears of those that are beyond', () 
   });
   expect(bounds).toEqual([
     { name: 'lost', what: 'lost writes', value: 3, min: null, max: 2 },
-    { name: 'unknown', what: 'writes of unknown fate', value: 1, min: 1, max: 1 },
+    { name: 'unknown', what: 'unverified writes', value: 1, min: 1, max: 1 },
     { name: 'unavailableMs', what: 'unavailable ms', value: 1200, min: 2000, max: null },
   ]);
   expect(boundFailures(bounds).map((failure) => inWords(failure))).toEqual([

@@ -159,7 +159,7 @@ describe('downtime', () => {
       downtime: report.outcome?.availability.downtime,
     });
     const text = runReportText(styleFor({}), scenario, report, true);
-    expect(text).toMatch(/^1,405 acknowledged writes lost\. The scenario's expectations allow this\.$/m);
+    expect(text).toMatch(/^1,405 acknowledged writes lost\. This is within the scenario's expectations\.$/m);
     expect(text.slice(text.indexOf('Injected faults'))).not.toMatch(/\bOK: |\d\.\d+\.\d+\.\d+:6379/);
   });
 });

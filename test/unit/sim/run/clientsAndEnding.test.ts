@@ -83,7 +83,7 @@ test('zones are as far apart as the topology says', () => {
     /topology\.distances\[0\]\.zones: no zone is called 'ofice'/,
   );
   expect(() => run({ workload }, { ...far, distances: [{ zones: ['office', 'office'], ms: 50 }] })).toThrow(
-    /distances\[0\]\.zones: must be two different ones/,
+    /distances\[0\]\.zones: must be two different zones/,
   );
 });
 
@@ -103,12 +103,12 @@ test('what the end must be', () => {
     },
   });
   expect(report.failures.map((line) => line.replace(/\d[\d,]*\d/g, '*'))).toEqual([
-    'the primary at the end: n1, expected n2',
-    'n1 follows nobody at the end, expected n2',
-    'C1 had no answer for * ms, expected 0 to *',
+    'primary at the end: n1, expected n2',
+    'n1 replicates from nobody at the end, expected n2',
+    'C1 got no reply for * ms, expected 0 to *',
     'C1 got NOREPLICAS * times, expected 0 to 3',
-    "lines with 'Ready to accept' in the logs: 1, expected 0 to 0",
-    "lines with 'no such line' in the logs: 0, expected 1 to any",
+    "log lines containing 'Ready to accept': 1, expected 0 to 0",
+    "log lines containing 'no such line': 0, expected 1 to any",
   ]);
   expect(
     run({
@@ -130,10 +130,8 @@ test('nothing can be expected of somebody who is not there', () => {
     logs: [{ text: 'x', node: 'n8', times: { max: 0 } }],
   };
   expect(() => run({ expects })).toThrow(
-    /expects\.clients: no client is called 'C9'.*expects\.primary: no process is called 'n7'.*expects\.follows: no process is called 'n6'.*expects\.logs\[0\]\.node: no process is called 'n8'/,
+    /expects\.clients: unknown client 'C9'.*expects\.primary: unknown process 'n7'.*expects\.follows: unknown process 'n6'.*expects\.logs\[0\]\.node: unknown process 'n8'/,
   );
   const scenario = defineScenario({ name: 'x', topology });
-  expect(() => runScenario({ ...scenario, expects: { verdicts: {}, ...expects } }, 1)).toThrow(
-    /no client is called 'C9'/,
-  );
+  expect(() => runScenario({ ...scenario, expects: { verdicts: {}, ...expects } }, 1)).toThrow(/unknown client 'C9'/);
 });

@@ -35,7 +35,7 @@ const CASES: readonly (readonly [Phrase, Omit<Failure, 'text'>])[] = [
   ],
   [phrase('failure.refused', { entry: 'command', node: 'n1', outcome: 'ERR' }), { kind: 'entry', about: 'command' }],
   [
-    phrase('failure.notDone', { entry: 'drift', why: 'processes of one kernel share its clock' }),
+    phrase('failure.notDone', { entry: 'drift', why: "all processes share the kernel's clock" }),
     { kind: 'entry', about: 'drift' },
   ],
   [phrase('failure.noFailover', { node: 'n1', bound: '0' }), { kind: 'entry', about: 'kill' }],
@@ -60,6 +60,6 @@ test('an entry that did nothing was not tested; a check that is violated was', (
     { verdicts, failurePhrases: [violated, missed] },
   );
   expect(untestedOf(report)).toEqual([
-    "NOT TESTED: plan entry 'cut' was not exercised: not exercised: the target was nobody",
+    "NOT TESTED: plan step 'cut' was not exercised: not exercised: the target matched nothing",
   ]);
 });

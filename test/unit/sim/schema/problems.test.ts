@@ -38,13 +38,13 @@ test('of every part', () => {
       expects: { lost: 3 },
     }),
   ).toEqual([
-    "my.json: nmae: no field is called 'nmae'; did you mean name? There are $schema, name, teaches, topology, workload, plan, durationMs, settlingMs, restartsIfDown, expects",
-    'my.json: name: is missing: it must be text',
-    'my.json: workload.clients[1].operationsPerSecond: must be a whole number from 1 to 1000 (operations a second), not 0',
-    'my.json: workload.clients[2].wait: is nothing that a client of the kind counter has',
+    "my.json: nmae: no field named 'nmae'; did you mean name? Available: $schema, name, teaches, topology, workload, plan, durationMs, settlingMs, restartsIfDown, expects",
+    'my.json: name: is required and must be text',
+    'my.json: workload.clients[1].operationsPerSecond: must be an integer from 1 to 1000 (operations per second), not 0',
+    'my.json: workload.clients[2].wait: is not supported by clients of kind counter',
     'my.json: plan[0].with.times: must be a number from 1 to 1000000 (times), not "ten"',
-    'my.json: plan[2].when: is missing: it must be an object',
-    'my.json: durationMs: must be a whole number from 1 to 86400000 (ms), not "60 s"',
+    'my.json: plan[2].when: is required and must be an object',
+    'my.json: durationMs: must be an integer from 1 to 86400000 (ms), not "60 s"',
     'my.json: expects.lost: must be an object, not 3',
   ]);
 });
@@ -84,7 +84,7 @@ test('of a topology by hand', () => {
       },
     }),
   ).toEqual([
-    'my.json: topology.processes[2].follows: is for a data node: a sentinel finds its primary by its directives',
+    'my.json: topology.processes[2].follows: applies only to data nodes: a sentinel gets its primary from its directives',
   ]);
   expect(
     problems({
@@ -96,11 +96,11 @@ test('of a topology by hand', () => {
       },
     }).map((problem) => problem.split(';')[0]),
   ).toEqual([
-    "my.json: topology.processes[1].name: 'n1' is given twice",
-    'my.json: topology.processes[1].port: n1:6379 is taken by another process than n1',
+    "my.json: topology.processes[1].name: 'n1' is specified twice",
+    'my.json: topology.processes[1].port: n1:n1 cannot use 6379: it is already used by another process',
     "my.json: topology.processes[0].follows: no other data node is called 'n3'",
-    'my.json: topology.watch: is for sentinels without directives, and there is none',
-    "my.json: topology.cluster.create[1]: 'n1' is given twice, or shares its machine with another node: then 'parts' must say who is what",
+    'my.json: topology.watch: applies only to sentinels without directives, and there are none',
+    "my.json: topology.cluster.create[1]: 'n1' is listed twice or shares its machine with another node; nodes that share a machine need their roles set in 'parts'",
   ]);
 });
 

@@ -13,12 +13,12 @@ test('suggests what was meant', () => {
 
 test('an unknown name is answered with the nearest and the choices', () => {
   expect(String(unknownName('fault', 'powr', ['kill', 'power']))).toBe(
-    "no fault is called 'powr'; did you mean power? There are kill, power",
+    "no fault named 'powr'; did you mean power? Available: kill, power",
   );
   expect(String(unknownName('fault', 'xyzzyxyzzy', ['kill', 'power']))).toBe(
-    "no fault is called 'xyzzyxyzzy'; there are kill, power",
+    "no fault named 'xyzzyxyzzy'; available: kill, power",
   );
-  expect(String(unknownName('zone', 'a', []))).toBe("no zone is called 'a'; there is none");
+  expect(String(unknownName('zone', 'a', []))).toBe("no zone named 'a'; none is available");
   expect(
     String(
       unknownName(

@@ -52,9 +52,9 @@ describe('a built cluster', () => {
     [
       'an unknown node',
       { create: ['n1', 'n2', 'nobody'], replicas: 0 },
-      /cluster\.create\[\d\]: 'nobody' is no process with cluster-enabled yes/,
+      /cluster\.create\[\d\]: 'nobody' is not a process with cluster-enabled yes/,
     ],
-    ['a node twice', { create: ['n1', 'n1', 'n2'], replicas: 0 }, /'n1' is given twice/],
+    ['a node twice', { create: ['n1', 'n1', 'n2'], replicas: 0 }, /'n1' is specified twice/],
     ['too few nodes', { create: ['n1'], replicas: 1 }, /has no primary/],
   ])('%s is refused', (_what, cluster, message) => {
     expect(() => validateTopology({ ...topology, cluster }, 'topology')).toThrow(message);

@@ -44,7 +44,7 @@ describe('memory limits', () => {
 
   test('that no container can have are refused, with their place', () => {
     expect(refusalOf(() => load(service('    mem_limit: lots\n')))).toBe(
-      "a.yaml:4: services.a.mem_limit: 'lots' is no size of memory",
+      "a.yaml:4: services.a.mem_limit: 'lots' is not a valid memory size",
     );
     expect(
       refusalOf(() =>
@@ -54,7 +54,7 @@ describe('memory limits', () => {
         ),
       ),
     ).toBe(
-      "values.yaml:1: replica.resources.limits.memory: '256m' is 0.256 bytes, and no container starts with less than 6 MB",
+      "values.yaml:1: replica.resources.limits.memory: '256m' is 0.256 bytes, but a container needs at least 6 MB to start",
     );
   });
 
@@ -113,6 +113,6 @@ describe('health checks', () => {
           ),
         ),
       ),
-    ).toBe("a.yaml:4: services.a.healthcheck.interval: 'soon' is no duration, such as 30s or 1m30s");
+    ).toBe("a.yaml:4: services.a.healthcheck.interval: 'soon' is not a valid duration, such as 30s or 1m30s");
   });
 });

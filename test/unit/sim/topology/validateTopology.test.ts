@@ -78,18 +78,18 @@ describe('validateTopology', () => {
     [
       'sentinel lines for a data node',
       { ...sentinel, kind: 'redis' },
-      /directives: has 'sentinel' lines, but the kind is redis$/,
+      /directives: has 'sentinel' lines, but kind is redis$/,
     ],
-    ['an empty line', { ...redis, directives: [[]] }, /directives\[0\]: must be a list of words, not an empty list$/],
+    ['an empty line', { ...redis, directives: [[]] }, /directives\[0\]: must be a list of strings, not an empty list$/],
     [
       'characters of more than a byte',
       { ...redis, directives: [['requirepass', '€']] },
-      /directives\[0\]: must be a list of words of one-byte characters, not a list$/,
+      /directives\[0\]: must be a list of strings of single-byte characters, not a list$/,
     ],
     [
       'too many lines',
       { ...redis, directives: Array.from({ length: 513 }, () => ['a']) },
-      /directives: must have at most 512 entries$/,
+      /directives: must have at most 512 items$/,
     ],
     ['an entrypoint that is text', { ...redis, entrypoint: 'run.sh' }, /entrypoint: must be an object, not "run\.sh"$/],
     [
@@ -100,12 +100,12 @@ describe('validateTopology', () => {
     [
       'no word about asking',
       { ...redis, entrypoint: { waitForPrimaryMs: 0 } },
-      /entrypoint\.ask: is missing: it must be an object or null$/,
+      /entrypoint\.ask: is required and must be an object or null$/,
     ],
     [
       'an endless wait',
       { ...redis, entrypoint: { ask: null, waitForPrimaryMs: 3_600_001 } },
-      /waitForPrimaryMs: must be a whole number/,
+      /waitForPrimaryMs: must be an integer/,
     ],
     [
       'nobody to ask',
@@ -125,12 +125,12 @@ describe('validateTopology', () => {
     [
       'a password that is a number',
       { ...redis, entrypoint: { ask: { ...ask, password: 1 }, waitForPrimaryMs: 0 } },
-      /ask\.password: must be text or null, not 1$/,
+      /ask\.password: must be a string or null, not 1$/,
     ],
     [
       'endless asking',
       { ...redis, entrypoint: { ask: { ...ask, tries: 0 }, waitForPrimaryMs: 0 } },
-      /ask\.tries: must be a whole number/,
+      /ask\.tries: must be an integer/,
     ],
     [
       'another way out',

@@ -13,10 +13,10 @@ const withClient = (change: object): ResolvedScenario => ({
 });
 
 test.each<[object, string]>([
-  [{ zone: 'zone-q' }, "workload.clients[0].zone: no zone is called 'zone-q'; did you mean zone-a? There are zone-a"],
+  [{ zone: 'zone-q' }, "workload.clients[0].zone: no zone named 'zone-q'; did you mean zone-a? Available: zone-a"],
   [
     { server: 'redis-man:6379' },
-    "workload.clients[0]: no host is called 'redis-man'; did you mean redis-main? There are redis-main, redis-replica-1, redis-replica, redis-replica-2",
+    "workload.clients[0]: no host named 'redis-man'; did you mean redis-main? Available: redis-main, redis-replica-1, redis-replica, redis-replica-2",
   ],
 ])('%j', (change, message) => expect(refusalOf(() => checkClientPlaces(withClient(change)))).toBe(message));
 

@@ -68,7 +68,7 @@ describe('links', () => {
     );
     expect(await linkIn(whole.replace('#', '%23'))).toMatchObject({ source, seed: 3, traceHash: 'ab' });
     for (const cut of [whole.replace(/#.*/, ''), 'https://a.example/?scenario=a/b&seed=1&shown=1'])
-      await expect(linkIn(cut)).rejects.toThrow('the link has lost its end');
+      await expect(linkIn(cut)).rejects.toThrow('the link is truncated');
   });
 
   test('any text packs and unpacks', () =>
@@ -101,8 +101,8 @@ describe('links', () => {
 
   test.each([
     ['a seed that is none', () => 'http://page/?scenario=a/b&seed=1e9', 'seed must be a whole number'],
-    ['a name that is none', () => 'http://page/?scenario=<b>', 'names no scenario'],
-    ['a hash that is none', () => 'http://page/?scenario=a/b&hash=xyz', 'a hash that is none'],
+    ['a name that is none', () => 'http://page/?scenario=<b>', 'has an invalid scenario'],
+    ['an invalid hash', () => 'http://page/?scenario=a/b&hash=xyz', 'an invalid hash'],
     [
       'a filter without end',
       () => `http://page/?scenario=a/b&from=0&to=9${'&hideWord=a'.repeat(FILTER_NAMES_MAX + 1)}`,
@@ -116,10 +116,10 @@ describe('links', () => {
     [
       'a slot that is none',
       () => 'http://page/?scenario=a/b&from=0&to=9&slot=16384',
-      'slot must be a whole number from 0 to 16383',
+      'slot must be an integer from 0 to 16383',
     ],
-    ['a view upside down', () => 'http://page/?scenario=a/b&from=5&to=5', 'to must be after from'],
-    ['a run that is not shown', () => 'http://page/?scenario=a/b&shown=1', 'the link has lost its end'],
+    ['a view upside down', () => 'http://page/?scenario=a/b&from=5&to=5', "to' must be after 'from"],
+    ['a run that is not shown', () => 'http://page/?scenario=a/b&shown=1', 'the link is truncated'],
     ['damage', () => 'http://page/#run=AAAA', 'damaged'],
     ['letters of no link', () => 'http://page/#run=%3Cscript%3E', 'damaged'],
     [
@@ -128,7 +128,7 @@ describe('links', () => {
       `at most ${LINK_FORKS_MAX} forks`,
     ],
     ['a fork without a parent', () => forked([{ parent: 1, change: FORKED.forks[0]?.change }]), 'fork 1 has no parent'],
-    ['a fork of another kind', () => forked([{ parent: 0, change: { kind: 'eval' } }]), 'neither a plan nor a setting'],
+    ['a fork of another kind', () => forked([{ parent: 0, change: { kind: 'eval' } }]), 'be a plan or a setting'],
     ['forks that are no list', () => forked({ length: 1 }), 'at most'],
     ['a fork that is nothing', () => forked([null]), 'fork 1 has no parent'],
   ])('%s is one clear line', async (_name, address, message) => {

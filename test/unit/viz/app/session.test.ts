@@ -82,6 +82,6 @@ describe('Session', () => {
   test('without a run there is nothing to fork or to ask', async () => {
     const session = new Session(clientOf(new Theatre()));
     await expect(session.fork(killAt(1))).rejects.toThrow('no run to fork from');
-    await expect(session.ask(() => Promise.resolve(1))).rejects.toThrow('no run is shown');
+    await expect(session.ask(() => Promise.resolve(1))).rejects.toThrow('no run is open');
   });
 });

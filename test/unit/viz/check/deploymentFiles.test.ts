@@ -28,7 +28,7 @@ test('without one it is the values of a chart, else the configuration files; a n
     'redis.conf',
     'sentinel.conf',
   ]);
-  expect(() => describing([file('notes.txt', 'hello')])).toThrow('none of these files describes a deployment');
+  expect(() => describing([file('notes.txt', 'hello')])).toThrow('no deployment found in these files: expected a');
 });
 
 test('manifests go together, without what is beside them; a chart is known by its values, not by its templates', () => {

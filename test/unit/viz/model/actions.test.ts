@@ -83,12 +83,12 @@ describe('actions', () => {
   });
 
   test.each([
-    ['slow', server, {}, 'times: must be a whole number from 1'],
-    ['lossy', link, { percent: '101' }, 'percent: must be a whole number from 0 to 100'],
+    ['slow', server, {}, 'times: must be an integer of at least 1'],
+    ['lossy', link, { percent: '101' }, 'percent: must be an integer from 0 to 100'],
     ['pause', server, { forMs: '1.5' }, 'forMs'],
-    ['split', time, { side: '\n' }, 'side: name at least one node'],
-    ['command', server, { command: 'SET "a' }, 'command: its quotes do not match'],
-    ['command', server, { command: ' ' }, 'command: name one'],
+    ['split', time, { side: '\n' }, 'side: select at least one node'],
+    ['command', server, { command: 'SET "a' }, 'command: unbalanced quotes'],
+    ['command', server, { command: ' ' }, 'command: must not be empty'],
     ['kill', time, {}, 'cannot be done to a time'],
   ] as const)('%s says what is filled in wrong', (name, place, values, message) => {
     expect(() => entriesFor(name, place, values)).toThrow(message);

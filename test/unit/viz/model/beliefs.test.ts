@@ -57,6 +57,6 @@ test('a lost write leads to what doomed it, and to where its last copy went', ()
       losses: [loss],
     },
   } = finished(theatre.open(resolvedScenario('replication/primary-power-loss'), 1));
-  if (loss === undefined) throw new Error('nothing was lost');
+  if (loss === undefined) throw new Error('no writes were lost');
   expect(theatre.record(id, loss.row).effects.slice(0, 2)).toEqual([loss.doomedRow, loss.lostRow]);
 });

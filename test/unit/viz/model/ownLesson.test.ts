@@ -20,8 +20,8 @@ test('it comes back as it was saved, with its run', () => {
 
 test.each<[string, unknown]>([
   ['steps must be 1 to 40', { ...LESSON, steps: [] }],
-  ['step 1: at: must be a whole number', { ...LESSON, steps: [{ at: -1, text: '' }] }],
-  ['title: must be text', { ...LESSON, title: 7 }],
+  ['step 1: at: must be an integer', { ...LESSON, steps: [{ at: -1, text: '' }] }],
+  ['title: must be a string', { ...LESSON, title: 7 }],
   ['question: after', { ...LESSON, question: { ...LESSON.question, after: 2 } }],
   ['question: answer', { ...LESSON, question: { ...LESSON.question, answer: 2 } }],
   ['2 to 8 answers', { ...LESSON, question: { ...LESSON.question, options: ['one'] } }],
@@ -32,6 +32,6 @@ test.each<[string, unknown]>([
 
 test('a file leads nowhere but to a run of this page', () => {
   for (const run of ['https://example.org/', 'javascript:alert(1)', '//example.org/?', '/?seed=1'])
-    expect(() => readOwnLessonFile(ownLessonText(run, LESSON)), run).toThrow('run must be the query of a link');
+    expect(() => readOwnLessonFile(ownLessonText(run, LESSON)), run).toThrow('run must be the query string of a link');
   expect(() => readOwnLessonFile('{"faultlineLesson": 1, ')).toThrow('cut off');
 });

@@ -44,8 +44,8 @@ describe('search', () => {
   });
 
   test.each([
-    ['', 'say what to look for'],
-    ['a not followed by b', 'say for how long'],
+    ['', 'enter a search query'],
+    ['a not followed by b', 'specify a time limit'],
     ['x'.repeat(301), 'at most 300 characters'],
   ])('%j is no query', (query, message) => expect(() => parseQuery(query)).toThrow(message));
 

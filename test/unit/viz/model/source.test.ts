@@ -50,7 +50,7 @@ describe('readSource', () => {
       '{"ledger":{},"traceHash":"a","scenario":"x/y","seed":1}',
       "a report of 'x/y', which does not come with this page",
     ],
-    ['{"ledger":{},"traceHash":"a","scenario":"x/y","seed":-1}', 'without scenario, seed or hash'],
+    ['{"ledger":{},"traceHash":"a","scenario":"x/y","seed":-1}', 'is missing its scenario, seed or hash'],
   ])('%s is one clear line', (text, message) => {
     expect(() => read(text)).toThrow(message);
     expect(() => namedScenario('no/such', seeds)).toThrow("unknown scenario 'no/such'");

@@ -83,15 +83,13 @@ describe('Theatre', () => {
     const switchedAt = (moments: typeof run.moments): number =>
       moments.find(({ kind }) => kind === 'promotion')?.at ?? Infinity;
     expect(switchedAt(slower.moments)).toBeGreaterThan(switchedAt(run.moments) + 2_000_000);
-    expect(() => finished(theatre.fork(run.id, { ...change, process: 'nobody' }))).toThrow(
-      "no process is called 'nobody'",
-    );
+    expect(() => finished(theatre.fork(run.id, { ...change, process: 'nobody' }))).toThrow("unknown process 'nobody'");
   });
 
   test.each([
     [
       { kind: 'plan', entries: [{ when: { atMicros: -1 }, do: 'kill' }] },
-      'fork: plan[1].when.atMicros: must be a whole number',
+      'fork: plan[1].when.atMicros: must be an integer',
     ],
     [{ kind: 'plan', entries: [null] }, 'fork: plan[1]'],
     [{ kind: 'plan', entries: Array.from({ length: 1000 }, () => cut.plan[0]) }, 'fork: plan'],
@@ -105,7 +103,7 @@ describe('Theatre', () => {
     const tiny = { ...cut, plan: [], durationMs: 100, settlingMs: 0 };
     const first = new Theatre();
     const ids = Array.from({ length: RUNS_MAX + 1 }, (_, seed) => finished(first.open(tiny, seed)).id);
-    expect(() => first.recording(ids[0] as number)).toThrow('not open any more');
+    expect(() => first.recording(ids[0] as number)).toThrow('no longer open');
     expect(first.recording(ids[1] as number).count).toBeGreaterThan(0);
     const next = finished(first.open(tiny, RUNS_MAX + 1)).id;
     expect(first.openRuns()).toEqual([...ids.slice(3), ids[1], next]);

@@ -61,23 +61,23 @@ describe('traces', () => {
     expect(view.faults.map(({ kind, names }) => [kind, names])).toContainEqual(['kill', ['redis-main']]);
     expect(view.report).toMatchObject({ ok: false, verdicts: [], ledger: { lost: 0 } });
     expect(view.report.ledger.unknown).toBe(view.report.ledger.acknowledged);
-    expect(() => theatre.ask(view.id, 1, 'redis-main', [['PING']])).toThrow('from its trace alone');
-    expect(() => finished(theatre.fork(view.id, { kind: 'plan', entries: [] }))).toThrow('from its trace alone');
+    expect(() => theatre.ask(view.id, 1, 'redis-main', [['PING']])).toThrow('this run is available');
+    expect(() => finished(theatre.fork(view.id, { kind: 'plan', entries: [] }))).toThrow('this run is available');
     expect(theatre.record(view.id, 0).why).not.toHaveLength(0);
   });
 
   test('a file that was cut off says so', () => {
     const whole = lines.join('\n');
     const cut = readTraceHeader(whole.slice(0, whole.length / 2), 'run.jsonl') as TraceFile;
-    expect(() => playedFromTrace(cut)).toThrow(/^run\.jsonl: line \d+: is not whole: the file was cut off there$/);
+    expect(() => playedFromTrace(cut)).toThrow(/^run\.jsonl: line \d+: incomplete line; the file is truncated$/);
   });
 
   test.each([
     ['{"id":2', 'line 3: not a JSON object'],
     ['{"id":7,"at":0,"parent":0,"kind":"log","node":"","a":0,"b":0}', 'record 7 where 2 was expected'],
-    ['{"id":2,"at":0,"parent":2,"kind":"log","node":"","a":0,"b":0}', 'a parent comes before its child'],
+    ['{"id":2,"at":0,"parent":2,"kind":"log","node":"","a":0,"b":0}', 'a parent must come before its child'],
     ['{"id":2,"at":0,"parent":0,"kind":"toString","node":"","a":0,"b":0}', "no kind of record is called 'toString'"],
-    ['{"id":2,"at":0,"parent":0,"kind":"note","node":"","a":0,"b":0,"x":1}', 'a note without its kind'],
+    ['{"id":2,"at":0,"parent":0,"kind":"note","node":"","a":0,"b":0,"x":1}', 'note is missing its kind'],
   ])('a damaged line is named: %s', (line, message) => {
     const header = '{"trace":"faultline","version":1,"seed":1,"scenario":"mine"}';
     expect(() => open([header, '{"id":1,"at":0,"parent":0,"kind":"log","node":"a","a":0,"b":0}', line])).toThrow(

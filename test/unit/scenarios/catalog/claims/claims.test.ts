@@ -117,7 +117,7 @@ describe('the page', () => {
     const changed = { ...result(7), verdict: 'refuted' as const };
     const other = claimsPage([result(2), changed]);
     expect(firstDifference(page, other)).toMatchObject({
-      page: 'Of 2 statements 1 hold, 1 hold under a condition, and 0 are refuted.',
+      page: 'Of 2 claims, 1 hold, 1 hold conditionally and 0 are refuted.',
     });
     expect(firstDifference(page, `${page}\nmore`)).toMatchObject({ page: 'nothing', run: 'more' });
   });

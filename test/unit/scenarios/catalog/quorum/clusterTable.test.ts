@@ -19,7 +19,7 @@ test('a row whose runs are as counting says', () => {
 
 test('a run that differs makes the state mixed, and names its seed', () => {
   const row = clusterRow(CELL, [good(1), { ...good(2), served: 'nothing', recoveredMs: null }]);
-  expect(row).toMatchObject({ state: 'mixed', differs: [{ seed: 2, what: 'served nothing, counting says all' }] });
+  expect(row).toMatchObject({ state: 'mixed', differs: [{ seed: 2, what: 'served nothing, expected all' }] });
 });
 
 test('a violated check is a difference', () => {

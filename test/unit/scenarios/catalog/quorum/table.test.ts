@@ -56,7 +56,7 @@ describe('the table', () => {
       failover: false,
       tries: 3,
       runs: { seeds: 3, failover: 2 },
-      differs: [{ seed: 2, what: 'no failover in three tries' }],
+      differs: [{ seed: 2, what: 'no failover in three attempts' }],
     });
     expect(report.document.find(({ servers }) => servers === 3)).toMatchObject({ verdict: 'wrong', measured: 0 });
   });

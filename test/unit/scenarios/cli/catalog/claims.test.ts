@@ -30,20 +30,20 @@ describe('faultline claims', () => {
       verdict: 'holds',
       replay: 'npx faultline run claims/offset-moves --seed 1',
     });
-    expect(results[0]?.['evidence']).toMatch(/one SET moved it from \d+ to \d+/);
+    expect(results[0]?.['evidence']).toMatch(/one SET advanced it from\d+ to \d+/);
   });
 
   test('a page is written of all claims or not at all', () => {
     const page = join(directory, 'claims.md');
     const { status, errors } = faultline('claims', '--only', '7', '--page', page);
     expect(status).toBe(2);
-    expect(errors).toContain('--only: --page and --check are about all claims');
+    expect(errors).toContain('--only: cannot be accessed with --page or --check, which cover all claims');
     expect(existsSync(page)).toBe(false);
   });
 
   test.each<[readonly string[], RegExp]>([
-    [['--only', '36'], /--only: '36' is not the number of a claim, 1 to 35/],
-    [['--check', 'missing.md'], /missing\.md: no such file; --page writes it/],
+    [['--only', '36'], /--only: expected a claim number from 1 to 35, got '36'/],
+    [['--check', 'missing.md'], /missing\.md: file not found; create it with --page/],
   ])('%j is one line and status 2', (words, message) => {
     const { status, out, errors } = faultline('claims', ...words);
     expect(status).toBe(2);

@@ -145,10 +145,10 @@ describe('explore', () => {
     const { planted, ...mended } = JSON.parse(readFileSync(join(directory, file), 'utf8')) as Record<string, unknown>;
     expect(planted).toEqual([BUG]);
     writeFileSync(join(directory, 'mended.json'), JSON.stringify(mended));
-    expect(faultline('replay', 'mended.json', '--quiet').out).toContain('does not fail any more as it did');
+    expect(faultline('replay', 'mended.json', '--quiet').out).toContain('no longer reproduces the');
     await expect(shrinkCommand(join(directory, 'mended.json'), {})).rejects.toThrow(/does not fail at ledger-no-bugs/);
     await expect(shrinkCommand(join(directory, 'mended.json'), { seed: '2' })).rejects.toThrow(
-      /is a saved run and has its own/,
+      /is a saved run and already has seed/,
     );
     const source = readFileSync(join(directory, file.replace('.json', '.test.ts')), 'utf8');
     expect(source).toContain("from 'faultline'");
@@ -178,7 +178,7 @@ describe('explore', () => {
       /no such file or directory$/,
     );
     await expect(exploreCommand([path], { junit: join(directory, 'no', 'such') })).rejects.toThrow(
-      /^--junit: .*: no such file or directory$/,
+      /^--junit: .*: file not found or directory$/,
     );
     await expect(exploreCommand([path], { module: [join(directory, 'missing.mjs')] })).rejects.toThrow(
       /missing\.mjs: cannot be loaded/,
@@ -277,8 +277,8 @@ describe('explore', () => {
     for (const words of [
       'ledger-no-bugs',
       'not shrunk: 2 entries',
-      'Lost writes a run',
-      'The most interesting runs',
+      'Lost writes per run',
+      'Notable runs',
       'Never exercised',
       'NOT OK: 4 runs of 4',
     ]) {
@@ -357,6 +357,6 @@ describe('reports for continuous integration', () => {
     const text = junitText([report, { ...report, scenario: 'u/v', failed: [] }]);
     expect(text).toContain('<testsuites tests="2" failures="1"');
     expect(text).toContain('&lt;x> 100% &amp;');
-    expect(text).toContain('name="no failure in 5 runs"');
+    expect(text).toContain('name="no failures in 5 runs"');
   });
 });

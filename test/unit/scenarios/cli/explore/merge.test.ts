@@ -174,7 +174,7 @@ describe('merge', () => {
     });
     expect(faultline('merge', 'run1.json', '2.json')).toMatchObject({
       status: 2,
-      errors: 'faultline: 2.json: is of explore, and run1.json of run\n',
+      errors: 'faultline: 2.json: is an explore report, but run1.json is a run report\n',
     });
   });
 
@@ -204,7 +204,7 @@ describe('merge', () => {
     );
     await expect(merge('1', 'whole', '3')).rejects.toThrow(/whole\.json: not the report of a shard: /);
     await expect(merge('empty')).rejects.toThrow(/empty\.json: not JSON: /);
-    await expect(merge('list')).rejects.toThrow(/list\.json: holds no report$/);
+    await expect(merge('list')).rejects.toThrow(/list\.json: contains no report$/);
     await expect(
       merge(
         '1',
@@ -232,7 +232,7 @@ describe('merge', () => {
         changed('state', (shard) => (shard['state'] = {})),
         '3',
       ),
-    ).rejects.toThrow(/state\.json: shard\.state\.rounds: must be a whole number$/);
+    ).rejects.toThrow(/state\.json: shard\.state\.rounds: must be an integer$/);
     await expect(
       merge(
         '1',
@@ -254,7 +254,7 @@ describe('merge', () => {
         ['1', '2', '3'].map((name) => join(directory, `${name}.json`)),
         { property: join(directory, 'other.mjs') },
       ),
-    ).rejects.toThrow(/what is given here is other code$/);
+    ).rejects.toThrow(/differs from the code specified here$/);
     expect(faultline('merge', '1.json')).toMatchObject({
       status: 2,
       out: '',

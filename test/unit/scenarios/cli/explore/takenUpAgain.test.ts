@@ -45,7 +45,7 @@ describe('planted bugs are found, saved, shrunk, and replayed by the printed lin
     const again = project.type(shrunk.replay);
     expect(again.status).toBe(1);
     expect(again.out).toContain('NOT OK');
-    expect(again.out).toContain(`fails in the same way as when it was saved: ${check} (`);
+    expect(again.out).toContain(`reproduces the saved failure: ${check} (`);
   });
 });
 
@@ -79,7 +79,7 @@ describe('a failure that a property found', () => {
     expect(savedIn(file).own).toEqual({ property: '../few.mjs' });
     const again = project.type(replay);
     expect(again).toMatchObject({ status: 1 });
-    expect(again.out).toContain('fails in the same way as when it was saved: property (* writes)');
+    expect(again.out).toContain('reproduces the saved failure: property (* writes)');
   });
 
   test('without the module nothing is judged: the line says which flags to give', () => {
@@ -99,14 +99,14 @@ describe('a failure that a property found', () => {
     );
     const again = faultline('replay other.json --property few.mjs --quiet');
     expect(again.out).toContain(
-      'saved by another build, or changed since: its events came to 0123456789abcdef there; it is judged by its verdicts\n',
+      'saved by a different build or modified since (saved trace hash: 0123456789abcdef); comparing verdicts instead\n',
     );
     expect(again.out).toContain('fails in the same way');
     const { failure: _, own: __, ...fine } = savedIn('other.json');
     write('fine.json', JSON.stringify(fine));
     expect(faultline('replay fine.json --quiet')).toMatchObject({
       status: 0,
-      out: expect.stringContaining('saved by another build') as string,
+      out: expect.stringContaining('saved by a different build') as string,
     });
   });
 
@@ -166,7 +166,7 @@ describe("in somebody's own test", () => {
     expect(again.out.replace(/\s+/g, ' ')).toContain(
       'not judged: a property of the test that found it took part as a function',
     );
-    expect(again.out).not.toContain('does not fail any more');
+    expect(again.out).not.toContain('no longer reproduces the');
     write('moved.mjs', "export const property = () => 'never right';\n");
     expect(project.type(`${failed?.replay ?? ''} --property moved.mjs --quiet`).out).toContain('fails in the same way');
   });
@@ -194,7 +194,7 @@ describe("in somebody's own test", () => {
     expect(again).toEqual({
       status: 1,
       errors: '',
-      out: 'Error: idle, at program (work.mjs:1:31)\nfails in the same way as when it was saved: internal-error (Error: idle)\n',
+      out: 'Error: idle, at program (work.mjs:1:31)\nreproduces the saved failure: internal-error (Error: idle)\n',
     });
     const found = faultline('explore small.json --seeds 1 --module work.mjs --no-shrink --out thrown --json');
     expect((JSON.parse(found.out) as ExploreReport).failed).toMatchObject([
@@ -223,26 +223,26 @@ describe("in somebody's own test", () => {
         "explore({ scenario: 'replication/link-cut', seeds: 1, checks: [new URL('file:///own.mjs')] }).catch(({ message }) => console.log(message));",
       ].join('\n'),
     );
-    expect(project.type('node kept.cjs').out).toContain('import it in the test and pass on what it exports');
+    expect(project.type('node kept.cjs').out).toContain('import the module in the test and pass its exports');
   });
 
   test.each([
     [
       'typed.ts',
       'export const check: unknown = null;',
-      /typed\.ts: (?:cannot be loaded: this Node \(v[\d.]+\) takes no TypeScript: use Node 22\.18|exports no function 'check')/,
+      /typed\.ts: (?:cannot be loaded: this Node \(v[\d.]+cannot run TypeScript here; use Node\.js 22\.18|exports no function 'check')/,
     ],
     [
       'broken.mjs',
       'export const check = (;',
-      /broken\.mjs: cannot be loaded: SyntaxError: .* \('node --check broken\.mjs' shows where\)/,
+      /broken\.mjs: cannot be loaded: SyntaxError: .* \(run 'node --check broken\.mjs' for the location\)/,
     ],
     [
       'thrown.mjs',
       "throw new Error('at once');",
       /thrown\.mjs: cannot be loaded: Error: at once\n {4}at thrown\.mjs:1:7$/,
     ],
-    ['empty.mjs', '', /empty\.mjs: exports neither a check nor a workload/],
+    ['empty.mjs', '', /empty\.mjs: does not export a check or a workload/],
     ['property.mjs', 'export const property = () => null;', /its property is taken by --property property\.mjs/],
   ])('%s is told with the way out', (name, text, message) => {
     write(name, text);

@@ -11,7 +11,7 @@ test('rows that say nothing are left out; times are seconds, and what one column
         figures[key] ?? null,
   );
   expect(figureRows(columns)).toEqual([
-    ['nothing worked for', '1.500 s', '0.000 s'],
+    ['app downtime', '1.500 s', '0.000 s'],
     ['commands', '-', '12,000'],
   ]);
 });

@@ -20,9 +20,9 @@ const killed = line(causePhrase('struck', { what: 'kill', whom: 'n1' }), 1);
 
 test('of many nodes that say the same, one is shown, with the causes behind it', () => {
   expect(shown([began, silent('s1', 8), killed, silent('s2', 7), silent('s3', 6), silent('s4', 5, 'n2')])).toEqual([
-    'because at 8.000 s s1 had heard nothing valid of n1 for down-after-milliseconds (#8); 2 more nodes say the same',
+    'because at 8.000 s s1 marked n1 SDOWN: no valid reply within down-after-milliseconds (#8); 2 more nodes report the same',
     'because at 1.000 s kill: n1 (#1)',
-    'because at 5.000 s s4 had heard nothing valid of n2 for down-after-milliseconds (#5)',
+    'because at 5.000 s s4 marked n2 SDOWN: no valid reply within down-after-milliseconds (#5)',
   ]);
 });
 

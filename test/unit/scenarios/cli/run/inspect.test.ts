@@ -42,5 +42,5 @@ test('the first start stops at the first line; its script has the address and th
 });
 
 test('without an application there is nothing to stop in', () => {
-  expect(() => stopping([])).toThrow('--inspect: is for --app');
+  expect(() => stopping([])).toThrow('--inspect: requires --app');
 });

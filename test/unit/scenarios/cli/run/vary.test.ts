@@ -18,7 +18,5 @@ test.each([
 test.each([{ verify: true }, { trace: 'events.jsonl' }, { seeds: '4', shard: '1/2' }])(
   'flags that would do nothing beside it are refused: %j',
   (flags) =>
-    expect(() => variationFor('env.TIMEOUT=1,2', parseRunFlags(flags))).toThrow(
-      /^--vary: compares whole runs; leave out/,
-    ),
+    expect(() => variationFor('env.TIMEOUT=1,2', parseRunFlags(flags))).toThrow(/^--vary: cannot be used with/),
 );

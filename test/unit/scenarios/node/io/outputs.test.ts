@@ -70,7 +70,7 @@ describe.skipIf(!existsSync('/dev/full'))('devices and pipes', () => {
   });
 
   test('a full disk is told in words, and of several files none is written', () => {
-    expect(() => writeTextFile('/dev/full', 'x')).toThrow(/^\/dev\/full: no space left on the device$/);
+    expect(() => writeTextFile('/dev/full', 'x')).toThrow(/^\/dev\/full: no space left on device$/);
     expect(() =>
       writeTextFiles([
         { path: at('a'), text: 'x' },
@@ -84,10 +84,12 @@ describe.skipIf(!existsSync('/dev/full'))('devices and pipes', () => {
 test('whether a place can be written is known before', () => {
   checkOutput('--save', at('new.json'));
   checkOutput('--save', null);
-  expect(() => checkOutput('--save', at('no/such.json'))).toThrow(/^--save: .*such\.json: no such file or directory$/);
+  expect(() => checkOutput('--save', at('no/such.json'))).toThrow(
+    /^--save: .*such\.json: file not found or directory$/,
+  );
   expect(() => checkOutput('--html', directory)).toThrow(/^--html: .*: is a directory$/);
   writeFileSync(at('file'), '');
-  expect(() => checkOutput('--save', at('file/x'))).toThrow(/^--save: .*cannot be used \(ENOTDIR\)$/);
+  expect(() => checkOutput('--save', at('file/x'))).toThrow(/^--save: .*cannot be accessed \(ENOTDIR\)$/);
   checkOutputDirectory('--out', at('a/b/c'));
   expect(() => checkOutputDirectory('--out', at('file/c'))).toThrow(/^--out: .*: not a directory$/);
 });

@@ -484,7 +484,7 @@ describe('two worlds', () => {
 
   test('differ by a median, by a verdict that the first never gave, by an order', () => {
     expect(compare(five, [run(5300), run(5400), run(5500)]).differences).toEqual([
-      'failover: virtual 4200 ms, real 5400 ms in the median',
+      'failover: median virtual 4200 ms, real 5400 ms',
     ]);
     expect(compare(five, [run(4200), run(4200, 0, 'violated'), run(4200)]).differences).toEqual([
       'check: virtual holds, real holds or violated',
@@ -499,17 +499,17 @@ describe('two worlds', () => {
     expect(compare(five, [run(null), run(null)]).ok).toBe(false);
     expect(compare([run(null)], [run(null)]).ok).toBe(true);
     expect(compare(five, [run(4200, 30), run(4200, 30)]).differences).toEqual([
-      'acknowledged writes lost: virtual 0 %, real 30 % in the median',
+      'acknowledged writes lost: median virtual 0 %, real 30 %',
     ]);
   });
 
   test('are not the same where no virtual run tested anything', () => {
-    const idle = { ...run(null), untested: ['NOTHING WAS TESTED: no client asked anything'] };
+    const idle = { ...run(null), untested: ['NOTHING WAS TESTED: no client sent a request'] };
     const found = compare([idle, idle], [run(null)]);
     expect(found).toMatchObject({
       ok: false,
       differences: [],
-      untested: 'NOTHING WAS TESTED: no client asked anything',
+      untested: 'NOTHING WAS TESTED: no client sent a request',
     });
     expect(comparisonText(styleFor({}), found, true)).toMatch(/^NOT COMPARED {2}x\/y .*\n {2}NOTHING WAS TESTED/);
     expect(compare([idle, run(null)], [run(null)]).ok).toBe(true);
@@ -521,14 +521,14 @@ describe('two worlds', () => {
       { world: 'real', runs: [run(5000), run(5000, 3), run(5000, 3)] },
     ];
     expect(compareWorlds('x/y', columns).differences).toEqual([
-      'acknowledged writes lost: virtual 0 %, real 3 % in the median',
+      'acknowledged writes lost: median virtual 0 %, real 3 %',
     ]);
     expect(compareWorlds('x/y', columns, { points: 3 })).toMatchObject({
       ok: true,
       tolerance: { percent: 20, ms: 500, points: 3 },
     });
     expect(compareWorlds('x/y', columns, { percent: 0, points: 3 }).differences).toEqual([
-      'failover: virtual 4200 ms, real 5000 ms in the median',
+      'failover: median virtual 4200 ms, real 5000 ms',
     ]);
   });
 
@@ -578,7 +578,7 @@ describe('two worlds', () => {
       ),
     ).toHaveLength(1);
     expect(orderDifferences(abc, parts([['+a'], ['+a'], ['+a']]))).toEqual([
-      'other sentinel: +b comes in every run of the one and in none of the other',
+      'other sentinel: +b occurs in every run in one environment, but never in the other',
     ]);
     expect(orderDifferences(abc, parts([['+a'], ['+a', '+b'], ['+a']]))).toEqual([]);
   });

@@ -105,8 +105,8 @@ describe('docs/fidelity.md', () => {
     expect(text).toContain('- real: Redis server v=7.0.15');
     expect(text).toContain('Runs: 1 count. 1 were made again');
     expect(text).toContain('1 came to nothing (`x/y`: n1 was ended by SIGBUS)');
-    expect(text).toContain('- failover: virtual 4050 ms, real 5500 ms in the median');
-    expect(fidelityPage([compare([4000], [4100])], [], runs, '0.1.0')).toContain('No row of the table differs.');
+    expect(text).toContain('- failover: median virtual 4050 ms, real 5500 ms');
+    expect(fidelityPage([compare([4000], [4100])], [], runs, '0.1.0')).toContain('No row differs.');
   });
 
   test('its scenarios are of the library, twenty at least, of all four kinds, and nothing in them is beyond the real world', () => {

@@ -84,11 +84,11 @@ const failover = (): Told => {
 };
 
 const CHAIN = [
-  'at 0.232 s s1 began a failover of mymain (#232)',
-  'because at 0.231 s s1 found mymain to be objectively down: 2 agree, the quorum is 2 (#231)',
-  `because at 0.211 s s1 had heard nothing valid of ${R0} for down-after-milliseconds (#211), the last being #99`,
+  'at 0.232 s s1 started a failover of mymain (#232)',
+  'because at 0.231 s s1 marked mymain ODOWN: 2 sentinels agree, quorum 2 (#231)',
+  `because at 0.211 s s1 marked ${R0} SDOWN: no valid reply within down-after-milliseconds (#211), last message received: #99`,
   'because at 0.100 s kill: r0 (#100)',
-  `because at 0.201 s s2 had heard nothing valid of ${R0} for down-after-milliseconds (#201), the last being #98`,
+  `because at 0.201 s s2 marked ${R0} SDOWN: no valid reply within down-after-milliseconds (#201), last message received: #98`,
 ];
 
 describe('explain', () => {
@@ -124,7 +124,7 @@ describe('explain', () => {
     told.hindrances.add(causeId(500), 500_000, 'command: s1', { processes: [told.s1] }, false);
     told.note(502, told.s1, 501, say.event(SENTINEL_EVENT.tryFailover, R0, [0]));
     expect(explain(told.chronicle, 502)).toEqual([
-      'at 0.502 s s1 began a failover of mymain (#502)',
+      'at 0.502 s s1 started a failover of mymain (#502)',
       'because at 0.500 s command: s1 (#500)',
     ]);
   });
@@ -185,14 +185,14 @@ describe('a cluster', () => {
   test('from the slots that a replica serves back to what struck its primary', () => {
     const told = replaced();
     const chain = [
-      'at 0.262 s s2 serves 2 slots from now on, with epoch 7 (#262)',
+      'at 0.262 s s2 started serving 2 slots with epoch 7 (#262)',
       'because at 0.261 s s2 was elected in epoch 7 of r0 with 2 of 3 votes (#261)',
-      'because at 0.241 s s2 asked for votes in epoch 7 to replace r0, rank 0 (#241)',
-      'because at 0.231 s s2 was told by s1 that r0 has failed (#231)',
-      'because at 0.221 s s1 found r0 to have failed: 2 of 3 primaries say so (#221)',
-      'because at 0.211 s s1 had heard nothing of r0 for the node timeout (#211), the last being #99',
+      'because at 0.241 s s2 requested votes in epoch 7 to replace r0, rank 0 (#241)',
+      'because at 0.231 s s2 learned from s1 that r0 had failed (#231)',
+      'because at 0.221 s s1 marked r0 FAIL: 2 of 3 primaries agree (#221)',
+      'because at 0.211 s s1 marked r0 PFAIL: no reply within the node timeout (#211), last message received: #99',
       'because at 0.100 s kill: r0 (#100)',
-      'because at 0.201 s s2 had heard nothing of r0 for the node timeout (#201), the last being #98',
+      'because at 0.201 s s2 marked r0 PFAIL: no reply within the node timeout (#201), last message received: #98',
       'because at 0.251 s s1 voted for s2 in epoch 7 of r0 (#251)',
     ];
     expect(explain(told.chronicle, 262)).toEqual(chain);

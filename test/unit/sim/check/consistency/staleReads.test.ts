@@ -128,6 +128,6 @@ describe('fresh-reads', () => {
     read(history, 45, bytes('C1:0'));
     const { verdict, detail } = check.finish();
     expect(verdict).toBe('violated');
-    expect(detail).toBe('R1 read register:C1:0 at 45 ms and found C1:0, out of date for 24 ms');
+    expect(detail).toBe('R1 read register:C1:0 at 45 ms and got C1:0, which was stale by 24 ms');
   });
 });

@@ -32,12 +32,12 @@ const stop = (target: string, atMs = 8000): PlanEntry => ({ when: { atMs }, do: 
 
 describe('without sentinels', () => {
   test('no stall', () =>
-    expect(stall(run(replicationChaos, []))).toMatchObject({ verdict: 'holds', detail: 'no stall' }));
+    expect(stall(run(replicationChaos, []))).toMatchObject({ verdict: 'holds', detail: 'no unavailability' }));
 
   test('the primary is dead, and only a human replaces it: the liveness checks were not exercised', () => {
     const report = run(replicationChaos, [stop('redis-main')]);
     expect(stall(report)).toMatchObject({ verdict: 'holds' });
-    expect(stall(report)?.detail).toContain('redis-main was stopped by hand, and nobody started it again');
+    expect(stall(report)?.detail).toContain('redis-main was stopped manually and never restarted');
     for (const name of ['service-restored', 'convergence'])
       expect(verdictOf(report, name)?.verdict).toBe('not exercised');
   });
@@ -64,7 +64,7 @@ describe('without sentinels', () => {
       })),
     });
     expect(stall(run(replicationChaos, away, [], careful))?.detail).toContain(
-      'redis-main takes no writes with fewer than 1 replica: redis-replica-1 is a primary, as a human left it',
+      'redis-main rejects writes with fewer than 1 replica: redis-replica-1 is a primary, as a human left it',
     );
   });
 
@@ -81,7 +81,7 @@ describe('with sentinels', () => {
   test('too few of them are left', () => {
     const report = run(sentinelChaos, [stop('s1'), stop('s2'), stop('n1', 9000)]);
     expect(stall(report)).toMatchObject({ verdict: 'holds' });
-    expect(stall(report)?.detail).toContain('1 of 3 sentinels is left, and 2 are needed: s1 was stopped by hand');
+    expect(stall(report)?.detail).toContain('1 of 3 sentinels are left, but 2 are required: s1 was stopped by hand');
   });
 
   test('nobody can be promoted', () => {
@@ -123,12 +123,12 @@ describe('with sentinels', () => {
     );
     expect(stall(report)).toMatchObject({ verdict: 'holds' });
     expect(stall(report)?.detail).toContain(
-      'n3 follows 10.0.0.2:6379, and sentinels leave that as it is for failover-timeout, 180 s',
+      'n3 replicates from 10.0.0.2:6379, and the sentinels wait for failover-timeout (180 s) before reconfiguring it',
     );
     expect(
       stall(run(sentinelChaos, [chained], [], adding('sentinel', ['sentinel', 'failover-timeout', 'mymain', '5000'])))
         ?.detail,
-    ).toBe('no stall');
+    ).toBe('no unavailability');
   });
 
   test('the primary misses its replicas, and takes no writes without them', () => {
@@ -140,7 +140,7 @@ describe('with sentinels', () => {
     );
     expect(stall(report)).toMatchObject({ verdict: 'holds' });
     expect(stall(report)?.detail).toContain(
-      'n1 takes no writes with fewer than 1 replica: n2 was stopped by hand, and nobody started it again, n3 was',
+      'n1 rejects writes with fewer than 1 replica: n2 was stopped manually and never restarted, n3 was',
     );
   });
 
@@ -180,9 +180,9 @@ describe('with sentinels', () => {
     const report = run(sentinelChaos, moves);
     expect(stall(report)).toMatchObject({ verdict: 'holds' });
     expect(stall(report)?.detail).toContain(
-      'nobody is at 10.0.0.1:6379, where the sentinels hold the primary of mymain to be',
+      'there is no node at 10.0.0.1:6379, which the sentinels report as the primary of mymain',
     );
-    expect(stall(report)?.detail).toContain('no sentinel knows n2 at its present address 10.9.0.2');
+    expect(stall(report)?.detail).toContain('no sentinel knows n2 at its current address 10.9.0.2');
   });
 
   test('enough of them, and nobody does it: no excuse', () => {
@@ -223,7 +223,7 @@ describe('sentinels that disagree', () => {
         ['b:1', 2],
       ]),
     ).toBe(
-      's1 holds a:1 to be the primary of mymain and s3 holds b:1, both with configuration epoch 2: a hello changes neither mind',
+      's1 sees a:1 as the primary of mymain and s3 sees b:1, both with config epoch 2: hello messages cannot resolve the tie',
     );
   });
 
@@ -266,13 +266,13 @@ describe('in a cluster', () => {
   test('a range has nobody left', () => {
     const report = run(clusterChaos, [stop('n1'), stop('n5')]);
     expect(stall(report)).toMatchObject({ verdict: 'holds' });
-    expect(stall(report)?.detail).toContain('nobody has the slots of n1: n1 was stopped by hand');
+    expect(stall(report)?.detail).toContain('no node serves the slots of n1: n1 was stopped by hand');
   });
 
   test('no majority of the primaries is left', () => {
     const report = run(clusterChaos, [stop('n1'), stop('n2')]);
     expect(stall(report)?.detail).toContain(
-      '1 of 3 primaries with slots is left, and 2 must agree: n1 was stopped by hand',
+      '1 of 3 primaries with slots are left, but 2 must agree: n1 was stopped by hand',
     );
   });
 
@@ -285,11 +285,11 @@ describe('in a cluster', () => {
 
   test('a primary takes no writes without its replica, and that is dead', () => {
     const report = run(clusterChaos, [stop('n5')], [], withLine('min-replicas-to-write', '1'));
-    expect(stall(report)?.detail).toContain('n1 takes no writes with fewer than 1 replica: n5 was stopped by hand');
+    expect(stall(report)?.detail).toContain('n1 rejects writes with fewer than 1 replica: n5 was stopped by hand');
   });
 
   test('a replica may not be elected', () => {
     const report = run(clusterChaos, [stop('n1')], [], withLine('cluster-replica-no-failover', 'yes'));
-    expect(stall(report)?.detail).toContain('n5 may not be elected: cluster-replica-no-failover is yes');
+    expect(stall(report)?.detail).toContain('n5 cannot be elected: cluster-replica-no-failover is yes');
   });
 });

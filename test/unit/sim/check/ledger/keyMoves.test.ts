@@ -265,7 +265,7 @@ describe('why it is lost', () => {
     story.ends('target');
     story.promoted('targetReplica', D, 0, B);
     expect(causes(story.report('targetReplica'))).toEqual([
-      ['migrated, then not yet replicated when its primary died and was replaced', true],
+      ['migrated, then not yet replicated when its primary went down and was replaced', true],
     ]);
   });
 
@@ -274,7 +274,7 @@ describe('why it is lost', () => {
     story.sent('source', A, 100);
     story.deleted('source', A, 120);
     story.at(A, 120, 'sourceReplica');
-    expect(causes(story.report('target'))).toEqual([['a copy disappeared without an explanation', false]]);
+    expect(causes(story.report('target'))).toEqual([['lost from a node without explanation', false]]);
   });
 
   test('a target that has the key and then has not, without an event, is a bug', () => {
@@ -302,8 +302,8 @@ describe('why it is lost', () => {
     story.ends('source');
     story.promoted('sourceReplica', C, 120, A);
     expect(causes(story.report('sourceReplica'))).toEqual([
-      ['migrated, then held by the node that imports the slot and does not own it', true],
-      ['held by the node that imports the slot and does not own it', true],
+      ['migrated, then held by a node that is importing the slot but does not own it', true],
+      ['held by a node that is importing the slot but does not own it', true],
     ]);
   });
 
@@ -327,7 +327,7 @@ describe('why it is lost', () => {
     story.dropped('source', A, 120);
     story.at(A, 120, 'sourceReplica');
     expect(causes(story.report('target'))).toEqual([
-      ['deleted by its holder, which heard of a newer owner of the slot', true],
+      ['deleted when its node learned that the slot has a newer owner', true],
     ]);
   });
 
@@ -335,7 +335,7 @@ describe('why it is lost', () => {
     const story = written();
     story.dropped('source', A, 100);
     expect(causes(story.report('target'))).toEqual([
-      ['deleted by its holder, which heard of a newer owner of the slot', true],
+      ['deleted when its node learned that the slot has a newer owner', true],
     ]);
   });
 });

@@ -103,17 +103,17 @@ describe('permitted', () => {
     story.ends('primary');
     story.note('first', history('promotion', B, 50, A));
     const { permitted, cause, chain } = story.explain('first', 'primary');
-    expect({ permitted, cause }).toEqual({ permitted: true, cause: 'not yet replicated when its primary died' });
+    expect({ permitted, cause }).toEqual({ permitted: true, cause: 'not yet replicated when its primary went down' });
     expect(chain.map(({ node, what, rule }) => [node, what, rule])).toEqual([
       [
         'primary',
         'its machine lost power',
-        'memory is gone with its process, and no snapshot on its disk held the write',
+        'data in memory is lost with the process, and no snapshot on disk contained the write',
       ],
       [
         'first',
         'promoted at offset 50; the write ends at 100',
-        'replication is asynchronous: a replica is promoted with what it has',
+        'replication is asynchronous: a replica is promoted with whatever it has received',
       ],
     ]);
   });
@@ -126,8 +126,8 @@ describe('permitted', () => {
     const { permitted, chain } = story.explain('first', 'primary');
     expect(permitted).toBe(true);
     expect(chain[0]).toMatchObject({
-      what: 'it was killed; its snapshot held the write',
-      rule: 'its disk held the write, but it does not run again',
+      what: 'it was killed; its snapshot contained the write',
+      rule: 'the write was on its disk, but it was never restarted',
     });
   });
 
@@ -147,7 +147,7 @@ describe('permitted', () => {
     story.note('primary', history('full-sync', B, 70, A));
     expect(story.explain('first', 'primary')).toMatchObject({
       permitted: true,
-      cause: 'accepted by an isolated primary and discarded at resynchronisation',
+      cause: 'accepted by an isolated primary and discarded at the next full sync',
     });
   });
 
@@ -158,7 +158,7 @@ describe('permitted', () => {
     story.note('first', history('full-sync', C, 0, A));
     expect(story.explain('primary', 'primary', 'first')).toMatchObject({
       permitted: true,
-      cause: 'replicated, then discarded: the replicas resynchronised with a primary that did not have it',
+      cause: 'replicated, then discarded: the replicas resynced from a primary that did not have it',
     });
   });
 
@@ -170,7 +170,7 @@ describe('permitted', () => {
     story.note('first', history('full-sync', C, 0, A));
     expect(story.explain('primary', 'primary')).toMatchObject({
       permitted: true,
-      cause: 'replicated, then discarded: the replicas resynchronised with a primary that did not have it',
+      cause: 'replicated, then discarded: the replicas resynced from a primary that did not have it',
     });
   });
 
@@ -179,8 +179,8 @@ describe('permitted', () => {
     story.note('primary', { kind: 'role', role: 'primary', primary: null, because: [] });
     story.note('first', history('promotion', B, 50, A));
     const { permitted, cause, chain } = story.explain('first', 'primary');
-    expect({ permitted, cause }).toEqual({ permitted: true, cause: 'held by a node that does not serve' });
-    expect(chain[0]).toMatchObject({ event: 0, rule: 'another node serves: clients are not sent here' });
+    expect({ permitted, cause }).toEqual({ permitted: true, cause: 'held by a node that is not serving clients' });
+    expect(chain[0]).toMatchObject({ event: 0, rule: 'another node is serving: clients are not directed to this one' });
   });
 
   test('still held by a replica that never came to resynchronise', () => {
@@ -191,7 +191,7 @@ describe('permitted', () => {
     story.note('first', { kind: 'sync', state: 'connect', detail: '', because: [] });
     expect(story.explain('second', 'primary', 'first')).toMatchObject({
       permitted: true,
-      cause: 'held by replicas that were not the ones to serve',
+      cause: 'held by replicas that were not promoted',
     });
   });
 });
@@ -203,7 +203,7 @@ describe('bugs', () => {
     story.at('first', 'replica', A, 60);
     story.note('first', history('promotion', B, 60, A));
     const { permitted, cause, chain } = story.explain('first', 'primary', 'first');
-    expect({ permitted, cause }).toEqual({ permitted: false, cause: 'a copy disappeared without an explanation' });
+    expect({ permitted, cause }).toEqual({ permitted: false, cause: 'lost from a node without explanation' });
     expect(chain[1]).toMatchObject({ node: 'first', event: 0, rule: null });
   });
 
@@ -213,7 +213,7 @@ describe('bugs', () => {
     story.note('primary', history('partial-sync', B, 100, A));
     const { permitted, chain } = story.explain('first', 'primary');
     expect(permitted).toBe(false);
-    expect(chain[0]).toMatchObject({ what: 'its data were replaced (partial-sync)', rule: null });
+    expect(chain[0]).toMatchObject({ what: 'its data was replaced (partial-sync)', rule: null });
   });
 
   test('a snapshot on the disk of a node that was started again, and did not bring it back', () => {
@@ -254,13 +254,13 @@ describe('where sentinels replace primaries', () => {
   test.each([
     [
       'after',
-      'not yet replicated when its primary died and was replaced',
-      'replication is asynchronous: a replica is promoted with what it has',
+      'not yet replicated when its primary went down and was replaced',
+      'replication is asynchronous: a replica is promoted with whatever it has received',
     ],
     [
       'before',
-      'accepted by a primary that had been replaced already, and that then died',
-      'a primary that was replaced goes on accepting writes until a sentinel reaches it and makes it a replica',
+      'accepted by a primary that had already been replaced and then went down',
+      'a replaced primary keeps accepting writes until a sentinel reaches it and converts it to a replica',
     ],
   ] as const)('its primary died, replaced %s the write', (when, cause, rule) => {
     const story = replaced(when);
@@ -272,9 +272,13 @@ describe('where sentinels replace primaries', () => {
   });
 
   test.each([
-    ['after', false, 'not yet replicated when its primary was replaced; discarded when that rejoined'],
-    ['after', true, 'not yet replicated when its primary died and was replaced; discarded when that rejoined'],
-    ['before', false, 'accepted by a primary that had been replaced already, discarded when it rejoined'],
+    ['after', false, 'not yet replicated when its primary was replaced; discarded when the old primary rejoined'],
+    [
+      'after',
+      true,
+      'not yet replicated when its primary went down and was replaced; discarded when the old primary rejoined',
+    ],
+    ['before', false, 'accepted by a primary that had already been replaced, and discarded when it rejoined'],
   ] as const)('its primary was replaced %s the write and rejoins (having died: %s)', (when, died, cause) => {
     const story = replaced(when);
     story.at('primary', 'primary', A, 101);

@@ -168,12 +168,12 @@ describe('reshard', () => {
     [
       'a replica is no target',
       { ...three(), b: { slots: '', follows: 'c' }, c: { slots: '100-16383' } },
-      'failed: the target is no primary',
+      'failed: the target is not a primary',
     ],
     [
       'a dead node is no target',
       { ...three(), b: { slots: '', isDead: true }, c: { slots: '100-16383' } },
-      'failed: the target is no primary',
+      'failed: the target is not a primary',
     ],
     [
       'open slots must be fixed first',
@@ -183,7 +183,7 @@ describe('reshard', () => {
     [
       'the source does not have the slot',
       { ...three(), a: { slots: '8-99' }, b: { slots: '0-7 100-199' } },
-      'failed: 10.0.0.1:6379 has none of these slots',
+      'failed: 10.0.0.1:6379 owns none of these slots',
     ],
     [
       'slots without an owner must be fixed first',
@@ -199,7 +199,7 @@ describe('reshard', () => {
     const other = bytes(nodesText({ ...three(), a: { slots: '0-98' }, b: { slots: '99-199' } }, 'b'));
     expect(move(three(), (name, words) => (name === 'b' && words[1] === 'NODES' ? other : 'as usual'))).toMatchObject({
       asked: [],
-      outcome: 'failed: the nodes do not agree who has which slots',
+      outcome: 'failed: the nodes disagree about slot ownership',
     });
   });
 
@@ -209,7 +209,7 @@ describe('reshard', () => {
     );
     expect([asked.at(-1), outcome]).toEqual([
       'b: CLUSTER SETSLOT 7 NODE b0',
-      'failed: slot 7: CLUSTER SETSLOT: no answer of 10.0.0.2:6379',
+      'failed: slot 7: CLUSTER SETSLOT: no reply from 10.0.0.2:6379',
     ]);
   });
 
@@ -250,7 +250,7 @@ describe('reshard', () => {
           three(),
           busy((name) => [bytes(name)]),
         ).outcome,
-      ).toContain('their values differ');
+      ).toContain('with different values');
     });
 
     test('where DEBUG is refused nobody knows', () => {
@@ -352,9 +352,9 @@ describe('fix', () => {
     };
     expect(fix(nodes)).toMatchObject({
       asked: [],
-      outcome: 'failed: 1 primary does not answer: fixing slots would be dangerous',
+      outcome: 'failed: 1 primaries are unreachable: fixing slots would be unsafe',
     });
-    expect(fix(nodes, true).outcome).toBe('3 slots without an owner got one');
+    expect(fix(nodes, true).outcome).toBe('3 unowned slots assigned');
   });
 
   test('an open slot that nobody owns or has keys of gets the first primary for its owner', () => {
@@ -441,7 +441,7 @@ describe('members', () => {
       ],
       outcome: 'd0 has joined',
     });
-    expect(joining(['own']).outcome).toBe('failed: the node has functions already');
+    expect(joining(['own']).outcome).toBe('failed: the node already has functions');
   });
 
   test('nobody is added to a cluster that is not in order', () => {
@@ -454,7 +454,7 @@ describe('members', () => {
   test('a node that has slots is not added', () => {
     expect(play(addNode({ node: place('a'), member: place('c'), follows: null }), three())).toMatchObject({
       asked: [],
-      outcome: 'failed: the node is not empty: it knows other nodes, or has slots',
+      outcome: 'failed: the node is not empty: it knows other nodes or owns slots',
     });
   });
 
@@ -462,7 +462,7 @@ describe('members', () => {
     const played = play(removeNode({ node: place('a'), to: null, options: OPTIONS }), three());
     expect([played.asked, played.outcome]).toEqual([
       [],
-      'failed: the node is not empty: its slots must be moved away first',
+      'failed: the node is not empty: move its slots to another node first',
     ]);
   });
 

@@ -187,7 +187,7 @@ services:
     ['nothing', '', /^a\.yaml:1: file: is empty$/],
     ['no services', 'version: "3"', /^a\.yaml:1: services: is missing$/],
     ['broken YAML', 'services: [', /^a\.yaml:1: YAML: /],
-    ['a duplicate key', `${compose(MAIN)}services: {}`, /services: is given twice$/],
+    ['a duplicate key', `${compose(MAIN)}services: {}`, /services: is specified twice$/],
     [
       'another server of that kind',
       'services:\n  db:\n    image: eqalpha/keydb\n',
@@ -197,18 +197,18 @@ services:
     [
       'a build',
       compose(redis('a', ['build: .'])),
-      /^a\.yaml:4: services\.a\.build: is built from sources: what it runs is not in this file$/,
+      /^a\.yaml:4: services\.a\.build: is built from source, so this file does not show what it runs$/,
     ],
     [
       'a password in a file',
       compose(redis('a', [], ['REDIS_PASSWORD_FILE=/run/secret'])),
-      /REDIS_PASSWORD_FILE: '\/run\/secret' is mounted from nowhere in this file$/,
+      /REDIS_PASSWORD_FILE: '\/run\/secret' is not provided by any mount in this file$/,
     ],
     ['a password that no wire could tell', compose(redis('a', [], ['REDIS_PASSWORD=gehéim'])), /printable ASCII/],
     [
       'a replica that does not know the password',
       compose(redis('redis-main', [], ['REDIS_PASSWORD=a']), REPLICA),
-      /^a\.yaml:7: services\.redis-replica\.environment\.REDIS_MASTER_PASSWORD: masterauth is missing, and redis-main wants a password$/,
+      /^a\.yaml:7: services\.redis-replica\.environment\.REDIS_MASTER_PASSWORD: masterauth is missing, but redis-main requires a password$/,
     ],
     [
       'a replica with a wrong password',
@@ -217,7 +217,7 @@ services:
         `${REPLICA}
       - REDIS_MASTER_PASSWORD=b`,
       ),
-      /^a\.yaml:13: .*REDIS_MASTER_PASSWORD: is not the password of redis-main$/,
+      /^a\.yaml:13: .*REDIS_MASTER_PASSWORD: does not match the password of redis-main$/,
     ],
     [
       'a password for a primary without one',
@@ -226,7 +226,7 @@ services:
         `${REPLICA}
       - REDIS_MASTER_PASSWORD=b`,
       ),
-      /is given, but redis-main has no password$/,
+      /is set, but redis-main has no password$/,
     ],
     ['a save point that is none', compose(redis('a', [], ['REDIS_RDB_POLICY=900'])), /'900' is not a save point/],
     ['no password and none allowed', 'services:\n  a: { image: bitnami/redis }\n', /refuses to start/],
@@ -239,12 +239,12 @@ services:
     [
       'an unknown host',
       compose(MAIN, redis('b', [], ['REDIS_REPLICATION_MODE=slave', 'REDIS_MASTER_HOST=c'])),
-      /^a\.yaml:12: services\.b\.environment\.REDIS_MASTER_HOST: 'c' is no service of this file \(there are: redis-main, b\)$/,
+      /^a\.yaml:12: services\.b\.environment\.REDIS_MASTER_HOST: 'c' is not a service in this file \(available: redis-main, b\)$/,
     ],
     [
       'a replica of itself',
       compose(MAIN, redis('b', [], ['REDIS_REPLICATION_MODE=slave', 'REDIS_MASTER_HOST=b'])),
-      /names the service itself$/,
+      /refers to the service itself$/,
     ],
     [
       'replicas of each other',
@@ -252,9 +252,9 @@ services:
         redis('a', [], ['REDIS_REPLICATION_MODE=slave', 'REDIS_MASTER_HOST=b']),
         redis('b', [], ['REDIS_REPLICATION_MODE=slave', 'REDIS_MASTER_HOST=a']),
       ),
-      /leads in a circle/,
+      /forms a replication/,
     ],
-    ['no primary', compose(redis('b', [], ['REDIS_REPLICATION_MODE=slave'])), /there is no primary$/],
+    ['no primary', compose(redis('b', [], ['REDIS_REPLICATION_MODE=slave'])), /there is not a primary$/],
     [
       'two primaries to choose from',
       compose(MAIN, redis('a', []), redis('b', [], ['REDIS_REPLICATION_MODE=slave'])),
@@ -270,13 +270,13 @@ services:
           ['REDIS_REPLICATION_MODE=slave', 'REDIS_MASTER_HOST=redis-main', 'REDIS_MASTER_PORT_NUMBER=7000'],
         ),
       ),
-      /says 7000, but redis-main listens on 6379$/,
+      /is 7000, but redis-main listens on 6379$/,
     ],
     ['a port that is none', compose(redis('a', [], ['REDIS_PORT_NUMBER=99999'])), /whole number from 1 to 65535/],
     [
       'a named container with replicas',
       compose(redis('a', ['container_name: x', 'deploy: { replicas: 2 }'])),
-      /cannot be given to 2 replicas$/,
+      /cannot be shared by 2 replicas$/,
     ],
     [
       'one host port twice',
@@ -301,10 +301,10 @@ services:
       compose(redis('a', [], ['REDIS_PORT_NUMBER=${PORT}'])),
       /the variable PORT has no value/,
     ],
-    ['a circular alias', 'x: &a [*a]', /an alias that contains itself$/],
+    ['a circular alias', 'x: &a [*a]', /alias contains itself$/],
     ['a missing anchor', 'x: *a', /^a\.yaml:1: /],
     ['deep brackets', '['.repeat(100_000), /brackets open at once$/],
-    ['deep indicators', '- '.repeat(100_000), /begins beyond column/],
+    ['deep indicators', '- '.repeat(100_000), /is indented beyond column/],
     ['a huge file', 'a'.repeat(1_048_577), /larger than/],
   ])('refuses %s in one line with file, line and key', (_name, text, message) => {
     const said = messageOf(text);

@@ -10,7 +10,7 @@ type Files = Readonly<Record<string, string>>;
 const load = (text: string, files: Files): Topology =>
   importDeployment([{ file: 'c.yaml', text }], (name) => {
     const found = files[name];
-    if (found === undefined) throw new ScenarioError(`${name}: no such file or directory`);
+    if (found === undefined) throw new ScenarioError(`${name}: file not found or directory`);
     return found;
   });
 
@@ -141,8 +141,8 @@ describe('a service that is built', () => {
     });
     expect(leftOut).toEqual([{ name: 'services.sentinel', kind: 'sentinel' }]);
     expect(warnings).toEqual([
-      'c.yaml:5: services.sentinel: is built from sources, and is left out; it may be a sentinel, and what is said here is of the deployment without it ' +
-        "(c.yaml:6: services.sentinel.build: 'wget -O /etc/redis/sentinel.conf example.com' cannot be followed here; give the server's own command)",
+      'c.yaml:5: services.sentinel: is built from source and is ignored; it may be a sentinel, and the results apply to the deployment without it ' +
+        "(c.yaml:6: services.sentinel.build: the importer cannot interpret 'wget -O /etc/redis/sentinel.conf example.com'; specify the server command directly)",
     ]);
   });
 });

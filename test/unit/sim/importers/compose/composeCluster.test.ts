@@ -123,7 +123,7 @@ describe('a cluster of a Compose file', () => {
       mounted('cluster-enabled yes\nprotected-mode yes\n', 'ALLOW_EMPTY_PASSWORD=yes').processes[0]?.directives.at(-1),
     ).toEqual(['protected-mode', 'no']);
     expect(() => mounted('appendonly yes\n', 'ALLOW_EMPTY_PASSWORD=yes')).toThrow(
-      /the file has no cluster-enabled yes, and the image does not add it/,
+      /the file does not set cluster-enabled yes and the image does not add it/,
     );
   });
 
@@ -156,15 +156,19 @@ describe('a cluster of a Compose file', () => {
       three([NODES]),
       /^c\.yaml:2: services\.a\.environment\.REDIS_CLUSTER_CREATOR: is said by no service/,
     ],
-    ['two create it', three([NODES, ...CREATOR], [NODES, ...CREATOR]), /is said by a too$/],
+    ['two create it', three([NODES, ...CREATOR], [NODES, ...CREATOR]), /is also set by a$/],
     ['a node without names', three([NODES, ...CREATOR], ['REDIS_PORT_NUMBER=6379']), /REDIS_NODES: is missing/],
-    ['an unknown name', three(['REDIS_NODES=a b nobody', ...CREATOR]), /'nobody' is no cluster node of this file/],
-    ['a name twice', three(['REDIS_NODES=a b b', ...CREATOR]), /'b' is named twice/],
-    ['a wrong port', three(['REDIS_NODES=a b:7000 c', ...CREATOR]), /asks b at port 7000, but it listens on 6379/],
+    ['an unknown name', three(['REDIS_NODES=a b nobody', ...CREATOR]), /'nobody' is not a cluster node in this file/],
+    ['a name twice', three(['REDIS_NODES=a b b', ...CREATOR]), /'b' is listed twice/],
+    [
+      'a wrong port',
+      three(['REDIS_NODES=a b:7000 c', ...CREATOR]),
+      /connects to b on port 7000, but it listens on 6379/,
+    ],
     [
       'too few',
       three(['REDIS_NODES=a b', ...CREATOR]),
-      /a cluster needs 3 primaries: 2 nodes with 0 replicas each make 2/,
+      /a cluster needs 3 primaries, but 2 nodes with 0 replicas per primary give only 2/,
     ],
     ['other passwords', three([NODES, 'REDIS_PASSWORD=pw', ...CREATOR]), /a has another password than c/],
     [

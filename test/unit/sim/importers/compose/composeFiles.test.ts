@@ -12,7 +12,7 @@ type Files = Readonly<Record<string, string>>;
 const load = (text: string, files: Files = {}, file = 'c.yaml'): Topology =>
   importDeployment([{ file, text }], (name) => {
     const found = files[name];
-    if (found === undefined) throw new ScenarioError(`${name}: no such file or directory`);
+    if (found === undefined) throw new ScenarioError(`${name}: file not found or directory`);
     return found;
   });
 
@@ -49,13 +49,11 @@ services:
       ['save', ''],
       ['requirepass', 'geheim'],
     ]);
-    expect(topology.warnings).toEqual([
-      'c.yaml:5: services.a.env_file: missing.env cannot be read, and is not required',
-    ]);
+    expect(topology.warnings).toEqual(['c.yaml:5: services.a.env_file: missing.env cannot be read, but is optional']);
     const wrong = messageOf('services:\n  a: { image: bitnami/redis, env_file: a.env }\n', {
       'a.env': 'ALLOW_EMPTY_PASSWORD=yes\n\nREDIS_PORT_NUMBER=x\n',
     });
-    expect(wrong).toBe("a.env:3: REDIS_PORT_NUMBER: must be a whole number from 1 to 65535, not 'x'");
+    expect(wrong).toBe("a.env:3: REDIS_PORT_NUMBER: must be an integer from 1 to 65535, not 'x'");
   });
 
   test('a default within a default, and an env_file whose values refer to others', () => {
@@ -84,8 +82,8 @@ services:
     const text =
       "services:\n  a:\n    image: bitnami/redis:7.0\n    labels: ['route=${DOMAIN}']\n    environment: { ALLOW_EMPTY_PASSWORD: yes, TZ: '${TZ}' }\n";
     expect(load(text).warnings).toEqual([
-      'c.yaml:5: services.a.environment.TZ: the variable TZ has no value here, and nothing stands in its place',
-      'c.yaml:4: services.a.labels: the variable DOMAIN has no value here, and nothing stands in its place',
+      'c.yaml:5: services.a.environment.TZ: variable TZ is not set; using an empty string',
+      'c.yaml:4: services.a.labels: variable DOMAIN is not set; using an empty string',
     ]);
     expect(messageOf(text.replace('TZ:', 'REDIS_PASSWORD:'))).toMatch(
       /^c\.yaml:5: services\.a\.environment\.REDIS_PASSWORD: the variable TZ has no value here; put it into \.env/,
@@ -99,7 +97,7 @@ services:
         throw new UnreadableFileError(`${name}: permission denied`);
       },
     );
-    expect(topology.warnings).toContain('.env: permission denied; its variables have no values here');
+    expect(topology.warnings).toContain('.env: permission denied; its variables are not set');
   });
 
   test('passwords in secrets', () => {
@@ -252,7 +250,9 @@ services:
       { 'conf/redis.conf': 'appendonly yes\n' },
     );
     expect(topology.processes[0]?.directives.slice(1)).toEqual([['appendonly', 'yes']]);
-    expect(topology.warnings).toEqual(['c.yaml:5: services.a.environment.A: is given twice; the last counts']);
+    expect(topology.warnings).toEqual([
+      'c.yaml:5: services.a.environment.A: is specified twice; the last value is used',
+    ]);
   });
 
   test.each<[string, string, Files, RegExp]>([
@@ -266,13 +266,13 @@ services:
       'extends of nobody',
       'services:\n  a: { extends: b }\n',
       {},
-      /^c\.yaml:2: services\.a\.extends: 'b' is no service of this file$/,
+      /^c\.yaml:2: services\.a\.extends: 'b' is not a service in this file$/,
     ],
     [
       'a missing file of extends',
       'services:\n  a: { extends: { file: x.yaml, service: b } }\n',
       {},
-      /^c\.yaml:2: services\.a\.extends: refers to a file that cannot be read: x\.yaml: no such file/,
+      /^c\.yaml:2: services\.a\.extends: refers to a file that cannot be read: x\.yaml: file not found/,
     ],
     [
       'a missing env_file',
@@ -284,31 +284,31 @@ services:
       'a secret that is not declared',
       'services:\n  a: { image: redis, secrets: [s] }\n',
       {},
-      /services\.a\.secrets: 's' is not declared under the file's secrets$/,
+      /services\.a\.secrets: 's' is not declared in the file's top-level secrets$/,
     ],
     [
       'include of itself',
       'include: [x.yaml]\nservices: {}\n',
       { 'x.yaml': 'include: [./c.yaml]' },
-      /^c\.yaml:1: include: files include each other in a circle$/,
+      /^c\.yaml:1: include: circular include between files$/,
     ],
     [
       'include of nothing',
       'include:\n  - x.yaml\nservices: {}\n',
       {},
-      /^c\.yaml:2: include: refers to a file that cannot be read: x\.yaml: no such file/,
+      /^c\.yaml:2: include: refers to a file that cannot be read: x\.yaml: file not found/,
     ],
     [
       'a service that is declared twice',
       'include: [x.yaml]\nservices:\n  a: { image: redis }\n',
       { 'x.yaml': 'services: { a: { image: redis } }' },
-      /^c\.yaml:1: include: services\.a is declared twice; one of both has to go$/,
+      /^c\.yaml:1: include: services\.a is declared twice; remove one of them$/,
     ],
     [
       "a command that goes past Bitnami's set-up",
       'services:\n  a: { image: bitnami/redis, command: redis-server --port 1, environment: [ALLOW_EMPTY_PASSWORD=yes] }\n',
       {},
-      /services\.a\.command: 'redis-server --port 1' goes past what the image sets up/,
+      /services\.a\.command: 'redis-server --port 1' bypasses the image's setup/,
     ],
   ])('refuses %s', (_what, text, files, message) => {
     expect(messageOf(text, files)).toMatch(message);
@@ -327,10 +327,10 @@ services:
 `);
     expect(topology.processes.map(({ name }) => name)).toEqual(['cache']);
     expect(topology.warnings).toEqual([
-      'c.yaml:3: services.app: is built from sources, and is left out',
-      'c.yaml:4: services.exporter: runs oliver006/redis_exporter:v1, and is left out',
-      'c.yaml:5: services.insight: runs redis/redisinsight, and is left out',
-      "c.yaml:6: services.debug.profiles: debug belongs to the profile 'debug', and is not started",
+      'c.yaml:3: services.app: is built from source and is ignored',
+      'c.yaml:4: services.exporter: runs oliver006/redis_exporter:v1 and is ignored',
+      'c.yaml:5: services.insight: runs redis/redisinsight and is ignored',
+      "c.yaml:6: services.debug.profiles: debug belongs to the profile 'debug' and is not started",
     ]);
   });
 
@@ -346,7 +346,7 @@ services:
   cache: { image: redis:7.0, depends_on: [app] }
 `);
     expect(topology.processes.map(({ name }) => name)).toEqual(['cache']);
-    expect(topology.warnings).toEqual(['c.yaml:3: services.app: runs registry.example/app:, and is left out']);
+    expect(topology.warnings).toEqual(['c.yaml:3: services.app: runs registry.example/app: and is ignored']);
     expect(messageOf('services:\n  a: { image: "${REDIS_IMAGE}" }\n')).toMatch(
       /^c\.yaml:2: services\.a\.image: the variable REDIS_IMAGE has no value here/,
     );
@@ -385,7 +385,7 @@ services:
     expect(topology.warnings[0]).toMatch(
       kind === null
         ? /is left out$/
-        : /is left out; it may be a (?:sentinel|server), and what is said here is of the deployment without it/,
+        : /is ignored; it may be a(?:sentinel|server), and the results apply to the deployment without it/,
     );
     expect(validateTopology(JSON.parse(JSON.stringify(topology)), 'topology')).toEqual(topology);
     // Nobody can say that it has none.
@@ -502,13 +502,13 @@ describe('addresses that are announced', () => {
       "an address that is nobody's",
       announcing('--replicaof 192.168.1.5 6379'),
       {},
-      /'192\.168\.1\.5' is no service of this file, and none announces it \(there are: a\)$/,
+      /'192\.168\.1\.5' is not a service in this file, and no service announces it \(available: a\)$/,
     ],
     [
       'another port',
       announcing('--replica-announce-ip 192.168.1.5 --replica-announce-port 7001'),
       {},
-      /^c\.yaml:2: services\.a: announces 192\.168\.1\.5:7001, listens on 6379, and publishes no such port of its host: nobody would reach it$/,
+      /^c\.yaml:2: services\.a: announces 192\.168\.1\.5:7001 but listens on 6379 and does not publish that port on its host, so it would be unreachable$/,
     ],
     [
       'several containers',
@@ -588,7 +588,9 @@ services:
     const topology = load(file('restart: always', 'restart: always'), conf);
     expect(topology.machines.map(({ name }) => name)).toEqual(['main', 'sentinel']);
     expect(topology.notes).toContainEqual(
-      expect.stringContaining('each container fails separately, and check also fails the Docker host that they share'),
+      expect.stringContaining(
+        'each container fails independently, and check also fails their shared Docker host unless you separate',
+      ),
     );
     expect(topology.unplaced).toEqual(topology.machines.map(({ name }) => name));
   });
@@ -604,15 +606,15 @@ services:
       'two zones',
       'labels: { faultline.machine: m1, faultline.zone: a }',
       'labels: { faultline.machine: m1, faultline.zone: b }',
-      /is on m1, which would be in a and in b$/,
+      /is on m1, which would then be in both a and b$/,
     ],
     [
       'the network of nobody',
       'labels: {}',
       'network_mode: "service:nobody"',
-      /'nobody' is no service of this file that is deployed$/,
+      /'nobody' is not a deployed service in this file$/,
     ],
-    ['no network', 'network_mode: none', 'labels: {}', /services\.main\.network_mode: 'none' is not built yet$/],
+    ['no network', 'network_mode: none', 'labels: {}', /services\.main\.network_mode: 'none' is not supported yet$/],
   ])('refuses %s', (_what, main, sentinel, message) => {
     const port = /--port (\d+)/.exec(main)?.[1] ?? '6379';
     expect(messageOf(file(main, sentinel), { 's.conf': conf['s.conf'].replace('6379', port) })).toMatch(message);

@@ -81,7 +81,7 @@ describe('sentinels of a Compose file', () => {
       ['sentinel', 'parallel-syncs', 'mymaster', '1'],
     ]);
     expect(topology.warnings).toEqual([
-      'a.yaml:7: services.redis-sentinel.environment.REDIS_MASTER_HOST: is missing; taken to be redis-main, the only primary',
+      'a.yaml:7: services.redis-sentinel.environment.REDIS_MASTER_HOST: is missing; assuming redis-main, the only primary',
     ]);
   });
 
@@ -183,7 +183,7 @@ describe('sentinels of a Compose file', () => {
     });
     expect(topology.warnings).toEqual([
       'a.yaml:14: services.redis-replica.environment.REDIS_MASTER_HOST: counts at the first start only: ' +
-        'later the image asks the sentinel',
+        'after that, the image asks the sentinel',
     ]);
   });
 
@@ -203,7 +203,7 @@ describe('sentinels of a Compose file', () => {
       compose(MAIN, sentinel([HOST], 1, 'one'), sentinel([HOST, 'REDIS_SENTINEL_QUORUM=1'], 1, 'two')),
     );
     expect(topology.warnings).toEqual([
-      expect.stringContaining('REDIS_SENTINEL_QUORUM: is 1, but services.one says 2'),
+      expect.stringContaining('REDIS_SENTINEL_QUORUM: is 1, but services.one sets 2'),
     ]);
     expect(sentinelServices(topology)).toEqual([{ name: 'mymaster', sentinels: ['one:26379', 'two:26379'] }]);
   });
@@ -217,23 +217,23 @@ describe('sentinels of a Compose file', () => {
     [
       'itself as the primary',
       compose(MAIN, sentinel(['REDIS_MASTER_HOST=redis-sentinel'])),
-      /names the service itself$/,
+      /refers to the service itself$/,
     ],
     [
       'a sentinel as the primary',
       compose(MAIN, sentinel([HOST], 1, 'one'), sentinel(['REDIS_MASTER_HOST=one'], 1, 'two')),
-      /'one' is a sentinel, which has no data$/,
+      /'one' is a sentinel, not a data node$/,
     ],
     [
       'a replica as the primary',
       compose(MAIN, REPLICA, sentinel(['REDIS_MASTER_HOST=redis-replica'])),
       /^a\.yaml:17: .*'redis-replica' is a replica; sentinels are told the primary/,
     ],
-    ['no primary at all', compose(sentinel([])), /REDIS_MASTER_HOST: is missing, and there is no primary$/],
+    ['no primary at all', compose(sentinel([])), /REDIS_MASTER_HOST: is missing, and there is not a primary$/],
     [
       'a wrong port',
       compose(MAIN, sentinel([HOST, 'REDIS_MASTER_PORT_NUMBER=7000'])),
-      /REDIS_MASTER_PORT_NUMBER: says 7000, but redis-main listens on 6379$/,
+      /REDIS_MASTER_PORT_NUMBER: is 7000, but redis-main listens on 6379$/,
     ],
     [
       'names that are not looked up',
@@ -243,28 +243,28 @@ describe('sentinels of a Compose file', () => {
     [
       'a password that is not told',
       compose(service('redis-main', 'redis', ['REDIS_PASSWORD=a']), sentinel([HOST])),
-      /^a\.yaml:6: services\.redis-sentinel\.environment\.REDIS_MASTER_PASSWORD: sentinel auth-pass is missing, and redis-main wants a password$/,
+      /^a\.yaml:6: services\.redis-sentinel\.environment\.REDIS_MASTER_PASSWORD: sentinel auth-pass is missing, but redis-main requires a password$/,
     ],
     [
       'a wrong password',
       compose(service('redis-main', 'redis', ['REDIS_PASSWORD=a']), sentinel([HOST, 'REDIS_MASTER_PASSWORD=b'])),
-      /is not the password of redis-main$/,
+      /does not match the password of redis-main$/,
     ],
     [
       'another user',
       compose(MAIN, sentinel([HOST, 'REDIS_MASTER_USER=watcher'])),
-      /users other than 'default' are not built yet$/,
+      /users other than 'default' are not supported yet$/,
     ],
     [
       'a quorum of none',
       compose(MAIN, sentinel([HOST, 'REDIS_SENTINEL_QUORUM=0'])),
-      /QUORUM: must be a whole number from 1/,
+      /QUORUM: must be an integer of at least 1/,
     ],
     ['a time that is none', compose(MAIN, sentinel([HOST, 'REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS=3s'])), /not '3s'$/],
     [
       'a name that Sentinel refuses',
       compose(MAIN, sentinel([HOST, 'REDIS_MASTER_SET=my main'])),
-      /'my main' is not a name/,
+      /'my main' is not a valid name/,
     ],
     [
       'one address for several',
@@ -274,7 +274,7 @@ describe('sentinels of a Compose file', () => {
     [
       'a secret in a file',
       compose(MAIN, sentinel([HOST, 'REDIS_SENTINEL_PASSWORD_FILE=/x'])),
-      /'\/x' is mounted from nowhere in this file$/,
+      /'\/x' is not provided by any mount in this file$/,
     ],
     [
       'one name for two primaries',
@@ -284,7 +284,7 @@ describe('sentinels of a Compose file', () => {
         sentinel([HOST], 1, 'one'),
         sentinel(['REDIS_MASTER_HOST=other'], 1, 'two'),
       ),
-      /mymaster is other here, but services\.one says redis-main$/,
+      /mymaster refers to other here, but in services\.one it refers to redis-main$/,
     ],
     [
       'no common network',
@@ -292,10 +292,10 @@ describe('sentinels of a Compose file', () => {
         service('redis-main', 'redis', ['ALLOW_EMPTY_PASSWORD=yes'], ['networks: [x]']),
         service('watch', 'redis-sentinel', [HOST], ['networks: [y]']),
       )}networks: { x: , y: }`,
-      /shares no network with redis-main, which it watches$/,
+      /shares no network with redis-main, which it monitors$/,
     ],
     [
-      'a replica that asks no sentinel',
+      'a replica that has no sentinel to query',
       compose(
         MAIN,
         service('b', 'redis', [...REPLICA_VARIABLES, 'REDIS_SENTINEL_HOST=redis-main', 'REDIS_SENTINEL_MASTER_NAME=x']),
@@ -322,7 +322,7 @@ describe('sentinels of a Compose file', () => {
         ]),
         sentinel([HOST]),
       ),
-      /REDIS_SENTINEL_MASTER_NAME: says x, but redis-sentinel watches mymaster$/,
+      /REDIS_SENTINEL_MASTER_NAME: is x, but redis-sentinel monitors mymaster$/,
     ],
     [
       'a replica that asks at another port',
@@ -336,7 +336,7 @@ describe('sentinels of a Compose file', () => {
         ]),
         sentinel([HOST]),
       ),
-      /is asked at port 1, but redis-sentinel listens on 26379$/,
+      /is queried on port 1, but redis-sentinel listens on 26379$/,
     ],
     [
       'a replica whose question is refused',
@@ -349,7 +349,7 @@ describe('sentinels of a Compose file', () => {
         ]),
         sentinel([HOST, 'REDIS_SENTINEL_PASSWORD=a']),
       ),
-      /wants a password, and the image asks without one$/,
+      /requires a password, but the image queries it without one$/,
     ],
   ])('refuses %s in one line with file, line and key', (_name, text, message) => {
     let said: unknown;

@@ -86,9 +86,9 @@ describe('readEnvFile', () => {
       LOST: '[]',
     });
     expect(warnings).toEqual([
-      '7: NESTED: the variable NONE has no value here, its default is used',
-      '7: NESTED: the variable OTHER has no value here, its default is used',
-      '9: LOST: the variable NONE has no value here, and nothing stands in its place',
+      '7: NESTED: variable NONE is not set; using its default',
+      '7: NESTED: variable OTHER is not set; using its default',
+      '9: LOST: variable NONE is not set; using an empty string',
     ]);
   });
 
@@ -96,7 +96,7 @@ describe('readEnvFile', () => {
     expect(read('MY PASSWORD=geheim\nA=1')).toEqual({
       values: { A: '1' },
       lines: [2],
-      warnings: ['1: file: is no variable (NAME=value), and is left out'],
+      warnings: ['1: file: is not a variable assignment (NAME=value) and is ignored'],
     });
   });
 });

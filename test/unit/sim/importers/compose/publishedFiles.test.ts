@@ -10,7 +10,7 @@ type Files = Readonly<Record<string, string>>;
 const load = (services: string, files: Files = {}): Topology =>
   importDeployment([{ file: 'c.yaml', text: `services:\n${services.replace(/^/gm, '  ')}\n` }], (file) => {
     const text = files[file];
-    if (text === undefined) throw new ScenarioError(`${file}: no such file or directory`);
+    if (text === undefined) throw new ScenarioError(`${file}: file not found or directory`);
     return text;
   });
 
@@ -33,20 +33,20 @@ describe('services that are no Redis', () => {
     [
       'an override without image',
       'web: { environment: { A: 1 } }',
-      'has no image, and is left out; if this file changes another one, give both: -f compose.yaml -f c.yaml',
+      'has no image and is ignored; if this is an override file, pass both files: -f compose.yaml -f c.yaml',
     ],
     [
       'an image from a variable',
       'web: { image: "${WEB}", environment: ["A=${B}"], deploy: { mode: global } }',
-      'runs ${WEB}, and is left out',
+      'runs ${WEB} and is ignored',
     ],
     [
       'a proxy',
       'lb: { image: "haproxy:2.9" }',
-      'runs haproxy:2.9, and is left out: if it stands between clients and Redis, note that clients connect to the servers themselves here',
+      'runs haproxy:2.9 and is ignored: if it is a proxy in front of Redis, note that simulated clients connect directly to the servers',
     ],
     ...['oliver006/redis_exporter', 'rediscommander/redis-commander', 'acme/redis-consumer', 'acme/my-redis-app'].map(
-      (image): [string, string, string] => [image, `x: { image: ${image} }`, `runs ${image}, and is left out`],
+      (image): [string, string, string] => [image, `x: { image: ${image} }`, `runs ${image} and is ignored`],
     ),
   ])('%s', (_what, service, warning) => {
     const topology = load(`${service}\n${REDIS}`);
@@ -60,7 +60,7 @@ describe('services that are no Redis', () => {
     );
     expect(nodesOf(topology)).toEqual(['redis']);
     expect(topology.warnings).toEqual([
-      expect.stringMatching(/^c\.yaml:2: services: 40 run no Redis, and are left out: s0, s1, .*, s39$/),
+      expect.stringMatching(/^c\.yaml:2: services: 40 do not run Redis and are ignored: s0, s1, .*, s39$/),
     ]);
   });
 
@@ -84,14 +84,14 @@ describe('small things that are no reason to refuse a file', () => {
         'redis',
         'sentinel | sentinel | sentinel resolve-hostnames yes | sentinel monitor m redis 6379 1 | sentinel auth-pass m x',
       ],
-      'c/s.conf:3: sentinel: is given, but redis has no password',
+      'c/s.conf:3: sentinel: is set, but redis has no password',
     ],
     [
       'a directive of a newer version',
       'redis: { image: "redis:8", command: redis-server --locale-collate C --appendonly yes }',
       {},
       ['redis | appendonly yes'],
-      'c.yaml:2: services.redis.command: locale-collate is left out: it is of a newer version than the one that runs here',
+      'c.yaml:2: services.redis.command: locale-collate is ignored: it requires a newer version than the one being simulated',
     ],
     [
       "Valkey's new names",
@@ -105,14 +105,14 @@ describe('small things that are no reason to refuse a file', () => {
       'redis: { image: "redis:7.0", ports: ["6379:6379"], deploy: { replicas: 2 } }',
       {},
       ['redis-1', 'redis-2'],
-      'c.yaml:2: services.redis.ports: the host port 0.0.0.0:6379/tcp cannot be given to 2 replicas, unless a swarm runs them and hands connections out to all; taken to be so',
+      'c.yaml:2: services.redis.ports: host port 0.0.0.0:6379/tcp cannot be shared by 2 replicas, unless they run in a swarm that load-balances connections; assuming that they do',
     ],
     [
       'users on a volume',
       'redis: { image: "redis:7.0", command: redis-server --aclfile /data/u.acl, volumes: ["/data"] }',
       {},
       ['redis'],
-      "c.yaml:2: services.redis.command: the users in '/data/u.acl' are not known here; the default user is taken to be as if there were no such file",
+      "c.yaml:2: services.redis.command: the users in '/data/u.acl' are not loaded; the default user is assumed to be the same as without that file",
     ],
     [
       'Redis Stack',
@@ -169,9 +169,9 @@ describe('several files', () => {
       ),
     ).toMatch(/^compose\.override\.yaml:4: services\.r\.command: 'nothing'/);
     expect(importDeployment([BASE, change], read, [], { variables }).warnings).toEqual([
-      'compose.yaml:2: services.redis.image: the variable V has the value that the shell or --env gives it',
-      'compose.yaml:3: services.web: runs acme/web, and is left out',
-      "compose.override.yaml:4: services.r.profiles: r belongs to the profile 'more', and is not started",
+      'compose.yaml:2: services.redis.image: variable V takes its value from the shell or --env',
+      'compose.yaml:3: services.web: runs acme/web and is ignored',
+      "compose.override.yaml:4: services.r.profiles: r belongs to the profile 'more' and is not started",
     ]);
   });
 

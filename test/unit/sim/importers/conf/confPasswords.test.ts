@@ -41,13 +41,13 @@ describe('the default user', () => {
     const topology = loadOne(`user default on #${HASH} ~* +@all`);
     expect(topology.processes.map(passwordOf)).toEqual(['given-as-a-hash']);
     expect(topology.warnings).toEqual([
-      "redis.conf:1: user: the password is given as a hash; 'given-as-a-hash' stands for it",
+      "redis.conf:1: user: the password is given as a hash; using 'given-as-a-hash' as a placeholder",
     ]);
   });
 
   test.each(['user default off', 'user default >secret ~* +@all'])('is off: %s', (text) => {
     expect(refusalOf(() => loadOne(text))).toBe(
-      'redis.conf:1: user: switches the default user off, and clients that log in as another one are not built yet',
+      'redis.conf:1: user: disables the default user; clients that authenticate as another user are not supported yet',
     );
   });
 });
@@ -64,6 +64,6 @@ test('what replicas and sentinels say is held against it, unless they log in as 
     load(files('masteruser copy\nmasterauth other', `sentinel auth-user m copy\nsentinel auth-pass m other`)).processes,
   ).toHaveLength(3);
   expect(refusalOf(() => load(files('masterauth other', said)))).toBe(
-    'replica.conf:4: masterauth: is not the password of main.conf',
+    'replica.conf:4: masterauth: does not match the password of main.conf',
   );
 });

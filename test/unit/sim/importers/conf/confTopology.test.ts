@@ -49,7 +49,7 @@ describe('configuration files that belong together', () => {
     expect(topology.warnings).toEqual(
       [1, 2, 3].map(
         (node) =>
-          `node${node}/sentinel.conf:5: sentinel: 192.168.1.77:26379 is none of the given files, and is left out`,
+          `node${node}/sentinel.conf:5: sentinel: 192.168.1.77:26379 matches none of the given files and is ignored`,
       ),
     );
     expect(sentinelServices(topology).map(({ name, sentinels }) => [name, sentinels.length])).toEqual([['mymain', 3]]);
@@ -71,7 +71,9 @@ describe('configuration files that belong together', () => {
       ['port', '6380'],
       ['replicaof', '10.0.0.1', '6379'],
     ]);
-    expect(topology.notes).toContain('all servers are on one machine, as their addresses say; 127.0.0.1 stands for it');
+    expect(topology.notes).toContain(
+      'their addresses put all servers on one machine; 127.0.0.1 refers to that machine',
+    );
   });
 
   test('an address that no file says is taken for the only one that can be meant', () => {
@@ -86,7 +88,7 @@ describe('configuration files that belong together', () => {
       'sentinel sentinel 10.0.0.2:26379',
     ]);
     expect(topology.warnings).toEqual([
-      'replica.conf:1: replicaof: 10.1.2.3:6379 is taken to be redis (redis.conf), which does not say where it is',
+      'replica.conf:1: assuming that replicaof: 10.1.2.3:6379 is redis (redis.conf), which does not specify its address',
     ]);
     const named = load({ 'a.conf': 'protected-mode no\n', 'b.conf': 'port 7000\nreplicaof cache.example 6379\n' });
     expect(named.processes[0]?.aliases).toEqual(['cache.example']);
@@ -117,9 +119,7 @@ describe('configuration files that belong together', () => {
       ['user', 'bob', 'on', '+get'],
       ['port', '6379'],
     ]);
-    expect(() => load({ 'redis.conf': 'aclfile users.acl\n' })).toThrow(
-      "redis.conf:1: aclfile: 'users.acl' cannot be found",
-    );
+    expect(() => load({ 'redis.conf': 'aclfile users.acl\n' })).toThrow("redis.conf:1: aclfile: 'users.acl' not found");
   });
 
   test('nodes of a cluster without a nodes.conf', () => {
@@ -155,7 +155,7 @@ describe('configuration files that belong together', () => {
     [
       'a primary that is nobody',
       { 'a.conf': 'replicaof 10.0.0.9 7000\n' },
-      /^a\.conf:1: replicaof: 10\.0\.0\.9:7000 is none of the given files \(a on port 6379\)$/,
+      /^a\.conf:1: replicaof: 10\.0\.0\.9:7000 matches none of the given files \(a on port 6379\)$/,
     ],
     [
       'a primary that is itself',
@@ -165,7 +165,7 @@ describe('configuration files that belong together', () => {
     [
       'several that may be meant',
       { 'a.conf': '', 'b.conf': '', 'c.conf': 'port 7000\nreplicaof 10.0.0.9 6379\n' },
-      /^c\.conf:2: replicaof: 10\.0\.0\.9:6379 may be a or b: give them bind or replica-announce-ip$/,
+      /^c\.conf:2: replicaof: 10\.0\.0\.9:6379 is ambiguous and could be a or b: set bind or replica-announce-ip in their files$/,
     ],
     [
       'a circle',
@@ -173,32 +173,32 @@ describe('configuration files that belong together', () => {
         'a.conf': 'bind 10.0.0.1\nprotected-mode no\nreplicaof 10.0.0.2 6379\n',
         'b.conf': 'bind 10.0.0.2\nprotected-mode no\nreplicaof 10.0.0.1 6379\n',
       },
-      /^a\.conf:3: replicaof: leads in a circle, to no primary$/,
+      /^a\.conf:3: replicaof: forms a replication loop with no primary$/,
     ],
     [
       'no password',
       { 'a.conf': 'requirepass x\n', 'b.conf': 'port 7000\nreplicaof 127.0.0.1 6379\n' },
-      /^b\.conf:2: replicaof: a\.conf wants a password, and no line says masterauth$/,
+      /^b\.conf:2: replicaof: a\.conf requires a password, but masterauth is not set$/,
     ],
     [
       'a wrong password',
       { 'a.conf': 'requirepass x\n', 's.conf': 'sentinel monitor m 127.0.0.1 6379 1\nsentinel auth-pass m y\n' },
-      /^s\.conf:2: sentinel: is not the password of a\.conf$/,
+      /^s\.conf:2: sentinel: does not match the password of a\.conf$/,
     ],
     [
       'protected mode',
       { 'a.conf': 'bind 10.0.0.1\n', 'b.conf': 'bind 10.0.0.2\nreplicaof 10.0.0.1 6379\n' },
-      /^a\.conf:1: protected-mode: is on by default, and there is no password: it refuses whoever does not come over the loopback, b\.conf among them$/,
+      /^a\.conf:1: protected-mode: is on by default and there is no password, so all non-loopback connections are rejected, including those from b\.conf$/,
     ],
     [
-      'the loopback alone',
+      'the loopback interface',
       { 'a.conf': 'bind 127.0.0.1\nprotected-mode no\n', 'b.conf': 'bind 10.0.0.2\nreplicaof 10.0.0.1 6379\n' },
-      /^a\.conf:1: bind: listens on the loopback alone, and b\.conf is on another machine$/,
+      /^a\.conf:1: bind: listens only on the loopback interface, but b\.conf is on another machine$/,
     ],
     [
       'one port twice',
       { 'a.conf': 'bind 10.0.0.1\nport 7000\n', 'b.conf': 'port 7000\nbind 10.0.0.1\n' },
-      /^b\.conf:1: port: 7000 is the port of a\.conf too, on the same machine$/,
+      /^b\.conf:1: port: port 7000 is also used by a\.conf on the same machine$/,
     ],
     [
       'a sentinel that watches a sentinel',
@@ -207,7 +207,7 @@ describe('configuration files that belong together', () => {
         't.conf': 'sentinel monitor n 10.0.0.9 26379 1\n',
         'a.conf': 'bind 10.0.0.8\nprotected-mode no\n',
       },
-      /^t\.conf:1: sentinel: 10\.0\.0\.9:26379 is s\.conf, a sentinel, which has no data$/,
+      /^t\.conf:1: sentinel: 10\.0\.0\.9:26379 is s\.conf, which is a sentinel, not a data node$/,
     ],
     [
       'sentinels of one ID',
@@ -216,19 +216,19 @@ describe('configuration files that belong together', () => {
         's.conf': `sentinel myid ${'b'.repeat(40)}\nsentinel monitor m 127.0.0.1 6379 1\n`,
         't.conf': `port 26380\nsentinel myid ${'b'.repeat(40)}\nsentinel monitor m 127.0.0.1 6379 1\n`,
       },
-      /^t\.conf:2: sentinel: is the ID of s\.conf too: they would pass for one sentinel$/,
+      /^t\.conf:2: sentinel: is also the ID of s\.conf: the two would be treated as one sentinel$/,
     ],
     [
       'a sentinel that knows no names',
       { 's.conf': 'sentinel monitor m cache 6379 1\n', 'cache.conf': '' },
-      /^s\.conf:1: sentinel: 'sentinel monitor m cache 6379 1': Can't resolve instance hostname\. A name needs a line before this one: sentinel resolve-hostnames yes$/,
+      /^s\.conf:1: sentinel: 'sentinel monitor m cache 6379 1': Can't resolve instance hostname\. To use a hostname, add this before that line: sentinel resolve-hostnames yes$/,
     ],
     [
       'a byte-order mark, which redis-server refuses',
       { 'a.conf': '\uFEFF# ours\n' },
       /^a\.conf:1: file: begins with a byte-order mark/,
     ],
-    ['a huge file', { 'a.conf': '#'.repeat(1_048_577) }, /^a\.conf:1: file: larger than 1048576 characters$/],
+    ['a huge file', { 'a.conf': '#'.repeat(1_048_577) }, /^a\.conf:1: file: exceeds 1048576 characters$/],
   ])('refuses %s', (_what, files, message) => {
     expect(messageOf(files)).toMatch(message);
   });
@@ -239,14 +239,14 @@ describe('configuration files that belong together', () => {
       'b.conf': 'port 7000\ndir /var/lib/redis/\nreplicaof 127.0.0.1 6379\n',
     });
     expect(warnings).toEqual([
-      'b.conf:2: dir: /var/lib/redis/dump.rdb is that of a.conf too, on the same machine; each has its own here',
+      'b.conf:2: dir: /var/lib/redis/dump.rdb is also used by a.conf on the same machine; in the simulation each has its own copy',
     ]);
   });
 
   test('a quorum that is never reached is a warning', () => {
     const { warnings } = load({ 'a.conf': '', 's.conf': 'sentinel monitor m 127.0.0.1 6379 2\n' });
     expect(warnings).toEqual([
-      's.conf:1: sentinel: the quorum is 2, but 1 sentinel watches m: they can never agree that it is down',
+      's.conf:1: sentinel: the quorum is 2, but only 1 sentinel monitors m, so it can never be reached',
     ]);
   });
 });

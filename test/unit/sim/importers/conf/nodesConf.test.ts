@@ -53,9 +53,9 @@ describe('a nodes.conf', () => {
     ]);
     expect(rangeKeys(topology)).toHaveLength(3);
     expect(topology.warnings).toEqual([
-      `nodes.conf:3: cccccccccccc: the slot [10002->-${id('a')}] was under way, and is not here`,
-      'nodes.conf:5: eeeeeeeeeeee: was down (slave,fail?), and runs here',
-      'nodes.conf:6: ffffffffffff: is noaddr,handshake, and is left out',
+      `nodes.conf:3: cccccccccccc: slot [10002->-${id('a')}] was being migrated; the migration is ignored`,
+      'nodes.conf:5: eeeeeeeeeeee: was down (slave,fail?), but is running in the simulation',
+      'nodes.conf:6: ffffffffffff: is flagged noaddr,handshake and is ignored',
     ]);
     expect(validateTopology(JSON.parse(JSON.stringify(topology)), 'topology')).toEqual(topology);
   });
@@ -88,28 +88,28 @@ describe('a nodes.conf', () => {
     [
       'a slot of two',
       [['n', NODES.replace('5461-9999', '5460-9999')]],
-      /^n:2: bbbbbbbbbbbb: the slot 5460 is that of aaaaaaaaaaaa too$/,
+      /^n:2: bbbbbbbbbbbb: slot 5460 is also assigned to aaaaaaaaaaaa$/,
     ],
     [
       'a replica of a replica',
       [['n', NODES.replace(`slave,fail? ${id('b')}`, `slave ${id('d')}`)]],
-      /^n:5: eeeeeeeeeeee: follows dddddddddddd, which is no primary of this file$/,
+      /^n:5: eeeeeeeeeeee: replicates from dddddddddddd, which is not a primary in this file$/,
     ],
-    ['a line that is none', [['n', `${NODES}\nwhat is this\n`]], /^n:8: what: is not a line of a nodes\.conf$/],
+    ['a line that is none', [['n', `${NODES}\nwhat is this\n`]], /^n:8: what: is not a valid nodes\.conf line$/],
     [
       'a port that is too long',
       [['n', NODES.replace(':7002@', ':999999999997002@')]],
-      /^n:2: bbbbbbbbbbbb: is not a line of a nodes\.conf$/,
+      /^n:2: bbbbbbbbbbbb: is not a valid nodes\.conf line$/,
     ],
     [
       'a port that is too large',
       [['n', NODES.replace(':7002@17002', ':70002')]],
-      /^n:2: bbbbbbbbbbbb: is not a line of a nodes\.conf$/,
+      /^n:2: bbbbbbbbbbbb: is not a valid nodes\.conf line$/,
     ],
     [
       'another bus port',
       [['n', NODES.replace('@17002', '@7102')]],
-      /the bus port 7102 is not 7002 \+ 10000: not built yet$/,
+      /the bus port 7102 is not 7002 \+ 10000: not supported yet$/,
     ],
     [
       'two clusters',
@@ -117,7 +117,7 @@ describe('a nodes.conf', () => {
         ['n', NODES],
         ['m', NODES.replaceAll(id('d'), id('9'))],
       ],
-      /^m:4: 999999999999: is not in n: the two are not of one cluster$/,
+      /^m:4: 999999999999: is not in n: the two files are not from the same cluster$/,
     ],
     [
       'a redis.conf without a cluster',

@@ -29,7 +29,7 @@ const FILES: Readonly<Record<string, string>> = {
 };
 const beside: ReadText = (file) => {
   const text = FILES[file];
-  if (text === undefined) throw new ScenarioError(`${file}: no such file`);
+  if (text === undefined) throw new ScenarioError(`${file}: file not found`);
   return text;
 };
 const compose = (service: string, text = COMPOSE) => importApplication([{ file: 'c.yaml', text }], service, beside);
@@ -66,7 +66,7 @@ describe('a service of a Compose file', () => {
   test.each<[string, string]>([
     ['wroker', "no service 'wroker' in c.yaml; did you mean worker?"],
     ['x', "no service 'x' in c.yaml; there are main, base, worker, front, idle"],
-    ['main', 'c.yaml:3: services.main: runs redis:7.0, so no application can take its place'],
+    ['main', 'c.yaml:3: services.main: runs redis:7.0, so it cannot be replaced by an application'],
     ['idle', 'c.yaml:14: services.idle: has no replicas, so the application would not run'],
   ])('%s is refused', (service, message) => {
     expect(refusalOf(() => compose(service))).toBe(message);
@@ -104,7 +104,7 @@ describe('values of a chart beside those of Redis', () => {
   test.each<[string, string, string]>([
     ['wroker', VALUES, "no service 'wroker' in v.yaml; did you mean worker?"],
     ['redis', VALUES, "no service 'redis' in v.yaml; there are worker, web"],
-    ['web', VALUES, 'v.yaml:8: web.replicas: must be a whole number from 1 to 100'],
+    ['web', VALUES, 'v.yaml:8: web.replicas: must be an integer from 1 to 100'],
     ['replica', 'architecture: replication\nreplica: { replicaCount: 3 }\n', "no service 'replica' in v.yaml"],
   ])('%s is refused', (service, text, message) => {
     expect(refusalOf(() => values(service, text))).toBe(message);
@@ -159,7 +159,7 @@ spec: { template: { spec: { containers: [{ name: redis, image: "redis:7.0" }] } 
 
   test.each([
     ['x', "no service 'x' in k.yaml; there are worker, cache"],
-    ['cache', 'k.yaml:23: containers.redis: runs redis:7.0, so no application can take its place'],
+    ['cache', 'k.yaml:23: containers.redis: runs redis:7.0, so it cannot be replaced by an application'],
   ])('%s is refused', (service, message) => {
     expect(refusalOf(() => manifests(service))).toBe(message);
   });

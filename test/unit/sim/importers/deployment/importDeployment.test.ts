@@ -23,7 +23,7 @@ describe('importDeployment', () => {
   test.each(SEEDS)('%s imports', (name) => {
     const topology = importDeployment([{ file: name, text: readSeed(name) }], noOtherFiles);
     expect(topology.processes.length).toBeGreaterThan(0);
-    expect(topology.notes?.[0]).toBe('runs as Redis 7.2, as the images say');
+    expect(topology.notes?.[0]).toBe('runs as Redis 7.2, as specified by the images');
   });
 
   test.each<[string, string, string]>([
@@ -40,14 +40,14 @@ describe('importDeployment', () => {
   ])('%s with %j is %s', (file, text, kind) => expect(deploymentKind({ file, text })).toBe(kind));
 
   test.each<[string, readonly (readonly [string, string])[], RegExp]>([
-    ['no file', [], /^no deployment file is given$/],
+    ['no file', [], /^no deployment file was given$/],
     [
       'one file twice',
       [
         ['a.conf', ''],
         ['a.conf', ''],
       ],
-      /^a\.conf: is given twice$/,
+      /^a\.conf: is specified twice$/,
     ],
     [
       'two Compose files without Redis',
@@ -95,7 +95,7 @@ describe('importDeployment', () => {
     [
       'a huge file',
       [['a.yaml', `services: {}\n#${' '.repeat(1_048_577)}`]],
-      /^a\.yaml:1: file: larger than 1048576 characters$/,
+      /^a\.yaml:1: file: exceeds 1048576 characters$/,
     ],
   ])('refuses %s in one line', (_what, files, message) => {
     const act = (): unknown =>

@@ -3,34 +3,34 @@ import { expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
 import { refusalOf } from '../../topology/refusalOf.ts';
 
-const WHY = 'whose failover nobody outside knows; what can be simulated is';
-const HOW = 'write it as the topology of a scenario';
+const WHY = 'whose failover logic is not public; you can simulate';
+const HOW = 'write it as a scenario';
 
 test.each<[string, string, string]>([
   [
     'replicas',
     'provider "aws" {}\n\nresource "aws_elasticache_replication_group" "cache" {\n  num_cache_clusters = 3\n}\n',
-    `main.tf:3: aws_elasticache_replication_group.cache: is a service of AWS, ${WHY} a Redis with 2 replicas and three sentinels: ${HOW}`,
+    `main.tf:3: aws_elasticache_replication_group.cache: is a service of AWS, ${WHY} a Redis primary with 2 replicas and three sentinels: ${HOW}`,
   ],
   [
     'shards',
     'resource "aws_memorydb_cluster" "jobs" {\n  num_shards = 4\n}\n',
-    `main.tf:1: aws_memorydb_cluster.jobs: is a service of AWS, ${WHY} a cluster of Redis with 4 primaries and 1 replicas for each: ${HOW}`,
+    `main.tf:1: aws_memorydb_cluster.jobs: is a service of AWS, ${WHY} a Redis cluster with 4 primaries and 1 replica per primary: ${HOW}`,
   ],
   [
     'one node',
     'resource "google_redis_instance" "a" {\n  tier = "BASIC"\n}\nresource "x" "y" {\n  replica_count = 5\n}\n',
-    `main.tf:1: google_redis_instance.a: is a service of Google, ${WHY} a Redis alone: ${HOW}`,
+    `main.tf:1: google_redis_instance.a: is a service of Google, ${WHY} a standalone Redis server: ${HOW}`,
   ],
   [
     'a chart',
     'resource "helm_release" "redis" {\n  chart = "redis"\n}\n',
-    'main.tf:1: helm_release.redis: installs a chart: give its values in a file of their own',
+    'main.tf:1: helm_release.redis: installs a chart: pass its values in a separate file',
   ],
   [
     'neither',
     'resource "aws_elasticache_cluster" "m" {\n  engine = "memcached"\n}\n',
-    "main.tf:1: file: is Terraform's, and has no Redis that is known here",
+    'main.tf:1: file: is a Terraform file with no recognised Redis resource',
   ],
 ])('%s', (_what, text, message) =>
   expect(refusalOf(() => importDeployment([{ file: 'main.tf', text }], noOtherFiles))).toBe(message),

@@ -44,17 +44,17 @@ describe('a placement', () => {
     [
       'an unknown process',
       'machines:\n  m1: [n9]\n',
-      /^p\.yaml:2: machines\.m1: 'n9' is no process of this deployment \(there are: n1, n2, n3, s1, s2, s3\)$/,
+      /^p\.yaml:2: machines\.m1: 'n9' is not a process in this deployment \(available: n1, n2, n3, s1, s2, s3\)$/,
     ],
     ['an unknown machine', 'zones: { z: [m9] }', /^p\.yaml:1: zones\.z: 'm9' is no machine of this deployment/],
     [
       'a process twice',
       'machines: { m1: [n1], m2: [n1] }',
-      /^p\.yaml:1: machines\.m2: 'n1' is in machines\.m1 already$/,
+      /^p\.yaml:1: machines\.m2: 'n1' is already in machines\.m1$/,
     ],
-    ['another word', 'racks: {}', /^p\.yaml:1: racks: is not known; a placement has machines and zones$/],
+    ['another word', 'racks: {}', /^p\.yaml:1: racks: unknown key; a placement file has machines and zones$/],
     ['a list', '- a', /^p\.yaml:1: file: must be a map/],
-    ['a name that is none', 'machines: { "a b": [n1] }', /^p\.yaml:1: machines\.a b: 'a b' is not a name$/],
+    ['a name that is none', 'machines: { "a b": [n1] }', /^p\.yaml:1: machines\.a b: 'a b' is not a valid name$/],
   ])('refuses %s', (_what, text, message) => {
     expect(() => applyPlacement(topology, text, 'p.yaml')).toThrow(ScenarioError);
     expect(() => applyPlacement(topology, text, 'p.yaml')).toThrow(message);

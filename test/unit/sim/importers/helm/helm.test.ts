@@ -199,7 +199,7 @@ sentinel:
     const topology = load(`${MINIMAL}replica: { replicaCount: 1 }\n`);
     expect(topology.processes.map(({ entrypoint }) => entrypoint)).toEqual([undefined, undefined]);
     expect(topology.warnings).toEqual([
-      'v.yaml:3: sentinel.quorum: is 2, but there is 1 sentinel: they can never agree that the primary is down',
+      'v.yaml:3: sentinel.quorum: is 2, but there is only 1 sentinel: the quorum can never be reached',
     ]);
   });
 
@@ -207,10 +207,10 @@ sentinel:
     const drawn = load('sentinel: { enabled: true }\n');
     expect(processOf(drawn, 'redis-node-0').directives).toContainEqual(['requirepass', 'drawn-by-the-chart']);
     expect(drawn.warnings[0]).toBe(
-      "v.yaml:1: auth.password: is empty: the chart draws one; 'drawn-by-the-chart' stands for the password",
+      "v.yaml:1: auth.password: is empty, so the chart generates a random password; using 'drawn-by-the-chart' as a placeholder",
     );
     const secret = load('auth: { existingSecret: mine }\nsentinel: { enabled: true }\n');
-    expect(secret.warnings[0]).toMatch(/^v\.yaml:1: auth\.existingSecret: cannot be read here; /);
+    expect(secret.warnings[0]).toMatch(/^v\.yaml:1: auth\.existingSecret: cannot be read in this environment; /);
   });
 
   test('what is ignored or not modelled is said once, with its place', () => {
@@ -227,13 +227,13 @@ metrics: { enabled: true }
     );
     expect(warnings).toEqual([
       'v.yaml:5: frobnicate: ignored: frobnicate, replica.mistyped',
-      'v.yaml:6: replica.autoscaling.enabled: is not modelled: there are as many pods as replicaCount says',
-      "v.yaml:3: sentinel.service.createMaster: is not modelled: clients here ask the sentinels, and do not go by the label of the primary's pod",
-      'v.yaml:3: sentinel.persistence.enabled: is not modelled: at each start a sentinel forgets what it wrote',
-      'v.yaml:3: sentinel.automateClusterRecovery: is not modelled: a starting node forces no failover',
-      'v.yaml:6: replica.podManagementPolicy: is not modelled: the first roll-out is taken to be in order',
-      'v.yaml:7: master.persistence.enabled: is not used: with sentinels all pods are as replica.persistence says',
-      'v.yaml:7: master.configuration: is not used: with sentinels all pods are as replica.configuration says',
+      'v.yaml:6: replica.autoscaling.enabled: is not modelled: the number of pods is fixed at replicaCount',
+      "v.yaml:3: sentinel.service.createMaster: is not modelled: simulated clients query the sentinels instead of using the primary pod's label",
+      'v.yaml:3: sentinel.persistence.enabled: is not modelled: a sentinel loses its saved state on every start',
+      'v.yaml:3: sentinel.automateClusterRecovery: is not modelled: a starting node does not force a failover',
+      'v.yaml:6: replica.podManagementPolicy: is not modelled: the first rollout is assumed to start the pods in order',
+      'v.yaml:7: master.persistence.enabled: is not used: with sentinels, all pods use replica.persistence',
+      'v.yaml:7: master.configuration: is not used: with sentinels, all pods use replica.configuration',
     ]);
   });
 
@@ -248,23 +248,27 @@ metrics: { enabled: true }
     [
       'the values of another chart',
       'image: { repository: bitnami/postgresql }\nprimary: {}\n',
-      /has no values of Bitnami/,
+      /contains no values for a supported chart: Bitnami/,
     ],
     [
       'two deployments in one file',
       'cache:\n  sentinel: { enabled: true }\n  replica: {}\nredis:\n  auth: {}\n',
-      /^v\.yaml:5: redis: is one of several deployments in this file, cache is another; give one at a time: a further file with 'redis: \{enabled: false\}' leaves this one out$/,
+      /^v\.yaml:5: redis: is one of several deployments in this file, cache is another; give one request at a time: a further file with 'redis: \{enabled: false\}' excludes this one$/,
     ],
     [
       'an architecture that is none',
       'architecture: ring',
       /^v\.yaml:1: architecture: 'ring' is neither standalone nor replication$/,
     ],
-    ['several primaries', 'master: { count: 2 }', /^v\.yaml:1: master\.count: other than 1 is not built yet$/],
+    [
+      'several primaries',
+      'master: { count: 2 }',
+      /^v\.yaml:1: master\.count: values other than 1 are not supported yet$/,
+    ],
     [
       'a lone node with sentinels',
       'architecture: standalone\nsentinel: { enabled: true }',
-      /^v\.yaml:1: architecture: 'standalone' has no sentinels, and sentinel\.enabled is true$/,
+      /^v\.yaml:1: architecture: 'standalone' has no sentinels, but sentinel\.enabled is true$/,
     ],
     [
       'a truth that is none',
@@ -275,30 +279,34 @@ metrics: { enabled: true }
     [
       'a primary elsewhere',
       'sentinel: { enabled: true, externalMaster: { enabled: true } }',
-      /externalMaster\.enabled: is not built yet$/,
+      /externalMaster\.enabled: is not supported yet$/,
     ],
     [
       'a command',
       `${MINIMAL}replica:\n  command: [sleep]`,
-      /^v\.yaml:5: replica\.command: changes what starts, and is not built yet$/,
+      /^v\.yaml:5: replica\.command: changes what is started, which is not supported yet$/,
     ],
     [
       'too many pods',
       `${MINIMAL}replica: { replicaCount: 101 }`,
-      /replica\.replicaCount: must be a whole number from 1 to 100, not '101'$/,
+      /replica\.replicaCount: must be an integer from 1 to 100, not '101'$/,
     ],
-    ['a quorum of none', 'sentinel: { enabled: true, quorum: 0 }', /sentinel\.quorum: must be a whole number from 1/],
+    [
+      'a quorum of none',
+      'sentinel: { enabled: true, quorum: 0 }',
+      /sentinel\.quorum: must be an integer of at least 1/,
+    ],
     ['a list for a number', 'sentinel: { enabled: true, quorum: [2] }', /sentinel\.quorum: must be a single value$/],
     ['text for a map', `${MINIMAL}replica: three`, /^v\.yaml:4: replica: must be a map$/],
     [
       'a name that Sentinel refuses',
       'sentinel: { enabled: true, masterSet: "a b" }',
-      /'a b' is not a name that Sentinel takes$/,
+      /'a b' is not a valid valid primary name for Sentinel$/,
     ],
     [
       'a name that Kubernetes refuses',
       `${MINIMAL}fullnameOverride: Redis_`,
-      /^v\.yaml:4: fullnameOverride: 'Redis_' is not a name/,
+      /^v\.yaml:4: fullnameOverride: 'Redis_' is not a valid name/,
     ],
     ['a template', `${MINIMAL}commonConfiguration: "save {{ .x }}"`, /commonConfiguration: has a template in it/],
     [
@@ -316,7 +324,7 @@ metrics: { enabled: true }
       `${MINIMAL.replace('true }', 'true, configuration: "sentinel down-after-milliseconds other 5" }')}`,
       /^v\.yaml:3: sentinel\.configuration: 'sentinel down-after-milliseconds other 5': No such master with specified name\.$/,
     ],
-    ['a flag without a name', `${MINIMAL}replica: { extraFlags: [yes, --a] }`, /'yes' stands before any --option$/],
+    ['a flag without a name', `${MINIMAL}replica: { extraFlags: [yes, --a] }`, /'yes' is not preceded by an --option$/],
     ['flags that are no list', `${MINIMAL}replica: { extraFlags: --a }`, /replica\.extraFlags: must be a list$/],
     [
       'a password that no wire could tell',
@@ -370,7 +378,7 @@ describe('importDeployment', () => {
       `cache:\n  enabled: false\n  sentinel: { enabled: true }\n  replica: { persistence: { enabled: false } }\n`,
     );
     expect(warnings.filter((warning) => !warning.includes('auth.password'))).toEqual([
-      'v.yaml:2: cache.enabled: is false, so Helm would not install it; taken to be true',
+      'v.yaml:2: cache.enabled: is false, so Helm would not install it; assuming true',
     ]);
   });
 });

@@ -30,9 +30,7 @@ describe('values that say little', () => {
   });
 
   test('what was guessed is said', () => {
-    expect(load('{}').warnings).toContain(
-      'v.yaml:1: file: says not which chart it is for; taken to be redis of Bitnami',
-    );
+    expect(load('{}').warnings).toContain("v.yaml:1: file: does not identify its chart; assuming Bitnami's redis");
     expect(load('redis-cluster: {}\n').warnings.filter((warning) => warning.includes('taken to be'))).toEqual([]);
   });
 
@@ -55,8 +53,8 @@ describe('values that say little', () => {
     );
     expect(replica(strange)).not.toHaveProperty('probes.liveness');
     expect(strange.warnings.slice(-2)).toEqual([
-      'v.yaml:4: replica.lifecycleHooks.preStop: is not understood, and does nothing here',
-      'v.yaml:3: replica.customLivenessProbe: is not understood, and asks nobody here: only redis-cli ping is',
+      'v.yaml:4: replica.lifecycleHooks.preStop: is not supported and has no effect in the simulation',
+      'v.yaml:3: replica.customLivenessProbe: is not supported and is not run: only redis-cli ping is supported',
     ]);
   });
 });
@@ -76,18 +74,18 @@ describe('what is not for these charts', () => {
     [
       "groundhog2k's",
       'haMode: { enabled: true }\n',
-      /^v\.yaml:1: haMode: is a value of groundhog2k's charts redis and valkey, not built yet; /,
+      /^v\.yaml:1: haMode: is a value of groundhog2k's redis or valkey chart, not supported yet; /,
     ],
     [
       "CloudPirates'",
       'architecture: replication\nreplicaCount: 3\nsentinel: { enabled: true }\n',
       /^v\.yaml:2: replicaCount: is a value of CloudPirates' charts/,
     ],
-    ['KeyDB', 'nodes: 3\nactiveReplicas: "yes"\n', /^v\.yaml:2: activeReplicas: is a value of Enapter's chart keydb/],
+    ['KeyDB', 'nodes: 3\nactiveReplicas: "yes"\n', /^v\.yaml:2: activeReplicas: is a value of Enapter's keydb chart/],
     [
       'an operator',
       'redisReplication: { clusterSize: 3 }\n',
-      /^v\.yaml:1: redisReplication: is a value of the charts of OT-CONTAINER-KIT's redis-operator/,
+      /^v\.yaml:1: redisReplication: is a value of an OT-CONTAINER-KIT redis-operator chart/,
     ],
     [
       'two that would both be installed',

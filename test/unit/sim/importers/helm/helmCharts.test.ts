@@ -91,7 +91,7 @@ describe('the chart redis-cluster', () => {
       ],
     });
     expect(topology.warnings).toEqual([
-      "v.yaml:1: password: is empty: the chart draws one; 'drawn-by-the-chart' stands for the password",
+      "v.yaml:1: password: is empty, so the chart generates a random password; using 'drawn-by-the-chart' as a placeholder",
     ]);
   });
 
@@ -125,12 +125,12 @@ redis-shards:
     [
       'too few primaries',
       'cluster: { nodes: 4, replicas: 1 }',
-      /^v\.yaml:1: cluster\.nodes: a cluster needs 3 primaries: 4 nodes with 1 replicas each make 2$/,
+      /^v\.yaml:1: cluster\.nodes: a cluster needs 3 primaries, but 4 nodes with 1 replica per primary give only 2$/,
     ],
     [
       'nobody who creates it',
       'cluster: { init: false }',
-      /^v\.yaml:1: cluster\.init: is false: nobody creates the cluster$/,
+      /^v\.yaml:1: cluster\.init: is false, so the cluster is never created$/,
     ],
     [
       'a wrong line',
@@ -164,7 +164,7 @@ valkey:
       '1',
     ]);
     expect(topology.warnings).toEqual([]);
-    expect(topology.notes?.[0]).toBe('runs as Valkey 8, as the images say');
+    expect(topology.notes?.[0]).toBe('runs as Valkey 8, as specified by the images');
   });
 
   test('without', () => {

@@ -63,7 +63,7 @@ sentinel: { quorum: 3, config: { down-after-milliseconds: 5000 } }
         'sentinel auth-pass cache geheim',
       ]),
     );
-    expect(topology.notes?.at(-1)).toMatch(/^redis-ha looks each minute /);
+    expect(topology.notes?.at(-1)).toMatch(/^redis-ha checks every minute/);
   });
 
   test('an init container asks the sentinels, and goes back to the first pod where none answers', () => {
@@ -87,7 +87,7 @@ sentinel: { quorum: 3, config: { down-after-milliseconds: 5000 } }
       expect.arrayContaining(['replicaof redis-ha-announce-0.default.svc 6379', 'replica-priority 0']),
     );
     expect(topology.warnings).toEqual([
-      'v.yaml:3: redis-ha.haproxy.enabled: is not modelled: clients here ask the sentinels, and nobody stands between them and Redis',
+      'v.yaml:3: redis-ha.haproxy.enabled: is not modelled: simulated clients query the sentinels and connect directly to Redis',
     ]);
   });
 });

@@ -45,7 +45,7 @@ describe('several files of values', () => {
 
   test('messages name the file in which it stands', () => {
     expect(refusalOf(() => load(BASE, '\nsentinel:\n  quorum: many\n'))).toMatch(
-      /^b\.yaml:3: sentinel\.quorum: must be a whole number/,
+      /^b\.yaml:3: sentinel\.quorum: must be an integer/,
     );
     expect(
       refusalOf(() => load(BASE, 'image: {}\n', 'commonConfiguration: |\n  appendonly yes\n  appendonlyy no\n')),

@@ -12,7 +12,7 @@ const readerOf =
   (files: Files) =>
   (file: string): string => {
     const text = files[file];
-    if (text === undefined) throw new ScenarioError(`${file}: no such file or directory`);
+    if (text === undefined) throw new ScenarioError(`${file}: file not found or directory`);
     return text;
   };
 
@@ -50,7 +50,7 @@ describe('the official image', () => {
         origin: 'c.yaml: services.a',
       },
     ]);
-    expect(topology.notes).toEqual(['runs as Redis 7.0, as the images say']);
+    expect(topology.notes).toEqual(['runs as Redis 7.0, as specified by the images']);
     expect(validateTopology(JSON.parse(JSON.stringify(topology)), 'topology')).toEqual(topology);
   });
 
@@ -160,7 +160,7 @@ volumes: { data: }
       configFile: 'kept',
       persistentData: true,
     });
-    expect(topology.notes?.[0]).toBe('runs as Redis 7.2, as the images say');
+    expect(topology.notes?.[0]).toBe('runs as Redis 7.2, as specified by the images');
   });
 
   test('files that options name are read like those of a file', () => {
@@ -171,7 +171,7 @@ volumes: { data: }
         .processes[0]?.directives,
     ).toEqual([OPEN, ['user', 'default', 'on', '>geheim', '~*', '+@all'], ['appendonly', 'yes'], ['appendonly', 'no']]);
     expect(messageOf(service('command: redis-server --aclfile users.acl'))).toBe(
-      "c.yaml:4: services.a.command: 'users.acl' cannot be found",
+      "c.yaml:4: services.a.command: 'users.acl' not found",
     );
   });
 
@@ -189,7 +189,7 @@ volumes: { data: }
     const single = load(withSentinel('command: redis-sentinel /s.conf\nvolumes: ["./s.conf:/s.conf"]'), conf);
     expect(one(single, 's').configFile).toBe('rewritten');
     expect(single.warnings).toEqual([
-      "c.yaml:7: services.s.command: '/s.conf' is mounted as a single file, which cannot be replaced: at each start a sentinel forgets what it knew",
+      "c.yaml:7: services.s.command: '/s.conf' is mounted as a single file, which cannot be replaced: the sentinel loses its state on every start",
     ]);
     expect(() => load(withSentinel('command: redis-sentinel /s.conf\nvolumes: ["./s.conf:/s.conf:ro"]'), conf)).toThrow(
       /^c\.yaml:7: services\.s\.command: '\/s\.conf' is mounted read-only, and a sentinel does not start/,
@@ -244,7 +244,7 @@ services:
     const byHand = load(`services:${nodes}${networks}`);
     expect(byHand.cluster).toEqual(topology.cluster);
     expect(byHand.warnings).toEqual([
-      'c.yaml:2: services.n1: no service creates the cluster; taken to be created by hand, of all 6 nodes with 1 replicas for each primary',
+      'c.yaml:2: services.n1: no service creates the cluster; assuming it is created manually from all 6 nodes, with 1 replica per primary',
     ]);
   });
 
@@ -281,7 +281,7 @@ services:
       'a file that cannot be read',
       'command: redis-server /r.conf\nvolumes: ["./r.conf:/r.conf"]',
       {},
-      /^c\.yaml:5: services\.a\.volumes: refers to a file that cannot be read: r\.conf: no such file or directory$/,
+      /^c\.yaml:5: services\.a\.volumes: refers to a file that cannot be read: r\.conf: file not found or directory$/,
     ],
     [
       'an include in a circle',
@@ -293,20 +293,20 @@ services:
       'a shell that only a shell could follow',
       'command: sh -c "redis-server $$(cat /flags)"',
       {},
-      /: 'cat \/flags' cannot be followed here; give the server's own command$/,
+      /: the importer cannot interpret 'cat \/flags'; specify the server command directly$/,
     ],
     ['a script', 'command: ["sh", "/start.sh"]', {}, /runs a script that is not in this file$/],
     [
       'no server at all',
       'command: sleep infinity',
       {},
-      /'sleep infinity' does not start a server that this importer knows$/,
+      /'sleep infinity' does not start a server that the importer recognises$/,
     ],
     [
       'a server in the background',
       'command: redis-server --daemonize yes',
       {},
-      /is yes: the container ends as soon as/,
+      /is yes: the container exits as soon as/,
     ],
     ['modules', 'command: redis-server --loadmodule /m.so', {}, /modules are not modelled: 'loadmodule \/m\.so'$/],
     [
@@ -319,9 +319,9 @@ services:
       'a primary that is nobody',
       'command: redis-server --replicaof nobody 6379',
       {},
-      /'nobody' is no service of this file/,
+      /'nobody' is not a service in this file/,
     ],
-    ['a primary that is itself', 'command: redis-server --replicaof a 6379', {}, /names the service itself$/],
+    ['a primary that is itself', 'command: redis-server --replicaof a 6379', {}, /refers to the service itself$/],
     [
       'a primary at the loopback',
       'command: redis-server --replicaof localhost 6379',
@@ -336,19 +336,19 @@ services:
     [
       'a wrong password',
       '--requirepass x',
-      /^c\.yaml:7: services\.b\.command: masterauth is missing, and a wants a password$/,
+      /^c\.yaml:7: services\.b\.command: masterauth is missing, but a requires a password$/,
     ],
     [
-      'the loopback alone',
+      'the loopback interface',
       '--bind 127.0.0.1',
-      /^c\.yaml:4: services\.a\.command: a listens on 127\.0\.0\.1 alone, and b could not connect to it$/,
+      /^c\.yaml:4: services\.a\.command: a listens only on 127\.0\.0\.1, so b could not connect to it$/,
     ],
     [
       'protected mode',
       '--protected-mode yes',
-      /^c\.yaml:4: services\.a\.command: a is in protected mode without a password, and b could not connect to it$/,
+      /^c\.yaml:4: services\.a\.command: a is in protected mode without a password, so b could not connect to it$/,
     ],
-    ['another port', '--port 7000', /^c\.yaml:7: services\.b\.command: says 6379, but a listens on 7000$/],
+    ['another port', '--port 7000', /^c\.yaml:7: services\.b\.command: is 6379, but a listens on 7000$/],
   ])('refuses %s between primary and replica', (_what, flags, message) => {
     expect(
       messageOf(

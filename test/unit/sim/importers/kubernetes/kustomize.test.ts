@@ -30,7 +30,7 @@ const FILES: Readonly<Record<string, string>> = {
 const load = (text: string, files: Readonly<Record<string, string>> = FILES): Topology =>
   importDeployment([{ file: 'prod/kustomization.yaml', text }], (file) => {
     const found = files[file];
-    if (found === undefined) throw new ScenarioError(`${file}: no such file`);
+    if (found === undefined) throw new ScenarioError(`${file}: file not found`);
     return found;
   });
 
@@ -44,7 +44,7 @@ test('resources of resources, with the files beside them', () => {
   ]);
   expect(topology.warnings).toEqual([]);
   expect(load(`${TOP}patches: []\n`).warnings).toEqual([
-    "prod/kustomization.yaml:3: patches: is not applied; what 'kubectl kustomize' makes has it",
+    "prod/kustomization.yaml:3: patches: is not applied; to include it, pass the output of 'kubectl kustomize'",
   ]);
 });
 
@@ -53,9 +53,9 @@ test('what is wrong in them is told at its place', () => {
     /^base\/conf\/own\.conf:2: /,
   );
   expect(refusalOf(() => load('resources:\n  - none.yaml\n'))).toBe(
-    "prod/kustomization.yaml:2: resources: 'none.yaml' cannot be found",
+    "prod/kustomization.yaml:2: resources: 'none.yaml' not found",
   );
   expect(refusalOf(() => load(TOP.replace('../base', '.')))).toMatch(
-    /^prod\/kustomization\.yaml:1: resources: '\.' cannot be found$/,
+    /^prod\/kustomization\.yaml:1: resources: '\.' not found$/,
   );
 });

@@ -124,32 +124,32 @@ describe('what is refused, at its place', () => {
     [
       'a node to begin with',
       failover('bootstrapNode: { host: x }\n'),
-      'a.yaml:5: spec.bootstrapNode: changes what starts, and is not built yet',
+      'a.yaml:5: spec.bootstrapNode: changes what is started, which is not supported yet',
     ],
     [
       'a number that is none',
       failover('redis:\n  replicas: two\n'),
-      "a.yaml:6: spec.redis.replicas: must be a whole number from 0 to 100, not 'two'",
+      "a.yaml:6: spec.redis.replicas: must be an integer from 0 to 100, not 'two'",
     ],
     [
       'sentinels alone',
       opstree('RedisSentinel', 'watch', 'redisSentinelConfig: { redisReplicationName: jobs }\n'),
-      'a.yaml:5: spec.redisSentinelConfig.redisReplicationName: RedisReplication jobs is not in these files; give its file too',
+      'a.yaml:5: spec.redisSentinelConfig.redisReplicationName: RedisReplication jobs is not in these files; pass its file too',
     ],
     [
       'sentinels without the password',
       `${opstree('RedisReplication', 'jobs', password)}---\n${opstree('RedisSentinel', 'watch', 'redisSentinelConfig: { redisReplicationName: jobs }\n')}`,
-      'a.yaml:11: spec.redisSentinelConfig.redisReplicationPassword: sentinel auth-pass is missing, and jobs wants a password',
+      'a.yaml:11: spec.redisSentinelConfig.redisReplicationPassword: sentinel auth-pass is missing, but jobs requires a password',
     ],
     [
       'too few leaders',
       opstree('RedisCluster', 'jobs', 'clusterSize: 2\n'),
-      'a.yaml:5: spec.clusterSize: a cluster needs 3 primaries, and this one has 2',
+      'a.yaml:5: spec.clusterSize: a cluster needs 3 primaries, but this one has 2',
     ],
     [
       'another operator',
       resource('kubedb.com/v1', 'Redis', 'jobs', 'replicas: 3\n'),
-      "a.yaml:2: kind: Redis of kubedb.com is not built yet; the resources of spotahome's redis-operator and of OT-CONTAINER-KIT's are",
+      'a.yaml:2: kind: Redis from kubedb.com is not supported yet; the resources of the spotahome and OT-CONTAINER-KIT redis-operators are supported',
     ],
   ])('%s', (_what, text, message) => expect(refusalOf(() => load(text))).toBe(message));
 });

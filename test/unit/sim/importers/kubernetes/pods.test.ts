@@ -98,7 +98,7 @@ volumeMounts: [{ name: config, mountPath: /etc/redis }]
     const without = load(text, config('cache', { 'redis.conf': 'maxmemory 100mb\n' }));
     expect(passwordOf(of(without, 'cache-0'))).toBe('from-a-secret');
     expect(without.warnings).toContain(
-      "a.yaml:15: containers.redis.env.PASSWORD: Secret cache is not in these files; 'from-a-secret' stands for what it has",
+      "a.yaml:15: containers.redis.env.PASSWORD: Secret cache is not in these files; using 'from-a-secret' as a placeholder for its value",
     );
     expect(refusalOf(() => load(text, config('cache', { 'redis.conf': 'maxmemory 100mb\nnonsense 1\n' })))).toMatch(
       /^b\.yaml:7: /,
@@ -252,7 +252,7 @@ test('containers of a pod share its machine, and others are left out', () => {
     ['cache-0', 'cache-0'],
     ['cache-0-sentinel', 'cache-0'],
   ]);
-  expect(topology.warnings).toContain('a.yaml:16: containers.metrics: runs oliver006/redis_exporter, and is left out');
+  expect(topology.warnings).toContain('a.yaml:16: containers.metrics: runs oliver006/redis_exporter and is ignored');
 });
 
 test('a copy of the official image, and a primary by the address of its pod', () => {
@@ -261,7 +261,7 @@ test('a copy of the official image, and a primary by the address of its pod', ()
   const topology = load(set('cache', 2, container).replace('redis:7.0-alpine', 'registry.shop.example/base/redis:7.2'));
   expect(directiveOf(of(topology, 'cache-1'), 'replicaof')).toEqual(['10.0.0.1', '6379']);
   expect(topology.warnings).toContain(
-    'a.yaml:12: containers.redis.image: taken to be a copy of the official image redis',
+    'a.yaml:12: containers.redis.image: assumed to be a copy of the official redis image',
   );
 });
 
@@ -272,12 +272,12 @@ describe('what is refused, at its place', () => {
     [
       'a pod by its bare name',
       [together(set('cache', 2, follows('cache-0')), service('cache'))],
-      "a.yaml:13: containers.redis.command: 'cache-0' is a pod, and others find it only as cache-0.cache",
+      "a.yaml:13: containers.redis.command: 'cache-0' is a pod, which other pods can only resolve as cache-0.cache",
     ],
     [
       'a service with several pods',
       [together(set('cache', 2, follows('cache')), service('cache'))],
-      "a.yaml:13: containers.redis.command: 'cache' leads to any of 2 pods: name one, as cache-0.cache",
+      "a.yaml:13: containers.redis.command: 'cache' resolves to any of 2 pods: specify one, such as cache-0.cache",
     ],
     [
       'sentinels without their data nodes',
@@ -288,22 +288,22 @@ describe('what is refused, at its place', () => {
           'command: [sh, -c, "printf \'sentinel monitor jobs %s 6379 2\' $(redis-cli -h cache-0.cache role | sed -n 2p) > /tmp/s.conf; exec redis-sentinel /tmp/s.conf"]\n',
         ),
       ],
-      'a.yaml:11: containers.redis: asks cache-0.cache, which is in none of these files; give its file too',
+      'a.yaml:11: containers.redis: queries cache-0.cache, which is not in these files; pass its file too',
     ],
     [
       'a ConfigMap that is not there',
       [set('cache', 1, 'envFrom: [{ configMapRef: { name: more } }]\n')],
-      'a.yaml:13: containers.redis.envFrom: ConfigMap more is not in these files; give its file too',
+      'a.yaml:13: containers.redis.envFrom: ConfigMap more is not in these files; pass its file too',
     ],
     [
       'a volume that is not there',
       [set('cache', 1, 'volumeMounts: [{ name: x, mountPath: /x }]\n')],
-      "a.yaml:13: containers.redis.volumeMounts: no volume of the pod is called 'x'",
+      "a.yaml:13: containers.redis.volumeMounts: the pod has no volume named 'x'",
     ],
     [
       'a number that is none',
       [set('cache', 1, '').replace('replicas: 1', 'replicas: many')],
-      "a.yaml:6: spec.replicas: must be a whole number from 0 to 100, not 'many'",
+      "a.yaml:6: spec.replicas: must be an integer from 0 to 100, not 'many'",
     ],
     [
       'no server',
@@ -313,7 +313,7 @@ describe('what is refused, at its place', () => {
     [
       'another server',
       [set('cache', 1, '').replace('redis:7.0-alpine', 'shop/web')],
-      'a.yaml:2: kind: no pod in these files starts a server of Redis or Valkey that is known here; they run shop/web',
+      'a.yaml:2: kind: no pod in these files starts a recognised Redis or Valkey server; they run shop/web',
     ],
     [
       'a broken secret',
@@ -321,7 +321,7 @@ describe('what is refused, at its place', () => {
         set('cache', 1, 'env: [{ name: A, valueFrom: { secretKeyRef: { name: s, key: k } } }]\n'),
         'apiVersion: v1\nkind: Secret\nmetadata: { name: s }\ndata: { k: "%" }\n',
       ],
-      'b.yaml:4: data.k: is no text in Base64',
+      'b.yaml:4: data.k: is not valid Base64 text',
     ],
   ])('%s', (_what, texts, message) => expect(refusalOf(() => load(...texts))).toBe(message));
 });

@@ -97,7 +97,7 @@ stringData: { password: open }
     ]);
     expect(directiveOf(topology.processes[0] as Topology['processes'][0], 'requirepass')).toEqual(['open']);
     expect(load(flux('redis', '', from)).warnings).toContain(
-      'a.yaml:7: spec.valuesFrom: ConfigMap common is not in these files, so what it says is missing here; give its file too',
+      'a.yaml:7: spec.valuesFrom: ConfigMap common is not in these files, so its values are missing; pass its file too',
     );
   });
 
@@ -107,7 +107,7 @@ stringData: { password: open }
       flux('podinfo', 'replicaCount: 2\n'),
     );
     expect(topology.processes.map(({ name }) => name)).toEqual(['shop-redis-master-0']);
-    expect(topology.warnings).toContain('b.yaml:6: spec.chart.spec.chart: installs podinfo, and is left out');
+    expect(topology.warnings).toContain('b.yaml:6: spec.chart.spec.chart: installs podinfo and is ignored');
   });
 });
 
@@ -133,7 +133,7 @@ describe('Argo CD', () => {
   test('files of values beside it are missed', () => {
     expect(
       load(argo('chart: redis', 'valueFiles: [prod.yaml]\nvalues: "architecture: standalone"\n')).warnings,
-    ).toContain('a.yaml:10: valueFiles: what prod.yaml says is missing here: only the values in this file are read');
+    ).toContain('a.yaml:10: valueFiles: the values in prod.yaml are missing: only the values in this file are read');
   });
 });
 
@@ -153,7 +153,7 @@ describe('what is refused, at its place', () => {
     [
       'a wrong value',
       [flux('redis', 'replica:\n  replicaCount: many\n')],
-      "a.yaml:9: replica.replicaCount: must be a whole number from 0 to 100, not 'many'",
+      "a.yaml:9: replica.replicaCount: must be an integer from 0 to 100, not 'many'",
     ],
     [
       'a wrong value in a text',
@@ -163,32 +163,32 @@ describe('what is refused, at its place', () => {
     [
       'two of them',
       [flux('redis', ''), flux('valkey', '')],
-      'b.yaml:6: spec.chart.spec.chart: is one of several deployments, shop is another; give one at a time',
+      'b.yaml:6: spec.chart.spec.chart: is one of several deployments (shop is another); pass one request at a time',
     ],
     [
       'none of them',
       [flux('podinfo', 'replicaCount: 2\n')],
-      'a.yaml:6: spec.chart.spec.chart: installs podinfo, and no Redis that is read here: charts of Bitnami, redis-ha and the Valkey project are',
+      'a.yaml:6: spec.chart.spec.chart: installs podinfo, but no supported Redis chart; the charts from Bitnami, redis-ha and the Valkey project are supported',
     ],
     [
       'the chart of somebody else',
       [flux('redis', ''), REPOSITORY.replace('registry-1.docker.io/bitnamicharts', 'ghcr.io/cloudpirates-io/charts')],
-      'a.yaml:6: spec.chart.spec.chart: is the chart redis of CloudPirates, not built yet; those of Bitnami, redis-ha and the Valkey project are',
+      'a.yaml:6: spec.chart.spec.chart: is the redis chart from CloudPirates, which is not supported yet; the charts from Bitnami, redis-ha and the Valkey project are supported',
     ],
     [
       'another server',
       [flux('keydb', '')],
-      'a.yaml:6: spec.chart.spec.chart: keydb is no Redis, and would behave differently',
+      'a.yaml:6: spec.chart.spec.chart: keydb is not Redis and would behave differently',
     ],
     [
       'values elsewhere',
       [argo('chart: redis', 'valueFiles: [$values/prod.yaml]\n')],
-      'a.yaml:10: valueFiles: the values are in $values/prod.yaml, which is not read from here; give that file itself',
+      'a.yaml:10: valueFiles: the values are in $values/prod.yaml, which is not loaded automatically; pass that file directly',
     ],
     [
       'a template',
       ['apiVersion: v1\nkind: Service\nmetadata:\n  {{- include "labels" . | nindent 2 }}\n'],
-      "a.yaml:4: file: is a template of a chart; give the values of the chart, or what 'helm template' makes of it",
+      "a.yaml:4: file: is a chart template; pass the chart's values or the output of 'helm template'",
     ],
     ['values that are none', [flux('redis', '- 1\n')], 'a.yaml:7: values: must be a map of values'],
   ])('%s', (_what, texts, message) => expect(refusalOf(() => load(...texts))).toBe(message));

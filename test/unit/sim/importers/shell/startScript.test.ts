@@ -193,32 +193,32 @@ describe('whatever a script says, it comes to an end', () => {
 });
 
 test.each([
-  ['sleep 1\nwget x; redis-sentinel', "2: 'wget x' cannot be followed here; give the server's own command"],
+  ['sleep 1\nwget x; redis-sentinel', "2: the importer cannot interpret 'wget x'; specify the server command directly"],
   [
     'sed -i "s/(a*)*/x/" /etc/s.conf; sed -E -i "s/(a*)*/x/" /etc/s.conf; redis-sentinel',
-    "1: 'sed -E -i s/(a*)*/x/ /etc/s.conf' cannot be followed here; give the server's own command",
+    "1: the importer cannot interpret 'sed -E -i s/(a*)*/x/ /etc/s.conf'; specify the server command directly",
   ],
-  ['if a; then b; fi; redis-sentinel', "1: 'a' cannot be followed here; give the server's own command"],
+  ['if a; then b; fi; redis-sentinel', "1: the importer cannot interpret 'a'; specify the server command directly"],
   [
     'if redis-cli info | grep -q role:master; then redis-server; fi',
-    "1: what is started depends on what 'redis-cli info' says then, and cannot be followed here; give the server's own command",
+    "1: what is started depends on the runtime output of 'redis-cli info', which the importer cannot determine; specify the server command directly",
   ],
   [
     'redis-server --port $(redis-cli get port)',
-    "1: what is started depends on what 'redis-cli get port' says then, and cannot be followed here; give the server's own command",
+    "1: what is started depends on the runtime output of 'redis-cli get port', which the importer cannot determine; specify the server command directly",
   ],
   [
     'redis-server & redis-sentinel /x',
-    "1: 'redis-sentinel /x' is a second server in this container, which is not modelled",
+    "1: 'redis-sentinel /x' starts a second server in this container, which is not modelled",
   ],
   [
     'if [ -f /e ]; then redis-server 2; fi; touch /e; redis-server 1',
     '1: starts another server the second time, and cannot be followed here',
   ],
-  ['echo "a', '1: a quote is not closed'],
-  ['cat <<EOF\nnever', "2: the text up to 'EOF' does not end"],
+  ['echo "a', '1: unterminated quote'],
+  ['cat <<EOF\nnever', "2: here-document is not terminated by 'EOF'"],
   ['if true; then\n\nfoo', "3: 'fi' is missing"],
   ['a=x; while true; do a=$a$a; done', '1: makes more than'],
   ['a() { a; }; a', '1: starts scripts that start each other'],
-  [`${'('.repeat(50)}`, '1: more than 40 constructs in each other'],
+  [`${'('.repeat(50)}`, '1: constructs are nested more than 40 deep'],
 ])('%s', (script, message) => expect(problemOf(script).slice(0, message.length)).toBe(message));

@@ -15,7 +15,7 @@ describe('a program that ends', () => {
     expect(linesOf(report).slice(0, 3)).toEqual([
       'Uncaught TypeError: oops',
       expect.stringMatching(/^ {4}at .*app\.cjs:1:\d+/),
-      '[ended with status 1]',
+      '[exited with status 1]',
     ]);
     expect(report.apps?.[0]?.starts).toBe(2);
   });
@@ -25,7 +25,7 @@ describe('a program that ends', () => {
       'process.on("exit", (status) => console.log("bye", status)); process.exit(3); console.log("never");',
       { restart: 'no' },
     );
-    expect(linesOf(report)).toEqual(['bye 3', '[ended with status 3]']);
+    expect(linesOf(report)).toEqual(['bye 3', '[exited with status 3]']);
   });
 
   test('by the plan, which knows it by its name', async () => {
@@ -94,7 +94,7 @@ describe('a rejected promise that nobody handles', () => {
     expect(lines).toEqual([
       'Uncaught (in a promise) Error: forgotten',
       expect.stringMatching(/^ {4}at .*app\.cjs:1:\d+/),
-      '[ended with status 1]',
+      '[exited with status 1]',
     ]);
   });
 
@@ -120,12 +120,12 @@ describe('a rejected promise that nobody handles', () => {
 test.each([
   [
     'require("http").get("http://x")',
-    /^http\.get: the virtual world has no HTTP calls; hand over a stand-in for http \(--stand-ins FILE, or standIns of app\(\)\)/,
+    /^http\.get: the simulation does not support HTTP calls; provide a mock for http \(--mocks FILE, or the standIns option of app\(\)\)/,
   ],
-  ['fetch("http://x")', /^fetch: the virtual world has no HTTP calls; hand over a stand-in for fetch/],
+  ['fetch("http://x")', /^fetch: the simulation does not support HTTP calls; hand over a stand-in for fetch/],
   [
     'require("fs").writeFileSync("a", "b")',
-    /^fs\.writeFileSync: the virtual world has no files to write to; hand over a stand-in for fs/,
+    /^fs\.writeFileSync: the simulation does not support writing to files; hand over a stand-in for fs/,
   ],
   [
     'new (require("net").Socket)().on("readable", () => {})',
@@ -133,28 +133,28 @@ test.each([
   ],
   [
     'require("net").connect({ path: "/tmp/s" })',
-    /^net\.connect: the virtual world has no unix sockets; give host and port/,
+    /^net\.connect: the simulation does not support unix sockets; specify a host and port/,
   ],
 ])('what is not there ends the run with one line: %s', async (text, message) => {
   await expect(run(text)).rejects.toThrow(message);
 });
 
 test('files that cannot run are refused before anything does', async () => {
-  await expect(loadApp(join(dirname(write('a.cjs', '')), 'none.js'))).rejects.toThrow(/none\.js: no such file/);
+  await expect(loadApp(join(dirname(write('a.cjs', '')), 'none.js'))).rejects.toThrow(/none\.js: file not found/);
   await expect(loadApp(dirname(write('a.cjs', '')))).rejects.toThrow(/is no file; name the module/);
   await expect(loadApp(write('a.cjs', ''), { instances: 0 })).rejects.toThrow(/0 instances; there can be 1 to 100/);
   await expect(loadApp(write('await.mjs', '\nawait 1;'))).rejects.toThrow(
-    /await\.mjs: line 2: top-level await cannot run here; put it into an async function/,
+    /await\.mjs: line 2: top-level await is not supported; move it into an async function/,
   );
   await expect(loadApp(write('broken.ts', 'const = 1;'))).rejects.toThrow(/broken\.ts: line 1: /);
 });
 
 test.each([
-  [{ instances: '2' }, /--instances: is for --app/],
-  [{ env: ['A=1'] }, /--env: is for --app/],
-  [{ standIns: 'a.ts' }, /--stand-ins: is for --app/],
+  [{ instances: '2' }, /--instances: requires --app/],
+  [{ env: ['A=1'] }, /--env: requires --app/],
+  [{ standIns: 'a.ts' }, /--mocks: requires --app/],
   [{ app: ['x.js'], env: ['A'] }, /--env: 'A' is not NAME=value/],
-  [{ app: ['x.js'], instances: '0' }, /--instances: '0' is not a whole number from 1 to 100/],
+  [{ app: ['x.js'], instances: '0' }, /--instances: expected an integer from 1 to 100, got '0'/],
 ])('flags: %j', async (flags, message) => {
   await expect(appsOf(flags)).rejects.toThrow(message);
 });

@@ -47,7 +47,7 @@ setTimeout(() => {
     '    at fail fail.ts:5:9)',
     '    at work worker.ts:3:38)',
     '    at worker.ts:10:20',
-    '[ended with status 1]',
+    '[exited with status 1]',
   ]);
 });
 
@@ -99,7 +99,9 @@ test('what a library tries and does without is no news; what the program itself 
   write('node_modules/probing/index.js', attempt);
   expect(linesOf(await run(`require('probing'); console.log('on');`))).toEqual(['on']);
   expect(linesOf(await run(`${attempt} ${attempt} console.log('on');`))).toEqual([
-    expect.stringMatching(/^\[child_process\.execSync: the virtual world has no child processes; hand over a stand-in/),
+    expect.stringMatching(
+      /^\[child_process\.execSync: the simulation does not support child processes; hand over a stand-in/,
+    ),
     'on',
   ]);
 });

@@ -50,9 +50,7 @@ test('a search runs the program, and what it finds is made smaller with it', () 
   ) as ExploreReport;
   const failed = found.failed.find(({ check }) => check === 'property');
   expect(failed?.replay).toBe(`npx faultline replay ${failed?.file} --property few.mjs`);
-  expect(project.type(failed?.replay ?? '').out).toContain(
-    'fails in the same way as when it was saved: property (it visits)',
-  );
+  expect(project.type(failed?.replay ?? '').out).toContain('reproduces the saved failure: property (it visits)');
   const { status, errors } = faultline(`shrink ${failed?.file} --property few.mjs`);
   expect({ status, errors }).toEqual({
     status: 2,

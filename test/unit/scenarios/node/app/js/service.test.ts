@@ -81,7 +81,7 @@ test('what nobody answers is told before anything is broken', () => {
   );
   expect(status).toBe(2);
   expect(errors).toMatch(
-    /worker\.cjs: not one command of worker(?:-1)? succeeded, though nothing is broken; it printed: mails by nowhere:1/,
+    /worker\.cjs: not one command of worker(?:-1)? succeeded, though nothing is broken; its output: mails by nowhere:1/,
   );
 });
 
@@ -89,10 +89,10 @@ test.each<[readonly string[], RegExp]>([
   [['check', 'COMPOSE', '--app', `wroker=${WORKER}`], /no service 'wroker' in .*compose\.yaml; did you mean worker\?/],
   [['run', 'COMPOSE', '--app', `wroker=${WORKER}`], /no service 'wroker' in compose\.yaml; did you mean worker\?/],
   [['run', 'sentinel/primary-killed', '--app', `worker=${WORKER}`], /--app SERVICE=FILE: takes the place of a service/],
-  [['check', 'COMPOSE', '--instances', '2'], /--instances: is for --app/],
+  [['check', 'COMPOSE', '--instances', '2'], /--instances: requires --app/],
   [
     ['check', 'COMPOSE', '--app', `worker=${WORKER}`, '--app', `worker=${WORKER}`],
-    /--app: the service worker is given twice/,
+    /--app: service worker is specified twice/,
   ],
 ])('%j is one line and status 2', (words, message) => {
   const { status, errors } = faultline(...words.map((word) => (word === 'COMPOSE' ? compose : word)));

@@ -24,7 +24,7 @@ test('a worker finishes its job, quits its connection, and ends by itself; the n
     {},
     [terminate(at(2000), 'app', { forMs: 1000 })],
   );
-  expect(linesOf(report)).toEqual(['SIGTERM job 3 OK', 'exit 0', '[ended with status 0]']);
+  expect(linesOf(report)).toEqual(['SIGTERM job 3 OK', 'exit 0', '[exited with status 0]']);
   expect(outcomeOf(report)).toMatch(/^ended [1-6]\d\d ms after SIGTERM, with status 0$/);
   expect(report.apps?.map(({ starts }) => starts)).toEqual([2]);
 });
@@ -35,16 +35,16 @@ test('a program that does not listen ends at once', async () => {
   ]);
   expect([linesOf(report), outcomeOf(report)]).toEqual([
     ['[ended by SIGTERM]'],
-    'ended 0 ms after SIGTERM, with status 143',
+    'exited with status 143, 0 ms after SIGTERM',
   ]);
 });
 
 test.each([
-  ['setInterval(() => {}, 100);', 'still there 1,500 ms after SIGTERM, and killed'],
-  ['setInterval(() => {}, 100).unref();', 'ended 0 ms after SIGTERM, with status 0'],
-  ['AbortSignal.timeout(5000);', 'ended 0 ms after SIGTERM, with status 0'],
-  ['require("net").connect(6379, process.env.REDIS_HOST);', 'still there 1,500 ms after SIGTERM, and killed'],
-  ['setTimeout(() => { process.exitCode = 4; }, 2300);', 'ended 300 ms after SIGTERM, with status 4'],
+  ['setInterval(() => {}, 100);', 'killed: still running 1,500 ms after SIGTERM'],
+  ['setInterval(() => {}, 100).unref();', 'exited with status 0, 0 ms after SIGTERM'],
+  ['AbortSignal.timeout(5000);', 'exited with status 0, 0 ms after SIGTERM'],
+  ['require("net").connect(6379, process.env.REDIS_HOST);', 'killed: still running 1,500 ms after SIGTERM'],
+  ['setTimeout(() => { process.exitCode = 4; }, 2300);', 'exited with status 4, 300 ms after SIGTERM'],
 ])('what keeps it running: %s', async (text, outcome) => {
   expect(
     outcomeOf(
@@ -72,7 +72,7 @@ test('a web service answers what it has begun; its users do not keep it running'
     { standIns },
     [terminate(at(2000), 'app')],
   );
-  expect(linesOf(report).slice(0, 5)).toEqual(['200', '200', 'closed', '200', '[ended with status 0]']);
+  expect(linesOf(report).slice(0, 5)).toEqual(['200', '200', 'closed', '200', '[exited with status 0]']);
 });
 
 test('a program can end itself by a signal, and no other', async () => {

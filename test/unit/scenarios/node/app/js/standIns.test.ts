@@ -57,10 +57,10 @@ test('a package that would be bundled is replaced too', async () => {
 });
 
 test.each([
-  ['', /bad\.cjs: exports nothing; stand-ins are exported as modules, globals or users/],
+  ['', /bad\.cjs: exports nothing; mocks must be exported as modules, globals or users/],
   ['exports.fs = {};', /bad\.cjs: exports 'fs'; stand-ins are exported as/],
   ['exports.modules = 1;', /bad\.cjs: modules is no object/],
-  ['exports.users = 1;', /bad\.cjs: users is no function/],
+  ['exports.users = 1;', /bad\.cjs: users must be a function/],
   ['exports.modules = { "./pay.js": {} };', /bad\.cjs: modules\['\.\/pay\.js'\]: only packages and built-in modules/],
   ['\nnone();', /bad\.cjs: ReferenceError: none is not defined, at .*bad\.cjs:2:1/],
 ])('a module that hands over nothing is refused before the run: %s', async (text, message) => {
@@ -68,7 +68,7 @@ test.each([
 });
 
 test('a missing module of stand-ins is named', async () => {
-  await expect(run('', { standIns: 'nowhere.js' })).rejects.toThrow(/nowhere\.js: no such file/);
+  await expect(run('', { standIns: 'nowhere.js' })).rejects.toThrow(/nowhere\.js: file not found/);
 });
 
 test('what is caught is told all the same, once', async () => {
@@ -78,7 +78,7 @@ test('what is caught is told all the same, once', async () => {
     for (let times = 0; times < 2; times++) try { child.execSync('ls'); } catch { console.log('goes on'); }`),
   );
   expect(told).toMatch(
-    /^\[child_process\.execSync: the virtual world has no child processes; hand over a stand-in for child_process/,
+    /^\[child_process\.execSync: the simulation does not support child processes; hand over a stand-in for child_process/,
   );
   expect(rest).toEqual(['goes on', 'goes on']);
 });

@@ -180,7 +180,7 @@ test('names mean what was set last, lies while they last, and nothing while nobo
 test('the network is what was asked for, or what this user can have', () => {
   expect([networkKindOf('namespaces'), networkKindOf('proxies')]).toEqual(['namespaces', 'proxies']);
   expect(networkKindOf(undefined)).toBe(process.getuid?.() === 0 ? 'namespaces' : 'proxies');
-  expect(() => networkKindOf('vpn')).toThrow("--network: 'vpn' is neither namespaces nor proxies");
+  expect(() => networkKindOf('vpn')).toThrow("--network: expected namespaces or proxies, got 'vpn'");
 });
 
 test.runIf(process.platform === 'linux')(
