@@ -177,6 +177,7 @@ describeInChromium('the timeline in the browser', () => {
   });
 
   test('events go from one to the next by keys, and the list and the search go with them', async () => {
+    await open(`${server.address}?scenario=${NAME}&seed=5&now=6250000&from=0&to=9000000`);
     await page.locator('h1').click();
     const titleOf = (): Promise<string | null> =>
       page.evaluate(() => document.querySelector('#inspector h2')?.textContent ?? null);
@@ -203,6 +204,32 @@ describeInChromium('the timeline in the browser', () => {
       (row) => document.querySelector('#inspector h2')?.textContent?.startsWith(`#${Number(row) + 1} `),
       await page.getAttribute('.results li', 'data-row'),
     );
+  });
+
+  test('a key that is pressed in the list while it is about to follow the time keeps its effect', async () => {
+    await open(`${server.address}?scenario=${NAME}&seed=5&now=6250000&from=0&to=9000000`);
+    await page.locator('h1').click();
+    await page.keyboard.press('e');
+    await page.waitForSelector('.event[aria-selected=true]');
+    const [moved, later] = await page.evaluate(async () => {
+      const chosen = () => document.querySelector('.event[aria-selected=true]')?.getAttribute('data-row');
+      const press = (selector: string, key: string) =>
+        document.querySelector(selector)?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+      await new Promise((resolve) => {
+        new MutationObserver(resolve).observe(document.querySelector('#inspector') as Node, {
+          childList: true,
+          subtree: true,
+        });
+        press('body', ',');
+      });
+      for (let step = 0; step < 3; step++) press('.events', 'ArrowDown');
+      const row = chosen();
+      // Longer than the list waits before it follows.
+      await new Promise((resolve) => setTimeout(resolve, 500));
+      return [row, chosen()];
+    });
+    expect(moved).toMatch(/^\d+$/);
+    expect(later).toBe(moved);
   });
 
   test('a message, a lane and a time can be acted upon, by key and by the right button; each forks, and the difference is shown', async () => {

@@ -9,7 +9,7 @@ import { laterFacts } from '../../engine/server/catalogue/laterCommands.ts';
 import { versionOf } from '../../engine/versions.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerProcess, eventually, startServerProcess } from '../support/redisServer.ts';
-import { requireVersions } from '../support/versionPrograms.ts';
+import { requireVersions, supplied, REDIS_8 } from '../support/versionPrograms.ts';
 
 type Line = readonly string[];
 
@@ -554,7 +554,7 @@ const CONVERSATIONS: Readonly<Record<string, readonly Line[]>> = {
 };
 
 requireVersions(() =>
-  describe.each(['redis-7.2', 'redis-7.4', 'redis-8.2', 'redis-8.8', 'valkey-8', 'valkey-9'] as const)(
+  describe.each(supplied(['redis-7.2', 'redis-7.4', 'redis-8.2', 'redis-8.8', 'valkey-8', 'valkey-9']))(
     'later commands beside %s',
     (version) => {
       let servers: readonly ServerProcess[] = [];
@@ -621,8 +621,8 @@ requireVersions(() =>
 requireVersions(() =>
   describe('WAITAOF in mixed chains', () => {
     test.each([
-      ['real redis-8.2', 'our redis-8.2'],
-      ['our redis-8.2', 'real redis-8.2'],
+      [`real ${REDIS_8}`, `our ${REDIS_8}`],
+      [`our ${REDIS_8}`, `real ${REDIS_8}`],
       ['our valkey-9', 'real valkey-9'],
       ['real valkey-9', 'our valkey-9'],
     ] as const)(

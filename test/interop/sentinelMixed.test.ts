@@ -4,7 +4,7 @@ import type { ServerProcess } from '../support/redisServer.ts';
 import { eventually } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { Deployment, type DeploymentPlan, NAME } from '../support/sentinelDeployment.ts';
-import { type VersionedKind, requireVersions } from '../support/versionPrograms.ts';
+import { type VersionedKind, requireVersions, supplied } from '../support/versionPrograms.ts';
 
 const TEST_MS = 90_000;
 
@@ -58,7 +58,7 @@ const failOver = ({ what, servers, sentinels }: Mix): void => {
 };
 
 requireVersions(() =>
-  describe.each(['redis-7.2', 'redis-8.2', 'redis-8.8', 'valkey-8', 'valkey-9'] as const)(
+  describe.each(supplied(['redis-7.2', 'redis-8.2', 'redis-8.8', 'valkey-8', 'valkey-9']))(
     'sentinels of both kinds of %s',
     (version) => {
       const mixes = mixesOf(`real ${version}`, `our ${version}`);

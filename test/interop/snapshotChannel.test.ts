@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { type ServerProcess, eventually, startServerProcess, withServers } from '../support/redisServer.ts';
-import { type VersionedKind, requireVersions } from '../support/versionPrograms.ts';
+import { type VersionedKind, requireVersions, REDIS_8 } from '../support/versionPrograms.ts';
 
 const TEST_MS = 60_000;
 const KEYS = 300;
@@ -22,9 +22,9 @@ const VALUE = 'x'.repeat(1000);
 requireVersions(() =>
   describe('a snapshot over a connection of its own', () => {
     test.each<readonly [VersionedKind, VersionedKind]>([
-      ['real redis-8.2', 'our redis-8.2'],
-      ['our redis-8.2', 'real redis-8.2'],
-      ['our redis-8.2', 'our redis-8.2'],
+      [`real ${REDIS_8}`, `our ${REDIS_8}`],
+      [`our ${REDIS_8}`, `real ${REDIS_8}`],
+      [`our ${REDIS_8}`, `our ${REDIS_8}`],
       ['real redis-8.8', 'our redis-8.8'],
       ['our redis-8.8', 'real redis-8.8'],
     ])(
@@ -71,8 +71,8 @@ requireVersions(() =>
     );
 
     test.each<readonly [VersionedKind, VersionedKind]>([
-      ['real redis-8.2', 'our redis-8.2'],
-      ['our redis-8.2', 'real redis-8.2'],
+      [`real ${REDIS_8}`, `our ${REDIS_8}`],
+      [`our ${REDIS_8}`, `real ${REDIS_8}`],
     ])(
       '%s sends %s one after the other, if one of them wants no such connection',
       async (first, second) => {
@@ -136,7 +136,7 @@ requireVersions(() =>
       'a replica that goes meanwhile leaves nothing behind, and comes again',
       async () => {
         await withServers(
-          [startServerProcess('our redis-8.2', SLOW), startServerProcess('our redis-8.2')],
+          [startServerProcess(`our ${REDIS_8}`, SLOW), startServerProcess(`our ${REDIS_8}`)],
           async (...servers) => {
             const [primary, replica] = servers as readonly [ServerProcess, ServerProcess];
             primary.cli('DEBUG', 'POPULATE', String(KEYS));

@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { it } from 'vitest';
-import { type VersionName, versionOf } from '../../engine/versions.ts';
+import { type VersionName, versionOf, VERSION_NAMES } from '../../engine/versions.ts';
 import { SENTINEL, SERVER } from './programs.ts';
 import { requireRedis } from './requireRedis.ts';
 
@@ -13,21 +13,24 @@ import { requireRedis } from './requireRedis.ts';
 export type ServerKind = 'redis' | 'faultline';
 export type VersionedKind = ServerKind | `real ${VersionName}` | `our ${VersionName}`;
 
-/** The real servers that tests can have; 7.0 is the one on the path. */
-export const REAL_VERSIONS = [
-  'redis-7.0',
-  'redis-7.2',
-  'redis-7.4',
-  'redis-8.2',
-  'redis-8.8',
-  'valkey-8',
-  'valkey-9',
-] as const satisfies readonly VersionName[];
-
 const serverOf = (version: VersionName): string =>
   version === 'redis-7.0'
     ? 'redis-server'
     : resolve(`build/servers/${version}/bin/${versionOf(version).product}-server`);
+
+/** Neither Debian nor conda-forge has this version. Its comparisons run where a developer supplies the server. */
+const OPTIONAL: VersionName = 'redis-8.2';
+const hasOptional = existsSync(serverOf(OPTIONAL));
+
+/** `versions` without the optional one if its server is missing. `requireVersions` then reports a skipped test. */
+export const supplied = (versions: readonly VersionName[]): readonly VersionName[] =>
+  versions.filter((version) => hasOptional || version !== OPTIONAL);
+
+/** The real servers that tests can have; 7.0 is the one on the path. */
+export const REAL_VERSIONS = supplied(VERSION_NAMES);
+
+/** The oldest available server with what Redis 8 introduced. */
+export const REDIS_8: VersionName = hasOptional ? OPTIONAL : 'redis-8.8';
 
 interface Program {
   readonly file: string;
@@ -51,6 +54,8 @@ export const programOf = (kind: VersionedKind, role: 'server' | 'sentinel'): Pro
 export const requireVersions = (tests: () => void): void =>
   requireRedis(() => {
     const missing = REAL_VERSIONS.filter((name) => name !== 'redis-7.0' && !existsSync(serverOf(name)));
+    if (!hasOptional)
+      it.skip(`any comparison with ${OPTIONAL} needs build/servers/${OPTIONAL}/bin/redis-server`, () => {});
     if (missing.length === 0) tests();
     else it.skip(`needs ${missing.join(' and ')}: .ci/run gets them`, () => {});
   });

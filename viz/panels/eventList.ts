@@ -45,6 +45,8 @@ export class EventListView {
   private now = 0;
   private asked = 0;
   private settle = 0;
+  /** The last move, which may still be loading its rows. */
+  private moving: Promise<void> = Promise.resolve();
 
   constructor(events: EventListEvents) {
     this.events = events;
@@ -183,15 +185,22 @@ export class EventListView {
     };
     const step = steps[event.key];
     if (event.key === 'Enter') {
-      const chosen = this.rows[this.chosen - this.from];
-      if (chosen !== undefined) this.events.go(chosen.row);
+      void this.moving.then(() => this.open());
     } else if (step === undefined) return;
-    else void this.move(Math.max(0, Math.min(this.total - 1, this.chosen + step)));
+    else this.moving = this.move(Math.max(0, Math.min(this.total - 1, this.chosen + step)));
     event.preventDefault();
     event.stopPropagation();
   }
 
+  private open(): void {
+    const chosen = this.rows[this.chosen - this.from];
+    if (chosen !== undefined) this.events.go(chosen.row);
+  }
+
   private async move(place: number): Promise<void> {
+    // A pending request to follow the time would move the choice back.
+    clearTimeout(this.settle);
+    this.asked++;
     this.chosen = place;
     this.selected = null;
     const isSeen = place >= this.from && place < this.from + ROWS_SEEN;
