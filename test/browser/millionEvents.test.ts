@@ -62,11 +62,11 @@ interface Gesture {
 }
 
 const GESTURES: readonly Gesture[] = [
-  { name: 'zoom to fit, panned', zoom: 3, mode: 'real', gesture: 'pan' },
+  { name: 'the whole run, panned', zoom: 3, mode: 'real', gesture: 'pan' },
   { name: 'a tenth of it, panned', zoom: 10, mode: 'real', gesture: 'pan' },
   { name: 'as many arrows as there may be, dragged', zoom: 25, mode: 'real', gesture: 'drag' },
   { name: 'milliseconds, panned', zoom: 40, mode: 'real', gesture: 'pan' },
-  { name: 'from zoom to fit in and out again', zoom: 0, mode: 'real', gesture: 'zoom' },
+  { name: 'from the whole run in and out again', zoom: 0, mode: 'real', gesture: 'zoom' },
   { name: 'in the order of steps, panned', zoom: 3, mode: 'steps', gesture: 'pan' },
 ];
 

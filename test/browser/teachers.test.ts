@@ -64,7 +64,7 @@ describeInChromium('a class room', () => {
     await page.click('.moves .primary');
     await page.getByLabel('A failover').check();
     await page.getByRole('button', { name: 'Answer' }).click();
-    expect(await page.textContent('.verdict')).toBe('Right.');
+    expect(await page.textContent('.verdict')).toBe('Correct.');
     expect(await page.getAttribute('body', 'data-covered')).toBeNull();
     await page.click('.moves .primary');
     expect(await page.textContent('.narration')).toContain('Look at n1.');
@@ -88,7 +88,7 @@ describeInChromium('a class room', () => {
     await openPanel(page, 'files');
     const [download] = await Promise.all([
       page.waitForEvent('download', { timeout: 170_000 }),
-      page.getByRole('button', { name: /film of the story/ }).click(),
+      page.getByRole('button', { name: /story animation/ }).click(),
     ]);
     const film = readFileSync(await download.path());
     expect(film.subarray(0, 6).toString('latin1')).toBe('GIF89a');

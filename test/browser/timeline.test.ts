@@ -130,7 +130,7 @@ describeInChromium('the timeline in the browser', () => {
     expect(await hashShown()).toBe(forkHash);
     expect(await page.textContent('#source')).toContain('changed: pause');
     await open(forkAddress.replace(forkHash, '0123456789abcdef'));
-    await statusSays('made by another version: its hash is 0123456789abcdef');
+    await statusSays('created by a different version: its hash is 0123456789abcdef');
     await page.goto('about:blank');
     await page.goto(`${server.address}?scenario=${NAME}&seed=5#forks=AAAA`);
     await statusSays('the link is corrupt');
@@ -183,7 +183,7 @@ describeInChromium('the timeline in the browser', () => {
       page.evaluate(() => document.querySelector('#inspector h2')?.textContent ?? null);
     const before = await titleOf();
     await page.keyboard.press(',');
-    await page.waitForFunction((old) => document.querySelector('#inspector h2')?.textContent !== old, before);
+    await page.waitForFunction((old) => (document.querySelector('#inspector h2')?.textContent ?? null) !== old, before);
     const last = await titleOf();
     expect(last).toMatch(/^#\d+ at 6\.2\d+ s$/);
     await page.keyboard.press('e');
@@ -253,7 +253,7 @@ describeInChromium('the timeline in the browser', () => {
     await page.locator('h1').click();
     await page.keyboard.press('m');
     expect(await title()).toContain('→');
-    await page.getByRole('menuitem', { name: 'Delay…' }).click();
+    await page.getByRole('menuitem', { name: 'Add latency…' }).click();
     await page.getByRole('button', { name: 'Fork', exact: true }).click();
     const delayed = await another(root);
     await compared(seconds(at + 1));
@@ -297,10 +297,10 @@ describeInChromium('the timeline in the browser', () => {
   });
 
   test('the pictures and logs that it saves are what they say', async () => {
-    const svg = readFileSync(await save('Save as: picture (SVG)'), 'utf8');
+    const svg = readFileSync(await save('Save as: image (SVG)'), 'utf8');
     expect(svg.startsWith('<svg xmlns="http://www.w3.org/2000/svg"') && svg.includes('>redis-main</text>')).toBe(true);
     expect(
-      readFileSync(await save('Save as: picture (PNG)'))
+      readFileSync(await save('Save as: image (PNG)'))
         .subarray(1, 4)
         .toString('latin1'),
     ).toBe('PNG');

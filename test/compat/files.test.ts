@@ -3,7 +3,8 @@
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { Option } from 'commander';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { readCheckDocument } from '../../scenarios/check/checkDocument.ts';
 import { readerIn } from '../../scenarios/node/io/files.ts';
 import { readSavedRun } from '../../scenarios/index.ts';
@@ -106,6 +107,9 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
   test.each(Object.entries(read<Readonly<Record<string, Flags>>>('flags.json')))(
     '%s takes the flags that it took',
     async (command, before) => {
+      // The earlier name of a renamed flag is accepted, but hidden from the help that `flagsOf` reads.
+      const hiding = vi.spyOn(Option.prototype, 'hideHelp').mockReturnThis();
+      onTestFinished(() => hiding.mockRestore());
       expect(await flagsOf(command)).toMatchObject(before);
     },
   );

@@ -148,7 +148,7 @@ const checkDocumentOf = (directory: string, line: string): string =>
       /<script type="application\/json" id="given">(\{"faultlineCheck".*?)<\/script>/s.exec(
         readFileSync(join(copy, 'check.html'), 'utf8'),
       ) ?? [];
-    if (document === undefined) throw new Error(`${line}: element not found: document`);
+    if (document === undefined) throw new Error(`${line}: the page has no document`);
     return document;
   });
 

@@ -223,7 +223,7 @@ test('a client with the wrong address fails as release fa176cb described it', ()
   const [failure] = reworded.failureClasses(reworded.runScenario(scenario, 1));
   expect(failure).toMatchObject({
     check: 'clients-served',
-    cause: 'none of * requests was served: * connects to **, but the only server is **',
+    cause: 'none of * requests was served: * looks for **, and there is **',
     label: expect.stringContaining('reworded') as unknown,
   });
   expect(failure?.code).toBe(today.failureClasses(today.runScenario(scenario, 1))[0]?.code);
@@ -241,7 +241,7 @@ test('a cluster that is never created fails as release fa176cb described it', ()
     build.failureClasses(build.runScenario(scenario, 1)).find(({ check }) => check === 'clients-served'),
   );
   expect(after).toMatchObject({
-    cause: 'the cluster was never created: could not confirm that ** answers (refused)',
+    cause: 'the cluster was never made: no sign that ** answers (refused)',
     code: before?.code,
   });
 });

@@ -160,9 +160,11 @@ const checkTextDisagreements = (printed: string, truths: ReadonlyMap<string, Tru
   const longestMs = Math.max(0, ...survived.map(({ totalMs }) => totalMs));
   const toleranceMs = Math.max(0, ...survived.map((service) => service.toleranceMs)) + ROUNDING_MS;
   const losses = all.flatMap(({ loss }) => (loss === null ? [] : [loss]));
-  const losing = count(/writes are lost in(\d+) of/);
+  const losing = count(/Acknowledged writes are lost in (\d+) of/);
   const examples = [
-    ...(/writes are lost in[^:]*: (.*?)\.(?: [A-Z\d]|$)/.exec(text)?.[1]?.matchAll(/after (\S+), ([^;]*)/g) ?? []),
+    ...(/Acknowledged writes are lost in [^:]*: (.*?)\.(?: [A-Z\d]|$)/
+      .exec(text)?.[1]
+      ?.matchAll(/after (\S+), ([^;]*)/g) ?? []),
   ];
   const claims: readonly (readonly [what: string, agrees: boolean, truth: unknown])[] = [
     [

@@ -208,7 +208,7 @@ const TWINS: readonly Twins[] = [
     'an isolated primary that accepts writes',
     'main/partition-with',
     'rpo<=5s',
-    /no bound in time, at worst everything that C1 wrote to the isolated main/,
+    /not bounded in time, at worst everything that C1 wrote to the isolated main/,
     { ...WATCHED, needsReplica: true },
     { needsReplica: false },
   ),

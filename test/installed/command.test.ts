@@ -25,7 +25,7 @@ describe('npx faultline', () => {
     const first = type('npx faultline run replication/primary-power-loss');
     expect(first).toMatchObject({ status: 0, errors: '' });
     const hash = lineAfter(first.out, 'trace hash ').split(',')[0] ?? '';
-    const second = type(lineAfter(first.out, 'again: '));
+    const second = type(lineAfter(first.out, 'reproduce: '));
     expect(second.out).toContain(`trace hash ${hash},`);
   });
 

@@ -178,7 +178,7 @@ describe('the installed library', () => {
       '2 of 2 runs',
       'seed 3',
       'nobody-ever-writes: violated',
-      'the plan:',
+      '\n  plan:',
       'npx faultline replay kept/replication-link-cut-seed-3.json --module own.mjs',
     ]) {
       expect(told.message).toContain(part);

@@ -19,7 +19,7 @@ describe('scenarios', () => {
   test('one whose deployment was not read says what reads it', () => {
     const scenario = findScenario('sentinel/primary-killed') as unknown as ResolvedScenario;
     expect(() => expandScenario(scenario, 1)).toThrow(
-      'the topology of sentinel/primary-killed is the name of a file; resolve(scenario, readText)',
+      'the topology of sentinel/primary-killed is a file name; call resolve(scenario, readText)',
     );
   });
 
@@ -72,13 +72,13 @@ describe('scenarios', () => {
     expect(readSavedRun(json, 'x')).toEqual(saved);
     expect(() => readSavedRun({ ...json, seed: -1 }, 'x')).toThrow(/^x: seed: /);
     expect(() => readSavedRun({ ...json, faultline: 99 }, 'x')).toThrow(
-      /^x: was saved by a newer Faultline \(format 99/,
+      /^x: was saved by a newer version of Faultline \(format 99/,
     );
     expect(() => readSavedRun({ ...json, scenario: first }, 'x')).toThrow(/^x: scenario\.topology: /);
     const own = { checks: ['../own.mjs', null], workloads: ['../own.mjs'], property: null };
     expect(readSavedRun({ ...json, own }, 'x').own).toEqual(own);
     expect(() => readSavedRun({ ...json, own: { workloads: [null] } }, 'x')).toThrow(
-      /^x: own\.workloads\[0\]: must be a string/,
+      /^x: own\.workloads\[0\]: must be text, not /,
     );
   });
 

@@ -23,6 +23,6 @@ describe('SurvivalService', () => {
 
   it('is told what Jest needs for modules of its own', async () => {
     const checks = [pathToFileURL(__filename)];
-    await expect(explore({ scenario: 'replication/link-cut', seeds: 1, checks })).rejects.toThrow('start Node with --experimental-vm-modules');
+    await expect(explore({ scenario: 'replication/link-cut', seeds: 1, checks })).rejects.toThrow('start Node.js with --experimental-vm-modules');
   });
 });

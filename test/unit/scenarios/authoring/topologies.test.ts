@@ -139,7 +139,7 @@ describe('sentinelTopology', () => {
     [{ primaries: 1.5 }, /must be positive integers$/],
     [{ replicas: -1 }, /replicas must be a non-negative integer$/],
     [{ replicas: 260 }, /more than 256 machines$/],
-    [{ directivesOf: { n9: [] } }, /directivesOf names 'n9', and there is no such process$/],
+    [{ directivesOf: { n9: [] } }, /directivesOf refers to unknown process 'n9'$/],
   ])('refuses %j', (change, message) => {
     expect(() => sentinelTopology({ ...PLAN, ...change })).toThrow(ScenarioError);
     expect(() => sentinelTopology({ ...PLAN, ...change })).toThrow(message);

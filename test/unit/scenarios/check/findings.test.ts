@@ -38,7 +38,9 @@ describe('findings', () => {
     expect(outcome.before.lost).toBe(outcome.before.acknowledged);
     // A fifth of all writes is not reached: clients went on for long.
     expect(outcome.lost / outcome.acknowledged).toBeLessThan(0.2);
-    expect(findingOf(volume, [outcome])?.proof.evidence).toMatch(/^(\d+) of the \1 writes of the 20 s before it lost$/);
+    expect(findingOf(volume, [outcome])?.proof.evidence).toMatch(
+      /^(\d+) of the \1 writes from the 20 s before the fault were lost$/,
+    );
     const none: CellOutcome = { ...outcome, before: { acknowledged: 600, lost: 3 } };
     expect(findingOf(volume, [none])).toBeNull();
   });
@@ -68,7 +70,7 @@ describe('findings', () => {
     const says = (save: string): string => String(suspect(load(text(save)), 'restarts-empty').suspicion.says);
     expect(says('')).toMatch(/restarts from its last snapshot, which may be stale or missing$/);
     expect(says('--save 60 1')).toContain('snapshot');
-    expect(says('--save ""')).toMatch(/comes back empty$/);
+    expect(says('--save ""')).toMatch(/restarts with no data$/);
   });
 
   test('a chart gets its sentinels, though its pods are called otherwise then', () => {

@@ -47,7 +47,7 @@ describe('a row', () => {
         problems: [phrase('failure.property', { check: 'mine', wrong: phrase('stall.tilt', { node: 's1' }) })],
       }),
     );
-    expect(problems).toEqual(['seed 7: mine: s1 is in TILT']);
+    expect(problems).toEqual(['seed 7: mine: s1 is in TILT mode']);
     expect(problemPhrases.map((said) => inWords(said, korean))).toEqual(['시드 7: mine: s1이 TILT 상태임']);
   });
 });

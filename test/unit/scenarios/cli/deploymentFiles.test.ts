@@ -40,7 +40,7 @@ describe('check', () => {
     const { status, errors } = faultline('.', 'check', 'built.yaml', '--require', 'survives=1machine');
     expect(status).toBe(2);
     expect(errors).toContain(
-      'built.yaml: services.watch is built from sources and may be a sentinel, so nobody can say what the deployment survives',
+      'built.yaml: cannot evaluate the requirements, because services.watch is built from source and may be a sentinel',
     );
   });
 

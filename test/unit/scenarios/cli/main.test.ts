@@ -23,32 +23,35 @@ describe('faultline', () => {
     [['shrink', SCENARIO], /does not fail/],
     [['run', SCENARIO, '--html', '/nonexistent/page'], /no such file or directory/],
     [['run', SCENARIO, SCENARIO, '--html', 'x'], /--html require a single scenario/],
-    [['run', SCENARIO, '--html', 'x', '--world', 'real'], /--html: .* virtual world/],
-    [['view', 'missing.json'], /missing\.json: file not found/],
-    [['view', '--port', '70000'], /--port: '70000' is not/],
+    [['run', SCENARIO, '--html', 'x', '--world', 'real'], /--html: supported only for simulated runs/],
+    [['view', 'missing.json'], /missing\.json: no such file/],
+    [['view', '--port', '70000'], /--port: expected an integer from 0 to 65535, got '70000'/],
     [['run', SCENARIO, '--sed', '1'], /unknown option '--sed'/],
-    [['run', SCENARIO, '--seed', '1.5'], /--seed: '1\.5' is not a decimal whole number/],
+    [['run', SCENARIO, '--seed', '1.5'], /--seed: expected a decimal integer from 0 to \d+, got '1\.5'/],
     [['run', SCENARIO, '--seed', '9007199254740992'], /--seed/],
-    [['run'], /name a scenario/],
-    [['run', 'missing.yaml'], /missing\.yaml: file not found/],
+    [['run'], /run: specify a scenario/],
+    [['run', 'missing.yaml'], /missing\.yaml: no such file/],
     [['run', SCENARIO, '--trace', '/nonexistent/trace'], /no such file or directory/],
     [['replay', 'package.json'], /not a saved run/],
     [['list', 'extra'], /too many arguments/],
-    [['check', 'missing.yaml'], /missing\.yaml: file not found/],
-    [['check', COMPOSE, '--require', 'survives=1host'], /--require: 'survives=1host' is none of/],
-    [['check', COMPOSE, '--within', '5'], /--within: '5' is not a time/],
+    [['check', 'missing.yaml'], /missing\.yaml: no such file/],
+    [
+      ['check', COMPOSE, '--require', 'survives=1host'],
+      /--require: invalid or repeated requirement 'survives=1host'; expected /,
+    ],
+    [['check', COMPOSE, '--within', '5'], /--within: expected a duration .*, got '5'/],
     [['check', COMPOSE, '--only', 'nobody'], /--only: no fault name contains 'nobody'/],
     [
       ['check', COMPOSE, '--show', 'redis-main/flood'],
-      /no failure is called 'redis-main\/flood'; did you mean redis-main\/kill .* There are redis-main\/kill/,
+      /no failure named 'redis-main\/flood'; did you mean redis-main\/kill .* Available: redis-main\/kill/,
     ],
-    [['check', COMPOSE, '--fix', '--no-findings'], /--fix: cannot be used/],
+    [['check', COMPOSE, '--fix', '--no-findings'], /--fix: cannot be used with --no-findings/],
     [
       ['check', COMPOSE, '--html', '/nonexistent/page', '--only', 'redis-main/kill', '--seeds', '1', '--no-findings'],
-      /--html: \/nonexistent\/page: file not found or directory/,
+      /--html: \/nonexistent\/page: no such file or directory/,
     ],
     [['check', COMPOSE, '--save', 'run.json'], /--save: requires --show, because it saves a single run/],
-    [['check'], /check: specify your deployment/],
+    [['check'], /check: specify your deployment files/],
   ])('%j is one line and status 2', (words, message) => {
     const said = faultline(...words);
     expect(said.status).toBe(2);
@@ -112,7 +115,7 @@ describe('faultline', () => {
       'Availability probes',
       'Final node state',
       'trace hash',
-      'again: npx faultline run',
+      'reproduce: npx faultline run',
     ])
       expect(verbose).toContain(words);
     expect(said.out).not.toContain('\u001b');
@@ -139,7 +142,7 @@ describe('faultline', () => {
     const elsewhere = faultline('replay', saved, '--quiet');
     expect(elsewhere.status).toBe(0);
     expect(elsewhere.out).toContain(
-      `saved by another build, or changed since: its events came to ${'0'.repeat(16)} there`,
+      `saved by a different build or modified since (saved trace hash: ${'0'.repeat(16)})`,
     );
   });
 });

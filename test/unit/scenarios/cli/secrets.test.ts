@@ -93,7 +93,7 @@ test('run: a password from --env is in no output, and both the again line and th
   expect(reportOf(report.replay ?? '', { REDIS_PASSWORD: PASSWORD }).traceHash).toBe(report.traceHash);
   expect(typed(report.replay ?? '')).toMatchObject({
     status: 2,
-    errors: expect.stringContaining('no such variable is set') as unknown,
+    errors: expect.stringContaining('is not set in the environment') as unknown,
   });
   expect(reportOf('npx faultline replay out/run.json')).toMatchObject({
     traceHash: report.traceHash,

@@ -124,7 +124,7 @@ describe('a command that speaks Korean', () => {
   afterAll(() => speak('en'));
 
   test('says sentences, counts and units', () => {
-    expect(say`again: ${'npx faultline list'}`).toBe('다시 실행: npx faultline list');
+    expect(say`reproduce: ${'npx faultline list'}`).toBe('다시 실행: npx faultline list');
     expect(worded(undefined, 'kill')).toBe('강제 종료');
     expect(worded('OK')).toBe('OK');
   });

@@ -82,7 +82,7 @@ describe('links', () => {
   test('a few characters that stand for very many are not unpacked to the end', async () => {
     const packed = await pack(' '.repeat(UNPACKED_LENGTH_MAX + 1));
     expect(packed.length).toBeLessThan(10_000);
-    await expect(unpack(packed)).rejects.toThrow(`more than ${UNPACKED_LENGTH_MAX}`);
+    await expect(unpack(packed)).rejects.toThrow(`exceeds ${UNPACKED_LENGTH_MAX}`);
     await expect(unpack('A'.repeat(PACKED_LENGTH_MAX + 1))).rejects.toThrow('too long');
   });
 
@@ -93,15 +93,15 @@ describe('links', () => {
       state = Math.imul(state, 48_271) % 0x7fffffff;
       return String.fromCharCode(32 + ((state >>> 8) % 90));
     }).join('');
-    await expect(pack(noise).then(() => 'packed')).rejects.toThrow('too long for a link');
+    await expect(pack(noise).then(() => 'packed')).rejects.toThrow('too large for a link');
   });
 
   const forked = async (forks: unknown): Promise<string> =>
     `http://page/?scenario=a/b&seed=1#forks=${await pack(JSON.stringify(forks))}`;
 
   test.each([
-    ['a seed that is none', () => 'http://page/?scenario=a/b&seed=1e9', 'seed must be a whole number'],
-    ['a name that is none', () => 'http://page/?scenario=<b>', 'has an invalid scenario'],
+    ['a seed that is none', () => 'http://page/?scenario=a/b&seed=1e9', 'seed must be an integer'],
+    ['a name that is none', () => 'http://page/?scenario=<b>', 'has an invalid scenario name'],
     ['an invalid hash', () => 'http://page/?scenario=a/b&hash=xyz', 'an invalid hash'],
     [
       'a filter without end',
@@ -118,19 +118,23 @@ describe('links', () => {
       () => 'http://page/?scenario=a/b&from=0&to=9&slot=16384',
       'slot must be an integer from 0 to 16383',
     ],
-    ['a view upside down', () => 'http://page/?scenario=a/b&from=5&to=5', "to' must be after 'from"],
+    ['a view upside down', () => 'http://page/?scenario=a/b&from=5&to=5', "'to' must be after 'from'"],
     ['a run that is not shown', () => 'http://page/?scenario=a/b&shown=1', 'the link is truncated'],
-    ['damage', () => 'http://page/#run=AAAA', 'damaged'],
-    ['letters of no link', () => 'http://page/#run=%3Cscript%3E', 'damaged'],
+    ['damage', () => 'http://page/#run=AAAA', 'the link is corrupt'],
+    ['letters of no link', () => 'http://page/#run=%3Cscript%3E', 'the link is corrupt'],
     [
       'too many forks',
       () => forked(Array.from({ length: LINK_FORKS_MAX + 1 }, () => FORKED.forks[0])),
       `at most ${LINK_FORKS_MAX} forks`,
     ],
-    ['a fork without a parent', () => forked([{ parent: 1, change: FORKED.forks[0]?.change }]), 'fork 1 has no parent'],
-    ['a fork of another kind', () => forked([{ parent: 0, change: { kind: 'eval' } }]), 'be a plan or a setting'],
+    [
+      'a fork without a parent',
+      () => forked([{ parent: 1, change: FORKED.forks[0]?.change }]),
+      'fork 1 must come after its parent',
+    ],
+    ['a fork of another kind', () => forked([{ parent: 0, change: { kind: 'eval' } }]), 'must be a plan or a setting'],
     ['forks that are no list', () => forked({ length: 1 }), 'at most'],
-    ['a fork that is nothing', () => forked([null]), 'fork 1 has no parent'],
+    ['a fork that is nothing', () => forked([null]), 'fork 1 must come after its parent'],
   ])('%s is one clear line', async (_name, address, message) => {
     await expect(linkIn(await address())).rejects.toThrow(message);
   });

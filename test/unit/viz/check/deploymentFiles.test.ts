@@ -28,7 +28,7 @@ test('without one it is the values of a chart, else the configuration files; a n
     'redis.conf',
     'sentinel.conf',
   ]);
-  expect(() => describing([file('notes.txt', 'hello')])).toThrow('no deployment found in these files: expected a');
+  expect(() => describing([file('notes.txt', 'hello')])).toThrow('no deployment found in these files');
 });
 
 test('manifests go together, without what is beside them; a chart is known by its values, not by its templates', () => {
@@ -65,5 +65,5 @@ test('what they refer to is found by its path, else by what only one has of its 
   expect(assumed).toEqual([]);
   expect(read('./etc/replica.conf')).toBe('two');
   expect(assumed).toEqual(['./etc/replica.conf replica.conf']);
-  expect(() => read('c/users.acl')).toThrow('c/users.acl: is not among the files');
+  expect(() => read('c/users.acl')).toThrow('c/users.acl: file not found');
 });

@@ -83,13 +83,13 @@ describe('actions', () => {
   });
 
   test.each([
-    ['slow', server, {}, 'times: must be an integer of at least 1'],
+    ['slow', server, {}, 'times: must be an integer from 1 to'],
     ['lossy', link, { percent: '101' }, 'percent: must be an integer from 0 to 100'],
     ['pause', server, { forMs: '1.5' }, 'forMs'],
     ['split', time, { side: '\n' }, 'side: select at least one node'],
     ['command', server, { command: 'SET "a' }, 'command: unbalanced quotes'],
     ['command', server, { command: ' ' }, 'command: must not be empty'],
-    ['kill', time, {}, 'cannot be done to a time'],
+    ['kill', time, {}, 'cannot be applied to a time'],
   ] as const)('%s says what is filled in wrong', (name, place, values, message) => {
     expect(() => entriesFor(name, place, values)).toThrow(message);
   });

@@ -19,7 +19,7 @@ test('it comes back as it was saved, with its run', () => {
 });
 
 test.each<[string, unknown]>([
-  ['steps must be 1 to 40', { ...LESSON, steps: [] }],
+  ['must have 1 to 40 steps', { ...LESSON, steps: [] }],
   ['step 1: at: must be an integer', { ...LESSON, steps: [{ at: -1, text: '' }] }],
   ['title: must be a string', { ...LESSON, title: 7 }],
   ['question: after', { ...LESSON, question: { ...LESSON.question, after: 2 } }],
@@ -33,5 +33,5 @@ test.each<[string, unknown]>([
 test('a file leads nowhere but to a run of this page', () => {
   for (const run of ['https://example.org/', 'javascript:alert(1)', '//example.org/?', '/?seed=1'])
     expect(() => readOwnLessonFile(ownLessonText(run, LESSON)), run).toThrow('run must be the query string of a link');
-  expect(() => readOwnLessonFile('{"faultlineLesson": 1, ')).toThrow('cut off');
+  expect(() => readOwnLessonFile('{"faultlineLesson": 1, ')).toThrow('is truncated');
 });

@@ -24,7 +24,7 @@ describe('readSource', () => {
 
   test('one with planted bugs is refused: it would be another run', () => {
     expect(() => read(JSON.stringify(saveRun(scenario, 9, 'abc', { planted: ['votesTwice'] })))).toThrow(
-      'bugs that were planted (votesTwice)',
+      'injected bugs (votesTwice)',
     );
   });
 
@@ -43,12 +43,12 @@ describe('readSource', () => {
   });
 
   test.each([
-    ['nonsense', 'file.json: not JSON'],
-    ['{"a":1}', "file.json: a: no field is called 'a'"],
-    ['{"trace":"faultline","version":99}', 'a trace of version 99'],
+    ['nonsense', 'file.json: not valid JSON'],
+    ['{"a":1}', "file.json: a: no field named 'a'"],
+    ['{"trace":"faultline","version":99}', 'trace version 99 is not supported'],
     [
       '{"ledger":{},"traceHash":"a","scenario":"x/y","seed":1}',
-      "a report of 'x/y', which does not come with this page",
+      "the report's scenario 'x/y' is not bundled with the web UI",
     ],
     ['{"ledger":{},"traceHash":"a","scenario":"x/y","seed":-1}', 'is missing its scenario, seed or hash'],
   ])('%s is one clear line', (text, message) => {

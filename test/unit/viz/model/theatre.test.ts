@@ -41,7 +41,7 @@ describe('Theatre', () => {
       expect.stringContaining('1) "master"'),
       expect.stringContaining('connected_slaves:2'),
     ]);
-    expect(theatre.ask(run.id, 21_000_000, 'redis-main', [['ROLE']])[0]).toContain('no answer');
+    expect(theatre.ask(run.id, 21_000_000, 'redis-main', [['ROLE']])[0]).toContain('no reply');
   });
 
   test('after a look it gets ready for the next one, of the run that was looked into last', () => {
@@ -93,7 +93,7 @@ describe('Theatre', () => {
     ],
     [{ kind: 'plan', entries: [null] }, 'fork: plan[1]'],
     [{ kind: 'plan', entries: Array.from({ length: 1000 }, () => cut.plan[0]) }, 'fork: plan'],
-    [{ kind: 'plan', entries: [{ when: { atMicros: 1 }, do: 'nonsense' }] }, "no fault or action is called 'nonsense'"],
+    [{ kind: 'plan', entries: [{ when: { atMicros: 1 }, do: 'nonsense' }] }, "no fault or action named 'nonsense'"],
     [{ kind: 'setting', process: 'data', directive: 'maxmemory', value: 'x'.repeat(500) }, 'fork: topology'],
   ] as const)('a change that a link brings is as bounded as any scenario: %#', (change, message) => {
     expect(() => finished(theatre.fork(run.id, change as unknown as ForkChange))).toThrow(message);

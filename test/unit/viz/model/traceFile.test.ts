@@ -61,8 +61,10 @@ describe('traces', () => {
     expect(view.faults.map(({ kind, names }) => [kind, names])).toContainEqual(['kill', ['redis-main']]);
     expect(view.report).toMatchObject({ ok: false, verdicts: [], ledger: { lost: 0 } });
     expect(view.report.ledger.unknown).toBe(view.report.ledger.acknowledged);
-    expect(() => theatre.ask(view.id, 1, 'redis-main', [['PING']])).toThrow('this run is available');
-    expect(() => finished(theatre.fork(view.id, { kind: 'plan', entries: [] }))).toThrow('this run is available');
+    expect(() => theatre.ask(view.id, 1, 'redis-main', [['PING']])).toThrow('only the trace of this run is available');
+    expect(() => finished(theatre.fork(view.id, { kind: 'plan', entries: [] }))).toThrow(
+      'only the trace of this run is available',
+    );
     expect(theatre.record(view.id, 0).why).not.toHaveLength(0);
   });
 
@@ -74,9 +76,9 @@ describe('traces', () => {
 
   test.each([
     ['{"id":2', 'line 3: not a JSON object'],
-    ['{"id":7,"at":0,"parent":0,"kind":"log","node":"","a":0,"b":0}', 'record 7 where 2 was expected'],
+    ['{"id":7,"at":0,"parent":0,"kind":"log","node":"","a":0,"b":0}', 'expected record 2, found record 7'],
     ['{"id":2,"at":0,"parent":2,"kind":"log","node":"","a":0,"b":0}', 'a parent must come before its child'],
-    ['{"id":2,"at":0,"parent":0,"kind":"toString","node":"","a":0,"b":0}', "no kind of record is called 'toString'"],
+    ['{"id":2,"at":0,"parent":0,"kind":"toString","node":"","a":0,"b":0}', "unknown record kind 'toString'"],
     ['{"id":2,"at":0,"parent":0,"kind":"note","node":"","a":0,"b":0,"x":1}', 'note is missing its kind'],
   ])('a damaged line is named: %s', (line, message) => {
     const header = '{"trace":"faultline","version":1,"seed":1,"scenario":"mine"}';

@@ -58,7 +58,7 @@ const sceneOf = (from: number, to: number, beside: number): Scene => {
 };
 
 describe.each([
-  ['zoom to fit', 0, 1, 0],
+  ['the whole run', 0, 1, 0],
   ['a part of it, with what lies beside', 0.3, 0.5, 0.1],
   ['a moment', 0.4, 0.402, 0.001],
 ])('%s', (_name, from, to, beside) => {

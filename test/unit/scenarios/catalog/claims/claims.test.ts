@@ -101,7 +101,7 @@ describe('runs', () => {
       readSeed,
     );
     expect(turned).toMatchObject({ verdict: 'refuted', expected: 'holds', evidence: 'it did not move' });
-    expect(claimsText(styleFor({}), [turned], false)).toContain('not as expected: 7');
+    expect(claimsText(styleFor({}), [turned], false)).toContain('unexpected verdicts: 7');
   });
 });
 
@@ -119,7 +119,7 @@ describe('the page', () => {
     expect(firstDifference(page, other)).toMatchObject({
       page: 'Of 2 claims, 1 hold, 1 hold conditionally and 0 are refuted.',
     });
-    expect(firstDifference(page, `${page}\nmore`)).toMatchObject({ page: 'nothing', run: 'more' });
+    expect(firstDifference(page, `${page}\nmore`)).toMatchObject({ page: '(end of file)', run: 'more' });
   });
 });
 

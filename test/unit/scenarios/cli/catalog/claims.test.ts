@@ -30,14 +30,14 @@ describe('faultline claims', () => {
       verdict: 'holds',
       replay: 'npx faultline run claims/offset-moves --seed 1',
     });
-    expect(results[0]?.['evidence']).toMatch(/one SET advanced it from\d+ to \d+/);
+    expect(results[0]?.['evidence']).toMatch(/one SET advanced it from \d+ to \d+/);
   });
 
   test('a page is written of all claims or not at all', () => {
     const page = join(directory, 'claims.md');
     const { status, errors } = faultline('claims', '--only', '7', '--page', page);
     expect(status).toBe(2);
-    expect(errors).toContain('--only: cannot be accessed with --page or --check, which cover all claims');
+    expect(errors).toContain('--only: cannot be used with --page or --check, which cover all claims');
     expect(existsSync(page)).toBe(false);
   });
 

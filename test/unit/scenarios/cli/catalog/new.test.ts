@@ -31,7 +31,7 @@ test('without a deployment', () => {
     name: 'mine',
     $schema: expect.stringMatching(/^\.\.?\/.*scenario\.schema\.json$/) as unknown,
   });
-  expect(() => newCommand(path)).toThrow('mine.json: is there already');
+  expect(() => newCommand(path)).toThrow('mine.json: already exists');
   expect(readFileSync(path, 'utf8')).toBe(text);
 });
 
@@ -39,7 +39,7 @@ test.each(['sentinel.compose.yaml', 'replication.compose.yaml'])('beside %s', (f
   newCommand(`of-${file}`, join(directory, 'deploy', file));
   runs(join(directory, 'deploy', `of-${file}.json`));
   expect(() => newCommand(join(directory, 'elsewhere.json'), join(directory, 'deploy', file))).toThrow(
-    'in another directory',
+    'in different directories',
   );
 });
 

@@ -145,8 +145,10 @@ describe('explore', () => {
     const { planted, ...mended } = JSON.parse(readFileSync(join(directory, file), 'utf8')) as Record<string, unknown>;
     expect(planted).toEqual([BUG]);
     writeFileSync(join(directory, 'mended.json'), JSON.stringify(mended));
-    expect(faultline('replay', 'mended.json', '--quiet').out).toContain('no longer reproduces the');
-    await expect(shrinkCommand(join(directory, 'mended.json'), {})).rejects.toThrow(/does not fail at ledger-no-bugs/);
+    expect(faultline('replay', 'mended.json', '--quiet').out).toContain('no longer reproduces the saved failure');
+    await expect(shrinkCommand(join(directory, 'mended.json'), {})).rejects.toThrow(
+      /does not fail with ledger-no-bugs/,
+    );
     await expect(shrinkCommand(join(directory, 'mended.json'), { seed: '2' })).rejects.toThrow(
       /is a saved run and already has seed/,
     );
@@ -168,22 +170,22 @@ describe('explore', () => {
     const path = join(directory, 'small.json');
     const state = join(directory, 'parts.state');
     await expect(exploreCommand([path], { seed: '2', resume: state })).rejects.toThrow(
-      /parts\.state is of another search of test\/small: /,
+      /parts\.state was saved by a different search of test\/small: /,
     );
     await expect(exploreCommand(['replication/link-cut'], { resume: state })).rejects.toThrow(
-      /is of test\/small, not of replication\/link-cut$/,
+      /was saved for test\/small, not for replication\/link-cut$/,
     );
-    await expect(exploreCommand([path], { resume: path })).rejects.toThrow(/small\.json: name: is not known here/);
+    await expect(exploreCommand([path], { resume: path })).rejects.toThrow(/small\.json: name: no field named 'name'/);
     await expect(exploreCommand([path], { resume: join(directory, 'no', 'such') })).rejects.toThrow(
       /no such file or directory$/,
     );
     await expect(exploreCommand([path], { junit: join(directory, 'no', 'such') })).rejects.toThrow(
-      /^--junit: .*: file not found or directory$/,
+      /^--junit: .*: no such file or directory$/,
     );
     await expect(exploreCommand([path], { module: [join(directory, 'missing.mjs')] })).rejects.toThrow(
       /missing\.mjs: cannot be loaded/,
     );
-    await expect(exploreCommand([path, path], {})).rejects.toThrow(/is named twice$/);
+    await expect(exploreCommand([path, path], {})).rejects.toThrow(/is specified twice$/);
   });
 
   test('--stop-at-first ends with the first failure, whatever the workers; who goes on loses and repeats nothing', () => {
@@ -249,7 +251,7 @@ describe('explore', () => {
     while (roundsOf() < 1 && child.exitCode === null) await new Promise((resolve) => setTimeout(resolve, 20));
     child.kill('SIGINT');
     expect(await ended).toBe(130);
-    expect(errors).toMatch(/^faultline: interrupted; \d+ runs are in cut\.state, --resume goes on from there\n$/);
+    expect(errors).toMatch(/^faultline: interrupted; \d+ runs are saved in cut\.state; use --resume to continue\n$/);
     const rounds = roundsOf();
     const more = faultline('explore', 'small.json', '--seeds', String(rounds * 64), '--resume', 'cut.state', '--quiet');
     expect(more).toMatchObject({ status: 0, out: `ok  test/small  ${rounds * 64} runs\n` });
@@ -271,12 +273,12 @@ describe('explore', () => {
       'ci',
     );
     expect(said.status).toBe(1);
-    expect(said.out).toMatch(/^ {2}smaller: npx faultline shrink ci\/\S+\.json$/m);
+    expect(said.out).toMatch(/^ {2}shrink: npx faultline shrink ci\/\S+\.json$/m);
     // Whole, however long: people paste it.
-    expect(said.out).toMatch(/^ {2}worst loss, again: npx faultline replay \S+-loss\.json$/m);
+    expect(said.out).toMatch(/^ {2}worst loss, reproduce: npx faultline replay \S+-loss\.json$/m);
     for (const words of [
       'ledger-no-bugs',
-      'not shrunk: 2 entries',
+      'not shrunk: 2 plan steps',
       'Lost writes per run',
       'Notable runs',
       'Never exercised',
@@ -285,7 +287,7 @@ describe('explore', () => {
       expect(said.out).toContain(words);
     }
     expect(said.out).toMatch(
-      /^::error title=test\/small%3A ledger-no-bugs::seed \d: .*%0Aagain: npx faultline replay ci\//m,
+      /^::error title=test\/small%3A ledger-no-bugs::seed \d: .*%0Areproduce: npx faultline replay ci\//m,
     );
     expect(readFileSync(join(directory, 'r.xml'), 'utf8')).toMatch(
       /<testsuite name="test\/small" tests="1" failures="1"/,
@@ -343,7 +345,7 @@ describe('reports for continuous integration', () => {
 
   test('annotations are one line each, whatever is in them', () => {
     expect(githubLines([report])).toEqual([
-      '::error title=s/t%3A a%2Cb::seed 7: <x> 100%25 & "y"%0Az (2 runs)%0Aagain: npx x',
+      '::error title=s/t%3A a%2Cb::seed 7: <x> 100%25 & "y"%0Az (2 runs)%0Areproduce: npx x',
     ]);
   });
 

@@ -158,7 +158,7 @@ describe('merge', () => {
     const words = ['run', 'small.json', '--seeds', '11', '--property', 'own.mjs'];
     const untimed = ({ out, ...rest }: Said): Said => ({
       ...rest,
-      out: out.replace(/"wallMs": \d+|virtual time in .*/g, ''),
+      out: out.replace(/"wallMs": \d+|simulated in .*/g, ''),
     });
     const names = [1, 2].map((shard) => {
       writeFileSync(join(directory, `run${shard}.json`), faultline(...words, '--json', '--shard', `${shard}/2`).out);
@@ -200,10 +200,10 @@ describe('merge', () => {
       );
     await expect(merge('1', '2')).rejects.toThrow(/^merge: shard 3\/3 is missing$/);
     await expect(merge('1', '2', '3', '2')).rejects.toThrow(
-      /^merge: shard 2\/3 is there twice: .*2\.json and .*2\.json$/,
+      /^merge: shard 2\/3 appears twice: .*2\.json and .*2\.json$/,
     );
-    await expect(merge('1', 'whole', '3')).rejects.toThrow(/whole\.json: not the report of a shard: /);
-    await expect(merge('empty')).rejects.toThrow(/empty\.json: not JSON: /);
+    await expect(merge('1', 'whole', '3')).rejects.toThrow(/whole\.json: not a shard report; /);
+    await expect(merge('empty')).rejects.toThrow(/empty\.json: invalid JSON: /);
     await expect(merge('list')).rejects.toThrow(/list\.json: contains no report$/);
     await expect(
       merge(
@@ -211,42 +211,42 @@ describe('merge', () => {
         changed('seeds', (shard) => (shard['seeds'] = 61)),
         '3',
       ),
-    ).rejects.toThrow(/seeds\.json: has 61 seeds from 1, and .*1\.json 60 from 1$/);
+    ).rejects.toThrow(/seeds\.json: has 61 seeds starting at 1, but .*1\.json has 60 starting at 1$/);
     await expect(
       merge(
         '1',
         changed('build', (shard) => (shard['build'] = '0.0.9-0')),
         '3',
       ),
-    ).rejects.toThrow(/build\.json: comes from build 0\.0\.9-0, and this is /);
+    ).rejects.toThrow(/build\.json: was created by build 0\.0\.9-0, but this is build /);
     await expect(
       merge(
         '1',
         changed('search', (shard) => (shard['search'] = 'x')),
         '3',
       ),
-    ).rejects.toThrow(/search\.json: is of another search than .*1\.json: /);
+    ).rejects.toThrow(/search\.json: comes from a different search than .*1\.json: /);
     await expect(
       merge(
         '1',
         changed('state', (shard) => (shard['state'] = {})),
         '3',
       ),
-    ).rejects.toThrow(/state\.json: shard\.state\.rounds: must be an integer$/);
+    ).rejects.toThrow(/state\.json: shard\.state\.rounds: is required and must be an integer\b/);
     await expect(
       merge(
         '1',
         changed('scenario', (_, report) => (report['scenario'] = 'other')),
         '3',
       ),
-    ).rejects.toThrow(/scenario\.json: is of other, and .*1\.json of test\/small$/);
+    ).rejects.toThrow(/scenario\.json: covers other, but .*1\.json covers test\/small$/);
     await expect(
       mergeCommand(
         ['1', '2', '3'].map((name) => join(directory, `${name}.json`)),
         {},
       ),
     ).rejects.toThrow(
-      /1\.json was made with code of your own, which no file loads by itself: add --property own\.mjs$/,
+      /1\.json was created with custom code, which is never loaded automatically; add --property own\.mjs$/,
     );
     writeFileSync(join(directory, 'other.mjs'), OWN.replace('a common kind', 'another'));
     await expect(

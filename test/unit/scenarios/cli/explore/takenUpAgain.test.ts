@@ -45,7 +45,7 @@ describe('planted bugs are found, saved, shrunk, and replayed by the printed lin
     const again = project.type(shrunk.replay);
     expect(again.status).toBe(1);
     expect(again.out).toContain('NOT OK');
-    expect(again.out).toContain(`reproduces the saved failure: ${check} (`);
+    expect(again.out).toContain(`\nreproduces the saved failure: ${check} (`);
   });
 });
 
@@ -79,7 +79,7 @@ describe('a failure that a property found', () => {
     expect(savedIn(file).own).toEqual({ property: '../few.mjs' });
     const again = project.type(replay);
     expect(again).toMatchObject({ status: 1 });
-    expect(again.out).toContain('reproduces the saved failure: property (* writes)');
+    expect(again.out).toContain('\nreproduces the saved failure: property (* writes)');
   });
 
   test('without the module nothing is judged: the line says which flags to give', () => {
@@ -87,7 +87,7 @@ describe('a failure that a property found', () => {
       expect(faultline(`${command} ${file}`)).toMatchObject({
         status: 2,
         out: '',
-        errors: expect.stringContaining(`and then: npx faultline replay ${file} --property few.mjs\n`) as string,
+        errors: expect.stringContaining(`then run: npx faultline replay ${file} --property few.mjs\n`) as string,
       });
     }
   });
@@ -101,7 +101,7 @@ describe('a failure that a property found', () => {
     expect(again.out).toContain(
       'saved by a different build or modified since (saved trace hash: 0123456789abcdef); comparing verdicts instead\n',
     );
-    expect(again.out).toContain('fails in the same way');
+    expect(again.out).toContain('\nreproduces the saved failure');
     const { failure: _, own: __, ...fine } = savedIn('other.json');
     write('fine.json', JSON.stringify(fine));
     expect(faultline('replay fine.json --quiet')).toMatchObject({
@@ -114,7 +114,7 @@ describe('a failure that a property found', () => {
     const written = file.replace('.json', '.test.ts');
     const vitest = (): Said => project.type(`node node_modules/vitest/vitest.mjs run --root . ${written}`);
     expect(read(written)).toContain("import * as own from '../few.mjs';");
-    expect(vitest().errors).toMatch(/again: npx faultline replay .* --property few\.mjs/);
+    expect(vitest().errors).toMatch(/reproduce: npx faultline replay .* --property few\.mjs/);
     write('few.mjs', PROPERTY.replace('LIMIT', '1000'));
     expect(vitest()).toMatchObject({ status: 0, out: expect.stringContaining('1 passed') as string });
     rmSync(join(project.directory, 'few.mjs'));
@@ -164,11 +164,13 @@ describe("in somebody's own test", () => {
     const again = project.type(failed?.replay ?? '');
     expect(again.status).toBe(1);
     expect(again.out.replace(/\s+/g, ' ')).toContain(
-      'not judged: a property of the test that found it took part as a function',
+      'not evaluated: the test that found this failure passed a property inline, not as a file',
     );
-    expect(again.out).not.toContain('no longer reproduces the');
+    expect(again.out).not.toContain('no longer reproduces the saved failure');
     write('moved.mjs', "export const property = () => 'never right';\n");
-    expect(project.type(`${failed?.replay ?? ''} --property moved.mjs --quiet`).out).toContain('fails in the same way');
+    expect(project.type(`${failed?.replay ?? ''} --property moved.mjs --quiet`).out).toContain(
+      '\nreproduces the saved failure',
+    );
   });
 
   test('an error in own code keeps the part of its stack that is its own', () => {
@@ -189,7 +191,7 @@ describe("in somebody's own test", () => {
       ].join('\n'),
     );
     const told = project.type('node thrown.js').out;
-    expect(told).toContain('  Error: idle\n    at program (work.mjs:1:31)\n  the plan:');
+    expect(told).toContain('  Error: idle\n    at program (work.mjs:1:31)\n  plan:');
     const again = project.type(/npx faultline replay .*/.exec(told)?.[0] ?? '');
     expect(again).toEqual({
       status: 1,
@@ -230,7 +232,7 @@ describe("in somebody's own test", () => {
     [
       'typed.ts',
       'export const check: unknown = null;',
-      /typed\.ts: (?:cannot be loaded: this Node \(v[\d.]+cannot run TypeScript here; use Node\.js 22\.18|exports no function 'check')/,
+      /typed\.ts: (?:cannot be loaded: Node\.js v[\d.]+ cannot run TypeScript here; use Node\.js 22\.18|does not export a function 'check')/,
     ],
     [
       'broken.mjs',
@@ -243,7 +245,7 @@ describe("in somebody's own test", () => {
       /thrown\.mjs: cannot be loaded: Error: at once\n {4}at thrown\.mjs:1:7$/,
     ],
     ['empty.mjs', '', /empty\.mjs: does not export a check or a workload/],
-    ['property.mjs', 'export const property = () => null;', /its property is taken by --property property\.mjs/],
+    ['property.mjs', 'export const property = () => null;', /to use its property, pass --property property\.mjs/],
   ])('%s is told with the way out', (name, text, message) => {
     write(name, text);
     const { status, errors } = faultline(`explore small.json --module ${name}`);

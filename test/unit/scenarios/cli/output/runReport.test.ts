@@ -13,19 +13,17 @@ const textOf = (name: string): string => {
 describe('runReportText', () => {
   test('WAIT: what the clients send, what it acknowledged, and what was lost of that', () => {
     const text = textOf('replication/wait-and-still-lost');
-    expect(text).toContain('client: setAdd, 10 a second, WAIT 1 50');
-    expect(text).toMatch(/\d+ confirmed by WAIT, 1\d\d of which were lost/);
+    expect(text).toContain('client: setAdd, 10 ops/s, WAIT 1 50');
+    expect(text).toMatch(/\d+ also confirmed by WAIT, 1\d\d of which were lost/);
     expect(text).toMatch(/acknowledged at \d+\.\d+ s, confirmed by WAIT on 1 replica/);
-    expect(text).toMatch(/Synchronisations\n {2}\d full, \d partial, \d requests?for a partial resync refused/);
+    expect(text).toMatch(/Replica syncs\n {2}\d full, \d partial, \d requests? for a partial resync refused/);
     expect(text).not.toContain('Stale reads');
   });
 
   test('readers: whom they ask, and how old what they saw was', () => {
     const text = textOf('replication/stale-replica-reads');
-    expect(text).toContain('client: reader, 20 a second, of redis-replica-1:6379');
-    expect(text).toMatch(
-      /Stale reads\n {2}\d+ of 1,\d\d\d reads were out of date: up to [12]\.\d\d\d s, in the median 1\./,
-    );
+    expect(text).toContain('client: reader, 20 ops/s, reads from redis-replica-1:6379');
+    expect(text).toMatch(/Stale reads\n {2}\d+ of 1,\d\d\d reads returned stale data: max [12]\.\d\d\d s, median 1\./);
     expect(text).toContain('fresh-reads');
     expect(text).not.toContain('WAIT');
   });

@@ -72,6 +72,6 @@ test('a statement that was true in no run makes a campaign not OK, unless anothe
   expect(text).toMatch(/a failover +1 +2\n/);
   expect(text).toMatch(/a write is lost +0 +never\n/);
   expect(text).toContain('NOT OK: never true in 2 runs: a write is lost\n');
-  expect(text).not.toContain('OK: all');
+  expect(text).not.toMatch(/OK: .* as expected/);
   expect(campaignReport('own/one', runs, 1, false)).toMatchObject({ ok: true, sometimes: report.sometimes });
 });

@@ -81,14 +81,14 @@ describe('a file to open', () => {
   });
 
   test.each<[string, string, RegExp]>([
-    ['text.json', 'hello', /text\.json: not JSON/],
-    ['page.html', '<p>', /not JSON/],
+    ['text.json', 'hello', /text\.json: invalid JSON/],
+    ['page.html', '<p>', /invalid JSON/],
     ['broken.yaml', 'services:\n  db:\n    image: keydb\n', /^broken\.yaml:3: services\.db\.image/],
-    ['old.jsonl', '{"trace":"faultline","version":0}\n', /not a trace of version/],
+    ['old.jsonl', '{"trace":"faultline","version":0}\n', /not a version \d+ trace/],
     [
       'planted.json',
       JSON.stringify(saveRun({ ...scenario, plan: [] }, 7, 'ab', { planted: ['votesTwice'] })),
-      /bugs that were planted/,
+      /uses injected bugs \(votesTwice\)/,
     ],
     ['number.json', '7', /number\.json: /],
   ])('%s is one line', (name, text, message) => {
@@ -189,6 +189,8 @@ describe('the server', () => {
   });
 
   test('a port that is taken is one line', async () => {
-    await expect(servePage(Number(new URL(server.address).port), null)).rejects.toThrow(/^--port: \d+ is in use$/);
+    await expect(servePage(Number(new URL(server.address).port), null)).rejects.toThrow(
+      /^--port: \d+ is already in use$/,
+    );
   });
 });

@@ -84,9 +84,7 @@ describe.skipIf(!existsSync('/dev/full'))('devices and pipes', () => {
 test('whether a place can be written is known before', () => {
   checkOutput('--save', at('new.json'));
   checkOutput('--save', null);
-  expect(() => checkOutput('--save', at('no/such.json'))).toThrow(
-    /^--save: .*such\.json: file not found or directory$/,
-  );
+  expect(() => checkOutput('--save', at('no/such.json'))).toThrow(/^--save: .*such\.json: no such file or directory$/);
   expect(() => checkOutput('--html', directory)).toThrow(/^--html: .*: is a directory$/);
   writeFileSync(at('file'), '');
   expect(() => checkOutput('--save', at('file/x'))).toThrow(/^--save: .*cannot be accessed \(ENOTDIR\)$/);

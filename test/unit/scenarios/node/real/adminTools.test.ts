@@ -43,7 +43,7 @@ describe("a plan's redis-cli in the real world", () => {
       { when: at, do: 'moveSlots', target: 'n1', with: { to: 'n2', slots: '0-9' } },
       (outcome) => outcomes.push(inWords(outcome)),
     );
-    expect(found).toEqual({ resolved: 'n1', outcome: 'redis-cli-1 has begun' });
+    expect(found).toEqual({ resolved: 'n1', outcome: 'redis-cli-1 started' });
     expect(tasks[0]).toMatchObject({ name: 'moveSlots', password: 'secret' });
     const first = tasks[0]?.script().next(undefined as never);
     expect(first?.value).toMatchObject({ kind: 'ask', node: expect.stringMatching(/^10\.0\.0\.[12]:6379$/) as string });

@@ -67,7 +67,7 @@ describe('the state of a campaign', () => {
     new FidelityState(file, false).add(finished());
     expect(() => new FidelityState(file, false)).toThrow(ConfigError);
     writeFileSync(file, '{"scenario":1}\n');
-    expect(() => new FidelityState(file, true)).toThrow(/line 1 is no run/);
+    expect(() => new FidelityState(file, true)).toThrow(/line 1 is not a valid campaign run/);
     writeFileSync(file, 'nothing\n');
     expect(() => new FidelityState(file, true)).toThrow(ConfigError);
     expect(readFileSync(file, 'utf8')).toBe('nothing\n');
@@ -103,8 +103,8 @@ describe('docs/fidelity.md', () => {
     ];
     const text = fidelityPage([compare([4000, 4100], [5000, 6000])], [], runs, '0.1.0');
     expect(text).toContain('- real: Redis server v=7.0.15');
-    expect(text).toContain('Runs: 1 count. 1 were made again');
-    expect(text).toContain('1 came to nothing (`x/y`: n1 was ended by SIGBUS)');
+    expect(text).toContain('Runs: 1 counted. 1 were repeated');
+    expect(text).toContain('1 produced no result (`x/y`: n1 was ended by SIGBUS)');
     expect(text).toContain('- failover: median virtual 4050 ms, real 5500 ms');
     expect(fidelityPage([compare([4000], [4100])], [], runs, '0.1.0')).toContain('No row differs.');
   });

@@ -103,6 +103,6 @@ describe('the export for ShiViz', () => {
     const lines = read(0, recording.endAt);
     expect(lines).toHaveLength(LINES_MAX);
     // Whoever reads it is told that it is not all.
-    expect(lines.at(-1)?.text).toMatch(/^[1-9]\d* more events up to [\d.]+s are omitted/);
+    expect(lines.at(-1)?.text).toMatch(/^[1-9]\d* more events up to [\d.]+ s are omitted/);
   });
 });

@@ -39,7 +39,7 @@ describe('an address', () => {
 
   test('a wrong one is told without its password', () => {
     expect(() => parseRedisAddress('redis://me:secret@queue/name', 'worker')).toThrow(
-      /^worker: 'redis:\/\/queue\/name' is not an address/,
+      /^worker: expected an address such as .*, got 'redis:\/\/queue\/name'$/,
     );
   });
 });

@@ -112,7 +112,7 @@ describe('a rejected promise that nobody handles', () => {
 
   test('tells of what the virtual world lacks, as a call does', async () => {
     await expect(run('(async () => { await fetch("http://x"); })();')).rejects.toThrow(
-      /^fetch: the virtual world has no HTTP calls/,
+      /^fetch: the simulation does not support HTTP requests/,
     );
   });
 });
@@ -120,20 +120,20 @@ describe('a rejected promise that nobody handles', () => {
 test.each([
   [
     'require("http").get("http://x")',
-    /^http\.get: the simulation does not support HTTP calls; provide a mock for http \(--mocks FILE, or the standIns option of app\(\)\)/,
+    /^http\.get: the simulation does not support HTTP requests; provide a mock for http \(--mocks FILE, or the standIns option of app\(\)\)/,
   ],
-  ['fetch("http://x")', /^fetch: the simulation does not support HTTP calls; hand over a stand-in for fetch/],
+  ['fetch("http://x")', /^fetch: the simulation does not support HTTP requests; provide a mock for fetch/],
   [
     'require("fs").writeFileSync("a", "b")',
-    /^fs\.writeFileSync: the simulation does not support writing to files; hand over a stand-in for fs/,
+    /^fs\.writeFileSync: the simulation does not support writing to files; provide a mock for fs/,
   ],
   [
     'new (require("net").Socket)().on("readable", () => {})',
-    /^socket\.on\('readable'\): the virtual world has no sockets that are asked/,
+    /^socket\.on\('readable'\): the simulation does not support reading sockets in paused mode/,
   ],
   [
     'require("net").connect({ path: "/tmp/s" })',
-    /^net\.connect: the simulation does not support unix sockets; specify a host and port/,
+    /^net\.connect: the simulation does not support Unix sockets; specify a host and port/,
   ],
 ])('what is not there ends the run with one line: %s', async (text, message) => {
   await expect(run(text)).rejects.toThrow(message);
@@ -141,8 +141,12 @@ test.each([
 
 test('files that cannot run are refused before anything does', async () => {
   await expect(loadApp(join(dirname(write('a.cjs', '')), 'none.js'))).rejects.toThrow(/none\.js: file not found/);
-  await expect(loadApp(dirname(write('a.cjs', '')))).rejects.toThrow(/is no file; name the module/);
-  await expect(loadApp(write('a.cjs', ''), { instances: 0 })).rejects.toThrow(/0 instances; there can be 1 to 100/);
+  await expect(loadApp(dirname(write('a.cjs', '')))).rejects.toThrow(
+    /not a file; specify the application's entry module/,
+  );
+  await expect(loadApp(write('a.cjs', ''), { instances: 0 })).rejects.toThrow(
+    /the number of instances must be from 1 to 100, got 0/,
+  );
   await expect(loadApp(write('await.mjs', '\nawait 1;'))).rejects.toThrow(
     /await\.mjs: line 2: top-level await is not supported; move it into an async function/,
   );
@@ -153,7 +157,7 @@ test.each([
   [{ instances: '2' }, /--instances: requires --app/],
   [{ env: ['A=1'] }, /--env: requires --app/],
   [{ standIns: 'a.ts' }, /--mocks: requires --app/],
-  [{ app: ['x.js'], env: ['A'] }, /--env: 'A' is not NAME=value/],
+  [{ app: ['x.js'], env: ['A'] }, /--env: 'A' is not in NAME=value form/],
   [{ app: ['x.js'], instances: '0' }, /--instances: expected an integer from 1 to 100, got '0'/],
 ])('flags: %j', async (flags, message) => {
   await expect(appsOf(flags)).rejects.toThrow(message);

@@ -63,7 +63,7 @@ setTimeout(() => tell({ text: generateKeySync('hmac', { length: 64 }).export().t
   );
   const verified = verifyScenario(scenario, 1, [], { workloads: appWorkloads(await loadApp(file)) });
   expect(verified.equal ? '' : String(describeDifference(verified, [await loadApp(file)]))).toMatch(
-    /^not deterministic: chance did not do the same twice[^]*at tell \(.*chance\.ts:5:\d+\)\n.*chance\.ts:6:\d+\n/,
+    /^not deterministic: chance behaved differently in two runs[^]*at tell \(.*chance\.ts:5:\d+\)\n.*chance\.ts:6:\d+\n/,
   );
 });
 
@@ -100,7 +100,7 @@ test('what a library tries and does without is no news; what the program itself 
   expect(linesOf(await run(`require('probing'); console.log('on');`))).toEqual(['on']);
   expect(linesOf(await run(`${attempt} ${attempt} console.log('on');`))).toEqual([
     expect.stringMatching(
-      /^\[child_process\.execSync: the simulation does not support child processes; hand over a stand-in/,
+      /^\[child_process\.execSync: the simulation does not support child processes; provide a mock/,
     ),
     'on',
   ]);

@@ -50,11 +50,11 @@ test('a search runs the program, and what it finds is made smaller with it', () 
   ) as ExploreReport;
   const failed = found.failed.find(({ check }) => check === 'property');
   expect(failed?.replay).toBe(`npx faultline replay ${failed?.file} --property few.mjs`);
-  expect(project.type(failed?.replay ?? '').out).toContain('reproduces the saved failure: property (it visits)');
+  expect(project.type(failed?.replay ?? '').out).toContain('\nreproduces the saved failure: property (it visits)');
   const { status, errors } = faultline(`shrink ${failed?.file} --property few.mjs`);
   expect({ status, errors }).toEqual({
     status: 2,
-    errors: expect.stringContaining('name the program too: --app app.cjs') as string,
+    errors: expect.stringContaining('specify the application with --app app.cjs') as string,
   });
   const shrunk = JSON.parse(
     faultline(`shrink ${failed?.file} --property few.mjs --app app.cjs --json --quiet`).out,
@@ -73,7 +73,7 @@ test('a program that is not the same twice is told by the line that did somethin
   const { status, out } = faultline('run small.json --app chance.cjs --verify --quiet');
   expect(status).toBe(1);
   expect(out).toMatch(
-    /not deterministic: chance did not do the same twice\. At 0\.70\d s: first \["write",0,"SET key /,
+    /not deterministic: chance behaved differently in two runs\. At 0\.70\d s: first \["write",0,"SET key /,
   );
   expect(out).toMatch(/at secret \(chance\.cjs:8:\d+\)/);
 });

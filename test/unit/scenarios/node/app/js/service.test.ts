@@ -81,14 +81,14 @@ test('what nobody answers is told before anything is broken', () => {
   );
   expect(status).toBe(2);
   expect(errors).toMatch(
-    /worker\.cjs: not one command of worker(?:-1)? succeeded, though nothing is broken; its output: mails by nowhere:1/,
+    /worker\.cjs: no command from worker(?:-1)? succeeded, even with no faults injected; its output: mails by nowhere:1/,
   );
 });
 
 test.each<[readonly string[], RegExp]>([
   [['check', 'COMPOSE', '--app', `wroker=${WORKER}`], /no service 'wroker' in .*compose\.yaml; did you mean worker\?/],
   [['run', 'COMPOSE', '--app', `wroker=${WORKER}`], /no service 'wroker' in compose\.yaml; did you mean worker\?/],
-  [['run', 'sentinel/primary-killed', '--app', `worker=${WORKER}`], /--app SERVICE=FILE: takes the place of a service/],
+  [['run', 'sentinel/primary-killed', '--app', `worker=${WORKER}`], /--app SERVICE=FILE: replaces a service/],
   [['check', 'COMPOSE', '--instances', '2'], /--instances: requires --app/],
   [
     ['check', 'COMPOSE', '--app', `worker=${WORKER}`, '--app', `worker=${WORKER}`],

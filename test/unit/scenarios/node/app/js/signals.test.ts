@@ -25,7 +25,7 @@ test('a worker finishes its job, quits its connection, and ends by itself; the n
     [terminate(at(2000), 'app', { forMs: 1000 })],
   );
   expect(linesOf(report)).toEqual(['SIGTERM job 3 OK', 'exit 0', '[exited with status 0]']);
-  expect(outcomeOf(report)).toMatch(/^ended [1-6]\d\d ms after SIGTERM, with status 0$/);
+  expect(outcomeOf(report)).toMatch(/^exited with status 0, [1-6]\d\d ms after SIGTERM$/);
   expect(report.apps?.map(({ starts }) => starts)).toEqual([2]);
 });
 
@@ -34,16 +34,16 @@ test('a program that does not listen ends at once', async () => {
     terminate(at(2000), 'app'),
   ]);
   expect([linesOf(report), outcomeOf(report)]).toEqual([
-    ['[ended by SIGTERM]'],
+    ['[terminated by SIGTERM]'],
     'exited with status 143, 0 ms after SIGTERM',
   ]);
 });
 
 test.each([
-  ['setInterval(() => {}, 100);', 'killed: still running 1,500 ms after SIGTERM'],
+  ['setInterval(() => {}, 100);', 'still running 1,500 ms after SIGTERM, so it was killed'],
   ['setInterval(() => {}, 100).unref();', 'exited with status 0, 0 ms after SIGTERM'],
   ['AbortSignal.timeout(5000);', 'exited with status 0, 0 ms after SIGTERM'],
-  ['require("net").connect(6379, process.env.REDIS_HOST);', 'killed: still running 1,500 ms after SIGTERM'],
+  ['require("net").connect(6379, process.env.REDIS_HOST);', 'still running 1,500 ms after SIGTERM, so it was killed'],
   ['setTimeout(() => { process.exitCode = 4; }, 2300);', 'exited with status 4, 300 ms after SIGTERM'],
 ])('what keeps it running: %s', async (text, outcome) => {
   expect(
@@ -85,6 +85,8 @@ test('a program can end itself by a signal, and no other', async () => {
         { restart: 'no' },
       ),
     ),
-  ).toEqual(['[ended by SIGINT]']);
-  await expect(run('process.kill(1);')).rejects.toThrow(/^process\.kill: the virtual world has no other processes/);
+  ).toEqual(['[terminated by SIGINT]']);
+  await expect(run('process.kill(1);')).rejects.toThrow(
+    /^process\.kill: the simulation does not support signalling other processes/,
+  );
 });

@@ -57,9 +57,9 @@ test('a package that would be bundled is replaced too', async () => {
 });
 
 test.each([
-  ['', /bad\.cjs: exports nothing; mocks must be exported as modules, globals or users/],
-  ['exports.fs = {};', /bad\.cjs: exports 'fs'; stand-ins are exported as/],
-  ['exports.modules = 1;', /bad\.cjs: modules is no object/],
+  ['', /bad\.cjs: has no exports; mocks must be exported as modules, globals or users/],
+  ['exports.fs = {};', /bad\.cjs: unexpected export 'fs'; mocks must be exported as/],
+  ['exports.modules = 1;', /bad\.cjs: modules must be an object/],
   ['exports.users = 1;', /bad\.cjs: users must be a function/],
   ['exports.modules = { "./pay.js": {} };', /bad\.cjs: modules\['\.\/pay\.js'\]: only packages and built-in modules/],
   ['\nnone();', /bad\.cjs: ReferenceError: none is not defined, at .*bad\.cjs:2:1/],
@@ -78,7 +78,7 @@ test('what is caught is told all the same, once', async () => {
     for (let times = 0; times < 2; times++) try { child.execSync('ls'); } catch { console.log('goes on'); }`),
   );
   expect(told).toMatch(
-    /^\[child_process\.execSync: the simulation does not support child processes; hand over a stand-in for child_process/,
+    /^\[child_process\.execSync: the simulation does not support child processes; provide a mock for child_process/,
   );
   expect(rest).toEqual(['goes on', 'goes on']);
 });
