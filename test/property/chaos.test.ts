@@ -134,7 +134,7 @@ test("a stranger's generator is validated", () => {
   });
   expect(() => read({ generate: 'order' })).toThrow(/^x: plan\.generate: /);
   expect(() => read({ generate: 'chaos', kinds: ['nothing'] })).toThrow(
-    /^x: plan\.kinds\[0\]: no chaos kind is called 'nothing'/,
+    /^x: plan\.kinds\[0\]: no chaos kind named 'nothing'/,
   );
   expect(() => read({ generate: 'chaos', entriesMax: CHAOS_BOUNDS.entriesMax + 1 })).toThrow(/^x: plan\.entriesMax: /);
 });

@@ -138,7 +138,7 @@ describe('shrinking', () => {
   test('what does not fail, or not so, is refused', () => {
     const scenario = scenarioWith([]);
     expect(() => shrink(scenario, 4, null, () => reportWith([]))).toThrow('seed 4 does not fail');
-    expect(() => shrink(scenario, 4, FAILURE, runThat(['kill'], false))).toThrow('does not fail at prefix');
+    expect(() => shrink(scenario, 4, FAILURE, runThat(['kill'], false))).toThrow('does not fail with prefix');
   });
 
   test('an internal error is a failure that can be shrunk too', () => {

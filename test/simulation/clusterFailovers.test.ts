@@ -63,7 +63,7 @@ describe('a primary is killed, and another replaced by hand', () => {
     expect(chain[0]).toMatch(/^at \S+ s n5 requested votes in epoch 7 to replace n1, rank 0 /);
     expect(chain.join('\n')).toMatch(/n[2-6] marked n1 FAIL: 2 of 3 primaries agree/);
     expect(
-      chain.filter((line) => line.includes('had heard nothing of n1 for the node timeout')).length,
+      chain.filter((line) => line.includes('marked n1 PFAIL: no reply within the node timeout')).length,
     ).toBeGreaterThan(1);
     expect(chain.join('\n')).toContain('at 12.000 s kill: n1');
     expect(second?.because[1]).toMatch(/^because at 24\.000 s command: n4/);
@@ -90,7 +90,7 @@ describe('a node that takes slots over without a greater epoch', () => {
     const report = runScenario(scenario, seed, { bugs: ['staleSlotMap'] });
     expect(verdictOf(report, 'slot-epochs-never-go-back')).toBe('violated');
     expect(report.failures.join('\n')).toMatch(
-      /slot-epochs-never-go-back: violated \(n[0-9] holds [0-9a-f]{8} to own slot [0-9]+ with epoch/,
+      /slot-epochs-never-go-back: violated \(n[0-9] sees [0-9a-f]{8} as the owner of slot [0-9]+ with epoch/,
     );
     expect(verdictOf(runScenario(scenario, seed), 'slot-epochs-never-go-back')).toBe('holds');
   });
@@ -100,7 +100,7 @@ test('a role that no slot can have is refused before anything runs', () => {
   const run = (name: string, target: string): unknown =>
     runScenario({ ...resolvedScenario(name), plan: [{ when: at(1000), do: 'kill', target }] }, 1);
   expect(() => run('cluster/primary-killed', 'the primary of slot 16384')).toThrow(
-    "plan[0].target: 'the primary of slot 16384': there is no slot 16384",
+    "plan[0].target: 'the primary of slot 16384': slot 16384 does not exist",
   );
   expect(() => run('replication/link-cut', 'a minority of the primaries')).toThrow(
     'requires a cluster, but the deployment has none',

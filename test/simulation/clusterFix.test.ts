@@ -16,7 +16,7 @@ test('fix covers the slots of a dead shard, once it is told that nobody will com
   const report = runScenario(withPlan('cluster/adding-a-node', plan, 50_000, 15_000), 1);
   expect(safetyProblems(report), report.replay).toEqual([]);
   expect(report.strikes.slice(-2).map(({ outcome }) => outcome)).toEqual([
-    'failed: 1 primaries are unreachable: fixing slots would be unsafe',
+    'failed: 1 primary is unreachable: fixing slots would be unsafe',
     '101 unowned slots assigned',
   ]);
   expect(report.verdicts.find(({ name }) => name === 'service-restored')?.verdict).toBe('holds');

@@ -22,7 +22,7 @@ describe('the source of a slot move dies', () => {
     expect(verdictOf(report, 'newest-claim-stays')?.verdict).toBe('holds');
     expect(causesOf(report)).toContain('migrated, then held by a node that is importing the slot but does not own it');
     expect(verdictOf(report, 'slot-maps-agree')?.excuse).toMatch(
-      /^n2 still imports slot 3300, so it ignores that n\d owns/,
+      /^n2 is still importing slot 3300, so it ignores the new owner n\d/,
     );
   });
 
@@ -37,7 +37,7 @@ describe('the source of a slot move dies', () => {
       with: { plan: [importing, { when: { atMs: 13_000 }, target: 'n1', ...fault }], settlingMs: 5000, expects },
     });
     expect(report.failures).toEqual([]);
-    expect(verdictOf(report, 'stall-is-excusable')?.detail).toMatch(/^n3 still imports slot 3300/);
+    expect(verdictOf(report, 'stall-is-excusable')?.detail).toMatch(/^n3 is still importing slot 3300/);
   });
 
   test('the target learns of the new owner when the slot is closed', () => {
@@ -63,7 +63,7 @@ describe('a replica wins again with the votes of its last election', () => {
     expect(third.steppedDownMs).toBeGreaterThan(third.atMs);
     expect(third.because.at(-1)).toMatch(/^because at 30.000 s command: n4/);
     expect(clusterFailoverText(styleFor({ isTTY: false, columns: 400 }), third)).toMatch(
-      /reused the votes from epoch\d+, as Redis does [^]* n4\s+stepped down at 30/,
+      /reused the votes from epoch \d+, as Redis does [^]* n4\s+stepped down at 30/,
     );
     expect(verdictOf(report, 'elected-by-majority')?.comparisons).toBe(2);
   });
@@ -79,7 +79,7 @@ describe('a replica wins again with the votes of its last election', () => {
     expect(clusterFailovers(report)[2]).toMatchObject({ reusesVotes: true, isByHand });
     // As in Redis 7.0.15: without its old primary the replica never steps down, and the cluster stays down.
     expect(verdictOf(report, 'stall-is-excusable')?.detail).toMatch(
-      isByHand ? /^no unavailability$/ : /^n4 took over with the votes of the outdated epoch/,
+      isByHand ? /^no unavailability$/ : /^n4 took over with votes from the outdated epoch/,
     );
   });
 });

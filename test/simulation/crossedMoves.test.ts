@@ -31,7 +31,7 @@ test.each(shareOf([1, 2, 3, 4, 5, 6]))(
     expect(safetyProblems(left), left.replay).toEqual([]);
     const maps = left.verdicts.find(({ name }) => name === 'slot-maps-agree');
     expect(maps?.verdict).toBe('violated');
-    expect(maps?.excuse).toMatch(/^no node claims slot \d+: n\d was told to give it to n\d/);
+    expect(maps?.excuse).toMatch(/^no node claims slot \d+: n\d was told to assign it to n\d/);
     const mended = run(seed, fixSlots(at(28_000), 'n3'));
     expect(safetyProblems(mended), mended.replay).toEqual([]);
     expect(

@@ -137,14 +137,14 @@ describe('a primary that may evict nothing', () => {
       'n2 exceeds maxmemory and cannot evict any keys, so it rejects writes',
     );
     expect(detail(report, 'one-writable-primary')).toContain(
-      'the memory of n1 is full: before Redis 7.4 and Valkey 8 it then refuses to become a replica',
+      'n1 is out of memory: before Redis 7.4 and Valkey 8 it then refuses to become a replica',
     );
   });
 
   test('becomes a replica from 7.4 on', () => {
     const report = full('redis-7.4');
     expect(report.failures).toEqual([]);
-    expect(detail(report, 'one-writable-primary')).not.toContain('full');
+    expect(detail(report, 'one-writable-primary')).not.toContain('out of memory');
     expect(report.nodes.map(({ role }) => role)).toEqual(['replica', 'primary', 'replica']);
   });
 });

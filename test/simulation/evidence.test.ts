@@ -137,11 +137,11 @@ test('what was not tested is what a report says first', () => {
     /^NOTHING WAS TESTED: no client sent a request/,
   );
   expect(untested({ plan: [{ when: at(8000), do: 'stop', target: 'redis-main' }] })).toEqual([
-    expect.stringMatching(/^NOT TESTED: service-restored: .* acknowledged writes is unknown/),
+    expect.stringMatching(/^NOT TESTED: service-restored: .* acknowledged writes could not be verified/),
   ]);
   expect(
     untested({ plan: [{ when: at(5000), do: 'command', target: 'redis-main', with: { argv: ['SETT', 'a'] } }] }),
-  ).toEqual([expect.stringMatching(/^NOT TESTED: plan entry 'command' came to nothing: /)]);
+  ).toEqual([expect.stringMatching(/^NOT TESTED: plan step 'command' had no effect: /)]);
   expect(untested({ expects: { verdicts: { convergence: 'violated' } } })).toEqual([]);
 });
 
@@ -151,7 +151,7 @@ describe('a service that is dead at the end', () => {
   test('is no success, even where nobody could have helped it: nobody knows what became of the writes', () => {
     const [first] = failuresOf(replicated, dead);
     expect(first).toMatch(
-      /^service-restored: violated \(.*redis-main was stopped by hand.*what became of the \d+ acknowledged writes is unknown/,
+      /^service-restored: violated \(.*redis-main was stopped manually.*the \d+ acknowledged writes could not be verified/,
     );
   });
 
@@ -187,7 +187,7 @@ describe('a plan that came to nothing', () => {
       )?.name ?? '';
     const plan = [kill(at(10_000), primary)];
     expect(failuresOf(watched, { topology: restarted, plan })[0]).toContain(
-      `plan entry 'kill' tested no failover: the restart policy of ${primary} had it back before anybody missed it`,
+      `plan step 'kill' did not test a failover: the restart policy restarted ${primary} before it was detected as down`,
     );
     expect(
       failuresOf(watched, { topology: restarted, plan, expects: { verdicts: {}, failovers: { max: 0 } } }),

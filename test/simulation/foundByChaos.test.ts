@@ -32,7 +32,7 @@ test('a primary whose clock went back an hour holds the cluster to be down for a
   );
   expect(report.failures).toEqual([]);
   expect(report.verdicts.find(({ name }) => name === 'service-restored')?.detail).toContain(
-    'excused: the clock of n2 went back by 3600 s',
+    'expected unavailability: the clock of n2 jumped back by 3600 s',
   );
 });
 

@@ -134,7 +134,7 @@ describe('six nodes that never become a cluster: nothing was tested, and the rep
       ),
     );
   test.each<[string, string, RegExp]>([
-    ['they listen on the loopback alone', six(() => '--bind 127.0.0.1'), /n1 listens on 127\.0\.0\.1 alone \(bind\)/],
+    ['they listen on the loopback alone', six(() => '--bind 127.0.0.1'), /n1 listens only on 127\.0\.0\.1 \(bind\)/],
     ['their passwords differ', six((node) => `--requirepass ${node} --masterauth ${node}`), /the password was refused/],
     ['protected mode', six(() => '--protected-mode yes'), /n1 is in protected mode and has no password/],
     [

@@ -34,7 +34,7 @@ test.each(['cluster/resharding', 'cluster/adding-a-node', 'cluster/removing-a-no
 describe('what the scenarios say happens does happen', () => {
   test('a source that dies between two MIGRATEs: the moved half stays with the target, and each lost write says so', () => {
     const report = run('cluster/resharding-crash-source-keys', FIRST);
-    expect(outcomesOf(report).at(-1)).toMatch(/the keys exist on both/);
+    expect(outcomesOf(report).at(-1)).toMatch(/the keys exist on both nodes/);
     expect(new Set(report.ledger.lostWrites.map(({ cause }) => cause))).toContain(
       'migrated, then held by a node that is importing the slot but does not own it',
     );

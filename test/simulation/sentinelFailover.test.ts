@@ -98,11 +98,13 @@ describe.each(STRIKES)('%s', (_, plan, cause) => {
     expect((first?.switchedMs ?? 0) - 10_000).toBeLessThan(5000);
     const chain = first?.because.join('\n') ?? '';
     expect(chain).toMatch(
-      /^at 1\d\.\d{3} s s\d began a failover of mymain \(#\d+\)\nbecause .*objectively down: [23] agree, the quorum is 2/,
+      /^at 1\d\.\d{3} s s\d started a failover of mymain \(#\d+\)\nbecause .*ODOWN: [23] sentinels agree, quorum 2/,
     );
     // Found on its own, and by every other that said so.
-    const agreeing = Number(/(\d) agree/.exec(chain)?.[1]);
-    expect(chain.match(/had heard nothing valid of 10\.0\.0\.1:6379 .*, last message#\d+/g)).toHaveLength(agreeing);
+    const agreeing = Number(/(\d) sentinels agree/.exec(chain)?.[1]);
+    expect(chain.match(/marked 10\.0\.0\.1:6379 SDOWN: no valid reply .*, last message received: #\d+/g)).toHaveLength(
+      agreeing,
+    );
     expect(chain).toMatch(new RegExp(`because at 10\\.000 s ${cause.replaceAll('|', '\\|')} \\(#\\d+\\)`));
   });
 });

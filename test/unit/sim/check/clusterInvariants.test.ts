@@ -141,7 +141,7 @@ describe('votes and elections', () => {
   test('one vote for each epoch', () => {
     expect(tell(new OneClusterVotePerEpoch(), a, say.vote(1, B), say.vote(2, C)).verdict).toBe('holds');
     expect(tell(new OneClusterVotePerEpoch(), a, say.vote(1, B), say.vote(1, C)).detail).toMatch(
-      /^a voted in epoch 1 for b+ and for c+$/,
+      /^a voted for both b+ and c+ in epoch 1$/,
     );
     expect(tell(new OneClusterVotePerEpoch(), a, say.vote(1, B), say.vote(1, B)).verdict).toBe('violated');
   });
@@ -285,7 +285,7 @@ describe('minority-stops-writes', () => {
     at(10_500, true);
     expect(write()).toMatchObject({
       verdict: 'holds',
-      detail: '1 writes to primaries without a majority, the last 500 ms after the majority was lost (limit 1,800 ms)',
+      detail: '1 write to a primary without a majority, the last 500 ms after the majority was lost (limit 1,800 ms)',
     });
     all('running');
     at(90_000, true);

@@ -37,10 +37,10 @@ describe('a run', () => {
 
   test('says which came too early, which is missing, and since when it was waited for', () => {
     expect(failures([ODOWN, FOLLOWS])[0]).toMatch(
-      /^expected in order: note\.role of n2 \(role replica\) came too early, at [\d,]+ ms; note\.odown came at 1[2-4],\d{3} ms$/,
+      /^expected order: note\.role of n2 \(role replica\) occurred too early, at [\d,]+ ms; note\.odown occurred at 1[2-4],\d{3} ms$/,
     );
     expect(failures([PROMOTED, { kind: 'note.slots' }])[0]).toMatch(
-      /^expected in order: note\.slots did not come after note\.role of n2 \(role primary\), which came at 1\d,\d{3} ms$/,
+      /^expected order: note\.slots did not occur after note\.role of n2 \(role primary\), which occurred at 1\d,\d{3} ms$/,
     );
     expect(failures([{ kind: 'note.slots' }, ODOWN])).toEqual(['expected order: note.slots never occurred']);
   });
@@ -59,16 +59,12 @@ test('one event stands for one place, and one that came too early may come again
 });
 
 test.each<readonly [string, unknown, string]>([
-  [
-    'an event that does not exist',
-    [ODOWN, { kind: 'note.odwn' }],
-    "expects.order[1].kind: no event is called 'note.odwn'",
-  ],
+  ['an event that does not exist', [ODOWN, { kind: 'note.odwn' }], "expects.order[1].kind: no event named 'note.odwn'"],
   ['a field that it does not tell', [{ kind: 'note.odown', fields: { role: 'primary' } }], 'expects.order[0].fields: '],
   [
     'a process that does not exist',
     [{ kind: 'note.odown', node: 's9' }],
-    "expects.order[0].node: unknown process 's9'",
+    "expects.order[0].node: no process named 's9'",
   ],
   ['none', [], 'expects.order: must not be empty'],
 ])('refused: %s', (_, order, message) => expect(() => failures(order as Order)).toThrow(message));

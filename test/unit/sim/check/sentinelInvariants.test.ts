@@ -223,7 +223,7 @@ describe('failover-needs-quorum-and-majority', () => {
   test('enough agreed, enough voted', () => {
     expect(verdict(...begun, ['s2', say.vote(1, A)], ['s1', say.leader(1, A, 2)])).toEqual([
       'holds',
-      '1 election counted',
+      '1 election with the votes counted',
     ]);
   });
 

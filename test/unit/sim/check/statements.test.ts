@@ -140,6 +140,6 @@ test.each<readonly [string, Parameters<typeof stating>[0], string]>([
   [
     'a name for each thing that happens',
     ({ always }) => Array.from({ length: 1001 }, (_, index) => always(`write ${index}`, true)),
-    'more than 1000 different statements',
+    'more than 1000 distinct assertions',
   ],
 ])('refused: %s', (_, say, message) => expect(() => run(say)).toThrow(message));

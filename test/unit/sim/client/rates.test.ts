@@ -125,13 +125,13 @@ describe('refused, with its place:', () => {
     [
       'a pause that says the same',
       { name: 'C1', loop: 'closed', thinkMs: 10, rates: [{ atMs: 5000, operationsPerSecond: 5 }] },
-      'rates: contradict thinkMs',
+      'rates: conflicts with thinkMs',
     ],
     ['no change', { name: 'C1', rates: [] }, 'rates: must not be empty'],
     [
       'no rate',
       { name: 'C1', rates: [{ atMs: 5000, operationsPerSecond: 0 }] },
-      'rates[0].operationsPerSecond: must be an integer of at least 1',
+      'rates[0].operationsPerSecond: must be an integer from 1 to 1000 (operations per second), not 0',
     ],
   ])('%s', (_, client, message) => expect(() => scenario([client])).toThrow(`workload.clients[0].${message}`));
 });

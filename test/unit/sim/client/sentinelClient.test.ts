@@ -107,7 +107,7 @@ describe('a client that asks the sentinels', () => {
     setup.a.drop();
     setup.world.run(1);
     expect(setup.client.isOpen).toBe(false);
-    expect(new Set(whats(setup).slice(2))).toEqual(new Set(['it is not a primary']));
+    expect(new Set(whats(setup).slice(2))).toEqual(new Set(['it is no primary']));
     const [first, second] = setup.log.slice(2).map(({ atMs }) => atMs);
     expect(must(second) - must(first)).toBeGreaterThanOrEqual(SENTINEL_RETRY_MS);
     expect(must(second) - must(first)).toBeLessThan(SENTINEL_RETRY_MS + 10);

@@ -46,7 +46,7 @@ describe('failureClasses', () => {
   test('what was violated first comes first, what can be blamed on the plan last', () => {
     const report = reportWith(
       [
-        "plan step 'kill' was not exercised: never triggered",
+        "plan entry 'kill' was not exercised: its time never came",
         'convergence: violated (apart)',
         'late: violated (x)',
         'early: violated (y)',
@@ -103,7 +103,8 @@ describe('codes', () => {
   test('keep the values that are the same in every run', () => {
     expect(classOf(voted('n1', 'cart'))).toEqual({
       check: 'some-check',
-      cause: '* voted for both * and * in epoch * of cart',
+      cause: '* voted in epoch * of cart for * and for *',
+      label: '* voted for both * in epoch * of cart',
       code: 'election.votedForTwoOf(cart)',
     });
     expect(sameFailure(classOf(voted('n1', 'cart')), classOf(voted('n2', 'cart')))).toBe(true);

@@ -36,11 +36,15 @@ const refused = (entry: PlanEntry): string => {
 describe('parameters', () => {
   test.each<readonly [string, PlanEntry, RegExp]>([
     ['no target', { when: at(1), do: 'moveSlots', with: { to: 'n2', slots: 1 } }, /requires a target/],
-    ['slots are missing', { when: at(1), do: 'moveSlots', target: 'n1', with: { to: 'n2' } }, /with.slots: is missing/],
-    ['a range that goes backwards', moveSlots(at(1), 'n1', 'n2', '9-3'), /with.slots as a count/],
-    ['a slot that does not exist', moveSlots(at(1), 'n1', 'n2', '16384'), /with.slots as a count/],
-    ['no slots at all', moveSlots(at(1), 'n1', 'n2', 0), /with.slots as a whole number from 1/],
-    ['a pause of a day', moveSlots(at(1), 'n1', 'n2', 1, { pauseMs: 86_400_000 }), /with.pauseMs as a whole number/],
+    [
+      'slots are missing',
+      { when: at(1), do: 'moveSlots', target: 'n1', with: { to: 'n2' } },
+      /with.slots: is required/,
+    ],
+    ['a range that goes backwards', moveSlots(at(1), 'n1', 'n2', '9-3'), /with.slots must be a count/],
+    ['a slot that does not exist', moveSlots(at(1), 'n1', 'n2', '16384'), /with.slots must be a count/],
+    ['no slots at all', moveSlots(at(1), 'n1', 'n2', 0), /with.slots must be an integer from 1/],
+    ['a pause of a day', moveSlots(at(1), 'n1', 'n2', 1, { pauseMs: 86_400_000 }), /with.pauseMs must be an integer/],
     [
       'half a key',
       moveSlots(at(1), 'n1', 'n2', 1, { perMigrate: 0.5 }),
@@ -51,7 +55,7 @@ describe('parameters', () => {
       { when: at(1), do: 'fixSlots', target: 'n1', with: { withUnreachable: 'yes' } },
       /true or false/,
     ],
-    ['whom to meet is missing', { when: at(1), do: 'addNode', target: 'n1' }, /with.member: is missing/],
+    ['whom to meet is missing', { when: at(1), do: 'addNode', target: 'n1' }, /with.member: is required/],
   ])('refused: %s', (_, entry, message) => expect(refused(entry)).toMatch(message));
 
   test.each([
@@ -91,7 +95,7 @@ test('a plan strikes behind the third step, and the program that died does no fo
     'empty 1',
   ]);
   expect(report.strikes.map(({ resolved, outcome }) => [resolved, outcome])).toEqual([
-    ['n1', 'redis-cli has begun'],
+    ['n1', 'redis-cli started'],
     ['redis-cli', 'killed'],
     [null, 'not exercised: the target matched nothing'],
   ]);

@@ -160,8 +160,8 @@ describe('primaries', () => {
 
 describe('what can be nobody ever', () => {
   test.each([
-    ['the primary of slot 16384', 'there is no slot 16384, the last is 16383'],
-    ['a replica of slot 999999999', 'there is no slot'],
+    ['the primary of slot 16384', 'slot 16384 does not exist; the last slot is 16383'],
+    ['a replica of slot 999999999', 'slot 999999999 does not exist'],
     ['the primary of key \u20ac', 'the key must contain only single-byte characters'],
   ])('%s is refused', (target, why) => {
     expect(() => checkTarget(five().parts, target)).toThrow(why);

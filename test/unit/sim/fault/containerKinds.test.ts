@@ -40,7 +40,7 @@ describe('terminate', () => {
 
   test('a server ends as by SHUTDOWN, loses nothing, and starts again after that time', () => {
     const run = runFault({ do: 'terminate', target: 'redis-main', forMs: 2000 });
-    expect(run.strike.outcome).toMatch(/^ended \d+ ms after SIGTERM, with status 0$/);
+    expect(run.strike.outcome).toMatch(/^exited with status 0, \d+ ms after SIGTERM$/);
     expect(run.between(STRIKE_MS, END_MS, 'start').map(({ at, node }) => `${at / 1000} ${node}`)).toEqual([
       `${STRIKE_MS + 2000} redis-main`,
     ]);
@@ -50,7 +50,7 @@ describe('terminate', () => {
   test('one that stands still does not hear it, is killed, and only then replaced', () => {
     const pause = { when: { atMs: STRIKE_MS - 1000 }, do: 'pause', target: 'redis-replica-1', forMs: 5000 };
     const run = runFault([{ when: { atMs: STRIKE_MS }, ...replica, with: { graceMs: 3000 } }, pause]);
-    expect(run.strike.outcome).toBe('killed: still running 3,000 ms after SIGTERM');
+    expect(run.strike.outcome).toBe('still running 3,000 ms after SIGTERM, so it was killed');
     expect(run.between(STRIKE_MS, END_MS, 'start').map(({ at, node }) => `${at / 1000} ${node}`)).toEqual([
       `${STRIKE_MS + 3000} redis-replica-1`,
     ]);
@@ -93,7 +93,7 @@ describe('newAddress', () => {
 
   test('names follow the machine: clients and replicas find it again', () => {
     const run = runFault(entry);
-    expect(run.strike.outcome).toBe('goes down and returns as 10.0.0.77');
+    expect(run.strike.outcome).toBe('goes down and comes back as 10.0.0.77');
     expect(completed(run, 'C1', END_MS - 2000, END_MS)).toBeGreaterThan(10);
     expect(run.between(STRIKE_MS, END_MS, 'up').map(({ detail }) => detail?.['address'])).toEqual(['10.0.0.77']);
   });

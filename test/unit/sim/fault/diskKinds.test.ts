@@ -119,7 +119,7 @@ describe('what a disk does to its server', () => {
     const report = withFailedSync(1, [{ when: at(2000), do: 'slowDisk', target: 'redis-main', with: { byMs: 300 } }]);
     expect(report.marks).toMatchObject({ aofSyncFailed: 1, aofSyncMended: 1 });
     expect(report.failures).toEqual([]);
-    expect(restored(report)).toMatch(/takes? writes/);
+    expect(restored(report)).toMatch(/accepts? writes/);
   });
 
   // As redis-server 7.0.15 does, whose fdatasync was made to fail once: MISCONF ten seconds later still, and behind a
@@ -132,7 +132,7 @@ describe('what a disk does to its server', () => {
     for (const report of stuck) {
       expect(report.marks).toMatchObject({ aofSyncFailed: 1 });
       expect(report.failures, report.replay).toEqual([]);
-      expect(restored(report)).toMatch(/excused: the last sync of redis-main failed/);
+      expect(restored(report)).toMatch(/expected unavailability: the last fsync on redis-main failed/);
     }
   });
 
@@ -149,7 +149,7 @@ describe('what a disk does to its server', () => {
 
   test('a parameter that is missing or wrong is refused', () => {
     expect(() => run({ do: 'ioError', with: { on: 'everything' } })).toThrow(/must be one of read, write, sync/);
-    expect(() => run({ do: 'slowDisk' })).toThrow(/with\.byMs: is missing/);
+    expect(() => run({ do: 'slowDisk' })).toThrow(/with\.byMs: is required/);
   });
 });
 

@@ -61,10 +61,10 @@ describe('refused, with its place:', () => {
       'a server without a cluster',
       sentinels,
       { idOf: 'n1' },
-      /plan\[0\]\.with\.argv\[2\]\.idOf: 'n1' is no node of a cluster/,
+      /plan\[0\]\.with\.argv\[2\]\.idOf: 'n1' is not a cluster node/,
     ],
-    ['no name', cluster, { idOf: 7 }, /plan\[0\]\.with\.argv\[2\]\.idOf: must be a string/],
+    ['no name', cluster, { idOf: 7 }, /plan\[0\]\.with\.argv\[2\]\.idOf: must be text/],
     ['a further field', cluster, { idOf: 'n1', of: 'n2' }, /plan\[0\]\.with\.argv\[2\].*of/],
-    ['a number', cluster, 7, /plan\[0\]\.with\.argv\[2\]: must be a string/],
+    ['a number', cluster, 7, /plan\[0\]\.with\.argv\[2\]: must be text/],
   ])('%s', (_, topology, word, message) => expect(refusal(topology, word)).toMatch(message));
 });

@@ -154,7 +154,7 @@ describe('not exercised', () => {
     const { report, strikes } = run(entry);
     expect(strikes[0]).toMatchObject({ resolved: null });
     expect(report.ok).toBe(false);
-    expect(report.failures.join('\n')).toContain(`plan entry '${entry.do}' was not exercised`);
+    expect(report.failures.join('\n')).toContain(`plan step '${entry.do}' was not exercised`);
   });
 
   test('a pattern that comes only during settling strikes no more', () => {
@@ -197,7 +197,7 @@ describe('plans that cannot be', () => {
   const at = { atMs: 1 };
   const waiting = (after: EventPattern): PlanEntry => ({ when: { after }, do: 'kill', target: 'redis-main' });
   test.each<[PlanEntry, string]>([
-    [{ when: { atMs: 1 }, do: 'explode', target: 'redis-main' }, "plan[0].do: no fault or action is called 'explode'"],
+    [{ when: { atMs: 1 }, do: 'explode', target: 'redis-main' }, "plan[0].do: no fault or action named 'explode'"],
     [
       { when: at, do: 'powr', target: 'redis-main' },
       "plan[0].do: no fault or action named 'powr'; did you mean power? Available: power, kill, pause",
@@ -207,35 +207,32 @@ describe('plans that cannot be', () => {
       { when: { atMs: 1 }, do: 'follow', target: 'redis-main' },
       'plan[0].with.primary: is required and must be a name or a role',
     ],
-    [
-      { when: { atMs: 1 }, do: 'kill', target: 'nobody' },
-      "plan[0].target: no process, machine or role is called 'nobody'",
-    ],
+    [{ when: { atMs: 1 }, do: 'kill', target: 'nobody' }, "plan[0].target: no process, machine or role named 'nobody'"],
     [
       { when: at, do: 'kill', target: 'redis-man' },
-      "'redis-man'; did you mean redis-main? There are redis-main, redis-replica-1",
+      "'redis-man'; did you mean redis-main? Available: redis-main, redis-replica-1",
     ],
     [{ when: at, do: 'kill', target: 'the prinary' }, "'the prinary'; did you mean the primary"],
     [
       { when: at, do: 'kill', target: 'the primary as C9 believes' },
-      "no client or sentinel is called 'C9'; did you mean C1 or C2 or C3",
+      "no client or sentinel named 'C9'; did you mean C1 or C2 or C3",
     ],
     [
       { when: at, do: 'partition', with: { groups: [['zone zone-x'], ['the others']] } },
-      "plan[0].with.groups: 'zone zone-x': no zone is called 'zone-x'",
+      "plan[0].with.groups: 'zone zone-x': no zone named 'zone-x'",
     ],
     [
       { when: at, do: 'follow', target: 'redis-main', with: { primary: 'redis-replica-3' } },
-      'plan[0].with.primary: no process, machine or role is called',
+      'plan[0].with.primary: no process, machine or role named',
     ],
-    [{ when: at, do: 'promote', target: 'redis-main', forMs: 5000 }, "plan[0].forMs: 'promote' takes none"],
+    [{ when: at, do: 'promote', target: 'redis-main', forMs: 5000 }, "plan[0].forMs: is not supported by 'promote'"],
     [
       { when: at, do: 'slow', target: 'redis-main', with: { times: 5, tmes: 6 } },
       "plan[0].with: no parameter of 'slow' named 'tmes'; did you mean times? Available: times",
     ],
     [
       { when: at, do: 'follow', target: 'redis-main', with: { primry: 'redis-replica-1' } },
-      "no parameter of 'follow' is called 'primry'; did you mean primary",
+      "no parameter of 'follow' named 'primry'; did you mean primary",
     ],
     [
       { when: at, do: 'kill', target: 'redis-main', with: { signal: 9 } },
@@ -243,17 +240,14 @@ describe('plans that cannot be', () => {
     ],
     [{ when: at, do: 'slow', target: 'redis-main', with: { times: 'ten' } }, 'plan[0].with.times: must be a number'],
     [{ when: at, do: 'clog', with: { delayMs: 5 } }, "plan[0]: 'clog' requires a target or with.from"],
-    [
-      waiting({ kind: 'note.leadr' }),
-      "plan[0].when.after.kind: no event is called 'note.leadr'; did you mean note.leader",
-    ],
+    [waiting({ kind: 'note.leadr' }), "plan[0].when.after.kind: no event named 'note.leadr'; did you mean note.leader"],
     [
       waiting({ kind: 'note.role', fields: { rol: 'primary' } }),
-      "plan[0].when.after.fields: no field of note.role is called 'rol'; did you mean role",
+      "plan[0].when.after.fields: no field of note.role named 'rol'; did you mean role",
     ],
     [
       waiting({ kind: 'note.role', node: 'redis-man' }),
-      "plan[0].when.after.node: unknown process 'redis-man'; did you mean redis-main",
+      "plan[0].when.after.node: no process named 'redis-man'; did you mean redis-main",
     ],
   ])('%j', (entry, message) => {
     expect(() => run(entry)).toThrow(ScenarioError);

@@ -31,6 +31,7 @@ const parts = (specs: readonly Spec[], beliefs: Readonly<Record<string, string>>
   return {
     views,
     sentinels: [],
+    clients: new Set(),
     cluster: { nodes: [] },
     sentinelLeader: () => null,
     beliefs: new Map(Object.entries(beliefs)),
@@ -111,9 +112,20 @@ describe('sentinels as targets', () => {
   const watched = (states: readonly SimProcess['state'][], leader: string | null = null): WorldParts => {
     const sentinels = states.map((state, index) => {
       const name = `s${index + 1}`;
-      return new SentinelView({ name, state, machine: { name: `${name}-machine` } } as unknown as SimProcess, 26379);
+      const machine = { name: `${name}-machine`, processes: [{ name }] };
+      return new SentinelView({ name, state, machine } as unknown as SimProcess, 26379);
     });
-    return { ...parts(nodes), sentinels, sentinelLeader: () => sentinels.find((view) => view.name === leader) ?? null };
+    const world = parts(nodes);
+    return {
+      ...world,
+      sentinels,
+      sentinelLeader: () => sentinels.find((view) => view.name === leader) ?? null,
+      processes: new Map([...world.processes, ...sentinels.map(({ name, process }) => [name, process] as const)]),
+      machines: new Map([
+        ...world.machines,
+        ...sentinels.map(({ process: { machine } }) => [machine.name, machine as Machine] as const),
+      ]),
+    };
   };
   const names = (world: WorldParts, target: string): readonly string[] =>
     resolveProcesses(world, target).map(({ name }) => name);

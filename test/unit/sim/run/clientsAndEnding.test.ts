@@ -80,7 +80,7 @@ test('zones are as far apart as the topology says', () => {
   expect(ledger.acknowledged).toBeGreaterThan(20_000 / 140);
   expect(ledger.acknowledged).toBeLessThan(20_000 / 100);
   expect(() => run({ workload }, { ...far, distances: [{ zones: ['ofice', 'zone-a'], ms: 50 }] })).toThrow(
-    /topology\.distances\[0\]\.zones: no zone is called 'ofice'/,
+    /topology\.distances\[0\]\.zones: no zone named 'ofice'/,
   );
   expect(() => run({ workload }, { ...far, distances: [{ zones: ['office', 'office'], ms: 50 }] })).toThrow(
     /distances\[0\]\.zones: must be two different zones/,
@@ -130,8 +130,8 @@ test('nothing can be expected of somebody who is not there', () => {
     logs: [{ text: 'x', node: 'n8', times: { max: 0 } }],
   };
   expect(() => run({ expects })).toThrow(
-    /expects\.clients: unknown client 'C9'.*expects\.primary: unknown process 'n7'.*expects\.follows: unknown process 'n6'.*expects\.logs\[0\]\.node: unknown process 'n8'/,
+    /expects\.clients: no client named 'C9'.*expects\.primary: no process named 'n7'.*expects\.follows: no process named 'n6'.*expects\.logs\[0\]\.node: no process named 'n8'/,
   );
   const scenario = defineScenario({ name: 'x', topology });
-  expect(() => runScenario({ ...scenario, expects: { verdicts: {}, ...expects } }, 1)).toThrow(/unknown client 'C9'/);
+  expect(() => runScenario({ ...scenario, expects: { verdicts: {}, ...expects } }, 1)).toThrow(/no client named 'C9'/);
 });

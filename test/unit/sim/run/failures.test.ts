@@ -42,10 +42,20 @@ const CASES: readonly (readonly [Phrase, Omit<Failure, 'text'>])[] = [
   [phrase('failure.property', { check: 'property', wrong: 'too slow' }), { kind: 'property', about: 'too slow' }],
 ];
 
+/** The lines that reports of version 1 have, where the wording has changed since. */
+const VERSION_1_LINES: Readonly<Record<string, string>> = {
+  'failure.notExercised': "plan entry 'cut' was not exercised: not exercised: the target was nobody",
+  'failure.refused': "plan entry 'command' came to nothing: n1 answered: ERR",
+  'failure.notDone': "plan entry 'drift' was not done: processes of one kernel share its clock",
+  'failure.noFailover':
+    "plan entry 'kill' tested no failover: the restart policy of n1 had it back before anybody missed it",
+};
+
 test.each(CASES)('$code', (failure, meaning) => {
   const text = inWords(failure);
   expect(failuresOf(reportWith([text], { verdicts, failurePhrases: [failure] }))).toEqual([{ text, ...meaning }]);
-  expect(failuresOf(reportWith([text], { verdicts }))).toEqual([{ text, ...meaning }]);
+  const line = VERSION_1_LINES[failure.code] ?? text;
+  expect(failuresOf(reportWith([line], { verdicts }))).toEqual([{ text: line, ...meaning }]);
 });
 
 test('words of others are about themselves, whatever they begin with', () => {

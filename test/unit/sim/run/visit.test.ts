@@ -49,6 +49,6 @@ describe('a visit', () => {
   test('a dead node says nothing', () => {
     const dead = ask(worldAt(25_000_000), 'redis-main', [['PING']]);
     expect(dead).toMatchObject({ replies: [], failure: expect.any(String) });
-    expect(() => ask(worldAt(1000), 'nobody', [['PING']])).toThrow("no server is called 'nobody'");
+    expect(() => ask(worldAt(1000), 'nobody', [['PING']])).toThrow("no server named 'nobody'");
   });
 });

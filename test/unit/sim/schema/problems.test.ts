@@ -67,11 +67,11 @@ test('places and targets that this deployment does not have, too', () => {
       ],
     }).map((problem) => problem.split(';')[0]),
   ).toEqual([
-    "my.json: plan[1].do: no fault or action is called 'kil'",
-    "my.json: workload.clients[0].zone: no zone is called 'zone-b'",
-    "my.json: workload.clients[1]: no host is called 'n9'",
-    "my.json: plan[0].target: no process, machine or role is called 'n3'",
-    "my.json: plan[2].with.from: no process, machine or role is called 'n4'",
+    "my.json: plan[1].do: no fault or action named 'kil'",
+    "my.json: workload.clients[0].zone: no zone named 'zone-b'",
+    "my.json: workload.clients[1]: no host named 'n9'",
+    "my.json: plan[0].target: no process, machine or role named 'n3'",
+    "my.json: plan[2].with.from: no process, machine or role named 'n4'",
   ]);
 });
 
@@ -97,10 +97,10 @@ test('of a topology by hand', () => {
     }).map((problem) => problem.split(';')[0]),
   ).toEqual([
     "my.json: topology.processes[1].name: 'n1' is specified twice",
-    'my.json: topology.processes[1].port: n1:n1 cannot use 6379: it is already used by another process',
-    "my.json: topology.processes[0].follows: no other data node is called 'n3'",
+    'my.json: topology.processes[1].port: n1 cannot use n1:6379: it is already used by another process',
+    "my.json: topology.processes[0].follows: no other data node named 'n3'",
     'my.json: topology.watch: applies only to sentinels without directives, and there are none',
-    "my.json: topology.cluster.create[1]: 'n1' is listed twice or shares its machine with another node; nodes that share a machine need their roles set in 'parts'",
+    "my.json: topology.cluster.create[1]: 'n1' is listed twice or shares its machine with another node",
   ]);
 });
 

@@ -37,7 +37,7 @@ describe('a new cluster', () => {
   });
 
   test('without a primary there is no cluster', () => {
-    expect(() => clusterParts(1, 1)).toThrow(/has no primary/);
+    expect(() => clusterParts(1, 1)).toThrow(/would have no primary/);
   });
 });
 
@@ -54,8 +54,8 @@ describe('a built cluster', () => {
       { create: ['n1', 'n2', 'nobody'], replicas: 0 },
       /cluster\.create\[\d\]: 'nobody' is not a process with cluster-enabled yes/,
     ],
-    ['a node twice', { create: ['n1', 'n1', 'n2'], replicas: 0 }, /'n1' is specified twice/],
-    ['too few nodes', { create: ['n1'], replicas: 1 }, /has no primary/],
+    ['a node twice', { create: ['n1', 'n1', 'n2'], replicas: 0 }, /'n1' is listed twice/],
+    ['too few nodes', { create: ['n1'], replicas: 1 }, /would have no primary/],
   ])('%s is refused', (_what, cluster, message) => {
     expect(() => validateTopology({ ...topology, cluster }, 'topology')).toThrow(message);
   });

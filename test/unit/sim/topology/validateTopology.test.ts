@@ -95,7 +95,7 @@ describe('validateTopology', () => {
     [
       'an unknown field of it',
       { ...redis, entrypoint: { ask: null, waitForPrimaryMs: 0, x: 1 } },
-      /entrypoint\.x: no field is called 'x'/,
+      /entrypoint\.x: no field named 'x'/,
     ],
     [
       'no word about asking',
@@ -125,7 +125,7 @@ describe('validateTopology', () => {
     [
       'a password that is a number',
       { ...redis, entrypoint: { ask: { ...ask, password: 1 }, waitForPrimaryMs: 0 } },
-      /ask\.password: must be a string or null, not 1$/,
+      /ask\.password: must be text or null, not 1$/,
     ],
     [
       'endless asking',

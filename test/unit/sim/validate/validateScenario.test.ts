@@ -135,7 +135,7 @@ describe('validateScenario', () => {
       server: 'a:1',
       timeoutMs: 1000,
     }));
-    expect(() => validateScenario(scenario, 'x')).toThrow(/workload\.clients: ask for more than/);
+    expect(() => validateScenario(scenario, 'x')).toThrow(/workload\.clients: request more than/);
   });
 
   test('too many bytes are refused', () => {

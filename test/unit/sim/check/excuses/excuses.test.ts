@@ -45,7 +45,7 @@ describe('without sentinels', () => {
   test('roles are as a human left them', () => {
     const report = run(replicationChaos, [{ when: { atMs: 8000 }, do: 'promote', target: 'redis-replica-1' }]);
     expect(stall(report)?.detail).toContain(
-      "redis-replica-1 is a primary, as a human left it; roles were last set by 'promote' at 8 s",
+      "redis-replica-1 is a primary, as set by an operator; roles were last set by 'promote' at 8 s",
     );
   });
 
@@ -64,7 +64,7 @@ describe('without sentinels', () => {
       })),
     });
     expect(stall(run(replicationChaos, away, [], careful))?.detail).toContain(
-      'redis-main rejects writes with fewer than 1 replica: redis-replica-1 is a primary, as a human left it',
+      'redis-main rejects writes with fewer than 1 replica: redis-replica-1 is a primary, as set by an operator',
     );
   });
 
@@ -81,7 +81,7 @@ describe('with sentinels', () => {
   test('too few of them are left', () => {
     const report = run(sentinelChaos, [stop('s1'), stop('s2'), stop('n1', 9000)]);
     expect(stall(report)).toMatchObject({ verdict: 'holds' });
-    expect(stall(report)?.detail).toContain('1 of 3 sentinels are left, but 2 are required: s1 was stopped by hand');
+    expect(stall(report)?.detail).toContain('1 of 3 sentinels is left, but 2 are required: s1 was stopped manually');
   });
 
   test('nobody can be promoted', () => {
@@ -95,7 +95,7 @@ describe('with sentinels', () => {
     });
     const report = run(sentinelChaos, [stop('n3'), stop('n1', 9000)], [], barred);
     expect(stall(report)?.detail).toContain(
-      'no replica can be promoted: n2 has replica-priority 0, n3 was stopped by hand',
+      'no replica can be promoted: n2 has replica-priority 0, n3 was stopped manually',
     );
   });
 
@@ -166,7 +166,7 @@ describe('with sentinels', () => {
       quick,
     );
     expect(stall(report)).toMatchObject({ verdict: 'holds' });
-    expect(stall(report)?.detail).toContain('n2 had lost its link at 3.1');
+    expect(stall(report)?.detail).toContain('n2 lost its replication link at 3.1');
   });
 
   test('all data nodes came back at other addresses', () => {
@@ -266,13 +266,13 @@ describe('in a cluster', () => {
   test('a range has nobody left', () => {
     const report = run(clusterChaos, [stop('n1'), stop('n5')]);
     expect(stall(report)).toMatchObject({ verdict: 'holds' });
-    expect(stall(report)?.detail).toContain('no node serves the slots of n1: n1 was stopped by hand');
+    expect(stall(report)?.detail).toContain('no node serves the slots of n1: n1 was stopped manually');
   });
 
   test('no majority of the primaries is left', () => {
     const report = run(clusterChaos, [stop('n1'), stop('n2')]);
     expect(stall(report)?.detail).toContain(
-      '1 of 3 primaries with slots are left, but 2 must agree: n1 was stopped by hand',
+      '1 of 3 primaries with slots is left, but 2 must agree: n1 was stopped manually',
     );
   });
 
@@ -285,7 +285,7 @@ describe('in a cluster', () => {
 
   test('a primary takes no writes without its replica, and that is dead', () => {
     const report = run(clusterChaos, [stop('n5')], [], withLine('min-replicas-to-write', '1'));
-    expect(stall(report)?.detail).toContain('n1 rejects writes with fewer than 1 replica: n5 was stopped by hand');
+    expect(stall(report)?.detail).toContain('n1 rejects writes with fewer than 1 replica: n5 was stopped manually');
   });
 
   test('a replica may not be elected', () => {

@@ -168,12 +168,12 @@ describe('reshard', () => {
     [
       'a replica is no target',
       { ...three(), b: { slots: '', follows: 'c' }, c: { slots: '100-16383' } },
-      'failed: the target is not a primary',
+      'failed: the destination is not a reachable primary',
     ],
     [
       'a dead node is no target',
       { ...three(), b: { slots: '', isDead: true }, c: { slots: '100-16383' } },
-      'failed: the target is not a primary',
+      'failed: the destination is not a reachable primary',
     ],
     [
       'open slots must be fixed first',
@@ -352,7 +352,7 @@ describe('fix', () => {
     };
     expect(fix(nodes)).toMatchObject({
       asked: [],
-      outcome: 'failed: 1 primaries are unreachable: fixing slots would be unsafe',
+      outcome: 'failed: 1 primary is unreachable: fixing slots would be unsafe',
     });
     expect(fix(nodes, true).outcome).toBe('3 unowned slots assigned');
   });
@@ -439,7 +439,7 @@ describe('members', () => {
         'd: FUNCTION RESTORE functions',
         'd: CLUSTER MEET 10.0.0.1 6379 7777',
       ],
-      outcome: 'd0 has joined',
+      outcome: 'd0 joined',
     });
     expect(joining(['own']).outcome).toBe('failed: the node already has functions');
   });

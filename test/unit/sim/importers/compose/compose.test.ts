@@ -112,7 +112,7 @@ volumes: { data: }
     });
     expect(topology.machines[0]?.zone).toBe('zone-b');
     expect(topology.warnings).toEqual([
-      expect.stringContaining('the variable TAG has no value here'),
+      expect.stringContaining('variable TAG is not set'),
       'a.yaml:11: services.a.environment.VALKEY_PORT_NUMBER: the image announces port 6379, but this node listens on 7000',
     ]);
   });
@@ -191,9 +191,9 @@ services:
     [
       'another server of that kind',
       'services:\n  db:\n    image: eqalpha/keydb\n',
-      /^a\.yaml:3: services\.db\.image: 'eqalpha\/keydb' is not known/,
+      /^a\.yaml:3: services\.db\.image: unknown image 'eqalpha\/keydb'/,
     ],
-    ['no image', 'services:\n  db: {}\n', /^a\.yaml:1: services: have no container of Redis or Valkey/],
+    ['no image', 'services:\n  db: {}\n', /^a\.yaml:1: services: no Redis or Valkey container found/],
     [
       'a build',
       compose(redis('a', ['build: .'])),
@@ -228,7 +228,7 @@ services:
       ),
       /is set, but redis-main has no password$/,
     ],
-    ['a save point that is none', compose(redis('a', [], ['REDIS_RDB_POLICY=900'])), /'900' is not a save point/],
+    ['a save point that is none', compose(redis('a', [], ['REDIS_RDB_POLICY=900'])), /'900' is not a valid save point/],
     ['no password and none allowed', 'services:\n  a: { image: bitnami/redis }\n', /refuses to start/],
     ['a mode that is none', compose(redis('a', [], ['REDIS_REPLICATION_MODE=boss'])), /'boss' is neither/],
     [
@@ -254,7 +254,7 @@ services:
       ),
       /forms a replication/,
     ],
-    ['no primary', compose(redis('b', [], ['REDIS_REPLICATION_MODE=slave'])), /there is not a primary$/],
+    ['no primary', compose(redis('b', [], ['REDIS_REPLICATION_MODE=slave'])), /there is no primary$/],
     [
       'two primaries to choose from',
       compose(MAIN, redis('a', []), redis('b', [], ['REDIS_REPLICATION_MODE=slave'])),
@@ -272,7 +272,7 @@ services:
       ),
       /is 7000, but redis-main listens on 6379$/,
     ],
-    ['a port that is none', compose(redis('a', [], ['REDIS_PORT_NUMBER=99999'])), /whole number from 1 to 65535/],
+    ['a port that is none', compose(redis('a', [], ['REDIS_PORT_NUMBER=99999'])), /integer from 1 to 65535/],
     [
       'a named container with replicas',
       compose(redis('a', ['container_name: x', 'deploy: { replicas: 2 }'])),
@@ -283,10 +283,14 @@ services:
       compose(redis('a', ['ports: ["1:6379"]']), redis('b', ['ports: ["1:6379"]'])),
       /already published by a$/,
     ],
-    ['replicas and scale', compose(redis('a', ['scale: 2', 'deploy: { replicas: 3 }'])), /deploy\.replicas says 3$/],
-    ['a name twice', compose(redis('a', ['hostname: b']), redis('b', [])), /answers to the name 'b'/],
-    ['an unknown dependency', compose(redis('a', ['depends_on: [z]'])), /'z' is no service/],
-    ['dependencies in a circle', compose(redis('a', ['depends_on: [b]']), redis('b', ['depends_on: [a]'])), /circle$/],
+    ['replicas and scale', compose(redis('a', ['scale: 2', 'deploy: { replicas: 3 }'])), /deploy\.replicas is 3$/],
+    ['a name twice', compose(redis('a', ['hostname: b']), redis('b', [])), /uses the name 'b'/],
+    ['an unknown dependency', compose(redis('a', ['depends_on: [z]'])), /'z' is not a service/],
+    [
+      'dependencies in a circle',
+      compose(redis('a', ['depends_on: [b]']), redis('b', ['depends_on: [a]'])),
+      /circular dependency between services$/,
+    ],
     ['an undeclared volume', compose(redis('a', ['volumes: ["data:/bitnami"]'])), /'data' is not declared/],
     [
       'no common network',
@@ -296,14 +300,10 @@ services:
       )}networks: { x: , y: }`,
       /shares no network with redis-main/,
     ],
-    [
-      'a variable without a value',
-      compose(redis('a', [], ['REDIS_PORT_NUMBER=${PORT}'])),
-      /the variable PORT has no value/,
-    ],
+    ['a variable without a value', compose(redis('a', [], ['REDIS_PORT_NUMBER=${PORT}'])), /variable PORT is not set/],
     ['a circular alias', 'x: &a [*a]', /alias contains itself$/],
     ['a missing anchor', 'x: *a', /^a\.yaml:1: /],
-    ['deep brackets', '['.repeat(100_000), /brackets open at once$/],
+    ['deep brackets', '['.repeat(100_000), /brackets are nested more than 128 deep$/],
     ['deep indicators', '- '.repeat(100_000), /is indented beyond column/],
     ['a huge file', 'a'.repeat(1_048_577), /larger than/],
   ])('refuses %s in one line with file, line and key', (_name, text, message) => {

@@ -142,7 +142,7 @@ describe('a cluster of a Compose file', () => {
     const said = [`REDIS_NODES=${six.join(' ')}`, 'REDIS_PASSWORD=pw'];
     const text = `services:\n${six.map((name) => service(name, name === 'f' ? [...said, 'REDIS_CLUSTER_CREATOR=yes'] : said)).join('\n')}\n`;
     expect(() => load(text)).toThrow(
-      /^c\.yaml: services\.a: wants a password \(requirepass\) and has no masterauth: no replica of the cluster/,
+      /^c\.yaml: services\.a: has requirepass but no masterauth, so the cluster's replicas/,
     );
   });
 
@@ -154,7 +154,7 @@ describe('a cluster of a Compose file', () => {
     [
       'nobody creates it',
       three([NODES]),
-      /^c\.yaml:2: services\.a\.environment\.REDIS_CLUSTER_CREATOR: is said by no service/,
+      /^c\.yaml:2: services\.a\.environment\.REDIS_CLUSTER_CREATOR: is not set by any service/,
     ],
     ['two create it', three([NODES, ...CREATOR], [NODES, ...CREATOR]), /is also set by a$/],
     ['a node without names', three([NODES, ...CREATOR], ['REDIS_PORT_NUMBER=6379']), /REDIS_NODES: is missing/],
@@ -170,7 +170,7 @@ describe('a cluster of a Compose file', () => {
       three(['REDIS_NODES=a b', ...CREATOR]),
       /a cluster needs 3 primaries, but 2 nodes with 0 replicas per primary give only 2/,
     ],
-    ['other passwords', three([NODES, 'REDIS_PASSWORD=pw', ...CREATOR]), /a has another password than c/],
+    ['other passwords', three([NODES, 'REDIS_PASSWORD=pw', ...CREATOR]), /a has a different password from c/],
     [
       'no address to announce',
       three([NODES, 'REDIS_CLUSTER_DYNAMIC_IPS=no', ...CREATOR]),

@@ -30,7 +30,7 @@ describe('files beside a Compose file', () => {
     expect(topology.processes[0]).toMatchObject({ port: 7000 });
     expect(topology.notes).toHaveLength(1);
     expect(topology.warnings).toEqual([]);
-    expect(messageOf(text)).toMatch(/^c\.yaml:4: services\.a\.command: the variable PASS has no value here/);
+    expect(messageOf(text)).toMatch(/^c\.yaml:4: services\.a\.command: variable PASS is not set/);
   });
 
   test('env_file, and environment, which wins; a name alone has the value of .env', () => {
@@ -86,7 +86,7 @@ services:
       'c.yaml:4: services.a.labels: variable DOMAIN is not set; using an empty string',
     ]);
     expect(messageOf(text.replace('TZ:', 'REDIS_PASSWORD:'))).toMatch(
-      /^c\.yaml:5: services\.a\.environment\.REDIS_PASSWORD: the variable TZ has no value here; put it into \.env/,
+      /^c\.yaml:5: services\.a\.environment\.REDIS_PASSWORD: variable TZ is not set; add it to \.env/,
     );
   });
 
@@ -260,7 +260,7 @@ services:
       'extends in a circle',
       'services:\n  a: { extends: b }\n  b: { extends: a }\n',
       {},
-      /^c\.yaml:\d: services\.\w\.extends: services extend each other in a circle$/,
+      /^c\.yaml:\d: services\.\w\.extends: circular extends between services$/,
     ],
     [
       'extends of nobody',
@@ -348,7 +348,7 @@ services:
     expect(topology.processes.map(({ name }) => name)).toEqual(['cache']);
     expect(topology.warnings).toEqual(['c.yaml:3: services.app: runs registry.example/app: and is ignored']);
     expect(messageOf('services:\n  a: { image: "${REDIS_IMAGE}" }\n')).toMatch(
-      /^c\.yaml:2: services\.a\.image: the variable REDIS_IMAGE has no value here/,
+      /^c\.yaml:2: services\.a\.image: variable REDIS_IMAGE is not set/,
     );
   });
 
@@ -384,8 +384,8 @@ services:
     expect(topology.leftOut?.map((one) => one.kind) ?? []).toEqual(kind === null ? [] : [kind]);
     expect(topology.warnings[0]).toMatch(
       kind === null
-        ? /is left out$/
-        : /is ignored; it may be a(?:sentinel|server), and the results apply to the deployment without it/,
+        ? /is ignored$/
+        : /is ignored; it may be a (?:sentinel|Redis server), and the results apply to the deployment without it/,
     );
     expect(validateTopology(JSON.parse(JSON.stringify(topology)), 'topology')).toEqual(topology);
     // Nobody can say that it has none.
@@ -400,7 +400,7 @@ services:
     'someone/redis',
   ])('%s would have to be modelled, and is refused', (image) => {
     expect(messageOf(`services:\n  a: { image: ${image} }\n`)).toContain(
-      `c.yaml:2: services.a.image: '${image}' is not known; this importer knows redis, valkey/valkey`,
+      `c.yaml:2: services.a.image: unknown image '${image}'; supported images are redis, valkey/valkey`,
     );
   });
 
@@ -520,7 +520,7 @@ describe('addresses that are announced', () => {
       'an ID of several sentinels',
       'services:\n  a: { image: redis }\n  s: { image: redis, command: redis-sentinel /s.conf, volumes: [./s.conf:/s.conf], scale: 3 }\n',
       { 's.conf': `sentinel resolve-hostnames yes\nsentinel myid ${'a'.repeat(40)}\nsentinel monitor m a 6379 2\n` },
-      /^s\.conf:2: sentinel: 'sentinel myid a+' would be that of 3 sentinels/,
+      /^s\.conf:2: sentinel: 'sentinel myid a+' would be shared by 3 sentinels/,
     ],
   ])('%s', (_what, text, files, message) => expect(messageOf(text, files)).toMatch(message));
 });
@@ -576,7 +576,7 @@ services:
       { name: 'main', zone: 'z1', address: '10.0.0.1', host: 'm1' },
       { name: 'sentinel', zone: 'z1', address: '10.0.0.2', host: 'm1' },
     ]);
-    expect(topology.notes?.some((note) => note.includes('machine of its own'))).toBe(false);
+    expect(topology.notes?.some((note) => note.includes('each container fails independently'))).toBe(false);
   });
 
   test('beside the service whose network it has', () => {
@@ -600,7 +600,7 @@ services:
       'one port twice',
       'command: redis-server --port 26379',
       'network_mode: "service:main"',
-      /sentinel and main are both on main and listen on 26379/,
+      /sentinel and main are both on main and listen on port 26379/,
     ],
     [
       'two zones',

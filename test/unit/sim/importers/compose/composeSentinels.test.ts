@@ -182,7 +182,7 @@ describe('sentinels of a Compose file', () => {
       },
     });
     expect(topology.warnings).toEqual([
-      'a.yaml:14: services.redis-replica.environment.REDIS_MASTER_HOST: counts at the first start only: ' +
+      'a.yaml:14: services.redis-replica.environment.REDIS_MASTER_HOST: applies only to the first start: ' +
         'after that, the image asks the sentinel',
     ]);
   });
@@ -191,10 +191,10 @@ describe('sentinels of a Compose file', () => {
     const warnings = (environment: readonly string[], replicas: number): readonly string[] =>
       load(compose(MAIN, sentinel([HOST, ...environment], replicas))).warnings;
     expect(warnings(['REDIS_SENTINEL_QUORUM=4'], 3)).toEqual([
-      'a.yaml:12: services.redis-sentinel.environment.REDIS_SENTINEL_QUORUM: is 4, but 3 sentinels watch mymaster: ' +
-        'they can never agree that it is down',
+      'a.yaml:12: services.redis-sentinel.environment.REDIS_SENTINEL_QUORUM: is 4, but only 3 sentinels monitor mymaster: ' +
+        'the quorum can never be reached',
     ]);
-    expect(warnings([], 1)).toEqual([expect.stringContaining('is 2, but 1 sentinel watches mymaster')]);
+    expect(warnings([], 1)).toEqual([expect.stringContaining('is 2, but only 1 sentinel monitors mymaster')]);
     expect(warnings(['REDIS_SENTINEL_QUORUM=3'], 3)).toEqual([]);
   });
 
@@ -212,7 +212,7 @@ describe('sentinels of a Compose file', () => {
     [
       'an unknown host',
       compose(MAIN, sentinel(['REDIS_MASTER_HOST=redis-mian'])),
-      /^a\.yaml:11: services\.redis-sentinel\.environment\.REDIS_MASTER_HOST: 'redis-mian' is no service .*redis-main, redis-sentinel\)$/,
+      /^a\.yaml:11: services\.redis-sentinel\.environment\.REDIS_MASTER_HOST: 'redis-mian' is not a service .*redis-main, redis-sentinel\)$/,
     ],
     [
       'itself as the primary',
@@ -227,9 +227,9 @@ describe('sentinels of a Compose file', () => {
     [
       'a replica as the primary',
       compose(MAIN, REPLICA, sentinel(['REDIS_MASTER_HOST=redis-replica'])),
-      /^a\.yaml:17: .*'redis-replica' is a replica; sentinels are told the primary/,
+      /^a\.yaml:17: .*'redis-replica' is a replica; point sentinels at the primary/,
     ],
-    ['no primary at all', compose(sentinel([])), /REDIS_MASTER_HOST: is missing, and there is not a primary$/],
+    ['no primary at all', compose(sentinel([])), /REDIS_MASTER_HOST: is missing, and there is no primary$/],
     [
       'a wrong port',
       compose(MAIN, sentinel([HOST, 'REDIS_MASTER_PORT_NUMBER=7000'])),
@@ -238,7 +238,7 @@ describe('sentinels of a Compose file', () => {
     [
       'names that are not looked up',
       compose(MAIN, sentinel([HOST, 'REDIS_SENTINEL_RESOLVE_HOSTNAMES=no'])),
-      /RESOLVE_HOSTNAMES: the primary is given by a name \(redis-main\), and Sentinel ends with "Can't resolve instance hostname" unless .*: sentinel resolve-hostnames yes$/,
+      /RESOLVE_HOSTNAMES: the primary is specified by hostname \(redis-main\), so Sentinel exits with "Can't resolve instance hostname" unless .*: sentinel resolve-hostnames yes$/,
     ],
     [
       'a password that is not told',
@@ -258,18 +258,18 @@ describe('sentinels of a Compose file', () => {
     [
       'a quorum of none',
       compose(MAIN, sentinel([HOST, 'REDIS_SENTINEL_QUORUM=0'])),
-      /QUORUM: must be an integer of at least 1/,
+      /QUORUM: must be an integer from 1 to /,
     ],
     ['a time that is none', compose(MAIN, sentinel([HOST, 'REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS=3s'])), /not '3s'$/],
     [
       'a name that Sentinel refuses',
       compose(MAIN, sentinel([HOST, 'REDIS_MASTER_SET=my main'])),
-      /'my main' is not a valid name/,
+      /'my main' is not a valid primary name/,
     ],
     [
       'one address for several',
       compose(MAIN, sentinel([HOST, 'REDIS_SENTINEL_ANNOUNCE_IP=x'])),
-      /cannot be given to 3 sentinels/,
+      /cannot be shared by 3 sentinels/,
     ],
     [
       'a secret in a file',

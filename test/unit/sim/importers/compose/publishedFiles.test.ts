@@ -68,7 +68,7 @@ describe('services that are no Redis', () => {
     expect(load(`redis-2: { command: redis-server }\n${REDIS}`).leftOut).toEqual([
       { name: 'services.redis-2', kind: 'redis' },
     ]);
-    expect(refusalOf(() => load('x: { image: eqalpha/keydb }'))).toMatch(/'eqalpha\/keydb' is not known/);
+    expect(refusalOf(() => load('x: { image: eqalpha/keydb }'))).toMatch(/unknown image 'eqalpha\/keydb'/);
   });
 });
 

@@ -88,7 +88,7 @@ describe('configuration files that belong together', () => {
       'sentinel sentinel 10.0.0.2:26379',
     ]);
     expect(topology.warnings).toEqual([
-      'replica.conf:1: assuming that replicaof: 10.1.2.3:6379 is redis (redis.conf), which does not specify its address',
+      'replica.conf:1: replicaof: assuming that 10.1.2.3:6379 is redis (redis.conf), which does not specify its address',
     ]);
     const named = load({ 'a.conf': 'protected-mode no\n', 'b.conf': 'port 7000\nreplicaof cache.example 6379\n' });
     expect(named.processes[0]?.aliases).toEqual(['cache.example']);
@@ -132,7 +132,7 @@ describe('configuration files that belong together', () => {
     const topology = load(files);
     expect(topology.cluster).toEqual({ create: ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'], replicas: 1 });
     expect(messageOf({ 'n1.conf': 'cluster-enabled yes\n' })).toMatch(
-      /^n1\.conf:1: cluster-enabled: a cluster needs 3 primaries, and there are 1 nodes; a nodes\.conf says/,
+      /^n1\.conf:1: cluster-enabled: a cluster needs 3 primaries, but there is only 1 node; pass a nodes\.conf/,
     );
   });
 
@@ -226,9 +226,9 @@ describe('configuration files that belong together', () => {
     [
       'a byte-order mark, which redis-server refuses',
       { 'a.conf': '\uFEFF# ours\n' },
-      /^a\.conf:1: file: begins with a byte-order mark/,
+      /^a\.conf:1: file: starts with a byte-order mark/,
     ],
-    ['a huge file', { 'a.conf': '#'.repeat(1_048_577) }, /^a\.conf:1: file: exceeds 1048576 characters$/],
+    ['a huge file', { 'a.conf': '#'.repeat(1_048_577) }, /^a\.conf:1: file: larger than 1048576 characters$/],
   ])('refuses %s', (_what, files, message) => {
     expect(messageOf(files)).toMatch(message);
   });

@@ -84,7 +84,11 @@ describe('a nodes.conf', () => {
   });
 
   test.each<[string, (readonly [string, string])[], RegExp]>([
-    ["a slot that is nobody's", [['n', NODES.replace(' 10000-10001', '')]], /^n:1: slots: the slot 10000 is nobody's/],
+    [
+      "a slot that is nobody's",
+      [['n', NODES.replace(' 10000-10001', '')]],
+      /^n:1: slots: slot 10000 is not assigned to any node/,
+    ],
     [
       'a slot of two',
       [['n', NODES.replace('5461-9999', '5460-9999')]],
@@ -109,7 +113,7 @@ describe('a nodes.conf', () => {
     [
       'another bus port',
       [['n', NODES.replace('@17002', '@7102')]],
-      /the bus port 7102 is not 7002 \+ 10000: not supported yet$/,
+      /bus port 7102 is not 7002 \+ 10000, which is not supported yet$/,
     ],
     [
       'two clusters',
@@ -125,7 +129,7 @@ describe('a nodes.conf', () => {
         ['n', NODES],
         ['redis.conf', 'port 7001\n'],
       ],
-      /^redis\.conf:1: cluster-enabled: is not yes, but n says/,
+      /^redis\.conf:1: cluster-enabled: is not yes, but n lists/,
     ],
     ['a node twice', [['n', `${NODES}\n${NODES.split('\n')[0]}`]], /^n:8: aaaaaaaaaaaa: is listed twice$/],
   ])('refuses %s', (_what, files, message) => {

@@ -65,7 +65,7 @@ describe('a service of a Compose file', () => {
 
   test.each<[string, string]>([
     ['wroker', "no service 'wroker' in c.yaml; did you mean worker?"],
-    ['x', "no service 'x' in c.yaml; there are main, base, worker, front, idle"],
+    ['x', "no service 'x' in c.yaml; available services: main, base, worker, front, idle"],
     ['main', 'c.yaml:3: services.main: runs redis:7.0, so it cannot be replaced by an application'],
     ['idle', 'c.yaml:14: services.idle: has no replicas, so the application would not run'],
   ])('%s is refused', (service, message) => {
@@ -103,7 +103,7 @@ describe('values of a chart beside those of Redis', () => {
 
   test.each<[string, string, string]>([
     ['wroker', VALUES, "no service 'wroker' in v.yaml; did you mean worker?"],
-    ['redis', VALUES, "no service 'redis' in v.yaml; there are worker, web"],
+    ['redis', VALUES, "no service 'redis' in v.yaml; available services: worker, web"],
     ['web', VALUES, 'v.yaml:8: web.replicas: must be an integer from 1 to 100'],
     ['replica', 'architecture: replication\nreplica: { replicaCount: 3 }\n', "no service 'replica' in v.yaml"],
   ])('%s is refused', (service, text, message) => {
@@ -113,7 +113,7 @@ describe('values of a chart beside those of Redis', () => {
 
 test('a redis.conf has no services', () => {
   expect(refusalOf(() => importApplication([{ file: 'redis.conf', text: 'port 6379' }], 'worker', beside))).toMatch(
-    /^no service 'worker' in redis\.conf: such a file has none/,
+    /^no service 'worker' in redis\.conf: this kind of file has no services/,
   );
 });
 
@@ -153,12 +153,12 @@ spec: { template: { spec: { containers: [{ name: redis, image: "redis:7.0" }] } 
       host: null,
     });
     expect(importDeployment([{ file: 'k.yaml', text: MANIFESTS }], beside, [name]).warnings).toEqual([
-      expect.stringContaining('containers.redis: the data directory is on no volume'),
+      expect.stringContaining('containers.redis: the data directory is not on a volume'),
     ]);
   });
 
   test.each([
-    ['x', "no service 'x' in k.yaml; there are worker, cache"],
+    ['x', "no service 'x' in k.yaml; available services: worker, cache"],
     ['cache', 'k.yaml:23: containers.redis: runs redis:7.0, so it cannot be replaced by an application'],
   ])('%s is refused', (service, message) => {
     expect(refusalOf(() => manifests(service))).toBe(message);

@@ -55,7 +55,7 @@ describe('importDeployment', () => {
         ['a.yaml', 'services: {}'],
         ['b.yaml', 'services: {}'],
       ],
-      /^a\.yaml:1: services: have no container of Redis or Valkey, in none of the files/,
+      /^a\.yaml:1: services: no Redis or Valkey container found in any of the files/,
     ],
     [
       'Compose and a redis.conf',
@@ -63,7 +63,7 @@ describe('importDeployment', () => {
         ['a.yaml', 'services: {}'],
         ['redis.conf', 'port 1'],
       ],
-      /^redis\.conf:1: file: does not go together with a\.yaml/,
+      /^redis\.conf:1: file: cannot be combined with a\.yaml/,
     ],
     [
       'a manifest',
@@ -76,7 +76,7 @@ describe('importDeployment', () => {
         ['a.yaml', 'apiVersion: v1\nkind: Service\n'],
         ['b.yaml', 'services: {}\n'],
       ],
-      /^b\.yaml:1: file: does not go together with a\.yaml/,
+      /^b\.yaml:1: file: cannot be combined with a\.yaml/,
     ],
     ['broken YAML', [['a.yaml', 'services:\n  a: [\n']], /^a\.yaml:\d+: YAML: /],
     [
@@ -95,7 +95,7 @@ describe('importDeployment', () => {
     [
       'a huge file',
       [['a.yaml', `services: {}\n#${' '.repeat(1_048_577)}`]],
-      /^a\.yaml:1: file: exceeds 1048576 characters$/,
+      /^a\.yaml:1: file: larger than 1048576 characters$/,
     ],
   ])('refuses %s in one line', (_what, files, message) => {
     const act = (): unknown =>

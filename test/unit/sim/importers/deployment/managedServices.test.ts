@@ -4,23 +4,23 @@ import { importDeployment, noOtherFiles } from '../../../../../sim/importers/dep
 import { refusalOf } from '../../topology/refusalOf.ts';
 
 const WHY = 'whose failover logic is not public; you can simulate';
-const HOW = 'write it as a scenario';
+const HOW = "write it as a scenario's topology";
 
 test.each<[string, string, string]>([
   [
     'replicas',
     'provider "aws" {}\n\nresource "aws_elasticache_replication_group" "cache" {\n  num_cache_clusters = 3\n}\n',
-    `main.tf:3: aws_elasticache_replication_group.cache: is a service of AWS, ${WHY} a Redis primary with 2 replicas and three sentinels: ${HOW}`,
+    `main.tf:3: aws_elasticache_replication_group.cache: is a managed service from AWS, ${WHY} a Redis primary with 2 replicas and three sentinels instead: ${HOW}`,
   ],
   [
     'shards',
     'resource "aws_memorydb_cluster" "jobs" {\n  num_shards = 4\n}\n',
-    `main.tf:1: aws_memorydb_cluster.jobs: is a service of AWS, ${WHY} a Redis cluster with 4 primaries and 1 replica per primary: ${HOW}`,
+    `main.tf:1: aws_memorydb_cluster.jobs: is a managed service from AWS, ${WHY} a Redis cluster with 4 primaries and 1 replica per primary instead: ${HOW}`,
   ],
   [
     'one node',
     'resource "google_redis_instance" "a" {\n  tier = "BASIC"\n}\nresource "x" "y" {\n  replica_count = 5\n}\n',
-    `main.tf:1: google_redis_instance.a: is a service of Google, ${WHY} a standalone Redis server: ${HOW}`,
+    `main.tf:1: google_redis_instance.a: is a managed service from Google, ${WHY} a standalone Redis server instead: ${HOW}`,
   ],
   [
     'a chart',

@@ -46,7 +46,7 @@ describe('a placement', () => {
       'machines:\n  m1: [n9]\n',
       /^p\.yaml:2: machines\.m1: 'n9' is not a process in this deployment \(available: n1, n2, n3, s1, s2, s3\)$/,
     ],
-    ['an unknown machine', 'zones: { z: [m9] }', /^p\.yaml:1: zones\.z: 'm9' is no machine of this deployment/],
+    ['an unknown machine', 'zones: { z: [m9] }', /^p\.yaml:1: zones\.z: 'm9' is not a machine in this deployment/],
     [
       'a process twice',
       'machines: { m1: [n1], m2: [n1] }',

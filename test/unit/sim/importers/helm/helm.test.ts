@@ -210,7 +210,7 @@ sentinel:
       "v.yaml:1: auth.password: is empty, so the chart generates a random password; using 'drawn-by-the-chart' as a placeholder",
     );
     const secret = load('auth: { existingSecret: mine }\nsentinel: { enabled: true }\n');
-    expect(secret.warnings[0]).toMatch(/^v\.yaml:1: auth\.existingSecret: cannot be read in this environment; /);
+    expect(secret.warnings[0]).toMatch(/^v\.yaml:1: auth\.existingSecret: cannot be read; /);
   });
 
   test('what is ignored or not modelled is said once, with its place', () => {
@@ -243,7 +243,7 @@ metrics: { enabled: true }
     [
       'another chart',
       'postgresql: { auth: { database: x } }',
-      /^v\.yaml:1: file: has no values of Bitnami's charts redis and redis-cluster, /,
+      /^v\.yaml:1: file: contains no values for a supported chart: Bitnami's redis and redis-cluster, /,
     ],
     [
       'the values of another chart',
@@ -253,7 +253,7 @@ metrics: { enabled: true }
     [
       'two deployments in one file',
       'cache:\n  sentinel: { enabled: true }\n  replica: {}\nredis:\n  auth: {}\n',
-      /^v\.yaml:5: redis: is one of several deployments in this file, cache is another; give one request at a time: a further file with 'redis: \{enabled: false\}' excludes this one$/,
+      /^v\.yaml:5: redis: is one of several deployments in this file \(cache is another\); pass one at a time: an extra file with 'redis: \{enabled: false\}' excludes this one$/,
     ],
     [
       'an architecture that is none',
@@ -275,7 +275,11 @@ metrics: { enabled: true }
       'sentinel: { enabled: perhaps }',
       /sentinel\.enabled: must be true or false, not 'perhaps'$/,
     ],
-    ['a map of configuration', `${MINIMAL}existingConfigmap: mine`, /^v\.yaml:4: existingConfigmap: names a map/],
+    [
+      'a map of configuration',
+      `${MINIMAL}existingConfigmap: mine`,
+      /^v\.yaml:4: existingConfigmap: refers to a ConfigMap/,
+    ],
     [
       'a primary elsewhere',
       'sentinel: { enabled: true, externalMaster: { enabled: true } }',
@@ -291,24 +295,20 @@ metrics: { enabled: true }
       `${MINIMAL}replica: { replicaCount: 101 }`,
       /replica\.replicaCount: must be an integer from 1 to 100, not '101'$/,
     ],
-    [
-      'a quorum of none',
-      'sentinel: { enabled: true, quorum: 0 }',
-      /sentinel\.quorum: must be an integer of at least 1/,
-    ],
+    ['a quorum of none', 'sentinel: { enabled: true, quorum: 0 }', /sentinel\.quorum: must be an integer from 1 to /],
     ['a list for a number', 'sentinel: { enabled: true, quorum: [2] }', /sentinel\.quorum: must be a single value$/],
     ['text for a map', `${MINIMAL}replica: three`, /^v\.yaml:4: replica: must be a map$/],
     [
       'a name that Sentinel refuses',
       'sentinel: { enabled: true, masterSet: "a b" }',
-      /'a b' is not a valid valid primary name for Sentinel$/,
+      /'a b' is not a valid primary name for Sentinel$/,
     ],
     [
       'a name that Kubernetes refuses',
       `${MINIMAL}fullnameOverride: Redis_`,
-      /^v\.yaml:4: fullnameOverride: 'Redis_' is not a valid name/,
+      /^v\.yaml:4: fullnameOverride: 'Redis_' is not a valid Kubernetes name/,
     ],
-    ['a template', `${MINIMAL}commonConfiguration: "save {{ .x }}"`, /commonConfiguration: has a template in it/],
+    ['a template', `${MINIMAL}commonConfiguration: "save {{ .x }}"`, /commonConfiguration: contains a template/],
     [
       'a broken configuration',
       `${MINIMAL}commonConfiguration: 'save "'`,
@@ -329,7 +329,7 @@ metrics: { enabled: true }
     [
       'a password that no wire could tell',
       'auth: { password: gehéim }\nsentinel: { enabled: true }',
-      /auth\.password: must be of printable/,
+      /auth\.password: must contain only printable/,
     ],
   ])('refuses %s in one line with file, line and key', (_name, text, message) => {
     let said: unknown;

@@ -31,7 +31,7 @@ describe('values that say little', () => {
 
   test('what was guessed is said', () => {
     expect(load('{}').warnings).toContain("v.yaml:1: file: does not identify its chart; assuming Bitnami's redis");
-    expect(load('redis-cluster: {}\n').warnings.filter((warning) => warning.includes('taken to be'))).toEqual([]);
+    expect(load('redis-cluster: {}\n').warnings.filter((warning) => warning.includes('assuming'))).toEqual([]);
   });
 
   test("the image's start script, as older versions of the chart name it", () => {
@@ -69,28 +69,28 @@ describe('what is not for these charts', () => {
     [
       'one that is switched off',
       'redis:\n  enabled: false\n',
-      /^v\.yaml:2: redis: is switched off: this release installs no Redis/,
+      /^v\.yaml:2: redis: is disabled: this release does not install Redis/,
     ],
     [
       "groundhog2k's",
       'haMode: { enabled: true }\n',
-      /^v\.yaml:1: haMode: is a value of groundhog2k's redis or valkey chart, not supported yet; /,
+      /^v\.yaml:1: haMode: belongs to groundhog2k's redis or valkey chart, which is not supported yet; /,
     ],
     [
       "CloudPirates'",
       'architecture: replication\nreplicaCount: 3\nsentinel: { enabled: true }\n',
-      /^v\.yaml:2: replicaCount: is a value of CloudPirates' charts/,
+      /^v\.yaml:2: replicaCount: belongs to CloudPirates' redis or valkey chart/,
     ],
-    ['KeyDB', 'nodes: 3\nactiveReplicas: "yes"\n', /^v\.yaml:2: activeReplicas: is a value of Enapter's keydb chart/],
+    ['KeyDB', 'nodes: 3\nactiveReplicas: "yes"\n', /^v\.yaml:2: activeReplicas: belongs to Enapter's keydb chart/],
     [
       'an operator',
       'redisReplication: { clusterSize: 3 }\n',
-      /^v\.yaml:1: redisReplication: is a value of an OT-CONTAINER-KIT redis-operator chart/,
+      /^v\.yaml:1: redisReplication: belongs to an OT-CONTAINER-KIT redis-operator chart/,
     ],
     [
       'two that would both be installed',
       'redis: { enabled: true }\nredis-cluster:\n  enabled: true\n',
-      /^v\.yaml:3: redis-cluster: is one of several deployments in this file, redis is another; /,
+      /^v\.yaml:3: redis-cluster: is one of several deployments in this file \(redis is another\); /,
     ],
   ])('%s', (_what, text, message) => expect(refusalOf(() => load(text))).toMatch(message));
 });

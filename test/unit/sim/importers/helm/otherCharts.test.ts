@@ -142,7 +142,7 @@ describe("the Valkey project's chart", () => {
     );
     expect(
       load('service: { port: 6380 }\nreplica: { enabled: true, persistence: { size: 1Gi } }\n').warnings[0],
-    ).toMatch(/^v\.yaml:1: service\.port: is 6380, where replicas look/);
+    ).toMatch(/^v\.yaml:1: service\.port: is 6380, so replicas connect to that port/);
   });
 });
 

@@ -49,7 +49,7 @@ describe('RedisFailover', () => {
       entrypoint: { ask: { primaryName: 'mymaster', otherwise: 'directives' } },
     });
     expect(topology.machines[0]?.pod).toEqual({ set: 'rfr-jobs', graceMs: 30_000, awayMax: 1 });
-    expect(topology.notes?.at(-1)).toContain('looks every 30 s');
+    expect(topology.notes?.at(-1)).toContain('reconciles every 30 s');
   });
 
   test('what its own configuration leaves out has the defaults of Sentinel', () => {

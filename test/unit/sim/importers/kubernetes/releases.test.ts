@@ -163,7 +163,7 @@ describe('what is refused, at its place', () => {
     [
       'two of them',
       [flux('redis', ''), flux('valkey', '')],
-      'b.yaml:6: spec.chart.spec.chart: is one of several deployments (shop is another); pass one request at a time',
+      'b.yaml:6: spec.chart.spec.chart: is one of several deployments (shop is another); pass one at a time',
     ],
     [
       'none of them',

@@ -160,9 +160,9 @@ describe('programs print what the real ones do', () => {
 describe('whatever a script says, it comes to an end', () => {
   const long = 'a=x; for i in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17; do a=$a$a; done;';
   const [endless, tooLong, nested] = [
-    '1: has started no server after',
-    '1: makes more than',
-    '1: starts scripts that start each other',
+    '1: has not started a server after',
+    '1: produces more than',
+    '1: runs scripts that call each other',
   ];
   test.each<[string, string, string]>([
     ['a text in each place of another', `${long} b=\${a//x/$a}`, tooLong],
@@ -175,9 +175,9 @@ describe('whatever a script says, it comes to an end', () => {
     ['a long text read again and again', `${long} echo $a | while true; do i=$((i+1)); wc; done`, endless],
     ['a text that runs itself', 'a=\'eval "$a"\'; eval "$a"', nested],
     ['exec exec', `${'exec '.repeat(1000)}a`, nested],
-    ['a long condition', `[ ${'a -a '.repeat(9000)} a ]`, "1: '[ a -a a"],
-    ['f()f()', 'f()'.repeat(9000), '1: more than 40 constructs'],
-    ['a value in a value', '${a:-'.repeat(9000), '1: more than 40 constructs'],
+    ['a long condition', `[ ${'a -a '.repeat(9000)} a ]`, "1: the importer cannot interpret '[ a -a a"],
+    ['f()f()', 'f()'.repeat(9000), '1: constructs are nested more than 40 deep'],
+    ['a value in a value', '${a:-'.repeat(9000), '1: constructs are nested more than 40 deep'],
   ])('%s', (_what, script, message) => expect(problemOf(script).slice(0, message.length)).toBe(message));
 
   test('many line ends, and many own addresses', () => {
@@ -213,12 +213,12 @@ test.each([
   ],
   [
     'if [ -f /e ]; then redis-server 2; fi; touch /e; redis-server 1',
-    '1: starts another server the second time, and cannot be followed here',
+    '1: starts a different server on its second run, which the importer cannot model',
   ],
   ['echo "a', '1: unterminated quote'],
   ['cat <<EOF\nnever', "2: here-document is not terminated by 'EOF'"],
   ['if true; then\n\nfoo', "3: 'fi' is missing"],
-  ['a=x; while true; do a=$a$a; done', '1: makes more than'],
-  ['a() { a; }; a', '1: starts scripts that start each other'],
+  ['a=x; while true; do a=$a$a; done', '1: produces more than'],
+  ['a() { a; }; a', '1: runs scripts that call each other'],
   [`${'('.repeat(50)}`, '1: constructs are nested more than 40 deep'],
 ])('%s', (script, message) => expect(problemOf(script).slice(0, message.length)).toBe(message));
